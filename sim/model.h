@@ -25,6 +25,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <string.h>
 
 #include "sim/dist.h"
 
@@ -169,9 +170,6 @@ void sim_arm_rate(struct sim_run *run, uint32_t slot, double rate_per_s);
 /* Disarms slot; harmless when it is not armed. */
 void sim_disarm(struct sim_run *run, uint32_t slot);
 
-/* Is the slot armed? Allowed in every callback. */
-bool sim_is_armed(const struct sim_run *run, uint32_t slot);
-
 /* Chooses one of n outcomes at random and returns its number. weight[n] gives their
  * odds (>= 0, not all 0; NULL = equal). `choice` is an index into model->choice_id.
  * `exact` calls fire() again for each possible outcome, so fire() must depend only on
@@ -184,7 +182,20 @@ uint32_t sim_choose(struct sim_run *run, uint32_t choice, uint32_t n,
 struct sim_rows {
     void *state;
     void *notes;
+    const unsigned char *keys; /* for sim_is_armed only: SIM_KEY_BYTES for each slot */
 };
+#define SIM_KEY_BYTES 16
+
+/* Is the slot armed? Allowed in every callback. Inline, because level-triggered models
+ * ask a dozen times for each timer that they arm. */
+static inline bool sim_is_armed(const struct sim_run *run, uint32_t slot)
+{
+    const struct sim_rows *rows = (const void *)run;
+    uint64_t half; /* neither half of an armed slot's key has all bits set */
+
+    memcpy(&half, rows->keys + (size_t)slot * SIM_KEY_BYTES, sizeof(half));
+    return half != UINT64_MAX;
+}
 
 static inline void *sim_state(struct sim_run *run)
 {

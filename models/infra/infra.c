@@ -38,37 +38,6 @@ static const uint32_t kind_inputs[HA_N_KINDS] = {
     [HA_KIND_LINK] = HA_DIRTY_PROCESS,
 };
 
-struct ha_infra ha_infra_view(const struct ha_infra_plan *plan, struct sim_run *run,
-                              void *state, void *notes)
-{
-    unsigned char *s = state;
-    unsigned char *n = notes;
-    return (struct ha_infra){
-        .plan = plan,
-        .run = run,
-        .common = (void *)(s + plan->common_at),
-        .zone = (void *)(s + plan->zones_at),
-        .machine = (void *)(s + plan->machines_at),
-        .disk = (void *)(s + plan->disks_at),
-        .process = (void *)(s + plan->processes_at),
-        .common_note = (void *)(n + plan->common_note_at),
-        .machine_note = (void *)(n + plan->machine_notes_at),
-        .disk_note = (void *)(n + plan->disk_notes_at),
-    };
-}
-
-void ha_arm_while(struct sim_run *run, uint32_t slot, bool should_run, uint32_t dist)
-{
-    if (sim_is_armed(run, slot) == should_run) {
-        return;
-    }
-    if (should_run) {
-        sim_arm(run, slot, dist);
-    } else {
-        sim_disarm(run, slot);
-    }
-}
-
 /* ---- the default behaviour, given by KIND and EFFECT ---- */
 
 /* A node without power cannot crash; a kubelet that hangs cannot hang again. */

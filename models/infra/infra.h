@@ -277,8 +277,25 @@ void ha_infra_plan_init(struct ha_infra_plan *plan, struct ha_builder *b,
                         size_t notes_at);
 
 /* A view of the world in state and notes. run may be NULL when nothing is written. */
-struct ha_infra ha_infra_view(const struct ha_infra_plan *plan, struct sim_run *run,
-                              void *state, void *notes);
+static inline struct ha_infra ha_infra_view(const struct ha_infra_plan *plan,
+                                            struct sim_run *run, void *state,
+                                            void *notes)
+{
+    unsigned char *s = state;
+    unsigned char *n = notes;
+    return (struct ha_infra){
+        .plan = plan,
+        .run = run,
+        .common = (void *)(s + plan->common_at),
+        .zone = (void *)(s + plan->zones_at),
+        .machine = (void *)(s + plan->machines_at),
+        .disk = (void *)(s + plan->disks_at),
+        .process = (void *)(s + plan->processes_at),
+        .common_note = (void *)(n + plan->common_note_at),
+        .machine_note = (void *)(n + plan->machine_notes_at),
+        .disk_note = (void *)(n + plan->disk_notes_at),
+    };
+}
 
 /* Sets the initial values of the rows. */
 void ha_infra_init(struct ha_infra *w);
@@ -465,6 +482,17 @@ void ha_infra_begin_reboot(struct ha_infra *w, uint32_t node);
 void ha_infra_end_maintenance(struct ha_infra *w, uint32_t node);
 /* Arms the slot with dist if it should run and does not, disarms it if it should not
  * run. Level-triggered: call it whenever the state may have changed. */
-void ha_arm_while(struct sim_run *run, uint32_t slot, bool should_run, uint32_t dist);
+static inline void ha_arm_while(struct sim_run *run, uint32_t slot, bool should_run,
+                                uint32_t dist)
+{
+    if (sim_is_armed(run, slot) == should_run) {
+        return;
+    }
+    if (should_run) {
+        sim_arm(run, slot, dist);
+    } else {
+        sim_disarm(run, slot);
+    }
+}
 
 #endif

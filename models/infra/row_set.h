@@ -39,15 +39,13 @@ static inline bool ha_row_is_in(uint64_t set, uint32_t row)
  */
 static inline uint32_t ha_row_next(uint64_t set, uint32_t from, uint32_t n)
 {
-    while (set != 0 && from < n) {
-        uint64_t left = set >> (from % 64);
-        if (left != 0) {
-            from += (uint32_t)__builtin_ctzll(left);
-            return from < n ? from : n;
-        }
-        from = (from | 63) + 1;
+    if (set == 0) {
+        return n;
     }
-    return n;
+    /* Rotated, so that bit 0 stands for row `from` and bit 63 for row from + 63. */
+    const uint64_t ahead = set >> (from % 64) | set << (-from % 64);
+    const uint32_t row = from + (uint32_t)__builtin_ctzll(ahead);
+    return row < n ? row : n;
 }
 
 #endif

@@ -108,7 +108,13 @@ static inline bool ha_pod_is_active(const struct ha_kube *k, uint32_t pod)
 }
 
 /* The node's kubelet works and reaches a working API server. */
-bool ha_kubelet_is_connected(const struct ha_kube *k, uint32_t node);
+static inline bool ha_kubelet_is_connected(const struct ha_kube *k, uint32_t node)
+{
+    return k->node[node].phase != HA_NODE_IS_GONE &&
+           k->node[node].upkeep != HA_UPKEEP_REBUILD &&
+           ha_infra_kubelet_works(&k->infra, node) &&
+           ha_infra_is_linked(&k->infra, node) && ha_infra_host_api_is_up(&k->infra);
+}
 
 /* Sets condition and marks of a Node object, also in the scheduler's state. */
 void ha_node_update(struct ha_kube *k, uint32_t node, enum ha_node_phase phase,

@@ -48,14 +48,6 @@ uint8_t ha_kube_pod_cause(const struct ha_kube *k, uint32_t pod)
     return k->pod_note[pod] == 0 ? SIM_NO_CAUSE : (uint8_t)(k->pod_note[pod] - 1);
 }
 
-bool ha_kubelet_is_connected(const struct ha_kube *k, uint32_t node)
-{
-    return k->node[node].phase != HA_NODE_IS_GONE &&
-           k->node[node].upkeep != HA_UPKEEP_REBUILD &&
-           ha_infra_kubelet_works(&k->infra, node) &&
-           ha_infra_is_linked(&k->infra, node) && ha_infra_host_api_is_up(&k->infra);
-}
-
 static bool node_is_calm(const struct ha_kube *k, uint32_t n)
 {
     bool is_empty = k->infra.machine[n].is_spare != 0;

@@ -58,10 +58,3 @@ bool ha_raft_has_quorum(const struct ha_vc *v)
     }
     return has_one;
 }
-
-bool ha_raft_hears_leader(const struct ha_vc *v, uint32_t pod)
-{
-    const uint16_t leader = v->common->leader;
-
-    return leader == HA_NO_POD || ha_infra_link_works(&v->k->infra, pod, leader);
-}

@@ -126,7 +126,19 @@ struct ha_vc {
 };
 
 /* The view of the tenant in the world of k. */
-struct ha_vc ha_vc_view(const struct ha_kube *k);
+static inline struct ha_vc ha_vc_view(const struct ha_kube *k)
+{
+    const struct ha_vc_plan *plan = k->plan->owner_plan;
+    unsigned char *state = (unsigned char *)k->head - k->plan->head_at;
+    unsigned char *notes = k->pod_note - k->plan->pod_notes_at;
+
+    return (struct ha_vc){.plan = plan,
+                          .k = k,
+                          .run = k->run,
+                          .common = (void *)(state + plan->common_at),
+                          .pod = (void *)(state + plan->pods_at),
+                          .note = (void *)(notes + plan->notes_at)};
+}
 
 /* Must a process that starts in this pod resolve names with the host's DNS: of its
  * peers, or of a store outside its pod? */
@@ -148,7 +160,11 @@ static inline bool ha_vc_hangs(const struct ha_vc *v, uint32_t pod)
     return (v->k->pod[pod].flags & HA_POD_HUNG) != 0;
 }
 /* The process in this control-plane pod has started. It may lack its store. */
-bool ha_replica_is_up(const struct ha_vc *v, uint32_t pod);
+static inline bool ha_replica_is_up(const struct ha_vc *v, uint32_t pod)
+{
+    return v->pod[pod].phase == HA_APP_UP;
+}
+
 /* Up, its store usable, and reachable by clients: it answers requests. */
 bool ha_replica_serves(const struct ha_vc *v, uint32_t pod);
 
@@ -190,7 +206,13 @@ bool ha_raft_can_lead(const struct ha_vc *v, uint32_t pod);
 /* Some member could lead. */
 bool ha_raft_has_quorum(const struct ha_vc *v);
 /* False: the link between this member and the leader has failed. */
-bool ha_raft_hears_leader(const struct ha_vc *v, uint32_t pod);
+static inline bool ha_raft_hears_leader(const struct ha_vc *v, uint32_t pod)
+{
+    const uint16_t leader = v->common->leader;
+
+    return leader == HA_NO_POD || ha_infra_link_works(&v->k->infra, pod, leader);
+}
+
 /* Election timing by the values (extraArgs of etcd) and the catalogue. */
 struct ha_etcd_timing ha_raft_timing(const struct ha_design *design);
 

@@ -5,20 +5,6 @@
 #include "models/vcluster/dependencies.h"
 #include "models/vcluster/tenant.h"
 
-struct ha_vc ha_vc_view(const struct ha_kube *k)
-{
-    const struct ha_vc_plan *plan = k->plan->owner_plan;
-    unsigned char *state = (unsigned char *)k->head - k->plan->head_at;
-    unsigned char *notes = k->pod_note - k->plan->pod_notes_at;
-
-    return (struct ha_vc){.plan = plan,
-                          .k = k,
-                          .run = k->run,
-                          .common = (void *)(state + plan->common_at),
-                          .pod = (void *)(state + plan->pods_at),
-                          .note = (void *)(notes + plan->notes_at)};
-}
-
 void ha_vc_find_others(struct ha_vc *v, uint32_t pod)
 {
     v->pod[pod].lacks_names =
@@ -35,11 +21,6 @@ bool ha_vc_takeover_fails(struct ha_vc *v, struct ha_kube *k, uint32_t pod)
     }
     ha_kube_hang(k, pod);
     return true;
-}
-
-bool ha_replica_is_up(const struct ha_vc *v, uint32_t pod)
-{
-    return v->pod[pod].phase == HA_APP_UP;
 }
 
 bool ha_replica_serves(const struct ha_vc *v, uint32_t pod)

@@ -79,6 +79,7 @@ void sim_run_bind(struct sim_run *run, struct sim_world *world)
     run->choice_draws = (uint32_t *)(void *)(base + run->choice_at);
     run->rows.state = base + run->state_at;
     run->rows.notes = base + run->notes_at;
+    run->rows.keys = base + run->tree_at + run->cap * sizeof(sim_key);
     run->stop.begin_s = -1.0; /* another world: its pace is measured anew */
     sim_check_scene = &world->scene;
 }
@@ -149,12 +150,6 @@ void sim_disarm(struct sim_run *run, uint32_t slot)
         return;
     }
     sim_world_disarm(run, slot);
-}
-
-bool sim_is_armed(const struct sim_run *run, uint32_t slot)
-{
-    SIM_DEBUG_CHECK(slot < run->model->n_slots);
-    return sim_timer_is_armed(run, slot);
 }
 
 uint32_t sim_choose(struct sim_run *run, uint32_t choice, uint32_t n,

@@ -95,6 +95,7 @@ struct sim_world {
 };
 
 static_assert(sizeof(struct sim_world) == 64, "the header is one cache line");
+static_assert(sizeof(sim_key) == SIM_KEY_BYTES, "sim_is_armed reads the leaves");
 static_assert(sizeof(struct sim_timer) == 40, "no hidden padding");
 static_assert(sizeof(struct sim_check_scene) == 32, "the scene overlays the clock");
 
