@@ -91,17 +91,20 @@ static uint64_t concerned_pods(const struct ha_kube *k,
                                const struct ha_changed *changed)
 {
     const struct ha_kube_plan *plan = k->plan;
-    const uint64_t nodes = changed->nodes;
     uint64_t pods = changed->pods;
     if (plan->n_quotas > 0) {
         return HA_ALL_ROWS; /* a pod that ends makes room for any other */
     }
     for (uint32_t p = 0; p < plan->n_pods; p++) {
-        const struct ha_pod_row *pod = &k->pod[p];
         /* is_doomed reads more than one pod; it is asked at the longest back-off */
-        bool is_concerned =
-            ha_row_is_in(nodes, pod->node) || pod->restarts == HA_RESTARTS_MAX;
-        pods |= is_concerned ? ha_row_bit(p) : 0;
+        if (k->pod[p].restarts == HA_RESTARTS_MAX) {
+            pods |= ha_row_bit(p);
+        }
+    }
+    for (uint32_t p = 0; changed->nodes != 0 && p < plan->n_pods; p++) {
+        if (ha_row_is_in(changed->nodes, k->pod[p].node)) {
+            pods |= ha_row_bit(p);
+        }
     }
     for (uint32_t v = 0; changed->volumes != 0 && v < plan->n_volumes; v++) {
         if (ha_row_is_in(changed->volumes, v)) {
@@ -133,9 +136,9 @@ static void spread(struct ha_kube *k)
     k->workloads = workloads;
 }
 
-static void run_for_rows(struct ha_kube *k,
-                         void (*reconcile)(struct ha_kube *, uint32_t), uint64_t rows,
-                         uint32_t n)
+static inline void run_for_rows(struct ha_kube *k,
+                                void (*reconcile)(struct ha_kube *, uint32_t),
+                                uint64_t rows, uint32_t n)
 {
     for (uint32_t i = ha_row_next(rows, 0, n); i < n; i = ha_row_next(rows, i + 1, n)) {
         reconcile(k, i);
@@ -173,6 +176,9 @@ static void take_turn(struct ha_kube *k)
     common->changed = (struct ha_changed){0, 0, 0};
     ha_infra_clocks(&k->infra, dirty, &k->changed);
     spread(k);
+    /* Unrolled, the table becomes direct calls, each behind a branch of its own that
+     * the processor can predict. */
+#pragma GCC unroll 32
     for (size_t i = 0; i < sizeof controllers / sizeof controllers[0]; i++) {
         if ((dirty & controllers[i].inputs) != 0) {
             run(k, &controllers[i]);
