@@ -374,10 +374,13 @@ static bool is_emptying(const struct ha_kube *k, uint32_t node)
            count_pods(k, node) > 0;
 }
 
-static void limit_time(struct ha_kube *k)
+/* `nodes`: a set that contains the batch. */
+static void limit_time(struct ha_kube *k, uint64_t nodes)
 {
+    const uint32_t end = k->plan->n_nodes;
     bool is_needed = false;
-    for (uint32_t n = 0; n < k->plan->n_nodes && !is_needed; n++) {
+    for (uint32_t n = ha_row_next(nodes, 0, end); n < end && !is_needed;
+         n = ha_row_next(nodes, n + 1, end)) {
         is_needed = is_emptying(k, n);
     }
     ha_arm_while(k->run, ha_purpose_slot(k, HA_PURPOSE_DRAIN_LIMIT, 0),
@@ -389,10 +392,12 @@ static void limit_time(struct ha_kube *k)
 static uint64_t update_batch(struct ha_kube *k)
 {
     uint64_t nodes = 0;
-    for (uint32_t n = 0; k->head->n_drains > 0 && n < k->plan->n_nodes; n++) {
+    uint32_t n_left = k->head->n_drains;
+    for (uint32_t n = 0; n_left > 0 && n < k->plan->n_nodes; n++) {
         if (!ha_drain_has(k, n)) {
             continue;
         }
+        n_left--;
         if (k->node[n].phase == HA_NODE_IS_GONE ||
             k->node[n].upkeep == HA_UPKEEP_NONE) {
             leave_batch(k, n);
@@ -424,7 +429,7 @@ void ha_drain_reconcile(struct ha_kube *k)
         reconcile_node(k, n);
     }
     if (k->head->n_drains > 0) {
-        limit_time(k);
+        limit_time(k, nodes);
     }
 }
 

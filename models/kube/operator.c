@@ -68,7 +68,7 @@ static bool blocks_drain(const struct ha_kube *k, uint32_t pod)
 static bool is_held_back(const struct ha_kube *k, uint32_t pod)
 {
     const struct ha_kube_workload *load = ha_kube_workload_of(k, pod);
-    return load->is_ordered_ready && k->pod[pod].stage == HA_POD_ABSENT &&
+    return k->pod[pod].stage == HA_POD_ABSENT && load->is_ordered_ready &&
            pod < load->first_pod + load->replicas && ha_quota_allows(k, load);
 }
 

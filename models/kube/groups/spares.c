@@ -113,12 +113,15 @@ static bool is_empty(const struct ha_kube *k, uint32_t node)
 /* Has the group more machines than its normal size, and does no drain wait for one? */
 static bool is_too_large(const struct ha_kube *k, uint32_t group)
 {
-    bool is_needed = ha_spares_count_extra(k, group) == 0;
-    for (uint32_t n = 0; k->head->n_drains > 0 && n < k->plan->n_nodes; n++) {
-        is_needed =
-            is_needed || (ha_drain_has(k, n) && k->plan->node_group[n] == group);
+    if (ha_spares_count_extra(k, group) == 0) {
+        return false;
     }
-    return !is_needed;
+    for (uint32_t n = 0; k->head->n_drains > 0 && n < k->plan->n_nodes; n++) {
+        if (ha_drain_has(k, n) && k->plan->node_group[n] == group) {
+            return false;
+        }
+    }
+    return true;
 }
 
 static bool is_idle(const struct ha_kube *k, uint32_t node)
