@@ -22,8 +22,9 @@ WARN    := -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wdouble-promotion \
            -Wvla -Wundef -Wformat=2 -fno-common -ffp-contract=off -Werror
 DEFS    := -I. -DHAVE_INLINE -DGSL_RANGE_CHECK_OFF
 OPT_release := -O2 -g
-# The engine's hot path gains 10 to 15 % from -O3 (make bench); the rest gains nothing.
-OPT_SIM_release := -O3
+# Code that runs at each event gains 5 to 15 % from -O3; the rest gains nothing.
+HOT_DIRS    := sim models/infra models/kube models/vcluster
+OPT_HOT_release := -O3
 OPT_debug   := -O0 -g3 -DSIM_DEBUG
 OPT_san     := -O1 -g -DSIM_DEBUG -fno-omit-frame-pointer \
                -fsanitize=address,undefined -fno-sanitize-recover=undefined
@@ -107,7 +108,7 @@ $(B)/libsim.a: $(SIM_OBJ)
 	@echo "AR $@"
 	@rm -f $@ && $(AR) rcs $@ $^
 
-$(B)/sim/%.o: CFLAGS_ALL += $(OPT_SIM_$(VARIANT))
+$(foreach d,$(HOT_DIRS),$(B)/$(d)/%.o): CFLAGS_ALL += $(OPT_HOT_$(VARIANT))
 $(B)/%.o: %.c Makefile
 	@mkdir -p $(@D)
 	@echo "CC $<"

@@ -37,7 +37,7 @@ jq '."$defs".Database.properties |= (.paper = .embedded)' $schema >new && mv new
 
 # The tables of delays (-o: not made again) are those of designs without the new rows.
 make --no-print-directory -o build/release/gen/tables.bin OPT_release=-O0 \
-    OPT_SIM_release= build/release/nines >log 2>&1 || { cat log; exit 1; }
+    OPT_HOT_release= build/release/nines >log 2>&1 || { cat log; exit 1; }
 nines=build/release/nines
 
 bad=0
