@@ -92,9 +92,6 @@ static uint64_t concerned_pods(const struct ha_kube *k,
 {
     const struct ha_kube_plan *plan = k->plan;
     uint64_t pods = changed->pods;
-    if (plan->n_quotas > 0) {
-        return HA_ALL_ROWS; /* a pod that ends makes room for any other */
-    }
     for (uint32_t p = 0; p < plan->n_pods; p++) {
         /* is_doomed reads more than one pod; it is asked at the longest back-off */
         if (k->pod[p].restarts == HA_RESTARTS_MAX) {
@@ -121,7 +118,8 @@ static void spread(struct ha_kube *k)
     const uint64_t nodes = k->changed.nodes;
     const uint64_t pods = concerned_pods(k, &k->changed);
     uint64_t volumes = k->changed.volumes;
-    uint64_t workloads = 0;
+    /* Under a quota, a pod that ends makes room for a pod of any workload. */
+    uint64_t workloads = plan->n_quotas > 0 ? HA_ALL_ROWS : 0;
     for (uint32_t v = 0; v < plan->n_volumes; v++) {
         if (ha_row_is_in(pods, plan->volume_pod[v]) ||
             ha_row_is_in(nodes, k->infra.disk[v].node)) {
