@@ -346,23 +346,34 @@ static int read_labels(struct entry_reader *r, struct ha_param_value *value)
     return r->in.code;
 }
 
+static bool is_among(const char *const *word, size_t n, const char *key)
+{
+    for (size_t i = 0; i < n; i++) {
+        if (strcmp(word[i], key) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static int check_keys(struct entry_reader *r)
 {
     static const char *const known[] = {"value",  "range",      "unit",
                                         "sigma",  "confidence", "distribution",
                                         "source", "events",     "exposure"};
+    const size_t n_known = sizeof(known) / sizeof(known[0]);
 
     for (uint32_t i = 0; i < r->node->n; i++) {
         const struct ha_entry *entry = &r->node->entry[i];
         struct ha_suggest nearest;
         int code;
 
-        ha_suggest_init(&nearest, entry->key);
-        for (size_t k = 0; k < sizeof(known) / sizeof(known[0]); k++) {
-            ha_suggest_offer(&nearest, known[k]);
-        }
-        if (nearest.best != NULL && strcmp(nearest.best, entry->key) == 0) {
+        if (is_among(known, n_known, entry->key)) {
             continue;
+        }
+        ha_suggest_init(&nearest, entry->key);
+        for (size_t k = 0; k < n_known; k++) {
+            ha_suggest_offer(&nearest, known[k]);
         }
         code =
             ha_origin_error(r->in.err, &entry->place, "unknown key \"%.60s\" under %s",

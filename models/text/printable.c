@@ -84,13 +84,28 @@ int ha_char_columns(uint32_t code)
     return IS_AMONG(none, code) ? 0 : IS_AMONG(wide, code) ? 2 : 1;
 }
 
+static bool begins_command(const char *text)
+{
+    return (*text == ':' || *text == '#') && text[1] == *text;
+}
+
 size_t ha_line_char(const char *text, bool *is_safe)
 {
-    const bool begins_command = (*text == ':' || *text == '#') && text[1] == *text;
     uint32_t code;
     const size_t n = ha_char_read(text, &code);
 
-    *is_safe = ha_char_is_printable(code) && !begins_command;
+    *is_safe = ha_char_is_printable(code) && !begins_command(text);
+    return n;
+}
+
+/* The length of the safe ASCII at the start. Most texts have nothing else to decode. */
+static size_t count_safe_ascii(const char *text)
+{
+    size_t n = 0;
+
+    while (text[n] >= ' ' && text[n] <= '~' && !begins_command(text + n)) {
+        n++;
+    }
     return n;
 }
 
@@ -98,10 +113,10 @@ const char *ha_printable(struct sim_arena *arena, const char *text)
 {
     const size_t length = strlen(text);
     char *clean = NULL;
-    size_t used = 0;
+    size_t used = count_safe_ascii(text);
     bool is_safe;
 
-    for (size_t at = 0, n; at < length; at += n) {
+    for (size_t at = used, n; at < length; at += n) {
         n = ha_line_char(text + at, &is_safe);
         if (!is_safe && clean == NULL) {
             clean = sim_arena_strdup(arena, text);
