@@ -374,6 +374,26 @@ static bool is_emptying(const struct ha_kube *k, uint32_t node)
            count_pods(k, node) > 0;
 }
 
+/* Does a budget that never allows an eviction stop the drain of the node? */
+static bool is_locked(const struct ha_kube *k, uint32_t node)
+{
+    for (uint32_t p = 0; p < k->plan->n_pods; p++) {
+        if (ha_pod_has(k, p, HA_POD_REFUSED) && k->pod[p].node == node &&
+            ha_kube_workload_of(k, p)->is_locked) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Does the time limit end the drain of this node? A locked one waits for people. */
+static bool has_time_limit(const struct ha_kube *k, uint32_t node)
+{
+    return is_emptying(k, node) &&
+           (k->plan->drain_is_forced || k->plan->delay.people == HA_NEVER ||
+            !is_locked(k, node));
+}
+
 /* `nodes`: a set that contains the batch. */
 static void limit_time(struct ha_kube *k, uint64_t nodes)
 {
@@ -381,7 +401,7 @@ static void limit_time(struct ha_kube *k, uint64_t nodes)
     bool is_needed = false;
     for (uint32_t n = ha_row_next(nodes, 0, end); n < end && !is_needed;
          n = ha_row_next(nodes, n + 1, end)) {
-        is_needed = is_emptying(k, n);
+        is_needed = has_time_limit(k, n);
     }
     ha_arm_while(k->run, ha_purpose_slot(k, HA_PURPOSE_DRAIN_LIMIT, 0),
                  is_needed && k->plan->delay.drain_limit != HA_NEVER,
@@ -441,18 +461,6 @@ void ha_drain_fire_retry(struct ha_kube *k, uint32_t pod)
     }
 }
 
-/* Does a budget that never allows an eviction stop the drain of the node? */
-static bool is_locked(const struct ha_kube *k, uint32_t node)
-{
-    for (uint32_t p = 0; p < k->plan->n_pods; p++) {
-        if (ha_pod_has(k, p, HA_POD_REFUSED) && k->pod[p].node == node &&
-            ha_kube_workload_of(k, p)->is_locked) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Deletes the pods that are left on the node, whatever their budgets say. */
 static void force(struct ha_kube *k, uint32_t node)
 {
@@ -468,12 +476,12 @@ static void force(struct ha_kube *k, uint32_t node)
 void ha_drain_fire_limit(struct ha_kube *k)
 {
     for (uint32_t n = 0; n < k->plan->n_nodes; n++) {
-        if (!is_emptying(k, n)) {
+        if (!has_time_limit(k, n)) {
             continue;
         }
         if (k->plan->drain_is_forced) {
             force(k, n);
-        } else if (!is_locked(k, n) || k->plan->delay.people == HA_NEVER) {
+        } else {
             finish(k, n);
         }
     }
