@@ -94,7 +94,8 @@ void ha_extras_place(const struct ha_vc_plan *plan, struct ha_builder *b)
         for (uint32_t s = 0; s < x->blocks.n_slots; s++) {
             struct sim_slot *slot = &b->slot[x->at.slot + s];
 
-            slot->group = (uint16_t)(slot->group + b->n_groups);
+            /* Its groups count from 0, and number n_groups is taken. */
+            slot->group = (uint16_t)(slot->group + b->n_groups + 1);
             base = slot->group > base ? slot->group : base;
         }
         b->n_groups = base > b->n_groups ? base : b->n_groups;
