@@ -99,11 +99,9 @@ static void print_match(void *context, const char *path, const struct ha_yaml *s
 bool cli_explain_values(const char *topic)
 {
     struct search s = {.topic = topic};
-    struct sim_arena arena;
     struct ha_chart chart;
 
-    sim_arena_init(&arena);
-    if (ha_chart_read(&arena, &chart, NULL) == 0) {
+    if (ha_chart_read(&chart, NULL) == 0) {
         s.chart = &chart;
         for (int match = 0; match < N_MATCHES && s.n == 0; match++) {
             s.match = (enum match)match;
@@ -113,6 +111,5 @@ bool cli_explain_values(const char *topic)
     if (s.n > MOST_MATCHES) {
         printf("and %d more keys of this name\n", s.n - MOST_MATCHES);
     }
-    sim_arena_clear(&arena);
     return s.n > 0;
 }

@@ -494,7 +494,7 @@ static int open_layers(const struct ha_design_request *request, struct ha_design
         sim_err_hint(err, "name one: -f vcluster.yaml");
         return -(int)SIM_ERR_USAGE;
     }
-    code = ha_chart_read(&out->arena, &chart, err);
+    code = ha_chart_read(&chart, err);
     if (code == 0) {
         ha_layers_init(layers, &out->arena, &chart);
         code = read_layers(request, layers, err);

@@ -63,14 +63,21 @@ static int read_asset(struct sim_arena *arena, const char *name,
     return code;
 }
 
-int ha_chart_read(struct sim_arena *arena, struct ha_chart *out, struct sim_err *err)
+/* Parsing takes most of the time of loading a design, and prices load a dozen. */
+int ha_chart_read(struct ha_chart *out, struct sim_err *err)
 {
-    int code = read_asset(arena, "configs/schema/vcluster-values.schema.json",
-                          &out->schema, err);
+    static struct sim_arena arena; /* of no guard: it lives as long as the process */
+    static struct ha_chart chart;
+    int code = 0;
 
-    if (code == 0) {
-        code = read_asset(arena, HA_CHART_DEFAULTS, &out->defaults, err);
+    if (chart.schema == NULL) {
+        code = read_asset(&arena, "configs/schema/vcluster-values.schema.json",
+                          &chart.schema, err);
     }
+    if (code == 0 && chart.defaults == NULL) {
+        code = read_asset(&arena, HA_CHART_DEFAULTS, &chart.defaults, err);
+    }
+    *out = chart;
     return code;
 }
 

@@ -14,8 +14,9 @@ struct ha_chart {
     const struct ha_yaml *defaults;
 };
 
-/* Reads schema and default values from the built-in files into the arena. */
-int ha_chart_read(struct sim_arena *arena, struct ha_chart *out, struct sim_err *err);
+/* Reads schema and default values from the built-in files, once for the process. Like
+ * all loading, for one thread at a time. */
+int ha_chart_read(struct ha_chart *out, struct sim_err *err);
 
 /* The map of the keys below a schema; NULL if it has none. */
 const struct ha_yaml *ha_schema_keys(const struct ha_chart *chart,

@@ -100,7 +100,7 @@ int ha_plan_overlay(struct ha_plan *plan, uint32_t design, struct ha_plan_overla
     struct ha_layers before;
     struct ha_layers after;
     struct ha_chart chart;
-    int rc = ha_chart_read(&plan->arena, &chart, err);
+    int rc = ha_chart_read(&chart, err);
 
     rc = rc == 0 ? merge(plan, &chart, 0, NULL, &before, err) : rc;
     rc = rc == 0 ? merge(plan, &chart, request.n_sets, request.set, &after, err) : rc;

@@ -149,7 +149,7 @@ Test(design_rows, every_old_key_is_refused_with_its_new_place)
     struct sim_err err = {0};
 
     sim_arena_init(&arena);
-    cr_assert_eq(ha_chart_read(&arena, &chart, &err), 0);
+    cr_assert_eq(ha_chart_read(&chart, &err), 0);
     for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
         struct ha_docs docs;
         char yaml[512];
@@ -165,14 +165,11 @@ Test(design_rows, every_old_key_is_refused_with_its_new_place)
 
 Test(design_rows, the_charts_own_defaults_pass_schema_and_rules)
 {
-    struct sim_arena arena;
     struct ha_chart chart;
     struct sim_err err = {0};
 
-    sim_arena_init(&arena);
-    cr_assert_eq(ha_chart_read(&arena, &chart, &err), 0);
+    cr_assert_eq(ha_chart_read(&chart, &err), 0);
     cr_assert_eq(ha_schema_check(&chart, chart.defaults, &err), 0, "%s", err.message);
-    sim_arena_clear(&arena);
 }
 
 Test(design_rows, every_parameter_has_a_known_unit_and_distribution)

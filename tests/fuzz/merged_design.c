@@ -8,31 +8,20 @@
 #include "sim/check.h"
 #include "sim/core/world.h"
 
-static const struct ha_chart *chart(void)
-{
-    static struct sim_arena arena;
-    static struct ha_chart read;
-    struct sim_err err;
-
-    if (read.schema == NULL) {
-        sim_arena_init(&arena);
-        SIM_CHECK(ha_chart_read(&arena, &read, &err) == 0);
-    }
-    return &read;
-}
-
 void fuzz_layers(fuzz_filler fill, fuzz_user use, const char *text, size_t size)
 {
     const char *file = FUZZ_FILE;
     struct ha_design_request request = {1, &file, 0, NULL, 0, NULL};
     struct ha_design design;
     struct ha_layers layers;
+    struct ha_chart chart;
     struct sim_err err = {0};
     int code;
 
+    SIM_CHECK(ha_chart_read(&chart, &err) == 0);
     memset(&design, 0, sizeof(design));
     sim_arena_init(&design.arena);
-    ha_layers_init(&layers, &design.arena, chart());
+    ha_layers_init(&layers, &design.arena, &chart);
     code = fill(&layers, text, size, &err);
     if (code == 0) {
         code = ha_design_finish(&layers, &request, &design, &err);
