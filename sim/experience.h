@@ -7,6 +7,9 @@
  * fits and needs no pilot. This saves time and never changes what is estimated: bad
  * experience only makes a run longer.
  *
+ * Causes that the models have in common (sim_model.common_causes) are simulated by the
+ * run that fills it. The others take over their sums.
+ *
  * One experience may be read by several runs at the same time. But only one may fill
  * it, and which one decides the random numbers of the others. So let it always be the
  * same one.
@@ -19,6 +22,7 @@
 struct sim_experience {
     struct sim_arena arena;
     struct sim_bias_memory *memory; /* NULL: empty */
+    struct sim_bias_common *common; /* estimates of common causes; NULL: none */
 };
 
 void sim_experience_init(struct sim_experience *experience);

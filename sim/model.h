@@ -119,6 +119,12 @@ struct sim_model {
     uint32_t n_causes;
     const char *const *cause; /* titles, at most SIM_MAX_CAUSES */
 
+    /* Bits of the causes that take services down until their repair and change nothing
+     * else, in every healthy state alike. Models with equal common_id have equal such
+     * causes, so a comparison estimates them once (sim/experience.h). May be 0. */
+    uint64_t common_causes;
+    uint64_t common_id;
+
     size_t state_bytes; /* discrete state, hashed by exact */
     size_t notes_bytes; /* book-keeping, not hashed */
     double year_s;      /* SIM_YEAR_S unless the input says otherwise */
@@ -144,6 +150,9 @@ struct sim_model {
      * the `cause` of the slot that began it. */
     void (*blame)(const void *plan, const struct sim_run *run, uint32_t service,
                   double *share);
+    /* True while an outage will end without a repair, as during an election. Pure. A
+     * hint for `biased`: a wrong answer costs time and changes no expected value. */
+    bool (*is_failing_over)(const void *plan, const struct sim_run *run);
     /* Writes one sentence for a time line, "node a1 crashed". Returns its length. */
     int (*explain)(const void *plan, const struct sim_run *run, uint32_t slot,
                    char *text, size_t size);

@@ -125,13 +125,16 @@ static int compare(const struct asked *a, struct ha_comparison *c)
                                     .n_causes = (uint32_t)a->n_causes,
                                     .is_verbose = a->talk.is_verbose,
                                     .is_quiet = a->talk.is_quiet};
+    const uint32_t n_listed = a->page != NULL
+                                  ? HA_MOST_FINDINGS
+                                  : cli_output_n_mistakes(&a->output, a->talk.is_quiet);
     struct sim_err err;
 
     if ((a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0) ||
         (a->page != NULL && cli_report_prepare(&err) != 0) ||
         cli_effort_compare(&a->effort, &a->talk, c, &err) != 0 ||
-        ((a->page != NULL || cli_output_lists_mistakes(&a->output, a->talk.is_quiet)) &&
-         cli_effort_price_mistakes(&a->effort, &a->talk, c->target, c->n, &err) != 0)) {
+        cli_effort_price_mistakes(&a->effort, &a->talk, c->target, c->n, n_listed,
+                                  &err) != 0) {
         return cli_fail(&err);
     }
     view.is_stopped = cli_is_stopped();

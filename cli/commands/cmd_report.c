@@ -83,7 +83,8 @@ static int report(const struct asked *a, struct ha_comparison *c)
     struct sim_err err;
 
     if (cli_effort_compare(&a->effort, &a->talk, c, &err) != 0 ||
-        cli_effort_price_mistakes(&a->effort, &a->talk, c->target, c->n, &err) != 0) {
+        cli_effort_price_mistakes(&a->effort, &a->talk, c->target, c->n,
+                                  HA_MOST_FINDINGS, &err) != 0) {
         return cli_fail(&err);
     }
     view.is_stopped = cli_is_stopped();

@@ -114,14 +114,17 @@ static int run(const struct asked *a, struct ha_target *target)
     if (cli_effort_study(&a->effort, target->model, &study, &err) != 0) {
         return cli_fail(&err);
     }
+    study.experience = &target->experience;
     study.progress = cli_progress_show;
     study.progress_context = &of;
     cli_progress_start(&progress, &a->talk);
     int failed = ha_slo_study_run(target->model, &study, &a->effort.slo, &result, &err);
 
     cli_progress_end(&progress);
-    if (failed == 0 && cli_output_lists_mistakes(&a->output, a->talk.is_quiet)) {
-        failed = cli_effort_price_mistakes(&a->effort, &a->talk, target, 1, &err);
+    if (failed == 0) {
+        failed = cli_effort_price_mistakes(
+            &a->effort, &a->talk, target, 1,
+            cli_output_n_mistakes(&a->output, a->talk.is_quiet), &err);
     }
     if (failed != 0) {
         return cli_fail(&err);

@@ -130,6 +130,7 @@ int cli_effort_study(const struct cli_effort *q, const struct sim_model *model,
     study->first_year = q->is_first_year;
     study->sensitivity = q->is_sensitivity;
     study->all_causes = q->is_each_cause;
+    study->is_rough = q->is_rough;
     study->stop = &cli_stop;
     if (q->service != NULL) {
         return find_service(q->service, model, &study->focus, err);
@@ -198,15 +199,19 @@ int cli_effort_prices(const struct cli_effort *q, const struct cli_talk *talk,
 }
 
 static int price_mistakes_of(const struct cli_effort *q, const struct cli_talk *talk,
-                             struct ha_target *target, struct sim_err *err)
+                             struct ha_target *target,
+                             struct sim_experience *experience, uint32_t n_listed,
+                             struct sim_err *err)
 {
     static struct ha_lint_prices prices; /* large */
     int rc;
 
     prices.least = HA_SEVERITY_WARNING;
+    prices.n_listed = n_listed;
     prices.has_no_sum = true;
     ha_lint_fit_quota(&target->lint, &target->request);
     rc = ha_lint_prices_load(&prices, &target->lint, &target->request, err);
+    prices.comparison.experience = experience;
     rc = rc == 0 ? cli_effort_prices(q, talk, &prices, err) : rc;
     if (rc == 0 && !cli_is_stopped()) {
         ha_lint_prices_read(&prices, &target->lint);
@@ -217,21 +222,25 @@ static int price_mistakes_of(const struct cli_effort *q, const struct cli_talk *
 }
 
 int cli_effort_price_mistakes(const struct cli_effort *q, const struct cli_talk *talk,
-                              struct ha_target *target, uint32_t n, struct sim_err *err)
+                              struct ha_target *target, uint32_t n, uint32_t n_listed,
+                              struct sim_err *err)
 {
     struct cli_effort effort = *q;
     struct ha_mistakes list;
     int rc = 0;
 
-    if (q->years > 0 || q->max_time_s > 0 || q->method != SIM_METHOD_AUTO) {
+    if (n_listed == 0 || q->years > 0 || q->max_time_s > 0 ||
+        q->method != SIM_METHOD_AUTO) {
         return 0;
     }
     effort.precision = effort.usual_precision = ROUGH_PRECISION;
+    effort.is_rough = true;
     effort.most_events = ROUGH_EVENTS;
     ha_mistakes_list(&list, target, n);
     for (uint32_t i = 0; rc == 0 && i < list.n && !cli_is_stopped(); i++) {
         if (list.of[i]->price == NULL) {
-            rc = price_mistakes_of(&effort, talk, &target[list.target[i]], err);
+            rc = price_mistakes_of(&effort, talk, &target[list.target[i]],
+                                   &target[0].experience, n_listed, err);
         }
     }
     return rc;

@@ -29,6 +29,7 @@ struct cli_effort {
     double precision;
     double usual_precision; /* who asks for less than this accepts the cost */
     uint64_t most_events;   /* of a design, at the usual precision */
+    bool is_rough;          /* sim_study.is_rough */
     double max_time_s;
     uint64_t seed;
     uint64_t jobs;
@@ -94,12 +95,12 @@ void cli_effort_for_prices(struct cli_effort *effort);
 int cli_effort_prices(const struct cli_effort *effort, const struct cli_talk *talk,
                       struct ha_lint_prices *prices, struct sim_err *err);
 
-/* Finds what the mistakes in n designs cost, to list the worst ones first. This takes
- * one to two seconds for each design that has mistakes of its own. Does nothing when
- * flags say how long or by which method to simulate. Errors: as cli_effort_compare. */
+/* Finds what the mistakes in n designs cost, to list the n_listed worst ones first.
+ * Does nothing when flags say how long or by which method to simulate. Errors: as
+ * cli_effort_compare. */
 int cli_effort_price_mistakes(const struct cli_effort *effort,
                               const struct cli_talk *talk, struct ha_target *target,
-                              uint32_t n, struct sim_err *err);
+                              uint32_t n, uint32_t n_listed, struct sim_err *err);
 
 /* Reads the SLO and checks ranges, after parsing. Errors: SIM_ERR_USAGE. */
 int cli_effort_settle(struct cli_effort *effort, struct sim_err *err);

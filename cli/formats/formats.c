@@ -66,11 +66,15 @@ bool cli_output_uses(const struct cli_output *output, enum cli_format format)
     return false;
 }
 
-bool cli_output_lists_mistakes(const struct cli_output *output, bool is_quiet)
+uint32_t cli_output_n_mistakes(const struct cli_output *output, bool is_quiet)
 {
-    return cli_output_uses(output, CLI_FORMAT_MARKDOWN) ||
-           (!is_quiet && (cli_output_uses(output, CLI_FORMAT_TABLE) ||
-                          cli_output_uses(output, CLI_FORMAT_WIDE)));
+    const bool has_table = cli_output_uses(output, CLI_FORMAT_TABLE) ||
+                           cli_output_uses(output, CLI_FORMAT_WIDE);
+
+    if (cli_output_uses(output, CLI_FORMAT_MARKDOWN)) {
+        return HA_MOST_FINDINGS;
+    }
+    return has_table && !is_quiet ? CLI_TABLE_MISTAKES : 0;
 }
 
 /* An output file must be writable, and must not be an input file. */

@@ -92,8 +92,9 @@ int cli_output_write(const struct cli_output *output, cli_format_fn write,
 
 /* Is the format used, on standard output or in an export? */
 bool cli_output_uses(const struct cli_output *output, enum cli_format format);
-/* Does `run` or `compare` list the mistakes in the design there? */
-bool cli_output_lists_mistakes(const struct cli_output *output, bool is_quiet);
+#define CLI_TABLE_MISTAKES 3 /* a table lists the dearest mistakes only */
+/* How many mistakes in the design `run` or `compare` lists there, at most. */
+uint32_t cli_output_n_mistakes(const struct cli_output *output, bool is_quiet);
 
 void cli_output_release(struct cli_output *output);
 

@@ -159,8 +159,6 @@ void cli_put_advice(FILE *out, const char *before, const struct ha_finding *find
 
 /* ---- mistakes in the design ---- */
 
-#define MOST_PRINTED 3
-
 static bool is_priced(const struct ha_lint_finding *f)
 {
     return f->price != NULL && f->price->is_known;
@@ -177,7 +175,7 @@ void cli_mistakes_print(FILE *out, const struct ha_target *target, uint32_t n)
     }
     fprintf(out, "\n  %sMistakes in the design%s\n", cli_color_on(out, CLI_STRONG),
             cli_color_off(out, CLI_STRONG));
-    for (uint32_t i = 0; i < list.n && i < MOST_PRINTED; i++) {
+    for (uint32_t i = 0; i < list.n && i < CLI_TABLE_MISTAKES; i++) {
         ha_lint_place(list.of[i], text, sizeof(text));
         fputs("    ", out);
         ha_put_line(out, text, strlen(text));
@@ -193,8 +191,8 @@ void cli_mistakes_print(FILE *out, const struct ha_target *target, uint32_t n)
                   "free.\n    "
                 : "    ",
           out);
-    if (list.n > MOST_PRINTED) {
-        fprintf(out, "%u more, and how to correct them: ", list.n - MOST_PRINTED);
+    if (list.n > CLI_TABLE_MISTAKES) {
+        fprintf(out, "%u more, and how to correct them: ", list.n - CLI_TABLE_MISTAKES);
     } else {
         fputs("How to correct them: ", out);
     }

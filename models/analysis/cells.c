@@ -167,7 +167,8 @@ static int play(struct work *w, struct sim_study study)
     study.jobs = cells->jobs / cells->n > 1 ? cells->jobs / cells->n : 1;
     study.stop = cells->stop;
     study.progress = NULL;
-    study.experience = &w->crew->experience;
+    /* A cell must not fill an empty experience: others read it at the same time. */
+    study.experience = w->crew->experience.memory != NULL ? &w->crew->experience : NULL;
     rc = sim_study_run(w->target.model, &study, &result, &w->err);
     if (rc == -(int)SIM_ERR_INTERRUPTED) {
         return 0;

@@ -9,7 +9,9 @@
  * that stopped earlier are simulated again, for as long as the longest.
  *
  * Importance sampling gives weighted excursions, which cannot be paired. There the
- * ratio of independent estimates is used (sim/compare.h chooses).
+ * ratio of the estimates is used (sim/compare.h chooses). What is learned about the
+ * first design starts the others, and causes common to all are simulated for the first
+ * alone.
  *
  * After a request to stop, the designs simulated so far are kept. The last one is
  * partial.
@@ -69,6 +71,8 @@ static int simulate(struct ha_comparison *c, uint32_t i, double began_s,
     if (c->max_time_s > 0) {
         c->study[i].max_time_s = fmax(left_s / (c->n_targets - i), LEAST_TIME_S);
     }
+    c->study[i].experience =
+        c->experience != NULL ? c->experience : &c->target[0].experience;
     return ha_slo_study_run(c->target[i].model, &c->study[i], &c->slo, &c->result[i],
                             err);
 }
@@ -186,31 +190,13 @@ static void find_differences(struct ha_comparison *c)
     }
 }
 
-/* What importance sampling learns about the first design starts the others. */
-static int simulate_in_turn(struct ha_comparison *c, struct sim_err *err)
-{
-    struct sim_experience experience;
-    int rc;
-
-    sim_experience_init(&experience);
-    for (uint32_t i = 0; i < c->n_targets; i++) {
-        c->study[i].experience = &experience;
-    }
-    rc = simulate_all(c, err);
-    for (uint32_t i = 0; i < c->n_targets; i++) {
-        c->study[i].experience = NULL;
-    }
-    sim_experience_release(&experience);
-    return rc;
-}
-
 int ha_comparison_play(struct ha_comparison *c, struct sim_err *err)
 {
     int rc;
 
     c->n = 0;
     c->n_differences = 0;
-    rc = simulate_in_turn(c, err);
+    rc = simulate_all(c, err);
     if (rc != 0) {
         return rc;
     }

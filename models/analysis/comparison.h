@@ -36,6 +36,7 @@ struct ha_comparison {
     double max_time_s;                       /* for all designs together; 0: no limit */
     uint32_t baseline; /* index; n_targets: each design against the one before */
     struct ha_slo slo;
+    struct sim_experience *experience; /* of a similar design; NULL: target[0] learns */
     /* Filled by ha_comparison_play. */
     uint32_t n; /* designs simulated: fewer than n_targets after a request to stop */
     struct ha_finding finding[HA_MOST_DESIGNS];

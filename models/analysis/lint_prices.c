@@ -102,15 +102,33 @@ static void add_pair(struct ha_lint_prices *p, const struct ha_lint *lint,
     price->assumes = f->risk_words;
 }
 
+/* The price of a risk begins at 0, so it moves no finding up in the order. It is not
+ * needed when the list is full with findings that come before it by their severity. */
+static bool is_never_listed(const struct ha_lint *lint, uint32_t i, uint32_t n_listed)
+{
+    const enum ha_severity severity = lint->finding[i].rule->severity;
+    uint32_t n_before = 0;
+
+    for (uint32_t j = 0; j < lint->n; j++) {
+        const struct ha_lint_finding *f = &lint->finding[j];
+
+        n_before += f->ignored == NULL && (j < i ? f->rule->severity >= severity
+                                                 : f->rule->severity > severity);
+    }
+    return lint->finding[i].risk != NULL && n_listed > 0 && n_before >= n_listed;
+}
+
 int ha_lint_prices_load(struct ha_lint_prices *p, const struct ha_lint *lint,
                         const struct ha_design_request *request, struct sim_err *err)
 {
     const enum ha_severity least = p->least;
+    const uint32_t n_listed = p->n_listed;
     const bool has_no_sum = p->has_no_sum;
     struct ha_comparison *c = &p->comparison;
 
     memset(p, 0, sizeof(*p));
     p->least = least;
+    p->n_listed = n_listed;
     p->has_no_sum = has_no_sum;
     if (!p->has_no_sum) {
         const int rc = ha_target_load(request, &c->target[0], err);
@@ -123,7 +141,8 @@ int ha_lint_prices_load(struct ha_lint_prices *p, const struct ha_lint *lint,
     }
     for (uint32_t i = 0; i < lint->n; i++) {
         if (lint->finding[i].ignored == NULL &&
-            lint->finding[i].rule->severity >= p->least) {
+            lint->finding[i].rule->severity >= p->least &&
+            !is_never_listed(lint, i, n_listed)) {
             add_pair(p, lint, request, i);
         }
     }

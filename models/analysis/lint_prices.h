@@ -35,6 +35,7 @@ struct ha_lint_pair {
 
 struct ha_lint_prices {
     enum ha_severity least; /* by the caller: lesser findings get no price */
+    uint32_t n_listed;      /* by the caller: only the first are printed; 0: all */
     bool has_no_sum;        /* by the caller: no price of all findings together */
     struct ha_comparison comparison;
     struct ha_lint_pair pair[HA_MOST_FINDINGS]; /* of each finding */

@@ -262,6 +262,7 @@ int ha_target_load(const struct ha_design_request *request, struct ha_target *ta
 
     memset(target, 0, sizeof(*target));
     sim_arena_init(&target->arena);
+    sim_experience_init(&target->experience);
     target->file = request->n_files > 0 ? request->file[0] : "";
     target->request = copy(&target->arena, request);
     rc = find_format(request, &target->arena, &doc, &format, err);
@@ -277,6 +278,7 @@ int ha_target_load(const struct ha_design_request *request, struct ha_target *ta
 
 void ha_target_release(struct ha_target *target)
 {
+    sim_experience_release(&target->experience);
     if (target->has_design) {
         ha_design_release(&target->design);
     }

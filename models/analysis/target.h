@@ -15,6 +15,7 @@
 #include "models/vcluster/vcluster_model.h"
 #include "sim/arena.h"
 #include "sim/err.h"
+#include "sim/experience.h"
 #include "sim/model.h"
 
 struct ha_target {
@@ -24,6 +25,7 @@ struct ha_target {
     const char *file;  /* first file, as typed */
     struct ha_design_request request; /* as given: what names this target again */
     uint64_t fingerprint;             /* hash of everything that decides the result */
+    struct sim_experience experience; /* what simulating it has taught */
     const struct sim_model *model;
     bool has_design;
     struct ha_cost cost;     /* known for designs on hosts with prices */

@@ -33,6 +33,7 @@
  * Sources: k8s.io/apiserver pkg/storage/storagebackend/factory/etcd3.go (keepalive 30
  * + 10 s); Kubernetes Services and EndpointSlices.
  */
+#include "models/design/fingerprint.h"
 #include "models/vcluster/blame.h"
 #include "models/vcluster/dependencies.h"
 #include "models/vcluster/tenant.h"
@@ -304,5 +305,31 @@ void ha_services_blame(const struct ha_vc *v, uint32_t service, double *share)
     }
     for (uint32_t i = 0; i < s.n && s.total != 1.0; i++) {
         share[i] /= s.total;
+    }
+}
+
+/* Failures of the whole tenant touch no pod. Bad roll-outs are left out, because only
+ * some designs have them. Three moments tell the distributions of a catalogue apart. */
+void ha_services_name_common(const struct ha_vc_plan *plan, struct sim_model *model)
+{
+    for (uint32_t s = 0; s < HA_N_VC_SERVICES; s++) {
+        const uint32_t faults = tenant_faults(plan, s) & ~HA_FM_BIT(BAD_ROLLOUT) &
+                                plan->kube.infra.modes[HA_KIND_REGION];
+
+        model->common_causes |= faults;
+        for (uint32_t left = faults; left != 0; left &= left - 1) {
+            const int cause = __builtin_ctz(left);
+            const struct ha_fm_plan *fm = &plan->kube.infra.fm[cause];
+            const struct sim_dist *repair = &model->dist[fm->heal_dist];
+            const double number[] = {s,
+                                     cause,
+                                     model->dist[fm->strike_dist].mean_s,
+                                     repair->mean_s,
+                                     repair->moment2,
+                                     repair->moment3};
+
+            model->common_id = ha_fingerprint_numbers(
+                model->common_id, sizeof(number) / sizeof(*number), number);
+        }
     }
 }

@@ -285,6 +285,8 @@ uint64_t ha_services_down(const struct ha_vc *v, double *bad);
 /* Brings the derived fields `down` and `is_degraded` up to date. */
 void ha_services_refresh(struct ha_vc *v);
 void ha_services_blame(const struct ha_vc *v, uint32_t service, double *share);
+/* Fills common_causes and common_id of a model that has its distributions. */
+void ha_services_name_common(const struct ha_vc_plan *plan, struct sim_model *model);
 
 /* ---- tenant_timeline.c ---- */
 

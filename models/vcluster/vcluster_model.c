@@ -235,6 +235,11 @@ static uint64_t down(const void *plan_ptr, const struct sim_run *run)
     return common_of(plan_ptr, run)->down;
 }
 
+static bool is_failing_over(const void *plan_ptr, const struct sim_run *run)
+{
+    return common_of(plan_ptr, run)->winner != HA_NO_POD;
+}
+
 static void degraded(const void *plan_ptr, const struct sim_run *run, double *bad)
 {
     const struct ha_vc_plan *plan = plan_ptr;
@@ -504,6 +509,7 @@ static void fill_model(const struct ha_vc_plan *plan, const struct ha_builder *b
     out->is_calm = is_calm;
     out->degraded = degraded;
     out->blame = blame;
+    out->is_failing_over = is_failing_over;
     out->explain = explain;
 }
 
@@ -546,6 +552,7 @@ static int make_model(const struct ha_design *design,
     plan->kube.n_slots = b.n_slots;
     plan->kube.model_end = plan->state_end;
     fill_model(plan, &b, out);
+    ha_services_name_common(plan, out);
     out->components = ha_vc_components(plan, &b);
     out->parameters = ha_build_parameters(&b);
     return 0;

@@ -37,24 +37,26 @@
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/biased/biased_internal.h"
+#include "sim/biased/common_causes.h"
 #include "sim/core/drivers.h"
 #include "sim/core/threads.h"
 #include "sim/measure/interval.h"
 
-#define N_BATCHES     SIM_BIAS_BATCHES
 #define PILOT_WARMUP  0.25 /* of the usual warm-up: the pilot may be biased */
 #define PILOT_COARSE  3.0  /* its precision, over that of the run */
 #define PILOT_BATCHES 16
 #define PILOT_ROUNDS  10
 #define PILOT_EVENTS                                                                   \
-    20000                 /* of excursions, at least: each way to an outage must show */
+    10000                 /* of excursions, at least: each way to an outage must show */
 #define MOST_PILOT  80000 /* of excursions: then the run itself learns the rest */
 #define SEARCH_PART 16    /* events of a round for one event of the search */
 /* Failure timers, at most, for the search: with more, it cannot even try all pairs. */
 #define MOST_SEARCHED   64
 #define PILOT_PRECISION 0.5  /* half-width at which the pilot ends */
+#define PILOT_SPREAD    0.4  /* or this one, without allowances */
 #define MOST_GROWTH     2.5  /* of the number of visits between two checkpoints */
 #define MARGIN          1.1  /* more visits than the present spread asks for */
 #define LEAST_HEALTHY   0.01 /* share of the time, for excursions to start */
@@ -71,7 +73,7 @@ struct study_run {
     struct sim_sense_plan sense;     /* used when the study asks for sensitivity */
     struct sim_bias_player *player;  /* one per thread */
     unsigned jobs;
-    struct sim_bias_batch batch[N_BATCHES];
+    struct sim_bias_batch batch[SIM_BIAS_BATCHES];
     uint32_t n_batches;
     uint64_t n_visits; /* target of the present round, per batch */
     bool is_new;       /* simulates histories that start new */
@@ -130,6 +132,7 @@ static void play_round(struct study_run *run)
         .places = sim_threads_places(run->jobs),
     };
 
+    sim_bias_common_reserve(&run->plan, run->study, run->n_visits);
     sim_threads_run(&work, run->jobs, 0, run->n_batches);
     for (unsigned i = 0; i < run->jobs; i++) {
         run->is_cut |= run->player[i].run.stop.order != SIM_GO_ON;
@@ -146,6 +149,7 @@ static void init_batches(struct study_run *run, struct sim_arena *arena, uint32_
     for (uint32_t i = 0; i < n; i++) {
         run->batch[i] = (struct sim_bias_batch){
             .tally = sim_arena_alloc(arena, bytes),
+            .index = i,
             .seed = run->study->seed,
             .replication = stream + i,
             .stride = n,
@@ -218,9 +222,17 @@ static uint64_t count_events(const struct study_run *run)
 /* Tunes the plan with all that the batches have learned, for n_visits of each. */
 static void tune(struct study_run *run, uint64_t n_visits)
 {
+    struct sim_bias_group before[SIM_BIAS_GROUPS];
+
+    memcpy(before, run->learned.group, run->plan.n_groups * sizeof *before);
     sim_bias_learned_clear(&run->learned);
     for (uint32_t i = 0; i < run->n_batches; i++) {
         sim_bias_learned_merge(&run->learned, run->batch[i].learned);
+    }
+    for (uint32_t g = 0; g < run->plan.n_groups; g++) {
+        if (run->learned.group[g].n == 0.0) {
+            run->learned.group[g] = before[g]; /* a common cause, not simulated here */
+        }
     }
     sim_bias_plan_learn(&run->plan, &run->learned, (double)n_visits);
 }
@@ -261,26 +273,40 @@ static bool knows_enough(const struct study_run *run, double n_tried)
                         &half_width);
     report(run, half_width, false);
     return n_tried >= MOST_PILOT ||
-           (n_tried >= PILOT_EVENTS && half_width < PILOT_PRECISION);
+           (n_tried >= PILOT_EVENTS &&
+            (half_width < PILOT_PRECISION ||
+             sim_bias_spread(&run->plan, run->study, run->batch, run->n_batches) <
+                 PILOT_SPREAD));
+}
+
+static void clear_tallies(struct study_run *run)
+{
+    for (uint32_t i = 0; i < run->n_batches; i++) {
+        memset(run->batch[i].tally, 0, sim_bias_tally_bytes(run->plan.model));
+    }
 }
 
 static void learn_rounds(struct study_run *run, struct sim_level *level)
 {
-    uint64_t n_before = 0;
     double n_tried = 0.0; /* events of excursions */
 
     for (int round = 0; round < PILOT_ROUNDS; round++) {
+        const uint64_t n_before = count_events(run);
+
         run->n_visits += round < 2 ? SIM_BIAS_VISITS : run->n_visits;
         play_round(run);
         if (is_stuck(run)) {
             return;
         }
-        const uint64_t n = count_events(run);
-        learn_round(run, level, n - n_before);
-        n_tried += (double)(n - n_before) - run->learned.total->n_main_events;
-        n_before = n;
-        if (knows_enough(run, n_tried) || is_over(run, PILOT_TIME)) {
+        const uint64_t n = count_events(run) - n_before;
+        learn_round(run, level, n);
+        n_tried += (double)n - run->learned.total->n_main_events;
+        if ((round > 0 && knows_enough(run, n_tried)) || is_over(run, PILOT_TIME)) {
             return;
+        }
+        if (round == 0) {
+            clear_tallies(
+                run); /* it was not tuned: its noise says nothing of the run */
         }
     }
 }
@@ -381,6 +407,8 @@ static void play_to_precision(struct study_run *run, double share)
             return;
         }
         run->n_visits = visits_needed(run, half_width);
+        run->plan.spread =
+            sim_bias_spread(&run->plan, run->study, run->batch, run->n_batches);
         tune(run, run->n_visits);
     }
 }
@@ -392,7 +420,7 @@ static void play_new(struct study_run *run, struct sim_arena *arena, double hori
     run->is_new = true;
     run->plan.horizon_s = horizon_s;
     sim_bias_plan_visit(&run->plan, horizon_s);
-    init_batches(run, arena, N_BATCHES, stream);
+    init_batches(run, arena, run->plan.n_batches, stream);
     init_learned(run, arena, 0);
     play_to_precision(run, 0.8);
 }
@@ -445,19 +473,23 @@ static int play_all(struct study_run *run, struct sim_arena *arena,
                     struct sim_result *result, struct sim_err *err)
 {
     const struct sim_study *study = run->study;
+    const bool is_first =
+        study->experience != NULL && study->experience->memory == NULL;
 
     learn(run, arena);
     if (run->is_busy) {
         return 0; /* sim_stop_refuse makes the error */
     }
     if (!is_stuck(run)) {
-        init_batches(run, arena, N_BATCHES, 0);
+        init_batches(run, arena, run->plan.n_batches, 0);
         init_learned(run, arena, 0);
         init_sense(run, arena);
+        sim_bias_common_open(&run->plan, study, is_first);
         if (study->learns_only) {
             run->is_cut = run->is_early = true;
         } else if (study->years > 0.0) {
-            play_to_time(run, study->years * run->plan.model->year_s / N_BATCHES);
+            play_to_time(run,
+                         study->years * run->plan.model->year_s / run->plan.n_batches);
         } else {
             play_to_precision(run, 1.0);
         }
@@ -475,6 +507,7 @@ static int play_all(struct study_run *run, struct sim_arena *arena,
     } else if (is_left(run)) {
         sim_batches_flag_all(result, SIM_BATCHES_LEFT);
     }
+    sim_bias_common_close(&run->plan, study, result);
     if (study->first_year || run->plan.model->is_absorbing) {
         play_from_new(run, arena, result);
     }

@@ -10,8 +10,11 @@
  *     recoveries   size-biased recoveries
  *     choices      makes unlikely outcomes of choices more frequent
  *     scores       adds up downtime and outages of an excursion
+ *     control      scores outages with the mean time of their repair
  *     learned      sums from pilot excursions that the plan is tuned with
  *     plan         what is biased and how strongly; tuned in pilot rounds
+ *     allocation   how many excursions begin with each group, and are followed
+ *     experience, common_causes   what one design of a comparison hands to the next
  *     estimates    estimates with intervals, and reasons to distrust them
  *
  * Words used in these files
@@ -68,14 +71,12 @@ enum sim_bias_strategy {
 
 #define SIM_DOWNTIME_BINS 256 /* 16 per factor of 10, from 1 ms to 10^13 s */
 
-/* The recovery that a strike armed: its deviation from the mean is the control variate
- * of the outage that begins with the strike (sim/biased/scores.c). */
-struct sim_bias_control {
-    uint32_t slot;
-    double at_s;   /* time of the strike; negative: none */
-    double mean_s; /* expected delay */
-    double x_s;    /* the delay drawn */
-    double ratio;  /* its likelihood ratio */
+/* When an outage begins that waits for a repair. */
+enum sim_bias_onset {
+    SIM_BIAS_LATER,   /* after the first event of the excursion, or never */
+    SIM_BIAS_AT_ONCE, /* with the first event */
+    SIM_BIAS_SPREAD,  /* with the first event, which broke something else too */
+    SIM_BIAS_ONSETS
 };
 
 /* ---- Plan ---------------------------------------------------------------------- */
@@ -84,6 +85,7 @@ struct sim_bias_plan {
     const struct sim_model *model;
     uint32_t focus;        /* service whose outages are made frequent */
     bool all_causes;       /* every cause must become precise */
+    bool has_two_phases;   /* excursions may end after their first event */
     double precision;      /* relative half-width that is asked for */
     double window_s;       /* period of the downtime budget */
     double mass;           /* -ln(1 - p): expected failures in a window */
@@ -99,6 +101,8 @@ struct sim_bias_plan {
     double *clock_share; /* failure timer -> learned share, sum 1 or all 0 */
     /* Excursions per moment by failure group; the last: per exit. */
     double copies[SIM_BIAS_GROUPS + 1];
+    /* Probability that an excursion is followed beyond its first event. */
+    double follow[SIM_BIAS_GROUPS + 1][SIM_BIAS_ONSETS];
     /* Odds of the strategies by group of the last failure, sum 1. The last row is for
      * excursions without a failure so far. */
     double odds[SIM_BIAS_GROUPS + 1][SIM_BIAS_STRATEGIES];
@@ -115,10 +119,16 @@ struct sim_bias_plan {
     uint64_t *useful_key;          /* [SIM_BIAS_USEFUL] hash of the state; 0: empty */
     uint64_t *useful;              /* sets of failure timers that lead to an outage */
     double warmup_s;
-    double visit_s;         /* measured time of a visit */
+    double visit_s; /* measured time of a visit */
+    double spread;  /* relative half-width of the visits so far; 0: not known */
+    double spent;   /* events of excursions in a visit, without the minimum numbers */
     double longest_visit_s; /* time in which the main path has enough events */
-    double moment_s;        /* healthy time between two moments */
     double horizon_s;       /* length of histories that start new, or infinity */
+    bool is_rough;          /* sim_study.is_rough */
+    uint32_t n_batches;     /* of the run */
+    bool is_common[SIM_BIAS_GROUPS + 1]; /* by first group: sim_model.common_causes */
+    struct sim_bias_common *common;     /* their kept sums; NULL: they are not shared */
+    bool keeps_common;                  /* this run simulates them for the others */
     const struct sim_sense_plan *sense; /* NULL: sensitivity is not measured */
 };
 
@@ -126,11 +136,10 @@ struct sim_bias_plan {
 void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
                         const struct sim_model *model, const struct sim_study *study);
 
-/* Number of kinds of strikes. The kind is the first group and how many services went
- * down: a short failover and a real outage need different controls. */
+/* Number of kinds of strikes: the group of the last failure, and the onset. */
 static inline uint32_t sim_bias_strikes(const struct sim_bias_plan *plan)
 {
-    return (plan->n_groups + 1) * (plan->model->n_services + 1);
+    return (plan->n_groups + 1) * SIM_BIAS_ONSETS;
 }
 
 /* ---- Tally --------------------------------------------------------------------- */
@@ -162,14 +171,22 @@ size_t sim_bias_tally_bytes(const struct sim_model *model);
 
 /* ---- What is learned ------------------------------------------------------------- */
 
+/* Sums over what follows the first event, as if all were followed. Doubles only. */
+struct sim_bias_rest {
+    double n;      /* excursions that were followed */
+    double score2; /* squares of the score that the control variate did not know */
+    double events; /* the cost */
+};
+
 /* Sums over the pilot excursions of one failure group. Doubles only. */
 struct sim_bias_group {
     /* By group of the last failure. */
     double odds_credit[SIM_BIAS_STRATEGIES];
+    double credit;      /* scores after its failures, unless they were the first */
     double heal_time;   /* weighted time from failure until healthy */
     double heal_weight; /* sum of the weights in heal_time */
-    /* By first group. Scores are multiplied by the excursions of the group per moment,
-     * so they do not depend on this number. */
+    /* By first group. Scores are per second of a visit, for one excursion per moment
+     * that is followed: they do not depend on the plan. */
     double all;                      /* downtime (losses in an absorbing model) */
     double all2;                     /* squares */
     double score[SIM_BATCH_CAUSES];  /* by cause */
@@ -178,22 +195,22 @@ struct sim_bias_group {
     double over2;                    /* squares */
     /* Excursions with an outage: weighted time in which the focus service was up. */
     double up_s;
+    double outages; /* of all services */
     double n;
-    double hits;
-    double events; /* events simulated: the cost */
+    double hits; /* among those that were followed */
+    struct sim_bias_rest rest[SIM_BIAS_ONSETS];
 };
 
 /* Sums for the regression of downtime on the control variate. Doubles only. */
 struct sim_bias_regression {
     double n;
-    double x;  /* control variate */
-    double x2; /* squares */
-    double x4; /* squares of squares */
-    struct {
-        double y;  /* downtime of a service */
-        double y2; /* squares */
-        double xy; /* products */
-    } service[SIM_MAX_SERVICES];
+    double x;      /* control variate */
+    double x2;     /* squares */
+    double x4;     /* squares of squares */
+    double y;      /* downtime of the service */
+    double y2;     /* squares */
+    double xy;     /* products */
+    double repair; /* weighted repair times */
 };
 
 /* Sums over all pilot excursions. Doubles only. */
@@ -201,19 +218,19 @@ struct sim_bias_totals {
     double n_visits;
     double n_exits;       /* exits on the main path */
     double n_main_events; /* events on the main path, warm-up included */
-    double time_s;        /* length of the main path, warm-up included */
+    double time_s;        /* measured time of the visits */
     double hit_score;     /* scores of excursions with an outage */
-    double hit_weight;    /* the same, each divided by the downtime */
+    double brief_s;       /* weighted downtime that was a small part of its excursion */
+    double hit_weight;    /* hit_score, each divided by the downtime */
 };
 
 struct sim_bias_learned {
     size_t n_sums;
-    double *sums; /* one array that holds total, group, size_credit and clock_credit */
+    double *sums; /* one array that holds total, group, strike and size_credit */
     struct sim_bias_totals *total;
     struct sim_bias_group *group; /* [n_groups + 1], the last: without a failure */
-    struct sim_bias_regression *strike; /* [sim_bias_strikes] */
+    struct sim_bias_regression *strike; /* [sim_bias_strikes][n_services] */
     struct sim_size_mix *size_credit;   /* [n_slots] */
-    double *clock_credit;               /* [n_clocks] */
 
     /* States kept to find the failures that lead to an outage from there. */
     uint32_t most_samples;
@@ -243,8 +260,12 @@ const uint64_t *sim_bias_useful(const struct sim_bias_plan *plan, uint64_t key);
 void sim_bias_plan_pace(struct sim_bias_plan *plan, double events_per_s);
 /* Sets the measured time of a visit. */
 void sim_bias_plan_visit(struct sim_bias_plan *plan, double visit_s);
-/* Downtime of outages that begin with this group and may not have been seen yet. */
-double sim_bias_unseen_s(const struct sim_bias_group *group);
+/* Downtime of outages that begin with this group and may not have been seen yet.
+ * brief_share: the part of all downtime that is in sim_bias_totals.brief_s. */
+double sim_bias_unseen_s(const struct sim_bias_group *group, double brief_share);
+/* Sets how many excursions begin and are followed, for batches of n_visits visits. */
+void sim_bias_allocate(struct sim_bias_plan *plan,
+                       const struct sim_bias_learned *learned, double n_visits);
 /* Tunes the plan with these sums, for batches of n_visits visits in all. */
 void sim_bias_plan_learn(struct sim_bias_plan *plan,
                          const struct sim_bias_learned *learned, double n_visits);
@@ -265,14 +286,19 @@ bool sim_bias_recall(const struct sim_experience *experience,
 struct sim_bias_batch {
     struct sim_bias_tally *tally;
     struct sim_bias_learned *learned;
+    struct sim_bias_tally *common; /* common causes of the present visit, or NULL */
+    uint32_t index;
     double *sense; /* [plan->sense->n_sums], or NULL */
     uint64_t seed;
     uint64_t replication; /* number of the next history; no two batches share one */
     uint64_t stride;      /* difference between the numbers of its histories */
     uint64_t n_visits;
     uint64_t next_branch;
-    double moment_in_s;              /* healthy time until the next moment */
+    double exit_weight; /* length of a visit over the time in which exits count */
+    double moment_s;    /* healthy time between two moments of this visit */
+    double moment_in_s; /* healthy time until the next moment */
     double due[SIM_BIAS_GROUPS + 1]; /* excursions due, by first group */
+    double follow_due[SIM_BIAS_GROUPS + 1][SIM_BIAS_ONSETS]; /* 1: follow the next */
     double even[SIM_BIAS_GROUPS + 1][SIM_BIAS_EVEN]; /* see sim_bias_even_draw */
     bool is_started;
     bool is_stuck; /* the system never becomes healthy, or no event is due */
@@ -282,11 +308,33 @@ struct sim_bias_batch {
 /* ---- Path ---------------------------------------------------------------------- */
 
 struct sim_bias_step {
-    double at_s; /* time of the failure */
+    double at_s;  /* time of the failure */
+    double score; /* of the focus service before it: no merit of this failure */
     uint32_t ix; /* failure timer; UINT32_MAX: the excursion began with another event */
     uint32_t group; /* its row in the plan's odds */
     /* Posterior odds of the strategies in the segment that follows. */
     double credit[SIM_BIAS_STRATEGIES];
+};
+
+/* The repair that the last strike armed. */
+struct sim_bias_repair {
+    double at_s;     /* time of the strike; negative: none */
+    double ends_s;   /* time at which the repair ends */
+    double mean_s;   /* expected delay */
+    double ratio;    /* likelihood ratio of all repairs that the strike armed */
+    bool has_spread; /* its cause is not that of the strike */
+};
+
+/* The outage of a path that has a control variate (sim/biased/control.c). */
+struct sim_bias_control {
+    uint64_t down;      /* its services; 0: there is no such outage */
+    uint32_t strike;    /* kind of strike */
+    const double *beta; /* by service */
+    double began_s;
+    double ends_s;    /* time at which its repair ends */
+    double mean_s;    /* weighted mean of the repair time */
+    double surplus_s; /* mean_s less the weighted repair time: 0 on average */
+    double share[SIM_BATCH_CAUSES]; /* blame when it began */
 };
 
 struct sim_bias_path {
@@ -312,20 +360,24 @@ struct sim_bias_path {
     uint32_t n_old_draws;   /* of them, made before the present event */
     const uint64_t *useful; /* failure timers that lead to an outage, or NULL */
     struct sim_bias_control control;
-    double surplus;  /* weighted value of the control variate, mean 0 */
-    uint32_t strike; /* kind of strike, when surplus is not 0 */
+    struct sim_bias_repair repair;
+    enum sim_bias_onset onset;
+    double follow; /* probability that it is followed beyond its first event */
+    bool is_followed;
     struct sim_meter meter;
     uint64_t hit; /* services that had an outage */
     uint64_t n_events;
     double score[SIM_MAX_SERVICES];       /* weighted downtime or losses */
     double cause_score[SIM_BATCH_CAUSES]; /* of the focus service, by cause */
-    double over; /* weight at the end, when the focus service exceeds its budget */
+    double over;    /* weight at the end, when the focus service exceeds its budget */
+    double outages; /* weighted number, of all services */
     double first_hit_s[SIM_MAX_SERVICES];
     double downtime_s[SIM_MAX_SERVICES];
     struct sim_bias_step step[SIM_BIAS_TRACE];
     struct {
         uint32_t slot;
         double ratio;
+        double score; /* of the focus service before the draw */
         struct sim_size_mix credit;
     } draw[SIM_BIAS_DRAWS];
     struct sim_sense_trail trail; /* used when batch->sense is set */
@@ -362,7 +414,8 @@ struct sim_bias_player {
     struct sim_world *world;  /* state of the excursion */
     struct sim_bias_path path;
     struct sim_bias_clocks clocks;
-    struct sim_bias_batch *batch; /* batch that scores are added to */
+    struct sim_bias_batch *batch; /* batch of the present visit */
+    struct sim_bias_tally *tally; /* scores of the present excursion are added here */
     /* At the present moment: hazards of the failures that can begin an excursion, by
      * failure timer and by group. */
     double *first_hazard; /* [n_clocks] */
@@ -385,8 +438,7 @@ void sim_bias_player_release(struct sim_bias_player *player);
 
 /* Simulates one excursion from player->before. It begins at time_s with a failure of
  * this group, or (the last group) with the event `slot`. `weight` is the expected
- * number of such events that it stands for. Adds the scores to the tally of
- * player->batch. */
+ * number of such events that it stands for. Adds the scores to player->tally. */
 void sim_bias_play(struct sim_bias_player *player, uint32_t group, uint32_t slot,
                    double time_s, double weight);
 
@@ -409,12 +461,12 @@ uint32_t sim_bias_choose(struct sim_bias_player *player, uint32_t choice, uint32
 
 /* Sets the downtime budget; negative: none. */
 void sim_bias_set_budget(struct sim_bias_player *player, double budget_s);
+/* Adds weighted downtime to service s, with these shares of the causes. */
+void sim_bias_score_down(struct sim_bias_player *player, uint32_t s,
+                         const double *share, double weighted_s);
 /* Adds delay_s in the present state to the scores. Call before the state changes, but
  * with the weight after the event that ends this time. */
 void sim_bias_score_time(struct sim_bias_player *player, double delay_s);
-/* Call when firing slot path.fired armed `slot`, a recovery. */
-void sim_bias_note_recovery(struct sim_bias_player *player, uint32_t slot,
-                            double mean_s, double ratio);
 /* Call after `slot` fired. Updates which services are down. Ends the bias at the first
  * outage of the focus service. */
 void sim_bias_note_changes(struct sim_bias_player *player, uint32_t slot);
@@ -427,6 +479,18 @@ void sim_bias_sense_changes(struct sim_bias_player *player, bool was_down);
 /* Adds the scores that are known only at the end of an excursion, with its final
  * weight. */
 void sim_bias_score_end(struct sim_bias_player *player, double weight);
+
+/* ---- Control variate ---- */
+
+/* Call when firing slot path.fired armed `slot`, a recovery. */
+void sim_bias_note_recovery(struct sim_bias_player *player, uint32_t slot,
+                            double mean_s, double ratio);
+/* Call when an outage of the focus service has begun on a biased path. */
+void sim_bias_control_begin(struct sim_bias_player *player);
+/* Downtime still to come that the control variate has scored already. */
+double sim_bias_control_known_s(const struct sim_bias_player *player);
+/* Call before Russian roulette multiplies the weight by this factor (0: it ends). */
+void sim_bias_control_reweigh(struct sim_bias_player *player, double factor);
 
 /* ---- Learning from a path (in pilot rounds) ---- */
 
@@ -506,6 +570,9 @@ void sim_bias_fill_windows(struct sim_result *result, const struct sim_batches *
  * very many outages. */
 struct sim_estimate sim_bias_met_share(const struct sim_batches *view, double budget_s,
                                        double window_s);
+/* Relative half-width from the spread of the batches alone, without any allowance. */
+double sim_bias_spread(const struct sim_bias_plan *plan, const struct sim_study *study,
+                       const struct sim_bias_batch *batch, uint32_t n);
 /* True when the estimates are precise enough to stop. Sets *half_width, the relative
  * half-width reached. */
 bool sim_bias_is_precise(const struct sim_bias_plan *plan,

@@ -11,9 +11,9 @@
  *     A lower mean is normal while large weights have not occurred yet. A higher one
  *     shows a mistake in the program.
  *
- * Every interval also allows for long outages that were not seen (sim_bias_unseen_s). A
- * design that is down for a second many times a year has most of its downtime in one
- * outage of days in a century.
+ * The upper end of every interval also allows for long outages that were not seen
+ * (sim_bias_unseen_s). A design that is down for a second many times a year has most of
+ * its downtime in one outage of days in a century.
  *
  * An excursion that does not end within SIM_BIAS_ENDLESS events is stopped. The
  * downtime of its rest is unknown, and a longer simulation would not show it. So the
@@ -33,6 +33,12 @@
 #define EXCESS_Z   5.0
 #define SHARE_PART 0.5   /* 5 % precision: the share of good years within 10 points */
 #define NO_END     100.0 /* widens: 5 % become a factor of 150 */
+/* A run that stops when its spread looks small stops too often at a spread that is too
+ * small. Without this factor, 93.1 % of 1,080 intervals at 95 % contained the true
+ * value (tests/soak). */
+#define BY_LOOKING 1.06
+#define FAR_BELOW                                                                      \
+    (1.0 / 3.0) /* of the precision: such a run would stop at any spread */
 
 /* The sums of service s over all batches. */
 static struct sim_batches view_of(const struct sim_bias_plan *plan,
@@ -140,10 +146,14 @@ static double rare_share(const struct sim_batches *view,
                          const struct sim_bias_batch *batch)
 {
     const double seen_s = seen_down_s(view);
+    double brief_s = 0.0;
     double sum2 = 0.0;
 
     if (view->service != plan->focus || plan->model->is_absorbing || !(seen_s > 0.0)) {
         return 0.0;
+    }
+    for (uint32_t i = 0; i < view->n; i++) {
+        brief_s += batch[i].learned->total->brief_s;
     }
     for (uint32_t g = 0; g <= plan->n_groups; g++) {
         struct sim_bias_group group = {0};
@@ -151,10 +161,28 @@ static double rare_share(const struct sim_batches *view,
             group.up_s += batch[i].learned->group[g].up_s;
             group.hits += batch[i].learned->group[g].hits;
         }
-        const double share = sim_bias_unseen_s(&group) / seen_s;
+        const double share = sim_bias_unseen_s(&group, brief_s / seen_s) / seen_s;
         sum2 += share * share;
     }
     return sqrt(sum2);
+}
+
+/* What the upper side of an interval of this width lacks, to be added in quadrature. It
+ * must allow for skewed batches. It must also hold one more of the largest score: where
+ * most scores are known means, batches agree too well to show a rare further one. */
+static double upper_share(const struct sim_batches *view,
+                          const struct sim_health *health, double width)
+{
+    double down_s[SIM_BATCHES_MAX];
+
+    for (uint32_t i = 0; i < view->n; i++) {
+        down_s[i] = view->sums[i]->down_s;
+    }
+    const double upper =
+        fmax(width * sim_skew_factor(view->n, down_s, view->confidence),
+             health->largest_share);
+
+    return upper > width ? sqrt(upper * upper - width * width) : 0.0;
 }
 
 static struct sim_belief judge(const struct sim_batches *view,
@@ -167,11 +195,12 @@ static struct sim_belief judge(const struct sim_batches *view,
         return belief;
     }
     const double tail = unseen_share(&belief.health);
-    const double unseen = hypot(tail, rare_share(view, plan, batch));
     const struct sim_estimate e = sim_batches_score(view);
-    if (unseen > 0.0 && e.value > 0.0) {
-        belief.widen *= hypot(1.0, unseen / log(e.high / e.value));
-    }
+    const double width = log(e.high / e.value);
+
+    belief.widen *= width < FAR_BELOW * plan->precision ? 1.0 : BY_LOOKING;
+    belief.unseen = hypot(fmax(tail, upper_share(view, &belief.health, width)),
+                          rare_share(view, plan, batch));
     sim_belief_doubt_few(&belief);
     if (tail > MAX_UNSEEN) {
         sim_belief_doubt_tail(&belief);
@@ -200,6 +229,18 @@ static double widen_for_endless(const struct sim_bias_batch *batch, uint32_t n)
         }
     }
     return 1.0;
+}
+
+/* Judges the sums, and makes the intervals of the view as wide as that asks for. */
+static struct sim_belief set_widths(struct sim_batches *view,
+                                    const struct sim_bias_plan *plan,
+                                    const struct sim_bias_batch *batch)
+{
+    const struct sim_belief belief = judge(view, plan, batch);
+
+    view->widen = belief.widen * widen_for_endless(batch, view->n);
+    view->unseen = belief.unseen;
+    return belief;
 }
 
 static void flag_endless(struct sim_result *result, const struct sim_bias_batch *batch,
@@ -252,10 +293,9 @@ void sim_bias_result_fill(struct sim_result *result, const struct sim_bias_plan 
     }
     for (uint32_t s = 0; s < model->n_services; s++) {
         struct sim_batches view = view_of(plan, batch, n, s, study->confidence);
-        const struct sim_belief belief = judge(&view, plan, batch);
-        view.widen = belief.widen * widen_for_endless(batch, n);
+        const struct sim_belief belief = set_widths(&view, plan, batch);
         sim_batches_fill_service(result, &view, &belief);
-        if (!model->is_absorbing) {
+        if (!model->is_absorbing && !study->is_rough) {
             sim_bias_fill_windows(result, &view);
         }
         if (plan->sense != NULL && s == plan->focus) {
@@ -271,7 +311,7 @@ void sim_bias_result_fill_new(struct sim_result *result,
 {
     for (uint32_t s = 0; s < plan->model->n_services; s++) {
         struct sim_batches view = view_of(plan, batch, n, s, result->confidence);
-        view.widen = judge(&view, plan, batch).widen * widen_for_endless(batch, n);
+        set_widths(&view, plan, batch);
         sim_batches_fill_first_year(result, &view, of_first);
     }
     flag_endless(result, batch, n);
@@ -287,11 +327,20 @@ void sim_bias_result_fill_ten(struct sim_result *result,
         struct sim_batches view = view_of(plan, batch, n, s, result->confidence);
         struct sim_service_result *service = &result->service[s];
 
-        view.widen = judge(&view, plan, batch).widen * widen_for_endless(batch, n);
+        set_widths(&view, plan, batch);
         service->prob_outage_5y = sim_batches_share(&view, of_early, ten_s);
         service->prob_outage_10y = sim_batches_share(&view, of_first, ten_s);
     }
     flag_endless(result, batch, n);
+}
+
+double sim_bias_spread(const struct sim_bias_plan *plan, const struct sim_study *study,
+                       const struct sim_bias_batch *batch, uint32_t n)
+{
+    const struct sim_batches view =
+        view_of(plan, batch, n, study->focus, study->confidence);
+
+    return sim_estimate_relative_half_width(sim_batches_score(&view));
 }
 
 bool sim_bias_is_precise(const struct sim_bias_plan *plan,
@@ -303,8 +352,8 @@ bool sim_bias_is_precise(const struct sim_bias_plan *plan,
         view_of(plan, batch, n, study->focus, study->confidence);
     const struct sim_belief belief = judge(&view, plan, batch);
     const bool is_good = sim_batches_are_precise(&view, &belief, study, half_width);
-    const struct sim_estimate met =
-        sim_bias_met_share(&view, study->budget_s, study->window_s);
+    const struct sim_estimate met = sim_bias_met_share(
+        &view, study->is_rough ? -1.0 : study->budget_s, study->window_s);
     const double share = SHARE_PART * 0.5 * (met.high - met.low);
 
     *half_width = fmax(*half_width, share);

@@ -15,7 +15,8 @@
  * weight. It returns when the service is up again and something is still broken: a lost
  * zone costs a short election first, and perhaps a quorum days later. But each return
  * without a failure multiplies the weight. So an excursion that is heavy already, say a
- * drain with several elections, stays plain.
+ * drain with several elections, stays plain. So does one whose first failure was an
+ * outage until its repair: only restarts are left.
  *
  * When the weight becomes so small that the score would not matter, the excursion
  * continues only with a certain probability, and its weight is divided by it (Russian
@@ -33,8 +34,9 @@
 
 #include "sim/core/poison.h"
 
-#define MOST_OUTAGES   3 /* after that many, an excursion is plain to its end */
-#define HEAVY          3 /* plain to its end above this likelihood ratio */
+#define MOST_OUTAGES   3   /* after that many, an excursion is plain to its end */
+#define HEAVY          3   /* plain to its end above this likelihood ratio */
+#define SHORT_STEP     0.5 /* size-biased mean, over the time until all is healthy */
 #define SURVIVAL_LEAST 0.05
 #define LIGHT          0.02 /* of a usual score; below it, Russian roulette */
 #define LONG_EVENTS    500  /* Russian roulette again after that many events */
@@ -52,6 +54,17 @@ static bool may_size(const struct sim_bias_player *player, uint32_t slot)
            player->path.is_biased && player->path.n_sized < SIM_BIAS_SIZED;
 }
 
+/* A restart or the like that is a small part of the time until all is healthy. A longer
+ * one would not bring an outage nearer, and its likelihood ratio would be noise. */
+static bool is_short_step(const struct sim_bias_player *player, uint32_t slot,
+                          const struct sim_dist *delay)
+{
+    return player->run.model->slot[slot].cause == SIM_NO_CAUSE &&
+           delay->moment2 < SHORT_STEP *
+                                player->plan->healthy_in_s[player->path.group] *
+                                delay->mean_s;
+}
+
 static void take_sized(struct sim_bias_player *player, uint32_t slot,
                        const struct sim_sized *sized)
 {
@@ -61,6 +74,7 @@ static void take_sized(struct sim_bias_player *player, uint32_t slot,
     path->n_sized += 1.0 - player->plan->size_mix[slot].share[0];
     if (path->n_draws < SIM_BIAS_DRAWS) {
         path->draw[path->n_draws].slot = slot;
+        path->draw[path->n_draws].score = path->score[player->plan->focus];
         path->draw[path->n_draws].ratio = sized->ratio;
         memcpy(path->draw[path->n_draws++].credit.share, sized->credit,
                sizeof sized->credit);
@@ -76,7 +90,8 @@ static void hook_arm(struct sim_run *run, uint32_t slot, uint32_t dist)
     if (plan->clock_of[slot] != UINT32_MAX && plan->dist_hazard[dist]) {
         player->clocks.is_current = false;
         sim_world_arm_after(run, slot, dist, HUGE_VAL);
-    } else if (may_size(player, slot) && delay->kind != SIM_DIST_DETERMINISTIC) {
+    } else if (may_size(player, slot) && delay->kind != SIM_DIST_DETERMINISTIC &&
+               !is_short_step(player, slot, delay)) {
         const struct sim_draw pick = sim_timer_draw(run, slot);
         const struct sim_sized sized = sim_sized_delay(delay, &plan->size_mix[slot],
                                                        pick, sim_timer_draw(run, slot));
@@ -158,19 +173,34 @@ void sim_bias_suspend(struct sim_bias_player *player)
 
 /* ---- Russian roulette ---- */
 
-/* Continues with this probability and divides the weight by it. False: the path
- * ends. */
+/* Ends the path, or divides its weight by its chance to go on. Returns goes_on. */
+static bool decide(struct sim_bias_player *player, bool goes_on, double chance)
+{
+    sim_bias_control_reweigh(player, goes_on ? 1.0 / chance : 0.0);
+    player->path.was_killed = !goes_on;
+    player->path.weight /= chance;
+    return goes_on;
+}
+
 static bool survives(struct sim_bias_player *player, double chance)
 {
-    struct sim_bias_path *path = &player->path;
-
     chance = fmax(chance, SURVIVAL_LEAST);
-    if (sim_draw_uniform(sim_world_draw(&player->run)) >= chance) {
-        path->was_killed = true;
-        return false;
-    }
-    path->weight /= chance;
-    return true;
+    return decide(player, sim_draw_uniform(sim_world_draw(&player->run)) < chance,
+                  chance);
+}
+
+/* After the first event: is the path followed (sim/biased/allocation.c)? Every k-th of
+ * a kind is, from a random start, so that their number adds little noise. */
+static bool is_followed(struct sim_bias_player *player)
+{
+    struct sim_bias_path *path = &player->path;
+    double *due = &player->batch->follow_due[path->first][path->onset];
+
+    path->follow = player->plan->follow[path->first][path->onset];
+    *due += path->follow;
+    path->is_followed = *due >= 1.0;
+    *due -= path->is_followed;
+    return decide(player, path->is_followed, path->follow);
 }
 
 /* True when the path continues. Its score, if an outage began now and lasted until the
@@ -179,8 +209,10 @@ static bool survives(struct sim_bias_player *player, double chance)
 static bool passes_roulette(struct sim_bias_player *player)
 {
     const struct sim_bias_plan *plan = player->plan;
-    const double lasts_s = fmax(sim_bias_last_recovery_s(&player->run), plan->hit_s);
-    const double most = player->path.weight * lasts_s;
+    const double lasts_s =
+        fmax(sim_bias_last_recovery_s(&player->run) - sim_bias_control_known_s(player),
+             plan->hit_s);
+    const double most = player->path.weight * player->path.follow * lasts_s;
     const double least = LIGHT * plan->hit_score;
 
     return most >= least || survives(player, most / least);
@@ -212,6 +244,10 @@ static void look_ahead(struct sim_bias_player *player)
 {
     const struct sim_bias_plan *plan = player->plan;
     struct sim_bias_path *path = &player->path;
+
+    if (plan->n_useful == 0 && player->batch->learned->most_samples == 0) {
+        return; /* this model is not searched */
+    }
     const uint64_t key = sim_world_hash(&player->run);
     const uint64_t *useful = sim_bias_useful(plan, key);
 
@@ -304,9 +340,11 @@ static bool bias_again(struct sim_bias_player *player)
 {
     struct sim_bias_path *path = &player->path;
     const struct sim_run *run = &player->run;
+    const bool is_repaired =
+        path->onset != SIM_BIAS_LATER && run->world->now_s >= path->control.ends_s;
 
-    if (path->n_outages++ >= MOST_OUTAGES ||
-        path->weight > HEAVY * path->start_weight ||
+    if (path->n_outages++ >= MOST_OUTAGES || is_repaired ||
+        path->weight * path->follow > HEAVY * path->start_weight ||
         run->model->is_calm(run->model->plan, run)) {
         return true;
     }
@@ -416,10 +454,10 @@ static void end_excursion(struct sim_bias_player *player)
         sim_bias_learn_end(player, weight);
     }
     tally->n_copies++;
-    tally->n_exits += path->start_weight;
+    player->tally->n_exits += path->start_weight;
     tally->n_events += path->n_events;
     for (uint32_t s = 0; s < player->run.model->n_services; s++) {
-        sim_scores_add(&tally->service[s].sums.scores, path->score[s]);
+        sim_scores_add(&player->tally->service[s].sums.scores, path->score[s]);
     }
     sim_bias_learn_copy(player);
 }
@@ -435,6 +473,9 @@ static bool leave_healthy(struct sim_bias_player *player, uint32_t slot, double 
                         player->batch->sense);
     }
     fire(player, slot, time_s);
+    if (!is_followed(player)) {
+        return false;
+    }
     if (!path->is_biased) {
         return resume(player);
     }
@@ -459,7 +500,7 @@ void sim_bias_play(struct sim_bias_player *player, uint32_t group, uint32_t slot
         .weight = weight,
         .is_biased = true,
         .first = group,
-        .control = {.at_s = -1.0},
+        .repair = {.at_s = -1.0},
     };
     if (group < plan->n_groups) {
         slot = draw_first(player, group);

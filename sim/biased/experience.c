@@ -31,7 +31,6 @@ struct sim_bias_memory {
     uint32_t focus;
     uint32_t n_services;
     uint32_t n_causes;
-    double visit_s;
     struct sim_bias_learned learned;
 };
 
@@ -45,6 +44,7 @@ void sim_experience_release(struct sim_experience *experience)
 {
     sim_arena_clear(&experience->arena);
     experience->memory = NULL;
+    experience->common = NULL;
 }
 
 static int compare_names(const void *a, const void *b)
@@ -81,7 +81,6 @@ void sim_bias_remember(struct sim_experience *experience,
         .focus = plan->focus,
         .n_services = plan->model->n_services,
         .n_causes = plan->model->n_causes,
-        .visit_s = plan->visit_s,
     };
     for (uint32_t slot = 0; slot < n_slots; slot++) {
         memory->name[slot] = (struct name){plan->model->slot[slot].id, slot};
@@ -106,7 +105,7 @@ static uint32_t find(const struct sim_bias_memory *memory, uint64_t id)
 static void recall_group(const struct sim_bias_memory *memory, uint32_t from,
                          struct sim_bias_learned *learned, uint32_t to)
 {
-    const uint32_t n = memory->n_services + 1;
+    const uint32_t n = memory->n_services * SIM_BIAS_ONSETS;
 
     learned->group[to] = memory->learned.group[from];
     memcpy(&learned->strike[to * n], &memory->learned.strike[from * n],
@@ -119,7 +118,6 @@ bool sim_bias_recall(const struct sim_experience *experience,
     const struct sim_model *model = plan->model;
     const struct sim_bias_memory *memory =
         experience != NULL ? experience->memory : NULL;
-    const double visit_s = plan->visit_s;
 
     if (memory == NULL || memory->focus != plan->focus ||
         memory->n_services != model->n_services ||
@@ -137,13 +135,10 @@ bool sim_bias_recall(const struct sim_experience *experience,
         const uint32_t clock = plan->clock_of[slot];
         const uint32_t old_clock = memory->clock_of[old];
         if (clock != UINT32_MAX && old_clock != UINT32_MAX) {
-            learned->clock_credit[clock] = memory->learned.clock_credit[old_clock];
             recall_group(memory, memory->clock_group[old_clock], learned,
                          plan->clock_group[clock]);
         }
     }
-    sim_bias_plan_visit(plan, memory->visit_s); /* scores are sums over visits */
     sim_bias_plan_learn(plan, learned, SIM_BIAS_VISITS);
-    sim_bias_plan_visit(plan, visit_s);
     return true;
 }

@@ -68,6 +68,7 @@
 #define MOST_MASS   40.0   /* most expected failures of one timer in a window */
 #define BALANCED    0.3    /* part of the shares that is always balanced */
 #define EARLY       6.0    /* SIM_BIAS_EARLY: the usual time divided by this */
+#define LONG_REPAIR 3.0    /* SIM_BIAS_USUAL: at least the last recovery over this */
 #define LATE_MASS   0.35   /* expected failures while a late segment doubles its age */
 
 static double raise_to(double hazard, double wanted)
@@ -537,7 +538,7 @@ void sim_bias_segment_open(struct sim_bias_player *player)
     path->opened_s = player->run.world->now_s;
     path->patience_s = usual_s > 0.0 ? fmax(last_s, usual_s) : HUGE_VAL;
     path->intensity[SIM_BIAS_LAST_RECOVERY] = within(plan, last_s);
-    path->intensity[SIM_BIAS_USUAL] = within(plan, usual_s);
+    path->intensity[SIM_BIAS_USUAL] = within(plan, fmax(usual_s, last_s / LONG_REPAIR));
     path->intensity[SIM_BIAS_EARLY] = within(plan, usual_s / EARLY);
 }
 
@@ -549,7 +550,10 @@ void sim_bias_note_failure(struct sim_bias_player *player, uint32_t ix, double a
     path->group = ix == UINT32_MAX ? plan->n_groups : plan->clock_group[ix];
     if (path->n_steps < SIM_BIAS_TRACE) {
         path->step[path->n_steps] =
-            (struct sim_bias_step){.at_s = at_s, .ix = ix, .group = path->group};
+            (struct sim_bias_step){.at_s = at_s,
+                                   .score = path->score[plan->focus],
+                                   .ix = ix,
+                                   .group = path->group};
     }
     path->n_steps++;
 }

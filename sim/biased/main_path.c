@@ -16,8 +16,14 @@
  * moment) failures. Neither the number of failures nor their kind adds noise, and the
  * number of excursions does not depend on how often things fail.
  *
+ * The healthy time of a visit is measured first, on a copy. So every visit has the same
+ * number of moments. With a fixed spacing, a visit would now and then lose one, and an
+ * eighth of its score with it.
+ *
  * Exits. Planned work and timers without a useful hazard cannot be forced. Excursions
  * start at every k-th of these events on the main path, from the state just before it.
+ * Drains come in campaigns, and most visits would have none. So exits count for a
+ * longer time, which begins within the warm-up.
  *
  * First year: histories of fixed length that start new. The downtime of an excursion
  * counts up to the end of the year. Its first outage counts only while the main path
@@ -31,9 +37,15 @@
 #include <string.h>
 
 #include "sim/biased/biased_internal.h"
+#include "sim/biased/common_causes.h"
 
-#define PACE_EVENTS 400  /* at least, to measure the pace */
-#define LEAST_PACE  1e-3 /* part of the simulated time that they must cover */
+#define PACE_EVENTS  1600 /* at least, to measure the pace */
+#define PACE_SKIPPED 100  /* first events, which may be those of a start */
+#define LEAST_PACE   1e-3 /* part of the simulated time that they must cover */
+#define EXIT_LEAD    0.5  /* of the shortest warm-up: exits count in its last part */
+
+/* What starts excursions in a stretch of the main path. */
+enum measured { NOTHING, EXITS, EVERYTHING };
 
 void sim_bias_player_init(struct sim_bias_player *player,
                           const struct sim_bias_plan *plan, struct sim_arena *arena)
@@ -92,10 +104,11 @@ static void start_history(struct sim_bias_player *player, struct sim_bias_batch 
     batch->next_branch = 1;
     if (!batch->is_started) {
         batch->is_started = true;
-        batch->moment_in_s =
-            player->plan->moment_s * sim_draw_uniform(sim_world_draw(run));
         for (uint32_t g = 0; g <= player->plan->n_groups; g++) {
             batch->due[g] = sim_draw_uniform(sim_world_draw(run));
+            for (int k = 0; k < SIM_BIAS_ONSETS; k++) {
+                batch->follow_due[g][k] = sim_draw_uniform(sim_world_draw(run));
+            }
             for (int i = 0; i < SIM_BIAS_EVEN; i++) {
                 batch->even[g][i] = sim_draw_uniform(sim_world_draw(run));
             }
@@ -197,8 +210,12 @@ static void play_moment(struct sim_bias_player *player, struct sim_bias_batch *b
     sim_run_bind(run, player->before);
     sim_bias_suspend(player);
     for (uint32_t g = 0; g < plan->n_groups; g++) {
-        const double weight = player->first_rate[g] * plan->moment_s / plan->copies[g];
-        for (uint32_t n = take_due(player, batch, g); n > 0 && weight > 0.0; n--) {
+        const double weight = player->first_rate[g] * batch->moment_s / plan->copies[g];
+        player->tally = sim_bias_tally_of(plan, batch, g);
+        if (player->tally == NULL || !(weight > 0.0)) {
+            continue;
+        }
+        for (uint32_t n = take_due(player, batch, g); n > 0; n--) {
             sim_bias_play(player, g, SIM_SENSE_NONE, now_s, weight);
         }
     }
@@ -215,7 +232,7 @@ static void pass_healthy(struct sim_bias_player *player, struct sim_bias_batch *
 
     while (batch->moment_in_s < left_s && run->stop.order != SIM_STOP_NOW) {
         left_s -= batch->moment_in_s;
-        batch->moment_in_s = player->plan->moment_s;
+        batch->moment_in_s = batch->moment_s;
         sim_world_advance(run, fmax(until_s - left_s, run->world->now_s));
         play_moment(player, batch);
     }
@@ -247,23 +264,27 @@ static void leave_healthy(struct sim_bias_player *player, struct sim_bias_batch 
     }
     sim_run_bind(run, player->before);
     sim_bias_suspend(player);
+    player->tally = batch->tally;
     for (; n > 0 && run->stop.order != SIM_STOP_NOW; n--) {
-        sim_bias_play(player, plan->n_groups, slot, time_s, 1.0 / copies);
+        sim_bias_play(player, plan->n_groups, slot, time_s,
+                      batch->exit_weight / copies);
     }
     end_excursions(player, batch);
 }
 
 /* The next event of the main path, with the moments before it. */
 static void play_event(struct sim_bias_player *player, struct sim_bias_batch *batch,
-                       uint32_t slot, double time_s)
+                       uint32_t slot, double time_s, enum measured what)
 {
     struct sim_run *run = &player->run;
 
-    if (!is_calm(run)) {
+    if (what == NOTHING || !is_calm(run)) {
         fire(player, batch, slot, time_s);
         return;
     }
-    pass_healthy(player, batch, time_s);
+    if (what == EVERYTHING) {
+        pass_healthy(player, batch, time_s);
+    }
     if (is_forced(player, slot)) {
         fire(player, batch, slot, time_s);
     } else {
@@ -276,7 +297,7 @@ static void play_event(struct sim_bias_player *player, struct sim_bias_batch *ba
 /* Simulates until end_s. In an absorbing model a loss starts a new history, and end_s
  * is counted on. False when the study must end or no event is due. */
 static bool play_until(struct sim_bias_player *player, struct sim_bias_batch *batch,
-                       double end_s, bool is_measured)
+                       double end_s, enum measured what)
 {
     struct sim_run *run = &player->run;
     uint32_t slot;
@@ -294,21 +315,47 @@ static bool play_until(struct sim_bias_player *player, struct sim_bias_batch *ba
         if (time_s >= end_s) {
             break;
         }
-        if (is_measured) {
-            play_event(player, batch, slot, time_s);
-        } else {
-            fire(player, batch, slot, time_s);
-        }
+        play_event(player, batch, slot, time_s, what);
     }
-    if (is_measured && is_calm(run)) {
+    if (what == EVERYTHING && is_calm(run)) {
         pass_healthy(player, batch, end_s);
     }
     sim_world_advance(run, end_s);
     return run->stop.order != SIM_STOP_NOW;
 }
 
-static void count_visit(struct sim_bias_batch *batch)
+/* The healthy time of the main path until end_s, found on a copy of it. */
+static double healthy_ahead_s(struct sim_bias_player *player,
+                              struct sim_bias_batch *batch, double end_s)
 {
+    struct sim_run *run = &player->run;
+    double healthy_s = 0.0;
+    uint32_t slot;
+    double time_s;
+
+    sim_world_copy(run, player->before, run->world);
+    sim_run_bind(run, player->before);
+    while (sim_world_next(run, &slot, &time_s) && time_s < end_s) {
+        healthy_s += is_calm(run) ? time_s - run->world->now_s : 0.0;
+        fire(player, batch, slot, time_s);
+    }
+    healthy_s += is_calm(run) ? end_s - run->world->now_s : 0.0;
+    sim_run_bind(run, player->main);
+    return healthy_s;
+}
+
+/* Spreads the moments of a visit evenly over healthy_s, from a random start. */
+static void space_moments(struct sim_bias_player *player, struct sim_bias_batch *batch,
+                          double healthy_s)
+{
+    batch->moment_s = healthy_s / SIM_BIAS_MOMENTS;
+    batch->moment_in_s =
+        batch->moment_s * sim_draw_uniform(sim_world_draw(&player->run));
+}
+
+static void count_visit(const struct sim_bias_plan *plan, struct sim_bias_batch *batch)
+{
+    batch->learned->total->time_s += plan->visit_s;
     batch->n_visits++;
     batch->learned->total->n_visits += 1.0;
 }
@@ -325,12 +372,21 @@ static void play_visit(struct sim_bias_player *player, struct sim_bias_batch *ba
     start_aged(player);
     const double warm_s =
         plan->warmup_s * (1.0 + sim_draw_uniform(sim_world_draw(run)));
-    if (!play_until(player, batch, warm_s, false)) {
+    const double lead_s = EXIT_LEAD * plan->warmup_s;
+    batch->exit_weight = plan->visit_s / (lead_s + plan->visit_s);
+    if (!play_until(player, batch, warm_s - lead_s, NOTHING) ||
+        !play_until(player, batch, run->world->now_s + lead_s, EXITS)) {
         return;
     }
-    const double begin_s = run->world->now_s;
-    if (play_until(player, batch, begin_s + plan->visit_s, true)) {
+    const double end_s = run->world->now_s + plan->visit_s;
+    const double healthy_s = run->model->is_absorbing
+                                 ? plan->visit_s
+                                 : healthy_ahead_s(player, batch, end_s);
+    space_moments(player, batch, healthy_s);
+    sim_bias_common_begin_visit(plan, batch);
+    if (play_until(player, batch, end_s, EVERYTHING)) {
         batch->tally->time_s += plan->visit_s;
+        sim_bias_common_end_visit(plan, batch, healthy_s);
     }
 }
 
@@ -351,8 +407,8 @@ double sim_bias_pace(struct sim_bias_player *player, struct sim_bias_batch *batc
             break;
         }
         fire(player, batch, slot, time_s);
-        begin_s = i < PACE_EVENTS / 4 ? time_s : begin_s;
-        n += i >= PACE_EVENTS / 4;
+        begin_s = i < PACE_SKIPPED ? time_s : begin_s;
+        n += i >= PACE_SKIPPED;
     }
     return n / fmax(run->world->now_s - begin_s, 1.0);
 }
@@ -365,7 +421,7 @@ void sim_bias_batch_play(struct sim_bias_player *player, struct sim_bias_batch *
     while (batch->n_visits < n_visits && !batch->is_stuck &&
            player->run.stop.order == SIM_GO_ON) {
         play_visit(player, batch);
-        count_visit(batch);
+        count_visit(player->plan, batch);
     }
 }
 
@@ -440,7 +496,7 @@ static void play_year(struct sim_bias_player *player, struct sim_bias_batch *bat
     player->clean = ~UINT64_C(0);
     play_beginning(player, batch, &meter);
     while (sim_world_next(run, &slot, &time_s) && time_s < horizon_s) {
-        play_event(player, batch, slot, time_s);
+        play_event(player, batch, slot, time_s, EVERYTHING);
         note_main(player, &meter, slot);
         if (is_lost(run)) {
             return;
@@ -457,9 +513,11 @@ void sim_bias_batch_play_new(struct sim_bias_player *player,
     player->batch = batch;
     while (batch->n_visits < n_visits && player->run.stop.order == SIM_GO_ON) {
         start_history(player, batch);
+        space_moments(player, batch, player->plan->horizon_s);
+        batch->exit_weight = 1.0;
         play_year(player, batch);
         batch->is_left |= player->run.stop.order == SIM_STOP_NOW;
         batch->tally->time_s += player->plan->horizon_s;
-        count_visit(batch);
+        count_visit(player->plan, batch);
     }
 }

@@ -15,20 +15,16 @@
  *     matter.
  *   - Recoveries: which ones should be longer, by the posterior odds of the
  *     size-biased components in excursions with an outage.
- *   - Excursions that begin with each group of first failures: in proportion to the
- *     spread of their scores, per square root of cost (Neyman). A part of 0.3 stays
- *     even. So a frequent direct cause and a rare combination are both estimated well
- *     in one run.
- *   - The control variate of repair times (sim/biased/scores.c): how much of it to add.
+ *   - Excursions that begin with each group (sim/biased/allocation.c).
+ *   - The control variate of repair times (sim/biased/control.c): how much to add.
  *
  * docs/performance.md says what each of them saves.
  *
  * The scores of the pilot never enter an estimate.
  *
  * Sources: Rubinstein and Kroese, "The Cross-Entropy Method", 2004 (tuning by weighted
- * maximum likelihood); Cochran, "Sampling Techniques", 5.5 (allocation).
+ * maximum likelihood).
  */
-#include <float.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -40,26 +36,17 @@
 #define LEARNED_SIZE    0.8  /* part of a size mixture that is tuned */
 #define LEAST_PLAIN     0.1  /* least share of the original distribution in it */
 #define PLAIN           0.10 /* least odds of the strategy without bias */
+#define PLAIN_EXIT      0.6  /* those odds after an exit */
 #define LEAST_ODDS      0.06 /* least odds of each other strategy */
-#define CAUSE_COUNTS    0.01 /* causes with a smaller share need not be precise */
 #define LEAST_SHAPE     0.7  /* below it, the hazard of a new part is too large */
-#define FIRST_COPIES    (0.5 / SIM_BIAS_MOMENTS) /* before anything is learned */
-#define SAFE_Z          2.4  /* half-width over standard error, with a reserve */
-#define SHARE_SLACK     4.0  /* the share of good years may be less precise */
-#define EVEN            0.3  /* part of the effort that every group gets alike */
-#define LEAST_COPIES    3.0  /* excursions in a visit that carry all the downtime */
-#define UNSEEN_PART     0.4  /* of the precision, for outages not yet seen */
-#define MOST_FOR_RARE   64.0 /* excursions in a visit to see rare outages */
-#define MOST_COPIES     4.0  /* cost of all excursions over that of the main path */
-#define COPY_COST       2.0  /* an event of an excursion, in events of the main path */
-#define COPY_EVENTS     4.0  /* cost of starting an excursion, in its events */
-#define LEAST_STRIKES   5.0  /* effective number of strikes for a regression */
-#define LEAST_EXPLAINED 0.3  /* part of the variance that a regression must explain */
-#define VISIT_EVENTS    20.0 /* cost of starting a history, in events */
+#define FIRST_COPIES    (0.25 / SIM_BIAS_MOMENTS) /* before anything is learned */
+#define LEAST_STRIKES   5.0 /* effective number of strikes for a regression */
+#define LEAST_EXPLAINED 0.3 /* part of the variance that a regression must explain */
 /* Most events of a warm-up. On the three-zone host a third of this leaves a bias of
  * 0.7 %: pods need months to reach their usual places. */
-#define WARM_EVENTS     500.0
-#define MEASURED_EVENTS 100.0 /* most events of the measured part of a visit */
+#define WARM_EVENTS       500.0
+#define ROUGH_WARM_EVENTS 150.0
+#define MEASURED_EVENTS   100.0 /* most events of the measured part of a visit */
 
 /* ---- Plan ---------------------------------------------------------------------------
  */
@@ -89,6 +76,19 @@ static void list_clocks(struct sim_bias_plan *plan, struct sim_arena *arena)
         plan->clock_group[plan->n_clocks] = g < SIM_BIAS_GROUPS ? g : g - 1;
         plan->clock_of[slot] = plan->n_clocks;
         plan->clock_slot[plan->n_clocks++] = slot;
+    }
+}
+
+/* A group is common when the causes of all its timers are. */
+static void list_common(struct sim_bias_plan *plan)
+{
+    for (uint32_t g = 0; g < plan->n_groups; g++) {
+        plan->is_common[g] = true;
+    }
+    for (uint32_t c = 0; c < plan->n_clocks; c++) {
+        const uint8_t cause = plan->model->slot[plan->clock_slot[c]].cause;
+        plan->is_common[plan->clock_group[c]] &=
+            cause < SIM_MAX_CAUSES && (plan->model->common_causes >> cause & 1) != 0;
     }
 }
 
@@ -126,6 +126,13 @@ static void list_dists(struct sim_bias_plan *plan, struct sim_arena *arena)
     }
 }
 
+/* Planned work causes short outages without any failure. Forced failures would leave
+ * few excursions to count those. */
+static double least_plain(const struct sim_bias_plan *plan, uint32_t group)
+{
+    return group == plan->n_groups ? PLAIN_EXIT : PLAIN;
+}
+
 void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
                         const struct sim_model *model, const struct sim_study *study)
 {
@@ -133,6 +140,9 @@ void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
         .model = model,
         .focus = study->focus,
         .all_causes = study->all_causes,
+        .has_two_phases = !study->all_causes,
+        .is_rough = study->is_rough,
+        .n_batches = study->is_rough ? SIM_BIAS_BATCHES / 2 : SIM_BIAS_BATCHES,
         .precision = study->precision,
         .window_s = study->window_s,
         .mass = -log1p(-FAIL_P),
@@ -140,6 +150,7 @@ void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
         .horizon_s = HUGE_VAL,
     };
     list_clocks(plan, arena);
+    list_common(plan);
     list_dists(plan, arena);
     plan->clock_share =
         sim_arena_calloc(arena, plan->n_clocks, sizeof *plan->clock_share);
@@ -150,10 +161,14 @@ void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
         }
     }
     for (uint32_t g = 0; g <= plan->n_groups; g++) {
+        const double plain = least_plain(plan, g);
         plan->copies[g] = FIRST_COPIES;
+        for (int k = 0; k < SIM_BIAS_ONSETS; k++) {
+            plan->follow[g][k] = 1.0;
+        }
         for (int k = 0; k < SIM_BIAS_STRATEGIES; k++) {
             plan->odds[g][k] =
-                k == SIM_BIAS_PLAIN ? PLAIN : (1.0 - PLAIN) / (SIM_BIAS_STRATEGIES - 1);
+                k == SIM_BIAS_PLAIN ? plain : (1.0 - plain) / (SIM_BIAS_STRATEGIES - 1);
         }
     }
     plan->beta = sim_arena_calloc(
@@ -180,19 +195,41 @@ static void share_out(double *share, const double *credit, uint32_t n)
     }
 }
 
+/* Tunes the shares of the failure timers. A few heavy excursions have nearly all the
+ * credit, and which of the nodes failed in them is chance. So the timers of a group
+ * share its credit, and the square root leaves something for the other groups. */
+static void learn_clocks(struct sim_bias_plan *plan,
+                         const struct sim_bias_learned *learned)
+{
+    double credit[SIM_BIAS_GROUPS] = {0};
+    double share[SIM_BIAS_GROUPS] = {0};
+    double n[SIM_BIAS_GROUPS] = {0};
+
+    for (uint32_t g = 0; g < plan->n_groups; g++) {
+        credit[g] = sqrt(learned->group[g].credit);
+    }
+    share_out(share, credit, plan->n_groups);
+    for (uint32_t c = 0; c < plan->n_clocks; c++) {
+        n[plan->clock_group[c]] += 1.0;
+    }
+    for (uint32_t c = 0; c < plan->n_clocks; c++) {
+        plan->clock_share[c] = share[plan->clock_group[c]] / n[plan->clock_group[c]];
+    }
+}
+
 /* Tunes the odds of the strategies after a failure of each group, and the time until
  * all is healthy. Every strategy keeps minimum odds. */
 static void learn_strategies(struct sim_bias_plan *plan,
                              const struct sim_bias_learned *learned)
 {
-    const double rest = 1.0 - PLAIN - (SIM_BIAS_STRATEGIES - 1) * LEAST_ODDS;
-
     for (uint32_t g = 0; g <= plan->n_groups; g++) {
+        const double plain = least_plain(plan, g);
+        const double rest = 1.0 - plain - (SIM_BIAS_STRATEGIES - 1) * LEAST_ODDS;
         double share[SIM_BIAS_STRATEGIES] = {0};
         share_out(share, learned->group[g].odds_credit, SIM_BIAS_STRATEGIES);
         for (int k = 0; k < SIM_BIAS_STRATEGIES && share[0] > 0.0; k++) {
             plan->odds[g][k] =
-                (k == SIM_BIAS_PLAIN ? PLAIN : LEAST_ODDS) + rest * share[k];
+                (k == SIM_BIAS_PLAIN ? plain : LEAST_ODDS) + rest * share[k];
         }
         if (learned->group[g].heal_weight > 0.0) {
             plan->healthy_in_s[g] =
@@ -227,153 +264,15 @@ static void learn_sizes(struct sim_bias_plan *plan,
     }
 }
 
-/* ---- How many excursions begin with each group ---- */
-
-/* Squared spread of the scores of a group. When every cause must become precise: their
- * sum over the causes that matter, each relative to its total. */
-static double spread2(const struct sim_bias_plan *plan,
-                      const struct sim_bias_learned *learned, uint32_t g,
-                      const double *total)
-{
-    const struct sim_bias_group *group = &learned->group[g];
-    const double mean = group->all / group->n;
-    double sum = 0.0;
-
-    if (!plan->all_causes) {
-        return fmax(group->all2 / group->n - mean * mean, 0.0);
-    }
-    for (uint32_t c = 0; c <= plan->model->n_causes; c++) {
-        const double part = group->score[c] / group->n;
-        if (total[c] > 0.0) {
-            sum += fmax(group->score2[c] / group->n - part * part, 0.0) /
-                   (total[c] * total[c]);
-        }
-    }
-    return sum;
-}
-
-/*
- * Variance of one excursion of a group, relative to what the precision allows in a
- * visit. The downtime must be precise, and so must the share of periods within the
- * downtime budget: a few long outages decide it, but they may be a small part of the
- * downtime.
- */
-static double noise2(const struct sim_bias_plan *plan,
-                     const struct sim_bias_learned *learned, uint32_t g,
-                     const double *total, double all)
-{
-    const struct sim_bias_group *group = &learned->group[g];
-    const double se = plan->precision * (plan->all_causes ? 1.0 : all) / SAFE_Z;
-    const double over_se =
-        SHARE_SLACK * plan->precision * plan->visit_s / plan->window_s / SAFE_Z;
-    const double over = group->over / group->n;
-
-    return spread2(plan, learned, g, total) / (se * se) +
-           fmax(group->over2 / group->n - over * over, 0.0) / (over_se * over_se);
-}
-
-/* Expected excursions of a group in a visit, for one excursion per moment or exit. */
-static double chances(const struct sim_bias_plan *plan,
-                      const struct sim_bias_learned *learned, uint32_t g)
-{
-    return g < plan->n_groups ? SIM_BIAS_MOMENTS
-                              : learned->total->n_exits / learned->total->n_visits;
-}
-
-/* Sums the downtime by cause; causes too small to matter become 0. */
-static double sum_causes(const struct sim_bias_plan *plan,
-                         const struct sim_bias_learned *learned, double *total)
-{
-    double all = 0.0;
-
-    for (uint32_t g = 0; g <= plan->n_groups; g++) {
-        const struct sim_bias_group *group = &learned->group[g];
-        const double scale = chances(plan, learned, g) / fmax(group->n, 1.0);
-        all += group->all * scale;
-        for (uint32_t c = 0; c <= plan->model->n_causes; c++) {
-            total[c] += group->score[c] * scale;
-        }
-    }
-    for (uint32_t c = 0; c <= plan->model->n_causes; c++) {
-        total[c] = total[c] >= CAUSE_COUNTS * all ? total[c] : 0.0;
-    }
-    return all;
-}
-
-/* What an excursion of a group costs, in events. */
-static double cost_of(const struct sim_bias_learned *learned, uint32_t g)
-{
-    return learned->group[g].events / fmax(learned->group[g].n, 1.0) + COPY_EVENTS;
-}
-
-/* Excursions of a visit, so that a rare long outage that was not seen by the first
- * checkpoint is too small to matter. */
-static double copies_for_rare(const struct sim_bias_plan *plan,
-                              const struct sim_bias_learned *learned, uint32_t g)
-{
-    const double all_s = learned->total->hit_score;
-    const double share = sim_bias_unseen_s(&learned->group[g]) / fmax(all_s, DBL_MIN);
-    const double n = learned->group[g].n * share / (UNSEEN_PART * plan->precision);
-    const double visits =
-        fmax(SIM_BIAS_BATCHES * SIM_BIAS_VISITS, learned->total->n_visits);
-
-    return plan->model->is_absorbing ? 0.0 : fmin(n / visits, MOST_FOR_RARE);
-}
-
-/*
- * Excursions of a visit, by first group: in proportion to spread / sqrt(cost) (Neyman).
- * All together they are as many as the precision needs up to the next checkpoint, after
- * n_visits of each batch. But they cost at most MOST_COPIES times what the visit costs
- * anyway: beyond that, more visits are better, because excursions of one visit depend
- * on each other. A part of the effort is even over the groups. Each group gets at least
- * one excursion in each batch, and more where it carries much of the downtime, because
- * a small spread may only be a spread not yet seen.
- */
-static void learn_copies(struct sim_bias_plan *plan,
-                         const struct sim_bias_learned *learned, double n_visits)
-{
-    double total[SIM_BATCH_CAUSES] = {0};
-    double want[SIM_BIAS_GROUPS + 1] = {0};
-    double fixed =
-        (learned->total->n_main_events / learned->total->n_visits + VISIT_EVENTS) /
-        COPY_COST;
-    double sum = 0.0;
-    double hits = 0.0;
-    const double all = sum_causes(plan, learned, total);
-
-    for (uint32_t g = 0; g <= plan->n_groups && all > 0.0; g++) {
-        const double noise = sqrt(noise2(plan, learned, g, total, all));
-        want[g] = chances(plan, learned, g) * noise / sqrt(cost_of(learned, g));
-        sum += want[g] * cost_of(learned, g);
-        fixed += cost_of(learned, g) / SIM_BIAS_VISITS;
-    }
-    const double scale =
-        fmin(sum / (SIM_BIAS_BATCHES * n_visits), MOST_COPIES * fixed / sum);
-    for (uint32_t g = 0; g <= plan->n_groups; g++) {
-        const double most = chances(plan, learned, g);
-        const double each = learned->group[g].all / fmax(learned->group[g].n, 1.0);
-        const double even = sum / cost_of(learned, g) / (plan->n_groups + 1);
-        const double n = sum > 0.0 ? fmax(want[g], EVEN * even) * scale : 0.0;
-        const double floor = all > 0.0 ? LEAST_COPIES * each * most / all : 0.0;
-        const double rare = copies_for_rare(plan, learned, g);
-        const double in_first =
-            ceil(fmax(fmax(fmax(n, floor), rare) * SIM_BIAS_VISITS, 1.0));
-        plan->copies[g] = most > 0.0 ? in_first / SIM_BIAS_VISITS / most : 1.0;
-        hits += plan->copies[g] * most * learned->group[g].hits /
-                fmax(learned->group[g].n, 1.0);
-    }
-    plan->hit_score = hits > 0.0 ? all / hits : 0.0;
-}
-
-/* Regression of the downtime of service s on the control variate, between 0 and 1. 0
+/* Regression of the downtime of a service on the control variate, between 0 and 1. 0
  * when few strikes decide it, or when it explains too little. */
-static double regress(const struct sim_bias_regression *sums, uint32_t s)
+static double regress(const struct sim_bias_regression *sums)
 {
     const double n = sums->n;
-    const double y = sums->service[s].y;
+    const double y = sums->y;
     const double xx = sums->x2 - sums->x * sums->x / n;
-    const double yy = sums->service[s].y2 - y * y / n;
-    const double xy = sums->service[s].xy - sums->x * y / n;
+    const double yy = sums->y2 - y * y / n;
+    const double xy = sums->xy - sums->x * y / n;
 
     if (sums->x2 * sums->x2 < LEAST_STRIKES * sums->x4 ||
         !(xy * xy > LEAST_EXPLAINED * xx * yy)) {
@@ -382,14 +281,24 @@ static double regress(const struct sim_bias_regression *sums, uint32_t s)
     return fmin(fmax(-xy / xx, 0.0), 1.0);
 }
 
+/* The part of the repair time that the service was down. The first strikes of a group
+ * have similar weights, so a few of them show it. */
+static double part_of_repair(const struct sim_bias_regression *sums)
+{
+    return fmin(fmax(sums->y / sums->repair, 0.0), 1.0);
+}
+
 static void learn_controls(struct sim_bias_plan *plan,
                            const struct sim_bias_learned *learned)
 {
     const uint32_t n_services = plan->model->n_services;
 
-    for (uint32_t i = 0; i < sim_bias_strikes(plan); i++) {
-        for (uint32_t s = 0; s < n_services && learned->strike[i].n > 0.0; s++) {
-            plan->beta[i * n_services + s] = regress(&learned->strike[i], s);
+    for (uint32_t i = 0; i < sim_bias_strikes(plan) * n_services; i++) {
+        const struct sim_bias_regression *sums = &learned->strike[i];
+        const bool is_later = i / n_services % SIM_BIAS_ONSETS == SIM_BIAS_LATER;
+
+        if (sums->repair > 0.0) {
+            plan->beta[i] = is_later ? regress(sums) : part_of_repair(sums);
         }
     }
 }
@@ -398,14 +307,15 @@ void sim_bias_plan_visit(struct sim_bias_plan *plan, double visit_s)
 {
     plan->hit_score *= plan->visit_s > 0.0 ? visit_s / plan->visit_s : 1.0;
     plan->visit_s = visit_s;
-    plan->moment_s = visit_s / SIM_BIAS_MOMENTS;
 }
 
 void sim_bias_plan_pace(struct sim_bias_plan *plan, double events_per_s)
 {
     const double year_s = plan->model->year_s;
 
-    plan->warmup_s = fmin(plan->warmup_s, WARM_EVENTS / events_per_s);
+    plan->warmup_s =
+        fmin(plan->warmup_s,
+             (plan->is_rough ? ROUGH_WARM_EVENTS : WARM_EVENTS) / events_per_s);
     plan->longest_visit_s = MEASURED_EVENTS / events_per_s;
     sim_bias_plan_visit(plan, fmin(year_s, plan->longest_visit_s));
 }
@@ -413,10 +323,10 @@ void sim_bias_plan_pace(struct sim_bias_plan *plan, double events_per_s)
 void sim_bias_plan_learn(struct sim_bias_plan *plan,
                          const struct sim_bias_learned *learned, double n_visits)
 {
-    share_out(plan->clock_share, learned->clock_credit, plan->n_clocks);
+    learn_clocks(plan, learned);
     learn_strategies(plan, learned);
     learn_sizes(plan, learned);
-    learn_copies(plan, learned, n_visits);
+    sim_bias_allocate(plan, learned, n_visits);
     learn_controls(plan, learned);
 }
 

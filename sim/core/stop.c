@@ -22,11 +22,12 @@
 #include "sim/core/world.h"
 #include "sim/study.h"
 
-#define GRACE       0.1 /* grace time as a fraction of the time limit */
-#define GRACE_S     0.5 /* the longest grace time; also used after a stop request */
-#define FAR_BEHIND  5   /* times study->max_events */
-#define BUSY_SHARE  1e-6
-#define BUSY_EVENTS 2000000
+#define GRACE        0.1 /* grace time as a fraction of the time limit */
+#define GRACE_S      0.5 /* the longest grace time; also used after a stop request */
+#define FAR_BEHIND   5   /* times study->max_events */
+#define FIRST_ROUNDS 3000000 /* events: the first rounds may grow faster than that */
+#define BUSY_SHARE   1e-6
+#define BUSY_EVENTS  2000000
 
 void sim_stop_init(struct sim_stop *stop, const struct sim_study *study, double share)
 {
@@ -62,7 +63,8 @@ static bool has_too_many(const struct sim_stop *stop)
 {
     const struct sim_study *study = stop->study;
 
-    return !(study->years > 0.0) && stop->n_events / FAR_BEHIND > study->max_events;
+    return !(study->years > 0.0) && stop->n_events > FIRST_ROUNDS &&
+           stop->n_events / FAR_BEHIND > study->max_events;
 }
 
 static enum sim_stop_order look(struct sim_stop *stop, const struct sim_world *world)

@@ -30,11 +30,7 @@
 
 #include "sim/measure/interval.h"
 
-/* A run that stops when its spread looks small stops too often at a spread that is too
- * small. Without this factor, 93.1 % of 1,080 intervals at 95 % contained the true
- * value (tests/soak). */
-#define BY_LOOKING 1.06
-#define MIN_ESS    100.0
+#define MIN_ESS 100.0
 /* Relative half-width that no interval goes below. Batches can agree to the last digit
  * where each of them missed the same: for example, that a system is not always healthy
  * when none of a few dozen histories shows it. */
@@ -63,6 +59,25 @@ void sim_batch_add_outage(struct sim_batch_service *sums, uint32_t cause, double
     sums->outages += weight;
     sums->n_outages++;
     sums->cause_outages[cause] += weight;
+}
+
+void sim_batch_merge(struct sim_batch_service *sums,
+                     const struct sim_batch_service *from, double factor)
+{
+    sums->down_s += factor * from->down_s;
+    sums->failed_s += factor * from->failed_s;
+    sums->outages += factor * from->outages;
+    sums->hits += factor * from->hits;
+    sums->after_s += factor * from->after_s;
+    sums->n_outages += from->n_outages;
+    for (uint32_t c = 0; c < SIM_BATCH_CAUSES; c++) {
+        sums->cause_down_s[c] += factor * from->cause_down_s[c];
+        sums->cause_outages[c] += factor * from->cause_outages[c];
+    }
+    for (uint32_t bin = 0; bin < SIM_DURATION_BINS; bin++) {
+        sums->duration[bin] += factor * from->duration[bin];
+    }
+    sim_scores_merge(&sums->scores, &from->scores, factor);
 }
 
 double sim_batch_time(const struct sim_batches *batches, uint32_t i)
@@ -130,6 +145,9 @@ static struct sim_estimate ratio(const struct sim_batches *batches, sim_batch_fn
     }
     struct sim_estimate e =
         sim_ratio_estimate(n, ys, xs, batches->confidence, batches->widen);
+    if (e.value > 0.0 && batches->unseen > 0.0) {
+        e.high = e.value * exp(hypot(log(e.high / e.value), batches->unseen));
+    }
     e.low = fmin(e.low, e.value * (1.0 - LEAST_WIDTH));
     e.high = fmax(e.high, e.value * (1.0 + LEAST_WIDTH));
     return e;
@@ -188,7 +206,7 @@ struct sim_belief sim_belief_begin(const struct sim_batches *batches)
         scores[i] = batches->sums[i]->scores;
     }
     struct sim_belief belief = {.health = sim_health_read(scores, batches->n),
-                                .widen = BY_LOOKING};
+                                .widen = 1.0};
     if (belief.health.n_hits == 0) {
         sim_belief_doubt(&belief, 1.0, "no excursion reached an outage");
     }
@@ -230,6 +248,7 @@ bool sim_batches_are_precise(const struct sim_batches *batches,
     struct sim_batches view = *batches;
 
     view.widen = belief->widen;
+    view.unseen = belief->unseen;
     const struct sim_estimate e = sim_batches_score(&view);
     *half_width = sim_estimate_relative_half_width(e);
     if (belief->is_flagged || !(*half_width <= goal)) {

@@ -39,6 +39,9 @@ void sim_batch_add_time(struct sim_batch_service *sums, const struct sim_model *
 /* Adds an outage that begins on a path of this weight and belongs to this cause. */
 void sim_batch_add_outage(struct sim_batch_service *sums, uint32_t cause,
                           double weight);
+/* Adds the sums of `from`, with all weights multiplied by a factor. */
+void sim_batch_merge(struct sim_batch_service *sums,
+                     const struct sim_batch_service *from, double factor);
 
 /* The sums of one service over all batches, and what its estimates share. Owns
  * nothing. */
@@ -48,8 +51,9 @@ struct sim_batches {
     uint32_t service;
     uint32_t cause; /* cause that estimates per cause are made for */
     double confidence;
-    double widen;                   /* factor for the width of every interval, >= 1 */
-    double n_calm;                  /* expected number of excursions */
+    double widen;  /* factor for the width of every interval, >= 1 */
+    double unseen; /* share that may be missing: it raises the upper ends */
+    double n_calm; /* expected number of excursions */
     double time_s[SIM_BATCHES_MAX]; /* length of the unweighted histories */
     const struct sim_batch_service *sums[SIM_BATCHES_MAX];
 };
@@ -78,6 +82,7 @@ struct sim_estimate sim_batches_score(const struct sim_batches *batches);
 struct sim_belief {
     struct sim_health health;
     double widen;    /* factor for the width of intervals, >= 1 */
+    double unseen;   /* share that may be missing: it raises the upper ends */
     bool is_flagged; /* not to be trusted; why[] gives the reason */
     char why[256];
 };

@@ -30,13 +30,15 @@
  */
 #include "sim/measure/diagnose.h"
 
+#include <gsl/gsl_statistics_double.h>
 #include <math.h>
 
 #include "sim/check.h"
 #include "sim/core/sort.h"
 #include "sim/measure/interval.h"
 
-#define MAX_POOL (SIM_TOP_SCORES * 64)
+#define MOST_SKEW_FACTOR 2.0
+#define MAX_POOL         (SIM_TOP_SCORES * 64)
 
 static void sift_down(double *heap, uint32_t n, uint32_t at)
 {
@@ -72,15 +74,8 @@ static void sift_up(double *heap, uint32_t at)
     }
 }
 
-void sim_scores_add(struct sim_scores *scores, double score)
+static void keep_if_large(struct sim_scores *scores, double score)
 {
-    if (!(score > 0.0)) {
-        return;
-    }
-    SIM_CHECK(isfinite(score));
-    scores->n_hits++;
-    scores->sum += score;
-    scores->sum2 += score * score;
     if (score > scores->max) {
         scores->max = score;
     }
@@ -90,6 +85,29 @@ void sim_scores_add(struct sim_scores *scores, double score)
     } else if (score > scores->top[0]) {
         scores->top[0] = score;
         sift_down(scores->top, SIM_TOP_SCORES, 0);
+    }
+}
+
+void sim_scores_add(struct sim_scores *scores, double score)
+{
+    if (!(score > 0.0)) {
+        return;
+    }
+    SIM_CHECK(isfinite(score));
+    scores->n_hits++;
+    scores->sum += score;
+    scores->sum2 += score * score;
+    keep_if_large(scores, score);
+}
+
+void sim_scores_merge(struct sim_scores *scores, const struct sim_scores *from,
+                      double factor)
+{
+    scores->n_hits += from->n_hits;
+    scores->sum += factor * from->sum;
+    scores->sum2 += factor * factor * from->sum2;
+    for (uint32_t i = 0; i < from->n_top; i++) {
+        keep_if_large(scores, factor * from->top[i]);
     }
 }
 
@@ -239,4 +257,20 @@ struct sim_estimate sim_ratio_estimate(uint32_t n, const double *y, const double
     estimate.low = r / factor;
     estimate.high = r * factor;
     return estimate;
+}
+
+/* One placement of pods in ten may have most of the downtime. A run that met too few of
+ * them has a low mean and a small spread at once. Hall's cubic transformation of the t
+ * statistic corrects for that. One outlier would make it explode, so it is limited. */
+double sim_skew_factor(uint32_t n, const double *y, double confidence)
+{
+    const double a = gsl_stats_skew(y, 1, n) / (6.0 * sqrt(n));
+
+    if (!(a > 1e-6)) {
+        return 1.0;
+    }
+    const double t = sim_interval_t(confidence, n - 1.0);
+    const double upper = (1.0 - cbrt(1.0 - 6.0 * a * (t + a))) / (2.0 * a);
+
+    return fmin(fmax(upper / t, 1.0), MOST_SKEW_FACTOR);
 }

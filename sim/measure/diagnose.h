@@ -29,6 +29,9 @@ struct sim_scores {
 
 /* Adds one score. Zeros are ignored. */
 void sim_scores_add(struct sim_scores *scores, double score);
+/* Adds the scores of `from`, each multiplied by a factor > 0. */
+void sim_scores_merge(struct sim_scores *scores, const struct sim_scores *from,
+                      double factor);
 
 /* Properties of the scores of several streams together. */
 struct sim_health {
@@ -57,5 +60,9 @@ double sim_pareto_shape(const double *x, uint32_t n);
  */
 struct sim_estimate sim_ratio_estimate(uint32_t n, const double *y, const double *x,
                                        double confidence, double widen);
+
+/* Factor, 1 to 2, by which the upper side of the t interval of n batches is too short
+ * because they are skewed to the right. */
+double sim_skew_factor(uint32_t n, const double *y, double confidence);
 
 #endif

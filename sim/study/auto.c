@@ -2,9 +2,9 @@
 /*
  * Chooses the simulation method and reports why.
  *
- * A pilot simulates short plain replications. Their length is fixed, so every machine
- * makes the same choice. The pilot measures how many outages occur, how many events a
- * year costs, and how much of the time the system is healthy. Then:
+ * A pilot simulates short plain replications. Their length counts events, so every
+ * machine makes the same choice. The pilot measures how many outages occur, how many
+ * events a year costs, and how much of the time the system is healthy. Then:
  *
  *   - biased, when some failures have a hazard to raise and the system is healthy most
  *     of the time;
@@ -35,6 +35,7 @@
 #include "sim/measure/unseen.h"
 
 #define PILOT_HISTORIES 8
+#define LEAST_HISTORIES 2
 #define PILOT_YEARS     50.0 /* of each history, unless its events run out */
 #define PILOT_EVENTS    1250 /* of each history */
 #define PILOT_TIME      0.1  /* of a time limit */
@@ -42,6 +43,7 @@
 #define PILOT_OUTAGES   100 /* with fewer, their lengths are not known well enough */
 #define BIASED_EVENTS   3e5 /* biased sampling costs about as much */
 #define CALM_LEAST      0.7 /* least healthy share of time for biased sampling */
+#define CALM_SURELY     0.9 /* healthy share at which the pilot may end early */
 
 static bool has_clocks(const struct sim_model *model)
 {
@@ -102,6 +104,15 @@ static void play_history(struct sim_run *run, const struct sim_study *study, uin
     pilot->years += (past_s + run->world->now_s) / model->year_s;
 }
 
+/* True when n histories show that the others will not change the choice: far too few
+ * outages for plain simulation, and healthy enough for biased sampling. */
+static bool is_decided(const struct sim_pilot *pilot, uint64_t n, double year_s)
+{
+    return n >= LEAST_HISTORIES && pilot->has_clocks &&
+           2 * pilot->n_outages * PILOT_HISTORIES < PILOT_OUTAGES * n &&
+           pilot->calm_s >= CALM_SURELY * pilot->years * year_s;
+}
+
 struct sim_pilot sim_pilot_play(const struct sim_model *model,
                                 const struct sim_study *study)
 {
@@ -115,6 +126,9 @@ struct sim_pilot sim_pilot_play(const struct sim_model *model,
     sim_stop_init(&run.stop, study, PILOT_TIME);
     for (uint64_t i = 0; i < PILOT_HISTORIES && run.stop.order == SIM_GO_ON; i++) {
         play_history(&run, study, i, &pilot);
+        if (is_decided(&pilot, i + 1, model->year_s)) {
+            break;
+        }
     }
     pilot.unseen_s = sim_unseen_try(&run, copy);
     sim_run_unbind(&run);

@@ -10,7 +10,8 @@
  *
  * Where outages are rare, the estimates come from weighted excursions, which cannot be
  * paired. But each estimate is precise to a few per cent and the designs differ by
- * factors, so the ratio of the independent estimates is compared.
+ * factors, so the ratio of the estimates is compared. They are taken as independent:
+ * the causes that they share (sim/experience.h) add next to no noise to the downtime.
  *
  * The interval of a difference or ratio of independent estimates is built from their
  * intervals (Zou and Donner 2008, "MOVER"). For example, the lower end of a - b lies
@@ -168,7 +169,7 @@ void sim_compare(const struct sim_result *base, const struct sim_result *other,
     } else {
         compare_apart(&a->unavailability, &b->unavailability, comparison);
         snprintf(comparison->how, sizeof comparison->how,
-                 "two independent estimates (%s and %s), compared by their ratio",
+                 "two separate estimates (%s and %s), compared by their ratio",
                  base->method, other->method);
     }
     comparison->verdict = judge(comparison);

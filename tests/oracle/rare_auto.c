@@ -32,7 +32,7 @@ Test(rare_auto, common_outages_are_played_plainly)
 
 Test(rare_auto, rare_outages_are_biased)
 {
-    check("kofn-indep-3of5", "biased", "pilot: 0 outages in 254.2 years");
+    check("kofn-indep-3of5", "biased", "pilot: 0 outages in 66.24 years");
     check("crew-weibull-3of5", "biased", "outages are too rare");
 }
 

@@ -1,0 +1,270 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * How many excursions begin with each group of first failures, and how many of them are
+ * followed beyond their first event.
+ *
+ * Groups are strata. Each gets excursions in proportion to the spread of their scores,
+ * per square root of their cost (Neyman). So a frequent direct cause and a rare
+ * combination are both estimated well in one run.
+ *
+ * Often the first event decides the score: whether a zone outage hits a majority of the
+ * members. The control variate then knows the downtime (sim/biased/control.c), and the
+ * fifty events until all is healthy add little. So there are two phases, each allocated
+ * by the same rule: many excursions begin, and some of each onset are followed.
+ *
+ * All together are as many as the precision needs up to the next checkpoint. But
+ * excursions of one visit share its placement of pods. Where that matters, more visits
+ * are better than more excursions, and the effort is divided by the same rule again.
+ *
+ * A small spread may only be a spread not yet seen. So there are minimum numbers: a
+ * part of the effort is even over the groups, each group is followed in each batch, and
+ * a group gets more where it carries much downtime or may hide a rare long outage.
+ *
+ * Source: Cochran, "Sampling Techniques", 5.5 (allocation).
+ */
+#include <float.h>
+#include <math.h>
+
+#include "sim/biased/biased_internal.h"
+
+#define CAUSE_COUNTS    0.01  /* causes with a smaller share need not be precise */
+#define SAFE_Z          3.0   /* half-width over standard error, with a reserve */
+#define EVEN            0.3   /* part of the effort that every group gets alike */
+#define LEAST_COPIES    4.0   /* excursions in a visit that carry all the downtime */
+#define FOR_OUTAGES     0.2   /* over the precision: followed in a batch for outages */
+#define MOST_FOR_OTHERS 200.0 /* events of a group in a visit for the other numbers */
+#define LEAST_FOLLOW    0.1   /* least probability that an excursion is followed */
+#define ROUGH_FOLLOW    0.5  /* least followed of a group in a batch of a rough study */
+#define LEAST_KNOWN     4.0  /* followed excursions before an onset is judged */
+#define UNSEEN_PART     0.4  /* of the precision, for outages not yet seen */
+#define MOST_FOR_RARE   64.0 /* excursions in a visit to see rare outages */
+#define FIRST_FOR_RARE  4.0  /* that number before the first checkpoint */
+
+/* Cost of all excursions of a visit, over that of its main path. */
+#define LEAST_COST                                                                     \
+    0.1 /* over the precision: the pilot may have seen too little spread */
+#define FIRST_COST 3.0 /* the most, until the spread between visits is known */
+#define ROUGH_COST 1.0 /* FIRST_COST of a rough study */
+#define MOST_COST  8.0
+
+#define COPY_COST    2.0  /* an event of an excursion, in events of the main path */
+#define COPY_EVENTS  5.0  /* cost of beginning an excursion, in its events */
+#define VISIT_EVENTS 20.0 /* cost of starting a history, in events */
+
+/* What all groups are measured against. */
+struct goal {
+    const struct sim_bias_plan *plan;
+    const struct sim_bias_learned *learned;
+    double n_visits;                /* of each batch, up to the next checkpoint */
+    double all;                     /* the score of all groups */
+    double cause[SIM_BATCH_CAUSES]; /* by cause; 0: too small to matter */
+    double outages;                 /* of all groups and services */
+    double se;                      /* standard error that the score may have */
+    double over;                    /* rate of outages above the downtime budget */
+};
+
+/* The excursions that a group wants in a visit, up to a factor for all groups. */
+struct demand {
+    double begun;
+    double followed[SIM_BIAS_ONSETS]; /* begun times the probability to follow */
+    double events;                    /* cost of one excursion to its end */
+    double cost;                      /* of all that it wants */
+};
+
+static double square(double x)
+{
+    return x * x;
+}
+
+/* Expected excursions of a group in a visit, for one excursion per moment or exit. */
+static double chances(const struct goal *goal, uint32_t g)
+{
+    const struct sim_bias_totals *total = goal->learned->total;
+
+    return g < goal->plan->n_groups ? SIM_BIAS_MOMENTS
+                                    : total->n_exits / total->n_visits;
+}
+
+static struct goal goal_of(const struct sim_bias_plan *plan,
+                           const struct sim_bias_learned *learned, double n_visits)
+{
+    struct goal goal = {.plan = plan, .learned = learned, .n_visits = n_visits};
+
+    for (uint32_t g = 0; g <= plan->n_groups; g++) {
+        const struct sim_bias_group *group = &learned->group[g];
+        const double scale = chances(&goal, g) / fmax(group->n, 1.0);
+        goal.outages += group->outages * scale;
+        goal.over += group->over * scale;
+        goal.all += group->all * scale;
+        for (uint32_t c = 0; c <= plan->model->n_causes; c++) {
+            goal.cause[c] += group->score[c] * scale;
+        }
+    }
+    for (uint32_t c = 0; c <= plan->model->n_causes; c++) {
+        goal.cause[c] = goal.cause[c] >= CAUSE_COUNTS * goal.all ? goal.cause[c] : 0.0;
+    }
+    goal.se = plan->precision * goal.all / SAFE_Z;
+    return goal;
+}
+
+static double variance(double sum, double sum2, double n)
+{
+    return fmax(sum2 / n - square(sum / n), 0.0);
+}
+
+/* Variance of one excursion that is followed, over the variance that is allowed. The
+ * downtime must be precise, or each cause of it. */
+static double noise2(const struct goal *goal, const struct sim_bias_group *group)
+{
+    double sum = 0.0;
+
+    if (!goal->plan->all_causes) {
+        return variance(group->all, group->all2, group->n) / square(goal->se);
+    }
+    for (uint32_t c = 0; c <= goal->plan->model->n_causes; c++) {
+        if (goal->cause[c] > 0.0) {
+            sum += variance(group->score[c], group->score2[c], group->n) /
+                   square(goal->se * goal->cause[c] / goal->all);
+        }
+    }
+    return sum;
+}
+
+static struct demand demand_of(const struct goal *goal, uint32_t g)
+{
+    const struct sim_bias_group *group = &goal->learned->group[g];
+    struct demand d = {.events = COPY_EVENTS};
+
+    if (!(group->n > 0.0 && goal->all > 0.0)) {
+        return d;
+    }
+    const double whole2 = noise2(goal, group);
+    double first2 = goal->plan->has_two_phases ? whole2 : 0.0;
+
+    for (int k = 0; k < SIM_BIAS_ONSETS; k++) {
+        const struct sim_bias_rest *rest = &group->rest[k];
+        const double rest2 = rest->score2 / square(goal->se);
+
+        first2 -= rest2 / group->n;
+        d.events += rest->events / group->n;
+        d.followed[k] = goal->plan->has_two_phases && rest->n >= LEAST_KNOWN
+                            ? chances(goal, g) * sqrt(rest2 / rest->events)
+                            : HUGE_VAL;
+    }
+    d.begun = chances(goal, g) * sqrt(fmax(whole2 / d.events, first2 / COPY_EVENTS));
+    d.cost = d.begun * COPY_EVENTS;
+    for (int k = 0; k < SIM_BIAS_ONSETS; k++) {
+        d.cost += fmin(d.followed[k], d.begun) * group->rest[k].events / group->n;
+    }
+    return d;
+}
+
+/* Excursions to follow in a visit, so that a rare long outage that was not seen by the
+ * next checkpoint is too small to matter. */
+static double followed_for_rare(const struct goal *goal, uint32_t g)
+{
+    const struct sim_bias_group *group = &goal->learned->group[g];
+    const double all_s = goal->all * goal->learned->total->time_s;
+
+    if (goal->plan->model->is_absorbing || !(all_s > 0.0)) {
+        return 0.0;
+    }
+    double n = 0.0;
+    for (int k = 0; k < SIM_BIAS_ONSETS; k++) {
+        n += group->rest[k].n;
+    }
+    n *= sim_bias_unseen_s(group, goal->learned->total->brief_s / all_s) / all_s /
+         (UNSEEN_PART * goal->plan->precision);
+    /* One heavy excursion of the pilot must not make the first round long. */
+    return fmin(n / (goal->plan->n_batches * goal->n_visits),
+                fmin(FIRST_FOR_RARE * square(goal->n_visits), MOST_FOR_RARE));
+}
+
+/* The share of a group in a sum over all groups. */
+static double share_of(const struct goal *goal, uint32_t g, double sum, double of_all)
+{
+    return sum > 0.0 && of_all > 0.0
+               ? chances(goal, g) * sum / goal->learned->group[g].n / of_all
+               : 0.0;
+}
+
+/* Excursions to follow in a batch, for the other numbers of the result. A few long
+ * outages decide the share of periods within the downtime budget. Many short ones
+ * decide the number of outages and the other services. Both may be little of the
+ * downtime. */
+static double followed_for_others(const struct goal *goal, uint32_t g, double events)
+{
+    const struct sim_bias_plan *plan = goal->plan;
+    const struct sim_bias_group *group = &goal->learned->group[g];
+    const double se = plan->precision * fmax(1.0 / plan->window_s, goal->over) / SAFE_Z;
+    const double for_long = square(chances(goal, g) / se) * group->over2 /
+                            fmax(group->n, 1.0) / plan->n_batches;
+    const double for_short = FOR_OUTAGES / plan->precision *
+                             share_of(goal, g, group->outages, goal->outages);
+    const double most = MOST_FOR_OTHERS / events * goal->n_visits;
+
+    return plan->is_rough ? ROUGH_FOLLOW
+                          : fmax(fmin(fmax(for_long, for_short), most), 1.0);
+}
+
+/* Gives a group `scale` times its demand, and at least even_cost. A whole number begins
+ * in each visit: a fraction would add noise. */
+static void grant(struct sim_bias_plan *plan, const struct goal *goal, uint32_t g,
+                  double scale, double even_cost)
+{
+    const struct sim_bias_group *group = &goal->learned->group[g];
+    const struct demand d = demand_of(goal, g);
+    const double most = chances(goal, g);
+    const double share = share_of(goal, g, group->all, goal->all);
+    const double least = fmax(fmax(even_cost / d.events, followed_for_rare(goal, g)),
+                              followed_for_others(goal, g, d.events) / goal->n_visits);
+    const double begun = ceil(fmax(fmax(scale * d.begun, LEAST_COPIES * share), least));
+
+    plan->copies[g] = most > 0.0 ? begun / most : 1.0;
+    for (int k = 0; k < SIM_BIAS_ONSETS; k++) {
+        const double p = fmax(scale * d.followed[k], least) / begun;
+        plan->follow[g][k] = scale > 0.0 ? fmin(fmax(p, LEAST_FOLLOW), 1.0) : 1.0;
+    }
+}
+
+/* Events of excursions in a visit. With x events their variance is cost^2 / x. What the
+ * batches show beyond that lies between the visits, and only more visits reduce it. */
+static double effort(const struct goal *goal, double cost, double fixed)
+{
+    const struct sim_bias_plan *plan = goal->plan;
+    const double needed = square(cost) / (plan->n_batches * goal->n_visits);
+    double best = (plan->is_rough ? ROUGH_COST : FIRST_COST) * fixed;
+
+    if (plan->spread > 0.0 && isfinite(plan->spread) && plan->spent > 0.0) {
+        const double seen = square(0.5 * plan->spread * SAFE_Z / plan->precision) *
+                            goal->learned->total->n_visits;
+        const double between = fmax(seen - square(cost) / plan->spent, DBL_MIN);
+
+        best = fmin(fmax(cost * sqrt(fixed / between), ROUGH_COST * fixed),
+                    MOST_COST * fixed);
+    }
+    return fmin(fmax(needed, LEAST_COST / plan->precision * fixed), best);
+}
+
+void sim_bias_allocate(struct sim_bias_plan *plan,
+                       const struct sim_bias_learned *learned, double n_visits)
+{
+    const struct goal goal = goal_of(plan, learned, n_visits);
+    const double fixed =
+        (learned->total->n_main_events / learned->total->n_visits + VISIT_EVENTS) /
+        COPY_COST;
+    double cost = 0.0;
+    double hits = 0.0;
+
+    for (uint32_t g = 0; g <= plan->n_groups; g++) {
+        cost += demand_of(&goal, g).cost;
+    }
+    plan->spent = effort(&goal, cost, fixed);
+    const double scale = cost > 0.0 ? plan->spent / cost : 0.0;
+    for (uint32_t g = 0; g <= plan->n_groups; g++) {
+        const struct sim_bias_group *group = &learned->group[g];
+        grant(plan, &goal, g, scale, EVEN * scale * cost / (plan->n_groups + 1));
+        hits += plan->copies[g] * chances(&goal, g) * group->hits / fmax(group->n, 1.0);
+    }
+    plan->hit_score = hits > 0.0 ? goal.all * plan->visit_s / hits : 0.0;
+}
