@@ -50,7 +50,7 @@ HEADERS    := $(call find,sim models plots cli tests,*.h)
 DEF_FILES  := $(call find,sim models plots cli,*.def)
 
 .DEFAULT_GOAL := all
-.PHONY: all lib help deps deps-check demo test check soak validation settings \
+.PHONY: all lib help deps deps-check demo test check soak validation references settings \
         bench fuzz mutation long-tests layers shape outputs \
         format format-check tidy tidy-files shellcheck cppcheck test-unit test-rows test-cli \
         test-library test-san test-tsan install clean
@@ -196,18 +196,11 @@ test-library: $(B)/two_of_three
 test-cli: $(B)/nines $(B)/problem
 	@NINES="$(CURDIR)/$(B)/nines" PROBLEM="$(CURDIR)/$(B)/problem" bats --jobs 1 tests/cli
 
-# The long statistical test; SOAK_SEEDS and SOAK_TRAPS make it shorter or longer.
-SOAK_SEEDS ?= 200
-SOAK_TRAPS ?= 10
-SOAK_LONGEST ?= 10
-SOAK_DESIGNS ?= 200
-SOAK_PLAIN   ?= 60
-SOAK_IDLE    ?= 1
-SOAK_INPUTS  ?= 1
-SOAK_PLANS   ?= 1
-SOAK_PUBLISHED ?= 1
-SOAK_ARGS = $(SOAK_SEEDS) $(SOAK_TRAPS) $(SOAK_LONGEST) $(SOAK_DESIGNS) $(SOAK_PLAIN) \
-            $(SOAK_IDLE) $(SOAK_INPUTS) $(SOAK_PLANS) $(SOAK_PUBLISHED)
+# The long statistical test. Shorter: make soak SOAK_SEEDS=100 SOAK_PARTS=designs
+SOAK_SEEDS ?= 1000
+SOAK_PARTS ?= exact traps small drills designs idle inputs plans published
+SOAK = failed=0; for part in $(SOAK_PARTS); do $(B)/soak $$part $(SOAK_SEEDS) || failed=1; done; \
+       echo; [ $$failed = 0 ] && echo 'Every row passes.' || { echo '**Some rows fail.**'; false; }
 
 $(B)/soak: $(patsubst %.c,$(B)/%.o,$(wildcard tests/soak/*.c)) \
            $(addprefix $(B)/tests/support/,problem.o idle_cases.o drill_timing.o samples.o \
@@ -219,12 +212,15 @@ $(B)/soak: $(patsubst %.c,$(B)/%.o,$(wildcard tests/soak/*.c)) \
 # What takes too long to be run for each change must at least be built.
 long-tests: $(B)/soak $(B)/bench
 
-soak: $(B)/soak ## long statistical tests: coverage over 200 seeds, traps at three budgets
-	@$(B)/soak $(SOAK_ARGS)
+soak: $(B)/soak ## long statistical tests: coverage over 1,000 seeds (3 CPU hours)
+	@$(SOAK)
 
 validation: $(B)/soak ## the same, written to docs/validation.md
-	@$(B)/soak $(SOAK_ARGS) > $(B)/validation.md; held=$$?; \
+	@{ $(SOAK); } > $(B)/validation.md; held=$$?; \
 	  cp $(B)/validation.md docs/validation.md; exit $$held
+
+references: $(B)/soak ## the plain runs that the soak compares with; after a change of the model
+	@$(B)/soak references > $(B)/designs.tsv && cp $(B)/designs.tsv tests/data/plain/
 
 settings: build/nines ## measure what each setting changes, for docs/settings.md (10 min)
 	@tests/bench/settings.py > $(B)/settings.md && cp $(B)/settings.md docs/settings.md

@@ -11,7 +11,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 rounds=${ROUNDS:-3}
-seeds=${SEEDS:-20}
+seeds=${SEEDS:-200}
 most=${MOST:-60}
 if git diff --quiet HEAD; then since=${SINCE:-HEAD~1}; else since=${SINCE:-HEAD}; fi
 since=$(git rev-parse --short "$since")
@@ -78,15 +78,16 @@ show() {
     }'
 }
 
-# The dearest of some seeds: an answer must not depend on luck.
-worst_seed() {
-    local seed worst=0 spent
+# over_seeds ARG...: the mean and the dearest of many seeds, for this program alone.
+over_seeds() {
+    local seed
     for ((seed = 1; seed <= seeds; seed++)); do
-        spent=$(cpu build/nines run -f "$designs/guide-complete.yaml" -f "$nine" -j 1 \
-            --reproducible --seed "$seed")
-        worst=$(printf '%s\n%s\n' "$worst" "$spent" | sort -g | tail -1)
-    done
-    printf '%-46s %8s %8.2f\n' "  the dearest of $seeds seeds" "" "${worst% over}"
+        cpu build/nines "$@" --seed "$seed"
+    done | awk '{ sum += $1; most = $1 > most ? $1 : most }
+        END {
+            printf "%-46s %8s %8.2f\n", "  mean of " NR " seeds", "", sum / NR
+            printf "%-46s %8s %8.2f\n", "  the dearest of them", "", most
+        }'
 }
 
 # Milliseconds until the first line is on a terminal.
@@ -105,13 +106,15 @@ PY
 
 run=(run -f "$designs/guide-complete.yaml" -j 1 --reproducible)
 printf '%-46s %8s %8s %8s\n' "CPU s of an answer, one thread" "$since" now "faster"
-row "run, the guide's design, 9 nodes" "${run[@]}" -f "$nine"
-worst_seed
-row "  999 nodes" "${run[@]}" -f "$thousand"
-row "  4 998 nodes" "${run[@]}" -f "$many"
+for format in json table; do # a table also prices the mistakes in the design
+    row "run -o $format, the guide's design, 9 nodes" "${run[@]}" -o $format -f "$nine"
+    over_seeds "${run[@]}" -o $format -f "$nine"
+    row "  999 nodes" "${run[@]}" -o $format -f "$thousand"
+    row "  4 998 nodes" "${run[@]}" -o $format -f "$many"
+done
 row "run, single replica, 9 nodes" run -f "$designs/single-replica.yaml" -f "$nine" \
     -j 1 --reproducible
-row "compare --replicas 3,5,7" compare -f "$designs/guide-complete.yaml" -f "$nine" \
+row "compare --replicas 3,5,7, to 2 %" compare -f "$designs/guide-complete.yaml" -f "$nine" \
     --replicas 3,5,7 -j 1 --reproducible
 row "loading a design (show)" show -f "$designs/guide-complete.yaml" -f "$nine"
 printf '%-46s %8s %8s ms\n' "first line of run on a terminal, 999 nodes" \

@@ -96,7 +96,7 @@ static bool report(const struct idle_case *of, double years)
     return holds;
 }
 
-bool soak_idle_nodes(double effort)
+bool soak_idle_nodes(void)
 {
     bool all_hold = true;
 
@@ -113,7 +113,7 @@ bool soak_idle_nodes(double effort)
         "|---|---|---|---|---|---|---|\n",
         MAX_Z);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        all_hold = report(&cases[i], cases[i].years * effort) && all_hold;
+        all_hold = report(&cases[i], cases[i].years) && all_hold;
     }
     return all_hold;
 }

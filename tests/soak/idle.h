@@ -5,8 +5,7 @@
 
 #include <stdbool.h>
 
-/* Prints a section with one row for each case; true when every row passes. `effort`
- * multiplies the simulated years. */
-bool soak_idle_nodes(double effort);
+/* Prints a section with one row for each case; true when every row passes. */
+bool soak_idle_nodes(void);
 
 #endif

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * Twelve designs of the Kubernetes model, run with many seeds by the method that `run`
- * chooses, and once by plain simulation for a long time.
+ * chooses, against long plain runs (reference_run.c). These take half an hour, so they
+ * are recorded. `make references` makes them anew when the model has changed.
  *
  * Nobody knows the exact answer here. So two questions are asked apart:
  *
- *   - Is the answer biased? The mean over all seeds must lie in the 99.9 % interval of
- *     the plain run, widened by three standard errors of the mean: 1.2 % false alarms
- *     over all twelve rows.
+ *   - Is the answer biased? The mean over all seeds must be within 3.3 standard errors
+ *     of the plain run: 1.2 % false alarms over all twelve rows.
  *   - Do the intervals hold? They must contain the mean over all seeds as often as they
  *     claim. That mean is some thirty times more precise than one run.
  *
@@ -18,14 +18,20 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "models/analysis/target.h"
-#include "sim/study.h"
+#include "tests/soak/reference_run.h"
+#include "tests/soak/series.h"
 
-#define MAX_SETS 8
-#define D        "configs/designs/"
-#define H        "configs/hosts/"
-#define COUNT(x) (sizeof(x) / sizeof *(x))
+#define RECORDED  "tests/data/plain/designs.tsv"
+#define HISTORIES 12000
+#define MOST_Z    3.3
+#define MAX_SETS  8
+#define D         "configs/designs/"
+#define H         "configs/hosts/"
+#define COUNT(x)  (sizeof(x) / sizeof *(x))
 
 /* Twenty times as often as in life. */
 #define ZONES   "catalog.zone.major.rate=0.5/y"
@@ -84,31 +90,52 @@ static int load(const struct row *row, struct ha_target *target, struct sim_err 
     return ha_target_load(&request, target, err);
 }
 
-/* Plain simulation for some seconds; unknown when it fails. */
-static struct sim_estimate play_plainly(const struct sim_model *model,
-                                        double max_time_s)
+bool soak_references(void)
 {
-    struct sim_study study = sim_study_default();
-    struct sim_result result;
-    struct sim_err err = {0};
+    printf(
+        "# Plain runs of the designs in tests/soak/kube_coverage.c: make references\n"
+        "# design, unavailability of api-read, its standard error\n");
+    for (size_t i = 0; i < COUNT(rows); i++) {
+        struct ha_target target;
+        struct sim_err err = {0};
 
-    study.method = SIM_METHOD_CRUDE;
-    study.seed = 1000001;
-    study.confidence = 0.999;
-    study.precision = 0.001;
-    study.max_time_s = max_time_s;
-    study.jobs = 2;
-    if (sim_study_run(model, &study, &result, &err) != 0) {
-        return (struct sim_estimate){.is_known = false};
+        if (load(&rows[i], &target, &err) != 0) {
+            fprintf(stderr, "%s: %s\n", rows[i].label, err.message);
+            return false;
+        }
+        const struct soak_reference plain = soak_reference_run(target.model, HISTORIES);
+        printf("%s\t%.5e\t%.2e\n", rows[i].label, plain.value, plain.se);
+        ha_target_release(&target);
     }
-    const struct sim_estimate u = result.service[0].unavailability;
-    sim_result_release(&result);
-    return u;
+    return true;
 }
 
-static bool report(struct soak_series *series, const struct row *row, uint64_t seeds,
-                   double plain_s)
+/* The recorded plain run of a design; NaN when there is none. */
+static struct soak_reference recorded(const char *label)
 {
+    struct soak_reference plain = {NAN, NAN};
+    const size_t n = strlen(label);
+    FILE *file = fopen(RECORDED, "r");
+    char line[256];
+
+    if (file == NULL) {
+        return plain;
+    }
+    while (fgets(line, sizeof line, file) != NULL) {
+        if (strncmp(line, label, n) == 0 && line[n] == '\t') {
+            char *rest;
+
+            plain.value = strtod(line + n, &rest);
+            plain.se = strtod(rest, NULL);
+        }
+    }
+    fclose(file);
+    return plain;
+}
+
+static bool report(const struct row *row, uint64_t seeds)
+{
+    const struct soak_reference plain = recorded(row->label);
     struct ha_target target;
     struct sim_err err = {0};
 
@@ -116,46 +143,46 @@ static bool report(struct soak_series *series, const struct row *row, uint64_t s
         printf("| %s | %s |\n", row->label, err.message);
         return false;
     }
-    series->model = target.model;
-    series->precision = 0.05;
-    series->max_time_s = 0.0;
-    soak_play(series, seeds);
-    const double mean = soak_measure(series, seeds, 0.0).mean;
-    const struct soak_coverage c = soak_measure(series, seeds, mean);
-    const struct sim_estimate plain = play_plainly(target.model, plain_s);
-    const bool holds = soak_covers_enough(c.n_covered, seeds) && plain.is_known &&
-                       mean + 3.0 * c.se >= plain.low &&
-                       mean - 3.0 * c.se <= plain.high;
+    struct soak_series series = {.model = target.model, .precision = 0.05};
+    soak_play(&series, seeds);
+    const double mean = soak_measure(&series, seeds, 0.0).mean;
+    const struct soak_coverage c = soak_measure(&series, seeds, mean);
+    const double se = hypot(c.se, plain.se);
+    const bool holds = soak_covers_enough(c.n_covered, seeds) &&
+                       fabs(mean - plain.value) <= MOST_Z * se;
 
-    printf("| %s | %.4e ± %.1f %% | %+.1f %% ± %.1f %% | %llu | %.1f %% | %.2f s | "
-           "%.2f s | %s |\n",
-           row->label, plain.value, 50.0 * (plain.high - plain.low) / plain.value,
-           100.0 * (mean / plain.value - 1.0), 100.0 * c.se / mean,
-           (unsigned long long)c.n_covered, 100.0 * c.half_width, c.cpu_s, c.most_cpu_s,
-           holds ? "yes" : "**no**");
+    printf(
+        "| %s | %.4e | %+.2f %% ± %.2f %% | %llu | %.1f %% | %.2f s | %.2f s | %s |\n",
+        row->label, plain.value, 100.0 * (mean / plain.value - 1.0), 100.0 * se / mean,
+        (unsigned long long)c.n_covered, 100.0 * c.half_width, c.cpu_s, c.most_cpu_s,
+        holds ? "yes" : "**no**");
     ha_target_release(&target);
     return holds;
 }
 
-bool soak_designs(struct soak_series *series, uint64_t seeds, double plain_s)
+bool soak_designs(uint64_t seeds)
 {
     bool all_hold = true;
 
     printf(
         "\n## Kubernetes designs\n\n"
         "Sample designs on several hosts, each run with %llu seeds until the "
-        "half-width is 5 %%, and once by plain simulation for %g s. Rare events are "
-        "made frequent, so that plain simulation is precise too.\n\n"
-        "- Plain: its unavailability and 99.9 %% interval.\n"
-        "- Mean: of all seeds, beside the plain run, with its standard error.\n"
+        "half-width is 5 %%. Rare events are made frequent, so that plain simulation "
+        "is "
+        "precise too.\n\n"
+        "- Plain: the unavailability in %d plain histories of %d years, with control "
+        "variates (`make references`).\n"
+        "- Mean: of all seeds, against the plain run, with the standard error of that "
+        "difference. Accepted within %.1f standard errors.\n"
         "- Covering: intervals that contain the mean of all seeds. Accepted within "
         "three standard deviations of %.0f.\n"
         "- CPU: seconds of one run, and of the dearest.\n\n"
         "| design | plain | mean | covering | half-width | CPU | dearest | passes |\n"
         "|---|---|---|---|---|---|---|---|\n",
-        (unsigned long long)seeds, plain_s, 0.95 * (double)seeds);
+        (unsigned long long)seeds, HISTORIES, SOAK_REFERENCE_YEARS, MOST_Z,
+        0.95 * (double)seeds);
     for (size_t i = 0; i < COUNT(rows); i++) {
-        all_hold = report(series, &rows[i], seeds, plain_s) && all_hold;
+        all_hold = report(&rows[i], seeds) && all_hold;
     }
     return all_hold;
 }

@@ -6,10 +6,11 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "tests/soak/series.h"
+/* Prints a section with one row for each design: `seeds` runs beside a recorded plain
+ * run. True when every row passes. */
+bool soak_designs(uint64_t seeds);
 
-/* Prints a section with one row for each design: `seeds` runs beside one plain run of
- * plain_s seconds. True when every row passes. */
-bool soak_designs(struct soak_series *series, uint64_t seeds, double plain_s);
+/* Makes the plain runs anew, and prints them as tests/data/plain/designs.tsv. */
+bool soak_references(void);
 
 #endif

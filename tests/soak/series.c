@@ -40,27 +40,25 @@ static void play_one(void *context, unsigned worker, uint64_t item, unsigned pla
     }
 }
 
-static void merge_one(void *context, uint64_t item, unsigned place)
-{
-    (void)context;
-    (void)item;
-    (void)place;
-}
-
 static bool never(void *context)
 {
     (void)context;
     return false;
 }
 
-void soak_play(struct soak_series *series, uint64_t n)
+void soak_on_all_cores(void (*play)(void *, unsigned, uint64_t, unsigned),
+                       void *context, uint64_t n)
 {
     const long cores = sysconf(_SC_NPROCESSORS_ONLN);
     const unsigned jobs = cores > 1 ? (unsigned)cores : 1;
-    const struct sim_work work = {series, play_one, merge_one, never,
-                                  sim_threads_places(jobs)};
+    const struct sim_work work = {context, play, NULL, never, sim_threads_places(jobs)};
 
     sim_threads_run(&work, jobs, 0, n);
+}
+
+void soak_play(struct soak_series *series, uint64_t n)
+{
+    soak_on_all_cores(play_one, series, n);
 }
 
 bool soak_covers(const struct soak_outcome *outcome, double truth)

@@ -27,7 +27,11 @@ struct soak_series {
     struct soak_outcome outcome[SOAK_MAX_RUNS];
 };
 
-/* Runs seeds 1 to n of the series of the series. */
+/* Calls `play` for items 0 to n - 1, as in sim/core/threads.h. */
+void soak_on_all_cores(void (*play)(void *, unsigned, uint64_t, unsigned),
+                       void *context, uint64_t n);
+
+/* Runs seeds 1 to n of the series. */
 void soak_play(struct soak_series *series, uint64_t n);
 
 /* Does the interval contain the true value? */

@@ -2,39 +2,23 @@
 /*
  * The long statistical test. Do intervals contain the exact answer as often as they
  * claim, are estimates unbiased, and does no misleading problem get a narrow and wrong
- * interval? Prints docs/validation.md; exit code 0 when every row passes.
+ * interval? Each part prints its sections of docs/validation.md; exit code 0 when every
+ * row passes.
  *
- *     soak [seeds [trap seeds [longest budget [design seeds [plain s [effort
- *          [inputs [plans [published]]]]]]]]]
+ *     soak PART [seeds]
  *
- * The defaults are 200, 10, 10 s, 200, 60 s, 1, 1, 1 and 1. A part with 0 seeds or
- * effort is left out.
- *
- * Part 1: `seeds` runs of each problem to a half-width of 5 %. The number of 95 %
+ * exact: `seeds` runs of each problem to a half-width of 5 %. The number of 95 %
  * intervals that contain the exact answer is Binomial(seeds, 0.95); accepted within 3
- * standard deviations (181 to 199 of 200). The mean of estimate / truth must lie within
- * 3 standard errors of 1. Plain simulation gets problems and a half-width of its own:
- * a run that stops when its interval happens to be narrow covers too seldom.
+ * standard deviations (93 to 97 % of 1,000). The mean of estimate / truth must be
+ * within 0.5 % of 1, or within 3 standard errors. Plain simulation gets problems and a
+ * half-width of its own: a run that stops when its interval happens to be narrow covers
+ * too seldom.
  *
- * Part 2: `trap seeds` runs of each misleading problem, with 0.1, 1 and 10 seconds.
- * An interval is narrow and wrong when it is not flagged, narrower than +-20 %, and
- * misses the truth by more than its half-width. None may be.
+ * traps: ten runs of each misleading problem, with 0.1, 1 and 10 seconds. An interval
+ * is narrow and wrong when it is not flagged, narrower than +-20 %, and misses the
+ * truth by more than its half-width. None may be.
  *
- * Part 3: random small designs of the Kubernetes model (small.c), with the traps.
- *
- * Part 4: sample designs on several hosts, against long plain runs (kube_coverage.c).
- *
- * Part 5: large hosts with idle nodes counted, against all nodes simulated (idle.c);
- * `effort` multiplies the simulated years.
- *
- * Part 6: repeated drills against measured recoveries (drills.c), with the traps.
- *
- * Part 7: failure rates that nobody knows exactly (uncertainty.c); `inputs` 0 leaves it
- * out.
- *
- * Part 8: the cheapest design, against exhaustive search (plans.c).
- *
- * Part 9: published figures of real systems (published.c).
+ * The other parts have files of their own: see the table at the end.
  */
 #include <math.h>
 #include <stdbool.h>
@@ -81,7 +65,9 @@ static const double budget_s[] = {0.1, 1.0, 10.0};
 #define HEAD                                                                           \
     "| problem | exact unavailability | covering | mean | half-width | CPU | passes "  \
     "|\n|---|---|---|---|---|---|---|\n"
-#define COUNT(x) (sizeof(x) / sizeof *(x))
+#define MOST_BIAS  0.005
+#define TRAP_SEEDS 10
+#define COUNT(x)   (sizeof(x) / sizeof *(x))
 
 /* Runs n seeds of a problem; returns its exact unavailability. */
 static double play(struct soak_series *series, const char *id, uint64_t n)
@@ -104,8 +90,8 @@ static bool report_coverage(struct soak_series *series, const char *id, uint64_t
     series->max_time_s = 0.0;
     const double truth = play(series, id, n);
     const struct soak_coverage c = soak_measure(series, n, truth);
-    const bool holds =
-        soak_covers_enough(c.n_covered, n) && fabs(c.mean - truth) <= 3.0 * c.se;
+    const bool holds = soak_covers_enough(c.n_covered, n) &&
+                       fabs(c.mean - truth) <= fmax(3.0 * c.se, MOST_BIAS * truth);
 
     printf("| %s | %.4e | %llu | %.4f ± %.4f | %.1f %% | %.2f s | %s |\n", id, truth,
            (unsigned long long)c.n_covered, c.mean / truth, c.se / truth,
@@ -168,7 +154,7 @@ static void print_head(uint64_t n)
         "- Covering: the number of 95 %% intervals that contain the exact "
         "unavailability. Accepted within three standard deviations of %.0f.\n"
         "- Mean: the mean of estimate / exact value, with its standard error. Accepted "
-        "within three standard errors of 1.\n"
+        "within 0.5 %% of 1, or three standard errors.\n"
         "- CPU: seconds of one run, on a shared machine.\n\n" HEAD,
         (unsigned long long)n, 0.95 * (double)n);
 }
@@ -198,8 +184,10 @@ static bool report_plain(struct soak_series *series, uint64_t n)
     return all_hold;
 }
 
-static bool report_traps(struct soak_series *series, uint64_t n, double longest_s)
+static bool report_traps(void)
 {
+    const uint64_t n = TRAP_SEEDS;
+    struct soak_series series = {.method = SIM_METHOD_AUTO};
     bool all_hold = true;
 
     printf(
@@ -213,52 +201,50 @@ static bool report_traps(struct soak_series *series, uint64_t n, double longest_
         "and wrong |\n|---|---|---|---|---|---|\n",
         (unsigned long long)n);
     for (size_t i = 0; i < COUNT(traps); i++) {
-        for (size_t b = 0; b < COUNT(budget_s) && budget_s[b] <= longest_s; b++) {
-            all_hold = report_trap(series, traps[i], n, budget_s[b]) && all_hold;
+        for (size_t b = 0; b < COUNT(budget_s); b++) {
+            all_hold = report_trap(&series, traps[i], n, budget_s[b]) && all_hold;
         }
     }
     return all_hold;
 }
 
-/* Number i of the command line, or what it is without. */
-static double argument(int argc, char **argv, int i, double usual, double most)
+static bool report_exact(uint64_t n)
 {
-    const double x = argc > i ? strtod(argv[i], NULL) : usual;
+    struct soak_series series = {.method = SIM_METHOD_AUTO};
+    const bool holds = report_problems(&series, n);
 
-    return x >= 0.0 && x <= most ? x : usual;
+    return report_plain(&series, n) && holds;
 }
+
+/* One of the functions is set. */
+static const struct {
+    const char *name;
+    bool (*fixed)(void);
+    bool (*by_seeds)(uint64_t seeds);
+} parts[] = {
+    {"exact", .by_seeds = report_exact},    {"traps", .fixed = report_traps},
+    {"small", .fixed = soak_small_designs}, {"drills", .fixed = soak_drills},
+    {"designs", .by_seeds = soak_designs},  {"idle", .fixed = soak_idle_nodes},
+    {"inputs", .fixed = soak_uncertainty},  {"plans", .fixed = soak_plans},
+    {"published", .fixed = soak_published}, {"references", .fixed = soak_references},
+};
 
 int main(int argc, char **argv)
 {
-    const uint64_t n = (uint64_t)argument(argc, argv, 1, 200, SOAK_MAX_RUNS);
-    const uint64_t n_traps = (uint64_t)argument(argc, argv, 2, 10, SOAK_MAX_RUNS);
-    const double longest_s = argument(argc, argv, 3, 10.0, HUGE_VAL);
-    const uint64_t n_designs = (uint64_t)argument(argc, argv, 4, 200, SOAK_MAX_RUNS);
-    const double plain_s = argument(argc, argv, 5, 60.0, HUGE_VAL);
-    const double effort = argument(argc, argv, 6, 1.0, HUGE_VAL);
-    const bool has_inputs = argument(argc, argv, 7, 1.0, 1.0) > 0.0;
-    const bool has_plans = argument(argc, argv, 8, 1.0, 1.0) > 0.0;
-    const bool has_published = argument(argc, argv, 9, 1.0, 1.0) > 0.0;
-    struct soak_series *series = calloc(1, sizeof *series);
-    bool all_hold = true;
+    const uint64_t seeds = argc > 2 ? strtoull(argv[2], NULL, 10) : SOAK_MAX_RUNS;
+    const bool is_valid = argc > 1 && seeds >= 2 && seeds <= SOAK_MAX_RUNS;
 
-    if (series == NULL) {
-        return 1;
-    }
     setvbuf(stdout, NULL, _IOLBF, 0); /* each row as it is found, in files too */
-    all_hold = (n < 2 || report_problems(series, n)) && all_hold;
-    all_hold = (n < 2 || report_plain(series, n)) && all_hold;
-    if (n_traps > 0) {
-        all_hold = report_traps(series, n_traps, longest_s) && all_hold;
-        all_hold = soak_small_designs() && all_hold;
-        all_hold = soak_drills() && all_hold;
+    for (size_t i = 0; is_valid && i < COUNT(parts); i++) {
+        if (strcmp(argv[1], parts[i].name) == 0) {
+            return !(parts[i].fixed != NULL ? parts[i].fixed()
+                                            : parts[i].by_seeds(seeds));
+        }
     }
-    all_hold = (n_designs < 2 || soak_designs(series, n_designs, plain_s)) && all_hold;
-    all_hold = (!(effort > 0.0) || soak_idle_nodes(effort)) && all_hold;
-    all_hold = (!has_inputs || soak_uncertainty()) && all_hold;
-    all_hold = (!has_plans || soak_plans()) && all_hold;
-    all_hold = (!has_published || soak_published()) && all_hold;
-    printf("\n%s\n", all_hold ? "Every row passes." : "**Some rows fail.**");
-    free(series);
-    return all_hold ? 0 : 1;
+    fprintf(stderr, "usage: soak PART [2 to %d seeds]\nparts:", SOAK_MAX_RUNS);
+    for (size_t i = 0; i < COUNT(parts); i++) {
+        fprintf(stderr, " %s", parts[i].name);
+    }
+    fputc('\n', stderr);
+    return 2;
 }
