@@ -39,6 +39,7 @@
 #define SPOT_PRICE        0.35 /* part of the price on demand (providers.def) */
 #define GIBI              ((int64_t)1 << 30)
 #define DEFAULT_EPHEMERAL "100Gi"
+#define NAME_LABEL        "kubernetes.io/hostname"
 #define ZONE_LABEL        "topology.kubernetes.io/zone"
 
 /* ---- zones ---- */
@@ -246,7 +247,7 @@ static const struct ha_yaml *make_node(struct ha_host_reader *r,
     metadata = ha_tree_set_map(arena, object, "metadata");
     ha_tree_set_text(arena, metadata, "name", node->name);
     labels = ha_tree_set_map(arena, metadata, "labels");
-    ha_tree_set_text(arena, labels, "kubernetes.io/hostname", node->name);
+    ha_tree_set_text(arena, labels, NAME_LABEL, node->name);
     ha_tree_set_text(arena, labels, "kubernetes.io/os", "linux");
     ha_tree_set_text(arena, labels, "kubernetes.io/arch", "amd64");
     ha_tree_set_text(arena, labels, "topology.kubernetes.io/region",
@@ -304,11 +305,31 @@ static int add_node(struct ha_host_reader *r, const struct ha_host_node *node,
 
 /* ---- pools, nodes, objects ---- */
 
+/* The Node of a pool under another name. It shares the rest: a pool has thousands. */
+static const struct ha_yaml *renamed(struct sim_arena *arena,
+                                     const struct ha_yaml *pool,
+                                     const struct ha_yaml *like, const char *name)
+{
+    struct ha_yaml *object = ha_yaml_share_map(arena, like);
+    struct ha_yaml *metadata = ha_yaml_share_map(arena, ha_yaml_get(like, "metadata"));
+    struct ha_yaml *labels = ha_yaml_share_map(arena, ha_yaml_get(metadata, "labels"));
+    struct ha_yaml *text = ha_yaml_new_scalar(arena, name, false);
+
+    if (ha_yaml_is_null(ha_yaml_get(ha_yaml_get(pool, "labels"), NAME_LABEL))) {
+        ha_yaml_set(arena, labels, NAME_LABEL, text);
+    }
+    ha_yaml_set(arena, metadata, "name", text);
+    ha_yaml_set(arena, metadata, "labels", labels);
+    ha_yaml_set(arena, object, "metadata", metadata);
+    return object;
+}
+
 /* Node `number` of a pool in a zone. `what` is "", or "-spare" for a machine that
- * can join later. */
+ * can join later. `before`: number - 1, if there is one. */
 static struct ha_host_node pool_node(struct ha_host_reader *r,
                                      const struct ha_yaml *pool, uint32_t zone,
-                                     const char *what, int64_t number)
+                                     const char *what, int64_t number,
+                                     const struct ha_host_node *before)
 {
     const char *name = ha_read_text(&r->in, pool, "name", NULL);
     struct ha_host_node node = {
@@ -317,8 +338,13 @@ static struct ha_host_node pool_node(struct ha_host_reader *r,
     node.name = sim_arena_printf(r->in.arena, "%s%s%s%s%lld", name != NULL ? name : "",
                                  name != NULL ? "-" : "", r->out->zone[zone].name, what,
                                  (long long)number);
-    node.object = make_node(r, pool, &node);
-    node.price_usd_month = price_of(r, pool, node.object);
+    if (number > 1) {
+        node.object = renamed(r->in.arena, pool, before->object, node.name);
+        node.price_usd_month = before->price_usd_month;
+    } else {
+        node.object = make_node(r, pool, &node);
+        node.price_usd_month = price_of(r, pool, node.object);
+    }
     return node;
 }
 
@@ -327,6 +353,7 @@ static int add_spares(struct ha_host_reader *r, const struct ha_yaml *pool,
 {
     const struct ha_node_group *group = &r->out->group[r->out->n_groups - 1];
     uint32_t n = group->max - group->count + ha_host_surges(r->out, group->count);
+    struct ha_host_node node = {0};
 
     if (r->out->n_spares + n > MAX_NODES) {
         return ha_yaml_error(r->in.err, pool,
@@ -334,7 +361,8 @@ static int add_spares(struct ha_host_reader *r, const struct ha_yaml *pool,
                              MAX_NODES);
     }
     for (uint32_t i = 1; i <= n; i++) {
-        r->out->spare[r->out->n_spares++] = pool_node(r, pool, zone, "-spare", i);
+        node = pool_node(r, pool, zone, "-spare", i, &node);
+        r->out->spare[r->out->n_spares++] = node;
     }
     return 0;
 }
@@ -344,6 +372,7 @@ static int read_pool_in_zone(struct ha_host_reader *r, const struct ha_yaml *poo
 {
     uint32_t count = (uint32_t)ha_read_int(&r->in, pool, "count", 0, 0, MAX_NODES);
     uint32_t max = (uint32_t)ha_read_int(&r->in, pool, "maxCount", 0, 0, MAX_NODES);
+    struct ha_host_node node = {0};
 
     if (r->out->n_groups == MAX_NODES) {
         return ha_yaml_error(r->in.err, pool,
@@ -357,7 +386,7 @@ static int read_pool_in_zone(struct ha_host_reader *r, const struct ha_yaml *poo
     r->out->group[r->out->n_groups++] =
         (struct ha_node_group){.count = count, .max = max > count ? max : count};
     for (uint32_t i = 1; i <= count; i++) {
-        struct ha_host_node node = pool_node(r, pool, zone, "", i);
+        node = pool_node(r, pool, zone, "", i, &node);
         int code = add_node(r, &node, pool);
 
         if (code != 0) {

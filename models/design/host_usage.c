@@ -99,23 +99,36 @@ const struct ha_yaml *ha_host_with_usage(struct ha_host_reader *r,
     return is_empty ? object : with_amounts(r->in.arena, object, "used", &used);
 }
 
+/* The sum of status.KEY.RESOURCE over all nodes. The nodes of a pool share a status. */
+static double sum_amounts(const struct ha_host *host, const char *key,
+                          const char *resource)
+{
+    const struct ha_yaml *last = NULL;
+    int64_t amount = 0;
+    double sum = 0;
+
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        const struct ha_yaml *status = ha_yaml_get(host->node[n].object, "status");
+
+        if (status != last) {
+            amount =
+                read_amount(resource, ha_yaml_get(ha_yaml_get(status, key), resource));
+            last = status;
+        }
+        sum += (double)amount;
+    }
+    return sum;
+}
+
 double ha_host_usage(const struct ha_host *host)
 {
     double most = 0;
 
     for (int k = 0; k < 2; k++) {
-        double used = 0;
-        double all = 0;
+        const double used = sum_amounts(host, "used", resources[k]);
+        const double all =
+            used > 0 ? sum_amounts(host, "allocatable", resources[k]) : 0;
 
-        for (uint32_t n = 0; n < host->n_nodes; n++) {
-            const struct ha_yaml *status = ha_yaml_get(host->node[n].object, "status");
-
-            used += (double)read_amount(
-                resources[k], ha_yaml_get(ha_yaml_get(status, "used"), resources[k]));
-            all += (double)read_amount(
-                resources[k],
-                ha_yaml_get(ha_yaml_get(status, "allocatable"), resources[k]));
-        }
         most = all > 0 && used / all > most ? used / all : most;
     }
     return most;

@@ -103,6 +103,8 @@ struct ha_yaml *ha_yaml_new_scalar(struct sim_arena *arena, const char *text,
                                    bool is_plain);
 struct ha_yaml *ha_yaml_new_map(struct sim_arena *arena);
 struct ha_yaml *ha_yaml_new_list(struct sim_arena *arena);
+/* A new map with the entries of `map`. Their keys and values are shared. */
+struct ha_yaml *ha_yaml_share_map(struct sim_arena *arena, const struct ha_yaml *map);
 /* Sets or replaces a key. The map must come from ha_yaml_new_map. */
 void ha_yaml_set(struct sim_arena *arena, struct ha_yaml *map, const char *key,
                  struct ha_yaml *value);

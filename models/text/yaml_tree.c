@@ -217,6 +217,22 @@ void ha_yaml_push_entry(struct sim_arena *arena, struct ha_yaml *map, const char
     map->n++;
 }
 
+struct ha_yaml *ha_yaml_share_map(struct sim_arena *arena, const struct ha_yaml *map)
+{
+    struct ha_yaml *copy = ha_yaml_new_map(arena);
+    size_t room = 4; /* what grow() expects */
+
+    while (room < map->n) {
+        room *= 2;
+    }
+    *copy = *map;
+    copy->entry = sim_arena_calloc(arena, room, sizeof(*copy->entry));
+    for (uint32_t i = 0; i < map->n; i++) {
+        copy->entry[i] = map->entry[i];
+    }
+    return copy;
+}
+
 void ha_yaml_append(struct sim_arena *arena, struct ha_yaml *list, struct ha_yaml *item)
 {
     list->item = grow(arena, list->item, list->n, sizeof(struct ha_yaml *));
