@@ -41,8 +41,7 @@
 #define FIRST_FOR_RARE  4.0  /* that number before the first checkpoint */
 
 /* Cost of all excursions of a visit, over that of its main path. */
-#define LEAST_COST                                                                     \
-    0.1 /* over the precision: the pilot may have seen too little spread */
+#define LEAST_COST 0.1 /* divided by the precision */
 #define FIRST_COST 3.0 /* the most, until the spread between visits is known */
 #define ROUGH_COST 1.0 /* FIRST_COST of a rough study */
 #define MOST_COST  8.0

@@ -98,7 +98,7 @@ struct sim_bias_plan {
     bool *dist_hazard;   /* distribution -> has a hazard */
     bool *dist_forced;   /* distribution -> its hazard is bounded enough to force a
                             failure at any moment */
-    double *clock_share; /* failure timer -> learned share, sum 1 or all 0 */
+    double *clock_share; /* failure timer -> learned share, up to a factor */
     /* Excursions per moment by failure group; the last: per exit. */
     double copies[SIM_BIAS_GROUPS + 1];
     /* Probability that an excursion is followed beyond its first event. */
@@ -187,8 +187,9 @@ struct sim_bias_group {
     double heal_weight; /* sum of the weights in heal_time */
     /* By first group. Scores are per second of a visit, for one excursion per moment
      * that is followed: they do not depend on the plan. */
-    double all;                      /* downtime (losses in an absorbing model) */
-    double all2;                     /* squares */
+    double all;     /* downtime (losses in an absorbing model) */
+    double all2;    /* squares */
+    double direct2; /* squares of outages that began with the first event */
     double score[SIM_BATCH_CAUSES];  /* by cause */
     double score2[SIM_BATCH_CAUSES]; /* squares */
     double over;                     /* excursions that exceed the downtime budget */

@@ -27,12 +27,14 @@
 #include "sim/biased/biased_internal.h"
 #include "sim/measure/interval.h"
 
-#define FIRST_TAIL 0.50 /* tail index above which the interval is widened */
-#define MAX_UNSEEN 0.10
-#define HALVES_Z   4.0
-#define EXCESS_Z   5.0
-#define SHARE_PART 0.5   /* 5 % precision: the share of good years within 10 points */
-#define NO_END     100.0 /* widens: 5 % become a factor of 150 */
+#define FIRST_TAIL    0.50 /* tail index above which the interval is widened */
+#define MAX_UNSEEN    0.10
+#define UNSOUGHT      3.7  /* largest scores that other services may lack */
+#define MOST_UNSOUGHT 0.06 /* their share, at most */
+#define HALVES_Z      4.0
+#define EXCESS_Z      5.0
+#define SHARE_PART    0.5 /* 5 % precision: the share of good years within 10 points */
+#define NO_END        100.0 /* widens: 5 % become a factor of 150 */
 /* A run that stops when its spread looks small stops too often at a spread that is too
  * small. Without this factor, 93.1 % of 1,080 intervals at 95 % contained the true
  * value (tests/soak). */
@@ -201,6 +203,10 @@ static struct sim_belief judge(const struct sim_batches *view,
     belief.widen *= width < FAR_BELOW * plan->precision ? 1.0 : BY_LOOKING;
     belief.unseen = hypot(fmax(tail, upper_share(view, &belief.health, width)),
                           rare_share(view, plan, batch));
+    if (view->service != plan->focus) { /* its rare outages were not searched for */
+        belief.unseen = fmax(
+            belief.unseen, fmin(UNSOUGHT * belief.health.largest_share, MOST_UNSOUGHT));
+    }
     sim_belief_doubt_few(&belief);
     if (tail > MAX_UNSEEN) {
         sim_belief_doubt_tail(&belief);

@@ -251,6 +251,8 @@ static void learn_rest(struct sim_bias_player *player, double unit)
     rest->n += 1.0;
     rest->events += (double)path->n_events / path->follow;
     rest->score2 += (whole - known) * (whole - known) / path->follow;
+    group->direct2 +=
+        path->onset != SIM_BIAS_LATER ? whole * whole / path->follow : 0.0;
     group->hits += whole != 0.0;
     group->all2 += (whole * whole - known * known) / path->follow;
     group->over += over;

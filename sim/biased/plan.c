@@ -197,23 +197,32 @@ static void share_out(double *share, const double *credit, uint32_t n)
 
 /* Tunes the shares of the failure timers. A few heavy excursions have nearly all the
  * credit, and which of the nodes failed in them is chance. So the timers of a group
- * share its credit, and the square root leaves something for the other groups. */
+ * share its credit, and the square root leaves something for the other groups.
+ *
+ * As much goes to the failures that are an outage by themselves. A zone outage during a
+ * drain is a tiny part of the downtime, and the pilot sees none. But unless it is made
+ * frequent, a run now and then meets one with a huge weight. */
 static void learn_clocks(struct sim_bias_plan *plan,
                          const struct sim_bias_learned *learned)
 {
     double credit[SIM_BIAS_GROUPS] = {0};
     double share[SIM_BIAS_GROUPS] = {0};
+    double harm[SIM_BIAS_GROUPS] = {0};
+    double direct[SIM_BIAS_GROUPS] = {0};
     double n[SIM_BIAS_GROUPS] = {0};
 
     for (uint32_t g = 0; g < plan->n_groups; g++) {
         credit[g] = sqrt(learned->group[g].credit);
+        harm[g] = sqrt(learned->group[g].direct2 / fmax(learned->group[g].n, 1.0));
     }
     share_out(share, credit, plan->n_groups);
+    share_out(direct, harm, plan->n_groups);
     for (uint32_t c = 0; c < plan->n_clocks; c++) {
         n[plan->clock_group[c]] += 1.0;
     }
     for (uint32_t c = 0; c < plan->n_clocks; c++) {
-        plan->clock_share[c] = share[plan->clock_group[c]] / n[plan->clock_group[c]];
+        const uint32_t g = plan->clock_group[c];
+        plan->clock_share[c] = (share[g] + direct[g]) / n[g];
     }
 }
 

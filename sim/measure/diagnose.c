@@ -38,7 +38,9 @@
 #include "sim/measure/interval.h"
 
 #define MOST_SKEW_FACTOR 2.0
-#define MAX_POOL         (SIM_TOP_SCORES * 64)
+/* Standard error over the value. Only sums with negative terms get above 1. */
+#define CANCELLED 1.01
+#define MAX_POOL  (SIM_TOP_SCORES * 64)
 
 static void sift_down(double *heap, uint32_t n, uint32_t at)
 {
@@ -256,6 +258,9 @@ struct sim_estimate sim_ratio_estimate(uint32_t n, const double *y, const double
     estimate.value = r;
     estimate.low = r / factor;
     estimate.high = r * factor;
+    if (se > CANCELLED * r) { /* the log scale would give no upper end */
+        estimate.high = r + widen * t * se;
+    }
     return estimate;
 }
 
