@@ -5,6 +5,21 @@
 #include "models/text/input_faults.h"
 
 #define MOST_ROUNDS 4
+#define REPLICAS    "statefulSet.highAvailability.replicas=%d"
+
+/* --replicas is applied last, so it would undo a fix. Writes it as up to two settings,
+ * and returns their number. */
+static uint32_t spell_replicas(const struct ha_lint *lint, int replicas,
+                               const char **set)
+{
+    set[0] = sim_arena_printf(lint->arena, "controlPlane." REPLICAS, replicas);
+    if (!lint->design->vcluster.store->has_pods) {
+        return 1;
+    }
+    set[1] = sim_arena_printf(
+        lint->arena, "controlPlane.backingStore.etcd.deploy." REPLICAS, replicas);
+    return 2;
+}
 
 struct ha_design_request ha_lint_fixed(const struct ha_lint *lint,
                                        const struct ha_design_request *request,
@@ -12,12 +27,16 @@ struct ha_design_request ha_lint_fixed(const struct ha_lint *lint,
 {
     struct ha_design_request fixed = *request;
     const char **set = sim_arena_calloc(
-        lint->arena, request->n_sets + lint->n * HA_MOST_FIXES + 1, sizeof(*set));
+        lint->arena, request->n_sets + lint->n * HA_MOST_FIXES + 3, sizeof(*set));
 
     fixed.n_sets = 0;
     fixed.set = set;
     for (uint32_t i = 0; i < request->n_sets; i++) {
         set[fixed.n_sets++] = request->set[i];
+    }
+    if (request->replicas > 0 && !lint->design->vcluster.is_standalone) {
+        fixed.n_sets += spell_replicas(lint, request->replicas, set + fixed.n_sets);
+        fixed.replicas = 0;
     }
     for (uint32_t i = 0; i < lint->n; i++) {
         const struct ha_lint_finding *f = &lint->finding[i];

@@ -262,3 +262,8 @@ YAML
     nines lint "$BATS_TEST_TMPDIR/odd.yaml" --no-price --fail-on never
     expect_code 0
 }
+
+@test "--replicas does not undo the fix whose price is asked" {
+    nines lint configs/designs/guide.yaml --replicas 1 --rules single-replica
+    out_has "the fix costs \$53"
+}
