@@ -9,7 +9,7 @@
  * first simulated to ROUGH_PRECISION, and ends there if the share of periods that meet
  * the SLO is below the target by more than the width of its interval. This decision
  * depends on the cell alone. It pays only when a precise answer takes much longer: the
- * guide's design takes 0.3 CPU seconds for 10 %, 0.4 for 5 % and 1.3 for 2 %.
+ * guide's design takes about as long for 10 % as for 5 %.
  *
  * Importance sampling begins each cell with what it learned about the design as it is,
  * without the parameters that vary. So no cell depends on which of its neighbours were

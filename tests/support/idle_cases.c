@@ -77,6 +77,9 @@ static void compare(struct idle_outcome *out, const struct sim_estimate *counted
     }
     double z = (high->value - low->value) / error;
     out->n_measures++;
+    if (high->value > (1.0 + IDLE_SMALL) * low->value) {
+        out->large_z = fmax(out->large_z, z);
+    }
     if (z > out->worst_z) {
         out->worst_z = z;
         out->worst_change = counted->value / all->value - 1.0;

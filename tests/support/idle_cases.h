@@ -11,6 +11,10 @@
 
 #include "sim/err.h"
 
+/* A known difference stays below this share: the next drain of a node is due one period
+ * after the last one ended, and drains of counted nodes take no time. */
+#define IDLE_SMALL 0.005
+
 #define IDLE_MAX_SETS 8
 
 struct idle_case {
@@ -24,6 +28,7 @@ struct idle_case {
 
 struct idle_outcome {
     uint32_t n_measures; /* known to 20 % or better */
+    double large_z;      /* worst_z among the differences above IDLE_SMALL */
     double worst_z;      /* largest difference, in standard errors */
     double worst_change; /* the difference, as a part of the value */
     char worst[160];     /* what differs most */
