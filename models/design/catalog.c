@@ -543,8 +543,7 @@ int ha_catalog_read_builtin(struct sim_arena *arena, const char *name,
                             const struct ha_yaml *place, struct ha_catalog *out,
                             struct sim_err *err)
 {
-    const struct ha_asset *asset = NULL;
-    struct ha_docs docs;
+    const struct ha_yaml *tree;
     char path[128];
     int code;
 
@@ -552,16 +551,13 @@ int ha_catalog_read_builtin(struct sim_arena *arena, const char *name,
     for (size_t i = 0; catalog_names[i] != NULL; i++) {
         if (strcmp(catalog_names[i], name) == 0) {
             out->name = catalog_names[i];
-            snprintf(path, sizeof(path), "configs/catalog/%s.yaml", name);
-            asset = ha_asset_find(path);
         }
     }
-    if (asset == NULL) {
+    if (out->name == NULL) {
         return unknown_catalog(name, place, err);
     }
-    code = ha_docs_parse(arena, path, asset->data, asset->length, &docs, err);
-    if (code == 0) {
-        code = ha_catalog_apply(arena, out, ha_yaml_get(docs.doc[0], "entries"), err);
-    }
-    return code;
+    snprintf(path, sizeof(path), "configs/catalog/%s.yaml", name);
+    code = ha_asset_tree(path, &tree, err);
+    return code != 0 ? code
+                     : ha_catalog_apply(arena, out, ha_yaml_get(tree, "entries"), err);
 }

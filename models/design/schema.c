@@ -48,37 +48,12 @@ static const struct {
 #undef HA_OLD_KEY
 };
 
-static int read_asset(struct sim_arena *arena, const char *name,
-                      const struct ha_yaml **out, struct sim_err *err)
-{
-    const struct ha_asset *asset = ha_asset_find(name);
-    struct ha_docs docs;
-    int code;
-
-    if (asset == NULL) {
-        return sim_err_set(err, SIM_ERR_IO, "built-in file %s is missing", name);
-    }
-    code = ha_docs_parse(arena, name, asset->data, asset->length, &docs, err);
-    *out = code == 0 ? docs.doc[0] : NULL;
-    return code;
-}
-
-/* Parsing takes most of the time of loading a design, and prices load a dozen. */
 int ha_chart_read(struct ha_chart *out, struct sim_err *err)
 {
-    static struct sim_arena arena; /* of no guard: it lives as long as the process */
-    static struct ha_chart chart;
-    int code = 0;
+    const int code =
+        ha_asset_tree("configs/schema/vcluster-values.schema.json", &out->schema, err);
 
-    if (chart.schema == NULL) {
-        code = read_asset(&arena, "configs/schema/vcluster-values.schema.json",
-                          &chart.schema, err);
-    }
-    if (code == 0 && chart.defaults == NULL) {
-        code = read_asset(&arena, HA_CHART_DEFAULTS, &chart.defaults, err);
-    }
-    *out = chart;
-    return code;
+    return code != 0 ? code : ha_asset_tree(HA_CHART_DEFAULTS, &out->defaults, err);
 }
 
 /* ---- reading the schema ---- */

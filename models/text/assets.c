@@ -40,3 +40,28 @@ const struct ha_asset *ha_asset_find(const char *name)
     }
     return NULL;
 }
+
+/* Parsing takes most of the time of loading a design, and prices load a dozen. */
+int ha_asset_tree(const char *name, const struct ha_yaml **out, struct sim_err *err)
+{
+    static struct sim_arena arena; /* of no guard: it lives as long as the process */
+    static const struct ha_yaml *tree[HA_MAX_ASSETS];
+    const struct ha_asset *asset = ha_asset_find(name);
+
+    *out = NULL;
+    if (asset == NULL) {
+        return sim_err_set(err, SIM_ERR_IO, "built-in file %s is missing", name);
+    }
+    if (tree[asset - table] == NULL) {
+        struct ha_docs docs;
+        const int code =
+            ha_docs_parse(&arena, name, asset->data, asset->length, &docs, err);
+
+        if (code != 0) {
+            return code;
+        }
+        tree[asset - table] = docs.doc[0];
+    }
+    *out = tree[asset - table];
+    return 0;
+}

@@ -9,6 +9,8 @@
 
 #include <stddef.h>
 
+#include "models/text/yaml.h"
+
 struct ha_asset {
     const char *name; /* path in the source tree, "configs/catalog/aws.yaml" */
     const char *data; /* not NUL-terminated */
@@ -17,6 +19,10 @@ struct ha_asset {
 
 /* The file with this path, or NULL. */
 const struct ha_asset *ha_asset_find(const char *name);
+
+/* Sets *out to the first document of the YAML file with this path. The file is parsed
+ * once, and its tree lives as long as the process. Not thread-safe. */
+int ha_asset_tree(const char *name, const struct ha_yaml **out, struct sim_err *err);
 
 /* All files; the last row has the name NULL. */
 const struct ha_asset *ha_asset_list(void);
