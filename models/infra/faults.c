@@ -170,11 +170,25 @@ void ha_infra_mend_disk(struct ha_infra *w, uint32_t volume, enum ha_fm fm)
     ha_mark_volume(w, volume, HA_DIRTY_DISK);
 }
 
+/* A failure of the whole tenant takes services down, but no node, pod or volume. */
+static void mark_common(struct ha_infra *w, enum ha_fm fm)
+{
+    const uint32_t of_tenant = ha_fm_mask(HA_EFFECT_STORE) |
+                               ha_fm_mask(HA_EFFECT_CONTROL_PLANE) |
+                               ha_fm_mask(HA_EFFECT_TENANT);
+
+    if ((of_tenant >> fm & 1) != 0) {
+        w->common->dirty |= HA_DIRTY_COMMON;
+    } else {
+        ha_mark_all(w, HA_DIRTY_COMMON);
+    }
+}
+
 void ha_infra_break_common(struct ha_infra *w, enum ha_fm fm)
 {
     w->common->faults |= UINT32_C(1) << fm;
     note_add(w->common_note, fm);
-    ha_mark_all(w, HA_DIRTY_COMMON);
+    mark_common(w, fm);
     if ((ha_fm_mask_of_nodes() >> fm & 1) != 0) {
         ha_infra_note_all(w, fm, true);
     }
@@ -184,7 +198,7 @@ void ha_infra_mend_common(struct ha_infra *w, enum ha_fm fm)
 {
     w->common->faults &= ~(UINT32_C(1) << fm);
     note_remove(w->common_note, fm);
-    ha_mark_all(w, HA_DIRTY_COMMON);
+    mark_common(w, fm);
     if ((ha_fm_mask_of_nodes() >> fm & 1) != 0) {
         ha_infra_note_all(w, fm, false);
     }

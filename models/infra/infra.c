@@ -41,7 +41,8 @@ static const uint32_t kind_inputs[HA_N_KINDS] = {
 /* ---- the default behaviour, given by KIND and EFFECT ---- */
 
 /* A node without power cannot crash; a kubelet that hangs cannot hang again. */
-static bool node_can_be_struck(const struct ha_infra *w, uint32_t fm, uint32_t node)
+static inline bool node_can_be_struck(const struct ha_infra *w, uint32_t fm,
+                                      uint32_t node)
 {
     switch (ha_fm_row[fm].effect) {
     case HA_EFFECT_KUBELET:
@@ -55,7 +56,7 @@ static bool node_can_be_struck(const struct ha_infra *w, uint32_t fm, uint32_t n
     }
 }
 
-static bool can_strike(const struct ha_infra *w, uint32_t fm, uint32_t e)
+static inline bool can_strike(const struct ha_infra *w, uint32_t fm, uint32_t e)
 {
     const struct ha_fm_row *row = &ha_fm_row[fm];
     uint32_t faults = w->common->faults;
@@ -199,12 +200,13 @@ void ha_infra_clocks(struct ha_infra *w, uint32_t dirty,
         [HA_KIND_REGION] = HA_ALL_ROWS,      [HA_KIND_ZONE] = HA_ALL_ROWS,
         [HA_KIND_NODE] = changed->nodes,     [HA_KIND_POD] = changed->pods,
         [HA_KIND_VOLUME] = changed->volumes, [HA_KIND_LINK] = HA_ALL_ROWS};
+    uint32_t modes = 0;
     for (uint32_t kind = 0; kind < HA_N_KINDS; kind++) {
-        uint32_t modes = (dirty & kind_inputs[kind]) != 0 ? w->plan->modes[kind] : 0;
-        for (; modes != 0; modes &= modes - 1) {
-            uint32_t fm = (uint32_t)__builtin_ctz(modes);
-            run_clocks(w, fm, entities[kind], w->plan->fm[fm].strike_dist);
-        }
+        modes |= (dirty & kind_inputs[kind]) != 0 ? w->plan->modes[kind] : 0;
+    }
+    for (; modes != 0; modes &= modes - 1) {
+        uint32_t fm = (uint32_t)__builtin_ctz(modes);
+        run_clocks(w, fm, entities[ha_fm_row[fm].kind], w->plan->fm[fm].strike_dist);
     }
 }
 

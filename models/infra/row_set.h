@@ -19,6 +19,12 @@ static inline uint64_t ha_row_bit(uint32_t row)
     return UINT64_C(1) << (row % 64);
 }
 
+/* Without a branch: the processor cannot predict which row has changed. */
+static inline uint64_t ha_row_bit_if(uint32_t row, bool is_in)
+{
+    return (uint64_t)is_in << (row % 64);
+}
+
 /* The set of n rows from `first` on. */
 static inline uint64_t ha_row_range(uint32_t first, uint32_t n)
 {
@@ -27,6 +33,12 @@ static inline uint64_t ha_row_range(uint32_t first, uint32_t n)
         set |= ha_row_bit(first + i);
     }
     return set;
+}
+
+/* A set with all of n rows that were not added to `set`. */
+static inline uint64_t ha_row_others(uint64_t set, uint32_t n)
+{
+    return n <= 64 ? ~set : HA_ALL_ROWS;
 }
 
 static inline bool ha_row_is_in(uint64_t set, uint32_t row)

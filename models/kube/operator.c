@@ -74,6 +74,10 @@ static bool is_held_back(const struct ha_kube *k, uint32_t pod)
 
 static bool is_stuck(const struct ha_kube *k, uint32_t pod)
 {
+    if (ha_kube_process_runs(k, pod) &&
+        !ha_pod_has(k, pod, HA_POD_REFUSED | HA_POD_HUNG)) {
+        return false; /* nearly all pods, at every event */
+    }
     return holds_pod_of_dead_node(k, pod) || blocks_drain(k, pod) ||
            is_held_back(k, pod) || ha_pod_has(k, pod, HA_POD_HUNG);
 }

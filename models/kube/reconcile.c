@@ -94,19 +94,12 @@ static uint64_t concerned_pods(const struct ha_kube *k,
     uint64_t pods = changed->pods;
     for (uint32_t p = 0; p < plan->n_pods; p++) {
         /* is_doomed reads more than one pod; it is asked at the longest back-off */
-        if (k->pod[p].restarts == HA_RESTARTS_MAX) {
-            pods |= ha_row_bit(p);
-        }
-    }
-    for (uint32_t p = 0; changed->nodes != 0 && p < plan->n_pods; p++) {
-        if (ha_row_is_in(changed->nodes, k->pod[p].node)) {
-            pods |= ha_row_bit(p);
-        }
+        const bool may_be_doomed = k->pod[p].restarts == HA_RESTARTS_MAX;
+        pods |= ha_row_bit_if(p, may_be_doomed |
+                                     ha_row_is_in(changed->nodes, k->pod[p].node));
     }
     for (uint32_t v = 0; changed->volumes != 0 && v < plan->n_volumes; v++) {
-        if (ha_row_is_in(changed->volumes, v)) {
-            pods |= ha_row_bit(plan->volume_pod[v]);
-        }
+        pods |= ha_row_bit_if(plan->volume_pod[v], ha_row_is_in(changed->volumes, v));
     }
     return pods;
 }
@@ -121,13 +114,11 @@ static void spread(struct ha_kube *k)
     /* Under a quota, a pod that ends makes room for a pod of any workload. */
     uint64_t workloads = plan->n_quotas > 0 ? HA_ALL_ROWS : 0;
     for (uint32_t v = 0; v < plan->n_volumes; v++) {
-        if (ha_row_is_in(pods, plan->volume_pod[v]) ||
-            ha_row_is_in(nodes, k->infra.disk[v].node)) {
-            volumes |= ha_row_bit(v);
-        }
+        volumes |= ha_row_bit_if(v, ha_row_is_in(pods, plan->volume_pod[v]));
+        volumes |= ha_row_bit_if(v, ha_row_is_in(nodes, k->infra.disk[v].node));
     }
     for (uint32_t w = 0; w < plan->n_workloads; w++) {
-        workloads |= (pods & plan->workload[w].pods) != 0 ? ha_row_bit(w) : 0;
+        workloads |= ha_row_bit_if(w, (pods & plan->workload[w].pods) != 0);
     }
     k->changed.pods = pods;
     k->changed.volumes = volumes;

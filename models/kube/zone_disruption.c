@@ -30,6 +30,8 @@
  *
  * Leaves out: nodes labelled node.kubernetes.io/exclude-disruption.
  */
+#include <string.h>
+
 #include "models/kube/kube.h"
 
 #define UNHEALTHY_SHARE     0.55
@@ -44,6 +46,7 @@ struct zone_count {
 
 static void count_zones(const struct ha_kube *k, struct zone_count *count)
 {
+    memset(count, 0, k->plan->n_zones * sizeof *count);
     for (uint32_t n = 0; n < k->plan->n_nodes; n++) {
         struct zone_count *of = &count[k->plan->infra.node_zone[n]];
         of->ready += k->node[n].phase == HA_NODE_IS_READY;
@@ -168,7 +171,7 @@ static void reconcile_zone(struct ha_kube *k, uint32_t zone, struct zone_count c
 {
     enum ha_zone_mode mode = ha_disruption_mode(count.ready, count.not_ready);
     uint32_t n_tokens = 0;
-    if (k->head->all_full == 0 && may_taint(count, &n_tokens) &&
+    if (k->head->all_full == 0 && may_taint(count, &n_tokens) && count.not_ready > 0 &&
         count.counted_out == 0 && k->zone[zone].has_token != 0 &&
         ha_infra_host_api_is_up(&k->infra)) {
         spend_token(k, zone);
@@ -184,7 +187,7 @@ void ha_disruption_reconcile(struct ha_kube *k)
     if (!k->plan->has_evictions) {
         return; /* taints have no effect: all pods tolerate them for ever */
     }
-    struct zone_count count[HA_MAX_ZONES] = {{0, 0, 0}};
+    struct zone_count count[HA_MAX_ZONES];
     count_zones(k, count);
     bool is_full = all_are_full(k, count);
     if (is_full != (k->head->all_full != 0)) {

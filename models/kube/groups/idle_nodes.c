@@ -40,19 +40,23 @@ static void wake(struct ha_kube *k, uint32_t node)
     }
 }
 
-/* Nodes that have received a pod, or a disk for it. */
-static void wake_used(struct ha_kube *k)
+/* Wakes the nodes that have a pod, or a disk for it. Returns their set. */
+static uint64_t wake_used(struct ha_kube *k)
 {
+    uint64_t used = 0;
     for (uint32_t p = 0; p < k->plan->n_pods; p++) {
         if (ha_pod_is_bound(k, p)) {
             wake(k, k->pod[p].node);
+            used |= ha_row_bit(k->pod[p].node);
         }
     }
     for (uint32_t v = 0; v < k->plan->n_volumes; v++) {
         if (k->infra.disk[v].node != HA_NOWHERE) {
             wake(k, k->infra.disk[v].node);
+            used |= ha_row_bit(k->infra.disk[v].node);
         }
     }
+    return used;
 }
 
 static bool is_used(const struct ha_kube *k, uint32_t node)
@@ -81,9 +85,11 @@ static bool may_rest(const struct ha_kube *k, uint32_t node)
            row->upkeep == HA_UPKEEP_NONE && !is_used(k, node);
 }
 
-static void rest_unused(struct ha_kube *k)
+static void rest_unused(struct ha_kube *k, uint64_t nodes)
 {
-    for (uint32_t n = 0; n < k->plan->n_nodes; n++) {
+    const uint32_t end = k->plan->n_nodes;
+    for (uint32_t n = ha_row_next(nodes, 0, end); n < end;
+         n = ha_row_next(nodes, n + 1, end)) {
         if (may_rest(k, n)) {
             k->infra.machine[n].is_idle = 1;
             ha_mark_node(&k->infra, n, HA_DIRTY_MACHINE);
@@ -96,14 +102,13 @@ void ha_idle_reconcile(struct ha_kube *k)
     if (!k->plan->has_counted) {
         return;
     }
-    wake_used(k);
-    rest_unused(k);
+    rest_unused(k, ha_row_others(wake_used(k), k->plan->n_nodes));
 }
 
 void ha_idle_start(struct ha_kube *k)
 {
     if (k->plan->has_counted) {
-        rest_unused(k);
+        rest_unused(k, HA_ALL_ROWS);
     }
 }
 
