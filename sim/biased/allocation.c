@@ -10,11 +10,11 @@
  * Often the first event decides the score: whether a zone outage hits a majority of the
  * members. The control variate then knows the downtime (sim/biased/control.c), and the
  * fifty events until all is healthy add little. So there are two phases, each allocated
- * by the same rule: many excursions begin, and some of each onset are followed.
+ * by Neyman's rule: many excursions begin, and some of each onset are followed.
  *
  * All together are as many as the precision needs up to the next checkpoint. But
  * excursions of one visit share its placement of pods. Where that matters, more visits
- * are better than more excursions, and the effort is divided by the same rule again.
+ * are better than more excursions, and the effort is divided by Neyman's rule again.
  *
  * A small spread may only be a spread not yet seen. So there are minimum numbers: a
  * part of the effort is even over the groups, each group is followed in each batch, and
@@ -138,7 +138,7 @@ static struct demand demand_of(const struct goal *goal, uint32_t g)
         return d;
     }
     const double whole2 = noise2(goal, group);
-    double first2 = goal->plan->has_two_phases ? whole2 : 0.0;
+    double first2 = goal->plan->all_causes ? 0.0 : whole2;
 
     for (int k = 0; k < SIM_BIAS_ONSETS; k++) {
         const struct sim_bias_rest *rest = &group->rest[k];
@@ -146,7 +146,7 @@ static struct demand demand_of(const struct goal *goal, uint32_t g)
 
         first2 -= rest2 / group->n;
         d.events += rest->events / group->n;
-        d.followed[k] = goal->plan->has_two_phases && rest->n >= LEAST_KNOWN
+        d.followed[k] = !goal->plan->all_causes && rest->n >= LEAST_KNOWN
                             ? chances(goal, g) * sqrt(rest2 / rest->events)
                             : HUGE_VAL;
     }

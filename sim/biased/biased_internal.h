@@ -85,7 +85,6 @@ struct sim_bias_plan {
     const struct sim_model *model;
     uint32_t focus;        /* service whose outages are made frequent */
     bool all_causes;       /* every cause must become precise */
-    bool has_two_phases;   /* excursions may end after their first event */
     double precision;      /* relative half-width that is asked for */
     double window_s;       /* period of the downtime budget */
     double mass;           /* -ln(1 - p): expected failures in a window */
@@ -94,11 +93,13 @@ struct sim_bias_plan {
     uint32_t *clock_group; /* failure timer -> failure group, from 0 */
     uint32_t *clock_of;    /* slot -> failure timer, or UINT32_MAX */
     uint32_t n_groups;
-    double *dist_rate;   /* distribution -> rate when exponential, else 0 */
-    bool *dist_hazard;   /* distribution -> has a hazard */
-    bool *dist_forced;   /* distribution -> its hazard is bounded enough to force a
+    uint32_t n_recoveries;
+    uint32_t *recovery_slot; /* slots of class SIM_RECOVERY */
+    double *dist_rate;       /* distribution -> rate when exponential, else 0 */
+    bool *dist_hazard;       /* distribution -> has a hazard */
+    bool *dist_forced;       /* distribution -> its hazard is bounded enough to force a
                             failure at any moment */
-    double *clock_share; /* failure timer -> learned share, up to a factor */
+    double *clock_share;     /* failure timer -> learned share, up to a factor */
     /* Excursions per moment by failure group; the last: per exit. */
     double copies[SIM_BIAS_GROUPS + 1];
     /* Probability that an excursion is followed beyond its first event. */
@@ -309,9 +310,8 @@ struct sim_bias_batch {
 /* ---- Path ---------------------------------------------------------------------- */
 
 struct sim_bias_step {
-    double at_s;  /* time of the failure */
-    double score; /* of the focus service before it: no merit of this failure */
-    uint32_t ix; /* failure timer; UINT32_MAX: the excursion began with another event */
+    double at_s;    /* time of the failure */
+    double score;   /* of the focus service before it: no merit of this failure */
     uint32_t group; /* its row in the plan's odds */
     /* Posterior odds of the strategies in the segment that follows. */
     double credit[SIM_BIAS_STRATEGIES];
@@ -509,7 +509,7 @@ void sim_bias_learn_copy(struct sim_bias_player *player);
  * the next other event. clocks.window_s is set to the length that was used. */
 void sim_bias_survey(struct sim_bias_player *player, double window_s);
 /* Time until the last scheduled recovery; 0: none is scheduled. */
-double sim_bias_last_recovery_s(const struct sim_run *run);
+double sim_bias_last_recovery_s(const struct sim_bias_player *player);
 /* Begins a segment: draws its strategy and sets the wanted intensities. */
 void sim_bias_segment_open(struct sim_bias_player *player);
 /* Ends the segment: multiplies the weight by the likelihood ratio of the mixture. */

@@ -209,11 +209,15 @@ static bool is_followed(struct sim_bias_player *player)
 static bool passes_roulette(struct sim_bias_player *player)
 {
     const struct sim_bias_plan *plan = player->plan;
-    const double lasts_s =
-        fmax(sim_bias_last_recovery_s(&player->run) - sim_bias_control_known_s(player),
-             plan->hit_s);
-    const double most = player->path.weight * player->path.follow * lasts_s;
+    const double weight = player->path.weight * player->path.follow;
     const double least = LIGHT * plan->hit_score;
+
+    if (weight * plan->hit_s >= least) {
+        return true; /* whatever is scheduled */
+    }
+    const double most = weight * fmax(sim_bias_last_recovery_s(player) -
+                                          sim_bias_control_known_s(player),
+                                      plan->hit_s);
 
     return most >= least || survives(player, most / least);
 }

@@ -59,6 +59,7 @@
  * Nakayama, IEEE Trans. Reliability 50, 2001.
  */
 #include <math.h>
+#include <string.h>
 
 #include "sim/biased/biased_internal.h"
 
@@ -125,8 +126,8 @@ static void collect(struct sim_bias_player *player)
     const struct sim_bias_plan *plan = player->plan;
     const struct sim_run *run = &player->run;
     struct sim_bias_clocks *clocks = &player->clocks;
+    uint32_t i = 0;
 
-    clocks->n = 0;
     clocks->n_general = 0;
     for (uint32_t c = 0; c < plan->n_clocks; c++) {
         const uint32_t slot = plan->clock_slot[c];
@@ -134,7 +135,6 @@ static void collect(struct sim_bias_player *player)
             continue;
         }
         const struct sim_timer *timer = &run->timer[slot];
-        const uint32_t i = clocks->n;
         double hazard = timer->rate_per_s;
         clocks->is_general[i] = false;
         if (timer->dist != SIM_LAW_RATE) {
@@ -150,8 +150,9 @@ static void collect(struct sim_bias_player *player)
         }
         clocks->ix[i] = c;
         clocks->hazard[i] = hazard;
-        clocks->n++;
+        i++;
     }
+    clocks->n = i;
 }
 
 /* Shortens the window when a timer is almost certain to fire in it (its hazard may be
@@ -252,6 +253,20 @@ static double sum_raised(const struct sim_bias_clocks *clocks,
     return sum;
 }
 
+/* The total hazards of all strategies. In one loop, no sum waits for another. */
+static void sum_all_raised(struct sim_bias_clocks *clocks,
+                           const struct sim_bias_path *path)
+{
+    double sum[SIM_BIAS_STRATEGIES] = {0};
+
+    for (uint32_t i = 0; i < clocks->n; i++) {
+        for (int k = 0; k < SIM_BIAS_STRATEGIES; k++) {
+            sum[k] += raised_hazard(clocks, path, k, i);
+        }
+    }
+    memcpy(clocks->raised, sum, sizeof sum);
+}
+
 /* Lowers the intensities when the segment has lasted longer than expected. */
 static void be_patient(struct sim_bias_player *player)
 {
@@ -290,13 +305,7 @@ void sim_bias_survey(struct sim_bias_player *player, double window_s)
         collect(player);
     } while (clocks->n_general > 0 && shorten(player));
     share_out(player);
-    clocks->raised[SIM_BIAS_PLAIN] = 0.0;
-    for (uint32_t i = 0; i < clocks->n; i++) {
-        clocks->raised[SIM_BIAS_PLAIN] += clocks->hazard[i];
-    }
-    for (int k = 1; k < SIM_BIAS_STRATEGIES; k++) {
-        clocks->raised[k] = sum_raised(clocks, path, k);
-    }
+    sum_all_raised(clocks, path);
     clocks->is_current = true;
 }
 
@@ -487,17 +496,16 @@ void sim_bias_segment_close(const struct sim_bias_plan *plan,
     }
 }
 
-double sim_bias_last_recovery_s(const struct sim_run *run)
+double sim_bias_last_recovery_s(const struct sim_bias_player *player)
 {
-    const struct sim_model *model = run->model;
-    double last_s = 0.0;
+    const struct sim_run *run = &player->run;
+    double last_s = run->world->now_s;
 
-    for (uint32_t slot = 0; slot < model->n_slots; slot++) {
-        if (model->slot[slot].cls == SIM_RECOVERY && sim_timer_is_armed(run, slot)) {
-            last_s = fmax(last_s, sim_timer_time(run, slot) - run->world->now_s);
-        }
+    for (uint32_t i = 0; i < player->plan->n_recoveries; i++) {
+        const double at_s = sim_timer_time(run, player->plan->recovery_slot[i]);
+        last_s = at_s > last_s ? at_s : last_s; /* not armed: NaN */
     }
-    return last_s;
+    return last_s - run->world->now_s;
 }
 
 static uint32_t draw_strategy(const double *odds, double u)
@@ -531,7 +539,7 @@ void sim_bias_segment_open(struct sim_bias_player *player)
     player->clocks.is_current = false; /* the intensities are new */
     path->strategy = draw_strategy(plan->odds[path->group],
                                    sim_draw_uniform(sim_world_draw(&player->run)));
-    const double last_s = sim_bias_last_recovery_s(&player->run);
+    const double last_s = sim_bias_last_recovery_s(player);
     const double learned_s = plan->healthy_in_s[path->group];
     const double usual_s = learned_s > 0.0 ? learned_s : last_s;
 
@@ -552,7 +560,7 @@ void sim_bias_note_failure(struct sim_bias_player *player, uint32_t ix, double a
         path->step[path->n_steps] =
             (struct sim_bias_step){.at_s = at_s,
                                    .score = path->score[plan->focus],
-                                   .ix = ix,
+
                                    .group = path->group};
     }
     path->n_steps++;

@@ -55,6 +55,7 @@ void sim_bias_player_init(struct sim_bias_player *player,
     *player = (struct sim_bias_player){.plan = plan};
     sim_run_init(&player->run, plan->model);
     player->run.context = player;
+    player->run.is_brief = true;
     player->main = sim_world_alloc(player->run.world_bytes);
     player->before = sim_world_reserve(player->run.world_bytes);
     player->world = sim_world_reserve(player->run.world_bytes);
@@ -191,6 +192,14 @@ static void sum_hazards(struct sim_bias_player *player)
     }
 }
 
+/* Prepares player->before, which all excursions of a moment or exit are copied from. */
+static void begin_excursions(struct sim_bias_player *player)
+{
+    sim_run_bind(&player->run, player->before);
+    sim_world_forget_draws(&player->run);
+    sim_bias_suspend(player);
+}
+
 static void end_excursions(struct sim_bias_player *player, struct sim_bias_batch *batch)
 {
     batch->is_left |= player->run.stop.order == SIM_STOP_NOW;
@@ -207,8 +216,7 @@ static void play_moment(struct sim_bias_player *player, struct sim_bias_batch *b
 
     sum_hazards(player);
     sim_world_copy(run, player->before, run->world);
-    sim_run_bind(run, player->before);
-    sim_bias_suspend(player);
+    begin_excursions(player);
     for (uint32_t g = 0; g < plan->n_groups; g++) {
         const double weight = player->first_rate[g] * batch->moment_s / plan->copies[g];
         player->tally = sim_bias_tally_of(plan, batch, g);
@@ -262,8 +270,7 @@ static void leave_healthy(struct sim_bias_player *player, struct sim_bias_batch 
     if (n == 0) {
         return;
     }
-    sim_run_bind(run, player->before);
-    sim_bias_suspend(player);
+    begin_excursions(player);
     player->tally = batch->tally;
     for (; n > 0 && run->stop.order != SIM_STOP_NOW; n--) {
         sim_bias_play(player, plan->n_groups, slot, time_s,

@@ -79,6 +79,19 @@ static void list_clocks(struct sim_bias_plan *plan, struct sim_arena *arena)
     }
 }
 
+static void list_recoveries(struct sim_bias_plan *plan, struct sim_arena *arena)
+{
+    const struct sim_model *model = plan->model;
+
+    plan->recovery_slot =
+        sim_arena_calloc(arena, model->n_slots, sizeof *plan->recovery_slot);
+    for (uint32_t slot = 0; slot < model->n_slots; slot++) {
+        if (model->slot[slot].cls == SIM_RECOVERY) {
+            plan->recovery_slot[plan->n_recoveries++] = slot;
+        }
+    }
+}
+
 /* A group is common when the causes of all its timers are. */
 static void list_common(struct sim_bias_plan *plan)
 {
@@ -140,7 +153,6 @@ void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
         .model = model,
         .focus = study->focus,
         .all_causes = study->all_causes,
-        .has_two_phases = !study->all_causes,
         .is_rough = study->is_rough,
         .n_batches = study->is_rough ? SIM_BIAS_BATCHES / 2 : SIM_BIAS_BATCHES,
         .precision = study->precision,
@@ -150,6 +162,7 @@ void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
         .horizon_s = HUGE_VAL,
     };
     list_clocks(plan, arena);
+    list_recoveries(plan, arena);
     list_common(plan);
     list_dists(plan, arena);
     plan->clock_share =

@@ -52,7 +52,7 @@ void sim_bias_score_down(struct sim_bias_player *player, uint32_t s,
 
     sim_batch_add_time(&player->tally->service[s].sums, model, share, weighted_s);
     path->score[s] += weighted_s;
-    if (s != player->plan->focus) {
+    if (s != player->plan->focus || !player->plan->all_causes) {
         return;
     }
     for (uint32_t c = 0; c <= model->n_causes; c++) {
@@ -64,8 +64,16 @@ void sim_bias_score_time(struct sim_bias_player *player, double delay_s)
 {
     const struct sim_model *model = player->run.model;
     struct sim_bias_path *path = &player->path;
+    double bad[SIM_MAX_SERVICES] = {0};
+    bool is_degraded = false;
 
-    if ((path->meter.down == 0 && model->degraded == NULL) || !(delay_s > 0.0)) {
+    if (model->degraded != NULL && !player->plan->is_rough) {
+        model->degraded(model->plan, &player->run, bad);
+        for (uint32_t s = 0; s < model->n_services; s++) {
+            is_degraded |= bad[s] > 0.0;
+        }
+    }
+    if ((path->meter.down == 0 && !is_degraded) || !(delay_s > 0.0)) {
         return;
     }
     const double weighted_s = sim_bias_weight(player->plan, path) * delay_s;
@@ -77,12 +85,8 @@ void sim_bias_score_time(struct sim_bias_player *player, double delay_s)
         sim_meter_blame(&path->meter, &player->run, s, share);
         sim_bias_score_down(player, s, share, weighted_s);
     }
-    if (model->degraded != NULL) {
-        double bad[SIM_MAX_SERVICES] = {0};
-        model->degraded(model->plan, &player->run, bad);
-        for (uint32_t s = 0; s < model->n_services; s++) {
-            player->tally->service[s].sums.failed_s += weighted_s * bad[s];
-        }
+    for (uint32_t s = 0; is_degraded && s < model->n_services; s++) {
+        player->tally->service[s].sums.failed_s += weighted_s * bad[s];
     }
 }
 
@@ -122,7 +126,9 @@ void sim_bias_note_changes(struct sim_bias_player *player, uint32_t slot)
 {
     const struct sim_model *model = player->run.model;
     struct sim_bias_path *path = &player->path;
-    const uint64_t down = model->down(model->plan, &player->run);
+    const uint64_t measured =
+        player->plan->is_rough ? UINT64_C(1) << player->plan->focus : UINT64_MAX;
+    const uint64_t down = model->down(model->plan, &player->run) & measured;
     const struct sim_meter_change change =
         sim_meter_look(&path->meter, &player->run, down, slot);
 

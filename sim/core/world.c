@@ -19,6 +19,8 @@
  */
 #include "sim/core/world.h"
 
+#define SMALL_TREE 256 /* slots */
+
 /* ---- Layout and start ------------------------------------------------------- */
 
 /*
@@ -39,7 +41,7 @@ static uint32_t leaves_for(uint32_t n_slots)
     while (cap < n_slots) {
         cap *= 2;
     }
-    return cap;
+    return cap > SMALL_TREE ? n_slots : cap;
 }
 
 void sim_run_init(struct sim_run *run, const struct sim_model *model)
@@ -99,7 +101,8 @@ void sim_world_start(struct sim_run *run, uint64_t seed, uint64_t replication,
     memset(run->tree, 0xff, 2 * (size_t)run->cap * sizeof(sim_key));
     world->seed = seed;
     world->replication = replication;
-    sim_world_set_branch(run, branch); /* makes the key, forgets draws made ahead */
+    sim_world_forget_draws(run);
+    sim_world_set_branch(run, branch);
     run->model->start(run->model->plan, run);
 }
 
@@ -223,8 +226,14 @@ static inline void draw_ahead(struct sim_run *run, uint32_t slot, uint32_t dist)
 static __attribute__((noinline)) void arm_by_any_law(struct sim_run *run, uint32_t slot,
                                                      uint32_t dist)
 {
+    const bool is_kept = run->timer[slot].dist == dist;
+
     arm_after(run, slot, dist, 0.0, take_draw(run, slot, dist));
-    draw_ahead(run, slot, dist);
+    if (is_kept && !run->is_brief) {
+        draw_ahead(run, slot, dist);
+    } else {
+        run->timer[slot].next_dist = SIM_LAW_NONE;
+    }
 }
 
 static __attribute__((noinline)) void draw_exp_ahead(struct sim_timer *timer,
@@ -293,9 +302,7 @@ void sim_world_arm_rate(struct sim_run *run, uint32_t slot, double rate_per_s)
 
 void sim_world_disarm(struct sim_run *run, uint32_t slot)
 {
-    if (sim_timer_is_armed(run, slot)) {
-        sim_tree_set(run, slot, SIM_NEVER);
-    }
+    sim_tree_set_far(run, slot, SIM_NEVER);
 }
 
 /* ---- Choices -------------------------------------------------------------- */
@@ -344,15 +351,19 @@ uint32_t sim_world_choose(struct sim_run *run, uint32_t choice, uint32_t n,
 
 /* ---- For drivers ---------------------------------------------------------- */
 
+void sim_world_forget_draws(struct sim_run *run)
+{
+    for (uint32_t i = 0; i < run->model->n_slots; i++) {
+        run->timer[i].next_dist = SIM_LAW_NONE;
+    }
+}
+
 void sim_world_set_branch(struct sim_run *run, uint64_t branch)
 {
     struct sim_world *world = run->world;
 
     world->branch = branch;
     world->key = sim_rng_key_of(world->seed, world->replication, branch);
-    for (uint32_t i = 0; i < run->model->n_slots; i++) {
-        run->timer[i].next_dist = SIM_LAW_NONE;
-    }
 }
 
 struct sim_draw sim_world_draw(struct sim_run *run)

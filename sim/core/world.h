@@ -15,15 +15,17 @@
  * key is (bits of the time) : (slot). A non-negative double orders like its bit
  * pattern, so the minimum of two keys needs no floating-point branch, and ties fall to
  * the lower slot number. Arming, re-arming and disarming are the same walk of
- * log2(cap) steps; cap is a power of two so that every walk has the same length and
- * its loop is predicted. It beats heaps and scans from 3 slots to 100,000.
+ * log2(cap) steps; in a small tree cap is a power of two, so that every walk has the
+ * same length and its loop is predicted. A large tree has no unused leaves, because
+ * copying them costs more. The tree beats heaps and scans from 3 slots to 100,000.
  *
  * Draws are made ahead: arming a slot takes the delay that was computed when the slot
  * was last armed, and computes another delay from that distribution for the next time.
  * A draw is a function of its number, so the result does not depend on when it is
  * computed. But the next event then does not wait for the hash, the ziggurat and the
  * logarithms; the processor overlaps them with other work (measured: 5 to 12 % more
- * events per second, most for Weibull and lognormal delays).
+ * events per second, most for Weibull and lognormal delays). That pays only for a slot
+ * that keeps its distribution, so the steps of a pod draw nothing ahead.
  *
  * While a slot fires, its leaf is already empty, but the path above the leaf is not yet
  * recomputed: fire() nearly always arms that slot again, and then one walk is enough.
@@ -120,9 +122,10 @@ struct sim_run {
     sim_key *tree;           /* 2 * cap keys, [1] is the next event */
     struct sim_timer *timer; /* one per slot */
     uint32_t *choice_draws;  /* one counter per choice */
+    bool is_brief;           /* few slots are armed twice, so draws ahead do not pay */
     struct sim_stop stop;    /* when the driver has to end; survives binding */
 
-    uint32_t cap;   /* leaves of the tree, a power of two */
+    uint32_t cap;   /* leaves of the tree */
     size_t tree_at; /* offsets inside the world, in bytes */
     size_t timer_at;
     size_t choice_at;
@@ -165,8 +168,13 @@ static inline void sim_world_copy(const struct sim_run *run, struct sim_world *t
     memcpy(to, from, run->world_bytes);
 }
 
+/* Drops the draws that were made ahead. One call serves all later copies of the
+ * world. */
+void sim_world_forget_draws(struct sim_run *run);
+
 /* Gives the bound world another branch: all later draws differ from those of the world
- * it was copied from. Armed slots keep their times. */
+ * it was copied from. Armed slots keep their times. Call sim_world_forget_draws
+ * first. */
 void sim_world_set_branch(struct sim_run *run, uint64_t branch);
 
 /* A hash of the discrete state of the bound world; never 0. */
@@ -208,6 +216,18 @@ static inline void sim_tree_set(struct sim_run *run, uint32_t slot, sim_key key)
     }
 }
 
+/* Like sim_tree_set, but stops at the first match whose winner stays. That is quicker
+ * for timers far in the future, which win few matches. */
+static inline void sim_tree_set_far(struct sim_run *run, uint32_t slot, sim_key key)
+{
+    sim_key *tree = run->tree;
+
+    for (uint32_t i = run->cap + slot; i > 0 && tree[i] != key; i >>= 1) {
+        tree[i] = key;
+        key = tree[i ^ 1] < key ? tree[i ^ 1] : key;
+    }
+}
+
 static inline bool sim_timer_is_armed(const struct sim_run *run, uint32_t slot)
 {
     return run->tree[run->cap + slot] != SIM_NEVER;
@@ -223,7 +243,7 @@ static inline double sim_timer_time(const struct sim_run *run, uint32_t slot)
 static inline void sim_timer_set_time(struct sim_run *run, uint32_t slot, double time_s)
 {
     SIM_DEBUG_CHECK(time_s >= run->world->now_s);
-    sim_tree_set(run, slot, sim_key_of(time_s, slot));
+    sim_tree_set_far(run, slot, sim_key_of(time_s, slot));
 }
 
 /* ---- Playing -------------------------------------------------------------- */

@@ -246,6 +246,7 @@ Test(engine_world, branches_diverge)
     sim_run_bind(&run, clone);
     sim_arm(&run, 1, 0);
     cr_assert(sim_timer_time(&run, 1) == original_s);
+    sim_world_forget_draws(&run);
     sim_world_set_branch(&run, 7);
     sim_arm(&run, 2, 0);
     double branched_s = sim_timer_time(&run, 2);
