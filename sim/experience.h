@@ -21,8 +21,9 @@
 
 struct sim_experience {
     struct sim_arena arena;
-    struct sim_bias_memory *memory; /* NULL: empty */
-    struct sim_bias_common *common; /* estimates of common causes; NULL: none */
+    struct sim_bias_memory *memory;    /* NULL: empty */
+    struct sim_bias_memory *for_rough; /* of the run itself, not its pilot; or NULL */
+    struct sim_bias_common *common;    /* estimates of common causes; NULL: none */
 };
 
 void sim_experience_init(struct sim_experience *experience);

@@ -23,8 +23,8 @@
 #define MOST_ORDER  100
 #define MOST_STATES 100000000
 /* Of the prices that `run` and `compare` print: they put mistakes in order. */
-#define ROUGH_PRECISION 0.04
-#define ROUGH_EVENTS    100000
+#define ROUGH_PRECISION 0.05
+#define ROUGH_EVENTS    50000
 #define MOST_SEED       ((UINT64_C(1) << 53) - 1)
 
 struct cli_effort cli_effort_default(void)

@@ -31,7 +31,8 @@
 #define SAFE_Z          3.0   /* half-width over standard error, with a reserve */
 #define EVEN            0.3   /* part of the effort that every group gets alike */
 #define LEAST_COPIES    4.0   /* excursions in a visit that carry all the downtime */
-#define FOR_OUTAGES     0.2   /* over the precision: followed in a batch for outages */
+#define LEAST_MIXED     6.0   /* excursions in a visit whose first event varies */
+#define FOR_OUTAGES     0.3   /* over the precision: followed in a batch for outages */
 #define MOST_FOR_OTHERS 200.0 /* events of a group in a visit for the other numbers */
 #define LEAST_FOLLOW    0.1   /* least probability that an excursion is followed */
 #define ROUGH_FOLLOW    0.5  /* least followed of a group in a batch of a rough study */
@@ -42,8 +43,9 @@
 
 /* Cost of all excursions of a visit, over that of its main path. */
 #define LEAST_COST 0.1 /* divided by the precision */
-#define FIRST_COST 3.0 /* the most, until the spread between visits is known */
-#define ROUGH_COST 1.0 /* FIRST_COST of a rough study */
+#define FIRST_COST 1.0 /* the most, until the spread between visits is known */
+#define ROUGH_COST 0.7 /* FIRST_COST of a rough study */
+#define LATER_COST 0.7 /* the least, when that spread is known */
 #define MOST_COST  8.0
 
 #define COPY_COST    2.0  /* an event of an excursion, in events of the main path */
@@ -206,18 +208,42 @@ static double followed_for_others(const struct goal *goal, uint32_t g, double ev
                           : fmax(fmin(fmax(for_long, for_short), most), 1.0);
 }
 
+/* Chances in the visits to come, whose warm-ups may differ from those that were
+ * seen. */
+static double next_chances(const struct goal *goal, uint32_t g)
+{
+    const struct sim_bias_totals *total = goal->learned->total;
+
+    return g < goal->plan->n_groups
+               ? SIM_BIAS_MOMENTS
+               : total->n_exits / total->exit_time_s * sim_bias_exit_time_s(goal->plan);
+}
+
+/* Excursions to begin in a visit, whatever their spread. A first event that is an
+ * outage only sometimes, or has unlikely outcomes, may be an outage in ways not seen
+ * yet. */
+static double least_begun(const struct goal *goal, uint32_t g)
+{
+    const struct sim_bias_group *group = &goal->learned->group[g];
+    const bool is_mixed = group->n_forced > 0.0 ||
+                          (group->direct2 > 0.0 && group->rest[SIM_BIAS_LATER].n > 0.0);
+
+    return is_mixed && !goal->plan->is_rough
+               ? LEAST_MIXED
+               : LEAST_COPIES *
+                     (is_mixed ? 1.0 : share_of(goal, g, group->all, goal->all));
+}
+
 /* Gives a group `scale` times its demand, and at least even_cost. A whole number begins
  * in each visit: a fraction would add noise. */
 static void grant(struct sim_bias_plan *plan, const struct goal *goal, uint32_t g,
                   double scale, double even_cost)
 {
-    const struct sim_bias_group *group = &goal->learned->group[g];
     const struct demand d = demand_of(goal, g);
-    const double most = chances(goal, g);
-    const double share = share_of(goal, g, group->all, goal->all);
+    const double most = next_chances(goal, g);
     const double least = fmax(fmax(even_cost / d.events, followed_for_rare(goal, g)),
                               followed_for_others(goal, g, d.events) / goal->n_visits);
-    const double begun = ceil(fmax(fmax(scale * d.begun, LEAST_COPIES * share), least));
+    const double begun = ceil(fmax(fmax(scale * d.begun, least_begun(goal, g)), least));
 
     plan->copies[g] = most > 0.0 ? begun / most : 1.0;
     for (int k = 0; k < SIM_BIAS_ONSETS; k++) {
@@ -239,7 +265,7 @@ static double effort(const struct goal *goal, double cost, double fixed)
                             goal->learned->total->n_visits;
         const double between = fmax(seen - square(cost) / plan->spent, DBL_MIN);
 
-        best = fmin(fmax(cost * sqrt(fixed / between), ROUGH_COST * fixed),
+        best = fmin(fmax(cost * sqrt(fixed / between), LATER_COST * fixed),
                     MOST_COST * fixed);
     }
     return fmin(fmax(needed, LEAST_COST / plan->precision * fixed), best);
@@ -249,9 +275,7 @@ void sim_bias_allocate(struct sim_bias_plan *plan,
                        const struct sim_bias_learned *learned, double n_visits)
 {
     const struct goal goal = goal_of(plan, learned, n_visits);
-    const double fixed =
-        (learned->total->n_main_events / learned->total->n_visits + VISIT_EVENTS) /
-        COPY_COST;
+    const double fixed = (sim_bias_visit_events(plan) + VISIT_EVENTS) / COPY_COST;
     double cost = 0.0;
     double hits = 0.0;
 

@@ -55,12 +55,14 @@
 #define SEARCH_PART 16    /* events of a round for one event of the search */
 /* Failure timers, at most, for the search: with more, it cannot even try all pairs. */
 #define MOST_SEARCHED   64
-#define PILOT_PRECISION 0.5  /* half-width at which the pilot ends */
-#define PILOT_SPREAD    0.4  /* or this one, without allowances */
-#define MOST_GROWTH     2.5  /* of the number of visits between two checkpoints */
+#define PILOT_PRECISION 0.5 /* half-width at which the pilot ends */
+#define PILOT_SPREAD    0.4 /* or this one, without allowances */
+#define MOST_GROWTH     2.5 /* of the number of visits between two checkpoints */
+#define LEAST_GROWTH    1.3
 #define MARGIN          1.1  /* more visits than the present spread asks for */
 #define LEAST_HEALTHY   0.01 /* share of the time, for excursions to start */
 #define PILOT_STREAM    (UINT64_C(1) << 40) /* first history of the pilot */
+#define ROUGH_STREAM    (UINT64_C(5) << 40) /* first history of a rough study */
 #define LONG_STREAM     (UINT64_C(3) << 40) /* first history of ten years */
 /* First history of one year. */
 #define NEW_STREAM (UINT64_C(1) << 41)
@@ -68,6 +70,7 @@
 
 struct study_run {
     const struct sim_study *study;
+    struct sim_experience *to_fill; /* that of the study if it was empty, or NULL */
     struct sim_bias_plan plan;
     struct sim_bias_learned learned; /* sums of all batches */
     struct sim_sense_plan sense;     /* used when the study asks for sensitivity */
@@ -75,12 +78,12 @@ struct study_run {
     unsigned jobs;
     struct sim_bias_batch batch[SIM_BIAS_BATCHES];
     uint32_t n_batches;
-    uint64_t n_visits; /* target of the present round, per batch */
-    bool is_new;       /* simulates histories that start new */
-    double share;      /* share of the time limit for the present rounds */
-    bool is_cut;       /* stopped by the time limit or the user */
-    bool is_busy;      /* the main path has too many events to simulate */
-    bool is_early;     /* stopped before the first checkpoint */
+    double n_visits; /* target of the present round: the mean over the batches */
+    bool is_new;     /* simulates histories that start new */
+    double share;    /* share of the time limit for the present rounds */
+    bool is_cut;     /* stopped by the time limit or the user */
+    bool is_busy;    /* the main path has too many events to simulate */
+    bool is_early;   /* stopped before the first checkpoint */
 };
 
 static bool is_over(struct study_run *run, double share)
@@ -105,12 +108,14 @@ static void play_item(void *context, unsigned worker, uint64_t item, unsigned pl
 {
     struct study_run *run = context;
     struct sim_bias_batch *batch = &run->batch[item];
+    const uint64_t n_visits =
+        (uint64_t)(run->n_visits + ((double)item + 0.5) / run->n_batches);
 
     (void)place;
     if (run->is_new) {
-        sim_bias_batch_play_new(&run->player[worker], batch, run->n_visits);
+        sim_bias_batch_play_new(&run->player[worker], batch, n_visits);
     } else {
-        sim_bias_batch_play(&run->player[worker], batch, run->n_visits);
+        sim_bias_batch_play(&run->player[worker], batch, n_visits);
     }
 }
 
@@ -132,7 +137,7 @@ static void play_round(struct study_run *run)
         .places = sim_threads_places(run->jobs),
     };
 
-    sim_bias_common_reserve(&run->plan, run->study, run->n_visits);
+    sim_bias_common_reserve(&run->plan, run->study, (uint64_t)ceil(run->n_visits));
     sim_threads_run(&work, run->jobs, 0, run->n_batches);
     for (unsigned i = 0; i < run->jobs; i++) {
         run->is_cut |= run->player[i].run.stop.order != SIM_GO_ON;
@@ -219,8 +224,8 @@ static uint64_t count_events(const struct study_run *run)
 
 /* ---- Learning ---- */
 
-/* Tunes the plan with all that the batches have learned, for n_visits of each. */
-static void tune(struct study_run *run, uint64_t n_visits)
+/* Adds up what the batches have learned. */
+static void gather(struct study_run *run)
 {
     struct sim_bias_group before[SIM_BIAS_GROUPS];
 
@@ -234,7 +239,13 @@ static void tune(struct study_run *run, uint64_t n_visits)
             run->learned.group[g] = before[g]; /* a common cause, not simulated here */
         }
     }
-    sim_bias_plan_learn(&run->plan, &run->learned, (double)n_visits);
+}
+
+/* Tunes the plan with all that the batches have learned, for n_visits of each. */
+static void tune(struct study_run *run, double n_visits)
+{
+    gather(run);
+    sim_bias_plan_learn(&run->plan, &run->learned, n_visits);
 }
 
 /* Tunes the plan with the present round alone, and finds the failures that lead to an
@@ -305,8 +316,7 @@ static void learn_rounds(struct study_run *run, struct sim_level *level)
             return;
         }
         if (round == 0) {
-            clear_tallies(
-                run); /* it was not tuned: its noise says nothing of the run */
+            clear_tallies(run); /* untuned: its noise says nothing of the run */
         }
     }
 }
@@ -324,8 +334,9 @@ static void learn_cheaply(struct study_run *run, struct sim_level *level)
     run->plan.precision = precision;
     if (run->learned.total->n_visits > 0.0) {
         sim_bias_plan_learn(&run->plan, &run->learned, SIM_BIAS_VISITS);
-        if (!run->is_cut) {
-            sim_bias_remember(run->study->experience, &run->plan, &run->learned);
+        if (!run->is_cut && run->to_fill != NULL) {
+            run->to_fill->memory =
+                sim_bias_remember(&run->to_fill->arena, &run->plan, &run->learned);
         }
     }
 }
@@ -365,19 +376,24 @@ static void play_to_time(struct study_run *run, double time_s)
 
     sim_bias_plan_visit(&run->plan, time_s / n);
     do {
-        run->n_visits = (uint64_t)fmin(n, 2.0 * (double)run->n_visits + 1.0);
+        run->n_visits = fmin(n, 2.0 * run->n_visits + 1.0);
         play_round(run);
         run->is_early |= run->is_cut && run->n_visits == 1;
-    } while (run->n_visits < (uint64_t)n && !is_stuck(run) && !is_over(run, 1.0));
+    } while (run->n_visits < n && !is_stuck(run) && !is_over(run, 1.0));
 }
 
-/* The number of visits that the present spread asks for. */
-static uint64_t visits_needed(const struct study_run *run, double half_width)
+/* The number of visits that the present half-width asks for. With k times the visits,
+ * the spread shrinks with the root of k, and the allowances beyond it with k. */
+static double visits_needed(const struct study_run *run, double half_width)
 {
-    const double n = (double)run->n_visits;
-    const double ratio = half_width / sim_precision_goal(run->study->precision);
+    const double goal = sim_precision_goal(run->study->precision);
+    const double spread = fmin(run->plan.spread, half_width) / goal;
+    const double rest = half_width / goal - spread;
+    const double root = 0.5 * (spread + sqrt(spread * spread + 4.0 * rest));
+    const double most = fmin(MOST_GROWTH, MARGIN * (double)run->study->max_events /
+                                              (double)count_events(run));
 
-    return (uint64_t)ceil(fmax(fmin(MARGIN * ratio * ratio, MOST_GROWTH) * n, n + 1.0));
+    return run->n_visits * fmax(fmin(MARGIN * root * root, most), LEAST_GROWTH);
 }
 
 /* Simulates until the result is precise. Between two checkpoints the plan is tuned with
@@ -406,9 +422,9 @@ static void play_to_precision(struct study_run *run, double share)
             run->is_cut |= !run->is_new;
             return;
         }
-        run->n_visits = visits_needed(run, half_width);
         run->plan.spread =
             sim_bias_spread(&run->plan, run->study, run->batch, run->n_batches);
+        run->n_visits = visits_needed(run, half_width);
         tune(run, run->n_visits);
     }
 }
@@ -418,6 +434,7 @@ static void play_new(struct study_run *run, struct sim_arena *arena, double hori
                      uint64_t stream)
 {
     run->is_new = true;
+    run->plan.warmup_s = 0.0;
     run->plan.horizon_s = horizon_s;
     sim_bias_plan_visit(&run->plan, horizon_s);
     init_batches(run, arena, run->plan.n_batches, stream);
@@ -473,18 +490,17 @@ static int play_all(struct study_run *run, struct sim_arena *arena,
                     struct sim_result *result, struct sim_err *err)
 {
     const struct sim_study *study = run->study;
-    const bool is_first =
-        study->experience != NULL && study->experience->memory == NULL;
 
     learn(run, arena);
     if (run->is_busy) {
         return 0; /* sim_stop_refuse makes the error */
     }
     if (!is_stuck(run)) {
-        init_batches(run, arena, run->plan.n_batches, 0);
+        init_batches(run, arena, run->plan.n_batches,
+                     study->is_rough ? ROUGH_STREAM : 0);
         init_learned(run, arena, 0);
         init_sense(run, arena);
-        sim_bias_common_open(&run->plan, study, is_first);
+        sim_bias_common_open(&run->plan, study, run->to_fill != NULL);
         if (study->learns_only) {
             run->is_cut = run->is_early = true;
         } else if (study->years > 0.0) {
@@ -508,6 +524,11 @@ static int play_all(struct study_run *run, struct sim_arena *arena,
         sim_batches_flag_all(result, SIM_BATCHES_LEFT);
     }
     sim_bias_common_close(&run->plan, study, result);
+    if (run->to_fill != NULL && !run->is_early && !study->is_rough) {
+        gather(run);
+        run->to_fill->for_rough =
+            sim_bias_remember(&run->to_fill->arena, &run->plan, &run->learned);
+    }
     if (study->first_year || run->plan.model->is_absorbing) {
         play_from_new(run, arena, result);
     }
@@ -524,6 +545,9 @@ int sim_biased_run(const struct sim_model *model, const struct sim_study *study,
     sim_arena_init(&arena);
     struct study_run *run = sim_arena_calloc(&arena, 1, sizeof *run);
     run->study = study;
+    if (study->experience != NULL && study->experience->memory == NULL) {
+        run->to_fill = study->experience;
+    }
     run->jobs = study->jobs > 0 ? study->jobs : 1;
     sim_bias_plan_init(&run->plan, &arena, model, study);
     if (study->sensitivity) {

@@ -119,6 +119,7 @@ struct sim_bias_plan {
     uint32_t n_useful;             /* states in the table */
     uint64_t *useful_key;          /* [SIM_BIAS_USEFUL] hash of the state; 0: empty */
     uint64_t *useful;              /* sets of failure timers that lead to an outage */
+    double events_per_s;           /* on the main path */
     double warmup_s;
     double visit_s; /* measured time of a visit */
     double spread;  /* relative half-width of the visits so far; 0: not known */
@@ -199,7 +200,8 @@ struct sim_bias_group {
     double up_s;
     double outages; /* of all services */
     double n;
-    double hits; /* among those that were followed */
+    double n_forced; /* choices with an unlikely outcome in their first events */
+    double hits;     /* among those that were followed */
     struct sim_bias_rest rest[SIM_BIAS_ONSETS];
 };
 
@@ -219,6 +221,7 @@ struct sim_bias_regression {
 struct sim_bias_totals {
     double n_visits;
     double n_exits;       /* exits on the main path */
+    double exit_time_s;   /* time in which they were counted */
     double n_main_events; /* events on the main path, warm-up included */
     double time_s;        /* measured time of the visits */
     double hit_score;     /* scores of excursions with an outage */
@@ -272,11 +275,10 @@ void sim_bias_allocate(struct sim_bias_plan *plan,
 void sim_bias_plan_learn(struct sim_bias_plan *plan,
                          const struct sim_bias_learned *learned, double n_visits);
 
-/* Keeps the sums of a pilot for runs of similar models, unless there are some already.
- */
-void sim_bias_remember(struct sim_experience *experience,
-                       const struct sim_bias_plan *plan,
-                       const struct sim_bias_learned *learned);
+/* A copy of the sums for runs of similar models. */
+struct sim_bias_memory *sim_bias_remember(struct sim_arena *arena,
+                                          const struct sim_bias_plan *plan,
+                                          const struct sim_bias_learned *learned);
 /* Fills empty sums from the experience, and tunes the plan with them. False: there is
  * none that fits. */
 bool sim_bias_recall(const struct sim_experience *experience,
@@ -532,6 +534,11 @@ void sim_bias_account(struct sim_bias_player *player, double delay_s, uint32_t i
 
 /* Events per second on the main path of one history, without its beginning. */
 double sim_bias_pace(struct sim_bias_player *player, struct sim_bias_batch *batch);
+
+/* The time of a visit in which exits count. */
+double sim_bias_exit_time_s(const struct sim_bias_plan *plan);
+/* Expected events on the main path of a visit. */
+double sim_bias_visit_events(const struct sim_bias_plan *plan);
 
 /* Simulates visits until the batch has n_visits. Stops earlier when the study must
  * end. */

@@ -39,8 +39,8 @@
  * small. Without this factor, 93.1 % of 1,080 intervals at 95 % contained the true
  * value (tests/soak). */
 #define BY_LOOKING 1.06
-#define FAR_BELOW                                                                      \
-    (1.0 / 3.0) /* of the precision: such a run would stop at any spread */
+/* A run with this part of the precision would stop at any spread. */
+#define FAR_BELOW (1.0 / 3.0)
 
 /* The sums of service s over all batches. */
 static struct sim_batches view_of(const struct sim_bias_plan *plan,
@@ -175,13 +175,14 @@ static double rare_share(const struct sim_batches *view,
 static double upper_share(const struct sim_batches *view,
                           const struct sim_health *health, double width)
 {
-    double down_s[SIM_BATCHES_MAX];
+    const double rate = seen_down_s(view) / sim_batches_total(view, sim_batch_time);
+    double excess_s[SIM_BATCHES_MAX];
 
     for (uint32_t i = 0; i < view->n; i++) {
-        down_s[i] = view->sums[i]->down_s;
+        excess_s[i] = view->sums[i]->down_s - rate * view->time_s[i];
     }
     const double upper =
-        fmax(width * sim_skew_factor(view->n, down_s, view->confidence),
+        fmax(width * sim_skew_factor(view->n, excess_s, view->confidence),
              health->largest_share);
 
     return upper > width ? sqrt(upper * upper - width * width) : 0.0;

@@ -477,6 +477,7 @@ static bool leave_healthy(struct sim_bias_player *player, uint32_t slot, double 
                         player->batch->sense);
     }
     fire(player, slot, time_s);
+    player->batch->learned->group[path->first].n_forced += path->n_forced;
     if (!is_followed(player)) {
         return false;
     }

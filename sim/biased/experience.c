@@ -6,9 +6,9 @@
  * models. Groups of failures are matched by their timers. What is new in the second
  * model begins without experience, as everything does in a pilot.
  *
- * Only sums of the pilot are kept, never those of the run itself. Runs of a comparison
- * share random numbers. A plan that was tuned with the numbers it is then used on would
- * bias the estimate.
+ * Runs of a comparison share random numbers. A plan that was tuned with the numbers it
+ * is then used on would bias the estimate. So these runs get the sums of the pilot.
+ * Rough studies have other random numbers. They get the better sums of the run itself.
  */
 #include "sim/experience.h"
 
@@ -44,6 +44,7 @@ void sim_experience_release(struct sim_experience *experience)
 {
     sim_arena_clear(&experience->arena);
     experience->memory = NULL;
+    experience->for_rough = NULL;
     experience->common = NULL;
 }
 
@@ -60,14 +61,10 @@ static void *keep(struct sim_arena *arena, const void *from, size_t n, size_t si
     return memcpy(sim_arena_calloc(arena, n, size), from, n * size);
 }
 
-void sim_bias_remember(struct sim_experience *experience,
-                       const struct sim_bias_plan *plan,
-                       const struct sim_bias_learned *learned)
+struct sim_bias_memory *sim_bias_remember(struct sim_arena *arena,
+                                          const struct sim_bias_plan *plan,
+                                          const struct sim_bias_learned *learned)
 {
-    if (experience == NULL || experience->memory != NULL) {
-        return;
-    }
-    struct sim_arena *arena = &experience->arena;
     const uint32_t n_slots = plan->model->n_slots;
     struct sim_bias_memory *memory = sim_arena_calloc(arena, 1, sizeof *memory);
 
@@ -88,7 +85,7 @@ void sim_bias_remember(struct sim_experience *experience,
     qsort(memory->name, n_slots, sizeof *memory->name, compare_names);
     sim_bias_learned_init(&memory->learned, arena, plan, 0);
     sim_bias_learned_merge(&memory->learned, learned);
-    experience->memory = memory;
+    return memory;
 }
 
 /* Slot of the remembered model with this name; UINT32_MAX: it has none. */
@@ -112,12 +109,21 @@ static void recall_group(const struct sim_bias_memory *memory, uint32_t from,
            n * sizeof *learned->strike);
 }
 
+static const struct sim_bias_memory *memory_for(const struct sim_experience *experience,
+                                                const struct sim_bias_plan *plan)
+{
+    if (experience == NULL) {
+        return NULL;
+    }
+    return plan->is_rough && experience->for_rough != NULL ? experience->for_rough
+                                                           : experience->memory;
+}
+
 bool sim_bias_recall(const struct sim_experience *experience,
                      struct sim_bias_plan *plan, struct sim_bias_learned *learned)
 {
     const struct sim_model *model = plan->model;
-    const struct sim_bias_memory *memory =
-        experience != NULL ? experience->memory : NULL;
+    const struct sim_bias_memory *memory = memory_for(experience, plan);
 
     if (memory == NULL || memory->focus != plan->focus ||
         memory->n_services != model->n_services ||

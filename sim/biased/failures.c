@@ -50,6 +50,7 @@
  * improbable that the few excursions which get there have huge weights. So when a
  * segment lasts longer than expected, its intensities fall to LATE_MASS / (time since
  * it began). Then every doubling of the time is equally likely to see the next failure.
+ * A window ends at each doubling, because one long wait may hold many of them.
  *
  * All intensities depend on the past alone, so the likelihood ratio is a martingale,
  * and scores may be weighted at any event (sim_bias_weight).
@@ -70,6 +71,7 @@
 #define BALANCED    0.3    /* part of the shares that is always balanced */
 #define EARLY       6.0    /* SIM_BIAS_EARLY: the usual time divided by this */
 #define LONG_REPAIR 3.0    /* SIM_BIAS_USUAL: at least the last recovery over this */
+#define NEARLY      0.99   /* of the patience: it is over, whatever the rounding */
 #define LATE_MASS   0.35   /* expected failures while a late segment doubles its age */
 
 static double raise_to(double hazard, double wanted)
@@ -272,7 +274,7 @@ static void be_patient(struct sim_bias_player *player)
 {
     struct sim_bias_path *path = &player->path;
 
-    if (player->run.world->now_s - path->opened_s <= path->patience_s) {
+    if (player->run.world->now_s - path->opened_s < NEARLY * path->patience_s) {
         return;
     }
     const double late = LATE_MASS / path->patience_s;
@@ -292,8 +294,11 @@ void sim_bias_survey(struct sim_bias_player *player, double window_s)
 
     be_patient(player);
     const bool is_current = clocks->is_current && clocks->n_general == 0;
+    const double patient_s =
+        path->opened_s + path->patience_s - player->run.world->now_s;
 
-    clocks->window_s = isfinite(window_s) ? window_s : NO_WINDOW_S;
+    clocks->window_s = fmin(isfinite(window_s) ? window_s : NO_WINDOW_S,
+                            patient_s > 0.0 ? patient_s : HUGE_VAL);
     path->intensity[SIM_BIAS_NEXT_EVENT] =
         isfinite(window_s) ? player->plan->mass / window_s : 0.0;
     if (is_current) {

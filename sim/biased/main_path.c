@@ -360,9 +360,21 @@ static void space_moments(struct sim_bias_player *player, struct sim_bias_batch 
         batch->moment_s * sim_draw_uniform(sim_world_draw(&player->run));
 }
 
+double sim_bias_exit_time_s(const struct sim_bias_plan *plan)
+{
+    return plan->visit_s + EXIT_LEAD * plan->warmup_s;
+}
+
+/* The mean warm-up, and the measured time twice: see play_visit. */
+double sim_bias_visit_events(const struct sim_bias_plan *plan)
+{
+    return plan->events_per_s * (1.5 * plan->warmup_s + 2.0 * plan->visit_s);
+}
+
 static void count_visit(const struct sim_bias_plan *plan, struct sim_bias_batch *batch)
 {
     batch->learned->total->time_s += plan->visit_s;
+    batch->learned->total->exit_time_s += sim_bias_exit_time_s(plan);
     batch->n_visits++;
     batch->learned->total->n_visits += 1.0;
 }
@@ -380,7 +392,7 @@ static void play_visit(struct sim_bias_player *player, struct sim_bias_batch *ba
     const double warm_s =
         plan->warmup_s * (1.0 + sim_draw_uniform(sim_world_draw(run)));
     const double lead_s = EXIT_LEAD * plan->warmup_s;
-    batch->exit_weight = plan->visit_s / (lead_s + plan->visit_s);
+    batch->exit_weight = plan->visit_s / sim_bias_exit_time_s(plan);
     if (!play_until(player, batch, warm_s - lead_s, NOTHING) ||
         !play_until(player, batch, run->world->now_s + lead_s, EXITS)) {
         return;

@@ -310,17 +310,38 @@ static double part_of_repair(const struct sim_bias_regression *sums)
     return fmin(fmax(sums->y / sums->repair, 0.0), 1.0);
 }
 
-static void learn_controls(struct sim_bias_plan *plan,
-                           const struct sim_bias_learned *learned)
+/* Sums over all first strikes that took service s down. */
+static struct sim_bias_regression
+pool_first_strikes(const struct sim_bias_plan *plan,
+                   const struct sim_bias_learned *learned, uint32_t s)
 {
-    const uint32_t n_services = plan->model->n_services;
+    struct sim_bias_regression all = {0};
 
-    for (uint32_t i = 0; i < sim_bias_strikes(plan) * n_services; i++) {
+    for (uint32_t k = 0; k < sim_bias_strikes(plan); k++) {
+        if (k % SIM_BIAS_ONSETS != SIM_BIAS_LATER) {
+            all.y += learned->strike[k * plan->model->n_services + s].y;
+            all.repair += learned->strike[k * plan->model->n_services + s].repair;
+        }
+    }
+    return all;
+}
+
+/* A kind of first strike that has not been seen is taken to be like the others. Without
+ * a control variate, its first long outage would cost the run several rounds. */
+static void learn_controls(struct sim_bias_plan *plan,
+                           const struct sim_bias_learned *learned, uint32_t s)
+{
+    const struct sim_bias_regression all = pool_first_strikes(plan, learned, s);
+
+    for (uint32_t k = 0; k < sim_bias_strikes(plan); k++) {
+        const uint32_t i = k * plan->model->n_services + s;
         const struct sim_bias_regression *sums = &learned->strike[i];
-        const bool is_later = i / n_services % SIM_BIAS_ONSETS == SIM_BIAS_LATER;
+        const bool is_later = k % SIM_BIAS_ONSETS == SIM_BIAS_LATER;
 
         if (sums->repair > 0.0) {
             plan->beta[i] = is_later ? regress(sums) : part_of_repair(sums);
+        } else if (!is_later && plan->beta[i] == 0.0 && all.repair > 0.0) {
+            plan->beta[i] = part_of_repair(&all);
         }
     }
 }
@@ -338,6 +359,7 @@ void sim_bias_plan_pace(struct sim_bias_plan *plan, double events_per_s)
     plan->warmup_s =
         fmin(plan->warmup_s,
              (plan->is_rough ? ROUGH_WARM_EVENTS : WARM_EVENTS) / events_per_s);
+    plan->events_per_s = events_per_s;
     plan->longest_visit_s = MEASURED_EVENTS / events_per_s;
     sim_bias_plan_visit(plan, fmin(year_s, plan->longest_visit_s));
 }
@@ -349,7 +371,9 @@ void sim_bias_plan_learn(struct sim_bias_plan *plan,
     learn_strategies(plan, learned);
     learn_sizes(plan, learned);
     sim_bias_allocate(plan, learned, n_visits);
-    learn_controls(plan, learned);
+    for (uint32_t s = 0; s < plan->model->n_services; s++) {
+        learn_controls(plan, learned, s);
+    }
 }
 
 /* ---- Failures that lead to an outage ---- */

@@ -193,8 +193,8 @@ bool sim_pilot_wants_crude(const struct sim_pilot *pilot, const struct sim_study
            crude_events(pilot, study) <= BIASED_EVENTS;
 }
 
-int sim_auto_run(const struct sim_model *model, const struct sim_study *study,
-                 struct sim_result *result, struct sim_err *err)
+static int choose_by_pilot(const struct sim_model *model, const struct sim_study *study,
+                           struct sim_result *result, struct sim_err *err)
 {
     const struct sim_pilot pilot = sim_pilot_play(model, study);
     bool fits = sim_pilot_fits_biased(&pilot, model->year_s);
@@ -224,4 +224,20 @@ int sim_auto_run(const struct sim_model *model, const struct sim_study *study,
                  100.0 * pilot.calm_s / (pilot.years * model->year_s));
     }
     return use(sim_crude_run, why, model, study, result, err);
+}
+
+/* A rough study is hardly longer than the pilot. So it takes biased sampling at once
+ * when a similar model has used it. */
+int sim_auto_run(const struct sim_model *model, const struct sim_study *study,
+                 struct sim_result *result, struct sim_err *err)
+{
+    if (study->is_rough && study->experience != NULL &&
+        study->experience->memory != NULL) {
+        const int failed = sim_biased_run(model, study, result, err);
+
+        if (failed != -SIM_ERR_USAGE) {
+            return failed;
+        }
+    }
+    return choose_by_pilot(model, study, result, err);
 }
