@@ -29,6 +29,7 @@ struct ha_design_request ha_lint_fixed(const struct ha_lint *lint,
     const char **set = sim_arena_calloc(
         lint->arena, request->n_sets + lint->n * HA_MOST_FIXES + 3, sizeof(*set));
 
+    fixed.original = lint->design;
     fixed.n_sets = 0;
     fixed.set = set;
     for (uint32_t i = 0; i < request->n_sets; i++) {

@@ -46,7 +46,7 @@ static int find_format(const struct ha_design_request *request, struct sim_arena
     struct ha_docs docs;
     int rc;
 
-    if (request->n_files == 0) {
+    if (request->n_files == 0 || request->original != NULL) {
         return 0;
     }
     rc = ha_docs_read(arena, request->file[0], &docs, err);

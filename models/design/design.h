@@ -156,6 +156,10 @@ struct ha_host {
     double price_control_plane_usd_month;
 };
 
+/* Does node n differ from the node before it in nothing but its name? A quick test for
+ * the nodes of pools: other equal nodes are not found. */
+bool ha_host_repeats_node(const struct ha_host *host, uint32_t n);
+
 /* How many machines may join a group of `count` nodes for drains at the same time. */
 uint32_t ha_host_surges(const struct ha_host *host, uint32_t count);
 
@@ -244,6 +248,8 @@ struct ha_design {
     const char *file;             /* first -f */
     const struct ha_yaml *values; /* vCluster values merged over chart defaults */
     const struct ha_yaml *user_values; /* merged, but without defaults */
+    const struct ha_docs *docs;        /* of each file */
+    const struct ha_yaml *host_values; /* merged, with defaults */
     struct ha_vcluster vcluster;
     struct ha_host host;
     struct ha_catalog catalog;
@@ -262,6 +268,9 @@ struct ha_design_request {
     const char *const *set; /* --set PATH=VALUE in order */
     int32_t replicas;    /* --replicas: control plane and etcd; 0 = from the values */
     const char *catalog; /* --catalog NAME; NULL = that of the host, else "aws" */
+    /* A design from these files and this catalogue, or NULL. It lends its parsed files,
+     * and its nodes if the host is unchanged. It must outlive the new design. */
+    const struct ha_design *original;
 };
 
 /*

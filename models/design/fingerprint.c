@@ -79,8 +79,10 @@ static uint64_t hash_host(uint64_t hash, const struct ha_host *host)
         hash = hash_text(hash, host->zone[i].name);
     }
     for (uint32_t i = 0; i < host->n_nodes; i++) {
-        hash = hash_number(hash, host->node[i].zone);
-        hash = hash_tree(hash, host->node[i].object);
+        if (!ha_host_repeats_node(host, i)) { /* else the count of its group says all */
+            hash = hash_number(hash, host->node[i].zone);
+            hash = hash_tree(hash, host->node[i].object);
+        }
     }
     for (uint32_t i = 0; i < host->n_spares; i++) {
         hash = hash_text(hash, host->spare[i].name);

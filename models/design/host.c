@@ -387,6 +387,19 @@ static int read_classes(struct ha_host_reader *r)
     return check_classes(r, items);
 }
 
+static void borrow_nodes(struct ha_host *host, const struct ha_host *from)
+{
+    host->has_usage = from->has_usage;
+    host->n_zones = from->n_zones;
+    host->zone = from->zone;
+    host->n_nodes = from->n_nodes;
+    host->node = from->node;
+    host->n_spares = from->n_spares;
+    host->spare = from->spare;
+    host->n_groups = from->n_groups;
+    host->group = from->group;
+}
+
 int ha_host_read(struct sim_arena *arena, const struct ha_yaml *tree,
                  const struct ha_cluster_objects *objects, const char *catalog_name,
                  struct ha_host *out, struct sim_err *err)
@@ -406,7 +419,9 @@ int ha_host_read(struct sim_arena *arena, const struct ha_yaml *tree,
     }
     read_rules(&r);
     code = read_classes(&r);
-    if (code == 0) {
+    if (objects->equal != NULL) {
+        borrow_nodes(out, objects->equal);
+    } else if (code == 0) {
         code = ha_host_read_nodes(&r);
     }
     return code != 0 ? code : r.in.code;

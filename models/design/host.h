@@ -12,6 +12,7 @@ struct ha_cluster_objects {
     const struct ha_yaml *nodes;   /* list; may be empty */
     const struct ha_yaml *classes; /* list */
     const struct ha_yaml *pods;    /* list: the load of the nodes */
+    const struct ha_host *equal;   /* a host with equal nodes, read before; or NULL */
 };
 
 struct ha_provider {

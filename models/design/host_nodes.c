@@ -324,6 +324,16 @@ static const struct ha_yaml *renamed(struct sim_arena *arena,
     return object;
 }
 
+/* A node that gets a load of other pods no longer shares its status. */
+bool ha_host_repeats_node(const struct ha_host *host, uint32_t n)
+{
+    const struct ha_host_node *node = &host->node[n];
+
+    return n > 0 && node->group != 0 && node->group == node[-1].group &&
+           ha_yaml_get(node->object, "status") ==
+               ha_yaml_get(node[-1].object, "status");
+}
+
 /* Node `number` of a pool in a zone. `what` is "", or "-spare" for a machine that
  * can join later. `before`: number - 1, if there is one. */
 static struct ha_host_node pool_node(struct ha_host_reader *r,

@@ -478,8 +478,8 @@ void ha_layers_init(struct ha_layers *layers, struct sim_arena *arena,
     layers->pods = ha_yaml_new_list(arena);
 }
 
-static int add_documents(struct ha_layers *l, const struct ha_docs *docs,
-                         const char *path, struct sim_err *err)
+int ha_layers_add_docs(struct ha_layers *l, const struct ha_docs *docs,
+                       const char *path, struct sim_err *err)
 {
     int code = 0;
 
@@ -495,7 +495,7 @@ int ha_layers_add_text(struct ha_layers *layers, const char *name, const char *t
     struct ha_docs docs;
     int code = ha_docs_parse(layers->arena, name, text, length, &docs, err);
 
-    return code == 0 ? add_documents(layers, &docs, name, err) : code;
+    return code == 0 ? ha_layers_add_docs(layers, &docs, name, err) : code;
 }
 
 int ha_layers_add_file(struct ha_layers *layers, const char *path, struct sim_err *err)
@@ -503,7 +503,7 @@ int ha_layers_add_file(struct ha_layers *layers, const char *path, struct sim_er
     struct ha_docs docs;
     int code = ha_docs_read(layers->arena, path, &docs, err);
 
-    return code == 0 ? add_documents(layers, &docs, path, err) : code;
+    return code == 0 ? ha_layers_add_docs(layers, &docs, path, err) : code;
 }
 
 int ha_layers_check(const struct ha_layers *layers, struct sim_err *err)

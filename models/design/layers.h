@@ -42,6 +42,10 @@ void ha_layers_init(struct ha_layers *layers, struct sim_arena *arena,
 int ha_layers_add_text(struct ha_layers *layers, const char *name, const char *text,
                        size_t length, struct sim_err *err);
 
+/* Adds the documents of a file. They are not changed. */
+int ha_layers_add_docs(struct ha_layers *l, const struct ha_docs *docs,
+                       const char *path, struct sim_err *err);
+
 /* Reads one -f file and adds its documents to the layers. */
 int ha_layers_add_file(struct ha_layers *layers, const char *path, struct sim_err *err);
 

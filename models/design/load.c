@@ -34,6 +34,7 @@
 #include "models/design/design.h"
 #include "models/design/disks.h"
 #include "models/design/fields.h"
+#include "models/design/fingerprint.h"
 #include "models/design/host.h"
 #include "models/design/label_checks.h"
 #include "models/design/layers.h"
@@ -58,8 +59,7 @@ struct loader {
 
 /* ---- names ---- */
 
-/* Length of ".yaml", ".yml" or ".json" at the end of a file name; 0 if
- * there is none. */
+/* Length of ".yaml", ".yml" or ".json" at the end of a file name, or 0. */
 static size_t yaml_ending(const char *name)
 {
     static const char *const endings[] = {".yaml", ".yml", ".json"};
@@ -123,12 +123,22 @@ static void name_design(struct loader *ld)
 /* ---- layers ---- */
 
 static int read_layers(const struct ha_design_request *request,
-                       struct ha_layers *layers, struct sim_err *err)
+                       struct ha_design *design, struct ha_layers *layers,
+                       struct sim_err *err)
 {
+    const struct ha_design *original = request->original;
+    struct ha_docs *docs =
+        sim_arena_calloc(layers->arena, request->n_files, sizeof(*docs));
     int code = 0;
 
+    design->docs = original != NULL ? original->docs : docs;
     for (uint32_t i = 0; i < request->n_files; i++) {
-        ha_fault_note(&code, ha_layers_add_file(layers, request->file[i], err), err);
+        const char *path = request->file[i];
+        int rc =
+            original != NULL ? 0 : ha_docs_read(layers->arena, path, &docs[i], err);
+
+        rc = rc != 0 ? rc : ha_layers_add_docs(layers, &design->docs[i], path, err);
+        ha_fault_note(&code, rc, err);
     }
     ha_fault_note(&code, ha_manifests_adopt(layers, err), err);
     for (uint32_t i = 0; code == 0 && i < request->n_sets; i++) {
@@ -137,8 +147,7 @@ static int read_layers(const struct ha_design_request *request,
     return code == 0 && request->n_sets > 0 ? ha_layers_check(layers, err) : code;
 }
 
-/* Applies --replicas to the control plane, and to the store if the chart
- * deploys its members. */
+/* Applies --replicas to the control plane, and to a store with pods of its own. */
 static int set_replicas(struct loader *ld)
 {
     const struct ha_yaml *merged;
@@ -243,8 +252,7 @@ static int override_catalog(struct loader *ld)
 
 /* ---- extra dependencies ---- */
 
-/* True for a regular YAML file in the folder or below it. Both paths
- * must be resolved. */
+/* True for a regular YAML file in the folder or below it. Both paths are resolved. */
 static bool is_yaml_below(const char *folder, const char *path)
 {
     size_t n = strlen(folder);
@@ -378,14 +386,28 @@ void ha_design_warn(struct ha_design *design, const char *fmt, ...)
 
 /* ---- the whole design ---- */
 
+/* The host of the original, if it has the nodes of this design. Other virtual clusters
+ * put a load on them that depends on the design. */
+static const struct ha_host *equal_host(const struct loader *ld)
+{
+    const struct ha_design *original = ld->request->original;
+
+    return original != NULL && original->host.n_tenants < 2 &&
+                   ha_fingerprint_tree(original->host_values) ==
+                       ha_fingerprint_tree(ld->host)
+               ? &original->host
+               : NULL;
+}
+
 static int read_host(struct loader *ld)
 {
     const struct ha_layers *l = ld->layers;
-    struct ha_cluster_objects objects = {l->nodes, l->classes, l->pods};
+    struct ha_cluster_objects objects = {l->nodes, l->classes, l->pods, equal_host(ld)};
     struct ha_host *host = &ld->design->host;
     int code = ha_host_read(ld->in.arena, ld->host, &objects, ld->design->catalog.name,
                             host, ld->in.err);
 
+    ld->design->host_values = ld->host;
     host->file = l->host_file;
     if (l->classes->n == 0 && ha_yaml_is_null(ha_yaml_get(l->host, "storageClasses"))) {
         host->class_source = l->has_host ? HA_CLASSES_PROVIDER : HA_CLASSES_ASSUMED;
@@ -497,7 +519,7 @@ static int open_layers(const struct ha_design_request *request, struct ha_design
     code = ha_chart_read(&chart, err);
     if (code == 0) {
         ha_layers_init(layers, &out->arena, &chart);
-        code = read_layers(request, layers, err);
+        code = read_layers(request, out, layers, err);
         ha_control_plane_adopt(layers);
     }
     return code;

@@ -6,15 +6,8 @@
 
 struct ha_yaml *ha_render_copy(struct sim_arena *arena, const struct ha_yaml *map)
 {
-    struct ha_yaml *copy = ha_yaml_new_map(arena);
-
-    if (map != NULL && map->kind == HA_YAML_MAP) {
-        copy->place = map->place;
-        for (uint32_t i = 0; i < map->n; i++) {
-            ha_yaml_set(arena, copy, map->entry[i].key, map->entry[i].value);
-        }
-    }
-    return copy;
+    return map != NULL && map->kind == HA_YAML_MAP ? ha_yaml_share_map(arena, map)
+                                                   : ha_yaml_new_map(arena);
 }
 
 struct ha_yaml *ha_render_copy_list(struct sim_arena *arena, const struct ha_yaml *list)

@@ -117,7 +117,7 @@ Test(design_rows, every_field_refuses_the_wrong_kind_of_value)
 Test(design_rows, every_provider_makes_a_whole_host)
 {
     for (const char *const *name = ha_catalog_names(); *name != NULL; name++) {
-        struct ha_cluster_objects objects = {NULL, NULL, NULL};
+        struct ha_cluster_objects objects = {.nodes = NULL};
         struct sim_arena arena;
         struct ha_host host;
         struct sim_err err = {0};

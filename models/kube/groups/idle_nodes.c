@@ -97,9 +97,23 @@ static void rest_unused(struct ha_kube *k, uint64_t nodes)
     }
 }
 
+/* Most events are steps of a pod on its node, and change nothing for idle nodes. */
+static bool may_change(const struct ha_kube *k)
+{
+    const uint64_t pods = k->changed.pods;
+    const uint32_t end = k->plan->n_pods;
+    bool may =
+        k->changed.nodes != 0 || (k->dirty & (HA_DIRTY_VOLUME | HA_DIRTY_DISK)) != 0;
+    for (uint32_t p = ha_row_next(pods, 0, end); p < end && !may;
+         p = ha_row_next(pods, p + 1, end)) {
+        may = !ha_pod_is_bound(k, p) || k->infra.machine[k->pod[p].node].is_idle != 0;
+    }
+    return may;
+}
+
 void ha_idle_reconcile(struct ha_kube *k)
 {
-    if (!k->plan->has_counted) {
+    if (!k->plan->has_counted || !may_change(k)) {
         return;
     }
     rest_unused(k, ha_row_others(wake_used(k), k->plan->n_nodes));

@@ -69,6 +69,55 @@ static bool has_many(const struct ha_host *host, uint32_t n_pods)
     return false;
 }
 
+/* ---- a sample of the nodes, for the scheduler ---- */
+
+/* The recursion is bounded, because the reader allows at most 200 levels. */
+static void collect_words(struct ha_intern *words, const struct ha_yaml *tree)
+{
+    if (tree != NULL && tree->kind == HA_YAML_SCALAR) {
+        (void)ha_intern_text(words, tree->text);
+        return;
+    }
+    for (uint32_t i = 0; tree != NULL && i < tree->n; i++) {
+        collect_words(words,
+                      tree->kind == HA_YAML_MAP ? tree->entry[i].value : tree->item[i]);
+    }
+}
+
+/* Leaves one of each run of equal nodes in the host, and every node that a pod or a
+ * storage class may ask for by name. Returns for each node the one that stands for
+ * it. */
+static const uint32_t *take_sample(struct sim_arena *arena, struct ha_design *design)
+{
+    const struct ha_host all = design->host;
+    struct ha_host *host = &design->host;
+    uint32_t *sample_of = sim_arena_calloc(arena, all.n_nodes, sizeof(*sample_of));
+    struct ha_intern words;
+    bool was_named = false;
+
+    ha_intern_init(&words, arena);
+    for (int role = 0; role < HA_N_ROLES; role++) {
+        collect_words(&words,
+                      ha_render_workload(design, (enum ha_role)role)->pod_template);
+    }
+    for (uint32_t i = 0; i < all.n_classes; i++) {
+        collect_words(&words, all.storage_class[i].object);
+    }
+    host->node = sim_arena_calloc(arena, all.n_nodes, sizeof(*host->node));
+    host->n_nodes = 0;
+    for (uint32_t n = 0; n < all.n_nodes; n++) {
+        const bool is_named = design->vcluster.is_standalone /* static pods */ ||
+                              ha_intern_find_text(&words, all.node[n].name) >= 0;
+
+        if (is_named || was_named || !ha_host_repeats_node(&all, n)) {
+            host->node[host->n_nodes++] = all.node[n];
+        }
+        sample_of[n] = host->n_nodes - 1;
+        was_named = is_named;
+    }
+    return sample_of;
+}
+
 /* ---- groups of single nodes ---- */
 
 static const struct ha_sched *compile(struct sim_arena *arena,
@@ -97,7 +146,7 @@ static void group_singles(struct sim_arena *arena, struct ha_host *host,
                           const uint32_t *kind, bool *is_mixed)
 {
     const uint32_t n_pools = host->n_groups;
-    struct ha_host_node *node = sim_arena_calloc(arena, host->n_nodes, sizeof(*node));
+    struct ha_host_node *node = host->node;
     struct ha_node_group *group =
         sim_arena_calloc(arena, n_pools + host->n_nodes, sizeof(*group));
     struct ha_intern singles;
@@ -109,7 +158,6 @@ static void group_singles(struct sim_arena *arena, struct ha_host *host,
     for (uint32_t n = 0; n < host->n_nodes; n++) {
         const bool is_next = n > 0 && host->node[n].group == host->node[n - 1].group;
 
-        node[n] = host->node[n];
         if (node[n].group == 0) {
             const char *rack = ha_kube_rack(node[n].object);
             const uint32_t key[3] = {kind[n], ha_kube_is_spot(node[n].object),
@@ -121,7 +169,6 @@ static void group_singles(struct sim_arena *arena, struct ha_host *host,
             is_mixed[node[n].group] = true;
         }
     }
-    host->node = node;
     host->group = group;
     host->n_groups = n_pools + singles.n;
 }
@@ -174,6 +221,21 @@ static void count_groups(const struct ha_host *host, uint32_t n_pods,
     }
 }
 
+/* Gives all nodes the groups that were found for their sample. */
+static void adopt_groups(struct sim_arena *arena, struct ha_host *host,
+                         const struct ha_host *sample, const uint32_t *sample_of)
+{
+    struct ha_host_node *node = sim_arena_calloc(arena, host->n_nodes, sizeof(*node));
+
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        node[n] = host->node[n];
+        node[n].group = sample->node[sample_of[n]].group;
+    }
+    host->node = node;
+    host->group = sample->group;
+    host->n_groups = sample->n_groups;
+}
+
 /* Makes the host smaller. The rest of each group is counted. */
 static void leave_out(struct sim_arena *arena, struct ha_host *host, uint32_t n_pods,
                       const double *pods, const bool *is_mixed)
@@ -219,25 +281,28 @@ const struct ha_design *ha_simulated_host(struct sim_arena *arena,
         return design;
     }
     struct ha_design *smaller = sim_arena_alloc(arena, sizeof(*smaller));
-    struct ha_host *host = &smaller->host;
+    struct ha_design sample = *design;
+    struct ha_host *host = &sample.host;
     struct ha_rendered rendered;
     struct sim_arena scratch;
     bool is_smaller = false;
 
     *smaller = *design;
     sim_arena_init(&scratch);
-    const struct ha_sched *sched = compile(&scratch, design, &rendered);
+    const uint32_t *sample_of = take_sample(&scratch, &sample);
+    const struct ha_sched *sched = compile(&scratch, &sample, &rendered);
 
     if (sched != NULL) {
         const uint32_t most = host->n_groups + host->n_nodes;
         bool *is_mixed = sim_arena_calloc(&scratch, most, sizeof(*is_mixed));
         double *pods = sim_arena_calloc(&scratch, most, sizeof(*pods));
 
-        group_singles(arena, host, ha_sched_node_kinds(&scratch, sched), is_mixed);
+        group_singles(&scratch, host, ha_sched_node_kinds(&scratch, sched), is_mixed);
         is_smaller =
             has_many(host, n) && ha_group_pods(host, sched, &rendered, n_pods, pods);
         if (is_smaller) {
-            leave_out(arena, host, n, pods, is_mixed);
+            adopt_groups(&scratch, &smaller->host, host, sample_of);
+            leave_out(arena, &smaller->host, n, pods, is_mixed);
         }
     }
     sim_arena_clear(&scratch);
