@@ -266,8 +266,10 @@ static void flag_endless(struct sim_result *result, const struct sim_bias_batch 
 /* Fills importance and elasticities of the focus service. Its effective sample size
  * must be filled already. */
 static void fill_sense(struct sim_result *result, const struct sim_bias_plan *plan,
-                       const struct sim_bias_batch *batch, uint32_t n, double widen)
+                       const struct sim_bias_batch *batch,
+                       const struct sim_batches *view)
 {
+    const uint32_t n = view->n;
     struct sim_service_result *service = &result->service[plan->focus];
     /* The rule of three: the share that may be unseen after this number of outages. */
     const double unseen = -log1p(-result->confidence) / service->effective_sample_size;
@@ -275,10 +277,10 @@ static void fill_sense(struct sim_result *result, const struct sim_bias_plan *pl
         .sums = batch[0].sense,
         .n = n,
         .effective = service->effective_sample_size,
-        .unseen_down = unseen,
+        .unseen_down = hypot(unseen, view->unseen),
         .unseen_outages = unseen,
         .confidence = result->confidence,
-        .widen = widen,
+        .widen = view->widen,
     };
 
     for (uint32_t i = 0; i < n; i++) {
@@ -306,7 +308,7 @@ void sim_bias_result_fill(struct sim_result *result, const struct sim_bias_plan 
             sim_bias_fill_windows(result, &view);
         }
         if (plan->sense != NULL && s == plan->focus) {
-            fill_sense(result, plan, batch, n, view.widen);
+            fill_sense(result, plan, batch, &view);
         }
     }
     flag_endless(result, batch, n);

@@ -77,8 +77,7 @@ void sim_bias_learned_merge(struct sim_bias_learned *learned,
  * That guess ignores that excursions search for long outages. It is needed where brief
  * outages are much of what was seen. Where long ones already carry the downtime, it
  * made intervals four times as wide as their coverage needs. So it shrinks with the
- * share of brief outages. Both constants are empirical; docs/validation.md has designs
- * of both kinds.
+ * share of brief outages. Both constants are empirical.
  */
 double sim_bias_unseen_s(const struct sim_bias_group *group, double brief_share)
 {

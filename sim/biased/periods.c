@@ -79,11 +79,11 @@ static void gather(const struct sim_batches *view, uint32_t without, double wind
  */
 static double met_of(const struct downtime_dist *dist, double budget_s)
 {
-    double f[GRID + 2] = {0}; /* step * (share of downtimes at this step) */
-    double g[GRID + 1];       /* probability that a window's downtime is at this step */
-    double never = 0.0;       /* share of downtimes too short for the grid */
+    double f[GRID + 2] = {0};   /* step * (share of downtimes at this step) */
+    double sum[GRID + 1] = {0}; /* what the steps below contribute to a step */
+    double never = 0.0;         /* share of downtimes too short for the grid */
     double before = 0.0;
-    double met;
+    double met = 0.0;
 
     for (uint32_t bin = 0; bin < SIM_DOWNTIME_BINS; bin++) {
         const double share = dist->weight[bin] - before;
@@ -97,14 +97,13 @@ static double met_of(const struct downtime_dist *dist, double budget_s)
             f[step + 1] += (step + 1.0) * share * rest;
         }
     }
-    met = g[0] = exp(-dist->hits * (1.0 - never));
-    for (uint32_t k = 1; k <= GRID; k++) {
-        double sum = 0.0;
-        for (uint32_t j = 1; j <= k; j++) {
-            sum += f[j] * g[k - j];
+    for (size_t k = 0; k <= GRID; k++) {
+        const double p =
+            k == 0 ? exp(-dist->hits * (1.0 - never)) : dist->hits / (double)k * sum[k];
+        met += p;
+        for (size_t j = 1; j <= GRID - k; j++) {
+            sum[k + j] += f[j] * p;
         }
-        g[k] = dist->hits / k * sum;
-        met += g[k];
     }
     return fmin(met, 1.0);
 }
@@ -158,11 +157,11 @@ static struct sim_estimate met_share(const struct sim_batches *view,
     }
     const double met = met_of(dist, budget_s);
     const double z = sim_interval_t(view->confidence, JACKKNIVES - 1.0);
-    const double by = exp(z * view->widen * jackknife(view, budget_s, window_s));
+    const double width = z * view->widen * jackknife(view, budget_s, window_s);
     const double unseen = dist->has_over ? 0.0 : unseen_rate(view, dist);
+    const double low = pow(met, exp(hypot(width, view->unseen))) * exp(-unseen);
 
-    return (struct sim_estimate){met, pow(met, by) * exp(-unseen), pow(met, 1.0 / by),
-                                 true};
+    return (struct sim_estimate){met, low, pow(met, exp(-width)), true};
 }
 
 struct sim_estimate sim_bias_met_share(const struct sim_batches *view, double budget_s,
@@ -181,15 +180,10 @@ struct sim_estimate sim_bias_met_share(const struct sim_batches *view, double bu
 static double draw_downtime(const struct downtime_dist *dist, double u)
 {
     uint32_t low = 0;
-    uint32_t high = SIM_DOWNTIME_BINS - 1;
 
-    while (low < high) {
-        const uint32_t middle = (low + high) / 2;
-        if (dist->weight[middle] > u) {
-            high = middle;
-        } else {
-            low = middle + 1;
-        }
+    /* A binary search without branches, which could not be predicted. */
+    for (uint32_t step = SIM_DOWNTIME_BINS / 2; step > 0; step /= 2) {
+        low += step * (dist->weight[low + step - 1] <= u);
     }
     return dist->mean_s[low];
 }

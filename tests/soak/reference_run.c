@@ -9,7 +9,8 @@
  *
  *   - the number of failures, less the integral of their hazards;
  *   - repair times less their means, for repairs that begin while the service is down;
- *   - the same for repairs that begin while it is up. A model never reads a delay, so
+ *   - repair times less their means, for repairs that begin while it is up. A model
+ * never reads a delay, so
  *     the state after an event does not depend on the delays that the event drew.
  *
  * The part of the downtime that these sums explain is subtracted. Coefficients are
