@@ -35,6 +35,7 @@
 #define FOR_OUTAGES     0.3   /* over the precision: followed in a batch for outages */
 #define MOST_FOR_OTHERS 200.0 /* events of a group in a visit for the other numbers */
 #define LEAST_FOLLOW    0.1   /* least probability that an excursion is followed */
+#define LEAST_LATER     0.04  /* LEAST_FOLLOW when the first event is no outage */
 #define ROUGH_FOLLOW    0.5  /* least followed of a group in a batch of a rough study */
 #define LEAST_KNOWN     4.0  /* followed excursions before an onset is judged */
 #define UNSEEN_PART     0.4  /* of the precision, for outages not yet seen */
@@ -43,8 +44,8 @@
 
 /* Cost of all excursions of a visit, over that of its main path. */
 #define LEAST_COST 0.1 /* divided by the precision */
-#define FIRST_COST 1.0 /* the most, until the spread between visits is known */
-#define ROUGH_COST 0.7 /* FIRST_COST of a rough study */
+#define FIRST_COST 0.8 /* the most, until the spread between visits is known */
+#define ROUGH_COST 0.5 /* FIRST_COST of a rough study */
 #define LATER_COST 0.7 /* the least, when that spread is known */
 #define MOST_COST  8.0
 
@@ -248,7 +249,8 @@ static void grant(struct sim_bias_plan *plan, const struct goal *goal, uint32_t 
     plan->copies[g] = most > 0.0 ? begun / most : 1.0;
     for (int k = 0; k < SIM_BIAS_ONSETS; k++) {
         const double p = fmax(scale * d.followed[k], least) / begun;
-        plan->follow[g][k] = scale > 0.0 ? fmin(fmax(p, LEAST_FOLLOW), 1.0) : 1.0;
+        const double least_p = k == SIM_BIAS_LATER ? LEAST_LATER : LEAST_FOLLOW;
+        plan->follow[g][k] = scale > 0.0 ? fmin(fmax(p, least_p), 1.0) : 1.0;
     }
 }
 
