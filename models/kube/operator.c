@@ -82,13 +82,30 @@ static bool is_stuck(const struct ha_kube *k, uint32_t pod)
            is_held_back(k, pod) || ha_pod_has(k, pod, HA_POD_HUNG);
 }
 
+/* The pods that may be stuck. While the timer is off, none was before this change. But
+ * a quota lets any pod that ends decide about the next pod of an OrderedReady
+ * workload. */
+static uint64_t suspects(const struct ha_kube *k)
+{
+    uint64_t pods = k->changed.pods | k->infra.common->changed.pods;
+    for (uint32_t w = 0; w < k->plan->n_workloads; w++) {
+        pods |= k->plan->workload[w].is_ordered_ready ? k->plan->workload[w].pods : 0;
+    }
+    return sim_is_armed(k->run, ha_purpose_slot(k, HA_PURPOSE_OPERATOR, 0))
+               ? HA_ALL_ROWS
+               : pods;
+}
+
 void ha_operator_reconcile(struct ha_kube *k)
 {
     bool is_needed = false;
     if (k->plan->delay.people == HA_NEVER) {
         return;
     }
-    for (uint32_t p = 0; p < k->plan->n_pods && !is_needed; p++) {
+    const uint64_t pods = suspects(k);
+    const uint32_t end = k->plan->n_pods;
+    for (uint32_t p = ha_row_next(pods, 0, end); p < end && !is_needed;
+         p = ha_row_next(pods, p + 1, end)) {
         is_needed = is_stuck(k, p);
     }
     ha_arm_while(k->run, ha_purpose_slot(k, HA_PURPOSE_OPERATOR, 0),

@@ -84,8 +84,8 @@ static bool volume_is_calm(const struct ha_kube *k, uint32_t v)
 
 bool ha_kube_is_calm(const struct ha_kube *k)
 {
-    if (!ha_infra_is_calm(&k->infra) || k->head->n_drains != 0 ||
-        k->head->all_full != 0 || k->head->rolling != 0 || ha_spares_may_retire(k)) {
+    if (k->head->n_drains != 0 || k->head->all_full != 0 || k->head->rolling != 0 ||
+        !ha_infra_is_calm(&k->infra) || ha_spares_may_retire(k)) {
         return false;
     }
     for (uint32_t z = 0; z < k->plan->n_zones; z++) {

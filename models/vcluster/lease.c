@@ -37,6 +37,7 @@
 #include "models/vcluster/lease.h"
 
 #include <assert.h>
+#include <gsl/gsl_pow_int.h>
 #include <math.h>
 
 #include "models/infra/delay_tables.h"
@@ -268,7 +269,7 @@ static double read_moment(uint32_t read, uint32_t asked)
         double p = (double)i / PANELS / mean_gap; /* P(V <= A) at age i/PANELS R */
         double weight = i == 0 || i == PANELS ? 1.0 : (i % 2 == 1 ? 4.0 : 2.0);
 
-        sum += weight * pow(p, read) * pow(1.0 - p, asked - read);
+        sum += weight * gsl_pow_uint(p, read) * gsl_pow_uint(1.0 - p, asked - read);
     }
     return sum / (3.0 * PANELS);
 }

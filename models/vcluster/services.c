@@ -239,6 +239,7 @@ uint64_t ha_services_down(const struct ha_vc *v, double *bad)
     double share = 0.0;
     uint64_t down = 0;
 
+#pragma GCC unroll 8 /* the table becomes direct calls */
     for (uint32_t s = 0; s < HA_N_VC_SERVICES; s++) {
         if (ha_services[s].rule != last) { /* consecutive services may share a rule */
             last = ha_services[s].rule;

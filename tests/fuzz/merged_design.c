@@ -11,7 +11,7 @@
 void fuzz_layers(fuzz_filler fill, fuzz_user use, const char *text, size_t size)
 {
     const char *file = FUZZ_FILE;
-    struct ha_design_request request = {1, &file, 0, NULL, 0, NULL};
+    struct ha_design_request request = {.n_files = 1, .file = &file};
     struct ha_design design;
     struct ha_layers layers;
     struct ha_chart chart;

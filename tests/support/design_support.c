@@ -20,7 +20,11 @@ static int n_paths;
 int design_test_load(const char *const *file, uint32_t n_files, const char *const *set,
                      uint32_t n_sets, int32_t replicas)
 {
-    struct ha_design_request request = {n_files, file, n_sets, set, replicas, NULL};
+    struct ha_design_request request = {.n_files = n_files,
+                                        .file = file,
+                                        .n_sets = n_sets,
+                                        .set = set,
+                                        .replicas = replicas};
 
     memset(&design_test.err, 0, sizeof(design_test.err));
     return ha_design_load(&request, &design_test.design, &design_test.err);
