@@ -20,11 +20,11 @@
  * The final run has new random numbers and SIM_BIAS_BATCHES independent batches. At a
  * checkpoint the run stops when the interval of the focus service is narrow enough and
  * the service is not flagged. Otherwise the present spread tells how many more visits
- * are needed, and the plan is tuned with all that was seen. This does not bias the
- * estimate: the expected sums of a visit are the same under every plan, and all visits
- * count alike. Threads share the batches, but no batch uses random numbers of another,
- * and batches are merged in order. So the result does not depend on the number of
- * threads.
+ * are needed (some batches may get one more than others), and the plan is tuned with
+ * all that was seen. This does not bias the estimate: the expected sums of a visit are
+ * the same under every plan, and all visits count alike. Threads share the batches, but
+ * no batch uses random numbers of another, and batches are merged in order. So the
+ * result does not depend on the number of threads.
  *
  * Limits. Failures without a hazard (deterministic lifetimes) keep their distribution.
  * Systems that are rarely healthy need plain simulation (sim/study/auto.c decides).
@@ -49,16 +49,16 @@
 #define PILOT_COARSE  3.0  /* its precision, over that of the run */
 #define PILOT_BATCHES 16
 #define PILOT_ROUNDS  10
-#define PILOT_EVENTS                                                                   \
-    10000                 /* of excursions, at least: each way to an outage must show */
-#define MOST_PILOT  80000 /* of excursions: then the run itself learns the rest */
-#define SEARCH_PART 16    /* events of a round for one event of the search */
+#define PILOT_EVENTS  10000 /* of excursions, at least: each kind of outage must show */
+#define MOST_PILOT    80000 /* of excursions: then the run itself learns the rest */
+#define SEARCH_PART   16    /* events of a round for one event of the search */
 /* Failure timers, at most, for the search: with more, it cannot even try all pairs. */
 #define MOST_SEARCHED   64
-#define PILOT_PRECISION 0.5 /* half-width at which the pilot ends */
-#define PILOT_SPREAD    0.4 /* or this one, without allowances */
-#define MOST_GROWTH     2.5 /* of the number of visits between two checkpoints */
-#define LEAST_GROWTH    1.3
+#define PILOT_PRECISION 0.5  /* half-width at which the pilot ends */
+#define PILOT_SPREAD    0.4  /* or this one, without allowances */
+#define MOST_GROWTH     2.5  /* of the number of visits between two checkpoints */
+#define LEAST_GROWTH    1.3  /* each checkpoint is a chance to stop too early */
+#define FORESEEABLE     0.2  /* largest half-width that predicts the time left */
 #define MARGIN          1.1  /* more visits than the present spread asks for */
 #define LEAST_HEALTHY   0.01 /* share of the time, for excursions to start */
 #define PILOT_STREAM    (UINT64_C(1) << 40) /* first history of the pilot */
@@ -261,7 +261,8 @@ static void learn_round(struct study_run *run, struct sim_level *level, uint64_t
     }
 }
 
-static void report(const struct study_run *run, double half_width, bool is_done)
+/* `done`: the part of the work; 0: not known. */
+static void report(const struct study_run *run, double half_width, double done)
 {
     double down_s = 0.0;
     double time_s = 0.0;
@@ -270,8 +271,10 @@ static void report(const struct study_run *run, double half_width, bool is_done)
         down_s += run->batch[i].tally->service[run->study->focus].sums.down_s;
         time_s += run->batch[i].tally->time_s;
     }
-    sim_study_show(run->study, half_width, is_done, down_s, time_s,
-                   run->plan.model->year_s);
+    const double u = time_s > 0.0 ? down_s / time_s : 0.0;
+    const struct sim_estimate down = {u, u, u * (1.0 + half_width), true};
+
+    sim_study_report(run->study, done, down, time_s / run->plan.model->year_s);
 }
 
 /* Does the pilot know the score well enough to tune the plan, after n_tried events of
@@ -282,7 +285,7 @@ static bool knows_enough(const struct study_run *run, double n_tried)
 
     sim_bias_is_precise(&run->plan, run->study, run->batch, run->n_batches,
                         &half_width);
-    report(run, half_width, false);
+    report(run, half_width, 0.0);
     return n_tried >= MOST_PILOT ||
            (n_tried >= PILOT_EVENTS &&
             (half_width < PILOT_PRECISION ||
@@ -378,22 +381,22 @@ static void play_to_time(struct study_run *run, double time_s)
     do {
         run->n_visits = fmin(n, 2.0 * run->n_visits + 1.0);
         play_round(run);
+        report(run, HUGE_VAL, run->n_visits / n);
         run->is_early |= run->is_cut && run->n_visits == 1;
     } while (run->n_visits < n && !is_stuck(run) && !is_over(run, 1.0));
 }
 
-/* The number of visits that the present half-width asks for. With k times the visits,
- * the spread shrinks with the root of k, and the allowances beyond it with k. */
-static double visits_needed(const struct study_run *run, double half_width)
+/* The factor k of the visits that this half-width asks for, within the limit of events.
+ * The spread shrinks with the root of k, and the allowances beyond it with k. */
+static double growth_needed(const struct study_run *run, double half_width)
 {
     const double goal = sim_precision_goal(run->study->precision);
     const double spread = fmin(run->plan.spread, half_width) / goal;
     const double rest = half_width / goal - spread;
     const double root = 0.5 * (spread + sqrt(spread * spread + 4.0 * rest));
-    const double most = fmin(MOST_GROWTH, MARGIN * (double)run->study->max_events /
-                                              (double)count_events(run));
+    const double most = (double)run->study->max_events / (double)count_events(run);
 
-    return run->n_visits * fmax(fmin(MARGIN * root * root, most), LEAST_GROWTH);
+    return fmax(MARGIN * fmin(root * root, most), LEAST_GROWTH);
 }
 
 /* Simulates until the result is precise. Between two checkpoints the plan is tuned with
@@ -412,8 +415,12 @@ static void play_to_precision(struct study_run *run, double share)
         }
         const bool is_good = sim_bias_is_precise(&run->plan, run->study, run->batch,
                                                  run->n_batches, &half_width);
+        run->plan.spread =
+            sim_bias_spread(&run->plan, run->study, run->batch, run->n_batches);
+        const double growth = is_good ? 1.0 : growth_needed(run, half_width);
         if (!run->is_new) {
-            report(run, half_width, is_good);
+            report(run, half_width,
+                   is_good || half_width < FORESEEABLE ? 1.0 / growth : 0.0);
         }
         if (is_good || is_over(run, share)) {
             return;
@@ -422,9 +429,7 @@ static void play_to_precision(struct study_run *run, double share)
             run->is_cut |= !run->is_new;
             return;
         }
-        run->plan.spread =
-            sim_bias_spread(&run->plan, run->study, run->batch, run->n_batches);
-        run->n_visits = visits_needed(run, half_width);
+        run->n_visits *= fmin(growth, MOST_GROWTH);
         tune(run, run->n_visits);
     }
 }

@@ -205,12 +205,13 @@ static bool is_followed(struct sim_bias_player *player)
 
 /* True when the path continues. Its score, if an outage began now and lasted until the
  * last recovery that is scheduled, is compared with the usual score. When it is too
- * small, chance decides. */
+ * small for the events that the path has cost, chance decides. */
 static bool passes_roulette(struct sim_bias_player *player)
 {
     const struct sim_bias_plan *plan = player->plan;
     const double weight = player->path.weight * player->path.follow;
-    const double least = LIGHT * plan->hit_score;
+    const double cost = fmax((double)player->path.n_events / LONG_EVENTS, 1.0);
+    const double least = LIGHT * plan->hit_score * sqrt(cost);
 
     if (weight * plan->hit_s >= least) {
         return true; /* whatever is scheduled */

@@ -27,14 +27,3 @@ void sim_study_report(const struct sim_study *study, double done,
     };
     study->progress(&progress, study->progress_context);
 }
-
-void sim_study_show(const struct sim_study *study, double half_width, bool is_done,
-                    double down_s, double time_s, double year_s)
-{
-    const double value = time_s > 0.0 ? down_s / time_s : 0.0;
-    const struct sim_estimate down = {value, value, value * (1.0 + half_width), true};
-    const double goal = study->precision / (1.0 + study->precision);
-    const double done = fmin(pow(goal / half_width, 2.0), 0.99);
-
-    sim_study_report(study, is_done ? 1.0 : done, down, time_s / year_s);
-}

@@ -22,12 +22,6 @@ typedef int (*sim_driver_fn)(const struct sim_model *model,
 void sim_study_report(const struct sim_study *study, double done,
                       struct sim_estimate down, double years);
 
-/* Reports progress to study->progress; does nothing when that is NULL. half_width is
- * the precision reached so far; down_s seconds of downtime were seen in time_s
- * simulated seconds. */
-void sim_study_show(const struct sim_study *study, double half_width, bool is_done,
-                    double down_s, double time_s, double year_s);
-
 /* Plain Monte Carlo simulation. Works for every model. */
 int sim_crude_run(const struct sim_model *model, const struct sim_study *study,
                   struct sim_result *result, struct sim_err *err);
