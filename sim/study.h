@@ -51,8 +51,8 @@ struct sim_study {
     bool all_causes;     /* causes of 1 % share or more must be precise, too */
     bool first_year;     /* also estimate the first-year measures */
     bool sensitivity;    /* also importance and elasticities, for `focus` */
-    /* biased: only the downtime of `focus` matters. Fewer histories, short warm-ups (a
-     * bias of up to 1 %), and no downtimes of SLO periods. */
+    /* biased: only the downtime of `focus` is measured. Fewer histories, short warm-ups
+     * (a bias of up to 1 %), and no downtimes of SLO periods. */
     bool is_rough;
     uint32_t order;      /* exact: phases of an approximated distribution */
     uint32_t max_states; /* exact: larger models are refused */

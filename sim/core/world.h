@@ -25,7 +25,7 @@
  * computed. But the next event then does not wait for the hash, the ziggurat and the
  * logarithms; the processor overlaps them with other work (measured: 5 to 12 % more
  * events per second, most for Weibull and lognormal delays). That pays only for a slot
- * that keeps its distribution, so the steps of a pod draw nothing ahead.
+ * that keeps its distribution, and not in short copies (sim_run.is_brief).
  *
  * While a slot fires, its leaf is already empty, but the path above the leaf is not yet
  * recomputed: fire() nearly always arms that slot again, and then one walk is enough.

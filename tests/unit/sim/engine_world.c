@@ -59,15 +59,16 @@ static bool idle_calm(const void *plan, const struct sim_run *run)
 }
 
 #define N_IDLE 37
+#define N_MANY 300 /* the tree of so large a model has no unused leaves */
 
-static struct sim_slot idle_slot[N_IDLE];
+static struct sim_slot idle_slot[N_MANY];
 static struct sim_dist idle_dist[3];
 static const uint64_t idle_choice[1] = {UINT64_C(0x1234567)};
 static const char *const idle_service[] = {"none"};
 
 static struct sim_model idle_model(void)
 {
-    for (uint32_t i = 0; i < N_IDLE; i++) {
+    for (uint32_t i = 0; i < N_MANY; i++) {
         idle_slot[i] = (struct sim_slot){.id = sim_id("idle/%u", i)};
     }
     idle_dist[0] = sim_dist_exponential(10.0);
@@ -149,6 +150,16 @@ Test(engine_world, tree_agrees_with_a_scan)
     close_idle(&run);
 }
 
+static void check_tree(const struct sim_run *run)
+{
+    for (uint32_t node = run->cap - 1; node >= 1; node--) {
+        sim_key left = run->tree[2 * node];
+        sim_key right = run->tree[2 * node + 1];
+
+        cr_assert(run->tree[node] == (left < right ? left : right));
+    }
+}
+
 /* Any armed slot may be fired, not only the first; the tree stays right. */
 Test(engine_world, any_armed_slot_may_fire)
 {
@@ -164,12 +175,42 @@ Test(engine_world, any_armed_slot_may_fire)
             continue;
         }
         sim_world_fire(&run, slot, run.world->now_s);
-        for (uint32_t node = run.cap - 1; node >= 1; node--) {
-            sim_key left = run.tree[2 * node];
-            sim_key right = run.tree[2 * node + 1];
+        check_tree(&run);
+    }
+    close_idle(&run);
+}
 
-            cr_assert(run.tree[node] == (left < right ? left : right));
+/* Arms and disarms slots near the one that fires, while the tree is not yet settled. */
+static void fire_neighbours(const void *plan, struct sim_run *run, uint32_t slot)
+{
+    (void)plan;
+    for (int i = 0; i < 4; i++) {
+        const uint32_t near = (slot + N_MANY - 4 + (uint32_t)rand() % 9) % N_MANY;
+
+        if (rand() % 2 == 0) {
+            sim_disarm(run, near);
+        } else {
+            sim_world_arm_after(run, near, 0, rand() % 4);
         }
+    }
+}
+
+Test(engine_world, a_large_tree_stays_right_when_events_change_timers)
+{
+    struct sim_model model = idle_model();
+    uint32_t slot;
+    double time_s;
+
+    model.n_slots = N_MANY;
+    model.fire = fire_neighbours;
+    struct sim_run run = open_idle(&model, 0);
+    cr_assert_eq(run.cap, N_MANY);
+    srand(5);
+    for (int i = 0; i < 3000; i++) {
+        sim_world_arm_after(&run, (uint32_t)rand() % N_MANY, 0, rand() % 4);
+        cr_assert(sim_world_next(&run, &slot, &time_s));
+        sim_world_fire(&run, slot, time_s);
+        check_tree(&run);
     }
     close_idle(&run);
 }
