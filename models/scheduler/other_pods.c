@@ -144,6 +144,13 @@ void ha_sched_set_others(const struct ha_sched *sched, void *state, uint32_t nod
     count(sched, &e, node, level, 1);
 }
 
+void ha_sched_take_as_emptiest(const struct ha_sched *sched, void *state, uint32_t node)
+{
+    if (sched->others != NULL && sched->objects->node[node].used_now.n == 0) {
+        ha_sched_set_others(sched, state, node, 0);
+    }
+}
+
 /* The level with a few pods less: down to the emptiest random level, then in steps. */
 static uint32_t next_level(uint32_t level)
 {

@@ -199,6 +199,10 @@ double ha_sched_share_full(double usage);
 bool ha_sched_has_others(const struct ha_sched *sched);
 void ha_sched_set_others(const struct ha_sched *sched, void *state, uint32_t node,
                          uint32_t level);
+/* Gives a node that stands for many the lowest random level, unless its load is
+ * known. */
+void ha_sched_take_as_emptiest(const struct ha_sched *sched, void *state,
+                               uint32_t node);
 
 /* Makes room for a pod that fits on no node. Other pods have priority 0, so they give
  * way to a pod with a higher one, as few as needed. Tries the nodes in turn, beginning

@@ -40,11 +40,22 @@ static int refuse(struct sim_arena *arena, const struct ha_vc_plan *plan,
         sim_err_at(err, design->file, 0, 0);
     }
     sim_err_hint(
-        err,
-        "nines place, with the same flags, shows why each node refuses the pod; "
-        "nines place -f %s --headroom shows how many pods fit",
-        design->file != NULL ? design->file : "FILE");
+        err, "nines place, with the same flags, shows why each node refuses the pod; "
+             "add --headroom to see how many pods fit");
     return -SIM_ERR_INPUT;
+}
+
+/* On a nearly full host, pods may fit only on the emptiest nodes. Counted nodes have
+ * their share of these. */
+static void add_counted_room(const struct ha_kube_plan *plan, void *state)
+{
+    for (uint32_t g = 1; g < plan->n_groups; g++) {
+        const uint32_t n = plan->group[g].n_counted / HA_SCHED_LEVELS;
+
+        for (uint32_t i = 0; i < n && i < plan->group_row[g].n; i++) {
+            ha_sched_take_as_emptiest(plan->sched, state, plan->group_row[g].first + i);
+        }
+    }
 }
 
 int ha_vc_check_schedulable(struct sim_arena *arena, const struct ha_vc_plan *plan,
@@ -54,6 +65,7 @@ int ha_vc_check_schedulable(struct sim_arena *arena, const struct ha_vc_plan *pl
     void *state = sim_arena_alloc(arena, ha_sched_state_bytes(sched));
 
     ha_sched_state_init(sched, state);
+    add_counted_room(&plan->kube, state);
     for (uint32_t n = plan->kube.n_own_nodes; n < plan->kube.n_nodes; n++) {
         ha_sched_node_set(sched, state, n,
                           plan->kube.has_autoscaler ? HA_SCHED_NODE_PRESENT : 0);

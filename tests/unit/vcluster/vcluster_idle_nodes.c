@@ -35,6 +35,14 @@ Test(idle_nodes, the_number_simulated_follows_the_pods)
     cr_assert_lt(count_rows(SINGLE, thousand, NULL), n);
 }
 
+Test(idle_nodes, a_nearly_full_host_is_counted_too)
+{
+    static const char *const full[] = {"host.nodePools[0].count=300", "host.usage=95%",
+                                       NULL};
+
+    cr_assert_lt(count_rows(GUIDE, full, NULL), 30);
+}
+
 /* Pods do not fit on the second pool. It keeps no node, and no spare row for surges. */
 Test(idle_nodes, groups_that_get_no_pod_are_only_counted)
 {
