@@ -83,8 +83,8 @@ static bool print_one(FILE *out, const struct ha_comparison *c,
     fprintf(out, " and have %s %s downtime a year", ha_about(fabs(saved_s), 2).s,
             saved_s > 0 ? "less" : "more");
     if (more > 0 && saved_s > 0 && !by_host) {
-        fprintf(out, ": each minute avoided costs %s a month",
-                ha_money(more / (saved_s / 60)).s);
+        fprintf(out, ": each minute avoided costs %s",
+                ha_money(12 * more / (saved_s / 60)).s);
     }
     fputs(".\n", out);
     return true;

@@ -357,7 +357,7 @@ void cli_compare_table(FILE *out, enum cli_format format,
     print_slo_verdict(out, v);
     print_notes(out, v);
     if (!v->is_quiet) {
-        cli_mistakes_print(out, c->target, c->n);
+        cli_mistakes_print(out, c->target, c->n, c->finding[0].focus);
     }
 }
 

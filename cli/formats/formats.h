@@ -125,8 +125,10 @@ void cli_html_answer(FILE *out, const struct cli_compare_view *view);
 void cli_put_design_command(FILE *out, const char *command,
                             const struct cli_input *input);
 /* Prints the three worst mistakes that lint finds in n designs, with their prices where
- * they are known, and the command that prints all of them with their fixes. */
-void cli_mistakes_print(FILE *out, const struct ha_target *target, uint32_t n);
+ * they are known, and the command that prints all of them with their fixes. `focus`:
+ * the service that the rest of the output is about. */
+void cli_mistakes_print(FILE *out, const struct ha_target *target, uint32_t n,
+                        uint32_t focus);
 /* All of them, as a section of a report; those of one design as a Markdown list. */
 void cli_mistakes_html(FILE *out, const struct ha_target *target, uint32_t n);
 void cli_mistakes_markdown(FILE *out, const struct ha_target *target);

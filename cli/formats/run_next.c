@@ -164,7 +164,8 @@ static bool is_priced(const struct ha_lint_finding *f)
     return f->price != NULL && f->price->is_known;
 }
 
-void cli_mistakes_print(FILE *out, const struct ha_target *target, uint32_t n)
+void cli_mistakes_print(FILE *out, const struct ha_target *target, uint32_t n,
+                        uint32_t focus)
 {
     struct ha_mistakes list;
     char text[640];
@@ -173,8 +174,10 @@ void cli_mistakes_print(FILE *out, const struct ha_target *target, uint32_t n)
     if (list.n == 0) {
         return;
     }
-    fprintf(out, "\n  %sMistakes in the design%s\n", cli_color_on(out, CLI_STRONG),
-            cli_color_off(out, CLI_STRONG));
+    fprintf(out, "\n  %sMistakes in the design%s%s\n", cli_color_on(out, CLI_STRONG),
+            cli_color_off(out, CLI_STRONG),
+            focus != 0 ? " (prices are downtime of the API, unless they name a service)"
+                       : "");
     for (uint32_t i = 0; i < list.n && i < CLI_TABLE_MISTAKES; i++) {
         ha_lint_place(list.of[i], text, sizeof(text));
         fputs("    ", out);
@@ -320,7 +323,7 @@ void cli_run_next(FILE *out, const struct cli_run_view *v)
     const struct ha_design *design = &v->finding.target->design;
     const bool is_zone = is_zone_first(&v->finding);
 
-    cli_mistakes_print(out, v->finding.target, 1);
+    cli_mistakes_print(out, v->finding.target, 1, v->finding.focus);
     fputs("\n  Next: ", out);
     if (is_zone && may_add_zones(design)) {
         propose_zones(out, v);

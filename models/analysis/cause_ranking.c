@@ -82,14 +82,15 @@ struct sim_estimate ha_changeable_s(const struct sim_result *result,
 
         if (ha_cause_is_shared(service->cause[i].name)) {
             sum.is_known = sum.is_known || e.value > 0;
-        } else if (e.is_known) {
+        } else if (e.is_known && (e.value > 0 || isfinite(e.high))) {
             sum.value += e.value;
             below = hypot(below, e.value - e.low);
             above = hypot(above, e.high - e.value);
         }
     }
     sum.low = fmax(sum.value - below, 0);
-    sum.high = sum.value + above;
+    sum.high =
+        fmin(sum.value + above, ha_downtime_s(result, service->unavailability).high);
     return sum;
 }
 
