@@ -32,6 +32,7 @@
 #define EVEN            0.3   /* part of the effort that every group gets alike */
 #define LEAST_COPIES    4.0   /* excursions in a visit that carry all the downtime */
 #define LEAST_MIXED     6.0   /* excursions in a visit whose first event varies */
+#define ROUGH_MIXED     4.0   /* LEAST_MIXED of a rough study */
 #define FOR_OUTAGES     0.3   /* over the precision: followed in a batch for outages */
 #define MOST_FOR_OTHERS 200.0 /* events of a group in a visit for the other numbers */
 #define LEAST_FOLLOW    0.1   /* least probability that an excursion is followed */
@@ -229,10 +230,10 @@ static double least_begun(const struct goal *goal, uint32_t g)
     const bool is_mixed = group->n_forced > 0.0 ||
                           (group->direct2 > 0.0 && group->rest[SIM_BIAS_LATER].n > 0.0);
 
-    return is_mixed && !goal->plan->is_rough
-               ? LEAST_MIXED
-               : LEAST_COPIES *
-                     (is_mixed ? 1.0 : share_of(goal, g, group->all, goal->all));
+    if (is_mixed) {
+        return goal->plan->is_rough ? ROUGH_MIXED : LEAST_MIXED;
+    }
+    return LEAST_COPIES * share_of(goal, g, group->all, goal->all);
 }
 
 /* Gives a group `scale` times its demand, and at least even_cost. A whole number begins

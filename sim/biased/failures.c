@@ -562,11 +562,8 @@ void sim_bias_note_failure(struct sim_bias_player *player, uint32_t ix, double a
 
     path->group = ix == UINT32_MAX ? plan->n_groups : plan->clock_group[ix];
     if (path->n_steps < SIM_BIAS_TRACE) {
-        path->step[path->n_steps] =
-            (struct sim_bias_step){.at_s = at_s,
-                                   .score = path->score[plan->focus],
-
-                                   .group = path->group};
+        path->step[path->n_steps] = (struct sim_bias_step){
+            .at_s = at_s, .score = path->score[plan->focus], .group = path->group};
     }
     path->n_steps++;
 }
