@@ -194,9 +194,9 @@ Test(vcluster_services, what_a_cluster_would_refuse)
         "controlPlane.statefulSet.highAvailability.renewDeadline=70", NULL};
 
     refuse(SCENE_CORRECTED, SCENE_THREE_ZONES, seven, "nodes are available",
-           "nines place -f");
+           "nines place, with the same flags");
     refuse(SCENE_CORRECTED, "configs/hosts/too-small.yaml", NULL, "nodes are available",
-           "nines place -f");
+           "nines place, with the same flags");
     refuse(SCENE_SINGLE, SCENE_THREE_ZONES, sqlite, "SQLite", "");
     refuse(SCENE_CORRECTED, SCENE_THREE_ZONES, lease, "renewDeadline", "");
 }
