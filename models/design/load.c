@@ -252,7 +252,7 @@ static int override_catalog(struct loader *ld)
 
 /* ---- extra dependencies ---- */
 
-/* True for a regular YAML file in the folder or below it. Both paths are resolved. */
+/* True for a regular YAML file in or below the folder. Both paths must be resolved. */
 static bool is_yaml_below(const char *folder, const char *path)
 {
     size_t n = strlen(folder);

@@ -170,14 +170,10 @@ void ha_infra_mend_disk(struct ha_infra *w, uint32_t volume, enum ha_fm fm)
     ha_mark_volume(w, volume, HA_DIRTY_DISK);
 }
 
-/* A failure of the whole tenant takes services down, but no node, pod or volume. */
+/* No controller of a node, pod or volume reads a failure of the whole tenant. */
 static void mark_common(struct ha_infra *w, enum ha_fm fm)
 {
-    const uint32_t of_tenant = ha_fm_mask(HA_EFFECT_STORE) |
-                               ha_fm_mask(HA_EFFECT_CONTROL_PLANE) |
-                               ha_fm_mask(HA_EFFECT_TENANT);
-
-    if ((of_tenant >> fm & 1) != 0) {
+    if ((ha_fm_mask_of_tenant() >> fm & 1) != 0) {
         w->common->dirty |= HA_DIRTY_COMMON;
     } else {
         ha_mark_all(w, HA_DIRTY_COMMON);

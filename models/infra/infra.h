@@ -78,6 +78,13 @@ static inline uint32_t ha_fm_mask_of_nodes(void)
            ha_fm_mask(HA_EFFECT_KUBELET) | ha_fm_mask(HA_EFFECT_PAUSE);
 }
 
+/* Bits of the modes that take services of the tenant down, but no node, pod or disk. */
+static inline uint32_t ha_fm_mask_of_tenant(void)
+{
+    return ha_fm_mask(HA_EFFECT_STORE) | ha_fm_mask(HA_EFFECT_CONTROL_PLANE) |
+           ha_fm_mask(HA_EFFECT_TENANT);
+}
+
 enum ha_fm_kind {
     HA_KIND_REGION,
     HA_KIND_ZONE,

@@ -225,10 +225,7 @@ static uint32_t tenant_faults(const struct ha_vc_plan *plan, uint32_t service)
         return 0; /* CoreDNS answers from its cache */
     }
     /* A restore deletes all synced pods, CoreDNS too. */
-    return ha_fm_mask(HA_EFFECT_TENANT) |
-           (needs_api
-                ? ha_fm_mask(HA_EFFECT_CONTROL_PLANE) | ha_fm_mask(HA_EFFECT_STORE)
-                : 0);
+    return needs_api ? ha_fm_mask_of_tenant() : ha_fm_mask(HA_EFFECT_TENANT);
 }
 
 uint64_t ha_services_down(const struct ha_vc *v, double *bad)

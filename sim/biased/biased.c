@@ -21,8 +21,8 @@
  * checkpoint the run stops when the interval of the focus service is narrow enough and
  * the service is not flagged. Otherwise the present spread tells how many more visits
  * are needed (some batches may get one more than others), and the plan is tuned with
- * all that was seen. This does not bias the estimate: the expected sums of a visit are
- * the same under every plan, and all visits count alike. Threads share the batches, but
+ * all that was seen. This does not bias the estimate: the expected sums of a visit do
+ * not depend on the plan, and all visits count alike. Threads share the batches, but
  * no batch uses random numbers of another, and batches are merged in order. So the
  * result does not depend on the number of threads.
  *

@@ -298,7 +298,6 @@ struct sim_bias_batch {
     uint64_t stride;      /* difference between the numbers of its histories */
     uint64_t n_visits;
     uint64_t next_branch;
-    double exit_weight; /* length of a visit over the time in which exits count */
     double moment_s;    /* healthy time between two moments of this visit */
     double moment_in_s; /* healthy time until the next moment */
     double due[SIM_BIAS_GROUPS + 1]; /* excursions due, by first group */
@@ -371,7 +370,7 @@ struct sim_bias_path {
     uint64_t hit; /* services that had an outage */
     uint64_t n_events;
     double score[SIM_MAX_SERVICES];       /* weighted downtime or losses */
-    double cause_score[SIM_BATCH_CAUSES]; /* of the focus service, by cause */
+    double cause_score[SIM_BATCH_CAUSES]; /* of the focus service; with all_causes */
     double over;    /* weight at the end, when the focus service exceeds its budget */
     double outages; /* weighted number, of all services */
     double first_hit_s[SIM_MAX_SERVICES];

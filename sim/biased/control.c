@@ -10,9 +10,9 @@
  *
  * has mean 0 for every beta that depends on that state. It is added to the downtime
  * when the outage begins. Where the outage lasts as long as the repair, beta is 1 and
- * the score is w0 * m, without any noise. Beta is learned for each kind
- * of strike and each service. The distributions of outages and of yearly downtime keep
- * the delays that were drawn.
+ * the score is w0 * m, without any noise. Beta is learned for each kind of strike and
+ * each service. The distributions of outages and of yearly downtime keep the delays
+ * that were drawn.
  *
  * The rest of such an outage tells little that is new, so most of these excursions can
  * end by Russian roulette. A path that ends gets back the part of w * x that has not

@@ -246,11 +246,10 @@ static void share_out(struct sim_bias_player *player)
 static double sum_raised(const struct sim_bias_clocks *clocks,
                          const struct sim_bias_path *path, int k)
 {
-    const double intensity = path->intensity[k];
     double sum = 0.0;
 
     for (uint32_t i = 0; i < clocks->n; i++) {
-        sum += raise_to(clocks->hazard[i], intensity * clocks->share[i]);
+        sum += raised_hazard(clocks, path, k, i);
     }
     return sum;
 }

@@ -270,11 +270,11 @@ static void leave_healthy(struct sim_bias_player *player, struct sim_bias_batch 
     if (n == 0) {
         return;
     }
+    const double weight = plan->visit_s / sim_bias_exit_time_s(plan) / copies;
     begin_excursions(player);
     player->tally = batch->tally;
     for (; n > 0 && run->stop.order != SIM_STOP_NOW; n--) {
-        sim_bias_play(player, plan->n_groups, slot, time_s,
-                      batch->exit_weight / copies);
+        sim_bias_play(player, plan->n_groups, slot, time_s, weight);
     }
     end_excursions(player, batch);
 }
@@ -392,7 +392,6 @@ static void play_visit(struct sim_bias_player *player, struct sim_bias_batch *ba
     const double warm_s =
         plan->warmup_s * (1.0 + sim_draw_uniform(sim_world_draw(run)));
     const double lead_s = EXIT_LEAD * plan->warmup_s;
-    batch->exit_weight = plan->visit_s / sim_bias_exit_time_s(plan);
     if (!play_until(player, batch, warm_s - lead_s, NOTHING) ||
         !play_until(player, batch, run->world->now_s + lead_s, EXITS)) {
         return;
@@ -533,7 +532,6 @@ void sim_bias_batch_play_new(struct sim_bias_player *player,
     while (batch->n_visits < n_visits && player->run.stop.order == SIM_GO_ON) {
         start_history(player, batch);
         space_moments(player, batch, player->plan->horizon_s);
-        batch->exit_weight = 1.0;
         play_year(player, batch);
         batch->is_left |= player->run.stop.order == SIM_STOP_NOW;
         batch->tally->time_s += player->plan->horizon_s;

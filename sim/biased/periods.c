@@ -177,6 +177,9 @@ struct sim_estimate sim_bias_met_share(const struct sim_batches *view, double bu
 
 /* ---- Samples ---- */
 
+static_assert((SIM_DOWNTIME_BINS & (SIM_DOWNTIME_BINS - 1)) == 0,
+              "the search halves it");
+
 static double draw_downtime(const struct downtime_dist *dist, double u)
 {
     uint32_t low = 0;

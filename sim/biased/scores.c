@@ -67,13 +67,16 @@ void sim_bias_score_time(struct sim_bias_player *player, double delay_s)
     double bad[SIM_MAX_SERVICES] = {0};
     bool is_degraded = false;
 
+    if (!(delay_s > 0.0)) {
+        return;
+    }
     if (model->degraded != NULL && !player->plan->is_rough) {
         model->degraded(model->plan, &player->run, bad);
         for (uint32_t s = 0; s < model->n_services; s++) {
             is_degraded |= bad[s] > 0.0;
         }
     }
-    if ((path->meter.down == 0 && !is_degraded) || !(delay_s > 0.0)) {
+    if (path->meter.down == 0 && !is_degraded) {
         return;
     }
     const double weighted_s = sim_bias_weight(player->plan, path) * delay_s;

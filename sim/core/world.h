@@ -14,7 +14,7 @@
  * inner node holds the smaller of its two children, node 1 is the next event. The
  * key is (bits of the time) : (slot). A non-negative double orders like its bit
  * pattern, so the minimum of two keys needs no floating-point branch, and ties fall to
- * the lower slot number. Arming, re-arming and disarming are the same walk of
+ * the lower slot number. Arming, re-arming and disarming are a walk of at most
  * log2(cap) steps; in a small tree cap is a power of two, so that every walk has the
  * same length and its loop is predicted. A large tree has no unused leaves, because
  * copying them costs more. The tree beats heaps and scans from 3 slots to 100,000.

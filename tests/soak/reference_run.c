@@ -9,9 +9,10 @@
  *
  *   - the number of failures, less the integral of their hazards;
  *   - repair times less their means, for repairs that begin while the service is down;
- *   - repair times less their means, for repairs that begin while it is up. A model
- * never reads a delay, so
- *     the state after an event does not depend on the delays that the event drew.
+ *   - repair times less their means, for repairs that begin while it is up.
+ *
+ * A model never reads a delay, so the state after an event does not depend on the
+ * delays that the event drew.
  *
  * The part of the downtime that these sums explain is subtracted. Coefficients are
  * fitted on one half of the histories and used on the other, so they add no bias.

@@ -98,8 +98,8 @@ bool ha_group_pods(const struct ha_host *host, const struct ha_sched *sched,
     ha_sched_state_init(sched, state);
     for (uint32_t n = 0; n < host->n_nodes; n++) {
         of[host->node[n].group].zone = host->node[n].zone;
-        ha_sched_take_as_emptiest(sched, state,
-                                  n); /* pods prefer that node of a group */
+        /* Pods prefer the emptiest node of a group. */
+        ha_sched_take_as_emptiest(sched, state, n);
     }
     for (int role = 0; role < HA_N_ROLES; role++) {
         if (rendered->count[role] > 0) {
