@@ -195,6 +195,7 @@ struct sums {
     double useful[SIM_BIAS_GROUPS];
     uint32_t n_groups;
     uint32_t n_useful; /* groups with timers that lead to an outage */
+    uint32_t detour;   /* a group whose timers all count as such, or UINT32_MAX */
     double learned;
 };
 
@@ -217,13 +218,27 @@ static void sum_up(const struct sim_bias_player *player, struct sums *sums)
     }
 }
 
+/* The shortest way to an outage need not be the likeliest: three more failures of a bad
+ * kind of part may come sooner than two of a good kind. Parts that stand in for each
+ * other are alike. So more failures like the first one are always tried. */
+static void add_detour(struct sums *sums, uint32_t first)
+{
+    if (sums->n_useful > 0 && first < SIM_BIAS_GROUPS && sums->rate[first] > 0.0 &&
+        sums->useful[first] == 0.0) {
+        sums->detour = first;
+        sums->useful[first] = sums->rate[first];
+        sums->n_useful++;
+    }
+}
+
 static void share_out(struct sim_bias_player *player)
 {
     struct sim_bias_clocks *clocks = &player->clocks;
     const uint64_t *useful = player->path.useful;
-    struct sums sums = {.n_groups = 0};
+    struct sums sums = {.detour = UINT32_MAX};
 
     sum_up(player, &sums);
+    add_detour(&sums, player->path.first);
     const int n_learned = (sums.learned > 0.0) + (sums.n_useful > 0);
     const double balanced = n_learned > 0 ? BALANCED : 1.0;
     const double part = n_learned > 0 ? (1.0 - BALANCED) / n_learned : 0.0;
@@ -236,7 +251,7 @@ static void share_out(struct sim_bias_player *player)
         if (sums.learned > 0.0) {
             clocks->share[i] += part * player->plan->clock_share[c] / sums.learned;
         }
-        if (h > 0.0 && is_useful(useful, c)) {
+        if (h > 0.0 && (g == sums.detour || is_useful(useful, c))) {
             clocks->share[i] += part * h / (sums.useful[g] * sums.n_useful);
         }
     }
