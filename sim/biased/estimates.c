@@ -39,7 +39,8 @@
  * small. Without this factor, 93.1 % of 1,080 intervals at 95 % contained the true
  * value (tests/soak). */
 #define BY_LOOKING 1.06
-/* A run with this part of the precision would stop at any spread. */
+/* A run with this part of the precision would stop at any spread. Its length is as
+ * good as fixed, which the correction of the lower end for skew assumes. */
 #define FAR_BELOW (1.0 / 3.0)
 
 /* The sums of service s over all batches. */
@@ -169,11 +170,7 @@ static double rare_share(const struct sim_batches *view,
     return sqrt(sum2);
 }
 
-/* What the upper side of an interval of this width lacks, to be added in quadrature. It
- * must allow for skewed batches. It must also hold one more of the largest score: where
- * most scores are known means, batches agree too well to show a rare further one. */
-static double upper_share(const struct sim_batches *view,
-                          const struct sim_health *health, double width)
+static struct sim_sides skew_of(const struct sim_batches *view)
 {
     const double rate = seen_down_s(view) / sim_batches_total(view, sim_batch_time);
     double excess_s[SIM_BATCHES_MAX];
@@ -181,9 +178,15 @@ static double upper_share(const struct sim_batches *view,
     for (uint32_t i = 0; i < view->n; i++) {
         excess_s[i] = view->sums[i]->down_s - rate * view->time_s[i];
     }
-    const double upper =
-        fmax(width * sim_skew_factor(view->n, excess_s, view->confidence),
-             health->largest_share);
+    return sim_skew_sides(view->n, excess_s, view->confidence);
+}
+
+/* What the upper side of an interval of this width lacks, to be added in quadrature. It
+ * must allow for skewed batches. It must also hold one more of the largest score: where
+ * most scores are known means, batches agree too well to show a rare further one. */
+static double upper_share(const struct sim_health *health, double width, double skew)
+{
+    const double upper = fmax(width * skew, health->largest_share);
 
     return upper > width ? sqrt(upper * upper - width * width) : 0.0;
 }
@@ -200,9 +203,14 @@ static struct sim_belief judge(const struct sim_batches *view,
     const double tail = unseen_share(&belief.health);
     const struct sim_estimate e = sim_batches_score(view);
     const double width = log(e.high / e.value);
+    const struct sim_sides skew = skew_of(view);
 
-    belief.widen *= width < FAR_BELOW * plan->precision ? 1.0 : BY_LOOKING;
-    belief.unseen = hypot(fmax(tail, upper_share(view, &belief.health, width)),
+    if (!(width < FAR_BELOW * plan->precision)) {
+        belief.widen *= BY_LOOKING;
+    } else if (view->service == plan->focus) {
+        belief.lower = skew.lower;
+    }
+    belief.unseen = hypot(fmax(tail, upper_share(&belief.health, width, skew.upper)),
                           rare_share(view, plan, batch));
     if (view->service != plan->focus) { /* its rare outages were not searched for */
         belief.unseen = fmax(

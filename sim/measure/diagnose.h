@@ -61,8 +61,13 @@ double sim_pareto_shape(const double *x, uint32_t n);
 struct sim_estimate sim_ratio_estimate(uint32_t n, const double *y, const double *x,
                                        double confidence, double widen);
 
-/* Factor, 1 to 2, by which the upper side of the t interval of n batches is too short
- * because they are skewed to the right. */
-double sim_skew_factor(uint32_t n, const double *y, double confidence);
+/* Factors for the two sides of a t interval. */
+struct sim_sides {
+    double lower; /* at most 1 */
+    double upper; /* 1 to 2 */
+};
+
+/* What corrects the interval of n batches that are skewed to the right. */
+struct sim_sides sim_skew_sides(uint32_t n, const double *y, double confidence);
 
 #endif
