@@ -84,6 +84,28 @@ Test(rare_biased, parts_that_wear_out_begin_at_any_age)
     test_problem_release(&problem);
 }
 
+/* Four bad parts fail together nearly as often as two good ones. A run that sees only
+ * the shorter way is 40 % low, and sure of it. The limit is seven standard errors: with
+ * normal errors, a false alarm has a chance below 1e-9. */
+Test(rare_biased, the_longer_way_to_an_outage_is_found_too)
+{
+    struct test_problem problem;
+    struct sim_study study = sim_study_default();
+
+    test_problem_load(&problem, "unbalanced-4a-2b");
+    const double truth = test_problem_answer(&problem, "steady_unavailability");
+    study.precision = 0.1;
+    for (study.seed = 1; study.seed <= 40; study.seed++) {
+        struct sim_result result;
+
+        test_problem_run(&problem, &study, &result);
+        cr_assert_gt(result.service[0].unavailability.value, 0.75 * truth, "seed %d",
+                     (int)study.seed);
+        sim_result_release(&result);
+    }
+    test_problem_release(&problem);
+}
+
 Test(rare_biased, traps)
 {
     check_steady("unbalanced-4a-2b");
