@@ -41,6 +41,7 @@
 
 #include "sim/biased/biased_internal.h"
 #include "sim/biased/common_causes.h"
+#include "sim/biased/forecast.h"
 #include "sim/core/drivers.h"
 #include "sim/core/threads.h"
 #include "sim/measure/interval.h"
@@ -75,6 +76,7 @@ struct study_run {
     struct sim_bias_learned learned; /* sums of all batches */
     struct sim_sense_plan sense;     /* used when the study asks for sensitivity */
     struct sim_bias_player *player;  /* one per thread */
+    struct sim_bias_forecast forecast;
     unsigned jobs;
     struct sim_bias_batch batch[SIM_BIAS_BATCHES];
     uint32_t n_batches;
@@ -119,6 +121,14 @@ static void play_item(void *context, unsigned worker, uint64_t item, unsigned pl
     }
 }
 
+static void report_item(void *context, uint64_t item, unsigned place)
+{
+    struct study_run *run = context;
+
+    (void)place;
+    sim_bias_forecast_batches(&run->forecast, (uint32_t)item + 1, run->n_batches);
+}
+
 /* A round that is stopped early leaves batches of different lengths. Each has its own
  * time, so the ratio estimates stay valid. */
 static bool should_stop(void *context)
@@ -133,6 +143,7 @@ static void play_round(struct study_run *run)
     const struct sim_work work = {
         .context = run,
         .play = play_item,
+        .merge = report_item,
         .should_stop = should_stop,
         .places = sim_threads_places(run->jobs),
     };
@@ -261,31 +272,23 @@ static void learn_round(struct study_run *run, struct sim_level *level, uint64_t
     }
 }
 
-/* `done`: the part of the work; 0: not known. */
-static void report(const struct study_run *run, double half_width, double done)
+static void report(struct study_run *run, struct sim_bias_outlook outlook)
 {
-    double down_s = 0.0;
-    double time_s = 0.0;
-
-    for (uint32_t i = 0; i < run->n_batches; i++) {
-        down_s += run->batch[i].tally->service[run->study->focus].sums.down_s;
-        time_s += run->batch[i].tally->time_s;
+    if (!run->is_new) {
+        sim_bias_forecast_checkpoint(&run->forecast, run->batch, run->n_batches,
+                                     outlook);
     }
-    const double u = time_s > 0.0 ? down_s / time_s : 0.0;
-    const struct sim_estimate down = {u, u, u * (1.0 + half_width), true};
-
-    sim_study_report(run->study, done, down, time_s / run->plan.model->year_s);
 }
 
 /* Does the pilot know the score well enough to tune the plan, after n_tried events of
  * excursions? Or has it cost enough? The run itself refines the plan further. */
-static bool knows_enough(const struct study_run *run, double n_tried)
+static bool knows_enough(struct study_run *run, double n_tried)
 {
     double half_width = HUGE_VAL;
 
     sim_bias_is_precise(&run->plan, run->study, run->batch, run->n_batches,
                         &half_width);
-    report(run, half_width, 0.0);
+    report(run, (struct sim_bias_outlook){.half_width = half_width});
     return n_tried >= MOST_PILOT ||
            (n_tried >= PILOT_EVENTS &&
             (half_width < PILOT_PRECISION ||
@@ -376,12 +379,15 @@ static void play_to_time(struct study_run *run, double time_s)
 {
     const double n =
         fmax(SIM_BIAS_VISITS, fmin(round(time_s / run->plan.longest_visit_s), 1e9));
+    double next = 1.0;
 
     sim_bias_plan_visit(&run->plan, time_s / n);
     do {
-        run->n_visits = fmin(n, 2.0 * run->n_visits + 1.0);
+        run->n_visits = next;
+        next = fmin(n, 2.0 * next + 1.0);
         play_round(run);
-        report(run, HUGE_VAL, run->n_visits / n);
+        report(run, (struct sim_bias_outlook){HUGE_VAL, n / run->n_visits,
+                                              next / run->n_visits});
         run->is_early |= run->is_cut && run->n_visits == 1;
     } while (run->n_visits < n && !is_stuck(run) && !is_over(run, 1.0));
 }
@@ -418,10 +424,12 @@ static void play_to_precision(struct study_run *run, double share)
         run->plan.spread =
             sim_bias_spread(&run->plan, run->study, run->batch, run->n_batches);
         const double growth = is_good ? 1.0 : growth_needed(run, half_width);
-        if (!run->is_new) {
-            report(run, half_width,
-                   is_good || half_width < FORESEEABLE ? 1.0 / growth : 0.0);
-        }
+        const struct sim_bias_outlook outlook = {
+            .half_width = half_width,
+            .all = is_good || half_width < FORESEEABLE ? growth : 0.0,
+            .next = fmin(growth, MOST_GROWTH),
+        };
+        report(run, outlook);
         if (is_good || is_over(run, share)) {
             return;
         }
@@ -429,7 +437,7 @@ static void play_to_precision(struct study_run *run, double share)
             run->is_cut |= !run->is_new;
             return;
         }
-        run->n_visits *= fmin(growth, MOST_GROWTH);
+        run->n_visits *= outlook.next;
         tune(run, run->n_visits);
     }
 }
@@ -550,6 +558,7 @@ int sim_biased_run(const struct sim_model *model, const struct sim_study *study,
     sim_arena_init(&arena);
     struct study_run *run = sim_arena_calloc(&arena, 1, sizeof *run);
     run->study = study;
+    run->forecast = (struct sim_bias_forecast){.study = study, .year_s = model->year_s};
     if (study->experience != NULL && study->experience->memory == NULL) {
         run->to_fill = study->experience;
     }
