@@ -6,6 +6,10 @@
 
 #include "sim/clock.h"
 
+/* Before that, the spread rests on so little that the time left can be ten times
+ * off. */
+#define FORECAST_AFTER_S 1.0
+
 void sim_study_report(const struct sim_study *study, double done,
                       struct sim_estimate down, double years)
 {
@@ -23,7 +27,9 @@ void sim_study_report(const struct sim_study *study, double done,
         .simulated_years = years,
         .unavailability = down.value,
         .relative_half_width = sim_estimate_relative_half_width(down),
-        .eta_s = done > 0.0 ? spent_s * (1.0 / done - 1.0) : -1.0,
+        .eta_s = done > 0.0 && spent_s >= FORECAST_AFTER_S
+                     ? spent_s * (1.0 / done - 1.0)
+                     : -1.0,
     };
     study->progress(&progress, study->progress_context);
 }
