@@ -70,6 +70,11 @@ void ha_node_update(struct ha_kube *k, uint32_t node, enum ha_node_phase phase,
     if (row->phase == (uint8_t)phase && row->marks == (uint8_t)marks) {
         return;
     }
+    struct ha_zone_row *zone = &k->zone[k->plan->infra.node_zone[node]];
+    zone->n_in_phase[row->phase]--;
+    zone->n_in_phase[phase]++;
+    zone->n_queued -= (row->marks & HA_MARK_QUEUED) != 0;
+    zone->n_queued += (marks & HA_MARK_QUEUED) != 0;
     row->phase = (uint8_t)phase;
     row->marks = (uint8_t)marks;
     sync_node(k, node);

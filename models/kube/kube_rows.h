@@ -58,6 +58,9 @@ enum ha_zone_mode { HA_ZONE_NORMAL, HA_ZONE_PARTIAL, HA_ZONE_FULL };
 struct ha_zone_row {
     uint8_t has_token; /* the eviction bucket (burst 1) holds its token */
     uint8_t pad[3];
+    /* Counts of its nodes that have a row. ha_node_update keeps them. */
+    uint32_t n_in_phase[HA_NODE_IS_GONE + 1];
+    uint32_t n_queued; /* with HA_MARK_QUEUED */
 };
 
 enum ha_pod_stage {

@@ -243,6 +243,9 @@ void ha_kube_start(struct ha_kube *k)
     for (uint32_t z = 0; z < k->plan->n_zones; z++) {
         k->zone[z].has_token = 1;
     }
+    for (uint32_t n = 0; n < k->plan->n_nodes; n++) {
+        k->zone[k->plan->infra.node_zone[n]].n_in_phase[HA_NODE_IS_READY]++;
+    }
     ha_infra_init(&k->infra);
     ha_placement_init(k);
     ha_spares_start(k);

@@ -30,8 +30,6 @@
  *
  * Leaves out: nodes labelled node.kubernetes.io/exclude-disruption.
  */
-#include <string.h>
-
 #include "models/kube/kube.h"
 
 #define UNHEALTHY_SHARE     0.55
@@ -46,11 +44,9 @@ struct zone_count {
 
 static void count_zones(const struct ha_kube *k, struct zone_count *count)
 {
-    memset(count, 0, k->plan->n_zones * sizeof *count);
-    for (uint32_t n = 0; n < k->plan->n_nodes; n++) {
-        struct zone_count *of = &count[k->plan->infra.node_zone[n]];
-        of->ready += k->node[n].phase == HA_NODE_IS_READY;
-        of->not_ready += k->node[n].phase == HA_NODE_IS_NOT_READY;
+    for (uint32_t z = 0; z < k->plan->n_zones; z++) {
+        const uint32_t *n = k->zone[z].n_in_phase;
+        count[z] = (struct zone_count){n[HA_NODE_IS_READY], n[HA_NODE_IS_NOT_READY], 0};
     }
     for (uint32_t z = 0; k->plan->has_counted && z < k->plan->n_zones; z++) {
         uint32_t n_out = ha_idle_not_ready(k, z, count[z].ready, count[z].not_ready);
@@ -172,14 +168,24 @@ static void reconcile_zone(struct ha_kube *k, uint32_t zone, struct zone_count c
     enum ha_zone_mode mode = ha_disruption_mode(count.ready, count.not_ready);
     uint32_t n_tokens = 0;
     if (k->head->all_full == 0 && may_taint(count, &n_tokens) && count.not_ready > 0 &&
-        count.counted_out == 0 && k->zone[zone].has_token != 0 &&
-        ha_infra_host_api_is_up(&k->infra)) {
+        k->zone[zone].n_queued > 0 && count.counted_out == 0 &&
+        k->zone[zone].has_token != 0 && ha_infra_host_api_is_up(&k->infra)) {
         spend_token(k, zone);
     }
     ha_arm_while(k->run, ha_purpose_slot(k, HA_PURPOSE_ZONE_TOKEN, zone),
                  k->zone[zone].has_token == 0,
                  mode == HA_ZONE_PARTIAL ? k->plan->delay.token_slow
                                          : k->plan->delay.token);
+}
+
+static bool has_queue(const struct ha_kube *k)
+{
+    for (uint32_t z = 0; z < k->plan->n_zones; z++) {
+        if (k->zone[z].n_queued > 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void ha_disruption_reconcile(struct ha_kube *k)
@@ -193,7 +199,10 @@ void ha_disruption_reconcile(struct ha_kube *k)
     if (is_full != (k->head->all_full != 0)) {
         switch_all_full(k, is_full);
     }
-    for (uint32_t n = 0; n < k->plan->n_nodes; n++) {
+    const uint64_t nodes = has_queue(k) ? HA_ALL_ROWS : k->changed.nodes;
+    const uint32_t end = k->plan->n_nodes;
+    for (uint32_t n = ha_row_next(nodes, 0, end); n < end;
+         n = ha_row_next(nodes, n + 1, end)) {
         if (ha_row_is_in(k->changed.nodes, n) || ha_node_has(k, n, HA_MARK_QUEUED)) {
             reconcile_pass(k, n, count[k->plan->infra.node_zone[n]]);
         }
