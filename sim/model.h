@@ -81,7 +81,8 @@ struct sim_components {
                                 SIM_NO_PART */
     /* Fills broken[n] with the broken fraction of each component, 0..1 (for a component
      * that stands for m equal units: broken units / m). All must be 0 while is_calm()
-     * is true. Pure. NULL: not known; then only trigger_share is estimated. */
+     * or is_calm_in_use() is true. Pure. NULL: not known; then only trigger_share is
+     * estimated. */
     void (*broken)(const void *plan, const struct sim_run *run, double *broken);
 };
 
@@ -141,6 +142,13 @@ struct sim_model {
     bool (*is_calm)(const void *plan, const struct sim_run *run);
 
     /* The following may be NULL. */
+
+    /* Like is_calm, but blind to parts that no service uses at present. Among hundreds
+     * of those, one is often broken. Rare outages are searched from these states.
+     * Pure. */
+    bool (*is_calm_in_use)(const void *plan, const struct sim_run *run);
+    /* With is_calm_in_use: true when the slot is a failure of such a part. Pure. */
+    bool (*is_unused)(const void *plan, const struct sim_run *run, uint32_t slot);
 
     /* Fills bad[s] with the share of requests to service s that fail, 0..1 (1 while the
      * service is down). Pure. */

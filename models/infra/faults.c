@@ -54,13 +54,6 @@ bool ha_infra_is_calm(const struct ha_infra *w)
             return false;
         }
     }
-    for (uint32_t n = 0; n < w->plan->n_of[HA_KIND_NODE]; n++) {
-        const struct ha_infra_machine *m = &w->machine[n];
-        bool is_missing = m->is_destroyed != 0 && m->is_spare == 0;
-        if (m->faults != 0 || is_missing || m->maintenance != 0) {
-            return false;
-        }
-    }
     for (uint32_t v = 0; v < w->plan->n_of[HA_KIND_VOLUME]; v++) {
         if (w->disk[v].faults != 0 || w->disk[v].is_blank != 0) {
             return false;

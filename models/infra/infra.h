@@ -419,7 +419,7 @@ static inline bool ha_infra_link_works(const struct ha_infra *w, uint32_t a, uin
 
 /* New machines can be created in the zone. */
 bool ha_infra_zone_can_provision(const struct ha_infra *w, uint32_t zone);
-/* No failure of region, zone, machine or disk is active, and no maintenance. */
+/* No failure of region, zone or disk is active. */
 bool ha_infra_is_calm(const struct ha_infra *w);
 
 /* The oldest active cause of the entity, or SIM_NO_CAUSE. */

@@ -15,6 +15,9 @@
 #include "models/objects/render.h"
 #include "models/text/units.h"
 
+/* With fewer nodes, the loss of an empty one may leave a pod no place to go. */
+#define MANY_AWAKE 10
+
 #define MAX_WORKLOADS 32
 #define MAX_ENTITIES  65000u
 
@@ -132,6 +135,17 @@ static void plan_groups(struct ha_kube_plan *plan, const struct ha_host *host,
     plan->group_row = row;
 }
 
+/* Nodes that never become idle (groups/idle_nodes.c). */
+static uint32_t count_awake(const struct ha_kube_plan *plan)
+{
+    uint32_t count = 0;
+    for (uint32_t n = 0; n < plan->n_own_nodes; n++) {
+        const uint32_t g = plan->node_group[n];
+        count += g == 0 || plan->group[g].n_counted == 0;
+    }
+    return count;
+}
+
 static void plan_nodes(struct ha_kube_plan *plan, const struct ha_host *host,
                        struct sim_arena *arena, struct ha_infra_spec *out)
 {
@@ -162,6 +176,7 @@ static void plan_nodes(struct ha_kube_plan *plan, const struct ha_host *host,
     }
     out->n_counted = plan->has_counted ? n_counted : NULL;
     plan_groups(plan, host, arena);
+    plan->has_many_awake = count_awake(plan) >= MANY_AWAKE;
     out->n_zones = host->n_zones;
     out->n_nodes = plan->n_nodes;
     out->node_zone = zone;

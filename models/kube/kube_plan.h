@@ -166,8 +166,9 @@ struct ha_kube_plan {
     uint32_t n_groups;
     const struct ha_node_group *group;     /* by node_group */
     const struct ha_group_rows *group_row; /* by node_group */
-    bool has_counted;                      /* some group has counted nodes */
-    uint32_t drain_batch;                  /* nodes that are drained at the same time */
+    bool has_many_awake; /* many nodes fail and are drained although they have no pod */
+    bool has_counted;    /* some group has counted nodes */
+    uint32_t drain_batch;  /* nodes that are drained at the same time */
     uint32_t drain_choice; /* choice stream: is the node in the batch? */
     bool has_surge;        /* drains of groups order a new machine first */
     bool has_autoscaler;   /* some group may grow */
@@ -316,6 +317,10 @@ uint32_t ha_kube_reconcile(struct ha_kube *k);
 /* Healthy: nothing is broken, pending or under way in Kubernetes and the machines.
  * Pure. */
 bool ha_kube_is_calm(const struct ha_kube *k);
+/* The same, whatever happens to nodes without a pod. */
+bool ha_kube_is_calm_in_use(const struct ha_kube *k);
+/* A pod of the design or a disk of one is on the node. */
+bool ha_kube_uses_node(const struct ha_kube *k, uint32_t node);
 
 /* One sentence about a timer of models/infra or models/kube that has just fired. */
 int ha_kube_explain(const struct ha_kube *k, uint32_t purpose, uint32_t entity,

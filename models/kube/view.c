@@ -48,11 +48,28 @@ uint8_t ha_kube_pod_cause(const struct ha_kube *k, uint32_t pod)
     return k->pod_note[pod] == 0 ? SIM_NO_CAUSE : (uint8_t)(k->pod_note[pod] - 1);
 }
 
+bool ha_kube_uses_node(const struct ha_kube *k, uint32_t node)
+{
+    for (uint32_t p = 0; p < k->plan->n_pods; p++) {
+        if (ha_pod_is_bound(k, p) && k->pod[p].node == node) {
+            return true;
+        }
+    }
+    for (uint32_t v = 0; v < k->plan->n_volumes; v++) {
+        if (k->infra.disk[v].node == node) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool node_is_calm(const struct ha_kube *k, uint32_t n)
 {
-    bool is_empty = k->infra.machine[n].is_spare != 0;
-    return (is_empty || k->node[n].phase == HA_NODE_IS_READY) &&
-           k->node[n].marks == 0 && k->node[n].upkeep == HA_UPKEEP_NONE;
+    const struct ha_infra_machine *m = &k->infra.machine[n];
+    const bool is_ready = m->is_destroyed == 0 && k->node[n].phase == HA_NODE_IS_READY;
+
+    return (m->is_spare != 0 || is_ready) && m->faults == 0 && k->node[n].marks == 0 &&
+           k->node[n].upkeep == HA_UPKEEP_NONE;
 }
 
 static bool workload_is_calm(const struct ha_kube *k,
@@ -82,21 +99,12 @@ static bool volume_is_calm(const struct ha_kube *k, uint32_t v)
            (!load->is_attachable || volume->stage == HA_VOLUME_ATTACHED);
 }
 
-bool ha_kube_is_calm(const struct ha_kube *k)
+/* All but the nodes. */
+static bool rest_is_calm(const struct ha_kube *k)
 {
-    if (k->head->n_drains != 0 || k->head->all_full != 0 || k->head->rolling != 0 ||
-        !ha_infra_is_calm(&k->infra) || ha_spares_may_retire(k)) {
+    if (k->head->all_full != 0 || k->head->rolling != 0 ||
+        !ha_infra_is_calm(&k->infra)) {
         return false;
-    }
-    for (uint32_t z = 0; z < k->plan->n_zones; z++) {
-        if (k->zone[z].has_token == 0) {
-            return false;
-        }
-    }
-    for (uint32_t n = 0; n < k->plan->n_nodes; n++) {
-        if (!node_is_calm(k, n)) {
-            return false;
-        }
     }
     for (uint32_t w = 0; w < k->plan->n_workloads; w++) {
         if (!workload_is_calm(k, &k->plan->workload[w])) {
@@ -109,4 +117,34 @@ bool ha_kube_is_calm(const struct ha_kube *k)
         }
     }
     return true;
+}
+
+bool ha_kube_is_calm(const struct ha_kube *k)
+{
+    if (k->head->n_drains != 0 || !rest_is_calm(k) || ha_spares_may_retire(k)) {
+        return false;
+    }
+    for (uint32_t z = 0; z < k->plan->n_zones; z++) {
+        if (k->zone[z].has_token == 0) {
+            return false;
+        }
+    }
+    for (uint32_t n = 0; n < k->plan->n_nodes; n++) {
+        if (!node_is_calm(k, n) ||
+            k->infra.machine[n].maintenance != HA_MAINTENANCE_NONE) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* A node may wait for its drain for days. It is calm until it is cordoned. */
+bool ha_kube_is_calm_in_use(const struct ha_kube *k)
+{
+    for (uint32_t p = 0; p < k->plan->n_pods; p++) {
+        if (ha_pod_is_bound(k, p) && !node_is_calm(k, k->pod[p].node)) {
+            return false;
+        }
+    }
+    return rest_is_calm(k);
 }

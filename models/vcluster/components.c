@@ -161,10 +161,12 @@ static void broken(const void *plan_ptr, const struct sim_run *run, double *out)
     for (uint32_t n = 0; n < parts->n_nodes; n++) {
         const struct ha_infra_machine *m = &k.infra.machine[n];
 
-        /* A spare row for machines that may join is not broken. */
+        /* A spare row for machines that may join is not broken. Nor is a node that
+         * is_calm_in_use does not look at. */
         out[parts->nodes_at + n] =
             m->is_spare == 0 &&
-            ((m->faults & parts->node_faults) != 0 || m->is_destroyed != 0);
+            ((m->faults & parts->node_faults) != 0 || m->is_destroyed != 0) &&
+            (!plan->kube.has_many_awake || ha_kube_uses_node(&k, n));
     }
     for (uint32_t i = 0; i < parts->n_volumes; i++) {
         const struct ha_infra_disk *d = &k.infra.disk[i];

@@ -280,18 +280,39 @@ static bool pods_are_calm(const struct ha_vc *v)
     return true;
 }
 
-static bool is_calm(const void *plan_ptr, const struct sim_run *run)
+static bool is_calm_on(bool (*host_is_calm)(const struct ha_kube *k),
+                       const struct ha_vc_plan *plan, const struct sim_run *run)
 {
-    const struct ha_vc_plan *plan = plan_ptr;
     struct ha_kube k = ha_kube_view_const(&plan->kube, run);
     struct ha_vc v = ha_vc_view(&k);
 
-    return ha_kube_is_calm(&k) && pods_are_calm(&v) && v.common->data_is_lost == 0 &&
+    return host_is_calm(&k) && pods_are_calm(&v) && v.common->data_is_lost == 0 &&
            v.common->lease_phase == HA_LEASE_HELD &&
            v.common->kcm_phase == HA_LEASE_HELD &&
            (!plan->has_lease || v.common->has_controllers) &&
            (!plan->store->is_raft || v.common->store_works) &&
            ha_extras_are_calm(plan, run);
+}
+
+static bool is_calm(const void *plan, const struct sim_run *run)
+{
+    return is_calm_on(ha_kube_is_calm, plan, run);
+}
+
+static bool is_calm_in_use(const void *plan, const struct sim_run *run)
+{
+    return is_calm_on(ha_kube_is_calm_in_use, plan, run);
+}
+
+static bool is_unused(const void *plan_ptr, const struct sim_run *run, uint32_t slot)
+{
+    const struct ha_vc_plan *plan = plan_ptr;
+    const struct ha_slot_use use = plan->kube.use[slot];
+    const struct ha_kube k = ha_kube_view_const(&plan->kube, run);
+
+    return use.purpose < (uint32_t)HA_N_FMS &&
+           ha_fm_row[use.purpose].kind == HA_KIND_NODE &&
+           !ha_kube_uses_node(&k, use.entity);
 }
 
 static int explain(const void *plan_ptr, const struct sim_run *run, uint32_t slot,
@@ -507,6 +528,10 @@ static void fill_model(const struct ha_vc_plan *plan, const struct ha_builder *b
     out->fire = fire;
     out->down = down;
     out->is_calm = is_calm;
+    if (plan->kube.has_many_awake) {
+        out->is_calm_in_use = is_calm_in_use;
+        out->is_unused = is_unused;
+    }
     out->degraded = degraded;
     out->blame = blame;
     out->is_failing_over = is_failing_over;

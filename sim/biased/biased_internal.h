@@ -263,6 +263,8 @@ void sim_bias_plan_measure(struct sim_bias_plan *plan, struct sim_level *level,
 const uint64_t *sim_bias_useful(const struct sim_bias_plan *plan, uint64_t key);
 /* Sets the length of warm-ups and visits from the pace of the main path. */
 void sim_bias_plan_pace(struct sim_bias_plan *plan, double events_per_s);
+/* Factor, at least 1, for all numbers of events on the main path. */
+double sim_bias_plan_size(const struct sim_bias_plan *plan);
 /* Sets the measured time of a visit. */
 void sim_bias_plan_visit(struct sim_bias_plan *plan, double visit_s);
 /* Downtime of outages that begin with this group and may not have been seen yet.

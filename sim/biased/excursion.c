@@ -350,7 +350,7 @@ static bool bias_again(struct sim_bias_player *player)
 
     if (path->n_outages++ >= MOST_OUTAGES || is_repaired ||
         path->weight * path->follow > HEAVY * path->start_weight ||
-        run->model->is_calm(run->model->plan, run)) {
+        sim_run_is_healthy(run)) {
         return true;
     }
     path->is_biased = true;
@@ -439,7 +439,7 @@ static bool is_over(const struct sim_bias_player *player)
     const struct sim_model *model = player->run.model;
 
     return (model->is_absorbing && (player->path.hit & 1) != 0) ||
-           model->is_calm(model->plan, &player->run);
+           sim_run_is_healthy(&player->run);
 }
 
 /* The excursion has ended: all is healthy, the horizon was reached, data were lost, or

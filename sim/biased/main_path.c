@@ -25,6 +25,11 @@
  * Drains come in campaigns, and most visits would have none. So exits count for a
  * longer time, which begins within the warm-up.
  *
+ * Unused parts. If one node in thirty has the pod, a short run may never let that one
+ * fail. So a model can name the parts that nothing uses. Their failures are not forced,
+ * and the system stays healthy while they are broken: they only happen on the main
+ * path. One that does harm after all is an exit, so no downtime is lost.
+ *
  * First year: histories of fixed length that start new. The downtime of an excursion
  * counts up to the end of the year. Its first outage counts only while the main path
  * had none.
@@ -81,11 +86,6 @@ size_t sim_bias_tally_bytes(const struct sim_model *model)
 {
     return sizeof(struct sim_bias_tally) +
            model->n_services * sizeof(struct sim_bias_service);
-}
-
-static bool is_calm(const struct sim_run *run)
-{
-    return run->model->is_calm(run->model->plan, run);
 }
 
 static bool is_lost(const struct sim_run *run)
@@ -159,10 +159,13 @@ static void fire(struct sim_bias_player *player, struct sim_bias_batch *batch,
 static bool is_forced(const struct sim_bias_player *player, uint32_t slot)
 {
     const struct sim_bias_plan *plan = player->plan;
+    const struct sim_model *model = plan->model;
     const uint32_t dist = player->run.timer[slot].dist;
 
     return plan->clock_of[slot] != UINT32_MAX &&
-           (dist == SIM_LAW_RATE || plan->dist_forced[dist]);
+           (dist == SIM_LAW_RATE || plan->dist_forced[dist]) &&
+           (model->is_unused == NULL ||
+            !model->is_unused(model->plan, &player->run, slot));
 }
 
 /* Takes the excursions of this first group that are due. */
@@ -262,7 +265,7 @@ static void leave_healthy(struct sim_bias_player *player, struct sim_bias_batch 
         sim_world_copy(run, player->before, run->world);
     }
     fire(player, batch, slot, time_s);
-    if (is_calm(run)) {
+    if (sim_run_is_healthy(run)) {
         return;
     }
     batch->learned->total->n_exits += 1.0;
@@ -285,7 +288,7 @@ static void play_event(struct sim_bias_player *player, struct sim_bias_batch *ba
 {
     struct sim_run *run = &player->run;
 
-    if (what == NOTHING || !is_calm(run)) {
+    if (what == NOTHING || !sim_run_is_healthy(run)) {
         fire(player, batch, slot, time_s);
         return;
     }
@@ -324,7 +327,7 @@ static bool play_until(struct sim_bias_player *player, struct sim_bias_batch *ba
         }
         play_event(player, batch, slot, time_s, what);
     }
-    if (what == EVERYTHING && is_calm(run)) {
+    if (what == EVERYTHING && sim_run_is_healthy(run)) {
         pass_healthy(player, batch, end_s);
     }
     sim_world_advance(run, end_s);
@@ -343,10 +346,10 @@ static double healthy_ahead_s(struct sim_bias_player *player,
     sim_world_copy(run, player->before, run->world);
     sim_run_bind(run, player->before);
     while (sim_world_next(run, &slot, &time_s) && time_s < end_s) {
-        healthy_s += is_calm(run) ? time_s - run->world->now_s : 0.0;
+        healthy_s += sim_run_is_healthy(run) ? time_s - run->world->now_s : 0.0;
         fire(player, batch, slot, time_s);
     }
-    healthy_s += is_calm(run) ? end_s - run->world->now_s : 0.0;
+    healthy_s += sim_run_is_healthy(run) ? end_s - run->world->now_s : 0.0;
     sim_run_bind(run, player->main);
     return healthy_s;
 }
@@ -411,6 +414,7 @@ static void play_visit(struct sim_bias_player *player, struct sim_bias_batch *ba
 double sim_bias_pace(struct sim_bias_player *player, struct sim_bias_batch *batch)
 {
     struct sim_run *run = &player->run;
+    const double least = PACE_EVENTS * sim_bias_plan_size(player->plan);
     double begin_s = 0.0;
     double n = 0.0;
     uint32_t slot;
@@ -418,7 +422,7 @@ double sim_bias_pace(struct sim_bias_player *player, struct sim_bias_batch *batc
 
     start_history(player, batch);
     for (int i = 0; !is_lost(run); i++) {
-        if (i >= PACE_EVENTS && run->world->now_s - begin_s > LEAST_PACE * begin_s) {
+        if (i >= least && run->world->now_s - begin_s > LEAST_PACE * begin_s) {
             break;
         }
         if (!sim_world_next(run, &slot, &time_s)) {
@@ -488,7 +492,7 @@ static void play_beginning(struct sim_bias_player *player, struct sim_bias_batch
     double time_s;
 
     count_beginning(player, batch, meter, run->model->n_slots);
-    while (!is_calm(run) && sim_world_next(run, &slot, &time_s)) {
+    while (!sim_run_is_healthy(run) && sim_world_next(run, &slot, &time_s)) {
         const double delay_s = fmin(time_s, horizon_s) - run->world->now_s;
 
         for (uint64_t left = meter->down; left != 0; left &= left - 1) {
@@ -520,7 +524,7 @@ static void play_year(struct sim_bias_player *player, struct sim_bias_batch *bat
             return;
         }
     }
-    if (is_calm(run) && run->stop.order != SIM_STOP_NOW) {
+    if (sim_run_is_healthy(run) && run->stop.order != SIM_STOP_NOW) {
         pass_healthy(player, batch, horizon_s);
     }
 }

@@ -47,6 +47,7 @@
 #define WARM_EVENTS       500.0
 #define ROUGH_WARM_EVENTS 150.0
 #define MEASURED_EVENTS   100.0 /* most events of the measured part of a visit */
+#define USUAL_CLOCKS      200.0 /* most failure timers for which these events suffice */
 
 /* ---- Plan ---------------------------------------------------------------------------
  */
@@ -352,15 +353,25 @@ void sim_bias_plan_visit(struct sim_bias_plan *plan, double visit_s)
     plan->visit_s = visit_s;
 }
 
+/* Events of unused parts must not shorten the visits: a run would then end before it
+ * has met a campaign of drains. */
+double sim_bias_plan_size(const struct sim_bias_plan *plan)
+{
+    return plan->model->is_calm_in_use != NULL
+               ? fmax(plan->n_clocks / USUAL_CLOCKS, 1.0)
+               : 1.0;
+}
+
 void sim_bias_plan_pace(struct sim_bias_plan *plan, double events_per_s)
 {
     const double year_s = plan->model->year_s;
+    const double size = sim_bias_plan_size(plan);
 
     plan->warmup_s =
         fmin(plan->warmup_s,
-             (plan->is_rough ? ROUGH_WARM_EVENTS : WARM_EVENTS) / events_per_s);
+             size * (plan->is_rough ? ROUGH_WARM_EVENTS : WARM_EVENTS) / events_per_s);
     plan->events_per_s = events_per_s;
-    plan->longest_visit_s = MEASURED_EVENTS / events_per_s;
+    plan->longest_visit_s = size * MEASURED_EVENTS / events_per_s;
     sim_bias_plan_visit(plan, fmin(year_s, plan->longest_visit_s));
 }
 

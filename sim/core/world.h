@@ -365,4 +365,13 @@ double sim_timer_hazard(const struct sim_run *run, uint32_t slot, double at_s);
 double sim_timer_hazard_between(const struct sim_run *run, uint32_t slot, double from_s,
                                 double to_s);
 
+/* True in the states in which excursions begin and end. */
+static inline bool sim_run_is_healthy(const struct sim_run *run)
+{
+    const struct sim_model *model = run->model;
+
+    return model->is_calm_in_use != NULL ? model->is_calm_in_use(model->plan, run)
+                                         : model->is_calm(model->plan, run);
+}
+
 #endif

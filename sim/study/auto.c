@@ -82,7 +82,7 @@ static void play_history(struct sim_run *run, const struct sim_study *study, uin
 
     sim_world_start(run, study->seed, PILOT_STREAM + i, 0);
     for (uint32_t n = 0; n < PILOT_EVENTS && run->stop.order == SIM_GO_ON; n++) {
-        const bool is_calm = model->is_calm(model->plan, run);
+        const bool is_calm = sim_run_is_healthy(run);
         const double now_s = run->world->now_s;
         if (!sim_world_next(run, &slot, &time_s) || past_s + time_s >= end_s) {
             pilot->calm_s += is_calm ? end_s - past_s - now_s : 0.0;

@@ -59,21 +59,6 @@ static uint64_t wake_used(struct ha_kube *k)
     return used;
 }
 
-static bool is_used(const struct ha_kube *k, uint32_t node)
-{
-    for (uint32_t p = 0; p < k->plan->n_pods; p++) {
-        if (ha_pod_is_bound(k, p) && k->pod[p].node == node) {
-            return true;
-        }
-    }
-    for (uint32_t v = 0; v < k->plan->n_volumes; v++) {
-        if (k->infra.disk[v].node == node) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool may_rest(const struct ha_kube *k, uint32_t node)
 {
     const struct ha_infra_machine *machine = &k->infra.machine[node];
@@ -82,7 +67,7 @@ static bool may_rest(const struct ha_kube *k, uint32_t node)
            is_counted_group(k, node) && machine->faults == 0 &&
            machine->is_destroyed == 0 && machine->maintenance == 0 &&
            row->phase == HA_NODE_IS_READY && row->marks == 0 &&
-           row->upkeep == HA_UPKEEP_NONE && !is_used(k, node);
+           row->upkeep == HA_UPKEEP_NONE && !ha_kube_uses_node(k, node);
 }
 
 static void rest_unused(struct ha_kube *k, uint64_t nodes)
