@@ -422,6 +422,8 @@ struct sim_bias_player {
     struct sim_bias_tally *tally; /* scores of the present excursion are added here */
     /* At the present moment: hazards of the failures that can begin an excursion, by
      * failure timer and by group. */
+    /* Events that lead from `before` to the main path; infinite: none do. */
+    double n_behind;
     double *first_hazard; /* [n_clocks] */
     double first_rate[SIM_BIAS_GROUPS];
     double budget_s;  /* downtime budget; negative: none */

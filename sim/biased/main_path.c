@@ -47,6 +47,7 @@
 #define PACE_EVENTS  1600 /* at least, to measure the pace */
 #define PACE_SKIPPED 100  /* first events, which may be those of a start */
 #define LEAST_PACE   1e-3 /* part of the simulated time that they must cover */
+#define MOST_BEHIND  32.0 /* events between two copies of a large state */
 #define EXIT_LEAD    0.5  /* of the shortest warm-up: exits count in its last part */
 
 /* What starts excursions in a stretch of the main path. */
@@ -101,6 +102,7 @@ static void start_history(struct sim_bias_player *player, struct sim_bias_batch 
 
     sim_run_bind(run, player->main);
     sim_world_start(run, batch->seed, batch->replication, 0);
+    player->n_behind = HUGE_VAL;
     batch->replication += batch->stride;
     batch->next_branch = 1;
     if (!batch->is_started) {
@@ -149,6 +151,7 @@ static void fire(struct sim_bias_player *player, struct sim_bias_batch *batch,
                  uint32_t slot, double time_s)
 {
     sim_world_fire(&player->run, slot, time_s);
+    player->n_behind += 1.0;
     batch->tally->n_events++;
     batch->learned->total->n_main_events += 1.0;
 }
@@ -199,6 +202,7 @@ static void sum_hazards(struct sim_bias_player *player)
 static void begin_excursions(struct sim_bias_player *player)
 {
     sim_run_bind(&player->run, player->before);
+    player->n_behind = HUGE_VAL;
     sim_world_forget_draws(&player->run);
     sim_bias_suspend(player);
 }
@@ -251,6 +255,30 @@ static void pass_healthy(struct sim_bias_player *player, struct sim_bias_batch *
     batch->tally->healthy_s += until_s - from_s;
 }
 
+/* The next event may be an exit, whose excursions need the state before it. A copy of a
+ * large state costs many events. So an older copy will do: catch_up repeats the
+ * rest. */
+static void keep_state(struct sim_bias_player *player)
+{
+    if (player->n_behind >= fmin(sim_bias_plan_size(player->plan), MOST_BEHIND)) {
+        sim_world_copy(&player->run, player->before, player->run.world);
+        player->n_behind = 0.0;
+    }
+}
+
+/* Brings player->before to the state before the last event of the main path. */
+static void catch_up(struct sim_bias_player *player)
+{
+    uint32_t slot;
+    double time_s;
+
+    sim_run_bind(&player->run, player->before);
+    while (player->n_behind > 1.0 && sim_world_next(&player->run, &slot, &time_s)) {
+        sim_world_fire(&player->run, slot, time_s);
+        player->n_behind -= 1.0;
+    }
+}
+
 /* Fires an event of the healthy main path that is no forced failure. When it ends the
  * healthy state, it is an exit, and excursions may be due. */
 static void leave_healthy(struct sim_bias_player *player, struct sim_bias_batch *batch,
@@ -262,7 +290,7 @@ static void leave_healthy(struct sim_bias_player *player, struct sim_bias_batch 
     const bool may_play = batch->due[plan->n_groups] + copies >= 1.0;
 
     if (may_play) {
-        sim_world_copy(run, player->before, run->world);
+        keep_state(player);
     }
     fire(player, batch, slot, time_s);
     if (sim_run_is_healthy(run)) {
@@ -274,6 +302,7 @@ static void leave_healthy(struct sim_bias_player *player, struct sim_bias_batch 
         return;
     }
     const double weight = plan->visit_s / sim_bias_exit_time_s(plan) / copies;
+    catch_up(player);
     begin_excursions(player);
     player->tally = batch->tally;
     for (; n > 0 && run->stop.order != SIM_STOP_NOW; n--) {
@@ -313,6 +342,7 @@ static bool play_until(struct sim_bias_player *player, struct sim_bias_batch *ba
     uint32_t slot;
     double time_s;
 
+    player->n_behind = HUGE_VAL;
     for (;;) {
         if (is_lost(run)) {
             end_s -= run->world->now_s;

@@ -47,7 +47,7 @@
 #define WARM_EVENTS       500.0
 #define ROUGH_WARM_EVENTS 150.0
 #define MEASURED_EVENTS   100.0 /* most events of the measured part of a visit */
-#define USUAL_CLOCKS      200.0 /* most failure timers for which these events suffice */
+#define USUAL_CLOCKS      100.0 /* most failure timers for which these events suffice */
 
 /* ---- Plan ---------------------------------------------------------------------------
  */
