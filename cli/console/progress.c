@@ -55,7 +55,7 @@ static void write_numbers(const struct cli_progress *p, double left_s, char *tex
             fprintf(out, ", %.0f s", floor(since(&p->began)));
         }
     }
-    if (isfinite(latest->relative_half_width) && s_per_year > 0) {
+    if (latest->relative_half_width < 1 && s_per_year > 0) {
         const double half = s_per_year * latest->relative_half_width;
         const struct sim_estimate e = {s_per_year, s_per_year - half, s_per_year + half,
                                        true};

@@ -96,7 +96,12 @@ static void print_components(FILE *out, const struct sim_service_result *s)
         }
         add_row(&grid, c->name, less, true, starts);
     }
+    const bool has_rows = grid.n_rows > 1;
+
     end_table(out, &grid);
+    if (has_rows) {
+        fputs("  A part that breaks because of an outage gets a share too.\n", out);
+    }
 }
 
 /* For models that do not name components: the failures that start outages. */

@@ -111,7 +111,8 @@ void cli_put_method(FILE *out, const struct ha_finding *finding)
     if (is_exact(r)) {
         fputs("solved exactly", out);
     } else if (strcmp(r->method, "biased") == 0 && e.is_known && e.value > 0) {
-        fprintf(out, "importance sampling (method biased), within %.2g %%", margin);
+        fprintf(out, "importance sampling (method biased), within %.*g %%",
+                margin < 99 ? 2 : 4, margin < 99 ? margin : ceil(margin));
     } else {
         fprintf(out, "%s years simulated (method %s)", ha_count(r->simulated_years).s,
                 r->method);
