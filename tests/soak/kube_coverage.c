@@ -7,7 +7,7 @@
  * Nobody knows the exact answer here. So two questions are asked apart:
  *
  *   - Is the answer biased? The mean over all seeds must be within 3.3 standard errors
- *     of the plain run: 1.2 % false alarms over all twelve rows.
+ *     of the plain run: 1.4 % false alarms over all 14 rows.
  *   - Do the intervals hold? They must contain the mean over all seeds as often as they
  *     claim. That mean is some thirty times more precise than one run.
  *
@@ -77,6 +77,12 @@ static const struct row rows[] = {
     {"single replica, 153 nodes",
      {D "single-replica.yaml", H "three-zones.yaml"},
      {ZONES, REGION, "host.nodePools[0].count=51"}},
+    {"single replica, 33 nodes, real rates",
+     {D "single-replica.yaml", H "three-zones.yaml"},
+     {"host.nodePools[0].count=11"}},
+    {"guide, 15 nodes",
+     {D "guide-complete.yaml", H "three-zones.yaml"},
+     {ZONES, REGION, "host.nodePools[0].count=5"}},
 };
 
 static int load(const struct row *row, struct ha_target *target, struct sim_err *err)
