@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Twelve designs of the Kubernetes model, run with many seeds by the method that `run`
+ * Designs of the Kubernetes model, run with many seeds by the method that `run`
  * chooses, against long plain runs (reference_run.c). These take half an hour, so they
  * are recorded. `make references` makes them anew when the model has changed.
  *
