@@ -71,6 +71,9 @@ struct sim_study {
 /* Returns a study with the defaults named above. */
 struct sim_study sim_study_default(void);
 
+/* True when the caller has set `stop`. */
+bool sim_study_is_interrupted(const struct sim_study *study);
+
 /*
  * Runs the study. On success returns 0 and fills result, which the caller
  * releases. Errors: SIM_ERR_USAGE (the method does not fit the model, with the

@@ -125,8 +125,7 @@ static void follow_zone(struct ha_fleet_case *c, uint32_t k, uint32_t z,
     const uint32_t first = zone->n_outages;
     uint32_t n_back = 0;
 
-    for (uint32_t i = 0; i < n_played && (study->stop == NULL || *study->stop == 0);
-         i++) {
+    for (uint32_t i = 0; i < n_played && !sim_study_is_interrupted(study); i++) {
         n_back += play_zone(zone, drill, &plan, study->seed + i);
     }
     for (uint32_t i = first; i < zone->n_outages; i++) {

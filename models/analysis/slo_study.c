@@ -45,8 +45,7 @@ int ha_slo_study_run(const struct sim_model *model, const struct sim_study *stud
         sim_result_release(result);
         *result = longer;
     }
-    if (rc == 0 && study->stop != NULL && *study->stop != 0 &&
-        is_open(study, slo, result)) {
+    if (rc == 0 && sim_study_is_interrupted(study) && is_open(study, slo, result)) {
         result->is_partial = true; /* the run would have gone on to a verdict */
         result->is_repeatable = false;
     }

@@ -218,8 +218,7 @@ struct ha_longest ha_trace_longest(const struct ha_target *target,
     struct ha_longest best = {.is_found = false};
     double done = 0;
 
-    for (uint64_t first = 0;
-         first < n_years && (study->stop == NULL || *study->stop == 0);
+    for (uint64_t first = 0; first < n_years && !sim_study_is_interrupted(study);
          first += YEARS_EACH) {
         const uint64_t years =
             n_years - first < YEARS_EACH ? n_years - first : YEARS_EACH;

@@ -317,7 +317,7 @@ uint32_t ha_kube_reconcile(struct ha_kube *k);
 /* Healthy: nothing is broken, pending or under way in Kubernetes and the machines.
  * Pure. */
 bool ha_kube_is_calm(const struct ha_kube *k);
-/* The same, whatever happens to nodes without a pod. */
+/* Healthy, whatever happens to nodes without a pod. */
 bool ha_kube_is_calm_in_use(const struct ha_kube *k);
 /* A pod of the design or a disk of one is on the node. */
 bool ha_kube_uses_node(const struct ha_kube *k, uint32_t node);

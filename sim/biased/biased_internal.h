@@ -120,6 +120,7 @@ struct sim_bias_plan {
     uint64_t *useful_key;          /* [SIM_BIAS_USEFUL] hash of the state; 0: empty */
     uint64_t *useful;              /* sets of failure timers that lead to an outage */
     double events_per_s;           /* on the main path */
+    double size; /* factor >= 1 for numbers of events on the main path */
     double warmup_s;
     double visit_s; /* measured time of a visit */
     double spread;  /* relative half-width of the visits so far; 0: not known */
@@ -263,8 +264,6 @@ void sim_bias_plan_measure(struct sim_bias_plan *plan, struct sim_level *level,
 const uint64_t *sim_bias_useful(const struct sim_bias_plan *plan, uint64_t key);
 /* Sets the length of warm-ups and visits from the pace of the main path. */
 void sim_bias_plan_pace(struct sim_bias_plan *plan, double events_per_s);
-/* Factor, at least 1, for all numbers of events on the main path. */
-double sim_bias_plan_size(const struct sim_bias_plan *plan);
 /* Sets the measured time of a visit. */
 void sim_bias_plan_visit(struct sim_bias_plan *plan, double visit_s);
 /* Downtime of outages that begin with this group and may not have been seen yet.
@@ -420,10 +419,10 @@ struct sim_bias_player {
     struct sim_bias_clocks clocks;
     struct sim_bias_batch *batch; /* batch of the present visit */
     struct sim_bias_tally *tally; /* scores of the present excursion are added here */
-    /* At the present moment: hazards of the failures that can begin an excursion, by
-     * failure timer and by group. */
     /* Events that lead from `before` to the main path; infinite: none do. */
     double n_behind;
+    /* At the present moment: hazards of the failures that can begin an excursion, by
+     * failure timer and by group. */
     double *first_hazard; /* [n_clocks] */
     double first_rate[SIM_BIAS_GROUPS];
     double budget_s;  /* downtime budget; negative: none */

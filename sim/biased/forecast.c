@@ -46,7 +46,7 @@ void sim_bias_forecast_checkpoint(struct sim_bias_forecast *forecast,
                      forecast->years);
 }
 
-/* As many batches as there are threads end at about the same time. */
+/* Batches end in waves, with one batch from each thread. */
 double sim_bias_forecast_left(const struct sim_bias_forecast *forecast, uint32_t n_done,
                               uint32_t n)
 {

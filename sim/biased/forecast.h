@@ -23,7 +23,7 @@ struct sim_bias_forecast {
 struct sim_bias_outlook {
     double half_width; /* relative */
     double all;        /* all work over that done so far; 0: not known */
-    double next;       /* the same for the work up to the next checkpoint */
+    double next;       /* work up to the next checkpoint over that done so far */
 };
 
 /* Reports a checkpoint of n batches. */
@@ -36,7 +36,7 @@ void sim_bias_forecast_checkpoint(struct sim_bias_forecast *forecast,
 double sim_bias_forecast_left(const struct sim_bias_forecast *forecast, uint32_t n_done,
                               uint32_t n);
 
-/* Reports that time, unless the last report is recent. */
+/* Reports the time left, unless the last report is recent. */
 void sim_bias_forecast_batches(struct sim_bias_forecast *forecast, uint32_t n_done,
                                uint32_t n);
 

@@ -260,7 +260,7 @@ static void pass_healthy(struct sim_bias_player *player, struct sim_bias_batch *
  * rest. */
 static void keep_state(struct sim_bias_player *player)
 {
-    if (player->n_behind >= fmin(sim_bias_plan_size(player->plan), MOST_BEHIND)) {
+    if (player->n_behind >= fmin(player->plan->size, MOST_BEHIND)) {
         sim_world_copy(&player->run, player->before, player->run.world);
         player->n_behind = 0.0;
     }
@@ -444,7 +444,7 @@ static void play_visit(struct sim_bias_player *player, struct sim_bias_batch *ba
 double sim_bias_pace(struct sim_bias_player *player, struct sim_bias_batch *batch)
 {
     struct sim_run *run = &player->run;
-    const double least = PACE_EVENTS * sim_bias_plan_size(player->plan);
+    const double least = PACE_EVENTS * player->plan->size;
     double begin_s = 0.0;
     double n = 0.0;
     uint32_t slot;

@@ -147,6 +147,15 @@ static double least_plain(const struct sim_bias_plan *plan, uint32_t group)
     return group == plan->n_groups ? PLAIN_EXIT : PLAIN;
 }
 
+/* Events of unused parts must not shorten the visits: a run would then end before it
+ * has met a campaign of drains. */
+static double size_of(const struct sim_bias_plan *plan)
+{
+    return plan->model->is_calm_in_use != NULL
+               ? fmax(plan->n_clocks / USUAL_CLOCKS, 1.0)
+               : 1.0;
+}
+
 void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
                         const struct sim_model *model, const struct sim_study *study)
 {
@@ -163,6 +172,7 @@ void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
         .horizon_s = HUGE_VAL,
     };
     list_clocks(plan, arena);
+    plan->size = size_of(plan);
     list_recoveries(plan, arena);
     list_common(plan);
     list_dists(plan, arena);
@@ -353,19 +363,10 @@ void sim_bias_plan_visit(struct sim_bias_plan *plan, double visit_s)
     plan->visit_s = visit_s;
 }
 
-/* Events of unused parts must not shorten the visits: a run would then end before it
- * has met a campaign of drains. */
-double sim_bias_plan_size(const struct sim_bias_plan *plan)
-{
-    return plan->model->is_calm_in_use != NULL
-               ? fmax(plan->n_clocks / USUAL_CLOCKS, 1.0)
-               : 1.0;
-}
-
 void sim_bias_plan_pace(struct sim_bias_plan *plan, double events_per_s)
 {
     const double year_s = plan->model->year_s;
-    const double size = sim_bias_plan_size(plan);
+    const double size = plan->size;
 
     plan->warmup_s =
         fmin(plan->warmup_s,

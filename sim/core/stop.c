@@ -34,9 +34,14 @@ void sim_stop_init(struct sim_stop *stop, const struct sim_study *study, double 
     *stop = (struct sim_stop){.study = study, .share = share, .n_left = SIM_STOP_EVERY};
 }
 
+bool sim_study_is_interrupted(const struct sim_study *study)
+{
+    return study->stop != NULL && *study->stop != 0;
+}
+
 bool sim_study_is_over(const struct sim_study *study, double share)
 {
-    return (study->stop != NULL && *study->stop != 0) ||
+    return sim_study_is_interrupted(study) ||
            (study->max_time_s > 0.0 &&
             sim_clock_s() - study->began_s > share * study->max_time_s);
 }
@@ -106,7 +111,7 @@ bool sim_run_must_end(struct sim_run *run)
 int sim_study_give_up(const struct sim_study *study, const char *state,
                       struct sim_err *err)
 {
-    if (study->stop != NULL && *study->stop != 0) {
+    if (sim_study_is_interrupted(study)) {
         return sim_err_set(err, SIM_ERR_INTERRUPTED, "interrupted %s", state);
     }
     return sim_err_set(err, SIM_ERR_TIME, "out of time %s: no exact answer", state);

@@ -3,7 +3,7 @@
  * Hosts whose empty nodes are all simulated. Their failures and drains are most of the
  * events, and must not hide what happens to the few nodes with a pod.
  *
- * The reference is the same design on 9 nodes. Each limit is more than five standard
+ * The reference is a single replica on 9 nodes. Each limit is more than five standard
  * errors: with normal errors, a false alarm has a chance below 1e-4.
  */
 #include <criterion/criterion.h>
