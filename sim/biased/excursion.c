@@ -11,12 +11,12 @@
  * keep their meaning. Recoveries are size-biased (sim/biased/recoveries.c). Unlikely
  * outcomes of choices become more frequent (sim/biased/choices.c).
  *
- * The bias pauses while the focus service is down, so the length of an outage has one
- * weight. It returns when the service is up again and something is still broken: a lost
- * zone costs a short election first, and perhaps a quorum days later. But each return
- * without a failure multiplies the weight. So an excursion that is heavy already, say a
- * drain with several elections, stays plain. So does one whose first failure was an
- * outage until its repair: only restarts are left.
+ * The bias pauses while the focus service is down, except for steps that may hang. It
+ * returns when the service is up again and something is still broken: a lost zone costs
+ * a short election first, and perhaps a quorum days later. But each return without a
+ * failure multiplies the weight. So an excursion that is heavy already, say a drain
+ * with several elections, stays plain. So does one whose first failure was an outage
+ * until its repair: only restarts are left.
  *
  * When the weight becomes so small that the score would not matter, the excursion
  * continues only with a certain probability, and its weight is divided by it (Russian
@@ -37,6 +37,7 @@
 #define MOST_OUTAGES   3   /* after that many, an excursion is plain to its end */
 #define HEAVY          3   /* plain to its end above this likelihood ratio */
 #define SHORT_STEP     0.5 /* size-biased mean, over the time until all is healthy */
+#define LONG_TAIL      4.0 /* size-biased mean of a step, over its mean */
 #define SURVIVAL_LEAST 0.05
 #define LIGHT          0.02 /* of a usual score; below it, Russian roulette */
 #define LONG_EVENTS    500  /* Russian roulette again after that many events */
@@ -154,6 +155,36 @@ static const struct sim_hooks bias_hooks = {
     .disarm = hook_disarm,
     .choose = hook_choose,
 };
+
+/* An outage ends with a chain of steps, and one of them may hang: one attach of a disk
+ * in 200 takes a hundred times as long. Runs that met none would stop early, and be too
+ * low. So such a step is long more often. While the outage waits for a repair, a step
+ * does not matter, and its likelihood ratio would be noise. */
+static void hook_arm_paused(struct sim_run *run, uint32_t slot, uint32_t dist)
+{
+    static const struct sim_size_mix mix = {.share = {0.9, 0.0, 0.1}};
+    struct sim_bias_player *player = player_of(run);
+    const struct sim_slot *step = &run->model->slot[slot];
+    const struct sim_dist *delay = &run->model->dist[dist];
+    const bool may_hang = step->cls == SIM_RECOVERY && step->cause == SIM_NO_CAUSE &&
+                          delay->moment2 > LONG_TAIL * delay->mean_s * delay->mean_s;
+
+    if (!may_hang || !sim_bias_is_down(player) ||
+        player->path.n_sized >= SIM_BIAS_SIZED ||
+        sim_bias_control_known_s(player) > delay->moment2 / delay->mean_s) {
+        sim_world_arm(run, slot, dist);
+        return;
+    }
+    const struct sim_draw pick = sim_timer_draw(run, slot);
+    const struct sim_sized sized =
+        sim_sized_delay(delay, &mix, pick, sim_timer_draw(run, slot));
+
+    player->path.weight *= sized.ratio;
+    player->path.n_sized += 1.0;
+    sim_world_arm_after(run, slot, dist, sized.x);
+}
+
+static const struct sim_hooks paused_hooks = {.arm = hook_arm_paused};
 
 void sim_bias_suspend(struct sim_bias_player *player)
 {
@@ -316,7 +347,7 @@ static bool resume(struct sim_bias_player *player)
     if (!passes_roulette(player)) {
         return false;
     }
-    run->hooks = NULL;
+    run->hooks = &paused_hooks;
     for (uint32_t c = 0; c < plan->n_clocks; c++) {
         const uint32_t slot = plan->clock_slot[c];
         const struct sim_timer *timer = &run->timer[slot];
