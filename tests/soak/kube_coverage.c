@@ -4,10 +4,12 @@
  * chooses, against long plain runs (reference_run.c). These take half an hour, so they
  * are recorded. `make references` makes them anew when the model has changed.
  *
- * Nobody knows the exact answer here. So two questions are asked apart:
+ * Nobody knows the exact answer here. So three questions are asked apart:
  *
  *   - Is the answer biased? The mean over all seeds must be within 3.3 standard errors
  *     of the plain run: 1.4 % false alarms over all 14 rows.
+ *   - Does the rule to stop bias it by MOST_BIAS? Plain runs are too rough to tell,
+ *     but the lengths of the runs do (series.c).
  *   - Do the intervals hold? They must contain the mean over all seeds as often as they
  *     claim. That mean is some thirty times more precise than one run.
  *
@@ -28,6 +30,7 @@
 #define RECORDED  "tests/data/plain/designs.tsv"
 #define HISTORIES 12000
 #define MOST_Z    3.3
+#define MOST_BIAS 0.005
 #define MAX_SETS  8
 #define D         "configs/designs/"
 #define H         "configs/hosts/"
@@ -154,14 +157,17 @@ static bool report(const struct row *row, uint64_t seeds)
     const double mean = soak_measure(&series, seeds, 0.0).mean;
     const struct soak_coverage c = soak_measure(&series, seeds, mean);
     const double se = hypot(c.se, plain.se);
+    const struct soak_bias stop = soak_stopping_bias(&series, seeds);
     const bool holds = soak_covers_enough(c.n_covered, seeds) &&
+                       fabs(stop.value) < fmax(MOST_BIAS, MOST_Z * stop.se) &&
                        fabs(mean - plain.value) <= MOST_Z * se;
 
-    printf(
-        "| %s | %.4e | %+.2f %% ± %.2f %% | %llu | %.1f %% | %.2f s | %.2f s | %s |\n",
-        row->label, plain.value, 100.0 * (mean / plain.value - 1.0), 100.0 * se / mean,
-        (unsigned long long)c.n_covered, 100.0 * c.half_width, c.cpu_s, c.most_cpu_s,
-        holds ? "yes" : "**no**");
+    printf("| %s | %.4e | %+.2f %% ± %.2f %% | %+.2f %% ± %.2f %% | "
+           "%llu | %.1f %% | %.2f s | %.2f s | %s |\n",
+           row->label, plain.value, 100.0 * (mean / plain.value - 1.0),
+           100.0 * se / mean, 100.0 * stop.value, 100.0 * stop.se,
+           (unsigned long long)c.n_covered, 100.0 * c.half_width, c.cpu_s, c.most_cpu_s,
+           holds ? "yes" : "**no**");
     ha_target_release(&target);
     return holds;
 }
@@ -180,13 +186,17 @@ bool soak_designs(uint64_t seeds)
         "variates (`make references`).\n"
         "- Mean: of all seeds, against the plain run, with the standard error of that "
         "difference. Accepted within %.1f standard errors.\n"
+        "- Stopping: the bias from stopping as soon as the interval is narrow. It is "
+        "the mean of all seeds, against their mean weighted by simulated years. "
+        "Accepted within %.1f %%, or %.1f standard errors.\n"
         "- Covering: intervals that contain the mean of all seeds. Accepted within "
         "three standard deviations of %.0f.\n"
         "- CPU: seconds of one run, and of the dearest.\n\n"
-        "| design | plain | mean | covering | half-width | CPU | dearest | passes |\n"
-        "|---|---|---|---|---|---|---|---|\n",
+        "| design | plain | mean | stopping | covering | half-width | CPU | "
+        "dearest | passes |\n"
+        "|---|---|---|---|---|---|---|---|---|\n",
         (unsigned long long)seeds, HISTORIES, SOAK_REFERENCE_YEARS, MOST_Z,
-        0.95 * (double)seeds);
+        100.0 * MOST_BIAS, MOST_Z, 0.95 * (double)seeds);
     for (size_t i = 0; i < COUNT(rows); i++) {
         all_hold = report(&rows[i], seeds) && all_hold;
     }

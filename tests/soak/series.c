@@ -35,6 +35,7 @@ static void play_one(void *context, unsigned worker, uint64_t item, unsigned pla
     outcome->cpu_s = thread_s() - begin_s;
     if (!outcome->has_failed) {
         outcome->u = result.service[0].unavailability;
+        outcome->years = result.simulated_years;
         outcome->is_flagged = result.service[0].is_flagged;
         sim_result_release(&result);
     }
@@ -84,6 +85,31 @@ struct soak_coverage soak_measure(const struct soak_series *series, uint64_t n,
     }
     sum.se = sqrt(fmax(0.0, square - sum.mean * sum.mean) / ((double)n - 1.0));
     return sum;
+}
+
+/* A run that has met few long outages stops sooner. But the downtime of all runs over
+ * the years of all runs has no such bias (Wald's identity). Both means share most of
+ * their noise, so their difference is far more precise than any plain run. */
+struct soak_bias soak_stopping_bias(const struct soak_series *series, uint64_t n)
+{
+    const double mean = soak_measure(series, n, 0.0).mean;
+    double years = 0.0;
+    double down = 0.0;
+    double square = 0.0;
+
+    for (uint64_t i = 0; i < n; i++) {
+        years += series->outcome[i].years;
+        down += series->outcome[i].years * series->outcome[i].u.value;
+    }
+    const double pooled = down / years;
+
+    for (uint64_t i = 0; i < n; i++) {
+        const struct soak_outcome *outcome = &series->outcome[i];
+        const double part = (outcome->u.value - mean) / (double)n -
+                            (outcome->u.value - pooled) * outcome->years / years;
+        square += part * part;
+    }
+    return (struct soak_bias){mean / pooled - 1.0, sqrt(square) / pooled};
 }
 
 bool soak_covers_enough(uint64_t n_covered, uint64_t n)

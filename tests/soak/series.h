@@ -14,6 +14,7 @@
 
 struct soak_outcome {
     struct sim_estimate u; /* unavailability of service 0 */
+    double years;
     double cpu_s;
     bool is_flagged;
     bool has_failed;
@@ -48,6 +49,13 @@ struct soak_coverage {
 };
 struct soak_coverage soak_measure(const struct soak_series *series, uint64_t n,
                                   double truth);
+
+/* The relative bias of the mean that comes from the rule to stop. */
+struct soak_bias {
+    double value;
+    double se;
+};
+struct soak_bias soak_stopping_bias(const struct soak_series *series, uint64_t n);
 
 /* True when n_covered of n is what 95 % intervals give, within three standard
  * deviations. */
