@@ -27,7 +27,8 @@ struct sim_progress {
     double simulated_years;
     double unavailability;      /* of the focus service so far */
     double relative_half_width; /* infinity while unknown */
-    double eta_s;               /* negative while unknown */
+    double eta_s;               /* the time left; negative while unknown */
+    double more_s;              /* the run may well take that much longer */
 };
 typedef void (*sim_progress_fn)(const struct sim_progress *progress, void *context);
 

@@ -2,7 +2,7 @@
 /*
  * The progress line:
  *
- *   simulating prod  ━━━━━━━━━━━─────────  12 000 years  31.0 min/yr ±6 %  4 s left
+ *   simulating prod  ━━━━━━━━───────  12 000 years  31.0 min/yr ±6 %  4 to 9 s left
  *
  * It is redrawn in place with a carriage return, and removed before the result is
  * printed. Between two reports of the engine, the time left counts down. The clock is
@@ -35,6 +35,27 @@ static double since(const struct timespec *then)
            1e-9 * (double)(now.tv_nsec - then->tv_nsec);
 }
 
+static struct ha_text time_left(double left_s)
+{
+    return ha_about(fmax(left_s, 1), left_s < 10 ? 1 : 2);
+}
+
+/* "4 s left", "4 to 9 s left", "40 s to 2.5 min left". */
+static void write_time_left(FILE *out, double least_s, double most_s)
+{
+    const struct ha_text least = time_left(least_s);
+    const struct ha_text most = time_left(most_s);
+    const int n_digits = (int)strcspn(least.s, " ");
+
+    if (strcmp(least.s, most.s) == 0) {
+        fprintf(out, "   %s left", most.s);
+    } else if (strcmp(least.s + n_digits, most.s + strcspn(most.s, " ")) == 0) {
+        fprintf(out, "   %.*s to %s left", n_digits, least.s, most.s);
+    } else {
+        fprintf(out, "   %s to %s left", least.s, most.s);
+    }
+}
+
 static void write_numbers(const struct cli_progress *p, double left_s, char *text,
                           size_t size)
 {
@@ -64,7 +85,7 @@ static void write_numbers(const struct cli_progress *p, double left_s, char *tex
                 ceil(100 * latest->relative_half_width));
     }
     if (left_s >= 0 && isfinite(left_s)) {
-        fprintf(out, "   %s left", ha_about(fmax(left_s, 1), left_s < 10 ? 1 : 2).s);
+        write_time_left(out, left_s, left_s + latest->more_s);
     }
     fclose(out);
 }
@@ -115,14 +136,19 @@ static void draw(const struct cli_progress *p)
     const double left_s =
         p->latest.eta_s < 0 ? -1 : fmax(p->latest.eta_s - passed_s, 0);
     const double left_part = 1 - fmin(fmax(p->latest.fraction_done, 0), 1);
+    const double all_s = p->latest.eta_s + p->latest.more_s;
     const double done =
-        p->latest.eta_s > 0 ? 1 - left_part * left_s / p->latest.eta_s : 1 - left_part;
+        1 - left_part * (all_s > 0 ? (left_s + p->latest.more_s) / all_s : 1);
     char numbers[160] = "";
 
     write_numbers(p, left_s, numbers, sizeof(numbers));
     if (p->mode == CLI_PROGRESS_PLAIN) {
-        fprintf(stderr, "simulating %s: %.0f %%, %s\n", p->name, floor(100 * done),
-                numbers);
+        char part[16] = "";
+
+        if (done > 0) {
+            snprintf(part, sizeof(part), "%.0f %%, ", floor(100 * done));
+        }
+        fprintf(stderr, "simulating %s: %s%s\n", p->name, part, numbers);
     } else {
         draw_bar(p, done, numbers);
     }

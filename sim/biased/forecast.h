@@ -14,7 +14,9 @@ struct sim_bias_forecast {
     double year_s;
     struct sim_estimate down; /* at the last checkpoint */
     double years;             /* simulated up to it */
-    double rounds;  /* work after it, in lengths of the present round; 0: not known */
+    /* Work after it, in lengths of the present round; 0: not known. */
+    double least_rounds;
+    double most_rounds;
     double began_s; /* the clock at that checkpoint */
     double shown_s; /* the clock at the last report */
 };
@@ -31,10 +33,10 @@ void sim_bias_forecast_checkpoint(struct sim_bias_forecast *forecast,
                                   const struct sim_bias_batch *batch, uint32_t n,
                                   struct sim_bias_outlook outlook);
 
-/* The time left when n_done of the n batches of the round are done, over the time that
- * they took. Negative: not known. */
-double sim_bias_forecast_left(const struct sim_bias_forecast *forecast, uint32_t n_done,
-                              uint32_t n);
+/* The time left for this many rounds when n_done of the n batches of the first are
+ * done, over the time that they took. Negative: not known. */
+double sim_bias_forecast_left(const struct sim_bias_forecast *forecast, double rounds,
+                              uint32_t n_done, uint32_t n);
 
 /* Reports the time left, unless the last report is recent. */
 void sim_bias_forecast_batches(struct sim_bias_forecast *forecast, uint32_t n_done,

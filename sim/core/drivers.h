@@ -16,10 +16,15 @@ typedef int (*sim_driver_fn)(const struct sim_model *model,
                              const struct sim_study *study, struct sim_result *result,
                              struct sim_err *err);
 
-/* Reports progress to study->progress; does nothing when that is NULL. `done` is the
- * part of the work that is done, 0..1, estimated from the variance so far. The time
- * left follows from it. `down` is the unavailability of the focus service so far. */
-void sim_study_report(const struct sim_study *study, double done,
+/* The part of the work that is done, 0..1, as a range; 0: not known. */
+struct sim_done {
+    double least;
+    double most;
+};
+
+/* Reports progress to study->progress; does nothing when that is NULL. The time left
+ * follows from `done`. `down` is the unavailability of the focus service so far. */
+void sim_study_report(const struct sim_study *study, struct sim_done done,
                       struct sim_estimate down, double years);
 
 /* Plain Monte Carlo simulation. Works for every model. */

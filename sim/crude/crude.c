@@ -380,13 +380,12 @@ static void show_progress(struct crude *crude)
     }
     const double n = (double)crude->n_merged;
     const double events = (double)crude->tally.n_events / (double)study->max_events;
+    const double done = crude->n_wanted > 0
+                            ? n / (double)crude->n_wanted
+                            : fmax(n / predict_replications(crude), events);
 
     crude->shown_s = now_s;
-    sim_study_report(study,
-                     crude->n_wanted > 0
-                         ? n / (double)crude->n_wanted
-                         : fmax(n / predict_replications(crude), events),
-                     estimate_now(crude),
+    sim_study_report(study, (struct sim_done){done, done}, estimate_now(crude),
                      (double)crude->tally.n_replications * crude->tally.measured_s /
                          crude->model->year_s);
 }

@@ -142,7 +142,7 @@ int sim_study_run(const struct sim_model *model, const struct sim_study *study,
     result->budget_s = study->budget_s;
     result->is_repeatable = true;
     timed.began_s = sim_clock_s();
-    sim_study_report(&timed, 0.0, sim_estimate_unknown(), 0.0);
+    sim_study_report(&timed, (struct sim_done){0}, sim_estimate_unknown(), 0.0);
     struct question question = {model, &timed, result, err};
     failed = sim_guard(run_driver, &question, err);
     result->wall_s = sim_clock_s() - timed.began_s;

@@ -32,6 +32,7 @@ query() {
     query '.services[0].elasticity_of_steady_unavailability["lb.failure"].high < 0'
     nines run -f $systems/composite.yaml --sensitivity --method biased
     grep -q "If this never failed" "$BATS_TEST_TMPDIR/out"
+    out_has "A part that breaks because of an outage gets a share too."
     grep -q "starts" "$BATS_TEST_TMPDIR/out"
     grep -q "lb.failure" "$BATS_TEST_TMPDIR/out"
     json run -f $crew --years 100

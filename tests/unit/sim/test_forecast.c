@@ -12,8 +12,9 @@ static double left_after(struct sim_study study, struct sim_bias_outlook outlook
 {
     struct sim_bias_forecast forecast = {.study = &study, .year_s = 1.0};
 
+    study.years = 100.0;
     sim_bias_forecast_checkpoint(&forecast, NULL, 0, outlook);
-    return sim_bias_forecast_left(&forecast, n_done, 32);
+    return sim_bias_forecast_left(&forecast, forecast.most_rounds, n_done, 32);
 }
 
 Test(forecast, the_speed_of_this_round_holds_for_the_rest)
@@ -36,4 +37,17 @@ Test(forecast, no_time_is_named_without_a_basis)
     cr_assert_lt(left_after((struct sim_study){.jobs = 1}, unknown, 8), 0.0);
     cr_assert_lt(left_after((struct sim_study){.first_year = true}, two_rounds, 8),
                  0.0);
+}
+
+Test(forecast, a_run_to_a_precision_may_end_at_the_next_checkpoint_or_late)
+{
+    struct sim_study study = {.jobs = 1};
+    struct sim_bias_forecast forecast = {.study = &study, .year_s = 1.0};
+
+    sim_bias_forecast_checkpoint(&forecast, NULL, 0, two_rounds);
+    cr_assert_eq(forecast.least_rounds, 1.0);
+    cr_assert_gt(forecast.most_rounds, 3.0);
+    study.years = 100.0;
+    sim_bias_forecast_checkpoint(&forecast, NULL, 0, two_rounds);
+    cr_assert_eq(forecast.least_rounds, forecast.most_rounds);
 }
