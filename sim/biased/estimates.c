@@ -31,6 +31,7 @@
 #define MAX_UNSEEN    0.10
 #define UNSOUGHT      3.7  /* largest scores that other services may lack */
 #define MOST_UNSOUGHT 0.06 /* their share, at most */
+#define SMALL_GUESS   0.3  /* of the precision: unseen outages that hold no run up */
 #define HALVES_Z      4.0
 #define EXCESS_Z      5.0
 #define SHARE_PART    0.5 /* 5 % precision: the share of good years within 10 points */
@@ -360,6 +361,19 @@ double sim_bias_spread(const struct sim_bias_plan *plan, const struct sim_study 
     return sim_estimate_relative_half_width(sim_batches_score(&view));
 }
 
+/* Is the interval mostly the allowance for long outages that were not seen? It then
+ * contains the truth, but near its upper end. Runs that stopped here would make the
+ * mean over all seeds too low. */
+static bool is_mostly_guess(const struct sim_batches *view,
+                            const struct sim_bias_plan *plan,
+                            const struct sim_bias_batch *batch)
+{
+    const double spread = sim_estimate_relative_half_width(sim_batches_score(view));
+
+    return !plan->is_rough &&
+           rare_share(view, plan, batch) > fmax(spread, SMALL_GUESS * plan->precision);
+}
+
 bool sim_bias_is_precise(const struct sim_bias_plan *plan,
                          const struct sim_study *study,
                          const struct sim_bias_batch *batch, uint32_t n,
@@ -374,5 +388,6 @@ bool sim_bias_is_precise(const struct sim_bias_plan *plan,
     const double share = SHARE_PART * 0.5 * (met.high - met.low);
 
     *half_width = fmax(*half_width, share);
-    return is_good && share <= sim_precision_goal(study->precision);
+    return is_good && share <= sim_precision_goal(study->precision) &&
+           !is_mostly_guess(&view, plan, batch);
 }
