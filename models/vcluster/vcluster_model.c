@@ -47,7 +47,7 @@ static const char *const service_name[HA_N_VC_SERVICES] = {
      HA_DIRTY_PROCESS | HA_DIRTY_OWNER)
 
 /* Derives from the changed pods who is reachable. */
-static void refresh(struct ha_vc *v)
+static void refresh(struct ha_vc *v, struct ha_kube *k)
 {
     const uint64_t pods = v->k->changed.pods;
     const uint32_t n = v->plan->kube.n_pods;
@@ -61,6 +61,7 @@ static void refresh(struct ha_vc *v)
         if (is_reachable != p->is_reachable) {
             p->is_reachable = is_reachable;
             ha_raft_link_changed(v, pod);
+            ha_kube_touch(k, ha_row_bit(pod)); /* its probe has read the old value */
         }
         if (has_names) {
             p->lacks_names = 0;
@@ -78,7 +79,7 @@ static void reconcile(struct ha_kube *k, uint32_t dirty)
         !((dirty & HA_DIRTY_POD) != 0 && ha_repair_is_due(&v))) {
         return;
     }
-    refresh(&v);
+    refresh(&v, k);
     if ((k->changed.pods & v.plan->store_and_cp) != 0) {
         ha_raft_refresh(&v);
         ha_repair_reconcile(&v, k);
