@@ -105,7 +105,7 @@ EOF
     out_has "retentionPolicy has no effect here: it is about the volumes of a deleted"
     out_has "snapshots has no effect here: vCluster makes none of this store"
     nines run configs/designs/guide-corrected.yaml --years 1 --method crude
-    ! grep "no effect" <<<"$out"
+    refute grep "no effect" <<<"$out"
 }
 
 @test "duplicate key" {

@@ -57,7 +57,7 @@ EOF
 }
 
 @test "what is wrong with --tenants" {
-    for bad in 0 x 5, 5+5 100000; do
+    for bad in 0 x "5," 5+5 100000; do
         nines fleet $guide --tenants $bad
         expect_code 2
         err_has "--tenants 5,20,50"

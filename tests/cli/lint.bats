@@ -89,6 +89,8 @@ rules_found() {
 }
 
 @test "a fix that needs more quota raises it, and else says what it takes from the tenants" {
+    nines lint $guide --no-price
+    out_has "the fix takes from the tenants 9 of the quota's limits.cpu: 40"
     sed 's/limits.cpu: 40/limits.cpu: 12/' $guide >"$BATS_TEST_TMPDIR/small.yaml"
     program=$(realpath "$NINES")
     cd "$BATS_TEST_TMPDIR"
@@ -97,9 +99,6 @@ rules_found() {
     git apply small.diff
     grep -F "limits.cpu: 24" small.yaml # 12 more, as the limits of all pods
     "$program" show small.yaml >shown
-    cd - >/dev/null
-    nines lint $guide --no-price
-    out_has "the fix takes from the tenants 9 of the quota's limits.cpu: 40"
 }
 
 @test "the printed command also corrects files outside of the current folder" {

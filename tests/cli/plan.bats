@@ -7,7 +7,7 @@ load helpers
 
 design=configs/designs/embedded-etcd.yaml
 many=controlPlane.statefulSet.highAvailability.replicas=9
-quick=(--vary replicas=1,3 --sure 50% --years 20 --method crude --progress none)
+quick=(--vary "replicas=1,3" --sure 50% --years 20 --method crude --progress none)
 
 @test "the cheapest design comes first; JSON follows the schema" {
     nines plan $design --slo 50 "${quick[@]}" -o json

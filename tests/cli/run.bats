@@ -196,7 +196,7 @@ EOF
         "$BATS_TEST_TMPDIR/out"
     nines run -f $stress
     expect_code 0
-    ! out_has "Failed requests"
+    refute out_has "Failed requests"
 }
 
 @test "nothing seen is said with the rule of three" {

@@ -130,7 +130,7 @@ EOF
     nines trace --scenario "$BATS_TEST_TMPDIR/s.yaml"
     expect_code 2
     err_has 's.yaml:3:7: error: unknown key "nodePoolz"'
-    ! grep -q '^--set' "$BATS_TEST_TMPDIR/err"
+    refute grep -q '^--set' "$BATS_TEST_TMPDIR/err"
 }
 
 @test "the printed command plays the scenario that it stands under" {

@@ -43,7 +43,7 @@ design=configs/designs/guide-corrected.yaml
     expect_code 0
     grep -B1 "pod guide-corrected-0 starts" "$BATS_TEST_TMPDIR/out" |
         grep -q "controller-manager loses its lease and exits, and its container with it"
-    ! grep -q "gives up and exits" "$BATS_TEST_TMPDIR/out"
+    refute grep -q "gives up and exits" "$BATS_TEST_TMPDIR/out"
     # here the holder still runs when its time is up
     nines trace -f $design --do host-control-plane-outage --for 10m
     out_has "the holder of the syncer lease gives up and exits"
@@ -264,18 +264,18 @@ design=configs/designs/guide-corrected.yaml
     nines trace -f configs/designs/kubeadm-3-nodes-3-zones.yaml --lose leader --at 5s
     expect_code 0
     out_has "controllers   stopped: no controller-manager leads"
-    ! grep -q "detached" "$BATS_TEST_TMPDIR/out"
+    refute grep -q "detached" "$BATS_TEST_TMPDIR/out"
     nines trace -f configs/designs/kubeadm-3-nodes-3-zones.yaml --lose leader --at 12m
     out_has "controllers   run on kube-apiserver-"
     nines trace -f configs/designs/kubeadm-3-nodes-3-zones.yaml --lose zone=b -o svg
     out_has ">controller-manager<"
-    ! grep -q ">nobody<" "$BATS_TEST_TMPDIR/out"
+    refute grep -q ">nobody<" "$BATS_TEST_TMPDIR/out"
 }
 
 @test "the chart has no leader of what needs none, and names the failure that did no harm" {
     nines trace -f configs/designs/single-replica.yaml --lose node=a1 -o svg
     expect_code 0
-    ! grep -q ">nobody<" "$BATS_TEST_TMPDIR/out"
+    refute grep -q ">nobody<" "$BATS_TEST_TMPDIR/out"
     nines trace -f $design --lose zone=b -o svg
     out_has ">zone b failed"
 }
