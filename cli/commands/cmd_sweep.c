@@ -190,6 +190,7 @@ static int run(const struct asked *a, struct ha_sweep *sweep, struct sim_err *er
     cli_progress_start(&r.progress, &a->talk);
     rc = ha_sweep_run(sweep, err);
     cli_progress_end(&r.progress);
+    sweep->context = NULL;
     return rc;
 }
 

@@ -167,14 +167,13 @@ int cli_effort_compare(const struct cli_effort *q, const struct cli_talk *talk,
         c->study[i].progress = cli_progress_show;
         c->study[i].progress_context = &of[i];
     }
-    if (rc != 0) {
-        return rc;
-    }
     c->slo = q->slo;
     c->max_time_s = q->max_time_s;
-    cli_progress_start(&progress, talk);
-    rc = ha_comparison_play(c, err);
-    cli_progress_end(&progress);
+    if (rc == 0) {
+        cli_progress_start(&progress, talk);
+        rc = ha_comparison_play(c, err);
+        cli_progress_end(&progress);
+    }
     for (uint32_t i = 0; i < c->n_targets; i++) {
         c->study[i].progress = NULL; /* its context ends here */
         c->study[i].progress_context = NULL;

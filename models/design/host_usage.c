@@ -184,7 +184,7 @@ static struct ha_node_usage average(const struct ha_host *host,
         }
         n += is_alike;
     }
-    for (int k = 0; k < N_RESOURCES; k++) {
+    for (int k = 0; k < N_RESOURCES && n > 0; k++) {
         sum.amount[k] /= n;
     }
     return sum;

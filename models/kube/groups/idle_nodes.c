@@ -171,7 +171,9 @@ uint32_t ha_idle_take_best(struct ha_kube *k, const struct ha_sched_verdict *v,
     while (i >= count_best(k, v, group)) {
         i -= count_best(k, v, group++);
     }
-    return give_row(k, v, group, i % count_rows(k, v, group));
+    const uint32_t n_rows = count_rows(k, v, group);
+    SIM_CHECK(n_rows > 0);
+    return give_row(k, v, group, i % n_rows);
 }
 
 uint32_t ha_idle_not_ready(const struct ha_kube *k, uint32_t zone, uint32_t rows_ready,

@@ -16,7 +16,7 @@ static uint64_t fingerprint_with(const char *set)
     cr_assert_eq(design_test_load(file, 2, &set, set != NULL ? 1 : 0, 0), 0, "%s: %s",
                  set, design_test.err.message);
     fingerprint = ha_fingerprint_design(&design_test.design);
-    design_test_clean();
+    ha_design_release(&design_test.design);
     return fingerprint;
 }
 

@@ -103,8 +103,9 @@ Test(design_outside, a_service_of_type_load_balancer_needs_one, .fini = done)
 /* A member costs half a node: 3 x 0.096 dollars an hour. */
 Test(design_outside, an_external_etcd_costs_its_machines, .fini = done)
 {
-    cr_assert_float_eq(ha_cost_of(load(EXTERNAL, NULL, 0)).outside, 3 * 0.096 * 730.5,
-                       0.01);
+    const struct ha_design *design = load(EXTERNAL, NULL, 0);
+
+    cr_assert_float_eq(ha_cost_of(design).outside, 3 * 0.096 * 730.5, 0.01);
 }
 
 Test(design_outside, a_dependency_of_the_host_replaces_it, .fini = done)
