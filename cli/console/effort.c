@@ -153,11 +153,12 @@ static void aim(const struct cli_effort *q, const struct ha_aim *aim,
 int cli_effort_compare(const struct cli_effort *q, const struct cli_talk *talk,
                        struct ha_comparison *c, struct sim_err *err)
 {
+    const uint32_t n = c->n_targets;
     struct cli_progress progress;
     struct cli_progress_of of[HA_MOST_DESIGNS];
     int rc = 0;
 
-    for (uint32_t i = 0; rc == 0 && i < c->n_targets; i++) {
+    for (uint32_t i = 0; rc == 0 && i < n; i++) {
         const struct ha_target *target = &c->target[i];
 
         of[i] =
@@ -174,7 +175,7 @@ int cli_effort_compare(const struct cli_effort *q, const struct cli_talk *talk,
         rc = ha_comparison_play(c, err);
         cli_progress_end(&progress);
     }
-    for (uint32_t i = 0; i < c->n_targets; i++) {
+    for (uint32_t i = 0; i < n; i++) {
         c->study[i].progress = NULL; /* its context ends here */
         c->study[i].progress_context = NULL;
     }
