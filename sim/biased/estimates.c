@@ -31,7 +31,7 @@
 #define MAX_UNSEEN    0.10
 #define UNSOUGHT      3.7  /* largest scores that other services may lack */
 #define MOST_UNSOUGHT 0.06 /* their share, at most */
-#define SMALL_GUESS   0.3  /* of the precision: unseen outages that hold no run up */
+#define SMALL_GUESS   0.3  /* of the precision: a smaller allowance may stop */
 #define HALVES_Z      4.0
 #define EXCESS_Z      5.0
 #define SHARE_PART    0.5 /* 5 % precision: the share of good years within 10 points */

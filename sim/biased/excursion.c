@@ -66,6 +66,15 @@ static bool is_short_step(const struct sim_bias_player *player, uint32_t slot,
                                 delay->mean_s;
 }
 
+static struct sim_sized draw_sized(struct sim_run *run, uint32_t slot,
+                                   const struct sim_dist *delay,
+                                   const struct sim_size_mix *mix)
+{
+    const struct sim_draw pick = sim_timer_draw(run, slot);
+
+    return sim_sized_delay(delay, mix, pick, sim_timer_draw(run, slot));
+}
+
 static void take_sized(struct sim_bias_player *player, uint32_t slot,
                        const struct sim_sized *sized)
 {
@@ -93,9 +102,8 @@ static void hook_arm(struct sim_run *run, uint32_t slot, uint32_t dist)
         sim_world_arm_after(run, slot, dist, HUGE_VAL);
     } else if (may_size(player, slot) && delay->kind != SIM_DIST_DETERMINISTIC &&
                !is_short_step(player, slot, delay)) {
-        const struct sim_draw pick = sim_timer_draw(run, slot);
-        const struct sim_sized sized = sim_sized_delay(delay, &plan->size_mix[slot],
-                                                       pick, sim_timer_draw(run, slot));
+        const struct sim_sized sized =
+            draw_sized(run, slot, delay, &plan->size_mix[slot]);
         take_sized(player, slot, &sized);
         sim_world_arm_after(run, slot, dist, sized.x);
         sim_bias_note_recovery(player, slot, delay->mean_s, sized.ratio);
@@ -175,9 +183,7 @@ static void hook_arm_paused(struct sim_run *run, uint32_t slot, uint32_t dist)
         sim_world_arm(run, slot, dist);
         return;
     }
-    const struct sim_draw pick = sim_timer_draw(run, slot);
-    const struct sim_sized sized =
-        sim_sized_delay(delay, &mix, pick, sim_timer_draw(run, slot));
+    const struct sim_sized sized = draw_sized(run, slot, delay, &mix);
 
     player->path.weight *= sized.ratio;
     player->path.n_sized += 1.0;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The words of the progress line. Times are so long that its countdown cannot show. */
+/* The text of the progress line. The times are long, so that the countdown does not
+ * change a digit during a test. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <unistd.h>
