@@ -19,7 +19,7 @@ B       := build/$(VARIANT)
 STD     := -std=c17 -D_POSIX_C_SOURCE=200809L -D_DEFAULT_SOURCE
 WARN    := -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wdouble-promotion \
            -Wstrict-prototypes -Wmissing-prototypes -Wwrite-strings -Wcast-qual \
-           -Wvla -Wundef -Wformat=2 -fno-common -ffp-contract=off -Werror
+           -Wvla -Wundef -Wformat=2 -fno-common -ffp-contract=off $(WERROR)
 DEFS    := -I. -DHAVE_INLINE -DGSL_RANGE_CHECK_OFF
 OPT_release := -O2 -g
 # Code that runs at each event gains 5 to 15 % from -O3; the rest gains nothing.

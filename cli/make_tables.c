@@ -12,7 +12,7 @@
 #include <stdio.h>
 
 #include "models/design/catalog.h"
-#include "models/design/design.h"
+#include "models/readers/load.h"
 #include "models/infra/delay_tables.h"
 #include "models/vcluster/vcluster_model.h"
 

@@ -5,7 +5,7 @@
 #include "cli/commands/commands.h"
 #include "cli/console/error.h"
 #include "cli/console/options.h"
-#include "models/analysis/import_host.h"
+#include "models/readers/import_host.h"
 
 static const struct cli_usage usage = {
     .name = "import",

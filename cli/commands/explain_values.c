@@ -11,7 +11,7 @@
 
 #include "cli/commands/explain_topics.h"
 #include "cli/formats/grid.h"
-#include "models/design/schema.h"
+#include "models/readers/chart/schema.h"
 
 #define MOST_MATCHES 12
 

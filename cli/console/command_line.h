@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "models/design/design.h"
+#include "models/readers/load.h"
 
 /* Writes an argument of a command line, quoted for a shell when necessary. */
 void cli_put_word(FILE *out, const char *word);

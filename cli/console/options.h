@@ -18,7 +18,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "models/design/design.h"
+#include "models/readers/load.h"
 #include "sim/err.h"
 
 enum cli_option_kind {

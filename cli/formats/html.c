@@ -19,7 +19,7 @@
 #include "cli/console/command_line.h"
 #include "cli/console/signals.h"
 #include "cli/formats/formats.h"
-#include "models/design/no_effect.h"
+#include "models/readers/chart/no_effect.h"
 #include "models/text/estimate_text.h"
 #include "models/text/file.h"
 #include "models/text/version.h"

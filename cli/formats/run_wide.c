@@ -6,7 +6,7 @@
  */
 #include "cli/formats/formats.h"
 #include "cli/formats/grid.h"
-#include "models/design/no_effect.h"
+#include "models/readers/chart/no_effect.h"
 #include "models/text/estimate_text.h"
 
 static const char *estimate_text(struct ha_text *text, struct sim_estimate e,

@@ -3,6 +3,7 @@
 
 #include "models/lint/ignore.h"
 #include "models/text/input_faults.h"
+#include "models/readers/load.h"
 
 #define MOST_ROUNDS 4
 #define REPLICAS    "statefulSet.highAvailability.replicas=%d"

@@ -4,6 +4,7 @@
 #define HA_LINT_FIXES_H
 
 #include "models/lint/lint.h"
+#include "models/readers/load.h"
 
 /* The request with the fixes of all findings that are not ignored. `left` (may be NULL)
  * is left in, with its risk (ha_lint_risk). The settings live in the arena of lint. */

@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "models/design/no_effect.h"
+#include "models/readers/chart/no_effect.h"
 #include "models/blocks/answers/answers.h"
 #include "models/design/fingerprint.h"
 #include "models/fleet/fleet.h"

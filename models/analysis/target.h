@@ -9,7 +9,7 @@
 #include <stdbool.h>
 
 #include "models/design/cost.h"
-#include "models/design/design.h"
+#include "models/readers/load.h"
 #include "models/lint/lint.h"
 #include "models/vcluster/backup.h"
 #include "models/vcluster/vcluster_model.h"

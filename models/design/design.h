@@ -156,6 +156,10 @@ struct ha_host {
     double price_control_plane_usd_month;
 };
 
+#define HA_RACK_LABEL "topology.kubernetes.io/rack"
+/* The rack of this v1 Node by its label, or "". */
+const char *ha_kube_rack(const struct ha_yaml *node);
+
 /* Does node n differ from the node before it in nothing but its name? A quick test for
  * the nodes of pools: other equal nodes are not found. */
 bool ha_host_repeats_node(const struct ha_host *host, uint32_t n);
@@ -241,6 +245,9 @@ struct ha_extra {
     double usd_month; /* its price; 0 if the host file describes it */
 };
 
+/* The file name in the origin of nodes that come from the chart's default values. */
+#define HA_CHART_DEFAULTS "configs/schema/vcluster-values.defaults.yaml"
+
 #define HA_MOST_WARNINGS 16
 
 struct ha_design {
@@ -260,29 +267,6 @@ struct ha_design {
     struct sim_arena arena; /* owns everything above */
 };
 
-/* The options of the command line. The strings must outlive the design. */
-struct ha_design_request {
-    uint32_t n_files;
-    const char *const *file; /* -f in order; "-" is standard input */
-    uint32_t n_sets;
-    const char *const *set; /* --set PATH=VALUE in order */
-    int32_t replicas;    /* --replicas: control plane and etcd; 0 = from the values */
-    const char *catalog; /* --catalog NAME; NULL = that of the host, else "aws" */
-    /* A design from these files and this catalogue, or NULL. It lends its parsed files,
-     * and its nodes if the host is unchanged. It must outlive the new design. */
-    const struct ha_design *original;
-};
-
-/*
- * Reads, merges, checks and types a design. On error it returns a negative code, and
- * err has file:line:column, the source line and a hint; nothing needs to be released.
- * Files may be, in any order and number: plain vcluster.yaml values, kind: Host, kind:
- * Catalog, kind: Design (values under `vcluster:`, host under `host:`), kind:
- * ControlPlane (a control plane without host cluster, in place of the values).
- */
-int ha_design_load(const struct ha_design_request *request, struct ha_design *out,
-                   struct sim_err *err);
-
 /* Adds a warning; beyond HA_MOST_WARNINGS it is dropped. */
 void ha_design_warn(struct ha_design *design, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
@@ -295,15 +279,6 @@ enum ha_stage {
     HA_STAGE_CLI,    /* vcluster create */
     HA_STAGE_START   /* the control plane ends, or its pods are never created */
 };
-
-/*
- * Reads only the virtual cluster: neither host nor catalogue matter, and what vCluster
- * accepts is accepted. On SIM_ERR_INPUT, *refused is the stage that refuses the design.
- * Errors otherwise as for ha_design_load.
- */
-int ha_design_load_values(const struct ha_design_request *request,
-                          struct ha_design *out, enum ha_stage *refused,
-                          struct sim_err *err);
 
 void ha_design_release(struct ha_design *design);
 

@@ -20,7 +20,6 @@
 #include <string.h>
 
 #include "models/design/pod_resources.h"
-#include "models/design/schema.h"
 #include "models/text/input_faults.h"
 #include "models/text/number_text.h"
 #include "models/text/units.h"

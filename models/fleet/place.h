@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "models/design/design.h"
+#include "models/readers/load.h"
 #include "models/fleet/tenant_pods.h"
 #include "sim/arena.h"
 #include "sim/err.h"

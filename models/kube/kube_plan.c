@@ -93,12 +93,6 @@ bool ha_kube_is_spot(const struct ha_yaml *node)
            label_is(labels, "kubernetes.azure.com/scalesetpriority", "spot");
 }
 
-const char *ha_kube_rack(const struct ha_yaml *node)
-{
-    return ha_yaml_text(ha_yaml_get(ha_yaml_at(node, "metadata.labels"), HA_RACK_LABEL),
-                        "");
-}
-
 /* The first node of the rack of each node. Returns NULL when no node names its rack. */
 static const uint32_t *plan_racks(uint32_t n_nodes, const uint8_t *zone,
                                   const char *const *rack, struct sim_arena *arena)

@@ -270,10 +270,6 @@ struct ha_kube_spec {
 /* Is this v1 Node a spot machine? Providers label the nodes of spot pools. */
 bool ha_kube_is_spot(const struct ha_yaml *node);
 
-#define HA_RACK_LABEL "topology.kubernetes.io/rack"
-/* The rack of this v1 Node by its label, or "". */
-const char *ha_kube_rack(const struct ha_yaml *node);
-
 /* Makes the plan. Errors: SIM_ERR_INPUT (selectors, quantities, affinity that cannot be
  * read), SIM_ERR_LIMIT (more than 32 zones or 65,000 nodes). */
 int ha_kube_plan_init(struct ha_kube_plan *plan, struct ha_builder *b,

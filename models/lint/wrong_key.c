@@ -3,7 +3,7 @@
  * the same place", so the rule keeps no pods apart. */
 #include <stdio.h>
 
-#include "models/design/label_checks.h"
+#include "models/readers/chart/label_checks.h"
 #include "models/lint/lint.h"
 
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods,

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "models/design/label_checks.h"
+#include "models/readers/chart/label_checks.h"
 #include "models/lint/lint.h"
 
 /* The key as a part of a path, where dots separate keys. */

@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "models/design/layers.h"
-#include "models/design/manifests.h"
+#include "models/readers/layers.h"
+#include "models/readers/manifests.h"
 #include "models/plan/plan_internal.h"
 #include "models/text/yaml_write.h"
 

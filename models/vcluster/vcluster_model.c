@@ -17,7 +17,7 @@
  *
  * Errors found here: a pod that fits on no node, with its position in the file, and
  * more than 63 members. Errors in the values alone are found when the design is read
- * (models/design/rules.c).
+ * (models/readers/chart/rules.c).
  */
 #include "models/vcluster/vcluster_model.h"
 #include "models/objects/render.h"

@@ -10,7 +10,7 @@
 #include "models/design/catalog.h"
 #include "models/design/fields.h"
 #include "models/design/host.h"
-#include "models/design/layers.h"
+#include "models/readers/layers.h"
 #include "models/text/units.h"
 #include "tests/support/host_schema.h"
 
@@ -141,7 +141,7 @@ Test(design_rows, every_old_key_is_refused_with_its_new_place)
 {
     static const char *const rows[][2] = {
 #define HA_OLD_KEY(path, hint) {path, hint},
-#include "models/design/old_keys.def"
+#include "models/readers/chart/old_keys.def"
 #undef HA_OLD_KEY
     };
     struct sim_arena arena;

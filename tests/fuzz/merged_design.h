@@ -5,7 +5,7 @@
 
 #include <stddef.h>
 
-#include "models/design/layers.h"
+#include "models/readers/layers.h"
 #include "sim/model.h"
 
 /* Name of the only file. */

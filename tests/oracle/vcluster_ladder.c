@@ -11,6 +11,7 @@
 
 #include "sim/study.h"
 #include "tests/support/sample_designs.h"
+#include "models/readers/load.h"
 
 #define YEARS 120.0
 

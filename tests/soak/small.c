@@ -15,7 +15,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "models/design/design.h"
+#include "models/readers/load.h"
 #include "models/infra/infra.h"
 #include "models/vcluster/tenant.h"
 #include "models/infra/uniforms.h"

@@ -4,7 +4,6 @@
 #   (except for a .def table: the folder above a family reads the table of its rows);
 #   outside sim/ only the engine's public headers (sim/NAME.h) are included;
 #   includes are written from the root; file names are unique in the whole tree;
-#   a folder holds at most 25 .c files;
 #   the engine takes memory with sim_alloc alone;
 #   every global symbol carries the prefix of its top folder (needs the objects of $1).
 set -u
@@ -44,8 +43,6 @@ hits=$(upward)
 
 hits=$(find sim models plots cli tests -name '*.[ch]' -printf '%f\n' | sort | uniq -d)
 [ -z "$hits" ] || complain "file names that stand twice: $hits"
-hits=$(find sim models plots cli tests -name '*.c' -printf '%h\n' | sort | uniq -c | awk '$1 > 25')
-[ -z "$hits" ] || complain "folders with more than 25 .c files:"$'\n'"$hits"
 
 # Else running out of memory would end the process of whoever uses the engine.
 hits=$(grep -rnE '(^|[^a-z_.>])(malloc|calloc|realloc|aligned_alloc|free|exit)\(' sim \

@@ -2,6 +2,7 @@
 /* Scratch files for the tests of the design reader. Each test runs in a process of its
  * own, so one static folder a process is enough. */
 #include "tests/support/design_support.h"
+#include "models/readers/load.h"
 
 #include <criterion/criterion.h>
 #include <stdio.h>

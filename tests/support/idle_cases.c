@@ -7,6 +7,7 @@
 
 #include "models/vcluster/tenant.h"
 #include "models/vcluster/vcluster_model.h"
+#include "models/readers/load.h"
 #include "sim/study.h"
 
 #define KNOWN_TO 0.2  /* measures with larger standard errors say nothing */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "tests/support/sample_designs.h"
+#include "models/readers/load.h"
 
 #include <string.h>
 

@@ -9,7 +9,7 @@
 
 #include <stdbool.h>
 
-#include "models/design/design.h"
+#include "models/readers/load.h"
 
 #define HA_MOST_VALUES 100
 

@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "models/design/no_effect.h"
+#include "models/readers/chart/no_effect.h"
 #include "tests/support/design_support.h"
 
 static void done(void)

@@ -6,7 +6,7 @@
  */
 #include <criterion/criterion.h>
 
-#include "models/design/design.h"
+#include "models/readers/load.h"
 #include "models/design/fingerprint.h"
 
 static void load(struct ha_design *design, const char *setting,

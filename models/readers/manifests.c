@@ -24,7 +24,7 @@
  * Leaves out: controller managers in a Deployment of their own, whose failures are
  * those of the API server's pods; databases behind kine.
  */
-#include "models/design/manifests.h"
+#include "models/readers/manifests.h"
 
 #include <string.h>
 

@@ -17,12 +17,13 @@
  * Overrides of the catalogue are kept in a list and not merged, because there null
  * means "does not exist here" and must not be removed.
  */
-#include "models/design/layers.h"
+#include "models/readers/layers.h"
 
 #include <string.h>
 
-#include "models/design/control_plane.h"
+#include "models/readers/control_plane.h"
 #include "models/design/fields.h"
+#include "models/readers/forms.h"
 #include "models/text/input_faults.h"
 #include "models/text/suggest.h"
 
@@ -139,8 +140,8 @@ static void note_file(const char **slot, const char *path)
 
 /* ---- one document ---- */
 
-static int add_values(struct ha_layers *l, const struct ha_yaml *values,
-                      const char *path, struct sim_err *err)
+int ha_layers_add_values(struct ha_layers *l, const struct ha_yaml *values,
+                         const char *path, struct sim_err *err)
 {
     int code = ha_schema_check(&l->chart, values, err);
 
@@ -242,8 +243,8 @@ static int patch_lists(struct ha_layers *l, struct ha_yaml **host, struct sim_er
     return code;
 }
 
-static int add_host(struct ha_layers *l, struct ha_yaml *host, const char *path,
-                    struct sim_err *err)
+int ha_layers_add_host(struct ha_layers *l, struct ha_yaml *host, const char *path,
+                       struct sim_err *err)
 {
     int code = patch_lists(l, &host, err);
     struct ha_yaml *overrides;
@@ -264,8 +265,8 @@ static int add_host(struct ha_layers *l, struct ha_yaml *host, const char *path,
     return 0;
 }
 
-static int add_control_plane(struct ha_layers *l, const struct ha_yaml *doc,
-                             const char *path, struct sim_err *err)
+int ha_layers_add_control_plane(struct ha_layers *l, const struct ha_yaml *doc,
+                                const char *path, struct sim_err *err)
 {
     const struct ha_yaml *tree = without_header(l->arena, doc);
     int code = ha_control_plane_check(tree, err);
@@ -307,10 +308,10 @@ static int add_design(struct ha_layers *l, const struct ha_yaml *doc, const char
                           sizeof(design_keys) / sizeof(design_keys[0]), err);
 
     if (code == 0) {
-        code = add_values(l, values, path, err);
+        code = ha_layers_add_values(l, values, path, err);
     }
     if (code == 0 && host != NULL) {
-        code = add_host(l, host, path, err);
+        code = ha_layers_add_host(l, host, path, err);
     }
     if (code == 0 && catalog != NULL) {
         ha_yaml_set(l->arena, l->host, "catalog", catalog);
@@ -422,6 +423,7 @@ static int add_document(struct ha_layers *l, struct ha_yaml *doc, const char *pa
 {
     const struct ha_yaml *kind_node = ha_yaml_get(doc, "kind");
     const char *kind = ha_yaml_text(kind_node, "");
+    const struct ha_form *form = ha_form_of(doc);
     int code = 0;
 
     if (ha_yaml_is_null(doc)) {
@@ -431,8 +433,11 @@ static int add_document(struct ha_layers *l, struct ha_yaml *doc, const char *pa
         return ha_yaml_error(err, doc, "expected a map of keys and values, found a %s",
                              doc->kind == HA_YAML_LIST ? "list" : "single value");
     }
+    if (form != NULL) {
+        return form->read(l, doc, path, err);
+    }
     if (kind_node == NULL) {
-        return add_values(l, doc, path, err);
+        return ha_layers_add_values(l, doc, path, err);
     }
     if (strcmp(kind, "List") == 0 || strcmp(kind, "NodeList") == 0 ||
         strcmp(kind, "StorageClassList") == 0) {
@@ -450,11 +455,11 @@ static int add_document(struct ha_layers *l, struct ha_yaml *doc, const char *pa
         code = check_names(doc, err);
     }
     if (code == 0 && strcmp(kind, "Host") == 0) {
-        code = add_host(l, doc, path, err);
+        code = ha_layers_add_host(l, doc, path, err);
     } else if (code == 0 && strcmp(kind, "Catalog") == 0) {
         code = add_catalog(l, doc, err);
     } else if (code == 0 && strcmp(kind, "ControlPlane") == 0) {
-        code = add_control_plane(l, doc, path, err);
+        code = ha_layers_add_control_plane(l, doc, path, err);
     } else if (code == 0) {
         code = add_design(l, doc, path, err);
     }

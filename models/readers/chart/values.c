@@ -20,7 +20,7 @@
  * A probe acts after period x failureThreshold. 0 means that the probe is disabled
  * and never acts.
  */
-#include "models/design/values.h"
+#include "models/readers/chart/values.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -3,10 +3,7 @@
 #ifndef HA_SCHEMA_H
 #define HA_SCHEMA_H
 
-#include "models/text/yaml.h"
-
-/* The file name in the origin of nodes that come from the chart's default values. */
-#define HA_CHART_DEFAULTS "configs/schema/vcluster-values.defaults.yaml"
+#include "models/design/design.h"
 
 /* The schema and the default values of the chart. */
 struct ha_chart {

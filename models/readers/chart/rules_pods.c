@@ -16,12 +16,12 @@
  *   spread        needs maxSkew >= 1, a topologyKey and a known whenUnsatisfiable
  *   probes        need periods and thresholds of at least 1
  */
-#include "models/design/rules_pods.h"
+#include "models/readers/chart/rules_pods.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "models/design/values.h"
+#include "models/readers/chart/values.h"
 #include "models/text/units.h"
 
 struct pods {

@@ -6,7 +6,7 @@
 #ifndef HA_MANIFESTS_H
 #define HA_MANIFESTS_H
 
-#include "models/design/layers.h"
+#include "models/readers/layers.h"
 
 /*
  * Turns the manifests of the layers into values. The chart of vCluster stores its

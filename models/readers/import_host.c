@@ -15,7 +15,7 @@
  *
  * Leaves out: prices, the limits of autoscalers, extended resources.
  */
-#include "models/analysis/import_host.h"
+#include "models/readers/import_host.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -23,7 +23,6 @@
 
 #include "models/design/host.h"
 #include "models/design/pod_resources.h"
-#include "models/kube/kube_plan.h"
 #include "models/text/units.h"
 
 #define ZONE_LABEL   "topology.kubernetes.io/zone"

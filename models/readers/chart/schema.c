@@ -18,7 +18,7 @@
  * affects no result of nines. The recursion is bounded by the depth limit of the YAML
  * reader, and by MAX_SEARCH_DEPTH in the search for a key elsewhere.
  */
-#include "models/design/schema.h"
+#include "models/readers/chart/schema.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -44,7 +44,7 @@ static const struct {
     const char *path, *hint;
 } old_keys[] = {
 #define HA_OLD_KEY(path, hint) {path, hint},
-#include "models/design/old_keys.def"
+#include "models/readers/chart/old_keys.def"
 #undef HA_OLD_KEY
 };
 

@@ -36,7 +36,7 @@
  * CoreDNS runs on these nodes too, with 2 replicas as in kubeadm; k3s and vCluster have
  * one. Leaves out: worker nodes.
  */
-#include "models/design/control_plane.h"
+#include "models/readers/control_plane.h"
 
 #include <string.h>
 

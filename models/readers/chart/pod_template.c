@@ -18,7 +18,7 @@
  * priorities are added by the renderer in models/vcluster.
  */
 #include "models/design/pod_resources.h"
-#include "models/design/values.h"
+#include "models/readers/chart/values.h"
 #include "models/text/yaml.h"
 
 static struct ha_yaml *new_template(struct sim_arena *arena, struct ha_yaml **labels,

@@ -21,28 +21,28 @@
  * in the form that Kubernetes allows: lower-case letters, digits and dashes, at most 53
  * characters (Helm).
  */
+#include "models/readers/load.h"
+
 #include <ctype.h>
 #include <errno.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "models/design/catalog.h"
-#include "models/design/control_plane.h"
-#include "models/design/design.h"
+#include "models/readers/control_plane.h"
 #include "models/design/disks.h"
 #include "models/design/fields.h"
 #include "models/design/fingerprint.h"
 #include "models/design/host.h"
-#include "models/design/label_checks.h"
-#include "models/design/layers.h"
-#include "models/design/manifests.h"
+#include "models/readers/chart/label_checks.h"
+#include "models/readers/layers.h"
+#include "models/readers/manifests.h"
 #include "models/design/outside.h"
 #include "models/design/quota.h"
-#include "models/design/rules.h"
-#include "models/design/values.h"
+#include "models/readers/chart/rules.h"
+#include "models/readers/chart/values.h"
 #include "models/text/input_faults.h"
 #include "models/text/printable.h"
 #include "models/text/yaml_reader.h"
@@ -368,22 +368,6 @@ static int read_extras(struct loader *ld)
     return code;
 }
 
-/* ---- warnings ---- */
-
-void ha_design_warn(struct ha_design *design, const char *fmt, ...)
-{
-    char text[512];
-    va_list ap;
-
-    va_start(ap, fmt);
-    vsnprintf(text, sizeof(text), fmt, ap);
-    va_end(ap);
-    if (design->n_warnings < HA_MOST_WARNINGS) {
-        design->warning[design->n_warnings++] =
-            ha_printable(&design->arena, sim_arena_strdup(&design->arena, text));
-    }
-}
-
 /* ---- the whole design ---- */
 
 /* The host of the original, if it has the nodes of this design. Other virtual clusters
@@ -589,11 +573,4 @@ int ha_design_load_values(const struct ha_design_request *request,
         *refused = HA_STAGE_NONE;
     }
     return code;
-}
-
-void ha_design_release(struct ha_design *design)
-{
-    sim_arena_clear(&design->arena);
-    memset(design, 0, sizeof(*design));
-    sim_arena_init(&design->arena);
 }

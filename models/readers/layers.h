@@ -6,9 +6,9 @@
 #ifndef HA_LAYERS_H
 #define HA_LAYERS_H
 
-#include "models/design/design.h"
+#include "models/readers/load.h"
 #include "models/design/host.h"
-#include "models/design/schema.h"
+#include "models/readers/chart/schema.h"
 
 struct ha_layers {
     struct sim_arena *arena;
@@ -37,6 +37,15 @@ struct ha_layers {
  * trees are shared. */
 void ha_layers_init(struct ha_layers *layers, struct sim_arena *arena,
                     const struct ha_chart *chart);
+
+/* Each checks a tree and merges it over its layer: vCluster values, a kind: Host, a
+ * kind: ControlPlane. `path` is the file that holds the tree. */
+int ha_layers_add_values(struct ha_layers *l, const struct ha_yaml *values,
+                         const char *path, struct sim_err *err);
+int ha_layers_add_host(struct ha_layers *l, struct ha_yaml *host, const char *path,
+                       struct sim_err *err);
+int ha_layers_add_control_plane(struct ha_layers *l, const struct ha_yaml *doc,
+                                const char *path, struct sim_err *err);
 
 /* Adds the documents of a text; `name` is used in messages. */
 int ha_layers_add_text(struct ha_layers *layers, const char *name, const char *text,

@@ -4,11 +4,11 @@
  * matchExpressions are taken as correct. A selector may name pods of others in the
  * namespace, so one that matches nothing is no fault.
  */
-#include "models/design/label_checks.h"
+#include "models/readers/chart/label_checks.h"
 
 #include <string.h>
 
-#include "models/design/schema.h"
+#include "models/readers/chart/schema.h"
 #include "models/text/input_faults.h"
 #include "models/text/suggest.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "models/design/no_effect.h"
+#include "models/readers/chart/no_effect.h"
 
 #include <string.h>
 
@@ -8,7 +8,7 @@ enum where { HEAD, LIST };
 
 static const struct ha_no_effect rows[] = {
 #define HA_NO_EFFECT(path, usual, when, where, why) {path, usual, why, when, where},
-#include "models/design/no_effect.def"
+#include "models/readers/chart/no_effect.def"
 #undef HA_NO_EFFECT
 };
 

@@ -25,7 +25,7 @@
 #include <string.h>
 
 #include "models/design/fields.h"
-#include "models/design/layers.h"
+#include "models/readers/layers.h"
 #include "models/text/suggest.h"
 
 #define MAX_STEPS 64

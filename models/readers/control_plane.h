@@ -6,7 +6,7 @@
 #ifndef HA_CONTROL_PLANE_H
 #define HA_CONTROL_PLANE_H
 
-#include "models/design/layers.h"
+#include "models/readers/layers.h"
 
 /* Checks keys and types of a document. Errors have a place. */
 int ha_control_plane_check(const struct ha_yaml *tree, struct sim_err *err);

@@ -21,15 +21,15 @@
  * the order of the stages; limits of the simulation come last. Rules for resources and
  * scheduling are in rules_pods.c.
  */
-#include "models/design/rules.h"
+#include "models/readers/chart/rules.h"
 #include "models/design/cron.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include "models/design/rules_pods.h"
-#include "models/design/schema.h"
-#include "models/design/values.h"
+#include "models/readers/chart/rules_pods.h"
+#include "models/readers/chart/schema.h"
+#include "models/readers/chart/values.h"
 #include "models/text/input_faults.h"
 
 #define SET          "controlPlane.statefulSet"

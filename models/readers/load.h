@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Loads a design from the files and settings of a command line. */
+#ifndef HA_LOAD_H
+#define HA_LOAD_H
+
+#include "models/design/design.h"
+
+/* The options of the command line. The strings must outlive the design. */
+struct ha_design_request {
+    uint32_t n_files;
+    const char *const *file; /* -f in order; "-" is standard input */
+    uint32_t n_sets;
+    const char *const *set; /* --set PATH=VALUE in order */
+    int32_t replicas;    /* --replicas: control plane and etcd; 0 = from the values */
+    const char *catalog; /* --catalog NAME; NULL = that of the host, else "aws" */
+    /* A design from these files and this catalogue, or NULL. It lends its parsed files,
+     * and its nodes if the host is unchanged. It must outlive the new design. */
+    const struct ha_design *original;
+};
+
+/*
+ * Reads, merges, checks and types a design. On error it returns a negative code, and
+ * err has file:line:column, the source line and a hint; nothing needs to be released.
+ * Files may be, in any order and number: plain vcluster.yaml values, kind: Host, kind:
+ * Catalog, kind: Design (values under `vcluster:`, host under `host:`), kind:
+ * ControlPlane (a control plane without host cluster, in place of the values).
+ */
+int ha_design_load(const struct ha_design_request *request, struct ha_design *out,
+                   struct sim_err *err);
+
+/*
+ * Reads only the virtual cluster: neither host nor catalogue matter, and what vCluster
+ * accepts is accepted. On SIM_ERR_INPUT, *refused is the stage that refuses the design.
+ * Errors otherwise as for ha_design_load.
+ */
+int ha_design_load_values(const struct ha_design_request *request,
+                          struct ha_design *out, enum ha_stage *refused,
+                          struct sim_err *err);
+
+#endif
