@@ -3,7 +3,7 @@
 #ifndef PLOT_FLEET_H
 #define PLOT_FLEET_H
 
-#include "models/analysis/fleet_study.h"
+#include "models/drills/fleet_study.h"
 
 struct plot_fleet {
     uint32_t

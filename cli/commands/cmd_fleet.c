@@ -3,7 +3,7 @@
  * nines fleet: many virtual clusters on one host.
  *
  * --tenants gives one or more sizes of the fleet; with several designs a size has a
- * number for each: 150+50. Each size is studied on its own (analysis/fleet_study.c).
+ * number for each: 150+50. Each size is studied on its own (drills/fleet_study.c).
  */
 #include <stdlib.h>
 #include <string.h>

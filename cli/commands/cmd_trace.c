@@ -15,7 +15,7 @@
 #include "cli/console/progress.h"
 #include "cli/console/signals.h"
 #include "cli/formats/trace_formats.h"
-#include "models/analysis/scenario.h"
+#include "models/drills/scenario.h"
 #include "models/text/file.h"
 #include "models/text/input_faults.h"
 #include "models/text/suggest.h"

@@ -10,7 +10,7 @@
 #include "cli/console/command_line.h"
 #include "cli/console/signals.h"
 #include "cli/formats/formats.h"
-#include "models/analysis/outage_summary.h"
+#include "models/drills/outage_summary.h"
 #include "plots/gantt.h"
 
 #define SEARCHED_YEARS 20 /* "worst year in 20" of `nines run` */

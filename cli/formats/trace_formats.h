@@ -6,7 +6,7 @@
 #include <stdio.h>
 
 #include "cli/console/drill_flags.h"
-#include "models/analysis/repeats.h"
+#include "models/drills/repeats.h"
 #include "models/text/number_text.h"
 
 struct cli_trace_view {

@@ -4,7 +4,7 @@
 #include "cli/formats/grid.h"
 #include "cli/formats/trace_formats.h"
 #include "models/analysis/quantities.h"
-#include "models/analysis/snapshot.h"
+#include "models/drills/snapshot.h"
 #include "models/text/number_text.h"
 
 static void put_services(FILE *out, const struct sim_model *model, uint64_t down)

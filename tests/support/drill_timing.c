@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "models/analysis/repeats.h"
+#include "models/drills/repeats.h"
 #include "models/vcluster/lease.h"
 #include "tests/support/samples.h"
 

@@ -6,7 +6,7 @@
 #include <jansson.h>
 
 #include "cli/formats/formats.h"
-#include "models/analysis/fleet_study.h"
+#include "models/drills/fleet_study.h"
 
 struct cli_fleet_view {
     uint32_t n; /* sizes of the fleet */

@@ -17,12 +17,12 @@
  * Leaves out: in step 2 and 3, pods of others that move after a loss and make the other
  * nodes fuller. Step 1 has them.
  */
-#include "models/analysis/fleet_study.h"
+#include "models/drills/fleet_study.h"
 
 #include <math.h>
 #include <string.h>
 
-#include "models/analysis/drill.h"
+#include "models/drills/drill.h"
 #include "sim/memory.h"
 
 #define MOST_PLAYED 200

@@ -6,7 +6,7 @@
 #ifndef HA_MEASURE_H
 #define HA_MEASURE_H
 
-#include "models/analysis/drill.h"
+#include "models/drills/drill.h"
 
 enum ha_measure_kind {
     HA_MEASURE_SERVICE, /* total downtime of a service */

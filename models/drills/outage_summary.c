@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "models/analysis/outage_summary.h"
+#include "models/drills/outage_summary.h"
 
 #include <math.h>
 #include <stdio.h>

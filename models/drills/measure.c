@@ -4,7 +4,7 @@
  * longest gap counts, so a second failure cannot hide behind a short first one. A state
  * that is never lost gives 0.
  */
-#include "models/analysis/measure.h"
+#include "models/drills/measure.h"
 
 #include <math.h>
 

@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "models/analysis/trace.h"
+#include "models/drills/trace.h"
 #include "models/vcluster/tenant.h"
 #include "sim/memory.h"
 

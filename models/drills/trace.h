@@ -11,7 +11,7 @@
 #ifndef HA_TRACE_H
 #define HA_TRACE_H
 
-#include "models/analysis/lanes.h"
+#include "models/drills/lanes.h"
 #include "models/analysis/target.h"
 #include "sim/script.h"
 #include "sim/study.h"

@@ -15,7 +15,7 @@
 #include <string.h>
 
 #include "models/analysis/quantities.h"
-#include "models/analysis/trace.h"
+#include "models/drills/trace.h"
 #include "models/vcluster/blame.h"
 
 static void add(struct ha_chain *chain, const char *fmt, ...)

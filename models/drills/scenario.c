@@ -3,7 +3,7 @@
  * Reads scenario files. Every word that is not known is refused at its place, with the
  * nearest known one.
  */
-#include "models/analysis/scenario.h"
+#include "models/drills/scenario.h"
 
 #include <math.h>
 #include <string.h>

@@ -9,12 +9,12 @@
  * Without a seed, each delay is the median of its distribution, and each choice its
  * likeliest outcome: one typical run, equal each time. With a seed they are drawn.
  */
-#include "models/analysis/drill.h"
+#include "models/drills/drill.h"
 
 #include <math.h>
 #include <string.h>
 
-#include "models/analysis/measure.h"
+#include "models/drills/measure.h"
 #include "models/design/catalog.h"
 #include "sim/memory.h"
 

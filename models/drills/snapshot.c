@@ -4,7 +4,7 @@
  * API server does not know better, the truth is added: a pod on a node that lost its
  * power is "Running" for Kubernetes for another 50 seconds.
  */
-#include "models/analysis/snapshot.h"
+#include "models/drills/snapshot.h"
 
 #include <string.h>
 

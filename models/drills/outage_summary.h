@@ -3,7 +3,7 @@
 #ifndef HA_OUTAGE_SUMMARY_H
 #define HA_OUTAGE_SUMMARY_H
 
-#include "models/analysis/trace.h"
+#include "models/drills/trace.h"
 
 #define HA_SUMMARY_SENTENCES 5
 

@@ -6,7 +6,7 @@
  * that measured it. To reach year 7 it simulates the years before, without recording
  * them.
  */
-#include "models/analysis/trace.h"
+#include "models/drills/trace.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "models/analysis/lanes.h"
+#include "models/drills/lanes.h"
 
 #include <string.h>
 

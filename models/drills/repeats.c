@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "models/analysis/repeats.h"
+#include "models/drills/repeats.h"
 
 #include <math.h>
 #include <stdlib.h>

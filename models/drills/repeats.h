@@ -5,7 +5,7 @@
 
 #include <signal.h>
 
-#include "models/analysis/measure.h"
+#include "models/drills/measure.h"
 
 struct ha_repeats {
     uint64_t seed; /* repetition i (from 0) has seed + i */

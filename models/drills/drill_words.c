@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "models/analysis/drill.h"
+#include "models/drills/drill.h"
 
 static const char *const role_word[HA_N_DRILL_ROLES] = {
     [HA_ROLE_ETCD_LEADER] = "etcd leader",

@@ -11,7 +11,7 @@
 #ifndef HA_DRILL_H
 #define HA_DRILL_H
 
-#include "models/analysis/trace.h"
+#include "models/drills/trace.h"
 #include "models/text/number_text.h"
 #include "models/text/suggest.h"
 #include "models/vcluster/tenant.h"

@@ -16,7 +16,7 @@
 #ifndef HA_SCENARIO_H
 #define HA_SCENARIO_H
 
-#include "models/analysis/measure.h"
+#include "models/drills/measure.h"
 
 struct ha_scenario {
     const char *name, *about;
