@@ -328,15 +328,12 @@ mutation: deps $(TEST_BINS) $(B)/all.a ## break placement in 73 ways; the tests 
 	@JOBS=$(JOBS) CC="$(CC)" tests/mutation/run.sh $(B)
 
 # ---- the main job -----------------------------------------------------------
-# The guide sets no limits in its quota, and those of the chart are too low for 7 replicas.
-DEMO_QUOTA := --set 'policies.resourceQuota.quota.limits\.cpu=24' \
-              --set 'policies.resourceQuota.quota.limits\.memory=44Gi'
 demo: ## install what is missing, build, compare 3/5/7 replicas, leave a report and charts
 	$(call need,$(DEB_BUILD) $(DEB_RUN))
 	@$(MAKE) --no-print-directory -j$(JOBS) all
 	@mkdir -p build/demo
 	build/nines compare -f configs/designs/guide.yaml \
-	  --replicas 3,5,7 $(DEMO_QUOTA) --slo 99.99 --fail-on never \
+	  --replicas 3,5,7 --slo 99.99 --fail-on never \
 	  --max-time 45s --export json=build/demo/result.json --charts build/demo \
 	  --report build/demo/report.html
 	@ls build/demo

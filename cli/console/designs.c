@@ -242,6 +242,7 @@ static int load_entry(const struct cli_designs *q, const struct entry *entry,
         cli_input_request(&(struct cli_input){files, sets, q->input.catalog, 0});
 
     request.replicas = entry->replicas;
+    request.is_variant = sets.n > q->input.sets.n;
     rc = ha_target_load(&request, target, err);
     cli_list_release(&files);
     cli_list_release(&sets);

@@ -22,6 +22,7 @@
 
 #include "models/analysis/cause_ranking.h"
 #include "models/design/fingerprint.h"
+#include "models/readers/chart/raised_quota.h"
 #include "models/text/input_faults.h"
 #include "sim/clock.h"
 #include "sim/memory.h"
@@ -243,6 +244,9 @@ static int answer(void *context)
         w->cell.is_recalled = recall(w);
         rc = w->cell.is_recalled ? 0 : simulate(w, &study);
     }
+    const char *note = ha_quota_raised_note(&w->target.design, &w->target.arena);
+
+    snprintf(w->cell.note, sizeof(w->cell.note), "%s", note != NULL ? note : "");
     w->cell.has_cost = w->target.cost.is_known;
     w->cell.cost_usd_month = w->cell.has_cost ? ha_cost_own(&w->target.cost) : 0;
     ha_target_release(&w->target);

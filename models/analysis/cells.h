@@ -41,6 +41,7 @@ struct ha_cell {
     double cause_s; /* its downtime in seconds a year */
     char method[16];
     char why[400];
+    char note[512]; /* what was changed so that the design can run; or "" */
 };
 
 struct ha_cells {

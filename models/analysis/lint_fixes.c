@@ -31,6 +31,7 @@ struct ha_design_request ha_lint_fixed(const struct ha_lint *lint,
         lint->arena, request->n_sets + lint->n * HA_MOST_FIXES + 3, sizeof(*set));
 
     fixed.original = lint->design;
+    fixed.is_variant = true;
     fixed.n_sets = 0;
     fixed.set = set;
     for (uint32_t i = 0; i < request->n_sets; i++) {

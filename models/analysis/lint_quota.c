@@ -7,21 +7,10 @@
 #include <string.h>
 
 #include "models/analysis/lint_fixes.h"
-#include "models/design/quota.h"
+#include "models/readers/chart/raised_quota.h"
 #include "models/text/input_faults.h"
 
-#define QUOTA "policies.resourceQuota.quota."
 #define TAKES "; the fix takes from the tenants"
-
-/* "limits.cpu" as a step of a path: limits\.cpu. */
-static const char *step(struct sim_arena *arena, const char *key)
-{
-    const char *dot = strchr(key, '.');
-
-    return dot == NULL
-               ? key
-               : sim_arena_printf(arena, "%.*s\\%s", (int)(dot - key), key, dot);
-}
 
 /* What the design takes of the present quota with all fixes but those of `left`.
  * Returns 0 when it cannot run for another reason. */
@@ -44,8 +33,7 @@ static uint32_t needs(const struct ha_lint *lint,
         set[i] = fixed.set[i];
     }
     for (uint32_t i = 0; i < n_limits; i++) {
-        set[fixed.n_sets++] = sim_arena_printf(lint->arena, QUOTA "%s=null",
-                                               step(lint->arena, use[i].key));
+        set[fixed.n_sets++] = ha_quota_setting(lint->arena, use[i].key, "null");
     }
     fixed.set = set;
     listener = ha_fault_listen(NULL); /* the user has not made this design */
@@ -71,9 +59,8 @@ static void take(const struct ha_lint *lint, struct ha_lint_finding *f,
                                   ha_quota_amount(key, more).s, key,
                                   ha_quota_amount(key, use->hard).s);
     } else if (f->n_fixes < HA_MOST_FIXES) {
-        f->fix[f->n_fixes++] =
-            sim_arena_printf(lint->arena, QUOTA "%s=%s", step(lint->arena, key),
-                             ha_quota_amount(key, use->hard + more_in_all).s);
+        f->fix[f->n_fixes++] = ha_quota_setting(
+            lint->arena, key, ha_quota_amount(key, use->hard + more_in_all).s);
     }
 }
 

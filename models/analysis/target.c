@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "models/readers/chart/no_effect.h"
+#include "models/readers/chart/raised_quota.h"
 #include "models/blocks/answers/answers.h"
 #include "models/design/fingerprint.h"
 #include "models/fleet/fleet.h"
@@ -206,6 +207,21 @@ int ha_target_remodel(struct ha_target *target, struct sim_err *err)
                              &target->own_model, err);
 }
 
+/* Commands that are printed for this target must get the raised quota, too. */
+static void keep_raised_quota(struct ha_target *target)
+{
+    struct ha_design_request *request = &target->request;
+    const char **set =
+        sim_arena_calloc(&target->arena, request->n_sets + HA_QUOTA_USES, sizeof(*set));
+
+    for (uint32_t i = 0; i < request->n_sets; i++) {
+        set[i] = request->set[i];
+    }
+    request->n_sets +=
+        ha_quota_raised(&target->design, &target->arena, set + request->n_sets);
+    request->set = set;
+}
+
 static int load_design(const struct ha_design_request *request,
                        struct ha_target *target, struct sim_err *err)
 {
@@ -224,6 +240,9 @@ static int load_design(const struct ha_design_request *request,
     if (rc != 0) {
         ha_design_release(&target->design);
         return rc;
+    }
+    if (request->replicas == 0) { /* --replicas raises it again */
+        keep_raised_quota(target);
     }
     target->name = target->design.name;
     target->about = describe(target);

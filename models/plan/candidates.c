@@ -18,6 +18,7 @@
 #include "models/lint/ignore.h"
 #include "models/lint/lint.h"
 #include "models/plan/plan_internal.h"
+#include "models/readers/chart/raised_quota.h"
 #include "models/text/file.h"
 #include "models/text/input_faults.h"
 
@@ -39,6 +40,7 @@ struct ha_design_request ha_plan_request(const struct ha_plan *plan, uint32_t n_
     }
     request.n_sets += n_sets;
     request.set = all;
+    request.is_variant = true;
     return request;
 }
 
@@ -141,13 +143,14 @@ static void add_fixes(const struct ha_plan *plan, struct sim_arena *arena,
 /* ---- one design ---- */
 
 static void keep_settings(struct sim_arena *arena, const struct ha_settings *settings,
-                          struct ha_plan_design *out)
+                          const struct ha_design *design, struct ha_plan_design *out)
 {
     out->n_sets = settings->n;
-    out->set = sim_arena_calloc(arena, settings->n + 1, sizeof(*out->set));
+    out->set = sim_arena_calloc(arena, settings->n + HA_QUOTA_USES, sizeof(*out->set));
     for (uint32_t i = 0; i < settings->n; i++) {
         out->set[i] = settings->item[i];
     }
+    out->n_sets += ha_quota_raised(design, arena, out->set + settings->n);
 }
 
 static bool is_new(const struct ha_plan *plan, uint64_t fingerprint)
@@ -184,7 +187,7 @@ int ha_plan_make(const struct ha_plan *plan, struct sim_arena *arena,
     out->change = *change == '\0' && out->n_fixes > 0 ? "free fixes" : change;
     out->fingerprint = ha_fingerprint_design(&design);
     out->is_commercial = needs_license(design.vcluster.store);
-    keep_settings(arena, settings, out);
+    keep_settings(arena, settings, &design, out);
     ha_design_release(&design);
     return 0;
 }

@@ -41,6 +41,7 @@
 #include "models/readers/manifests.h"
 #include "models/design/outside.h"
 #include "models/design/quota.h"
+#include "models/readers/chart/raised_quota.h"
 #include "models/readers/chart/rules.h"
 #include "models/readers/chart/values.h"
 #include "models/text/input_faults.h"
@@ -481,6 +482,9 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
     if (code == 0) {
         ha_manifests_apply(layers, design);
         ha_fault_note(&code, ha_labels_check(design, err), err);
+        if (request->is_variant || request->replicas > 0) {
+            ha_quota_raise(design, layers->chart.defaults);
+        }
         ha_fault_note(&code, ha_quota_check(design, err), err);
     }
     return code;

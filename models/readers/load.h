@@ -13,6 +13,9 @@ struct ha_design_request {
     const char *const *set; /* --set PATH=VALUE in order */
     int32_t replicas;    /* --replicas: control plane and etcd; 0 = from the values */
     const char *catalog; /* --catalog NAME; NULL = that of the host, else "aws" */
+    /* The program has changed the user's design. Then, and with `replicas`, a default
+     * quota that is too small is raised (chart/raised_quota.h). */
+    bool is_variant;
     /* A design from these files and this catalogue, or NULL. It lends its parsed files,
      * and its nodes if the host is unchanged. It must outlive the new design. */
     const struct ha_design *original;

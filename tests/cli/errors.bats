@@ -70,7 +70,8 @@ EOF
 }
 
 @test "a quota short of cpu and of memory: both at once" {
-    nines run configs/designs/guide.yaml --replicas 7
+    nines run configs/designs/guide.yaml --set controlPlane.statefulSet.highAvailability.replicas=7 \
+        --set controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas=7
     expect_code 2
     err_has 'limits\.cpu=23'
     err_has 'limits\.memory='

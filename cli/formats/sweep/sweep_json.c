@@ -57,8 +57,8 @@ static json_t *cell_json(const struct cli_sweep_view *v, uint32_t cell)
     const struct ha_cell *c = &v->sweep->cells.cell[cell];
 
     return json_pack(
-        "{s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:b}", "values",
-        values_json(v->sweep, cell), "state", cli_cell_state(c), "why",
+        "{s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:b, s:o}",
+        "values", values_json(v->sweep, cell), "state", cli_cell_state(c), "why",
         text_or_null(c->why), "downtime_min_per_year",
         estimate(c->unavailability, c->year_s / 60), "changeable_min_per_year",
         estimate(c->changeable_s, 1.0 / 60), "outages_per_year",
@@ -68,7 +68,7 @@ static json_t *cell_json(const struct cli_sweep_view *v, uint32_t cell)
         "largest_changeable_cause", text_or_null(c->cause), "method",
         text_or_null(c->method), "simulated_years",
         c->state >= HA_CELL_DONE ? number(c->simulated_years) : json_null(), "partial",
-        c->is_partial);
+        c->is_partial, "note", text_or_null(c->note));
 }
 
 static json_t *parameters_json(const struct ha_sweep *sweep)

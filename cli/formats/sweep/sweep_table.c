@@ -335,6 +335,24 @@ static void put_refusals(FILE *out, enum cli_format format,
     }
 }
 
+static void put_notes(FILE *out, enum cli_format format, const struct ha_sweep *sweep)
+{
+    const struct ha_cell *cell = sweep->cells.cell;
+
+    for (uint32_t i = 0; i < sweep->cells.n; i++) {
+        uint32_t first = 0;
+
+        while (strcmp(cell[first].note, cell[i].note) != 0) {
+            first++;
+        }
+        if (first == i && cell[i].note[0] != '\0') {
+            fputs("\nNote: ", out);
+            put_text(out, format, cell[i].note);
+            fputc('\n', out);
+        }
+    }
+}
+
 static void put_marks(FILE *out, const struct cli_sweep_view *v)
 {
     const struct ha_sweep *sweep = v->sweep;
@@ -443,6 +461,7 @@ void cli_sweep_table(FILE *out, enum cli_format format, const struct cli_sweep_v
     put_head(out, format, v);
     put_tables(out, format, v);
     put_refusals(out, format, v->sweep);
+    put_notes(out, format, v->sweep);
     put_marks(out, v);
     if (v->effort->slo.is_asked) {
         put_verdict(out, format, v);

@@ -97,6 +97,7 @@ static int make_request(struct ha_sweep *sweep, uint32_t cell,
     }
     *request = *base;
     request->set = set;
+    request->is_variant = true;
     for (uint32_t i = 0; rc == 0 && i < sweep->n_parameters; i++) {
         rc = ha_parameter_set(&sweep->arena, &sweep->parameter[i],
                               index_of(sweep, cell, i), sweep->design, request, set,

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Raises the chart's default quota for a variant of the user's design. */
+#ifndef HA_RAISED_QUOTA_H
+#define HA_RAISED_QUOTA_H
+
+#include "models/design/quota.h"
+
+/* Raises each hard limit that is too small for the design and that the user did not
+ * write, and adds a warning to the design. `defaults` are the values of the chart. */
+void ha_quota_raise(struct ha_design *design, const struct ha_yaml *defaults);
+
+/* Writes the limits that ha_quota_raise changed, in the form of --set, and returns
+ * their number: at most HA_QUOTA_USES. */
+uint32_t ha_quota_raised(const struct ha_design *design, struct sim_arena *arena,
+                         const char **setting);
+
+/* The sentence that says which limits ha_quota_raise changed; NULL if it changed none.
+ */
+const char *ha_quota_raised_note(const struct ha_design *design,
+                                 struct sim_arena *arena);
+
+/* The setting of one hard limit in the form of --set. */
+const char *ha_quota_setting(struct sim_arena *arena, const char *key,
+                             const char *amount);
+
+#endif
