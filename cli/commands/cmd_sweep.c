@@ -210,6 +210,26 @@ static int draw(const struct cli_sweep_view *view, const char *dir, struct sim_e
     return rc;
 }
 
+/* On stderr: a sweep that went on prints the bytes of one that ran through. */
+static void note_other_builds(const struct asked *a, const struct ha_sweep *sweep)
+{
+    const int64_t n = sweep->store != NULL ? ha_cell_store_others(sweep->store) : 0;
+    uint32_t n_anew = 0;
+
+    for (uint32_t i = 0; i < sweep->cells.n; i++) {
+        const struct ha_cell *cell = &sweep->cells.cell[i];
+
+        n_anew += cell->state >= HA_CELL_DONE && !cell->is_recalled;
+    }
+    if (n > 0 && n_anew > 0 && !a->talk.is_quiet) {
+        fprintf(stderr,
+                "note: the store has %lld answer%s of another build of nines, kept but "
+                "not used: %u design%s computed anew\n",
+                (long long)n, n == 1 ? "" : "s", n_anew,
+                n_anew == 1 ? " was" : "s were");
+    }
+}
+
 static int run_and_show(const struct asked *a, struct ha_sweep *sweep)
 {
     struct cli_sweep_view view = {.sweep = sweep,
@@ -225,6 +245,7 @@ static int run_and_show(const struct asked *a, struct ha_sweep *sweep)
     }
     const int rc = run(a, sweep, &err);
 
+    note_other_builds(a, sweep);
     ha_cell_store_close(sweep->store);
     sweep->store = NULL;
     if (rc != 0) {

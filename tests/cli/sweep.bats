@@ -173,7 +173,8 @@ with sqlite3.connect(sys.argv[1]) as c: c.execute("update cell set outages_per_y
     echo "not a database" >text.db
     /usr/bin/python3 -c 'import sqlite3
 with sqlite3.connect("other.db") as c: c.execute("create table t (a)")'
-    for file in text.db other.db; do
+    printf x >byte.db
+    for file in text.db other.db byte.db; do
         cp $file before
         NINES=$(realpath "$OLDPWD/$NINES" 2>/dev/null || echo "$NINES")
         sweep replicas=3 --store $file
@@ -185,6 +186,65 @@ with sqlite3.connect("other.db") as c: c.execute("create table t (a)")'
     nines sweep mine.yaml replicas=3 --store mine.yaml
     expect_code 2
     cmp "$design" mine.yaml
+}
+
+# sql FILE STATEMENTS: prints the rows of the last statement
+sql() {
+    /usr/bin/python3 -c 'import sqlite3, sys
+*first, last = sys.argv[2].rstrip(";\n").split(";\n")
+with sqlite3.connect(sys.argv[1]) as c:
+    c.executescript(";".join(first))
+    print(*c.execute(last), sep="\n")' "$1" "$2"
+}
+
+@test "a store of the first release keeps its rows, and a note says what is computed anew" {
+    store=$BATS_TEST_TMPDIR/old.db
+    sql "$store" "$(cat tests/data/stores/format-1.sql)"
+    before=$(sql "$store" "select * from cell order by key")
+    old=$(sql "$store" "select distinct program from cell" | tr -d '(,)')
+    sweep replicas=1,3 --store "$store"
+    expect_code 0
+    err_has "2 answers of another build of nines, kept but not used: 2 designs were"
+    [ "$(sql "$store" "select * from cell where program = $old order by key")" = "$before" ]
+    sweep replicas=1,3 --store "$store"
+    [ "$err" = "" ]
+    [ "$(rows "$store")" = 4 ]
+}
+
+@test "two builds that answer the same question keep a row each" {
+    store=$BATS_TEST_TMPDIR/sweep.db
+    sweep replicas=3 --store "$store"
+    cp "$NINES" "$BATS_TEST_TMPDIR/other"
+    echo >>"$BATS_TEST_TMPDIR/other"
+    NINES=$BATS_TEST_TMPDIR/other sweep replicas=3 --store "$store"
+    err_has "1 design was computed anew"
+    [ "$(rows "$store")" = 2 ]
+}
+
+@test "a store of another format is called that, and stays as it is" {
+    store=$BATS_TEST_TMPDIR/new.db
+    sql "$store" "$(sed 's/user_version = 1/user_version = 9/' tests/data/stores/format-1.sql)"
+    cp "$store" "$store.before"
+    sweep replicas=3 --store "$store"
+    expect_code 2
+    err_has "is a store of another version of nines: it has format 9"
+    cmp "$store" "$store.before"
+}
+
+@test "a sweep waits for another one that is making the store" {
+    store=$BATS_TEST_TMPDIR/sweep.db
+    /usr/bin/python3 -c 'import sqlite3, sys, time
+c = sqlite3.connect(sys.argv[1], isolation_level=None)
+c.executescript("BEGIN IMMEDIATE;" + open("tests/data/stores/format-1.sql").read())
+open(sys.argv[1] + ".begun", "w").close()
+time.sleep(1)
+c.execute("COMMIT")' "$store" &
+    writer=$!
+    while [ ! -e "$store.begun" ] && kill -0 $writer; do sleep 0.01; done
+    sweep replicas=3 --store "$store"
+    wait $writer
+    expect_code 0
+    [ "$(rows "$store")" = 3 ]
 }
 
 @test "charts: rows for one parameter, a heat map for two" {

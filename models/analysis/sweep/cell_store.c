@@ -7,6 +7,9 @@
  * Costs are not kept: they follow from the design, which is loaded anyway to know its
  * key.
  *
+ * The key of a row is a hash of the cell's key and of the program, so each build has
+ * rows of its own and never replaces those of another.
+ *
  * A file is ours if its header has APPLICATION_ID, which SQLite reserves for this
  * purpose. SQLite itself restores a file whose writer was killed.
  */
@@ -17,6 +20,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "models/design/fingerprint.h"
 #include "models/text/file.h"
@@ -25,6 +29,7 @@
 #define APPLICATION_ID 0x6e696e65 /* "nine" */
 #define FORMAT         1          /* of the table; raise it with each change */
 #define WAIT_MS        30000      /* for another sweep that writes to the file */
+#define LEAST_BYTES    512        /* of an SQLite file that is not empty: one page */
 #define MOST_PROGRAM   ((size_t)1 << 30)
 
 enum kind { FLAG, REAL, ESTIMATE, TEXT };
@@ -93,8 +98,8 @@ static int64_t hash_program(void)
     return (int64_t)hash;
 }
 
-/* The value of a PRAGMA that returns a number; -1 when the file cannot be read. */
-static int64_t pragma(const struct ha_cell_store *store, const char *sql)
+/* The number that a query returns; -1 when the file cannot be read. */
+static int64_t read_number(const struct ha_cell_store *store, const char *sql)
 {
     sqlite3_stmt *query = NULL;
     int64_t value = -1;
@@ -125,11 +130,11 @@ static int make_table(const struct ha_cell_store *store, struct sim_err *err)
     FILE *sql = fmemopen(text, sizeof(text), "w");
     int rc;
 
-    fprintf(
-        sql,
-        "BEGIN IMMEDIATE; PRAGMA application_id = %d; PRAGMA user_version = %d; "
-        "CREATE TABLE cell (key INTEGER PRIMARY KEY, program INTEGER, state INTEGER",
-        APPLICATION_ID, FORMAT);
+    fprintf(sql,
+            "BEGIN IMMEDIATE; PRAGMA application_id = %d; PRAGMA user_version = %d; "
+            "CREATE TABLE IF NOT EXISTS cell " /* another sweep may have been first */
+            "(key INTEGER PRIMARY KEY, program INTEGER, state INTEGER",
+            APPLICATION_ID, FORMAT);
     put_columns(sql, "");
     fputs("); COMMIT", sql);
     fclose(sql);
@@ -139,7 +144,7 @@ static int make_table(const struct ha_cell_store *store, struct sim_err *err)
 
 static int check_file(const struct ha_cell_store *store, struct sim_err *err)
 {
-    const int64_t pages = pragma(store, "PRAGMA page_count");
+    const int64_t pages = read_number(store, "PRAGMA page_count");
 
     if (pages < 0 && sqlite3_errcode(store->file) != SQLITE_NOTADB) {
         return fail(store, err);
@@ -147,10 +152,29 @@ static int check_file(const struct ha_cell_store *store, struct sim_err *err)
     if (pages == 0) {
         return make_table(store, err);
     }
-    return pragma(store, "PRAGMA application_id") == APPLICATION_ID &&
-                   pragma(store, "PRAGMA user_version") == FORMAT
-               ? 0
-               : refuse(store->path, err);
+    if (read_number(store, "PRAGMA application_id") != APPLICATION_ID) {
+        return refuse(store->path, err);
+    }
+    const int64_t format = read_number(store, "PRAGMA user_version");
+
+    if (format != FORMAT) {
+        sim_err_set(err, SIM_ERR_USAGE,
+                    "%.200s is a store of another version of nines: it has format "
+                    "%lld, and this version reads format %d; it was not changed",
+                    store->path, (long long)format, FORMAT);
+        sim_err_hint(err, "use the version that wrote it, or choose another name");
+        return -(int)SIM_ERR_USAGE;
+    }
+    return 0;
+}
+
+/* SQLite takes a file of one byte for an empty one, and would overwrite it. */
+static bool is_too_short(const char *path)
+{
+    struct stat status;
+
+    return stat(path, &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0 &&
+           status.st_size < LEAST_BYTES;
 }
 
 static int prepare(struct ha_cell_store *store, struct sim_err *err)
@@ -188,7 +212,9 @@ int ha_cell_store_open(const char *path, struct ha_cell_store **out,
     int rc;
 
     store->path = path;
-    if (sqlite3_open(path, &store->file) != SQLITE_OK) {
+    if (is_too_short(path)) {
+        rc = refuse(path, err);
+    } else if (sqlite3_open(path, &store->file) != SQLITE_OK) {
         rc = fail(store, err);
     } else {
         sqlite3_busy_timeout(store->file, WAIT_MS);
@@ -216,6 +242,22 @@ void ha_cell_store_close(struct ha_cell_store *store)
 }
 
 /* ---- rows ---- */
+
+int64_t ha_cell_store_others(const struct ha_cell_store *store)
+{
+    char sql[80];
+
+    snprintf(sql, sizeof(sql), "SELECT count(*) FROM cell WHERE program != %lld",
+             (long long)store->program);
+    return read_number(store, sql);
+}
+
+static int64_t row_key(const struct ha_cell_store *store, uint64_t key)
+{
+    const uint64_t both[] = {key, (uint64_t)store->program};
+
+    return (int64_t)ha_fingerprint_bytes(both, sizeof(both));
+}
 
 /* Reads one field from column *at on, and moves *at behind it. */
 static void read_field(sqlite3_stmt *row, int *at, const struct column *column,
@@ -250,7 +292,7 @@ bool ha_cell_store_find(struct ha_cell_store *store, uint64_t key, struct ha_cel
     bool is_found;
     int at = 1;
 
-    sqlite3_bind_int64(store->find, 1, (int64_t)key);
+    sqlite3_bind_int64(store->find, 1, row_key(store, key));
     sqlite3_bind_int64(store->find, 2, store->program);
     is_found = sqlite3_step(store->find) == SQLITE_ROW;
     if (is_found) {
@@ -299,7 +341,7 @@ int ha_cell_store_keep(struct ha_cell_store *store, uint64_t key,
     int rc;
 
     sqlite3_clear_bindings(store->keep);
-    sqlite3_bind_int64(store->keep, 1, (int64_t)key);
+    sqlite3_bind_int64(store->keep, 1, row_key(store, key));
     sqlite3_bind_int64(store->keep, 2, store->program);
     sqlite3_bind_int(store->keep, 3, cell->state);
     for (size_t i = 0; i < N_COLUMNS; i++) {

@@ -2,7 +2,7 @@
 /*
  * Finished cells in an SQLite file, so that a sweep can go on where it was interrupted.
  * Each cell is written in its own transaction: a process may be killed at any moment.
- * Answers of another build of the program are not found.
+ * Answers of another build of the program are kept, but not found.
  */
 #ifndef HA_CELL_STORE_H
 #define HA_CELL_STORE_H
@@ -19,6 +19,9 @@ int ha_cell_store_open(const char *path, struct ha_cell_store **store,
 /* Finds the answer with this key (struct ha_cells, recall). */
 bool ha_cell_store_find(struct ha_cell_store *store, uint64_t key,
                         struct ha_cell *cell);
+
+/* The number of answers that other builds of the program have written. */
+int64_t ha_cell_store_others(const struct ha_cell_store *store);
 
 /* Keeps an answer. Errors: SIM_ERR_IO. */
 int ha_cell_store_keep(struct ha_cell_store *store, uint64_t key,

@@ -1,0 +1,7 @@
+-- A store as the first release wrote it:
+-- nines sweep configs/designs/guide-corrected.yaml replicas=1,3 --years 5 --method crude --store FILE
+PRAGMA application_id = 1852403301;
+PRAGMA user_version = 1;
+CREATE TABLE cell (key INTEGER PRIMARY KEY, program INTEGER, state INTEGER, is_flagged, is_partial, year_s, simulated_years, unavailability, unavailability_low, unavailability_high, outages_per_year, outages_per_year_low, outages_per_year_high, slo_met_share, slo_met_share_low, slo_met_share_high, changeable_s, changeable_s_low, changeable_s_high, cause, cause_s, method, why);
+INSERT INTO "cell" VALUES(-7910548668249882446,-4111539051559408563,2,0,0,31557600.0,5.0,2.45403872898778861125e-04,6.04958734230173382018e-05,2.91534979032375372864e-03,7.6,5.37821232903922918922e+00,1.04315937838519214866e+01,0.4,5.27449505263169263202e-02,8.5336720036532687228e-01,7.0929261865715185209e+00,3.10151804406374154154e+00,64.7261486814284,'volume stall',5.2091945283114906573e+00,'crude','');
+INSERT INTO "cell" VALUES(7644046529650262828,-4111539051559408563,2,0,0,31557600.0,5.0,3.53307446782018523979e-04,1.45071140474729268383e-04,2.98859434063655175078e-03,37.2,3.20458072826941631205e+01,4.29472661723829745011e+01,0.2,5.05076337946804791029e-03,7.16417936118089571095e-01,3.38607206901609879431e+03,2.52482689321701673189e+03,1.42853631889302669149e+04,'planned drain',1.09502186539396643635e+03,'crude','');
