@@ -3,8 +3,9 @@
 name: nines
 on:
   pull_request:
-    paths: [vcluster.yaml]
+    paths: [vcluster.yaml, host.yaml, .nines.yaml]
 permissions:
+  actions: read # the upload needs it in a private repository
   contents: read
   security-events: write # shows mistakes beside the changed lines
 jobs:
@@ -25,12 +26,17 @@ jobs:
         with: {fetch-depth: 0}
       - name: Look for mistakes
         run: nines lint vcluster.yaml -f host.yaml -o sarif > nines.sarif # fails on errors
-      - uses: github/codeql-action/upload-sarif@v3
+      - uses: github/codeql-action/upload-sarif@v4
         if: always()
         with: {sarif_file: nines.sarif}
       - name: Compare with the target branch
         if: always()
         run: |
           git config --global --add safe.directory "$PWD"
-          git show "origin/$GITHUB_BASE_REF:vcluster.yaml" > old.yaml
-          nines compare old.yaml vcluster.yaml -f host.yaml --fail-on worse -o markdown >> "$GITHUB_STEP_SUMMARY"
+          base=origin/$GITHUB_BASE_REF
+          found=$(git ls-tree "$base" vcluster.yaml)
+          [ -n "$found" ] || { echo "vcluster.yaml is new: nothing to compare." >> "$GITHUB_STEP_SUMMARY"; exit 0; }
+          git show "$base:vcluster.yaml" > old.yaml
+          git show "$base:host.yaml" > old-host.yaml || cp host.yaml old-host.yaml
+          nines compare old.yaml vcluster.yaml --file-for old:old-host.yaml --file-for vcluster:host.yaml \
+            --fail-on worse -o markdown >> "$GITHUB_STEP_SUMMARY"

@@ -4,7 +4,7 @@ nines:
   image: debian:12
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
-      changes: [vcluster.yaml]
+      changes: [vcluster.yaml, host.yaml, .nines.yaml]
   variables:
     GIT_DEPTH: 0
     NINES_REPOSITORY: https://git.example.com/nines.git # where you keep nines
@@ -16,8 +16,14 @@ nines:
     - ln -s /opt/nines/build/nines /usr/local/bin/nines
   script:
     - nines lint vcluster.yaml -f host.yaml -o junit > nines.xml || mistakes=$?
-    - git show "$CI_MERGE_REQUEST_DIFF_BASE_SHA:vcluster.yaml" > old.yaml
-    - nines compare old.yaml vcluster.yaml -f host.yaml --fail-on worse -o markdown > comparison.md
+    - base=$CI_MERGE_REQUEST_DIFF_BASE_SHA
+    - found=$(git ls-tree "$base" vcluster.yaml)
+    - |
+      [ -n "$found" ] || { echo "vcluster.yaml is new: nothing to compare." > comparison.md; exit "${mistakes:-0}"; }
+    - git show "$base:vcluster.yaml" > old.yaml
+    - git show "$base:host.yaml" > old-host.yaml || cp host.yaml old-host.yaml
+    - nines compare old.yaml vcluster.yaml --file-for old:old-host.yaml --file-for vcluster:host.yaml
+      --fail-on worse -o markdown > comparison.md
     - exit "${mistakes:-0}" # 3: lint found errors
   artifacts:
     when: always

@@ -56,7 +56,7 @@ PY
     change embedded-etcd single-replica
     run_job github
     [ "$code" = 3 ]
-    valid tests/data/sarif/sarif-2.1.0.schema.json "$work/nines.sarif"
+    is_sarif "$work/nines.sarif"
     sed -n 1p "$work/comparison.md" | grep -E '^- \*\*Before\*\* \(old\): [0-9].* of downtime a year'
     sed -n 2p "$work/comparison.md" | grep -E '^- \*\*After\*\* \(vcluster\): [0-9].* a month$'
     sed -n 3p "$work/comparison.md" | grep -E '^- \*\*Verdict\*\*: worse: downtime [+0-9]'
@@ -80,4 +80,29 @@ PY
     /usr/bin/python3 -c 'import sys, xml.etree.ElementTree as t; t.parse(sys.argv[1])' \
         "$work/nines.xml"
     sed -n 3p "$work/comparison.md" | grep -F -- "- **Verdict**: better: downtime"
+}
+
+@test "both jobs pass in the change that adds the design" {
+    git -C "$work" -c user.name=a -c user.email=a@example.com commit -qm first --allow-empty
+    git -C "$work" update-ref refs/remotes/origin/main main
+    cp configs/designs/embedded-etcd.yaml "$work/vcluster.yaml"
+    for job in github gitlab; do
+        rm -f "$work/comparison.md"
+        run_job $job
+        [ "$code" = 0 ]
+        grep -F "nothing to compare" "$work/comparison.md"
+    done
+}
+
+@test "a change of the host starts both jobs, and is compared with the old host" {
+    grep -F 'paths: [vcluster.yaml, host.yaml, .nines.yaml]' docs/ci/github.yaml
+    grep -F 'changes: [vcluster.yaml, host.yaml, .nines.yaml]' docs/ci/gitlab.yaml
+    change embedded-etcd embedded-etcd
+    printf 'overrides:\n  change.outage.rate: 10/y\n' >>"$work/host.yaml"
+    for job in github gitlab; do
+        rm -f "$work/comparison.md"
+        run_job $job
+        [ "$code" = 3 ]
+        grep -F "**Verdict**: worse" "$work/comparison.md"
+    done
 }

@@ -63,6 +63,11 @@ jsonschema.validate(json.load(open(sys.argv[2]), parse_constant=no), schema)
 ' "$1" "$2"
 }
 
+# is_sarif FILE: it has the structure of SARIF 2.1.0 that code hosts need.
+is_sarif() {
+    jq -e -f tests/cli/sarif.jq "$1"
+}
+
 # refute COMMAND...: it must fail. (A bare "! command" is no test: bats goes on.)
 refute() {
     if "$@"; then

@@ -176,30 +176,31 @@ YAML
     nines lint $guide --no-price --config "$BATS_TEST_TMPDIR/keep.yaml" -o json
     [ "$(rules_found)" = "hidden-limits needless-volume no-selector slow-takeover" ]
     nines lint $guide --no-price --config "$BATS_TEST_TMPDIR/keep.yaml" -o sarif
-    [ "$(jq -r '.runs[0].results[].suppressions[0].justification // empty' \
-        "$BATS_TEST_TMPDIR/out")" = "nodes are never drained" ]
+    [ "$(jq -r '[.runs[0].results[].ruleId] | unique | join(" ")' "$BATS_TEST_TMPDIR/out")" = \
+        "hidden-limits needless-volume no-selector slow-takeover" ]
     echo 'lint: {ignore: [{rule: no-selector}]}' >"$BATS_TEST_TMPDIR/keep.yaml"
     nines lint $guide --no-price --config "$BATS_TEST_TMPDIR/keep.yaml"
     expect_code 2
     err_has "reason"
 }
 
-@test "SARIF is valid by the published schema, and each result names its rule" {
-    file keep.yaml <<'YAML'
-lint: {ignore: [{rule: blocked-drains, reason: nodes are never drained}]}
-YAML
-    schema=tests/data/sarif/sarif-2.1.0.schema.json
-    nines lint $guide "${quick[@]}" --config "$BATS_TEST_TMPDIR/keep.yaml" -o sarif
-    valid $schema "$BATS_TEST_TMPDIR/out"
+@test "SARIF has what GitHub requires, and each result names its rule" {
+    nines lint $guide --no-price -o sarif
+    is_sarif "$BATS_TEST_TMPDIR/out"
+    jq -e '.runs[0].results | length == 6' "$BATS_TEST_TMPDIR/out"
+    for damage in '.results[0].line = 1' '.results[0].ruleIndex += 1' \
+        'del(.tool.driver.rules[0].help)'; do
+        jq ".runs[0] |= ($damage)" "$BATS_TEST_TMPDIR/out" >"$BATS_TEST_TMPDIR/bad"
+        refute is_sarif "$BATS_TEST_TMPDIR/bad"
+    done
+}
+
+@test "SARIF is valid by the published schema" {
+    [ -n "${SARIF_SCHEMA:-}" ] || skip "set SARIF_SCHEMA to the JSON schema of SARIF 2.1.0"
+    nines lint $guide "${quick[@]}" -o sarif
+    valid "$SARIF_SCHEMA" "$BATS_TEST_TMPDIR/out"
     jq '.runs[0].results[0].line = 1' "$BATS_TEST_TMPDIR/out" >"$BATS_TEST_TMPDIR/bad"
-    refute valid $schema "$BATS_TEST_TMPDIR/bad"
-    # What a schema cannot say: 3.27.6 ruleIndex, 3.49.3 id, 3.10.1 relative references.
-    jq -e '(.runs[0] | (.results | length) == 6 and
-        (.tool.driver.rules | map(.id) | length == (unique | length)) and
-        .tool.driver.rules as $rules | all(.results[];
-            $rules[.ruleIndex].id == .ruleId and (.message.text | length) > 0 and
-                (.locations[0].physicalLocation.artifactLocation.uri |
-                    test("^[A-Za-z0-9._~/%-]+$"))))' "$BATS_TEST_TMPDIR/out"
+    refute valid "$SARIF_SCHEMA" "$BATS_TEST_TMPDIR/bad"
 }
 
 @test "JUnit has one case for each rule, Markdown one item for each finding" {

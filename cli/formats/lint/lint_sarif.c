@@ -2,6 +2,10 @@
 /*
  * SARIF 2.1.0 (OASIS), which code hosts show next to the changed lines. The fingerprint
  * of a finding has no line number, so it stays the same when lines move.
+ *
+ * Two things follow GitHub's page "SARIF support for code scanning". Each rule has a
+ * full description and a help text, which are required there. Findings that the user
+ * has accepted are left out: GitHub ignores `suppressions`, and would open an alert.
  */
 #include <ctype.h>
 #include <string.h>
@@ -29,18 +33,28 @@ static json_t *uri_of(const char *path)
     return json_string(text);
 }
 
+static json_t *rule_json(const struct ha_lint_rule *rule)
+{
+    json_t *description = json_sprintf(
+        "%c%s. The price of a finding is downtime of the service %s.",
+        toupper((unsigned char)rule->title[0]), rule->title + 1, rule->service);
+    json_t *help = json_sprintf(
+        "\"nines lint FILE --rules %s --fix\" prints the fix as a diff. To accept the "
+        "finding, add {rule: %s, reason: ...} to the list lint.ignore in .nines.yaml.",
+        rule->id, rule->id);
+
+    return json_pack("{s:s, s:{s:s}, s:{s:o}, s:{s:o}, s:{s:s}}", "id", rule->id,
+                     "shortDescription", "text", rule->title, "fullDescription", "text",
+                     description, "help", "text", help, "defaultConfiguration", "level",
+                     ha_severity_name(rule->severity));
+}
+
 static json_t *rules_json(void)
 {
     json_t *rules = json_array();
 
     for (int i = 0; i < HA_N_LINT_RULES; i++) {
-        const struct ha_lint_rule *rule = &ha_lint_rules[i];
-
-        json_array_append_new(rules,
-                              json_pack("{s:s, s:{s:s}, s:{s:s}}", "id", rule->id,
-                                        "shortDescription", "text", rule->title,
-                                        "defaultConfiguration", "level",
-                                        ha_severity_name(rule->severity)));
+        json_array_append_new(rules, rule_json(&ha_lint_rules[i]));
     }
     return rules;
 }
@@ -66,7 +80,8 @@ static json_t *result_json(const struct cli_lint_view *v, uint32_t i)
     const struct ha_lint_finding *f = &v->lint->finding[i];
     const struct ha_lint_price *price = &v->prices->of[i];
     const bool is_in_file = f->place.line > 0;
-    json_t *result = json_pack(
+
+    return json_pack(
         "{s:s, s:i, s:s, s:{s:o}, s:[{s:{s:{s:o}, s:{s:i, s:i}}}], s:{s:o}}", "ruleId",
         f->rule->id, "ruleIndex", (int)(f->rule - ha_lint_rules), "level",
         ha_severity_name(price->severity), "message", "text", message_of(f, price),
@@ -75,13 +90,6 @@ static json_t *result_json(const struct cli_lint_view *v, uint32_t i)
         "startLine", is_in_file ? f->place.line : 1, "startColumn",
         is_in_file ? f->place.column : 1, "partialFingerprints", "setting/v1",
         cli_tree_text(f->fix[0]));
-
-    if (f->ignored != NULL) {
-        json_object_set_new(result, "suppressions",
-                            json_pack("[{s:s, s:o}]", "kind", "external",
-                                      "justification", cli_tree_text(f->ignored)));
-    }
-    return result;
 }
 
 void cli_lint_sarif(FILE *out, const struct cli_lint_view *v)
@@ -90,7 +98,11 @@ void cli_lint_sarif(FILE *out, const struct cli_lint_view *v)
     json_t *object;
 
     for (uint32_t i = 0; i < v->lint->n; i++) {
-        json_array_append_new(results, result_json(v, v->prices->order[i]));
+        const uint32_t finding = v->prices->order[i];
+
+        if (v->lint->finding[finding].ignored == NULL) {
+            json_array_append_new(results, result_json(v, finding));
+        }
     }
     object = json_pack("{s:s, s:s, s:[{s:{s:{s:s, s:s, s:o}}, s:s, s:o}]}", "$schema",
                        SCHEMA, "version", "2.1.0", "runs", "tool", "driver", "name",
