@@ -6,7 +6,7 @@
  * The cases and what their fields mean: tests/data/scheduler/README.md.
  *
  * A third folder of cases, made from Kubernetes' own unit test tables, is not part of
- * the repository (it is theirs); it is used when it lies beside the checkout.
+ * the repository (it is theirs); the variable SCHEDULER_UNIT_CASES names it.
  */
 #include <criterion/criterion.h>
 #include <dirent.h>
@@ -139,9 +139,17 @@ Test(sched_cases, preemption)
     cr_assert_eq(tally.n_agree, tally.n_cases);
 }
 
-Test(sched_cases, unit_tables_beside_the_checkout)
+Test(sched_cases, unit_tables_of_kubernetes)
 {
-    const struct tally tally = run_folder("../shared/conformance/scheduler/unit");
+    const char *folder = getenv("SCHEDULER_UNIT_CASES");
 
+    if (folder == NULL || folder[0] == '\0') {
+        fputs("skipped: the scheduler's unit tables; set SCHEDULER_UNIT_CASES\n",
+              stderr);
+        cr_skip_test("SCHEDULER_UNIT_CASES is not set");
+    }
+    const struct tally tally = run_folder(folder);
+
+    cr_assert_eq(tally.n_cases, 236, "%d cases in %s", tally.n_cases, folder);
     cr_assert_eq(tally.n_agree, tally.n_cases);
 }
