@@ -254,7 +254,8 @@ static void place(struct replay *r, const struct lost_pod *lost, uint64_t *seed)
 static struct ha_fleet_loss lose(struct ha_fleet *f, const bool *is_lost,
                                  const char *name, bool is_zone)
 {
-    struct replay r = {.f = f, .is_lost = is_lost, .out = {name, is_zone}};
+    struct replay r = {
+        .f = f, .is_lost = is_lost, .out = {.name = name, .is_zone = is_zone}};
     uint64_t seed = 1;
     uint32_t n_lost = 0;
 

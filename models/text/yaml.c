@@ -66,7 +66,8 @@ struct reader {
 
 /* ---- messages ---- */
 
-static int fail(struct reader *r, const yaml_mark_t *mark, const char *fmt, ...)
+__attribute__((format(printf, 3, 4))) static int
+fail(struct reader *r, const yaml_mark_t *mark, const char *fmt, ...)
 {
     char message[512];
     va_list ap;

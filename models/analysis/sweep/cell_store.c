@@ -343,7 +343,7 @@ int ha_cell_store_keep(struct ha_cell_store *store, uint64_t key,
     sqlite3_clear_bindings(store->keep);
     sqlite3_bind_int64(store->keep, 1, row_key(store, key));
     sqlite3_bind_int64(store->keep, 2, store->program);
-    sqlite3_bind_int(store->keep, 3, cell->state);
+    sqlite3_bind_int(store->keep, 3, (int)cell->state);
     for (size_t i = 0; i < N_COLUMNS; i++) {
         write_field(store->keep, &at, &columns[i],
                     (const char *)cell + columns[i].offset);
