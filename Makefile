@@ -20,6 +20,11 @@ STD     := -std=c17 -D_POSIX_C_SOURCE=200809L -D_DEFAULT_SOURCE
 WARN    := -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wdouble-promotion \
            -Wstrict-prototypes -Wmissing-prototypes -Wwrite-strings -Wcast-qual \
            -Wvla -Wundef -Wformat=2 -fno-common -ffp-contract=off $(WERROR)
+# Warnings are errors only with WERROR=-Werror, as in CI and `make check`: a newer compiler
+# must not stop a user's build. Two warnings of clang are false alarms: on each use of NAN
+# and INFINITY, which are floats, and on SIM_CHECK(!"what went wrong").
+CLANG_WARN := -Wno-double-promotion -Wno-string-conversion
+WARN    += $(if $(findstring clang,$(CC)),$(CLANG_WARN))
 DEFS    := -I. -DHAVE_INLINE -DGSL_RANGE_CHECK_OFF
 OPT_release := -O2 -g
 # Code that runs at each event gains 5 to 15 % from -O3; the rest gains nothing.
@@ -53,7 +58,8 @@ DEF_FILES  := $(call find,sim models plots cli,*.def)
 .PHONY: all lib help deps deps-check demo test check soak validation references settings \
         bench fuzz mutation long-tests layers shape outputs \
         format format-check tidy tidy-files shellcheck cppcheck test-unit test-rows test-cli \
-        test-library test-san test-tsan install clean
+        test-library test-san test-tsan install clean check-new check-changed check-clang \
+        sanitize
 .SECONDARY:
 .DELETE_ON_ERROR:
 
@@ -67,8 +73,9 @@ help: ## list the targets
 DEB_BUILD := gcc make libc6-dev libgsl-dev libyaml-dev libjansson-dev librandom123-dev \
              libsuitesparse-dev libsqlite3-dev
 DEB_RUN   := gnuplot-nox fonts-dejavu-core
-DEB_TEST  := libcriterion-dev bats jq python3-jsonschema python3-yaml shellcheck
-DEB_CHECK := clang clang-format clang-tidy cppcheck libclang-rt-14-dev
+DEB_TEST  := libcriterion-dev bats jq python3-jsonschema python3-yaml shellcheck git \
+             groff-base
+DEB_CHECK := clang clang-format clang-tidy cppcheck libclang-rt-14-dev flake8 mypy
 DEB_ALL   := $(DEB_BUILD) $(DEB_RUN) $(DEB_TEST)
 SUDO      := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 
@@ -162,12 +169,15 @@ TEST_DIRS := unit contract oracle
 TEST_BINS := $(TEST_DIRS:%=$(B)/test-%)
 
 define test_program
-$(B)/test-$(1): $$(patsubst %.c,$(B)/%.o,$$(call find,tests/$(1) tests/support,*.c)) \
+$(B)/test-$(1): $$(patsubst %.c,$(B)/%.o,$$(call find,$(2) tests/support,*.c)) \
                 $(PROBLEM_OBJ) $$(LIB_OBJ) $(BUILT_IN)
 	@echo "LD $$@"
 	@$$(CC) $$(LDFLAGS_ALL) -o $$@ $$^ $$(LDLIBS) -lcriterion
 endef
-$(foreach d,$(TEST_DIRS),$(eval $(call test_program,$(d))))
+$(foreach d,$(TEST_DIRS),$(eval $(call test_program,$(d),tests/$(d))))
+# The unit tests of all code that reads users' files, for `make sanitize`.
+READER_TESTS := $(wildcard $(addprefix tests/unit/,text readers design objects inputs))
+$(eval $(call test_program,readers,$(READER_TESTS)))
 
 test: deps ## quick tests: units, contracts, oracles, command line
 	@$(MAKE) --no-print-directory -j$(JOBS) all $(TEST_BINS) $(B)/problem
@@ -226,14 +236,35 @@ settings: build/nines ## measure what each setting changes, for docs/settings.md
 	@tests/bench/settings.py > $(B)/settings.md && cp $(B)/settings.md docs/settings.md
 
 # ---- checks -----------------------------------------------------------------
+check: export WERROR := -Werror
 check: deps-check ## everything before a release: style, analysers, sanitizers, fuzzing
 	@$(MAKE) --no-print-directory -j$(JOBS) all test-unit
 	@$(MAKE) --no-print-directory layers shape format-check shellcheck
 	@$(MAKE) --no-print-directory long-tests mutation
-	@$(MAKE) --no-print-directory tidy cppcheck
+	@$(MAKE) --no-print-directory check-new check-clang tidy cppcheck sanitize
 	@$(MAKE) --no-print-directory -j$(JOBS) test-san
 	@$(MAKE) --no-print-directory -j$(JOBS) test-tsan
 	@$(MAKE) --no-print-directory fuzz FUZZ_S=60
+
+CODE_DIRS   = .ci $(filter-out build/,$(wildcard */))
+CHECK_FILES = TIDY_FLAGS='$(STD) $(DEFS)' JOBS=$(JOBS) tests/style/check_files.sh
+
+check-new: ## format and linters over all files that tests/style/exempt.txt does not name
+	@$(CHECK_FILES) $$(find $(CODE_DIRS) -type f)
+
+check-changed: ## the same over FILES="...", else over what differs from SINCE (origin/main)
+	@set -e; files="$(FILES)"; [ -n "$$files" ] || \
+	  files=$$(git diff --name-only --merge-base $(or $(SINCE),origin/main) && \
+	           git ls-files --others --exclude-standard); $(CHECK_FILES) $$files
+
+check-clang: ## clang compiles the program without a warning
+	@printf '%s\n' $(LIB_SRC) $(MAINS) | xargs -P $(JOBS) -n 20 clang -fsyntax-only \
+	  $(STD) $(WARN) $(CLANG_WARN) -Werror $(DEFS) && echo "clang: clean"
+
+sanitize: ## address and undefined sanitizers on the samples and on every reader
+	@$(MAKE) --no-print-directory -j$(JOBS) VARIANT=san build/san/nines build/san/test-readers
+	@build/san/test-readers -j$(JOBS)
+	@JOBS=$(JOBS) tests/style/sanitize.sh build/san/nines
 
 outputs: build/nines ## hashes of what some 130 commands print: equal before and after a move
 	@tests/style/outputs.sh
@@ -254,7 +285,7 @@ FORMAT_FILES = $(call find,sim models plots cli tests,*.[ch])
 
 # One stamp per source file, later than its object file: so a file is analysed again when
 # it or a header that it includes has changed. SINCE=main takes only the files changed
-# since that commit.
+# since that commit. Headers are left to check-new, which knows the exempt ones.
 TIDY_SRC    := $(LIB_SRC) cli/main.c
 ifneq ($(SINCE),)
 TIDY_SRC    := $(filter $(TIDY_SRC),$(shell git diff --name-only $(SINCE)))
@@ -269,9 +300,9 @@ tidy-files: $(TIDY_STAMPS)
 
 build/tidy/%.ok: %.c build/release/%.o .clang-tidy
 	@mkdir -p $(@D)
-	@clang-tidy --quiet $< -- $(STD) $(DEFS) 2>/dev/null && touch $@
+	@clang-tidy --quiet --header-filter='^$$' $< -- $(STD) $(DEFS) 2>/dev/null && touch $@
 
-SHELL_FILES := .ci/run $(wildcard tests/*/*.sh tests/*/*.bash tests/*/*.bats)
+SHELL_FILES = .ci/run $(foreach e,sh bash bats,$(call find,$(CODE_DIRS),*.$(e)))
 
 shellcheck: ## shellcheck over scripts and command-line tests
 	@shellcheck $(SHELL_FILES) && echo "shellcheck: clean"
