@@ -61,6 +61,12 @@ void cli_put_design(FILE *out, const struct ha_design_request *design)
             put_flag(out, "--set", design->set[i]);
         }
     }
+    if (design->design != NULL) {
+        put_flag(out, "--design", design->design);
+    }
+    if (design->release != NULL) {
+        put_flag(out, "--release", design->release);
+    }
     if (design->catalog != NULL) {
         put_flag(out, "--catalog", design->catalog);
     }

@@ -238,9 +238,12 @@ static int load_entry(const struct cli_designs *q, const struct entry *entry,
     add_named(&files, &q->files_for, entry);
     add_named(&sets, &q->sets_for, entry);
 
-    struct ha_design_request request =
-        cli_input_request(&(struct cli_input){files, sets, q->input.catalog, 0});
+    struct ha_design_request request = cli_input_request(&q->input);
 
+    request.n_files = files.n;
+    request.file = files.item;
+    request.n_sets = sets.n;
+    request.set = sets.item;
     request.replicas = entry->replicas;
     request.is_variant = sets.n > q->input.sets.n;
     rc = ha_target_load(&request, target, err);

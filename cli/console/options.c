@@ -67,6 +67,8 @@ struct ha_design_request cli_input_request(const struct cli_input *input)
                                       .n_sets = input->sets.n,
                                       .set = input->sets.item,
                                       .catalog = input->catalog,
+                                      .design = input->design,
+                                      .release = input->release,
                                       .replicas = (int32_t)replicas};
 }
 

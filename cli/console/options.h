@@ -79,6 +79,8 @@ struct cli_input {
     struct cli_list files;
     struct cli_list sets;
     const char *catalog;
+    const char *design;
+    const char *release;
     uint64_t replicas; /* 0: as in the files */
 };
 
@@ -89,6 +91,10 @@ struct cli_input {
      "design, host or overlay; repeatable, later files win; - is stdin"},              \
     {0, "set", CLI_OPT_LIST, &(in)->sets, "PATH=VALUE", NULL,                          \
      "change a value after all files; repeatable; PATH=null: the default"},            \
+    {0, "design", CLI_OPT_TEXT, &(in)->design, "NAME", NULL,                           \
+     "which design to read, if the files hold several"},                               \
+    {0, "release", CLI_OPT_TEXT, &(in)->release, "NAME", NULL,                         \
+     "name of the Helm release (default: from the object or the selectors)"},          \
     {0, "catalog", CLI_OPT_TEXT, &(in)->catalog, "NAME", NULL,                         \
      "failure data: aws, gcp, azure, on-prem, homelab"}
 

@@ -114,8 +114,7 @@ static const char *describe(struct ha_target *target)
 static const char *add_note(struct ha_target *target, const char *note,
                             const char *sentence)
 {
-    return note == NULL ? sentence
-                        : sim_arena_printf(&target->arena, "%s; %s", note, sentence);
+    return ha_note_join(&target->arena, note, sentence);
 }
 
 /* Adds the systems outside the host whose figures are assumed. */
@@ -166,11 +165,12 @@ static const char *assumptions(struct ha_target *target)
 {
     const struct ha_design *d = &target->design;
     const struct ha_host *host = &d->host;
-    const char *note = NULL;
+    const char *note = d->note;
     const char *idle;
 
     if (d->user_values == NULL || d->user_values->n == 0) {
-        note = "no vCluster values given: the chart's defaults are assumed";
+        note = add_note(target, note,
+                        "no vCluster values given: the chart's defaults are assumed");
     }
     note = note_host(target, note);
     /* The first class is that of the provider. */

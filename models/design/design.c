@@ -8,18 +8,43 @@
 
 #include "models/text/printable.h"
 
-void ha_design_warn(struct ha_design *design, const char *fmt, ...)
+const char *ha_sentence(struct sim_arena *arena, const char *fmt, va_list ap)
 {
     char text[512];
+
+    vsnprintf(text, sizeof(text), fmt, ap);
+    return ha_printable(arena, sim_arena_strdup(arena, text));
+}
+
+const char *ha_note_join(struct sim_arena *arena, const char *note, const char *more)
+{
+    if (note == NULL) {
+        return more;
+    }
+    return more == NULL || strstr(note, more) != NULL
+               ? note
+               : sim_arena_printf(arena, "%s; %s", note, more);
+}
+
+void ha_design_warn(struct ha_design *design, const char *fmt, ...)
+{
     va_list ap;
 
     va_start(ap, fmt);
-    vsnprintf(text, sizeof(text), fmt, ap);
-    va_end(ap);
     if (design->n_warnings < HA_MOST_WARNINGS) {
-        design->warning[design->n_warnings++] =
-            ha_printable(&design->arena, sim_arena_strdup(&design->arena, text));
+        design->warning[design->n_warnings++] = ha_sentence(&design->arena, fmt, ap);
     }
+    va_end(ap);
+}
+
+void ha_design_note(struct ha_design *design, const char *fmt, ...)
+{
+    struct sim_arena *arena = &design->arena;
+    va_list ap;
+
+    va_start(ap, fmt);
+    design->note = ha_note_join(arena, design->note, ha_sentence(arena, fmt, ap));
+    va_end(ap);
 }
 
 void ha_design_release(struct ha_design *design)

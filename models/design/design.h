@@ -12,6 +12,8 @@
 #ifndef HA_DESIGN_H
 #define HA_DESIGN_H
 
+#include <stdarg.h>
+
 #include "models/text/yaml.h"
 #include "sim/arena.h"
 #include "sim/dist.h"
@@ -262,6 +264,8 @@ struct ha_design {
     struct ha_catalog catalog;
     uint32_t n_extras;
     struct ha_extra *extra;
+    const char *release; /* the Helm release; NULL if nothing names it */
+    const char *note;    /* what the readers assumed or left out; or NULL */
     uint32_t n_warnings; /* what runs, but not as it was meant */
     const char *warning[HA_MOST_WARNINGS];
     struct sim_arena arena; /* owns everything above */
@@ -270,6 +274,17 @@ struct ha_design {
 /* Adds a warning; beyond HA_MOST_WARNINGS it is dropped. */
 void ha_design_warn(struct ha_design *design, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
+
+/* Adds a sentence, without full stop, to the note that stands above an answer. */
+void ha_design_note(struct ha_design *design, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Formats one printable line for a note or a warning. */
+const char *ha_sentence(struct sim_arena *arena, const char *fmt, va_list ap)
+    __attribute__((format(printf, 2, 0)));
+
+/* "NOTE; MORE". Either may be NULL, and a sentence is not repeated. */
+const char *ha_note_join(struct sim_arena *arena, const char *note, const char *more);
 
 /* The stages in which vCluster checks its values, in their order. */
 enum ha_stage {

@@ -105,6 +105,9 @@ uint64_t ha_fingerprint_design(const struct ha_design *d)
 {
     uint64_t hash = hash_tree(HASH_START, d->values);
 
+    if (d->release != NULL) {
+        hash = hash_text(hash, d->release);
+    }
     hash = hash_host(hash, &d->host);
     for (int i = 0; i < HA_N_PARAMS; i++) {
         const struct ha_param_value *v = &d->catalog.value[i];

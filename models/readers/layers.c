@@ -19,6 +19,7 @@
  */
 #include "models/readers/layers.h"
 
+#include <stdarg.h>
 #include <string.h>
 
 #include "models/readers/control_plane.h"
@@ -481,6 +482,15 @@ void ha_layers_init(struct ha_layers *layers, struct sim_arena *arena,
     layers->classes = ha_yaml_new_list(arena);
     layers->manifests = ha_yaml_new_list(arena);
     layers->pods = ha_yaml_new_list(arena);
+}
+
+void ha_layers_note(struct ha_layers *l, const char *fmt, ...)
+{
+    va_list ap;
+
+    va_start(ap, fmt);
+    l->note = ha_note_join(l->arena, l->note, ha_sentence(l->arena, fmt, ap));
+    va_end(ap);
 }
 
 int ha_layers_add_docs(struct ha_layers *l, const struct ha_docs *docs,

@@ -31,7 +31,24 @@ struct ha_layers {
     const char *values_file;       /* first file with values, or NULL */
     const char *host_file;         /* first file about the host, or NULL */
     bool has_host;                 /* a kind: Host was read, not only cluster objects */
+    const char *release;           /* the Helm release that an object names, or NULL */
+    const char *wanted;            /* --design NAME, or NULL */
+    struct ha_offer *offers;       /* the named designs of the input (choice.c) */
+    const char *note;              /* see ha_layers_note; or NULL */
 };
+
+/* Adds a sentence, without full stop, to the note that stands above an answer: what a
+ * reader assumed or left out. */
+void ha_layers_note(struct ha_layers *l, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Says that `object` describes a design with this name. Returns true if the caller is
+ * to read it: --design names it, or it is the first one. */
+bool ha_layers_offer(struct ha_layers *l, const struct ha_yaml *object,
+                     const char *name);
+
+/* After the last offer. Errors: SIM_ERR_INPUT unless exactly one design is chosen. */
+int ha_layers_check_choice(struct ha_layers *l, struct sim_err *err);
 
 /* Starts with empty layers over a chart. The chart must outlive them, because
  * trees are shared. */

@@ -16,14 +16,11 @@
  * Everything lives in the arena of the design. On error the arena is released here, so
  * the caller need not release anything; the message has its own buffers.
  *
- * Names. The name of the design comes from a file, or else is the name of the first
- * file that holds values ("three" for three.yaml). The release name is derived from it
- * in the form that Kubernetes allows: lower-case letters, digits and dashes, at most 53
- * characters (Helm).
+ * The name of the design comes from a file, or else is the name of the first file that
+ * holds values ("three" for three.yaml). The Helm release: release_name.c.
  */
 #include "models/readers/load.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -39,6 +36,7 @@
 #include "models/readers/chart/label_checks.h"
 #include "models/readers/layers.h"
 #include "models/readers/manifests.h"
+#include "models/readers/release_name.h"
 #include "models/design/outside.h"
 #include "models/design/quota.h"
 #include "models/readers/chart/raised_quota.h"
@@ -48,14 +46,13 @@
 #include "models/text/printable.h"
 #include "models/text/yaml_reader.h"
 
-#define MAX_RELEASE 53
-
 struct loader {
     const struct ha_design_request *request;
     struct ha_design *design;
     struct ha_layers *layers;
     struct ha_reader in;
     const struct ha_yaml *host; /* with its defaults */
+    const char *release;
 };
 
 /* ---- names ---- */
@@ -91,27 +88,7 @@ static const char *stem_of(struct sim_arena *arena, const char *path)
     return ha_printable(arena, sim_arena_strndup(arena, base, length));
 }
 
-static const char *release_of(struct sim_arena *arena, const char *name)
-{
-    char out[MAX_RELEASE + 1];
-    size_t n = 0;
-
-    for (; *name != '\0' && n < MAX_RELEASE; name++) {
-        unsigned char c = (unsigned char)*name;
-
-        if (c < 128 && isalnum(c)) {
-            out[n++] = (char)tolower(c);
-        } else if (n > 0 && out[n - 1] != '-') {
-            out[n++] = '-';
-        }
-    }
-    while (n > 0 && out[n - 1] == '-') {
-        n--;
-    }
-    return n > 0 ? sim_arena_strndup(arena, out, n) : "vcluster";
-}
-
-static void name_design(struct loader *ld)
+static int name_design(struct loader *ld)
 {
     const struct ha_layers *l = ld->layers;
     const char *first = ld->request->file[0];
@@ -119,6 +96,8 @@ static void name_design(struct loader *ld)
 
     ld->design->file = sim_arena_strdup(ld->in.arena, first);
     ld->design->name = l->name != NULL ? l->name : stem_of(ld->in.arena, file);
+    return ha_release_name(l, ld->request->release, ld->design, &ld->release,
+                           ld->in.err);
 }
 
 /* ---- layers ---- */
@@ -132,6 +111,7 @@ static int read_layers(const struct ha_design_request *request,
         sim_arena_calloc(layers->arena, request->n_files, sizeof(*docs));
     int code = 0;
 
+    layers->wanted = request->design;
     design->docs = original != NULL ? original->docs : docs;
     for (uint32_t i = 0; i < request->n_files; i++) {
         const char *path = request->file[i];
@@ -142,6 +122,7 @@ static int read_layers(const struct ha_design_request *request,
         ha_fault_note(&code, rc, err);
     }
     ha_fault_note(&code, ha_manifests_adopt(layers, err), err);
+    ha_fault_note(&code, ha_layers_check_choice(layers, err), err);
     for (uint32_t i = 0; code == 0 && i < request->n_sets; i++) {
         ha_fault_note(&code, ha_layers_set(layers, request->set[i], err), err);
     }
@@ -440,7 +421,7 @@ static int finish_control_plane(struct loader *ld)
         code = read_surroundings(ld);
     }
     if (code == 0) {
-        ha_control_plane_read(design, release_of(ld->in.arena, design->name), l, tree);
+        ha_control_plane_read(design, ld->release, l, tree);
         code = override_catalog(ld);
     }
     if (code == 0) {
@@ -452,13 +433,13 @@ static int finish_control_plane(struct loader *ld)
 int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *request,
                      struct ha_design *design, struct sim_err *err)
 {
-    struct loader ld = {request, design, layers, {&design->arena, err, 0}, NULL};
+    struct loader ld = {request, design, layers, {&design->arena, err, 0}, NULL, NULL};
     int code = set_replicas(&ld);
 
+    code = code != 0 ? code : name_design(&ld);
     if (code != 0) {
         return code;
     }
-    name_design(&ld);
     if (layers->control_plane != NULL) {
         return finish_control_plane(&ld);
     }
@@ -468,7 +449,7 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
     ha_fault_note(&code, ha_rules_check(&ld.in, design->values, NULL), err);
     ha_fault_note(&code, read_surroundings(&ld), err);
     if (code == 0) {
-        code = ha_vcluster_read(design, release_of(ld.in.arena, design->name), err);
+        code = ha_vcluster_read(design, ld.release, err);
     }
     if (code == 0) {
         code = override_catalog(&ld);
@@ -513,6 +494,17 @@ static int open_layers(const struct ha_design_request *request, struct ha_design
     return code;
 }
 
+/* Keeps the notes of the readers, or releases the design after an error. */
+static int close_layers(const struct ha_layers *layers, struct ha_design *out, int code)
+{
+    if (code != 0) {
+        ha_design_release(out);
+    } else {
+        out->note = ha_note_join(&out->arena, layers->note, out->note);
+    }
+    return code;
+}
+
 int ha_design_load(const struct ha_design_request *request, struct ha_design *out,
                    struct sim_err *err)
 {
@@ -522,10 +514,7 @@ int ha_design_load(const struct ha_design_request *request, struct ha_design *ou
     if (code == 0) {
         code = ha_design_finish(&layers, request, out, err);
     }
-    if (code != 0) {
-        ha_design_release(out);
-    }
-    return code;
+    return close_layers(&layers, out, code);
 }
 
 /* The virtual cluster on the default host, where every storage class exists. */
@@ -534,10 +523,10 @@ static int finish_values(struct ha_layers *layers,
                          struct ha_design *design, enum ha_stage *refused,
                          struct sim_err *err)
 {
-    struct loader ld = {request, design, layers, {&design->arena, err, 0}, NULL};
+    struct loader ld = {request, design, layers, {&design->arena, err, 0}, NULL, NULL};
     int code = set_replicas(&ld);
 
-    name_design(&ld);
+    code = code != 0 ? code : name_design(&ld);
     design->user_values = layers->values;
     design->values = ha_yaml_merge(ld.in.arena, layers->chart.defaults, layers->values);
     if (code == 0) {
@@ -553,9 +542,7 @@ static int finish_values(struct ha_layers *layers,
     if (code == 0) {
         code = read_host(&ld);
     }
-    return code == 0
-               ? ha_vcluster_read(design, release_of(ld.in.arena, design->name), err)
-               : code;
+    return code == 0 ? ha_vcluster_read(design, ld.release, err) : code;
 }
 
 int ha_design_load_values(const struct ha_design_request *request,
@@ -571,10 +558,8 @@ int ha_design_load_values(const struct ha_design_request *request,
     } else if (code == 0) {
         code = finish_values(&layers, request, out, refused, err);
     }
-    if (code != 0) {
-        ha_design_release(out);
-    } else {
+    if (code == 0) {
         *refused = HA_STAGE_NONE;
     }
-    return code;
+    return close_layers(&layers, out, code);
 }

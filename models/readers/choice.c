@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Chooses one of the designs that an input holds: two Argo CD Applications, or the
+ * manifests of two control planes. Without --design there must be only one.
+ *
+ * Objects with equal names are one design, as a base and its overlay are, unless their
+ * namespaces differ. Then NAMESPACE/NAME tells them apart.
+ */
+#include <string.h>
+
+#include "models/readers/layers.h"
+#include "models/text/suggest.h"
+
+#define MOST_LISTED 8
+
+struct ha_offer {
+    const char *name;
+    const char *space; /* the namespace; "" if the object names none */
+    const struct ha_yaml *object;
+    bool is_chosen;
+    struct ha_offer *next;
+};
+
+static const char *full_name(struct sim_arena *arena, const struct ha_offer *offer)
+{
+    return offer->space[0] == '\0'
+               ? offer->name
+               : sim_arena_printf(arena, "%s/%s", offer->space, offer->name);
+}
+
+bool ha_layers_offer(struct ha_layers *l, const struct ha_yaml *object,
+                     const char *name)
+{
+    const char *space = ha_yaml_text(ha_yaml_at(object, "metadata.namespace"), "");
+    struct ha_offer **slot = &l->offers;
+    struct ha_offer *offer;
+
+    for (; *slot != NULL; slot = &(*slot)->next) {
+        offer = *slot;
+        if (strcmp(offer->name, name) == 0 &&
+            (space[0] == '\0' || offer->space[0] == '\0' ||
+             strcmp(offer->space, space) == 0)) {
+            return offer->is_chosen;
+        }
+    }
+    offer = sim_arena_alloc(l->arena, sizeof(*offer));
+    *offer = (struct ha_offer){.name = name, .space = space, .object = object};
+    offer->is_chosen = l->wanted == NULL
+                           ? l->offers == NULL
+                           : strcmp(l->wanted, name) == 0 ||
+                                 strcmp(l->wanted, full_name(l->arena, offer)) == 0;
+    *slot = offer;
+    return offer->is_chosen;
+}
+
+/* The shortest name that chooses only this design. */
+static const char *unique_name(const struct ha_layers *l, const struct ha_offer *offer)
+{
+    for (const struct ha_offer *other = l->offers; other != NULL; other = other->next) {
+        if (other != offer && strcmp(other->name, offer->name) == 0) {
+            return full_name(l->arena, offer);
+        }
+    }
+    return offer->name;
+}
+
+static const char *list_names(const struct ha_layers *l)
+{
+    const char *names = unique_name(l, l->offers);
+    uint32_t n = 1;
+
+    for (const struct ha_offer *offer = l->offers->next; offer != NULL;
+         offer = offer->next) {
+        if (n++ == MOST_LISTED) {
+            return sim_arena_printf(l->arena, "%s, ...", names);
+        }
+        names = sim_arena_printf(l->arena, "%s, %s", names, unique_name(l, offer));
+    }
+    return names;
+}
+
+int ha_layers_check_choice(struct ha_layers *l, struct sim_err *err)
+{
+    struct ha_suggest nearest;
+    uint32_t n = 0;
+    uint32_t n_chosen = 0;
+    int code;
+
+    if (l->offers == NULL) {
+        if (l->wanted != NULL) {
+            ha_layers_note(l, "--design has no effect: the input holds one design");
+        }
+        return 0;
+    }
+    ha_suggest_init(&nearest, l->wanted != NULL ? l->wanted : "");
+    for (const struct ha_offer *offer = l->offers; offer != NULL; offer = offer->next) {
+        ha_suggest_offer(&nearest, offer->name);
+        n_chosen += offer->is_chosen;
+        n++;
+    }
+    if (n_chosen == 0) {
+        code = ha_yaml_error(err, l->offers->object,
+                             "--design: the input has no design \"%.60s\", only %.600s",
+                             l->wanted, list_names(l));
+        ha_suggest_hint(err, &nearest, "choose one: --design %.200s",
+                        unique_name(l, l->offers));
+        return code;
+    }
+    if ((l->wanted != NULL ? n_chosen : n) > 1) {
+        code = ha_yaml_error(err, l->offers->next->object,
+                             "the input holds %u designs: %.600s", n, list_names(l));
+        sim_err_hint(err, "choose one: --design %.200s", unique_name(l, l->offers));
+        return code;
+    }
+    return 0;
+}
