@@ -204,6 +204,7 @@ struct ha_pdb {
 /* Equal pods of one StatefulSet or Deployment, as the chart renders them. */
 struct ha_workload {
     const char *name; /* pod base name: "prod", "prod-etcd", "coredns" */
+    const char *id;   /* names its random streams where `name` may vary; or NULL */
     uint32_t replicas;
     bool is_statefulset;                /* else a Deployment */
     bool is_ordered_ready;              /* podManagementPolicy OrderedReady */

@@ -213,6 +213,8 @@ struct ha_infra_plan {
     const char *const *pod_name;
     const char *const *volume_name;
     const char *const *link_name;
+    /* Names of random streams. They do not depend on the name of the release. */
+    const char *const *pod_id, *const *volume_id, *const *link_id;
     uint32_t first_member;       /* pod row of the first store member */
     const bool *node_is_spot;    /* NULL: none is */
     const uint32_t *node_rack;   /* first node of its rack; NULL: no racks are known */
@@ -249,6 +251,7 @@ struct ha_infra_spec {
     const char *const *node_name;
     const char *const *pod_name;
     const char *const *volume_name;
+    const char *const *pod_id, *const *volume_id; /* NULL: the names */
     const bool *node_is_spot;
     const uint32_t *node_rack; /* first node of its rack; NULL: no racks are known */
     const bool *volume_is_local;

@@ -41,16 +41,31 @@ static const char *entity_name(const struct ha_infra_plan *plan, enum ha_fm_kind
     case HA_KIND_NODE:
         return plan->node_name[entity];
     case HA_KIND_POD:
-        return plan->pod_name[entity];
+        return plan->pod_id[entity];
     case HA_KIND_VOLUME:
-        return plan->volume_name[entity];
+        return plan->volume_id[entity];
     case HA_KIND_LINK:
-        return plan->link_name[entity];
+        return plan->link_id[entity];
     case HA_KIND_REGION:
     case HA_N_KINDS:
         break;
     }
     return "all";
+}
+
+/* "POD/POD" for the link between each two of the pods. */
+static const char *const *name_links(struct sim_arena *arena, const char *const *pod,
+                                     uint32_t n_pods)
+{
+    const char **name =
+        sim_arena_calloc(arena, n_pods * (n_pods - 1) / 2, sizeof *name);
+    for (uint32_t j = 1; j < n_pods; j++) {
+        for (uint32_t i = 0; i < j; i++) {
+            name[ha_infra_link(i, j)] =
+                sim_arena_printf(arena, "%s/%s", pod[i], pod[j]);
+        }
+    }
+    return name;
 }
 
 /* Adds one slot per entity of the mode, consecutive. Returns the first. */
@@ -186,15 +201,8 @@ static uint32_t plan_links(struct ha_infra_plan *plan, struct sim_arena *arena,
     if (n == 0 || n > HA_MOST_LINKS) {
         return 0;
     }
-    const char **name = sim_arena_calloc(arena, n, sizeof *name);
-    const char *const *pod = spec->pod_name + plan->first_member;
-    for (uint32_t j = 1; j < n_members; j++) {
-        for (uint32_t i = 0; i < j; i++) {
-            name[ha_infra_link(i, j)] =
-                sim_arena_printf(arena, "%s/%s", pod[i], pod[j]);
-        }
-    }
-    plan->link_name = name;
+    plan->link_name = name_links(arena, plan->pod_name + plan->first_member, n_members);
+    plan->link_id = name_links(arena, plan->pod_id + plan->first_member, n_members);
     return n;
 }
 
@@ -241,6 +249,8 @@ void ha_infra_plan_init(struct ha_infra_plan *plan, struct ha_builder *b,
         .node_name = spec->node_name,
         .pod_name = spec->pod_name,
         .volume_name = spec->volume_name,
+        .pod_id = spec->pod_id != NULL ? spec->pod_id : spec->pod_name,
+        .volume_id = spec->volume_id != NULL ? spec->volume_id : spec->volume_name,
         .node_is_spot = spec->node_is_spot,
         .node_rack = spec->node_rack,
         .volume_is_local = spec->volume_is_local,

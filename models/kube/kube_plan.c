@@ -188,6 +188,8 @@ static void plan_pods(struct ha_kube_plan *plan, struct sim_arena *arena,
     bool *local = sim_arena_calloc(arena, plan->n_volumes, sizeof *local);
     const char **name = sim_arena_calloc(arena, plan->n_pods, sizeof *name);
     const char **disk = sim_arena_calloc(arena, plan->n_volumes, sizeof *disk);
+    const char **id = sim_arena_calloc(arena, plan->n_pods, sizeof *id);
+    const char **disk_id = sim_arena_calloc(arena, plan->n_volumes, sizeof *disk_id);
     double *kills = sim_arena_calloc(arena, plan->n_pods, sizeof *kills);
     double *pressure = sim_arena_calloc(arena, plan->n_pods, sizeof *pressure);
     double *preempted = sim_arena_calloc(arena, plan->n_pods, sizeof *preempted);
@@ -195,6 +197,7 @@ static void plan_pods(struct ha_kube_plan *plan, struct sim_arena *arena,
     for (uint32_t w = 0; w < plan->n_workloads; w++) {
         const struct ha_kube_workload *load = &plan->workload[w];
         const char *const *node = spec->workload[w].workload->node;
+        const char *base = spec->workload[w].workload->id;
         for (uint32_t i = 0; i < load->n_pods; i++) {
             uint32_t pod = load->first_pod + i;
             owner[pod] = (uint16_t)w;
@@ -205,11 +208,14 @@ static void plan_pods(struct ha_kube_plan *plan, struct sim_arena *arena,
             name[pod] = node != NULL
                             ? sim_arena_printf(arena, "%s-%s", load->name, node[i])
                             : sim_arena_printf(arena, "%s-%u", load->name, i);
+            id[pod] =
+                base != NULL ? sim_arena_printf(arena, "%s-%u", base, i) : name[pod];
             if (load->has_volume) {
                 uint32_t v = load->first_volume + i;
                 user[v] = pod;
                 local[v] = load->is_local;
                 disk[v] = sim_arena_printf(arena, "data-%s", name[pod]);
+                disk_id[v] = sim_arena_printf(arena, "data-%s", id[pod]);
             }
         }
     }
@@ -219,6 +225,8 @@ static void plan_pods(struct ha_kube_plan *plan, struct sim_arena *arena,
     out->n_volumes = plan->n_volumes;
     out->pod_name = name;
     out->volume_name = disk;
+    out->pod_id = id;
+    out->volume_id = disk_id;
     out->volume_is_local = local;
     out->pod_store = store;
     out->pod_kills = kills;
@@ -295,9 +303,9 @@ static const char *entity_name(const struct ha_kube_plan *plan, uint32_t purpose
         return plan->infra.zone_name[entity];
     }
     if (purpose == HA_PURPOSE_VOLUME_STEP) {
-        return plan->infra.volume_name[entity];
+        return plan->infra.volume_id[entity];
     }
-    return purpose >= HA_PURPOSE_DRAIN_LIMIT ? "all" : plan->infra.pod_name[entity];
+    return purpose >= HA_PURPOSE_DRAIN_LIMIT ? "all" : plan->infra.pod_id[entity];
 }
 
 static void plan_slots(struct ha_kube_plan *plan, struct ha_builder *b)
@@ -323,7 +331,7 @@ static void plan_slots(struct ha_kube_plan *plan, struct ha_builder *b)
     }
     plan->place_choice = b->n_choices;
     for (uint32_t p = 0; p < plan->n_pods; p++) {
-        ha_build_choice(b, "pod/%s/place", plan->infra.pod_name[p]);
+        ha_build_choice(b, "pod/%s/place", plan->infra.pod_id[p]);
     }
 }
 

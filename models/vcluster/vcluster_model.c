@@ -565,7 +565,7 @@ static int make_model(const struct ha_design *design,
     plan_members(plan, &loads);
     plan_rows(plan);
     ha_vc_dists_make(plan, &b);
-    ha_vc_slots_make(plan, &b, plan->kube.infra.pod_name);
+    ha_vc_slots_make(plan, &b, plan->kube.infra.pod_id);
     rc = ha_extras_plan(plan, &b, design, err);
     if (rc == 0) {
         rc = plan_causes(plan, arena, err);

@@ -237,6 +237,7 @@ static int read_control_plane(struct values_reader *r)
     struct ha_workload *out = &vc->cp;
 
     out->name = vc->name;
+    out->id = "vcluster";
     read_replicas(r, STATEFUL_SET ".highAvailability.replicas", out);
     out->grace_s = 15;
     out->pod_template = ha_template_cp(&r->in, r->values, vc->name);
@@ -256,6 +257,7 @@ static int read_etcd(struct values_reader *r)
     const char *claim = ETCD_SET ".persistence.volumeClaim.enabled";
 
     out->name = sim_arena_printf(r->in.arena, "%s-etcd", vc->name);
+    out->id = "vcluster-etcd";
     if (!vc->store->has_pods) {
         return 0;
     }
