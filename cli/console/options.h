@@ -90,7 +90,7 @@ struct cli_input {
     {'f', "file", CLI_OPT_LIST, &(in)->files, "FILE", NULL,                            \
      "design, host or overlay; repeatable, later files win; - is stdin"},              \
     {0, "set", CLI_OPT_LIST, &(in)->sets, "PATH=VALUE", NULL,                          \
-     "change a value after all files; repeatable; PATH=null: the default"},            \
+     "change a value after all files; repeatable; PATH=null deletes it"},              \
     {0, "design", CLI_OPT_TEXT, &(in)->design, "NAME", NULL,                           \
      "which design to read, if the files hold several"},                               \
     {0, "release", CLI_OPT_TEXT, &(in)->release, "NAME", NULL,                         \

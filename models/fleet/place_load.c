@@ -10,6 +10,7 @@
  */
 #include "models/fleet/fleet.h"
 #include "models/fleet/place.h"
+#include "models/text/yaml_file.h"
 
 #define DEFAULT_MINOR  34
 #define RECORDED_MINOR 26
@@ -94,7 +95,7 @@ static int load_objects(struct ha_place *p, bool *is_plain, struct sim_err *err)
     *is_plain = files->n_sets == 0;
     for (uint32_t i = 0; i < n_files && (*is_plain || n_files == 1); i++) {
         struct ha_docs docs;
-        int code = ha_docs_read(&p->arena, files->file[i], &docs, err);
+        int code = ha_docs_read_one_of(&p->arena, files->file[i], n_files, &docs, err);
 
         if (code == 0 && n_files == 1 && docs.n == 1 && is_case(docs.doc[0])) {
             *is_plain = true;

@@ -19,7 +19,8 @@ void ha_lint_needless_volume(struct ha_lint *lint)
         "zone of its volume",
         vc->store->title);
     ha_lint_fix(lint, KEPT ".volumeClaim.enabled=auto");
-    if (ha_yaml_at(lint->design->user_values, KEPT ".volumeClaimTemplates") != NULL) {
+    if (!ha_yaml_is_null(
+            ha_yaml_at(lint->design->user_values, KEPT ".volumeClaimTemplates"))) {
         ha_lint_fix(lint, KEPT ".volumeClaimTemplates=null");
     }
 }

@@ -8,7 +8,7 @@ void ha_lint_fix_budget(struct ha_lint *lint)
     if (!lint->design->vcluster.pdb.is_enabled) {
         ha_lint_fix(lint, HA_LINT_PDB ".enabled=true");
     }
-    if (ha_yaml_get(pdb, "minAvailable") != NULL) {
+    if (!ha_yaml_is_null(ha_yaml_get(pdb, "minAvailable"))) {
         ha_lint_fix(lint, HA_LINT_PDB ".minAvailable=null");
     }
     ha_lint_fix(lint, HA_LINT_PDB ".maxUnavailable=1");

@@ -16,7 +16,8 @@ void ha_lint_single_replica(struct ha_lint *lint)
                 "the control plane has one replica: the API stops whenever this pod "
                 "restarts or its node is lost");
     if (vc->store->is_in_replica && !vc->store->is_etcd) {
-        if (ha_yaml_at(lint->design->user_values, STORE ".database.embedded") != NULL) {
+        if (!ha_yaml_is_null(
+                ha_yaml_at(lint->design->user_values, STORE ".database.embedded"))) {
             ha_lint_fix(lint, STORE ".database.embedded.enabled=false");
         }
         ha_lint_fix(lint, STORE ".etcd.embedded.enabled=true");

@@ -12,7 +12,8 @@
  *
  * Each document is checked before it is merged, so a fault is reported where it is,
  * even if a later file would hide it. Merging follows Helm: later files win, maps are
- * merged, lists are replaced as a whole, null returns to the default.
+ * merged, lists are replaced as a whole. In values, null deletes the chart's default;
+ * in the kinds of nines, it returns to the default.
  *
  * Overrides of the catalogue are kept in a list and not merged, because there null
  * means "does not exist here" and must not be removed.
@@ -27,6 +28,7 @@
 #include "models/readers/forms.h"
 #include "models/text/input_faults.h"
 #include "models/text/suggest.h"
+#include "models/text/yaml_helm.h"
 
 static const char *const design_keys[] = {"apiVersion", "kind",    "name", "metadata",
                                           "vcluster",   "catalog", "host", "overrides"};
@@ -144,10 +146,11 @@ static void note_file(const char **slot, const char *path)
 int ha_layers_add_values(struct ha_layers *l, const struct ha_yaml *values,
                          const char *path, struct sim_err *err)
 {
-    int code = ha_schema_check(&l->chart, values, err);
+    const struct ha_yaml *typed = ha_yaml_as_helm(l->arena, values);
+    int code = ha_schema_check(&l->chart, typed, err);
 
-    if (code == 0 && !ha_yaml_is_null(values)) {
-        l->values = ha_yaml_merge(l->arena, l->values, values);
+    if (code == 0 && !ha_yaml_is_null(typed)) {
+        l->values = ha_yaml_overlay(l->arena, l->values, typed);
     }
     note_file(&l->values_file, path);
     return code;

@@ -44,6 +44,7 @@
 #include "models/readers/chart/values.h"
 #include "models/text/input_faults.h"
 #include "models/text/printable.h"
+#include "models/text/yaml_file.h"
 #include "models/text/yaml_reader.h"
 
 struct loader {
@@ -115,8 +116,10 @@ static int read_layers(const struct ha_design_request *request,
     design->docs = original != NULL ? original->docs : docs;
     for (uint32_t i = 0; i < request->n_files; i++) {
         const char *path = request->file[i];
-        int rc =
-            original != NULL ? 0 : ha_docs_read(layers->arena, path, &docs[i], err);
+        int rc = original != NULL
+                     ? 0
+                     : ha_docs_read_one_of(layers->arena, path, request->n_files,
+                                           &docs[i], err);
 
         rc = rc != 0 ? rc : ha_layers_add_docs(layers, &design->docs[i], path, err);
         ha_fault_note(&code, rc, err);

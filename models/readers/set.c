@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * --set PATH=VALUE[,PATH=VALUE...] works as in Helm (helm pkg/strvals), with three
- * differences that Helm users have asked for (helm/helm 3486, 5711, 1966):
+ * --set PATH=VALUE[,PATH=VALUE...] works as in Helm (helm pkg/strvals), with two
+ * differences that Helm users have asked for (helm/helm 3486, 5711):
  *   - an index changes only that item; the rest of a default list stays;
- *   - a list item can be addressed by its name: nodes[a1].zone=b;
- *   - null returns to the default, also to a default of the chart.
+ *   - a list item can be addressed by its name: nodes[a1].zone=b.
  *
  * The path. Dots separate keys; a backslash escapes the next character (controlPlane\.x
  * is one key); [3] and [name] select an item of a list. The path starts in the vCluster
@@ -12,9 +11,10 @@
  * contain dots: catalog.node.host_fail.rate=0.5/y, or catalog.node.reboot.sigma=0.3 for
  * one part of an entry. With a kind: ControlPlane the path starts there.
  *
- * The value. true, false, null and whole numbers are typed as in YAML, {a,b} is a
- * list, and everything else is a string. The argument is the origin of the value, so
- * messages name it.
+ * The value. true, false, null and whole numbers are typed, {a,b} is a list, and
+ * everything else is a string. The argument is the origin of the value, so messages
+ * name it. In the values, null deletes the key and the chart's default for it. In the
+ * host, the catalogue and a kind: ControlPlane, it returns to the default.
  *
  * Trees are changed in place, because the layers own their copies. A list from the
  * defaults is copied first.
@@ -23,6 +23,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "models/design/fields.h"
 #include "models/readers/layers.h"
@@ -119,23 +120,40 @@ static int parse_path(struct setter *s)
     return code;
 }
 
-/* True for text that is not a string: true, false, null, 0 and whole numbers without a
- * leading zero (typedVal in Helm). */
-static bool has_yaml_meaning(const char *text)
+/* The path leads into the vCluster values. */
+static bool is_in_values(const struct setter *s)
 {
-    const char *digits = text[0] == '-' ? text + 1 : text;
+    const char *root = s->step[0].text;
 
-    if (strcmp(text, "true") == 0 || strcmp(text, "false") == 0 ||
-        strcmp(text, "null") == 0 || strcmp(text, "0") == 0) {
-        return true;
+    return s->layers->control_plane == NULL && strcmp(root, "catalog") != 0 &&
+           strcmp(root, "host") != 0;
+}
+
+/* The usual spelling of a text that is not a string, else NULL. Helm (typedVal) types
+ * true, false and null in any case, and whole numbers that do not begin with 0. The
+ * kinds of nines type only the usual spelling, so that "NULL" can be a name there. */
+static const char *typed_text(const struct setter *s, const char *text)
+{
+    static const char *const words[] = {"true", "false", "null", "0"};
+    const char *digits = text + (text[0] == '-' || text[0] == '+');
+    const char *usual = NULL;
+
+    for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
+        usual = strcasecmp(text, words[i]) == 0 ? words[i] : usual;
     }
-    return digits[0] >= '1' && digits[0] <= '9' && strlen(digits) <= 18 &&
-           strspn(digits, "0123456789") == strlen(digits);
+    if (text[0] != '0' && digits[0] != '\0' && strlen(digits) <= 18 &&
+        strspn(digits, "0123456789") == strlen(digits)) {
+        usual = sim_arena_printf(s->arena, "%lld", strtoll(text, NULL, 10));
+    }
+    return usual != NULL && (is_in_values(s) || strcmp(usual, text) == 0) ? usual
+                                                                          : NULL;
 }
 
 static struct ha_yaml *new_scalar(struct setter *s, const char *text)
 {
-    struct ha_yaml *node = ha_yaml_new_scalar(s->arena, text, has_yaml_meaning(text));
+    const char *typed = typed_text(s, text);
+    struct ha_yaml *node =
+        ha_yaml_new_scalar(s->arena, typed != NULL ? typed : text, typed != NULL);
 
     node->place = s->place;
     return node;
@@ -230,7 +248,8 @@ static int enter(struct setter *s, struct ha_yaml *child, const struct ha_yaml *
             return refuse(s, "cannot set ", what);
         }
         *out = child;
-    } else if (next->is_item && base != NULL && base->kind == HA_YAML_LIST) {
+    } else if (child == NULL && next->is_item && base != NULL &&
+               base->kind == HA_YAML_LIST) {
         *out = ha_yaml_merge(s->arena, NULL, base);
     } else {
         *out = next->is_item ? new_list(s) : new_map(s);
@@ -322,6 +341,17 @@ static int step_item(struct setter *s, struct ha_yaml *list, const struct step *
     return code;
 }
 
+/* The chart's defaults are merged later. They never reach into a list. */
+static bool can_have_default(const struct setter *s)
+{
+    bool can = is_in_values(s);
+
+    for (uint32_t i = 0; i < s->n; i++) {
+        can = can && !s->step[i].is_item;
+    }
+    return can;
+}
+
 static int put(struct setter *s, struct ha_yaml *node, const struct step *step,
                struct ha_yaml *value)
 {
@@ -329,7 +359,7 @@ static int put(struct setter *s, struct ha_yaml *node, const struct step *step,
     int code;
 
     if (!step->is_item) {
-        if (ha_yaml_is_null(value)) {
+        if (ha_yaml_is_null(value) && !can_have_default(s)) {
             remove_key(node, step->text);
         } else {
             ha_yaml_set(s->arena, node, step->text, value);

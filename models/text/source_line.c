@@ -73,6 +73,21 @@ static const struct text *find_text(const char *name)
     return text;
 }
 
+const char *ha_source_line(const char *name, int line)
+{
+    const struct text *text = name != NULL && line > 0 ? find_text(name) : NULL;
+    const char *at = text != NULL ? text->bytes : NULL;
+
+    if (at != NULL && strncmp(at, "\xef\xbb\xbf", 3) == 0) {
+        at += 3; /* the byte order mark */
+    }
+    for (; at != NULL && line > 1; line--) {
+        at = strchr(at, '\n');
+        at = at != NULL ? at + 1 : NULL;
+    }
+    return at;
+}
+
 static int keep_text(FILE *file, const char *name, struct sim_err *err)
 {
     struct text *text;
@@ -147,7 +162,7 @@ int ha_yaml_error(struct sim_err *err, const struct ha_yaml *node, const char *f
     code = report(err, node != NULL ? &node->place : NULL, message);
     if (err != NULL && node != NULL && node->kind == HA_YAML_SCALAR &&
         node->length > 0 && node->length < 120) {
-        err->excerpt_len = (int)node->length;
+        err->excerpt_len = (int)strlen(node->is_plain ? node->written : node->text);
     }
     return code;
 }

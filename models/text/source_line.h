@@ -14,6 +14,10 @@
 int ha_source_read(const char *path, const char **text, size_t *length,
                    struct sim_err *err);
 
+/* The kept text of a file from the beginning of a line (from 1) on, or NULL. `name` is
+ * the file of an origin. */
+const char *ha_source_line(const char *name, int line);
+
 /* Copies line `line` (from 1) of the text into the excerpt of err, with control
  * characters as blanks. Does nothing if there is no such line. */
 void ha_source_excerpt(struct sim_err *err, const char *text, size_t length, int line);

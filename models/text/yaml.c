@@ -8,10 +8,9 @@
  * counts as a copy of its anchor's nodes and levels. Code that walks the tree may
  * therefore use recursion and meets no more nodes than the limit.
  *
- * Duplicate keys are an error, because one value would hide the other. They are found
- * by sorting the keys when a map is closed; a merge key ("<<") is resolved in this way
- * too. Anchors are kept in a search tree. So the time to read a file grows with its
- * size, not with the square of it.
+ * Repeated keys and merge keys are settled at the end of a document, because the rules
+ * depend on its kind (yaml_keys.c). Anchors are kept in a search tree. So the time to
+ * read a file grows with its size, not with the square of it.
  */
 #include "models/text/yaml.h"
 
@@ -24,6 +23,7 @@
 #include <yaml.h>
 
 #include "models/text/source_line.h"
+#include "models/text/yaml_keys.h"
 #include "sim/check.h"
 
 #define HA_DOC_MAX_DEPTH 200
@@ -56,8 +56,7 @@ struct reader {
     int depth;
     void *anchors; /* search tree (tsearch) of struct anchor by name */
     struct anchor *open_anchor[HA_DOC_MAX_DEPTH];
-    struct ha_entry **sorted; /* room for sort_entries */
-    uint32_t sorted_room;
+    struct ha_yaml unsettled; /* list: closed maps with repeated or merge keys */
     struct ha_yaml *root;
     uint64_t total;  /* nodes, with aliases counted as copies */
     uint64_t copies; /* the part of total that comes from aliases */
@@ -183,6 +182,18 @@ static void forget_anchors(struct reader *r)
 
 /* ---- events ---- */
 
+/* A tag overrules the quotes: !!str 5 is a string, !!int "5" is a number. */
+static bool is_plain(const yaml_event_t *event)
+{
+    const char *tag = (const char *)event->data.scalar.tag;
+
+    if (tag == NULL) {
+        return event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
+    }
+    return strcmp(tag, YAML_INT_TAG) == 0 || strcmp(tag, YAML_FLOAT_TAG) == 0 ||
+           strcmp(tag, YAML_BOOL_TAG) == 0 || strcmp(tag, YAML_NULL_TAG) == 0;
+}
+
 static int on_scalar(struct reader *r, const yaml_event_t *event)
 {
     struct ha_yaml *node = new_node(r, HA_YAML_SCALAR, &event->start_mark);
@@ -198,7 +209,7 @@ static int on_scalar(struct reader *r, const yaml_event_t *event)
     ha_yaml_set_text(
         r->arena, node,
         sim_arena_strndup(r->arena, (char *)event->data.scalar.value, length));
-    node->is_plain = event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
+    node->is_plain = is_plain(event);
     remember(r, event->data.scalar.anchor, node);
     return attach(r, node, &event->start_mark);
 }
@@ -227,103 +238,43 @@ static int on_open(struct reader *r, enum ha_node_kind kind, const yaml_char_t *
     return 0;
 }
 
-/* Fills r->sorted with pointers to the entries of a map, sorted by key. */
-static void sort_entries(struct reader *r, const struct ha_yaml *map)
+static int refuse_key(struct reader *r, const struct ha_entry *entry)
 {
-    if (r->sorted_room < map->n) {
-        r->sorted_room = 2 * map->n;
-        r->sorted =
-            sim_arena_calloc(r->arena, r->sorted_room, sizeof(struct ha_entry *));
-    }
-    ha_yaml_sort(map, r->sorted);
-}
+    const yaml_mark_t mark = {0, (size_t)entry->place.line - 1,
+                              (size_t)entry->place.column - 1};
+    int code;
 
-static const struct ha_entry *find_duplicate(struct reader *r,
-                                             const struct ha_yaml *map)
-{
-    sort_entries(r, map);
-    for (uint32_t i = 1; i < map->n; i++) {
-        if (strcmp(r->sorted[i - 1]->key, r->sorted[i]->key) == 0) {
-            return r->sorted[i];
-        }
-    }
-    return NULL;
-}
-
-/* ---- merge keys ---- */
-
-static int add_entries(struct reader *r, struct ha_yaml *node,
-                       const struct ha_yaml *from, const struct ha_entry *merge)
-{
-    if (from->kind != HA_YAML_MAP) {
-        yaml_mark_t mark = {0, (size_t)merge->place.line - 1,
-                            (size_t)merge->place.column - 1};
-
+    if (strcmp(entry->key, "<<") == 0) {
         return fail(r, &mark, "<< takes a map, or a list of maps");
     }
-    for (uint32_t i = 0; i < from->n; i++) {
-        ha_yaml_push_entry(r->arena, node, from->entry[i].key, from->entry[i].place,
-                           from->entry[i].value);
+    code =
+        fail(r, &mark, "duplicate key \"%.100s\": it is already set above", entry->key);
+    if (r->err != NULL) {
+        r->err->excerpt_len = (int)strnlen(entry->key, 100);
+        sim_err_hint(r->err, "keep one of the two");
     }
-    return 0;
-}
-
-/* Keeps only the first entry of each key. */
-static void drop_repeated(struct reader *r, struct ha_yaml *map)
-{
-    const char *key = NULL;
-    uint32_t n = 0;
-
-    sort_entries(r, map);
-    for (uint32_t i = 0; i < map->n; i++) {
-        if (key != NULL && strcmp(key, r->sorted[i]->key) == 0) {
-            r->sorted[i]->key = NULL;
-        } else {
-            key = r->sorted[i]->key;
-        }
-    }
-    for (uint32_t i = 0; i < map->n; i++) {
-        if (map->entry[i].key != NULL) {
-            map->entry[n++] = map->entry[i];
-        }
-    }
-    map->n = n;
-}
-
-/* Resolves the merge key of YAML, which Helm supports: <<: *defaults. Keys of the map
- * itself take precedence, then those of earlier sources. */
-static int expand_merge(struct reader *r, struct ha_yaml *node)
-{
-    struct ha_entry merge;
-    uint32_t at = 0;
-    int code = 0;
-
-    while (at < node->n && strcmp(node->entry[at].key, "<<") != 0) {
-        at++;
-    }
-    if (at == node->n) {
-        return 0;
-    }
-    merge = node->entry[at];
-    node->n--;
-    memmove(&node->entry[at], &node->entry[at + 1],
-            (node->n - at) * sizeof(*node->entry));
-    if (merge.value->kind != HA_YAML_LIST) {
-        code = add_entries(r, node, merge.value, &merge);
-    }
-    for (uint32_t i = 0;
-         merge.value->kind == HA_YAML_LIST && i < merge.value->n && code == 0; i++) {
-        code = add_entries(r, node, merge.value->item[i], &merge);
-    }
-    drop_repeated(r, node);
     return code;
+}
+
+/* Maps are settled in the order in which they closed: each after its parts. */
+static int settle_keys(struct reader *r, const struct ha_yaml *document)
+{
+    for (uint32_t i = 0; i < r->unsettled.n; i++) {
+        const struct ha_entry *wrong =
+            ha_keys_settle(r->arena, r->unsettled.item[i], document);
+
+        if (wrong != NULL) {
+            return refuse_key(r, wrong);
+        }
+    }
+    r->unsettled.n = 0;
+    return 0;
 }
 
 static int on_close(struct reader *r)
 {
     struct open_node *top = &r->stack[--r->depth];
     struct anchor *anchor = r->open_anchor[r->depth];
-    const struct ha_entry *twin;
 
     SIM_CHECK(top->node != NULL);
     if (anchor != NULL) {
@@ -335,21 +286,10 @@ static int on_close(struct reader *r)
         r->stack[r->depth - 1].weight += top->weight;
     }
     raise_height(r, top->height + 1);
-    twin = top->node->kind == HA_YAML_MAP ? find_duplicate(r, top->node) : NULL;
-    if (twin != NULL) {
-        yaml_mark_t mark = {0, (size_t)twin->place.line - 1,
-                            (size_t)twin->place.column - 1};
-        int code = fail(r, &mark, "duplicate key \"%.100s\": it is already set above",
-                        twin->key);
-
-        if (r->err != NULL) {
-            r->err->excerpt_len =
-                (int)strlen(twin->key) < 100 ? (int)strlen(twin->key) : 100;
-            sim_err_hint(r->err, "keep one of the two");
-        }
-        return code;
+    if (top->node->kind == HA_YAML_MAP && ha_keys_need_settling(top->node)) {
+        ha_yaml_append(r->arena, &r->unsettled, top->node);
     }
-    return top->node->kind == HA_YAML_MAP ? expand_merge(r, top->node) : 0;
+    return r->depth == 0 ? settle_keys(r, top->node) : 0;
 }
 
 static int on_alias(struct reader *r, const yaml_event_t *event)
@@ -472,39 +412,5 @@ int ha_docs_parse(struct sim_arena *arena, const char *name, const char *text,
     yaml_parser_delete(&parser);
     forget_anchors(r);
     free(r);
-    return code;
-}
-
-/* False for a file that is empty or has only "---" and comments. A written null or {}
- * is a document. */
-static bool has_document(const struct ha_docs *docs)
-{
-    for (uint32_t i = 0; i < docs->n; i++) {
-        if (docs->doc[i]->kind != HA_YAML_SCALAR || docs->doc[i]->length > 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-int ha_docs_read(struct sim_arena *arena, const char *path, struct ha_docs *out,
-                 struct sim_err *err)
-{
-    const char *name = strcmp(path, "-") == 0 ? HA_STDIN_NAME : path;
-    const char *text;
-    size_t length;
-    int code = ha_source_read(path, &text, &length, err);
-
-    if (code == 0) {
-        code = ha_docs_parse(arena, name, text, length, out, err);
-    }
-    if (code == 0 && !has_document(out)) {
-        code = sim_err_set(err, SIM_ERR_INPUT,
-                           "%s is empty: expected a YAML document, for example "
-                           "vCluster values or a kind: Host",
-                           name);
-        sim_err_hint(err, "check the command that writes it; to simulate the chart's "
-                          "defaults: echo '{}' | nines run -f -");
-    }
     return code;
 }

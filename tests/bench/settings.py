@@ -31,7 +31,7 @@ SAMPLES = {
     "zones": "kubeadm-3-nodes-3-zones",
 }
 DATABASE = [  # external-etcd.yaml with a database instead
-    "controlPlane.backingStore.etcd.external=null",
+    "controlPlane.backingStore.etcd.external.enabled=false",
     "controlPlane.backingStore.database.external.enabled=true",
     "controlPlane.backingStore.database.external.dataSource=postgres://user:pass@db/nines",
 ]

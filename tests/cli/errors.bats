@@ -120,7 +120,7 @@ EOF
         replicas $n | file prod.yaml
         in_tmp run -f prod.yaml
         expect_code 2
-        err_has "prod.yaml:4:17: error: controlPlane.statefulSet.highAvailability.replicas is $n"
+        err_has "prod.yaml:4:17: error: controlPlane.statefulSet.highAvailability.replicas is ${n/1e9/1000000000}"
     done
 }
 

@@ -169,7 +169,8 @@ EOF
 
 # Random zones would put two of three replicas into the lost one in 7 of 27 placements.
 @test "on a full host, replicas without anti-affinity land together" {
-    local free=(--set controlPlane.statefulSet.scheduling=null
+    local free=(--set controlPlane.statefulSet.scheduling.affinity=null
+        --set controlPlane.statefulSet.scheduling.topologySpreadConstraints=null
         --set controlPlane.statefulSet.resources.requests.cpu=500m)
 
     nines place configs/designs/embedded-etcd.yaml "${free[@]}" --without a

@@ -204,7 +204,7 @@ Test(design_load, later_files_win_maps_merge_lists_are_replaced, .fini = done)
 
     cr_assert_str_eq(design->name, "one");
     cr_assert_str_eq(text(set, "resources.requests.cpu"), "2");
-    cr_assert_str_eq(text(set, "resources.requests.memory"), "256Mi"); /* the default */
+    cr_assert_null(ha_yaml_at(set, "resources.requests.memory")); /* nor the default */
     cr_assert_eq(ha_yaml_at(set, "scheduling.tolerations")->n, 1);
     cr_assert_str_eq(ha_yaml_at(set, "resources.requests.cpu")->place.file, b);
     cr_assert_eq(ha_yaml_at(set, "resources.requests.cpu")->place.line, 3);
@@ -546,14 +546,15 @@ Test(design_load, very_long_probes_are_products_of_large_numbers, .fini = done)
     cr_assert_float_eq(design->vcluster.liveness_act_s, 6.4e31, 1e18);
 }
 
-Test(design_load, set_null_returns_to_the_default, .fini = done)
+Test(design_load, set_null_deletes_a_key_or_an_item, .fini = done)
 {
-    const struct ha_design *design =
-        load_set(GUIDE, "controlPlane.statefulSet.highAvailability=null",
-                 "controlPlane.backingStore.etcd.deploy.statefulSet.scheduling."
-                 "topologySpreadConstraints[0]=null");
+    const struct ha_design *design = load_set(
+        GUIDE, "controlPlane.statefulSet.resources.limits.ephemeral-storage=Null",
+        "controlPlane.backingStore.etcd.deploy.statefulSet.scheduling."
+        "topologySpreadConstraints[0]=null");
 
-    cr_assert_eq(design->vcluster.cp.replicas, 1);
+    cr_assert_null(ha_yaml_at(
+        design->values, "controlPlane.statefulSet.resources.limits.ephemeral-storage"));
     cr_assert_null(ha_yaml_at(design->vcluster.etcd.pod_template,
                               "spec.topologySpreadConstraints"));
 }
