@@ -67,10 +67,10 @@ static void add_message(const struct sim_err *err)
 static json_t *members_of(const struct ha_vcluster *vc)
 {
     if (vc->store->has_pods) {
-        return json_integer(vc->etcd.replicas);
+        return json_integer(vc->etcd->replicas);
     }
     if (vc->store->is_in_replica) {
-        return json_integer(vc->store->is_etcd ? vc->cp.replicas : 1);
+        return json_integer(vc->store->is_etcd ? vc->cp->replicas : 1);
     }
     return json_null();
 }
@@ -94,16 +94,16 @@ static json_t *design_of(const struct ha_vcluster *vc)
     return json_pack(
         "{s:{s:i, s:s, s:b}, s:{s:s, s:o}, s:{s:i, s:b}, s:{s:I, s:I, s:I},"
         " s:{s:b, s:o, s:o}}",
-        "control_plane", "replicas", (int)vc->cp.replicas, "kind",
-        vc->cp.is_statefulset ? "StatefulSet" : "Deployment", "volume",
-        (int)vc->cp.has_volume, "store", "type", vc->store->key, "members",
-        members_of(vc), "dns", "replicas", (int)vc->coredns.replicas, "embedded",
+        "control_plane", "replicas", (int)vc->cp->replicas, "kind",
+        vc->cp->is_statefulset ? "StatefulSet" : "Deployment", "volume",
+        (int)vc->cp->has_volume, "store", "type", vc->store->key, "members",
+        members_of(vc), "dns", "replicas", (int)vc->coredns->replicas, "embedded",
         (int)vc->coredns_is_embedded, "lease", "duration_s",
         (json_int_t)lease->duration_s, "renew_deadline_s",
         (json_int_t)lease->renew_deadline_s, "retry_period_s",
-        (json_int_t)lease->retry_period_s, "pdb", "enabled", (int)vc->pdb.is_enabled,
-        "min_available", pods_or_share(vc->pdb.min_available), "max_unavailable",
-        pods_or_share(vc->pdb.max_unavailable));
+        (json_int_t)lease->retry_period_s, "pdb", "enabled", (int)vc->pdb->is_enabled,
+        "min_available", pods_or_share(vc->pdb->min_available), "max_unavailable",
+        pods_or_share(vc->pdb->max_unavailable));
 }
 
 static int show_verdict(const struct ha_design_request *request)

@@ -62,7 +62,7 @@ static void propose_compare(FILE *out, const struct cli_run_view *v)
 /* Can --set give the host more zones? Not when it is a list of single nodes. */
 static bool may_add_zones(const struct ha_design *d)
 {
-    return d->host.n_zones == 1 && d->vcluster.cp.replicas > 2 &&
+    return d->host.n_zones == 1 && d->vcluster.cp->replicas > 2 &&
            (d->vcluster.is_standalone ||
             (d->host.n_nodes > 0 && d->host.node[0].group != 0));
 }

@@ -19,7 +19,7 @@ enum { TIME, EVENT }; /* MEASURE in services.def */
 const struct ha_service_text ha_service_text[] = {
 #define HA_SERVICE(id, name, words, measure, needs, rule, meaning)                     \
     {name, words, meaning, (measure) == EVENT},
-#include "models/vcluster/services.def"
+#include "models/design/services.def"
 #undef HA_SERVICE
     {"system", "system down", "the reliability system works", false},
     {NULL, NULL, NULL, false}};

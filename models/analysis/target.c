@@ -92,20 +92,20 @@ static const char *describe(struct ha_target *target)
 
     if (vc->store->is_etcd && !vc->store->is_in_replica) {
         snprintf(members, sizeof(members), " x%u",
-                 vc->store->has_pods ? vc->etcd.replicas : vc->external_etcd_members);
+                 vc->store->has_pods ? vc->etcd->replicas : vc->external_etcd_members);
     }
     if (vc->is_standalone) {
         return sim_arena_printf(
             &target->arena,
             "%u control-plane node%s in %u zone%s, %s%s, %s failure rates",
-            vc->cp.replicas, vc->cp.replicas == 1 ? "" : "s", host->n_zones,
+            vc->cp->replicas, vc->cp->replicas == 1 ? "" : "s", host->n_zones,
             host->n_zones == 1 ? "" : "s", vc->store->title,
             vc->store->is_beside ? "" : members, target->design.catalog.name);
     }
     return sim_arena_printf(&target->arena,
                             "%u control-plane replica%s, %s%s, %u zone%s, "
                             "%u node%s, %s failure rates",
-                            vc->cp.replicas, vc->cp.replicas == 1 ? "" : "s",
+                            vc->cp->replicas, vc->cp->replicas == 1 ? "" : "s",
                             vc->store->title, members, host->n_zones,
                             host->n_zones == 1 ? "" : "s", host->n_nodes,
                             host->n_nodes == 1 ? "" : "s", target->design.catalog.name);

@@ -97,7 +97,7 @@ static double disk_price(const struct ha_host *host, const char *storage_class)
 struct ha_cost ha_cost_of(const struct ha_design *design)
 {
     const struct ha_vcluster *vc = &design->vcluster;
-    const struct ha_workload *const set[] = {&vc->cp, &vc->etcd, &vc->coredns};
+    const struct ha_workload *const *set = design->workload;
     struct ha_cost cost = {.is_known = false};
     double price;
     const struct size whole = host_size(&design->host, &price);
@@ -105,10 +105,7 @@ struct ha_cost ha_cost_of(const struct ha_design *design)
     if (!(price > 0 && whole.cpu > 0 && whole.memory > 0)) {
         return cost;
     }
-    for (size_t i = 0; i < sizeof(set) / sizeof(set[0]); i++) {
-        if (set[i]->replicas == 0 || set[i]->pod_template == NULL) {
-            continue;
-        }
+    for (uint32_t i = 0; i < design->n_workloads; i++) {
         const struct size pod = pod_size(set[i]->pod_template);
         const double share = fmax(pod.cpu / whole.cpu, pod.memory / whole.memory);
 

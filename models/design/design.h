@@ -14,6 +14,7 @@
 
 #include <stdarg.h>
 
+#include "models/design/workload.h"
 #include "models/text/yaml.h"
 #include "sim/arena.h"
 #include "sim/dist.h"
@@ -189,46 +190,37 @@ struct ha_store {
 };
 extern const struct ha_store ha_stores[HA_N_STORES];
 
-struct ha_lease_times {
-    double duration_s, renew_deadline_s, retry_period_s;
+enum ha_vc_service {
+#define HA_SERVICE(id, ...) HA_SERVICE_##id,
+#include "models/design/services.def"
+#undef HA_SERVICE
+    HA_N_VC_SERVICES
 };
 
-struct ha_pdb {
-    bool is_enabled;
-    const char *min_available;   /* "2", "50%", or NULL */
-    const char *max_unavailable; /* or NULL */
-    bool always_allow_unhealthy; /* unhealthyPodEvictionPolicy: AlwaysAllow */
-    struct ha_origin place;
-};
+/* Names of the programs of a control plane. */
+#define HA_PROGRAM_STORE  "etcd"
+#define HA_PROGRAM_API    "API"
+#define HA_PROGRAM_SYNCER "syncer"
+#define HA_PROGRAM_KCM    "controller-manager"
+#define HA_PROGRAM_DNS    "DNS"
 
-/* Equal pods of one StatefulSet or Deployment, as the chart renders them. */
-struct ha_workload {
-    const char *name; /* pod base name: "prod", "prod-etcd", "coredns" */
-    const char *id;   /* names its random streams where `name` may vary; or NULL */
-    uint32_t replicas;
-    bool is_statefulset;                /* else a Deployment */
-    bool is_ordered_ready;              /* podManagementPolicy OrderedReady */
-    const struct ha_yaml *pod_template; /* metadata.labels and spec, as in a v1 Pod */
-    bool has_volume;                    /* one PVC per pod */
-    const char *storage_class;          /* NULL when there is no volume */
-    int64_t volume_bytes;
-    double grace_s;          /* terminationGracePeriodSeconds */
-    const char *const *node; /* static pods: the node of each; else NULL */
-    struct ha_origin place;  /* where replicas was set */
-};
+/* A probe that times out takes 3 s instead of 2: up to 1.5 times as long. */
+#define HA_PROBE_STRETCH 1.5
 
+/* What is special to a control plane. Its workloads with replicas are in the list of
+ * the design. */
 struct ha_vcluster {
     const char *name;   /* of the release; made from the design's name */
     bool is_standalone; /* a kind: ControlPlane: on its own nodes, without a host */
     bool has_syncer;    /* a vCluster; false for other control planes */
     const struct ha_store *store;
-    struct ha_workload cp;
-    struct ha_workload etcd;    /* replicas 0 unless deployed etcd */
-    struct ha_workload coredns; /* replicas 0 when embedded or disabled */
+    struct ha_workload *cp;
+    struct ha_workload *etcd;    /* replicas 0 unless deployed etcd */
+    struct ha_workload *coredns; /* replicas 0 when embedded or disabled */
     bool coredns_is_embedded;
     bool has_virtual_scheduler;
     struct ha_lease_times lease; /* of the leader election among replicas */
-    struct ha_pdb pdb;           /* of the control-plane pods only */
+    struct ha_pdb *pdb;          /* of the control-plane pods only */
     double readiness_act_s;      /* period x failureThreshold, 120 by default */
     double liveness_act_s;
     uint32_t external_etcd_members; /* external etcd: from the host file */
@@ -260,6 +252,12 @@ struct ha_design {
     const struct ha_yaml *user_values; /* merged, but without defaults */
     const struct ha_docs *docs;        /* of each file */
     const struct ha_yaml *host_values; /* merged, with defaults */
+    const char *namespace_name;        /* of its pods on the host */
+    uint32_t n_workloads, n_programs, n_budgets, n_services; /* see workload.h */
+    const struct ha_workload *workload[HA_MOST_WORKLOADS];
+    const struct ha_program *program;
+    const struct ha_budget_spec *budget;
+    const struct ha_service *service;
     struct ha_vcluster vcluster;
     struct ha_host host;
     struct ha_catalog catalog;

@@ -91,7 +91,7 @@ static const struct ha_workload *pods_of_store(const struct ha_design *design)
 {
     const struct ha_vcluster *vc = &design->vcluster;
 
-    return vc->etcd.replicas > 0 ? &vc->etcd : &vc->cp;
+    return vc->etcd->replicas > 0 ? vc->etcd : vc->cp;
 }
 
 static const struct ha_storage_class *class_of_store(const struct ha_design *design)

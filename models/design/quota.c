@@ -55,12 +55,8 @@ static struct need need_of_pod(const struct ha_workload *w)
 
 static void add_workload(const struct ha_workload *w, struct total *total)
 {
-    struct need pod;
+    const struct need pod = need_of_pod(w);
 
-    if (w->replicas == 0) {
-        return;
-    }
-    pod = need_of_pod(w);
     for (int i = 0; i < N_RESOURCES; i++) {
         total->all.request[i] =
             ha_units_add(total->all.request[i], pod.request[i], w->replicas);
@@ -68,6 +64,7 @@ static void add_workload(const struct ha_workload *w, struct total *total)
             ha_units_add(total->all.limit[i], pod.limit[i], w->replicas);
     }
     total->pods += w->replicas;
+    total->services += (w->service != NULL) + (w->headless_service != NULL);
     if (w->has_volume) {
         total->claims += w->replicas;
         total->storage_bytes =
@@ -77,16 +74,11 @@ static void add_workload(const struct ha_workload *w, struct total *total)
 
 static struct total total_of(const struct ha_design *design)
 {
-    const struct ha_vcluster *vc = &design->vcluster;
     struct total total = {{{0}, {0}}, 0, 0, 0, 0};
 
-    add_workload(&vc->cp, &total);
-    add_workload(&vc->etcd, &total);
-    add_workload(&vc->coredns, &total);
-    /* NAME, NAME-headless, NAME-etcd and its headless one, the synced kube-dns */
-    total.services = 1 + (vc->cp.is_statefulset ? 1 : 0) +
-                     (vc->etcd.replicas > 0 ? 2 : 0) +
-                     (vc->coredns.replicas > 0 ? 1 : 0);
+    for (uint32_t w = 0; w < design->n_workloads; w++) {
+        add_workload(design->workload[w], &total);
+    }
     return total;
 }
 
@@ -118,7 +110,7 @@ static int refuse(const struct ha_design *design, const char *key,
     bool is_default =
         hard->place.file == NULL || strcmp(hard->place.file, HA_CHART_DEFAULTS) == 0;
     const struct ha_origin *place =
-        is_default ? &design->vcluster.cp.place : &hard->place;
+        is_default ? &design->vcluster.cp->place : &hard->place;
     char escaped[96];
     size_t n = 0;
     int code =
@@ -265,7 +257,6 @@ uint32_t ha_quota_limits(const struct ha_design *design, struct ha_quota_limit *
                                                       "pods",
                                                       "count/pods"};
     const struct ha_vcluster *vc = &design->vcluster;
-    const struct ha_workload *workload[3] = {&vc->cp, &vc->etcd, &vc->coredns};
     uint32_t n = 0;
 
     for (int k = 0; vc->has_quota && k < HA_QUOTA_LIMITS; k++) {
@@ -278,13 +269,10 @@ uint32_t ha_quota_limits(const struct ha_design *design, struct ha_quota_limit *
             continue;
         }
         l->counts_all = strcmp(keys[k], "count/pods") == 0;
-        for (int w = 0; w < 3; w++) {
-            struct need pod = {{0}, {0}};
+        for (uint32_t w = 0; w < design->n_workloads; w++) {
+            const struct need pod = need_of_pod(design->workload[w]);
 
-            if (workload[w]->replicas > 0) {
-                pod = need_of_pod(workload[w]);
-            }
-            l->need[w] = workload[w]->replicas > 0 ? amount_of(&pod, keys[k]) : 0;
+            l->need[w] = amount_of(&pod, keys[k]);
         }
         n++;
     }

@@ -32,8 +32,8 @@ struct ha_text ha_quota_amount(const char *key, int64_t amount);
 
 /* A hard limit on pods or on their resources. */
 struct ha_quota_limit {
-    int64_t hard;    /* millicores, bytes, or pods */
-    int64_t need[3]; /* of one pod: control plane, etcd, CoreDNS */
+    int64_t hard;                    /* millicores, bytes, or pods */
+    int64_t need[HA_MOST_WORKLOADS]; /* of one pod of each workload */
     bool counts_all; /* count/pods: includes pods that are being deleted */
 };
 

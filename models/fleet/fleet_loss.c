@@ -51,10 +51,10 @@ struct replay {
 static struct ha_tenant_service judge(const struct ha_tenant *t,
                                       const struct ha_seat *seat, const bool *is_lost)
 {
-    uint32_t running[HA_N_ROLES] = {0};
+    uint32_t running[HA_MOST_WORKLOADS] = {0};
 
     for (uint32_t p = 0; p < t->objects.n_pods; p++) {
-        running[t->rendered.pod[p].role] +=
+        running[t->rendered.pod[p].workload->index] +=
             seat[p].node != HA_SCHED_NONE && !is_lost[seat[p].node];
     }
     return ha_tenant_judge(t, running);

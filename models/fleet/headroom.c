@@ -130,12 +130,13 @@ static bool quota_refuses(const struct ha_place *p, const struct search *s,
     for (uint32_t q = 0; q < n; q++) {
         int64_t used = 0;
 
-        for (int role = 0; role < HA_N_ROLES; role++) {
-            used += limit[q].need[role] * p->tenant.rendered.count[role];
+        for (uint32_t w = 0; w < p->design.n_workloads; w++) {
+            used += limit[q].need[w] * p->tenant.rendered.count[w];
         }
         for (uint32_t i = 0; i < n_pods; i++) {
             if (!ha_tenant_pod_waits(&p->tenant, s->pod[i])) {
-                used += limit[q].need[p->tenant.rendered.pod[s->pod[i]].role];
+                used +=
+                    limit[q].need[p->tenant.rendered.pod[s->pod[i]].workload->index];
             }
         }
         if (limit[q].counts_all && used > limit[q].hard) {

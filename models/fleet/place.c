@@ -116,9 +116,7 @@ static int list_waiting(struct ha_place *p, uint32_t *pod, uint32_t *n,
 
 bool ha_place_returns(const struct ha_place *p, uint32_t pod)
 {
-    return p->has_design &&
-           ha_render_workload(&p->design, p->tenant.rendered.pod[pod].role)->node !=
-               NULL;
+    return p->has_design && p->tenant.rendered.pod[pod].workload->node != NULL;
 }
 
 static const void *copy(struct ha_place *p, const void *from, uint32_t n, size_t size)

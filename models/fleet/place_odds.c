@@ -16,10 +16,10 @@
 struct ha_tenant_service ha_place_find_service(const struct ha_place *p,
                                                const void *state)
 {
-    uint32_t running[HA_N_ROLES] = {0};
+    uint32_t running[HA_MOST_WORKLOADS] = {0};
 
     for (uint32_t i = 0; i < p->tenant.rendered.n_pods; i++) {
-        running[p->tenant.rendered.pod[i].role] +=
+        running[p->tenant.rendered.pod[i].workload->index] +=
             ha_sched_pod_node(p->tenant.sched, state, i) >= 0;
     }
     return ha_tenant_judge(&p->tenant, running);

@@ -71,7 +71,7 @@ static void start(const struct ha_tenant *t, uint32_t number, struct ha_seat *se
 
     for (uint32_t p = 0; p < t->objects.n_pods; p++) {
         const struct ha_rendered_pod *pod = &t->rendered.pod[p];
-        const struct ha_workload *w = ha_render_workload(t->design, pod->role);
+        const struct ha_workload *w = pod->workload;
         const struct ha_storage_class *class = ha_host_class(host, w->storage_class);
 
         seat[p] = (struct ha_seat){HA_SCHED_NONE, HA_SCHED_NONE};

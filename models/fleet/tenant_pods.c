@@ -32,10 +32,10 @@
 /* The storage class of the first volume of the design, or NULL. */
 static const struct ha_storage_class *class_of(const struct ha_design *design)
 {
-    for (int role = 0; role < HA_N_ROLES; role++) {
-        const struct ha_workload *w = ha_render_workload(design, (enum ha_role)role);
+    for (uint32_t i = 0; i < design->n_workloads; i++) {
+        const struct ha_workload *w = design->workload[i];
 
-        if (w->replicas > 0 && w->has_volume) {
+        if (w->has_volume) {
             return ha_host_class(&design->host, w->storage_class);
         }
     }
@@ -227,8 +227,7 @@ int32_t ha_tenant_choose(const struct ha_sched_verdict *verdict, uint64_t *seed)
 
 enum ha_sched_binding ha_tenant_binding(const struct ha_tenant *t, uint32_t pod)
 {
-    const struct ha_workload *w =
-        ha_render_workload(t->design, t->rendered.pod[pod].role);
+    const struct ha_workload *w = t->rendered.pod[pod].workload;
     const struct ha_storage_class *class =
         ha_host_class(&t->design->host, w->storage_class);
 
@@ -253,22 +252,21 @@ void ha_tenant_commit(const struct ha_tenant *t, void *state,
 }
 
 struct ha_tenant_service ha_tenant_judge(const struct ha_tenant *t,
-                                         const uint32_t running[HA_N_ROLES])
+                                         const uint32_t *running)
 {
     const struct ha_store *store = t->design->vcluster.store;
-    const enum ha_role role = store->has_pods ? HA_ROLE_ETCD : HA_ROLE_CP;
+    const uint32_t role = store->has_pods;
     struct ha_tenant_service out = {
         .is_quorum = store->is_raft, .n = t->rendered.count[role], .up = running[role]};
 
     out.needed = out.is_quorum ? out.n / 2 + 1 : 1;
-    out.is_up = out.up >= out.needed && running[HA_ROLE_CP] > 0;
+    out.is_up = out.up >= out.needed && running[0] > 0;
     return out;
 }
 
 bool ha_tenant_pod_waits(const struct ha_tenant *t, uint32_t pod)
 {
-    const struct ha_workload *w =
-        ha_render_workload(t->design, t->rendered.pod[pod].role);
+    const struct ha_workload *w = t->rendered.pod[pod].workload;
 
     return w->is_statefulset || w->node != NULL;
 }

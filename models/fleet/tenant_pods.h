@@ -90,9 +90,9 @@ struct ha_tenant_service {
     uint32_t n, up, needed; /* pods, those that run, and those needed */
 };
 
-/* Can the API work when so many pods of each role run? */
+/* Can the API work while running[w] pods of each workload w run? */
 struct ha_tenant_service ha_tenant_judge(const struct ha_tenant *tenant,
-                                         const uint32_t running[HA_N_ROLES]);
+                                         const uint32_t *running);
 
 /* Static pods and those of StatefulSets have no replacement while their old object
  * exists: on a node that is lost, but not deleted, they wait. */

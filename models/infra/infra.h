@@ -235,13 +235,6 @@ struct ha_infra_plan {
 
 #define HA_HIT_SHARES 1000 /* quantiles of the number of counted nodes hit */
 
-/* Which part of the backing store runs in a pod. */
-enum ha_store_part {
-    HA_STORE_PART_NONE,
-    HA_STORE_PART_BESIDE, /* an etcd member beside other processes */
-    HA_STORE_PART_ALONE   /* an etcd member and nothing else */
-};
-
 /* The entities of a design, as given by the caller. The arrays live in the arena. */
 struct ha_infra_spec {
     const struct ha_catalog *catalog;

@@ -158,15 +158,15 @@ static void set_count(struct ha_watch *watch, const char *unit, double n)
 void ha_watch_count(struct ha_watch *watch, const struct ha_design *design)
 {
     const struct ha_vcluster *v = &design->vcluster;
-    const double etcd = v->store->is_raft ? v->etcd.replicas : 0;
-    const double volumes = (v->cp.has_volume ? v->cp.replicas : 0) +
-                           (v->etcd.has_volume ? v->etcd.replicas : 0);
+    const double etcd = v->store->is_raft ? v->etcd->replicas : 0;
+    const double volumes = (v->cp->has_volume ? v->cp->replicas : 0) +
+                           (v->etcd->has_volume ? v->etcd->replicas : 0);
 
     set_count(watch, "node", design->host.n_nodes);
     set_count(watch, "zone", design->host.n_zones);
     set_count(watch, "pod",
-              (double)v->cp.replicas + v->etcd.replicas + v->coredns.replicas);
-    set_count(watch, "member", v->store->is_in_replica ? v->cp.replicas : etcd);
+              (double)v->cp->replicas + v->etcd->replicas + v->coredns->replicas);
+    set_count(watch, "member", v->store->is_in_replica ? v->cp->replicas : etcd);
     set_count(watch, "volume", volumes);
 }
 

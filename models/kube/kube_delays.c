@@ -291,6 +291,12 @@ void ha_kube_delays_init(struct ha_kube_plan *plan, struct ha_builder *b,
     }
 }
 
+static struct sim_dist given_or(struct ha_delay_range given, double min_s, double max_s)
+{
+    return given.is_set ? sim_dist_uniform(given.min_s, given.max_s)
+                        : uniform(min_s, max_s);
+}
+
 void ha_kube_workload_spec_init(struct ha_kube_workload_spec *spec,
                                 const struct ha_workload *workload,
                                 const struct ha_catalog *catalog)
@@ -300,15 +306,22 @@ void ha_kube_workload_spec_init(struct ha_kube_workload_spec *spec,
     double cached_p = ha_catalog_probability(catalog, HA_PARAM_IMAGE_CACHED_PROB);
     *spec = (struct ha_kube_workload_spec){
         .workload = workload,
-        .exit = uniform(1, 2),
+        .exit = given_or(workload->exit, 1, 2),
         .start = uniform(1, 5),
         .start_extra_new = pull,
         .image_cached_p =
             catalog->value[HA_PARAM_IMAGE_CACHED_PROB].is_set ? cached_p : 1,
-        .ready_gained = uniform(0, 10), /* probe period 10, phase at random */
-        .ready_lost = uniform(21, 31),  /* 2 x 10 + U(0,10) + timeout 1 */
-        .max_surge = (workload->replicas + 3) / 4, /* 25 % rounded up */
-        .max_unavailable = workload->replicas / 4, /* 25 % rounded down */
+        /* probe period 10, phase at random */
+        .ready_gained = given_or(workload->ready_gained, 0, 10),
+        /* 2 x 10 + U(0,10) + timeout 1 */
+        .ready_lost = given_or(workload->ready_lost, 21, 31),
+        /* 25 % rounded up, and 25 % rounded down */
+        .max_surge =
+            workload->has_strategy ? workload->max_surge : (workload->replicas + 3) / 4,
+        .max_unavailable =
+            workload->has_strategy ? workload->max_unavailable : workload->replicas / 4,
+        .has_certificates = workload->has_certificates,
+        .store_part = workload->store_part,
         .pressure_p = 1,
         .preempted_share = 1,
     };

@@ -18,8 +18,7 @@
 /* With fewer nodes, the loss of an empty one may leave a pod no place to go. */
 #define MANY_AWAKE 10
 
-#define MAX_WORKLOADS 32
-#define MAX_ENTITIES  65000u
+#define MAX_ENTITIES 65000u
 
 /* ---- workloads and their rows ---- */
 
@@ -426,7 +425,7 @@ static int check_limits(const struct ha_kube_spec *spec, struct sim_err *err)
                            spec->host->n_nodes, (unsigned long long)n_pods,
                            MAX_ENTITIES);
     }
-    SIM_CHECK(spec->n_workloads <= MAX_WORKLOADS);
+    SIM_CHECK(spec->n_workloads <= HA_MOST_WORKLOADS);
     return 0;
 }
 

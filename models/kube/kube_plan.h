@@ -231,8 +231,8 @@ struct ha_kube_workload_spec {
     double preempted_share; /* share of time in which pods of other tenants may */
 };
 
-/* Fills the delays with the defaults of Kubernetes and the catalogue's image pull: exit
- * U(1,2), start U(1,5), ready_gained U(0,10), ready_lost 2 x 10 + U(0,10) + 1. */
+/* Fills a specification from the workload and the catalogue's image pull. Defaults:
+ * exit U(1,2), start U(1,5), ready_gained U(0,10), ready_lost 2 x 10 + U(0,10) + 1. */
 void ha_kube_workload_spec_init(struct ha_kube_workload_spec *spec,
                                 const struct ha_workload *workload,
                                 const struct ha_catalog *catalog);
@@ -240,11 +240,6 @@ void ha_kube_workload_spec_init(struct ha_kube_workload_spec *spec,
 /* The largest number of pods of a workload that can exist at one time. A Deployment
  * needs more than its replicas: a pod on a dead node stays beside its replacement. */
 uint32_t ha_kube_n_pods(const struct ha_kube_workload_spec *spec);
-
-struct ha_budget_spec {
-    const struct ha_pdb *pdb; /* is_enabled false: leave it out */
-    uint32_t workloads;       /* bit w: covers workload w */
-};
 
 struct ha_kube_spec {
     const struct ha_host *host;

@@ -47,12 +47,12 @@ static void add_risk(struct ha_lint *lint, const struct ha_workload *load)
 {
     const struct ha_vcluster *vc = &lint->design->vcluster;
     const enum ha_param rate =
-        load == &vc->etcd ? HA_PARAM_ETCD_CRASH_RATE : HA_PARAM_POD_CRASH_RATE;
+        load == vc->etcd ? HA_PARAM_ETCD_CRASH_RATE : HA_PARAM_POD_CRASH_RATE;
     const struct ha_param_value *v = &lint->design->catalog.value[rate];
     char setting[80];
     char words[120];
 
-    if (v->hi > v->mid && ha_vc_oom_kills_per_year(vc, load) == 0) {
+    if (v->hi > v->mid && ha_oom_kills_per_year(load) == 0) {
         snprintf(setting, sizeof(setting), "catalog.%s=%g/y", ha_param_key(rate),
                  v->hi);
         snprintf(words, sizeof(words),

@@ -183,12 +183,12 @@ struct ha_lint_pods ha_lint_pods_of(const struct ha_design *design, int which)
 {
     const struct ha_vcluster *vc = &design->vcluster;
     const struct ha_lint_pods all[HA_N_LINT_PODS] = {
-        [HA_LINT_CP] = {&vc->cp, "controlPlane.statefulSet",
+        [HA_LINT_CP] = {vc->cp, "controlPlane.statefulSet",
                         "controlPlane.statefulSet.scheduling", "the control plane",
                         "app", "vcluster"},
-        [HA_LINT_ETCD] = {&vc->etcd, ETCD_SET, ETCD_SET ".scheduling", "etcd", "app",
+        [HA_LINT_ETCD] = {vc->etcd, ETCD_SET, ETCD_SET ".scheduling", "etcd", "app",
                           "vcluster-etcd"},
-        [HA_LINT_DNS] = {&vc->coredns, DNS_SET, DNS_SET, "CoreDNS", "k8s-app",
+        [HA_LINT_DNS] = {vc->coredns, DNS_SET, DNS_SET, "CoreDNS", "k8s-app",
                          "vcluster-kube-dns"}};
 
     return all[which];

@@ -10,7 +10,7 @@ void ha_lint_needless_volume(struct ha_lint *lint)
 {
     const struct ha_vcluster *vc = &lint->design->vcluster;
 
-    if (vc->store->is_in_replica || !vc->cp.has_volume) {
+    if (vc->store->is_in_replica || !vc->cp->has_volume) {
         return;
     }
     ha_lint_add(

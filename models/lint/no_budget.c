@@ -5,7 +5,7 @@ void ha_lint_fix_budget(struct ha_lint *lint)
 {
     const struct ha_yaml *pdb = ha_yaml_at(lint->design->user_values, HA_LINT_PDB);
 
-    if (!lint->design->vcluster.pdb.is_enabled) {
+    if (!lint->design->vcluster.pdb->is_enabled) {
         ha_lint_fix(lint, HA_LINT_PDB ".enabled=true");
     }
     if (!ha_yaml_is_null(ha_yaml_get(pdb, "minAvailable"))) {
@@ -18,7 +18,7 @@ void ha_lint_no_budget(struct ha_lint *lint)
 {
     const struct ha_vcluster *vc = &lint->design->vcluster;
 
-    if (vc->cp.replicas > 1 && !vc->pdb.is_enabled) {
+    if (vc->cp->replicas > 1 && !vc->pdb->is_enabled) {
         ha_lint_add(lint, HA_LINT_PDB ".enabled",
                     "no PodDisruptionBudget protects the control plane: drains may "
                     "stop all its pods at the same time");

@@ -7,14 +7,14 @@
 void ha_lint_quorum_budget(struct ha_lint *lint)
 {
     const struct ha_vcluster *vc = &lint->design->vcluster;
-    const uint32_t n = vc->cp.replicas;
-    const uint32_t allowed = vc->pdb.is_enabled ? ha_budget_allows(&vc->pdb, n) : 0;
+    const uint32_t n = vc->cp->replicas;
+    const uint32_t allowed = vc->pdb->is_enabled ? ha_budget_allows(vc->pdb, n) : 0;
 
     if (vc->store->is_raft && vc->store->is_in_replica && n > 2 &&
         allowed > (n - 1) / 2) {
         ha_lint_add(lint,
-                    vc->pdb.min_available != NULL ? HA_LINT_PDB ".minAvailable"
-                                                  : HA_LINT_PDB ".maxUnavailable",
+                    vc->pdb->min_available != NULL ? HA_LINT_PDB ".minAvailable"
+                                                   : HA_LINT_PDB ".maxUnavailable",
                     "this PodDisruptionBudget lets drains stop %u of %u etcd members "
                     "at the same time: the API then stops",
                     allowed, n);

@@ -5,7 +5,7 @@
 
 void ha_lint_single_dns(struct ha_lint *lint)
 {
-    if (lint->design->vcluster.coredns.replicas == 1) {
+    if (lint->design->vcluster.coredns->replicas == 1) {
         ha_lint_add(lint, REPLICAS,
                     "one CoreDNS pod: names do not resolve while it restarts or moves "
                     "to another node");

@@ -10,11 +10,11 @@ void ha_lint_single_member(struct ha_lint *lint)
 {
     const struct ha_vcluster *vc = &lint->design->vcluster;
 
-    if (vc->etcd.replicas == 1 && vc->cp.replicas > 1) {
+    if (vc->etcd->replicas == 1 && vc->cp->replicas > 1) {
         ha_lint_add(lint, REPLICAS,
                     "%u control-plane replicas depend on one etcd member: when it is "
                     "lost, all of them stop",
-                    vc->cp.replicas);
+                    vc->cp->replicas);
         ha_lint_fix(lint, REPLICAS "=3");
     }
 }

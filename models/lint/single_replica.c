@@ -9,7 +9,7 @@ void ha_lint_single_replica(struct ha_lint *lint)
 {
     const struct ha_vcluster *vc = &lint->design->vcluster;
 
-    if (vc->cp.replicas != 1) {
+    if (vc->cp->replicas != 1) {
         return;
     }
     ha_lint_add(lint, "controlPlane.statefulSet." REPLICAS,
@@ -23,7 +23,7 @@ void ha_lint_single_replica(struct ha_lint *lint)
         ha_lint_fix(lint, STORE ".etcd.embedded.enabled=true");
     }
     ha_lint_fix(lint, "controlPlane.statefulSet." REPLICAS "=3");
-    if (vc->etcd.replicas == 1) {
+    if (vc->etcd->replicas == 1) {
         ha_lint_fix(lint, STORE ".etcd.deploy.statefulSet." REPLICAS "=3");
     }
 }

@@ -4,9 +4,8 @@
  *
  * The scheduler needs them for its default spreading (pods of one Service, ReplicaSet
  * or StatefulSet count together), for disruption budgets and for priorities. `nines
- * place` prints them. There is at most one budget, for the control-plane pods: the
- * chart has none for etcd and CoreDNS. The Deployment of CoreDNS is in the tenant and
- * not among the host's objects.
+ * place` prints them. The Deployment of a synced workload, such as CoreDNS, is in the
+ * tenant and not among the host's objects.
  *
  * Custom PriorityClasses named in the values get the value HA_CUSTOM_PRIORITY. The
  * design does not contain the real value; any positive one ranks their pods before
@@ -23,26 +22,8 @@
 
 /* ---- controllers, Services and policies ---- */
 
-static struct ha_yaml *identity_labels(struct ha_renderer *r, enum ha_role role)
-{
-    struct ha_yaml *labels = ha_yaml_new_map(r->arena);
-
-    if (!r->design->vcluster.has_syncer) { /* from manifests, not from the chart */
-        ha_tree_add_all(r->arena, labels,
-                        ha_yaml_at(ha_render_workload(r->design, role)->pod_template,
-                                   "metadata.labels"));
-    } else if (role == HA_ROLE_COREDNS) {
-        ha_tree_set_text(r->arena, labels, "k8s-app", "vcluster-kube-dns");
-    } else {
-        ha_tree_set_text(r->arena, labels, "app",
-                         role == HA_ROLE_CP ? "vcluster" : "vcluster-etcd");
-        ha_tree_set_text(r->arena, labels, "release", r->design->vcluster.name);
-    }
-    return labels;
-}
-
-static void emit_service(struct ha_renderer *r, const char *name, enum ha_role role,
-                         bool is_headless)
+static void emit_service(struct ha_renderer *r, const struct ha_workload *w,
+                         const char *name, bool is_headless)
 {
     struct ha_yaml *service = ha_render_new(r, "v1", "Service", name, true, NULL);
     struct ha_yaml *spec = ha_tree_set_map(r->arena, service, "spec");
@@ -51,48 +32,35 @@ static void emit_service(struct ha_renderer *r, const char *name, enum ha_role r
         ha_tree_set_text(r->arena, spec, "clusterIP", "None");
         ha_tree_set_plain(r->arena, spec, "publishNotReadyAddresses", "true");
     }
-    ha_yaml_set(r->arena, spec, "selector", identity_labels(r, role));
+    ha_yaml_set(r->arena, spec, "selector", ha_render_copy(r->arena, w->selector));
     ha_render_emit(r, service);
 }
 
 static void emit_services(struct ha_renderer *r)
 {
-    const struct ha_vcluster *vc = &r->design->vcluster;
-    const struct ha_yaml *wanted =
-        ha_yaml_at(r->design->values, "controlPlane.service.enabled");
-    bool has_service = true;
+    for (uint32_t i = 0; i < r->design->n_workloads; i++) {
+        const struct ha_workload *w = r->design->workload[i];
 
-    (void)ha_yaml_bool(wanted, &has_service);
-    if (has_service) {
-        emit_service(r, vc->name, HA_ROLE_CP, false);
-    }
-    if (vc->cp.is_statefulset) {
-        emit_service(r, sim_arena_printf(r->arena, "%s-headless", vc->name), HA_ROLE_CP,
-                     true);
-    }
-    if (vc->etcd.replicas > 0) {
-        emit_service(r, vc->etcd.name, HA_ROLE_ETCD, false);
-        emit_service(r, sim_arena_printf(r->arena, "%s-headless", vc->etcd.name),
-                     HA_ROLE_ETCD, true);
-    }
-    if (vc->coredns.replicas > 0) {
-        emit_service(
-            r, sim_arena_printf(r->arena, "kube-dns-x-kube-system-x-%s", vc->name),
-            HA_ROLE_COREDNS, false);
+        if (w->service != NULL) {
+            emit_service(r, w, w->service, false);
+        }
+        if (w->headless_service != NULL) {
+            emit_service(r, w, w->headless_service, true);
+        }
     }
 }
 
-static void emit_controller(struct ha_renderer *r, enum ha_role role, const char *kind,
-                            const char *name)
+static void emit_controller(struct ha_renderer *r, const struct ha_workload *w,
+                            const char *kind, const char *name)
 {
-    const struct ha_workload *w = ha_render_workload(r->design, role);
     struct ha_yaml *object = ha_render_new(r, "apps/v1", kind, name, true, NULL);
     struct ha_yaml *spec = ha_tree_set_map(r->arena, object, "spec");
     struct ha_yaml *selector = ha_tree_set_map(r->arena, spec, "selector");
 
     ha_tree_set_plain(r->arena, spec, "replicas",
                       sim_arena_printf(r->arena, "%u", w->replicas));
-    ha_yaml_set(r->arena, selector, "matchLabels", identity_labels(r, role));
+    ha_yaml_set(r->arena, selector, "matchLabels",
+                ha_render_copy(r->arena, w->selector));
     if (strcmp(kind, "StatefulSet") == 0) {
         ha_tree_set_text(r->arena, spec, "podManagementPolicy",
                          w->is_ordered_ready ? "OrderedReady" : "Parallel");
@@ -102,34 +70,31 @@ static void emit_controller(struct ha_renderer *r, enum ha_role role, const char
 
 static void emit_controllers(struct ha_renderer *r)
 {
-    for (int i = 0; i < HA_N_ROLES; i++) {
-        enum ha_role role = (enum ha_role)i;
-        const struct ha_workload *w = ha_render_workload(r->design, role);
+    for (uint32_t i = 0; i < r->design->n_workloads; i++) {
+        const struct ha_workload *w = r->design->workload[i];
 
-        if (w->replicas == 0 || role == HA_ROLE_COREDNS) {
-            continue; /* the Deployment of CoreDNS is in the tenant */
+        if (w->synced_by != NULL) {
+            continue; /* its Deployment is in the tenant */
         }
         if (w->is_statefulset) {
-            emit_controller(r, role, "StatefulSet", w->name);
+            emit_controller(r, w, "StatefulSet", w->name);
         } else {
-            emit_controller(r, role, "Deployment", w->name);
-            emit_controller(r, role, "ReplicaSet",
+            emit_controller(r, w, "Deployment", w->name);
+            emit_controller(r, w, "ReplicaSet",
                             sim_arena_printf(r->arena, "%s-rs", w->name));
         }
     }
 }
 
-static void emit_pdb(struct ha_renderer *r)
+/* It has the name and the selector of the first workload that it covers. */
+static void emit_pdb(struct ha_renderer *r, const struct ha_budget_spec *budget)
 {
-    const struct ha_pdb *pdb = &r->design->vcluster.pdb;
-    struct ha_yaml *object;
+    const struct ha_pdb *pdb = budget->pdb;
+    const struct ha_workload *w = r->design->workload[__builtin_ctz(budget->workloads)];
+    struct ha_yaml *object =
+        ha_render_new(r, "policy/v1", "PodDisruptionBudget", w->name, true, NULL);
     struct ha_yaml *spec;
 
-    if (!pdb->is_enabled) {
-        return;
-    }
-    object = ha_render_new(r, "policy/v1", "PodDisruptionBudget",
-                           r->design->vcluster.name, true, NULL);
     object->place = pdb->place;
     spec = ha_tree_set_map(r->arena, object, "spec");
     if (pdb->min_available != NULL) {
@@ -142,7 +107,7 @@ static void emit_pdb(struct ha_renderer *r)
         ha_tree_set_text(r->arena, spec, "unhealthyPodEvictionPolicy", "AlwaysAllow");
     }
     ha_yaml_set(r->arena, ha_tree_set_map(r->arena, spec, "selector"), "matchLabels",
-                identity_labels(r, HA_ROLE_CP));
+                ha_render_copy(r->arena, w->selector));
     ha_render_emit(r, object);
 }
 
@@ -182,15 +147,15 @@ static void emit_policies(struct ha_renderer *r)
 
 static void emit_priority_classes(struct ha_renderer *r)
 {
-    const char *seen[HA_N_ROLES] = {NULL};
+    const char *seen[HA_MOST_WORKLOADS] = {NULL};
     uint32_t n_seen = 0;
 
-    for (int i = 0; i < HA_N_ROLES; i++) {
-        const struct ha_workload *w = ha_render_workload(r->design, (enum ha_role)i);
+    for (uint32_t i = 0; i < r->design->n_workloads; i++) {
+        const struct ha_workload *w = r->design->workload[i];
         const char *name =
             ha_yaml_text(ha_yaml_at(w->pod_template, "spec.priorityClassName"), "");
-        bool is_new = w->replicas > 0 && name[0] != '\0' &&
-                      strncmp(name, "system-", strlen("system-")) != 0;
+        bool is_new =
+            name[0] != '\0' && strncmp(name, "system-", strlen("system-")) != 0;
         struct ha_yaml *object;
 
         for (uint32_t k = 0; k < n_seen; k++) {
@@ -209,12 +174,14 @@ static void emit_priority_classes(struct ha_renderer *r)
 
 void ha_render_around(struct ha_renderer *r)
 {
-    if (r->design->vcluster.is_standalone) {
+    if (r->design->workload[0]->node != NULL) {
         return; /* static pods have no controllers and Services */
     }
     emit_priority_classes(r);
     emit_policies(r);
     emit_services(r);
     emit_controllers(r);
-    emit_pdb(r);
+    for (uint32_t i = 0; i < r->design->n_budgets; i++) {
+        emit_pdb(r, &r->design->budget[i]);
+    }
 }

@@ -48,18 +48,3 @@ struct ha_yaml *ha_render_new(struct ha_renderer *r, const char *api, const char
     }
     return object;
 }
-
-const struct ha_workload *ha_render_workload(const struct ha_design *design,
-                                             enum ha_role role)
-{
-    switch (role) {
-    case HA_ROLE_CP:
-        return &design->vcluster.cp;
-    case HA_ROLE_ETCD:
-        return &design->vcluster.etcd;
-    case HA_ROLE_COREDNS:
-    case HA_N_ROLES:
-        break;
-    }
-    return &design->vcluster.coredns;
-}

@@ -179,7 +179,7 @@ static void tie_to_node(struct sim_arena *arena, struct ha_yaml *meta,
     set_owner(arena, meta, "v1", "Node", node);
 }
 
-static const struct ha_yaml *render_pod(struct ha_renderer *r, enum ha_role role,
+static const struct ha_yaml *render_pod(struct ha_renderer *r,
                                         const struct ha_workload *w, uint32_t ordinal,
                                         const char *name)
 {
@@ -198,8 +198,8 @@ static const struct ha_yaml *render_pod(struct ha_renderer *r, enum ha_role role
         ha_tree_set_text(arena, labels, "apps.kubernetes.io/pod-index",
                          sim_arena_printf(arena, "%u", ordinal));
         set_owner(arena, meta, "apps/v1", "StatefulSet", w->name);
-    } else if (role == HA_ROLE_COREDNS && !r->design->vcluster.is_standalone) {
-        set_owner(arena, meta, "v1", "Service", r->design->vcluster.name);
+    } else if (w->synced_by != NULL) {
+        set_owner(arena, meta, "v1", "Service", w->synced_by);
     } else {
         set_owner(arena, meta, "apps/v1", "ReplicaSet",
                   sim_arena_printf(arena, "%s-rs", w->name));
@@ -218,16 +218,16 @@ static void render_pods(struct ha_renderer *r)
 {
     struct ha_rendered *out = r->out;
 
-    for (int role = 0; role < HA_N_ROLES; role++) {
-        const struct ha_workload *w = ha_render_workload(r->design, (enum ha_role)role);
+    for (uint32_t k = 0; k < r->design->n_workloads; k++) {
+        const struct ha_workload *w = r->design->workload[k];
 
-        for (uint32_t i = 0; i < out->count[role]; i++) {
-            struct ha_rendered_pod *pod = &out->pod[out->first[role] + i];
+        for (uint32_t i = 0; i < out->count[k]; i++) {
+            struct ha_rendered_pod *pod = &out->pod[out->first[k] + i];
 
-            pod->role = (enum ha_role)role;
+            pod->workload = w;
             pod->ordinal = i;
             pod->name = pod_name(r->arena, w, i);
-            pod->object = render_pod(r, pod->role, w, i, pod->name);
+            pod->object = render_pod(r, w, i, pod->name);
             pod->claim = w->has_volume ? render_claim(r, w, i) : NULL;
         }
     }
@@ -244,26 +244,21 @@ static void emit_nodes(struct ha_renderer *r, const struct ha_host_node *node,
 }
 
 void ha_render(struct sim_arena *arena, const struct ha_design *design,
-               const uint32_t n_pods[HA_N_ROLES], struct ha_rendered *out)
+               const uint32_t *n_pods, struct ha_rendered *out)
 {
     const struct ha_host *host = &design->host;
     struct ha_renderer r = {.arena = arena, .design = design, .out = out};
 
     memset(out, 0, sizeof(*out));
-    for (int i = 0; i < HA_N_ROLES; i++) {
+    for (uint32_t i = 0; i < design->n_workloads; i++) {
         out->first[i] = out->n_pods;
-        out->count[i] = n_pods != NULL
-                            ? n_pods[i]
-                            : ha_render_workload(design, (enum ha_role)i)->replicas;
+        out->count[i] = n_pods != NULL ? n_pods[i] : design->workload[i]->replicas;
         out->n_pods += out->count[i];
     }
-    /* Fixed objects: 3 priority classes, 2 policies, 5 Services, 4 controllers, PDB. */
-    r.capacity =
-        host->n_nodes + host->n_spares + host->n_classes + 3 * out->n_pods + 16;
-    out->namespace_name =
-        design->vcluster.is_standalone
-            ? "kube-system"
-            : sim_arena_printf(arena, "vcluster-%s", design->vcluster.name);
+    /* A workload has a priority class, 2 Services and 2 controllers; 2 policies. */
+    r.capacity = host->n_nodes + host->n_spares + host->n_classes + 3 * out->n_pods +
+                 5 * design->n_workloads + design->n_budgets + 2;
+    out->namespace_name = design->namespace_name;
     out->pod = sim_arena_calloc(arena, out->n_pods, sizeof(*out->pod));
     out->object = sim_arena_calloc(arena, r.capacity, sizeof(*out->object));
     emit_nodes(&r, host->node, host->n_nodes);

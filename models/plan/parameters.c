@@ -111,7 +111,7 @@ static bool set_store(struct sim_arena *arena, const struct ha_design *base,
 
 static const char *now_replicas(struct sim_arena *arena, const struct ha_design *base)
 {
-    return number_text(arena, base->vcluster.cp.replicas);
+    return number_text(arena, base->vcluster.cp->replicas);
 }
 
 static const char *values_replicas(struct sim_arena *arena,
@@ -169,7 +169,7 @@ static const char *now_storageClass(struct sim_arena *arena,
                                     const struct ha_design *base)
 {
     const struct ha_vcluster *vc = &base->vcluster;
-    const struct ha_workload *holder = vc->store->has_pods ? &vc->etcd : &vc->cp;
+    const struct ha_workload *holder = vc->store->has_pods ? vc->etcd : vc->cp;
 
     (void)arena;
     return vc->is_standalone               ? NULL

@@ -392,24 +392,25 @@ void ha_control_plane_read(struct ha_design *design, const char *name,
     uint32_t n = count_of(tree, "nodes");
     bool is_one = is_one_process(tree);
 
+    ha_control_plane_begin(design);
     vc->name = name;
     vc->is_standalone = true;
     vc->store = store_of(tree);
-    vc->cp = make_pods(
+    *vc->cp = make_pods(
         design, is_one ? ha_yaml_get(tree, "distribution")->text : "kube-apiserver",
         "{cpu: 250m, memory: 1Gi}", 0, n);
-    vc->cp.place = nodes != NULL ? nodes->place : layers->control_plane->place;
-    vc->coredns = (struct ha_workload){.name = "coredns",
-                                       .replicas = is_one ? 1 : 2,
-                                       .pod_template = parse(&design->arena, dns_pod),
-                                       .grace_s = 30};
+    vc->cp->place = nodes != NULL ? nodes->place : layers->control_plane->place;
+    *vc->coredns = (struct ha_workload){.name = "coredns",
+                                        .replicas = is_one ? 1 : 2,
+                                        .pod_template = parse(&design->arena, dns_pod),
+                                        .grace_s = 30};
     if (vc->store->has_pods) {
-        vc->etcd = make_pods(design, "etcd", "{cpu: 100m, memory: 100Mi}",
-                             vc->store->is_beside ? 0 : n,
-                             vc->store->is_beside ? n : count_of(tree, "etcd.members"));
+        *vc->etcd = make_pods(
+            design, "etcd", "{cpu: 100m, memory: 100Mi}", vc->store->is_beside ? 0 : n,
+            vc->store->is_beside ? n : count_of(tree, "etcd.members"));
     }
-    add_disk(design, vc->store->has_pods ? &vc->etcd : &vc->cp);
-    vc->pdb = (struct ha_pdb){
+    add_disk(design, vc->store->has_pods ? vc->etcd : vc->cp);
+    *vc->pdb = (struct ha_pdb){
         .is_enabled = true, .max_unavailable = "1", .always_allow_unhealthy = true};
     vc->readiness_act_s = ha_read_duration(&r, tree, "loadBalancer.healthCheck", 0);
     vc->liveness_act_s = LIVENESS_ACT_S;

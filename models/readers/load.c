@@ -29,6 +29,7 @@
 
 #include "models/design/catalog.h"
 #include "models/readers/control_plane.h"
+#include "models/readers/control_plane_parts.h"
 #include "models/design/disks.h"
 #include "models/design/fields.h"
 #include "models/design/fingerprint.h"
@@ -429,6 +430,7 @@ static int finish_control_plane(struct loader *ld)
     }
     if (code == 0) {
         ha_control_plane_warn(design, l);
+        code = ha_control_plane_list(design, ld->in.err);
     }
     return code;
 }
@@ -465,6 +467,7 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
     }
     if (code == 0) {
         ha_manifests_apply(layers, design);
+        code = ha_control_plane_list(design, err);
         ha_fault_note(&code, ha_labels_check(design, err), err);
         if (request->is_variant || request->replicas > 0) {
             ha_quota_raise(design, layers->chart.defaults);
@@ -545,7 +548,8 @@ static int finish_values(struct ha_layers *layers,
     if (code == 0) {
         code = read_host(&ld);
     }
-    return code == 0 ? ha_vcluster_read(design, ld.release, err) : code;
+    code = code != 0 ? code : ha_vcluster_read(design, ld.release, err);
+    return code != 0 ? code : ha_control_plane_list(design, err);
 }
 
 int ha_design_load_values(const struct ha_design_request *request,

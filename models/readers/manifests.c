@@ -396,9 +396,9 @@ void ha_manifests_apply(const struct ha_layers *l, struct ha_design *design)
     struct ha_vcluster *vc = &design->vcluster;
 
     if (l->api != NULL) {
-        set_pods(&vc->cp, l->api, &design->arena);
-        set_pods(&vc->etcd, l->etcd, &design->arena);
-        set_pods(&vc->coredns, l->dns, &design->arena);
+        set_pods(vc->cp, l->api, &design->arena);
+        set_pods(vc->etcd, l->etcd, &design->arena);
+        set_pods(vc->coredns, l->dns, &design->arena);
         vc->has_syncer = false;
     }
 }

@@ -221,7 +221,7 @@ static void name_pods(const struct ha_vc_plan *plan, struct writer *w,
 {
     const bool has_etcd_pods = plan->n_members > 0 && !plan->store->is_in_replica;
     const uint32_t n_dns =
-        plan->n_dns > 0 ? plan->design->vcluster.coredns.replicas : 0;
+        plan->n_dns > 0 ? plan->design->vcluster.coredns->replicas : 0;
 
     parts->cp = add_kind(w, "API replica", plan->cp_first, plan->n_cp, plan->replicas);
     parts->etcd = add_kind(w, "etcd member", plan->member_first, plan->n_members,

@@ -15,17 +15,6 @@
 
 #include "models/scheduler/attempt.h"
 
-static const struct ha_workload *workload_of(const struct ha_vc_plan *plan,
-                                             const struct ha_kube_workload *load)
-{
-    const struct ha_vcluster *vc = &plan->design->vcluster;
-
-    if (load->first_pod == plan->kube.workload[0].first_pod) {
-        return &vc->cp;
-    }
-    return load->owner == &ha_vc_etcd_owner ? &vc->etcd : &vc->coredns;
-}
-
 static int refuse(struct sim_arena *arena, const struct ha_vc_plan *plan,
                   const struct ha_workload *w, const struct ha_sched_verdict *verdict,
                   struct sim_err *err)
@@ -78,7 +67,7 @@ int ha_vc_check_schedulable(struct sim_arena *arena, const struct ha_vc_plan *pl
             struct ha_sched_attempt attempt = ha_sched_try(sched, state, pod, false);
 
             if (attempt.node == HA_SCHED_NONE) {
-                return refuse(arena, plan, workload_of(plan, load), &attempt.verdict,
+                return refuse(arena, plan, plan->design->workload[w], &attempt.verdict,
                               err);
             }
             ha_sched_commit(sched, state, &attempt, 0);

@@ -208,10 +208,10 @@ const struct ha_service_rule ha_service_data = {data_is_there, blame_data};
 
 enum { ITSELF, API }; /* NEEDS in services.def */
 
-const struct ha_service ha_services[HA_N_VC_SERVICES] = {
+const struct ha_service_row ha_services[HA_N_VC_SERVICES] = {
 #define HA_SERVICE(id, name_, words, measure, needs, rule_, meaning)                   \
     {.name = (name_), .needs_api = (needs) == API, .rule = &ha_service_##rule_},
-#include "models/vcluster/services.def"
+#include "models/design/services.def"
 #undef HA_SERVICE
 };
 

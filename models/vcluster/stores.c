@@ -64,7 +64,7 @@ bool ha_store_is_usable(const struct ha_vc *v, uint32_t pod)
 uint32_t ha_store_members(const struct ha_vcluster *vcluster)
 {
     if (!vcluster->store->is_in_replica) {
-        return vcluster->etcd.replicas; /* 0 for an external store */
+        return vcluster->etcd->replicas; /* 0 for an external store */
     }
-    return vcluster->store->is_raft ? vcluster->cp.replicas : 1;
+    return vcluster->store->is_raft ? vcluster->cp->replicas : 1;
 }

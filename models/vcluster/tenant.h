@@ -44,12 +44,6 @@ enum ha_vc_purpose {
     HA_PURPOSE_VC_END
 };
 
-enum ha_vc_service {
-#define HA_SERVICE(id, ...) HA_SERVICE_##id,
-#include "models/vcluster/services.def"
-#undef HA_SERVICE
-    HA_N_VC_SERVICES
-};
 static_assert(HA_N_VC_SERVICES <= 8, "the services that are down are bits of one byte");
 
 /* Root causes after the failure modes: "other" for outages without a known cause, then
@@ -270,15 +264,15 @@ struct ha_service_rule {
 
 #define HA_SERVICE(id, name, words, measure, needs, rule, ...)                         \
     extern const struct ha_service_rule ha_service_##rule;
-#include "models/vcluster/services.def"
+#include "models/design/services.def"
 #undef HA_SERVICE
 
-struct ha_service {
+struct ha_service_row {
     const char *name;
     bool needs_api; /* down with the control plane, and with what that needs */
     const struct ha_service_rule *rule;
 };
-extern const struct ha_service ha_services[HA_N_VC_SERVICES];
+extern const struct ha_service_row ha_services[HA_N_VC_SERVICES];
 
 /* The services that are down, as bits. Fills bad[] with the failing share of each. */
 uint64_t ha_services_down(const struct ha_vc *v, double *bad);

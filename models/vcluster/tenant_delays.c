@@ -293,35 +293,9 @@ void ha_vc_dists_make(struct ha_vc_plan *plan, struct ha_builder *b)
 void ha_vc_fill_workload(struct ha_kube_workload_spec *spec,
                          const struct ha_design *design)
 {
-    const struct ha_vcluster *vc = &design->vcluster;
-
-    spec->kills_per_year = ha_vc_oom_kills_per_year(vc, spec->workload);
-    spec->pressure_p = ha_vc_pressure_p(design, spec->workload);
-    spec->preempted_share = ha_vc_preempted_share(design, spec->workload);
-    if (spec->workload == &vc->cp) {
-        /* SIGTERM runs the handlers and exits at once (pkg/util/osutil). */
-        spec->exit = sim_dist_uniform(0.05, 0.5);
-        spec->ready_gained = sim_dist_uniform(0.0, 2.0);
-        /* chart/templates/statefulset.yaml, when it renders a Deployment */
-        spec->max_surge = 1;
-        spec->max_unavailable = vc->cp.replicas > 1;
-        spec->has_certificates = true;
-        spec->store_part = vc->store->is_in_replica && vc->store->is_raft
-                               ? HA_STORE_PART_BESIDE
-                               : HA_STORE_PART_NONE;
-        spec->ready_lost =
-            sim_dist_uniform(vc->readiness_act_s, PROBE_STRETCH * vc->readiness_act_s);
-    } else if (spec->workload == &vc->etcd) {
-        spec->exit = sim_dist_uniform(1.0, 2.0);
-        spec->ready_gained = sim_dist_uniform(0.0, 10.0); /* startup probe's period */
-        spec->has_certificates = true;
-        spec->store_part = HA_STORE_PART_ALONE;
-    } else {
-        spec->exit = sim_dist_uniform(0.05, 0.5); /* no lameduck */
-        spec->ready_gained = sim_dist_uniform(0.0, 2.0);
-        spec->ready_lost = sim_dist_uniform(4.0, 7.0); /* 3 failures, every 2 s */
-        spec->max_unavailable = 1;                     /* pkg/coredns/template.go */
-    }
+    spec->kills_per_year = ha_oom_kills_per_year(spec->workload);
+    spec->pressure_p = ha_pressure_p(spec->workload);
+    spec->preempted_share = ha_preempted_share(design, spec->workload);
 }
 
 /* ---- slots and choices ---- */

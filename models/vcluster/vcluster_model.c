@@ -35,7 +35,7 @@
 
 static const char *const service_name[HA_N_VC_SERVICES] = {
 #define HA_SERVICE(id, name, ...) name,
-#include "models/vcluster/services.def"
+#include "models/design/services.def"
 #undef HA_SERVICE
 };
 
@@ -353,11 +353,10 @@ struct workloads {
     int cp, etcd, dns; /* index or -1 */
 };
 
-static int add_workload(struct workloads *w, enum ha_role role,
+static int add_workload(struct workloads *w, const struct ha_workload *workload,
                         const struct ha_kube_owner *owner,
                         const struct ha_design *design)
 {
-    const struct ha_workload *workload = ha_render_workload(design, role);
     struct ha_kube_workload_spec *spec;
 
     if (workload->replicas == 0) {
@@ -370,51 +369,23 @@ static int add_workload(struct workloads *w, enum ha_role role,
     return (int)w->n++;
 }
 
-static uint32_t n_pods_of(const struct workloads *w, int index)
-{
-    return index < 0 ? 0 : ha_kube_n_pods(&w->spec[index]);
-}
-
-/* Converts the needs of the quota from roles to workloads. */
-static uint32_t quotas_of(const struct ha_design *design, const struct workloads *w,
-                          struct ha_quota_limit *limit)
-{
-    const int index[3] = {w->cp, w->etcd, w->dns};
-    uint32_t n = ha_quota_limits(design, limit);
-
-    for (uint32_t q = 0; q < n; q++) {
-        struct ha_quota_limit role = limit[q];
-
-        for (int r = 0; r < 3; r++) {
-            if (index[r] >= 0) {
-                limit[q].need[index[r]] = role.need[r];
-            }
-        }
-    }
-    return n;
-}
-
 /* Does the API survive the loss of any one pod of the control plane or the store? */
 static bool survives_one_pod(const struct ha_vcluster *vc)
 {
     const uint32_t members = ha_store_members(vc);
 
-    return vc->cp.replicas > 1 && (members == 0 || members > 2);
+    return vc->cp->replicas > 1 && (members == 0 || members > 2);
 }
 
 static int plan_kube(struct ha_vc_plan *plan, struct workloads *w, struct ha_builder *b,
                      const struct ha_model_options *options, struct sim_err *err)
 {
     const struct ha_design *design = plan->design;
-    const struct ha_pdb *pdb = &design->vcluster.pdb;
-    const struct ha_budget_spec budget[] = {{pdb, 1u << HA_ROLE_CP},
-                                            {pdb, 1u << HA_ROLE_ETCD}};
     struct ha_kube_spec spec = {
         .catalog = &design->catalog,
         .workload = w->spec,
-        /* the chart of vCluster has no budget for etcd */
-        .n_pdbs = design->vcluster.is_standalone ? 2 : 1,
-        .pdb = budget,
+        .n_pdbs = design->n_budgets,
+        .pdb = design->budget,
         .fm_off = options->causes_off |
                   (survives_one_pod(&design->vcluster) ? HA_FM_BIT(BAD_ROLLOUT) : 0),
         .flat_backoff = options->flat_backoff,
@@ -425,11 +396,14 @@ static int plan_kube(struct ha_vc_plan *plan, struct workloads *w, struct ha_bui
     struct ha_rendered rendered;
     struct ha_quota_limit limit[HA_QUOTA_LIMITS];
 
-    w->cp = add_workload(w, HA_ROLE_CP, &ha_vc_cp_owner, design);
-    w->etcd = add_workload(w, HA_ROLE_ETCD, &ha_vc_etcd_owner, design);
-    w->dns = add_workload(w, HA_ROLE_COREDNS, &ha_vc_dns_owner, design);
-    const uint32_t n_pods[HA_N_ROLES] = {n_pods_of(w, w->cp), n_pods_of(w, w->etcd),
-                                         n_pods_of(w, w->dns)};
+    w->cp = add_workload(w, design->vcluster.cp, &ha_vc_cp_owner, design);
+    w->etcd = add_workload(w, design->vcluster.etcd, &ha_vc_etcd_owner, design);
+    w->dns = add_workload(w, design->vcluster.coredns, &ha_vc_dns_owner, design);
+    uint32_t n_pods[HA_MOST_WORKLOADS];
+
+    for (uint32_t i = 0; i < w->n; i++) {
+        n_pods[i] = ha_kube_n_pods(&w->spec[i]);
+    }
     if (!options->all_nodes && !options->exponential_delays) {
         design = ha_simulated_host(b->arena, design, n_pods);
     }
@@ -438,7 +412,7 @@ static int plan_kube(struct ha_vc_plan *plan, struct workloads *w, struct ha_bui
     spec.n_objects = rendered.n_objects;
     spec.object = rendered.object;
     spec.n_workloads = w->n;
-    spec.n_quotas = quotas_of(design, w, limit);
+    spec.n_quotas = ha_quota_limits(design, limit);
     spec.quota = limit;
     return ha_kube_plan_init(&plan->kube, b, &spec, err);
 }
@@ -451,9 +425,9 @@ static void plan_members(struct ha_vc_plan *plan, const struct workloads *w)
 
     plan->cp_first = load[w->cp].first_pod;
     plan->n_cp = load[w->cp].n_pods;
-    plan->replicas = vc->cp.replicas;
-    plan->has_lease = vc->cp.replicas > 1 && plan->has_leases && plan->has_syncer;
-    plan->cp_keeps_name = vc->cp.is_statefulset;
+    plan->replicas = vc->cp->replicas;
+    plan->has_lease = vc->cp->replicas > 1 && plan->has_leases && plan->has_syncer;
+    plan->cp_keeps_name = vc->cp->is_statefulset;
     if (members > 0) {
         plan->member_first =
             plan->store->is_in_replica ? plan->cp_first : load[w->etcd].first_pod;

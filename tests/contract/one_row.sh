@@ -25,7 +25,7 @@ cat >>models/design/params.def <<'ROW'
 HA_PARAM(SOLAR_STORM_RATE, "solar.storm.rate", "1/yr", "exponential", "a solar storm")
 HA_PARAM(SOLAR_STORM_DURATION, "solar.storm.duration", "h", "fixed", "how long it lasts")
 ROW
-cat >>models/vcluster/services.def <<'ROW'
+cat >>models/design/services.def <<'ROW'
 HA_SERVICE(LOOKUP, "lookup", "no lookups", TIME, API, dns, "names can be looked up")
 ROW
 cat >>models/design/stores.def <<'ROW'

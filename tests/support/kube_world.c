@@ -223,6 +223,8 @@ void kube_world_init(struct kube_world *w, const struct kube_setup *s)
     make_catalog(w, s);
     make_host(w, s);
     make_workload(w, s);
+    w->workload.selector = ha_yaml_at(w->workload.pod_template, "metadata.labels");
+    w->workload.service = w->workload.name;
     struct ha_kube_workload_spec load;
     ha_kube_workload_spec_init(&load, &w->workload, &w->catalog);
     load.owner = s->owner;
@@ -230,8 +232,10 @@ void kube_world_init(struct kube_world *w, const struct kube_setup *s)
     load.has_certificates = true;
     struct ha_budget_spec budget = {.pdb = &w->pdb, .workloads = 1};
     const struct ha_design design = {.host = w->host,
-                                     .vcluster = {.name = "member", .cp = w->workload}};
-    const uint32_t n_pods[HA_N_ROLES] = {ha_kube_n_pods(&load)};
+                                     .namespace_name = "test",
+                                     .n_workloads = 1,
+                                     .workload = {&w->workload}};
+    const uint32_t n_pods[] = {ha_kube_n_pods(&load)};
     struct ha_rendered rendered;
     ha_render(&w->arena, &design, n_pods, &rendered);
     const struct ha_kube_spec spec = {.host = &w->host,

@@ -99,8 +99,7 @@ static bool matches(const struct ha_yaml *selector, const struct ha_workload *w)
 
 bool ha_labels_is_unused(const struct ha_design *design, const struct ha_yaml *rule)
 {
-    const struct ha_vcluster *vc = &design->vcluster;
-    const struct ha_workload *const all[] = {&vc->cp, &vc->etcd, &vc->coredns};
+    const struct ha_workload *const *all = design->workload;
     const struct ha_yaml *selector = ha_yaml_get(rule, "labelSelector");
     bool is_used = false;
 
@@ -108,25 +107,21 @@ bool ha_labels_is_unused(const struct ha_design *design, const struct ha_yaml *r
         ha_yaml_get(selector, "matchExpressions") != NULL) {
         return false;
     }
-    for (size_t i = 0; i < 3 && !ha_yaml_is_null(selector); i++) {
-        is_used = is_used || (all[i]->replicas > 0 && matches(selector, all[i]));
+    for (size_t i = 0; i < design->n_workloads && !ha_yaml_is_null(selector); i++) {
+        is_used = is_used || matches(selector, all[i]);
     }
     return !is_used;
 }
 
 int ha_labels_check(const struct ha_design *design, struct sim_err *err)
 {
-    const struct ha_vcluster *vc = &design->vcluster;
-    const struct ha_workload *const all[] = {&vc->cp, &vc->etcd, &vc->coredns};
+    const struct ha_workload *const *all = design->workload;
     int code = 0;
 
-    for (size_t w = 0; w < 3; w++) {
+    for (size_t w = 0; w < design->n_workloads; w++) {
         const struct ha_yaml *spec = ha_yaml_get(all[w]->pod_template, "spec");
         const struct ha_yaml *spread = ha_yaml_get(spec, "topologySpreadConstraints");
 
-        if (all[w]->replicas == 0) {
-            continue;
-        }
         for (uint32_t i = 0;
              spread != NULL && spread->kind == HA_YAML_LIST && i < spread->n; i++) {
             ha_fault_note(&code, check_key(&design->host, spread->item[i], err), err);

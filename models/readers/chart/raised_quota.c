@@ -105,8 +105,8 @@ const char *ha_quota_raised_note(const struct ha_design *design,
             note = sim_arena_printf(arena,
                                     "the chart's default quota is too small for %u "
                                     "replica%s, and was raised:",
-                                    design->vcluster.cp.replicas,
-                                    design->vcluster.cp.replicas == 1 ? "" : "s");
+                                    design->vcluster.cp->replicas,
+                                    design->vcluster.cp->replicas == 1 ? "" : "s");
         }
         note = sim_arena_printf(arena, "%s --set '%s'", note, setting[i]);
     }

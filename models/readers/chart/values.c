@@ -234,7 +234,7 @@ static bool is_ordered(struct ha_reader *r, const struct ha_yaml *values,
 static int read_control_plane(struct values_reader *r)
 {
     struct ha_vcluster *vc = &r->design->vcluster;
-    struct ha_workload *out = &vc->cp;
+    struct ha_workload *out = vc->cp;
 
     out->name = vc->name;
     out->id = "vcluster";
@@ -253,7 +253,7 @@ static int read_control_plane(struct values_reader *r)
 static int read_etcd(struct values_reader *r)
 {
     struct ha_vcluster *vc = &r->design->vcluster;
-    struct ha_workload *out = &vc->etcd;
+    struct ha_workload *out = vc->etcd;
     const char *claim = ETCD_SET ".persistence.volumeClaim.enabled";
 
     out->name = sim_arena_printf(r->in.arena, "%s-etcd", vc->name);
@@ -279,14 +279,14 @@ static void read_coredns(struct values_reader *r)
     struct ha_vcluster *vc = &r->design->vcluster;
     bool is_on = ha_read_bool(&r->in, coredns, "enabled", false);
 
-    vc->coredns.name = "coredns";
+    vc->coredns->name = "coredns";
     vc->coredns_is_embedded = is_on && ha_read_bool(&r->in, coredns, "embedded", false);
     if (!is_on || vc->coredns_is_embedded) {
         return;
     }
-    read_replicas(r, "controlPlane.coredns.deployment.replicas", &vc->coredns);
-    vc->coredns.grace_s = 30;
-    vc->coredns.pod_template = ha_template_coredns(&r->in, r->values);
+    read_replicas(r, "controlPlane.coredns.deployment.replicas", vc->coredns);
+    vc->coredns->grace_s = 30;
+    vc->coredns->pod_template = ha_template_coredns(&r->in, r->values);
 }
 
 /* ---- policies ---- */
@@ -303,7 +303,7 @@ static void read_pdb(struct values_reader *r)
 {
     const struct ha_yaml *node =
         ha_yaml_at(r->values, "controlPlane.advanced.podDisruptionBudget");
-    struct ha_pdb *pdb = &r->design->vcluster.pdb;
+    struct ha_pdb *pdb = r->design->vcluster.pdb;
 
     pdb->is_enabled = ha_read_bool(&r->in, node, "enabled", false);
     pdb->min_available = pdb_value(node, "minAvailable");
@@ -363,6 +363,7 @@ int ha_vcluster_read(struct ha_design *design, const char *name, struct sim_err 
     struct ha_vcluster *vc = &design->vcluster;
     int code;
 
+    ha_control_plane_begin(design);
     vc->name = name;
     vc->has_syncer = true;
     vc->store = ha_values_store(&r.in, r.values);

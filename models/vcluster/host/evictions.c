@@ -37,7 +37,7 @@ static bool has_priority(const struct ha_workload *load)
     return load->node != NULL || ha_yaml_text(name, "")[0] != '\0';
 }
 
-double ha_vc_pressure_p(const struct ha_design *design, const struct ha_workload *load)
+double ha_pressure_p(const struct ha_workload *load)
 {
     const struct ha_yaml *spec = ha_yaml_get(load->pod_template, "spec");
     const int64_t request = ha_pod_request(spec, "memory", 0);
@@ -47,11 +47,11 @@ double ha_vc_pressure_p(const struct ha_design *design, const struct ha_workload
     if (has_priority(load) || is_guaranteed) {
         return 0;
     }
-    return CANDIDATE_P * ha_vc_memory_above(&design->vcluster, load, request);
+    return CANDIDATE_P * ha_memory_above(load, request);
 }
 
-double ha_vc_preempted_share(const struct ha_design *design,
-                             const struct ha_workload *load)
+double ha_preempted_share(const struct ha_design *design,
+                          const struct ha_workload *load)
 {
     return has_priority(load) ? 0 : ha_sched_share_full(ha_host_usage(&design->host));
 }

@@ -6,10 +6,10 @@
 #include "models/design/design.h"
 
 /* Probability that a pod of this workload is evicted when its node lacks memory. */
-double ha_vc_pressure_p(const struct ha_design *design, const struct ha_workload *load);
+double ha_pressure_p(const struct ha_workload *load);
 
 /* Share of time in which pods of other tenants can preempt it. */
-double ha_vc_preempted_share(const struct ha_design *design,
-                             const struct ha_workload *load);
+double ha_preempted_share(const struct ha_design *design,
+                          const struct ha_workload *load);
 
 #endif

@@ -4,14 +4,14 @@
  * these are often nodes of one pool, and some of them are always idle, so that the
  * scheduler never turns to the other pools of the zone.
  *
- * The scheduler places the first pod of each role on the empty host. In each zone, the
- * groups with the best score share the pods of the role. Where a small group is among
- * the best, pods may need every group of the zone, and each counts as if it got all of
- * them.
+ * The scheduler places the first pod of each workload on the empty host. In each zone,
+ * the groups with the best score share the pods of the workload. Where a small group is
+ * among the best, pods may need every group of the zone, and each counts as if it got
+ * all of them.
  */
 #include "models/vcluster/host/group_pods.h"
 
-/* What is known of a group while the pods of one role are handed out. */
+/* What is known of a group while the pods of one workload are handed out. */
 struct standing {
     uint32_t zone;
     bool is_best;
@@ -49,9 +49,9 @@ static uint32_t find_best(const struct ha_host *host, const struct ha_sched_verd
     return is_small ? 1 : n_best;
 }
 
-/* Hands out the pods of one role. */
-static void add_role(const struct ha_host *host, const struct ha_sched_verdict *v,
-                     uint32_t n_pods, struct standing *of, double *pods)
+/* Hands out the pods of one workload. */
+static void add_workload(const struct ha_host *host, const struct ha_sched_verdict *v,
+                         uint32_t n_pods, struct standing *of, double *pods)
 {
     const double share = n_pods / (host->n_zones > 2 ? host->n_zones - 1.0 : 1.0);
 
@@ -85,8 +85,8 @@ static const struct ha_sched_verdict *place(const struct ha_sched *sched, void *
 }
 
 bool ha_group_pods(const struct ha_host *host, const struct ha_sched *sched,
-                   const struct ha_rendered *rendered,
-                   const uint32_t n_pods[HA_N_ROLES], double *pods)
+                   const struct ha_rendered *rendered, const uint32_t *n_pods,
+                   double *pods)
 {
     struct sim_arena scratch;
     bool all_fit = true;
@@ -101,14 +101,11 @@ bool ha_group_pods(const struct ha_host *host, const struct ha_sched *sched,
         /* Pods prefer the emptiest node of a group. */
         ha_sched_take_as_emptiest(sched, state, n);
     }
-    for (int role = 0; role < HA_N_ROLES; role++) {
-        if (rendered->count[role] > 0) {
-            const struct ha_sched_verdict *v =
-                place(sched, state, rendered->first[role]);
+    for (uint32_t w = 0; w < HA_MOST_WORKLOADS && rendered->count[w] > 0; w++) {
+        const struct ha_sched_verdict *v = place(sched, state, rendered->first[w]);
 
-            all_fit = all_fit && v->n_feasible > 0;
-            add_role(host, v, n_pods[role], of, pods);
-        }
+        all_fit = all_fit && v->n_feasible > 0;
+        add_workload(host, v, n_pods[w], of, pods);
     }
     sim_arena_clear(&scratch);
     return all_fit;

@@ -11,12 +11,13 @@
 
 /*
  * Fills pods[group]: the pods that each group gets while one zone is out, on average
- * and when n_pods[role] pods of each role exist; 0 if it never gets one. `sched` was
+ * and when n_pods[w] pods of workload w exist; 0 if it never gets one. `sched` was
  * compiled from the nodes of the host, in their order, and the pods in `rendered`.
- * Every node belongs to a group. Returns false if the pods of some role fit nowhere.
+ * Every node belongs to a group. Returns false if the pods of some workload fit
+ * nowhere.
  */
 bool ha_group_pods(const struct ha_host *host, const struct ha_sched *sched,
-                   const struct ha_rendered *rendered,
-                   const uint32_t n_pods[HA_N_ROLES], double *pods);
+                   const struct ha_rendered *rendered, const uint32_t *n_pods,
+                   double *pods);
 
 #endif

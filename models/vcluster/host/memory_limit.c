@@ -26,39 +26,24 @@
 #include "models/design/pod_resources.h"
 
 #define MEBI          1048576.0
-#define SERVER_MIB    400.0
-#define MEMBER_MIB    100.0
-#define DNS_MIB       52.0
-#define SIGMA         0.4
-#define DNS_SIGMA     0.2
 #define HOURS_A_YEAR  8766.0
 #define MOST_INCLUDED 0.5
 
-static double median_mib(const struct ha_vcluster *vc, const struct ha_workload *load)
+double ha_memory_above(const struct ha_workload *load, int64_t bytes)
 {
-    const bool has_member = vc->store->is_in_replica && vc->store->is_raft;
+    if (bytes <= 0 || !(load->memory_mib > 0)) {
+        return bytes <= 0; /* a pod whose use is unknown stays below what it states */
+    }
+    const double ratio = (double)bytes / MEBI / load->memory_mib;
 
-    return load == &vc->etcd      ? MEMBER_MIB
-           : load == &vc->coredns ? DNS_MIB
-                                  : SERVER_MIB + (has_member ? MEMBER_MIB : 0);
+    return erfc(log(ratio) / load->memory_sigma / sqrt(2)) / 2;
 }
 
-double ha_vc_memory_above(const struct ha_vcluster *vc, const struct ha_workload *load,
-                          int64_t bytes)
-{
-    const double sigma = load == &vc->coredns ? DNS_SIGMA : SIGMA;
-    const double ratio = (double)bytes / MEBI / median_mib(vc, load);
-
-    return bytes > 0 ? erfc(log(ratio) / sigma / sqrt(2)) / 2 : 1;
-}
-
-double ha_vc_oom_kills_per_year(const struct ha_vcluster *vc,
-                                const struct ha_workload *load)
+double ha_oom_kills_per_year(const struct ha_workload *load)
 {
     const struct ha_yaml *spec = ha_yaml_get(load->pod_template, "spec");
     const int64_t limit = ha_pod_limit(spec, "memory");
-    const double kills =
-        limit > 0 ? HOURS_A_YEAR * ha_vc_memory_above(vc, load, limit) : 0;
+    const double kills = limit > 0 ? HOURS_A_YEAR * ha_memory_above(load, limit) : 0;
 
     return kills > MOST_INCLUDED ? kills : 0;
 }

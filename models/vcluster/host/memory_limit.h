@@ -6,11 +6,9 @@
 #include "models/design/design.h"
 
 /* Share of the hours in which the peak of a pod of this workload is above `bytes`. */
-double ha_vc_memory_above(const struct ha_vcluster *vc, const struct ha_workload *load,
-                          int64_t bytes);
+double ha_memory_above(const struct ha_workload *load, int64_t bytes);
 
 /* OOM kills of each pod that pod.crash.rate and etcd.crash.rate do not include. */
-double ha_vc_oom_kills_per_year(const struct ha_vcluster *vc,
-                                const struct ha_workload *load);
+double ha_oom_kills_per_year(const struct ha_workload *load);
 
 #endif

@@ -46,10 +46,8 @@ static bool may_count(const struct ha_design *design)
     const bool ages =
         ha_catalog_rate_per_year(&design->catalog, HA_PARAM_NODE_HW_PERM_RATE) > 0;
 
-    for (int role = 0; role < HA_N_ROLES; role++) {
-        const struct ha_workload *w = ha_render_workload(design, (enum ha_role)role);
-
-        if (w->replicas > 0 && has_local_volume(&design->host, w)) {
+    for (uint32_t w = 0; w < design->n_workloads; w++) {
+        if (has_local_volume(&design->host, design->workload[w])) {
             return false;
         }
     }
@@ -96,9 +94,8 @@ static const uint32_t *take_sample(struct sim_arena *arena, struct ha_design *de
     bool was_named = false;
 
     ha_intern_init(&words, arena);
-    for (int role = 0; role < HA_N_ROLES; role++) {
-        collect_words(&words,
-                      ha_render_workload(design, (enum ha_role)role)->pod_template);
+    for (uint32_t w = 0; w < design->n_workloads; w++) {
+        collect_words(&words, design->workload[w]->pod_template);
     }
     for (uint32_t i = 0; i < all.n_classes; i++) {
         collect_words(&words, all.storage_class[i].object);
@@ -106,7 +103,7 @@ static const uint32_t *take_sample(struct sim_arena *arena, struct ha_design *de
     host->node = sim_arena_calloc(arena, all.n_nodes, sizeof(*host->node));
     host->n_nodes = 0;
     for (uint32_t n = 0; n < all.n_nodes; n++) {
-        const bool is_named = design->vcluster.is_standalone /* static pods */ ||
+        const bool is_named = design->workload[0]->node != NULL /* static pods */ ||
                               ha_intern_find_text(&words, all.node[n].name) >= 0;
 
         if (is_named || was_named || !ha_host_repeats_node(&all, n)) {
@@ -270,10 +267,13 @@ static void leave_out(struct sim_arena *arena, struct ha_host *host, uint32_t n_
 
 const struct ha_design *ha_simulated_host(struct sim_arena *arena,
                                           const struct ha_design *design,
-                                          const uint32_t n_pods[HA_N_ROLES])
+                                          const uint32_t *n_pods)
 {
-    const uint32_t n =
-        n_pods[HA_ROLE_CP] + n_pods[HA_ROLE_ETCD] + n_pods[HA_ROLE_COREDNS];
+    uint32_t n = 0;
+
+    for (uint32_t w = 0; w < design->n_workloads; w++) {
+        n += n_pods[w];
+    }
     const bool is_small =
         design->host.n_nodes < HA_LARGE_GROUP && !has_many(&design->host, n);
 

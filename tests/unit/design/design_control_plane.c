@@ -53,7 +53,7 @@ Test(design_control_plane, nodes_go_round_the_zones, .fini = done)
     cr_assert_eq(d->host.n_nodes, 5);
     for (uint32_t i = 0; i < 5; i++) {
         cr_assert_str_eq(d->host.node[i].name, names[i]);
-        cr_assert_str_eq(d->vcluster.etcd.node[i], names[i]);
+        cr_assert_str_eq(d->vcluster.etcd->node[i], names[i]);
     }
     cr_assert_eq(d->vcluster.store, &ha_stores[HA_STORE_ETCD_STACKED]);
     cr_assert_eq(d->host.storage_class[0].provisioner, HA_STORAGE_LOCAL);
@@ -62,7 +62,7 @@ Test(design_control_plane, nodes_go_round_the_zones, .fini = done)
 
 Test(design_control_plane, replicas_of_the_command_line_are_nodes, .fini = done)
 {
-    cr_assert_eq(load(HEAD "nodes: 3\n", 7)->vcluster.etcd.replicas, 7);
+    cr_assert_eq(load(HEAD "nodes: 3\n", 7)->vcluster.etcd->replicas, 7);
 }
 
 Test(design_control_plane, external_etcd_has_its_own_nodes, .fini = done)
@@ -71,8 +71,8 @@ Test(design_control_plane, external_etcd_has_its_own_nodes, .fini = done)
         load(HEAD "nodes: 2\netcd: {placement: external, members: 5}\n", 0);
 
     cr_assert_eq(d->host.n_nodes, 7);
-    cr_assert_eq(d->vcluster.cp.replicas, 2);
-    cr_assert_str_eq(d->vcluster.etcd.node[0], "a-etcd1");
+    cr_assert_eq(d->vcluster.cp->replicas, 2);
+    cr_assert_str_eq(d->vcluster.etcd->node[0], "a-etcd1");
 }
 
 Test(design_control_plane, k3s_is_one_process, .fini = done)
@@ -80,7 +80,7 @@ Test(design_control_plane, k3s_is_one_process, .fini = done)
     const struct ha_design *d = load(HEAD "distribution: k3s\nnodes: 3\n", 0);
 
     cr_assert_eq(d->vcluster.store, &ha_stores[HA_STORE_ETCD_EMBEDDED]);
-    cr_assert_eq(d->vcluster.etcd.replicas, 0);
+    cr_assert_eq(d->vcluster.etcd->replicas, 0);
     done();
     d = load(HEAD "distribution: k3s\nnodes: 1\n", 0);
     cr_assert_eq(d->vcluster.store, &ha_stores[HA_STORE_SQLITE]);
@@ -123,8 +123,8 @@ Test(design_control_plane, standalone_values_become_one, .fini = done)
     const struct ha_design *d = load(embedded, 3);
 
     cr_assert(d->vcluster.is_standalone);
-    cr_assert_eq(d->vcluster.cp.replicas, 3);
-    cr_assert_str_eq(d->vcluster.cp.name, "vcluster");
+    cr_assert_eq(d->vcluster.cp->replicas, 3);
+    cr_assert_str_eq(d->vcluster.cp->name, "vcluster");
 }
 
 Test(design_control_plane, faults_have_a_place_and_a_cure, .fini = done)

@@ -90,7 +90,7 @@ Test(design_disks, each_type_has_its_price, .fini = done)
 {
     const struct ha_design *design =
         load("provisioner: ebs.csi.aws.com, parameters: {type: io2}", NULL);
-    const double gb = (double)design->vcluster.cp.volume_bytes / 1e9;
+    const double gb = (double)design->vcluster.cp->volume_bytes / 1e9;
 
     cr_assert_float_eq(ha_cost_of(design).volumes, 3 * gb * 0.125, 1e-9);
 }

@@ -72,23 +72,23 @@ Test(design_load, the_guide_is_typed_as_the_chart_renders_it, .fini = done)
 
     cr_assert_eq(vc->store, &ha_stores[HA_STORE_ETCD_DEPLOYED]);
     cr_assert_str_eq(vc->name, "guide-complete");
-    cr_assert_eq(vc->cp.replicas, 3);
-    cr_assert(vc->cp.is_statefulset); /* volumeClaim.enabled: true */
-    cr_assert(vc->cp.has_volume);
-    cr_assert_str_eq(vc->cp.storage_class, "gp3");
-    cr_assert_eq(vc->cp.volume_bytes, (int64_t)10 << 30);
-    cr_assert_eq(vc->cp.grace_s, 15);
-    cr_assert_str_eq(vc->cp.place.file, GUIDE);
-    cr_assert_gt(vc->cp.place.line, 20);
-    cr_assert_eq(vc->etcd.replicas, 3);
-    cr_assert(vc->etcd.is_statefulset);
-    cr_assert_str_eq(vc->etcd.name, "guide-complete-etcd");
-    cr_assert_eq(vc->etcd.grace_s, 10);
-    cr_assert_eq(vc->coredns.replicas, 2);
-    cr_assert_not(vc->coredns.is_statefulset);
-    cr_assert(vc->pdb.is_enabled);
-    cr_assert_null(vc->pdb.min_available);
-    cr_assert_null(vc->pdb.max_unavailable);
+    cr_assert_eq(vc->cp->replicas, 3);
+    cr_assert(vc->cp->is_statefulset); /* volumeClaim.enabled: true */
+    cr_assert(vc->cp->has_volume);
+    cr_assert_str_eq(vc->cp->storage_class, "gp3");
+    cr_assert_eq(vc->cp->volume_bytes, (int64_t)10 << 30);
+    cr_assert_eq(vc->cp->grace_s, 15);
+    cr_assert_str_eq(vc->cp->place.file, GUIDE);
+    cr_assert_gt(vc->cp->place.line, 20);
+    cr_assert_eq(vc->etcd->replicas, 3);
+    cr_assert(vc->etcd->is_statefulset);
+    cr_assert_str_eq(vc->etcd->name, "guide-complete-etcd");
+    cr_assert_eq(vc->etcd->grace_s, 10);
+    cr_assert_eq(vc->coredns->replicas, 2);
+    cr_assert_not(vc->coredns->is_statefulset);
+    cr_assert(vc->pdb->is_enabled);
+    cr_assert_null(vc->pdb->min_available);
+    cr_assert_null(vc->pdb->max_unavailable);
     cr_assert_eq(vc->lease.duration_s, 60);
     cr_assert_eq(vc->lease.retry_period_s, 15);
     cr_assert_eq(vc->readiness_act_s, 120);
@@ -104,9 +104,9 @@ Test(design_load, the_corrected_guide_is_a_deployment, .fini = done)
     const struct ha_vcluster *vc =
         &load("configs/designs/guide-corrected.yaml", NULL)->vcluster;
 
-    cr_assert_not(vc->cp.is_statefulset);
-    cr_assert_not(vc->cp.has_volume);
-    cr_assert_str_eq(vc->pdb.max_unavailable, "1");
+    cr_assert_not(vc->cp->is_statefulset);
+    cr_assert_not(vc->cp->has_volume);
+    cr_assert_str_eq(vc->pdb->max_unavailable, "1");
 }
 
 /* chart/templates/_persistence.tpl, confirmed by chart/tests/statefulset_test.yaml. */
@@ -135,9 +135,9 @@ Test(design_load, kind_of_control_plane_follows_store_and_claim, .fini = done)
                  row[i].claim);
         load_set("configs/designs/single-replica.yaml", claim,
                  row[i].store[0] != '\0' ? store : NULL);
-        cr_assert_eq(design_test.design.vcluster.cp.is_statefulset,
+        cr_assert_eq(design_test.design.vcluster.cp->is_statefulset,
                      row[i].is_statefulset, "row %zu", i);
-        cr_assert_eq(design_test.design.vcluster.cp.has_volume, row[i].has_volume,
+        cr_assert_eq(design_test.design.vcluster.cp->has_volume, row[i].has_volume,
                      "row %zu", i);
         done();
     }
@@ -146,7 +146,7 @@ Test(design_load, kind_of_control_plane_follows_store_and_claim, .fini = done)
 Test(design_load, pod_templates_carry_labels_and_scheduling, .fini = done)
 {
     const struct ha_vcluster *vc = &load(GUIDE, NULL)->vcluster;
-    const struct ha_yaml *cp = vc->cp.pod_template;
+    const struct ha_yaml *cp = vc->cp->pod_template;
     const struct ha_yaml *list =
         ha_yaml_at(cp, "spec.affinity.podAntiAffinity."
                        "requiredDuringSchedulingIgnoredDuringExecution");
@@ -158,7 +158,7 @@ Test(design_load, pod_templates_carry_labels_and_scheduling, .fini = done)
     cr_assert_str_eq(text(list->item[0], "resources.requests.cpu"), "500m");
     cr_assert_str_eq(text(list->item[0], "resources.requests.ephemeral-storage"),
                      "1Gi");
-    list = ha_yaml_at(vc->coredns.pod_template, "spec.topologySpreadConstraints");
+    list = ha_yaml_at(vc->coredns->pod_template, "spec.topologySpreadConstraints");
     cr_assert_str_eq(text(list->item[0], "whenUnsatisfiable"), "DoNotSchedule");
 }
 
@@ -168,7 +168,7 @@ Test(design_load, etcd_has_an_anti_affinity_by_default, .fini = done)
 
     load_set("configs/designs/single-replica.yaml",
              "controlPlane.backingStore.etcd.deploy.enabled=true", NULL);
-    list = ha_yaml_at(design_test.design.vcluster.etcd.pod_template,
+    list = ha_yaml_at(design_test.design.vcluster.etcd->pod_template,
                       "spec.affinity.podAntiAffinity."
                       "preferredDuringSchedulingIgnoredDuringExecution");
     cr_assert_eq(list->n, 2);
@@ -177,7 +177,7 @@ Test(design_load, etcd_has_an_anti_affinity_by_default, .fini = done)
                      "topology.kubernetes.io/zone");
     done();
     load(GUIDE, NULL);
-    list = ha_yaml_at(design_test.design.vcluster.etcd.pod_template,
+    list = ha_yaml_at(design_test.design.vcluster.etcd->pod_template,
                       "spec.affinity.podAntiAffinity."
                       "preferredDuringSchedulingIgnoredDuringExecution");
     cr_assert_null(list);
@@ -241,7 +241,7 @@ Test(design_load, a_design_holds_values_host_and_overrides, .fini = done)
 
     cr_assert_str_eq(design->name, "My Shop_2");
     cr_assert_str_eq(design->vcluster.name, "my-shop-2");
-    cr_assert_eq(design->vcluster.coredns.replicas, 0);
+    cr_assert_eq(design->vcluster.coredns->replicas, 0);
     cr_assert_eq(design->host.n_zones, 2);
     cr_assert_eq(design->host.n_nodes, 6);
     cr_assert_str_eq(design->catalog.name, "gcp");
@@ -316,7 +316,7 @@ Test(design_load, without_a_host_file_any_storage_class_is_a_zonal_ssd, .fini = 
 
     cr_assert_eq(design_test_load(files, 1, NULL, 0, 0), 0, "%s",
                  design_test.err.message);
-    cr_assert_str_eq(design_test.design.vcluster.etcd.storage_class, "fast-ssd");
+    cr_assert_str_eq(design_test.design.vcluster.etcd->storage_class, "fast-ssd");
     cr_assert_eq(host->n_classes, 2, "both claims name one class");
     cr_assert_str_eq(host->storage_class[1].name, "fast-ssd");
     cr_assert_eq(host->storage_class[1].provisioner, HA_STORAGE_EBS);
@@ -555,7 +555,7 @@ Test(design_load, set_null_deletes_a_key_or_an_item, .fini = done)
 
     cr_assert_null(ha_yaml_at(
         design->values, "controlPlane.statefulSet.resources.limits.ephemeral-storage"));
-    cr_assert_null(ha_yaml_at(design->vcluster.etcd.pod_template,
+    cr_assert_null(ha_yaml_at(design->vcluster.etcd->pod_template,
                               "spec.topologySpreadConstraints"));
 }
 
@@ -565,12 +565,12 @@ Test(design_load, replicas_reach_control_plane_and_members, .fini = done)
     const char *external = "configs/designs/external-etcd.yaml";
 
     cr_assert_eq(design_test_load(&guide, 1, NULL, 0, 7), 0);
-    cr_assert_eq(design_test.design.vcluster.cp.replicas, 7);
-    cr_assert_eq(design_test.design.vcluster.etcd.replicas, 7);
-    cr_assert_str_eq(design_test.design.vcluster.cp.place.file, "--replicas 7");
+    cr_assert_eq(design_test.design.vcluster.cp->replicas, 7);
+    cr_assert_eq(design_test.design.vcluster.etcd->replicas, 7);
+    cr_assert_str_eq(design_test.design.vcluster.cp->place.file, "--replicas 7");
     done();
     cr_assert_eq(design_test_load(&external, 1, NULL, 0, 5), 0);
-    cr_assert_eq(design_test.design.vcluster.cp.replicas, 5);
+    cr_assert_eq(design_test.design.vcluster.cp->replicas, 5);
     cr_assert_eq(design_test.design.vcluster.external_etcd_members, 3);
 }
 

@@ -55,7 +55,7 @@ Test(design_manifests, the_chart_carries_its_values, .fini = done)
 {
     cr_assert_eq(try(CHART API, NULL), 0, "%s", design_test.err.message);
     cr_assert(design_test.design.vcluster.has_syncer);
-    cr_assert_eq(design_test.design.vcluster.cp.replicas, 3);
+    cr_assert_eq(design_test.design.vcluster.cp->replicas, 3);
     cr_assert_str_eq(design_test.design.vcluster.name, "prod");
 }
 
@@ -65,15 +65,15 @@ Test(design_manifests, images_say_what_a_workload_runs, .fini = done)
 
     cr_assert_eq(try(API ETCD BUDGET, NULL), 0, "%s", design_test.err.message);
     cr_assert_not(vc->has_syncer);
-    cr_assert_not(vc->cp.is_statefulset);
-    cr_assert_eq(vc->cp.replicas, 3);
-    cr_assert_str_eq(vc->cp.name, "api");
+    cr_assert_not(vc->cp->is_statefulset);
+    cr_assert_eq(vc->cp->replicas, 3);
+    cr_assert_str_eq(vc->cp->name, "api");
     cr_assert_eq(vc->store, &ha_stores[HA_STORE_ETCD_DEPLOYED]);
-    cr_assert_eq(vc->etcd.replicas, 5);
-    cr_assert_eq(vc->etcd.volume_bytes, (int64_t)9 << 30);
-    cr_assert_str_eq(vc->pdb.min_available, "2");
+    cr_assert_eq(vc->etcd->replicas, 5);
+    cr_assert_eq(vc->etcd->volume_bytes, (int64_t)9 << 30);
+    cr_assert_str_eq(vc->pdb->min_available, "2");
     cr_assert_str_eq(
-        ha_yaml_text(ha_yaml_at(vc->cp.pod_template, "metadata.labels.tier"), ""),
+        ha_yaml_text(ha_yaml_at(vc->cp->pod_template, "metadata.labels.tier"), ""),
         "api");
 }
 

@@ -21,9 +21,8 @@ static struct shares shares_with(const char *first, const char *second,
     struct test_design t;
 
     test_design_load(&t, "configs/designs/embedded-etcd.yaml", NULL, set, NULL);
-    const struct shares shares = {
-        ha_vc_pressure_p(&t.design, &t.design.vcluster.cp),
-        ha_vc_preempted_share(&t.design, &t.design.vcluster.cp)};
+    const struct shares shares = {ha_pressure_p(t.design.vcluster.cp),
+                                  ha_preempted_share(&t.design, t.design.vcluster.cp)};
     test_design_release(&t);
     return shares;
 }

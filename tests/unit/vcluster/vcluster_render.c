@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/objects/render.h"
+#include "models/readers/control_plane_parts.h"
 
 static const char values_text[] = "policies:\n"
                                   "  limitRange:\n"
@@ -32,20 +33,25 @@ static const struct ha_yaml *tree(struct sim_arena *arena, const char *text)
 static void make_design(struct sim_arena *arena, struct ha_design *design)
 {
     memset(design, 0, sizeof(*design));
+    sim_arena_init(&design->arena);
     design->values = tree(arena, values_text);
     design->vcluster.name = "prod";
-    design->vcluster.cp = (struct ha_workload){.name = "prod",
-                                               .replicas = 3,
-                                               .is_statefulset = true,
-                                               .pod_template = tree(arena, cp_text),
-                                               .has_volume = true,
-                                               .storage_class = "gp3",
-                                               .volume_bytes = 5368709120};
-    design->vcluster.coredns = (struct ha_workload){
+    design->vcluster.has_syncer = true;
+    design->vcluster.store = &ha_stores[HA_STORE_ETCD_EMBEDDED];
+    ha_control_plane_begin(design);
+    *design->vcluster.cp = (struct ha_workload){.name = "prod",
+                                                .replicas = 3,
+                                                .is_statefulset = true,
+                                                .pod_template = tree(arena, cp_text),
+                                                .has_volume = true,
+                                                .storage_class = "gp3",
+                                                .volume_bytes = 5368709120};
+    *design->vcluster.coredns = (struct ha_workload){
         .name = "coredns", .replicas = 2, .pod_template = tree(arena, dns_text)};
-    design->vcluster.etcd.name = "prod-etcd";
+    design->vcluster.etcd->name = "prod-etcd";
     design->vcluster.has_limit_range = true;
-    design->vcluster.pdb.is_enabled = true;
+    design->vcluster.pdb->is_enabled = true;
+    cr_assert_eq(ha_control_plane_list(design, NULL), 0);
 }
 
 static const char *text_at(const struct ha_yaml *node, const char *path)
@@ -64,8 +70,8 @@ Test(vcluster_render, statefulset_pods_have_names_claims_and_owners)
     make_design(&arena, &design);
     ha_render(&arena, &design, NULL, &out);
     cr_assert_eq(out.n_pods, 5);
-    cr_assert_eq(out.first[HA_ROLE_COREDNS], 3);
-    cr_assert_eq(out.count[HA_ROLE_ETCD], 0);
+    cr_assert_eq(out.first[design.vcluster.coredns->index], 3);
+    cr_assert_eq(design.n_workloads, 2);
     cr_assert_str_eq(out.pod[2].name, "prod-2");
     cr_assert_str_eq(text_at(out.pod[2].claim, "metadata.name"), "data-prod-2");
     cr_assert_str_eq(text_at(out.pod[2].claim, "spec.resources.requests.storage"),
@@ -80,6 +86,7 @@ Test(vcluster_render, statefulset_pods_have_names_claims_and_owners)
         "StatefulSet");
     cr_assert_null(out.pod[3].claim);
     cr_assert_str_eq(out.pod[4].name, "coredns-1");
+    ha_design_release(&design);
     sim_arena_clear(&arena);
 }
 
@@ -101,6 +108,7 @@ Test(vcluster_render, admission_adds_only_what_is_missing)
     cr_assert_eq(ha_yaml_at(out.pod[3].object, "spec.tolerations")->n, 2);
     cr_assert_str_eq(text_at(out.pod[0].object, "spec.priority"), "1000000");
     cr_assert_str_eq(text_at(out.pod[3].object, "spec.priority"), "0");
+    ha_design_release(&design);
     sim_arena_clear(&arena);
 }
 
@@ -135,5 +143,6 @@ Test(vcluster_render, objects_come_in_apply_order)
     cr_assert_null(ha_yaml_at(out.object[6], "spec.minAvailable"));
     cr_assert_str_eq(text_at(out.object[6], "spec.selector.matchLabels.app"),
                      "vcluster");
+    ha_design_release(&design);
     sim_arena_clear(&arena);
 }

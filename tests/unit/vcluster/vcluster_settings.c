@@ -71,8 +71,8 @@ Test(vcluster_settings, the_default_memory_limit_kills_nobody)
 
     test_design_load(&design, "configs/designs/embedded-etcd.yaml", NULL, NULL, NULL);
     const struct ha_vcluster *vc = &design.design.vcluster;
-    cr_assert(fpclassify(ha_vc_oom_kills_per_year(vc, &vc->cp)) == FP_ZERO);
-    cr_assert(fpclassify(ha_vc_oom_kills_per_year(vc, &vc->coredns)) == FP_ZERO);
+    cr_assert(fpclassify(ha_oom_kills_per_year(vc->cp)) == FP_ZERO);
+    cr_assert(fpclassify(ha_oom_kills_per_year(vc->coredns)) == FP_ZERO);
     test_design_release(&design);
 }
 
@@ -145,6 +145,6 @@ Test(vcluster_settings, a_low_memory_limit_kills_etcd)
 
     test_design_load(&t, "configs/designs/guide-corrected.yaml", NULL, low, NULL);
     const struct ha_vcluster *vc = &t.design.vcluster;
-    cr_assert_float_eq(ha_vc_oom_kills_per_year(vc, &vc->etcd), 82, 1);
+    cr_assert_float_eq(ha_oom_kills_per_year(vc->etcd), 82, 1);
     test_design_release(&t);
 }

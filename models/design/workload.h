@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * What a design runs, and what it promises. Readers fill four lists:
+ *
+ *   workload   equal pods of one StatefulSet or Deployment
+ *   program    what runs in each pod of a workload. Its behaviour says what these
+ *              processes do together (models/workloads/behaviours.def). Most workloads
+ *              have one; a vCluster pod runs an API server, a syncer and maybe etcd
+ *   budget     a PodDisruptionBudget, and the workloads that it covers
+ *   service    what is measured: a gate over programs, other services and outside
+ *              systems
+ */
+#ifndef HA_WORKLOAD_H
+#define HA_WORKLOAD_H
+
+#include "models/text/yaml.h"
+#include "sim/err.h"
+
+#define HA_MOST_WORKLOADS 32 /* sets of workloads are bits of one word */
+#define HA_MOST_PROGRAMS  40
+#define HA_MOST_SERVICES  16 /* SIM_MAX_SERVICES */
+
+/* A delay that is uniform between two times. */
+struct ha_delay_range {
+    bool is_set; /* false: a default applies */
+    double min_s, max_s;
+};
+
+/* Which part of an etcd runs in a pod. */
+enum ha_store_part {
+    HA_STORE_PART_NONE,
+    HA_STORE_PART_BESIDE, /* a member beside other processes */
+    HA_STORE_PART_ALONE   /* a member and nothing else */
+};
+
+/* Where the user's files describe a workload, as paths for --set and for messages. */
+struct ha_workload_keys {
+    const char *root;       /* "controlPlane.statefulSet"; NULL: no key describes it */
+    const char *scheduling; /* holds affinity and topologySpreadConstraints */
+    const char *replicas;
+};
+
+struct ha_workload {
+    const char *name;  /* pod base name: "prod", "prod-etcd", "coredns" */
+    const char *id;    /* names its random streams where `name` may vary; or NULL */
+    const char *title; /* in messages: "the control plane" */
+    uint32_t index;    /* in the design's list */
+    uint32_t replicas;
+    struct ha_workload_keys keys;
+    struct ha_origin place; /* where replicas was set */
+
+    bool is_statefulset;                /* else a Deployment */
+    bool is_ordered_ready;              /* podManagementPolicy OrderedReady */
+    const struct ha_yaml *pod_template; /* metadata.labels and spec, as in a v1 Pod */
+    const struct ha_yaml *selector;     /* labels by which Services find its pods */
+    const char *service;                /* name of its Service, or NULL */
+    const char *headless_service;       /* or NULL */
+    const char *synced_by;   /* the virtual cluster that has its Deployment, or NULL */
+    const char *const *node; /* static pods: the node of each; else NULL */
+    bool has_volume;         /* one PVC per pod */
+    const char *storage_class; /* NULL when there is no volume */
+    int64_t volume_bytes;
+    double grace_s; /* terminationGracePeriodSeconds */
+
+    bool has_strategy; /* false: a Deployment rolls out with 25 % up and 25 % down */
+    uint32_t max_surge, max_unavailable;
+    struct ha_delay_range exit;         /* SIGTERM -> process gone */
+    struct ha_delay_range ready_gained; /* process serves -> Ready */
+    struct ha_delay_range ready_lost;   /* process stopped serving -> not Ready */
+    double memory_mib;   /* median of the hourly peak of a pod; 0: unknown */
+    double memory_sigma; /* of the logarithm of that peak */
+    enum ha_store_part store_part;
+    bool needs_names;      /* a start resolves peers or a store with the host's DNS */
+    bool needs_api;        /* its pods are created and started through the API */
+    bool has_certificates; /* restarted when certificates are renewed */
+};
+
+struct ha_lease_times {
+    double duration_s, renew_deadline_s, retry_period_s;
+};
+
+struct ha_program {
+    const char *name;      /* "etcd"; gates and drills call it so */
+    const char *stream;    /* prefix of the names of its random streams */
+    const char *pod_title; /* one of its pods: "etcd member" */
+    const char *behaviour; /* a name in models/workloads/behaviours.def */
+    const struct ha_workload *workload;
+    bool is_guest; /* runs in the container of another program, and ends with it */
+    struct ha_delay_range start; /* process start -> usable; default: the catalogue's */
+
+    /* replicas */
+    uint32_t needed; /* pods that must serve; 0 counts as 1 */
+    /* quorum */
+    bool is_file;                   /* one file, no elections: SQLite */
+    bool rejoins_alone;             /* a member without data needs no operator */
+    double heartbeat_s, election_s; /* 0: the defaults of etcd */
+    bool lacks_prevote;             /* --pre-vote=false */
+    /* leader */
+    struct ha_lease_times lease;
+};
+
+struct ha_pdb {
+    bool is_enabled;
+    const char *min_available;   /* "2", "50%", or NULL */
+    const char *max_unavailable; /* or NULL */
+    bool always_allow_unhealthy; /* unhealthyPodEvictionPolicy: AlwaysAllow */
+    struct ha_origin place;
+};
+
+struct ha_budget_spec {
+    const struct ha_pdb *pdb; /* is_enabled false: leave it out */
+    uint32_t workloads;       /* bit w: covers workload w */
+};
+
+enum ha_need_kind {
+    HA_NEED_PROGRAM,       /* the program serves, by the rule of its behaviour */
+    HA_NEED_DATA,          /* the program, a quorum, has its data */
+    HA_NEED_SERVICE,       /* another service is up */
+    HA_NEED_SYSTEM,        /* an outside system (struct ha_extra) is up */
+    HA_NEED_CONTROL_PLANE, /* no failure of the whole control plane is active */
+    HA_NEED_TENANT         /* no failure that ends all pods of a tenant is active */
+};
+
+/* An input of a gate. */
+struct ha_need {
+    enum ha_need_kind kind;
+    const char *name; /* of the program, service or system */
+    struct ha_origin place;
+};
+
+enum ha_gate { HA_GATE_ALL, HA_GATE_ANY, HA_GATE_AT_LEAST };
+
+struct ha_service {
+    const char *name;
+    enum ha_gate gate;
+    uint32_t at_least; /* for HA_GATE_AT_LEAST */
+    uint32_t n_needs;
+    struct ha_need *need; /* of an `all` gate, the first that fails takes the blame */
+    struct ha_origin place;
+};
+
+struct ha_design;
+
+/* Appends a workload, which must live as long as the design, and sets its index.
+ * Errors: SIM_ERR_LIMIT at its place, beyond HA_MOST_WORKLOADS. */
+int ha_design_add_workload(struct ha_design *design, struct ha_workload *workload,
+                           struct sim_err *err);
+
+/* Appends a copy of a program. Add a program after those that it needs, and exactly one
+ * that is no guest for each workload. Errors: SIM_ERR_LIMIT beyond HA_MOST_PROGRAMS. */
+int ha_design_add_program(struct ha_design *design, const struct ha_program *program,
+                          struct sim_err *err);
+
+/* Appends a copy of a service; its needs must live as long as the design.
+ * Errors: SIM_ERR_LIMIT at its place, beyond HA_MOST_SERVICES. */
+int ha_design_add_service(struct ha_design *design, const struct ha_service *service,
+                          struct sim_err *err);
+
+/* Appends a budget that covers the workloads with these bits, if it is enabled. */
+void ha_design_add_budget(struct ha_design *design, const struct ha_pdb *pdb,
+                          uint32_t workloads);
+
+/* Gives design->vcluster its three workloads and its budget, all empty. The reader of a
+ * control plane calls this first, and then fills them. */
+void ha_control_plane_begin(struct ha_design *design);
+
+#endif

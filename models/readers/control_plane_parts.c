@@ -1,0 +1,307 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A control plane as workloads, programs and services.
+ *
+ *   workload        programs
+ *   control plane   API; syncer (vCluster only); controller-manager; an embedded store;
+ *                   embedded DNS
+ *   etcd            etcd
+ *   CoreDNS         DNS
+ *
+ * The services are the rows of models/design/services.def.
+ *
+ * Sources: loft-sh/vcluster chart/templates/, pkg/util/osutil (exit on SIGTERM),
+ * pkg/coredns/template.go. Memory: see models/workloads/host/memory_limit.c.
+ */
+#include "models/readers/control_plane_parts.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "models/design/etcd_flags.h"
+
+#define CP_KEYS   "controlPlane.statefulSet"
+#define ETCD_KEYS "controlPlane.backingStore.etcd.deploy.statefulSet"
+#define DNS_KEYS  "controlPlane.coredns.deployment"
+
+#define SERVER_MIB 400.0
+#define MEMBER_MIB 100.0
+#define DNS_MIB    52.0
+#define SIGMA      0.4
+#define DNS_SIGMA  0.2
+
+/* ---- workloads ---- */
+
+static void describe_api_pods(const struct ha_vcluster *vc, struct ha_workload *w)
+{
+    const bool has_member = vc->store->is_in_replica && vc->store->is_raft;
+
+    w->title = "the control plane";
+    w->has_strategy = true;
+    w->max_surge = 1;
+    w->max_unavailable = w->replicas > 1;
+    w->exit = (struct ha_delay_range){true, 0.05, 0.5};
+    w->ready_gained = (struct ha_delay_range){true, 0.0, 2.0};
+    w->ready_lost = (struct ha_delay_range){true, vc->readiness_act_s,
+                                            HA_PROBE_STRETCH * vc->readiness_act_s};
+    w->memory_mib = SERVER_MIB + (has_member ? MEMBER_MIB : 0);
+    w->memory_sigma = SIGMA;
+    w->store_part = has_member ? HA_STORE_PART_BESIDE : HA_STORE_PART_NONE;
+    w->needs_names = !vc->store->is_in_replica || (has_member && w->replicas > 1);
+    w->has_certificates = true;
+}
+
+static void describe_etcd_pods(struct ha_workload *w)
+{
+    w->title = "etcd";
+    w->exit = (struct ha_delay_range){true, 1.0, 2.0};
+    w->ready_gained = (struct ha_delay_range){true, 0.0, 10.0}; /* the startup probe */
+    w->memory_mib = MEMBER_MIB;
+    w->memory_sigma = SIGMA;
+    w->store_part = HA_STORE_PART_ALONE;
+    w->needs_names = w->replicas > 1;
+    w->has_certificates = true;
+}
+
+static void describe_dns_pods(struct ha_workload *w)
+{
+    w->title = "CoreDNS";
+    w->has_strategy = true;
+    w->max_surge = (w->replicas + 3) / 4;
+    w->max_unavailable = 1;
+    w->exit = (struct ha_delay_range){true, 0.05, 0.5}; /* no lameduck */
+    w->ready_gained = (struct ha_delay_range){true, 0.0, 2.0};
+    w->ready_lost = (struct ha_delay_range){true, 4.0, 7.0}; /* 3 failures, every 2 s */
+    w->memory_mib = DNS_MIB;
+    w->memory_sigma = DNS_SIGMA;
+    w->needs_api = true;
+}
+
+/* The chart selects pods by one label and the release. Pods from other manifests are
+ * selected by all their labels. */
+static void select_by(struct ha_design *design, struct ha_workload *w, const char *key,
+                      const char *value)
+{
+    struct ha_yaml *labels = ha_yaml_new_map(&design->arena);
+
+    if (!design->vcluster.has_syncer) {
+        ha_tree_add_all(&design->arena, labels,
+                        ha_yaml_at(w->pod_template, "metadata.labels"));
+    } else {
+        ha_tree_set_text(&design->arena, labels, key, value);
+    }
+    if (design->vcluster.has_syncer && !w->needs_api) {
+        ha_tree_set_text(&design->arena, labels, "release", design->vcluster.name);
+    }
+    w->selector = labels;
+}
+
+/* Keys, Services and selectors of a control plane that runs on a host. */
+static void describe_hosted(struct ha_design *design)
+{
+    const struct ha_vcluster *vc = &design->vcluster;
+    struct sim_arena *arena = &design->arena;
+    bool has_service = true;
+
+    design->namespace_name = sim_arena_printf(arena, "vcluster-%s", vc->name);
+    vc->cp->keys = (struct ha_workload_keys){CP_KEYS, CP_KEYS ".scheduling",
+                                             CP_KEYS ".highAvailability.replicas"};
+    vc->etcd->keys = (struct ha_workload_keys){ETCD_KEYS, ETCD_KEYS ".scheduling",
+                                               ETCD_KEYS ".highAvailability.replicas"};
+    vc->coredns->keys =
+        (struct ha_workload_keys){DNS_KEYS, DNS_KEYS, DNS_KEYS ".replicas"};
+    select_by(design, vc->cp, "app", "vcluster");
+    select_by(design, vc->etcd, "app", "vcluster-etcd");
+    select_by(design, vc->coredns, "k8s-app", "vcluster-kube-dns");
+    (void)ha_yaml_bool(ha_yaml_at(design->values, "controlPlane.service.enabled"),
+                       &has_service);
+    vc->cp->service = has_service ? vc->name : NULL;
+    if (vc->cp->is_statefulset) {
+        vc->cp->headless_service = sim_arena_printf(arena, "%s-headless", vc->name);
+    }
+    vc->etcd->service = vc->etcd->name;
+    vc->etcd->headless_service = sim_arena_printf(arena, "%s-headless", vc->etcd->name);
+    vc->coredns->service =
+        sim_arena_printf(arena, "kube-dns-x-kube-system-x-%s", vc->name);
+    vc->coredns->synced_by = vc->name;
+}
+
+static int add_workloads(struct ha_design *design, struct sim_err *err)
+{
+    const struct ha_vcluster *vc = &design->vcluster;
+    struct ha_workload *const all[] = {vc->cp, vc->etcd, vc->coredns};
+    int code = 0;
+
+    describe_api_pods(vc, vc->cp);
+    describe_etcd_pods(vc->etcd);
+    describe_dns_pods(vc->coredns);
+    if (vc->is_standalone) {
+        design->namespace_name = "kube-system";
+        vc->cp->keys.replicas = "nodes";
+    } else {
+        describe_hosted(design);
+    }
+    for (size_t i = 0; i < sizeof(all) / sizeof(all[0]) && code == 0; i++) {
+        code = all[i]->replicas > 0 ? ha_design_add_workload(design, all[i], err) : 0;
+    }
+    ha_design_add_budget(design, vc->pdb, UINT32_C(1) << vc->cp->index);
+    if (vc->etcd->node != NULL) { /* the chart of vCluster has no budget for etcd */
+        ha_design_add_budget(design, vc->pdb, UINT32_C(1) << vc->etcd->index);
+    }
+    return code;
+}
+
+/* ---- programs ---- */
+
+/* The value of a flag of etcd in milliseconds, as seconds; 0 without a valid one. */
+static double flag_s(const struct ha_design *design, const char *flag)
+{
+    const char *text = ha_etcd_flag(design, flag);
+    char *end = NULL;
+    const double ms = text == NULL ? 0.0 : strtod(text, &end);
+
+    return text != NULL && *end == '\0' && ms > 0.0 ? ms * 1e-3 : 0.0;
+}
+
+static struct ha_program store_program(const struct ha_design *design)
+{
+    const struct ha_vcluster *vc = &design->vcluster;
+    const char *prevote = ha_etcd_flag(design, "pre-vote");
+
+    return (struct ha_program){
+        .name = HA_PROGRAM_STORE,
+        .pod_title = "etcd member",
+        .behaviour = "quorum",
+        .workload = vc->store->is_in_replica ? vc->cp : vc->etcd,
+        .is_guest = vc->store->is_in_replica,
+        .is_file = !vc->store->is_raft,
+        /* whoever installs a new machine also joins its member */
+        .rejoins_alone = vc->store->is_in_replica || vc->etcd->node != NULL,
+        .heartbeat_s = flag_s(design, "heartbeat-interval"),
+        .election_s = flag_s(design, "election-timeout"),
+        .lacks_prevote = prevote != NULL && strcmp(prevote, "false") == 0};
+}
+
+static int add_programs(struct ha_design *design, struct sim_err *err)
+{
+    const struct ha_vcluster *vc = &design->vcluster;
+    struct ha_program all[] = {
+        store_program(design),
+        {.name = HA_PROGRAM_API,
+         .pod_title = "API replica",
+         .behaviour = "replicas",
+         .workload = vc->cp},
+        {.name = HA_PROGRAM_SYNCER,
+         .behaviour = "leader",
+         .workload = vc->has_syncer ? vc->cp : NULL,
+         .is_guest = true,
+         .lease = vc->lease},
+        {.name = HA_PROGRAM_KCM,
+         .behaviour = "leader",
+         .workload = vc->cp,
+         .is_guest = true,
+         .lease = {15.0, 10.0, 2.0}}, /* component-base config/v1alpha1/defaults.go */
+        {.name = HA_PROGRAM_DNS,
+         .pod_title = "CoreDNS pod",
+         .behaviour = "replicas",
+         .workload = vc->coredns_is_embedded ? vc->cp : vc->coredns,
+         .is_guest = vc->coredns_is_embedded,
+         .start = {true, 1.0, 3.0}}};
+    int code = 0;
+
+    for (size_t i = 0; i < sizeof(all) / sizeof(all[0]) && code == 0; i++) {
+        if (all[i].workload != NULL && all[i].workload->replicas > 0) {
+            all[i].stream = "tenant";
+            code = ha_design_add_program(design, &all[i], err);
+        }
+    }
+    return code;
+}
+
+/* ---- services ---- */
+
+#define MOST_OWN_NEEDS 3 /* of a service, beside extra systems */
+
+static void add_need(struct ha_service *s, enum ha_need_kind kind, const char *name)
+{
+    s->need[s->n_needs++] = (struct ha_need){.kind = kind, .name = name};
+}
+
+static void needs_of_api(const struct ha_vcluster *vc, struct ha_service *s)
+{
+    add_need(s, HA_NEED_PROGRAM, HA_PROGRAM_API);
+    if (vc->store->is_raft) {
+        add_need(s, HA_NEED_PROGRAM, HA_PROGRAM_STORE);
+    }
+}
+
+static void needs_of_control_loop(const struct ha_vcluster *vc, struct ha_service *s)
+{
+    add_need(s, HA_NEED_PROGRAM, vc->has_syncer ? HA_PROGRAM_SYNCER : HA_PROGRAM_KCM);
+}
+
+static void needs_of_dns(const struct ha_vcluster *vc, struct ha_service *s)
+{
+    if (vc->coredns_is_embedded || vc->coredns->replicas > 0) {
+        add_need(s, HA_NEED_PROGRAM, HA_PROGRAM_DNS);
+    }
+}
+
+static void needs_of_data(const struct ha_vcluster *vc, struct ha_service *s)
+{
+    if (vc->store->is_in_replica || vc->store->has_pods) {
+        add_need(s, HA_NEED_DATA, HA_PROGRAM_STORE);
+    }
+}
+
+enum { ITSELF, API }; /* NEEDS in services.def */
+
+static const struct service_row {
+    const char *name;
+    bool needs_api;
+    void (*add_needs)(const struct ha_vcluster *vc, struct ha_service *s);
+} service_rows[HA_N_VC_SERVICES] = {
+#define HA_SERVICE(id, name, words, measure, needs, rule, meaning)                     \
+    {name, (needs) == API, needs_of_##rule},
+#include "models/design/services.def"
+#undef HA_SERVICE
+};
+
+/* A failure of the whole tenant or an extra system stands first in the gate: it takes
+ * the service down whatever the pods do, and is then the only cause. */
+static int add_service(struct ha_design *design, const struct service_row *row,
+                       struct sim_err *err)
+{
+    const struct ha_vcluster *vc = &design->vcluster;
+    const bool is_dns = row == &service_rows[HA_SERVICE_DNS];
+    struct ha_service s = {.name = row->name, .gate = HA_GATE_ALL};
+
+    s.need = sim_arena_calloc(&design->arena, MOST_OWN_NEEDS + design->n_extras,
+                              sizeof(*s.need));
+    if (row->needs_api || (is_dns && vc->coredns_is_embedded)) {
+        add_need(&s, HA_NEED_CONTROL_PLANE, NULL);
+    } else if (!is_dns || vc->has_syncer) { /* else CoreDNS answers from its cache */
+        add_need(&s, HA_NEED_TENANT, NULL); /* a restore deletes all synced pods */
+    }
+    for (uint32_t i = 0; i < design->n_extras; i++) {
+        const char *who = design->extra[i].service;
+
+        if (strcmp(who, "all") == 0 || strcmp(who, row->name) == 0 ||
+            (strcmp(who, "api") == 0 && row->needs_api)) {
+            add_need(&s, HA_NEED_SYSTEM, design->extra[i].name);
+        }
+    }
+    row->add_needs(vc, &s);
+    return ha_design_add_service(design, &s, err);
+}
+
+int ha_control_plane_list(struct ha_design *design, struct sim_err *err)
+{
+    int code = add_workloads(design, err);
+
+    code = code != 0 ? code : add_programs(design, err);
+    for (int i = 0; i < HA_N_VC_SERVICES && code == 0; i++) {
+        code = add_service(design, &service_rows[i], err);
+    }
+    return code;
+}

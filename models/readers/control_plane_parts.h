@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What all readers of a control plane share: its workloads, programs and services. */
+#ifndef HA_CONTROL_PLANE_PARTS_H
+#define HA_CONTROL_PLANE_PARTS_H
+
+#include "models/design/design.h"
+
+/* Fills the lists of the design from design->vcluster and the extra systems. Call it
+ * once, when both are complete. Errors: SIM_ERR_LIMIT when a list is full. */
+int ha_control_plane_list(struct ha_design *design, struct sim_err *err);
+
+#endif
