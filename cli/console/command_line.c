@@ -67,6 +67,9 @@ void cli_put_design(FILE *out, const struct ha_design_request *design)
     if (design->release != NULL) {
         put_flag(out, "--release", design->release);
     }
+    if (design->chart_version != NULL) {
+        put_flag(out, "--chart-version", design->chart_version);
+    }
     if (design->catalog != NULL) {
         put_flag(out, "--catalog", design->catalog);
     }

@@ -69,6 +69,7 @@ struct ha_design_request cli_input_request(const struct cli_input *input)
                                       .catalog = input->catalog,
                                       .design = input->design,
                                       .release = input->release,
+                                      .chart_version = input->chart_version,
                                       .replicas = (int32_t)replicas};
 }
 

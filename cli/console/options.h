@@ -82,6 +82,7 @@ struct cli_input {
     const char *design;
     const char *release;
     uint64_t replicas; /* 0: as in the files */
+    const char *chart_version;
 };
 
 /* clang-format off */
@@ -95,6 +96,8 @@ struct cli_input {
      "which design to read, if the files hold several"},                               \
     {0, "release", CLI_OPT_TEXT, &(in)->release, "NAME", NULL,                         \
      "name of the Helm release (default: from the object or the selectors)"},          \
+    {0, "chart-version", CLI_OPT_TEXT, &(in)->chart_version, "VERSION", NULL,          \
+     "version of the vCluster chart (default: as in the files, or the newest)"},       \
     {0, "catalog", CLI_OPT_TEXT, &(in)->catalog, "NAME", NULL,                         \
      "failure data: aws, gcp, azure, on-prem, homelab"}
 

@@ -68,7 +68,7 @@ static int load_system(const struct ha_design_request *request,
     int rc;
 
     if (request->n_files > 1 || request->n_sets > 0 || request->replicas > 0 ||
-        request->catalog != NULL) {
+        request->catalog != NULL || request->chart_version != NULL) {
         return sim_err_set(err, SIM_ERR_USAGE,
                            "%s is a reliability system: it takes no other file, --set, "
                            "--replicas or --catalog",

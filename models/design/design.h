@@ -241,7 +241,7 @@ struct ha_extra {
 };
 
 /* The file name in the origin of nodes that come from the chart's default values. */
-#define HA_CHART_DEFAULTS "configs/schema/vcluster-values.defaults.yaml"
+#define HA_CHART_DEFAULTS "configs/schema/vcluster-chart.yaml"
 
 #define HA_MOST_WARNINGS 16
 
@@ -258,6 +258,8 @@ struct ha_design {
     const struct ha_program *program;
     const struct ha_budget_spec *budget;
     const struct ha_service *service;
+    int chart_version;   /* the values are read as for this chart: 2401 for 0.24.1 */
+    bool has_old_layout; /* the files are from before 0.20; the values are translated */
     struct ha_vcluster vcluster;
     struct ha_host host;
     struct ha_catalog catalog;

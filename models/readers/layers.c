@@ -156,6 +156,13 @@ int ha_layers_add_values(struct ha_layers *l, const struct ha_yaml *values,
     return code;
 }
 
+int ha_layers_add_rendered_values(struct ha_layers *l, const struct ha_yaml *values,
+                                  const char *path, struct sim_err *err)
+{
+    l->is_rendered = true;
+    return ha_layers_add_values(l, values, path, err);
+}
+
 static int check_host(const struct ha_yaml *host, struct sim_err *err)
 {
     size_t n;

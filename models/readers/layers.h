@@ -35,6 +35,12 @@ struct ha_layers {
     const char *wanted;            /* --design NAME, or NULL */
     struct ha_offer *offers;       /* the named designs of the input (choice.c) */
     const char *note;              /* see ha_layers_note; or NULL */
+    /* The version of the chart as an object writes it ("0.24.1", "^0.22", "HEAD",
+     * "vcluster-0.24.1"), or NULL. Set it before adding the object's values. */
+    const struct ha_yaml *chart_version;
+    const char *chart_flag; /* --chart-version, or NULL; it wins over chart_version */
+    bool is_rendered;       /* the values come from the Secret that the chart renders */
+    bool has_old_layout;    /* a file has values from before 0.20 */
 };
 
 /* Adds a sentence, without full stop, to the note that stands above an answer: what a
@@ -63,6 +69,11 @@ int ha_layers_add_host(struct ha_layers *l, struct ha_yaml *host, const char *pa
                        struct sim_err *err);
 int ha_layers_add_control_plane(struct ha_layers *l, const struct ha_yaml *doc,
                                 const char *path, struct sim_err *err);
+
+/* Adds the values of the Secret vc-config-NAME. They hold the defaults of their chart,
+ * so none are added, and keys that nines does not know are skipped with a warning. */
+int ha_layers_add_rendered_values(struct ha_layers *l, const struct ha_yaml *values,
+                                  const char *path, struct sim_err *err);
 
 /* Adds the documents of a text; `name` is used in messages. */
 int ha_layers_add_text(struct ha_layers *layers, const char *name, const char *text,

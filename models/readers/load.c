@@ -494,6 +494,7 @@ static int open_layers(const struct ha_design_request *request, struct ha_design
     code = ha_chart_read(&chart, err);
     if (code == 0) {
         ha_layers_init(layers, &out->arena, &chart);
+        layers->chart_flag = request->chart_version;
         code = read_layers(request, out, layers, err);
         ha_control_plane_adopt(layers);
     }

@@ -16,8 +16,9 @@ struct ha_design_request {
     /* The program has changed the user's design. Then, and with `replicas`, a default
      * quota that is too small is raised (chart/raised_quota.h). */
     bool is_variant;
-    const char *design;  /* --design NAME: one of several in the files; or NULL */
-    const char *release; /* --release NAME: the Helm release; or NULL */
+    const char *design;        /* --design NAME: one of several in the files; or NULL */
+    const char *release;       /* --release NAME: the Helm release; or NULL */
+    const char *chart_version; /* --chart-version; NULL = that of the files */
     /* A design from these files and this catalogue, or NULL. It lends its parsed files,
      * and its nodes if the host is unchanged. It must outlive the new design. */
     const struct ha_design *original;

@@ -17,7 +17,7 @@
 #include "models/text/printable.h"
 
 #define ORIGIN_COLUMN  44
-#define CHART_DEFAULTS "configs/schema/vcluster-values.defaults.yaml"
+#define CHART_DEFAULTS "configs/schema/vcluster-chart.yaml"
 
 struct writer {
     FILE *out;

@@ -127,7 +127,7 @@ class Inputs:
         self.systems = load("configs/systems/*") + load("tests/data/systems/*")
         self.scenarios = load("configs/scenarios/*")
         self.cases = load("tests/data/scheduler/case*.json")[::10]
-        defaults = load("configs/schema/vcluster-values.defaults.yaml", largest=10**6)
+        defaults = load("configs/schema/vcluster-chart.yaml", largest=10**6)
         self.mutator = Mutator(
             self.rng,
             self.designs + self.hosts + self.systems + self.scenarios + self.cases[:20] + defaults,
