@@ -36,6 +36,8 @@ static const struct cli_usage usage = {
              "--without.",
 };
 
+#define MOST_SETS 20000
+
 enum format { FORMAT_TABLE, FORMAT_JSON, FORMAT_YAML };
 
 struct asked {
@@ -44,7 +46,7 @@ struct asked {
     int format;
     const char *pod, *without, *order;
     bool wants_all, wants_headroom, is_gone;
-    uint64_t minor;
+    uint64_t minor, most_sets;
 };
 
 static int parse(int argc, char **argv, struct asked *a)
@@ -62,6 +64,8 @@ static int parse(int argc, char **argv, struct asked *a)
          "also delete the Node objects of lost nodes (default: only taint them)"},
         {0, "headroom", CLI_OPT_FLAG, &a->wants_headroom, NULL, NULL,
          "show how many more virtual clusters fit, and which losses are survived"},
+        {0, "max-sets", CLI_OPT_UINT, &a->most_sets, "N", NULL,
+         "sets of nodes tried for nodesThatMayBeLost in JSON (default 20000)"},
         {0, "order", CLI_OPT_TEXT, &a->order, "POD,POD...", NULL,
          "place these pods first, in this order"},
         {0, "kubernetes", CLI_OPT_UINT, &a->minor, "MINOR", NULL,
@@ -110,6 +114,12 @@ static int place(const struct asked *a)
     if (a->wants_headroom && !p.is_case) {
         ha_place_find_headroom(&p);
     }
+    if (p.has_headroom && a->format != FORMAT_TABLE) {
+        ha_place_find_safe_losses(&p, a->most_sets);
+    } else if (a->most_sets != MOST_SETS) {
+        fputs("nines: note: --max-sets acts only with --headroom -o json or yaml\n",
+              stderr);
+    }
     rc = p.is_case || ha_place_is_settled(&p) ? CLI_EXIT_DONE : CLI_EXIT_NO;
     if (print(a, &p, &err) != 0) {
         rc = cli_fail(&err);
@@ -120,7 +130,7 @@ static int place(const struct asked *a)
 
 int cmd_place(int argc, char **argv)
 {
-    struct asked a = {.minor = 0};
+    struct asked a = {.most_sets = MOST_SETS};
     struct sim_err err;
     int rc = parse(argc, argv, &a);
 

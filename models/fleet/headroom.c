@@ -117,7 +117,18 @@ struct search {
     bool *is_lost; /* by node */
     uint32_t *pod; /* pods of the lost nodes */
     uint64_t n_checks;
+    int32_t watched; /* the only pod that counts as Pending, or HA_SCHED_NONE */
 };
+
+static struct search new_search(struct ha_place *p, int32_t watched)
+{
+    return (struct search){
+        .p = p,
+        .state = sim_arena_alloc(&p->arena, ha_sched_state_bytes(p->tenant.sched)),
+        .is_lost = sim_arena_calloc(&p->arena, p->tenant.objects.n_nodes, sizeof(bool)),
+        .pod = sim_arena_calloc(&p->arena, p->tenant.objects.n_pods, sizeof(uint32_t)),
+        .watched = watched};
+}
 
 /* The quota counts pods on dead nodes until they are removed. Does it refuse their
  * replacements? */
@@ -170,7 +181,8 @@ static void lose(struct search *s, struct ha_loss_case *out)
             ha_tenant_commit(&p->tenant, s->state, &a, HA_PLACE_FIRST_START_S + i);
             continue;
         }
-        if (out->n_pending++ == 0) {
+        if ((s->watched == HA_SCHED_NONE || s->watched == (int32_t)s->pod[i]) &&
+            out->n_pending++ == 0) {
             out->first_pending = (int32_t)s->pod[i];
             out->message =
                 ha_sched_message(&p->arena, p->tenant.sched, &a.verdict, NULL);
@@ -302,11 +314,7 @@ static void find_losses(struct ha_place *p)
     const uint32_t n_nodes = p->tenant.objects.n_nodes;
     const uint32_t n_zones = ha_place_n_zones(p);
     struct ha_headroom *out = &p->headroom;
-    struct search s = {
-        .p = p,
-        .state = sim_arena_alloc(&p->arena, ha_sched_state_bytes(p->tenant.sched)),
-        .is_lost = sim_arena_calloc(&p->arena, n_nodes, sizeof(bool)),
-        .pod = sim_arena_calloc(&p->arena, p->tenant.objects.n_pods, sizeof(uint32_t))};
+    struct search s = new_search(p, HA_SCHED_NONE);
 
     out->loss =
         sim_arena_calloc(&p->arena, HA_PLACE_MOST_LOST + n_zones, sizeof(*out->loss));
@@ -333,4 +341,82 @@ void ha_place_find_headroom(struct ha_place *p)
         find_copies(p);
     }
     find_losses(p);
+}
+
+/* ---- the number of nodes that may be lost ---- */
+
+/* The number of sets of k out of n, or UINT64_MAX if that is above `most`. */
+static uint64_t count_sets(uint32_t n, uint32_t k, uint64_t most)
+{
+    double sets = 1;
+
+    for (uint32_t i = 0; i < k; i++) {
+        sets = sets * (n - i) / (i + 1);
+    }
+    return sets > (double)most ? UINT64_MAX : (uint64_t)sets;
+}
+
+/* Tries all sets of k nodes. True if one leaves a pod Pending; it stays in out->lost. */
+static bool try_sets(struct search *s, uint32_t k, struct ha_safe_losses *out)
+{
+    const uint32_t n_nodes = s->p->tenant.objects.n_nodes;
+
+    for (uint32_t i = 0; i < k; i++) {
+        out->lost[i] = i;
+    }
+    do {
+        struct ha_loss_case one = {.n_nodes = k};
+
+        memset(s->is_lost, 0, n_nodes * sizeof(bool));
+        for (uint32_t i = 0; i < k; i++) {
+            s->is_lost[out->lost[i]] = true;
+        }
+        lose(s, &one);
+        out->n_tried++;
+        out->pending = one.first_pending;
+        out->message = one.message;
+    } while (out->pending == HA_SCHED_NONE && next_set(out->lost, k, n_nodes));
+    return out->pending != HA_SCHED_NONE;
+}
+
+static void copy_each_role(struct ha_place *p)
+{
+    struct ha_headroom *out = &p->headroom;
+
+    out->copies = sim_arena_calloc(&p->arena, HA_N_ROLES, sizeof(*out->copies));
+    for (int role = 0; role < HA_N_ROLES; role++) {
+        const uint32_t n = p->tenant.rendered.count[role];
+
+        if (n > 0) {
+            const uint32_t last = p->tenant.rendered.first[role] + n - 1;
+            const int32_t pod = ha_place_find_pod(p, p->tenant.rendered.pod[last].name);
+
+            out->copies[out->n_copies++] = count_copies(p, (uint32_t)pod);
+        }
+    }
+}
+
+void ha_place_find_safe_losses(struct ha_place *p, uint64_t most_sets)
+{
+    const uint32_t n = p->tenant.objects.n_nodes;
+    struct ha_safe_losses *out = &p->headroom.safe;
+    struct search s = new_search(p, p->pod);
+
+    if (p->headroom.has_room) {
+        copy_each_role(p);
+    }
+    *out = (struct ha_safe_losses){
+        .lost = sim_arena_calloc(&p->arena, n, sizeof(*out->lost)),
+        .pending = HA_SCHED_NONE};
+    for (uint32_t k = 1; k <= n && out->n_lost == 0; k++) {
+        if (count_sets(n, k, most_sets - out->n_tried) == UINT64_MAX) {
+            return;
+        }
+        if (try_sets(&s, k, out)) {
+            out->n_lost = k;
+        } else {
+            out->n_safe = k;
+        }
+    }
+    out->is_proved = true;
 }

@@ -88,7 +88,19 @@ struct ha_loss_case {
     bool is_complete;      /* false: the limit of the search ended it */
 };
 
+/* The fewest nodes whose loss leaves a pod Pending: request.pod, or else any pod. */
+struct ha_safe_losses {
+    uint32_t n_safe;  /* every set of so many nodes may be lost */
+    bool is_proved;   /* false: the limit of the search ended it */
+    uint64_t n_tried; /* sets of nodes */
+    uint32_t n_lost;  /* 0, or n_safe + 1 */
+    uint32_t *lost;   /* the first such set */
+    int32_t pending;  /* the pod, or HA_SCHED_NONE */
+    const char *message;
+};
+
 struct ha_headroom {
+    struct ha_safe_losses safe; /* after ha_place_find_safe_losses */
     bool has_room;
     struct ha_room room; /* more virtual clusters, when has_room; else copies */
     uint32_t n_copies;
@@ -125,6 +137,10 @@ void ha_place_release(struct ha_place *p);
 
 /* Fills p->headroom. */
 void ha_place_find_headroom(struct ha_place *p);
+
+/* Adds to p->headroom what only JSON and YAML print: `safe`, from at most `most_sets`
+ * sets of nodes, and the copies of a design's pods. */
+void ha_place_find_safe_losses(struct ha_place *p, uint64_t most_sets);
 
 /* Is this a static pod, which comes back with its node and never moves? */
 bool ha_place_returns(const struct ha_place *p, uint32_t pod);

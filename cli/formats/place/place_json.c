@@ -396,6 +396,22 @@ static json_t *loss_case_json(const struct ha_place *p, const struct ha_loss_cas
     return out;
 }
 
+static json_t *safe_losses_json(const struct ha_place *p,
+                                const struct ha_safe_losses *safe)
+{
+    json_t *out =
+        json_pack("{s:i, s:b, s:I, s:o}", "nodesThatMayBeLost", (int)safe->n_safe,
+                  "proved", safe->is_proved, "setsTried", (json_int_t)safe->n_tried,
+                  "worstLoss", node_list(p->tenant.sched, safe->lost, safe->n_lost));
+
+    if (safe->pending != HA_SCHED_NONE) {
+        json_object_set_new(out, "pending",
+                            pod_name(p->tenant.sched, (uint32_t)safe->pending));
+        json_object_set_new(out, "message", json_string(safe->message));
+    }
+    return out;
+}
+
 static json_t *headroom_json(const struct ha_place *p)
 {
     const struct ha_headroom *headroom = &p->headroom;
@@ -414,10 +430,8 @@ static json_t *headroom_json(const struct ha_place *p)
                                                 "more", (int)one->n, "atLeast",
                                                 one->is_capped, "next", one->message));
     }
-    if (!headroom->has_room) {
-        json_object_set(out, "copies", copies);
-    }
-    json_decref(copies);
+    json_object_set_new(out, "copies", copies);
+    json_object_update_new(out, safe_losses_json(p, &headroom->safe));
     for (uint32_t i = 0; i < headroom->n_losses; i++) {
         json_array_append_new(losses, loss_case_json(p, &headroom->loss[i]));
     }
