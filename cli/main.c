@@ -62,6 +62,7 @@ int main(int argc, char **argv)
 
     cli_signals_install();
     ha_buffer_stdout();
+    cli_error_arguments(argv);
     ha_fault_listen(print_fault);
     int code = sim_guard(run, &a, &err) == 0 ? a.exit_code : cli_fail(&err);
 

@@ -132,7 +132,7 @@ static void print_next(const struct asked *a)
     cli_put_commands(stdout, "nines calibrate");
     for (int i = 1; i < a->argc; i++) {
         putchar(' ');
-        cli_put_word(stdout, a->argv[i]);
+        cli_put_argument(stdout, a->argv[i]);
     }
     cli_put_commands(stdout, " | nines compare");
     fputs(a->input.files.n == 0 ? " -f vcluster.yaml" : "", stdout);

@@ -19,10 +19,11 @@ static const struct cli_usage usage = {
     .synopsis = "nines lint FILE [-f FILE]... [flags]",
     .about = "Mistakes in a design, and what each costs in downtime: the design is "
              "simulated with\nand without the fix.",
-    .examples = "  nines lint vcluster.yaml -f host.yaml\n"
-                "  nines lint vcluster.yaml --no-price\n"
-                "  nines lint vcluster.yaml --fix | git apply --allow-empty\n"
-                "  nines lint vcluster.yaml --strict -o sarif",
+    .examples =
+        "  nines lint vcluster.yaml -f host.yaml\n"
+        "  nines lint vcluster.yaml --no-price\n"
+        "  nines lint vcluster.yaml --fix | git apply --unidiff-zero --allow-empty\n"
+        "  nines lint vcluster.yaml --strict -o sarif",
     .after = "Exit codes: 0 no finding as severe as --fail-on; 1 could not finish; 2 "
              "wrong usage\nor design; 3 such a finding, with --fix one that the diff "
              "does not correct;\n130 interrupted.",
@@ -41,7 +42,7 @@ struct asked {
     struct cli_talk talk;
     const char *rules, *config;
     int fail_on, format;
-    bool is_strict, wants_fix, wants_price;
+    bool is_strict, reveals, wants_fix, wants_price;
 };
 
 static int parse(int argc, char **argv, struct asked *a)
@@ -52,6 +53,8 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Findings"},
         {0, "fix", CLI_OPT_FLAG, &a->wants_fix, NULL, NULL,
          "print a diff of your files that corrects all findings"},
+        {0, "reveal", CLI_OPT_FLAG, &a->reveals, NULL, NULL,
+         "that diff may show values that nines does not read, such as passwords"},
         {0, "price", CLI_OPT_FLAG, &a->wants_price, NULL, NULL,
          "simulate what each finding costs (default); --no-price is quick"},
         {0, "rules", CLI_OPT_TEXT, &a->rules, "ID,ID...", NULL,
@@ -108,8 +111,16 @@ static int print(const struct asked *a, const struct ha_lint *lint,
     int rc = 0;
 
     if (a->wants_fix) {
+        struct ha_patch_options options = {.reveals = a->reveals};
+
         rc = ha_lint_write_patch(stdout, lint, a->input.files.n, a->input.files.item,
-                                 &err);
+                                 &options, &err);
+        if (rc == 0 && options.lacks_context) {
+            fputs(
+                "nines: note: this diff needs git apply --unidiff-zero. It leaves out "
+                "lines that may hold passwords; --reveal keeps them\n",
+                stderr);
+        }
     } else {
         formats[a->format](stdout, &view);
     }

@@ -195,7 +195,7 @@ static int report(const struct asked *a, struct ha_plan *plan)
 
     if (ha_plan_overlay(plan, plan->best, &overlay, &err) != 0 ||
         (a->patch != NULL && plan->n_found > 0 &&
-         write_patch(a->patch, overlay.yaml, &err) != 0)) {
+         write_patch(a->patch, overlay.file, &err) != 0)) {
         return cli_fail(&err);
     }
     formats[a->format](stdout, &view);

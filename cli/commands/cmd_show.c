@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * nines show: the values of the virtual cluster after all files and --set. The output
- * is a valid vcluster.yaml. --origins adds to each value where it comes from,
- * --defaults adds the defaults of the chart.
+ * of --reveal is a valid vcluster.yaml; without it, values that the model does not read
+ * are hidden. --origins adds to each value where it comes from, --defaults adds the
+ * defaults of the chart.
  *
  * With -o json: would vCluster accept these values, and what do they become? The object
  * always has all its fields; those of the design are null when it is refused.
  */
 #include <jansson.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #include "cli/commands/commands.h"
 #include "cli/console/error.h"
@@ -16,6 +18,7 @@
 #include "cli/formats/json_tree.h"
 #include "models/design/design.h"
 #include "models/text/input_faults.h"
+#include "models/text/shown_values.h"
 #include "models/text/yaml_write.h"
 #include "sim/check.h"
 
@@ -28,7 +31,7 @@ static const struct cli_usage usage = {
     .examples = "  nines show base.yaml -f prod.yaml --origins\n"
                 "  nines show vcluster.yaml --defaults\n"
                 "  nines show vcluster.yaml -o json\n"
-                "  nines show a.yaml -f b.yaml > merged.yaml",
+                "  nines show a.yaml -f b.yaml --reveal > merged.yaml",
     .after = "Exit codes: 0 shown; 1 could not finish; 2 wrong usage or design.",
 };
 
@@ -38,6 +41,7 @@ struct asked {
     int format; /* 0: yaml, 1: json */
     bool has_origins;
     bool has_defaults;
+    bool reveals;
 };
 
 /* ---- -o json ---- */
@@ -146,6 +150,27 @@ static int show_verdict(const struct ha_design_request *request)
 
 /* ---- the values ---- */
 
+/* The warning is in both streams: the output may be on its way to Helm. */
+static void print_values(const struct asked *a, struct ha_design *design)
+{
+    static const char warning[] =
+        "values that nines does not read are hidden; to deploy them, add --reveal\n";
+    const struct ha_yaml *values =
+        a->has_defaults ? design->values : design->user_values;
+    uint32_t n_hidden = 0;
+    const struct ha_yaml *shown =
+        ha_shown_tree(&design->arena, design->user_values, &n_hidden);
+
+    if (n_hidden > 0 && !a->reveals) {
+        values = a->has_defaults ? ha_yaml_merge(&design->arena, values, shown) : shown;
+        printf("# %s", warning);
+        if (!isatty(STDOUT_FILENO)) {
+            fprintf(stderr, "nines: warning: %s", warning);
+        }
+    }
+    ha_yaml_write(stdout, values, a->has_origins);
+}
+
 static int show(const struct asked *a)
 {
     const struct ha_design_request request = cli_input_request(&a->input);
@@ -164,8 +189,7 @@ static int show(const struct asked *a)
     if (ha_design_load_values(&request, &design, &refused, &err) != 0) {
         return cli_fail(&err);
     }
-    ha_yaml_write(stdout, a->has_defaults ? design.values : design.user_values,
-                  a->has_origins);
+    print_values(a, &design);
     ha_design_release(&design);
     return CLI_EXIT_DONE;
 }
@@ -180,6 +204,8 @@ int cmd_show(int argc, char **argv)
          "add a comment to each value: the file and line it comes from"},
         {0, "defaults", CLI_OPT_FLAG, &a.has_defaults, NULL, NULL,
          "also print the defaults of the vCluster chart"},
+        {0, "reveal", CLI_OPT_FLAG, &a.reveals, NULL, NULL,
+         "also print the values that nines does not read; they may be passwords"},
         {'o', "output", CLI_OPT_CHOICE, &a.format, "FORMAT", "yaml|json",
          "the values as YAML (default), or the verdict of vCluster on them as JSON"},
         CLI_ROWS_TALK(&a.talk),

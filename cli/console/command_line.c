@@ -3,8 +3,10 @@
 
 #include <inttypes.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "models/text/printable.h"
+#include "models/text/shown_values.h"
 
 void cli_put_word(FILE *out, const char *word)
 {
@@ -28,6 +30,35 @@ void cli_put_word(FILE *out, const char *word)
         }
     }
     fputc('\'', out);
+}
+
+const char *cli_shown_argument(struct sim_arena *arena, const char *word)
+{
+    const char *setting = word;
+    const char *dot;
+
+    if (strncmp(word, "--", 2) == 0 && strchr(word, '=') != NULL) {
+        setting = strchr(word, '=') + 1;
+    }
+    if (setting[strcspn(setting, ":=")] == ':') { /* NAME: of --set-for */
+        setting = strchr(setting, ':') + 1;
+    }
+    dot = strchr(setting, '.');
+    if (dot == NULL || strchr(dot, '=') == NULL || access(word, F_OK) == 0) {
+        return ha_without_logins(arena, word);
+    }
+    return ha_without_logins(arena,
+                             sim_arena_printf(arena, "%.*s%s", (int)(setting - word),
+                                              word, ha_shown_setting(arena, setting)));
+}
+
+void cli_put_argument(FILE *out, const char *word)
+{
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+    cli_put_word(out, cli_shown_argument(&arena, word));
+    sim_arena_clear(&arena);
 }
 
 static void put_flag(FILE *out, const char *flag, const char *value)
@@ -58,7 +89,8 @@ void cli_put_design(FILE *out, const struct ha_design_request *design)
     }
     for (uint32_t i = 0; i < design->n_sets; i++) {
         if (!is_replaced(design, i)) {
-            put_flag(out, "--set", design->set[i]);
+            fputs(" --set ", out);
+            cli_put_argument(out, design->set[i]);
         }
     }
     if (design->design != NULL) {

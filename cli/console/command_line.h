@@ -10,6 +10,14 @@
 /* Writes an argument of a command line, quoted for a shell when necessary. */
 void cli_put_word(FILE *out, const char *word);
 
+/* An argument that the user typed, for printing: in a setting ("a.b=c", also after
+ * "--set=" or "NAME:"), values that the model does not read are <hidden>. Readers accept
+ * that text for any value, so the command still gives the same answer. */
+const char *cli_shown_argument(struct sim_arena *arena, const char *word);
+
+/* Writes cli_shown_argument(word), quoted for a shell when necessary. */
+void cli_put_argument(FILE *out, const char *word);
+
 /* Writes the flags that name a design: " -f prod.yaml --replicas 5". A --set that a
  * later one replaces is left out. */
 void cli_put_design(FILE *out, const struct ha_design_request *design);

@@ -14,7 +14,9 @@
 #include <string.h>
 
 #include "cli/console/color.h"
+#include "cli/console/command_line.h"
 #include "cli/console/signals.h"
+#include "models/text/excerpt.h"
 #include "models/text/input_faults.h"
 #include "models/text/printable.h"
 
@@ -40,9 +42,25 @@ static const char *nth_character(const char *text, int n)
     return text;
 }
 
-static void print_excerpt(FILE *out, const struct sim_err *err)
+/* The character of the excerpt where the fault is, from 0. Removes its mark. */
+static int take_fault(struct sim_err *err)
 {
-    const int fault = err->column > 0 ? err->column - 1 : 0;
+    char *mark = strchr(err->excerpt, HA_EXCERPT_MARK);
+    int n = 0;
+
+    if (mark == NULL) {
+        return err->column > 0 ? err->column - 1 : 0;
+    }
+    for (const char *p = err->excerpt; p < mark; p++) {
+        n += !continues(*p);
+    }
+    memmove(mark, mark + 1, strlen(mark));
+    return n;
+}
+
+static void print_excerpt(FILE *out, struct sim_err *err)
+{
+    const int fault = take_fault(err);
     const int first = fault > SHOWN_COLUMNS - 10 ? fault - SHOWN_BEFORE : 0;
     const char *start = nth_character(err->excerpt, first);
     const char *end = nth_character(start, SHOWN_COLUMNS);
@@ -113,10 +131,48 @@ void cli_put_commands(FILE *out, const char *line)
     ha_put_line(out, line, strlen(line));
 }
 
-static void print_error(FILE *out, const struct sim_err *err)
+static char **arguments;
+
+void cli_error_arguments(char **argv)
 {
+    arguments = argv;
+}
+
+/* Hides logins, and the values in arguments that the text quotes. */
+static void hide_values(char *text, size_t size)
+{
+    struct sim_arena arena;
+    const char *shown;
+
+    sim_arena_init(&arena);
+    shown = sim_arena_strdup(&arena, text);
+    for (char **word = arguments; word != NULL && *word != NULL; word++) {
+        const char *other = cli_shown_argument(&arena, *word);
+        const char *at;
+
+        for (size_t done = 0;
+             strcmp(other, *word) != 0 && (at = strstr(shown + done, *word)) != NULL;) {
+            const size_t before = (size_t)(at - shown);
+
+            shown = sim_arena_printf(&arena, "%.*s%s%s", (int)before, shown, other,
+                                     at + strlen(*word));
+            done = before + strlen(other);
+        }
+    }
+    snprintf(text, size, "%s", ha_without_logins(&arena, shown));
+    sim_arena_clear(&arena);
+}
+
+static void print_error(FILE *out, const struct sim_err *fault)
+{
+    struct sim_err copy = *fault;
+    struct sim_err *err = &copy;
     const char *hint = hint_of(err);
 
+    if (err->code != SIM_ERR_MEMORY) { /* hiding needs memory */
+        hide_values(err->message, sizeof(err->message));
+        hide_values(err->hint, sizeof(err->hint));
+    }
     print_place(out, err);
     fprintf(out, ": %serror:%s ", cli_color_on(out, CLI_BAD),
             cli_color_off(out, CLI_BAD));

@@ -34,4 +34,8 @@ int cli_fail(const struct sim_err *err);
  * the name that the program was called by, which may be a path. */
 void cli_put_commands(FILE *out, const char *line);
 
+/* Names the arguments of the program, which end with NULL. Where a message quotes one,
+ * it is printed as cli_shown_argument gives it. */
+void cli_error_arguments(char **argv);
+
 #endif

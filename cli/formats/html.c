@@ -22,6 +22,7 @@
 #include "models/readers/chart/no_effect.h"
 #include "models/text/estimate_text.h"
 #include "models/text/file.h"
+#include "models/text/shown_values.h"
 #include "models/text/version.h"
 #include "models/text/yaml_write.h"
 #include "models/vcluster/coverage.h"
@@ -182,13 +183,17 @@ static void write_command(FILE *out, const void *of)
     fputs("nines", out);
     for (int i = 0; i < report->argc; i++) {
         fputc(' ', out);
-        cli_put_word(out, report->argv[i]);
+        cli_put_argument(out, report->argv[i]);
     }
 }
 
 static void write_values(FILE *out, const void *of)
 {
-    ha_yaml_write(out, of, true);
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+    ha_yaml_write(out, ha_shown_tree(&arena, of, NULL), true);
+    sim_arena_clear(&arena);
 }
 
 /* Writes several lines as <pre>. They go to memory first, to be escaped. */
@@ -235,7 +240,8 @@ static void put_repeat(FILE *out, const struct report *report)
     put_lines(out, write_command, report);
     fprintf(out,
             "\n<p class=\"quiet\">nines %s, seed %llu. The same version, seed and "
-            "files give the same numbers.</p>\n",
+            "files give the same numbers. Values that the model does not read are "
+            "&lt;hidden&gt;.</p>\n",
             HA_VERSION, (unsigned long long)v->effort->seed);
     for (uint32_t i = 0; i < c->n; i++) {
         fputs("<p class=\"quiet\">", out);

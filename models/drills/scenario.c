@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "models/text/file.h"
+#include "models/text/shown_values.h"
 #include "models/text/yaml_reader.h"
 
 #define WATCH_S (2 * 86400.0)
@@ -92,16 +93,20 @@ void ha_scenario_place(const struct ha_scenario *s, struct sim_err *err)
 {
     const struct ha_yaml *list = ha_yaml_get(s->doc, "set");
     const struct sim_err old = *err;
+    struct sim_arena arena;
 
+    sim_arena_init(&arena);
     for (uint32_t i = 0; i < s->n_sets; i++) {
         if (strncmp(old.file, "--set ", 6) == 0 && /* a long one is cut there */
-            strncmp(s->set[i], old.file + 6, strlen(old.file + 6)) == 0) {
+            strncmp(ha_shown_setting(&arena, s->set[i]), old.file + 6,
+                    strlen(old.file + 6)) == 0) {
             ha_yaml_error(err, list->item[i], "%s", old.message);
             err->code = old.code;
             sim_err_hint(err, "%s", old.hint);
-            return;
+            break;
         }
     }
+    sim_arena_clear(&arena);
 }
 
 void ha_scenario_release(struct ha_scenario *s)

@@ -348,6 +348,7 @@ int ha_incidents_read(struct sim_arena *arena, const char *path,
     size_t length;
     int code = ha_source_read(path, &text, &length, err);
 
+    ha_source_mark_table(path);
     *out = (struct ha_incidents){.watch = {.from_day = NAN, .to_day = NAN}};
     if (code != 0) {
         return code;

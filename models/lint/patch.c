@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "models/text/file.h"
+#include "models/text/shown_lines.h"
 #include "models/text/text_diff.h"
 #include "models/text/yaml_edit.h"
 
@@ -147,13 +148,45 @@ static const char *relative(struct sim_arena *arena, const char *folder,
     return *kept == '/' ? sim_arena_printf(arena, "%s/%s", kept + 1, path) : path;
 }
 
+/* Writes the diffs to memory first, because one of them may have to be refused. */
+static int write_diffs(FILE *out, const struct texts *t, struct sim_arena *arena,
+                       struct ha_patch_options *options, struct sim_err *err)
+{
+    const char *folder = ha_lint_patch_folder(t->n, t->path);
+    char *text = NULL;
+    size_t length = 0;
+    FILE *memory = open_memstream(&text, &length);
+    int rc = memory != NULL ? 0 : sim_err_set(err, SIM_ERR_MEMORY, "out of memory");
+
+    for (uint32_t i = 0; rc == 0 && i < t->n; i++) {
+        const bool is_free = options->reveals || t->before[i] == t->after[i];
+        const struct ha_diff_notes notes = ha_diff_write(
+            memory, relative(arena, folder, t->path[i]), t->before[i], t->after[i],
+            is_free ? NULL : ha_line_uses(arena, t->before[i]));
+
+        options->lacks_context = options->lacks_context || notes.lacks_context;
+        if (notes.hidden_line > 0) {
+            rc = ha_origin_error(
+                err, &(struct ha_origin){t->path[i], (int)notes.hidden_line, 0},
+                "the diff would print this line, with values that may be passwords");
+            sim_err_hint(err, "add --reveal, and keep the diff out of build logs");
+        }
+    }
+    if (memory != NULL) {
+        fclose(memory);
+        fputs(rc == 0 ? text : "", out);
+        free(text);
+    }
+    return rc;
+}
+
 int ha_lint_write_patch(FILE *out, const struct ha_lint *lint, uint32_t n_files,
-                        const char *const *file, struct sim_err *err)
+                        const char *const *file, struct ha_patch_options *options,
+                        struct sim_err *err)
 {
     struct sim_arena *arena = lint->arena;
     struct texts t = {n_files, file, sim_arena_calloc(arena, n_files, sizeof(char *)),
                       sim_arena_calloc(arena, n_files, sizeof(char *))};
-    const char *folder = ha_lint_patch_folder(n_files, file);
     int rc = read_texts(&t, arena, err);
 
     for (uint32_t i = 0; rc == 0 && i < lint->n; i++) {
@@ -163,8 +196,5 @@ int ha_lint_write_patch(FILE *out, const struct ha_lint *lint, uint32_t n_files,
             rc = apply(&t, arena, f->fix[k], err);
         }
     }
-    for (uint32_t i = 0; rc == 0 && i < n_files; i++) {
-        ha_diff_write(out, relative(arena, folder, file[i]), t.before[i], t.after[i]);
-    }
-    return rc;
+    return rc == 0 ? write_diffs(out, &t, arena, options, err) : rc;
 }

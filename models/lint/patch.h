@@ -15,6 +15,11 @@ const char *ha_lint_patch_folder(uint32_t n_files, const char *const *file);
  * --set. */
 bool ha_lint_is_patched(const struct ha_lint_finding *f);
 
+struct ha_patch_options {
+    bool reveals;       /* print lines with values that the model does not read */
+    bool lacks_context; /* result: git apply needs --unidiff-zero */
+};
+
 /*
  * Writes a diff that `git apply` and `patch -p1` take in that folder. It is empty when
  * there is nothing to correct. `file` are the files of the
@@ -22,6 +27,7 @@ bool ha_lint_is_patched(const struct ha_lint_finding *f);
  * SIM_ERR_INPUT when the text of a file does not allow a fix.
  */
 int ha_lint_write_patch(FILE *out, const struct ha_lint *lint, uint32_t n_files,
-                        const char *const *file, struct sim_err *err);
+                        const char *const *file, struct ha_patch_options *options,
+                        struct sim_err *err);
 
 #endif

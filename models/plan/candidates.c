@@ -21,6 +21,7 @@
 #include "models/readers/chart/raised_quota.h"
 #include "models/text/file.h"
 #include "models/text/input_faults.h"
+#include "models/text/shown_values.h"
 
 #define LEAST_USD 0.005 /* smaller differences count as equal */
 
@@ -246,9 +247,9 @@ static bool add_value(struct ha_plan *plan, const struct walk *w, uint32_t i,
     for (uint32_t k = 0; k < own.n; k++) {
         ha_settings_add(settings, own.item[k]);
     }
-    *change = sim_arena_printf(&plan->arena, "%s%s%s: %s", *change,
-                               **change != '\0' ? ", " : "", p->name,
-                               ha_parameter_words(p, value));
+    *change = sim_arena_printf(
+        &plan->arena, "%s%s%s: %s", *change, **change != '\0' ? ", " : "", p->name,
+        p->row != NULL ? ha_parameter_words(p, value) : ha_shown_value(p->name, value));
     return true;
 }
 

@@ -12,6 +12,7 @@
 #include "models/readers/layers.h"
 #include "models/readers/manifests.h"
 #include "models/plan/plan_internal.h"
+#include "models/text/shown_values.h"
 #include "models/text/yaml_write.h"
 
 static bool is_equal(const struct ha_yaml *a, const struct ha_yaml *b)
@@ -84,11 +85,40 @@ static int merge(struct ha_plan *plan, const struct ha_chart *chart, uint32_t n_
 }
 
 /* Settings of the host, the catalogue or a kind: ControlPlane are no vCluster values.
- * */
-static bool is_value(const struct ha_layers *layers, const char *setting)
+ * A setting with a hidden value stays on the command line too, so that a password is
+ * not copied to a file. Lists are written whole, so settings of their items stay
+ * together. */
+static bool is_for_overlay(const struct ha_layers *layers,
+                           const struct ha_design_request *request, const char *setting)
 {
+    const size_t list = strcspn(setting, "[=");
+
+    for (uint32_t i = 0; i < request->n_sets; i++) {
+        const char *other = request->set[i];
+
+        if (strncmp(other, setting, list + 1) == 0 &&
+            strcmp(ha_shown_setting(layers->arena, other), other) != 0) {
+            return false;
+        }
+    }
     return layers->control_plane == NULL && strncmp(setting, "host.", 5) != 0 &&
            strncmp(setting, "catalog.", 8) != 0;
+}
+
+static const char *text_of(struct sim_arena *arena, const struct ha_yaml *change)
+{
+    const char *kept = "";
+    char *text = NULL;
+    size_t length = 0;
+    FILE *memory = change->n > 0 ? open_memstream(&text, &length) : NULL;
+
+    if (memory != NULL) {
+        ha_yaml_write(memory, change, false);
+        fclose(memory);
+        kept = sim_arena_strdup(arena, text);
+        free(text);
+    }
+    return kept;
 }
 
 int ha_plan_overlay(struct ha_plan *plan, uint32_t design, struct ha_plan_overlay *out,
@@ -100,33 +130,32 @@ int ha_plan_overlay(struct ha_plan *plan, uint32_t design, struct ha_plan_overla
     struct ha_layers before;
     struct ha_layers after;
     struct ha_chart chart;
+    const char **set = sim_arena_calloc(&plan->arena, request.n_sets + 1, sizeof(*set));
+    uint32_t n_sets = 0;
     int rc = ha_chart_read(&chart, err);
 
     rc = rc == 0 ? merge(plan, &chart, 0, NULL, &before, err) : rc;
-    rc = rc == 0 ? merge(plan, &chart, request.n_sets, request.set, &after, err) : rc;
+    for (uint32_t i = 0; rc == 0 && i < request.n_sets; i++) {
+        if (is_for_overlay(&before, &request, request.set[i])) {
+            set[n_sets++] = request.set[i];
+        }
+    }
+    rc = rc == 0 ? merge(plan, &chart, n_sets, set, &after, err) : rc;
     if (rc != 0) {
         return rc;
     }
 
     const struct ha_yaml *change =
         difference(&plan->arena, before.values, after.values);
-    char *text = NULL;
-    size_t length = 0;
-    FILE *memory = open_memstream(&text, &length);
+    const char **rest =
+        sim_arena_calloc(&plan->arena, request.n_sets + 1, sizeof(*out->rest));
 
     *out = (struct ha_plan_overlay){
-        .yaml = "",
-        .rest = sim_arena_calloc(&plan->arena, request.n_sets + 1, sizeof(*out->rest))};
-    if (memory != NULL) {
-        if (change->n > 0) {
-            ha_yaml_write(memory, change, false);
-        }
-        fclose(memory);
-        out->yaml = sim_arena_strdup(&plan->arena, text);
-        free(text);
-    }
+        .yaml = text_of(&plan->arena, ha_shown_tree(&plan->arena, change, NULL)),
+        .file = text_of(&plan->arena, change),
+        .rest = rest};
     for (uint32_t i = 0; i < request.n_sets; i++) {
-        if (!is_value(&after, request.set[i])) {
+        if (!is_for_overlay(&after, &request, request.set[i])) {
             out->rest[out->n_rest++] = request.set[i];
         }
     }

@@ -21,6 +21,7 @@
 #include <string.h>
 
 #include "models/design/disks.h"
+#include "models/text/shown_values.h"
 #include "models/text/suggest.h"
 
 #define CP    "controlPlane.statefulSet"
@@ -101,8 +102,7 @@ static bool set_store(struct sim_arena *arena, const struct ha_design *base,
         ha_yaml_text(ha_yaml_at(base->values, STORE ".database.external.dataSource"),
                      "")[0] == '\0') {
         ha_settings_add(settings,
-                        STORE ".database.external.dataSource="
-                              "mysql://USER:PASSWORD@tcp(HOST:3306)/vcluster");
+                        STORE ".database.external.dataSource=" HA_SAMPLE_DATA_SOURCE);
     }
     return true;
 }
@@ -459,7 +459,7 @@ int ha_parameters_add(struct ha_parameters *all, struct sim_arena *arena,
         sim_err_set(err, SIM_ERR_USAGE,
                     "--vary: \"%.100s\" is not PARAMETER=VALUE,VALUE with at most %d "
                     "values",
-                    text, HA_MOST_VALUES);
+                    ha_shown_setting(arena, text), HA_MOST_VALUES);
         sim_err_hint(err, "for example --vary replicas=3,5 or --vary "
                           "controlPlane.coredns.deployment.replicas=1,2");
         return -(int)SIM_ERR_USAGE;

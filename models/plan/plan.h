@@ -123,7 +123,8 @@ void ha_plan_compare(const struct ha_plan *plan, struct ha_comparison *compariso
  * the request; "" when it changes none. The settings that are no values (host, nodes)
  * are in `rest`, in the form of --set. Both live in the arena of the plan. */
 struct ha_plan_overlay {
-    const char *yaml;
+    const char *yaml; /* for printing: values that the model does not read are hidden */
+    const char *file; /* for --patch: with all values */
     uint32_t n_rest;
     const char **rest;
 };

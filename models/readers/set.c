@@ -27,6 +27,7 @@
 
 #include "models/design/fields.h"
 #include "models/readers/layers.h"
+#include "models/text/shown_values.h"
 #include "models/text/suggest.h"
 
 #define MAX_STEPS 64
@@ -54,6 +55,12 @@ static int refuse(struct setter *s, const char *message, const char *detail)
     sim_err_hint(s->err, "write --set path.to.key=value; for an item of a list, [0] or "
                          "[name]");
     return code;
+}
+
+/* A part of the argument, unless it belongs to a value that is hidden. */
+static const char *shown_part(const struct setter *s, const char *part)
+{
+    return strstr(s->place.file, part) != NULL ? part : HA_HIDDEN;
 }
 
 /* ---- parsing ---- */
@@ -114,7 +121,7 @@ static int parse_path(struct setter *s)
         s->at++;
     }
     if (code == 0 && *s->at != '=') {
-        return refuse(s, "expected = after ", s->step[s->n - 1].text);
+        return refuse(s, "expected = after ", shown_part(s, s->step[s->n - 1].text));
     }
     s->at += code == 0;
     return code;
@@ -194,7 +201,7 @@ static int parse_value(struct setter *s, struct ha_yaml **out)
         *out = list;
     }
     if (*s->at != '\0' && *s->at != ',') {
-        return refuse(s, "unexpected text after the value: ", s->at);
+        return refuse(s, "unexpected text after the value: ", shown_part(s, s->at));
     }
     s->at += *s->at == ',';
     return 0;
@@ -493,7 +500,8 @@ int ha_layers_set(struct ha_layers *layers, const char *argument, struct sim_err
     s->layers = layers;
     s->arena = layers->arena;
     s->at = argument;
-    s->place.file = sim_arena_printf(layers->arena, "--set %.200s", argument);
+    s->place.file = sim_arena_printf(layers->arena, "--set %.200s",
+                                     ha_shown_setting(layers->arena, argument));
     s->err = err;
     do {
         struct ha_yaml *value = NULL;
@@ -518,7 +526,8 @@ int ha_layers_set_value(struct ha_layers *layers, const char *origin, const char
     s->layers = layers;
     s->arena = layers->arena;
     s->at = sim_arena_printf(layers->arena, "%s=%s", path, value);
-    s->place.file = sim_arena_printf(layers->arena, "%s %s", origin, value);
+    s->place.file =
+        sim_arena_printf(layers->arena, "%s %s", origin, ha_shown_value(path, value));
     s->err = err;
     code = parse_path(s);
     return code == 0 ? set_one(s, new_scalar(s, value)) : code;

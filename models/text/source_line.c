@@ -17,6 +17,7 @@
 #include <string.h>
 
 #include "models/text/assets.h"
+#include "models/text/excerpt.h"
 #include "models/text/file.h"
 #include "models/text/yaml.h"
 
@@ -25,30 +26,8 @@
 
 void ha_source_excerpt(struct sim_err *err, const char *text, size_t length, int line)
 {
-    size_t at = 0;
-    size_t end;
-    size_t n;
-
-    for (int i = 1; i < line; i++) {
-        const char *newline = memchr(text + at, '\n', length - at);
-
-        if (newline == NULL) {
-            return;
-        }
-        at = (size_t)(newline - text) + 1;
-    }
-    for (end = at; end < length && text[end] != '\n' && text[end] != '\r'; end++) {
-    }
-    n = end - at;
-    if (n >= sizeof(err->excerpt)) {
-        n = sizeof(err->excerpt) - 1;
-    }
-    for (size_t i = 0; i < n; i++) {
-        unsigned char c = (unsigned char)text[at + i];
-
-        err->excerpt[i] = c < 0x20 || c == 0x7f ? ' ' : (char)c;
-    }
-    err->excerpt[n] = '\0';
+    err->line = line;
+    ha_excerpt_fill(err, (struct ha_piece){text, length}, HA_EXCERPT_SYNTAX);
 }
 
 /* ---- the texts read so far ---- */
@@ -57,15 +36,16 @@ struct text {
     const char *name; /* as typed, or "<stdin>" */
     char *bytes;
     size_t length;
+    bool is_table;
     struct text *older;
 };
 
 static struct text *texts;
 static struct sim_arena text_names;
 
-static const struct text *find_text(const char *name)
+static struct text *find_text(const char *name)
 {
-    const struct text *text = texts;
+    struct text *text = texts;
 
     while (text != NULL && strcmp(text->name, name) != 0) {
         text = text->older;
@@ -111,6 +91,7 @@ static int keep_text(FILE *file, const char *name, struct sim_err *err)
     text->name = sim_arena_strdup(&text_names, name);
     text->bytes = bytes;
     text->length = length;
+    text->is_table = false;
     text->older = texts;
     texts = text;
     return 0;
@@ -118,24 +99,31 @@ static int keep_text(FILE *file, const char *name, struct sim_err *err)
 
 /* ---- messages ---- */
 
-static int report(struct sim_err *err, const struct ha_origin *place,
-                  const char *message)
+/* Returns true if the fault is a value that must not be printed. */
+static bool report(struct sim_err *err, const struct ha_origin *place,
+                   const char *message, enum ha_excerpt_of of)
 {
     const struct text *text;
 
     sim_err_set(err, SIM_ERR_INPUT, "%s", message);
     if (err == NULL || place == NULL || place->file == NULL) {
-        return -SIM_ERR_INPUT;
+        return false;
     }
     text = find_text(place->file);
     if (text == NULL && ha_asset_find(place->file) != NULL) {
-        return -SIM_ERR_INPUT; /* the user does not have that file */
+        return false; /* the user does not have that file */
     }
     sim_err_at(err, place->file, place->line, place->column);
-    if (text != NULL && place->line > 0) {
-        ha_source_excerpt(err, text->bytes, text->length, place->line);
-    }
-    return -SIM_ERR_INPUT;
+    return text != NULL && place->line > 0 &&
+           ha_excerpt_fill(err, (struct ha_piece){text->bytes, text->length},
+                           text->is_table ? HA_EXCERPT_TABLE : of);
+}
+
+/* The origin of a value from --set is that argument, as it is shown. */
+static bool is_hidden_setting(const struct ha_yaml *node)
+{
+    return node->place.file != NULL && strstr(node->place.file, HA_HIDDEN) != NULL &&
+           strstr(node->place.file, node->text) == NULL;
 }
 
 int ha_origin_error(struct sim_err *err, const struct ha_origin *place, const char *fmt,
@@ -147,24 +135,31 @@ int ha_origin_error(struct sim_err *err, const struct ha_origin *place, const ch
     va_start(ap, fmt);
     vsnprintf(message, sizeof(message), fmt, ap);
     va_end(ap);
-    return report(err, place, message);
+    report(err, place, message, HA_EXCERPT_SYNTAX);
+    return -SIM_ERR_INPUT;
 }
 
 int ha_yaml_error(struct sim_err *err, const struct ha_yaml *node, const char *fmt, ...)
 {
     char message[MAX_MESSAGE];
     va_list ap;
-    int code;
+    bool is_hidden;
 
     va_start(ap, fmt);
     vsnprintf(message, sizeof(message), fmt, ap);
     va_end(ap);
-    code = report(err, node != NULL ? &node->place : NULL, message);
-    if (err != NULL && node != NULL && node->kind == HA_YAML_SCALAR &&
-        node->length > 0 && node->length < 120) {
+    is_hidden =
+        report(err, node != NULL ? &node->place : NULL, message, HA_EXCERPT_VALUE);
+    if (err == NULL || node == NULL || node->kind != HA_YAML_SCALAR) {
+        return -SIM_ERR_INPUT;
+    }
+    if (is_hidden || is_hidden_setting(node) || strchr(node->written, '\n') != NULL) {
+        ha_message_hide(err, (struct ha_piece){node->text, node->length});
+        err->excerpt_len = (int)strlen(HA_HIDDEN);
+    } else if (node->length > 0 && node->length < 120) {
         err->excerpt_len = (int)strlen(node->is_plain ? node->written : node->text);
     }
-    return code;
+    return -SIM_ERR_INPUT;
 }
 
 /* ---- reading ---- */
@@ -200,4 +195,13 @@ int ha_source_read(const char *path, const char **text, size_t *length,
         *length = kept->length;
     }
     return code;
+}
+
+void ha_source_mark_table(const char *path)
+{
+    struct text *text = find_text(strcmp(path, "-") == 0 ? HA_STDIN_NAME : path);
+
+    if (text != NULL) {
+        text->is_table = true;
+    }
 }

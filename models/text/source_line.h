@@ -18,8 +18,11 @@ int ha_source_read(const char *path, const char **text, size_t *length,
  * the file of an origin. */
 const char *ha_source_line(const char *name, int line);
 
-/* Copies line `line` (from 1) of the text into the excerpt of err, with control
- * characters as blanks. Does nothing if there is no such line. */
+/* Says that a file that was read is no YAML, so messages show its lines as they are. */
+void ha_source_mark_table(const char *path);
+
+/* Copies line `line` (from 1) of a YAML text into the excerpt of err (excerpt.h).
+ * Does nothing if there is no such line. */
 void ha_source_excerpt(struct sim_err *err, const char *text, size_t length, int line);
 
 #endif

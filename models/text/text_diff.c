@@ -3,6 +3,9 @@
  * Both texts are read line by line. Where they differ, the nearest pair of equal lines
  * behind the difference is found: the pair that skips the fewest lines. So the diff is
  * not always the shortest one, but it is always right.
+ *
+ * Context ends before a line that must not be printed. It is then shortened on the
+ * other side too, because patch(1) takes uneven context for the end of a file.
  */
 #include "models/text/text_diff.h"
 
@@ -96,30 +99,79 @@ static bool next_piece(struct cursor a, struct cursor b, struct piece *piece)
     return true;
 }
 
-/* Writes differences that share lines of context, with one heading. `before` has the
- * first line of context. Returns where the last one ends. */
-static struct piece put_hunk(FILE *out, struct cursor before, struct piece first)
+struct diff {
+    FILE *out;
+    const enum ha_line_use *use;
+    struct ha_diff_notes notes;
+};
+
+/* The number of free lines from `line` on, upwards or downwards; at most `most`. */
+static unsigned n_free(const struct diff *d, unsigned line, bool is_up, unsigned most)
 {
-    const unsigned lead = first.a.line - before.line;
+    unsigned n = 0;
+
+    while (n < most &&
+           (d->use == NULL || d->use[is_up ? line - n : line + n] == HA_LINE_FREE)) {
+        n++;
+    }
+    return n;
+}
+
+static unsigned shortened(unsigned n, unsigned other)
+{
+    const unsigned most = other > 1 ? other : 1;
+
+    return n < most ? n : most;
+}
+
+static bool is_near(const struct diff *d, struct piece one, struct piece next)
+{
+    const unsigned gap = next.a.line - one.a_end.line;
+
+    return gap <= 2 * CONTEXT && n_free(d, one.a_end.line, false, gap) == gap;
+}
+
+static void put_piece(struct diff *d, struct piece p)
+{
+    for (unsigned line = p.a.line; d->use != NULL && line < p.a_end.line; line++) {
+        if (d->use[line] == HA_LINE_HIDDEN && d->notes.hidden_line == 0) {
+            d->notes.hidden_line = line;
+        }
+    }
+    put_lines(d->out, '-', p.a, p.a_end.line - p.a.line);
+    put_lines(d->out, '+', p.b, p.b_end.line - p.b.line);
+}
+
+/* Writes differences that share lines of context, with one heading. `from` is where the
+ * equal lines before them start. Returns where the last one ends. */
+static struct piece put_hunk(struct diff *d, struct cursor from, struct piece first)
+{
+    FILE *out = d->out;
+    const unsigned equal = first.a.line - from.line;
+    const unsigned above = equal < CONTEXT ? equal : CONTEXT;
     struct piece last = first;
     struct piece next;
-    struct cursor at = before;
 
-    while (next_piece(last.a_end, last.b_end, &next) &&
-           next.a.line - last.a_end.line <= 2 * CONTEXT) {
+    while (next_piece(last.a_end, last.b_end, &next) && is_near(d, last, next)) {
         last = next;
     }
 
-    const unsigned tail = lines_left(last.a_end, CONTEXT);
+    const unsigned below = lines_left(last.a_end, CONTEXT);
+    const unsigned up = n_free(d, first.a.line - 1, true, above);
+    const unsigned down = n_free(d, last.a_end.line, false, below);
+    const unsigned lead = down < below ? shortened(up, down) : up;
+    const unsigned tail = up < above ? shortened(down, up) : down;
+    const struct cursor before = advance(from, equal - lead);
+    struct cursor at = before;
     const unsigned n_a = last.a_end.line + tail - before.line;
     const unsigned n_b = last.b_end.line + tail - (first.b.line - lead);
 
+    d->notes.lacks_context = d->notes.lacks_context || (tail == 0 && below > 0);
     fprintf(out, "@@ -%u,%u +%u,%u @@\n", before.line - (n_a == 0), n_a,
             first.b.line - lead - (n_b == 0), n_b);
     for (struct piece p = first;;) {
         put_lines(out, ' ', at, p.a.line - at.line);
-        put_lines(out, '-', p.a, p.a_end.line - p.a.line);
-        put_lines(out, '+', p.b, p.b_end.line - p.b.line);
+        put_piece(d, p);
         at = p.a_end;
         if (p.a_end.line == last.a_end.line && p.b_end.line == last.b_end.line) {
             break;
@@ -130,21 +182,21 @@ static struct piece put_hunk(FILE *out, struct cursor before, struct piece first
     return last;
 }
 
-void ha_diff_write(FILE *out, const char *path, const char *before, const char *after)
+struct ha_diff_notes ha_diff_write(FILE *out, const char *path, const char *before,
+                                   const char *after, const enum ha_line_use *use)
 {
+    struct diff d = {.out = out, .use = use};
     struct cursor a = {before, 1};
     struct cursor b = {after, 1};
     struct piece piece;
 
-    if (strcmp(before, after) == 0) {
-        return;
+    if (strcmp(before, after) != 0) {
+        fprintf(out, "--- a/%s\n+++ b/%s\n", path, path);
     }
-    fprintf(out, "--- a/%s\n+++ b/%s\n", path, path);
     while (next_piece(a, b, &piece)) {
-        const unsigned equal = piece.a.line - a.line;
-
-        piece = put_hunk(out, advance(a, equal > CONTEXT ? equal - CONTEXT : 0), piece);
+        piece = put_hunk(&d, a, piece);
         a = piece.a_end;
         b = piece.b_end;
     }
+    return d.notes;
 }

@@ -166,9 +166,9 @@ void cli_lint_table(FILE *out, const struct cli_lint_view *v)
             fputs("\n  Next: ", out);
             cli_put_design_command(out, "nines lint --fix", v->input);
             if (*folder != '\0') {
-                fprintf(out, " | git -C %s apply\n", folder);
+                fprintf(out, " | git -C %s apply --unidiff-zero\n", folder);
             } else {
-                fputs(" | git apply\n", out);
+                fputs(" | git apply --unidiff-zero\n", out);
             }
         }
     } else {

@@ -8,6 +8,7 @@
 #include "cli/formats/json_tree.h"
 #include "cli/formats/plan/plan_formats.h"
 #include "models/analysis/cause_ranking.h"
+#include "models/text/shown_values.h"
 #include "models/text/version.h"
 
 static json_t *number(double value)
@@ -34,6 +35,19 @@ static json_t *texts(uint32_t n, const char *const *text)
     return list;
 }
 
+static json_t *settings(const struct ha_plan_design *d)
+{
+    json_t *list = json_array();
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+    for (uint32_t i = 0; i < d->n_sets; i++) {
+        json_array_append_new(list, cli_tree_text(ha_shown_setting(&arena, d->set[i])));
+    }
+    sim_arena_clear(&arena);
+    return list;
+}
+
 static json_t *design_json(const struct ha_plan *plan, uint32_t i, uint32_t rank)
 {
     const struct ha_plan_design *d = &plan->design[i];
@@ -45,8 +59,8 @@ static json_t *design_json(const struct ha_plan *plan, uint32_t i, uint32_t rank
                      rank > 0 ? json_integer(rank) : json_null(), "slo",
                      cli_plan_state(d->state), "is_base", i == plan->base,
                      "needs_commercial_vcluster", d->is_commercial, "change",
-                     cli_tree_text(d->change), "set", texts(d->n_sets, d->set),
-                     "free_fixes", texts(d->n_fixes, d->fix), "cost_usd_per_month",
+                     cli_tree_text(d->change), "set", settings(d), "free_fixes",
+                     texts(d->n_fixes, d->fix), "cost_usd_per_month",
                      number(d->usd_month), "downtime_min_per_year",
                      estimate(s->unavailability, f.result->year_s / 60, confidence),
                      "changeable_min_per_year",

@@ -15,6 +15,7 @@
 #include <string.h>
 
 #include "models/text/printable.h"
+#include "models/text/shown_values.h"
 #include "models/text/suggest.h"
 
 #define EACH_WHOLE  10 /* a range of so many whole numbers takes each */
@@ -235,14 +236,15 @@ static bool read_range(const char *text, const char *dots, struct range *out)
 
 static int add_value(struct ha_parameter *p, const char *value, struct sim_err *err)
 {
-    if (p->n > 0 && strcmp(p->value[p->n - 1], value) == 0) {
+    if (p->n > 0 && strcmp(p->given[p->n - 1], value) == 0) {
         return 0; /* steps of a range that round to one number */
     }
     if (p->n == HA_MOST_VALUES) {
         return sim_err_set(err, SIM_ERR_USAGE, "%s has more than %d values", p->name,
                            HA_MOST_VALUES);
     }
-    p->value[p->n++] = value;
+    p->given[p->n] = value;
+    p->value[p->n++] = ha_shown_value(p->name, value);
     return 0;
 }
 
@@ -284,7 +286,8 @@ int ha_parameter_read(struct sim_arena *arena, const char *text,
     }
     *out = (struct ha_parameter){
         .name = sim_arena_strndup(arena, text, name_length),
-        .value = sim_arena_calloc(arena, HA_MOST_VALUES, sizeof(*out->value))};
+        .value = sim_arena_calloc(arena, HA_MOST_VALUES, sizeof(*out->value)),
+        .given = sim_arena_calloc(arena, HA_MOST_VALUES, sizeof(*out->given))};
     rc = find_word(out->name, design, &out->word, err);
     while (rc == 0 && *at != '\0') {
         const size_t length = span(++at, ',');
@@ -293,7 +296,8 @@ int ha_parameter_read(struct sim_arena *arena, const char *text,
             value[0] >= '0' && value[0] <= '9' ? strstr(value, "..") : NULL;
 
         if (length == 0) {
-            sim_err_set(err, SIM_ERR_USAGE, "%.80s: a value is missing", text);
+            sim_err_set(err, SIM_ERR_USAGE, "%.80s: a value is missing",
+                        ha_shown_setting(arena, text));
             sim_err_hint(err, "for example %s=3,5,7 or %s=1..5", out->name, out->name);
             return -(int)SIM_ERR_USAGE;
         }
@@ -312,7 +316,7 @@ int ha_parameter_set(struct sim_arena *arena, const struct ha_parameter *paramet
     struct setter s = {.arena = arena,
                        .design = design,
                        .name = parameter->name,
-                       .value = parameter->value[i],
+                       .value = parameter->given[i],
                        .request = request,
                        .set = set,
                        .err = err};

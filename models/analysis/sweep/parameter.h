@@ -19,7 +19,8 @@ struct ha_parameter {
     const char *name;                 /* as typed: "replicas", "host.zones" */
     const struct ha_sweep_word *word; /* NULL: the name is a path */
     uint32_t n;
-    const char **value; /* texts */
+    const char **value; /* texts for printing: some are <hidden> */
+    const char **given; /* as typed */
 };
 
 /* How ranges are divided. Without `is_asked`, a range of up to 10 whole numbers takes

@@ -28,6 +28,7 @@
 #include "models/design/fields.h"
 #include "models/text/assets.h"
 #include "models/text/input_faults.h"
+#include "models/text/shown_values.h"
 #include "models/text/suggest.h"
 
 #define MAX_PATH         512
@@ -359,21 +360,22 @@ static bool fits(const struct ha_yaml *quoted, const char *type)
 
 static int wrong_type(struct walk *w, const struct ha_yaml *node, const char *type)
 {
+    const char *shown = ha_shown_value(w->path, ha_yaml_text(node, ""));
     char found[160];
     int code;
 
     if (node->kind == HA_YAML_SCALAR) {
-        snprintf(found, sizeof(found), "%s%.100s%s", node->is_plain ? "" : "\"",
-                 node->text, node->is_plain ? "" : "\"");
+        snprintf(found, sizeof(found), "%s%.100s%s", node->is_plain ? "" : "\"", shown,
+                 node->is_plain ? "" : "\"");
     } else {
         snprintf(found, sizeof(found), node->kind == HA_YAML_MAP ? "a map" : "a list");
     }
     code = ha_yaml_error(w->err, node, "%s must be %s, found %s", w->path,
                          describe(type), found);
     if (node->kind == HA_YAML_SCALAR && strcmp(type, "string") == 0) {
-        sim_err_hint(w->err, "put it in quotes: \"%.100s\"", node->text);
+        sim_err_hint(w->err, "put it in quotes: \"%.100s\"", shown);
     } else if (node->kind == HA_YAML_SCALAR && !node->is_plain && fits(node, type)) {
-        sim_err_hint(w->err, "write it without quotes: %.100s", node->text);
+        sim_err_hint(w->err, "write it without quotes: %.100s", shown);
     }
     return code;
 }
@@ -446,6 +448,9 @@ static int check(struct walk *w, const struct ha_yaml *schema,
     const struct ha_yaml *one_of;
     const char *type;
 
+    if (strcmp(ha_yaml_text(node, ""), HA_HIDDEN) == 0) {
+        return 0; /* from a command that we printed */
+    }
     schema = resolve(w->chart, schema);
     one_of = ha_yaml_get(schema, "oneOf");
     if (one_of == NULL) {

@@ -88,7 +88,7 @@ static void expect_diff(const char *before, const char *after, const char *diff)
     size_t length;
     FILE *out = open_memstream(&text, &length);
 
-    ha_diff_write(out, "f", before, after);
+    ha_diff_write(out, "f", before, after, NULL);
     fclose(out);
     cr_assert_str_eq(text, diff);
     free(text);

@@ -1,0 +1,175 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# No output shows a value that the model does not read. Each such value here contains
+# CANARY, or is the number 7355608.
+# shellcheck disable=SC2154 # helpers.bash sets out and err
+
+load helpers
+
+quick=(--years 2 -j 1)
+source=controlPlane.backingStore.database.external.dataSource
+sets=(--set "$source=postgres://u:CANARY@db/x,controlPlane.proxy.port=7355608"
+    --set 'controlPlane.statefulSet.env[0].value=CANARY')
+
+setup() {
+    NINES=$(realpath "$NINES")
+    cd "$BATS_TEST_TMPDIR" || return
+    mkdir written
+    cat >prod.yaml <<'END'
+controlPlane:
+  backingStore:
+    database:
+      external:
+        enabled: true
+        dataSource: "postgres://app:CANARY@db.example:5432/vc?password=CANARY"
+  statefulSet:
+    env:
+      - {name: LEVEL, value: CANARY}
+    # annotations: {old: CANARY}
+    highAvailability:
+      replicas: 2
+    annotations: {note: CANARY}
+    sidecarContainers:
+      - name: proxy
+        image: CANARY
+        args: [--token, CANARY]
+experimental:
+  deploy:
+    vcluster:
+      manifests: |
+        kind: Secret
+        CANARY: CANARY
+      helm:
+        - chart: {name: x, repo: "https://u:CANARY@charts.example", password: CANARY}
+          release: {name: x, namespace: x}
+END
+}
+
+# clean CODE ARGUMENTS...: it ends so, and no stream or written file has a canary.
+clean() {
+    local want=$1
+
+    shift
+    nines "$@"
+    [[ $code =~ ^($want)$ ]] || expect_code "$want"
+    refute grep -raE 'CANARY|7355608' out err written
+}
+
+# refused TEXT: a design with this text is refused, and the message has no canary.
+refused() {
+    printf '%b\n' "$1" >bad.yaml
+    clean 2 run bad.yaml "${quick[@]}"
+    err_has ' | '
+    clean '0|2' show bad.yaml -o json
+}
+
+@test "the report shows what the model reads, and hides the rest" {
+    clean 0 report prod.yaml "${sets[@]}" --set-for "b:$source=CANARY" "${quick[@]}" \
+        -O written/r.html
+    grep -q 'replicas: 2' written/r.html
+    grep -q 'dataSource: &quot;&lt;hidden&gt;' written/r.html
+}
+
+@test "no format of run, compare, sweep, plan or lint shows a hidden value" {
+    local all=() format
+
+    for format in json yaml csv markdown; do
+        all+=(--export "$format=written/$format")
+    done
+    clean '0|3' run prod.yaml "${sets[@]}" "${quick[@]}" -v "${all[@]}" --slo 99 \
+        --export junit=written/junit
+    clean 0 compare prod.yaml "--set-for=b:$source=CANARY" "${quick[@]}" "${all[@]}" \
+        --charts written/charts
+    clean 0 sweep prod.yaml "$source=CANARY1,CANARY2" "${sets[@]}" "${quick[@]}" \
+        "${all[@]}" --store written/s.db --charts written/charts
+    for format in table json csv markdown; do
+        clean '0|3' plan prod.yaml "${sets[@]}" --slo 90 --vary "$source=CANARY1" \
+            "${quick[@]}" -o "$format" --patch written/patch.yaml
+    done
+    for format in table json sarif junit markdown; do
+        clean '0|3' lint prod.yaml "${sets[@]}" --no-price -o "$format"
+    done
+}
+
+@test "show, place, fleet and trace show no hidden value" {
+    clean 0 show prod.yaml "${sets[@]}" --origins --defaults
+    clean 0 show prod.yaml "${sets[@]}" -o json
+    clean 0 place prod.yaml "${sets[@]}" --all --headroom
+    clean 0 place prod.yaml "${sets[@]}" -o json
+    clean '0|3' fleet prod.yaml "${sets[@]}" --tenants 2 "${quick[@]}"
+    clean '0|3' trace prod.yaml "${sets[@]}" --lose zone
+    clean '0|3' trace prod.yaml "${sets[@]}" --lose node -o json
+}
+
+@test "show warns that it hides values, and --reveal prints them" {
+    nines show prod.yaml
+    err_has 'add --reveal'
+    out_has 'name: proxy'
+    nines show prod.yaml --reveal
+    out_has 'password: CANARY'
+    [ -z "$err" ]
+}
+
+@test "a printed command with hidden values gives the same answer" {
+    nines lint prod.yaml "${sets[@]}" --no-price
+    out_has "dataSource=<hidden>,controlPlane.proxy.port=<hidden>'"
+    nines run prod.yaml "${sets[@]}" "${quick[@]}" -o csv
+    expect_code 0
+    cp out whole.csv
+    nines run prod.yaml --set "$source=<hidden>,controlPlane.proxy.port=<hidden>" \
+        "${quick[@]}" -o csv
+    diff whole.csv out
+}
+
+@test "messages about files show no hidden value" {
+    local env='controlPlane:\n  statefulSet:\n    env'
+
+    refused 'controlPlane:\n  dataSorce: CANARY # CANARY'
+    refused 'controlPlane:\n  endpoint: 7355608'
+    refused 'controlPlane:\n  backingStore: postgres://u:CANARY@db'
+    refused 'controlPlane:\n  statefulSet:\n    highAvailability:\n      pw: CANARY'
+    refused "$env: |\n      CANARY\n      CANARY"
+    refused "$env: CANARY: CANARY"
+    refused "$env: *CANARY"
+    refused "$env: @CANARY"
+    refused "$env: \"CANARY\n    x: \"CANARY: CANARY\""
+    refused "$env: [{name: a, value: CANARY}\n    x: CANARY"
+    refused "$env: [{value: CANARY, value: CANARY}]"
+    refused 'controlPlane: {password:CANARY}'
+    refused 'a: |\n    x\n  CANARY CANARY'
+    refused 'kind: Host\npassword: CANARY'
+    refused 'kind: Design\nvcluster: {controlPlane: {endpoint: 7355608}}'
+    refused '{"kind": "Node", "apiVersion": "v1", "metadata": {"annotations": {"a": "CANARY"}, "name": []}}'
+}
+
+@test "the marker points at the fault in a line with hidden values" {
+    printf '{"controlPlane": {"endpoint": "CANARY%0300d", "statefulSet": %s}}\n' 0 \
+        '{"highAvailability": {"replicas": "many"}}' >bad.json
+    clean 2 show bad.json
+    err_has 'bad.json:1:390'
+    [ "$(awk 'NR == 2 {print index($0, "\"many\"")}' err)" = \
+        "$(awk 'NR == 3 {print index($0, "^")}' err)" ]
+}
+
+@test "messages about arguments show no hidden value" {
+    clean 2 show prod.yaml --set "${source}x=CANARY"
+    clean 2 show prod.yaml --set "$source=CANARY,CANARY"
+    clean 2 show prod.yaml --set "$source:CANARY"
+    clean 2 show prod.yaml --set controlPlane.endpoint=7355608
+    clean 2 show prod.yaml "--set-string=$source=CANARY"
+    clean 2 show prod.yaml "$source=CANARY"
+    clean 2 compare prod.yaml --set-for "$source=CANARY"
+    clean 2 sweep prod.yaml "$source=CANARY,,CANARY"
+    clean 1 show https://u:CANARY@example.invalid/prod.yaml
+}
+
+@test "the diff of lint --fix has no hidden value, and the printed command applies it" {
+    git init -q .
+    nines lint prod.yaml --no-price
+    out_has '| git apply --unidiff-zero'
+    clean '0|3' lint prod.yaml --fix
+    git apply --unidiff-zero out
+    nines lint prod.yaml --no-price
+    out_has 'no findings'
+    grep -q 'note: CANARY' prod.yaml
+}
