@@ -98,7 +98,7 @@ refused() {
     clean 0 place prod.yaml "${sets[@]}" -o json
     clean '0|3' fleet prod.yaml "${sets[@]}" --tenants 2 "${quick[@]}"
     clean '0|3' trace prod.yaml "${sets[@]}" --lose zone
-    clean '0|3' trace prod.yaml "${sets[@]}" --lose node -o json
+    clean '0|3' trace prod.yaml "${sets[@]}" --lose node=a1 -o json
 }
 
 @test "show warns that it hides values, and --reveal prints them" {
@@ -134,7 +134,7 @@ refused() {
     refused "$env: @CANARY"
     refused "$env: \"CANARY\n    x: \"CANARY: CANARY\""
     refused "$env: [{name: a, value: CANARY}\n    x: CANARY"
-    refused "$env: [{value: CANARY, value: CANARY}]"
+    refused "$env: [{value: CANARY1, value: CANARY2}]"
     refused 'controlPlane: {password:CANARY}'
     refused 'a: |\n    x\n  CANARY CANARY'
     refused 'kind: Host\npassword: CANARY'

@@ -6,10 +6,10 @@ load helpers
 
 @test "what is shown reads back as the same values" {
     for design in guide-complete single-replica; do
-        "$NINES" show -f configs/designs/$design.yaml --defaults >"$BATS_TEST_TMPDIR/want"
+        "$NINES" show --reveal -f configs/designs/$design.yaml --defaults >"$BATS_TEST_TMPDIR/want"
         for flag in --no-defaults --origins --defaults; do # comments change nothing
-            "$NINES" show -f configs/designs/$design.yaml $flag >"$BATS_TEST_TMPDIR/a.yaml"
-            "$NINES" show -f "$BATS_TEST_TMPDIR/a.yaml" --defaults |
+            "$NINES" show --reveal -f configs/designs/$design.yaml $flag >"$BATS_TEST_TMPDIR/a.yaml"
+            "$NINES" show --reveal -f "$BATS_TEST_TMPDIR/a.yaml" --defaults |
                 diff "$BATS_TEST_TMPDIR/want" -
         done
     done
