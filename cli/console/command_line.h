@@ -11,7 +11,7 @@
 void cli_put_word(FILE *out, const char *word);
 
 /* An argument that the user typed, for printing: in a setting ("a.b=c", also after
- * "--set=" or "NAME:"), values that the model does not read are <hidden>. Readers accept
+ * "--set=" or "NAME:"), values that the model does not read are <hidden>. Readers take
  * that text for any value, so the command still gives the same answer. */
 const char *cli_shown_argument(struct sim_arena *arena, const char *word);
 

@@ -356,7 +356,7 @@ static uint64_t count_sets(uint32_t n, uint32_t k, uint64_t most)
     return sets > (double)most ? UINT64_MAX : (uint64_t)sets;
 }
 
-/* Tries all sets of k nodes. True if one leaves a pod Pending; it stays in out->lost. */
+/* Tries all sets of k nodes. True if one leaves a pod Pending; it is in out->lost. */
 static bool try_sets(struct search *s, uint32_t k, struct ha_safe_losses *out)
 {
     const uint32_t n_nodes = s->p->tenant.objects.n_nodes;
@@ -379,16 +379,16 @@ static bool try_sets(struct search *s, uint32_t k, struct ha_safe_losses *out)
     return out->pending != HA_SCHED_NONE;
 }
 
-static void copy_each_role(struct ha_place *p)
+static void copy_each_workload(struct ha_place *p)
 {
     struct ha_headroom *out = &p->headroom;
 
-    out->copies = sim_arena_calloc(&p->arena, HA_N_ROLES, sizeof(*out->copies));
-    for (int role = 0; role < HA_N_ROLES; role++) {
-        const uint32_t n = p->tenant.rendered.count[role];
+    out->copies = sim_arena_calloc(&p->arena, HA_MOST_WORKLOADS, sizeof(*out->copies));
+    for (uint32_t w = 0; w < p->design.n_workloads; w++) {
+        const uint32_t n = p->tenant.rendered.count[w];
 
         if (n > 0) {
-            const uint32_t last = p->tenant.rendered.first[role] + n - 1;
+            const uint32_t last = p->tenant.rendered.first[w] + n - 1;
             const int32_t pod = ha_place_find_pod(p, p->tenant.rendered.pod[last].name);
 
             out->copies[out->n_copies++] = count_copies(p, (uint32_t)pod);
@@ -403,7 +403,7 @@ void ha_place_find_safe_losses(struct ha_place *p, uint64_t most_sets)
     struct search s = new_search(p, p->pod);
 
     if (p->headroom.has_room) {
-        copy_each_role(p);
+        copy_each_workload(p);
     }
     *out = (struct ha_safe_losses){
         .lost = sim_arena_calloc(&p->arena, n, sizeof(*out->lost)),

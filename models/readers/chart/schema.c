@@ -373,9 +373,11 @@ static int wrong_type(struct walk *w, const struct ha_yaml *node, const char *ty
     code = ha_yaml_error(w->err, node, "%s must be %s, found %s", w->path,
                          describe(type), found);
     if (node->kind == HA_YAML_SCALAR && strcmp(type, "string") == 0) {
-        sim_err_hint(w->err, "put it in quotes: \"%.100s\"", shown);
+        sim_err_hint(w->err, "put it in quotes: \"%.100s\"",
+                     shown == node->text ? shown : "...");
     } else if (node->kind == HA_YAML_SCALAR && !node->is_plain && fits(node, type)) {
-        sim_err_hint(w->err, "write it without quotes: %.100s", shown);
+        sim_err_hint(w->err, "write it without quotes: %.100s",
+                     shown == node->text ? shown : "...");
     }
     return code;
 }

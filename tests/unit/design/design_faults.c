@@ -88,7 +88,7 @@ Test(design_faults, schema, .fini = done)
         {"controlPlane: {coredns: {enabled: yep}}\n", "must be true or false", "", 1,
          35},
         {"controlPlane: {statefulSet: {labels: {a: 3}}}\n", "must be a string",
-         "in quotes: \"3\"", 1, 42},
+         "in quotes: \"...\"", 1, 42},
         {"policies: {resourceQuota: {enabled: [1]}}\n", "a string, true or false", "",
          1, 37},
         {"- a\n", "expected a map", "", 1, 1},
