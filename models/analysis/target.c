@@ -177,6 +177,9 @@ static const char *assumptions(struct ha_target *target)
     /* The first class is that of the provider. */
     for (uint32_t i = 1;
          host->class_source == HA_CLASSES_ASSUMED && i < host->n_classes; i++) {
+        if (host->storage_class[i].provisioner == HA_STORAGE_LOCAL) {
+            continue;
+        }
         note = add_note(target, note,
                         sim_arena_printf(&target->arena,
                                          "storage class \"%s\" is taken as a zonal SSD",

@@ -346,20 +346,34 @@ static void use_provider_class(struct ha_host_reader *r)
     r->out->storage_class = class;
 }
 
-const char *ha_host_assume_class(struct sim_arena *arena, struct ha_host *host,
-                                 const char *name)
+static void append_class(struct sim_arena *arena, struct ha_host *host,
+                         struct ha_storage_class class, const char *driver)
 {
-    const struct ha_storage_class assumed = {.name = name,
-                                             .provisioner = HA_STORAGE_EBS};
     struct ha_storage_class *all =
         sim_arena_calloc(arena, host->n_classes + 1, sizeof(*all));
 
     memcpy(all, host->storage_class, host->n_classes * sizeof(*all));
-    all[host->n_classes] = assumed;
-    all[host->n_classes].object = make_class(arena, "ebs.csi.aws.com", &assumed, NULL);
+    class.object = make_class(arena, driver, &class, NULL);
+    all[host->n_classes++] = class;
     host->storage_class = all;
-    host->n_classes++;
+}
+
+const char *ha_host_assume_class(struct sim_arena *arena, struct ha_host *host,
+                                 const char *name)
+{
+    append_class(arena, host,
+                 (struct ha_storage_class){.name = name, .provisioner = HA_STORAGE_EBS},
+                 "ebs.csi.aws.com");
     return name;
+}
+
+void ha_host_add_local_class(struct sim_arena *arena, struct ha_host *host,
+                             const char *name)
+{
+    append_class(
+        arena, host,
+        (struct ha_storage_class){.name = name, .provisioner = HA_STORAGE_LOCAL},
+        "rancher.io/local-path");
 }
 
 static int read_classes(struct ha_host_reader *r)

@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "models/readers/layers.h"
-#include "models/readers/manifests.h"
 #include "models/plan/plan_internal.h"
 #include "models/text/shown_values.h"
 #include "models/text/yaml_write.h"
@@ -71,13 +70,10 @@ static struct ha_yaml *difference(struct sim_arena *arena, const struct ha_yaml 
 static int merge(struct ha_plan *plan, const struct ha_chart *chart, uint32_t n_sets,
                  const char *const *set, struct ha_layers *layers, struct sim_err *err)
 {
-    int rc = 0;
+    int rc;
 
     ha_layers_init(layers, &plan->arena, chart);
-    for (uint32_t i = 0; i < plan->request.n_files && rc == 0; i++) {
-        rc = ha_layers_add_file(layers, plan->request.file[i], err);
-    }
-    rc = rc == 0 ? ha_manifests_adopt(layers, err) : rc;
+    rc = ha_layers_read(layers, &plan->request, err);
     for (uint32_t i = 0; i < n_sets && rc == 0; i++) {
         rc = ha_layers_set(layers, set[i], err);
     }

@@ -2,6 +2,7 @@
 /*
  * Sorts the documents of the input files. A file may hold several documents; their kind
  * decides what they are:
+ *   a row of forms.def    a design as another tool keeps it: Argo CD, eksctl, ...
  *   no kind               vCluster values, as `vcluster create -f` takes them
  *   Host, Catalog         defined by nines
  *   ControlPlane          in place of vCluster values (control_plane.c)
@@ -26,6 +27,8 @@
 #include "models/readers/control_plane.h"
 #include "models/design/fields.h"
 #include "models/readers/forms.h"
+#include "models/readers/manifests.h"
+#include "models/readers/value_sources.h"
 #include "models/text/input_faults.h"
 #include "models/text/suggest.h"
 #include "models/text/yaml_helm.h"
@@ -318,8 +321,9 @@ static int add_design(struct ha_layers *l, const struct ha_yaml *doc, const char
     int code = check_keys(doc, "kind: Design", design_keys,
                           sizeof(design_keys) / sizeof(design_keys[0]), err);
 
-    if (code == 0) {
-        code = ha_layers_add_values(l, values, path, err);
+    if (code == 0 && values != NULL) {
+        ha_sources_add(l, (struct ha_source){
+                              .kind = HA_SOURCE_FILE, .node = values, .path = path});
     }
     if (code == 0 && host != NULL) {
         code = ha_layers_add_host(l, host, path, err);
@@ -360,7 +364,6 @@ static int add_object(struct ha_layers *l, struct ha_yaml *object, const char *p
         return ha_yaml_error(err, object, "a Kubernetes object needs a kind");
     } else {
         ha_yaml_append(l->arena, l->manifests, object);
-        note_file(&l->values_file, path);
         return 0;
     }
     note_file(&l->host_file, path);
@@ -393,11 +396,14 @@ static int add_list(struct ha_layers *l, const struct ha_yaml *doc, const char *
     }
     for (uint32_t i = 0; i < items->n && code == 0; i++) {
         struct ha_yaml *item = items->item[i];
+        const struct ha_form *form = ha_form_of(item);
 
         /* items of a NodeList may lack their kind */
         if (ha_yaml_get(item, "kind") == NULL && strcmp(kind, "NodeList") == 0) {
             ha_yaml_append(l->arena, l->nodes, item);
             note_file(&l->host_file, path);
+        } else if (form != NULL) {
+            code = form->read(l, item, path, err);
         } else {
             code = add_object(l, item, path, err);
         }
@@ -448,7 +454,9 @@ static int add_document(struct ha_layers *l, struct ha_yaml *doc, const char *pa
         return form->read(l, doc, path, err);
     }
     if (kind_node == NULL) {
-        return ha_layers_add_values(l, doc, path, err);
+        ha_sources_add(
+            l, (struct ha_source){.kind = HA_SOURCE_FILE, .node = doc, .path = path});
+        return 0;
     }
     if (strcmp(kind, "List") == 0 || strcmp(kind, "NodeList") == 0 ||
         strcmp(kind, "StorageClassList") == 0) {
@@ -503,32 +511,36 @@ void ha_layers_note(struct ha_layers *l, const char *fmt, ...)
     va_end(ap);
 }
 
-int ha_layers_add_docs(struct ha_layers *l, const struct ha_docs *docs,
-                       const char *path, struct sim_err *err)
+int ha_layers_add_files(struct ha_layers *l, uint32_t n, const struct ha_docs *docs,
+                        const char *const *path, struct sim_err *err)
 {
     int code = 0;
 
-    for (uint32_t i = 0; i < docs->n; i++) {
-        ha_fault_note(&code, add_document(l, docs->doc[i], path, err), err);
+    l->n_files = n;
+    l->docs = docs;
+    for (uint32_t f = 0; f < n; f++) {
+        for (uint32_t i = 0; i < docs[f].n; i++) {
+            ha_fault_note(&code, add_document(l, docs[f].doc[i], path[f], err), err);
+        }
     }
-    return code;
+    /* Faults of a design that was not chosen would only mislead. */
+    if (code == 0 && l->offers != NULL) {
+        code = ha_layers_check_choice(l, err);
+    }
+    if (code == 0 || l->offers == NULL) {
+        ha_fault_note(&code, ha_sources_merge(l, err), err);
+    }
+    code = code != 0 ? code : ha_manifests_adopt(l, err);
+    return code != 0 ? code : ha_layers_check_choice(l, err);
 }
 
 int ha_layers_add_text(struct ha_layers *layers, const char *name, const char *text,
                        size_t length, struct sim_err *err)
 {
-    struct ha_docs docs;
-    int code = ha_docs_parse(layers->arena, name, text, length, &docs, err);
+    struct ha_docs *docs = sim_arena_alloc(layers->arena, sizeof(*docs));
+    int code = ha_docs_parse(layers->arena, name, text, length, docs, err);
 
-    return code == 0 ? ha_layers_add_docs(layers, &docs, name, err) : code;
-}
-
-int ha_layers_add_file(struct ha_layers *layers, const char *path, struct sim_err *err)
-{
-    struct ha_docs docs;
-    int code = ha_docs_read(layers->arena, path, &docs, err);
-
-    return code == 0 ? ha_layers_add_docs(layers, &docs, path, err) : code;
+    return code == 0 ? ha_layers_add_files(layers, 1, docs, &name, err) : code;
 }
 
 int ha_layers_check(const struct ha_layers *layers, struct sim_err *err)

@@ -18,7 +18,7 @@ struct ha_layers {
                                       NULL */
     struct ha_yaml *manifests;     /* list: other Kubernetes objects */
     const struct ha_yaml *api, *etcd, *dns; /* workloads among them that run a control
-                                               plane without syncer, or NULL */
+                                               plane, or NULL */
     struct ha_yaml *host;          /* host tree, merged; never NULL, may be empty */
     struct ha_yaml *catalogs;      /* list: entries of kind: Catalog files, in order */
     struct ha_yaml *overrides;     /* list: overrides of host files, in order */
@@ -32,9 +32,16 @@ struct ha_layers {
     const char *host_file;         /* first file about the host, or NULL */
     bool has_host;                 /* a kind: Host was read, not only cluster objects */
     const char *release;           /* the Helm release that an object names, or NULL */
-    const char *wanted;            /* --design NAME, or NULL */
-    struct ha_offer *offers;       /* the named designs of the input (choice.c) */
-    const char *note;              /* see ha_layers_note; or NULL */
+    const char *object_name;       /* of the object that holds the values, or NULL */
+    struct ha_source *sources;     /* of the values (value_sources.h) */
+    const struct ha_yaml
+        *skipped;            /* first object that installs another chart, or NULL */
+    const char *why_skipped; /* "the Application db installs the chart redis" */
+    uint32_t n_files;
+    const struct ha_docs *docs; /* of each file */
+    const char *wanted;         /* --design NAME, or NULL */
+    struct ha_offer *offers;    /* the named designs of the input (choice.c) */
+    const char *note;           /* see ha_layers_note; or NULL */
     /* The version of the chart as an object writes it ("0.24.1", "^0.22", "HEAD",
      * "vcluster-0.24.1"), or NULL. Set it before adding the object's values. */
     const struct ha_yaml *chart_version;
@@ -75,16 +82,29 @@ int ha_layers_add_control_plane(struct ha_layers *l, const struct ha_yaml *doc,
 int ha_layers_add_rendered_values(struct ha_layers *l, const struct ha_yaml *values,
                                   const char *path, struct sim_err *err);
 
-/* Adds the documents of a text; `name` is used in messages. */
+/* Adds the documents of all files, which are not changed, and merges their values. Call
+ * it once. `path[i]` names the file of `docs[i]`. */
+int ha_layers_add_files(struct ha_layers *l, uint32_t n, const struct ha_docs *docs,
+                        const char *const *path, struct sim_err *err);
+
+/* ha_layers_add_files for one text; `name` is used in messages. */
 int ha_layers_add_text(struct ha_layers *layers, const char *name, const char *text,
                        size_t length, struct sim_err *err);
 
-/* Adds the documents of a file. They are not changed. */
-int ha_layers_add_docs(struct ha_layers *l, const struct ha_docs *docs,
-                       const char *path, struct sim_err *err);
+/* Reads the files of a request and adds them, without its settings (load.c). */
+int ha_layers_read(struct ha_layers *layers, const struct ha_design_request *request,
+                   struct sim_err *err);
 
-/* Reads one -f file and adds its documents to the layers. */
-int ha_layers_add_file(struct ha_layers *layers, const char *path, struct sim_err *err);
+/* The first document or item of a List, in any file, that passes the test; or NULL. */
+typedef bool ha_object_test(const struct ha_yaml *object, const void *context);
+const struct ha_yaml *ha_layers_search(const struct ha_layers *l, ha_object_test *test,
+                                       const void *context);
+
+/* The object with this kind and name in any file, or NULL. If `beside` is given, the
+ * two must not name different namespaces. */
+const struct ha_yaml *ha_layers_find(const struct ha_layers *l,
+                                     const struct ha_yaml *beside, const char *kind,
+                                     const char *name);
 
 /* Applies one --set argument (set.c). */
 int ha_layers_set(struct ha_layers *layers, const char *argument, struct sim_err *err);
@@ -93,6 +113,10 @@ int ha_layers_set(struct ha_layers *layers, const char *argument, struct sim_err
  * ("--replicas"). */
 int ha_layers_set_value(struct ha_layers *layers, const char *origin, const char *path,
                         const char *value, struct sim_err *err);
+
+/* Sets one path to the text of a scalar, typed as by --set. It keeps its place. */
+int ha_layers_set_at(struct ha_layers *layers, const char *path,
+                     const struct ha_yaml *value, struct sim_err *err);
 
 /* Checks the merged values against the schema, and the merged host tree
  * against its table. */

@@ -97,36 +97,46 @@ static int name_design(struct loader *ld)
     const char *file = l->values_file != NULL ? l->values_file : first;
 
     ld->design->file = sim_arena_strdup(ld->in.arena, first);
-    ld->design->name = l->name != NULL ? l->name : stem_of(ld->in.arena, file);
+    ld->design->name = l->name != NULL ? l->name : l->object_name;
+    if (ld->design->name == NULL) {
+        ld->design->name = stem_of(ld->in.arena, file);
+    }
     return ha_release_name(l, ld->request->release, ld->design, &ld->release,
                            ld->in.err);
 }
 
 /* ---- layers ---- */
 
+int ha_layers_read(struct ha_layers *layers, const struct ha_design_request *request,
+                   struct sim_err *err)
+{
+    const uint32_t n = request->n_files;
+    struct ha_docs *docs = sim_arena_calloc(layers->arena, n, sizeof(*docs));
+    int code = 0;
+
+    layers->wanted = request->design;
+    layers->chart_flag = request->chart_version;
+    for (uint32_t i = 0; i < n && request->original == NULL; i++) {
+        ha_fault_note(
+            &code,
+            ha_docs_read_one_of(layers->arena, request->file[i], n, &docs[i], err),
+            err);
+    }
+    if (code != 0) {
+        return code;
+    }
+    return ha_layers_add_files(
+        layers, n, request->original != NULL ? request->original->docs : docs,
+        request->file, err);
+}
+
 static int read_layers(const struct ha_design_request *request,
                        struct ha_design *design, struct ha_layers *layers,
                        struct sim_err *err)
 {
-    const struct ha_design *original = request->original;
-    struct ha_docs *docs =
-        sim_arena_calloc(layers->arena, request->n_files, sizeof(*docs));
-    int code = 0;
+    int code = ha_layers_read(layers, request, err);
 
-    layers->wanted = request->design;
-    design->docs = original != NULL ? original->docs : docs;
-    for (uint32_t i = 0; i < request->n_files; i++) {
-        const char *path = request->file[i];
-        int rc = original != NULL
-                     ? 0
-                     : ha_docs_read_one_of(layers->arena, path, request->n_files,
-                                           &docs[i], err);
-
-        rc = rc != 0 ? rc : ha_layers_add_docs(layers, &design->docs[i], path, err);
-        ha_fault_note(&code, rc, err);
-    }
-    ha_fault_note(&code, ha_manifests_adopt(layers, err), err);
-    ha_fault_note(&code, ha_layers_check_choice(layers, err), err);
+    design->docs = layers->docs;
     for (uint32_t i = 0; code == 0 && i < request->n_sets; i++) {
         ha_fault_note(&code, ha_layers_set(layers, request->set[i], err), err);
     }
@@ -401,6 +411,19 @@ static int read_surroundings(struct loader *ld)
     return code == 0 ? read_extras(ld) : code;
 }
 
+/* A hosted control plane, from values or manifests. The host must have been read. */
+static int read_tenant(struct loader *ld)
+{
+    int code;
+
+    ha_manifests_add_classes(ld->layers, ld->design);
+    code = ha_vcluster_read(ld->design, ld->release, ld->in.err);
+    if (code == 0) {
+        ha_manifests_apply(ld->layers, ld->design);
+    }
+    return code;
+}
+
 /* A control plane on its own machines, in place of the values and the host. */
 static int finish_control_plane(struct loader *ld)
 {
@@ -454,7 +477,7 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
     ha_fault_note(&code, ha_rules_check(&ld.in, design->values, NULL), err);
     ha_fault_note(&code, read_surroundings(&ld), err);
     if (code == 0) {
-        code = ha_vcluster_read(design, ld.release, err);
+        code = read_tenant(&ld);
     }
     if (code == 0) {
         code = override_catalog(&ld);
@@ -466,7 +489,6 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
         code = ld.in.code;
     }
     if (code == 0) {
-        ha_manifests_apply(layers, design);
         code = ha_control_plane_list(design, err);
         ha_fault_note(&code, ha_labels_check(design, err), err);
         if (request->is_variant || request->replicas > 0) {
@@ -494,7 +516,6 @@ static int open_layers(const struct ha_design_request *request, struct ha_design
     code = ha_chart_read(&chart, err);
     if (code == 0) {
         ha_layers_init(layers, &out->arena, &chart);
-        layers->chart_flag = request->chart_version;
         code = read_layers(request, out, layers, err);
         ha_control_plane_adopt(layers);
     }
@@ -549,7 +570,7 @@ static int finish_values(struct ha_layers *layers,
     if (code == 0) {
         code = read_host(&ld);
     }
-    code = code != 0 ? code : ha_vcluster_read(design, ld.release, err);
+    code = code != 0 ? code : read_tenant(&ld);
     return code != 0 ? code : ha_control_plane_list(design, err);
 }
 

@@ -1,205 +1,30 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Reads a control plane from Kubernetes objects.
+ * Reads a hosted control plane from its Deployments and StatefulSets (Kamaji,
+ * k0smotron, HyperShift, vCluster before 0.20). manifest_parts.c finds the workloads
+ * and the store.
  *
- * vCluster. Its chart stores all values in the Secret vc-config-NAME (older charts: a
- * ConfigMap), under config.yaml. These values are the design; the other objects follow
- * from them.
- *
- * Other hosted control planes (Kamaji, k0smotron, HyperShift, plain Deployments). A
- * workload is recognised by the images of its containers, or by their names where the
- * image has none (OpenShift). What the values of a vCluster can say is translated to
- * them: replicas, volume claims, probes, the disruption budget. So --replicas and --set
- * work. The pods themselves (labels, affinity, tolerations, resources) replace those of
- * the vCluster chart afterwards.
- *
- *   API server and etcd in one pod, k3s, k0s    embedded etcd (one replica: SQLite)
- *   etcd in a workload of its own               deployed etcd
+ * What the values of a vCluster can say is translated to them: replicas, volume claims,
+ * the disruption budget. So --replicas and --set work. The pods themselves (labels,
+ * affinity, tolerations, resources) replace those of the vCluster chart afterwards.
  *
  * Objects of other kinds are ignored: Services, roles, custom resources.
  *
- * Sources: loft-sh/vcluster chart/templates/config-secret.yaml; clastix/kamaji
- * docs/concepts.md.
+ * Source: clastix/kamaji docs/concepts.md.
  *
  * Leaves out: controller managers in a Deployment of their own, whose failures are
- * those of the API server's pods; databases behind kine.
+ * those of the API server's pods.
  */
 #include "models/readers/manifests.h"
 
 #include <string.h>
 
 #include "models/design/pod_resources.h"
+#include "models/readers/manifest_parts.h"
+#include "models/readers/value_sources.h"
 #include "models/text/yaml_reader.h"
 
-enum part { API = 1, ETCD = 2, DNS = 4 };
-
-static const struct {
-    const char *name; /* of an image or a container */
-    uint32_t parts;
-} images[] = {
-    {"kube-apiserver", API}, {"k3s", API | ETCD}, {"k0s", API | ETCD},
-    {"vcluster-pro", API},   {"vcluster", API},   {"etcd", ETCD},
-    {"coredns", DNS},
-};
-
-struct found {
-    const struct ha_yaml *api, *etcd, *dns; /* workloads, or NULL */
-};
-
-/* ---- the values of a vCluster ---- */
-
-static int digit_of(char c)
-{
-    static const char digits[] =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    const char *at = c != '\0' ? strchr(digits, c) : NULL;
-
-    return at != NULL ? (int)(at - digits) : -1;
-}
-
-/* Decodes base64; other characters (line breaks, padding) are skipped. */
-static char *decode(struct sim_arena *arena, const char *text, size_t *length)
-{
-    char *out = sim_arena_alloc(arena, strlen(text) + 1);
-    uint32_t bits = 0;
-    int n_bits = 0;
-
-    *length = 0;
-    for (; *text != '\0'; text++) {
-        if (digit_of(*text) < 0) {
-            continue;
-        }
-        bits = bits << 6 | (uint32_t)digit_of(*text);
-        n_bits += 6;
-        if (n_bits >= 8) {
-            n_bits -= 8;
-            out[(*length)++] = (char)(bits >> n_bits & 0xff);
-        }
-    }
-    out[*length] = '\0';
-    return out;
-}
-
-static const struct ha_yaml *find_config(const struct ha_yaml *object)
-{
-    const char *name = ha_yaml_text(ha_yaml_at(object, "metadata.name"), "");
-    const struct ha_yaml *config =
-        ha_yaml_get(ha_yaml_get(object, "data"), "config.yaml");
-
-    return strlen(name) > strlen("vc-config-") &&
-                   strncmp(name, "vc-config-", strlen("vc-config-")) == 0 &&
-                   ha_yaml_text(config, NULL) != NULL
-               ? config
-               : NULL;
-}
-
-static int read_config(struct ha_layers *l, const struct ha_yaml *object,
-                       const struct ha_yaml *config, struct sim_err *err)
-{
-    const char *name = ha_yaml_text(ha_yaml_at(object, "metadata.name"), "");
-    bool is_secret =
-        strcmp(ha_yaml_text(ha_yaml_get(object, "kind"), ""), "Secret") == 0;
-    const char *text = config->written;
-    size_t length = strlen(text);
-
-    if (is_secret) {
-        text = decode(l->arena, text, &length);
-    }
-    if (l->name == NULL) {
-        l->name = name + strlen("vc-config-");
-    }
-    return ha_layers_add_text(
-        l, sim_arena_printf(l->arena, "%s (%s)", object->place.file, name), text,
-        length, err);
-}
-
-/* ---- other control planes ---- */
-
-/* Does the name of an image or a container say what it is? "registry/etcd:3.5" does. */
-static bool is_called(const char *text, const char *name)
-{
-    const char *slash = strrchr(text, '/');
-    const char *base = slash != NULL ? slash + 1 : text;
-    size_t n = strlen(name);
-
-    return strncmp(base, name, n) == 0 && strchr(":@", base[n]) != NULL;
-}
-
-static uint32_t parts_of(const struct ha_yaml *workload)
-{
-    const struct ha_yaml *list = ha_yaml_at(workload, "spec.template.spec.containers");
-    uint32_t parts = 0;
-
-    for (uint32_t c = 0; list != NULL && list->kind == HA_YAML_LIST && c < list->n;
-         c++) {
-        const char *image = ha_yaml_text(ha_yaml_get(list->item[c], "image"), "");
-        const char *name = ha_yaml_text(ha_yaml_get(list->item[c], "name"), "");
-
-        for (size_t i = 0; i < sizeof(images) / sizeof(images[0]); i++) {
-            if (is_called(image, images[i].name) || is_called(name, images[i].name)) {
-                parts |= images[i].parts;
-            }
-        }
-    }
-    return parts;
-}
-
-static int take(const struct ha_yaml **slot, const struct ha_yaml *workload,
-                const char *what, struct sim_err *err)
-{
-    int code = 0;
-
-    if (*slot != NULL) {
-        code =
-            ha_yaml_error(err, workload, "a second workload runs %s: %.60s and %.60s",
-                          what, ha_yaml_text(ha_yaml_at(*slot, "metadata.name"), ""),
-                          ha_yaml_text(ha_yaml_at(workload, "metadata.name"), ""));
-        sim_err_hint(err, "give the manifests of one control plane");
-    }
-    *slot = workload;
-    return code;
-}
-
-static int find_workloads(const struct ha_yaml *list, struct found *out,
-                          struct sim_err *err)
-{
-    int code = 0;
-
-    for (uint32_t i = 0; i < list->n && code == 0; i++) {
-        uint32_t parts = parts_of(list->item[i]);
-
-        if ((parts & API) != 0) {
-            code = take(&out->api, list->item[i], "the API server", err);
-        } else if ((parts & ETCD) != 0) {
-            code = take(&out->etcd, list->item[i], "etcd", err);
-        } else if ((parts & DNS) != 0) {
-            code = take(&out->dns, list->item[i], "CoreDNS", err);
-        }
-    }
-    return code;
-}
-
-/* Says what is missing. */
-static int check_found(const struct ha_yaml *list, const struct found *f,
-                       struct sim_err *err)
-{
-    int code = 0;
-
-    if (f->api == NULL) {
-        code = ha_yaml_error(err, list->item[0],
-                             "no API server among the manifests: no container has the "
-                             "image kube-apiserver, k3s, k0s or vcluster");
-        sim_err_hint(err, "add the Deployment or StatefulSet that runs it; "
-                          "nines import makes a host file from nodes and pods");
-    } else if (f->etcd == NULL && (parts_of(f->api) & ETCD) == 0) {
-        code = ha_yaml_error(err, f->api,
-                             "%.60s needs an etcd, and no container has the "
-                             "image etcd",
-                             ha_yaml_text(ha_yaml_at(f->api, "metadata.name"), ""));
-        sim_err_hint(err, "add the StatefulSet that runs it");
-    }
-    return code;
-}
+#define HOST_PATH_CLASS "hostPath"
 
 /* ---- translation to values ---- */
 
@@ -214,7 +39,9 @@ static struct ha_yaml *with(struct sim_arena *arena, const struct ha_yaml *tree,
         struct ha_yaml *outer = ha_yaml_new_map(arena);
 
         dot = strrchr(rest, '.');
-        ha_yaml_set(arena, outer, dot != NULL ? dot + 1 : rest, inner);
+        outer->place = value->place;
+        ha_yaml_push_entry(arena, outer, dot != NULL ? dot + 1 : rest, value->place,
+                           inner);
         inner = outer;
         if (dot != NULL) {
             *dot = '\0';
@@ -223,9 +50,14 @@ static struct ha_yaml *with(struct sim_arena *arena, const struct ha_yaml *tree,
     return ha_yaml_merge(arena, tree, value != NULL ? inner : NULL);
 }
 
-static struct ha_yaml *plain(struct sim_arena *arena, const char *text)
+/* A value that stands for what the object says at `source`. */
+static struct ha_yaml *plain(struct sim_arena *arena, const char *text,
+                             const struct ha_yaml *source)
 {
-    return ha_yaml_new_scalar(arena, text, true);
+    struct ha_yaml *value = ha_yaml_new_scalar(arena, text, true);
+
+    value->place = source->place;
+    return value;
 }
 
 struct copied {
@@ -255,9 +87,17 @@ static struct ha_yaml *add_workload(struct sim_arena *arena, struct ha_yaml *val
         {"spec.podManagementPolicy", "scheduling.podManagementPolicy"},
         {"spec.volumeClaimTemplates", "persistence.volumeClaimTemplates"}};
 
-    values = with(arena, values,
-                  sim_arena_printf(arena, "%s.persistence.volumeClaim.enabled", prefix),
-                  plain(arena, "false")); /* volumeClaimTemplates count without it */
+    const char *claim = sim_arena_printf(arena, "%s.persistence.volumeClaim", prefix);
+    const struct ha_yaml *volume = ha_manifest_data_volume(workload);
+
+    /* volumeClaimTemplates count without `enabled` */
+    values = with(arena, values, sim_arena_printf(arena, "%s.enabled", claim),
+                  volume != NULL ? plain(arena, "true", volume)
+                                 : plain(arena, "false", workload));
+    if (ha_yaml_get(volume, "hostPath") != NULL) {
+        values = with(arena, values, sim_arena_printf(arena, "%s.storageClass", claim),
+                      plain(arena, HOST_PATH_CLASS, ha_yaml_get(volume, "hostPath")));
+    }
     return COPY_ALL(arena, values, workload, prefix, rows);
 }
 
@@ -289,85 +129,146 @@ static struct ha_yaml *add_budget(struct sim_arena *arena, struct ha_yaml *value
 
         if (strcmp(kind, "PodDisruptionBudget") == 0 && selects(list->item[i], api)) {
             values = with(arena, values, sim_arena_printf(arena, "%s.enabled", pdb),
-                          plain(arena, "true"));
+                          plain(arena, "true", list->item[i]));
             values = COPY_ALL(arena, values, list->item[i], pdb, rows);
         }
     }
     return values;
 }
 
-static const char *store_of(const struct found *f)
+static struct ha_yaml *add_store(struct ha_layers *l, struct ha_yaml *values)
 {
-    int64_t replicas = 1;
+    static const char root[] = "controlPlane.backingStore";
+    struct sim_arena *arena = l->arena;
+    const struct ha_store *store = ha_manifest_store(l);
+    const char *path = sim_arena_printf(arena, "%s.%s", root, store->key);
 
-    if (f->etcd != NULL) {
-        return "deploy";
+    if (store != &ha_stores[HA_STORE_SQLITE]) {
+        values = with(arena, values, sim_arena_printf(arena, "%s.enabled", path),
+                      plain(arena, "true", l->api));
     }
-    (void)ha_yaml_int(ha_yaml_at(f->api, "spec.replicas"), &replicas);
-    return replicas > 1 || strcmp(ha_yaml_text(ha_yaml_get(f->api, "kind"), ""),
-                                  "StatefulSet") != 0
-               ? "embedded"
-               : NULL; /* SQLite */
+    if (store->has_pods) {
+        values = add_workload(arena, values, l->etcd,
+                              sim_arena_printf(arena, "%s.statefulSet", path));
+    } else if (!store->is_in_replica) { /* the chart demands an address */
+        values = with(arena, values,
+                      sim_arena_printf(arena, "%s.%s", path,
+                                       store->is_etcd ? "endpoint" : "dataSource"),
+                      plain(arena, "outside", l->api));
+    }
+    return values;
 }
 
-static struct ha_yaml *translate(struct ha_layers *l, const struct found *f)
+static struct ha_yaml *translate(struct ha_layers *l)
 {
-    static const char etcd[] = "controlPlane.backingStore.etcd";
-    static const char dns[] = "controlPlane.coredns";
     struct sim_arena *arena = l->arena;
-    struct ha_yaml *values = ha_yaml_new_map(arena);
-    const char *store = store_of(f);
+    struct ha_yaml *values =
+        add_workload(arena, ha_yaml_new_map(arena), l->api, "controlPlane.statefulSet");
 
-    values = add_workload(arena, values, f->api, "controlPlane.statefulSet");
-    if (store != NULL) {
-        values =
-            with(arena, values, sim_arena_printf(arena, "%s.%s.enabled", etcd, store),
-                 plain(arena, "true"));
+    values = add_store(l, values);
+    values = with(arena, values, "controlPlane.coredns.enabled",
+                  l->dns != NULL ? plain(arena, "true", l->dns)
+                                 : plain(arena, "false", l->api));
+    values = with(arena, values, "controlPlane.coredns.deployment.replicas",
+                  ha_yaml_at(l->dns, "spec.replicas"));
+    return add_budget(arena, values, l->manifests, l->api);
+}
+
+/* ---- objects beside a design ---- */
+
+/* Names the kinds of objects that could matter, but are not read. */
+static void note_unread(struct ha_layers *l)
+{
+    static const char plumbing[] =
+        " Namespace Secret ConfigMap ServiceAccount Role RoleBinding ClusterRole "
+        "ClusterRoleBinding Service Ingress HelmRepository OCIRepository Cluster ";
+    const char *kinds = "";
+
+    for (uint32_t i = 0; i < l->manifests->n && strlen(kinds) < 80; i++) {
+        const char *kind = ha_yaml_text(ha_yaml_get(l->manifests->item[i], "kind"), "");
+        const char *word = sim_arena_printf(l->arena, " %.40s ", kind);
+
+        if (strstr(plumbing, word) == NULL && strstr(kinds, kind) == NULL) {
+            kinds = sim_arena_printf(l->arena, "%s, %.40s", kinds, kind);
+        }
     }
-    if (f->etcd != NULL) {
-        values = add_workload(arena, values, f->etcd,
-                              sim_arena_printf(arena, "%s.deploy.statefulSet", etcd));
+    if (kinds[0] != '\0') {
+        ha_layers_note(l, "objects of these kinds are not read: %s", kinds + 2);
     }
-    values = with(arena, values, sim_arena_printf(arena, "%s.enabled", dns),
-                  plain(arena, f->dns != NULL ? "true" : "false"));
-    values = with(arena, values, sim_arena_printf(arena, "%s.deployment.replicas", dns),
-                  ha_yaml_at(f->dns, "spec.replicas"));
-    return add_budget(arena, values, l->manifests, f->api);
+}
+
+/* With values, the manifests follow from them or belong to a dump of the host. */
+static int check_beside(struct ha_layers *l, struct sim_err *err)
+{
+    const struct ha_yaml *api = ha_manifest_first_api(l->manifests);
+    int code = 0;
+
+    if (ha_sources_have(l, HA_SOURCE_RENDERED)) {
+        return 0;
+    }
+    if (api != NULL && l->nodes->n == 0) {
+        code = ha_yaml_error(err, api,
+                             "the control plane is given twice: by %s and by manifests",
+                             l->values_file);
+        sim_err_hint(err, "keep one of the two");
+    }
+    note_unread(l);
+    return code;
+}
+
+/* Says what the input is, if it holds no control plane. */
+static int refuse_others(const struct ha_layers *l, struct sim_err *err)
+{
+    int code;
+
+    if (l->skipped != NULL) {
+        code = ha_yaml_error(err, l->skipped, "no vCluster in the input: %s",
+                             l->why_skipped);
+        sim_err_hint(err,
+                     "give the file that holds the values of the vcluster chart, or "
+                     "render it: helm template NAME CHART | nines run -f -");
+        return code;
+    }
+    code = ha_yaml_error(
+        err, l->manifests->item[0],
+        "nines simulates control planes, and no container among these "
+        "manifests runs an API server (kube-apiserver, k3s, k0s, vcluster)");
+    sim_err_hint(err, "give a vcluster.yaml, or add the Deployment or StatefulSet that "
+                      "runs the API server");
+    return code;
 }
 
 int ha_manifests_adopt(struct ha_layers *l, struct sim_err *err)
 {
-    const struct ha_yaml *list = l->manifests;
-    struct found f = {NULL, NULL, NULL};
-    int code = 0;
+    int code;
 
-    if (list->n > 0 && (l->values->n > 0 || l->control_plane != NULL)) {
-        code = ha_yaml_error(err, list->item[0],
-                             "the control plane is given twice: by %s and by manifests",
-                             l->values_file);
-        sim_err_hint(err, "keep one of the two; nines import makes a host file from "
-                          "nodes and pods");
-        return code;
-    }
-    for (uint32_t i = 0; i < list->n; i++) {
-        const struct ha_yaml *config = find_config(list->item[i]);
-
-        if (config != NULL) {
-            return read_config(l, list->item[i], config, err);
+    if (l->sources != NULL || l->control_plane != NULL) {
+        if (l->skipped != NULL && l->object_name == NULL) {
+            ha_layers_note(l, "not read: %s", l->why_skipped);
         }
+        return check_beside(l, err);
     }
-    code = find_workloads(list, &f, err);
-    if (code == 0 && list->n > 0) {
-        code = check_found(list, &f, err);
+    code = ha_manifest_parts_find(l, err);
+    if (code != 0 || l->api != NULL) {
+        return code != 0
+                   ? code
+                   : ha_layers_add_values(l, translate(l), l->api->place.file, err);
     }
-    if (code == 0 && f.api != NULL) {
-        l->values = translate(l, &f);
-        l->api = f.api;
-        l->etcd = f.etcd;
-        l->dns = f.dns;
-        code = ha_schema_check(&l->chart, l->values, err);
+    if (l->skipped != NULL || (l->manifests->n > 0 && l->host_file == NULL)) {
+        return refuse_others(l, err);
     }
-    return code;
+    if (l->offers == NULL) {
+        note_unread(l);
+    }
+    return 0;
+}
+
+void ha_manifests_add_classes(const struct ha_layers *l, struct ha_design *design)
+{
+    if (ha_yaml_get(ha_manifest_data_volume(l->api), "hostPath") != NULL ||
+        ha_yaml_get(ha_manifest_data_volume(l->etcd), "hostPath") != NULL) {
+        ha_host_add_local_class(&design->arena, &design->host, HOST_PATH_CLASS);
+    }
 }
 
 /* ---- pods ---- */
@@ -399,6 +300,6 @@ void ha_manifests_apply(const struct ha_layers *l, struct ha_design *design)
         set_pods(vc->cp, l->api, &design->arena);
         set_pods(vc->etcd, l->etcd, &design->arena);
         set_pods(vc->coredns, l->dns, &design->arena);
-        vc->has_syncer = false;
+        vc->has_syncer = ha_manifest_has_syncer(l->api);
     }
 }

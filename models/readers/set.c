@@ -517,8 +517,8 @@ int ha_layers_set(struct ha_layers *layers, const char *argument, struct sim_err
     return code;
 }
 
-int ha_layers_set_value(struct ha_layers *layers, const char *origin, const char *path,
-                        const char *value, struct sim_err *err)
+static int set_from(struct ha_layers *layers, struct ha_origin place, const char *path,
+                    const char *value, struct sim_err *err)
 {
     struct setter *s = sim_arena_alloc(layers->arena, sizeof(*s));
     int code;
@@ -526,9 +526,24 @@ int ha_layers_set_value(struct ha_layers *layers, const char *origin, const char
     s->layers = layers;
     s->arena = layers->arena;
     s->at = sim_arena_printf(layers->arena, "%s=%s", path, value);
-    s->place.file =
-        sim_arena_printf(layers->arena, "%s %s", origin, ha_shown_value(path, value));
+    s->place = place;
     s->err = err;
     code = parse_path(s);
     return code == 0 ? set_one(s, new_scalar(s, value)) : code;
+}
+
+int ha_layers_set_value(struct ha_layers *layers, const char *origin, const char *path,
+                        const char *value, struct sim_err *err)
+{
+    const struct ha_origin place = {.file =
+                                        sim_arena_printf(layers->arena, "%s %s", origin,
+                                                         ha_shown_value(path, value))};
+
+    return set_from(layers, place, path, value, err);
+}
+
+int ha_layers_set_at(struct ha_layers *layers, const char *path,
+                     const struct ha_yaml *value, struct sim_err *err)
+{
+    return set_from(layers, value->place, path, value->written, err);
 }

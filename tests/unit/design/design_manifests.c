@@ -14,6 +14,10 @@
     "    spec: {containers: [{name: a, image: "                                        \
     "'registry.k8s.io/kube-apiserver:v1.33'}]}\n"
 
+#define OTHER_API                                                                      \
+    "---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {name: other}\n"            \
+    "spec: {template: {spec: {containers: [{name: k3s}]}}}\n"
+
 /* OpenShift names its images by digest, so the name of the container counts. */
 #define ETCD                                                                           \
     "---\napiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: store}\n"           \
@@ -88,7 +92,7 @@ static void refuses(const char *text, const char *other, const char *message)
 Test(design_manifests, what_is_missing_is_named, .fini = done)
 {
     refuses(API, NULL, "api needs an etcd");
-    refuses(ETCD BUDGET, NULL, "no API server");
-    refuses(API ETCD API, NULL, "a second workload runs the API server");
+    refuses(ETCD BUDGET, NULL, "simulates control planes");
+    refuses(API ETCD OTHER_API, NULL, "2 designs: api, other");
     refuses(API ETCD, "configs/designs/embedded-etcd.yaml", "given twice");
 }

@@ -1,0 +1,383 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A workload is recognised by the images of its containers, or by their names where the
+ * image has none (OpenShift). The store is the first of these that the manifests show:
+ *
+ *   a database as the datastore of k3s, or kine     external database
+ *   a workload that runs etcd                       deployed etcd
+ *   etcd in the pod of the API server               embedded etcd
+ *   an address of etcd                              external etcd
+ *   none of them                                    a guess from the number of replicas
+ *
+ * Source: docs.k3s.io/datastore.
+ */
+#include "models/readers/manifest_parts.h"
+
+#include <string.h>
+
+enum part { API = 1, ETCD = 2, DNS = 4, OWN_STORE = 8, SYNCER = 16, KINE = 32 };
+
+static const struct {
+    const char *name; /* of an image or a container */
+    uint32_t parts;
+} images[] = {
+    {"kube-apiserver", API}, {"k3s", API | OWN_STORE}, {"k0s", API | OWN_STORE},
+    {"vcluster", SYNCER},    {"vcluster-pro", SYNCER}, {"vcluster-oss", SYNCER},
+    {"etcd", ETCD},          {"kine", KINE},           {"coredns", DNS}};
+
+/* ---- containers ---- */
+
+static uint32_t count(const struct ha_yaml *list)
+{
+    return list != NULL && list->kind == HA_YAML_LIST ? list->n : 0;
+}
+
+static const char *text_at(const struct ha_yaml *node, const char *path)
+{
+    return ha_yaml_text(ha_yaml_at(node, path), "");
+}
+
+static const struct ha_yaml *of_pod(const struct ha_yaml *workload, const char *key)
+{
+    return ha_yaml_get(ha_yaml_at(workload, "spec.template.spec"), key);
+}
+
+/* What the name of an image or a container says: "registry/etcd:3.5" is etcd. */
+static uint32_t parts_of_name(const char *text)
+{
+    const char *slash = strrchr(text, '/');
+    const char *base = slash != NULL ? slash + 1 : text;
+
+    for (size_t i = 0; i < sizeof(images) / sizeof(images[0]); i++) {
+        const size_t n = strlen(images[i].name);
+
+        if (strncmp(base, images[i].name, n) == 0 && strchr(":@", base[n]) != NULL) {
+            return images[i].parts;
+        }
+    }
+    return 0;
+}
+
+static uint32_t parts_in(const struct ha_yaml *containers)
+{
+    uint32_t parts = 0;
+
+    for (uint32_t c = 0; c < count(containers); c++) {
+        const uint32_t own = parts_of_name(text_at(containers->item[c], "image"));
+
+        parts |= own != 0 ? own : parts_of_name(text_at(containers->item[c], "name"));
+    }
+    return parts;
+}
+
+/* Init containers bring the syncer the programs that it runs. Jobs only pass by. */
+static uint32_t parts_of(const struct ha_yaml *workload)
+{
+    const uint32_t parts = parts_in(of_pod(workload, "containers"));
+
+    if (strcmp(text_at(workload, "kind"), "Job") == 0) {
+        return 0;
+    }
+    return (parts & SYNCER) != 0 ? parts | parts_in(of_pod(workload, "initContainers"))
+                                 : parts;
+}
+
+/* The text that follows `flag` in a container's command, arguments or variables. If
+ * `flag` is the name of a variable, its value; "" if a Secret holds that. */
+static const char *flag_of_container(const struct ha_yaml *container, const char *flag)
+{
+    static const char *const lists[] = {"command", "args", "env"};
+
+    for (size_t k = 0; k < sizeof(lists) / sizeof(lists[0]); k++) {
+        const struct ha_yaml *list = ha_yaml_get(container, lists[k]);
+
+        for (uint32_t i = 0; i < count(list); i++) {
+            const char *text =
+                ha_yaml_text(list->item[i], text_at(list->item[i], "value"));
+            const char *found = strstr(text, flag);
+
+            if (strcmp(text_at(list->item[i], "name"), flag) == 0) {
+                return text;
+            }
+            if (found != NULL) {
+                found += strlen(flag);
+                return *found == '\0' && i + 1 < list->n
+                           ? ha_yaml_text(list->item[i + 1], "")
+                           : found + strspn(found, "= \"'");
+            }
+        }
+    }
+    return NULL;
+}
+
+static const char *flag_of(const struct ha_yaml *workload, const char *flag)
+{
+    const struct ha_yaml *containers = of_pod(workload, "containers");
+    const char *value = NULL;
+
+    for (uint32_t c = 0; c < count(containers) && value == NULL; c++) {
+        value = flag_of_container(containers->item[c], flag);
+    }
+    return value;
+}
+
+bool ha_manifest_has_syncer(const struct ha_yaml *workload)
+{
+    return (parts_of(workload) & SYNCER) != 0;
+}
+
+/* ---- volumes ---- */
+
+static bool holds_data(const struct ha_yaml *mount, const char *folder)
+{
+    const char *path = text_at(mount, "mountPath");
+
+    if (folder != NULL && folder[0] == '/') {
+        return path[0] != '\0' && strncmp(folder, path, strlen(path)) == 0;
+    }
+    return strstr(text_at(mount, "name"), "data") != NULL ||
+           strstr(path, "/data") != NULL ||
+           strncmp(path, "/var/lib/", strlen("/var/lib/")) == 0;
+}
+
+static bool is_data_volume(const struct ha_yaml *workload, const char *name)
+{
+    const struct ha_yaml *containers = of_pod(workload, "containers");
+    const char *folder = flag_of(workload, "--data-dir");
+    bool is_data = false;
+
+    folder = folder != NULL ? folder : flag_of(workload, "ETCD_DATA_DIR");
+    for (uint32_t c = 0; c < count(containers); c++) {
+        const struct ha_yaml *mounts = ha_yaml_get(containers->item[c], "volumeMounts");
+
+        for (uint32_t i = 0; i < count(mounts); i++) {
+            is_data = is_data || (strcmp(text_at(mounts->item[i], "name"), name) == 0 &&
+                                  holds_data(mounts->item[i], folder));
+        }
+    }
+    return is_data;
+}
+
+const struct ha_yaml *ha_manifest_data_volume(const struct ha_yaml *workload)
+{
+    const struct ha_yaml *volumes = of_pod(workload, "volumes");
+
+    if ((parts_of(workload) & (ETCD | OWN_STORE)) == 0 ||
+        count(ha_yaml_at(workload, "spec.volumeClaimTemplates")) > 0) {
+        return NULL;
+    }
+    for (uint32_t i = 0; i < count(volumes); i++) {
+        const struct ha_yaml *volume = volumes->item[i];
+
+        if ((ha_yaml_get(volume, "hostPath") != NULL ||
+             ha_yaml_get(volume, "persistentVolumeClaim") != NULL) &&
+            is_data_volume(workload, text_at(volume, "name"))) {
+            return volume;
+        }
+    }
+    return NULL;
+}
+
+/* ---- workloads ---- */
+
+static const char *name_of(const struct ha_yaml *object)
+{
+    return text_at(object, "metadata.name");
+}
+
+/* A ReplicaSet in a dump repeats its Deployment. */
+static bool runs(const struct ha_yaml *workload, uint32_t part)
+{
+    return (parts_of(workload) & part) != 0 &&
+           (strcmp(text_at(workload, "kind"), "ReplicaSet") != 0 ||
+            ha_yaml_at(workload, "metadata.ownerReferences") == NULL);
+}
+
+static const struct ha_yaml *first_with(const struct ha_yaml *list, uint32_t part)
+{
+    for (uint32_t i = 0; i < list->n; i++) {
+        if (runs(list->item[i], part)) {
+            return list->item[i];
+        }
+    }
+    return NULL;
+}
+
+const struct ha_yaml *ha_manifest_first_api(const struct ha_yaml *list)
+{
+    const struct ha_yaml *api = first_with(list, API);
+
+    return api != NULL ? api : first_with(list, SYNCER);
+}
+
+/* How surely two workloads belong together: by their namespaces, then by their
+ * names. */
+static size_t nearness(const struct ha_yaml *a, const struct ha_yaml *b)
+{
+    const char *first = name_of(a);
+    const char *second = name_of(b);
+    size_t n = 0;
+
+    while (first[n] != '\0' && first[n] == second[n]) {
+        n++;
+    }
+    return strcmp(text_at(a, "metadata.namespace"), text_at(b, "metadata.namespace")) ==
+                   0
+               ? n + 1000
+               : n;
+}
+
+/* The workload with this part that is nearest to the API server, and to no other
+ * one. */
+static const struct ha_yaml *nearest(const struct ha_layers *l, uint32_t part)
+{
+    const struct ha_yaml *list = l->manifests;
+    const struct ha_yaml *best = NULL;
+
+    for (uint32_t i = 0; i < list->n; i++) {
+        const struct ha_yaml *item = list->item[i];
+        bool is_ours =
+            runs(item, part) && !runs(item, API) &&
+            (best == NULL || nearness(item, l->api) > nearness(best, l->api));
+
+        for (uint32_t k = 0; is_ours && k < list->n; k++) {
+            is_ours = !runs(list->item[k], API) ||
+                      nearness(item, list->item[k]) <= nearness(item, l->api);
+        }
+        best = is_ours ? item : best;
+    }
+    return best;
+}
+
+/* The Secret with the values that the pods of a vCluster mount, or NULL. */
+static const char *config_secret(const struct ha_yaml *workload)
+{
+    const struct ha_yaml *volumes = of_pod(workload, "volumes");
+
+    for (uint32_t i = 0; i < count(volumes); i++) {
+        const char *name = text_at(volumes->item[i], "secret.secretName");
+
+        if (strncmp(name, "vc-config-", strlen("vc-config-")) == 0) {
+            return name;
+        }
+    }
+    return NULL;
+}
+
+static const char *datastore_of(const struct ha_yaml *api)
+{
+    const char *address = flag_of(api, "--datastore-endpoint");
+
+    return address != NULL ? address : flag_of(api, "K3S_DATASTORE_ENDPOINT");
+}
+
+static int check_parts(struct ha_layers *l, struct sim_err *err)
+{
+    const uint32_t parts = parts_of(l->api);
+    const char *secret = config_secret(l->api);
+    int code = 0;
+
+    if (secret != NULL || (parts & API) == 0) {
+        secret = secret != NULL
+                     ? secret
+                     : sim_arena_printf(l->arena, "vc-config-%s", name_of(l->api));
+        code = ha_yaml_error(err, l->api,
+                             "%.60s is a vCluster, and its settings are in the Secret "
+                             "%.80s, which is not in the input",
+                             name_of(l->api), secret);
+        sim_err_hint(
+            err, "kubectl get secret/%.80s -n %.63s -o yaml | nines run -f -", secret,
+            ha_yaml_text(ha_yaml_at(l->api, "metadata.namespace"), "NAMESPACE"));
+    } else if (l->etcd == NULL && (parts & (ETCD | OWN_STORE | KINE | SYNCER)) == 0 &&
+               flag_of(l->api, "--etcd-servers") == NULL) {
+        code = ha_yaml_error(err, l->api,
+                             "%.60s needs an etcd, and no container has the image etcd",
+                             name_of(l->api));
+        sim_err_hint(err, "add the StatefulSet that runs it");
+    }
+    return code;
+}
+
+int ha_manifest_parts_find(struct ha_layers *l, struct sim_err *err)
+{
+    const struct ha_yaml *list = l->manifests;
+    /* Before 0.20, a syncer could run apart from its API server. */
+    const uint32_t part = first_with(list, API) != NULL ? API | SYNCER : SYNCER;
+    const struct ha_yaml *syncer = NULL;
+
+    for (uint32_t i = 0; i < list->n; i++) {
+        const struct ha_yaml *item = list->item[i];
+
+        if (!runs(item, part)) {
+            continue;
+        }
+        if (part != SYNCER && !runs(item, API) && config_secret(item) == NULL) {
+            syncer = item;
+        } else if (ha_layers_offer(l, item, name_of(item))) {
+            l->api = item;
+        }
+    }
+    if (l->api == NULL) {
+        return 0;
+    }
+    if (syncer != NULL) {
+        ha_layers_note(l,
+                       "the syncer %.60s runs apart from the API server and is not "
+                       "simulated",
+                       name_of(syncer));
+    }
+    l->etcd = nearest(l, ETCD);
+    l->dns = nearest(l, DNS);
+    return check_parts(l, err);
+}
+
+/* ---- the store ---- */
+
+static int guess_store(struct ha_layers *l)
+{
+    int64_t replicas = 1;
+    int store;
+
+    (void)ha_yaml_int(ha_yaml_at(l->api, "spec.replicas"), &replicas);
+    store = replicas > 1 ? HA_STORE_ETCD_EMBEDDED : HA_STORE_SQLITE;
+    ha_layers_note(l, "the manifests name no store: %s is a guess",
+                   ha_stores[store].title);
+    return store;
+}
+
+static int find_store(struct ha_layers *l)
+{
+    const uint32_t parts = parts_of(l->api);
+    const char *address = datastore_of(l->api);
+    const bool is_sql = address != NULL && address[0] != '\0' && address[0] != '$' &&
+                        strncmp(address, "http", strlen("http")) != 0;
+
+    if (address != NULL && strncmp(address, "sqlite", strlen("sqlite")) == 0) {
+        return HA_STORE_SQLITE;
+    }
+    if (is_sql || (parts & KINE) != 0) {
+        return HA_STORE_DATABASE_EXTERNAL;
+    }
+    if (l->etcd != NULL) {
+        return HA_STORE_ETCD_DEPLOYED;
+    }
+    if ((parts & ETCD) != 0 || flag_of(l->api, "--cluster-init") != NULL ||
+        flag_of(l->api, "--etcd-embedded") != NULL) {
+        return HA_STORE_ETCD_EMBEDDED;
+    }
+    if (address != NULL && address[0] != 'h') {
+        ha_layers_note(l, "a variable holds the address of the store: an external "
+                          "database is a guess");
+        return HA_STORE_DATABASE_EXTERNAL;
+    }
+    if (address != NULL || flag_of(l->api, "--etcd-servers") != NULL) {
+        ha_layers_note(l, "etcd is not among the manifests and is taken as external");
+        return HA_STORE_ETCD_EXTERNAL;
+    }
+    return guess_store(l);
+}
+
+const struct ha_store *ha_manifest_store(struct ha_layers *l)
+{
+    return &ha_stores[find_store(l)];
+}

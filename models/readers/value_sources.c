@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Orders and merges the sources of vCluster values. */
+#include "models/readers/value_sources.h"
+
+#include "models/text/input_faults.h"
+
+void ha_sources_add(struct ha_layers *l, struct ha_source source)
+{
+    struct ha_source **slot = &l->sources;
+
+    while (*slot != NULL) {
+        slot = &(*slot)->next;
+    }
+    *slot = sim_arena_alloc(l->arena, sizeof(source));
+    **slot = source;
+}
+
+/* The link to the first source of a kind; it holds NULL if there is none. */
+static struct ha_source **find(struct ha_source **slot, enum ha_source_kind kind)
+{
+    while (*slot != NULL && (*slot)->kind != kind) {
+        slot = &(*slot)->next;
+    }
+    return slot;
+}
+
+bool ha_sources_have(const struct ha_layers *l, enum ha_source_kind kind)
+{
+    struct ha_source *first = l->sources;
+
+    return *find(&first, kind) != NULL;
+}
+
+static int refuse_missing(struct ha_layers *l, const struct ha_source *missing,
+                          struct sim_err *err)
+{
+    const char *names = missing->what;
+    int code;
+
+    for (const struct ha_source *s = missing->next; s != NULL; s = s->next) {
+        if (s->kind == HA_SOURCE_ELSEWHERE) {
+            names = sim_arena_printf(l->arena, "%s, then %s", names, s->what);
+        }
+    }
+    code = ha_yaml_error(err, missing->node,
+                         "these values are not in the input: %.600s", names);
+    sim_err_hint(err, "add each as a file, in this order: -f values.yaml; a file that "
+                      "holds {} stands for values that do not matter");
+    return code;
+}
+
+/* Moves a values file to each place where values from elsewhere belong. */
+static int fill_gaps(struct ha_layers *l, struct sim_err *err)
+{
+    struct ha_source *gap;
+
+    while ((gap = *find(&l->sources, HA_SOURCE_ELSEWHERE)) != NULL) {
+        struct ha_source **link = find(&l->sources, HA_SOURCE_FILE);
+        const struct ha_source *file = *link;
+
+        if (file == NULL) {
+            return refuse_missing(l, gap, err);
+        }
+        *link = file->next;
+        ha_layers_note(l, "%.200s is taken for %.200s", file->path, gap->what);
+        gap->kind = HA_SOURCE_INLINE;
+        gap->node = file->node;
+        gap->path = file->path;
+    }
+    return 0;
+}
+
+/* Rendered values are complete: they would hide all values before them. */
+static int refuse_hidden(const struct ha_source *first,
+                         const struct ha_source *rendered, struct sim_err *err)
+{
+    const int code = ha_yaml_error(
+        err, rendered->node,
+        "the control plane is given twice: by %s and by rendered manifests",
+        first->path);
+
+    sim_err_hint(err, "keep one of the two, or name the values after the manifests to "
+                      "change these");
+    return code;
+}
+
+int ha_sources_merge(struct ha_layers *l, struct sim_err *err)
+{
+    const struct ha_source *rendered = *find(&l->sources, HA_SOURCE_RENDERED);
+    int code = fill_gaps(l, err);
+
+    if (code != 0) {
+        return code;
+    }
+    if (rendered != NULL && rendered != l->sources) {
+        return refuse_hidden(l->sources, rendered, err);
+    }
+    for (const struct ha_source *s = l->sources; s != NULL; s = s->next) {
+        ha_fault_note(&code,
+                      s->kind == HA_SOURCE_RENDERED
+                          ? ha_layers_add_rendered_values(l, s->node, s->path, err)
+                          : ha_layers_add_values(l, s->node, s->path, err),
+                      err);
+    }
+    return code;
+}

@@ -1,0 +1,165 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Argo CD: Application, and ApplicationSet, whose template is an Application. Helm gets
+ * valueFiles, then values or valuesObject, then parameters; later ones win, and
+ * valuesObject replaces values (argo-cd docs/user-guide/helm.md, "Helm Value
+ * Precedence").
+ */
+#include <string.h>
+
+#include "models/readers/wrappers/variables.h"
+#include "models/readers/wrappers/wrapper.h"
+
+/* The chart of a source: from a Helm or OCI repository, or from the Git repository of
+ * vCluster. NULL for any other folder in Git. */
+static const char *chart_of(const struct ha_yaml *source)
+{
+    const char *chart = ha_wrapper_text(source, "chart");
+    const char *url = ha_yaml_text(ha_yaml_get(source, "repoURL"), "");
+    const char *folder = ha_yaml_text(ha_yaml_get(source, "path"), "");
+
+    if (chart == NULL && strncmp(url, "oci://", strlen("oci://")) == 0) {
+        return strrchr(url, '/') + 1;
+    }
+    if (chart == NULL && strstr(url, "loft-sh/vcluster") != NULL &&
+        strcmp(folder, "chart") == 0) {
+        return "vcluster";
+    }
+    return chart;
+}
+
+static const struct ha_yaml *inline_values(const struct ha_yaml *source)
+{
+    const struct ha_yaml *object = ha_yaml_at(source, "helm.valuesObject");
+
+    return ha_yaml_is_null(object) ? ha_yaml_at(source, "helm.values") : object;
+}
+
+/* The values for vCluster in a source that installs a parent chart, or NULL. */
+static const struct ha_yaml *subchart_values(const struct ha_wrapper *w,
+                                             const struct ha_yaml *source)
+{
+    struct ha_wrapper trial =
+        *w; /* faults in the values of other charts do not count */
+    struct sim_err ignored;
+
+    trial.err = &ignored;
+    return ha_values_of_subchart(w->layers->arena,
+                                 ha_wrapper_parse(&trial, inline_values(source)));
+}
+
+/* Returns false if the source does not install vCluster. */
+static bool read_source(struct ha_wrapper *w, const struct ha_yaml *source)
+{
+    const char *chart = chart_of(source);
+    const bool is_direct = ha_is_vcluster_chart(chart);
+    const struct ha_yaml *values =
+        is_direct ? inline_values(source) : subchart_values(w, source);
+    const struct ha_yaml *files = ha_yaml_at(source, "helm.valueFiles");
+    const char *name = ha_wrapper_text(source, "helm.releaseName");
+    const struct ha_release release = {
+        .chart = chart,
+        .version = is_direct ? ha_yaml_get(source, "targetRevision") : NULL,
+        .name = name != NULL ? name : ha_wrapper_name(w)};
+
+    if (!is_direct && values == NULL) {
+        return false;
+    }
+    if (ha_wrapper_begin(w, release)) {
+        if (!is_direct) {
+            ha_wrapper_elsewhere(
+                w, source, "values.yaml of the parent chart",
+                chart != NULL ? chart : ha_yaml_text(ha_yaml_get(source, "path"), "."));
+        }
+        for (uint32_t i = 0; i < ha_wrapper_count(files); i++) {
+            const char *file = ha_yaml_text(files->item[i], "");
+
+            if (strcmp(file, "values.yaml") != 0) { /* that of the chart itself */
+                ha_wrapper_elsewhere(w, files->item[i], "file", file);
+            }
+        }
+        ha_wrapper_add(w, values);
+        ha_wrapper_set_all(w, ha_yaml_at(source, "helm.parameters"));
+    }
+    return true;
+}
+
+static void read_application(struct ha_wrapper *w)
+{
+    const struct ha_yaml *sources = ha_yaml_at(w->object, "spec.sources");
+    const uint32_t n = ha_wrapper_count(sources);
+    const struct ha_yaml *first =
+        n > 0 ? sources->item[0] : ha_yaml_at(w->object, "spec.source");
+    bool is_read = read_source(w, first);
+
+    for (uint32_t i = 1; i < n && !is_read; i++) {
+        is_read = read_source(w, sources->item[i]);
+    }
+    if (!is_read && chart_of(first) != NULL) {
+        ha_wrapper_skip(w, "installs the chart", chart_of(first));
+    } else if (!is_read) {
+        ha_wrapper_skip(w, "only points to the Git folder",
+                        ha_wrapper_text(first, "path"));
+    }
+}
+
+/* Reads the template of a set with the variables of one element, which may be NULL. */
+static void read_template(struct ha_wrapper *w, const struct ha_yaml *set,
+                          const struct ha_yaml *element)
+{
+    struct sim_arena *arena = w->layers->arena;
+    const struct ha_yaml *filled =
+        ha_fill_template(arena, ha_yaml_at(set, "spec.template"), element);
+    struct ha_yaml *application = ha_yaml_share_map(arena, filled);
+
+    application->place = element != NULL ? element->place : set->place;
+    ha_tree_set_text(arena, application, "kind", "ApplicationSet");
+    w->object = application;
+    read_application(w);
+}
+
+/* Each element of a list generator is an Application. What other generators find in Git
+ * or in clusters is not known here. */
+static void read_set(struct ha_wrapper *w)
+{
+    const struct ha_yaml *set = w->object;
+    const struct ha_yaml *generators = ha_yaml_at(set, "spec.generators");
+    const struct ha_yaml *patch = ha_yaml_at(set, "spec.templatePatch");
+    uint32_t n_elements = 0;
+
+    w->is_template = true;
+    for (uint32_t g = 0; g < ha_wrapper_count(generators); g++) {
+        const struct ha_yaml *list = ha_yaml_at(generators->item[g], "list.elements");
+
+        for (uint32_t i = 0; i < ha_wrapper_count(list); i++, n_elements++) {
+            read_template(w, set, list->item[i]);
+        }
+    }
+    if (n_elements == 0) {
+        read_template(w, set, NULL);
+    }
+    if (patch != NULL) {
+        ha_layers_note(w->layers,
+                       "the templatePatch of the ApplicationSet is not applied");
+    }
+}
+
+bool ha_form_argo_cd_matches(const struct ha_yaml *doc)
+{
+    return ha_is_object_of(doc, "argoproj.io", "Application") ||
+           (ha_is_object_of(doc, "argoproj.io", "ApplicationSet") &&
+            ha_yaml_at(doc, "spec.template.spec") != NULL);
+}
+
+int ha_form_argo_cd_read(struct ha_layers *layers, const struct ha_yaml *doc,
+                         const char *path, struct sim_err *err)
+{
+    struct ha_wrapper w = ha_wrapper_open(layers, doc, path, err);
+
+    if (ha_is_object_of(doc, "argoproj.io", "Application")) {
+        read_application(&w);
+    } else {
+        read_set(&w);
+    }
+    return w.code;
+}

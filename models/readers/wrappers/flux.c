@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Flux: HelmRelease. Helm gets the valuesFiles of the chart, then valuesFrom, then
+ * values; an entry of valuesFrom with a targetPath wins over all of them. The release
+ * is called [TARGET_NAMESPACE-]NAME by default (fluxcd/helm-controller
+ * docs/spec/v2/helmreleases.md).
+ */
+#include <string.h>
+
+#include "models/readers/wrappers/wrapper.h"
+
+/* The chart stands in the object, or in the source that chartRef names. */
+static struct ha_release release_of(const struct ha_wrapper *w)
+{
+    const struct ha_yaml *spec = ha_yaml_get(w->object, "spec");
+    const char *kind = ha_wrapper_text(spec, "chartRef.kind");
+    const char *reference = ha_wrapper_text(spec, "chartRef.name");
+    const char *space = ha_wrapper_text(spec, "targetNamespace");
+    struct ha_release release = {.chart = ha_wrapper_text(spec, "chart.spec.chart"),
+                                 .version = ha_yaml_at(spec, "chart.spec.version"),
+                                 .name = ha_wrapper_text(spec, "releaseName")};
+
+    if (kind != NULL && reference != NULL) {
+        const struct ha_yaml *source =
+            ha_yaml_get(ha_layers_find(w->layers, NULL, kind, reference), "spec");
+        const char *url = ha_wrapper_text(source, "url");
+        const struct ha_yaml *tag = ha_yaml_at(source, "ref.tag");
+
+        release.chart = url != NULL ? url : ha_wrapper_text(source, "chart");
+        release.version = url == NULL   ? ha_yaml_get(source, "version")
+                          : tag != NULL ? tag
+                                        : ha_yaml_at(source, "ref.semver");
+        release.chart = source != NULL ? release.chart : reference;
+    }
+    if (release.name == NULL && release.chart != NULL) {
+        release.name = space == NULL ? ha_wrapper_name(w)
+                                     : sim_arena_printf(w->layers->arena, "%s-%s",
+                                                        space, ha_wrapper_name(w));
+    }
+    return release;
+}
+
+static const char *key_of(const struct ha_yaml *reference)
+{
+    return ha_yaml_text(ha_yaml_get(reference, "valuesKey"), "values.yaml");
+}
+
+static const char *kind_of(const struct ha_yaml *reference)
+{
+    return ha_yaml_text(ha_yaml_get(reference, "kind"), "ConfigMap");
+}
+
+/* One value from a ConfigMap or Secret. If that is missing, it is a variable that is
+ * not filled in: that matters only where the model reads the value. */
+static void set_target(struct ha_wrapper *w, const struct ha_yaml *reference,
+                       const char *target)
+{
+    struct sim_arena *arena = w->layers->arena;
+    const char *name = ha_yaml_text(ha_yaml_get(reference, "name"), "");
+    const struct ha_yaml *value = ha_config_data(
+        arena, ha_layers_find(w->layers, w->object, kind_of(reference), name),
+        key_of(reference));
+
+    if (value == NULL) {
+        struct ha_yaml *unknown = ha_yaml_new_scalar(
+            arena, sim_arena_printf(arena, "$(%s)", key_of(reference)), false);
+
+        unknown->place = reference->place;
+        value = unknown;
+    }
+    ha_wrapper_set(w, target, value);
+}
+
+static void read_values(struct ha_wrapper *w, const struct ha_yaml *spec)
+{
+    const struct ha_yaml *files = ha_yaml_at(spec, "chart.spec.valuesFiles");
+    const struct ha_yaml *from = ha_yaml_get(spec, "valuesFrom");
+
+    for (uint32_t i = 0; i < ha_wrapper_count(files); i++) {
+        const char *file = ha_yaml_text(files->item[i], "");
+
+        if (strcmp(file, "values.yaml") != 0) { /* that of the chart itself */
+            ha_wrapper_elsewhere(w, files->item[i], "file", file);
+        }
+    }
+    for (uint32_t i = 0; i < ha_wrapper_count(from); i++) {
+        const struct ha_yaml *item = from->item[i];
+
+        if (ha_wrapper_text(item, "targetPath") == NULL) {
+            ha_wrapper_add_from(w, item, kind_of(item), key_of(item));
+        }
+    }
+    ha_wrapper_add(w, ha_yaml_get(spec, "values"));
+    for (uint32_t i = 0; i < ha_wrapper_count(from); i++) {
+        const char *target = ha_wrapper_text(from->item[i], "targetPath");
+
+        if (target != NULL) {
+            set_target(w, from->item[i], target);
+        }
+    }
+}
+
+bool ha_form_flux_matches(const struct ha_yaml *doc)
+{
+    return ha_is_object_of(doc, "helm.toolkit.fluxcd.io", "HelmRelease");
+}
+
+int ha_form_flux_read(struct ha_layers *layers, const struct ha_yaml *doc,
+                      const char *path, struct sim_err *err)
+{
+    struct ha_wrapper w = ha_wrapper_open(layers, doc, path, err);
+    const struct ha_yaml *spec = ha_yaml_get(w.object, "spec");
+    const struct ha_release release = release_of(&w);
+    const bool has_base = layers->object_name != NULL &&
+                          strcmp(layers->object_name, ha_wrapper_name(&w)) == 0;
+    const bool is_patch = release.chart == NULL; /* of Kustomize */
+    const bool is_unnamed = is_patch || ha_yaml_get(spec, "chartRef") != NULL;
+
+    if (!ha_is_vcluster_chart(release.chart) && !(is_patch && has_base) &&
+        !(is_unnamed && ha_yaml_at(spec, "values.controlPlane") != NULL)) {
+        ha_wrapper_skip(&w, "installs the chart", release.chart);
+    } else if (ha_wrapper_begin(&w, release)) {
+        if (is_patch && !has_base) {
+            ha_wrapper_elsewhere(&w, doc, "base of the patch", ha_wrapper_name(&w));
+        }
+        read_values(&w, spec);
+    }
+    return w.code;
+}

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The HelmChart of k3s and RKE2 (k3s-io/helm-controller). Helm gets valuesContent, then
+ * valuesSecrets, then set. */
+#include "models/readers/wrappers/wrapper.h"
+
+bool ha_form_k3s_helm_chart_matches(const struct ha_yaml *doc)
+{
+    return ha_is_object_of(doc, "helm.cattle.io", "HelmChart");
+}
+
+int ha_form_k3s_helm_chart_read(struct ha_layers *layers, const struct ha_yaml *doc,
+                                const char *path, struct sim_err *err)
+{
+    struct ha_wrapper w = ha_wrapper_open(layers, doc, path, err);
+    const struct ha_yaml *spec = ha_yaml_get(w.object, "spec");
+    const struct ha_yaml *secrets = ha_yaml_get(spec, "valuesSecrets");
+    const struct ha_yaml *set = ha_yaml_get(spec, "set");
+    const struct ha_release release = {.chart = ha_wrapper_text(spec, "chart"),
+                                       .version = ha_yaml_get(spec, "version"),
+                                       .name = ha_wrapper_name(&w)};
+
+    if (!ha_is_vcluster_chart(release.chart)) {
+        ha_wrapper_skip(&w, "installs the chart", release.chart);
+    } else if (ha_wrapper_begin(&w, release)) {
+        ha_wrapper_add(&w, ha_yaml_get(spec, "values"));
+        ha_wrapper_add(&w, ha_yaml_get(spec, "valuesContent"));
+        for (uint32_t s = 0; s < ha_wrapper_count(secrets); s++) {
+            const struct ha_yaml *keys = ha_yaml_get(secrets->item[s], "keys");
+
+            for (uint32_t k = 0; k < ha_wrapper_count(keys); k++) {
+                ha_wrapper_add_from(&w, secrets->item[s], "Secret",
+                                    ha_yaml_text(keys->item[k], ""));
+            }
+        }
+        for (uint32_t i = 0; set != NULL && set->kind == HA_YAML_MAP && i < set->n;
+             i++) {
+            ha_wrapper_set(&w, set->entry[i].key, set->entry[i].value);
+        }
+    }
+    return w.code;
+}

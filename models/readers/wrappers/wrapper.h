@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * What the readers of objects that install the vCluster chart have in common. A reader
+ * calls ha_wrapper_begin, then adds the values in the order in which its tool merges
+ * them, and returns `code`. After an error, further calls do nothing.
+ */
+#ifndef HA_WRAPPER_H
+#define HA_WRAPPER_H
+
+#include "models/readers/forms.h"
+
+struct ha_wrapper {
+    struct ha_layers *layers;
+    const struct ha_yaml *object;
+    const char *path; /* its file */
+    struct sim_err *err;
+    bool is_template; /* its tool fills in {{ }}; what is left of that is refused */
+    int code;         /* of the first error, or 0 */
+};
+
+/* What an object says about its Helm release. Each part may be NULL. */
+struct ha_release {
+    const char *chart;             /* "vcluster-k8s", "oci://registry/vcluster" */
+    const struct ha_yaml *version; /* of the chart */
+    const char *name;              /* of the release */
+};
+
+/* Starts to read an object, whose ${NAME:=default} are filled in. */
+struct ha_wrapper ha_wrapper_open(struct ha_layers *layers, const struct ha_yaml *doc,
+                                  const char *path, struct sim_err *err);
+
+/* metadata.name of the object. */
+const char *ha_wrapper_name(const struct ha_wrapper *w);
+
+/* The text at a path; NULL if it is missing or empty. */
+const char *ha_wrapper_text(const struct ha_yaml *node, const char *path);
+
+/* The number of items of a list; 0 for anything else. */
+uint32_t ha_wrapper_count(const struct ha_yaml *list);
+
+/* True for the name or address of a vCluster chart, of any distribution. */
+bool ha_is_vcluster_chart(const char *chart);
+
+/* The values for vCluster inside those of a parent chart, or NULL (parent_chart.c). */
+const struct ha_yaml *ha_values_of_subchart(struct sim_arena *arena,
+                                            const struct ha_yaml *values);
+
+/* Offers the object as a design. Returns true if it is the chosen one. */
+bool ha_wrapper_begin(struct ha_wrapper *w, struct ha_release release);
+
+/* Leaves out an object that installs another chart, or none. If the input has no design
+ * at all, the refusal names this object and what it does: "installs the chart
+ * redis". */
+void ha_wrapper_skip(struct ha_wrapper *w, const char *does, const char *what);
+
+/* The tree of values that stand as a map or as YAML text; NULL if there are none. */
+const struct ha_yaml *ha_wrapper_parse(struct ha_wrapper *w,
+                                       const struct ha_yaml *node);
+
+/* Adds values that stand as a map or as YAML text. `node` may be NULL. */
+void ha_wrapper_add(struct ha_wrapper *w, const struct ha_yaml *node);
+
+/* Adds one value as `helm --set PATH=VALUE` does. `value` gives the place. */
+void ha_wrapper_set(struct ha_wrapper *w, const char *path,
+                    const struct ha_yaml *value);
+
+/* Adds a list of {name: PATH, value: VALUE}. It may be NULL. */
+void ha_wrapper_set_all(struct ha_wrapper *w, const struct ha_yaml *list);
+
+/* Says that further values are in "the KIND NAME", which the input does not hold. */
+void ha_wrapper_elsewhere(struct ha_wrapper *w, const struct ha_yaml *place,
+                          const char *kind, const char *name);
+
+/* Adds the values under a key of a ConfigMap or Secret, if the input holds it; else
+ * they are elsewhere. `reference` has its name. */
+void ha_wrapper_add_from(struct ha_wrapper *w, const struct ha_yaml *reference,
+                         const char *kind, const char *key);
+
+/* The text under a key of a ConfigMap or Secret, decoded; NULL if there is none
+ * (config_data.c). */
+const struct ha_yaml *ha_config_data(struct sim_arena *arena,
+                                     const struct ha_yaml *object, const char *key);
+
+#endif
