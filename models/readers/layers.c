@@ -166,6 +166,25 @@ int ha_layers_add_rendered_values(struct ha_layers *l, const struct ha_yaml *val
     return ha_layers_add_values(l, values, path, err);
 }
 
+static bool has_form(const struct ha_yaml *doc, const void *context)
+{
+    (void)context;
+    return ha_form_of(doc) != NULL;
+}
+
+/* An object of the input may give these values their place and their chart. Without one
+ * they are merged at once, so that faults are reported in the order of the files. */
+static int add_values_file(struct ha_layers *l, const struct ha_yaml *values,
+                           const char *path, struct sim_err *err)
+{
+    if (ha_layers_search(l, has_form, NULL) == NULL) {
+        return ha_layers_add_values(l, values, path, err);
+    }
+    ha_sources_add(
+        l, (struct ha_source){.kind = HA_SOURCE_FILE, .node = values, .path = path});
+    return 0;
+}
+
 static int check_host(const struct ha_yaml *host, struct sim_err *err)
 {
     size_t n;
@@ -322,8 +341,7 @@ static int add_design(struct ha_layers *l, const struct ha_yaml *doc, const char
                           sizeof(design_keys) / sizeof(design_keys[0]), err);
 
     if (code == 0 && values != NULL) {
-        ha_sources_add(l, (struct ha_source){
-                              .kind = HA_SOURCE_FILE, .node = values, .path = path});
+        code = add_values_file(l, values, path, err);
     }
     if (code == 0 && host != NULL) {
         code = ha_layers_add_host(l, host, path, err);
@@ -454,9 +472,7 @@ static int add_document(struct ha_layers *l, struct ha_yaml *doc, const char *pa
         return form->read(l, doc, path, err);
     }
     if (kind_node == NULL) {
-        ha_sources_add(
-            l, (struct ha_source){.kind = HA_SOURCE_FILE, .node = doc, .path = path});
-        return 0;
+        return add_values_file(l, doc, path, err);
     }
     if (strcmp(kind, "List") == 0 || strcmp(kind, "NodeList") == 0 ||
         strcmp(kind, "StorageClassList") == 0) {

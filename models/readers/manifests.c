@@ -242,7 +242,7 @@ int ha_manifests_adopt(struct ha_layers *l, struct sim_err *err)
 {
     int code;
 
-    if (l->sources != NULL || l->control_plane != NULL) {
+    if (l->values_file != NULL) {
         if (l->skipped != NULL && l->object_name == NULL) {
             ha_layers_note(l, "not read: %s", l->why_skipped);
         }
