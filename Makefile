@@ -395,6 +395,7 @@ $(B)/bench: $(patsubst %.c,$(B)/%.o,$(wildcard tests/bench/*.c) tests/support/ko
 bench: $(B)/bench build/nines ## speed of the engine and of answers, as ratios
 	@./$<
 	@tests/bench/answers.sh
+	@tests/bench/dumps.sh
 
 -include $(ALL_SRC:%.c=$(B)/%.d)
 

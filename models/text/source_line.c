@@ -2,8 +2,8 @@
 /*
  * Each file is opened and read once, and its text is kept until the process ends. A
  * pipe cannot be read twice: `-f <(kubectl get nodes -o yaml)` is a pipe, and standard
- * input often is. The kept text serves the next step of a command, the next design of a
- * comparison, and messages that show the faulty line.
+ * input often is. The kept text serves the next step of a command, and messages that
+ * show the faulty line. Only a large dump of a cluster is not kept (yaml_file.c).
  *
  * A message about a value from a built-in file names no place, because the user does
  * not have that file.
@@ -19,6 +19,7 @@
 #include "models/text/assets.h"
 #include "models/text/excerpt.h"
 #include "models/text/file.h"
+#include "models/text/invisible.h"
 #include "models/text/yaml.h"
 
 #define MAX_MESSAGE 768 /* the size of a message in struct sim_err */
@@ -68,33 +69,16 @@ const char *ha_source_line(const char *name, int line)
     return at;
 }
 
-static int keep_text(FILE *file, const char *name, struct sim_err *err)
+static void keep_text(const char *name, char *bytes, size_t length)
 {
-    struct text *text;
-    size_t length;
-    char *bytes;
-    int code = 0;
+    struct text *text = sim_arena_alloc(&text_names, sizeof(*text));
 
-    errno = 0;
-    bytes = ha_stream_read(file, MAX_BYTES, &length);
-    if (bytes == NULL || ferror(file)) {
-        code = sim_err_set(err, SIM_ERR_IO, "cannot read %s: %s", name,
-                           errno != 0 ? strerror(errno) : "out of memory");
-    } else if (length > MAX_BYTES) {
-        code = sim_err_set(err, SIM_ERR_LIMIT, "%s is larger than 512 MiB", name);
-    }
-    if (code != 0) {
-        free(bytes);
-        return code;
-    }
-    text = sim_arena_alloc(&text_names, sizeof(*text));
     text->name = sim_arena_strdup(&text_names, name);
     text->bytes = bytes;
     text->length = length;
     text->is_table = false;
     text->older = texts;
     texts = text;
-    return 0;
 }
 
 /* ---- messages ---- */
@@ -114,6 +98,9 @@ static bool report(struct sim_err *err, const struct ha_origin *place,
         return false; /* the user does not have that file */
     }
     sim_err_at(err, place->file, place->line, place->column);
+    if (text != NULL && !text->is_table && place->line > 0) {
+        ha_invisible_note(err, text->bytes, text->length, place->line);
+    }
     return text != NULL && place->line > 0 &&
            ha_excerpt_fill(err, (struct ha_piece){text->bytes, text->length},
                            text->is_table ? HA_EXCERPT_TABLE : of);
@@ -164,36 +151,67 @@ int ha_yaml_error(struct sim_err *err, const struct ha_yaml *node, const char *f
 
 /* ---- reading ---- */
 
-static int read_once(const char *path, struct sim_err *err)
+int ha_source_open(const char *path, size_t most, struct ha_source *out,
+                   struct sim_err *err)
 {
-    FILE *file;
-    int code;
+    const bool is_stdin = strcmp(path, "-") == 0;
+    const char *name = is_stdin ? HA_STDIN_NAME : path;
+    const struct text *kept = find_text(name);
 
-    if (strcmp(path, "-") == 0) {
-        return keep_text(stdin, HA_STDIN_NAME, err);
+    *out = (struct ha_source){NULL, 0, NULL};
+    if (kept != NULL) {
+        *out = (struct ha_source){kept->bytes, kept->length, NULL};
+        return 0;
     }
-    file = fopen(path, "rb");
-    if (file == NULL) {
-        return sim_err_set(err, SIM_ERR_IO, "cannot open %s: %s", path,
-                           strerror(errno));
+    out->rest = is_stdin ? stdin : fopen(path, "rb");
+    if (out->rest == NULL) {
+        sim_err_set(err, SIM_ERR_IO, "cannot open %s: %s", path, strerror(errno));
+        return -SIM_ERR_IO;
     }
-    code = keep_text(file, path, err);
-    fclose(file);
-    return code;
+    errno = 0;
+    out->text = ha_stream_read(out->rest, most, &out->length);
+    if (out->text == NULL || ferror(out->rest)) {
+        sim_err_set(err, SIM_ERR_IO, "cannot read %s: %s", name,
+                    errno != 0 ? strerror(errno) : "out of memory");
+        ha_source_close(out);
+        return -SIM_ERR_IO;
+    }
+    if (out->length <= most) {
+        keep_text(name, out->text, out->length);
+        if (!is_stdin) {
+            fclose(out->rest);
+        }
+        out->rest = NULL;
+    }
+    return 0;
+}
+
+void ha_source_close(struct ha_source *source)
+{
+    if (source->rest != NULL) {
+        free(source->text);
+    }
+    if (source->rest != NULL && source->rest != stdin) {
+        fclose(source->rest);
+    }
+    *source = (struct ha_source){NULL, 0, NULL};
 }
 
 int ha_source_read(const char *path, const char **text, size_t *length,
                    struct sim_err *err)
 {
-    const char *name = strcmp(path, "-") == 0 ? HA_STDIN_NAME : path;
-    const struct text *kept = find_text(name);
-    int code = kept == NULL ? read_once(path, err) : 0;
+    struct ha_source source;
+    int code = ha_source_open(path, MAX_BYTES, &source, err);
 
-    if (code == 0) {
-        kept = find_text(name);
-        *text = kept->bytes;
-        *length = kept->length;
+    if (code == 0 && source.rest != NULL) {
+        code = sim_err_set(err, SIM_ERR_INPUT, "%s is larger than 512 MiB",
+                           strcmp(path, "-") == 0 ? HA_STDIN_NAME : path);
+        sim_err_hint(err, "export fewer rows or columns");
+    } else if (code == 0) {
+        *text = source.text;
+        *length = source.length;
     }
+    ha_source_close(&source);
     return code;
 }
 

@@ -4,15 +4,30 @@
 #define HA_SOURCE_LINE_H
 
 #include <stddef.h>
+#include <stdio.h>
 
 #include "sim/err.h"
 
 #define HA_STDIN_NAME "<stdin>"
 
 /* The text of a file; "-" is standard input. Each file is read once and kept until the
- * process ends. Errors: SIM_ERR_IO, SIM_ERR_LIMIT above 512 MiB. */
+ * process ends. Errors: SIM_ERR_IO, SIM_ERR_INPUT above 512 MiB. */
 int ha_source_read(const char *path, const char **text, size_t *length,
                    struct sim_err *err);
+
+struct ha_source {
+    char *text; /* the whole file, or the beginning of a large one */
+    size_t length;
+    FILE *rest; /* of a large file; else NULL */
+};
+
+/* Like ha_source_read, but a file of more than `most` bytes is left open and is not
+ * kept. Errors: SIM_ERR_IO. */
+int ha_source_open(const char *path, size_t most, struct ha_source *out,
+                   struct sim_err *err);
+
+/* Closes a large file and frees its beginning. A kept text stays. */
+void ha_source_close(struct ha_source *source);
 
 /* The kept text of a file from the beginning of a line (from 1) on, or NULL. `name` is
  * the file of an origin. */

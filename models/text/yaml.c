@@ -11,10 +11,13 @@
  * Repeated keys and merge keys are settled at the end of a document, because the rules
  * depend on its kind (yaml_keys.c). Anchors are kept in a search tree. So the time to
  * read a file grows with its size, not with the square of it.
+ *
+ * A large input is read one object at a time: a document, or an item under its key
+ * `items`. The object is built in a scratch arena, a trimmed copy of it is kept
+ * (yaml_trim.c), and the arena is cleared.
  */
 #include "models/text/yaml.h"
 
-#include <errno.h>
 #include <search.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -22,8 +25,12 @@
 #include <string.h>
 #include <yaml.h>
 
+#include "models/text/invisible.h"
 #include "models/text/source_line.h"
+#include "models/text/yaml_feed.h"
+#include "models/text/yaml_file.h"
 #include "models/text/yaml_keys.h"
+#include "models/text/yaml_trim.h"
 #include "sim/check.h"
 
 #define HA_DOC_MAX_DEPTH 200
@@ -31,6 +38,7 @@
 /* Fewer, because a few lines of aliases can stand for many nodes, which take some
  * hundred bytes each. */
 #define HA_DOC_MAX_COPIES 500000u
+#define ITEM_DEPTH        2 /* the document and its list of items are open */
 
 struct open_node {
     struct ha_yaml *node;
@@ -45,13 +53,27 @@ struct anchor {
     struct ha_yaml *node; /* NULL while open */
     uint64_t weight;      /* of the node and all below it */
     int height;           /* 0 for a scalar */
+    struct anchor *older; /* in a large input: the one before it in its item */
+};
+
+/* What only a large input needs. */
+struct large {
+    struct ha_trimmer trimmer;
+    struct sim_arena document, item; /* scratch */
+    struct ha_yaml *items;           /* the open list of items, or NULL */
+    struct ha_yaml *kept;            /* the copies of its items so far, or NULL */
+    struct anchor *anchors;          /* those of the open item */
+    uint64_t total_before;           /* reader.total before the open item */
 };
 
 struct reader {
-    struct sim_arena *arena;
+    struct sim_arena *arena;   /* for new nodes */
+    struct sim_arena *lasting; /* for the result */
     const char *file;
-    const char *text; /* whole input, for excerpts */
+    const char *text; /* the input, for excerpts; empty for a stream */
     size_t length;
+    struct ha_feed feed;
+    struct large *large; /* or NULL */
     struct open_node stack[HA_DOC_MAX_DEPTH];
     int depth;
     void *anchors; /* search tree (tsearch) of struct anchor by name */
@@ -127,9 +149,13 @@ static int attach(struct reader *r, struct ha_yaml *node, const yaml_mark_t *mar
 static int count(struct reader *r, uint64_t weight, const yaml_mark_t *mark)
 {
     r->total += weight;
-    if (r->total > HA_DOC_MAX_NODES) {
-        return fail(r, mark, "more than %u values (aliases counted as copies)",
-                    HA_DOC_MAX_NODES);
+    if (r->total + (r->large != NULL ? r->large->trimmer.n_kept : 0) >
+        HA_DOC_MAX_NODES) {
+        const int code =
+            fail(r, mark, "more than %u values to keep in memory", HA_DOC_MAX_NODES);
+
+        ha_feed_hint(r->err);
+        return code;
     }
     if (r->depth > 0) {
         r->stack[r->depth - 1].weight += weight;
@@ -163,8 +189,15 @@ static struct anchor *remember(struct reader *r, const yaml_char_t *name,
     if (name == NULL) {
         return NULL;
     }
-    anchor = sim_arena_alloc(r->arena, sizeof(*anchor));
-    anchor->name = sim_arena_strdup(r->arena, (const char *)name);
+    anchor = sim_arena_alloc(r->lasting, sizeof(*anchor));
+    anchor->name = sim_arena_strdup(r->lasting, (const char *)name);
+    if (r->large != NULL) {
+        r->large->trimmer.n_kept++;
+    }
+    if (r->large != NULL && r->arena == &r->large->item) {
+        anchor->older = r->large->anchors;
+        r->large->anchors = anchor;
+    }
     anchor->node = node;
     anchor->weight = 1;
     cell = tsearch(anchor, &r->anchors, by_name);
@@ -238,7 +271,8 @@ static int on_open(struct reader *r, enum ha_node_kind kind, const yaml_char_t *
     return 0;
 }
 
-static int refuse_key(struct reader *r, const struct ha_entry *entry)
+static int refuse_key(struct reader *r, const struct ha_yaml *map,
+                      const struct ha_entry *entry)
 {
     const yaml_mark_t mark = {0, (size_t)entry->place.line - 1,
                               (size_t)entry->place.column - 1};
@@ -251,7 +285,10 @@ static int refuse_key(struct reader *r, const struct ha_entry *entry)
         fail(r, &mark, "duplicate key \"%.100s\": it is already set above", entry->key);
     if (r->err != NULL) {
         r->err->excerpt_len = (int)strnlen(entry->key, 100);
-        sim_err_hint(r->err, "keep one of the two");
+        sim_err_hint(r->err,
+                     map == r->root && ha_yaml_get(map, "kind") != NULL
+                         ? "keep one of the two, or put a line --- between two objects"
+                         : "keep one of the two");
     }
     return code;
 }
@@ -264,7 +301,7 @@ static int settle_keys(struct reader *r, const struct ha_yaml *document)
             ha_keys_settle(r->arena, r->unsettled.item[i], document);
 
         if (wrong != NULL) {
-            return refuse_key(r, wrong);
+            return refuse_key(r, r->unsettled.item[i], wrong);
         }
     }
     r->unsettled.n = 0;
@@ -340,29 +377,121 @@ static int on_event(struct reader *r, const yaml_event_t *event)
     }
 }
 
-static int syntax_error(struct reader *r, const yaml_parser_t *parser)
-{
-    yaml_mark_t mark = parser->problem_mark;
+/* ---- large inputs ---- */
 
-    if (parser->error == YAML_READER_ERROR) {
-        memset(&mark, 0, sizeof(mark));
-        for (size_t i = 0; i < parser->problem_offset && i < r->length; i++) {
-            mark.column++;
-            if (r->text[i] == '\n') {
-                mark.line++;
-                mark.column = 0;
-            }
+/* Moves the item that has just ended from the scratch arena to the kept ones. */
+static int keep_item(struct reader *r)
+{
+    struct large *large = r->large;
+    const struct ha_yaml *item = large->items->item[0];
+    const uint64_t n_nodes = r->total - large->total_before;
+    const int code = settle_keys(r, item);
+
+    if (code != 0) {
+        return code;
+    }
+    ha_yaml_append(r->lasting, large->kept, ha_trim_object(&large->trimmer, item));
+    for (struct anchor *a = large->anchors; a != NULL; a = a->older) {
+        a->node = ha_trim_nothing(&large->trimmer, a->node); /* for later items */
+    }
+    large->anchors = NULL;
+    large->items->n = 0;
+    sim_arena_clear(&large->item);
+    r->total = large->total_before;
+    /* Aliases may add to an item as much as it has of its own. */
+    r->copies -= r->copies < n_nodes / 2 ? r->copies : n_nodes / 2;
+    ha_feed_next_object(&r->feed);
+    return 0;
+}
+
+/* True if the list that has just opened is `items` of the document. */
+static bool opens_items(const struct reader *r, const yaml_event_t *event)
+{
+    const struct ha_yaml *root = r->root;
+
+    return event->type == YAML_SEQUENCE_START_EVENT && r->depth == ITEM_DEPTH &&
+           event->data.sequence_start.anchor == NULL && r->large->kept == NULL &&
+           root->kind == HA_YAML_MAP && root->n > 0 &&
+           strcmp(root->entry[root->n - 1].key, "items") == 0;
+}
+
+static int follow_items(struct reader *r, const yaml_event_t *event)
+{
+    struct large *large = r->large;
+
+    if (opens_items(r, event)) {
+        large->items = r->stack[ITEM_DEPTH - 1].node;
+        large->kept = ha_yaml_new_list(r->lasting);
+        large->kept->place = large->items->place;
+        large->total_before = r->total;
+        r->arena = &large->item;
+    } else if (large->items != NULL && r->depth == ITEM_DEPTH) {
+        return keep_item(r);
+    } else if (large->items != NULL && r->depth < ITEM_DEPTH) {
+        large->items = NULL;
+        r->arena = &large->document;
+    }
+    return 0;
+}
+
+static struct ha_yaml *keep_document(struct reader *r)
+{
+    struct large *large = r->large;
+    struct ha_yaml *copy = ha_trim_object(&large->trimmer, r->root);
+
+    if (large->kept != NULL) {
+        ha_yaml_set(r->lasting, copy, "items", large->kept);
+    }
+    large->kept = NULL;
+    sim_arena_clear(&large->document);
+    sim_arena_clear(&large->item);
+    r->copies -= r->copies < r->total / 2 ? r->copies : r->total / 2;
+    r->total = 0;
+    ha_feed_next_object(&r->feed);
+    return copy;
+}
+
+/* ---- the whole input ---- */
+
+/* Where libyaml met bytes that are no text. For a stream, only a place shortly before
+ * them is known. */
+static yaml_mark_t mark_of_bytes(const struct reader *r, const yaml_parser_t *parser)
+{
+    yaml_mark_t mark = {0, 0, 0};
+
+    for (size_t i = 0; i < parser->problem_offset && i < r->length; i++) {
+        mark.column++;
+        if (r->text[i] == '\n') {
+            mark.line++;
+            mark.column = 0;
         }
     }
-    return fail(r, &mark, "not valid YAML: %s%s%s",
+    return r->feed.rest != NULL ? parser->mark : mark;
+}
+
+static int syntax_error(struct reader *r, const yaml_parser_t *parser)
+{
+    const yaml_mark_t mark = parser->error == YAML_READER_ERROR
+                                 ? mark_of_bytes(r, parser)
+                                 : parser->problem_mark;
+    int code = ha_feed_check(&r->feed, r->file, r->err);
+
+    if (code != 0) {
+        return code;
+    }
+    code = fail(r, &mark, "not valid YAML: %s%s%s",
                 parser->problem != NULL ? parser->problem : "unreadable text",
                 parser->context != NULL ? " " : "",
                 parser->context != NULL ? parser->context : "");
+    if (r->err != NULL) {
+        ha_invisible_note_near(r->err, r->text, r->length, (int)mark.line + 1);
+    }
+    return code;
 }
 
 static int read_all(struct reader *r, yaml_parser_t *parser, struct ha_docs *out)
 {
-    struct ha_yaml *docs = ha_yaml_new_list(r->arena);
+    struct ha_yaml *docs = ha_yaml_new_list(r->lasting);
     bool is_done = false;
 
     while (!is_done) {
@@ -374,12 +503,14 @@ static int read_all(struct reader *r, yaml_parser_t *parser, struct ha_docs *out
         }
         is_done = event.type == YAML_STREAM_END_EVENT;
         code = on_event(r, &event);
-        if (event.type == YAML_DOCUMENT_START_EVENT) {
-            r->root = NULL;
-            forget_anchors(r);
+        if (code == 0 && r->large != NULL) {
+            code = follow_items(r, &event);
         }
         if (event.type == YAML_DOCUMENT_END_EVENT && r->root != NULL) {
-            ha_yaml_append(r->arena, docs, r->root);
+            forget_anchors(r);
+            ha_yaml_append(r->lasting, docs,
+                           r->large != NULL ? keep_document(r) : r->root);
+            r->root = NULL;
         }
         yaml_event_delete(&event);
         if (code != 0) {
@@ -391,8 +522,8 @@ static int read_all(struct reader *r, yaml_parser_t *parser, struct ha_docs *out
     return 0;
 }
 
-int ha_docs_parse(struct sim_arena *arena, const char *name, const char *text,
-                  size_t length, struct ha_docs *out, struct sim_err *err)
+static int parse(struct sim_arena *arena, const char *name, struct ha_feed feed,
+                 struct large *large, struct ha_docs *out, struct sim_err *err)
 {
     struct reader *r = calloc(1, sizeof(*r));
     yaml_parser_t parser;
@@ -402,15 +533,41 @@ int ha_docs_parse(struct sim_arena *arena, const char *name, const char *text,
         free(r);
         return sim_err_set(err, SIM_ERR_LIMIT, "out of memory while reading %s", name);
     }
-    r->arena = arena;
+    r->arena = large != NULL ? &large->document : arena;
+    r->lasting = arena;
     r->file = sim_arena_strdup(arena, name);
-    r->text = text;
-    r->length = length;
+    r->text = feed.text;
+    r->length = feed.rest == NULL ? feed.length : 0;
+    r->feed = feed;
+    r->large = large;
     r->err = err;
-    yaml_parser_set_input_string(&parser, (const unsigned char *)text, length);
+    yaml_parser_set_input(&parser, ha_feed_read, &r->feed);
     code = read_all(r, &parser, out);
     yaml_parser_delete(&parser);
     forget_anchors(r);
     free(r);
+    return code;
+}
+
+int ha_docs_parse(struct sim_arena *arena, const char *name, const char *text,
+                  size_t length, struct ha_docs *out, struct sim_err *err)
+{
+    return parse(arena, name, ha_feed_of(text, length, NULL), NULL, out, err);
+}
+
+int ha_docs_parse_large(struct sim_arena *arena, const char *name, const char *text,
+                        size_t length, FILE *rest, struct ha_docs *out,
+                        struct sim_err *err)
+{
+    struct large large = {.items = NULL};
+    int code;
+
+    sim_arena_init(&large.document);
+    sim_arena_init(&large.item);
+    ha_trimmer_init(&large.trimmer, arena, &large.item);
+    code = parse(arena, name, ha_feed_of(text, length, rest), &large, out, err);
+    ha_trimmer_release(&large.trimmer);
+    sim_arena_clear(&large.document);
+    sim_arena_clear(&large.item);
     return code;
 }

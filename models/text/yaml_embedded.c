@@ -85,8 +85,11 @@ static int move_error(const struct block *block, const struct sim_err *inner,
                       struct sim_err *err)
 {
     const struct ha_origin place = moved(block, inner->line, inner->column);
+    /* The note on an invisible character is made anew, for the line in the file. */
+    const char *note = strstr(inner->message, "; line ");
+    const int length = note != NULL ? (int)(note - inner->message) : -1;
     const int code = block->indent >= 0
-                         ? ha_origin_error(err, &place, "%s", inner->message)
+                         ? ha_origin_error(err, &place, "%.*s", length, inner->message)
                          : ha_origin_error(err, &place, "in line %d of this text: %s",
                                            inner->line, inner->message);
 

@@ -3,6 +3,8 @@
 #ifndef HA_YAML_FILE_H
 #define HA_YAML_FILE_H
 
+#include <stdio.h>
+
 #include "models/text/yaml.h"
 
 /* Reads one of the `n_files` files of a design, like ha_docs_read. Beside other files,
@@ -10,5 +12,12 @@
  * is always refused, because that is what a failed command leaves behind. */
 int ha_docs_read_one_of(struct sim_arena *arena, const char *path, uint32_t n_files,
                         struct ha_docs *out, struct sim_err *err);
+
+/* Like ha_docs_parse, for an input of any size: `text` and then `rest`, which may be
+ * NULL. Documents and the items of Lists are read one by one, and only the fields in
+ * kept_fields.def are kept. Errors also: SIM_ERR_IO; SIM_ERR_INPUT above 4 GiB. */
+int ha_docs_parse_large(struct sim_arena *arena, const char *name, const char *text,
+                        size_t length, FILE *rest, struct ha_docs *out,
+                        struct sim_err *err);
 
 #endif

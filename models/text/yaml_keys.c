@@ -3,7 +3,8 @@
  * A key that is repeated with an equal value is harmless. With another value it is an
  * error, because one value would hide the other. Built-in Kubernetes objects are the
  * exception: charts render such keys, the user cannot remove them, and kubectl takes
- * the last one.
+ * the last one. At the top of an object it stays an error: there it means that "---" is
+ * missing between two objects.
  *
  * A merge key adds the entries of other maps; of a list of maps, the first one wins.
  * Helm and kubectl let it replace keys that stand above it. The documents of nines
@@ -163,7 +164,7 @@ const struct ha_entry *ha_keys_settle(struct sim_arena *arena, struct ha_yaml *m
 {
     const bool own_keys_win = is_own(document);
     const struct ha_entry *twin =
-        is_built_in(document) ? NULL : find_repeated(map, false);
+        map != document && is_built_in(document) ? NULL : find_repeated(map, false);
     struct ha_yaml all = {.kind = HA_YAML_MAP};
     struct ha_yaml merged = {.kind = HA_YAML_MAP};
 

@@ -110,6 +110,7 @@ Test(yaml_helm, repeated_keys_must_be_equal_except_in_built_in_objects)
     cr_assert_str_eq(text_at(TWICE "apps/v1", "spec.a"), "2");
     cr_assert_str_eq(text_at(TWICE "networking.k8s.io/v1", "spec.a"), "2");
     cr_assert_str_eq(text_at(TWICE "argoproj.io/v1alpha1", "spec.a"), "refused");
+    cr_assert_str_eq(text_at(TWICE "v1\nkind: Y", "spec.a"), "refused");
     cr_assert_str_eq(text_at(TWICE "nines/v1", "spec.a"), "refused");
 }
 

@@ -1,0 +1,156 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * JSON is YAML, with one exception that real files have: Python and Java write an emoji
+ * as two escapes, a UTF-16 surrogate pair, which libyaml refuses. In JSON, such a pair
+ * is rewritten as one escape of YAML. That is two columns shorter.
+ */
+#include "models/text/yaml_feed.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "sim/check.h"
+
+#define HALF             (HA_FEED_PAIR / 2)
+#define MAX_OBJECT_BYTES (UINT64_C(512) << 20)
+#define MAX_INPUT_BYTES  (UINT64_C(4) << 30)
+
+struct ha_feed ha_feed_of(const char *text, size_t length, FILE *rest)
+{
+    size_t at = length >= 3 && memcmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+    struct ha_feed feed = {.text = text, .length = length, .rest = rest};
+    struct stat status;
+
+    while (at < length && isspace((unsigned char)text[at])) {
+        at++;
+    }
+    feed.is_json = at < length && (text[at] == '{' || text[at] == '[');
+    if (rest != NULL && fstat(fileno(rest), &status) == 0 &&
+        status.st_size > (off_t)MAX_INPUT_BYTES) {
+        feed.n_fed = (uint64_t)status.st_size; /* the first read fails */
+    }
+    ha_feed_next_object(&feed);
+    return feed;
+}
+
+void ha_feed_next_object(struct ha_feed *feed)
+{
+    const uint64_t most = feed->n_fed + MAX_OBJECT_BYTES;
+
+    feed->most = most < MAX_INPUT_BYTES ? most : MAX_INPUT_BYTES;
+}
+
+void ha_feed_hint(struct sim_err *err)
+{
+    sim_err_hint(err,
+                 "give only the nodes (kubectl get nodes,sc -o yaml), and the load "
+                 "of their pods with --set host.usage=60%%");
+}
+
+int ha_feed_check(const struct ha_feed *feed, const char *name, struct sim_err *err)
+{
+    int code = 0;
+
+    if (feed->n_fed > feed->most) {
+        code = sim_err_set(err, SIM_ERR_INPUT, "%s %s", name,
+                           feed->most < MAX_INPUT_BYTES
+                               ? "has an object of more than 512 MiB"
+                               : "is larger than 4 GiB");
+        ha_feed_hint(err);
+    } else if (feed->rest != NULL && ferror(feed->rest)) {
+        code =
+            sim_err_set(err, SIM_ERR_IO, "cannot read %s: %s", name, strerror(errno));
+    }
+    return code;
+}
+
+/* The code of the escape \uXXXX at `at`, or 0. */
+static unsigned long code_at(const unsigned char *at, const unsigned char *end)
+{
+    char digits[5] = "";
+
+    if (end - at < HALF || at[0] != '\\' || at[1] != 'u') {
+        return 0;
+    }
+    memcpy(digits, at + 2, 4);
+    return strspn(digits, "0123456789abcdefABCDEF") == 4 ? strtoul(digits, NULL, 16)
+                                                         : 0;
+}
+
+/* Copies the escape at *from to *to, which is not behind it, and advances both. */
+static void copy_escape(unsigned char **to, unsigned char **from,
+                        const unsigned char *end)
+{
+    const unsigned long high = code_at(*from, end);
+    const unsigned long low = high != 0 ? code_at(*from + HALF, end) : 0;
+    char escape[HA_FEED_PAIR + 1] = "\\uFFFD"; /* for half a pair */
+    size_t n_in = HALF;
+    size_t n_out = HALF;
+
+    if (high >> 10 == 0xd800 >> 10 && low >> 10 == 0xdc00 >> 10) {
+        n_in = HA_FEED_PAIR;
+        n_out = (size_t)snprintf(escape, sizeof(escape), "\\U%08lX",
+                                 0x10000 + ((high & 0x3ff) << 10) + (low & 0x3ff));
+    } else if (high >> 11 != 0xd800 >> 11) {
+        n_in = end - *from > 1 ? 2 : 1;
+        n_out = n_in;
+        memcpy(escape, *from, n_in);
+    }
+    memcpy(*to, escape, n_out);
+    *to += n_out;
+    *from += n_in;
+}
+
+/* Rewrites a buffer in place; returns its new length. */
+static size_t join_pairs(struct ha_feed *feed, unsigned char *buffer, size_t n,
+                         bool is_last)
+{
+    unsigned char *const end = buffer + n;
+    unsigned char *from = buffer;
+    unsigned char *to = buffer;
+
+    while (from < end) {
+        const unsigned char *escape = memchr(from, '\\', (size_t)(end - from));
+        const size_t n_before = (size_t)((escape != NULL ? escape : end) - from);
+
+        memmove(to, from, n_before);
+        to += n_before;
+        from += n_before;
+        if (!is_last && end - from < HA_FEED_PAIR) {
+            feed->n_held = (size_t)(end - from);
+            memcpy(feed->held, from, feed->n_held);
+            break;
+        }
+        if (from < end) {
+            copy_escape(&to, &from, end);
+        }
+    }
+    return (size_t)(to - buffer);
+}
+
+int ha_feed_read(void *data, unsigned char *buffer, size_t size, size_t *n_read)
+{
+    struct ha_feed *feed = data;
+    size_t n = feed->n_held;
+    size_t n_text;
+
+    SIM_CHECK(size > HA_FEED_PAIR); /* libyaml asks for about 16 KiB */
+    memcpy(buffer, feed->held, n);
+    feed->n_held = 0;
+    n_text = feed->length < size - n ? feed->length : size - n;
+    if (n_text > 0) {
+        memcpy(buffer + n, feed->text, n_text);
+        feed->text += n_text;
+        feed->length -= n_text;
+        n += n_text;
+    }
+    if (feed->rest != NULL) {
+        n += fread(buffer + n, 1, size - n, feed->rest);
+    }
+    *n_read = feed->is_json ? join_pairs(feed, buffer, n, n < size) : n;
+    feed->n_fed += *n_read;
+    return feed->n_fed <= feed->most && (feed->rest == NULL || !ferror(feed->rest));
+}
