@@ -84,7 +84,8 @@ static const char *stem_of(struct sim_arena *arena, const char *path)
     const char *base = slash != NULL ? slash + 1 : path;
     size_t length = strlen(base) - yaml_ending(base);
 
-    if (length == 0 || strcmp(path, "-") == 0 || strstr(path, "/fd/") != NULL) {
+    if (length == 0 || strcmp(path, "-") == 0 || strcmp(path, "<stdin>") == 0 ||
+        strstr(path, "/fd/") != NULL) {
         return "design";
     }
     return ha_printable(arena, sim_arena_strndup(arena, base, length));

@@ -25,6 +25,12 @@ has_five_embedded() {
     done
 }
 
+@test "a VCluster is read as a control-plane provider too" {
+    sed 's/infrastructure.cluster/controlplane.cluster/; s/values:/valuesObject:/' \
+        "$wrappers/cluster-api.yaml" | file plane.yaml
+    has_five_embedded "$tmp/plane.yaml"
+}
+
 @test "an object names the design and the release" {
     nines place "$wrappers/argo-application.yaml"
     out_has "blue-vc-0"

@@ -6,6 +6,7 @@
 bool ha_form_cluster_api_matches(const struct ha_yaml *doc)
 {
     return ha_is_object_of(doc, "infrastructure.cluster.x-k8s.io", "VCluster") ||
+           ha_is_object_of(doc, "controlplane.cluster.x-k8s.io", "VCluster") ||
            ha_is_object_of(doc, "storage.loft.sh", "VirtualCluster");
 }
 
@@ -20,6 +21,7 @@ int ha_form_cluster_api_read(struct ha_layers *layers, const struct ha_yaml *doc
                                     .version = ha_yaml_at(helm, "chart.version"),
                                     .name = ha_wrapper_name(&w)})) {
         ha_wrapper_add(&w, ha_yaml_get(helm, "values"));
+        ha_wrapper_add(&w, ha_yaml_get(helm, "valuesObject"));
     }
     return w.code;
 }
