@@ -7,7 +7,7 @@
 #ifndef PLOT_DRAW_CHARTS_H
 #define PLOT_DRAW_CHARTS_H
 
-#include "models/analysis/comparison.h"
+#include "models/variants/comparison.h"
 #include "plots/layout.h"
 #include "sim/err.h"
 

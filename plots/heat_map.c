@@ -79,7 +79,7 @@ static void put_cell(FILE *dat, const struct map *map, uint32_t row, uint32_t co
     unsigned text_color = DARK_TEXT;
     unsigned color = REFUSED;
     char line[3][96] = {"", "", ""};
-    uint32_t n = write_lines(cell, &map->sweep->cells.slo, line);
+    uint32_t n = write_lines(cell, &map->sweep->slo, line);
 
     if (plot_cell_level(cell, &level)) {
         color = color_of(map, level.value, &text_color);
@@ -97,12 +97,12 @@ static void put_cell(FILE *dat, const struct map *map, uint32_t row, uint32_t co
 static void put_names(FILE *dat, const struct ha_sweep *sweep)
 {
     for (uint32_t k = 0; k < 2; k++) {
-        const struct ha_parameter *p = &sweep->parameter[k];
+        const struct ha_parameter *p = &sweep->space.parameter[k];
 
         fprintf(dat, "\n\n# %s\n", k == 0 ? "rows" : "columns");
-        for (uint32_t i = 0; i < p->n; i++) {
+        for (uint32_t i = 0; i < p->values.n; i++) {
             fprintf(dat, "%u ", i);
-            plot_chart_text(dat, ha_short(p->value[i], MOST_NAME).s);
+            plot_chart_text(dat, ha_short(p->shown[i], MOST_NAME).s);
             fputc('\n', dat);
         }
     }
@@ -112,8 +112,8 @@ static int widest_value(const struct ha_parameter *p)
 {
     int longest = 0;
 
-    for (uint32_t i = 0; i < p->n; i++) {
-        const int width = ha_text_width(ha_short(p->value[i], MOST_NAME).s);
+    for (uint32_t i = 0; i < p->values.n; i++) {
+        const int width = ha_text_width(ha_short(p->shown[i], MOST_NAME).s);
 
         longest = width > longest ? width : longest;
     }
@@ -155,9 +155,9 @@ static void explain(const struct map *map, struct plot_chart *chart)
 bool plot_heat_map(const void *subject, struct plot_chart *chart, FILE *gp, FILE *dat)
 {
     const struct ha_sweep *sweep = ((const struct plot_sweep *)subject)->sweep;
-    const struct ha_parameter *p = sweep->parameter;
+    const struct ha_parameter *p = sweep->space.parameter;
     struct map map = {.sweep = sweep,
-                      .height_px = p[0].n <= MOST_TALL ? CELL_PX : FLAT_PX};
+                      .height_px = p[0].values.n <= MOST_TALL ? CELL_PX : FLAT_PX};
 
     if (!find_scale(&map) || !plot_sweep_headline(sweep, chart)) {
         return false;
@@ -166,18 +166,19 @@ bool plot_heat_map(const void *subject, struct plot_chart *chart, FILE *gp, FILE
     chart->right = 16;
     chart->top = 112;
     chart->bottom = 16;
-    chart->height = chart->top + chart->bottom + (int)map.height_px * (int)p[0].n;
-    map.width_px = (double)(chart->width - chart->left - chart->right) / p[1].n;
+    chart->height =
+        chart->top + chart->bottom + (int)map.height_px * (int)p[0].values.n;
+    map.width_px = (double)(chart->width - chart->left - chart->right) / p[1].values.n;
     explain(&map, chart);
     snprintf(chart->note, sizeof(chart->note), "%.36s  \\  %.36s",
              ha_short(p[0].name, MOST_NAME).s, ha_short(p[1].name, MOST_NAME).s);
-    fprintf(gp, "rows = %u\ncolumns = %u\ngap_x = %.4f\ngap_y = %.4f\n", p[0].n, p[1].n,
-            GAP_PX / 2 / map.width_px, GAP_PX / 2 / map.height_px);
+    fprintf(gp, "rows = %u\ncolumns = %u\ngap_x = %.4f\ngap_y = %.4f\n", p[0].values.n,
+            p[1].values.n, GAP_PX / 2 / map.width_px, GAP_PX / 2 / map.height_px);
     fprintf(gp, "every = %.0f\n", ceil((widest_value(&p[1]) + 10) / map.width_px));
     fputs("# column row colour text-colour, then height and text of three lines\n",
           dat);
-    for (uint32_t row = 0; row < p[0].n; row++) {
-        for (uint32_t column = 0; column < p[1].n; column++) {
+    for (uint32_t row = 0; row < p[0].values.n; row++) {
+        for (uint32_t column = 0; column < p[1].values.n; column++) {
             put_cell(dat, &map, row, column);
         }
     }

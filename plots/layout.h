@@ -14,7 +14,7 @@
 
 #include <stdio.h>
 
-#include "models/analysis/comparison.h"
+#include "models/variants/comparison.h"
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
 

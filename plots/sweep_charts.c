@@ -9,7 +9,7 @@
 int plot_sweep_draw(const struct plot_sweep *subject, const char *dir,
                     struct sim_err *err)
 {
-    const bool is_line = subject->sweep->n_parameters == 1;
+    const bool is_line = subject->sweep->space.n == 1;
     struct plot_chart chart = {.name = is_line ? "sweep_line" : "heat_map",
                                .width = CHART_WIDTH};
     const int rc = plot_style_write(dir, err);
@@ -45,10 +45,10 @@ static void put_extreme(char *text, size_t size, const struct ha_sweep *sweep,
     size_t used = (size_t)snprintf(text, size, "%s with",
                                    down.value > 0 ? ha_duration(down).s : "none seen");
 
-    for (uint32_t i = 0; i < sweep->n_parameters && used < size; i++) {
+    for (uint32_t i = 0; i < sweep->space.n && used < size; i++) {
         char pair[512];
 
-        snprintf(pair, sizeof(pair), "%.250s=%.250s", sweep->parameter[i].name,
+        snprintf(pair, sizeof(pair), "%.250s=%.250s", sweep->space.parameter[i].name,
                  ha_sweep_value(sweep, cell, i));
         used += (size_t)snprintf(text + used, size - used, " %s",
                                  ha_short(pair, NAME_WIDTH).s);

@@ -6,7 +6,7 @@
 #ifndef PLOT_SWEEP_CHARTS_H
 #define PLOT_SWEEP_CHARTS_H
 
-#include "models/analysis/sweep/sweep.h"
+#include "models/variants/sweep.h"
 #include "plots/draw_charts.h"
 
 struct plot_sweep {

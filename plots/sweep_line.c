@@ -44,7 +44,7 @@ static void cell_words(const struct ha_cell *cell, const struct ha_slo *slo, cha
 static void put_row(FILE *dat, const struct ha_sweep *sweep, uint32_t i)
 {
     const struct ha_cell *cell = ha_sweep_cell(sweep, i, 0);
-    const struct ha_slo *slo = &sweep->cells.slo;
+    const struct ha_slo *slo = &sweep->slo;
     struct plot_chart_level level;
     char text[320];
 
@@ -58,7 +58,7 @@ static void put_row(FILE *dat, const struct ha_sweep *sweep, uint32_t i)
         fputs(" NaN NaN NaN 0 0 NaN NaN NaN", dat);
     }
     fputc(' ', dat);
-    plot_chart_text(dat, ha_short(sweep->parameter[0].value[i], MOST_NAME).s);
+    plot_chart_text(dat, ha_short(sweep->space.parameter[0].shown[i], MOST_NAME).s);
     fputc(' ', dat);
     cell_words(cell, slo, text, sizeof(text));
     plot_chart_text(dat, text);
@@ -68,15 +68,15 @@ static void put_row(FILE *dat, const struct ha_sweep *sweep, uint32_t i)
 /* Margins for the values of the parameter on the left and the texts on the right. */
 static void set_margins(const struct ha_sweep *sweep, struct plot_chart *chart)
 {
-    const struct ha_parameter *p = &sweep->parameter[0];
+    const struct ha_parameter *p = &sweep->space.parameter[0];
     int left = ha_text_width(ha_short(p->name, MOST_NAME).s);
     int right = 0;
 
-    for (uint32_t i = 0; i < p->n; i++) {
-        const int width = ha_text_width(ha_short(p->value[i], MOST_NAME).s);
+    for (uint32_t i = 0; i < p->values.n; i++) {
+        const int width = ha_text_width(ha_short(p->shown[i], MOST_NAME).s);
         char text[320];
 
-        cell_words(ha_sweep_cell(sweep, i, 0), &sweep->cells.slo, text, sizeof(text));
+        cell_words(ha_sweep_cell(sweep, i, 0), &sweep->slo, text, sizeof(text));
         left = width > left ? width : left;
         right = ha_text_width(text) > right ? ha_text_width(text) : right;
     }
@@ -111,7 +111,7 @@ static bool find_range(const struct ha_sweep *sweep, double *least, double *most
 bool plot_sweep_line(const void *subject, struct plot_chart *chart, FILE *gp, FILE *dat)
 {
     const struct ha_sweep *sweep = ((const struct plot_sweep *)subject)->sweep;
-    const struct ha_parameter *p = &sweep->parameter[0];
+    const struct ha_parameter *p = &sweep->space.parameter[0];
     struct plot_axis axis;
     double least;
     double most;
@@ -124,15 +124,15 @@ bool plot_sweep_line(const void *subject, struct plot_chart *chart, FILE *gp, FI
     set_margins(sweep, chart);
     chart->top = 92;
     chart->bottom = 52;
-    chart->height = chart->top + chart->bottom + ROW_PX * (int)p->n;
+    chart->height = chart->top + chart->bottom + ROW_PX * (int)p->values.n;
     snprintf(chart->note, sizeof(chart->note), "%.79s", ha_short(p->name, MOST_NAME).s);
     axis = plot_axis_for(least, most);
-    fprintf(gp, "rows = %u\n", p->n);
+    fprintf(gp, "rows = %u\n", p->values.n);
     plot_axis_put(gp, &axis, year_s, chart->width - chart->left - chart->right);
     fputs("# row unavailability low high is_limit is_bad changeable low high value "
           "text\n",
           dat);
-    for (uint32_t i = 0; i < p->n; i++) {
+    for (uint32_t i = 0; i < p->values.n; i++) {
         put_row(dat, sweep, i);
     }
     return true;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * nines compare: two or more designs side by side. All flags and files are checked
- * before models/analysis/comparison.c simulates the designs. The table is printed
+ * before models/variants/comparison.c simulates the designs. The table is printed
  * first, then exports and charts are written.
  */
 #include "cli/commands/commands.h"

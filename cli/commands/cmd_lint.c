@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * nines lint: known mistakes in a design, and what each of them costs. The mistakes are
- * found in models/lint/; models/analysis/lint_prices.c finds the prices by simulating
+ * found in models/lint/; models/variants/lint_prices.c finds the prices by simulating
  * the design with and without each fix.
  */
 #include "cli/commands/commands.h"
@@ -9,7 +9,7 @@
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
 #include "cli/formats/lint/lint_formats.h"
-#include "models/analysis/lint_fixes.h"
+#include "models/variants/lint_fixes.h"
 #include "models/lint/ignore.h"
 #include "models/lint/patch.h"
 #include "models/text/file.h"
@@ -28,6 +28,12 @@ static const struct cli_usage usage = {
              "wrong usage\nor design; 3 such a finding, with --fix one that the diff "
              "does not correct;\n130 interrupted.",
 };
+
+/* When flags ask for other prices than the usual ones. Good designs reach this
+ * precision before this number of events. Designs with more outages end there: their
+ * prices are large, and are precise enough. */
+#define FINE_PRECISION 0.015
+#define FINE_EVENTS    200000
 
 enum fail_on { FAIL_ON_ERROR, FAIL_ON_WARNING, FAIL_ON_NOTE, FAIL_ON_NEVER };
 
@@ -133,13 +139,22 @@ static int find_prices(const struct asked *a, const struct ha_lint *lint,
                        const struct ha_design_request *request,
                        struct ha_lint_prices *prices, struct sim_err *err)
 {
+    const bool is_usual = a->effort.precision == 0 && !cli_effort_is_fixed(&a->effort);
+    struct cli_effort effort = a->effort;
+    struct cli_progress progress;
     int rc = 0;
 
+    effort.precision = effort.precision > 0 ? effort.precision : FINE_PRECISION;
+    effort.usual_precision = FINE_PRECISION;
+    effort.most_events = FINE_EVENTS;
+    effort.is_each_cause = false;
     if (a->wants_price && !a->wants_fix && lint->n > 0) {
-        rc = ha_lint_prices_load(prices, lint, request, err);
-        rc = rc == 0 ? cli_effort_prices(&a->effort, &a->talk, prices, err) : rc;
+        const struct ha_runner runner = cli_effort_start(&effort, &a->talk, &progress);
+
+        rc = ha_lint_prices_find(prices, lint, request, &runner, is_usual, err);
+        cli_progress_end(&progress);
     }
-    ha_lint_prices_read(prices, lint);
+    ha_lint_prices_sort(prices, lint, &effort.slo);
     return rc;
 }
 
@@ -150,7 +165,6 @@ static int check(const struct asked *a, const struct ha_design_request *request,
     const char *config = a->config != NULL ? a->config : HA_LINT_CONFIG;
     struct ha_lint lint;
     struct sim_err err;
-    int code;
 
     if (a->config == NULL && !ha_file_exists(config)) {
         config = NULL;
@@ -163,11 +177,9 @@ static int check(const struct asked *a, const struct ha_design_request *request,
         ha_lint_follow(&lint, request, a->rules, config);
     }
     ha_lint_fit_quota(&lint, request);
-    code = find_prices(a, &lint, request, &prices, &err) != 0
+    return find_prices(a, &lint, request, &prices, &err) != 0
                ? cli_fail(&err)
                : print(a, &lint, &prices);
-    ha_comparison_release(&prices.comparison);
-    return code;
 }
 
 static int load_and_check(struct asked *a)
@@ -200,7 +212,7 @@ int cmd_lint(int argc, char **argv)
     struct asked a = {.effort = cli_effort_default(), .wants_price = true};
     int code;
 
-    cli_effort_for_prices(&a.effort);
+    a.effort.precision = 0; /* not given */
     code = parse(argc, argv, &a);
 
     if (code == CLI_PARSED) {

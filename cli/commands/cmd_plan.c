@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * nines plan: the cheapest design that meets an SLO. models/plan/ lists the designs and
- * simulates them.
+ * nines plan: the cheapest design that meets an SLO. models/variants/plan/ lists the
+ * designs and simulates them.
  */
 #include "cli/commands/commands.h"
 #include "cli/console/effort.h"
 #include "cli/console/error.h"
-#include "cli/console/progress.h"
 #include "cli/console/signals.h"
 #include "cli/formats/plan/plan_formats.h"
 #include "models/text/file.h"
@@ -50,8 +49,8 @@ static int parse(int argc, char **argv, struct asked *a)
         CLI_ROWS_INPUT(&a->input),
         {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Search"},
         CLI_ROWS_SLO(&a->effort),
-        {0, "vary", CLI_OPT_LIST, &a->vary, "WHAT=VALUE,VALUE", NULL,
-         "vary only this: replicas, store, ..., or a path as for --set"},
+        {0, "vary", CLI_OPT_LIST, &a->vary, "NAME=VALUES", NULL,
+         "vary only this: a word of `nines help sweep`, or a path of --set"},
         {0, "fixes", CLI_OPT_FLAG, &a->has_fixes, NULL, NULL,
          "correct the mistakes that lint finds, if free (default); --no-fixes"},
         {0, "budget", CLI_OPT_TEXT, &a->budget, "PRICE", NULL,
@@ -110,36 +109,14 @@ static int check(struct asked *a, struct ha_plan *plan, struct sim_err *err)
     return cli_effort_settle(&a->effort, err);
 }
 
-static void announce(const char *name, void *context)
-{
-    struct cli_progress_of *of = context;
-
-    of->name = name;
-}
-
-/* Makes the study of all designs, as for `run`. */
-static int make_study(const struct asked *a, struct ha_plan *plan, struct sim_err *err)
-{
-    struct ha_target any;
-    int rc = ha_plan_load_any(plan, &any, err);
-
-    if (rc == 0) {
-        rc = cli_effort_study(&a->effort, any.model, &plan->study, err);
-        ha_target_release(&any);
-    }
-    return rc;
-}
-
 static int search(const struct asked *a, struct ha_plan *plan, struct sim_err *err)
 {
-    const struct cli_progress_of *of = plan->context;
+    struct cli_progress progress;
     int rc;
 
-    plan->study.progress = cli_progress_show;
-    plan->study.progress_context = plan->context;
-    cli_progress_start(of->progress, &a->talk);
+    plan->runner = cli_effort_start(&a->effort, &a->talk, &progress);
     rc = ha_plan_search(plan, err);
-    cli_progress_end(of->progress);
+    cli_progress_end(&progress);
     return rc;
 }
 
@@ -182,7 +159,7 @@ static int exit_code(const struct ha_plan *plan)
 
 static int report(const struct asked *a, struct ha_plan *plan)
 {
-    struct ha_plan_overlay overlay = {.yaml = ""};
+    struct ha_overlay overlay = {.yaml = ""};
     const struct cli_plan_view view = {.plan = plan,
                                        .overlay = &overlay,
                                        .slo_text = a->effort.slo_text,
@@ -193,7 +170,8 @@ static int report(const struct asked *a, struct ha_plan *plan)
                                        .is_stopped = cli_is_stopped()};
     struct sim_err err;
 
-    if (ha_plan_overlay(plan, plan->best, &overlay, &err) != 0 ||
+    if (ha_variant_overlay(&plan->design[plan->best].variant, &plan->arena, &overlay,
+                           &err) != 0 ||
         (a->patch != NULL && plan->n_found > 0 &&
          write_patch(a->patch, overlay.file, &err) != 0)) {
         return cli_fail(&err);
@@ -208,15 +186,11 @@ static int report(const struct asked *a, struct ha_plan *plan)
 
 static int plan_design(struct asked *a)
 {
-    struct cli_progress progress;
-    struct cli_progress_of of = {&progress, "", SIM_YEAR_S};
     struct ha_plan plan = {.request = cli_input_request(&a->input),
                            .n_vary = a->vary.n,
                            .vary = a->vary.item,
                            .has_fixes = a->has_fixes,
-                           .top = (uint32_t)a->top,
-                           .announce = announce,
-                           .context = &of};
+                           .top = (uint32_t)a->top};
     struct sim_err err;
     int code;
 
@@ -224,14 +198,10 @@ static int plan_design(struct asked *a)
         (a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0)) {
         return cli_fail(&err);
     }
-    plan.slo = a->effort.slo;
-    plan.max_time_s = a->effort.max_time_s;
     if (ha_plan_load(&plan, &err) != 0) {
         return cli_fail(&err);
     }
-    code = make_study(a, &plan, &err) != 0 || search(a, &plan, &err) != 0
-               ? cli_fail(&err)
-               : report(a, &plan);
+    code = search(a, &plan, &err) != 0 ? cli_fail(&err) : report(a, &plan);
     ha_plan_release(&plan);
     return code;
 }

@@ -3,21 +3,17 @@
  * nines sweep: what happens to the answer when one or two parameters change. An
  * argument with "=" is a parameter, any other one a file of the design.
  */
-#include <math.h>
-
 #include "cli/commands/commands.h"
 #include "cli/console/error.h"
-#include "cli/console/progress.h"
 #include "cli/console/signals.h"
 #include "cli/formats/sweep/sweep_formats.h"
 #include "models/text/version.h"
 #include "plots/sweep_charts.h"
-#include "sim/clock.h"
 
 /* Half of the time of an answer does not depend on its precision, so a coarser default
  * would save little. Range that makes sense: 1 to 30 %. */
-#define PRECISION 0.1
-#define STEPS     5
+#define PRECISION       0.1
+#define MOST_PARAMETERS 2 /* that tables and charts can show */
 
 static const struct cli_usage usage = {
     .name = "sweep",
@@ -29,9 +25,10 @@ static const struct cli_usage usage = {
                 "  nines sweep vcluster.yaml replicas=1..5 nodes=2..5 --store sweep.db",
     .after =
         "PATH is a path of --set, or a short word:\n"
-#define HA_SWEEP_WORD(name, meaning) "  " #name ": " meaning "\n"
-#include "models/analysis/sweep/sweep_words.def"
-#undef HA_SWEEP_WORD
+#define HA_PARAMETER(name, meaning) "  " #name ": " meaning "\n"
+#include "models/variants/parameters/parameters.def"
+#undef HA_PARAMETER
+        "  replicas: allReplicas; storageClass: volumeClass\n"
         "VALUES are a list (3,5,7) or a range (1..5, 15s..60s).\n"
         "Exit codes: 0 done, or a design meets the SLO; 1 could not finish; 2 wrong "
         "usage\nor design; 3 every design misses the SLO; 4 SLO undecided; 130 "
@@ -48,14 +45,6 @@ struct asked {
     bool is_log;
     const char *store;
     const char *charts;
-};
-
-/* What the functions of the sweep need. */
-struct running {
-    const struct cli_effort *effort;
-    struct cli_progress progress;
-    struct cli_progress_of of;
-    double began_s;
 };
 
 static int parse(int argc, char **argv, struct asked *a)
@@ -103,8 +92,7 @@ static int check(struct asked *a, struct sim_err *err)
     if (rc == 0 && a->input.files.n == 0) {
         rc = sim_err_set(err, SIM_ERR_USAGE, "no design: name its file");
         sim_err_hint(err, "nines sweep vcluster.yaml replicas=1,3,5");
-    } else if (rc == 0 &&
-               (a->parameters.n == 0 || a->parameters.n > HA_MOST_PARAMETERS)) {
+    } else if (rc == 0 && (a->parameters.n == 0 || a->parameters.n > MOST_PARAMETERS)) {
         rc = sim_err_set(err, SIM_ERR_USAGE,
                          "a sweep varies one or two parameters, but %u are named",
                          a->parameters.n);
@@ -118,32 +106,6 @@ static int check(struct asked *a, struct sim_err *err)
     }
     return rc == 0 ? cli_output_check(&a->output, &touched, a->effort.slo.is_asked, err)
                    : rc;
-}
-
-static int make_study(void *context, const struct sim_model *model,
-                      struct sim_study *study, struct sim_err *err)
-{
-    const struct running *r = context;
-    const int rc = cli_effort_study(r->effort, model, study, err);
-
-    study->max_time_s = 0; /* ends the sweep, not a design */
-    return rc;
-}
-
-static void show_progress(void *context, const struct ha_sweep *sweep)
-{
-    struct running *r = context;
-    const uint32_t n_played = sweep->n_finished - sweep->n_recalled;
-    const double passed_s = sim_clock_s() - r->began_s;
-    const struct sim_progress latest = {
-        .fraction_done = (double)sweep->n_finished / sweep->cells.n,
-        .simulated_years = sweep->n_finished,
-        .relative_half_width = HUGE_VAL,
-        .eta_s = n_played > 0
-                     ? passed_s / n_played * (sweep->cells.n - sweep->n_finished)
-                     : -1};
-
-    cli_progress_show(&latest, &r->of);
 }
 
 /* That of the best design: SLO met, then undecided, then missed. */
@@ -171,29 +133,6 @@ static int exit_code(const struct ha_sweep *sweep, const struct ha_slo *slo)
     return slo->is_asked ? code : CLI_EXIT_DONE;
 }
 
-static int run(const struct asked *a, struct ha_sweep *sweep, struct sim_err *err)
-{
-    struct running r = {.effort = &a->effort, .began_s = sim_clock_s()};
-    char name[32];
-    int rc;
-
-    snprintf(name, sizeof(name), "%u designs", sweep->cells.n);
-    r.of = (struct cli_progress_of){&r.progress, name, 0};
-    sweep->context = &r;
-    sweep->make_study = make_study;
-    sweep->progress = show_progress;
-    sweep->cells.slo = a->effort.slo;
-    sweep->cells.jobs = (unsigned)a->effort.jobs;
-    sweep->cells.max_time_s = a->effort.max_time_s;
-    sweep->cells.may_end_early = true;
-    sweep->cells.stop = &cli_stop;
-    cli_progress_start(&r.progress, &a->talk);
-    rc = ha_sweep_run(sweep, err);
-    cli_progress_end(&r.progress);
-    sweep->context = NULL;
-    return rc;
-}
-
 static int draw(const struct cli_sweep_view *view, const char *dir, struct sim_err *err)
 {
     char subline[256];
@@ -213,7 +152,8 @@ static int draw(const struct cli_sweep_view *view, const char *dir, struct sim_e
 /* On stderr: a sweep that went on prints the bytes of one that ran through. */
 static void note_other_builds(const struct asked *a, const struct ha_sweep *sweep)
 {
-    const int64_t n = sweep->store != NULL ? ha_cell_store_others(sweep->store) : 0;
+    const int64_t n =
+        sweep->cells.store != NULL ? ha_cell_store_others(sweep->cells.store) : 0;
     uint32_t n_anew = 0;
 
     for (uint32_t i = 0; i < sweep->cells.n; i++) {
@@ -237,17 +177,21 @@ static int run_and_show(const struct asked *a, struct ha_sweep *sweep)
                                   .service = a->effort.service != NULL
                                                  ? a->effort.service
                                                  : ha_service_text[0].name};
+    struct cli_progress progress;
     struct sim_err err;
 
     if ((a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0) ||
-        (a->store != NULL && ha_cell_store_open(a->store, &sweep->store, &err) != 0)) {
+        (a->store != NULL &&
+         ha_cell_store_open(a->store, &sweep->cells.store, &err) != 0)) {
         return cli_fail(&err);
     }
-    const int rc = run(a, sweep, &err);
+    const int rc =
+        ha_sweep_run(sweep, cli_effort_start(&a->effort, &a->talk, &progress), &err);
 
+    cli_progress_end(&progress);
     note_other_builds(a, sweep);
-    ha_cell_store_close(sweep->store);
-    sweep->store = NULL;
+    ha_cell_store_close(sweep->cells.store);
+    sweep->cells.store = NULL;
     if (rc != 0) {
         return cli_fail(&err);
     }
@@ -264,14 +208,12 @@ static int load_and_run(struct asked *a)
 {
     static struct ha_sweep sweep; /* large */
     const struct ha_design_request request = cli_input_request(&a->input);
-    const struct ha_steps steps = {.is_asked = a->steps > 0 || a->is_log,
-                                   .is_log = a->is_log,
-                                   .n = a->steps > 0 ? (uint32_t)a->steps : STEPS};
+    const struct ha_steps steps = {(uint32_t)a->steps, a->is_log};
     struct sim_err err;
     int code;
 
     if (check(a, &err) != 0 || ha_sweep_load(&sweep, &request, a->parameters.n,
-                                             a->parameters.item, &steps, &err) != 0) {
+                                             a->parameters.item, steps, &err) != 0) {
         return cli_fail(&err);
     }
     code = run_and_show(a, &sweep);

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The designs of a comparison. There are three ways to name them:
+ * The designs of a comparison. There are four ways to name them:
  *
  *     compare three.yaml five.yaml -f host.yaml       one file per design
  *     compare -f prod.yaml --replicas 3,5,7           one file, replicas varied
+ *     compare -f prod.yaml --vary zones=1..3          files, any parameter varied
  *     compare -f prod.yaml --set-for big:a.b=c        one file and its variants;
  *                          --file-for ours:rates.yaml  also with other files
  *
@@ -18,7 +19,7 @@
 
 #include "models/text/input_faults.h"
 #include "models/text/printable.h"
-#include "models/text/suggest.h"
+#include "models/variants/space.h"
 
 #define MOST_REPLICAS 99
 
@@ -34,11 +35,18 @@ struct entries {
     struct entry entry[HA_MOST_DESIGNS];
 };
 
+static int refuse_number(struct sim_err *err)
+{
+    sim_err_set(err, SIM_ERR_USAGE, "at most %d designs in one comparison",
+                HA_MOST_DESIGNS);
+    sim_err_hint(err, "nines sweep takes more");
+    return -(int)SIM_ERR_USAGE;
+}
+
 static int add_entry(struct entries *all, struct entry entry, struct sim_err *err)
 {
     if (all->n == HA_MOST_DESIGNS) {
-        return sim_err_set(err, SIM_ERR_USAGE, "at most %d designs in one comparison",
-                           HA_MOST_DESIGNS);
+        return refuse_number(err);
     }
     all->entry[all->n++] = entry;
     return 0;
@@ -130,8 +138,8 @@ static int check_sets_for(const struct cli_designs *q, struct sim_err *err)
     return 0;
 }
 
-static int list_entries(const struct cli_designs *q, uint32_t fewest,
-                        struct entries *all, struct sim_err *err)
+static int list_entries(const struct cli_designs *q, struct entries *all,
+                        struct sim_err *err)
 {
     const bool is_one = q->words.n <= 1;
     const char *file = q->words.n == 1 ? q->words.item[0] : NULL;
@@ -144,6 +152,7 @@ static int list_entries(const struct cli_designs *q, uint32_t fewest,
     } else if (rc == 0 && q->replicas != NULL && !is_one) {
         rc = sim_err_set(err, SIM_ERR_USAGE,
                          "--replicas varies one design, but %u are named", q->words.n);
+        sim_err_hint(err, "--vary replicas=%.40s varies each of them", q->replicas);
     } else if (rc == 0 && q->replicas != NULL) {
         rc = list_replicas(q, file, all, err);
     } else if (rc == 0) {
@@ -157,10 +166,6 @@ static int list_entries(const struct cli_designs *q, uint32_t fewest,
             rc = list_variants(&q->sets_for, file, all, err);
             rc = rc == 0 ? list_variants(&q->files_for, file, all, err) : rc;
         }
-    }
-    if (rc == 0 && all->n < fewest) {
-        rc = sim_err_set(err, SIM_ERR_USAGE, "only one design: nothing to compare");
-        sim_err_hint(err, "name more files, or add --replicas 3,5,7");
     }
     return rc;
 }
@@ -219,9 +224,95 @@ static void add_named(struct cli_list *to, const struct cli_list *named,
     }
 }
 
-static int load_entry(const struct cli_designs *q, const struct entry *entry,
-                      struct ha_target *target, struct sim_err *err)
+/* The name of an entry whose design is loaded. */
+static const char *name_entry(const struct entry *entry, struct ha_target *target)
 {
+    struct sim_arena *arena = &target->arena;
+
+    if (entry->name != NULL) {
+        return ha_printable(arena,
+                            sim_arena_strndup(arena, entry->name, entry->name_length));
+    }
+    if (entry->replicas > 0) {
+        return sim_arena_printf(arena, "%d %s%s", entry->replicas,
+                                target->design.vcluster.is_standalone ? "node"
+                                                                      : "replica",
+                                entry->replicas == 1 ? "" : "s");
+    }
+    return target->name;
+}
+
+/* Loads a variant of an entry. Its name begins with that of the entry, unless that is
+ * the only one. */
+static int add_target(struct ha_comparison *c, const struct entries *all, uint32_t i,
+                      const struct ha_variant *variant, struct sim_err *err)
+{
+    struct ha_target *target = &c->target[c->n_targets];
+    const int rc = c->n_targets < HA_MOST_DESIGNS
+                       ? ha_target_load(&variant->request, target, err)
+                       : refuse_number(err);
+
+    if (rc != 0) {
+        return rc;
+    }
+    const char *name = name_entry(&all->entry[i], target);
+
+    if (variant->name[0] != '\0') {
+        name = all->n > 1
+                   ? sim_arena_printf(&target->arena, "%s, %s", name, variant->name)
+                   : variant->name;
+    }
+    target->name = name;
+    for (unsigned number = 2; ha_comparison_find(c, target->name) < c->n_targets;
+         number++) {
+        target->name = sim_arena_printf(&target->arena, "%s-%u", name, number);
+    }
+    c->n_targets++;
+    return 0;
+}
+
+/* Loads each combination of --vary for an entry. */
+static int add_combinations(const struct cli_designs *q, const struct entries *all,
+                            uint32_t i, const struct ha_variant *given,
+                            struct ha_comparison *c, struct sim_err *err)
+{
+    struct ha_design_request files = given->request;
+    struct ha_design base;
+    struct ha_space space = {.arena = &c->arena, .base = &base};
+    const struct ha_parameter *idle = NULL;
+    const uint32_t n_before = c->n_targets;
+
+    files.replicas = 0; /* they may need the store that is varied */
+
+    int rc = ha_design_load(&files, &base, err);
+
+    if (rc != 0) {
+        return rc;
+    }
+    for (uint32_t k = 0; rc == 0 && k < q->vary.n; k++) {
+        rc = ha_space_add(&space, q->vary.item[k], err);
+    }
+    rc = rc == 0 && ha_space_size(&space) > HA_MOST_DESIGNS ? refuse_number(err) : rc;
+    for (uint32_t k = 0; rc == 0 && k < ha_space_size(&space); k++) {
+        struct ha_variant variant = *given;
+
+        idle = ha_space_apply(&space, k, &variant);
+        rc = idle == NULL ? add_target(c, all, i, &variant, err) : 0;
+    }
+    if (rc == 0 && idle != NULL && c->n_targets == n_before + 1 && all->n == 1) {
+        rc = sim_err_set(err, SIM_ERR_USAGE, "--vary %s has no effect with %s",
+                         idle->name, c->target[n_before].design.vcluster.store->title);
+    }
+    ha_design_release(&base);
+    return rc;
+}
+
+static int load_entry(const struct cli_designs *q, const struct entries *all,
+                      uint32_t i, struct ha_comparison *c, struct sim_err *err)
+{
+    const struct entry *entry = &all->entry[i];
+    const struct ha_design_request request = cli_input_request(&q->input);
+    struct ha_variant variant = ha_variant_of(&request);
     struct cli_list files = {0, NULL};
     struct cli_list sets = {0, NULL};
     int rc;
@@ -229,49 +320,22 @@ static int load_entry(const struct cli_designs *q, const struct entry *entry,
     if (entry->file != NULL) {
         cli_list_add(&files, entry->file);
     }
-    for (uint32_t i = 0; i < q->input.files.n; i++) {
-        cli_list_add(&files, q->input.files.item[i]);
-    }
-    for (uint32_t i = 0; i < q->input.sets.n; i++) {
-        cli_list_add(&sets, q->input.sets.item[i]);
+    for (uint32_t k = 0; k < q->input.files.n; k++) {
+        cli_list_add(&files, q->input.files.item[k]);
     }
     add_named(&files, &q->files_for, entry);
     add_named(&sets, &q->sets_for, entry);
-
-    struct ha_design_request request = cli_input_request(&q->input);
-
-    request.n_files = files.n;
-    request.file = files.item;
-    request.n_sets = sets.n;
-    request.set = sets.item;
-    request.replicas = entry->replicas;
-    request.is_variant = sets.n > q->input.sets.n;
-    rc = ha_target_load(&request, target, err);
+    variant.request.n_files = files.n;
+    variant.request.file = files.item;
+    variant.request.replicas = entry->replicas;
+    for (uint32_t k = 0; k < sets.n; k++) {
+        ha_request_add(&variant.request, &c->arena, sets.item[k]);
+    }
+    rc = q->vary.n > 0 ? add_combinations(q, all, i, &variant, c, err)
+                       : add_target(c, all, i, &variant, err);
     cli_list_release(&files);
     cli_list_release(&sets);
     return rc;
-}
-
-static void name_target(struct ha_comparison *c, struct ha_target *target,
-                        const struct entry *entry)
-{
-    const char *name = target->name;
-
-    if (entry->name != NULL) {
-        name =
-            ha_printable(&target->arena, sim_arena_strndup(&target->arena, entry->name,
-                                                           entry->name_length));
-    } else if (entry->replicas > 0) {
-        name =
-            sim_arena_printf(&target->arena, "%d %s%s", entry->replicas,
-                             target->design.vcluster.is_standalone ? "node" : "replica",
-                             entry->replicas == 1 ? "" : "s");
-    }
-    target->name = name;
-    for (unsigned number = 2; ha_comparison_find(c, target->name) < c->n_targets;
-         number++) {
-        target->name = sim_arena_printf(&target->arena, "%s-%u", name, number);
-    }
 }
 
 static int find_baseline(const struct cli_designs *q, struct ha_comparison *c,
@@ -292,24 +356,21 @@ int cli_designs_load(const struct cli_designs *q, uint32_t fewest,
                      struct ha_comparison *c, struct sim_err *err)
 {
     struct entries all = {.n = 0};
-    int rc = list_entries(q, fewest, &all, err);
+    int rc = list_entries(q, &all, err);
 
-    c->n_targets = 0;
-    c->n = 0;
+    memset(c, 0, sizeof(*c));
+    sim_arena_init(&c->arena);
     rc = rc == 0 ? check_names("--set-for", &q->sets_for, &all, err) : rc;
     rc = rc == 0 ? check_names("--file-for", &q->files_for, &all, err) : rc;
 
     const bool is_listed = rc == 0;
 
     for (uint32_t i = 0; is_listed && i < all.n; i++) {
-        struct ha_target *target = &c->target[c->n_targets];
-        const int found = load_entry(q, &all.entry[i], target, err);
-
-        ha_fault_note(&rc, found, err);
-        if (found == 0) {
-            name_target(c, target, &all.entry[i]);
-            c->n_targets++;
-        }
+        ha_fault_note(&rc, load_entry(q, &all, i, c, err), err);
+    }
+    if (rc == 0 && c->n_targets < fewest) {
+        rc = sim_err_set(err, SIM_ERR_USAGE, "only one design: nothing to compare");
+        sim_err_hint(err, "name more files, or add --replicas 3,5,7");
     }
     rc = rc == 0 ? find_baseline(q, c, err) : rc;
     rc = rc == 0 ? ha_comparison_check(c, err) : rc;
@@ -323,6 +384,7 @@ void cli_designs_release(struct cli_designs *q)
 {
     cli_input_release(&q->input);
     cli_list_release(&q->words);
+    cli_list_release(&q->vary);
     cli_list_release(&q->sets_for);
     cli_list_release(&q->files_for);
 }

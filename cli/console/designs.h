@@ -7,7 +7,7 @@
 #define CLI_DESIGNS_H
 
 #include "cli/console/options.h"
-#include "models/analysis/comparison.h"
+#include "models/variants/comparison.h"
 
 /* The arguments and flags of `nines compare` that name designs. */
 struct cli_designs {
@@ -15,6 +15,7 @@ struct cli_designs {
     struct cli_list words;     /* one file per design */
     struct cli_list sets_for;  /* NAME:PATH=VALUE */
     struct cli_list files_for; /* NAME:FILE */
+    struct cli_list vary;      /* NAME=VALUES */
     const char *replicas;      /* "3,5,7" or NULL */
     const char *baseline;      /* name of a design, or NULL */
 };
@@ -24,6 +25,8 @@ struct cli_designs {
     {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Comparison"},                        \
     {0, "replicas", CLI_OPT_TEXT, &(d)->replicas, "3,5,7", NULL,                       \
      "one design with these numbers of control-plane and etcd replicas"},              \
+    {0, "vary", CLI_OPT_LIST, &(d)->vary, "NAME=VALUES", NULL,                         \
+     "each design with these values, as in sweep: lease=15,60 or zones=1..3"},         \
     {0, "set-for", CLI_OPT_LIST, &(d)->sets_for, "NAME:PATH=VALUE", NULL,              \
      "--set for design NAME; with one file, a new NAME adds a variant"},               \
     {0, "file-for", CLI_OPT_LIST, &(d)->files_for, "NAME:FILE", NULL,                  \

@@ -10,7 +10,9 @@
 #include <stdint.h>
 
 #include "cli/console/options.h"
-#include "models/analysis/lint_prices.h"
+#include "cli/console/progress.h"
+#include "models/variants/comparison.h"
+#include "models/variants/lint_prices.h"
 #include "sim/study.h"
 
 /* In the order of the choices of --fail-on. Only `compare` has the last one. */
@@ -29,7 +31,6 @@ struct cli_effort {
     double precision;
     double usual_precision; /* who asks for less than this accepts the cost */
     uint64_t most_events;   /* of a design, at the usual precision */
-    bool is_rough;          /* sim_study.is_rough */
     double max_time_s;
     uint64_t seed;
     uint64_t jobs;
@@ -87,13 +88,8 @@ struct cli_effort cli_effort_default(void);
      "number of threads (default: all cores); never changes results"}
 /* clang-format on */
 
-/* Changes the defaults to those that suit the prices of lint. */
-void cli_effort_for_prices(struct cli_effort *effort);
-
-/* Simulates the prices of lint, whose targets are loaded. Errors: as
- * cli_effort_compare. */
-int cli_effort_prices(const struct cli_effort *effort, const struct cli_talk *talk,
-                      struct ha_lint_prices *prices, struct sim_err *err);
+/* Do the flags say how long, or by which method, to simulate? */
+bool cli_effort_is_fixed(const struct cli_effort *effort);
 
 /* Finds what the mistakes in n designs cost, to list the n_listed worst ones first.
  * Does nothing when flags say how long or by which method to simulate. Errors: as
@@ -105,13 +101,19 @@ int cli_effort_price_mistakes(const struct cli_effort *effort,
 /* Reads the SLO and checks ranges, after parsing. Errors: SIM_ERR_USAGE. */
 int cli_effort_settle(struct cli_effort *effort, struct sim_err *err);
 
+/* The runner that the flags ask for. Signals stop it. It reports to `progress`, which
+ * is started here and must be ended by the caller. */
+struct ha_runner cli_effort_start(const struct cli_effort *effort,
+                                  const struct cli_talk *talk,
+                                  struct cli_progress *progress);
+
 /* Makes the study of a model from the flags. Signals stop the study. Errors:
  * SIM_ERR_USAGE when the model does not have the service of --service. */
 int cli_effort_study(const struct cli_effort *effort, const struct sim_model *model,
                      struct sim_study *study, struct sim_err *err);
 
 /* Simulates a comparison whose targets are loaded, and shows progress. Errors: as
- * cli_effort_study and ha_comparison_play. */
+ * ha_comparison_play. */
 int cli_effort_compare(const struct cli_effort *effort, const struct cli_talk *talk,
                        struct ha_comparison *comparison, struct sim_err *err);
 

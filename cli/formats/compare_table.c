@@ -230,7 +230,7 @@ static struct ha_text advise(const struct ha_comparison *c)
         i++;
     }
     return ha_slo_advice(&c->slo, c->finding[i].result, ha_focus(&c->finding[i]),
-                         c->study[i].years);
+                         fmax(c->variant[i].years, c->years));
 }
 
 static void print_slo_verdict(FILE *out, const struct cli_compare_view *v)

@@ -12,8 +12,8 @@
 
 #include "cli/console/effort.h"
 #include "cli/console/options.h"
-#include "models/analysis/comparison.h"
-#include "models/analysis/lint_prices.h"
+#include "models/variants/comparison.h"
+#include "models/variants/lint_prices.h"
 #include "models/text/number_text.h"
 #include "models/text/printable.h"
 

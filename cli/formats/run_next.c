@@ -14,7 +14,7 @@
 #include "cli/console/error.h"
 #include "cli/formats/formats.h"
 #include "models/analysis/cause_ranking.h"
-#include "models/analysis/mistakes.h"
+#include "models/variants/mistakes.h"
 #include "models/text/estimate_text.h"
 
 #define WIDE          0.2    /* relative half-width of an interval */

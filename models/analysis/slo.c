@@ -101,8 +101,7 @@ enum ha_verdict ha_slo_judge(const struct ha_slo *slo, struct sim_estimate met_s
     return met_share.high < slo->sure ? HA_SLO_MISSED : HA_SLO_OPEN;
 }
 
-/* x > 0 with two digits, the last one rounded up or down. */
-static double two_digits(double x, double (*round_to)(double))
+double ha_two_digits(double x, double (*round_to)(double))
 {
     const double step = pow(10, floor(log10(x)) - 1);
 
@@ -125,9 +124,9 @@ double ha_slo_next_precision(const struct ha_slo *slo,
     const double width = sim_estimate_relative_half_width(service->unavailability);
 
     return isfinite(width) && width > 0
-               ? two_digits(fmax(narrower(slo, service->slo_met_share) * width,
-                                 HA_FINEST_PRECISION),
-                            floor)
+               ? ha_two_digits(fmax(narrower(slo, service->slo_met_share) * width,
+                                    HA_FINEST_PRECISION),
+                               floor)
                : 0;
 }
 
@@ -142,7 +141,7 @@ struct ha_text ha_slo_advice(const struct ha_slo *slo, const struct sim_result *
 
     if (years > 0 || result->is_partial || precision <= 0) {
         snprintf(text.s, sizeof(text.s), "--years %.0f",
-                 two_digits(fmax(result->simulated_years, 1) / (part * part), ceil));
+                 ha_two_digits(fmax(result->simulated_years, 1) / (part * part), ceil));
     } else {
         snprintf(text.s, sizeof(text.s), "--precision %.2g%%", 100 * precision);
     }

@@ -55,6 +55,10 @@ struct ha_text ha_slo_advice(const struct ha_slo *slo, const struct sim_result *
 double ha_slo_next_precision(const struct ha_slo *slo,
                              const struct sim_service_result *service);
 
+/* x > 0 with two significant digits, so that a flag can repeat it. `round_to` is floor
+ * or ceil. */
+double ha_two_digits(double x, double (*round_to)(double));
+
 /* The period in words. */
 struct ha_window_words {
     char title[24];  /* "Years", "30 d periods": starts a line */

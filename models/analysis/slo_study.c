@@ -1,53 +1,206 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The number of simulations depends on results only, so equal seeds give equal answers,
- * unless a time limit stops them. */
+/*
+ * Joint confidence. A search gives many verdicts, and each could be wrong. So they use
+ * an interval that is wider than the one printed: for n looks in all, it has the
+ * confidence 1 - 0.05 / n (Bonferroni). It is the printed one, stretched on the scale
+ * of log odds, on which such estimates are nearly normal.
+ *
+ * Misses by far: the share of periods that meet the SLO is below the target by more
+ * than the width of its interval.
+ */
 #include "models/analysis/slo_study.h"
+
+#include <gsl/gsl_cdf.h>
+#include <math.h>
+#include <string.h>
 
 #include "sim/clock.h"
 
-#define MOST_AGAIN 3
+#define ROUGH       0.1  /* precision of a rough look */
+#define BIASED_WORK 3    /* an event of importance sampling (docs/performance.md) */
+#define LEAST_GAIN  0.75 /* a look that is hardly more precise is not worth its time */
 
-static bool is_open(const struct sim_study *study, const struct ha_slo *slo,
-                    const struct sim_result *result)
+/* ---- verdicts ---- */
+
+/* Stretches one side of an interval on the scale of log odds. */
+static double stretch(double value, double end, double factor)
 {
-    const struct sim_service_result *s = &result->service[study->focus];
+    if (value <= 0 || value >= 1 || end <= 0 || end >= 1) {
+        return end <= 0 || end >= 1 ? end : 1 - fmin((1 - end) * factor * factor, 1);
+    }
+    const double middle = log(value / (1 - value));
+    const double odds = exp(middle + factor * (log(end / (1 - end)) - middle));
 
-    return slo->is_asked && study->years <= 0 && !result->is_partial &&
-           result->is_repeatable && s->slo_met_share.is_known && !s->is_flagged &&
-           ha_slo_judge(slo, s->slo_met_share) == HA_SLO_OPEN;
+    return odds / (1 + odds);
+}
+
+/* The judged service, with the interval for joint verdicts. */
+static struct sim_service_result joint(const struct sim_result *result, uint32_t focus,
+                                       const struct ha_policy *policy)
+{
+    struct sim_service_result service = result->service[focus];
+    struct sim_estimate *share = &service.slo_met_share;
+
+    if (policy->n_joint > 0) {
+        const double tail = (1 - result->confidence) / 2;
+        const double factor = gsl_cdf_ugaussian_Qinv(tail / policy->n_joint) /
+                              gsl_cdf_ugaussian_Qinv(tail);
+
+        share->low = stretch(share->value, share->low, factor);
+        share->high = stretch(share->value, share->high, factor);
+    }
+    return service;
+}
+
+enum ha_verdict ha_answer_judge(const struct ha_answer *answer, uint32_t focus,
+                                const struct ha_slo *slo,
+                                const struct ha_policy *policy)
+{
+    const struct sim_service_result s = joint(&answer->result, focus, policy);
+
+    return s.is_flagged ? HA_SLO_OPEN : ha_slo_judge(slo, s.slo_met_share);
+}
+
+static bool misses_by_far(const struct ha_slo *slo, const struct sim_service_result *s)
+{
+    const struct sim_estimate met = s->slo_met_share;
+
+    return slo->is_asked && !s->is_flagged && met.is_known &&
+           met.high + (met.high - met.low) < slo->sure;
+}
+
+/* ---- the next look ---- */
+
+double ha_answer_precision(const struct ha_answer *answer, uint32_t focus)
+{
+    return fmin(answer->precision, sim_estimate_relative_half_width(
+                                       answer->result.service[focus].unavailability));
+}
+
+/* The precision that can be expected to decide the SLO; 0 when it takes too long. Work
+ * grows with the inverse square of the precision. */
+static double deciding_precision(const struct sim_result *r, uint32_t focus,
+                                 const struct ha_slo *slo,
+                                 const struct ha_policy *policy)
+{
+    const struct sim_service_result s = joint(r, focus, policy);
+    const double wanted = ha_slo_next_precision(slo, &s);
+
+    if (policy->most_work <= 0 || wanted <= 0) {
+        return wanted;
+    }
+    const double width = sim_estimate_relative_half_width(s.unavailability);
+    const double work =
+        (double)r->n_events * (strcmp(r->method, "crude") == 0 ? 1 : BIASED_WORK);
+    const double precision =
+        fmax(wanted, ha_two_digits(width * sqrt(work / policy->most_work), ceil));
+
+    return precision > LEAST_GAIN * width ? 0 : precision;
+}
+
+/* The precision of the next look; 0 when the answer is good enough. */
+static double next_precision(const struct ha_answer *a, const struct sim_study *study,
+                             const struct ha_slo *slo, const struct ha_policy *policy)
+{
+    const struct sim_service_result *s = &a->result.service[study->focus];
+    const bool is_rough = ha_answer_precision(a, study->focus) > study->precision;
+
+    if (study->years > 0 || !a->result.is_repeatable) {
+        return 0;
+    }
+    if (is_rough && policy->reaches_precision) {
+        return policy->begins_rough && misses_by_far(slo, s) ? 0 : study->precision;
+    }
+    if (!slo->is_asked || a->n_looks >= policy->most_looks || a->result.is_partial ||
+        !s->slo_met_share.is_known ||
+        ha_answer_judge(a, study->focus, slo, policy) != HA_SLO_OPEN) {
+        return 0;
+    }
+    if (s->is_flagged) {
+        return a->precision > study->precision ? study->precision : 0;
+    }
+    return deciding_precision(&a->result, study->focus, slo, policy);
+}
+
+/* ---- looking ---- */
+
+/* A look after the first one. Returns 1 when it has replaced the result, and 0 when the
+ * earlier one stays: the look was stopped, or it ran out of events while it was more
+ * precise than the user asked for. */
+static int look_again(struct ha_answer *a, const struct sim_model *model,
+                      const struct sim_study *look, double asked, struct sim_err *err)
+{
+    struct sim_result result;
+    const int rc = sim_study_run(model, look, &result, err);
+
+    if (rc != 0) {
+        a->is_stopped = rc == -(int)SIM_ERR_INTERRUPTED || rc == -(int)SIM_ERR_TIME;
+        return a->is_stopped ? 0 : rc;
+    }
+    a->is_stopped = !result.is_repeatable;
+    if (a->is_stopped || (result.is_partial && look->precision < asked)) {
+        sim_result_release(&result);
+        return 0;
+    }
+    sim_result_release(&a->result);
+    *a = (struct ha_answer){a->n_looks + 1, look->precision, false, result};
+    return 1;
+}
+
+int ha_answer_improve(struct ha_answer *a, const struct sim_model *model,
+                      const struct sim_study *study, const struct ha_slo *slo,
+                      const struct ha_policy *policy, struct sim_err *err)
+{
+    const double ends_s = sim_clock_s() + study->max_time_s;
+    struct sim_study look = *study;
+    int rc = 0;
+
+    if (a->n_looks == 0) {
+        look.precision = fmax(study->precision, policy->begins_rough ? ROUGH : 0);
+        rc = sim_study_run(model, &look, &a->result, err);
+        if (rc != 0) {
+            return rc;
+        }
+        a->n_looks = 1;
+        a->precision = look.precision;
+        a->is_stopped = !a->result.is_repeatable;
+    }
+    do {
+        look.precision = next_precision(a, study, slo, policy);
+        look.max_time_s = study->max_time_s > 0 ? ends_s - sim_clock_s() : 0;
+        if (look.precision <= 0) {
+            return 0;
+        }
+        a->is_stopped = sim_study_is_interrupted(study) ||
+                        (study->max_time_s > 0 && look.max_time_s <= 0);
+        rc = a->is_stopped ? 0 : look_again(a, model, &look, study->precision, err);
+    } while (rc > 0);
+    if (a->is_stopped && sim_study_is_interrupted(study)) {
+        a->result.is_partial = true; /* the simulation would have gone on */
+        a->result.is_repeatable = false;
+    }
+    return rc;
+}
+
+void ha_answer_release(struct ha_answer *answer)
+{
+    if (answer->n_looks > 0) {
+        sim_result_release(&answer->result);
+    }
+    *answer = (struct ha_answer){.n_looks = 0};
 }
 
 int ha_slo_study_run(const struct sim_model *model, const struct sim_study *study,
                      const struct ha_slo *slo, struct sim_result *result,
                      struct sim_err *err)
 {
-    const double began_s = sim_clock_s();
-    struct sim_study next = *study;
-    const int rc = sim_study_run(model, study, result, err);
+    struct ha_answer answer = {.n_looks = 0};
+    const int rc =
+        ha_answer_improve(&answer, model, study, slo, &HA_POLICY_DECIDE, err);
 
-    for (int i = 0; rc == 0 && i < MOST_AGAIN && is_open(study, slo, result); i++) {
-        struct sim_result longer;
-        struct sim_err ignored;
-
-        next.precision = ha_slo_next_precision(slo, &result->service[study->focus]);
-        next.max_time_s = study->max_time_s - (sim_clock_s() - began_s);
-        if (next.precision <= 0 || (study->max_time_s > 0 && next.max_time_s <= 0)) {
-            break;
-        }
-        next.max_time_s = study->max_time_s > 0 ? next.max_time_s : 0;
-        if (sim_study_run(model, &next, &longer, &ignored) != 0) {
-            break; /* stopped: the first answer is complete */
-        }
-        if (longer.is_partial || !longer.is_repeatable) {
-            sim_result_release(&longer);
-            break;
-        }
-        sim_result_release(result);
-        *result = longer;
+    if (rc != 0) {
+        ha_answer_release(&answer);
     }
-    if (rc == 0 && sim_study_is_interrupted(study) && is_open(study, slo, result)) {
-        result->is_partial = true; /* the run would have gone on to a verdict */
-        result->is_repeatable = false;
-    }
+    *result = answer.result;
     return rc;
 }

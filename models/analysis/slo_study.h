@@ -1,13 +1,59 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * When is a design simulated again, more precisely? One rule serves all commands. A
+ * simulation of a design to some precision is called a look.
+ */
 #ifndef HA_SLO_STUDY_H
 #define HA_SLO_STUDY_H
 
 #include "models/analysis/slo.h"
 #include "sim/study.h"
 
-/* Simulates as sim_study_run. While the interval does not decide the SLO, the design is
- * simulated again, more precisely: at most three times, and within the events and the
- * time that the study allows. A study of given years is not prolonged. */
+/* What an answer must reach. With all fields zero there is one look, at the precision
+ * of the study. A study of given years always has one look. */
+struct ha_policy {
+    bool begins_rough; /* the first look is at 10 % */
+    /* A rough answer is made as precise as the study asks. With begins_rough, an answer
+     * that misses the SLO by far stays rough. */
+    bool reaches_precision;
+    uint32_t most_looks; /* while the SLO is undecided */
+    double most_work;    /* events of plain simulation in one such look; 0: no limit */
+    /* The verdicts on this number of looks must be right together, with the confidence
+     * of the study; 0: each by itself. */
+    uint32_t n_joint;
+};
+
+/* The policy of `run` and `compare`: up to three more looks to decide the SLO. */
+#define HA_POLICY_DECIDE ((struct ha_policy){.most_looks = 4})
+
+/* The best result of a design so far. It begins with all fields zero. */
+struct ha_answer {
+    uint32_t n_looks; /* 0: there is no result */
+    double precision; /* that the last look was asked for */
+    bool is_stopped;  /* a signal or the time limit came before the policy's goal */
+    struct sim_result result;
+};
+
+/* Simulates until the answer satisfies the policy. study->max_time_s is for all looks.
+ * The number of looks depends on results only, so equal seeds give equal answers,
+ * unless they are stopped. Errors: as sim_study_run; the answer stays valid. */
+int ha_answer_improve(struct ha_answer *answer, const struct sim_model *model,
+                      const struct sim_study *study, const struct ha_slo *slo,
+                      const struct ha_policy *policy, struct sim_err *err);
+
+/* The verdict on the SLO, with the joint confidence of the policy. It is undecided when
+ * the estimate is not reliable. */
+enum ha_verdict ha_answer_judge(const struct ha_answer *answer, uint32_t focus,
+                                const struct ha_slo *slo,
+                                const struct ha_policy *policy);
+
+/* The precision that an answer has: the one asked for, or better. */
+double ha_answer_precision(const struct ha_answer *answer, uint32_t focus);
+
+/* Releases the result, if there is one. The answer is then empty. */
+void ha_answer_release(struct ha_answer *answer);
+
+/* Simulates one design with HA_POLICY_DECIDE. Errors: as sim_study_run. */
 int ha_slo_study_run(const struct sim_model *model, const struct sim_study *study,
                      const struct ha_slo *slo, struct sim_result *result,
                      struct sim_err *err);

@@ -15,7 +15,7 @@ enum ha_severity { HA_SEVERITY_NOTE, HA_SEVERITY_WARNING, HA_SEVERITY_ERROR };
 const char *ha_severity_name(enum ha_severity severity);
 
 struct ha_lint;
-struct ha_lint_price; /* models/analysis/lint_prices.h */
+struct ha_lint_price; /* models/variants/lint_prices.h */
 
 struct ha_lint_rule {
     const char *id;
@@ -34,7 +34,7 @@ enum {
 extern const struct ha_lint_rule ha_lint_rules[HA_N_LINT_RULES];
 
 #define HA_MOST_FIXES    12
-#define HA_MOST_FINDINGS 20 /* lint_prices.h simulates up to four designs more */
+#define HA_MOST_FINDINGS 20
 
 struct ha_lint_finding {
     const struct ha_lint_rule *rule;
@@ -44,7 +44,7 @@ struct ha_lint_finding {
     const char *fix[HA_MOST_FIXES];    /* PATH=VALUE, as --set takes them */
     const char *ignored;               /* the reason in .nines.yaml; else NULL */
     const char *risk, *risk_words;     /* by ha_lint_risk; else NULL */
-    const struct ha_lint_price *price; /* by ha_lint_prices_keep; else NULL */
+    const struct ha_lint_price *price; /* by ha_lint_prices_add; else NULL */
 };
 
 struct ha_lint {

@@ -17,7 +17,8 @@
  * kind: ControlPlane, and the short words of sweep and plan. */
 #define OWN_SETTINGS                                                                   \
     "host|catalog|disk|distribution|etcd|loadBalancer|machine|nodes|replacement|"      \
-    "upgrades|zones|replicas|members|store|lease|storageClass"
+    "upgrades|zones|replicas|members|store|lease|storageClass|allReplicas|"            \
+    "apiReplicas|volumeClass|dataClass"
 
 static const struct {
     const char *path, *flag;

@@ -118,7 +118,7 @@ EOF
     err_has 'did you mean "etcd.embedded"?'
     nines plan $design --slo 99.9 --vary replicas=many
     expect_code 2
-    err_has 'not a whole number'
+    err_has 'expected a whole number'
     nines plan $design --slo 99.9 --vary controlPlane.replicas=1,2
     expect_code 2
     err_has 'unknown key "replicas"'

@@ -66,3 +66,55 @@ YAML
     nines plan $guide --slo 99.9999999 --vary replicas=7 --vary members=7 "${short[@]}" -o json
     jq -e --arg raised "$raised" 'any(.designs[].set[]; endswith($raised))' <<<"$out"
 }
+
+@test "every word works in sweep, compare and plan, and gives the same design in each" {
+    design=configs/designs/guide-corrected.yaml
+    declare -A other=([store]=etcd.embedded [allReplicas]=5 [apiReplicas]=2 [members]=5
+        [volumeClass]=other [dataClass]=other [nodes]=2 [zones]=2 [lease]=30)
+    while read -r word; do
+        vary=$word=${other[$word]}
+        nines sweep $design "$vary" "${short[@]}" -o json
+        expect_code 0
+        outages=$(jq '.cells[0].downtime_min_per_year.estimate' <<<"$out")
+        nines compare $design $design --vary "$vary" "${short[@]}" -o json
+        expect_code 0
+        grep -qF "${outages:0:12}" <<<"$out"
+        nines plan $design --vary "$vary" --no-fixes --slo 99.9999999 "${short[@]}" -o json
+        jq -e --argjson swept "$outages" \
+            'any(.designs[]; (.is_base | not) and .downtime_min_per_year.estimate == $swept)' \
+            <<<"$out"
+        grep -qF "| \`$word\` |" docs/cli/sweep.md
+    done < <(sed -n 's/^HA_PARAMETER(\([A-Za-z]*\),.*/\1/p' models/variants/parameters/parameters.def)
+}
+
+@test "replicas changes etcd in sweep and compare, and not in plan" {
+    nines compare $guide --vary replicas=1,5 "${short[@]}"
+    out_has "replicas: 5: 5 control-plane replicas, deployed etcd x5"
+    nines plan $guide --vary replicas=5 --no-fixes --slo 99.9999999 "${short[@]}" -o json
+    jq -e '[.designs[].set[]] == ["controlPlane.statefulSet.highAvailability.replicas=5"]' <<<"$out"
+}
+
+@test "compare --vary: ranges, several files, and a parameter without effect" {
+    nines compare $guide configs/designs/embedded-etcd.yaml --vary zones=2..3 "${short[@]}"
+    expect_code 0
+    out_has "guide, zones: 2"
+    out_has "embedded-etcd, zones: 3"
+    nines compare configs/designs/embedded-etcd.yaml --vary members=3,5
+    expect_code 2
+    err_has "--vary members has no effect with embedded etcd"
+    nines compare $guide --vary zones=1..5 --vary nodes=1..5
+    expect_code 2
+    err_has "at most 24 designs"
+}
+
+@test "one fix has one price in lint, run and compare" {
+    price() { grep -m1 -oE 'costs [0-9.]+ min a year \([^)]*\); the fix' <<<"$out"; }
+    nines lint $guide
+    want=$(price)
+    nines run $guide
+    [ "$(price)" = "$want" ]
+    nines run $guide --slo 99/30d --precision 10%
+    [ "$(price)" = "$want" ]
+    nines compare $guide --replicas 3,1 --precision 10%
+    [ "$(price)" = "$want" ]
+}

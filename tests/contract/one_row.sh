@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Adds a region-wide failure mode, a service and a backing store to a copy of the
 # program, with one row each, plus the rows for rate and duration of the failure mode.
-# The copy must build and all three must work. The test fails if one of them needs a
-# change in a second place.
+# It adds a parameter with one row and one file. The copy must build and all must work.
+# The test fails if one of them needs a change in a second place.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 copy=$(mktemp -d)
@@ -31,6 +31,20 @@ ROW
 cat >>models/design/stores.def <<'ROW'
 HA_STORE(PAPER, "database.paper", "paper", REPLICA, SQL)
 ROW
+cat >>models/variants/parameters/parameters.def <<'ROW'
+HA_PARAMETER(dnsPods, "replicas of CoreDNS")
+ROW
+cat >models/variants/parameters/vary_dns.c <<'FILE'
+#include "models/variants/parameters/parameter_kind.h"
+
+static bool set(struct ha_change *c, const char *value)
+{
+    HA_CHANGE_SET(c, "controlPlane.coredns.deployment.replicas=%s", value);
+    return true;
+}
+
+const struct ha_parameter_kind ha_vary_dnsPods = {.set = set, .check = ha_check_count};
+FILE
 # vCluster's own schema would know the key of a new store.
 schema=configs/schema/vcluster-values.schema.json
 jq '."$defs".Database.properties |= (.paper = .embedded)' $schema >new && mv new $schema
@@ -60,5 +74,12 @@ expect "the store is named" grep "paper" <(jq .design result.json)
 expect "the store cannot be shared" grep "2 control-plane replicas cannot share paper" \
     <($nines "${on_paper[@]}" \
         --set controlPlane.statefulSet.highAvailability.replicas=2 2>&1)
+dns=(configs/designs/embedded-etcd.yaml --years 1 --method crude --slo 50 --sure 1% -o json)
+expect "the parameter is in the help" grep "dnsPods: replicas of CoreDNS" <($nines help sweep)
+expect "sweep varies it" jq -e '.cells[0].cost_usd_per_month < .cells[1].cost_usd_per_month' \
+    <($nines sweep "${dns[@]}" dnsPods=1,3)
+expect "compare varies it" grep '"dnsPods: 3"' <($nines compare "${dns[@]}" --vary dnsPods=1,3)
+expect "plan varies it" grep 'coredns.deployment.replicas=3' \
+    <($nines plan "${dns[@]}" --vary dnsPods=3)
 [ $bad = 0 ] && echo "one row: enough"
 exit $bad

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "models/variants/overlay.h"
 #include "tests/support/plan_cases.h"
 
 /* One replica keeps 99.99 % in a third of the years, three keep it in three quarters.
@@ -30,8 +31,7 @@ static struct ha_plan load(const char *const *file, uint32_t n_files,
                            .vary = vary,
                            .has_fixes = true,
                            .top = 3,
-                           .slo = ha_slo_default(),
-                           .study = sim_study_default()};
+                           .runner = ha_runner_default()};
     struct sim_err err;
 
     cr_assert_eq(ha_plan_load(&plan, &err), 0, "%s", err.message);
@@ -56,7 +56,7 @@ static struct sim_result play(const struct ha_design_request *request)
 
 /* The files with the overlay. */
 static struct sim_result play_overlay(const char *file,
-                                      const struct ha_plan_overlay *overlay)
+                                      const struct ha_overlay *overlay)
 {
     char path[] = "/tmp/nines-plan-XXXXXX";
     const int handle = mkstemp(path);
@@ -77,21 +77,19 @@ static struct sim_result play_overlay(const char *file,
 static void check_overlay(struct ha_plan *plan, uint32_t i)
 {
     const struct ha_plan_design *d = &plan->design[i];
-    struct ha_design_request request = plan->request;
-    struct ha_plan_overlay overlay;
+    const struct ha_design_request request = d->variant.request;
+    struct ha_overlay overlay;
     struct sim_err err;
 
-    request.n_sets = d->n_sets;
-    request.set = d->set;
-    cr_assert_eq(ha_plan_overlay(plan, i, &overlay, &err), 0);
+    cr_assert_eq(ha_variant_overlay(&d->variant, &plan->arena, &overlay, &err), 0);
 
     struct sim_result want = play(&request);
     struct sim_result got = play_overlay(plan->request.file[0], &overlay);
 
-    cr_assert_eq(got.n_events, want.n_events, "%s\n%s", d->change, overlay.yaml);
+    cr_assert_eq(got.n_events, want.n_events, "%s\n%s", d->variant.name, overlay.yaml);
     for (uint32_t s = 0; s < want.n_services; s++) {
         cr_assert_eq(got.service[s].unavailability.value,
-                     want.service[s].unavailability.value, "%s", d->change);
+                     want.service[s].unavailability.value, "%s", d->variant.name);
     }
     sim_result_release(&want);
     sim_result_release(&got);

@@ -70,41 +70,31 @@ static struct ha_plan plan_of(const struct plan_space *space, double sure)
         .vary = space->vary,
         .has_fixes = true,
         .top = 1,
-        .study = sim_study_default(),
+        .runner = ha_runner_default(),
     };
     struct sim_err err;
 
-    (void)ha_slo_read(SLO, &plan.slo, &err);
-    plan.slo.sure = sure;
-    plan.study.precision = PRECISION;
-    plan.study.window_s = SIM_YEAR_S;
-    plan.study.budget_s = ha_slo_budget(&plan.slo, SIM_YEAR_S);
+    (void)ha_slo_read(SLO, &plan.runner.slo, &err);
+    plan.runner.slo.sure = sure;
+    plan.runner.study.precision = PRECISION;
     return plan;
 }
 
 /* Simulates one design of the list. A design that cannot run keeps no SLO. */
 static bool simulate(const struct ha_plan *plan, uint32_t i, struct plan_truth *truth)
 {
-    const struct ha_plan_design *d = &plan->design[i];
-    struct ha_design_request request = plan->request;
-    struct sim_study study = plan->study;
+    const struct ha_design_request request = plan->design[i].variant.request;
+    struct sim_study study = plan->runner.study;
     struct ha_target target;
     struct sim_result result;
     struct sim_err err;
-    const char *set[80];
 
-    for (uint32_t k = 0; k < request.n_sets; k++) {
-        set[k] = request.set[k];
-    }
-    for (uint32_t k = 0; k < d->n_sets; k++) {
-        set[request.n_sets + k] = d->set[k];
-    }
-    request.n_sets += d->n_sets;
-    request.set = set;
     truth->share[i] = truth->unavailability[i] = sim_estimate_exact(0);
     if (ha_target_load(&request, &target, &err) != 0) {
         return true;
     }
+    study.window_s = SIM_YEAR_S;
+    study.budget_s = ha_slo_budget(&plan->runner.slo, SIM_YEAR_S);
     study.seed = 7;
     study.confidence = 0.999;
     study.precision = PRECISION * 0.6; /* else few cases are clear */
@@ -157,7 +147,7 @@ static void judge(const struct ha_plan *plan, const struct plan_truth *truth,
             (plan->design[i].state != HA_PLAN_OPEN || share.low >= sure + ZONE)) {
             check->holds = false;
             snprintf(check->why, sizeof(check->why), "a cheaper one meets it: %.100s",
-                     plan->design[i].change);
+                     plan->design[i].variant.name);
         }
         if ((is_cheaper || i == found) && share.low < sure && share.high >= sure) {
             check->is_clear = false;
@@ -184,9 +174,9 @@ struct plan_check plan_check(const struct plan_space *space,
         judge(&plan, truth, sure, &check);
         snprintf(check.found, sizeof(check.found), "%.110s",
                  plan.n_found == 0 ? "none"
-                 : plan.design[plan.found[0]].change[0] == '\0'
+                 : plan.design[plan.found[0]].variant.name[0] == '\0'
                      ? "as it is"
-                     : plan.design[plan.found[0]].change);
+                     : plan.design[plan.found[0]].variant.name);
     }
     ha_plan_release(&plan);
     return check;

@@ -7,7 +7,7 @@
 #ifndef TESTS_PLAN_CASES_H
 #define TESTS_PLAN_CASES_H
 
-#include "models/plan/plan.h"
+#include "models/variants/plan/plan.h"
 
 #define PLAN_MOST_SPACE 24
 

@@ -7,7 +7,7 @@
 
 #include "cli/console/options.h"
 #include "cli/formats/formats.h"
-#include "models/analysis/lint_prices.h"
+#include "models/variants/lint_prices.h"
 
 struct cli_lint_view {
     const char *name; /* of the design */

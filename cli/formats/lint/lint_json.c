@@ -47,8 +47,7 @@ static json_t *finding_json(const struct ha_lint_finding *f,
 
 void cli_lint_json(FILE *out, const struct cli_lint_view *v)
 {
-    const struct ha_comparison *c = &v->prices->comparison;
-    const double confidence = c->n > 0 ? c->result[0].confidence : 0;
+    const double confidence = v->prices->confidence;
     json_t *findings = json_array();
     json_t *object;
 

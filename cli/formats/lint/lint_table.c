@@ -84,7 +84,7 @@ static void put_finding(FILE *out, const struct cli_lint_view *v, uint32_t i)
     fprintf(out, "  %s%s%s  %s\n    ", cli_color_on(out, role),
             ha_severity_name(price->severity), cli_color_off(out, role), f->rule->id);
     ha_put_line(out, f->why, strlen(f->why));
-    if (v->prices->comparison.n > 0 || *price->why_not != '\0') {
+    if (v->prices->is_simulated || *price->why_not != '\0') {
         fprintf(out, "\n    %s", cli_lint_price(price, text, sizeof(text)));
     }
     fputs("\n    fix: ", out);

@@ -4,16 +4,17 @@
 #define CLI_PLAN_FORMATS_H
 
 #include "cli/formats/formats.h"
-#include "models/plan/plan.h"
+#include "models/variants/overlay.h"
+#include "models/variants/plan/plan.h"
 
 #define CLI_PLAN_CHOICES "table|json|yaml|csv|markdown"
 
 struct cli_plan_view {
     const struct ha_plan *plan;
-    const struct ha_plan_overlay *overlay; /* of the best design */
-    const char *slo_text;                  /* as typed */
-    const char *patch;                     /* the file that has it; or NULL */
-    const struct cli_input *input;         /* for the commands that are proposed */
+    const struct ha_overlay *overlay; /* of the best design */
+    const char *slo_text;             /* as typed */
+    const char *patch;                /* the file that has it; or NULL */
+    const struct cli_input *input;    /* for the commands that are proposed */
     bool is_quiet;
     bool is_verbose;
     bool is_stopped;

@@ -39,10 +39,12 @@ static json_t *settings(const struct ha_plan_design *d)
 {
     json_t *list = json_array();
     struct sim_arena arena;
+    const char *const *set;
+    const uint32_t n = ha_variant_settings(&d->variant, &set);
 
     sim_arena_init(&arena);
-    for (uint32_t i = 0; i < d->n_sets; i++) {
-        json_array_append_new(list, cli_tree_text(ha_shown_setting(&arena, d->set[i])));
+    for (uint32_t i = 0; i < n; i++) {
+        json_array_append_new(list, cli_tree_text(ha_shown_setting(&arena, set[i])));
     }
     sim_arena_clear(&arena);
     return list;
@@ -59,8 +61,8 @@ static json_t *design_json(const struct ha_plan *plan, uint32_t i, uint32_t rank
                      rank > 0 ? json_integer(rank) : json_null(), "slo",
                      cli_plan_state(d->state), "is_base", i == plan->base,
                      "needs_commercial_vcluster", d->is_commercial, "change",
-                     cli_tree_text(d->change), "set", settings(d), "free_fixes",
-                     texts(d->n_fixes, d->fix), "cost_usd_per_month",
+                     cli_tree_text(d->variant.name), "set", settings(d), "free_fixes",
+                     texts(d->fixes.n, d->fixes.rule), "cost_usd_per_month",
                      number(d->usd_month), "downtime_min_per_year",
                      estimate(s->unavailability, f.result->year_s / 60, confidence),
                      "changeable_min_per_year",
@@ -78,7 +80,7 @@ static json_t *limits_json(const struct ha_plan *plan)
         json_array_append_new(
             list, json_pack("{s:o, s:b, s:o}", "limit", cli_tree_text(limit->words),
                             "is_binding", limit->is_binding, "slo_met_share_without",
-                            estimate(limit->share, 1, plan->study.confidence)));
+                            estimate(limit->share, 1, plan->runner.study.confidence)));
     }
     return list;
 }
@@ -86,9 +88,10 @@ static json_t *limits_json(const struct ha_plan *plan)
 static json_t *slo_json(const struct ha_plan *plan)
 {
     return json_pack(
-        "{s:f, s:o, s:f}", "target_percent", 100 * plan->slo.target, "period_s",
-        number(ha_slo_window(&plan->slo, plan->design[plan->base].result.year_s)),
-        "sure", plan->slo.sure);
+        "{s:f, s:o, s:f}", "target_percent", 100 * plan->runner.slo.target, "period_s",
+        number(ha_slo_window(&plan->runner.slo,
+                             plan->design[plan->base].variant.answer.result.year_s)),
+        "sure", plan->runner.slo.sure);
 }
 
 static void write_tree(FILE *out, const struct cli_plan_view *v, enum cli_format format)
@@ -110,7 +113,7 @@ static void write_tree(FILE *out, const struct cli_plan_view *v, enum cli_format
     object = json_pack(
         "{s:s, s:s, s:o, s:I, s:o, s:o, s:i, s:i, s:b, s:o, s:o, s:o, s:o, s:f, s:o}",
         "schema", "nines.plan/v1", "version", HA_VERSION, "design",
-        cli_tree_text(plan->name), "seed", (json_int_t)plan->study.seed, "slo",
+        cli_tree_text(plan->name), "seed", (json_int_t)plan->runner.study.seed, "slo",
         slo_json(plan), "varied", cli_tree_text(plan->varied), "n_designs",
         (int)plan->n, "n_simulated", (int)n, "is_partial", plan->is_partial,
         "budget_usd_per_month",
@@ -171,7 +174,7 @@ void cli_plan_csv(FILE *out, const struct cli_plan_view *v)
             fprintf(out, "%u", i + 1);
         }
         fprintf(out, ",%s,", cli_plan_state(d->state));
-        cli_csv_text(out, d->change);
+        cli_csv_text(out, d->variant.name);
         fputc(',', out);
         cli_csv_number(out, d->usd_month);
         put_estimate(out, ha_focus(&f)->unavailability, f.result->year_s / 60);

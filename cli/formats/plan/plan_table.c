@@ -32,13 +32,14 @@ const char *cli_plan_state(enum ha_plan_state state)
 
 const char *cli_plan_change(const struct ha_plan_design *design)
 {
-    return design->change[0] != '\0' ? design->change : "none, the design as it is";
+    return design->variant.name[0] != '\0' ? design->variant.name
+                                           : "none, the design as it is";
 }
 
 static void add_once(const struct ha_plan *plan, uint32_t *order, uint32_t *n,
                      uint32_t design)
 {
-    bool is_new = plan->design[design].n_looks > 0;
+    bool is_new = plan->design[design].variant.answer.n_looks > 0;
 
     for (uint32_t i = 0; i < *n; i++) {
         is_new = is_new && order[i] != design;
@@ -138,7 +139,7 @@ static void put_refused(FILE *out, const struct ha_plan *plan)
     for (uint32_t i = 0; i < plan->n; i++) {
         if (plan->design[i].state == HA_PLAN_REFUSED) {
             fprintf(out, "Cannot run (%s): %s\n", cli_plan_change(&plan->design[i]),
-                    plan->design[i].why_not);
+                    plan->design[i].variant.refusal->message);
             return;
         }
     }
@@ -146,8 +147,8 @@ static void put_refused(FILE *out, const struct ha_plan *plan)
 
 static void put_limits(FILE *out, const struct ha_plan *plan)
 {
-    const struct ha_window_words words =
-        ha_slo_words(&plan->slo, plan->design[plan->best].result.year_s);
+    const struct ha_window_words words = ha_slo_words(
+        &plan->runner.slo, plan->design[plan->best].variant.answer.result.year_s);
     bool is_any = false;
 
     for (uint32_t i = 0; i < plan->n_limits; i++) {
@@ -204,7 +205,7 @@ static void put_certainty(FILE *out, const struct ha_plan *plan)
         "\nEach design with a rank meets the SLO, and has less downtime than the "
         "cheaper ones.\nDowntimes that differ by less than %.1f %% are not told apart. "
         "The verdicts on the SLO\nhold together with %.0f %% confidence.\n",
-        100 * plan->told_apart, 100 * plan->study.confidence);
+        100 * plan->told_apart, 100 * plan->runner.study.confidence);
     if (n_open > 0) {
         fprintf(out, "%u design%s too close to the SLO to decide.\n", n_open,
                 n_open == 1 ? " is" : "s are");
@@ -230,12 +231,12 @@ static void put_changeable(FILE *out, const struct ha_plan *plan)
 
 static void put_fixes(FILE *out, const struct ha_plan_design *best)
 {
-    if (best->n_fixes == 0) {
+    if (best->fixes.n == 0) {
         return;
     }
     fputs("Free fixes of `nines lint` in it:", out);
-    for (uint32_t i = 0; i < best->n_fixes; i++) {
-        fprintf(out, "%s %s", i > 0 ? "," : "", best->fix[i]);
+    for (uint32_t i = 0; i < best->fixes.n; i++) {
+        fprintf(out, "%s %s", i > 0 ? "," : "", best->fixes.rule[i]);
     }
     fputs("\n", out);
 }
@@ -272,15 +273,15 @@ static void put_next(FILE *out, const struct cli_plan_view *v)
         cli_put_design_command(out, "nines run", &input);
     }
     fprintf(out, " --slo %s", v->slo_text);
-    if (v->plan->study.years <= 0) {
-        fprintf(out, " --precision %.2g%%", 100 * best->precision);
+    if (v->plan->runner.study.years <= 0) {
+        fprintf(out, " --precision %.2g%%", 100 * best->variant.answer.precision);
     }
     fputs("\n", out);
 }
 
 static const struct ha_store *store_of(const struct ha_plan *plan, uint32_t i)
 {
-    return plan->design[i].target->design.vcluster.store;
+    return plan->design[i].variant.target->design.vcluster.store;
 }
 
 /* What the cheapest design needs beyond its price, and the best one without that. */
@@ -301,7 +302,7 @@ static void put_catch(FILE *out, const struct ha_plan *plan)
             fputs("No design without it is known to meet the SLO.\n", out);
         }
     }
-    if (plan->design[plan->base].target == NULL ||
+    if (plan->design[plan->base].variant.target == NULL ||
         store == store_of(plan, plan->base)) {
         return;
     }
@@ -349,7 +350,8 @@ void cli_plan_table(FILE *out, const struct cli_plan_view *v)
         fprintf(out, "\nPARTIAL: %s. Cheaper designs may exist.\n",
                 v->is_stopped ? "interrupted" : "stopped by the time limit");
     }
-    if (v->plan->design[v->plan->best].n_looks == 0 && !v->plan->is_partial) {
+    if (v->plan->design[v->plan->best].variant.answer.n_looks == 0 &&
+        !v->plan->is_partial) {
         return;
     }
     if (v->plan->n_found == 0) {

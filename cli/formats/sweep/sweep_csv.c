@@ -37,9 +37,9 @@ void cli_sweep_csv(FILE *out, const struct cli_sweep_view *v)
 {
     const struct ha_sweep *sweep = v->sweep;
 
-    for (uint32_t i = 0; i < sweep->n_parameters; i++) {
+    for (uint32_t i = 0; i < sweep->space.n; i++) {
         fputs(i > 0 ? "," : "", out);
-        cli_csv_text(out, sweep->parameter[i].name);
+        cli_csv_text(out, sweep->space.parameter[i].name);
     }
     fputs(",state,downtime_min_per_year,downtime_low,downtime_high,"
           "changeable_min_per_year,changeable_low,changeable_high,"
@@ -48,7 +48,7 @@ void cli_sweep_csv(FILE *out, const struct cli_sweep_view *v)
           "largest_changeable_cause,why\r\n",
           out);
     for (uint32_t i = 0; i < sweep->cells.n; i++) {
-        for (uint32_t k = 0; k < sweep->n_parameters; k++) {
+        for (uint32_t k = 0; k < sweep->space.n; k++) {
             fputs(k > 0 ? "," : "", out);
             cli_csv_text(out, ha_sweep_value(sweep, i, k));
         }

@@ -4,7 +4,7 @@
 #define CLI_SWEEP_FORMATS_H
 
 #include "cli/formats/formats.h"
-#include "models/analysis/sweep/sweep.h"
+#include "models/variants/sweep.h"
 
 struct cli_sweep_view {
     const struct ha_sweep *sweep;

@@ -41,7 +41,7 @@ static json_t *values_json(const struct ha_sweep *sweep, uint32_t cell)
 {
     json_t *list = json_array();
 
-    for (uint32_t i = 0; i < sweep->n_parameters; i++) {
+    for (uint32_t i = 0; i < sweep->space.n; i++) {
         append(&list, cli_tree_text(ha_sweep_value(sweep, cell, i)));
     }
     return list;
@@ -75,12 +75,12 @@ static json_t *parameters_json(const struct ha_sweep *sweep)
 {
     json_t *list = json_array();
 
-    for (uint32_t i = 0; i < sweep->n_parameters; i++) {
-        const struct ha_parameter *p = &sweep->parameter[i];
+    for (uint32_t i = 0; i < sweep->space.n; i++) {
+        const struct ha_parameter *p = &sweep->space.parameter[i];
         json_t *values = json_array();
 
-        for (uint32_t k = 0; k < p->n; k++) {
-            append(&values, cli_tree_text(p->value[k]));
+        for (uint32_t k = 0; k < p->values.n; k++) {
+            append(&values, cli_tree_text(p->shown[k]));
         }
         json_array_append_new(
             list,

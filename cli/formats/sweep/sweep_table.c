@@ -180,13 +180,13 @@ static void fill_lines(const struct cli_sweep_view *v, struct cli_grid *grid,
                        const struct measure *measure, uint32_t n_measures)
 {
     const struct ha_sweep *sweep = v->sweep;
-    const uint32_t first = sweep->n_parameters - 1;
+    const uint32_t first = sweep->space.n - 1;
     struct ha_text text;
 
     cli_grid_init(grid, first + n_measures);
-    cli_grid_row(grid, sweep->parameter[0].name);
+    cli_grid_row(grid, sweep->space.parameter[0].name);
     if (first > 0) {
-        cli_grid_set(grid, 0, sweep->parameter[1].name);
+        cli_grid_set(grid, 0, sweep->space.parameter[1].name);
     }
     for (uint32_t k = 0; k < n_measures; k++) {
         cli_grid_set(grid, first + k, measure[k].title);
@@ -211,20 +211,20 @@ static void fill_grid(const struct cli_sweep_view *v, struct cli_grid *grid,
                       const struct measure *measure)
 {
     const struct ha_sweep *sweep = v->sweep;
-    const struct ha_parameter *p = sweep->parameter;
+    const struct ha_parameter *p = sweep->space.parameter;
     char label[2 * sizeof(struct ha_name) + 3];
     struct ha_text text;
 
-    cli_grid_init(grid, p[1].n);
+    cli_grid_init(grid, p[1].values.n);
     snprintf(label, sizeof(label), "%s \\ %s", ha_short(p[0].name, 50).s,
              ha_short(p[1].name, 50).s);
     cli_grid_row(grid, label);
-    for (uint32_t column = 0; column < p[1].n; column++) {
-        cli_grid_set(grid, column, p[1].value[column]);
+    for (uint32_t column = 0; column < p[1].values.n; column++) {
+        cli_grid_set(grid, column, p[1].shown[column]);
     }
-    for (uint32_t row = 0; row < p[0].n; row++) {
-        cli_grid_row(grid, p[0].value[row]);
-        for (uint32_t column = 0; column < p[1].n; column++) {
+    for (uint32_t row = 0; row < p[0].values.n; row++) {
+        cli_grid_row(grid, p[0].shown[row]);
+        for (uint32_t column = 0; column < p[1].values.n; column++) {
             cli_grid_set(grid, column,
                          text_of(v, ha_sweep_cell(sweep, row, column), measure, &text));
         }
@@ -248,7 +248,7 @@ static void put_tables(FILE *out, enum cli_format format,
     const uint32_t n = list_measures(v, format, measure);
     struct cli_grid grid;
 
-    if (v->sweep->n_parameters == 1 || format == CLI_FORMAT_WIDE) {
+    if (v->sweep->space.n == 1 || format == CLI_FORMAT_WIDE) {
         fputc('\n', out);
         fill_lines(v, &grid, measure, n);
         put_table(out, format, &grid);
@@ -282,9 +282,9 @@ static void put_text(FILE *out, enum cli_format format, const char *text)
 static void put_values(FILE *out, enum cli_format format, const struct ha_sweep *sweep,
                        uint32_t cell)
 {
-    for (uint32_t i = 0; i < sweep->n_parameters; i++) {
+    for (uint32_t i = 0; i < sweep->space.n; i++) {
         fputs(i > 0 ? " " : "", out);
-        put_text(out, format, sweep->parameter[i].name);
+        put_text(out, format, sweep->space.parameter[i].name);
         fputc('=', out);
         put_text(out, format, ha_sweep_value(sweep, cell, i));
     }
@@ -381,10 +381,10 @@ static void put_marks(FILE *out, const struct cli_sweep_view *v)
             "\n%u design%s not reach the precision: it would take too many events\n",
             n_partial, n_partial == 1 ? " does" : "s do");
     }
-    for (uint32_t i = 0; i < sweep->n_parameters; i++) {
+    for (uint32_t i = 0; i < sweep->space.n; i++) {
         if (ha_sweep_is_idle(sweep, i)) {
             fprintf(out, "\n%s does not change the availability of this design\n",
-                    sweep->parameter[i].name);
+                    sweep->space.parameter[i].name);
         }
     }
     if (n_open > 0) {

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "models/variants/cells.h"
+
+#include <stdio.h>
+
+#include "models/analysis/cause_ranking.h"
+#include "models/readers/chart/raised_quota.h"
+
+void ha_cell_read_answer(struct ha_cell *cell, const struct ha_answer *answer,
+                         const struct sim_study *study)
+{
+    const struct sim_result *r = &answer->result;
+    const bool is_rough = study->years <= 0 &&
+                          ha_answer_precision(answer, study->focus) > study->precision;
+    const struct sim_service_result *s = &r->service[study->focus];
+    uint32_t i = 0;
+
+    *cell = (struct ha_cell){
+        .state = is_rough ? HA_CELL_HOPELESS : HA_CELL_DONE,
+        .is_flagged = s->is_flagged,
+        .is_partial = r->is_partial,
+        .year_s = r->year_s,
+        .simulated_years = r->simulated_years,
+        .unavailability = s->unavailability,
+        .outages_per_year = s->outages_per_year,
+        .slo_met_share = s->slo_met_share,
+        .changeable_s = ha_changeable_s(r, s),
+    };
+    snprintf(cell->method, sizeof(cell->method), "%s", r->method);
+    snprintf(cell->why, sizeof(cell->why), "%s", s->is_flagged ? s->why : "");
+    while (i < s->n_causes && ha_cause_is_shared(s->cause[i].name)) {
+        i++;
+    }
+    if (i < s->n_causes && s->cause[i].unavailability.value > 0) {
+        cell->cause_s = ha_downtime_s(r, s->cause[i].unavailability).value;
+        snprintf(cell->cause, sizeof(cell->cause), "%s", s->cause[i].name);
+    }
+}
+
+void ha_cell_read_target(struct ha_cell *cell, struct ha_target *target)
+{
+    const char *note = ha_quota_raised_note(&target->design, &target->arena);
+
+    snprintf(cell->note, sizeof(cell->note), "%s", note != NULL ? note : "");
+    cell->has_cost = target->cost.is_known;
+    cell->cost_usd_month = cell->has_cost ? ha_cost_own(&target->cost) : 0;
+}
+
+enum ha_verdict ha_cell_judge(const struct ha_slo *slo, const struct ha_cell *cell)
+{
+    return cell->state == HA_CELL_HOPELESS ? HA_SLO_MISSED
+                                           : ha_slo_judge(slo, cell->slo_met_share);
+}

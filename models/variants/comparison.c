@@ -1,0 +1,236 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Simulates the designs of a comparison and finds their differences.
+ *
+ * All designs are simulated with the same seed, so designs that share a node share its
+ * failures. With plain simulation, replication k of one design is compared with
+ * replication k of the other. The interval of this paired difference is much narrower
+ * than those of the two downtimes. Pairing needs equal numbers of years, so designs
+ * that stopped earlier are simulated again, for as long as the longest.
+ *
+ * Importance sampling gives weighted excursions, which cannot be paired. There the
+ * ratio of the estimates is used (sim/compare.h chooses). What is learned about the
+ * first design starts the others, and causes common to all are simulated for the first
+ * alone.
+ *
+ * After a request to stop, the designs simulated so far are kept. The last one is
+ * partial.
+ */
+#include "models/variants/comparison.h"
+
+#include <math.h>
+#include <string.h>
+
+uint32_t ha_comparison_find(const struct ha_comparison *c, const char *name)
+{
+    uint32_t i = 0;
+
+    while (i < c->n_targets && strcmp(c->target[i].name, name) != 0) {
+        i++;
+    }
+    return i;
+}
+
+int ha_comparison_check(const struct ha_comparison *c, struct sim_err *err)
+{
+    const struct sim_model *first = c->target[0].model;
+
+    for (uint32_t i = 1; i < c->n_targets; i++) {
+        const struct sim_model *other = c->target[i].model;
+        bool is_same = first->n_services == other->n_services;
+
+        for (uint32_t s = 0; is_same && s < first->n_services; s++) {
+            is_same = strcmp(first->service[s], other->service[s]) == 0;
+        }
+        if (!is_same) {
+            return sim_err_set(
+                err, SIM_ERR_USAGE,
+                "cannot compare %s with %s: they have different services",
+                c->target[0].name, c->target[i].name);
+        }
+    }
+    return 0;
+}
+
+/* The years for which all variants must be simulated to be paired; 0 when they cannot
+ * be paired. */
+static double years_to_pair(const struct ha_variant *variant, uint32_t n)
+{
+    double most = 0;
+
+    for (uint32_t i = 0; i < n; i++) {
+        const struct sim_result *r = &variant[i].answer.result;
+
+        if (variant[i].answer.n_looks == 0) {
+            continue;
+        }
+        if (strcmp(r->method, "crude") != 0 || r->is_partial || !r->is_repeatable) {
+            return 0;
+        }
+        most = fmax(most, r->simulated_years);
+    }
+    return most;
+}
+
+int ha_run_paired(struct ha_runner *runner, struct ha_variant *variant, uint32_t n,
+                  struct sim_err *err)
+{
+    int rc = ha_runner_run(runner, variant, n, err);
+    const double years = runner->study.years > 0 ? 0 : years_to_pair(variant, n);
+
+    for (uint32_t i = 0; rc == 0 && i < n; i++) {
+        struct ha_variant *v = &variant[i];
+
+        if (v->answer.n_looks > 0 && v->answer.result.simulated_years < years &&
+            !sim_study_is_interrupted(&runner->study)) {
+            ha_answer_release(&v->answer);
+            v->years = years;
+            rc = ha_runner_simulate(runner, v, n - i, err);
+        }
+    }
+    return rc;
+}
+
+/* A result with only the first n replications of the judged service. */
+struct prefix {
+    struct sim_result result;
+    struct sim_service_result service[SIM_MAX_SERVICES];
+};
+
+static void cut(struct prefix *prefix, const struct sim_result *r, uint32_t focus,
+                uint32_t n)
+{
+    prefix->result = *r;
+    memcpy(prefix->service, r->service, r->n_services * sizeof(*r->service));
+    prefix->service[focus].n_parts = n;
+    prefix->result.service = prefix->service;
+}
+
+/* Compares the first n replications of both, which share their random numbers. */
+static void compare_first(const struct sim_result *a, const struct sim_result *b,
+                          uint32_t service, uint32_t n, struct sim_comparison *found)
+{
+    struct prefix cut_a;
+    struct prefix cut_b;
+
+    cut(&cut_a, a, service, n);
+    cut(&cut_b, b, service, n);
+    sim_compare(&cut_a.result, &cut_b.result, service, found);
+}
+
+void ha_compare(const struct sim_result *a, const struct sim_result *b,
+                uint32_t service, struct sim_comparison *found)
+{
+    const uint32_t n_a = a->service[service].n_parts;
+    const uint32_t n_b = b->service[service].n_parts;
+
+    if (n_a == n_b || n_a == 0 || n_b == 0 ||
+        fabs(a->simulated_years / n_a - b->simulated_years / n_b) > 1e-9) {
+        sim_compare(a, b, service, found);
+    } else {
+        compare_first(a, b, service, n_a < n_b ? n_a : n_b, found);
+    }
+    if (found->is_paired && !(found->difference.low < found->difference.high)) {
+        compare_first(a, b, service, 0, found);
+    }
+}
+
+static void find_differences(struct ha_comparison *c)
+{
+    const bool is_chain = c->baseline == c->n_targets;
+
+    for (uint32_t i = 0; i < c->n; i++) {
+        struct ha_difference *d = &c->difference[c->n_differences];
+
+        if (is_chain ? i == 0 : i == c->baseline || c->baseline >= c->n) {
+            continue;
+        }
+        d->a = is_chain ? i - 1 : c->baseline;
+        d->b = i;
+        ha_compare(c->finding[d->a].result, c->finding[d->b].result,
+                   c->finding[0].focus, &d->found);
+        c->n_differences++;
+    }
+}
+
+int ha_comparison_play(struct ha_comparison *c, struct ha_runner runner,
+                       struct sim_err *err)
+{
+    c->slo = runner.slo;
+    c->years = runner.study.years;
+    c->n = 0;
+    c->n_differences = 0;
+    for (uint32_t i = 0; i < c->n_targets; i++) {
+        c->variant[i] = ha_variant_lend(&c->target[i]);
+    }
+    runner.policy = HA_POLICY_DECIDE;
+
+    const int rc = ha_run_paired(&runner, c->variant, c->n_targets, err);
+
+    for (; c->n < c->n_targets && c->variant[c->n].answer.n_looks > 0; c->n++) {
+        c->finding[c->n] = ha_variant_finding(&c->variant[c->n]);
+    }
+    find_differences(c);
+    return rc;
+}
+
+static bool has_less(const struct ha_comparison *c, uint32_t a, uint32_t b)
+{
+    return ha_focus(&c->finding[a])->unavailability.value <
+           ha_focus(&c->finding[b])->unavailability.value;
+}
+
+static bool is_candidate(const struct ha_comparison *c, uint32_t i, uint32_t best,
+                         bool meets_slo)
+{
+    struct sim_comparison found;
+
+    if (meets_slo) {
+        return ha_slo_judge(&c->slo, ha_focus(&c->finding[i])->slo_met_share) ==
+               HA_SLO_MET;
+    }
+    sim_compare(c->finding[best].result, c->finding[i].result, c->finding[0].focus,
+                &found);
+    return i == best || found.verdict != SIM_VERDICT_WORSE;
+}
+
+struct ha_choice ha_comparison_choose(const struct ha_comparison *c)
+{
+    struct ha_choice out = {.is_cheapest = true};
+    uint32_t best = 0;
+    bool is_found = false;
+
+    for (uint32_t i = 0; i < c->n; i++) {
+        best = has_less(c, i, best) ? i : best;
+        out.is_cheapest = out.is_cheapest && c->finding[i].target->cost.is_known;
+        out.meets_slo =
+            out.meets_slo ||
+            (c->slo.is_asked &&
+             ha_slo_judge(&c->slo, ha_focus(&c->finding[i])->slo_met_share) ==
+                 HA_SLO_MET);
+    }
+    for (uint32_t i = 0; i < c->n; i++) {
+        const struct ha_cost *cost = &c->finding[i].target->cost;
+        const struct ha_cost *least = &c->finding[out.design].target->cost;
+
+        if (is_candidate(c, i, best, out.meets_slo) &&
+            (!is_found || (out.is_cheapest && ha_cost_own(cost) != ha_cost_own(least)
+                               ? ha_cost_own(cost) < ha_cost_own(least)
+                               : has_less(c, i, out.design)))) {
+            out.design = i;
+            is_found = true;
+        }
+    }
+    return out;
+}
+
+void ha_comparison_release(struct ha_comparison *c)
+{
+    for (uint32_t i = 0; i < c->n_targets; i++) {
+        ha_variant_release(&c->variant[i]);
+        ha_target_release(&c->target[i]);
+    }
+    sim_arena_clear(&c->arena);
+    c->n = 0;
+    c->n_targets = 0;
+}

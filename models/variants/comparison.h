@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A comparison: one or more designs, their results, and the differences in downtime.
+ * The caller loads the targets.
+ */
+#ifndef HA_COMPARISON_H
+#define HA_COMPARISON_H
+
+#include "models/variants/runner.h"
+#include "sim/compare.h"
+
+#define HA_MOST_DESIGNS 24
+
+/* Designs a and b (indexes) and how they differ in the judged service. */
+struct ha_difference {
+    uint32_t a, b;
+    struct sim_comparison found; /* b - a */
+};
+
+struct ha_comparison {
+    /* Filled by the caller. */
+    uint32_t n_targets;
+    struct ha_target target[HA_MOST_DESIGNS];
+    uint32_t baseline;      /* index; n_targets: each design against the one before */
+    struct sim_arena arena; /* for the settings of the targets */
+    /* Filled by ha_comparison_play. */
+    struct ha_slo slo;
+    double years; /* that the study asked for; 0: by precision */
+    struct ha_variant variant[HA_MOST_DESIGNS]; /* of each target */
+    uint32_t n; /* designs simulated: fewer than n_targets after a request to stop */
+    struct ha_finding finding[HA_MOST_DESIGNS];
+    uint32_t n_differences;
+    struct ha_difference difference[HA_MOST_DESIGNS];
+};
+
+/* Index of the target with this name; n_targets when there is none. */
+uint32_t ha_comparison_find(const struct ha_comparison *c, const char *name);
+
+/* Refuses targets that have different services, such as a design and a reliability
+ * system. Errors: SIM_ERR_USAGE. */
+int ha_comparison_check(const struct ha_comparison *c, struct sim_err *err);
+
+/* Compares two results. Of paired replications, as many as both have are compared. When
+ * no pair differs, that does not show that there is no difference: the estimates are
+ * then compared as independent ones. */
+void ha_compare(const struct sim_result *a, const struct sim_result *b,
+                uint32_t service, struct sim_comparison *found);
+
+/* Simulates as ha_runner_run, then brings results of plain simulation to equal years,
+ * so that ha_compare can pair all their replications. */
+int ha_run_paired(struct ha_runner *runner, struct ha_variant *variant, uint32_t n,
+                  struct sim_err *err);
+
+/* Simulates the targets and finds their differences. Errors: as ha_runner_run. */
+int ha_comparison_play(struct ha_comparison *c, struct ha_runner runner,
+                       struct sim_err *err);
+
+/* The design to take after ha_comparison_play. */
+struct ha_choice {
+    uint32_t design;
+    bool meets_slo;   /* it meets the SLO, and others may not */
+    bool is_cheapest; /* cheaper ones miss the SLO or have more downtime */
+};
+
+/* Of the designs that meet the SLO, the cheapest. If none does or none was asked for,
+ * the cheapest of those for which no more downtime is shown than for the best one.
+ * Where prices are unknown, the one with the least downtime. */
+struct ha_choice ha_comparison_choose(const struct ha_comparison *c);
+
+/* Releases targets and results. */
+void ha_comparison_release(struct ha_comparison *c);
+
+#endif

@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "models/variants/lint_fixes.h"
+
+#include <string.h>
+
+#include "models/lint/ignore.h"
+#include "models/text/file.h"
+
+#define MOST_ROUNDS 4
+
+static void add_fix(struct ha_variant *variant, struct sim_arena *arena,
+                    const struct ha_lint_finding *f)
+{
+    for (uint32_t i = 0; i < f->n_fixes; i++) {
+        ha_request_add(&variant->request, arena, sim_arena_strdup(arena, f->fix[i]));
+    }
+}
+
+/* ---- all fixes ---- */
+
+struct ha_variant ha_lint_fixed(const struct ha_lint *lint,
+                                const struct ha_design_request *request,
+                                const struct ha_lint_finding *left)
+{
+    struct ha_variant fixed = ha_variant_of(request);
+
+    fixed.name = left != NULL ? left->rule->id : "all fixes";
+    fixed.request.original = lint->design;
+    /* --replicas is applied last, so it would undo a fix. */
+    ha_request_spell_replicas(&fixed.request, lint->arena, lint->design);
+    for (uint32_t i = 0; i < lint->n; i++) {
+        if (&lint->finding[i] != left && lint->finding[i].ignored == NULL) {
+            add_fix(&fixed, lint->arena, &lint->finding[i]);
+        }
+    }
+    if (left != NULL && left->risk != NULL) {
+        ha_request_add(&fixed.request, lint->arena, left->risk);
+    }
+    return fixed;
+}
+
+/* Appends the findings of the fixed design. They have no place in a file of the user:
+ * that of the first finding stands for it. */
+static uint32_t append(struct ha_lint *lint, const struct ha_lint *later)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < later->n && lint->n < HA_MOST_FINDINGS; i++) {
+        if (later->finding[i].ignored == NULL) {
+            lint->finding[lint->n] = later->finding[i];
+            lint->finding[lint->n++].place = lint->finding[0].place;
+            n++;
+        }
+    }
+    return n;
+}
+
+void ha_lint_follow(struct ha_lint *lint, const struct ha_design_request *request,
+                    const char *rules, const char *config)
+{
+    uint32_t n_new = lint->n;
+
+    for (int round = 0; round < MOST_ROUNDS && n_new > 0; round++) {
+        const struct ha_variant fixed = ha_lint_fixed(lint, request, NULL);
+        struct ha_design design;
+        struct ha_lint later;
+        struct sim_err err;
+
+        if (ha_variant_read(&fixed, &design, &err) != 0) {
+            return;
+        }
+        ha_lint_run(&later, &design, lint->arena, rules);
+        n_new = config != NULL && ha_lint_ignore(&later, config, &err) != 0
+                    ? 0
+                    : append(lint, &later);
+        ha_design_release(&design);
+    }
+}
+
+/* ---- free fixes ---- */
+
+static bool may_fix(const struct ha_lint_finding *f, const struct ha_variant *variant)
+{
+    const char *const *set;
+    const uint32_t n_sets = ha_variant_settings(variant, &set);
+
+    for (uint32_t i = 0; i < f->n_fixes; i++) {
+        if (strstr(f->fix[i], "eplicas=") != NULL) {
+            return false;
+        }
+        for (uint32_t k = 0; k < n_sets; k++) {
+            if (strncmp(f->fix[i], set[k], strcspn(f->fix[i], "=") + 1) == 0) {
+                return false;
+            }
+        }
+    }
+    return f->ignored == NULL && f->n_fixes > 0;
+}
+
+/* Adds a fix when the design can run with it and costs no more. */
+static bool try_fix(struct ha_variant *variant, struct sim_arena *arena,
+                    const struct ha_lint_finding *f, struct ha_design *design)
+{
+    struct ha_variant with = *variant;
+    struct ha_design fixed;
+    struct sim_err ignored;
+
+    add_fix(&with, arena, f);
+    if (ha_variant_read(&with, &fixed, &ignored) != 0) {
+        return false;
+    }
+    const struct ha_cost before = ha_cost_of(design);
+    const struct ha_cost after = ha_cost_of(&fixed);
+
+    if (ha_cost_own(&after) > ha_cost_own(&before) + HA_LEAST_USD) {
+        ha_design_release(&fixed);
+        return false;
+    }
+    ha_design_release(design);
+    *design = fixed;
+    *variant = with;
+    return true;
+}
+
+struct ha_free_fixes ha_variant_fix(struct ha_variant *variant, struct sim_arena *arena,
+                                    struct ha_design *design)
+{
+    struct ha_free_fixes fixes = {.n = 0};
+    struct sim_arena texts;
+    struct ha_lint lint;
+    struct sim_err err;
+
+    sim_arena_init(&texts);
+    ha_lint_run(&lint, design, &texts, NULL);
+    if (ha_file_exists(HA_LINT_CONFIG)) {
+        (void)ha_lint_ignore(&lint, HA_LINT_CONFIG, &err); /* checked with the target */
+    }
+    fixes.rule = sim_arena_calloc(arena, lint.n + 1, sizeof(*fixes.rule));
+    for (uint32_t i = 0; i < lint.n; i++) {
+        const struct ha_lint_finding *f = &lint.finding[i];
+
+        if (may_fix(f, variant) && try_fix(variant, arena, f, design)) {
+            fixes.rule[fixes.n++] = f->rule->id;
+        }
+    }
+    sim_arena_clear(&texts);
+    return fixes;
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Designs with the fixes of lint. */
+#ifndef HA_LINT_FIXES_H
+#define HA_LINT_FIXES_H
+
+#include "models/lint/lint.h"
+#include "models/variants/variant.h"
+
+/* The variant with the fixes of all findings that are not ignored. `left` (may be NULL)
+ * is left in, with its risk (ha_lint_risk). The settings live in the arena of lint. */
+struct ha_variant ha_lint_fixed(const struct ha_lint *lint,
+                                const struct ha_design_request *request,
+                                const struct ha_lint_finding *left);
+
+/* Adds the mistakes of the fixed design: three replicas instead of one need a rule that
+ * spreads them. `rules` is as for ha_lint_run, and `config` as for ha_lint_ignore or
+ * NULL. */
+void ha_lint_follow(struct ha_lint *lint, const struct ha_design_request *request,
+                    const char *rules, const char *config);
+
+/* A fix may need more than the quota allows: some pods would never be created. Raises
+ * the quota in each fix that takes more of it. Where the quota is large enough, the
+ * finding says what its fix takes from the tenants. */
+void ha_lint_fit_quota(struct ha_lint *lint, const struct ha_design_request *request);
+
+/* The free fixes of a variant. */
+struct ha_free_fixes {
+    uint32_t n;
+    const char **rule; /* their ids */
+};
+
+/* Adds the fixes of lint that cost nothing to the settings of a variant. `design` is
+ * its design, and is replaced by the fixed one. A fix is left out when it changes one
+ * of the variant's own settings or a number of replicas. */
+struct ha_free_fixes ha_variant_fix(struct ha_variant *variant, struct sim_arena *arena,
+                                    struct ha_design *design);
+
+#endif

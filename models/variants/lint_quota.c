@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The quota of a design with the fixes of lint. The corrected design is loaded without
+ * its hard limits, which may refuse it. What it needs is then compared with them, and
+ * with the needs of the design without one of the fixes.
+ */
+#include <string.h>
+
+#include "models/variants/lint_fixes.h"
+#include "models/readers/chart/raised_quota.h"
+
+#define TAKES "; the fix takes from the tenants"
+
+/* What the design takes of the present quota with all fixes but those of `left`.
+ * Returns 0 when it cannot run for another reason. */
+static uint32_t needs(const struct ha_lint *lint,
+                      const struct ha_design_request *request,
+                      const struct ha_lint_finding *left, struct ha_quota_use *use)
+{
+    const struct ha_yaml *quota = lint->design->vcluster.quota;
+    struct ha_variant fixed = ha_lint_fixed(lint, request, left);
+    const uint32_t n_limits = ha_quota_uses(lint->design, quota, use);
+    struct ha_design design;
+    struct sim_err err;
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < n_limits; i++) {
+        ha_request_add(&fixed.request, lint->arena,
+                       ha_quota_setting(lint->arena, use[i].key, "null"));
+    }
+    if (ha_variant_read(&fixed, &design, &err) == 0) {
+        n = ha_quota_uses(&design, quota, use);
+        ha_design_release(&design);
+    }
+    return n;
+}
+
+/* The fix of `f` takes `more` of a hard limit. Where that is too small, it grows by
+ * what all fixes take, so that the tenants keep their share. */
+static void take(const struct ha_lint *lint, struct ha_lint_finding *f,
+                 const struct ha_quota_use *use, int64_t more, int64_t more_in_all)
+{
+    const char *key = use->key;
+
+    if (use->need <= use->hard) {
+        f->why = sim_arena_printf(lint->arena, "%s%s %s of the quota's %s: %s", f->why,
+                                  strstr(f->why, TAKES) == NULL ? TAKES : " and",
+                                  ha_quota_amount(key, more).s, key,
+                                  ha_quota_amount(key, use->hard).s);
+    } else if (f->n_fixes < HA_MOST_FIXES) {
+        f->fix[f->n_fixes++] = ha_quota_setting(
+            lint->arena, key, ha_quota_amount(key, use->hard + more_in_all).s);
+    }
+}
+
+void ha_lint_fit_quota(struct ha_lint *lint, const struct ha_design_request *request)
+{
+    const struct ha_vcluster *vc = &lint->design->vcluster;
+    struct ha_quota_use now[HA_QUOTA_USES];
+    struct ha_quota_use with[HA_QUOTA_USES];
+    uint32_t n;
+
+    if (!vc->has_quota || vc->quota == NULL || lint->n == 0) {
+        return;
+    }
+    n = ha_quota_uses(lint->design, vc->quota, now);
+    if (needs(lint, request, NULL, with) != n) {
+        return;
+    }
+    for (uint32_t i = 0; i < lint->n; i++) {
+        struct ha_lint_finding *f = &lint->finding[i];
+        struct ha_quota_use without[HA_QUOTA_USES];
+
+        if (f->ignored != NULL || needs(lint, request, f, without) != n) {
+            continue;
+        }
+        for (uint32_t k = 0; k < n; k++) {
+            if (with[k].need > without[k].need) {
+                take(lint, f, &with[k], with[k].need - without[k].need,
+                     with[k].need - now[k].need);
+            }
+        }
+    }
+}

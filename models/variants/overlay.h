@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The change that a variant needs, as a file for another -f. */
+#ifndef HA_OVERLAY_H
+#define HA_OVERLAY_H
+
+#include "models/variants/variant.h"
+
+struct ha_overlay {
+    const char *file; /* the vCluster values that change, as YAML; "" when none does */
+    const char *yaml; /* the file for printing: values that are not read are hidden */
+    uint32_t n_rest;
+    const char **rest; /* settings that are no values (host, nodes), as for --set */
+};
+
+/* Makes the overlay of a variant after ha_variant_spell, to follow the files of its
+ * request. It lives in the arena. Errors: as ha_design_load. */
+int ha_variant_overlay(const struct ha_variant *variant, struct sim_arena *arena,
+                       struct ha_overlay *overlay, struct sim_err *err);
+
+#endif

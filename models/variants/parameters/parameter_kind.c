@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "models/variants/parameters/parameter_kind.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define MOST_COUNT 5000
+
+void ha_request_add(struct ha_design_request *request, struct sim_arena *arena,
+                    const char *setting)
+{
+    const char **set = sim_arena_calloc(arena, request->n_sets + 1, sizeof(*set));
+
+    for (uint32_t i = 0; i < request->n_sets; i++) {
+        set[i] = request->set[i];
+    }
+    set[request->n_sets++] = setting;
+    request->set = set;
+    request->is_variant = true;
+}
+
+int ha_check_count(const struct ha_design *base, const char *name, const char *value,
+                   struct sim_err *err)
+{
+    const long number = strtol(value, NULL, 10);
+
+    (void)base;
+    if (value[strspn(value, "0123456789")] == '\0' && number >= 1 &&
+        number <= MOST_COUNT) {
+        return 0;
+    }
+    return sim_err_set(err, SIM_ERR_USAGE,
+                       "%s=%.80s: expected a whole number from 1 to %d", name, value,
+                       MOST_COUNT);
+}

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The parameter `lease`. The three times must keep their order, or the control plane
+ * does not start. So all change in proportion. */
+#include <math.h>
+#include <stdlib.h>
+
+#include "models/variants/parameters/parameter_kind.h"
+
+#define HA HA_PATH_CP ".highAvailability"
+
+static const char *now(struct sim_arena *arena, const struct ha_design *base)
+{
+    return sim_arena_printf(arena, "%.0f", base->vcluster.lease.duration_s);
+}
+
+static bool set(struct ha_change *c, const char *value)
+{
+    const struct ha_lease_times *lease = &c->base->vcluster.lease;
+    const double duration_s = strtod(value, NULL);
+    const double factor = duration_s / lease->duration_s;
+
+    HA_CHANGE_SET(c, HA ".leaseDuration=%.0f", duration_s);
+    HA_CHANGE_SET(c, HA ".renewDeadline=%.0f",
+                  fmax(floor(factor * lease->renew_deadline_s), 1));
+    HA_CHANGE_SET(c, HA ".retryPeriod=%.0f",
+                  fmax(floor(factor * lease->retry_period_s), 1));
+    return true;
+}
+
+const struct ha_parameter_kind ha_vary_lease = {
+    .set = set, .check = ha_check_count, .now = now};

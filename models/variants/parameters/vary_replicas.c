@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The parameters `allReplicas`, `apiReplicas` and `members`. A search tries at most
+ * five: more members make writes slower and hardly prevent outages (etcd FAQ, "What is
+ * maximum cluster size?").
+ */
+#include <stdlib.h>
+
+#include "models/variants/parameters/parameter_kind.h"
+
+#define REPLICAS ".highAvailability.replicas"
+
+/* ---- control plane ---- */
+
+static const char *now_api(struct sim_arena *arena, const struct ha_design *base)
+{
+    return sim_arena_printf(arena, "%u", base->vcluster.cp->replicas);
+}
+
+static const char *usual_api(struct sim_arena *arena, const struct ha_design *base)
+{
+    (void)arena;
+    return base->vcluster.is_standalone ? "1,3,5" : "1,2,3,5";
+}
+
+static bool set_api(struct ha_change *c, const char *value)
+{
+    HA_CHANGE_SET(c, "%s=%s",
+                  c->base->vcluster.is_standalone ? "nodes" : HA_PATH_CP REPLICAS,
+                  value);
+    return true;
+}
+
+const struct ha_parameter_kind ha_vary_apiReplicas = {set_api, ha_check_count, now_api,
+                                                      usual_api};
+
+/* ---- etcd ---- */
+
+static const char *now_members(struct sim_arena *arena, const struct ha_design *base)
+{
+    (void)arena;
+    return base->vcluster.is_standalone
+               ? NULL
+               : ha_yaml_text(ha_yaml_at(base->values, HA_PATH_ETCD REPLICAS), "1");
+}
+
+static const char *usual_members(struct sim_arena *arena, const struct ha_design *base)
+{
+    (void)arena;
+    (void)base;
+    return "3,5";
+}
+
+static bool set_members(struct ha_change *c, const char *value)
+{
+    if (!c->store->has_pods) {
+        return false;
+    }
+    HA_CHANGE_SET(c, "%s=%s",
+                  c->base->vcluster.is_standalone ? "etcd.members"
+                                                  : HA_PATH_ETCD REPLICAS,
+                  value);
+    return true;
+}
+
+const struct ha_parameter_kind ha_vary_members = {set_members, ha_check_count,
+                                                  now_members, usual_members};
+
+/* ---- both ---- */
+
+/* The reader applies it last, when it knows the store. */
+static bool set_all(struct ha_change *c, const char *value)
+{
+    c->request.replicas = (int32_t)strtol(value, NULL, 10);
+    return true;
+}
+
+const struct ha_parameter_kind ha_vary_allReplicas = {.set = set_all,
+                                                      .check = ha_check_count};
+
+void ha_request_spell_replicas(struct ha_design_request *request,
+                               struct sim_arena *arena, const struct ha_design *design)
+{
+    struct ha_change c = {arena, design, design->vcluster.store, *request};
+
+    if (request->replicas > 0) {
+        const char *value = sim_arena_printf(arena, "%d", (int)request->replicas);
+
+        set_api(&c, value);
+        if (!design->vcluster.is_standalone) {
+            set_members(&c, value);
+        }
+        *request = c.request;
+        request->replicas = 0;
+    }
+}

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * One design of a plan: making it, and simulating it as far as a question needs.
+ *
+ * Close to the SLO a verdict needs several looks, each more precise than the one
+ * before. All verdicts of a plan hold together with the confidence of the study. A
+ * design that MOST_WORK does not decide is undecided: it is neither listed nor said to
+ * miss the SLO.
+ */
+#include "models/design/fingerprint.h"
+#include "models/variants/plan/plan_internal.h"
+
+#define MOST_LOOKS 5
+#define MOST_WORK  12e6 /* events of plain simulation in one look: 8 CPU seconds */
+
+bool ha_store_needs_license(const struct ha_store *store)
+{
+    return store == &ha_stores[HA_STORE_ETCD_EMBEDDED] ||
+           store == &ha_stores[HA_STORE_DATABASE_EXTERNAL];
+}
+
+int ha_plan_make(struct ha_plan *plan, const struct ha_variant *variant,
+                 bool with_fixes, struct ha_plan_design *out, struct sim_err *err)
+{
+    struct ha_design design;
+    const int rc = ha_variant_read(variant, &design, err);
+
+    if (rc != 0) {
+        return rc;
+    }
+    *out = (struct ha_plan_design){.variant = *variant};
+    if (with_fixes) {
+        out->fixes = ha_variant_fix(&out->variant, &plan->arena, &design);
+    }
+    if (variant->name[0] == '\0' && out->fixes.n > 0) {
+        out->variant.name = "free fixes";
+    }
+    ha_variant_spell(&out->variant, &plan->arena, &design);
+    out->cost = ha_cost_of(&design);
+    out->fingerprint = ha_fingerprint_design(&design);
+    out->is_commercial = ha_store_needs_license(design.vcluster.store);
+    ha_design_release(&design);
+    return 0;
+}
+
+static struct ha_policy policy_for(const struct ha_plan *plan, enum ha_plan_goal goal)
+{
+    return (struct ha_policy){.begins_rough = goal != HA_PLAN_PRECISION,
+                              .reaches_precision = goal == HA_PLAN_PRECISION,
+                              .most_looks = goal == HA_PLAN_VERDICT ? MOST_LOOKS : 0,
+                              .most_work = MOST_WORK,
+                              .n_joint = MOST_LOOKS * plan->n};
+}
+
+int ha_plan_look(struct ha_plan *plan, struct ha_plan_design *design,
+                 enum ha_plan_goal goal, struct sim_err *err)
+{
+    static const enum ha_plan_state state[] = {[HA_SLO_MET] = HA_PLAN_MEETS,
+                                               [HA_SLO_MISSED] = HA_PLAN_MISSES,
+                                               [HA_SLO_OPEN] = HA_PLAN_OPEN};
+    struct ha_runner *runner = &plan->runner;
+    struct ha_variant *v = &design->variant;
+    int rc = 0;
+
+    runner->policy = policy_for(plan, goal);
+    if (!ha_runner_is_over(runner)) {
+        rc = ha_runner_simulate(runner, v, 1, err);
+    }
+    if (rc == -(int)SIM_ERR_INTERRUPTED || v->answer.is_stopped) {
+        plan->is_partial = true;
+        rc = 0;
+    }
+    if (v->answer.is_stopped &&
+        !v->answer.result.service[v->focus].slo_met_share.is_known) {
+        ha_answer_release(&v->answer); /* stopped before it could say anything */
+    }
+    if (v->refusal != NULL) {
+        design->state = HA_PLAN_REFUSED;
+    } else if (v->answer.n_looks > 0 &&
+               (design->state != HA_PLAN_NO_BETTER || goal == HA_PLAN_VERDICT)) {
+        design->state =
+            state[ha_answer_judge(&v->answer, v->focus, &runner->slo, &runner->policy)];
+    }
+    return rc;
+}
+
+bool ha_plan_is_simulated(const struct ha_plan *plan, uint32_t design)
+{
+    return plan->design[design].variant.answer.n_looks > 0;
+}
+
+struct ha_finding ha_plan_finding(const struct ha_plan *plan, uint32_t design)
+{
+    return ha_variant_finding(&plan->design[design].variant);
+}

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Shared by the files of this folder. */
+#ifndef HA_PLAN_INTERNAL_H
+#define HA_PLAN_INTERNAL_H
+
+#include "models/variants/plan/plan.h"
+
+/* The values of the chart mark some stores as features of the commercial build. */
+bool ha_store_needs_license(const struct ha_store *store);
+
+/* Fills a design from a variant, for its cost; with_fixes: completed with the free
+ * fixes of lint. Errors: those of ha_design_load. */
+int ha_plan_make(struct ha_plan *plan, const struct ha_variant *variant,
+                 bool with_fixes, struct ha_plan_design *out, struct sim_err *err);
+
+enum ha_plan_goal {
+    HA_PLAN_GLANCE,   /* a rough answer */
+    HA_PLAN_VERDICT,  /* the SLO is decided, or that would take too long */
+    HA_PLAN_PRECISION /* an answer as precise as those that are printed */
+};
+
+/* Simulates a design as far as the goal needs, and sets its state. HA_PLAN_NO_BETTER
+ * stays, unless the verdict is asked for. Errors: as ha_runner_simulate. */
+int ha_plan_look(struct ha_plan *plan, struct ha_plan_design *design,
+                 enum ha_plan_goal goal, struct sim_err *err);
+
+/* Finds out which limits keep the best design from the SLO. */
+int ha_plan_find_limits(struct ha_plan *plan, struct sim_err *err);
+
+#endif

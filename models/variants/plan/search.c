@@ -1,0 +1,259 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Simulates designs in the order of their cost until the list is full.
+ *
+ * Three questions decide about a design, each as soon as an answer allows it:
+ *   1. Does it miss the SLO? Often a rough answer is enough.
+ *   2. Has it less downtime than the cheaper designs of the list? If not, nobody would
+ *      pay more for it, and its SLO need not be decided.
+ *   3. Does it meet the SLO? This is a question about one probability, the share of
+ *      years within the SLO (models/analysis/slo.h).
+ *
+ * Indifference zone. Designs whose downtimes differ by less than `told_apart` count as
+ * equal, and the cheaper one is taken.
+ */
+#include <math.h>
+
+#include "models/variants/plan/plan_internal.h"
+
+/* Makes an answer as precise as those that are printed. */
+static int sharpen(struct ha_plan *plan, uint32_t i, struct sim_err *err)
+{
+    return ha_plan_is_simulated(plan, i)
+               ? ha_plan_look(plan, &plan->design[i], HA_PLAN_PRECISION, err)
+               : 0;
+}
+
+static bool is_affordable(const struct ha_plan *plan, uint32_t i)
+{
+    return plan->budget_usd_month <= 0 ||
+           plan->design[i].usd_month <= plan->budget_usd_month + HA_LEAST_USD;
+}
+
+/* Are all further designs dearer than those that are wanted? */
+static bool is_enough(const struct ha_plan *plan, uint32_t i)
+{
+    if (plan->n_found == 0) {
+        return plan->above_budget < plan->n;
+    }
+    return !is_affordable(plan, i) ||
+           (plan->n_found == plan->top &&
+            plan->design[i].usd_month >=
+                plan->design[plan->found[plan->n_found - 1]].usd_month + HA_LEAST_USD);
+}
+
+static enum sim_verdict compare(const struct ha_plan *plan, uint32_t a, uint32_t b)
+{
+    struct sim_comparison found;
+
+    sim_compare(ha_plan_finding(plan, a).result, ha_plan_finding(plan, b).result,
+                plan->design[a].variant.focus, &found);
+    return found.verdict;
+}
+
+/* Has design i less downtime than the last one of the list? Sets *is_better. */
+static int compare_with_list(struct ha_plan *plan, uint32_t i, bool *is_better,
+                             struct sim_err *err)
+{
+    const uint32_t last = plan->found[plan->n_found - 1];
+    int rc = 0;
+
+    if (compare(plan, last, i) == SIM_VERDICT_NONE_SHOWN) {
+        rc = sharpen(plan, last, err);
+        rc = rc == 0 ? sharpen(plan, i, err) : rc;
+    }
+    *is_better = rc == 0 && compare(plan, last, i) == SIM_VERDICT_BETTER;
+    return rc;
+}
+
+/* Appends a design that meets the SLO. It replaces the last one if that is as dear. */
+static void append(struct ha_plan *plan, uint32_t i)
+{
+    if (!is_affordable(plan, i)) {
+        plan->above_budget = i;
+        return;
+    }
+    if (plan->n_found > 0) {
+        const uint32_t last = plan->found[plan->n_found - 1];
+
+        if (plan->design[i].usd_month < plan->design[last].usd_month + HA_LEAST_USD) {
+            plan->design[last].state = HA_PLAN_NO_BETTER;
+            plan->n_found--;
+        }
+    }
+    plan->found[plan->n_found++] = i;
+}
+
+static int try_design(struct ha_plan *plan, uint32_t i, struct sim_err *err)
+{
+    struct ha_plan_design *d = &plan->design[i];
+    bool is_better = true;
+    int rc = ha_plan_look(plan, d, HA_PLAN_GLANCE, err);
+
+    if (rc != 0 || !ha_plan_is_simulated(plan, i) || d->state == HA_PLAN_MISSES) {
+        return rc;
+    }
+    rc = plan->n_found > 0 ? compare_with_list(plan, i, &is_better, err) : 0;
+    if (rc == 0 && !is_better && !ha_runner_is_over(&plan->runner)) {
+        d->state = HA_PLAN_NO_BETTER;
+        return 0;
+    }
+    rc = rc == 0 ? ha_plan_look(plan, d, HA_PLAN_VERDICT, err) : rc;
+    if (rc == 0 && d->state == HA_PLAN_MEETS) {
+        append(plan, i);
+    }
+    return rc;
+}
+
+static double share_of(const struct ha_plan *plan, uint32_t i)
+{
+    const struct ha_finding finding = ha_plan_finding(plan, i);
+
+    return ha_plan_is_simulated(plan, i) && is_affordable(plan, i)
+               ? ha_focus(&finding)->slo_met_share.value
+               : -1;
+}
+
+/* The cheapest design within the budget that is not shown to be worse than the one with
+ * the most years within the SLO. */
+static uint32_t find_best(const struct ha_plan *plan)
+{
+    uint32_t best = plan->base;
+
+    for (uint32_t i = 0; i < plan->n; i++) {
+        best = share_of(plan, i) > share_of(plan, best) ? i : best;
+    }
+    for (uint32_t i = 0; i < best; i++) {
+        if (share_of(plan, i) >= 0 && compare(plan, best, i) != SIM_VERDICT_WORSE) {
+            return i;
+        }
+    }
+    return best;
+}
+
+/* May a design that was not found meet the SLO? */
+static bool has_open(const struct ha_plan *plan)
+{
+    const bool is_dear = plan->above_budget < plan->n;
+    bool is_open = plan->is_partial;
+
+    for (uint32_t i = 0; i < plan->n; i++) {
+        is_open = is_open || (plan->design[i].state == HA_PLAN_OPEN &&
+                              (!is_dear || is_affordable(plan, i)));
+    }
+    return is_open;
+}
+
+/* Finds the cheapest design that meets the SLO without the commercial vCluster. It may
+ * be dearer than the best one without being better: then its SLO is not judged yet. */
+static int find_open_source(struct ha_plan *plan, struct sim_err *err)
+{
+    int rc = 0;
+
+    for (uint32_t i = 0; i < plan->n && rc == 0 && !ha_runner_is_over(&plan->runner);
+         i++) {
+        struct ha_plan_design *d = &plan->design[i];
+        const enum ha_plan_state state = d->state;
+
+        if (d->is_commercial || !is_affordable(plan, i) || state == HA_PLAN_MISSES) {
+            continue;
+        }
+        rc = ha_plan_look(plan, d, HA_PLAN_VERDICT, err);
+        if (rc == 0 && d->state == HA_PLAN_MEETS) {
+            d->state = state == HA_PLAN_MEETS ? state : HA_PLAN_NO_BETTER;
+            plan->open_source = i;
+            return 0;
+        }
+    }
+    return rc;
+}
+
+/* The precise answers that are printed, and the difference that they can show. */
+static int finish(struct ha_plan *plan, struct sim_err *err)
+{
+    int rc = sharpen(plan, plan->base, err);
+
+    plan->best = plan->n_found > 0 ? plan->found[0] : find_best(plan);
+    plan->is_open = plan->n_found == 0 && has_open(plan);
+    plan->told_apart = 0;
+    for (uint32_t i = 0; i < plan->n_found && rc == 0; i++) {
+        const struct ha_variant *v = &plan->design[plan->found[i]].variant;
+
+        rc = sharpen(plan, plan->found[i], err);
+        plan->told_apart =
+            fmax(plan->told_apart, M_SQRT2 * ha_answer_precision(&v->answer, v->focus));
+    }
+    if (rc == 0 && plan->n_found > 0 && plan->design[plan->best].is_commercial) {
+        rc = find_open_source(plan, err);
+    }
+    if (rc == 0 && plan->n_found == 0 && plan->above_budget == plan->n &&
+        !plan->is_open) {
+        rc = ha_plan_find_limits(plan, err);
+    }
+    return rc;
+}
+
+/* What importance sampling learns about the design as it is starts all others. */
+int ha_plan_search(struct ha_plan *plan, struct sim_err *err)
+{
+    int rc;
+
+    plan->n_found = 0;
+    plan->above_budget = plan->n;
+    plan->open_source = plan->n;
+    rc = ha_plan_look(plan, &plan->design[plan->base], HA_PLAN_GLANCE, err);
+    for (uint32_t i = 0; i < plan->n && rc == 0 && !is_enough(plan, i); i++) {
+        if (ha_runner_is_over(&plan->runner)) {
+            plan->is_partial = true;
+            break;
+        }
+        rc = try_design(plan, i, err);
+    }
+    for (uint32_t i = 0; i < plan->n; i++) {
+        if (plan->design[i].state != HA_PLAN_REFUSED) {
+            return rc == 0 ? finish(plan, err) : rc;
+        }
+    }
+    *err = *plan->design[plan->base].variant.refusal;
+    return -err->code;
+}
+
+void ha_plan_release(struct ha_plan *plan)
+{
+    for (uint32_t i = 0; i < plan->n; i++) {
+        ha_variant_release(&plan->design[i].variant);
+    }
+    plan->n = 0;
+    sim_arena_clear(&plan->arena);
+}
+
+/* ---- for charts ---- */
+
+static void add_finding(const struct ha_plan *plan, struct ha_comparison *c, uint32_t i)
+{
+    const struct ha_finding f = ha_plan_finding(plan, i);
+
+    for (uint32_t k = 0; k < c->n; k++) {
+        if (c->finding[k].target == f.target) {
+            return;
+        }
+    }
+    if (ha_plan_is_simulated(plan, i) && c->n < HA_MOST_DESIGNS) {
+        c->finding[c->n++] = f;
+    }
+}
+
+void ha_plan_compare(const struct ha_plan *plan, struct ha_comparison *c)
+{
+    c->slo = plan->runner.slo;
+    c->n = 0;
+    c->n_targets = 0;
+    c->n_differences = 0;
+    for (uint32_t i = 0; i < plan->n_found; i++) {
+        add_finding(plan, c, plan->found[i]);
+    }
+    add_finding(plan, c, plan->base);
+    for (uint32_t i = 0; i < plan->n; i++) {
+        add_finding(plan, c, i);
+    }
+}

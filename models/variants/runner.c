@@ -1,0 +1,373 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Side by side, threads take the next variant from a counter and write its answer to
+ * its place, so the order in which they end does not matter. Loading is not made for
+ * threads, because files are read once and kept (models/text/source_line.c). So one
+ * lock protects it. It takes a small part of the time of a simulation.
+ *
+ * Importance sampling then begins each variant with what it learned about the teacher.
+ * So no answer depends on which other variants were simulated, or where.
+ */
+#include "models/variants/runner.h"
+
+#include <math.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "models/design/fingerprint.h"
+#include "models/text/suggest.h"
+#include "sim/clock.h"
+#include "sim/memory.h"
+
+#define LEAST_TIME_S 0.1 /* for each variant, also when the time limit is used up */
+#define MOST_THREADS 256
+
+/* ---- one variant ---- */
+
+struct ha_runner ha_runner_default(void)
+{
+    return (struct ha_runner){.study = sim_study_default(), .slo = ha_slo_default()};
+}
+
+static int find_service(const char *name, const struct sim_model *model,
+                        uint32_t *service, struct sim_err *err)
+{
+    struct ha_suggest near;
+
+    ha_suggest_init(&near, name);
+    for (uint32_t i = 0; i < model->n_services; i++) {
+        if (strcmp(model->service[i], name) == 0) {
+            *service = i;
+            return 0;
+        }
+        ha_suggest_offer(&near, model->service[i]);
+    }
+    sim_err_set(err, SIM_ERR_USAGE, "--service: %s has no service \"%s\"", model->name,
+                name);
+    sim_err_hint(err, "did you mean \"%s\"?",
+                 near.best != NULL ? near.best : model->service[0]);
+    return -(int)SIM_ERR_USAGE;
+}
+
+int ha_runner_study(const struct ha_runner *r, const struct sim_model *model,
+                    struct sim_study *study, struct sim_err *err)
+{
+    *study = r->study;
+    study->window_s = ha_slo_window(&r->slo, model->year_s);
+    study->budget_s = ha_slo_budget(&r->slo, model->year_s);
+    study->experience = r->experience;
+    return r->service != NULL ? find_service(r->service, model, &study->focus, err) : 0;
+}
+
+/* Makes the study of a variant that is loaded, and sets its focus. */
+static int make_study(const struct ha_runner *r, struct ha_variant *v,
+                      struct sim_study *study, struct sim_err *err)
+{
+    struct ha_runner own = *r;
+
+    own.service = v->service != NULL ? v->service : r->service;
+    if (v->years > 0) {
+        own.study.method = SIM_METHOD_CRUDE;
+        own.study.years = v->years;
+    }
+    const int rc = ha_runner_study(&own, v->target->model, study, err);
+
+    v->focus = study->focus;
+    return rc;
+}
+
+static double time_left_s(const struct ha_runner *r)
+{
+    return r->study.max_time_s - (r->began_s > 0 ? sim_clock_s() - r->began_s : 0);
+}
+
+bool ha_runner_is_over(const struct ha_runner *r)
+{
+    return sim_study_is_interrupted(&r->study) ||
+           (r->study.max_time_s > 0 && time_left_s(r) <= 0);
+}
+
+/* ---- in turn ---- */
+
+struct turn {
+    const struct ha_runner *runner;
+    const struct ha_target *target;
+};
+
+static void report_turn(const struct sim_progress *latest, void *context)
+{
+    const struct turn *t = context;
+
+    t->runner->progress(t->runner->context, t->target->name, t->target->model->year_s,
+                        latest);
+}
+
+int ha_runner_simulate(struct ha_runner *r, struct ha_variant *v, uint32_t n_left,
+                       struct sim_err *err)
+{
+    struct sim_study study;
+
+    r->began_s = r->began_s > 0 ? r->began_s : sim_clock_s();
+    if (!ha_variant_load(v)) {
+        return 0;
+    }
+    r->experience = r->experience != NULL ? r->experience : &v->target->experience;
+
+    struct turn turn = {r, v->target};
+    const int rc = make_study(r, v, &study, err);
+
+    if (study.max_time_s > 0) {
+        study.max_time_s = fmax(time_left_s(r) / n_left, LEAST_TIME_S);
+    }
+    study.progress = r->progress != NULL ? report_turn : NULL;
+    study.progress_context = &turn;
+    return rc != 0 ? rc
+                   : ha_answer_improve(&v->answer, v->target->model, &study, &r->slo,
+                                       &r->policy, err);
+}
+
+int ha_runner_run(struct ha_runner *r, struct ha_variant *variant, uint32_t n,
+                  struct sim_err *err)
+{
+    int rc = 0;
+
+    for (uint32_t i = 0;
+         rc == 0 && i < n && (i == 0 || !sim_study_is_interrupted(&r->study)); i++) {
+        rc = ha_runner_simulate(r, &variant[i], n - i, err);
+    }
+    return rc;
+}
+
+/* ---- side by side ---- */
+
+struct crew {
+    struct ha_runner *runner;
+    struct ha_cells *cells;
+    pthread_mutex_t loading;
+    pthread_mutex_t lock; /* for the store, and all below */
+    uint32_t next;        /* variant to take */
+    uint32_t n_finished, n_recalled;
+    uint32_t refused; /* the first refused variant; n: none */
+    int rc;           /* of the error that ends the run */
+    struct sim_err *err;
+};
+
+/* One variant, while a thread works on it. */
+struct work {
+    struct crew *crew;
+    struct ha_variant variant;
+    struct ha_cell *cell;
+    struct sim_err err;
+};
+
+/* When learning fails, each variant learns for itself. */
+static int learn(void *context)
+{
+    const struct crew *crew = context;
+    struct ha_target *teacher = crew->cells->teacher;
+    struct sim_study study;
+    struct sim_result result;
+    struct sim_err ignored;
+
+    if (teacher == NULL ||
+        ha_runner_study(crew->runner, teacher->model, &study, &ignored) != 0 ||
+        (study.method != SIM_METHOD_AUTO && study.method != SIM_METHOD_BIASED)) {
+        return 0;
+    }
+    study.max_time_s = 0;
+    study.learns_only = true;
+    study.experience = &teacher->experience;
+    if (sim_study_run(teacher->model, &study, &result, &ignored) == 0) {
+        sim_result_release(&result);
+    }
+    /* A variant must not fill an empty experience: others read it at the same time. */
+    crew->runner->experience =
+        teacher->experience.memory != NULL ? &teacher->experience : NULL;
+    return 0;
+}
+
+/* A hash of everything that decides the answer, except the program. */
+static uint64_t key_of(const struct work *w, const struct sim_study *study)
+{
+    const struct ha_runner *r = w->crew->runner;
+    const struct ha_target *teacher = w->crew->cells->teacher;
+    const uint64_t designs[] = {
+        w->variant.target->fingerprint,
+        teacher != NULL && r->experience != NULL ? teacher->fingerprint : 0};
+    const double number[] = {study->method,
+                             (double)study->seed,
+                             study->years,
+                             study->precision,
+                             study->confidence,
+                             (double)study->max_events,
+                             study->window_s,
+                             study->budget_s,
+                             study->focus,
+                             study->all_causes,
+                             study->first_year,
+                             study->order,
+                             study->max_states,
+                             study->warmup_years,
+                             study->is_rough,
+                             r->slo.sure,
+                             r->policy.most_looks,
+                             r->policy.most_work,
+                             r->policy.begins_rough,
+                             r->policy.n_joint,
+                             r->policy.reaches_precision};
+
+    return ha_fingerprint_numbers(ha_fingerprint_bytes(designs, sizeof(designs)),
+                                  sizeof(number) / sizeof(number[0]), number);
+}
+
+/* The cell stays open when the study was stopped. */
+static int find_answer(struct work *w, struct sim_study *study)
+{
+    const struct ha_runner *r = w->crew->runner;
+    const struct ha_cells *cells = w->crew->cells;
+    const uint64_t key = key_of(w, study);
+    struct ha_answer *answer = &w->variant.answer;
+    int rc = 0;
+
+    pthread_mutex_lock(&w->crew->lock);
+    w->cell->is_recalled =
+        cells->store != NULL && ha_cell_store_find(cells->store, key, w->cell);
+    pthread_mutex_unlock(&w->crew->lock);
+    if (!w->cell->is_recalled) {
+        study->jobs = study->jobs / cells->n > 1 ? study->jobs / cells->n : 1;
+        study->max_time_s = 0; /* else answers would depend on the machine */
+        rc = ha_answer_improve(answer, w->variant.target->model, study, &r->slo,
+                               &r->policy, &w->err);
+    }
+    if (rc == 0 && answer->n_looks > 0 && !answer->is_stopped) {
+        ha_cell_read_answer(w->cell, answer, study);
+    }
+    w->cell->key = key;
+    ha_cell_read_target(w->cell, w->variant.target);
+    return rc == -(int)SIM_ERR_INTERRUPTED ? 0 : rc;
+}
+
+static int load(void *context)
+{
+    struct work *w = context;
+
+    if (ha_variant_load(&w->variant)) {
+        return 0;
+    }
+    w->err = *w->variant.refusal;
+    return -w->err.code;
+}
+
+static int load_and_answer(void *context)
+{
+    struct work *w = context;
+    struct sim_study study;
+    int rc;
+
+    /* The guard is inside the lock: it is released also when memory runs out. */
+    pthread_mutex_lock(&w->crew->loading);
+    rc = sim_guard(load, w, &w->err);
+    pthread_mutex_unlock(&w->crew->loading);
+    rc = rc == 0 ? make_study(w->crew->runner, &w->variant, &study, &w->err) : rc;
+    rc = rc == 0 ? find_answer(w, &study) : rc;
+    ha_variant_release(&w->variant);
+    return rc;
+}
+
+static void report_crew(const struct crew *crew)
+{
+    const struct ha_runner *r = crew->runner;
+    const uint32_t n = crew->cells->n;
+    const uint32_t n_simulated = crew->n_finished - crew->n_recalled;
+    const double passed_s = sim_clock_s() - r->began_s;
+    const struct sim_progress latest = {
+        .fraction_done = (double)crew->n_finished / n,
+        .simulated_years = crew->n_finished,
+        .relative_half_width = HUGE_VAL,
+        .eta_s =
+            n_simulated > 0 ? passed_s / n_simulated * (n - crew->n_finished) : -1};
+
+    r->progress(r->context, crew->cells->name, 0, &latest);
+}
+
+/* Keeps the answer of variant i. Only lack of memory and the store end the run. */
+static void keep(struct work *w, uint32_t i, int rc)
+{
+    struct crew *crew = w->crew;
+    struct ha_cells *cells = crew->cells;
+    struct ha_cell *cell = w->cell;
+
+    if (rc != 0) {
+        cell->state = HA_CELL_REFUSED;
+        snprintf(cell->why, sizeof(cell->why), "%.*s", (int)sizeof(cell->why) - 1,
+                 w->err.message);
+        if (i < crew->refused) {
+            crew->refused = i;
+            cells->refusal = w->err;
+        }
+        rc = rc == -(int)SIM_ERR_MEMORY ? rc : 0;
+    } else if (cells->store != NULL && cell->state != HA_CELL_OPEN &&
+               !cell->is_recalled) {
+        rc = ha_cell_store_keep(cells->store, cell->key, cell, &w->err);
+    }
+    if (rc != 0 && crew->rc == 0) {
+        crew->rc = rc;
+        *crew->err = w->err;
+    }
+    crew->n_finished += cell->state != HA_CELL_OPEN;
+    crew->n_recalled += cell->is_recalled;
+    if (crew->runner->progress != NULL) {
+        report_crew(crew);
+    }
+}
+
+static void *work_on(void *context)
+{
+    struct crew *crew = context;
+    const struct ha_cells *cells = crew->cells;
+
+    pthread_mutex_lock(&crew->lock);
+    while (crew->rc == 0 && crew->next < cells->n && !ha_runner_is_over(crew->runner)) {
+        const uint32_t i = crew->next++;
+        struct work w = {
+            .crew = crew, .variant = cells->variant[i], .cell = &cells->cell[i]};
+
+        pthread_mutex_unlock(&crew->lock);
+        const int rc = sim_guard(load_and_answer, &w, &w.err);
+
+        pthread_mutex_lock(&crew->lock);
+        keep(&w, i, rc);
+    }
+    pthread_mutex_unlock(&crew->lock);
+    return NULL;
+}
+
+int ha_runner_run_cells(struct ha_runner *r, struct ha_cells *cells,
+                        struct sim_err *err)
+{
+    struct crew crew = {.runner = r,
+                        .cells = cells,
+                        .loading = PTHREAD_MUTEX_INITIALIZER,
+                        .lock = PTHREAD_MUTEX_INITIALIZER,
+                        .refused = cells->n,
+                        .err = err};
+    pthread_t thread[MOST_THREADS];
+    unsigned n_started = 0;
+
+    snprintf(cells->name, sizeof(cells->name), "%u designs", cells->n);
+    memset(cells->cell, 0, cells->n * sizeof(*cells->cell));
+    r->began_s = sim_clock_s();
+    r->experience = NULL;
+    crew.rc = sim_guard(learn, &crew, err);
+    while (n_started + 1 < r->study.jobs && n_started + 1 < cells->n &&
+           n_started < MOST_THREADS &&
+           pthread_create(&thread[n_started], NULL, work_on, &crew) == 0) {
+        n_started++;
+    }
+    work_on(&crew);
+    for (unsigned i = 0; i < n_started; i++) {
+        pthread_join(thread[i], NULL);
+    }
+    return crew.rc;
+}

@@ -1,0 +1,137 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The settings of a sweep come after those of the user, so they win. */
+#include "models/variants/sweep.h"
+
+#include <string.h>
+
+/* A rough look first pays only when a precise answer takes much longer: the guide's
+ * design takes about as long for 10 % as for 5 %. */
+#define FINE_PRECISION 0.03
+
+/* Some pods of the design as it is may find no node, which a parameter is to mend. Then
+ * the design only has to be readable. */
+static int load_base(struct ha_sweep *sweep, struct sim_err *err)
+{
+    if (!ha_variant_load(&sweep->base)) {
+        sweep->design = &sweep->read;
+        return ha_design_load(&sweep->base.request, &sweep->read, err);
+    }
+    const struct ha_target *target = sweep->base.target;
+
+    sweep->design = &target->design;
+    sweep->about = target->about;
+    sweep->note = target->note;
+    return target->has_design
+               ? 0
+               : sim_err_set(err, SIM_ERR_USAGE,
+                             "%s is a reliability system: it has no parameters to vary",
+                             target->file);
+}
+
+static int list_variants(struct ha_sweep *sweep, struct sim_err *err)
+{
+    struct ha_cells *cells = &sweep->cells;
+
+    if (ha_space_size(&sweep->space) > HA_SWEEP_MOST_DESIGNS) {
+        return sim_err_set(err, SIM_ERR_USAGE, "a sweep has at most %d designs",
+                           HA_SWEEP_MOST_DESIGNS);
+    }
+    cells->n = (uint32_t)ha_space_size(&sweep->space);
+    cells->variant = sim_arena_calloc(&sweep->arena, cells->n, sizeof(*cells->variant));
+    cells->cell = sim_arena_calloc(&sweep->arena, cells->n, sizeof(*cells->cell));
+    cells->teacher = sweep->base.target;
+    for (uint32_t i = 0; i < cells->n; i++) {
+        cells->variant[i] = ha_variant_of(&sweep->base.request);
+        (void)ha_space_apply(&sweep->space, i, &cells->variant[i]);
+    }
+    return 0;
+}
+
+int ha_sweep_load(struct ha_sweep *sweep, const struct ha_design_request *request,
+                  uint32_t n, const char *const *parameter, struct ha_steps steps,
+                  struct sim_err *err)
+{
+    int rc;
+
+    memset(sweep, 0, sizeof(*sweep));
+    sim_arena_init(&sweep->arena);
+    sweep->base = ha_variant_of(request);
+    rc = load_base(sweep, err);
+    sweep->space.arena = &sweep->arena;
+    sweep->space.base = sweep->design;
+    sweep->space.steps = steps;
+    for (uint32_t i = 0; rc == 0 && i < n; i++) {
+        rc = ha_space_add(&sweep->space, parameter[i], err);
+    }
+    rc = rc == 0 ? list_variants(sweep, err) : rc;
+    if (rc != 0) {
+        ha_sweep_release(sweep);
+    }
+    return rc;
+}
+
+int ha_sweep_run(struct ha_sweep *sweep, struct ha_runner runner, struct sim_err *err)
+{
+    sweep->slo = runner.slo;
+    runner.policy = (struct ha_policy){
+        .begins_rough = runner.slo.is_asked && runner.study.precision <= FINE_PRECISION,
+        .reaches_precision = true};
+
+    const int rc = ha_runner_run_cells(&runner, &sweep->cells, err);
+
+    for (uint32_t i = 0; i < sweep->cells.n; i++) {
+        if (rc != 0 || sweep->cells.cell[i].state != HA_CELL_REFUSED) {
+            return rc;
+        }
+    }
+    *err = sweep->cells.refusal;
+    return -err->code;
+}
+
+void ha_sweep_release(struct ha_sweep *sweep)
+{
+    if (sweep->design == &sweep->read) {
+        ha_design_release(&sweep->read);
+    }
+    ha_variant_release(&sweep->base);
+    sim_arena_clear(&sweep->arena);
+}
+
+/* ---- reading ---- */
+
+uint32_t ha_sweep_columns(const struct ha_sweep *sweep)
+{
+    return sweep->cells.n / sweep->space.parameter[0].values.n;
+}
+
+const struct ha_cell *ha_sweep_cell(const struct ha_sweep *sweep, uint32_t row,
+                                    uint32_t column)
+{
+    return &sweep->cells.cell[row * ha_sweep_columns(sweep) + column];
+}
+
+const char *ha_sweep_value(const struct ha_sweep *sweep, uint32_t cell,
+                           uint32_t parameter)
+{
+    return sweep->space.parameter[parameter]
+        .shown[ha_space_index(&sweep->space, cell, parameter)];
+}
+
+bool ha_sweep_is_idle(const struct ha_sweep *sweep, uint32_t parameter)
+{
+    const struct ha_space *space = &sweep->space;
+    const struct ha_cell *cell = sweep->cells.cell;
+    uint32_t stride = 1; /* between cells that differ only in this parameter */
+
+    for (uint32_t i = parameter + 1; i < space->n; i++) {
+        stride *= space->parameter[i].values.n;
+    }
+    for (uint32_t i = 0; i < sweep->cells.n; i++) {
+        const uint32_t first = i - stride * ha_space_index(space, i, parameter);
+
+        if (cell[i].key == 0 || cell[i].key != cell[first].key) {
+            return false;
+        }
+    }
+    return space->parameter[parameter].values.n > 1;
+}

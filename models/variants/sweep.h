@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A sweep: one design with parameters varied. Each combination of values is a variant,
+ * and its short answer a cell.
+ *
+ *     ha_sweep_load(&sweep, &request, n, arguments, steps, &err);
+ *     ha_sweep_run(&sweep, runner, &err);
+ *     ha_sweep_release(&sweep);
+ */
+#ifndef HA_SWEEP_H
+#define HA_SWEEP_H
+
+#include "models/variants/runner.h"
+#include "models/variants/space.h"
+
+#define HA_SWEEP_MOST_DESIGNS 10000
+
+struct ha_sweep {
+    const struct ha_design *design; /* as it is, before a parameter changes */
+    const char *about;              /* what it is, as in struct ha_target; or NULL */
+    const char *note;               /* what is assumed about it; or NULL */
+    struct ha_space space;
+    struct ha_cells cells; /* one for each combination; the caller may set its store */
+    struct ha_slo slo;     /* by ha_sweep_run */
+
+    struct ha_variant base; /* the design as it is */
+    struct ha_design read;  /* its design, when it cannot be simulated */
+    struct sim_arena arena;
+};
+
+/* Loads the design and reads the parameters, NAME=VALUES. On error nothing is left to
+ * release. Errors: SIM_ERR_USAGE, and those of ha_target_load. */
+int ha_sweep_load(struct ha_sweep *sweep, const struct ha_design_request *request,
+                  uint32_t n, const char *const *parameter, struct ha_steps steps,
+                  struct sim_err *err);
+
+/* Simulates the cells that the store does not have. A sweep in which every cell is
+ * refused is an error: that of the first cell. Other errors: as ha_runner_run_cells. */
+int ha_sweep_run(struct ha_sweep *sweep, struct ha_runner runner, struct sim_err *err);
+
+/* The number of cells for each value of the first parameter. */
+uint32_t ha_sweep_columns(const struct ha_sweep *sweep);
+
+/* The cell with value `row` of the first parameter and value `column` of the second
+ * one. With one parameter, `column` is 0. */
+const struct ha_cell *ha_sweep_cell(const struct ha_sweep *sweep, uint32_t row,
+                                    uint32_t column);
+
+/* The value that a parameter has in a cell of sweep.cells. */
+const char *ha_sweep_value(const struct ha_sweep *sweep, uint32_t cell,
+                           uint32_t parameter);
+
+/* Does this parameter change nothing about the design? A value may be out of reach of
+ * the other settings: the size of a node pool that has no nodes. */
+bool ha_sweep_is_idle(const struct ha_sweep *sweep, uint32_t parameter);
+
+/* Releases all but the store. */
+void ha_sweep_release(struct ha_sweep *sweep);
+
+#endif
