@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * nines calibrate: failure rates from the incidents of the user. The output is YAML
- * that other commands read. Its comments show each entry before and after.
+ * that other commands read. Its comments show each entry before and after. What was
+ * read from the list goes to stderr, so that it is seen when the output goes to a file.
  */
 #include <stdio.h>
 #include <string.h>
@@ -10,8 +11,10 @@
 #include "cli/console/command_line.h"
 #include "cli/console/error.h"
 #include "cli/console/options.h"
+#include "cli/console/reading_text.h"
 #include "models/design/catalog.h"
 #include "models/inputs/calibration.h"
+#include "models/text/source_line.h"
 
 static const struct cli_usage usage = {
     .name = "calibrate",
@@ -23,34 +26,60 @@ static const struct cli_usage usage = {
         "  nines calibrate configs/incidents/sample.csv\n"
         "  nines calibrate configs/incidents/sample.csv > ours.yaml\n"
         "  nines calibrate configs/incidents/sample.csv --count node=12 --catalog gcp",
-    .after = "The list needs the columns date and cause; duration is optional. \"nines "
-             "explain causes\"\nlists the causes.\n"
-             "Exit codes: 0 written; 1 could not finish; 2 wrong usage or input.",
+    .after =
+        "The list is CSV, as Jira, PagerDuty, a status page or a spreadsheet exports "
+        "it.\nIt needs dates; durations or ends are optional. \"nines explain "
+        "causes\" lists the causes.\n"
+        "Exit codes: 0 written; 1 could not finish; 2 wrong usage or input.",
 };
 
 struct asked {
     struct cli_input input;
     struct cli_list words;
     struct cli_list from, to, counts, none; /* as on the command line */
+    struct cli_list columns, causes, skips;
+    int date_order, decimal;
+    const char *duration_unit;
     struct cli_talk talk;
     int argc; /* the command line, to repeat it */
     char **argv;
 };
 
-/* ---- What was observed ----------------------------------------------------- */
+/* ---- Input ----------------------------------------------------------------- */
 
-static int set_all(struct ha_watch *watch, const char *key, const struct cli_list *list,
-                   struct sim_err *err)
+static struct ha_flag_values values_of(const struct cli_list *list)
 {
-    char flag[32];
-    const struct ha_origin place = {flag, 0, 0};
-    int code = 0;
+    return (struct ha_flag_values){list->n, list->item};
+}
 
-    snprintf(flag, sizeof(flag), "--%s", key);
-    for (uint32_t i = 0; i < list->n && code == 0; i++) {
-        code = ha_watch_set(watch, key, list->item[i], &place, err);
-    }
-    return code;
+static const char *file_name(const struct asked *a)
+{
+    return strcmp(a->words.item[0], "-") == 0 ? HA_STDIN_NAME : a->words.item[0];
+}
+
+static int read_list(const struct asked *a, struct sim_arena *arena,
+                     struct ha_incidents *incidents, struct ha_reading *reading,
+                     struct sim_err *err)
+{
+    const struct ha_incident_flags flags = {.from = values_of(&a->from),
+                                            .to = values_of(&a->to),
+                                            .counts = values_of(&a->counts),
+                                            .none = values_of(&a->none),
+                                            .columns = values_of(&a->columns),
+                                            .causes = values_of(&a->causes),
+                                            .skips = values_of(&a->skips),
+                                            .date_order =
+                                                (enum ha_date_order)a->date_order,
+                                            .decimal = (enum ha_decimal)a->decimal,
+                                            .duration_unit = a->duration_unit};
+    const char *bytes;
+    size_t length;
+    const int code = ha_source_read(a->words.item[0], &bytes, &length, err);
+
+    ha_source_mark_table(a->words.item[0]);
+    return code != 0 ? code
+                     : ha_incidents_read(arena, file_name(a), bytes, length, &flags,
+                                         incidents, reading, err);
 }
 
 /* Counts nodes, zones ... of the design of -f, and finds the name of its catalogue. */
@@ -72,17 +101,6 @@ static int read_design(const struct asked *a, struct ha_watch *watch,
         ha_design_release(&design);
     }
     return code;
-}
-
-/* Flags win over the comments of the file. */
-static int read_flags(const struct asked *a, struct ha_watch *watch,
-                      struct sim_err *err)
-{
-    int code = set_all(watch, "from", &a->from, err);
-
-    code = code == 0 ? set_all(watch, "to", &a->to, err) : code;
-    code = code == 0 ? set_all(watch, "count", &a->counts, err) : code;
-    return code == 0 ? set_all(watch, "none", &a->none, err) : code;
 }
 
 /* ---- Output ---------------------------------------------------------------- */
@@ -151,11 +169,10 @@ static int calibrate(const struct asked *a, struct sim_arena *arena,
     struct ha_incidents incidents;
     struct ha_catalog prior;
     const char *name = NULL;
-    int code = ha_incidents_read(arena, a->words.item[0], &incidents, err);
+    struct ha_reading reading;
+    int code = read_list(a, arena, &incidents, &reading, err);
 
-    code = code == 0 ? read_flags(a, &incidents.watch, err) : code;
     code = code == 0 ? read_design(a, &incidents.watch, &name, err) : code;
-    code = code == 0 ? ha_incidents_check(&incidents, err) : code;
     code = code == 0 ? ha_catalog_read_builtin(arena, name, NULL, &prior, err) : code;
     code = code == 0 ? ha_calibrate(&incidents, &prior, &calibration, err) : code;
     if (code == 0 && calibration.n == 0) {
@@ -164,6 +181,8 @@ static int calibrate(const struct asked *a, struct sim_arena *arena,
         code = -(int)SIM_ERR_USAGE;
     }
     if (code == 0) {
+        cli_put_reading(stderr, file_name(a), &reading, &incidents, &calibration,
+                        &a->talk);
         print_comparison(&calibration, prior.name);
         print_overrides(&calibration);
         if (!a->talk.is_quiet && strcmp(a->words.item[0], "-") != 0) {
@@ -207,6 +226,19 @@ int cmd_calibrate(int argc, char **argv)
          "design and host: gives the numbers of nodes, zones, pods; repeatable"},
         {0, "catalog", CLI_OPT_TEXT, &a.input.catalog, "NAME", NULL,
          "failure data: aws, gcp, azure, on-prem, homelab"},
+        {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "How to read the list"},
+        {0, "cause", CLI_OPT_LIST, &a.causes, "[TEXT=]CAUSE", NULL,
+         "the cause of all rows, or of those whose cause is TEXT; repeatable"},
+        {0, "column", CLI_OPT_LIST, &a.columns, "ROLE=NAME", NULL,
+         "the column of date, time, end, end-time, duration or cause; repeatable"},
+        {0, "skip", CLI_OPT_LIST, &a.skips, "COLUMN=TEXT", NULL,
+         "leave out the rows with this text in this column; repeatable"},
+        {0, "date-order", CLI_OPT_CHOICE, &a.date_order, "ORDER", HA_DATE_ORDERS,
+         "order of day, month and year in 03/04/24"},
+        {0, "duration-unit", CLI_OPT_TEXT, &a.duration_unit, "UNIT", NULL,
+         "unit of durations that have none: s, min, h, d"},
+        {0, "decimal", CLI_OPT_CHOICE, &a.decimal, "SIGN", HA_DECIMALS,
+         "sign before the decimals of a duration"},
         CLI_ROWS_TALK(&a.talk),
         CLI_ROWS_END};
     int code = cli_parse(&usage, rows, argc, argv, &a.words);
@@ -219,6 +251,9 @@ int cmd_calibrate(int argc, char **argv)
     cli_list_release(&a.to);
     cli_list_release(&a.counts);
     cli_list_release(&a.none);
+    cli_list_release(&a.columns);
+    cli_list_release(&a.causes);
+    cli_list_release(&a.skips);
     cli_input_release(&a.input);
     return code;
 }

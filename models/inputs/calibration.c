@@ -69,6 +69,18 @@ static void calibrate_rate(struct ha_calibrated *entry)
     entry->high = fmax(ha_gamma_quantile(after.shape, after.years, 0.95), entry->value);
 }
 
+/* Causes may share their entries: a bad roll-out is a change that goes wrong. Their
+ * incidents count for the first of them. */
+static enum ha_fm first_with_rate_of(enum ha_fm fm)
+{
+    int first = 0;
+
+    while (ha_fm_row[first].rate != ha_fm_row[fm].rate) {
+        first++;
+    }
+    return (enum ha_fm)first;
+}
+
 /* ---- Durations ------------------------------------------------------------- */
 
 /* `sum` adds up the logarithms of the durations, in the unit of the entry. */
@@ -117,7 +129,7 @@ static void add_duration(const struct ha_incidents *incidents,
     for (uint32_t i = 0; i < incidents->n; i++) {
         const struct ha_incident *incident = &incidents->incident[i];
 
-        if (incident->cause == fm && incident->duration_s > 0) {
+        if (first_with_rate_of(incident->cause) == fm && incident->duration_s > 0) {
             sum += log(incident->duration_s / unit_s);
             entry->n++;
         }
@@ -129,13 +141,6 @@ static void add_duration(const struct ha_incidents *incidents,
 }
 
 /* ---- What was observed ----------------------------------------------------- */
-
-/* "node" of "1/node-yr" */
-static void unit_of(enum ha_param rate, char unit[16])
-{
-    snprintf(unit, 16, "%s", ha_param_unit(rate) + 2);
-    unit[strcspn(unit, "-")] = '\0';
-}
 
 static double counted(const struct ha_watch *watch, const char *unit)
 {
@@ -206,7 +211,7 @@ static int add_rate(const struct ha_incidents *incidents,
     if (!prior->value[rate].is_set || !(prior->value[rate].mid > 0)) {
         return refuse_unknown(&ha_fm_row[fm], n, prior->name, err);
     }
-    unit_of(rate, unit);
+    ha_watch_unit(rate, unit);
     double count = counted(watch, unit);
 
     for (size_t i = 0; i < sizeof(single) / sizeof(single[0]); i++) {
@@ -218,6 +223,7 @@ static int add_rate(const struct ha_incidents *incidents,
     *entry = (struct ha_calibrated){
         .param = rate,
         .n = n,
+        .is_count_assumed = !(counted(watch, unit) > 0),
         .exposure = count * (watch->to_day - watch->from_day + 1) / DAYS_IN_A_YEAR,
         .before = prior->value[rate]};
     calibrate_rate(entry);
@@ -229,14 +235,19 @@ int ha_calibrate(const struct ha_incidents *incidents, const struct ha_catalog *
                  struct ha_calibration *out, struct sim_err *err)
 {
     uint32_t n_of[HA_N_FMS] = {0};
+    bool is_watched[HA_N_FMS] = {false};
     int code = 0;
 
     out->n = 0;
     for (uint32_t i = 0; i < incidents->n; i++) {
-        n_of[incidents->incident[i].cause]++;
+        n_of[first_with_rate_of(incidents->incident[i].cause)]++;
+    }
+    for (int fm = 0; fm < HA_N_FMS; fm++) {
+        is_watched[first_with_rate_of((enum ha_fm)fm)] |=
+            (incidents->watch.none >> fm & 1) != 0;
     }
     for (int fm = 0; fm < HA_N_FMS && code == 0; fm++) {
-        if (n_of[fm] > 0 || (incidents->watch.none >> fm & 1) != 0) {
+        if (n_of[fm] > 0 || is_watched[fm]) {
             code = add_rate(incidents, prior, (enum ha_fm)fm, n_of[fm], out, err);
             if (code == 0) {
                 add_duration(incidents, prior, (enum ha_fm)fm, out);

@@ -24,6 +24,7 @@ struct ha_calibrated {
     enum ha_param param;
     uint32_t n;      /* incidents that decide it */
     double exposure; /* years times number of nodes, clusters ...; 0 for a duration */
+    bool is_count_assumed; /* nobody gave that number, and it is 1 */
     struct ha_param_value before;
     double value, low, high; /* 5 % and 95 % */
 };

@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Reads CSV as in RFC 4180: fields may be quoted, and a quoted field may contain
- * separators, line breaks and doubled quotes. Spreadsheets write semicolons in some
- * countries, and a byte order mark; both are accepted. Lines that begin with # are
- * comments. A comment "# KEY: VALUE" with a known key says what was observed.
+ * Reads a list in three passes over its rows, which are not kept:
+ *
+ *   1. the facts in comments, and what each column holds; this settles the columns
+ *   2. the order of day and month, which one date such as 2/14/2024 settles for all
+ *   3. the incidents
+ *
+ * Every line that is not empty ends as an incident, a fact, a comment above the header,
+ * an error, or an entry in `omitted`.
  */
 #include "models/inputs/incidents.h"
 
@@ -13,383 +17,523 @@
 #include <string.h>
 #include <strings.h>
 
+#include "models/inputs/incident_row.h"
 #include "models/text/input_faults.h"
-#include "models/text/source_line.h"
-#include "models/text/suggest.h"
-#include "models/text/units.h"
 
-#define MOST_FIELD 256 /* longer fields are cut; no field that is used is as long */
+#define MAX_FAULTS 10 /* a wrong column has one in every row */
 
-enum column { DATE, CAUSE, DURATION, N_COLUMNS };
-static const char *const column_name[N_COLUMNS] = {"date", "cause", "duration"};
-
-struct field {
-    struct ha_origin place;
-    char text[MOST_FIELD];
+struct skip {
+    int column;
+    const char *text;
+    bool has_matched;
 };
 
-struct csv {
-    const char *at, *end;
-    char separator;
-    struct ha_origin here;
+struct reader {
+    const struct ha_incident_flags *flags;
+    struct ha_incidents *out;
+    struct ha_reading *reading;
+    struct ha_row_format format;
+    struct ha_csv body;     /* the position below the header */
+    struct ha_csv_row *row; /* the current one */
+    uint32_t n_lines;       /* rows below the header, of any kind */
+    int last_wide_line;     /* of the last row with several cells */
+    struct skip *skip;      /* one for each --skip */
+    double first_day, last_day;
+    char (*fault)[128]; /* the messages so far */
+    int n_faults;
+    int code; /* of the last fault */
+    struct sim_err *err;
 };
 
-/* ---- CSV ------------------------------------------------------------------- */
-
-static void step(struct csv *csv)
+/* Reports the fault in r->err, if `found` is not 0. Returns `found`. */
+static int note(struct reader *r, int found)
 {
-    if (*csv->at++ == '\n') {
-        csv->here.line++;
-        csv->here.column = 1;
-    } else {
-        csv->here.column++;
+    if (found == 0 || r->n_faults == MAX_FAULTS) {
+        return found;
+    }
+    ha_csv_excerpt(&r->body, r->err);
+    ha_fault_note(&r->code, found, r->err);
+    snprintf(r->fault[r->n_faults++], sizeof(r->fault[0]), "%.127s", r->err->message);
+    return found;
+}
+
+static void omit(struct reader *r, enum ha_omission why, int line)
+{
+    const uint32_t n = r->reading->omitted[why].n++;
+
+    if (n < HA_OMITTED_LINES) {
+        r->reading->omitted[why].line[n] = line;
     }
 }
 
-static bool is_row_end(const struct csv *csv)
+/* ---- Lines ----------------------------------------------------------------- */
+
+enum line_kind { LINE_END, LINE_EMPTY, LINE_COMMENT, LINE_ROW };
+
+static bool is_date(const char *text)
 {
-    return csv->at == csv->end || *csv->at == '\n' || *csv->at == '\r';
+    struct ha_date date;
+
+    return ha_date_read(text, HA_DATE_ANY, &date) && !isnan(date.day);
 }
 
-static void keep(struct field *field, size_t *n, char c)
+static bool begins_with_hash(const struct ha_csv *csv)
 {
-    if (*n + 1 < sizeof(field->text)) {
-        field->text[(*n)++] = (unsigned char)c < 0x20 ? ' ' : c;
-    }
+    return csv->at[*csv->at == '"'] == '#';
 }
 
-/* Reads one field without the blanks around it. False when its row ends with it. */
-static bool read_field(struct csv *csv, struct field *field)
+/* True for "#101,2024-03-11,node crash". False for an incident that was commented out:
+ * "#2024-03-11,node crash". */
+static bool is_ticket(const struct reader *r)
 {
-    bool is_quoted = false;
-    size_t n = 0;
+    const struct ha_csv_value first = ha_csv_value(r->row, 0);
+    const char *name = first.text + strspn(first.text, "# ");
+    const bool is_whole = r->row->n >= r->reading->columns.header->n;
 
-    while (csv->at < csv->end && *csv->at == ' ') {
-        step(csv);
+    if ((is_date(name) && name[strspn(name, "0123456789")] != '\0') ||
+        ha_cause_find(name) != HA_N_FMS) {
+        return false;
     }
-    field->place = csv->here;
-    while (csv->at < csv->end && (is_quoted || !is_row_end(csv)) &&
-           (is_quoted || *csv->at != csv->separator)) {
-        const bool is_double = is_quoted && csv->at + 1 < csv->end &&
-                               csv->at[0] == '"' && csv->at[1] == '"';
+    for (int i = 1; i < (int)r->row->n; i++) {
+        const struct ha_csv_value value = ha_csv_value(r->row, i);
 
-        if (is_double) {
-            step(csv);
-            keep(field, &n, '"');
-        } else if (*csv->at == '"') {
-            is_quoted = !is_quoted;
-        } else {
-            keep(field, &n, *csv->at);
+        if (is_date(value.text) || (is_whole && strncmp(first.text, "# ", 2) != 0 &&
+                                    isdigit((unsigned char)value.text[0]))) {
+            return true;
         }
-        step(csv);
-    }
-    while (n > 0 && field->text[n - 1] == ' ') {
-        n--;
-    }
-    field->text[n] = '\0';
-    if (!is_row_end(csv)) {
-        step(csv);
-        return true;
     }
     return false;
 }
 
-static void skip_row_end(struct csv *csv)
+/* Reads the next line below the header: a row into r->row, or a comment. */
+static enum line_kind next_line(struct reader *r, struct ha_csv *csv,
+                                struct ha_csv_value *comment)
 {
-    while (csv->at < csv->end && (*csv->at == '\n' || *csv->at == '\r')) {
-        step(csv);
+    if (csv->at == csv->end || r->n_faults == MAX_FAULTS) {
+        return LINE_END;
     }
-}
+    if (begins_with_hash(csv)) {
+        const struct ha_csv start = *csv;
+        struct ha_csv as_row = start;
+        struct ha_csv_value fact;
 
-/* ---- Values ---------------------------------------------------------------- */
-
-/* Days from 1970-01-01 to a date of the Gregorian calendar (H. Hinnant,
- * days_from_civil). */
-static double day_number(int year, int month, int day)
-{
-    const int y = year - (month <= 2);
-    const int day_of_year = (153 * (month + (month > 2 ? -3 : 9)) + 2) / 5 + day - 1;
-
-    return 365.0 * y + y / 4 - y / 100 + y / 400 + day_of_year - 719468;
-}
-
-static int days_in_month(int year, int month)
-{
-    static const int days[] = {31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
-    const bool is_leap = (year % 4 == 0 && year % 100 != 0) || year % 400 == 0;
-
-    return days[month - 1] + (month == 2 && is_leap);
-}
-
-/* "2024-03-11", also with a time of day after it. */
-static int read_date(const char *text, const struct ha_origin *place, double *day,
-                     struct sim_err *err)
-{
-    int y;
-    int m;
-    int d;
-    int n = 0;
-
-    if (sscanf(text, "%4d-%2d-%2d%n", &y, &m, &d, &n) != 3 || n != 10 ||
-        (text[n] != '\0' && text[n] != 'T' && text[n] != ' ') || y < 1970 || m < 1 ||
-        m > 12 || d < 1 || d > days_in_month(y, m)) {
-        ha_origin_error(err, place, "expected a date, not \"%.40s\"", text);
-        sim_err_hint(err, "for example 2024-03-11");
-        return -(int)SIM_ERR_INPUT;
-    }
-    *day = day_number(y, m, d);
-    return 0;
-}
-
-/* The name of a root cause as `nines run` prints it, or its key. */
-static int read_cause(const char *text, const struct ha_origin *place, enum ha_fm *fm,
-                      struct sim_err *err)
-{
-    struct ha_suggest nearest;
-
-    ha_suggest_init(&nearest, text);
-    for (int i = 0; i < HA_N_FMS; i++) {
-        if (strcasecmp(text, ha_fm_row[i].title) == 0 ||
-            strcasecmp(text, ha_fm_row[i].key) == 0) {
-            *fm = (enum ha_fm)i;
-            return 0;
+        *comment = ha_csv_read_line(csv);
+        if (ha_watch_key(comment, &fact) != NULL) {
+            return LINE_COMMENT;
         }
-        ha_suggest_offer(&nearest, ha_fm_row[i].title);
+        /* A comment may have a stray quote. The cells before it are enough. */
+        (void)ha_csv_read_row(&as_row, r->row, NULL);
+        if (!is_ticket(r)) {
+            return LINE_COMMENT;
+        }
+        *csv = start;
     }
-    ha_origin_error(err, place, "unknown cause \"%.60s\"", text);
-    ha_suggest_hint(err, &nearest, "nines explain causes lists them all");
-    return -(int)SIM_ERR_INPUT;
+    if (note(r, ha_csv_read_row(csv, r->row, r->err)) != 0) {
+        return LINE_END;
+    }
+    return r->row->n > 0 ? LINE_ROW : LINE_EMPTY;
 }
 
-/* "node=12" */
-static int read_count(struct ha_watch *watch, const char *text,
-                      const struct ha_origin *place, struct sim_err *err)
+/* Returns false if the comment states no fact. */
+static bool read_comment(struct reader *r, const struct ha_csv_value *comment)
 {
-    char unit[16];
-    double n;
-    int length = 0;
-    uint32_t i = 0;
+    struct ha_csv_value value;
+    const char *key = ha_watch_key(comment, &value);
 
-    if (sscanf(text, "%15[a-z]=%lf%n", unit, &n, &length) != 2 ||
-        text[length] != '\0' || !(n > 0 && n <= 1e9)) {
-        ha_origin_error(err, place, "expected UNIT=NUMBER, not \"%.40s\"", text);
-        sim_err_hint(err, "for example node=12");
-        return -(int)SIM_ERR_INPUT;
+    if (key != NULL) {
+        note(r, ha_watch_set(&r->out->watch, key, value.text, r->flags->date_order,
+                             &value.place, r->err));
     }
-    while (i < watch->n_counts && strcmp(watch->count[i].unit, unit) != 0) {
-        i++;
-    }
-    if (i == HA_MOST_COUNTS) {
-        return ha_origin_error(err, place, "at most %d counts", HA_MOST_COUNTS);
-    }
-    snprintf(watch->count[i].unit, sizeof(watch->count[i].unit), "%s", unit);
-    watch->count[i].n = n;
-    watch->n_counts += i == watch->n_counts;
-    return 0;
+    return key != NULL;
 }
 
-int ha_watch_set(struct ha_watch *watch, const char *key, const char *text,
-                 const struct ha_origin *place, struct sim_err *err)
+/* True for the header again, a total, and a sentence below the table. */
+static bool is_note(const struct reader *r)
 {
-    enum ha_fm fm = HA_N_FMS;
-    int code;
+    static const char *const totals[] = {"total", "totals", "grand total", "sum"};
+    const struct ha_columns *columns = &r->reading->columns;
+    const int column = columns->at[HA_COLUMN_DATE];
+    const struct ha_csv_value date = ha_csv_value(r->row, column);
+    struct ha_csv_value first = ha_csv_value(r->row, 0);
 
-    if (strcmp(key, "from") == 0) {
-        return read_date(text, place, &watch->from_day, err);
+    if (isdigit((unsigned char)date.text[0]) || is_date(date.text)) {
+        return false;
     }
-    if (strcmp(key, "to") == 0) {
-        return read_date(text, place, &watch->to_day, err);
+    if (r->row->n == 1 && columns->header->n > 1 && strchr(first.text, ' ') != NULL &&
+        r->row->place.line > r->last_wide_line) {
+        return true;
     }
-    if (strcmp(key, "count") == 0) {
-        return read_count(watch, text, place, err);
-    }
-    code = read_cause(text, place, &fm, err);
-    watch->none |= code == 0 ? UINT32_C(1) << fm : 0;
-    return code;
-}
-
-/* ---- Rows ------------------------------------------------------------------ */
-
-/* A comment. "# from: 2024-01-01" is an observation, any other text is ignored. */
-static int read_comment(struct csv *csv, struct ha_watch *watch, struct sim_err *err)
-{
-    static const char *const keys[] = {"from", "to", "count", "none"};
-    const char *begin = csv->at;
-    struct field value;
-    char key[16] = "";
-    int length = 0;
-
-    while (!is_row_end(csv)) {
-        step(csv);
-    }
-    value.place = csv->here;
-    value.place.column = 1;
-    snprintf(value.text, sizeof(value.text), "%.*s", (int)(csv->at - begin), begin);
-    if (sscanf(value.text, "# %15[a-z]: %n", key, &length) != 1 || length == 0) {
-        return 0;
-    }
-    value.place.column += length;
-    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
-        if (strcmp(key, keys[i]) == 0) {
-            return ha_watch_set(watch, key, value.text + length, &value.place, err);
+    first.text[strcspn(first.text, ":")] = '\0';
+    for (size_t i = 0; i < sizeof(totals) / sizeof(totals[0]); i++) {
+        if (strcasecmp(first.text, totals[i]) == 0) {
+            return true;
         }
     }
-    return 0;
+    return strcasecmp(date.text, ha_csv_value(columns->header, column).text) == 0;
 }
 
-/* Finds the columns that are used; at[c] is the number of column c, or -1. */
-static int read_header(struct csv *csv, int *at, struct sim_err *err)
+static bool is_skipped(struct reader *r)
 {
-    const struct ha_origin place = csv->here;
-    struct field field;
-    bool goes_on = true;
+    bool matches = false;
 
-    for (int c = 0; c < N_COLUMNS; c++) {
-        at[c] = -1;
-    }
-    for (int i = 0; goes_on; i++) {
-        goes_on = read_field(csv, &field);
-        for (int c = 0; c < N_COLUMNS; c++) {
-            at[c] = strcasecmp(field.text, column_name[c]) == 0 ? i : at[c];
+    for (uint32_t i = 0; i < r->flags->skips.n; i++) {
+        struct skip *skip = &r->skip[i];
+
+        if (strcasecmp(ha_csv_value(r->row, skip->column).text, skip->text) == 0) {
+            skip->has_matched = true;
+            matches = true;
         }
     }
-    if (at[DATE] < 0 || at[CAUSE] < 0) {
-        ha_origin_error(err, &place, "the first row has no column \"%s\"",
-                        column_name[at[DATE] < 0 ? DATE : CAUSE]);
-        sim_err_hint(err, "the first row names the columns: date,cause,duration");
-        return -(int)SIM_ERR_INPUT;
-    }
-    return 0;
+    return matches;
 }
 
-static int read_incident(struct csv *csv, const int *at, struct ha_incident *out,
+/* ---- Pass 1: facts and columns --------------------------------------------- */
+
+static void read_above_header(struct reader *r, struct ha_csv csv)
+{
+    while (csv.here.line < r->reading->columns.header->place.line) {
+        const struct ha_csv_value line = ha_csv_read_line(&csv);
+
+        if (line.text[0] == '#') {
+            read_comment(r, &line);
+        } else if (line.text[0] != '\0') {
+            omit(r, HA_OMIT_TITLE, line.place.line);
+        }
+    }
+}
+
+static void survey(struct reader *r)
+{
+    struct ha_csv csv = r->body;
+    struct ha_csv_value comment;
+    enum line_kind kind;
+
+    while ((kind = next_line(r, &csv, &comment)) != LINE_END) {
+        if (kind == LINE_COMMENT && !read_comment(r, &comment)) {
+            omit(r, HA_OMIT_COMMENT, comment.place.line);
+        } else if (kind == LINE_ROW) {
+            ha_columns_survey(&r->reading->columns, r->row);
+            r->n_lines++;
+            r->last_wide_line = r->row->n > 1 ? r->row->place.line : r->last_wide_line;
+        }
+    }
+}
+
+/* ---- Pass 2: the order of day and month ------------------------------------ */
+
+struct order_search {
+    unsigned orders;               /* that all dates so far allow */
+    struct ha_csv_value deciding;  /* the last date that ruled an order out */
+    struct ha_csv_value ambiguous; /* the first date that the order changes */
+};
+
+static int narrow_orders(struct order_search *s, const struct ha_csv_value *date,
                          struct sim_err *err)
 {
-    struct field used[N_COLUMNS] = {{.text = ""}, {.text = ""}, {.text = ""}};
-    bool goes_on = true;
-    int code;
+    const unsigned allowed = ha_date_orders(date->text);
 
-    for (int c = 0; c < N_COLUMNS; c++) {
-        used[c].place = csv->here;
+    if (allowed == 0) {
+        return 0;
     }
-    for (int i = 0; goes_on; i++) {
-        struct field field;
+    if ((allowed & s->orders) == 0) {
+        ha_origin_error(
+            err, &date->place,
+            "\"%.40s\" has day and month in another order than \"%.40s\" in "
+            "line %d",
+            date->text, s->deciding.text, s->deciding.place.line);
+        sim_err_hint(err, "write all dates alike, best as 2024-03-11");
+        return -(int)SIM_ERR_INPUT;
+    }
+    if ((allowed & s->orders) != s->orders) {
+        s->orders &= allowed;
+        s->deciding = *date;
+    }
+    if (s->ambiguous.text[0] == '\0' && ha_date_is_ambiguous(date->text, s->orders)) {
+        s->ambiguous = *date;
+    }
+    return 0;
+}
 
-        goes_on = read_field(csv, &field);
-        for (int c = 0; c < N_COLUMNS; c++) {
-            if (at[c] == i) {
-                used[c] = field;
+static void find_date_order(struct reader *r)
+{
+    struct order_search s = {.orders = ~0U};
+    struct ha_csv csv = r->body;
+    struct ha_csv_value comment;
+    enum line_kind kind;
+
+    while ((kind = next_line(r, &csv, &comment)) != LINE_END) {
+        for (int role = 0; role <= HA_COLUMN_END_TIME && kind == LINE_ROW; role++) {
+            const struct ha_csv_value date =
+                ha_csv_value(r->row, r->reading->columns.at[role]);
+
+            if (!is_skipped(r) && note(r, narrow_orders(&s, &date, r->err)) != 0) {
+                return;
             }
         }
     }
-    out->place = used[DATE].place;
-    out->duration_s = -1;
-    code = read_date(used[DATE].text, &used[DATE].place, &out->day, err);
-    if (code == 0) {
-        code = read_cause(used[CAUSE].text, &used[CAUSE].place, &out->cause, err);
+    if ((s.orders & (s.orders - 1)) == 0) {
+        r->reading->date_order = (enum ha_date_order)(ffs((int)s.orders) - 1);
+        r->reading->order_line = s.deciding.place.line;
+    } else if (s.ambiguous.text[0] != '\0') {
+        note(r, ha_date_refuse_order(s.ambiguous.text, s.orders, &s.ambiguous.place,
+                                     r->err));
     }
-    if (code != 0 || used[DURATION].text[0] == '\0') {
-        return code;
-    }
-    const char *problem = ha_units_read_duration(used[DURATION].text, &out->duration_s);
-
-    return problem != NULL
-               ? ha_origin_error(err, &used[DURATION].place, "duration: %s", problem)
-               : 0;
 }
 
-/* At most one incident a line. */
-static uint32_t count_lines(const struct csv *csv)
-{
-    uint32_t n = 1;
+/* ---- Pass 3: incidents ----------------------------------------------------- */
 
-    for (const char *c = csv->at; c < csv->end; c++) {
-        n += *c == '\n' || *c == '\r';
+/* Reports a fault of a row, unless an earlier row had the same. */
+static void note_once(struct reader *r, int found, const struct sim_err *fault)
+{
+    for (int i = 0; i < r->n_faults; i++) {
+        if (strncmp(r->fault[i], fault->message, sizeof(r->fault[i]) - 1) == 0) {
+            return;
+        }
     }
-    return n;
+    *r->err = *fault;
+    note(r, found);
 }
 
-static int read_rows(struct csv *csv, struct ha_incidents *out, struct sim_err *err)
+static int read_incident(struct reader *r, struct sim_err *fault)
 {
-    int at[N_COLUMNS];
-    bool has_header = false;
-    int code = 0;
+    const struct ha_watch *watch = &r->out->watch;
+    struct ha_incident *incident = &r->out->incident[r->out->n];
+    const int line = r->row->place.line;
+    struct ha_date start;
+    double seconds;
 
-    for (skip_row_end(csv); csv->at < csv->end; skip_row_end(csv)) {
-        if (*csv->at == '#') {
-            ha_fault_note(&code, read_comment(csv, &out->watch, err), err);
-        } else if (!has_header) {
-            const size_t length = (size_t)(csv->end - csv->at);
-            const char *semicolon = memchr(csv->at, ';', length);
-            const char *comma = memchr(csv->at, ',', length);
-            const bool is_first =
-                semicolon != NULL && (comma == NULL || semicolon < comma);
+    if (ha_row_start(&r->format, r->row, &start, fault) != 0) {
+        return -(int)SIM_ERR_INPUT;
+    }
+    r->first_day = fmin(r->first_day, start.day);
+    r->last_day = fmax(r->last_day, start.day);
+    if (start.day < watch->from_day || start.day > watch->to_day) {
+        omit(r, HA_OMIT_OUTSIDE, line);
+        return 0;
+    }
+    const bool has_causes =
+        r->format.causes.n > 0 || r->reading->columns.at[HA_COLUMN_CAUSE] >= 0;
 
-            csv->separator = is_first ? ';' : ',';
-            has_header = true;
-            if (read_header(csv, at, err) != 0) {
-                return -(int)SIM_ERR_INPUT;
-            }
+    if ((has_causes &&
+         ha_row_cause(&r->format, r->row, &incident->cause, fault) != 0) ||
+        ha_row_duration(&r->format, r->row, &start, &seconds, fault) != 0) {
+        return -(int)SIM_ERR_INPUT;
+    }
+    if (!(seconds > 0)) {
+        omit(r, seconds < 0 ? HA_OMIT_BACKWARDS : HA_OMIT_NO_LENGTH, line);
+    }
+    incident->day = start.day;
+    incident->duration_s = seconds > 0 ? seconds : -1;
+    r->out->n++;
+    return 0;
+}
+
+static void read_incidents(struct reader *r)
+{
+    struct ha_csv csv = r->body;
+    struct ha_csv_value comment;
+    struct sim_err fault;
+    enum line_kind kind;
+
+    while ((kind = next_line(r, &csv, &comment)) != LINE_END) {
+        if (kind != LINE_ROW) {
+            continue;
+        }
+        if (is_note(r)) {
+            omit(r, HA_OMIT_NOTE, r->row->place.line);
+            continue;
+        }
+        r->reading->n_rows++;
+        if (is_skipped(r)) {
+            omit(r, HA_OMIT_SKIPPED, r->row->place.line);
+        } else if (read_incident(r, &fault) != 0) {
+            note_once(r, -(int)SIM_ERR_INPUT, &fault);
+        }
+    }
+    for (uint32_t i = 0; i < r->flags->skips.n; i++) {
+        if (!r->skip[i].has_matched) {
+            r->reading->idle_skip = r->flags->skips.item[i];
+        }
+    }
+}
+
+/* ---- Flags ----------------------------------------------------------------- */
+
+static void read_facts(struct reader *r, const char *flag, struct ha_flag_values values)
+{
+    const struct ha_origin place = {flag, 0, 0};
+
+    for (uint32_t i = 0; i < values.n; i++) {
+        note(r, ha_watch_set(&r->out->watch, flag + 2, values.item[i],
+                             r->flags->date_order, &place, r->err));
+    }
+}
+
+static void read_causes(struct reader *r)
+{
+    const struct ha_origin place = {"--cause", 0, 0};
+
+    for (uint32_t i = 0; i < r->flags->causes.n; i++) {
+        const char *flag = r->flags->causes.item[i];
+        int n;
+
+        if (ha_row_cause_flag(flag, &n) == HA_N_FMS) {
+            note(r, ha_cause_refuse(flag + n + 1, "", &place, r->err));
+        } else if (n >= 0 && r->reading->columns.at[HA_COLUMN_CAUSE] < 0) {
+            ha_origin_error(r->err, &place, "no column is known to hold \"%.*s\"", n,
+                            flag);
+            sim_err_hint(r->err, "name it: --column cause=NAME");
+            note(r, -(int)SIM_ERR_INPUT);
+        } else if (n < 0 && r->flags->causes.n == 1) {
+            r->reading->columns.at[HA_COLUMN_CAUSE] = -1; /* one cause for all rows */
+        }
+    }
+}
+
+static void read_skips(struct reader *r, struct sim_arena *arena)
+{
+    r->skip = sim_arena_calloc(arena, r->flags->skips.n, sizeof(*r->skip));
+    for (uint32_t i = 0; i < r->flags->skips.n; i++) {
+        const char *flag = r->flags->skips.item[i];
+        const size_t n = strcspn(flag, "=");
+
+        if (flag[n] == '\0') {
+            sim_err_set(r->err, SIM_ERR_USAGE, "--skip: \"%.60s\" is not COLUMN=TEXT",
+                        flag);
+            sim_err_hint(r->err, "for example --skip impact=maintenance");
+            note(r, -(int)SIM_ERR_USAGE);
         } else {
-            const int found = read_incident(csv, at, &out->incident[out->n], err);
-
-            ha_fault_note(&code, found, err);
-            out->n += found == 0;
+            r->skip[i].text = flag + n + 1;
+            note(r, ha_columns_find(&r->reading->columns, "--skip",
+                                    sim_arena_strndup(arena, flag, n),
+                                    &r->skip[i].column, r->err));
         }
     }
-    return code;
 }
 
-int ha_incidents_read(struct sim_arena *arena, const char *path,
-                      struct ha_incidents *out, struct sim_err *err)
+static void read_duration_unit(struct reader *r)
 {
-    static const char mark[] = "\xEF\xBB\xBF"; /* byte order mark */
-    const char *text;
-    size_t length;
-    int code = ha_source_read(path, &text, &length, err);
+    const char *unit = r->flags->duration_unit;
 
-    ha_source_mark_table(path);
-    *out = (struct ha_incidents){.watch = {.from_day = NAN, .to_day = NAN}};
-    if (code != 0) {
-        return code;
+    if (unit == NULL) {
+        return;
     }
-    const bool is_marked = length >= 3 && memcmp(text, mark, 3) == 0;
-    const char *name = strcmp(path, "-") == 0 ? HA_STDIN_NAME : path;
-    struct csv csv = {.at = text + (is_marked ? 3 : 0),
-                      .end = text + length,
-                      .separator = ',',
-                      .here = {name, 1, 1}};
-
-    out->incident = sim_arena_calloc(arena, count_lines(&csv), sizeof(*out->incident));
-    return read_rows(&csv, out, err);
+    r->reading->columns.unit_s = ha_duration_unit(unit, strlen(unit));
+    if (!(r->reading->columns.unit_s > 0)) {
+        sim_err_set(r->err, SIM_ERR_USAGE, "--duration-unit: unknown unit \"%.20s\"",
+                    unit);
+        sim_err_hint(r->err, "one of ms, s, min, h, d");
+        note(r, -(int)SIM_ERR_USAGE);
+    }
 }
 
-int ha_incidents_check(const struct ha_incidents *incidents, struct sim_err *err)
-{
-    const struct ha_watch *watch = &incidents->watch;
-    int code = 0;
+/* ---- The whole list -------------------------------------------------------- */
 
+static void check_causes(struct reader *r)
+{
+    const struct ha_columns *columns = &r->reading->columns;
+
+    if (r->flags->causes.n == 0 && columns->at[HA_COLUMN_CAUSE] < 0 && r->out->n > 0) {
+        ha_origin_error(r->err, &columns->header->place,
+                        "no column is known to hold the cause of an incident");
+        sim_err_hint(r->err, "give all rows one cause, such as --cause 'change-induced "
+                             "outage', or name the column: --column cause=NAME");
+        note(r, -(int)SIM_ERR_INPUT);
+    }
+}
+
+static void check_period(struct reader *r)
+{
+    const struct ha_watch *watch = &r->out->watch;
+    char rows[80] = "";
+
+    if (!isnan(r->first_day)) {
+        snprintf(rows, sizeof(rows), "; the rows go from %s to %s",
+                 ha_day_text(r->first_day).s, ha_day_text(r->last_day).s);
+    }
     if (isnan(watch->from_day) || isnan(watch->to_day)) {
-        sim_err_set(err, SIM_ERR_USAGE,
-                    "unknown when the list begins and ends: a time "
-                    "without incidents counts too");
-        sim_err_hint(err, "--from 2024-01-01 --to 2025-12-31, or comments in the file: "
-                          "# from: 2024-01-01");
-        return -(int)SIM_ERR_USAGE;
+        sim_err_set(r->err, SIM_ERR_USAGE,
+                    "unknown when the list begins and ends: a time without incidents "
+                    "counts too%s",
+                    rows);
+        sim_err_hint(r->err, "--from 2024-01-01 --to 2025-12-31, or comments in the "
+                             "file: # from: 2024-01-01");
+    } else if (watch->to_day < watch->from_day) {
+        sim_err_set(r->err, SIM_ERR_USAGE, "the list ends before it begins");
+    } else if (r->code == 0 && r->out->n == 0 && rows[0] != '\0' && watch->none == 0) {
+        sim_err_set(r->err, SIM_ERR_USAGE, "no incident lies between %s and %s%s",
+                    ha_day_text(watch->from_day).s, ha_day_text(watch->to_day).s, rows);
+        sim_err_hint(r->err, "change --from and --to, or say that there was none: "
+                             "--none 'change-induced outage'");
+    } else {
+        return;
     }
-    if (watch->to_day < watch->from_day) {
-        return sim_err_set(err, SIM_ERR_USAGE, "the list ends before it begins");
-    }
-    for (uint32_t i = 0; i < incidents->n; i++) {
-        const struct ha_incident *incident = &incidents->incident[i];
+    note(r, -(int)SIM_ERR_USAGE);
+}
 
-        if (incident->day < watch->from_day || incident->day > watch->to_day) {
-            ha_fault_note(&code,
-                          ha_origin_error(err, &incident->place,
-                                          "this date is not between the first and the "
-                                          "last day of the list"),
-                          err);
-        }
+/* Everything up to the first incident: header, facts, columns and flags. */
+static void prepare(struct reader *r, struct sim_arena *arena)
+{
+    const struct ha_incident_flags *flags = r->flags;
+    struct ha_columns *columns = &r->reading->columns;
+    const struct ha_csv start = r->body;
+
+    for (uint32_t i = 0; i < flags->columns.n; i++) {
+        note(r, ha_columns_name(columns, flags->columns.item[i], r->err));
     }
-    return code;
+    if (r->code != 0 ||
+        note(r, ha_columns_find_header(arena, &r->body, columns, r->err)) != 0) {
+        return;
+    }
+    read_above_header(r, start);
+    survey(r);
+    read_facts(r, "--from", flags->from);
+    read_facts(r, "--to", flags->to);
+    read_facts(r, "--count", flags->counts);
+    read_facts(r, "--none", flags->none);
+    if (r->code == 0 && note(r, ha_columns_choose(columns, r->err)) == 0) {
+        read_causes(r);
+        read_skips(r, arena);
+        read_duration_unit(r);
+    }
+    if (r->code == 0 && flags->date_order == HA_DATE_ANY) {
+        find_date_order(r);
+    }
+}
+
+int ha_incidents_read(struct sim_arena *arena, const char *name, const char *bytes,
+                      size_t length, const struct ha_incident_flags *flags,
+                      struct ha_incidents *out, struct ha_reading *reading,
+                      struct sim_err *err)
+{
+    struct reader r = {.flags = flags,
+                       .out = out,
+                       .reading = reading,
+                       .row = sim_arena_alloc(arena, sizeof(*r.row)),
+                       .fault = sim_arena_calloc(arena, MAX_FAULTS, sizeof(*r.fault)),
+                       .first_day = NAN,
+                       .last_day = NAN,
+                       .err = err};
+
+    *out = (struct ha_incidents){.watch = {.from_day = NAN, .to_day = NAN}};
+    *reading = (struct ha_reading){.date_order = flags->date_order};
+    if (note(&r, ha_csv_open(arena, name, bytes, length, &r.body, err)) == 0) {
+        prepare(&r, arena);
+    }
+    if (r.code != 0) {
+        return r.code;
+    }
+    reading->encoding = r.body.file.encoding;
+    reading->separator = r.body.separator;
+    r.format = (struct ha_row_format){&reading->columns, flags->causes,
+                                      reading->date_order, flags->decimal};
+    /* Spreadsheets write semicolons where the comma is the decimal sign. */
+    if (flags->decimal == HA_DECIMAL_ANY && reading->separator == ';') {
+        r.format.decimal = HA_DECIMAL_DOUBTED;
+    }
+    out->incident = sim_arena_calloc(arena, r.n_lines, sizeof(*out->incident));
+    read_incidents(&r);
+    check_causes(&r);
+    check_period(&r);
+    return r.code;
 }

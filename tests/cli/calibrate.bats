@@ -4,6 +4,17 @@
 
 load helpers
 
+lists=tests/data/readers/incidents
+year=(--from 2024-01-01 --to 2024-12-31)
+
+# like_plain ARGUMENT...: the result is that of two wrong changes of 4 h and 5 h.
+like_plain() {
+    nines calibrate "${year[@]}" "$@"
+    expect_code 0
+    "$NINES" calibrate -q $lists/plain.csv "${year[@]}" |
+        diff - <(sed '/^overrides:/,${/^#/d}' "$BATS_TEST_TMPDIR/out")
+}
+
 @test "what it prints is accepted as it is, and changes the answer" {
     nines calibrate configs/incidents/sample.csv
     expect_code 0
@@ -53,11 +64,16 @@ EOF
     err_has 'bad.csv:7:31: error: duration: the unit is missing'
 }
 
-@test "an incident outside the period is refused" {
-    nines calibrate configs/incidents/sample.csv --to 2025-09-30
+@test "an incident outside the period is left out, and its line is named" {
+    nines calibrate configs/incidents/sample.csv --to 2025-09-30 -q
+    expect_code 0
+    [ "$err" = "  left out         1 row outside the period (line 14)" ]
+    refute out_has cert.expiry
+    nines calibrate configs/incidents/sample.csv --from 2026-01-01 --to 2026-12-31
+    out_has 'own incidents (0 in 0.999 region-yrs)'
+    nines calibrate $lists/plain.csv --from 2025-01-01 --to 2025-12-31
     expect_code 2
-    err_has 'sample.csv:14:1: error: this date is not between the first and the last day'
-    refute err_has 'sample.csv:13:'
+    err_has 'no incident lies between 2025-01-01 and 2025-12-31; the rows go from 2024-02-05'
 }
 
 @test "without a period there is no rate" {
@@ -87,4 +103,85 @@ EOF
         <<<'date,cause'
     expect_code 0
     out_has 'own incidents (0 in 2 cluster-yrs)'
+}
+
+@test "it says what it has read, and keeps that out of the YAML" {
+    like_plain $lists/status-page.csv --cause change_outage --skip impact=Maintenance
+    out_has '{value: 0.86, range'
+    out_has '{value: 85.3, range'
+    diff - "$BATS_TEST_TMPDIR/err" <<EOF
+Read 4 rows of $lists/status-page.csv: 2 incidents from 2024-01-01 to 2024-12-31.
+  columns used     "started_at" as date, "resolved_at" as end
+  columns ignored  "id", "name", "impact"
+  causes           change-induced outage (2)
+  counts           1 cluster (assumed; --count cluster=N)
+  durations        2 read and used
+  left out         1 row by --skip (line 3)
+  left out         1 row outside the period (line 5)
+EOF
+    nines calibrate $lists/status-page.csv "${year[@]}" --cause change_outage --skip impact=x
+    err_has 'nothing by --skip impact=x'
+}
+
+@test "an export without causes and period gets both flags at once" {
+    nines calibrate $lists/pagerduty.csv
+    expect_code 2
+    err_has "--cause 'change-induced outage'"
+    err_has 'the rows go from 2024-02-05 to 2024-08-19'
+    like_plain $lists/pagerduty.csv --cause 'change-induced outage'
+    err_has '"seconds_to_resolve" as duration'
+}
+
+@test "Jira: its dates, its descriptions of several lines, and causes in its own words" {
+    nines calibrate $lists/jira.csv "${year[@]}"
+    expect_code 2
+    err_has 'jira.csv:4:24: error: unknown cause "Deployment"'
+    like_plain $lists/jira.csv --cause deployment=change_outage \
+        --cause 'Configuration=bad roll-out'
+    err_has '"Created" as date, "Resolved" as end'
+    like_plain $lists/jira.csv --cause change_outage
+}
+
+@test "a spreadsheet: Windows-1252, sep=, title, empty rows, a total, columns by flag" {
+    nines calibrate $lists/spreadsheet.csv "${year[@]}"
+    expect_code 2
+    err_has '--column date=NAME, with one of "Nr", "Tag", "Dauer", "Titel"'
+    named=(--column date=Tag --column duration=dauer --cause change_outage)
+    nines calibrate $lists/spreadsheet.csv "${year[@]}" "${named[@]}"
+    expect_code 2
+    err_has 'Größe 2,5" falsch'
+    err_has '--duration-unit'
+    like_plain $lists/spreadsheet.csv "${named[@]}" --duration-unit h
+    err_has 'Windows-1252, separated by ";"'
+    err_has '1 line above the header (line 2)'
+    err_has '1 row with a total, a note or the header (line 8)'
+}
+
+@test "UTF-16 with tabs, and times of day that pass midnight" {
+    like_plain $lists/powershell.tsv
+    err_has 'month, day, year, as line 3 shows'
+}
+
+@test "an ambiguous date is refused, and the flag of the hint settles it" {
+    list=$'date,cause,duration\n2/5/2024,change_outage,4h\n8/9/2024,change_outage,5h'
+    nines calibrate - "${year[@]}" <<<"$list"
+    expect_code 2
+    err_has '<stdin>:2:1: error: the date "2/5/2024" is ambiguous'
+    err_has '--date-order dmy for 2024-05-02, or --date-order mdy for 2024-02-05'
+    like_plain - --date-order mdy <<<"$list"
+    nines calibrate - --from 2024-01-01 --to 2024-08-31 --date-order dmy <<<"$list"
+    err_has '1 row outside the period (line 3)'
+}
+
+@test "a wrong flag is refused with what it takes" {
+    for case in '--column when=x|the roles are' '--column date=x|the columns are "date"' \
+        '--skip cause|COLUMN=TEXT' '--skip x=1|no column "x"' '--cause crash|unknown cause' \
+        '--duration-unit parsec|one of ms' '--count racks=3|the units are region' \
+        '--from 3/4/2024|--date-order dmy for 2024-04-03'; do
+        read -ra flag <<<"${case%|*}"
+        nines calibrate $lists/plain.csv "${year[@]}" "${flag[@]}"
+        expect_code 2
+        err_has "${case#*|}"
+        [ -z "$out" ]
+    done
 }

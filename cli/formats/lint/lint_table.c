@@ -41,7 +41,7 @@ static size_t parent_length(const char *setting, const char *equals)
            (dot[-1] != '.' || (dot - 1 > setting && dot[-2] == '\\'))) {
         dot--;
     }
-    return (size_t)(dot - setting);
+    return dot > setting ? (size_t)(dot - setting) : 0;
 }
 
 const char *cli_lint_fix(const struct ha_lint_finding *f, char *text, size_t size)

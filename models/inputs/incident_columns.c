@@ -1,0 +1,455 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The name of a column proposes its role, and its cells confirm it: "Resolved" is the
+ * end in Jira, and yes or no in a spreadsheet.
+ *
+ * Names are compared by their stem. That is the name in lower case, without spaces,
+ * units, and words that add nothing. So "Started At (UTC)", "started_at" and "Custom
+ * field (Started)" are one name. To know a further tracker, add its stems to the lists.
+ */
+#include "models/inputs/incident_columns.h"
+
+#include <ctype.h>
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "models/text/date_text.h"
+#include "models/text/duration_text.h"
+
+#define MAX_TITLE_LINES  100       /* lines above the header, without comments */
+#define MAX_HEADER_BYTES (1 << 20) /* bounds the search for a closing quote */
+
+const char *const ha_column_roles[HA_N_COLUMN_ROLES] = {
+    "date", "time", "end", "end-time", "duration", "cause"};
+
+enum subject { START, END, DURATION, CAUSE, N_SUBJECTS };
+
+/* Stems, the best first. "@" is a name that only says date or time, "#" one that is
+ * only a unit. A word in a list has a space on both sides. */
+static const char *const stems[N_SUBJECTS] = {
+    [START] = " start started begin began impactstart impactstarted downtimestart @ "
+              "when from occurred occurrence detected triggered declared opened open "
+              "created creation reported ",
+    [END] =
+        " end ended impactend impactended downtimeend restored recovered recovery "
+        "resolved resolution resolve mitigated finish finished stop until to closed "
+        "close ",
+    [DURATION] = " duration downtime downtimeduration impactduration down length # "
+                 "toresolve toresolution torestore torecover torecovery ttr mttr "
+                 "resolution elapsed ",
+    [CAUSE] = " cause causecategory rootcausecategory rootcause failuremode reason ",
+};
+static const char time_words[] = " date time datetime timestamp day ";
+static const char filler_words[] =
+    " at on of in the incident outage event custom field "
+    "sys total utc gmt local cet est pst iso ";
+
+/* What the cells of a column were seen to hold. */
+enum { HAS_DAY = 1, HAS_TIME = 2, HAS_AMOUNT = 4 };
+
+struct ha_column_facts {
+    int rank[N_SUBJECTS]; /* of its stem in each list: lower is better; 0: not there */
+    double unit_s;
+    unsigned holds;
+    uint32_t n_filled; /* cells that are not missing */
+};
+
+/* ---- Names ----------------------------------------------------------------- */
+
+/* Returns the position of a word in a list, from 1, or 0. */
+static int find_word(const char *list, const char *word)
+{
+    char padded[80];
+    const char *found;
+
+    snprintf(padded, sizeof(padded), " %.64s ", word);
+    found = strstr(list, padded);
+    return found != NULL ? (int)(found - list) + 1 : 0;
+}
+
+bool ha_cell_is_missing(const char *text)
+{
+    static const char *const words[] = {
+        "",    "-",       "--",      "\xE2\x80\x93", "\xE2\x80\x94", "?",   "n/a",
+        "na",  "#n/a",    "n.a.",    "null",         "none",         "nan", "nat",
+        "tbd", "unknown", "ongoing", "open",         "unresolved",   "\\N"};
+
+    for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
+        if (strcasecmp(text, words[i]) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Copies the next word of a name in lower case; "createdAt" has two. */
+static bool read_word(const char **at, char *word, size_t size)
+{
+    const unsigned char *c = (const unsigned char *)*at;
+    size_t n = 0;
+
+    while (*c != '\0' && *c < 0x80 && !isalnum(*c)) {
+        c++;
+    }
+    for (; (*c >= 0x80 || isalnum(*c)) && n + 1 < size; c++) {
+        if (n > 0 && isupper(*c) && islower(c[-1])) {
+            break;
+        }
+        word[n++] = (char)tolower(*c);
+    }
+    word[n] = '\0';
+    *at = (const char *)c;
+    return n > 0;
+}
+
+static struct ha_column_facts facts_of(const char *name)
+{
+    struct ha_column_facts facts = {0};
+    bool has_time_word = false;
+    char stem[64] = "";
+    char word[32];
+
+    while (read_word(&name, word, sizeof(word))) {
+        const double unit_s = ha_duration_unit(word, strlen(word));
+        const size_t n = strlen(stem);
+
+        if (find_word(time_words, word) > 0) {
+            has_time_word = true;
+        } else if (unit_s > 0 && unit_s <= HA_DAY_S && unit_s >= 1e-3) {
+            facts.unit_s = facts.unit_s > 0 ? facts.unit_s : unit_s; /* hh of hh:mm */
+        } else if (find_word(filler_words, word) == 0) {
+            snprintf(stem + n, sizeof(stem) - n, "%s", word);
+        }
+    }
+    if (stem[0] == '\0' && (facts.unit_s > 0 || has_time_word)) {
+        stem[0] = facts.unit_s > 0 ? '#' : '@';
+    }
+    for (int s = 0; s < N_SUBJECTS; s++) {
+        facts.rank[s] = find_word(stems[s], stem);
+    }
+    return facts;
+}
+
+/* Returns the last column of that name, or -1. */
+static int column_named(const struct ha_csv_row *header, const char *name)
+{
+    int column = (int)header->n - 1;
+
+    while (column >= 0 && strcasecmp(ha_csv_value(header, column).text, name) != 0) {
+        column--;
+    }
+    return column;
+}
+
+int ha_columns_name(struct ha_columns *columns, const char *text, struct sim_err *err)
+{
+    const size_t n = strcspn(text, "=");
+
+    if (strncmp(text, "start=", 6) == 0) {
+        columns->named[HA_COLUMN_DATE] = text + 6;
+        return 0;
+    }
+    for (int role = 0; role < HA_N_COLUMN_ROLES && text[n] == '='; role++) {
+        if (strlen(ha_column_roles[role]) == n &&
+            strncmp(text, ha_column_roles[role], n) == 0) {
+            columns->named[role] = text + n + 1;
+            return 0;
+        }
+    }
+    sim_err_set(err, SIM_ERR_USAGE, "--column: \"%.60s\" is not ROLE=NAME", text);
+    sim_err_hint(err,
+                 "for example --column date=Opened; the roles are date, time, end, "
+                 "end-time, duration and cause");
+    return -(int)SIM_ERR_USAGE;
+}
+
+void ha_columns_list(const struct ha_columns *columns, char *text, size_t size)
+{
+    const struct ha_csv_row *header = columns->header;
+    size_t n = 0;
+    uint32_t i = 0;
+
+    text[0] = '\0';
+    for (; i < header->n && n + 72 < size; i++) {
+        n += (size_t)snprintf(text + n, size - n, "%s\"%.40s\"", i > 0 ? ", " : "",
+                              ha_csv_value(header, (int)i).text);
+    }
+    if (i < header->n) {
+        snprintf(text + n, size - n, " and %u more", header->n - i);
+    }
+}
+
+int ha_columns_find(const struct ha_columns *columns, const char *flag,
+                    const char *name, int *column, struct sim_err *err)
+{
+    char names[400];
+
+    *column = column_named(columns->header, name);
+    if (*column >= 0) {
+        return 0;
+    }
+    ha_columns_list(columns, names, sizeof(names));
+    ha_origin_error(err, &columns->header->place, "%s: there is no column \"%.60s\"",
+                    flag, name);
+    sim_err_hint(err, "the columns are %s", names);
+    return -(int)SIM_ERR_INPUT;
+}
+
+/* ---- The header ------------------------------------------------------------ */
+
+/* How much a row looks like the header. */
+struct likeness {
+    bool has_date; /* in a cell: then it is a title or an incident */
+    bool has_key;  /* begins with "key: ": a title, or YAML, which may hold secrets */
+    int n_known;   /* subjects and names of --column that it has */
+    uint32_t n_cells;
+};
+
+static struct likeness likeness_of(const struct ha_columns *columns,
+                                   const struct ha_csv_row *row)
+{
+    struct likeness like = {.n_cells = row->n};
+    const struct ha_csv_value first = ha_csv_value(row, 0);
+    const char *colon = strchr(first.text, ':');
+    bool has[N_SUBJECTS] = {false};
+
+    like.has_key = colon != NULL && (colon[1] == ' ' || colon[1] == '\0');
+    for (int i = 0; i < (int)row->n; i++) {
+        const struct ha_csv_value value = ha_csv_value(row, i);
+        const struct ha_column_facts facts = facts_of(value.text);
+        struct ha_date date;
+
+        like.has_date = like.has_date || ha_date_read(value.text, HA_DATE_ANY, &date);
+        for (int s = 0; s < N_SUBJECTS; s++) {
+            like.n_known += facts.rank[s] > 0 && !has[s];
+            has[s] = has[s] || facts.rank[s] > 0;
+        }
+    }
+    for (int role = 0; role < HA_N_COLUMN_ROLES; role++) {
+        const char *name = columns->named[role];
+
+        like.n_known += name != NULL && *name != '\0' && column_named(row, name) >= 0;
+    }
+    return like;
+}
+
+/* Reads the next line with each separator, and keeps the one that gives the most known
+ * names, and then the most cells. Does not move `csv`. */
+static struct likeness try_separators(const struct ha_columns *columns,
+                                      struct ha_csv *csv)
+{
+    const char named[] = {csv->separator, '\0'};
+    struct likeness best = {0};
+
+    for (const char *s = csv->is_separator_named ? named : ",;\t|"; *s != '\0'; s++) {
+        struct ha_csv trial = *csv;
+
+        trial.separator = *s;
+        if (trial.end - trial.at > MAX_HEADER_BYTES) {
+            trial.end = trial.at + MAX_HEADER_BYTES;
+        }
+        if (ha_csv_read_row(&trial, columns->header, NULL) == 0) {
+            const struct likeness like = likeness_of(columns, columns->header);
+
+            if (like.n_known > best.n_known ||
+                (like.n_known == best.n_known && like.n_cells > best.n_cells)) {
+                best = like;
+                csv->separator = *s;
+            }
+        }
+    }
+    return best;
+}
+
+/* Moves `csv` to the row that looks most like a header. "#,date,cause" may be one, but
+ * "# date, cause" only if `may_be_comment`. Returns false if there is none. */
+static bool seek_header(const struct ha_columns *columns, struct ha_csv *csv,
+                        bool may_be_comment)
+{
+    struct ha_csv line = *csv;
+    struct likeness best = {0};
+
+    for (int n = 0; n < MAX_TITLE_LINES && line.at < line.end;
+         ha_csv_read_line(&line)) {
+        const char *first = line.at + (*line.at == '"');
+
+        if (*first == '\n' || (strncmp(first, "# ", 2) == 0 && !may_be_comment)) {
+            continue;
+        }
+        const struct likeness like = try_separators(columns, &line);
+
+        n++;
+        if (like.has_date && best.n_known >= 2) {
+            break; /* the first incident */
+        }
+        if (!like.has_date && (!like.has_key || like.n_known >= 2) &&
+            (like.n_known > best.n_known ||
+             (like.n_known == best.n_known && like.n_cells > best.n_cells))) {
+            best = like;
+            *csv = line;
+        }
+    }
+    return best.n_known > 0 || (best.n_cells > 1 && !may_be_comment);
+}
+
+int ha_columns_find_header(struct sim_arena *arena, struct ha_csv *csv,
+                           struct ha_columns *columns, struct sim_err *err)
+{
+    const struct ha_origin start = {csv->here.file, 0, 0};
+    const char *first = csv->at + strspn(csv->at, " \n");
+
+    columns->header = sim_arena_alloc(arena, sizeof(*columns->header));
+    if (first[0] == '{' || (first[0] == '[' && !isalnum((unsigned char)first[1]))) {
+        ha_origin_error(err, &start, "this is JSON, not CSV");
+        sim_err_hint(err, "export the list as CSV, or convert it with @csv of jq");
+        return -(int)SIM_ERR_INPUT;
+    }
+    if (!seek_header(columns, csv, false) && !seek_header(columns, csv, true)) {
+        ha_origin_error(err, &start, "no row names the columns");
+        sim_err_hint(err, "add one above the incidents, such as date,cause,duration");
+        return -(int)SIM_ERR_INPUT;
+    }
+    if (ha_csv_read_row(csv, columns->header, err) != 0) {
+        return -(int)SIM_ERR_INPUT;
+    }
+    columns->facts =
+        sim_arena_calloc(arena, columns->header->n, sizeof(*columns->facts));
+    for (int i = 0; i < (int)columns->header->n; i++) {
+        columns->facts[i] = facts_of(ha_csv_value(columns->header, i).text);
+    }
+    return 0;
+}
+
+/* ---- Roles ----------------------------------------------------------------- */
+
+void ha_columns_survey(struct ha_columns *columns, const struct ha_csv_row *row)
+{
+    for (uint32_t i = 0; i < row->n && i < columns->header->n; i++) {
+        struct ha_column_facts *facts = &columns->facts[i];
+        const struct ha_csv_value value = ha_csv_value(row, (int)i);
+        struct ha_date date;
+
+        facts->n_filled += !ha_cell_is_missing(value.text);
+        if ((facts->holds & HAS_DAY) != 0 && (facts->holds & HAS_TIME) != 0) {
+            continue;
+        }
+        const bool is_date = ha_date_read(value.text, HA_DATE_ANY, &date);
+        /* A number of seconds may look like a day of a spreadsheet. */
+        const bool is_number = value.text[strspn(value.text, "0123456789.,")] == '\0';
+
+        if (is_date && !(is_number && facts->unit_s > 0)) {
+            facts->holds |= isnan(date.day) ? 0 : HAS_DAY;
+            facts->holds |= isnan(date.time_s) ? 0 : HAS_TIME;
+        }
+        if ((is_number || !is_date || isnan(date.day)) &&
+            strpbrk(value.text, "0123456789") != NULL) {
+            facts->holds |= HAS_AMOUNT;
+        }
+    }
+}
+
+bool ha_columns_is_used(const struct ha_columns *columns, int column)
+{
+    for (int role = 0; role < HA_N_COLUMN_ROLES; role++) {
+        if (columns->at[role] == column) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_candidate(const struct ha_columns *columns, int column,
+                         enum subject subject, unsigned needs)
+{
+    const struct ha_column_facts *facts = &columns->facts[column];
+
+    return facts->rank[subject] > 0 && (facts->holds & needs) == needs &&
+           !ha_columns_is_used(columns, column);
+}
+
+/* Gives a role that is still open the best free column whose cells hold `needs`. A
+ * column with many empty cells gives way: Jira's "Start date" to "Created". */
+static void choose(struct ha_columns *columns, enum ha_column_role role,
+                   enum subject subject, unsigned needs)
+{
+    const struct ha_column_facts *facts = columns->facts;
+    uint32_t max_filled = 0;
+    int best = -1;
+
+    if (columns->at[role] >= 0 || columns->named[role] != NULL) {
+        return;
+    }
+    for (int i = 0; i < (int)columns->header->n; i++) {
+        if (is_candidate(columns, i, subject, needs) &&
+            facts[i].n_filled > max_filled) {
+            max_filled = facts[i].n_filled;
+        }
+    }
+    for (int i = 0; i < (int)columns->header->n; i++) {
+        if (is_candidate(columns, i, subject, needs) &&
+            facts[i].n_filled >= max_filled - max_filled / 4 &&
+            (best < 0 || facts[i].rank[subject] < facts[best].rank[subject])) {
+            best = i;
+        }
+    }
+    columns->at[role] = best;
+}
+
+static bool lacks_time(const struct ha_columns *columns, enum ha_column_role role)
+{
+    return columns->at[role] >= 0 &&
+           (columns->facts[columns->at[role]].holds & HAS_TIME) == 0;
+}
+
+/* Takes the columns that --column names, and those called date, cause and duration. */
+static int choose_by_name(struct ha_columns *columns, struct sim_err *err)
+{
+    for (int role = 0; role < HA_N_COLUMN_ROLES; role++) {
+        const char *name = columns->named[role];
+        const bool is_own_name = role == HA_COLUMN_DATE || role >= HA_COLUMN_DURATION;
+
+        columns->at[role] = name == NULL && is_own_name
+                                ? column_named(columns->header, ha_column_roles[role])
+                                : -1;
+        if (name != NULL && *name != '\0' &&
+            ha_columns_find(columns, "--column", name, &columns->at[role], err) != 0) {
+            return -(int)SIM_ERR_INPUT;
+        }
+    }
+    return 0;
+}
+
+int ha_columns_choose(struct ha_columns *columns, struct sim_err *err)
+{
+    char names[300];
+
+    if (choose_by_name(columns, err) != 0) {
+        return -(int)SIM_ERR_INPUT;
+    }
+    choose(columns, HA_COLUMN_DATE, START, HAS_DAY);
+    choose(columns, HA_COLUMN_DATE, START, 0);
+    choose(columns, HA_COLUMN_END, END, HAS_DAY);
+    /* "Resolution time" with 01:30:00 is a duration; "End time" is not. */
+    choose(columns, HA_COLUMN_DURATION, DURATION, HAS_AMOUNT);
+    choose(columns, HA_COLUMN_END, END, HAS_TIME);
+    choose(columns, HA_COLUMN_CAUSE, CAUSE, 0);
+    if (columns->at[HA_COLUMN_END] >= 0 && lacks_time(columns, HA_COLUMN_DATE)) {
+        choose(columns, HA_COLUMN_TIME, START, HAS_TIME);
+    }
+    if (lacks_time(columns, HA_COLUMN_END)) {
+        choose(columns, HA_COLUMN_END_TIME, END, HAS_TIME);
+    }
+    if (columns->at[HA_COLUMN_DURATION] >= 0) {
+        columns->unit_s = columns->facts[columns->at[HA_COLUMN_DURATION]].unit_s;
+    }
+    if (columns->at[HA_COLUMN_DATE] >= 0) {
+        return 0;
+    }
+    ha_columns_list(columns, names, sizeof(names));
+    ha_origin_error(err, &columns->header->place,
+                    "no column is known to hold the date of an incident");
+    sim_err_hint(err, "--column date=NAME, with one of %s", names);
+    return -(int)SIM_ERR_INPUT;
+}

@@ -1,0 +1,160 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Lists of incidents: no row is lost, and no column is taken for what it is not. */
+#include "models/inputs/incidents.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+#define YEAR "# from: 2024-01-01\n# to: 2024-12-31\n"
+
+static struct sim_arena arena;
+static struct ha_incidents list;
+static struct ha_reading reading;
+static struct sim_err err;
+
+static void release(void)
+{
+    sim_arena_clear(&arena);
+}
+
+TestSuite(incidents, .fini = release);
+
+static int read_bytes(const char *bytes, size_t length)
+{
+    static const struct ha_incident_flags no_flags;
+
+    return ha_incidents_read(&arena, "list.csv", bytes, length, &no_flags, &list,
+                             &reading, &err);
+}
+
+static void accept_text(const char *text, uint32_t n_incidents)
+{
+    cr_assert_eq(read_bytes(text, strlen(text)), 0, "%s\n%s", err.message, text);
+    cr_assert_eq(list.n, n_incidents, "%u incidents in\n%s", list.n, text);
+}
+
+static void refuse_text(const char *text, int line, const char *message)
+{
+    cr_assert_neq(read_bytes(text, strlen(text)), 0, "%s", text);
+    cr_assert_not_null(strstr(err.message, message), "%s", err.message);
+    cr_assert_eq(err.line, line, "line %d: %s", err.line, err.message);
+}
+
+Test(incidents, a_quote_is_special_only_at_the_start_of_a_cell)
+{
+    accept_text(YEAR "title,date,cause\n19\" rack,2024-02-14,node crash\n"
+                     "\"a \"\"b\"\",\nc\",2024-02-15,node crash\n"
+                     "\"Big\" one,2024-02-16,node crash\n",
+                3);
+    refuse_text(YEAR "date,cause,title\n2024-02-14,node crash,\"open\n"
+                     "2024-02-15,node crash,b\n",
+                4, "not closed");
+    refuse_text(YEAR "date,cause,title\n2024-02-14,node crash,\"open\n"
+                     "2024-02-15,node crash,\"b\"\n",
+                4, "not closed");
+}
+
+Test(incidents, a_ticket_number_is_no_comment)
+{
+    accept_text(YEAR "#,date,cause,title\n#7,2024-02-14,node crash,a\n"
+                     "\"#8\",2024-02-15,node crash\n#45000,2024-02-15,node crash,b\n"
+                     "# the \"second, half\n# padded,,,\n",
+                3);
+    cr_assert_eq(reading.omitted[HA_OMIT_COMMENT].n, 2);
+    refuse_text(YEAR "id,date,cause\n#7,2024-02-30,node crash\n", 4, "expected a date");
+    accept_text(YEAR "date,cause,end\n#2024-02-14,node crash,2024-02-15\n", 0);
+    cr_assert_eq(reading.omitted[HA_OMIT_COMMENT].line[0], 4);
+}
+
+Test(incidents, facts_as_people_and_spreadsheets_write_them)
+{
+    accept_text("\"# From: Jan 1, 2024\";;\n#to : 31.12.2024;;\n# From: our tracker\n"
+                "date;cause\n# Count: Clusters = 20;\n",
+                0);
+    cr_assert_eq(list.watch.to_day - list.watch.from_day, 365);
+    cr_assert_str_eq(list.watch.count[0].unit, "cluster");
+    cr_assert_eq(list.watch.count[0].n, 20);
+    refuse_text(YEAR "# Count: clustr=20\ndate,cause\n", 3, "unknown unit");
+}
+
+Test(incidents, names_of_durations)
+{
+    static const char *const texts[] = {
+        YEAR "date,cause,Duration (min)\n2024-02-14,node crash,90",
+        YEAR "date,cause,downtimeHours\n2024-02-14,node crash,1.5",
+        YEAR "date,cause,Minutes\n2024-02-14,node crash,90",
+        YEAR "date,cause,Duration [hh:mm]\n2024-02-14,node crash,1:30",
+        YEAR "date,cause,Time to resolve\n2024-02-14,node crash,01:30:00",
+        YEAR "start,cause,end,duration\n2024-02-14 1:00,node crash,2:30,90",
+        YEAR "start,cause,end,duration\n2024-02-14 1:00,node crash,2:30,N/A",
+        YEAR "Start date,Start time,End date,End time,cause\n"
+             "2024-02-14,23:00,2024-02-15,00:30,node crash"};
+
+    for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
+        accept_text(texts[i], 1);
+        cr_assert_eq(list.incident[0].duration_s, 5400, "%s", texts[i]);
+    }
+    refuse_text(YEAR "date,cause,hours\n2024-02-14,node crash,1,5", 4, "4 cells");
+}
+
+Test(incidents, cells_confirm_the_name_of_a_column)
+{
+    accept_text(YEAR "date,cause,resolved,downtime\n2024-02-14,node crash,yes,no\n", 1);
+    cr_assert_eq(reading.columns.at[HA_COLUMN_END], -1);
+    cr_assert_eq(reading.columns.at[HA_COLUMN_DURATION], -1);
+    accept_text(YEAR "Custom field (Start date),Created,cause\n"
+                     ",2024-02-14,node crash\n2024-01-01,2024-02-15,node crash\n",
+                2);
+    cr_assert_eq(reading.columns.at[HA_COLUMN_DATE], 1);
+}
+
+Test(incidents, what_is_left_out_is_counted)
+{
+    accept_text(YEAR "Outages, by date\nCreated:,2025-01-05\n\n"
+                     "start,end,cause\n"
+                     "2024-02-14 10:00,2024-02-14 09:00,node crash\n"
+                     "start,end,cause\n"
+                     "2023-12-31 10:00,,not a cause\n , ,\n"
+                     "2024-12-31T23:30-08:00,ongoing,node crash\n"
+                     "Exported by our tracker\n",
+                2);
+    cr_assert_eq(reading.n_rows, 3);
+    cr_assert_eq(reading.omitted[HA_OMIT_TITLE].n, 2);
+    cr_assert_eq(reading.omitted[HA_OMIT_BACKWARDS].line[0], 7);
+    cr_assert_eq(reading.omitted[HA_OMIT_NOTE].n, 2);
+    cr_assert_eq(reading.omitted[HA_OMIT_OUTSIDE].line[0], 9);
+    cr_assert_eq(reading.omitted[HA_OMIT_NO_LENGTH].line[0], 11);
+    refuse_text(YEAR "date,cause\n,node crash\n", 4, "no date");
+}
+
+Test(incidents, one_date_settles_the_order_of_all)
+{
+    accept_text(YEAR "date,cause\n1/2/24,node crash\n13/2/24,node crash\n", 2);
+    cr_assert_eq(list.incident[1].day - list.incident[0].day, 12);
+    accept_text(YEAR "date,cause\n1/1/24,node crash\n2/2/24,node crash\n", 2);
+    refuse_text(YEAR "date,cause\n1/1/24,node crash\n1/2/24,node crash\n", 5,
+                "ambiguous");
+    refuse_text(YEAR "date,cause\n13/1/24,node crash\n1/13/24,node crash\n", 5,
+                "\"13/1/24\" in line 4");
+}
+
+Test(incidents, utf_16_without_a_mark_and_with_old_line_ends)
+{
+    static const char text[] = YEAR "date|cause\r2024-02-14|node crash\r";
+    char wide[2 * sizeof(text)] = "";
+
+    for (size_t i = 0; i < sizeof(text); i++) {
+        wide[2 * i + 1] = text[i];
+    }
+    cr_assert_eq(read_bytes(wide, 2 * strlen(text)), 0, "%s", err.message);
+    cr_assert_eq(list.n, 1);
+    cr_assert_str_eq(reading.encoding, "UTF-16BE");
+}
+
+Test(incidents, other_files_are_called_by_their_name)
+{
+    refuse_text("PK\x03\x04", 0, "workbook");
+    refuse_text("[\n{\"date\": \"2024-02-14\"}]", 0, "JSON");
+    refuse_text("2024-02-14,node crash\n", 0, "no row names the columns");
+    refuse_text("env:\n  password: a,b,c\n", 0, "no row names the columns");
+}
