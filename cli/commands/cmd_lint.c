@@ -121,6 +121,7 @@ static int print(const struct asked *a, const struct ha_lint *lint,
 
         rc = ha_lint_write_patch(stdout, lint, a->input.files.n, a->input.files.item,
                                  &options, &err);
+        ha_lint_write_changes(stderr, lint, rc == 0);
         if (rc == 0 && options.lacks_context) {
             fputs(
                 "nines: note: this diff needs git apply --unidiff-zero. It leaves out "

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* A setting changes the file that has most of its path. Of several such files it is the
- * last one, because the values of later files win. */
+/* Applies the fixes to the texts of the files, and compares them with the old ones. If
+ * one fix cannot be written, there is no diff: the others were priced together with it. */
 #include "models/lint/patch.h"
 
 #include <limits.h>
@@ -9,60 +9,70 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "models/text/file.h"
+#include "models/lint/fix_target.h"
+#include "models/text/printable.h"
 #include "models/text/shown_lines.h"
+#include "models/text/source_line.h"
 #include "models/text/text_diff.h"
 #include "models/text/yaml_edit.h"
 
 struct texts {
     uint32_t n;
     const char *const *path;
-    const char **before, **after;
+    const char **before, **after; /* "" for a file that no fix changes */
 };
 
-static int read_texts(struct texts *t, struct sim_arena *arena, struct sim_err *err)
-{
-    for (uint32_t i = 0; i < t->n; i++) {
-        char *text = NULL;
-        int rc = strcmp(t->path[i], "-") == 0
-                     ? sim_err_set(err, SIM_ERR_USAGE,
-                                   "--fix changes files, but the design comes from "
-                                   "standard input")
-                     : ha_file_read(t->path[i], &text, err);
-
-        if (rc != 0) {
-            return rc;
-        }
-        t->before[i] = sim_arena_strdup(arena, text);
-        t->after[i] = t->before[i];
-        free(text);
-    }
-    return 0;
-}
-
-static int apply(struct texts *t, struct sim_arena *arena, const char *setting,
+static int apply(struct texts *t, const struct ha_lint *lint, const char *setting,
                  struct sim_err *err)
 {
-    const char *edited;
-    uint32_t best = 0;
-    int most = -1;
+    const struct ha_fix_target target =
+        ha_fix_target_of(lint->arena, lint->design, t->n, t->path, setting);
+    const uint32_t i = target.file;
+    const char *edited = NULL;
+    size_t length;
+    int rc = 0;
 
-    for (uint32_t i = 0; i < t->n; i++) {
-        const int reach = ha_yaml_edit_reach(t->after[i], setting);
+    if (target.obstacle == NULL && t->before[i][0] == '\0') {
+        rc = ha_source_read(t->path[i], &t->before[i], &length, err);
+        t->after[i] = t->before[i];
+    }
+    if (rc == 0 && target.obstacle == NULL) {
+        edited = ha_yaml_edit_below(lint->arena, t->after[i], &target.root, setting);
+    }
+    if (rc == 0 && edited == NULL) {
+        rc = sim_err_set(err, SIM_ERR_INPUT, "cannot write this fix: %s",
+                         target.obstacle != NULL
+                             ? target.obstacle
+                             : "it needs a map or a list, and the file has another "
+                               "value or a merge key there");
+        if (target.place.line > 0) {
+            sim_err_at(err, target.place.file, target.place.line, target.place.column);
+        }
+        sim_err_hint(err, "make the changes above by hand");
+    }
+    t->after[i] = edited != NULL ? edited : t->after[i];
+    return rc;
+}
 
-        if (reach >= most) {
-            most = reach;
-            best = i;
+void ha_lint_write_changes(FILE *out, const struct ha_lint *lint, bool has_diff)
+{
+    for (uint32_t i = 0; i < lint->n; i++) {
+        const struct ha_lint_finding *f = &lint->finding[i];
+
+        if (f->ignored != NULL || (has_diff && ha_lint_is_patched(f))) {
+            continue;
+        }
+        fprintf(out, "%s is not in the diff", f->rule->id);
+        if (f->n_fixes == 0) {
+            fprintf(out, ", because no setting corrects it: %s\n", f->why);
+            continue;
+        }
+        fprintf(out, "%s. The change is:\n",
+                has_diff ? ", because no file sets its value" : "");
+        for (uint32_t k = 0; k < f->n_fixes; k++) {
+            fprintf(out, "    %s\n", ha_printable(lint->arena, f->fix[k]));
         }
     }
-    edited = most >= 0 ? ha_yaml_edit(arena, t->after[best], setting) : NULL;
-    if (edited == NULL) {
-        sim_err_set(err, SIM_ERR_INPUT, "cannot write this fix into %s", t->path[best]);
-        sim_err_hint(err, "make the change by hand: %s", setting);
-        return -(int)SIM_ERR_INPUT;
-    }
-    t->after[best] = edited;
-    return 0;
 }
 
 bool ha_lint_is_patched(const struct ha_lint_finding *f)
@@ -187,13 +197,16 @@ int ha_lint_write_patch(FILE *out, const struct ha_lint *lint, uint32_t n_files,
     struct sim_arena *arena = lint->arena;
     struct texts t = {n_files, file, sim_arena_calloc(arena, n_files, sizeof(char *)),
                       sim_arena_calloc(arena, n_files, sizeof(char *))};
-    int rc = read_texts(&t, arena, err);
+    int rc = 0;
 
+    for (uint32_t i = 0; i < n_files; i++) {
+        t.before[i] = t.after[i] = "";
+    }
     for (uint32_t i = 0; rc == 0 && i < lint->n; i++) {
         const struct ha_lint_finding *f = &lint->finding[i];
 
         for (uint32_t k = 0; rc == 0 && k < f->n_fixes && ha_lint_is_patched(f); k++) {
-            rc = apply(&t, arena, f->fix[k], err);
+            rc = apply(&t, lint, f->fix[k], err);
         }
     }
     return rc == 0 ? write_diffs(out, &t, arena, options, err) : rc;

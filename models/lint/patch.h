@@ -23,11 +23,14 @@ struct ha_patch_options {
 /*
  * Writes a diff that `git apply` and `patch -p1` take in that folder. It is empty when
  * there is nothing to correct. `file` are the files of the
- * design, in order. Errors: SIM_ERR_IO; SIM_ERR_USAGE for standard input;
- * SIM_ERR_INPUT when the text of a file does not allow a fix.
+ * design, in order. Errors: SIM_ERR_INPUT when a fix cannot be written, with the reason.
  */
 int ha_lint_write_patch(FILE *out, const struct ha_lint *lint, uint32_t n_files,
                         const char *const *file, struct ha_patch_options *options,
                         struct sim_err *err);
+
+/* Lists what to change by hand: for the findings that the diff does not correct, or
+ * for all if there is no diff. */
+void ha_lint_write_changes(FILE *out, const struct ha_lint *lint, bool has_diff);
 
 #endif

@@ -4,8 +4,8 @@
  * characters of the old one, and a new key becomes a line of its own after the last
  * entry of its map.
  *
- * In a file of kind: Design, the values of vCluster are below `vcluster:`. Other kinds
- * have none.
+ * The lines of a literal block are YAML as they stand, with their indentation. They are
+ * cut out, changed like a file, and put back.
  */
 #include "models/text/yaml_edit.h"
 
@@ -15,7 +15,7 @@
 #include <string.h>
 #include <yaml.h>
 
-#define MOST_STEPS 24
+#define MOST_STEPS 64
 #define INDENT     2
 
 struct step {
@@ -33,7 +33,6 @@ struct setting {
 struct place {
     yaml_document_t doc;
     uint32_t steps;     /* found */
-    uint32_t counted;   /* found, up to the first list */
     yaml_node_t *node;  /* the last one found */
     yaml_node_t *key;   /* its key; NULL for items and the root */
     yaml_node_t *owner; /* the map or list that has it; NULL for the root */
@@ -109,73 +108,34 @@ static bool enter_item(struct place *at, const char *index)
     return true;
 }
 
-/* Follows the path. Returns false when this document has no values of vCluster. */
-static bool follow(struct place *at, const struct setting *s)
-{
-    struct place kind = *at;
-
-    if (enter_key(&kind, "kind") &&
-        (!is_text(kind.node, "Design") || !enter_key(at, "vcluster"))) {
-        return false;
-    }
-    while (at->steps < s->n &&
-           (s->step[at->steps].is_item ? enter_item(at, s->step[at->steps].key)
-                                       : enter_key(at, s->step[at->steps].key))) {
-        at->steps++;
-    }
-    while (at->counted < at->steps && !s->step[at->counted].is_item) {
-        at->counted++;
-    }
-    return true;
-}
-
-/* Finds the document that leads furthest, the last one of several: it wins. The caller
- * deletes best->doc when the result is true. */
-static bool find(const char *text, const struct setting *s, struct place *best)
+/* Follows the path in a document of the text. The caller deletes at->doc when the
+ * result is true. */
+static bool find(const char *text, uint32_t document, const struct setting *s,
+                 struct place *at)
 {
     yaml_parser_t parser;
-    bool is_found = false;
+    bool is_found = true;
 
+    memset(at, 0, sizeof(*at));
     if (yaml_parser_initialize(&parser) == 0) {
         return false;
     }
     yaml_parser_set_input_string(&parser, (const unsigned char *)text, strlen(text));
-    for (;;) {
-        struct place at = {.steps = 0};
-
-        if (yaml_parser_load(&parser, &at.doc) == 0) {
-            break;
-        }
-        at.node = yaml_document_get_root_node(&at.doc);
-        if (at.node != NULL && follow(&at, s) &&
-            (!is_found || at.counted >= best->counted)) {
-            if (is_found) {
-                yaml_document_delete(&best->doc);
-            }
-            *best = at;
-            is_found = true;
-        } else {
-            yaml_document_delete(&at.doc);
-        }
-        if (at.node == NULL) {
-            break;
+    for (uint32_t i = 0; is_found && i <= document; i++) {
+        is_found = yaml_parser_load(&parser, &at->doc) != 0;
+        at->node = is_found ? yaml_document_get_root_node(&at->doc) : NULL;
+        if (is_found && (i < document || at->node == NULL)) {
+            is_found = at->node != NULL;
+            yaml_document_delete(&at->doc);
         }
     }
     yaml_parser_delete(&parser);
-    return is_found;
-}
-
-int ha_yaml_edit_reach(const char *text, const char *setting)
-{
-    struct setting s;
-    struct place at;
-
-    parse(setting, &s);
-    if (!find(text, &s, &at)) {
-        return -1;
+    while (is_found && at->steps < s->n &&
+           (s->step[at->steps].is_item ? enter_item(at, s->step[at->steps].key)
+                                       : enter_key(at, s->step[at->steps].key))) {
+        at->steps++;
     }
-    yaml_document_delete(&at.doc);
-    return (int)at.counted;
+    return is_found;
 }
 
 /* ---- offsets ---- */
@@ -304,12 +264,19 @@ static void replace_value(const char *text, struct place *at, const struct setti
     put_scalar(c->out, s->value);
 }
 
-/* In a block, the whole lines of the entry; else with the comma that separates it. */
+/* In a block, the whole lines of the entry; else with the comma that separates it. The
+ * only entry leaves {}: without it the map would be null, which deletes defaults. */
 static void remove_entry(const char *text, struct place *at, struct change *c)
 {
     const bool is_first = at->position == 0;
 
     c->begin = byte_of(text, at->key->start_mark.index);
+    if (!is_flow(at->owner) &&
+        at->owner->data.mapping.pairs.top - at->owner->data.mapping.pairs.start == 1) {
+        c->end = line_after(text, &at->doc, at->node);
+        fputs("{}\n", c->out);
+        return;
+    }
     if (!is_flow(at->owner)) {
         c->begin -= at->key->start_mark.column;
         c->end = line_after(text, &at->doc, at->node);
@@ -360,7 +327,24 @@ static bool add_steps(const char *text, struct place *at, const struct setting *
     return true;
 }
 
-const char *ha_yaml_edit(struct sim_arena *arena, const char *text, const char *setting)
+/* New lines end like the first line of the text. */
+static const char *with_line_ends(struct sim_arena *arena, const char *added,
+                                  const char *text)
+{
+    const bool is_crlf = text[strcspn(text, "\r\n")] == '\r';
+    char *out = sim_arena_alloc(arena, 2 * strlen(added) + 1);
+
+    for (size_t n = 0; *added != '\0'; added++) {
+        if (*added == '\n' && is_crlf) {
+            out[n++] = '\r';
+        }
+        out[n++] = *added;
+    }
+    return out;
+}
+
+static const char *edit(struct sim_arena *arena, const char *text, uint32_t document,
+                        const char *setting)
 {
     struct setting s;
     struct place at;
@@ -371,7 +355,7 @@ const char *ha_yaml_edit(struct sim_arena *arena, const char *text, const char *
     bool is_possible = true;
 
     parse(setting, &s);
-    if (!find(text, &s, &at)) {
+    if (!find(text, document, &s, &at)) {
         return NULL;
     }
     c.out = open_memstream(&added, &length);
@@ -385,10 +369,56 @@ const char *ha_yaml_edit(struct sim_arena *arena, const char *text, const char *
     }
     fclose(c.out);
     if (is_possible) {
-        edited = sim_arena_printf(arena, "%.*s%s%s", (int)c.begin, text, added,
-                                  text + c.end);
+        edited = sim_arena_printf(arena, "%.*s%s%s", (int)c.begin, text,
+                                  with_line_ends(arena, added, text), text + c.end);
     }
     free(added);
     yaml_document_delete(&at.doc);
     return edited;
+}
+
+const char *ha_yaml_edit(struct sim_arena *arena, const char *text, const char *setting)
+{
+    return edit(arena, text, 0, setting);
+}
+
+/* Finds the bytes of the lines of a literal block. */
+static bool find_block(const char *text, const struct ha_edit_root *root, size_t *begin,
+                       size_t *end)
+{
+    struct setting s;
+    struct place at;
+    bool is_block;
+
+    parse(root->block, &s);
+    if (!find(text, root->document, &s, &at)) {
+        return false;
+    }
+    is_block = at.steps == s.n && at.node->type == YAML_SCALAR_NODE &&
+               at.node->data.scalar.style == YAML_LITERAL_SCALAR_STYLE;
+    *begin = byte_of(text, at.node->start_mark.index);
+    *begin += strcspn(text + *begin, "\n") + 1;
+    *end = byte_of(text, at.node->end_mark.index);
+    yaml_document_delete(&at.doc);
+    return is_block && *begin < *end;
+}
+
+const char *ha_yaml_edit_below(struct sim_arena *arena, const char *text,
+                               const struct ha_edit_root *root, const char *setting)
+{
+    const char *whole = sim_arena_printf(arena, "%s%s", root->prefix, setting);
+    const char *lines;
+    size_t begin;
+    size_t end;
+
+    if (root->block == NULL) {
+        return edit(arena, text, root->document, whole);
+    }
+    if (!find_block(text, root, &begin, &end)) {
+        return NULL;
+    }
+    lines = edit(arena, sim_arena_strndup(arena, text + begin, end - begin), 0, whole);
+    return lines != NULL ? sim_arena_printf(arena, "%.*s%s%s", (int)begin, text, lines,
+                                            text + end)
+                         : NULL;
 }

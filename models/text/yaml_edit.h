@@ -10,9 +10,12 @@
 
 #include "sim/arena.h"
 
-/* The number of steps of the path that the text has, up to the first list: a later file
- * replaces a list as a whole. -1 when vCluster values cannot stand in this text. */
-int ha_yaml_edit_reach(const char *text, const char *setting);
+/* Where values stand in a file. Paths are as for --set, and end with a dot. */
+struct ha_edit_root {
+    uint32_t document;  /* from 0 */
+    const char *block;  /* the path of the literal block that holds them, or NULL */
+    const char *prefix; /* their path in the document or the block, or "" */
+};
 
 /*
  * Returns the text with the value of a setting, which has the form of --set: PATH=VALUE
@@ -21,5 +24,9 @@ int ha_yaml_edit_reach(const char *text, const char *setting);
  */
 const char *ha_yaml_edit(struct sim_arena *arena, const char *text,
                          const char *setting);
+
+/* Like ha_yaml_edit, for values that are not the first document itself. */
+const char *ha_yaml_edit_below(struct sim_arena *arena, const char *text,
+                               const struct ha_edit_root *root, const char *setting);
 
 #endif

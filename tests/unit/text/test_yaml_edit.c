@@ -69,15 +69,33 @@ Test(yaml_edit, null_removes_a_key)
     expect("a: 1\n", "b=null", "a: 1\n");
 }
 
-Test(yaml_edit, the_document_with_the_values_is_changed)
+Test(yaml_edit, a_map_does_not_become_null)
 {
-    expect("kind: Host\na: 1\n---\na: 1\n", "a=2", "kind: Host\na: 1\n---\na: 2\n");
-    expect("kind: Design\nvcluster:\n  a: 1\nhost: {}\n", "a=2",
-           "kind: Design\nvcluster:\n  a: 2\nhost: {}\n");
-    expect("kind: Host\na: 1\n", "a=2", NULL);
-    cr_assert_eq(ha_yaml_edit_reach("kind: Host\n", "a=1"), -1);
-    cr_assert_eq(ha_yaml_edit_reach("a: {b: [1]}\n", "a.b[0]=1"), 2);
-    cr_assert_eq(ha_yaml_edit_reach("a: {b: 1}\n", "a.c=1"), 1);
+    expect("a:\n  b: 1\nc: 2\n", "a.b=null", "a:\n  {}\nc: 2\n");
+}
+
+Test(yaml_edit, new_lines_end_like_the_old_ones)
+{
+    expect("a:\r\n  b: 1\r\n", "a.c.d=2", "a:\r\n  b: 1\r\n  c:\r\n    d: 2\r\n");
+}
+
+Test(yaml_edit, values_may_stand_below_a_prefix_or_in_a_block)
+{
+    static const char text[] =
+        "a: 1\n---\nv:\n  a: 1\nl:\n- x.y: |\n    a: 1\n\n  z: 0\n";
+    const struct ha_edit_root below = {1, NULL, "v."};
+    const struct ha_edit_root block = {1, "l.[0].x\\.y.", ""};
+    const struct ha_edit_root absent = {2, NULL, ""};
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+    cr_assert_str_eq(ha_yaml_edit_below(&arena, text, &below, "a=2"),
+                     "a: 1\n---\nv:\n  a: 2\nl:\n- x.y: |\n    a: 1\n\n  z: 0\n");
+    cr_assert_str_eq(
+        ha_yaml_edit_below(&arena, text, &block, "b=2"),
+        "a: 1\n---\nv:\n  a: 1\nl:\n- x.y: |\n    a: 1\n    b: 2\n\n  z: 0\n");
+    cr_assert_null(ha_yaml_edit_below(&arena, text, &absent, "a=2"));
+    sim_arena_clear(&arena);
 }
 
 /* ---- differences ---- */

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Finds where in the user's files a fix belongs. */
+#ifndef HA_FIX_TARGET_H
+#define HA_FIX_TARGET_H
+
+#include "models/design/design.h"
+#include "models/text/yaml_edit.h"
+
+struct ha_fix_target {
+    uint32_t file;            /* its index */
+    struct ha_edit_root root; /* of the values in that file */
+    struct ha_origin place;   /* of the nearest value that the user wrote */
+    const char *obstacle;     /* why the fix cannot be written, or NULL */
+};
+
+/* The target of a setting (PATH=VALUE). `file` are the files of the design. */
+struct ha_fix_target ha_fix_target_of(struct sim_arena *arena,
+                                      const struct ha_design *design, uint32_t n_files,
+                                      const char *const *file, const char *setting);
+
+#endif
