@@ -85,10 +85,10 @@ Test(doc, several_documents)
 
 Test(doc, duplicate_key_is_an_error_at_the_second_one)
 {
-    struct sim_err err = refuse("a: 1\nb: 2\na: 3\n");
+    struct sim_err err = refuse("kind: A\nb: 2\nkind: B\n");
 
     cr_assert(err.line == 3 && err.column == 1);
-    cr_assert(strcmp(err.excerpt, "a: 3") == 0);
+    cr_assert(strcmp(err.excerpt, "kind: B") == 0);
 }
 
 Test(doc, broken_text)
