@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Applies the fixes to the texts of the files, and compares them with the old ones. If
- * one fix cannot be written, there is no diff: the others were priced together with it. */
+ * one fix cannot be written, there is no diff: fixes may depend on each other. */
 #include "models/lint/patch.h"
 
 #include <limits.h>

@@ -23,7 +23,7 @@ struct ha_patch_options {
 /*
  * Writes a diff that `git apply` and `patch -p1` take in that folder. It is empty when
  * there is nothing to correct. `file` are the files of the
- * design, in order. Errors: SIM_ERR_INPUT when a fix cannot be written, with the reason.
+ * design, in order. Errors: SIM_ERR_INPUT when a fix cannot be written.
  */
 int ha_lint_write_patch(FILE *out, const struct ha_lint *lint, uint32_t n_files,
                         const char *const *file, struct ha_patch_options *options,
