@@ -13,7 +13,8 @@ setup() {
     export HOME=$BATS_TEST_TMPDIR PATH=$BATS_TEST_TMPDIR/bin:$PATH
     cat >"$BATS_TEST_TMPDIR/bin/nines" <<EOF
 #!/bin/bash
-exec "$(realpath "$NINES")" "\$@" --years 300 --method crude
+[ "\$1" != lint ] || exec "$(realpath "$NINES")" "\$@" --no-price
+exec "$(realpath "$NINES")" "\$@" --years "\${YEARS:-100}" --method crude
 EOF
     chmod +x "$BATS_TEST_TMPDIR/bin/nines"
     cp configs/hosts/three-zones.yaml "$work/host.yaml"
@@ -97,6 +98,7 @@ PY
 @test "a change of the host starts both jobs, and is compared with the old host" {
     grep -F 'paths: [vcluster.yaml, host.yaml, .nines.yaml]' docs/ci/github.yaml
     grep -F 'changes: [vcluster.yaml, host.yaml, .nines.yaml]' docs/ci/gitlab.yaml
+    export YEARS=20 # enough for a rate that is 20 times as high
     change embedded-etcd embedded-etcd
     printf 'overrides:\n  change.outage.rate: 10/y\n' >>"$work/host.yaml"
     for job in github gitlab; do
