@@ -17,6 +17,7 @@
 #include "cli/console/options.h"
 #include "cli/formats/json_tree.h"
 #include "models/design/design.h"
+#include "models/readers/chart/chart_version.h"
 #include "models/text/input_faults.h"
 #include "models/text/shown_values.h"
 #include "models/text/yaml_write.h"
@@ -110,6 +111,20 @@ static json_t *design_of(const struct ha_vcluster *vc)
         pods_or_share(vc->pdb->max_unavailable));
 }
 
+/* What the readers have assumed, skipped or translated. */
+static json_t *notes_of(const struct ha_design *design)
+{
+    json_t *notes = json_array();
+
+    if (design->note != NULL) {
+        json_array_append_new(notes, cli_tree_text(design->note));
+    }
+    for (uint32_t i = 0; i < design->n_warnings; i++) {
+        json_array_append_new(notes, cli_tree_text(design->warning[i]));
+    }
+    return notes;
+}
+
 static int show_verdict(const struct ha_design_request *request)
 {
     static const char *const stages[] = {[HA_STAGE_SCHEMA] = "schema",
@@ -137,11 +152,14 @@ static int show_verdict(const struct ha_design_request *request)
     SIM_CHECK(all != NULL);
     if (code == 0) {
         json_object_update_new(all, design_of(&design.vcluster));
+        json_object_set_new(all, "chart",
+                            json_sprintf("0.%d", HA_CHART_MINOR(design.chart_version)));
+        json_object_set_new(all, "notes", notes_of(&design));
         ha_design_release(&design);
     } else {
-        json_object_update_new(all,
-                               json_pack("{s:n, s:n, s:n, s:n, s:n}", "control_plane",
-                                         "store", "dns", "lease", "pdb"));
+        json_object_update_new(all, json_pack("{s:n, s:n, s:n, s:n, s:n, s:n, s:[]}",
+                                              "control_plane", "store", "dns", "lease",
+                                              "pdb", "chart", "notes"));
     }
     cli_tree_write(stdout, all, CLI_FORMAT_JSON);
     json_decref(all);
@@ -188,6 +206,12 @@ static int show(const struct asked *a)
     }
     if (ha_design_load_values(&request, &design, &refused, &err) != 0) {
         return cli_fail(&err);
+    }
+    if (design.note != NULL && !a->talk.is_quiet) {
+        fprintf(stderr, "nines: note: %s\n", design.note);
+    }
+    for (uint32_t i = 0; i < design.n_warnings; i++) {
+        fprintf(stderr, "nines: warning: %s\n", design.warning[i]);
     }
     print_values(a, &design);
     ha_design_release(&design);

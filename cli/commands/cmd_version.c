@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * nines version. The first line identifies the program; the others name its compiler
- * and libraries.
+ * nines version. The first line identifies the program; the others name its compiler,
+ * the vCluster charts that it knows, and its libraries.
  */
 #include <gsl/gsl_version.h>
 #include <jansson.h>
@@ -11,12 +11,14 @@
 
 #include "cli/commands/commands.h"
 #include "cli/console/options.h"
+#include "models/readers/chart/table.h"
 #include "models/text/version.h"
 
 static const struct cli_usage usage = {
     .name = "version",
     .synopsis = "nines version",
-    .about = "Prints the versions of nines, its compiler and its libraries.",
+    .about = "Prints the versions of nines, its compiler, the vCluster charts that it "
+             "knows,\nand its libraries.",
     .examples = "  nines version",
 };
 
@@ -24,6 +26,7 @@ int cmd_version(int argc, char **argv)
 {
     const struct cli_option rows[] = {CLI_ROWS_END};
     const int rc = cli_parse(&usage, rows, argc, argv, NULL);
+    struct ha_chart chart;
 
     if (rc != CLI_PARSED) {
         return rc;
@@ -34,6 +37,9 @@ int cmd_version(int argc, char **argv)
 #else
     printf("compiler  gcc %s\n", __VERSION__);
 #endif
+    if (ha_chart_read(&chart, NULL) == 0) {
+        printf("chart     vCluster 0.%d to 0.%d\n", HA_CHART_OLDEST, chart.minor);
+    }
     printf("gsl       %s\n", gsl_version);
     printf("libyaml   %s\n", yaml_get_version_string());
     printf("jansson   %s\n", jansson_version_str());

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../schema/vcluster-values.schema.json
+# vCluster values. Their schema, for an editor: nines schema values
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Three control-plane pods, each with an embedded etcd member. Compared with deployed

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../schema/vcluster-values.schema.json
+# vCluster values. Their schema, for an editor: nines schema values
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # The complete high-availability example of vCluster's guide, unchanged below this line.

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../schema/vcluster-values.schema.json
+# vCluster values. Their schema, for an editor: nines schema values
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # One control-plane pod with embedded SQLite on a volume: the default of `vcluster

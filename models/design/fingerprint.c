@@ -108,6 +108,7 @@ uint64_t ha_fingerprint_design(const struct ha_design *d)
     if (d->release != NULL) {
         hash = hash_text(hash, d->release);
     }
+    hash = hash_number(hash, d->chart_version);
     hash = hash_host(hash, &d->host);
     for (int i = 0; i < HA_N_PARAMS; i++) {
         const struct ha_param_value *v = &d->catalog.value[i];

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "models/text/suggest.h"
+#include "models/readers/chart/values.h"
 
 #define ETCD_SET "controlPlane.backingStore.etcd.deploy.statefulSet"
 #define DNS_SET  "controlPlane.coredns.deployment"
@@ -189,7 +190,7 @@ struct ha_lint_pods ha_lint_pods_of(const struct ha_design *design, int which)
         [HA_LINT_ETCD] = {vc->etcd, ETCD_SET, ETCD_SET ".scheduling", "etcd", "app",
                           "vcluster-etcd"},
         [HA_LINT_DNS] = {vc->coredns, DNS_SET, DNS_SET, "CoreDNS", "k8s-app",
-                         "vcluster-kube-dns"}};
+                         ha_template_coredns_label(design)}};
 
     return all[which];
 }

@@ -190,6 +190,17 @@ static int write_diffs(FILE *out, const struct texts *t, struct sim_arena *arena
     return rc;
 }
 
+static int refuse_old_layout(struct sim_err *err)
+{
+    const int rc = sim_err_set(
+        err, SIM_ERR_INPUT,
+        "the fixes use keys of chart 0.20 and later, and these values are older");
+
+    sim_err_hint(err,
+                 "convert them first: vcluster convert config --distro NAME -f FILE");
+    return rc;
+}
+
 int ha_lint_write_patch(FILE *out, const struct ha_lint *lint, uint32_t n_files,
                         const char *const *file, struct ha_patch_options *options,
                         struct sim_err *err)
@@ -197,7 +208,7 @@ int ha_lint_write_patch(FILE *out, const struct ha_lint *lint, uint32_t n_files,
     struct sim_arena *arena = lint->arena;
     struct texts t = {n_files, file, sim_arena_calloc(arena, n_files, sizeof(char *)),
                       sim_arena_calloc(arena, n_files, sizeof(char *))};
-    int rc = 0;
+    int rc = lint->design->has_old_layout ? refuse_old_layout(err) : 0;
 
     for (uint32_t i = 0; i < n_files; i++) {
         t.before[i] = t.after[i] = "";

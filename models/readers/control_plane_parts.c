@@ -19,6 +19,7 @@
 #include <string.h>
 
 #include "models/design/etcd_flags.h"
+#include "models/readers/chart/values.h"
 
 #define CP_KEYS   "controlPlane.statefulSet"
 #define ETCD_KEYS "controlPlane.backingStore.etcd.deploy.statefulSet"
@@ -112,7 +113,7 @@ static void describe_hosted(struct ha_design *design)
         (struct ha_workload_keys){DNS_KEYS, DNS_KEYS, DNS_KEYS ".replicas"};
     select_by(design, vc->cp, "app", "vcluster");
     select_by(design, vc->etcd, "app", "vcluster-etcd");
-    select_by(design, vc->coredns, "k8s-app", "vcluster-kube-dns");
+    select_by(design, vc->coredns, "k8s-app", ha_template_coredns_label(design));
     (void)ha_yaml_bool(ha_yaml_at(design->values, "controlPlane.service.enabled"),
                        &has_service);
     vc->cp->service = has_service ? vc->name : NULL;

@@ -24,6 +24,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "models/readers/chart_choice.h"
 #include "models/readers/control_plane.h"
 #include "models/design/fields.h"
 #include "models/readers/forms.h"
@@ -150,7 +151,7 @@ int ha_layers_add_values(struct ha_layers *l, const struct ha_yaml *values,
                          const char *path, struct sim_err *err)
 {
     const struct ha_yaml *typed = ha_yaml_as_helm(l->arena, values);
-    int code = ha_schema_check(&l->chart, typed, err);
+    int code = ha_layers_check_values(l, typed, err);
 
     if (code == 0 && !ha_yaml_is_null(typed)) {
         l->values = ha_yaml_overlay(l->arena, l->values, typed);
@@ -563,7 +564,7 @@ int ha_layers_check(const struct ha_layers *layers, struct sim_err *err)
 {
     int code = 0;
 
-    ha_fault_note(&code, ha_schema_check(&layers->chart, layers->values, err), err);
+    ha_fault_note(&code, ha_schema_check_any(&layers->chart, layers->values, err), err);
     ha_fault_note(&code, check_host(layers->host, err), err);
     ha_fault_note(&code, ha_control_plane_check(layers->control_plane, err), err);
     return code;

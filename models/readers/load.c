@@ -4,6 +4,7 @@
  *
  *   files         each checked, then merged in the order given      layers.c
  *   --set         in the order given                                set.c
+ *   chart         the release by which the values are read          chart_choice.c
  *   --replicas    control plane, and members of the store
  *   defaults      of the chart, below the values
  *   rules         what the chart or vCluster would refuse           rules.c
@@ -35,7 +36,7 @@
 #include "models/design/fingerprint.h"
 #include "models/design/host.h"
 #include "models/readers/chart/label_checks.h"
-#include "models/readers/layers.h"
+#include "models/readers/chart_choice.h"
 #include "models/readers/manifests.h"
 #include "models/readers/release_name.h"
 #include "models/design/outside.h"
@@ -126,12 +127,13 @@ int ha_layers_read(struct ha_layers *layers, const struct ha_design_request *req
     if (code != 0) {
         return code;
     }
-    return ha_layers_add_files(
+    code = ha_layers_add_files(
         layers, n, request->original != NULL ? request->original->docs : docs,
         request->file, err);
+    return code != 0 ? code : ha_layers_choose_chart(layers, err);
 }
 
-static int read_layers(const struct ha_design_request *request,
+static int read_layers(const struct ha_design_request *request, bool is_verdict,
                        struct ha_design *design, struct ha_layers *layers,
                        struct sim_err *err)
 {
@@ -141,6 +143,7 @@ static int read_layers(const struct ha_design_request *request,
     for (uint32_t i = 0; code == 0 && i < request->n_sets; i++) {
         ha_fault_note(&code, ha_layers_set(layers, request->set[i], err), err);
     }
+    code = code != 0 ? code : ha_layers_settle_chart(layers, is_verdict, design, err);
     return code == 0 && request->n_sets > 0 ? ha_layers_check(layers, err) : code;
 }
 
@@ -171,6 +174,16 @@ static int set_replicas(struct loader *ld)
                                    count, ld->in.err);
     }
     return code;
+}
+
+/* Puts the chart's defaults below the values, and checks the result. */
+static int complete_values(struct loader *ld, enum ha_stage *refused)
+{
+    const struct ha_layers *l = ld->layers;
+
+    ld->design->user_values = l->values;
+    ld->design->values = ha_yaml_merge(ld->in.arena, l->chart.defaults, l->values);
+    return ha_rules_check(&ld->in, &l->chart, l->values, ld->design->values, refused);
 }
 
 /* ---- catalogue ---- */
@@ -430,19 +443,15 @@ static int finish_control_plane(struct loader *ld)
 {
     struct ha_layers *l = ld->layers;
     struct ha_design *design = ld->design;
-    const struct ha_yaml *tree;
     int code = ha_control_plane_check(l->control_plane, ld->in.err); /* --replicas */
 
     if (code != 0) {
         return code;
     }
-    tree = ha_control_plane_complete(ld->in.arena, l->control_plane);
+    const struct ha_yaml *tree = ha_control_plane_complete(l->arena, l->control_plane);
+    code = l->values->n > 0 ? complete_values(ld, NULL) : 0;
     design->user_values = l->values->n > 0 ? l->values : l->control_plane;
     design->values = tree;
-    if (l->values->n > 0) {
-        code = ha_rules_check(
-            &ld->in, ha_yaml_merge(ld->in.arena, l->chart.defaults, l->values), NULL);
-    }
     ha_fault_note(&code, ha_control_plane_expand(l, tree, ld->in.err), ld->in.err);
     ld->host = ha_host_complete(ld->in.arena, l->host);
     if (code == 0) {
@@ -473,9 +482,7 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
         return finish_control_plane(&ld);
     }
     ld.host = ha_host_complete(ld.in.arena, layers->host);
-    design->user_values = layers->values;
-    design->values = ha_yaml_merge(ld.in.arena, layers->chart.defaults, layers->values);
-    ha_fault_note(&code, ha_rules_check(&ld.in, design->values, NULL), err);
+    ha_fault_note(&code, complete_values(&ld, NULL), err);
     ha_fault_note(&code, read_surroundings(&ld), err);
     if (code == 0) {
         code = read_tenant(&ld);
@@ -501,8 +508,9 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
 }
 
 /* Reads the files and --set. On error the caller releases the design. */
-static int open_layers(const struct ha_design_request *request, struct ha_design *out,
-                       struct ha_layers *layers, struct sim_err *err)
+static int open_layers(const struct ha_design_request *request, bool is_verdict,
+                       struct ha_design *out, struct ha_layers *layers,
+                       struct sim_err *err)
 {
     struct ha_chart chart;
     int code;
@@ -517,7 +525,7 @@ static int open_layers(const struct ha_design_request *request, struct ha_design
     code = ha_chart_read(&chart, err);
     if (code == 0) {
         ha_layers_init(layers, &out->arena, &chart);
-        code = read_layers(request, out, layers, err);
+        code = read_layers(request, is_verdict, out, layers, err);
         ha_control_plane_adopt(layers);
     }
     return code;
@@ -538,7 +546,7 @@ int ha_design_load(const struct ha_design_request *request, struct ha_design *ou
                    struct sim_err *err)
 {
     struct ha_layers layers;
-    int code = open_layers(request, out, &layers, err);
+    int code = open_layers(request, false, out, &layers, err);
 
     if (code == 0) {
         code = ha_design_finish(&layers, request, out, err);
@@ -556,11 +564,7 @@ static int finish_values(struct ha_layers *layers,
     int code = set_replicas(&ld);
 
     code = code != 0 ? code : name_design(&ld);
-    design->user_values = layers->values;
-    design->values = ha_yaml_merge(ld.in.arena, layers->chart.defaults, layers->values);
-    if (code == 0) {
-        code = ha_rules_check(&ld.in, design->values, refused);
-    }
+    code = code != 0 ? code : complete_values(&ld, refused);
     layers->host = ha_yaml_new_map(ld.in.arena);
     layers->nodes = ha_yaml_new_list(ld.in.arena);
     layers->classes = ha_yaml_new_list(ld.in.arena);
@@ -580,7 +584,7 @@ int ha_design_load_values(const struct ha_design_request *request,
                           struct sim_err *err)
 {
     struct ha_layers layers;
-    int code = open_layers(request, out, &layers, err);
+    int code = open_layers(request, true, out, &layers, err);
 
     *refused = code == 0 ? HA_STAGE_START : HA_STAGE_SCHEMA;
     if (code == 0 && layers.control_plane != NULL) {

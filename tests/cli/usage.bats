@@ -244,7 +244,7 @@ load helpers
     out_has "default: 60"
     # every key of the schema, and every key that the guide uses inside open maps
     {
-        jq -r '."$defs"[].properties | select(. != null) | keys[]' configs/schema/vcluster-values.schema.json
+        "$NINES" schema values | jq -r '.. | objects | select(.additionalProperties == false) | .properties | keys[]'
         "$NINES" show configs/designs/guide.yaml |
             sed -n 's/^ *\(- \)\?\([A-Za-z.]*\):.*/\2/p' | grep -vx app # a label
     } | sort -u >"$BATS_TEST_TMPDIR/keys"

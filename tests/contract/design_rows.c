@@ -158,7 +158,8 @@ Test(design_rows, every_old_key_is_refused_with_its_new_place)
         cr_assert_eq(ha_docs_parse(&arena, "row", yaml, strlen(yaml), &docs, &err), 0);
         cr_assert_eq(ha_schema_check(&chart, docs.doc[0], &err), -SIM_ERR_INPUT, "%s",
                      yaml);
-        cr_assert_str_eq(err.hint, rows[i][1]);
+        cr_assert(strncmp(err.hint, rows[i][1], strlen(rows[i][1])) == 0, "%s",
+                  err.hint);
     }
     sim_arena_clear(&arena);
 }

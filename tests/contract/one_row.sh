@@ -45,9 +45,10 @@ static bool set(struct ha_change *c, const char *value)
 
 const struct ha_parameter_kind ha_vary_dnsPods = {.set = set, .check = ha_check_count};
 FILE
-# vCluster's own schema would know the key of a new store.
-schema=configs/schema/vcluster-values.schema.json
-jq '."$defs".Database.properties |= (.paper = .embedded)' $schema >new && mv new $schema
+# The table of the chart would have the key of a new store.
+key=controlPlane.backingStore.database
+sed -i "s/^  $key: .*/&\\n  $key.paper: keys\\n  $key.paper.enabled: bool/" \
+    configs/schema/vcluster-chart.yaml
 
 # The tables of delays (-o: not made again) are those of designs without the new rows.
 make --no-print-directory -o build/release/gen/tables.bin OPT_release=-O0 \

@@ -8,7 +8,6 @@
 
 #include <string.h>
 
-#include "models/readers/chart/schema.h"
 #include "models/text/input_faults.h"
 #include "models/text/suggest.h"
 

@@ -19,21 +19,23 @@
  *
  * Each rule is a function that returns 0 or an error. The table at the end has them in
  * the order of the stages; limits of the simulation come last. Rules for resources and
- * scheduling are in rules_pods.c.
+ * scheduling are in rules_pods.c, those of the chart's table in rules_table.c.
  */
 #include "models/readers/chart/rules.h"
 #include "models/design/cron.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "models/readers/chart/rules_pods.h"
-#include "models/readers/chart/schema.h"
+#include "models/readers/chart/rules_table.h"
 #include "models/readers/chart/values.h"
 #include "models/text/input_faults.h"
 
 #define SET          "controlPlane.statefulSet"
 #define STORE        "controlPlane.backingStore"
+#define ETCD_SET     STORE ".etcd.deploy.statefulSet"
 #define PDB          "controlPlane.advanced.podDisruptionBudget"
 #define MAX_REPLICAS 99
 
@@ -55,29 +57,20 @@ static int with_hint(struct ha_reader *r, int code, const char *hint)
     return code;
 }
 
-/* ---- chart templates ---- */
-
-static int rule_removed(struct ha_reader *r, const struct ha_yaml *values)
+/* Of two values that do not fit together, the one that the user wrote. */
+static const struct ha_yaml *written(const struct ha_yaml *map, const char *first,
+                                     const char *second)
 {
-    static const char *const gone[] = {
-        "sync.toHost.volumeSnapshots", "sync.toHost.volumeSnapshotContents",
-        "sync.fromHost.volumeSnapshotClasses", "deploy.volumeSnapshotController",
-        "rbac.enableVolumeSnapshotRules"};
+    const struct ha_yaml *node = ha_yaml_at(map, first);
+    bool is_default = node == NULL || node->place.file == NULL ||
+                      strcmp(node->place.file, HA_CHART_DEFAULTS) == 0;
 
-    for (size_t i = 0; i < sizeof(gone) / sizeof(gone[0]); i++) {
-        const struct ha_yaml *node = ha_yaml_at(values, gone[i]);
-
-        if (node != NULL) {
-            return with_hint(r,
-                             ha_yaml_error(r->err, node,
-                                           "%s was removed in vCluster 0.36; the chart "
-                                           "refuses it even when it is false",
-                                           gone[i]),
-                             "delete the key");
-        }
-    }
-    return 0;
+    node =
+        is_default && ha_yaml_at(map, second) != NULL ? ha_yaml_at(map, second) : node;
+    return node != NULL ? node : map;
 }
+
+/* ---- chart templates ---- */
 
 static int find_two_stores(struct ha_reader *r, const struct ha_yaml *values)
 {
@@ -323,8 +316,8 @@ static int rule_store_address(struct ha_reader *r, const struct ha_yaml *values)
         return with_hint(
             r,
             ha_yaml_error(r->err,
-                          ha_yaml_at(values, STORE ".etcd.deploy.statefulSet"
-                                                   ".enabled"),
+                          written(ha_yaml_at(values, STORE ".etcd.deploy"),
+                                  "statefulSet.enabled", "enabled"),
                           "deployed etcd has no StatefulSet, so no member ever "
                           "runs"),
             "remove the line, or use etcd.external");
@@ -369,12 +362,14 @@ static int check_budget_value(struct ha_reader *r, const struct ha_yaml *values,
         return 0;
     }
     if (digits > 0 && digits < 7 &&
-        (text[digits] == '\0' || strcmp(text + digits, "%") == 0)) {
+        (text[digits] == '\0' ||
+         (strcmp(text + digits, "%") == 0 && strtol(text, NULL, 10) <= 100))) {
         return 0;
     }
-    code = ha_yaml_error(r->err, node,
-                         "%s is \"%.60s\"; expected a number of pods or a percentage",
-                         key, text);
+    code = ha_yaml_error(
+        r->err, node,
+        "%s is \"%.60s\"; expected a number of pods or a percentage up to 100%%", key,
+        text);
     sim_err_hint(r->err, "%s: %s", key, strcmp(key, "minAvailable") == 0 ? "2" : "1");
     return code;
 }
@@ -399,17 +394,6 @@ static int rule_budget(struct ha_reader *r, const struct ha_yaml *values)
                      "keep one; maxUnavailable: 1 suits every number of replicas");
 }
 
-/* Of two values that do not fit together, the one that the user wrote. */
-static const struct ha_yaml *written(const struct ha_yaml *map, const char *first,
-                                     const char *second)
-{
-    const struct ha_yaml *node = ha_yaml_get(map, first);
-    bool is_default = node == NULL || node->place.file == NULL ||
-                      strcmp(node->place.file, HA_CHART_DEFAULTS) == 0;
-
-    return is_default ? ha_yaml_get(map, second) : node;
-}
-
 static int rule_lease(struct ha_reader *r, const struct ha_yaml *values)
 {
     const struct ha_yaml *ha = ha_yaml_at(values, SET ".highAvailability");
@@ -422,7 +406,7 @@ static int rule_lease(struct ha_reader *r, const struct ha_yaml *values)
         return 0;
     }
     if (retry <= 0) {
-        code = ha_yaml_error(r->err, ha_yaml_get(ha, "retryPeriod"),
+        code = ha_yaml_error(r->err, written(ha, "retryPeriod", "retryPeriod"),
                              "retryPeriod is %g s; expected more than zero", retry);
     } else if (lease <= renew) {
         code = ha_yaml_error(r->err, written(ha, "leaseDuration", "renewDeadline"),
@@ -443,34 +427,33 @@ static int rule_lease(struct ha_reader *r, const struct ha_yaml *values)
                            "retryPeriod: 15");
 }
 
-/* ---- values from a fixed set of words ---- */
+/* ---- volumes and members ---- */
 
-static int rule_words(struct ha_reader *r, const struct ha_yaml *values)
+static int check_claim_size(struct ha_reader *r, const struct ha_yaml *values,
+                            const char *set)
 {
-    static const char *const automatic[] = {"auto", "true", "false", NULL};
-    static const char *const order[] = {"Parallel", "OrderedReady", NULL};
-    static const char *const keep[] = {"Retain", "Delete", NULL};
-    static const char *const evict[] = {"IfHealthyBudget", "AlwaysAllow", NULL};
-    static const struct {
-        const char *path;
-        const char *const *words;
-    } row[] = {{SET ".persistence.volumeClaim.enabled", automatic},
-               {"policies.resourceQuota.enabled", automatic},
-               {"policies.limitRange.enabled", automatic},
-               {SET ".scheduling.podManagementPolicy", order},
-               {STORE ".etcd.deploy.statefulSet.scheduling.podManagementPolicy", order},
-               {SET ".persistence.volumeClaim.retentionPolicy", keep},
-               {STORE
-                ".etcd.deploy.statefulSet.persistence.volumeClaim.retentionPolicy",
-                keep},
-               {PDB ".unhealthyPodEvictionPolicy", evict}};
+    const struct ha_yaml *kept = ha_yaml_get(ha_yaml_at(values, set), "persistence");
+    const struct ha_yaml *templates = ha_yaml_get(kept, "volumeClaimTemplates");
+    const struct ha_yaml *claim = ha_yaml_get(kept, "volumeClaim");
 
-    for (size_t i = 0; i < sizeof(row) / sizeof(row[0]); i++) {
-        if (is_text(r, values, row[i].path)) {
-            ha_read_word(r, values, row[i].path, row[i].words, 0);
-        }
+    if (claim == NULL || is_text(r, claim, "size") ||
+        (templates != NULL && templates->n > 0)) {
+        return 0;
     }
-    return r->code;
+    return with_hint(
+        r, ha_yaml_error(r->err, claim, "%s.persistence.volumeClaim has no size", set),
+        "null deletes the default: write size: 5Gi");
+}
+
+static int rule_claim_sizes(struct ha_reader *r, const struct ha_yaml *values)
+{
+    const int code =
+        ha_values_cp_has_volume(r, values) ? check_claim_size(r, values, SET) : 0;
+
+    return code == 0 && is_on(r, values, STORE ".etcd.deploy.enabled") &&
+                   is_on(r, values, ETCD_SET ".persistence.volumeClaim.enabled")
+               ? check_claim_size(r, values, ETCD_SET)
+               : code;
 }
 
 static int rule_ordered_etcd(struct ha_reader *r, const struct ha_yaml *values)
@@ -506,24 +489,32 @@ static int rule_snapshots(struct ha_reader *r, const struct ha_yaml *values)
         wrong);
 }
 
-int ha_rules_check(struct ha_reader *r, const struct ha_yaml *values,
+int ha_rules_check(struct ha_reader *r, const struct ha_chart *chart,
+                   const struct ha_yaml *user_values, const struct ha_yaml *values,
                    enum ha_stage *refused)
 {
     static const struct {
         rule_fn *find;
         enum ha_stage stage;
-    } rules[] = {
-        {rule_removed, HA_STAGE_CHART},      {rule_one_store, HA_STAGE_CHART},
-        {rule_kube_config, HA_STAGE_CHART},  {rule_kubevirt, HA_STAGE_CHART},
-        {rule_shared_store, HA_STAGE_CLI},   {rule_private_nodes, HA_STAGE_START},
-        {rule_words, HA_STAGE_START},        {rule_uncounted_stores, HA_STAGE_START},
-        {rule_budget, HA_STAGE_START},       {rule_scheduler, HA_STAGE_START},
-        {rule_both_ways, HA_STAGE_START},    {rule_store_address, HA_STAGE_START},
-        {rule_image, HA_STAGE_START},        {rule_lease, HA_STAGE_START},
-        {rule_ordered_etcd, HA_STAGE_START}, {ha_rules_pods, HA_STAGE_START},
-        {ha_rules_quota, HA_STAGE_START},    {rule_replicas, HA_STAGE_NONE},
-        {rule_snapshots, HA_STAGE_NONE}};
-    int code = 0;
+    } rules[] = {{rule_one_store, HA_STAGE_CHART},
+                 {rule_kube_config, HA_STAGE_CHART},
+                 {rule_kubevirt, HA_STAGE_CHART},
+                 {rule_shared_store, HA_STAGE_CLI},
+                 {rule_private_nodes, HA_STAGE_START},
+                 {rule_claim_sizes, HA_STAGE_START},
+                 {rule_uncounted_stores, HA_STAGE_START},
+                 {rule_budget, HA_STAGE_START},
+                 {rule_scheduler, HA_STAGE_START},
+                 {rule_both_ways, HA_STAGE_START},
+                 {rule_store_address, HA_STAGE_START},
+                 {rule_image, HA_STAGE_START},
+                 {rule_lease, HA_STAGE_START},
+                 {rule_ordered_etcd, HA_STAGE_START},
+                 {ha_rules_pods, HA_STAGE_START},
+                 {ha_rules_quota, HA_STAGE_START},
+                 {rule_replicas, HA_STAGE_NONE},
+                 {rule_snapshots, HA_STAGE_NONE}};
+    int code = ha_rules_of_table(r, chart, user_values, values, refused);
 
     for (size_t i = 0; i < sizeof(rules) / sizeof(rules[0]); i++) {
         int found;
@@ -533,7 +524,7 @@ int ha_rules_check(struct ha_reader *r, const struct ha_yaml *values,
         }
         found = rules[i].find(r, values);
         found = found == 0 ? r->code : found;
-        if (found != 0 && code == 0 && refused != NULL) {
+        if (found != 0 && refused != NULL && (code == 0 || rules[i].stage < *refused)) {
             *refused = rules[i].stage;
         }
         ha_fault_note(&code, found, r->err);

@@ -13,14 +13,15 @@
  *                 state this resource (k8s pkg/quota/v1/evaluator/core/pods.go,
  *                 Constraints); the chart's default quota has limits.cpu, but its
  *                 control plane has no cpu limit (loft-sh/vcluster issue 1746)
- *   spread        needs maxSkew >= 1, a topologyKey and a known whenUnsatisfiable
- *   probes        need periods and thresholds of at least 1
+ *   placement     rules_placement.c
+ *   probes        may not have negative periods and thresholds; 0 means the default
  */
 #include "models/readers/chart/rules_pods.h"
 
 #include <stdio.h>
 #include <string.h>
 
+#include "models/readers/chart/rules_placement.h"
 #include "models/readers/chart/values.h"
 #include "models/text/units.h"
 
@@ -28,6 +29,7 @@ struct pods {
     const char *title;
     const char *path;       /* of the map with `resources` */
     const char *scheduling; /* of the map with the scheduling fields */
+    const char *app;        /* their label "app", or NULL */
     bool exists;
 };
 
@@ -38,11 +40,12 @@ static void list_pods(struct ha_reader *r, const struct ha_yaml *values,
 {
     static const struct pods rows[N_PODS] = {
         {"the control plane", "controlPlane.statefulSet",
-         "controlPlane.statefulSet.scheduling", true},
+         "controlPlane.statefulSet.scheduling", "vcluster", true},
         {"etcd", "controlPlane.backingStore.etcd.deploy.statefulSet",
-         "controlPlane.backingStore.etcd.deploy.statefulSet.scheduling", false},
+         "controlPlane.backingStore.etcd.deploy.statefulSet.scheduling",
+         "vcluster-etcd", false},
         {"CoreDNS", "controlPlane.coredns.deployment",
-         "controlPlane.coredns.deployment", false}};
+         "controlPlane.coredns.deployment", NULL, false}};
 
     memcpy(pods, rows, sizeof(rows));
     pods[1].exists = ha_values_store(r, values)->has_pods;
@@ -129,48 +132,22 @@ static int check_resources(struct ha_reader *r, const struct ha_yaml *values,
 
 /* ---- scheduling ---- */
 
-static int check_spread_item(struct ha_reader *r, const struct ha_yaml *item)
+/* The chart writes its own labels first, so one of these in the values replaces it,
+ * and the selector of the StatefulSet or Deployment no longer matches the pods. */
+static int check_labels(struct ha_reader *r, const struct ha_yaml *values,
+                        const struct pods *pods)
 {
-    const char *when = ha_yaml_text(ha_yaml_get(item, "whenUnsatisfiable"), "");
-    const char *key = ha_yaml_text(ha_yaml_get(item, "topologyKey"), "");
-    int64_t skew = 0;
+    const struct ha_yaml *label =
+        ha_yaml_get(ha_yaml_at(ha_yaml_at(values, pods->path), "pods.labels"), "app");
+    int code;
 
-    if (item->kind != HA_YAML_MAP) {
-        return ha_yaml_error(r->err, item, "a spread constraint must be a map");
+    if (pods->app == NULL || strcmp(ha_yaml_text(label, pods->app), pods->app) == 0) {
+        return 0;
     }
-    if (!ha_yaml_int(ha_yaml_get(item, "maxSkew"), &skew) || skew < 1) {
-        return ha_yaml_error(r->err, item,
-                             "a spread constraint needs maxSkew of at least 1");
-    }
-    if (key[0] == '\0') {
-        int code =
-            ha_yaml_error(r->err, item, "a spread constraint needs a topologyKey");
-
-        sim_err_hint(r->err, "topologyKey: topology.kubernetes.io/zone");
-        return code;
-    }
-    if (strcmp(when, "DoNotSchedule") != 0 && strcmp(when, "ScheduleAnyway") != 0) {
-        return ha_yaml_error(
-            r->err, item,
-            "whenUnsatisfiable is \"%.60s\"; expected DoNotSchedule or "
-            "ScheduleAnyway",
-            when);
-    }
-    return 0;
-}
-
-static int check_scheduling(struct ha_reader *r, const struct ha_yaml *values,
-                            const struct pods *pods)
-{
-    const struct ha_yaml *spread =
-        ha_yaml_get(ha_yaml_at(values, pods->scheduling), "topologySpreadConstraints");
-    int code = 0;
-
-    for (uint32_t i = 0;
-         spread != NULL && spread->kind == HA_YAML_LIST && i < spread->n && code == 0;
-         i++) {
-        code = check_spread_item(r, spread->item[i]);
-    }
+    code = ha_yaml_error(r->err, label,
+                         "the label app must stay %s: the selector of %s needs it",
+                         pods->app, pods->title);
+    sim_err_hint(r->err, "the API server rejects the workload: choose another key");
     return code;
 }
 
@@ -187,8 +164,8 @@ static int check_probes(struct ha_reader *r, const struct ha_yaml *values)
         const struct ha_yaml *node = ha_yaml_get(probe, keys[i % 3]);
         double number = 1;
 
-        if (ha_yaml_double(node, &number) && number < 1) {
-            return ha_yaml_error(r->err, node, "%s.%s is %g; expected at least 1",
+        if (ha_yaml_double(node, &number) && number < 0) {
+            return ha_yaml_error(r->err, node, "%s.%s is %g; expected 0 or more",
                                  probes[i / 3], keys[i % 3], number);
         }
     }
@@ -206,7 +183,10 @@ int ha_rules_pods(struct ha_reader *r, const struct ha_yaml *values)
             code = check_resources(r, values, &pods[i]);
         }
         if (pods[i].exists && code == 0) {
-            code = check_scheduling(r, values, &pods[i]);
+            code = ha_rules_placement(ha_yaml_at(values, pods[i].scheduling), r->err);
+        }
+        if (pods[i].exists && code == 0) {
+            code = check_labels(r, values, &pods[i]);
         }
     }
     return code;
@@ -238,10 +218,11 @@ static int unstated(struct ha_reader *r, const struct ha_yaml *values,
                     const struct pods *pods, const char *constraint)
 {
     const struct ha_yaml *range = ha_yaml_at(values, "policies.limitRange.enabled");
-    int code = ha_yaml_error(r->err, range,
-                             "the ResourceQuota has %s, but %s sets none and there is "
-                             "no LimitRange with a default: its pods are rejected",
-                             constraint, pods->title);
+    int code =
+        ha_yaml_error(r->err, range != NULL ? range : ha_yaml_get(values, "policies"),
+                      "the ResourceQuota has %s, but %s sets none and there is "
+                      "no LimitRange with a default: its pods are rejected",
+                      constraint, pods->title);
 
     sim_err_hint(r->err, "policies.limitRange.enabled: auto, or set %s.resources",
                  pods->path);

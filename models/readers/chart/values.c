@@ -10,15 +10,20 @@
  *   embedded etcd                    StatefulSet+PVC   StatefulSet+PVC   StatefulSet
  *   deployed or external etcd, SQL   Deployment        StatefulSet+PVC   Deployment
  *
+ * In 0.20, embedded etcd without a volume was a Deployment too.
+ *
  * Quota and limit range depend on each other: the chart renders each of them if it is
- * true, or if it is auto and the other is true (chart/templates/resourcequota.yaml,
- * limitrange.yaml).
+ * true, or if it is not false and the other is true (chart/templates/
+ * resourcequota.yaml, limitrange.yaml).
  *
  * Pods are named NAME-0, NAME-etcd-0 and coredns after the release NAME. Lease times
  * are plain seconds, as in the chart.
  *
  * A probe acts after period x failureThreshold. 0 means that the probe is disabled
  * and never acts.
+ *
+ * A null in the values may have deleted any default. The fallbacks here are what the
+ * API server then sets.
  */
 #include "models/readers/chart/values.h"
 
@@ -28,6 +33,7 @@
 
 #include "models/design/fields.h"
 #include "models/design/host.h"
+#include "models/readers/chart/chart_version.h"
 #include "models/text/suggest.h"
 #include "models/text/units.h"
 
@@ -103,7 +109,7 @@ static bool is_switched_on(struct ha_reader *r, const struct ha_yaml *values,
                            const char *own, const char *other)
 {
     return word_is(r, values, own, "true") ||
-           (word_is(r, values, own, "auto") && word_is(r, values, other, "true"));
+           (!word_is(r, values, own, "false") && word_is(r, values, other, "true"));
 }
 
 bool ha_values_has_quota(struct ha_reader *r, const struct ha_yaml *values)
@@ -231,6 +237,19 @@ static bool is_ordered(struct ha_reader *r, const struct ha_yaml *values,
     return word_is(r, scheduling, "podManagementPolicy", "OrderedReady");
 }
 
+/* 10 s became 15 s with 0.31, and with one patch of each release from 0.26 on. */
+static int grace_s_of(int version)
+{
+    static const int since[] = {2604, 2702, 2801, 2902, 3002};
+
+    for (size_t i = 0; i < sizeof(since) / sizeof(since[0]); i++) {
+        if (HA_CHART_MINOR(version) == HA_CHART_MINOR(since[i])) {
+            return version >= since[i] ? 15 : 10;
+        }
+    }
+    return version < since[0] ? 10 : 15;
+}
+
 static int read_control_plane(struct values_reader *r)
 {
     struct ha_vcluster *vc = &r->design->vcluster;
@@ -239,10 +258,11 @@ static int read_control_plane(struct values_reader *r)
     out->name = vc->name;
     out->id = "vcluster";
     read_replicas(r, STATEFUL_SET ".highAvailability.replicas", out);
-    out->grace_s = 15;
-    out->pod_template = ha_template_cp(&r->in, r->values, vc->name);
+    out->grace_s = grace_s_of(r->design->chart_version);
+    out->pod_template = ha_template_cp(&r->in, r->design, out);
     out->is_statefulset = ha_values_cp_has_volume(&r->in, r->values) ||
-                          (vc->store->is_in_replica && vc->store->is_etcd);
+                          (vc->store->is_in_replica && vc->store->is_etcd &&
+                           HA_CHART_MINOR(r->design->chart_version) != 20);
     out->is_ordered_ready =
         out->is_statefulset && is_ordered(&r->in, r->values, STATEFUL_SET);
     return ha_values_cp_has_volume(&r->in, r->values)
@@ -286,17 +306,19 @@ static void read_coredns(struct values_reader *r)
     }
     read_replicas(r, "controlPlane.coredns.deployment.replicas", vc->coredns);
     vc->coredns->grace_s = 30;
-    vc->coredns->pod_template = ha_template_coredns(&r->in, r->values);
+    vc->coredns->pod_template = ha_template_coredns(&r->in, r->design);
 }
 
 /* ---- policies ---- */
 
-/* The text of a value; NULL if it is absent or "". */
+/* The text of a value; NULL if the template takes it as false: absent, "", or the
+ * number 0. The text "0" is true there. */
 static const char *pdb_value(const struct ha_yaml *pdb, const char *key)
 {
-    const char *text = ha_yaml_text(ha_yaml_get(pdb, key), NULL);
+    const struct ha_yaml *node = ha_yaml_get(pdb, key);
+    const char *text = ha_yaml_text(node, "");
 
-    return text == NULL || text[0] == '\0' ? NULL : text;
+    return text[0] == '\0' || (node->is_plain && strcmp(text, "0") == 0) ? NULL : text;
 }
 
 static void read_pdb(struct values_reader *r)
@@ -307,9 +329,6 @@ static void read_pdb(struct values_reader *r)
 
     pdb->is_enabled = ha_read_bool(&r->in, node, "enabled", false);
     pdb->min_available = pdb_value(node, "minAvailable");
-    if (pdb->min_available != NULL && strcmp(pdb->min_available, "0") == 0) {
-        pdb->min_available = NULL; /* the chart treats 0 as absent */
-    }
     if (pdb->min_available == NULL) {
         pdb->max_unavailable = pdb_value(node, "maxUnavailable");
     }
@@ -322,17 +341,21 @@ static void read_pdb(struct values_reader *r)
     }
 }
 
-static double probe_acts_s(struct ha_reader *r, const struct ha_yaml *values,
-                           const char *name)
+/* Before 0.26 the templates had fixed times. For 0 the API server takes its own. */
+static double probe_acts_s(struct values_reader *r, const char *name)
 {
     const struct ha_yaml *probe =
-        ha_yaml_get(ha_yaml_at(values, STATEFUL_SET ".probes"), name);
+        ha_yaml_get(ha_yaml_at(r->values, STATEFUL_SET ".probes"), name);
+    const bool is_fixed = HA_CHART_MINOR(r->design->chart_version) < 26;
+    const double period_s =
+        ha_read_number(&r->in, probe, "periodSeconds", is_fixed ? 2 : 0);
+    const double failures =
+        ha_read_number(&r->in, probe, "failureThreshold", is_fixed ? 60 : 0);
 
-    if (!ha_read_bool(r, probe, "enabled", false)) {
+    if (!ha_read_bool(&r->in, probe, "enabled", false)) {
         return 0;
     }
-    return ha_read_number(r, probe, "periodSeconds", 2) *
-           ha_read_number(r, probe, "failureThreshold", 60);
+    return (period_s > 0 ? period_s : 10) * (failures > 0 ? failures : 3);
 }
 
 static void read_policies(struct values_reader *r)
@@ -343,8 +366,8 @@ static void read_policies(struct values_reader *r)
     vc->lease.duration_s = ha_read_number(&r->in, ha, "leaseDuration", 60);
     vc->lease.renew_deadline_s = ha_read_number(&r->in, ha, "renewDeadline", 40);
     vc->lease.retry_period_s = ha_read_number(&r->in, ha, "retryPeriod", 15);
-    vc->readiness_act_s = probe_acts_s(&r->in, r->values, "readinessProbe");
-    vc->liveness_act_s = probe_acts_s(&r->in, r->values, "livenessProbe");
+    vc->readiness_act_s = probe_acts_s(r, "readinessProbe");
+    vc->liveness_act_s = probe_acts_s(r, "livenessProbe");
     vc->has_virtual_scheduler =
         ha_read_bool(&r->in, r->values, "controlPlane.distro.k8s.scheduler.enabled",
                      false) ||
@@ -354,6 +377,21 @@ static void read_policies(struct values_reader *r)
     vc->has_limit_range = ha_values_has_limit_range(&r->in, r->values);
     if (vc->has_quota) {
         vc->quota = ha_yaml_at(r->values, "policies.resourceQuota.quota");
+    }
+}
+
+static void note_migration(struct values_reader *r)
+{
+    const struct ha_yaml *embedded =
+        ha_yaml_at(r->values, "controlPlane.backingStore.etcd.embedded");
+
+    if (ha_read_bool(&r->in, embedded, "enabled", false) &&
+        ha_read_bool(&r->in, embedded, "migrateFromDeployedEtcd", false)) {
+        ha_design_note(r->design,
+                       "with migrateFromDeployedEtcd the chart also runs an etcd "
+                       "StatefulSet of %g; only the embedded etcd is simulated",
+                       ha_read_number(&r->in, r->values,
+                                      ETCD_SET ".highAvailability.replicas", 1));
     }
 }
 
@@ -367,6 +405,7 @@ int ha_vcluster_read(struct ha_design *design, const char *name, struct sim_err 
     vc->name = name;
     vc->has_syncer = true;
     vc->store = ha_values_store(&r.in, r.values);
+    note_migration(&r);
     read_pdb(&r);
     read_policies(&r);
     read_coredns(&r);

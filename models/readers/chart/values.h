@@ -26,12 +26,16 @@ bool ha_values_has_quota(struct ha_reader *r, const struct ha_yaml *values);
 bool ha_values_has_limit_range(struct ha_reader *r, const struct ha_yaml *values);
 
 /* The pod templates, as trees with metadata.labels and spec. */
-const struct ha_yaml *ha_template_cp(struct ha_reader *r, const struct ha_yaml *values,
-                                     const char *release);
+const struct ha_yaml *ha_template_cp(struct ha_reader *r,
+                                     const struct ha_design *design,
+                                     const struct ha_workload *cp);
 const struct ha_yaml *ha_template_etcd(struct ha_reader *r,
                                        const struct ha_yaml *values,
                                        const char *release);
 const struct ha_yaml *ha_template_coredns(struct ha_reader *r,
-                                          const struct ha_yaml *values);
+                                          const struct ha_design *design);
+
+/* The value of the label k8s-app of CoreDNS in the design's chart. */
+const char *ha_template_coredns_label(const struct ha_design *design);
 
 #endif

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Checks of the fields that place the chart's pods, which its schema leaves open. */
+#ifndef HA_RULES_PLACEMENT_H
+#define HA_RULES_PLACEMENT_H
+
+#include "models/text/yaml.h"
+
+/* Finds affinities, tolerations and spread constraints in the map `scheduling` that the
+ * API server rejects. Returns 0 or SIM_ERR_INPUT. */
+int ha_rules_placement(const struct ha_yaml *scheduling, struct sim_err *err);
+
+#endif

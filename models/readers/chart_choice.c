@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The release is the first of:
+ *
+ *   1. --chart-version
+ *   2. the version that an object names
+ *   3. the last release that has all keys of the values; a note calls this a guess
+ *
+ * A verdict (nines show) does not guess, except for rendered values: it asks whether
+ * the newest chart accepts the values. Other commands answer wherever they can. They
+ * skip keys that the release has lost, and simulate keys that it does not have yet, so
+ * that the price of advice which needs a newer chart can be found.
+ */
+#include "models/readers/chart_choice.h"
+
+#include "models/readers/chart/old_layout.h"
+#include "models/readers/chart/chart_version.h"
+#include "models/text/yaml_helm.h"
+
+#define LAST_OLD_VERSION HA_CHART_VERSION(HA_CHART_OLDEST - 1, HA_CHART_LAST_PATCH)
+
+static const char *named_text(const struct ha_layers *l)
+{
+    return l->chart_flag != NULL ? l->chart_flag : ha_yaml_text(l->chart_version, NULL);
+}
+
+/* The minor number of the release that is named; 0 if none is. */
+static int named_minor(const struct ha_layers *l)
+{
+    const int version = ha_chart_version_read(named_text(l));
+
+    return version > 0 ? HA_CHART_MINOR(version) : 0;
+}
+
+/* True if the values may have keys that the table lacks. */
+static bool allows_unknown(const struct ha_layers *l)
+{
+    return l->is_rendered || named_minor(l) > ha_chart_newest();
+}
+
+int ha_layers_check_values(struct ha_layers *l, const struct ha_yaml *values,
+                           struct sim_err *err)
+{
+    const int minor = named_minor(l);
+    const bool is_map = values != NULL && values->kind == HA_YAML_MAP;
+
+    if (is_map && minor < HA_CHART_OLDEST && !ha_has_new_keys(values) &&
+        (l->has_old_layout ||
+         (!ha_has_new_keys(l->values) && (minor > 0 || ha_is_old_layout(values))))) {
+        l->has_old_layout = true;
+        return 0;
+    }
+    return is_map && allows_unknown(l) ? 0
+                                       : ha_schema_check_any(&l->chart, values, err);
+}
+
+int ha_layers_choose_chart(struct ha_layers *l, struct sim_err *err)
+{
+    const int minor = named_minor(l);
+
+    if (l->chart_flag != NULL && ha_chart_version_read(l->chart_flag) < 0) {
+        const int code = sim_err_set(err, SIM_ERR_USAGE,
+                                     "--chart-version \"%.40s\" is not a version "
+                                     "of the vCluster chart",
+                                     l->chart_flag);
+
+        sim_err_hint(err, "write it as helm list shows it: --chart-version 0.%d.0",
+                     ha_chart_newest() - 1);
+        return code;
+    }
+    if (minor > 0) {
+        l->chart = ha_chart_of(minor);
+    }
+    if (minor > 0 && minor < HA_CHART_OLDEST && !ha_has_new_keys(l->values)) {
+        l->has_old_layout = true;
+    }
+    return 0;
+}
+
+static int translate(struct ha_layers *l, struct ha_design *design, struct sim_err *err)
+{
+    const struct ha_old_values old =
+        ha_old_layout_translate(l->arena, l->values, named_text(l));
+
+    l->chart = ha_chart_of(HA_CHART_OLDEST);
+    l->values = ha_yaml_overlay(l->arena, old.translated, old.modern);
+    design->has_old_layout = true;
+    design->chart_version = LAST_OLD_VERSION;
+    ha_layers_note(l, "values from before chart 0.20, read as for its %s chart",
+                   old.distro);
+    ha_design_warn(design,
+                   "advice names today's keys; get them with: vcluster convert config "
+                   "--distro %s -f FILE",
+                   old.distro);
+    ha_design_warn(design, "old keys translated: %s; ignored: %s", old.used,
+                   old.ignored);
+    return ha_schema_check_any(&l->chart, l->values, err);
+}
+
+/* Takes the last release that has all keys of the values. */
+static int guess_release(struct ha_layers *l, struct sim_err *err)
+{
+    struct ha_misfits m = {.arena = l->arena, .allows_unknown = allows_unknown(l)};
+    const int code = ha_schema_misfits(&l->chart, l->values, &m, err);
+
+    if (code == 0 && m.gone.n > 0) {
+        l->chart = ha_chart_of(m.last);
+        ha_layers_note(l, "chart 0.%d assumed, the last with %s (--chart-version)",
+                       m.last, ha_name_list_text(l->arena, &m.gone));
+    }
+    return code;
+}
+
+static int skip_misfits(struct ha_layers *l, struct ha_design *design,
+                        struct sim_err *err)
+{
+    struct ha_misfits m = {
+        .arena = l->arena, .drops = true, .allows_unknown = allows_unknown(l)};
+    const int code = ha_schema_misfits(&l->chart, l->values, &m, err);
+
+    if (m.unknown.n > 0) {
+        ha_design_warn(design, "skipped keys that no chart up to 0.%d has: %s",
+                       ha_chart_newest(), ha_name_list_text(l->arena, &m.unknown));
+    }
+    if (m.gone.n > 0) {
+        ha_design_warn(design,
+                       "skipped keys that chart 0.%d refuses: %s (valid up to 0.%d)",
+                       l->chart.minor, ha_name_list_text(l->arena, &m.gone), m.last);
+    }
+    if (m.early.n > 0) {
+        ha_design_warn(
+            design, "chart 0.%d refuses %s; the answer holds after an upgrade to 0.%d",
+            l->chart.minor, ha_name_list_text(l->arena, &m.early), m.first);
+    }
+    return code;
+}
+
+/* A Secret that the chart has rendered holds all defaults that the user did not delete.
+ * One written by hand, with a few keys, still needs them. */
+static bool is_complete(const struct ha_layers *l)
+{
+    return l->is_rendered && 2 * l->values->n > l->chart.defaults->n;
+}
+
+static void note_named_version(struct ha_layers *l)
+{
+    const int minor = named_minor(l);
+
+    if (ha_chart_version_read(named_text(l)) == HA_CHART_UNREADABLE) {
+        ha_layers_note(l, "\"%.40s\" names no version of the chart (--chart-version)",
+                       named_text(l));
+    } else if (minor > 0 && minor != l->chart.minor) {
+        ha_layers_note(l, "chart 0.%d is read as 0.%d, the nearest that %s", minor,
+                       l->chart.minor,
+                       minor > l->chart.minor ? "nines knows" : "has these keys");
+    }
+}
+
+int ha_layers_settle_chart(struct ha_layers *l, bool is_verdict,
+                           struct ha_design *design, struct sim_err *err)
+{
+    const int minor = named_minor(l);
+    const bool is_exact = is_verdict && !allows_unknown(l);
+    int code = 0;
+
+    if (l->has_old_layout && (minor > 0 || !is_verdict)) {
+        return translate(l, design, err);
+    }
+    if (minor == 0 && !is_exact) {
+        code = guess_release(l, err);
+    }
+    if (code == 0) {
+        code = is_exact ? ha_schema_check(&l->chart, l->values, err)
+                        : skip_misfits(l, design, err);
+    }
+    note_named_version(l);
+    design->chart_version = minor == l->chart.minor
+                                ? ha_chart_version_read(named_text(l))
+                                : HA_CHART_VERSION(l->chart.minor, HA_CHART_LAST_PATCH);
+    if (is_complete(l)) {
+        l->chart.defaults = ha_yaml_new_map(l->arena);
+    }
+    return code;
+}
