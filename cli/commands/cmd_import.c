@@ -1,56 +1,77 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* nines import: a host file from the objects of a real cluster. */
+/* nines import: a file of nines from a real cluster, or from its installer's file. */
 #include <stdio.h>
 
 #include "cli/commands/commands.h"
 #include "cli/console/error.h"
 #include "cli/console/options.h"
-#include "models/readers/import_host.h"
+#include "models/readers/import.h"
+#include "models/readers/known_kinds.h"
 
 static const struct cli_usage usage = {
     .name = "import",
-    .synopsis = "nines import [FILE]...",
-    .about = "Writes a host file that describes a real cluster. Comments name each "
-             "guess. Without\nFILE it reads standard input.",
+    .synopsis = "nines import [FILE]... [flags]",
+    .about =
+        "Writes a file that describes a cluster, from its objects or from the file "
+        "of eksctl,\ntalhelper, k0sctl, kubespray or Cluster API. Comments name each "
+        "guess. Without FILE it\nreads standard input.",
     .examples =
         "  kubectl get nodes,pods,sc,pdb -A -o yaml | nines import > host.yaml\n"
-        "  nines import nodes.yaml pods.yaml > host.yaml",
+        "  nines import nodes.yaml pods.yaml > host.yaml\n"
+        "  nines import talconfig.yaml > control-plane.yaml\n"
+        "  nines import talconfig.yaml --host > host.yaml",
     .after = "Exit codes: 0 written; 1 could not finish; 2 wrong usage or input.",
 };
 
-static int import(const struct cli_list *files)
+static int import(const struct cli_input *input, bool is_host, struct sim_arena *arena,
+                  struct sim_err *err)
 {
-    const char *const input = "-";
-    const uint32_t n = files->n > 0 ? files->n : 1;
-    struct sim_arena arena;
-    struct ha_docs *docs;
-    struct sim_err err;
-    int code = 0;
+    const uint32_t n = input->files.n > 0 ? input->files.n : 1;
+    const char *const standard_input = "-";
+    const char *const *path = input->files.n > 0 ? input->files.item : &standard_input;
+    struct ha_docs *docs = sim_arena_calloc(arena, n, sizeof(*docs));
+    struct ha_layers layers;
+    struct ha_chart chart;
+    int code = ha_chart_read(&chart, err);
 
-    sim_arena_init(&arena);
-    docs = sim_arena_calloc(&arena, n, sizeof(*docs));
+    if (code != 0) {
+        return code;
+    }
+    ha_layers_init(&layers, arena, &chart);
+    layers.wanted = input->design;
     for (uint32_t i = 0; i < n && code == 0; i++) {
-        code =
-            ha_docs_read(&arena, files->n > 0 ? files->item[i] : input, &docs[i], &err);
+        code = ha_input_read(arena, path[i], n, &docs[i], err);
     }
-    if (code == 0) {
-        code = ha_import_host(&arena, docs, n, stdout, &err);
-    }
-    code = code == 0 ? CLI_EXIT_DONE : cli_fail(&err);
-    sim_arena_clear(&arena);
-    return code;
+    code = code != 0 ? code : ha_layers_add_documents(&layers, n, docs, path, err);
+    return code != 0 ? code : ha_import(&layers, is_host, input->release, stdout, err);
 }
 
 int cmd_import(int argc, char **argv)
 {
     struct cli_talk talk = {0};
-    struct cli_list files = {0, NULL};
-    const struct cli_option rows[] = {CLI_ROWS_TALK(&talk), CLI_ROWS_END};
-    int code = cli_parse(&usage, rows, argc, argv, &files);
+    struct cli_input input = {0};
+    bool is_host = false;
+    const struct cli_option rows[] = {
+        {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Cluster"},
+        {0, "host", CLI_OPT_FLAG, &is_host, NULL, NULL,
+         "of an installer's file, write the workers and not the control plane"},
+        {0, "design", CLI_OPT_TEXT, &input.design, "NAME", NULL,
+         "which cluster to read, if the files hold several"},
+        {0, "release", CLI_OPT_TEXT, &input.release, "NAME", NULL,
+         "the vCluster whose pods are no usage (default: the only one)"},
+        CLI_ROWS_TALK(&talk),
+        CLI_ROWS_END};
+    int code = cli_parse(&usage, rows, argc, argv, &input.files);
 
     if (code == CLI_PARSED) {
-        code = import(&files);
+        struct sim_arena arena;
+        struct sim_err err;
+
+        sim_arena_init(&arena);
+        code =
+            import(&input, is_host, &arena, &err) == 0 ? CLI_EXIT_DONE : cli_fail(&err);
+        sim_arena_clear(&arena);
     }
-    cli_list_release(&files);
+    cli_list_release(&input.files);
     return code;
 }

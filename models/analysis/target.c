@@ -14,8 +14,8 @@
 #include "models/design/fingerprint.h"
 #include "models/fleet/fleet.h"
 #include "models/lint/ignore.h"
+#include "models/readers/known_kinds.h"
 #include "models/text/file.h"
-#include "models/text/yaml_file.h"
 
 static int load_blocks(struct sim_arena *arena, const struct ha_yaml *doc,
                        struct sim_model *out, const char **about, struct sim_err *err)
@@ -51,7 +51,7 @@ static int find_format(const struct ha_design_request *request, struct sim_arena
     if (request->n_files == 0 || request->original != NULL) {
         return 0;
     }
-    rc = ha_docs_read_one_of(arena, request->file[0], request->n_files, &docs, err);
+    rc = ha_input_read(arena, request->file[0], request->n_files, &docs, err);
     for (size_t i = 0; rc == 0 && docs.n == 1 && i < 2 && formats[i] != NULL; i++) {
         if (formats[i]->matches(docs.doc[0])) {
             *format = formats[i];

@@ -83,6 +83,16 @@ const char *ha_provider_of_nodes(const struct ha_yaml *nodes)
 
 /* ---- version and rules ---- */
 
+const char *ha_host_version_of(struct sim_arena *arena, const char *text)
+{
+    const char *start = text + (text[0] == 'v');
+    const long minor = strncmp(start, "1.", 2) == 0 ? strtol(start + 2, NULL, 10) : 0;
+
+    return minor < 1 || minor > 99
+               ? NULL
+               : sim_arena_printf(arena, "1.%ld", minor < 20 ? 20 : minor);
+}
+
 static int read_version(struct ha_host_reader *r)
 {
     const struct ha_yaml *node = ha_yaml_get(r->tree, "kubernetes");
@@ -145,11 +155,15 @@ static bool driver_kind(const char *name, enum ha_provisioner *kind)
     return false;
 }
 
-bool ha_provisioner_is_known(const char *driver)
+const char *ha_provisioner_guess(const char *driver, const struct ha_provider *provider)
 {
-    enum ha_provisioner unused;
+    enum ha_provisioner kind = HA_STORAGE_EBS;
 
-    return driver_kind(driver, &unused);
+    if (driver_kind(driver, &kind)) {
+        return NULL;
+    }
+    (void)driver_kind(provider->provisioner, &kind);
+    return kind_words[kind];
 }
 
 const struct ha_storage_class *ha_host_class(const struct ha_host *host,
@@ -291,7 +305,8 @@ static int read_class_object(struct ha_host_reader *r, const struct ha_yaml *obj
 {
     const struct ha_yaml *notes = ha_yaml_at(object, "metadata.annotations");
     const char *driver = ha_yaml_text(ha_yaml_get(object, "provisioner"), "");
-    const char *mode = ha_yaml_text(ha_yaml_get(object, "volumeBindingMode"), "");
+    const char *mode =
+        ha_yaml_text(ha_yaml_get(object, "volumeBindingMode"), "Immediate");
     const char *mark = ha_yaml_text(
         ha_yaml_get(notes, "storageclass.kubernetes.io/is-default-class"), "false");
 

@@ -35,8 +35,23 @@ const struct ha_provider *ha_provider_find(const char *key);
  * controller writes; on-prem for one without figures here. NULL without providerID. */
 const char *ha_provider_of_nodes(const struct ha_yaml *nodes);
 
-/* False for a volume driver whose kind of volumes must be named with like:. */
-bool ha_provisioner_is_known(const char *driver);
+/* "1.33" for a text such as "v1.33.2+k0s.0"; at least 1.20, the oldest version of a
+ * host. NULL for other texts. */
+const char *ha_host_version_of(struct sim_arena *arena, const char *text);
+
+/* The zone label of a v1 Node, or NULL. */
+const struct ha_yaml *ha_node_zone(const struct ha_yaml *node);
+
+/* What a pod requests of its node. Returns the name of the node; NULL for a pod that is
+ * pending or finished. */
+struct ha_node_usage;
+const struct ha_yaml *ha_pod_usage(const struct ha_yaml *pod,
+                                   struct ha_node_usage *out);
+
+/* NULL for a known volume driver. For another one, the word for like: that stands for
+ * the driver of the provider. */
+const char *ha_provisioner_guess(const char *driver,
+                                 const struct ha_provider *provider);
 
 /*
  * Reads the host from `tree`, which has passed ha_fields_check and comes from

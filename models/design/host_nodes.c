@@ -8,8 +8,8 @@
  * kube-scheduler sees it, with well-known labels, taints, capacity and allocatable.
  *
  * Names. A node is named after its zone (a1, a2, b1, ...), or POOL-ZONE1 if the pool
- * has a name. In a comparison, nodes with equal names in two designs share their
- * failures, so a name must not depend on anything else.
+ * has a name, unless the pool lists nodeNames. In a comparison, nodes with equal names
+ * in two designs share their failures, so a name must not depend on anything else.
  *
  * Zones are those of the list `zones:`. Without it they are those that pools and nodes
  * name, in order of appearance, and without these a, b, c. Nodes of a real cluster
@@ -377,9 +377,11 @@ static int add_spares(struct ha_host_reader *r, const struct ha_yaml *pool,
     return 0;
 }
 
+/* `turn`: the place of the zone among the `n_turns` zones of the pool. */
 static int read_pool_in_zone(struct ha_host_reader *r, const struct ha_yaml *pool,
-                             uint32_t zone)
+                             uint32_t zone, uint32_t turn, uint32_t n_turns)
 {
+    const struct ha_yaml *names = ha_yaml_get(pool, "nodeNames");
     uint32_t count = (uint32_t)ha_read_int(&r->in, pool, "count", 0, 0, MAX_NODES);
     uint32_t max = (uint32_t)ha_read_int(&r->in, pool, "maxCount", 0, 0, MAX_NODES);
     struct ha_host_node node = {0};
@@ -395,8 +397,12 @@ static int read_pool_in_zone(struct ha_host_reader *r, const struct ha_yaml *poo
     }
     r->out->group[r->out->n_groups++] =
         (struct ha_node_group){.count = count, .max = max > count ? max : count};
-    for (uint32_t i = 1; i <= count; i++) {
+    for (uint32_t i = 1; i <= count; i++, turn += n_turns) {
         node = pool_node(r, pool, zone, "", i, &node);
+        if (names != NULL && turn < names->n) {
+            node.name = names->item[turn]->text;
+            node.object = make_node(r, pool, &node);
+        }
         int code = add_node(r, &node, pool);
 
         if (code != 0) {
@@ -413,7 +419,7 @@ static int read_pool(struct ha_host_reader *r, const struct ha_yaml *pool)
 
     if (ha_yaml_is_null(zones)) {
         for (uint32_t i = 0; i < r->out->n_zones && code == 0; i++) {
-            code = read_pool_in_zone(r, pool, i);
+            code = read_pool_in_zone(r, pool, i, i, r->out->n_zones);
         }
         return code;
     }
@@ -422,7 +428,7 @@ static int read_pool(struct ha_host_reader *r, const struct ha_yaml *pool)
 
         code = find_zone(r, zones->item[i], &zone);
         if (code == 0) {
-            code = read_pool_in_zone(r, pool, zone);
+            code = read_pool_in_zone(r, pool, zone, i, zones->n);
         }
     }
     return code;
@@ -470,19 +476,24 @@ static const struct ha_yaml *with_header(struct sim_arena *arena,
     return full;
 }
 
+const struct ha_yaml *ha_node_zone(const struct ha_yaml *node)
+{
+    const struct ha_yaml *labels = ha_yaml_at(node, "metadata.labels");
+    const struct ha_yaml *zone = ha_yaml_get(labels, ZONE_LABEL);
+
+    return zone != NULL ? zone
+                        : ha_yaml_get(labels, "failure-domain.beta.kubernetes.io/zone");
+}
+
 /* Reads a v1 Node of a real cluster, which is kept unchanged. */
 static int read_object(struct ha_host_reader *r, const struct ha_yaml *object)
 {
-    const struct ha_yaml *labels = ha_yaml_at(object, "metadata.labels");
-    const struct ha_yaml *zone = ha_yaml_get(labels, ZONE_LABEL);
+    const struct ha_yaml *zone = ha_node_zone(object);
     struct ha_host_node node = {.pool = "", .object = object};
     const char *zone_name;
     int code;
 
     node.object = ha_host_with_usage(r, with_header(r->in.arena, object), NULL);
-    if (zone == NULL) {
-        zone = ha_yaml_get(labels, "failure-domain.beta.kubernetes.io/zone");
-    }
     zone_name = ha_yaml_text(zone, "default");
     node.name = ha_yaml_text(ha_yaml_at(object, "metadata.name"), NULL);
     if (node.name == NULL) {

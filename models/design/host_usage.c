@@ -136,53 +136,71 @@ double ha_host_usage(const struct ha_host *host)
 
 /* ---- Pod objects ---- */
 
+const struct ha_yaml *ha_pod_usage(const struct ha_yaml *pod, struct ha_node_usage *out)
+{
+    const struct ha_yaml *spec = ha_yaml_get(pod, "spec");
+    const struct ha_yaml *node = ha_yaml_get(spec, "nodeName");
+    const char *phase = ha_yaml_text(ha_yaml_at(pod, "status.phase"), "");
+
+    if (ha_yaml_text(node, "")[0] == '\0' || strcmp(phase, "Succeeded") == 0 ||
+        strcmp(phase, "Failed") == 0) {
+        return NULL;
+    }
+    *out = (struct ha_node_usage){
+        {ha_pod_request(spec, "cpu", 0), ha_pod_request(spec, "memory", 0), 1}};
+    return node;
+}
+
 static int add_pod(struct ha_host_reader *r, const struct ha_yaml *pod,
                    struct ha_node_usage *now)
 {
-    const struct ha_yaml *spec = ha_yaml_get(pod, "spec");
-    const char *node = ha_yaml_text(ha_yaml_get(spec, "nodeName"), "");
-    const char *phase = ha_yaml_text(ha_yaml_at(pod, "status.phase"), "");
+    struct ha_node_usage asked;
+    const struct ha_yaml *node = ha_pod_usage(pod, &asked);
     int32_t found;
 
-    if (node[0] == '\0' || strcmp(phase, "Succeeded") == 0 ||
-        strcmp(phase, "Failed") == 0) {
+    if (node == NULL) {
         return 0;
     }
-    found = ha_intern_find_text(&r->node_name, node);
+    found = ha_intern_find_text(&r->node_name, node->text);
     if (found < 0) {
         int code = ha_yaml_error(
-            r->in.err, ha_yaml_get(spec, "nodeName"),
-            "a pod runs on node %.120s, but the host has no such node", node);
+            r->in.err, node, "a pod runs on node %.120s, but the host has no such node",
+            node->text);
 
         sim_err_hint(r->in.err, "add the nodes: kubectl get nodes -o yaml");
         return code;
     }
-    now[found].amount[0] += ha_pod_request(spec, "cpu", 0);
-    now[found].amount[1] += ha_pod_request(spec, "memory", 0);
-    now[found].amount[2]++;
+    for (int k = 0; k < N_RESOURCES; k++) {
+        now[found].amount[k] += asked.amount[k];
+    }
     return 0;
 }
 
+/* The nodes with exactly one amount of CPU and of memory. */
+struct size {
+    struct ha_node_usage room, sum;
+    int64_t n_nodes;
+};
+
 /* The average over all nodes with as much CPU and memory, within 1/16. */
-static struct ha_node_usage average(const struct ha_host *host,
-                                    const struct ha_node_usage *now,
-                                    const struct ha_node_usage *room, uint32_t node)
+static struct ha_node_usage average(const struct size *size, uint32_t n_sizes,
+                                    const struct ha_node_usage *room)
 {
     struct ha_node_usage sum = {{0}};
     int64_t n = 0;
 
-    for (uint32_t i = 0; i < host->n_nodes; i++) {
+    for (uint32_t i = 0; i < n_sizes; i++) {
         bool is_alike = true;
 
         for (int k = 0; k < 2; k++) {
-            const int64_t off = room[i].amount[k] - room[node].amount[k];
+            const int64_t off = size[i].room.amount[k] - room->amount[k];
 
-            is_alike = is_alike && (off < 0 ? -off : off) <= room[node].amount[k] / 16;
+            is_alike = is_alike && (off < 0 ? -off : off) <= room->amount[k] / 16;
         }
         for (int k = 0; k < N_RESOURCES && is_alike; k++) {
-            sum.amount[k] += now[i].amount[k];
+            sum.amount[k] += size[i].sum.amount[k];
         }
-        n += is_alike;
+        n += is_alike ? size[i].n_nodes : 0;
     }
     for (int k = 0; k < N_RESOURCES && n > 0; k++) {
         sum.amount[k] /= n;
@@ -204,15 +222,26 @@ void ha_host_add_usage(struct sim_arena *arena, struct ha_host *host,
                        const struct ha_node_usage *now)
 {
     struct ha_node_usage *room = sim_arena_calloc(arena, host->n_nodes, sizeof(*room));
+    struct size *size = sim_arena_calloc(arena, host->n_nodes, sizeof(*size));
+    struct ha_intern sizes;
 
+    ha_intern_init(&sizes, arena);
     for (uint32_t n = 0; n < host->n_nodes; n++) {
+        struct size *own;
+
         room[n] = read_all(ha_yaml_at(host->node[n].object, "status.allocatable"));
+        own = &size[ha_intern(&sizes, room[n].amount, 2 * sizeof(room[n].amount[0]))];
+        own->room = room[n];
+        own->n_nodes++;
+        for (int k = 0; k < N_RESOURCES; k++) {
+            own->sum.amount[k] += now[n].amount[k];
+        }
     }
     for (uint32_t n = 0; n < host->n_nodes; n++) {
         const struct ha_yaml *object = host->node[n].object;
         const struct ha_yaml *given = ha_yaml_at(object, "status.used");
         const struct ha_node_usage others = read_all(given);
-        struct ha_node_usage usual = average(host, now, room, n);
+        struct ha_node_usage usual = average(size, sizes.n, &room[n]);
 
         for (int k = 0; k < N_RESOURCES; k++) {
             usual.amount[k] += others.amount[k];

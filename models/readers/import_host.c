@@ -2,13 +2,10 @@
 /*
  * A host file from the objects of a real cluster.
  *
- * Nodes of one pool and one size become one entry of nodePools for each number of them
- * in a zone. The pool is the value of the label that the provider, Karpenter or kops
- * sets. Without such a label, control-plane nodes and workers are told apart by the
- * role label.
- *
- * A Node object can be given to nines as it is, too. A host file is for what comes
- * next: changing the number of nodes, adding failure data, keeping it in git.
+ * Nodes become one entry of nodePools if they agree in pool, size, labels and taints,
+ * and in their number in a zone. The pool is the value of the label that the provider,
+ * Karpenter or kops sets. Without such a label, control-plane nodes and workers are
+ * told apart by the role label.
  *
  * The load by other pods becomes `usage:`, the requests of all pods that run,
  * divided by what the nodes offer.
@@ -19,32 +16,42 @@
 
 #include <ctype.h>
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
-#include "models/design/host.h"
-#include "models/design/pod_resources.h"
+#include "models/readers/live_cluster.h"
 #include "models/text/units.h"
+#include "sim/check.h"
 
-#define ZONE_LABEL   "topology.kubernetes.io/zone"
 #define REGION_LABEL "topology.kubernetes.io/region"
 #define ROLE_LABEL   "node-role.kubernetes.io/control-plane"
+#define FEW_NODES    3 /* so few nodes may differ in a label on purpose */
 
-/* Nodes of one size and rack. They may be in several zones. */
+/* Nodes that differ only in name and zone. */
 struct group {
     const char *pool;
-    const char *why;            /* where its name comes from */
-    const struct ha_yaml *node; /* the first */
+    const char *why;             /* where its name comes from */
+    const struct ha_yaml *node;  /* the first */
+    double offered[2], asked[2]; /* CPU and memory */
+};
+
+struct member {
+    uint32_t group, zone, index; /* index: among the Node objects */
 };
 
 struct importer {
+    struct ha_layers *layers;
     struct sim_arena *arena;
     FILE *out;
-    struct ha_yaml *nodes, *pods, *classes, *budgets; /* lists */
-    uint32_t n_groups, n_zones;
+    const struct ha_yaml *nodes;
+    struct ha_intern names, zones, groups, pools;
+    struct ha_intern keys; /* of labels */
+    uint32_t *n_carriers;  /* of each key: nodes that have it */
+    uint32_t *n_values;    /* of each key */
+    uint32_t *n_groups_of; /* of each pool */
     struct group *group;
-    uint32_t *group_of; /* of each node */
-    const char **zone;
-    uint32_t *zone_of; /* of each node */
+    struct member *member; /* of each node */
 };
 
 /* ---- small pieces ---- */
@@ -54,13 +61,14 @@ static const char *label_of(const struct ha_yaml *node, const char *key)
     return ha_yaml_text(ha_yaml_get(ha_yaml_at(node, "metadata.labels"), key), NULL);
 }
 
-/* The value at the path if it is of this kind, else NULL. */
+/* The value at the path if it is of this kind, else an empty one. */
 static const struct ha_yaml *part(const struct ha_yaml *object, const char *path,
                                   enum ha_node_kind kind)
 {
+    static const struct ha_yaml empty = {.kind = HA_YAML_MAP};
     const struct ha_yaml *found = ha_yaml_at(object, path);
 
-    return found != NULL && found->kind == kind ? found : NULL;
+    return found != NULL && found->kind == kind ? found : &empty;
 }
 
 /* The text as a YAML scalar that reads back as a string. */
@@ -69,7 +77,7 @@ static const char *word(struct importer *im, const char *text)
     static const char *const reserved[] = {"true", "false", "null", "yes", "no",
                                            "on",   "off",   "y",    "n"};
     bool is_plain = isalpha((unsigned char)text[0]) != 0;
-    char *out = sim_arena_alloc(im->arena, 2 * strlen(text) + 3);
+    char *out;
     size_t n = 0;
 
     for (const char *c = text; *c != '\0'; c++) {
@@ -77,11 +85,12 @@ static const char *word(struct importer *im, const char *text)
             is_plain && (isalnum((unsigned char)*c) || strchr("-_./", *c) != NULL);
     }
     for (size_t i = 0; i < sizeof(reserved) / sizeof(reserved[0]); i++) {
-        is_plain = is_plain && strcmp(text, reserved[i]) != 0;
+        is_plain = is_plain && strcasecmp(text, reserved[i]) != 0;
     }
     if (is_plain) {
         return text;
     }
+    out = sim_arena_alloc(im->arena, 2 * strlen(text) + 3);
     out[n++] = '"';
     for (const char *c = text; *c != '\0'; c++) {
         if (*c == '"' || *c == '\\') {
@@ -94,23 +103,119 @@ static const char *word(struct importer *im, const char *text)
     return out;
 }
 
-/* Sorts the objects of all documents into the lists. */
-static void collect(struct importer *im, struct ha_yaml *object)
-{
-    const struct {
-        const char *kind;
-        struct ha_yaml *list;
-    } kinds[] = {{"Node", im->nodes},
-                 {"Pod", im->pods},
-                 {"StorageClass", im->classes},
-                 {"PodDisruptionBudget", im->budgets}};
-    const char *kind = ha_yaml_text(ha_yaml_get(object, "kind"), "");
+/* ---- labels, taints and size, as they are written ---- */
 
-    for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
-        if (strcmp(kind, kinds[i].kind) == 0) {
-            ha_yaml_append(im->arena, kinds[i].list, object);
+static void count_labels(struct importer *im)
+{
+    struct ha_intern pairs;
+    size_t most = 1;
+
+    for (uint32_t i = 0; i < im->nodes->n; i++) {
+        most += part(im->nodes->item[i], "metadata.labels", HA_YAML_MAP)->n;
+    }
+    im->n_carriers = sim_arena_calloc(im->arena, most, sizeof(*im->n_carriers));
+    im->n_values = sim_arena_calloc(im->arena, most, sizeof(*im->n_values));
+    ha_intern_init(&pairs, im->arena);
+    for (uint32_t i = 0; i < im->nodes->n; i++) {
+        const struct ha_yaml *labels =
+            part(im->nodes->item[i], "metadata.labels", HA_YAML_MAP);
+
+        for (uint32_t k = 0; k < labels->n; k++) {
+            const struct ha_entry *label = &labels->entry[k];
+            const uint32_t key = ha_intern_text(&im->keys, label->key);
+            const uint32_t before = pairs.n;
+
+            (void)ha_intern_text(&pairs,
+                                 sim_arena_printf(im->arena, "%u=%s", key,
+                                                  ha_yaml_text(label->value, "")));
+            im->n_carriers[key]++;
+            im->n_values[key] += pairs.n - before;
         }
     }
+}
+
+/* False for labels that nines sets itself, or that name a single node. */
+static bool is_written(const struct importer *im, const char *key)
+{
+    static const char *const known[] = {"kubernetes.io/hostname", "topology.",
+                                        "failure-domain.", "beta.kubernetes.io/"};
+    const int32_t k = ha_intern_find_text(&im->keys, key);
+
+    if (strcmp(key, HA_RACK_LABEL) == 0) {
+        return true;
+    }
+    for (size_t i = 0; i < sizeof(known) / sizeof(known[0]); i++) {
+        if (strncmp(key, known[i], strlen(known[i])) == 0) {
+            return false;
+        }
+    }
+    return im->n_carriers[k] <= FEW_NODES || im->n_values[k] < im->n_carriers[k];
+}
+
+static void put_labels(struct importer *im, FILE *out, const struct ha_yaml *node)
+{
+    const struct ha_yaml *labels = part(node, "metadata.labels", HA_YAML_MAP);
+    const char *head = "    labels:\n";
+
+    for (uint32_t i = 0; i < labels->n; i++) {
+        const struct ha_entry *label = &labels->entry[i];
+
+        if (is_written(im, label->key)) {
+            fprintf(out, "%s      %s: %s\n", head, word(im, label->key),
+                    word(im, ha_yaml_text(label->value, "")));
+            head = "";
+        }
+    }
+}
+
+static void put_taints(struct importer *im, FILE *out, const struct ha_yaml *node)
+{
+    const struct ha_yaml *taints = part(node, "spec.taints", HA_YAML_LIST);
+    const char *head = "    taints:\n";
+
+    for (uint32_t i = 0; i < taints->n; i++) {
+        const struct ha_yaml *taint = taints->item[i];
+        const char *key = ha_yaml_text(ha_yaml_get(taint, "key"), "");
+
+        if (key[0] == '\0' ||
+            strncmp(key, "node.kubernetes.io/", strlen("node.kubernetes.io/")) == 0) {
+            continue; /* of the present state, such as not-ready */
+        }
+        fprintf(out, "%s      - {key: %s, value: %s, effect: %s}\n", head,
+                word(im, key), word(im, ha_yaml_text(ha_yaml_get(taint, "value"), "")),
+                word(im, ha_yaml_text(ha_yaml_get(taint, "effect"), "NoSchedule")));
+        head = "";
+    }
+}
+
+/* The capacity or the allocatable amounts of a node; if it lacks them, the others. */
+static const struct ha_yaml *amounts_of(const struct ha_yaml *node, bool is_capacity)
+{
+    const struct ha_yaml *capacity = part(node, "status.capacity", HA_YAML_MAP);
+    const struct ha_yaml *usable = part(node, "status.allocatable", HA_YAML_MAP);
+
+    return (is_capacity && capacity->n > 0) || usable->n == 0 ? capacity : usable;
+}
+
+static void put_amounts(struct importer *im, const char *key, const struct ha_yaml *all)
+{
+    static const char *const resources[] = {"cpu", "memory", "pods",
+                                            "ephemeral-storage"};
+    const char *comma = "";
+
+    fprintf(im->out, "    %s: {", key);
+    for (size_t i = 0; i < sizeof(resources) / sizeof(resources[0]); i++) {
+        const char *text = ha_yaml_text(ha_yaml_get(all, resources[i]), NULL);
+
+        if (text != NULL) {
+            const bool is_plain = text[strspn(text, "0123456789.kKmMGTPEi")] == '\0';
+
+            fprintf(im->out, "%s%s: %s", comma, resources[i],
+                    is_plain ? text : word(im, text));
+            comma = ", ";
+        }
+    }
+    fprintf(im->out, "}\n");
 }
 
 /* ---- groups and zones ---- */
@@ -134,385 +239,338 @@ static void name_pool(struct importer *im, const struct ha_yaml *node,
     out->why = "guessed: the nodes have no label of a node pool";
 }
 
-static bool is_equal(const struct ha_yaml *a, const struct ha_yaml *b, const char *path)
-{
-    return strcmp(ha_yaml_text(ha_yaml_at(a, path), ""),
-                  ha_yaml_text(ha_yaml_at(b, path), "")) == 0;
-}
-
+/* Nodes are equal if the same is written for them, apart from what is allocatable. */
 static uint32_t find_group(struct importer *im, const struct ha_yaml *node)
 {
     struct group new = {.node = node};
-    uint32_t n_same = 1;
+    const uint32_t before = im->groups.n;
+    char *key = NULL;
+    size_t length = 0;
+    FILE *out = open_memstream(&key, &length);
+    const struct ha_yaml *size = amounts_of(node, true);
+    uint32_t found;
+    uint32_t n_same;
 
+    SIM_CHECK(out != NULL);
     name_pool(im, node, &new);
-    for (uint32_t g = 0; g < im->n_groups; g++) {
-        const struct group *old = &im->group[g];
-        struct group its = {.node = old->node};
-
-        name_pool(im, old->node, &its);
-        if (strcmp(its.pool, new.pool) != 0) {
-            continue;
-        }
-        if (is_equal(old->node, node, "status.capacity.cpu") &&
-            is_equal(old->node, node, "status.capacity.memory") &&
-            strcmp(ha_kube_rack(old->node), ha_kube_rack(node)) == 0) {
-            return g;
-        }
-        n_same++;
+    fprintf(out, "%s %s %s\n", new.pool, ha_yaml_text(ha_yaml_get(size, "cpu"), ""),
+            ha_yaml_text(ha_yaml_get(size, "memory"), ""));
+    put_labels(im, out, node);
+    put_taints(im, out, node);
+    fclose(out);
+    found = ha_intern(&im->groups, key, length);
+    free(key);
+    if (found < before) {
+        return found;
     }
+    n_same = ++im->n_groups_of[ha_intern_text(&im->pools, new.pool)];
     if (n_same > 1) {
         new.pool = sim_arena_printf(im->arena, "%s-%u", new.pool, n_same);
-        new.why = "nodes of another size or rack in this pool";
+        new.why = "nodes of this pool with another size, label or taint";
     }
-    im->group[im->n_groups] = new;
-    return im->n_groups++;
+    im->group[found] = new;
+    return found;
 }
 
-static uint32_t find_zone(struct importer *im, const struct ha_yaml *node)
+static int check_node(struct importer *im, uint32_t i, struct sim_err *err)
 {
-    const char *name = label_of(node, ZONE_LABEL);
+    const struct ha_yaml *node = im->nodes->item[i];
+    const char *name = ha_yaml_text(ha_yaml_at(node, "metadata.name"), "");
+    int code = 0;
 
-    name = name != NULL ? name : "default";
-    for (uint32_t z = 0; z < im->n_zones; z++) {
-        if (strcmp(im->zone[z], name) == 0) {
-            return z;
-        }
+    if (ha_yaml_get(amounts_of(node, true), "cpu") == NULL) {
+        code = ha_yaml_error(err, node, "this Node has no status");
+        sim_err_hint(err, "use the full output: kubectl get nodes -o yaml");
+    } else if (name[0] == '\0') {
+        code = ha_yaml_error(err, node, "a Node object needs metadata.name");
+    } else if (ha_intern_text(&im->names, name) < i) {
+        code = ha_yaml_error(err, node, "two nodes are called \"%.60s\"", name);
+        sim_err_hint(err, "give the nodes of one cluster, each once");
     }
-    im->zone[im->n_zones] = name;
-    return im->n_zones++;
+    return code;
 }
 
 static int sort_nodes(struct importer *im, struct sim_err *err)
 {
-    const struct ha_yaml *nodes = im->nodes;
+    const uint32_t n = im->nodes->n;
 
-    im->group = sim_arena_calloc(im->arena, nodes->n, sizeof(*im->group));
-    im->group_of = sim_arena_calloc(im->arena, nodes->n, sizeof(*im->group_of));
-    im->zone = sim_arena_calloc(im->arena, nodes->n, sizeof(*im->zone));
-    im->zone_of = sim_arena_calloc(im->arena, nodes->n, sizeof(*im->zone_of));
-    for (uint32_t i = 0; i < nodes->n; i++) {
-        if (ha_yaml_at(nodes->item[i], "status.capacity.cpu") == NULL) {
-            int code = ha_yaml_error(err, nodes->item[i], "this Node has no status");
+    im->group = sim_arena_calloc(im->arena, n, sizeof(*im->group));
+    im->member = sim_arena_calloc(im->arena, n, sizeof(*im->member));
+    im->n_groups_of = sim_arena_calloc(im->arena, n, sizeof(*im->n_groups_of));
+    count_labels(im);
+    for (uint32_t i = 0; i < n; i++) {
+        const struct ha_yaml *node = im->nodes->item[i];
+        const struct ha_yaml *room = amounts_of(node, false);
+        const int code = check_node(im, i, err);
+        int64_t offered[2] = {0, 0};
+        struct member *member = &im->member[i];
 
-            sim_err_hint(err, "use the full output: kubectl get nodes -o yaml");
+        if (code != 0) {
             return code;
         }
-        im->group_of[i] = find_group(im, nodes->item[i]);
-        im->zone_of[i] = find_zone(im, nodes->item[i]);
+        member->index = i;
+        member->group = find_group(im, node);
+        member->zone =
+            ha_intern_text(&im->zones, ha_yaml_text(ha_node_zone(node), "default"));
+        (void)ha_units_read_cpu(ha_yaml_text(ha_yaml_get(room, "cpu"), "0"),
+                                &offered[0]);
+        (void)ha_units_read_bytes(ha_yaml_text(ha_yaml_get(room, "memory"), "0"),
+                                  &offered[1]);
+        for (int k = 0; k < 2; k++) {
+            im->group[member->group].offered[k] += (double)offered[k];
+        }
     }
     return 0;
 }
 
-static uint32_t count_nodes(const struct importer *im, uint32_t group, uint32_t zone)
+static void add_pods(struct importer *im)
 {
-    uint32_t n = 0;
+    for (uint32_t p = 0; p < im->layers->pods->n; p++) {
+        struct ha_node_usage asked;
+        const struct ha_yaml *name = ha_pod_usage(im->layers->pods->item[p], &asked);
+        const int32_t node =
+            name != NULL ? ha_intern_find_text(&im->names, name->text) : -1;
 
-    for (uint32_t i = 0; i < im->nodes->n; i++) {
-        n += im->group_of[i] == group && im->zone_of[i] == zone;
-    }
-    return n;
-}
-
-/* ---- load ---- */
-
-static int64_t amount_of(const struct ha_yaml *node, const char *resource)
-{
-    const struct ha_yaml *all = ha_yaml_at(node, "status.allocatable");
-    const char *text = ha_yaml_text(ha_yaml_get(all, resource), "0");
-    int64_t amount = 0;
-
-    (void)(strcmp(resource, "cpu") == 0 ? ha_units_read_cpu(text, &amount)
-                                        : ha_units_read_bytes(text, &amount));
-    return amount;
-}
-
-/* Share of a resource of the group that pods have requested, in percent. */
-static double load_of(const struct importer *im, uint32_t group, const char *resource)
-{
-    double offered = 0;
-    double asked = 0;
-
-    for (uint32_t i = 0; i < im->nodes->n; i++) {
-        const char *name =
-            ha_yaml_text(ha_yaml_at(im->nodes->item[i], "metadata.name"), "");
-
-        if (im->group_of[i] != group) {
-            continue;
-        }
-        offered += (double)amount_of(im->nodes->item[i], resource);
-        for (uint32_t p = 0; p < im->pods->n; p++) {
-            const struct ha_yaml *spec = ha_yaml_get(im->pods->item[p], "spec");
-            const char *phase =
-                ha_yaml_text(ha_yaml_at(im->pods->item[p], "status.phase"), "");
-
-            if (strcmp(ha_yaml_text(ha_yaml_get(spec, "nodeName"), ""), name) == 0 &&
-                strcmp(phase, "Succeeded") != 0 && strcmp(phase, "Failed") != 0) {
-                asked += (double)ha_pod_request(spec, resource, 0);
-            }
+        for (int k = 0; k < 2 && node >= 0; k++) {
+            im->group[im->member[node].group].asked[k] += (double)asked.amount[k];
         }
     }
-    return offered > 0 ? 100 * asked / offered : 0;
 }
 
 /* ---- writing ---- */
 
-static void put_amounts(struct importer *im, const struct ha_yaml *node,
-                        const char *key)
+/* The nodes of one group in one zone. */
+struct run {
+    const struct member *first;
+    uint32_t count;
+};
+
+static int by_group_and_zone(const void *left, const void *right)
 {
-    static const char *const resources[] = {"cpu", "memory", "pods",
-                                            "ephemeral-storage"};
-    const struct ha_yaml *all = ha_yaml_get(ha_yaml_get(node, "status"), key);
-    const char *comma = "";
+    const struct member *a = left;
+    const struct member *b = right;
 
-    if (all == NULL) {
-        return;
-    }
-    fprintf(im->out, "    %s: {", key);
-    for (size_t i = 0; i < sizeof(resources) / sizeof(resources[0]); i++) {
-        const char *text = ha_yaml_text(ha_yaml_get(all, resources[i]), NULL);
-
-        if (text != NULL) {
-            fprintf(im->out, "%s%s: %s", comma, resources[i], text);
-            comma = ", ";
-        }
-    }
-    fprintf(im->out, "}\n");
+    return a->group != b->group ? (a->group > b->group) - (a->group < b->group)
+           : a->zone != b->zone ? (a->zone > b->zone) - (a->zone < b->zone)
+                                : (a->index > b->index) - (a->index < b->index);
 }
 
-/* Labels that nines sets itself, or that name a single node. */
-static bool is_known_label(const char *key)
+static void put_names(struct importer *im, const struct run *run, uint32_t n_runs)
 {
-    static const char *const known[] = {"kubernetes.io/hostname", "topology.",
-                                        "failure-domain.", "beta.kubernetes.io/"};
+    int column = fprintf(im->out, "    nodeNames: [");
 
-    for (size_t i = 0; i < sizeof(known) / sizeof(known[0]); i++) {
-        if (strncmp(key, known[i], strlen(known[i])) == 0) {
-            return true;
+    for (uint32_t i = 0; i < run[0].count * n_runs; i++) {
+        const char *name =
+            word(im, im->names.entry[run[i % n_runs].first[i / n_runs].index].bytes);
+
+        if (i > 0 && column + (int)strlen(name) > 96) {
+            column = fprintf(im->out, ",\n      %s", name);
+        } else {
+            column += fprintf(im->out, "%s%s", i > 0 ? ", " : "", name);
         }
     }
-    return false;
+    fprintf(im->out, "]\n");
 }
 
-/* Do all nodes of the group have this label? */
-static bool is_common(const struct importer *im, uint32_t group,
-                      const struct ha_entry *label)
+static double percent_of(const struct group *group, int k)
 {
-    for (uint32_t i = 0; i < im->nodes->n; i++) {
-        const char *value = label_of(im->nodes->item[i], label->key);
-
-        if (im->group_of[i] == group &&
-            (value == NULL || strcmp(value, ha_yaml_text(label->value, "")) != 0)) {
-            return false;
-        }
-    }
-    return true;
+    return group->offered[k] > 0 ? fmin(100 * group->asked[k] / group->offered[k], 100)
+                                 : 0;
 }
 
-static void put_labels(struct importer *im, uint32_t group)
+/* One entry for zones in which a group has equally many nodes. */
+static void put_pool(struct importer *im, const struct run *run, uint32_t n_runs)
 {
-    const struct ha_yaml *labels =
-        part(im->group[group].node, "metadata.labels", HA_YAML_MAP);
-    const char *head = "    labels:\n";
-
-    for (uint32_t i = 0; labels != NULL && i < labels->n; i++) {
-        const struct ha_entry *label = &labels->entry[i];
-
-        if ((!is_known_label(label->key) || strcmp(label->key, HA_RACK_LABEL) == 0) &&
-            is_common(im, group, label)) {
-            fprintf(im->out, "%s      %s: %s\n", head, word(im, label->key),
-                    word(im, ha_yaml_text(label->value, "")));
-            head = "";
-        }
-    }
-}
-
-static void put_taints(struct importer *im, const struct ha_yaml *node)
-{
-    const struct ha_yaml *taints = part(node, "spec.taints", HA_YAML_LIST);
-    const char *head = "    taints:\n";
-
-    for (uint32_t i = 0; taints != NULL && i < taints->n; i++) {
-        const struct ha_yaml *taint = taints->item[i];
-        const char *key = ha_yaml_text(ha_yaml_get(taint, "key"), "");
-
-        if (key[0] == '\0' ||
-            strncmp(key, "node.kubernetes.io/", strlen("node.kubernetes.io/")) == 0) {
-            continue; /* of the present state, such as not-ready */
-        }
-        fprintf(im->out, "%s      - {key: %s, value: %s, effect: %s}\n", head,
-                word(im, key), word(im, ha_yaml_text(ha_yaml_get(taint, "value"), "")),
-                word(im, ha_yaml_text(ha_yaml_get(taint, "effect"), "NoSchedule")));
-        head = "";
-    }
-}
-
-/* One entry for the zones in which the group has `count` nodes. */
-static void put_pool(struct importer *im, uint32_t g, uint32_t count)
-{
-    const struct group *group = &im->group[g];
-    const char *comma = "";
+    const struct group *group = &im->group[run[0].first->group];
 
     fprintf(im->out, "  - name: %s  # %s\n    zones: [", word(im, group->pool),
             group->why);
-    for (uint32_t z = 0; z < im->n_zones; z++) {
-        if (count_nodes(im, g, z) == count) {
-            fprintf(im->out, "%s%s", comma, word(im, im->zone[z]));
-            comma = ", ";
-        }
+    for (uint32_t i = 0; i < n_runs; i++) {
+        fprintf(im->out, "%s%s", i > 0 ? ", " : "",
+                word(im, im->zones.entry[run[i].first->zone].bytes));
     }
-    fprintf(im->out, "]\n    count: %u  # in each zone\n", count);
-    if (im->pods->n > 0) {
+    fprintf(im->out, "]\n    count: %u  # in each zone\n", run[0].count);
+    put_names(im, run, n_runs);
+    if (im->layers->pods->n > 0) {
         fprintf(im->out,
-                "    usage: {cpu: %.0f%%, memory: %.0f%%}  # requests of all pods\n",
-                fmin(load_of(im, g, "cpu"), 100), fmin(load_of(im, g, "memory"), 100));
+                "    usage: {cpu: %.0f%%, memory: %.0f%%}  # requests of other pods\n",
+                percent_of(group, 0), percent_of(group, 1));
     }
-    put_amounts(im, group->node, "capacity");
-    put_amounts(im, group->node, "allocatable");
-    put_labels(im, g);
-    put_taints(im, group->node);
+    put_amounts(im, "capacity", amounts_of(group->node, true));
+    if (part(group->node, "status.allocatable", HA_YAML_MAP)->n > 0) {
+        put_amounts(im, "allocatable", amounts_of(group->node, false));
+    }
+    put_labels(im, im->out, group->node);
+    put_taints(im, im->out, group->node);
+}
+
+static int by_group_and_count(const void *left, const void *right)
+{
+    const struct run *a = left;
+    const struct run *b = right;
+
+    return a->first->group == b->first->group && a->count != b->count
+               ? (a->count < b->count) - (a->count > b->count)
+               : by_group_and_zone(a->first, b->first);
 }
 
 static void put_pools(struct importer *im)
 {
-    fprintf(im->out, "nodePools:\n");
-    for (uint32_t g = 0; g < im->n_groups; g++) {
-        for (uint32_t z = 0; z < im->n_zones; z++) {
-            const uint32_t count = count_nodes(im, g, z);
-            bool is_new = count > 0;
+    struct run *run = sim_arena_calloc(im->arena, im->nodes->n, sizeof(*run));
+    const struct member *member = im->member;
+    uint32_t n_runs = 0;
 
-            for (uint32_t k = 0; k < z; k++) {
-                is_new = is_new && count_nodes(im, g, k) != count;
-            }
-            if (is_new) {
-                put_pool(im, g, count);
-            }
+    qsort(im->member, im->nodes->n, sizeof(*im->member), by_group_and_zone);
+    for (uint32_t i = 0; i < im->nodes->n; i++) {
+        if (i == 0 || member[i].group != member[i - 1].group ||
+            member[i].zone != member[i - 1].zone) {
+            run[n_runs++].first = &member[i];
+        }
+        run[n_runs - 1].count++;
+    }
+    qsort(run, n_runs, sizeof(*run), by_group_and_count);
+    fprintf(im->out, "nodePools:\n");
+    for (uint32_t start = 0, end = 1; start < n_runs; end++) {
+        if (end == n_runs || run[end].first->group != run[start].first->group ||
+            run[end].count != run[start].count) {
+            put_pool(im, &run[start], end - start);
+            start = end;
         }
     }
 }
 
-static void put_classes(struct importer *im)
+static void put_class(struct importer *im, const struct ha_yaml *class,
+                      const char *catalog)
 {
-    if (im->classes->n == 0) {
-        fprintf(im->out, "# no storage classes among the objects: that of the provider "
-                         "is assumed\n");
-        return;
-    }
-    fprintf(im->out, "storageClasses:\n");
-    for (uint32_t i = 0; i < im->classes->n; i++) {
-        const struct ha_yaml *class = im->classes->item[i];
-        const char *driver = ha_yaml_text(ha_yaml_get(class, "provisioner"), "");
-        const struct ha_yaml *notes = ha_yaml_at(class, "metadata.annotations");
-        const struct ha_yaml *parameters = part(class, "parameters", HA_YAML_MAP);
+    const char *driver = ha_yaml_text(ha_yaml_get(class, "provisioner"), "");
+    const char *like = ha_provisioner_guess(driver, ha_provider_find(catalog));
+    const struct ha_yaml *mark =
+        ha_yaml_get(ha_yaml_at(class, "metadata.annotations"),
+                    "storageclass.kubernetes.io/is-default-class");
+    const struct ha_yaml *parameters = part(class, "parameters", HA_YAML_MAP);
 
-        fprintf(im->out, "  - name: %s\n    provisioner: %s\n",
-                word(im, ha_yaml_text(ha_yaml_at(class, "metadata.name"), "")),
-                word(im, driver));
-        if (!ha_provisioner_is_known(driver)) {
-            fprintf(im->out, "    like: rbd  # guessed: this driver is unknown; ebs, "
-                             "network or local?\n");
-        }
-        if (strcmp(
-                ha_yaml_text(
-                    ha_yaml_get(notes, "storageclass.kubernetes.io/is-default-class"),
-                    ""),
-                "true") == 0) {
-            fprintf(im->out, "    default: true\n");
-        }
-        fprintf(im->out, "    volumeBindingMode: %s\n",
-                word(im, ha_yaml_text(ha_yaml_get(class, "volumeBindingMode"),
-                                      "Immediate")));
-        for (uint32_t p = 0; parameters != NULL && p < parameters->n; p++) {
-            fprintf(im->out, "%s      %s: %s\n", p == 0 ? "    parameters:\n" : "",
-                    word(im, parameters->entry[p].key),
-                    word(im, ha_yaml_text(parameters->entry[p].value, "")));
-        }
+    fprintf(im->out, "  - name: %s\n    provisioner: %s\n",
+            word(im, ha_yaml_text(ha_yaml_at(class, "metadata.name"), "")),
+            word(im, driver));
+    if (like != NULL) {
+        fprintf(im->out,
+                "    like: %s  # guessed: this driver is unknown; ebs, rbd, network or "
+                "local?\n",
+                like);
+    }
+    if (strcmp(ha_yaml_text(mark, ""), "true") == 0) {
+        fprintf(im->out, "    default: true\n");
+    }
+    fprintf(
+        im->out, "    volumeBindingMode: %s\n",
+        word(im, ha_yaml_text(ha_yaml_get(class, "volumeBindingMode"), "Immediate")));
+    for (uint32_t p = 0; p < parameters->n; p++) {
+        fprintf(im->out, "%s      %s: %s\n", p == 0 ? "    parameters:\n" : "",
+                word(im, parameters->entry[p].key),
+                word(im, ha_yaml_text(parameters->entry[p].value, "")));
+    }
+}
+
+static void put_classes(struct importer *im, const char *catalog)
+{
+    const struct ha_yaml *classes = im->layers->classes;
+
+    fprintf(im->out, classes->n > 0
+                         ? "storageClasses:\n"
+                         : "# no storage classes among the objects: that of the "
+                           "provider is assumed\n");
+    for (uint32_t i = 0; i < classes->n; i++) {
+        put_class(im, classes->item[i], catalog);
     }
 }
 
 static void put_budgets(struct importer *im)
 {
+    const struct ha_yaml *objects = im->layers->manifests;
+    uint32_t n_budgets = 0;
     uint32_t n_blocking = 0;
 
-    for (uint32_t i = 0; i < im->budgets->n; i++) {
+    for (uint32_t i = 0; i < objects->n; i++) {
         int64_t allowed = 1;
 
-        (void)ha_yaml_int(ha_yaml_at(im->budgets->item[i], "status.disruptionsAllowed"),
+        (void)ha_yaml_int(ha_yaml_at(objects->item[i], "status.disruptionsAllowed"),
                           &allowed);
         n_blocking += allowed == 0;
+        n_budgets += strcmp(ha_yaml_text(ha_yaml_get(objects->item[i], "kind"), ""),
+                            "PodDisruptionBudget") == 0;
     }
     if (n_blocking > 0) {
         fprintf(im->out,
                 "# %u of %u disruption budgets allow no eviction now: drains of their "
                 "nodes wait.\n# nines simulates only the budgets of its design.\n",
-                n_blocking, im->budgets->n);
+                n_blocking, n_budgets);
     }
 }
 
-static void put_head(struct importer *im)
+void ha_import_note(FILE *out, const char *note)
 {
+    while (note != NULL && *note != '\0') {
+        size_t n = strcspn(note, " ");
+
+        while (note[n] != '\0' && n + 1 + strcspn(note + n + 1, " ") < 86) {
+            n += 1 + strcspn(note + n + 1, " ");
+        }
+        fprintf(out, "# %.*s\n", (int)n, note);
+        note += n + (note[n] != '\0');
+    }
+}
+
+static void put_head(struct importer *im, const char *catalog)
+{
+    const struct ha_layers *l = im->layers;
     const struct ha_yaml *node = im->nodes->item[0];
-    const char *id = ha_yaml_text(ha_yaml_at(node, "spec.providerID"), NULL);
-    const char *version =
-        ha_yaml_text(ha_yaml_at(node, "status.nodeInfo.kubeletVersion"), "");
-    const char *catalog = ha_provider_of_nodes(im->nodes);
-    int major = 0;
-    int minor = 0;
+    const char *id = ha_yaml_text(ha_yaml_at(node, "spec.providerID"), "");
+    const char *version = ha_yaml_text(ha_yaml_get(l->host, "kubernetes"), NULL);
 
     fprintf(im->out,
             "# Made by nines import from %u nodes, %u pods and %u storage classes.\n"
-            "# Comments say what was guessed.\napiVersion: nines/v1\nkind: Host\n",
-            im->nodes->n, im->pods->n, im->classes->n);
-    fprintf(im->out, "catalog: %s  # %s%s\n", catalog != NULL ? catalog : "on-prem",
-            catalog != NULL ? "providerID " : "guessed: the nodes have no providerID",
-            catalog != NULL && id != NULL ? id : "");
+            "# Comments say what was guessed.\n",
+            im->nodes->n, l->pods->n, l->classes->n);
+    ha_import_note(im->out, l->note);
+    fprintf(im->out, "apiVersion: nines/v1\nkind: Host\ncatalog: %s  # %s%s\n", catalog,
+            id[0] != '\0' ? "providerID " : "guessed: the nodes have no providerID",
+            id);
     if (label_of(node, REGION_LABEL) != NULL) {
         fprintf(im->out, "region: %s\n", word(im, label_of(node, REGION_LABEL)));
     }
-    if (sscanf(version, "v%d.%d", &major, &minor) == 2) {
-        fprintf(im->out, "kubernetes: \"%d.%d\"\n", major, minor);
+    if (version != NULL) {
+        fprintf(im->out, "kubernetes: %s\n", word(im, version));
     }
     fprintf(im->out, "zones: [");
-    for (uint32_t z = 0; z < im->n_zones; z++) {
-        fprintf(im->out, "%s%s", z > 0 ? ", " : "", word(im, im->zone[z]));
+    for (uint32_t z = 0; z < im->zones.n; z++) {
+        fprintf(im->out, "%s%s", z > 0 ? ", " : "", word(im, im->zones.entry[z].bytes));
     }
     fprintf(im->out, "]%s\n",
-            label_of(node, ZONE_LABEL) == NULL
-                ? "  # guessed: the nodes have no label " ZONE_LABEL
+            ha_intern_find_text(&im->zones, "default") >= 0
+                ? "  # guessed: nodes without the label topology.kubernetes.io/zone"
                 : "");
 }
 
-int ha_import_host(struct sim_arena *arena, const struct ha_docs *docs, uint32_t n_docs,
-                   FILE *out, struct sim_err *err)
+int ha_import_host(struct ha_layers *l, const char *release, FILE *out,
+                   struct sim_err *err)
 {
-    struct importer im = {.arena = arena,
-                          .out = out,
-                          .nodes = ha_yaml_new_list(arena),
-                          .pods = ha_yaml_new_list(arena),
-                          .classes = ha_yaml_new_list(arena),
-                          .budgets = ha_yaml_new_list(arena)};
+    struct importer im = {
+        .layers = l, .arena = l->arena, .out = out, .nodes = l->nodes};
+    struct ha_intern *const tables[] = {&im.names, &im.zones, &im.groups, &im.pools,
+                                        &im.keys};
+    const char *catalog = ha_live_catalog(l);
     int code;
 
-    for (uint32_t d = 0; d < n_docs; d++) {
-        for (uint32_t i = 0; i < docs[d].n; i++) {
-            const struct ha_yaml *items = part(docs[d].doc[i], "items", HA_YAML_LIST);
-
-            collect(&im, docs[d].doc[i]);
-            for (uint32_t k = 0; items != NULL && k < items->n; k++) {
-                collect(&im, items->item[k]);
-            }
-        }
+    for (size_t i = 0; i < sizeof(tables) / sizeof(tables[0]); i++) {
+        ha_intern_init(tables[i], l->arena);
     }
-    if (im.nodes->n == 0) {
-        code = sim_err_set(err, SIM_ERR_INPUT, "there are no Node objects");
-        sim_err_hint(err, "kubectl get nodes,pods,sc,pdb -A -o yaml | nines import");
-        return code;
-    }
+    ha_live_adopt(l, release);
     code = sort_nodes(&im, err);
     if (code == 0) {
-        put_head(&im);
+        add_pods(&im);
+        put_head(&im, catalog);
         put_pools(&im);
-        put_classes(&im);
+        put_classes(&im, catalog);
         put_budgets(&im);
     }
     return code;

@@ -5,14 +5,14 @@
 
 #include <stdio.h>
 
-#include "models/text/yaml.h"
+#include "models/readers/layers.h"
 
-/*
- * Writes a kind: Host that describes the cluster of these objects: the output of
- * `kubectl get nodes,pods,sc,pdb -A -o yaml`. Comments name each guess. Errors:
- * SIM_ERR_INPUT without any Node, or with a Node that lacks its status.
- */
-int ha_import_host(struct sim_arena *arena, const struct ha_docs *docs, uint32_t n_docs,
-                   FILE *out, struct sim_err *err);
+/* ha_import (import.h) for layers with at least one Node. Errors: SIM_ERR_INPUT for a
+ * Node that lacks its name or status, or is there twice. */
+int ha_import_host(struct ha_layers *l, const char *release, FILE *out,
+                   struct sim_err *err);
+
+/* Writes the note of the layers, which may be NULL, as a YAML comment. */
+void ha_import_note(FILE *out, const char *note);
 
 #endif

@@ -28,6 +28,7 @@
 #include "models/readers/control_plane.h"
 #include "models/design/fields.h"
 #include "models/readers/forms.h"
+#include "models/readers/installed.h"
 #include "models/readers/manifests.h"
 #include "models/readers/value_sources.h"
 #include "models/text/input_faults.h"
@@ -528,8 +529,8 @@ void ha_layers_note(struct ha_layers *l, const char *fmt, ...)
     va_end(ap);
 }
 
-int ha_layers_add_files(struct ha_layers *l, uint32_t n, const struct ha_docs *docs,
-                        const char *const *path, struct sim_err *err)
+int ha_layers_add_documents(struct ha_layers *l, uint32_t n, const struct ha_docs *docs,
+                            const char *const *path, struct sim_err *err)
 {
     int code = 0;
 
@@ -540,6 +541,14 @@ int ha_layers_add_files(struct ha_layers *l, uint32_t n, const struct ha_docs *d
             ha_fault_note(&code, add_document(l, docs[f].doc[i], path[f], err), err);
         }
     }
+    return code;
+}
+
+int ha_layers_add_files(struct ha_layers *l, uint32_t n, const struct ha_docs *docs,
+                        const char *const *path, struct sim_err *err)
+{
+    int code = ha_layers_add_documents(l, n, docs, path, err);
+
     /* Faults of a design that was not chosen would only mislead. */
     if (code == 0 && l->offers != NULL) {
         code = ha_layers_check_choice(l, err);
@@ -547,6 +556,7 @@ int ha_layers_add_files(struct ha_layers *l, uint32_t n, const struct ha_docs *d
     if (code == 0 || l->offers == NULL) {
         ha_fault_note(&code, ha_sources_merge(l, err), err);
     }
+    code = code != 0 ? code : ha_installed_adopt(l, false, err);
     code = code != 0 ? code : ha_manifests_adopt(l, err);
     return code != 0 ? code : ha_layers_check_choice(l, err);
 }

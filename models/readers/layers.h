@@ -31,12 +31,14 @@ struct ha_layers {
     const char *values_file;       /* first file with values, or NULL */
     const char *host_file;         /* first file about the host, or NULL */
     bool has_host;                 /* a kind: Host was read, not only cluster objects */
-    const char *release;           /* the Helm release that an object names, or NULL */
-    const char *object_name;       /* of the object that holds the values, or NULL */
-    struct ha_source *sources;     /* of the values (value_sources.h) */
+    struct ha_installed *installed; /* clusters of installers (installed.h) */
+    const char *release;            /* the Helm release that an object names, or NULL */
+    const char *object_name;        /* of the object that holds the values, or NULL */
+    struct ha_source *sources;      /* of the values (value_sources.h) */
     const struct ha_yaml
         *skipped;            /* first object that installs another chart, or NULL */
     const char *why_skipped; /* "the Application db installs the chart redis" */
+    const struct ha_design_request *request; /* or NULL */
     uint32_t n_files;
     const struct ha_docs *docs; /* of each file */
     const char *wanted;         /* --design NAME, or NULL */
@@ -86,6 +88,10 @@ int ha_layers_add_rendered_values(struct ha_layers *l, const struct ha_yaml *val
  * it once. `path[i]` names the file of `docs[i]`. */
 int ha_layers_add_files(struct ha_layers *l, uint32_t n, const struct ha_docs *docs,
                         const char *const *path, struct sim_err *err);
+
+/* The first step of ha_layers_add_files: sorts the documents, and reads no design. */
+int ha_layers_add_documents(struct ha_layers *l, uint32_t n, const struct ha_docs *docs,
+                            const char *const *path, struct sim_err *err);
 
 /* ha_layers_add_files for one text; `name` is used in messages. */
 int ha_layers_add_text(struct ha_layers *layers, const char *name, const char *text,

@@ -37,6 +37,8 @@
 #include "models/design/host.h"
 #include "models/readers/chart/label_checks.h"
 #include "models/readers/chart_choice.h"
+#include "models/readers/known_kinds.h"
+#include "models/readers/live_cluster.h"
 #include "models/readers/manifests.h"
 #include "models/readers/release_name.h"
 #include "models/design/outside.h"
@@ -46,7 +48,6 @@
 #include "models/readers/chart/values.h"
 #include "models/text/input_faults.h"
 #include "models/text/printable.h"
-#include "models/text/yaml_file.h"
 #include "models/text/yaml_reader.h"
 
 struct loader {
@@ -117,12 +118,12 @@ int ha_layers_read(struct ha_layers *layers, const struct ha_design_request *req
     int code = 0;
 
     layers->wanted = request->design;
+    layers->request = request;
     layers->chart_flag = request->chart_version;
     for (uint32_t i = 0; i < n && request->original == NULL; i++) {
-        ha_fault_note(
-            &code,
-            ha_docs_read_one_of(layers->arena, request->file[i], n, &docs[i], err),
-            err);
+        ha_fault_note(&code,
+                      ha_input_read(layers->arena, request->file[i], n, &docs[i], err),
+                      err);
     }
     if (code != 0) {
         return code;
@@ -225,13 +226,12 @@ static int read_catalog(struct loader *ld)
 {
     const struct ha_layers *l = ld->layers;
     const struct ha_yaml *named = ha_yaml_get(l->host, "catalog");
-    const char *found = ha_provider_of_nodes(l->nodes);
     const char *name = ld->request->catalog;
     int code;
 
-    found = l->catalog_base != NULL ? l->catalog_base : found;
+    name = name != NULL ? name : ha_yaml_text(named, l->catalog_base);
     if (name == NULL) {
-        name = ha_yaml_text(named, found != NULL ? found : "aws");
+        name = l->nodes->n > 0 ? ha_live_catalog(ld->layers) : "aws";
     }
     code = ha_catalog_read_builtin(ld->in.arena, name,
                                    ld->request->catalog == NULL ? named : NULL,
@@ -481,6 +481,7 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
     if (layers->control_plane != NULL) {
         return finish_control_plane(&ld);
     }
+    ha_live_adopt(layers, request->release);
     ld.host = ha_host_complete(ld.in.arena, layers->host);
     ha_fault_note(&code, complete_values(&ld, NULL), err);
     ha_fault_note(&code, read_surroundings(&ld), err);

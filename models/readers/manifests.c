@@ -20,6 +20,7 @@
 #include <string.h>
 
 #include "models/design/pod_resources.h"
+#include "models/readers/known_kinds.h"
 #include "models/readers/manifest_parts.h"
 #include "models/readers/value_sources.h"
 #include "models/text/yaml_reader.h"
@@ -211,6 +212,8 @@ static int check_beside(struct ha_layers *l, struct sim_err *err)
                              "the control plane is given twice: by %s and by manifests",
                              l->values_file);
         sim_err_hint(err, "keep one of the two");
+    } else if (l->host_file == NULL && l->installed == NULL && l->object_name == NULL) {
+        code = ha_refuse_known_kind(l->manifests, err); /* meant as the host */
     }
     note_unread(l);
     return code;
@@ -227,6 +230,10 @@ static int refuse_others(const struct ha_layers *l, struct sim_err *err)
         sim_err_hint(err,
                      "give the file that holds the values of the vcluster chart, or "
                      "render it: helm template NAME CHART | nines run -f -");
+        return code;
+    }
+    code = ha_refuse_known_kind(l->manifests, err);
+    if (code != 0) {
         return code;
     }
     code = ha_yaml_error(

@@ -66,14 +66,14 @@ EOF2
     out_has 'catalog: gcp  # providerID gce://p/z/n1'
     out_has 'kubernetes: "1.33"'
     out_has 'usage: {cpu: 50%'
-    out_has 'like: rbd  # guessed'
+    out_has 'like: gce-pd  # guessed'
     out_has 'team: "no"'
     file host.yaml <"$BATS_TEST_TMPDIR/out"
     nines place -f configs/designs/single-replica.yaml -f "$BATS_TEST_TMPDIR/host.yaml" \
         --set 'controlPlane.statefulSet.scheduling.tolerations[0].operator=Exists' \
         --set controlPlane.coredns.enabled=false
     expect_code 0
-    out_has 'big-11'
+    out_has ' n1'
 }
 
 @test "import: nodes of different racks stay apart, with their label" {

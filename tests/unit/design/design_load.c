@@ -379,7 +379,7 @@ Test(design_load, nodes_of_a_real_cluster_are_taken_as_they_are, .fini = done)
     cr_assert_str_eq(host->zone[0].name, "eu-1a");
     cr_assert_str_eq(host->zone[1].name, "default");
     cr_assert_str_eq(text(host->node[0].object, "status.allocatable.cpu"), "7910m");
-    cr_assert_float_eq(host->node[0].price_usd_month, 2 * 0.192 * 730.5, 1e-9);
+    cr_assert_float_eq(host->node[0].price_usd_month, 2 * 0.07 * 730.5, 1e-9);
     cr_assert_str_eq(host->storage_class[0].name, "fast");
     cr_assert(host->storage_class[0].is_default); /* the only one */
     cr_assert(host->storage_class[0].is_immediate);
@@ -391,7 +391,7 @@ Test(design_load, provider_ids_of_nodes_choose_the_catalogue, .fini = done)
                                           {"gce://project/europe-west1-a/n", "gcp"},
                                           {"azure:///subscriptions/1", "azure"},
                                           {"vsphere://4213", "on-prem"},
-                                          {"", "aws"}};
+                                          {"", "on-prem"}};
 
     for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
         char node[256];

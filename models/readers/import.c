@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A file of nines from a real cluster or from the file of its installer. Both can be
+ * given to nines as they are, too. The file is for what comes next: changing the number
+ * of nodes, adding failure data, keeping it in git.
+ */
+#include "models/readers/import.h"
+
+#include "models/readers/import_host.h"
+#include "models/readers/installed.h"
+#include "models/readers/known_kinds.h"
+#include "models/text/yaml_write.h"
+
+static int refuse(const struct ha_layers *l, struct sim_err *err)
+{
+    int code = ha_refuse_known_kind(l->manifests, err);
+
+    if (l->api != NULL) {
+        code = ha_yaml_error(err, l->installed->doc,
+                             "this control plane runs as pods; it is no host");
+        sim_err_hint(err, "nines run reads it as it is");
+    } else if (code == 0) {
+        code = sim_err_set(err, SIM_ERR_INPUT,
+                           "there are no Node objects, and no file of an installer");
+        sim_err_hint(err, "kubectl get nodes,pods,sc,pdb -A -o yaml | nines import");
+    }
+    return code;
+}
+
+int ha_import(struct ha_layers *layers, bool is_host, const char *release, FILE *out,
+              struct sim_err *err)
+{
+    const struct ha_yaml *tree;
+    int code;
+
+    if (layers->nodes->n > 0) {
+        return ha_import_host(layers, release, out, err);
+    }
+    code = ha_installed_adopt(layers, is_host, err);
+    code = code != 0 ? code : ha_layers_check_choice(layers, err);
+    if (code != 0) {
+        return code;
+    }
+    tree = layers->control_plane != NULL ? layers->control_plane : layers->host;
+    if (tree->n == 0) {
+        return refuse(layers, err);
+    }
+    fprintf(out, "# Made by nines import.\n");
+    ha_import_note(out, layers->note);
+    fprintf(out, "apiVersion: nines/v1\nkind: %s\n",
+            tree == layers->host ? "Host" : "ControlPlane");
+    ha_yaml_write(out, tree, false);
+    return 0;
+}

@@ -1,0 +1,133 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Decides what the clusters of installers stand for, and has them read. */
+#include "models/readers/installed.h"
+
+#include <string.h>
+
+#include "models/readers/manifest_parts.h"
+
+/* Objects of these API groups belong to the cluster, in whichever file they are. */
+static const char *const own_groups[] = {"cluster.x-k8s.io/", "k0s.k0sproject.io/",
+                                         "kamaji.clastix.io/"};
+
+struct ha_installed *ha_installed_add(struct ha_layers *layers,
+                                      const struct ha_yaml *doc, const char *path,
+                                      const char *name, ha_installed_reader *read)
+{
+    struct ha_installed **slot = &layers->installed;
+
+    while (*slot != NULL) {
+        slot = &(*slot)->next;
+    }
+    *slot = sim_arena_alloc(layers->arena, sizeof(**slot));
+    **slot =
+        (struct ha_installed){.doc = doc, .path = path, .name = name, .read = read};
+    return *slot;
+}
+
+static bool belongs(const struct ha_yaml *object)
+{
+    const char *version = ha_yaml_text(ha_yaml_get(object, "apiVersion"), "");
+
+    for (size_t i = 0; i < sizeof(own_groups) / sizeof(own_groups[0]); i++) {
+        if (strstr(version, own_groups[i]) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Takes the objects that belong to the clusters out of the manifests. */
+static const struct ha_yaml *take_others(struct ha_layers *l)
+{
+    struct ha_yaml *others = ha_yaml_new_list(l->arena);
+    struct ha_yaml *rest = ha_yaml_new_list(l->arena);
+
+    for (uint32_t i = 0; i < l->manifests->n; i++) {
+        struct ha_yaml *object = l->manifests->item[i];
+
+        ha_yaml_append(l->arena, belongs(object) ? others : rest, object);
+    }
+    l->manifests = rest;
+    return others;
+}
+
+static bool has_count(const struct ha_layers *l)
+{
+    const struct ha_design_request *request = l->request;
+
+    for (uint32_t i = 0; request != NULL && i < request->n_sets; i++) {
+        if (strncmp(request->set[i], "nodes=", strlen("nodes=")) == 0 ||
+            strstr(request->set[i], ",nodes=") != NULL) {
+            return true;
+        }
+    }
+    return (request != NULL && request->replicas > 0) ||
+           ha_yaml_get(l->control_plane, "nodes") != NULL;
+}
+
+/* True if the input has a control plane that needs a host, other than Kamaji's. */
+static bool has_tenant(const struct ha_layers *l)
+{
+    return l->sources != NULL || ha_manifest_first_api(l->manifests) != NULL;
+}
+
+static bool is_hosted(const struct ha_layers *l)
+{
+    for (const struct ha_installed *c = l->installed; c != NULL; c = c->next) {
+        if (c->is_hosted) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static int refuse_second(const struct ha_installed *first,
+                         const struct ha_installed *second, struct sim_err *err)
+{
+    const int code =
+        ha_yaml_error(err, second->doc, "a second cluster; the first is at %s:%d",
+                      first->doc->place.file, first->doc->place.line);
+
+    sim_err_hint(err, "give one cluster at a time; nines compare A B compares two");
+    return code;
+}
+
+int ha_installed_adopt(struct ha_layers *layers, bool is_host, struct sim_err *err)
+{
+    const struct ha_installed *done[2] = {NULL, NULL}; /* by is_hosted */
+    const struct ha_yaml *others;
+    bool can_choose_host;
+    int code = 0;
+
+    if (layers->installed == NULL) {
+        return 0;
+    }
+    others = take_others(layers);
+    is_host = is_host || is_hosted(layers) || has_tenant(layers);
+    /* --design chooses among hosts only if no design has a name */
+    can_choose_host =
+        layers->offers == NULL && !is_hosted(layers) && layers->installed->next != NULL;
+    for (struct ha_installed *c = layers->installed; c != NULL && code == 0;
+         c = c->next) {
+        if (c->is_hosted && has_tenant(layers)) {
+            /* as in a dump: its Deployment is there too, and says more */
+            ha_layers_note(layers,
+                           "not read: the TenantControlPlane in %s, because the input "
+                           "has another control plane",
+                           c->doc->place.file);
+            continue;
+        }
+        c->others = others;
+        c->is_host = is_host && !c->is_hosted;
+        c->has_count = has_count(layers);
+        if ((!c->is_host || can_choose_host) &&
+            !ha_layers_offer(layers, c->doc, c->name != NULL ? c->name : c->path)) {
+            continue;
+        }
+        code = done[c->is_hosted] != NULL ? refuse_second(done[c->is_hosted], c, err)
+                                          : c->read(layers, c, err);
+        done[c->is_hosted] = c;
+    }
+    return code;
+}

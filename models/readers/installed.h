@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A cluster as its installer describes it. Such a file is a control plane if it is
+ * given alone, and the host if a vCluster is given too. So its form only registers it,
+ * and it is read when all files are known.
+ */
+#ifndef HA_INSTALLED_H
+#define HA_INSTALLED_H
+
+#include "models/readers/layers.h"
+
+struct ha_installed;
+
+/* Adds the cluster to the layers. Errors have a place. */
+typedef int ha_installed_reader(struct ha_layers *layers,
+                                const struct ha_installed *cluster,
+                                struct sim_err *err);
+
+struct ha_installed {
+    const struct ha_yaml *doc;
+    const char *path;
+    const char *name; /* of the cluster, or NULL */
+    ha_installed_reader *read;
+    const struct ha_yaml *others; /* list: the objects that belong to it */
+    bool is_hosted;               /* its control plane runs as pods of a host */
+    bool is_host;                 /* its workers are wanted, not its control plane */
+    bool has_count;               /* the user has set the number of nodes */
+    struct ha_installed *next;
+};
+
+/* Registers a document, and returns its entry. `name` may be NULL. */
+struct ha_installed *ha_installed_add(struct ha_layers *layers,
+                                      const struct ha_yaml *doc, const char *path,
+                                      const char *name, ha_installed_reader *read);
+
+/*
+ * Reads the registered cluster, after the last file and before ha_manifests_adopt.
+ * Files of kind: Host and ControlPlane change what it says, whatever their order.
+ * `is_host`: read it as a host even without a vCluster.
+ * Errors have a place.
+ */
+int ha_installed_adopt(struct ha_layers *layers, bool is_host, struct sim_err *err);
+
+#endif

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A kind: Host or kind: ControlPlane under construction, and what had to be assumed for
+ * it. Like a struct ha_reader it keeps its first error, which ha_draft_finish returns.
+ */
+#ifndef HA_DRAFT_H
+#define HA_DRAFT_H
+
+#include "models/readers/installed.h"
+#include "models/text/yaml_reader.h"
+
+#define HA_DRAFT_MOST_NODES 5000
+#define HA_ZONE_LABEL       "topology.kubernetes.io/zone"
+
+struct ha_draft {
+    struct ha_reader in;
+    struct ha_layers *layers;
+    const struct ha_installed *cluster;
+    struct ha_yaml *tree;
+    const char *assumed; /* phrases, separated by semicolons */
+};
+
+/* Starts an empty tree with the name of the cluster. */
+struct ha_draft ha_draft_begin(struct ha_layers *layers,
+                               const struct ha_installed *cluster, struct sim_err *err);
+
+/* Adds a phrase to the list of assumptions, unless the list has it. */
+void ha_draft_assume(struct ha_draft *d, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Sets map[key] to a text or a number. Messages about it will point to `at`; NULL
+ * stands for the start of the document. */
+void ha_draft_set(struct ha_draft *d, struct ha_yaml *map, const char *key,
+                  const char *text, const struct ha_yaml *at);
+void ha_draft_set_count(struct ha_draft *d, struct ha_yaml *map, const char *key,
+                        int64_t count, const struct ha_yaml *at);
+
+/* map[key]: a map or a list, which is made if it is missing. */
+struct ha_yaml *ha_draft_part(struct ha_draft *d, struct ha_yaml *map, const char *key,
+                              enum ha_node_kind kind);
+
+/* True if the text holds a placeholder: ${NAME}, $NAME, {{ name }} or <name>. */
+bool ha_is_variable(const char *text);
+
+/* The number in a text such as "3" or "${COUNT:=3}", or -1. */
+int64_t ha_count_in(const char *text);
+
+/* A number of machines at a path, or `fallback` if it is absent. A variable without a
+ * default is an error. */
+int64_t ha_draft_read_count(struct ha_draft *d, const struct ha_yaml *map,
+                            const char *path, int64_t fallback);
+
+/* True if the value at the path is the boolean true. */
+bool ha_is_true_at(const struct ha_yaml *map, const char *path);
+
+/* Sets the catalogue. NULL stands for on-prem, as an assumption. */
+void ha_draft_set_catalog(struct ha_draft *d, const char *catalog);
+
+/* Sets the Kubernetes version of a host from a text such as "v1.33.2+k0s.0". Other
+ * texts leave the default. */
+void ha_draft_set_version(struct ha_draft *d, const char *version);
+
+/* Appends a name to a list unless it is there. */
+void ha_draft_add_name(struct ha_draft *d, struct ha_yaml *list, const char *name);
+
+/* Adds a taint, written as KEY=VALUE:EFFECT or KEY:EFFECT, to a pool or a node. */
+void ha_draft_add_taint(struct ha_draft *d, struct ha_yaml *item, const char *taint);
+
+/* Adds the taints of a list of objects or texts, or of a map KEY: VALUE:EFFECT. */
+void ha_draft_add_taints(struct ha_draft *d, struct ha_yaml *item,
+                         const struct ha_yaml *taints);
+
+/* Adds a label to a pool or a node, or the labels of a map, which may be NULL. */
+void ha_draft_add_label(struct ha_draft *d, struct ha_yaml *item, const char *key,
+                        const char *value);
+void ha_draft_add_labels(struct ha_draft *d, struct ha_yaml *item,
+                         const struct ha_yaml *labels);
+
+/* Adds `count` nodes like `pool` to nodePools, spread evenly over a list of zones. An
+ * autoscaler may raise them to `most`. */
+void ha_draft_add_pool(struct ha_draft *d, const struct ha_yaml *pool,
+                       const struct ha_yaml *zones, int64_t count, int64_t most);
+
+/* Sets the capacity of a pool or a machine from the name of an EC2 instance type.
+ * Returns its memory in MiB, or 0 if the type is unknown. `item` may be NULL. */
+int64_t ha_draft_set_ec2_size(struct ha_draft *d, struct ha_yaml *item,
+                              const char *type);
+
+/* Writes the note: what the document is read as, and the assumptions. */
+void ha_draft_note(const struct ha_draft *d, const char *what);
+
+/* Adds the tree to the layers, below what they hold, and writes the note. `tool` names
+ * the form: "a talconfig". */
+int ha_draft_finish(struct ha_draft *d, const char *tool);
+
+#endif

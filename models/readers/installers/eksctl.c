@@ -1,0 +1,379 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A ClusterConfig of eksctl, as a host. EKS runs the control plane itself.
+ *
+ * The size of a node group is for all its zones together; its autoscaling group spreads
+ * the nodes evenly. Defaults of eksctl: three zones, m5.large, minSize nodes or else 2.
+ * eksctl installs no autoscaler, so maxSize acts only if the file prepares for one.
+ * Sources: eksctl documentation, "Config file schema", "Auto scaling" and "Spot
+ * instances"; pkg/apis/eksctl.io/v1alpha5/validation.go.
+ */
+#include <string.h>
+
+#include "models/readers/forms.h"
+#include "models/readers/installers/draft.h"
+#include "models/readers/known_kinds.h"
+
+#define DEFAULT_TYPE  "m5.large"
+#define DEFAULT_COUNT 2
+
+struct eks {
+    struct ha_draft d;
+    const struct ha_yaml *doc;
+    struct ha_yaml *zones; /* of the cluster */
+    int64_t n_nodes, n_repaired, concurrency;
+};
+
+/* ---- zones ---- */
+
+static void add_names(struct eks *e, struct ha_yaml *list, const struct ha_yaml *map,
+                      const char *key)
+{
+    uint32_t n = 0;
+    const char **name = ha_read_texts(&e->d.in, map, key, &n);
+
+    for (uint32_t i = 0; i < n && e->d.in.code == 0; i++) {
+        ha_draft_add_name(&e->d, list, name[i]);
+    }
+}
+
+/* A subnet has its zone as its key, or in `az`. */
+static const char *zone_of_subnet(struct eks *e, const struct ha_entry *subnet)
+{
+    const char *zone = ha_yaml_text(ha_yaml_get(subnet->value, "az"), subnet->key);
+    const size_t n = strlen(zone);
+
+    if (n < 2 || strchr("0123456789", zone[n - 2]) == NULL || zone[n - 1] < 'a') {
+        ha_draft_assume(&e->d, "each subnet is in another zone");
+    }
+    return zone;
+}
+
+/* The subnets for a group. With only one sort in the file, they are taken. */
+static const struct ha_yaml *subnets_of(struct eks *e, bool is_private)
+{
+    const struct ha_yaml *private =
+        ha_read_map(&e->d.in, e->doc, "vpc.subnets.private");
+    const struct ha_yaml *public = ha_read_map(&e->d.in, e->doc, "vpc.subnets.public");
+
+    return (is_private && private != NULL) || public == NULL ? private : public;
+}
+
+static void add_usual_zones(struct eks *e, struct ha_yaml *list, bool is_private)
+{
+    const struct ha_yaml *subnets = subnets_of(e, is_private);
+    const char *region = ha_yaml_text(ha_yaml_at(e->doc, "metadata.region"), "");
+
+    add_names(e, list, e->doc, "availabilityZones");
+    if (list->n > 0) {
+        return;
+    }
+    for (uint32_t i = 0; subnets != NULL && i < subnets->n; i++) {
+        ha_draft_add_name(&e->d, list, zone_of_subnet(e, &subnets->entry[i]));
+    }
+    if (list->n > 0) {
+        return;
+    }
+    ha_draft_assume(&e->d, "three zones, as eksctl chooses");
+    for (const char *letter = "abc"; *letter != '\0'; letter++) {
+        ha_draft_add_name(&e->d, list,
+                          sim_arena_printf(e->d.in.arena, "%s%c",
+                                           ha_is_variable(region) ? "" : region,
+                                           *letter));
+    }
+}
+
+/* The zone of a subnet that a group names by its key or ID, or NULL. */
+static const char *find_subnet(struct eks *e, const char *name)
+{
+    for (int is_private = 0; is_private < 2; is_private++) {
+        const struct ha_yaml *subnets = subnets_of(e, is_private);
+
+        for (uint32_t i = 0; subnets != NULL && i < subnets->n; i++) {
+            const struct ha_entry *subnet = &subnets->entry[i];
+
+            if (strcmp(subnet->key, name) == 0 ||
+                strcmp(ha_yaml_text(ha_yaml_get(subnet->value, "id"), ""), name) == 0) {
+                return zone_of_subnet(e, subnet);
+            }
+        }
+    }
+    return NULL;
+}
+
+static const struct ha_yaml *zones_of(struct eks *e, const struct ha_yaml *group)
+{
+    struct ha_yaml *zones = ha_yaml_new_list(e->d.in.arena);
+    struct ha_yaml *subnets = ha_yaml_new_list(e->d.in.arena);
+    struct ha_yaml *usual = ha_yaml_new_list(e->d.in.arena);
+
+    add_names(e, zones, group, "availabilityZones");
+    if (zones->n > 0) {
+        return zones;
+    }
+    add_names(e, subnets, group, "subnets");
+    add_usual_zones(e, usual, ha_is_true_at(group, "privateNetworking"));
+    for (uint32_t i = 0; i < subnets->n && usual->n > 0; i++) {
+        const char *zone = find_subnet(e, subnets->item[i]->text);
+
+        if (zone == NULL) {
+            ha_draft_assume(&e->d, "each subnet is in another zone");
+        }
+        ha_draft_add_name(&e->d, zones,
+                          zone != NULL ? zone : usual->item[i % usual->n]->text);
+    }
+    return zones->n > 0 ? zones : usual;
+}
+
+/* ---- machines ---- */
+
+/* The instance type of a group; of several, the one with the least memory. */
+static const char *type_of(struct eks *e, const struct ha_yaml *group)
+{
+    const char *type = ha_read_text(&e->d.in, group, "instanceType", NULL);
+    const char *key = ha_yaml_get(group, "instanceTypes") != NULL
+                          ? "instanceTypes"
+                          : "instancesDistribution.instanceTypes";
+    uint32_t n = 0;
+    const char **types = ha_read_texts(&e->d.in, group, key, &n);
+    int64_t least = INT64_MAX;
+
+    for (uint32_t i = 0; i < n && e->d.in.code == 0; i++) {
+        const int64_t mib = ha_draft_set_ec2_size(&e->d, NULL, types[i]);
+
+        if (i == 0 || (mib > 0 && mib < least)) {
+            type = types[i];
+            least = mib > 0 ? mib : least;
+        }
+        if (mib != least) {
+            ha_draft_assume(&e->d, "the smallest of several instance types");
+        }
+    }
+    if (type == NULL && ha_yaml_get(group, "launchTemplate") == NULL &&
+        ha_yaml_get(group, "instanceSelector") == NULL) {
+        return DEFAULT_TYPE;
+    }
+    return type != NULL ? type : "";
+}
+
+static void set_size(struct eks *e, struct ha_yaml *pool, const struct ha_yaml *group)
+{
+    const char *type = type_of(e, group);
+    const int64_t vcpu =
+        ha_count_in(ha_yaml_text(ha_yaml_at(group, "instanceSelector.vCPUs"), ""));
+    const char *memory = ha_yaml_text(ha_yaml_at(group, "instanceSelector.memory"), "");
+    const size_t digits = strspn(memory, "0123456789.");
+
+    if (ha_draft_set_ec2_size(&e->d, pool, type) > 0) {
+        ha_draft_add_label(&e->d, pool, "node.kubernetes.io/instance-type", type);
+        if (type[0] == 'a' || type[2] == 'g') {
+            ha_draft_add_label(&e->d, pool, "kubernetes.io/arch", "arm64");
+        }
+    } else if (vcpu > 0 && digits > 0) {
+        struct ha_yaml *capacity = ha_tree_set_map(e->d.in.arena, pool, "capacity");
+
+        ha_draft_set_count(&e->d, capacity, "cpu", vcpu, group);
+        ha_draft_set(&e->d, capacity, "memory",
+                     sim_arena_printf(e->d.in.arena, "%.*s%s", (int)digits, memory,
+                                      strchr(memory, 'M') != NULL ? "Mi" : "Gi"),
+                     group);
+    } else {
+        ha_draft_assume(&e->d, "4 vCPU and 16 GiB for %.40s",
+                        type[0] != '\0' ? type : "groups without an instance type");
+    }
+}
+
+static bool has_autoscaler(struct eks *e, const struct ha_yaml *group)
+{
+    const struct ha_yaml *accounts =
+        ha_read_list(&e->d.in, e->doc, "iam.serviceAccounts");
+
+    for (uint32_t i = 0; accounts != NULL && i < accounts->n; i++) {
+        if (ha_is_true_at(accounts->item[i], "wellKnownPolicies.autoScaler") ||
+            strstr(ha_yaml_text(ha_yaml_at(accounts->item[i], "metadata.name"), ""),
+                   "cluster-autoscaler") != NULL) {
+            return true;
+        }
+    }
+    return ha_is_true_at(group, "iam.withAddonPolicies.autoScaler") ||
+           ha_yaml_get(ha_yaml_get(group, "tags"),
+                       "k8s.io/cluster-autoscaler/enabled") != NULL;
+}
+
+/* How many of `count` nodes are spot machines. AWS rounds in favour of on-demand. */
+static int64_t count_spot(struct eks *e, const struct ha_yaml *group, int64_t count)
+{
+    const struct ha_yaml *mix = ha_read_map(&e->d.in, group, "instancesDistribution");
+    const int64_t base = ha_draft_read_count(&e->d, mix, "onDemandBaseCapacity", 0);
+    const int64_t percent =
+        ha_read_int(&e->d.in, mix, "onDemandPercentageAboveBaseCapacity", 100, 0, 100);
+
+    if (ha_read_bool(&e->d.in, group, "spot", false)) {
+        return count;
+    }
+    return count > base ? (count - base) * (100 - percent) / 100 : 0;
+}
+
+static struct ha_yaml *make_pool(struct eks *e, const struct ha_yaml *group,
+                                 bool is_managed)
+{
+    struct ha_yaml *pool = ha_yaml_new_map(e->d.in.arena);
+    const char *name = ha_read_need(&e->d.in, group, "name");
+
+    name = name != NULL ? name : "";
+    pool->place = group->place;
+    ha_draft_set(&e->d, pool, "name", name, group);
+    set_size(e, pool, group);
+    ha_draft_add_label(&e->d, pool, "alpha.eksctl.io/nodegroup-name", name);
+    if (is_managed) {
+        ha_draft_add_label(&e->d, pool, "eks.amazonaws.com/nodegroup", name);
+    }
+    if (strstr(ha_yaml_text(ha_yaml_get(group, "amiFamily"), ""), "Windows") != NULL) {
+        ha_draft_add_label(&e->d, pool, "kubernetes.io/os", "windows");
+    }
+    ha_draft_add_labels(&e->d, pool, ha_read_map(&e->d.in, group, "labels"));
+    ha_draft_add_taints(&e->d, pool, ha_yaml_get(group, "taints"));
+    return pool;
+}
+
+static void add_group(struct eks *e, const struct ha_yaml *group, bool is_managed)
+{
+    struct ha_draft *d = &e->d;
+    struct ha_yaml *pool = make_pool(e, group, is_managed);
+    const struct ha_yaml *zones = zones_of(e, group);
+    const char *key =
+        ha_yaml_get(group, "desiredCapacity") ? "desiredCapacity" : "minSize";
+    const int64_t count = ha_draft_read_count(d, group, key, DEFAULT_COUNT);
+    const bool can_grow = has_autoscaler(e, group);
+    const int64_t most =
+        can_grow ? ha_draft_read_count(d, group, "maxSize", count) : count;
+    const int64_t spot[2] = {count_spot(e, group, count), count_spot(e, group, most)};
+    const int64_t batch =
+        ha_read_int(&d->in, group, "updateConfig.maxUnavailable", 1, 1, 100);
+
+    if (ha_count_in(ha_yaml_text(ha_yaml_get(group, "maxSize"), "")) > count) {
+        ha_draft_assume(d,
+                        can_grow
+                            ? "an autoscaler grows %.40s to its maxSize"
+                            : "no autoscaler for %.40s, so its maxSize does not act",
+                        ha_yaml_get(pool, "name")->text);
+    }
+    for (uint32_t z = 0; z < zones->n && z < (most > count ? most : count); z++) {
+        ha_draft_add_name(d, e->zones, zones->item[z]->text);
+    }
+    ha_draft_add_pool(d, pool, zones, count - spot[0], most - spot[1]);
+    if (spot[0] < count && spot[1] > 0) {
+        ha_draft_set(
+            d, pool, "name",
+            sim_arena_printf(d->in.arena, "%s-spot", ha_yaml_get(pool, "name")->text),
+            group);
+    }
+    ha_tree_set_plain(d->in.arena, pool, "spot", "true");
+    ha_draft_add_pool(d, pool, zones, spot[0], spot[1]);
+    e->n_nodes += count;
+    e->n_repaired += ha_is_true_at(group, "nodeRepairConfig.enabled") ? count : 0;
+    e->concurrency = batch > e->concurrency ? batch : e->concurrency;
+}
+
+/* ---- the cluster ---- */
+
+static void check_other_nodes(struct eks *e)
+{
+    const char *other = ha_is_true_at(e->doc, "autoModeConfig.enabled")  ? "Auto Mode"
+                        : ha_yaml_get(e->doc, "karpenter") != NULL       ? "Karpenter"
+                        : ha_yaml_get(e->doc, "fargateProfiles") != NULL ? "Fargate"
+                                                                         : NULL;
+
+    if (e->n_nodes > 0 && other != NULL) {
+        ha_draft_assume(&e->d, "no nodes of %s", other);
+    } else if (e->n_nodes == 0 &&
+               ha_read_fail(
+                   &e->d.in, e->doc,
+                   "this eksctl ClusterConfig has no node group with nodes%s%s",
+                   other != NULL ? "; they come from " : "",
+                   other != NULL ? other : "")) {
+        sim_err_hint(e->d.in.err, HA_GIVE_NODES);
+    }
+}
+
+static void read_settings(struct eks *e)
+{
+    struct ha_draft *d = &e->d;
+
+    if (e->n_repaired == e->n_nodes) {
+        ha_tree_set_plain(d->in.arena, d->tree, "autorepair", "true");
+    } else if (e->n_repaired > 0) {
+        ha_draft_assume(d, "no node repair, as only some groups have it");
+    }
+    if (e->concurrency > 1) {
+        ha_draft_set_count(d, ha_tree_set_map(d->in.arena, d->tree, "drain"),
+                           "concurrency", e->concurrency, NULL);
+    }
+}
+
+/* Node groups are often kept in files of their own, with the same cluster name. */
+static void keep_earlier_groups(struct eks *e)
+{
+    const struct ha_yaml *host = e->d.layers->host;
+    const struct ha_yaml *pools = ha_yaml_get(host, "nodePools");
+    const char *name = ha_yaml_text(ha_yaml_get(host, "name"), "");
+
+    if (pools == NULL) {
+        return;
+    }
+    if (strcmp(name, ha_yaml_text(ha_yaml_get(e->d.tree, "name"), "")) != 0) {
+        if (ha_read_fail(&e->d.in, e->doc, "the nodes are given twice: here and in %s",
+                         e->d.layers->host_file)) {
+            sim_err_hint(e->d.in.err, "give one cluster at a time");
+        }
+        return;
+    }
+    add_names(e, e->zones, host, "zones");
+    ha_yaml_set(e->d.in.arena, e->d.tree, "nodePools",
+                ha_yaml_merge(e->d.in.arena, pools, NULL));
+    e->n_nodes = 1;
+}
+
+bool ha_form_eksctl_matches(const struct ha_yaml *doc)
+{
+    return ha_is_object_of(doc, "eksctl.io", "ClusterConfig");
+}
+
+int ha_form_eksctl_read(struct ha_layers *layers, const struct ha_yaml *doc,
+                        const char *path, struct sim_err *err)
+{
+    const struct ha_installed cluster = {
+        .doc = doc,
+        .path = path,
+        .name = ha_yaml_text(ha_yaml_at(doc, "metadata.name"), NULL),
+        .is_host = true};
+    struct eks e = {.d = ha_draft_begin(layers, &cluster, err), .doc = doc};
+    const char *region = ha_yaml_text(ha_yaml_at(doc, "metadata.region"), "$");
+    const bool has_host = layers->has_host;
+
+    if (ha_yaml_get(layers->host, "catalog") == NULL) {
+        ha_draft_set_catalog(&e.d, "aws");
+    }
+    if (!ha_is_variable(region)) {
+        ha_draft_set(&e.d, e.d.tree, "region", region, NULL);
+    }
+    ha_draft_set_version(&e.d, ha_yaml_text(ha_yaml_at(doc, "metadata.version"), ""));
+    e.zones = ha_tree_set_list(layers->arena, e.d.tree, "zones");
+    keep_earlier_groups(&e);
+    for (int is_managed = 0; is_managed < 2; is_managed++) {
+        const struct ha_yaml *groups =
+            ha_read_list(&e.d.in, doc, is_managed ? "managedNodeGroups" : "nodeGroups");
+
+        for (uint32_t i = 0; groups != NULL && i < groups->n && e.d.in.code == 0; i++) {
+            add_group(&e, groups->item[i], is_managed);
+        }
+    }
+    check_other_nodes(&e);
+    read_settings(&e);
+    if (e.d.in.code == 0) {
+        ha_draft_note(&e.d, "the node groups of an EKS host");
+        e.d.in.code = ha_layers_add_host(layers, e.d.tree, path, err);
+        layers->has_host = has_host; /* the storage classes are still unknown */
+    }
+    return e.d.in.code;
+}

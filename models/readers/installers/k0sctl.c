@@ -1,0 +1,161 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * k0sctl.yaml: the machines of a k0s cluster.
+ *
+ * A controller+worker is tainted unless it has noTaints. A host with reset: true is
+ * being removed. The configuration of k0s stands in spec.k0s.config, or as a
+ * ClusterConfig in the same file. Without a load balancer in it, clients get the
+ * address of the first controller. Sources: README of k0sctl; k0s documentation,
+ * "Configuration options" and "Control plane high availability".
+ */
+#include <string.h>
+
+#include "models/readers/forms.h"
+#include "models/readers/installers/machines.h"
+
+enum role { WORKER, CONTROLLER, BOTH, SINGLE };
+
+static const char *const roles[] = {"worker", "controller", "controller+worker",
+                                    "single", NULL};
+
+static const char *name_of(struct ha_draft *d, const struct ha_yaml *host, uint32_t i)
+{
+    static const char *const paths[] = {"hostname", "ssh.address", "openSSH.address",
+                                        "winRM.address"};
+
+    for (size_t k = 0; k < sizeof(paths) / sizeof(paths[0]); k++) {
+        const char *name = ha_yaml_text(ha_yaml_at(host, paths[k]), "");
+
+        /* machines behind one address differ in their port */
+        if (name[0] != '\0' &&
+            (k == 0 ||
+             strcmp(ha_yaml_text(ha_yaml_at(host, "ssh.port"), "22"), "22") == 0)) {
+            return name;
+        }
+    }
+    return sim_arena_printf(d->in.arena, "host%u", i + 1);
+}
+
+/* Reads --labels=a=b,c=d and --taints=a=b:NoSchedule. */
+static void add_flag(struct ha_draft *d, struct ha_machine *machine, const char *flag)
+{
+    const bool is_label = strncmp(flag, "--labels", strlen("--labels")) == 0;
+    char *rest;
+
+    if (strncmp(flag, "--no-taints", strlen("--no-taints")) == 0) {
+        machine->is_worker = true;
+    }
+    if (!is_label && strncmp(flag, "--taints", strlen("--taints")) != 0) {
+        return;
+    }
+    rest = sim_arena_strdup(d->in.arena, flag + strcspn(flag, "= "));
+    rest += *rest != '\0';
+    for (char *item = strtok_r(rest, ",\"' ", &rest); item != NULL;
+         item = strtok_r(NULL, ",\"' ", &rest)) {
+        char *value = strchr(item, '=');
+
+        if (!is_label) {
+            ha_draft_add_taint(d, machine->node, item);
+        } else if (value != NULL) {
+            *value = '\0';
+            ha_draft_add_label(d, machine->node, item, value + 1);
+        }
+    }
+}
+
+static void add_host(struct ha_draft *d, struct ha_machines *all,
+                     const struct ha_yaml *host, uint32_t i)
+{
+    const int role = ha_read_word(&d->in, host, "role", roles, -1);
+    const struct ha_yaml *flags = ha_read_list(&d->in, host, "installFlags");
+    struct ha_machine *machine = ha_machines_add(d, all, name_of(d, host, i), host);
+
+    if (role < 0) {
+        ha_read_fail(&d->in, host,
+                     "a host needs a role: controller, worker, "
+                     "controller+worker or single");
+    }
+    machine->is_control = role != WORKER;
+    machine->is_worker = role == WORKER || role == SINGLE ||
+                         (role == BOTH && ha_is_true_at(host, "noTaints"));
+    for (uint32_t k = 0; flags != NULL && k < flags->n; k++) {
+        add_flag(d, machine, ha_yaml_text(flags->item[k], ""));
+    }
+    if (role == SINGLE && !d->cluster->is_host) {
+        ha_draft_assume(d, "one etcd member in place of SQLite");
+    }
+}
+
+static const struct ha_yaml *find_config(const struct ha_installed *cluster)
+{
+    for (uint32_t i = 0; i < cluster->others->n; i++) {
+        if (ha_is_object_of(cluster->others->item[i], "k0s.k0sproject.io",
+                            "ClusterConfig")) {
+            return ha_yaml_get(cluster->others->item[i], "spec");
+        }
+    }
+    return ha_yaml_at(cluster->doc, "spec.k0s.config.spec");
+}
+
+static void read_config(struct ha_draft *d, struct ha_machines *all)
+{
+    const struct ha_yaml *config = find_config(d->cluster);
+    const struct ha_yaml *type = ha_yaml_at(config, "storage.type");
+    const struct ha_yaml *members =
+        ha_read_list(&d->in, config, "storage.etcd.externalCluster.endpoints");
+    const char *source =
+        ha_yaml_text(ha_yaml_at(config, "storage.kine.dataSource"), "");
+
+    all->n_external_etcd = members != NULL ? members->n : 0;
+    if (ha_is_true_at(config, "network.controlPlaneLoadBalancing.enabled")) {
+        all->entrance = HA_ENTRANCE_VIP;
+    } else if (ha_yaml_is_null(ha_yaml_at(config, "api.externalAddress"))) {
+        all->entrance = HA_ENTRANCE_ONE_NODE;
+    }
+    if (strcmp(ha_yaml_text(type, ""), "kine") != 0) {
+        return;
+    }
+    if (ha_machines_count_control(all) == 1 &&
+        (source[0] == '\0' || strncmp(source, "sqlite", strlen("sqlite")) == 0)) {
+        ha_draft_assume(d, "one etcd member in place of SQLite");
+    } else if (ha_read_fail(&d->in, type,
+                            "nines does not simulate k0s on an external database")) {
+        sim_err_hint(d->in.err, "for the same machines with etcd, write type: etcd");
+    }
+}
+
+static int read_cluster(struct ha_layers *layers, const struct ha_installed *cluster,
+                        struct sim_err *err)
+{
+    struct ha_draft d = ha_draft_begin(layers, cluster, err);
+    struct ha_machines all = {.tool = "a k0s cluster", .distribution = "k0s"};
+    const struct ha_yaml *hosts = ha_read_list(&d.in, cluster->doc, "spec.hosts");
+
+    for (uint32_t i = 0; hosts != NULL && i < hosts->n && d.in.code == 0; i++) {
+        if (!ha_is_true_at(hosts->item[i], "reset")) {
+            add_host(&d, &all, hosts->item[i], i);
+        }
+    }
+    if (!cluster->is_host) {
+        read_config(&d, &all);
+    }
+    ha_draft_set_version(
+        &d, ha_yaml_text(ha_yaml_at(cluster->doc, "spec.k0s.version"), ""));
+    return ha_machines_finish(&d, &all);
+}
+
+bool ha_form_k0sctl_matches(const struct ha_yaml *doc)
+{
+    return ha_is_object_of(doc, "k0sctl.k0sproject.io", "Cluster") ||
+           ha_is_object_of(doc, "k0sctl.k0sproject.io", "cluster");
+}
+
+int ha_form_k0sctl_read(struct ha_layers *layers, const struct ha_yaml *doc,
+                        const char *path, struct sim_err *err)
+{
+    (void)err;
+    ha_installed_add(layers, doc, path,
+                     ha_yaml_text(ha_yaml_at(doc, "metadata.name"), NULL),
+                     read_cluster);
+    return 0;
+}

@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A TenantControlPlane of Kamaji: API servers in a Deployment on a host, with a store
+ * outside. It becomes values and a Deployment, as other manifests do (manifests.c), so
+ * --replicas and --set work.
+ *
+ * Each pod has an API server, a controller manager and a scheduler, and the labels
+ * kamaji.clastix.io/name and /component. Replicas default to 2. CoreDNS runs on the
+ * tenant's own workers and is left out. Source: Kamaji documentation, "API reference".
+ */
+#include <string.h>
+
+#include "models/readers/forms.h"
+#include "models/readers/installers/draft.h"
+
+#define GROUP "kamaji.clastix.io"
+
+/* The map at a path of keys, each with a dot after it. It is made where it is
+ * missing. */
+static struct ha_yaml *map_at(struct ha_draft *d, struct ha_yaml *map, const char *path)
+{
+    for (const char *dot; (dot = strchr(path, '.')) != NULL; path = dot + 1) {
+        map = ha_draft_part(d, map,
+                            sim_arena_strndup(d->in.arena, path, (size_t)(dot - path)),
+                            HA_YAML_MAP);
+    }
+    return map;
+}
+
+static const struct ha_yaml *make_deployment(struct ha_draft *d,
+                                             const struct ha_yaml *from)
+{
+    static const char *const programs[][2] = {
+        {"apiServer", "kube-apiserver"},
+        {"controllerManager", "kube-controller-manager"},
+        {"scheduler", "kube-scheduler"}};
+    static const char *const copied[] = {"nodeSelector", "tolerations", "affinity",
+                                         "topologySpreadConstraints"};
+    struct sim_arena *arena = d->in.arena;
+    const char *name = d->cluster->name != NULL ? d->cluster->name : "tenant";
+    struct ha_yaml *object = ha_yaml_new_map(arena);
+    struct ha_yaml *pod = map_at(d, object, "spec.template.");
+    struct ha_yaml *spec = map_at(d, pod, "spec.");
+    struct ha_yaml *labels = map_at(d, pod, "metadata.labels.");
+    struct ha_yaml *containers = ha_tree_set_list(arena, spec, "containers");
+
+    ha_draft_set(d, object, "kind", "Deployment", NULL);
+    ha_draft_set(d, map_at(d, object, "metadata."), "name", name, NULL);
+    ha_tree_add_all(arena, labels, ha_yaml_at(from, "podAdditionalMetadata.labels"));
+    ha_draft_set(d, labels, GROUP "/name", name, NULL);
+    ha_draft_set(d, labels, GROUP "/component", "deployment", NULL);
+    for (size_t i = 0; i < sizeof(programs) / sizeof(programs[0]); i++) {
+        struct ha_yaml *container = ha_tree_add_map(arena, containers);
+
+        ha_draft_set(d, container, "name", programs[i][1], NULL);
+        ha_tree_set_tree(
+            arena, container, "resources",
+            ha_read_map(&d->in, ha_yaml_get(from, "resources"), programs[i][0]));
+    }
+    for (size_t i = 0; i < sizeof(copied) / sizeof(copied[0]); i++) {
+        ha_tree_set_tree(arena, spec, copied[i],
+                         ha_yaml_get(from, copied[i]) != NULL
+                             ? ha_yaml_merge(arena, ha_yaml_get(from, copied[i]), NULL)
+                             : NULL);
+    }
+    return object;
+}
+
+/* Kamaji gives a spread constraint without a selector that of its pods. */
+static void complete_spread(struct ha_draft *d, const struct ha_yaml *deployment)
+{
+    const struct ha_yaml *pod = ha_yaml_at(deployment, "spec.template");
+    const struct ha_yaml *rules =
+        ha_read_list(&d->in, pod, "spec.topologySpreadConstraints");
+
+    for (uint32_t i = 0; rules != NULL && i < rules->n; i++) {
+        if (rules->item[i]->kind == HA_YAML_MAP &&
+            ha_yaml_get(rules->item[i], "labelSelector") == NULL) {
+            ha_tree_set_tree(d->in.arena, map_at(d, rules->item[i], "labelSelector."),
+                             "matchLabels", ha_yaml_at(pod, "metadata.labels"));
+        }
+    }
+}
+
+/* The driver of the DataStore, if that is among the objects. */
+static const char *find_driver(const struct ha_installed *tenant)
+{
+    const char *name =
+        ha_yaml_text(ha_yaml_at(tenant->doc, "spec.dataStore"), "default");
+
+    for (uint32_t i = 0; i < tenant->others->n; i++) {
+        const struct ha_yaml *object = tenant->others->item[i];
+
+        if (ha_is_object_of(object, GROUP, "DataStore") &&
+            strcmp(ha_yaml_text(ha_yaml_at(object, "metadata.name"), ""), name) == 0) {
+            return ha_yaml_text(ha_yaml_at(object, "spec.driver"), NULL);
+        }
+    }
+    return NULL;
+}
+
+static void set_store(struct ha_draft *d, struct ha_yaml *values)
+{
+    const char *driver = find_driver(d->cluster);
+    const bool is_etcd = driver == NULL || strcmp(driver, "etcd") == 0;
+    struct ha_yaml *store =
+        map_at(d, values,
+               is_etcd ? "controlPlane.backingStore.etcd.external."
+                       : "controlPlane.backingStore.database.external.");
+
+    ha_tree_set_plain(d->in.arena, store, "enabled", "true");
+    ha_draft_set(d, store, is_etcd ? "endpoint" : "dataSource", "datastore", NULL);
+    ha_draft_assume(d, is_etcd
+                           ? "the DataStore is an etcd of 3 members outside the host "
+                             "(--set host.externalEtcd.members=N)"
+                           : "the DataStore is a database with a standby outside the "
+                             "host (--set host.externalDatabase.standby=false)");
+}
+
+static int read_tenant(struct ha_layers *layers, const struct ha_installed *tenant,
+                       struct sim_err *err)
+{
+    struct ha_draft d = ha_draft_begin(layers, tenant, err);
+    struct ha_yaml *values = ha_yaml_new_map(layers->arena);
+    const struct ha_yaml *from =
+        ha_read_map(&d.in, tenant->doc, "spec.controlPlane.deployment");
+    const char *service =
+        ha_read_text(&d.in, tenant->doc, "spec.controlPlane.service.serviceType", "");
+
+    values->place = tenant->doc->place;
+    ha_draft_set_count(&d,
+                       map_at(&d, values, "controlPlane.statefulSet.highAvailability."),
+                       "replicas", ha_draft_read_count(&d, from, "replicas", 2),
+                       ha_yaml_get(from, "replicas"));
+    ha_tree_set_plain(layers->arena, map_at(&d, values, "controlPlane.coredns."),
+                      "enabled", "false");
+    if (strcmp(service, "LoadBalancer") == 0) {
+        ha_draft_set(&d, map_at(&d, values, "controlPlane.service.spec."), "type",
+                     service, NULL);
+    }
+    set_store(&d, values);
+    layers->api = make_deployment(&d, from);
+    complete_spread(&d, layers->api);
+    if (d.in.code != 0) {
+        return d.in.code;
+    }
+    ha_draft_note(&d, "the API servers of a Kamaji TenantControlPlane");
+    return ha_layers_add_values(layers, values, tenant->path, err);
+}
+
+bool ha_form_kamaji_matches(const struct ha_yaml *doc)
+{
+    return ha_is_object_of(doc, GROUP, "TenantControlPlane");
+}
+
+int ha_form_kamaji_read(struct ha_layers *layers, const struct ha_yaml *doc,
+                        const char *path, struct sim_err *err)
+{
+    const char *name = ha_yaml_text(ha_yaml_at(doc, "metadata.name"), NULL);
+
+    (void)err;
+    ha_installed_add(layers, doc, path, name, read_tenant)->is_hosted = true;
+    return 0;
+}

@@ -1,0 +1,313 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A KubeadmControlPlane of Cluster API, with the objects around it: the Cluster, the
+ * cluster of its infrastructure provider, MachineHealthChecks, and for a host the
+ * MachineDeployments and MachinePools.
+ *
+ * Cluster API spreads the control plane over the failure domains of the infrastructure.
+ * The providers of the three large clouds use up to three zones and a managed load
+ * balancer. A MachineDeployment is in one failure domain. Replicas default to 1.
+ * Source: The Cluster API Book, "Kubeadm-based control plane management" and
+ * "Healthchecking".
+ */
+#include <string.h>
+
+#include "models/readers/forms.h"
+#include "models/readers/installers/draft.h"
+#include "models/readers/known_kinds.h"
+
+#define CAPI "cluster.x-k8s.io"
+
+static const struct {
+    const char *kind, *catalog;
+} clouds[] = {{"AWSMachineTemplate", "aws"},
+              {"GCPMachineTemplate", "gcp"},
+              {"AzureMachineTemplate", "azure"}};
+
+struct capi {
+    struct ha_draft d;
+    const struct ha_yaml *spec;    /* of the KubeadmControlPlane */
+    const struct ha_yaml *cluster; /* its Cluster, or NULL */
+    const char *catalog;           /* NULL: no cloud with failure data */
+};
+
+static const char *text_at(const struct ha_yaml *map, const char *path)
+{
+    return ha_yaml_text(ha_yaml_at(map, path), "");
+}
+
+/* The object that a reference with kind and name points to, or NULL. */
+static const struct ha_yaml *follow(const struct capi *c, const struct ha_yaml *ref)
+{
+    const struct ha_yaml *others = c->d.cluster->others;
+
+    for (uint32_t i = 0; i < others->n; i++) {
+        if (strcmp(text_at(others->item[i], "kind"), text_at(ref, "kind")) == 0 &&
+            strcmp(text_at(others->item[i], "metadata.name"), text_at(ref, "name")) ==
+                0) {
+            return others->item[i];
+        }
+    }
+    return NULL;
+}
+
+static const struct ha_yaml *find_cluster(const struct ha_installed *kcp)
+{
+    for (uint32_t i = 0; i < kcp->others->n; i++) {
+        const struct ha_yaml *object = kcp->others->item[i];
+
+        if (ha_is_object_of(object, CAPI, "Cluster") &&
+            strcmp(text_at(object, "spec.controlPlaneRef.name"),
+                   text_at(kcp->doc, "metadata.name")) == 0) {
+            return object;
+        }
+    }
+    return NULL;
+}
+
+static bool is_part(const struct capi *c, const struct ha_yaml *object,
+                    const char *kind)
+{
+    const char *name = text_at(object, "spec.clusterName");
+
+    return ha_is_object_of(object, CAPI, kind) &&
+           (c->cluster == NULL || name[0] == '\0' ||
+            strcmp(name, text_at(c->cluster, "metadata.name")) == 0);
+}
+
+/* The reference has moved with the versions of the API. */
+static const struct ha_yaml *machine_ref(const struct ha_yaml *spec)
+{
+    static const char *const paths[] = {"machineTemplate.spec.infrastructureRef",
+                                        "machineTemplate.infrastructureRef",
+                                        "infrastructureTemplate"};
+    const struct ha_yaml *ref = NULL;
+
+    for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]) && ref == NULL; i++) {
+        ref = ha_yaml_at(spec, paths[i]);
+    }
+    return ref;
+}
+
+/* ---- zones ---- */
+
+static void add_domains(struct capi *c, struct ha_yaml *zones,
+                        const struct ha_yaml *domains)
+{
+    for (uint32_t i = 0; domains != NULL && i < domains->n; i++) {
+        const bool is_map = domains->kind == HA_YAML_MAP;
+        const struct ha_yaml *item =
+            is_map ? domains->entry[i].value : domains->item[i];
+        const char *name =
+            is_map ? domains->entry[i].key : ha_yaml_text(item, text_at(item, "name"));
+
+        if (name[0] != '\0' && strcmp(text_at(item, "controlPlane"), "false") != 0) {
+            ha_draft_add_name(&c->d, zones, name);
+        }
+    }
+}
+
+static struct ha_yaml *find_zones(struct capi *c)
+{
+    static const char *const paths[] = {"status.failureDomains", "spec.failureDomains",
+                                        "spec.controlPlaneAvailabilityZones",
+                                        "spec.controlPlaneRegions"};
+    const struct ha_yaml *infra =
+        follow(c, ha_yaml_at(c->cluster, "spec.infrastructureRef"));
+    const int64_t limit =
+        ha_count_in(text_at(infra, "spec.network.vpc.availabilityZoneUsageLimit"));
+    struct ha_yaml *zones = ha_yaml_new_list(c->d.in.arena);
+    int64_t n = c->catalog != NULL ? 3 : 1;
+
+    for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]) && zones->n == 0; i++) {
+        add_domains(c, zones, ha_yaml_at(infra, paths[i]));
+    }
+    if (zones->n > 0) {
+        return zones;
+    }
+    if (limit > 0 && limit <= 26) {
+        n = limit;
+    } else if (!c->d.cluster->is_host) {
+        ha_draft_assume(&c->d, n == 1 ? "one zone (--set 'zones={a,b,c}')"
+                                      : "three zones (--set 'zones={a}')");
+    }
+    for (int z = 0; z < n; z++) {
+        ha_draft_add_name(&c->d, zones, sim_arena_printf(c->d.in.arena, "%c", 'a' + z));
+    }
+    return zones;
+}
+
+/* ---- the control plane ---- */
+
+static void read_replicas(struct capi *c)
+{
+    const struct ha_yaml *node = ha_yaml_get(c->spec, "replicas");
+    const char *text = ha_yaml_text(node, "");
+    const bool is_open = ha_is_variable(text) && ha_count_in(text) < 0;
+    const bool is_first = c->d.in.code == 0;
+
+    if (is_open && c->d.cluster->has_count) {
+        return;
+    }
+    ha_draft_set_count(&c->d, c->d.tree, "nodes",
+                       ha_draft_read_count(&c->d, c->spec, "replicas", 1), node);
+    if (is_open && is_first) {
+        sim_err_hint(c->d.in.err, "add --replicas 3, or give the output of clusterctl "
+                                  "generate cluster");
+    }
+}
+
+static bool has_health_check(const struct capi *c)
+{
+    const struct ha_yaml *others = c->d.cluster->others;
+
+    for (uint32_t i = 0; i < others->n; i++) {
+        if (is_part(c, others->item[i], "MachineHealthCheck") &&
+            ha_yaml_get(ha_yaml_at(others->item[i], "spec.selector.matchLabels"),
+                        CAPI "/control-plane") != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_kube_vip(struct capi *c)
+{
+    const struct ha_yaml *files =
+        ha_read_list(&c->d.in, c->spec, "kubeadmConfigSpec.files");
+
+    for (uint32_t i = 0; files != NULL && i < files->n; i++) {
+        if (strstr(text_at(files->item[i], "path"), "kube-vip") != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void fill_control_plane(struct capi *c)
+{
+    struct ha_draft *d = &c->d;
+    const struct ha_yaml *etcd =
+        ha_yaml_at(c->spec, "kubeadmConfigSpec.clusterConfiguration.etcd.external");
+    const struct ha_yaml *members = ha_read_list(&d->in, etcd, "endpoints");
+
+    ha_draft_set(d, d->tree, "distribution", "kubeadm", NULL);
+    read_replicas(c);
+    ha_yaml_set(d->in.arena, d->tree, "zones", find_zones(c));
+    if (!ha_yaml_is_null(etcd)) {
+        struct ha_yaml *out = ha_tree_set_map(d->in.arena, d->tree, "etcd");
+
+        ha_draft_set(d, out, "placement", "external", etcd);
+        if (members != NULL && members->n > 1) {
+            ha_draft_set_count(d, out, "members", members->n, members);
+        } else {
+            ha_draft_assume(d, "3 members of the external etcd (--set etcd.members=N)");
+        }
+    }
+    if (c->catalog != NULL) {
+        ha_draft_set(d, ha_tree_set_map(d->in.arena, d->tree, "loadBalancer"), "kind",
+                     "cloud", NULL);
+        return; /* machines of these clouds are not lost for good */
+    }
+    if (!has_kube_vip(c)) {
+        ha_draft_assume(d, "a virtual address that never fails (--set "
+                           "loadBalancer.kind=cloud)");
+    }
+    if (has_health_check(c)) {
+        ha_draft_set(d, ha_tree_set_map(d->in.arena, d->tree, "replacement"), "by",
+                     "automatic", NULL);
+    }
+}
+
+/* ---- the workers ---- */
+
+static int64_t add_workers(struct capi *c, const struct ha_yaml *object)
+{
+    struct ha_draft *d = &c->d;
+    const struct ha_yaml *spec = ha_yaml_at(object, "spec.template.spec");
+    const struct ha_yaml *machine = ha_yaml_at(
+        follow(c, ha_yaml_get(spec, "infrastructureRef")), "spec.template.spec");
+    const int64_t count = ha_draft_read_count(d, object, "spec.replicas", 1);
+    struct ha_yaml *zones = ha_yaml_new_list(d->in.arena);
+    struct ha_yaml *pool = ha_yaml_new_map(d->in.arena);
+
+    pool->place = object->place;
+    ha_draft_set(d, pool, "name", text_at(object, "metadata.name"), object);
+    if (ha_draft_set_ec2_size(d, pool, text_at(machine, "instanceType")) == 0) {
+        ha_draft_assume(d,
+                        "4 vCPU and 16 GiB a node (nines import --host writes a file "
+                        "to edit)");
+    }
+    if (ha_yaml_get(machine, "spotMarketOptions") != NULL ||
+        ha_yaml_get(machine, "spotVMOptions") != NULL ||
+        ha_is_true_at(machine, "preemptible")) {
+        ha_tree_set_plain(d->in.arena, pool, "spot", "true");
+    }
+    add_domains(c, zones, ha_yaml_at(object, "spec.failureDomains"));
+    if (text_at(spec, "failureDomain")[0] != '\0') {
+        ha_draft_add_name(d, zones, text_at(spec, "failureDomain"));
+    }
+    if (zones->n == 0) {
+        ha_draft_assume(d, "workers without a failure domain share one zone");
+        ha_draft_add_name(d, zones, "default");
+    }
+    ha_draft_add_pool(d, pool, zones, count, count);
+    return count;
+}
+
+static void fill_host(struct capi *c)
+{
+    const struct ha_yaml *others = c->d.cluster->others;
+    int64_t n = 0;
+
+    ha_draft_set_version(&c->d, text_at(c->spec, "version"));
+    for (uint32_t i = 0; i < others->n; i++) {
+        if (is_part(c, others->item[i], "MachineDeployment") ||
+            is_part(c, others->item[i], "MachinePool")) {
+            n += add_workers(c, others->item[i]);
+        }
+    }
+    ha_draft_assume(&c->d, "workers have no labels or taints of their own");
+    if (n == 0 &&
+        ha_read_fail(&c->d.in, c->d.cluster->doc,
+                     "this Cluster API cluster has no workers to host pods")) {
+        sim_err_hint(c->d.in.err, "add its MachineDeployments; or, " HA_GIVE_NODES);
+    }
+}
+
+static int read_cluster(struct ha_layers *layers, const struct ha_installed *cluster,
+                        struct sim_err *err)
+{
+    struct capi c = {.d = ha_draft_begin(layers, cluster, err),
+                     .spec = ha_yaml_get(cluster->doc, "spec"),
+                     .cluster = find_cluster(cluster)};
+
+    for (size_t i = 0; i < sizeof(clouds) / sizeof(clouds[0]); i++) {
+        if (strcmp(text_at(machine_ref(c.spec), "kind"), clouds[i].kind) == 0) {
+            c.catalog = clouds[i].catalog;
+        }
+    }
+    ha_draft_set_catalog(&c.d, c.catalog);
+    if (cluster->is_host) {
+        fill_host(&c);
+    } else {
+        fill_control_plane(&c);
+    }
+    return ha_draft_finish(&c.d, "a Cluster API cluster");
+}
+
+bool ha_form_kubeadm_control_plane_matches(const struct ha_yaml *doc)
+{
+    return ha_is_object_of(doc, "controlplane." CAPI, "KubeadmControlPlane");
+}
+
+int ha_form_kubeadm_control_plane_read(struct ha_layers *layers,
+                                       const struct ha_yaml *doc, const char *path,
+                                       struct sim_err *err)
+{
+    (void)err;
+    ha_installed_add(layers, doc, path,
+                     ha_yaml_text(ha_yaml_at(doc, "metadata.name"), NULL),
+                     read_cluster);
+    return 0;
+}

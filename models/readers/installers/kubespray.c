@@ -1,0 +1,273 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * An Ansible inventory with the groups of kubespray.
+ *
+ * A group may be defined at any depth, more than once, and through its children. A name
+ * such as node[01:03] is a range. Kubespray taints control-plane nodes that are not in
+ * kube_node. Sources: Ansible documentation, "How to build your inventory"; kubespray,
+ * docs/ansible/inventory.md.
+ *
+ * Leaves out: the files of group_vars and host_vars.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "models/readers/forms.h"
+#include "models/readers/installers/machines.h"
+#include "models/readers/known_kinds.h"
+#include "models/text/intern.h"
+
+#define MOST_GROUPS 1000
+
+enum role { CONTROL = 1, WORKER = 2, ETCD = 4 };
+
+static const struct {
+    const char *group;
+    uint32_t role;
+} roles[] = {{"kube_control_plane", CONTROL},
+             {"kube-control-plane", CONTROL},
+             {"kube-master", CONTROL},
+             {"kube_master", CONTROL},
+             {"kube_node", WORKER},
+             {"kube-node", WORKER},
+             {"etcd", ETCD}};
+
+/* One of the places that define a group. */
+struct group {
+    const char *name;
+    const struct ha_yaml *body;
+    bool is_visited;
+};
+
+struct inventory {
+    struct ha_draft d;
+    struct ha_machines all;
+    struct ha_intern names; /* of the machines, in their order */
+    uint32_t *role;         /* of each machine */
+    struct group *group;
+    uint32_t n_groups;
+};
+
+/* What a group gives to its hosts and to those of its children. */
+struct heritage {
+    uint32_t role;
+    const struct ha_yaml *vars;
+};
+
+static uint32_t role_of(const char *group)
+{
+    for (size_t i = 0; i < sizeof(roles) / sizeof(roles[0]); i++) {
+        if (strcmp(roles[i].group, group) == 0) {
+            return roles[i].role;
+        }
+    }
+    return 0;
+}
+
+/* The recursion is bounded by the depth limit of the YAML reader. */
+/* NOLINTNEXTLINE(misc-no-recursion) */
+static void find_groups(struct inventory *inv, const struct ha_yaml *map)
+{
+    for (uint32_t i = 0; map != NULL && i < map->n && inv->d.in.code == 0; i++) {
+        const struct ha_yaml *body = map->entry[i].value;
+
+        if (inv->n_groups == MOST_GROUPS) {
+            ha_read_fail(&inv->d.in, body, "more than %d groups", MOST_GROUPS);
+            return;
+        }
+        inv->group[inv->n_groups++] = (struct group){map->entry[i].key, body, false};
+        find_groups(inv, ha_read_map(&inv->d.in, body, "children"));
+    }
+}
+
+static void add_vars(struct inventory *inv, struct ha_yaml *node,
+                     const struct ha_yaml *vars)
+{
+    ha_draft_add_labels(&inv->d, node, ha_yaml_get(vars, "node_labels"));
+    ha_draft_add_taints(&inv->d, node, ha_yaml_get(vars, "node_taints"));
+}
+
+static void add_host(struct inventory *inv, const char *name,
+                     const struct ha_entry *entry, const struct heritage *from)
+{
+    const uint32_t i = ha_intern_text(&inv->names, name);
+
+    if (i == inv->all.n) {
+        const struct ha_yaml at = {.place = entry->place};
+
+        (void)ha_machines_add(&inv->d, &inv->all, name, &at);
+    }
+    if (i < inv->all.n) {
+        inv->role[i] |= from->role;
+        add_vars(inv, inv->all.machine[i].node, from->vars);
+    }
+}
+
+/* Adds the hosts that a name stands for. Only a single range of numbers is known. */
+static void add_hosts(struct inventory *inv, const struct ha_entry *entry,
+                      const struct heritage *from)
+{
+    const char *open = strchr(entry->key, '[');
+    char *colon;
+    char *close;
+
+    if (open == NULL && !ha_is_variable(entry->key)) {
+        add_host(inv, entry->key, entry, from);
+        return;
+    }
+    const long first = strtol(open != NULL ? open + 1 : entry->key, &colon, 10);
+    const long last = strtol(colon + (*colon == ':'), &close, 10);
+
+    if (open == NULL || *colon != ':' || *close != ']' || strchr(close, '[') != NULL ||
+        first < 0 || last < first || last > INT32_MAX) {
+        const struct ha_yaml at = {.place = entry->place};
+
+        if (ha_read_fail(&inv->d.in, &at,
+                         "cannot tell which hosts \"%.80s\" stands for", entry->key)) {
+            sim_err_hint(inv->d.in.err, "write their names, or one range: node[1:3]");
+        }
+        return;
+    }
+    for (long n = first; n <= last && inv->d.in.code == 0; n++) {
+        add_host(inv,
+                 sim_arena_printf(inv->d.in.arena, "%.*s%0*ld%s",
+                                  (int)(open - entry->key), entry->key,
+                                  (int)(colon - open - 1), n, close + 1),
+                 entry, from);
+    }
+}
+
+/* The recursion is bounded, because no definition of a group is entered twice. */
+/* NOLINTNEXTLINE(misc-no-recursion) */
+static void visit(struct inventory *inv, const char *name, const struct heritage *from)
+{
+    for (uint32_t g = 0; g < inv->n_groups && inv->d.in.code == 0; g++) {
+        struct group *group = &inv->group[g];
+        const struct ha_yaml *hosts;
+        const struct ha_yaml *children;
+
+        if (group->is_visited || strcmp(group->name, name) != 0) {
+            continue;
+        }
+        group->is_visited = true;
+        hosts = ha_read_map(&inv->d.in, group->body, "hosts");
+        children = ha_read_map(&inv->d.in, group->body, "children");
+        for (uint32_t i = 0; hosts != NULL && i < hosts->n; i++) {
+            add_hosts(inv, &hosts->entry[i], from);
+        }
+        for (uint32_t i = 0; children != NULL && i < children->n; i++) {
+            visit(inv, children->entry[i].key, from);
+        }
+    }
+}
+
+static bool has_node_vars(const struct ha_yaml *vars)
+{
+    return ha_yaml_get(vars, "node_labels") != NULL ||
+           ha_yaml_get(vars, "node_taints") != NULL;
+}
+
+/* Variables of groups first; those of a host replace them. */
+static void read_groups(struct inventory *inv)
+{
+    for (uint32_t g = 0; g < inv->n_groups; g++) {
+        const struct heritage from = {role_of(inv->group[g].name),
+                                      ha_yaml_get(inv->group[g].body, "vars")};
+
+        if (from.role != 0 || has_node_vars(from.vars)) {
+            for (uint32_t k = 0; k < inv->n_groups; k++) {
+                inv->group[k].is_visited = false;
+            }
+            visit(inv, inv->group[g].name, &from);
+        }
+    }
+    for (uint32_t g = 0; g < inv->n_groups; g++) {
+        const struct ha_yaml *hosts =
+            ha_read_map(&inv->d.in, inv->group[g].body, "hosts");
+
+        for (uint32_t i = 0; hosts != NULL && i < hosts->n; i++) {
+            const struct heritage own = {0, hosts->entry[i].value};
+
+            if (has_node_vars(own.vars)) {
+                add_hosts(inv, &hosts->entry[i], &own);
+            }
+        }
+    }
+}
+
+static void assign_roles(struct inventory *inv)
+{
+    uint32_t n_etcd = 0;
+    uint32_t n_both = 0;
+
+    for (uint32_t i = 0; i < inv->all.n; i++) {
+        inv->all.machine[i].is_control = (inv->role[i] & CONTROL) != 0;
+        inv->all.machine[i].is_worker = (inv->role[i] & WORKER) != 0;
+        n_etcd += (inv->role[i] & ETCD) != 0;
+        n_both += (inv->role[i] & ETCD) != 0 && inv->all.machine[i].is_control;
+    }
+    if (inv->d.cluster->is_host) {
+        return;
+    }
+    if (n_etcd == 0) {
+        ha_draft_assume(&inv->d, "stacked etcd, as the group etcd is empty");
+    } else if (n_both != n_etcd || n_both != ha_machines_count_control(&inv->all)) {
+        inv->all.n_external_etcd = n_etcd;
+    }
+    if (inv->all.n_external_etcd > 0 && n_both > 0) {
+        ha_draft_assume(&inv->d,
+                        "etcd on machines of its own, although it shares %u with API "
+                        "servers",
+                        n_both);
+    }
+}
+
+static int read_cluster(struct ha_layers *layers, const struct ha_installed *cluster,
+                        struct sim_err *err)
+{
+    struct sim_arena *arena = layers->arena;
+    struct inventory inv = {
+        .d = ha_draft_begin(layers, cluster, err),
+        .all = {.tool = "a kubespray cluster", .distribution = "kubeadm"},
+        .role = sim_arena_calloc(arena, HA_DRAFT_MOST_NODES, sizeof(uint32_t)),
+        .group = sim_arena_calloc(arena, MOST_GROUPS, sizeof(struct group))};
+    uint32_t known = 0;
+
+    ha_intern_init(&inv.names, arena);
+    find_groups(&inv, cluster->doc);
+    for (uint32_t g = 0; g < inv.n_groups; g++) {
+        known |= role_of(inv.group[g].name) & (CONTROL | WORKER);
+    }
+    if (known == 0 && ha_read_fail(&inv.d.in, cluster->doc,
+                                   "this Ansible inventory lacks the groups of "
+                                   "kubespray: kube_control_plane, kube_node, etcd")) {
+        sim_err_hint(err, "add them, or " HA_GIVE_CONTROL_PLANE("kubeadm"));
+    }
+    read_groups(&inv);
+    assign_roles(&inv);
+    return ha_machines_finish(&inv.d, &inv.all);
+}
+
+bool ha_form_kubespray_matches(const struct ha_yaml *doc)
+{
+    for (uint32_t i = 0; i < doc->n && ha_yaml_get(doc, "kind") == NULL; i++) {
+        const char *key = doc->entry[i].key;
+        const struct ha_yaml *body = doc->entry[i].value;
+
+        if ((strcmp(key, "all") == 0 || strcmp(key, "k8s_cluster") == 0 ||
+             role_of(key) == CONTROL) &&
+            (ha_yaml_get(body, "hosts") != NULL ||
+             ha_yaml_get(body, "children") != NULL)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+int ha_form_kubespray_read(struct ha_layers *layers, const struct ha_yaml *doc,
+                           const char *path, struct sim_err *err)
+{
+    (void)err;
+    ha_installed_add(layers, doc, path, NULL, read_cluster);
+    return 0;
+}

@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * talconfig.yaml of talhelper: the machines of a Talos cluster.
+ *
+ * An item of `nodes` stands for one machine for each of its comma-separated addresses.
+ * The maps controlPlane and worker hold settings for all nodes of that role. Talos
+ * always runs etcd on the control-plane nodes. Source: talhelper documentation,
+ * "Configuration".
+ *
+ * Leaves out: patches, except for two words in those that stand in the file.
+ */
+#include <string.h>
+
+#include "models/readers/forms.h"
+#include "models/readers/installers/machines.h"
+
+/* True if an inline patch of the map contains the text. */
+static bool is_patched(const struct ha_yaml *map, const char *text)
+{
+    const struct ha_yaml *list = ha_yaml_get(map, "patches");
+
+    for (uint32_t i = 0; list != NULL && list->kind == HA_YAML_LIST && i < list->n;
+         i++) {
+        if (strstr(ha_yaml_text(list->item[i], ""), text) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_vip(const struct ha_yaml *map)
+{
+    const struct ha_yaml *list = ha_yaml_get(map, "networkInterfaces");
+
+    for (uint32_t i = 0; list != NULL && list->kind == HA_YAML_LIST && i < list->n;
+         i++) {
+        if (ha_yaml_get(list->item[i], "vip") != NULL) {
+            return true;
+        }
+    }
+    return is_patched(map, "vip:");
+}
+
+static bool has_pods_on_control_plane(const struct ha_yaml *doc)
+{
+    static const char allowed[] = "allowSchedulingOnControlPlanes: true";
+
+    return ha_is_true_at(doc, "allowSchedulingOnControlPlanes") ||
+           ha_is_true_at(doc, "allowSchedulingOnMasters") || is_patched(doc, allowed) ||
+           is_patched(ha_yaml_get(doc, "controlPlane"), allowed);
+}
+
+static bool is_endpoint(const struct ha_draft *d, const char *address)
+{
+    const char *url = ha_yaml_text(ha_yaml_get(d->cluster->doc, "endpoint"), "");
+
+    return strstr(url, sim_arena_printf(d->in.arena, "//%s:", address)) != NULL;
+}
+
+static void add_machine(struct ha_draft *d, struct ha_machines *all,
+                        const struct ha_yaml *item, const char *name,
+                        const char *address)
+{
+    const struct ha_yaml *doc = d->cluster->doc;
+    struct ha_machine *machine = ha_machines_add(d, all, name, item);
+    const bool is_control = ha_read_bool(&d->in, item, "controlPlane", false);
+    const struct ha_yaml *role =
+        ha_yaml_get(doc, is_control ? "controlPlane" : "worker");
+
+    machine->is_control = is_control;
+    machine->is_worker = !is_control || has_pods_on_control_plane(doc);
+    ha_draft_add_labels(d, machine->node, ha_yaml_get(role, "nodeLabels"));
+    ha_draft_add_labels(d, machine->node, ha_yaml_get(item, "nodeLabels"));
+    ha_draft_add_taints(d, machine->node, ha_yaml_get(role, "nodeTaints"));
+    ha_draft_add_taints(d, machine->node, ha_yaml_get(item, "nodeTaints"));
+    if (is_control && (has_vip(item) || has_vip(role))) {
+        all->entrance = HA_ENTRANCE_VIP;
+    } else if (is_control && all->entrance != HA_ENTRANCE_VIP &&
+               is_endpoint(d, address)) {
+        all->entrance = HA_ENTRANCE_ONE_NODE;
+    }
+}
+
+static void add_item(struct ha_draft *d, struct ha_machines *all,
+                     const struct ha_yaml *item)
+{
+    const char *name = ha_read_need(&d->in, item, "hostname");
+    const char *rest = ha_read_text(&d->in, item, "ipAddress", "");
+    const bool is_several = strchr(rest, ',') != NULL;
+
+    while (d->in.code == 0) {
+        const size_t length = strcspn(rest, ",");
+        const char *address = sim_arena_strndup(d->in.arena, rest, length);
+
+        add_machine(d, all, item, is_several ? address : name, address);
+        rest += length + strspn(rest + length, ", ");
+        if (*rest == '\0') {
+            break;
+        }
+    }
+}
+
+static int read_cluster(struct ha_layers *layers, const struct ha_installed *cluster,
+                        struct sim_err *err)
+{
+    struct ha_draft d = ha_draft_begin(layers, cluster, err);
+    struct ha_machines all = {.tool = "a Talos cluster", .distribution = "talos"};
+    const struct ha_yaml *nodes = ha_read_list(&d.in, cluster->doc, "nodes");
+
+    for (uint32_t i = 0; nodes != NULL && i < nodes->n; i++) {
+        add_item(&d, &all, nodes->item[i]);
+    }
+    ha_draft_set_version(
+        &d, ha_yaml_text(ha_yaml_get(cluster->doc, "kubernetesVersion"), ""));
+    return ha_machines_finish(&d, &all);
+}
+
+bool ha_form_talconfig_matches(const struct ha_yaml *doc)
+{
+    return ha_yaml_get(doc, "kind") == NULL &&
+           ha_yaml_get(doc, "clusterName") != NULL &&
+           (ha_yaml_get(doc, "talosVersion") != NULL ||
+            (ha_yaml_get(doc, "endpoint") != NULL &&
+             ha_yaml_get(doc, "nodes") != NULL));
+}
+
+int ha_form_talconfig_read(struct ha_layers *layers, const struct ha_yaml *doc,
+                           const char *path, struct sim_err *err)
+{
+    (void)err;
+    ha_installed_add(layers, doc, path,
+                     ha_yaml_text(ha_yaml_get(doc, "clusterName"), NULL), read_cluster);
+    return 0;
+}

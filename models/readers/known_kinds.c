@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Refuses the documents of known_kinds.def by their name. */
+#include "models/readers/known_kinds.h"
+
+#include <string.h>
+
+#include "models/readers/forms.h"
+
+#define CAPI_CP    "controlplane.cluster.x-k8s.io"
+#define CAPI_INFRA "infrastructure.cluster.x-k8s.io"
+
+#define GIVE_PODS                                                                      \
+    "give the pods that its operator makes: kubectl get "                              \
+    "deployments,statefulsets,pdb -n NAMESPACE -o yaml | nines run -f -"
+#define GIVE_KCP                                                                       \
+    "add its KubeadmControlPlane (kubectl get kubeadmcontrolplane -o yaml), "          \
+    "or " HA_GIVE_CONTROL_PLANE("kubeadm")
+#define GIVE_EITHER                                                                    \
+    "as a host: kubectl get nodes -o yaml | nines import > host.yaml. "                \
+    "Or " HA_GIVE_CONTROL_PLANE("kubeadm")
+#define GIVE_BUILD "build it: kubectl kustomize --enable-helm FOLDER | nines run -f -"
+#define GIVE_VALUES                                                                    \
+    "give its values.yaml, or render it: helm template NAME FOLDER | nines run -f -"
+
+struct known {
+    const char *first, *second; /* group and kind, or two keys */
+    const char *what, *advice;
+};
+
+static const struct known kinds[] = {
+#define HA_KNOWN_KIND(group, kind, what, advice) {group, kind, what, advice},
+#define HA_KNOWN_KEYS(key, other, what, advice)
+#include "models/readers/known_kinds.def"
+#undef HA_KNOWN_KIND
+#undef HA_KNOWN_KEYS
+};
+
+static const struct known kindless[] = {
+#define HA_KNOWN_KIND(group, kind, what, advice)
+#define HA_KNOWN_KEYS(key, other, what, advice) {key, other, what, advice},
+#include "models/readers/known_kinds.def"
+#undef HA_KNOWN_KIND
+#undef HA_KNOWN_KEYS
+};
+
+static int refuse(const struct known *row, const struct ha_yaml *at,
+                  struct sim_err *err)
+{
+    const int code = ha_yaml_error(err, at, "nines does not read %s", row->what);
+
+    sim_err_hint(err, "%s", row->advice);
+    return code;
+}
+
+static bool is_of_kind(const struct ha_yaml *object, const struct known *row)
+{
+    const char *kind = ha_yaml_text(ha_yaml_get(object, "kind"), "");
+
+    if (row->first[0] == '\0') {
+        return strcmp(ha_yaml_text(ha_yaml_get(object, "apiVersion"), ""), "v1") == 0 &&
+               strcmp(kind, row->second) == 0;
+    }
+    return kind[0] != '\0' &&
+           ha_is_object_of(object, row->first,
+                           row->second[0] != '\0' ? row->second : kind);
+}
+
+int ha_refuse_known_kind(const struct ha_yaml *objects, struct sim_err *err)
+{
+    for (size_t k = 0; k < sizeof(kinds) / sizeof(kinds[0]); k++) {
+        for (uint32_t i = 0; i < objects->n; i++) {
+            if (is_of_kind(objects->item[i], &kinds[k])) {
+                return refuse(&kinds[k], ha_yaml_get(objects->item[i], "kind"), err);
+            }
+        }
+    }
+    return 0;
+}
+
+static bool has_key(const struct ha_yaml *doc, const char *key)
+{
+    const size_t length = strcspn(key, "[");
+
+    for (uint32_t i = 0; i < doc->n; i++) {
+        const struct ha_entry *entry = &doc->entry[i];
+
+        if (strncmp(entry->key, key, length) == 0 && entry->key[length] == '\0') {
+            return key[length] == '\0' || entry->value->kind == HA_YAML_LIST;
+        }
+    }
+    return false;
+}
+
+static const struct known *find_kindless(const struct ha_yaml *doc)
+{
+    if (ha_yaml_get(doc, "kind") != NULL) {
+        return NULL;
+    }
+    for (size_t k = 0; k < sizeof(kindless) / sizeof(kindless[0]); k++) {
+        if (has_key(doc, kindless[k].first) && has_key(doc, kindless[k].second)) {
+            return &kindless[k];
+        }
+    }
+    return NULL;
+}
+
+bool ha_form_known_keys_matches(const struct ha_yaml *doc)
+{
+    return find_kindless(doc) != NULL;
+}
+
+int ha_form_known_keys_read(struct ha_layers *layers, const struct ha_yaml *doc,
+                            const char *path, struct sim_err *err)
+{
+    (void)layers;
+    (void)path;
+    return refuse(find_kindless(doc), doc, err);
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Files that nines knows by name but does not read: the rows of known_kinds.def. */
+#ifndef HA_KNOWN_KINDS_H
+#define HA_KNOWN_KINDS_H
+
+#include "models/text/yaml.h"
+
+/* Advice for a file that describes the nodes of a cluster. */
+#define HA_GIVE_NODES                                                                  \
+    "for a running cluster: kubectl get nodes -o yaml | nines import > host.yaml; "    \
+    "for a planned one, write a kind: Host (nines explain host)"
+
+/* Advice for a file that describes a control plane on its own machines. */
+#define HA_GIVE_CONTROL_PLANE(distribution)                                            \
+    "describe the control plane in a file such as {kind: ControlPlane, "               \
+    "distribution: " distribution ", nodes: 3, catalog: on-prem} "                     \
+    "(nines explain ControlPlane)"
+
+/* Refuses the object of the list whose kind comes first in the table, with its name and
+ * what to give instead. Returns 0 if no kind is known. */
+int ha_refuse_known_kind(const struct ha_yaml *objects, struct sim_err *err);
+
+/*
+ * Reads an input file as ha_docs_read_one_of does. An Ansible inventory in INI format
+ * becomes the document that its YAML format would give. Other known texts that are no
+ * YAML (Terraform, a table of kubectl, a template) are refused by their name.
+ */
+int ha_input_read(struct sim_arena *arena, const char *path, uint32_t n_files,
+                  struct ha_docs *out, struct sim_err *err);
+
+/* The same for a text in memory, which must end with a NUL. */
+int ha_input_parse(struct sim_arena *arena, const char *name, const char *text,
+                   struct ha_docs *out, struct sim_err *err);
+
+#endif

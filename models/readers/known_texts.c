@@ -1,0 +1,203 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Input files that are no YAML. They are recognised by the start of a line, and only
+ * after the YAML reader has refused them or found no map, so no valid input changes.
+ *
+ * Source of the INI format: Ansible documentation, "How to build your inventory".
+ */
+#include "models/readers/known_kinds.h"
+
+#include <string.h>
+
+#include "models/text/source_line.h"
+#include "models/text/yaml_file.h"
+
+#define GIVE_YAML "add -o yaml: kubectl get nodes -o yaml"
+#define GIVE_TERRAFORM                                                                 \
+    "give the file with the values of its helm_release; or, " HA_GIVE_NODES
+#define GIVE_RENDERED "render it first: helm template NAME FOLDER | nines run -f -"
+
+/* A line that starts with `start` and contains `part`. */
+static const struct {
+    const char *start, *part, *what, *advice;
+} texts[] = {
+    {"NAME ", " ROLES ", "a table of nodes", GIVE_YAML},
+    {"NAME ", " AGE", "a table of kubectl", "add -o yaml to kubectl get"},
+    {"NAMESPACE ", " AGE", "a table of kubectl", "add -o yaml to kubectl get"},
+    {"Roles: ", "", "the output of kubectl describe", "use kubectl get nodes -o yaml"},
+    {"resource \"", "{", "Terraform", GIVE_TERRAFORM},
+    {"module \"", "{", "Terraform", GIVE_TERRAFORM},
+    {"variable \"", "{", "Terraform", GIVE_TERRAFORM},
+    {"terraform {", "", "Terraform", GIVE_TERRAFORM},
+    {"", "{{ .", "a template with {{ }}", GIVE_RENDERED},
+    {"", "{{.", "a template with {{ }}", GIVE_RENDERED},
+    {"", "{{- ", "a template with {{ }}", GIVE_RENDERED},
+    {"", "{{ include ", "a template with {{ }}", GIVE_RENDERED},
+    {"", "{% ", "a Jinja template", "render it first, and give the result"},
+    {"", "#% ", "a Jinja template", "render it first, and give the result"},
+    {"", "[${", "${VARIABLES} in a list, where they are no YAML",
+     "fill them in first: envsubst, or clusterctl generate cluster"},
+    {"", "%{ ", "a Terraform template", "render it first, and give the result"},
+    {"", "{{", "a template with {{ }}", "render it first, and give the result"},
+};
+
+/* The lines of a text, one after the other. Longer ones are cut. */
+struct lines {
+    const char *rest;
+    struct ha_origin place;
+    char text[1024]; /* without indentation */
+};
+
+static bool next_line(struct lines *in)
+{
+    const size_t indent = strspn(in->rest, " \t");
+    const char *start = in->rest + indent;
+    const size_t length = strcspn(start, "\n");
+    const size_t kept = length < sizeof(in->text) ? length : sizeof(in->text) - 1;
+
+    if (*start == '\0') {
+        return false;
+    }
+    memcpy(in->text, start, kept);
+    in->text[kept] = '\0';
+    in->rest = start + length + (start[length] == '\n');
+    in->place.line++;
+    in->place.column = (int)indent + 1;
+    return true;
+}
+
+/* A template counts only up to the line of the fault, and outside quotes: valid YAML
+ * may hold templates in its strings. */
+static bool is_bare(const struct lines *in, const char *part, int fault_line)
+{
+    const char *at = strstr(in->text, part);
+    const bool is_near =
+        in->place.line >= fault_line - 1 && in->place.line <= fault_line;
+
+    return at != NULL && (is_near || (at == in->text && in->place.line < fault_line)) &&
+           (size_t)(at - in->text) < strcspn(in->text, "\"'") + 1;
+}
+
+static int refuse_text(struct lines in, int fault_line, struct sim_err *err)
+{
+    while (next_line(&in)) {
+        for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
+            const size_t n = strlen(texts[i].start);
+            const bool is_found = n == 0
+                                      ? is_bare(&in, texts[i].part, fault_line)
+                                      : in.place.column == 1 &&
+                                            strncmp(in.text, texts[i].start, n) == 0 &&
+                                            strstr(in.text, texts[i].part) != NULL;
+
+            if (is_found) {
+                const int code = ha_origin_error(
+                    err, &in.place, "nines does not read %s", texts[i].what);
+
+                sim_err_hint(err, "%s", texts[i].advice);
+                return code;
+            }
+        }
+    }
+    return 0;
+}
+
+/* ---- an Ansible inventory in INI format ---- */
+
+static bool is_inventory(struct lines in)
+{
+    while (next_line(&in)) {
+        if (strncmp(in.text, "[kube", strlen("[kube")) == 0 ||
+            strncmp(in.text, "[all]", strlen("[all]")) == 0 ||
+            (in.text[0] == '[' && (strstr(in.text, ":children]") != NULL ||
+                                   strstr(in.text, ":vars]") != NULL))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static struct ha_yaml *push_map(struct sim_arena *arena, struct ha_yaml *map,
+                                const char *key, size_t length, struct ha_origin place)
+{
+    struct ha_yaml *child = ha_yaml_new_map(arena);
+    const struct ha_yaml *name =
+        ha_yaml_new_scalar(arena, sim_arena_strndup(arena, key, length), false);
+
+    child->place = place;
+    ha_yaml_push_entry(arena, map, name->text, place, child);
+    return child;
+}
+
+/* {all: {children: {GROUP: {hosts: {...}}}}}, without variables. A group has one entry
+ * for each of its sections. */
+static struct ha_yaml *read_inventory(struct sim_arena *arena, struct lines in)
+{
+    struct ha_yaml *doc = ha_yaml_new_map(arena);
+    struct ha_yaml *all = ha_tree_set_map(arena, doc, "all");
+    struct ha_yaml *groups = ha_tree_set_map(arena, all, "children");
+    struct ha_yaml *section = NULL;
+
+    doc->place = (struct ha_origin){in.place.file, 1, 1};
+    while (next_line(&in)) {
+        const size_t word = strcspn(in.text, " \t\r#;");
+
+        if (in.text[0] == '[') {
+            const size_t length = strcspn(in.text + 1, ":]");
+            const char *suffix = in.text + 1 + length;
+            struct ha_yaml *group =
+                push_map(arena, groups, in.text + 1, length, in.place);
+
+            section = strncmp(suffix, ":v", 2) == 0
+                          ? NULL
+                          : ha_tree_set_map(arena, group,
+                                            *suffix == ':' ? "children" : "hosts");
+        } else if (word > 0 && section != NULL) {
+            (void)push_map(arena, section, in.text, word, in.place);
+        }
+    }
+    return doc;
+}
+
+/* `code` and `docs` are the result of the YAML reader. */
+static bool is_other_text(int code, const struct ha_docs *docs)
+{
+    return code == 0 ? docs->n == 1 && docs->doc[0]->kind == HA_YAML_SCALAR
+                     : code == -SIM_ERR_INPUT;
+}
+
+static int read_other_text(struct sim_arena *arena, struct lines in, int code,
+                           struct ha_docs *out, struct sim_err *err)
+{
+    int refused;
+
+    if (is_inventory(in)) {
+        out->n = 1;
+        out->doc = sim_arena_alloc(arena, sizeof(struct ha_yaml *));
+        out->doc[0] = read_inventory(arena, in);
+        return 0;
+    }
+    refused = refuse_text(in, code != 0 && err != NULL ? err->line : 0, err);
+    return refused != 0 ? refused : code;
+}
+
+int ha_input_read(struct sim_arena *arena, const char *path, uint32_t n_files,
+                  struct ha_docs *out, struct sim_err *err)
+{
+    const int code = ha_docs_read_one_of(arena, path, n_files, out, err);
+    struct lines in = {.place.file = strcmp(path, "-") == 0 ? HA_STDIN_NAME : path};
+    size_t length;
+
+    return is_other_text(code, out) &&
+                   ha_source_read(path, &in.rest, &length, NULL) == 0
+               ? read_other_text(arena, in, code, out, err)
+               : code;
+}
+
+int ha_input_parse(struct sim_arena *arena, const char *name, const char *text,
+                   struct ha_docs *out, struct sim_err *err)
+{
+    const int code = ha_docs_parse(arena, name, text, strlen(text), out, err);
+    const struct lines in = {.rest = text, .place.file = name};
+
+    return is_other_text(code, out) ? read_other_text(arena, in, code, out, err) : code;
+}

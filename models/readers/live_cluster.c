@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The provider, the version and the load of a real cluster.
+ *
+ * The pods of a vCluster are its control plane (labels app=vcluster, release=NAME), its
+ * deployed etcd (app=vcluster-etcd) and the CoreDNS that it syncs to the host. Its
+ * other synced pods stay a load of the host. Source: loft-sh/vcluster chart/templates.
+ */
+#include "models/readers/live_cluster.h"
+
+#include <string.h>
+
+const char *ha_live_catalog(struct ha_layers *layers)
+{
+    const char *found = ha_provider_of_nodes(layers->nodes);
+
+    if (found != NULL && strcmp(found, "on-prem") != 0) {
+        return found;
+    }
+    ha_layers_note(layers,
+                   "the failure data on-prem are a guess, because the nodes have %s; "
+                   "--catalog chooses others",
+                   found == NULL ? "no providerID"
+                                 : "the providerID of a provider without figures");
+    return "on-prem";
+}
+
+static const char *label_of(const struct ha_yaml *pod, const char *key)
+{
+    return ha_yaml_text(ha_yaml_get(ha_yaml_at(pod, "metadata.labels"), key), "");
+}
+
+static const char *namespace_of(const struct ha_yaml *pod)
+{
+    return ha_yaml_text(ha_yaml_at(pod, "metadata.namespace"), "");
+}
+
+/* The release of the vCluster that the pod is a part of, or "". */
+static const char *release_of(const struct ha_yaml *pod)
+{
+    const char *app = label_of(pod, "app");
+    const char *dns = label_of(pod, "k8s-app");
+
+    if (strcmp(app, "vcluster") == 0 || strcmp(app, "vcluster-etcd") == 0) {
+        return label_of(pod, "release");
+    }
+    return strcmp(dns, "vcluster-kube-dns") == 0 || strcmp(dns, "kube-dns") == 0
+               ? label_of(pod, "vcluster.loft.sh/managed-by")
+               : "";
+}
+
+static bool is_same_vcluster(const struct ha_yaml *a, const struct ha_yaml *b)
+{
+    return strcmp(release_of(a), release_of(b)) == 0 &&
+           strcmp(namespace_of(a), namespace_of(b)) == 0;
+}
+
+/* A pod of the design's vCluster, or NULL. */
+static const struct ha_yaml *find_own(struct ha_layers *l, const char *release)
+{
+    const struct ha_yaml *first = NULL;
+
+    for (uint32_t i = 0; i < l->pods->n; i++) {
+        const struct ha_yaml *pod = l->pods->item[i];
+        const char *name = release_of(pod);
+
+        if (name[0] == '\0' || (release != NULL && strcmp(name, release) != 0)) {
+            continue;
+        }
+        if (first != NULL && release == NULL && !is_same_vcluster(first, pod)) {
+            ha_layers_note(l,
+                           "the pods of all vClusters on the host count as its usage; "
+                           "if one is this design, name it: --release %.60s",
+                           release_of(first));
+            return NULL;
+        }
+        first = first != NULL ? first : pod;
+    }
+    return first;
+}
+
+static void remove_own_pods(struct ha_layers *l, const char *release)
+{
+    const struct ha_yaml *own = find_own(l, release);
+    struct ha_yaml *rest;
+
+    if (own == NULL) {
+        return;
+    }
+    rest = ha_yaml_new_list(l->arena);
+    for (uint32_t i = 0; i < l->pods->n; i++) {
+        if (!is_same_vcluster(own, l->pods->item[i])) {
+            ha_yaml_append(l->arena, rest, l->pods->item[i]);
+        }
+    }
+    ha_layers_note(l,
+                   "the vCluster %.60s on the host is taken for this design, so its %u "
+                   "pod%s not count as usage (--release names another)",
+                   release_of(own), l->pods->n - rest->n,
+                   l->pods->n - rest->n == 1 ? " does" : "s do");
+    l->pods = rest;
+}
+
+void ha_live_adopt(struct ha_layers *layers, const char *release)
+{
+    if (layers->nodes->n > 0 && ha_yaml_get(layers->host, "kubernetes") == NULL) {
+        const struct ha_yaml *kubelet =
+            ha_yaml_at(layers->nodes->item[0], "status.nodeInfo.kubeletVersion");
+        const char *version =
+            ha_host_version_of(layers->arena, ha_yaml_text(kubelet, ""));
+
+        if (version != NULL) {
+            ha_tree_set_text(layers->arena, layers->host, "kubernetes", version);
+        }
+    }
+    remove_own_pods(layers, release != NULL ? release : layers->release);
+}

@@ -1,0 +1,190 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Files of installers, objects of real clusters, and files that nines only names.
+# shellcheck disable=SC2016,SC2154 # inputs hold ${VARIABLES}; helpers.bash sets out
+
+load helpers
+
+data=tests/data/readers/installers
+small=configs/designs/single-replica.yaml
+
+# imported FILTER ARGUMENT...: the jq filter holds for what nines import writes.
+imported() {
+    nines import "${@:2}"
+    expect_code 0
+    /usr/bin/python3 -c 'import json, sys, yaml; json.dump(yaml.safe_load(sys.stdin), sys.stdout)' \
+        <<<"$out" | jq -e "$1" || { echo "$out"; return 1; }
+}
+
+# The measures of a short run.
+answer() {
+    "$NINES" run "$@" -j 1 --method crude --years 20 -o json | jq -e .services
+}
+
+# refused TEXT WHAT ADVICE: an input with this text is refused, with its place.
+refused() {
+    printf '%b\n' "$1" | file input
+    nines show "$BATS_TEST_TMPDIR/input"
+    expect_code 2
+    grep -qE 'input:[0-9]+:[0-9]+: error' <<<"$err" || { echo "$err"; return 1; }
+    err_has "$2"
+    err_has "$3"
+}
+
+@test "eksctl: sizes are for all zones together, and maxSize needs an autoscaler" {
+    imported '.catalog == "aws" and .kubernetes == "1.30" and (.zones | length) == 3
+        and ([.nodePools[] | [.name, (.zones | length), .count, .maxCount, .capacity.memory, .spot]]
+             == [["batch", 1, 1, null, "4Gi", null], ["batch-spot", 1, 2, null, "4Gi", true],
+                 ["main", 1, 2, 3, "32Gi", null], ["main", 2, 1, 2, "32Gi", null]])
+        and .nodePools[0].zones == ["eu-north-1c"]
+        and .nodePools[0].taints == [{key: "batch", value: "yes", effect: "NoSchedule"}]' $data/eksctl.yaml
+}
+
+@test "eksctl: its defaults, and node groups in a second file" {
+    for group in one two; do
+        echo "{apiVersion: eksctl.io/v1alpha5, kind: ClusterConfig, metadata: {name: c, region: r-1},
+               nodeGroups: [{name: $group}]}" | file $group.yaml
+    done
+    imported '[.nodePools[] | [.name, .zones, .count, .capacity.cpu]]
+        == [["one", ["r-1a", "r-1b"], 1, 2], ["two", ["r-1a", "r-1b"], 1, 2]]' "$BATS_TEST_TMPDIR"/{one,two}.yaml
+    nines import $data/eksctl.yaml "$BATS_TEST_TMPDIR/one.yaml"
+    expect_code 2
+    err_has 'the nodes are given twice'
+}
+
+@test "talconfig: the control plane, or the workers" {
+    imported '[.distribution, .nodes, .zones, .catalog] == ["talos", 3, ["east", "west"], "on-prem"]' \
+        $data/talconfig.yaml
+    imported '[.nodes[].name] == ["w1", "w2", "gpu"] and .nodes[2].taints[0].key == "gpu"' \
+        $data/talconfig.yaml --host
+}
+
+@test "k0sctl: roles, hosts that are removed, and no load balancer" {
+    imported '[.distribution, .nodes, .loadBalancer.kind] == ["k0s", 3, "machine"]' $data/k0sctl.yaml
+    imported '[.nodes[] | [.name, .zone]] == [["c3", "default"], ["w1", "yard"]]' $data/k0sctl.yaml --host
+    refused "$(sed 's/type: etcd/type: kine/' $data/k0sctl.yaml)" 'k0s on an external database' 'type: etcd'
+}
+
+@test "kubespray: children, ranges and variables, in YAML and INI" {
+    imported '.nodes == 2 and .etcd == {placement: "external", members: 3}' $data/kubespray.yaml
+    imported '[.nodes[].name] == ["w01", "w02", "w03"]
+        and .nodes[0].labels == {disk: "ssd", "topology.kubernetes.io/rack": "r1"}' $data/kubespray.yaml --host
+    imported '.nodes == 3 and .etcd == null' $data/kubespray.ini
+    imported '[.nodes[].name] == ["node4", "node5"]' $data/kubespray.ini --host
+    sed 's/e\[1:3\]/m[1:3]/' $data/kubespray.yaml | file shared.yaml
+    imported '.etcd.members == 3' "$BATS_TEST_TMPDIR/shared.yaml"
+    tr -d '#\n' <<<"$out" | grep -q 'although it shares 2'
+}
+
+@test "Cluster API: the objects around a KubeadmControlPlane" {
+    imported '[.nodes, .zones, .catalog, .loadBalancer.kind] == [5, ["a", "b"], "aws", "cloud"]' \
+        $data/cluster-api.yaml
+    imported '[.nodePools[] | [.count, .capacity.cpu]] == [[4, 16]]' $data/cluster-api.yaml --host
+}
+
+@test "Cluster API: a variable for the replicas needs --replicas" {
+    refused "$(sed 's/:=5//' $data/cluster-api.yaml)" 'replicas is the variable ${COUNT}' '--replicas 3'
+    nines show "$BATS_TEST_TMPDIR/input" --replicas 7 -o json
+    jq -e '.control_plane.replicas == 7' <<<"$out"
+    nines compare "$BATS_TEST_TMPDIR/input" --replicas 1,3 -j 1 --method crude --years 20
+    expect_code 0
+}
+
+@test "installers: two clusters are named, and --design chooses" {
+    cat $data/talconfig.yaml <(echo ---) $data/k0sctl.yaml | file two.yaml
+    nines show "$BATS_TEST_TMPDIR/two.yaml"
+    expect_code 2
+    err_has '2 designs: attic, shed'
+    imported '.distribution == "k0s"' "$BATS_TEST_TMPDIR/two.yaml" --design shed
+}
+
+@test "installers: flags and own files win, and the answer says what was assumed" {
+    echo '{kind: ControlPlane, nodes: 5}' | file five.yaml
+    nines run -f "$BATS_TEST_TMPDIR/five.yaml" -f $data/k0sctl.yaml --set 'zones={a,b}' --catalog gcp \
+        -j 1 --method crude --years 20
+    expect_code 0
+    out_has '5 control-plane nodes in 2 zones, stacked etcd, gcp'
+    out_has 'assumed, unless you set it'
+}
+
+@test "installers: the imported file gives the answer of the original" {
+    for name in talconfig.yaml k0sctl.yaml kubespray.yaml kubespray.ini cluster-api.yaml eksctl.yaml; do
+        "$NINES" import $data/$name | file plane.yaml
+        "$NINES" import $data/$name --host | file host.yaml
+        first=$(answer $data/$name)
+        [ "$first" = "$(answer "$BATS_TEST_TMPDIR/plane.yaml")" ]
+        first=$(answer $small -f $data/$name)
+        [ "$first" = "$(answer $small -f "$BATS_TEST_TMPDIR/host.yaml")" ]
+    done
+}
+
+@test "Kamaji: API servers on a store outside, also on the workers of an installer" {
+    nines show $data/kamaji.yaml -o json
+    jq -e '.control_plane.replicas == 3 and .control_plane.kind == "Deployment"
+        and .store.type == "database.external" and .dns.replicas == 0' <<<"$out"
+    nines place $data/kamaji.yaml --replicas 2 -f $data/talconfig.yaml -o json
+    expect_code 0
+    jq -e '[.pods[].node] | sort == ["w1", "w2"]' <<<"$out"
+}
+
+@test "real cluster: run and import see the same nodes, and call on-prem a guess" {
+    imported '.catalog == "on-prem" and .zones == ["a", "b", "c"] and .kubernetes == "1.30"' $data/live-cluster.yaml
+    file host.yaml <<<"$out"
+    nines run $small -f $data/live-cluster.yaml -j 1 --method crude --years 20
+    out_has 'on-prem are a guess'
+    first=$(answer $small -f $data/live-cluster.yaml)
+    [ "$first" = "$(answer $small -f "$BATS_TEST_TMPDIR/host.yaml")" ]
+    nines trace $small -f "$BATS_TEST_TMPDIR/host.yaml" --drain paper
+    expect_code 0
+    sed 's/topology/failure-domain.beta/' $data/live-cluster.yaml | file old.yaml
+    imported '.zones == ["a", "b", "c"]' "$BATS_TEST_TMPDIR/old.yaml"
+}
+
+@test "real cluster: the pods of the design's own vCluster are no usage" {
+    imported '.nodePools[0].usage.cpu == "10%"' $data/live-cluster.yaml
+    imported '.nodePools[0].usage.cpu == "35%"' $data/live-cluster.yaml --release other
+    sed 's/name: web, namespace: shop/&, labels: {app: vcluster, release: dev}/' $data/live-cluster.yaml | file two.yaml
+    imported '.nodePools[0].usage.cpu == "35%"' "$BATS_TEST_TMPDIR/two.yaml"
+    imported '.nodePools[0].usage.cpu == "25%"' "$BATS_TEST_TMPDIR/two.yaml" --release dev
+    # 3.5 CPUs are free only on scissors, or on rock without the vCluster's own pod
+    for release in prod:2 other:1; do
+        nines place $small -f $data/live-cluster.yaml --release "${release%:*}" -o json \
+            --set controlPlane.statefulSet.resources.requests.cpu=3500m
+        jq -e ".pods[0].feasible | length == ${release#*:}" <<<"$out"
+    done
+}
+
+@test "import: nodes with another label or taint stay apart" {
+    for n in 1 2 3 4 5 6; do
+        printf -- '---\n{kind: Node, metadata: {name: n%s, labels: {serial: s%s, db: "%s"}},' $n $n $((n == 1))
+        printf ' spec: {taints: [%s]}, status: {capacity: {cpu: 4, memory: 8Gi}}}\n' \
+            "$([ $n != 2 ] || echo '{key: gpu, effect: NoSchedule}')"
+    done | file nodes.yaml
+    imported '[.nodePools[] | [.nodeNames, .labels, (.taints | length)]] == [[["n1"], {db: "1"}, 0],
+        [["n2"], {db: "0"}, 1], [["n3", "n4", "n5", "n6"], {db: "0"}, 0]]' "$BATS_TEST_TMPDIR/nodes.yaml"
+}
+
+@test "other files are called by their name, with what to give" {
+    refused '{apiVersion: karpenter.sh/v1, kind: NodePool}' 'Karpenter NodePool' 'kubectl get nodes -o yaml'
+    nines show $small -f "$BATS_TEST_TMPDIR/input"
+    expect_code 2
+    err_has 'Karpenter NodePool'
+    refused '{apiVersion: kops.k8s.io/v1alpha2, kind: Cluster}' 'kOps' 'kind: ControlPlane'
+    refused '{apiVersion: k0smotron.io/v1beta1, kind: Cluster}' 'k0smotron' 'kubectl get deployments,'
+    refused '{apiVersion: cluster.x-k8s.io/v1beta1, kind: Cluster}' 'Cluster API' 'KubeadmControlPlane'
+    refused 'resources: [a.yaml]' 'Kustomization' 'kubectl kustomize'
+    refused 'releases: [{name: a}]' 'helmfile' 'helmfile template'
+    refused '{apiVersion: v2, name: a, version: 1.0.0}' 'Chart.yaml' 'values.yaml'
+    refused '{version: v1alpha1, machine: {type: controlplane}}' 'Talos machine' 'talconfig.yaml'
+    refused 'all: {hosts: {a: }}' 'Ansible inventory' 'kube_control_plane'
+    refused 'NAME   STATUS   ROLES    AGE\nn1     Ready    <none>   40d' 'table of nodes' 'add -o yaml'
+    refused 'resource "a" "b" {\n  c = 1\n}' 'Terraform' 'kind: Host'
+    refused 'controlPlane:\n  {{- if .Values.ha }}\n  a: b\n  {{- end }}' 'template with {{ }}' 'helm template'
+    refused 'controlPlane:\n  a: {{ .Values.a }}' 'template with {{ }}' 'helm template'
+    refused 'keys: [${KEYS}]' 'VARIABLES} in a list' 'envsubst'
+    refused '{apiVersion: eksctl.io/v1alpha5, kind: ClusterConfig, fargateProfiles: []}' 'Fargate' 'kind: Host'
+}
+
+@test "broken YAML is not taken for a template because of a string in it" {
+    refused 'a: "{{ .Values.a }}"\n b: [' 'not valid YAML' 'input:2'
+}
