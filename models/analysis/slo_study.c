@@ -16,9 +16,11 @@
 
 #include "sim/clock.h"
 
-#define ROUGH       0.1  /* precision of a rough look */
-#define BIASED_WORK 3    /* an event of importance sampling (docs/performance.md) */
-#define LEAST_GAIN  0.75 /* a look that is hardly more precise is not worth its time */
+#define ROUGH       0.1 /* precision of a rough look */
+#define BIASED_WORK 3   /* an event of importance sampling (docs/performance.md) */
+#define LEAST_STEP                                                                     \
+    0.3 /* where work is limited, a look takes at most 11 times as long */
+#define LEAST_GAIN 0.75 /* a look that is hardly more precise is not worth its time */
 
 /* ---- verdicts ---- */
 
@@ -92,8 +94,8 @@ static double deciding_precision(const struct sim_result *r, uint32_t focus,
     const double width = sim_estimate_relative_half_width(s.unavailability);
     const double work =
         (double)r->n_events * (strcmp(r->method, "crude") == 0 ? 1 : BIASED_WORK);
-    const double precision =
-        fmax(wanted, ha_two_digits(width * sqrt(work / policy->most_work), ceil));
+    const double step = fmax(sqrt(work / policy->most_work), LEAST_STEP);
+    const double precision = fmax(wanted, ha_two_digits(step * width, ceil));
 
     return precision > LEAST_GAIN * width ? 0 : precision;
 }

@@ -53,7 +53,7 @@ sweep() {
     err_has 'did you mean "replicas"?'
     sweep controlPlane.statefulSet.highAvailability.replica=1,3
     expect_code 2
-    err_has '--set controlPlane.statefulSet.highAvailability.replica=1: error: unknown key'
+    err_has '--set controlPlane.statefulSet.highAvailability.replica=<hidden>: error: unknown key'
     err_has 'did you mean "replicas"?'
     sweep replicas=1,3 catalog.node.host_fail.rat=1/y,2/y
     expect_code 2

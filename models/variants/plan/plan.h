@@ -35,6 +35,7 @@ struct ha_plan_design {
     struct ha_variant variant;
     struct ha_free_fixes fixes; /* among the settings of the variant */
     bool is_commercial; /* needs the commercial vCluster, unlike the present design */
+    const char *note;   /* on a default quota that was raised for it; or NULL */
     uint64_t fingerprint;
     struct ha_cost cost;
     double usd_month; /* ha_cost_among: the cost among the designs of this plan */

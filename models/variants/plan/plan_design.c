@@ -8,6 +8,7 @@
  * miss the SLO.
  */
 #include "models/design/fingerprint.h"
+#include "models/readers/chart/raised_quota.h"
 #include "models/variants/plan/plan_internal.h"
 
 #define MOST_LOOKS 5
@@ -36,6 +37,7 @@ int ha_plan_make(struct ha_plan *plan, const struct ha_variant *variant,
         out->variant.name = "free fixes";
     }
     ha_variant_spell(&out->variant, &plan->arena, &design);
+    out->note = ha_quota_raised_note(&design, &plan->arena);
     out->cost = ha_cost_of(&design);
     out->fingerprint = ha_fingerprint_design(&design);
     out->is_commercial = ha_store_needs_license(design.vcluster.store);
