@@ -116,6 +116,22 @@ static bool selects(const struct ha_yaml *pdb, const struct ha_yaml *workload)
     return does;
 }
 
+/* The chart drops the number 0 from a budget, and keeps the text "0". */
+static struct ha_yaml *keep_zero(struct sim_arena *arena, struct ha_yaml *values,
+                                 const char *pdb, const char *key)
+{
+    const char *path = sim_arena_printf(arena, "%s.%s", pdb, key);
+    const struct ha_yaml *number = ha_yaml_at(values, path);
+
+    if (strcmp(ha_yaml_text(number, ""), "0") != 0) {
+        return values;
+    }
+    struct ha_yaml *text = plain(arena, "0", number);
+
+    text->is_plain = false;
+    return with(arena, values, path, text);
+}
+
 static struct ha_yaml *add_budget(struct sim_arena *arena, struct ha_yaml *values,
                                   const struct ha_yaml *list, const struct ha_yaml *api)
 {
@@ -132,6 +148,8 @@ static struct ha_yaml *add_budget(struct sim_arena *arena, struct ha_yaml *value
             values = with(arena, values, sim_arena_printf(arena, "%s.enabled", pdb),
                           plain(arena, "true", list->item[i]));
             values = COPY_ALL(arena, values, list->item[i], pdb, rows);
+            values = keep_zero(arena, values, pdb, "minAvailable");
+            values = keep_zero(arena, values, pdb, "maxUnavailable");
         }
     }
     return values;

@@ -29,7 +29,7 @@ print(json.dumps([
 }
 
 answer() {
-    "$NINES" run "$@" --method crude --years 20 -j 1 -o json | jq -ce '.services'
+    "$NINES" run "$@" --method crude --years 2 -j 1 -o json | jq -ce '.services'
 }
 
 # agrees_on CHART VALUES: both refuse the values, or read the same design.

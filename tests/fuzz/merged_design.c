@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/readers/chart_choice.h"
 #include "sim/check.h"
 #include "sim/core/world.h"
 
@@ -23,6 +24,8 @@ void fuzz_layers(fuzz_filler fill, fuzz_user use, const char *text, size_t size)
     sim_arena_init(&design.arena);
     ha_layers_init(&layers, &design.arena, &chart);
     code = fill(&layers, text, size, &err);
+    code = code != 0 ? code : ha_layers_choose_chart(&layers, &err);
+    code = code != 0 ? code : ha_layers_settle_chart(&layers, false, &design, &err);
     if (code == 0) {
         code = ha_design_finish(&layers, &request, &design, &err);
     }

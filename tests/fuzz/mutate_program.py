@@ -53,6 +53,19 @@ def load(pattern, largest=15000):
     return files
 
 
+def chart_defaults():
+    """The last default of every key in the table of the chart, as values."""
+    values = {}
+    for path, row in load("configs/schema/vcluster-chart.yaml", 10**6)[0][0]["keys"].items():
+        if isinstance(row, dict) and "default" in row:
+            *parents, name = path.split(".")
+            below = values
+            for parent in parents:
+                below = below.setdefault(parent, {})
+            below[name] = row["default"]
+    return values
+
+
 def places(tree):
     """(container, key) of every value in a tree."""
     keys = tree if isinstance(tree, dict) else range(len(tree)) if isinstance(tree, list) else ()
@@ -127,7 +140,7 @@ class Inputs:
         self.systems = load("configs/systems/*") + load("tests/data/systems/*")
         self.scenarios = load("configs/scenarios/*")
         self.cases = load("tests/data/scheduler/case*.json")[::10]
-        defaults = load("configs/schema/vcluster-chart.yaml", largest=10**6)
+        defaults = [[chart_defaults()]]
         self.mutator = Mutator(
             self.rng,
             self.designs + self.hosts + self.systems + self.scenarios + self.cases[:20] + defaults,

@@ -290,6 +290,16 @@ static void add_old_defaults(struct translation *t)
     }
 }
 
+/* Several replicas and no word of a store: only k8s and eks bring their own etcd. */
+static bool needs_own_etcd(const struct ha_yaml *old)
+{
+    int64_t replicas = 1;
+
+    (void)ha_yaml_int(ha_yaml_at(old, "syncer.replicas"), &replicas);
+    return replicas > 1 && count_keys(old, " vcluster embeddedEtcd replicas ") == 0 &&
+           ha_yaml_at(old, "syncer.env") == NULL;
+}
+
 static const char *distro_of(const struct ha_yaml *old, const char *version)
 {
     static const char *const named[] = {"k8s", "eks", "k0s"};
@@ -299,7 +309,7 @@ static const char *distro_of(const struct ha_yaml *old, const char *version)
             return named[i];
         }
     }
-    if (count_keys(old, " etcd api controller scheduler ") > 0) {
+    if (count_keys(old, " etcd api controller scheduler ") > 0 || needs_own_etcd(old)) {
         return "k8s";
     }
     return strstr(ha_yaml_text(ha_yaml_at(old, "vcluster.image"), ""), "k0s") != NULL

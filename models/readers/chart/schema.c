@@ -89,6 +89,13 @@ static bool fits(const struct ha_yaml *quoted, const char *type)
     return has_type(&bare, type);
 }
 
+static bool is_variable(const struct ha_yaml *node)
+{
+    const char *text = ha_yaml_text(node, "");
+
+    return strstr(text, "${") != NULL || strstr(text, "$(") != NULL;
+}
+
 static int wrong_type(struct walk *w, const struct ha_yaml *node, const char *type)
 {
     const char *shown = ha_shown_value(w->path, ha_yaml_text(node, ""));
@@ -103,7 +110,9 @@ static int wrong_type(struct walk *w, const struct ha_yaml *node, const char *ty
     }
     code = ha_yaml_error(w->err, node, "%s must be %s, found %s", w->path,
                          describe(type), found);
-    if (node->kind == HA_YAML_SCALAR && strcmp(type, "text") == 0) {
+    if (is_variable(node)) {
+        sim_err_hint(w->err, "fill in this variable first, for example with envsubst");
+    } else if (node->kind == HA_YAML_SCALAR && strcmp(type, "text") == 0) {
         sim_err_hint(w->err, "put it in quotes: \"%.100s\"",
                      shown == node->text ? shown : "...");
     } else if (node->kind == HA_YAML_SCALAR && !node->is_plain && fits(node, type)) {

@@ -214,6 +214,25 @@ Test(chart_releases, a_budget_of_zero_is_read_as_the_template_does, .fini = done
     cr_expect_str_eq(vc->pdb->max_unavailable, "0");
 }
 
+Test(chart_releases, a_budget_of_zero_in_manifests_stays, .fini = done)
+{
+    load(
+        "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: a}, spec: "
+        "{template: {"
+        "metadata: {labels: {app: a}}, spec: {containers: [{name: a, image: k3s}]}}}}\n"
+        "---\n{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: a}, "
+        "spec: {minAvailable: 0, selector: {matchLabels: {app: a}}}}",
+        NULL);
+    cr_expect_str_eq(vc->pdb->min_available, "0");
+}
+
+Test(chart_releases, a_variable_in_place_of_a_number_is_named, .fini = done)
+{
+    cr_expect_eq(verdict(SET("highAvailability: {replicas: '${N}'}"), NULL),
+                 HA_STAGE_SCHEMA);
+    cr_expect_not_null(strstr(design_test.err.hint, "envsubst"));
+}
+
 Test(chart_releases, what_the_api_server_refuses, .fini = done)
 {
     static const char *const rows[][2] = {
@@ -293,6 +312,7 @@ Test(chart_releases, old_values_name_their_store, .fini = done)
          "etcd.deploy", 3, 5, false},
         {"{syncer: {replicas: 2}, api: {replicas: 3}}", "0.19.5", "etcd.deploy", 2, 1,
          false},
+        {"syncer: {replicas: 3}", NULL, "etcd.deploy", 3, 1, false},
         {"{}", "vcluster-eks-0.16.4", "etcd.deploy", 1, 1, false}};
 
     for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
