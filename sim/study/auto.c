@@ -12,8 +12,13 @@
  *     cheaper. It assumes nothing, and allows designs to be compared replication by
  *     replication.
  *
- * The number of simulated years does not matter for the choice: a longer run must never
- * get a worse method. The pilot has its own random numbers and enters no estimate.
+ * The pilot has its own random numbers and enters no estimate.
+ *
+ * A given number of years. Biased sampling takes many times as long for a year as plain
+ * simulation. So plain simulation is used whenever those years hold enough outages.
+ * Where the pilot cannot exclude that, it is tried: a failed try costs less than the
+ * biased run that follows. The choice depends on the number of outages, not on their
+ * downtime.
  *
  * Cost of plain simulation. Downtime is a sum of outage lengths D. A relative
  * half-width d at 95 % needs (1.96 / d)^2 sum(D^2) / sum(D)^2 times the pilot's length
@@ -193,6 +198,31 @@ bool sim_pilot_wants_crude(const struct sim_pilot *pilot, const struct sim_study
            crude_events(pilot, study) <= BIASED_EVENTS;
 }
 
+/* May the years of the study hold enough outages for plain simulation? A pilot that saw
+ * none leaves up to 3 in its years (95 % sure). */
+static bool may_suffice(const struct sim_pilot *pilot, const struct sim_study *study)
+{
+    return ((double)pilot->n_outages + 3.0) * study->years >=
+           PILOT_OUTAGES * pilot->years;
+}
+
+/* Returns true if the result, or the error in *failed, is final. */
+static bool try_crude(const struct sim_model *model, const struct sim_study *study,
+                      const char *why, struct sim_result *result, int *failed,
+                      struct sim_err *err)
+{
+    const struct sim_result empty = *result;
+
+    *failed = use(sim_crude_run, why, model, study, result, err);
+    if (*failed != 0 || result->is_partial ||
+        result->service[study->focus].n_outages >= PILOT_OUTAGES) {
+        return true;
+    }
+    sim_arena_clear(&result->arena);
+    *result = empty;
+    return false;
+}
+
 static int choose_by_pilot(const struct sim_model *model, const struct sim_study *study,
                            struct sim_result *result, struct sim_err *err)
 {
@@ -205,10 +235,17 @@ static int choose_by_pilot(const struct sim_model *model, const struct sim_study
         return sim_crude_run(model, study, result, err); /* returns an empty result */
     }
     if (!sim_pilot_wants_crude(&pilot, study, model->year_s)) {
+        int failed = 0;
+
+        snprintf(why + at, sizeof why - at,
+                 ": the given years hold enough outages for plain simulation");
+        if (study->years > 0.0 && may_suffice(&pilot, study) &&
+            try_crude(model, study, why, result, &failed, err)) {
+            return failed;
+        }
         snprintf(why + at, sizeof why - at,
                  ": long outages are too rare for plain simulation");
-        const int failed = use(sim_biased_run, why, model, study, result, err);
-
+        failed = use(sim_biased_run, why, model, study, result, err);
         if (failed != -SIM_ERR_USAGE) {
             return failed;
         }

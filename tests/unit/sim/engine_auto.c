@@ -57,7 +57,7 @@ Test(engine_auto, plain_simulation_may_cost_more_where_biased_sampling_does_not_
 }
 
 /* Who simulates longer must not get another method: it could answer worse. */
-Test(engine_auto, the_number_of_years_does_not_change_the_method)
+Test(engine_auto, the_number_of_years_does_not_change_what_the_pilot_wants)
 {
     const struct sim_pilot some = pilot_of(450, 385.0);
     const struct sim_pilot many = pilot_of(20000, 385.0);
