@@ -13,10 +13,12 @@
 
 #include <string.h>
 
-#define VALUES_KEYS "values|values.yaml|valuesContent|helmValues|config.yaml"
-#define OWN_KINDS   "Host|Catalog|Design|ControlPlane|System|Scenario"
-#define MOST_KEY    320 /* bytes; the name of a label has at most 317 */
-#define NO_BLOCK    PTRDIFF_MAX
+#define VALUES_KEYS   "values|values.yaml|valuesContent|helmValues|config.yaml"
+#define OWN_KINDS     "Host|Catalog|Design|ControlPlane|System|Scenario"
+#define MOST_KEY      320 /* bytes; the name of a label has at most 317 */
+#define MOST_LETTERS  14  /* of a word in a heading */
+#define MOST_CAPITALS 4
+#define NO_BLOCK      PTRDIFF_MAX
 
 struct scanner {
     const char *at, *end;
@@ -355,10 +357,35 @@ struct lines {
     enum ha_line_use *use; /* of the line of `at` */
 };
 
+/* True for a comment of two or more ordinary words, such as "# CoreDNS HA": no digits,
+ * no signs, no long word and no long run of capitals. */
+static bool is_heading(struct ha_piece comment)
+{
+    unsigned n_words = 0;
+    unsigned n_letters = 0;
+    unsigned n_capitals = 0;
+
+    for (size_t i = 0; i < comment.length; i++) {
+        const char c = comment.text[i];
+        const bool is_capital = c >= 'A' && c <= 'Z';
+        const bool is_letter = is_capital || (c >= 'a' && c <= 'z');
+
+        n_words += is_letter && i > 0 && comment.text[i - 1] == ' ';
+        n_letters = is_letter ? n_letters + 1 : 0;
+        n_capitals = c == ' ' ? 0 : n_capitals + is_capital;
+        if ((!is_letter && strchr("# ,.-()", c) == NULL) || n_letters > MOST_LETTERS ||
+            n_capitals > MOST_CAPITALS) {
+            return false;
+        }
+    }
+    return n_words >= 2;
+}
+
 static void mark_lines(void *context, struct ha_piece piece, enum ha_hidden_kind kind)
 {
-    const enum ha_line_use use =
-        kind == HA_HIDDEN_VALUE ? HA_LINE_HIDDEN : HA_LINE_NO_CONTEXT;
+    const enum ha_line_use use = kind == HA_HIDDEN_VALUE ? HA_LINE_HIDDEN
+                                 : is_heading(piece)     ? HA_LINE_IF_NEEDED
+                                                         : HA_LINE_NO_CONTEXT;
     struct lines *l = context;
 
     for (; kind != HA_HIDDEN_OWN && l->at < piece.text + piece.length; l->at++) {

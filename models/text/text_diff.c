@@ -158,7 +158,9 @@ static struct piece put_hunk(struct diff *d, struct cursor from, struct piece fi
 
     const unsigned below = lines_left(last.a_end, CONTEXT);
     const unsigned up = n_free(d, first.a.line - 1, true, above);
-    const unsigned down = n_free(d, last.a_end.line, false, below);
+    const bool is_needed =
+        below > 0 && d->use != NULL && d->use[last.a_end.line] == HA_LINE_IF_NEEDED;
+    const unsigned down = is_needed ? 1 : n_free(d, last.a_end.line, false, below);
     const unsigned lead = down < below ? shortened(up, down) : up;
     const unsigned tail = up < above ? shortened(down, up) : down;
     const struct cursor before = advance(from, equal - lead);
