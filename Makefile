@@ -154,23 +154,13 @@ $(B)/gen/%.o: $(B)/gen/%.S
 	@$(CC) -c -o $@ $<
 
 # ---- tests ------------------------------------------------------------------
-# The program with the format of tests/data/exact, and with the command `exact`.
-PROBLEM_OBJ := $(patsubst %.c,$(B)/%.o,$(filter-out %_main.c,$(call find,tests/problem,*.c)))
-
-build/problem: $(B)/problem
-	@ln -sf $(VARIANT)/problem $@
-
-$(B)/problem: $(B)/tests/problem/problem_main.o $(PROBLEM_OBJ) $(LIB_OBJ) $(BUILT_IN)
-	@echo "LD $@"
-	@$(CC) $(LDFLAGS_ALL) -o $@ $^ $(LDLIBS)
-
 # One Criterion program per folder; each test runs in a process of its own.
 TEST_DIRS := unit contract oracle
 TEST_BINS := $(TEST_DIRS:%=$(B)/test-%)
 
 define test_program
 $(B)/test-$(1): $$(patsubst %.c,$(B)/%.o,$$(call find,$(2) tests/support,*.c)) \
-                $(PROBLEM_OBJ) $$(LIB_OBJ) $(BUILT_IN)
+                $$(LIB_OBJ) $(BUILT_IN)
 	@echo "LD $$@"
 	@$$(CC) $$(LDFLAGS_ALL) -o $$@ $$^ $$(LDLIBS) -lcriterion
 endef
@@ -180,7 +170,7 @@ READER_TESTS := $(wildcard $(addprefix tests/unit/,text readers design objects i
 $(eval $(call test_program,readers,$(READER_TESTS)))
 
 test: deps ## quick tests: units, contracts, oracles, command line
-	@$(MAKE) --no-print-directory -j$(JOBS) all $(TEST_BINS) $(B)/problem
+	@$(MAKE) --no-print-directory -j$(JOBS) all $(TEST_BINS)
 	@$(MAKE) --no-print-directory test-unit
 	@$(MAKE) --no-print-directory test-rows
 	@$(MAKE) --no-print-directory test-library
@@ -203,8 +193,8 @@ $(B)/two_of_three: tests/library/two_of_three.c $(B)/libsim.a
 test-library: $(B)/two_of_three
 	@tests/library/check.sh $<
 
-test-cli: $(B)/nines $(B)/problem
-	@NINES="$(CURDIR)/$(B)/nines" PROBLEM="$(CURDIR)/$(B)/problem" bats --jobs 1 tests/cli
+test-cli: $(B)/nines
+	@NINES="$(CURDIR)/$(B)/nines" bats --jobs 1 tests/cli
 
 # The long statistical test. Shorter: make soak SOAK_SEEDS=100 SOAK_PARTS=designs
 SOAK_SEEDS ?= 1000
@@ -215,7 +205,7 @@ SOAK = failed=0; for part in $(SOAK_PARTS); do $(B)/soak $$part $(SOAK_SEEDS) ||
 $(B)/soak: $(patsubst %.c,$(B)/%.o,$(wildcard tests/soak/*.c)) \
            $(addprefix $(B)/tests/support/,problem.o idle_cases.o drill_timing.o samples.o \
                                     plan_cases.o published_rows.o) \
-           $(PROBLEM_OBJ) $(LIB_OBJ) $(BUILT_IN)
+           $(LIB_OBJ) $(BUILT_IN)
 	@echo "LD $@"
 	@$(CC) $(LDFLAGS_ALL) -o $@ $^ $(LDLIBS) -lcriterion
 
@@ -388,7 +378,7 @@ install: build/nines ## copy the program, its manual and configurations below PR
 # ---- bench ------------------------------------------------------------------
 $(B)/bench: $(patsubst %.c,$(B)/%.o,$(wildcard tests/bench/*.c) tests/support/kofn.c \
               tests/support/problem.c) \
-            $(PROBLEM_OBJ) $(LIB_OBJ) $(BUILT_IN)
+            $(LIB_OBJ) $(BUILT_IN)
 	@echo "LD $@"
 	@$(CC) $(LDFLAGS_ALL) -o $@ $^ $(LDLIBS)
 

@@ -44,11 +44,7 @@ int cli_command_unknown(const char *name)
         ha_suggest_offer(&near, c->name);
     }
     sim_err_set(&err, SIM_ERR_USAGE, "unknown command \"%s\"", name);
-    if (strcmp(name, "exact") == 0) { /* a command until it became a method */
-        sim_err_hint(&err, "nines run --method exact");
-    } else {
-        ha_suggest_hint(&err, &near, "nines help");
-    }
+    ha_suggest_hint(&err, &near, "nines help");
     return cli_fail(&err);
 }
 

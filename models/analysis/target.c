@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "models/problems/exact_problem.h"
 #include "models/readers/chart/no_effect.h"
 #include "models/readers/chart/raised_quota.h"
 #include "models/blocks/answers/answers.h"
@@ -31,13 +32,19 @@ static int load_blocks(struct sim_arena *arena, const struct ha_yaml *doc,
     return rc;
 }
 
-static const struct ha_target_format system_format = {ha_blocks_is_system, load_blocks};
-static const struct ha_target_format *formats[] = {&system_format, NULL};
-
-void ha_target_add_format(const struct ha_target_format *format)
+static int load_problem(struct sim_arena *arena, const struct ha_yaml *doc,
+                        struct sim_model *out, const char **about, struct sim_err *err)
 {
-    formats[1] = format;
+    struct exact_problem problem;
+    int rc = exact_problem_load(arena, doc, &problem, err);
+
+    *out = problem.model;
+    *about = problem.title;
+    return rc;
 }
+
+static const struct ha_target_format formats[] = {
+    {ha_blocks_is_system, load_blocks}, {exact_problem_matches, load_problem}};
 
 /* The format of the first file, if it holds nothing but a model that stands alone;
  * *doc is its document. */
@@ -52,9 +59,10 @@ static int find_format(const struct ha_design_request *request, struct sim_arena
         return 0;
     }
     rc = ha_input_read(arena, request->file[0], request->n_files, &docs, err);
-    for (size_t i = 0; rc == 0 && docs.n == 1 && i < 2 && formats[i] != NULL; i++) {
-        if (formats[i]->matches(docs.doc[0])) {
-            *format = formats[i];
+    for (size_t i = 0;
+         rc == 0 && docs.n == 1 && i < sizeof(formats) / sizeof(formats[0]); i++) {
+        if (formats[i].matches(docs.doc[0])) {
+            *format = &formats[i];
             *doc = docs.doc[0];
         }
     }

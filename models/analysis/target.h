@@ -44,10 +44,6 @@ struct ha_target_format {
                 struct sim_model *out, const char **about, struct sim_err *err);
 };
 
-/* Lets ha_target_load read one more format besides `kind: System`. To be called before
- * any thread starts; `format` must live as long as the program. */
-void ha_target_add_format(const struct ha_target_format *format);
-
 /*
  * Loads the files of a request: a design, or exactly one reliability system. Error
  * codes and places are those of the readers. On error nothing is left to release.

@@ -476,6 +476,23 @@ static int read_entry(struct entry_reader *r, struct ha_param_value *value)
     return 0;
 }
 
+/* Why an entry no longer acts; NULL for any other key. */
+static const char *why_retired(const char *key)
+{
+    static const char racks[] = "racks fail in the outages of zone.minor.*";
+    static const char *const retired[][2] = {
+        {"rack.fail.rate", racks},
+        {"rack.fail.duration", racks},
+        {"net.loss.inter_zone", "lost packets are not simulated"}};
+
+    for (size_t i = 0; i < sizeof(retired) / sizeof(retired[0]); i++) {
+        if (strcmp(key, retired[i][0]) == 0) {
+            return retired[i][1];
+        }
+    }
+    return NULL;
+}
+
 static int unknown_entry(const struct ha_entry *entry, struct sim_err *err)
 {
     struct ha_suggest nearest;
@@ -504,6 +521,9 @@ int ha_catalog_apply(struct sim_arena *arena, struct ha_catalog *catalog,
         struct entry_reader r = {{arena, err, 0}, NULL, entries->entry[i].value, false};
         int code;
 
+        if (why_retired(entries->entry[i].key) != NULL) {
+            continue;
+        }
         if (param < 0) {
             return unknown_entry(&entries->entry[i], err);
         }
@@ -514,6 +534,20 @@ int ha_catalog_apply(struct sim_arena *arena, struct ha_catalog *catalog,
         }
     }
     return 0;
+}
+
+int ha_catalog_override(struct ha_design *design, const struct ha_yaml *entries,
+                        struct sim_err *err)
+{
+    for (uint32_t i = 0; entries->kind == HA_YAML_MAP && i < entries->n; i++) {
+        const char *key = entries->entry[i].key;
+
+        if (why_retired(key) != NULL) {
+            ha_design_warn(design, "the catalogue entry %s no longer acts: %s", key,
+                           why_retired(key));
+        }
+    }
+    return ha_catalog_apply(&design->arena, &design->catalog, entries, err);
 }
 
 /* ---- built-in catalogues ---- */

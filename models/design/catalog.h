@@ -28,6 +28,11 @@ int ha_catalog_read_builtin(struct sim_arena *arena, const char *name,
 int ha_catalog_apply(struct sim_arena *arena, struct ha_catalog *catalog,
                      const struct ha_yaml *entries, struct sim_err *err);
 
+/* Applies the user's entries to the catalogue of the design, and warns of those that
+ * files may still have but that no longer act. */
+int ha_catalog_override(struct ha_design *design, const struct ha_yaml *entries,
+                        struct sim_err *err);
+
 /* Multiplies all zone.*.rate entries: some regions fail less than average (quiet: 0.5),
  * some more (busy: 4). */
 void ha_catalog_scale_zones(struct ha_catalog *catalog, double factor);

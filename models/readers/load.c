@@ -216,8 +216,7 @@ static int apply_all(struct loader *ld, const struct ha_yaml *list)
     int code = 0;
 
     for (uint32_t i = 0; i < list->n && code == 0; i++) {
-        code = ha_catalog_apply(ld->in.arena, &ld->design->catalog, list->item[i],
-                                ld->in.err);
+        code = ha_catalog_override(ld->design, list->item[i], ld->in.err);
     }
     return code;
 }
@@ -256,8 +255,7 @@ static int override_catalog(struct loader *ld)
         code = apply_all(ld, l->overrides);
     }
     return code != 0 ? code
-                     : ha_catalog_apply(ld->in.arena, &ld->design->catalog,
-                                        l->set_overrides, ld->in.err);
+                     : ha_catalog_override(ld->design, l->set_overrides, ld->in.err);
 }
 
 /* ---- extra dependencies ---- */

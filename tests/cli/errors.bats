@@ -135,7 +135,6 @@ model:
     - {name: mends, guard: "f>0", rate: "f/1800", update: {f: "f-1"}}
   up: f==0
 END
-    NINES=$PROBLEM
     for method in auto crude; do
         in_tmp run -f hot.yaml --years 1 --method $method
         expect_code 2

@@ -5,7 +5,6 @@
 # shellcheck shell=bash disable=SC2034 # the tests that load this use its variables
 
 NINES=${NINES:-build/nines}
-PROBLEM=${PROBLEM:-build/problem} # the same with the problems of tests/data/exact
 exact=tests/data/exact
 systems=tests/data/systems
 stress=$systems/stress.json # 5 % down: answered in milliseconds

@@ -40,7 +40,6 @@ query() {
 }
 
 @test "a loss: mean time and chances" {
-    NINES=$PROBLEM
     json run -f $exact/loss-2copies.json --method biased
     expect_code 0
     valid $schemas/nines-result-v1.schema.json "$BATS_TEST_TMPDIR/result.json"

@@ -2,7 +2,7 @@
 /* Closed forms of reliability systems against the reference answers: independent
  * components (importance and cuts included), one crew with any repair law, rolling
  * maintenance, one unit; elasticities and reach probabilities of Markov problems. */
-#include "tests/problem/exact_answers.h"
+#include "models/problems/exact_answers.h"
 
 #include <criterion/criterion.h>
 #include <glob.h>

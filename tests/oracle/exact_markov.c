@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "sim/chain/lump.h"
-#include "tests/problem/exact_problem.h"
+#include "models/problems/exact_problem.h"
 
 struct problem {
     struct sim_arena arena;

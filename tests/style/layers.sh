@@ -49,16 +49,17 @@ hits=$(grep -rnE '(^|[^a-z_.>])(malloc|calloc|realloc|aligned_alloc|free|exit)\(
     --include='*.c' | grep -v '^sim/core/memory.c:')
 [ -z "$hits" ] || complain "memory that is not taken with sim_alloc, or exit:"$'\n'"$hits"
 
-# prefix FOLDER PATTERN: the global symbols of its objects match the pattern.
+# prefix FOLDER PATTERN [EXCEPT]: the global symbols of its objects match the pattern.
 prefix() {
     [ -d "$objects/$1" ] || return
-    hits=$(find "$objects/$1" -name '*.o' -print0 |
+    hits=$(find "$objects/$1" -name '*.o' -not -path "$objects/${3:-none}/*" -print0 |
         xargs -0 nm -A --defined-only --extern-only 2>/dev/null |
         awk -v want="^($2)" '$NF !~ want && $NF !~ /^(__|_)/')
     [ -z "$hits" ] || complain "symbols in $1/ without its prefix:"$'\n'"$(head -20 <<<"$hits")"
 }
 prefix sim sim_
-prefix models ha_
+prefix models ha_ models/problems
+prefix models/problems 'exact_|problem_'
 prefix plots plot_
 prefix cli 'cli_|cmd_|main$'
 [ $bad = 0 ] && echo "layers: clean"

@@ -5,7 +5,7 @@
 
 #include "sim/model.h"
 #include "sim/study.h"
-#include "tests/problem/exact_problem.h"
+#include "models/problems/exact_problem.h"
 
 struct test_problem {
     struct sim_arena arena;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Expressions: values against C's own arithmetic, folding, and every refusal with
  * its column. */
-#include "tests/problem/expr.h"
+#include "models/problems/expr.h"
 
 #include <criterion/criterion.h>
 #include <math.h>

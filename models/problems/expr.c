@@ -19,7 +19,7 @@
  *
  * Precedence, from loose to tight: ||, &&, == !=, < <= > >=, + -, * /, unary - !.
  */
-#include "tests/problem/expr.h"
+#include "models/problems/expr.h"
 
 #include <ctype.h>
 #include <math.h>

@@ -13,7 +13,7 @@
  * elasticity has 10 or more. A parameter at the edge of its range, such as a
  * probability of 1, is scaled to one side only.
  */
-#include "tests/problem/exact_answers.h"
+#include "models/problems/exact_answers.h"
 
 #include <math.h>
 #include <string.h>

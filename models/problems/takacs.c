@@ -19,7 +19,7 @@
 #include <math.h>
 
 #include "models/blocks/answers/answers_internal.h"
-#include "tests/problem/exact_answers.h"
+#include "models/problems/exact_answers.h"
 
 struct unit {
     const struct sim_dist *repair;

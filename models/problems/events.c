@@ -20,7 +20,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/problem/exact_problem.h"
+#include "models/problems/exact_problem.h"
 
 /* ---- In a run ---- */
 

@@ -3,7 +3,7 @@
  * The names of a reliability problem: parameters, variables, components, crews, in the
  * order in which they were added.
  */
-#include "tests/problem/expr.h"
+#include "models/problems/expr.h"
 
 #include <ctype.h>
 

@@ -18,7 +18,7 @@
 #include "sim/arena.h"
 #include "sim/err.h"
 #include "sim/model.h"
-#include "tests/problem/expr.h"
+#include "models/problems/expr.h"
 
 enum { PROBLEM_MAX_UPDATES = 128 };
 
@@ -91,9 +91,6 @@ int exact_problem_load(struct sim_arena *arena, const struct ha_yaml *doc,
 int exact_problem_load_scaled(struct sim_arena *arena, const struct ha_yaml *doc,
                               const char *name, double factor,
                               struct exact_problem *out, struct sim_err *err);
-
-/* Runs the command `problem exact`; returns the exit code. */
-int problem_exact(int argc, char **argv);
 
 /* ---- Shared by the files of this folder ---- */
 

@@ -7,7 +7,7 @@
  * and gates get other names. The gate consecutive_f, which fails when k neighbours are
  * down, becomes the gate that needs one of every k neighbours.
  */
-#include "tests/problem/exact_problem.h"
+#include "models/problems/exact_problem.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -15,7 +15,7 @@
 #include <string.h>
 
 #include "models/blocks/blocks_internal.h"
-#include "tests/problem/exact_problem.h"
+#include "models/problems/exact_problem.h"
 
 enum { MAX_VARIABLES = 4096, MAX_EVENTS = 20000, MAX_PARAMETERS = 4096 };
 

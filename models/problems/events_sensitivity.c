@@ -12,7 +12,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "tests/problem/exact_problem.h"
+#include "models/problems/exact_problem.h"
 
 #define STEP       1e-7
 #define MOST_RATES 100000 /* events x parameters; above, no elasticities */

@@ -11,7 +11,7 @@
 #include <math.h>
 
 #include "models/blocks/blocks_internal.h"
-#include "tests/problem/exact_problem.h"
+#include "models/problems/exact_problem.h"
 
 /* Slots: 0 the schedule, 1..n failures, n+1..2n repairs. The state has cells of 16
  * bits: the present window (0 = none), the number of failed members, and a flag for

@@ -14,7 +14,7 @@
 #include <string.h>
 
 #include "models/blocks/answers/answers_internal.h"
-#include "tests/problem/exact_answers.h"
+#include "models/problems/exact_answers.h"
 
 enum { MAX_NODES = 375000, MAX_CUTS = 5000, MAX_FV_CUTS = 3000, MAX_ALL_CUTS = 200000 };
 

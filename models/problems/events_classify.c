@@ -33,7 +33,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tests/problem/exact_problem.h"
+#include "models/problems/exact_problem.h"
 
 enum {
     MAX_STATES = 20000,

@@ -8,7 +8,7 @@
 #define EXACT_ANSWERS_H
 
 #include "sim/exact.h"
-#include "tests/problem/exact_problem.h"
+#include "models/problems/exact_problem.h"
 
 /* The numbers of an answer; an unknown number is NaN. X-macro: ANSWER(name). */
 #define EXACT_ANSWERS(ANSWER)                                                          \

@@ -1,0 +1,5 @@
+apiVersion: nines/v1
+kind: Host
+zones: [a, b, c]
+nodePools:
+  - {name: general, count: 1}

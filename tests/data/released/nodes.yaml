@@ -1,0 +1,19 @@
+apiVersion: v1
+kind: List
+items:
+  - apiVersion: v1
+    kind: Node
+    metadata: {name: a1, labels: {topology.kubernetes.io/zone: a}}
+    status:
+      capacity: {cpu: "4", memory: 16Gi, pods: "110"}
+      allocatable: {cpu: "4", memory: 16Gi, pods: "110"}
+  - apiVersion: v1
+    kind: Node
+    metadata: {name: b1, labels: {topology.kubernetes.io/zone: b}}
+    status:
+      capacity: {cpu: "4", memory: 16Gi, pods: "110"}
+      allocatable: {cpu: "4", memory: 16Gi, pods: "110"}
+  - apiVersion: v1
+    kind: Pod
+    metadata: {name: web, namespace: shop}
+    spec: {containers: [{name: web, resources: {requests: {cpu: "1"}}}]}
