@@ -11,7 +11,7 @@
 #include "models/design/cost.h"
 #include "models/readers/load.h"
 #include "models/lint/lint.h"
-#include "models/vcluster/backup.h"
+#include "models/workloads/backup.h"
 #include "models/vcluster/vcluster_model.h"
 #include "sim/arena.h"
 #include "sim/err.h"

@@ -85,7 +85,7 @@ struct ha_host_node {
 /* The nodes of one pool in one zone: their number, and the most to which an autoscaler
  * may raise it. Simulations leave out nodes that no pod needs: `n_counted` further
  * nodes exist but are not among the nodes of the host, nor in count and max
- * (models/vcluster/host/simulated_host.c). A host read from a file has none. */
+ * (models/workloads/host/simulated_host.c). A host read from a file has none. */
 struct ha_node_group {
     uint32_t count, max;
     uint32_t n_counted; /* also part of n_counted of the zone */

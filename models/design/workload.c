@@ -4,6 +4,11 @@
 
 #include "models/design/design.h"
 
+bool ha_program_is_quorum(const struct ha_program *program)
+{
+    return strcmp(program->behaviour, "quorum") == 0 && !program->is_file;
+}
+
 static int refuse(const struct ha_origin *place, const char *name, const char *what,
                   int most, struct sim_err *err)
 {

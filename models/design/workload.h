@@ -99,6 +99,9 @@ struct ha_program {
     struct ha_lease_times lease;
 };
 
+/* Do its pods elect a leader by a majority? */
+bool ha_program_is_quorum(const struct ha_program *program);
+
 struct ha_pdb {
     bool is_enabled;
     const char *min_available;   /* "2", "50%", or NULL */

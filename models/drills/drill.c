@@ -86,6 +86,7 @@ static int open_drill(struct ha_drill *drill, const struct ha_target *target,
     }
     drill->target.model = &drill->target.own_model;
     drill->plan = drill->target.model->plan;
+    ha_drill_list_roles(drill);
     return 0;
 }
 
@@ -123,7 +124,7 @@ static bool strike(const struct ha_drill *drill, struct sim_script *script,
 {
     const struct ha_kube k =
         ha_kube_view_const(&drill->plan->kube, sim_script_run(script));
-    const struct ha_vc v = ha_vc_view(&k);
+    const struct ha_world v = ha_world_view(&k);
     const enum ha_fm_kind kind = ha_drill_kind(step->order);
     const uint32_t entity =
         kind == HA_KIND_REGION ? 0 : ha_drill_resolve(&v, &step->target, kind);

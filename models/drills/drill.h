@@ -14,21 +14,17 @@
 #include "models/drills/trace.h"
 #include "models/text/number_text.h"
 #include "models/text/suggest.h"
-#include "models/vcluster/tenant.h"
+#include "models/workloads/workload_world.h"
 
 /* The orders are numbered like the failure modes; this one follows them. */
 enum { HA_DRILL_DELETE_POD = HA_N_FMS, HA_N_DRILL_ORDERS };
 
-/* Pods with a task, which may move while a drill runs. */
-enum ha_drill_role {
-    HA_ROLE_NONE,
-    HA_ROLE_ETCD_LEADER,
-    HA_ROLE_ETCD_FOLLOWER,
-    HA_ROLE_SYNCER_LEADER,
-    HA_ROLE_KCM_LEADER,
-    HA_ROLE_API_REPLICA,
-    HA_ROLE_DNS_POD,
-    HA_N_DRILL_ROLES
+enum ha_drill_task { HA_TASK_NONE, HA_TASK_LEADER, HA_TASK_FOLLOWER, HA_TASK_ANY };
+
+/* A pod with a task in a program, such as "etcd leader". It may move during a drill. */
+struct ha_drill_role {
+    enum ha_drill_task task;
+    const char *program; /* its name */
 };
 
 /* What is struck: a zone, node, pod or volume; or the pod that has a role at that
@@ -37,9 +33,9 @@ enum ha_drill_role {
 struct ha_drill_target {
     enum ha_fm_kind kind;
     uint32_t entity;
-    enum ha_drill_role role;
+    struct ha_drill_role role;
     uint32_t peer; /* links: the pod at the other end */
-    enum ha_drill_role peer_role;
+    struct ha_drill_role peer_role;
 };
 
 struct ha_drill_step {
@@ -60,10 +56,17 @@ struct ha_drill_plan {
 
 struct ha_measuring;
 
+struct ha_role_word {
+    const char *word; /* "etcd leader" */
+    struct ha_drill_role role;
+};
+
 /* A design made ready for drills. It must not be moved. */
 struct ha_drill {
     struct ha_target target; /* as given, but with a model for drills */
-    const struct ha_vc_plan *plan;
+    const struct ha_world_plan *plan;
+    uint32_t n_roles;
+    struct ha_role_word *role;
     struct sim_arena arena;
 };
 
@@ -102,6 +105,9 @@ enum ha_fm_kind ha_drill_kind(uint32_t order);
 /* "zone", "node", ... */
 const char *ha_drill_kind_word(enum ha_fm_kind kind);
 
+/* Fills the roles of a drill that has its plan. */
+void ha_drill_list_roles(struct ha_drill *drill);
+
 /* Finds a target by name or role. Pods may be named without the name of the design:
  * etcd-0. A link is named by its ends: etcd-0/etcd-1, "etcd leader/etcd follower".
  * False: there is none, and `near` knows the nearest name. */
@@ -113,7 +119,7 @@ struct ha_text ha_drill_names(const struct ha_drill *drill, enum ha_fm_kind kind
 
 /* The entity of that kind which the target means now, or UINT32_MAX when nobody has the
  * role, or the pod runs nowhere. */
-uint32_t ha_drill_resolve(const struct ha_vc *v, const struct ha_drill_target *target,
-                          enum ha_fm_kind kind);
+uint32_t ha_drill_resolve(const struct ha_world *v,
+                          const struct ha_drill_target *target, enum ha_fm_kind kind);
 
 #endif

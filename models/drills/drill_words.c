@@ -7,15 +7,7 @@
 #include <string.h>
 
 #include "models/drills/drill.h"
-
-static const char *const role_word[HA_N_DRILL_ROLES] = {
-    [HA_ROLE_ETCD_LEADER] = "etcd leader",
-    [HA_ROLE_ETCD_FOLLOWER] = "etcd follower",
-    [HA_ROLE_SYNCER_LEADER] = "syncer leader",
-    [HA_ROLE_KCM_LEADER] = "controller-manager leader",
-    [HA_ROLE_API_REPLICA] = "API replica",
-    [HA_ROLE_DNS_POD] = "DNS pod",
-};
+#include "models/workloads/behaviour.h"
 
 /* Equal, but for dashes, underscores, spaces, and upper or lower case? */
 static bool is_like(const char *a, const char *b)
@@ -180,27 +172,22 @@ struct ha_text ha_drill_names(const struct ha_drill *drill, enum ha_fm_kind kind
     return text;
 }
 
-/* Does the design have pods with this role? */
-static bool has_role(const struct ha_vc_plan *plan, int role)
+/* Are these two pods members of one quorum whose links can fail? */
+static bool are_linked(const struct ha_infra_plan *infra, uint32_t a, uint32_t b)
 {
-    switch ((enum ha_drill_role)role) {
-    case HA_ROLE_ETCD_LEADER:
-        return plan->store->is_raft && plan->n_members > 0;
-    case HA_ROLE_ETCD_FOLLOWER:
-        return plan->store->is_raft && plan->n_members > 1;
-    case HA_ROLE_DNS_POD:
-        return plan->n_dns > 0;
-    default:
-        return true;
-    }
+    return a < infra->n_of[HA_KIND_POD] && b < infra->n_of[HA_KIND_POD] &&
+           (infra->pod_links[a].all & infra->pod_links[b].all) != 0;
 }
 
-static bool is_member(const struct ha_vc_plan *plan, uint32_t pod)
+/* A role, or a pod that has links. */
+static bool may_have_link(const struct ha_drill *drill,
+                          const struct ha_drill_target *end)
 {
-    return pod - plan->member_first < plan->n_members;
+    return end->role.task != HA_TASK_NONE ||
+           are_linked(&drill->plan->kube.infra, end->entity, end->entity);
 }
 
-/* "etcd-0/etcd-1": two members of the store. */
+/* "etcd-0/etcd-1": two members of a quorum. */
 static bool find_link(const struct ha_drill *drill, const char *name,
                       struct ha_drill_target *out, struct ha_suggest *near)
 {
@@ -221,8 +208,57 @@ static bool find_link(const struct ha_drill *drill, const char *name,
     out->kind = HA_KIND_LINK;
     out->peer = end.entity;
     out->peer_role = end.role;
-    return (out->role != HA_ROLE_NONE || is_member(drill->plan, out->entity)) &&
-           (end.role != HA_ROLE_NONE || is_member(drill->plan, end.entity));
+    return may_have_link(drill, out) && may_have_link(drill, &end);
+}
+
+static bool find_role(const struct ha_drill *drill, const char *name,
+                      struct ha_drill_target *out, struct ha_suggest *near)
+{
+    for (uint32_t i = 0; i < drill->n_roles; i++) {
+        if (is_like(drill->role[i].word, name)) {
+            *out = (struct ha_drill_target){.kind = HA_KIND_POD,
+                                            .role = drill->role[i].role};
+            return true;
+        }
+        ha_suggest_offer(near, drill->role[i].word);
+    }
+    return false;
+}
+
+static void add_role(struct ha_drill *drill, const char *word, enum ha_drill_task task,
+                     const char *program)
+{
+    drill->role[drill->n_roles++] = (struct ha_role_word){word, {task, program}};
+}
+
+void ha_drill_list_roles(struct ha_drill *drill)
+{
+    const struct ha_world_plan *plan = drill->plan;
+    struct sim_arena *arena = &drill->arena;
+
+    drill->n_roles = 0;
+    drill->role =
+        sim_arena_calloc(arena, 4 * plan->n_programs + 1, sizeof(*drill->role));
+    for (uint32_t i = 0; i < plan->n_programs; i++) {
+        const struct ha_program_plan *p = &plan->program[i];
+        const char *name = p->program->name;
+
+        if (p->behaviour->leader != NULL && !p->program->is_file) {
+            add_role(drill, sim_arena_printf(arena, "%s leader", name), HA_TASK_LEADER,
+                     name);
+        }
+        if (ha_program_is_quorum(p->program) && p->n_pods > 1) {
+            add_role(drill, sim_arena_printf(arena, "%s follower", name),
+                     HA_TASK_FOLLOWER, name);
+        }
+        if (p == p->main) {
+            add_role(drill, p->program->pod_title, HA_TASK_ANY, name);
+            add_role(drill, sim_arena_printf(arena, "%s pod", name), HA_TASK_ANY, name);
+        }
+    }
+    if (ha_world_program(plan, HA_PROGRAM_API) != NULL) { /* if it has no syncer */
+        add_role(drill, HA_PROGRAM_SYNCER " leader", HA_TASK_ANY, HA_PROGRAM_API);
+    }
 }
 
 bool ha_drill_find(const struct ha_drill *drill, enum ha_fm_kind kind, const char *name,
@@ -232,93 +268,66 @@ bool ha_drill_find(const struct ha_drill *drill, enum ha_fm_kind kind, const cha
         return find_link(drill, name, out, near);
     }
     ha_suggest_init(near, name);
-    if (find_named(drill, kind, name, out, near) ||
-        (kind != HA_KIND_POD && find_named(drill, HA_KIND_POD, name, out, near))) {
-        return true;
-    }
-    for (int role = HA_ROLE_NONE + 1; role < HA_N_DRILL_ROLES; role++) {
-        if (!has_role(drill->plan, role)) {
-            continue;
-        }
-        if (is_like(role_word[role], name)) {
-            *out = (struct ha_drill_target){.kind = HA_KIND_POD,
-                                            .role = (enum ha_drill_role)role};
-            return true;
-        }
-        ha_suggest_offer(near, role_word[role]);
-    }
-    return false;
+    return find_named(drill, kind, name, out, near) ||
+           (kind != HA_KIND_POD && find_named(drill, HA_KIND_POD, name, out, near)) ||
+           find_role(drill, name, out, near);
 }
 
 /* ---- who is meant now? ---- */
 
-static uint32_t find_follower(const struct ha_vc *v)
+static uint32_t find_follower(const struct ha_world *v)
 {
-    for (uint32_t i = v->plan->n_members; i > 0; i--) {
-        const uint32_t pod = v->plan->member_first + i - 1;
+    for (uint32_t i = v->p->n_pods; i > 0; i--) {
+        const uint32_t pod = v->p->first + i - 1;
 
-        if (v->pod[pod].is_member && pod != v->common->leader) {
+        if (v->pod[pod].is_member && pod != v->p->behaviour->leader(v)) {
             return pod;
         }
     }
     return HA_NO_POD;
 }
 
-static uint32_t find_up(const struct ha_vc *v, uint32_t first, uint32_t n)
+static uint32_t find_up(const struct ha_world *v)
 {
-    for (uint32_t i = 0; i < n; i++) {
-        if (v->pod[first + i].phase == HA_APP_UP && v->pod[first + i].is_reachable) {
-            return first + i;
+    for (uint32_t pod = v->p->first; pod < v->p->first + v->p->n_pods; pod++) {
+        if (ha_process_answers(v, pod)) {
+            return pod;
         }
     }
     return HA_NO_POD;
 }
 
-static uint32_t pod_with(const struct ha_vc *v, enum ha_drill_role role)
+/* The pod that has the role now; `entity` without a role. */
+static uint32_t pod_with(const struct ha_world *world, struct ha_drill_role role,
+                         uint32_t entity)
 {
-    switch (role) {
-    case HA_ROLE_ETCD_LEADER:
-        return v->common->leader;
-    case HA_ROLE_ETCD_FOLLOWER:
-        return find_follower(v);
-    case HA_ROLE_SYNCER_LEADER:
-        if (!v->plan->has_lease) { /* a single replica leads without a lease */
-            return find_up(v, v->plan->cp_first, v->plan->n_cp);
-        }
-        return v->common->lease_phase == HA_LEASE_HELD ? v->common->holder : HA_NO_POD;
-    case HA_ROLE_KCM_LEADER:
-        return v->common->kcm_phase == HA_LEASE_HELD ? v->common->kcm_holder
-                                                     : HA_NO_POD;
-    case HA_ROLE_API_REPLICA:
-        return find_up(v, v->plan->cp_first, v->plan->n_cp);
-    case HA_ROLE_DNS_POD:
-        return find_up(v, v->plan->dns_first, v->plan->n_dns);
-    default:
-        return HA_NO_POD;
+    if (role.task == HA_TASK_NONE) {
+        return entity;
     }
+    const struct ha_world v =
+        ha_world_as(world, ha_world_program(world->plan, role.program));
+
+    if (role.task == HA_TASK_FOLLOWER) {
+        return find_follower(&v);
+    }
+    /* A single replica leads without an election. */
+    return role.task == HA_TASK_LEADER && v.p->leader_title != NULL
+               ? v.p->behaviour->leader(&v)
+               : find_up(&v);
 }
 
-/* The link between two pods, or UINT32_MAX when they are not two store members. */
-static uint32_t link_between(const struct ha_vc *v, uint32_t a, uint32_t b)
+uint32_t ha_drill_resolve(const struct ha_world *v,
+                          const struct ha_drill_target *target, enum ha_fm_kind kind)
 {
-    const uint32_t first = v->plan->member_first;
-
-    return a != b && is_member(v->plan, a) && is_member(v->plan, b)
-               ? ha_infra_link(a - first, b - first)
-               : UINT32_MAX;
-}
-
-uint32_t ha_drill_resolve(const struct ha_vc *v, const struct ha_drill_target *target,
-                          enum ha_fm_kind kind)
-{
-    const uint32_t pod =
-        target->role == HA_ROLE_NONE ? target->entity : pod_with(v, target->role);
+    const struct ha_infra_plan *infra = &v->plan->kube.infra;
+    const uint32_t pod = pod_with(v, target->role, target->entity);
 
     if (kind == HA_KIND_LINK) {
-        return link_between(v, pod,
-                            target->peer_role == HA_ROLE_NONE
-                                ? target->peer
-                                : pod_with(v, target->peer_role));
+        const uint32_t peer = pod_with(v, target->peer_role, target->peer);
+
+        return pod != peer && are_linked(infra, pod, peer)
+                   ? ha_infra_link_of(infra, pod, peer)
+                   : UINT32_MAX;
     }
     if (target->kind == kind && (kind != HA_KIND_POD || pod != HA_NO_POD)) {
         return pod;
@@ -335,5 +344,5 @@ uint32_t ha_drill_resolve(const struct ha_vc *v, const struct ha_drill_target *t
     if (node == HA_NOWHERE) {
         return UINT32_MAX;
     }
-    return kind == HA_KIND_ZONE ? v->plan->kube.infra.node_zone[node] : node;
+    return kind == HA_KIND_ZONE ? infra->node_zone[node] : node;
 }

@@ -15,7 +15,8 @@
 #include <string.h>
 
 #include "models/drills/trace.h"
-#include "models/vcluster/tenant.h"
+#include "models/workloads/leader.h"
+#include "models/workloads/workload_events.h"
 #include "sim/memory.h"
 
 #define MOST_PODS 4 /* named where a node or zone failed */
@@ -52,7 +53,7 @@ struct ha_watcher *ha_watcher_new(const struct sim_model *model, bool has_design
     w->has_design = has_design;
     ha_lanes_init(&w->lanes, model, has_design);
     if (has_design) {
-        const struct ha_vc_plan *plan = model->plan;
+        const struct ha_world_plan *plan = model->plan;
 
         w->node_counts = sim_alloc(plan->kube.n_nodes, sizeof(bool));
         w->is_refused = sim_alloc(plan->kube.n_pods, sizeof(bool));
@@ -72,7 +73,7 @@ void ha_watcher_free(struct ha_watcher *w)
 
 /* ---- health ---- */
 
-static bool pod_works(const struct ha_vc *v, uint32_t pod)
+static bool pod_works(const struct ha_world *v, uint32_t pod)
 {
     const struct ha_pod_row *row = &v->k->pod[pod];
 
@@ -82,7 +83,7 @@ static bool pod_works(const struct ha_vc *v, uint32_t pod)
            (row->flags & (HA_POD_READY | HA_POD_TERMINATING)) == HA_POD_READY;
 }
 
-static bool is_healthy(const struct ha_vc *v)
+static bool is_healthy(const struct ha_world *v)
 {
     const struct ha_kube_plan *kube = &v->plan->kube;
 
@@ -96,8 +97,16 @@ static bool is_healthy(const struct ha_vc *v)
             return false;
         }
     }
-    return v->common->down == 0 && v->k->infra.common->faults == 0 &&
-           v->common->extras_down == 0 && v->common->lease_phase == HA_LEASE_HELD;
+    for (uint32_t i = 0; i < v->plan->n_programs; i++) {
+        const struct ha_world lease = ha_world_as(v, &v->plan->program[i]);
+
+        if (lease.p->behaviour == &ha_behaviour_leader &&
+            ha_lease_row(&lease)->phase != HA_LEASE_HELD) {
+            return false;
+        }
+    }
+    return ha_world_common(v)->down == 0 && v->k->infra.common->faults == 0 &&
+           ha_world_common(v)->extras_down == 0;
 }
 
 /* ---- weight ---- */
@@ -163,22 +172,18 @@ static uint8_t weigh_pod(const struct ha_kube *k, uint32_t purpose, uint32_t pod
                : HA_TRACE_DETAIL;
 }
 
-static uint8_t weigh_tenant(const struct ha_vc *v, uint32_t purpose)
+static uint8_t weigh_program(const struct ha_world *world, uint32_t purpose)
 {
-    switch (purpose) {
-    case HA_PURPOSE_STICKY:
-        return HA_TRACE_DETAIL;
-    case HA_PURPOSE_KCM: /* lost: its container restarts */
-        return v->common->kcm_phase == HA_LEASE_OPEN ? HA_TRACE_STEP : HA_TRACE_DETAIL;
-    case HA_PURPOSE_LEASE:
-        return v->common->lease_phase == HA_LEASE_DOOMED ? HA_TRACE_DETAIL
-                                                         : HA_TRACE_STEP;
-    default:
-        return HA_TRACE_STEP;
-    }
+    const struct ha_world v =
+        ha_world_as(world, ha_purpose_program(world->plan, purpose));
+
+    return v.p->behaviour->is_detail != NULL &&
+                   v.p->behaviour->is_detail(&v, ha_purpose_timer(purpose))
+               ? HA_TRACE_DETAIL
+               : HA_TRACE_STEP;
 }
 
-static uint8_t weigh(struct ha_watcher *w, const struct ha_vc *v,
+static uint8_t weigh(struct ha_watcher *w, const struct ha_world *v,
                      const struct sim_event *event)
 {
     const struct ha_slot_use use = v->plan->kube.use[event->slot];
@@ -200,7 +205,8 @@ static uint8_t weigh(struct ha_watcher *w, const struct ha_vc *v,
         return HA_TRACE_STEP;
     }
     if (use.purpose >= HA_PURPOSE_OWNER) {
-        return weigh_tenant(v, use.purpose);
+        return use.purpose < HA_PURPOSE_PROGRAM ? HA_TRACE_STEP
+                                                : weigh_program(v, use.purpose);
     }
     return use.purpose >= HA_PURPOSE_POD_STEP && use.purpose <= HA_PURPOSE_POD_RESET
                ? weigh_pod(v->k, use.purpose, use.entity)
@@ -210,7 +216,7 @@ static uint8_t weigh(struct ha_watcher *w, const struct ha_vc *v,
 /* ---- watching ---- */
 
 /* Adds the pods of the design that run where a node or a zone has failed. */
-static void name_pods(const struct ha_vc *v, const struct ha_slot_use use,
+static void name_pods(const struct ha_world *v, const struct ha_slot_use use,
                       struct sim_event *event)
 {
     const enum ha_fm_kind kind =
@@ -250,7 +256,7 @@ static void name_pods(const struct ha_vc *v, const struct ha_slot_use use,
 
 /* Adds the pods whose eviction was refused since the last event. No timer fires for a
  * refusal; a drain that hangs would be silent. */
-static bool name_refused(struct ha_watcher *w, const struct ha_vc *v,
+static bool name_refused(struct ha_watcher *w, const struct ha_world *v,
                          struct sim_event *event)
 {
     bool is_new = false;
@@ -282,9 +288,9 @@ static struct ha_trace_mark mark_of(struct ha_watcher *w, const struct sim_run *
         return (struct ha_trace_mark){is_failure ? HA_TRACE_ROOT : HA_TRACE_STEP,
                                       model->is_calm(model->plan, run)};
     }
-    const struct ha_vc_plan *plan = model->plan;
+    const struct ha_world_plan *plan = model->plan;
     const struct ha_kube k = ha_kube_view_const(&plan->kube, run);
-    const struct ha_vc v = ha_vc_view(&k);
+    const struct ha_world v = ha_world_view(&k);
     struct ha_trace_mark mark = {HA_TRACE_DETAIL, is_healthy(&v)};
 
     if (event->slot != SIM_NO_SLOT) {
@@ -302,7 +308,7 @@ static struct ha_trace_mark mark_of(struct ha_watcher *w, const struct sim_run *
 /* An operator's order uses the timer of an eviction, which would explain it wrongly. */
 static void name_deletion(const struct ha_watcher *w, struct sim_event *event)
 {
-    const struct ha_vc_plan *plan = w->model->plan;
+    const struct ha_world_plan *plan = w->model->plan;
 
     if (w->has_design && event->is_ordered &&
         plan->kube.use[event->slot].purpose == HA_PURPOSE_POD_EVICT) {

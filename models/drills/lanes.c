@@ -4,7 +4,8 @@
 #include <string.h>
 
 #include "models/analysis/quantities.h"
-#include "models/vcluster/tenant.h"
+#include "models/workloads/behaviour.h"
+#include "models/workloads/service_gates.h"
 #include "sim/memory.h"
 
 /* The state of one lane at one moment. */
@@ -20,20 +21,35 @@ static void add(struct ha_lanes *l, enum ha_layer layer, const char *name)
     l->lane[l->n++] = (struct ha_lane){.layer = layer, .name = name};
 }
 
-static enum ha_layer layer_of(const struct ha_vc_plan *plan, uint32_t pod)
+static enum ha_layer layer_of(const struct ha_world_plan *plan, uint32_t pod)
 {
-    return pod - plan->cp_first < plan->n_cp ? HA_LAYER_CONTROL_PLANE
-           : pod - plan->dns_first < plan->n_dns && plan->n_dns > 0 ? HA_LAYER_DNS
-                                                                    : HA_LAYER_ETCD;
+    const struct ha_program_plan *p = plan->main[plan->kube.pod_workload[pod]];
+
+    return p->program->workload->needs_api ? HA_LAYER_DNS
+           : p->behaviour->keeps_data      ? HA_LAYER_ETCD
+                                           : HA_LAYER_CONTROL_PLANE;
+}
+
+/* The program at a node of the gates, if it elects a leader; else NULL. Leaders that no
+ * service needs have no lane. */
+static const struct ha_program_plan *electing(const struct ha_world_plan *plan,
+                                              uint32_t at)
+{
+    const struct ha_gate_node *node = &plan->gates->node[at];
+
+    return node->kind == HA_NEED_PROGRAM &&
+                   plan->program[node->index].leader_title != NULL
+               ? &plan->program[node->index]
+               : NULL;
 }
 
 void ha_lanes_init(struct ha_lanes *l, const struct sim_model *model, bool has_design)
 {
-    const struct ha_vc_plan *plan = has_design ? model->plan : NULL;
+    const struct ha_world_plan *plan = has_design ? model->plan : NULL;
     const size_t most =
-        model->n_services +
-        (has_design ? 3 + plan->kube.n_pods + plan->kube.n_zones + plan->kube.n_nodes
-                    : 0);
+        model->n_services + (has_design ? 1 + plan->n_programs + plan->kube.n_pods +
+                                              plan->kube.n_zones + plan->kube.n_nodes
+                                        : 0);
 
     *l = (struct ha_lanes){.model = model,
                            .has_design = has_design,
@@ -44,8 +60,11 @@ void ha_lanes_init(struct ha_lanes *l, const struct sim_model *model, bool has_d
     if (!has_design) {
         return;
     }
-    add(l, HA_LAYER_ELECTION, "etcd leader");
-    add(l, HA_LAYER_ELECTION, plan->has_syncer ? "syncer lease" : "controller-manager");
+    for (uint32_t i = 0; i < plan->gates->n_nodes; i++) {
+        if (electing(plan, i) != NULL) {
+            add(l, HA_LAYER_ELECTION, electing(plan, i)->leader_title);
+        }
+    }
     for (uint32_t p = 0; p < plan->kube.n_pods; p++) {
         add(l, layer_of(plan, p), plan->kube.infra.pod_name[p]);
     }
@@ -78,7 +97,7 @@ static const char *fault_words(uint32_t faults)
     return "";
 }
 
-static struct now state_of_pod(const struct ha_vc *v, uint32_t pod)
+static struct now state_of_pod(const struct ha_world *v, uint32_t pod)
 {
     const struct ha_pod_row *row = &v->k->pod[pod];
 
@@ -101,33 +120,12 @@ static struct now state_of_pod(const struct ha_vc *v, uint32_t pod)
     return (struct now){HA_LANE_DOWN, "down"};
 }
 
-static struct now state_of_leader(const struct ha_vc *v, uint16_t pod, bool leads)
+static struct now state_of_leader(const struct ha_world *v)
 {
-    return leads && pod != HA_NO_POD
-               ? (struct now){HA_LANE_WORKS, v->plan->kube.infra.pod_name[pod]}
-               : (struct now){HA_LANE_DOWN, "nobody"};
-}
+    const uint32_t pod = v->p->behaviour->leader(v);
 
-/* Who runs the controllers. Without a syncer that is a controller-manager. A component
- * that exists once needs no leader. */
-static struct now state_of_lease(const struct ha_vc *v)
-{
-    if (!v->plan->has_syncer) {
-        return state_of_leader(v, v->common->kcm_holder,
-                               v->common->kcm_phase == HA_LEASE_HELD);
-    }
-    return v->plan->has_lease
-               ? state_of_leader(v, v->common->holder,
-                                 v->common->lease_phase <= HA_LEASE_DOOMED)
-               : (struct now){HA_LANE_ABSENT, ""};
-}
-
-/* A store without elections, such as SQLite, has no leader. */
-static struct now state_of_etcd(const struct ha_vc *v)
-{
-    return v->plan->store->is_raft && v->plan->n_members > 0
-               ? state_of_leader(v, v->common->leader, true)
-               : (struct now){HA_LANE_ABSENT, ""};
+    return (struct now){pod != HA_NO_POD ? HA_LANE_WORKS : HA_LANE_DOWN,
+                        ha_world_pod_name(v, pod)};
 }
 
 static struct now state_of_faults(uint32_t faults)
@@ -137,7 +135,7 @@ static struct now state_of_faults(uint32_t faults)
 }
 
 /* A drain that a PodDisruptionBudget refuses changes nothing else. */
-static struct now state_of_node(const struct ha_vc *v, uint32_t node)
+static struct now state_of_node(const struct ha_world *v, uint32_t node)
 {
     const uint32_t faults = v->k->infra.machine[node].faults;
     const uint8_t upkeep = v->k->node[node].upkeep;
@@ -185,13 +183,18 @@ static void note(struct ha_lane *lane, struct now now, double now_s)
         (struct ha_span){.from_s = now_s, .state = now.state, .label = now.label};
 }
 
-static void look_at_design(struct ha_lane *lane, const struct ha_vc *v,
+static void look_at_design(struct ha_lane *lane, const struct ha_world *v,
                            const bool *node_counts, double now_s)
 {
     const struct ha_kube_plan *kube = &v->plan->kube;
 
-    note(lane++, state_of_etcd(v), now_s);
-    note(lane++, state_of_lease(v), now_s);
+    for (uint32_t i = 0; i < v->plan->gates->n_nodes; i++) {
+        const struct ha_world elected = ha_world_as(v, electing(v->plan, i));
+
+        if (elected.p != NULL) {
+            note(lane++, state_of_leader(&elected), now_s);
+        }
+    }
     for (uint32_t p = 0; p < kube->n_pods; p++) {
         note(lane++, state_of_pod(v, p), now_s);
     }
@@ -218,9 +221,9 @@ void ha_lanes_look(struct ha_lanes *l, const struct sim_run *run,
              now_s);
     }
     if (l->has_design) {
-        const struct ha_vc_plan *plan = model->plan;
+        const struct ha_world_plan *plan = model->plan;
         const struct ha_kube k = ha_kube_view_const(&plan->kube, run);
-        const struct ha_vc v = ha_vc_view(&k);
+        const struct ha_world v = ha_world_view(&k);
 
         look_at_design(&l->lane[model->n_services], &v, node_counts, now_s);
     }

@@ -8,54 +8,72 @@
 
 #include <math.h>
 
+#include "models/workloads/leader.h"
+#include "models/workloads/quorum.h"
+
 /* ---- conditions ---- */
 
-static bool pod_runs(const struct ha_vc *v, uint32_t pod)
+static bool pod_runs(const struct ha_world *v, uint32_t pod)
 {
     return ha_kube_process_is_reachable(v->k, pod);
 }
 
-static bool pod_is_ready(const struct ha_vc *v, uint32_t pod)
+static bool pod_is_ready(const struct ha_world *v, uint32_t pod)
 {
     return pod_runs(v, pod) && v->pod[pod].phase == HA_APP_UP &&
            (v->k->pod[pod].flags & HA_POD_READY) != 0;
 }
 
-static bool pod_has_stopped(const struct ha_vc *v, uint32_t pod)
+static bool pod_has_stopped(const struct ha_world *v, uint32_t pod)
 {
     return !pod_runs(v, pod);
 }
 
-static bool endpoint_is_gone(const struct ha_vc *v, uint32_t pod)
+static bool endpoint_is_gone(const struct ha_world *v, uint32_t pod)
 {
     return (v->k->pod[pod].flags & HA_POD_ENDPOINT) == 0;
 }
 
-static bool etcd_has_leader(const struct ha_vc *v, uint32_t pod)
+static bool etcd_has_leader(const struct ha_world *v, uint32_t pod)
 {
+    const struct ha_world etcd =
+        ha_world_as(v, ha_world_program(v->plan, HA_PROGRAM_STORE));
+    const uint32_t leader = etcd.p != NULL ? ha_quorum_row(&etcd)->leader : HA_NO_POD;
+
     (void)pod;
-    return v->common->leader != HA_NO_POD && ha_raft_can_lead(v, v->common->leader);
+    return leader != HA_NO_POD && ha_raft_can_lead(&etcd, leader);
 }
 
-static bool etcd_has_quorum(const struct ha_vc *v, uint32_t pod)
+static bool etcd_has_quorum(const struct ha_world *v, uint32_t pod)
 {
+    const struct ha_world etcd =
+        ha_world_as(v, ha_world_program(v->plan, HA_PROGRAM_STORE));
+
     (void)pod;
-    return ha_raft_has_quorum(v);
+    return etcd.p != NULL && ha_raft_has_quorum(&etcd);
 }
 
-static bool syncer_leads(const struct ha_vc *v, uint32_t pod)
+/* A program that does not exist, or has no lease, never loses it. */
+static bool holds_lease(const struct ha_world *v, const char *program)
 {
-    (void)pod;
-    return v->common->lease_phase == HA_LEASE_HELD;
+    const struct ha_world lease = ha_world_as(v, ha_world_program(v->plan, program));
+
+    return lease.p == NULL || ha_lease_row(&lease)->phase == HA_LEASE_HELD;
 }
 
-static bool kcm_leads(const struct ha_vc *v, uint32_t pod)
+static bool syncer_leads(const struct ha_world *v, uint32_t pod)
 {
     (void)pod;
-    return v->common->kcm_phase == HA_LEASE_HELD;
+    return holds_lease(v, HA_PROGRAM_SYNCER);
 }
 
-static bool replicas_run(const struct ha_vc *v, uint32_t pod)
+static bool kcm_leads(const struct ha_world *v, uint32_t pod)
+{
+    (void)pod;
+    return holds_lease(v, HA_PROGRAM_KCM);
+}
+
+static bool replicas_run(const struct ha_world *v, uint32_t pod)
 {
     const struct ha_kube_workload *load = ha_kube_workload_of(v->k, pod);
     uint32_t n = 0;
@@ -99,7 +117,7 @@ uint32_t ha_measures_default(const struct sim_model *model, struct ha_measure *m
 void ha_measuring_begin(struct ha_measuring *m, const struct sim_run *run, double now_s)
 {
     const struct ha_kube k = ha_kube_view_const(&m->drill->plan->kube, run);
-    const struct ha_vc v = ha_vc_view(&k);
+    const struct ha_world v = ha_world_view(&k);
 
     m->began_s = now_s;
     for (uint32_t i = 0; i < m->n; i++) {
@@ -131,7 +149,7 @@ static bool has_ended(struct ha_measuring *m, uint32_t i, bool is_well, double n
     return true;
 }
 
-static void look_at_pod(struct ha_measuring *m, uint32_t i, const struct ha_vc *v,
+static void look_at_pod(struct ha_measuring *m, uint32_t i, const struct ha_world *v,
                         double now_s)
 {
     double length_s;
@@ -141,8 +159,8 @@ static void look_at_pod(struct ha_measuring *m, uint32_t i, const struct ha_vc *
     }
 }
 
-static void look_at_condition(struct ha_measuring *m, uint32_t i, const struct ha_vc *v,
-                              double now_s)
+static void look_at_condition(struct ha_measuring *m, uint32_t i,
+                              const struct ha_world *v, double now_s)
 {
     const struct ha_condition *condition = &ha_conditions[m->measure[i].condition];
     double length_s;
@@ -161,7 +179,7 @@ void ha_measuring_look(struct ha_measuring *m, const struct sim_run *run, double
         return;
     }
     const struct ha_kube k = ha_kube_view_const(&m->drill->plan->kube, run);
-    const struct ha_vc v = ha_vc_view(&k);
+    const struct ha_world v = ha_world_view(&k);
 
     for (uint32_t i = 0; i < m->n; i++) {
         if (m->pod[i] == UINT32_MAX) {

@@ -22,7 +22,7 @@ struct ha_condition {
     const char *word, *meaning;
     bool has_pod;   /* it is about a pod */
     bool is_moment; /* else a state */
-    bool (*holds)(const struct ha_vc *v, uint32_t pod);
+    bool (*holds)(const struct ha_world *v, uint32_t pod);
 };
 /* Ends with a row without a word. */
 extern const struct ha_condition ha_conditions[];

@@ -8,9 +8,12 @@
 
 #include <string.h>
 
+#include "models/workloads/leader.h"
+#include "models/workloads/quorum.h"
+
 #define MOST_NODES 6 /* named; the others are counted */
 
-static const char *stage_words(const struct ha_vc *v, uint32_t pod)
+static const char *stage_words(const struct ha_world *v, uint32_t pod)
 {
     const struct ha_pod_row *row = &v->k->pod[pod];
 
@@ -34,7 +37,7 @@ static const char *stage_words(const struct ha_vc *v, uint32_t pod)
     }
 }
 
-static const char *truth(const struct ha_vc *v, uint32_t pod)
+static const char *truth(const struct ha_world *v, uint32_t pod)
 {
     const struct ha_pod_row *row = &v->k->pod[pod];
 
@@ -64,7 +67,7 @@ static const char *volume_words(const struct ha_kube *k, uint32_t pod)
                                                       : "works";
 }
 
-static void take_pods(const struct ha_vc *v, struct sim_arena *arena,
+static void take_pods(const struct ha_world *v, struct sim_arena *arena,
                       struct ha_snapshot *out)
 {
     const struct ha_infra_plan *names = &v->plan->kube.infra;
@@ -119,13 +122,11 @@ static void take_nodes(const struct ha_kube *k, struct sim_arena *arena,
     }
 }
 
-static const char *lease_words(const struct ha_vc *v, struct sim_arena *arena)
+static const char *lease_words(const struct ha_world *v, struct sim_arena *arena)
 {
-    const char *holder = v->common->holder == HA_NO_POD
-                             ? "nobody"
-                             : v->plan->kube.infra.pod_name[v->common->holder];
+    const char *holder = ha_world_pod_name(v, ha_lease_row(v)->holder);
 
-    switch ((enum ha_lease_phase)v->common->lease_phase) {
+    switch ((enum ha_lease_phase)ha_lease_row(v)->phase) {
     case HA_LEASE_HELD:
         return sim_arena_printf(arena, "held by %s", holder);
     case HA_LEASE_CUT:
@@ -140,44 +141,49 @@ static const char *lease_words(const struct ha_vc *v, struct sim_arena *arena)
     return "expired; no candidate has taken it yet";
 }
 
-static const char *controllers_words(const struct ha_vc *v, struct sim_arena *arena)
+static const char *controllers_words(const struct ha_world *v, struct sim_arena *arena)
 {
-    return v->common->kcm_phase == HA_LEASE_HELD && v->common->kcm_holder != HA_NO_POD
-               ? sim_arena_printf(arena, "run on %s",
-                                  v->plan->kube.infra.pod_name[v->common->kcm_holder])
+    const uint32_t holder = ha_leader_holder(v);
+
+    return holder != HA_NO_POD
+               ? sim_arena_printf(arena, "run on %s", ha_world_pod_name(v, holder))
                : "stopped: no controller-manager leads";
 }
 
-/* Members that answer their clients: up, and in touch with the leader. */
-static uint32_t count_members(const struct ha_vc *v)
+static void take_quorum(const struct ha_world *v, struct ha_snapshot *out)
 {
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < v->plan->n_members; i++) {
-        const uint32_t pod = v->plan->member_first + i;
-
-        n += v->pod[pod].is_member && ha_raft_hears_leader(v, pod);
+    out->has_etcd = true;
+    out->etcd_leader = ha_world_pod_name(v, ha_quorum_row(v)->leader);
+    out->n_members = v->p->n_pods;
+    out->quorum = v->p->needed;
+    for (uint32_t i = 0; i < v->p->n_pods; i++) {
+        out->members_up += ha_member_serves(v, v->p->first + i);
     }
-    return n;
 }
 
-void ha_snapshot_take(const struct ha_vc_plan *plan, const struct sim_run *run,
+void ha_snapshot_take(const struct ha_world_plan *plan, const struct sim_run *run,
                       struct sim_arena *arena, struct ha_snapshot *out)
 {
     const struct ha_kube k = ha_kube_view_const(&plan->kube, run);
-    const struct ha_vc v = ha_vc_view(&k);
+    const struct ha_world v = ha_world_view(&k);
+    const struct ha_world etcd =
+        ha_world_as(&v, ha_world_program(plan, HA_PROGRAM_STORE));
+    const struct ha_world syncer =
+        ha_world_as(&v, ha_world_program(plan, HA_PROGRAM_SYNCER));
+    const struct ha_world kcm = ha_world_as(&v, ha_world_program(plan, HA_PROGRAM_KCM));
 
-    *out = (struct ha_snapshot){
-        .down = v.common->down,
-        .has_etcd = plan->store->is_raft && plan->n_members > 0,
-        .etcd_leader = v.common->leader == HA_NO_POD
-                           ? "nobody"
-                           : plan->kube.infra.pod_name[v.common->leader],
-        .members_up = count_members(&v),
-        .n_members = plan->n_members,
-        .quorum = plan->quorum,
-        .lease = plan->has_lease ? lease_words(&v, arena) : "",
-        .controllers = plan->has_syncer ? "" : controllers_words(&v, arena)};
+    *out = (struct ha_snapshot){.down = ha_world_common(&v)->down,
+                                .etcd_leader = "nobody",
+                                .lease = "",
+                                .controllers = ""};
+    if (etcd.p != NULL && ha_program_is_quorum(etcd.p->program)) {
+        take_quorum(&etcd, out);
+    }
+    if (syncer.p != NULL && syncer.p->leader_title != NULL) {
+        out->lease = lease_words(&syncer, arena);
+    } else if (syncer.p == NULL && kcm.p != NULL) {
+        out->controllers = controllers_words(&kcm, arena);
+    }
     take_pods(&v, arena, out);
     take_nodes(&k, arena, out);
 }

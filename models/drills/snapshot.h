@@ -3,7 +3,7 @@
 #ifndef HA_SNAPSHOT_H
 #define HA_SNAPSHOT_H
 
-#include "models/vcluster/tenant.h"
+#include "models/workloads/workload_world.h"
 #include "sim/arena.h"
 
 struct ha_snapshot_pod {
@@ -30,7 +30,7 @@ struct ha_snapshot {
 };
 
 /* Reads the state of a world. Texts lie in the arena. */
-void ha_snapshot_take(const struct ha_vc_plan *plan, const struct sim_run *run,
+void ha_snapshot_take(const struct ha_world_plan *plan, const struct sim_run *run,
                       struct sim_arena *arena, struct ha_snapshot *out);
 
 #endif

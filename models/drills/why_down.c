@@ -7,7 +7,7 @@
  *       -> API unreachable
  *
  * The first link names the root causes with the pods that they took. The second says
- * which rule of etcd, of a lease or of a Service turned that into an outage. A
+ * which rule of a quorum, of a lease or of a Service turned that into an outage. A
  * reliability system has only root causes.
  */
 #include <stdarg.h>
@@ -16,7 +16,8 @@
 
 #include "models/analysis/quantities.h"
 #include "models/drills/trace.h"
-#include "models/vcluster/blame.h"
+#include "models/workloads/quorum.h"
+#include "models/workloads/services.h"
 
 static void add(struct ha_chain *chain, const char *fmt, ...)
     __attribute__((format(printf, 2, 3)));
@@ -46,7 +47,7 @@ static void extend(struct ha_chain *chain, const char *separator, const char *te
 /* ---- root causes ---- */
 
 /* Pods also end without a failure: an operator deletes one, or a probe kills it. */
-static const char *cause_word(const struct ha_vc *v, uint8_t cause)
+static const char *cause_word(const struct ha_world *v, uint8_t cause)
 {
     return cause == HA_CAUSE_OTHER ? "restart" : v->plan->cause[cause];
 }
@@ -60,7 +61,7 @@ struct missing {
     uint8_t cause[64];
 };
 
-static void miss(struct missing *m, const struct ha_vc *v, uint32_t pod)
+static void miss(struct missing *m, const struct ha_world *v, uint32_t pod)
 {
     if (m->n < sizeof(m->pod) / sizeof(m->pod[0])) {
         m->pod[m->n] = pod;
@@ -69,7 +70,7 @@ static void miss(struct missing *m, const struct ha_vc *v, uint32_t pod)
 }
 
 /* Appends ": etcd-1, etcd-2", the pods with the cause of pod i. */
-static void add_names(struct ha_chain *chain, const struct ha_vc *v,
+static void add_names(struct ha_chain *chain, const struct ha_world *v,
                       const struct missing *m, uint32_t i)
 {
     uint32_t n = 0;
@@ -86,7 +87,7 @@ static void add_names(struct ha_chain *chain, const struct ha_vc *v,
 }
 
 /* "zone outage: etcd-1, etcd-2; planned drain: etcd-0" */
-static void add_missing(struct ha_chain *chain, const struct ha_vc *v,
+static void add_missing(struct ha_chain *chain, const struct ha_world *v,
                         const struct missing *m)
 {
     uint64_t done = 0;
@@ -106,7 +107,8 @@ static void add_missing(struct ha_chain *chain, const struct ha_vc *v,
 }
 
 /* A failure of the whole region or tenant that takes the service down by itself. */
-static bool add_common(struct ha_chain *chain, const struct ha_vc *v, uint32_t effects)
+static bool add_common(struct ha_chain *chain, const struct ha_world *v,
+                       uint32_t effects)
 {
     const uint8_t cause = ha_infra_common_cause_among(&v->k->infra, effects);
 
@@ -119,113 +121,113 @@ static bool add_common(struct ha_chain *chain, const struct ha_vc *v, uint32_t e
 
 /* ---- what turned them into an outage ---- */
 
-static void explain_store(struct ha_chain *chain, const struct ha_vc *v)
+static void explain_quorum(struct ha_chain *chain, const struct ha_world *v)
 {
-    const struct ha_vc_plan *plan = v->plan;
+    const struct ha_program_plan *p = v->p;
+    const struct ha_quorum_row *row = ha_quorum_row(v);
     struct missing missing = {0};
 
-    for (uint32_t i = 0; i < plan->n_members; i++) {
-        if (!v->pod[plan->member_first + i].is_member) {
-            miss(&missing, v, plan->member_first + i);
-        }
-    }
-    if (missing.n == 0) {
-        add(chain, "%s", cause_word(v, ha_blame_store_cause(v)));
-    }
-    add_missing(chain, v, &missing);
-    if (v->common->data_is_lost) {
-        add(chain, "the data of the store is lost");
-    } else if (v->common->members_up < plan->quorum) {
-        add(chain, "etcd has %u of %u members and needs %u", v->common->members_up,
-            plan->n_members, plan->quorum);
-    } else {
-        add(chain, "etcd has lost its leader and elects another");
-    }
-}
-
-static void explain_api(struct ha_chain *chain, const struct ha_vc *v)
-{
-    const struct ha_vc_plan *plan = v->plan;
-    struct missing missing = {0};
-    struct missing unlisted = {0}; /* they work, but are not in the endpoints */
-
-    if (plan->store->is_raft && v->common->store_works == 0) {
-        explain_store(chain, v);
-        return;
-    }
-    for (uint32_t i = 0; i < plan->n_cp; i++) {
-        const uint32_t pod = plan->cp_first + i;
-
-        const bool exists = v->k->pod[pod].stage != HA_POD_ABSENT;
-        const bool serves = exists && ha_replica_serves(v, pod);
-
-        if (serves) {
-            miss(&unlisted, v, pod);
-        } else if (exists || plan->n_cp == plan->replicas) {
+    for (uint32_t pod = p->first; pod < p->first + p->n_pods; pod++) {
+        if (!v->pod[pod].is_member) {
             miss(&missing, v, pod);
         }
     }
-    add_missing(chain, v, missing.n > 0 ? &missing : &unlisted);
-    if (unlisted.n > 0) {
-        add(chain, "no replica that works is in the Service's endpoints");
-    } else {
-        add(chain, "no control-plane pod answers");
-    }
-}
-
-static void explain_loop(struct ha_chain *chain, const struct ha_vc *v)
-{
-    const uint8_t host = ha_infra_host_api_cause(&v->k->infra);
-
-    if (!ha_infra_host_api_is_up(&v->k->infra) && host != SIM_NO_CAUSE) {
-        add(chain, "%s", v->plan->cause[host]);
-        add(chain, "the syncer cannot reach the host API");
-    } else if ((v->common->down & (1u << HA_SERVICE_API_READ)) != 0 ||
-               !v->plan->has_lease) {
-        explain_api(chain, v);
-    } else {
-        add(chain, "%s", cause_word(v, ha_blame_noted(v->note->holder_cause)));
-        add(chain, "the syncer that held the lease has ended; the lease must expire");
-    }
-}
-
-static void explain_dns(struct ha_chain *chain, const struct ha_vc *v)
-{
-    struct missing missing = {0};
-
-    for (uint32_t i = 0; i < v->plan->n_dns; i++) {
-        if (v->k->pod[v->plan->dns_first + i].stage != HA_POD_ABSENT) {
-            miss(&missing, v, v->plan->dns_first + i);
-        }
+    if (missing.n == 0) {
+        add(chain, "%s", cause_word(v, ha_program_cause(v)));
     }
     add_missing(chain, v, &missing);
-    add(chain, "no DNS pod answers");
+    if (row->data_is_lost) {
+        add(chain, "the data of the store is lost");
+    } else if (row->members_up < p->needed) {
+        add(chain, "%s has %u of %u members and needs %u", p->program->name,
+            row->members_up, p->n_pods, p->needed);
+    } else {
+        add(chain, "%s has lost its leader and elects another", p->program->name);
+    }
 }
 
-static void explain_tenant(struct ha_chain *chain, const struct ha_vc *v,
-                           uint32_t service)
+static bool is_up(const struct ha_world *v)
 {
-    uint32_t effects = ha_fm_mask(HA_EFFECT_POWER) | ha_fm_mask(HA_EFFECT_LINK) |
-                       ha_fm_mask(HA_EFFECT_TENANT);
+    double bad = 0.0;
 
-    if (service != HA_SERVICE_DNS && service != HA_SERVICE_DATA) {
-        effects |= ha_fm_mask(HA_EFFECT_CONTROL_PLANE);
-    }
-    if (add_common(chain, v, effects)) {
+    return v->p->behaviour->is_up(v, &bad);
+}
+
+static void explain_replicas(struct ha_chain *chain, const struct ha_world *v)
+{
+    const struct ha_program_plan *p = v->p;
+    const struct ha_world store = ha_world_as(v, p->store);
+    const bool is_api = strcmp(p->program->name, HA_PROGRAM_API) == 0;
+    struct missing missing = {0};
+    struct missing serving = {0};
+
+    if (store.p != NULL && ha_program_is_quorum(store.p->program) && !is_up(&store)) {
+        explain_quorum(chain, &store);
         return;
     }
-    switch ((enum ha_vc_service)service) {
-    case HA_SERVICE_CONTROL_LOOP:
-        explain_loop(chain, v);
-        break;
-    case HA_SERVICE_DNS:
-        explain_dns(chain, v);
-        break;
-    case HA_SERVICE_DATA:
-        explain_store(chain, v);
-        break;
-    default:
-        explain_api(chain, v);
+    for (uint32_t pod = p->first; pod < p->first + p->n_pods; pod++) {
+        if (ha_pod_is_wanted(v, pod)) {
+            miss(p->process->serves(v, pod) ? &serving : &missing, v, pod);
+        }
+    }
+    add_missing(chain, v, missing.n > 0 ? &missing : &serving);
+    if (serving.n == 0) {
+        add(chain, "no %s pod answers", is_api ? "control-plane" : p->program->name);
+    } else if (serving.n < p->needed) {
+        add(chain, "%s has %u pods that answer and needs %u", p->program->name,
+            serving.n, p->needed);
+    } else {
+        add(chain, "%s is in the Service's endpoints",
+            p->needed == 1 ? "no replica that works" : "not every replica that works");
+    }
+}
+
+static void explain_lease(struct ha_chain *chain, const struct ha_world *v)
+{
+    const struct ha_program_plan *p = v->p;
+    const struct ha_world main = ha_world_as(v, p->main);
+    const uint8_t host = ha_infra_host_api_cause(&v->k->infra);
+
+    if (p->behaviour == &ha_behaviour_leader &&
+        !ha_infra_host_api_is_up(&v->k->infra) && host != SIM_NO_CAUSE) {
+        add(chain, "%s", v->plan->cause[host]);
+        add(chain, "the %s cannot reach the host API", p->program->name);
+    } else if (p->leader_title == NULL ||
+               !(p != p->main ? is_up(&main) : ha_process_any_serves(v))) {
+        explain_replicas(chain, &main);
+    } else {
+        add(chain, "%s",
+            cause_word(v, ha_blame_noted(ha_world_notes(v)->leader_cause)));
+        add(chain, "the %s that held the lease has ended; the lease must expire",
+            p->program->name);
+    }
+}
+
+/* Follows the gates to the first thing that the service lacks. */
+static void explain_service(struct ha_chain *chain, const struct ha_world *world,
+                            uint32_t service)
+{
+    const struct ha_gate_node *lacks = ha_services_culprit(world, service);
+
+    if (lacks == NULL ||
+        add_common(chain, world,
+                   ha_fm_mask(HA_EFFECT_POWER) | ha_fm_mask(HA_EFFECT_LINK) |
+                       ha_services_faults(lacks->kind))) {
+        return;
+    }
+    if (lacks->kind == HA_NEED_SYSTEM) {
+        add(chain, "%s", world->plan->cause[HA_CAUSE_EXTRA + lacks->index]);
+    } else if (lacks->kind == HA_NEED_PROGRAM || lacks->kind == HA_NEED_DATA) {
+        const struct ha_world v =
+            ha_world_as(world, &world->plan->program[lacks->index]);
+
+        if (v.p->behaviour == &ha_behaviour_quorum) {
+            explain_quorum(chain, &v);
+        } else if (v.p->behaviour->leader != NULL) {
+            explain_lease(chain, &v);
+        } else {
+            explain_replicas(chain, &v);
+        }
     }
 }
 
@@ -252,11 +254,11 @@ void ha_why_down(const struct sim_model *model, const struct sim_run *run,
 {
     chain->n = 0;
     if (has_design) {
-        const struct ha_vc_plan *plan = model->plan;
+        const struct ha_world_plan *plan = model->plan;
         const struct ha_kube k = ha_kube_view_const(&plan->kube, run);
-        const struct ha_vc v = ha_vc_view(&k);
+        const struct ha_world v = ha_world_view(&k);
 
-        explain_tenant(chain, &v, service);
+        explain_service(chain, &v, service);
     } else {
         explain_blame(chain, model, run, service);
     }

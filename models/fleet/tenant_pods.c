@@ -130,7 +130,7 @@ int ha_tenant_open(struct ha_tenant *t, struct sim_arena *arena,
 {
     const struct ha_rendered *r = &t->rendered;
     bool is_limited = false;
-    int code = 0;
+    int code = ha_gates_compile(arena, design, &t->gates, err);
 
     t->design = design;
     ha_objects_init(&t->objects, arena);
@@ -254,14 +254,7 @@ void ha_tenant_commit(const struct ha_tenant *t, void *state,
 struct ha_tenant_service ha_tenant_judge(const struct ha_tenant *t,
                                          const uint32_t *running)
 {
-    const struct ha_store *store = t->design->vcluster.store;
-    const uint32_t role = store->has_pods;
-    struct ha_tenant_service out = {
-        .is_quorum = store->is_raft, .n = t->rendered.count[role], .up = running[role]};
-
-    out.needed = out.is_quorum ? out.n / 2 + 1 : 1;
-    out.is_up = out.up >= out.needed && running[0] > 0;
-    return out;
+    return ha_gates_count(t->gates, t->design, 0, running);
 }
 
 bool ha_tenant_pod_waits(const struct ha_tenant *t, uint32_t pod)

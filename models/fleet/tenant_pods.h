@@ -5,6 +5,7 @@
 
 #include "models/objects/render.h"
 #include "models/scheduler/attempt.h"
+#include "models/workloads/service_gates.h"
 
 /* It must not be moved: the scheduler points to the objects. */
 struct ha_tenant {
@@ -12,6 +13,7 @@ struct ha_tenant {
     struct ha_rendered rendered;    /* of the design; pod i is object pod i */
     struct ha_objects objects;
     const struct ha_sched *sched;
+    const struct ha_gates *gates; /* of the design */
 };
 
 /* Renders the design and compiles the scheduler. Everything lands in the arena; the
@@ -83,14 +85,8 @@ const char *ha_tenant_short_of(const struct ha_sched *sched,
 
 /* ---- is it up? ---- */
 
-/* The pods of a design that the API needs. */
-struct ha_tenant_service {
-    bool is_up;
-    bool is_quorum;         /* n counts members of the store, else replicas */
-    uint32_t n, up, needed; /* pods, those that run, and those needed */
-};
-
-/* Can the API work while running[w] pods of each workload w run? */
+/* Can the first service, such as the API, work while running[w] pods of each workload w
+ * run? */
 struct ha_tenant_service ha_tenant_judge(const struct ha_tenant *tenant,
                                          const uint32_t *running);
 

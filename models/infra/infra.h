@@ -34,7 +34,8 @@ enum ha_fm {
 #undef HA_FM
     HA_N_FMS
 };
-static_assert(HA_N_FMS <= 32, "one bit of `faults` each");
+static_assert(HA_N_FMS <= 32,
+              "each failure mode is a bit of `faults`: widen it for more");
 static_assert(2 * HA_N_FMS <= HA_PURPOSE_KUBE,
               "a strike purpose and a heal purpose each");
 
@@ -91,7 +92,7 @@ enum ha_fm_kind {
     HA_KIND_NODE,
     HA_KIND_POD,
     HA_KIND_VOLUME,
-    HA_KIND_LINK, /* between two members of the store */
+    HA_KIND_LINK, /* between two members of a quorum */
     HA_N_KINDS
 };
 
@@ -205,6 +206,12 @@ struct ha_fm_plan {
     double escalate_p;       /* zone outage: probability to spread to the region */
 };
 
+/* The links among the members of the quorum that a pod belongs to. */
+struct ha_pod_links {
+    uint32_t first_pod, first_link;
+    uint64_t all; /* as bits of failed_links; 0: the pod has none that can fail */
+};
+
 struct ha_infra_plan {
     uint32_t n_of[HA_N_KINDS]; /* entities by kind; REGION 1 */
     const uint8_t *node_zone;  /* zone of each node */
@@ -215,8 +222,8 @@ struct ha_infra_plan {
     const char *const *link_name;
     /* Names of random streams. They do not depend on the name of the release. */
     const char *const *pod_id, *const *volume_id, *const *link_id;
-    uint32_t first_member;       /* pod row of the first store member */
-    const bool *node_is_spot;    /* NULL: none is */
+    const struct ha_pod_links *pod_links; /* of each pod row */
+    const bool *node_is_spot;             /* NULL: none is */
     const uint32_t *node_rack;   /* first node of its rack; NULL: no racks are known */
     const bool *volume_is_local; /* dies with its node */
     bool replaces_nodes;         /* a destroyed machine is replaced by a new one */
@@ -248,7 +255,8 @@ struct ha_infra_spec {
     const bool *node_is_spot;
     const uint32_t *node_rack; /* first node of its rack; NULL: no racks are known */
     const bool *volume_is_local;
-    const uint8_t *pod_store; /* enum ha_store_part; NULL: in no pod */
+    const uint16_t *pod_workload; /* NULL: all pods are of one workload */
+    const uint8_t *pod_store;     /* enum ha_store_part; NULL: in no pod */
     const double
         *pod_kills; /* OOM kills a year beyond pod.crash.rate; with pod_store */
     const double *pod_pressure;  /* probability that memory pressure evicts it */
@@ -398,19 +406,34 @@ static inline bool ha_infra_disk_works(const struct ha_infra *w, uint32_t volume
            (w->common->faults & ha_fm_mask(HA_EFFECT_STORAGE)) == 0;
 }
 
-/* The link between the i-th and the j-th member of the store, i != j. */
+/* Of the links of a quorum, that between its i-th and j-th member, i != j. */
 static inline uint32_t ha_infra_link(uint32_t i, uint32_t j)
 {
     return i < j ? j * (j - 1) / 2 + i : i * (i - 1) / 2 + j;
 }
 
-/* Do the store members in these two pods reach each other, as far as their link goes?
- * A member always reaches itself. */
+/* The link between two different members of one quorum, by their pod rows. */
+static inline uint32_t ha_infra_link_of(const struct ha_infra_plan *plan, uint32_t a,
+                                        uint32_t b)
+{
+    const struct ha_pod_links *links = &plan->pod_links[a];
+    return links->first_link +
+           ha_infra_link(a - links->first_pod, b - links->first_pod);
+}
+
+/* Some link in the quorum of this pod has failed. */
+static inline bool ha_infra_has_failed_link(const struct ha_infra *w, uint32_t pod)
+{
+    return w->common->failed_links != 0 &&
+           (w->common->failed_links & w->plan->pod_links[pod].all) != 0;
+}
+
+/* Do these members of one quorum reach each other, as far as their link goes? A member
+ * always reaches itself. */
 static inline bool ha_infra_link_works(const struct ha_infra *w, uint32_t a, uint32_t b)
 {
-    const uint32_t first = w->plan->first_member;
-    return w->common->failed_links == 0 || a == b ||
-           (w->common->failed_links >> ha_infra_link(a - first, b - first) & 1) == 0;
+    return !ha_infra_has_failed_link(w, a) || a == b ||
+           (w->common->failed_links >> ha_infra_link_of(w->plan, a, b) & 1) == 0;
 }
 
 /* New machines can be created in the zone. */

@@ -54,18 +54,15 @@ static const char *entity_name(const struct ha_infra_plan *plan, enum ha_fm_kind
 }
 
 /* "POD/POD" for the link between each two of the pods. */
-static const char *const *name_links(struct sim_arena *arena, const char *const *pod,
-                                     uint32_t n_pods)
+static void name_links(struct sim_arena *arena, const char *const *pod, uint32_t n_pods,
+                       const char **name)
 {
-    const char **name =
-        sim_arena_calloc(arena, n_pods * (n_pods - 1) / 2, sizeof *name);
     for (uint32_t j = 1; j < n_pods; j++) {
         for (uint32_t i = 0; i < j; i++) {
             name[ha_infra_link(i, j)] =
                 sim_arena_printf(arena, "%s/%s", pod[i], pod[j]);
         }
     }
-    return name;
 }
 
 /* Adds one slot per entity of the mode, consecutive. Returns the first. */
@@ -186,24 +183,46 @@ static void plan_mode(struct ha_infra_plan *plan, struct ha_builder *b,
     }
 }
 
-/* Names the links between the store's members. Returns their number; clusters with more
- * than HA_MOST_LINKS have none that fail. */
+/* The number of pod rows from `first` on that are members of one quorum. */
+static uint32_t count_members(const struct ha_infra_spec *spec, uint32_t first)
+{
+    uint32_t end = first;
+    while (spec->pod_store != NULL && end < spec->n_pods &&
+           spec->pod_store[end] != HA_STORE_PART_NONE &&
+           (spec->pod_workload == NULL ||
+            spec->pod_workload[end] == spec->pod_workload[first])) {
+        end++;
+    }
+    return end - first;
+}
+
+/* Names the links between the members of each quorum, and returns their number. A
+ * quorum whose links would be beyond HA_MOST_LINKS has none that fail. */
 static uint32_t plan_links(struct ha_infra_plan *plan, struct sim_arena *arena,
                            const struct ha_infra_spec *spec)
 {
-    uint32_t n_members = 0;
-    for (uint32_t p = 0; spec->pod_store != NULL && p < spec->n_pods; p++) {
-        if (spec->pod_store[p] != HA_STORE_PART_NONE && n_members++ == 0) {
-            plan->first_member = p;
+    struct ha_pod_links *of = sim_arena_calloc(arena, spec->n_pods + 1, sizeof *of);
+    const char **name = sim_arena_calloc(arena, HA_MOST_LINKS, sizeof *name);
+    const char **id = sim_arena_calloc(arena, HA_MOST_LINKS, sizeof *id);
+    uint32_t n_links = 0;
+    for (uint32_t first = 0; first < spec->n_pods;) {
+        const uint32_t n = count_members(spec, first);
+        const uint32_t more = n > 1 ? n * (n - 1) / 2 : 0;
+        if (more > 0 && n_links + more <= HA_MOST_LINKS) {
+            for (uint32_t i = 0; i < n; i++) {
+                of[first + i] =
+                    (struct ha_pod_links){first, n_links, ha_row_range(n_links, more)};
+            }
+            name_links(arena, plan->pod_name + first, n, name + n_links);
+            name_links(arena, plan->pod_id + first, n, id + n_links);
+            n_links += more;
         }
+        first += n > 0 ? n : 1;
     }
-    uint32_t n = n_members > 1 ? n_members * (n_members - 1) / 2 : 0;
-    if (n == 0 || n > HA_MOST_LINKS) {
-        return 0;
-    }
-    plan->link_name = name_links(arena, plan->pod_name + plan->first_member, n_members);
-    plan->link_id = name_links(arena, plan->pod_id + plan->first_member, n_members);
-    return n;
+    plan->pod_links = of;
+    plan->link_name = name;
+    plan->link_id = id;
+    return n_links;
 }
 
 /* Reserves n rows of `size` bytes at an 8-byte boundary. Returns their offset. */

@@ -227,6 +227,7 @@ static void plan_pods(struct ha_kube_plan *plan, struct sim_arena *arena,
     out->pod_id = id;
     out->volume_id = disk_id;
     out->volume_is_local = local;
+    out->pod_workload = owner;
     out->pod_store = store;
     out->pod_kills = kills;
     out->pod_pressure = pressure;

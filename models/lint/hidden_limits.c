@@ -4,7 +4,7 @@
  * each container without limits its defaults (1 core, 512Mi): the control plane is then
  * throttled, and etcd is killed when it needs more memory.
  *
- * Kills by a memory limit are simulated (models/vcluster/host/memory_limit.c).
+ * Kills by a memory limit are simulated (models/workloads/host/memory_limit.c).
  * Throttling is not, because it depends on the load: a throttled process answers its
  * probes too late, and is restarted. The price covers everything from no restart to as
  * many crashes as the catalogue's range allows.
@@ -13,7 +13,7 @@
 #include <string.h>
 
 #include "models/lint/lint.h"
-#include "models/vcluster/host/memory_limit.h"
+#include "models/workloads/host/memory_limit.h"
 
 static const struct {
     const char *resource, *enough[HA_LINT_DNS];

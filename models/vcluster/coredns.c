@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The tenant's DNS.
+ * The process of a pod that needs the tenant's control plane, such as its DNS.
  *
  * Separate (default): a Deployment inside the tenant whose pods are synced to the
  * host. Running pods answer from memory, whatever happens to the control plane. The
@@ -23,126 +23,63 @@
  */
 #include "models/vcluster/tenant.h"
 
-static bool tenant_api_serves(const struct ha_vc *v)
+static void started(struct ha_world *v, uint32_t pod)
 {
-    for (uint32_t i = 0; i < v->plan->n_cp; i++) {
-        if (ha_replica_serves(v, v->plan->cp_first + i)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* ---- pods of the tenant ---- */
-
-static void on_started(struct ha_kube *k, uint32_t pod)
-{
-    struct ha_vc v = ha_vc_view(k);
-
-    v.pod[pod].phase = HA_APP_WAITING;
-    ha_kube_touch(k, ha_row_bit(pod));
-}
-
-static void on_stopped(struct ha_kube *k, uint32_t pod, enum ha_stop how)
-{
-    struct ha_vc v = ha_vc_view(k);
-
-    (void)how;
-    v.pod[pod].phase = HA_APP_OFF;
-    sim_disarm(v.run, ha_vc_slot(v.plan, HA_PURPOSE_APP_UP, pod));
-    ha_kube_touch(k, ha_row_bit(pod));
-}
-
-static void on_stopping(struct ha_kube *k, uint32_t pod)
-{
-    struct ha_vc v = ha_vc_view(k);
-
-    /* Without lameduck a pod answers until it exits, so it stays UP. */
-    if (v.pod[pod].phase != HA_APP_UP) {
-        v.pod[pod].phase = HA_APP_LEAVING;
-        sim_disarm(v.run, ha_vc_slot(v.plan, HA_PURPOSE_APP_UP, pod));
-    }
-    ha_kube_touch(k, ha_row_bit(pod));
-}
-
-static bool is_serving(const struct ha_kube *k, uint32_t pod)
-{
-    struct ha_vc v = ha_vc_view(k);
-
-    return v.pod[pod].phase == HA_APP_UP;
+    v->pod[pod].phase = HA_APP_WAITING;
 }
 
 static bool may_create(const struct ha_kube *k)
 {
-    struct ha_vc v = ha_vc_view(k);
+    const struct ha_world v = ha_world_view(k);
 
-    return v.common->dns_can_repair != 0;
+    return ha_api_row(&v)->can_create != 0;
 }
 
-const struct ha_kube_owner ha_vc_dns_owner = {
-    .started = on_started,
-    .stopping = on_stopping,
-    .stopped = on_stopped,
-    .is_serving = is_serving,
-    .may_create = may_create,
-};
-
-void ha_dns_reconcile(struct ha_vc *v, struct ha_kube *k)
+/* The controller-manager creates a pod, and the syncer mirrors it to the host. */
+static bool controllers_work(const struct ha_world *v)
 {
-    bool api = v->plan->n_dns > 0 && tenant_api_serves(v);
-    bool can_repair = api && ha_kcm_works(v) && ha_syncer_mirrors(v);
+    const struct ha_vc_plan *vc = ha_vc_plan(v);
+    const struct ha_world kcm = ha_world_as(v, vc->kcm);
+    const struct ha_world last =
+        ha_world_as(v, vc->syncer != NULL ? vc->syncer : vc->kcm);
+    double bad = 0.0;
 
-    if (v->common->dns_can_repair != can_repair) {
-        v->common->dns_can_repair = can_repair;
+    return ha_kcm_works(&kcm) && last.p->behaviour->is_up(&last, &bad);
+}
+
+static void reconcile(struct ha_world *v, struct ha_kube *k)
+{
+    const struct ha_world servers = ha_world_as(v, ha_vc_plan(v)->api);
+    const bool api = ha_process_any_serves(&servers);
+    const bool can_create = api && controllers_work(v);
+
+    if (ha_api_row(v)->can_create != can_create) {
+        ha_api_row(v)->can_create = can_create;
         ha_kube_touch(k, HA_ALL_ROWS);
     }
-    for (uint32_t i = 0; i < v->plan->n_dns; i++) {
-        uint32_t pod = v->plan->dns_first + i;
-
+    for (uint32_t pod = v->p->first; pod < v->p->first + v->p->n_pods; pod++) {
         if (v->pod[pod].phase == HA_APP_WAITING && api) {
-            v->pod[pod].phase = HA_APP_STARTING;
-            sim_arm(v->run, ha_vc_slot(v->plan, HA_PURPOSE_APP_UP, pod),
-                    v->plan->dist.start_dns);
+            ha_process_begin(v, pod);
         } else if (v->pod[pod].phase == HA_APP_STARTING && !api) {
             v->pod[pod].phase = HA_APP_WAITING;
-            sim_disarm(v->run, ha_vc_slot(v->plan, HA_PURPOSE_APP_UP, pod));
+            sim_disarm(v->run, v->plan->up_slot + pod);
         }
     }
 }
 
-void ha_dns_fire(struct ha_vc *v, struct ha_kube *k, uint32_t pod)
+/* A pod that answers and only waits for its endpoint takes no share. */
+static void blame(const struct ha_world *v, uint32_t pod, struct ha_shares *s)
 {
-    v->pod[pod].phase = HA_APP_UP;
-    ha_kube_touch(k, ha_row_bit(pod));
-}
-
-/* ---- the service ---- */
-
-/* Counts the endpoints of kube-dns, and those that answer. */
-static void count_endpoints(const struct ha_vc *v, uint32_t *all, uint32_t *good)
-{
-    uint32_t first = v->plan->dns_is_embedded ? v->plan->cp_first : v->plan->dns_first;
-    uint32_t n = v->plan->dns_is_embedded ? v->plan->n_cp : v->plan->n_dns;
-
-    *all = 0;
-    *good = 0;
-    for (uint32_t i = 0; i < n; i++) {
-        uint32_t pod = first + i;
-
-        if ((v->k->pod[pod].flags & HA_POD_ENDPOINT) != 0) {
-            (*all)++;
-            *good += v->pod[pod].phase == HA_APP_UP && v->pod[pod].is_reachable;
-        }
+    if (!ha_process_answers(v, pod)) {
+        ha_blame_add(s, ha_blame_pod(v, pod), 1.0);
     }
 }
 
-bool ha_dns_works(const struct ha_vc *v, double *bad)
-{
-    uint32_t all, good;
-
-    count_endpoints(v, &all, &good);
-    if (good > 0) {
-        *bad = (double)(all - good) / all;
-    }
-    return good > 0;
-}
+const struct ha_process ha_tenant_process = {
+    .started = started,
+    .stopping = ha_process_leave,
+    .reconcile = reconcile,
+    .serves = ha_process_answers,
+    .blame = blame,
+    .answers = {.is_serving = ha_process_is_ready, .may_create = may_create},
+};

@@ -31,109 +31,132 @@
  * pkg/etcd/util.go, chart/templates/statefulset.yaml; k8s.io/apiserver
  * pkg/server/options/etcd.go (store check in livez and readyz).
  */
-#include "models/vcluster/blame.h"
 #include "models/vcluster/tenant.h"
+#include "models/workloads/quorum.h"
 
-/* ---- notifications from kube ---- */
+/* A start without a store ends after five minutes: loft-sh/vcluster pkg/k8s/k8s.go
+ * (wait for readyz). */
+#define STORE_LIMIT_S 300.0
 
-static void on_started(struct ha_kube *k, uint32_t pod)
+/* ---- the program ---- */
+
+/* Its one constant is the distribution of the time until the liveness probe kills. */
+static void plan_api(const struct ha_world_plan *plan, struct ha_program_plan *p,
+                     struct ha_builder *b)
 {
-    struct ha_vc v = ha_vc_view(k);
+    const double act_s = plan->design->vcluster.liveness_act_s;
+    uint32_t *liveness = sim_arena_alloc(b->arena, sizeof(*liveness));
 
-    v.pod[pod].phase = HA_APP_WAITING;
+    *liveness = ha_build_dist(b, sim_dist_uniform(act_s, HA_PROBE_STRETCH * act_s));
+    p->constants = liveness;
+    p->limit_dist = ha_build_dist(b, sim_dist_deterministic(STORE_LIMIT_S));
+}
+
+static bool serves(const struct ha_world *v, uint32_t pod)
+{
+    return ha_process_answers(v, pod) && v->pod[pod].is_failing == 0 &&
+           ha_store_is_usable(v, pod);
+}
+
+static bool api_is_up(const struct ha_world *v, double *bad)
+{
+    const struct ha_store *store = ha_vc_plan(v)->store;
+    const struct ha_world members = ha_world_as(v, v->p->store);
+    uint32_t all = 0;
+    uint32_t good = 0;
+
+    for (uint32_t pod = v->p->first; pod < v->p->first + v->p->n_pods; pod++) {
+        if (ha_pod_is_endpoint(v, pod)) {
+            all++;
+            good += serves(v, pod);
+        }
+    }
+    if (good > 0) {
+        const bool uses_all = store->is_raft && store->has_pods && !store->is_beside;
+        const double hanging = uses_all ? ha_quorum_hanging_share(&members) : 0.0;
+
+        *bad = 1.0 - (double)good / all * (1.0 - hanging);
+    }
+    return good > 0;
+}
+
+struct ha_behaviour ha_api_behaviour(void)
+{
+    struct ha_behaviour api = ha_behaviour_replicas;
+
+    api.row_bytes = sizeof(struct ha_api_row);
+    api.plan = plan_api;
+    api.is_up = api_is_up;
+    return api;
+}
+
+/* ---- the process ---- */
+
+static void started(struct ha_world *v, uint32_t pod)
+{
+    v->pod[pod].phase = HA_APP_WAITING;
     /* The process first calls the host's API, and exits if that fails. */
-    v.pod[pod].is_failing = !ha_infra_host_api_is_up(&k->infra);
-    ha_vc_find_others(&v, pod);
-    sim_arm(v.run, ha_vc_slot(v.plan, HA_PURPOSE_APP_LIMIT, pod),
-            v.plan->dist.store_limit);
-    ha_kube_touch(k, ha_row_bit(pod));
+    v->pod[pod].is_failing = !ha_infra_host_api_is_up(&v->k->infra);
+    sim_arm(v->run, v->plan->limit_slot + pod, v->p->limit_dist);
 }
 
-static void on_stopping(struct ha_kube *k, uint32_t pod)
+static void stopping(struct ha_world *v, uint32_t pod)
 {
-    struct ha_vc v = ha_vc_view(k);
-
-    v.pod[pod].phase = HA_APP_LEAVING;
-    ha_syncer_holder_leaves(&v, pod);
-    sim_disarm(v.run, ha_vc_slot(v.plan, HA_PURPOSE_APP_UP, pod));
-    sim_disarm(v.run, ha_vc_slot(v.plan, HA_PURPOSE_APP_LIMIT, pod));
-    if (v.plan->store->is_in_replica && v.plan->store->is_raft) {
-        ha_raft_leader_leaves(&v, pod);
-    }
-    ha_kube_touch(k, ha_row_bit(pod));
+    v->pod[pod].phase = HA_APP_LEAVING;
+    sim_disarm(v->run, v->plan->up_slot + pod);
+    sim_disarm(v->run, v->plan->limit_slot + pod);
 }
 
-static void on_stopped(struct ha_kube *k, uint32_t pod, enum ha_stop how)
+static void came_up(struct ha_world *v, uint32_t pod)
 {
-    struct ha_vc v = ha_vc_view(k);
-
-    v.pod[pod].phase = HA_APP_OFF;
-    v.pod[pod].is_failing = 0;
-    v.pod[pod].lacks_names = 0;
-    sim_disarm(v.run, ha_vc_slot(v.plan, HA_PURPOSE_APP_UP, pod));
-    sim_disarm(v.run, ha_vc_slot(v.plan, HA_PURPOSE_APP_LIMIT, pod));
-    if (v.plan->store->is_in_replica && v.plan->store->is_raft) {
-        ha_raft_member_stopped(&v, k, pod, how);
-    }
-    ha_kube_touch(k, ha_row_bit(pod));
-}
-
-static void on_removed(struct ha_kube *k, uint32_t pod)
-{
-    struct ha_vc v = ha_vc_view(k);
-
-    if (!v.plan->cp_keeps_name) {
-        ha_syncer_name_lost(&v, pod);
-    }
-    ha_repair_pod_removed(&v, k, pod);
-    ha_kube_touch(k, ha_row_bit(pod));
+    v->pod[pod].is_failing = 0;
+    sim_disarm(v->run, v->plan->limit_slot + pod);
 }
 
 /* The readiness probe asks the API server, which asks the store. */
-static bool is_serving(const struct ha_kube *k, uint32_t pod)
+static bool is_ready(const struct ha_kube *k, uint32_t pod)
 {
-    struct ha_vc v = ha_vc_view(k);
+    const struct ha_world v = ha_world_of_pod(k, pod);
 
-    return ha_replica_is_up(&v, pod) && ha_store_is_usable(&v, pod);
+    return ha_process_is_up(&v, pod) && ha_store_is_usable(&v, pod);
 }
 
 /* Without a store a start ends after 300 s. An embedded store is different: there the
  * start itself brings the store back, unless it cannot find its peers. */
 static bool is_doomed(const struct ha_kube *k, uint32_t pod)
 {
-    struct ha_vc v = ha_vc_view(k);
+    const struct ha_world v = ha_world_of_pod(k, pod);
 
-    if (ha_vc_needs_names(v.plan, pod) && !ha_infra_host_dns_is_up(&k->infra)) {
-        return true;
-    }
-    return v.plan->store->is_raft && !v.plan->store->is_in_replica &&
-           v.common->store_works == 0;
+    return ha_process_lacks_names(&v) ||
+           (!ha_vc_plan(&v)->store->is_in_replica && ha_store_is_down(&v));
 }
 
-const struct ha_kube_owner ha_vc_cp_owner = {
-    .started = on_started,
-    .stopping = on_stopping,
-    .stopped = on_stopped,
-    .removed = on_removed,
-    .is_serving = is_serving,
-    .is_doomed = is_doomed,
-};
+/* The share of a replica that lacks only its store goes to the store. */
+static void blame(const struct ha_world *v, uint32_t pod, struct ha_shares *s)
+{
+    const struct ha_process_row *row = &v->pod[pod];
 
-/* ---- the phases ---- */
+    if (row->is_reachable && !row->lacks_names && !ha_store_is_usable(v, pod) &&
+        (row->phase == HA_APP_UP || row->phase == HA_APP_WAITING)) {
+        ha_store_blame(v, s);
+    } else {
+        ha_blame_add(s, ha_blame_pod(v, pod), 1.0);
+    }
+}
 
 /* The root cause of the kill: that of the pod, else that of the store. */
-static uint8_t kill_cause(const struct ha_vc *v, uint32_t pod)
+static uint8_t kill_cause(const struct ha_world *v, uint32_t pod)
 {
     uint8_t own = ha_blame_pod_cause(v, pod);
 
-    return own != SIM_NO_CAUSE ? own : ha_blame_store_cause(v);
+    return own != SIM_NO_CAUSE ? own : ha_store_cause(v);
 }
 
-static void reconcile_one(struct ha_vc *v, struct ha_kube *k, uint32_t pod)
+static void reconcile_one(struct ha_world *v, struct ha_kube *k, uint32_t pod)
 {
-    struct ha_vc_pod *p = &v->pod[pod];
-    uint32_t up = ha_vc_slot(v->plan, HA_PURPOSE_APP_UP, pod);
-    uint32_t limit = ha_vc_slot(v->plan, HA_PURPOSE_APP_LIMIT, pod);
+    struct ha_process_row *p = &v->pod[pod];
+    const uint32_t *liveness = v->p->constants;
+    uint32_t limit = v->plan->limit_slot + pod;
     bool has_probe = v->plan->design->vcluster.liveness_act_s > 0;
 
     switch ((enum ha_app_phase)p->phase) {
@@ -144,51 +167,47 @@ static void reconcile_one(struct ha_vc *v, struct ha_kube *k, uint32_t pod)
         if (p->is_failing) {
             ha_kube_kill_container(k, pod, ha_infra_host_api_cause(&k->infra));
         } else if (ha_store_is_usable(v, pod)) {
-            p->phase = HA_APP_STARTING;
-            sim_arm(v->run, up, v->plan->dist.start_cp);
+            ha_process_begin(v, pod);
         }
         break;
     case HA_APP_STARTING:
         if (!ha_store_is_usable(v, pod)) {
             p->phase = HA_APP_WAITING;
-            sim_disarm(v->run, up);
+            sim_disarm(v->run, v->plan->up_slot + pod);
         }
         break;
     case HA_APP_UP:
         if (p->is_failing == ha_store_is_usable(v, pod)) {
             p->is_failing = !p->is_failing;
-            ha_arm_while(v->run, limit, p->is_failing && has_probe,
-                         v->plan->dist.liveness);
+            ha_arm_while(v->run, limit, p->is_failing && has_probe, *liveness);
             ha_kube_touch(k, ha_row_bit(pod)); /* readiness changes too */
         }
         break;
     }
 }
 
-void ha_replica_reconcile(struct ha_vc *v, struct ha_kube *k)
+static void reconcile(struct ha_world *v, struct ha_kube *k)
 {
-    if (v->common->store_works != v->common->store_did_work) {
-        v->common->store_did_work = v->common->store_works;
-        ha_kube_touch(
-            k,
-            HA_ALL_ROWS); /* kubelets start containers that were not worth starting */
+    const bool store_works = !ha_store_is_down(v);
+
+    if (store_works != ha_api_row(v)->store_did_work) {
+        ha_api_row(v)->store_did_work = store_works;
+        /* kubelets start containers that were not worth starting */
+        ha_kube_touch(k, HA_ALL_ROWS);
     }
-    for (uint32_t i = 0; i < v->plan->n_cp; i++) {
-        reconcile_one(v, k, v->plan->cp_first + i);
+    for (uint32_t i = 0; i < v->p->n_pods; i++) {
+        reconcile_one(v, k, v->p->first + i);
     }
 }
 
-void ha_replica_fire(struct ha_vc *v, struct ha_kube *k, enum ha_vc_purpose purpose,
-                     uint32_t pod)
-{
-    struct ha_vc_pod *p = &v->pod[pod];
-
-    if (purpose == HA_PURPOSE_APP_UP) {
-        p->phase = HA_APP_UP;
-        p->is_failing = 0;
-        sim_disarm(v->run, ha_vc_slot(v->plan, HA_PURPOSE_APP_LIMIT, pod));
-    } else {
-        ha_kube_kill_container(k, pod, kill_cause(v, pod));
-    }
-    ha_kube_touch(k, ha_row_bit(pod));
-}
+const struct ha_process ha_api_process = {
+    .started = started,
+    .stopping = stopping,
+    .reconcile = reconcile,
+    .came_up = came_up,
+    .limit_cause = kill_cause,
+    .limit_words = "its API server has no backing store",
+    .serves = serves,
+    .blame = blame,
+    .answers = {.is_serving = is_ready, .is_doomed = is_doomed},
+};

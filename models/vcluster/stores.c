@@ -35,36 +35,50 @@
  * 3343 and 2475; vCluster documentation, backing-store/etcd/embedded.
  */
 #include "models/vcluster/tenant.h"
+#include "models/workloads/quorum.h"
 
-/* Does this member answer its clients? */
-static bool member_serves(const struct ha_vc *v, uint32_t pod)
+bool ha_store_is_down(const struct ha_world *v)
 {
-    return v->pod[pod].is_member && ha_raft_hears_leader(v, pod);
+    const struct ha_world members = ha_world_as(v, v->p->store);
+
+    return ha_vc_plan(v)->store->is_raft && !ha_quorum_row(&members)->works;
 }
 
-bool ha_store_is_usable(const struct ha_vc *v, uint32_t pod)
+bool ha_store_is_usable(const struct ha_world *v, uint32_t pod)
 {
-    const struct ha_store *store = v->plan->store;
+    const struct ha_store *store = ha_vc_plan(v)->store;
+    const struct ha_world members = ha_world_as(v, v->p->store);
 
-    if (store->is_raft && v->common->store_works == 0) {
+    if (ha_store_is_down(v)) {
         return false;
     }
     if (store->is_beside) {
-        return member_serves(v, v->plan->member_first + (pod - v->plan->cp_first));
+        return ha_member_serves(&members, members.p->first + (pod - v->p->first));
     }
     if (!store->is_in_replica) {
         return v->pod[pod].is_reachable && !v->pod[pod].lacks_names;
     }
-    return store->is_raft
-               ? member_serves(v, pod)
-               : (v->pod[pod].data & HA_DATA_WIPED) == 0 &&
-                     v->common->data_is_lost == 0 && ha_kube_disk_works(v->k, pod);
+    return store->is_raft ? ha_member_serves(&members, pod)
+                          : (v->pod[pod].data & HA_DATA_WIPED) == 0 &&
+                                !ha_quorum_row(&members)->data_is_lost &&
+                                ha_kube_disk_works(v->k, pod);
 }
 
-uint32_t ha_store_members(const struct ha_vcluster *vcluster)
+void ha_store_blame(const struct ha_world *v, struct ha_shares *s)
 {
-    if (!vcluster->store->is_in_replica) {
-        return vcluster->etcd->replicas; /* 0 for an external store */
+    const struct ha_world members = ha_world_as(v, v->p->store);
+
+    if (members.p != NULL) {
+        members.p->behaviour->blame(&members, s);
+    } else {
+        ha_blame_add(s, ha_blame_pod(v, v->p->first), 1.0);
     }
-    return vcluster->store->is_raft ? vcluster->cp->replicas : 1;
+}
+
+uint8_t ha_store_cause(const struct ha_world *v)
+{
+    const struct ha_world members = ha_world_as(v, v->p->store);
+
+    return members.p != NULL ? ha_program_cause(&members)
+                             : ha_blame_pod(v, v->p->first);
 }

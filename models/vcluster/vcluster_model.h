@@ -1,37 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/*
- * The complete model of a design: infra, kube and vcluster, assembled into one struct
- * sim_model that every driver of the engine can run.
- */
+/* The model of a design that may have a control plane. */
 #ifndef HA_VCLUSTER_MODEL_H
 #define HA_VCLUSTER_MODEL_H
 
-#include <stdbool.h>
+#include "models/workloads/workload_model.h"
 
-#include "models/design/design.h"
-#include "sim/arena.h"
-#include "sim/err.h"
-#include "sim/model.h"
-
-struct ha_model_options {
-    bool exponential_delays; /* each distribution becomes exponential with equal
-                                mean, for exact answers */
-    uint32_t causes_off;     /* failure modes that are off: bits by row number in
-                                models/infra/failures/failures.def */
-    /* Simplifications, for exact answers with fewer states: */
-    bool flat_backoff; /* a crashed container waits 10 s each time; crashes are not
-                          counted */
-    bool no_leases;    /* no elections: every replica works as a leader */
-    bool lone_drains;  /* the drain of a node begins no campaign (drills) */
-    bool all_nodes;    /* simulate idle nodes one by one (simulated_host.c) */
-};
-
-/*
- * Compiles a design into a model. Plan, tables and strings live in `arena`. The
- * design must outlive the model. Services: api-read, api-write, control-loop, dns,
- * data. Causes: the failure modes, "other", then the extra systems by name. Errors:
- * SIM_ERR_INPUT when a pod fits on no node, SIM_ERR_LIMIT for too many members.
- */
+/* ha_workload_model, with the code of this folder for the programs of a control plane,
+ * if the design has one. */
 int ha_vcluster_model(const struct ha_design *design,
                       const struct ha_model_options *options, struct sim_arena *arena,
                       struct sim_model *out, struct sim_err *err);

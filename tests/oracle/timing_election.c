@@ -12,7 +12,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "models/vcluster/election.h"
+#include "models/workloads/election.h"
 #include "tests/support/samples.h"
 
 #define PLAYED 40000u

@@ -17,7 +17,7 @@
 
 #include "models/readers/load.h"
 #include "models/infra/infra.h"
-#include "models/vcluster/tenant.h"
+#include "models/workloads/workload_world.h"
 #include "models/infra/uniforms.h"
 #include "models/vcluster/vcluster_model.h"
 #include "sim/exact.h"

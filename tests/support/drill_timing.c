@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "models/drills/repeats.h"
-#include "models/vcluster/lease.h"
+#include "models/workloads/lease.h"
 #include "tests/support/samples.h"
 
 #define FOLDER   "tests/data/timing/"
@@ -44,9 +44,21 @@ static const struct {
     uint32_t n_steps;
     struct ha_drill_step step[2];
 } ways[] = {
-#define ROLE(name)                                                                     \
+#define ETCD_LEADER                                                                    \
     {                                                                                  \
-        .kind = HA_KIND_POD, .role = HA_ROLE_##name                                    \
+        HA_TASK_LEADER, HA_PROGRAM_STORE                                               \
+    }
+#define ETCD_FOLLOWER                                                                  \
+    {                                                                                  \
+        HA_TASK_FOLLOWER, HA_PROGRAM_STORE                                             \
+    }
+#define SYNCER_LEADER                                                                  \
+    {                                                                                  \
+        HA_TASK_LEADER, HA_PROGRAM_SYNCER                                              \
+    }
+#define ROLE(...)                                                                      \
+    {                                                                                  \
+        .kind = HA_KIND_POD, .role = __VA_ARGS__                                       \
     }
     [KILLED] = {FOLDER "etcd_leader_kill.csv",
                 "leader_elected_ms",
@@ -92,8 +104,8 @@ static const struct {
                   {{.order = HA_FM_LINK_FAILURE,
                     .for_s = BACK_S,
                     .target = {.kind = HA_KIND_LINK,
-                               .role = HA_ROLE_ETCD_LEADER,
-                               .peer_role = HA_ROLE_ETCD_FOLLOWER}}}},
+                               .role = ETCD_LEADER,
+                               .peer_role = ETCD_FOLLOWER}}}},
     [CRASHED] = {FOLDER "lease_failover.csv",
                  "new_leader_s",
                  1,

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "models/vcluster/tenant.h"
+#include "models/workloads/workload_world.h"
 #include "models/vcluster/vcluster_model.h"
 #include "models/readers/load.h"
 #include "sim/study.h"
@@ -125,8 +125,8 @@ void idle_case_play(const struct idle_case *of, double years, struct idle_outcom
         release(&counted);
         return;
     }
-    out->n_rows = ((const struct ha_vc_plan *)counted.model.plan)->kube.n_nodes;
-    out->n_nodes = ((const struct ha_vc_plan *)all.model.plan)->kube.n_nodes;
+    out->n_rows = ((const struct ha_world_plan *)counted.model.plan)->kube.n_nodes;
+    out->n_nodes = ((const struct ha_world_plan *)all.model.plan)->kube.n_nodes;
     out->cpu_s[0] = counted.result.cpu_s;
     out->cpu_s[1] = all.result.cpu_s;
     for (uint32_t s = 0; s < counted.result.n_services; s++) {

@@ -32,6 +32,11 @@ int test_design_try(struct test_design *out, const char *file, const char *host,
         return rc;
     }
     out->plan = out->model.plan;
+    out->api = ha_world_program(out->plan, HA_PROGRAM_API);
+    out->store = ha_world_program(out->plan, HA_PROGRAM_STORE);
+    out->syncer = ha_world_program(out->plan, HA_PROGRAM_SYNCER);
+    out->kcm = ha_world_program(out->plan, HA_PROGRAM_KCM);
+    out->dns = ha_world_program(out->plan, HA_PROGRAM_DNS);
     return 0;
 }
 

@@ -6,11 +6,14 @@
 #include "models/design/design.h"
 #include "models/vcluster/tenant.h"
 #include "models/vcluster/vcluster_model.h"
+#include "models/workloads/leader.h"
+#include "models/workloads/quorum.h"
 
 struct test_design {
     struct ha_design design;
     struct sim_model model;
-    const struct ha_vc_plan *plan;
+    const struct ha_world_plan *plan;
+    const struct ha_program_plan *api, *store, *syncer, *kcm, *dns; /* or NULL */
     struct sim_arena arena;
 };
 

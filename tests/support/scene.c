@@ -68,17 +68,35 @@ struct ha_kube scene_kube(struct scene *s)
     return ha_kube_view(&s->t.plan->kube, &s->script.run);
 }
 
-struct ha_vc scene_vc(struct scene *s, struct ha_kube *k)
+struct ha_world scene_vc(struct scene *s, struct ha_kube *k)
 {
     *k = scene_kube(s);
-    return ha_vc_view(k);
+    return ha_world_of_pod(k, s->t.api->first);
 }
 
-struct ha_vc_common scene_common(struct scene *s)
+struct scene_state scene_common(struct scene *s)
 {
     struct ha_kube k;
+    struct ha_world v = scene_vc(s, &k);
+    struct scene_state out = {
+        .leader = HA_NO_POD, .winner = HA_NO_POD, .holder = HA_NO_POD};
 
-    return *scene_vc(s, &k).common;
+    if ((v.p = s->t.store) != NULL) {
+        out.leader = ha_quorum_row(&v)->leader;
+        out.winner = ha_quorum_row(&v)->winner;
+        out.members_up = ha_quorum_row(&v)->members_up;
+        out.store_works = ha_quorum_row(&v)->works;
+        out.data_is_lost = ha_quorum_row(&v)->data_is_lost;
+    }
+    if ((v.p = s->t.syncer) != NULL) {
+        out.holder = ha_lease_row(&v)->holder;
+        out.lease_phase = ha_lease_row(&v)->phase;
+        out.has_controllers = ha_lease_row(&v)->has_controllers;
+    }
+    v.p = s->t.kcm;
+    out.kcm_holder = ha_lease_row(&v)->holder;
+    out.kcm_phase = ha_lease_row(&v)->phase;
+    return out;
 }
 
 uint32_t scene_node_of(struct scene *s, uint32_t pod)

@@ -11,6 +11,13 @@
     (HA_FM_BIT(NODE_DRAIN) | HA_FM_BIT(HOSTCP_UPGRADE) | HA_FM_BIT(ROLLOUT) |          \
      HA_FM_BIT(CERT_RENEWAL))
 
+/* The rows of the store, the syncer and the controller-manager in one. */
+struct scene_state {
+    uint16_t leader, winner, holder, kcm_holder;
+    uint8_t members_up, store_works, data_is_lost;
+    uint8_t lease_phase, kcm_phase, has_controllers;
+};
+
 struct scene {
     struct test_design t;
     struct sim_script script;
@@ -41,8 +48,8 @@ double scene_now(const struct scene *s);
 
 /* Views of the world played. */
 struct ha_kube scene_kube(struct scene *s);
-struct ha_vc scene_vc(struct scene *s, struct ha_kube *k);
-struct ha_vc_common scene_common(struct scene *s);
+struct ha_world scene_vc(struct scene *s, struct ha_kube *k);
+struct scene_state scene_common(struct scene *s);
 uint32_t scene_node_of(struct scene *s, uint32_t pod);
 /* The last node with one of n pods from `first` on and none of n_others from `other`
  * on. Asserts that there is one. */

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * Link failure: two members of etcd cannot reach each other. Both reach the others, and
- * clients reach both. What etcd makes of it: models/vcluster/links.c.
+ * clients reach both. What etcd makes of it: models/workloads/links.c.
  *
  * Packets that are lost in one direction only have the same effect. etcd talks over
  * TCP, which stops sending when no acknowledgement comes back. Measured with etcd
  * 3.4.23: tests/data/timing/README.md.
  *
- * The links are bits of one word, so clusters of more than 11 members do not have this
- * mode.
+ * The links of all quorums are bits of one word. So a quorum of more than 11 members
+ * does not have this mode, nor does one that comes after 64 links of others.
  *
  * Not modelled: links that lose a part of their packets; links between other pods.
  *

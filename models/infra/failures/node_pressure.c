@@ -4,7 +4,7 @@
  * is enough. Disruption budgets do not count.
  *
  * Which pod goes first depends on its requests and its priority. Models above this one
- * give each pod the probability that it is among them (vcluster/host/evictions.c).
+ * give each pod the probability that it is among them (workloads/host/evictions.c).
  *
  * Leaves out: disks that are full; the taint that keeps new pods without requests off
  * the node for 5 minutes.

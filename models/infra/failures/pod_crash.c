@@ -12,7 +12,7 @@
  *
  * Out-of-memory kills at the container's limit are included: the container restarts
  * in place, as after any crash. A limit that is too low adds to the rate
- * (models/vcluster/host/memory_limit.c).
+ * (models/workloads/host/memory_limit.c).
  *
  * Not modelled: crashes of many replicas at once (part of change_outage).
  *

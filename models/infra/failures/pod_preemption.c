@@ -4,7 +4,7 @@
  * the place of a pod of the design.
  *
  * It happens only on full nodes. Models above this one give each pod the share of time
- * in which it can be hit (models/vcluster/host/evictions.c).
+ * in which it can be hit (models/workloads/host/evictions.c).
  *
  * Sources: Kubernetes documentation, "Pod Priority and Preemption"; configs/catalog,
  * row pod.preemption.rate.

@@ -5,7 +5,7 @@
  * Nodes of one group (one pool in one zone) are interchangeable while no pod of the
  * design and none of its disks is on them. So a large group has rows only for as many
  * nodes as pods could need. The others are a number, group.n_counted
- * (models/vcluster/host/simulated_host.c decides it).
+ * (models/workloads/host/simulated_host.c decides it).
  *
  * A node with a row, but without pods and disks, is marked machine.is_idle. Its failure
  * timers stand still: what happens to one idle node changes nothing, because another

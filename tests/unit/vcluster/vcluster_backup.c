@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 
 #include "models/design/cron.h"
-#include "models/vcluster/backup.h"
+#include "models/workloads/backup.h"
 #include "tests/support/scene.h"
 
 #define HOUR 3600.0

@@ -11,9 +11,9 @@
 static bool can_use_store(struct scene *s, uint32_t replica)
 {
     struct ha_kube k;
-    struct ha_vc v = scene_vc(s, &k);
+    struct ha_world v = scene_vc(s, &k);
 
-    return ha_store_is_usable(&v, s->t.plan->cp_first + replica);
+    return ha_store_is_usable(&v, s->t.api->first + replica);
 }
 
 Test(vcluster_control_plane, pods_stay_on_their_nodes_for_ever)
@@ -106,7 +106,7 @@ Test(vcluster_control_plane, there_is_no_host_cluster_that_could_fail)
     cr_assert_not(s.t.plan->kube.infra.fm[HA_FM_HOSTCP_OUTAGE].is_on);
     cr_assert_not(s.t.plan->kube.infra.fm[HA_FM_HOSTCP_UPGRADE].is_on);
     cr_assert_not(s.t.plan->kube.infra.fm[HA_FM_HOST_DNS].is_on);
-    cr_assert_not(s.t.plan->has_lease);
+    cr_assert_null(s.t.syncer);
     scene_close(&s);
 }
 

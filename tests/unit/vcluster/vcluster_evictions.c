@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 #include <math.h>
 
-#include "models/vcluster/host/evictions.h"
+#include "models/workloads/host/evictions.h"
 #include "tests/support/sample_designs.h"
 
 #define CP        "controlPlane.statefulSet."

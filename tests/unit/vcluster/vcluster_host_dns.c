@@ -34,7 +34,7 @@ Test(vcluster_host_dns, a_member_that_restarts_waits_for_names)
     uint32_t member;
 
     scene_open(&s, SCENE_CORRECTED, NULL, false);
-    member = s.t.plan->member_first + 1;
+    member = s.t.store->first + 1;
     scene_strike(&s, HA_FM_HOST_DNS, 0, 3600.0);
     scene_strike(&s, HA_FM_POD_CRASH, member, -1.0);
     scene_wait(&s, 200.0);
@@ -60,7 +60,7 @@ Test(vcluster_host_dns, two_embedded_members_lose_the_majority)
     uint32_t first;
 
     scene_open(&s, SCENE_EMBEDDED, NULL, false);
-    first = s.t.plan->member_first;
+    first = s.t.store->first;
     scene_strike(&s, HA_FM_HOST_DNS, 0, 1000.0);
     scene_strike(&s, HA_FM_POD_CRASH, first + 1, -1.0);
     scene_wait(&s, 100.0);
@@ -84,7 +84,7 @@ Test(vcluster_host_dns, a_replica_that_restarts_needs_the_name_of_its_store)
     uint32_t pod;
 
     scene_open(&s, SCENE_CORRECTED, NULL, false);
-    pod = s.t.plan->cp_first;
+    pod = s.t.api->first;
     scene_strike(&s, HA_FM_HOST_DNS, 0, 900.0);
     scene_strike(&s, HA_FM_POD_CRASH, pod, -1.0);
     scene_wait(&s, 250.0);
@@ -99,7 +99,7 @@ Test(vcluster_host_dns, a_replica_that_restarts_needs_the_name_of_its_store)
 
     scene_open(&s, SCENE_SINGLE, NULL, false);
     scene_strike(&s, HA_FM_HOST_DNS, 0, 3600.0);
-    scene_strike(&s, HA_FM_POD_CRASH, s.t.plan->cp_first, -1.0);
+    scene_strike(&s, HA_FM_POD_CRASH, s.t.api->first, -1.0);
     scene_wait(&s, 120.0);
     cr_assert_not(scene_is_down(&s, HA_SERVICE_API_READ));
     scene_close(&s);
@@ -114,8 +114,7 @@ Test(vcluster_host_dns, a_silent_member_is_dialled_until_its_endpoint_goes)
     uint32_t node;
 
     scene_open(&s, SCENE_CORRECTED, NULL, false);
-    node = scene_node_without(&s, s.t.plan->member_first, 3, s.t.plan->cp_first,
-                              s.t.plan->n_cp);
+    node = scene_node_without(&s, s.t.store->first, 3, s.t.api->first, s.t.api->n_pods);
     scene_strike(&s, HA_FM_HOST_FAIL, node, 3600.0);
     scene_wait(&s, 9.0);
     cr_assert_float_eq(scene_bad_share(&s, HA_SERVICE_API_READ), THIRD, 1e-9);
@@ -134,7 +133,7 @@ Test(vcluster_host_dns, a_member_that_is_cut_off_hangs_too)
     uint32_t member;
 
     scene_open(&s, SCENE_CORRECTED, NULL, false);
-    member = s.t.plan->member_first;
+    member = s.t.store->first;
     scene_strike(&s, HA_FM_NODE_PAUSE, scene_node_of(&s, member), 8.0);
     scene_wait(&s, 5.0);
     cr_assert_geq(scene_bad_share(&s, HA_SERVICE_API_READ), THIRD - 1e-9);

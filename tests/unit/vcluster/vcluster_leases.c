@@ -10,6 +10,7 @@
 #include <criterion/criterion.h>
 #include <math.h>
 
+#include "models/workloads/lease.h"
 #include "tests/support/scene.h"
 
 #define CONTROLLERS_S 5.0 /* mean start time of the new leader's controllers */
@@ -216,11 +217,10 @@ Test(vcluster_leases, an_upgrade_of_the_host_is_not_called_an_outage)
     scene_open(&s, SCENE_CORRECTED, NULL, true);
     scene_strike(&s, HA_FM_HOSTCP_UPGRADE, 0, 300.0);
     scene_wait(&s, 250.0);
-    for (uint32_t i = 0; i < s.t.plan->n_cp; i++) {
+    for (uint32_t i = 0; i < s.t.api->n_pods; i++) {
         struct ha_kube k = scene_kube(&s);
 
-        cr_expect_neq(ha_kube_pod_cause(&k, s.t.plan->cp_first + i),
-                      HA_FM_HOSTCP_OUTAGE);
+        cr_expect_neq(ha_kube_pod_cause(&k, s.t.api->first + i), HA_FM_HOSTCP_OUTAGE);
     }
     scene_close(&s);
 }

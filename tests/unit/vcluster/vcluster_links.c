@@ -15,8 +15,8 @@
 /* The link between the leader and its k-th neighbour. */
 static uint32_t link_of_leader(struct scene *s, uint32_t k)
 {
-    const uint32_t n = s->t.plan->n_members;
-    const uint32_t leader = scene_common(s).leader - s->t.plan->member_first;
+    const uint32_t n = s->t.store->n_pods;
+    const uint32_t leader = scene_common(s).leader - s->t.store->first;
 
     return ha_infra_link(leader, (leader + k) % n);
 }
@@ -65,11 +65,11 @@ Test(vcluster_links, an_embedded_member_takes_its_replica_with_it)
     scene_open(&s, SCENE_EMBEDDED, set, false);
     scene_strike(&s, HA_FM_LINK_FAILURE, link_of_leader(&s, 1), 60.0);
     struct ha_kube k = scene_kube(&s);
-    const struct ha_vc v = scene_vc(&s, &k);
+    const struct ha_world v = scene_vc(&s, &k);
     uint32_t n_serving = 0;
 
-    for (uint32_t i = 0; i < v.plan->n_cp; i++) {
-        n_serving += ha_replica_serves(&v, v.plan->cp_first + i);
+    for (uint32_t i = 0; i < s.t.api->n_pods; i++) {
+        n_serving += ha_api_process.serves(&v, s.t.api->first + i);
     }
     cr_assert_eq(n_serving, 2);
     cr_assert(!scene_is_down(&s, HA_SERVICE_API_READ));
@@ -82,7 +82,7 @@ Test(vcluster_links, followers_do_not_need_each_other)
     struct scene s;
 
     scene_open(&s, SCENE_CORRECTED, set, false);
-    const uint32_t leader = scene_common(&s).leader - s.t.plan->member_first;
+    const uint32_t leader = scene_common(&s).leader - s.t.store->first;
 
     scene_strike(&s, HA_FM_LINK_FAILURE,
                  ha_infra_link((leader + 1) % 3, (leader + 2) % 3), 60.0);
@@ -126,15 +126,15 @@ Test(vcluster_links, one_return_costs_one_election)
     struct scene s;
 
     scene_open(&s, SCENE_CORRECTED, set, false);
-    cr_assert_eq(scene_common(&s).leader, s.t.plan->member_first);
+    cr_assert_eq(scene_common(&s).leader, s.t.store->first);
     scene_strike(&s, HA_FM_LINK_FAILURE, ha_infra_link(0, 1), 600.0);
     scene_strike(&s, HA_FM_LINK_FAILURE, ha_infra_link(0, 2), 60.0);
     scene_wait(&s, 60.5);
     struct ha_kube k = scene_kube(&s);
-    const struct ha_vc v = scene_vc(&s, &k);
+    const struct ha_world v = scene_vc(&s, &k);
 
-    cr_assert_eq(v.common->leader, HA_NO_POD);
-    cr_assert_eq(v.pod[v.plan->member_first + 1].data & HA_DATA_AHEAD, 0);
+    cr_assert_eq(scene_common(&s).leader, HA_NO_POD);
+    cr_assert_eq(v.pod[s.t.store->first + 1].data & HA_DATA_AHEAD, 0);
     scene_close(&s);
 }
 

@@ -44,13 +44,13 @@ Test(vcluster_planned, a_rollout_replaces_all_pods_and_keeps_the_api)
     struct scene s;
 
     scene_open(&s, SCENE_CORRECTED, NULL, true);
-    cr_assert_not(s.t.plan->cp_keeps_name);
+    cr_assert_not(s.t.design.vcluster.cp->is_statefulset);
     scene_strike(&s, HA_FM_ROLLOUT, 0, -1.0);
     scene_wait(&s, 3600.0);
     for (uint32_t pod = 0; pod < s.t.plan->kube.n_pods; pod++) {
         cr_assert_eq(scene_kube(&s).pod[pod].flags & HA_POD_OLD, 0);
     }
-    cr_assert(was_replaced(&s, s.t.plan->dns_first), "DNS too");
+    cr_assert(was_replaced(&s, s.t.dns->first), "DNS too");
     cr_assert_lt(scene_downtime(&s, HA_SERVICE_API_READ, 3600.0), 2.0);
     cr_assert_eq(scene_downtime(&s, HA_SERVICE_DNS, 3600.0), 0.0);
     cr_assert_gt(scene_downtime(&s, HA_SERVICE_CONTROL_LOOP, 3600.0), 50.0);
@@ -68,9 +68,9 @@ Test(vcluster_planned, a_renewal_leaves_dns_alone)
     scene_open(&s, SCENE_CORRECTED, NULL, true);
     scene_strike(&s, HA_FM_CERT_RENEWAL, 0, -1.0);
     scene_wait(&s, 3600.0);
-    cr_assert(was_replaced(&s, s.t.plan->cp_first));
-    cr_assert(was_replaced(&s, s.t.plan->member_first));
-    cr_assert_not(was_replaced(&s, s.t.plan->dns_first));
+    cr_assert(was_replaced(&s, s.t.api->first));
+    cr_assert(was_replaced(&s, s.t.store->first));
+    cr_assert_not(was_replaced(&s, s.t.dns->first));
     cr_assert_eq(s.script.down, 0);
     cr_assert_eq(scene_kube(&s).infra.common->faults, 0);
     scene_close(&s);
@@ -105,16 +105,16 @@ Test(vcluster_planned, dns_is_not_rolled_while_the_tenant_is_down)
     uint32_t first;
 
     scene_open(&s, SCENE_CORRECTED, NULL, true);
-    first = s.t.plan->member_first;
+    first = s.t.store->first;
     scene_strike(&s, HA_FM_HOST_FAIL, scene_node_of(&s, first), 1800.0);
     scene_strike(&s, HA_FM_HOST_FAIL, scene_node_of(&s, first + 1), 1800.0);
     scene_strike(&s, HA_FM_ROLLOUT, 0, -1.0);
     scene_wait(&s, 1700.0);
     for (uint32_t i = 0; i < 2; i++) {
-        cr_assert_not(was_replaced(&s, s.t.plan->dns_first + i));
+        cr_assert_not(was_replaced(&s, s.t.dns->first + i));
     }
     scene_wait(&s, 5000.0);
-    cr_assert(was_replaced(&s, s.t.plan->dns_first));
+    cr_assert(was_replaced(&s, s.t.dns->first));
     cr_assert_eq(s.script.down, 0);
     scene_close(&s);
 }

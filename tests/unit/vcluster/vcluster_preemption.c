@@ -27,8 +27,8 @@ static uint32_t replica_beside(struct scene *s, uint32_t pod)
 {
     const uint8_t *zone = s->t.plan->kube.infra.node_zone;
 
-    for (uint32_t i = 0; i < s->t.plan->n_cp; i++) {
-        uint32_t cp = s->t.plan->cp_first + i;
+    for (uint32_t i = 0; i < s->t.api->n_pods; i++) {
+        uint32_t cp = s->t.api->first + i;
         uint32_t node = scene_node_of(s, cp);
 
         if (scene_kube(s).pod[cp].stage == HA_POD_RUNNING &&
@@ -45,10 +45,10 @@ static uint32_t count_replicas(struct scene *s)
 {
     uint32_t n = 0;
 
-    for (uint32_t i = 0; i < s->t.plan->n_cp; i++) {
+    for (uint32_t i = 0; i < s->t.api->n_pods; i++) {
         struct ha_kube k = scene_kube(s);
 
-        n += ha_kube_process_is_reachable(&k, s->t.plan->cp_first + i);
+        n += ha_kube_process_is_reachable(&k, s->t.api->first + i);
     }
     return n;
 }
@@ -59,7 +59,7 @@ static void lose_replica(struct scene *s, const char *const *set)
 {
     scene_open(s, SCENE_CORRECTED, set, false);
     scene_strike(s, HA_FM_HOST_FAIL,
-                 scene_node_of(s, replica_beside(s, s->t.plan->dns_first)), 7200.0);
+                 scene_node_of(s, replica_beside(s, s->t.dns->first)), 7200.0);
     scene_wait(s, 348.0);
 }
 
@@ -81,11 +81,11 @@ Test(vcluster_preemption, a_critical_pod_evicts_a_lower_one)
 
     lose_replica(&s, critical);
     cr_assert_not_null(s.t.plan->kube.priority);
-    node = scene_node_of(&s, s.t.plan->dns_first);
+    node = scene_node_of(&s, s.t.dns->first);
     scene_wait(&s, 60.0);
     cr_assert_eq(count_replicas(&s), 3, "it replaced CoreDNS on the node");
-    for (uint32_t i = 0; i < s.t.plan->n_dns; i++) {
-        uint32_t pod = s.t.plan->dns_first + i;
+    for (uint32_t i = 0; i < s.t.dns->n_pods; i++) {
+        uint32_t pod = s.t.dns->first + i;
         struct ha_pod_row row = scene_kube(&s).pod[pod];
 
         cr_assert(row.stage != HA_POD_RUNNING || row.node != node);

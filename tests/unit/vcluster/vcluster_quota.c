@@ -24,11 +24,11 @@ static uint32_t replicas_after_a_loss(const char *const *set)
 
     scene_open(&s, SCENE_CORRECTED, set, false);
     for (uint32_t i = 0; i < 3; i++) {
-        uint32_t node = scene_node_of(&s, s.t.plan->cp_first + i);
+        uint32_t node = scene_node_of(&s, s.t.api->first + i);
         bool is_alone = true;
 
-        for (uint32_t p = s.t.plan->cp_first + s.t.plan->n_cp;
-             p < s.t.plan->kube.n_pods; p++) {
+        for (uint32_t p = s.t.api->first + s.t.api->n_pods; p < s.t.plan->kube.n_pods;
+             p++) {
             is_alone = is_alone && scene_node_of(&s, p) != node;
         }
         lost = is_alone ? node : lost;
@@ -36,10 +36,10 @@ static uint32_t replicas_after_a_loss(const char *const *set)
     cr_assert_neq(lost, HA_NOWHERE);
     scene_strike(&s, HA_FM_HOST_FAIL, lost, 7200.0);
     scene_wait(&s, 1000.0);
-    for (uint32_t i = 0; i < s.t.plan->n_cp; i++) {
+    for (uint32_t i = 0; i < s.t.api->n_pods; i++) {
         struct ha_kube k = scene_kube(&s);
 
-        n += ha_kube_process_is_reachable(&k, s.t.plan->cp_first + i);
+        n += ha_kube_process_is_reachable(&k, s.t.api->first + i);
     }
     scene_wait(&s, 8000.0);
     cr_assert_eq(s.script.down, 0);

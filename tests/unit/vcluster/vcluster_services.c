@@ -12,7 +12,7 @@
 
 static uint32_t dns_pod(struct scene *s, uint32_t k)
 {
-    return s->t.plan->dns_first + k;
+    return s->t.dns->first + k;
 }
 
 /* One of three replicas fails with its node. A third of new requests fail until the
@@ -23,8 +23,8 @@ Test(vcluster_services, a_dead_endpoint_fails_its_share)
     uint32_t node;
 
     scene_open(&s, SCENE_CORRECTED, NULL, false);
-    node = scene_node_without(&s, s.t.plan->cp_first, s.t.plan->n_cp,
-                              s.t.plan->member_first, s.t.plan->n_members);
+    node = scene_node_without(&s, s.t.api->first, s.t.api->n_pods, s.t.store->first,
+                              s.t.store->n_pods);
     scene_strike(&s, HA_FM_HOST_FAIL, node, 1000.0);
     cr_assert_float_eq(scene_bad_share(&s, HA_SERVICE_API_READ), 1.0 / 3.0, 1e-9);
     scene_wait(&s, 40.0);
@@ -100,7 +100,7 @@ Test(vcluster_services, causes_share_equally)
     uint32_t first;
 
     scene_open(&s, SCENE_EMBEDDED, NULL, false);
-    first = s.t.plan->member_first;
+    first = s.t.store->first;
     scene_strike(&s, HA_FM_HOST_FAIL, scene_node_of(&s, first + 1), 3600.0);
     scene_wait(&s, 60.0);
     scene_strike(&s, HA_FM_GUEST_CRASH, scene_node_of(&s, first + 2), 3600.0);
@@ -125,7 +125,7 @@ Test(vcluster_services, dns_repairs_itself_only_with_a_working_control_plane)
     uint32_t lost;
 
     scene_open(&s, SCENE_CORRECTED, nobody_on_call, false);
-    first = s.t.plan->member_first;
+    first = s.t.store->first;
     lost = scene_node_of(&s, dns_pod(&s, 0));
     for (uint32_t i = 0, n = 0; i < 3 && n < 2; i++) {
         if (scene_node_of(&s, first + i) != scene_node_of(&s, dns_pod(&s, 1))) {
@@ -141,7 +141,7 @@ Test(vcluster_services, dns_repairs_itself_only_with_a_working_control_plane)
     scene_wait(&s, 3900.0);
     cr_assert(scene_is_down(&s, HA_SERVICE_API_READ));
     cr_assert_not(scene_is_down(&s, HA_SERVICE_DNS));
-    for (uint32_t i = 0; i < s.t.plan->n_dns; i++) {
+    for (uint32_t i = 0; i < s.t.dns->n_pods; i++) {
         struct ha_kube k = scene_kube(&s);
 
         cr_assert(i == 0 || i == 1 || k.pod[dns_pod(&s, i)].stage == HA_POD_ABSENT,
@@ -159,8 +159,8 @@ Test(vcluster_services, embedded_dns_goes_with_its_containers)
     uint32_t first;
 
     scene_open(&s, SCENE_EMBEDDED, set, false);
-    cr_assert_eq(s.t.plan->n_dns, 0);
-    first = s.t.plan->member_first;
+    cr_assert(s.t.dns->program->is_guest);
+    first = s.t.store->first;
     scene_strike(&s, HA_FM_HOST_FAIL, scene_node_of(&s, first + 1), 3600.0);
     scene_strike(&s, HA_FM_HOST_FAIL, scene_node_of(&s, first + 2), 3600.0);
     cr_assert_not(scene_is_down(&s, HA_SERVICE_DNS), "the survivor still answers");

@@ -6,7 +6,7 @@
 #include <criterion/criterion.h>
 #include <math.h>
 
-#include "models/vcluster/host/memory_limit.h"
+#include "models/workloads/host/memory_limit.h"
 #include "sim/study.h"
 #include "tests/support/sample_designs.h"
 
@@ -121,7 +121,8 @@ Test(vcluster_settings, all_work_by_hand_follows_the_catalogue)
         test_design_load(&t, "configs/designs/guide-corrected.yaml", NULL,
                          i == 0 ? quick : slow, NULL);
         const struct ha_kube_plan *kube = &t.plan->kube;
-        const uint32_t dist[3] = {kube->delay.people, t.plan->dist.operator_refill,
+        const struct ha_quorum_plan *quorum = t.store->constants;
+        const uint32_t dist[3] = {kube->delay.people, quorum->operator_refill,
                                   kube->infra.fm[HA_FM_VOLUME_LOSS].heal_dist};
         for (int k = 0; k < 3; k++) {
             mean_s[i][k] = t.model.dist[dist[k]].mean_s;

@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 #include <math.h>
 
-#include "models/vcluster/slow_fsync.h"
+#include "models/workloads/slow_fsync.h"
 #include "sim/study.h"
 #include "tests/support/sample_designs.h"
 

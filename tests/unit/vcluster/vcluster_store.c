@@ -13,8 +13,8 @@
 static uint32_t other_member(struct scene *s, uint32_t k)
 {
     uint32_t leader = scene_common(s).leader;
-    uint32_t first = s->t.plan->member_first;
-    uint32_t n = s->t.plan->n_members;
+    uint32_t first = s->t.store->first;
+    uint32_t n = s->t.store->n_pods;
 
     return first + (leader - first + k) % n;
 }
@@ -70,7 +70,7 @@ Test(vcluster_store, a_disabled_liveness_probe_kills_nothing)
     uint32_t other;
 
     scene_open(&s, SCENE_CORRECTED, set, false);
-    other = s.t.plan->cp_first + (scene_common(&s).kcm_holder == s.t.plan->cp_first);
+    other = s.t.api->first + (scene_common(&s).kcm_holder == s.t.api->first);
     scene_strike(&s, HA_FM_VOLUME_STALL, 0, 900.0);
     scene_strike(&s, HA_FM_VOLUME_STALL, 1, 900.0);
     scene_wait(&s, 800.0);
@@ -110,7 +110,7 @@ Test(vcluster_store, a_second_fault_inside_an_election)
     cr_assert_neq(winner, HA_NO_POD);
     scene_wait(&s, 0.2);
     for (uint32_t i = 0; i < 5; i++) { /* a survivor that would have lost: no matter */
-        uint32_t pod = s.t.plan->member_first + i;
+        uint32_t pod = s.t.store->first + i;
         struct ha_kube k = scene_kube(&s);
 
         if (pod != winner && k.pod[pod].stage == HA_POD_RUNNING) {
@@ -149,21 +149,20 @@ Test(vcluster_store, crash_rates_by_what_runs_in_the_pod)
 
     scene_open(&s, SCENE_CORRECTED, set, false);
     crash = &s.t.plan->kube.infra.fm[HA_FM_POD_CRASH];
-    cr_assert_float_eq(s.t.model.dist[crash->own_dist[s.t.plan->member_first]].mean_s,
+    cr_assert_float_eq(s.t.model.dist[crash->own_dist[s.t.store->first]].mean_s,
                        SIM_YEAR_S / 0.7, 1.0);
-    cr_assert_float_eq(s.t.model.dist[crash->own_dist[s.t.plan->cp_first]].mean_s,
+    cr_assert_float_eq(s.t.model.dist[crash->own_dist[s.t.api->first]].mean_s,
                        SIM_YEAR_S / 3.0, 1.0);
     scene_close(&s);
     scene_open(&s, SCENE_EMBEDDED, set, false);
     crash = &s.t.plan->kube.infra.fm[HA_FM_POD_CRASH];
-    cr_assert_float_eq(s.t.model.dist[crash->own_dist[s.t.plan->cp_first]].mean_s,
+    cr_assert_float_eq(s.t.model.dist[crash->own_dist[s.t.api->first]].mean_s,
                        SIM_YEAR_S / 3.7, 1.0);
     scene_close(&s);
     scene_open(&s, SCENE_CORRECTED, off, false);
     crash = &s.t.plan->kube.infra.fm[HA_FM_POD_CRASH];
-    cr_assert_not(
-        sim_is_armed(&s.script.run, crash->strike_slot + s.t.plan->member_first));
-    cr_assert(sim_is_armed(&s.script.run, crash->strike_slot + s.t.plan->cp_first));
+    cr_assert_not(sim_is_armed(&s.script.run, crash->strike_slot + s.t.store->first));
+    cr_assert(sim_is_armed(&s.script.run, crash->strike_slot + s.t.api->first));
     scene_close(&s);
 }
 
@@ -198,7 +197,7 @@ Test(vcluster_store, quorum_loss_kills_replicas_through_their_probes)
 
     scene_open(&s, SCENE_CORRECTED, nobody_on_call, false);
     leader = scene_common(&s).leader;
-    cp = s.t.plan->cp_first + 1; /* 0 holds the controller-manager's lease */
+    cp = s.t.api->first + 1; /* 0 holds the controller-manager's lease */
     scene_strike(&s, HA_FM_HOST_FAIL, scene_node_of(&s, other_member(&s, 1)), 3600.0);
     scene_strike(&s, HA_FM_HOST_FAIL, scene_node_of(&s, other_member(&s, 2)), 3600.0);
     cr_assert(scene_is_down(&s, HA_SERVICE_API_READ));
@@ -210,11 +209,11 @@ Test(vcluster_store, quorum_loss_kills_replicas_through_their_probes)
     scene_wait(&s, 110.0);
     cr_assert_eq(scene_kube(&s).pod[cp].restarts, 0);
     scene_wait(&s, 80.0);
-    for (uint32_t i = 0; i < s.t.plan->n_cp; i++) {
+    for (uint32_t i = 0; i < s.t.api->n_pods; i++) {
         struct ha_kube k;
-        struct ha_vc v = scene_vc(&s, &k);
+        struct ha_world v = scene_vc(&s, &k);
 
-        cr_assert(k.pod[i].stage == HA_POD_ABSENT || !ha_replica_is_up(&v, i), "pod %u",
+        cr_assert(k.pod[i].stage == HA_POD_ABSENT || !ha_process_is_up(&v, i), "pod %u",
                   i);
     }
     cr_assert_float_eq(scene_blame(&s, HA_SERVICE_API_READ, HA_FM_HOST_FAIL), 1.0,
@@ -274,7 +273,7 @@ Test(vcluster_store, a_stall_restarts_the_controller_manager_once)
     uint32_t cp;
 
     scene_open(&s, SCENE_SINGLE, NULL, false);
-    cp = s.t.plan->cp_first;
+    cp = s.t.api->first;
     scene_strike(&s, HA_FM_VOLUME_STALL, 0, 7.0);
     scene_wait(&s, 60.0);
     cr_assert_eq(scene_kube(&s).pod[cp].restarts, 0, "7 s are survived");
@@ -297,7 +296,7 @@ Test(vcluster_store, connections_to_a_dead_node_hang_for_a_while)
 
     scene_open(&s, SCENE_CORRECTED, NULL, false);
     pod = other_member(&s, 1);
-    for (uint32_t i = 0; i < s.t.plan->n_cp; i++) {
+    for (uint32_t i = 0; i < s.t.api->n_pods; i++) {
         if (scene_node_of(&s, i) == scene_node_of(&s, pod)) {
             pod = other_member(&s, 2); /* a node without a replica, if there is one */
         }
@@ -433,7 +432,7 @@ Test(vcluster_store, connections_to_a_single_member_end_quietly)
 
     scene_open(&s, SCENE_CORRECTED, sets, false);
     scene_wait(&s, 1000.0);
-    scene_strike(&s, HA_FM_HOST_FAIL, scene_node_of(&s, s.t.plan->member_first), 900.0);
+    scene_strike(&s, HA_FM_HOST_FAIL, scene_node_of(&s, s.t.store->first), 900.0);
     scene_wait(&s, 60.0);
     cr_assert(scene_is_down(&s, HA_SERVICE_API_READ));
     scene_wait(&s, 3000.0);

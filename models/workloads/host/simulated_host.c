@@ -1,0 +1,310 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Leaves out nodes that no pod will need, so that a simulation of a host with 5,000
+ * nodes costs about what it costs with 9. models/kube/groups/idle_nodes.c explains what
+ * the simulation does with the number of nodes left out.
+ *
+ * A group is the nodes of one pool in one zone. Single nodes and the nodes of a real
+ * cluster form groups too, if they are interchangeable for all pods.
+ *
+ * A group keeps one node for each pod that it can get while one zone is out
+ * (group_pods.c), replacements and surge pods included, and one more, so that a pod
+ * always finds an idle node. A group that gets no pod keeps no node. When more zones
+ * are out at once, pods may have to share nodes although the whole host has enough.
+ * Spare machines are kept for the surge of a drain, and for one machine of the
+ * autoscaler for each pod, also in pools that are empty at first.
+ *
+ * Every node is kept
+ *   - in groups of fewer than HA_LARGE_GROUP nodes: there the errors of counting are
+ *     largest and the gain is smallest;
+ *   - in pools whose nodes are not interchangeable, because a pod asks for one by name;
+ *   - if a volume ties its pod to one node for ever;
+ *   - if hardware ages and every drain replaces the machine: nodes would have to be met
+ *     at the right age.
+ */
+#include "models/workloads/host/simulated_host.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/kube/kube_plan.h"
+#include "models/text/intern.h"
+#include "models/workloads/host/group_pods.h"
+
+/* ---- may nodes be counted? ---- */
+
+static bool has_local_volume(const struct ha_host *host, const struct ha_workload *w)
+{
+    const struct ha_storage_class *class =
+        w->has_volume ? ha_host_class(host, w->storage_class) : NULL;
+
+    return class != NULL && class->provisioner == HA_STORAGE_LOCAL;
+}
+
+static bool may_count(const struct ha_design *design)
+{
+    const bool ages =
+        ha_catalog_rate_per_year(&design->catalog, HA_PARAM_NODE_HW_PERM_RATE) > 0;
+
+    for (uint32_t w = 0; w < design->n_workloads; w++) {
+        if (has_local_volume(&design->host, design->workload[w])) {
+            return false;
+        }
+    }
+    return !(ages && design->host.drain_surges);
+}
+
+/* Is there a large group, or one that may grow much? */
+static bool has_many(const struct ha_host *host, uint32_t n_pods)
+{
+    for (uint32_t g = 1; g < host->n_groups; g++) {
+        const struct ha_node_group *group = &host->group[g];
+
+        if (group->count >= HA_LARGE_GROUP || group->max - group->count > n_pods) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- a sample of the nodes, for the scheduler ---- */
+
+/* The recursion is bounded, because the reader allows at most 200 levels. */
+static void collect_words(struct ha_intern *words, const struct ha_yaml *tree)
+{
+    if (tree != NULL && tree->kind == HA_YAML_SCALAR) {
+        (void)ha_intern_text(words, tree->text);
+        return;
+    }
+    for (uint32_t i = 0; tree != NULL && i < tree->n; i++) {
+        collect_words(words,
+                      tree->kind == HA_YAML_MAP ? tree->entry[i].value : tree->item[i]);
+    }
+}
+
+/* Leaves one of each run of equal nodes in the host, and every node that a pod or a
+ * storage class may ask for by name. Returns for each node the one that stands for
+ * it. */
+static const uint32_t *take_sample(struct sim_arena *arena, struct ha_design *design)
+{
+    const struct ha_host all = design->host;
+    struct ha_host *host = &design->host;
+    uint32_t *sample_of = sim_arena_calloc(arena, all.n_nodes, sizeof(*sample_of));
+    struct ha_intern words;
+    bool was_named = false;
+
+    ha_intern_init(&words, arena);
+    for (uint32_t w = 0; w < design->n_workloads; w++) {
+        collect_words(&words, design->workload[w]->pod_template);
+    }
+    for (uint32_t i = 0; i < all.n_classes; i++) {
+        collect_words(&words, all.storage_class[i].object);
+    }
+    host->node = sim_arena_calloc(arena, all.n_nodes, sizeof(*host->node));
+    host->n_nodes = 0;
+    for (uint32_t n = 0; n < all.n_nodes; n++) {
+        const bool is_named = design->workload[0]->node != NULL /* static pods */ ||
+                              ha_intern_find_text(&words, all.node[n].name) >= 0;
+
+        if (is_named || was_named || !ha_host_repeats_node(&all, n)) {
+            host->node[host->n_nodes++] = all.node[n];
+        }
+        sample_of[n] = host->n_nodes - 1;
+        was_named = is_named;
+    }
+    return sample_of;
+}
+
+/* ---- groups of single nodes ---- */
+
+static const struct ha_sched *compile(struct sim_arena *arena,
+                                      const struct ha_design *design,
+                                      struct ha_rendered *rendered)
+{
+    const struct ha_sched_options options = {.k8s_minor = design->host.k8s_minor};
+    const struct ha_sched *sched = NULL;
+    struct ha_objects *set = sim_arena_alloc(arena, sizeof(*set));
+    struct sim_err err;
+    int code = 0;
+
+    ha_render(arena, design, NULL, rendered);
+    ha_objects_init(set, arena);
+    for (uint32_t i = 0; i < rendered->n_objects && code == 0; i++) {
+        code = ha_objects_add(set, rendered->object[i], &err);
+    }
+    code = code != 0 ? code : ha_objects_finish(set, &err);
+    code = code != 0 ? code : ha_sched_compile(arena, set, &options, &sched, &err);
+    return code != 0 ? NULL : sched;
+}
+
+/* Puts every single node into a group of nodes of its kind and rack. is_mixed[group] is
+ * set for pools with nodes of several kinds. */
+static void group_singles(struct sim_arena *arena, struct ha_host *host,
+                          const uint32_t *kind, bool *is_mixed)
+{
+    const uint32_t n_pools = host->n_groups;
+    struct ha_host_node *node = host->node;
+    struct ha_node_group *group =
+        sim_arena_calloc(arena, n_pools + host->n_nodes, sizeof(*group));
+    struct ha_intern singles;
+    struct ha_intern racks;
+
+    ha_intern_init(&singles, arena);
+    ha_intern_init(&racks, arena);
+    memcpy(group, host->group, n_pools * sizeof(*group));
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        const bool is_next = n > 0 && host->node[n].group == host->node[n - 1].group;
+
+        if (node[n].group == 0) {
+            const char *rack = ha_kube_rack(node[n].object);
+            const uint32_t key[3] = {kind[n], ha_kube_is_spot(node[n].object),
+                                     ha_intern(&racks, rack, strlen(rack))};
+
+            node[n].group = n_pools + ha_intern(&singles, key, sizeof(key));
+            group[node[n].group].max = ++group[node[n].group].count;
+        } else if (is_next && kind[n] != kind[n - 1]) {
+            is_mixed[node[n].group] = true;
+        }
+    }
+    host->group = group;
+    host->n_groups = n_pools + singles.n;
+}
+
+/* ---- the smaller host ---- */
+
+/* Copies the first most[group] nodes of each group, group by group. */
+static struct ha_host_node *keep(struct sim_arena *arena, uint32_t *n,
+                                 const struct ha_host_node *node, uint32_t n_groups,
+                                 const uint32_t *most)
+{
+    uint32_t *place = sim_arena_calloc(arena, n_groups + 1, sizeof(*place));
+
+    for (uint32_t g = 0; g < n_groups; g++) {
+        place[g + 1] = place[g] + most[g];
+    }
+    const uint32_t n_kept = place[n_groups];
+    struct ha_host_node *kept = sim_arena_calloc(arena, n_kept, sizeof(*kept));
+    uint32_t *taken = sim_arena_calloc(arena, n_groups, sizeof(*taken));
+
+    for (uint32_t i = 0; i < *n; i++) {
+        const uint32_t g = node[i].group;
+
+        if (taken[g] < most[g]) {
+            kept[place[g] + taken[g]++] = node[i];
+        }
+    }
+    *n = n_kept;
+    return kept;
+}
+
+/* Sets the groups of the smaller host, and how many of their nodes it has. */
+static void count_groups(const struct ha_host *host, uint32_t n_pods,
+                         const double *pods, const bool *is_mixed,
+                         struct ha_node_group *group, uint32_t *nodes)
+{
+    for (uint32_t g = 1; g < host->n_groups; g++) {
+        const struct ha_node_group *all = &host->group[g];
+        const uint32_t growth = all->max - all->count;
+        const uint32_t needed = pods[g] > 0 ? (uint32_t)ceil(pods[g]) + 1 : 0;
+        const bool is_large = all->count >= HA_LARGE_GROUP && all->count > needed;
+
+        group[g] = *all;
+        if (!is_mixed[g] && (is_large || needed == 0)) {
+            group[g].count = all->count > 0 ? needed : 0;
+            group[g].n_counted = all->count - group[g].count;
+        }
+        group[g].max = group[g].count + (growth < n_pods ? growth : n_pods);
+        nodes[g] = group[g].count;
+    }
+}
+
+/* Gives all nodes the groups that were found for their sample. */
+static void adopt_groups(struct sim_arena *arena, struct ha_host *host,
+                         const struct ha_host *sample, const uint32_t *sample_of)
+{
+    struct ha_host_node *node = sim_arena_calloc(arena, host->n_nodes, sizeof(*node));
+
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        node[n] = host->node[n];
+        node[n].group = sample->node[sample_of[n]].group;
+    }
+    host->node = node;
+    host->group = sample->group;
+    host->n_groups = sample->n_groups;
+}
+
+/* Makes the host smaller. The rest of each group is counted. */
+static void leave_out(struct sim_arena *arena, struct ha_host *host, uint32_t n_pods,
+                      const double *pods, const bool *is_mixed)
+{
+    const uint32_t n_groups = host->n_groups;
+    struct ha_node_group *group = sim_arena_calloc(arena, n_groups, sizeof(*group));
+    struct ha_zone *zone = sim_arena_calloc(arena, host->n_zones, sizeof(*zone));
+    uint32_t *nodes = sim_arena_calloc(arena, n_groups, sizeof(*nodes));
+    uint32_t *spares = sim_arena_calloc(arena, n_groups, sizeof(*spares));
+
+    count_groups(host, n_pods, pods, is_mixed, group, nodes);
+    for (uint32_t i = 0; i < host->n_spares; i++) {
+        const uint32_t g = host->spare[i].group;
+        const bool is_unused = host->group[g].count > 0 && group[g].count == 0;
+        const uint32_t most =
+            group[g].max - group[g].count + ha_host_surges(host, group[g].count);
+
+        spares[g] += !is_unused && spares[g] < most;
+    }
+    memcpy(zone, host->zone, host->n_zones * sizeof(*zone));
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        zone[host->node[n].zone].n_counted++;
+    }
+    host->node = keep(arena, &host->n_nodes, host->node, n_groups, nodes);
+    host->spare = keep(arena, &host->n_spares, host->spare, n_groups, spares);
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        zone[host->node[n].zone].n_counted--;
+    }
+    host->zone = zone;
+    host->group = group;
+}
+
+const struct ha_design *ha_simulated_host(struct sim_arena *arena,
+                                          const struct ha_design *design,
+                                          const uint32_t *n_pods)
+{
+    uint32_t n = 0;
+
+    for (uint32_t w = 0; w < design->n_workloads; w++) {
+        n += n_pods[w];
+    }
+    const bool is_small =
+        design->host.n_nodes < HA_LARGE_GROUP && !has_many(&design->host, n);
+
+    if (is_small || !may_count(design)) {
+        return design;
+    }
+    struct ha_design *smaller = sim_arena_alloc(arena, sizeof(*smaller));
+    struct ha_design sample = *design;
+    struct ha_host *host = &sample.host;
+    struct ha_rendered rendered;
+    struct sim_arena scratch;
+    bool is_smaller = false;
+
+    *smaller = *design;
+    sim_arena_init(&scratch);
+    const uint32_t *sample_of = take_sample(&scratch, &sample);
+    const struct ha_sched *sched = compile(&scratch, &sample, &rendered);
+
+    if (sched != NULL) {
+        const uint32_t most = host->n_groups + host->n_nodes;
+        bool *is_mixed = sim_arena_calloc(&scratch, most, sizeof(*is_mixed));
+        double *pods = sim_arena_calloc(&scratch, most, sizeof(*pods));
+
+        group_singles(&scratch, host, ha_sched_node_kinds(&scratch, sched), is_mixed);
+        is_smaller =
+            has_many(host, n) && ha_group_pods(host, sched, &rendered, n_pods, pods);
+        if (is_smaller) {
+            adopt_groups(&scratch, &smaller->host, host, sample_of);
+            leave_out(arena, &smaller->host, n, pods, is_mixed);
+        }
+    }
+    sim_arena_clear(&scratch);
+    return is_smaller ? smaller : design;
+}

@@ -1,0 +1,274 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * client-go's leader election (tools/leaderelection/leaderelection.go), sampled only
+ * at faults: a healthy lease causes no events.
+ *
+ * These rules decide the time without a leader:
+ *
+ *   - The leader renews every R (RetryPeriod) without jitter, so at a fault the age A
+ *     of its last renewal is U(0, R).
+ *   - A candidate polls at gaps uniform on [R, 2.2 R]. It starts to count when it
+ *     first reads the last renewal, not at the renewal, and takes over at its first
+ *     poll at least LD later. The time from the fault is V + S - A: forward recurrence
+ *     V of the gaps, plus the first sum S of gaps that reaches LD, minus the age. With
+ *     60/40/15 s and two candidates left the mean is 72 s, not 60 or 75.
+ *   - A leader that is cut off tries at R, 2R, ... after its last renewal, until the
+ *     round that began with the first of these tries has lasted RD. It stops exactly R
+ *     + RD after the last renewal. A try exactly at the deadline fails: its context
+ *     has ended.
+ *   - A candidate that finds its own name in the record takes the lease without
+ *     waiting. So a StatefulSet pod that restarts keeps the lease.
+ *   - vCluster does not release the lease on a graceful stop. The identity of
+ *     kube-controller-manager has a random part, so after a restart it always waits.
+ *
+ * LD - A is common to all candidates. What each needs beyond that, V + S - LD, is
+ * independent of A and of the other candidates. So a common timer followed by one
+ * timer per candidate gives the exact joint distribution, and a candidate that fails
+ * in between stops only its own timer. For a leader that is cut off, the last try,
+ * the stop and the expiry of the record follow one another at fixed distances.
+ *
+ * Since v0.27 client-go counts the observed duration in whole seconds. vCluster's
+ * values are whole seconds too, so this makes no difference here.
+ *
+ * Not modelled: requests that hang because packets are dropped (vCluster sets no
+ * client timeout, so one request can last a whole round; the stop at R + RD stays),
+ * and two renewals within one second that look equal (R >= 2 s in practice).
+ */
+#include "models/workloads/lease.h"
+
+#include <assert.h>
+#include <gsl/gsl_pow_int.h>
+#include <math.h>
+
+#include "models/infra/delay_tables.h"
+#include "sim/check.h"
+
+#define TABLE_SAMPLES 16384u
+#define TABLE_CELLS   1024u
+#define TABLE_SEED    0x6c65617365304c57u
+
+/* ---- parts of a failover ---- */
+
+static double sample_gap(const struct ha_lease_times *t, const struct ha_uniforms *u)
+{
+    return t->retry_period_s * (1.0 + HA_LEASE_JITTER * ha_uniform(u));
+}
+
+double ha_lease_sample_look(const struct ha_lease_times *t, const struct ha_uniforms *u)
+{
+    /* Forward recurrence of U(R, 2.2 R): flat on [0, R) with weight R / 1.6 R, then
+     * falling to 0 at 2.2 R. */
+    double flat_p = 1.0 / (1.0 + HA_LEASE_JITTER / 2.0);
+    double r = t->retry_period_s;
+
+    if (ha_uniform(u) < flat_p) {
+        return r * ha_uniform(u);
+    }
+    return r * (1.0 + HA_LEASE_JITTER * (1.0 - sqrt(ha_uniform(u))));
+}
+
+double ha_lease_sample_wait(const struct ha_lease_times *t, const struct ha_uniforms *u)
+{
+    double sum = 0.0;
+
+    while (sum < t->duration_s) {
+        sum += sample_gap(t, u);
+    }
+    return sum;
+}
+
+double ha_lease_sample_age(const struct ha_lease_times *t, const struct ha_uniforms *u)
+{
+    return t->retry_period_s * ha_uniform(u);
+}
+
+/* K + 1: the last try of a leader that is cut off comes this many retry periods after
+ * its last renewal. */
+static double last_try_periods(const struct ha_lease_times *t)
+{
+    return ceil(t->renew_deadline_s / t->retry_period_s - 1e-9);
+}
+
+double ha_lease_cut_off_stop(const struct ha_lease_times *t, double age_s)
+{
+    return t->retry_period_s + t->renew_deadline_s - age_s;
+}
+
+bool ha_lease_survives(const struct ha_lease_times *t, double age_s, double outage_s)
+{
+    return age_s + outage_s <= last_try_periods(t) * t->retry_period_s;
+}
+
+/* ---- complete failovers ---- */
+
+double ha_lease_sample_crash(const struct ha_lease_times *t, uint32_t n_candidates,
+                             double age_s, const struct ha_uniforms *u)
+{
+    double first = HUGE_VAL;
+
+    for (uint32_t i = 0; i < n_candidates; i++) {
+        double v = ha_lease_sample_look(t, u);
+        double takeover = v + ha_lease_sample_wait(t, u) - age_s;
+
+        first = takeover < first ? takeover : first;
+    }
+    return first;
+}
+
+double ha_lease_sample_release(const struct ha_lease_times *t, uint32_t n_candidates,
+                               const struct ha_uniforms *u)
+{
+    double first = HUGE_VAL;
+
+    for (uint32_t i = 0; i < n_candidates; i++) {
+        double v = ha_lease_sample_look(t, u);
+
+        first = v < first ? v : first;
+    }
+    return first;
+}
+
+/* First try at or after `from` of a candidate whose tries start at `first`. */
+static double try_after(const struct ha_lease_times *t, const struct ha_uniforms *u,
+                        double first, double from)
+{
+    while (first < from) {
+        first += sample_gap(t, u);
+    }
+    return first;
+}
+
+static double candidate_after_outage(const struct ha_lease_times *t, double age_s,
+                                     double outage_s, const struct ha_uniforms *u)
+{
+    double first_look = ha_lease_sample_look(t, u) - age_s; /* of the last renewal */
+    double seen = first_look;
+    double at;
+
+    if (first_look >= 0.0) {
+        seen = try_after(t, u, first_look, outage_s);
+    }
+    at = seen;
+    while (at < seen + t->duration_s || at < outage_s) {
+        at += sample_gap(t, u);
+    }
+    return at;
+}
+
+double ha_lease_sample_outage(const struct ha_lease_times *t, uint32_t n_candidates,
+                              double age_s, double outage_s, double respawn_s,
+                              const struct ha_uniforms *u, bool *is_old)
+{
+    double r = t->retry_period_s;
+    double first = HUGE_VAL;
+
+    *is_old = true;
+    if (ha_lease_survives(t, age_s, outage_s)) {
+        return ceil((age_s + outage_s) / r) * r - age_s;
+    }
+    if (respawn_s >= 0.0) {
+        double start = ha_lease_cut_off_stop(t, age_s) + respawn_s;
+
+        first = try_after(t, u, start, outage_s);
+    }
+    for (uint32_t i = 0; i < n_candidates; i++) {
+        double at = candidate_after_outage(t, age_s, outage_s, u);
+
+        if (at < first) {
+            first = at;
+            *is_old = false;
+        }
+    }
+    return first;
+}
+
+/* ---- distributions ---- */
+
+enum sampled { TAKEOVER, LOOKS, LOOKS_AND_WAITS, WAITS };
+
+struct wait {
+    const struct ha_lease_times *times;
+    enum sampled what;
+};
+
+static double sample_wait(const void *context, const struct ha_uniforms *u)
+{
+    const struct wait *wait = context;
+    const struct ha_lease_times *t = wait->times;
+
+    switch (wait->what) {
+    case TAKEOVER:
+        return ha_lease_sample_look(t, u) + ha_lease_sample_wait(t, u) - t->duration_s;
+    case LOOKS:
+        return ha_lease_sample_look(t, u);
+    case LOOKS_AND_WAITS:
+        return ha_lease_sample_look(t, u) + ha_lease_sample_wait(t, u);
+    case WAITS:
+        break;
+    }
+    return ha_lease_sample_wait(t, u);
+}
+
+static struct sim_dist tabulate(struct sim_arena *arena, const struct ha_lease_times *t,
+                                enum sampled what)
+{
+    const struct wait wait = {.times = t, .what = what};
+    const double parameter[] = {t->duration_s, t->renew_deadline_s, t->retry_period_s};
+
+    static_assert(sizeof(*t) == sizeof(parameter),
+                  "a new field belongs among the parameters");
+    return ha_delay_sampled(
+        arena, &(struct ha_delay_sampler){.seed = TABLE_SEED + (uint64_t)what,
+                                          .n_samples = TABLE_SAMPLES,
+                                          .cells = TABLE_CELLS,
+                                          .n_parameters = 3,
+                                          .parameter = parameter,
+                                          .sample = sample_wait,
+                                          .context = &wait});
+}
+
+void ha_lease_dists_make(struct sim_arena *arena, const struct ha_lease_times *t,
+                         struct ha_lease_dists *out)
+{
+    double r = t->retry_period_s;
+    double last = last_try_periods(t) * r;
+    double stop = r + t->renew_deadline_s;
+
+    SIM_CHECK(ha_lease_is_valid(t));
+    out->expiry = sim_dist_uniform(t->duration_s - r, t->duration_s);
+    out->takeover = tabulate(arena, t, TAKEOVER);
+    out->last_try = sim_dist_uniform(last - r, last);
+    out->give_up = sim_dist_deterministic(stop - last);
+    out->expiry_after = sim_dist_deterministic(fmax(0.0, t->duration_s - stop));
+    out->looks = tabulate(arena, t, LOOKS);
+    out->looks_and_waits = tabulate(arena, t, LOOKS_AND_WAITS);
+    out->waits = tabulate(arena, t, WAITS);
+}
+
+bool ha_lease_is_valid(const struct ha_lease_times *t)
+{
+    return t->retry_period_s > 0.0 && t->duration_s > t->renew_deadline_s &&
+           t->renew_deadline_s > HA_LEASE_JITTER * t->retry_period_s;
+}
+
+/* Integral over the age A of the probability that exactly these `read` of `asked`
+ * candidates had read the renewal. */
+static double read_moment(uint32_t read, uint32_t asked)
+{
+    enum { PANELS = 256 }; /* Simpson; the integrand is a polynomial */
+    double mean_gap = 1.0 + HA_LEASE_JITTER / 2.0;
+    double sum = 0.0;
+
+    for (int i = 0; i <= PANELS; i++) {
+        double p = (double)i / PANELS / mean_gap; /* P(V <= A) at age i/PANELS R */
+        double weight = i == 0 || i == PANELS ? 1.0 : (i % 2 == 1 ? 4.0 : 2.0);
+
+        sum += weight * gsl_pow_uint(p, read) * gsl_pow_uint(1.0 - p, asked - read);
+    }
+    return sum / (3.0 * PANELS);
+}
+
+double ha_lease_read_p(uint32_t read, uint32_t asked)
+{
+    return read_moment(read + 1, asked + 1) / read_moment(read, asked);
+}

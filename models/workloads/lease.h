@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Leader election on a Kubernetes Lease, as client-go does it: how long nobody leads
+ * after a fault, and who takes over.
+ *
+ * A fault is followed by a sequence of timers, each with its own distribution. So a
+ * second fault in between has the right effect: a candidate that fails stops only its
+ * own timer, and a pod that returns under the holder's name needs no timer.
+ */
+#ifndef HA_LEASE_H
+#define HA_LEASE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "models/design/design.h"
+#include "models/infra/uniforms.h"
+#include "sim/arena.h"
+#include "sim/dist.h"
+
+/* Candidates poll at intervals R * (1 + 1.2 u): client-go's JitterFactor. */
+#define HA_LEASE_JITTER 1.2
+
+/*
+ * The distributions of one lease. LD, RD and R are lease duration, renew deadline and
+ * retry period. A is the age of the last renewal at the fault, uniform on (0, R).
+ *
+ *   leader dies      expiry: LD - A. Then takeover, for each candidate separately: the
+ *                    rest of its waiting time. The first one wins.
+ *   leader cut off   last_try: (K+1) R - A. If the network is back before, nothing
+ *                    changes. Then give_up: the leader stops. Then expiry_after: the
+ *                    rest until LD.
+ *   API back         looks: time to a candidate's first try. A candidate that had not
+ *                    read the last renewal before the outage needs looks_and_waits.
+ *   new candidate    waits: it reads the record at once and then waits LD.
+ *   holder's name    no distribution: a pod with this name succeeds at its first try.
+ */
+struct ha_lease_dists {
+    struct sim_dist expiry;          /* U(LD - R, LD) */
+    struct sim_dist takeover;        /* V + S - LD of one candidate, up to 4.4 R */
+    struct sim_dist last_try;        /* U(K R, (K+1) R), K = ceil(RD/R) - 1 */
+    struct sim_dist give_up;         /* R + RD - (K+1) R, fixed */
+    struct sim_dist expiry_after;    /* LD - R - RD, fixed; 0 when RD + R >= LD */
+    struct sim_dist looks;           /* forward recurrence of the polling gaps, V */
+    struct sim_dist looks_and_waits; /* V + S */
+    struct sim_dist waits;           /* S: first sum of gaps >= LD */
+};
+
+/* Makes the distributions. Their tables live in the arena and come from a fixed random
+ * stream, so they are equal on every machine. The times must be valid. */
+void ha_lease_dists_make(struct sim_arena *arena, const struct ha_lease_times *times,
+                         struct ha_lease_dists *out);
+
+/* Is LD > RD > 1.2 R > 0? Otherwise client-go refuses to run and a candidate panics. */
+bool ha_lease_is_valid(const struct ha_lease_times *times);
+
+/*
+ * Probability that the next candidate had read the last renewal before the fault, given
+ * that `read` of the `asked` candidates before it had. It is exact for a common A, so
+ * drawing one candidate after the other gives the right joint distribution.
+ */
+double ha_lease_read_p(uint32_t read, uint32_t asked);
+
+/* ---- samplers of complete failovers, for tests and tables ---- */
+
+/* V: seconds from the last renewal to a candidate's next try. */
+double ha_lease_sample_look(const struct ha_lease_times *times,
+                            const struct ha_uniforms *uniforms);
+/* S: the first sum of polling gaps that reaches LD, in seconds. */
+double ha_lease_sample_wait(const struct ha_lease_times *times,
+                            const struct ha_uniforms *uniforms);
+
+/* Age of the last renewal at a random moment, uniform on (0, R). */
+double ha_lease_sample_age(const struct ha_lease_times *times,
+                           const struct ha_uniforms *uniforms);
+
+/* The leader dies at time 0, age_s after its last renewal: seconds until one of
+ * n_candidates leads. */
+double ha_lease_sample_crash(const struct ha_lease_times *times, uint32_t n_candidates,
+                             double age_s, const struct ha_uniforms *uniforms);
+
+/* The leader released the lease at 0 (vCluster never does): seconds until a
+ * candidate takes it. */
+double ha_lease_sample_release(const struct ha_lease_times *times,
+                               uint32_t n_candidates,
+                               const struct ha_uniforms *uniforms);
+
+/* Seconds until a leader that is cut off at time 0 stops: R + RD - age. */
+double ha_lease_cut_off_stop(const struct ha_lease_times *times, double age_s);
+
+/* Does a leader keep the lease in an outage of the API of outage_s seconds? */
+bool ha_lease_survives(const struct ha_lease_times *times, double age_s,
+                       double outage_s);
+
+/*
+ * All calls of all pods fail in [0, outage_s). If the old leader lost the lease, its
+ * process starts again under the old name respawn_s later (negative: never). Returns
+ * the time of the first successful write after the outage began. *is_old is true if the
+ * old identity wrote it.
+ */
+double ha_lease_sample_outage(const struct ha_lease_times *times, uint32_t n_candidates,
+                              double age_s, double outage_s, double respawn_s,
+                              const struct ha_uniforms *uniforms, bool *is_old);
+
+#endif

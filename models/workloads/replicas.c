@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The behaviour `replicas`: the program serves while enough pods in the endpoints of
+ * its Service answer. A client is sent to each endpoint with equal odds until it is
+ * removed, so the share of endpoints that do not answer is the share of requests that
+ * fail.
+ *
+ * A guest answers while the process of its container runs, whatever that lacks.
+ *
+ * Source: Kubernetes documentation, "Service" and "EndpointSlices".
+ */
+#include "models/workloads/behaviour.h"
+
+static uint32_t needed(const struct ha_program *program)
+{
+    return program->needed > 0 ? program->needed : 1;
+}
+
+static bool is_up(const struct ha_world *v, double *bad)
+{
+    const struct ha_program_plan *p = v->p;
+    uint32_t all = 0;
+    uint32_t good = 0;
+
+    for (uint32_t pod = p->first; pod < p->first + p->n_pods; pod++) {
+        if (ha_pod_is_endpoint(v, pod)) {
+            all++;
+            good +=
+                p == p->main ? p->process->serves(v, pod) : ha_process_answers(v, pod);
+        }
+    }
+    if (good < all) {
+        *bad = (double)(all - good) / all;
+    }
+    return good >= p->needed;
+}
+
+static void blame(const struct ha_world *v, struct ha_shares *s)
+{
+    for (uint32_t pod = v->p->first; pod < v->p->first + v->p->n_pods; pod++) {
+        if (ha_pod_is_wanted(v, pod) &&
+            !(ha_pod_is_endpoint(v, pod) && v->p->process->serves(v, pod))) {
+            ha_process_blame(v, pod, s);
+        }
+    }
+}
+
+const struct ha_behaviour ha_behaviour_replicas = {
+    .process = &ha_plain_process,
+    .needed = needed,
+    .is_up = is_up,
+    .blame = blame,
+};

@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Judges the inputs of the gates by the state of a world, and lets blame follow the
+ * gates. Of a gate that needs all its inputs, the first that is down takes the blame.
+ * Of another gate, all that are down share it equally.
+ */
+#include "models/workloads/services.h"
+
+#include "models/design/fingerprint.h"
+#include "models/workloads/quorum.h"
+
+uint32_t ha_services_faults(enum ha_need_kind kind)
+{
+    return kind == HA_NEED_CONTROL_PLANE ? ha_fm_mask_of_tenant()
+           : kind == HA_NEED_TENANT      ? ha_fm_mask(HA_EFFECT_TENANT)
+                                         : 0;
+}
+
+/* Fills the verdicts of all nodes. Returns the services that are down. */
+static uint32_t judge(const struct ha_world *world, struct ha_gate_value *verdict)
+{
+    const struct ha_gates *gates = world->plan->gates;
+    const uint32_t faults = world->k->infra.common->faults;
+    struct ha_world v = *world;
+
+    for (uint32_t i = gates->n_services; i < gates->n_nodes; i++) {
+        const struct ha_gate_node *node = &gates->node[i];
+        struct ha_gate_value *out = &verdict[i];
+
+        out->bad = 0.0;
+        if (node->kind == HA_NEED_PROGRAM) {
+            v.p = &v.plan->program[node->index];
+            out->is_up = v.p->behaviour->is_up(&v, &out->bad);
+        } else if (node->kind == HA_NEED_DATA) {
+            v.p = &v.plan->program[node->index];
+            out->is_up = !ha_quorum_row(&v)->data_is_lost;
+        } else if (node->kind == HA_NEED_SYSTEM) {
+            out->is_up = (ha_world_common(&v)->extras_down >> node->index & 1) == 0;
+        } else {
+            out->is_up = (faults & ha_services_faults(node->kind)) == 0;
+        }
+    }
+    return ha_gates_judge(gates, verdict);
+}
+
+uint32_t ha_services_down(const struct ha_world *v, double *bad)
+{
+    struct ha_gate_value verdict[HA_MOST_VERDICTS];
+    const uint32_t down = judge(v, verdict);
+
+    for (uint32_t s = 0; s < v->plan->gates->n_services; s++) {
+        bad[s] = verdict[s].is_up ? verdict[s].bad : 1.0;
+    }
+    return down;
+}
+
+void ha_services_refresh(struct ha_world *v)
+{
+    struct ha_gate_value verdict[HA_MOST_VERDICTS];
+    const uint32_t down = judge(v, verdict);
+    bool is_degraded = false;
+
+    for (uint32_t s = 0; s < v->plan->gates->n_services; s++) {
+        is_degraded |= verdict[s].bad > 0.0; /* 0 for a service that is down */
+    }
+    ha_world_common(v)->down = down;
+    ha_world_common(v)->is_degraded = is_degraded;
+}
+
+/* ---- blame ---- */
+
+const struct ha_gate_node *ha_services_culprit(const struct ha_world *v,
+                                               uint32_t service)
+{
+    const struct ha_gates *gates = v->plan->gates;
+    struct ha_gate_value verdict[HA_MOST_VERDICTS];
+    uint32_t at = service;
+
+    if ((judge(v, verdict) >> service & 1) == 0) {
+        return NULL;
+    }
+    while (at < gates->n_services) {
+        const uint8_t *input = gates->node[at].input;
+
+        while (verdict[*input].is_up) {
+            input++;
+        }
+        at = *input;
+    }
+    return &gates->node[at];
+}
+
+/* Adds the root causes of a node that is no service. */
+static void blame_input(const struct ha_world *world, const struct ha_gate_node *node,
+                        struct ha_shares *s)
+{
+    const struct ha_infra *infra = &world->k->infra;
+    const uint32_t faults = infra->common->faults & ha_services_faults(node->kind);
+
+    if (faults != 0) {
+        const uint8_t first = ha_infra_common_cause_among(infra, faults);
+
+        ha_blame_add(s, first != SIM_NO_CAUSE ? first : (uint8_t)__builtin_ctz(faults),
+                     1.0);
+    } else if (node->kind == HA_NEED_SYSTEM) {
+        ha_blame_add(s, (uint8_t)(HA_CAUSE_EXTRA + node->index), 1.0);
+    } else {
+        const struct ha_world v =
+            ha_world_as(world, &world->plan->program[node->index]);
+
+        v.p->behaviour->blame(&v, s);
+    }
+    if (s->total <= 0.0) {
+        ha_blame_add(s, HA_CAUSE_OTHER, 1.0);
+    }
+}
+
+/* Passes the weight of a service on to its inputs that are down. */
+static void pass_on(const struct ha_gate_node *gate,
+                    const struct ha_gate_value *verdict, double own, double *weight)
+{
+    const uint32_t most = gate->needed == gate->n_inputs ? 1 : gate->n_inputs;
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < gate->n_inputs && n < most; i++) {
+        n += !verdict[gate->input[i]].is_up;
+    }
+    for (uint32_t i = 0, left = n; left > 0; i++) {
+        if (!verdict[gate->input[i]].is_up) {
+            weight[gate->input[i]] += own / n;
+            left--;
+        }
+    }
+}
+
+void ha_services_blame(const struct ha_world *v, uint32_t service, double *share)
+{
+    const struct ha_gates *gates = v->plan->gates;
+    const uint32_t n_causes = v->plan->n_causes;
+    struct ha_gate_value verdict[HA_MOST_VERDICTS];
+    double weight[HA_MOST_VERDICTS] = {0};
+
+    for (uint32_t c = 0; c < n_causes; c++) {
+        share[c] = 0.0;
+    }
+    if ((judge(v, verdict) >> service & 1) == 0) {
+        share[HA_CAUSE_OTHER] = 1.0;
+        return;
+    }
+    weight[service] = 1.0;
+    for (uint32_t i = gates->n_services; i-- > 0;) {
+        const uint32_t s = gates->order[i];
+
+        if (weight[s] > 0.0) {
+            pass_on(&gates->node[s], verdict, weight[s], weight);
+        }
+    }
+    for (uint32_t i = gates->n_services; i < gates->n_nodes; i++) {
+        if (weight[i] > 0.0) {
+            double part[SIM_MAX_CAUSES] = {0};
+            struct ha_shares s = {part, n_causes, 0.0};
+
+            blame_input(v, &gates->node[i], &s);
+            for (uint32_t c = 0; c < n_causes; c++) {
+                share[c] += part[c] > 0.0 ? weight[i] * (part[c] / s.total) : 0.0;
+            }
+        }
+    }
+}
+
+/* ---- causes that all designs share ---- */
+
+/* Failure modes (bits) that are enough to take the service down. */
+static uint32_t fatal_faults(const struct ha_gates *gates, uint32_t service)
+{
+    const struct ha_gate_node *gate = &gates->node[service];
+    uint32_t faults = 0;
+
+    for (uint32_t i = 0; gate->needed == gate->n_inputs && i < gate->n_inputs; i++) {
+        faults |= ha_services_faults(gates->node[gate->input[i]].kind);
+    }
+    return faults;
+}
+
+/* Failures of the whole tenant touch no pod. Bad roll-outs are left out, because only
+ * some designs have them. Three moments tell the distributions of a catalogue apart. */
+void ha_services_name_common(const struct ha_world_plan *plan, struct sim_model *model)
+{
+    for (uint32_t s = 0; s < plan->gates->n_services; s++) {
+        const uint32_t faults = fatal_faults(plan->gates, s) & ~HA_FM_BIT(BAD_ROLLOUT) &
+                                plan->kube.infra.modes[HA_KIND_REGION];
+
+        model->common_causes |= faults;
+        for (uint32_t left = faults; left != 0; left &= left - 1) {
+            const int cause = __builtin_ctz(left);
+            const struct ha_fm_plan *fm = &plan->kube.infra.fm[cause];
+            const struct sim_dist *repair = &model->dist[fm->heal_dist];
+            const double number[] = {s,
+                                     cause,
+                                     model->dist[fm->strike_dist].mean_s,
+                                     repair->mean_s,
+                                     repair->moment2,
+                                     repair->moment3};
+
+            model->common_id = ha_fingerprint_numbers(
+                model->common_id, sizeof(number) / sizeof(*number), number);
+        }
+    }
+}
