@@ -19,7 +19,7 @@ static const struct cli_usage usage = {
         "  kubectl get nodes,pods,sc,pdb -A -o yaml | nines import > host.yaml\n"
         "  nines import nodes.yaml pods.yaml > host.yaml\n"
         "  nines import talconfig.yaml > control-plane.yaml\n"
-        "  nines import talconfig.yaml --host > host.yaml",
+        "  nines import talconfig.yaml --host > workers.yaml",
     .after = "Exit codes: 0 written; 1 could not finish; 2 wrong usage or input.",
 };
 

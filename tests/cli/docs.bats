@@ -40,6 +40,13 @@ setup_file() {
 EOF
         done
     } >"$work/nodes.yaml"
+    {
+        printf 'clusterName: lab\ntalosVersion: v1.11.0\nnodes:\n'
+        for node in a1 a2 b1 b2 c1 c2; do
+            printf -- '- {hostname: %s, controlPlane: %s, nodeLabels: {topology.kubernetes.io/zone: %s}}\n' \
+                $node "$([ "${node#?}" = 1 ] && echo true || echo false)" "${node%?}"
+        done
+    } >"$work/talconfig.yaml"
     cat >"$work/pods.yaml" <<'EOF'
 apiVersion: v1
 kind: Pod
