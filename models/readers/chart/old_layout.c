@@ -253,6 +253,7 @@ static void choose_store(struct translation *t, bool has_etcd)
                      ha_yaml_get(t->old, "etcd"));
         }
         put_word(t, claim, "auto", NULL); /* only the members have volumes */
+        (void)take(t, "enableHA");        /* it spreads the pods: pod_template.c */
         return;
     }
     const struct ha_yaml *item = find_datastore(t);
