@@ -173,3 +173,58 @@ refused() {
     out_has 'no findings'
     grep -q 'note: CANARY' prod.yaml
 }
+
+@test "values inside Argo CD and Flux objects, and manifests, are hidden too" {
+    cat >argo.yaml <<'END'
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: prod, annotations: {token: CANARY}}
+spec:
+  source:
+    repoURL: https://u:CANARY@charts.loft.sh
+    chart: vcluster
+    helm:
+      parameters:
+        - {name: controlPlane.statefulSet.annotations.token, value: CANARY}
+      values: |
+END
+    sed 's/^/        /' prod.yaml >>argo.yaml
+    cat >flux.yaml <<'END'
+apiVersion: v1
+kind: Secret
+metadata: {name: more}
+stringData:
+  values.yaml: "controlPlane: {statefulSet: {labels: {a: CANARY}}}"
+---
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: prod}
+spec:
+  chart: {spec: {chart: vcluster}}
+  valuesFrom: [{kind: Secret, name: more}]
+  values:
+END
+    sed 's/^/    /' prod.yaml >>flux.yaml
+    printf 'apiVersion: v1\nkind: Secret\nmetadata: {name: vc-config-prod}\n%s\n' \
+        "data: {config.yaml: $(base64 -w0 prod.yaml)}" >rendered.yaml
+    for file in argo flux rendered; do
+        clean 0 show $file.yaml --origins
+        out_has 'replicas: 2'
+        clean '0|3' lint $file.yaml --no-price -o json
+        clean '0|2|3' lint $file.yaml --fix
+    done
+    for file in argo flux; do
+        sed 's/dataSource:/dataSorce:/; s/{note: CANARY}/CANARY/' $file.yaml >bad.yaml
+        clean 2 show bad.yaml
+        err_has 'dataSorce: <hidden>'
+    done
+    sed -i 's/statefulSet.annotations.token/proxy.port/' argo.yaml
+    clean 2 show argo.yaml
+}
+
+@test "a message about a dump of a cluster shows no hidden value" {
+    printf '{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a"}, "spec": %s}\n' \
+        '{"containers": [{"env": [{"value": "CANARY"}], "resources": {"requests": {"cpu": "much"}}}]}' >pod.json
+    clean 2 place pod.json
+    err_has '"much"'
+}
