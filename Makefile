@@ -38,7 +38,7 @@ OPT_cov     := -O0 -g --coverage -DSIM_DEBUG
 OPT     := $(OPT_$(VARIANT))
 CFLAGS_ALL := $(STD) $(WARN) $(DEFS) $(OPT) -pthread $(CFLAGS)
 SIM_LDLIBS := -lgsl -lgslcblas -lamd -lm -pthread
-LDLIBS  := -lyaml -ljansson -lsqlite3 $(SIM_LDLIBS)
+LDLIBS  := -lyaml -ljansson -lutf8proc -lsqlite3 $(SIM_LDLIBS)
 LDFLAGS_ALL := $(OPT) $(LDFLAGS)
 
 # $(call find,FOLDERS,PATTERN): files of that name, in any folder below.
@@ -48,7 +48,8 @@ MAINS      := cli/main.c cli/make_tables.c
 LIB_SRC    := $(filter-out $(MAINS),$(call find,sim models plots cli,*.c))
 LIB_OBJ    := $(LIB_SRC:%.c=$(B)/%.o)
 SIM_OBJ    := $(filter $(B)/sim/%,$(LIB_OBJ))
-ASSETS     := $(wildcard configs/catalog/*.yaml configs/schema/* plots/*.gp)
+ASSETS     := $(wildcard configs/catalog/*.yaml configs/schema/* plots/*.gp \
+                         cli/formats/page.*)
 BUILT_IN   := $(B)/gen/assets.o $(B)/gen/tables.o
 ALL_SRC    := $(LIB_SRC) $(MAINS) $(call find,tests,*.c)
 HEADERS    := $(call find,sim models plots cli tests,*.h)
@@ -71,7 +72,7 @@ help: ## list the targets
 
 # ---- dependencies -----------------------------------------------------------
 DEB_BUILD := gcc make libc6-dev libgsl-dev libyaml-dev libjansson-dev librandom123-dev \
-             libsuitesparse-dev libsqlite3-dev
+             libsuitesparse-dev libsqlite3-dev libutf8proc-dev
 DEB_RUN   := gnuplot-nox fonts-dejavu-core
 DEB_TEST  := libcriterion-dev bats jq python3-jsonschema python3-yaml shellcheck git \
              groff-base

@@ -14,7 +14,8 @@
 #include "cli/console/error.h"
 #include "cli/console/progress.h"
 #include "cli/console/signals.h"
-#include "cli/formats/place/fleet_formats.h"
+#include "cli/formats/outputs.h"
+#include "cli/views/fleet_view.h"
 #include "models/text/file.h"
 #include "plots/draw_charts.h"
 #include "plots/fleet_chart.h"
@@ -44,14 +45,10 @@ struct asked {
     struct cli_talk talk;
     const char *tenants;
     const char *charts;
-    int format;
+    struct cli_outputs outputs;
     uint32_t n_sizes;
     uint32_t n_wanted[MOST_SIZES][HA_MOST_FLEET_DESIGNS];
 };
-
-static const enum cli_format formats[] = {CLI_FORMAT_TABLE, CLI_FORMAT_JSON,
-                                          CLI_FORMAT_YAML, CLI_FORMAT_CSV,
-                                          CLI_FORMAT_MARKDOWN};
 
 static int parse(int argc, char **argv, struct asked *a)
 {
@@ -62,9 +59,7 @@ static int parse(int argc, char **argv, struct asked *a)
          "virtual clusters on the host; a list gives a table (default: that of the "
          "host)"},
         CLI_ROWS_SIMULATION(&a->effort),
-        {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Output"},
-        {'o', "output", CLI_OPT_CHOICE, &a->format, "FORMAT",
-         "table|json|yaml|csv|markdown", "format on standard output (default table)"},
+        CLI_ROWS_OUTPUTS(&a->outputs, &cli_fleet_view, &a->talk),
         {0, "charts", CLI_OPT_TEXT, &a->charts, "DIR", NULL,
          "draw how many are down after the loss of a zone: SVG, PNG, gnuplot files, "
          "data"},
@@ -138,7 +133,7 @@ static int check(const struct ha_comparison *c, struct sim_err *err)
     return 0;
 }
 
-static int draw(const struct asked *a, const struct cli_fleet_view *view,
+static int draw(const struct asked *a, const struct cli_fleet_answer *view,
                 struct sim_err *err)
 {
     const struct plot_fleet fleet = {view->n, view->c, a->effort.seed};
@@ -198,23 +193,24 @@ static int load_and_study(struct asked *a)
 {
     static struct ha_comparison c; /* large; a process needs one */
     static struct ha_fleet_case found[MOST_SIZES];
-    struct cli_fleet_view view = {.c = found, .is_quiet = a->talk.is_quiet};
+    struct cli_fleet_answer view = {.c = found};
+    const struct cli_files files = {
+        .read = {&a->designs.input.files, &a->designs.words}};
     struct sim_err err;
     int code;
 
     if (cli_effort_settle(&a->effort, &err) != 0 ||
+        cli_outputs_check(&a->outputs, &files, &err) != 0 ||
         cli_designs_load(&a->designs, 1, &c, &err) != 0) {
         return cli_fail(&err);
     }
     if (check(&c, &err) != 0 || read_tenants(a, &c, &err) != 0 ||
         (a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0) ||
-        study(a, &c, found, &view.n, &err) != 0) {
+        study(a, &c, found, &view.n, &err) != 0 ||
+        cli_outputs_write(&a->outputs, &view, &err) != 0 || draw(a, &view, &err) != 0) {
         code = cli_fail(&err);
     } else {
-        cli_fleet_write(stdout, formats[a->format], &view);
-        code = ha_flush_stdout(&err) != 0 || draw(a, &view, &err) != 0 ? cli_fail(&err)
-               : cli_is_stopped() ? CLI_EXIT_INTERRUPTED
-                                  : exit_code(found, view.n);
+        code = cli_is_stopped() ? CLI_EXIT_INTERRUPTED : exit_code(found, view.n);
     }
     for (uint32_t i = 0; i < view.n; i++) {
         ha_fleet_case_release(&found[i]);
@@ -233,5 +229,6 @@ int cmd_fleet(int argc, char **argv)
         code = load_and_study(&a);
     }
     cli_designs_release(&a.designs);
+    cli_outputs_release(&a.outputs);
     return code;
 }

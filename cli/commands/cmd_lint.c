@@ -8,7 +8,8 @@
 #include "cli/console/effort.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
-#include "cli/formats/lint/lint_formats.h"
+#include "cli/formats/outputs.h"
+#include "cli/views/lint_view.h"
 #include "models/variants/lint_fixes.h"
 #include "models/lint/ignore.h"
 #include "models/lint/patch.h"
@@ -37,17 +38,13 @@ static const struct cli_usage usage = {
 
 enum fail_on { FAIL_ON_ERROR, FAIL_ON_WARNING, FAIL_ON_NOTE, FAIL_ON_NEVER };
 
-typedef void (*lint_format_fn)(FILE *out, const struct cli_lint_view *view);
-static const lint_format_fn formats[] = {cli_lint_table, cli_lint_json, cli_lint_sarif,
-                                         cli_lint_junit, cli_lint_markdown};
-#define FORMAT_CHOICES "table|json|sarif|junit|markdown"
-
 struct asked {
     struct cli_input input;
     struct cli_effort effort;
     struct cli_talk talk;
     const char *rules, *config;
-    int fail_on, format;
+    struct cli_outputs outputs;
+    int fail_on;
     bool is_strict, reveals, wants_fix, wants_price;
 };
 
@@ -75,16 +72,14 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, "strict", CLI_OPT_FLAG, &a->is_strict, NULL, NULL,
          "the same as --fail-on warning"},
         CLI_ROWS_SIMULATION(&a->effort),
-        {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Output"},
-        {'o', "output", CLI_OPT_CHOICE, &a->format, "FORMAT", FORMAT_CHOICES,
-         "format on standard output (default table)"},
+        CLI_ROWS_OUTPUTS(&a->outputs, &cli_lint_view, &a->talk),
         CLI_ROWS_TALK(&a->talk),
         CLI_ROWS_END};
 
     return cli_parse_design(&usage, rows, argc, argv, &a->input);
 }
 
-static int exit_code(const struct asked *a, const struct cli_lint_view *view)
+static int exit_code(const struct asked *a, const struct cli_lint_answer *view)
 {
     static const enum ha_severity least[] = {HA_SEVERITY_ERROR, HA_SEVERITY_WARNING,
                                              HA_SEVERITY_NOTE};
@@ -105,14 +100,10 @@ static int exit_code(const struct asked *a, const struct cli_lint_view *view)
     return CLI_EXIT_DONE;
 }
 
-static int print(const struct asked *a, const struct ha_lint *lint,
+static int print(struct asked *a, const struct ha_lint *lint,
                  const struct ha_lint_prices *prices)
 {
-    const struct cli_lint_view view = {.name = lint->design->name,
-                                       .lint = lint,
-                                       .prices = prices,
-                                       .input = &a->input,
-                                       .is_quiet = a->talk.is_quiet};
+    const struct cli_lint_answer answer = {lint, prices, &a->input};
     struct sim_err err;
     int rc = 0;
 
@@ -128,11 +119,10 @@ static int print(const struct asked *a, const struct ha_lint *lint,
                 "lines that may hold passwords; --reveal keeps them\n",
                 stderr);
         }
-    } else {
-        formats[a->format](stdout, &view);
+        a->outputs.has_no_stdout = true;
     }
-    rc = rc == 0 ? ha_flush_stdout(&err) : rc;
-    return rc != 0 ? cli_fail(&err) : exit_code(a, &view);
+    rc = rc == 0 ? cli_outputs_write(&a->outputs, &answer, &err) : rc;
+    return rc != 0 ? cli_fail(&err) : exit_code(a, &answer);
 }
 
 /* Simulates the design with and without each fix. */
@@ -159,7 +149,7 @@ static int find_prices(const struct asked *a, const struct ha_lint *lint,
     return rc;
 }
 
-static int check(const struct asked *a, const struct ha_design_request *request,
+static int check(struct asked *a, const struct ha_design_request *request,
                  const struct ha_design *design, struct sim_arena *arena)
 {
     static struct ha_lint_prices prices; /* large; a process checks once */
@@ -197,6 +187,8 @@ static int load_and_check(struct asked *a)
         return cli_fail(&err);
     }
     if (cli_effort_settle(&a->effort, &err) != 0 ||
+        cli_outputs_check(&a->outputs, &(struct cli_files){.read = {&a->input.files}},
+                          &err) != 0 ||
         ha_lint_check_ids(a->rules, &err) != 0 ||
         ha_design_load(&request, &design, &err) != 0) {
         return cli_fail(&err);
@@ -220,5 +212,6 @@ int cmd_lint(int argc, char **argv)
         code = load_and_check(&a);
     }
     cli_input_release(&a.input);
+    cli_outputs_release(&a.outputs);
     return code;
 }

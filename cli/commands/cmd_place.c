@@ -7,18 +7,11 @@
  * ignored, and the exit code is 0. Otherwise exit code 3 means that a pod finds no node
  * or is evicted, in the placement itself or after the loss of --without.
  */
-#include <jansson.h>
-#include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-
 #include "cli/commands/commands.h"
-#include "cli/console/color.h"
 #include "cli/console/error.h"
 #include "cli/console/options.h"
-#include "cli/formats/json_tree.h"
-#include "cli/formats/place/place_formats.h"
-#include "models/text/file.h"
+#include "cli/formats/outputs.h"
+#include "cli/views/place_view.h"
 
 static const struct cli_usage usage = {
     .name = "place",
@@ -38,12 +31,10 @@ static const struct cli_usage usage = {
 
 #define MOST_SETS 20000
 
-enum format { FORMAT_TABLE, FORMAT_JSON, FORMAT_YAML };
-
 struct asked {
     struct cli_input input;
     struct cli_talk talk;
-    int format;
+    struct cli_outputs outputs;
     const char *pod, *without, *order;
     bool wants_all, wants_headroom, is_gone;
     uint64_t minor, most_sets;
@@ -70,58 +61,45 @@ static int parse(int argc, char **argv, struct asked *a)
          "place these pods first, in this order"},
         {0, "kubernetes", CLI_OPT_UINT, &a->minor, "MINOR", NULL,
          "scheduler of Kubernetes 1.MINOR, 26 to 36 (default: the host's, or 34)"},
-        {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Output"},
-        {'o', "output", CLI_OPT_CHOICE, &a->format, "FORMAT", "table|json|yaml",
-         "format on standard output (default table)"},
+        CLI_ROWS_OUTPUTS(&a->outputs, &cli_place_view, &a->talk),
         CLI_ROWS_TALK(&a->talk),
         CLI_ROWS_END};
 
     return cli_parse_design(&usage, rows, argc, argv, &a->input);
 }
 
-static int print(const struct asked *a, const struct ha_place *p, struct sim_err *err)
+static int place(struct asked *a)
 {
-    json_t *json;
-
-    if (a->format == FORMAT_TABLE && !p->is_case) {
-        cli_place_print(stdout, p);
-    } else {
-        json = cli_place_json(p);
-        cli_tree_write(stdout, json,
-                       a->format == FORMAT_YAML ? CLI_FORMAT_YAML : CLI_FORMAT_JSON);
-        json_decref(json);
-    }
-    return ha_flush_stdout(err);
-}
-
-static int place(const struct asked *a)
-{
-    struct ha_place_request request = {.files = cli_input_request(&a->input),
-                                       .k8s_minor = (int)a->minor,
-                                       .pod = a->pod,
-                                       .order = a->order,
-                                       .keeps_all =
-                                           a->wants_all || a->format != FORMAT_TABLE,
-                                       .without = a->without,
-                                       .is_gone = a->is_gone};
+    struct ha_place_request request = {
+        .files = cli_input_request(&a->input),
+        .k8s_minor = (int)a->minor,
+        .pod = a->pod,
+        .order = a->order,
+        .keeps_all = a->wants_all || cli_outputs_need(&a->outputs, CLI_FROM_TREE),
+        .without = a->without,
+        .is_gone = a->is_gone};
     struct ha_place p;
     struct sim_err err;
     int rc;
 
-    if (ha_place_run(&p, &request, &err) != 0) {
+    if (cli_outputs_check(&a->outputs, &(struct cli_files){.read = {&a->input.files}},
+                          &err) != 0 ||
+        ha_place_run(&p, &request, &err) != 0) {
         return cli_fail(&err);
     }
     if (a->wants_headroom && !p.is_case) {
         ha_place_find_headroom(&p);
     }
-    if (p.has_headroom && a->format != FORMAT_TABLE) {
+    if (p.has_headroom && cli_outputs_need(&a->outputs, CLI_FROM_TREE)) {
         ha_place_find_safe_losses(&p, a->most_sets);
     } else if (a->most_sets != MOST_SETS) {
         fputs("nines: note: --max-sets acts only with --headroom -o json or yaml\n",
               stderr);
     }
     rc = p.is_case || ha_place_is_settled(&p) ? CLI_EXIT_DONE : CLI_EXIT_NO;
-    if (print(a, &p, &err) != 0) {
+    if (cli_outputs_add(&a->outputs, p.is_case ? &cli_case_view : &cli_place_view,
+                        &(struct cli_place_answer){&p, a->wants_all}, &err) != 0 ||
+        cli_outputs_commit(&a->outputs, &err) != 0) {
         rc = cli_fail(&err);
     }
     ha_place_release(&p);
@@ -148,5 +126,6 @@ int cmd_place(int argc, char **argv)
         }
     }
     cli_input_release(&a.input);
+    cli_outputs_release(&a.outputs);
     return rc;
 }

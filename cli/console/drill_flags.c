@@ -111,10 +111,20 @@ static int refuse_nameless(const struct ha_drill *drill, const char *flag,
 
     sim_err_set(err, SIM_ERR_USAGE, "%s: which %s?", flag, ha_drill_kind_word(kind));
     if (kind == HA_KIND_ZONE) {
+        char word[400];
+        char quoted[800] = "";
+        FILE *line = fmemopen(quoted, sizeof(quoted) - 1, "w");
+
+        snprintf(word, sizeof(word), "%s=%s", w->what,
+                 drill->plan->kube.infra.zone_name[0]);
+        if (line != NULL) {
+            cli_put_word(line, word);
+            fclose(line);
+        }
         sim_err_hint(err,
-                     "name one of %s: %s %s=%s. Only `--lose zone` alone, printed as "
-                     "text, takes each zone in turn",
-                     names.s, flag, w->what, drill->plan->kube.infra.zone_name[0]);
+                     "name one of %s: %s %s. Only `--lose zone` alone, as a table or "
+                     "page, takes each zone in turn",
+                     names.s, flag, quoted);
     } else {
         sim_err_hint(err, "%ss: %s", ha_drill_kind_word(kind), names.s);
     }

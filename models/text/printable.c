@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * UTF-8 is decoded here and not by the C library, because output must not depend on the
- * locale: equal files give equal bytes everywhere.
+ * UTF-8 is decoded by utf8proc and not by the C library, because output must not depend
+ * on the locale: equal files give equal bytes everywhere.
  *
  * GitHub Actions reads a line as a command if it starts with "::" after blanks
  * (ActionCommand.cs in actions/runner). Azure Pipelines looks for "##vso[" and "##["
@@ -11,56 +11,25 @@
 #include "models/text/printable.h"
 
 #include <string.h>
+#include <utf8proc.h>
 
 #define BROKEN 0xFFFFU
 
 size_t ha_char_read(const char *text, uint32_t *code)
 {
-    static const uint32_t least[] = {0, 0, 0x80, 0x800, 0x10000};
-    const unsigned char *byte = (const unsigned char *)text;
-    const size_t n = byte[0] < 0x80   ? 1
-                     : byte[0] < 0xC0 ? 0
-                     : byte[0] < 0xE0 ? 2
-                     : byte[0] < 0xF0 ? 3
-                     : byte[0] < 0xF8 ? 4
-                                      : 0;
-    uint32_t read = n == 1 ? byte[0] : byte[0] & (0x7FU >> n);
+    utf8proc_int32_t read;
+    const utf8proc_ssize_t n = utf8proc_iterate(
+        (const utf8proc_uint8_t *)text, (utf8proc_ssize_t)strnlen(text, 4), &read);
 
-    for (size_t i = 1; i < n; i++) {
-        if ((byte[i] & 0xC0) != 0x80) {
-            *code = BROKEN;
-            return 1;
-        }
-        read = read << 6 | (byte[i] & 0x3FU);
-    }
-    if (n == 0 || read < least[n] || read > 0x10FFFF || read >> 11 == 0x1B) {
-        *code = BROKEN;
-        return 1;
-    }
-    *code = read;
-    return n;
+    *code = n > 0 ? (uint32_t)read : BROKEN;
+    return n > 0 ? (size_t)n : 1;
 }
-
-struct range {
-    uint32_t first, last;
-};
-
-static bool is_among(const struct range *range, size_t n, uint32_t code)
-{
-    size_t i = 0;
-
-    while (i < n && (code < range[i].first || code > range[i].last)) {
-        i++;
-    }
-    return i < n;
-}
-
-#define IS_AMONG(ranges, code)                                                         \
-    is_among(ranges, sizeof(ranges) / sizeof(*(ranges)), code)
 
 bool ha_char_is_printable(uint32_t code)
 {
-    static const struct range forbidden[] = {
+    static const struct {
+        uint32_t first, last;
+    } forbidden[] = {
         {0x00, 0x1F},      /* C0: escape, bell, line breaks */
         {0x7F, 0x9F},      /* delete, C1: 0x9B starts a control sequence like escape */
         {0x200E, 0x200F},  /* marks of direction */
@@ -68,20 +37,18 @@ bool ha_char_is_printable(uint32_t code)
         {0x2066, 0x2069},  /* isolated directions */
         {0xFDD0, 0xFDEF}}; /* noncharacters; so are the last two of each plane */
 
-    return !IS_AMONG(forbidden, code) && (code & 0xFFFE) != 0xFFFE;
+    for (size_t i = 0; i < sizeof(forbidden) / sizeof(forbidden[0]); i++) {
+        if (code >= forbidden[i].first && code <= forbidden[i].last) {
+            return false;
+        }
+    }
+    return (code & 0xFFFE) != 0xFFFE;
 }
 
-/* The large blocks of wide characters (Unicode, EastAsianWidth.txt) and of
- * combining marks. */
+/* What is not printable is written as a space. */
 int ha_char_columns(uint32_t code)
 {
-    static const struct range none[] = {
-        {0x300, 0x36F}, {0x200B, 0x200D}, {0x20D0, 0x20FF}, {0xFE00, 0xFE0F}};
-    static const struct range wide[] = {
-        {0x1100, 0x115F}, {0x2E80, 0xA4CF}, {0xAC00, 0xD7A3},   {0xF900, 0xFAFF},
-        {0xFE30, 0xFE6F}, {0xFF01, 0xFF60}, {0x1F300, 0x1FAFF}, {0x20000, 0x3FFFD}};
-
-    return IS_AMONG(none, code) ? 0 : IS_AMONG(wide, code) ? 2 : 1;
+    return ha_char_is_printable(code) ? utf8proc_charwidth((utf8proc_int32_t)code) : 1;
 }
 
 static bool begins_command(const char *text)

@@ -15,7 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/formats/place/place_formats.h"
+#include "cli/views/place_view.h"
 
 struct tally {
     int n_cases, n_agree, n_pods;

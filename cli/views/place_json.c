@@ -6,7 +6,7 @@
  * (tests/data/scheduler/README.md), so that one line of jq compares them. Groups of
  * rejected nodes are in the order of their first node.
  */
-#include "cli/formats/place/place_formats.h"
+#include "cli/views/place_view.h"
 
 /* ---- names ---- */
 

@@ -7,17 +7,12 @@
 #include <math.h>
 #include <string.h>
 
-#include "cli/console/color.h"
-#include "cli/formats/trace_formats.h"
-#include "models/analysis/quantities.h"
-#include "models/text/estimate_text.h"
+#include "cli/views/trace_view.h"
 
 #define FOLD_S 300.0 /* a longer pause gets a line that says how long it is */
 #define TOGETHER_S                                                                     \
-    30.0 /* nodes that follow one another within this time share a line */
-#define TIME_WIDTH 12
-#define DAYS_WIDTH 16 /* "+30 d 12:00:00" */
-#define REMEMBERED 8  /* a step is not printed again soon after */
+    30.0             /* nodes that follow one another within this time share a line */
+#define REMEMBERED 8 /* a step is not printed again soon after */
 
 /* "+0:03:10"; with days from a day on: "+2 d 0:03:10" */
 struct ha_text cli_trace_offset(double seconds)
@@ -46,22 +41,23 @@ struct ha_text cli_trace_length(const struct ha_trace_outage *o)
 }
 
 /* All links but the last, which names the service: the heading does that. */
-void cli_trace_chain(FILE *out, const struct ha_chain *chain)
+const char *cli_chain_words(struct cli_document *doc, const struct ha_chain *chain)
 {
+    const char *text = "";
+
     for (uint32_t i = 0; i + 1 < chain->n; i++) {
-        fprintf(out, "%s%s", i > 0 ? " → " : "", chain->link[i].text);
+        text = cli_text(doc, "%s%s%s", text, i > 0 ? " → " : "", chain->link[i].text);
     }
-    fputs(chain->n > 1 ? "\n" : "", out);
+    return text;
 }
 
 /* ---- steps ---- */
 
 struct steps {
-    FILE *out;
-    const struct cli_trace_view *v;
+    struct cli_document *doc;
+    const struct ha_trace *trace;
     double origin_s; /* times count from here */
     double last_s;   /* of the last line */
-    int width;       /* of the column of times */
     const char *seen[REMEMBERED];
     uint32_t n_seen;
 };
@@ -69,31 +65,29 @@ struct steps {
 static void put_step(struct steps *p, double time_s, enum cli_role role,
                      const char *mark, const char *text)
 {
-    FILE *out = p->out;
-
     if (time_s - p->last_s >= FOLD_S) {
-        fprintf(out, "  %s%*s%s later%s\n", cli_color_on(out, CLI_QUIET), p->width + 3,
-                "", ha_about(time_s - p->last_s, 2).s, cli_color_off(out, CLI_QUIET));
+        cli_row(p->doc, "", "");
+        cli_cell(p->doc, "%s later", ha_about(time_s - p->last_s, 2).s)->role =
+            CLI_QUIET;
     }
     p->last_s = time_s;
-    fprintf(out, "  %-*s%s%s  %s%s\n", p->width,
-            cli_trace_offset(time_s - p->origin_s).s, cli_color_on(out, role), mark,
-            text, cli_color_off(out, role));
+    cli_row(p->doc, cli_trace_offset(time_s - p->origin_s).s, mark)->role = role;
+    cli_cell(p->doc, "%s", text)->role = role;
 }
 
-static void add_service(char *text, size_t size, const struct cli_trace_view *v,
+static void add_service(char *text, size_t size, const struct steps *p,
                         const struct ha_trace_outage *o)
 {
     const size_t used = strlen(text);
 
     snprintf(text + used, size - used, "%s%s", used > 0 ? ", " : "",
-             ha_service_words(v->trace->target->model->service[o->service]));
+             ha_service_words(p->trace->target->model->service[o->service]));
 }
 
 /* Services that an event takes down share a line: "API unreachable, writes blocked". */
 static void put_begun(struct steps *p, const struct sim_event *event)
 {
-    const struct ha_trace *t = p->v->trace;
+    const struct ha_trace *t = p->trace;
     const uint64_t fallen = event->down_after & ~event->down_before;
     const struct ha_chain *chain = NULL;
     char text[256] = "";
@@ -102,15 +96,13 @@ static void put_begun(struct steps *p, const struct sim_event *event)
         const struct ha_trace_outage *o = &t->outage[i];
 
         if (o->began_s == event->time_s && (fallen >> o->service & 1) != 0) {
-            add_service(text, sizeof(text), p->v, o);
+            add_service(text, sizeof(text), p, o);
             chain = chain == NULL ? &o->chain : chain;
         }
     }
     if (chain != NULL) {
         put_step(p, event->time_s, CLI_BAD, "✗", text);
-        fprintf(p->out, "  %*s%s", p->width + 3, "", cli_color_on(p->out, CLI_QUIET));
-        cli_trace_chain(p->out, chain);
-        fputs(cli_color_off(p->out, CLI_QUIET), p->out);
+        cli_row(p->doc, "", "", cli_chain_words(p->doc, chain))->role = CLI_QUIET;
     }
 }
 
@@ -119,14 +111,14 @@ static void put_begun(struct steps *p, const struct sim_event *event)
 static void name_ended(const struct steps *p, const struct sim_event *event, size_t i,
                        char *text, size_t size)
 {
-    const struct ha_trace *t = p->v->trace;
+    const struct ha_trace *t = p->trace;
     const uint64_t risen = event->down_before & ~event->down_after;
 
     for (size_t k = i; k < t->n_outages; k++) {
         if (t->outage[k].ended_s == event->time_s &&
             t->outage[k].began_s == t->outage[i].began_s &&
             (risen >> t->outage[k].service & 1) != 0) {
-            add_service(text, size, p->v, &t->outage[k]);
+            add_service(text, size, p, &t->outage[k]);
         }
     }
 }
@@ -134,7 +126,7 @@ static void name_ended(const struct steps *p, const struct sim_event *event, siz
 /* One line for each outage that ends; those that began together share it. */
 static void put_ended(struct steps *p, const struct sim_event *event)
 {
-    const struct ha_trace *t = p->v->trace;
+    const struct ha_trace *t = p->trace;
 
     for (size_t i = 0; i < t->n_outages; i++) {
         const struct ha_trace_outage *o = &t->outage[i];
@@ -179,22 +171,22 @@ static const char *phrase_of(const struct sim_event *event)
                : NULL;
 }
 
-static bool is_hidden(const struct cli_trace_view *v, size_t i)
+static bool is_hidden(const struct steps *p, size_t i)
 {
-    const struct sim_event *event = &v->trace->line.event[i];
+    const struct sim_event *event = &p->trace->line.event[i];
 
     return event->text[0] == '\0' ||
-           (v->trace->mark[i].weight == HA_TRACE_DETAIL && !v->is_verbose &&
+           (p->trace->mark[i].weight == HA_TRACE_DETAIL && !p->doc->has_detail &&
             event->down_after == event->down_before);
 }
 
 /* The nodes of a zone fail and return together: one line says so for all of them.
  * Returns the last event that the line covers. */
-static size_t add_others(const struct cli_trace_view *v, size_t i, size_t end,
-                         char *text, size_t size)
+static size_t add_others(const struct steps *p, size_t i, size_t end, char *text,
+                         size_t size)
 {
-    const struct sim_event *event = v->trace->line.event;
-    const char *phrase = v->is_verbose ? NULL : phrase_of(&event[i]);
+    const struct sim_event *event = p->trace->line.event;
+    const char *phrase = p->doc->has_detail ? NULL : phrase_of(&event[i]);
     size_t last = i;
 
     snprintf(text, size, "%s", event[i].text);
@@ -202,7 +194,7 @@ static size_t add_others(const struct cli_trace_view *v, size_t i, size_t end,
         const char *other = phrase_of(&event[k]);
         const size_t used = strlen(text);
 
-        if (is_hidden(v, k)) {
+        if (is_hidden(p, k)) {
             continue;
         }
         if (other == NULL || strcmp(other, phrase) != 0 ||
@@ -217,32 +209,28 @@ static size_t add_others(const struct cli_trace_view *v, size_t i, size_t end,
     return last;
 }
 
-void cli_trace_steps(FILE *out, const struct cli_trace_view *v, struct ha_episode e,
-                     double origin_s)
+void cli_add_steps(struct cli_document *doc, const struct ha_trace *t,
+                   struct ha_episode e, double origin_s)
 {
-    const struct ha_trace *t = v->trace;
     const struct sim_event *event = t->line.event;
-    const bool has_days =
-        e.end > e.first && event[e.end - 1].time_s - origin_s >= 86400;
-    struct steps p = {.out = out,
-                      .v = v,
-                      .origin_s = origin_s,
-                      .last_s = HUGE_VAL,
-                      .width = has_days ? DAYS_WIDTH : TIME_WIDTH};
+    struct steps p = {.doc = doc, .trace = t, .origin_s = origin_s, .last_s = HUGE_VAL};
 
+    cli_table(doc, "time", "", "event")->is_head_hidden = true;
+    doc->last->column[0].least = 10;
+    doc->last->column[1].least = 1;
     for (size_t i = e.first; i < e.end; i++) {
         const double time_s = event[i].time_s;
         const bool changes = event[i].down_after != event[i].down_before;
         char text[400];
 
-        if (is_hidden(v, i)) {
+        if (is_hidden(&p, i)) {
             continue;
         }
-        if (changes || v->is_verbose ||
+        if (changes || doc->has_detail ||
             !is_repeated(&p, &event[i], t->mark[i].weight)) {
-            const size_t last = add_others(v, i, e.end, text, sizeof(text));
+            const size_t last = add_others(&p, i, e.end, text, sizeof(text));
 
-            put_step(&p, time_s, CLI_PLAIN, " ", text);
+            put_step(&p, time_s, CLI_PLAIN, "", text);
             i = last;
         }
         if (changes) {

@@ -1,17 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Traces as pictures: an SVG chart, and Chrome trace events for Perfetto. */
-#include <jansson.h>
 #include <math.h>
 
-#include "cli/formats/json_tree.h"
-#include "cli/formats/trace_formats.h"
-#include "models/analysis/quantities.h"
-#include "models/text/estimate_text.h"
+#include "cli/views/trace_view.h"
 #include "models/text/version.h"
 #include "plots/gantt.h"
 
 /* The outage to draw: the one asked for, or the longest. */
-static const struct ha_trace_outage *choose(const struct cli_trace_view *v)
+static const struct ha_trace_outage *choose(const struct cli_trace_answer *v)
 {
     const struct ha_trace_outage *longest = NULL;
 
@@ -31,8 +27,8 @@ static const struct ha_trace_outage *choose(const struct cli_trace_view *v)
 }
 
 /* The part of a history around an outage; of a drill, everything that happened. */
-static void choose_part(const struct cli_trace_view *v, const struct ha_trace_outage *o,
-                        double *from_s, double *to_s)
+static void choose_part(const struct cli_trace_answer *v,
+                        const struct ha_trace_outage *o, double *from_s, double *to_s)
 {
     const struct ha_trace *t = v->trace;
     const struct ha_episode e = v->plan != NULL || o == NULL
@@ -65,8 +61,9 @@ static void put_cause(const struct ha_trace *t, const struct ha_trace_outage *o,
     }
 }
 
-void cli_trace_svg(FILE *out, const struct cli_trace_view *v)
+void cli_trace_svg(FILE *out, const void *trace_answer)
 {
+    const struct cli_trace_answer *v = trace_answer;
     const struct ha_trace *t = v->trace;
     const char *service = ha_service_words(t->target->model->service[v->service]);
     const struct ha_trace_outage *o = choose(v);
@@ -148,8 +145,9 @@ static void add_events(json_t *events, const struct ha_trace *t, double from_s,
     }
 }
 
-void cli_trace_chrome(FILE *out, const struct cli_trace_view *v)
+void cli_trace_chrome(FILE *out, const void *trace_answer)
 {
+    const struct cli_trace_answer *v = trace_answer;
     const struct ha_trace *t = v->trace;
     json_t *events = json_array();
     json_t *root;
@@ -170,6 +168,6 @@ void cli_trace_chrome(FILE *out, const struct cli_trace_view *v)
     }
     add_events(events, t, from_s, to_s);
     root = json_pack("{s:o}", "traceEvents", events);
-    cli_tree_write(out, root, CLI_FORMAT_JSON);
+    cli_json_write(out, root);
     json_decref(root);
 }

@@ -10,8 +10,7 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "cli/formats/json_tree.h"
-#include "cli/formats/lint/lint_formats.h"
+#include "cli/views/lint_view.h"
 #include "models/text/version.h"
 
 #define SCHEMA "https://json.schemastore.org/sarif-2.1.0.json"
@@ -54,7 +53,7 @@ static json_t *rules_json(void)
     json_t *rules = json_array();
 
     for (int i = 0; i < HA_N_LINT_RULES; i++) {
-        json_array_append_new(rules, rule_json(&ha_lint_rules[i]));
+        cli_json_push(rules, rule_json(&ha_lint_rules[i]));
     }
     return rules;
 }
@@ -62,20 +61,21 @@ static json_t *rules_json(void)
 static json_t *message_of(const struct ha_lint_finding *f,
                           const struct ha_lint_price *price)
 {
-    char text[2048];
-    char part[640];
-    size_t n = (size_t)snprintf(text, sizeof(text), "%s.", f->why);
+    struct sim_arena arena;
+    json_t *message;
 
-    if (price->is_known) {
-        n += (size_t)snprintf(text + n, sizeof(text) - n, " Price: %s.",
-                              cli_lint_price(price, part, sizeof(part)));
-    }
-    snprintf(text + n, sizeof(text) - n, " Fix: %s",
-             cli_lint_fix(f, part, sizeof(part)));
-    return cli_tree_text(text);
+    sim_arena_init(&arena);
+    message = cli_json_text(sim_arena_printf(
+        &arena, "%s.%s Fix: %s", f->why,
+        price->is_known
+            ? sim_arena_printf(&arena, " Price: %s.", cli_price_words(&arena, price))
+            : "",
+        cli_fix_words(&arena, f)));
+    sim_arena_clear(&arena);
+    return message;
 }
 
-static json_t *result_json(const struct cli_lint_view *v, uint32_t i)
+static json_t *result_json(const struct cli_lint_answer *v, uint32_t i)
 {
     const struct ha_lint_finding *f = &v->lint->finding[i];
     const struct ha_lint_price *price = &v->prices->of[i];
@@ -89,11 +89,12 @@ static json_t *result_json(const struct cli_lint_view *v, uint32_t i)
         uri_of(is_in_file ? f->place.file : v->lint->design->file), "region",
         "startLine", is_in_file ? f->place.line : 1, "startColumn",
         is_in_file ? f->place.column : 1, "partialFingerprints", "setting/v1",
-        cli_tree_text(f->fix[0]));
+        cli_json_text(f->fix[0]));
 }
 
-void cli_lint_sarif(FILE *out, const struct cli_lint_view *v)
+void cli_lint_sarif(FILE *out, const void *answer)
 {
+    const struct cli_lint_answer *v = answer;
     json_t *results = json_array();
     json_t *object;
 
@@ -101,13 +102,13 @@ void cli_lint_sarif(FILE *out, const struct cli_lint_view *v)
         const uint32_t finding = v->prices->order[i];
 
         if (v->lint->finding[finding].ignored == NULL) {
-            json_array_append_new(results, result_json(v, finding));
+            cli_json_push(results, result_json(v, finding));
         }
     }
     object = json_pack("{s:s, s:s, s:[{s:{s:{s:s, s:s, s:o}}, s:s, s:o}]}", "$schema",
                        SCHEMA, "version", "2.1.0", "runs", "tool", "driver", "name",
                        "nines", "version", HA_VERSION, "rules", rules_json(),
                        "columnKind", "unicodeCodePoints", "results", results);
-    cli_tree_write(out, object, CLI_FORMAT_JSON);
+    cli_json_write(out, object);
     json_decref(object);
 }

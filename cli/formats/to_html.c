@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A document as one HTML page without scripts and network access, so that it can be
+ * mailed, archived and printed. page.html is the frame, page.css the style; both are
+ * built into the program.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/formats/format.h"
+#include "models/text/assets.h"
+#include "models/text/printable.h"
+
+static void put_cell(FILE *out, const struct cli_cell *cell)
+{
+    static const char *const open[] = {[CLI_PLAIN] = "",
+                                       [CLI_GOOD] = "<strong class=\"good\">",
+                                       [CLI_BAD] = "<strong class=\"bad\">",
+                                       [CLI_QUIET] = "<span class=\"quiet\">",
+                                       [CLI_STRONG] = "<strong>"};
+
+    for (const struct cli_span *s = cell->span; s != NULL; s = s->next) {
+        fprintf(out, "%s%s", s->starts_line ? "<br>" : "", open[s->role]);
+        ha_xml_text(out, s->text);
+        if (s->role != CLI_PLAIN) {
+            fputs(s->role == CLI_QUIET ? "</span>" : "</strong>", out);
+        }
+    }
+}
+
+/* Writes the first cell of each row between two tags. */
+static void put_texts(FILE *out, const struct cli_block *b, const char *open,
+                      const char *close)
+{
+    for (const struct cli_row *row = b->row; row != NULL; row = row->next) {
+        fputs(open, out);
+        put_cell(out, row->cell);
+        fprintf(out, "%s\n", close);
+    }
+}
+
+static void put_row(FILE *out, const struct cli_block *b, const struct cli_row *row)
+{
+    const char *element = b->kind == CLI_TABLE && row == b->row ? "th" : "td";
+    const struct cli_cell *cell = row->cell;
+
+    fputs("<tr>", out);
+    for (uint32_t i = 0; i < b->n_columns; i++) {
+        const bool is_detail = cell != NULL && cell->span->text[0] == ' ';
+
+        fprintf(out, "<%s%s>", element,
+                cli_column_of(b, i).is_right ? " class=\"right\""
+                : is_detail                  ? " class=\"detail\""
+                                             : "");
+        if (cell != NULL) {
+            put_cell(out, cell);
+            cell = cell->next;
+        }
+        fprintf(out, "</%s>", element);
+    }
+    fputs("</tr>\n", out);
+}
+
+static void put_table(FILE *out, const struct cli_block *b)
+{
+    fputs(b->has_long_texts ? "<table class=\"sources\">\n"
+                            : "<div class=\"wide\"><table>\n",
+          out);
+    for (const struct cli_row *row = b->row; row != NULL; row = row->next) {
+        put_row(out, b, row);
+    }
+    fputs(b->has_long_texts ? "</table>\n" : "</table></div>\n", out);
+}
+
+static void put_commands(FILE *out, const struct cli_block *b)
+{
+    if (b->label != NULL) {
+        fputs("<p>", out);
+        ha_xml_text(out, b->label);
+        fputs("</p>\n", out);
+    }
+    fputs("<pre>", out);
+    for (const struct cli_row *row = b->row; row != NULL; row = row->next) {
+        put_cell(out, row->cell);
+        if (row->cell->next != NULL) {
+            fputs("   <span class=\"quiet\"># ", out);
+            put_cell(out, row->cell->next);
+            fputs("</span>", out);
+        }
+        fputs(row->next != NULL ? "\n" : "</pre>\n", out);
+    }
+}
+
+/* The added and removed lines of a diff are coloured. */
+static void put_code(FILE *out, const struct cli_block *b)
+{
+    const bool is_diff = strcmp(b->label, "diff") == 0;
+
+    fputs("<pre>", out);
+    for (const char *text = b->row->cell->span->text; *text != '\0';) {
+        char *line = cli_allocated(strndup(text, strcspn(text, "\n") + 1));
+        const bool is_changed = is_diff && (*line == '+' || *line == '-');
+
+        fputs(!is_changed ? "" : *line == '+' ? "<ins>" : "<del>", out);
+        ha_xml_text(out, line);
+        fputs(!is_changed ? "" : *line == '+' ? "</ins>" : "</del>", out);
+        text += strlen(line);
+        free(line);
+    }
+    fputs("</pre>\n", out);
+}
+
+static void put_figure(FILE *out, const struct cli_block *b)
+{
+    const struct cli_cell *caption = b->row->cell;
+
+    for (const struct cli_cell *svg = caption->next; svg != NULL; svg = svg->next) {
+        fprintf(out, "<figure class=\"%s\">\n%s",
+                svg->next != NULL ? "screen" : "phone", svg->span->text);
+        if (caption->span->text[0] != '\0') {
+            put_texts(out, b, "<figcaption>", "</figcaption>");
+        }
+        fputs("</figure>\n", out);
+    }
+}
+
+static void put_block(FILE *out, const struct cli_block *b)
+{
+    switch (b->kind) {
+    case CLI_TITLE:
+        put_texts(out, b, "<h1>", "</h1>");
+        break;
+    case CLI_HEADING:
+        put_texts(out, b, "<h2>", "</h2>");
+        break;
+    case CLI_APPENDIX:
+        put_texts(out, b, "<details><summary>", "</summary>");
+        break;
+    case CLI_PARAGRAPH:
+        put_texts(out, b,
+                  b->is_answer  ? "<p class=\"answer\">"
+                  : b->is_quiet ? "<p class=\"quiet\">"
+                                : "<p>",
+                  "</p>");
+        break;
+    case CLI_LIST:
+        fputs("<ul>\n", out);
+        put_texts(out, b, "<li>", "</li>");
+        fputs("</ul>\n", out);
+        break;
+    case CLI_VALUES:
+    case CLI_TABLE:
+        put_table(out, b);
+        break;
+    case CLI_COMMANDS:
+        put_commands(out, b);
+        break;
+    case CLI_CODE:
+        put_code(out, b);
+        break;
+    case CLI_FIGURE:
+        put_figure(out, b);
+        break;
+    }
+}
+
+static void put_body(FILE *out, const struct cli_document *doc)
+{
+    bool is_in_appendix = false;
+
+    for (const struct cli_block *b = doc->first; b != NULL; b = b->next) {
+        if (b->kind == CLI_HEADING || b->kind == CLI_APPENDIX) {
+            fputs(is_in_appendix ? "</details>\n" : "", out);
+            is_in_appendix = b->kind == CLI_APPENDIX;
+        }
+        put_block(out, b);
+    }
+    fputs(is_in_appendix ? "</details>\n" : "", out);
+}
+
+/* The title of the window is the first line of the document. */
+static void put_title(FILE *out, const struct cli_document *doc)
+{
+    const struct cli_span *s = doc->first != NULL ? doc->first->row->cell->span : NULL;
+
+    for (; s != NULL && !s->starts_line; s = s->next) {
+        ha_xml_text(out, s->text);
+    }
+}
+
+/* Writes the frame up to a placeholder, and returns what follows the placeholder. */
+static const char *put_until(FILE *out, const char *frame, const char *placeholder)
+{
+    const char *at = strstr(frame, placeholder);
+
+    fwrite(frame, 1, (size_t)(at - frame), out);
+    return at + strlen(placeholder);
+}
+
+void cli_write_html(FILE *out, const struct cli_content *content)
+{
+    const struct ha_asset *page = ha_asset_find("cli/formats/page.html");
+    const struct ha_asset *style = ha_asset_find("cli/formats/page.css");
+    char *frame = cli_allocated(strndup(page->data, page->length));
+    const char *rest = put_until(out, frame, "{{title}}");
+
+    put_title(out, content->doc);
+    rest = put_until(out, rest, "{{style}}\n");
+    fwrite(style->data, 1, style->length, out);
+    rest = put_until(out, rest, "{{body}}\n");
+    put_body(out, content->doc);
+    fputs(rest, out);
+    free(frame);
+}

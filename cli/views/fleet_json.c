@@ -1,0 +1,159 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A fleet as JSON (configs/schema/nines-fleet-v1.schema.json) and as CSV. */
+#include "cli/views/fleet_view.h"
+
+/* The first release of the schema called the estimate `value`. */
+static json_t *estimate(const struct ha_fleet_part *part, struct sim_estimate e,
+                        double factor)
+{
+    e.is_known = true; /* the schema has no null here */
+    json_t *out = cli_json_estimate(e, factor, part->result.confidence);
+
+    json_object_set(out, "value", json_object_get(out, "estimate"));
+    return out;
+}
+
+static json_t *loss_json(const struct ha_fleet_loss *l)
+{
+    json_t *out = json_pack(
+        "{s:o, s:b, s:i, s:i, s:i, s:i, s:i, s:i, s:i, s:i, s:b}", "name",
+        cli_json_text(l->name), "is_zone", l->is_zone, "nodes", (int)l->n_nodes, "hit",
+        (int)l->n_hit, "api_stops", (int)l->n_stopped, "stays_down", (int)l->n_down,
+        "pods_placed_again", (int)l->n_moved, "pods_without_room", (int)l->n_no_room,
+        "pods_refused_by_rules", (int)l->n_refused, "pods_waiting", (int)l->n_waiting,
+        "is_evicted", l->is_evicted);
+
+    if (l->n_moved > 0) {
+        cli_json_set(out, "first_pod_placed_s", json_real(l->first_s));
+        cli_json_set(out, "last_pod_placed_s", json_real(l->last_s));
+    }
+    if (l->n_waiting > 0) {
+        cli_json_set(out, "placed_after_return_s", json_real(l->return_s));
+    }
+    if (l->message != NULL) {
+        cli_json_set(out, "short_of", cli_json_text(l->short_of));
+        cli_json_set(out, "message", cli_json_text(l->message));
+    }
+    return out;
+}
+
+static json_t *part_json(const struct ha_fleet_part *part)
+{
+    static const char *const reach[HA_N_REACHES] = {[HA_REACH_ALL] = "all",
+                                                    [HA_REACH_ZONE] = "zone",
+                                                    [HA_REACH_NODE] = "node",
+                                                    [HA_REACH_ONE] = "alone"};
+    json_t *out =
+        json_pack("{s:o, s:i, s:i}", "design", cli_json_text(part->target->name),
+                  "wanted", (int)part->n_wanted, "placed", (int)part->n_placed);
+
+    const bool is_full = part->short_of != NULL;
+
+    cli_json_set(out, "more_fit", json_integer(is_full ? 0 : part->room.n));
+    cli_json_set(out, "short_of",
+                 cli_json_text(is_full ? part->short_of : part->room.short_of));
+    cli_json_set(out, "message",
+                 cli_json_text(is_full ? part->message : part->room.message));
+    if (part->has_result) {
+        const struct sim_service_result *s = ha_fleet_service(part);
+        const double year_s = part->result.year_s;
+        json_t *together = json_object();
+
+        cli_json_set(out, "unavailability", estimate(part, s->unavailability, 1));
+        cli_json_set(out, "downtime_s_per_year",
+                     estimate(part, s->unavailability, year_s));
+        cli_json_set(out, "outages_per_year", estimate(part, s->outages_per_year, 1));
+        for (int r = 0; r < HA_N_REACHES; r++) {
+            cli_json_set(together, reach[r], json_real(part->reach_s[r]));
+        }
+        cli_json_set(out, "down_together_s_per_year", together);
+    }
+    return out;
+}
+
+static json_t *shares_json(const struct ha_fleet_case *c)
+{
+    json_t *out = json_object();
+
+    for (int r = 0; r < HA_SCHED_N_RESOURCES; r++) {
+        if (c->share[r].all > 0) {
+            cli_json_set(out, cli_resource_name[r],
+                         json_real((double)c->share[r].used / (double)c->share[r].all));
+        }
+    }
+    return out;
+}
+
+static json_t *case_json(const struct ha_fleet_case *c)
+{
+    json_t *parts = json_array();
+    json_t *zones = json_array();
+
+    for (uint32_t k = 0; k < c->n_parts; k++) {
+        cli_json_push(parts, part_json(&c->part[k]));
+    }
+    for (uint32_t z = 0; z < c->n_zones; z++) {
+        json_t *zone = loss_json(&c->zone[z].loss);
+        json_t *down = json_array();
+
+        for (uint32_t i = 0; cli_fleet_moment_s[i] > 0; i++) {
+            cli_json_push(
+                down, json_pack("{s:f, s:f}", "after_s", cli_fleet_moment_s[i], "down",
+                                ha_fleet_down_at(&c->zone[z], cli_fleet_moment_s[i])));
+        }
+        cli_json_set(zone, "api_down", down);
+        cli_json_push(zones, zone);
+    }
+    return json_pack("{s:i, s:i, s:o, s:o, s:o, s:o}", "virtual_clusters",
+                     (int)c->n_wanted, "placed", (int)c->n_placed, "requested_share",
+                     shares_json(c), "designs", parts, "worst_node",
+                     loss_json(&c->node), "zones", zones);
+}
+
+json_t *cli_fleet_json(const void *answer)
+{
+    const struct cli_fleet_answer *view = answer;
+    json_t *root = cli_json_root("nines.fleet/v1");
+    json_t *sizes = json_array();
+
+    for (uint32_t i = 0; i < view->n; i++) {
+        cli_json_push(sizes, case_json(&view->c[i]));
+    }
+    cli_json_set(root, "sizes", sizes);
+    return root;
+}
+
+json_t *cli_fleet_rows(const void *answer)
+{
+    const struct cli_fleet_answer *a = answer;
+    json_t *rows =
+        cli_rows("virtual_clusters,design,wanted,placed,downtime_s_per_year,low,high,"
+                 "zone_lost_down,zone_lost_pods_without_room,zone_lost_last_pod_s");
+
+    for (const struct ha_fleet_case *c = a->c; c < a->c + a->n; c++) {
+        uint32_t down = 0;
+        uint32_t no_room = 0;
+        double last_s = 0;
+
+        for (uint32_t z = 0; z < c->n_zones; z++) {
+            const struct ha_fleet_loss *l = &c->zone[z].loss;
+
+            down = l->n_down > down ? l->n_down : down;
+            no_room = l->n_no_room > no_room ? l->n_no_room : no_room;
+            last_s = l->last_s > last_s ? l->last_s : last_s;
+        }
+        for (const struct ha_fleet_part *p = c->part; p < c->part + c->n_parts; p++) {
+            const struct sim_estimate e =
+                p->has_result ? ha_fleet_service(p)->unavailability
+                              : (struct sim_estimate){.is_known = false};
+
+            cli_json_push(rows,
+                          json_pack("[i, o, i, i, o, i, i, o]", (int)c->n_wanted,
+                                    cli_json_text(p->target->name), (int)p->n_wanted,
+                                    (int)p->n_placed,
+                                    cli_rows_estimate(e, p->result.year_s), (int)down,
+                                    (int)no_room, cli_json_number(last_s)));
+        }
+    }
+    return rows;
+}

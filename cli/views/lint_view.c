@@ -1,0 +1,263 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The findings of `nines lint`. For people, each begins with FILE:LINE:COLUMN, which
+ * editors and terminals open on a click. As tests, each rule is a case, so that build
+ * servers show which ones pass.
+ */
+#include "cli/views/lint_view.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/lint/patch.h"
+
+/* The last steps of a path: three keys, or those behind the last item of a list. */
+static const char *last_steps(const char *setting, const char *equals)
+{
+    const char *begin = equals;
+
+    for (int dots = 0; begin > setting; begin--) {
+        if (begin[-1] == '.' && (begin - 1 == setting || begin[-2] != '\\')) {
+            dots++;
+        }
+        if (dots == 3 || begin[-1] == ']') {
+            break;
+        }
+    }
+    return begin + (*begin == '.');
+}
+
+/* How long the path above the last key is, with its dot. */
+static size_t parent_length(const char *setting, const char *equals)
+{
+    const char *dot = equals;
+
+    while (dot > setting &&
+           (dot[-1] != '.' || (dot - 1 > setting && dot[-2] == '\\'))) {
+        dot--;
+    }
+    return dot > setting ? (size_t)(dot - setting) : 0;
+}
+
+const char *cli_fix_words(struct sim_arena *arena, const struct ha_lint_finding *f)
+{
+    const char *text = "";
+    const char *above = "";
+    size_t above_length = 0;
+
+    for (uint32_t i = 0; i < f->n_fixes; i++) {
+        const char *setting = f->fix[i];
+        const char *equals = strrchr(setting, '=');
+        const size_t length = parent_length(setting, equals);
+        const bool is_same =
+            i > 0 && length == above_length && strncmp(above, setting, length) == 0;
+        const char *begin = is_same ? setting + length : last_steps(setting, equals);
+        const bool is_removed = strcmp(equals, "=null") == 0;
+
+        text =
+            sim_arena_printf(arena, "%s%s%s%.*s%s%s", text, i > 0 ? ", " : "",
+                             is_removed ? "remove " : "", (int)(equals - begin), begin,
+                             is_removed ? "" : ": ", is_removed ? "" : equals + 1);
+        above = setting;
+        above_length = length;
+    }
+    return text;
+}
+
+static void add_finding(struct cli_document *doc, const struct cli_lint_answer *a,
+                        uint32_t i)
+{
+    const struct ha_lint_finding *f = &a->lint->finding[i];
+    const struct ha_lint_price *price = &a->prices->of[i];
+
+    cli_row(doc, cli_place_words(&doc->arena, f))->role = CLI_STRONG;
+    cli_add(doc, "  %s", ha_severity_name(price->severity))->role =
+        price->severity == HA_SEVERITY_NOTE ? CLI_QUIET : CLI_BAD;
+    cli_add(doc, "  %s", f->rule->id);
+    cli_line(doc, "%s", f->why);
+    if (a->prices->is_simulated || *price->why_not != '\0') {
+        cli_line(doc, "%s", cli_price_words(&doc->arena, price));
+    }
+    cli_line(doc, "fix: %s", cli_fix_words(&doc->arena, f));
+}
+
+/* `count` has the number of findings of each severity. */
+static void add_sum(struct cli_document *doc, const struct ha_lint_price *all,
+                    const uint32_t *count)
+{
+    const uint32_t n = count[0] + count[1] + count[2];
+    const char *separator = ": ";
+
+    cli_paragraph(doc, "%u finding%s", n, cli_plural(n));
+    for (int s = HA_SEVERITY_ERROR; s >= 0; s--) {
+        if (count[s] > 0) {
+            cli_add(doc, "%s%u %s%s", separator, count[s],
+                    ha_severity_name((enum ha_severity)s), cli_plural(count[s]));
+            separator = ", ";
+        }
+    }
+    cli_add(doc, ".");
+    if (!all->is_known || all->verdict == SIM_VERDICT_WORSE) {
+        return;
+    }
+    if (all->verdict == SIM_VERDICT_BETTER) {
+        cli_line(doc, "All fixes together save %s of API downtime a year (%s)",
+                 ha_duration(all->saved_s).s, ha_duration_interval(all->saved_s).s);
+    } else {
+        cli_line(doc, "All fixes together save 0 to %s of API downtime a year",
+                 ha_about(all->saved_s.high, 2).s);
+    }
+    if (cli_price_has_money(all)) {
+        cli_add(doc, " and %s%s a month", all->cost_usd_month > 0 ? "cost " : "",
+                ha_money(fabs(all->cost_usd_month)).s);
+    }
+    cli_add(doc, ".");
+}
+
+static void propose_fix(struct cli_document *doc, const struct cli_input *input)
+{
+    const char *folder = ha_lint_patch_folder(input->files.n, input->files.item);
+
+    cli_begin_commands(doc, "Next:")->indent = 2;
+    cli_add_design_command(doc, "nines lint --fix", cli_input_request(input));
+    cli_add(doc, " | git %s%s%sapply --unidiff-zero", *folder != '\0' ? "-C " : "",
+            folder, *folder != '\0' ? " " : "");
+}
+
+static void document(struct cli_document *doc, const void *answer)
+{
+    const struct cli_lint_answer *a = answer;
+    const struct ha_lint *lint = a->lint;
+    uint32_t count[3] = {0, 0, 0};
+    bool is_patched = false;
+
+    cli_add_notes(doc, lint->design);
+    const struct cli_block *found = cli_block(doc, CLI_LIST);
+
+    doc->last->is_spaced = true;
+    for (uint32_t i = 0; i < lint->n; i++) {
+        const uint32_t at = a->prices->order[i];
+
+        if (lint->finding[at].ignored == NULL) {
+            add_finding(doc, a, at);
+            count[a->prices->of[at].severity]++;
+            is_patched |= ha_lint_is_patched(&lint->finding[at]);
+        }
+    }
+    cli_block(doc, CLI_LIST);
+    for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
+         f++) {
+        if (f->ignored != NULL) {
+            cli_item(doc, "%s  ignored  %s: %s", cli_place_words(&doc->arena, f),
+                     f->rule->id, f->ignored);
+        }
+    }
+    if (found->n_rows == 0) {
+        cli_add_name(doc, lint->design->name, "no findings");
+        return;
+    }
+    add_sum(doc, &a->prices->all, count);
+    if (!doc->is_quiet && is_patched) {
+        propose_fix(doc, a->input);
+    }
+}
+
+/* ---- for programs ---- */
+
+static json_t *price_tree(const struct ha_lint_price *price, double confidence)
+{
+    if (!price->is_known) {
+        return json_null();
+    }
+    return json_pack(
+        "{s:o, s:o, s:s, s:o, s:o}", "service", cli_json_text(price->service),
+        "saved_min_per_year",
+        cli_json_estimate((struct sim_estimate){price->saved_s.value / 60,
+                                                price->saved_s.low / 60,
+                                                price->saved_s.high / 60, true},
+                          1, confidence),
+        "verdict", sim_verdict_text(price->verdict), "cost_usd_per_month",
+        price->has_cost ? cli_json_number(price->cost_usd_month) : json_null(),
+        "assumes", cli_json_text_or_null(price->assumes));
+}
+
+static json_t *finding_tree(const struct ha_lint_finding *f,
+                            const struct ha_lint_price *price, double confidence)
+{
+    return json_pack("{s:s, s:s, s:o, s:i, s:i, s:o, s:o, s:o, s:o, s:o}", "rule",
+                     f->rule->id, "severity", ha_severity_name(price->severity), "file",
+                     cli_json_text(f->place.file), "line", f->place.line, "column",
+                     f->place.column, "message", cli_json_text(f->why), "set",
+                     cli_json_texts(f->n_fixes, f->fix), "price",
+                     price_tree(price, confidence), "price_unknown",
+                     cli_json_text_or_null(price->why_not), "ignored",
+                     f->ignored != NULL ? cli_json_text(f->ignored) : json_null());
+}
+
+static json_t *tree(const void *answer)
+{
+    const struct cli_lint_answer *a = answer;
+    const double confidence = a->prices->confidence;
+    json_t *root = cli_json_root("nines.lint/v1");
+    json_t *findings = json_array();
+
+    for (uint32_t i = 0; i < a->lint->n; i++) {
+        const uint32_t at = a->prices->order[i];
+
+        cli_json_push(findings, finding_tree(&a->lint->finding[at], &a->prices->of[at],
+                                             confidence));
+    }
+    cli_json_set(root, "design", cli_json_text(a->lint->design->name));
+    cli_json_set(root, "findings", findings);
+    cli_json_set(root, "all_fixes", price_tree(&a->prices->all, confidence));
+    return root;
+}
+
+/* A rule whose findings are all ignored is a skipped case. */
+static void add_case(json_t *test, struct sim_arena *arena,
+                     const struct cli_lint_answer *a, const struct ha_lint_rule *rule)
+{
+    const char *ignored = NULL;
+    bool has_failed = false;
+
+    for (uint32_t i = 0; i < a->lint->n; i++) {
+        const struct ha_lint_finding *f = &a->lint->finding[a->prices->order[i]];
+        const struct ha_lint_price *price = &a->prices->of[a->prices->order[i]];
+
+        if (f->rule == rule && f->ignored != NULL) {
+            ignored = f->ignored;
+        } else if (f->rule == rule) {
+            has_failed = true;
+            cli_test_outcome(
+                test, CLI_FAILED, f->why,
+                sim_arena_printf(arena, "%s%s%s\nfix: %s", cli_place_words(arena, f),
+                                 price->is_known ? "\n" : "",
+                                 price->is_known ? cli_price_words(arena, price) : "",
+                                 cli_fix_words(arena, f)));
+        }
+    }
+    if (ignored != NULL && !has_failed) {
+        cli_test_outcome(test, CLI_SKIPPED, ignored, "");
+    }
+}
+
+static json_t *tests(const void *answer)
+{
+    const struct cli_lint_answer *a = answer;
+    json_t *suites = json_array();
+    json_t *suite = cli_test_suite(suites, a->lint->design->name, NULL);
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+    for (int i = 0; i < HA_N_LINT_RULES; i++) {
+        add_case(cli_test_case(suite, ha_lint_rules[i].id), &arena, a,
+                 &ha_lint_rules[i]);
+    }
+    sim_arena_clear(&arena);
+    return suites;
+}
+
+const struct cli_view cli_lint_view = {.document = document,
+                                       .tree = tree,
+                                       .tests = tests,
+                                       .own = {{"sarif", cli_lint_sarif}}};

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The view of `nines lint`. */
+#ifndef CLI_LINT_VIEW_H
+#define CLI_LINT_VIEW_H
+
+#include "cli/views/view_parts.h"
+
+struct cli_lint_answer {
+    const struct ha_lint *lint;
+    const struct ha_lint_prices *prices;
+    const struct cli_input *input; /* for the commands that are proposed */
+};
+
+extern const struct cli_view cli_lint_view;
+
+/* Writes the findings of a cli_lint_answer as SARIF. */
+void cli_lint_sarif(FILE *out, const void *answer);
+
+/* Returns the fixes in few words: "highAvailability.replicas: 3". The place of the
+ * finding says the rest. */
+const char *cli_fix_words(struct sim_arena *arena, const struct ha_lint_finding *f);
+
+#endif

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What `nines place --headroom` has found: sentences, then a table of losses. */
+#include "cli/views/place_view.h"
+
+static void add_room(struct cli_document *doc, const struct ha_place *p)
+{
+    const struct ha_headroom *headroom = &p->headroom;
+    const struct ha_room *room = &headroom->room;
+
+    if (headroom->has_room) {
+        cli_below(doc, "%u more virtual cluster%s like %s fit%s.", room->n,
+                  cli_plural(room->n), p->design.name, room->n == 1 ? "s" : "");
+        if (*room->pod != '\0') {
+            cli_add(doc, " Then the host is short of %s:", room->short_of);
+            cli_line(doc, "  %s: %s", room->pod, room->message);
+        }
+        cli_line(doc, "That counts the pods of control planes. What runs in the "
+                      "clusters needs room, too.");
+    }
+    for (uint32_t i = 0; i < headroom->n_copies; i++) {
+        const struct ha_copies *copies = &headroom->copies[i];
+
+        cli_below(doc, "%s%u more pod%s like %s fit%s.",
+                  copies->is_capped ? "At least " : "", copies->n,
+                  cli_plural(copies->n), p->tenant.objects.pod[copies->pod].meta.name,
+                  copies->n == 1 ? "s" : "");
+        if (copies->message != NULL) {
+            cli_add(doc, " The next one does not: %s", copies->message);
+        }
+    }
+}
+
+static void add_loss(struct cli_document *doc, const struct ha_place *p,
+                     const struct ha_loss_case *c)
+{
+    const struct ha_objects *objects = &p->tenant.objects;
+
+    if (c->zone != NULL) {
+        cli_item(doc, "zone %s (%u node%s)", c->zone, c->n_nodes,
+                 cli_plural(c->n_nodes));
+    } else {
+        cli_item(doc, "any %u node%s (worst: ", c->n_nodes, cli_plural(c->n_nodes));
+        for (uint32_t i = 0; i < c->n_nodes; i++) {
+            cli_add(doc, "%s%s", i > 0 ? ", " : "",
+                    objects->node[c->node[i]].meta.name);
+        }
+        cli_add(doc, "%s)", c->is_complete ? "" : " of those tried");
+    }
+    if (p->has_design) {
+        cli_cell(doc, "%s",
+                 cli_api_words(doc, c->at_once.is_up, c->moved.is_up,
+                               c->zone != NULL ? "the zone" : "a node"));
+        cli_cell(doc, "%u of %u, needs %u", c->at_once.up, c->at_once.n,
+                 c->at_once.needed);
+    }
+    cli_cell(doc, "%u", c->n_pending);
+    cli_cell(doc, "%s%s%s", c->is_over_quota ? "the quota refuses new pods" : "",
+             c->is_over_quota && c->n_pending > 0 ? "; " : "",
+             c->n_pending > 0 ? objects->pod[c->first_pending].meta.name : "");
+}
+
+/* The largest number of nodes whose loss the API, or without a design every pod,
+ * survives: the verdict before the table. */
+static void add_verdict(struct cli_document *doc, const struct ha_place *p)
+{
+    const struct ha_headroom *headroom = &p->headroom;
+    uint32_t n_nodes = 0;
+    uint32_t n_zones = 0;
+    uint32_t n_bad = 0;
+
+    for (uint32_t i = 0; i < headroom->n_losses; i++) {
+        const struct ha_loss_case *c = &headroom->loss[i];
+        const bool is_fine =
+            p->has_design ? c->at_once.is_up && c->moved.is_up : c->n_pending == 0;
+
+        if (c->zone != NULL) {
+            n_zones++;
+            n_bad += !is_fine;
+        } else if (is_fine && n_nodes + 1 == c->n_nodes) {
+            n_nodes = c->n_nodes;
+        }
+    }
+    cli_below(doc, "%s when ",
+              p->has_design ? "The API goes on" : "Every pod finds a node");
+    if (n_nodes == 0) {
+        cli_add(doc, "no node is lost");
+    } else {
+        cli_add(doc, "any %u %s lost", n_nodes, n_nodes == 1 ? "node is" : "nodes are");
+    }
+    if (n_zones > 0 && n_bad == 0) {
+        cli_add(doc, ", or any zone");
+    } else if (n_zones > 0) {
+        cli_add(doc, n_bad == n_zones ? ", but not when a zone is"
+                                      : ", but not with every zone");
+    }
+    cli_add(doc, ".");
+}
+
+void cli_add_headroom(struct cli_document *doc, const struct ha_place *p)
+{
+    const struct ha_headroom *headroom = &p->headroom;
+
+    add_room(doc, p);
+    if (headroom->n_losses == 0) {
+        return;
+    }
+    add_verdict(doc, p);
+    if (p->has_design) {
+        cli_table(doc, "LOST", "API",
+                  headroom->loss[0].at_once.is_quorum ? "MEMBERS LEFT"
+                                                      : "REPLICAS LEFT",
+                  "PENDING", "WHICH");
+    } else {
+        cli_table(doc, "LOST", "PENDING", "WHICH");
+    }
+    for (uint32_t i = 0; i < headroom->n_losses; i++) {
+        add_loss(doc, p, &headroom->loss[i]);
+    }
+}

@@ -1,0 +1,238 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Parts of documents that several views have. */
+#include "cli/views/view_parts.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/variants/mistakes.h"
+
+#define WIDE 0.2 /* relative half-width of an interval */
+
+void cli_add_name(struct cli_document *doc, const char *name, const char *about)
+{
+    cli_paragraph(doc, "%s", name)->role = CLI_STRONG;
+    if (about != NULL && *about != '\0') {
+        cli_add(doc, ": %s", about);
+    }
+}
+
+void cli_add_note(struct cli_document *doc, const char *note)
+{
+    if (note != NULL) {
+        cli_below(doc, "%s", note);
+    }
+}
+
+/* Variants of one design have equal warnings. */
+static bool has_warning(const struct cli_document *doc, const char *warning)
+{
+    for (const struct cli_block *b = doc->first; b != NULL; b = b->next) {
+        const struct cli_span *second =
+            b->kind == CLI_PARAGRAPH ? b->row->cell->span->next : NULL;
+
+        if (second != NULL && second->names_program && second->text != NULL &&
+            strcmp(second->text + 1, warning) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void cli_add_warnings(struct cli_document *doc, const struct ha_design *design)
+{
+    for (uint32_t i = 0; i < design->n_warnings; i++) {
+        if (!has_warning(doc, design->warning[i])) {
+            cli_below(doc, "warning:")->role = CLI_BAD;
+            cli_add(doc, " %s", design->warning[i])->names_program = true;
+            cli_add(doc, "%s", ""); /* completes the text, for has_warning */
+        }
+    }
+}
+
+void cli_add_notes(struct cli_document *doc, const struct ha_design *design)
+{
+    cli_add_note(doc, design->note);
+    cli_add_warnings(doc, design);
+}
+
+void cli_add_target(struct cli_document *doc, const struct ha_target *target)
+{
+    cli_add_name(doc, target->name, target->about);
+    cli_add_note(doc, target->note);
+    cli_add_warnings(doc, &target->design);
+}
+
+void cli_add_design_command(struct cli_document *doc, const char *words,
+                            struct ha_design_request design)
+{
+    cli_add_command(doc, words);
+    cli_put_design(doc->more, &design);
+}
+
+/* Few simulated years say little about importance sampling; its margin does. */
+const char *cli_method_words(struct cli_document *doc, const struct ha_finding *finding)
+{
+    const struct sim_result *r = finding->result;
+    const struct sim_estimate e = ha_focus(finding)->unavailability;
+    const double margin = 100 * ha_half_width(e) / e.value;
+
+    if (strcmp(r->method, "exact") == 0) {
+        return "solved exactly";
+    }
+    if (strcmp(r->method, "biased") == 0 && e.is_known && e.value > 0) {
+        return cli_text(doc, "importance sampling (method biased), within %.*g %%",
+                        margin < 99 ? 2 : 4, margin < 99 ? margin : ceil(margin));
+    }
+    return cli_text(doc, "%s years simulated (method %s)",
+                    ha_count(r->simulated_years).s, r->method);
+}
+
+const char *cli_cost_words(const struct ha_target *target)
+{
+    if (target->design.vcluster.is_standalone) {
+        return "machines and their disks";
+    }
+    return target->cost.outside > 0 ? "pod requests and volumes, external systems"
+                                    : "pod requests and volumes";
+}
+
+const char *cli_duration_words(struct cli_document *doc, struct sim_estimate seconds)
+{
+    return seconds.is_known ? cli_text(doc, "%s (%s)", ha_duration(seconds).s,
+                                       ha_duration_range(seconds).s)
+                            : "-";
+}
+
+/* The simulation ends when the judged service is precise. Another one may not be. */
+void cli_add_service_hint(struct cli_document *doc, const struct ha_finding *finding,
+                          uint32_t n, const struct cli_effort *effort)
+{
+    const char *widest = NULL;
+    double width = WIDE;
+
+    for (uint32_t at = 0; at < n * finding->result->n_services; at++) {
+        const struct ha_finding *f = &finding[at % n];
+        const struct sim_service_result *s = &f->result->service[at / n];
+        const double relative = sim_estimate_relative_half_width(s->unavailability);
+
+        if (s != ha_focus(f) && s->unavailability.value > 0 && relative > width) {
+            width = relative;
+            widest = s->name;
+        }
+    }
+    if (widest != NULL && !(effort->years > 0) && !finding->result->is_partial) {
+        cli_below(doc, "To narrow the interval of \"%s\": --service %s",
+                  ha_service_words(widest), widest);
+        doc->last->is_quiet = true;
+    }
+}
+
+void cli_add_cause_advice(struct cli_document *doc, const struct ha_finding *finding,
+                          uint32_t n)
+{
+    struct ha_cause_rows rows;
+    uint32_t i = 0;
+
+    ha_causes_rank(finding, n, &rows);
+    while (i < rows.n && !ha_cause_is_shared(rows.row[i].name)) {
+        i++;
+    }
+    if (i < rows.n && *ha_cause_advice(rows.row[i].name) != '\0') {
+        cli_below(doc, "More replicas do not prevent a %s: %s.", rows.row[i].name,
+                  ha_cause_advice(rows.row[i].name));
+    }
+}
+
+/* ---- mistakes in the design ---- */
+
+const char *cli_place_words(struct sim_arena *arena, const struct ha_lint_finding *f)
+{
+    char text[640];
+
+    return sim_arena_strdup(arena, ha_lint_place(f, text, sizeof(text)));
+}
+
+bool cli_price_has_money(const struct ha_lint_price *price)
+{
+    return price->has_cost && fabs(price->cost_usd_month) >= 0.005;
+}
+
+const char *cli_price_words(struct sim_arena *arena, const struct ha_lint_price *price)
+{
+    const struct sim_estimate saved = price->saved_s;
+    const char *text;
+
+    if (!price->is_known) {
+        return sim_arena_printf(arena, "price unknown%s%s",
+                                *price->why_not != '\0' ? ": " : "", price->why_not);
+    }
+    if (price->verdict == SIM_VERDICT_BETTER) {
+        text = sim_arena_printf(arena, "costs %s a year (%s)", ha_duration(saved).s,
+                                ha_duration_interval(saved).s);
+    } else if (price->verdict == SIM_VERDICT_WORSE) {
+        text = sim_arena_printf(arena, "the fix adds %s a year or more",
+                                ha_about(-saved.high, 2).s);
+    } else {
+        text =
+            sim_arena_printf(arena, "costs 0 to %s a year", ha_about(saved.high, 2).s);
+    }
+    if (strcmp(price->service, "api-read") != 0) {
+        text =
+            sim_arena_printf(arena, "%s, %s", text, ha_service_words(price->service));
+    }
+    if (price->assumes != NULL) {
+        text = sim_arena_printf(arena, "%s, %s", text, price->assumes);
+    }
+    if (cli_price_has_money(price)) {
+        return sim_arena_printf(arena, "%s; the fix %s %s a month", text,
+                                price->cost_usd_month > 0 ? "costs" : "saves",
+                                ha_money(fabs(price->cost_usd_month)).s);
+    }
+    return price->has_cost ? sim_arena_printf(arena, "%s; the fix is free", text)
+                           : text;
+}
+
+void cli_add_mistakes(struct cli_document *doc, const struct ha_target *target,
+                      uint32_t n, uint32_t focus)
+{
+    const uint32_t most = doc->is_page ? HA_MOST_MISTAKES : CLI_TABLE_MISTAKES;
+    const int indent = doc->indent;
+    struct ha_mistakes list;
+
+    ha_mistakes_list(&list, target, n);
+    if (list.n == 0 || (doc->is_quiet && !doc->is_page)) {
+        return;
+    }
+    doc->indent = 2;
+    cli_heading(doc, "Mistakes in the design%s",
+                focus != 0
+                    ? " (prices are downtime of the API, unless they name a service)"
+                    : "");
+    doc->indent = 4;
+    cli_block(doc, CLI_LIST);
+    for (uint32_t i = 0; i < list.n && i < most; i++) {
+        const struct ha_lint_finding *f = list.of[i];
+
+        cli_item(doc, "%s", cli_place_words(&doc->arena, f));
+        if (doc->is_page) {
+            cli_add(doc, " %s", ha_severity_name(f->rule->severity))->role = CLI_BAD;
+        }
+        cli_line(doc, "%s", f->why);
+        if (f->price != NULL && f->price->is_known) {
+            cli_line(doc, "%s", cli_price_words(&doc->arena, f->price));
+        }
+    }
+    if (n > 1) {
+        cli_below(
+            doc,
+            "Correct them before you pay for another design: most fixes are free.");
+    }
+    cli_begin_commands(
+        doc, list.n > most
+                 ? cli_text(doc, "%u more, and how to correct them:", list.n - most)
+                 : "How to correct them:")
+        ->is_attached = true;
+    cli_add_design_command(doc, "nines lint", target[list.target[0]].request);
+    doc->indent = indent;
+}
