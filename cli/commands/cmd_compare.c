@@ -5,10 +5,10 @@
  * first, then exports and charts are written.
  */
 #include "cli/commands/commands.h"
+#include "cli/commands/designs_answer.h"
 #include "cli/console/designs.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
-#include "cli/formats/formats.h"
 #include "plots/draw_charts.h"
 
 static const struct cli_usage usage = {
@@ -34,7 +34,7 @@ static const struct cli_usage usage = {
 struct asked {
     struct cli_designs designs;
     struct cli_effort effort;
-    struct cli_output output;
+    struct cli_outputs outputs;
     struct cli_talk talk;
     uint64_t n_causes;
     const char *charts;
@@ -49,7 +49,7 @@ static int parse(struct asked *a)
         CLI_ROWS_INPUT(&a->designs.input),
         CLI_ROWS_DESIGNS(&a->designs),
         CLI_ROWS_EFFORT(&a->effort, CLI_FAIL_ON_CHOICES "|worse"),
-        CLI_ROWS_OUTPUT(&a->output),
+        CLI_ROWS_OUTPUTS(&a->outputs, &cli_compare_view, &a->talk),
         {0, "charts", CLI_OPT_TEXT, &a->charts, "DIR", NULL,
          "write charts to DIR: SVG, PNG, gnuplot files and data"},
         {0, "report", CLI_OPT_TEXT, &a->page, "FILE.html", NULL,
@@ -118,30 +118,23 @@ static int draw_charts(const struct ha_comparison *c, const char *dir,
     return rc;
 }
 
-static int compare(const struct asked *a, struct ha_comparison *c)
+static int compare(struct asked *a, struct ha_comparison *c)
 {
-    struct cli_compare_view view = {.comparison = c,
-                                    .effort = &a->effort,
-                                    .n_causes = (uint32_t)a->n_causes,
-                                    .is_verbose = a->talk.is_verbose,
-                                    .is_quiet = a->talk.is_quiet};
-    const uint32_t n_listed = a->page != NULL
-                                  ? HA_MOST_FINDINGS
-                                  : cli_output_n_mistakes(&a->output, a->talk.is_quiet);
+    struct cli_report_answer report = {
+        .compared = {c, &a->effort, (uint32_t)a->n_causes, false},
+        .argc = a->argc,
+        .argv = a->argv};
     struct sim_err err;
 
     if ((a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0) ||
-        (a->page != NULL && cli_report_prepare(&err) != 0) ||
-        cli_effort_compare(&a->effort, &a->talk, c, &err) != 0 ||
-        cli_effort_price_mistakes(&a->effort, &a->talk, c->target, c->n, n_listed,
-                                  &err) != 0) {
+        cli_compare_designs(&a->effort, &a->talk, c, cli_listed_mistakes(&a->outputs),
+                            a->page != NULL, &err) != 0) {
         return cli_fail(&err);
     }
-    view.is_stopped = cli_is_stopped();
-    if (cli_output_write(&a->output, cli_compare_format, &view, &err) != 0 ||
+    report.compared.is_stopped = cli_is_stopped();
+    if (cli_outputs_write(&a->outputs, &report.compared, &err) != 0 ||
         (a->charts != NULL && draw_charts(c, a->charts, &err) != 0) ||
-        (a->page != NULL &&
-         cli_report_page(a->page, &view, a->argc, a->argv, &err) != 0)) {
+        (a->page != NULL && cli_write_report(a->page, &report, &err) != 0)) {
         return cli_fail(&err);
     }
     return exit_code(a, c);
@@ -150,13 +143,13 @@ static int compare(const struct asked *a, struct ha_comparison *c)
 static int load_and_compare(struct asked *a)
 {
     static struct ha_comparison c; /* large; a process compares once */
-    const struct cli_touched touched = {
+    const struct cli_files files = {
         .read = {&a->designs.input.files, &a->designs.words}, .written = a->page};
     struct sim_err err;
     int code;
 
     if (cli_effort_settle(&a->effort, &err) != 0 ||
-        cli_output_check(&a->output, &touched, a->effort.slo.is_asked, &err) != 0 ||
+        cli_check_results(&a->outputs, &files, &a->effort, &err) != 0 ||
         cli_designs_load(&a->designs, 2, &c, &err) != 0) {
         return cli_fail(&err);
     }
@@ -176,6 +169,6 @@ int cmd_compare(int argc, char **argv)
         code = load_and_compare(&a);
     }
     cli_designs_release(&a.designs);
-    cli_output_release(&a.output);
+    cli_outputs_release(&a.outputs);
     return code;
 }

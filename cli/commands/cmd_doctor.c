@@ -21,14 +21,12 @@
 #include <string.h>
 
 #include "cli/commands/commands.h"
-#include "cli/console/color.h"
 #include "cli/console/error.h"
 #include "cli/console/options.h"
-#include "cli/formats/grid.h"
+#include "cli/formats/outputs.h"
+#include "cli/views/doctor_view.h"
 #include "models/blocks/blocks.h"
 #include "models/text/estimate_text.h"
-#include "models/text/version.h"
-#include "models/vcluster/coverage.h"
 #include "plots/gnuplot.h"
 #include "sim/check.h"
 #include "sim/study.h"
@@ -41,28 +39,28 @@ static const struct cli_usage usage = {
     .examples = "  nines doctor\n  nines doctor --no-coverage",
 };
 
-enum state { GOOD, WARNING, BAD };
+static struct cli_doctor_answer found = {.has_coverage = true};
 
 __attribute__((format(printf, 3, 4))) static void
-report(enum state state, const char *what, const char *fmt, ...)
+report(enum cli_check_state state, const char *what, const char *fmt, ...)
 {
-    static const char *const word[] = {"ok", "warning", "FAILED"};
-    static const enum cli_role role[] = {CLI_GOOD, CLI_QUIET, CLI_BAD};
     va_list ap;
 
-    printf("  %s%-8s%s %-18s ", cli_color_on(stdout, role[state]), word[state],
-           cli_color_off(stdout, role[state]), what);
+    SIM_CHECK(found.n < CLI_MOST_CHECKS);
+    struct cli_check *check = &found.check[found.n++];
+
+    check->state = state;
+    check->name = what;
     va_start(ap, fmt);
-    vprintf(fmt, ap);
+    vsnprintf(check->text, sizeof(check->text), fmt, ap);
     va_end(ap);
-    putchar('\n');
 }
 
 static bool check_random(void)
 {
     const bool is_right = sim_check_random();
 
-    report(is_right ? GOOD : BAD, "random generator",
+    report(is_right ? CLI_CHECK_OK : CLI_CHECK_FAILED, "random generator",
            is_right ? "Philox4x32-10 gives its published test values"
                     : "Philox4x32-10 gives wrong values: results differ from those of "
                       "other machines");
@@ -85,13 +83,13 @@ static bool solve(const struct sim_model *model)
 
     study.method = SIM_METHOD_EXACT;
     if (sim_study_run(model, &study, &result, &err) != 0) {
-        report(BAD, "exact answer", "%s", err.message);
+        report(CLI_CHECK_FAILED, "exact answer", "%s", err.message);
         return false;
     }
     const double u = result.service[0].unavailability.value;
     const bool is_right = fabs(u - TRUTH) < 1e-9 * TRUTH;
 
-    report(is_right ? GOOD : BAD, "exact answer",
+    report(is_right ? CLI_CHECK_OK : CLI_CHECK_FAILED, "exact answer",
            "2-of-3 system: unavailability %.9g, correct is %.9g", u, TRUTH);
     sim_result_release(&result);
     return is_right;
@@ -106,16 +104,16 @@ static bool simulate(const struct sim_model *model)
     study.method = SIM_METHOD_CRUDE;
     study.years = 10000;
     if (sim_study_run(model, &study, &result, &err) != 0) {
-        report(BAD, "simulation", "%s", err.message);
+        report(CLI_CHECK_FAILED, "simulation", "%s", err.message);
         return false;
     }
     const struct sim_estimate u = result.service[0].unavailability;
     const bool is_right = fabs(u.value - TRUTH) < u.high - u.low;
 
-    report(is_right ? GOOD : BAD, "simulation",
+    report(is_right ? CLI_CHECK_OK : CLI_CHECK_FAILED, "simulation",
            "2-of-3 system, %s years: unavailability %.4g (%.4g to %.4g)",
            ha_count(result.simulated_years).s, u.value, u.low, u.high);
-    report(GOOD, "speed", "%s events per second on one core",
+    report(CLI_CHECK_OK, "speed", "%s events per second on one core",
            ha_count((double)result.n_events / fmax(result.cpu_s, 1e-9)).s);
     sim_result_release(&result);
     return is_right;
@@ -134,7 +132,7 @@ static bool check_engine(void)
     if (ha_docs_parse(&arena, "doctor", problem, sizeof(problem) - 1, &docs, &err) !=
             0 ||
         ha_blocks_load(&arena, docs.doc[0], &blocks, &err) != 0) {
-        report(BAD, "reader", "%s", err.message);
+        report(CLI_CHECK_FAILED, "reader", "%s", err.message);
         sim_arena_clear(&arena);
         return false;
     }
@@ -156,7 +154,7 @@ static void check_gnuplot(void)
     char patch[16] = "";
 
     if (plot_process_read(argv, PLOT_PROCESS_LIMIT_S, text, sizeof(text), &err) != 0) {
-        report(WARNING, "gnuplot", "%s; only charts need it", err.message);
+        report(CLI_CHECK_WARNING, "gnuplot", "%s; only charts need it", err.message);
         return;
     }
     sscanf(text, "%31s %15s", version, patch);
@@ -164,55 +162,43 @@ static void check_gnuplot(void)
     const bool has_svg = strstr(text, " svg ") != NULL;
     const bool has_png = strstr(text, " pngcairo ") != NULL;
 
-    report(has_svg && has_png ? GOOD : WARNING, "gnuplot",
+    report(has_svg && has_png ? CLI_CHECK_OK : CLI_CHECK_WARNING, "gnuplot",
            "version %s.%s, terminals: svg %s, pngcairo %s", version, patch,
            has_svg ? "yes" : "no", has_png ? "yes" : "no");
 }
 
-static void print_coverage(void)
+static int examine(struct cli_outputs *outputs)
 {
-    uint32_t n;
-    const struct ha_coverage *row = ha_coverage_rows(&n);
-    struct cli_grid grid;
+    struct sim_err err;
+    bool is_right;
 
-    printf("\nWhat the model covers\n");
-    cli_grid_init(&grid, 2);
-    for (uint32_t i = 0; i < n; i++) {
-        cli_grid_row(&grid, row[i].rule);
-        cli_grid_set(&grid, 0, ha_coverage_word(row[i].state));
-        cli_grid_set(&grid, 1, row[i].title);
+    if (cli_outputs_check(outputs, &(struct cli_files){.written = NULL}, &err) != 0) {
+        return cli_fail(&err);
     }
-    cli_grid_print(stdout, &grid, 2, CLI_GRID_WHOLE);
-    cli_grid_release(&grid);
-    printf("\nWhat the model leaves out\n");
-    for (uint32_t i = 0; i < n; i++) {
-        if (row[i].state != HA_COVERAGE_DONE) {
-            printf("  %-4s %s\n", row[i].rule, row[i].note);
-        }
+    is_right = check_random();
+    is_right = check_engine() && is_right;
+    check_gnuplot();
+    if (cli_outputs_write(outputs, &found, &err) != 0) {
+        return cli_fail(&err);
     }
+    return is_right ? CLI_EXIT_DONE : CLI_EXIT_FAILED;
 }
 
 int cmd_doctor(int argc, char **argv)
 {
-    bool has_coverage = true;
+    struct cli_outputs outputs = {.view = NULL};
     struct cli_talk talk = {0};
     const struct cli_option rows[] = {
-        {0, "coverage", CLI_OPT_FLAG, &has_coverage, NULL, NULL,
+        {0, "coverage", CLI_OPT_FLAG, &found.has_coverage, NULL, NULL,
          "also list what the model covers (default; --no-coverage: only the checks)"},
+        CLI_ROWS_OUTPUTS(&outputs, &cli_doctor_view, &talk),
         CLI_ROWS_TALK(&talk),
         CLI_ROWS_END};
-    const int rc = cli_parse(&usage, rows, argc, argv, NULL);
-    bool is_right;
+    int code = cli_parse(&usage, rows, argc, argv, NULL);
 
-    if (rc != CLI_PARSED) {
-        return rc;
+    if (code == CLI_PARSED) {
+        code = examine(&outputs);
     }
-    printf("nines %s\n", HA_VERSION);
-    is_right = check_random();
-    is_right = check_engine() && is_right;
-    check_gnuplot();
-    if (has_coverage) {
-        print_coverage();
-    }
-    return is_right ? CLI_EXIT_DONE : CLI_EXIT_FAILED;
+    cli_outputs_release(&outputs);
+    return code;
 }

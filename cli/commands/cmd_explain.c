@@ -27,7 +27,7 @@
 #include "cli/commands/explain_topics.h"
 #include "cli/console/error.h"
 #include "cli/console/options.h"
-#include "cli/formats/grid.h"
+#include "cli/formats/format.h"
 #include "models/analysis/quantities.h"
 #include "models/design/catalog.h"
 #include "models/design/fields.h"
@@ -64,41 +64,35 @@ static bool is_below(const char *path, const char *topic)
                       (path[n] == '\0' || path[n] == '.' || path[n] == '['));
 }
 
-static void add_field(struct cli_grid *grid, const struct ha_field *field)
+void cli_explain_text(const char *text)
 {
-    char value[256] = "";
+    struct cli_document doc;
 
-    if (field->choices[0] != '\0') {
-        snprintf(value, sizeof(value), "%s", field->choices);
-    }
-    cli_grid_row(grid, field->path);
-    cli_grid_set(grid, 0, field->fallback[0] != '\0' ? field->fallback : "-");
-    cli_grid_set(grid, 1, field->meaning);
-    if (value[0] != '\0') {
-        cli_grid_row(grid, "");
-        cli_grid_set(grid, 1, value);
-    }
+    cli_document_init(&doc);
+    doc.indent = 6;
+    cli_paragraph(&doc, "%s", text != NULL ? text : "");
+    doc.last->is_folded = true;
+    cli_document_print(stdout, &doc);
 }
 
 static bool explain_fields(const struct ha_field *field, size_t n, const char *topic)
 {
-    struct cli_grid grid;
-    bool is_any = false;
+    struct cli_document doc;
 
-    cli_grid_init(&grid, 2);
-    cli_grid_row(&grid, "KEY");
-    cli_grid_set(&grid, 0, "DEFAULT");
-    cli_grid_set(&grid, 1, "MEANING");
-    for (size_t i = 0; i < n; i++) {
-        if (is_below(field[i].path, topic)) {
-            add_field(&grid, &field[i]);
-            is_any = true;
+    cli_document_init(&doc);
+    cli_table(&doc, "KEY", "DEFAULT", "MEANING");
+    for (const struct ha_field *f = field; f < field + n; f++) {
+        if (is_below(f->path, topic)) {
+            cli_row(&doc, f->path, f->fallback[0] != '\0' ? f->fallback : "-",
+                    f->meaning);
+            if (f->choices[0] != '\0') {
+                cli_row(&doc, "", "", f->choices);
+            }
         }
     }
-    if (is_any) {
-        cli_grid_print(stdout, &grid, 0, 10000);
-    }
-    cli_grid_release(&grid);
+    const bool is_any = doc.last->n_rows > 1;
+
+    cli_document_print(stdout, &doc);
     return is_any;
 }
 
@@ -113,31 +107,23 @@ static void print_param(const struct ha_catalog *catalog, enum ha_param i)
     }
     printf("    %s: %g %s (%g to %g), confidence %s\n", catalog->name, v->mid,
            ha_param_unit(i), v->lo, v->hi, v->confidence != NULL ? v->confidence : "-");
-    cli_put_folded(stdout, 6, v->source);
+    cli_explain_text(v->source);
 }
 
 static void list_params(const struct ha_catalog *catalog)
 {
-    struct cli_grid grid;
-    char value[64];
+    struct cli_document doc;
 
-    cli_grid_init(&grid, 3);
-    cli_grid_row(&grid, "KEY");
-    cli_grid_set(&grid, 0, catalog->name);
-    cli_grid_set(&grid, 1, "UNIT");
-    cli_grid_set(&grid, 2, "MEANING");
-    for (int i = 0; i < HA_N_PARAMS; i++) {
+    cli_document_init(&doc);
+    cli_table(&doc, "KEY", catalog->name, "UNIT", "MEANING");
+    for (enum ha_param i = 0; i < HA_N_PARAMS; i++) {
         const struct ha_param_value *v = &catalog->value[i];
 
-        snprintf(value, sizeof(value), "%g", v->mid);
-        cli_grid_row(&grid, ha_param_key((enum ha_param)i));
-        cli_grid_set(&grid, 0, v->is_set ? value : "-");
-        cli_grid_set(&grid, 1, ha_param_unit((enum ha_param)i));
-        cli_grid_set(&grid, 2, ha_param_title((enum ha_param)i));
+        cli_row(&doc, ha_param_key(i), v->is_set ? cli_text(&doc, "%g", v->mid) : "-",
+                ha_param_unit(i), ha_param_title(i));
     }
-    cli_grid_print(stdout, &grid, 0, 10000);
-    cli_grid_release(&grid);
-    printf("\nnines explain KEY shows the range and source of a value.\n");
+    cli_paragraph(&doc, "nines explain KEY shows the range and source of a value.");
+    cli_document_print(stdout, &doc);
 }
 
 static bool explain_params(const char *word, const struct ha_catalog *catalog)
@@ -178,19 +164,15 @@ static const char *param_or_none(enum ha_param param)
 
 static void list_causes(void)
 {
-    struct cli_grid grid;
+    struct cli_document doc;
 
-    cli_grid_init(&grid, 2);
-    cli_grid_row(&grid, "CAUSE");
-    cli_grid_set(&grid, 0, "RATE");
-    cli_grid_set(&grid, 1, "DURATION");
+    cli_document_init(&doc);
+    cli_table(&doc, "CAUSE", "RATE", "DURATION");
     for (int i = 0; i < HA_N_FMS; i++) {
-        cli_grid_row(&grid, ha_fm_row[i].title);
-        cli_grid_set(&grid, 0, ha_param_key(ha_fm_row[i].rate));
-        cli_grid_set(&grid, 1, param_or_none(ha_fm_row[i].duration));
+        cli_row(&doc, ha_fm_row[i].title, ha_param_key(ha_fm_row[i].rate),
+                param_or_none(ha_fm_row[i].duration));
     }
-    cli_grid_print(stdout, &grid, 0, 10000);
-    cli_grid_release(&grid);
+    cli_document_print(stdout, &doc);
     puts("\nOrders for nines trace --do are these causes, written with dashes "
          "(planned-drain),\nand delete-pod.");
     printf(
@@ -236,7 +218,7 @@ static bool explain_finding(const char *word)
         } else if (strcmp(word, rule->id) == 0) {
             printf("%s: a finding of nines lint (%s)\n", rule->id,
                    ha_severity_name(rule->severity));
-            cli_put_folded(stdout, 6, rule->title);
+            cli_explain_text(rule->title);
             is_known = true;
         }
     }
@@ -266,7 +248,7 @@ static bool explain_word(const char *word)
 
             if (strlen(word) == length && strncasecmp(name, word, length) == 0) {
                 printf("%s:\n", word);
-                cli_put_folded(stdout, 6, words_known[i].meaning);
+                cli_explain_text(words_known[i].meaning);
                 return true;
             }
             name = name[length] == '|' ? name + length + 1 : NULL;

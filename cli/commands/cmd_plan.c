@@ -7,7 +7,8 @@
 #include "cli/console/effort.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
-#include "cli/formats/plan/plan_formats.h"
+#include "cli/formats/outputs.h"
+#include "cli/views/plan_view.h"
 #include "models/text/file.h"
 #include "models/text/units.h"
 #include "plots/draw_charts.h"
@@ -25,10 +26,6 @@ static const struct cli_usage usage = {
              "design meets\nthe SLO within the budget; 4 undecided; 130 interrupted.",
 };
 
-typedef void (*plan_format_fn)(FILE *out, const struct cli_plan_view *view);
-static const plan_format_fn formats[] = {cli_plan_table, cli_plan_json, cli_plan_yaml,
-                                         cli_plan_csv, cli_plan_markdown};
-
 /* Designs often differ by a few per cent, as in `compare`. */
 #define PRECISION 0.02
 
@@ -40,7 +37,7 @@ struct asked {
     const char *budget, *patch, *charts;
     uint64_t top;
     bool has_fixes;
-    int format;
+    struct cli_outputs outputs;
 };
 
 static int parse(int argc, char **argv, struct asked *a)
@@ -58,9 +55,7 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, "top", CLI_OPT_UINT, &a->top, "N", NULL,
          "number of designs to find (default 3)"},
         CLI_ROWS_SIMULATION(&a->effort),
-        {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Output"},
-        {'o', "output", CLI_OPT_CHOICE, &a->format, "FORMAT", CLI_PLAN_CHOICES,
-         "format on standard output (default table)"},
+        CLI_ROWS_OUTPUTS(&a->outputs, &cli_plan_view, &a->talk),
         {0, "patch", CLI_OPT_TEXT, &a->patch, "FILE.yaml", NULL,
          "write the changes of the cheapest design, for another -f"},
         {0, "charts", CLI_OPT_TEXT, &a->charts, "DIR", NULL,
@@ -97,13 +92,8 @@ static int check(struct asked *a, struct ha_plan *plan, struct sim_err *err)
         return sim_err_set(err, SIM_ERR_USAGE, "--top must be from 1 to %d",
                            HA_PLAN_MOST_TOP);
     }
-    for (uint32_t i = 0; a->patch != NULL && i < a->input.files.n; i++) {
-        if (ha_file_is_same(a->patch, a->input.files.item[i])) {
-            return refuse(err, "--patch would replace a file of the design",
-                          "choose another file");
-        }
-    }
-    if (a->patch != NULL && ha_file_check(a->patch, err) != 0) {
+    if (cli_outputs_check(&a->outputs, &(struct cli_files){{&a->input.files}, a->patch},
+                          err) != 0) {
         return -(int)err->code;
     }
     return cli_effort_settle(&a->effort, err);
@@ -157,17 +147,15 @@ static int exit_code(const struct ha_plan *plan)
                              : CLI_EXIT_NO;
 }
 
-static int report(const struct asked *a, struct ha_plan *plan)
+static int report(struct asked *a, struct ha_plan *plan)
 {
     struct ha_overlay overlay = {.yaml = ""};
-    const struct cli_plan_view view = {.plan = plan,
-                                       .overlay = &overlay,
-                                       .slo_text = a->effort.slo_text,
-                                       .patch = a->patch,
-                                       .input = &a->input,
-                                       .is_quiet = a->talk.is_quiet,
-                                       .is_verbose = a->talk.is_verbose,
-                                       .is_stopped = cli_is_stopped()};
+    const struct cli_plan_answer answer = {.plan = plan,
+                                           .overlay = &overlay,
+                                           .slo_text = a->effort.slo_text,
+                                           .patch = a->patch,
+                                           .input = &a->input,
+                                           .is_stopped = cli_is_stopped()};
     struct sim_err err;
 
     if (ha_variant_overlay(&plan->design[plan->best].variant, &plan->arena, &overlay,
@@ -176,8 +164,7 @@ static int report(const struct asked *a, struct ha_plan *plan)
          write_patch(a->patch, overlay.file, &err) != 0)) {
         return cli_fail(&err);
     }
-    formats[a->format](stdout, &view);
-    if (ha_flush_stdout(&err) != 0 ||
+    if (cli_outputs_write(&a->outputs, &answer, &err) != 0 ||
         (a->charts != NULL && draw_charts(plan, a->charts, &err) != 0)) {
         return cli_fail(&err);
     }
@@ -218,5 +205,6 @@ int cmd_plan(int argc, char **argv)
     }
     cli_list_release(&a.vary);
     cli_input_release(&a.input);
+    cli_outputs_release(&a.outputs);
     return code;
 }

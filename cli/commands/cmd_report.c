@@ -6,10 +6,10 @@
 #include <stdio.h>
 
 #include "cli/commands/commands.h"
+#include "cli/commands/designs_answer.h"
 #include "cli/console/designs.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
-#include "cli/formats/formats.h"
 
 static const struct cli_usage usage = {
     .name = "report",
@@ -59,8 +59,8 @@ static int parse(struct asked *a)
 
 static int check(const struct asked *a, struct sim_err *err)
 {
-    const struct cli_output no_exports = {.format = CLI_FORMAT_TABLE};
-    const struct cli_touched touched = {
+    const struct cli_outputs no_exports = {.view = NULL};
+    const struct cli_files files = {
         .read = {&a->designs.input.files, &a->designs.words}, .written = a->page};
 
     if (a->page == NULL) {
@@ -68,30 +68,26 @@ static int check(const struct asked *a, struct sim_err *err)
         sim_err_hint(err, "%s", usage.synopsis);
         return -(int)SIM_ERR_USAGE;
     }
-    if (cli_output_check(&no_exports, &touched, true, err) != 0) {
-        return -1;
-    }
-    return cli_report_prepare(err);
+    return cli_outputs_check(&no_exports, &files, err);
 }
 
 static int report(const struct asked *a, struct ha_comparison *c)
 {
-    struct cli_compare_view view = {.comparison = c,
-                                    .effort = &a->effort,
-                                    .n_causes = (uint32_t)a->n_causes,
-                                    .author = a->author};
+    struct cli_report_answer answer = {
+        .compared = {c, &a->effort, (uint32_t)a->n_causes, false},
+        .author = a->author,
+        .argc = a->argc,
+        .argv = a->argv};
     struct sim_err err;
 
-    if (cli_effort_compare(&a->effort, &a->talk, c, &err) != 0 ||
-        cli_effort_price_mistakes(&a->effort, &a->talk, c->target, c->n,
-                                  HA_MOST_FINDINGS, &err) != 0) {
+    if (cli_compare_designs(&a->effort, &a->talk, c, 0, true, &err) != 0) {
         return cli_fail(&err);
     }
-    view.is_stopped = cli_is_stopped();
-    if (cli_report_page(a->page, &view, a->argc, a->argv, &err) != 0) {
+    answer.compared.is_stopped = cli_is_stopped();
+    if (cli_write_report(a->page, &answer, &err) != 0) {
         return cli_fail(&err);
     }
-    if (view.is_stopped) {
+    if (answer.compared.is_stopped) {
         return CLI_EXIT_INTERRUPTED;
     }
     if (!a->talk.is_quiet) {

@@ -6,13 +6,12 @@
  * that can be found without a simulation is reported before the simulation starts. An
  * interrupted run prints the result so far, marked partial, and exits with 130.
  */
-#include <string.h>
-
 #include "cli/commands/commands.h"
+#include "cli/commands/designs_answer.h"
 #include "cli/console/error.h"
 #include "cli/console/progress.h"
 #include "cli/console/signals.h"
-#include "cli/formats/formats.h"
+#include "cli/views/run_view.h"
 #include "models/analysis/slo_study.h"
 #include "models/text/file.h"
 
@@ -33,7 +32,7 @@ static const struct cli_usage usage = {
 struct asked {
     struct cli_input input;
     struct cli_effort effort;
-    struct cli_output output;
+    struct cli_outputs outputs;
     struct cli_talk talk;
     uint64_t n_causes;
     const char *keep_years;
@@ -45,7 +44,7 @@ static int parse(int argc, char **argv, struct asked *a)
         CLI_ROWS_INPUT(&a->input),
         CLI_ROW_REPLICAS(&a->input),
         CLI_ROWS_EFFORT(&a->effort, CLI_FAIL_ON_CHOICES),
-        CLI_ROWS_OUTPUT(&a->output),
+        CLI_ROWS_OUTPUTS(&a->outputs, &cli_run_view, &a->talk),
         {0, "sensitivity", CLI_OPT_FLAG, &a->effort.is_sensitivity, NULL, NULL,
          "also print what is worth finding out, and which components matter"},
         {0, "causes", CLI_OPT_UINT, &a->n_causes, "N", NULL,
@@ -60,49 +59,22 @@ static int parse(int argc, char **argv, struct asked *a)
     return cli_parse_design(&usage, rows, argc, argv, &a->input);
 }
 
-/* Writes one row for each year or SLO period of the judged service. */
-static int keep_years(const char *path, const struct ha_finding *finding,
-                      struct sim_err *err)
+static int show(struct asked *a, const struct ha_finding *finding, struct sim_err *err)
 {
-    const struct sim_service_result *s = ha_focus(finding);
-    struct ha_file file;
-    int rc = ha_file_open(&file, path, err);
-
-    if (rc != 0) {
-        return rc;
-    }
-    fputs("service,rank,downtime_s,weight\r\n", file.stream);
-    for (uint32_t i = 0; i < s->n_windows; i++) {
-        fprintf(file.stream, "%s,%u,", s->name, i + 1);
-        cli_csv_number(file.stream, s->window_downtime_s[i]);
-        fputc(',', file.stream);
-        cli_csv_number(file.stream, s->window_weight != NULL ? s->window_weight[i] : 1);
-        fputs("\r\n", file.stream);
-    }
-    return ha_file_commit(&file, err);
-}
-
-static int show(const struct asked *a, const struct ha_finding *finding,
-                struct sim_err *err)
-{
-    const struct cli_run_view view = {
-        .finding = *finding,
-        .effort = &a->effort,
-        .n_causes = (uint32_t)a->n_causes,
-        .is_quiet = a->talk.is_quiet,
-        .is_verbose = a->talk.is_verbose,
-        .is_stopped = cli_is_stopped(),
-        .input = &a->input,
-    };
-    int rc = cli_output_write(&a->output, cli_run_format, &view, err);
+    const struct cli_run_answer answer = {.finding = *finding,
+                                          .effort = &a->effort,
+                                          .n_causes = (uint32_t)a->n_causes,
+                                          .is_stopped = cli_is_stopped(),
+                                          .input = &a->input};
+    int rc = cli_outputs_write(&a->outputs, &answer, err);
 
     if (rc == 0 && a->keep_years != NULL) {
-        rc = keep_years(a->keep_years, finding, err);
+        rc = cli_write_file(a->keep_years, "csv", &cli_years_view, &answer, err);
     }
     return rc;
 }
 
-static int run(const struct asked *a, struct ha_target *target)
+static int run(struct asked *a, struct ha_target *target)
 {
     struct cli_progress progress;
     struct cli_progress_of of = {&progress, target->name, target->model->year_s};
@@ -122,9 +94,8 @@ static int run(const struct asked *a, struct ha_target *target)
 
     cli_progress_end(&progress);
     if (failed == 0) {
-        failed = cli_effort_price_mistakes(
-            &a->effort, &a->talk, target, 1,
-            cli_output_n_mistakes(&a->output, a->talk.is_quiet), &err);
+        failed = cli_effort_price_mistakes(&a->effort, &a->talk, target, 1,
+                                           cli_listed_mistakes(&a->outputs), &err);
     }
     if (failed != 0) {
         return cli_fail(&err);
@@ -145,14 +116,14 @@ static int run(const struct asked *a, struct ha_target *target)
 static int load_and_run(struct asked *a)
 {
     const struct ha_design_request request = cli_input_request(&a->input);
-    const struct cli_touched touched = {.read = {&a->input.files, NULL},
-                                        .written = a->keep_years};
+    const struct cli_files files = {.read = {&a->input.files, NULL},
+                                    .written = a->keep_years};
     struct ha_target target;
     struct sim_err err;
     int code;
 
     if (cli_effort_settle(&a->effort, &err) != 0 ||
-        cli_output_check(&a->output, &touched, a->effort.slo.is_asked, &err) != 0) {
+        cli_check_results(&a->outputs, &files, &a->effort, &err) != 0) {
         return cli_fail(&err);
     }
     if (a->input.files.n == 0) {
@@ -177,6 +148,6 @@ int cmd_run(int argc, char **argv)
         code = load_and_run(&a);
     }
     cli_input_release(&a.input);
-    cli_output_release(&a.output);
+    cli_outputs_release(&a.outputs);
     return code;
 }

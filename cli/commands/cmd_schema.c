@@ -10,7 +10,7 @@
 #include "cli/commands/values_schema.h"
 #include "cli/console/error.h"
 #include "cli/console/options.h"
-#include "cli/formats/json_tree.h"
+#include "cli/formats/format.h"
 #include "models/readers/chart/chart_version.h"
 #include "models/text/assets.h"
 #include "models/text/suggest.h"
@@ -73,7 +73,7 @@ static int print_with_values(const struct ha_asset *around, const char *version_
         schema = json_loadb(around->data, around->length, 0, NULL);
         json_object_set_new(json_object_get(schema, "properties"), "vcluster", values);
     }
-    cli_tree_write(stdout, schema, CLI_FORMAT_JSON);
+    cli_json_write(stdout, schema);
     json_decref(schema);
     return CLI_EXIT_DONE;
 }

@@ -15,7 +15,7 @@
 #include "cli/commands/commands.h"
 #include "cli/console/error.h"
 #include "cli/console/options.h"
-#include "cli/formats/json_tree.h"
+#include "cli/formats/format.h"
 #include "models/design/design.h"
 #include "models/readers/chart/chart_version.h"
 #include "models/text/input_faults.h"
@@ -65,7 +65,7 @@ static void add_message(const struct sim_err *err)
                         err->column);
     }
     snprintf(text + used, sizeof(text) - (size_t)used, "%s", err->message);
-    json_array_append_new(messages, cli_tree_text(text));
+    json_array_append_new(messages, cli_json_text(text));
 }
 
 /* External stores have members that the values do not name. */
@@ -117,10 +117,10 @@ static json_t *notes_of(const struct ha_design *design)
     json_t *notes = json_array();
 
     if (design->note != NULL) {
-        json_array_append_new(notes, cli_tree_text(design->note));
+        json_array_append_new(notes, cli_json_text(design->note));
     }
     for (uint32_t i = 0; i < design->n_warnings; i++) {
-        json_array_append_new(notes, cli_tree_text(design->warning[i]));
+        json_array_append_new(notes, cli_json_text(design->warning[i]));
     }
     return notes;
 }
@@ -161,7 +161,7 @@ static int show_verdict(const struct ha_design_request *request)
                                               "control_plane", "store", "dns", "lease",
                                               "pdb", "chart", "notes"));
     }
-    cli_tree_write(stdout, all, CLI_FORMAT_JSON);
+    cli_json_write(stdout, all);
     json_decref(all);
     return code == 0 ? CLI_EXIT_DONE : CLI_EXIT_USAGE;
 }

@@ -6,7 +6,8 @@
 #include "cli/commands/commands.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
-#include "cli/formats/sweep/sweep_formats.h"
+#include "cli/formats/outputs.h"
+#include "cli/views/sweep_view.h"
 #include "models/text/version.h"
 #include "plots/sweep_charts.h"
 
@@ -39,7 +40,7 @@ struct asked {
     struct cli_input input;
     struct cli_list parameters;
     struct cli_effort effort;
-    struct cli_output output;
+    struct cli_outputs outputs;
     struct cli_talk talk;
     uint64_t steps; /* 0: not given */
     bool is_log;
@@ -61,7 +62,7 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "SLO and service"},
         CLI_ROWS_SLO(&a->effort),
         CLI_ROWS_SIMULATION(&a->effort),
-        CLI_ROWS_OUTPUT(&a->output),
+        CLI_ROWS_OUTPUTS(&a->outputs, &cli_sweep_view, &a->talk),
         {0, "charts", CLI_OPT_TEXT, &a->charts, "DIR", NULL,
          "write a chart to DIR: a line, or a heat map of two parameters"},
         CLI_ROWS_TALK(&a->talk),
@@ -85,8 +86,8 @@ static int parse(int argc, char **argv, struct asked *a)
 
 static int check(struct asked *a, struct sim_err *err)
 {
-    const struct cli_touched touched = {.read = {&a->input.files, NULL},
-                                        .written = a->store};
+    const struct cli_files files = {.read = {&a->input.files, NULL},
+                                    .written = a->store};
     int rc = cli_effort_settle(&a->effort, err);
 
     if (rc == 0 && a->input.files.n == 0) {
@@ -100,12 +101,8 @@ static int check(struct asked *a, struct sim_err *err)
     } else if (rc == 0 && (a->steps == 1 || a->steps > HA_MOST_VALUES)) {
         rc = sim_err_set(err, SIM_ERR_USAGE, "--steps must be from 2 to %d",
                          HA_MOST_VALUES);
-    } else if (rc == 0 && cli_output_uses(&a->output, CLI_FORMAT_JUNIT)) {
-        rc = sim_err_set(err, SIM_ERR_USAGE, "nines sweep does not write junit");
-        sim_err_hint(err, "nines compare does, and -o csv or json has the verdicts");
     }
-    return rc == 0 ? cli_output_check(&a->output, &touched, a->effort.slo.is_asked, err)
-                   : rc;
+    return rc == 0 ? cli_outputs_check(&a->outputs, &files, err) : rc;
 }
 
 /* That of the best design: SLO met, then undecided, then missed. */
@@ -133,7 +130,8 @@ static int exit_code(const struct ha_sweep *sweep, const struct ha_slo *slo)
     return slo->is_asked ? code : CLI_EXIT_DONE;
 }
 
-static int draw(const struct cli_sweep_view *view, const char *dir, struct sim_err *err)
+static int draw(const struct cli_sweep_answer *view, const char *dir,
+                struct sim_err *err)
 {
     char subline[256];
     const struct plot_sweep subject = {view->sweep, subline};
@@ -170,13 +168,13 @@ static void note_other_builds(const struct asked *a, const struct ha_sweep *swee
     }
 }
 
-static int run_and_show(const struct asked *a, struct ha_sweep *sweep)
+static int run_and_show(struct asked *a, struct ha_sweep *sweep)
 {
-    struct cli_sweep_view view = {.sweep = sweep,
-                                  .effort = &a->effort,
-                                  .service = a->effort.service != NULL
-                                                 ? a->effort.service
-                                                 : ha_service_text[0].name};
+    struct cli_sweep_answer view = {.sweep = sweep,
+                                    .effort = &a->effort,
+                                    .service = a->effort.service != NULL
+                                                   ? a->effort.service
+                                                   : ha_service_text[0].name};
     struct cli_progress progress;
     struct sim_err err;
 
@@ -197,7 +195,7 @@ static int run_and_show(const struct asked *a, struct ha_sweep *sweep)
     }
     view.is_stopped = cli_is_stopped();
     view.is_kept = a->store != NULL;
-    if (cli_output_write(&a->output, cli_sweep_format, &view, &err) != 0 ||
+    if (cli_outputs_write(&a->outputs, &view, &err) != 0 ||
         (a->charts != NULL && draw(&view, a->charts, &err) != 0)) {
         return cli_fail(&err);
     }
@@ -233,6 +231,6 @@ int cmd_sweep(int argc, char **argv)
     }
     cli_input_release(&a.input);
     cli_list_release(&a.parameters);
-    cli_output_release(&a.output);
+    cli_outputs_release(&a.outputs);
     return code;
 }

@@ -9,4 +9,7 @@
 /* A key of vcluster.yaml, by its path or the end of it. */
 bool cli_explain_values(const char *topic);
 
+/* Prints an explanation below its topic, in short lines. The text may be NULL. */
+void cli_explain_text(const char *text);
+
 #endif

@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "cli/commands/explain_topics.h"
-#include "cli/formats/grid.h"
 #include "models/readers/chart/table.h"
 
 #define MOST_MATCHES 12
@@ -131,7 +130,7 @@ static void print_match(void *context, const struct ha_chart_visit *at)
     }
     printf("%s: a key of vcluster.yaml\n", at->path);
     if (meaning != NULL) {
-        cli_put_folded(stdout, 6, meaning);
+        cli_explain_text(meaning);
     }
     print_facts(at);
 }

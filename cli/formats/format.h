@@ -29,7 +29,7 @@ struct cli_content {
 /* The writers, one for each row of the table. */
 #define CLI_FORMAT(name, writer, source)                                               \
     void cli_write_##writer(FILE *out, const struct cli_content *content);
-#include "cli/formats/format_rows.def" // NOLINT(readability-redundant-declaration)
+#include "cli/formats/formats.def" // NOLINT(readability-redundant-declaration)
 #undef CLI_FORMAT
 
 /* A format that only one view has, such as SARIF. It replaces a row of its name. */

@@ -18,7 +18,7 @@ struct format {
 static const struct format formats[] = {
 #define CLI_FORMAT(name, writer, source)                                               \
     {#name, CLI_FROM_##source, cli_write_##writer, NULL},
-#include "cli/formats/format_rows.def"
+#include "cli/formats/formats.def"
 #undef CLI_FORMAT
 };
 #define N_FORMATS (sizeof(formats) / sizeof(formats[0]))

@@ -66,11 +66,11 @@ static json_t *message_of(const struct ha_lint_finding *f,
 
     sim_arena_init(&arena);
     message = cli_json_text(sim_arena_printf(
-        &arena, "%s.%s Fix: %s", f->why,
+        &arena, "%s.%s%s%s", f->why,
         price->is_known
             ? sim_arena_printf(&arena, " Price: %s.", cli_price_words(&arena, price))
             : "",
-        cli_fix_words(&arena, f)));
+        f->n_fixes > 0 ? " Fix: " : "", cli_fix_words(&arena, f)));
     sim_arena_clear(&arena);
     return message;
 }
@@ -89,7 +89,7 @@ static json_t *result_json(const struct cli_lint_answer *v, uint32_t i)
         uri_of(is_in_file ? f->place.file : v->lint->design->file), "region",
         "startLine", is_in_file ? f->place.line : 1, "startColumn",
         is_in_file ? f->place.column : 1, "partialFingerprints", "setting/v1",
-        cli_json_text(f->fix[0]));
+        cli_json_text(f->n_fixes > 0 ? f->fix[0] : f->rule->id));
 }
 
 void cli_lint_sarif(FILE *out, const void *answer)

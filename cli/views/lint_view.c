@@ -78,7 +78,9 @@ static void add_finding(struct cli_document *doc, const struct cli_lint_answer *
     if (a->prices->is_simulated || *price->why_not != '\0') {
         cli_line(doc, "%s", cli_price_words(&doc->arena, price));
     }
-    cli_line(doc, "fix: %s", cli_fix_words(&doc->arena, f));
+    if (f->n_fixes > 0) {
+        cli_line(doc, "fix: %s", cli_fix_words(&doc->arena, f));
+    }
 }
 
 /* `count` has the number of findings of each severity. */
@@ -230,9 +232,10 @@ static void add_case(json_t *test, struct sim_arena *arena,
             has_failed = true;
             cli_test_outcome(
                 test, CLI_FAILED, f->why,
-                sim_arena_printf(arena, "%s%s%s\nfix: %s", cli_place_words(arena, f),
+                sim_arena_printf(arena, "%s%s%s%s%s", cli_place_words(arena, f),
                                  price->is_known ? "\n" : "",
                                  price->is_known ? cli_price_words(arena, price) : "",
+                                 f->n_fixes > 0 ? "\nfix: " : "",
                                  cli_fix_words(arena, f)));
         }
     }

@@ -83,3 +83,13 @@ setup() {
     hostile check "$BATS_TEST_TMPDIR"
     [ ! -e "$CANARY" ]
 }
+
+@test "names stay text in the Markdown of fleet, and in the hint of trace --lose zone" {
+    file named.yaml <<<'{kind: Design, name: "<b>x", host: {zones: ["a b", c]}}'
+    nines fleet "$BATS_TEST_TMPDIR/named.yaml" --tenants 2 --years 1 -o markdown
+    expect_code 0
+    refute grep -E '(^|[^\\])<b>' "$BATS_TEST_TMPDIR/out"
+    nines trace "$BATS_TEST_TMPDIR/named.yaml" --lose zone -o csv
+    expect_code 2
+    err_has "'zone=a b'"
+}

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Adds a region-wide failure mode, a service and a backing store to a copy of the
 # program, with one row each, plus the rows for rate and duration of the failure mode.
-# It adds a parameter with one row and one file. The copy must build and all must work.
+# It adds a parameter and a format with one row and one file each. The copy must build and all must work.
 # The test fails if one of them needs a change in a second place.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -45,6 +45,18 @@ static bool set(struct ha_change *c, const char *value)
 
 const struct ha_parameter_kind ha_vary_dnsPods = {.set = set, .check = ha_check_count};
 FILE
+cat >>cli/formats/formats.def <<'ROW'
+CLI_FORMAT(blocks, blocks, DOCUMENT)
+ROW
+cat >cli/formats/to_blocks.c <<'FILE'
+#include "cli/formats/format.h"
+void cli_write_blocks(FILE *out, const struct cli_content *content)
+{
+    for (const struct cli_block *b = content->doc->first; b != NULL; b = b->next) {
+        fprintf(out, "block of %u rows\n", b->n_rows);
+    }
+}
+FILE
 # The table of the chart would have the key of a new store.
 key=controlPlane.backingStore.database
 sed -i "s/^  $key: .*/&\\n  $key.paper: keys\\n  $key.paper.enabled: bool/" \
@@ -82,5 +94,10 @@ expect "sweep varies it" jq -e '.cells[0].cost_usd_per_month < .cells[1].cost_us
 expect "compare varies it" grep '"dnsPods: 3"' <($nines compare "${dns[@]}" --vary dnsPods=1,3)
 expect "plan varies it" grep 'coredns.deployment.replicas=3' \
     <($nines plan "${dns[@]}" --vary dnsPods=3)
+for command in "run --years 1" "compare --replicas 1,3 --years 1" "lint --no-price" place trace; do
+    read -ra words <<<"$command"
+    expect "the help of $command has the format" grep "|blocks" <($nines help "${words[0]}")
+    expect "$command writes it" grep "^block of" <($nines "${words[@]}" "${dns[0]}" -o blocks)
+done
 [ $bad = 0 ] && echo "one row: enough"
 exit $bad

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What `run`, `compare` and `report` do alike between their flags and their views. */
+#ifndef CLI_DESIGNS_ANSWER_H
+#define CLI_DESIGNS_ANSWER_H
+
+#include "cli/formats/outputs.h"
+#include "cli/views/report_view.h"
+
+/* As cli_outputs_check, and refuses JUnit without an SLO. */
+int cli_check_results(const struct cli_outputs *outputs, const struct cli_files *files,
+                      const struct cli_effort *effort, struct sim_err *err);
+
+/* Returns how many mistakes in a design the outputs list, at most. */
+uint32_t cli_listed_mistakes(const struct cli_outputs *outputs);
+
+/* Simulates loaded designs, and prices the n_listed worst of their mistakes. With
+ * `has_report` it prices all, and first checks that gnuplot can run. Errors:
+ * SIM_ERR_TOOL, and as cli_effort_compare. */
+int cli_compare_designs(const struct cli_effort *effort, const struct cli_talk *talk,
+                        struct ha_comparison *c, uint32_t n_listed, bool has_report,
+                        struct sim_err *err);
+
+/* Draws the charts of a report, finds its outage, and writes the page as a whole or not
+ * at all. The caller has filled `compared`, `author` and the command line. Errors:
+ * SIM_ERR_IO, SIM_ERR_TOOL. */
+int cli_write_report(const char *path, struct cli_report_answer *report,
+                     struct sim_err *err);
+
+#endif

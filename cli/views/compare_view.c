@@ -1,0 +1,402 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The answer of `nines compare`: designs side by side, their differences, the SLO
+ * verdict. A difference is "better" or "worse" only when its interval excludes
+ * equality: that of the paired difference, or of the ratio of independent estimates.
+ */
+#include "cli/views/compare_view.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "cli/views/result_tree.h"
+
+/* Each column is rounded by itself: 1 600 min may stand beside 0.021 min. */
+static void add_cause_cells(struct cli_document *doc, const struct ha_comparison *c,
+                            const struct ha_cause_row *row, uint32_t n,
+                            struct ha_scale scale)
+{
+    for (const struct ha_finding *f = c->finding; f < c->finding + c->n; f++) {
+        const struct sim_service_result *s = ha_focus(f);
+        struct ha_text text = {""};
+        double sum_s = 0;
+
+        for (uint32_t k = 0; k < n; k++) {
+            sum_s += ha_cause_s(f, row[k].name);
+        }
+        if (s->n_causes > 0) {
+            const struct sim_estimate largest =
+                ha_downtime_s(f->result, s->cause[0].unavailability);
+
+            text = ha_in_column(sum_s, ha_column_for(largest, scale));
+        }
+        cli_cell(doc, "%s", text.s);
+    }
+}
+
+static void add_causes(struct cli_document *doc, const struct cli_compare_answer *a)
+{
+    const struct ha_comparison *c = a->comparison;
+    struct ha_cause_rows rows;
+    double most_s = 0;
+
+    for (uint32_t i = 0; i < c->n; i++) {
+        most_s = fmax(most_s, ha_focus(&c->finding[i])->unavailability.value *
+                                  c->finding[i].result->year_s);
+    }
+    const struct ha_scale scale = ha_scale_column(most_s);
+
+    ha_causes_rank(c->finding, c->n, &rows);
+    cli_compare_begin_table(doc, c,
+                            cli_text(doc, "Downtime by cause, %s", scale.per_year));
+    for (uint32_t k = 0; k < rows.n && k < a->n_causes; k++) {
+        cli_item(doc, "  %s", ha_short(rows.row[k].name, 60).s);
+        add_cause_cells(doc, c, &rows.row[k], 1, scale);
+    }
+    if (rows.n > a->n_causes) {
+        cli_item(doc, "  other causes");
+        add_cause_cells(doc, c, &rows.row[a->n_causes], rows.n - a->n_causes, scale);
+    }
+}
+
+/* ---- differences ---- */
+
+/* "b / a", "0.91 times", "(0.88 to 0.93)" */
+struct difference_words {
+    const char *name, *value, *interval;
+};
+
+static const char *signed_text(struct cli_document *doc, double value, double step)
+{
+    const struct ha_text text = ha_rounded(value, step);
+
+    return cli_text(doc, "%s%s", value > 0 && strcmp(text.s, "0") != 0 ? "+" : "",
+                    text.s);
+}
+
+/* Minutes wherever they are readable, so that rows have the same unit. */
+static struct ha_scale difference_scale(double size_s)
+{
+    return size_s == 0 || (size_s >= 6 && size_s < 100 * 3600)
+               ? ha_scale_column(60)
+               : ha_scale_column(size_s);
+}
+
+/* The rounding step: fine enough that an interval that excludes `neutral` still does so
+ * after rounding. */
+static double clear_step(struct sim_estimate e, double neutral)
+{
+    double step = ha_step(e.value, ha_half_width(e));
+
+    while (step > 1e-6 * fabs(e.value) &&
+           ((e.low > neutral && round(e.low / step) * step <= neutral) ||
+            (e.high < neutral && round(e.high / step) * step >= neutral))) {
+        step /= 10;
+    }
+    return step;
+}
+
+static struct difference_words describe(struct cli_document *doc,
+                                        const struct ha_comparison *c,
+                                        const struct ha_difference *d)
+{
+    const struct ha_name a = ha_short(c->finding[d->a].target->name, 36);
+    const struct ha_name b = ha_short(c->finding[d->b].target->name, 36);
+    struct sim_estimate e = d->found.ratio;
+
+    if (!d->found.is_paired && e.is_known && e.value > 0) {
+        /* "1 190 times less" instead of "0.00084 times" */
+        const bool is_less = e.value < 0.1 && e.low > 0;
+
+        e = is_less ? (struct sim_estimate){1 / e.value, 1 / e.high, 1 / e.low, true}
+                    : e;
+        const double step = clear_step(e, 1);
+
+        return (struct difference_words){
+            cli_text(doc, "%s / %s", b.s, a.s),
+            cli_text(doc, "%s times%s", ha_rounded(e.value, step).s,
+                     is_less ? " less" : ""),
+            cli_text(doc, "(%s to %s)", ha_rounded(e.low, step).s,
+                     ha_rounded(e.high, step).s)};
+    }
+    e = ha_downtime_s(c->finding[d->b].result, d->found.difference);
+    const struct ha_scale scale =
+        difference_scale(fmax(fabs(e.value), ha_half_width(e)));
+
+    e = ha_scaled(e, 1 / scale.unit_s);
+    const double step = clear_step(e, 0);
+
+    return (struct difference_words){
+        cli_text(doc, "%s - %s", b.s, a.s),
+        cli_text(doc, "%s %s", signed_text(doc, e.value, step), scale.per_year),
+        cli_text(doc, "(%s to %s)", signed_text(doc, e.low, step),
+                 signed_text(doc, e.high, step))};
+}
+
+static void add_differences(struct cli_document *doc, const struct ha_comparison *c)
+{
+    const struct ha_difference *first = &c->difference[0];
+
+    cli_paragraph(doc, "Differences")->role = CLI_STRONG;
+    if (first->found.is_paired) {
+        cli_add(doc, ", over the same %s simulated years",
+                ha_count(fmin(c->finding[first->a].result->simulated_years,
+                              c->finding[first->b].result->simulated_years))
+                    .s);
+    }
+    doc->indent = 2;
+    cli_table(doc, "designs", "downtime", "interval", "verdict")->is_head_hidden = true;
+    doc->last->is_attached = true;
+    for (const struct ha_difference *d = first; d < first + c->n_differences; d++) {
+        const struct difference_words words = describe(doc, c, d);
+
+        cli_row(doc, words.name, words.value, words.interval,
+                sim_verdict_text(d->found.verdict));
+    }
+    cli_below(doc, "%s", first->found.how);
+    doc->last->is_quiet = true;
+    doc->indent = 0;
+}
+
+void cli_compare_tables(struct cli_document *doc, const struct cli_compare_answer *a)
+{
+    const struct ha_comparison *c = a->comparison;
+
+    cli_compare_measures(doc, c);
+    doc->indent = 2;
+    cli_add_service_hint(doc, c->finding, c->n, a->effort);
+    doc->indent = 0;
+    add_causes(doc, a);
+    doc->indent = 2;
+    cli_add_cause_advice(doc, c->finding, c->n);
+    doc->indent = 0;
+    if (c->n_differences > 0) {
+        add_differences(doc, c);
+    }
+    cli_compare_costs(doc, c);
+}
+
+/* ---- sentences ---- */
+
+/* Adds the line of the designs that have this verdict. Returns whether there is one. */
+static bool add_verdict(struct cli_document *doc, const struct ha_comparison *c,
+                        enum ha_verdict verdict)
+{
+    static const char *const word[] = {"met", "missed", "undecided"};
+    static const enum cli_role role[] = {CLI_GOOD, CLI_BAD, CLI_PLAIN};
+    const struct ha_slo *slo = &c->slo;
+    const struct ha_finding *f[HA_MOST_DESIGNS];
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < c->n; i++) {
+        f[n] = &c->finding[i];
+        n += ha_slo_judge(slo, ha_focus(f[n])->slo_met_share) == verdict;
+    }
+    if (n == 0) {
+        return false;
+    }
+    cli_below(doc, "SLO %s:", word[verdict])->role = role[verdict];
+    for (uint32_t i = 0; i < n; i++) {
+        cli_add(doc, "%s%s", i == 0 ? " " : cli_joint(i, n),
+                ha_short(f[i]->target->name, 60).s);
+    }
+    if (verdict == HA_SLO_MET) {
+        cli_add(doc, " %s %s %% in at least %.4g %% of %s", n == 1 ? "meets" : "meet",
+                slo->text, 100 * slo->sure,
+                ha_slo_words(slo, f[0]->result->year_s).plural);
+    }
+    cli_add(doc, ".");
+    if (verdict == HA_SLO_OPEN) {
+        cli_add(doc, " Simulate longer: %s",
+                ha_slo_advice(slo, f[0]->result, ha_focus(f[0]),
+                              fmax(c->variant[f[0] - c->finding].years, c->years))
+                    .s);
+    }
+    return true;
+}
+
+static void add_verdicts(struct cli_document *doc, const struct ha_comparison *c)
+{
+    uint32_t n = 0;
+
+    for (int v = HA_SLO_MET; c->slo.is_asked && v <= HA_SLO_OPEN; v++) {
+        if (add_verdict(doc, c, (enum ha_verdict)v)) {
+            doc->last->is_attached = n++ > 0;
+        }
+    }
+}
+
+static void add_health(struct cli_document *doc, const struct cli_compare_answer *a)
+{
+    const struct ha_comparison *c = a->comparison;
+    uint32_t n_partial = 0;
+
+    for (const struct ha_finding *f = c->finding; f < c->finding + c->n; f++) {
+        if (ha_focus(f)->is_flagged) {
+            cli_paragraph(doc, "unreliable estimate:")->role = CLI_BAD;
+            cli_add(doc, " %s: %s", f->target->name, ha_focus(f)->why);
+        }
+    }
+    for (const struct ha_finding *f = c->finding; f < c->finding + c->n; f++) {
+        if (f->result->is_partial && n_partial++ == 0) {
+            cli_paragraph(doc, "partial:")->role = CLI_BAD;
+            cli_add(doc, " %s: %s", cli_why_partial(a->effort, a->is_stopped),
+                    f->target->name);
+        } else if (f->result->is_partial) {
+            cli_add(doc, ", %s", f->target->name);
+        }
+    }
+    if (n_partial > 0) {
+        cli_add(doc, ".%s",
+                a->effort->max_time_s > 0 ? " With --years the result is repeatable."
+                                          : "");
+    }
+}
+
+static void add_head(struct cli_document *doc, const struct cli_compare_answer *a)
+{
+    const struct ha_comparison *c = a->comparison;
+    const struct ha_finding *f = c->finding;
+
+    for (uint32_t i = 0; i < c->n; i++) {
+        cli_add_name(doc, f[i].target->name, f[i].target->about);
+        doc->last->is_attached = i > 0;
+    }
+    cli_add_note(doc, f[0].target->note);
+    for (uint32_t i = 0; i < c->n; i++) {
+        cli_add_warnings(doc, &f[i].target->design);
+    }
+    cli_below(doc, "Downtime means: %s. Seed %llu.",
+              ha_service_words(ha_focus(f)->name), (unsigned long long)a->effort->seed);
+    doc->last->is_quiet = true;
+    for (uint32_t i = 0; i < c->n; i++) {
+        cli_line(doc, "  %s: %s%s%s", f[i].target->name, cli_method_words(doc, &f[i]),
+                 doc->has_detail ? ": " : "",
+                 doc->has_detail ? f[i].result->reason : "");
+    }
+}
+
+static void add_side(struct cli_document *doc, const char *label,
+                     const struct ha_comparison *c, const struct ha_finding *f)
+{
+    const struct sim_service_result *s = ha_focus(f);
+    const struct sim_estimate down = ha_downtime_s(f->result, s->unavailability);
+    double years;
+
+    cli_row(doc, label)->role = CLI_STRONG;
+    cli_add(doc, " (%s): ", f->target->name);
+    if (ha_none_seen(f->result, s, &years)) {
+        cli_add(doc, "no downtime seen, below %s a year", ha_about(down.high, 2).s);
+    } else {
+        cli_add(doc, "%s of downtime a year%s", ha_duration(down).s,
+                down.low < down.high ? cli_text(doc, " (%s)", ha_duration_range(down).s)
+                                     : "");
+    }
+    if (c->slo.is_asked && s->slo_met_share.is_known) {
+        cli_add(doc, ", %s of %s meet %s %%", ha_of_100_sure(s->slo_met_share).s,
+                ha_slo_words(&c->slo, f->result->year_s).plural, c->slo.text);
+    }
+    if (f->target->cost.is_known) {
+        cli_add(doc, ", %s a month", ha_money(ha_cost_own(&f->target->cost)).s);
+    }
+}
+
+/* What the reviewer of a changed design reads first: before, after, verdict. */
+static void add_change(struct cli_document *doc, const struct ha_comparison *c)
+{
+    const struct ha_difference *d = &c->difference[0];
+    const struct difference_words words = describe(doc, c, d);
+
+    cli_block(doc, CLI_LIST);
+    add_side(doc, "Before", c, &c->finding[d->a]);
+    add_side(doc, "After", c, &c->finding[d->b]);
+    cli_row(doc, "Verdict")->role = CLI_STRONG;
+    cli_add(doc, ": %s: downtime %s %s", sim_verdict_text(d->found.verdict),
+            words.value, words.interval);
+}
+
+static void document(struct cli_document *doc, const void *answer)
+{
+    const struct cli_compare_answer *a = answer;
+    const struct ha_comparison *c = a->comparison;
+    const bool is_review = doc->is_page && c->n == 2 && c->n_differences == 1;
+
+    if (is_review) {
+        add_change(doc, c);
+    }
+    add_head(doc, a);
+    cli_compare_tables(doc, a);
+    add_verdicts(doc, c);
+    add_health(doc, a);
+    /* The reviewer of a change needs only the mistakes of the new design. */
+    cli_add_mistakes(doc, &c->target[is_review ? c->difference[0].b : 0],
+                     is_review ? 1 : c->n, c->finding[0].focus);
+}
+
+/* ---- for programs ---- */
+
+static json_t *difference_tree(const struct ha_comparison *c,
+                               const struct ha_difference *d)
+{
+    const struct sim_comparison *found = &d->found;
+    const struct ha_finding *b = &c->finding[d->b];
+
+    return json_pack(
+        "{s:o, s:o, s:o, s:o, s:o, s:s, s:b, s:o}", "a",
+        cli_json_text(c->finding[d->a].target->name), "b",
+        cli_json_text(b->target->name), "service", cli_json_text(ha_focus(b)->name),
+        "difference_min_per_year",
+        cli_json_estimate(found->difference, b->result->year_s / 60, found->confidence),
+        "ratio", cli_json_estimate(found->ratio, 1, found->confidence), "verdict",
+        sim_verdict_text(found->verdict), "paired", found->is_paired, "how",
+        cli_json_text(found->how));
+}
+
+static json_t *tree(const void *answer)
+{
+    const struct cli_compare_answer *a = answer;
+    const struct ha_comparison *c = a->comparison;
+    json_t *root = cli_json_root("nines.compare/v1");
+    json_t *designs = json_array();
+    json_t *differences = json_array();
+
+    for (uint32_t i = 0; i < c->n; i++) {
+        cli_json_push(designs, cli_result_tree(&c->finding[i], a->effort));
+    }
+    for (uint32_t i = 0; i < c->n_differences; i++) {
+        cli_json_push(differences, difference_tree(c, &c->difference[i]));
+    }
+    cli_json_set(root, "seed", json_integer((json_int_t)a->effort->seed));
+    cli_json_set(root, "designs", designs);
+    cli_json_set(root, "differences", differences);
+    return root;
+}
+
+static json_t *rows(const void *answer)
+{
+    const struct cli_compare_answer *a = answer;
+    const struct ha_comparison *c = a->comparison;
+    json_t *list = cli_result_rows(c->finding, c->n);
+
+    for (uint32_t i = 0; i < c->n_differences; i++) {
+        const struct ha_difference *d = &c->difference[i];
+        const struct ha_finding *b = &c->finding[d->b];
+        char measure[sizeof(struct ha_name) + 16];
+
+        snprintf(measure, sizeof(measure), "downtime_minus_%s",
+                 ha_short(c->finding[d->a].target->name, 60).s);
+        cli_result_row(list, b, ha_focus(b)->name, "", measure, "min/year",
+                       ha_scaled(d->found.difference, b->result->year_s / 60));
+    }
+    return list;
+}
+
+static json_t *tests(const void *answer)
+{
+    const struct cli_compare_answer *a = answer;
+
+    return cli_result_tests(a->comparison->finding, a->comparison->n, a->effort);
+}
+
+const struct cli_view cli_compare_view = {
+    .document = document, .tree = tree, .rows = rows, .tests = tests};

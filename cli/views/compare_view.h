@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The view of `nines compare`. The report shows its tables too. */
+#ifndef CLI_COMPARE_VIEW_H
+#define CLI_COMPARE_VIEW_H
+
+#include "cli/views/view_parts.h"
+
+struct cli_compare_answer {
+    const struct ha_comparison *comparison;
+    const struct cli_effort *effort;
+    uint32_t n_causes; /* rows shown; the rest is summed */
+    bool is_stopped;   /* by Ctrl-C or a signal */
+};
+
+extern const struct cli_view cli_compare_view;
+
+/* Adds the tables of measures, causes and differences, and sentences about cost. */
+void cli_compare_tables(struct cli_document *doc,
+                        const struct cli_compare_answer *answer);
+/* Starts a table with a column for each design. */
+void cli_compare_begin_table(struct cli_document *doc, const struct ha_comparison *c,
+                             const char *corner);
+/* Adds the first table: downtime, SLO, outages and cost of each design. */
+void cli_compare_measures(struct cli_document *doc, const struct ha_comparison *c);
+/* Adds what each difference costs, if every design has a price. */
+void cli_compare_costs(struct cli_document *doc, const struct ha_comparison *c);
+
+#endif

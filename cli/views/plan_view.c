@@ -1,0 +1,258 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The answer of `nines plan`: the designs that meet the SLO by cost, a few that do not,
+ * for comparison, and the change that the best design needs. If there is none, it says
+ * which limit prevents it.
+ */
+#include "cli/views/plan_view.h"
+
+#include <math.h>
+#include <string.h>
+
+#define MOST_OTHERS 4 /* designs without a rank that a terminal shows without -v */
+
+static const char *change_of(const struct ha_plan_design *design)
+{
+    return design->variant.name[0] != '\0' ? design->variant.name
+                                           : "none, the design as it is";
+}
+
+static uint32_t count(const struct ha_plan *plan, enum ha_plan_state state)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < plan->n; i++) {
+        n += plan->design[i].state == state;
+    }
+    return n;
+}
+
+static void add_designs(struct cli_document *doc, const struct ha_plan *plan)
+{
+    const uint32_t n_skipped = count(plan, HA_PLAN_NOT_SIMULATED);
+    const uint32_t n_refused = plan->n_refused + count(plan, HA_PLAN_REFUSED);
+    const uint32_t n_others = doc->has_detail || doc->is_page ? plan->n : MOST_OTHERS;
+    uint32_t n;
+    const uint32_t *order = cli_plan_order(&doc->arena, plan, &n);
+
+    cli_add_name(doc, plan->name,
+                 cli_text(doc, "%u designs with other %s", plan->n, plan->varied));
+    if (n_skipped > 0) {
+        cli_add(doc, "; %u not simulated%s", n_skipped,
+                plan->is_partial ? "" : ", because they are dearer");
+    }
+    if (n_refused > 0) {
+        cli_add(doc, "; %u more cannot run", n_refused);
+    }
+    if (plan->design[plan->best].variant.target != NULL) {
+        cli_add_notes(doc, &plan->design[plan->best].variant.target->design);
+    }
+    cli_table(doc, "RANK", "COST/MONTH", "DOWNTIME A YEAR", "SLO MET IN", "VERDICT",
+              "CHANGE");
+    for (uint32_t i = 0; i < n && i < plan->n_found + n_others; i++) {
+        const struct ha_plan_design *d = &plan->design[order[i]];
+        const struct ha_finding f = ha_plan_finding(plan, order[i]);
+
+        cli_row(doc, i < plan->n_found ? cli_whole(doc, i + 1) : "-",
+                ha_money(d->usd_month).s,
+                cli_duration_words(
+                    doc, ha_downtime_s(f.result, ha_focus(&f)->unavailability)),
+                ha_of_100_sure(ha_focus(&f)->slo_met_share).s, cli_plan_state(d->state),
+                change_of(d));
+    }
+}
+
+/* ---- when no design meets the SLO ---- */
+
+static void add_limits(struct cli_document *doc, const struct ha_plan *plan)
+{
+    const struct ha_window_words words = ha_slo_words(
+        &plan->runner.slo, plan->design[plan->best].variant.answer.result.year_s);
+    bool is_any = false;
+
+    cli_block(doc, CLI_VALUES)->is_attached = true;
+    doc->last->indent = 2;
+    doc->last->column[0].least = 10;
+    for (uint32_t i = 0; i < plan->n_limits; i++) {
+        const struct ha_plan_limit *limit = &plan->limit[i];
+
+        is_any = is_any || limit->is_binding;
+        cli_row(doc, limit->is_binding ? "binding" : "not enough",
+                cli_text(doc, "%s:", limit->words));
+        cli_line(doc, "without this limit, %s of %s meet the SLO",
+                 ha_of_100_sure(limit->share).s, words.plural);
+    }
+    if (!is_any && plan->n_limits > 0) {
+        cli_below(doc, "Lifting one of these limits is not enough.");
+    }
+    for (const struct ha_plan_design *d = plan->design; d < plan->design + plan->n;
+         d++) {
+        if (d->state == HA_PLAN_REFUSED) {
+            cli_below(doc, "Cannot run (%s): %s", change_of(d),
+                      d->variant.refusal->message);
+            return;
+        }
+    }
+}
+
+static void add_none(struct cli_document *doc, const struct ha_plan *plan)
+{
+    const struct ha_plan_design *best = &plan->design[plan->best];
+    const char *meets = plan->is_open ? "is known to meet" : "meets";
+
+    if (plan->above_budget < plan->n) {
+        const struct ha_plan_design *dear = &plan->design[plan->above_budget];
+
+        cli_paragraph(
+            doc, "No design within %s a month %s the SLO. The budget is the limit:",
+            ha_money(plan->budget_usd_month).s, meets);
+        cli_line(doc, "%s a month buy one that meets it: %s.",
+                 ha_money(dear->usd_month).s, change_of(dear));
+        return;
+    }
+    cli_paragraph(doc, "No design %s the SLO.", meets);
+    if (plan->is_partial) {
+        cli_add(doc, " Search longer to find the best one.");
+        return;
+    }
+    cli_add(doc, " The best one for %s a month: %s.", ha_money(best->usd_month).s,
+            change_of(best));
+    if (plan->is_open) {
+        cli_line(doc, "Some designs are too close to the SLO to decide.");
+    }
+    add_limits(doc, plan);
+}
+
+/* ---- when one does ---- */
+
+static void add_certainty(struct cli_document *doc, const struct ha_plan *plan)
+{
+    const uint32_t n_open = count(plan, HA_PLAN_OPEN);
+
+    cli_paragraph(doc, "Each design with a rank meets the SLO, and has less downtime "
+                       "than the cheaper ones.");
+    cli_line(doc, "Downtimes that differ by less than %.1f %% are not told apart.",
+             100 * plan->told_apart);
+    cli_line(doc, "The verdicts on the SLO hold together with %.0f %% confidence.",
+             100 * plan->runner.study.confidence);
+    if (n_open > 0) {
+        cli_line(doc, "%u design%s too close to the SLO to decide.", n_open,
+                 n_open == 1 ? " is" : "s are");
+    }
+}
+
+/* What the cheapest design needs beyond its price, and the best one without that. */
+static void add_catch(struct cli_document *doc, const struct ha_plan *plan)
+{
+    const struct ha_plan_design *best = &plan->design[plan->best];
+    const struct ha_target *base = plan->design[plan->base].variant.target;
+    const struct ha_store *store = best->variant.target->design.vcluster.store;
+
+    if (best->is_commercial) {
+        cli_below(doc,
+                  "It needs the commercial vCluster (%s), whose price is not included.",
+                  store->title);
+        if (plan->open_source < plan->n) {
+            const struct ha_plan_design *open = &plan->design[plan->open_source];
+
+            cli_line(doc, "The cheapest without it: %s, %s a month.", change_of(open),
+                     ha_money(open->usd_month).s);
+        } else {
+            cli_line(doc, "No design without it is known to meet the SLO.");
+        }
+    }
+    if (base != NULL && store != base->design.vcluster.store) {
+        cli_below(
+            doc,
+            store == &ha_stores[HA_STORE_ETCD_EMBEDDED] &&
+                    base->design.vcluster.store == &ha_stores[HA_STORE_ETCD_DEPLOYED]
+                ? "migrateFromDeployedEtcd copies the data of an existing cluster."
+                : "The change does not move the data of an existing cluster.");
+    }
+}
+
+static void add_change(struct cli_document *doc, const struct cli_plan_answer *a)
+{
+    const struct ha_plan *plan = a->plan;
+    const struct ha_plan_design *best = &plan->design[plan->found[0]];
+    const double saved = plan->design[plan->base].usd_month - best->usd_month;
+    const struct ha_finding f = ha_plan_finding(plan, plan->best);
+    const struct sim_estimate part = ha_changeable_s(f.result, ha_focus(&f));
+
+    cli_paragraph(doc, "The cheapest: %s", change_of(best));
+    if (fabs(saved) >= 0.005) {
+        cli_add(doc, " (%s a month %s than now)", ha_money(fabs(saved)).s,
+                saved > 0 ? "less" : "more");
+    }
+    cli_add(doc, ".");
+    if (part.is_known) {
+        cli_line(doc,
+                 "Of its downtime, a design can change %s a year (%s). The rest stops "
+                 "any design alike.",
+                 ha_duration(part).s, ha_duration_range(part).s);
+        cli_add_cause_advice(doc, &f, 1);
+    }
+    add_catch(doc, plan);
+    if (best->fixes.n > 0) {
+        cli_below(doc, "Free fixes of nines lint in it:");
+    }
+    for (uint32_t i = 0; i < best->fixes.n; i++) {
+        cli_add(doc, "%s %s", i > 0 ? "," : "", best->fixes.rule[i]);
+    }
+    if (a->overlay->yaml[0] != '\0' && a->patch != NULL) {
+        cli_below(doc, "Its changes are in %s.", a->patch);
+    } else if (a->overlay->yaml[0] != '\0') {
+        cli_below(doc, "Its changes, for a file plan.yaml (--patch writes it):");
+    }
+    if (a->overlay->yaml[0] != '\0' && (a->patch == NULL || doc->is_page)) {
+        cli_code(doc, "yaml", a->overlay->yaml);
+    }
+}
+
+static void propose_run(struct cli_document *doc, const struct cli_plan_answer *a)
+{
+    struct ha_design_request request = cli_input_request(a->input);
+    const char **file =
+        sim_arena_calloc(&doc->arena, request.n_files + 1, sizeof(*file));
+
+    memcpy(file, request.file, request.n_files * sizeof(*file));
+    file[request.n_files] = a->patch != NULL ? a->patch : "plan.yaml";
+    request.file = file;
+    request.n_files += a->overlay->yaml[0] != '\0';
+    request.n_sets = a->overlay->n_rest;
+    request.set = a->overlay->rest;
+    cli_begin_commands(doc, "Next:")->indent = 2;
+    cli_add_design_command(doc, "nines run", request);
+    cli_add(doc, " --slo %s", a->slo_text);
+    if (a->plan->runner.study.years <= 0) {
+        cli_add(doc, " --precision %.2g%%",
+                100 * a->plan->design[a->plan->best].variant.answer.precision);
+    }
+}
+
+static void document(struct cli_document *doc, const void *answer)
+{
+    const struct cli_plan_answer *a = answer;
+    const struct ha_plan *plan = a->plan;
+
+    add_designs(doc, plan);
+    if (plan->is_partial) {
+        cli_paragraph(doc, "PARTIAL:")->role = CLI_BAD;
+        cli_add(doc, " %s. Cheaper designs may exist.",
+                a->is_stopped ? "interrupted" : "stopped by the time limit");
+    } else if (plan->design[plan->best].variant.answer.n_looks == 0) {
+        return;
+    }
+    if (plan->n_found == 0) {
+        add_none(doc, plan);
+        return;
+    }
+    add_certainty(doc, plan);
+    add_change(doc, a);
+    if (!doc->is_quiet) {
+        propose_run(doc, a);
+    }
+}
+
+const struct cli_view cli_plan_view = {
+    .document = document, .tree = cli_plan_json, .rows = cli_plan_rows};

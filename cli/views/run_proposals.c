@@ -1,0 +1,124 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The commands to run after `nines run`. They have the files and overrides of this one,
+ * so that they can be pasted. More replicas do not help against a zone outage, and a
+ * design on SQLite cannot have more than one.
+ */
+#include <inttypes.h>
+#include <string.h>
+
+#include "cli/views/run_view.h"
+
+#define MOST_SEARCHED 5000.0 /* years; a search takes a few seconds */
+#define SET_HA        " --set-for ha:controlPlane."
+
+static void propose_replicas(struct cli_document *doc, const struct cli_run_answer *a)
+{
+    const struct ha_vcluster *vc = &a->finding.target->design.vcluster;
+    struct ha_design_request request = cli_input_request(a->input);
+
+    request.replicas = 0; /* compare takes a list of them */
+    cli_add_design_command(doc, "nines compare", request);
+    if (a->effort->slo_text != NULL) {
+        cli_add(doc, " --slo %s", a->effort->slo_text);
+    }
+    if (vc->store->is_in_replica && !vc->store->is_etcd) {
+        cli_add(doc, SET_HA "backingStore.etcd.embedded.enabled=true" SET_HA
+                            "statefulSet.highAvailability.replicas=3");
+        cli_cell(doc, "compare with three replicas and embedded etcd");
+    } else {
+        cli_add(doc, " --replicas 1,3,5");
+        cli_cell(doc, "compare numbers of %s",
+                 vc->is_standalone ? "nodes" : "replicas");
+    }
+}
+
+/* Can --set give the host more zones? Not when it is a list of single nodes. */
+static bool may_add_zones(const struct ha_design *d)
+{
+    return d->host.n_zones == 1 && d->vcluster.cp->replicas > 2 &&
+           (d->vcluster.is_standalone ||
+            (d->host.n_nodes > 0 && d->host.node[0].group != 0));
+}
+
+static void propose_zones(struct cli_document *doc, const struct cli_run_answer *a)
+{
+    const struct ha_design *d = &a->finding.target->design;
+    const bool is_standalone = d->vcluster.is_standalone;
+
+    cli_add_design_command(doc, "nines compare", cli_input_request(a->input));
+    cli_add(doc, " --set-for ");
+    cli_put_word(doc->more,
+                 cli_text(doc, "three-zones:%szones={%s,zone-2,zone-3}",
+                          is_standalone ? "" : "host.", d->host.zone[0].name));
+    if (!is_standalone) {
+        cli_add(doc, " --set-for three-zones:host.nodePools[0].zones=null");
+    }
+    cli_cell(doc, "compare with three zones");
+}
+
+static void propose_place(struct cli_document *doc, const struct cli_run_answer *a,
+                          bool is_zone)
+{
+    cli_add_design_command(doc, "nines place", cli_input_request(a->input));
+    if (is_zone) {
+        cli_add(doc, " --without ");
+        cli_put_word(doc->more, a->finding.target->design.host.zone[0].name);
+    }
+    cli_cell(doc, is_zone ? "what the loss of a zone does"
+                          : "see where the pods run, and why");
+}
+
+/* `trace` replays histories of ten years. Does this run consist of them, and of few
+ * enough for a search? */
+static bool is_replayed(const struct sim_result *r)
+{
+    const uint32_t n = r->n_services > 0 ? r->service[0].n_parts : 0;
+
+    return strcmp(r->method, "crude") == 0 && n > 0 && r->simulated_years == 10.0 * n &&
+           r->simulated_years <= MOST_SEARCHED;
+}
+
+static void propose_trace(struct cli_document *doc, const struct cli_run_answer *a)
+{
+    const bool is_this_run = is_replayed(a->finding.result);
+
+    cli_add_design_command(doc, "nines trace", cli_input_request(a->input));
+    cli_add(doc, " --seed %" PRIu64 " --worst", a->effort->seed);
+    if (is_this_run) {
+        cli_add(doc, " --years %.0f", a->finding.result->simulated_years);
+    }
+    cli_cell(doc, "see the longest outage %s, step by step",
+             is_this_run ? "of this run" : "in 100 years");
+}
+
+/* Is a zone outage the largest cause that a design can change? */
+static bool is_zone_first(const struct ha_finding *finding)
+{
+    struct ha_cause_rows rows;
+    uint32_t i = 0;
+
+    ha_causes_rank(finding, 1, &rows);
+    while (i < rows.n && ha_cause_is_shared(rows.row[i].name)) {
+        i++;
+    }
+    return i < rows.n && ha_cause_is_of_zones(rows.row[i].name);
+}
+
+void cli_run_next(struct cli_document *doc, const struct cli_run_answer *a)
+{
+    const struct ha_design *design = &a->finding.target->design;
+    const bool is_zone = is_zone_first(&a->finding);
+
+    if (doc->is_quiet) {
+        return;
+    }
+    cli_begin_commands(doc, "Next:");
+    if (is_zone && may_add_zones(design)) {
+        propose_zones(doc, a);
+    } else {
+        propose_replicas(doc, a);
+    }
+    propose_place(doc, a, is_zone && design->host.n_zones > 1);
+    propose_trace(doc, a);
+}

@@ -1,0 +1,300 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The answer of `nines sweep`. With one parameter, and with -v or -o wide, each cell is
+ * a row with its interval. With two parameters, each measure is a grid; the line above
+ * says how wide the intervals are.
+ */
+#include "cli/views/sweep_view.h"
+
+#include <string.h>
+
+#define MOST_REASONS 5 /* of refused designs */
+
+enum measure {
+    DOWNTIME,
+    INTERVAL,
+    CHANGEABLE,
+    SLO_SHARE,
+    COST,
+    OUTAGES,
+    CAUSE,
+    N_MEASURES
+};
+
+/* Adds one measure of a design to the row. */
+static void add_measure(struct cli_document *doc, const struct cli_sweep_answer *a,
+                        const struct ha_cell *cell, enum measure measure)
+{
+    const struct sim_estimate down = ha_scaled(cell->unavailability, cell->year_s);
+    const char *verdict = cli_cell_verdict(a, cell);
+
+    if (cell->state < HA_CELL_DONE) {
+        cli_cell(doc, cell->state == HA_CELL_REFUSED ? "refused" : "-");
+    } else if (measure == DOWNTIME && down.value > 0) {
+        cli_cell(doc, "%s%s%s", cell->state == HA_CELL_HOPELESS ? "~" : "",
+                 ha_duration(down).s, cell->is_flagged ? " ?" : "");
+    } else if (measure == DOWNTIME) {
+        cli_cell(doc, "none seen");
+    } else if (measure == INTERVAL && down.value > 0) {
+        cli_cell(doc, "%s",
+                 down.low == down.high ? "exact" : ha_duration_range(down).s);
+    } else if (measure == INTERVAL) {
+        cli_cell(doc, "below %s", ha_about(down.high, 2).s);
+    } else if (measure == CHANGEABLE) {
+        cli_cell(doc, "%s", cli_duration_words(doc, cell->changeable_s));
+    } else if (measure == SLO_SHARE && cell->slo_met_share.is_known) {
+        cli_cell(doc, "%s %% %s", ha_of_100(cell->slo_met_share).s,
+                 strcmp(verdict, "open") == 0 ? "undecided" : verdict);
+    } else if (measure == COST && cell->has_cost) {
+        cli_cell(doc, "%s", ha_money(cell->cost_usd_month).s);
+    } else if (measure == OUTAGES) {
+        cli_cell(doc, "%s", ha_frequency(cell->outages_per_year).s);
+    } else if (measure == CAUSE && cell->cause[0] != '\0') {
+        cli_cell(doc, "%s", ha_short(cell->cause, 30).s);
+    } else {
+        cli_cell(doc, "-");
+    }
+}
+
+/* A row for each cell. `title` is NULL for measures that are left out. */
+static void add_rows(struct cli_document *doc, const struct cli_sweep_answer *a,
+                     const char *const *title)
+{
+    const struct ha_sweep *sweep = a->sweep;
+    const struct ha_parameter *p = sweep->space.parameter;
+    const bool has_two = sweep->space.n > 1;
+
+    cli_table(doc, p[0].name, has_two ? p[1].name : NULL)->may_split = true;
+    for (int m = 0; m < N_MEASURES; m++) {
+        if (title[m] != NULL) {
+            cli_cell(doc, "%s", title[m]);
+        }
+    }
+    for (uint32_t i = 0; i < sweep->cells.n; i++) {
+        const struct ha_cell *cell = &sweep->cells.cell[i];
+
+        cli_row(doc, ha_sweep_value(sweep, i, 0),
+                has_two ? ha_sweep_value(sweep, i, 1) : NULL);
+        for (int m = 0; m < N_MEASURES; m++) {
+            if (title[m] != NULL && (m == DOWNTIME || cell->state >= HA_CELL_DONE)) {
+                add_measure(doc, a, cell, (enum measure)m);
+            }
+        }
+    }
+}
+
+/* A row for each value of the first parameter, a column for each of the second. */
+static void add_grid(struct cli_document *doc, const struct cli_sweep_answer *a,
+                     const char *title, enum measure measure)
+{
+    const struct ha_parameter *p = a->sweep->space.parameter;
+
+    cli_heading(doc, "%s", title);
+    cli_table(doc, cli_text(doc, "%s \\ %s", ha_short(p[0].name, 50).s,
+                            ha_short(p[1].name, 50).s))
+        ->may_split = true;
+    for (uint32_t column = 0; column < p[1].values.n; column++) {
+        cli_cell(doc, "%s", p[1].shown[column]);
+    }
+    for (uint32_t row = 0; row < p[0].values.n; row++) {
+        cli_row(doc, p[0].shown[row]);
+        for (uint32_t column = 0; column < p[1].values.n; column++) {
+            add_measure(doc, a, ha_sweep_cell(a->sweep, row, column), measure);
+        }
+    }
+}
+
+static void add_tables(struct cli_document *doc, const struct cli_sweep_answer *a)
+{
+    const struct ha_slo *slo = &a->effort->slo;
+    const char *title[N_MEASURES] = {"Downtime / year", "95 % sure",
+                                     "Design can change"};
+
+    if (slo->is_asked) {
+        title[SLO_SHARE] =
+            cli_text(doc, "%s in SLO", ha_slo_words(slo, SIM_YEAR_S).title);
+    }
+    for (uint32_t i = 0; i < a->sweep->cells.n; i++) {
+        title[COST] = a->sweep->cells.cell[i].has_cost ? "Cost / month" : title[COST];
+    }
+    if (doc->has_detail) {
+        title[OUTAGES] = "Outages / year";
+        title[CAUSE] = "Largest changeable cause";
+    }
+    if (a->sweep->space.n == 1 || doc->has_detail) {
+        add_rows(doc, a, title);
+        return;
+    }
+    for (int m = 0; m <= SLO_SHARE; m++) {
+        if (m != INTERVAL && title[m] != NULL) {
+            add_grid(doc, a, title[m], (enum measure)m);
+        }
+    }
+}
+
+/* ---- sentences ---- */
+
+static void add_values(struct cli_document *doc, const struct ha_sweep *sweep,
+                       uint32_t cell)
+{
+    for (uint32_t i = 0; i < sweep->space.n; i++) {
+        cli_add(doc, " %s=%s", sweep->space.parameter[i].name,
+                ha_sweep_value(sweep, cell, i));
+    }
+}
+
+/* The number of cells that are refused for the reason of `first`; 0 when one of them
+ * comes before it. */
+static uint32_t count_alike(const struct ha_sweep *sweep, uint32_t first)
+{
+    const struct ha_cell *cell = sweep->cells.cell;
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < sweep->cells.n; i++) {
+        if (cell[i].state == HA_CELL_REFUSED &&
+            strcmp(cell[i].why, cell[first].why) == 0) {
+            if (i < first) {
+                return 0;
+            }
+            n++;
+        }
+    }
+    return n;
+}
+
+static void add_refusals(struct cli_document *doc, const struct ha_sweep *sweep)
+{
+    uint32_t n_reasons = 0;
+
+    for (uint32_t i = 0; i < sweep->cells.n; i++) {
+        const struct ha_cell *cell = &sweep->cells.cell[i];
+        const uint32_t n = cell->state == HA_CELL_REFUSED ? count_alike(sweep, i) : 0;
+
+        if (n > 0 && n_reasons++ < MOST_REASONS) {
+            cli_paragraph(doc, "Refused:");
+            add_values(doc, sweep, i);
+            cli_add(doc, "%s: %s", n > 1 ? cli_text(doc, " and %u more", n - 1) : "",
+                    cell->why);
+        }
+    }
+    if (n_reasons > MOST_REASONS) {
+        cli_below(doc, "and for %u further reasons: -o csv", n_reasons - MOST_REASONS);
+    }
+}
+
+static void add_notes(struct cli_document *doc, const struct ha_sweep *sweep)
+{
+    const struct ha_cell *cell = sweep->cells.cell;
+
+    for (uint32_t i = 0; i < sweep->cells.n; i++) {
+        uint32_t first = 0;
+
+        while (strcmp(cell[first].note, cell[i].note) != 0) {
+            first++;
+        }
+        if (first == i && cell[i].note[0] != '\0') {
+            cli_paragraph(doc, "Note: %s", cell[i].note);
+        }
+    }
+}
+
+static void add_marks(struct cli_document *doc, const struct cli_sweep_answer *a)
+{
+    const struct ha_sweep *sweep = a->sweep;
+    uint32_t n_rough = 0;
+    uint32_t n_flagged = 0;
+    uint32_t n_partial = 0;
+    uint32_t n_open = 0;
+
+    for (uint32_t i = 0; i < sweep->cells.n; i++) {
+        const struct ha_cell *cell = &sweep->cells.cell[i];
+
+        n_rough += cell->state == HA_CELL_HOPELESS;
+        n_flagged += cell->is_flagged;
+        n_partial += cell->is_partial;
+        n_open += cell->state == HA_CELL_OPEN;
+    }
+    if (n_rough > 0) {
+        cli_paragraph(doc,
+                      "~ simulated only roughly: this design misses the SLO by far");
+    }
+    if (n_flagged > 0) {
+        cli_paragraph(doc, "? unreliable estimate; -o csv says why");
+    }
+    if (n_partial > 0) {
+        cli_paragraph(
+            doc, "%u design%s not reach the precision: it would take too many events",
+            n_partial, n_partial == 1 ? " does" : "s do");
+    }
+    for (uint32_t i = 0; i < sweep->space.n; i++) {
+        if (ha_sweep_is_idle(sweep, i)) {
+            cli_paragraph(doc, "%s does not change the availability of this design",
+                          sweep->space.parameter[i].name);
+        }
+    }
+    if (n_open > 0) {
+        cli_paragraph(doc, "%s: %u of %u designs were not simulated; %s",
+                      cli_why_partial(a->effort, a->is_stopped), n_open, sweep->cells.n,
+                      a->is_kept ? "the same command goes on"
+                                 : "--store FILE.db would keep the others");
+    }
+}
+
+static void add_verdict(struct cli_document *doc, const struct cli_sweep_answer *a)
+{
+    const struct ha_sweep *sweep = a->sweep;
+    const struct ha_slo *slo = &a->effort->slo;
+    const struct ha_cell *best = NULL;
+    uint32_t n[3] = {0};
+
+    for (uint32_t i = 0; i < sweep->cells.n; i++) {
+        const struct ha_cell *cell = &sweep->cells.cell[i];
+
+        if (cell->state < HA_CELL_DONE) {
+            continue;
+        }
+        n[ha_cell_judge(slo, cell)]++;
+        if (ha_cell_judge(slo, cell) == HA_SLO_MET &&
+            (best == NULL || cell->cost_usd_month < best->cost_usd_month)) {
+            best = cell;
+        }
+    }
+    cli_paragraph(doc,
+                  "SLO %s %% in %.4g %% of %s: %u design%s meet%s it, %u miss%s it, %u "
+                  "undecided.",
+                  slo->text, 100 * slo->sure, ha_slo_words(slo, SIM_YEAR_S).plural,
+                  n[HA_SLO_MET], cli_plural(n[HA_SLO_MET]),
+                  n[HA_SLO_MET] == 1 ? "s" : "", n[HA_SLO_MISSED],
+                  n[HA_SLO_MISSED] == 1 ? "es" : "", n[HA_SLO_OPEN]);
+    if (best != NULL && best->has_cost) {
+        cli_line(doc, "The cheapest that meets it:");
+        add_values(doc, sweep, (uint32_t)(best - sweep->cells.cell));
+        cli_add(doc, ", %s a month.", ha_money(best->cost_usd_month).s);
+    }
+}
+
+static void document(struct cli_document *doc, const void *answer)
+{
+    const struct cli_sweep_answer *a = answer;
+    const struct cli_effort *effort = a->effort;
+
+    cli_add_name(doc, a->sweep->design->name, a->sweep->about);
+    cli_add_note(doc, a->sweep->note);
+    cli_below(doc, "Downtime means: %s. Seed %llu", ha_service_words(a->service),
+              (unsigned long long)effort->seed);
+    if (effort->years > 0) {
+        cli_add(doc, ", %s years each.", ha_count(effort->years).s);
+    } else {
+        cli_add(doc, ", each within %.2g %% (95 %% sure).", 100 * effort->precision);
+    }
+    add_tables(doc, a);
+    add_refusals(doc, a->sweep);
+    add_notes(doc, a->sweep);
+    add_marks(doc, a);
+    if (effort->slo.is_asked) {
+        add_verdict(doc, a);
+    }
+}
+
+const struct cli_view cli_sweep_view = {
+    .document = document, .tree = cli_sweep_json, .rows = cli_sweep_rows};
