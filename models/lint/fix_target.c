@@ -213,7 +213,8 @@ static struct ha_fix_target try_node(struct search *s, const struct ha_design *d
                     ? "the values are a quoted or folded text; --fix can change a "
                       "block that starts with |"
                     : "this value does not stand under the chart's key: it is a Helm "
-                      "parameter, a field of another object or a key of an older chart";
+                      "parameter, part of a template, a field of another object or a "
+                      "key of an older chart";
         }
     }
     return target;

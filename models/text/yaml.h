@@ -56,11 +56,11 @@ struct ha_docs {
 };
 
 /*
- * Reads a file; "-" is standard input. Each path is opened once per process and its
- * text is kept, so a pipe can be read again. Errors: SIM_ERR_IO (cannot read), and
- * SIM_ERR_INPUT for a file without a document. SIM_ERR_INPUT with file:line:column and
- * the source line is for broken YAML, a duplicate key, a non-scalar key, a cyclic
- * alias, more than 5 million nodes (500,000 by aliases), or more than 200 levels.
+ * Reads a file; "-" is standard input. Each path is parsed once per process, and
+ * callers share the trees. Of a large file, only kept_fields.def is kept. Errors:
+ * SIM_ERR_IO (cannot read); SIM_ERR_INPUT for a file without a document, and with its
+ * place for broken YAML, a key with two values, a non-scalar key, a cyclic alias, more
+ * than 5 million nodes (500,000 by aliases), or more than 200 levels.
  */
 int ha_docs_read(struct sim_arena *arena, const char *path, struct ha_docs *out,
                  struct sim_err *err);
@@ -147,7 +147,7 @@ void ha_tree_add_all(struct sim_arena *arena, struct ha_yaml *map,
 
 /*
  * Merges as Helm does: maps key by key; lists and scalars are replaced as a whole; a
- * null in `over` deletes the key, which returns it to the default. The inputs are not
+ * null in `over` deletes the key (ha_yaml_overlay keeps it). The inputs are not
  * changed, and nodes keep their origin. Either input may be NULL.
  */
 struct ha_yaml *ha_yaml_merge(struct sim_arena *arena, const struct ha_yaml *base,
