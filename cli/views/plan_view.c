@@ -46,6 +46,7 @@ static void add_designs(struct cli_document *doc, const struct ha_plan *plan)
     }
     if (plan->design[plan->best].variant.target != NULL) {
         cli_add_notes(doc, &plan->design[plan->best].variant.target->design);
+        cli_add_note(doc, plan->design[plan->best].note);
     }
     cli_table(doc, "RANK", "COST/MONTH", "DOWNTIME A YEAR", "SLO MET IN", "VERDICT",
               "CHANGE");

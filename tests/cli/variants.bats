@@ -30,8 +30,12 @@ YAML
     out_has "$raised"
     nines sweep $guide replicas=3,7 "${short[@]}" -o json
     jq -e '[.cells[] | .state, .note != null] == ["done", false, "done", true]' <<<"$out"
-    nines place $guide --replicas 7
-    expect_code 0
+    for command in place "lint --no-price --fail-on never" "trace --lose node=a1"; do
+        # shellcheck disable=SC2086 # several words
+        nines $command $guide --replicas 7
+        expect_code 0
+        out_has "$raised"
+    done
 }
 
 @test "a limit that the user wrote refuses a variant, also if it equals the default" {
@@ -62,9 +66,15 @@ YAML
     out_has 'quota.limits\\.cpu=32'
 }
 
-@test "plan gives the raised quota among the settings of a design" {
-    nines plan $guide --slo 99.9999999 --vary replicas=7 --vary members=7 "${short[@]}" -o json
-    jq -e --arg raised "$raised" 'any(.designs[].set[]; endswith($raised))' <<<"$out"
+@test "plan says that it raised the quota, and its patch has the new limit" {
+    patch=$BATS_TEST_TMPDIR/plan.yaml
+    nines plan $guide --set controlPlane.statefulSet.highAvailability.replicas=1 \
+        --vary allReplicas=7 --slo 99.99 --sure 60% --precision 10% --patch "$patch"
+    expect_code 0
+    out_has "too small for 7 replicas, and was raised"
+    grep -F "limits.cpu:" "$patch"
+    nines place $guide -f "$patch"
+    expect_code 0
 }
 
 @test "every word works in sweep, compare and plan, and gives the same design in each" {
