@@ -118,17 +118,18 @@ static int draw_charts(const struct ha_comparison *c, const char *dir,
     return rc;
 }
 
-static int compare(struct asked *a, struct ha_comparison *c)
+static int compare(struct asked *a, struct ha_comparison *c, struct ha_advice *advice)
 {
     struct cli_report_answer report = {
-        .compared = {c, &a->effort, (uint32_t)a->n_causes, false},
+        .compared = {c, &a->effort, (uint32_t)a->n_causes, false, advice},
         .argc = a->argc,
         .argv = a->argv};
     struct sim_err err;
 
     if ((a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0) ||
-        cli_compare_designs(&a->effort, &a->talk, c, cli_listed_mistakes(&a->outputs),
-                            a->page != NULL, &err) != 0) {
+        cli_compare_designs(&a->effort, &a->talk, c, advice,
+                            cli_listed_mistakes(&a->outputs), a->page != NULL,
+                            &err) != 0) {
         return cli_fail(&err);
     }
     report.compared.is_stopped = cli_is_stopped();
@@ -153,7 +154,10 @@ static int load_and_compare(struct asked *a)
         cli_designs_load(&a->designs, 2, &c, &err) != 0) {
         return cli_fail(&err);
     }
-    code = compare(a, &c);
+    struct ha_advice advice = {.n = 0};
+
+    code = compare(a, &c, &advice);
+    ha_advice_release(&advice);
     ha_comparison_release(&c);
     return code;
 }

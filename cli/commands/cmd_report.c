@@ -71,16 +71,17 @@ static int check(const struct asked *a, struct sim_err *err)
     return cli_outputs_check(&no_exports, &files, err);
 }
 
-static int report(const struct asked *a, struct ha_comparison *c)
+static int report(const struct asked *a, struct ha_comparison *c,
+                  struct ha_advice *advice)
 {
     struct cli_report_answer answer = {
-        .compared = {c, &a->effort, (uint32_t)a->n_causes, false},
+        .compared = {c, &a->effort, (uint32_t)a->n_causes, false, advice},
         .author = a->author,
         .argc = a->argc,
         .argv = a->argv};
     struct sim_err err;
 
-    if (cli_compare_designs(&a->effort, &a->talk, c, 0, true, &err) != 0) {
+    if (cli_compare_designs(&a->effort, &a->talk, c, advice, 0, true, &err) != 0) {
         return cli_fail(&err);
     }
     answer.compared.is_stopped = cli_is_stopped();
@@ -106,7 +107,10 @@ static int load_and_report(struct asked *a)
         cli_designs_load(&a->designs, 1, &c, &err) != 0) {
         return cli_fail(&err);
     }
-    code = report(a, &c);
+    struct ha_advice advice = {.n = 0};
+
+    code = report(a, &c, &advice);
+    ha_advice_release(&advice);
     ha_comparison_release(&c);
     return code;
 }

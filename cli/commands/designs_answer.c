@@ -42,14 +42,16 @@ uint32_t cli_listed_mistakes(const struct cli_outputs *outputs)
 }
 
 int cli_compare_designs(const struct cli_effort *effort, const struct cli_talk *talk,
-                        struct ha_comparison *c, uint32_t n_listed, bool has_report,
-                        struct sim_err *err)
+                        struct ha_comparison *c, struct ha_advice *advice,
+                        uint32_t n_listed, bool has_report, struct sim_err *err)
 {
     static const char *const version[] = {"gnuplot", "--version", NULL};
     int rc =
         has_report ? plot_process_run(version, NULL, PLOT_PROCESS_LIMIT_S, err) : 0;
 
-    rc = rc == 0 ? cli_effort_compare(effort, talk, c, err) : rc;
+    const struct ha_advice_wishes wishes = {.prices_fixes = has_report || n_listed > 0};
+
+    rc = rc == 0 ? cli_effort_advise(effort, talk, c, wishes, advice, err) : rc;
     return rc == 0 ? cli_effort_price_mistakes(effort, talk, c->target, c->n,
                                                has_report ? HA_MOST_FINDINGS : n_listed,
                                                err)

@@ -13,12 +13,12 @@ int cli_check_results(const struct cli_outputs *outputs, const struct cli_files 
 /* Returns how many mistakes in a design the outputs list, at most. */
 uint32_t cli_listed_mistakes(const struct cli_outputs *outputs);
 
-/* Simulates loaded designs, and prices the n_listed worst of their mistakes. With
- * `has_report` it prices all, and first checks that gnuplot can run. Errors:
- * SIM_ERR_TOOL, and as cli_effort_compare. */
+/* Simulates loaded designs, advises, and prices the n_listed worst of their mistakes.
+ * With `has_report` it prices all, and first checks that gnuplot can run. Errors:
+ * SIM_ERR_TOOL, and as cli_effort_advise. */
 int cli_compare_designs(const struct cli_effort *effort, const struct cli_talk *talk,
-                        struct ha_comparison *c, uint32_t n_listed, bool has_report,
-                        struct sim_err *err);
+                        struct ha_comparison *c, struct ha_advice *advice,
+                        uint32_t n_listed, bool has_report, struct sim_err *err);
 
 /* Draws the charts of a report, finds its outage, and writes the page as a whole or not
  * at all. The caller has filled `compared`, `author` and the command line. Errors:

@@ -48,6 +48,7 @@ int cli_effort_settle(struct cli_effort *q, struct sim_err *err)
         }
     }
     q->slo.sure = q->sure;
+    q->slo.goes_on = q->precision < q->usual_precision;
     if (q->jobs < 1 || q->jobs > MOST_JOBS) {
         return sim_err_set(err, SIM_ERR_USAGE, "--jobs must be from 1 to %d",
                            MOST_JOBS);
@@ -125,11 +126,13 @@ struct ha_runner cli_effort_start(const struct cli_effort *q,
     return runner;
 }
 
-int cli_effort_compare(const struct cli_effort *q, const struct cli_talk *talk,
-                       struct ha_comparison *c, struct sim_err *err)
+int cli_effort_advise(const struct cli_effort *q, const struct cli_talk *talk,
+                      struct ha_comparison *c, struct ha_advice_wishes wishes,
+                      struct ha_advice *advice, struct sim_err *err)
 {
     struct cli_progress progress;
-    const int rc = ha_comparison_play(c, cli_effort_start(q, talk, &progress), err);
+    const int rc =
+        ha_advise(advice, c, cli_effort_start(q, talk, &progress), wishes, err);
 
     cli_progress_end(&progress);
     return rc;

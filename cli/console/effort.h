@@ -11,8 +11,7 @@
 
 #include "cli/console/options.h"
 #include "cli/console/progress.h"
-#include "models/variants/comparison.h"
-#include "models/variants/lint_prices.h"
+#include "models/variants/advice.h"
 #include "sim/study.h"
 
 /* In the order of the choices of --fail-on. Only `compare` has the last one. */
@@ -93,7 +92,7 @@ bool cli_effort_is_fixed(const struct cli_effort *effort);
 
 /* Finds what the mistakes in n designs cost, to list the n_listed worst ones first.
  * Does nothing when flags say how long or by which method to simulate. Errors: as
- * cli_effort_compare. */
+ * cli_effort_advise. */
 int cli_effort_price_mistakes(const struct cli_effort *effort,
                               const struct cli_talk *talk, struct ha_target *target,
                               uint32_t n, uint32_t n_listed, struct sim_err *err);
@@ -112,10 +111,11 @@ struct ha_runner cli_effort_start(const struct cli_effort *effort,
 int cli_effort_study(const struct cli_effort *effort, const struct sim_model *model,
                      struct sim_study *study, struct sim_err *err);
 
-/* Simulates a comparison whose targets are loaded, and shows progress. Errors: as
- * ha_comparison_play. */
-int cli_effort_compare(const struct cli_effort *effort, const struct cli_talk *talk,
-                       struct ha_comparison *comparison, struct sim_err *err);
+/* Simulates a comparison whose targets are loaded, advises, and shows progress. Errors:
+ * as ha_advise. */
+int cli_effort_advise(const struct cli_effort *effort, const struct cli_talk *talk,
+                      struct ha_comparison *comparison, struct ha_advice_wishes wishes,
+                      struct ha_advice *advice, struct sim_err *err);
 
 /* Why a result is partial, in words. is_stopped: by a signal. */
 const char *cli_why_partial(const struct cli_effort *effort, bool is_stopped);

@@ -4,12 +4,14 @@
 #define CLI_COMPARE_VIEW_H
 
 #include "cli/views/view_parts.h"
+#include "models/variants/advice.h"
 
 struct cli_compare_answer {
     const struct ha_comparison *comparison;
     const struct cli_effort *effort;
     uint32_t n_causes; /* rows shown; the rest is summed */
     bool is_stopped;   /* by Ctrl-C or a signal */
+    const struct ha_advice *advice;
 };
 
 extern const struct cli_view cli_compare_view;

@@ -101,6 +101,19 @@ enum ha_verdict ha_slo_judge(const struct ha_slo *slo, struct sim_estimate met_s
     return met_share.high < slo->sure ? HA_SLO_MISSED : HA_SLO_OPEN;
 }
 
+double ha_slo_band(const struct ha_slo *slo)
+{
+    return fmin(slo->sure, 1 - slo->sure) / 2;
+}
+
+bool ha_slo_is_borderline(const struct ha_slo *slo, struct sim_estimate met_share)
+{
+    return slo->is_asked && met_share.is_known &&
+           ha_slo_judge(slo, met_share) == HA_SLO_OPEN &&
+           met_share.low >= slo->sure - ha_slo_band(slo) &&
+           met_share.high <= slo->sure + ha_slo_band(slo);
+}
+
 double ha_two_digits(double x, double (*round_to)(double))
 {
     const double step = pow(10, floor(log10(x)) - 1);
@@ -108,14 +121,18 @@ double ha_two_digits(double x, double (*round_to)(double))
     return round_to(x / step * (1 + 1e-12)) * step;
 }
 
-/* The part of the present interval that can be expected to decide the verdict. */
+/* The part of the present interval that can be expected to decide the verdict, or to
+ * lie within the band. */
 static double narrower(const struct ha_slo *slo, const struct sim_estimate met)
 {
     const double distance = fabs(met.value - slo->sure);
     const double half =
         met.value > slo->sure ? met.value - met.low : met.high - met.value;
+    const double band = slo->goes_on ? 0 : ha_slo_band(slo);
+    const double within = fmin((met.value - slo->sure + band) / (met.value - met.low),
+                               (slo->sure + band - met.value) / (met.high - met.value));
 
-    return fmax(SAFE * distance / half, MOST_NARROW);
+    return fmax(SAFE * fmin(fmax(distance / half, within), 1), MOST_NARROW);
 }
 
 double ha_slo_next_precision(const struct ha_slo *slo,
@@ -135,8 +152,12 @@ double ha_slo_next_precision(const struct ha_slo *slo,
 struct ha_text ha_slo_advice(const struct ha_slo *slo, const struct sim_result *result,
                              const struct sim_service_result *service, double years)
 {
-    const double part = narrower(slo, service->slo_met_share);
-    const double precision = ha_slo_next_precision(slo, service);
+    struct ha_slo strict = *slo;
+
+    strict.goes_on = true;
+
+    const double part = narrower(&strict, service->slo_met_share);
+    const double precision = ha_slo_next_precision(&strict, service);
     struct ha_text text;
 
     if (years > 0 || result->is_partial || precision <= 0) {

@@ -22,6 +22,7 @@ struct ha_slo {
     double target;      /* availability, 0..1 */
     double target_miss; /* 1 - target, without the rounding of a subtraction */
     double window_s;    /* 0: one year of the model */
+    bool goes_on;       /* a borderline verdict is simulated further */
     double sure;        /* share of periods that must meet it */
     char text[24];      /* the target as typed: "99.99" */
 };
@@ -45,13 +46,23 @@ enum ha_verdict { HA_SLO_MET, HA_SLO_MISSED, HA_SLO_OPEN };
  * unknown. */
 enum ha_verdict ha_slo_judge(const struct ha_slo *slo, struct sim_estimate met_share);
 
+/* Half the width of the borderline band around slo->sure: half of the share of periods
+ * that may miss the target. For 95 %, the band is 92.5 to 97.5 %. Failure rates are
+ * known to a factor of three, so a finer verdict would say little about a real system.
+ */
+double ha_slo_band(const struct ha_slo *slo);
+
+/* True for an undecided verdict whose whole interval lies within the band. */
+bool ha_slo_is_borderline(const struct ha_slo *slo, struct sim_estimate met_share);
+
 /* The flag of a longer simulation that can be expected to decide an open verdict:
  * "--precision 1.6%". After a study of `years` (0: by precision), or after one that
  * ended before its precision was reached, it is "--years 4200". */
 struct ha_text ha_slo_advice(const struct ha_slo *slo, const struct sim_result *result,
                              const struct sim_service_result *service, double years);
 
-/* The precision that can be expected to decide an open verdict; 0 when unknown. */
+/* The precision that can be expected to decide an open verdict or, unless slo->goes_on,
+ * to show that it is borderline; 0 when unknown. */
 double ha_slo_next_precision(const struct ha_slo *slo,
                              const struct sim_service_result *service);
 

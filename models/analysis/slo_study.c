@@ -121,6 +121,9 @@ static double next_precision(const struct ha_answer *a, const struct sim_study *
     if (s->is_flagged) {
         return a->precision > study->precision ? study->precision : 0;
     }
+    if (!slo->goes_on && ha_slo_is_borderline(slo, s->slo_met_share)) {
+        return 0;
+    }
     return deciding_precision(&a->result, study->focus, slo, policy);
 }
 

@@ -23,7 +23,8 @@ struct ha_policy {
     uint32_t n_joint;
 };
 
-/* The policy of `run` and `compare`: up to three more looks to decide the SLO. */
+/* The policy of `run` and `compare`: up to three more looks to decide the SLO, or to
+ * show that it is borderline. */
 #define HA_POLICY_DECIDE ((struct ha_policy){.most_looks = 4})
 
 /* The best result of a design so far. It begins with all fields zero. */

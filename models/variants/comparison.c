@@ -9,7 +9,7 @@
  * that stopped earlier are simulated again, for as long as the longest.
  *
  * Importance sampling gives weighted excursions, which cannot be paired. There the
- * ratio of the estimates is used (sim/compare.h chooses). What is learned about the
+ * causes that stop both designs alike cancel (difference.c). What is learned about the
  * first design starts the others, and causes common to all are simulated for the first
  * alone.
  *
@@ -91,50 +91,6 @@ int ha_run_paired(struct ha_runner *runner, struct ha_variant *variant, uint32_t
     return rc;
 }
 
-/* A result with only the first n replications of the judged service. */
-struct prefix {
-    struct sim_result result;
-    struct sim_service_result service[SIM_MAX_SERVICES];
-};
-
-static void cut(struct prefix *prefix, const struct sim_result *r, uint32_t focus,
-                uint32_t n)
-{
-    prefix->result = *r;
-    memcpy(prefix->service, r->service, r->n_services * sizeof(*r->service));
-    prefix->service[focus].n_parts = n;
-    prefix->result.service = prefix->service;
-}
-
-/* Compares the first n replications of both, which share their random numbers. */
-static void compare_first(const struct sim_result *a, const struct sim_result *b,
-                          uint32_t service, uint32_t n, struct sim_comparison *found)
-{
-    struct prefix cut_a;
-    struct prefix cut_b;
-
-    cut(&cut_a, a, service, n);
-    cut(&cut_b, b, service, n);
-    sim_compare(&cut_a.result, &cut_b.result, service, found);
-}
-
-void ha_compare(const struct sim_result *a, const struct sim_result *b,
-                uint32_t service, struct sim_comparison *found)
-{
-    const uint32_t n_a = a->service[service].n_parts;
-    const uint32_t n_b = b->service[service].n_parts;
-
-    if (n_a == n_b || n_a == 0 || n_b == 0 ||
-        fabs(a->simulated_years / n_a - b->simulated_years / n_b) > 1e-9) {
-        sim_compare(a, b, service, found);
-    } else {
-        compare_first(a, b, service, n_a < n_b ? n_a : n_b, found);
-    }
-    if (found->is_paired && !(found->difference.low < found->difference.high)) {
-        compare_first(a, b, service, 0, found);
-    }
-}
-
 static void find_differences(struct ha_comparison *c)
 {
     const bool is_chain = c->baseline == c->n_targets;
@@ -147,8 +103,7 @@ static void find_differences(struct ha_comparison *c)
         }
         d->a = is_chain ? i - 1 : c->baseline;
         d->b = i;
-        ha_compare(c->finding[d->a].result, c->finding[d->b].result,
-                   c->finding[0].focus, &d->found);
+        ha_compare(&c->finding[d->a], &c->finding[d->b], &d->found);
         c->n_differences++;
     }
 }

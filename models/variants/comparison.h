@@ -6,8 +6,8 @@
 #ifndef HA_COMPARISON_H
 #define HA_COMPARISON_H
 
+#include "models/variants/difference.h"
 #include "models/variants/runner.h"
-#include "sim/compare.h"
 
 #define HA_MOST_DESIGNS 24
 
@@ -39,12 +39,6 @@ uint32_t ha_comparison_find(const struct ha_comparison *c, const char *name);
 /* Refuses targets that have different services, such as a design and a reliability
  * system. Errors: SIM_ERR_USAGE. */
 int ha_comparison_check(const struct ha_comparison *c, struct sim_err *err);
-
-/* Compares two results. Of paired replications, as many as both have are compared. When
- * no pair differs, that does not show that there is no difference: the estimates are
- * then compared as independent ones. */
-void ha_compare(const struct sim_result *a, const struct sim_result *b,
-                uint32_t service, struct sim_comparison *found);
 
 /* Simulates as ha_runner_run, then brings results of plain simulation to equal years,
  * so that ha_compare can pair all their replications. */

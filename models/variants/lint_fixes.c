@@ -146,3 +146,14 @@ struct ha_free_fixes ha_variant_fix(struct ha_variant *variant, struct sim_arena
     sim_arena_clear(&texts);
     return fixes;
 }
+
+bool ha_free_fixes_have(const struct ha_free_fixes *fixes,
+                        const struct ha_lint_rule *rule)
+{
+    for (uint32_t i = 0; i < fixes->n; i++) {
+        if (strcmp(fixes->rule[i], rule->id) == 0) {
+            return true;
+        }
+    }
+    return false;
+}

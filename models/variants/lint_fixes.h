@@ -29,6 +29,10 @@ struct ha_free_fixes {
     const char **rule; /* their ids */
 };
 
+/* Is the fix of this rule among them? */
+bool ha_free_fixes_have(const struct ha_free_fixes *fixes,
+                        const struct ha_lint_rule *rule);
+
 /* Adds the fixes of lint that cost nothing to the settings of a variant. `design` is
  * its design, and is replaced by the fixed one. A fix is left out when it changes one
  * of the variant's own settings or a number of replicas. */

@@ -135,7 +135,10 @@ static void read_price(struct pair pair, struct ha_lint_price *price)
     const struct ha_cost *cost_with = &pair.with->target->cost;
     const struct ha_cost *cost_without = &pair.without->target->cost;
 
-    ha_compare(with, without, s, &found);
+    const struct ha_finding fixed = ha_variant_finding(pair.with);
+    const struct ha_finding faulty = ha_variant_finding(pair.without);
+
+    ha_compare(&fixed, &faulty, &found);
     price->service = pair.with->service;
     price->has_cost = cost_with->is_known && cost_without->is_known;
     price->cost_usd_month = ha_cost_own(cost_with) - ha_cost_own(cost_without);

@@ -82,6 +82,12 @@ static double time_left_s(const struct ha_runner *r)
     return r->study.max_time_s - (r->began_s > 0 ? sim_clock_s() - r->began_s : 0);
 }
 
+bool ha_runner_is_fixed(const struct ha_runner *r)
+{
+    return r->study.years > 0 || r->study.max_time_s > 0 ||
+           r->study.method != SIM_METHOD_AUTO;
+}
+
 bool ha_runner_is_over(const struct ha_runner *r)
 {
     return sim_study_is_interrupted(&r->study) ||

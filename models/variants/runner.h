@@ -39,6 +39,9 @@ struct ha_runner ha_runner_default(void);
 int ha_runner_study(const struct ha_runner *runner, const struct sim_model *model,
                     struct sim_study *study, struct sim_err *err);
 
+/* Does the study say how long, or by which method, to simulate? */
+bool ha_runner_is_fixed(const struct ha_runner *runner);
+
 /* True after a request to stop, and when the time is used up. */
 bool ha_runner_is_over(const struct ha_runner *runner);
 

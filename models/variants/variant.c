@@ -76,6 +76,12 @@ void ha_variant_refuse(struct ha_variant *variant, const struct sim_err *err)
     *variant->refusal = *err;
 }
 
+bool ha_store_needs_license(const struct ha_store *store)
+{
+    return store == &ha_stores[HA_STORE_ETCD_EMBEDDED] ||
+           store == &ha_stores[HA_STORE_DATABASE_EXTERNAL];
+}
+
 struct ha_finding ha_variant_finding(const struct ha_variant *variant)
 {
     return (struct ha_finding){variant->target, &variant->answer.result,

@@ -55,6 +55,9 @@ bool ha_variant_load(struct ha_variant *variant);
 /* Marks a variant as refused for this reason. */
 void ha_variant_refuse(struct ha_variant *variant, const struct sim_err *err);
 
+/* The values of the chart mark some stores as features of the commercial build. */
+bool ha_store_needs_license(const struct ha_store *store);
+
 /* The target and result of a variant that was simulated. */
 struct ha_finding ha_variant_finding(const struct ha_variant *variant);
 

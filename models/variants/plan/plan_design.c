@@ -14,12 +14,6 @@
 #define MOST_LOOKS 5
 #define MOST_WORK  12e6 /* events of plain simulation in one look: 8 CPU seconds */
 
-bool ha_store_needs_license(const struct ha_store *store)
-{
-    return store == &ha_stores[HA_STORE_ETCD_EMBEDDED] ||
-           store == &ha_stores[HA_STORE_DATABASE_EXTERNAL];
-}
-
 int ha_plan_make(struct ha_plan *plan, const struct ha_variant *variant,
                  bool with_fixes, struct ha_plan_design *out, struct sim_err *err)
 {

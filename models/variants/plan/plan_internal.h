@@ -5,9 +5,6 @@
 
 #include "models/variants/plan/plan.h"
 
-/* The values of the chart mark some stores as features of the commercial build. */
-bool ha_store_needs_license(const struct ha_store *store);
-
 /* Fills a design from a variant, for its cost; with_fixes: completed with the free
  * fixes of lint. Errors: those of ha_design_load. */
 int ha_plan_make(struct ha_plan *plan, const struct ha_variant *variant,

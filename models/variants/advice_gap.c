@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * What lies between the chosen row and the SLO: the highest SLO that does hold, and
+ * what a rarer largest cause would give. Other SLOs are read from the distribution of
+ * the downtime per period, which has no interval. So one holds only when its share is
+ * above the borderline band.
+ */
+#include <math.h>
+#include <string.h>
+
+#include "models/analysis/cause_ranking.h"
+#include "models/infra/infra.h"
+#include "models/variants/advice_steps.h"
+
+#define ROUGH 0.05 /* precision of the simulations with a rarer cause */
+
+static const char *const usual_slos[] = {"90",     "95",     "98",     "99",
+                                         "99.5",   "99.9",   "99.95",  "99.99",
+                                         "99.995", "99.999", "99.9999"};
+
+static double share_within(const struct sim_service_result *s, double budget_s)
+{
+    double within = 0;
+    double all = 0;
+
+    for (uint32_t i = 0; i < s->n_windows; i++) {
+        const double weight = s->window_weight != NULL ? s->window_weight[i] : 1;
+
+        all += weight;
+        within += s->window_downtime_s[i] <= budget_s ? weight : 0;
+    }
+    return all > 0 ? within / all : 0;
+}
+
+static void find_highest(struct ha_advice *a, const struct ha_advice_row *row)
+{
+    const struct sim_service_result *s = ha_focus(&row->finding);
+    const double band = ha_slo_band(&a->slo);
+
+    /* Too few periods do not show the bad ones. */
+    if (s->is_flagged || s->n_windows * band < 3) {
+        return;
+    }
+    for (size_t i = 0; i < sizeof(usual_slos) / sizeof(*usual_slos); i++) {
+        struct ha_slo other = a->slo;
+        struct sim_err ignored;
+
+        (void)ha_slo_read(usual_slos[i], &other, &ignored);
+        if (a->slo.is_asked && other.target >= a->slo.target) {
+            return;
+        }
+        const double share =
+            share_within(s, ha_slo_budget(&other, row->finding.result->year_s));
+
+        if (share < a->slo.sure + band) {
+            a->gap.borderline = share >= a->slo.sure - band ? usual_slos[i] : NULL;
+            return;
+        }
+        a->gap.holds = usual_slos[i];
+    }
+}
+
+/* The share of periods within the SLO for the chosen row with one more setting. */
+static int try_setting(struct ha_advice *a, struct ha_runner *runner,
+                       const char *setting, struct sim_estimate *share,
+                       struct sim_err *err)
+{
+    const struct ha_target *chosen = a->row[a->chosen].finding.target;
+    struct ha_variant variant = ha_variant_of(&chosen->request);
+
+    variant.name = setting;
+    variant.request.original = NULL; /* it would lend its catalogue */
+    ha_request_add(&variant.request, &a->arena, setting);
+
+    const int rc = ha_runner_simulate(runner, &variant, 1, err);
+
+    if (rc == 0 && variant.answer.n_looks > 0 && !variant.answer.is_stopped) {
+        const struct ha_finding f = ha_variant_finding(&variant);
+
+        *share = ha_focus(&f)->slo_met_share;
+        share->is_known = share->is_known && !ha_focus(&f)->is_flagged;
+    }
+    ha_variant_release(&variant);
+    return rc == -(int)SIM_ERR_MEMORY ? rc : 0;
+}
+
+static int try_rarer(struct ha_advice *a, struct ha_runner runner, enum ha_param rate,
+                     struct sim_err *err)
+{
+    const struct ha_catalog *catalog =
+        &a->row[a->chosen].finding.target->design.catalog;
+    const struct ha_param_value *value = &catalog->value[rate];
+    struct ha_advice_gap *gap = &a->gap;
+    int rc = 0;
+
+    runner.policy = (struct ha_policy){.most_looks = 0};
+    runner.study.precision = fmax(runner.study.precision, ROUGH);
+    if (value->lo > 0 && value->lo < value->mid) {
+        gap->rate_per_year = ha_catalog_rate_per_year(catalog, rate);
+        gap->low_per_year = gap->rate_per_year * value->lo / value->mid;
+        gap->setting = sim_arena_printf(&a->arena, "catalog.%s=%.3g/y",
+                                        ha_param_key(rate), gap->low_per_year);
+        rc = try_setting(a, &runner, gap->setting, &gap->met_if_rare, err);
+    }
+    if (rc == 0 && !(gap->met_if_rare.value >= a->slo.sure) &&
+        !ha_runner_is_over(&runner)) {
+        rc = try_setting(
+            a, &runner,
+            sim_arena_printf(&a->arena, "catalog.%s=off", ha_param_key(rate)),
+            &gap->met_if_never, err);
+    }
+    return rc;
+}
+
+int ha_advice_find_gap(struct ha_advice *a, struct ha_runner *runner,
+                       struct sim_err *err)
+{
+    const struct ha_advice_row *row = &a->row[a->chosen];
+    const struct sim_service_result *s = ha_focus(&row->finding);
+
+    if (row->verdict == HA_SLO_MET) {
+        return 0;
+    }
+    find_highest(a, row);
+    if (s->n_causes == 0 || !(s->cause[0].unavailability.value > 0)) {
+        return 0;
+    }
+    a->gap.cause = s->cause[0].name;
+    a->gap.cause_s = ha_cause_s(&row->finding, a->gap.cause);
+    for (uint32_t i = 0; i < s->n_causes; i++) {
+        if (ha_cause_is_shared(s->cause[i].name)) {
+            a->gap.shared_s += ha_cause_s(&row->finding, s->cause[i].name);
+        }
+    }
+    if (runner == NULL || ha_runner_is_over(runner) || row->verdict != HA_SLO_MISSED ||
+        !row->finding.target->has_design || !ha_cause_is_shared(a->gap.cause)) {
+        return 0;
+    }
+    return try_rarer(a, *runner, ha_fm_row[s->cause[0].cause].rate, err);
+}

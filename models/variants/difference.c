@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Most downtime comes from causes that stop any design: a bad change, a region outage.
+ * Where two designs have equal failure data for such a cause, its two estimates differ
+ * only by chance. So it is left out of their difference, and so is its noise. The other
+ * causes are independent, and the distances to the ends of their intervals add up as
+ * squares (Zou and Donner 2008, as in sim/study/compare.c).
+ *
+ * This leaves out that one design may start again sooner after a region outage: seconds
+ * a year. A cause whose two estimates contradict each other is never left out.
+ */
+#include "models/variants/difference.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "models/analysis/cause_ranking.h"
+
+#define NEAR 0.25 /* of the downtime of the first design */
+
+/* ---- totals ---- */
+
+/* A result with only the first n replications of the judged service. */
+struct prefix {
+    struct sim_result result;
+    struct sim_service_result service[SIM_MAX_SERVICES];
+};
+
+static void cut(struct prefix *prefix, const struct sim_result *r, uint32_t focus,
+                uint32_t n)
+{
+    prefix->result = *r;
+    memcpy(prefix->service, r->service, r->n_services * sizeof(*r->service));
+    prefix->service[focus].n_parts = n;
+    prefix->result.service = prefix->service;
+}
+
+/* Compares the first n replications of both, which share their random numbers. */
+static void compare_first(const struct sim_result *a, const struct sim_result *b,
+                          uint32_t service, uint32_t n, struct sim_comparison *found)
+{
+    struct prefix cut_a;
+    struct prefix cut_b;
+
+    cut(&cut_a, a, service, n);
+    cut(&cut_b, b, service, n);
+    sim_compare(&cut_a.result, &cut_b.result, service, found);
+}
+
+/* Of paired replications, as many as both have are compared. When no pair differs, that
+ * does not show that there is no difference: the estimates are then compared as
+ * independent ones. */
+static void compare_totals(const struct sim_result *a, const struct sim_result *b,
+                           uint32_t service, struct sim_comparison *found)
+{
+    const uint32_t n_a = a->service[service].n_parts;
+    const uint32_t n_b = b->service[service].n_parts;
+
+    if (n_a == n_b || n_a == 0 || n_b == 0 ||
+        fabs(a->simulated_years / n_a - b->simulated_years / n_b) > 1e-9) {
+        sim_compare(a, b, service, found);
+    } else {
+        compare_first(a, b, service, n_a < n_b ? n_a : n_b, found);
+    }
+    if (found->is_paired && !(found->difference.low < found->difference.high)) {
+        compare_first(a, b, service, 0, found);
+    }
+}
+
+/* ---- cause by cause ---- */
+
+static bool has_equal_failures(const struct ha_design *a, const struct ha_design *b)
+{
+    for (int p = 0; p < HA_N_PARAMS; p++) {
+        const struct ha_param_value *x = &a->catalog.value[p];
+        const struct ha_param_value *y = &b->catalog.value[p];
+
+        if (x->is_set != y->is_set || x->mid != y->mid || x->sigma != y->sigma) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static const struct sim_cause_result *find_cause(const struct ha_finding *f,
+                                                 const char *name)
+{
+    const struct sim_service_result *s = ha_focus(f);
+
+    for (uint32_t i = 0; i < s->n_causes; i++) {
+        if (strcmp(s->cause[i].name, name) == 0) {
+            return &s->cause[i];
+        }
+    }
+    return NULL;
+}
+
+/* Does a cause of design a stop design b alike? A zone outage can spread to its region,
+ * so only the model's common causes are alike for any number of zones. */
+static bool cancels(const struct sim_cause_result *cause, const struct ha_finding *a,
+                    const struct ha_finding *b)
+{
+    const struct sim_cause_result *other = find_cause(b, cause->name);
+    const struct sim_model *model = a->target->model;
+
+    if (other == NULL || cause->cause >= model->n_causes) {
+        return false;
+    }
+    if ((model->common_causes >> cause->cause & 1) != 0 &&
+        model->common_id == b->target->model->common_id) {
+        return true;
+    }
+    const struct sim_estimate x = cause->unavailability;
+    const struct sim_estimate y = other->unavailability;
+
+    return ha_cause_is_shared(cause->name) &&
+           a->target->design.host.n_zones == b->target->design.host.n_zones &&
+           fabs(x.value - y.value) <= x.high - x.low + y.high - y.low;
+}
+
+/* The unavailability of design a from the causes that do not cancel. */
+static struct sim_estimate own_part(const struct ha_finding *a,
+                                    const struct ha_finding *b)
+{
+    const struct sim_service_result *s = ha_focus(a);
+    double sum = 0;
+    double below = 0;
+    double above = 0;
+    bool is_any_left_out = false;
+
+    for (uint32_t i = 0; i < s->n_causes; i++) {
+        const struct sim_estimate e = s->cause[i].unavailability;
+
+        if (cancels(&s->cause[i], a, b)) {
+            is_any_left_out = true;
+        } else if (e.is_known && e.value > 0) {
+            sum += e.value;
+            below = hypot(below, e.value - e.low);
+            above = hypot(above, e.high - e.value);
+        }
+    }
+    return (struct sim_estimate){sum, sum - below, sum + above, is_any_left_out};
+}
+
+static bool may_cancel(const struct ha_finding *f)
+{
+    return f->target->has_design && strcmp(f->result->method, "biased") == 0 &&
+           !ha_focus(f)->is_flagged && ha_focus(f)->unavailability.value > 0;
+}
+
+static void sharpen(const struct ha_finding *a, const struct ha_finding *b,
+                    struct sim_comparison *found)
+{
+    const struct sim_estimate x = own_part(a, b);
+    const struct sim_estimate y = own_part(b, a);
+    const double base = ha_focus(a)->unavailability.value;
+    const double value = y.value - x.value;
+    const struct sim_estimate d = {
+        value, value - hypot(y.value - y.low, x.high - x.value),
+        value + hypot(y.high - y.value, x.value - x.low), true};
+
+    if (!x.is_known ||
+        !(d.high - d.low < found->difference.high - found->difference.low)) {
+        return;
+    }
+    found->difference = d;
+    /* Near 1, the noise of the base hardly matters to the ratio. */
+    if (fabs(value) < NEAR * base) {
+        found->ratio = (struct sim_estimate){1 + d.value / base, 1 + d.low / base,
+                                             1 + d.high / base, true};
+    }
+    found->verdict = d.high < 0  ? SIM_VERDICT_BETTER
+                     : d.low > 0 ? SIM_VERDICT_WORSE
+                                 : SIM_VERDICT_NONE_SHOWN;
+    snprintf(found->how, sizeof(found->how),
+             "causes that stop both designs alike cancel; the others are separate "
+             "estimates");
+}
+
+void ha_compare(const struct ha_finding *a, const struct ha_finding *b,
+                struct sim_comparison *found)
+{
+    compare_totals(a->result, b->result, a->focus, found);
+    if (may_cancel(a) && may_cancel(b) &&
+        has_equal_failures(&a->target->design, &b->target->design)) {
+        sharpen(a, b, found);
+    }
+}
