@@ -8,10 +8,11 @@
 #include <string.h>
 
 #include "cli/commands/commands.h"
-#include "cli/console/command_line.h"
 #include "cli/console/error.h"
 #include "cli/console/options.h"
 #include "cli/console/reading_text.h"
+#include "cli/formats/outputs.h"
+#include "cli/views/calibrate_view.h"
 #include "models/design/catalog.h"
 #include "models/inputs/calibration.h"
 #include "models/text/source_line.h"
@@ -41,6 +42,7 @@ struct asked {
     int date_order, decimal;
     const char *duration_unit;
     struct cli_talk talk;
+    struct cli_outputs outputs;
     int argc; /* the command line, to repeat it */
     char **argv;
 };
@@ -103,67 +105,11 @@ static int read_design(const struct asked *a, struct ha_watch *watch,
     return code;
 }
 
-/* ---- Output ---------------------------------------------------------------- */
-
-static void print_comparison(const struct ha_calibration *c, const char *catalog)
-{
-    printf(
-        "# Failure data from your incidents, and from the catalogue %s before them.\n"
-        "# Ranges go from 5 %% to 95 %%.\n#\n# %-28s %9s   %-27s %s\n",
-        catalog, "entry", "incidents", "before", "now");
-    for (uint32_t i = 0; i < c->n; i++) {
-        const struct ha_calibrated *e = &c->entry[i];
-        char before[64];
-        char now[64];
-
-        snprintf(before, sizeof(before), "%.3g (%.3g to %.3g)", e->before.mid,
-                 e->before.lo, e->before.hi);
-        snprintf(now, sizeof(now), "%.3g (%.3g to %.3g)", e->value, e->low, e->high);
-        printf("# %-28s %9u   %-27s %s\n", ha_param_key(e->param), e->n, before, now);
-    }
-}
-
-static void print_overrides(const struct ha_calibration *c)
-{
-    puts("apiVersion: nines/v1\nkind: Design\noverrides:");
-    for (uint32_t i = 0; i < c->n; i++) {
-        const struct ha_calibrated *e = &c->entry[i];
-        const char *unit = ha_param_unit(e->param);
-
-        printf("  %s:\n    {value: %.3g, range: [%.3g, %.3g], unit: %s,\n"
-               "     source: own incidents (%u",
-               ha_param_key(e->param), e->value, e->low, e->high, unit, e->n);
-        if (e->exposure > 0) {
-            printf(" in %.3g %ss", e->exposure, unit + 2);
-        }
-        puts(")}");
-    }
-}
-
-/* A comment, because the output may go to a file. The command does not need that file:
- * it calibrates again. */
-static void print_next(const struct asked *a)
-{
-    const struct ha_design_request request = cli_input_request(&a->input);
-
-    fputs("#\n# What it changes for your design:\n#   ", stdout);
-    cli_put_commands(stdout, "nines calibrate");
-    for (int i = 1; i < a->argc; i++) {
-        putchar(' ');
-        cli_put_argument(stdout, a->argv[i]);
-    }
-    cli_put_commands(stdout, " | nines compare");
-    fputs(a->input.files.n == 0 ? " -f vcluster.yaml" : "", stdout);
-    cli_put_design(stdout, &request);
-    puts(" --file-for ours:-");
-}
-
 /* ---- The command ----------------------------------------------------------- */
 
 /* The prior is the built-in catalogue. Overrides of the design may already hold these
  * incidents, which must not count twice. */
-static int calibrate(const struct asked *a, struct sim_arena *arena,
-                     struct sim_err *err)
+static int calibrate(struct asked *a, struct sim_arena *arena, struct sim_err *err)
 {
     struct ha_calibration calibration;
     struct ha_incidents incidents;
@@ -181,18 +127,20 @@ static int calibrate(const struct asked *a, struct sim_arena *arena,
         code = -(int)SIM_ERR_USAGE;
     }
     if (code == 0) {
+        /* The proposed command needs the list again, and YAML in its pipe. */
+        const bool has_next = !a->talk.is_quiet && strcmp(a->words.item[0], "-") != 0 &&
+                              strcmp(cli_outputs_first(&a->outputs), "yaml") == 0;
+        const struct cli_calibrate_answer answer = {&calibration, prior.name, &a->input,
+                                                    has_next ? a->argc : 0, a->argv};
+
         cli_put_reading(stderr, file_name(a), &reading, &incidents, &calibration,
                         &a->talk);
-        print_comparison(&calibration, prior.name);
-        print_overrides(&calibration);
-        if (!a->talk.is_quiet && strcmp(a->words.item[0], "-") != 0) {
-            print_next(a);
-        }
+        code = cli_outputs_write(&a->outputs, &answer, err);
     }
     return code;
 }
 
-static int check_and_calibrate(const struct asked *a)
+static int check_and_calibrate(struct asked *a)
 {
     struct sim_arena arena;
     struct sim_err err;
@@ -206,7 +154,9 @@ static int check_and_calibrate(const struct asked *a)
         return cli_fail(&err);
     }
     sim_arena_init(&arena);
-    code = calibrate(a, &arena, &err);
+    code = cli_outputs_check(
+        &a->outputs, &(struct cli_files){.read = {&a->words, &a->input.files}}, &err);
+    code = code == 0 ? calibrate(a, &arena, &err) : code;
     sim_arena_clear(&arena);
     return code == 0 ? CLI_EXIT_DONE : cli_fail(&err);
 }
@@ -239,6 +189,7 @@ int cmd_calibrate(int argc, char **argv)
          "unit of durations that have none: s, min, h, d"},
         {0, "decimal", CLI_OPT_CHOICE, &a.decimal, "SIGN", HA_DECIMALS,
          "sign before the decimals of a duration"},
+        CLI_ROWS_OUTPUTS(&a.outputs, &cli_calibrate_view, &a.talk),
         CLI_ROWS_TALK(&a.talk),
         CLI_ROWS_END};
     int code = cli_parse(&usage, rows, argc, argv, &a.words);
@@ -255,5 +206,6 @@ int cmd_calibrate(int argc, char **argv)
     cli_list_release(&a.causes);
     cli_list_release(&a.skips);
     cli_input_release(&a.input);
+    cli_outputs_release(&a.outputs);
     return code;
 }

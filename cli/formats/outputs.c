@@ -121,6 +121,11 @@ static struct format format_of(const struct cli_outputs *o, const struct cli_vie
     return find(view, i == 0 ? text : o->exports.item[i - 1]);
 }
 
+const char *cli_outputs_first(const struct cli_outputs *o)
+{
+    return format_of(o, o->view, 0).name;
+}
+
 bool cli_outputs_use(const struct cli_outputs *o, const char *name)
 {
     bool is_used = false;

@@ -48,6 +48,8 @@ struct cli_files {
 int cli_outputs_check(const struct cli_outputs *outputs, const struct cli_files *files,
                       struct sim_err *err);
 
+/* Returns the name of the format on standard output. */
+const char *cli_outputs_first(const struct cli_outputs *outputs);
 /* Is the format of this name used, on standard output or in an export? */
 bool cli_outputs_use(const struct cli_outputs *outputs, const char *name);
 /* Is any format used that is written from this source? */

@@ -168,7 +168,7 @@ void cli_run_details(struct cli_document *doc, const struct ha_finding *finding)
     for (uint32_t i = 0; i < r->n_services; i++) {
         add_service(doc, r, &r->service[i]);
     }
-    cli_paragraph(doc, "Method: %s%s%s.", r->method, *r->reason != '\0' ? ": " : "",
+    cli_paragraph(doc, "Method %s%s%s.", r->method, *r->reason != '\0' ? ": " : "",
                   r->reason);
     cli_line(doc, "%s replications, %s events", ha_count((double)r->n_replications).s,
              ha_count((double)r->n_events).s);

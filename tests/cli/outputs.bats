@@ -54,7 +54,7 @@ PY
 @test "Markdown for a pull request begins with the verdict" {
     nines run $stress --slo 99.9 -o markdown
     expect_code 3
-    sed -n 3p "$BATS_TEST_TMPDIR/out" | grep -q "^  SLO missed: .* of years meet 99.9 %"
+    sed '/^|/,$d' "$BATS_TEST_TMPDIR/out" | grep -q "^[*][*]SLO missed:[*][*] .* of years meet 99.9 %"
 }
 
 @test "JUnit: SLO met, missed, undecided, and --fail-on never" {
@@ -141,4 +141,50 @@ PY
         awk -v most=$columns 'length($0) > most { print; bad = 1 }
             END { exit bad }' "$BATS_TEST_TMPDIR/narrow"
     done
+}
+
+@test "every command writes each format that its help lists, and exports the same" {
+    design=configs/designs/single-replica.yaml
+    quick="--years 1 --method crude -j 1"
+    while read -ra words; do
+        formats=$("$NINES" "${words[0]}" --help | sed -n '/-o, --output/{n;s/ //gp}')
+        for format in table markdown json yaml; do
+            [[ "|$formats|" == *"|$format|"* ]]
+        done
+        exports=()
+        for format in ${formats//|/ }; do
+            exports+=(--export "$format=$BATS_TEST_TMPDIR/${words[0]}.$format")
+        done
+        nines "${words[@]}" -o markdown "${exports[@]}"
+        [[ $code == [034] ]] || expect_code 0
+        for format in ${formats//|/ }; do
+            [ -s "$BATS_TEST_TMPDIR/${words[0]}.$format" ]
+        done
+        cmp "$BATS_TEST_TMPDIR/out" "$BATS_TEST_TMPDIR/${words[0]}.markdown"
+        jq -e 'type == "object"' "$BATS_TEST_TMPDIR/${words[0]}.json"
+    done <<COMMANDS
+run $design $quick --slo 99
+compare $stress $crew $quick --slo 99
+sweep $design zones=1,2 $quick
+plan $design --slo 50 --sure 1% --vary zones=2,3 $quick
+lint $design --no-price
+place $design
+fleet $design --tenants 2 $quick
+trace $design --lose node=a1 -q
+show $design
+exact $stress
+calibrate configs/incidents/sample.csv
+doctor
+COMMANDS
+}
+
+@test "one export holds all scenarios of a file; a state is JSON too" {
+    nines trace --scenario configs/scenarios/failover-times.yaml -o json \
+        --export yaml="$BATS_TEST_TMPDIR/all.yaml"
+    n=$(jq -s length "$BATS_TEST_TMPDIR/out")
+    [ "$n" -gt 1 ]
+    [ "$(grep -c '^---$' "$BATS_TEST_TMPDIR/all.yaml")" = $((n - 1)) ]
+    nines trace configs/designs/guide-corrected.yaml --lose zone=a --at 2m -o json
+    expect_code 0
+    jq -e '.etcd.up == 2 and .nodes.ready < .nodes.count' "$BATS_TEST_TMPDIR/out"
 }

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The view of `nines calibrate`. */
+#ifndef CLI_CALIBRATE_VIEW_H
+#define CLI_CALIBRATE_VIEW_H
+
+#include "cli/views/view_parts.h"
+#include "models/inputs/calibration.h"
+
+struct cli_calibrate_answer {
+    const struct ha_calibration *calibration;
+    const char *catalog; /* name of the prior */
+    const struct cli_input *input;
+    int argc; /* the command line, to repeat it; 0: no command is proposed */
+    char **argv;
+};
+
+extern const struct cli_view cli_calibrate_view;
+
+#endif

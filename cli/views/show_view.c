@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The values of a design. As YAML they are a valid vcluster.yaml. The tree says whether
+ * vCluster would accept them, and what they become. It always has all its keys; those
+ * of the design are null when it is refused.
+ */
+#include "cli/views/show_view.h"
+
+#include "models/readers/chart/chart_version.h"
+#include "models/text/yaml_write.h"
+
+/* External stores have members that the values do not name. */
+static json_t *members_of(const struct ha_vcluster *vc)
+{
+    if (vc->store->has_pods) {
+        return json_integer(vc->etcd->replicas);
+    }
+    if (vc->store->is_in_replica) {
+        return json_integer(vc->store->is_etcd ? vc->cp->replicas : 1);
+    }
+    return json_null();
+}
+
+/* Like Kubernetes: a number of pods is a number, "50%" a string. */
+static json_t *pods_or_share(const char *text)
+{
+    uint64_t pods;
+
+    if (text == NULL) {
+        return json_null();
+    }
+    return cli_read_uint(text, &pods) ? json_integer((json_int_t)pods)
+                                      : json_string(text);
+}
+
+static json_t *design_of(const struct ha_vcluster *vc)
+{
+    const struct ha_lease_times *lease = &vc->lease;
+
+    return json_pack(
+        "{s:{s:i, s:s, s:b}, s:{s:s, s:o}, s:{s:i, s:b}, s:{s:I, s:I, s:I},"
+        " s:{s:b, s:o, s:o}}",
+        "control_plane", "replicas", (int)vc->cp->replicas, "kind",
+        vc->cp->is_statefulset ? "StatefulSet" : "Deployment", "volume",
+        (int)vc->cp->has_volume, "store", "type", vc->store->key, "members",
+        members_of(vc), "dns", "replicas", (int)vc->coredns->replicas, "embedded",
+        (int)vc->coredns_is_embedded, "lease", "duration_s",
+        (json_int_t)lease->duration_s, "renew_deadline_s",
+        (json_int_t)lease->renew_deadline_s, "retry_period_s",
+        (json_int_t)lease->retry_period_s, "pdb", "enabled", (int)vc->pdb->is_enabled,
+        "min_available", pods_or_share(vc->pdb->min_available), "max_unavailable",
+        pods_or_share(vc->pdb->max_unavailable));
+}
+
+/* What the readers have assumed, skipped or translated. */
+static json_t *notes_of(const struct ha_design *design)
+{
+    json_t *notes = json_array();
+
+    if (design->note != NULL) {
+        cli_json_push(notes, cli_json_text(design->note));
+    }
+    for (uint32_t i = 0; i < design->n_warnings; i++) {
+        cli_json_push(notes, cli_json_text(design->warning[i]));
+    }
+    return notes;
+}
+
+static json_t *tree(const void *answer)
+{
+    static const char *const stages[] = {[HA_STAGE_SCHEMA] = "schema",
+                                         [HA_STAGE_CHART] = "chart",
+                                         [HA_STAGE_CLI] = "cli",
+                                         [HA_STAGE_START] = "start"};
+    const struct cli_show_answer *a = answer;
+    json_t *all =
+        json_pack("{s:s, s:s?, s:O, s:n, s:n, s:n, s:n, s:n, s:n, s:[]}", "verdict",
+                  a->design != NULL ? "accept" : "reject", "stage", stages[a->refused],
+                  "messages", a->messages, "control_plane", "store", "dns", "lease",
+                  "pdb", "chart", "notes");
+
+    if (a->design != NULL) {
+        json_object_update_new(all, design_of(&a->design->vcluster));
+        cli_json_set(all, "chart",
+                     json_sprintf("0.%d", HA_CHART_MINOR(a->design->chart_version)));
+        cli_json_set(all, "notes", notes_of(a->design));
+    }
+    return all;
+}
+
+static void write_values(FILE *out, const void *answer)
+{
+    const struct cli_show_answer *a = answer;
+
+    fputs(a->has_hidden ? "# " CLI_HIDDEN_WARNING "\n" : "", out);
+    ha_yaml_write(out, a->values, a->has_origins);
+}
+
+static void document(struct cli_document *doc, const void *answer)
+{
+    const struct ha_design *design = ((const struct cli_show_answer *)answer)->design;
+    const struct ha_vcluster *vc = &design->vcluster;
+
+    cli_add_name(doc, design->name,
+                 cli_text(doc, "chart 0.%d accepts these values",
+                          HA_CHART_MINOR(design->chart_version)));
+    cli_add_notes(doc, design);
+    cli_block(doc, CLI_VALUES)->indent = 2;
+    cli_row(doc, "Control plane");
+    cli_cell(doc, "%d replica%s", (int)vc->cp->replicas,
+             cli_plural((uint64_t)vc->cp->replicas));
+    cli_row(doc, "Backing store", vc->store->title);
+    if (vc->store->has_pods) {
+        cli_add(doc, ", %d member%s", (int)vc->etcd->replicas,
+                cli_plural((uint64_t)vc->etcd->replicas));
+    }
+    cli_row(doc, "CoreDNS",
+            vc->coredns_is_embedded
+                ? "embedded"
+                : cli_text(doc, "%d replica%s", (int)vc->coredns->replicas,
+                           cli_plural((uint64_t)vc->coredns->replicas)));
+    cli_row(doc, "Lease", ha_length_of_time(vc->lease.duration_s).s);
+    cli_row(doc, "Disruption budget", vc->pdb->is_enabled ? "enabled" : "none");
+    cli_code(doc, "yaml", "");
+    write_values(doc->more, answer);
+}
+
+const struct cli_view cli_show_view = {.document = document,
+                                       .tree = tree,
+                                       .own = {{"yaml", write_values}},
+                                       .usual = "yaml"};

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The view of `nines show`. */
+#ifndef CLI_SHOW_VIEW_H
+#define CLI_SHOW_VIEW_H
+
+#include "cli/views/view_parts.h"
+
+#define CLI_HIDDEN_WARNING                                                             \
+    "values that nines does not read are hidden; to deploy them, add --reveal"
+
+struct cli_show_answer {
+    const struct ha_design *design; /* NULL: refused; then there is only a tree */
+    enum ha_stage refused;
+    json_t *messages;             /* the faults of a refused design */
+    const struct ha_yaml *values; /* those that may be shown */
+    bool has_hidden;
+    bool has_origins;
+};
+
+extern const struct cli_view cli_show_view;
+
+#endif
