@@ -124,7 +124,7 @@ static int check(const struct ha_comparison *c, struct sim_err *err)
                            HA_MOST_FLEET_DESIGNS);
     }
     for (uint32_t i = 0; i < c->n_targets; i++) {
-        if (!c->target[i].has_design || c->target[i].design.vcluster.is_standalone) {
+        if (!c->target[i].has_design || c->target[i].design.owns_host) {
             return sim_err_set(err, SIM_ERR_USAGE,
                                "%s is no virtual cluster: it does not share a host",
                                c->target[i].file);

@@ -235,8 +235,7 @@ static const char *name_entry(const struct entry *entry, struct ha_target *targe
     }
     if (entry->replicas > 0) {
         return sim_arena_printf(arena, "%d %s%s", entry->replicas,
-                                target->design.vcluster.is_standalone ? "node"
-                                                                      : "replica",
+                                target->design.owns_host ? "node" : "replica",
                                 entry->replicas == 1 ? "" : "s");
     }
     return target->name;

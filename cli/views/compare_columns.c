@@ -117,7 +117,7 @@ static const char *cost(const struct subject *x)
 /* A control plane on its own machines has no host besides them. */
 static bool has_host(const struct ha_target *target)
 {
-    return target->cost.is_known && !target->design.vcluster.is_standalone;
+    return target->cost.is_known && !target->design.owns_host;
 }
 
 static const char *host_cost(const struct subject *x)

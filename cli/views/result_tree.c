@@ -255,7 +255,7 @@ static json_t *design(const struct ha_target *target)
     cli_json_set(object, "warnings", warnings(target));
     cli_json_set(object, "kind",
                  cli_json_text(!target->has_design                     ? "system"
-                               : target->design.vcluster.is_standalone ? "control-plane"
+                               : target->design.owns_host ? "control-plane"
                                                                        : "vcluster"));
     cli_json_set(object, "hash", cli_json_text(hash));
     cli_json_set(object, "cost_usd_per_month", cost(&target->cost));

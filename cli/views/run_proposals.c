@@ -29,7 +29,7 @@ static void propose_replicas(struct cli_document *doc, const struct cli_run_answ
     } else {
         cli_add(doc, " --replicas 1,3,5");
         cli_cell(doc, "compare numbers of %s",
-                 vc->is_standalone ? "nodes" : "replicas");
+                 vc->cp->node != NULL ? "nodes" : "replicas");
     }
 }
 
@@ -37,21 +37,19 @@ static void propose_replicas(struct cli_document *doc, const struct cli_run_answ
 static bool may_add_zones(const struct ha_design *d)
 {
     return d->host.n_zones == 1 && d->vcluster.cp->replicas > 2 &&
-           (d->vcluster.is_standalone ||
+           (d->owns_host ||
             (d->host.n_nodes > 0 && d->host.node[0].group != 0));
 }
 
 static void propose_zones(struct cli_document *doc, const struct cli_run_answer *a)
 {
     const struct ha_design *d = &a->finding.target->design;
-    const bool is_standalone = d->vcluster.is_standalone;
 
     cli_add_design_command(doc, "nines compare", cli_input_request(a->input));
     cli_add(doc, " --set-for ");
-    cli_put_word(doc->more,
-                 cli_text(doc, "three-zones:%szones={%s,zone-2,zone-3}",
-                          is_standalone ? "" : "host.", d->host.zone[0].name));
-    if (!is_standalone) {
+    cli_put_word(doc->more, cli_text(doc, "three-zones:%szones={%s,zone-2,zone-3}",
+                                     d->host_keys, d->host.zone[0].name));
+    if (!d->owns_host) {
         cli_add(doc, " --set-for three-zones:host.nodePools[0].zones=null");
     }
     cli_cell(doc, "compare with three zones");

@@ -119,7 +119,7 @@ static void add_cost(struct cli_document *doc, const struct ha_target *target)
         cli_row(doc, "Cost per month", ha_money(ha_cost_own(cost)).s,
                 cli_cost_words(target));
     }
-    if (cost->is_known && !target->design.vcluster.is_standalone) {
+    if (cost->is_known && !target->design.owns_host) {
         cli_add(doc, "; whole host %s", ha_money(cost->host).s);
     }
 }

@@ -102,7 +102,7 @@ static const char *describe(struct ha_target *target)
         snprintf(members, sizeof(members), " x%u",
                  vc->store->has_pods ? vc->etcd->replicas : vc->external_etcd_members);
     }
-    if (vc->is_standalone) {
+    if (target->design.owns_host) {
         return sim_arena_printf(
             &target->arena,
             "%u control-plane node%s in %u zone%s, %s%s, %s failure rates",
@@ -161,7 +161,7 @@ static const char *note_host(struct ha_target *target, const char *note)
                              host->n_zones, host->n_nodes, is_empty ? "empty " : "",
                              d->catalog.name));
     }
-    if (is_empty && !d->vcluster.is_standalone) {
+    if (is_empty && !d->owns_host) {
         return add_note(target, note,
                         "the host's nodes are taken as empty: add --set "
                         "host.usage=60% if other pods use them");

@@ -96,7 +96,6 @@ static double disk_price(const struct ha_host *host, const char *storage_class)
 
 struct ha_cost ha_cost_of(const struct ha_design *design)
 {
-    const struct ha_vcluster *vc = &design->vcluster;
     const struct ha_workload *const *set = design->workload;
     struct ha_cost cost = {.is_known = false};
     double price;
@@ -118,7 +117,7 @@ struct ha_cost ha_cost_of(const struct ha_design *design)
     for (uint32_t i = 0; i < design->n_extras; i++) {
         cost.outside += design->extra[i].usd_month;
     }
-    if (vc->is_standalone) {
+    if (design->owns_host) {
         cost.pods = price;
         cost.owns_host = true;
     }

@@ -210,9 +210,8 @@ enum ha_vc_service {
 /* What is special to a control plane. Its workloads with replicas are in the list of
  * the design. */
 struct ha_vcluster {
-    const char *name;   /* of the release; made from the design's name */
-    bool is_standalone; /* a kind: ControlPlane: on its own nodes, without a host */
-    bool has_syncer;    /* a vCluster; false for other control planes */
+    const char *name; /* of the release; made from the design's name */
+    bool has_syncer;  /* a vCluster; false for other control planes */
     const struct ha_store *store;
     struct ha_workload *cp;
     struct ha_workload *etcd;    /* replicas 0 unless deployed etcd */
@@ -223,7 +222,10 @@ struct ha_vcluster {
     struct ha_pdb *pdb;          /* of the control-plane pods only */
     double readiness_act_s;      /* period x failureThreshold, 120 by default */
     double liveness_act_s;
-    uint32_t external_etcd_members; /* external etcd: from the host file */
+    uint32_t external_etcd_members;  /* external etcd: from the host file */
+    const struct ha_yaml *etcd_args; /* list of the flags of its members, or NULL */
+    const char *backup_schedule;     /* in the format of cron, or NULL */
+    bool has_balancer;               /* clients come through a load balancer */
     bool has_quota;
     bool has_limit_range;
     const struct ha_yaml *quota; /* merged hard limits, NULL without quota */
@@ -252,7 +254,9 @@ struct ha_design {
     const struct ha_yaml *user_values; /* merged, but without defaults */
     const struct ha_docs *docs;        /* of each file */
     const struct ha_yaml *host_values; /* merged, with defaults */
-    const char *namespace_name;        /* of its pods on the host */
+    bool owns_host; /* its machines run nothing else, and it pays for all of them */
+    const char *host_keys;      /* prefix of the key `zones` for --set: "host." or "" */
+    const char *namespace_name; /* of its pods on the host */
     uint32_t n_workloads, n_programs, n_budgets, n_services; /* see workload.h */
     const struct ha_workload *workload[HA_MOST_WORKLOADS];
     const struct ha_program *program;

@@ -5,12 +5,7 @@
 
 const char *ha_etcd_flag(const struct ha_design *design, const char *flag)
 {
-    const struct ha_yaml *args =
-        ha_yaml_at(design->values, design->vcluster.store->is_in_replica
-                                       ? "controlPlane.backingStore.etcd.embedded."
-                                         "extraArgs"
-                                       : "controlPlane.backingStore.etcd.deploy."
-                                         "statefulSet.extraArgs");
+    const struct ha_yaml *args = design->vcluster.etcd_args;
     const size_t length = strlen(flag);
     const char *found = NULL;
 

@@ -234,16 +234,6 @@ static double price(const char *text)
     return ha_units_read_price(text, &usd_month) == NULL ? usd_month : 0;
 }
 
-static bool has_balancer(const struct ha_yaml *values)
-{
-    const char *type =
-        ha_yaml_text(ha_yaml_at(values, "controlPlane.service.spec.type"), "ClusterIP");
-    const char *ingress =
-        ha_yaml_text(ha_yaml_at(values, "controlPlane.ingress.enabled"), "false");
-
-    return strcmp(type, "LoadBalancer") == 0 || strcmp(ingress, "true") == 0;
-}
-
 int ha_outside_add(struct ha_design *design, const struct ha_yaml *host,
                    struct sim_err *err)
 {
@@ -267,7 +257,7 @@ int ha_outside_add(struct ha_design *design, const struct ha_yaml *host,
         code = add(design, "external database", database_system(design, has_standby),
                    has_standby ? 2 * node : node, err);
     }
-    if (code == 0 && has_balancer(design->values)) {
+    if (code == 0 && design->vcluster.has_balancer) {
         code = add(design, "load balancer", balancer_system(design),
                    is_cloud ? price(BALANCER) : 0, err);
     }

@@ -205,7 +205,7 @@ int ha_fleet_load_host(struct ha_design *design, struct sim_err *err)
     struct ha_fleet fleet;
     int code;
 
-    if (design->host.n_tenants < 2 || design->vcluster.is_standalone) {
+    if (design->host.n_tenants < 2 || design->owns_host) {
         return 0;
     }
     code = ha_fleet_place(&fleet, 1, designs, n_wanted, 1, err);

@@ -333,7 +333,7 @@ static void find_losses(struct ha_place *p)
 void ha_place_find_headroom(struct ha_place *p)
 {
     p->has_headroom = true;
-    if (p->has_design && p->pod == HA_SCHED_NONE && !p->design.vcluster.is_standalone &&
+    if (p->has_design && p->pod == HA_SCHED_NONE && !p->design.owns_host &&
         ha_place_n_pending(&p->tries) == 0) {
         p->headroom.has_room = true;
         p->headroom.room = find_room(p);

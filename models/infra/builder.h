@@ -2,11 +2,11 @@
 /*
  * The plan under construction: timer slots, distributions and choice streams.
  *
- * infra, kube and vcluster each request slots, distributions and choices while the
+ * infra, kube and workloads each request slots, distributions and choices while the
  * plan is compiled, and keep the numbers they get. Besides what the engine must know,
  * a slot has a purpose and an entity, so that one table look-up finds the handler of
  * an event. Purposes below HA_PURPOSE_KUBE belong to infra, those below
- * HA_PURPOSE_OWNER to kube, the others to vcluster.
+ * HA_PURPOSE_OWNER to kube, the others to workloads.
  *
  * All memory comes from the given arena. Tables grow by doubling; the old copies stay
  * in the arena until it is cleared.

@@ -268,7 +268,7 @@ void ha_pod_remove(struct ha_kube *k, uint32_t pod)
     }
 }
 
-/* ---- for models/vcluster ---- */
+/* ---- for models/workloads ---- */
 
 void ha_kube_kill_container(struct ha_kube *k, uint32_t pod, uint8_t cause)
 {

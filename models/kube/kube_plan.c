@@ -4,7 +4,7 @@
  *
  * Order: workloads and their rows; names; infra (whose slots come first); the slots of
  * Kubernetes; the delays; the scheduler; then the tolerations, which need the
- * scheduler. models/vcluster adds its slots afterwards and then sets plan->use.
+ * scheduler. models/workloads adds its slots afterwards and then sets plan->use.
  *
  * Limits: 32 zones, 65,000 nodes and pods, 32 workloads (bit masks, 16-bit indexes).
  */

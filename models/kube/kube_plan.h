@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * Public interface of models/kube: the plan (constants), the view of the state, and
- * the functions for models/vcluster, which knows what runs inside the pods.
+ * the functions for models/workloads, which knows what runs inside the pods.
  *
  * Kubernetes knows that a container starts, runs, crashes or gets SIGTERM, and what its
  * readiness probe says. What the process does is known to the owner of the workload.
@@ -10,7 +10,7 @@
  * rows and timers. It calls ha_kube_touch when is_serving may have changed. When one of
  * its timers fires it may call the functions under "changes" below.
  *
- * After each event models/vcluster calls ha_kube_reconcile once: controllers whose
+ * After each event models/workloads calls ha_kube_reconcile once: controllers whose
  * inputs changed run in a fixed order until nothing changes any more.
  */
 #ifndef HA_KUBE_PLAN_H
@@ -196,7 +196,7 @@ struct ha_kube_plan {
     bool has_evictions;     /* some pod is evicted by NoExecute taints */
     bool gate_is_lumped;    /* one delay instead of volume checks (exact solutions) */
     bool backoff_is_flat;   /* crashes are not counted: every back-off is equal */
-    const void *owner_plan; /* plan of models/vcluster; not used here */
+    const void *owner_plan; /* plan of models/workloads; not used here */
     void (*owner_reconcile)(struct ha_kube *k, uint32_t dirty); /* may be NULL */
     size_t head_at, zones_at, nodes_at, pods_at, volumes_at, sched_at, state_end;
     size_t pod_notes_at, notes_end;
@@ -355,7 +355,7 @@ static inline bool ha_kube_disk_works(const struct ha_kube *k, uint32_t pod)
 /* What broke this pod first and has not healed, or SIM_NO_CAUSE. */
 uint8_t ha_kube_pod_cause(const struct ha_kube *k, uint32_t pod);
 
-/* ---- changes that models/vcluster may make, inside start and fire ---- */
+/* ---- changes that models/workloads may make, inside start and fire ---- */
 
 /* Kills the container (failed liveness probe, exit of the process). It counts as a
  * crash: the kubelet restarts the container after its back-off. `cause` becomes the

@@ -36,7 +36,7 @@
  * Sources: k8s pkg/kubelet/volumemanager/reconciler, pkg/util/goroutinemap/
  * exponentialbackoff, docs "Pod Lifecycle", KEP-4603.
  *
- * Leaves out: liveness probes (models/vcluster knows when they fail and calls
+ * Leaves out: liveness probes (models/workloads knows when they fail and calls
  * ha_kube_kill_container), registry outages, pods in phase Failed.
  */
 #include "models/kube/kube.h"

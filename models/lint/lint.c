@@ -12,10 +12,8 @@
 #include <string.h>
 
 #include "models/text/suggest.h"
+#include "models/workloads/behaviour.h"
 #include "models/readers/chart/values.h"
-
-#define ETCD_SET "controlPlane.backingStore.etcd.deploy.statefulSet"
-#define DNS_SET  "controlPlane.coredns.deployment"
 
 const struct ha_lint_rule ha_lint_rules[HA_N_LINT_RULES] = {
 #define HA_LINT(file, id, severity, service, title)                                    \
@@ -142,7 +140,7 @@ void ha_lint_run(struct ha_lint *lint, const struct ha_design *design,
                  struct sim_arena *arena, const char *rules)
 {
     *lint = (struct ha_lint){.design = design, .arena = arena};
-    if (design->vcluster.is_standalone) {
+    if (design->workload[0]->keys.root == NULL) {
         return; /* no pods of the chart: the fixes would have nothing to change */
     }
     for (int i = 0; i < HA_N_LINT_RULES; i++) {
@@ -183,16 +181,31 @@ int ha_lint_check_ids(const char *rules, struct sim_err *err)
 struct ha_lint_pods ha_lint_pods_of(const struct ha_design *design, int which)
 {
     const struct ha_vcluster *vc = &design->vcluster;
-    const struct ha_lint_pods all[HA_N_LINT_PODS] = {
-        [HA_LINT_CP] = {vc->cp, "controlPlane.statefulSet",
-                        "controlPlane.statefulSet.scheduling", "the control plane",
-                        "app", "vcluster"},
-        [HA_LINT_ETCD] = {vc->etcd, ETCD_SET, ETCD_SET ".scheduling", "etcd", "app",
-                          "vcluster-etcd"},
-        [HA_LINT_DNS] = {vc->coredns, DNS_SET, DNS_SET, "CoreDNS", "k8s-app",
-                         ha_template_coredns_label(design)}};
+    const struct ha_workload *const all[HA_N_LINT_PODS] = {vc->cp, vc->etcd,
+                                                           vc->coredns};
+    const struct ha_workload *w = all[which];
+    const bool has_label = w->selector != NULL && w->selector->n > 0;
 
-    return all[which];
+    return (struct ha_lint_pods){
+        .workload = w,
+        .path = w->keys.root,
+        .scheduling = w->keys.scheduling,
+        .title = w->title,
+        .label = has_label ? w->selector->entry[0].key : "app",
+        .value = has_label ? ha_yaml_text(w->selector->entry[0].value, "") : w->name};
+}
+
+const struct ha_program *ha_lint_quorum(const struct ha_design *design, uint32_t *spare)
+{
+    for (uint32_t i = 0; i < design->n_programs; i++) {
+        const struct ha_program *program = &design->program[i];
+
+        if (ha_program_is_quorum(program)) {
+            *spare = program->workload->replicas - ha_behaviour_quorum.needed(program);
+            return program;
+        }
+    }
+    return NULL;
 }
 
 bool ha_lint_members(const struct ha_design *design, struct ha_lint_pods *pods)

@@ -95,6 +95,10 @@ struct ha_lint_pods {
 enum { HA_LINT_CP, HA_LINT_ETCD, HA_LINT_DNS, HA_N_LINT_PODS };
 struct ha_lint_pods ha_lint_pods_of(const struct ha_design *design, int which);
 
+/* The first quorum of a design, or NULL. Sets *spare: the members that it can lose. */
+const struct ha_program *ha_lint_quorum(const struct ha_design *design,
+                                        uint32_t *spare);
+
 /* The pods that run the members of etcd; false when the design has none. */
 bool ha_lint_members(const struct ha_design *design, struct ha_lint_pods *pods);
 

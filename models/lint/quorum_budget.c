@@ -9,9 +9,10 @@ void ha_lint_quorum_budget(struct ha_lint *lint)
     const struct ha_vcluster *vc = &lint->design->vcluster;
     const uint32_t n = vc->cp->replicas;
     const uint32_t allowed = vc->pdb->is_enabled ? ha_budget_allows(vc->pdb, n) : 0;
+    uint32_t spare = 0;
+    const struct ha_program *quorum = ha_lint_quorum(lint->design, &spare);
 
-    if (vc->store->is_raft && vc->store->is_in_replica && n > 2 &&
-        allowed > (n - 1) / 2) {
+    if (quorum != NULL && quorum->workload == vc->cp && spare > 0 && allowed > spare) {
         ha_lint_add(lint,
                     vc->pdb->min_available != NULL ? HA_LINT_PDB ".minAvailable"
                                                    : HA_LINT_PDB ".maxUnavailable",

@@ -3,18 +3,15 @@
  * one replica is a finding of single-replica, whose fix adds members, too. */
 #include "models/lint/lint.h"
 
-#define REPLICAS                                                                       \
-    "controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas"
-
 void ha_lint_single_member(struct ha_lint *lint)
 {
     const struct ha_vcluster *vc = &lint->design->vcluster;
 
     if (vc->etcd->replicas == 1 && vc->cp->replicas > 1) {
-        ha_lint_add(lint, REPLICAS,
+        ha_lint_add(lint, vc->etcd->keys.replicas,
                     "%u control-plane replicas depend on one etcd member: when it is "
                     "lost, all of them stop",
                     vc->cp->replicas);
-        ha_lint_fix(lint, REPLICAS "=3");
+        ha_lint_fix(lint, "%s=3", vc->etcd->keys.replicas);
     }
 }

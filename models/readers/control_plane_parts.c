@@ -104,6 +104,7 @@ static void describe_hosted(struct ha_design *design)
     struct sim_arena *arena = &design->arena;
     bool has_service = true;
 
+    design->host_keys = "host.";
     design->namespace_name = sim_arena_printf(arena, "vcluster-%s", vc->name);
     vc->cp->keys = (struct ha_workload_keys){CP_KEYS, CP_KEYS ".scheduling",
                                              CP_KEYS ".highAvailability.replicas"};
@@ -136,9 +137,11 @@ static int add_workloads(struct ha_design *design, struct sim_err *err)
     describe_api_pods(vc, vc->cp);
     describe_etcd_pods(vc->etcd);
     describe_dns_pods(vc->coredns);
-    if (vc->is_standalone) {
+    if (design->owns_host) {
         design->namespace_name = "kube-system";
+        design->host_keys = "";
         vc->cp->keys.replicas = "nodes";
+        vc->etcd->keys.replicas = "etcd.members";
     } else {
         describe_hosted(design);
     }

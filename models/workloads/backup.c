@@ -25,12 +25,11 @@
 
 struct ha_backup ha_backup_of(const struct ha_design *design)
 {
-    const char *text =
-        ha_yaml_text(ha_yaml_at(design->values, "snapshots.auto.schedule"), "");
+    const char *text = design->vcluster.backup_schedule;
     struct ha_cron_gaps gaps;
     struct sim_dist interval;
 
-    if (design->vcluster.store->is_in_replica && *text != '\0' &&
+    if (design->vcluster.store->is_in_replica && text != NULL && *text != '\0' &&
         ha_cron_read(text, &gaps) == NULL) {
         return (struct ha_backup){.is_made = true,
                                   .mean_lost_s = gaps.mean_age_s,

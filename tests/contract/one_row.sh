@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Adds a region-wide failure mode, a service and a backing store to a copy of the
 # program, with one row each, plus the rows for rate and duration of the failure mode.
-# It adds a parameter and a format with one row and one file each. The copy must build and all must work.
+# It adds a behaviour, a parameter and a format with one row and one file each.
+# The copy must build and all must work.
 # The test fails if one of them needs a change in a second place.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -31,6 +32,59 @@ ROW
 cat >>models/design/stores.def <<'ROW'
 HA_STORE(PAPER, "database.paper", "paper", REPLICA, SQL)
 ROW
+cat >>models/workloads/behaviours.def <<'ROW'
+HA_BEHAVIOUR(napping)
+ROW
+cat >models/workloads/napping.c <<'FILE'
+/* Serves for nine days, and then naps for one. */
+#include <stdio.h>
+
+#include "models/workloads/behaviour.h"
+
+static uint32_t needed(const struct ha_program *program) { return program->workload->replicas; }
+
+static void plan(const struct ha_world_plan *world, struct ha_program_plan *p, struct ha_builder *b)
+{
+    uint32_t *dist = sim_arena_calloc(b->arena, 2, sizeof(*dist));
+
+    (void)world;
+    dist[0] = ha_build_dist(b, sim_dist_deterministic(9 * 86400));
+    dist[1] = ha_build_dist(b, sim_dist_deterministic(86400));
+    p->constants = dist;
+    ha_program_add_timer(p, b, 0, SIM_OTHER, "nap");
+}
+
+static uint8_t *naps(const struct ha_world *v) { return ha_world_row(v); }
+
+static void start(struct ha_world *v)
+{
+    sim_arm(v->run, v->p->slot[0], ((const uint32_t *)v->p->constants)[*naps(v)]);
+}
+
+static void fire(struct ha_world *v, struct ha_kube *k, uint32_t timer, uint32_t pod)
+{
+    (void)k, (void)timer, (void)pod;
+    *naps(v) ^= 1;
+    start(v);
+}
+
+static bool is_up(const struct ha_world *v, double *bad) { return (void)bad, !*naps(v); }
+
+static void blame(const struct ha_world *v, struct ha_shares *s) { (void)v, (void)s; }
+
+static int explain(const struct ha_world *v, uint32_t timer, uint32_t pod, char *text, size_t size)
+{
+    (void)timer, (void)pod;
+    return snprintf(text, size, "%s turns over", v->p->program->name);
+}
+
+const struct ha_behaviour ha_behaviour_napping = {
+    .process = &ha_plain_process, .row_bytes = 8, .needed = needed, .plan = plan, .start = start,
+    .fire = fire, .is_up = is_up, .blame = blame, .explain = explain};
+FILE
+# A reader names it: here for embedded DNS.
+sed -i '/"CoreDNS pod"/{n;s/"replicas"/vc->coredns_is_embedded ? "napping" : &/}' \
+    models/readers/control_plane_parts.c
 cat >>models/variants/parameters/parameters.def <<'ROW'
 HA_PARAMETER(dnsPods, "replicas of CoreDNS")
 ROW
@@ -87,6 +141,11 @@ expect "the store is named" grep "paper" <(jq .design result.json)
 expect "the store cannot be shared" grep "2 control-plane replicas cannot share paper" \
     <($nines "${on_paper[@]}" \
         --set controlPlane.statefulSet.highAvailability.replicas=2 2>&1)
+naps=(configs/designs/embedded-etcd.yaml --set controlPlane.coredns.embedded=true -o json)
+expect "the behaviour takes its service down for a tenth of the time" \
+    jq -e '.services[] | select(.name == "dns") | .unavailability.estimate | . > 0.09 and . < 0.11' \
+    <($nines run "${naps[@]}" --years 3 --method crude)
+expect "its events are told" grep "DNS turns over" <($nines trace "${naps[@]}" --year 1)
 dns=(configs/designs/embedded-etcd.yaml --years 1 --method crude --slo 50 --sure 1% -o json)
 expect "the parameter is in the help" grep "dnsPods: replicas of CoreDNS" <($nines help sweep)
 expect "sweep varies it" jq -e '.cells[0].cost_usd_per_month < .cells[1].cost_usd_per_month' \

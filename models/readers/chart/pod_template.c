@@ -17,7 +17,7 @@
  * The init containers of the control plane copy the Kubernetes binaries. They are
  * rendered because they count in the request of a pod (pod_resources.c). Containers get
  * the default resources that the API server would set. Default tolerations and
- * priorities are added by the renderer in models/vcluster.
+ * priorities are added by the renderer in models/objects.
  */
 #include "models/design/pod_resources.h"
 #include "models/readers/chart/values.h"

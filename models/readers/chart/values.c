@@ -380,6 +380,23 @@ static void read_policies(struct values_reader *r)
     }
 }
 
+/* Flags of etcd, backups, and how clients reach the API. */
+static void read_operation(struct values_reader *r)
+{
+    struct ha_vcluster *vc = &r->design->vcluster;
+    const struct ha_yaml *cp = ha_yaml_get(r->values, "controlPlane");
+
+    vc->etcd_args = vc->store->is_in_replica
+                        ? ha_yaml_at(cp, "backingStore.etcd.embedded.extraArgs")
+                        : ha_yaml_at(r->values, ETCD_SET ".extraArgs");
+    vc->backup_schedule =
+        ha_yaml_text(ha_yaml_at(r->values, "snapshots.auto.schedule"), NULL);
+    vc->has_balancer =
+        strcmp(ha_yaml_text(ha_yaml_at(cp, "service.spec.type"), ""), "LoadBalancer") ==
+            0 ||
+        strcmp(ha_yaml_text(ha_yaml_at(cp, "ingress.enabled"), ""), "true") == 0;
+}
+
 static void note_migration(struct values_reader *r)
 {
     const struct ha_yaml *embedded =
@@ -408,6 +425,7 @@ int ha_vcluster_read(struct ha_design *design, const char *name, struct sim_err 
     note_migration(&r);
     read_pdb(&r);
     read_policies(&r);
+    read_operation(&r);
     read_coredns(&r);
     code = read_control_plane(&r);
     if (code == 0) {

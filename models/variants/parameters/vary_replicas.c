@@ -8,8 +8,6 @@
 
 #include "models/variants/parameters/parameter_kind.h"
 
-#define REPLICAS ".highAvailability.replicas"
-
 /* ---- control plane ---- */
 
 static const char *now_api(struct sim_arena *arena, const struct ha_design *base)
@@ -20,14 +18,12 @@ static const char *now_api(struct sim_arena *arena, const struct ha_design *base
 static const char *usual_api(struct sim_arena *arena, const struct ha_design *base)
 {
     (void)arena;
-    return base->vcluster.is_standalone ? "1,3,5" : "1,2,3,5";
+    return base->owns_host ? "1,3,5" : "1,2,3,5";
 }
 
 static bool set_api(struct ha_change *c, const char *value)
 {
-    HA_CHANGE_SET(c, "%s=%s",
-                  c->base->vcluster.is_standalone ? "nodes" : HA_PATH_CP REPLICAS,
-                  value);
+    HA_CHANGE_SET(c, "%s=%s", c->base->vcluster.cp->keys.replicas, value);
     return true;
 }
 
@@ -39,9 +35,10 @@ const struct ha_parameter_kind ha_vary_apiReplicas = {set_api, ha_check_count, n
 static const char *now_members(struct sim_arena *arena, const struct ha_design *base)
 {
     (void)arena;
-    return base->vcluster.is_standalone
+    return base->owns_host
                ? NULL
-               : ha_yaml_text(ha_yaml_at(base->values, HA_PATH_ETCD REPLICAS), "1");
+               : ha_yaml_text(
+                     ha_yaml_at(base->values, base->vcluster.etcd->keys.replicas), "1");
 }
 
 static const char *usual_members(struct sim_arena *arena, const struct ha_design *base)
@@ -56,10 +53,7 @@ static bool set_members(struct ha_change *c, const char *value)
     if (!c->store->has_pods) {
         return false;
     }
-    HA_CHANGE_SET(c, "%s=%s",
-                  c->base->vcluster.is_standalone ? "etcd.members"
-                                                  : HA_PATH_ETCD REPLICAS,
-                  value);
+    HA_CHANGE_SET(c, "%s=%s", c->base->vcluster.etcd->keys.replicas, value);
     return true;
 }
 
@@ -87,7 +81,7 @@ void ha_request_spell_replicas(struct ha_design_request *request,
         const char *value = sim_arena_printf(arena, "%d", (int)request->replicas);
 
         set_api(&c, value);
-        if (!design->vcluster.is_standalone) {
+        if (!design->owns_host) {
             set_members(&c, value);
         }
         *request = c.request;

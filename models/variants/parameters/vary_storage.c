@@ -10,7 +10,7 @@ static int check(const struct ha_design *base, const char *name, const char *val
                  struct sim_err *err)
 {
     (void)value;
-    if (!base->vcluster.is_standalone) {
+    if (!base->owns_host) {
         return 0;
     }
     sim_err_set(err, SIM_ERR_USAGE, "%s: a kind: ControlPlane has no volumes", name);
@@ -33,7 +33,7 @@ static const char *now(struct sim_arena *arena, const struct ha_design *base)
     const struct ha_workload *holder = vc->store->has_pods ? vc->etcd : vc->cp;
 
     (void)arena;
-    if (vc->is_standalone) {
+    if (base->owns_host) {
         return NULL;
     }
     return holder->storage_class != NULL ? holder->storage_class : "";

@@ -23,9 +23,8 @@ const struct ha_store *ha_store_find(const char *key)
 static const char *now(struct sim_arena *arena, const struct ha_design *base)
 {
     (void)arena;
-    return base->vcluster.has_syncer && !base->vcluster.is_standalone
-               ? base->vcluster.store->key
-               : NULL;
+    return base->vcluster.has_syncer && !base->owns_host ? base->vcluster.store->key
+                                                         : NULL;
 }
 
 static const char *usual(struct sim_arena *arena, const struct ha_design *base)
