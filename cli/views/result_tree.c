@@ -254,9 +254,9 @@ static json_t *design(const struct ha_target *target)
     cli_json_set(object, "note", cli_json_text_or_null(target->note));
     cli_json_set(object, "warnings", warnings(target));
     cli_json_set(object, "kind",
-                 cli_json_text(!target->has_design                     ? "system"
+                 cli_json_text(!target->has_design        ? "system"
                                : target->design.owns_host ? "control-plane"
-                                                                       : "vcluster"));
+                                                          : "vcluster"));
     cli_json_set(object, "hash", cli_json_text(hash));
     cli_json_set(object, "cost_usd_per_month", cost(&target->cost));
     cli_json_set(object, "lost_writes_per_loss_s", lost_writes(target));

@@ -37,8 +37,7 @@ static void propose_replicas(struct cli_document *doc, const struct cli_run_answ
 static bool may_add_zones(const struct ha_design *d)
 {
     return d->host.n_zones == 1 && d->vcluster.cp->replicas > 2 &&
-           (d->owns_host ||
-            (d->host.n_nodes > 0 && d->host.node[0].group != 0));
+           (d->owns_host || (d->host.n_nodes > 0 && d->host.node[0].group != 0));
 }
 
 static void propose_zones(struct cli_document *doc, const struct cli_run_answer *a)

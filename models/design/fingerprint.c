@@ -101,6 +101,30 @@ static uint64_t hash_host(uint64_t hash, const struct ha_host *host)
     return hash;
 }
 
+/* What manifests say beyond the values. */
+static uint64_t hash_lists(uint64_t hash, const struct ha_design *d)
+{
+    for (uint32_t i = 0; i < d->n_programs; i++) {
+        const struct ha_program *p = &d->program[i];
+        const double numbers[] = {p->workload->replicas, p->workload->is_statefulset,
+                                  p->needed};
+
+        hash = hash_text(hash_text(hash, p->workload->name), p->behaviour);
+        hash = hash_tree(hash, p->workload->pod_template);
+        hash =
+            ha_fingerprint_numbers(hash, sizeof(numbers) / sizeof(*numbers), numbers);
+    }
+    for (uint32_t i = 0; i < d->n_services; i++) {
+        const struct ha_service *s = &d->service[i];
+
+        hash = hash_number(hash_number(hash_text(hash, s->name), s->gate), s->at_least);
+        for (uint32_t k = 0; k < s->n_needs; k++) {
+            hash = hash_text(hash_number(hash, s->need[k].kind), s->need[k].name);
+        }
+    }
+    return hash;
+}
+
 uint64_t ha_fingerprint_design(const struct ha_design *d)
 {
     uint64_t hash = hash_tree(HASH_START, d->values);
@@ -109,6 +133,9 @@ uint64_t ha_fingerprint_design(const struct ha_design *d)
         hash = hash_text(hash, d->release);
     }
     hash = hash_number(hash, d->chart_version);
+    if (!d->vcluster.has_syncer && !d->owns_host) {
+        hash = hash_lists(hash, d);
+    }
     hash = hash_host(hash, &d->host);
     for (int i = 0; i < HA_N_PARAMS; i++) {
         const struct ha_param_value *v = &d->catalog.value[i];

@@ -4,6 +4,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "models/design/fingerprint.h"
 #include "models/drills/drill.h"
 #include "models/readers/load.h"
 #include "models/workloads/service_gates.h"
@@ -254,6 +255,26 @@ Test(workloads_world, a_drill_finds_the_leader_of_any_quorum)
                      "consul has lost its leader and elects another");
     ha_trace_release(&trace);
     ha_drill_close(&drill);
+}
+
+Test(workloads_world, the_fingerprint_follows_pods_and_gates)
+{
+    struct ha_design *d = &s.t.design;
+
+    add_app("web", "replicas", 3, 0);
+    const uint64_t first = ha_fingerprint_design(d);
+
+    struct ha_workload changed = *d->workload[0];
+    struct ha_program program = d->program[0];
+
+    changed.pod_template = ha_yaml_get(changed.pod_template, "metadata");
+    program.workload = &changed;
+    d->program = &program;
+    const uint64_t second = ha_fingerprint_design(d);
+
+    cr_assert_eq(add_gate("x", HA_GATE_ANY, HA_NEED_SERVICE, "web", NULL, NULL), 0);
+    cr_assert_neq(first, second);
+    cr_assert_neq(second, ha_fingerprint_design(d));
 }
 
 static void expect_refusal(const char *words, int line)
