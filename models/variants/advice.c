@@ -29,7 +29,7 @@ struct ha_advice_row *ha_advice_add(struct ha_advice *a, const char *name,
     const struct sim_service_result *s = ha_focus(&f);
     const struct ha_design *d = &f.target->design;
     const struct ha_store *store =
-        f.target->has_design && !d->vcluster.is_standalone ? d->vcluster.store : NULL;
+        f.target->has_design && !d->owns_host ? d->vcluster.store : NULL;
 
     a->row[a->n] = (struct ha_advice_row){
         .name = name,

@@ -16,29 +16,35 @@ uint32_t ha_services_faults(enum ha_need_kind kind)
                                          : 0;
 }
 
+/* Judges one node. A service is taken as the last refresh has left it. */
+static inline bool node_is_up(struct ha_world *v, const struct ha_gate_node *node,
+                              double *bad)
+{
+    switch (node->kind) {
+    case HA_NEED_PROGRAM:
+        v->p = &v->plan->program[node->index];
+        return v->p->behaviour->is_up(v, bad);
+    case HA_NEED_DATA:
+        v->p = &v->plan->program[node->index];
+        return !ha_quorum_row(v)->data_is_lost;
+    case HA_NEED_SERVICE:
+        return (ha_world_common(v)->down >> node->index & 1) == 0;
+    case HA_NEED_SYSTEM:
+        return (ha_world_common(v)->extras_down >> node->index & 1) == 0;
+    default:
+        return (v->k->infra.common->faults & ha_services_faults(node->kind)) == 0;
+    }
+}
+
 /* Fills the verdicts of all nodes. Returns the services that are down. */
 static uint32_t judge(const struct ha_world *world, struct ha_gate_value *verdict)
 {
     const struct ha_gates *gates = world->plan->gates;
-    const uint32_t faults = world->k->infra.common->faults;
     struct ha_world v = *world;
 
     for (uint32_t i = gates->n_services; i < gates->n_nodes; i++) {
-        const struct ha_gate_node *node = &gates->node[i];
-        struct ha_gate_value *out = &verdict[i];
-
-        out->bad = 0.0;
-        if (node->kind == HA_NEED_PROGRAM) {
-            v.p = &v.plan->program[node->index];
-            out->is_up = v.p->behaviour->is_up(&v, &out->bad);
-        } else if (node->kind == HA_NEED_DATA) {
-            v.p = &v.plan->program[node->index];
-            out->is_up = !ha_quorum_row(&v)->data_is_lost;
-        } else if (node->kind == HA_NEED_SYSTEM) {
-            out->is_up = (ha_world_common(&v)->extras_down >> node->index & 1) == 0;
-        } else {
-            out->is_up = (faults & ha_services_faults(node->kind)) == 0;
-        }
+        verdict[i].bad = 0.0;
+        verdict[i].is_up = node_is_up(&v, &gates->node[i], &verdict[i].bad);
     }
     return ha_gates_judge(gates, verdict);
 }
@@ -69,25 +75,39 @@ void ha_services_refresh(struct ha_world *v)
 
 /* ---- blame ---- */
 
+static bool is_down(const struct ha_world *world, const struct ha_gate_node *node)
+{
+    struct ha_world v = *world;
+    double bad = 0.0;
+
+    return !node_is_up(&v, node, &bad);
+}
+
+/* The first input that is down, of a service that is down. */
+static const struct ha_gate_node *first_down(const struct ha_world *v,
+                                             const struct ha_gate_node *gate)
+{
+    const struct ha_gate_node *node = v->plan->gates->node;
+    uint32_t i = 0;
+
+    while (i + 1 < gate->n_inputs && !is_down(v, &node[gate->input[i]])) {
+        i++;
+    }
+    return &node[gate->input[i]];
+}
+
 const struct ha_gate_node *ha_services_culprit(const struct ha_world *v,
                                                uint32_t service)
 {
-    const struct ha_gates *gates = v->plan->gates;
-    struct ha_gate_value verdict[HA_MOST_VERDICTS];
-    uint32_t at = service;
+    const struct ha_gate_node *node = &v->plan->gates->node[service];
 
-    if ((judge(v, verdict) >> service & 1) == 0) {
+    if (!is_down(v, node)) {
         return NULL;
     }
-    while (at < gates->n_services) {
-        const uint8_t *input = gates->node[at].input;
-
-        while (verdict[*input].is_up) {
-            input++;
-        }
-        at = *input;
+    while (node->kind == HA_NEED_SERVICE) {
+        node = first_down(v, node);
     }
-    return &gates->node[at];
+    return node;
 }
 
 /* Adds the root causes of a node that is no service. */
@@ -115,56 +135,47 @@ static void blame_input(const struct ha_world *world, const struct ha_gate_node 
     }
 }
 
-/* Passes the weight of a service on to its inputs that are down. */
-static void pass_on(const struct ha_gate_node *gate,
-                    const struct ha_gate_value *verdict, double own, double *weight)
+/* Adds the root causes of a node that is down. The recursion is bounded, because
+ * services have no circles. */
+static void blame_node(const struct ha_world *v, const struct ha_gate_node *node,
+                       struct ha_shares *s)
 {
-    const uint32_t most = gate->needed == gate->n_inputs ? 1 : gate->n_inputs;
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < gate->n_inputs && n < most; i++) {
-        n += !verdict[gate->input[i]].is_up;
+    while (node->kind == HA_NEED_SERVICE && node->needed == node->n_inputs) {
+        node = first_down(v, node);
     }
-    for (uint32_t i = 0, left = n; left > 0; i++) {
-        if (!verdict[gate->input[i]].is_up) {
-            weight[gate->input[i]] += own / n;
-            left--;
+    if (node->kind != HA_NEED_SERVICE) {
+        blame_input(v, node, s);
+        return;
+    }
+    for (uint32_t i = 0; i < node->n_inputs; i++) {
+        const struct ha_gate_node *input = &v->plan->gates->node[node->input[i]];
+        double share[SIM_MAX_CAUSES] = {0};
+        struct ha_shares part = {share, s->n, 0.0};
+
+        if (is_down(v, input)) {
+            blame_node(v, input, &part);
+            for (uint32_t c = 0; c < s->n; c++) {
+                ha_blame_add(s, (uint8_t)c, share[c] / part.total);
+            }
         }
     }
 }
 
 void ha_services_blame(const struct ha_world *v, uint32_t service, double *share)
 {
-    const struct ha_gates *gates = v->plan->gates;
-    const uint32_t n_causes = v->plan->n_causes;
-    struct ha_gate_value verdict[HA_MOST_VERDICTS];
-    double weight[HA_MOST_VERDICTS] = {0};
+    const struct ha_gate_node *node = &v->plan->gates->node[service];
+    struct ha_shares s = {share, v->plan->n_causes, 0.0};
 
-    for (uint32_t c = 0; c < n_causes; c++) {
+    for (uint32_t c = 0; c < s.n; c++) {
         share[c] = 0.0;
     }
-    if ((judge(v, verdict) >> service & 1) == 0) {
-        share[HA_CAUSE_OTHER] = 1.0;
-        return;
+    if (is_down(v, node)) {
+        blame_node(v, node, &s);
+    } else {
+        ha_blame_add(&s, HA_CAUSE_OTHER, 1.0);
     }
-    weight[service] = 1.0;
-    for (uint32_t i = gates->n_services; i-- > 0;) {
-        const uint32_t s = gates->order[i];
-
-        if (weight[s] > 0.0) {
-            pass_on(&gates->node[s], verdict, weight[s], weight);
-        }
-    }
-    for (uint32_t i = gates->n_services; i < gates->n_nodes; i++) {
-        if (weight[i] > 0.0) {
-            double part[SIM_MAX_CAUSES] = {0};
-            struct ha_shares s = {part, n_causes, 0.0};
-
-            blame_input(v, &gates->node[i], &s);
-            for (uint32_t c = 0; c < n_causes; c++) {
-                share[c] += part[c] > 0.0 ? weight[i] * (part[c] / s.total) : 0.0;
-            }
-        }
+    for (uint32_t c = 0; c < s.n && s.total != 1.0; c++) {
+        share[c] /= s.total;
     }
 }
 
