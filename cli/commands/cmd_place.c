@@ -68,6 +68,45 @@ static int parse(int argc, char **argv, struct asked *a)
     return cli_parse_design(&usage, rows, argc, argv, &a->input);
 }
 
+/* Plays losses on other placements, as `nines trace --lose` does. Returns NULL for a
+ * design that cannot be simulated: the placement shows its Pending pods. */
+static const struct ha_survival *find_odds(const struct ha_place *p, const char *only,
+                                           struct ha_survival *out)
+{
+    struct ha_target target = {.name = p->design.name,
+                               .file = p->design.file,
+                               .has_design = true,
+                               .design = p->design};
+    struct ha_survival_request request = ha_survival_default(HA_LOSE_ALL);
+    struct sim_err ignored;
+
+    request.only = only;
+    if (p->request.k8s_minor != 0) {
+        target.design.host.k8s_minor = p->request.k8s_minor;
+    }
+    return ha_survival_study(&target, &request, out, &ignored) == 0 ? out : NULL;
+}
+
+static int write_answer(struct asked *a, const struct ha_place *p, struct sim_err *err)
+{
+    struct cli_place_answer answer = {.place = p, .shows_all = a->wants_all};
+    struct ha_survival without = {.n_losses = 0};
+    struct ha_survival all = {.n_losses = 0};
+    int rc;
+
+    if (p->has_design && p->request.without != NULL) {
+        answer.without = find_odds(p, p->request.without, &without);
+    }
+    if (p->has_design && p->has_headroom) {
+        answer.survival = find_odds(p, NULL, &all);
+    }
+    rc = cli_outputs_add(&a->outputs, p->is_case ? &cli_case_view : &cli_place_view,
+                         &answer, err);
+    ha_survival_release(&without);
+    ha_survival_release(&all);
+    return rc == 0 ? cli_outputs_commit(&a->outputs, err) : rc;
+}
+
 static int place(struct asked *a)
 {
     struct ha_place_request request = {
@@ -97,9 +136,7 @@ static int place(struct asked *a)
               stderr);
     }
     rc = p.is_case || ha_place_is_settled(&p) ? CLI_EXIT_DONE : CLI_EXIT_NO;
-    if (cli_outputs_add(&a->outputs, p.is_case ? &cli_case_view : &cli_place_view,
-                        &(struct cli_place_answer){&p, a->wants_all}, &err) != 0 ||
-        cli_outputs_commit(&a->outputs, &err) != 0) {
+    if (write_answer(a, &p, &err) != 0) {
         rc = cli_fail(&err);
     }
     ha_place_release(&p);

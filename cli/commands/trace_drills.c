@@ -2,7 +2,7 @@
 /*
  * Drills and scenarios of `nines trace`. Where the pods are placed decides what a loss
  * takes with it, and one placement would show a rare outage as the answer, or hide it.
- * So `--lose zone` loses each zone many times, with the pods placed anew, and a drill
+ * So `--lose zone` and `--lose node` play their losses on many placements, and a drill
  * that is played once says how often it ends otherwise.
  */
 #include "cli/commands/trace_drills.h"
@@ -11,11 +11,10 @@
 
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
+#include "cli/views/survival_view.h"
 #include "models/drills/scenario.h"
 #include "models/text/input_faults.h"
 #include "models/text/suggest.h"
-
-#define PLACEMENTS 100 /* repetitions for each zone, and for the odds of a drill */
 
 int cli_trace_service(const struct cli_trace_flags *a, const struct sim_model *model,
                       uint32_t *service, struct sim_err *err)
@@ -90,7 +89,7 @@ static int play_once(struct cli_trace_flags *a, const struct drill *d,
                                      .until_s = a->at_s,
                                      .measuring = &measuring};
     struct ha_trace played;
-    struct ha_repeats odds;
+    struct ha_stops odds;
     const struct cli_trace_answer answer = {.subject = &d->subject,
                                             .trace = &played,
                                             .service = d->service,
@@ -102,14 +101,10 @@ static int play_once(struct cli_trace_flags *a, const struct drill *d,
 
     ha_drill_play(&d->ready, &d->plan, &how, &played);
     if (answer.odds != NULL) {
-        ha_repeats_play(&d->ready, &d->plan, d->n_measures, d->measure, 1, PLACEMENTS,
-                        &cli_stop, &odds);
+        odds = ha_survival_of_drill(&d->ready, &d->plan, d->service, &cli_stop);
     }
     rc = a->at_s >= 0 ? cli_trace_add_state(a, &played, NULL, err)
                       : cli_outputs_add(&a->outputs, &cli_trace_view, &answer, err);
-    if (answer.odds != NULL) {
-        ha_repeats_release(&odds);
-    }
     ha_trace_release(&played);
     for (uint32_t i = 0; i < d->n_measures && a->at_s < 0; i++) {
         is_met = is_met && ha_measure_is_met(&d->measure[i], measuring.value_s[i]);
@@ -140,40 +135,32 @@ static int play_often(struct cli_trace_flags *a, const struct drill *d,
                               : CLI_EXIT_NO;
 }
 
-/* `--lose zone` without a name: each zone in turn. */
-static int play_each_zone(struct cli_trace_flags *a, struct drill *d,
-                          struct sim_err *err)
+/* `--lose zone` or `--lose node` without a name. */
+static int play_losses(struct cli_trace_flags *a, const struct ha_target *target)
 {
-    const struct ha_infra_plan *infra = &d->ready.plan->kube.infra;
-    const uint32_t n = infra->n_of[HA_KIND_ZONE];
-    struct sim_arena arena;
+    struct ha_survival_request request =
+        ha_survival_default(cli_drill_losses(&a->drill));
+    const struct cli_drill_subject subject = {
+        .target = target, .request = cli_input_request(&a->input), .flags = &a->drill};
+    struct ha_survival survival;
+    struct sim_err err;
 
-    sim_arena_init(&arena);
-    struct ha_repeats *repeats = sim_arena_calloc(&arena, n, sizeof(*repeats));
-    struct cli_repeats_answer answer = {&d->subject, repeats, 0, infra->zone_name};
-
-    d->n_measures = ha_measures_default(d->ready.target.model, d->measure);
-    for (uint32_t zone = 0; zone < n; zone++) {
-        d->plan = (struct ha_drill_plan){
-            .n_steps = 1,
-            .step = {{.order = HA_FM_ZONE_MAJOR,
-                      .target = {.kind = HA_KIND_ZONE, .entity = zone},
-                      .for_s = a->drill.for_s}},
-            .watch_s = a->drill.watch_s};
-        ha_repeats_play(&d->ready, &d->plan, d->n_measures, d->measure,
-                        cli_trace_seed(a),
-                        a->repeat > 0 ? (uint32_t)a->repeat : PLACEMENTS, &cli_stop,
-                        &repeats[zone]);
-        answer.n_zones += repeats[zone].n > 0;
+    request.n_placements = a->repeat > 0 ? (uint32_t)a->repeat : request.n_placements;
+    request.seed = cli_trace_seed(a);
+    request.for_s = a->drill.for_s;
+    request.watch_s = a->drill.watch_s;
+    request.stop = &cli_stop;
+    if (cli_trace_service(a, target->model, &request.service, &err) != 0 ||
+        ha_survival_study(target, &request, &survival, &err) != 0) {
+        return cli_fail(&err);
     }
-    const int rc = cli_outputs_add(&a->outputs, &cli_zones_view, &answer, err);
+    const int rc =
+        cli_outputs_add(&a->outputs, &cli_survival_view,
+                        &(struct cli_survival_answer){&subject, &survival}, &err);
 
-    for (uint32_t zone = 0; zone < n; zone++) {
-        ha_repeats_release(&repeats[zone]);
-    }
-    sim_arena_clear(&arena);
+    ha_survival_release(&survival);
     if (rc != 0) {
-        return cli_fail(err);
+        return cli_fail(&err);
     }
     return cli_is_stopped() ? CLI_EXIT_INTERRUPTED : CLI_EXIT_DONE;
 }
@@ -222,12 +209,6 @@ static int drill(struct cli_trace_flags *a, struct ha_scenario *scenario,
                                            .flags = &a->drill,
                                            .file = a->scenario};
     rc = cli_trace_service(a, target->model, &d.service, &err);
-    if (rc == 0 && cli_drill_is_any_zone(&a->drill) && a->at_s < 0 &&
-        cli_outputs_fit(&a->outputs, &cli_zones_view)) {
-        code = play_each_zone(a, &d, &err);
-        ha_drill_close(&d.ready);
-        return code;
-    }
     rc = rc == 0 ? settle(a, scenario, &d, &err) : rc;
     code = rc != 0         ? cli_fail(&err)
            : a->repeat > 0 ? play_often(a, &d, &err)
@@ -238,6 +219,10 @@ static int drill(struct cli_trace_flags *a, struct ha_scenario *scenario,
 
 int cli_trace_drill(struct cli_trace_flags *a, const struct ha_target *target)
 {
+    if (cli_drill_losses(&a->drill) != 0 && a->at_s < 0 &&
+        cli_outputs_fit(&a->outputs, &cli_survival_view)) {
+        return play_losses(a, target);
+    }
     return drill(a, NULL, target);
 }
 

@@ -5,9 +5,8 @@
 #include <string.h>
 
 #include "cli/console/command_line.h"
+#include "models/drills/survival.h"
 #include "models/text/units.h"
-
-#define WATCH_S (30 * 86400.0) /* some zones are down for days */
 
 /* What "lose KIND" means. */
 static const struct {
@@ -23,7 +22,7 @@ static const struct {
 
 struct cli_drill cli_drill_default(void)
 {
-    return (struct cli_drill){.for_s = -1, .watch_s = WATCH_S};
+    return (struct cli_drill){.for_s = -1, .watch_s = HA_DRILL_WATCH_S};
 }
 
 void cli_drill_release(struct cli_drill *flags)
@@ -56,21 +55,20 @@ void cli_drill_put(FILE *out, const struct cli_drill *flags)
     }
 }
 
-bool cli_drill_is_any_zone(const struct cli_drill *flags)
+unsigned cli_drill_losses(const struct cli_drill *flags)
 {
-    return flags->lose.n == 1 && flags->drain.n + flags->orders.n == 0 &&
-           strcmp(flags->lose.item[0], "zone") == 0;
-}
+    unsigned kinds = 0;
 
-void cli_drill_put_zone(FILE *out, const struct cli_drill *flags, const char *zone)
-{
-    struct cli_drill one = *flags;
-    char name[320];
-    const char *item = name;
-
-    snprintf(name, sizeof(name), "zone=%s", zone);
-    one.lose = (struct cli_list){1, &item};
-    cli_drill_put(out, &one);
+    for (uint32_t i = 0; i < flags->lose.n; i++) {
+        if (strcmp(flags->lose.item[i], "zone") == 0) {
+            kinds |= HA_LOSE_ZONES;
+        } else if (strcmp(flags->lose.item[i], "node") == 0) {
+            kinds |= HA_LOSE_NODE | HA_LOSE_NODE_IN_DRAIN;
+        } else {
+            return 0;
+        }
+    }
+    return flags->drain.n + flags->orders.n == 0 ? kinds : 0;
 }
 
 /* A flag's value, split: WHAT=TARGET@TIME. */
@@ -122,8 +120,8 @@ static int refuse_nameless(const struct ha_drill *drill, const char *flag,
             fclose(line);
         }
         sim_err_hint(err,
-                     "name one of %s: %s %s. Only `--lose zone` alone, as a table or "
-                     "page, takes each zone in turn",
+                     "name one of %s: %s %s. Only `--lose zone` alone, without a "
+                     "picture, takes each zone in turn",
                      names.s, flag, quoted);
     } else {
         sim_err_hint(err, "%ss: %s", ha_drill_kind_word(kind), names.s);

@@ -26,10 +26,9 @@ bool cli_drill_is_asked(const struct cli_drill *flags);
 /* Writes the flags as they were given: " --lose zone=b --for 1200s". */
 void cli_drill_put(FILE *out, const struct cli_drill *flags);
 
-/* Is the drill `--lose zone`, without a name? */
-bool cli_drill_is_any_zone(const struct cli_drill *flags);
-/* As cli_drill_put, with that zone: " --lose zone=b --for 1200s". */
-void cli_drill_put_zone(FILE *out, const struct cli_drill *flags, const char *zone);
+/* For `--lose zone` and `--lose node` without names and other steps: their kinds of
+ * losses (enum ha_loss_kind, as bits). Else 0. */
+unsigned cli_drill_losses(const struct cli_drill *flags);
 
 /* clang-format off */
 #define CLI_ROWS_DRILL(d)                                                              \

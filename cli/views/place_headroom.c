@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What `nines place --headroom` has found: sentences, then a table of losses. */
 #include "cli/views/place_view.h"
+#include "cli/views/survival_view.h"
 
 static void add_room(struct cli_document *doc, const struct ha_place *p)
 {
@@ -96,8 +97,22 @@ static void add_verdict(struct cli_document *doc, const struct ha_place *p)
     cli_add(doc, ".");
 }
 
-void cli_add_headroom(struct cli_document *doc, const struct ha_place *p)
+/* One placement may be a lucky one, or an unlucky one. */
+static void add_odds(struct cli_document *doc, const struct ha_survival *s)
 {
+    const struct ha_stops *zone = &s->any_zone.service[0];
+
+    if (zone->n_stops > 0 && zone->n_stops < zone->n) {
+        cli_line(doc, "That is this placement. Over %u placements, ", s->n_placements);
+        cli_add(doc, "the loss of a zone stops the API %s", ha_stops_words(zone).s)
+            ->role = CLI_BAD;
+        cli_add(doc, ".");
+    }
+}
+
+void cli_add_headroom(struct cli_document *doc, const struct cli_place_answer *a)
+{
+    const struct ha_place *p = a->place;
     const struct ha_headroom *headroom = &p->headroom;
 
     add_room(doc, p);
@@ -105,6 +120,9 @@ void cli_add_headroom(struct cli_document *doc, const struct ha_place *p)
         return;
     }
     add_verdict(doc, p);
+    if (a->survival != NULL) {
+        add_odds(doc, a->survival);
+    }
     if (p->has_design) {
         cli_table(doc, "LOST", "API",
                   headroom->loss[0].at_once.is_quorum ? "MEMBERS LEFT"
@@ -115,5 +133,8 @@ void cli_add_headroom(struct cli_document *doc, const struct ha_place *p)
     }
     for (uint32_t i = 0; i < headroom->n_losses; i++) {
         add_loss(doc, p, &headroom->loss[i]);
+    }
+    if (a->survival != NULL) {
+        cli_add_survival(doc, a->survival);
     }
 }

@@ -6,7 +6,10 @@
  * (tests/data/scheduler/README.md), so that one line of jq compares them. Groups of
  * rejected nodes are in the order of their first node.
  */
+#include <math.h>
+
 #include "cli/views/place_view.h"
+#include "cli/views/survival_view.h"
 
 /* ---- names ---- */
 
@@ -452,32 +455,42 @@ static json_t *returning_json(const struct ha_place *p, const struct ha_tries *t
     return list;
 }
 
-static json_t *loss_json(const struct ha_place *p, const struct ha_loss *loss)
+static json_t *loss_json(const struct cli_place_answer *a)
 {
+    const struct ha_place *p = a->place;
+    const struct ha_loss *loss = &p->loss[0];
     json_t *out = json_pack("{s:s, s:b}", "name", loss->name, "isZone", loss->is_zone);
 
     if (p->has_design) {
         json_object_set_new(out, "apiStops",
                             json_boolean(!ha_place_find_service(p, loss->state).is_up));
-        json_object_set_new(out, "apiStopsInPercentOfPlacements",
-                            json_integer(100 * loss->n_stops / HA_PLACE_SAMPLES));
+        json_object_set_new(
+            out, "apiStopsInPercentOfPlacements",
+            a->without == NULL
+                ? json_null()
+                : json_integer(lround(
+                      100 * ha_stops_share(&a->without->loss[0].service[0]).value)));
     }
     json_object_set_new(out, "pods", tries_json(p, &loss->tries));
     json_object_set_new(out, "returnWithTheirNode", returning_json(p, &loss->tries));
     return out;
 }
 
-json_t *cli_place_json(const struct ha_place *p)
+json_t *cli_place_json(const struct cli_place_answer *a)
 {
+    const struct ha_place *p = a->place;
     json_t *out = json_pack("{s:o, s:o}", "scorePlugins", score_plugins(), "pods",
                             tries_json(p, &p->tries));
 
     put_bindings(p, out);
     if (p->request.without != NULL) {
-        json_object_set_new(out, "without", loss_json(p, &p->loss[0]));
+        json_object_set_new(out, "without", loss_json(a));
     }
     if (p->has_headroom) {
         json_object_set_new(out, "headroom", headroom_json(p));
+    }
+    if (a->survival != NULL) {
+        json_object_set_new(out, "survival", cli_survival_json(a->survival));
     }
     return out;
 }

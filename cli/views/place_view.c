@@ -163,9 +163,10 @@ const char *cli_api_words(struct cli_document *doc, bool is_up_at_once,
 }
 
 /* What the loss means for the API, here and in other placements of the design. */
-static void add_service(struct cli_document *doc, const struct ha_place *p,
-                        const struct ha_loss *loss)
+static void add_service(struct cli_document *doc, const struct cli_place_answer *a)
 {
+    const struct ha_place *p = a->place;
+    const struct ha_loss *loss = &p->loss[0];
     const struct ha_tenant_service moved = ha_place_find_service(p, loss->state);
     const struct ha_tenant_service *s = loss->at_once.is_up ? &loss->at_once : &moved;
     const char *lost = loss->is_zone ? "the zone" : "the node";
@@ -174,13 +175,20 @@ static void add_service(struct cli_document *doc, const struct ha_place *p,
             cli_api_words(doc, loss->at_once.is_up, moved.is_up, lost), s->up, s->n,
             s->is_quorum ? "etcd members" : "control-plane replicas",
             s->up == 1 ? "s" : "", s->needed, s->needed == 1 ? "is" : "are");
-    cli_line(doc,
-             "Among equally good nodes kube-scheduler takes any%s: in %u of %d "
-             "placements the API stops until %s is back.",
-             ha_sched_has_others(p->tenant.sched) ? ", and other pods come and go" : "",
-             loss->n_stops, HA_PLACE_SAMPLES, lost);
-    cli_line(doc, "These are new clusters. Drains move pods later: nines trace --lose "
-                  "shows what a loss does then.");
+    if (a->without != NULL) {
+        const struct ha_stops *stops = &a->without->loss[0].service[0];
+
+        cli_line(doc,
+                 "Among equally good nodes kube-scheduler takes any%s: in %u of %u "
+                 "placements the API stops for more than a minute",
+                 ha_sched_has_others(p->tenant.sched) ? ", and other pods come and go"
+                                                      : "",
+                 stops->n_stops, stops->n);
+        if (stops->n_stops > 0) {
+            cli_add(doc, " (median: %s)", ha_stops_length(stops).s);
+        }
+        cli_add(doc, ".");
+    }
     cli_line(doc, "%s", "");
 }
 
@@ -254,8 +262,10 @@ static uint32_t add_returning(struct cli_document *doc, const struct ha_place *p
     return n;
 }
 
-static void add_loss(struct cli_document *doc, const struct ha_place *p, bool shows_all)
+static void add_loss(struct cli_document *doc, const struct cli_place_answer *a)
 {
+    const struct ha_place *p = a->place;
+    const bool shows_all = a->shows_all;
     const struct ha_loss *loss = &p->loss[0];
     const uint32_t n_pending = ha_place_n_pending(&loss->tries);
 
@@ -264,7 +274,7 @@ static void add_loss(struct cli_document *doc, const struct ha_place *p, bool sh
                   loss->name, loss->n_nodes, cli_plural(loss->n_nodes),
                   p->request.is_gone ? "deleted" : "tainted unreachable");
     if (p->has_design) {
-        add_service(doc, p, loss);
+        add_service(doc, a);
     }
     if (loss->tries.n == 0) {
         cli_add(doc, "no pod ran there.");
@@ -333,10 +343,10 @@ static void document(struct cli_document *doc, const void *answer)
     const struct ha_place *p = a->place;
 
     if (p->has_headroom) {
-        cli_add_headroom(doc, p);
+        cli_add_headroom(doc, a);
     }
     if (p->request.without != NULL) {
-        add_loss(doc, p, a->shows_all);
+        add_loss(doc, a);
     }
     if (p->pod < 0) {
         add_counts(doc, p);
@@ -353,7 +363,7 @@ static void document(struct cli_document *doc, const void *answer)
 
 static json_t *tree(const void *answer)
 {
-    return cli_place_json(((const struct cli_place_answer *)answer)->place);
+    return cli_place_json(answer);
 }
 
 /* A conformance case has only the fields that it expects. */

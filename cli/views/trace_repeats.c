@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * A repeated drill: quantiles of each measure, and how the first measure that varies is
- * distributed. For the loss of each zone in turn: a row for each zone.
+ * distributed.
  */
 #include <inttypes.h>
 #include <math.h>
@@ -10,7 +10,6 @@
 
 #define BINS      12
 #define BAR_CELLS 40
-#define LONG_S    60.0 /* shorter outages are elections */
 
 struct ha_text cli_measured(double value_s)
 {
@@ -32,17 +31,6 @@ const char *cli_expected(struct cli_document *doc, const struct ha_measure *m)
                ? cli_text(doc, "%s to %s", ha_length_of_time(m->at_least_s).s,
                           ha_length_of_time(m->at_most_s).s)
                : cli_text(doc, "at most %s", ha_length_of_time(m->at_most_s).s);
-}
-
-uint32_t cli_count_long(const struct ha_repeats *r, uint32_t measure)
-{
-    const double *value_s = r->sorted_s + (size_t)measure * r->n;
-    uint32_t n = 0;
-
-    while (n < r->n && value_s[r->n - 1 - n] > LONG_S) {
-        n++;
-    }
-    return n;
 }
 
 static void add_quantiles(struct cli_document *doc, const struct ha_repeats *r)
@@ -122,9 +110,9 @@ static void add_histogram(struct cli_document *doc, const struct ha_repeats *r,
     }
 }
 
-/* Adds the command that plays one repetition step by step; `zone` may be NULL. */
+/* Adds the command that plays one repetition step by step. */
 static void propose_longest(struct cli_document *doc, const struct cli_drill_subject *s,
-                            const char *zone, uint64_t seed)
+                            uint64_t seed)
 {
     if (doc->is_quiet) {
         return;
@@ -138,11 +126,7 @@ static void propose_longest(struct cli_document *doc, const struct cli_drill_sub
     if (s->number > 0) {
         cli_add(doc, " --only %u", s->number);
     }
-    if (zone != NULL) {
-        cli_drill_put_zone(doc->more, s->flags, zone);
-    } else {
-        cli_drill_put(doc->more, s->flags);
-    }
+    cli_drill_put(doc->more, s->flags);
     cli_add(doc, " --seed %" PRIu64, seed);
     cli_cell(doc, "the longest, step by step");
 }
@@ -165,61 +149,11 @@ static void document(struct cli_document *doc, const void *answer)
     add_quantiles(doc, r);
     if (varying < r->n_measures) {
         add_histogram(doc, r, varying);
-        propose_longest(doc, a->subject, NULL, ha_repeats_longest(r, varying));
+        propose_longest(doc, a->subject, ha_repeats_longest(r, varying));
     }
-}
-
-/* "22 %: 5 h 40 min": the share of long outages, and their median. */
-static void add_long_share(struct cli_document *doc, const struct ha_repeats *r,
-                           uint32_t measure)
-{
-    const double *value_s = r->sorted_s + (size_t)measure * r->n;
-    const uint32_t n_long = cli_count_long(r, measure);
-
-    if (n_long == 0) {
-        cli_cell(doc, "never");
-    } else {
-        cli_cell(doc, "%.3g %%: %s", 100.0 * n_long / r->n,
-                 cli_measured(value_s[r->n - 1 - n_long / 2]).s);
-    }
-}
-
-static void zones_document(struct cli_document *doc, const void *answer)
-{
-    const struct cli_repeats_answer *a = answer;
-    const struct ha_repeats *r = a->repeats;
-    uint32_t worst = 0;
-
-    cli_add_subject(doc, a->subject);
-    if (a->n_zones == 0) {
-        return;
-    }
-    cli_paragraph(doc,
-                  "Each zone is lost %u times, each time with the pods placed anew. "
-                  "How often is a "
-                  "service down for more than a minute, and how long (median)?",
-                  r->n);
-    doc->last->is_folded = true;
-    doc->indent = 2;
-    cli_table(doc, "ZONE LOST");
-    for (uint32_t m = 0; m < r->n_measures; m++) {
-        cli_cell(doc, "%s", ha_service_words(r->measure[m].name));
-    }
-    for (uint32_t z = 0; z < a->n_zones; z++) {
-        cli_row(doc, a->zone[z]);
-        for (uint32_t m = 0; m < r->n_measures; m++) {
-            add_long_share(doc, &r[z], m);
-        }
-        if (ha_repeats_quantile(&r[z], 0, 1) > ha_repeats_quantile(&r[worst], 0, 1)) {
-            worst = z;
-        }
-    }
-    propose_longest(doc, a->subject, a->zone[worst], ha_repeats_longest(&r[worst], 0));
 }
 
 const struct cli_view cli_repeats_view = {.document = document,
                                           .tree = cli_repeats_json,
                                           .rows = cli_repeats_rows,
                                           .table_name = "text"};
-const struct cli_view cli_zones_view = {.document = zones_document,
-                                        .table_name = "text"};

@@ -279,7 +279,7 @@ static void add_drill(struct cli_document *doc, const struct cli_trace_answer *a
         add_lost_writes(doc, &t->target->backup);
     }
     if (a->odds != NULL) {
-        const uint32_t n = cli_count_long(a->odds, a->service);
+        const uint32_t n = a->odds->n_stops;
 
         cli_paragraph(doc,
                       "This is one placement of the pods, with median delays. In %s of "

@@ -8,6 +8,7 @@
 #include "cli/views/view_parts.h"
 #include "models/drills/repeats.h"
 #include "models/drills/snapshot.h"
+#include "models/drills/stops.h"
 
 /* What a drill is played on, and how it was asked for. */
 struct cli_drill_subject {
@@ -28,7 +29,7 @@ struct cli_trace_answer {
     double searched_years; /* the outage is the longest in these; 0: not searched */
     const struct ha_drill_plan *plan;    /* of a drill; NULL: a year of a history */
     const struct ha_measuring *measured; /* in the drill */
-    const struct ha_repeats *odds; /* the drill with other placements; may be NULL */
+    const struct ha_stops *odds; /* the drill with other placements; may be NULL */
 };
 
 /* The state at one moment of a trace. */
@@ -39,13 +40,10 @@ struct cli_state_answer {
     double at_s;
 };
 
-/* A drill that was repeated: once for cli_repeats_view, for each zone in turn for
- * cli_zones_view. */
+/* A drill that was repeated. */
 struct cli_repeats_answer {
     const struct cli_drill_subject *subject;
     const struct ha_repeats *repeats;
-    uint32_t n_zones;
-    const char *const *zone; /* their names */
 };
 
 extern const struct cli_view cli_trace_view;
@@ -53,7 +51,6 @@ extern const struct cli_view
     cli_no_outage_view; /* a cli_trace_answer without a trace */
 extern const struct cli_view cli_state_view;
 extern const struct cli_view cli_repeats_view;
-extern const struct cli_view cli_zones_view;
 
 /* ---- parts of these views ---- */
 
@@ -73,8 +70,6 @@ const char *cli_chain_words(struct cli_document *doc, const struct ha_chain *cha
 struct ha_text cli_measured(double value_s);
 /* Returns the expected range of a measure that has one: "at most 3 s". */
 const char *cli_expected(struct cli_document *doc, const struct ha_measure *measure);
-/* Returns in how many repetitions a measure is longer than an election: a minute. */
-uint32_t cli_count_long(const struct ha_repeats *repeats, uint32_t measure);
 
 /* The trees, rows and pictures of the answers above. */
 json_t *cli_trace_json(const void *trace_answer);

@@ -7,7 +7,9 @@
  * operation: by then back-offs are reset and leases have been renewed.
  *
  * Without a seed, each delay is the median of its distribution, and each choice its
- * likeliest outcome: one typical run, equal each time. With a seed they are drawn.
+ * likeliest outcome: one typical run, equal each time. The nodes then have the loads
+ * that `nines place` takes, so both put the pods on the same nodes. With a seed all is
+ * drawn.
  */
 #include "models/drills/drill.h"
 
@@ -18,8 +20,7 @@
 #include "models/design/catalog.h"
 #include "sim/memory.h"
 
-#define QUIET_S 3600.0 /* before the drill */
-#define STEP_S  30.0   /* between two looks whether all is healthy again */
+#define STEP_S 30.0 /* between two looks whether all is healthy again */
 
 /* ---- the model ---- */
 
@@ -49,7 +50,8 @@ static int complete_catalog(struct ha_drill *drill, bool has_all_nodes,
     int rc = ha_catalog_read_builtin(&drill->arena, "on-prem", NULL, &more, err);
 
     for (int fm = 0; rc == 0 && fm < HA_N_FMS; fm++) {
-        if (has_all_nodes || ha_fm_row[fm].kind == HA_KIND_ZONE) {
+        if (has_all_nodes || ha_fm_row[fm].kind == HA_KIND_ZONE ||
+            fm == HA_FM_HOST_FAIL || fm == HA_FM_NODE_DRAIN) {
             complete(catalog, &more, ha_fm_row[fm].rate);
             complete(catalog, &more, ha_fm_row[fm].duration);
         }
@@ -73,6 +75,7 @@ static int open_drill(struct ha_drill *drill, const struct ha_target *target,
                            "%s is a system without Kubernetes: drills need a design",
                            target->file);
     }
+    drill->given = target;
     drill->target = *target;
     sim_arena_init(&drill->arena);
     rc = complete_catalog(drill, has_all_nodes, err);
@@ -109,18 +112,23 @@ void ha_drill_close(struct ha_drill *drill)
 
 /* ---- playing ---- */
 
-static void stop_failures(const struct ha_drill *drill, struct sim_script *script)
+void ha_drill_begin(const struct ha_drill *drill, struct sim_script *script,
+                    uint64_t seed)
 {
+    sim_script_set_delays(script, seed == 0 ? SIM_SCRIPT_QUANTILE : SIM_SCRIPT_DRAWN);
+    if (seed == 0 && drill->plan->kube.keep_choice != HA_NEVER) {
+        sim_script_set_choice(script, drill->plan->kube.keep_choice, 1);
+    }
     for (uint32_t i = 0; i < drill->target.model->n_slots; i++) {
         if (drill->plan->kube.use[i].purpose < HA_N_FMS) {
             sim_script_set_off(script, i, true);
         }
     }
+    sim_script_play(script, HA_DRILL_QUIET_S);
 }
 
-/* Carries out a step now; false when it is not possible. */
-static bool strike(const struct ha_drill *drill, struct sim_script *script,
-                   const struct ha_drill_step *step)
+bool ha_drill_strike(const struct ha_drill *drill, struct sim_script *script,
+                     const struct ha_drill_step *step)
 {
     const struct ha_kube k =
         ha_kube_view_const(&drill->plan->kube, sim_script_run(script));
@@ -148,11 +156,16 @@ static bool strike(const struct ha_drill *drill, struct sim_script *script,
     return sim_script_fire(script, fm->strike_slot + entity, false);
 }
 
-static bool is_calm(const struct ha_drill *drill, struct sim_script *script)
+void ha_drill_follow(const struct ha_drill *drill, struct sim_script *script,
+                     double end_s)
 {
     const struct sim_model *model = drill->target.model;
+    double now_s = sim_script_timeline(script).now_s;
 
-    return model->is_calm(model->plan, sim_script_run(script));
+    while (now_s < end_s && !model->is_calm(model->plan, sim_script_run(script))) {
+        now_s = fmin(now_s + STEP_S, end_s);
+        sim_script_play(script, now_s);
+    }
 }
 
 /* What looks at each event while a drill is played. */
@@ -177,24 +190,25 @@ static void play_steps(const struct ha_drill *drill, const struct ha_drill_plan 
     const double last_s = plan->n_steps > 0 ? plan->step[plan->n_steps - 1].at_s : 0;
     const double end_s =
         t->from_s + (how->until_s >= 0 ? how->until_s : last_s + plan->watch_s);
-    double now_s = t->from_s;
 
     for (uint32_t i = 0; i < plan->n_steps; i++) {
-        if (t->from_s + plan->step[i].at_s > end_s) {
+        const double now_s = t->from_s + plan->step[i].at_s;
+
+        if (now_s > end_s) {
             break;
         }
-        now_s = t->from_s + plan->step[i].at_s;
         sim_script_play(t->script, now_s);
         if (i == 0 && how->measuring != NULL) {
             ha_measuring_begin(how->measuring, sim_script_run(t->script), now_s);
         }
-        if (!strike(drill, t->script, &plan->step[i])) {
+        if (!ha_drill_strike(drill, t->script, &plan->step[i])) {
             t->refused |= UINT64_C(1) << i;
         }
     }
-    while (now_s < end_s && (how->until_s >= 0 || !is_calm(drill, t->script))) {
-        now_s = fmin(now_s + STEP_S, end_s);
-        sim_script_play(t->script, now_s);
+    if (how->until_s >= 0) {
+        sim_script_play(t->script, end_s);
+    } else {
+        ha_drill_follow(drill, t->script, end_s);
     }
 }
 
@@ -206,11 +220,8 @@ void ha_drill_play(const struct ha_drill *drill, const struct ha_drill_plan *pla
     ha_trace_open(t, &drill->target, how->seed);
     watch.marks = t->watcher;
     sim_script_set_watch(t->script, look, &watch);
-    t->from_s = QUIET_S;
-    sim_script_set_delays(t->script,
-                          how->seed == 0 ? SIM_SCRIPT_QUANTILE : SIM_SCRIPT_DRAWN);
-    stop_failures(drill, t->script);
-    sim_script_play(t->script, QUIET_S);
+    t->from_s = HA_DRILL_QUIET_S;
+    ha_drill_begin(drill, t->script, how->seed);
     play_steps(drill, plan, how, t);
     t->to_s = sim_script_timeline(t->script).now_s;
     ha_trace_settle(t);

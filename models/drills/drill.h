@@ -45,6 +45,9 @@ struct ha_drill_step {
     double for_s; /* until repaired; negative: as long as the catalogue says */
 };
 
+#define HA_DRILL_QUIET_S 3600.0         /* of healthy operation before the first step */
+#define HA_DRILL_WATCH_S (30 * 86400.0) /* by default; some zones are down for days */
+
 #define HA_MOST_STEPS    32
 #define HA_MOST_MEASURES 16
 
@@ -63,6 +66,7 @@ struct ha_role_word {
 
 /* A design made ready for drills. It must not be moved. */
 struct ha_drill {
+    const struct ha_target *given;
     struct ha_target target; /* as given, but with a model for drills */
     const struct ha_world_plan *plan;
     uint32_t n_roles;
@@ -75,8 +79,8 @@ struct ha_drill {
  * the drill. Errors: SIM_ERR_USAGE for a system without Kubernetes. */
 int ha_drill_open(struct ha_drill *drill, const struct ha_target *target,
                   struct sim_err *err);
-/* The same for drills that lose nothing smaller than a zone: on a large host the nodes
- * that no pod needs are only counted. */
+/* The same for drills that lose zones, or crash and drain nodes with pods: on a large
+ * host the nodes that no pod needs are only counted. */
 int ha_drill_open_zones(struct ha_drill *drill, const struct ha_target *target,
                         struct sim_err *err);
 void ha_drill_close(struct ha_drill *drill);
@@ -92,6 +96,18 @@ struct ha_drill_run {
 /* Plays the plan and fills the trace. */
 void ha_drill_play(const struct ha_drill *drill, const struct ha_drill_plan *plan,
                    const struct ha_drill_run *how, struct ha_trace *trace);
+
+/* ---- the parts of ha_drill_play, for steps that depend on the state ---- */
+
+/* Plays a new script, made with this seed, up to HA_DRILL_QUIET_S. Nothing fails. */
+void ha_drill_begin(const struct ha_drill *drill, struct sim_script *script,
+                    uint64_t seed);
+/* Carries out a step now, whatever its time; false when it is not possible. */
+bool ha_drill_strike(const struct ha_drill *drill, struct sim_script *script,
+                     const struct ha_drill_step *step);
+/* Plays on until all is healthy again, at most up to the time end_s. */
+void ha_drill_follow(const struct ha_drill *drill, struct sim_script *script,
+                     double end_s);
 
 /* ---- words (drill_words.c) ---- */
 

@@ -249,6 +249,18 @@ static struct ha_tries try_all(struct ha_place *p, void *state, const uint32_t *
 
 /* ---- losing nodes ---- */
 
+struct ha_tenant_service ha_place_find_service(const struct ha_place *p,
+                                               const void *state)
+{
+    uint32_t running[HA_MOST_WORKLOADS] = {0};
+
+    for (uint32_t i = 0; i < p->tenant.rendered.n_pods; i++) {
+        running[p->tenant.rendered.pod[i].workload->index] +=
+            ha_sched_pod_node(p->tenant.sched, state, i) >= 0;
+    }
+    return ha_tenant_judge(&p->tenant, running);
+}
+
 uint32_t ha_place_lose(const struct ha_place *p, const bool *is_lost, void *state,
                        uint32_t *pod)
 {
@@ -276,9 +288,8 @@ uint32_t ha_place_lose(const struct ha_place *p, const bool *is_lost, void *stat
     return n;
 }
 
-/* Loses the node with this name, or the zone when there is no such node. With the state
- * before any pod was placed, other placements are tried too. */
-static void lose(struct ha_place *p, const char *name, const void *unplaced)
+/* Loses the node with this name, or the zone when there is no such node. */
+static void lose(struct ha_place *p, const char *name)
 {
     struct ha_loss *loss = &p->loss[p->n_losses++];
     bool *is_lost =
@@ -301,16 +312,13 @@ static void lose(struct ha_place *p, const char *name, const void *unplaced)
         loss->at_once = ha_place_find_service(p, loss->state);
     }
     loss->tries = try_all(p, loss->state, pod, n_moved, true);
-    if (p->has_design && unplaced != NULL) {
-        loss->n_stops = ha_place_count_stops(p, is_lost, unplaced);
-    }
 }
 
-static int lose_asked(struct ha_place *p, const void *unplaced, struct sim_err *err)
+static int lose_asked(struct ha_place *p, struct sim_err *err)
 {
     const uint32_t n_nodes = p->tenant.objects.n_nodes;
 
-    lose(p, p->request.without, unplaced);
+    lose(p, p->request.without);
     if (p->loss[0].n_nodes > 0) {
         return 0;
     }
@@ -331,9 +339,9 @@ static void lose_own(struct ha_place *p)
         const char *name = p->tenant.objects.node[node].meta.name;
         const char *zone = ha_place_zone(p, (uint32_t)node);
 
-        lose(p, name, NULL);
+        lose(p, name);
         if (*zone != '\0' && strcmp(zone, name) != 0) {
-            lose(p, zone, NULL);
+            lose(p, zone);
         }
     }
 }
@@ -360,11 +368,9 @@ static int answer(struct ha_place *p, struct sim_err *err)
     if (code != 0) {
         return code;
     }
-    const void *unplaced = copy(p, p->state, 1, ha_sched_state_bytes(p->tenant.sched));
-
     p->tries = try_all(p, p->state, pod, n, false);
     if (p->request.without != NULL) {
-        code = lose_asked(p, unplaced, err);
+        code = lose_asked(p, err);
     } else if (p->pod != HA_SCHED_NONE) {
         lose_own(p);
     }

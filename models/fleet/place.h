@@ -50,8 +50,6 @@ struct ha_tries {
     struct ha_try *item;
 };
 
-#define HA_PLACE_SAMPLES 100 /* random placements tried for a loss */
-
 /* The result of losing some nodes at once. */
 struct ha_loss {
     const char *name; /* of a node or a zone */
@@ -60,7 +58,6 @@ struct ha_loss {
     struct ha_tries tries;            /* the pods of the lost nodes, in queue order */
     struct ha_tenant_service at_once; /* of a design: before any pod has moved */
     void *state;                      /* of the scheduler, after the loss */
-    uint32_t n_stops; /* random placements of a design whose API it stops */
 };
 
 struct ha_copies {
@@ -172,10 +169,5 @@ int ha_place_load(struct ha_place *p, struct sim_err *err);
  * Lists these pods in queue order and returns their number. */
 uint32_t ha_place_lose(const struct ha_place *p, const bool *is_lost, void *state,
                        uint32_t *pod);
-
-/* Of HA_PLACE_SAMPLES random placements of a design, those in which the loss of these
- * nodes stops the API for good. `unplaced` is the state before any pod was placed. */
-uint32_t ha_place_count_stops(struct ha_place *p, const bool *is_lost,
-                              const void *unplaced);
 
 #endif

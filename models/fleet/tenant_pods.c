@@ -206,18 +206,6 @@ static uint64_t next_number(uint64_t *seed)
     return z ^ (z >> 31);
 }
 
-void ha_tenant_draw_loads(const struct ha_tenant *t, void *state, uint64_t *seed)
-{
-    for (uint32_t n = 0; n < t->objects.n_nodes; n++) {
-        const struct ha_kube_node *node = &t->objects.node[n];
-
-        if (node->used.n > 0 && node->used_now.n == 0) {
-            ha_sched_set_others(t->sched, state, n,
-                                (uint32_t)(next_number(seed) % HA_SCHED_LEVELS));
-        }
-    }
-}
-
 int32_t ha_tenant_choose(const struct ha_sched_verdict *verdict, uint64_t *seed)
 {
     return verdict->n_best > 0

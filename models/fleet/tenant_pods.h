@@ -27,10 +27,6 @@ int ha_tenant_open(struct ha_tenant *tenant, struct sim_arena *arena,
 const uint32_t *ha_tenant_queue(struct sim_arena *arena,
                                 const struct ha_objects *objects);
 
-/* Another load of pods of other tenants on each node whose present load is not known.
- * The loads depend on *seed, which changes. */
-void ha_tenant_draw_loads(const struct ha_tenant *tenant, void *state, uint64_t *seed);
-
 /* Any of the equally good nodes, as kube-scheduler takes; HA_SCHED_NONE when no node
  * fits. The choice depends on *seed, which changes. */
 int32_t ha_tenant_choose(const struct ha_sched_verdict *verdict, uint64_t *seed);

@@ -335,7 +335,7 @@ static void plan_slots(struct ha_kube_plan *plan, struct ha_builder *b)
     }
 }
 
-static void plan_load(struct ha_kube_plan *plan, struct ha_builder *b)
+static void plan_load(struct ha_kube_plan *plan, struct ha_builder *b, bool is_drill)
 {
     if (plan->drain_batch > 1) {
         plan->drain_choice = ha_build_choice(b, "node/all/batch");
@@ -344,6 +344,7 @@ static void plan_load(struct ha_kube_plan *plan, struct ha_builder *b)
     for (uint32_t n = 0; ha_sched_has_others(plan->sched) && n < plan->n_nodes; n++) {
         ha_build_choice(b, "node/%s/load", plan->infra.node_name[n]);
     }
+    plan->keep_choice = is_drill ? ha_build_choice(b, "node/all/keep-load") : HA_NEVER;
 }
 
 static size_t reserve(size_t *end, size_t size)
@@ -477,7 +478,7 @@ int ha_kube_plan_init(struct ha_kube_plan *plan, struct ha_builder *b,
     if (code != 0) {
         return code;
     }
-    plan_load(plan, b);
+    plan_load(plan, b, spec->lone_drains);
     plan_tolerations(plan, b);
     lay_out(plan);
     return 0;

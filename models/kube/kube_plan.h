@@ -188,6 +188,7 @@ struct ha_kube_plan {
     uint32_t slot[HA_PURPOSE_KUBE_END - HA_PURPOSE_KUBE];
     uint32_t place_choice; /* first choice stream of placement, one per pod */
     uint32_t load_choice;  /* first choice stream of other pods, one per node */
+    uint32_t keep_choice; /* drills: do these loads stay as at the start? Or HA_NEVER */
     const struct ha_sched *sched;
     bool has_cloud_controller, has_autorepair, sets_out_of_service, drain_is_forced;
     bool repairs_in_place;  /* a repaired node keeps its name */

@@ -95,23 +95,23 @@ design=configs/designs/guide-corrected.yaml
     complete=configs/designs/guide-complete.yaml
     nines trace -f $complete --lose zone
     expect_code 0
-    [ "$(grep -c '^  [abc]  *[0-9]* %: [0-9]* h' "$BATS_TEST_TMPDIR/out")" = 3 ]
-    share=$(awk '/^  b  / {print $2}' "$BATS_TEST_TMPDIR/out")
+    [ "$(grep -c '^  zone [abc]  *[0-9]* %: [0-9]* h' "$BATS_TEST_TMPDIR/out")" = 3 ]
+    share=$(awk '/^  zone b  / {print $3; exit}' "$BATS_TEST_TMPDIR/out")
     again=$(sed -n 's/^  nines \(trace .*--lose zone=[abc] --seed [0-9]*\)  .*/\1/p' "$BATS_TEST_TMPDIR/out")
     nines $again
     expect_code 0
-    grep -q "^  API unreachable  *[1-9] d " "$BATS_TEST_TMPDIR/out"
+    grep -Eq "^  API unreachable +[1-9][0-9]* d" "$BATS_TEST_TMPDIR/out"
     # the single drill has another placement, and says so
     nines trace -f $complete --lose zone=b
     grep -q "^  API unreachable  *never" "$BATS_TEST_TMPDIR/out"
     out_has "In $share of 100 random ones:"
     nines trace -f $complete --lose zone --repeat 20
     expect_code 0
-    out_has "lost 20 times"
+    out_has "played 20 times"
 }
 
 @test "what shows a single drill needs the name of a zone" {
-    for flags in "--at 5m" "-o svg" "-o csv" "--lose leader"; do
+    for flags in "--at 5m" "-o svg" "--lose leader"; do
         nines trace -f $design --lose zone $flags
         expect_code 2
         err_has "--lose zone=a"
@@ -254,7 +254,7 @@ design=configs/designs/guide-corrected.yaml
     nines trace -f $design --lose "link=etcd leader/etcd follower"
     expect_code 0
     out_has "link guide-corrected-etcd-0/guide-corrected-etcd-2 failed"
-    nines trace -f $design --lose node
+    nines trace -f $design --lose node --lose leader
     expect_code 2
     err_has "which node?"
     err_has "nodes: a1, a2"

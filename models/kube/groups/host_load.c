@@ -59,9 +59,20 @@ static uint32_t draw_level(struct ha_kube *k, uint32_t node)
     return sim_choose(k->run, choice, HA_SCHED_LEVELS, odds);
 }
 
+/* Never by chance: a typical drill orders it, to have the loads of `nines place`. */
+static bool keeps_loads(struct ha_kube *k)
+{
+    static const double odds[] = {1, 0};
+
+    return k->plan->keep_choice != HA_NEVER &&
+           sim_choose(k->run, k->plan->keep_choice, 2, odds) == 1;
+}
+
 static void draw(struct ha_kube *k)
 {
-    for (uint32_t n = 0; n < k->plan->n_nodes; n++) {
+    const bool is_kept = keeps_loads(k);
+
+    for (uint32_t n = 0; !is_kept && n < k->plan->n_nodes; n++) {
         ha_sched_set_others(k->plan->sched, k->sched_state, n, draw_level(k, n));
     }
     sim_arm(k->run, ha_purpose_slot(k, HA_PURPOSE_HOST_LOAD, 0),

@@ -1,0 +1,245 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What survives what: a sentence on the judged service, then a row for each loss. */
+#include "cli/views/survival_view.h"
+
+#include <inttypes.h>
+
+#define CONFIDENCE 0.95 /* of ha_stops_share */
+
+static const char *kind_key(enum ha_loss_kind kind)
+{
+    if (kind == HA_LOSE_ZONES) {
+        return "zone";
+    }
+    return kind == HA_LOSE_NODE ? "node" : "node-during-drain";
+}
+
+/* ---- the document ---- */
+
+static void add_stops(struct cli_document *doc, const struct ha_stops *stops)
+{
+    if (stops->n_stops == 0) {
+        cli_cell(doc, "never");
+    } else {
+        cli_cell(doc, "%.3g %%: %s", 100.0 * stops->n_stops / stops->n,
+                 ha_stops_length(stops).s);
+    }
+}
+
+/* The judged service always has a column; another one only if some loss stops it. */
+static bool has_column(const struct ha_survival *s, uint32_t service)
+{
+    bool is_stopped = false;
+
+    for (uint32_t k = 0; k < s->n_losses; k++) {
+        is_stopped |= s->loss[k].service[service].n_stops > 0;
+    }
+    return is_stopped || service == s->request.service;
+}
+
+static void add_unharmed(struct cli_document *doc, const struct ha_survival *s)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < s->n_services; i++) {
+        if (!has_column(s, i)) {
+            if (n++ == 0) {
+                cli_below(doc, "Never:");
+            }
+            cli_add(doc, "%s %s", n > 1 ? "," : "", ha_service_words(s->service[i]));
+        }
+    }
+}
+
+void cli_add_survival(struct cli_document *doc, const struct ha_survival *s)
+{
+    const int indent = doc->indent;
+
+    cli_paragraph(doc,
+                  "Each loss is played %u times, each time with the pods placed anew. "
+                  "How often is a service down for more than a minute, and how long "
+                  "(median)?",
+                  s->n_placements);
+    if ((s->request.losses & (HA_LOSE_NODE | HA_LOSE_NODE_IN_DRAIN)) != 0) {
+        cli_add(doc, " The lost node is the worst one.");
+    }
+    doc->last->is_folded = true;
+    doc->indent += 2;
+    cli_table(doc, "LOST")->may_split = true;
+    for (uint32_t i = 0; i < s->n_services; i++) {
+        if (has_column(s, i)) {
+            cli_cell(doc, "%s", ha_service_words(s->service[i]));
+        }
+    }
+    for (uint32_t k = 0; k < s->n_losses; k++) {
+        cli_row(doc, s->loss[k].title);
+        for (uint32_t i = 0; i < s->n_services; i++) {
+            if (has_column(s, i)) {
+                add_stops(doc, &s->loss[k].service[i]);
+            }
+        }
+    }
+    add_unharmed(doc, s);
+    doc->indent = indent;
+}
+
+static void add_verdict(struct cli_document *doc, const struct ha_survival *s,
+                        const struct ha_survived_loss *loss)
+{
+    const struct ha_stops *stops = &loss->service[s->request.service];
+
+    cli_below(doc, "Losing %s: %s ", loss == &s->any_zone ? "a zone" : loss->title,
+              ha_service_words(s->service[s->request.service]));
+    if (stops->n_stops > 0) {
+        cli_add(doc, "%s", ha_stops_words(stops).s)->role = CLI_BAD;
+        cli_add(doc, " (median: %s).", ha_stops_length(stops).s);
+    } else if (stops->longest_s > 0) {
+        cli_add(doc, "for at most %s.", ha_about(stops->longest_s, 2).s)->role =
+            CLI_GOOD;
+    } else {
+        cli_add(doc, "never.")->role = CLI_GOOD;
+    }
+}
+
+/* Adds the command that plays the longest outage step by step. */
+static void propose_longest(struct cli_document *doc,
+                            const struct cli_survival_answer *a)
+{
+    const struct ha_survival *s = a->survival;
+    const uint32_t judged = s->request.service;
+    const struct ha_survived_loss *worst = s->loss;
+
+    for (const struct ha_survived_loss *l = s->loss; l < s->loss + s->n_losses; l++) {
+        worst =
+            l->service[judged].longest_s > worst->service[judged].longest_s ? l : worst;
+    }
+    if (doc->is_quiet || !s->can_replay ||
+        (worst->kind != HA_LOSE_ZONES && worst->lost_node == NULL)) {
+        return;
+    }
+    const char *lost = worst->kind == HA_LOSE_ZONES
+                           ? cli_text(doc, "zone=%s", worst->name)
+                           : cli_text(doc, "node=%s", worst->lost_node);
+    const char *drained = worst->drained_node;
+
+    if (drained != NULL) {
+        lost = cli_text(doc, "%s@%.0fs", lost, worst->lost_at_s);
+    }
+    doc->indent = 2;
+    cli_begin_commands(doc, NULL);
+    cli_add_design_command(doc, "nines trace", a->subject->request);
+    cli_drill_put(doc->more, &(struct cli_drill){.lose = {1, &lost},
+                                                 .drain = {drained != NULL, &drained},
+                                                 .for_s = s->request.for_s});
+    cli_add(doc, " --seed %" PRIu64, worst->longest_seed);
+    cli_cell(doc, "the longest, step by step");
+}
+
+static void document(struct cli_document *doc, const void *answer)
+{
+    const struct cli_survival_answer *a = answer;
+    const struct ha_survival *s = a->survival;
+
+    for (uint32_t k = 0; k < s->n_losses && s->n_placements > 0; k++) {
+        if (s->loss[k].kind != HA_LOSE_ZONES) {
+            add_verdict(doc, s, &s->loss[k]);
+        }
+    }
+    if (s->any_zone.service[0].n > 0) {
+        add_verdict(doc, s, &s->any_zone);
+    }
+    cli_add_subject(doc, a->subject);
+    if (s->n_placements > 0) {
+        cli_add_survival(doc, s);
+        propose_longest(doc, a);
+    }
+}
+
+/* ---- JSON and CSV ---- */
+
+/* Null also stands for an outage that never ended. */
+static json_t *stop_length(const struct ha_stops *stops)
+{
+    return stops->n_stops > 0 ? cli_json_number(stops->stop_s) : json_null();
+}
+
+static json_t *services_json(const struct ha_survival *s,
+                             const struct ha_survived_loss *loss)
+{
+    json_t *services = json_array();
+
+    for (uint32_t i = 0; i < s->n_services; i++) {
+        const struct ha_stops *stops = &loss->service[i];
+
+        cli_json_push(services,
+                      json_pack("{s:o, s:i, s:o, s:o, s:o, s:o}", "name",
+                                cli_json_text(s->service[i]), "stops",
+                                (int)stops->n_stops, "stop_share",
+                                cli_json_estimate(ha_stops_share(stops), 1, CONFIDENCE),
+                                "median_stop_s", stop_length(stops), "median_pause_s",
+                                cli_json_number(stops->pause_s), "longest_s",
+                                cli_json_number(stops->longest_s)));
+    }
+    return services;
+}
+
+json_t *cli_survival_json(const struct ha_survival *s)
+{
+    json_t *losses = json_array();
+    json_t *tree;
+
+    for (const struct ha_survived_loss *l = s->loss; l < s->loss + s->n_losses; l++) {
+        cli_json_push(
+            losses, json_pack("{s:s, s:o, s:o, s:o}", "loss", kind_key(l->kind), "name",
+                              cli_json_text_or_null(l->name), "longest_seed",
+                              s->can_replay ? json_integer((json_int_t)l->longest_seed)
+                                            : json_null(),
+                              "services", services_json(s, l)));
+    }
+    tree = json_pack("{s:i, s:I, s:f, s:o}", "placements", (int)s->n_placements,
+                     "first_seed", (json_int_t)s->request.seed, "stop_s", HA_STOP_S,
+                     "losses", losses);
+    if (s->any_zone.service[0].n > 0) {
+        cli_json_set(tree, "any_zone", services_json(s, &s->any_zone));
+    }
+    return tree;
+}
+
+static json_t *tree(const void *answer)
+{
+    const struct cli_survival_answer *a = answer;
+    json_t *root = cli_json_root("nines.survival/v1");
+
+    cli_json_set(root, "design", cli_json_text(a->subject->target->name));
+    json_object_update_new(root, cli_survival_json(a->survival));
+    return root;
+}
+
+/* One row for each loss and service. */
+static json_t *rows(const void *answer)
+{
+    const struct ha_survival *s =
+        ((const struct cli_survival_answer *)answer)->survival;
+    json_t *list =
+        cli_rows("loss,name,service,placements,stops,stop_share,stop_share_low,"
+                 "stop_share_high,median_stop_s,median_pause_s,longest_s");
+
+    for (const struct ha_survived_loss *l = s->loss; l < s->loss + s->n_losses; l++) {
+        for (uint32_t i = 0; i < s->n_services; i++) {
+            const struct ha_stops *stops = &l->service[i];
+
+            cli_json_push(list,
+                          json_pack("[s, o, o, i, i, o, o, o, o]", kind_key(l->kind),
+                                    cli_json_text_or_null(l->name),
+                                    cli_json_text(s->service[i]), (int)stops->n,
+                                    (int)stops->n_stops,
+                                    cli_rows_estimate(ha_stops_share(stops), 1),
+                                    stop_length(stops), cli_json_number(stops->pause_s),
+                                    cli_json_number(stops->longest_s)));
+        }
+    }
+    return list;
+}
+
+const struct cli_view cli_survival_view = {
+    .document = document, .tree = tree, .rows = rows, .table_name = "text"};

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What survives what: the view of `nines trace --lose zone` and `--lose node`, and its
+ * parts for other commands. */
+#ifndef CLI_SURVIVAL_VIEW_H
+#define CLI_SURVIVAL_VIEW_H
+
+#include "cli/views/trace_view.h"
+#include "models/drills/survival.h"
+
+struct cli_survival_answer {
+    const struct cli_drill_subject *subject;
+    const struct ha_survival *survival;
+};
+
+extern const struct cli_view cli_survival_view;
+
+/* Adds how the losses were played, and a table of losses by services. */
+void cli_add_survival(struct cli_document *doc, const struct ha_survival *survival);
+
+/* Returns {placements, first_seed, stop_s, losses: [...]}; see docs/cli/trace.md. */
+json_t *cli_survival_json(const struct ha_survival *survival);
+
+#endif

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "models/drills/stops.h"
+
+#include <gsl/gsl_cdf.h>
+#include <gsl/gsl_sort_double.h>
+#include <math.h>
+#include <stdio.h>
+
+#include "models/text/estimate_text.h"
+
+#define TAIL 0.025 /* on each side of a 95 % interval */
+
+struct ha_stops ha_stops_count(double *downtime_s, uint32_t n)
+{
+    struct ha_stops stops = {.n = n};
+
+    if (n == 0) {
+        return stops;
+    }
+    gsl_sort(downtime_s, 1, n);
+    for (uint32_t i = 0; i < n; i++) {
+        stops.n_stops += downtime_s[i] > HA_STOP_S;
+    }
+    stops.stop_s = stops.n_stops > 0 ? downtime_s[n - 1 - stops.n_stops / 2] : 0;
+    stops.pause_s = stops.n_stops < n ? downtime_s[(n - stops.n_stops) / 2] : 0;
+    stops.longest_s = downtime_s[n - 1];
+    return stops;
+}
+
+/* The interval of Clopper and Pearson (Biometrika 26, 1934). */
+struct sim_estimate ha_stops_share(const struct ha_stops *stops)
+{
+    if (stops->n == 0) {
+        return (struct sim_estimate){.is_known = false};
+    }
+    const double k = stops->n_stops;
+    const double n = stops->n;
+
+    return (struct sim_estimate){
+        .value = k / n,
+        .low = k > 0 ? gsl_cdf_beta_Pinv(TAIL, k, n - k + 1) : 0,
+        .high = k < n ? gsl_cdf_beta_Qinv(TAIL, k + 1, n - k) : 1,
+        .is_known = true};
+}
+
+struct ha_text ha_stops_words(const struct ha_stops *stops)
+{
+    struct ha_text text;
+
+    if (stops->n_stops == 0 || stops->n_stops == stops->n) {
+        snprintf(text.s, sizeof(text.s), "%s",
+                 stops->n == 0         ? "-"
+                 : stops->n_stops == 0 ? "never"
+                                       : "always");
+    } else {
+        snprintf(text.s, sizeof(text.s), "%.0f %% of the time",
+                 fmin(fmax(100.0 * stops->n_stops / stops->n, 1), 99));
+    }
+    return text;
+}
+
+struct ha_text ha_stops_length(const struct ha_stops *stops)
+{
+    if (stops->n_stops == 0) {
+        return (struct ha_text){""};
+    }
+    return isinf(stops->stop_s) ? (struct ha_text){"never ends"}
+                                : ha_about(stops->stop_s, 2);
+}

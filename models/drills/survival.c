@@ -1,0 +1,516 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Plays each loss on the same placements. A repetition is the drill that `nines trace`
+ * plays with the same seed, without the record of its steps.
+ *
+ * Which node? Most nodes of a host run no pod of the design, and people ask whether it
+ * survives any of them. The worst node for a service is one without which it is down at
+ * once, else the one with most members of its quorum, else the one with most pods. "A
+ * node" tries the worst node of each service and the node of each leader, one at a
+ * time, and keeps the longest downtime of each service. For "a node during a drain" the
+ * worst node of the judged service is drained, and the worst of the other nodes crashes
+ * as soon as the first evicted pod has stopped.
+ *
+ * The time of a drill grows with the nodes. So on a large host the idle ones are only
+ * counted, as in `nines run`. The seeds of such a model mean nothing to other drills.
+ *
+ * Leaves out: what drains and failures of earlier months did to the placement. `nines
+ * run` has that.
+ */
+#include "models/drills/survival.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/drills/repeats.h"
+#include "models/workloads/service_gates.h"
+#include "sim/memory.h"
+
+#define NO_NODE         UINT32_MAX
+#define LARGE_HOST      100 /* nodes */
+#define MOST_TRIED      (HA_MOST_SERVICES + HA_MOST_PROGRAMS)
+#define EVICTION_WAIT_S 1800 /* a surge machine joins first; a budget may refuse */
+
+struct study {
+    struct ha_drill drill;
+    const struct ha_survival_request *request;
+    struct ha_survival *out;
+    uint32_t *entity;   /* [loss] its zone or node; NO_NODE: the worst node */
+    double *downtime_s; /* [service][loss][placement] */
+};
+
+/* One loss on one placement. */
+struct outcome {
+    double downtime_s[HA_MOST_SERVICES];
+    uint32_t lost, drained; /* nodes, or NO_NODE */
+    double lost_at_s;
+};
+
+struct ha_survival_request ha_survival_default(unsigned losses)
+{
+    return (struct ha_survival_request){.losses = losses,
+                                        .n_placements = HA_PLACEMENTS,
+                                        .seed = 1,
+                                        .for_s = -1,
+                                        .watch_s = HA_DRILL_WATCH_S};
+}
+
+/* ---- one loss on one placement ---- */
+
+static struct ha_kube view_of(const struct study *s, struct sim_script *script)
+{
+    return ha_kube_view_const(&s->drill.plan->kube, sim_script_run(script));
+}
+
+static bool runs_on(const struct ha_kube *k, uint32_t pod, uint32_t node)
+{
+    return ha_kube_process_runs(k, pod) && k->pod[pod].node == node;
+}
+
+static uint32_t count_pods_on(const struct ha_kube *k, uint32_t node)
+{
+    uint32_t n = 0;
+
+    for (uint32_t pod = 0; pod < k->plan->n_pods; pod++) {
+        n += runs_on(k, pod, node);
+    }
+    return n;
+}
+
+/* How bad it is to lose both nodes; only the order of the results has a meaning. */
+static uint64_t harm_of(const struct study *s, const struct ha_kube *k,
+                        uint32_t service, uint32_t node, uint32_t drained)
+{
+    uint32_t running[HA_MOST_WORKLOADS] = {0};
+
+    for (uint32_t pod = 0; pod < k->plan->n_pods; pod++) {
+        running[k->plan->pod_workload[pod]] += ha_kube_process_runs(k, pod) &&
+                                               !runs_on(k, pod, node) &&
+                                               !runs_on(k, pod, drained);
+    }
+    const struct ha_tenant_service left =
+        ha_gates_count(s->drill.plan->gates, s->drill.plan->design, service, running);
+
+    return (uint64_t)!left.is_up << 48 | (uint64_t)(UINT16_MAX - left.up) << 24 |
+           count_pods_on(k, node);
+}
+
+/* Returns NO_NODE when no pod runs on another node than the drained one. */
+static uint32_t find_worst_node(const struct study *s, const struct ha_kube *k,
+                                uint32_t service, uint32_t drained)
+{
+    uint32_t worst = NO_NODE;
+    uint64_t most = 0;
+
+    for (uint32_t pod = 0; pod < k->plan->n_pods; pod++) {
+        const uint32_t node = k->pod[pod].node;
+
+        if (ha_kube_process_runs(k, pod) && node != drained &&
+            harm_of(s, k, service, node, drained) > most) {
+            most = harm_of(s, k, service, node, drained);
+            worst = node;
+        }
+    }
+    return worst;
+}
+
+static void strike(const struct study *s, struct sim_script *script, enum ha_fm order,
+                   uint32_t entity)
+{
+    const struct ha_drill_step step = {
+        .order = order,
+        .target = {.kind = ha_drill_kind(order), .entity = entity},
+        .for_s = s->request->for_s};
+
+    (void)ha_drill_strike(&s->drill, script, &step);
+}
+
+/* Drains a node. Returns the whole seconds until one of its pods has stopped. */
+static double drain(const struct study *s, struct sim_script *script, uint32_t node)
+{
+    const struct ha_kube k = view_of(s, script);
+    const uint32_t n_before = count_pods_on(&k, node);
+    uint32_t waited_s = 0;
+
+    strike(s, script, HA_FM_NODE_DRAIN, node);
+    while (waited_s < EVICTION_WAIT_S && count_pods_on(&k, node) >= n_before) {
+        sim_script_play(script, HA_DRILL_QUIET_S + ++waited_s);
+    }
+    return waited_s;
+}
+
+static void sum_outages(const struct sim_script *script, struct outcome *o)
+{
+    const struct sim_timeline line = sim_script_timeline(script);
+
+    for (size_t i = 0; i < line.n_outages; i++) {
+        const struct sim_outage *outage = &line.outage[i];
+
+        o->downtime_s[outage->service] +=
+            fmax(outage->ended_s - fmax(outage->began_s, HA_DRILL_QUIET_S), 0);
+    }
+}
+
+/* `entity` is the zone or node; a drain finds its nodes. */
+static struct outcome play(const struct study *s, enum ha_loss_kind kind,
+                           uint32_t entity, uint64_t seed)
+{
+    struct sim_script *script = sim_script_new(s->drill.target.model, seed);
+    struct outcome o = {.lost = kind == HA_LOSE_NODE ? entity : NO_NODE,
+                        .drained = NO_NODE};
+
+    ha_drill_begin(&s->drill, script, seed);
+    if (kind == HA_LOSE_ZONES) {
+        strike(s, script, HA_FM_ZONE_MAJOR, entity);
+    } else if (kind == HA_LOSE_NODE_IN_DRAIN) {
+        const struct ha_kube k = view_of(s, script);
+
+        o.drained = find_worst_node(s, &k, s->request->service, NO_NODE);
+        o.lost_at_s = o.drained != NO_NODE ? drain(s, script, o.drained) : 0;
+        o.lost = find_worst_node(s, &k, s->request->service, o.drained);
+    }
+    if (o.lost != NO_NODE) {
+        strike(s, script, HA_FM_HOST_FAIL, o.lost);
+    }
+    ha_drill_follow(&s->drill, script,
+                    HA_DRILL_QUIET_S + o.lost_at_s + s->request->watch_s);
+    sum_outages(script, &o);
+    sim_script_free(script);
+    return o;
+}
+
+/* Appends a node to a list of n, unless it is there. Returns the new length. */
+static uint32_t add_once(uint32_t *list, uint32_t n, uint32_t node)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        if (list[i] == node) {
+            return n;
+        }
+    }
+    list[n] = node;
+    return node != NO_NODE ? n + 1 : n;
+}
+
+static uint32_t list_needed_nodes(const struct study *s, uint64_t seed,
+                                  uint32_t node[MOST_TRIED])
+{
+    struct sim_script *script = sim_script_new(s->drill.target.model, seed);
+    uint32_t n = 0;
+
+    ha_drill_begin(&s->drill, script, seed);
+    const struct ha_kube k = view_of(s, script);
+    const struct ha_world world = ha_world_view(&k);
+
+    for (uint32_t service = 0; service < s->out->n_services; service++) {
+        n = add_once(node, n, find_worst_node(s, &k, service, NO_NODE));
+    }
+    for (uint32_t i = 0; i < s->drill.n_roles && n < MOST_TRIED; i++) {
+        const struct ha_drill_target pod = {.kind = HA_KIND_POD,
+                                            .role = s->drill.role[i].role};
+
+        if (pod.role.task == HA_TASK_LEADER) {
+            n = add_once(node, n, ha_drill_resolve(&world, &pod, HA_KIND_NODE));
+        }
+    }
+    sim_script_free(script);
+    return n;
+}
+
+static struct outcome play_any_node(const struct study *s, uint64_t seed)
+{
+    const uint32_t judged = s->request->service;
+    struct outcome worst = {.lost = NO_NODE, .drained = NO_NODE};
+    uint32_t node[MOST_TRIED];
+    const uint32_t n = list_needed_nodes(s, seed, node);
+
+    for (uint32_t i = 0; i < n; i++) {
+        const struct outcome o = play(s, HA_LOSE_NODE, node[i], seed);
+
+        if (i == 0 || o.downtime_s[judged] > worst.downtime_s[judged]) {
+            worst.lost = o.lost;
+        }
+        for (uint32_t k = 0; k < s->out->n_services; k++) {
+            worst.downtime_s[k] = fmax(worst.downtime_s[k], o.downtime_s[k]);
+        }
+    }
+    return worst;
+}
+
+/* ---- all losses on all placements ---- */
+
+static const char *node_name(const struct study *s, uint32_t node)
+{
+    return node == NO_NODE
+               ? NULL
+               : sim_arena_strdup(&s->out->arena,
+                                  s->drill.plan->kube.infra.node_name[node]);
+}
+
+static double *downtimes(const struct study *s, uint32_t service, uint32_t loss)
+{
+    return s->downtime_s +
+           ((size_t)service * s->out->n_losses + loss) * s->request->n_placements;
+}
+
+/* Plays all losses on placement i. Returns the zones that stop the judged service. */
+static uint32_t play_placement(const struct study *s, uint32_t i)
+{
+    const uint32_t judged = s->request->service;
+    uint32_t fatal_zones = 0;
+
+    for (uint32_t k = 0; k < s->out->n_losses; k++) {
+        struct ha_survived_loss *loss = &s->out->loss[k];
+        const uint64_t seed = s->request->seed + i;
+        const struct outcome o = loss->kind == HA_LOSE_NODE && s->entity[k] == NO_NODE
+                                     ? play_any_node(s, seed)
+                                     : play(s, loss->kind, s->entity[k], seed);
+
+        for (uint32_t service = 0; service < s->out->n_services; service++) {
+            downtimes(s, service, k)[i] = o.downtime_s[service];
+        }
+        if (i == 0 || o.downtime_s[judged] > loss->service[judged].longest_s) {
+            loss->service[judged].longest_s = o.downtime_s[judged];
+            loss->longest_seed = seed;
+            loss->lost_node = node_name(s, o.lost);
+            loss->drained_node = node_name(s, o.drained);
+            loss->lost_at_s = o.lost_at_s;
+        }
+        if (loss->kind == HA_LOSE_ZONES && o.downtime_s[judged] > HA_STOP_S) {
+            fatal_zones |= UINT32_C(1) << s->entity[k];
+        }
+    }
+    return fatal_zones;
+}
+
+/* Sums up the losses from `first` to before `end`. */
+static struct ha_stops count_stops(const struct study *s, uint32_t service,
+                                   uint32_t first, uint32_t end)
+{
+    const uint32_t each = s->out->n_placements;
+    double *all_s = sim_alloc((size_t)(end - first) * each + 1, sizeof(double));
+
+    for (uint32_t k = first; k < end; k++) {
+        memcpy(all_s + (size_t)(k - first) * each, downtimes(s, service, k),
+               each * sizeof(double));
+    }
+    const struct ha_stops stops = ha_stops_count(all_s, (end - first) * each);
+
+    sim_free(all_s);
+    return stops;
+}
+
+static void sum_up(const struct study *s)
+{
+    struct ha_survival *out = s->out;
+    uint32_t first_zone = 0;
+
+    while (first_zone < out->n_losses && out->loss[first_zone].kind != HA_LOSE_ZONES) {
+        first_zone++;
+    }
+    out->any_zone.kind = HA_LOSE_ZONES;
+    out->any_zone.title = "any zone";
+    for (uint32_t service = 0; service < out->n_services; service++) {
+        for (uint32_t k = 0; k < out->n_losses; k++) {
+            out->loss[k].service[service] = count_stops(s, service, k, k + 1);
+        }
+        out->any_zone.service[service] =
+            count_stops(s, service, first_zone, out->n_losses);
+    }
+}
+
+/* ---- the placement that is shown ---- */
+
+static void note_pods(const struct study *s, struct ha_placement *shown)
+{
+    const struct ha_infra_plan *infra = &s->drill.plan->kube.infra;
+    struct sim_script *script = sim_script_new(s->drill.target.model, shown->seed);
+
+    ha_drill_begin(&s->drill, script, shown->seed);
+    const struct ha_kube k = view_of(s, script);
+
+    shown->pod = sim_arena_calloc(&s->out->arena, k.plan->n_pods, sizeof(*shown->pod));
+    for (uint32_t pod = 0; pod < k.plan->n_pods; pod++) {
+        const bool is_bound = k.pod[pod].stage >= HA_POD_BOUND;
+
+        if (k.pod[pod].stage != HA_POD_ABSENT) {
+            shown->pod[shown->n_pods++] = (struct ha_placed_pod){
+                .name = sim_arena_strdup(&s->out->arena, infra->pod_name[pod]),
+                .workload = k.plan->pod_workload[pod],
+                .node = node_name(s, is_bound ? k.pod[pod].node : NO_NODE),
+                .zone = is_bound ? infra->node_zone[k.pod[pod].node] : 0};
+        }
+    }
+    sim_script_free(script);
+}
+
+/* out->shown has the first exposed placement, if there is one. */
+static void choose_shown(const struct study *s)
+{
+    struct ha_placement typical = {.seed = 0};
+
+    for (uint32_t k = 0; k < s->out->n_losses; k++) {
+        if (s->out->loss[k].kind == HA_LOSE_ZONES &&
+            play(s, HA_LOSE_ZONES, s->entity[k], 0).downtime_s[s->request->service] >
+                HA_STOP_S) {
+            typical.fatal_zones |= UINT32_C(1) << s->entity[k];
+        }
+    }
+    if (typical.fatal_zones != 0 || s->out->n_exposed == 0) {
+        s->out->shown = typical;
+    }
+    note_pods(s, &s->out->shown);
+}
+
+/* ---- the list of losses ---- */
+
+static void add_loss(struct study *s, enum ha_loss_kind kind, uint32_t entity)
+{
+    const struct ha_infra_plan *infra = &s->drill.plan->kube.infra;
+    struct sim_arena *arena = &s->out->arena;
+    struct ha_survived_loss *loss = &s->out->loss[s->out->n_losses];
+
+    s->entity[s->out->n_losses++] = entity;
+    loss->kind = kind;
+    if (kind == HA_LOSE_ZONES) {
+        loss->name = sim_arena_strdup(arena, infra->zone_name[entity]);
+        loss->title = sim_arena_printf(arena, "zone %s", loss->name);
+    } else if (entity != NO_NODE) {
+        loss->name = node_name(s, entity);
+        loss->title = sim_arena_printf(arena, "node %s", loss->name);
+    } else {
+        loss->title = kind == HA_LOSE_NODE ? "a node" : "a node during a drain";
+    }
+}
+
+static int list_losses(struct study *s, struct sim_err *err)
+{
+    const struct ha_survival_request *r = s->request;
+    const uint32_t n_zones = s->drill.plan->kube.n_zones;
+    struct ha_drill_target named;
+    struct ha_suggest near;
+
+    s->entity = sim_arena_calloc(&s->drill.arena, n_zones + 2, sizeof(*s->entity));
+    s->out->loss = sim_arena_calloc(&s->out->arena, n_zones + 2, sizeof(*s->out->loss));
+    if (r->only == NULL) {
+        for (unsigned kind = HA_LOSE_NODE; kind < HA_LOSE_ZONES; kind *= 2) {
+            if ((r->losses & kind) != 0) {
+                add_loss(s, (enum ha_loss_kind)kind, NO_NODE);
+            }
+        }
+        for (uint32_t z = 0; (r->losses & HA_LOSE_ZONES) != 0 && z < n_zones; z++) {
+            add_loss(s, HA_LOSE_ZONES, z);
+        }
+    } else if (ha_drill_find(&s->drill, HA_KIND_NODE, r->only, &named, &near) &&
+               named.kind == HA_KIND_NODE) {
+        add_loss(s, HA_LOSE_NODE, named.entity);
+    } else if (ha_drill_find(&s->drill, HA_KIND_ZONE, r->only, &named, &near) &&
+               named.kind == HA_KIND_ZONE) {
+        add_loss(s, HA_LOSE_ZONES, named.entity);
+    } else {
+        return sim_err_set(err, SIM_ERR_USAGE, "no node and no zone is called %.100s",
+                           r->only);
+    }
+    return 0;
+}
+
+static void play_all(struct study *s)
+{
+    const struct ha_survival_request *r = s->request;
+    const struct sim_model *model = s->drill.target.model;
+    struct ha_survival *out = s->out;
+
+    out->n_services = model->n_services;
+    for (uint32_t i = 0; i < model->n_services; i++) {
+        out->service[i] = sim_arena_strdup(&out->arena, model->service[i]);
+    }
+    s->downtime_s = sim_arena_calloc(
+        &s->drill.arena, (size_t)out->n_services * out->n_losses * r->n_placements,
+        sizeof(double));
+    for (; out->n_placements < r->n_placements && (r->stop == NULL || *r->stop == 0);
+         out->n_placements++) {
+        const uint32_t fatal_zones = play_placement(s, out->n_placements);
+
+        if (fatal_zones != 0 && out->n_exposed++ == 0) {
+            out->shown = (struct ha_placement){.seed = r->seed + out->n_placements,
+                                               .fatal_zones = fatal_zones};
+        }
+    }
+    sum_up(s);
+    choose_shown(s);
+}
+
+/* A node that is named must be in the model. */
+static bool may_count_nodes(const struct ha_target *target, const char *only)
+{
+    const struct ha_host *host = &target->design.host;
+
+    if (!target->has_design || host->n_nodes <= LARGE_HOST) {
+        return false;
+    }
+    for (uint32_t n = 0; only != NULL && n < host->n_nodes; n++) {
+        if (strcmp(host->node[n].name, only) == 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+int ha_survival_study(const struct ha_target *target,
+                      const struct ha_survival_request *request,
+                      struct ha_survival *out, struct sim_err *err)
+{
+    struct study s = {.request = request, .out = out};
+    int rc = may_count_nodes(target, request->only)
+                 ? ha_drill_open_zones(&s.drill, target, err)
+                 : ha_drill_open(&s.drill, target, err);
+
+    memset(out, 0, sizeof(*out));
+    if (rc != 0) {
+        return rc;
+    }
+    sim_arena_init(&out->arena);
+    out->request = *request;
+    out->can_replay = !s.drill.plan->kube.has_counted;
+    rc = list_losses(&s, err);
+    if (rc == 0) {
+        play_all(&s);
+    } else {
+        ha_survival_release(out);
+    }
+    ha_drill_close(&s.drill);
+    return rc;
+}
+
+void ha_survival_release(struct ha_survival *survival)
+{
+    sim_arena_clear(&survival->arena);
+    memset(survival, 0, sizeof(*survival));
+}
+
+struct ha_stops ha_survival_of_drill(const struct ha_drill *drill,
+                                     const struct ha_drill_plan *plan, uint32_t service,
+                                     const volatile sig_atomic_t *stop)
+{
+    const struct ha_drill_step *step = &plan->step[0];
+    const struct ha_measure down = {.kind = HA_MEASURE_SERVICE, .service = service};
+    struct ha_survival_request r = ha_survival_default(HA_LOSE_ZONES);
+    struct ha_survival zones;
+    struct ha_repeats repeats;
+    struct ha_stops stops;
+    struct sim_err ignored;
+
+    r.for_s = step->for_s;
+    r.watch_s = plan->watch_s;
+    r.stop = stop;
+    if (plan->n_steps == 1 && step->order == HA_FM_ZONE_MAJOR &&
+        step->target.kind == HA_KIND_ZONE && may_count_nodes(drill->given, NULL) &&
+        ha_survival_study(drill->given, &r, &zones, &ignored) == 0) {
+        stops = zones.loss[step->target.entity].service[service];
+        ha_survival_release(&zones);
+        return stops;
+    }
+    ha_repeats_play(drill, plan, 1, &down, r.seed, r.n_placements, stop, &repeats);
+    stops = ha_stops_count(repeats.sorted_s, repeats.n);
+    ha_repeats_release(&repeats);
+    return stops;
+}

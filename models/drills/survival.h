@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * What survives what: for each loss, how often it stops the services of a design, and
+ * for how long. Where the pods are decides what a loss takes with it, so each loss is
+ * played as a drill on many placements. Every command that answers "what if a zone is
+ * lost?" with odds takes them from here.
+ *
+ *     struct ha_survival s;
+ *     const struct ha_survival_request ask = ha_survival_default(HA_LOSE_ZONES);
+ *
+ *     if (ha_survival_study(target, &ask, &s, err) == 0) {
+ *         puts(ha_stops_words(&s.any_zone.service[0]).s);    "28 % of the time"
+ *         ha_survival_release(&s);
+ *     }
+ */
+#ifndef HA_SURVIVAL_H
+#define HA_SURVIVAL_H
+
+#include <signal.h>
+
+#include "models/drills/drill.h"
+#include "models/drills/stops.h"
+
+#define HA_PLACEMENTS 100 /* on which each loss is played, by default */
+
+/* Kinds of losses; a request takes a set of them. */
+enum ha_loss_kind {
+    HA_LOSE_NODE = 1,          /* the node that a service needs most crashes */
+    HA_LOSE_NODE_IN_DRAIN = 2, /* it is drained, and then the next such node crashes */
+    HA_LOSE_ZONES = 4,         /* each zone fails, one at a time */
+    HA_LOSE_ALL = 7
+};
+
+struct ha_survival_request {
+    unsigned losses;  /* enum ha_loss_kind, as bits */
+    const char *only; /* instead: the node, or else the zone, of this name; or NULL */
+    uint32_t service; /* the judged one: it chooses nodes and the shown placement */
+    uint32_t n_placements;
+    uint64_t seed;  /* placement i (from 0) is that of `nines trace --seed` seed + i */
+    double for_s;   /* until a loss is repaired; negative: as the catalogue says */
+    double watch_s; /* the longest time to follow a loss */
+    const volatile sig_atomic_t *stop; /* or NULL */
+};
+
+struct ha_survived_loss {
+    enum ha_loss_kind kind;
+    const char *name;  /* of the zone, or of the node of request.only; else NULL */
+    const char *title; /* "a node", "a node during a drain", "zone a", "any zone" */
+    struct ha_stops service[HA_MOST_SERVICES];
+    /* The placement with the longest downtime of the judged service. */
+    uint64_t longest_seed;
+    const char *lost_node, *drained_node; /* NULL: none */
+    double lost_at_s;                     /* from the beginning of the drain */
+};
+
+/* A pod before any loss. */
+struct ha_placed_pod {
+    const char *name;
+    uint32_t workload; /* index in the design */
+    const char *node;  /* NULL: Pending */
+    uint32_t zone;     /* index in the host */
+};
+
+/* One placement, to be shown: that of `nines place`. If that one survives every zone
+ * and others do not, it is the first of those instead. */
+struct ha_placement {
+    uint64_t seed; /* 0: that of `nines place` */
+    uint32_t n_pods;
+    struct ha_placed_pod *pod;
+    uint32_t fatal_zones; /* bit z: the loss of zone z stops the judged service */
+};
+
+struct ha_survival {
+    struct ha_survival_request request;
+    uint32_t n_placements; /* played; fewer than asked for after a request to stop */
+    bool can_replay; /* false on large hosts: `nines trace` has other placements */
+    uint32_t n_services;
+    const char *service[HA_MOST_SERVICES]; /* their names */
+    uint32_t n_losses;
+    struct ha_survived_loss *loss; /* in the order of enum ha_loss_kind */
+    /* With HA_LOSE_ZONES: */
+    struct ha_survived_loss any_zone; /* the losses of all zones together */
+    uint32_t n_exposed; /* placements in which some zone stops the judged service */
+    struct ha_placement shown;
+    struct sim_arena arena;
+};
+
+/* Returns the request that all commands use by default, so that their numbers agree. */
+struct ha_survival_request ha_survival_default(unsigned losses);
+
+/* Plays the losses; a tenth of a second for the zones of a usual design. The result
+ * does not refer to the target. Errors: as ha_drill_open; SIM_ERR_USAGE for an unknown
+ * request->only. On error nothing is left to release. */
+int ha_survival_study(const struct ha_target *target,
+                      const struct ha_survival_request *request,
+                      struct ha_survival *out, struct sim_err *err);
+
+/* Plays a drill on the default placements, and returns what it does to a service. For
+ * the loss of one zone this is the number that ha_survival_study finds. */
+struct ha_stops ha_survival_of_drill(const struct ha_drill *drill,
+                                     const struct ha_drill_plan *plan, uint32_t service,
+                                     const volatile sig_atomic_t *stop);
+
+/* Frees a result. One that is all zero may be released, too. */
+void ha_survival_release(struct ha_survival *survival);
+
+#endif

@@ -1,0 +1,87 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# What survives what: right for designs whose answer is known, and equal in all commands.
+
+load helpers
+
+guide=configs/designs/guide.yaml
+fixed=configs/designs/guide-corrected.yaml
+out() { cat "$BATS_TEST_TMPDIR/out"; }
+
+# stops_of LOSS: the stops of the first service in the last JSON, for each loss of a kind.
+stops_of() {
+    out | jq -c --arg loss "$1" \
+        '[(.survival // .).losses[] | select(.loss == $loss) | .services[0].stops]'
+}
+
+@test "three members in three zones survive each zone; in two zones, only one of them" {
+    nines trace "$fixed" --lose zone --repeat 20 -o json
+    expect_code 0
+    valid configs/schema/nines-trace-v1.schema.json "$BATS_TEST_TMPDIR/out"
+    [ "$(stops_of zone)" = "[0,0,0]" ]
+    out | jq -e '.any_zone[0].stop_share | .estimate == 0 and .high > 0.05 and .high < 0.07'
+    nines trace "$fixed" --set 'host.zones={a,b}' --lose zone --repeat 20 -o json
+    [ "$(stops_of zone | jq add)" = 20 ]
+    out | jq -e '.any_zone[0] | .stop_share.estimate == 0.5 and .median_stop_s > 600'
+}
+
+@test "a node during a drain takes the quorum of three members, but not of five" {
+    nines trace "$fixed" --lose node --repeat 30 -o json
+    [ "$(stops_of node)" = "[0]" ]
+    out | jq -e '.losses[0].services[0].longest_s | . > 0 and . < 5' # an election
+    out | jq -e '.losses[1].services[0] | .stops > 0 and .median_pause_s > 10'
+    nines trace "$fixed" --replicas 5 --lose node --repeat 30 -o json
+    out | jq -e '.losses[1].services[0].longest_s < 10'
+}
+
+@test "the node that is lost is the one that matters, on a host of any size" {
+    for count in 3 60; do
+        nines trace "$fixed" --replicas 1 --set "host.nodePools[0].count=$count" \
+            --lose node --repeat 10 -o json
+        [ "$(stops_of node)" = "[10]" ]
+    done
+}
+
+@test "the proposed command plays the longest outage again" {
+    nines trace "$fixed" --lose node --repeat 10 -o json
+    longest=$(out | jq '.losses[1].services[0].longest_s')
+    nines trace "$fixed" --lose node --repeat 10
+    read -ra again < <(out | sed -n 's/^ *[^ ]*nines \(trace .* --seed [0-9]*\) .*/\1/p')
+    nines "${again[@]}" -o json
+    out | jq -e --argjson s "$longest" '.measures[0].value_s - $s | fabs < 1e-6'
+}
+
+@test "CSV has a row for each loss and service" {
+    nines trace "$fixed" --set 'host.zones={a}' --lose zone --lose node --repeat 5 -o csv
+    expect_code 0
+    [ "$(out | wc -l)" = 16 ]
+    out | grep -q '^loss,name,service,placements,stops,stop_share,'
+    out | grep -q '^zone,a,api-read,5,5,1,'
+}
+
+@test "place and trace have the same odds, on a small and on a large host" {
+    for count in 3 40; do
+        host=(--set host.usage=65% --set "host.nodePools[0].count=$count")
+        nines trace "$guide" "${host[@]}" --lose zone -o json
+        odds=$(stops_of zone)
+        in_b=$(jq '.[1]' <<<"$odds")
+        [ "$in_b" -gt 0 ]
+        nines place "$guide" "${host[@]}" --headroom --max-sets 1 -o json
+        [ "$(stops_of zone)" = "$odds" ]
+        nines place "$guide" "${host[@]}" --without b
+        out_has "in $in_b of 100 placements"
+        nines trace "$guide" "${host[@]}" --lose zone=b
+        out_has "In $in_b of 100 random ones"
+    done
+}
+
+@test "a drill starts from the placement that place shows" {
+    for usage in 0% 40% 65%; do
+        host=(--set "host.usage=$usage" --set 'host.nodePools[0].count=8')
+        nines place "$guide" "${host[@]}"
+        placed=$(out | awk '/^(guide|coredns)-/ {print $1, $2}' | sort)
+        nines trace "$guide" "${host[@]}" --lose region@1m --at 1s -o json
+        [ "$(wc -l <<<"$placed")" = 8 ]
+        [ "$(out | jq -r '.pods[] | "\(.name) \(.node)"' | sort)" = "$placed" ]
+    done
+}
