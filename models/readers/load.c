@@ -499,7 +499,7 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
         code = ha_control_plane_list(design, err);
         ha_fault_note(&code, ha_labels_check(design, err), err);
         if (request->is_variant || request->replicas > 0) {
-            ha_quota_raise(design, layers->chart.defaults);
+            ha_quota_raise(design, ha_chart_of(layers->chart.minor).defaults);
         }
         ha_fault_note(&code, ha_quota_check(design, err), err);
     }

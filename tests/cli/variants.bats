@@ -54,6 +54,20 @@ YAML
     expect_code 2
 }
 
+@test "the quota is raised in a rendered chart that holds all defaults" {
+    # A Secret with most top-level keys counts as complete, and gets no defaults.
+    cat <<YAML | file complete.yaml
+apiVersion: v1
+kind: Secret
+metadata: {name: vc-config-guide}
+data:
+  config.yaml: $("$NINES" show $guide --defaults --reveal | base64 -w0)
+YAML
+    nines run "$BATS_TEST_TMPDIR/complete.yaml" --replicas 7 "${short[@]}"
+    expect_code 0
+    out_has "$raised"
+}
+
 @test "a fix that needs more than the default quota raises it in the patch" {
     file dns.yaml <<'YAML'
 controlPlane:
