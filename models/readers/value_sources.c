@@ -44,8 +44,9 @@ static int refuse_missing(struct ha_layers *l, const struct ha_source *missing,
     }
     code = ha_yaml_error(err, missing->node,
                          "these values are not in the input: %.600s", names);
-    sim_err_hint(err, "add each as a file, in this order: -f values.yaml; a file that "
-                      "holds {} stands for values that do not matter");
+    sim_err_hint(err, "add each as a file, in this order: -f values.yaml. It may hold "
+                      "the values or the "
+                      "object that is named, or {} if these values do not matter");
     return code;
 }
 

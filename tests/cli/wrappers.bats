@@ -141,3 +141,56 @@ YAML
     expect_code 2
     err_has "kubectl get secret/vc-config-blue -n tenants"
 }
+
+@test "values and parameters for a parent chart are read, after its values.yaml" {
+    file argo.yaml <<'YAML'
+apiVersion: argoproj.io/v1alpha1
+kind: Application
+metadata: {name: blue}
+spec:
+  source:
+    path: charts/tenant
+    helm:
+      values: "monitoring: {enabled: false}"
+      parameters:
+        - {name: tenant.controlPlane.statefulSet.highAvailability.replicas, value: "7"}
+YAML
+    file flux.yaml <<'YAML'
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: blue}
+spec:
+  chart: {spec: {chart: charts/tenant, version: 0.1.0, sourceRef: {kind: GitRepository}}}
+  values: {tenant: {controlPlane: {statefulSet: {highAvailability: {replicas: 7}}}}}
+YAML
+    sed 's/tenant/vcluster/g; s/GitRepository/HelmRepository/' "$tmp/flux.yaml" | file same-name.yaml
+    for name in argo flux same-name; do
+        nines run "$tmp/$name.yaml"
+        expect_code 2
+        err_has "the values.yaml of the parent chart charts/"
+        is_read_as "7 control-plane replicas, embedded etcd" "$tmp/$name.yaml" -f "$wrappers/parent-chart.yaml"
+    done
+}
+
+@test "a copy of the chart in Git has a values.yaml of its own" {
+    file flux.yaml <<'YAML'
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: blue}
+spec: {chart: {spec: {chart: ./charts/vcluster, sourceRef: {kind: GitRepository}}}}
+YAML
+    nines run "$tmp/flux.yaml"
+    expect_code 2
+    err_has "the values.yaml of the chart ./charts/vcluster"
+    sed 's/chart: vcluster/path: copy/; /valueFiles/d' "$wrappers/argo-value-files.yaml" | file argo.yaml
+    has_five_embedded "$tmp/argo.yaml" -f configs/designs/embedded-etcd.yaml
+}
+
+@test "values that are still a template are called so" {
+    for text in '{values}' '{{ toYaml .Values.x }}' 'controlPlane: {{ .Values.x }}'; do
+        sed "s/values: .*/values: '$text'/; /^ *controlPlane:/,\$d" "$wrappers/cluster-api.yaml" | file capi.yaml
+        nines run "$tmp/capi.yaml"
+        expect_code 2
+        err_has "a template that is not filled in"
+    done
+}

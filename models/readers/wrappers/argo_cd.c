@@ -35,42 +35,25 @@ static const struct ha_yaml *inline_values(const struct ha_yaml *source)
     return ha_yaml_is_null(object) ? ha_yaml_at(source, "helm.values") : object;
 }
 
-/* The values for vCluster in a source that installs a parent chart, or NULL. */
-static const struct ha_yaml *subchart_values(const struct ha_wrapper *w,
-                                             const struct ha_yaml *source)
-{
-    struct ha_wrapper trial =
-        *w; /* faults in the values of other charts do not count */
-    struct sim_err ignored;
-
-    trial.err = &ignored;
-    return ha_values_of_subchart(w->layers->arena,
-                                 ha_wrapper_parse(&trial, inline_values(source)));
-}
-
 /* Returns false if the source does not install vCluster. */
 static bool read_source(struct ha_wrapper *w, const struct ha_yaml *source)
 {
     const char *chart = chart_of(source);
-    const bool is_direct = ha_is_vcluster_chart(chart);
-    const struct ha_yaml *values =
-        is_direct ? inline_values(source) : subchart_values(w, source);
+    const struct ha_yaml *values = inline_values(source);
+    const struct ha_yaml *parameters = ha_yaml_at(source, "helm.parameters");
     const struct ha_yaml *files = ha_yaml_at(source, "helm.valueFiles");
     const char *name = ha_wrapper_text(source, "helm.releaseName");
     const struct ha_release release = {
         .chart = chart,
-        .version = is_direct ? ha_yaml_get(source, "targetRevision") : NULL,
-        .name = name != NULL ? name : ha_wrapper_name(w)};
+        .version = ha_yaml_get(source, "targetRevision"),
+        .name = name != NULL ? name : ha_wrapper_name(w),
+        .folder =
+            chart == NULL ? ha_yaml_text(ha_yaml_get(source, "path"), ".") : NULL};
 
-    if (!is_direct && values == NULL) {
+    if (!ha_wrapper_installs_vcluster(w, release, values, parameters)) {
         return false;
     }
     if (ha_wrapper_begin(w, release)) {
-        if (!is_direct) {
-            ha_wrapper_elsewhere(
-                w, source, "values.yaml of the parent chart",
-                chart != NULL ? chart : ha_yaml_text(ha_yaml_get(source, "path"), "."));
-        }
         for (uint32_t i = 0; i < ha_wrapper_count(files); i++) {
             const char *file = ha_yaml_text(files->item[i], "");
 
@@ -79,7 +62,7 @@ static bool read_source(struct ha_wrapper *w, const struct ha_yaml *source)
             }
         }
         ha_wrapper_add(w, values);
-        ha_wrapper_set_all(w, ha_yaml_at(source, "helm.parameters"));
+        ha_wrapper_set_all(w, parameters);
     }
     return true;
 }

@@ -22,7 +22,8 @@ int ha_form_crossplane_read(struct ha_layers *layers, const struct ha_yaml *doc,
         .name = ha_yaml_text(ha_yaml_get(notes, "crossplane.io/external-name"),
                              ha_wrapper_name(&w))};
 
-    if (!ha_is_vcluster_chart(release.chart)) {
+    if (!ha_wrapper_installs_vcluster(&w, release, ha_yaml_get(spec, "values"),
+                                      ha_yaml_get(spec, "set"))) {
         ha_wrapper_skip(&w, "installs the chart", release.chart);
     } else if (ha_wrapper_begin(&w, release)) {
         for (uint32_t i = 0; i < ha_wrapper_count(from); i++) {

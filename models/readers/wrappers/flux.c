@@ -20,6 +20,11 @@ static struct ha_release release_of(const struct ha_wrapper *w)
                                  .version = ha_yaml_at(spec, "chart.spec.version"),
                                  .name = ha_wrapper_text(spec, "releaseName")};
 
+    if (strcmp(ha_yaml_text(ha_yaml_at(spec, "chart.spec.sourceRef.kind"),
+                            "HelmRepository"),
+               "HelmRepository") != 0) {
+        release.folder = release.chart; /* in a GitRepository or a Bucket */
+    }
     if (kind != NULL && reference != NULL) {
         const struct ha_yaml *source =
             ha_yaml_get(ha_layers_find(w->layers, NULL, kind, reference), "spec");
@@ -115,9 +120,14 @@ int ha_form_flux_read(struct ha_layers *layers, const struct ha_yaml *doc,
                           strcmp(layers->object_name, ha_wrapper_name(&w)) == 0;
     const bool is_patch = release.chart == NULL; /* of Kustomize */
     const bool is_unnamed = is_patch || ha_yaml_get(spec, "chartRef") != NULL;
+    bool is_vcluster =
+        ha_wrapper_installs_vcluster(&w, release, ha_yaml_get(spec, "values"), NULL);
 
-    if (!ha_is_vcluster_chart(release.chart) && !(is_patch && has_base) &&
-        !(is_unnamed && ha_yaml_at(spec, "values.controlPlane") != NULL)) {
+    if (is_unnamed && ha_yaml_at(spec, "values.controlPlane") != NULL) {
+        is_vcluster = true;
+        w.own_chart = NULL;
+    }
+    if (!is_vcluster && !(is_patch && has_base)) {
         ha_wrapper_skip(&w, "installs the chart", release.chart);
     } else if (ha_wrapper_begin(&w, release)) {
         if (is_patch && !has_base) {

@@ -19,7 +19,8 @@ int ha_form_k3s_helm_chart_read(struct ha_layers *layers, const struct ha_yaml *
                                        .version = ha_yaml_get(spec, "version"),
                                        .name = ha_wrapper_name(&w)};
 
-    if (!ha_is_vcluster_chart(release.chart)) {
+    if (!ha_wrapper_installs_vcluster(&w, release, ha_yaml_get(spec, "valuesContent"),
+                                      NULL)) {
         ha_wrapper_skip(&w, "installs the chart", release.chart);
     } else if (ha_wrapper_begin(&w, release)) {
         ha_wrapper_add(&w, ha_yaml_get(spec, "values"));

@@ -23,35 +23,41 @@ static bool is_old_container(const struct ha_yaml *map)
     return n_known == map->n;
 }
 
+bool ha_has_control_plane_keys(const struct ha_yaml *values)
+{
+    const struct ha_yaml *plane = ha_yaml_get(values, "controlPlane");
+
+    return ha_yaml_get(plane, "statefulSet") != NULL ||
+           ha_yaml_get(plane, "backingStore") != NULL ||
+           ha_yaml_get(plane, "distro") != NULL;
+}
+
 static bool is_subchart(const struct ha_entry *entry)
 {
-    static const char *const signs[] = {"statefulSet", "backingStore", "distro"};
-    const struct ha_yaml *plane = ha_yaml_get(entry->value, "controlPlane");
-    bool is = ha_is_vcluster_chart(entry->key) && entry->value->kind == HA_YAML_MAP &&
-              !is_old_container(entry->value);
-
-    for (size_t i = 0; i < sizeof(signs) / sizeof(signs[0]); i++) {
-        is = is || ha_yaml_get(plane, signs[i]) != NULL;
-    }
-    return is;
+    return ha_has_control_plane_keys(entry->value) ||
+           (ha_is_vcluster_chart(entry->key) && entry->value->kind == HA_YAML_MAP &&
+            !is_old_container(entry->value));
 }
 
 /* Without `enabled`, the usual condition of a dependency. */
-static const struct ha_yaml *values_of(struct sim_arena *arena,
-                                       const struct ha_entry *subchart)
+const struct ha_yaml *ha_subchart_values(struct sim_arena *arena,
+                                         const struct ha_yaml *values, const char *key)
 {
-    const struct ha_yaml *all = subchart->value;
-    struct ha_yaml *values = ha_yaml_new_map(arena);
+    const struct ha_yaml *all = ha_yaml_get(values, key);
+    struct ha_yaml *passed = ha_yaml_new_map(arena);
 
-    values->place = all->place;
+    if (all == NULL || all->kind != HA_YAML_MAP) {
+        return NULL;
+    }
+    passed->place = all->place;
     for (uint32_t i = 0; i < all->n; i++) {
         const struct ha_entry *entry = &all->entry[i];
 
         if (strcmp(entry->key, "enabled") != 0) {
-            ha_yaml_push_entry(arena, values, entry->key, entry->place, entry->value);
+            ha_yaml_push_entry(arena, passed, entry->key, entry->place, entry->value);
         }
     }
-    return values;
+    return passed;
 }
 
 static uint32_t count_subcharts(const struct ha_yaml *values)
@@ -69,12 +75,11 @@ static uint32_t count_subcharts(const struct ha_yaml *values)
     return n;
 }
 
-const struct ha_yaml *ha_values_of_subchart(struct sim_arena *arena,
-                                            const struct ha_yaml *values)
+const char *ha_subchart_key(const struct ha_yaml *values)
 {
     for (uint32_t i = 0; count_subcharts(values) == 1 && i < values->n; i++) {
         if (is_subchart(&values->entry[i])) {
-            return values_of(arena, &values->entry[i]);
+            return values->entry[i].key;
         }
     }
     return NULL;
@@ -96,9 +101,10 @@ int ha_form_parent_chart_read(struct ha_layers *l, const struct ha_yaml *doc,
 
         if (is_subchart(entry) &&
             (is_alone || ha_layers_offer(l, entry->value, entry->key))) {
-            ha_sources_add(l, (struct ha_source){.kind = HA_SOURCE_FILE,
-                                                 .node = values_of(l->arena, entry),
-                                                 .path = path});
+            ha_sources_add(l, (struct ha_source){
+                                  .kind = HA_SOURCE_FILE,
+                                  .node = ha_subchart_values(l->arena, doc, entry->key),
+                                  .path = path});
             ha_layers_note(l,
                            "the values under \"%.60s\" are read, as by a parent chart",
                            entry->key);

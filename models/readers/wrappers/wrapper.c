@@ -4,9 +4,11 @@
 
 #include <string.h>
 
+#include "models/readers/chart/old_layout.h"
 #include "models/readers/value_sources.h"
 #include "models/readers/wrappers/variables.h"
 #include "models/text/yaml_embedded.h"
+#include "models/text/yaml_helm.h"
 
 struct ha_wrapper ha_wrapper_open(struct ha_layers *layers, const struct ha_yaml *doc,
                                   const char *path, struct sim_err *err)
@@ -86,11 +88,18 @@ bool ha_wrapper_begin(struct ha_wrapper *w, struct ha_release release)
     if (release.name != NULL && !ha_has_variable(release.name)) {
         l->release = release.name;
     }
-    set_version(l, &release);
     /* An object without values installs the defaults of the chart. */
     ha_sources_add(l, (struct ha_source){.kind = HA_SOURCE_INLINE,
                                          .node = ha_yaml_new_map(l->arena),
                                          .path = w->path});
+    if (w->own_chart == NULL) {
+        set_version(l, &release);
+    } else {
+        ha_wrapper_elsewhere(w, w->object,
+                             w->subchart != NULL ? "values.yaml of the parent chart"
+                                                 : "values.yaml of the chart",
+                             w->own_chart);
+    }
     return true;
 }
 
@@ -118,6 +127,22 @@ void ha_wrapper_elsewhere(struct ha_wrapper *w, const struct ha_yaml *place,
                                                  .what = what});
 }
 
+/* True for a text that is no YAML because of {{ }}, or that is only a {placeholder}.
+ * Valid values may hold {{ }} in their strings. */
+static bool is_unrendered(const struct ha_wrapper *w, const struct ha_yaml *node)
+{
+    const char *text = node->kind == HA_YAML_SCALAR ? node->written : "";
+    const struct ha_yaml *tree;
+    struct sim_err ignored = {0};
+
+    if (text[0] == '{' && text[1 + strspn(text + 1, " \n")] != '}' &&
+        strchr(text, ':') == NULL) {
+        return true;
+    }
+    return strstr(text, "{{") != NULL &&
+           ha_yaml_parse_embedded(w->layers->arena, node, &tree, &ignored) != 0;
+}
+
 const struct ha_yaml *ha_wrapper_parse(struct ha_wrapper *w, const struct ha_yaml *node)
 {
     const struct ha_yaml *tree = NULL;
@@ -134,6 +159,13 @@ const struct ha_yaml *ha_wrapper_parse(struct ha_wrapper *w, const struct ha_yam
                              "NAME -n NAMESPACE -o yaml | nines run -f -");
         return NULL;
     }
+    if (is_unrendered(w, node)) {
+        w->code = ha_yaml_error(w->err, node,
+                                "these values are a template that is not filled in");
+        sim_err_hint(w->err, "render the file first, for example: helm template NAME "
+                             "FOLDER | nines run -f -");
+        return NULL;
+    }
     w->code = ha_yaml_parse_embedded(w->layers->arena, node, &tree, w->err);
     return w->code == 0 ? tree : NULL;
 }
@@ -145,7 +177,12 @@ void ha_wrapper_add(struct ha_wrapper *w, const struct ha_yaml *node)
 
     if (tree != NULL && tree->kind == HA_YAML_SCALAR && ha_has_variable(tree->text)) {
         ha_wrapper_elsewhere(w, node, "content of the variable", tree->text);
-    } else if (tree != NULL) {
+        return;
+    }
+    if (w->subchart != NULL) {
+        tree = ha_subchart_values(arena, tree, w->subchart);
+    }
+    if (tree != NULL) {
         ha_sources_add(w->layers,
                        (struct ha_source){.kind = HA_SOURCE_INLINE,
                                           .node = ha_drop_unfilled(arena, tree),
@@ -179,7 +216,8 @@ void ha_wrapper_set(struct ha_wrapper *w, const char *path, const struct ha_yaml
     ha_wrapper_add(w, own.values);
 }
 
-void ha_wrapper_set_all(struct ha_wrapper *w, const struct ha_yaml *list)
+/* The tree that a list of {name, value} sets; NULL if it sets nothing. */
+static const struct ha_yaml *tree_of(struct ha_wrapper *w, const struct ha_yaml *list)
 {
     struct ha_layers own = own_layers(w);
 
@@ -187,7 +225,36 @@ void ha_wrapper_set_all(struct ha_wrapper *w, const struct ha_yaml *list)
         set_in(w, &own, ha_wrapper_text(list->item[i], "name"),
                ha_yaml_get(list->item[i], "value"));
     }
-    ha_wrapper_add(w, own.values);
+    return own.values;
+}
+
+void ha_wrapper_set_all(struct ha_wrapper *w, const struct ha_yaml *list)
+{
+    ha_wrapper_add(w, tree_of(w, list));
+}
+
+bool ha_wrapper_installs_vcluster(struct ha_wrapper *w, struct ha_release release,
+                                  const struct ha_yaml *values,
+                                  const struct ha_yaml *parameters)
+{
+    struct sim_err ignored = {
+        0}; /* faults in the values of other charts do not count */
+    struct ha_wrapper trial = {.layers = w->layers, .err = &ignored};
+    const struct ha_yaml *written = ha_wrapper_parse(&trial, values);
+    const struct ha_yaml *all =
+        ha_yaml_overlay(w->layers->arena, written, tree_of(&trial, parameters));
+    const char *key = ha_subchart_key(all);
+    const struct ha_yaml *below = key != NULL ? ha_yaml_get(all, key) : NULL;
+    const bool is_named = ha_is_vcluster_chart(release.chart);
+    const char *name = release.folder != NULL ? release.folder : release.chart;
+
+    /* A parent chart may be called vcluster too, and the old charts have such a key. */
+    const bool is_parent = below != NULL && (!is_named || ha_has_new_keys(below) ||
+                                             ha_is_old_layout(below));
+
+    w->subchart = is_parent ? key : NULL;
+    w->own_chart = is_parent || !is_named || release.folder != NULL ? name : NULL;
+    return is_named || is_parent || ha_has_control_plane_keys(all);
 }
 
 void ha_wrapper_add_from(struct ha_wrapper *w, const struct ha_yaml *reference,

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * What the readers of objects that install the vCluster chart have in common. A reader
- * calls ha_wrapper_begin, then adds the values in the order in which its tool merges
- * them, and returns `code`. After an error, further calls do nothing.
+ * calls ha_wrapper_installs_vcluster and ha_wrapper_begin, then adds the values in the
+ * order in which its tool merges them, and returns `code`. After an error, further
+ * calls do nothing.
  */
 #ifndef HA_WRAPPER_H
 #define HA_WRAPPER_H
@@ -15,7 +16,9 @@ struct ha_wrapper {
     const char *path; /* its file */
     struct sim_err *err;
     bool is_template; /* its tool fills in {{ }}; what is left of that is refused */
-    int code;         /* of the first error, or 0 */
+    const char *own_chart; /* a chart of the user's, with a values.yaml; or NULL */
+    const char *subchart;  /* the key of vCluster's values in that chart, or NULL */
+    int code;              /* of the first error, or 0 */
 };
 
 /* What an object says about its Helm release. Each part may be NULL. */
@@ -23,6 +26,7 @@ struct ha_release {
     const char *chart;             /* "vcluster-k8s", "oci://registry/vcluster" */
     const struct ha_yaml *version; /* of the chart */
     const char *name;              /* of the release */
+    const char *folder;            /* of the chart, if it comes from Git */
 };
 
 /* Starts to read an object, whose ${NAME:=default} are filled in. */
@@ -41,9 +45,24 @@ uint32_t ha_wrapper_count(const struct ha_yaml *list);
 /* True for the name or address of a vCluster chart, of any distribution. */
 bool ha_is_vcluster_chart(const char *chart);
 
-/* The values for vCluster inside those of a parent chart, or NULL (parent_chart.c). */
-const struct ha_yaml *ha_values_of_subchart(struct sim_arena *arena,
-                                            const struct ha_yaml *values);
+/* True if the map has keys that only the values of vCluster 0.20 and later have
+ * (parent_chart.c). */
+bool ha_has_control_plane_keys(const struct ha_yaml *values);
+
+/* The key under which a parent chart has the values for vCluster; NULL if it has no
+ * such key, or several (parent_chart.c). */
+const char *ha_subchart_key(const struct ha_yaml *values);
+
+/* The values that a parent chart passes on from this key, or NULL (parent_chart.c). */
+const struct ha_yaml *ha_subchart_values(struct sim_arena *arena,
+                                         const struct ha_yaml *values, const char *key);
+
+/* True if the release installs vCluster: by the name of its chart, or because its
+ * values and its list of {name, value} show a parent chart or a copy of the chart. Both
+ * may be NULL. Call it before ha_wrapper_begin. */
+bool ha_wrapper_installs_vcluster(struct ha_wrapper *w, struct ha_release release,
+                                  const struct ha_yaml *values,
+                                  const struct ha_yaml *parameters);
 
 /* Offers the object as a design. Returns true if it is the chosen one. */
 bool ha_wrapper_begin(struct ha_wrapper *w, struct ha_release release);
