@@ -20,6 +20,7 @@ setup_file() {
     cp configs/designs/guide-complete.yaml "$work/three.yaml"
     cp configs/designs/embedded-etcd.yaml "$work/five.yaml"
     cp configs/hosts/three-zones.yaml "$work/host.yaml"
+    cp tests/data/readers/wrappers/argo-value-files.yaml "$work/application.yaml"
     # the system that docs/model/blocks.md shows, without its weibull part, to be solved
     sed -n '/^kind: System/,/^up:/p' docs/model/blocks.md |
         sed 's/{dist: [a-z]*, mean: \([0-9a-z]*\),.*}/\1/' >"$work/system.yaml"
