@@ -177,7 +177,7 @@ static const char *assumptions(struct ha_target *target)
     const char *note = d->note;
     const char *idle;
 
-    if (d->user_values == NULL || d->user_values->n == 0) {
+    if (!d->has_old_layout && (d->user_values == NULL || d->user_values->n == 0)) {
         note = add_note(target, note,
                         "no vCluster values given: the chart's defaults are assumed");
     }

@@ -13,6 +13,8 @@
  */
 #include "models/readers/chart_choice.h"
 
+#include <string.h>
+
 #include "models/readers/chart/old_layout.h"
 #include "models/readers/chart/chart_version.h"
 #include "models/text/yaml_helm.h"
@@ -156,13 +158,34 @@ static void note_named_version(struct ha_layers *l)
     }
 }
 
+/* A headless release is the half of an isolated control plane that holds only the
+ * workloads. Old and new layout have their own key for it. */
+static int refuse_headless(const struct ha_layers *l, struct sim_err *err)
+{
+    const struct ha_yaml *headless = ha_yaml_at(
+        l->values,
+        l->has_old_layout ? "headless" : "experimental.isolatedControlPlane.headless");
+    int code;
+
+    if (strcmp(ha_yaml_text(headless, ""), "true") != 0) {
+        return 0;
+    }
+    code = ha_yaml_error(err, headless, "a headless release runs no control plane");
+    sim_err_hint(err,
+                 "give the values of the release that runs it, in the other cluster");
+    return code;
+}
+
 int ha_layers_settle_chart(struct ha_layers *l, bool is_verdict,
                            struct ha_design *design, struct sim_err *err)
 {
     const int minor = named_minor(l);
     const bool is_exact = is_verdict && !allows_unknown(l);
-    int code = 0;
+    int code = is_verdict ? 0 : refuse_headless(l, err);
 
+    if (code != 0) {
+        return code;
+    }
     if (l->has_old_layout && (minor > 0 || !is_verdict)) {
         return translate(l, design, err);
     }

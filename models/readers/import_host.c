@@ -528,9 +528,10 @@ static void put_head(struct importer *im, const char *catalog)
     const char *version = ha_yaml_text(ha_yaml_get(l->host, "kubernetes"), NULL);
 
     fprintf(im->out,
-            "# Made by nines import from %u nodes, %u pods and %u storage classes.\n"
+            "# Made by nines import from %u node%s, %u pod%s and %u storage class%s.\n"
             "# Comments say what was guessed.\n",
-            im->nodes->n, l->pods->n, l->classes->n);
+            im->nodes->n, im->nodes->n == 1 ? "" : "s", l->pods->n,
+            l->pods->n == 1 ? "" : "s", l->classes->n, l->classes->n == 1 ? "" : "es");
     ha_import_note(im->out, l->note);
     fprintf(im->out, "apiVersion: nines/v1\nkind: Host\ncatalog: %s  # %s%s\n", catalog,
             id[0] != '\0' ? "providerID " : "guessed: the nodes have no providerID",

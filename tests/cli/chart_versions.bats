@@ -107,3 +107,42 @@ EOF
     nines version
     out_has "vCluster 0.20 to 0."
 }
+
+@test "before 0.20, an empty value of any type is not set" {
+    file empty.yaml <<'YAML'
+syncer: {extraArgs: []}
+coredns: {replicas: 2, resources: ""}
+affinity: []
+tolerations: {}
+YAML
+    nines show "$BATS_TEST_TMPDIR/empty.yaml" --chart-version 0.15.0 -o json
+    expect_code 0
+    [ "$(shown .dns.replicas)" = 2 ]
+}
+
+@test "old values that change nothing are not called missing" {
+    echo 'vcluster: {image: k3s}' | file image.yaml
+    nines run "$BATS_TEST_TMPDIR/image.yaml" "${quick[@]}"
+    expect_code 0
+    refute out_has "no vCluster values given"
+}
+
+@test "the advice for a store without an address works" {
+    for store in database etcd; do
+        echo "controlPlane: {backingStore: {$store: {external: {enabled: true}}}}" | file store.yaml
+        nines show "$BATS_TEST_TMPDIR/store.yaml"
+        expect_code 2
+        nines show "$BATS_TEST_TMPDIR/store.yaml" --set "${err##*--set }"
+        expect_code 0
+    done
+}
+
+@test "a headless release is not simulated as a control plane" {
+    echo '{headless: true, syncer: {replicas: 1}}' | file old.yaml
+    echo 'experimental: {isolatedControlPlane: {headless: true}}' | file new.yaml
+    for name in old new; do
+        nines run "$BATS_TEST_TMPDIR/$name.yaml" "${quick[@]}"
+        expect_code 2
+        err_has "runs no control plane"
+    done
+}

@@ -144,6 +144,8 @@ static bool hint_at_other_file(const struct ha_chart *chart,
                           "below this key, one level further left");
     } else if (catalog_key(entry) != NULL) {
         sim_err_hint(err, "did you mean catalog.%s?", catalog_key(entry));
+    } else if (strcmp(entry->key, "apiVersion") == 0) {
+        sim_err_hint(err, "if this is a Kubernetes object, add its kind");
     } else if (is_host_key(entry->key)) {
         sim_err_hint(err, "if this is a host file, begin it with "
                           "\"apiVersion: nines/v1\" and \"kind: Host\"");
@@ -178,12 +180,15 @@ void ha_key_hint(const struct ha_chart *chart, const struct ha_chart_key *parent
             n++;
         }
     }
+    const bool is_short = n > 0 && n <= 8;
+
     snprintf(text, sizeof(text), "%s", path);
     if (nearest.best != NULL) {
         ha_suggest_hint(err, &nearest, NULL);
     } else if (find_elsewhere(chart, parent, entry->key, text)) {
-        sim_err_hint(err, "did you mean %.400s?", text);
-    } else if (n > 0 && n <= 8) {
+        sim_err_hint(err, "did you mean %.400s?%s%s", text,
+                     is_short ? " Known keys here: " : "", is_short ? known : "");
+    } else if (is_short) {
         sim_err_hint(err, "known keys: %s", known);
     }
 }

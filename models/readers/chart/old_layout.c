@@ -119,7 +119,14 @@ struct translation {
     const char *read[MOST_READ]; /* the old paths that were used */
 };
 
-/* The value at an old path, or NULL. The path then counts as translated. */
+/* The old charts had no schema, and their templates took "", [] and {} alike for "not
+ * set", whatever the type of the key. */
+static bool is_empty(const struct ha_yaml *node)
+{
+    return node->kind == HA_YAML_SCALAR ? node->text[0] == '\0' : node->n == 0;
+}
+
+/* The value at an old path; NULL if it is not set. The path counts as translated. */
 static const struct ha_yaml *take(struct translation *t, const char *path)
 {
     const struct ha_yaml *node = ha_yaml_at(t->old, path);
@@ -130,7 +137,7 @@ static const struct ha_yaml *take(struct translation *t, const char *path)
     if (t->n_read < MOST_READ) {
         t->read[t->n_read++] = path;
     }
-    return node;
+    return is_empty(node) ? NULL : node;
 }
 
 /* Merges a value into the result at a new path. NULL is skipped. */

@@ -301,7 +301,8 @@ static int rule_store_address(struct ha_reader *r, const struct ha_yaml *values)
             ha_yaml_error(r->err,
                           ha_yaml_at(values, STORE ".database.external.enabled"),
                           "the external database has no dataSource"),
-            "dataSource: mysql://user:password@tcp(host:3306)/vcluster");
+            "add it; if it is given at installation, any text will do here: "
+            "--set " STORE ".database.external.dataSource=secret");
     }
     if (is_on(r, values, STORE ".etcd.external.enabled") &&
         !is_text(r, values, STORE ".etcd.external.endpoint")) {
@@ -309,7 +310,8 @@ static int rule_store_address(struct ha_reader *r, const struct ha_yaml *values)
             r,
             ha_yaml_error(r->err, ha_yaml_at(values, STORE ".etcd.external.enabled"),
                           "the external etcd has no endpoint"),
-            "endpoint: etcd.example.org:2379");
+            "add it; if it is given at installation, any text will do here: "
+            "--set " STORE ".etcd.external.endpoint=etcd:2379");
     }
     if (is_on(r, values, STORE ".etcd.deploy.enabled") &&
         !is_on(r, values, STORE ".etcd.deploy.statefulSet.enabled")) {

@@ -177,8 +177,8 @@ Test(design_faults, process_start, .fini = done)
          "  toHost: {priorityClasses: {enabled: true}}\n",
          "priorityClasses cannot be synced", "disable one", 3, 39},
         {"controlPlane: {backingStore: {database: {external: {enabled: true}}}}\n",
-         "no dataSource", "dataSource: mysql", 1, 62},
-        {ETCD "{external: {enabled: true}}}}\n", "no endpoint", "endpoint:", 1, 58},
+         "no dataSource", "dataSource=secret", 1, 62},
+        {ETCD "{external: {enabled: true}}}}\n", "no endpoint", "endpoint=", 1, 58},
         {ETCD "{deploy: {enabled: true, statefulSet: {enabled: false}}}}}\n",
          "no member ever runs", "etcd.external", 1, 85},
         {"controlPlane:\n  statefulSet: {image: {repository: loft-sh/vcluster-oss}}\n"
