@@ -21,6 +21,7 @@ host_of() {
   metadata:
     name: n$i
     labels: {kubernetes.io/hostname: n$i, topology.kubernetes.io/zone: $zone}
+  spec: {providerID: "aws:///$zone/i-$i"}
   status:
     allocatable: {cpu: "16", memory: 64Gi, pods: "110", ephemeral-storage: 100Gi}
 EOF

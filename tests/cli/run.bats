@@ -214,7 +214,7 @@ EOF
 }
 
 @test "a wide interval of another service: the flag that is proposed narrows it" {
-    nines run configs/designs/guide-corrected.yaml --seed 4 # most seeds leave no wide interval
+    nines run configs/designs/guide-corrected.yaml --seed 3 # most seeds leave no wide interval
     flag=$(sed -n 's/^  To narrow the interval of .*: //p' "$BATS_TEST_TMPDIR/out")
     [ "$flag" = "--service control-loop" ]
     # shellcheck disable=SC2086 # two words

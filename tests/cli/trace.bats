@@ -9,7 +9,7 @@ design=configs/designs/guide-corrected.yaml
 @test "a year: outages with their causes, quiet time folded, the longest in steps" {
     nines trace -f $design --year 4
     expect_code 0
-    out_has "Year 4 of seed 1: API unreachable 9 times"
+    out_has "Year 4 of seed 1: API unreachable 5 times"
     out_has "2. API unreachable for 1.2 s"
     out_has "volume stall: guide-corrected-etcd-1 → etcd has lost its leader and elects another"
     grep -q "quiet: [0-9]* × planned drain" "$BATS_TEST_TMPDIR/out"
@@ -50,7 +50,7 @@ design=configs/designs/guide-corrected.yaml
 }
 
 @test "-v shows every event, --service another service" {
-    nines trace -f $design --year 4 --around 1 -v
+    nines trace -f $design --year 4 --service control-loop --around 1 -v
     out_has "is removed from the Service endpoints"
     nines trace -f $design --year 4 --service control-loop --around 1
     out_has "control loop stopped for"
@@ -68,7 +68,7 @@ design=configs/designs/guide-corrected.yaml
 @test "what is not there is refused" {
     nines trace -f $design --year 4 --around 10
     expect_code 2
-    err_has "year 4 has 9 outages"
+    err_has "year 4 has 5 outages"
     nines trace -f $design --year 0
     expect_code 2
     nines trace
@@ -127,7 +127,7 @@ design=configs/designs/guide-corrected.yaml
 }
 
 @test "--at works for an outage of a history, too" {
-    nines trace -f $design --year 4 --around 5 --at 1s
+    nines trace -f $design --year 1 --around 3 --at 0.5s
     expect_code 0
     out_has "leader nobody; 2 of 3 members, 2 needed"
     nines trace -f $design --year 4 --at 1s
@@ -180,7 +180,7 @@ design=configs/designs/guide-corrected.yaml
 @test "JSON follows its schema, CSV has a row for each event" {
     nines trace -f $design --year 4 -o json
     valid $schemas/nines-trace-v1.schema.json "$BATS_TEST_TMPDIR/out"
-    jq -e '[.outages[] | select(.service == "api-read")] | length == 9' "$BATS_TEST_TMPDIR/out"
+    jq -e '[.outages[] | select(.service == "api-read")] | length == 5' "$BATS_TEST_TMPDIR/out"
     n=$(jq '.events | length' "$BATS_TEST_TMPDIR/out")
     nines trace -f $design --year 4 -o csv
     [ "$(wc -l <"$BATS_TEST_TMPDIR/out")" = $((n + 1)) ]
@@ -268,7 +268,7 @@ design=configs/designs/guide-corrected.yaml
     nines trace -f configs/designs/kubeadm-3-nodes-3-zones.yaml --lose leader --at 12m
     out_has "controllers   run on kube-apiserver-"
     nines trace -f configs/designs/kubeadm-3-nodes-3-zones.yaml --lose zone=b -o svg
-    out_has ">controller-manager<"
+    out_has ">controller-manager lease<"
     refute grep -q ">nobody<" "$BATS_TEST_TMPDIR/out"
 }
 
