@@ -219,7 +219,7 @@ static void write_answer(FILE *out, struct format format, const struct cli_view 
     struct cli_content content = {format.source, .is_continued = is_continued};
     struct cli_document doc;
 
-    SIM_CHECK(format.name != NULL);
+    SIM_CHECK(format.write != NULL || format.write_own != NULL);
     json_set_alloc_funcs(allocate, free);
     if (format.write_own != NULL) {
         format.write_own(out, answer);

@@ -21,25 +21,35 @@ enum measure {
     N_MEASURES
 };
 
-/* Adds one measure of a design to the row. */
-static void add_measure(struct cli_document *doc, const struct cli_sweep_answer *a,
-                        const struct ha_cell *cell, enum measure measure)
+/* Adds the DOWNTIME of a simulated design to the row, or its INTERVAL. */
+static void add_downtime(struct cli_document *doc, const struct ha_cell *cell,
+                         enum measure measure)
 {
     const struct sim_estimate down = ha_scaled(cell->unavailability, cell->year_s);
-    const char *verdict = cli_cell_verdict(a, cell);
 
-    if (cell->state < HA_CELL_DONE) {
-        cli_cell(doc, cell->state == HA_CELL_REFUSED ? "refused" : "-");
-    } else if (measure == DOWNTIME && down.value > 0) {
+    if (measure == DOWNTIME && down.value > 0) {
         cli_cell(doc, "%s%s%s", cell->state == HA_CELL_HOPELESS ? "~" : "",
                  ha_duration(down).s, cell->is_flagged ? " ?" : "");
     } else if (measure == DOWNTIME) {
         cli_cell(doc, "none seen");
-    } else if (measure == INTERVAL && down.value > 0) {
+    } else if (down.value > 0) {
         cli_cell(doc, "%s",
                  down.low == down.high ? "exact" : ha_duration_range(down).s);
-    } else if (measure == INTERVAL) {
+    } else {
         cli_cell(doc, "below %s", ha_about(down.high, 2).s);
+    }
+}
+
+/* Adds one measure of a design to the row. */
+static void add_measure(struct cli_document *doc, const struct cli_sweep_answer *a,
+                        const struct ha_cell *cell, enum measure measure)
+{
+    const char *verdict = cli_cell_verdict(a, cell);
+
+    if (cell->state < HA_CELL_DONE) {
+        cli_cell(doc, cell->state == HA_CELL_REFUSED ? "refused" : "-");
+    } else if (measure == DOWNTIME || measure == INTERVAL) {
+        add_downtime(doc, cell, measure);
     } else if (measure == CHANGEABLE) {
         cli_cell(doc, "%s", cli_duration_words(doc, cell->changeable_s));
     } else if (measure == SLO_SHARE && cell->slo_met_share.is_known) {

@@ -307,9 +307,12 @@ static void document(struct cli_document *doc, const void *answer)
                                    : "No outage in %s simulated years.",
                   ha_count(a->searched_years).s);
     }
+    if (a->trace == NULL) {
+        return;
+    }
     if (a->plan != NULL) {
         add_drill(doc, a);
-    } else if (a->trace != NULL && shown == 0) {
+    } else if (shown == 0) {
         shown = add_year(doc, a->trace, a->service);
         add_others(doc, a->trace, a->service);
     }

@@ -239,10 +239,10 @@ PY
     sed -n 4p "$BATS_TEST_TMPDIR/list" | grep -E 'costs [0-9.]+ min a year \(.*; the fix is free'
     nines compare configs/designs/guide-corrected.yaml $guide --precision 10% -o markdown \
         --report "$BATS_TEST_TMPDIR/page.html" --progress none
-    grep -m1 -F -- "- **warning** $guide:84:17" "$BATS_TEST_TMPDIR/out" |
-        grep -E 'It costs [0-9.]+ min a year'
+    grep -m1 -A2 -F -- "- $guide:84:17 **warning**" "$BATS_TEST_TMPDIR/out" |
+        grep -E 'costs [0-9.]+ min a year'
     sed -n '/Mistakes in the design/,$p' "$BATS_TEST_TMPDIR/page.html" |
-        grep -m1 '<li>' | grep -E ':84:17 .* It costs [0-9.]+ min a year'
+        grep -m1 '<li>' | grep -E ':84:17.*<br>costs [0-9.]+ min a year'
 }
 
 @test "scheduling rules of a wrong kind do not end the process" {

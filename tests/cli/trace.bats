@@ -246,7 +246,7 @@ design=configs/designs/guide-corrected.yaml
     err_has "--repeat needs a drill"
     nines trace -f $design --lose zone=b --at 1m --repeat 5
     expect_code 2
-    nines trace -f $design --lose zone=b --at 1m -o json
+    nines trace -f $design --lose zone=b --at 1m -o csv
     expect_code 2
 }
 
