@@ -84,8 +84,9 @@ const char *cli_method_words(struct cli_document *doc, const struct ha_finding *
         return cli_text(doc, "importance sampling (method biased), within %.*g %%",
                         margin < 99 ? 2 : 4, margin < 99 ? margin : ceil(margin));
     }
-    return cli_text(doc, "%s years simulated (method %s)",
-                    ha_count(r->simulated_years).s, r->method);
+    return cli_text(doc, "%s year%s simulated (method %s)",
+                    ha_count(r->simulated_years).s, r->simulated_years == 1 ? "" : "s",
+                    r->method);
 }
 
 const char *cli_cost_words(const struct ha_target *target)
