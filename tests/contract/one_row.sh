@@ -145,7 +145,8 @@ naps=(configs/designs/embedded-etcd.yaml --set controlPlane.coredns.embedded=tru
 expect "the behaviour takes its service down for a tenth of the time" \
     jq -e '.services[] | select(.name == "dns") | .unavailability.estimate | . > 0.09 and . < 0.11' \
     <($nines run "${naps[@]}" --years 3 --method crude)
-expect "its events are told" grep "DNS turns over" <($nines trace "${naps[@]}" --year 1)
+$nines trace "${naps[@]}" --year 1 >trace.json
+expect "its events are in traces" grep "DNS turns over" trace.json
 dns=(configs/designs/embedded-etcd.yaml --years 1 --method crude --slo 50 --sure 1% -o json)
 expect "the parameter is in the help" grep "dnsPods: replicas of CoreDNS" <($nines help sweep)
 expect "sweep varies it" jq -e '.cells[0].cost_usd_per_month < .cells[1].cost_usd_per_month' \

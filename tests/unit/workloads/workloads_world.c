@@ -8,6 +8,7 @@
 #include "models/drills/drill.h"
 #include "models/readers/load.h"
 #include "models/workloads/service_gates.h"
+#include "sim/sim.h"
 #include "tests/support/scene.h"
 
 static struct scene s;
@@ -275,6 +276,37 @@ Test(workloads_world, the_fingerprint_follows_pods_and_gates)
     cr_assert_eq(add_gate("x", HA_GATE_ANY, HA_NEED_SERVICE, "web", NULL, NULL), 0);
     cr_assert_neq(first, second);
     cr_assert_neq(second, ha_fingerprint_design(d));
+}
+
+/* Two intervals of 99.9 % miss each other less than once in 10,000 seeds. */
+Test(workloads_world, plain_simulation_and_importance_sampling_agree)
+{
+    const enum sim_method method[] = {SIM_METHOD_CRUDE, SIM_METHOD_BIASED};
+    const struct ha_model_options options = {
+        .causes_off =
+            ~(HA_FM_BIT(POD_CRASH) | HA_FM_BIT(HOST_FAIL) | HA_FM_BIT(LINK_FAILURE))};
+    struct sim_estimate down[2];
+
+    cr_assert_eq(add_gate("all", HA_GATE_ALL, HA_NEED_SERVICE, "zk", "db", "boss"), 0);
+    add_app("zk", "quorum", 3, 0);
+    add_app("db", "quorum", 3, 0);
+    add_app("boss", "leader", 2, 0);
+    cr_assert_eq(ha_vcluster_model(&s.t.design, &options, &s.t.arena, &s.t.model, &err),
+                 0);
+    for (int m = 0; m < 2; m++) {
+        struct sim_study study = sim_study_default();
+        struct sim_result result;
+
+        study.method = method[m];
+        study.confidence = 0.999;
+        study.precision = 0.2;
+        cr_assert_eq(sim_study_run(&s.t.model, &study, &result, &err), 0, "%s",
+                     err.message);
+        down[m] = result.service[0].unavailability;
+        sim_result_release(&result);
+        cr_assert(down[m].low > 0 && down[m].high < 2 * down[m].low);
+    }
+    cr_assert(down[0].low < down[1].high && down[1].low < down[0].high);
 }
 
 static void expect_refusal(const char *words, int line)
