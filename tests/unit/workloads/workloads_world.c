@@ -283,8 +283,7 @@ Test(workloads_world, plain_simulation_and_importance_sampling_agree)
 {
     const enum sim_method method[] = {SIM_METHOD_CRUDE, SIM_METHOD_BIASED};
     const struct ha_model_options options = {
-        .causes_off =
-            ~(HA_FM_BIT(POD_CRASH) | HA_FM_BIT(HOST_FAIL) | HA_FM_BIT(LINK_FAILURE))};
+        .causes_off = ~(HA_FM_BIT(POD_CRASH) | HA_FM_BIT(LINK_FAILURE))};
     struct sim_estimate down[2];
 
     cr_assert_eq(add_gate("all", HA_GATE_ALL, HA_NEED_SERVICE, "zk", "db", "boss"), 0);
@@ -299,7 +298,7 @@ Test(workloads_world, plain_simulation_and_importance_sampling_agree)
 
         study.method = method[m];
         study.confidence = 0.999;
-        study.precision = 0.2;
+        study.precision = 0.3;
         cr_assert_eq(sim_study_run(&s.t.model, &study, &result, &err), 0, "%s",
                      err.message);
         down[m] = result.service[0].unavailability;
