@@ -10,7 +10,7 @@ void ha_lint_slow_takeover(struct ha_lint *lint)
 {
     const struct ha_vcluster *vc = &lint->design->vcluster;
 
-    if (vc->cp->replicas > 1 && vc->lease.duration_s > LEASE_S) {
+    if (vc->has_syncer && vc->cp->replicas > 1 && vc->lease.duration_s > LEASE_S) {
         ha_lint_add(lint, HA ".leaseDuration",
                     "when the leader is lost, nothing is synced for at least %.0f s",
                     vc->lease.duration_s);

@@ -298,8 +298,36 @@ void ha_manifests_add_classes(const struct ha_layers *l, struct ha_design *desig
 
 /* ---- pods ---- */
 
+/* Rules from --set, such as the fixes of lint, are added to those of the manifest. */
+static void add_scheduling(struct sim_arena *arena, struct ha_yaml *spec,
+                           const struct ha_yaml *given)
+{
+    static const char *const keys[] = {"affinity", "nodeSelector", "tolerations",
+                                       "topologySpreadConstraints",
+                                       "priorityClassName"};
+
+    for (size_t k = 0; k < sizeof(keys) / sizeof(keys[0]); k++) {
+        const struct ha_yaml *own = ha_yaml_get(spec, keys[k]);
+        const struct ha_yaml *more = ha_yaml_get(given, keys[k]);
+
+        if (ha_yaml_is_null(more)) {
+            continue;
+        }
+        struct ha_yaml *both = ha_yaml_merge(arena, own, more);
+
+        if (own != NULL && own->kind == HA_YAML_LIST && more->kind == HA_YAML_LIST) {
+            both = ha_yaml_new_list(arena);
+            for (uint32_t i = 0; i < own->n + more->n; i++) {
+                ha_yaml_append(arena, both,
+                               i < own->n ? own->item[i] : more->item[i - own->n]);
+            }
+        }
+        ha_yaml_set(arena, spec, keys[k], both);
+    }
+}
+
 static void set_pods(struct ha_workload *w, const struct ha_yaml *object,
-                     struct sim_arena *arena)
+                     const struct ha_yaml *scheduling, struct sim_arena *arena)
 {
     struct ha_yaml *pod;
     struct ha_yaml *spec;
@@ -310,6 +338,7 @@ static void set_pods(struct ha_workload *w, const struct ha_yaml *object,
     pod = ha_yaml_merge(arena, ha_yaml_at(object, "spec.template"), NULL);
     spec = ha_yaml_merge(arena, ha_yaml_get(pod, "spec"), NULL);
     ha_pod_set_default_resources(arena, spec, NULL);
+    add_scheduling(arena, spec, scheduling);
     ha_yaml_set(arena, pod, "spec", spec);
     w->pod_template = pod;
     w->name = ha_yaml_text(ha_yaml_at(object, "metadata.name"), w->name);
@@ -322,9 +351,15 @@ void ha_manifests_apply(const struct ha_layers *l, struct ha_design *design)
     struct ha_vcluster *vc = &design->vcluster;
 
     if (l->api != NULL) {
-        set_pods(vc->cp, l->api, &design->arena);
-        set_pods(vc->etcd, l->etcd, &design->arena);
-        set_pods(vc->coredns, l->dns, &design->arena);
+        const struct ha_yaml *set = ha_yaml_get(l->values, "controlPlane");
+
+        set_pods(vc->cp, l->api, ha_yaml_at(set, "statefulSet.scheduling"),
+                 &design->arena);
+        set_pods(vc->etcd, l->etcd,
+                 ha_yaml_at(set, "backingStore.etcd.deploy.statefulSet.scheduling"),
+                 &design->arena);
+        set_pods(vc->coredns, l->dns, ha_yaml_at(set, "coredns.deployment"),
+                 &design->arena);
         vc->has_syncer = ha_manifest_has_syncer(l->api);
     }
 }
