@@ -16,4 +16,4 @@ items:
   - apiVersion: v1
     kind: Pod
     metadata: {name: web, namespace: shop}
-    spec: {containers: [{name: web, resources: {requests: {cpu: "1"}}}]}
+    spec: {nodeName: a1, containers: [{name: web, resources: {requests: {cpu: "1"}}}]}
