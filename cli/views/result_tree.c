@@ -207,8 +207,9 @@ static json_t *service(const struct ha_finding *f, bool is_loss)
 
 static json_t *cost(const struct ha_cost *c)
 {
-    return c->is_known ? json_pack("{s:f, s:f, s:f, s:f}", "pods", c->pods, "volumes",
-                                   c->volumes, "outside", c->outside, "host", c->host)
+    return c->is_known ? json_pack("{s:f, s:f, s:f, s:f, s:f}", "pods", c->pods,
+                                   "volumes", c->volumes, "outside", c->outside,
+                                   "sites", c->sites, "host", c->host)
                        : json_null();
 }
 

@@ -92,7 +92,8 @@ const char *cli_method_words(struct cli_document *doc, const struct ha_finding *
 const char *cli_cost_words(const struct ha_target *target)
 {
     if (target->design.owns_host) {
-        return "machines and their disks";
+        return target->cost.sites > 0 ? "machines, their disks and sites"
+                                      : "machines and their disks";
     }
     return target->cost.outside > 0 ? "pod requests and volumes, external systems"
                                     : "pod requests and volumes";

@@ -21,6 +21,7 @@
 
 #include "models/design/disks.h"
 #include "models/design/pod_resources.h"
+#include "models/design/sites.h"
 #include "models/text/units.h"
 
 #define GB 1e9
@@ -121,14 +122,16 @@ struct ha_cost ha_cost_of(const struct ha_design *design)
         cost.pods = price;
         cost.owns_host = true;
     }
-    cost.host = price + design->host.price_control_plane_usd_month;
+    cost.sites = ha_sites_usd_month(design);
+    cost.host = price + cost.sites + design->host.price_control_plane_usd_month;
     cost.is_known = true;
     return cost;
 }
 
 double ha_cost_own(const struct ha_cost *cost)
 {
-    return cost->pods + cost->volumes + cost->outside;
+    return cost->pods + cost->volumes + cost->outside +
+           (cost->owns_host ? cost->sites : 0);
 }
 
 double ha_cost_among(const struct ha_cost *cost, double least_host)

@@ -168,6 +168,9 @@ static struct ha_yaml *make_host(struct sim_arena *arena, const struct ha_yaml *
                      ha_yaml_at(tree, "loadBalancer.healthCheck")->text);
     ha_tree_set_tree(arena, host, "catalog", ha_yaml_get(tree, "catalog"));
     ha_tree_set_tree(arena, host, "zones", ha_yaml_get(tree, "zones"));
+    if (ha_yaml_get(tree, "sites") != NULL) {
+        ha_tree_set_tree(arena, host, "sites", ha_yaml_get(tree, "sites"));
+    }
     add_machines(arena, nodes, tree, count_of(tree, "nodes"), "");
     if (word_is(tree, "etcd.placement", "external")) {
         add_machines(arena, nodes, tree, count_of(tree, "etcd.members"), "-etcd");

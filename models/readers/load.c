@@ -43,6 +43,7 @@
 #include "models/readers/release_name.h"
 #include "models/design/outside.h"
 #include "models/design/quota.h"
+#include "models/design/sites.h"
 #include "models/readers/chart/raised_quota.h"
 #include "models/readers/chart/rules.h"
 #include "models/readers/chart/values.h"
@@ -248,14 +249,12 @@ static int override_catalog(struct loader *ld)
     const struct ha_layers *l = ld->layers;
     int code = ha_disks_apply(ld->design, ld->in.err);
 
+    code = code != 0 ? code : apply_all(ld, l->catalogs);
+    code = code != 0 ? code : apply_all(ld, l->overrides);
     if (code == 0) {
-        code = apply_all(ld, l->catalogs);
+        code = ha_catalog_override(ld->design, l->set_overrides, ld->in.err);
     }
-    if (code == 0) {
-        code = apply_all(ld, l->overrides);
-    }
-    return code != 0 ? code
-                     : ha_catalog_override(ld->design, l->set_overrides, ld->in.err);
+    return code != 0 ? code : ha_sites_apply(ld->design, ld->in.err);
 }
 
 /* ---- extra dependencies ---- */

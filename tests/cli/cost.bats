@@ -66,3 +66,58 @@ EOF
     nines run -f $stress --years 20 -o json
     jq -e '.design.cost_usd_per_month == null' "$BATS_TEST_TMPDIR/out"
 }
+
+# rooms SITES: a control plane in two rooms and at a third site
+rooms() {
+    file rooms.yaml <<EOF
+apiVersion: nines/v1
+kind: ControlPlane
+catalog: on-prem
+zones: [room1, room2, colo]
+machine: {price: 250/month}
+sites: $1
+EOF
+    rooms=$BATS_TEST_TMPDIR/rooms.yaml
+}
+
+@test "a site costs its price while it has a machine" {
+    rooms '[{zone: colo, price: 900/month}]'
+    nines compare -f "$rooms" --vary zones=2,3 --years 2 -o json
+    [ "$(jq -c '[.designs[].design.cost_usd_per_month | .sites, .host]' \
+        "$BATS_TEST_TMPDIR/out")" = "[0,750,900,1650]" ]
+    out_has 'the site \"colo\" has no effect'
+    nines run -f "$rooms" --years 2 -v
+    out_has '$1 651'
+    out_has "machines, their disks and sites"
+    echo 'sites: [{zone: c, price: 1/h}]' >>"$host"
+    [ "$(costs --set-for "big:$requests.cpu=2")" = "25 8 1080.5
+50 8 1080.5" ]
+}
+
+# spreads SITES: minutes a year of zone outages that have spread to the region
+spreads() {
+    rooms "$1"
+    nines run -f "$rooms" --set catalog.zone.escalate_prob=0.9 --method crude --years 100 \
+        --set catalog.region.dataplane.rate=0.000001/y --set catalog.zone.major.rate=4/y -o csv
+    awk -F, '$2 == "api-read" && $3 == "region outage" && $5 == "min/year" {n = $6}
+        END {printf "%.0f", n}' "$BATS_TEST_TMPDIR/out"
+}
+
+@test "the outage of an independent site does not spread" {
+    all=$(spreads '[]')
+    two=$(spreads '[{zone: colo, independent: true}]')
+    ((100 * two > 55 * all && 100 * two < 80 * all))
+    [ "$(spreads '[{zone: colo, independent: true}, {zone: room2, independent: yes}]')" = 0 ]
+}
+
+@test "a site without a zone, or listed twice, is refused at its place" {
+    rooms '[{price: 1/h}]'
+    nines show -f "$rooms"
+    expect_code 2
+    err_has "rooms.yaml:6:9"
+    err_has "add zone: room1"
+    rooms '[{zone: colo}, {zone: colo}]'
+    nines show -f "$rooms"
+    expect_code 2
+    err_has "listed twice"
+}

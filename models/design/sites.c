@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The price of a site, and its independence. Both count only while the host has a node
+ * there, so one file can describe the sites of designs with two and with three zones.
+ *
+ * The outage of a zone spreads to all others with zone.escalate_prob. That of an
+ * independent site does not. All zones fail equally often, and an outage that has
+ * spread stops everything, wherever it began. So it is enough to multiply that
+ * probability by the share of the zones that are not independent.
+ *
+ * Leaves out: an independent site still stops with the others when the region or the
+ * network between the sites fails (region.dataplane.rate, region.net_incident.rate).
+ */
+#include "models/design/sites.h"
+
+#include <string.h>
+
+#include "models/text/yaml_reader.h"
+
+static uint32_t count_sites(const struct ha_design *design)
+{
+    const struct ha_yaml *sites = ha_yaml_get(design->host_values, "sites");
+
+    return ha_yaml_is_null(sites) ? 0 : sites->n;
+}
+
+static const struct ha_yaml *site_at(const struct ha_design *design, uint32_t i)
+{
+    return ha_yaml_get(design->host_values, "sites")->item[i];
+}
+
+static const char *zone_of(const struct ha_yaml *site)
+{
+    return ha_yaml_text(ha_yaml_get(site, "zone"), "");
+}
+
+static bool has_nodes(const struct ha_host *host, const char *zone)
+{
+    for (uint32_t i = 0; i < host->n_nodes; i++) {
+        if (strcmp(host->zone[host->node[i].zone].name, zone) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+double ha_sites_usd_month(const struct ha_design *design)
+{
+    struct ha_reader checked = {NULL, NULL, 0};
+    double usd_month = 0;
+
+    for (uint32_t i = 0; i < count_sites(design); i++) {
+        if (has_nodes(&design->host, zone_of(site_at(design, i)))) {
+            usd_month += ha_read_price(&checked, site_at(design, i), "price", "0/h");
+        }
+    }
+    return usd_month;
+}
+
+uint32_t ha_sites_count_independent(const struct ha_design *design)
+{
+    struct ha_reader checked = {NULL, NULL, 0};
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < count_sites(design); i++) {
+        n += has_nodes(&design->host, zone_of(site_at(design, i))) &&
+             ha_read_bool(&checked, site_at(design, i), "independent", false);
+    }
+    return n;
+}
+
+static int check_site(struct ha_design *design, uint32_t i, struct sim_err *err)
+{
+    const struct ha_yaml *site = site_at(design, i);
+    const char *zone = zone_of(site);
+
+    if (*zone == '\0') {
+        const int code = ha_yaml_error(err, site, "a site needs the name of its zone");
+
+        sim_err_hint(err, "add zone: %.80s", design->host.zone[0].name);
+        return code;
+    }
+    for (uint32_t k = 0; k < i; k++) {
+        if (strcmp(zone_of(site_at(design, k)), zone) == 0) {
+            const int code = ha_yaml_error(err, ha_yaml_get(site, "zone"),
+                                           "the site \"%.80s\" is listed twice", zone);
+
+            sim_err_hint(err, "put its price and independent into one item");
+            return code;
+        }
+    }
+    if (!has_nodes(&design->host, zone)) {
+        ha_design_warn(
+            design, "the site \"%.80s\" has no effect: no node is in that zone", zone);
+    }
+    return 0;
+}
+
+/* One zone alone has no other to spread to. */
+static void lower_escalation(struct ha_design *design, uint32_t n_independent)
+{
+    struct ha_param_value *p = &design->catalog.value[HA_PARAM_ZONE_ESCALATE_PROB];
+    const uint32_t n_zones = design->host.n_zones;
+    const uint32_t n_sharing = n_zones - n_independent;
+    const double share = n_sharing > 1 ? (double)n_sharing / n_zones : 0;
+
+    p->lo *= share;
+    p->mid *= share;
+    p->hi *= share;
+    p->source = sim_arena_printf(&design->arena,
+                                 "%s Lowered, because %u of %u sites %s independent.",
+                                 p->source != NULL ? p->source : "", n_independent,
+                                 n_zones, n_independent == 1 ? "is" : "are");
+}
+
+int ha_sites_apply(struct ha_design *design, struct sim_err *err)
+{
+    for (uint32_t i = 0; i < count_sites(design); i++) {
+        const int code = check_site(design, i, err);
+
+        if (code != 0) {
+            return code;
+        }
+    }
+    const uint32_t n_independent = ha_sites_count_independent(design);
+
+    if (n_independent > 0) {
+        lower_escalation(design, n_independent);
+    }
+    return 0;
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Zones that are sites of their own: `sites` of a host or of a kind: ControlPlane. */
+#ifndef HA_SITES_H
+#define HA_SITES_H
+
+#include "models/design/design.h"
+
+/* Checks the sites of a design whose host and catalogue are complete, and lowers
+ * zone.escalate_prob for the independent ones. Errors: SIM_ERR_INPUT with a place. */
+int ha_sites_apply(struct ha_design *design, struct sim_err *err);
+
+/* Returns what the sites in which the host has nodes cost, in US dollars a month. */
+double ha_sites_usd_month(const struct ha_design *design);
+
+/* Returns how many of the sites in which the host has nodes are independent. */
+uint32_t ha_sites_count_independent(const struct ha_design *design);
+
+#endif
