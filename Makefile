@@ -327,7 +327,7 @@ fuzz: $(FUZZERS) ## fuzz each reader, the model and the whole program, FUZZ_S se
 	  [ -d $$seeds ] || seeds=tests/fuzz/corpus/design; echo "== $$n, $(FUZZ_S) s"; \
 	  $$f -max_total_time=$(FUZZ_S) -timeout=10 -rss_limit_mb=4096 -verbosity=0 \
 	    -artifact_prefix=build/fuzz/found/ -print_final_stats=1 \
-	    build/fuzz/corpus/$$n $$seeds 2>&1 | \
+	    build/fuzz/corpus/$$n $$seeds tests/data/readers 2>&1 | \
 	    sed -n -E '/ERROR|SUMMARY|Test unit|number_of_executed_units/p' || failed=1; \
 	done; echo "== whole program, $(FUZZ_S) s"; \
 	tests/fuzz/mutate_program.py build/san/nines --seconds $(FUZZ_S) --seed $$RANDOM || \

@@ -108,6 +108,11 @@ YAML
     err_has "the Application cache installs the chart redis"
 }
 
+@test "a generator that nines cannot follow is called unknown" {
+    sed 's/- list:/- git:/; s/{{ .size }}/1/' "$wrappers/argo-set.yaml" | file git.yaml
+    is_read_as "generators of the ApplicationSet find is not known" "$tmp/git.yaml"
+}
+
 @test "a template with a loop is refused" {
     sed 's/{{- if .*/{{- range .sizes }}/' "$wrappers/argo-set.yaml" | file loop.yaml
     nines run "$tmp/loop.yaml" --design blue

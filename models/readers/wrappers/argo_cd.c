@@ -119,7 +119,14 @@ static void read_set(struct ha_wrapper *w)
         }
     }
     if (n_elements == 0) {
+        const struct ha_source *before = w->layers->sources;
+
         read_template(w, set, NULL);
+        if (w->layers->sources != before) {
+            ha_layers_note(w->layers,
+                           "what the generators of the ApplicationSet find is not "
+                           "known: conditions on it are taken as false");
+        }
     }
     if (patch != NULL) {
         ha_layers_note(w->layers,
