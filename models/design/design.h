@@ -252,6 +252,8 @@ struct ha_design {
     const char *file;             /* first -f */
     const struct ha_yaml *values; /* vCluster values merged over chart defaults */
     const struct ha_yaml *user_values; /* merged, but without defaults */
+    const struct ha_yaml *manifests;   /* list: other Kubernetes objects, after --set */
+    const struct ha_yaml *machines;    /* the kind: ControlPlane as written; or NULL */
     const struct ha_docs *docs;        /* of each file */
     const struct ha_yaml *host_values; /* merged, with defaults */
     bool owns_host; /* its machines run nothing else, and it pays for all of them */

@@ -47,7 +47,8 @@ struct ha_workload {
     uint32_t index;    /* in the design's list */
     uint32_t replicas;
     struct ha_workload_keys keys;
-    struct ha_origin place; /* where replicas was set */
+    struct ha_origin place;       /* where replicas was set */
+    const struct ha_yaml *object; /* its manifest among the design's; or NULL */
 
     bool is_statefulset;                /* else a Deployment */
     bool is_ordered_ready;              /* podManagementPolicy OrderedReady */
@@ -108,6 +109,7 @@ struct ha_pdb {
     const char *max_unavailable; /* or NULL */
     bool always_allow_unhealthy; /* unhealthyPodEvictionPolicy: AlwaysAllow */
     struct ha_origin place;
+    const struct ha_yaml *object; /* its manifest among the design's; or NULL */
 };
 
 struct ha_budget_spec {

@@ -30,6 +30,7 @@
 #include "models/readers/forms.h"
 #include "models/readers/installed.h"
 #include "models/readers/manifests.h"
+#include "models/readers/set_object.h"
 #include "models/readers/value_sources.h"
 #include "models/text/input_faults.h"
 #include "models/text/suggest.h"
@@ -557,6 +558,7 @@ int ha_layers_add_files(struct ha_layers *l, uint32_t n, const struct ha_docs *d
         ha_fault_note(&code, ha_sources_merge(l, err), err);
     }
     code = code != 0 ? code : ha_installed_adopt(l, false, err);
+    code = code != 0 ? code : ha_layers_set_objects(l, err);
     code = code != 0 ? code : ha_manifests_adopt(l, err);
     return code != 0 ? code : ha_layers_check_choice(l, err);
 }

@@ -142,6 +142,7 @@ static int read_layers(const struct ha_design_request *request, bool is_verdict,
     int code = ha_layers_read(layers, request, err);
 
     design->docs = layers->docs;
+    design->manifests = layers->manifests;
     for (uint32_t i = 0; code == 0 && i < request->n_sets; i++) {
         ha_fault_note(&code, ha_layers_set(layers, request->set[i], err), err);
     }
@@ -449,6 +450,7 @@ static int finish_control_plane(struct loader *ld)
     code = l->values->n > 0 ? complete_values(ld, NULL) : 0;
     design->user_values = l->values->n > 0 ? l->values : l->control_plane;
     design->values = tree;
+    design->machines = l->control_plane;
     ha_fault_note(&code, ha_control_plane_expand(l, tree, ld->in.err), ld->in.err);
     ld->host = ha_host_complete(ld->in.arena, l->host);
     if (code == 0) {

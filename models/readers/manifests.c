@@ -341,6 +341,7 @@ static void set_pods(struct ha_workload *w, const struct ha_yaml *object,
     add_scheduling(arena, spec, scheduling);
     ha_yaml_set(arena, pod, "spec", spec);
     w->pod_template = pod;
+    w->object = object;
     w->name = ha_yaml_text(ha_yaml_at(object, "metadata.name"), w->name);
     w->is_statefulset =
         strcmp(ha_yaml_text(ha_yaml_get(object, "kind"), ""), "StatefulSet") == 0;

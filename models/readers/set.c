@@ -10,6 +10,7 @@
  * values. `host.` leads to the host file and `catalog.` to the catalogue, whose keys
  * contain dots: catalog.node.host_fail.rate=0.5/y, or catalog.node.reboot.sigma=0.3 for
  * one part of an entry. With a kind: ControlPlane the path starts there.
+ * KIND/NAME leads to one of the manifests (object_keys.h).
  *
  * The value. true, false, null and whole numbers are typed, {a,b} is a list, and
  * everything else is a string. The argument is the origin of the value, so messages
@@ -26,7 +27,8 @@
 #include <strings.h>
 
 #include "models/design/fields.h"
-#include "models/readers/layers.h"
+#include "models/readers/object_keys.h"
+#include "models/readers/set_object.h"
 #include "models/text/shown_values.h"
 #include "models/text/suggest.h"
 
@@ -45,6 +47,7 @@ struct setter {
     struct ha_origin place; /* names the argument */
     struct step step[MAX_STEPS];
     uint32_t n;
+    bool sets_objects; /* only manifests are changed; else all but these */
     struct sim_err *err;
 };
 
@@ -133,7 +136,7 @@ static bool is_in_values(const struct setter *s)
     const char *root = s->step[0].text;
 
     return s->layers->control_plane == NULL && strcmp(root, "catalog") != 0 &&
-           strcmp(root, "host") != 0;
+           strcmp(root, "host") != 0 && !ha_is_object_key(root);
 }
 
 /* The usual spelling of a text that is not a string, else NULL. Helm (typedVal) types
@@ -467,12 +470,30 @@ static int set_catalog(struct setter *s, uint32_t first, struct ha_yaml *value)
     return apply(s, after, map, NULL, value);
 }
 
+/* Setting the apiVersion of an unknown object adds it. */
+static int set_object(struct setter *s, struct ha_yaml *value)
+{
+    struct ha_yaml *object = NULL;
+    int code;
+
+    if (s->n == 1 || s->step[1].is_item) {
+        return refuse(s, "expected a key after ", s->step[0].text);
+    }
+    code = ha_layers_open_object(s->layers, s->step[0].text,
+                                 strcmp(s->step[1].text, "apiVersion") == 0, &s->place,
+                                 &object, s->err);
+    return code == 0 ? apply(s, 1, object, NULL, value) : code;
+}
+
 static int set_one(struct setter *s, struct ha_yaml *value)
 {
     const char *root = s->step[0].text;
     struct ha_layers *l = s->layers;
     bool is_deeper = s->n > 1 && !s->step[1].is_item;
 
+    if (ha_is_object_key(root) || s->sets_objects) {
+        return ha_is_object_key(root) && s->sets_objects ? set_object(s, value) : 0;
+    }
     if (strcmp(root, "catalog") == 0 && is_deeper) {
         return set_catalog(s, 1, value);
     }
@@ -492,7 +513,8 @@ static int set_one(struct setter *s, struct ha_yaml *value)
                  l->chart.defaults, value);
 }
 
-int ha_layers_set(struct ha_layers *layers, const char *argument, struct sim_err *err)
+static int set_all(struct ha_layers *layers, const char *argument, bool sets_objects,
+                   struct sim_err *err)
 {
     struct setter *s = sim_arena_alloc(layers->arena, sizeof(*s));
     int code = 0;
@@ -500,6 +522,7 @@ int ha_layers_set(struct ha_layers *layers, const char *argument, struct sim_err
     s->layers = layers;
     s->arena = layers->arena;
     s->at = argument;
+    s->sets_objects = sets_objects;
     s->place.file = sim_arena_printf(layers->arena, "--set %.200s",
                                      ha_shown_setting(layers->arena, argument));
     s->err = err;
@@ -514,6 +537,24 @@ int ha_layers_set(struct ha_layers *layers, const char *argument, struct sim_err
             code = set_one(s, value);
         }
     } while (code == 0 && *s->at != '\0');
+    return code;
+}
+
+int ha_layers_set(struct ha_layers *layers, const char *argument, struct sim_err *err)
+{
+    return set_all(layers, argument, false, err);
+}
+
+int ha_layers_set_objects(struct ha_layers *layers, struct sim_err *err)
+{
+    const struct ha_design_request *request = layers->request;
+    int code = 0;
+
+    for (uint32_t i = 0; request != NULL && i < request->n_sets && code == 0; i++) {
+        if (strchr(request->set[i], '/') != NULL) {
+            code = set_all(layers, request->set[i], true, err);
+        }
+    }
     return code;
 }
 

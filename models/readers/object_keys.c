@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "models/readers/object_keys.h"
+
+#include <ctype.h>
+#include <string.h>
+
+static const char *text_at(const struct ha_yaml *object, const char *path)
+{
+    return ha_yaml_text(ha_yaml_at(object, path), "");
+}
+
+/* The rest of `key` behind "PART/", or NULL. */
+static const char *behind(const char *key, const char *part)
+{
+    const size_t n = strlen(part);
+
+    return key != NULL && strncmp(key, part, n) == 0 && key[n] == '/' ? key + n + 1
+                                                                      : NULL;
+}
+
+bool ha_is_object_key(const char *key)
+{
+    return isupper((unsigned char)key[0]) && key[strcspn(key, "/.=[")] == '/';
+}
+
+bool ha_object_has_key(const struct ha_yaml *object, const char *key)
+{
+    const char *name = behind(key, text_at(object, "kind"));
+
+    if (name != NULL && strchr(name, '/') != NULL) {
+        name = behind(name, text_at(object, "metadata.namespace"));
+    }
+    return name != NULL && strcmp(name, text_at(object, "metadata.name")) == 0;
+}
+
+const char *ha_object_key(struct sim_arena *arena, const struct ha_yaml *manifests,
+                          const struct ha_yaml *object)
+{
+    const char *kind = text_at(object, "kind");
+    const char *name = text_at(object, "metadata.name");
+    const char *key = sim_arena_printf(arena, "%s/%s", kind, name);
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < manifests->n; i++) {
+        n += ha_object_has_key(manifests->item[i], key);
+    }
+    if (n > 1) {
+        key = sim_arena_printf(arena, "%s/%s/%s", kind,
+                               text_at(object, "metadata.namespace"), name);
+    }
+    return ha_escaped_key(arena, key);
+}
+
+const char *ha_escaped_key(struct sim_arena *arena, const char *key)
+{
+    char *out = sim_arena_alloc(arena, 2 * strlen(key) + 1);
+
+    for (char *at = out; *key != '\0'; key++) {
+        if (strchr(".[]=,\\", *key) != NULL) {
+            *at++ = '\\';
+        }
+        *at++ = *key;
+    }
+    return out;
+}
