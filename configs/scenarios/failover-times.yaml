@@ -193,6 +193,7 @@ kind: Scenario
 name: a pod of a Deployment, whose node is dead
 design: [../designs/guide-corrected.yaml, ../hosts/three-zones.yaml]
 set:
+  - host.kubernetes=1.32
   - catalog.image.cached_prob=1
   - catalog.volume.attach.stuck_prob=0
   - catalog.volume.attach=off
@@ -365,3 +366,15 @@ steps:
   - {at: 6s, do: hardware-loss, target: etcd-0}
 measure:
   - {until: running, of: etcd-0, expect: {atLeast: 130s, atMost: 390s}}
+---
+apiVersion: nines/v1
+kind: Scenario
+name: Kubernetes 1.34 evicts the pods of a dead node 5 s earlier
+design: [../designs/guide-corrected.yaml, ../hosts/three-zones.yaml]
+set:
+  - host.kubernetes=1.34
+  - catalog.image.cached_prob=1
+steps:
+  - {do: node-crash, target: API replica, for: 1d}
+measure:
+  - {until: replicas-running, of: API replica, expect: {atLeast: 345s, atMost: 367s}}

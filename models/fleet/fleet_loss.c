@@ -127,8 +127,8 @@ static double evicted_s(const struct replay *r, const struct lost_pod *lost)
         tolerated_s < 0) {
         return -1;
     }
-    return ha_kube_taint_s(t->design->host.monitor_grace_s) +
-           lost->rank * ha_kube_taint_step_s() + tolerated_s;
+    return ha_kube_taint_s(&t->design->host) + lost->rank * ha_kube_taint_step_s() +
+           tolerated_s;
 }
 
 static void taint(const struct replay *r, const struct ha_sched *sched, void *state)

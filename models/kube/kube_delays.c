@@ -25,6 +25,7 @@
 #define CELLS 1024
 
 #define MONITOR_PERIOD_S   5.0   /* k8s nodelifecycle: --node-monitor-period */
+#define TAINT_QUEUE_S      0.1   /* k8s nodelifecycle: NodeEvictionPeriod */
 #define LEASE_RENEW_S      10.2  /* kubelet lease: 40 s / 4, x U(1,1.04) */
 #define OUT_OF_SERVICE_S   300.0 /* medik8s NodeHealthCheck: unhealthy for 300 s */
 #define PROVISION_RETRY_S  900.0 /* Cluster Autoscaler: max-node-provision-time */
@@ -90,12 +91,21 @@ static struct sim_dist stale_delay(struct ha_builder *b, double grace_s)
     return ha_delay_sum(b->arena, 4, part, CELLS);
 }
 
-double ha_kube_taint_s(double monitor_grace_s)
+/* From NotReady to the NoExecute taint: the next pass of the node controller. Since
+ * 1.34 only the next look at its queue (kubernetes pull 120816). */
+static double taint_pass_s(const struct ha_host *host)
 {
-    const double passes_s = MONITOR_PERIOD_S * ceil(monitor_grace_s / MONITOR_PERIOD_S);
+    return host->k8s_minor >= 34 ? TAINT_QUEUE_S / 2 : MONITOR_PERIOD_S;
+}
 
-    /* the means of stale_delay, and one more pass */
-    return passes_s - LEASE_RENEW_S / 2 + 1.5 * MONITOR_PERIOD_S + 0.55;
+double ha_kube_taint_s(const struct ha_host *host)
+{
+    const double passes_s =
+        MONITOR_PERIOD_S * ceil(host->monitor_grace_s / MONITOR_PERIOD_S);
+
+    /* the means of stale_delay */
+    return passes_s - LEASE_RENEW_S / 2 + MONITOR_PERIOD_S / 2 + 0.55 +
+           taint_pass_s(host);
 }
 
 double ha_kube_taint_step_s(void)
@@ -108,10 +118,11 @@ static void node_delays(struct ha_kube_delays *delay, struct ha_builder *b,
 {
     struct sim_dist stale = stale_delay(b, spec->host->monitor_grace_s);
     delay->stale = add(b, stale);
-    delay->restale = add(b, sum2(b, stale, sim_dist_deterministic(MONITOR_PERIOD_S)));
+    delay->restale =
+        add(b, sum2(b, stale, sim_dist_deterministic(taint_pass_s(spec->host))));
     delay->report = add_uniform(b, 0, STATUS_PERIOD_S);
     delay->back = add_uniform(b, 0, STATUS_PERIOD_S);
-    delay->taint_pass = add_fixed(b, MONITOR_PERIOD_S);
+    delay->taint_pass = add_fixed(b, taint_pass_s(spec->host));
     delay->untaint = add_uniform(b, 0, MONITOR_PERIOD_S);
     delay->token = add_fixed(b, TOKEN_S);
     delay->token_slow = add_fixed(b, TOKEN_SLOW_S);

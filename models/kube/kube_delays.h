@@ -6,8 +6,8 @@
 #include "models/kube/kube_plan.h"
 
 /* Mean time from the loss of a node to its NoExecute taint, which begins the eviction
- * of its pods; for the node-monitor-grace-period of the host. */
-double ha_kube_taint_s(double monitor_grace_s);
+ * of its pods. */
+double ha_kube_taint_s(const struct ha_host *host);
 
 /* The nodes of a zone get this taint one after the other: time between two of them. */
 double ha_kube_taint_step_s(void);

@@ -2,8 +2,9 @@
 /*
  * When nodes get the NoExecute taint: zone disruption states and eviction rates.
  *
- * A node is queued for the NoExecute taint 5 s (one pass of the node controller) after
- * it became NotReady. Each zone has a token bucket of burst 1 that is refilled at the
+ * A node is queued for the NoExecute taint when it becomes NotReady; before Kubernetes
+ * 1.34 one pass of the node controller (5 s) later.
+ * Each zone has a token bucket of burst 1 that is refilled at the
  * eviction rate. The state of the zone decides the rate:
  *
  *   state    nodes of the zone                     rate

@@ -8,18 +8,9 @@
  * And while nobody holds the lease, the tenant's Deployments are not reconciled, so a
  * lost CoreDNS pod is not replaced.
  *
- * The phases are those of the syncer's lease (CUT, DOOMED, exit), with the tenant's
- * store in place of the host's API. The identity has a random part, so a restarted
- * process waits like any other candidate.
- *
- * One timer stands for all candidates: the distribution of their minimum, by the
- * number of live candidates. There is one distribution after a crash of the holder,
- * one after a stall (some candidates had not read the last renewal), and one for
- * candidates that have just started. This is exact as long as no candidate fails:
- * they are alike, so it does not matter who is first. If one fails while the timer
- * runs, the distribution for one candidate more stays in use (the lease is then taken
- * a second or two too early, once in thousands of years). If the last one fails, the
- * timer stops.
+ * The phases are those of every lease (lease_phases.c), with the tenant's store in
+ * place of the host's API. The identity has a random part, so a restarted process waits
+ * like any other candidate.
  *
  * On a control plane without syncer (not a vCluster) this lease decides whether the
  * control loop works, and a takeover can fail (failover.fail_prob). If the processes
@@ -33,79 +24,28 @@
 #include <math.h>
 #include <stdio.h>
 
-#include "models/infra/delay_tables.h"
 #include "models/vcluster/tenant.h"
 #include "models/workloads/leader.h"
-#include "models/workloads/lease.h"
 #include "models/workloads/quorum.h"
 #include "models/workloads/slow_fsync.h"
 
-#define TABLE_SAMPLES 8192u
-#define TABLE_CELLS   512u
-#define TABLE_SEED    0x6b636d6c65617365u
-
 enum timer {
-    KCM,       /* next phase of the lease */
-    SLOW_FSYNC /* a write of a store with one member took longer than the lease */
+    /* a write of a store with one member took longer than the lease */
+    SLOW_FSYNC = HA_LEASE_N_TIMERS
 };
 
-/* Indexes of distributions and choices. */
 struct kcm_plan {
-    uint32_t last_try, give_up, waits;
-    uint32_t *crash;     /* [candidates]: the holder ended, the store works */
-    uint32_t *stall;     /* [candidates]: after a stall of the store */
-    uint32_t slow_fsync; /* HA_NO_DIST: never */
-    uint32_t holder_choice, takeover_choice;
+    struct ha_lease_plan lease;
+    uint32_t slow_fsync; /* distribution; HA_NO_DIST: never */
+    uint32_t takeover_choice;
 };
+
+static bool can_write(const struct ha_world *v, uint32_t pod)
+{
+    return ha_process_is_up(v, pod) && ha_store_is_usable(v, pod);
+}
 
 /* ---- the plan ---- */
-
-/* Candidates for the lease of kube-controller-manager: n of them, after a crash of the
- * holder, or after a stall of the store that lasted longer than the lease (counted from
- * the end of the stall). */
-struct candidates {
-    const struct ha_lease_times *times;
-    uint32_t n;
-    bool is_stall;
-};
-
-/* Time until the first candidate leads. */
-static double sample_kcm(const void *context, const struct ha_uniforms *u)
-{
-    const struct candidates *c = context;
-    const struct ha_lease_times *t = c->times;
-    double age = ha_lease_sample_age(t, u);
-    double first = HUGE_VAL;
-
-    if (!c->is_stall) {
-        return ha_lease_sample_crash(t, c->n, age, u);
-    }
-    for (uint32_t i = 0; i < c->n; i++) {
-        bool had_read = ha_lease_sample_look(t, u) <= age;
-        double at = ha_lease_sample_look(t, u);
-
-        at += had_read ? 0.0 : ha_lease_sample_wait(t, u);
-        first = at < first ? at : first;
-    }
-    return first;
-}
-
-static uint32_t tabulate_kcm(struct ha_builder *b, const struct ha_lease_times *t,
-                             uint32_t n, bool is_stall)
-{
-    const struct candidates candidates = {.times = t, .n = n, .is_stall = is_stall};
-    const double parameter[] = {t->duration_s, t->renew_deadline_s, t->retry_period_s};
-
-    return ha_build_dist(
-        b, ha_delay_sampled(b->arena, &(struct ha_delay_sampler){
-                                          .seed = TABLE_SEED + 2 * n + is_stall,
-                                          .n_samples = TABLE_SAMPLES,
-                                          .cells = TABLE_CELLS,
-                                          .n_parameters = 3,
-                                          .parameter = parameter,
-                                          .sample = sample_kcm,
-                                          .context = &candidates}));
-}
 
 static uint32_t plan_slow_fsync(const struct ha_world_plan *plan,
                                 struct ha_program_plan *p, struct ha_builder *b)
@@ -129,24 +69,13 @@ static void make_plan(const struct ha_world_plan *plan, struct ha_program_plan *
 {
     const struct ha_program *program = p->program;
     struct kcm_plan *out = sim_arena_calloc(b->arena, 1, sizeof(*out));
-    struct ha_lease_dists dists;
 
-    ha_lease_dists_make(b->arena, &program->lease, &dists);
-    out->last_try = ha_build_dist(b, dists.last_try);
-    out->give_up = ha_build_dist(b, dists.give_up);
-    out->waits = ha_build_dist(b, dists.waits);
-    out->crash = sim_arena_calloc(b->arena, p->n_pods + 1, sizeof(*out->crash));
-    out->stall = sim_arena_calloc(b->arena, p->n_pods + 1, sizeof(*out->stall));
-    for (uint32_t n = 1; n <= p->n_pods; n++) {
-        out->crash[n] = tabulate_kcm(b, &program->lease, n, false);
-        out->stall[n] = tabulate_kcm(b, &program->lease, n, true);
-    }
+    ha_lease_make_plan(plan, p, b, &out->lease);
+    out->lease.can_try = can_write;
     out->slow_fsync = plan_slow_fsync(plan, p, b);
-    out->holder_choice = ha_build_choice(b, "%s/kcm_holder", program->stream);
     if (!plan->design->vcluster.has_syncer) {
         out->takeover_choice = ha_build_choice(b, "%s/takeover", program->stream);
     }
-    ha_program_add_timer(p, b, KCM, SIM_OTHER, "kcm");
     p->leader_title = "controller-manager lease";
     p->constants = out;
 }
@@ -168,30 +97,20 @@ static void start(struct ha_world *v)
     ha_lease_row(v)->holder = (uint16_t)v->p->first;
 }
 
-static bool can_write(const struct ha_world *v, uint32_t pod)
+static bool has_candidate(const struct ha_world *v)
 {
-    return ha_process_is_up(v, pod) && ha_store_is_usable(v, pod);
-}
-
-static uint32_t kcm_slot(const struct ha_world *v)
-{
-    return v->p->slot[KCM];
-}
-
-static uint32_t count_candidates(const struct ha_world *v)
-{
-    uint32_t n = 0;
-
     for (uint32_t i = 0; i < v->p->n_pods; i++) {
-        n += can_write(v, v->p->first + i);
+        if (can_write(v, v->p->first + i)) {
+            return true;
+        }
     }
-    return n;
+    return false;
 }
 
 bool ha_kcm_works(const struct ha_world *v)
 {
     if (!v->plan->has_leases) {
-        return count_candidates(v) > 0;
+        return has_candidate(v);
     }
     return ha_lease_row(v)->phase == HA_LEASE_HELD &&
            ha_lease_row(v)->holder != HA_NO_POD &&
@@ -199,34 +118,14 @@ bool ha_kcm_works(const struct ha_world *v)
            (has_syncer(v) || !ha_leader_hangs(v, ha_lease_row(v)->holder));
 }
 
-static void open_lease(struct ha_world *v, bool is_stalled)
+/* The holder's process has ended. No later process has its name. */
+static void forget_holder(struct ha_world *v)
 {
-    uint32_t n = count_candidates(v);
-
-    if (ha_world_notes(v)->leader_cause == 0 && ha_lease_row(v)->holder != HA_NO_POD) {
+    if (ha_world_notes(v)->leader_cause == 0) {
         ha_world_notes(v)->leader_cause =
             (uint8_t)(ha_blame_pod_cause(v, ha_lease_row(v)->holder) + 1);
     }
-
-    ha_lease_row(v)->phase = HA_LEASE_OPEN;
-    ha_lease_row(v)->is_unread = is_stalled;
     ha_lease_row(v)->holder = HA_NO_POD;
-    sim_disarm(v->run, kcm_slot(v));
-    if (n > 0 && !is_stalled) {
-        sim_arm(v->run, kcm_slot(v), plan_of(v)->crash[n]);
-    }
-}
-
-static void reconcile_open(struct ha_world *v)
-{
-    uint32_t n = count_candidates(v);
-
-    if (n == 0) {
-        sim_disarm(v->run, kcm_slot(v));
-    } else if (!sim_is_armed(v->run, kcm_slot(v))) {
-        sim_arm(v->run, kcm_slot(v),
-                ha_lease_row(v)->is_unread ? plan_of(v)->stall[n] : plan_of(v)->waits);
-    }
 }
 
 /* Where the store has one member, a slow disk ends the holder from time to time. */
@@ -242,108 +141,51 @@ static void reconcile_slow_fsync(struct ha_world *v)
     }
 }
 
-/* One write took longer than the lease: the holder exits. */
-static void lose_lease(struct ha_world *v, struct ha_kube *k)
-{
-    uint32_t pod = ha_lease_row(v)->holder;
-
-    open_lease(v, true);
-    ha_kube_kill_container(k, pod, HA_FM_VOLUME_STALL);
-}
-
 static void reconcile(struct ha_world *v, struct ha_kube *k)
 {
-    uint32_t pod = ha_lease_row(v)->holder;
-    bool runs = pod != HA_NO_POD && ha_process_is_up(v, pod);
+    const uint32_t pod = ha_lease_row(v)->holder;
 
     (void)k;
     if (!v->plan->has_leases) {
         return;
     }
-    if (ha_lease_row(v)->phase != HA_LEASE_OPEN && !runs) {
-        open_lease(v, ha_lease_row(v)->phase != HA_LEASE_HELD);
+    if (pod != HA_NO_POD && !ha_process_is_up(v, pod)) {
+        forget_holder(v);
     }
-    switch ((enum ha_lease_phase)ha_lease_row(v)->phase) {
-    case HA_LEASE_HELD:
-        if (!can_write(v, pod)) {
-            ha_lease_row(v)->phase = HA_LEASE_CUT;
-            sim_arm(v->run, kcm_slot(v), plan_of(v)->last_try);
-        }
-        break;
-    case HA_LEASE_CUT:
-        if (can_write(v, pod)) {
-            ha_lease_row(v)->phase = HA_LEASE_HELD;
-            sim_disarm(v->run, kcm_slot(v));
-        }
-        break;
-    case HA_LEASE_OPEN:
-        reconcile_open(v);
-        break;
-    case HA_LEASE_DOOMED:
-    case HA_LEASE_EXPIRING:
-        break;
-    }
+    ha_lease_reconcile(v);
     reconcile_slow_fsync(v);
 }
 
-static void take_over(struct ha_world *v, struct ha_kube *k)
+/* A takeover that fails has the cause of the loss. */
+static void take_over(struct ha_world *v, struct ha_kube *k, uint32_t pod)
 {
-    uint32_t first = v->p->first;
-    uint32_t n = v->p->n_pods;
-    uint32_t live = count_candidates(v);
-    uint32_t wanted = 0;
+    const uint8_t cause = ha_world_notes(v)->leader_cause;
 
-    if (live == 0) {
-        return;
-    }
-    if (live > 1) {
-        wanted = sim_choose(v->run, plan_of(v)->holder_choice, live, NULL);
-    }
-    for (uint32_t i = 0; i < n; i++) {
-        if (can_write(v, first + i) && wanted-- == 0) {
-            ha_lease_row(v)->holder = (uint16_t)(first + i);
-            break;
-        }
-    }
-    ha_lease_row(v)->phase = HA_LEASE_HELD;
-    ha_lease_row(v)->is_unread = 0;
-    if (has_syncer(v) || !ha_leader_takeover_fails(v, k, plan_of(v)->takeover_choice,
-                                                   ha_lease_row(v)->holder)) {
-        ha_world_notes(v)->leader_cause = 0;
-    }
-}
-
-static void step(struct ha_world *v, struct ha_kube *k)
-{
-    uint32_t pod = ha_lease_row(v)->holder;
-
-    switch ((enum ha_lease_phase)ha_lease_row(v)->phase) {
-    case HA_LEASE_CUT:
-        ha_lease_row(v)->phase = HA_LEASE_DOOMED;
-        sim_arm(v->run, kcm_slot(v), plan_of(v)->give_up);
-        break;
-    case HA_LEASE_DOOMED:
-        open_lease(v, true);
-        if (has_syncer(v) || ha_vc_plan(v)->store->is_in_replica) {
-            ha_kube_kill_container(k, pod, ha_store_cause(v));
-        }
-        break;
-    case HA_LEASE_OPEN:
-        take_over(v, k);
-        break;
-    case HA_LEASE_HELD:
-    case HA_LEASE_EXPIRING:
-        break;
+    ha_lease_hold(v, pod);
+    if (!has_syncer(v) &&
+        ha_leader_takeover_fails(v, k, plan_of(v)->takeover_choice, pod)) {
+        ha_world_notes(v)->leader_cause = cause;
     }
 }
 
 static void fire(struct ha_world *v, struct ha_kube *k, uint32_t timer, uint32_t pod)
 {
-    (void)pod;
+    const uint32_t holder = ha_lease_row(v)->holder;
+
     if (timer == SLOW_FSYNC) {
-        lose_lease(v, k);
-    } else {
-        step(v, k);
+        forget_holder(v);
+        ha_kube_kill_container(k, holder, HA_FM_VOLUME_STALL);
+        return;
+    }
+    const enum ha_lease_news news = ha_lease_fire(v, timer, pod);
+
+    if (news == HA_LEASE_WON) {
+        take_over(v, k, pod);
+    } else if (news == HA_LEASE_GIVEN_UP && holder != HA_NO_POD) {
+        forget_holder(v);
+        if (has_syncer(v) || ha_vc_plan(v)->store->is_in_replica) {
+            ha_kube_kill_container(k, holder, ha_store_cause(v));
+        }
     }
 }
 
@@ -378,30 +220,35 @@ static bool is_vacant(const struct ha_world *v)
     return !is_calm(v) && ha_process_any_serves(v);
 }
 
+static bool has_exited(const struct ha_world *v, uint32_t timer)
+{
+    return timer == HA_LEASE_NEXT_PHASE && ha_lease_row(v)->phase == HA_LEASE_EXPIRING;
+}
+
 /* A vCluster has one process for all components, so a lost lease restarts them. */
 static int explain(const struct ha_world *v, uint32_t timer, uint32_t pod, char *text,
                    size_t size)
 {
-    (void)pod;
     if (timer == SLOW_FSYNC) {
         return snprintf(text, size,
                         "the controller-manager exits: a write was too slow");
     }
-    if (ha_lease_row(v)->phase == HA_LEASE_OPEN) {
+    if (has_exited(v, timer)) {
         return snprintf(text, size,
                         "the leading controller-manager loses its lease and exits%s",
                         has_syncer(v) ? ", and its container with it" : "");
     }
-    return ha_leader_explain_phase(v, text, size);
+    return ha_lease_explain(v, timer, pod, text, size);
 }
 
 static bool is_detail(const struct ha_world *v, uint32_t timer)
 {
-    return timer == KCM && ha_lease_row(v)->phase != HA_LEASE_OPEN;
+    return timer != SLOW_FSYNC && !has_exited(v, timer);
 }
 
 const struct ha_behaviour ha_kcm_behaviour = {
     .row_bytes = sizeof(struct ha_lease_row),
+    .pod_bytes = 1,
     .plan = make_plan,
     .start = start,
     .reconcile = reconcile,

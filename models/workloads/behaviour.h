@@ -41,6 +41,7 @@ struct ha_process {
 struct ha_behaviour {
     const struct ha_process *process; /* of a program that is no guest */
     size_t row_bytes;                 /* of its state, a multiple of 8; zero at first */
+    size_t pod_bytes;                 /* more state for each pod, after the row */
     uint32_t most_pods;               /* 0: no limit */
     bool keeps_data;                  /* on the volumes of its pods */
 

@@ -37,7 +37,6 @@
 #include "models/workloads/lease.h"
 
 #include <assert.h>
-#include <gsl/gsl_pow_int.h>
 #include <math.h>
 
 #include "models/infra/delay_tables.h"
@@ -184,44 +183,44 @@ double ha_lease_sample_outage(const struct ha_lease_times *t, uint32_t n_candida
 
 /* ---- distributions ---- */
 
-enum sampled { TAKEOVER, LOOKS, LOOKS_AND_WAITS, WAITS };
+enum sampled { TAKEOVER, LOOKS, LOOKS_AND_WAITS, WAITS, LAST_POLL, AFTER_READ };
 
 struct wait {
     const struct ha_lease_times *times;
     enum sampled what;
+    double opens_s; /* from the last renewal until the lease can be taken */
 };
 
 static double sample_wait(const void *context, const struct ha_uniforms *u)
 {
     const struct wait *wait = context;
     const struct ha_lease_times *t = wait->times;
+    const double look_s = ha_lease_sample_look(t, u);
+    const double wait_s = ha_lease_sample_wait(t, u);
+    const double delay_s[] = {[TAKEOVER] = look_s + wait_s - wait->opens_s,
+                              [LOOKS] = look_s,
+                              [LOOKS_AND_WAITS] = look_s + wait_s,
+                              [WAITS] = wait_s,
+                              [LAST_POLL] = wait->opens_s - look_s,
+                              [AFTER_READ] = wait_s - wait->opens_s};
 
-    switch (wait->what) {
-    case TAKEOVER:
-        return ha_lease_sample_look(t, u) + ha_lease_sample_wait(t, u) - t->duration_s;
-    case LOOKS:
-        return ha_lease_sample_look(t, u);
-    case LOOKS_AND_WAITS:
-        return ha_lease_sample_look(t, u) + ha_lease_sample_wait(t, u);
-    case WAITS:
-        break;
-    }
-    return ha_lease_sample_wait(t, u);
+    return fmax(delay_s[wait->what], 0.0);
 }
 
 static struct sim_dist tabulate(struct sim_arena *arena, const struct ha_lease_times *t,
-                                enum sampled what)
+                                enum sampled what, double opens_s)
 {
-    const struct wait wait = {.times = t, .what = what};
-    const double parameter[] = {t->duration_s, t->renew_deadline_s, t->retry_period_s};
+    const struct wait wait = {.times = t, .what = what, .opens_s = opens_s};
+    const double parameter[] = {t->duration_s, t->renew_deadline_s, t->retry_period_s,
+                                opens_s};
 
-    static_assert(sizeof(*t) == sizeof(parameter),
+    static_assert(sizeof(*t) + sizeof(opens_s) == sizeof(parameter),
                   "a new field belongs among the parameters");
     return ha_delay_sampled(
         arena, &(struct ha_delay_sampler){.seed = TABLE_SEED + (uint64_t)what,
                                           .n_samples = TABLE_SAMPLES,
                                           .cells = TABLE_CELLS,
-                                          .n_parameters = 3,
+                                          .n_parameters = 4,
                                           .parameter = parameter,
                                           .sample = sample_wait,
                                           .context = &wait});
@@ -236,39 +235,24 @@ void ha_lease_dists_make(struct sim_arena *arena, const struct ha_lease_times *t
 
     SIM_CHECK(ha_lease_is_valid(t));
     out->expiry = sim_dist_uniform(t->duration_s - r, t->duration_s);
-    out->takeover = tabulate(arena, t, TAKEOVER);
     out->last_try = sim_dist_uniform(last - r, last);
     out->give_up = sim_dist_deterministic(stop - last);
     out->expiry_after = sim_dist_deterministic(fmax(0.0, t->duration_s - stop));
-    out->looks = tabulate(arena, t, LOOKS);
-    out->looks_and_waits = tabulate(arena, t, LOOKS_AND_WAITS);
-    out->waits = tabulate(arena, t, WAITS);
+    out->looks = tabulate(arena, t, LOOKS, 0);
+    out->looks_and_waits = tabulate(arena, t, LOOKS_AND_WAITS, 0);
+    out->waits = tabulate(arena, t, WAITS, 0);
+    out->stops_late = stop > t->duration_s;
+    for (int late = 0; late <= (int)out->stops_late; late++) {
+        const double opens_s = late ? stop : t->duration_s;
+
+        out->takeover[late] = tabulate(arena, t, TAKEOVER, opens_s);
+        out->last_poll[late] = tabulate(arena, t, LAST_POLL, opens_s);
+        out->after_read[late] = tabulate(arena, t, AFTER_READ, opens_s);
+    }
 }
 
 bool ha_lease_is_valid(const struct ha_lease_times *t)
 {
     return t->retry_period_s > 0.0 && t->duration_s > t->renew_deadline_s &&
            t->renew_deadline_s > HA_LEASE_JITTER * t->retry_period_s;
-}
-
-/* Integral over the age A of the probability that exactly these `read` of `asked`
- * candidates had read the renewal. */
-static double read_moment(uint32_t read, uint32_t asked)
-{
-    enum { PANELS = 256 }; /* Simpson; the integrand is a polynomial */
-    double mean_gap = 1.0 + HA_LEASE_JITTER / 2.0;
-    double sum = 0.0;
-
-    for (int i = 0; i <= PANELS; i++) {
-        double p = (double)i / PANELS / mean_gap; /* P(V <= A) at age i/PANELS R */
-        double weight = i == 0 || i == PANELS ? 1.0 : (i % 2 == 1 ? 4.0 : 2.0);
-
-        sum += weight * gsl_pow_uint(p, read) * gsl_pow_uint(1.0 - p, asked - read);
-    }
-    return sum / (3.0 * PANELS);
-}
-
-double ha_lease_read_p(uint32_t read, uint32_t asked)
-{
-    return read_moment(read + 1, asked + 1) / read_moment(read, asked);
 }

@@ -30,20 +30,29 @@
  *   leader cut off   last_try: (K+1) R - A. If the network is back before, nothing
  *                    changes. Then give_up: the leader stops. Then expiry_after: the
  *                    rest until LD.
- *   API back         looks: time to a candidate's first try. A candidate that had not
- *                    read the last renewal before the outage needs looks_and_waits.
+ *   all cut off      last_poll: LD - W, where W is the age of a candidate's last poll.
+ *                    If W < A it had read the last renewal. It then needs after_read,
+ *                    or looks if the API returns later. If not, it needs
+ *                    looks_and_waits when the API returns.
  *   new candidate    waits: it reads the record at once and then waits LD.
  *   holder's name    no distribution: a pod with this name succeeds at its first try.
+ *
+ * If R + RD > LD, a leader that is cut off stops after its record has expired. Nobody
+ * takes over before it stops, and the distributions with index 1 have R + RD in place
+ * of LD.
  */
 struct ha_lease_dists {
     struct sim_dist expiry;          /* U(LD - R, LD) */
-    struct sim_dist takeover;        /* V + S - LD of one candidate, up to 4.4 R */
+    struct sim_dist takeover[2];     /* V + S - LD of one candidate, up to 4.4 R */
+    struct sim_dist last_poll[2];    /* LD - W; W is distributed as V */
+    struct sim_dist after_read[2];   /* S - LD */
     struct sim_dist last_try;        /* U(K R, (K+1) R), K = ceil(RD/R) - 1 */
     struct sim_dist give_up;         /* R + RD - (K+1) R, fixed */
     struct sim_dist expiry_after;    /* LD - R - RD, fixed; 0 when RD + R >= LD */
     struct sim_dist looks;           /* forward recurrence of the polling gaps, V */
     struct sim_dist looks_and_waits; /* V + S */
     struct sim_dist waits;           /* S: first sum of gaps >= LD */
+    bool stops_late;                 /* R + RD > LD; else index 1 is not filled */
 };
 
 /* Makes the distributions. Their tables live in the arena and come from a fixed random
@@ -53,13 +62,6 @@ void ha_lease_dists_make(struct sim_arena *arena, const struct ha_lease_times *t
 
 /* Is LD > RD > 1.2 R > 0? Otherwise client-go refuses to run and a candidate panics. */
 bool ha_lease_is_valid(const struct ha_lease_times *times);
-
-/*
- * Probability that the next candidate had read the last renewal before the fault, given
- * that `read` of the `asked` candidates before it had. It is exact for a common A, so
- * drawing one candidate after the other gives the right joint distribution.
- */
-double ha_lease_read_p(uint32_t read, uint32_t asked);
 
 /* ---- samplers of complete failovers, for tests and tables ---- */
 

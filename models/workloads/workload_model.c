@@ -169,7 +169,8 @@ static void plan_program(struct ha_world_plan *plan, struct ha_program_plan *p,
         p->watches |= plan->kube.workload[p->store->program->workload->index].pods;
     }
     p->state_at = plan->state_end;
-    plan->state_end += round_up(p->behaviour->row_bytes);
+    plan->state_end +=
+        round_up(p->behaviour->row_bytes + p->n_pods * p->behaviour->pod_bytes);
     p->start_dist = plan->pod_start;
     if (p == p->main && p->process->plan != NULL) {
         p->process->plan(plan, p, b);

@@ -10,7 +10,7 @@ design=configs/designs/guide-corrected.yaml
     nines trace -f $design --year 4
     expect_code 0
     out_has "Year 4 of seed 1: API unreachable 5 times"
-    out_has "2. API unreachable for 1.2 s"
+    out_has "1. API unreachable for 1.2 s"
     out_has "volume stall: guide-corrected-etcd-1 → etcd has lost its leader and elects another"
     grep -q "quiet: [0-9]* × planned drain" "$BATS_TEST_TMPDIR/out"
     out_has "✓  over after 2 h 29 min: API unreachable"
@@ -127,7 +127,7 @@ design=configs/designs/guide-corrected.yaml
 }
 
 @test "--at works for an outage of a history, too" {
-    nines trace -f $design --year 1 --around 3 --at 0.5s
+    nines trace -f $design --year 2 --around 2 --at 0.5s
     expect_code 0
     out_has "leader nobody; 2 of 3 members, 2 needed"
     nines trace -f $design --year 4 --at 1s

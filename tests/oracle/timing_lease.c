@@ -166,8 +166,7 @@ Test(timing_lease, leader_survives_short_outages)
     }
 }
 
-/* Quantiles of a million draws of the rules (three replicas, 60/40/15), and the
- * chance that a candidate had read the last renewal: 5/16 for one. */
+/* Quantiles of a million draws of the rules (three replicas, 60/40/15). */
 Test(timing_lease, published_quantiles)
 {
     static double sampled[SAMPLED];
@@ -186,6 +185,4 @@ Test(timing_lease, published_quantiles)
     cr_expect_float_eq(sampled[SAMPLED / 10], 59.5, 0.4);
     cr_expect_float_eq(sampled[SAMPLED / 2], 71.5, 0.4);
     cr_expect_float_eq(sampled[SAMPLED * 9 / 10], 84.5, 0.4);
-    cr_expect_float_eq(ha_lease_read_p(0, 0), 0.3125, 1e-12);
-    cr_expect_gt(ha_lease_read_p(1, 1), 0.3125, "a common age: who read is old news");
 }

@@ -60,8 +60,9 @@ Test(fleet_losses, the_queue_is_as_long_as_the_zone_has_nodes)
     place(guide, HOST("nodePools: [{count: 7}]"), 20);
     l = ha_fleet_lose_zone(&fleet, "b");
     cr_assert_gt(l.n_moved, 0);
-    cr_assert_geq(l.first_s, 300 + ha_kube_taint_s(50));
-    cr_assert_float_eq(l.last_s, 300 + ha_kube_taint_s(50) + 6 * 10, 11);
+    cr_assert_geq(l.first_s, 300 + ha_kube_taint_s(&design_test.design.host));
+    cr_assert_float_eq(l.last_s,
+                       300 + ha_kube_taint_s(&design_test.design.host) + 6 * 10, 11);
     clean();
 }
 
