@@ -48,10 +48,14 @@ struct sim_study {
     double confidence;   /* default 0.95 */
     double window_s;     /* SLO period, default one year */
     double budget_s;     /* allowed downtime per SLO period; < 0 = no SLO */
-    uint32_t focus;      /* service whose precision decides when to stop */
-    bool all_causes;     /* causes of 1 % share or more must be precise, too */
-    bool first_year;     /* also estimate the first-year measures */
-    bool sensitivity;    /* also importance and elasticities, for `focus` */
+    /* biased: a verdict needs this share of periods within the budget. Near it, the
+     * share is estimated more precisely than `precision` asks. 0: there is no
+     * verdict. */
+    double needed_share;
+    uint32_t focus;   /* service whose precision decides when to stop */
+    bool all_causes;  /* causes of 1 % share or more must be precise, too */
+    bool first_year;  /* also estimate the first-year measures */
+    bool sensitivity; /* also importance and elasticities, for `focus` */
     /* biased: only the downtime of `focus` is measured. Fewer histories, short warm-ups
      * (a bias of up to 1 %), and no downtimes of SLO periods. */
     bool is_rough;

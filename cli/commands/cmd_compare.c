@@ -55,7 +55,7 @@ static int parse(struct asked *a)
         {0, "report", CLI_OPT_TEXT, &a->page, "FILE.html", NULL,
          "also write the HTML page of `nines report`"},
         {0, "causes", CLI_OPT_UINT, &a->n_causes, "N", NULL,
-         "number of causes to print (default 8); the rest is summed"},
+         "number of causes to print (default 8 with -v); the rest is summed"},
         {0, "reproducible", CLI_OPT_FLAG, &a->effort.is_reproducible, NULL, NULL,
          "write cpu_s and wall_s as 0, so that equal runs give equal bytes"},
         CLI_ROWS_TALK(&a->talk),
@@ -118,10 +118,28 @@ static int draw_charts(const struct ha_comparison *c, const char *dir,
     return rc;
 }
 
+/* The advice prices the mistakes of one design. The longer forms list those of all. */
+static int price_others(const struct asked *a, struct ha_comparison *c,
+                        struct sim_err *err)
+{
+    const bool lists_all = a->talk.is_verbose ||
+                           cli_outputs_need(&a->outputs, CLI_FROM_DETAILS) ||
+                           cli_outputs_need(&a->outputs, CLI_FROM_PAGE);
+
+    return cli_effort_price_mistakes(&a->effort, &a->talk, c->target, c->n,
+                                     lists_all ? cli_listed_mistakes(&a->outputs) : 0,
+                                     err);
+}
+
 static int compare(struct asked *a, struct ha_comparison *c, struct ha_advice *advice)
 {
     struct cli_report_answer report = {
-        .compared = {c, &a->effort, (uint32_t)a->n_causes, false, advice},
+        .compared = {.comparison = c,
+                     .effort = &a->effort,
+                     .n_causes =
+                         a->n_causes == CLI_USUAL_CAUSES ? 8 : (uint32_t)a->n_causes,
+                     .advice = advice,
+                     .wants_causes = a->n_causes != CLI_USUAL_CAUSES},
         .argc = a->argc,
         .argv = a->argv};
     struct sim_err err;
@@ -129,7 +147,8 @@ static int compare(struct asked *a, struct ha_comparison *c, struct ha_advice *a
     if ((a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0) ||
         cli_compare_designs(&a->effort, &a->talk, c, advice,
                             cli_listed_mistakes(&a->outputs), a->page != NULL,
-                            &err) != 0) {
+                            &err) != 0 ||
+        price_others(a, c, &err) != 0) {
         return cli_fail(&err);
     }
     report.compared.is_stopped = cli_is_stopped();
@@ -164,8 +183,10 @@ static int load_and_compare(struct asked *a)
 
 int cmd_compare(int argc, char **argv)
 {
-    struct asked a = {
-        .effort = cli_effort_default(), .n_causes = 8, .argc = argc, .argv = argv};
+    struct asked a = {.effort = cli_effort_default(),
+                      .n_causes = CLI_USUAL_CAUSES,
+                      .argc = argc,
+                      .argv = argv};
     a.effort.precision = a.effort.usual_precision = PRECISION;
     int code = parse(&a);
 

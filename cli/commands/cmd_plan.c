@@ -4,6 +4,7 @@
  * designs and simulates them.
  */
 #include "cli/commands/commands.h"
+#include "cli/commands/designs_answer.h"
 #include "cli/console/effort.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
@@ -104,6 +105,7 @@ static int search(const struct asked *a, struct ha_plan *plan, struct sim_err *e
     struct cli_progress progress;
     int rc;
 
+    plan->prices_fixes = cli_listed_mistakes(&a->outputs) > 0;
     plan->runner = cli_effort_start(&a->effort, &a->talk, &progress);
     rc = ha_plan_search(plan, err);
     cli_progress_end(&progress);
@@ -149,19 +151,24 @@ static int exit_code(const struct ha_plan *plan)
 
 static int report(struct asked *a, struct ha_plan *plan)
 {
+    /* A design that is known to miss the SLO is no result to deploy. */
+    const bool writes_patch =
+        a->patch != NULL &&
+        (plan->n_found > 0 ||
+         (!plan->is_partial && plan->design[plan->best].state == HA_PLAN_OPEN));
     struct ha_overlay overlay = {.yaml = ""};
     const struct cli_plan_answer answer = {.plan = plan,
                                            .overlay = &overlay,
+                                           .effort = &a->effort,
                                            .slo_text = a->effort.slo_text,
-                                           .patch = a->patch,
+                                           .patch = writes_patch ? a->patch : NULL,
                                            .input = &a->input,
                                            .is_stopped = cli_is_stopped()};
     struct sim_err err;
 
     if (ha_variant_overlay(&plan->design[plan->best].variant, &plan->arena, &overlay,
                            &err) != 0 ||
-        (a->patch != NULL && plan->n_found > 0 &&
-         write_patch(a->patch, overlay.file, &err) != 0)) {
+        (writes_patch && write_patch(a->patch, overlay.file, &err) != 0)) {
         return cli_fail(&err);
     }
     if (cli_outputs_write(&a->outputs, &answer, &err) != 0 ||

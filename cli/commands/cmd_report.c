@@ -75,7 +75,7 @@ static int report(const struct asked *a, struct ha_comparison *c,
                   struct ha_advice *advice)
 {
     struct cli_report_answer answer = {
-        .compared = {c, &a->effort, (uint32_t)a->n_causes, false, advice},
+        .compared = {c, &a->effort, (uint32_t)a->n_causes, false, advice, true},
         .author = a->author,
         .argc = a->argc,
         .argv = a->argv};

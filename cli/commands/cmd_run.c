@@ -12,7 +12,6 @@
 #include "cli/console/progress.h"
 #include "cli/console/signals.h"
 #include "cli/views/run_view.h"
-#include "models/analysis/slo_study.h"
 #include "models/text/file.h"
 
 static const struct cli_usage usage = {
@@ -48,7 +47,7 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, "sensitivity", CLI_OPT_FLAG, &a->effort.is_sensitivity, NULL, NULL,
          "also print what is worth finding out, and which components matter"},
         {0, "causes", CLI_OPT_UINT, &a->n_causes, "N", NULL,
-         "number of causes to print (default 8); the rest is summed"},
+         "number of causes to print (default 3, with -v 8); the rest is summed"},
         {0, "keep-years", CLI_OPT_TEXT, &a->keep_years, "FILE", NULL,
          "write the downtime of every simulated year or period as CSV"},
         {0, "reproducible", CLI_OPT_FLAG, &a->effort.is_reproducible, NULL, NULL,
@@ -59,58 +58,32 @@ static int parse(int argc, char **argv, struct asked *a)
     return cli_parse_design(&usage, rows, argc, argv, &a->input);
 }
 
-static int show(struct asked *a, const struct ha_finding *finding, struct sim_err *err)
+static int run(struct asked *a, struct ha_comparison *c, struct ha_advice *advice)
 {
-    const struct cli_run_answer answer = {.finding = *finding,
+    /* Who says how long to simulate gets that, and no other design. */
+    const struct ha_advice_wishes wishes = {
+        .prices_fixes = cli_listed_mistakes(&a->outputs) > 0,
+        .is_quick = a->effort.precision >= a->effort.usual_precision,
+        .skips_fixed = cli_effort_is_fixed(&a->effort)};
+    struct sim_err err;
+
+    if (cli_effort_advise(&a->effort, &a->talk, c, wishes, advice, &err) != 0) {
+        return cli_fail(&err);
+    }
+    const struct cli_run_answer answer = {.finding = c->finding[0],
+                                          .advice = advice,
                                           .effort = &a->effort,
                                           .n_causes = (uint32_t)a->n_causes,
                                           .is_stopped = cli_is_stopped(),
                                           .input = &a->input};
-    int rc = cli_outputs_write(&a->outputs, &answer, err);
 
-    if (rc == 0 && a->keep_years != NULL) {
-        rc = cli_write_file(a->keep_years, "csv", &cli_years_view, &answer, err);
-    }
-    return rc;
-}
-
-static int run(struct asked *a, struct ha_target *target)
-{
-    struct cli_progress progress;
-    struct cli_progress_of of = {&progress, target->name, target->model->year_s};
-    struct sim_study study;
-    struct sim_result result;
-    struct sim_err err;
-    int code;
-
-    if (cli_effort_study(&a->effort, target->model, &study, &err) != 0) {
+    if (cli_outputs_write(&a->outputs, &answer, &err) != 0 ||
+        (a->keep_years != NULL &&
+         cli_write_file(a->keep_years, "csv", &cli_years_view, &answer, &err) != 0)) {
         return cli_fail(&err);
     }
-    study.experience = &target->experience;
-    study.progress = cli_progress_show;
-    study.progress_context = &of;
-    cli_progress_start(&progress, &a->talk);
-    int failed = ha_slo_study_run(target->model, &study, &a->effort.slo, &result, &err);
-
-    cli_progress_end(&progress);
-    if (failed == 0) {
-        failed = cli_effort_price_mistakes(&a->effort, &a->talk, target, 1,
-                                           cli_listed_mistakes(&a->outputs), &err);
-    }
-    if (failed != 0) {
-        return cli_fail(&err);
-    }
-    const struct ha_finding finding = {target, &result, study.focus};
-
-    if (show(a, &finding, &err) != 0) {
-        code = cli_fail(&err);
-    } else if (cli_is_stopped()) {
-        code = CLI_EXIT_INTERRUPTED;
-    } else {
-        code = cli_effort_exit(&a->effort, &finding);
-    }
-    sim_result_release(&result);
-    return code;
+    return cli_is_stopped() ? CLI_EXIT_INTERRUPTED
+                            : cli_effort_exit(&a->effort, &answer.finding);
 }
 
 static int load_and_run(struct asked *a)
@@ -118,7 +91,8 @@ static int load_and_run(struct asked *a)
     const struct ha_design_request request = cli_input_request(&a->input);
     const struct cli_files files = {.read = {&a->input.files, NULL},
                                     .written = a->keep_years};
-    struct ha_target target;
+    static struct ha_comparison c; /* large; a process runs once */
+    struct ha_advice advice = {.n = 0};
     struct sim_err err;
     int code;
 
@@ -131,17 +105,20 @@ static int load_and_run(struct asked *a)
         sim_err_hint(&err, "nines run vcluster.yaml");
         return cli_fail(&err);
     }
-    if (ha_target_load(&request, &target, &err) != 0) {
+    if (ha_target_load(&request, &c.target[0], &err) != 0) {
         return cli_fail(&err);
     }
-    code = run(a, &target);
-    ha_target_release(&target);
+    c.n_targets = c.baseline = 1;
+    c.n_common = request.n_sets;
+    code = run(a, &c, &advice);
+    ha_advice_release(&advice);
+    ha_comparison_release(&c);
     return code;
 }
 
 int cmd_run(int argc, char **argv)
 {
-    struct asked a = {.effort = cli_effort_default(), .n_causes = 8};
+    struct asked a = {.effort = cli_effort_default(), .n_causes = CLI_USUAL_CAUSES};
     int code = parse(argc, argv, &a);
 
     if (code == CLI_PARSED) {

@@ -49,13 +49,13 @@ int cli_compare_designs(const struct cli_effort *effort, const struct cli_talk *
     int rc =
         has_report ? plot_process_run(version, NULL, PLOT_PROCESS_LIMIT_S, err) : 0;
 
-    const struct ha_advice_wishes wishes = {.prices_fixes = has_report || n_listed > 0};
+    const unsigned losses = n_listed > 0 ? HA_LOSE_ZONES : 0;
+    const struct ha_advice_wishes wishes = {.prices_fixes = has_report || n_listed > 0,
+                                            .prices_notes = has_report,
+                                            .losses =
+                                                has_report ? HA_LOSE_ALL : losses};
 
-    rc = rc == 0 ? cli_effort_advise(effort, talk, c, wishes, advice, err) : rc;
-    return rc == 0 ? cli_effort_price_mistakes(effort, talk, c->target, c->n,
-                                               has_report ? HA_MOST_FINDINGS : n_listed,
-                                               err)
-                   : rc;
+    return rc == 0 ? cli_effort_advise(effort, talk, c, wishes, advice, err) : rc;
 }
 
 /* ---- the report ---- */

@@ -13,9 +13,10 @@ int cli_check_results(const struct cli_outputs *outputs, const struct cli_files 
 /* Returns how many mistakes in a design the outputs list, at most. */
 uint32_t cli_listed_mistakes(const struct cli_outputs *outputs);
 
-/* Simulates loaded designs, advises, and prices the n_listed worst of their mistakes.
- * With `has_report` it prices all, and first checks that gnuplot can run. Errors:
- * SIM_ERR_TOOL, and as cli_effort_advise. */
+/* Simulates loaded designs, and advises. If any mistakes are listed, those of the
+ * advised design get prices, and the loss of a zone is played. With `has_report` all
+ * losses are, and it first checks that gnuplot can run. Errors: SIM_ERR_TOOL, and as
+ * cli_effort_advise. */
 int cli_compare_designs(const struct cli_effort *effort, const struct cli_talk *talk,
                         struct ha_comparison *c, struct ha_advice *advice,
                         uint32_t n_listed, bool has_report, struct sim_err *err);

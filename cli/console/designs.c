@@ -19,6 +19,7 @@
 
 #include "models/text/input_faults.h"
 #include "models/text/printable.h"
+#include "models/variants/advice.h"
 #include "models/variants/space.h"
 
 #define MOST_REPLICAS 99
@@ -234,9 +235,7 @@ static const char *name_entry(const struct entry *entry, struct ha_target *targe
                             sim_arena_strndup(arena, entry->name, entry->name_length));
     }
     if (entry->replicas > 0) {
-        return sim_arena_printf(arena, "%d %s%s", entry->replicas,
-                                target->design.owns_host ? "node" : "replica",
-                                entry->replicas == 1 ? "" : "s");
+        return ha_replicas_name(arena, &target->design, (uint32_t)entry->replicas);
     }
     return target->name;
 }
@@ -359,6 +358,7 @@ int cli_designs_load(const struct cli_designs *q, uint32_t fewest,
 
     memset(c, 0, sizeof(*c));
     sim_arena_init(&c->arena);
+    c->n_common = cli_input_request(&q->input).n_sets;
     rc = rc == 0 ? check_names("--set-for", &q->sets_for, &all, err) : rc;
     rc = rc == 0 ? check_names("--file-for", &q->files_for, &all, err) : rc;
 

@@ -4,6 +4,7 @@
  * boxes, two spaces between columns. A number is never broken across lines. Characters
  * that would control a terminal or a build server become spaces.
  */
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,7 +13,7 @@
 #include "models/text/printable.h"
 
 #define GAP          2
-#define FOLDED_WIDTH 90 /* longer lines are hard to read */
+#define FOLDED_WIDTH 100 /* longer lines are hard to read */
 
 struct pen {
     FILE *out;
@@ -51,13 +52,31 @@ static void put(struct pen *p, const char *text, enum cli_role role, bool names_
     p->column += ha_text_width(text);
 }
 
+/* A number and its sign or unit count as one word. */
+static size_t word_length(const char *text)
+{
+    static const char *const unit[] = {" %", " min", " h", " s"};
+    const size_t n = strcspn(text, " \n");
+
+    for (size_t i = 0; n > 0 && i < sizeof(unit) / sizeof(*unit); i++) {
+        const size_t length = strlen(unit[i]);
+
+        if (isdigit((unsigned char)text[n - 1]) &&
+            strncmp(text + n, unit[i], length) == 0 &&
+            !isalpha((unsigned char)text[n + length])) {
+            return n + 1 + strcspn(text + n + 1, " \n");
+        }
+    }
+    return n;
+}
+
 /* Writes word by word. A line that is full continues at `indent`. */
 static void put_folded(struct pen *p, const char *text, enum cli_role role, int indent)
 {
     const int width = p->width < FOLDED_WIDTH ? p->width : FOLDED_WIDTH;
 
     while (*text != '\0') {
-        char *word = cli_allocated(strndup(text, strcspn(text, " \n")));
+        char *word = cli_allocated(strndup(text, word_length(text)));
 
         if (p->spaces > 0 && p->column > indent &&
             p->column + ha_text_width(word) > width) {

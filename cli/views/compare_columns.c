@@ -107,6 +107,16 @@ static const char *outages(const struct subject *x)
                            : KEEP(x, ha_frequency(x->s->outages_per_year));
 }
 
+/* The simulation is tuned for downtime. Numbers of outages are much less precise. */
+static const char *outages_interval(const struct subject *x)
+{
+    const struct sim_estimate rate = x->s->outages_per_year;
+
+    return x->is_none_seen || !(rate.low < rate.high)
+               ? NULL
+               : KEEP(x, ha_frequency_interval(rate));
+}
+
 static const char *cost(const struct subject *x)
 {
     const struct ha_cost *c = &x->f->target->cost;
@@ -193,6 +203,7 @@ void cli_compare_measures(struct cli_document *doc, const struct ha_comparison *
         add_row(doc, c, focus, "Worst year in 20", worst_year);
     }
     add_row(doc, c, focus, "Outages per year", outages);
+    add_row(doc, c, focus, sure, outages_interval);
     for (uint32_t s = 0; s < first->n_services; s++) {
         const bool is_event = ha_service_is_event(first->service[s].name);
         char *label = cli_text(doc, "%s%s", ha_service_words(first->service[s].name),
@@ -202,8 +213,8 @@ void cli_compare_measures(struct cli_document *doc, const struct ha_comparison *
         if (s != focus) {
             add_row(doc, c, s, label, is_event ? outages : downtime);
         }
-        if (s != focus && !is_event && is_wide(c, s)) {
-            add_row(doc, c, s, sure, downtime_interval);
+        if (s != focus && (is_event || is_wide(c, s))) {
+            add_row(doc, c, s, sure, is_event ? outages_interval : downtime_interval);
         }
     }
     add_row(doc, c, focus, "Cost per month", cost);
@@ -221,9 +232,7 @@ static bool add_cost(struct cli_document *doc, const struct ha_comparison *c,
     const double more =
         by_host ? b->cost.host + b->cost.outside - a->cost.host - a->cost.outside
                 : ha_cost_own(&b->cost) - ha_cost_own(&a->cost);
-    const double saved_s = (ha_focus(&c->finding[d->a])->unavailability.value -
-                            ha_focus(&c->finding[d->b])->unavailability.value) *
-                           c->finding[d->b].result->year_s;
+    const double saved_s = -d->found.difference.value * c->finding[d->b].result->year_s;
 
     if (!a->cost.is_known || !b->cost.is_known || fabs(more) < LEAST_USD) {
         return false;

@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The answer of `nines compare`: designs side by side, their differences, the SLO
- * verdict. A difference is "better" or "worse" only when its interval excludes
- * equality: that of the paired difference, or of the ratio of independent estimates.
+ * The answer of `nines compare`: the advice and its table on one screen; with -v also
+ * the designs side by side. A difference is "better" or "worse" only when its interval
+ * excludes equality. Reliability systems differ by factors, and get a ratio.
  */
 #include "cli/views/compare_view.h"
 
 #include <math.h>
 #include <string.h>
 
+#include "cli/views/advice_view.h"
 #include "cli/views/result_tree.h"
 
 /* Each column is rounded by itself: 1 600 min may stand beside 0.021 min. */
@@ -104,7 +105,8 @@ static struct difference_words describe(struct cli_document *doc,
     const struct ha_name b = ha_short(c->finding[d->b].target->name, 36);
     struct sim_estimate e = d->found.ratio;
 
-    if (!d->found.is_paired && e.is_known && e.value > 0) {
+    if (!d->found.is_paired && !c->finding[0].target->has_design && e.is_known &&
+        e.value > 0) {
         /* "1 190 times less" instead of "0.00084 times" */
         const bool is_less = e.value < 0.1 && e.low > 0;
 
@@ -136,9 +138,12 @@ static struct difference_words describe(struct cli_document *doc,
 static void add_differences(struct cli_document *doc, const struct ha_comparison *c)
 {
     const struct ha_difference *first = &c->difference[0];
+    const bool is_brief = cli_is_brief(doc);
 
-    cli_paragraph(doc, "Differences")->role = CLI_STRONG;
-    if (first->found.is_paired) {
+    if (!is_brief) {
+        cli_paragraph(doc, "Differences")->role = CLI_STRONG;
+    }
+    if (!is_brief && first->found.is_paired) {
         cli_add(doc, ", over the same %s simulated years",
                 ha_count(fmin(c->finding[first->a].result->simulated_years,
                               c->finding[first->b].result->simulated_years))
@@ -153,8 +158,10 @@ static void add_differences(struct cli_document *doc, const struct ha_comparison
         cli_row(doc, words.name, words.value, words.interval,
                 sim_verdict_text(d->found.verdict));
     }
-    cli_below(doc, "%s", first->found.how);
-    doc->last->is_quiet = true;
+    if (!is_brief) {
+        cli_below(doc, "%s", first->found.how);
+        doc->last->is_quiet = true;
+    }
     doc->indent = 0;
 }
 
@@ -177,54 +184,6 @@ void cli_compare_tables(struct cli_document *doc, const struct cli_compare_answe
 }
 
 /* ---- sentences ---- */
-
-/* Adds the line of the designs that have this verdict. Returns whether there is one. */
-static bool add_verdict(struct cli_document *doc, const struct ha_comparison *c,
-                        enum ha_verdict verdict)
-{
-    static const char *const word[] = {"met", "missed", "undecided"};
-    static const enum cli_role role[] = {CLI_GOOD, CLI_BAD, CLI_PLAIN};
-    const struct ha_slo *slo = &c->slo;
-    const struct ha_finding *f[HA_MOST_DESIGNS];
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < c->n; i++) {
-        f[n] = &c->finding[i];
-        n += ha_slo_judge(slo, ha_focus(f[n])->slo_met_share) == verdict;
-    }
-    if (n == 0) {
-        return false;
-    }
-    cli_below(doc, "SLO %s:", word[verdict])->role = role[verdict];
-    for (uint32_t i = 0; i < n; i++) {
-        cli_add(doc, "%s%s", i == 0 ? " " : cli_joint(i, n),
-                ha_short(f[i]->target->name, 60).s);
-    }
-    if (verdict == HA_SLO_MET) {
-        cli_add(doc, " %s %s %% in at least %.4g %% of %s", n == 1 ? "meets" : "meet",
-                slo->text, 100 * slo->sure,
-                ha_slo_words(slo, f[0]->result->year_s).plural);
-    }
-    cli_add(doc, ".");
-    if (verdict == HA_SLO_OPEN) {
-        cli_add(doc, " Simulate longer: %s",
-                ha_slo_advice(slo, f[0]->result, ha_focus(f[0]),
-                              fmax(c->variant[f[0] - c->finding].years, c->years))
-                    .s);
-    }
-    return true;
-}
-
-static void add_verdicts(struct cli_document *doc, const struct ha_comparison *c)
-{
-    uint32_t n = 0;
-
-    for (int v = HA_SLO_MET; c->slo.is_asked && v <= HA_SLO_OPEN; v++) {
-        if (add_verdict(doc, c, (enum ha_verdict)v)) {
-            doc->last->is_attached = n++ > 0;
-        }
-    }
-}
 
 static void add_health(struct cli_document *doc, const struct cli_compare_answer *a)
 {
@@ -320,14 +279,29 @@ static void document(struct cli_document *doc, const void *answer)
     const struct cli_compare_answer *a = answer;
     const struct ha_comparison *c = a->comparison;
     const bool is_review = doc->is_page && c->n == 2 && c->n_differences == 1;
+    const bool is_brief = cli_is_brief(doc);
 
     if (is_review) {
         add_change(doc, c);
     }
+    cli_add_decision(doc, a->advice);
+    add_health(doc, a);
+    cli_add_advice_table(doc, a->advice, a->advice->n);
+    cli_add_slo_rule(doc, a->advice, a->effort);
+    if (is_brief && c->n_differences > 0) {
+        add_differences(doc, c);
+    }
+    if (is_brief && a->wants_causes) {
+        add_causes(doc, a);
+    }
+    cli_add_changes(doc, a->advice);
+    cli_add_outlook(doc, a->advice);
+    if (is_brief) {
+        cli_add_footnote(doc, a->advice);
+        return;
+    }
     add_head(doc, a);
     cli_compare_tables(doc, a);
-    add_verdicts(doc, c);
-    add_health(doc, a);
     /* The reviewer of a change needs only the mistakes of the new design. */
     cli_add_mistakes(doc, &c->target[is_review ? c->difference[0].b : 0],
                      is_review ? 1 : c->n, c->finding[0].focus);
@@ -367,7 +341,9 @@ static json_t *tree(const void *answer)
         cli_json_push(differences, difference_tree(c, &c->difference[i]));
     }
     cli_json_set(root, "seed", json_integer((json_int_t)a->effort->seed));
+    cli_json_set(root, "advice", cli_advice_tree(a->advice));
     cli_json_set(root, "designs", designs);
+    cli_json_set(root, "fixed", cli_fixed_tree(a->advice));
     cli_json_set(root, "differences", differences);
     return root;
 }

@@ -12,6 +12,7 @@ struct cli_compare_answer {
     uint32_t n_causes; /* rows shown; the rest is summed */
     bool is_stopped;   /* by Ctrl-C or a signal */
     const struct ha_advice *advice;
+    bool wants_causes; /* --causes was given: they are shown also without -v */
 };
 
 extern const struct cli_view cli_compare_view;

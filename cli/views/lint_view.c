@@ -116,14 +116,12 @@ static void add_sum(struct cli_document *doc, const struct ha_lint_price *all,
     cli_add(doc, ".");
 }
 
-static void propose_fix(struct cli_document *doc, const struct cli_input *input)
+static void propose_fix(struct cli_document *doc, const struct ha_lint *lint,
+                        const struct cli_input *input)
 {
-    const char *folder = ha_lint_patch_folder(input->files.n, input->files.item);
-
     cli_begin_commands(doc, "Next:")->indent = 2;
     cli_add_design_command(doc, "nines lint --fix", cli_input_request(input));
-    cli_add(doc, " | git %s%s%sapply --unidiff-zero", *folder != '\0' ? "-C " : "",
-            folder, *folder != '\0' ? " " : "");
+    cli_add_git_apply(doc, lint, input->files.n, input->files.item);
 }
 
 static void document(struct cli_document *doc, const void *answer)
@@ -160,7 +158,7 @@ static void document(struct cli_document *doc, const void *answer)
     }
     add_sum(doc, &a->prices->all, count);
     if (!doc->is_quiet && is_patched) {
-        propose_fix(doc, a->input);
+        propose_fix(doc, lint, a->input);
     }
 }
 

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The answer of `nines plan`: the designs that meet the SLO by cost, a few that do not,
- * for comparison, and the change that the best design needs. If there is none, it says
- * which limit prevents it.
+ * The answer of `nines plan`: the advice, a few designs for comparison, and the change
+ * that the advised one needs. If none meets the SLO, it says which limit prevents it.
+ * With -v it lists all simulated designs.
  */
 #include "cli/views/plan_view.h"
 
 #include <math.h>
 #include <string.h>
 
-#define MOST_OTHERS 4 /* designs without a rank that a terminal shows without -v */
+#define BRIEF_ROWS 5 /* that a terminal shows without -v */
 
 static const char *change_of(const struct ha_plan_design *design)
 {
@@ -31,7 +31,6 @@ static void add_designs(struct cli_document *doc, const struct ha_plan *plan)
 {
     const uint32_t n_skipped = count(plan, HA_PLAN_NOT_SIMULATED);
     const uint32_t n_refused = plan->n_refused + count(plan, HA_PLAN_REFUSED);
-    const uint32_t n_others = doc->has_detail || doc->is_page ? plan->n : MOST_OTHERS;
     uint32_t n;
     const uint32_t *order = cli_plan_order(&doc->arena, plan, &n);
 
@@ -44,13 +43,9 @@ static void add_designs(struct cli_document *doc, const struct ha_plan *plan)
     if (n_refused > 0) {
         cli_add(doc, "; %u more cannot run", n_refused);
     }
-    if (plan->design[plan->best].variant.target != NULL) {
-        cli_add_notes(doc, &plan->design[plan->best].variant.target->design);
-        cli_add_note(doc, plan->design[plan->best].note);
-    }
     cli_table(doc, "RANK", "COST/MONTH", "DOWNTIME A YEAR", "SLO MET IN", "VERDICT",
               "CHANGE");
-    for (uint32_t i = 0; i < n && i < plan->n_found + n_others; i++) {
+    for (uint32_t i = 0; i < n; i++) {
         const struct ha_plan_design *d = &plan->design[order[i]];
         const struct ha_finding f = ha_plan_finding(plan, order[i]);
 
@@ -71,17 +66,15 @@ static void add_limits(struct cli_document *doc, const struct ha_plan *plan)
         &plan->runner.slo, plan->design[plan->best].variant.answer.result.year_s);
     bool is_any = false;
 
-    cli_block(doc, CLI_VALUES)->is_attached = true;
-    doc->last->indent = 2;
-    doc->last->column[0].least = 10;
     for (uint32_t i = 0; i < plan->n_limits; i++) {
         const struct ha_plan_limit *limit = &plan->limit[i];
 
         is_any = is_any || limit->is_binding;
-        cli_row(doc, limit->is_binding ? "binding" : "not enough",
-                cli_text(doc, "%s:", limit->words));
-        cli_line(doc, "without this limit, %s of %s meet the SLO",
-                 ha_of_100_sure(limit->share).s, words.plural);
+        cli_add_sentence(
+            doc,
+            cli_text(doc, "%s: %s. Without this limit, %s of %s meet the SLO.",
+                     limit->is_binding ? "The binding limit" : "Not enough to lift",
+                     limit->words, ha_of_100_sure(limit->share).s, words.plural));
     }
     if (!is_any && plan->n_limits > 0) {
         cli_below(doc, "Lifting one of these limits is not enough.");
@@ -89,8 +82,8 @@ static void add_limits(struct cli_document *doc, const struct ha_plan *plan)
     for (const struct ha_plan_design *d = plan->design; d < plan->design + plan->n;
          d++) {
         if (d->state == HA_PLAN_REFUSED) {
-            cli_below(doc, "Cannot run (%s): %s", change_of(d),
-                      d->variant.refusal->message);
+            cli_add_sentence(doc, cli_text(doc, "Cannot run (%s): %s", change_of(d),
+                                           d->variant.refusal->message));
             return;
         }
     }
@@ -98,7 +91,6 @@ static void add_limits(struct cli_document *doc, const struct ha_plan *plan)
 
 static void add_none(struct cli_document *doc, const struct ha_plan *plan)
 {
-    const struct ha_plan_design *best = &plan->design[plan->best];
     const char *meets = plan->is_open ? "is known to meet" : "meets";
 
     if (plan->above_budget < plan->n) {
@@ -110,16 +102,6 @@ static void add_none(struct cli_document *doc, const struct ha_plan *plan)
         cli_line(doc, "%s a month buy one that meets it: %s.",
                  ha_money(dear->usd_month).s, change_of(dear));
         return;
-    }
-    cli_paragraph(doc, "No design %s the SLO.", meets);
-    if (plan->is_partial) {
-        cli_add(doc, " Search longer to find the best one.");
-        return;
-    }
-    cli_add(doc, " The best one for %s a month: %s.", ha_money(best->usd_month).s,
-            change_of(best));
-    if (plan->is_open) {
-        cli_line(doc, "Some designs are too close to the SLO to decide.");
     }
     add_limits(doc, plan);
 }
@@ -149,20 +131,24 @@ static void add_catch(struct cli_document *doc, const struct ha_plan *plan)
     const struct ha_target *base = plan->design[plan->base].variant.target;
     const struct ha_store *store = best->variant.target->design.vcluster.store;
 
-    if (best->is_commercial) {
-        cli_below(doc,
-                  "It needs the commercial vCluster (%s), whose price is not included.",
-                  store->title);
+    if (best->is_commercial && plan->n_found > 0) {
+        if (plan->best != plan->advised) { /* else the decision has said it */
+            cli_below(
+                doc,
+                "It needs the commercial vCluster (%s), whose price is not included.",
+                store->title);
+        }
         if (plan->open_source < plan->n) {
             const struct ha_plan_design *open = &plan->design[plan->open_source];
 
-            cli_line(doc, "The cheapest without it: %s, %s a month.", change_of(open),
-                     ha_money(open->usd_month).s);
+            cli_below(doc, "The cheapest without a licence: %s, %s a month.",
+                      change_of(open), ha_money(open->usd_month).s);
         } else {
-            cli_line(doc, "No design without it is known to meet the SLO.");
+            cli_below(doc, "No design without a licence is known to meet the SLO.");
         }
     }
-    if (base != NULL && store != base->design.vcluster.store) {
+    if (base != NULL && (plan->best == plan->advised || !cli_is_brief(doc)) &&
+        store != base->design.vcluster.store) {
         cli_below(
             doc,
             store == &ha_stores[HA_STORE_ETCD_EMBEDDED] &&
@@ -175,37 +161,41 @@ static void add_catch(struct cli_document *doc, const struct ha_plan *plan)
 static void add_change(struct cli_document *doc, const struct cli_plan_answer *a)
 {
     const struct ha_plan *plan = a->plan;
-    const struct ha_plan_design *best = &plan->design[plan->found[0]];
+    const struct ha_plan_design *best = &plan->design[plan->best];
     const double saved = plan->design[plan->base].usd_month - best->usd_month;
-    const struct ha_finding f = ha_plan_finding(plan, plan->best);
-    const struct sim_estimate part = ha_changeable_s(f.result, ha_focus(&f));
 
-    cli_paragraph(doc, "The cheapest: %s", change_of(best));
-    if (fabs(saved) >= 0.005) {
+    if (plan->best == plan->base) {
+        return;
+    }
+    cli_paragraph(doc, "%s: %s", plan->n_found > 0 ? "The cheapest" : "The change",
+                  change_of(best));
+    if (fabs(saved) >= HA_LEAST_USD) {
         cli_add(doc, " (%s a month %s than now)", ha_money(fabs(saved)).s,
                 saved > 0 ? "less" : "more");
     }
     cli_add(doc, ".");
-    if (part.is_known) {
-        cli_line(doc,
-                 "Of its downtime, a design can change %s a year (%s). The rest stops "
-                 "any design alike.",
-                 ha_duration(part).s, ha_duration_range(part).s);
-        cli_add_cause_advice(doc, &f, 1);
-    }
     add_catch(doc, plan);
-    if (best->fixes.n > 0) {
+    const uint32_t n_fixes =
+        plan->best == plan->advised || !cli_is_brief(doc) ? best->fixes.n : 0;
+
+    if (n_fixes > 0) {
         cli_below(doc, "Free fixes of nines lint in it:");
     }
-    for (uint32_t i = 0; i < best->fixes.n; i++) {
+    for (uint32_t i = 0; i < n_fixes; i++) {
         cli_add(doc, "%s %s", i > 0 ? "," : "", best->fixes.rule[i]);
     }
-    if (a->overlay->yaml[0] != '\0' && a->patch != NULL) {
+    if (a->overlay->yaml[0] == '\0') {
+        return;
+    }
+    if (a->patch != NULL) {
         cli_below(doc, "Its changes are in %s.", a->patch);
-    } else if (a->overlay->yaml[0] != '\0') {
+    } else if (cli_is_brief(doc)) {
+        cli_below(doc,
+                  "To write its changes to a file for another -f: --patch plan.yaml");
+    } else {
         cli_below(doc, "Its changes, for a file plan.yaml (--patch writes it):");
     }
-    if (a->overlay->yaml[0] != '\0' && (a->patch == NULL || doc->is_page)) {
+    if (doc->is_page || (a->patch == NULL && doc->has_detail)) {
         cli_code(doc, "yaml", a->overlay->yaml);
     }
 }
@@ -231,27 +221,53 @@ static void propose_run(struct cli_document *doc, const struct cli_plan_answer *
     }
 }
 
+static void add_partial(struct cli_document *doc, const struct cli_plan_answer *a)
+{
+    if (a->plan->is_partial) {
+        cli_paragraph(doc, "PARTIAL:")->role = CLI_BAD;
+        cli_add(doc, " %s. Cheaper designs may exist.",
+                a->is_stopped ? "interrupted" : "stopped by the time limit");
+    }
+}
+
 static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_plan_answer *a = answer;
     const struct ha_plan *plan = a->plan;
+    const struct ha_advice *advice = &plan->advice;
+    const bool is_brief = cli_is_brief(doc);
+    const bool needs_no_file = a->overlay->yaml[0] == '\0';
 
-    add_designs(doc, plan);
-    if (plan->is_partial) {
-        cli_paragraph(doc, "PARTIAL:")->role = CLI_BAD;
-        cli_add(doc, " %s. Cheaper designs may exist.",
-                a->is_stopped ? "interrupted" : "stopped by the time limit");
-    } else if (plan->design[plan->best].variant.answer.n_looks == 0) {
+    add_partial(doc, a);
+    if (advice->n == 0) {
         return;
     }
+    cli_add_decision(doc, advice);
+    if (is_brief) {
+        cli_add_advice_table(doc, advice, BRIEF_ROWS);
+    } else {
+        add_designs(doc, plan);
+    }
+    cli_add_slo_rule(doc, advice, a->effort);
     if (plan->n_found == 0) {
         add_none(doc, plan);
-        return;
+    } else if (!is_brief) {
+        add_certainty(doc, plan);
     }
-    add_certainty(doc, plan);
-    add_change(doc, a);
-    if (!doc->is_quiet) {
+    cli_add_changes(doc, advice);
+    if (!advice->keeps || plan->best != plan->advised || !is_brief ||
+        a->patch != NULL) {
+        add_change(doc, a);
+    }
+    /* The command needs the file, unless the reader sees its text. */
+    if (!doc->is_quiet && (a->patch != NULL || needs_no_file || !is_brief)) {
         propose_run(doc, a);
+    }
+    cli_add_outlook(doc, advice);
+    if (is_brief) {
+        cli_add_footnote(doc, advice);
+    } else {
+        cli_add_notes(doc, &plan->design[plan->best].variant.target->design);
     }
 }
 

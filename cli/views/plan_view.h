@@ -3,16 +3,17 @@
 #ifndef CLI_PLAN_VIEW_H
 #define CLI_PLAN_VIEW_H
 
-#include "cli/views/view_parts.h"
+#include "cli/views/advice_view.h"
 #include "models/variants/overlay.h"
 #include "models/variants/plan/plan.h"
 
 struct cli_plan_answer {
     const struct ha_plan *plan;
     const struct ha_overlay *overlay; /* of the best design */
-    const char *slo_text;             /* as typed */
-    const char *patch;                /* the file that has it; or NULL */
-    const struct cli_input *input;    /* for the commands that are proposed */
+    const struct cli_effort *effort;
+    const char *slo_text;          /* as typed */
+    const char *patch;             /* the file that has it; or NULL */
+    const struct cli_input *input; /* for the commands that are proposed */
     bool is_stopped;
 };
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The answer of `nines run`: result, causes, SLO verdict, next commands. On a page the
- * verdict comes first; in a terminal near the end, because the last lines stay visible.
+ * The answer of `nines run`: the verdict and the advice, then result, causes and next
+ * commands. In a terminal without -v, a design gets only what fits one screen.
  * Nothing depends on how long the run took, so that equal seeds give equal text.
  */
 #include "cli/views/run_view.h"
@@ -12,9 +12,16 @@
 #include "cli/views/result_tree.h"
 #include "models/inputs/input_range.h"
 
+#define BRIEF_CAUSES 3
+#define MORE_CAUSES  8
 #define BAR_CELLS    12
 #define BAR          "████████████" /* BAR_CELLS of them */
 #define LEAST_CHANCE 0.001          /* smaller ones are shown as "one in N" */
+
+static bool is_brief(const struct cli_document *doc, const struct cli_run_answer *a)
+{
+    return cli_is_brief(doc) && a->finding.target->has_design;
+}
 
 static void begin_values(struct cli_document *doc)
 {
@@ -41,15 +48,29 @@ static void add_duration(struct cli_document *doc, const struct sim_result *r,
     }
 }
 
-static void add_head(struct cli_document *doc, const struct cli_run_answer *a)
+static void add_method(struct cli_document *doc, const struct cli_run_answer *a)
 {
     const struct sim_result *r = a->finding.result;
 
-    cli_add_target(doc, a->finding.target);
     cli_below(doc, "%s", cli_method_words(doc, &a->finding));
     doc->last->is_quiet = true;
     if (strcmp(r->method, "exact") != 0) {
         cli_add(doc, ", seed %llu", (unsigned long long)r->seed);
+    }
+}
+
+static void add_head(struct cli_document *doc, const struct cli_run_answer *a)
+{
+    const struct sim_result *r = a->finding.result;
+
+    struct cli_block *before = doc->last;
+
+    cli_add_target(doc, a->finding.target);
+    for (struct cli_block *b = before->next; b != NULL; b = b->next) {
+        b->is_folded = is_brief(doc, a);
+    }
+    if (!is_brief(doc, a)) {
+        add_method(doc, a);
     }
     if (r->is_partial) {
         cli_below(doc, "partial:")->role = CLI_BAD;
@@ -167,8 +188,10 @@ static void add_downtime(struct cli_document *doc, const struct cli_run_answer *
     } else {
         add_duration(doc, r, "  design can change", part);
     }
-    add_periods(doc, a);
-    add_outages(doc, r, s);
+    if (!is_brief(doc, a)) {
+        add_periods(doc, a);
+        add_outages(doc, r, s);
+    }
     if (a->effort->is_first_year) { /* in a new system, no part has aged */
         add_duration(doc, r, "Time to first outage", s->mttff_s);
         add_duration(doc, r, "Downtime in year 1",
@@ -308,6 +331,8 @@ static void add_causes(struct cli_document *doc, const struct cli_run_answer *a)
         ha_focus(&a->finding)->unavailability.value * a->finding.result->year_s;
     const struct ha_scale scale = ha_scale_column(total_s);
     struct ha_cause_rows rows;
+    const uint32_t usual = is_brief(doc, a) ? BRIEF_CAUSES : MORE_CAUSES;
+    const uint32_t n_causes = a->n_causes == CLI_USUAL_CAUSES ? usual : a->n_causes;
     double rest_s = 0;
 
     ha_causes_rank(&a->finding, 1, &rows);
@@ -328,20 +353,22 @@ static void add_causes(struct cli_document *doc, const struct cli_run_answer *a)
     for (uint32_t i = 0; i < rows.n; i++) {
         const double down_s = rows.row[i].most_s;
 
-        if (i < a->n_causes) {
+        if (i < n_causes) {
             add_cause(doc, rows.row[i].name, ha_in_column(down_s, column),
                       down_s / total_s, largest);
         } else {
             rest_s += down_s;
         }
     }
-    if (rows.n > a->n_causes) {
-        const uint32_t n = rows.n - a->n_causes;
+    if (rows.n > n_causes) {
+        const uint32_t n = rows.n - n_causes;
 
         add_cause(doc, cli_text(doc, "%u other cause%s", n, cli_plural(n)),
                   ha_in_column(rest_s, column), rest_s / total_s, largest);
     }
-    cli_add_cause_advice(doc, &a->finding, 1);
+    if (a->advice->gap.setting == NULL) { /* else the sentence on the gap says it */
+        cli_add_cause_advice(doc, &a->finding, 1);
+    }
 }
 
 static void add_verdict(struct cli_document *doc, const struct cli_run_answer *a)
@@ -363,9 +390,8 @@ static void add_verdict(struct cli_document *doc, const struct cli_run_answer *a
                     ? ", although the average availability does"
                     : "");
     } else if (s->slo_met_share.is_known) {
-        cli_paragraph(doc, "SLO undecided: %s %s. Simulate longer: %s",
-                      ha_of_100_interval(s->slo_met_share).s, rule,
-                      ha_slo_advice(slo, r, s, a->effort->years).s);
+        cli_paragraph(doc, "SLO %s: %s %s.", ha_advice_verdict(&a->advice->row[0]),
+                      ha_of_100_interval(s->slo_met_share).s, rule);
     } else if (!s->unavailability.is_known) {
         cli_paragraph(doc, "SLO undecided: stopped too early. Give it more time.");
     } else {
@@ -393,18 +419,53 @@ static void add_health(struct cli_document *doc, const struct cli_run_answer *a)
     }
 }
 
+/* The verdict on the design as written gives the exit code, so it comes first. */
+static void add_answer(struct cli_document *doc, const struct cli_run_answer *a)
+{
+    const struct ha_advice *advice = a->advice;
+    const bool is_asked = a->effort->slo.is_asked;
+    const char *verdict =
+        !is_asked || advice->chosen > 0 ? advice->words.verdict : advice->words.holds;
+
+    if (is_asked) {
+        add_verdict(doc, a);
+    }
+    cli_paragraph(doc, "%s", advice->words.decision)->role = CLI_STRONG;
+    doc->last->is_attached = is_asked;
+    doc->last->is_folded = true;
+    cli_add_sentence(doc, verdict);
+    cli_add_slo_rule(doc, advice, a->effort);
+}
+
+static void add_brief_end(struct cli_document *doc, const struct cli_run_answer *a)
+{
+    const struct ha_advice *advice = a->advice;
+
+    cli_add_changes(doc, advice);
+    if (advice->words.fix_first == NULL) {
+        cli_run_next(doc, a);
+    }
+    if (advice->gap.setting != NULL) {
+        cli_add_sentence(doc, advice->words.gap);
+    }
+    if (advice->words.range != NULL) {
+        cli_add_sentence(doc, cli_text(doc, "%s More: -v", advice->words.range));
+    }
+}
+
 static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_run_answer *a = answer;
 
+    add_answer(doc, a);
     add_head(doc, a);
     doc->indent = 2;
-    if (a->effort->slo.is_asked && doc->is_page) {
-        add_verdict(doc, a);
-    }
     add_result(doc, a);
-    add_input_range(doc, &a->finding);
-    add_services(doc, a);
+    doc->last->is_attached = is_brief(doc, a);
+    if (!is_brief(doc, a)) {
+        add_input_range(doc, &a->finding);
+        add_services(doc, a);
+    }
     add_causes(doc, a);
     if (a->effort->is_sensitivity) {
         cli_run_sensitivity(doc, &a->finding);
@@ -412,11 +473,14 @@ static void document(struct cli_document *doc, const void *answer)
     if (doc->has_detail) {
         cli_run_details(doc, &a->finding);
     }
-    if (a->effort->slo.is_asked && !doc->is_page) {
-        add_verdict(doc, a);
-    }
     add_health(doc, a);
-    if (a->finding.target->has_design) {
+    if (is_brief(doc, a)) {
+        doc->indent = 0;
+        add_brief_end(doc, a);
+    } else if (a->finding.target->has_design) {
+        cli_add_sentence(doc,
+                         a->advice->gap.setting != NULL ? a->advice->words.gap : NULL);
+        cli_add_sentence(doc, a->advice->words.licence);
         cli_add_mistakes(doc, a->finding.target, 1, a->finding.focus);
         cli_run_next(doc, a);
     }
@@ -426,7 +490,11 @@ static json_t *tree(const void *answer)
 {
     const struct cli_run_answer *a = answer;
 
-    return cli_result_tree(&a->finding, a->effort);
+    json_t *root = cli_result_tree(&a->finding, a->effort);
+
+    cli_json_set(root, "advice", cli_advice_tree(a->advice));
+    cli_json_set(root, "fixed", cli_fixed_tree(a->advice));
+    return root;
 }
 
 static json_t *rows(const void *answer)

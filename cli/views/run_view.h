@@ -3,13 +3,14 @@
 #ifndef CLI_RUN_VIEW_H
 #define CLI_RUN_VIEW_H
 
-#include "cli/views/view_parts.h"
+#include "cli/views/advice_view.h"
 
 struct cli_run_answer {
     struct ha_finding finding;
+    const struct ha_advice *advice;
     const struct cli_effort *effort;
-    uint32_t n_causes;             /* rows shown; the rest is summed */
-    bool is_stopped;               /* by Ctrl-C or a signal */
+    uint32_t n_causes; /* rows shown, or CLI_USUAL_CAUSES; the rest is summed */
+    bool is_stopped;   /* by Ctrl-C or a signal */
     const struct cli_input *input; /* for the commands that are proposed */
 };
 

@@ -5,6 +5,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/lint/patch.h"
 #include "models/variants/mistakes.h"
 
 #define WIDE 0.2 /* relative half-width of an interval */
@@ -68,6 +69,20 @@ void cli_add_design_command(struct cli_document *doc, const char *words,
 {
     cli_add_command(doc, words);
     cli_put_design(doc->more, &design);
+}
+
+void cli_add_git_apply(struct cli_document *doc, const struct ha_lint *lint,
+                       uint32_t n_files, const char *const *file)
+{
+    const struct ha_patch_place place = ha_lint_patch_place(lint, n_files, file);
+
+    cli_add(doc, " | git");
+    if (*place.folder != '\0') {
+        fputs(" -C ", doc->more);
+        cli_put_word(doc->more, place.folder);
+    }
+    cli_add(doc, " apply%s --unidiff-zero",
+            place.strip > 1 ? cli_text(doc, " -p%u", place.strip) : "");
 }
 
 /* Few simulated years say little about importance sampling; its margin does. */

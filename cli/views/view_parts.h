@@ -12,7 +12,8 @@
 #include "models/variants/comparison.h"
 #include "models/variants/lint_prices.h"
 
-#define CLI_TABLE_MISTAKES 3 /* a terminal lists only the dearest mistakes */
+#define CLI_USUAL_CAUSES   UINT32_MAX /* --causes was not given */
+#define CLI_TABLE_MISTAKES 3          /* a terminal lists only the dearest mistakes */
 
 /* Adds a paragraph with the name of a design and what it is. `about` may be NULL. */
 void cli_add_name(struct cli_document *doc, const char *name, const char *about);
@@ -28,6 +29,10 @@ void cli_add_notes(struct cli_document *doc, const struct ha_design *design);
 /* Adds a command with the files and overrides of a design, so that it can be pasted. */
 void cli_add_design_command(struct cli_document *doc, const char *words,
                             struct ha_design_request design);
+
+/* Continues the command `nines lint --fix` with the pipe that applies its diff. */
+void cli_add_git_apply(struct cli_document *doc, const struct ha_lint *lint,
+                       uint32_t n_files, const char *const *file);
 
 /* Returns how a result was found: "importance sampling (method biased), within 3.9 %".
  */

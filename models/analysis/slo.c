@@ -103,7 +103,7 @@ enum ha_verdict ha_slo_judge(const struct ha_slo *slo, struct sim_estimate met_s
 
 double ha_slo_band(const struct ha_slo *slo)
 {
-    return fmin(slo->sure, 1 - slo->sure) / 2;
+    return fmin(slo->sure, 1 - slo->sure) / 5;
 }
 
 bool ha_slo_is_borderline(const struct ha_slo *slo, struct sim_estimate met_share)

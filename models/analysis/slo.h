@@ -46,8 +46,8 @@ enum ha_verdict { HA_SLO_MET, HA_SLO_MISSED, HA_SLO_OPEN };
  * unknown. */
 enum ha_verdict ha_slo_judge(const struct ha_slo *slo, struct sim_estimate met_share);
 
-/* Half the width of the borderline band around slo->sure: half of the share of periods
- * that may miss the target. For 95 %, the band is 92.5 to 97.5 %. Failure rates are
+/* Half the width of the borderline band around slo->sure: a fifth of the share of
+ * periods that may miss the target. For 95 %, the band is 94 to 96 %. Failure rates are
  * known to a factor of three, so a finer verdict would say little about a real system.
  */
 double ha_slo_band(const struct ha_slo *slo);

@@ -86,7 +86,11 @@ static double deciding_precision(const struct sim_result *r, uint32_t focus,
                                  const struct ha_policy *policy)
 {
     const struct sim_service_result s = joint(r, focus, policy);
-    const double wanted = ha_slo_next_precision(slo, &s);
+    const struct sim_service_result *own = &r->service[focus];
+    /* Whether a verdict is borderline does not depend on other verdicts. */
+    const bool may_be_borderline =
+        !slo->goes_on && ha_slo_judge(slo, own->slo_met_share) == HA_SLO_OPEN;
+    const double wanted = ha_slo_next_precision(slo, may_be_borderline ? own : &s);
 
     if (policy->most_work <= 0 || wanted <= 0) {
         return wanted;
@@ -160,6 +164,10 @@ int ha_answer_improve(struct ha_answer *a, const struct sim_model *model,
     struct sim_study look = *study;
     int rc = 0;
 
+    if (slo->is_asked && study->years <= 0 &&
+        (policy->most_looks > 0 || policy->n_joint > 0)) {
+        look.needed_share = slo->sure;
+    }
     if (a->n_looks == 0) {
         look.precision = fmax(study->precision, policy->begins_rough ? ROUGH : 0);
         rc = sim_study_run(model, &look, &a->result, err);

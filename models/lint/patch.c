@@ -158,6 +158,49 @@ static const char *relative(struct sim_arena *arena, const char *folder,
     return *kept == '/' ? sim_arena_printf(arena, "%s/%s", kept + 1, path) : path;
 }
 
+/* Cuts `folder` to the deepest folder that also holds `path`. */
+static void cut_to_common(char *folder, const char *path)
+{
+    size_t end = 0;
+
+    for (size_t i = 0; folder[i] != '\0' && folder[i] == path[i]; i++) {
+        end = folder[i] == '/' ? i + 1 : end;
+    }
+    folder[end] = '\0';
+}
+
+struct ha_patch_place ha_lint_patch_place(const struct ha_lint *lint, uint32_t n_files,
+                                          const char *const *file)
+{
+    struct ha_patch_place place = {ha_lint_patch_folder(n_files, file), 1};
+    char *common = NULL;
+
+    for (const struct ha_lint_finding *f = lint->finding;
+         *place.folder == '/' && f < lint->finding + lint->n; f++) {
+        for (uint32_t k = 0; k < f->n_fixes && ha_lint_is_patched(f); k++) {
+            const struct ha_fix_target target =
+                ha_fix_target_of(lint->arena, lint->design, n_files, file, f->fix[k]);
+
+            if (target.obstacle == NULL) {
+                const char *path = relative(lint->arena, "/", file[target.file]);
+
+                common = common != NULL ? common : sim_arena_strdup(lint->arena, path);
+                cut_to_common(common, path);
+            }
+        }
+    }
+    if (common == NULL || *common == '\0') {
+        return place;
+    }
+    for (const char *at = common; *at != '\0'; at++) {
+        place.strip += *at == '/' && at[1] != '/';
+    }
+    place.folder =
+        sim_arena_printf(lint->arena, "/%.*s", (int)strlen(common) - 1, common);
+    place.folder = strcmp(place.folder, here()) == 0 ? "" : place.folder;
+    return place;
+}
+
 /* Writes the diffs to memory first, because one of them may have to be refused. */
 static int write_diffs(FILE *out, const struct texts *t, struct sim_arena *arena,
                        struct ha_patch_options *options, struct sim_err *err)

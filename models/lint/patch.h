@@ -11,6 +11,16 @@
  * or "/" when a file is outside of it. */
 const char *ha_lint_patch_folder(uint32_t n_files, const char *const *file);
 
+/* How `git apply` takes the diff from the current folder. */
+struct ha_patch_place {
+    const char *folder; /* for -C; "" for the current one */
+    uint32_t strip;     /* for -p */
+};
+
+/* Paths of a diff for "/" are shortened to the folder of the files that it changes. */
+struct ha_patch_place ha_lint_patch_place(const struct ha_lint *lint, uint32_t n_files,
+                                          const char *const *file);
+
 /* Is the finding corrected by the diff? Not when it is ignored, or about a value of
  * --set. */
 bool ha_lint_is_patched(const struct ha_lint_finding *f);

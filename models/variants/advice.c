@@ -13,6 +13,10 @@
 /* Fixed designs are not simulated more precisely: the choice has a tolerance of 5 %. */
 #define FINEST_FIXED 0.02
 
+/* Whether a loss stops a service shows soon. Following it to its repair takes ten times
+ * as long on a full host, where pods keep asking for room. */
+#define ODDS_WATCH_S 600.0
+
 /* ---- rows ---- */
 
 void ha_advice_begin(struct ha_advice *a, const struct ha_slo *slo, uint32_t most)
@@ -64,6 +68,13 @@ struct ha_advice_row *ha_advice_add_fixed(struct ha_advice *a, uint32_t written,
     return row;
 }
 
+const char *ha_replicas_name(struct sim_arena *arena, const struct ha_design *design,
+                             uint32_t n)
+{
+    return sim_arena_printf(arena, "%u %s%s", n, design->owns_host ? "node" : "replica",
+                            n == 1 ? "" : "s");
+}
+
 const char *ha_advice_verdict(const struct ha_advice_row *row)
 {
     static const char *const word[] = {
@@ -74,6 +85,9 @@ const char *ha_advice_verdict(const struct ha_advice_row *row)
 
 void ha_advice_release(struct ha_advice *a)
 {
+    for (uint32_t i = 0; i < a->n; i++) {
+        ha_survival_release(&a->row[i].survival);
+    }
     for (uint32_t i = 0; i < a->n_own; i++) {
         ha_variant_release(&a->own[i]);
     }
@@ -83,27 +97,8 @@ void ha_advice_release(struct ha_advice *a)
 
 /* ---- the designs of a comparison, fixed ---- */
 
-/* The number of settings that all designs begin with. The others tell them apart. */
-static uint32_t count_common_settings(const struct ha_comparison *c)
-{
-    const struct ha_design_request *first = &c->target[0].request;
-    uint32_t n = first->n_sets;
-
-    for (uint32_t i = 1; i < c->n_targets; i++) {
-        const struct ha_design_request *other = &c->target[i].request;
-        uint32_t k = 0;
-
-        while (k < n && k < other->n_sets &&
-               strcmp(first->set[k], other->set[k]) == 0) {
-            k++;
-        }
-        n = k;
-    }
-    return n;
-}
-
-/* A note about another service is no reason to simulate a design again. NULL stands for
- * all fixes. */
+/* A note about another service is no reason to simulate a design again. Without
+ * `fixes`, all findings count. */
 static bool is_worth_a_row(const struct ha_lint *lint,
                            const struct ha_free_fixes *fixes, const char *service)
 {
@@ -183,9 +178,9 @@ static struct ha_runner runner_after(struct ha_runner runner, struct ha_comparis
 }
 
 static int simulate_rows(struct ha_advice *a, struct ha_comparison *c,
-                         struct ha_runner runner, bool skips_fixed, struct sim_err *err)
+                         struct ha_runner runner, struct ha_advice_wishes wishes,
+                         struct sim_err *err)
 {
-    const uint32_t n_common = count_common_settings(c);
     struct ha_free_fixes fixes[HA_MOST_DESIGNS] = {{0}};
     struct ha_runner later = runner_after(runner, c);
     uint32_t n_left = 0;
@@ -195,10 +190,11 @@ static int simulate_rows(struct ha_advice *a, struct ha_comparison *c,
         const uint32_t i = a->n_own;
 
         a->own[i] = ha_variant_of(&c->target[i].request);
-        a->own[i].n_given = n_common;
+        a->own[i].n_given = c->n_common;
         fixes[i] = list_fixed(a, &c->target[i], runner.service, &a->own[i]);
-        n_left += fixes[i].n > 0 && !skips_fixed;
+        n_left += fixes[i].n > 0 && !wishes.skips_fixed;
     }
+    later.study.is_rough = wishes.is_quick && !runner.slo.is_asked;
     later.study.max_time_s *= (double)n_left / (n_left + c->n_targets);
     runner.study.max_time_s -= later.study.max_time_s;
 
@@ -208,7 +204,7 @@ static int simulate_rows(struct ha_advice *a, struct ha_comparison *c,
         struct ha_advice_row *row = ha_advice_add(a, c->target[i].name, &c->variant[i]);
 
         row->fixes = fixes[i];
-        if (fixes[i].n > 0 && !skips_fixed) {
+        if (fixes[i].n > 0 && !wishes.skips_fixed) {
             a->own[i].years = c->variant[i].years; /* so that the two can be paired */
             rc = simulate_fixed(&later, c, &a->own[i], n_left--, err);
         }
@@ -217,6 +213,27 @@ static int simulate_rows(struct ha_advice *a, struct ha_comparison *c,
         }
     }
     return rc;
+}
+
+/* A row whose drills cannot be played has no figures. */
+static void play_losses(struct ha_advice *a, unsigned losses,
+                        const struct sim_study *study)
+{
+    struct ha_survival_request request = ha_survival_default(losses);
+
+    request.stop = study->stop;
+    request.watch_s = losses == HA_LOSE_ZONES ? ODDS_WATCH_S : request.watch_s;
+    for (struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+        struct ha_survival survival;
+        struct sim_err ignored;
+
+        request.service = row->finding.focus;
+        if (row->finding.target->has_design && !sim_study_is_interrupted(study) &&
+            ha_survival_study(row->finding.target, &request, &survival, &ignored) ==
+                0) {
+            row->survival = survival;
+        }
+    }
 }
 
 /* ---- what to change ---- */
@@ -306,17 +323,23 @@ int ha_advise(struct ha_advice *a, struct ha_comparison *c, struct ha_runner run
 
     ha_advice_begin(a, &runner.slo, 2 * c->n_targets);
 
-    int rc = simulate_rows(a, c, runner, wishes.skips_fixed, err);
+    int rc = simulate_rows(a, c, runner, wishes, err);
 
     if (rc != 0) {
         return rc;
     }
     ha_advice_choose(a, false);
     list_settings(a, c);
+    if (wishes.losses != 0) {
+        play_losses(a, wishes.losses, &runner.study);
+    }
     rc = ha_advice_find_gap(a, is_free ? &later : NULL, err);
     if (rc == 0) {
+        const struct ha_pricing how = {.has_notes = wishes.prices_notes,
+                                       .was_first = a->today == 0};
+
         rc = ha_advice_list_fixes(a, is_free && wishes.prices_fixes ? &runner : NULL,
-                                  err);
+                                  how, err);
     }
     ha_advice_put_in_words(a);
     return rc;

@@ -10,6 +10,7 @@
 #ifndef HA_ADVICE_H
 #define HA_ADVICE_H
 
+#include "models/drills/survival.h"
 #include "models/variants/comparison.h"
 #include "models/variants/lint_fixes.h"
 #include "models/variants/lint_prices.h"
@@ -34,6 +35,8 @@ struct ha_advice_row {
     bool is_borderline;             /* see ha_slo_is_borderline */
     double usd_month;               /* ha_cost_among; 0 without `has_prices` */
     const char *licensed; /* "embedded etcd" needs the commercial vCluster; or NULL */
+    bool is_too_dear;     /* for the budget of a plan: it is not chosen */
+    struct ha_survival survival;   /* of the wished losses; zeros when not played */
     struct sim_comparison against; /* this row minus the chosen one */
 };
 
@@ -42,7 +45,7 @@ enum ha_advice_reason {
     HA_ADVICE_MEETS,     /* the cheapest that meets the SLO */
     HA_ADVICE_MATCHES,   /* undecided, but as good as a dearer one that meets it */
     HA_ADVICE_NEAR_BEST, /* the cheapest within HA_ADVICE_NEAR_FRAC of the best */
-    HA_ADVICE_PRESENT    /* as near to the best; another design would save little */
+    HA_ADVICE_PRESENT /* a plan: the present design will do, and others save little */
 };
 
 /* A mistake in the chosen design as it is written. */
@@ -54,10 +57,10 @@ struct ha_advice_fix {
 
 /* What the chosen row achieves when it does not meet the SLO, or none is asked for. */
 struct ha_advice_gap {
-    const char *holds;      /* the highest usual SLO that it meets: "99.9"; or NULL */
-    const char *borderline; /* the next higher one, if that is borderline; or NULL */
-    double shared_s;        /* downtime a year of causes that stop any design */
-    const char *cause;      /* the largest cause; NULL without downtime */
+    const char *holds;   /* the highest usual SLO that it meets: "99.9"; or NULL */
+    const char *perhaps; /* the next higher one, if it may meet that; or NULL */
+    double shared_s;     /* downtime a year of causes that stop any design */
+    const char *cause;   /* the largest cause; NULL without downtime */
     double cause_s;
     /* Simulated only when an SLO is missed: the share of periods within it when that
      * cause has the low end of its range as its rate. If that is not enough, also the
@@ -82,6 +85,7 @@ struct ha_advice_words {
     const char *decision; /* "Keep 3 replicas and apply the free fixes: 48.9 min ..." */
     const char *others;   /* what the other designs would give for their price */
     const char *verdict;  /* on the SLO, and the highest one that holds */
+    const char *holds;    /* that last part of the verdict alone */
     const char *licence;
     const char *rule;      /* of the SLO: it belongs wherever a verdict stands */
     const char *fix_first; /* the worst mistake, with its place and price */
@@ -121,7 +125,12 @@ struct ha_advice {
 
 struct ha_advice_wishes {
     bool prices_fixes; /* simulate what each mistake of the chosen design costs */
-    bool skips_fixed;  /* name the free fixes, but do not simulate the fixed designs */
+    bool prices_notes; /* also what its notes cost, which takes longer */
+    /* To play for each row: bits of enum ha_loss_kind. With HA_LOSE_ZONES alone, only
+     * the odds of a stop are found, and not its length. */
+    unsigned losses;
+    bool is_quick; /* without an SLO, a rough downtime of the fixed designs is enough */
+    bool skips_fixed; /* name the free fixes, but do not simulate the fixed designs */
 };
 
 /* Simulates a loaded comparison as ha_comparison_play does, then each design with its
@@ -130,6 +139,10 @@ struct ha_advice_wishes {
 int ha_advise(struct ha_advice *advice, struct ha_comparison *comparison,
               struct ha_runner runner, struct ha_advice_wishes wishes,
               struct sim_err *err);
+
+/* "3 replicas", or "3 nodes" for a control plane without a host. */
+const char *ha_replicas_name(struct sim_arena *arena, const struct ha_design *design,
+                             uint32_t n);
 
 /* "met", "missed", "borderline" or "undecided". */
 const char *ha_advice_verdict(const struct ha_advice_row *row);

@@ -14,14 +14,15 @@
 #include "models/variants/advice_steps.h"
 
 #define EQUAL_FRAC 0.01 /* downtimes that differ by less are equal */
-/* A search that meets no SLO proposes another design only if it saves this share of the
+/* A search gives up a present design that is good enough only to save this share of its
  * price. Changing a running control plane has a cost, too. */
-#define WORTH_FRAC 0.25
+#define WORTH_FRAC (1.0 / 3)
 
 /* What the rule knows about a row. */
 struct offer {
     double downtime_s;
     enum ha_verdict verdict;
+    bool is_good; /* it meets the SLO; if none does, it is near the least downtime */
 };
 
 struct choice {
@@ -35,7 +36,7 @@ const char *ha_advice_reason_key(enum ha_advice_reason reason)
                                       [HA_ADVICE_MEETS] = "cheapest-that-meets",
                                       [HA_ADVICE_MATCHES] = "matches-one-that-meets",
                                       [HA_ADVICE_NEAR_BEST] = "cheapest-near-best",
-                                      [HA_ADVICE_PRESENT] = "present-near-best"};
+                                      [HA_ADVICE_PRESENT] = "present-is-enough"};
 
     return key[reason];
 }
@@ -59,6 +60,11 @@ static bool is_less(double a_s, double b_s)
     return a_s * (1 + EQUAL_FRAC) < b_s;
 }
 
+static bool are_equal(double a_s, double b_s)
+{
+    return !is_less(a_s, b_s) && !is_less(b_s, a_s);
+}
+
 /* Is row i preferred to row k? The cheaper one is. At one price, a fixed row is
  * preferred to the mistakes that it corrects, unless it is clearly worse. */
 static bool is_preferred(const struct ha_advice *a, const struct offer *offer,
@@ -79,8 +85,7 @@ static bool is_preferred(const struct ha_advice *a, const struct offer *offer,
 
         return (clean->downtime_s.low > faulty->downtime_s.high) == has_mistakes_x;
     }
-    if (is_less(offer[i].downtime_s, offer[k].downtime_s) ||
-        is_less(offer[k].downtime_s, offer[i].downtime_s)) {
+    if (!are_equal(offer[i].downtime_s, offer[k].downtime_s)) {
         return offer[i].downtime_s < offer[k].downtime_s;
     }
     return x->fixes.n < y->fixes.n;
@@ -103,73 +108,77 @@ static bool matches_a_met_row(const struct ha_advice *a, const struct offer *off
     return false;
 }
 
-/* A search does not propose a licence unless the SLO needs it. */
-static bool is_new_licence(const struct ha_advice *a, uint32_t i)
+/* Marks the rows that are good enough. Returns true if that means to meet the SLO. */
+static bool mark_good(const struct ha_advice *a, struct offer *offer, bool is_search)
 {
-    return a->row[i].licensed != NULL && a->row[0].licensed == NULL;
+    double least_s = HUGE_VAL;
+    bool is_any_met = false;
+
+    for (uint32_t i = 0; i < a->n; i++) {
+        least_s = fmin(least_s, offer[i].downtime_s);
+        is_any_met = is_any_met || offer[i].verdict == HA_SLO_MET;
+    }
+    for (uint32_t i = 0; i < a->n; i++) {
+        offer[i].is_good =
+            is_any_met ? offer[i].verdict == HA_SLO_MET ||
+                             (!is_search && matches_a_met_row(a, offer, i))
+                       : offer[i].downtime_s <= least_s * (1 + HA_ADVICE_NEAR_FRAC);
+    }
+    return is_any_met;
 }
 
-/* The preferred one of the rows within `most_s`; a->n when there is none. */
-static uint32_t choose_within(const struct ha_advice *a, const struct offer *offer,
-                              double most_s,
-                              bool (*is_left_out)(const struct ha_advice *, uint32_t))
+/* The preferred good row among the first n; a->n when there is none. */
+static uint32_t find_preferred(const struct ha_advice *a, const struct offer *offer,
+                               uint32_t n)
 {
     uint32_t best = a->n;
 
-    for (uint32_t i = 0; i < a->n; i++) {
-        if (offer[i].downtime_s <= most_s &&
-            (is_left_out == NULL || !is_left_out(a, i)) &&
-            (best == a->n || is_preferred(a, offer, i, best))) {
+    for (uint32_t i = 0; i < n; i++) {
+        if (offer[i].is_good && (best == a->n || is_preferred(a, offer, i, best))) {
             best = i;
         }
     }
     return best;
 }
 
-static bool is_other_design(const struct ha_advice *a, uint32_t i)
+/* Is a good proposal of a search reason enough to give up the present design? It must
+ * be clearly better and no dearer, or much cheaper without a new licence. */
+static bool is_worth_a_change(const struct ha_advice *a, const struct offer *offer,
+                              uint32_t present)
 {
-    return a->row[i].written != 0;
-}
-
-static struct choice choose_near_best(const struct ha_advice *a,
-                                      const struct offer *offer, bool is_search)
-{
-    double most_s = HUGE_VAL;
+    const struct ha_advice_row *now = &a->row[present];
 
     for (uint32_t i = 0; i < a->n; i++) {
-        most_s = fmin(most_s, offer[i].downtime_s * (1 + HA_ADVICE_NEAR_FRAC));
-    }
-    const uint32_t any = choose_within(a, offer, most_s, NULL);
-    const uint32_t open = choose_within(a, offer, most_s, is_new_licence);
-    const uint32_t present = choose_within(a, offer, most_s, is_other_design);
+        const struct ha_advice_row *row = &a->row[i];
+        const bool is_better =
+            offer[i].downtime_s * (1 + HA_ADVICE_NEAR_FRAC) < offer[present].downtime_s;
+        const bool needs_licence = row->licensed != NULL && now->licensed == NULL;
 
-    if (!is_search || open == a->n) {
-        return (struct choice){any, HA_ADVICE_NEAR_BEST};
+        if (offer[i].is_good && row->written != 0 &&
+            ((is_better && row->usd_month <= now->usd_month) ||
+             (!needs_licence && row->usd_month <= (1 - WORTH_FRAC) * now->usd_month))) {
+            return true;
+        }
     }
-    if (present < a->n && present != any &&
-        a->row[open].usd_month > (1 - WORTH_FRAC) * a->row[present].usd_month) {
-        return (struct choice){present, HA_ADVICE_PRESENT};
-    }
-    return (struct choice){open, HA_ADVICE_NEAR_BEST};
+    return false;
 }
 
-static struct choice choose(const struct ha_advice *a, const struct offer *offer,
+static struct choice choose(const struct ha_advice *a, struct offer *offer,
                             bool is_search)
 {
-    uint32_t best = a->n;
-
     if (a->n == 1) {
         return (struct choice){0, HA_ADVICE_ONLY};
     }
-    for (uint32_t i = 0; i < a->n; i++) {
-        if ((offer[i].verdict == HA_SLO_MET ||
-             (!is_search && matches_a_met_row(a, offer, i))) &&
-            (best == a->n || is_preferred(a, offer, i, best))) {
-            best = i;
-        }
+    const bool is_met = mark_good(a, offer, is_search);
+    const uint32_t best = find_preferred(a, offer, a->n);
+    const uint32_t present = find_preferred(a, offer, a->row[1].written == 0 ? 2 : 1);
+
+    if (is_search && present < a->n && present != best &&
+        !is_worth_a_change(a, offer, present)) {
+        return (struct choice){present, HA_ADVICE_PRESENT};
     }
-    if (best == a->n) {
-        return choose_near_best(a, offer, is_search);
+    if (!is_met) {
+        return (struct choice){best, HA_ADVICE_NEAR_BEST};
     }
     return (struct choice){best, offer[best].verdict == HA_SLO_MET ? HA_ADVICE_MEETS
                                                                    : HA_ADVICE_MATCHES};
@@ -181,12 +190,15 @@ static struct offer offer_of(const struct ha_advice_row *row)
 {
     const struct sim_service_result *s = ha_focus(&row->finding);
 
+    if (row->is_too_dear) {
+        return (struct offer){HUGE_VAL, HA_SLO_MISSED, false};
+    }
     if (!row->downtime_s.is_known) {
         return (struct offer){s->mttff_s.is_known ? 1 / s->mttff_s.value : HUGE_VAL,
-                              row->verdict};
+                              row->verdict, false};
     }
     return (struct offer){s->is_flagged ? row->downtime_s.high : row->downtime_s.value,
-                          row->verdict};
+                          row->verdict, false};
 }
 
 /* ---- other failure rates ---- */
@@ -202,7 +214,7 @@ static struct offer offer_at(const struct ha_advice *a, const struct ha_advice_r
         const double factor =
             (is_high ? input->at_high_s : input->at_low_s) / row->downtime_s.value;
 
-        if (input->param == param) {
+        if (input->param == param && !row->is_too_dear) {
             const struct sim_estimate met = row->met_share;
 
             offer.downtime_s *= factor;
@@ -216,6 +228,15 @@ static struct offer offer_at(const struct ha_advice *a, const struct ha_advice_r
         }
     }
     return offer;
+}
+
+/* Rows with equal downtimes, here and at the best estimates, differ in their verdicts
+ * only by chance. */
+static bool are_twins(const struct ha_advice *a, const struct offer *offer, uint32_t i,
+                      uint32_t k)
+{
+    return are_equal(offer[i].downtime_s, offer[k].downtime_s) &&
+           are_equal(a->row[i].downtime_s.value, a->row[k].downtime_s.value);
 }
 
 static void find_doubt(struct ha_advice *a, struct offer *offer, bool is_search)
@@ -237,7 +258,7 @@ static void find_doubt(struct ha_advice *a, struct offer *offer, bool is_search)
         }
         const uint32_t row = choose(a, offer, is_search).row;
 
-        if (a->row[row].written != a->today) {
+        if (a->row[row].written != a->today && !are_twins(a, offer, row, a->chosen)) {
             a->doubt = (struct ha_advice_doubt){true, true, param, is_high, row};
         }
     }
@@ -273,7 +294,8 @@ void ha_advice_choose(struct ha_advice *a, bool is_search)
     }
     const struct choice choice = choose(a, offer, is_search);
     const struct ha_advice_row *chosen = &a->row[choice.row];
-    const bool is_fix_rejected = choice.row + 1 < a->n && chosen[1].is_fixed;
+    const bool is_fix_rejected =
+        choice.row + 1 < a->n && chosen[1].written == choice.row;
 
     a->chosen = choice.row;
     a->today = chosen->written;

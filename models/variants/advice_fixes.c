@@ -42,7 +42,7 @@ static void insert(struct ha_advice *a, struct ha_advice_fix fix)
 }
 
 int ha_advice_list_fixes(struct ha_advice *a, const struct ha_runner *runner,
-                         struct sim_err *err)
+                         struct ha_pricing how, struct sim_err *err)
 {
     struct ha_target *target = a->row[a->today].variant->target;
     const struct ha_lint *lint = &target->lint;
@@ -50,11 +50,12 @@ int ha_advice_list_fixes(struct ha_advice *a, const struct ha_runner *runner,
     int rc = 0;
 
     for (uint32_t i = 0; i < lint->n; i++) {
-        has_mistakes |= lint->finding[i].ignored == NULL &&
-                        lint->finding[i].rule->severity > HA_SEVERITY_NOTE;
+        has_mistakes |=
+            lint->finding[i].ignored == NULL &&
+            (how.has_notes || lint->finding[i].rule->severity > HA_SEVERITY_NOTE);
     }
     if (runner != NULL && has_mistakes && !sim_study_is_interrupted(&runner->study)) {
-        rc = ha_lint_prices_add(target, 0, runner, a->today == 0, err);
+        rc = ha_lint_prices_add(target, runner, how, err);
     }
     for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
          f++) {

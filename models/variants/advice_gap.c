@@ -2,8 +2,8 @@
 /*
  * What lies between the chosen row and the SLO: the highest SLO that does hold, and
  * what a rarer largest cause would give. Other SLOs are read from the distribution of
- * the downtime per period, which has no interval. So one holds only when its share is
- * above the borderline band.
+ * the downtime per period, which has no interval. So one holds only when that is shown
+ * clearly enough: at most half as many periods miss it as may.
  */
 #include <math.h>
 #include <string.h>
@@ -35,10 +35,10 @@ static double share_within(const struct sim_service_result *s, double budget_s)
 static void find_highest(struct ha_advice *a, const struct ha_advice_row *row)
 {
     const struct sim_service_result *s = ha_focus(&row->finding);
-    const double band = ha_slo_band(&a->slo);
+    const double margin = (1 - a->slo.sure) / 2;
 
     /* Too few periods do not show the bad ones. */
-    if (s->is_flagged || s->n_windows * band < 3) {
+    if (s->is_flagged || s->n_windows * margin < 3) {
         return;
     }
     for (size_t i = 0; i < sizeof(usual_slos) / sizeof(*usual_slos); i++) {
@@ -52,8 +52,8 @@ static void find_highest(struct ha_advice *a, const struct ha_advice_row *row)
         const double share =
             share_within(s, ha_slo_budget(&other, row->finding.result->year_s));
 
-        if (share < a->slo.sure + band) {
-            a->gap.borderline = share >= a->slo.sure - band ? usual_slos[i] : NULL;
+        if (share < a->slo.sure + margin) {
+            a->gap.perhaps = share >= a->slo.sure - margin ? usual_slos[i] : NULL;
             return;
         }
         a->gap.holds = usual_slos[i];
@@ -121,7 +121,8 @@ int ha_advice_find_gap(struct ha_advice *a, struct ha_runner *runner,
     if (row->verdict == HA_SLO_MET) {
         return 0;
     }
-    find_highest(a, row);
+    /* A rough result has no periods. What holds as written also holds when fixed. */
+    find_highest(a, s->n_windows > 0 ? row : &a->row[a->today]);
     if (s->n_causes == 0 || !(s->cause[0].unavailability.value > 0)) {
         return 0;
     }

@@ -30,7 +30,7 @@ int ha_advice_find_gap(struct ha_advice *advice, struct ha_runner *runner,
 /* Lists the mistakes of row `today`. With a runner they get their prices, which ends
  * the use of what importance sampling has learned. Errors: as ha_lint_prices_add. */
 int ha_advice_list_fixes(struct ha_advice *advice, const struct ha_runner *runner,
-                         struct sim_err *err);
+                         struct ha_pricing how, struct sim_err *err);
 
 /* Fills the words. */
 void ha_advice_put_in_words(struct ha_advice *advice);

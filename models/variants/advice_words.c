@@ -21,6 +21,14 @@ static struct ha_window_words periods_of(const struct ha_advice *a)
     return ha_slo_words(&a->slo, chosen_of(a)->finding.result->year_s);
 }
 
+/* A name such as "store: embedded etcd" needs quotes inside a sentence. */
+static const char *quoted(struct ha_advice *a, const char *name)
+{
+    const char *quote = strchr(name, ':') != NULL ? "\"" : "";
+
+    return TEXT("%s%s%s", quote, ha_short(name, 80).s, quote);
+}
+
 /* ---- the decision ---- */
 
 /* "48.9 min of downtime a year" */
@@ -47,31 +55,33 @@ static const char *decision(struct ha_advice *a)
 {
     const struct ha_advice_row *row = chosen_of(a);
     const char *fixes = a->fixes.n == 1 ? "the free fix" : "the free fixes";
-    const char *gives =
-        TEXT("%s%s", downtime_words(a, row),
-             a->has_prices ? TEXT(", %s a month", ha_money(row->usd_month).s) : "");
+    const char *money =
+        a->has_prices ? TEXT(", %s a month", ha_money(row->usd_month).s) : "";
+    const char *gives = TEXT("%s%s", downtime_words(a, row), money);
 
     if (a->n_designs == 1 && row->is_fixed) {
-        return TEXT("Apply %s to %s: %s. As written: %s.", fixes, NAME(row->design),
-                    gives, ha_duration(a->row[a->today].downtime_s).s);
+        return TEXT("Apply %s: %s instead of %s%s.", fixes, downtime_words(a, row),
+                    ha_duration(a->row[a->today].downtime_s).s, money);
     }
     if (a->n_designs == 1) {
         return TEXT("%s has %s.", NAME(row->design), gives);
     }
-    return TEXT("%s %s%s%s: %s.", a->keeps ? "Keep" : "Take",
-                ha_short(row->design, 80).s, row->is_fixed ? " and apply " : "",
-                row->is_fixed ? fixes : "", gives);
+    return TEXT("%s %s%s%s: %s.", a->keeps ? "Keep" : "Take", quoted(a, row->design),
+                row->is_fixed ? " and apply " : "", row->is_fixed ? fixes : "", gives);
 }
 
 /* Of the other designs, the row that argues best against the choice: the one with the
- * least downtime. Of rows within 1 %, the cheapest. NULL when there is none. */
+ * least downtime. Of rows within 1 %, the first. NULL when there is none. */
 static const struct ha_advice_row *find_rival(const struct ha_advice *a)
 {
+    const double equal = 0.01 * ha_focus(&chosen_of(a)->finding)->unavailability.value;
     const struct ha_advice_row *rival = NULL;
 
     for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
-        if (row->written != a->today && row->against.difference.is_known &&
-            (rival == NULL || row->downtime_s.value < 0.99 * rival->downtime_s.value)) {
+        if (row->written != a->today && !row->is_too_dear &&
+            row->against.difference.is_known &&
+            (rival == NULL ||
+             row->against.difference.value < rival->against.difference.value - equal)) {
             rival = row;
         }
     }
@@ -94,8 +104,12 @@ static const char *others(struct ha_advice *a)
                                    more_usd > 0 ? "more" : "less");
 
     if (rival->against.verdict == SIM_VERDICT_WORSE) {
-        return TEXT("The next best is %s: %s more downtime a year%s.",
+        return TEXT("The next best (%s) has %s more downtime a year%s.",
                     NAME(rival->name), ha_about(more_s.value, 2).s, money);
+    }
+    if (more_usd < -HA_LEAST_USD && rival->against.verdict == SIM_VERDICT_NONE_SHOWN) {
+        return TEXT("The next best (%s) has about as much downtime%s.",
+                    NAME(rival->name), money);
     }
     if (rival->against.verdict == SIM_VERDICT_BETTER) {
         return TEXT("The best alternative (%s) saves %s%s a year%s.", NAME(rival->name),
@@ -123,8 +137,7 @@ static const char *reason(struct ha_advice *a)
         return TEXT("the %s design within %.0f %% of the least downtime", cheapest,
                     100 * HA_ADVICE_NEAR_FRAC);
     case HA_ADVICE_PRESENT:
-        return TEXT("the present design is within %.0f %% of the least downtime",
-                    100 * HA_ADVICE_NEAR_FRAC);
+        return "the present design is good enough, and another one would save little";
     case HA_ADVICE_ONLY:
         break;
     }
@@ -133,7 +146,7 @@ static const char *reason(struct ha_advice *a)
 
 /* ---- the SLO ---- */
 
-/* "It meets 99.9 %; 99.95 % is borderline." */
+/* "It meets 99.9 %, and perhaps 99.95 %." */
 static const char *holds(struct ha_advice *a, const char *subject)
 {
     const struct ha_advice_gap *gap = &a->gap;
@@ -142,8 +155,7 @@ static const char *holds(struct ha_advice *a, const char *subject)
         return "";
     }
     return TEXT(" %s meets %s %%%s.", subject, gap->holds,
-                gap->borderline != NULL ? TEXT("; %s %% is borderline", gap->borderline)
-                                        : "");
+                gap->perhaps != NULL ? TEXT(", and perhaps %s %%", gap->perhaps) : "");
 }
 
 static const char *verdict(struct ha_advice *a)
@@ -156,7 +168,7 @@ static const char *verdict(struct ha_advice *a)
         is_any_open = is_any_open || a->row[i].verdict != HA_SLO_MISSED;
     }
     if (!a->slo.is_asked) {
-        return a->gap.holds != NULL ? holds(a, subject) + 1 : NULL;
+        return a->gap.holds != NULL ? holds(a, "It") + 1 : NULL;
     }
     if (row->verdict == HA_SLO_MET) {
         return TEXT("%s meets %s %%.", subject, a->slo.text);
@@ -174,17 +186,21 @@ static const char *verdict(struct ha_advice *a)
 static const char *rule(struct ha_advice *a)
 {
     const struct ha_window_words periods = periods_of(a);
-    const double year_s = chosen_of(a)->finding.result->year_s;
+    const double budget_s =
+        ha_slo_budget(&a->slo, chosen_of(a)->finding.result->year_s);
+    const double sure = 100 * a->slo.sure;
+    const double band = 100 * ha_slo_band(&a->slo);
+    bool has_borderline = false;
 
-    if (!a->slo.is_asked) {
-        return TEXT("An SLO is met when %.4g %% of %s stay within it; the average does "
-                    "not decide.",
-                    100 * a->slo.sure, periods.plural);
+    for (uint32_t i = 0; i < a->n; i++) {
+        has_borderline = has_borderline || a->row[i].is_borderline;
     }
-    return TEXT("The SLO is met when %.4g %% of %s have at most %s of downtime; the "
-                "average does not decide.",
-                100 * a->slo.sure, periods.plural,
-                ha_about(ha_slo_budget(&a->slo, year_s), 3).s);
+    return TEXT("%s is met when %.4g %% of %s stay within %s%s.",
+                a->slo.is_asked ? "The SLO" : "An SLO", sure, periods.plural,
+                a->slo.is_asked ? ha_about(budget_s, 3).s : "it",
+                has_borderline
+                    ? TEXT("; %.4g to %.4g %% is borderline", sure - band, sure + band)
+                    : "; the average does not decide");
 }
 
 /* What a rarer largest cause gives; "" when that was not simulated. */
@@ -242,12 +258,10 @@ static const char *fix_first(struct ha_advice *a)
     const struct ha_lint_finding *f = a->fix[first].finding;
     const bool has_price = f->price != NULL && f->price->verdict == SIM_VERDICT_BETTER;
 
-    return TEXT("Fix first: %s, %s (%s%s).%s", ha_lint_place(f, place, sizeof(place)),
-                f->why, f->rule->id,
-                has_price ? TEXT(", %s a year", ha_duration(f->price->saved_s).s) : "",
-                a->n_fixes > 1 ? TEXT(" There %s %u more.",
-                                      a->n_fixes > 2 ? "are" : "is", a->n_fixes - 1)
-                               : "");
+    return TEXT("Fix first%s: %s, %s (%s%s).",
+                a->n_fixes > 1 ? TEXT(" (1 of %u)", a->n_fixes) : "",
+                ha_lint_place(f, place, sizeof(place)), f->why, f->rule->id,
+                has_price ? TEXT(", %s a year", ha_duration(f->price->saved_s).s) : "");
 }
 
 static const char *range(struct ha_advice *a)
@@ -258,9 +272,9 @@ static const char *range(struct ha_advice *a)
     if (!range.downtime_s.is_known) {
         return NULL;
     }
-    return TEXT(
-        "Failure rates are estimates: the real downtime may be %s to %s a year.",
-        ha_about(range.downtime_s.low, 2).s, ha_about(range.downtime_s.high, 2).s);
+    return TEXT("Failure rates are estimates: the real downtime may be %s to %s.",
+                ha_about(range.downtime_s.low, 2).s,
+                ha_about(range.downtime_s.high, 2).s);
 }
 
 static const char *doubt(struct ha_advice *a)
@@ -268,12 +282,13 @@ static const char *doubt(struct ha_advice *a)
     const struct ha_advice_doubt *doubt = &a->doubt;
 
     if (!doubt->changes) {
-        return doubt->is_checked ? "The choice holds at both ends of each rate's range."
-                                 : NULL;
+        return doubt->is_checked ? "No single rate changes the choice." : NULL;
     }
-    return TEXT("With %s at the %s end of its range, the choice is %s.",
-                ha_param_key(doubt->param), doubt->is_high ? "high" : "low",
-                ha_short(a->row[doubt->row].design, 80).s);
+    const struct ha_name input = ha_input_words(doubt->param);
+
+    return TEXT("The choice depends on %s%s: at the %s end of that range, take %s.",
+                strncmp(input.s, "how ", 4) == 0 ? "" : "the ", input.s,
+                doubt->is_high ? "high" : "low", quoted(a, a->row[doubt->row].design));
 }
 
 void ha_advice_put_in_words(struct ha_advice *a)
@@ -288,6 +303,7 @@ void ha_advice_put_in_words(struct ha_advice *a)
                                         .range = range(a),
                                         .doubt = doubt(a),
                                         .reason = reason(a)};
+    a->words.holds = a->gap.holds != NULL ? holds(a, "It") + 1 : NULL;
     a->words.rule = a->words.verdict != NULL ? rule(a) : NULL;
     if (licensed != NULL) {
         a->words.licence =

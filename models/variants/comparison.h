@@ -21,6 +21,7 @@ struct ha_comparison {
     /* Filled by the caller. */
     uint32_t n_targets;
     struct ha_target target[HA_MOST_DESIGNS];
+    uint32_t n_common;      /* settings with which all requests begin: those of --set */
     uint32_t baseline;      /* index; n_targets: each design against the one before */
     struct sim_arena arena; /* for the settings of the targets */
     /* Filled by ha_comparison_play. */

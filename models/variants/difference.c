@@ -7,7 +7,8 @@
  * squares (Zou and Donner 2008, as in sim/study/compare.c).
  *
  * This leaves out that one design may start again sooner after a region outage: seconds
- * a year. A cause whose two estimates contradict each other is never left out.
+ * a year, for which the interval has an allowance. A cause whose two estimates
+ * contradict each other is never left out.
  */
 #include "models/variants/difference.h"
 
@@ -17,6 +18,8 @@
 
 #include "models/analysis/cause_ranking.h"
 
+#define LEFT_OUT                                                                       \
+    1e-3          /* of the downtime: the allowance for what does not quite cancel */
 #define NEAR 0.25 /* of the downtime of the first design */
 
 /* ---- totals ---- */
@@ -156,9 +159,10 @@ static void sharpen(const struct ha_finding *a, const struct ha_finding *b,
     const struct sim_estimate y = own_part(b, a);
     const double base = ha_focus(a)->unavailability.value;
     const double value = y.value - x.value;
-    const struct sim_estimate d = {
-        value, value - hypot(y.value - y.low, x.high - x.value),
-        value + hypot(y.high - y.value, x.value - x.low), true};
+    const double below = hypot(y.value - y.low, x.high - x.value);
+    const double above = hypot(y.high - y.value, x.value - x.low);
+    const struct sim_estimate d = {value, value - hypot(below, LEFT_OUT * base),
+                                   value + hypot(above, LEFT_OUT * base), true};
 
     if (!x.is_known ||
         !(d.high - d.low < found->difference.high - found->difference.low)) {

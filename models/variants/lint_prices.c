@@ -257,17 +257,20 @@ int ha_lint_prices_find(struct ha_lint_prices *prices, const struct ha_lint *lin
     return rc;
 }
 
-int ha_lint_prices_add(struct ha_target *target, uint32_t n_listed,
-                       const struct ha_runner *runner, bool was_first,
-                       struct sim_err *err)
+int ha_lint_prices_add(struct ha_target *target, const struct ha_runner *runner,
+                       struct ha_pricing how, struct sim_err *err)
 {
     struct ha_lint *lint = &target->lint;
     struct pricing p = {
         .lint = lint, .request = &target->request, .runner = default_run(runner)};
-    int rc = make_rough(&p.runner, target, was_first && is_default_run(runner), err);
+    int rc =
+        make_rough(&p.runner, target, how.was_first && is_default_run(runner), err);
 
     ha_lint_fit_quota(lint, &target->request);
-    add_pairs(&p, false, n_listed);
+    add_pairs(&p, false, how.n_listed);
+    if (how.has_notes) {
+        add_pairs(&p, true, how.n_listed);
+    }
     rc = rc == 0 ? ha_runner_run(&p.runner, p.variant, p.n, err) : rc;
     for (uint32_t i = 0;
          rc == 0 && i < lint->n && !sim_study_is_interrupted(&runner->study); i++) {

@@ -48,12 +48,16 @@ int ha_lint_prices_find(struct ha_lint_prices *prices, const struct ha_lint *lin
 void ha_lint_prices_sort(struct ha_lint_prices *prices, const struct ha_lint *lint,
                          const struct ha_slo *slo);
 
-/* Gives the warnings and errors of a target their usual prices, as far as they may be
- * among the first `n_listed`. With `was_first`, the runner has simulated this target
- * before any other. Errors: as ha_runner_run. */
-int ha_lint_prices_add(struct ha_target *target, uint32_t n_listed,
-                       const struct ha_runner *runner, bool was_first,
-                       struct sim_err *err);
+struct ha_pricing {
+    uint32_t n_listed; /* only findings that may be among the first ones; 0: all */
+    bool has_notes;    /* notes get a price, too */
+    bool was_first;    /* the runner has simulated this target before any other */
+};
+
+/* Gives the warnings and errors of a target their usual prices. Errors: as
+ * ha_runner_run. */
+int ha_lint_prices_add(struct ha_target *target, const struct ha_runner *runner,
+                       struct ha_pricing how, struct sim_err *err);
 
 /* Is finding a listed before b? Shown differences come first, by their minutes; then
  * the more severe ones. */

@@ -60,8 +60,10 @@ int ha_mistakes_price(struct ha_target *target, uint32_t n, uint32_t n_listed,
     for (uint32_t i = 0;
          rc == 0 && i < list.n && !sim_study_is_interrupted(&runner->study); i++) {
         if (list.of[i]->price == NULL) {
-            rc = ha_lint_prices_add(&target[list.target[i]], n_listed, runner,
-                                    list.target[i] == 0, err);
+            const struct ha_pricing how = {.n_listed = n_listed,
+                                           .was_first = list.target[i] == 0};
+
+            rc = ha_lint_prices_add(&target[list.target[i]], runner, how, err);
         }
     }
     return rc;

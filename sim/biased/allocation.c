@@ -35,8 +35,10 @@
 #define ROUGH_MIXED     4.0   /* LEAST_MIXED of a rough study */
 #define FOR_OUTAGES     0.3   /* over the precision: followed in a batch for outages */
 #define MOST_FOR_OTHERS 200.0 /* events of a group in a visit for the other numbers */
-#define LEAST_FOLLOW    0.1   /* least probability that an excursion is followed */
-#define LEAST_LATER     0.04  /* LEAST_FOLLOW when the first event is no outage */
+#define NEAR_VERDICT    3.0   /* periods with a long outage, over those that may miss */
+#define MOST_SHARPER    10.0 /* times MOST_FOR_OTHERS for long outages near a verdict */
+#define LEAST_FOLLOW    0.1  /* least probability that an excursion is followed */
+#define LEAST_LATER     0.04 /* LEAST_FOLLOW when the first event is no outage */
 #define ROUGH_FOLLOW    0.5  /* least followed of a group in a batch of a rough study */
 #define LEAST_KNOWN     4.0  /* followed excursions before an onset is judged */
 #define UNSEEN_PART     0.4  /* of the precision, for outages not yet seen */
@@ -194,20 +196,26 @@ static double share_of(const struct goal *goal, uint32_t g, double sum, double o
 /* Excursions to follow in a batch, for the other numbers of the result. A few long
  * outages decide the share of periods within the downtime budget. Many short ones
  * decide the number of outages and the other services. Both may be little of the
- * downtime. */
+ * downtime. More long ones make a close verdict sharp at little cost: they need no
+ * further main paths. */
 static double followed_for_others(const struct goal *goal, uint32_t g, double events)
 {
     const struct sim_bias_plan *plan = goal->plan;
     const struct sim_bias_group *group = &goal->learned->group[g];
-    const double se = plan->precision * fmax(1.0 / plan->window_s, goal->over) / SAFE_Z;
+    const bool is_near = goal->over * plan->window_s < NEAR_VERDICT * plan->may_miss;
+    const double sharper = is_near ? plan->sharper : 1.0;
+    const double se =
+        sharper * plan->precision * fmax(1.0 / plan->window_s, goal->over) / SAFE_Z;
     const double for_long = square(chances(goal, g) / se) * group->over2 /
                             fmax(group->n, 1.0) / plan->n_batches;
     const double for_short = FOR_OUTAGES / plan->precision *
                              share_of(goal, g, group->outages, goal->outages);
     const double most = MOST_FOR_OTHERS / events * goal->n_visits;
+    const double most_long = most * fmin(1.0 / square(sharper), MOST_SHARPER);
 
-    return plan->is_rough ? ROUGH_FOLLOW
-                          : fmax(fmin(fmax(for_long, for_short), most), 1.0);
+    return plan->is_rough
+               ? ROUGH_FOLLOW
+               : fmax(fmax(fmin(for_long, most_long), fmin(for_short, most)), 1.0);
 }
 
 /* Chances in the visits to come, whose warm-ups may differ from those that were

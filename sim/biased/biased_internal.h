@@ -83,12 +83,14 @@ enum sim_bias_onset {
 
 struct sim_bias_plan {
     const struct sim_model *model;
-    uint32_t focus;        /* service whose outages are made frequent */
-    bool all_causes;       /* every cause must become precise */
-    double precision;      /* relative half-width that is asked for */
-    double window_s;       /* period of the downtime budget */
-    double mass;           /* -ln(1 - p): expected failures in a window */
-    uint32_t n_clocks;     /* failure timers: slots of class SIM_FAILURE */
+    uint32_t focus;    /* service whose outages are made frequent */
+    bool all_causes;   /* every cause must become precise */
+    double precision;  /* relative half-width that is asked for */
+    double window_s;   /* period of the downtime budget */
+    double may_miss;   /* share of periods that may exceed it for a verdict; 0: none */
+    double sharper;    /* near that, the precision of the share over `precision` */
+    double mass;       /* -ln(1 - p): expected failures in a window */
+    uint32_t n_clocks; /* failure timers: slots of class SIM_FAILURE */
     uint32_t *clock_slot;  /* failure timer -> slot */
     uint32_t *clock_group; /* failure timer -> failure group, from 0 */
     uint32_t *clock_of;    /* slot -> failure timer, or UINT32_MAX */

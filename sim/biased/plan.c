@@ -32,6 +32,9 @@
 #include "sim/biased/biased_internal.h"
 #include "sim/check.h"
 
+/* Precision of the share of periods near a verdict, over the share that may miss. */
+#define VERDICT_PART 0.1
+
 #define FAIL_P          0.75 /* probability of a failure in a biased window */
 #define LEARNED_SIZE    0.8  /* part of a size mixture that is tuned */
 #define LEAST_PLAIN     0.1  /* least share of the original distribution in it */
@@ -164,6 +167,9 @@ void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
         .focus = study->focus,
         .all_causes = study->all_causes,
         .is_rough = study->is_rough,
+        .may_miss = study->needed_share > 0.0 ? 1.0 - study->needed_share : 0.0,
+        .sharper =
+            fmin(VERDICT_PART * (1.0 - study->needed_share) / study->precision, 1.0),
         .n_batches = study->is_rough ? SIM_BIAS_BATCHES / 2 : SIM_BIAS_BATCHES,
         .precision = study->precision,
         .window_s = study->window_s,

@@ -6,7 +6,7 @@
  * stays.
  *
  * Free fixes. Lint finds the mistakes of each design anew, because another store has
- * others. The design as it is stays in the list without fixes.
+ * others. The design as it is is in the list with and without its fixes.
  */
 #include <math.h>
 #include <stdlib.h>
@@ -73,6 +73,7 @@ static int by_cost(const void *a, const void *b)
 static void sort_by_cost(struct ha_plan *plan)
 {
     const uint64_t base = plan->design[0].fingerprint;
+    const uint64_t fixed = plan->design[plan->fixed].fingerprint;
     double least = plan->design[0].cost.host;
 
     for (uint32_t i = 0; i < plan->n; i++) {
@@ -86,6 +87,7 @@ static void sort_by_cost(struct ha_plan *plan)
     qsort(plan->design, plan->n, sizeof(*plan->design), by_cost);
     for (uint32_t i = 0; i < plan->n; i++) {
         plan->base = plan->design[i].fingerprint == base ? i : plan->base;
+        plan->fixed = plan->design[i].fingerprint == fixed ? i : plan->fixed;
     }
 }
 
@@ -102,8 +104,10 @@ static int list_designs(struct ha_plan *plan, const struct ha_design *base,
     }
     const uint32_t n = (uint32_t)ha_space_size(&space);
 
-    plan->design = sim_arena_calloc(&plan->arena, n + 1, sizeof(*plan->design));
+    plan->design = sim_arena_calloc(&plan->arena, n + 2, sizeof(*plan->design));
     rc = add_design(plan, &as_it_is, false, err);
+    rc = rc == 0 && plan->has_fixes ? add_design(plan, &as_it_is, true, err) : rc;
+    plan->fixed = plan->n - 1;
     for (uint32_t i = 0; rc == 0 && i < n; i++) {
         struct ha_variant variant = as_it_is;
 
@@ -112,7 +116,7 @@ static int list_designs(struct ha_plan *plan, const struct ha_design *base,
                                           plan->n_refused == 0 ? err : &later) != 0;
         }
     }
-    if (rc != 0 || (plan->n == 1 && plan->n_refused > 0)) {
+    if (rc != 0 || (plan->n == plan->fixed + 1 && plan->n_refused > 0)) {
         return -err->code; /* the first reason why a design cannot run */
     }
     for (uint32_t i = 0; i < plan->n; i++) {

@@ -5,12 +5,14 @@
  * zones, the room on the nodes. The limits without which the SLO would be met are
  * binding.
  */
+#include <math.h>
 #include <string.h>
 
 #include "models/analysis/cause_ranking.h"
 #include "models/infra/infra.h"
 #include "models/variants/plan/plan_internal.h"
 
+#define COARSE       0.3 /* precision of the downtime: only the verdict is printed */
 #define WANTED_ZONES "3"
 #define LARGE_CAUSE  0.05 /* of the downtime: causes with less are not named */
 
@@ -134,7 +136,12 @@ int ha_plan_find_limits(struct ha_plan *plan, struct sim_err *err)
     if (!ha_plan_is_simulated(plan, plan->best)) {
         return 0;
     }
+    const double precision = plan->runner.study.precision;
+
+    plan->runner.study.precision = fmax(precision, COARSE);
     rc = try_room(plan, err);
     rc = rc == 0 ? try_zones(plan, err) : rc;
-    return rc == 0 ? try_causes(plan, err) : rc;
+    rc = rc == 0 ? try_causes(plan, err) : rc;
+    plan->runner.study.precision = precision;
+    return rc;
 }

@@ -16,8 +16,7 @@
 #ifndef HA_PLAN_H
 #define HA_PLAN_H
 
-#include "models/variants/comparison.h"
-#include "models/variants/lint_fixes.h"
+#include "models/variants/advice.h"
 
 #define HA_PLAN_MOST_DESIGNS 2000
 #define HA_PLAN_MOST_TOP     20
@@ -56,6 +55,7 @@ struct ha_plan {
     uint32_t n_vary;
     const char *const *vary; /* PARAMETER=VALUE,VALUE; none: the default list */
     bool has_fixes;          /* free fixes of lint are part of each design */
+    bool prices_fixes;       /* as in struct ha_advice_wishes */
     double budget_usd_month; /* 0: no limit */
     uint32_t top;            /* number of designs to find */
     struct ha_runner runner; /* its precision is that of the designs that are listed */
@@ -65,13 +65,16 @@ struct ha_plan {
     uint32_t n;
     struct ha_plan_design *design; /* by cost, the cheapest first */
     uint32_t base;                 /* index of the design as it is */
+    uint32_t fixed; /* of that design with its free fixes; `base` when it has none */
     uint32_t n_refused;
     const char *varied; /* "store, replicas, members" */
 
     /* Filled by ha_plan_search. */
     uint32_t n_found;
     uint32_t found[HA_PLAN_MOST_TOP]; /* the list, within the budget */
-    uint32_t best; /* without any: the most years within the SLO; else found[0] */
+    struct ha_advice advice;          /* it has no rows when nothing was simulated */
+    uint32_t advised;                 /* index of the design that it chooses */
+    uint32_t best;                    /* found[0]; without any, the advised design */
     uint32_t open_source;  /* the cheapest that meets the SLO without the commercial
                               vCluster, when `best` needs that; else n */
     uint32_t above_budget; /* the cheapest that meets the SLO for more money; n: none */

@@ -21,6 +21,16 @@ enum ha_plan_goal {
 int ha_plan_look(struct ha_plan *plan, struct ha_plan_design *design,
                  enum ha_plan_goal goal, struct sim_err *err);
 
+/* Is this design within the budget? */
+bool ha_plan_is_affordable(const struct ha_plan *plan, uint32_t design);
+
+/* Makes the rows of the advice from the present results, and sets plan->best. */
+void ha_plan_choose(struct ha_plan *plan);
+
+/* Completes the advice. Nothing may be simulated afterwards. Errors: as
+ * ha_lint_prices_add. */
+int ha_plan_explain(struct ha_plan *plan, struct sim_err *err);
+
 /* Finds out which limits keep the best design from the SLO. */
 int ha_plan_find_limits(struct ha_plan *plan, struct sim_err *err);
 

@@ -16,6 +16,8 @@
 
 #include "models/variants/plan/plan_internal.h"
 
+#define MOST_CHOICES 3
+
 /* Makes an answer as precise as those that are printed. */
 static int sharpen(struct ha_plan *plan, uint32_t i, struct sim_err *err)
 {
@@ -24,7 +26,7 @@ static int sharpen(struct ha_plan *plan, uint32_t i, struct sim_err *err)
                : 0;
 }
 
-static bool is_affordable(const struct ha_plan *plan, uint32_t i)
+bool ha_plan_is_affordable(const struct ha_plan *plan, uint32_t i)
 {
     return plan->budget_usd_month <= 0 ||
            plan->design[i].usd_month <= plan->budget_usd_month + HA_LEAST_USD;
@@ -36,7 +38,7 @@ static bool is_enough(const struct ha_plan *plan, uint32_t i)
     if (plan->n_found == 0) {
         return plan->above_budget < plan->n;
     }
-    return !is_affordable(plan, i) ||
+    return !ha_plan_is_affordable(plan, i) ||
            (plan->n_found == plan->top &&
             plan->design[i].usd_month >=
                 plan->design[plan->found[plan->n_found - 1]].usd_month + HA_LEAST_USD);
@@ -69,7 +71,7 @@ static int compare_with_list(struct ha_plan *plan, uint32_t i, bool *is_better,
 /* Appends a design that meets the SLO. It replaces the last one if that is as dear. */
 static void append(struct ha_plan *plan, uint32_t i)
 {
-    if (!is_affordable(plan, i)) {
+    if (!ha_plan_is_affordable(plan, i)) {
         plan->above_budget = i;
         return;
     }
@@ -84,13 +86,34 @@ static void append(struct ha_plan *plan, uint32_t i)
     plan->found[plan->n_found++] = i;
 }
 
+/* Is a cheaper design borderline, and design i hardly better? Then it is borderline,
+ * too, and more simulation would only confirm that. */
+static bool follows_borderline(const struct ha_plan *plan, uint32_t i)
+{
+    const struct ha_finding own = ha_plan_finding(plan, i);
+
+    for (uint32_t k = 0; k < i && !plan->runner.slo.goes_on; k++) {
+        const struct ha_finding other = ha_plan_finding(plan, k);
+
+        if (plan->design[i].state == HA_PLAN_OPEN &&
+            plan->design[k].state == HA_PLAN_OPEN &&
+            ha_slo_is_borderline(&plan->runner.slo, ha_focus(&other)->slo_met_share) &&
+            ha_focus(&other)->unavailability.value <=
+                ha_focus(&own)->unavailability.value * (1 + HA_ADVICE_NEAR_FRAC)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static int try_design(struct ha_plan *plan, uint32_t i, struct sim_err *err)
 {
     struct ha_plan_design *d = &plan->design[i];
     bool is_better = true;
     int rc = ha_plan_look(plan, d, HA_PLAN_GLANCE, err);
 
-    if (rc != 0 || !ha_plan_is_simulated(plan, i) || d->state == HA_PLAN_MISSES) {
+    if (rc != 0 || !ha_plan_is_simulated(plan, i) || d->state == HA_PLAN_MISSES ||
+        follows_borderline(plan, i)) {
         return rc;
     }
     rc = plan->n_found > 0 ? compare_with_list(plan, i, &is_better, err) : 0;
@@ -105,32 +128,6 @@ static int try_design(struct ha_plan *plan, uint32_t i, struct sim_err *err)
     return rc;
 }
 
-static double share_of(const struct ha_plan *plan, uint32_t i)
-{
-    const struct ha_finding finding = ha_plan_finding(plan, i);
-
-    return ha_plan_is_simulated(plan, i) && is_affordable(plan, i)
-               ? ha_focus(&finding)->slo_met_share.value
-               : -1;
-}
-
-/* The cheapest design within the budget that is not shown to be worse than the one with
- * the most years within the SLO. */
-static uint32_t find_best(const struct ha_plan *plan)
-{
-    uint32_t best = plan->base;
-
-    for (uint32_t i = 0; i < plan->n; i++) {
-        best = share_of(plan, i) > share_of(plan, best) ? i : best;
-    }
-    for (uint32_t i = 0; i < best; i++) {
-        if (share_of(plan, i) >= 0 && compare(plan, best, i) != SIM_VERDICT_WORSE) {
-            return i;
-        }
-    }
-    return best;
-}
-
 /* May a design that was not found meet the SLO? */
 static bool has_open(const struct ha_plan *plan)
 {
@@ -139,7 +136,7 @@ static bool has_open(const struct ha_plan *plan)
 
     for (uint32_t i = 0; i < plan->n; i++) {
         is_open = is_open || (plan->design[i].state == HA_PLAN_OPEN &&
-                              (!is_dear || is_affordable(plan, i)));
+                              (!is_dear || ha_plan_is_affordable(plan, i)));
     }
     return is_open;
 }
@@ -155,7 +152,8 @@ static int find_open_source(struct ha_plan *plan, struct sim_err *err)
         struct ha_plan_design *d = &plan->design[i];
         const enum ha_plan_state state = d->state;
 
-        if (d->is_commercial || !is_affordable(plan, i) || state == HA_PLAN_MISSES) {
+        if (d->is_commercial || !ha_plan_is_affordable(plan, i) ||
+            state == HA_PLAN_MISSES) {
             continue;
         }
         rc = ha_plan_look(plan, d, HA_PLAN_VERDICT, err);
@@ -168,12 +166,43 @@ static int find_open_source(struct ha_plan *plan, struct sim_err *err)
     return rc;
 }
 
+/* The present design with its fixes may be advised although it has no rank. */
+static int judge_present(struct ha_plan *plan, struct sim_err *err)
+{
+    struct ha_plan_design *d = &plan->design[plan->fixed];
+    const enum ha_plan_state state = d->state;
+    const int rc = ha_plan_look(plan, d, HA_PLAN_VERDICT, err);
+
+    d->state =
+        state == HA_PLAN_NO_BETTER && d->state == HA_PLAN_MEETS ? state : d->state;
+    return rc;
+}
+
+/* A choice among rough answers is made again when the chosen one is precise. */
+static int choose(struct ha_plan *plan, struct sim_err *err)
+{
+    uint32_t before = plan->n;
+    int rc = 0;
+
+    ha_plan_choose(plan);
+    for (int i = 0; rc == 0 && i < MOST_CHOICES && plan->advised != before; i++) {
+        before = plan->advised;
+        rc = sharpen(plan, plan->advised, err);
+        ha_plan_choose(plan);
+    }
+    return rc;
+}
+
 /* The precise answers that are printed, and the difference that they can show. */
 static int finish(struct ha_plan *plan, struct sim_err *err)
 {
     int rc = sharpen(plan, plan->base, err);
 
-    plan->best = plan->n_found > 0 ? plan->found[0] : find_best(plan);
+    plan->best = plan->advised = plan->base;
+    if (rc == 0 && plan->n_found > 0 && ha_plan_is_affordable(plan, plan->fixed)) {
+        rc = judge_present(plan, err);
+    }
+    rc = rc == 0 ? choose(plan, err) : rc;
     plan->is_open = plan->n_found == 0 && has_open(plan);
     plan->told_apart = 0;
     for (uint32_t i = 0; i < plan->n_found && rc == 0; i++) {
@@ -186,11 +215,12 @@ static int finish(struct ha_plan *plan, struct sim_err *err)
     if (rc == 0 && plan->n_found > 0 && plan->design[plan->best].is_commercial) {
         rc = find_open_source(plan, err);
     }
+    ha_plan_choose(plan);
     if (rc == 0 && plan->n_found == 0 && plan->above_budget == plan->n &&
         !plan->is_open) {
         rc = ha_plan_find_limits(plan, err);
     }
-    return rc;
+    return rc == 0 ? ha_plan_explain(plan, err) : rc;
 }
 
 /* What importance sampling learns about the design as it is starts all others. */
@@ -223,6 +253,7 @@ void ha_plan_release(struct ha_plan *plan)
     for (uint32_t i = 0; i < plan->n; i++) {
         ha_variant_release(&plan->design[i].variant);
     }
+    ha_advice_release(&plan->advice);
     plan->n = 0;
     sim_arena_clear(&plan->arena);
 }

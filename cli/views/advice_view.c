@@ -1,0 +1,364 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Arranges the sentences and rows of an advice. The sentences themselves are those of
+ * models/variants/advice_words.c. */
+#include "cli/views/advice_view.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/text/shown_values.h"
+
+#define NAME_WIDTH     44
+#define DOWNTIME_WIDTH 26 /* a longer interval is given in per cent */
+
+bool cli_is_brief(const struct cli_document *doc)
+{
+    return !doc->has_detail && !doc->is_page;
+}
+
+void cli_add_sentence(struct cli_document *doc, const char *sentence)
+{
+    if (sentence != NULL) {
+        cli_below(doc, "%s", sentence);
+        doc->last->is_folded = true;
+    }
+}
+
+/* Adds up to two sentences as one paragraph, with a blank line before it or not. */
+static void add_pair(struct cli_document *doc, const char *first, const char *second,
+                     bool is_attached)
+{
+    if (first != NULL || second != NULL) {
+        cli_add_sentence(doc, first != NULL && second != NULL
+                                  ? cli_text(doc, "%s %s", first, second)
+                              : first != NULL ? first
+                                              : second);
+        doc->last->is_attached = is_attached;
+    }
+}
+
+void cli_add_decision(struct cli_document *doc, const struct ha_advice *a)
+{
+    cli_paragraph(doc, "%s", a->words.decision)->role = CLI_STRONG;
+    doc->last->is_answer = true;
+    doc->last->is_folded = true;
+    add_pair(doc, a->words.verdict, a->words.others, true);
+    cli_add_sentence(doc, a->words.licence);
+}
+
+/* ---- the table ---- */
+
+static const char *downtime_cell(struct cli_document *doc,
+                                 const struct ha_advice_row *row)
+{
+    double years;
+
+    if (ha_none_seen(row->finding.result, ha_focus(&row->finding), &years)) {
+        return cli_text(doc, "below %s", ha_about(row->downtime_s.high, 2).s);
+    }
+    const struct sim_estimate down = row->downtime_s;
+    const double margin = 100 * sim_estimate_relative_half_width(down);
+    const char *whole = cli_duration_words(doc, down);
+
+    if (down.is_known && !(down.low < down.high)) {
+        return cli_text(doc, "%s", ha_duration(down).s);
+    }
+    return strlen(whole) > DOWNTIME_WIDTH && margin < 99
+               ? cli_text(doc, "%s (within %.0f %%)", ha_duration(down).s, ceil(margin))
+               : whole;
+}
+
+static const struct ha_stops *zone_loss(const struct ha_advice_row *row)
+{
+    return &row->survival.any_zone.service[row->finding.focus];
+}
+
+static void add_share_cell(struct cli_document *doc, const struct ha_advice *a,
+                           const struct ha_advice_row *row)
+{
+    static const enum cli_role role[] = {
+        [HA_SLO_MET] = CLI_GOOD, [HA_SLO_MISSED] = CLI_BAD, [HA_SLO_OPEN] = CLI_PLAIN};
+
+    cli_cell(doc, "%s",
+             row->met_share.is_known
+                 ? cli_text(doc, "%s %%", ha_of_100(row->met_share).s)
+                 : "-");
+    if (a->slo.is_asked) {
+        cli_add(doc, ", ");
+        cli_add(doc, "%s", ha_advice_verdict(row))->role = role[row->verdict];
+    }
+}
+
+void cli_add_advice_table(struct cli_document *doc, const struct ha_advice *a,
+                          uint32_t most)
+{
+    const double year_s = a->row[0].finding.result->year_s;
+    const uint32_t n_first = a->chosen < most ? most : most - 1;
+    bool has_zones = false;
+
+    for (uint32_t i = 0; i < a->n; i++) {
+        has_zones = has_zones || zone_loss(&a->row[i])->n > 0;
+    }
+    cli_table(doc, "", "down a year")->may_split = true;
+    cli_cell(doc, "%s at %s %%", ha_slo_words(&a->slo, year_s).plural, a->slo.text);
+    if (has_zones) {
+        cli_cell(doc, "a zone loss stops it");
+    }
+    if (a->has_prices) {
+        cli_cell(doc, "a month");
+    }
+    for (uint32_t i = 0; i < a->n; i++) {
+        const struct ha_advice_row *row = &a->row[i];
+        const bool is_chosen = i == a->chosen;
+
+        if (i >= n_first && !is_chosen) {
+            continue;
+        }
+        cli_item(doc, "%s%s",
+                 is_chosen      ? "> "
+                 : doc->is_page ? ""
+                                : "  ",
+                 ha_short(row->name, NAME_WIDTH).s)
+            ->role = is_chosen ? CLI_STRONG : CLI_PLAIN;
+        cli_cell(doc, "%s", downtime_cell(doc, row));
+        add_share_cell(doc, a, row);
+        if (has_zones) {
+            cli_cell(doc, "%s",
+                     zone_loss(row)->n > 0 ? ha_stops_words(zone_loss(row)).s : "-");
+        }
+        if (a->has_prices) {
+            cli_cell(doc, "%s%s", ha_money(row->usd_month).s,
+                     row->licensed != NULL ? " + licence" : "");
+        }
+    }
+}
+
+/* ---- below the table ---- */
+
+const char *cli_deciding_flag(struct cli_document *doc, const struct ha_advice_row *row,
+                              const struct cli_effort *effort)
+{
+    const double years = row->variant->years > 0 ? row->variant->years : effort->years;
+
+    if (row->is_borderline && !effort->slo.goes_on && !(years > 0)) {
+        return cli_text(doc, "--precision %.2g%%", 100 * effort->usual_precision / 2);
+    }
+    return cli_text(
+        doc, "%s",
+        ha_slo_advice(&effort->slo, row->finding.result, ha_focus(&row->finding), years)
+            .s);
+}
+
+void cli_add_slo_rule(struct cli_document *doc, const struct ha_advice *a,
+                      const struct cli_effort *effort)
+{
+    const struct ha_advice_row *open = NULL;
+
+    for (uint32_t i = 0; a->slo.is_asked && i < a->n; i++) {
+        const struct ha_advice_row *row = &a->row[i];
+
+        if (row->verdict == HA_SLO_OPEN && row->met_share.is_known &&
+            (open == NULL || i == a->chosen)) {
+            open = row;
+        }
+    }
+    add_pair(doc, a->words.rule,
+             open != NULL ? cli_text(doc, "Simulate longer: %s",
+                                     cli_deciding_flag(doc, open, effort))
+                          : NULL,
+             true);
+}
+
+/* Can `lint --fix` write all advised fixes into the user's files? */
+static bool is_patched(const struct ha_advice *a)
+{
+    uint32_t n = 0;
+
+    for (const struct ha_advice_fix *fix = a->fix; fix < a->fix + a->n_fixes; fix++) {
+        if (fix->is_advised && fix->diff == NULL) {
+            return false;
+        }
+        n += fix->is_advised;
+    }
+    return n > 0;
+}
+
+static void add_fix_command(struct cli_document *doc, const struct ha_advice *a)
+{
+    const struct ha_target *today = a->row[a->today].finding.target;
+    struct ha_design_request request = today->request;
+    struct ha_lint advised = today->lint;
+
+    request.replicas = a->keeps && a->n_designs > 1 ? 0 : request.replicas;
+    cli_begin_commands(doc, NULL)->is_attached = true;
+    doc->last->indent += 2;
+    if (!is_patched(a)) {
+        cli_add_design_command(doc, "nines lint", request);
+        return;
+    }
+    advised.n = 0;
+    for (uint32_t i = 0; i < a->n_fixes; i++) {
+        if (a->fix[i].is_advised) {
+            advised.finding[advised.n++] = *a->fix[i].finding;
+        }
+    }
+    cli_add_design_command(doc, "nines lint --fix", request);
+    for (uint32_t i = 0; advised.n < a->n_fixes && i < a->fixes.n; i++) {
+        cli_add(doc, "%s%s", i == 0 ? " --rules " : ",", a->fixes.rule[i]);
+    }
+    cli_add_git_apply(doc, &advised, request.n_files, request.file);
+}
+
+void cli_add_changes(struct cli_document *doc, const struct ha_advice *a)
+{
+    const bool has_settings = a->n_design_settings > 0 && a->n_designs > 1;
+
+    if (doc->is_quiet) {
+        return;
+    }
+    if (has_settings) {
+        cli_block(doc, CLI_VALUES);
+        cli_row(doc, "Set:", ha_shown_setting(&doc->arena, a->setting[0]));
+        for (uint32_t i = 1; i < a->n_design_settings; i++) {
+            cli_line(doc, "%s", ha_shown_setting(&doc->arena, a->setting[i]));
+        }
+    }
+    if (a->words.fix_first != NULL) {
+        add_pair(doc, a->words.fix_first, NULL, has_settings);
+        add_fix_command(doc, a);
+    }
+}
+
+void cli_add_outlook(struct cli_document *doc, const struct ha_advice *a)
+{
+    const char *const sentence[] = {a->words.gap, a->words.range, a->words.doubt};
+    const char *text = NULL;
+
+    for (size_t i = 0; i < sizeof(sentence) / sizeof(*sentence); i++) {
+        if (sentence[i] != NULL) {
+            text =
+                text != NULL ? cli_text(doc, "%s %s", text, sentence[i]) : sentence[i];
+        }
+    }
+    add_pair(doc, text, NULL, cli_is_brief(doc));
+}
+
+/* The flags in a warning are left to -v. */
+static const char *add_warnings(struct cli_document *doc, const char *text,
+                                const struct ha_design *design)
+{
+    for (uint32_t i = 0; i < design->n_warnings; i++) {
+        const char *warning = design->warning[i];
+        const char *flags = strstr(warning, ": --set ");
+
+        warning = flags != NULL ? cli_text(doc, "%.*s", (int)(flags - warning), warning)
+                                : warning;
+        if (strstr(text, warning) == NULL) {
+            text = cli_text(doc, "%swarning: %s. ", text, warning);
+        }
+    }
+    return text;
+}
+
+void cli_add_footnote(struct cli_document *doc, const struct ha_advice *a)
+{
+    const char *note = a->row[a->today].finding.target->note;
+    const char *text = note != NULL ? cli_text(doc, "%s. ", note) : "";
+
+    for (uint32_t i = 0; i < a->n; i++) {
+        if (!a->row[i].is_fixed || i == a->chosen) {
+            text = add_warnings(doc, text, &a->row[i].finding.target->design);
+        }
+    }
+    if (*text != '\0' || !doc->is_quiet) {
+        cli_add_sentence(doc, cli_text(doc, "%sMore: -v", text));
+        doc->last->is_quiet = true;
+    }
+}
+
+/* ---- for programs ---- */
+
+static json_t *row_tree(const struct ha_advice *a, const struct ha_advice_row *row)
+{
+    const struct sim_result *r = row->finding.result;
+    const struct ha_free_fixes none = {.n = 0};
+    const struct ha_free_fixes *fixes = row->is_fixed ? &row->fixes : &none;
+
+    return json_pack(
+        "{s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "name", cli_json_text(row->name),
+        "design", cli_json_text(row->design), "fixes",
+        cli_json_texts(fixes->n, fixes->rule), "downtime_min_per_year",
+        cli_json_estimate(row->downtime_s, 1.0 / 60, r->confidence), "slo_met_share",
+        cli_json_estimate(row->met_share, 1, r->confidence), "verdict",
+        a->slo.is_asked ? json_string(ha_advice_verdict(row)) : json_null(),
+        "cost_usd_per_month",
+        a->has_prices ? cli_json_number(row->usd_month) : json_null(), "licensed",
+        cli_json_text_or_null(row->licensed));
+}
+
+static json_t *settings_tree(const struct ha_advice *a)
+{
+    json_t *list = json_array();
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+    for (uint32_t i = 0; i < a->n_settings; i++) {
+        cli_json_push(list, cli_json_text(ha_shown_setting(&arena, a->setting[i])));
+    }
+    sim_arena_clear(&arena);
+    return list;
+}
+
+static json_t *gap_tree(const struct ha_advice *a)
+{
+    const struct ha_advice_gap *gap = &a->gap;
+    const double confidence = a->row[a->chosen].finding.result->confidence;
+
+    if (gap->cause == NULL) {
+        return json_null();
+    }
+    return json_pack("{s:o, s:o, s:o, s:o}", "cause", cli_json_text(gap->cause), "set",
+                     cli_json_text_or_null(gap->setting), "slo_met_share_with_set",
+                     cli_json_estimate(gap->met_if_rare, 1, confidence),
+                     "slo_met_share_without_cause",
+                     cli_json_estimate(gap->met_if_never, 1, confidence));
+}
+
+static json_t *doubt_tree(const struct ha_advice *a)
+{
+    const struct ha_advice_doubt *doubt = &a->doubt;
+
+    if (!doubt->changes) {
+        return json_null();
+    }
+    return json_pack("{s:s, s:s, s:o}", "input", ha_param_key(doubt->param), "end",
+                     doubt->is_high ? "high" : "low", "design",
+                     cli_json_text(a->row[doubt->row].design));
+}
+
+json_t *cli_advice_tree(const struct ha_advice *a)
+{
+    json_t *tree = row_tree(a, &a->row[a->chosen]);
+
+    cli_json_set(tree, "fixes", cli_json_texts(a->fixes.n, a->fixes.rule));
+    cli_json_set(tree, "reason", cli_json_text(a->words.reason));
+    cli_json_set(tree, "rule", json_string(ha_advice_reason_key(a->reason)));
+    cli_json_set(tree, "decision", cli_json_text(a->words.decision));
+    cli_json_set(tree, "set", settings_tree(a));
+    cli_json_set(tree, "highest_slo_met", cli_json_text_or_null(a->gap.holds));
+    cli_json_set(tree, "gap", gap_tree(a));
+    cli_json_set(tree, "changes_with", doubt_tree(a));
+    return tree;
+}
+
+json_t *cli_fixed_tree(const struct ha_advice *a)
+{
+    json_t *list = json_array();
+
+    for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+        if (row->is_fixed) {
+            cli_json_push(list, row_tree(a, row));
+        }
+    }
+    return list;
+}

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The advice, as `run`, `compare`, `plan` and the report show it. */
+#ifndef CLI_ADVICE_VIEW_H
+#define CLI_ADVICE_VIEW_H
+
+#include "cli/views/view_parts.h"
+#include "models/variants/advice.h"
+
+/* Is this a terminal without -v, where an answer must fit one screen? */
+bool cli_is_brief(const struct cli_document *doc);
+
+/* Adds a sentence below the last block, folded in a terminal. NULL adds nothing. */
+void cli_add_sentence(struct cli_document *doc, const char *sentence);
+
+/* Adds what to do, what the other designs would give, and the verdict on the SLO. */
+void cli_add_decision(struct cli_document *doc, const struct ha_advice *advice);
+
+/* Adds a table of at most `most` rows, the chosen one among them. */
+void cli_add_advice_table(struct cli_document *doc, const struct ha_advice *advice,
+                          uint32_t most);
+
+/* Returns the flag that goes on with an undecided verdict: "--precision 1%". */
+const char *cli_deciding_flag(struct cli_document *doc, const struct ha_advice_row *row,
+                              const struct cli_effort *effort);
+
+/* Adds the rule of the SLO, and how to go on when a verdict is undecided. */
+void cli_add_slo_rule(struct cli_document *doc, const struct ha_advice *advice,
+                      const struct cli_effort *effort);
+
+/* Adds the settings of the chosen design, its worst mistake, and the command that
+ * applies its fixes. */
+void cli_add_changes(struct cli_document *doc, const struct ha_advice *advice);
+
+/* Adds what no design changes, and how sure the advice is. */
+void cli_add_outlook(struct cli_document *doc, const struct ha_advice *advice);
+
+/* Ends a brief answer: what was assumed about the designs, and their warnings. */
+void cli_add_footnote(struct cli_document *doc, const struct ha_advice *advice);
+
+/* Returns the value of the JSON key `advice`. */
+json_t *cli_advice_tree(const struct ha_advice *advice);
+
+/* Returns the value of the JSON key `fixed`: the designs with their free fixes. */
+json_t *cli_fixed_tree(const struct ha_advice *advice);
+
+#endif
