@@ -81,7 +81,7 @@ static bool agrees(const char *path, int *n_pods)
     if (ha_place_run(&place, &request, &err) != 0) {
         fprintf(stderr, "%s:%d: %s\n", err.file, err.line, err.message);
     } else {
-        got = cli_place_json(&place);
+        got = cli_place_json(&(struct cli_place_answer){.place = &place});
         ha_place_release(&place);
         is_equal = json_equal(want, got) != 0;
         *n_pods += (int)json_array_size(json_object_get(want, "pods"));
