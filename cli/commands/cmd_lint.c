@@ -11,6 +11,7 @@
 #include "cli/formats/outputs.h"
 #include "cli/views/lint_view.h"
 #include "models/variants/lint_fixes.h"
+#include "models/fleet/fleet.h"
 #include "models/lint/ignore.h"
 #include "models/lint/patch.h"
 #include "models/text/file.h"
@@ -139,7 +140,7 @@ static int find_prices(const struct asked *a, const struct ha_lint *lint,
     effort.usual_precision = FINE_PRECISION;
     effort.most_events = FINE_EVENTS;
     effort.is_each_cause = false;
-    if (a->wants_price && !a->wants_fix && lint->n > 0) {
+    if (a->wants_price && !a->wants_fix && lint->n > 0 && !ha_lint_is_unplaced(lint)) {
         const struct ha_runner runner = cli_effort_start(&effort, &a->talk, &progress);
 
         rc = ha_lint_prices_find(prices, lint, request, &runner, is_usual, err);
@@ -194,7 +195,8 @@ static int load_and_check(struct asked *a)
         return cli_fail(&err);
     }
     sim_arena_init(&arena);
-    code = check(a, &request, &design, &arena);
+    code = ha_fleet_load_host(&design, &err) != 0 ? cli_fail(&err)
+                                                  : check(a, &request, &design, &arena);
     sim_arena_clear(&arena);
     ha_design_release(&design);
     return code;

@@ -20,11 +20,24 @@ static const char *last_steps(const char *setting, const char *equals)
         if (begin[-1] == '.' && (begin - 1 == setting || begin[-2] != '\\')) {
             dots++;
         }
-        if (dots == 3 || begin[-1] == ']') {
+        if (dots == 3 || (begin[-1] == ']' && begin < equals)) {
             break;
         }
     }
     return begin + (*begin == '.');
+}
+
+/* The first of several settings in an item of a list also names the list. */
+static const char *from_list(const char *setting, const char *begin)
+{
+    if (begin - setting < 2 || begin[-2] != ']') {
+        return begin;
+    }
+    begin -= 2;
+    while (begin > setting && begin[-1] != '.') {
+        begin--;
+    }
+    return begin;
 }
 
 /* How long the path above the last key is, with its dot. */
@@ -47,13 +60,16 @@ const char *cli_fix_words(struct sim_arena *arena, const struct ha_lint_finding 
 
     for (uint32_t i = 0; i < f->n_fixes; i++) {
         const char *setting = f->fix[i];
-        const char *equals = strrchr(setting, '=');
+        const char *equals = strchr(setting, '=');
         const size_t length = parent_length(setting, equals);
-        const bool is_same =
-            i > 0 && length == above_length && strncmp(above, setting, length) == 0;
-        const char *begin = is_same ? setting + length : last_steps(setting, equals);
+        const bool is_same = i > 0 && length > 0 && length == above_length &&
+                             strncmp(above, setting, length) == 0;
+        const char *begin = is_same                  ? setting + length
+                            : f->kind == HA_FIX_HOST ? setting
+                                                     : last_steps(setting, equals);
         const bool is_removed = strcmp(equals, "=null") == 0;
 
+        begin = i == 0 && f->n_fixes > 1 ? from_list(setting, begin) : begin;
         text =
             sim_arena_printf(arena, "%s%s%s%.*s%s%s", text, i > 0 ? ", " : "",
                              is_removed ? "remove " : "", (int)(equals - begin), begin,
@@ -102,12 +118,15 @@ static void add_sum(struct cli_document *doc, const struct ha_lint_price *all,
     if (!all->is_known || all->verdict == SIM_VERDICT_WORSE) {
         return;
     }
+    const char *whose = strcmp(all->service, "api-read") == 0 ? "API" : all->service;
+
     if (all->verdict == SIM_VERDICT_BETTER) {
-        cli_line(doc, "All fixes together save %s of API downtime a year (%s)",
-                 ha_duration(all->saved_s).s, ha_duration_interval(all->saved_s).s);
+        cli_line(doc, "All fixes together save %s of %s downtime a year (%s)",
+                 ha_duration(all->saved_s).s, whose,
+                 ha_duration_interval(all->saved_s).s);
     } else {
-        cli_line(doc, "All fixes together save 0 to %s of API downtime a year",
-                 ha_about(all->saved_s.high, 2).s);
+        cli_line(doc, "All fixes together save 0 to %s of %s downtime a year",
+                 ha_about(all->saved_s.high, 2).s, whose);
     }
     if (cli_price_has_money(all)) {
         cli_add(doc, " and %s%s a month", all->cost_usd_month > 0 ? "cost " : "",
@@ -157,6 +176,10 @@ static void document(struct cli_document *doc, const void *answer)
         return;
     }
     add_sum(doc, &a->prices->all, count);
+    if (lint->n_dropped > 0) {
+        cli_line(doc, "%u more are not listed: correct these, or choose with --rules.",
+                 lint->n_dropped);
+    }
     if (!doc->is_quiet && is_patched) {
         propose_fix(doc, lint, a->input);
     }

@@ -201,6 +201,14 @@ const char *cli_price_words(struct sim_arena *arena, const struct ha_lint_price 
     if (price->assumes != NULL) {
         text = sim_arena_printf(arena, "%s, %s", text, price->assumes);
     }
+    if (price->needs != NULL) {
+        text = sim_arena_printf(arena, "%s; the fix needs %s", text, price->needs);
+        return price->has_cost && price->cost_usd_month > 0 &&
+                       cli_price_has_money(price)
+                   ? sim_arena_printf(arena, "%s, and costs at least %s a month", text,
+                                      ha_money(price->cost_usd_month).s)
+                   : text;
+    }
     if (cli_price_has_money(price)) {
         return sim_arena_printf(arena, "%s; the fix %s %s a month", text,
                                 price->cost_usd_month > 0 ? "costs" : "saves",

@@ -173,8 +173,7 @@ static bool find_root(struct search *s, const struct ha_docs *docs,
     return false;
 }
 
-/* Why a diff cannot change this file, or NULL. */
-static const char *obstacle_in(const char *name)
+const char *ha_fix_obstacle_in(const char *name)
 {
     const char *text = ha_source_line(name, 1);
 
@@ -197,7 +196,7 @@ static struct ha_fix_target try_node(struct search *s, const struct ha_design *d
     struct ha_fix_target target = {
         .place = s->node[s->depth]->place,
         .obstacle = "these values are not plain text in a file: they come from a "
-                    "Secret, from manifests or from the defaults"};
+                    "Secret or from the defaults"};
 
     for (uint32_t i = 0; target.place.file != NULL && i < n_files; i++) {
         const char *name = strcmp(file[i], "-") == 0 ? HA_STDIN_NAME : file[i];
@@ -206,7 +205,7 @@ static struct ha_fix_target try_node(struct search *s, const struct ha_design *d
             continue;
         }
         target.file = i;
-        target.obstacle = obstacle_in(name);
+        target.obstacle = ha_fix_obstacle_in(name);
         if (target.obstacle == NULL && !find_root(s, &design->docs[i], &target.root)) {
             target.obstacle =
                 s->is_in_text
@@ -239,5 +238,6 @@ struct ha_fix_target ha_fix_target_of(struct sim_arena *arena,
             return target;
         }
     }
+    target.setting = setting;
     return target.obstacle == NULL ? target : deepest;
 }

@@ -10,6 +10,7 @@ struct ha_fix_target {
     uint32_t file;            /* its index */
     struct ha_edit_root root; /* of the values in that file */
     struct ha_origin place;   /* of the nearest value that the user wrote */
+    const char *setting;      /* its path begins at that root */
     const char *obstacle;     /* why the fix cannot be written, or NULL */
 };
 
@@ -17,5 +18,8 @@ struct ha_fix_target {
 struct ha_fix_target ha_fix_target_of(struct sim_arena *arena,
                                       const struct ha_design *design, uint32_t n_files,
                                       const char *const *file, const char *setting);
+
+/* Why a diff cannot change the file with this name, or NULL. */
+const char *ha_fix_obstacle_in(const char *name);
 
 #endif

@@ -12,11 +12,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "models/lint/lint.h"
+#include "models/lint/lint_pods.h"
 #include "models/workloads/host/memory_limit.h"
 
 static const struct {
-    const char *resource, *enough[HA_LINT_DNS];
+    const char *resource, *enough[2]; /* for the control plane, and for etcd */
 } limits[] = {{"cpu", {"4", "2"}}, {"memory", {"4Gi", "2Gi"}}};
 enum { N_LIMITS = sizeof(limits) / sizeof(limits[0]) };
 
@@ -43,55 +43,41 @@ static void list_defaults(const struct ha_lint *lint, const char *path, char *te
     }
 }
 
-static void add_risk(struct ha_lint *lint, const struct ha_workload *load)
-{
-    const struct ha_vcluster *vc = &lint->design->vcluster;
-    const enum ha_param rate =
-        load == vc->etcd ? HA_PARAM_ETCD_CRASH_RATE : HA_PARAM_POD_CRASH_RATE;
-    const struct ha_param_value *v = &lint->design->catalog.value[rate];
-    char setting[80];
-    char words[120];
-
-    if (v->hi > v->mid && ha_oom_kills_per_year(load) == 0) {
-        snprintf(setting, sizeof(setting), "catalog.%s=%g/y", ha_param_key(rate),
-                 v->hi);
-        snprintf(words, sizeof(words),
-                 "if the limit makes each pod crash up to %g times a year, not %g",
-                 v->hi, v->mid);
-        ha_lint_risk(lint, setting, words);
-    }
-}
-
-void ha_lint_hidden_limits(struct ha_lint *lint)
+static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
     const bool is_by_quota =
         strcmp(
             ha_yaml_text(
                 ha_yaml_at(lint->design->values, "policies.resourceQuota.enabled"), ""),
             "true") == 0;
+    char defaults[80];
 
-    for (int which = 0; which < HA_LINT_DNS; which++) {
-        const struct ha_lint_pods pods = ha_lint_pods_of(lint->design, which);
-        char defaults[80];
-
-        list_defaults(lint, pods.path, defaults, sizeof(defaults));
-        if (!lint->design->vcluster.has_limit_range || pods.workload->replicas == 0 ||
-            defaults[0] == '\0') {
-            continue;
-        }
-        ha_lint_add(lint,
-                    is_by_quota ? "policies.resourceQuota.enabled"
-                                : "policies.limitRange.enabled",
-                    "%s limits each pod of %s to %s",
-                    is_by_quota ? "the LimitRange that comes with this quota"
-                                : "this LimitRange",
-                    pods.title, defaults);
-        for (int i = 0; i < N_LIMITS; i++) {
-            if (strstr(defaults, limits[i].resource) != NULL) {
-                ha_lint_fix(lint, "%s.resources.limits.%s=%s", pods.path,
-                            limits[i].resource, limits[i].enough[which]);
-            }
-        }
-        add_risk(lint, pods.workload);
+    if (!lint->design->vcluster.has_limit_range || pods->form != HA_LINT_VALUES ||
+        pods->is_dns) {
+        return;
     }
+    list_defaults(lint, pods->path, defaults, sizeof(defaults));
+    if (defaults[0] == '\0') {
+        return;
+    }
+    ha_lint_add(
+        lint,
+        is_by_quota ? "policies.resourceQuota.enabled" : "policies.limitRange.enabled",
+        "%s limits each pod of %s to %s",
+        is_by_quota ? "the LimitRange that comes with this quota" : "this LimitRange",
+        pods->title, defaults);
+    for (int i = 0; i < N_LIMITS; i++) {
+        if (strstr(defaults, limits[i].resource) != NULL) {
+            ha_lint_fix(lint, "%s.limits.%s=%s", pods->resources, limits[i].resource,
+                        limits[i].enough[pods->is_store]);
+        }
+    }
+    if (ha_oom_kills_per_year(pods->workload) == 0) {
+        ha_lint_risk_crashes(lint, pods, "the limit makes each pod crash");
+    }
+}
+
+void ha_lint_hidden_limits(struct ha_lint *lint)
+{
+    ha_lint_each(lint, check);
 }

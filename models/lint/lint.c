@@ -11,9 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/lint/seating.h"
+#include "models/readers/object_keys.h"
 #include "models/text/suggest.h"
-#include "models/workloads/behaviour.h"
-#include "models/readers/chart/values.h"
 
 const struct ha_lint_rule ha_lint_rules[HA_N_LINT_RULES] = {
 #define HA_LINT(file, id, severity, service, title)                                    \
@@ -31,22 +31,54 @@ const char *ha_severity_name(enum ha_severity severity)
 
 /* ---- places ---- */
 
-/* Reads the next step of a path, "key" or "[3]", and returns the rest. */
+/* Reads the next step of a path, "key" or "[3", and returns the rest. */
 static const char *next_step(const char *path, char *step, size_t size)
 {
-    const size_t n = path[0] == '[' ? strcspn(path, "]") : strcspn(path, ".[");
+    const char *stops = path[0] == '[' ? "]" : ".[";
+    size_t n = 0;
 
-    snprintf(step, size, "%.*s", (int)n, path);
-    path += n + (path[n] == ']');
+    for (; strchr(stops, *path) == NULL; path++) {
+        path += path[0] == '\\' && path[1] != '\0';
+        step[n] = *path;
+        n += n + 1 < size;
+    }
+    step[n] = '\0';
+    path += *path == ']';
     return path + (*path == '.');
 }
 
-static struct ha_origin place_of(const struct ha_design *design, const char *path)
+/* The tree in which a path begins. Moves the path behind the key of that tree. */
+static const struct ha_yaml *root_of(const struct ha_design *design, const char **path)
 {
-    const struct ha_yaml *node = design->user_values;
-    struct ha_origin place = {design->file, 1, 1};
-    char step[128];
+    char step[640];
+    const char *rest = next_step(*path, step, sizeof(step));
 
+    if (strcmp(step, "host") == 0) {
+        *path = rest;
+        return design->host_values;
+    }
+    if (!ha_is_object_key(step)) {
+        return design->machines != NULL ? design->machines : design->user_values;
+    }
+    *path = rest;
+    for (uint32_t i = 0; i < design->manifests->n; i++) {
+        if (ha_object_has_key(design->manifests->item[i], step)) {
+            return design->manifests->item[i];
+        }
+    }
+    return NULL;
+}
+
+/* Returns the value at a path, or NULL. *place is that of the last step that exists. */
+static const struct ha_yaml *follow(const struct ha_design *design, const char *path,
+                                    struct ha_origin *place)
+{
+    const struct ha_yaml *node = root_of(design, &path);
+    const bool is_document = node != NULL && node->place.line > 0 &&
+                             (node == design->machines || node != design->user_values);
+    char step[320];
+
+    *place = is_document ? node->place : (struct ha_origin){design->file, 1, 1};
     while (*path != '\0' && node != NULL) {
         const struct ha_yaml *below = NULL;
 
@@ -55,18 +87,69 @@ static struct ha_origin place_of(const struct ha_design *design, const char *pat
             const unsigned long i = strtoul(step + 1, NULL, 10);
 
             below = node->kind == HA_YAML_LIST && i < node->n ? node->item[i] : NULL;
-            place = below != NULL ? below->place : place;
+            *place = below != NULL ? below->place : *place;
         }
         for (uint32_t i = 0; node->kind == HA_YAML_MAP && i < node->n; i++) {
             if (strcmp(node->entry[i].key, step) == 0) {
                 below = node->entry[i].value;
-                place =
+                const struct ha_origin at =
                     below->kind == HA_YAML_SCALAR ? below->place : node->entry[i].place;
+
+                *place = at.file != NULL ? at : *place; /* a reader may have made it */
             }
         }
         node = below;
     }
-    return place;
+    return node;
+}
+
+const struct ha_yaml *ha_lint_written(const struct ha_lint *lint, const char *path)
+{
+    struct ha_origin place;
+    const struct ha_yaml *node = follow(lint->design, path, &place);
+
+    return ha_yaml_is_null(node) ? NULL : node;
+}
+
+uint32_t ha_lint_count(const struct ha_lint *lint, const char *path)
+{
+    const struct ha_yaml *list = ha_lint_written(lint, path);
+
+    return list != NULL && list->kind == HA_YAML_LIST ? list->n : 0;
+}
+
+/* ---- services ---- */
+
+static bool depends_on(const struct ha_design *design, const struct ha_service *service,
+                       const struct ha_workload *workload)
+{
+    for (uint32_t i = 0; i < service->n_needs; i++) {
+        for (uint32_t k = 0; k < design->n_programs; k++) {
+            if (service->need[i].kind == HA_NEED_PROGRAM &&
+                design->program[k].workload == workload &&
+                strcmp(design->program[k].name, service->need[i].name) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* The service of the rule, if it needs the workload. Else the first one that does. */
+static const char *service_of(const struct ha_lint *lint)
+{
+    const struct ha_design *design = lint->design;
+    const char *name = NULL;
+
+    for (uint32_t i = 0; i < design->n_services; i++) {
+        const struct ha_service *service = &design->service[i];
+
+        if ((name == NULL || strcmp(service->name, lint->rule->service) == 0) &&
+            depends_on(design, service, lint->workload)) {
+            name = service->name;
+        }
+    }
+    return sim_arena_strdup(lint->arena, name != NULL ? name : design->service[0].name);
 }
 
 /* ---- findings ---- */
@@ -81,31 +164,49 @@ const char *ha_lint_place(const struct ha_lint_finding *f, char *text, size_t si
     return text;
 }
 
+bool ha_lint_is_applied(const struct ha_lint_finding *f)
+{
+    return f->ignored == NULL && f->n_fixes > 0 && f->kind != HA_FIX_HOST;
+}
+
+bool ha_lint_is_unplaced(const struct ha_lint *lint)
+{
+    for (uint32_t i = 0; i < lint->n; i++) {
+        if (lint->finding[i].rule == &ha_lint_rules[HA_LINT_unplaced]) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void ha_lint_add(struct ha_lint *lint, const char *path, const char *why, ...)
 {
     struct ha_lint_finding *f = &lint->finding[lint->n];
-    char text[512];
+    char text[1024];
     va_list ap;
 
     if (lint->n == HA_MOST_FINDINGS) {
+        lint->n_dropped++;
         return;
     }
     va_start(ap, why);
     vsnprintf(text, sizeof(text), why, ap);
     va_end(ap);
     *f = (struct ha_lint_finding){.rule = lint->rule,
-                                  .place = place_of(lint->design, path),
-                                  .why = sim_arena_strdup(lint->arena, text)};
+                                  .why = sim_arena_strdup(lint->arena, text),
+                                  .service = service_of(lint),
+                                  .workload = lint->workload->index};
+    (void)follow(lint->design, path, &f->place);
     lint->n++;
 }
 
 void ha_lint_fix(struct ha_lint *lint, const char *setting, ...)
 {
     struct ha_lint_finding *f = &lint->finding[lint->n - 1];
-    char text[512];
+    char text[1024];
     va_list ap;
 
-    if (f->n_fixes < HA_MOST_FIXES) {
+    if (lint->n_dropped == 0 && f->n_fixes < HA_MOST_FIXES) {
         va_start(ap, setting);
         vsnprintf(text, sizeof(text), setting, ap);
         va_end(ap);
@@ -117,8 +218,18 @@ void ha_lint_risk(struct ha_lint *lint, const char *setting, const char *words)
 {
     struct ha_lint_finding *f = &lint->finding[lint->n - 1];
 
-    f->risk = sim_arena_strdup(lint->arena, setting);
-    f->risk_words = sim_arena_strdup(lint->arena, words);
+    if (lint->n_dropped == 0) {
+        f->risk = sim_arena_strdup(lint->arena, setting);
+        f->risk_words = sim_arena_strdup(lint->arena, words);
+    }
+}
+
+void ha_lint_needs(struct ha_lint *lint, enum ha_fix_kind kind, const char *needs)
+{
+    if (lint->n_dropped == 0) {
+        lint->finding[lint->n - 1].kind = kind;
+        lint->finding[lint->n - 1].needs = needs;
+    }
 }
 
 /* Is the id in a list with commas? */
@@ -139,16 +250,18 @@ static bool is_listed(const char *rules, const char *id)
 void ha_lint_run(struct ha_lint *lint, const struct ha_design *design,
                  struct sim_arena *arena, const char *rules)
 {
-    *lint = (struct ha_lint){.design = design, .arena = arena};
-    if (design->workload[0]->keys.root == NULL) {
-        return; /* no pods of the chart: the fixes would have nothing to change */
-    }
+    struct ha_seating seating;
+
+    *lint = (struct ha_lint){.design = design, .arena = arena, .seating = &seating};
+    ha_seating_open(&seating, design);
     for (int i = 0; i < HA_N_LINT_RULES; i++) {
         lint->rule = &ha_lint_rules[i];
         if (rules == NULL || is_listed(rules, lint->rule->id)) {
             lint->rule->find(lint);
         }
     }
+    ha_seating_release(&seating);
+    lint->seating = NULL;
 }
 
 int ha_lint_check_ids(const char *rules, struct sim_err *err)
@@ -174,84 +287,4 @@ int ha_lint_check_ids(const char *rules, struct sim_err *err)
         rules += length + (rules[length] == ',');
     }
     return 0;
-}
-
-/* ---- pods ---- */
-
-struct ha_lint_pods ha_lint_pods_of(const struct ha_design *design, int which)
-{
-    const struct ha_vcluster *vc = &design->vcluster;
-    const struct ha_workload *const all[HA_N_LINT_PODS] = {vc->cp, vc->etcd,
-                                                           vc->coredns};
-    const struct ha_workload *w = all[which];
-    const bool has_label = w->selector != NULL && w->selector->n > 0;
-
-    return (struct ha_lint_pods){
-        .workload = w,
-        .path = w->keys.root,
-        .scheduling = w->keys.scheduling,
-        .title = w->title,
-        .label = has_label ? w->selector->entry[0].key : "app",
-        .value = has_label ? ha_yaml_text(w->selector->entry[0].value, "") : w->name};
-}
-
-const struct ha_program *ha_lint_quorum(const struct ha_design *design, uint32_t *spare)
-{
-    for (uint32_t i = 0; i < design->n_programs; i++) {
-        const struct ha_program *program = &design->program[i];
-
-        if (ha_program_is_quorum(program)) {
-            *spare = program->workload->replicas - ha_behaviour_quorum.needed(program);
-            return program;
-        }
-    }
-    return NULL;
-}
-
-bool ha_lint_members(const struct ha_design *design, struct ha_lint_pods *pods)
-{
-    const struct ha_store *store = design->vcluster.store;
-
-    *pods = ha_lint_pods_of(design, store->has_pods ? HA_LINT_ETCD : HA_LINT_CP);
-    return store->is_raft;
-}
-
-static void visit_list(struct ha_lint *lint, const struct ha_lint_pods *pods,
-                       const char *list, const char *inner, const char *what,
-                       ha_lint_visitor *visit)
-{
-    char path[256];
-    const struct ha_yaml *items;
-
-    snprintf(path, sizeof(path), "%s.%s", pods->scheduling, list);
-    items = ha_yaml_at(lint->design->user_values, path);
-    for (uint32_t i = 0; items != NULL && items->kind == HA_YAML_LIST && i < items->n;
-         i++) {
-        const struct ha_yaml *item = items->item[i];
-
-        snprintf(path, sizeof(path), "%s.%s[%u]%s", pods->scheduling, list, i, inner);
-        visit(lint, pods, *inner == '\0' ? item : ha_yaml_get(item, inner + 1), path,
-              what);
-    }
-}
-
-void ha_lint_each_rule(struct ha_lint *lint, ha_lint_visitor *visit)
-{
-    for (int i = 0; i < HA_N_LINT_PODS; i++) {
-        const struct ha_lint_pods pods = ha_lint_pods_of(lint->design, i);
-
-        if (pods.workload->replicas == 0) {
-            continue;
-        }
-        visit_list(lint, &pods, "topologySpreadConstraints", "", "spread constraint",
-                   visit);
-        visit_list(lint, &pods,
-                   "affinity.podAntiAffinity."
-                   "requiredDuringSchedulingIgnoredDuringExecution",
-                   "", "anti-affinity rule", visit);
-        visit_list(lint, &pods,
-                   "affinity.podAntiAffinity."
-                   "preferredDuringSchedulingIgnoredDuringExecution",
-                   ".podAffinityTerm", "anti-affinity rule", visit);
-    }
 }

@@ -20,7 +20,7 @@ struct ha_lint_price; /* models/variants/lint_prices.h */
 struct ha_lint_rule {
     const char *id;
     enum ha_severity severity;
-    const char *service; /* whose downtime is the price */
+    const char *service; /* whose downtime is the price, in a control plane */
     const char *title;
     void (*find)(struct ha_lint *lint);
 };
@@ -33,26 +33,47 @@ enum {
 };
 extern const struct ha_lint_rule ha_lint_rules[HA_N_LINT_RULES];
 
-#define HA_MOST_FIXES    12
-#define HA_MOST_FINDINGS 20
+#define HA_MOST_FIXES    16
+#define HA_MOST_FINDINGS 64
+
+/* What a fix changes. Only the first kind can be a free fix. */
+enum ha_fix_kind {
+    HA_FIX_SETTINGS,
+    HA_FIX_COUNT,    /* the number of replicas or members */
+    HA_FIX_MACHINES, /* where the machines of a kind: ControlPlane stand */
+    /* The host. Its file only describes it, so such a fix is priced, but is never part
+     * of a diff or of "all fixes". */
+    HA_FIX_HOST
+};
 
 struct ha_lint_finding {
     const struct ha_lint_rule *rule;
     struct ha_origin place; /* in a file of the user, or "--set ..." */
     const char *why;        /* one sentence */
+    const char *service;    /* whose downtime is the price */
+    uint32_t workload;      /* index of the workload that it is about */
     uint32_t n_fixes;
-    const char *fix[HA_MOST_FIXES];    /* PATH=VALUE, as --set takes them */
+    const char *fix[HA_MOST_FIXES]; /* PATH=VALUE, as --set takes them */
+    enum ha_fix_kind kind;
+    const char *needs;                 /* by ha_lint_needs; else NULL */
     const char *ignored;               /* the reason in .nines.yaml; else NULL */
     const char *risk, *risk_words;     /* by ha_lint_risk; else NULL */
     const struct ha_lint_price *price; /* by ha_lint_prices_add; else NULL */
 };
 
+struct ha_seating; /* seating.h */
+
 struct ha_lint {
     const struct ha_design *design;
-    struct sim_arena *arena;         /* has the texts of the findings */
-    const struct ha_lint_rule *rule; /* the one that looks for mistakes now */
+    struct sim_arena *arena; /* has the texts of the findings */
     uint32_t n;
     struct ha_lint_finding finding[HA_MOST_FINDINGS];
+    uint32_t n_dropped; /* findings beyond HA_MOST_FINDINGS */
+
+    /* Only while the rules run. */
+    const struct ha_lint_rule *rule;    /* the one that looks for mistakes now */
+    const struct ha_workload *workload; /* the one that it looks at */
+    struct ha_seating *seating;
 };
 
 /* Finds the mistakes of a design, which must live as long as the findings. `rules` is a
@@ -62,6 +83,12 @@ void ha_lint_run(struct ha_lint *lint, const struct ha_design *design,
 
 /* "vcluster.yaml:14:9", or the flag that has the value. */
 const char *ha_lint_place(const struct ha_lint_finding *f, char *text, size_t size);
+
+/* Is the fix of this finding one of "all fixes"? */
+bool ha_lint_is_applied(const struct ha_lint_finding *f);
+
+/* Is it a finding that some pod of the design finds no node? */
+bool ha_lint_is_unplaced(const struct ha_lint *lint);
 
 /* Refuses a list with an unknown id. Errors: SIM_ERR_USAGE. */
 int ha_lint_check_ids(const char *rules, struct sim_err *err);
@@ -82,32 +109,18 @@ void ha_lint_fix(struct ha_lint *lint, const char *setting, ...)
  * continue "costs 0 to 50 s a year": "if ...". */
 void ha_lint_risk(struct ha_lint *lint, const char *setting, const char *words);
 
-/* Pods of a design, and where their settings are. */
-struct ha_lint_pods {
-    const struct ha_workload *workload;
-    const char *path;       /* "controlPlane.statefulSet" */
-    const char *scheduling; /* path of their scheduling rules */
-    const char *title;      /* "the control plane" */
-    const char *label;      /* a label that all of them have: "app" */
-    const char *value;      /* its value */
-};
-/* The API needs those before HA_LINT_DNS. */
-enum { HA_LINT_CP, HA_LINT_ETCD, HA_LINT_DNS, HA_N_LINT_PODS };
-struct ha_lint_pods ha_lint_pods_of(const struct ha_design *design, int which);
+/* The fix of the last finding is of this kind. `needs` (may be NULL) is what no price
+ * list covers; it continues "the fix needs": "a third zone". */
+void ha_lint_needs(struct ha_lint *lint, enum ha_fix_kind kind, const char *needs);
 
-/* The first quorum of a design, or NULL. Sets *spare: the members that it can lose. */
-const struct ha_program *ha_lint_quorum(const struct ha_design *design,
-                                        uint32_t *spare);
+/* What the user wrote at a path of --set; NULL if nothing. */
+const struct ha_yaml *ha_lint_written(const struct ha_lint *lint, const char *path);
 
-/* The pods that run the members of etcd; false when the design has none. */
-bool ha_lint_members(const struct ha_design *design, struct ha_lint_pods *pods);
+/* The number of items of the list that the user wrote there; 0 without one. */
+uint32_t ha_lint_count(const struct ha_lint *lint, const char *path);
 
-/* Calls `visit` for each written spread constraint and each written term of pod
- * anti-affinity. `path` leads to it; `what` names it. */
-typedef void ha_lint_visitor(struct ha_lint *lint, const struct ha_lint_pods *pods,
-                             const struct ha_yaml *item, const char *path,
-                             const char *what);
-void ha_lint_each_rule(struct ha_lint *lint, ha_lint_visitor *visit);
+/* A formatted path or text that lives as long as the findings. */
+#define HA_LINT_TEXT(lint, ...) sim_arena_printf((lint)->arena, __VA_ARGS__)
 
 #define HA_LINT(file, ...) void ha_lint_##file(struct ha_lint *lint);
 #include "models/lint/rules.def"

@@ -1,39 +1,58 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "models/lint/budgets.h"
+/* The chart of vCluster has a budget only for the control plane. Among manifests, the
+ * fix adds an object. */
+#include <string.h>
 
+#include "models/lint/lint_budgets.h"
 #include "models/readers/chart/chart_version.h"
 
 #define FIRST_CHART_WITH_BUDGET 31
+#define WHY                                                                            \
+    "no PodDisruptionBudget protects %s: drains may stop all its pods at the same "    \
+    "time"
 
-void ha_lint_fix_budget(struct ha_lint *lint)
+static void add_object(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
-    const struct ha_yaml *pdb = ha_yaml_at(lint->design->user_values, HA_LINT_PDB);
+    const char *space =
+        ha_yaml_text(ha_yaml_at(pods->workload->object, "metadata.namespace"), NULL);
+    const char *key =
+        HA_LINT_TEXT(lint, "PodDisruptionBudget%s", strchr(pods->path, '/'));
 
-    if (!lint->design->vcluster.pdb->is_enabled) {
+    while (ha_lint_written(lint, key) != NULL) { /* it selects other pods */
+        key = HA_LINT_TEXT(lint, "%s-pods", key);
+    }
+    ha_lint_add(lint, pods->path, WHY, pods->title);
+    ha_lint_fix(lint, "%s.apiVersion=policy/v1", key);
+    if (space != NULL) {
+        ha_lint_fix(lint, "%s.metadata.namespace=%s", key, space);
+    }
+    ha_lint_fix_budget(lint, HA_LINT_TEXT(lint, "%s.spec", key));
+    ha_lint_fix_selector(lint, pods, HA_LINT_TEXT(lint, "%s.spec.selector", key));
+}
+
+static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    if (pods->workload->replicas < 2 || pods->is_dns ||
+        ha_lint_budget_of(lint, pods).pdb != NULL) {
+        return;
+    }
+    if (pods->form == HA_LINT_MANIFEST) {
+        add_object(lint, pods);
+    } else if (pods->form != HA_LINT_VALUES || !pods->is_api) {
+        return;
+    } else if (HA_CHART_MINOR(lint->design->chart_version) < FIRST_CHART_WITH_BUDGET) {
+        ha_lint_add(lint, HA_LINT_PDB ".enabled",
+                    WHY "; the chart can make one from 0.31 on: upgrade, or apply your "
+                        "own",
+                    pods->title);
+    } else {
+        ha_lint_add(lint, HA_LINT_PDB ".enabled", WHY, pods->title);
         ha_lint_fix(lint, HA_LINT_PDB ".enabled=true");
+        ha_lint_fix_budget(lint, HA_LINT_PDB);
     }
-    if (!ha_yaml_is_null(ha_yaml_get(pdb, "minAvailable"))) {
-        ha_lint_fix(lint, HA_LINT_PDB ".minAvailable=null");
-    }
-    ha_lint_fix(lint, HA_LINT_PDB ".maxUnavailable=1");
 }
 
 void ha_lint_no_budget(struct ha_lint *lint)
 {
-    const struct ha_vcluster *vc = &lint->design->vcluster;
-    const bool has_key =
-        HA_CHART_MINOR(lint->design->chart_version) >= FIRST_CHART_WITH_BUDGET;
-
-    if (vc->cp->replicas <= 1 || vc->pdb->is_enabled) {
-        return;
-    }
-    ha_lint_add(
-        lint, HA_LINT_PDB ".enabled",
-        "no PodDisruptionBudget protects the control plane: drains may stop all "
-        "its pods at the same time%s",
-        has_key ? ""
-                : "; the chart can make one from 0.31 on: upgrade, or apply your own");
-    if (has_key) {
-        ha_lint_fix_budget(lint);
-    }
+    ha_lint_each(lint, check);
 }

@@ -2,7 +2,7 @@
 /* Kubernetes accepts such a rule. An absent labelSelector matches no pod, so the
  * scheduler counts none (KEP-895). */
 #include "models/readers/chart/label_checks.h"
-#include "models/lint/lint.h"
+#include "models/lint/lint_pods.h"
 
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods,
                   const struct ha_yaml *item, const char *path, const char *what)
@@ -13,8 +13,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods,
                     "this %s of %s has no effect: without labelSelector it matches no "
                     "pod",
                     what, pods->title);
-        ha_lint_fix(lint, "%s.labelSelector.matchLabels.%s=%s", path, pods->label,
-                    pods->value);
+        ha_lint_fix_selector(lint, pods, HA_LINT_TEXT(lint, "%s.labelSelector", path));
     }
 }
 

@@ -9,7 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "models/lint/fix_target.h"
+#include "models/lint/document_target.h"
+#include "models/readers/object_keys.h"
 #include "models/text/printable.h"
 #include "models/text/shown_lines.h"
 #include "models/text/source_line.h"
@@ -20,38 +21,87 @@ struct texts {
     uint32_t n;
     const char *const *path;
     const char **before, **after; /* "" for a file that no fix changes */
+    struct ha_docs *docs;         /* of each file, with the objects that fixes add */
 };
 
-static int apply(struct texts *t, const struct ha_lint *lint, const char *setting,
-                 struct sim_err *err)
+static int refuse(const struct ha_fix_target *target, const char *why,
+                  struct sim_err *err)
 {
-    const struct ha_fix_target target =
-        ha_fix_target_of(lint->arena, lint->design, t->n, t->path, setting);
-    const uint32_t i = target.file;
-    const char *edited = NULL;
-    size_t length;
-    int rc = 0;
+    const int rc = sim_err_set(err, SIM_ERR_INPUT, "cannot write this fix: %s", why);
 
-    if (target.obstacle == NULL && t->before[i][0] == '\0') {
+    if (target->place.line > 0) {
+        sim_err_at(err, target->place.file, target->place.line, target->place.column);
+    }
+    sim_err_hint(err, "make the changes above by hand");
+    return rc;
+}
+
+/* Reads the file of a target, unless that has happened. */
+static int open_text(struct texts *t, const struct ha_fix_target *target,
+                     struct sim_err *err)
+{
+    const uint32_t i = target->file;
+    size_t length;
+    int rc = target->obstacle != NULL ? refuse(target, target->obstacle, err) : 0;
+
+    if (rc == 0 && t->before[i][0] == '\0') {
         rc = ha_source_read(t->path[i], &t->before[i], &length, err);
         t->after[i] = t->before[i];
     }
-    if (rc == 0 && target.obstacle == NULL) {
-        edited = ha_yaml_edit_below(lint->arena, t->after[i], &target.root, setting);
-    }
-    if (rc == 0 && edited == NULL) {
-        rc = sim_err_set(err, SIM_ERR_INPUT, "cannot write this fix: %s",
-                         target.obstacle != NULL
-                             ? target.obstacle
-                             : "it needs a map or a list, and the file has another "
-                               "value or a merge key there");
-        if (target.place.line > 0) {
-            sim_err_at(err, target.place.file, target.place.line, target.place.column);
-        }
-        sim_err_hint(err, "make the changes above by hand");
-    }
-    t->after[i] = edited != NULL ? edited : t->after[i];
     return rc;
+}
+
+/* A new object goes to the end of the file that has the workload of its finding. */
+static int add_object(struct texts *t, const struct ha_lint *lint,
+                      const struct ha_lint_finding *f, const char *setting,
+                      struct sim_err *err)
+{
+    struct sim_arena *arena = lint->arena;
+    const struct ha_yaml *object = lint->design->workload[f->workload]->object;
+    const struct ha_fix_target target =
+        ha_document_target_of(arena, t->n, t->path, t->docs,
+                              ha_object_key(arena, lint->design->manifests, object));
+    const uint32_t i = target.file;
+    const int rc = open_text(t, &target, err);
+
+    if (rc != 0) {
+        return rc;
+    }
+    if (t->after[i][strspn(t->after[i], " \t\r\n")] == '{') {
+        return refuse(&target, "it adds an object, and the file is JSON", err);
+    }
+    t->after[i] = ha_document_append(arena, t->after[i], setting);
+    return ha_docs_parse(arena, t->path[i], t->after[i], strlen(t->after[i]),
+                         &t->docs[i], err);
+}
+
+static int apply(struct texts *t, const struct ha_lint *lint,
+                 const struct ha_lint_finding *f, const char *setting,
+                 struct sim_err *err)
+{
+    struct sim_arena *arena = lint->arena;
+
+    if (ha_document_append(arena, "", setting) != NULL) {
+        return add_object(t, lint, f, setting, err);
+    }
+    const struct ha_fix_target target =
+        ha_is_object_key(setting) || lint->design->machines != NULL
+            ? ha_document_target_of(arena, t->n, t->path, t->docs, setting)
+            : ha_fix_target_of(arena, lint->design, t->n, t->path, setting);
+    const int rc = open_text(t, &target, err);
+    const char *edited = rc != 0 ? NULL
+                                 : ha_yaml_edit_below(arena, t->after[target.file],
+                                                      &target.root, target.setting);
+
+    if (edited == NULL) {
+        return rc != 0 ? rc
+                       : refuse(&target,
+                                "it needs a map or a list, and the file has another "
+                                "value or a merge key there",
+                                err);
+    }
+    t->after[target.file] = edited;
+    return 0;
 }
 
 void ha_lint_write_changes(FILE *out, const struct ha_lint *lint, bool has_diff)
@@ -68,7 +118,9 @@ void ha_lint_write_changes(FILE *out, const struct ha_lint *lint, bool has_diff)
             continue;
         }
         fprintf(out, "%s. The change is:\n",
-                has_diff ? ", because no file sets its value" : "");
+                f->kind == HA_FIX_HOST ? ", because the host itself must change"
+                : has_diff             ? ", because no file sets its value"
+                                       : "");
         for (uint32_t k = 0; k < f->n_fixes; k++) {
             fprintf(out, "    %s\n", ha_printable(lint->arena, f->fix[k]));
         }
@@ -77,7 +129,7 @@ void ha_lint_write_changes(FILE *out, const struct ha_lint *lint, bool has_diff)
 
 bool ha_lint_is_patched(const struct ha_lint_finding *f)
 {
-    return f->ignored == NULL && f->n_fixes > 0 && f->place.file != NULL &&
+    return ha_lint_is_applied(f) && f->place.file != NULL &&
            strncmp(f->place.file, "--", 2) != 0;
 }
 
@@ -250,17 +302,19 @@ int ha_lint_write_patch(FILE *out, const struct ha_lint *lint, uint32_t n_files,
 {
     struct sim_arena *arena = lint->arena;
     struct texts t = {n_files, file, sim_arena_calloc(arena, n_files, sizeof(char *)),
-                      sim_arena_calloc(arena, n_files, sizeof(char *))};
+                      sim_arena_calloc(arena, n_files, sizeof(char *)),
+                      sim_arena_calloc(arena, n_files, sizeof(struct ha_docs))};
     int rc = lint->design->has_old_layout ? refuse_old_layout(err) : 0;
 
     for (uint32_t i = 0; i < n_files; i++) {
         t.before[i] = t.after[i] = "";
+        t.docs[i] = lint->design->docs[i];
     }
     for (uint32_t i = 0; rc == 0 && i < lint->n; i++) {
         const struct ha_lint_finding *f = &lint->finding[i];
 
         for (uint32_t k = 0; rc == 0 && k < f->n_fixes && ha_lint_is_patched(f); k++) {
-            rc = apply(&t, lint, f->fix[k], err);
+            rc = apply(&t, lint, f, f->fix[k], err);
         }
     }
     return rc == 0 ? write_diffs(out, &t, arena, options, err) : rc;

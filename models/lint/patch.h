@@ -21,8 +21,8 @@ struct ha_patch_place {
 struct ha_patch_place ha_lint_patch_place(const struct ha_lint *lint, uint32_t n_files,
                                           const char *const *file);
 
-/* Is the finding corrected by the diff? Not when it is ignored, or about a value of
- * --set. */
+/* Is the finding corrected by the diff? Not when it is ignored, or about the host or
+ * a value of --set. */
 bool ha_lint_is_patched(const struct ha_lint_finding *f);
 
 struct ha_patch_options {

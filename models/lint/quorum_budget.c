@@ -1,24 +1,21 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Only embedded etcd runs in pods that the budget covers. The chart has no budget for
- * the pods of deployed etcd. */
-#include "models/kube/kube_plan.h"
-#include "models/lint/budgets.h"
+#include "models/lint/lint_budgets.h"
+
+static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    const struct ha_lint_budget budget = ha_lint_budget_of(lint, pods);
+    const uint32_t n = pods->workload->replicas;
+
+    if (budget.pdb != NULL && pods->spare > 0 && budget.allowed > pods->spare) {
+        ha_lint_add(lint, budget.value,
+                    "this PodDisruptionBudget lets drains stop %u of %u %s members at "
+                    "the same time: the quorum is then lost",
+                    budget.allowed < n ? budget.allowed : n, n, pods->quorum->name);
+        ha_lint_fix_budget(lint, budget.path);
+    }
+}
 
 void ha_lint_quorum_budget(struct ha_lint *lint)
 {
-    const struct ha_vcluster *vc = &lint->design->vcluster;
-    const uint32_t n = vc->cp->replicas;
-    const uint32_t allowed = vc->pdb->is_enabled ? ha_budget_allows(vc->pdb, n) : 0;
-    uint32_t spare = 0;
-    const struct ha_program *quorum = ha_lint_quorum(lint->design, &spare);
-
-    if (quorum != NULL && quorum->workload == vc->cp && spare > 0 && allowed > spare) {
-        ha_lint_add(lint,
-                    vc->pdb->min_available != NULL ? HA_LINT_PDB ".minAvailable"
-                                                   : HA_LINT_PDB ".maxUnavailable",
-                    "this PodDisruptionBudget lets drains stop %u of %u etcd members "
-                    "at the same time: the API then stops",
-                    allowed, n);
-        ha_lint_fix_budget(lint);
-    }
+    ha_lint_each(lint, check);
 }

@@ -1,17 +1,32 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The chart deploys one member unless the values say otherwise. A control plane with
  * one replica is a finding of single-replica, whose fix adds members, too. */
-#include "models/lint/lint.h"
+#include "models/lint/lint_pods.h"
+
+static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    const struct ha_workload *api = lint->design->vcluster.cp;
+
+    if (pods->quorum == NULL || pods->workload->replicas != 1 || pods->is_api ||
+        (pods->is_store && api->replicas == 1)) {
+        return;
+    }
+    if (pods->is_store) {
+        ha_lint_add(lint, pods->replicas,
+                    "%u control-plane replicas depend on one etcd member: when it is "
+                    "lost, all of them stop",
+                    api->replicas);
+    } else {
+        ha_lint_add(
+            lint, pods->replicas,
+            "%s has one member: it stops whenever this pod restarts or its node "
+            "is lost; new members must also be added to its list of peers",
+            pods->title);
+    }
+    ha_lint_fix_replicas(lint, pods, 3);
+}
 
 void ha_lint_single_member(struct ha_lint *lint)
 {
-    const struct ha_vcluster *vc = &lint->design->vcluster;
-
-    if (vc->etcd->replicas == 1 && vc->cp->replicas > 1) {
-        ha_lint_add(lint, vc->etcd->keys.replicas,
-                    "%u control-plane replicas depend on one etcd member: when it is "
-                    "lost, all of them stop",
-                    vc->cp->replicas);
-        ha_lint_fix(lint, "%s=3", vc->etcd->keys.replicas);
-    }
+    ha_lint_each(lint, check);
 }

@@ -1,29 +1,76 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* SQLite cannot have several replicas, so the fix is embedded etcd with three. */
-#include "models/lint/lint.h"
+/* More replicas help only if they share their data. SQLite cannot have several, so the
+ * fix of a vCluster is embedded etcd with three. */
+#include <string.h>
+
+#include "models/lint/lint_pods.h"
 
 #define STORE    "controlPlane.backingStore"
-#define REPLICAS "highAvailability.replicas"
+#define EMBEDDED STORE ".etcd.embedded.enabled"
+#define OWN_DATA "; more replicas need a store that they share"
+
+/* The values of a standalone vCluster are not part of its kind: ControlPlane. */
+static bool lacks_etcd(const struct ha_design *design)
+{
+    return design->user_values != design->machines &&
+           strcmp(ha_yaml_text(ha_yaml_at(design->user_values, EMBEDDED), ""),
+                  "true") != 0;
+}
+
+static void check_api(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    const struct ha_vcluster *vc = &lint->design->vcluster;
+    const bool has_file = vc->store->is_in_replica && !vc->store->is_etcd;
+    const bool is_stuck = pods->form == HA_LINT_MACHINES
+                              ? lacks_etcd(lint->design)
+                              : pods->form == HA_LINT_MANIFEST && has_file;
+
+    ha_lint_add(
+        lint, pods->replicas, "the control plane has one %s%s",
+        pods->form == HA_LINT_MACHINES
+            ? "node: the API stops whenever it restarts or is lost"
+            : "replica: the API stops whenever this pod restarts or its node is "
+              "lost",
+        is_stuck ? OWN_DATA ", such as embedded etcd" : "");
+    if (is_stuck) {
+        return;
+    }
+    if (has_file && pods->form == HA_LINT_VALUES) {
+        if (ha_lint_written(lint, STORE ".database.embedded") != NULL) {
+            ha_lint_fix(lint, STORE ".database.embedded.enabled=false");
+        }
+        ha_lint_fix(lint, EMBEDDED "=true");
+    }
+    ha_lint_fix_replicas(lint, pods, 3);
+    if (vc->etcd->replicas == 1 && !vc->store->is_beside) {
+        const struct ha_lint_pods store = ha_lint_look_at(lint, vc->etcd);
+
+        ha_lint_fix_replicas(lint, &store, 3);
+    }
+}
+
+static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    const struct ha_workload *w = pods->workload;
+    const bool has_data = w->has_volume || w->is_statefulset;
+
+    if (w->replicas != 1) {
+        return;
+    }
+    if (pods->is_api) {
+        check_api(lint, pods);
+    } else if (pods->quorum == NULL && !pods->is_dns) {
+        ha_lint_add(lint, pods->replicas,
+                    "%s has one replica: it stops whenever this pod restarts or its "
+                    "node is lost%s",
+                    pods->title, has_data ? OWN_DATA : "");
+        if (!has_data) {
+            ha_lint_fix_replicas(lint, pods, 2);
+        }
+    }
+}
 
 void ha_lint_single_replica(struct ha_lint *lint)
 {
-    const struct ha_vcluster *vc = &lint->design->vcluster;
-
-    if (vc->cp->replicas != 1) {
-        return;
-    }
-    ha_lint_add(lint, "controlPlane.statefulSet." REPLICAS,
-                "the control plane has one replica: the API stops whenever this pod "
-                "restarts or its node is lost");
-    if (vc->store->is_in_replica && !vc->store->is_etcd) {
-        if (!ha_yaml_is_null(
-                ha_yaml_at(lint->design->user_values, STORE ".database.embedded"))) {
-            ha_lint_fix(lint, STORE ".database.embedded.enabled=false");
-        }
-        ha_lint_fix(lint, STORE ".etcd.embedded.enabled=true");
-    }
-    ha_lint_fix(lint, "controlPlane.statefulSet." REPLICAS "=3");
-    if (vc->etcd->replicas == 1) {
-        ha_lint_fix(lint, STORE ".etcd.deploy.statefulSet." REPLICAS "=3");
-    }
+    ha_lint_each(lint, check);
 }

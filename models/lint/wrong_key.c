@@ -1,21 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Kubernetes accepts any topologyKey. Pods on nodes without this label are never "in
  * the same place", so the rule keeps no pods apart. */
-#include <stdio.h>
-
 #include "models/readers/chart/label_checks.h"
-#include "models/lint/lint.h"
+#include "models/lint/lint_pods.h"
 
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods,
                   const struct ha_yaml *item, const char *path, const char *what)
 {
     const char *meant = ha_labels_wrong_key(lint->design, item);
-    char at[320];
 
     if (meant == NULL) {
         return;
     }
-    snprintf(at, sizeof(at), "%s.topologyKey", path);
+    const char *at = HA_LINT_TEXT(lint, "%s.topologyKey", path);
+
     ha_lint_add(lint, at,
                 "this %s of %s has no effect: no node has the label of its topologyKey",
                 what, pods->title);

@@ -20,6 +20,7 @@
 
 #include "models/design/etcd_flags.h"
 #include "models/readers/chart/values.h"
+#include "models/readers/manifests.h"
 
 #define CP_KEYS   "controlPlane.statefulSet"
 #define ETCD_KEYS "controlPlane.backingStore.etcd.deploy.statefulSet"
@@ -152,6 +153,7 @@ static int add_workloads(struct ha_design *design, struct sim_err *err)
     if (vc->etcd->node != NULL) { /* the chart of vCluster has no budget for etcd */
         ha_design_add_budget(design, vc->pdb, UINT32_C(1) << vc->etcd->index);
     }
+    ha_manifests_add_budget(design, vc->etcd);
     return code;
 }
 

@@ -347,6 +347,76 @@ static void set_pods(struct ha_workload *w, const struct ha_yaml *object,
         strcmp(ha_yaml_text(ha_yaml_get(object, "kind"), ""), "StatefulSet") == 0;
 }
 
+/* The arguments of the containers, and the variables for the timers as flags. */
+static const struct ha_yaml *etcd_flags(struct sim_arena *arena,
+                                        const struct ha_yaml *object)
+{
+    static const char *const lists[] = {"env", "command", "args"};
+    const struct ha_yaml *boxes = ha_yaml_at(object, "spec.template.spec.containers");
+    struct ha_yaml *flags = ha_yaml_new_list(arena);
+
+    for (uint32_t i = 0;
+         boxes != NULL && boxes->kind == HA_YAML_LIST && i < 3 * boxes->n; i++) {
+        const struct ha_yaml *list = ha_yaml_get(boxes->item[i / 3], lists[i % 3]);
+
+        for (uint32_t k = 0; list != NULL && list->kind == HA_YAML_LIST && k < list->n;
+             k++) {
+            const char *name = ha_yaml_text(ha_yaml_get(list->item[k], "name"), "");
+            const char *flag =
+                strcmp(name, "ETCD_HEARTBEAT_INTERVAL") == 0 ? "heartbeat-interval"
+                : strcmp(name, "ETCD_ELECTION_TIMEOUT") == 0 ? "election-timeout"
+                                                             : NULL;
+            const char *value = ha_yaml_text(ha_yaml_get(list->item[k], "value"), "");
+
+            ha_yaml_append(arena, flags,
+                           flag == NULL
+                               ? list->item[k]
+                               : plain(arena,
+                                       sim_arena_printf(arena, "--%s=%s", flag, value),
+                                       list->item[k]));
+        }
+    }
+    return flags;
+}
+
+/* The budget that counts for a workload: the last one that selects it; or NULL. */
+static const struct ha_yaml *budget_of(const struct ha_yaml *list,
+                                       const struct ha_yaml *workload)
+{
+    const struct ha_yaml *found = NULL;
+
+    for (uint32_t i = 0; workload != NULL && i < list->n; i++) {
+        const char *kind = ha_yaml_text(ha_yaml_get(list->item[i], "kind"), "");
+
+        if (strcmp(kind, "PodDisruptionBudget") == 0 &&
+            selects(list->item[i], workload)) {
+            found = list->item[i];
+        }
+    }
+    return found;
+}
+
+void ha_manifests_add_budget(struct ha_design *design, const struct ha_workload *w)
+{
+    const struct ha_yaml *object = budget_of(design->manifests, w->object);
+    const struct ha_yaml *spec = ha_yaml_get(object, "spec");
+    struct ha_pdb *pdb = sim_arena_alloc(&design->arena, sizeof(*pdb));
+
+    if (object == NULL || w->replicas == 0) {
+        return;
+    }
+    *pdb = (struct ha_pdb){
+        .is_enabled = true,
+        .min_available = ha_yaml_text(ha_yaml_get(spec, "minAvailable"), NULL),
+        .max_unavailable = ha_yaml_text(ha_yaml_get(spec, "maxUnavailable"), NULL),
+        .always_allow_unhealthy =
+            strcmp(ha_yaml_text(ha_yaml_get(spec, "unhealthyPodEvictionPolicy"), ""),
+                   "AlwaysAllow") == 0,
+        .place = object->place,
+        .object = object};
+    ha_design_add_budget(design, pdb, UINT32_C(1) << w->index);
+}
+
 void ha_manifests_apply(const struct ha_layers *l, struct ha_design *design)
 {
     struct ha_vcluster *vc = &design->vcluster;
@@ -362,5 +432,9 @@ void ha_manifests_apply(const struct ha_layers *l, struct ha_design *design)
         set_pods(vc->coredns, l->dns, ha_yaml_at(set, "coredns.deployment"),
                  &design->arena);
         vc->has_syncer = ha_manifest_has_syncer(l->api);
+        vc->pdb->object = budget_of(l->manifests, l->api);
+        if (l->etcd != NULL && (vc->etcd_args == NULL || vc->etcd_args->n == 0)) {
+            vc->etcd_args = etcd_flags(&design->arena, l->etcd);
+        }
     }
 }

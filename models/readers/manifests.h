@@ -21,4 +21,8 @@ void ha_manifests_add_classes(const struct ha_layers *layers, struct ha_design *
  * manifests. The design must have been read. */
 void ha_manifests_apply(const struct ha_layers *layers, struct ha_design *design);
 
+/* Adds the PodDisruptionBudget that selects a workload from manifests, if there is one.
+ * That of the API server is part of the values instead. */
+void ha_manifests_add_budget(struct ha_design *design, const struct ha_workload *w);
+
 #endif

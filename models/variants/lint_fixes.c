@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "models/fleet/fleet.h"
 #include "models/lint/ignore.h"
+#include "models/lint/seating.h"
 #include "models/text/file.h"
 
 #define MOST_ROUNDS 4
@@ -24,12 +26,12 @@ struct ha_variant ha_lint_fixed(const struct ha_lint *lint,
 {
     struct ha_variant fixed = ha_variant_of(request);
 
-    fixed.name = left != NULL ? left->rule->id : "all fixes";
+    fixed.name = left != NULL ? left->rule->id : HA_ALL_FIXES;
     fixed.request.original = lint->design;
     /* --replicas is applied last, so it would undo a fix. */
     ha_request_spell_replicas(&fixed.request, lint->arena, lint->design);
     for (uint32_t i = 0; i < lint->n; i++) {
-        if (&lint->finding[i] != left && lint->finding[i].ignored == NULL) {
+        if (&lint->finding[i] != left && ha_lint_is_applied(&lint->finding[i])) {
             add_fix(&fixed, lint->arena, &lint->finding[i]);
         }
     }
@@ -39,6 +41,30 @@ struct ha_variant ha_lint_fixed(const struct ha_lint *lint,
     return fixed;
 }
 
+struct ha_variant ha_lint_fixed_host(const struct ha_lint *lint,
+                                     const struct ha_design_request *request,
+                                     const struct ha_lint_finding *f)
+{
+    struct ha_variant fixed = ha_lint_fixed(lint, request, NULL);
+
+    fixed.name = "another host";
+    add_fix(&fixed, lint->arena, f);
+    return fixed;
+}
+
+/* A finding whose fix was not applied is found again. */
+static bool is_repeated(const struct ha_lint *lint, const struct ha_lint_finding *later)
+{
+    for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
+         f++) {
+        if (f->rule == later->rule && f->workload == later->workload &&
+            !ha_lint_is_applied(f)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Appends the findings of the fixed design. They have no place in a file of the user:
  * that of the first finding stands for it. */
 static uint32_t append(struct ha_lint *lint, const struct ha_lint *later)
@@ -46,7 +72,8 @@ static uint32_t append(struct ha_lint *lint, const struct ha_lint *later)
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < later->n && lint->n < HA_MOST_FINDINGS; i++) {
-        if (later->finding[i].ignored == NULL) {
+        if (later->finding[i].ignored == NULL &&
+            !is_repeated(lint, &later->finding[i])) {
             lint->finding[lint->n] = later->finding[i];
             lint->finding[lint->n++].place = lint->finding[0].place;
             n++;
@@ -69,6 +96,7 @@ void ha_lint_follow(struct ha_lint *lint, const struct ha_design_request *reques
         if (ha_variant_read(&fixed, &design, &err) != 0) {
             return;
         }
+        (void)ha_fleet_load_host(&design, NULL); /* it worked for the first design */
         ha_lint_run(&later, &design, lint->arena, rules);
         n_new = config != NULL && ha_lint_ignore(&later, config, &err) != 0
                     ? 0
@@ -85,16 +113,22 @@ static bool may_fix(const struct ha_lint_finding *f, const struct ha_variant *va
     const uint32_t n_sets = ha_variant_settings(variant, &set);
 
     for (uint32_t i = 0; i < f->n_fixes; i++) {
-        if (strstr(f->fix[i], "eplicas=") != NULL) {
-            return false;
-        }
         for (uint32_t k = 0; k < n_sets; k++) {
             if (strncmp(f->fix[i], set[k], strcspn(f->fix[i], "=") + 1) == 0) {
                 return false;
             }
         }
     }
-    return f->ignored == NULL && f->n_fixes > 0;
+    return ha_lint_is_applied(f) && f->kind == HA_FIX_SETTINGS;
+}
+
+static bool can_be_placed(const struct ha_design *design)
+{
+    struct ha_seating seating;
+
+    ha_seating_open(&seating, design);
+    ha_seating_release(&seating);
+    return seating.pending == HA_SCHED_NONE;
 }
 
 /* Adds a fix when the design can run with it and costs no more. */
@@ -112,7 +146,8 @@ static bool try_fix(struct ha_variant *variant, struct sim_arena *arena,
     const struct ha_cost before = ha_cost_of(design);
     const struct ha_cost after = ha_cost_of(&fixed);
 
-    if (ha_cost_own(&after) > ha_cost_own(&before) + HA_LEAST_USD) {
+    if (ha_cost_own(&after) > ha_cost_own(&before) + HA_LEAST_USD ||
+        !can_be_placed(&fixed)) {
         ha_design_release(&fixed);
         return false;
     }

@@ -6,11 +6,18 @@
 #include "models/lint/lint.h"
 #include "models/variants/variant.h"
 
-/* The variant with the fixes of all findings that are not ignored. `left` (may be NULL)
+#define HA_ALL_FIXES "all fixes" /* the name of the variant that leaves none out */
+
+/* The variant with the fixes of all findings (ha_lint_is_applied). `left` (may be NULL)
  * is left in, with its risk (ha_lint_risk). The settings live in the arena of lint. */
 struct ha_variant ha_lint_fixed(const struct ha_lint *lint,
                                 const struct ha_design_request *request,
                                 const struct ha_lint_finding *left);
+
+/* The variant with all fixes, on the host that the fix of `f` describes. */
+struct ha_variant ha_lint_fixed_host(const struct ha_lint *lint,
+                                     const struct ha_design_request *request,
+                                     const struct ha_lint_finding *f);
 
 /* Adds the mistakes of the fixed design: three replicas instead of one need a rule that
  * spreads them. `rules` is as for ha_lint_run, and `config` as for ha_lint_ignore or
@@ -35,7 +42,7 @@ bool ha_free_fixes_have(const struct ha_free_fixes *fixes,
 
 /* Adds the fixes of lint that cost nothing to the settings of a variant. `design` is
  * its design, and is replaced by the fixed one. A fix is left out when it changes one
- * of the variant's own settings or a number of replicas. */
+ * of the variant's own settings, a number of replicas, or machines. */
 struct ha_free_fixes ha_variant_fix(struct ha_variant *variant, struct sim_arena *arena,
                                     struct ha_design *design);
 

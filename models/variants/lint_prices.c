@@ -5,7 +5,8 @@
  * The price of a mistake is its cost in a design without other mistakes. A design full
  * of mistakes has so much downtime that the price of a small one is lost in it, and one
  * mistake can hide another: with one replica, it does not matter where replicas run.
- * Prices do not add up, so the sum is simulated, too.
+ * Prices do not add up, so the sum is simulated, too. A change of the host is no part
+ * of these designs; its price is what it saves after all other fixes.
  *
  * The usual price is made to be cheap in `nines run`. It begins with what importance
  * sampling has learned in a default run of the design as it is, and simulates each
@@ -20,7 +21,6 @@
 #include "models/variants/comparison.h"
 #include "models/variants/lint_fixes.h"
 
-#define API          "api-read"
 #define LOOP         "control-loop"
 #define LOOP_YEARS   100
 #define ROUGH_EVENTS 50000 /* at most, for a variant of the usual price */
@@ -36,23 +36,32 @@ struct pricing {
     const struct ha_design_request *request;
     struct ha_runner runner;
     uint32_t n;
-    struct ha_variant variant[2 * HA_MOST_FINDINGS + 2];
+    struct ha_variant *variant;         /* room for two a finding, and two more */
     struct pair pair[HA_MOST_FINDINGS]; /* of each finding */
 };
 
 /* ---- listing variants ---- */
 
-/* Adds the design with all fixes but those of `left` (NULL: with all), judged by a
- * service. The control loop stops some 30 times a year, whenever its leader is lost.
- * Plain simulation in pairs shows a difference there much sooner than importance
- * sampling. */
-static const struct ha_variant *
-add_variant(struct pricing *p, const struct ha_lint_finding *left, const char *service)
+static struct pricing new_pricing(const struct ha_lint *lint,
+                                  const struct ha_design_request *request,
+                                  struct ha_runner runner)
+{
+    return (struct pricing){.lint = lint,
+                            .request = request,
+                            .runner = runner,
+                            .variant = sim_arena_calloc(lint->arena, 2 * lint->n + 2,
+                                                        sizeof(struct ha_variant))};
+}
+
+/* Adds a variant that is judged by a service. The control loop stops some 30 times a
+ * year, whenever its leader is lost. Plain simulation in pairs shows a difference there
+ * much sooner than importance sampling. */
+static const struct ha_variant *add_variant(struct pricing *p, struct ha_variant v,
+                                            const char *service)
 {
     const struct sim_study *study = &p->runner.study;
-    struct ha_variant v = ha_lint_fixed(p->lint, p->request, left);
 
-    for (uint32_t i = 0; left == NULL && i < p->n; i++) {
+    for (uint32_t i = 0; strcmp(v.name, HA_ALL_FIXES) == 0 && i < p->n; i++) {
         if (strcmp(p->variant[i].name, v.name) == 0 &&
             strcmp(p->variant[i].service, service) == 0) {
             return &p->variant[i];
@@ -89,11 +98,21 @@ static void add_pairs(struct pricing *p, bool of_notes, uint32_t n_listed)
     for (uint32_t i = 0; i < p->lint->n; i++) {
         const struct ha_lint_finding *f = &p->lint->finding[i];
 
-        if (f->ignored == NULL && (f->rule->severity == HA_SEVERITY_NOTE) == of_notes &&
-            !is_never_listed(p->lint, i, n_listed)) {
-            p->pair[i].with = add_variant(p, NULL, f->rule->service);
-            p->pair[i].without = add_variant(p, f, f->rule->service);
+        if (f->ignored != NULL || (f->rule->severity == HA_SEVERITY_NOTE) != of_notes ||
+            (f->n_fixes == 0 && f->risk == NULL) ||
+            is_never_listed(p->lint, i, n_listed)) {
+            continue;
         }
+        const struct ha_variant *all =
+            add_variant(p, ha_lint_fixed(p->lint, p->request, NULL), f->service);
+        const bool is_host = f->kind == HA_FIX_HOST;
+        const struct ha_variant *other =
+            add_variant(p,
+                        is_host ? ha_lint_fixed_host(p->lint, p->request, f)
+                                : ha_lint_fixed(p->lint, p->request, f),
+                        f->service);
+
+        p->pair[i] = is_host ? (struct pair){other, all} : (struct pair){all, other};
     }
 }
 
@@ -164,7 +183,12 @@ static void read_finding(const struct pricing *p, uint32_t i,
 
     price->severity = f->rule->severity;
     price->assumes = p->pair[i].with != NULL ? f->risk_words : NULL;
+    price->needs = f->needs;
     read_price(p->pair[i], price);
+    price->has_cost = price->has_cost && f->n_fixes > 0;
+    if (f->n_fixes == 0 && f->risk == NULL) {
+        snprintf(price->why_not, sizeof(price->why_not), "no setting corrects it");
+    }
 }
 
 /* ---- simulating ---- */
@@ -212,6 +236,16 @@ static int make_rough(struct ha_runner *runner, struct ha_target *target,
     return rc;
 }
 
+static bool has_applied_fix(const struct ha_lint *lint)
+{
+    for (uint32_t i = 0; i < lint->n; i++) {
+        if (ha_lint_is_applied(&lint->finding[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void release(struct pricing *p)
 {
     for (uint32_t i = 0; i < p->n; i++) {
@@ -224,9 +258,8 @@ int ha_lint_prices_find(struct ha_lint_prices *prices, const struct ha_lint *lin
                         const struct ha_runner *runner, bool is_usual,
                         struct sim_err *err)
 {
-    struct pricing p = {.lint = lint,
-                        .request = request,
-                        .runner = is_usual ? default_run(runner) : *runner};
+    struct pricing p =
+        new_pricing(lint, request, is_usual ? default_run(runner) : *runner);
     struct ha_target target;
     int rc = ha_target_load(request, &target, err);
 
@@ -238,19 +271,23 @@ int ha_lint_prices_find(struct ha_lint_prices *prices, const struct ha_lint *lin
     add_pairs(&p, false, 0);
     add_pairs(&p, true, 0);
     if (p.n > 1) {
-        const struct pair all = {add_variant(&p, NULL, API), &p.variant[0]};
+        const struct pair all = {add_variant(&p, ha_lint_fixed(lint, request, NULL),
+                                             lint->design->service[0].name),
+                                 &p.variant[0]};
 
         rc = is_usual ? make_rough(&p.runner, &target, false, err) : 0;
         if (rc == 0) { /* paired years would make a price depend on other findings */
             rc = (is_usual ? ha_runner_run : ha_run_paired)(&p.runner, p.variant, p.n,
                                                             err);
         }
-        for (uint32_t i = 0; i < lint->n; i++) {
-            read_finding(&p, i, &prices->of[i]);
+        if (has_applied_fix(lint)) {
+            read_price(all, &prices->all);
         }
-        read_price(all, &prices->all);
         prices->is_simulated = true;
         prices->confidence = p.runner.study.confidence;
+    }
+    for (uint32_t i = 0; i < lint->n; i++) {
+        read_finding(&p, i, &prices->of[i]);
     }
     release(&p);
     ha_target_release(&target);
@@ -261,8 +298,7 @@ int ha_lint_prices_add(struct ha_target *target, const struct ha_runner *runner,
                        struct ha_pricing how, struct sim_err *err)
 {
     struct ha_lint *lint = &target->lint;
-    struct pricing p = {
-        .lint = lint, .request = &target->request, .runner = default_run(runner)};
+    struct pricing p = new_pricing(lint, &target->request, default_run(runner));
     int rc =
         make_rough(&p.runner, target, how.was_first && is_default_run(runner), err);
 

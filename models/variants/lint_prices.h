@@ -25,6 +25,7 @@ struct ha_lint_price {
     enum sim_verdict verdict;    /* on the fix */
     bool has_cost;
     double cost_usd_month; /* what the fix adds */
+    const char *needs;     /* what it takes besides: "a third zone"; or NULL */
 };
 
 struct ha_lint_prices {

@@ -71,7 +71,7 @@ void ha_lint_fit_quota(struct ha_lint *lint, const struct ha_design_request *req
         struct ha_lint_finding *f = &lint->finding[i];
         struct ha_quota_use without[HA_QUOTA_USES];
 
-        if (f->ignored != NULL || needs(lint, request, f, without) != n) {
+        if (!ha_lint_is_applied(f) || needs(lint, request, f, without) != n) {
             continue;
         }
         for (uint32_t k = 0; k < n; k++) {

@@ -17,7 +17,7 @@ spec:
 YAML
 }
 
-@test "the fix of shared-zone names the pods' own label, and works as --set" {
+@test "the fix of shared-zone names the pods' own label, and keys of the chart work, too" {
     local rule='controlPlane.statefulSet.scheduling.topologySpreadConstraints[0]'
     write_manifests
     run "$NINES" lint "$BATS_TEST_TMPDIR/k3s.yaml" --no-price
@@ -27,5 +27,5 @@ YAML
         --set "$rule.topologyKey=topology.kubernetes.io/zone" \
         --set "$rule.whenUnsatisfiable=DoNotSchedule" \
         --set "$rule.labelSelector.matchLabels.role=server"
-    [[ $output == *no-budget* && $output != *shared-zone* && $output != *selector* ]]
+    [[ $output == *no-budget* && $output != *shared-zone* && $output != *-selector* ]]
 }

@@ -16,7 +16,32 @@
 #define ETCD(text) "  backingStore: {etcd: {deploy: {enabled: true" text "}}}\n"
 #define THREE      "statefulSet: {highAvailability: {replicas: 3}}\n"
 
+#define EMBEDDED   "  backingStore: {etcd: {embedded: {enabled: true}}}\n"
+#define HOST(text) "---\nkind: Host\n" text "\n"
+#define SPREAD                                                                         \
+    "statefulSet: {highAvailability: {replicas: 3}, scheduling: "                      \
+    "{topologySpreadConstraints: [{maxSkew: 1, whenUnsatisfiable: DoNotSchedule, "     \
+    "topologyKey: topology.kubernetes.io/zone, labelSelector: {matchLabels: {app: "    \
+    "vcluster}}}]}}\n"
+
 static const char *const mistake[HA_N_LINT_RULES] = {
+    [HA_LINT_unplaced] =
+        CP(THREE) EMBEDDED HOST("nodePools: [{count: 1, capacity: {cpu: 100m}}]"),
+    [HA_LINT_slow_disk] = CP(THREE) EMBEDDED HOST(
+        "storageClasses:\n"
+        "- {name: hdd, provisioner: ebs.csi.aws.com, parameters: {type: st1}, "
+        "default: true}\n"
+        "- {name: ssd, provisioner: ebs.csi.aws.com}"),
+    [HA_LINT_shared_node] = CP(THREE) ETCD(""),
+    [HA_LINT_quorum_zone] = "kind: ControlPlane\nnodes: 5\nzones: [room1, room2]\n",
+    [HA_LINT_spot_members] = CP(THREE) EMBEDDED HOST(
+        "nodePools: [{name: cheap, count: 2, spot: true}, {name: sure, count: 1}]"),
+    [HA_LINT_long_round_trip] =
+        CP(THREE) EMBEDDED HOST("overrides: {net.rtt.inter_zone: 130ms}"),
+    [HA_LINT_no_room] = CP(SPREAD) EMBEDDED HOST("nodePools: [{count: 1}]"),
+    [HA_LINT_no_requests] =
+        CP("statefulSet: {resources: {requests: {cpu: null}}}\n") HOST("usage: 80%"),
+    [HA_LINT_no_priority] = CP(THREE) EMBEDDED HOST("usage: 80%"),
     [HA_LINT_single_replica] = "sync: {toHost: {secrets: {all: true}}}\n",
     [HA_LINT_single_member] = CP(THREE) ETCD(""),
     [HA_LINT_even_members] =
@@ -122,6 +147,7 @@ Test(lint_rules, each_finds_its_mistake_and_its_fixes_correct_it)
         const char *path;
         const char *text;
         uint32_t n = 0;
+        bool is_in_file = true;
 
         cr_assert_not_null(mistake[rule], "no design has the mistake %s", id);
         path = write_file(mistake[rule]);
@@ -132,14 +158,21 @@ Test(lint_rules, each_finds_its_mistake_and_its_fixes_correct_it)
             cr_assert_str_eq(f->place.file, path);
             cr_assert_gt(f->place.line, 0);
             cr_assert_gt(strlen(f->why), 20);
-            cr_assert_gt(f->n_fixes, 0);
+            cr_assert_eq(f->n_fixes == 0, rule == HA_LINT_unplaced, "%s", id);
+            is_in_file = is_in_file && ha_lint_is_applied(f);
             for (uint32_t k = 0; k < f->n_fixes; k++) {
                 set[n++] = f->fix[k];
             }
         }
         ha_design_release(&design_test.design);
+        if (n == 0) {
+            continue;
+        }
         cr_assert_eq(find(path, set, n, rule), 0, "%s: --set does not help", id);
         ha_design_release(&design_test.design);
+        if (!is_in_file) { /* it changes the host */
+            continue;
+        }
         text = fixed_text(mistake[rule], set, n);
         path = write_file(text);
         cr_assert_eq(find(path, NULL, 0, rule), 0, "%s is still in\n%s", id, text);
@@ -165,14 +198,18 @@ Test(lint_rules, none_finds_a_mistake_where_there_is_none)
     sim_arena_clear(&arena);
 }
 
-/* The machines of a kind: ControlPlane run no pods of the chart, and its settings have
- * other names. A fix could not be applied. */
-Test(lint_rules, the_rules_are_about_pods_of_the_chart)
+Test(lint_rules, sound_control_planes_on_machines_have_no_finding)
 {
+    static const char *const files[] = {"configs/designs/vcluster-standalone.yaml",
+                                        "configs/designs/kubeadm-3-nodes-3-zones.yaml",
+                                        "configs/designs/kubeadm-5-nodes-3-zones.yaml",
+                                        "configs/designs/kubeadm-7-nodes-3-zones.yaml"};
+
     sim_arena_init(&arena);
-    for (int rule = 0; rule < HA_N_LINT_RULES; rule++) {
-        cr_assert_eq(find("configs/designs/vcluster-standalone.yaml", NULL, 0, rule), 0,
-                     "%s: %s", ha_lint_rules[rule].id, lint.finding[0].why);
+    for (size_t i = 0; i < sizeof(files) / sizeof(files[0]); i++) {
+        cr_assert_eq(design_test_load(&files[i], 1, NULL, 0, 0), 0, "%s", files[i]);
+        ha_lint_run(&lint, &design_test.design, &arena, NULL);
+        cr_assert_eq(lint.n, 0, "%s: %s", files[i], lint.finding[0].why);
         ha_design_release(&design_test.design);
     }
     sim_arena_clear(&arena);

@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "models/lint/document_target.h"
+
+#include <string.h>
+
+#include "models/readers/object_keys.h"
+#include "models/text/source_line.h"
+
+/* Copies the first key of a setting without its backslashes. Returns the rest. */
+static const char *split(struct sim_arena *arena, const char *setting, const char **key)
+{
+    char *at = sim_arena_alloc(arena, strlen(setting) + 1);
+
+    *key = at;
+    while (strchr(".[=", *setting) == NULL) {
+        setting += setting[0] == '\\' && setting[1] != '\0';
+        *at++ = *setting++;
+    }
+    return setting + (*setting == '.');
+}
+
+/* The path of the object in a document, which may be a List; NULL if it is not
+ * there. */
+static const char *find_object(struct sim_arena *arena, const struct ha_yaml *doc,
+                               const char *key)
+{
+    const struct ha_yaml *items = ha_yaml_get(doc, "items");
+
+    for (uint32_t i = 0; items != NULL && items->kind == HA_YAML_LIST && i < items->n;
+         i++) {
+        if (ha_object_has_key(items->item[i], key)) {
+            return sim_arena_printf(arena, "items[%u].", i);
+        }
+    }
+    return ha_object_has_key(doc, key) ? "" : NULL;
+}
+
+static bool is_control_plane(const struct ha_yaml *doc)
+{
+    return strcmp(ha_yaml_text(ha_yaml_get(doc, "kind"), ""), "ControlPlane") == 0;
+}
+
+/* Of several kind: ControlPlane, the last one that has the key counts. */
+struct ha_fix_target ha_document_target_of(struct sim_arena *arena, uint32_t n_files,
+                                           const char *const *file,
+                                           const struct ha_docs *docs,
+                                           const char *setting)
+{
+    const char *key;
+    const char *rest = split(arena, setting, &key);
+    const bool is_object = ha_is_object_key(key);
+    struct ha_fix_target target = {
+        .setting = is_object ? rest : setting,
+        .obstacle = is_object ? "its object is in no file"
+                              : "it is a key of a kind: ControlPlane, and no file has "
+                                "one; nines import writes it"};
+
+    for (uint32_t i = 0; i < n_files; i++) {
+        for (uint32_t d = 0; d < docs[i].n; d++) {
+            const struct ha_yaml *doc = docs[i].doc[d];
+            const bool is_first = target.root.prefix == NULL;
+            const char *prefix =
+                is_object ? find_object(arena, doc, key)
+                : is_control_plane(doc) && (is_first || ha_yaml_get(doc, key) != NULL)
+                    ? ""
+                    : NULL;
+
+            if (prefix != NULL) {
+                target.file = i;
+                target.root = (struct ha_edit_root){.document = d, .prefix = prefix};
+                target.place = doc->place;
+                target.obstacle = ha_fix_obstacle_in(
+                    strcmp(file[i], "-") == 0 ? HA_STDIN_NAME : file[i]);
+            }
+        }
+    }
+    return target;
+}
+
+const char *ha_document_append(struct sim_arena *arena, const char *text,
+                               const char *setting)
+{
+    static const char version[] = "apiVersion=";
+    const char *key;
+    const char *rest = split(arena, setting, &key);
+    const size_t n = strlen(text);
+    const char *end = text[strcspn(text, "\r\n")] == '\r' ? "\r\n" : "\n";
+
+    if (!ha_is_object_key(key) || strncmp(rest, version, strlen(version)) != 0) {
+        return NULL;
+    }
+    const char *first = strchr(key, '/');
+    const char *last = strrchr(key, '/');
+    const char *space = last > first + 1
+                            ? sim_arena_printf(arena, "  namespace: %.*s%s",
+                                               (int)(last - first - 1), first + 1, end)
+                            : "";
+
+    return sim_arena_printf(
+        arena, "%s%s---%sapiVersion: %s%skind: %.*s%smetadata:%s  name: %s%s%s", text,
+        n > 0 && text[n - 1] != '\n' ? end : "", end, rest + strlen(version), end,
+        (int)(first - key), key, end, end, last + 1, end, space);
+}

@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "models/lint/lint_pods.h"
+
+#include <string.h>
+
+#include "models/design/host.h"
+#include "models/readers/object_keys.h"
+#include "models/workloads/behaviour.h"
+
+/* Above two thirds, two zones cannot hold the pods of three. */
+#define FULL_FRAC   0.70
+#define MOST_LABELS 6
+
+/* ---- paths ---- */
+
+static void set_manifest_paths(struct ha_lint *lint, struct ha_lint_pods *pods)
+{
+    const struct ha_workload *w = pods->workload;
+    /* The reader's key stays if it is that of an autoscaler, or if the command line
+     * has overruled the manifest with --replicas or a key of the chart. */
+    const bool keeps_key =
+        w->keys.replicas != NULL &&
+        (ha_is_object_key(w->keys.replicas) ||
+         (w->place.file != NULL && strncmp(w->place.file, "--", 2) == 0 &&
+          strchr(w->place.file, '/') == NULL));
+
+    pods->form = HA_LINT_MANIFEST;
+    pods->path = ha_object_key(lint->arena, lint->design->manifests, w->object);
+    pods->scheduling = HA_LINT_TEXT(lint, "%s.spec.template.spec", pods->path);
+    pods->resources =
+        HA_LINT_TEXT(lint, "%s.containers[0].resources", pods->scheduling);
+    if (!keeps_key) {
+        pods->replicas = HA_LINT_TEXT(lint, "%s.spec.replicas", pods->path);
+    }
+}
+
+struct ha_lint_pods ha_lint_look_at(struct ha_lint *lint, const struct ha_workload *w)
+{
+    const struct ha_design *design = lint->design;
+    const struct ha_vcluster *vc = &design->vcluster;
+    struct ha_lint_pods pods = {.workload = w,
+                                .title = w->title != NULL ? w->title : w->name,
+                                .is_api = w == vc->cp,
+                                .is_store = w == vc->etcd,
+                                .is_dns = w == vc->coredns,
+                                .form = HA_LINT_MACHINES,
+                                .replicas = w->keys.replicas,
+                                .spec = ha_yaml_get(w->pod_template, "spec")};
+
+    lint->workload = w;
+    for (uint32_t i = 0; i < design->n_programs; i++) {
+        const struct ha_program *program = &design->program[i];
+
+        if (program->workload == w && ha_program_is_quorum(program)) {
+            pods.quorum = program;
+            pods.spare = w->replicas - ha_behaviour_quorum.needed(program);
+        }
+    }
+    if (w->object != NULL) {
+        set_manifest_paths(lint, &pods);
+    } else if (w->keys.root != NULL) {
+        pods.form = HA_LINT_VALUES;
+        pods.path = w->keys.root;
+        pods.scheduling = w->keys.scheduling;
+        pods.resources = HA_LINT_TEXT(lint, "%s.resources", pods.path);
+    } else if (pods.is_store && vc->store->is_beside) {
+        pods.replicas = vc->cp->keys.replicas;
+    }
+    return pods;
+}
+
+void ha_lint_each(struct ha_lint *lint,
+                  void (*check)(struct ha_lint *lint, const struct ha_lint_pods *pods))
+{
+    for (uint32_t i = 0; i < lint->design->n_workloads; i++) {
+        const struct ha_lint_pods pods =
+            ha_lint_look_at(lint, lint->design->workload[i]);
+
+        if (pods.workload->replicas > 0) {
+            check(lint, &pods);
+        }
+    }
+}
+
+/* ---- scheduling rules ---- */
+
+static void visit_list(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                       const char *list, const char *inner, const char *what,
+                       ha_lint_visitor *visit)
+{
+    const char *path = HA_LINT_TEXT(lint, "%s.%s", pods->scheduling, list);
+
+    for (uint32_t i = 0; i < ha_lint_count(lint, path); i++) {
+        const char *at = HA_LINT_TEXT(lint, "%s[%u]%s", path, i, inner);
+
+        visit(lint, pods, ha_lint_written(lint, at), at, what);
+    }
+}
+
+void ha_lint_each_rule(struct ha_lint *lint, ha_lint_visitor *visit)
+{
+    for (uint32_t i = 0; i < lint->design->n_workloads; i++) {
+        const struct ha_lint_pods pods =
+            ha_lint_look_at(lint, lint->design->workload[i]);
+
+        if (pods.scheduling == NULL) {
+            continue;
+        }
+        visit_list(lint, &pods, HA_LINT_SPREAD, "", "spread constraint", visit);
+        visit_list(lint, &pods, HA_LINT_APART, "", "anti-affinity rule", visit);
+        visit_list(lint, &pods,
+                   "affinity.podAntiAffinity."
+                   "preferredDuringSchedulingIgnoredDuringExecution",
+                   ".podAffinityTerm", "anti-affinity rule", visit);
+    }
+}
+
+static bool has_key(const struct ha_yaml *list, const char *key, const char *when)
+{
+    for (uint32_t i = 0; list != NULL && list->kind == HA_YAML_LIST && i < list->n;
+         i++) {
+        const struct ha_yaml *item = list->item[i];
+
+        if (strcmp(ha_yaml_text(ha_yaml_get(item, "topologyKey"), ""), key) == 0 &&
+            strcmp(ha_yaml_text(ha_yaml_get(item, "whenUnsatisfiable"), ""), when) ==
+                0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ha_lint_is_apart(const struct ha_lint_pods *pods, const char *key)
+{
+    return has_key(ha_yaml_at(pods->spec, HA_LINT_APART), key, "");
+}
+
+bool ha_lint_is_spread(const struct ha_lint_pods *pods, const char *key)
+{
+    return ha_lint_is_apart(pods, key) ||
+           has_key(ha_yaml_get(pods->spec, HA_LINT_SPREAD), key, "DoNotSchedule");
+}
+
+double ha_lint_fullness(const struct ha_lint *lint)
+{
+    const double usage = ha_host_usage(&lint->design->host);
+
+    return usage + 1e-3 >= FULL_FRAC ? usage : 0; /* amounts are rounded down */
+}
+
+bool ha_lint_has_node_objects(const struct ha_lint *lint)
+{
+    return lint->design->host.n_groups == 1 && ha_lint_count(lint, "host.nodes") == 0;
+}
+
+/* ---- parts of fixes ---- */
+
+void ha_lint_fix_replicas(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                          uint32_t n)
+{
+    const struct ha_vcluster *vc = &lint->design->vcluster;
+
+    ha_lint_fix(lint, "%s=%u", pods->replicas, n);
+    if (pods->form == HA_LINT_MACHINES && vc->store->is_beside &&
+        ha_lint_written(lint, vc->etcd->keys.replicas) != NULL) {
+        ha_lint_fix(lint, "%s=%u", vc->etcd->keys.replicas, n); /* they must be equal */
+    }
+    ha_lint_needs(lint, HA_FIX_COUNT, NULL);
+}
+
+/* A setting would write "1" or "true" as a number or a boolean, which no label is. */
+static bool stays_text(const char *value)
+{
+    return strspn(value, "0123456789.") < strlen(value) && strcmp(value, "true") != 0 &&
+           strcmp(value, "false") != 0;
+}
+
+/* One label is enough in the namespace of a vCluster. A manifest has its selector. */
+void ha_lint_fix_selector(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                          const char *path)
+{
+    const struct ha_workload *w = pods->workload;
+    const struct ha_yaml *labels = ha_yaml_at(w->object, "spec.selector.matchLabels");
+    uint32_t left = pods->form == HA_LINT_VALUES ? 1 : MOST_LABELS;
+
+    if (labels == NULL || labels->kind != HA_YAML_MAP) {
+        labels = w->object != NULL ? ha_yaml_at(w->pod_template, "metadata.labels")
+                                   : w->selector;
+    }
+    for (uint32_t i = 0;
+         labels != NULL && labels->kind == HA_YAML_MAP && i < labels->n && left > 0;
+         i++) {
+        const char *value = ha_yaml_text(labels->entry[i].value, "");
+
+        if (stays_text(value)) {
+            ha_lint_fix(lint, "%s.matchLabels.%s=%s", path,
+                        ha_escaped_key(lint->arena, labels->entry[i].key), value);
+            left--;
+        }
+    }
+}
+
+const char *ha_lint_fix_spread(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                               const char *key)
+{
+    const char *list = HA_LINT_TEXT(lint, "%s." HA_LINT_SPREAD, pods->scheduling);
+    const char *path = HA_LINT_TEXT(lint, "%s[%u]", list, ha_lint_count(lint, list));
+
+    ha_lint_fix(lint, "%s.maxSkew=1", path);
+    ha_lint_fix(lint, "%s.topologyKey=%s", path, key);
+    ha_lint_fix(lint, "%s.whenUnsatisfiable=DoNotSchedule", path);
+    ha_lint_fix_selector(lint, pods, HA_LINT_TEXT(lint, "%s.labelSelector", path));
+    return path;
+}
+
+void ha_lint_risk_crashes(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                          const char *cause)
+{
+    const enum ha_param rate = pods->workload->store_part == HA_STORE_PART_ALONE
+                                   ? HA_PARAM_ETCD_CRASH_RATE
+                                   : HA_PARAM_POD_CRASH_RATE;
+    const struct ha_param_value *v = &lint->design->catalog.value[rate];
+
+    if (v->hi > v->mid) {
+        ha_lint_risk(lint,
+                     HA_LINT_TEXT(lint, "catalog.%s=%g/y", ha_param_key(rate), v->hi),
+                     HA_LINT_TEXT(lint, "if %s up to %g times a year, not %g", cause,
+                                  v->hi, v->mid));
+    }
+}

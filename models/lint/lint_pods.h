@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A workload as rules see it: what runs in it, and the paths of its settings in the
+ * user's own files. A rule that takes its paths from here works for every form.
+ */
+#ifndef HA_LINT_PODS_H
+#define HA_LINT_PODS_H
+
+#include "models/lint/lint.h"
+
+#define HA_LINT_ZONE_LABEL "topology.kubernetes.io/zone"
+#define HA_LINT_NODE_LABEL "kubernetes.io/hostname"
+#define HA_LINT_SPREAD     "topologySpreadConstraints"
+#define HA_LINT_APART                                                                  \
+    "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution"
+
+enum ha_lint_form {
+    HA_LINT_VALUES,   /* of the vCluster chart */
+    HA_LINT_MANIFEST, /* a Deployment or StatefulSet */
+    HA_LINT_MACHINES  /* a kind: ControlPlane; only `replicas` may have a path */
+};
+
+struct ha_lint_pods {
+    const struct ha_workload *workload;
+    const char *title;               /* "the control plane" */
+    const struct ha_program *quorum; /* whose members run in these pods; or NULL */
+    uint32_t spare;                  /* members that the quorum can lose */
+    bool is_api;                     /* the API servers of a control plane */
+    bool is_store;                   /* its etcd, in separate pods */
+    bool is_dns;                     /* its CoreDNS */
+    enum ha_lint_form form;
+    const char *path;           /* "controlPlane.statefulSet", "StatefulSet/etcd" */
+    const char *scheduling;     /* holds affinity and spread constraints */
+    const char *resources;      /* requests and limits of the main container */
+    const char *replicas;       /* NULL when no key sets them */
+    const struct ha_yaml *spec; /* of a pod */
+};
+
+/* The view of one workload. Findings that follow are about it. */
+struct ha_lint_pods ha_lint_look_at(struct ha_lint *lint,
+                                    const struct ha_workload *workload);
+
+/* Calls `check` for each workload that has pods. */
+void ha_lint_each(struct ha_lint *lint,
+                  void (*check)(struct ha_lint *lint, const struct ha_lint_pods *pods));
+
+/* Calls `visit` for each written spread constraint and each written term of pod
+ * anti-affinity. `path` leads to it; `what` names it. */
+typedef void ha_lint_visitor(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                             const struct ha_yaml *item, const char *path,
+                             const char *what);
+void ha_lint_each_rule(struct ha_lint *lint, ha_lint_visitor *visit);
+
+/* Has the pod a required anti-affinity rule with this topologyKey? A rule that has no
+ * effect counts: it is a finding of no-selector or wrong-selector. */
+bool ha_lint_is_apart(const struct ha_lint_pods *pods, const char *key);
+
+/* Has it such a rule, or a spread constraint with DoNotSchedule? */
+bool ha_lint_is_spread(const struct ha_lint_pods *pods, const char *key);
+
+/* The share of the host that other pods request, if that is a full host; else 0. */
+double ha_lint_fullness(const struct ha_lint *lint);
+
+/* Are the nodes Node objects of a real cluster? No setting can add one to them. */
+bool ha_lint_has_node_objects(const struct ha_lint *lint);
+
+/* ---- parts of fixes ---- */
+
+/* Sets the number of pods. */
+void ha_lint_fix_replicas(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                          uint32_t n);
+
+/* Makes the label selector at `path` select these pods. */
+void ha_lint_fix_selector(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                          const char *path);
+
+/* Adds a required spread constraint, and returns its path. */
+const char *ha_lint_fix_spread(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                               const char *key);
+
+/* Prices the last finding as the risk that these pods crash as often as the catalogue's
+ * range allows. `cause` continues "if": "the limit makes each pod crash". */
+void ha_lint_risk_crashes(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                          const char *cause);
+
+#endif

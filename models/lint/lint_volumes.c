@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "models/lint/lint_volumes.h"
+
+#include <string.h>
+
+#include "models/design/disks.h"
+#include "models/readers/manifest_parts.h"
+
+#define CLAIM_SIZE "8Gi" /* the largest quota that etcd recommends */
+
+const char *ha_lint_claims_path(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    return pods->form == HA_LINT_MACHINES
+               ? ""
+               : HA_LINT_TEXT(lint, "%s.%s.volumeClaimTemplates", pods->path,
+                              pods->form == HA_LINT_VALUES ? "persistence" : "spec");
+}
+
+/* The index of the volume that holds the data of a manifest without claims, or -1. */
+static int data_volume(const struct ha_lint_pods *pods)
+{
+    const struct ha_yaml *object = pods->workload->object;
+    const struct ha_yaml *volumes = ha_yaml_at(object, "spec.template.spec.volumes");
+    const struct ha_yaml *known = ha_manifest_data_volume(object);
+    int found = -1;
+
+    for (uint32_t i = 0;
+         volumes != NULL && volumes->kind == HA_YAML_LIST && i < volumes->n; i++) {
+        const struct ha_yaml *volume = volumes->item[i];
+        const char *name = ha_yaml_text(ha_yaml_get(volume, "name"), "");
+        const bool is_folder = ha_yaml_get(volume, "emptyDir") != NULL ||
+                               ha_yaml_get(volume, "hostPath") != NULL;
+
+        if (volume == known) {
+            return (int)i;
+        }
+        if (found < 0 && is_folder &&
+            (strstr(name, "data") != NULL || volumes->n == 1)) {
+            found = (int)i;
+        }
+    }
+    return found;
+}
+
+const char *ha_lint_data_path(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    const char *claims = ha_lint_claims_path(lint, pods);
+
+    if (pods->form == HA_LINT_MACHINES) {
+        return "disk";
+    }
+    if (ha_lint_count(lint, claims) > 0) {
+        return HA_LINT_TEXT(lint, "%s[0].spec.storageClassName", claims);
+    }
+    if (pods->form == HA_LINT_VALUES) {
+        return HA_LINT_TEXT(lint, "%s.persistence.volumeClaim.%s", pods->path,
+                            pods->workload->has_volume ? "storageClass" : "enabled");
+    }
+    return data_volume(pods) < 0 ? pods->scheduling
+                                 : HA_LINT_TEXT(lint, "%s.volumes[%d]",
+                                                pods->scheduling, data_volume(pods));
+}
+
+const struct ha_storage_class *ha_lint_good_class(const struct ha_host *host,
+                                                  const struct ha_storage_class *own)
+{
+    const struct ha_storage_class *best = NULL;
+
+    for (uint32_t i = 0; i < host->n_classes; i++) {
+        const struct ha_storage_class *class = &host->storage_class[i];
+
+        if (class != own && class->provisioner != HA_STORAGE_LOCAL &&
+            (class->disk == NULL ||
+             class->disk->fsync_p99_ms < HA_LINT_SLOW_FSYNC_MS) &&
+            (best == NULL || (class->is_default && !best->is_default))) {
+            best = class;
+        }
+    }
+    return best;
+}
+
+/* A claim takes precedence over a volume with its name (StatefulSetSpec). */
+static void add_claim(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                      const char *class)
+{
+    const char *claims = ha_lint_claims_path(lint, pods);
+    const char *volumes = HA_LINT_TEXT(lint, "%s.volumes", pods->scheduling);
+    const struct ha_yaml *volume = ha_lint_written(lint, ha_lint_data_path(lint, pods));
+
+    ha_lint_fix(lint, "%s[0].metadata.name=%s", claims,
+                ha_yaml_text(ha_yaml_get(volume, "name"), "data"));
+    ha_lint_fix(lint, "%s[0].spec.accessModes[0]=ReadWriteOnce", claims);
+    ha_lint_fix(lint, "%s[0].spec.resources.requests.storage=" CLAIM_SIZE, claims);
+    if (class != NULL) {
+        ha_lint_fix(lint, "%s[0].spec.storageClassName=%s", claims, class);
+    }
+    if (ha_lint_count(lint, volumes) == 1) {
+        ha_lint_fix(lint, "%s=null", volumes);
+    }
+}
+
+void ha_lint_fix_claims(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                        const char *class)
+{
+    if (pods->form == HA_LINT_VALUES ||
+        ha_lint_count(lint, ha_lint_claims_path(lint, pods)) > 0) {
+        ha_lint_fix(lint, "%s=%s", ha_lint_data_path(lint, pods),
+                    class != NULL ? class : "true");
+    } else if (data_volume(pods) >= 0 &&
+               strncmp(pods->path, "StatefulSet/", strlen("StatefulSet/")) == 0) {
+        add_claim(lint, pods, class);
+    }
+}

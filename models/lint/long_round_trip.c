@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * etcd advises a heartbeat interval near the longest round trip between members, and an
+ * election timeout of 10 round trips or more (its documentation, "Tuning"). With less,
+ * followers miss heartbeats and start needless elections.
+ *
+ * Those depend on the load, so they are not simulated, and the price is a risk.
+ */
+#include <math.h>
+#include <string.h>
+
+#include "models/lint/lint_pods.h"
+#include "models/workloads/quorum.h"
+
+#define STEP_MS          50.0
+#define MOST_ELECTION_MS 50000.0 /* etcd refuses more: embed/config.go */
+#define ROUND_TRIPS      10
+
+/* The path of the list with the flags of etcd; NULL if a script starts it. */
+static const char *flags_path(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    if (pods->form == HA_LINT_VALUES) {
+        return HA_LINT_TEXT(lint, "%s.extraArgs",
+                            pods->is_store ? pods->path
+                                           : "controlPlane.backingStore.etcd.embedded");
+    }
+    const char *box = HA_LINT_TEXT(lint, "%s.containers[0]", pods->scheduling);
+    const char *args = HA_LINT_TEXT(lint, "%s.args", box);
+    const char *command = ha_yaml_text(
+        ha_lint_written(lint, HA_LINT_TEXT(lint, "%s.command[0]", box)), "");
+    const char *slash = strrchr(command, '/');
+
+    if (!pods->is_store || strcmp(slash != NULL ? slash + 1 : command, "etcd") != 0) {
+        return NULL;
+    }
+    return ha_lint_count(lint, args) > 0 ? args : HA_LINT_TEXT(lint, "%s.command", box);
+}
+
+/* Replaces the flag, or adds it as item *n. */
+static void fix_flag(struct ha_lint *lint, const char *list, const char *flag,
+                     double ms, uint32_t *n)
+{
+    const struct ha_yaml *given = ha_lint_written(lint, list);
+    uint32_t at = *n;
+
+    for (uint32_t i = 0; i < ha_lint_count(lint, list); i++) {
+        at =
+            strncmp(ha_yaml_text(given->item[i], ""), flag, strlen(flag)) == 0 ? i : at;
+    }
+    *n += at == *n;
+    ha_lint_fix(lint, "%s[%u]=%s%.0f", list, at, flag, ms);
+}
+
+static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    if (pods->quorum == NULL || pods->workload->replicas < 2 ||
+        (!pods->is_api && !pods->is_store && pods->quorum->heartbeat_s <= 0)) {
+        return;
+    }
+    const struct ha_etcd_timing t = ha_raft_timing(lint->design, pods->quorum);
+    const double trip_ms = round(2e3 * t.network.median_s);
+    const double heartbeat_ms = STEP_MS * ceil(trip_ms / STEP_MS);
+    const double election_ms = fmax(ROUND_TRIPS * heartbeat_ms, 1e3 * t.election_s);
+
+    if (trip_ms <= round(1e3 * t.heartbeat_s)) {
+        return;
+    }
+    const char *list = pods->form == HA_LINT_MACHINES ? NULL : flags_path(lint, pods);
+
+    ha_lint_add(
+        lint, list != NULL ? list : pods->replicas,
+        "a round trip between %s members takes %g ms, and the heartbeat interval "
+        "is %g ms: late heartbeats start needless elections",
+        pods->quorum->name, trip_ms, 1e3 * t.heartbeat_s);
+    ha_lint_risk_crashes(lint, pods, "they stop each member");
+    if (list != NULL && election_ms <= MOST_ELECTION_MS) {
+        uint32_t n = ha_lint_count(lint, list);
+
+        fix_flag(lint, list, "--heartbeat-interval=", heartbeat_ms, &n);
+        fix_flag(lint, list, "--election-timeout=", election_ms, &n);
+    }
+}
+
+void ha_lint_long_round_trip(struct ha_lint *lint)
+{
+    ha_lint_each(lint, check);
+}

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Under memory pressure the kubelet first evicts pods that use more than they request,
+ * and CPU is shared by requests (Kubernetes documentation, "Node-pressure Eviction").
+ * The amounts of the fix are guesses: the files do not say what a pod uses.
+ */
+#include <math.h>
+
+#include "models/lint/lint_pods.h"
+
+#define LEAST_MIB 128.0
+
+/* Does one of the containers request it? A limit is a request, too. */
+static bool requests(const struct ha_lint_pods *pods, const char *resource)
+{
+    const struct ha_yaml *boxes = ha_yaml_get(pods->spec, "containers");
+    bool does = false;
+
+    for (uint32_t i = 0; boxes != NULL && boxes->kind == HA_YAML_LIST && i < boxes->n;
+         i++) {
+        const struct ha_yaml *given = ha_yaml_get(boxes->item[i], "resources");
+
+        does =
+            does ||
+            !ha_yaml_is_null(ha_yaml_get(ha_yaml_get(given, "requests"), resource)) ||
+            !ha_yaml_is_null(ha_yaml_get(ha_yaml_get(given, "limits"), resource));
+    }
+    return does;
+}
+
+static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    const bool lacks_cpu = !requests(pods, "cpu");
+    const bool lacks_memory = !requests(pods, "memory");
+
+    if ((!lacks_cpu && !lacks_memory) || pods->resources == NULL ||
+        (pods->form == HA_LINT_VALUES && lint->design->vcluster.has_limit_range) ||
+        ha_lint_fullness(lint) == 0) {
+        return;
+    }
+    ha_lint_add(
+        lint, HA_LINT_TEXT(lint, "%s.requests", pods->resources),
+        "the pods of %s request no %s on a host that is %.0f %% full: a busy node "
+        "starves or evicts them first; the amounts of the fix are guesses",
+        pods->title,
+        !lacks_memory ? "cpu"
+        : !lacks_cpu  ? "memory"
+                      : "cpu and no memory",
+        100 * ha_lint_fullness(lint));
+    if (lacks_cpu) {
+        ha_lint_fix(lint, "%s.requests.cpu=100m", pods->resources);
+    }
+    if (lacks_memory) {
+        ha_lint_fix(lint, "%s.requests.memory=%.0fMi", pods->resources,
+                    fmax(pods->workload->memory_mib, LEAST_MIB));
+    }
+    ha_lint_risk_crashes(lint, pods, "busy nodes end each pod");
+}
+
+void ha_lint_no_requests(struct ha_lint *lint)
+{
+    ha_lint_each(lint, check);
+}

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Of two zones, one always has at least half of the members, so more members do not
+ * help. With three zones, a spread is enough: that is the rule shared-zone.
+ *
+ * Reports of this mistake: rancher/rancher 30352 (3 + 2 members in two sites).
+ */
+#include <ctype.h>
+#include <string.h>
+
+#include "models/lint/lint_pods.h"
+#include "models/lint/seating.h"
+
+#define ZONES     3
+#define NEW_NODES 2 /* one for a member, one for its replacement */
+
+static bool is_taken(const struct ha_host *host, const char *name)
+{
+    for (uint32_t z = 0; z < host->n_zones; z++) {
+        if (strcmp(host->zone[z].name, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A name for the new zone number z: "c" after "b", "room3" after "room2", else
+ * "zone-3". */
+static const char *name_of(struct ha_lint *lint, uint32_t z)
+{
+    const struct ha_host *host = &lint->design->host;
+    char *name = sim_arena_strdup(lint->arena, host->zone[host->n_zones - 1].name);
+    const size_t n = strlen(name);
+
+    if (n > 0 && (isdigit((unsigned char)name[n - 1]) || n == 1 ||
+                  !isalpha((unsigned char)name[n - 2]))) {
+        name[n - 1] = (char)(name[n - 1] + (int)(z + 1 - host->n_zones));
+        if (isalnum((unsigned char)name[n - 1]) && !is_taken(host, name)) {
+            return name;
+        }
+    }
+    return HA_LINT_TEXT(lint, "zone-%u", z + 1);
+}
+
+static bool has_pool_in_all_zones(const struct ha_lint *lint)
+{
+    const struct ha_yaml *pools = ha_lint_written(lint, "host.nodePools");
+    bool has = pools == NULL && ha_lint_written(lint, "host.nodes") == NULL;
+
+    for (uint32_t i = 0; pools != NULL && i < pools->n; i++) {
+        has = has || ha_yaml_is_null(ha_yaml_get(pools->item[i], "zones"));
+    }
+    return has;
+}
+
+static void add_host_zones(struct ha_lint *lint)
+{
+    const uint32_t first = lint->design->host.n_zones;
+    const uint32_t pool = ha_lint_count(lint, "host.nodePools");
+    const bool is_listed = ha_lint_written(lint, "host.zones") != NULL;
+
+    for (uint32_t z = first; is_listed && z < ZONES; z++) {
+        ha_lint_fix(lint, "host.zones[%u]=%s", z, name_of(lint, z));
+    }
+    if (is_listed && has_pool_in_all_zones(lint)) {
+        return;
+    }
+    ha_lint_fix(lint, "host.nodePools[%u].count=%d", pool, NEW_NODES);
+    for (uint32_t z = first; z < ZONES; z++) {
+        ha_lint_fix(lint, "host.nodePools[%u].zones[%u]=%s", pool, z - first,
+                    name_of(lint, z));
+    }
+}
+
+static void add_zones(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    const struct ha_host *host = &lint->design->host;
+    const char *needs = host->n_zones == 1 ? "two more zones" : "a third zone";
+
+    if (pods->form == HA_LINT_MACHINES) {
+        const struct ha_yaml *zones = ha_yaml_get(lint->design->values, "zones");
+
+        for (uint32_t z = ha_lint_count(lint, "zones"); z < zones->n; z++) {
+            ha_lint_fix(lint, "zones[%u]=%s", z,
+                        zones->item[z]->text); /* the default */
+        }
+        for (uint32_t z = host->n_zones; z < ZONES; z++) {
+            ha_lint_fix(lint, "zones[%u]=%s", zones->n + z - host->n_zones,
+                        name_of(lint, z));
+        }
+        ha_lint_needs(lint, HA_FIX_MACHINES, needs);
+    } else if (!ha_lint_has_node_objects(lint)) {
+        add_host_zones(lint);
+        ha_lint_needs(lint, HA_FIX_HOST, needs);
+    }
+}
+
+static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    const uint32_t n = pods->workload->replicas;
+    const uint32_t n_zones = lint->design->host.n_zones;
+    const struct ha_seats seats =
+        ha_seating_count(lint->seating, pods->workload, false);
+
+    /* Fewer than 3 members tolerate no loss anywhere: other rules say so. */
+    if (pods->spare == 0 || seats.n_zones == 0 || seats.n_zones >= ZONES) {
+        return;
+    }
+    const uint32_t most = (n + seats.n_zones - 1) / seats.n_zones;
+
+    if (most <= pods->spare) {
+        return;
+    }
+    ha_lint_add(
+        lint, pods->form == HA_LINT_MACHINES ? "zones" : pods->replicas,
+        "one zone holds the quorum: %s%u of the %u %s members are lost with it; "
+        "%u %s do not change that, only %s",
+        seats.n_zones > 1 ? "at least " : "", most, n, pods->quorum->name,
+        n + 1 + n % 2, pods->form == HA_LINT_MACHINES ? "nodes" : "members",
+        n_zones < ZONES ? "three zones do"
+                        : "nodes in three zones that accept these pods");
+    if (n_zones < ZONES) {
+        add_zones(lint, pods);
+    }
+}
+
+void ha_lint_quorum_zone(struct ha_lint *lint)
+{
+    ha_lint_each(lint, check);
+}

@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Lint runs for every design that is loaded, so this must be cheap on a host with
+ * thousands of nodes. Of equal nodes, only as many are kept as the pods can use.
+ */
+#include "models/lint/seating.h"
+
+#include <string.h>
+
+#include "models/kube/kube_plan.h"
+
+/* The nodes of the host, then those that an autoscaler can add. */
+static void choose_nodes(struct ha_seating *s, const struct ha_host *from)
+{
+    struct ha_host *host = &s->design.host;
+    uint32_t *n_added =
+        sim_arena_calloc(&s->arena, from->n_groups + 1, sizeof(*n_added));
+    uint32_t enough = HA_SCHED_LEVELS;
+    uint32_t n_equal = 0;
+
+    for (uint32_t w = 0; w < s->design.n_workloads; w++) {
+        enough += s->design.workload[w]->replicas;
+    }
+    host->node = sim_arena_calloc(&s->arena, from->n_nodes + from->n_spares,
+                                  sizeof(*host->node));
+    host->n_nodes = host->n_spares = 0;
+    for (uint32_t n = 0; n < from->n_nodes; n++) {
+        n_equal = ha_host_repeats_node(from, n) ? n_equal + 1 : 0;
+        if (n_equal < enough) {
+            host->node[host->n_nodes++] = from->node[n];
+        }
+    }
+    for (uint32_t n = 0; n < from->n_spares; n++) {
+        const uint32_t g = from->spare[n].group;
+
+        if (n_added[g] < enough &&
+            from->group[g].count + n_added[g] < from->group[g].max) {
+            host->node[host->n_nodes++] = from->spare[n];
+            n_added[g]++;
+        }
+    }
+}
+
+/* A node that is only full now, or that waits for other pods, accepts the pod later. */
+static bool is_accepted(const struct ha_seating *s,
+                        const struct ha_sched_node_verdict *row)
+{
+    const struct ha_host *host = &s->design.host;
+
+    return row->plugin == HA_SCHED_NONE || row->plugin == HA_SCHED_INTER_POD_AFFINITY ||
+           row->plugin == HA_SCHED_POD_TOPOLOGY_SPREAD ||
+           (row->plugin == HA_SCHED_NODE_RESOURCES_FIT &&
+            (host->has_usage || host->n_tenants > 1));
+}
+
+/* Static pods and pods with volumes differ in the nodes that they can use. */
+static const bool *find_nodes(struct ha_seating *s, const struct ha_workload *w)
+{
+    const uint32_t n_pods = w->node != NULL || w->has_volume ? w->replicas : 1;
+    bool *accepts = sim_arena_calloc(&s->arena, s->design.host.n_nodes, sizeof(bool));
+
+    for (uint32_t i = 0; i < n_pods && i < w->replicas; i++) {
+        const struct ha_sched_verdict *v = ha_sched_place(
+            s->tenant.sched, s->state, s->tenant.rendered.first[w->index] + i);
+
+        for (uint32_t n = 0; v->pre_filter == HA_SCHED_NONE && n < v->n_nodes; n++) {
+            accepts[n] = accepts[n] || is_accepted(s, &v->node[n]);
+        }
+    }
+    return accepts;
+}
+
+static void place_pods(struct ha_seating *s)
+{
+    const struct ha_sched *sched = s->tenant.sched;
+
+    for (uint32_t pod = 0; pod < s->tenant.rendered.n_pods; pod++) {
+        struct ha_sched_attempt attempt = ha_sched_try(sched, s->state, pod, false);
+
+        if (attempt.node == HA_SCHED_NONE) {
+            s->pending = (int32_t)pod;
+            s->short_of = ha_tenant_short_of(sched, &attempt.verdict);
+            s->message = ha_sched_message(&s->arena, sched, &attempt.verdict, NULL);
+            return;
+        }
+        ha_tenant_commit(&s->tenant, s->state, &attempt, 0);
+    }
+}
+
+void ha_seating_open(struct ha_seating *s, const struct ha_design *design)
+{
+    const struct ha_sched_options options = {.k8s_minor = design->host.k8s_minor};
+
+    *s = (struct ha_seating){.design = *design, .pending = HA_SCHED_NONE};
+    sim_arena_init(&s->arena);
+    choose_nodes(s, &design->host);
+    /* The model of the design reports why objects are refused. */
+    s->is_known =
+        ha_tenant_open(&s->tenant, &s->arena, &s->design, &options, NULL) == 0;
+    if (!s->is_known) {
+        return;
+    }
+    s->state = sim_arena_alloc(&s->arena, ha_sched_state_bytes(s->tenant.sched));
+    ha_sched_state_init(s->tenant.sched, s->state);
+    for (uint32_t w = 0; w < design->n_workloads; w++) {
+        s->accepts[w] = find_nodes(s, design->workload[w]);
+    }
+    place_pods(s);
+}
+
+void ha_seating_release(struct ha_seating *s)
+{
+    sim_arena_clear(&s->arena);
+}
+
+struct ha_seats ha_seating_count(const struct ha_seating *s,
+                                 const struct ha_workload *workload, bool skips_spot)
+{
+    const struct ha_host *host = &s->design.host;
+    struct ha_seats seats = {0};
+    uint32_t least = UINT32_MAX;
+    uint32_t n_larger = 0; /* zones with more than the least */
+
+    for (uint32_t z = 0; s->is_known && z < host->n_zones; z++) {
+        uint32_t count = 0;
+
+        for (uint32_t n = 0; n < host->n_nodes; n++) {
+            count += host->node[n].zone == z && s->accepts[workload->index][n] &&
+                     !(skips_spot && ha_kube_is_spot(host->node[n].object));
+        }
+        if (count == 0) {
+            continue;
+        }
+        n_larger = count < least ? seats.n_zones : n_larger + (count > least);
+        least = count < least ? count : least;
+        seats.n_nodes += count;
+        seats.n_zones++;
+    }
+    seats.n_even = seats.n_zones > 0 ? least * seats.n_zones + n_larger : 0;
+    return seats;
+}
+
+/* The Node object stays, as in a drain or in the first minutes after a failure. */
+const char *ha_seating_lose(struct ha_seating *s, uint32_t pod)
+{
+    const struct ha_sched *sched = s->tenant.sched;
+    const struct ha_workload *w = s->tenant.rendered.pod[pod].workload;
+    const uint32_t node = (uint32_t)ha_sched_pod_node(sched, s->state, pod);
+
+    if (w->node != NULL ||
+        (w->has_volume && ha_tenant_binding(&s->tenant, pod) == HA_SCHED_ON_NODE)) {
+        return NULL;
+    }
+    void *state = sim_arena_alloc(&s->arena, ha_sched_state_bytes(sched));
+
+    memcpy(state, s->state, ha_sched_state_bytes(sched));
+    ha_sched_unbind(sched, state, pod);
+    ha_sched_node_set(sched, state, node,
+                      ha_sched_node_flags(sched, state, node) | HA_SCHED_CORDON);
+    const struct ha_sched_attempt attempt = ha_sched_try(sched, state, pod, false);
+
+    return attempt.node == HA_SCHED_NONE ? ha_tenant_short_of(sched, &attempt.verdict)
+                                         : NULL;
+}

@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What kube-scheduler makes of the pods of a design: the facts that rules about nodes
+ * and zones need. */
+#ifndef HA_SEATING_H
+#define HA_SEATING_H
+
+#include "models/fleet/tenant_pods.h"
+
+/* It must not be moved. */
+struct ha_seating {
+    struct sim_arena arena;
+    /* The design with fewer equal nodes, and with those that an autoscaler can add. */
+    struct ha_design design;
+    struct ha_tenant tenant;
+    bool is_known; /* false: the scheduler refuses the objects; nothing below is set */
+    void *state;   /* with all pods that found a node */
+    const bool *accepts[HA_MOST_WORKLOADS]; /* by node: may pods run there at all? */
+    int32_t pending;                /* first pod without node, or HA_SCHED_NONE */
+    const char *short_of, *message; /* of that pod */
+};
+
+/* Places the pods in the order of the workloads, as a simulation does. */
+void ha_seating_open(struct ha_seating *seating, const struct ha_design *design);
+
+/* Frees the scheduler, its states and its messages. */
+void ha_seating_release(struct ha_seating *seating);
+
+/* The nodes that accept the pods of a workload. */
+struct ha_seats {
+    uint32_t n_nodes, n_zones;
+    uint32_t n_even; /* pods that fit with one a node, and evenly over these zones */
+};
+
+/* Counts these nodes; with `skips_spot`, only those that are no spot machines. */
+struct ha_seats ha_seating_count(const struct ha_seating *seating,
+                                 const struct ha_workload *workload, bool skips_spot);
+
+/* What a pod is short of when its node is lost; NULL if another node takes it, or if it
+ * cannot move by its nature. All pods must have a node. */
+const char *ha_seating_lose(struct ha_seating *seating, uint32_t pod);
+
+#endif

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A preferred rule gives way when nodes are full, so only required rules count. A
+ * spread over zones keeps pods apart, too: it is enough if each member has a zone of
+ * its own, or if replicas are in three zones.
+ *
+ * The fix is required anti-affinity. That needs a node for each pod, and one more for
+ * the roll-out of a Deployment. With fewer nodes the fix is a spread constraint.
+ */
+#include "models/lint/lint_pods.h"
+#include "models/lint/seating.h"
+
+#define ENOUGH_ZONES 3
+
+static void add_anti_affinity(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    const char *list = HA_LINT_TEXT(lint, "%s." HA_LINT_APART, pods->scheduling);
+    const char *path = HA_LINT_TEXT(lint, "%s[%u]", list, ha_lint_count(lint, list));
+
+    ha_lint_fix(lint, "%s.topologyKey=" HA_LINT_NODE_LABEL, path);
+    ha_lint_fix_selector(lint, pods, HA_LINT_TEXT(lint, "%s.labelSelector", path));
+}
+
+static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    const uint32_t n = pods->workload->replicas;
+    const struct ha_seats seats =
+        ha_seating_count(lint->seating, pods->workload, false);
+    const bool is_spread = ha_lint_is_spread(pods, HA_LINT_ZONE_LABEL);
+    const bool has_nodes = seats.n_even >= n + !pods->workload->is_statefulset;
+
+    if (n < 2 || pods->scheduling == NULL || pods->is_dns || seats.n_nodes == 0 ||
+        ha_lint_is_spread(pods, HA_LINT_NODE_LABEL) ||
+        ha_lint_is_apart(pods, HA_LINT_ZONE_LABEL) ||
+        (is_spread && (seats.n_zones >= n ||
+                       (pods->quorum == NULL && seats.n_zones >= ENOUGH_ZONES)))) {
+        return;
+    }
+    if (!has_nodes && !is_spread && seats.n_zones > 1) {
+        return; /* the fix of shared-zone adds to the same list, and comes first */
+    }
+    ha_lint_add(
+        lint, HA_LINT_TEXT(lint, "%s.affinity", pods->scheduling),
+        "%s: the loss of one node may stop %s",
+        seats.n_nodes == 1
+            ? HA_LINT_TEXT(lint, "only one node accepts the pods of %s", pods->title)
+            : HA_LINT_TEXT(lint,
+                           "no required anti-affinity keeps the pods of %s on "
+                           "different nodes",
+                           pods->title),
+        pods->quorum != NULL ? "several members" : "several replicas");
+    if (has_nodes) {
+        add_anti_affinity(lint, pods);
+    } else if (seats.n_nodes > 1) { /* a lost node must not count as an empty one */
+        ha_lint_fix(lint, "%s.nodeTaintsPolicy=Honor",
+                    ha_lint_fix_spread(lint, pods, HA_LINT_NODE_LABEL));
+    }
+}
+
+void ha_lint_shared_node(struct ha_lint *lint)
+{
+    ha_lint_each(lint, check);
+}

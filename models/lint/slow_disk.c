@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A member answers a write only after fsync, and the leader sends its heartbeats from
+ * the loop that waits for it. The price is that of the disk's stalls and outages, and
+ * of slower elections (models/design/disks.def).
+ */
+#include "models/design/disks.h"
+#include "models/design/host.h"
+#include "models/lint/lint_volumes.h"
+
+#define NEW_CLASS "fast-disk"
+
+/* The catalogue has the disk of a control plane's store, with all overrides. */
+static double fsync_ms(const struct ha_lint *lint, const struct ha_lint_pods *pods,
+                       const struct ha_storage_class *class)
+{
+    return class->disk != NULL && !pods->is_api && !pods->is_store
+               ? class->disk->fsync_p99_ms
+               : lint->design->catalog.value[HA_PARAM_FSYNC_P99].mid;
+}
+
+/* Adds the usual class of the provider to the host. */
+static void add_class(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    const struct ha_provider *provider = ha_provider_find(lint->design->catalog.name);
+    const uint32_t n = ha_lint_count(lint, "host.storageClasses");
+
+    if (provider == NULL) {
+        return;
+    }
+    ha_lint_fix(lint, "host.storageClasses[%u].name=" NEW_CLASS, n);
+    ha_lint_fix(lint, "host.storageClasses[%u].provisioner=%s", n,
+                provider->provisioner);
+    if (n == 1) { /* the only class is the default without saying so */
+        ha_lint_fix(lint, "host.storageClasses[0].default=true");
+    }
+    ha_lint_fix_claims(lint, pods, NEW_CLASS);
+    ha_lint_needs(lint, HA_FIX_HOST, "a storage class of SSDs");
+}
+
+static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    const struct ha_host *host = &lint->design->host;
+    const struct ha_storage_class *class =
+        ha_host_class(host, pods->workload->storage_class);
+    const struct ha_storage_class *better = ha_lint_good_class(host, class);
+
+    if (pods->quorum == NULL || class == NULL ||
+        fsync_ms(lint, pods, class) < HA_LINT_SLOW_FSYNC_MS) {
+        return;
+    }
+    ha_lint_add(
+        lint, ha_lint_data_path(lint, pods),
+        "%s writes to a slow disk (%s): 1 fsync in 100 takes %g ms or more, and "
+        "it should be below 10 ms; use an SSD",
+        pods->quorum->name,
+        class->disk == NULL
+            ? "fsync.p99 of the failure data"
+            : HA_LINT_TEXT(lint, "class %s: %s", class->name, class->disk->title),
+        fsync_ms(lint, pods, class));
+    if (class->overrides == NULL &&
+        (class->disk == NULL || class->disk->fsync_p99_ms < HA_LINT_SLOW_FSYNC_MS)) {
+        return; /* the figure holds for every class */
+    }
+    if (better != NULL) {
+        ha_lint_fix_claims(lint, pods, better->name);
+    } else {
+        add_class(lint, pods);
+    }
+}
+
+void ha_lint_slow_disk(struct ha_lint *lint)
+{
+    ha_lint_each(lint, check);
+}
