@@ -79,7 +79,7 @@ const struct ha_storage_class *ha_lint_good_class(const struct ha_host *host,
     return best;
 }
 
-/* A claim takes precedence over a volume with its name (StatefulSetSpec). */
+/* A claim takes the place of the volume, under its name. */
 static void add_claim(struct ha_lint *lint, const struct ha_lint_pods *pods,
                       const char *class)
 {
@@ -94,9 +94,9 @@ static void add_claim(struct ha_lint *lint, const struct ha_lint_pods *pods,
     if (class != NULL) {
         ha_lint_fix(lint, "%s[0].spec.storageClassName=%s", claims, class);
     }
-    if (ha_lint_count(lint, volumes) == 1) {
-        ha_lint_fix(lint, "%s=null", volumes);
-    }
+    ha_lint_fix(lint, "%s=null",
+                ha_lint_count(lint, volumes) == 1 ? volumes
+                                                  : ha_lint_data_path(lint, pods));
 }
 
 void ha_lint_fix_claims(struct ha_lint *lint, const struct ha_lint_pods *pods,

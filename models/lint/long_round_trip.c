@@ -72,7 +72,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         "a round trip between %s members takes %g ms, and the heartbeat interval "
         "is %g ms: late heartbeats start needless elections",
         pods->quorum->name, trip_ms, 1e3 * t.heartbeat_s);
-    ha_lint_risk_crashes(lint, pods, "they stop each member");
+    ha_lint_risk_crashes(lint, pods, "late heartbeats stop each member");
     if (list != NULL && election_ms <= MOST_ELECTION_MS) {
         uint32_t n = ha_lint_count(lint, list);
 

@@ -264,12 +264,24 @@ static void replace_value(const char *text, struct place *at, const struct setti
     put_scalar(c->out, s->value);
 }
 
+/* From c->begin to the end of the node, with the comma that separates it. */
+static void remove_from_flow(const char *text, struct place *at, struct change *c)
+{
+    const bool is_first = at->position == 0;
+
+    c->end = byte_of(text, end_of(&at->doc, at->node));
+    if (is_first) {
+        c->end += strspn(text + c->end, " ,");
+    }
+    while (!is_first && strchr(" ,", text[c->begin - 1]) != NULL) {
+        c->begin--;
+    }
+}
+
 /* In a block, the whole lines of the entry; else with the comma that separates it. The
  * only entry leaves {}: without it the map would be null, which deletes defaults. */
 static void remove_entry(const char *text, struct place *at, struct change *c)
 {
-    const bool is_first = at->position == 0;
-
     c->begin = byte_of(text, at->key->start_mark.index);
     if (!is_flow(at->owner) &&
         at->owner->data.mapping.pairs.top - at->owner->data.mapping.pairs.start == 1) {
@@ -282,13 +294,22 @@ static void remove_entry(const char *text, struct place *at, struct change *c)
         c->end = line_after(text, &at->doc, at->node);
         return;
     }
-    c->end = byte_of(text, end_of(&at->doc, at->node));
-    if (is_first) {
-        c->end += strspn(text + c->end, " ,");
+    remove_from_flow(text, at, c);
+}
+
+/* In a block, the item must begin on the line of its dash, and not be the only one. */
+static bool remove_item(const char *text, struct place *at, struct change *c)
+{
+    c->begin = byte_of(text, at->node->start_mark.index);
+    if (is_flow(at->owner)) {
+        remove_from_flow(text, at, c);
+        return true;
     }
-    while (!is_first && strchr(" ,", text[c->begin - 1]) != NULL) {
-        c->begin--;
-    }
+    c->begin -= at->node->start_mark.column;
+    c->end = line_after(text, &at->doc, at->node);
+    return text[c->begin + strspn(text + c->begin, " ")] == '-' &&
+           at->owner->data.sequence.items.top - at->owner->data.sequence.items.start >
+               1;
 }
 
 /* Adds the missing steps to the map or list that the path leads to. */
@@ -363,6 +384,8 @@ static const char *edit(struct sim_arena *arena, const char *text, uint32_t docu
         is_possible = strcmp(s.value, "null") == 0 || add_steps(text, &at, &s, &c);
     } else if (strcmp(s.value, "null") == 0 && at.key != NULL) {
         remove_entry(text, &at, &c);
+    } else if (strcmp(s.value, "null") == 0 && at.owner != NULL) {
+        is_possible = remove_item(text, &at, &c);
     } else {
         is_possible = at.node->type == YAML_SCALAR_NODE;
         replace_value(text, &at, &s, &c);

@@ -19,8 +19,8 @@ struct ha_edit_root {
 
 /*
  * Returns the text with the value of a setting, which has the form of --set: PATH=VALUE
- * with a single value. PATH=null removes the key. Returns NULL when the text has
- * something else where the path needs a map or a list.
+ * with a single value. PATH=null removes the key or item. Returns NULL when the text
+ * has something else where the path needs a map or a list.
  */
 const char *ha_yaml_edit(struct sim_arena *arena, const char *text,
                          const char *setting);

@@ -114,6 +114,23 @@ YAML
     grep -F -- "--election-timeout=1500" m.yaml
 }
 
+@test "a claim replaces only the volume of the data, and a needless one goes" {
+    manifests 3 'emptyDir: {}'
+    sed -i '$s/volumes: .*/volumes:\n        - name: data\n          emptyDir: {}\n        - name: certs/' m.yaml
+    sed -i -e 's/^kind: Deployment/kind: StatefulSet/' \
+        -e 's/^  replicas: 2$/&\n  volumeClaimTemplates:\n    - metadata: {name: cache}/' m.yaml
+    [[ $(found m.yaml) == needless-volume*temporary-data* ]]
+    corrects m.yaml
+    [ "$(grep -A1 ' volumes:' m.yaml | grep -o 'name: .*' | xargs)" = "name: cache name: certs" ]
+}
+
+@test "an empty list of claims, as Helm renders it, needs no fix" {
+    "$NINES" lint "$sound" --no-price --rules needless-volume -o json \
+        --set controlPlane.statefulSet.persistence.volumeClaim.enabled=true \
+        --set 'controlPlane.statefulSet.persistence.volumeClaimTemplates={}' |
+        jq -e '.findings[0].set == ["controlPlane.statefulSet.persistence.volumeClaim.enabled=auto"]'
+}
+
 @test "a finding in manifests has a price" {
     manifests 1 'emptyDir: {}'
     "$NINES" lint m.yaml --rules single-member --years 20 --method crude --fail-on never -o json |

@@ -136,7 +136,7 @@ YAML
 
 @test "data on a hostPath outlives the pod, but not the node" {
     nines lint "$manifests/etcd-on-host-path.yaml" --no-price
-    out_has "etcd-on-host-path.yaml:11:35"
+    out_has "etcd-on-host-path.yaml:11:11"
     out_has node-local-data
     refute out_has temporary-data
 }

@@ -23,6 +23,14 @@ static void expect(const char *before, const char *setting, const char *after)
     sim_arena_clear(&arena);
 }
 
+Test(yaml_edit, an_item_is_removed)
+{
+    expect("a:\n  - b: 1\n    c: 2\n  - d\ne: 3\n", "a[0]=null", "a:\n  - d\ne: 3\n");
+    expect("a: [b, {c: 1}]\n", "a[1]=null", "a: [b]\n");
+    expect("a: [b, c]\n", "a[0]=null", "a: [c]\n");
+    expect("a:\n  -\n    b: 1\n  - c\n", "a[0]=null", NULL);
+}
+
 Test(yaml_edit, a_value_is_replaced_and_nothing_else)
 {
     expect("# ä\na:\n  b: \"3\"   # ü\n  c: 4\n", "a.b=5",
