@@ -160,6 +160,16 @@ static uint32_t next_level(uint32_t level)
     return level + 1;
 }
 
+static bool fits(const struct ha_sched *sched, const void *state, uint32_t pod,
+                 uint32_t node)
+{
+    struct ha_sched_cycle c = ha_sched_cycle_begin(sched, state, pod, 1);
+    struct ha_sched_node_verdict row = {0};
+
+    return ha_sched_prepare(&c) == HA_SCHED_NONE && ha_sched_is_present(&c.v, node) &&
+           ha_sched_filter(&c, node, &row);
+}
+
 /* Evicts other pods from a node until the pod fits there. */
 static bool make_room(const struct ha_sched *sched, void *state, uint32_t pod,
                       uint32_t node)
@@ -167,10 +177,14 @@ static bool make_room(const struct ha_sched *sched, void *state, uint32_t pod,
     const uint32_t before = ha_sched_view(sched, state).level[node];
     uint32_t level = before;
 
-    while (level != HA_SCHED_EMPTY) {
+    /* Mostly a rule of the pod refuses the node, and no eviction can help. */
+    ha_sched_set_others(sched, state, node, HA_SCHED_EMPTY);
+    const bool may_help = fits(sched, state, pod, node);
+
+    while (may_help && level != HA_SCHED_EMPTY) {
         level = next_level(level);
         ha_sched_set_others(sched, state, node, level);
-        if (ha_sched_feasible_count(sched, state, pod, 1) > 0) {
+        if (fits(sched, state, pod, node)) {
             return true;
         }
     }
