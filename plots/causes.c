@@ -1,324 +1,259 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * Downtime by root cause, one stacked bar per design on a linear axis. Causes that a
- * design can avoid come first, in colours. Those that stop any design alike (a region
- * outage, a wrong change) follow in grey: they are the floor. So the coloured part of a
- * bar is what the design can change; its length stands beside the bar. The colour of a
- * cause follows from its number in the model, so it is equal in all charts, unless a
- * larger cause in the chart has taken it. The name of a cause is written into its part
- * of the bar where that is wide enough, otherwise in the key below the axis.
+ * design can avoid come first, in colours, so that their lengths can be compared. Those
+ * that stop any design alike (a region outage, a wrong change) follow in one grey, the
+ * largest apart. A cause is named in its part of a bar where that is wide enough; the
+ * key has all colours.
+ *
+ * A single design has a bar for each cause instead.
  */
 #include <math.h>
-#include <string.h>
 
 #include "models/analysis/cause_ranking.h"
-#include "models/text/estimate_text.h"
-#include "models/text/printable.h"
-#include "plots/layout.h"
+#include "plots/shown_designs.h"
+#include "plots/time_axis.h"
 
-#define ROW_PX       52
-#define MOST_NAME    50   /* columns of the name of a cause */
-#define MOST_PARTS   9    /* drawn apart; the smaller causes are summed */
-#define LEAST_SHARE  0.01 /* of the widest bar: smaller parts are summed as well */
-#define KEY_ROW_PX   20
-#define PHONE_ROW_PX 84  /* name, bar and text */
-#define LABEL_PX     6.8 /* per character of the labels inside */
-#define GAP_PX       1.5 /* between neighbours, where there is room */
-
-#define SHARED_COLOR 0x6E7781 /* the first grey of causes that no design avoids */
-#define SHARED_TEXT  "grey: no design avoids it"
-
-#define OTHERS_COLOR        0xDDD3BF /* all small causes that a design can avoid */
-#define SHARED_OTHERS_COLOR 0xC6CBD0 /* all small causes that it cannot avoid */
-#define REST_COLOR          0x949DA6 /* what no cause accounts for */
+#define MOST_EACH   5 /* avoidable causes, and shared ones; the others are summed */
+#define MOST_PARTS  (2 * MOST_EACH + 2)
+#define LEAST_SHARE 0.01 /* of the longest bar: smaller causes are summed as well */
+#define WORTH_SAYING                                                                   \
+    0.05           /* of a design's downtime, for a headline on what it can avoid */
+#define GAP_PX 1.5 /* between neighbours, where there is room */
 
 struct part {
-    const char *cause;   /* NULL: all small causes together */
-    struct ha_name name; /* shown */
+    const char *cause; /* NULL: all that its half of the bar has left */
+    const char *name;
     unsigned color;
-    bool is_labelled;
     bool is_shared; /* ha_cause_is_shared */
 };
 
 struct stack {
     struct part part[MOST_PARTS]; /* those that a design can avoid, then the shared */
     uint32_t n;
-    struct part others[2]; /* small causes: those that a design can avoid, the shared */
-    bool has_others[2];
-    bool has_shared;
-    double widest_s;
+    double longest_s;
 };
 
-static double total_s(const struct ha_finding *f)
+/* The downtime that the design can change, or with is_shared that it cannot. */
+static double half_s(const struct ha_advice_row *row, bool is_shared)
 {
-    return ha_focus(f)->unavailability.value * f->result->year_s;
+    const struct sim_estimate own =
+        ha_changeable_s(row->finding.result, ha_focus(&row->finding));
+    const double own_s = own.is_known ? own.value : row->downtime_s.value;
+
+    return is_shared ? row->downtime_s.value - own_s : own_s;
 }
 
-/* The downtime that the design can change (false), or cannot change (true). */
-static double half_s(const struct ha_finding *f, bool is_shared)
+static double part_s(const struct stack *stack, const struct part *part,
+                     const struct ha_advice_row *row)
 {
-    const struct sim_estimate own = ha_changeable_s(f->result, ha_focus(f));
-    const double own_s = own.is_known ? own.value : total_s(f);
+    if (part->cause != NULL) {
+        return ha_cause_s(&row->finding, part->cause);
+    }
+    double rest_s = half_s(row, part->is_shared);
 
-    return is_shared ? total_s(f) - own_s : own_s;
-}
-
-/* The colour of the cause's number, or the next one that is still free. */
-static unsigned free_color(const struct stack *stack, uint32_t preferred)
-{
-    for (uint32_t k = 0; k < CHART_FILLS; k++) {
-        const unsigned color = plot_chart_color(preferred + k);
-        uint32_t i = 0;
-
-        while (i < stack->n && stack->part[i].color != color) {
-            i++;
-        }
-        if (i == stack->n && color != SHARED_COLOR) {
-            return color;
+    for (const struct part *p = stack->part; p < stack->part + stack->n; p++) {
+        if (p->cause != NULL && p->is_shared == part->is_shared) {
+            rest_s -= ha_cause_s(&row->finding, p->cause);
         }
     }
-    return REST_COLOR;
+    return fmax(rest_s, 0);
 }
 
-/* Moves the shared causes behind the others, and colours them in shades of grey. */
-static void sort_parts(struct stack *stack)
+static void collect_half(struct stack *stack, const struct ha_cause_rows *causes,
+                         bool is_shared, uint32_t most)
 {
-    static const unsigned grey[] = {SHARED_COLOR, 0x858D96, 0x9BA2A9, 0xB0B6BC};
-    struct part sorted[MOST_PARTS];
     uint32_t n = 0;
-    uint32_t n_shared = 0;
+    bool has_rest = false;
 
-    for (int shared = 0; shared < 2; shared++) {
-        for (uint32_t i = 0; i < stack->n; i++) {
-            if (stack->part[i].is_shared == (shared == 1)) {
-                sorted[n++] = stack->part[i];
-            }
-        }
-    }
-    for (uint32_t i = 0; i < n; i++) {
-        if (sorted[i].is_shared) {
-            sorted[i].color = grey[n_shared++ % 4];
-        }
-    }
-    memcpy(stack->part, sorted, n * sizeof(*sorted));
-    stack->has_shared = n_shared > 0;
-}
-
-static void collect(const struct ha_comparison *c, struct stack *stack)
-{
-    struct ha_cause_rows rows;
-
-    memset(stack, 0, sizeof(*stack));
-    stack->others[0] = (struct part){.name = {"other causes"}, .color = OTHERS_COLOR};
-    stack->others[1] = (struct part){.name = {"other unavoidable causes"},
-                                     .color = SHARED_OTHERS_COLOR,
-                                     .is_shared = true};
-    for (uint32_t i = 0; i < c->n; i++) {
-        stack->widest_s = fmax(stack->widest_s, total_s(&c->finding[i]));
-    }
-    ha_causes_rank(c->finding, c->n, &rows);
-    for (uint32_t i = 0; i < rows.n; i++) {
-        const struct ha_cause_row *row = &rows.row[i];
-
-        if (stack->n == MOST_PARTS || row->most_s < LEAST_SHARE * stack->widest_s) {
-            stack->has_others[ha_cause_is_shared(row->name)] = true;
+    for (const struct ha_cause_row *c = causes->row; c < causes->row + causes->n; c++) {
+        if (ha_cause_is_shared(c->name) != is_shared) {
             continue;
         }
-        stack->part[stack->n].cause = row->name;
-        stack->part[stack->n].name = ha_short(row->name, MOST_NAME);
-        stack->part[stack->n].is_shared = ha_cause_is_shared(row->name);
-        stack->part[stack->n].color =
-            row->color == SIM_NO_CAUSE ? REST_COLOR : free_color(stack, row->color);
-        stack->n++;
+        if (n < most && c->most_s >= LEAST_SHARE * stack->longest_s) {
+            stack->part[stack->n++] =
+                (struct part){c->name, c->name,
+                              is_shared ? CHART_GREY : plot_fill_color(n), is_shared};
+            n++;
+        } else {
+            has_rest = true;
+        }
     }
-    sort_parts(stack);
-}
-
-/* Is white text readable on it? Relative luminance as in WCAG 2.1. */
-static bool bears_white(unsigned rgb)
-{
-    const double r = pow((rgb >> 16 & 255) / 255.0, 2.2);
-    const double g = pow((rgb >> 8 & 255) / 255.0, 2.2);
-    const double b = pow((rgb & 255) / 255.0, 2.2);
-
-    return 0.2126 * r + 0.7152 * g + 0.0722 * b < 0.2;
-}
-
-static void put_part(FILE *dat, struct part *part, double x0, double x1, uint32_t row,
-                     double px_per_unit)
-{
-    const double room = (x1 - x0) * px_per_unit;
-    const double gap = room > 3 * GAP_PX ? GAP_PX / px_per_unit : 0;
-    const bool fits = room > ha_text_width(part->name.s) * LABEL_PX + 6;
-
-    part->is_labelled = part->is_labelled || fits;
-    fprintf(dat, "%.9g %.9g %u %u %u ", x0, x1 - gap, row, part->color,
-            bears_white(part->color) ? 0xFFFFFFU : 0x24292EU);
-    plot_chart_text(dat, fits ? part->name.s : "");
-    fputc('\n', dat);
-}
-
-/* "design can change 7.1 min"; nothing when the design can change all of it. */
-static struct ha_text changeable_words(const struct ha_finding *f)
-{
-    const struct sim_estimate own = ha_changeable_s(f->result, ha_focus(f));
-    struct ha_text text = {""};
-
-    if (own.is_known) {
-        snprintf(text.s, sizeof(text.s), "design can change %.40s", ha_duration(own).s);
+    if (has_rest) {
+        stack->part[stack->n++] =
+            is_shared
+                ? (struct part){NULL, "other causes", CHART_GREY, true}
+                : (struct part){NULL,
+                                n > 0 ? "other avoidable causes" : "avoidable causes",
+                                plot_fill_color(MOST_EACH), false};
     }
-    return text;
 }
 
-/* One half of a bar, from x on: what the design can change, or what it cannot. Returns
- * its end. */
-static double put_half(const struct ha_finding *f, struct stack *stack, FILE *dat,
-                       double x, uint32_t row, struct ha_scale scale,
-                       double px_per_unit, bool is_shared)
+static void collect(const struct plot_designs *d, struct stack *stack)
 {
-    const double end = x + half_s(f, is_shared) / scale.unit_s;
+    struct ha_finding finding[PLOT_MOST_DESIGNS];
+    struct ha_cause_rows causes;
+
+    for (uint32_t i = 0; i < d->n; i++) {
+        finding[i] = d->row[i]->finding;
+        stack->longest_s = fmax(stack->longest_s, d->row[i]->downtime_s.value);
+    }
+    ha_causes_rank(finding, d->n, &causes);
+    collect_half(stack, &causes, false, MOST_EACH);
+    collect_half(stack, &causes, true, d->n > 1 ? 1 : MOST_EACH);
+}
+
+/* ---- words ---- */
+
+/* The largest cause of one half of a row's bar; NULL if it has none. */
+static const char *largest(const struct ha_advice_row *row, bool is_shared)
+{
+    const struct sim_service_result *s = ha_focus(&row->finding);
+
+    for (uint32_t i = 0; i < s->n_causes; i++) { /* largest first */
+        if (ha_cause_is_shared(s->cause[i].name) == is_shared &&
+            s->cause[i].unavailability.value > 0) {
+            return s->cause[i].name;
+        }
+    }
+    return NULL;
+}
+
+static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
+{
+    const struct ha_advice_row *row = d->before;
+    const char *own = largest(row, false);
+    const char *shared = largest(row, true);
+
+    if (own == NULL && shared == NULL) {
+        plot_headline(chart, "No outage was seen with %s", plot_design_words(row).s);
+    } else if (own == NULL ||
+               half_s(row, false) < WORTH_SAYING * row->downtime_s.value) {
+        plot_headline(chart,
+                      "With %s, %.0f %% of the downtime would stop any design; the "
+                      "largest cause is %s",
+                      plot_design_words(row).s,
+                      floor(100 * half_s(row, true) / row->downtime_s.value),
+                      ha_short(shared != NULL ? shared : own, 40).s);
+    } else {
+        const struct ha_text cost = ha_about(ha_cause_s(&row->finding, own), 2);
+        const double after_s = ha_cause_s(&d->advised->finding, own);
+        const struct ha_name after = plot_words(
+            ", %s %s", after_s >= 1 ? ha_about(after_s, 2).s : "below a second",
+            plot_design_against(d->advised, row).s);
+
+        plot_headline(chart, "The largest %scause is %s: %s a year %s%s",
+                      shared != NULL ? "avoidable " : "", ha_short(own, 40).s, cost.s,
+                      plot_design_against(row, d->advised).s,
+                      row != d->advised ? after.s : "");
+    }
+}
+
+static void put_key(const struct stack *stack, struct plot_chart *chart, bool is_single)
+{
+    const bool has_shared = stack->part[stack->n - 1].is_shared;
+
+    for (uint32_t k = 0; k < stack->n && !stack->part[k].is_shared; k++) {
+        if (!is_single) {
+            plot_key(chart, stack->part[k].color, stack->part[k].name);
+        } else if (k == 0 && has_shared) {
+            plot_key(chart, plot_fill_color(0), "the design can change it");
+        }
+    }
+    if (has_shared) {
+        plot_key(chart, CHART_GREY, "stops any design");
+    }
+}
+
+/* ---- bars ---- */
+
+static void put_part(struct plot_chart *chart, uint32_t row, const char *design,
+                     const struct part *part, double from_s, double length_s)
+{
+    fprintf(chart->dat, "%u %.9g %.9g 0x%06X", row + 1, from_s, length_s, part->color);
+    plot_field(chart->dat, design);
+    plot_field(chart->dat, part->name);
+    fputc('\n', chart->dat);
+}
+
+static void put_stacks(const struct plot_designs *d, const struct stack *stack,
+                       struct plot_chart *chart)
+{
+    const struct plot_axis axis = plot_axis_linear(stack->longest_s);
+    struct plot_row row[PLOT_MOST_DESIGNS];
+
+    for (uint32_t i = 0; i < d->n; i++) {
+        row[i] = plot_design_row(d, d->row[i]);
+        row[i].text = plot_words("%s", plot_downtime_words(d->row[i]->downtime_s).s);
+    }
+    const double bar_px = plot_rows_lay(chart, row, d->n, PLOT_AXIS_PX);
+    const double px_per_s = (chart->right - chart->left) / axis.most_s;
+
+    plot_axis_put(&axis, chart, 'x');
+    fprintf(chart->gp, "gap = %.9g\n", GAP_PX / px_per_s);
+    for (uint32_t i = 0; i < d->n; i++) {
+        double from_s = 0;
+
+        for (const struct part *p = stack->part; p < stack->part + stack->n; p++) {
+            const double length_s = part_s(stack, p, d->row[i]);
+            const struct plot_font font = {
+                .size = CHART_SMALL_PX,
+                .color = p->is_shared ? CHART_INK : plot_ink_on(p->color),
+                .align = PLOT_CENTER};
+
+            if (length_s > 0) {
+                put_part(chart, i, d->row[i]->name, p, from_s, length_s);
+            }
+            if (length_s * px_per_s > plot_text_px(p->name, font) + 8 &&
+                bar_px > CHART_SMALL_PX + 2) {
+                plot_label(chart, chart->left + (from_s + length_s / 2) * px_per_s,
+                           plot_row_y(chart, i, d->n), font, p->name);
+            }
+            from_s += length_s;
+        }
+    }
+}
+
+static void put_single(const struct ha_advice_row *design, const struct stack *stack,
+                       struct plot_chart *chart)
+{
+    struct plot_row row[MOST_PARTS];
+    double most_s = 0;
 
     for (uint32_t k = 0; k < stack->n; k++) {
-        const double w = ha_cause_s(f, stack->part[k].cause) / scale.unit_s;
+        struct part part = stack->part[k];
+        const double length_s = part_s(stack, &part, design);
 
-        if (w > 0 && stack->part[k].is_shared == is_shared) {
-            put_part(dat, &stack->part[k], x, x + w, row, px_per_unit);
-            x += w;
-        }
+        part.color = part.is_shared ? CHART_GREY : plot_fill_color(0);
+        row[k] = (struct plot_row){.name = ha_short(part.name, 60),
+                                   .text = plot_words("%s", ha_about(length_s, 2).s)};
+        put_part(chart, k, design->name, &part, 0, length_s);
+        most_s = fmax(most_s, length_s);
     }
-    if (stack->has_others[is_shared] && end - x > 1e-9 * end) {
-        put_part(dat, &stack->others[is_shared], x, end, row, px_per_unit);
-    }
-    return end;
+    const struct plot_axis axis = plot_axis_linear(most_s);
+
+    plot_rows_lay(chart, row, stack->n, PLOT_AXIS_PX);
+    plot_axis_put(&axis, chart, 'x');
+    fputs("gap = 0\n", chart->gp);
 }
 
-static void put_bars(const struct ha_comparison *c, struct stack *stack, FILE *dat,
-                     struct ha_scale scale, double px_per_unit)
+bool plot_chart_causes(const struct plot_designs *d, struct plot_chart *chart)
 {
-    fputs("# x0 x1 row colour text-colour label\n", dat);
-    for (uint32_t i = 0; i < c->n; i++) {
-        const struct ha_finding *f = &c->finding[i];
-        const double x = put_half(f, stack, dat, 0, i + 1, scale, px_per_unit, false);
+    struct stack stack = {.n = 0};
 
-        put_half(f, stack, dat, x, i + 1, scale, px_per_unit, true);
-    }
-    fputs("\n\n# row design total text changeable\n", dat);
-    for (uint32_t i = 0; i < c->n; i++) {
-        fprintf(dat, "%u ", i + 1);
-        plot_chart_text(dat, plot_chart_name(c, i).s);
-        fprintf(dat, " %.9g ", total_s(&c->finding[i]) / scale.unit_s);
-        const struct sim_estimate down = ha_downtime_s(
-            c->finding[i].result, ha_focus(&c->finding[i])->unavailability);
-
-        plot_chart_text(dat, down.value > 0 ? ha_duration(down).s : "none seen");
-        fputc(' ', dat);
-        plot_chart_text(dat, changeable_words(&c->finding[i]).s);
-        fputc('\n', dat);
-    }
-}
-
-struct keys {
-    FILE *dat;
-    const struct plot_chart *chart;
-    double x;
-    int n, row;
-};
-
-static void put_key(struct keys *keys, unsigned color, const char *text)
-{
-    const double w = (ha_text_width(text) + 4) * CHART_PX_PER_CHAR;
-
-    if (keys->x > keys->chart->left && keys->x + w > keys->chart->width - 10) {
-        keys->x = keys->chart->left;
-        keys->row++;
-    }
-    fprintf(keys->dat, "%.0f %d %u ", keys->x, keys->row * KEY_ROW_PX, color);
-    plot_chart_text(keys->dat, text);
-    fputc('\n', keys->dat);
-    keys->x += w;
-    keys->n++;
-}
-
-/* Writes the key: names of causes without room in any bar. Returns its rows. */
-static int put_keys(FILE *gp, FILE *dat, const struct stack *stack,
-                    const struct plot_chart *chart)
-{
-    struct keys keys = {.dat = dat, .chart = chart, .x = chart->left};
-
-    fputs("\n\n# keys\n", dat);
-    for (int shared = 0; shared < 2; shared++) {
-        for (uint32_t k = 0; k < stack->n; k++) {
-            const struct part *part = &stack->part[k];
-
-            if (!part->is_labelled && part->is_shared == (shared == 1)) {
-                put_key(&keys, part->color, part->name.s);
-            }
-        }
-        if (stack->has_others[shared] && !stack->others[shared].is_labelled) {
-            put_key(&keys, stack->others[shared].color, stack->others[shared].name.s);
-        }
-    }
-    if (stack->has_shared) {
-        put_key(&keys, SHARED_COLOR, SHARED_TEXT);
-    }
-    fprintf(gp, "keys = %d\n", keys.n);
-    return keys.n > 0 ? keys.row + 1 : 0;
-}
-
-/* The largest cause with the worst design, of those that a design can avoid. */
-static void say_causes(const struct ha_comparison *c, struct plot_chart *chart)
-{
-    uint32_t best;
-    uint32_t worst;
-
-    plot_chart_extremes(c, &best, &worst);
-
-    const struct ha_finding *w = &c->finding[worst];
-    const struct sim_service_result *s = ha_focus(w);
-    bool has_shared = false;
-    uint32_t top = s->n_causes;
-
-    for (uint32_t i = s->n_causes; i-- > 0;) {
-        if (ha_cause_is_shared(s->cause[i].name)) {
-            has_shared = true;
-        } else {
-            top = i;
-        }
-    }
-    top = top < s->n_causes ? top : 0;
-    snprintf(chart->headline, sizeof(chart->headline),
-             "Largest cause%s: %s, %.0f %% of the downtime with %s",
-             has_shared ? " that a design can avoid" : "",
-             ha_short(s->cause[top].name, CHART_HEADLINE_NAME).s,
-             100 * s->cause[top].unavailability.value / s->unavailability.value,
-             plot_chart_headline_name(c, worst).s);
-}
-
-bool plot_chart_causes(const struct ha_comparison *c, struct plot_chart *chart,
-                       FILE *gp, FILE *dat)
-{
-    const bool is_narrow = plot_chart_is_narrow(chart);
-    struct stack stack;
-    int key_rows;
-
-    collect(c, &stack);
+    collect(d, &stack);
     if (stack.n == 0) {
         return false;
     }
-    const struct ha_scale scale = ha_scale_column(stack.widest_s);
-    const double most = stack.widest_s / scale.unit_s * 1.02;
-
-    say_causes(c, chart);
-    chart->left = is_narrow ? PHONE_MARGIN_PX : plot_chart_name_px(c) + 30;
-    chart->right = is_narrow ? PHONE_MARGIN_PX : stack.has_shared ? 190 : 110;
-    chart->top = 66;
-    put_bars(c, &stack, dat, scale, (chart->width - chart->left - chart->right) / most);
-    plot_chart_time_tics(gp, most, scale);
-    key_rows = put_keys(gp, dat, &stack, chart);
-    chart->bottom = 34 + KEY_ROW_PX * key_rows + (key_rows > 0 ? 10 : 0);
-    chart->height = chart->top + chart->bottom +
-                    (is_narrow ? PHONE_ROW_PX : ROW_PX) * (int)c->n + 8;
-    fprintf(gp, "rows = %u\nx_max = %.9g\nkey_px = %d\n", c->n, most,
-            KEY_ROW_PX * key_rows - 6);
+    chart->has_finding = true;
+    say_finding(d, chart);
+    plot_designs_subline(d, chart, "Downtime a year, by root cause.");
+    put_key(&stack, chart, d->n == 1);
+    plot_block(chart, "parts", "row from_s downtime_s colour design cause");
+    if (d->n == 1) {
+        put_single(d->advised, &stack, chart);
+    } else {
+        put_stacks(d, &stack, chart);
+    }
     return true;
 }

@@ -1,38 +1,30 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/*
- * Charts of a comparison: downtime by design, nines ladder, downtime by root cause,
- * distribution over years. Each is written as SVG (for light and dark pages) and PNG,
- * with its gnuplot file and data.
- */
+/* The charts of an advice (plots/charts.def): as files for slides, and as SVG for a
+ * page. */
 #ifndef PLOT_DRAW_CHARTS_H
 #define PLOT_DRAW_CHARTS_H
 
-#include "models/variants/comparison.h"
-#include "plots/layout.h"
-#include "sim/err.h"
+#include "models/variants/advice.h"
+#include "plots/chart_files.h"
 
-/* Names of the charts in the order of a report, NULL at the end: NAME.svg ... */
-extern const char *const plot_chart_names[];
-
-/* Makes the directory (and its parents) unless it exists. Errors: SIM_ERR_IO. */
-int plot_charts_prepare(const char *dir, struct sim_err *err);
-
-/* Fills a chart about any subject, as plot_chart_writer does for a comparison. */
-typedef bool (*plot_chart_fill)(const void *subject, struct plot_chart *chart, FILE *gp,
-                                FILE *dat);
-
-/* Writes the charts' common style.gp into the directory. Errors: SIM_ERR_IO. */
-int plot_style_write(const char *dir, struct sim_err *err);
-
-/* Draws the chart with the template plots/NAME.gp; its name and subline are set. Draws
- * nothing when `fill` returns false. Errors: as plot_charts_draw. */
-int plot_chart_draw(struct plot_chart *chart, plot_chart_fill fill, const void *subject,
-                    const char *dir, struct sim_err *err);
-
-/* Writes all charts into the directory; their width is CHART_WIDTH or
- * CHART_PHONE_WIDTH. Errors: SIM_ERR_TOOL (gnuplot is missing or failed), SIM_ERR_IO.
- * No half-written picture remains. */
-int plot_charts_draw(const struct ha_comparison *c, const char *dir, int width,
+/* Writes each chart that has data into the directory, with or without a finding. Losses
+ * that the rows lack are played first. Errors: as plot_chart_draw. */
+int plot_charts_draw(const struct ha_advice *advice, const char *dir,
                      struct sim_err *err);
+
+/* A chart in a page. */
+struct plot_picture {
+    bool has_finding;  /* false: it has nothing to say, and the texts are NULL */
+    const char *title; /* its headline, which the pictures also show */
+    const char *wide,
+        *narrow; /* <svg> elements, for screens and paper and for phones */
+};
+
+/* Draws the chart of this name in a temporary directory (TMPDIR), and removes that
+ * again. The texts lie in the arena. The charts topology and survival need rows whose
+ * losses were played. Errors: as plot_chart_draw. */
+int plot_chart_svg(const struct ha_advice *advice, const char *name,
+                   struct sim_arena *arena, struct plot_picture *out,
+                   struct sim_err *err);
 
 #endif

@@ -7,21 +7,17 @@
 #include "plots/fleet_chart.h"
 
 #include <math.h>
-#include <string.h>
 
-#include "models/text/version.h"
-#include "plots/draw_charts.h"
-#include "plots/layout.h"
+#include "plots/rows.h"
 
-#define FIRST_S     0.1
-#define N_POINTS    400
-#define MOST_CURVES 24
-#define LABEL_PX    18
-#define HEIGHT      420
+#define FIRST_S      0.1
+#define N_POINTS     400
+#define MOST_CURVES  16
+#define MOST_NAME_PX 260
 
 struct curve {
     const struct ha_fleet_zone *zone;
-    char name[80];
+    struct ha_name name;
     double last; /* down at the end */
     double most;
 };
@@ -63,14 +59,15 @@ static uint32_t list_curves(const struct plot_fleet *f, struct curve *curve)
 
     for (uint32_t i = 0; f->n > 1 && i < f->n && n < MOST_CURVES; i++) {
         curve[n] = worst_of(&f->c[i]);
-        snprintf(curve[n++].name, sizeof(curve->name), "%u virtual clusters",
-                 f->c[i].n_placed);
+        curve[n++].name =
+            f->c[i].n_placed < f->c[i].n_wanted
+                ? plot_words("%u wanted, %u fit", f->c[i].n_wanted, f->c[i].n_placed)
+                : plot_words("%u virtual clusters", f->c[i].n_placed);
     }
     for (uint32_t z = 0; f->n == 1 && z < f->c->n_zones && n < MOST_CURVES; z++) {
         curve[n] = (struct curve){.zone = &f->c->zone[z]};
         measure(&curve[n]);
-        snprintf(curve[n].name, sizeof(curve->name), "zone %.60s",
-                 curve[n].zone->loss.name);
+        curve[n].name = plot_words("zone %s", ha_short(curve[n].zone->loss.name, 60).s);
         n++;
     }
     return n;
@@ -81,22 +78,37 @@ static void put_words(const struct plot_fleet *f, struct plot_chart *chart)
     const struct ha_fleet_case *c = &f->c[f->n - 1]; /* the largest, as a rule */
     const struct curve worst = worst_of(c);
 
-    snprintf(
-        chart->headline, sizeof(chart->headline),
-        worst.last > 0 ? "Zone %s lost: %.0f of %u virtual clusters stay without API"
-                       : "Zone %s lost: up to %.0f of %u virtual clusters without "
-                         "API, then all are back",
-        worst.zone->loss.name, worst.last > 0 ? worst.last : worst.most, c->n_placed);
-    snprintf(chart->subline, sizeof(chart->subline),
-             "virtual clusters whose API is down  ·  drills with random delays, seed "
-             "%llu  ·  nines %s",
-             (unsigned long long)f->seed, HA_VERSION);
+    const struct ha_name zone = ha_short(worst.zone->loss.name, 30);
+
+    if (worst.last > 0) {
+        plot_headline(chart,
+                      "Zone %s lost: %.0f of %u virtual clusters stay without API",
+                      zone.s, worst.last, c->n_placed);
+    } else {
+        plot_headline(chart,
+                      "Zone %s lost: up to %.0f of %u virtual clusters are without "
+                      "API, then all are back",
+                      zone.s, worst.most, c->n_placed);
+    }
+    plot_subline(
+        chart,
+        f->n > 1
+            ? "Virtual clusters whose API is down after the loss of the worst zone."
+            : "Virtual clusters whose API is down after the loss of a zone.");
+    snprintf(chart->method, sizeof(chart->method),
+             "drills with random delays, seed %llu", (unsigned long long)f->seed);
+}
+
+static struct plot_lines name_of(const struct curve *curve)
+{
+    return plot_wrap(curve->name.s, (struct plot_font){0}, MOST_NAME_PX, 1);
 }
 
 /* Labels at the ends of the curves, moved apart. */
-static void put_labels(FILE *dat, const struct curve *curve, uint32_t n, double y_max,
-                       double gap)
+static void put_labels(struct plot_chart *chart, const struct curve *curve, uint32_t n,
+                       double y_max)
 {
+    const double px_each = (chart->bottom - chart->top) / y_max;
     uint32_t order[MOST_CURVES];
     double y[MOST_CURVES];
 
@@ -111,83 +123,72 @@ static void put_labels(FILE *dat, const struct curve *curve, uint32_t n, double 
     for (uint32_t i = 0; i < n; i++) {
         y[i] = curve[order[i]].last;
     }
-    plot_chart_spread(y, n, gap, 0, y_max);
-    fputs("# height colour label\n", dat);
+    plot_spread(y, n, CHART_LINE_PX / px_each, 0, y_max);
     for (uint32_t i = 0; i < n; i++) {
-        fprintf(dat, "%.4f %u ", y[i], plot_chart_line_color(order[i]));
-        plot_chart_text(dat, curve[order[i]].name);
-        fputc('\n', dat);
+        const struct plot_lines name = name_of(&curve[order[i]]);
+
+        plot_label_lines(chart, chart->right + 10, chart->bottom - 4 - y[i] * px_each,
+                         (struct plot_font){.color = plot_line_color(order[i])}, &name);
     }
 }
 
 /* Only the points at which the number changes, and the last one. */
-static void put_curve(FILE *dat, const struct ha_fleet_zone *zone)
+static void put_curve(struct plot_chart *chart, const struct curve *curve)
 {
     double before = -1;
 
-    fputs("# time_s down\n", dat);
+    plot_block(chart, "curve", "time_s down name");
     for (int i = 0; i <= N_POINTS; i++) {
-        const double down = ha_fleet_down_at(zone, time_at(i));
+        const double down = ha_fleet_down_at(curve->zone, time_at(i));
 
         if (down != before || i == N_POINTS) {
-            fprintf(dat, "%.6g %.6g\n", time_at(i), down);
+            fprintf(chart->dat, "%.6g %.6g", time_at(i), down);
+            plot_field(chart->dat, curve->name.s);
+            fputc('\n', chart->dat);
             before = down;
         }
     }
-    fputs("\n\n", dat);
 }
 
-/* 1, 2 or 5 times a power of ten, for at most six tics. */
-static double round_step(double most)
+static bool write_fleet(const void *data, struct plot_chart *chart)
 {
-    const double power = pow(10, floor(log10(fmax(most / 5, 1))));
-
-    return power * (5 * power >= most    ? 1
-                    : 10 * power >= most ? 2
-                    : 25 * power >= most ? 5
-                                         : 10);
-}
-
-static bool write_fleet(const void *data, struct plot_chart *chart, FILE *gp, FILE *dat)
-{
+    const struct plot_font quiet = {
+        .size = 13, .color = CHART_QUIET, .align = PLOT_RIGHT};
     const struct plot_fleet *f = data;
     struct curve curve[MOST_CURVES];
     const uint32_t n = list_curves(f, curve);
-    size_t longest = 0;
+    double names_px = 0;
     double most = 1;
 
     for (uint32_t i = 0; i < n; i++) {
         most = fmax(most, curve[i].most);
-        longest = strlen(curve[i].name) > longest ? strlen(curve[i].name) : longest;
+        names_px = fmax(names_px, name_of(&curve[i]).width_px);
     }
     put_words(f, chart);
-    chart->height = HEIGHT;
-    chart->left = 60;
-    chart->right = 24 + (int)((double)longest * CHART_PX_PER_CHAR);
-    chart->top = 84;
-    chart->bottom = 60;
-    const double step = round_step(most);
+    chart->left = CHART_MARGIN_PX + 44;
+    chart->right = chart->width - CHART_MARGIN_PX - 10 - names_px;
+    chart->top += 14;
+    plot_area(chart, plot_room_px(chart, PLOT_TALL_AXIS_PX), PLOT_TALL_AXIS_PX);
+    plot_label(chart, chart->right, chart->bottom + 38, quiet, "time since the loss");
+    const double step = plot_round_step(fmax(most / 5, 1));
     const double y_max = step * ceil(most / step) * 1.04;
 
-    fprintf(gp, "curves = %u\ny_max = %.6g\ny_step = %.0f\nx_min = %g\nx_max = %g\n", n,
-            y_max, step, FIRST_S, HA_FLEET_WATCHED_S);
-    fputs("colors = \"", gp);
+    fprintf(
+        chart->gp,
+        "curves = %u\ny_max = %.6g\ny_step = %.0f\nx_min = %g\nx_max = %g\ncolors = \"",
+        n, y_max, step, FIRST_S, HA_FLEET_WATCHED_S);
     for (uint32_t i = 0; i < n; i++) {
-        fprintf(gp, "%s#%06X", i > 0 ? " " : "", plot_chart_line_color(i));
+        fprintf(chart->gp, "%s#%06X", i > 0 ? " " : "", plot_line_color(i));
+        put_curve(chart, &curve[i]);
     }
-    fputs("\"\n", gp);
-    for (uint32_t k = 0; k < n; k++) {
-        put_curve(dat, curve[k].zone);
-    }
-    put_labels(dat, curve, n, y_max, y_max * LABEL_PX / (HEIGHT - 144));
+    fputs("\"\n", chart->gp);
+    put_labels(chart, curve, n, y_max);
     return n > 0;
 }
 
 int plot_fleet_draw(const struct plot_fleet *fleet, const char *dir,
                     struct sim_err *err)
 {
-    struct plot_chart chart = {.name = "fleet", .width = CHART_WIDTH};
-    const int rc = plot_style_write(dir, err);
-
-    return rc != 0 ? rc : plot_chart_draw(&chart, write_fleet, fleet, dir, err);
+    return plot_chart_draw(&(struct plot_chart){.name = "fleet"}, write_fleet, fleet,
+                           dir, err);
 }

@@ -4,6 +4,7 @@
 #define PLOT_FLEET_H
 
 #include "models/drills/fleet_study.h"
+#include "plots/chart_files.h"
 
 struct plot_fleet {
     uint32_t
@@ -12,7 +13,7 @@ struct plot_fleet {
     uint64_t seed;
 };
 
-/* Writes fleet.svg, fleet.png and their sources into an existing directory. Errors:
+/* Writes fleet.svg, .png, .pdf and their sources into an existing directory. Errors:
  * SIM_ERR_TOOL, SIM_ERR_IO. */
 int plot_fleet_draw(const struct plot_fleet *fleet, const char *dir,
                     struct sim_err *err);

@@ -7,6 +7,10 @@
  * piece is as wide as the logarithm of its length. The order is kept, nothing vanishes,
  * and the ticks show the true times.
  *
+ * Services and leaders come first. Then each zone has a group of rows: its own, those
+ * of its pods, and those of its nodes that changed. A pod is listed where it was first;
+ * when it moves to another zone, its bar says so.
+ *
  * Gnuplot could draw the bars, but not fit texts into them. The SVG is small enough to
  * be written here, with one style element for both themes.
  */
@@ -23,17 +27,16 @@
 #include "plots/layout.h"
 #include "sim/memory.h"
 
-#define MOST_NAME 170 /* widest column of names */
 #define RIGHT_PX  14
 #define HEAD_PX   48 /* title and subtitle */
 #define TOP_PX    26
 #define ROW_PX    22
 #define BAR_PX    16
-#define GROUP_PX  8 /* between two layers */
+#define GROUP_PX  8 /* between two groups */
 #define BOTTOM_PX 54
 #define CHAR_PX   6.3 /* of 11 px text */
 #define TICK_PX   66  /* least distance of two ticks */
-#define MOST_ROWS 40
+#define MOST_ROWS 48
 #define SHORT_S   0.5 /* lengths below are drawn about linearly */
 #define MARGIN_S  2.0 /* drawn before and after the part: all was well */
 
@@ -41,6 +44,7 @@ static const char style[] =
     "<style>\n"
     ".gantt text{font:11px Inter,Helvetica,Arial,sans-serif;fill:#24292f}\n"
     ".gantt .h{font-size:16px;font-weight:bold}.gantt .q{fill:#5b6470}\n"
+    ".gantt .z{font-weight:bold}\n"
     ".gantt .works{fill:#c6def0}.gantt .starting{fill:#f3d58a}\n"
     ".gantt .down{fill:#b34a00}.gantt text.on{fill:#fff}\n"
     ".gantt .shade{fill:#d55e00;opacity:.13}.gantt line{stroke:#d0d7de}\n"
@@ -117,23 +121,55 @@ static bool is_equal(const struct ha_lane *a, const struct ha_lane *b)
     return same;
 }
 
-static void choose_rows(struct drawing *d)
+/* The zone in which a lane begins, or NULL. */
+static const char *zone_of(const struct plot_gantt *g, const struct ha_lane *lane)
+{
+    for (size_t i = 0; i < lane->n_spans; i++) {
+        if (lane->span[i].zone != NULL && lane->span[i].to_s > g->from_s - MARGIN_S) {
+            return lane->span[i].zone;
+        }
+    }
+    return NULL;
+}
+
+/* Adds the lanes of a zone, or with NULL those of none. */
+static void add_rows(struct drawing *d, const char *zone)
 {
     const struct ha_lanes *lanes = d->g->trace->lanes;
 
     for (uint32_t i = 0; i < lanes->n && d->n_rows < MOST_ROWS; i++) {
         const struct ha_lane *lane = &lanes->lane[i];
 
-        if (is_shown(d->g, lane) &&
+        if (lane->layer != HA_LAYER_ZONE && zone_of(d->g, lane) == zone &&
+            is_shown(d->g, lane) &&
             (d->n_rows == 0 || !is_equal(lane, d->row[d->n_rows - 1]))) {
             d->row[d->n_rows++] = lane;
         }
     }
 }
 
+static void choose_rows(struct drawing *d)
+{
+    const struct ha_lanes *lanes = d->g->trace->lanes;
+
+    add_rows(d, NULL);
+    for (uint32_t i = 0; i < lanes->n && d->n_rows < MOST_ROWS; i++) {
+        const struct ha_lane *zone = &lanes->lane[i];
+        const uint32_t first = d->n_rows;
+
+        if (zone->layer == HA_LAYER_ZONE) {
+            d->row[d->n_rows++] = zone;
+            add_rows(d, zone->name);
+            d->n_rows -= d->n_rows == first + 1 && !is_shown(d->g, zone);
+        }
+    }
+}
+
 static bool begins_group(const struct drawing *d, uint32_t row)
 {
-    return row > 0 && d->row[row]->layer != d->row[row - 1]->layer;
+    return d->row[row]->layer == HA_LAYER_ZONE ||
+           (zone_of(d->g, d->row[row]) == NULL &&
+            d->row[row]->layer != d->row[row - 1]->layer);
 }
 
 static double row_top(const struct drawing *d, uint32_t row)
@@ -264,9 +300,12 @@ static double width_of_names(const struct drawing *d)
     double width = 0;
 
     for (uint32_t r = 0; r < d->n_rows; r++) {
-        width = fmax(width, ha_text_width(row_name(d, r).s) * CHAR_PX);
+        const struct plot_font font = {.size = 11,
+                                       .is_bold = d->row[r]->layer == HA_LAYER_ZONE};
+
+        width = fmax(width, plot_text_px(row_name(d, r).s, font));
     }
-    return fmin(width + 16, MOST_NAME);
+    return width + 16;
 }
 
 static void put_span(struct drawing *d, uint32_t row, const struct ha_span *s)
@@ -275,7 +314,11 @@ static void put_span(struct drawing *d, uint32_t row, const struct ha_span *s)
     const double left = x_of(d, s->from_s);
     const double width = fmax(x_of(d, s->to_s) - left, 1.5);
     const double y = row_top(d, row);
-    const struct ha_name label = short_name(d, s->label);
+    const bool has_moved = s->state == HA_LANE_WORKS &&
+                           s->zone != zone_of(d->g, d->row[row]) && s->zone != NULL;
+    const struct ha_name label = has_moved
+                                     ? plot_words("in zone %s", ha_short(s->zone, 24).s)
+                                     : short_name(d, s->label);
 
     if (s->state == HA_LANE_ABSENT) {
         return;
@@ -292,7 +335,9 @@ static void put_span(struct drawing *d, uint32_t row, const struct ha_span *s)
 static void put_rows(struct drawing *d)
 {
     for (uint32_t r = 0; r < d->n_rows; r++) {
-        put_text(d, d->names_px - 8, row_top(d, r) + 12, " text-anchor=\"end\"",
+        put_text(d, d->names_px - 8, row_top(d, r) + 12,
+                 d->row[r]->layer == HA_LAYER_ZONE ? " class=\"z\" text-anchor=\"end\""
+                                                   : " text-anchor=\"end\"",
                  row_name(d, r).s);
         for (size_t i = 0; i < d->row[r]->n_spans; i++) {
             const struct ha_span *s = &d->row[r]->span[i];
@@ -326,7 +371,7 @@ static void put_outages(struct drawing *d)
                 "height=\"%.1f\"/>\n",
                 left, d->top_px - 6, right - left, bottom - d->top_px + 6);
         if (left >= free_px && isfinite(o->ended_s)) {
-            const struct ha_text length = ha_about(o->ended_s - o->began_s, 2);
+            const struct ha_text length = ha_about(o->ended_s - o->began_s, 3);
 
             put_text(d, left, d->top_px - 10, "", length.s);
             free_px = left + ha_text_width(length.s) * CHAR_PX + 8;
@@ -406,7 +451,10 @@ void plot_gantt_write(FILE *out, const struct plot_gantt *g)
     fprintf(out, "</desc>\n%s", style);
     if (g->subtitle != NULL) {
         put_text(&d, 14, 24, " class=\"h\"", g->title);
-        put_text(&d, 14, 43, " class=\"q\"", g->subtitle);
+        put_text(&d, 14, 43, " class=\"q\"",
+                 plot_wrap(g->subtitle, (struct plot_font){.size = 11}, d.width - 28, 1)
+                     .line[0]
+                     .s);
     }
     put_axis(&d);
     put_outages(&d);

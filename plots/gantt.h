@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * A part of a history as a Gantt chart: services, leaders, pods, zones and nodes in
- * rows, their states as bars, the outage shaded.
+ * A part of a history as a Gantt chart: services and leaders, then each zone with its
+ * pods and nodes in rows, their states as bars, the outage shaded.
  */
 #ifndef PLOT_GANTT_H
 #define PLOT_GANTT_H

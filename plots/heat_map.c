@@ -1,187 +1,175 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * Two parameters varied: a cell for each combination, darker with more downtime, with
- * its numbers written in it.
+ * as many of its numbers as fit into it.
  *
  * The scale covers at least a factor of SPAN, so that differences within the intervals
  * do not look like differences between designs. Cells keep their colours on dark pages.
  */
 #include <math.h>
-#include <string.h>
 
 #include "plots/sweep_charts.h"
 
-#define SPAN       3.0
-#define CELL_PX    56 /* height with three lines of text */
-#define FLAT_PX    24 /* with one */
-#define MOST_TALL  12 /* rows of that height */
-#define TEXT_PX    74 /* least width of a cell with text */
-#define LINE_PX    16.0
-#define GAP_PX     2.0
-#define MOST_NAME  30
-#define REFUSED    0xC9CFD6u
-#define DARK_TEXT  0x1B1F24u
-#define LIGHT_TEXT 0xFEFEFEu
+#define SPAN         3.0
+#define MOST_CELL_PX 90.0 /* height */
+#define HEAD_PX      26   /* values of the columns */
+#define MOST_NAME_PX 220
+#define GAP_PX       1.0
+#define REFUSED      0xC9CFD6U
 
 struct map {
     const struct ha_sweep *sweep;
-    double least, most;         /* ends of the colour scale */
+    double least_s, most_s;     /* ends of the colour scale */
     double width_px, height_px; /* of a cell */
 };
 
 /* From a pale to a dark orange, evenly in the logarithm. */
-static unsigned color_of(const struct map *map, double level, unsigned *text)
+static unsigned color_of(const struct map *map, double value_s)
 {
     static const double end[2][3] = {{253, 240, 228}, {140, 45, 4}};
     const double part =
-        fmin(fmax(log(level / map->least) / log(map->most / map->least), 0), 1);
+        fmin(fmax(log(value_s / map->least_s) / log(map->most_s / map->least_s), 0), 1);
     unsigned color = 0;
 
     for (int i = 0; i < 3; i++) {
         color =
             color << 8 | (unsigned)lround(end[0][i] + part * (end[1][i] - end[0][i]));
     }
-    *text = part > 0.55 ? LIGHT_TEXT : DARK_TEXT;
     return color;
 }
 
-/* The lines of text of a cell; returns their number. */
-static uint32_t write_lines(const struct ha_cell *cell, const struct ha_slo *slo,
-                            char line[3][96])
+static void add_line(const struct map *map, struct plot_lines *lines,
+                     struct plot_font font, const char *text)
 {
-    static const char *const verdict[] = {[HA_SLO_MET] = "SLO met",
-                                          [HA_SLO_MISSED] = "SLO missed",
-                                          [HA_SLO_OPEN] = "SLO undecided"};
-    const struct sim_estimate down = ha_scaled(cell->unavailability, cell->year_s);
-    uint32_t n = 0;
-
-    if (cell->state < HA_CELL_DONE) {
-        snprintf(line[0], sizeof(line[0]), "%s",
-                 cell->state == HA_CELL_REFUSED ? "refused" : "");
-        return 1;
+    if (*text != '\0' && (lines->n + 1) * CHART_LINE_PX <= map->height_px &&
+        plot_text_px(text, font) <= map->width_px - 4) {
+        lines->line[lines->n++] = plot_words("%s", text);
     }
-    snprintf(line[n++], sizeof(line[0]), "%s",
-             down.value > 0 ? ha_duration(down).s : "none seen");
-    if (cell->changeable_s.is_known) {
-        snprintf(line[n++], sizeof(line[0]), "design %s",
-                 ha_duration(cell->changeable_s).s);
-    }
-    if (slo->is_asked) {
-        snprintf(line[n++], sizeof(line[0]), "%s", verdict[ha_cell_judge(slo, cell)]);
-    }
-    return n;
 }
 
-static void put_cell(FILE *dat, const struct map *map, uint32_t row, uint32_t column)
+static void put_cell(struct plot_chart *chart, const struct map *map, uint32_t row,
+                     uint32_t column)
 {
     const struct ha_cell *cell = ha_sweep_cell(map->sweep, row, column);
-    struct plot_chart_level level;
-    unsigned text_color = DARK_TEXT;
-    unsigned color = REFUSED;
-    char line[3][96] = {"", "", ""};
-    uint32_t n = write_lines(cell, &map->sweep->slo, line);
+    const struct plot_level level = plot_cell_level(cell);
+    const unsigned color = level.value_s > 0 ? color_of(map, level.value_s) : REFUSED;
+    const struct plot_font font = {
+        .size = 13, .color = plot_ink_on(color), .align = PLOT_CENTER};
+    const char *verdict = plot_cell_verdict(map->sweep, cell);
+    struct plot_lines lines = {.n = 0};
 
-    if (plot_cell_level(cell, &level)) {
-        color = color_of(map, level.value, &text_color);
+    if (level.value_s > 0) {
+        add_line(map, &lines, font,
+                 level.is_limit
+                     ? "none seen"
+                     : ha_duration(ha_scaled(cell->unavailability, cell->year_s)).s);
+    } else {
+        add_line(map, &lines, font, cell->state == HA_CELL_REFUSED ? "refused" : "");
     }
-    n = map->height_px < CELL_PX ? 1 : n;
-    fprintf(dat, "%u %u %u %u", column, row, color, text_color);
-    for (uint32_t i = 0; i < 3; i++) {
-        fprintf(dat, " %.4f ",
-                row + 0.5 + LINE_PX * (i - (n - 1) / 2.0) / map->height_px);
-        plot_chart_text(dat, i < n && map->width_px >= TEXT_PX ? line[i] : "");
+    if (level.value_s > 0 && lines.n > 0) {
+        add_line(map, &lines, font, verdict);
+        add_line(map, &lines, font,
+                 cell->changeable_s.is_known
+                     ? plot_words("avoidable: %s", ha_duration(cell->changeable_s).s).s
+                     : "");
     }
-    fputc('\n', dat);
+    plot_label_lines(chart, chart->left + (column + 0.5) * map->width_px,
+                     chart->top + (row + 0.5) * map->height_px, font, &lines);
+    fprintf(chart->dat, "%u %u 0x%06X %.9g %.9g %.9g", row + 1, column + 1, color,
+            level.value_s, level.low_s, level.high_s);
+    plot_field(chart->dat, map->sweep->space.parameter[0].shown[row]);
+    plot_field(chart->dat, map->sweep->space.parameter[1].shown[column]);
+    plot_field(chart->dat, verdict);
+    fputc('\n', chart->dat);
 }
 
-static void put_names(FILE *dat, const struct ha_sweep *sweep)
+static struct plot_lines name_of(const struct ha_parameter *p, uint32_t i)
 {
-    for (uint32_t k = 0; k < 2; k++) {
-        const struct ha_parameter *p = &sweep->space.parameter[k];
-
-        fprintf(dat, "\n\n# %s\n", k == 0 ? "rows" : "columns");
-        for (uint32_t i = 0; i < p->values.n; i++) {
-            fprintf(dat, "%u ", i);
-            plot_chart_text(dat, ha_short(p->shown[i], MOST_NAME).s);
-            fputc('\n', dat);
-        }
-    }
+    return plot_wrap(p->shown[i], (struct plot_font){0}, MOST_NAME_PX, 1);
 }
 
-static int widest_value(const struct ha_parameter *p)
+static double widest_px(const struct ha_parameter *p)
 {
-    int longest = 0;
+    double most = 0;
 
     for (uint32_t i = 0; i < p->values.n; i++) {
-        const int width = ha_text_width(ha_short(p->shown[i], MOST_NAME).s);
-
-        longest = width > longest ? width : longest;
+        most = fmax(most, name_of(p, i).width_px);
     }
-    return (int)ceil(longest * CHART_PX_PER_CHAR);
+    return most;
 }
 
-static bool find_scale(struct map *map)
+/* Where cells are small, only some rows and columns are named. */
+static void put_names(struct plot_chart *chart, const struct map *map)
 {
-    map->least = HUGE_VAL;
-    map->most = 0;
+    const struct ha_parameter *p = map->sweep->space.parameter;
+    const uint32_t rows_apart = (uint32_t)ceil(CHART_LINE_PX / map->height_px);
+    const uint32_t columns_apart =
+        (uint32_t)ceil(fmin(widest_px(&p[1]) + 10, 80) / map->width_px);
+    const struct plot_font center = {.align = PLOT_CENTER};
+
+    for (uint32_t i = 0; i < p[0].values.n; i += rows_apart) {
+        const struct plot_lines name = name_of(&p[0], i);
+
+        plot_label_lines(chart, chart->left - 10,
+                         chart->top + (i + 0.5) * map->height_px,
+                         (struct plot_font){.align = PLOT_RIGHT}, &name);
+    }
+    for (uint32_t i = columns_apart / 2; i + (columns_apart - 1) / 2 < p[1].values.n;
+         i += columns_apart) {
+        const struct plot_lines name =
+            plot_wrap(p[1].shown[i], center, columns_apart * map->width_px - 8, 1);
+
+        plot_label_lines(chart, chart->left + (i + 0.5) * map->width_px,
+                         chart->top - HEAD_PX / 2.0, center, &name);
+    }
+}
+
+static void find_scale(struct map *map)
+{
+    map->least_s = HUGE_VAL;
     for (uint32_t i = 0; i < map->sweep->cells.n; i++) {
-        struct plot_chart_level level;
+        const double value_s = plot_cell_level(&map->sweep->cells.cell[i]).value_s;
 
-        if (plot_cell_level(&map->sweep->cells.cell[i], &level)) {
-            map->least = fmin(map->least, level.value);
-            map->most = fmax(map->most, level.value);
-        }
+        map->least_s = value_s > 0 ? fmin(map->least_s, value_s) : map->least_s;
+        map->most_s = fmax(map->most_s, value_s);
     }
-    map->most = fmax(map->most, SPAN * map->least);
-    return map->least < HUGE_VAL;
+    map->most_s = fmax(map->most_s, SPAN * map->least_s);
 }
 
-/* Cells without text need the ends of the colour scale. */
-static void explain(const struct map *map, struct plot_chart *chart)
+bool plot_heat_map(const void *subject, struct plot_chart *chart)
 {
-    const size_t used = strlen(chart->subline);
-    char *end = chart->subline + used;
+    struct map map = {.sweep = subject};
+    const struct ha_parameter *p = map.sweep->space.parameter;
 
-    if (map->width_px >= TEXT_PX) {
-        snprintf(end, sizeof(chart->subline) - used,
-                 "  ·  darker: more downtime; design: the part that it can change");
-    } else {
-        snprintf(end, sizeof(chart->subline) - used, "  ·  pale: %.40s, dark: %.40s",
-                 ha_about(map->least * SIM_YEAR_S, 2).s,
-                 ha_about(map->most * SIM_YEAR_S, 2).s);
-    }
-}
-
-bool plot_heat_map(const void *subject, struct plot_chart *chart, FILE *gp, FILE *dat)
-{
-    const struct ha_sweep *sweep = ((const struct plot_sweep *)subject)->sweep;
-    const struct ha_parameter *p = sweep->space.parameter;
-    struct map map = {.sweep = sweep,
-                      .height_px = p[0].values.n <= MOST_TALL ? CELL_PX : FLAT_PX};
-
-    if (!find_scale(&map) || !plot_sweep_headline(sweep, chart)) {
+    if (!plot_sweep_headline(map.sweep, chart)) {
         return false;
     }
-    chart->left = widest_value(&p[0]) + 30;
-    chart->right = 16;
-    chart->top = 112;
-    chart->bottom = 16;
-    chart->height =
-        chart->top + chart->bottom + (int)map.height_px * (int)p[0].values.n;
-    map.width_px = (double)(chart->width - chart->left - chart->right) / p[1].values.n;
-    explain(&map, chart);
-    snprintf(chart->note, sizeof(chart->note), "%.36s  \\  %.36s",
-             ha_short(p[0].name, MOST_NAME).s, ha_short(p[1].name, MOST_NAME).s);
-    fprintf(gp, "rows = %u\ncolumns = %u\ngap_x = %.4f\ngap_y = %.4f\n", p[0].values.n,
-            p[1].values.n, GAP_PX / 2 / map.width_px, GAP_PX / 2 / map.height_px);
-    fprintf(gp, "every = %.0f\n", ceil((widest_value(&p[1]) + 10) / map.width_px));
-    fputs("# column row colour text-colour, then height and text of three lines\n",
-          dat);
+    find_scale(&map);
+    plot_subline(chart,
+                 plot_words("Rows: %s. Columns: %s.", plot_parameter_words(&p[0]).s,
+                            plot_parameter_words(&p[1]).s)
+                     .s);
+    plot_key(chart, color_of(&map, map.least_s),
+             plot_words("%s a year", ha_about(map.least_s, 2).s).s);
+    plot_key(chart, color_of(&map, map.most_s),
+             plot_words("%s a year", ha_about(map.most_s, 2).s).s);
+    chart->top += HEAD_PX;
+    chart->left = CHART_MARGIN_PX + widest_px(&p[0]) + 10;
+    chart->right = chart->width - CHART_MARGIN_PX;
+    map.width_px = (chart->right - chart->left) / p[1].values.n;
+    map.height_px = fmin(plot_room_px(chart, 4) / p[0].values.n, MOST_CELL_PX);
+    plot_area(chart, map.height_px * p[0].values.n, 4);
+    put_names(chart, &map);
+    fprintf(chart->gp, "rows = %u\ncolumns = %u\nhalf_x = %.4f\nhalf_y = %.4f\n",
+            p[0].values.n, p[1].values.n, 0.5 - fmin(GAP_PX / map.width_px, 0.1),
+            0.5 - fmin(GAP_PX / map.height_px, 0.1));
+    plot_block(
+        chart, "cells",
+        "row column colour downtime_s low_s high_s row_value column_value verdict");
     for (uint32_t row = 0; row < p[0].values.n; row++) {
         for (uint32_t column = 0; column < p[1].values.n; column++) {
-            put_cell(dat, &map, row, column);
+            put_cell(chart, &map, row, column);
         }
     }
-    put_names(dat, sweep);
     return true;
 }

@@ -1,30 +1,41 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * Which failure rates and durations are worth finding out (a tornado chart): the
- * downtime of one design with each of them at either end of its range, the others at
- * their best estimate. In a comparison it is the design that the report recommends. A
- * reliability system has no catalogue, and no such chart.
+ * downtime of the advised design with each of them at either end of its range, the
+ * others at their best estimate. A reliability system has no catalogue, and no such
+ * chart.
  */
 #include <math.h>
+#include <string.h>
 
 #include "models/inputs/input_range.h"
-#include "plots/layout.h"
+#include "models/text/units.h"
+#include "plots/shown_designs.h"
+#include "plots/time_axis.h"
 
-#define PHONE_ROW_PX 70
-#define ROW_PX       42
-#define MOST_INPUTS  8
-#define LEAST_SHARE  0.02 /* of the downtime: smaller effects are left out */
-#define END_PX       95   /* room for the text beside a bar */
+#define MOST_INPUTS 5
+#define LEAST_SHARE 0.02 /* of the downtime: smaller effects are left out */
 
-/* "0.1 to 2 per cluster-yr" */
-static struct ha_text range_text(const struct ha_param_value *value, const char *unit)
+#define SP "\xC2\xA0" /* no line breaks at this space */
+
+/* "0.1 to 2 a year", "10 min to 3 h", "1 to 20 %" */
+static struct ha_name range_words(const struct ha_param_value *value, const char *unit)
 {
-    const bool is_rate = unit[0] == '1' && unit[1] == '/';
-    struct ha_text text;
+    double unit_s;
 
-    snprintf(text.s, sizeof(text.s), "%.3g to %.3g %s%.30s", value->lo, value->hi,
-             is_rate ? "per " : "", is_rate ? unit + 2 : unit);
-    return text;
+    if (strncmp(unit, "1/", 2) == 0) {
+        return plot_words("%.2g" SP "to" SP "%.3g" SP "a" SP "year", value->lo,
+                          value->hi);
+    }
+    if (strcmp(unit, "prob") == 0) {
+        return plot_words("%.2g" SP "to" SP "%.3g %%", 100 * value->lo,
+                          100 * value->hi);
+    }
+    unit_s = 1;
+    (void)ha_units_read_duration(
+        plot_words("1%s", strcmp(unit, "min") == 0 ? "m" : unit).s, &unit_s);
+    return plot_words("%s" SP "to" SP "%s", ha_length_of_time(value->lo * unit_s).s,
+                      ha_length_of_time(value->hi * unit_s).s);
 }
 
 static uint32_t count_rows(const struct ha_input_range *range)
@@ -39,43 +50,13 @@ static uint32_t count_rows(const struct ha_input_range *range)
     return n;
 }
 
-static int names_px(const struct ha_input_range *range, uint32_t n)
+bool plot_chart_inputs(const struct plot_designs *d, struct plot_chart *chart)
 {
-    int longest = 0;
-
-    for (uint32_t i = 0; i < n; i++) {
-        const int width = ha_text_width(ha_param_key(range->input[i].param));
-
-        longest = width > longest ? width : longest;
-    }
-    return (int)ceil(longest * CHART_PX_PER_CHAR);
-}
-
-static void put_row(FILE *dat, const struct ha_catalog *catalog,
-                    const struct ha_input *input, uint32_t row, struct ha_scale scale)
-{
-    const double low_s = fmin(input->at_low_s, input->at_high_s);
-    const double high_s = fmax(input->at_low_s, input->at_high_s);
-
-    fprintf(dat, "%u %.9g %.9g ", row, low_s / scale.unit_s, high_s / scale.unit_s);
-    plot_chart_text(dat, ha_param_key(input->param));
-    fputc(' ', dat);
-    plot_chart_text(
-        dat, range_text(&catalog->value[input->param], ha_param_unit(input->param)).s);
-    fputc(' ', dat);
-    plot_chart_text(dat, ha_about(low_s, 2).s);
-    fputc(' ', dat);
-    plot_chart_text(dat, ha_about(high_s, 2).s);
-    fputc('\n', dat);
-}
-
-bool plot_chart_inputs(const struct ha_comparison *c, struct plot_chart *chart,
-                       FILE *gp, FILE *dat)
-{
-    const uint32_t design = ha_comparison_choose(c).design;
-    const struct ha_finding *f = &c->finding[design];
-    const bool is_narrow = plot_chart_is_narrow(chart);
+    const struct ha_finding *f = &d->advised->finding;
+    const struct ha_text simulated = ha_duration(d->advised->downtime_s);
+    struct plot_row row[MOST_INPUTS];
     struct ha_input_range range;
+    double most_s = 0;
 
     ha_input_range(f, &range);
     const uint32_t n = count_rows(&range);
@@ -83,29 +64,40 @@ bool plot_chart_inputs(const struct ha_comparison *c, struct plot_chart *chart,
     if (!range.downtime_s.is_known || n == 0) {
         return false;
     }
-    const struct ha_scale scale = ha_scale_column(range.downtime_s.value);
-    double most_s = 0;
-
-    fputs("# row low high input range text-low text-high\n", dat);
+    plot_block(chart, "inputs", "row least_s most_s key input");
     for (uint32_t i = 0; i < n; i++) {
-        put_row(dat, &f->target->design.catalog, &range.input[i], i + 1, scale);
-        most_s = fmax(most_s, fmax(range.input[i].at_low_s, range.input[i].at_high_s));
+        const struct ha_input *in = &range.input[i];
+        const double low_s = fmin(in->at_low_s, in->at_high_s);
+        const double high_s = fmax(in->at_low_s, in->at_high_s);
+
+        row[i] = (struct plot_row){
+            .name = plot_words("%s (%s)", ha_input_words(in->param).s,
+                               range_words(&f->target->design.catalog.value[in->param],
+                                           ha_param_unit(in->param))
+                                   .s),
+            .text =
+                plot_words("%s to %s", ha_about(low_s, 2).s, ha_about(high_s, 2).s)};
+        most_s = fmax(most_s, high_s);
+        fprintf(chart->dat, "%u %.9g %.9g", i + 1, low_s, high_s);
+        plot_field(chart->dat, ha_param_key(in->param));
+        plot_field(chart->dat, row[i].name.s);
+        fputc('\n', chart->dat);
     }
-    snprintf(
-        chart->headline, sizeof(chart->headline),
-        "%s: %s to %s of downtime a year, depending on %s",
-        plot_chart_headline_name(c, design).s, ha_about(range.input[0].at_low_s, 2).s,
-        ha_about(range.input[0].at_high_s, 2).s, ha_param_key(range.input[0].param));
-    snprintf(chart->note, sizeof(chart->note), "simulated: %.40s",
-             ha_duration(ha_downtime_s(f->result, ha_focus(f)->unavailability)).s);
-    chart->left = is_narrow ? PHONE_MARGIN_PX : names_px(&range, n) + 30;
-    chart->right = END_PX;
-    chart->top = 84;
-    chart->bottom = 34;
-    chart->height =
-        chart->top + chart->bottom + 8 + (is_narrow ? PHONE_ROW_PX : ROW_PX) * (int)n;
-    fprintf(gp, "rows = %u\nx_max = %.9g\nbase = %.9g\n", n, most_s / scale.unit_s,
-            range.downtime_s.value / scale.unit_s);
-    plot_chart_time_tics(gp, most_s / scale.unit_s, scale);
+    const struct plot_axis axis = plot_axis_linear(most_s);
+
+    chart->has_finding = true;
+    plot_headline(chart, "Downtime may be %s a year, depending on %s", row[0].text.s,
+                  ha_input_words(range.input[0].param).s);
+    plot_subline(
+        chart, plot_words("%s, with one estimate at a time at both ends of its range.",
+                          plot_design_words(d->advised).s)
+                   .s);
+    plot_subline(chart, d->advice->words.doubt);
+    plot_key(chart, CHART_GOOD,
+             plot_words("less than the %s simulated", simulated.s).s);
+    plot_key(chart, CHART_BAD, "more");
+    plot_rows_lay(chart, row, n, PLOT_AXIS_PX);
+    plot_axis_put(&axis, chart, 'x');
+    fprintf(chart->gp, "base = %.9g\n", range.downtime_s.value);
     return true;
 }

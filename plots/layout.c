@@ -1,90 +1,284 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/*
- * Layout and text helpers of the charts. The browser of the reader decides the font, so
- * text widths are estimates, rather too large than too small.
- */
 #include "plots/layout.h"
 
 #include <math.h>
+#include <stdarg.h>
 #include <string.h>
 
-#include "models/text/printable.h"
+#define HEAD_PX       20 /* font sizes of the headline */
+#define SMALL_HEAD_PX 16
+#define FOOTER_PX     26
+#define KEY_ROW_PX    20
+#define BOLD_FACTOR   1.14
 
-bool plot_chart_is_narrow(const struct plot_chart *chart)
+/* ---- texts ---- */
+
+struct ha_name plot_words(const char *fmt, ...)
 {
-    return chart->width < CHART_WIDTH;
-}
+    struct ha_name text;
+    va_list ap;
 
-void plot_chart_text(FILE *out, const char *text)
-{
-    bool is_safe;
-
-    fputc('"', out);
-    for (size_t n; *text != '\0'; text += n) {
-        n = ha_line_char(text, &is_safe);
-        if (*text == '"') { /* would end the field; gnuplot has no escape for it */
-            fputc('\'', out);
-        } else if (*text == '\\') {
-            fputs("\\\\", out);
-        } else {
-            fwrite(is_safe ? text : " ", 1, is_safe ? n : 1, out);
-        }
-    }
-    fputc('"', out);
-}
-
-/* Cuts a long name in its middle: files of one folder often begin alike. */
-static struct ha_name shorten(const char *name, int width)
-{
-    const int tail = width / 3;
-    struct ha_name text = ha_short(name, width);
-    const char *end = name;
-    uint32_t code;
-
-    if (ha_text_width(name) > width) {
-        text = ha_short(name, width - tail);
-        while (ha_text_width(end) > tail) {
-            end += ha_char_read(end, &code);
-        }
-        snprintf(text.s + strlen(text.s), sizeof(text.s) - strlen(text.s), "%s", end);
-    }
+    va_start(ap, fmt);
+    vsnprintf(text.s, sizeof(text.s), fmt, ap);
+    va_end(ap);
     return text;
 }
 
-struct ha_name plot_chart_name(const struct ha_comparison *c, uint32_t design)
+static int size_of(struct plot_font font)
 {
-    return shorten(c->finding[design].target->name, CHART_NAME);
+    return font.size > 0 ? font.size : CHART_TEXT_PX;
 }
 
-struct ha_name plot_chart_headline_name(const struct ha_comparison *c, uint32_t design)
+/* In units of the font size, rounded up from DejaVu Sans. Arial is a tenth narrower. */
+static double char_width(uint32_t code)
 {
-    return shorten(c->finding[design].target->name, CHART_HEADLINE_NAME);
-}
-
-int plot_chart_name_px(const struct ha_comparison *c)
-{
-    int longest = 0;
-
-    for (uint32_t i = 0; i < c->n; i++) {
-        const int w = ha_text_width(plot_chart_name(c, i).s);
-
-        longest = w > longest ? w : longest;
+    code = code == 0xA0 ? ' ' : code; /* a space without a line break */
+    if (code == 0 || code > '~') {
+        return code >= 0x2000 ? 1.05 : 0.66 * ha_char_columns(code);
     }
-    return (int)ceil(longest * CHART_PX_PER_CHAR);
+    if (strchr(" .,:;'|ijlI", (int)code) != NULL) {
+        return 0.32;
+    }
+    if (strchr("-()[]/!frt", (int)code) != NULL) {
+        return 0.41;
+    }
+    if (strchr("mwMW%@#+=<>&~^", (int)code) != NULL) {
+        return 0.98;
+    }
+    return code >= 'A' && code <= 'Z' ? 0.76 : 0.635;
 }
 
-unsigned plot_chart_color(uint32_t index)
+/* The width of the first `length` bytes. */
+static double part_px(const char *text, size_t length, struct plot_font font)
+{
+    double width = 0;
+    uint32_t code;
+
+    for (const char *end = text + length; text < end;) {
+        text += ha_char_read(text, &code);
+        width += char_width(code);
+    }
+    return width * size_of(font) * (font.is_bold ? BOLD_FACTOR : 1);
+}
+
+double plot_text_px(const char *text, struct plot_font font)
+{
+    return part_px(text, strlen(text), font);
+}
+
+/* The bytes of the whole characters that fit into a width and into `most` bytes. */
+static size_t count_fitting(const char *text, struct plot_font font, double width_px,
+                            size_t most)
+{
+    size_t length = 0;
+    uint32_t code;
+
+    while (text[length] != '\0') {
+        const size_t n = ha_char_read(text + length, &code);
+
+        width_px -= part_px(text + length, n, font);
+        if (width_px < 0 || length + n > most) {
+            break;
+        }
+        length += n;
+    }
+    return length;
+}
+
+static struct ha_name without_middle(const char *text, struct plot_font font,
+                                     double width_px)
+{
+    const size_t half = sizeof(struct ha_name) / 2 - 4;
+    const double room_px = width_px - plot_text_px("…", font);
+    const size_t head = count_fitting(text, font, 0.55 * room_px, half);
+    const double tail_px = room_px - part_px(text, head, font);
+    const char *tail = text + head;
+    uint32_t code;
+
+    while (*tail != '\0' &&
+           (strlen(tail) > half || plot_text_px(tail, font) > tail_px)) {
+        tail += ha_char_read(tail, &code);
+    }
+    return plot_words("%.*s…%s", (int)head, text, tail);
+}
+
+/* Where a line of at most `length` bytes ends: before its last space, if it has one. A
+ * number stays with its per cent sign. */
+static size_t find_break(const char *text, size_t length)
+{
+    for (size_t i = length; i > 0; i--) {
+        if (text[i] == ' ' && text[i + 1] != '%') {
+            return i;
+        }
+    }
+    return length;
+}
+
+struct plot_lines plot_wrap(const char *text, struct plot_font font, double width_px,
+                            uint32_t most)
+{
+    struct plot_lines lines = {.n = 0};
+
+    most = most < PLOT_MOST_LINES ? most : PLOT_MOST_LINES;
+    while (*text != '\0' && lines.n < most) {
+        struct ha_name *line = &lines.line[lines.n++];
+        size_t length = count_fitting(text, font, width_px + 1e-6, sizeof(line->s) - 1);
+
+        if (text[length] != '\0' && lines.n == most) {
+            *line = without_middle(text, font, width_px);
+        } else {
+            length = text[length] != '\0' ? find_break(text, length) : length;
+            *line = plot_words("%.*s", (int)length, text);
+        }
+        lines.width_px = fmax(lines.width_px, plot_text_px(line->s, font));
+        text += length + strspn(text + length, " ");
+    }
+    return lines;
+}
+
+void plot_label(struct plot_chart *chart, double x, double y, struct plot_font font,
+                const char *text)
+{
+    if (*text == '\0') {
+        return;
+    }
+    fprintf(chart->labels, "%.1f %.1f %d %d %d 0x%06X", x, y, (int)font.align,
+            size_of(font), font.is_bold, font.color != 0 ? font.color : CHART_INK);
+    plot_field(chart->labels, text);
+    fputc('\n', chart->labels);
+    chart->n_labels++;
+}
+
+static double line_px(struct plot_font font)
+{
+    return ceil(1.2 * size_of(font));
+}
+
+void plot_label_lines(struct plot_chart *chart, double x, double y,
+                      struct plot_font font, const struct plot_lines *lines)
+{
+    for (uint32_t i = 0; i < lines->n; i++) {
+        plot_label(chart, x, y + line_px(font) * (i - (lines->n - 1) / 2.0), font,
+                   lines->line[i].s);
+    }
+}
+
+/* ---- a chart, from top to bottom ---- */
+
+static void put_paragraph(struct plot_chart *chart, struct plot_font font,
+                          const char *text)
+{
+    const struct plot_lines lines =
+        plot_wrap(text, font, chart->width - 2 * CHART_MARGIN_PX, PLOT_MOST_LINES);
+    const double height_px = line_px(font) * lines.n;
+
+    plot_label_lines(chart, CHART_MARGIN_PX, chart->top + height_px / 2, font, &lines);
+    chart->top += height_px + 6;
+}
+
+void plot_headline(struct plot_chart *chart, const char *fmt, ...)
+{
+    const int size = chart->shape == PLOT_SLIDE ? HEAD_PX : SMALL_HEAD_PX;
+    va_list ap;
+
+    va_start(ap, fmt);
+    vsnprintf(chart->headline, sizeof(chart->headline), fmt, ap);
+    va_end(ap);
+    put_paragraph(chart, (struct plot_font){.size = size, .is_bold = true},
+                  chart->headline);
+}
+
+void plot_subline(struct plot_chart *chart, const char *text)
+{
+    if (text != NULL) {
+        put_paragraph(chart, (struct plot_font){.size = 13, .color = CHART_QUIET},
+                      text);
+    }
+}
+
+void plot_key(struct plot_chart *chart, unsigned color, const char *text)
+{
+    const struct plot_font font = {.size = 13};
+    const double square_px = 18;
+    const struct plot_lines line =
+        plot_wrap(text, font, chart->width - 2 * CHART_MARGIN_PX - square_px, 1);
+
+    if (!(chart->key_x > 0) ||
+        chart->key_x + square_px + line.width_px > chart->width - CHART_MARGIN_PX) {
+        chart->key_x = CHART_MARGIN_PX;
+        chart->top += KEY_ROW_PX;
+    }
+    const double y = chart->top - KEY_ROW_PX / 2.0;
+
+    plot_label(chart, chart->key_x, y, (struct plot_font){.color = color}, "■");
+    plot_label_lines(chart, chart->key_x + square_px, y, font, &line);
+    chart->key_x += square_px + line.width_px + 16;
+}
+
+double plot_room_px(const struct plot_chart *chart, double below_px)
+{
+    return CHART_HEIGHT - FOOTER_PX - below_px - chart->top;
+}
+
+void plot_area(struct plot_chart *chart, double height_px, double below_px)
+{
+    const bool is_slide = chart->shape == PLOT_SLIDE;
+
+    chart->top += is_slide ? fmax(plot_room_px(chart, below_px) - height_px, 0) / 2 : 0;
+    chart->bottom = chart->top + height_px;
+    chart->height = is_slide ? CHART_HEIGHT : (int)ceil(chart->bottom + below_px);
+}
+
+/* ---- data ---- */
+
+void plot_block(struct plot_chart *chart, const char *name, const char *columns)
+{
+    fprintf(chart->dat, "%s# %s: %s\n", chart->n_blocks++ > 0 ? "\n\n" : "", name,
+            columns);
+}
+
+void plot_field(FILE *dat, const char *text)
+{
+    bool is_safe;
+
+    fputs(" \"", dat);
+    for (size_t n; *text != '\0'; text += n) {
+        n = ha_line_char(text, &is_safe);
+        if (*text == '"') { /* would end the field; gnuplot has no escape for it */
+            fputc('\'', dat);
+        } else if (*text == '\\') {
+            fputs("\\\\", dat);
+        } else {
+            fwrite(is_safe ? text : " ", 1, is_safe ? n : 1, dat);
+        }
+    }
+    fputc('"', dat);
+}
+
+/* ---- colours and places ---- */
+
+unsigned plot_fill_color(uint32_t index)
 {
     /* After Okabe and Ito. Neighbours also differ in lightness. No colour is also a
      * line colour, because plots/svg.c changes line colours on dark pages. */
-    static const unsigned color[CHART_FILLS] = {0x0173B2, 0xE69F00, 0x029E73, 0xCC79A7,
-                                                0x56B4E9, 0xD95F02, 0x8759A3, 0x6E7781,
-                                                0x8C6D31, 0x4A5FA5, 0x66A61E, 0xA03A5B};
+    static const unsigned color[CHART_FILLS] = {0x0173B2, 0xE69F00, 0x029E73, 0xD95F02,
+                                                0x56B4E9, 0xCC79A7, 0x8759A3, 0x8C6D31,
+                                                0x66A61E, 0xA03A5B};
 
     return color[index % CHART_FILLS];
 }
 
-unsigned plot_chart_line_color(uint32_t index)
+/* Relative luminance as in WCAG 2.1. Neither result changes on dark pages. */
+unsigned plot_ink_on(unsigned fill)
+{
+    const double r = pow((fill >> 16 & 255) / 255.0, 2.2);
+    const double g = pow((fill >> 8 & 255) / 255.0, 2.2);
+    const double b = pow((fill & 255) / 255.0, 2.2);
+
+    return 0.2126 * r + 0.7152 * g + 0.0722 * b < 0.2 ? 0xFFFFFFU : 0x101418U;
+}
+
+unsigned plot_line_color(uint32_t index)
 {
     static const unsigned color[] = {0x0072B2, 0x007A59, 0xA8517F, 0x8A6000,
                                      0x7A5195, 0x2F4B7C, 0x5B6470};
@@ -92,84 +286,17 @@ unsigned plot_chart_line_color(uint32_t index)
     return color[index % (sizeof(color) / sizeof(color[0]))];
 }
 
-struct ha_text plot_chart_nines_text(int nines)
+double plot_round_step(double least)
 {
-    struct ha_text text;
+    const double power = pow(10, ceil(log10(least) - 1e-9));
 
-    if (nines <= 0) {
-        snprintf(text.s, sizeof(text.s), "0 %%");
-    } else if (nines <= 2) {
-        snprintf(text.s, sizeof(text.s), "%s %%", nines == 1 ? "90" : "99");
-    } else if (nines <= CHART_SPELLED_NINES) {
-        snprintf(text.s, sizeof(text.s), "99.%.*s %%", nines - 2, "9999999");
-    } else {
-        snprintf(text.s, sizeof(text.s), "%d nines", nines);
+    if (least <= 0.2 * power) {
+        return 0.2 * power;
     }
-    return text;
+    return least <= 0.5 * power ? 0.5 * power : power;
 }
 
-struct plot_chart_level plot_chart_level(const struct ha_finding *f)
-{
-    const struct sim_service_result *s = ha_focus(f);
-    const struct sim_estimate u = s->unavailability;
-    double years;
-    struct plot_chart_level level = {u.value, u.low, u.high,
-                                     ha_none_seen(f->result, s, &years)};
-
-    level.high = fmin(fmax(level.high, CHART_LEAST_U), 1);
-    if (level.is_limit || !(level.value > 0)) {
-        level.is_limit = true;
-        level.value = level.high;
-        level.low = level.high;
-        return level;
-    }
-    /* A logarithmic axis has no 0: such an interval ends at a tenth of the value. */
-    level.low = fmax(level.low, level.value / 10);
-    return level;
-}
-
-void plot_chart_range(const struct ha_comparison *c, double *least, double *most)
-{
-    *least = 1;
-    *most = CHART_LEAST_U;
-    for (uint32_t i = 0; i < c->n; i++) {
-        const struct plot_chart_level level = plot_chart_level(&c->finding[i]);
-
-        *least = fmin(*least, level.low);
-        *most = fmax(*most, level.high);
-    }
-    if (c->slo.is_asked) {
-        *least = fmin(*least, c->slo.target_miss);
-        *most = fmax(*most, c->slo.target_miss);
-    }
-}
-
-/* Steps of 1, 2 or 5 times a power of ten, at most six. */
-static double tic_step(double most)
-{
-    double step = pow(10, floor(log10(most / 5)));
-
-    while (most / step > 6) {
-        step *= most / (2 * step) <= 6 ? 2 : most / (5 * step) <= 6 ? 5 : 10;
-    }
-    return step;
-}
-
-void plot_chart_time_tics(FILE *gp, double most, struct ha_scale scale)
-{
-    const double step = tic_step(most);
-    const char *comma = "";
-
-    fputs("xtics = \"set xtics (", gp);
-    for (int k = 0; k * step <= most * 1.0001; k++) {
-        fprintf(gp, "%s'%.6g%s%s' %.9g", comma, k * step, k == 0 ? "" : " ",
-                k == 0 ? "" : scale.name, k * step);
-        comma = ", ";
-    }
-    fputs(")\"\n", gp);
-}
-
-void plot_chart_spread(double *y, uint32_t n, double gap, double low, double high)
+void plot_spread(double *y, uint32_t n, double gap, double low, double high)
 {
     if (n == 0) {
         return;
@@ -186,26 +313,5 @@ void plot_chart_spread(double *y, uint32_t n, double gap, double low, double hig
         const double most = i + 1 < n ? y[i + 1] - gap : high;
 
         y[i] = fmin(y[i], most);
-    }
-}
-
-static double level(const struct ha_comparison *c, uint32_t i)
-{
-    const struct sim_estimate u = ha_focus(&c->finding[i])->unavailability;
-
-    return u.value > 0 ? u.value : u.high;
-}
-
-void plot_chart_extremes(const struct ha_comparison *c, uint32_t *best, uint32_t *worst)
-{
-    *best = 0;
-    *worst = 0;
-    for (uint32_t i = 1; i < c->n; i++) {
-        if (level(c, i) < level(c, *best)) {
-            *best = i;
-        }
-        if (level(c, i) > level(c, *worst)) {
-            *worst = i;
-        }
     }
 }

@@ -1,103 +1,150 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * What all charts share. For each chart, a function in C writes the headline, the
- * geometry, the gnuplot variables and the data; a template plots/NAME.gp draws them.
+ * What all charts share. A function in C lays a chart out from top to bottom, and
+ * writes its data; a template plots/NAME.gp draws the data. C places all texts but the
+ * tics, because gnuplot does not fit its layout to labels. Places are in pixels, from
+ * the upper left corner.
  *
- * Texts are written to the data file only (plot_chart_text). Gnuplot would execute
- * backticks in a script, so variables in scripts are numbers.
- *
- * C also computes margins and moves labels apart, because gnuplot does not fit its
- * layout to labels.
+ * Texts are written to the data file only. Gnuplot would execute backticks in a script,
+ * so variables in scripts are numbers.
  */
 #ifndef PLOT_LAYOUT_H
 #define PLOT_LAYOUT_H
 
 #include <stdio.h>
 
-#include "models/variants/comparison.h"
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
 
-#define CHART_PX_PER_CHAR 7.3 /* of 13 px text, on the wide side of usual fonts */
-#define CHART_WIDTH       900
-#define CHART_PHONE_WIDTH 400 /* names above the bars, and texts below them */
-#define PHONE_MARGIN_PX   32
+#define CHART_WIDTH       960
+#define CHART_HEIGHT      540 /* of a slide: 16:9 */
+#define CHART_PHONE_WIDTH 400
+#define CHART_MARGIN_PX   20
+#define CHART_TEXT_PX     14 /* font sizes */
+#define CHART_SMALL_PX    12
+#define CHART_LINE_PX     17 /* from one line of text to the next */
 
-#define CHART_NAME          40 /* columns of a name beside a bar or curve */
-#define CHART_HEADLINE_NAME 22 /* in a headline, which has room for two */
+/* Colours, as 0xRRGGBB. plots/svg.c has their pairs for dark pages. */
+#define CHART_INK        0x24292FU
+#define CHART_QUIET      0x5B6470U
+#define CHART_GOOD       0x0072B2U
+#define CHART_BAD        0xD55E00U
+#define CHART_BAD_INK    0xB34A00U /* dark enough for text */
+#define CHART_GREY       0xC3CAD2U /* what no design changes */
+#define CHART_PANEL      0xEFF2F5U
+#define CHART_PAPER      0xFFFFFEU
+#define CHART_PALE_GOOD  0xDCECF7U
+#define CHART_PALE_PAUSE 0xFBF0CEU
+#define CHART_PALE_BAD   0xFAD9C0U
+#define CHART_FILLS      10 /* see plot_fill_color */
 
-#define CHART_FILLS   12
-#define CHART_LEAST_U 1e-16 /* unavailability at the end of any axis */
-
-#define CHART_SPELLED_NINES 7 /* "99.99999 %"; above: "8 nines" */
+enum plot_shape {
+    PLOT_SLIDE, /* CHART_WIDTH by CHART_HEIGHT */
+    PLOT_PAGE,  /* as wide, and only as high as its content */
+    PLOT_PHONE  /* names above the bars, and texts below them */
+};
 
 struct plot_chart {
-    const char *name;   /* "downtime": plots/downtime.gp, downtime.svg ... */
-    char headline[800]; /* the main result */
-    char subline[320];  /* service, years, seed, version */
-    char note[80];      /* label of the SLO line; may be "" */
-    int width, height;  /* pixels */
-    int left, right;    /* margins in pixels */
-    int top, bottom;
-    int more_head, more_sub; /* further lines of headline and subline, if folded */
+    const char *name;     /* "causes": causes.svg, causes.gp ... */
+    const char *template; /* plots/TEMPLATE.gp; the name, unless a chart changes it */
+    enum plot_shape shape;
+    char method[320];   /* service, seed, version: the footer of a slide */
+    char headline[600]; /* the finding */
+    bool has_finding;   /* false: a report leaves the chart out */
+    int width, height;
+    double left, right, top, bottom; /* edges of the area that gnuplot draws in */
+    FILE *gp, *dat;                  /* variables of the script; blocks of data */
+    /* Private. */
+    FILE *labels;
+    uint32_t n_labels, n_blocks;
+    double key_x;
 };
 
-/* Is there no room for names and texts beside the bars? */
-bool plot_chart_is_narrow(const struct plot_chart *chart);
+enum plot_align { PLOT_LEFT, PLOT_CENTER, PLOT_RIGHT };
 
-/* Fills the chart, writes gnuplot variables to `gp` and blocks of data, separated by
- * two empty lines, to `dat`. Returns false when there is nothing to draw. */
-typedef bool (*plot_chart_writer)(const struct ha_comparison *c,
-                                  struct plot_chart *chart, FILE *gp, FILE *dat);
-
-#define PLOT_CHART(name)                                                               \
-    bool plot_chart_##name(const struct ha_comparison *c, struct plot_chart *chart,    \
-                           FILE *gp, FILE *dat);
-#include "plots/charts.def"
-#undef PLOT_CHART
-
-/* Writes text as a double-quoted field of a data file. Gnuplot neither executes nor
- * formats text from data files, so all texts go this way. */
-void plot_chart_text(FILE *out, const char *text);
-
-/* The name of a design in charts. */
-struct ha_name plot_chart_name(const struct ha_comparison *c, uint32_t design);
-
-struct ha_name plot_chart_headline_name(const struct ha_comparison *c, uint32_t design);
-
-/* Width of the longest design name, in pixels. */
-int plot_chart_name_px(const struct ha_comparison *c);
-
-/* Fill colour by index (modulo CHART_FILLS), as 0xRRGGBB. */
-unsigned plot_chart_color(uint32_t index);
-
-/* The unavailability of a design on a logarithmic axis. */
-struct plot_chart_level {
-    double value, low, high;
-    bool is_limit; /* no outage was seen: all three are the upper limit */
+/* How a text looks. Zeros stand for CHART_TEXT_PX, CHART_INK and PLOT_LEFT. */
+struct plot_font {
+    int size;
+    unsigned color;
+    enum plot_align align;
+    bool is_bold;
 };
-struct plot_chart_level plot_chart_level(const struct ha_finding *finding);
 
-/* The range that holds all intervals and the SLO. */
-void plot_chart_range(const struct ha_comparison *c, double *least, double *most);
+#define PLOT_MOST_LINES 8
 
-/* Line and text colour of a design by its index: dark enough on white, and never the
- * colour of the SLO line. */
-unsigned plot_chart_line_color(uint32_t index);
+/* A text that is broken into lines. */
+struct plot_lines {
+    uint32_t n;
+    struct ha_name line[PLOT_MOST_LINES];
+    double width_px; /* of the widest */
+};
 
-/* "99.99 %" for 4 nines, "9 nines" from 8 on. */
-struct ha_text plot_chart_nines_text(int nines);
+/* ---- texts ---- */
 
-/* Writes the tics of a linear axis of times: 0 to `most`, in the unit of `scale`. */
-void plot_chart_time_tics(FILE *gp, double most, struct ha_scale scale);
+/* Returns a formatted text of at most 255 bytes. */
+struct ha_name plot_words(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
+
+/* Returns the width of a text in a wide font. The reader's machine chooses the font. */
+double plot_text_px(const char *text, struct plot_font font);
+
+/* Breaks a text into at most `most` lines of a width. What does not fit is cut out of
+ * the middle of the last line: names often begin alike. */
+struct plot_lines plot_wrap(const char *text, struct plot_font font, double width_px,
+                            uint32_t most);
+
+/* Places a line of text; y is its middle. */
+void plot_label(struct plot_chart *chart, double x, double y, struct plot_font font,
+                const char *text);
+
+/* Places lines around the height y. */
+void plot_label_lines(struct plot_chart *chart, double x, double y,
+                      struct plot_font font, const struct plot_lines *lines);
+
+/* ---- a chart, from top to bottom; each part moves chart->top down ---- */
+
+/* Places the headline, which states the finding. */
+void plot_headline(struct plot_chart *chart, const char *fmt, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* Places a sentence on how to read the chart. NULL places nothing. */
+void plot_subline(struct plot_chart *chart, const char *text);
+
+/* Adds a coloured square and its meaning to the key. */
+void plot_key(struct plot_chart *chart, unsigned color, const char *text);
+
+/* Returns the height that a slide has left, without below_px for an axis. */
+double plot_room_px(const struct plot_chart *chart, double below_px);
+
+/* Sets the height of the area, and with it that of the chart. A slide has the area in
+ * the middle of its room. */
+void plot_area(struct plot_chart *chart, double height_px, double below_px);
+
+/* ---- data ---- */
+
+/* Begins a block of data, which a template finds by `index "name"`. */
+void plot_block(struct plot_chart *chart, const char *name, const char *columns);
+
+/* Writes a space and a text as a quoted field of a data file. Gnuplot neither executes
+ * nor formats text from data files. */
+void plot_field(FILE *dat, const char *text);
+
+/* ---- colours and places ---- */
+
+/* Returns a fill colour by index (modulo CHART_FILLS). It is equal on dark pages. */
+unsigned plot_fill_color(uint32_t index);
+
+/* Returns the colour for text on such a fill. */
+unsigned plot_ink_on(unsigned fill);
+
+/* Returns a colour for a line and its label. */
+unsigned plot_line_color(uint32_t index);
+
+/* Returns the smallest step of 1, 2 or 5 times a power of ten that is at least
+ * `least`. */
+double plot_round_step(double least);
 
 /* Moves labels apart to at least `gap`, within [low, high]. y must be ascending. When
  * there is not enough room, the gaps become smaller. */
-void plot_chart_spread(double *y, uint32_t n, double gap, double low, double high);
-
-/* The design with the least and the one with the most downtime in the judged
- * service; where none was seen the upper limit counts. */
-void plot_chart_extremes(const struct ha_comparison *c, uint32_t *best,
-                         uint32_t *worst);
+void plot_spread(double *y, uint32_t n, double gap, double low, double high);
 
 #endif

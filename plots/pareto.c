@@ -1,169 +1,233 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Cost against downtime, both on logarithmic axes. A line connects the designs worth
- * their price: each has less downtime than the cheaper ones, and the simulation shows
- * it. The others are grey. Designs on the line that miss the SLO are orange.
+ * Cost against downtime. A line connects the designs worth their price: each has less
+ * downtime than the cheaper ones, and the simulation shows it. The dots are averages,
+ * and the SLO is about single years. So it has no line: the colour of a dot is its
+ * verdict.
  *
- * A name stands right or left of its dot. Names on the line are placed first, and may
- * be a line higher or lower. The name of a grey dot is left out where there is no room.
+ * Each name takes the nearest free place. If that is not beside its dot, a thin line
+ * leads there.
  */
 #include <math.h>
-#include <string.h>
 
-#include "models/text/estimate_text.h"
-#include "plots/layout.h"
+#include "plots/shown_designs.h"
+#include "plots/levels.h"
 
-#define MOST_TICS  40
-#define HEIGHT     460
-#define LEAST_USD  0.005
-#define LABEL_PX   17 /* height of a name */
-#define RADIUS_PX  6  /* of a dot */
-#define DOT_PX     10 /* from a dot to its name */
-#define TIC_PX     34 /* least distance of labels on an axis */
-#define MOST_LABEL 44 /* columns of a name */
+#define LEAST_USD    0.005
+#define RADIUS_PX    7 /* of a dot */
+#define MOST_NAME_PX 240
+#define MOST_STEPS   20 /* lines above or below a dot */
+#define TIC_PX       84
+#define PAGE_PX      220 /* height of the area in a page */
 
 struct dot {
-    uint32_t design;
-    double usd, value, low, high;
-    bool is_front, is_bad, is_limit;
-    double x_px, y_px; /* from the lower left corner of the axes */
-    bool has_name, is_left;
-    double from_px, to_px, name_px; /* of the name: ends and height */
+    const struct ha_advice_row *row;
+    struct plot_level level;
+    bool is_front;
+    double x, y;
+    double name_left, name_right, name_y; /* all 0: it has no name yet */
 };
 
 struct picture {
     uint32_t n;
-    struct dot dot[HA_MOST_DESIGNS];         /* the cheapest first */
-    double least_usd, most_usd, least, most; /* ends of the axes */
-    double width_px, height_px;
+    struct dot dot[PLOT_MOST_DESIGNS]; /* the cheapest first */
+    double most_usd;
+    struct plot_axis axis;
 };
 
-static double least_host(const struct ha_comparison *c)
+static bool is_before(const struct ha_advice_row *a, const struct ha_advice_row *b)
 {
-    double least = HUGE_VAL;
-
-    for (uint32_t i = 0; i < c->n; i++) {
-        least = fmin(least, c->finding[i].target->cost.host);
-    }
-    return least;
+    return fabs(a->usd_month - b->usd_month) >= LEAST_USD
+               ? a->usd_month < b->usd_month
+               : a->downtime_s.value < b->downtime_s.value;
 }
 
-static bool is_before(const struct dot *a, const struct dot *b)
+static void collect(const struct plot_designs *d, struct picture *p)
 {
-    return fabs(a->usd - b->usd) >= LEAST_USD ? a->usd < b->usd : a->value < b->value;
-}
+    struct plot_level level[PLOT_MOST_DESIGNS];
+    const struct ha_finding *last = NULL;
 
-/* Returns false when a design has no price, or all cost the same. */
-static bool collect(const struct ha_comparison *c, struct picture *p)
-{
-    const double host = least_host(c);
+    for (; p->n < d->n; p->n++) {
+        const struct ha_advice_row *row = d->row[p->n];
+        uint32_t at = p->n;
 
-    for (uint32_t i = 0; i < c->n; i++) {
-        const struct ha_finding *f = &c->finding[i];
-        const struct plot_chart_level level = plot_chart_level(f);
-        struct dot dot = {.design = i,
-                          .usd = ha_cost_among(&f->target->cost, host),
-                          .value = level.value,
-                          .low = level.low,
-                          .high = level.high,
-                          .is_limit = level.is_limit};
-        uint32_t at = p->n++;
-
-        if (!f->target->cost.is_known) {
-            return false;
-        }
-        dot.is_bad = c->slo.is_asked &&
-                     ha_slo_judge(&c->slo, ha_focus(f)->slo_met_share) == HA_SLO_MISSED;
-        for (; at > 0 && is_before(&dot, &p->dot[at - 1]); at--) {
+        for (; at > 0 && is_before(row, p->dot[at - 1].row); at--) {
             p->dot[at] = p->dot[at - 1];
         }
-        p->dot[at] = dot;
+        level[p->n] = plot_level_of(row->downtime_s, row->downtime_s);
+        p->dot[at] = (struct dot){.row = row, .level = level[p->n]};
     }
-    return p->n > 1 && p->dot[p->n - 1].usd >= p->dot[0].usd + LEAST_USD;
-}
-
-static void find_front(const struct ha_comparison *c, struct picture *p)
-{
-    const struct sim_result *last = NULL;
-
-    for (uint32_t i = 0; i < p->n; i++) {
-        const struct ha_finding *f = &c->finding[p->dot[i].design];
+    for (struct dot *dot = p->dot; dot < p->dot + p->n; dot++) {
         struct sim_comparison found = {.verdict = SIM_VERDICT_BETTER};
 
         if (last != NULL) {
-            sim_compare(last, f->result, f->focus, &found);
+            ha_compare(last, &dot->row->finding, &found);
         }
-        p->dot[i].is_front = found.verdict == SIM_VERDICT_BETTER;
-        last = p->dot[i].is_front ? f->result : last;
+        dot->is_front = found.verdict == SIM_VERDICT_BETTER;
+        last = dot->is_front ? &dot->row->finding : last;
+        p->most_usd = fmax(1.08 * dot->row->usd_month, 1);
+    }
+    p->axis = plot_levels_axis(level, d->n, d->advised->finding.result->year_s, false);
+    p->axis.most_s *= p->axis.is_log ? 1 : 1.2; /* room for names */
+}
+
+/* ---- words ---- */
+
+/* What the dearest design that is shown to be better would give. */
+static struct ha_name dearer_words(const struct plot_designs *d,
+                                   const struct picture *p)
+{
+    const struct ha_advice_row *advised = d->advised;
+
+    for (uint32_t i = p->n; i-- > 0;) {
+        const struct ha_advice_row *row = p->dot[i].row;
+        const double more_usd = row->usd_month - advised->usd_month;
+
+        if (p->dot[i].is_front && more_usd >= LEAST_USD &&
+            row->against.verdict == SIM_VERDICT_BETTER) {
+            return plot_words(
+                "; %s more would save %s a year", ha_money(more_usd).s,
+                ha_about(-row->against.difference.value * row->finding.result->year_s,
+                         2)
+                    .s);
+        }
+    }
+    return plot_words("%s",
+                      p->dot[p->n - 1].row->usd_month >= advised->usd_month + LEAST_USD
+                          ? "; no dearer design is shown to be better"
+                          : "");
+}
+
+static void say_finding(const struct plot_designs *d, const struct picture *p,
+                        struct plot_chart *chart)
+{
+    const struct ha_advice_row *row = d->advised;
+
+    for (uint32_t i = 1; i < p->n; i++) {
+        chart->has_finding |= p->dot[i].is_front &&
+                              p->dot[i].row->written != p->dot[0].row->written &&
+                              p->dot[i].level.value_s <
+                                  (1 - HA_ADVICE_NEAR_FRAC) * p->dot[0].level.value_s;
+    }
+    if (row->verdict == HA_SLO_MET) {
+        plot_headline(chart, "%s a month is enough for %s %%, with %s%s",
+                      ha_money(row->usd_month).s, d->advice->slo.text,
+                      plot_design_words(row).s, dearer_words(d, p).s);
+    } else {
+        plot_headline(chart, "Downtime a year for %s a month: %s, with %s%s",
+                      ha_money(row->usd_month).s,
+                      plot_downtime_words(row->downtime_s).s, plot_design_words(row).s,
+                      dearer_words(d, p).s);
+    }
+}
+
+static unsigned color_of(const struct plot_designs *d, const struct dot *dot)
+{
+    static const unsigned color[] = {[HA_SLO_MET] = CHART_GOOD,
+                                     [HA_SLO_MISSED] = CHART_BAD,
+                                     [HA_SLO_OPEN] = CHART_QUIET};
+
+    if (d->advice->slo.is_asked) {
+        return color[dot->row->verdict];
+    }
+    return dot->is_front ? CHART_GOOD : CHART_QUIET;
+}
+
+static void put_key(const struct plot_designs *d, const struct picture *p,
+                    struct plot_chart *chart)
+{
+    static const unsigned color[] = {CHART_GOOD, CHART_BAD, CHART_QUIET};
+    static const char *const words[2][3] = {
+        {"worth its price", "", "no better than a cheaper one"},
+        {"SLO met", "SLO missed", "SLO borderline or undecided"}};
+
+    for (uint32_t k = 0; k < 3; k++) {
+        bool is_used = false;
+
+        for (uint32_t i = 0; i < p->n; i++) {
+            is_used |= color_of(d, &p->dot[i]) == color[k];
+        }
+        if (is_used) {
+            plot_key(chart, color[k], words[d->advice->slo.is_asked][k]);
+        }
     }
 }
 
 /* ---- names ---- */
 
-/* Is there room for a name at this height? The line leaves a dot on its right. */
-static bool is_free(const struct picture *p, const struct dot *dot, double from_px,
-                    double to_px, double y_px)
+static bool is_free(const struct picture *p, const struct plot_chart *chart,
+                    double left, double right, double y)
 {
-    if (from_px < 0 || to_px > p->width_px || y_px < LABEL_PX / 2.0 ||
-        (dot->is_front && y_px == dot->y_px && from_px > dot->x_px)) {
-        return false;
-    }
-    for (uint32_t i = 0; i < p->n; i++) {
-        const struct dot *other = &p->dot[i];
+    const double half_px = CHART_LINE_PX / 2.0;
+    const struct dot *front = NULL; /* the line leaves it to the right */
+    bool is_clear = left > chart->left && right < chart->width - 4 && y > chart->top &&
+                    y + half_px < chart->bottom;
 
-        if (fabs(other->y_px - y_px) < LABEL_PX / 2.0 + RADIUS_PX &&
-            other->x_px > from_px - RADIUS_PX && other->x_px < to_px + RADIUS_PX) {
-            return false;
+    for (const struct dot *o = p->dot; o < p->dot + p->n; o++) {
+        is_clear &= fabs(o->y - y) >= half_px + RADIUS_PX || o->x <= left - RADIUS_PX ||
+                    o->x >= right + RADIUS_PX;
+        is_clear &= fabs(o->name_y - y) >= CHART_LINE_PX || o->name_right + 8 <= left ||
+                    o->name_left - 8 >= right;
+        if (o->is_front && front != NULL) {
+            is_clear &=
+                fabs(front->y - y) >= half_px || o->x <= left || front->x >= right;
+            is_clear &= o->x <= left || o->x >= right || y + half_px <= front->y ||
+                        y - half_px >= o->y;
         }
-        if (other->has_name && fabs(other->name_px - y_px) < LABEL_PX &&
-            other->from_px < to_px + RADIUS_PX && other->to_px > from_px - RADIUS_PX) {
-            return false;
-        }
+        front = o->is_front ? o : front;
     }
-    return true;
+    return is_clear;
 }
 
-static struct ha_name name_of(const struct ha_comparison *c, const struct dot *dot)
+/* Tries right and left of the dot, then lines above and below it. */
+static void place_name(const struct plot_designs *d, struct picture *p,
+                       struct plot_chart *chart, struct dot *dot)
 {
-    return ha_short(c->finding[dot->design].target->name, MOST_LABEL);
-}
+    const struct plot_row row = plot_design_row(d, dot->row);
+    const struct plot_font font = {.size = 13, .is_bold = row.is_bold};
+    const struct plot_lines name = plot_wrap(row.name.s, font, MOST_NAME_PX, 1);
+    const double lefts[] = {dot->x + RADIUS_PX + 3,
+                            dot->x - RADIUS_PX - 3 - name.width_px,
+                            dot->x - name.width_px / 2};
 
-static void place_name(const struct ha_comparison *c, struct picture *p,
-                       struct dot *dot)
-{
-    static const int line[] = {0, 1, -1};
-    const double width = ha_text_width(name_of(c, dot).s) * CHART_PX_PER_CHAR;
+    for (int k = 3; k < 3 * 2 * MOST_STEPS; k++) {
+        const int turn = k / 3; /* 1: beside the dot; 2: below; 3: above; ... */
+        const int step = turn % 2 == 0 ? turn / 2 : -(turn / 2);
+        const double left = lefts[k % 3];
+        const double y = dot->y + step * (CHART_LINE_PX + 1.0);
 
-    for (int k = 0; k < (dot->is_front ? 6 : 2) && !dot->has_name; k++) {
-        const bool is_left = k % 2 == 1;
-        const double from_px =
-            is_left ? dot->x_px - DOT_PX - width : dot->x_px + DOT_PX;
-        const int up = line[k / 2];
-        const double y_px = dot->y_px + LABEL_PX * up;
-
-        if (is_free(p, dot, from_px, from_px + width, y_px)) {
-            dot->has_name = true;
-            dot->is_left = is_left;
-            dot->from_px = from_px;
-            dot->to_px = from_px + width;
-            dot->name_px = y_px;
+        if (is_free(p, chart, left, left + name.width_px, y)) {
+            dot->name_left = left;
+            dot->name_right = left + name.width_px;
+            dot->name_y = y;
+            if (k % 3 == 0) {
+                plot_label_lines(chart, left, y, font, &name);
+            } else {
+                plot_label_lines(
+                    chart, k % 3 == 1 ? dot->name_right : dot->x, y,
+                    (struct plot_font){font.size, 0,
+                                       k % 3 == 1 ? PLOT_RIGHT : PLOT_CENTER,
+                                       font.is_bold},
+                    &name);
+            }
+            return;
         }
     }
 }
 
-static void place_names(const struct ha_comparison *c, struct picture *p)
+static void place_names(const struct plot_designs *d, struct picture *p,
+                        struct plot_chart *chart)
 {
-    for (uint32_t i = 0; i < p->n; i++) {
-        struct dot *dot = &p->dot[i];
-
-        dot->x_px = p->width_px * log(dot->usd / p->least_usd) /
-                    log(p->most_usd / p->least_usd);
-        dot->y_px = p->height_px * log(dot->value / p->least) / log(p->most / p->least);
+    for (struct dot *dot = p->dot; dot < p->dot + p->n; dot++) {
+        dot->x = chart->left +
+                 (chart->right - chart->left) * dot->row->usd_month / p->most_usd;
+        dot->y = chart->bottom - (chart->bottom - chart->top) *
+                                     plot_axis_part(&p->axis, dot->level.value_s);
     }
-    for (int pass = 0; pass < 2; pass++) {
-        for (uint32_t i = 0; i < p->n; i++) {
-            if (p->dot[i].is_front == (pass == 0)) {
-                place_name(c, p, &p->dot[i]);
+    for (int turn = 0; turn < 2; turn++) { /* the advised design first */
+        for (struct dot *dot = p->dot; dot < p->dot + p->n; dot++) {
+            if ((dot->row == d->advised) == (turn == 0)) {
+                place_name(d, p, chart, dot);
             }
         }
     }
@@ -171,157 +235,78 @@ static void place_names(const struct ha_comparison *c, struct picture *p)
 
 /* ---- the files ---- */
 
-static void say_front(const struct ha_comparison *c, const struct picture *p,
-                      struct plot_chart *chart)
+static void put_money_axis(const struct picture *p, struct plot_chart *chart)
 {
-    const struct dot *first = &p->dot[0];
-    const struct dot *last = first;
-    const double year_s = c->finding[0].result->year_s;
+    const double step =
+        plot_round_step(p->most_usd * TIC_PX / (chart->right - chart->left));
 
-    for (uint32_t i = 0; i < p->n; i++) {
-        const struct dot *dot = &p->dot[i];
-
-        if (dot->is_front && c->slo.is_asked &&
-            ha_slo_judge(&c->slo, ha_focus(&c->finding[dot->design])->slo_met_share) ==
-                HA_SLO_MET) {
-            snprintf(chart->headline, sizeof(chart->headline),
-                     "%s a month is enough for %s %%: %s", ha_money(dot->usd).s,
-                     c->slo.text, name_of(c, dot).s);
-            return;
-        }
-        last = dot->is_front ? dot : last;
+    fprintf(chart->gp, "x_axis = 'set xrange [0:%.9g]; set xtics (\"$0\" 0",
+            p->most_usd);
+    for (int k = 1; k * step <= p->most_usd; k++) {
+        fprintf(chart->gp, ", \"%s\" %.9g", ha_money(k * step).s, k * step);
     }
-    if (first == last) {
-        snprintf(chart->headline, sizeof(chart->headline),
-                 "No design shows less downtime than the cheapest one: %s a year",
-                 ha_about(first->value * year_s, 2).s);
-        return;
-    }
-    snprintf(chart->headline, sizeof(chart->headline),
-             "Downtime a year: %s for %s a month, %s for %s",
-             ha_about(first->value * year_s, 2).s, ha_money(first->usd).s,
-             ha_about(last->value * year_s, 2).s, ha_money(last->usd).s);
+    fputs(")'\n", chart->gp);
 }
 
-/* Writes tics of a logarithmic axis: those of n values that are between its ends, not
- * closer to each other than TIC_PX. */
-static void put_tics(FILE *gp, const char *name, uint32_t n, const double *value,
-                     double least, double most, double length_px, double unit,
-                     struct ha_text (*text_of)(double value))
-{
-    const double px = length_px / log(most / least);
-    const char *comma = "";
-    double last = 0;
-
-    fprintf(gp, "%s = \"set %s (", name, name);
-    for (uint32_t i = 0; i < n; i++) {
-        if (value[i] >= least && value[i] <= most &&
-            (last <= 0 || px * log(value[i] / last) >= TIC_PX)) {
-            fprintf(gp, "%s'%s' %.9g", comma, text_of(value[i]).s, value[i] * unit);
-            comma = ", ";
-            last = value[i];
-        }
-    }
-    fputs(")\"\n", gp);
-}
-
-/* Round amounts; a short axis has more of them. */
-static void put_money_tics(FILE *gp, const struct picture *p)
-{
-    static const double many[] = {1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8};
-    static const double few[] = {1, 2, 5};
-    const bool is_short = p->most_usd < 5 * p->least_usd;
-    const uint32_t each = is_short ? 10 : 3;
-    double value[MOST_TICS];
-    uint32_t n = 0;
-
-    for (double power = pow(10, floor(log10(p->least_usd)));
-         power <= p->most_usd && n + each <= MOST_TICS; power *= 10) {
-        for (uint32_t i = 0; i < each; i++) {
-            value[n++] = power * (is_short ? many[i] : few[i]);
-        }
-    }
-    put_tics(gp, "xtics", n, value, p->least_usd, p->most_usd, p->width_px, 1,
-             ha_money);
-}
-
-static void put_time_tics(FILE *gp, const struct picture *p, double year_s)
-{
-    static const double usual_s[] = {
-        1e-3,  1e-2,   0.1,    1,      2,       5,       10,      20,
-        30,    60,     120,    180,    300,     600,     1200,    1800,
-        2700,  3600,   5400,   7200,   10800,   14400,   21600,   43200,
-        86400, 172800, 432000, 864000, 2592000, 7776000, 15552000};
-
-    put_tics(gp, "ytics", sizeof(usual_s) / sizeof(usual_s[0]), usual_s,
-             p->least * year_s, p->most * year_s, p->height_px, 1 / year_s,
-             ha_length_of_time);
-}
-
-static void put_dot(FILE *dat, const struct ha_comparison *c, const struct picture *p,
-                    const struct dot *dot)
-{
-    fprintf(dat, "%.17g %.17g %.17g %.17g %d %.17g ", dot->usd, dot->value, dot->low,
-            dot->high, dot->is_front ? (dot->is_bad ? 2 : 1) : 0,
-            dot->value *
-                pow(p->most / p->least, (dot->name_px - dot->y_px) / p->height_px));
-    plot_chart_text(dat, dot->has_name && !dot->is_left ? name_of(c, dot).s : "");
-    fputc(' ', dat);
-    plot_chart_text(dat, dot->has_name && dot->is_left ? name_of(c, dot).s : "");
-    fputc('\n', dat);
-}
-
-static void set_axes(const struct ha_comparison *c, struct picture *p,
+static void put_data(const struct plot_designs *d, const struct picture *p,
                      struct plot_chart *chart)
 {
-    double margin;
-
-    plot_chart_range(c, &p->least, &p->most);
-    margin = fmax(pow(p->most / p->least, 0.08), 1.1);
-    p->least /= margin;
-    p->most = fmin(p->most * margin, 1);
-    p->least_usd = fmax(p->dot[0].usd, LEAST_USD);
-    p->most_usd = p->dot[p->n - 1].usd;
-    p->least_usd /= pow(p->most_usd / p->least_usd, 0.04);
-    p->most_usd *= pow(p->most_usd / p->least_usd, 0.04);
-    chart->left = 90;
-    chart->right = 30;
-    chart->top = 84;
-    chart->bottom = 58;
-    chart->height = HEIGHT;
-    p->width_px = chart->width - chart->left - chart->right;
-    p->height_px = chart->height - chart->top - chart->bottom;
-}
-
-bool plot_chart_pareto(const struct ha_comparison *c, struct plot_chart *chart,
-                       FILE *gp, FILE *dat)
-{
-    struct picture p = {.n = 0};
-
-    if (!collect(c, &p)) {
-        return false;
-    }
-    find_front(c, &p);
-    set_axes(c, &p, chart);
-    place_names(c, &p);
-    say_front(c, &p, chart);
-    fprintf(gp, "x_min = %.6g\nx_max = %.6g\ny_min = %.6g\ny_max = %.6g\nslo = %.17g\n",
-            p.least_usd, p.most_usd, p.least, p.most,
-            c->slo.is_asked ? c->slo.target_miss : 0);
-    put_money_tics(gp, &p);
-    put_time_tics(gp, &p, c->finding[0].result->year_s);
-    snprintf(chart->note, sizeof(chart->note), "SLO %s %%", c->slo.text);
-    fputs(
-        "# usd-a-month unavailability low high kind name-height name-right name-left\n",
-        dat);
-    for (uint32_t i = 0; i < p.n; i++) {
-        put_dot(dat, c, &p, &p.dot[i]);
-    }
-    fputs("\n\n# worth their price\n", dat);
-    for (uint32_t i = 0; i < p.n; i++) {
-        if (p.dot[i].is_front) {
-            fprintf(dat, "%.17g %.17g\n", p.dot[i].usd, p.dot[i].value);
+    plot_block(
+        chart, "dots",
+        "usd_month downtime_s low_s high_s colour is_worth_its_price name verdict");
+    for (const struct dot *dot = p->dot; dot < p->dot + p->n; dot++) {
+        fprintf(chart->dat, "%.9g %.9g %.9g %.9g 0x%06X %d", dot->row->usd_month,
+                dot->level.value_s, dot->level.low_s, dot->level.high_s,
+                color_of(d, dot), dot->is_front);
+        plot_field(chart->dat, dot->row->name);
+        plot_field(chart->dat,
+                   d->advice->slo.is_asked ? ha_advice_verdict(dot->row) : "");
+        fputc('\n', chart->dat);
+        if (dot->name_y > 0 && fabs(dot->name_y - dot->y) > 1.5 * CHART_LINE_PX) {
+            fprintf(chart->gp,
+                    "set arrow from screen %.4f, %.4f to screen %.4f, %.4f nohead back "
+                    "linestyle 2\n",
+                    dot->x / chart->width, 1 - dot->y / chart->height,
+                    fmin(fmax(dot->x, dot->name_left - 2), dot->name_right + 2) /
+                        chart->width,
+                    1 - (dot->name_y + (dot->name_y > dot->y ? -6 : 6)) /
+                            chart->height);
         }
     }
+    plot_block(chart, "front", "usd_month downtime_s");
+    for (const struct dot *dot = p->dot; dot < p->dot + p->n; dot++) {
+        if (dot->is_front) {
+            fprintf(chart->dat, "%.9g %.9g\n", dot->row->usd_month, dot->level.value_s);
+        }
+    }
+}
+
+bool plot_chart_pareto(const struct plot_designs *d, struct plot_chart *chart)
+{
+    const struct plot_font quiet = {
+        .size = 13, .color = CHART_QUIET, .align = PLOT_RIGHT};
+    struct picture p = {.n = 0};
+
+    if (!d->advice->has_prices) {
+        return false;
+    }
+    collect(d, &p);
+    say_finding(d, &p, chart);
+    plot_designs_subline(d, chart,
+                         "Average downtime a year against cost. A line joins the "
+                         "designs that are better than all cheaper ones.");
+    put_key(d, &p, chart);
+    chart->top += 14;
+    chart->left = CHART_MARGIN_PX + 76;
+    chart->right = chart->width - CHART_MARGIN_PX - 12;
+    plot_area(chart,
+              chart->shape == PLOT_SLIDE ? plot_room_px(chart, PLOT_TALL_AXIS_PX)
+                                         : PAGE_PX,
+              PLOT_TALL_AXIS_PX);
+    plot_label(chart, chart->right, chart->bottom + 38, quiet, "cost a month");
+    place_names(d, &p, chart);
+    put_money_axis(&p, chart);
+    plot_axis_put(&p.axis, chart, 'y');
+    put_data(d, &p, chart);
     return true;
 }

@@ -9,9 +9,10 @@
  * background is transparent.
  *
  * The palette has the colours of lines and text, in pairs with enough contrast on white
- * and on #0d1117 (WCAG 2.1: at least 4.5 for thin text). The fill colours of bars are
- * equal on both pages. They must not be in this palette (plots/layout.c), or two parts
- * of a bar could get one colour on dark pages.
+ * and on #0d1117 (WCAG 2.1: at least 4.5 for thin text). It also has grey and the pale
+ * fills behind text. The other fill colours of bars are equal on both pages. They must
+ * not be in this palette (plots/layout.c), or two parts of a bar could get one colour
+ * on dark pages.
  */
 #include "plots/svg.h"
 
@@ -29,7 +30,9 @@ static const struct {
     {"#0072b2", "#56b4e9"}, {"#d55e00", "#ff9a4d"}, {"#5b6470", "#8b949e"},
     {"#24292f", "#e6edf3"}, {"#d0d7de", "#30363d"}, {"#000000", "#e6edf3"},
     {"#007a59", "#2bbd93"}, {"#a8517f", "#e08fbd"}, {"#8a6000", "#e6b450"},
-    {"#7a5195", "#b794d6"}, {"#2f4b7c", "#8fb0e8"},
+    {"#7a5195", "#b794d6"}, {"#2f4b7c", "#8fb0e8"}, {"#b34a00", "#ffab6b"},
+    {"#c3cad2", "#4b535d"}, {"#eff2f5", "#1c222b"}, {"#fffffe", "#0d1117"},
+    {"#dcecf7", "#12344d"}, {"#fbf0ce", "#463a12"}, {"#fad9c0", "#5a2a0c"},
 };
 
 #define FONTS "Inter, Helvetica, Arial, sans-serif"

@@ -2,87 +2,135 @@
 /* What the two charts of a sweep share. */
 #include "plots/sweep_charts.h"
 
+#include <ctype.h>
 #include <math.h>
+#include <string.h>
 
-#define NAME_WIDTH 30 /* columns of "PATH=VALUE" in a headline */
+#include "models/inputs/input_range.h"
 
-int plot_sweep_draw(const struct plot_sweep *subject, const char *dir,
+#define SHORT_WORD 8  /* "enabled", "cpu": such a last key needs the one before it */
+#define MOST_VALUE 24 /* columns of a value in a headline */
+
+int plot_sweep_draw(const struct ha_sweep *sweep, const char *method, const char *dir,
                     struct sim_err *err)
 {
-    const bool is_line = subject->sweep->space.n == 1;
-    struct plot_chart chart = {.name = is_line ? "sweep_line" : "heat_map",
-                               .width = CHART_WIDTH};
-    const int rc = plot_style_write(dir, err);
+    const struct ha_parameter *p = sweep->space.parameter;
+    const bool is_line = sweep->space.n == 1;
+    struct plot_chart chart = {.name = is_line ? "sweep_line" : "heat_map"};
 
-    snprintf(chart.subline, sizeof(chart.subline), "%s", subject->subline);
-    return rc == 0 ? plot_chart_draw(&chart, is_line ? plot_sweep_line : plot_heat_map,
-                                     subject, dir, err)
-                   : rc;
+    snprintf(chart.method, sizeof(chart.method), "%.100s%s%.100s  ·  %.100s", p[0].name,
+             is_line ? "" : ", ", is_line ? "" : p[1].name, method);
+    return plot_chart_draw(&chart, is_line ? plot_sweep_line : plot_heat_map, sweep,
+                           dir, err);
 }
 
-bool plot_cell_level(const struct ha_cell *cell, struct plot_chart_level *level)
+struct plot_level plot_cell_level(const struct ha_cell *cell)
 {
-    const struct sim_estimate u = cell->unavailability;
-
-    if (cell->state < HA_CELL_DONE || !u.is_known) {
-        return false;
+    if (cell->state < HA_CELL_DONE || !cell->unavailability.is_known) {
+        return (struct plot_level){.value_s = 0};
     }
-    *level =
-        (struct plot_chart_level){u.value, fmax(u.low, u.value / 10),
-                                  fmin(fmax(u.high, CHART_LEAST_U), 1), !(u.value > 0)};
-    if (level->is_limit) {
-        level->value = level->low = level->high;
-    }
-    return true;
+    return plot_level_of(ha_scaled(cell->unavailability, cell->year_s),
+                         cell->changeable_s);
 }
 
-/* "49 min with replicas=5 zones=3" */
-static void put_extreme(char *text, size_t size, const struct ha_sweep *sweep,
-                        uint32_t cell)
+const char *plot_cell_verdict(const struct ha_sweep *sweep, const struct ha_cell *cell)
 {
-    const struct ha_cell *c = &sweep->cells.cell[cell];
-    const struct sim_estimate down = ha_scaled(c->unavailability, c->year_s);
-    size_t used = (size_t)snprintf(text, size, "%s with",
-                                   down.value > 0 ? ha_duration(down).s : "none seen");
+    static const char *const verdict[] = {[HA_SLO_MET] = "SLO met",
+                                          [HA_SLO_MISSED] = "SLO missed",
+                                          [HA_SLO_OPEN] = "SLO undecided"};
 
-    for (uint32_t i = 0; i < sweep->space.n && used < size; i++) {
-        char pair[512];
+    return sweep->slo.is_asked && cell->state >= HA_CELL_DONE
+               ? verdict[ha_cell_judge(&sweep->slo, cell)]
+               : "";
+}
 
-        snprintf(pair, sizeof(pair), "%.250s=%.250s", sweep->space.parameter[i].name,
-                 ha_sweep_value(sweep, cell, i));
-        used += (size_t)snprintf(text + used, size - used, " %s",
-                                 ha_short(pair, NAME_WIDTH).s);
+/* The key of a path that ends at `end`. */
+static const char *key_before(const char *path, const char *end)
+{
+    while (end > path && end[-1] != '.') {
+        end--;
     }
+    return end;
+}
+
+struct ha_name plot_parameter_words(const struct ha_parameter *parameter)
+{
+    const char *path = parameter->name;
+    const char *entry = strstr(path, "catalog.");
+    const int param = entry != NULL ? ha_param_find(entry + strlen("catalog.")) : -1;
+    const char *from = key_before(path, path + strlen(path));
+    struct ha_name words = {""};
+    size_t n = 0;
+
+    if (param >= 0) {
+        return ha_input_words((enum ha_param)param);
+    }
+    from =
+        from > path && strlen(from) <= SHORT_WORD ? key_before(path, from - 1) : from;
+    for (const char *c = from; *c != '\0' && n + 3 < sizeof(words.s); c++) {
+        const bool begins_word =
+            c > from && isupper((unsigned char)*c) && islower((unsigned char)c[-1]);
+
+        if (begins_word || *c == '.') {
+            words.s[n++] = ' ';
+        }
+        if (*c != '.') {
+            words.s[n++] = (char)tolower((unsigned char)*c);
+        }
+    }
+    return words;
+}
+
+/* "49 min with replicas 5 and zones 3". A parameter of many words is left to the
+ * subline. */
+static struct ha_name extreme_words(const struct ha_sweep *sweep, uint32_t i)
+{
+    const struct ha_cell *cell = &sweep->cells.cell[i];
+    const struct sim_estimate down = ha_scaled(cell->unavailability, cell->year_s);
+    struct ha_name text =
+        plot_words("%s with", down.value > 0 ? ha_duration(down).s : "none seen");
+
+    for (uint32_t k = 0; k < sweep->space.n; k++) {
+        const struct ha_name name = plot_parameter_words(&sweep->space.parameter[k]);
+        const bool is_short = ha_text_width(name.s) <= MOST_VALUE;
+
+        text = plot_words("%s%s %s%s%s", text.s, k > 0 ? " and" : "",
+                          is_short ? name.s : "", is_short ? " " : "",
+                          ha_short(ha_sweep_value(sweep, i, k), MOST_VALUE).s);
+    }
+    return text;
 }
 
 bool plot_sweep_headline(const struct ha_sweep *sweep, struct plot_chart *chart)
 {
-    struct plot_chart_level least = {.value = HUGE_VAL};
-    struct plot_chart_level most = {.value = 0};
-    struct plot_chart_level level;
+    struct plot_level least = {.value_s = HUGE_VAL};
+    struct plot_level most = {.value_s = 0};
     uint32_t best = 0;
     uint32_t worst = 0;
-    char text[2][350];
 
     for (uint32_t i = 0; i < sweep->cells.n; i++) {
-        if (plot_cell_level(&sweep->cells.cell[i], &level)) {
-            best = level.value < least.value ? i : best;
-            least = level.value < least.value ? level : least;
-            worst = level.value > most.value ? i : worst;
-            most = level.value > most.value ? level : most;
+        const struct plot_level level = plot_cell_level(&sweep->cells.cell[i]);
+
+        if (level.value_s > 0 && level.value_s < least.value_s) {
+            least = level;
+            best = i;
+        }
+        if (level.value_s > most.value_s) {
+            most = level;
+            worst = i;
         }
     }
-    if (!(most.value > 0)) {
+    if (!(most.value_s > 0)) {
         return false;
     }
-    if (least.high >= most.low) {
-        snprintf(chart->headline, sizeof(chart->headline),
-                 "No difference in downtime shown between these designs");
-        return true;
+    chart->has_finding = least.high_s < most.low_s;
+    if (chart->has_finding) {
+        plot_headline(chart, "Downtime a year: %s, %s", extreme_words(sweep, best).s,
+                      extreme_words(sweep, worst).s);
+    } else {
+        plot_headline(
+            chart, "No difference in downtime is shown: %s %s a year with each value",
+            most.is_limit ? "below" : "about", ha_about(most.value_s, 2).s);
     }
-    put_extreme(text[0], sizeof(text[0]), sweep, best);
-    put_extreme(text[1], sizeof(text[1]), sweep, worst);
-    snprintf(chart->headline, sizeof(chart->headline), "Downtime a year: %s, %s",
-             text[0], text[1]);
     return true;
 }

@@ -1,124 +1,113 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Chooses the ends and the tics of an axis, see plots/time_axis.h. */
 #include "plots/time_axis.h"
 
 #include <math.h>
-#include <stdbool.h>
-#include <string.h>
 
-#include "models/text/estimate_text.h"
-#include "plots/layout.h"
+#define X_TIC_PX      84 /* least distance of two tics */
+#define Y_TIC_PX      44
+#define LINEAR_RATIO  50 /* of the ends of the data; above it, bars would vanish */
+#define MOST_NINES    16
+#define SPELLED_NINES 6 /* "99.9999 %"; above: "7 nines" */
 
-#define TIC_PX       74 /* least distance of labels on the axis */
-#define NARROW_RATIO 30 /* of the ends: below, the axis shrinks to the data */
-#define LINEAR_RATIO 4  /* of the ends: below, tics are evenly spaced in time */
+struct plot_axis plot_axis_linear(double most_s)
+{
+    return (struct plot_axis){.most_s = most_s > 0 ? 1.02 * most_s : 1};
+}
+
+struct plot_axis plot_axis_of_nines(double least_s, double most_s, double year_s)
+{
+    const double most = fmin(ceil(log10(1.1 * most_s / year_s)), 0);
+    const double least = fmax(floor(log10(0.9 * least_s / year_s)), -MOST_NINES);
+
+    return (struct plot_axis){.least_s = year_s * pow(10, fmin(least, most - 2)),
+                              .most_s = year_s * pow(10, most),
+                              .is_log = true,
+                              .year_s = year_s};
+}
+
+struct plot_axis plot_axis_for(double least_s, double most_s, double year_s)
+{
+    return most_s > LINEAR_RATIO * least_s ? plot_axis_of_nines(least_s, most_s, year_s)
+                                           : plot_axis_linear(most_s);
+}
+
+double plot_axis_part(const struct plot_axis *axis, double value_s)
+{
+    return axis->is_log
+               ? log(value_s / axis->least_s) / log(axis->most_s / axis->least_s)
+               : value_s / axis->most_s;
+}
 
 /* Tic labels are formats: a per cent sign is doubled. */
-static void put_tic(FILE *gp, const char *comma, double u, struct ha_text time,
-                    struct ha_text nines)
+static struct ha_name nines_format(int nines)
 {
-    const char *percent = strchr(nines.s, '%') != NULL ? "%" : "";
-
-    fprintf(gp, "%s'%s\\n%s%s' %.9g", comma, time.s, nines.s, percent, u);
+    if (nines <= 2) {
+        return plot_words("%.0f %%%%", 100 - 100 * pow(10, -nines));
+    }
+    return nines <= SPELLED_NINES ? plot_words("99.%.*s %%%%", nines - 2, "9999999")
+                                  : plot_words("%d nines", nines);
 }
 
-/* Tics of a wide axis: at every nine, or at every second, third ... of many. */
-static void put_nine_tics(FILE *gp, double least, double most, double year_s)
+static void put_nine_tics(FILE *gp, const struct plot_axis *axis, double most_steps,
+                          char name)
 {
-    const double span = log10(most / least);
-    const int every = span > 8 ? (int)ceil(span / 8) : 1;
-    const char *comma = "";
+    const int first = (int)lround(-log10(axis->most_s / axis->year_s));
+    const int last = (int)lround(-log10(axis->least_s / axis->year_s));
+    const int every = (int)ceil((last - first) / most_steps);
 
-    for (int k = (int)floor(-log10(most)); k <= (int)ceil(-log10(least)); k += every) {
-        const double u = pow(10, -k);
+    for (int k = first; k <= last; k += every) {
+        const double value_s = axis->year_s * pow(10, -k);
 
-        if (u >= least * 0.999 && u <= most * 1.001) {
-            put_tic(gp, comma, u, ha_about(u * year_s, 3), plot_chart_nines_text(k));
-            comma = ", ";
+        fprintf(gp, "%s\"%s%s%s\" %.9g", k > first ? ", " : "", ha_about(value_s, 3).s,
+                name == 'x' ? "\\n" : "", name == 'x' ? nines_format(k).s : "",
+                value_s);
+    }
+}
+
+/* A usual duration (15 min, 1 h, 1 d) from one second on; below that, and for many
+ * days, 1, 2 or 5 times a power of ten. */
+static double round_step_s(double least_s)
+{
+    static const double usual_s[] = {2,    5,     10,    15,    30,   60,
+                                     120,  300,   600,   900,   1800, 3600,
+                                     7200, 10800, 21600, 43200, 86400};
+
+    for (size_t i = 0; least_s > 1 && i < sizeof(usual_s) / sizeof(usual_s[0]); i++) {
+        if (usual_s[i] >= least_s) {
+            return usual_s[i];
         }
     }
+    return least_s > 1 ? 86400 * plot_round_step(least_s / 86400)
+                       : plot_round_step(least_s);
 }
 
-/* The step of evenly spaced tics: a usual duration (15 min, 1 h, 1 d) from one second
- * on, below that 1, 2 or 5 times a power of ten. */
-static double even_step_s(double span_s)
+static void put_even_tics(FILE *gp, const struct plot_axis *axis, double most_steps)
 {
-    static const double human_s[] = {1,     2,     5,     10,    15,     30,    60,
-                                     120,   300,   600,   900,   1800,   3600,  7200,
-                                     10800, 21600, 43200, 86400, 172800, 432000};
-    const double least_s = span_s / 6;
-    double step_s = pow(10, floor(log10(least_s)));
+    const double step_s = round_step_s(axis->most_s / most_steps);
 
-    if (least_s <= 1) {
-        return step_s * (least_s > 5 * step_s ? 10 : least_s > 2 * step_s ? 5 : 2);
-    }
-    for (size_t i = 0; i < sizeof(human_s) / sizeof(human_s[0]); i++) {
-        if (human_s[i] >= least_s) {
-            return human_s[i];
-        }
-    }
-    return 864000 * ceil(least_s / 864000);
-}
-
-/* The next round time after `s`, for tics on a logarithmic axis. */
-static double next_round_s(double s)
-{
-    static const double human_s[] = {1,     2,     5,     10,    20,     30,    60,
-                                     120,   300,   600,   1200,  1800,   3600,  7200,
-                                     14400, 28800, 43200, 86400, 172800, 432000};
-    const double power = pow(10, floor(log10(s * 1.0001)));
-
-    for (size_t i = 0; s >= 0.9 && i < sizeof(human_s) / sizeof(human_s[0]); i++) {
-        if (human_s[i] > s * 1.0001) {
-            return human_s[i];
-        }
-    }
-    return power * (s < 1.99 * power ? 2 : s < 4.99 * power ? 5 : 10);
-}
-
-/* Tics of a narrow axis: at round times, evenly spaced when the range is small. Tics
- * without room for their label are left out. */
-static void put_round_tics(FILE *gp, double least, double most, double year_s,
-                           double width_px)
-{
-    const bool is_even = most < LINEAR_RATIO * least;
-    const double step_s = even_step_s((most - least) * year_s);
-    const char *comma = "";
-    double last_px = -HUGE_VAL;
-    double s =
-        is_even ? ceil(least * year_s / step_s) * step_s : next_round_s(least * year_s);
-
-    while (s <= most * year_s) {
-        const double u = s / year_s;
-        const double px = width_px * log(u / least) / log(most / least);
-        if (px - last_px >= TIC_PX) {
-            put_tic(gp, comma, u, ha_length_of_time(s), ha_availability(u));
-            comma = ", ";
-            last_px = px;
-        }
-        s = is_even ? s + step_s : next_round_s(s);
+    fputs("\"0\" 0", gp);
+    for (int k = 1; k * step_s <= axis->most_s; k++) {
+        fprintf(gp, ", \"%s\" %.9g", ha_length_of_time(k * step_s).s, k * step_s);
     }
 }
 
-struct plot_axis plot_axis_for(double least, double most)
+void plot_axis_put(const struct plot_axis *axis, struct plot_chart *chart, char name)
 {
-    const double margin = fmax(pow(most / least, 0.1), 1.1);
+    const double most_steps =
+        fmax(name == 'x' ? (chart->right - chart->left) / X_TIC_PX
+                         : (chart->bottom - chart->top) / Y_TIC_PX,
+             1);
 
-    if (most < NARROW_RATIO * least) {
-        return (struct plot_axis){least / margin, fmin(most * margin, 1), false};
+    fprintf(chart->gp, "%c_axis = 'set %crange [%.9g:%.9g]; ", name, name,
+            axis->least_s * (1 - 1e-6), axis->most_s * (1 + 1e-6));
+    if (axis->is_log) {
+        fprintf(chart->gp, "set logscale %c; ", name);
     }
-    return (struct plot_axis){pow(10, floor(log10(least * 0.8))),
-                              fmin(pow(10, ceil(log10(most * 1.25))), 1), true};
-}
-
-void plot_axis_put(FILE *gp, const struct plot_axis *axis, double year_s, int width_px)
-{
-    fprintf(gp, "x_min = %.6g\nx_max = %.6g\nxtics = \"set xtics (", axis->least,
-            axis->most);
-    if (axis->is_wide) {
-        put_nine_tics(gp, axis->least, axis->most, year_s);
+    fprintf(chart->gp, "set %ctics (", name);
+    if (axis->is_log) {
+        put_nine_tics(chart->gp, axis, most_steps, name);
     } else {
-        put_round_tics(gp, axis->least, axis->most, year_s, width_px);
+        put_even_tics(chart->gp, axis, most_steps);
     }
-    fputs(")\"\n", gp);
+    fputs(")'\n", chart->gp);
 }

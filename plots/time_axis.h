@@ -1,25 +1,30 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/*
- * A horizontal logarithmic axis of unavailability, labelled with the downtime a year
- * and the availability. When the data are close to each other, the axis covers only
- * their range and has tics at round times instead of whole nines, so that intervals are
- * visible.
- */
+/* An axis of downtime, in seconds. It is linear and begins at 0, so that lengths can be
+ * compared. Only data that span decades get a logarithmic one. */
 #ifndef PLOT_TIME_AXIS_H
 #define PLOT_TIME_AXIS_H
 
-#include <stdbool.h>
-#include <stdio.h>
+#include "plots/layout.h"
 
 struct plot_axis {
-    double least, most; /* its ends */
-    bool is_wide;       /* tics at whole nines */
+    double least_s, most_s; /* its ends */
+    bool is_log;            /* then its tics are at whole nines */
+    double year_s;          /* 0: tics name no availability */
 };
 
-/* The axis for data in this range. */
-struct plot_axis plot_axis_for(double least, double most);
+/* Returns a linear axis for data up to most_s. */
+struct plot_axis plot_axis_linear(double most_s);
 
-/* Writes the gnuplot variables x_min, x_max and xtics. */
-void plot_axis_put(FILE *gp, const struct plot_axis *axis, double year_s, int width_px);
+/* Returns a logarithmic axis for downtimes a year in this range. */
+struct plot_axis plot_axis_of_nines(double least_s, double most_s, double year_s);
+
+/* Returns the better of the two for downtimes a year in this range. */
+struct plot_axis plot_axis_for(double least_s, double most_s, double year_s);
+
+/* Returns where a value is: 0 at the beginning of the axis, 1 at its end. */
+double plot_axis_part(const struct plot_axis *axis, double value_s);
+
+/* Writes the gnuplot commands for the axis 'x' or 'y' of a chart that has its area. */
+void plot_axis_put(const struct plot_axis *axis, struct plot_chart *chart, char name);
 
 #endif

@@ -51,7 +51,7 @@ static int parse(struct asked *a)
         CLI_ROWS_EFFORT(&a->effort, CLI_FAIL_ON_CHOICES "|worse"),
         CLI_ROWS_OUTPUTS(&a->outputs, &cli_compare_view, &a->talk),
         {0, "charts", CLI_OPT_TEXT, &a->charts, "DIR", NULL,
-         "write charts to DIR: SVG, PNG, gnuplot files and data"},
+         "write charts to DIR: SVG, PNG, PDF, gnuplot files and data"},
         {0, "report", CLI_OPT_TEXT, &a->page, "FILE.html", NULL,
          "also write the HTML page of `nines report`"},
         {0, "causes", CLI_OPT_UINT, &a->n_causes, "N", NULL,
@@ -107,13 +107,13 @@ static int exit_code(const struct asked *a, const struct ha_comparison *c)
 }
 
 /* Signals are held back, so that no half-written chart remains after a second one. */
-static int draw_charts(const struct ha_comparison *c, const char *dir,
+static int draw_charts(const struct ha_advice *advice, const char *dir,
                        struct sim_err *err)
 {
     int rc;
 
     cli_signals_hold();
-    rc = plot_charts_draw(c, dir, CHART_WIDTH, err);
+    rc = plot_charts_draw(advice, dir, err);
     cli_signals_release();
     return rc;
 }
@@ -153,7 +153,7 @@ static int compare(struct asked *a, struct ha_comparison *c, struct ha_advice *a
     }
     report.compared.is_stopped = cli_is_stopped();
     if (cli_outputs_write(&a->outputs, &report.compared, &err) != 0 ||
-        (a->charts != NULL && draw_charts(c, a->charts, &err) != 0) ||
+        (a->charts != NULL && draw_charts(advice, a->charts, &err) != 0) ||
         (a->page != NULL && cli_write_report(a->page, &report, &err) != 0)) {
         return cli_fail(&err);
     }

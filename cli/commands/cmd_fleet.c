@@ -17,7 +17,6 @@
 #include "cli/formats/outputs.h"
 #include "cli/views/fleet_view.h"
 #include "models/text/file.h"
-#include "plots/draw_charts.h"
 #include "plots/fleet_chart.h"
 
 #define MOST_SIZES   16
@@ -61,7 +60,8 @@ static int parse(int argc, char **argv, struct asked *a)
         CLI_ROWS_SIMULATION(&a->effort),
         CLI_ROWS_OUTPUTS(&a->outputs, &cli_fleet_view, &a->talk),
         {0, "charts", CLI_OPT_TEXT, &a->charts, "DIR", NULL,
-         "draw how many are down after the loss of a zone: SVG, PNG, gnuplot files, "
+         "draw how many are down after the loss of a zone: SVG, PNG, PDF, gnuplot "
+         "files, "
          "data"},
         CLI_ROWS_TALK(&a->talk),
         CLI_ROWS_END};

@@ -60,7 +60,7 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, "patch", CLI_OPT_TEXT, &a->patch, "FILE.yaml", NULL,
          "write the changes of the cheapest design, for another -f"},
         {0, "charts", CLI_OPT_TEXT, &a->charts, "DIR", NULL,
-         "write charts to DIR: SVG, PNG, gnuplot files and data"},
+         "write charts to DIR: SVG, PNG, PDF, gnuplot files and data"},
         CLI_ROWS_TALK(&a->talk),
         CLI_ROWS_END};
 
@@ -126,15 +126,9 @@ static int write_patch(const char *path, const char *yaml, struct sim_err *err)
 
 static int draw_charts(const struct ha_plan *plan, const char *dir, struct sim_err *err)
 {
-    static struct ha_comparison c; /* large */
-    int rc;
-
-    ha_plan_compare(plan, &c);
-    if (c.n == 0) {
-        return 0; /* stopped before the first answer */
-    }
     cli_signals_hold();
-    rc = plot_charts_draw(&c, dir, CHART_WIDTH, err);
+    const int rc = plot_charts_draw(&plan->advice, dir, err);
+
     cli_signals_release();
     return rc;
 }

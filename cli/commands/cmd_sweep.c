@@ -8,7 +8,6 @@
 #include "cli/console/signals.h"
 #include "cli/formats/outputs.h"
 #include "cli/views/sweep_view.h"
-#include "models/text/version.h"
 #include "plots/sweep_charts.h"
 
 /* Half of the time of an answer does not depend on its precision, so a coarser default
@@ -133,16 +132,13 @@ static int exit_code(const struct ha_sweep *sweep, const struct ha_slo *slo)
 static int draw(const struct cli_sweep_answer *view, const char *dir,
                 struct sim_err *err)
 {
-    char subline[256];
-    const struct plot_sweep subject = {view->sweep, subline};
+    const struct ha_name method =
+        plot_words("%.80s  ·  seed %llu", ha_service_words(view->service),
+                   (unsigned long long)view->effort->seed);
     int rc;
 
-    snprintf(subline, sizeof(subline),
-             "%.80s  ·  seed %llu, 95 %% intervals  ·  nines %s",
-             ha_service_words(view->service), (unsigned long long)view->effort->seed,
-             HA_VERSION);
     cli_signals_hold(); /* no half-written chart remains after a second one */
-    rc = plot_sweep_draw(&subject, dir, err);
+    rc = plot_sweep_draw(view->sweep, method.s, dir, err);
     cli_signals_release();
     return rc;
 }

@@ -60,66 +60,22 @@ int cli_compare_designs(const struct cli_effort *effort, const struct cli_talk *
 
 /* ---- the report ---- */
 
-/* Removes a directory that holds only files. */
-static void remove_directory(const char *path)
+static int draw_charts(struct sim_arena *arena, struct cli_report_answer *report,
+                       struct sim_err *err)
 {
-    DIR *dir = opendir(path);
+    static const char *const name[] = {"causes", "topology", "survival",
+                                       "years",  "inputs",   "pareto"};
+    int rc = 0;
 
-    if (dir != NULL) {
-        for (const struct dirent *entry; (entry = readdir(dir)) != NULL;) {
-            unlinkat(dirfd(dir), entry->d_name, 0);
+    for (size_t i = 0; rc == 0 && i < sizeof(name) / sizeof(name[0]); i++) {
+        struct plot_picture picture;
+
+        rc = plot_chart_svg(report->compared.advice, name[i], arena, &picture, err);
+        if (picture.has_finding) {
+            report->chart[report->n_charts++] =
+                (struct cli_picture){picture.wide, picture.narrow};
         }
-        closedir(dir);
     }
-    rmdir(path);
-}
-
-/* Reads the drawn charts. The ladder of nines shows nothing new about a single
- * design. */
-static int read_charts(struct sim_arena *arena, const char *dir, bool is_narrow,
-                       struct cli_report_answer *report, struct sim_err *err)
-{
-    report->n_charts = 0;
-    for (const char *const *name = plot_chart_names; *name != NULL; name++) {
-        const char *path = sim_arena_printf(arena, "%s/%s.svg", dir, *name);
-        char *text;
-
-        if (!ha_file_exists(path) ||
-            (report->compared.comparison->n == 1 && strcmp(*name, "ladder") == 0)) {
-            continue;
-        }
-        const int rc = ha_file_read(path, &text, err);
-
-        if (rc != 0) {
-            return rc;
-        }
-        SIM_CHECK(report->n_charts < CLI_MOST_CHARTS);
-        struct cli_picture *picture = &report->chart[report->n_charts++];
-        const char *svg = strstr(text, "<svg");
-
-        *(is_narrow ? &picture->narrow : &picture->wide) =
-            sim_arena_strdup(arena, svg != NULL ? svg : "");
-        free(text);
-    }
-    return 0;
-}
-
-static int draw_charts(struct sim_arena *arena, bool is_narrow,
-                       struct cli_report_answer *report, struct sim_err *err)
-{
-    const char *tmp = getenv("TMPDIR");
-    char *dir = sim_arena_printf(arena, "%s/nines-XXXXXX",
-                                 tmp != NULL && tmp[0] != '\0' ? tmp : "/tmp");
-    int rc;
-
-    if (mkdtemp(dir) == NULL) {
-        return sim_err_set(err, SIM_ERR_IO, "cannot make a directory %s: %s", dir,
-                           strerror(errno));
-    }
-    rc = plot_charts_draw(report->compared.comparison, dir,
-                          is_narrow ? CHART_PHONE_WIDTH : CHART_WIDTH, err);
-    rc = rc == 0 ? read_charts(arena, dir, is_narrow, report, err) : rc;
-    remove_directory(dir);
     return rc;
 }
 
@@ -188,8 +144,7 @@ int cli_write_report(const char *path, struct cli_report_answer *report,
 
     sim_arena_init(&arena);
     cli_signals_hold(); /* no temporary directory remains */
-    rc = draw_charts(&arena, false, report, err);
-    rc = rc == 0 ? draw_charts(&arena, true, report, err) : rc;
+    rc = draw_charts(&arena, report, err);
     cli_signals_release();
     if (rc == 0 && first->target->has_design) {
         find_outage(&arena, first, report->compared.effort->seed, &report->outage);

@@ -162,25 +162,32 @@ static void *grow(void *block, size_t n, size_t size)
     return (n & (n - 1)) == 0 ? sim_realloc(block, n == 0 ? 1 : 2 * n, size) : block;
 }
 
-static void note(struct ha_lane *lane, struct now now, double now_s)
+static void note(struct ha_lane *lane, struct now now, const char *zone, double now_s)
 {
     struct ha_span *last = lane->n_spans > 0 ? &lane->span[lane->n_spans - 1] : NULL;
 
-    if (last != NULL && last->state == now.state &&
+    if (last != NULL && last->state == now.state && last->zone == zone &&
         (last->label == now.label || strcmp(last->label, now.label) == 0)) {
         return;
     }
     if (last != NULL && last->from_s == now_s) { /* only the end of an instant counts */
         last->state = now.state;
         last->label = now.label;
+        last->zone = zone;
         return;
     }
     if (last != NULL) {
         last->to_s = now_s;
     }
     lane->span = grow(lane->span, lane->n_spans, sizeof(*lane->span));
-    lane->span[lane->n_spans++] =
-        (struct ha_span){.from_s = now_s, .state = now.state, .label = now.label};
+    lane->span[lane->n_spans++] = (struct ha_span){
+        .from_s = now_s, .state = now.state, .label = now.label, .zone = zone};
+}
+
+static const char *zone_of(const struct ha_kube_plan *kube, uint32_t node)
+{
+    return node < kube->n_nodes ? kube->infra.zone_name[kube->infra.node_zone[node]]
+                                : NULL;
 }
 
 static void look_at_design(struct ha_lane *lane, const struct ha_world *v,
@@ -192,18 +199,23 @@ static void look_at_design(struct ha_lane *lane, const struct ha_world *v,
         const struct ha_world elected = ha_world_as(v, electing(v->plan, i));
 
         if (elected.p != NULL) {
-            note(lane++, state_of_leader(&elected), now_s);
+            note(lane++, state_of_leader(&elected), NULL, now_s);
         }
     }
     for (uint32_t p = 0; p < kube->n_pods; p++) {
-        note(lane++, state_of_pod(v, p), now_s);
+        const struct ha_pod_row *pod = &v->k->pod[p];
+
+        note(lane++, state_of_pod(v, p),
+             pod->stage >= HA_POD_BOUND ? zone_of(kube, pod->node) : NULL, now_s);
     }
-    note(lane++, state_of_faults(v->k->infra.common->faults), now_s);
+    note(lane++, state_of_faults(v->k->infra.common->faults), NULL, now_s);
     for (uint32_t z = 0; z < kube->n_zones; z++) {
-        note(lane++, state_of_faults(v->k->infra.zone[z].faults), now_s);
+        note(lane++, state_of_faults(v->k->infra.zone[z].faults),
+             kube->infra.zone_name[z], now_s);
     }
     for (uint32_t n = 0; n < kube->n_nodes; n++) {
-        note(lane++, node_counts[n] ? state_of_node(v, n) : state_of_faults(0), now_s);
+        note(lane++, node_counts[n] ? state_of_node(v, n) : state_of_faults(0),
+             zone_of(kube, n), now_s);
     }
 }
 
@@ -218,7 +230,7 @@ void ha_lanes_look(struct ha_lanes *l, const struct sim_run *run,
              (down >> s & 1) != 0
                  ? (struct now){HA_LANE_DOWN, ha_service_words(model->service[s])}
                  : (struct now){HA_LANE_WORKS, ""},
-             now_s);
+             NULL, now_s);
     }
     if (l->has_design) {
         const struct ha_world_plan *plan = model->plan;

@@ -36,6 +36,7 @@ struct ha_span {
     double from_s, to_s;
     enum ha_lane_state state;
     const char *label; /* what is wrong, or who leads; "" */
+    const char *zone;  /* of a zone, a node, or a pod that has a node; else NULL */
 };
 
 struct ha_lane {

@@ -1,24 +1,48 @@
 #!/usr/bin/env bats
 # SPDX-License-Identifier: GPL-3.0-or-later
-# nines compare --charts: four pictures, twice, with what is needed to draw them again.
+# nines compare --charts: pictures for slides, with what is needed to draw them again.
 
 load helpers
 
 setup_file() {
-    export charts=$BATS_FILE_TMPDIR/deep/er
+    export charts=$BATS_FILE_TMPDIR/deep/er guide=$BATS_FILE_TMPDIR/guide
     "${NINES:-build/nines}" compare tests/data/systems/stress.json \
         tests/data/systems/stress-crew.json --slo 94 --charts "$charts" \
         --fail-on never >/dev/null
+    "${NINES:-build/nines}" compare configs/designs/guide.yaml --replicas 1,3 --slo 99.99 \
+        --set 'host.nodePools[0].count=167' --years 4 --method biased --fail-on never \
+        --charts "$guide" >/dev/null
 }
 
-@test "each chart has SVG, PNG, gnuplot file and data" {
-    for name in downtime causes years ladder; do
-        for end in svg png gp dat; do
-            [ -s "$charts/$name.$end" ]
-        done
-        [ "$(tail -c 8 "$charts/$name.png" | head -c 4)" = IEND ]
+# block FILE NAME: the rows of a block of data, with _ for the spaces in texts.
+block() {
+    awk -F '"' -v OFS= -v head="# $2:" '
+        /^#/ { is_in = index($0, head) == 1; next }
+        is_in && NF { for (i = 2; i <= NF; i += 2) gsub(/ /, "_", $i); $1 = $1; print }' "$1"
+}
+
+@test "each chart has SVG, PNG and PDF in 16:9, a gnuplot file and data" {
+    for name in causes topology survival years inputs pareto downtime ladder; do
+        [ -s "$guide/$name.gp" ]
+        [ -s "$guide/$name.dat" ]
+        grep -q 'viewBox="0 0 960 540"' "$guide/$name.svg"
+        [ "$(od -An -j16 -N8 -tx1 "$guide/$name.png" | tr -d ' ')" = 0000078000000438 ]
+        [ "$(tail -c 8 "$guide/$name.png" | head -c 4)" = IEND ]
+        pdfinfo "$guide/$name.pdf" | grep -q "Page size: *960 x 540"
     done
-    [ -s "$charts/style.gp" ]
+    [ -s "$guide/style.gp" ]
+}
+
+@test "no text overlaps another or leaves its chart, and none shows a key" {
+    /usr/bin/python3 tests/cli/chart_texts.py "$guide"/*.pdf "$charts"/*.pdf
+    refute grep -Eq '>[^<]*[a-z_]+\.[a-z_]+\.[a-z_]+' "$guide"/{inputs,causes}.svg
+    grep -q "how often" "$guide/inputs.svg"
+}
+
+@test "a reliability system has no charts of pods and prices" {
+    for name in topology survival inputs pareto; do
+        [ ! -e "$charts/$name.svg" ]
+    done
 }
 
 @test "SVGs are XML, described, for light and dark, without fixed size" {
@@ -36,8 +60,9 @@ assert "rgb(" not in text and "scale(0.00)" not in text
 assert "text:not" not in text
 for group in root.iter(ns + "g"):
     color = group.get("fill")
-    if group.find(ns + "text") is not None and color.startswith("#"):
-        assert '[fill="%s"]' % color in text or color in ("#ffffff", "#24292e"), color
+    is_key = "".join(group.itertext()).strip() == "■"
+    if group.find(ns + "text") is not None and color.startswith("#") and not is_key:
+        assert '[fill="%s"]' % color in text or color in ("#ffffff", "#101418"), color
 EOF
     done
 }
@@ -55,16 +80,37 @@ EOF
     for name in downtime causes years ladder; do
         cmp "$charts/$name.dat" "$BATS_TEST_TMPDIR/again/$name.dat"
         cmp "$charts/$name.svg" "$BATS_TEST_TMPDIR/again/$name.svg"
+        cmp "$charts/$name.pdf" "$BATS_TEST_TMPDIR/again/$name.pdf"
     done
 }
 
-@test "a design that misses the SLO has its bad year beyond the SLO line" {
-    # the average of one replica keeps 99.95 %, but too many of its years do not
-    nines compare -f configs/designs/guide.yaml --replicas 1,3 --years 300 --method crude \
-        --slo 99.95 --fail-on never --charts "$BATS_TEST_TMPDIR/slo"
-    slo=$(sed -n 's/^slo = //p' "$BATS_TEST_TMPDIR/slo/downtime.gp")
-    grep '^1 ' "$BATS_TEST_TMPDIR/slo/downtime.dat" | sed 's/"[^"]*"/-/g' |
-        awk -v slo="$slo" '{ exit !($2 < slo && $9 > slo && $6 == 1) }'
+@test "no chart contradicts a verdict, also when the average is within the budget" {
+    # fixed, three replicas have less than the 52.6 min a year, and miss 99.99 %
+    block "$guide/pareto.dat" dots | awk '$7 == "3_replicas,_fixed" {
+        is_right = $2 < 52.6 * 60 && $8 == "missed" && $5 == "0xD55E00" } END { exit !is_right }'
+    refute grep -q "99.99 %<" "$guide/pareto.svg" "$guide/downtime.svg"
+    grep -q "^needed = 95$" "$guide/years.gp"
+    [ "$(block "$guide/years.dat" shares | awk '$2 < 95 && $6 == "missed"' | wc -l)" -ge 3 ]
+    grep -q "<desc>No design meets 99.99 %" "$guide/years.svg"
+}
+
+@test "topology: one zone holds the quorum today, none with the fixes; few of 501 nodes" {
+    block "$guide/topology.dat" boxes >"$BATS_TEST_TMPDIR/boxes"
+    # members of the quorum in each zone, in the order of drawing
+    members=$(awk '$6 ~ /zone$/ { n++; kind[n] = $6 } $6 == "quorum" { m[n]++ }
+        END { for (i = 1; i <= n; i++) print kind[i], m[i] + 0 }' "$BATS_TEST_TMPDIR/boxes")
+    [ "$(head -3 <<<"$members" | grep -c '^fatal-zone [23]$')" = 1 ]
+    [ "$(tail -3 <<<"$members" | uniq)" = "zone 1" ]
+    [ "$(grep -c ' pod ' "$BATS_TEST_TMPDIR/boxes")" = 16 ]
+    [ "$(wc -l <"$BATS_TEST_TMPDIR/boxes")" -lt 150 ]
+    grep -Eq ">16[0-9] other nodes<" "$guide/topology.svg"
+}
+
+@test "survival has the odds of nines trace" {
+    nines trace configs/designs/guide.yaml --set 'host.nodePools[0].count=167' \
+        --lose node --lose zone -o json
+    [ "$(block "$guide/survival.dat" cells | awk '$8 == "3_replicas" { print $5 }')" = \
+        "$(jq '.losses[].services[0].stops' "$BATS_TEST_TMPDIR/out")" ]
 }
 
 @test "odd names do not break the drawing" {
@@ -80,40 +126,35 @@ import sys, xml.etree.ElementTree as ET
 ET.parse(sys.argv[1])' "$BATS_TEST_TMPDIR/odd/downtime.svg"
 }
 
-@test "rare designs: rungs around them only, no curve where there is nothing to see" {
+@test "rare designs: rungs around them only" {
     nines compare $rare $systems/rarer.json --precision 20% \
         --charts "$BATS_TEST_TMPDIR/rare"
     expect_code 0
     [ -s "$BATS_TEST_TMPDIR/rare/ladder.svg" ]
-    [ ! -e "$BATS_TEST_TMPDIR/rare/years.svg" ]
-    refute grep -q '"99 %"' "$BATS_TEST_TMPDIR/rare/ladder.dat"
+    refute grep -q '>99 %<' "$BATS_TEST_TMPDIR/rare/ladder.svg"
+    /usr/bin/python3 tests/cli/chart_texts.py "$BATS_TEST_TMPDIR"/rare/*.pdf
 }
 
 @test "two systems with different causes: every part of the bars is drawn" {
     nines compare $stress $systems/zone.json --years 500 \
         --charts "$BATS_TEST_TMPDIR/two"
     expect_code 0
-    # the parts of each row end where its total says
-    awk '/^# keys/ { exit } /total text/ { total = 1; next } /^#/ || NF == 0 { next }
-         !total { end[$3] = $2 > end[$3] ? $2 : end[$3] }
-         total { if (end[$1] < 0.98 * $3 || end[$1] > 1.02 * $3) exit 1 }' \
-        "$BATS_TEST_TMPDIR/two/causes.dat"
+    # the parts of each row end at its downtime
+    paste <(block "$BATS_TEST_TMPDIR/two/causes.dat" parts |
+        awk '{ end[$1] = $2 + $3 } END { print end[1]; print end[2] }') \
+        <(block "$BATS_TEST_TMPDIR/two/downtime.dat" levels | cut -d' ' -f2) |
+        awk '!($1 > 0.98 * $2 && $1 < 1.02 * $2) { exit 1 }'
 }
 
 @test "a design shows what it can change, and which inputs are worth finding out" {
-    nines compare -f configs/designs/guide.yaml --replicas 1,3 --precision 20% \
-        --charts "$BATS_TEST_TMPDIR/own"
-    expect_code 0
-    for name in downtime causes inputs; do
-        [ -s "$BATS_TEST_TMPDIR/own/$name.svg" ]
-    done
-    grep -q 'design can change' "$BATS_TEST_TMPDIR/own/causes.dat"
-    # the ring is left of the dot: a part of the whole
-    grep '^2 ' "$BATS_TEST_TMPDIR/own/downtime.dat" | sed 's/"[^"]*"/-/g' |
-        awk '{ exit !($11 > 0 && $11 < $2) }'
-    # the first bar is the widest, and holds the simulated value
-    base=$(sed -n 's/^base = //p' "$BATS_TEST_TMPDIR/own/inputs.gp")
-    awk -v base="$base" '/^#/ { next } NF == 0 { exit }
+    # one grey for all that stops any design, and another colour for a zone outage
+    block "$guide/causes.dat" parts | awk '{ color[$6] = $4 } END {
+        exit !(color["change-induced_outage"] == color["other_causes"] &&
+               color["zone_outage"] != "" && color["zone_outage"] != color["other_causes"]) }'
+    block "$guide/downtime.dat" levels | awk '!($6 > 0 && $6 < $2) { exit 1 }'
+    # the first bar is the widest, and each holds the simulated value
+    base=$(sed -n 's/^base = //p' "$guide/inputs.gp")
+    block "$guide/inputs.dat" inputs | awk -v base="$base" '
         $2 > base || $3 < base || (width && $3 - $2 > width) { exit 1 }
-        { width = $3 - $2 }' "$BATS_TEST_TMPDIR/own/inputs.dat"
+        { width = $3 - $2 } END { if (NR < 2 || NR > 5) exit 1 }'
 }

@@ -89,7 +89,7 @@ setup() {
     nines fleet "$BATS_TEST_TMPDIR/named.yaml" --tenants 2 --years 1 -o markdown
     expect_code 0
     refute grep -E '(^|[^\\])<b>' "$BATS_TEST_TMPDIR/out"
-    nines trace "$BATS_TEST_TMPDIR/named.yaml" --lose zone -o csv
+    nines trace "$BATS_TEST_TMPDIR/named.yaml" --lose zone -o svg
     expect_code 2
     err_has "'zone=a b'"
 }

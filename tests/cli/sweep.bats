@@ -255,5 +255,5 @@ c.execute("COMMIT")' "$store" &
     expect_code 0
     grep -q "<desc>.*[Dd]owntime" "$BATS_TEST_TMPDIR/charts/heat_map.svg"
     grep -q ">refused<" "$BATS_TEST_TMPDIR/charts/heat_map.svg"
-    grep -q ">replicas<" "$BATS_TEST_TMPDIR/charts/sweep_line.svg"
+    grep -q ">Rows: replicas\." "$BATS_TEST_TMPDIR/charts/sweep_line.svg"
 }

@@ -104,9 +104,4 @@ bool ha_plan_is_simulated(const struct ha_plan *plan, uint32_t design);
 /* The result of a simulated design. */
 struct ha_finding ha_plan_finding(const struct ha_plan *plan, uint32_t design);
 
-/* The designs that were simulated, at most HA_MOST_DESIGNS: first those that were
- * found, then the design as it is, then the others by cost. For charts; nothing is to
- * be released. */
-void ha_plan_compare(const struct ha_plan *plan, struct ha_comparison *comparison);
-
 #endif

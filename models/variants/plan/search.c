@@ -257,34 +257,3 @@ void ha_plan_release(struct ha_plan *plan)
     plan->n = 0;
     sim_arena_clear(&plan->arena);
 }
-
-/* ---- for charts ---- */
-
-static void add_finding(const struct ha_plan *plan, struct ha_comparison *c, uint32_t i)
-{
-    const struct ha_finding f = ha_plan_finding(plan, i);
-
-    for (uint32_t k = 0; k < c->n; k++) {
-        if (c->finding[k].target == f.target) {
-            return;
-        }
-    }
-    if (ha_plan_is_simulated(plan, i) && c->n < HA_MOST_DESIGNS) {
-        c->finding[c->n++] = f;
-    }
-}
-
-void ha_plan_compare(const struct ha_plan *plan, struct ha_comparison *c)
-{
-    c->slo = plan->runner.slo;
-    c->n = 0;
-    c->n_targets = 0;
-    c->n_differences = 0;
-    for (uint32_t i = 0; i < plan->n_found; i++) {
-        add_finding(plan, c, plan->found[i]);
-    }
-    add_finding(plan, c, plan->base);
-    for (uint32_t i = 0; i < plan->n; i++) {
-        add_finding(plan, c, i);
-    }
-}

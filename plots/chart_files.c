@@ -1,0 +1,236 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Draws a chart in four steps: write NAME.dat with the data and all texts; write
+ * NAME.gp with the numbers of its layout and a built-in template; run gnuplot; adapt
+ * the SVG to dark pages. The files stay in the directory, so that readers can change a
+ * chart and draw it again. All paths in them are relative.
+ */
+#include "plots/chart_files.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "models/text/assets.h"
+#include "models/text/file.h"
+#include "models/text/version.h"
+#include "plots/gnuplot.h"
+#include "plots/svg.h"
+#include "sim/check.h"
+
+#define TAIL_BYTES 8192 /* hold the date and the table of objects of a PDF */
+
+int plot_charts_prepare(const char *dir, struct sim_err *err)
+{
+    char path[PATH_MAX - 64];
+    struct stat st;
+    const size_t length = strlen(dir);
+
+    if (length == 0 || length >= sizeof(path)) {
+        return sim_err_set(err, SIM_ERR_USAGE,
+                           "not a usable name for a directory of charts");
+    }
+    memcpy(path, dir, length + 1);
+    for (size_t i = 1; i <= length; i++) {
+        if (path[i] != '/' && path[i] != '\0') {
+            continue;
+        }
+        path[i] = '\0';
+        if (mkdir(path, 0777) != 0 && errno != EEXIST) {
+            return sim_err_set(err, SIM_ERR_IO, "cannot make directory %s: %s", path,
+                               strerror(errno));
+        }
+        path[i] = i < length ? '/' : '\0';
+    }
+    if (stat(dir, &st) != 0 || !S_ISDIR(st.st_mode)) {
+        return sim_err_set(err, SIM_ERR_IO, "%s is not a directory", dir);
+    }
+    return 0;
+}
+
+static void join(char path[PATH_MAX], const char *dir, const char *name,
+                 const char *end)
+{
+    snprintf(path, PATH_MAX, "%s/%s%s", dir, name, end);
+}
+
+static int write_script(const char *dir, const char *name, const char *template,
+                        const char *variables, struct sim_err *err)
+{
+    const struct ha_asset *asset = ha_asset_find(plot_words("plots/%s.gp", template).s);
+    char path[PATH_MAX];
+    struct ha_file file;
+
+    SIM_CHECK(asset != NULL);
+    join(path, dir, name, ".gp");
+    const int rc = ha_file_open(&file, path, err);
+
+    if (rc != 0) {
+        return rc;
+    }
+    fputs(variables, file.stream);
+    fwrite(asset->data, 1, asset->length, file.stream);
+    return ha_file_commit(&file, err);
+}
+
+/* ---- data and script ---- */
+
+static void put_footer(struct plot_chart *chart)
+{
+    const struct plot_font font = {.size = 11, .color = CHART_QUIET};
+    char text[sizeof(chart->method) + 64];
+
+    snprintf(text, sizeof(text), "%s  ·  nines %s", chart->method, HA_VERSION);
+    const struct plot_lines line =
+        plot_wrap(text, font, chart->width - 2 * CHART_MARGIN_PX, 1);
+
+    plot_label_lines(chart, CHART_MARGIN_PX, chart->height - 14, font, &line);
+}
+
+static void put_layout(const struct plot_chart *chart)
+{
+    fprintf(chart->gp, "name = '%s'\ndat = '%s.dat'\nforms = '%s'\n", chart->name,
+            chart->name, chart->shape == PLOT_SLIDE ? "svg png pdf" : "svg");
+    fprintf(chart->gp, "width = %d\nheight = %d\nnarrow = %d\nlabels = %u\n",
+            chart->width, chart->height, chart->shape == PLOT_PHONE, chart->n_labels);
+    fprintf(chart->gp, "left = %.1f\nright = %.1f\ntop = %.1f\nbottom = %.1f\n\n",
+            chart->left, chart->right, chart->top, chart->bottom);
+}
+
+/* Writes the data to chart->dat. Returns the first lines of the script, which the
+ * caller frees; NULL when there is nothing to draw. */
+static char *lay_out(struct plot_chart *chart, plot_chart_fill fill,
+                     const void *subject)
+{
+    char *variables = NULL;
+    char *labels = NULL;
+    size_t length[2];
+
+    chart->gp = open_memstream(&variables, &length[0]);
+    chart->labels = open_memstream(&labels, &length[1]);
+    SIM_CHECK(chart->gp != NULL && chart->labels != NULL);
+    chart->template = chart->name;
+    chart->right = chart->width =
+        chart->shape == PLOT_PHONE ? CHART_PHONE_WIDTH : CHART_WIDTH;
+    chart->top = chart->shape == PLOT_SLIDE ? 16 : 4;
+    fprintf(chart->gp, "# Drawn by nines %s. To draw it again: gnuplot %s.gp\n\n",
+            HA_VERSION, chart->name);
+    const bool is_filled = fill(subject, chart);
+
+    if (is_filled && chart->shape == PLOT_SLIDE) {
+        put_footer(chart);
+    }
+    put_layout(chart);
+    fclose(chart->gp);
+    fclose(chart->labels);
+    plot_block(chart, "labels", "x y alignment size is_bold colour text");
+    fputs(labels, chart->dat);
+    free(labels);
+    if (!is_filled) {
+        free(variables);
+        chart->headline[0] = '\0';
+    }
+    return is_filled ? variables : NULL;
+}
+
+static int write_sources(struct plot_chart *chart, plot_chart_fill fill,
+                         const void *subject, const char *dir, struct sim_err *err)
+{
+    char path[PATH_MAX];
+    struct ha_file dat;
+
+    join(path, dir, chart->name, ".dat");
+    int rc = ha_file_open(&dat, path, err);
+
+    if (rc != 0) {
+        return rc;
+    }
+    chart->dat = dat.stream;
+    char *variables = lay_out(chart, fill, subject);
+
+    if (variables == NULL) {
+        ha_file_discard(&dat);
+        return 0;
+    }
+    rc = ha_file_commit(&dat, err);
+    rc = rc == 0 ? write_script(dir, "style", "style", "", err) : rc;
+    rc = rc == 0 ? write_script(dir, chart->name, chart->template, variables, err) : rc;
+    free(variables);
+    return rc;
+}
+
+/* ---- pictures ---- */
+
+/* The place of the last `word` in n bytes, or n. */
+static size_t find_last(const char *bytes, size_t n, const char *word)
+{
+    for (size_t end = n, length = strlen(word); end >= length; end--) {
+        if (memcmp(bytes + end - length, word, length) == 0) {
+            return end - length;
+        }
+    }
+    return n;
+}
+
+/* Checks that a PNG or PDF has its last mark. The date of a PDF becomes spaces, so that
+ * equal charts are equal files. */
+static int finish(const char *path, const char *mark, struct sim_err *err)
+{
+    FILE *file = fopen(path, "r+b");
+    char tail[TAIL_BYTES];
+    bool is_whole = false;
+
+    if (file != NULL) {
+        if (fseek(file, -TAIL_BYTES, SEEK_END) != 0) {
+            rewind(file); /* it is shorter */
+        }
+        const size_t n = fread(tail, 1, sizeof(tail), file);
+        const size_t date = find_last(tail, n, "/CreationDate (");
+        const char *end = memchr(tail + date, ')', n - date);
+
+        is_whole = find_last(tail, n, mark) + strlen(mark) + 4 >= n &&
+                   find_last(tail, n, mark) < n;
+        if (end != NULL && fseek(file, -(long)(n - date), SEEK_END) == 0) {
+            fprintf(file, "%*s", (int)(end + 1 - (tail + date)), "");
+        }
+        is_whole = fclose(file) == 0 && is_whole;
+    }
+    return is_whole ? 0
+                    : sim_err_set(err, SIM_ERR_TOOL,
+                                  "gnuplot did not finish %s (disk full?)", path);
+}
+
+static int draw_pictures(const struct plot_chart *chart, const char *dir,
+                         struct sim_err *err)
+{
+    static const char *const end[] = {".svg", ".png", ".pdf"};
+    const struct ha_name script = plot_words("%s.gp", chart->name);
+    const char *const argv[] = {"gnuplot", "-d", script.s, NULL};
+    char path[3][PATH_MAX];
+
+    for (int i = 0; i < 3; i++) {
+        join(path[i], dir, chart->name, end[i]);
+        unlink(path[i]);
+    }
+    int rc = plot_process_run(argv, dir, PLOT_PROCESS_LIMIT_S, err);
+
+    if (chart->shape == PLOT_SLIDE) {
+        rc = rc == 0 ? finish(path[1], "IEND", err) : rc;
+        rc = rc == 0 ? finish(path[2], "%%EOF", err) : rc;
+    }
+    rc = rc == 0 ? plot_svg_adapt(path[0], chart->headline, err) : rc;
+    for (int i = 0; rc != 0 && i < 3; i++) {
+        unlink(path[i]);
+    }
+    return rc;
+}
+
+int plot_chart_draw(struct plot_chart *chart, plot_chart_fill fill, const void *subject,
+                    const char *dir, struct sim_err *err)
+{
+    const int rc = write_sources(chart, fill, subject, dir, err);
+
+    return rc == 0 && chart->headline[0] != '\0' ? draw_pictures(chart, dir, err) : rc;
+}

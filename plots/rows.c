@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "plots/rows.h"
+
+#include <math.h>
+
+#define MOST_NAME_PX 330
+#define MOST_TEXT_PX 330
+#define GAP_PX       12 /* from a name or text to the bars */
+#define SLIDE_ROW_PX 76 /* at most */
+#define PAGE_ROW_PX  27
+#define PHONE_BAR_PX 16
+#define MOST_BAR_PX  44
+
+static struct plot_font name_font(const struct plot_row *row, enum plot_align align)
+{
+    return (struct plot_font){.align = align, .is_bold = row->is_bold};
+}
+
+static struct plot_font text_font(const struct plot_row *row)
+{
+    return (struct plot_font){.color = row->text_color, .is_bold = row->is_bold};
+}
+
+double plot_row_y(const struct plot_chart *chart, uint32_t i, uint32_t n)
+{
+    return chart->top + (chart->bottom - chart->top) * (i + 0.5) / n;
+}
+
+/* The lines that the longest name needs. */
+static uint32_t count_lines(const struct plot_row *row, uint32_t n, double width_px)
+{
+    uint32_t most = 1;
+
+    for (uint32_t i = 0; i < n; i++) {
+        const uint32_t lines =
+            plot_wrap(row[i].name.s, name_font(&row[i], PLOT_LEFT), width_px, 3).n;
+
+        most = lines > most ? lines : most;
+    }
+    return most;
+}
+
+static double lay_narrow(struct plot_chart *chart, const struct plot_row *row,
+                         uint32_t n, double below_px)
+{
+    const double width_px = chart->width - 2 * CHART_MARGIN_PX;
+    const uint32_t n_lines = count_lines(row, n, width_px);
+    const double pitch_px = PHONE_BAR_PX + (n_lines + 1) * CHART_LINE_PX + 16;
+
+    chart->left = CHART_MARGIN_PX;
+    chart->right = chart->width - CHART_MARGIN_PX - GAP_PX;
+    chart->top += (n_lines - 1) * CHART_LINE_PX / 2.0;
+    plot_area(chart, n * pitch_px, below_px);
+    for (uint32_t i = 0; i < n; i++) {
+        const struct plot_font font = name_font(&row[i], PLOT_LEFT);
+        const struct plot_lines name =
+            plot_wrap(row[i].name.s, font, width_px, n_lines);
+        const struct plot_lines text =
+            plot_wrap(row[i].text.s, text_font(&row[i]), width_px, 1);
+        const double y = plot_row_y(chart, i, n);
+        const double edge_px = PHONE_BAR_PX / 2.0 + 3;
+
+        plot_label_lines(chart, chart->left, y - edge_px - name.n * CHART_LINE_PX / 2.0,
+                         font, &name);
+        plot_label_lines(chart, chart->left, y + edge_px + CHART_LINE_PX / 2.0,
+                         text_font(&row[i]), &text);
+    }
+    return PHONE_BAR_PX;
+}
+
+static double lay_wide(struct plot_chart *chart, const struct plot_row *row, uint32_t n,
+                       double below_px)
+{
+    const double pitch_px =
+        chart->shape == PLOT_SLIDE
+            ? fmin(plot_room_px(chart, below_px) / n, SLIDE_ROW_PX)
+            : PAGE_ROW_PX + (count_lines(row, n, MOST_NAME_PX) - 1) * CHART_LINE_PX;
+    const uint32_t n_lines = (uint32_t)fmax((pitch_px - 2) / CHART_LINE_PX, 1);
+    const uint32_t every = (uint32_t)ceil(CHART_LINE_PX / pitch_px);
+    double names_px = 0;
+    double texts_px = 0;
+
+    for (uint32_t i = 0; i < n; i += every) {
+        names_px =
+            fmax(names_px, plot_wrap(row[i].name.s, name_font(&row[i], PLOT_RIGHT),
+                                     MOST_NAME_PX, n_lines)
+                               .width_px);
+        texts_px = fmax(texts_px, plot_wrap(row[i].text.s, text_font(&row[i]),
+                                            MOST_TEXT_PX, n_lines)
+                                      .width_px);
+    }
+    chart->left = CHART_MARGIN_PX + names_px + GAP_PX;
+    chart->right = chart->width - CHART_MARGIN_PX - texts_px - GAP_PX;
+    plot_area(chart, n * pitch_px, below_px);
+    for (uint32_t i = 0; i < n; i += every) {
+        const struct plot_font font = name_font(&row[i], PLOT_RIGHT);
+        const struct plot_lines name =
+            plot_wrap(row[i].name.s, font, MOST_NAME_PX, n_lines);
+        const struct plot_lines text =
+            plot_wrap(row[i].text.s, text_font(&row[i]), MOST_TEXT_PX, n_lines);
+        const double y = plot_row_y(chart, i, n);
+
+        plot_label_lines(chart, chart->left - GAP_PX, y, font, &name);
+        plot_label_lines(chart, chart->right + GAP_PX, y, text_font(&row[i]), &text);
+    }
+    return fmin(0.72 * pitch_px,
+                chart->shape == PLOT_SLIDE ? MOST_BAR_PX : PAGE_ROW_PX - 5);
+}
+
+double plot_rows_lay(struct plot_chart *chart, const struct plot_row *row, uint32_t n,
+                     double below_px)
+{
+    chart->top += 4;
+    const double bar_px = chart->shape == PLOT_PHONE
+                              ? lay_narrow(chart, row, n, below_px)
+                              : lay_wide(chart, row, n, below_px);
+
+    fprintf(chart->gp, "rows = %u\nhalf = %.4f\n", n,
+            bar_px / 2 * n / (chart->bottom - chart->top));
+    return bar_px;
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The layout of a chart with one bar in each row: a name on its left and a text on its
+ * right. On a phone they stand above and below the bar. Rows count from 1 in the data.
+ */
+#ifndef PLOT_ROWS_H
+#define PLOT_ROWS_H
+
+#include "plots/layout.h"
+
+#define PLOT_AXIS_PX      34 /* below the rows, for tics of one line */
+#define PLOT_TALL_AXIS_PX 50 /* of two lines */
+
+struct plot_row {
+    struct ha_name name, text;
+    unsigned text_color; /* 0: CHART_INK */
+    bool is_bold;
+};
+
+/* Sets the area for n rows, places their names and texts, and writes the gnuplot
+ * variables `rows` and `half` (half the height of a bar, in rows). Where rows are too
+ * low for text, only some are named. Returns the height of a bar. */
+double plot_rows_lay(struct plot_chart *chart, const struct plot_row *row, uint32_t n,
+                     double below_px);
+
+/* Returns the height of the middle of row i (from 0) of n. */
+double plot_row_y(const struct plot_chart *chart, uint32_t i, uint32_t n);
+
+#endif

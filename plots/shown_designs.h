@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What the charts of an advice share: which of its rows they show, and their words. */
+#ifndef PLOT_SHOWN_DESIGNS_H
+#define PLOT_SHOWN_DESIGNS_H
+
+#include "models/variants/advice.h"
+#include "plots/rows.h"
+
+#define PLOT_MOST_DESIGNS 16 /* rows of a slide */
+
+/* The rows of an advice that a chart has room for, in their order. */
+struct plot_designs {
+    const struct ha_advice *advice;
+    uint32_t n;
+    const struct ha_advice_row *row[PLOT_MOST_DESIGNS];
+    const struct ha_advice_row *advised;
+    const struct ha_advice_row *before; /* what the user has now; may be `advised` */
+};
+
+/* Lays out a chart and writes its data. Returns false when there is nothing to draw. */
+#define PLOT_CHART(name)                                                               \
+    bool plot_chart_##name(const struct plot_designs *d, struct plot_chart *chart);
+#include "plots/charts.def"
+#undef PLOT_CHART
+
+/* Chooses at most `most` rows: the advised one and what the user has now, then the best
+ * form of each design, then the others. The advice must have a row. */
+struct plot_designs plot_designs_choose(const struct ha_advice *advice, uint32_t most);
+
+/* Places a subline, and says so if rows of the advice are left out. */
+void plot_designs_subline(const struct plot_designs *d, struct plot_chart *chart,
+                          const char *text);
+
+/* Returns the name of a row beside its bar; the advised one is marked. */
+struct plot_row plot_design_row(const struct plot_designs *d,
+                                const struct ha_advice_row *row);
+
+/* Returns a row as a part of a headline: "3 replicas", "3 replicas (fixed)". */
+struct ha_name plot_design_words(const struct ha_advice_row *row);
+
+/* Returns a row in contrast to another one: "as written" and "with the fixes" for two
+ * forms of one design, else "with 3 replicas". */
+struct ha_name plot_design_against(const struct ha_advice_row *row,
+                                   const struct ha_advice_row *other);
+
+/* Returns the colour for a text about a row: it shows whether the SLO is missed. */
+unsigned plot_verdict_color(const struct ha_advice_row *row);
+
+/* Returns the downtime a year, or "none seen". */
+struct ha_text plot_downtime_words(struct sim_estimate downtime_s);
+
+#endif

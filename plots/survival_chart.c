@@ -1,0 +1,255 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * What survives what: a grid of designs by losses. A cell says whether the judged
+ * service goes on, pauses or stops, how often and for how long. Designs with many
+ * zones, or with different ones, share one column for the loss of any zone.
+ */
+#include <math.h>
+#include <string.h>
+
+#include "plots/shown_designs.h"
+
+#define MOST_ZONES   4 /* with a column each */
+#define MOST_COLUMNS (2 + MOST_ZONES)
+#define BRIEF_S      5.0   /* an election: clients retry and go on */
+#define LONG_S       600.0 /* a longer stop lasts until something is repaired */
+#define HEAD_PX      38    /* of the titles of the columns */
+#define GAP_PX       2
+
+struct grid {
+    uint32_t n;
+    const char *title[MOST_COLUMNS]; /* of the losses */
+};
+
+static const struct ha_stops *judged(const struct ha_survival *s,
+                                     const struct ha_survived_loss *loss)
+{
+    return &loss->service[s->request.service];
+}
+
+/* NULL when the design has no loss with this title. */
+static const struct ha_stops *find_stops(const struct ha_survival *s, const char *title)
+{
+    for (uint32_t k = 0; k < s->n_losses && s->n_placements > 0; k++) {
+        if (strcmp(s->loss[k].title, title) == 0) {
+            return judged(s, &s->loss[k]);
+        }
+    }
+    return judged(s, &s->any_zone)->n > 0 && strcmp(s->any_zone.title, title) == 0
+               ? judged(s, &s->any_zone)
+               : NULL;
+}
+
+static bool has_zones_of(const struct ha_survival *s, const struct ha_survival *all)
+{
+    bool has_all = true;
+
+    for (uint32_t k = 0; k < s->n_losses; k++) {
+        has_all &= find_stops(all, s->loss[k].title) != NULL;
+    }
+    return has_all;
+}
+
+static struct grid list_columns(const struct plot_designs *d, bool is_narrow)
+{
+    const struct ha_survival *widest = &d->advised->survival;
+    struct grid grid = {.n = 0};
+
+    for (uint32_t i = 0; i < d->n; i++) {
+        widest = d->row[i]->survival.n_losses > widest->n_losses ? &d->row[i]->survival
+                                                                 : widest;
+    }
+    bool shows_each = !is_narrow && widest->n_losses <= MOST_COLUMNS;
+
+    for (uint32_t i = 0; i < d->n; i++) {
+        shows_each &= has_zones_of(&d->row[i]->survival, widest);
+    }
+    for (uint32_t k = 0; k < widest->n_losses; k++) {
+        if (shows_each || widest->loss[k].kind != HA_LOSE_ZONES) {
+            grid.title[grid.n++] = widest->loss[k].title;
+        }
+    }
+    if (!shows_each) {
+        grid.title[grid.n++] = widest->any_zone.title;
+    }
+    return grid;
+}
+
+/* ---- words ---- */
+
+/* "28 % of the time", or "if it is room1" when the name of the zone decides. */
+static struct ha_name zone_words(const struct ha_survival *s)
+{
+    const struct ha_stops *any = judged(s, &s->any_zone);
+
+    for (uint32_t k = 0; k < s->n_losses && any->n_stops < any->n; k++) {
+        const struct ha_stops *stops = judged(s, &s->loss[k]);
+
+        if (s->loss[k].kind == HA_LOSE_ZONES && stops->n_stops == stops->n &&
+            stops->n_stops == any->n_stops) {
+            return plot_words("if it is %s", ha_short(s->loss[k].name, 24).s);
+        }
+    }
+    return plot_words("%s",
+                      any->n_stops == any->n ? "every time" : ha_stops_words(any).s);
+}
+
+static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
+{
+    const struct ha_survival *advised = &d->advised->survival;
+    const struct ha_name after = zone_words(advised);
+    const struct ha_name before =
+        d->before->survival.n_placements > 0 ? zone_words(&d->before->survival) : after;
+    const bool survives_node = advised->loss[0].kind == HA_LOSE_NODE &&
+                               judged(advised, &advised->loss[0])->n_stops == 0;
+
+    if (strcmp(before.s, after.s) != 0 && strcmp(before.s, "never") != 0) {
+        plot_headline(chart, "With %s, a zone loss stops the service %s; %s, %s",
+                      plot_design_words(d->before).s, before.s,
+                      plot_design_against(d->advised, d->before).s, after.s);
+    } else if (judged(advised, &advised->any_zone)->n_stops > 0) {
+        plot_headline(chart, "With %s, a zone loss stops the service %s",
+                      plot_design_words(d->advised).s, after.s);
+    } else {
+        plot_headline(chart, "With %s, the service survives the loss of %sany zone",
+                      plot_design_words(d->advised).s,
+                      survives_node ? "any node and " : "");
+    }
+}
+
+/* ---- cells ---- */
+
+struct cell {
+    unsigned color;
+    struct ha_name what, how_long;
+    bool is_bold;
+};
+
+static struct cell cell_of(const struct ha_stops *stops)
+{
+    if (stops->n_stops == 0) {
+        const bool is_brief = stops->pause_s < BRIEF_S;
+
+        return (struct cell){.color = is_brief ? CHART_PALE_GOOD : CHART_PALE_PAUSE,
+                             .what = plot_words("%s", is_brief ? "survives" : "pauses"),
+                             .how_long = plot_words(
+                                 "%s", is_brief ? "" : ha_about(stops->pause_s, 2).s)};
+    }
+    const struct ha_name odds =
+        plot_words(" %.0f %%", fmin(fmax(100.0 * stops->n_stops / stops->n, 1), 99));
+
+    return (struct cell){
+        .color = stops->stop_s > LONG_S ? CHART_PALE_BAD : CHART_PALE_PAUSE,
+        .what = plot_words("stops%s", stops->n_stops < stops->n ? odds.s : ""),
+        .how_long = plot_words("%s", ha_stops_length(stops).s),
+        .is_bold = stops->stop_s > LONG_S};
+}
+
+/* Two lines if there is room. One line does without the word "stops" before a share. */
+static void label_cell(struct plot_chart *chart, const struct cell *cell, double x,
+                       double y, double width_px, double height_px)
+{
+    const struct plot_font big = {.align = PLOT_CENTER, .is_bold = cell->is_bold};
+    const struct plot_font small = {.size = CHART_SMALL_PX, .align = PLOT_CENTER};
+
+    if (cell->how_long.s[0] == '\0') {
+        plot_label(chart, x, y, big, cell->what.s);
+    } else if (height_px >= 2 * CHART_LINE_PX) {
+        plot_label(chart, x, y - 8, big, cell->what.s);
+        plot_label(chart, x, y + 9, small, cell->how_long.s);
+    } else {
+        struct ha_name line = plot_words("%s: %s", cell->what.s, cell->how_long.s);
+        const char *share = strchr(cell->what.s, ' ');
+
+        if (plot_text_px(line.s, small) > width_px && share != NULL) {
+            line = plot_words("%s: %s", share + 1, cell->how_long.s);
+        }
+        const struct plot_lines lines = plot_wrap(line.s, small, width_px, 1);
+
+        plot_label_lines(chart, x, y, small, &lines);
+    }
+}
+
+static void put_cells(const struct plot_designs *d, const struct grid *grid,
+                      struct plot_chart *chart, double height_px, double lower_px)
+{
+    const double width_px = (chart->right - chart->left) / grid->n;
+    const double pitch_px = (chart->bottom - chart->top) / d->n;
+
+    fprintf(chart->gp, "columns = %u\ngap = %.4f\nhalf = %.4f\nlower = %.4f\n", grid->n,
+            GAP_PX / width_px, height_px / 2 / pitch_px, lower_px / pitch_px);
+    plot_block(
+        chart, "cells",
+        "row column colour placements stops median_stop_s median_pause_s design loss");
+    for (uint32_t i = 0; i < d->n; i++) {
+        for (uint32_t k = 0; k < grid->n; k++) {
+            const struct ha_stops *stops =
+                find_stops(&d->row[i]->survival, grid->title[k]);
+
+            if (stops == NULL) {
+                continue;
+            }
+            const struct cell cell = cell_of(stops);
+
+            label_cell(chart, &cell, chart->left + (k + 0.5) * width_px,
+                       plot_row_y(chart, i, d->n) + lower_px, width_px - 3 * GAP_PX,
+                       height_px);
+            fprintf(chart->dat, "%u %u 0x%06X %u %u %.6g %.6g", i + 1, k + 1,
+                    cell.color, stops->n, stops->n_stops, stops->stop_s,
+                    stops->pause_s);
+            plot_field(chart->dat, d->row[i]->name);
+            plot_field(chart->dat, grid->title[k]);
+            fputc('\n', chart->dat);
+        }
+    }
+}
+
+static void put_titles(const struct grid *grid, struct plot_chart *chart)
+{
+    const struct plot_font font = {.size = 13, .align = PLOT_CENTER, .is_bold = true};
+    const double width_px = (chart->right - chart->left) / grid->n;
+
+    for (uint32_t k = 0; k < grid->n; k++) {
+        const struct plot_lines lines =
+            plot_wrap(grid->title[k], font, width_px - 2 * GAP_PX, 2);
+
+        plot_label_lines(chart, chart->left + (k + 0.5) * width_px,
+                         chart->top - 4 - lines.n * 8.0, font, &lines);
+    }
+}
+
+bool plot_chart_survival(const struct plot_designs *d, struct plot_chart *chart)
+{
+    const struct ha_survival *advised = &d->advised->survival;
+    const bool is_narrow = chart->shape == PLOT_PHONE;
+    struct plot_row row[PLOT_MOST_DESIGNS];
+
+    if (judged(advised, &advised->any_zone)->n == 0) {
+        return false;
+    }
+    const struct grid grid = list_columns(d, is_narrow);
+
+    for (uint32_t i = 0; i < d->n; i++) {
+        row[i] = plot_design_row(d, d->row[i]);
+    }
+    chart->has_finding = true;
+    say_finding(d, chart);
+    plot_designs_subline(
+        d, chart,
+        plot_words("How often in %u placements, and how long (median). Stops: %s for "
+                   "over a minute.",
+                   advised->n_placements,
+                   ha_service_words(advised->service[advised->request.service]))
+            .s);
+    chart->top += HEAD_PX;
+    const double bar_px = plot_rows_lay(chart, row, d->n, 10);
+    const double pitch_px = (chart->bottom - chart->top) / d->n;
+
+    chart->right = chart->width - CHART_MARGIN_PX;
+    put_titles(&grid, chart);
+    /* On a phone a cell also takes the line of text below the bar. */
+    put_cells(d, &grid, chart,
+              is_narrow ? bar_px + CHART_LINE_PX + 4 : pitch_px - 2 * GAP_PX,
+              is_narrow ? CHART_LINE_PX / 2.0 + 2 : 0);
+    return true;
+}

@@ -1,0 +1,280 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Where the pods are: zones as columns, nodes as boxes, pods by role. What the user has
+ * now stands beside the advised design. A zone whose loss stops the judged service is
+ * orange. The placement is the one that models/drills/survival.h chooses; the words
+ * above it say how many placements are like it.
+ *
+ * Roles come from the design's workloads and programs, whatever they run.
+ */
+#include <math.h>
+#include <string.h>
+
+#include "plots/zone_column.h"
+
+#define MOST_ZONES    6  /* columns of a panel */
+#define LEAST_ZONE_PX 68 /* their width */
+#define MOST_ZONE_PX  260
+#define ZONE_GAP_PX   6
+#define PANEL_GAP_PX  28
+#define TITLE_PX      48  /* two lines above the zones */
+#define NOTE_PX       20  /* one line below them */
+#define PAGE_ZONE_PX  240 /* greatest height of a zone in a page */
+#define MOST_ROLES    (2 * HA_MOST_WORKLOADS)
+#define MOST_KEYS     8
+
+struct panel {
+    const struct ha_advice_row *row;
+    struct plot_placement placement;
+    uint32_t n_zones; /* shown */
+    uint32_t zone[MOST_ZONES];
+    struct ha_name note; /* what is not shown; may be "" */
+};
+
+/* The roles of all panels. Equal words have equal colours. */
+struct roles {
+    uint32_t n;
+    const struct plot_role *role[MOST_ROLES];
+};
+
+/* ---- roles ---- */
+
+static struct plot_role role_of(const struct ha_design *design,
+                                const struct ha_workload *w)
+{
+    const struct ha_program *host = NULL;
+    struct plot_role role = {.quorum = NULL};
+
+    for (const struct ha_program *p = design->program;
+         p < design->program + design->n_programs; p++) {
+        if (p->workload == w) {
+            host = p->is_guest ? host : p;
+            role.quorum = ha_program_is_quorum(p) && w->replicas > 1 ? p : role.quorum;
+        }
+    }
+    role.word = ha_short(host != NULL ? host->name : w->name, 12);
+    role.title = ha_short(
+        host != NULL && host->pod_title != NULL ? host->pod_title : w->name, 40);
+    if (role.quorum != NULL && role.quorum != host) {
+        role.word = plot_words("%s+%s", role.word.s, ha_short(role.quorum->name, 12).s);
+        role.title =
+            plot_words("%s with %s", role.title.s, ha_short(role.quorum->name, 20).s);
+    }
+    return role;
+}
+
+static void find_roles(struct plot_placement *p, struct roles *roles)
+{
+    p->counted = p->design->program;
+    for (uint32_t w = p->design->n_workloads; w-- > 0;) {
+        p->role[w] = role_of(p->design, p->design->workload[w]);
+        p->counted = p->role[w].quorum != NULL ? p->role[w].quorum : p->counted;
+    }
+    for (uint32_t w = 0; w < p->design->n_workloads; w++) {
+        uint32_t i = 0;
+
+        while (i < roles->n && strcmp(roles->role[i]->word.s, p->role[w].word.s) != 0) {
+            i++;
+        }
+        roles->n += i == roles->n;
+        roles->role[i] = &p->role[w];
+        p->role[w].color = plot_fill_color(i);
+    }
+}
+
+/* ---- panels ---- */
+
+/* Zones whose loss is fatal come first, then those with pods. */
+static int rank_of(const struct ha_placement *pods, uint32_t zone)
+{
+    if ((pods->fatal_zones >> zone & 1) != 0) {
+        return 0;
+    }
+    for (uint32_t i = 0; i < pods->n_pods; i++) {
+        if (pods->pod[i].node != NULL && pods->pod[i].zone == zone) {
+            return 1;
+        }
+    }
+    return 2;
+}
+
+static void choose_zones(struct panel *panel, double width_px)
+{
+    const struct ha_placement *pods = panel->placement.pods;
+    const uint32_t n_zones = panel->placement.design->host.n_zones;
+    const uint32_t most =
+        (uint32_t)fmin(width_px / (LEAST_ZONE_PX + ZONE_GAP_PX), MOST_ZONES);
+    uint32_t chosen = 0; /* bits */
+    uint32_t n = 0;
+    uint32_t n_pending = 0;
+
+    for (uint32_t turn = 0; turn < 3 * n_zones && n < most; turn++) {
+        if (rank_of(pods, turn % n_zones) == (int)(turn / n_zones)) {
+            chosen |= UINT32_C(1) << turn % n_zones;
+            n++;
+        }
+    }
+    for (uint32_t z = 0; z < n_zones; z++) {
+        if ((chosen >> z & 1) != 0) {
+            panel->zone[panel->n_zones++] = z;
+        }
+    }
+    for (uint32_t i = 0; i < pods->n_pods; i++) {
+        n_pending += pods->pod[i].node == NULL;
+    }
+    panel->note = plot_words(
+        "%s%s",
+        n < n_zones ? plot_words("%u of %u zones are shown. ", n, n_zones).s : "",
+        n_pending > 0 ? plot_words("Pods without a node: %u.", n_pending).s : "");
+}
+
+/* "28 of 100", "all", "none" */
+static struct ha_name exposed_words(const struct ha_survival *s)
+{
+    if (s->n_exposed == 0 || s->n_exposed == s->n_placements) {
+        return plot_words("%s", s->n_exposed == 0 ? "no placement" : "every placement");
+    }
+    return plot_words("%u of %u placements", s->n_exposed, s->n_placements);
+}
+
+static void say_finding(const struct panel *panel, uint32_t n, struct plot_chart *chart)
+{
+    const struct ha_advice_row *first = panel[0].row;
+    const struct ha_advice_row *advised = panel[n - 1].row;
+
+    if (strcmp(exposed_words(&first->survival).s,
+               exposed_words(&advised->survival).s) != 0) {
+        plot_headline(
+            chart, "One zone can take the service down in %s %s, and in %s %s",
+            exposed_words(&first->survival).s, plot_design_against(first, advised).s,
+            exposed_words(&advised->survival).s, plot_design_against(advised, first).s);
+    } else if (advised->survival.n_exposed == 0) {
+        plot_headline(chart, "With %s, no single zone can take the service down",
+                      plot_design_words(advised).s);
+    } else {
+        plot_headline(chart, "With %s, one zone can take the service down in %s",
+                      plot_design_words(advised).s,
+                      exposed_words(&advised->survival).s);
+    }
+}
+
+static void put_title(const struct plot_designs *d, const struct panel *panel,
+                      struct plot_chart *chart, struct plot_box box)
+{
+    const struct plot_font bold = {.size = 15, .is_bold = true};
+    const struct plot_font quiet = {.size = CHART_SMALL_PX, .color = CHART_QUIET};
+    const struct plot_placement *p = &panel->placement;
+    const struct ha_workload *w = p->counted->workload;
+    const uint32_t n_nodes = p->design->host.n_nodes;
+    const char *when = d->advice->keeps ? "Today: " : "";
+
+    if (panel->row == d->advised) {
+        when = d->advice->n > 1 ? "Advised: " : "";
+    }
+    const struct plot_lines name =
+        plot_wrap(plot_words("%s%s", when, panel->row->name).s, bold, box.width, 1);
+    const struct ha_name quorum =
+        plot_words("; %s needs %u of its %u members", ha_short(p->counted->name, 12).s,
+                   w->replicas / 2 + 1, w->replicas);
+    const struct plot_lines about =
+        plot_wrap(plot_words("%u node%s%s", n_nodes, n_nodes == 1 ? "" : "s",
+                             p->role[w->index].quorum != NULL ? quorum.s : "")
+                      .s,
+                  quiet, box.width, 1);
+    const struct plot_lines note = plot_wrap(panel->note.s, quiet, box.width, 1);
+
+    plot_label_lines(chart, box.x, box.y - 33, bold, &name);
+    plot_label_lines(chart, box.x, box.y - 14, quiet, &about);
+    plot_label_lines(chart, box.x, box.y + box.height + NOTE_PX / 2.0, quiet, &note);
+}
+
+/* `box` is the room of the zones. */
+static void put_panel(const struct plot_designs *d, const struct panel *panel,
+                      struct plot_chart *chart, struct plot_box box)
+{
+    const double pitch_px =
+        fmin((box.width + ZONE_GAP_PX) / panel->n_zones, MOST_ZONE_PX);
+
+    put_title(d, panel, chart, box);
+    for (uint32_t i = 0; i < panel->n_zones; i++) {
+        plot_zone_draw(chart, &panel->placement, panel->zone[i],
+                       (struct plot_box){box.x + i * pitch_px, box.y,
+                                         pitch_px - ZONE_GAP_PX, box.height});
+    }
+}
+
+static void put_panels(const struct plot_designs *d, struct panel *panel, uint32_t n,
+                       struct plot_chart *chart)
+{
+    const uint32_t n_across = chart->shape == PLOT_PHONE ? 1 : n;
+    const double pitch_px =
+        (double)(chart->width - 2 * CHART_MARGIN_PX + PANEL_GAP_PX) / n_across;
+    double around_px = TITLE_PX + 6;
+    double zones_px = 0;
+    double roomy_px = 0;
+
+    for (uint32_t i = 0; i < n; i++) {
+        choose_zones(&panel[i], pitch_px - PANEL_GAP_PX);
+        around_px = panel[i].note.s[0] != '\0' ? TITLE_PX + NOTE_PX : around_px;
+        for (uint32_t z = 0; z < panel[i].n_zones; z++) {
+            zones_px = fmax(zones_px,
+                            plot_zone_px(&panel[i].placement, panel[i].zone[z], false));
+            roomy_px = fmax(roomy_px,
+                            plot_zone_px(&panel[i].placement, panel[i].zone[z], true));
+        }
+    }
+    const double room_px =
+        chart->shape == PLOT_SLIDE ? plot_room_px(chart, 0) - around_px : PAGE_ZONE_PX;
+    const bool is_roomy = chart->shape == PLOT_SLIDE && roomy_px <= room_px;
+
+    zones_px = is_roomy ? roomy_px : fmin(zones_px, room_px);
+    plot_area(chart, (zones_px + around_px) * n / n_across, 0);
+    plot_block(chart, "boxes", "x y width height colour kind name");
+    for (uint32_t i = 0; i < n; i++) {
+        const uint32_t line = i / n_across;
+
+        panel[i].placement.is_roomy = is_roomy;
+        put_panel(
+            d, &panel[i], chart,
+            (struct plot_box){CHART_MARGIN_PX + (i % n_across) * pitch_px,
+                              chart->top + TITLE_PX + line * (zones_px + around_px),
+                              pitch_px - PANEL_GAP_PX, zones_px});
+    }
+}
+
+bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
+{
+    const struct ha_advice_row *row[] = {d->before, d->advised};
+    struct panel panel[2];
+    struct roles roles = {.n = 0};
+    bool has_quorum = false;
+    uint32_t n = 0;
+
+    for (uint32_t i = d->before == d->advised; i < 2; i++) {
+        if (row[i]->survival.any_zone.service[0].n > 0) {
+            panel[n] = (struct panel){.row = row[i],
+                                      .placement = {&row[i]->finding.target->design,
+                                                    &row[i]->survival.shown}};
+            find_roles(&panel[n++].placement, &roles);
+        }
+    }
+    if (n == 0) {
+        return false;
+    }
+    chart->has_finding = true;
+    say_finding(panel, n, chart);
+    for (uint32_t i = 0; i < roles.n; i++) {
+        has_quorum |= roles.role[i]->quorum != NULL;
+    }
+    plot_subline(
+        chart,
+        plot_words("One placement of the pods%s. Boxes are nodes.%s",
+                   panel[0].row->survival.n_exposed > 0 ? ", with such a zone" : "",
+                   has_quorum ? " Pods with an outline form the quorum." : "")
+            .s);
+    for (uint32_t i = 0; i < roles.n && i < MOST_KEYS; i++) {
+        plot_key(chart, roles.role[i]->color, roles.role[i]->title.s);
+    }
+    put_panels(d, panel, n, chart);
+    return true;
+}

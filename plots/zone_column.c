@@ -1,0 +1,268 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Only nodes with pods of the design get a box of their own, so a zone of 500 nodes is
+ * as readable as one of 3. What has no room gives way in steps: the names of the nodes,
+ * then the words on the pods, and last whole pods and nodes, which are then counted.
+ */
+#include "plots/zone_column.h"
+
+#include <math.h>
+#include <string.h>
+
+#define PAD_PX     5
+#define HEAD_PX    26 /* name of the zone */
+#define FOOT_PX    40 /* two lines: its share of the quorum, and what its loss does */
+#define IDLE_PX    34 /* small boxes and their number */
+#define NAMED_PX   46 /* a node with its name */
+#define ROOMY_PX   66 /* at most, where there is room */
+#define FLAT_PX    28 /* one without */
+#define POD_PX     18
+#define SQUARE_PX  12 /* a pod without its word; an idle node */
+#define OUTLINE_PX 2  /* around members of a quorum */
+#define MOST_NODES 16 /* with a box */
+
+static const struct plot_font small = {.size = CHART_SMALL_PX, .color = CHART_QUIET};
+static const struct plot_font pod_font = {.size = 11, .align = PLOT_CENTER};
+
+struct busy_nodes {
+    uint32_t n; /* all of them; the first MOST_NODES are listed */
+    const char *name[MOST_NODES];
+};
+
+static void put_box(struct plot_chart *chart, struct plot_box box, unsigned color,
+                    const char *kind, const char *name)
+{
+    fprintf(chart->dat, "%.1f %.1f %.1f %.1f 0x%06X %s", box.x, box.y, box.width,
+            box.height, color, kind);
+    plot_field(chart->dat, name);
+    fputc('\n', chart->dat);
+}
+
+static void put_line(struct plot_chart *chart, double x, double y, double width_px,
+                     struct plot_font font, const char *text)
+{
+    const struct plot_lines line = plot_wrap(text, font, width_px, 1);
+
+    plot_label_lines(chart, x, y, font, &line);
+}
+
+/* The first of two texts, if it fits; else the second. */
+static const char *fitting(const char *text, const char *shorter, struct plot_font font,
+                           double width_px)
+{
+    return plot_text_px(text, font) <= width_px ? text : shorter;
+}
+
+static bool is_on(const struct ha_placed_pod *pod, const char *node)
+{
+    return pod->node != NULL && strcmp(pod->node, node) == 0;
+}
+
+/* Nodes with a counted pod come first, so that these are never left out. */
+static struct busy_nodes list_busy(const struct plot_placement *p, uint32_t zone)
+{
+    const struct ha_placed_pod *pod = p->pods->pod;
+    const uint32_t counted = p->counted->workload->index;
+    struct busy_nodes busy = {.n = 0};
+
+    for (uint32_t turn = 0; turn < 2 * p->pods->n_pods; turn++) {
+        const uint32_t i = turn % p->pods->n_pods;
+        bool is_new = pod[i].node != NULL && pod[i].zone == zone &&
+                      (pod[i].workload == counted) == (turn < p->pods->n_pods);
+
+        for (uint32_t k = 0; is_new && k < p->pods->n_pods; k++) {
+            const bool is_earlier =
+                (pod[k].workload == counted) == (pod[i].workload == counted)
+                    ? k < i
+                    : pod[k].workload == counted;
+
+            is_new = !(is_earlier && is_on(&pod[k], pod[i].node));
+        }
+        if (is_new && busy.n++ < MOST_NODES) {
+            busy.name[busy.n - 1] = pod[i].node;
+        }
+    }
+    return busy;
+}
+
+static uint32_t count_nodes(const struct ha_host *host, uint32_t zone)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < host->n_nodes; i++) {
+        n += host->node[i].zone == zone;
+    }
+    return n;
+}
+
+double plot_zone_px(const struct plot_placement *p, uint32_t zone, bool is_roomy)
+{
+    const uint32_t n = list_busy(p, zone).n;
+
+    return HEAD_PX + n * (is_roomy ? ROOMY_PX : NAMED_PX) +
+           (count_nodes(&p->design->host, zone) > n ? IDLE_PX : 0) + FOOT_PX;
+}
+
+/* ---- a node ---- */
+
+static double pod_px(const struct plot_role *role, bool has_word)
+{
+    return has_word ? plot_text_px(role->word.s, pod_font) + 7 : SQUARE_PX;
+}
+
+static void put_pod(struct plot_chart *chart, const struct plot_role *role,
+                    const char *name, struct plot_box box, bool has_word)
+{
+    struct plot_font font = pod_font;
+
+    if (role->quorum != NULL) {
+        put_box(chart,
+                (struct plot_box){box.x - OUTLINE_PX, box.y - OUTLINE_PX,
+                                  box.width + 2 * OUTLINE_PX,
+                                  box.height + 2 * OUTLINE_PX},
+                CHART_INK, "quorum", name);
+    }
+    put_box(chart, box, role->color, "pod", name);
+    font.color = plot_ink_on(role->color);
+    plot_label(chart, box.x + box.width / 2, box.y + box.height / 2, font,
+               has_word ? role->word.s : "");
+}
+
+/* `line` is the room for the pods of the node. */
+static void put_pods(struct plot_chart *chart, const struct plot_placement *p,
+                     const char *node, struct plot_box line)
+{
+    const struct ha_placed_pod *end = p->pods->pod + p->pods->n_pods;
+    double words_px = -PAD_PX;
+    uint32_t n_left = 0;
+    double x = line.x;
+
+    for (const struct ha_placed_pod *pod = p->pods->pod; pod < end; pod++) {
+        words_px +=
+            is_on(pod, node) ? pod_px(&p->role[pod->workload], true) + PAD_PX : 0;
+        n_left += is_on(pod, node);
+    }
+    const bool has_words = words_px <= line.width;
+
+    for (const struct ha_placed_pod *pod = p->pods->pod; pod < end; pod++) {
+        if (!is_on(pod, node)) {
+            continue;
+        }
+        const double width_px = pod_px(&p->role[pod->workload], has_words);
+        const double room_px = line.x + line.width - x;
+
+        if (!has_words && n_left * (SQUARE_PX + PAD_PX) - PAD_PX > room_px &&
+            room_px < SQUARE_PX + 36) {
+            plot_label(chart, x, line.y + line.height / 2, small,
+                       plot_words("+%u", n_left).s);
+            return;
+        }
+        put_pod(chart, &p->role[pod->workload], pod->name,
+                (struct plot_box){x, line.y, width_px, line.height}, has_words);
+        x += width_px + PAD_PX;
+        n_left--;
+    }
+}
+
+static void put_node(struct plot_chart *chart, const struct plot_placement *p,
+                     const char *name, struct plot_box box)
+{
+    const double more_px = fmax(box.height - NAMED_PX, 0);
+    const struct plot_box line = {box.x + PAD_PX,
+                                  box.y + box.height - POD_PX - 4 - 0.8 * more_px,
+                                  box.width - 2 * PAD_PX, POD_PX + 0.6 * more_px};
+
+    put_box(chart, box, CHART_PAPER, "node", name);
+    if (box.height > FLAT_PX) {
+        put_line(chart, line.x, box.y + 10 + 0.15 * more_px, line.width, small, name);
+    }
+    put_pods(chart, p, name, line);
+}
+
+/* ---- a zone ---- */
+
+static void put_others(struct plot_chart *chart, uint32_t n, uint32_t n_busy,
+                       struct plot_box box)
+{
+    const struct ha_name more = plot_words("+%u", n);
+    const struct ha_name words =
+        n_busy > 0 ? plot_words("+%u, %u with pods", n, n_busy)
+                   : plot_words("%u other node%s", n, n == 1 ? "" : "s");
+
+    for (uint32_t i = 0; i < n && (i + 1) * (SQUARE_PX + 3.0) - 3 <= box.width; i++) {
+        put_box(chart,
+                (struct plot_box){box.x + i * (SQUARE_PX + 3.0), box.y, SQUARE_PX,
+                                  SQUARE_PX},
+                CHART_PAPER, "other-node", "");
+    }
+    put_line(chart, box.x, box.y + SQUARE_PX + 10, box.width, small,
+             fitting(words.s, more.s, small, box.width));
+}
+
+static void put_foot(struct plot_chart *chart, const struct plot_placement *p,
+                     uint32_t zone, bool is_fatal, struct plot_box box)
+{
+    const struct ha_workload *w = p->counted->workload;
+    const struct plot_font share = {.size = CHART_SMALL_PX, .is_bold = is_fatal};
+    const struct plot_font loss = {.size = CHART_SMALL_PX,
+                                   .color = is_fatal ? CHART_BAD_INK : CHART_QUIET,
+                                   .is_bold = is_fatal};
+    const double y = box.y + box.height;
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < p->pods->n_pods; i++) {
+        const struct ha_placed_pod *pod = &p->pods->pod[i];
+
+        n += pod->node != NULL && pod->zone == zone && pod->workload == w->index;
+    }
+    put_line(chart, box.x, y - 29, box.width, share,
+             fitting(plot_words("%s: %u of %u", p->counted->name, n, w->replicas).s,
+                     plot_words("%u of %u", n, w->replicas).s, share, box.width));
+    put_line(chart, box.x, y - 13, box.width, loss,
+             is_fatal ? fitting("if lost: outage", "outage", loss, box.width)
+                      : fitting("if lost: survived", "safe", loss, box.width));
+}
+
+static double node_px(const struct plot_placement *p, uint32_t zone, double height_px)
+{
+    if (p->is_roomy) {
+        return ROOMY_PX;
+    }
+    return plot_zone_px(p, zone, false) <= height_px + 0.5 ? NAMED_PX : FLAT_PX;
+}
+
+void plot_zone_draw(struct plot_chart *chart, const struct plot_placement *p,
+                    uint32_t zone, struct plot_box box)
+{
+    const struct ha_host *host = &p->design->host;
+    const struct busy_nodes busy = list_busy(p, zone);
+    const uint32_t n_nodes = count_nodes(host, zone);
+    const bool is_fatal = (p->pods->fatal_zones >> zone & 1) != 0;
+    const struct plot_font head = {.size = 13, .is_bold = true};
+    const struct plot_box inner = {box.x + PAD_PX, box.y, box.width - 2 * PAD_PX,
+                                   box.height};
+    const double pitch_px = node_px(p, zone, box.height);
+    const double room_px = box.height + 0.5 - HEAD_PX - FOOT_PX;
+    uint32_t n_shown = busy.n < MOST_NODES ? busy.n : MOST_NODES;
+
+    while (n_shown > 0 &&
+           n_shown * pitch_px + (n_nodes > n_shown ? IDLE_PX : 0) > room_px) {
+        n_shown--;
+    }
+    put_box(chart, box, is_fatal ? CHART_PALE_BAD : CHART_PANEL,
+            is_fatal ? "fatal-zone" : "zone", host->zone[zone].name);
+    put_line(chart, inner.x, box.y + HEAD_PX / 2.0, inner.width, head,
+             fitting(plot_words("zone %s", host->zone[zone].name).s,
+                     host->zone[zone].name, head, inner.width));
+    for (uint32_t i = 0; i < n_shown; i++) {
+        put_node(chart, p, busy.name[i],
+                 (struct plot_box){inner.x, box.y + HEAD_PX + i * pitch_px, inner.width,
+                                   pitch_px - (pitch_px > FLAT_PX ? 4 : 2)});
+    }
+    if (n_nodes > n_shown) {
+        put_others(chart, n_nodes - n_shown, busy.n - n_shown,
+                   (struct plot_box){inner.x, box.y + HEAD_PX + n_shown * pitch_px + 2,
+                                     inner.width, IDLE_PX});
+    }
+    put_foot(chart, p, zone, is_fatal, inner);
+}

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* One zone of the chart `topology`: its nodes as boxes, and their pods by role. */
+#ifndef PLOT_ZONE_COLUMN_H
+#define PLOT_ZONE_COLUMN_H
+
+#include "plots/shown_designs.h"
+
+/* What the pods of a workload do. */
+struct plot_role {
+    struct ha_name word;  /* on a pod: "etcd", "API+etcd" */
+    struct ha_name title; /* in the key: "etcd member" */
+    unsigned color;
+    const struct ha_program *quorum; /* that runs in them, or NULL */
+};
+
+/* One placement of a design. */
+struct plot_placement {
+    const struct ha_design *design;
+    const struct ha_placement *pods;
+    struct plot_role role[HA_MOST_WORKLOADS]; /* of each workload */
+    const struct ha_program *counted; /* each zone says how many of its pods it has */
+    bool is_roomy;                    /* a slide has room for high nodes */
+};
+
+struct plot_box {
+    double x, y, width, height;
+};
+
+/* Returns the height that a zone needs to show the names of its nodes. */
+double plot_zone_px(const struct plot_placement *p, uint32_t zone, bool is_roomy);
+
+/* Draws a zone into a box, and writes rows of the block "boxes". */
+void plot_zone_draw(struct plot_chart *chart, const struct plot_placement *p,
+                    uint32_t zone, struct plot_box box);
+
+#endif
