@@ -40,6 +40,23 @@ static bool is_control_plane(const struct ha_yaml *doc)
     return strcmp(ha_yaml_text(ha_yaml_get(doc, "kind"), ""), "ControlPlane") == 0;
 }
 
+/* New keys are written without quotes, and a new object is another document. */
+static const char *obstacle_in(const char *file, const struct ha_yaml *doc)
+{
+    const char *name = strcmp(file, "-") == 0 ? HA_STDIN_NAME : file;
+    const char *obstacle = ha_fix_obstacle_in(name);
+
+    if (obstacle != NULL) {
+        return obstacle;
+    }
+    const char *line = ha_source_line(name, doc->place.line);
+
+    return line != NULL && line[0] == '{' &&
+                   strchr("\"\r\n", line[1 + strspn(line + 1, " ")]) != NULL
+               ? "the file is JSON, and --fix writes YAML"
+               : NULL;
+}
+
 /* Of several kind: ControlPlane, the last one that has the key counts. */
 struct ha_fix_target ha_document_target_of(struct sim_arena *arena, uint32_t n_files,
                                            const char *const *file,
@@ -51,9 +68,10 @@ struct ha_fix_target ha_document_target_of(struct sim_arena *arena, uint32_t n_f
     const bool is_object = ha_is_object_key(key);
     struct ha_fix_target target = {
         .setting = is_object ? rest : setting,
-        .obstacle = is_object ? "its object is in no file"
+        .obstacle = is_object ? "an operator makes its object; change the resource "
+                                "that it is made from"
                               : "it is a key of a kind: ControlPlane, and no file has "
-                                "one; nines import writes it"};
+                                "one; add one, or let nines import write it"};
 
     for (uint32_t i = 0; i < n_files; i++) {
         for (uint32_t d = 0; d < docs[i].n; d++) {
@@ -69,8 +87,7 @@ struct ha_fix_target ha_document_target_of(struct sim_arena *arena, uint32_t n_f
                 target.file = i;
                 target.root = (struct ha_edit_root){.document = d, .prefix = prefix};
                 target.place = doc->place;
-                target.obstacle = ha_fix_obstacle_in(
-                    strcmp(file[i], "-") == 0 ? HA_STDIN_NAME : file[i]);
+                target.obstacle = obstacle_in(file[i], doc);
             }
         }
     }

@@ -67,9 +67,6 @@ static int add_object(struct texts *t, const struct ha_lint *lint,
     if (rc != 0) {
         return rc;
     }
-    if (t->after[i][strspn(t->after[i], " \t\r\n")] == '{') {
-        return refuse(&target, "it adds an object, and the file is JSON", err);
-    }
     t->after[i] = ha_document_append(arena, t->after[i], setting);
     return ha_docs_parse(arena, t->path[i], t->after[i], strlen(t->after[i]),
                          &t->docs[i], err);

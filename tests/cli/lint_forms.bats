@@ -146,6 +146,17 @@ YAML
     corrects list.yaml
 }
 
+@test "manifests in JSON get no diff, which would make YAML of them" {
+    manifests 3 'emptyDir: {}'
+    /usr/bin/python3 -c 'import json, sys, yaml
+items = list(yaml.safe_load_all(sys.stdin))
+print(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}, indent=2))' <m.yaml >m.json
+    nines lint m.json --fix
+    expect_code 2
+    err_has "the file is JSON"
+    [ ! -s out ]
+}
+
 @test "--set changes a manifest, and refuses one that is not there" {
     manifests 4 'emptyDir: {}'
     [[ $(found m.yaml --set StatefulSet/tenant/etcd.spec.replicas=3) != *even-members* ]]
