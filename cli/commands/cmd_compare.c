@@ -61,7 +61,10 @@ static int parse(struct asked *a)
         CLI_ROWS_TALK(&a->talk),
         CLI_ROWS_END};
 
-    return cli_parse(&usage, rows, a->argc, a->argv, &a->designs.words);
+    const int code = cli_parse(&usage, rows, a->argc, a->argv, &a->designs.words);
+
+    a->designs.input.service = a->effort.service;
+    return code;
 }
 
 /* For a gate on changes: is any design worse than the one it is compared with? An

@@ -54,7 +54,10 @@ static int parse(struct asked *a)
         CLI_ROWS_TALK(&a->talk),
         CLI_ROWS_END};
 
-    return cli_parse(&usage, rows, a->argc, a->argv, &a->designs.words);
+    const int code = cli_parse(&usage, rows, a->argc, a->argv, &a->designs.words);
+
+    a->designs.input.service = a->effort.service;
+    return code;
 }
 
 static int check(const struct asked *a, struct sim_err *err)

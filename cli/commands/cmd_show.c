@@ -146,6 +146,8 @@ int cmd_show(int argc, char **argv)
     const struct cli_option rows[] = {
         CLI_ROWS_INPUT(&a.input),
         CLI_ROWS_OUTPUTS(&a.outputs, &cli_show_view, &a.talk),
+        {0, "service", CLI_OPT_TEXT, &a.input.service, "NAME", NULL,
+         "of an application: the service to judge"},
         {0, "origins", CLI_OPT_FLAG, &a.has_origins, NULL, NULL,
          "add a comment to each value: the file and line it comes from"},
         {0, "defaults", CLI_OPT_FLAG, &a.has_defaults, NULL, NULL,

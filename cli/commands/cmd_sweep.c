@@ -70,6 +70,7 @@ static int parse(int argc, char **argv, struct asked *a)
     struct cli_list files = {0, NULL};
     const int code = cli_parse(&usage, rows, argc, argv, &words);
 
+    a->input.service = a->effort.service;
     for (uint32_t i = 0; i < words.n; i++) {
         cli_list_add(ha_parameter_is(words.item[i]) ? &a->parameters : &files,
                      words.item[i]);
@@ -170,7 +171,7 @@ static int run_and_show(struct asked *a, struct ha_sweep *sweep)
                                     .effort = &a->effort,
                                     .service = a->effort.service != NULL
                                                    ? a->effort.service
-                                                   : ha_service_text[0].name};
+                                                   : sweep->design->service[0].name};
     struct cli_progress progress;
     struct sim_err err;
 

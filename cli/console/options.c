@@ -70,6 +70,7 @@ struct ha_design_request cli_input_request(const struct cli_input *input)
                                       .design = input->design,
                                       .release = input->release,
                                       .chart_version = input->chart_version,
+                                      .service = input->service,
                                       .replicas = (int32_t)replicas};
 }
 
@@ -406,6 +407,11 @@ int cli_parse_design(const struct cli_usage *usage, const struct cli_option *row
     struct cli_list words = {0, NULL};
     int code = cli_parse(usage, rows, argc, argv, &words);
 
+    for (const struct cli_option *row = rows; row->kind != CLI_OPT_END; row++) {
+        if (row->name != NULL && strcmp(row->name, "service") == 0) {
+            input->service = *(const char **)row->target;
+        }
+    }
     if (code == CLI_PARSED && words.n > 1) {
         code = refuse_designs(usage, &words);
     } else if (code == CLI_PARSED && words.n == 1) {

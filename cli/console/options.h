@@ -83,6 +83,8 @@ struct cli_input {
     const char *release;
     uint64_t replicas; /* 0: as in the files */
     const char *chart_version;
+    const char
+        *service; /* a copy of --service, which the reader of applications needs */
 };
 
 /* clang-format off */

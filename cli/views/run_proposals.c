@@ -8,13 +8,15 @@
 #include <string.h>
 
 #include "cli/views/run_view.h"
+#include "models/design/reading_words.h"
 
 #define MOST_SEARCHED 5000.0 /* years; a search takes a few seconds */
 #define SET_HA        " --set-for ha:controlPlane."
 
 static void propose_replicas(struct cli_document *doc, const struct cli_run_answer *a)
 {
-    const struct ha_vcluster *vc = &a->finding.target->design.vcluster;
+    const struct ha_design *design = &a->finding.target->design;
+    const struct ha_vcluster *vc = &design->vcluster;
     struct ha_design_request request = cli_input_request(a->input);
 
     request.replicas = 0; /* compare takes a list of them */
@@ -22,7 +24,17 @@ static void propose_replicas(struct cli_document *doc, const struct cli_run_answ
     if (a->effort->slo_text != NULL) {
         cli_add(doc, " --slo %s", a->effort->slo_text);
     }
-    if (vc->store->is_in_replica && !vc->store->is_etcd) {
+    if (design->judged != NULL) {
+        const bool is_quorum =
+            ha_program_is_quorum(ha_main_program(design, design->judged));
+
+        cli_add(doc, " --replicas %s", is_quorum ? "1,3,5" : "1,2,3");
+        if (request.service != NULL) {
+            cli_add(doc, " --service ");
+            cli_put_word(doc->more, request.service);
+        }
+        cli_cell(doc, "compare numbers of replicas of %s", design->judged->name);
+    } else if (vc->store->is_in_replica && !vc->store->is_etcd) {
         cli_add(doc, SET_HA "backingStore.etcd.embedded.enabled=true" SET_HA
                             "statefulSet.highAvailability.replicas=3");
         cli_cell(doc, "compare with three replicas and embedded etcd");
@@ -36,7 +48,7 @@ static void propose_replicas(struct cli_document *doc, const struct cli_run_answ
 /* Can --set give the host more zones? Not when it is a list of single nodes. */
 static bool may_add_zones(const struct ha_design *d)
 {
-    return d->host.n_zones == 1 && d->vcluster.cp->replicas > 2 &&
+    return d->host.n_zones == 1 && ha_design_main(d)->replicas > 2 &&
            (d->owns_host || (d->host.n_nodes > 0 && d->host.node[0].group != 0));
 }
 
@@ -118,4 +130,8 @@ void cli_run_next(struct cli_document *doc, const struct cli_run_answer *a)
     }
     propose_place(doc, a, is_zone && design->host.n_zones > 1);
     propose_trace(doc, a);
+    if (design->judged != NULL) {
+        cli_add_design_command(doc, "nines show", cli_input_request(a->input));
+        cli_cell(doc, "see how the manifests were read, and correct it");
+    }
 }

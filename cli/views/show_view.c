@@ -6,6 +6,7 @@
  */
 #include "cli/views/show_view.h"
 
+#include "cli/views/reading_view.h"
 #include "models/readers/chart/chart_version.h"
 #include "models/text/yaml_write.h"
 
@@ -79,11 +80,15 @@ static json_t *tree(const void *answer)
                   "messages", a->messages, "control_plane", "store", "dns", "lease",
                   "pdb", "chart", "notes");
 
+    cli_json_set(all, "workloads", cli_workloads_json(a->design));
+    cli_json_set(all, "services", cli_services_json(a->design));
     if (a->design != NULL) {
+        cli_json_set(all, "notes", notes_of(a->design));
+    }
+    if (a->design != NULL && a->design->vcluster.cp != NULL) {
         json_object_update_new(all, design_of(&a->design->vcluster));
         cli_json_set(all, "chart",
                      json_sprintf("0.%d", HA_CHART_MINOR(a->design->chart_version)));
-        cli_json_set(all, "notes", notes_of(a->design));
     }
     return all;
 }
@@ -92,6 +97,10 @@ static void write_values(FILE *out, const void *answer)
 {
     const struct cli_show_answer *a = answer;
 
+    if (a->design->judged != NULL) {
+        cli_write_reading(out, a->design);
+        return;
+    }
     fputs(a->has_hidden ? "# " CLI_HIDDEN_WARNING "\n" : "", out);
     ha_yaml_write(out, a->values, a->has_origins);
 }
@@ -101,6 +110,10 @@ static void document(struct cli_document *doc, const void *answer)
     const struct ha_design *design = ((const struct cli_show_answer *)answer)->design;
     const struct ha_vcluster *vc = &design->vcluster;
 
+    if (design->judged != NULL) {
+        cli_add_reading(doc, design);
+        return;
+    }
     cli_add_name(doc, design->name,
                  cli_text(doc, "chart 0.%d accepts these values",
                           HA_CHART_MINOR(design->chart_version)));

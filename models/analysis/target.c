@@ -13,6 +13,7 @@
 #include "models/readers/chart/raised_quota.h"
 #include "models/blocks/answers/answers.h"
 #include "models/design/fingerprint.h"
+#include "models/design/reading_words.h"
 #include "models/fleet/fleet.h"
 #include "models/lint/ignore.h"
 #include "models/readers/known_kinds.h"
@@ -92,12 +93,32 @@ static int load_system(const struct ha_design_request *request,
     return 0;
 }
 
+static const char *describe_application(struct ha_target *target)
+{
+    const struct ha_design *d = &target->design;
+    const struct ha_host *host = &d->host;
+    const uint32_t n = d->n_workloads - 1;
+
+    return sim_arena_printf(
+        &target->arena, "%s, %s%s, %u zone%s, %u node%s, %s failure rates",
+        d->judged->name,
+        ha_reading_words(&target->arena, ha_main_program(d, d->judged)),
+        n > 0 ? sim_arena_printf(&target->arena, ", %u more workload%s", n,
+                                 n == 1 ? "" : "s")
+              : "",
+        host->n_zones, host->n_zones == 1 ? "" : "s", host->n_nodes,
+        host->n_nodes == 1 ? "" : "s", d->catalog.name);
+}
+
 static const char *describe(struct ha_target *target)
 {
     const struct ha_vcluster *vc = &target->design.vcluster;
     const struct ha_host *host = &target->design.host;
     char members[16] = "";
 
+    if (target->design.judged != NULL) {
+        return describe_application(target);
+    }
     if (vc->store->is_etcd && !vc->store->is_in_replica) {
         snprintf(members, sizeof(members), " x%u",
                  vc->store->has_pods ? vc->etcd->replicas : vc->external_etcd_members);
@@ -177,7 +198,8 @@ static const char *assumptions(struct ha_target *target)
     const char *note = d->note;
     const char *idle;
 
-    if (!d->has_old_layout && (d->user_values == NULL || d->user_values->n == 0)) {
+    if (d->judged == NULL && !d->has_old_layout &&
+        (d->user_values == NULL || d->user_values->n == 0)) {
         note = add_note(target, note,
                         "no vCluster values given: the chart's defaults are assumed");
     }

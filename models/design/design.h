@@ -264,6 +264,9 @@ struct ha_design {
     const struct ha_program *program;
     const struct ha_budget_spec *budget;
     const struct ha_service *service;
+    /* Of an application, the workload of service[0]; else NULL. Without a control
+     * plane, the pointers in `vcluster` are NULL. */
+    const struct ha_workload *judged;
     int chart_version;   /* the values are read as for this chart: 2401 for 0.24.1 */
     bool has_old_layout; /* the files are from before 0.20; the values are translated */
     struct ha_vcluster vcluster;

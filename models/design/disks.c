@@ -91,6 +91,14 @@ static const struct ha_workload *pods_of_store(const struct ha_design *design)
 {
     const struct ha_vcluster *vc = &design->vcluster;
 
+    for (uint32_t i = 0; vc->cp == NULL && i < design->n_workloads; i++) {
+        if (!design->judged->has_volume && design->workload[i]->has_volume) {
+            return design->workload[i];
+        }
+    }
+    if (vc->cp == NULL) {
+        return design->judged;
+    }
     return vc->etcd->replicas > 0 ? vc->etcd : vc->cp;
 }
 
@@ -140,7 +148,9 @@ int ha_disks_apply(struct ha_design *design, struct sim_err *err)
     const struct ha_storage_class *class = class_of_store(design);
     const struct ha_disk *disk = class != NULL ? class->disk : NULL;
 
-    scale_full_store(design);
+    if (design->vcluster.store != NULL) {
+        scale_full_store(design);
+    }
     if (disk != NULL) {
         set(design, HA_PARAM_FSYNC_P50, disk->fsync_p50_ms, disk);
         set(design, HA_PARAM_FSYNC_P99, disk->fsync_p99_ms, disk);

@@ -125,6 +125,47 @@ static uint64_t hash_lists(uint64_t hash, const struct ha_design *d)
     return hash;
 }
 
+static uint64_t hash_range(uint64_t hash, struct ha_delay_range range)
+{
+    return hash_number(hash_number(hash, range.min_s), range.max_s);
+}
+
+/* What the manifests of an application say beyond their pods. */
+static uint64_t hash_application(uint64_t hash, const struct ha_design *d)
+{
+    for (uint32_t i = 0; i < d->n_programs; i++) {
+        const struct ha_program *p = &d->program[i];
+        const struct ha_workload *w = p->workload;
+        const double numbers[] = {w->is_ordered_ready,
+                                  w->max_surge,
+                                  w->max_unavailable,
+                                  w->is_recreated,
+                                  w->is_on_delete,
+                                  w->lists_unready,
+                                  (double)w->volume_bytes,
+                                  p->heartbeat_s,
+                                  p->election_s,
+                                  p->lacks_prevote,
+                                  p->releases,
+                                  p->lease.duration_s,
+                                  p->lease.renew_deadline_s,
+                                  p->lease.retry_period_s};
+
+        hash = hash_text(hash_text(hash, w->storage_class), p->product);
+        hash = hash_range(hash_range(hash, p->failover), p->start);
+        hash =
+            ha_fingerprint_numbers(hash, sizeof(numbers) / sizeof(*numbers), numbers);
+    }
+    for (uint32_t i = 0; i < d->n_budgets; i++) {
+        const struct ha_pdb *pdb = d->budget[i].pdb;
+
+        hash = hash_text(hash_text(hash, pdb->min_available), pdb->max_unavailable);
+        hash = hash_number(hash_number(hash, pdb->always_allow_unhealthy),
+                           d->budget[i].workloads);
+    }
+    return hash;
+}
+
 uint64_t ha_fingerprint_design(const struct ha_design *d)
 {
     uint64_t hash = hash_tree(HASH_START, d->values);
@@ -135,6 +176,9 @@ uint64_t ha_fingerprint_design(const struct ha_design *d)
     hash = hash_number(hash, d->chart_version);
     if (!d->vcluster.has_syncer && !d->owns_host) {
         hash = hash_lists(hash, d);
+    }
+    if (d->judged != NULL) {
+        hash = hash_application(hash_lists(hash, d), d);
     }
     hash = hash_host(hash, &d->host);
     for (int i = 0; i < HA_N_PARAMS; i++) {

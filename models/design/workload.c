@@ -82,6 +82,11 @@ void ha_design_add_budget(struct ha_design *design, const struct ha_pdb *pdb,
     }
 }
 
+const struct ha_workload *ha_design_main(const struct ha_design *design)
+{
+    return design->judged != NULL ? design->judged : design->vcluster.cp;
+}
+
 void ha_control_plane_begin(struct ha_design *design)
 {
     struct ha_vcluster *vc = &design->vcluster;

@@ -26,6 +26,15 @@ struct ha_delay_range {
     double min_s, max_s;
 };
 
+#define HA_MOMENT_S 0.02 /* the longest delay of a step that takes no time */
+
+/* When the pod of a quorum's member is Ready. */
+enum ha_member_probe {
+    HA_PROBE_STARTUP, /* from its first quorum on; it is killed if that takes long */
+    HA_PROBE_PROCESS, /* while its process is up */
+    HA_PROBE_QUORUM   /* while it is part of a quorum */
+};
+
 /* Which part of an etcd runs in a pod. */
 enum ha_store_part {
     HA_STORE_PART_NONE,
@@ -65,6 +74,10 @@ struct ha_workload {
 
     bool has_strategy; /* false: a Deployment rolls out with 25 % up and 25 % down */
     uint32_t max_surge, max_unavailable;
+    bool is_recreated;  /* strategy Recreate: all old pods go before new ones come */
+    bool is_on_delete;  /* updateStrategy OnDelete: a roll-out replaces no pod */
+    bool lists_unready; /* its Service has publishNotReadyAddresses */
+    bool has_pre_stop;  /* a deleted pod still passes its probe for a while */
     struct ha_delay_range exit;         /* SIGTERM -> process gone */
     struct ha_delay_range ready_gained; /* process serves -> Ready */
     struct ha_delay_range ready_lost;   /* process stopped serving -> not Ready */
@@ -89,15 +102,31 @@ struct ha_program {
     bool is_guest; /* runs in the container of another program, and ends with it */
     struct ha_delay_range start; /* process start -> usable; default: the catalogue's */
 
-    /* replicas */
-    uint32_t needed; /* pods that must serve; 0 counts as 1 */
+    /* How it was read from manifests. */
+    const char *product; /* "ZooKeeper", or NULL */
+    const char *source;  /* of its failover time, or NULL */
+    bool is_guess;       /* no source gives that time */
+    bool is_assumed;     /* nothing says how many pods it needs */
+
+    uint32_t needed; /* pods that must serve; 0: one, or the majority of a quorum */
+    /* quorum and leader */
+    struct ha_delay_range failover; /* leader's node silent -> new leader; default: by
+                                       the rules of etcd, or of a Lease */
+    double failover_mean_s;         /* 0: the middle of the range */
+    struct ha_delay_range resume;   /* new leader -> it serves */
     /* quorum */
-    bool is_file;                   /* one file, no elections: SQLite */
-    bool rejoins_alone;             /* a member without data needs no operator */
+    enum ha_member_probe probe;
+    bool has_clients;   /* they come through its Service, and are no program here */
+    bool sees_exit;     /* if a leader's process ends, the failover is only `resume` */
+    bool is_file;       /* one file, no elections: SQLite */
+    bool rejoins_alone; /* a member without data needs no operator */
     double heartbeat_s, election_s; /* 0: the defaults of etcd */
     bool lacks_prevote;             /* --pre-vote=false */
     /* leader */
     struct ha_lease_times lease;
+    bool has_own_lock; /* the lease is not on the host's API */
+    bool releases;     /* a holder that is stopped gives up the lease */
+    uint32_t voters;   /* pods that must be up for a takeover; 0: any */
 };
 
 /* Do its pods elect a leader by a majority? */
@@ -164,6 +193,10 @@ int ha_design_add_service(struct ha_design *design, const struct ha_service *ser
 /* Appends a budget that covers the workloads with these bits, if it is enabled. */
 void ha_design_add_budget(struct ha_design *design, const struct ha_pdb *pdb,
                           uint32_t workloads);
+
+/* The workload that --replicas changes: that of an application's judged service, else
+ * the control plane. */
+const struct ha_workload *ha_design_main(const struct ha_design *design);
 
 /* Gives design->vcluster its three workloads and its budget, all empty. The reader of a
  * control plane calls this first, and then fills them. */

@@ -7,6 +7,7 @@
 #include "models/drills/measure.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "models/workloads/leader.h"
 #include "models/workloads/quorum.h"
@@ -34,10 +35,20 @@ static bool endpoint_is_gone(const struct ha_world *v, uint32_t pod)
     return (v->k->pod[pod].flags & HA_POD_ENDPOINT) == 0;
 }
 
+/* The program with this name and behaviour, or NULL: an application may have any
+ * name. */
+static struct ha_world program_of(const struct ha_world *v, const char *name,
+                                  const char *behaviour)
+{
+    const struct ha_program_plan *p = ha_world_program(v->plan, name);
+
+    return ha_world_as(
+        v, p != NULL && strcmp(p->program->behaviour, behaviour) == 0 ? p : NULL);
+}
+
 static bool etcd_has_leader(const struct ha_world *v, uint32_t pod)
 {
-    const struct ha_world etcd =
-        ha_world_as(v, ha_world_program(v->plan, HA_PROGRAM_STORE));
+    const struct ha_world etcd = program_of(v, HA_PROGRAM_STORE, "quorum");
     const uint32_t leader = etcd.p != NULL ? ha_quorum_row(&etcd)->leader : HA_NO_POD;
 
     (void)pod;
@@ -46,8 +57,7 @@ static bool etcd_has_leader(const struct ha_world *v, uint32_t pod)
 
 static bool etcd_has_quorum(const struct ha_world *v, uint32_t pod)
 {
-    const struct ha_world etcd =
-        ha_world_as(v, ha_world_program(v->plan, HA_PROGRAM_STORE));
+    const struct ha_world etcd = program_of(v, HA_PROGRAM_STORE, "quorum");
 
     (void)pod;
     return etcd.p != NULL && ha_raft_has_quorum(&etcd);
@@ -56,7 +66,7 @@ static bool etcd_has_quorum(const struct ha_world *v, uint32_t pod)
 /* A program that does not exist, or has no lease, never loses it. */
 static bool holds_lease(const struct ha_world *v, const char *program)
 {
-    const struct ha_world lease = ha_world_as(v, ha_world_program(v->plan, program));
+    const struct ha_world lease = program_of(v, program, "leader");
 
     return lease.p == NULL || ha_lease_row(&lease)->phase == HA_LEASE_HELD;
 }
@@ -197,7 +207,7 @@ static double lost_writes(const struct ha_trace *t)
 {
     const struct ha_backup *backup = &t->target->backup;
 
-    if (ha_trace_count(t, HA_SERVICE_DATA) == 0) {
+    if (t->target->design.judged != NULL || ha_trace_count(t, HA_SERVICE_DATA) == 0) {
         return 0;
     }
     return backup->is_made ? backup->most_lost_s : HUGE_VAL;

@@ -179,9 +179,10 @@ void ha_snapshot_take(const struct ha_world_plan *plan, const struct sim_run *ru
     if (etcd.p != NULL && ha_program_is_quorum(etcd.p->program)) {
         take_quorum(&etcd, out);
     }
-    if (syncer.p != NULL && syncer.p->leader_title != NULL) {
+    if (syncer.p != NULL && syncer.p->leader_title != NULL &&
+        plan->design->judged == NULL) {
         out->lease = lease_words(&syncer, arena);
-    } else if (syncer.p == NULL && kcm.p != NULL) {
+    } else if (syncer.p == NULL && kcm.p != NULL && plan->design->judged == NULL) {
         out->controllers = controllers_words(&kcm, arena);
     }
     take_pods(&v, arena, out);

@@ -162,16 +162,22 @@ static void set_count(struct ha_watch *watch, const char *unit, double n)
 
 void ha_watch_count(struct ha_watch *watch, const struct ha_design *design)
 {
-    const struct ha_vcluster *v = &design->vcluster;
-    const double etcd = v->store->is_raft ? v->etcd->replicas : 0;
-    const double volumes = (v->cp->has_volume ? v->cp->replicas : 0) +
-                           (v->etcd->has_volume ? v->etcd->replicas : 0);
+    double pods = 0;
+    double members = 0;
+    double volumes = 0;
 
+    for (uint32_t i = 0; i < design->n_programs; i++) {
+        const struct ha_program *p = &design->program[i];
+        const struct ha_workload *w = p->workload;
+
+        pods += p->is_guest ? 0 : w->replicas;
+        volumes += !p->is_guest && w->has_volume ? w->replicas : 0;
+        members += strcmp(p->behaviour, "quorum") == 0 ? w->replicas : 0;
+    }
     set_count(watch, "node", design->host.n_nodes);
     set_count(watch, "zone", design->host.n_zones);
-    set_count(watch, "pod",
-              (double)v->cp->replicas + v->etcd->replicas + v->coredns->replicas);
-    set_count(watch, "member", v->store->is_in_replica ? v->cp->replicas : etcd);
+    set_count(watch, "pod", pods);
+    set_count(watch, "member", members);
     set_count(watch, "volume", volumes);
 }
 

@@ -12,6 +12,9 @@
  * anti-affinity leaves one node for each replica, the surge pod is unschedulable and
  * the roll-out never ends, as in a real cluster.
  *
+ * Strategy Recreate: all old pods are deleted, and new ones are created when the last
+ * old pod object is gone.
+ *
  * The controller of a Deployment inside the tenant (CoreDNS) runs in the tenant's
  * control plane and acts only while that works. It learns that a pod is Ready through
  * the syncer, about when the endpoints change. The controller of the host learns it at
@@ -80,6 +83,9 @@ static void create(struct ha_kube *k, const struct ha_kube_workload *load, uint3
          p++) {
         if (k->pod[p].stage == HA_POD_ABSENT && ha_quota_allows(k, load)) {
             inherit_blame(k, load, p);
+            if (load->is_recreated && k->head->rolling != 0) { /* no old pod is left */
+                ha_pod_blame(k, p, ha_rollout_cause(k));
+            }
             ha_pod_create(k, p);
             n--;
         }
@@ -120,10 +126,25 @@ static void roll(struct ha_kube *k, const struct ha_kube_workload *load)
     }
 }
 
+/* Deletes the old pods. True while an object of one is left. */
+static bool clear_old(struct ha_kube *k, const struct ha_kube_workload *load)
+{
+    bool has_old = false;
+    delete_old(k, load, false, load->n_pods);
+    delete_old(k, load, true, load->n_pods);
+    for (uint32_t p = load->first_pod; p < load->first_pod + load->n_pods; p++) {
+        has_old |= k->pod[p].stage != HA_POD_ABSENT && ha_pod_has(k, p, HA_POD_OLD);
+    }
+    return has_old;
+}
+
 void ha_deployment_reconcile(struct ha_kube *k, const struct ha_kube_workload *load)
 {
     if (load->is_statefulset || !ha_infra_host_api_is_up(&k->infra) ||
         (has_own_controller(load) && !load->owner->may_create(k))) {
+        return;
+    }
+    if (load->is_recreated && k->head->rolling != 0 && clear_old(k, load)) {
         return;
     }
     struct census c = count(k, load);

@@ -7,6 +7,8 @@
  * dead pods stay, and pods that become Ready are not added. A pod whose object is
  * removed is no endpoint from that moment on.
  *
+ * With publishNotReadyAddresses, a pod is an endpoint as soon as it has an address.
+ *
  * Sources: k8s pkg/controller/endpointslice, kube-proxy's minimum sync period of 1 s.
  *
  * Leaves out: connections that are already open; load balancers with health checks
@@ -16,7 +18,9 @@
 
 void ha_endpoints_reconcile(struct ha_kube *k, uint32_t pod)
 {
-    bool should = ha_pod_has(k, pod, HA_POD_READY) && ha_pod_is_active(k, pod);
+    bool should = ha_kube_workload_of(k, pod)->lists_unready
+                      ? k->pod[pod].stage >= HA_POD_STARTING
+                      : ha_pod_has(k, pod, HA_POD_READY) && ha_pod_is_active(k, pod);
     bool is = ha_pod_has(k, pod, HA_POD_ENDPOINT);
     ha_arm_while(k->run, ha_purpose_slot(k, HA_PURPOSE_POD_ENDPOINT, pod),
                  should != is && ha_infra_host_api_is_up(&k->infra),

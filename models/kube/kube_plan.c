@@ -57,6 +57,9 @@ static void plan_workloads(struct ha_kube_plan *plan, struct sim_arena *arena,
         load->is_statefulset = what->is_statefulset;
         load->is_tied = what->node != NULL;
         load->is_ordered_ready = what->is_ordered_ready;
+        load->is_recreated = what->is_recreated;
+        load->is_on_delete = what->is_on_delete;
+        load->lists_unready = what->lists_unready;
         load->max_surge = from->max_surge;
         load->max_unavailable = from->max_unavailable;
         load->has_certificates = from->has_certificates;

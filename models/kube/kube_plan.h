@@ -113,7 +113,8 @@ struct ha_kube_workload {
     uint32_t replicas;
     bool is_statefulset, is_ordered_ready;
     bool is_tied; /* each pod belongs to one node, like a static pod */
-    uint32_t max_surge, max_unavailable; /* roll-outs of a Deployment */
+    uint32_t max_surge, max_unavailable;            /* roll-outs of a Deployment */
+    bool is_recreated, is_on_delete, lists_unready; /* see struct ha_workload */
     bool has_certificates; /* restarted when the tenant's certificates are renewed */
     uint8_t store_part;    /* enum ha_store_part: what each pod runs of the store */
     double kills_per_year; /* of each pod, by its memory limit */

@@ -10,6 +10,8 @@
  * when no pod is outdated and every replica is Ready. This clears the bit and starts
  * the timer of the next one.
  *
+ * The pods of a StatefulSet with the strategy OnDelete stay as they are.
+ *
  * No roll-out begins while a zone or the region is out: people wait.
  *
  * If both kinds are under way, a pod that one has replaced can be outdated again for
@@ -30,7 +32,8 @@ static const enum ha_fm fm_of[N_KINDS] = {HA_FM_ROLLOUT, HA_FM_CERT_RENEWAL};
 
 static bool concerns(uint32_t kind, const struct ha_kube_workload *load)
 {
-    return fm_of[kind] == HA_FM_ROLLOUT || load->has_certificates;
+    return (fm_of[kind] == HA_FM_ROLLOUT || load->has_certificates) &&
+           !load->is_on_delete;
 }
 
 uint8_t ha_rollout_cause(const struct ha_kube *k)

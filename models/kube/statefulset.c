@@ -21,7 +21,7 @@
  * Sources: k8s pkg/controller/statefulset/stateful_set_control.go; KEP-961; kubernetes
  * pulls 137904 and 139466.
  *
- * Leaves out: partitions, scale changes, minReadySeconds, OnDelete.
+ * Leaves out: partitions, scale changes, minReadySeconds.
  */
 #include "models/kube/kube.h"
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "models/readers/object_keys.h"
+#include "models/design/object_keys.h"
 #include "models/text/source_line.h"
 
 /* Copies the first key of a setting without its backslashes. Returns the rest. */

@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "models/lint/seating.h"
-#include "models/readers/object_keys.h"
+#include "models/design/object_keys.h"
 #include "models/text/suggest.h"
 
 const struct ha_lint_rule ha_lint_rules[HA_N_LINT_RULES] = {

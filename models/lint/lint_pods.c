@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "models/design/host.h"
-#include "models/readers/object_keys.h"
+#include "models/design/object_keys.h"
 #include "models/workloads/behaviour.h"
 
 /* Above two thirds, two zones cannot hold the pods of three. */

@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "models/lint/document_target.h"
-#include "models/readers/object_keys.h"
+#include "models/design/object_keys.h"
 #include "models/text/printable.h"
 #include "models/text/shown_lines.h"
 #include "models/text/source_line.h"

@@ -5,7 +5,7 @@
 
 #include "models/readers/chart/label_checks.h"
 #include "models/lint/lint_pods.h"
-#include "models/readers/object_keys.h"
+#include "models/design/object_keys.h"
 
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods,
                   const struct ha_yaml *item, const char *path, const char *what)

@@ -17,7 +17,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "models/objects/selector.h"
+#include "models/design/selector.h"
 #include "models/text/yaml.h"
 #include "sim/arena.h"
 #include "sim/err.h"

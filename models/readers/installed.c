@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "models/readers/application_input.h"
 #include "models/readers/manifest_parts.h"
 
 /* Objects of these API groups belong to the cluster, in whichever file they are. */
@@ -104,7 +105,8 @@ int ha_installed_adopt(struct ha_layers *layers, bool is_host, struct sim_err *e
         return 0;
     }
     others = take_others(layers);
-    is_host = is_host || is_hosted(layers) || has_tenant(layers);
+    is_host = is_host || is_hosted(layers) || has_tenant(layers) ||
+              ha_application_is_meant(layers);
     /* --design chooses among hosts only if no design has a name */
     can_choose_host =
         layers->offers == NULL && !is_hosted(layers) && layers->installed->next != NULL;

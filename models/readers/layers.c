@@ -24,6 +24,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "models/readers/application_input.h"
 #include "models/readers/chart_choice.h"
 #include "models/readers/control_plane.h"
 #include "models/design/fields.h"
@@ -451,7 +452,7 @@ static int unknown_kind(const struct ha_yaml *node, struct sim_err *err)
     }
     ha_suggest_hint(err, &nearest,
                     "nines reads vCluster values, kind: ControlPlane, Host, Catalog "
-                    "and Design, manifests of a control plane, and the output of "
+                    "and Design, Kubernetes manifests, and the output of "
                     "kubectl get nodes -o yaml");
     return code;
 }
@@ -558,6 +559,7 @@ int ha_layers_add_files(struct ha_layers *l, uint32_t n, const struct ha_docs *d
         ha_fault_note(&code, ha_sources_merge(l, err), err);
     }
     code = code != 0 ? code : ha_installed_adopt(l, false, err);
+    ha_application_adopt_pods(l);
     code = code != 0 ? code : ha_layers_set_objects(l, err);
     code = code != 0 ? code : ha_manifests_adopt(l, err);
     return code != 0 ? code : ha_layers_check_choice(l, err);

@@ -19,9 +19,11 @@ struct ha_layers {
     struct ha_yaml *manifests;     /* list: other Kubernetes objects */
     const struct ha_yaml *api, *etcd, *dns; /* workloads among them that run a control
                                                plane, or NULL */
-    struct ha_yaml *host;          /* host tree, merged; never NULL, may be empty */
-    struct ha_yaml *catalogs;      /* list: entries of kind: Catalog files, in order */
-    struct ha_yaml *overrides;     /* list: overrides of host files, in order */
+    struct ha_yaml *overlay;   /* the files of kind: Workloads, merged; or NULL */
+    bool has_application;      /* the manifests are read as one (application_input.h) */
+    struct ha_yaml *host;      /* host tree, merged; never NULL, may be empty */
+    struct ha_yaml *catalogs;  /* list: entries of kind: Catalog files, in order */
+    struct ha_yaml *overrides; /* list: overrides of host files, in order */
     struct ha_yaml *set_overrides; /* map: entries set by --set */
     struct ha_yaml *nodes;         /* list: v1 Node objects */
     struct ha_yaml *classes;       /* list: StorageClass objects */

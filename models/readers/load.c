@@ -12,6 +12,7 @@
  *   host          zones, nodes, storage classes                     host.c
  *   vCluster      store, workloads, policies                        values.c
  *                 of a kind: ControlPlane                           control_plane.c
+ *   application   ordinary manifests, in place of a vCluster        apps/
  *   quota         room for the pods of vCluster                     quota.c
  *
  * Everything lives in the arena of the design. On error the arena is released here, so
@@ -22,11 +23,8 @@
  */
 #include "models/readers/load.h"
 
-#include <errno.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "models/design/catalog.h"
 #include "models/readers/control_plane.h"
@@ -36,7 +34,9 @@
 #include "models/design/fingerprint.h"
 #include "models/design/host.h"
 #include "models/readers/chart/label_checks.h"
+#include "models/readers/application_input.h"
 #include "models/readers/chart_choice.h"
+#include "models/readers/extra_systems.h"
 #include "models/readers/known_kinds.h"
 #include "models/readers/live_cluster.h"
 #include "models/readers/manifests.h"
@@ -62,22 +62,6 @@ struct loader {
 
 /* ---- names ---- */
 
-/* Length of ".yaml", ".yml" or ".json" at the end of a file name, or 0. */
-static size_t yaml_ending(const char *name)
-{
-    static const char *const endings[] = {".yaml", ".yml", ".json"};
-    size_t length = strlen(name);
-
-    for (size_t i = 0; i < sizeof(endings) / sizeof(endings[0]); i++) {
-        size_t n = strlen(endings[i]);
-
-        if (length > n && strcmp(name + length - n, endings[i]) == 0) {
-            return n;
-        }
-    }
-    return 0;
-}
-
 /* The name of a file without folder and ending: "three" for
  * "configs/designs/three.yaml". Standard input and pipes, which bash names /dev/fd/63,
  * give "design". */
@@ -85,7 +69,7 @@ static const char *stem_of(struct sim_arena *arena, const char *path)
 {
     const char *slash = strrchr(path, '/');
     const char *base = slash != NULL ? slash + 1 : path;
-    size_t length = strlen(base) - yaml_ending(base);
+    size_t length = strlen(base) - ha_yaml_ending(base);
 
     if (length == 0 || strcmp(path, "-") == 0 || strcmp(path, "<stdin>") == 0 ||
         strstr(path, "/fd/") != NULL) {
@@ -146,6 +130,7 @@ static int read_layers(const struct ha_design_request *request, bool is_verdict,
     for (uint32_t i = 0; code == 0 && i < request->n_sets; i++) {
         ha_fault_note(&code, ha_layers_set(layers, request->set[i], err), err);
     }
+    code = code != 0 ? code : ha_application_check(layers, err);
     code = code != 0 ? code : ha_layers_settle_chart(layers, is_verdict, design, err);
     return code == 0 && request->n_sets > 0 ? ha_layers_check(layers, err) : code;
 }
@@ -157,7 +142,7 @@ static int set_replicas(struct loader *ld)
     char count[24];
     int code;
 
-    if (ld->request->replicas == 0) {
+    if (ld->request->replicas == 0 || ld->layers->has_application) {
         return 0;
     }
     snprintf(count, sizeof(count), "%d", (int)ld->request->replicas);
@@ -258,124 +243,6 @@ static int override_catalog(struct loader *ld)
     return code != 0 ? code : ha_sites_apply(ld->design, ld->in.err);
 }
 
-/* ---- extra dependencies ---- */
-
-/* True for a regular YAML file in or below the folder. Both paths must be resolved. */
-static bool is_yaml_below(const char *folder, const char *path)
-{
-    size_t n = strlen(folder);
-    struct stat status;
-
-    return strncmp(path, folder, n) == 0 && (path[n] == '/' || folder[n - 1] == '/') &&
-           yaml_ending(path) > 0 && stat(path, &status) == 0 && S_ISREG(status.st_mode);
-}
-
-/*
- * Finds a file that a host file names, in the folder of the host file or below it.
- * Others are refused: messages show lines of the files read, and a host file from
- * somebody else must not bring a password file into a build log.
- */
-static int find_system_file(struct loader *ld, const struct ha_yaml *name,
-                            const char **path)
-{
-    const char *host = name->place.file != NULL ? name->place.file : "";
-    const char *slash = strrchr(host, '/');
-    int length = slash != NULL ? (int)(slash - host) + 1 : 0;
-    char *folder = realpath(
-        length > 0 ? sim_arena_strndup(ld->in.arena, host, (size_t)length) : ".", NULL);
-    char *found;
-    int code = 0;
-
-    *path = sim_arena_printf(ld->in.arena, "%.*s%s", length, host, name->text);
-    found = realpath(*path, NULL);
-    if (name->text[0] != '/' && found == NULL) {
-        code = sim_err_set(ld->in.err, SIM_ERR_IO, "cannot open %s: %s", *path,
-                           strerror(errno));
-    } else if (name->text[0] == '/' || folder == NULL ||
-               !is_yaml_below(folder, found)) {
-        code = ha_yaml_error(ld->in.err, name,
-                             "\"%.80s\" is not a YAML file in the folder of the host "
-                             "file, or below it",
-                             name->text);
-        sim_err_hint(ld->in.err, "copy the system into that folder, or write it under "
-                                 "system: instead of file:");
-    }
-    free(folder);
-    free(found);
-    return code;
-}
-
-static int read_system_file(struct loader *ld, const struct ha_yaml *name,
-                            const struct ha_yaml **system)
-{
-    struct ha_docs docs;
-    const char *path;
-    int code = find_system_file(ld, name, &path);
-
-    if (code == 0) {
-        code = ha_docs_read(ld->in.arena, path, &docs, ld->in.err);
-    }
-    if (code == -SIM_ERR_IO && ld->in.err != NULL) {
-        sim_err_at(ld->in.err, name->place.file, name->place.line, name->place.column);
-    }
-    if (code == 0) {
-        *system = docs.doc[0];
-    }
-    return code;
-}
-
-static int read_extra(struct loader *ld, const struct ha_yaml *item,
-                      struct ha_extra *out)
-{
-    const struct ha_yaml *file = ha_yaml_get(item, "file");
-    const struct ha_yaml *system = ha_yaml_get(item, "system");
-    int code = 0;
-
-    out->name = ha_read_text(&ld->in, item, "name", NULL);
-    out->service = ha_read_text(&ld->in, item, "service", NULL);
-    if (out->name == NULL) {
-        return ha_yaml_error(ld->in.err, item, "a dependency needs a name");
-    }
-    if ((file == NULL) == (system == NULL)) {
-        return ha_yaml_error(ld->in.err, item,
-                             "dependency \"%.60s\" needs either system or file",
-                             out->name);
-    }
-    if (file != NULL) {
-        code = read_system_file(ld, file, &system);
-    }
-    if (code == 0 && (system == NULL || system->kind != HA_YAML_MAP)) {
-        code =
-            ha_yaml_error(ld->in.err, item,
-                          "dependency \"%.60s\": expected a kind: System", out->name);
-    }
-    out->system = system;
-    return code;
-}
-
-static int read_extras(struct loader *ld)
-{
-    const struct ha_yaml *list = ha_yaml_get(ld->host, "dependencies");
-    struct ha_design *design = ld->design;
-    int code = 0;
-
-    if (ha_yaml_is_null(list)) {
-        return 0;
-    }
-    if (list->n > HA_EXTRAS_MAX) {
-        code = ha_yaml_error(ld->in.err, list->item[HA_EXTRAS_MAX],
-                             "a host can have at most %d dependencies", HA_EXTRAS_MAX);
-        sim_err_hint(ld->in.err, "describe several of them in one kind: System");
-        return code;
-    }
-    design->extra = sim_arena_calloc(ld->in.arena, list->n, sizeof(*design->extra));
-    for (uint32_t i = 0; i < list->n && code == 0; i++) {
-        code = read_extra(ld, list->item[i], &design->extra[i]);
-        design->n_extras = i + 1;
-    }
-    return code;
-}
-
 /* ---- the whole design ---- */
 
 /* The host of the original, if it has the nodes of this design. Other virtual clusters
@@ -420,7 +287,7 @@ static int read_surroundings(struct loader *ld)
     if (code == 0) {
         code = read_host(ld);
     }
-    return code == 0 ? read_extras(ld) : code;
+    return code == 0 ? ha_extras_read(&ld->in, ld->host, ld->design) : code;
 }
 
 /* A hosted control plane, from values or manifests. The host must have been read. */
@@ -467,6 +334,24 @@ static int finish_control_plane(struct loader *ld)
     return code;
 }
 
+/* Ordinary manifests, in place of the values. */
+static int finish_application(struct loader *ld)
+{
+    int code;
+
+    ha_live_adopt(ld->layers, NULL);
+    ha_application_free_host(ld->layers);
+    ld->host = ha_host_complete(ld->in.arena, ld->layers->host);
+    code = read_surroundings(ld);
+    code = code != 0
+               ? code
+               : ha_application_finish(ld->layers, ld->request, ld->design, ld->in.err);
+    code = code != 0 ? code : override_catalog(ld);
+    ha_application_limit_causes(ld->design);
+    code = code != 0 ? code : ld->in.code;
+    return code != 0 ? code : ha_labels_check(ld->design, ld->in.err);
+}
+
 int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *request,
                      struct ha_design *design, struct sim_err *err)
 {
@@ -476,6 +361,9 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
     code = code != 0 ? code : name_design(&ld);
     if (code != 0) {
         return code;
+    }
+    if (layers->has_application) {
+        return finish_application(&ld);
     }
     if (layers->control_plane != NULL) {
         return finish_control_plane(&ld);
@@ -587,7 +475,7 @@ int ha_design_load_values(const struct ha_design_request *request,
     int code = open_layers(request, true, out, &layers, err);
 
     *refused = code == 0 ? HA_STAGE_START : HA_STAGE_SCHEMA;
-    if (code == 0 && layers.control_plane != NULL) {
+    if (code == 0 && (layers.control_plane != NULL || layers.has_application)) {
         code = ha_design_finish(&layers, request, out, err);
     } else if (code == 0) {
         code = finish_values(&layers, request, out, refused, err);

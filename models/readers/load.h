@@ -19,6 +19,7 @@ struct ha_design_request {
     const char *design;        /* --design NAME: one of several in the files; or NULL */
     const char *release;       /* --release NAME: the Helm release; or NULL */
     const char *chart_version; /* --chart-version; NULL = that of the files */
+    const char *service;       /* --service: an application is read for it; or NULL */
     /* A design from these files and this catalogue, or NULL. It lends its parsed files,
      * and its nodes if the host is unchanged. It must outlive the new design. */
     const struct ha_design *original;

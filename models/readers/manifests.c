@@ -20,6 +20,8 @@
 #include <string.h>
 
 #include "models/design/pod_resources.h"
+#include "models/readers/application_input.h"
+#include "models/readers/apps/app_objects.h"
 #include "models/readers/known_kinds.h"
 #include "models/readers/manifest_parts.h"
 #include "models/readers/value_sources.h"
@@ -251,15 +253,13 @@ static int refuse_others(const struct ha_layers *l, struct sim_err *err)
         return code;
     }
     code = ha_refuse_known_kind(l->manifests, err);
+    code = code != 0 ? code : ha_app_refuse_operator(l->manifests, err);
     if (code != 0) {
         return code;
     }
-    code = ha_yaml_error(
-        err, l->manifests->item[0],
-        "nines simulates control planes, and no container among these "
-        "manifests runs an API server (kube-apiserver, k3s, k0s, vcluster)");
-    sim_err_hint(err, "give a vcluster.yaml, or add the Deployment or StatefulSet that "
-                      "runs the API server");
+    code = ha_yaml_error(err, l->manifests->item[0],
+                         "no Deployment or StatefulSet is among these manifests");
+    sim_err_hint(err, "add the workloads to simulate, or give a vcluster.yaml");
     return code;
 }
 
@@ -279,13 +279,20 @@ int ha_manifests_adopt(struct ha_layers *l, struct sim_err *err)
                    ? code
                    : ha_layers_add_values(l, translate(l), l->api->place.file, err);
     }
+    if (l->offers == NULL && ha_application_is_meant(l)) {
+        l->has_application = true;
+        return 0;
+    }
     if (l->skipped != NULL || (l->manifests->n > 0 && l->host_file == NULL)) {
         return refuse_others(l, err);
+    }
+    if (l->offers == NULL && l->nodes->n == 0) {
+        code = ha_app_refuse_operator(l->manifests, err);
     }
     if (l->offers == NULL) {
         note_unread(l);
     }
-    return 0;
+    return code;
 }
 
 void ha_manifests_add_classes(const struct ha_layers *l, struct ha_design *design)

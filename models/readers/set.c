@@ -10,7 +10,8 @@
  * values. `host.` leads to the host file and `catalog.` to the catalogue, whose keys
  * contain dots: catalog.node.host_fail.rate=0.5/y, or catalog.node.reboot.sigma=0.3 for
  * one part of an entry. With a kind: ControlPlane the path starts there.
- * KIND/NAME leads to one of the manifests (object_keys.h).
+ * KIND/NAME leads to one of the manifests (object_keys.h), `workloads.` and `services.`
+ * to a kind: Workloads.
  *
  * The value. true, false, null and whole numbers are typed, {a,b} is a list, and
  * everything else is a string. The argument is the origin of the value, so messages
@@ -27,7 +28,8 @@
 #include <strings.h>
 
 #include "models/design/fields.h"
-#include "models/readers/object_keys.h"
+#include "models/readers/application_input.h"
+#include "models/design/object_keys.h"
 #include "models/readers/set_object.h"
 #include "models/text/shown_values.h"
 #include "models/text/suggest.h"
@@ -136,7 +138,8 @@ static bool is_in_values(const struct setter *s)
     const char *root = s->step[0].text;
 
     return s->layers->control_plane == NULL && strcmp(root, "catalog") != 0 &&
-           strcmp(root, "host") != 0 && !ha_is_object_key(root);
+           strcmp(root, "host") != 0 && !ha_is_object_key(root) &&
+           !ha_is_overlay_key(root);
 }
 
 /* The usual spelling of a text that is not a string, else NULL. Helm (typedVal) types
@@ -505,6 +508,10 @@ static int set_one(struct setter *s, struct ha_yaml *value)
             return set_catalog(s, 2, value);
         }
         return apply(s, 1, l->host, host_defaults(s), value);
+    }
+    if (is_deeper && ha_is_overlay_key(root)) {
+        l->overlay = l->overlay != NULL ? l->overlay : new_map(s);
+        return apply(s, 0, l->overlay, NULL, value);
     }
     if (l->control_plane != NULL) {
         return apply(s, 0, l->control_plane, NULL, value);

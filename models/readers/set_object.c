@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "models/readers/object_keys.h"
+#include "models/design/object_keys.h"
 #include "models/readers/value_sources.h"
 #include "models/text/suggest.h"
 

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "models/readers/layers.h"
+#include "models/design/object_keys.h"
 #include "models/text/shown_values.h"
 #include "models/text/yaml_write.h"
 
@@ -67,10 +68,10 @@ static struct ha_yaml *difference(struct sim_arena *arena, const struct ha_yaml 
     return out;
 }
 
-/* Settings of the host, the catalogue or a kind: ControlPlane are no vCluster values.
- * A setting with a hidden value stays on the command line too, so that a password is
- * not copied to a file. Lists are written whole, so settings of their items stay
- * together. */
+/* Settings of the host, the catalogue, manifests or a kind: ControlPlane are no
+ * vCluster values. A setting with a hidden value stays on the command line too, so that
+ * a password is not copied to a file. Lists are written whole, so settings of their
+ * items stay together. */
 static bool is_for_overlay(const struct ha_layers *layers,
                            const struct ha_design_request *request, const char *setting)
 {
@@ -84,7 +85,8 @@ static bool is_for_overlay(const struct ha_layers *layers,
             return false;
         }
     }
-    return layers->control_plane == NULL && strncmp(setting, "host.", 5) != 0 &&
+    return layers->control_plane == NULL && !layers->has_application &&
+           !ha_is_object_key(setting) && strncmp(setting, "host.", 5) != 0 &&
            strncmp(setting, "catalog.", 8) != 0;
 }
 

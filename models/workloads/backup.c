@@ -29,7 +29,7 @@ struct ha_backup ha_backup_of(const struct ha_design *design)
     struct ha_cron_gaps gaps;
     struct sim_dist interval;
 
-    if (design->vcluster.store->is_in_replica && text != NULL && *text != '\0' &&
+    if (text != NULL && design->vcluster.store->is_in_replica && *text != '\0' &&
         ha_cron_read(text, &gaps) == NULL) {
         return (struct ha_backup){.is_made = true,
                                   .mean_lost_s = gaps.mean_age_s,

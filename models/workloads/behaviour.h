@@ -94,6 +94,10 @@ void ha_program_add_pod_timers(const struct ha_world_plan *plan,
                                struct ha_program_plan *p, struct ha_builder *b,
                                uint32_t timer, enum sim_class cls, const char *name);
 
+/* The distribution of the failover of a program that has a range for it. */
+struct sim_dist ha_program_failover(struct sim_arena *arena,
+                                    const struct ha_program *program);
+
 /* The slot of a pod's timer. */
 static inline uint32_t ha_pod_timer(const struct ha_world *v, uint32_t timer,
                                     uint32_t pod)

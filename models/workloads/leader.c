@@ -9,7 +9,10 @@
  * A pod whose name is in the lease takes it back at its first try, at any time. This
  * happens after container restarts, and when a StatefulSet creates a pod again under
  * its old name. The replacement of a Deployment's pod has another name and waits. A
- * graceful stop does not release the lease.
+ * graceful stop releases the lease only if the program says so.
+ *
+ * The primary of a database is such a holder, too. Its program has a failover time in
+ * place of the times of a Lease, and may keep its lock elsewhere.
  *
  * A takeover can fail (failover.fail_prob): the new holder renews the lease, but its
  * controllers do nothing until people restart the container.
@@ -47,13 +50,25 @@ static bool has_lease(const struct ha_world *v)
 
 static bool host_api_is_up(const struct ha_world *v)
 {
-    return ha_infra_host_api_is_up(&v->k->infra);
+    return v->p->program->has_own_lock || ha_infra_host_api_is_up(&v->k->infra);
+}
+
+static bool has_voters(const struct ha_world *v)
+{
+    uint32_t missing = v->p->program->voters;
+
+    for (uint32_t i = 0; missing > 0 && i < v->p->n_pods; i++) {
+        missing -= ha_process_answers(v, v->p->first + i);
+    }
+    return missing == 0;
 }
 
 /* Leader election in this pod runs, and its calls reach the host's API. */
 static bool can_try(const struct ha_world *v, uint32_t pod)
 {
-    return ha_process_is_up(v, pod) && host_api_is_up(v) && v->pod[pod].is_reachable;
+    return ha_process_is_up(v, pod) && host_api_is_up(v) && v->pod[pod].is_reachable &&
+           (v->p->program->is_guest || ha_kube_disk_works(v->k, pod)) &&
+           (pod == ha_lease_row(v)->holder || has_voters(v));
 }
 
 static void make_plan(const struct ha_world_plan *plan, struct ha_program_plan *p,
@@ -68,8 +83,10 @@ static void make_plan(const struct ha_world_plan *plan, struct ha_program_plan *
 
     ha_lease_make_plan(plan, p, b, &out->lease);
     out->lease.can_try = can_try;
-    out->controllers =
-        ha_build_dist(b, sim_dist_uniform(CONTROLLERS_MIN_S, CONTROLLERS_MAX_S));
+    out->controllers = ha_build_dist(
+        b, program->resume.is_set
+               ? sim_dist_uniform(program->resume.min_s, program->resume.max_s)
+               : sim_dist_uniform(CONTROLLERS_MIN_S, CONTROLLERS_MAX_S));
     out->takeover_choice = ha_build_choice(b, "%s/takeover", program->stream);
     ha_program_add_timer(p, b, CONTROLLERS, SIM_RECOVERY, "controllers");
     p->constants = out;
@@ -109,6 +126,15 @@ static void stopping(struct ha_world *v, uint32_t pod)
 {
     if (ha_lease_row(v)->holder == pod) {
         lose_controllers(v);
+    }
+}
+
+static void stopped(struct ha_world *v, uint32_t pod, enum ha_stop how)
+{
+    if (v->p->program->releases && how == HA_STOP_GRACEFUL &&
+        ha_leader_holder(v) == pod) {
+        lose_controllers(v);
+        ha_lease_release(v);
     }
 }
 
@@ -169,13 +195,15 @@ bool ha_leader_takeover_fails(struct ha_world *v, struct ha_kube *k, uint32_t ch
     return true;
 }
 
-/* The first candidate that polls. A takeover that fails has the cause of the loss. */
+/* The first candidate that polls. A takeover that fails has the cause of the loss, as
+ * has the time until a product resumes. */
 static void take_over(struct ha_world *v, struct ha_kube *k, uint32_t pod)
 {
     const uint8_t cause = ha_world_notes(v)->leader_cause;
 
     ha_lease_hold(v, pod);
-    if (ha_leader_takeover_fails(v, k, plan_of(v)->takeover_choice, pod)) {
+    if (ha_leader_takeover_fails(v, k, plan_of(v)->takeover_choice, pod) ||
+        v->p->program->resume.is_set) {
         ha_world_notes(v)->leader_cause = cause;
     }
 }
@@ -184,6 +212,9 @@ static void fire(struct ha_world *v, struct ha_kube *k, uint32_t timer, uint32_t
 {
     if (timer == CONTROLLERS) {
         ha_lease_row(v)->has_controllers = 1;
+        if (v->p->program->resume.is_set) {
+            ha_world_notes(v)->leader_cause = 0;
+        }
         return;
     }
     const enum ha_lease_news news = ha_lease_fire(v, timer, pod);
@@ -246,6 +277,10 @@ static int explain(const struct ha_world *v, uint32_t timer, uint32_t pod, char 
 {
     const uint16_t holder = ha_lease_row(v)->holder;
 
+    if (timer == CONTROLLERS && v->p->program->has_clients) {
+        return snprintf(text, size, "%s serves as the leader",
+                        ha_world_pod_name(v, holder));
+    }
     if (timer == CONTROLLERS) {
         return snprintf(text, size, "the %s's controllers run on %s",
                         v->p->program->name, ha_world_pod_name(v, holder));
@@ -286,6 +321,7 @@ const struct ha_behaviour ha_behaviour_leader = {
     .reconcile = reconcile,
     .fire = fire,
     .stopping = stopping,
+    .stopped = stopped,
     .removed = removed,
     .is_up = is_up,
     .blame = blame,

@@ -52,13 +52,36 @@ static uint8_t *candidate_of(const struct ha_world *v, uint32_t pod)
     return (uint8_t *)(ha_lease_row(v) + 1) + (pod - v->p->first);
 }
 
+/* A lock that is no Lease of client-go has one time for the whole failover. */
+static struct ha_lease_dists timed_dists(struct sim_arena *arena,
+                                         const struct ha_program *program)
+{
+    const struct sim_dist whole = ha_program_failover(arena, program);
+    const struct sim_dist moment = sim_dist_uniform(0, HA_MOMENT_S);
+
+    return (struct ha_lease_dists){.expiry = whole,
+                                   .last_try = whole,
+                                   .give_up = moment,
+                                   .expiry_after = moment,
+                                   .looks = moment,
+                                   .looks_and_waits = moment,
+                                   .waits = moment,
+                                   .takeover = {moment},
+                                   .last_poll = {whole},
+                                   .after_read = {moment}};
+}
+
 void ha_lease_make_plan(const struct ha_world_plan *plan, struct ha_program_plan *p,
                         struct ha_builder *b, struct ha_lease_plan *out)
 {
     const char *name = p->program->name;
     struct ha_lease_dists dists;
 
-    ha_lease_dists_make(b->arena, &p->program->lease, &dists);
+    if (p->program->failover.is_set) {
+        dists = timed_dists(b->arena, p->program);
+    } else {
+        ha_lease_dists_make(b->arena, &p->program->lease, &dists);
+    }
     out->expiry = ha_build_dist(b, dists.expiry);
     out->last_try = ha_build_dist(b, dists.last_try);
     out->give_up = ha_build_dist(b, dists.give_up);
@@ -172,6 +195,15 @@ void ha_lease_hold(struct ha_world *v, uint32_t pod)
     sim_disarm(v->run, v->p->slot[HA_LEASE_NEXT_PHASE]);
     for (uint32_t i = 0; i < v->p->n_pods; i++) {
         reset_candidate(v, v->p->first + i, READS);
+    }
+}
+
+void ha_lease_release(struct ha_world *v)
+{
+    ha_lease_row(v)->holder = HA_NO_POD;
+    ha_lease_row(v)->phase = HA_LEASE_OPEN;
+    for (uint32_t i = 0; i < v->p->n_pods; i++) {
+        reset_candidate(v, v->p->first + i, WAITED);
     }
 }
 

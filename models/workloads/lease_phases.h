@@ -65,6 +65,9 @@ void ha_lease_make_plan(const struct ha_world_plan *plan, struct ha_program_plan
 /* From now on the pod holds the lease. */
 void ha_lease_hold(struct ha_world *v, uint32_t pod);
 
+/* The holder gives up a lease that it holds: the next candidate that polls takes it. */
+void ha_lease_release(struct ha_world *v);
+
 /* Follows the holder and the candidates after a change of their pods or links. */
 void ha_lease_reconcile(struct ha_world *v);
 

@@ -44,6 +44,25 @@ void ha_program_add_pod_timers(const struct ha_world_plan *plan,
     }
 }
 
+/* Two uniform parts meet at the mean. Their weights give that mean. */
+struct sim_dist ha_program_failover(struct sim_arena *arena,
+                                    const struct ha_program *program)
+{
+    const double min_s = program->failover.min_s;
+    const double max_s = program->failover.max_s;
+    const double mean_s = program->failover_mean_s;
+
+    if (!(min_s < mean_s && mean_s < max_s)) {
+        return sim_dist_uniform(min_s, max_s);
+    }
+    const double early_p = (max_s - mean_s) / (max_s - min_s);
+    const double weight[2] = {early_p, 1 - early_p};
+    const struct sim_dist part[2] = {sim_dist_uniform(min_s, mean_s),
+                                     sim_dist_uniform(mean_s, max_s)};
+
+    return sim_dist_mixture(arena, 2, weight, part);
+}
+
 /* ---- the plain process ---- */
 
 void ha_process_begin(struct ha_world *v, uint32_t pod)
@@ -72,10 +91,15 @@ bool ha_process_is_ready(const struct ha_kube *k, uint32_t pod)
     return ha_process_is_up(&v, pod);
 }
 
+static bool plain_serves(const struct ha_world *v, uint32_t pod)
+{
+    return ha_process_answers(v, pod) && ha_kube_disk_works(v->k, pod);
+}
+
 const struct ha_process ha_plain_process = {
     .started = ha_process_begin,
     .stopping = ha_process_leave,
-    .serves = ha_process_answers,
+    .serves = plain_serves,
     .answers = {.is_serving = ha_process_is_ready},
 };
 

@@ -13,7 +13,8 @@
  *   - while the host's DNS is down: 1/M for each member that has ended, since nobody
  *     can connect again.
  *
- * That share is charged to the client, so `is_up` reports none.
+ * That share is charged to the client, so `is_up` reports none. If the clients are not
+ * simulated, it reports the share of endpoints that do not serve.
  *
  * Not modelled: clients of a member whose process alone restarts need about a second.
  *
@@ -24,9 +25,11 @@
 
 #include <stdio.h>
 
+#include "models/design/reading_words.h"
+
 static uint32_t needed(const struct ha_program *program)
 {
-    return ha_etcd_quorum(program->workload->replicas);
+    return ha_program_needs(program);
 }
 
 /* ---- events ---- */
@@ -108,6 +111,9 @@ static bool is_up(const struct ha_world *v, double *bad)
     const struct ha_quorum_row *row = ha_quorum_row(v);
 
     *bad = 0.0;
+    if (v->p->program->has_clients && row->works) {
+        (void)ha_behaviour_replicas.is_up(v, bad);
+    }
     return v->p->program->is_file ? row->members_up > 0 && !row->data_is_lost
                                   : row->works;
 }

@@ -7,6 +7,9 @@
  * before is not killed (livez is a local read). There is no readiness probe: the pod is
  * Ready from its first passed startup probe on.
  *
+ * That is the etcd of the vCluster chart. The members of other charts are never killed;
+ * see enum ha_member_probe.
+ *
  * Sources: etcd server/etcdserver/api/etcdhttp/health.go; loft-sh/vcluster
  * chart/templates/etcd-statefulset.yaml.
  */
@@ -24,13 +27,19 @@ static void make_plan(const struct ha_world_plan *plan, struct ha_program_plan *
 static void started(struct ha_world *v, uint32_t pod)
 {
     ha_process_begin(v, pod);
-    sim_arm(v->run, v->plan->limit_slot + pod, v->p->limit_dist);
+    if (v->p->program->probe == HA_PROBE_STARTUP) {
+        sim_arm(v->run, v->plan->limit_slot + pod, v->p->limit_dist);
+    }
     ha_raft_drop_connections(v, pod);
 }
 
 static void stopping(struct ha_world *v, uint32_t pod)
 {
-    v->pod[pod].phase = HA_APP_LEAVING;
+    if (v->p->program->sees_exit) {
+        ha_process_leave(v, pod);
+    } else {
+        v->pod[pod].phase = HA_APP_LEAVING;
+    }
 }
 
 static void reach_changed(struct ha_world *v, uint32_t pod)
@@ -47,11 +56,21 @@ static bool serves(const struct ha_world *v, uint32_t pod)
     return ha_quorum_row(v)->works && ha_member_serves(v, pod);
 }
 
+static bool passes_probe(const struct ha_world *v, uint32_t pod)
+{
+    const enum ha_member_probe probe = v->p->program->probe;
+
+    if (probe == HA_PROBE_PROCESS) {
+        return ha_process_is_up(v, pod);
+    }
+    return (probe == HA_PROBE_STARTUP && v->pod[pod].was_ready != 0) || serves(v, pod);
+}
+
 static void reconcile(struct ha_world *v, struct ha_kube *k)
 {
     for (uint32_t pod = v->p->first; pod < v->p->first + v->p->n_pods; pod++) {
-        if (v->pod[pod].was_ready == 0 && serves(v, pod)) {
-            v->pod[pod].was_ready = 1;
+        if (v->pod[pod].was_ready != passes_probe(v, pod)) {
+            v->pod[pod].was_ready ^= 1;
             sim_disarm(v->run, v->plan->limit_slot + pod);
             ha_kube_touch(k, ha_row_bit(pod));
         }
@@ -90,8 +109,9 @@ static bool is_doomed(const struct ha_kube *k, uint32_t pod)
 {
     const struct ha_world v = ha_world_of_pod(k, pod);
 
-    return ha_process_lacks_names(&v) ||
-           (!ha_quorum_row(&v)->works && count_startable(&v) < v.p->needed);
+    return v.p->program->probe == HA_PROBE_STARTUP &&
+           (ha_process_lacks_names(&v) ||
+            (!ha_quorum_row(&v)->works && count_startable(&v) < v.p->needed));
 }
 
 const struct ha_process ha_member_process = {

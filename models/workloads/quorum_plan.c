@@ -5,6 +5,7 @@
  */
 #include <math.h>
 
+#include "models/infra/delay_tables.h"
 #include "models/infra/people.h"
 #include "models/workloads/quorum.h"
 #include "models/workloads/slow_fsync.h"
@@ -17,6 +18,7 @@
  * a minute (vCluster documentation, embedded etcd). */
 #define REFILL_MIN_S (30.0 + 60.0)
 #define REFILL_MAX_S (90.0 + 60.0)
+#define CELLS        256
 
 struct ha_etcd_timing ha_raft_timing(const struct ha_design *design,
                                      const struct ha_program *program)
@@ -79,6 +81,33 @@ static void plan_elections(const struct ha_program_plan *p, struct ha_etcd_timin
     out->leader_choice = ha_build_choice(b, "%s/raft_leader", p->program->stream);
 }
 
+/* Other products than etcd have one time for all elections. A member that returns to a
+ * waiting majority finds the time-outs under way. */
+static void plan_failover(const struct ha_program_plan *p, struct ha_builder *b,
+                          struct ha_quorum_plan *out)
+{
+    const struct ha_program *program = p->program;
+    const struct sim_dist part[2] = {
+        ha_program_failover(b->arena, program),
+        sim_dist_uniform(program->resume.min_s, program->resume.max_s)};
+    const uint32_t whole = ha_build_dist(b, program->resume.max_s > HA_MOMENT_S
+                                                ? ha_delay_sum(b->arena, 2, part, CELLS)
+                                                : part[0]);
+
+    out->step_down = ha_build_dist(b, part[0]);
+    out->closed = ha_build_dist(b, part[1]);
+    out->regained =
+        program->sees_exit || p->n_pods == 1
+            ? out->closed
+            : ha_build_dist(b, sim_dist_uniform(0, part[0].mean_s + part[1].mean_s));
+    out->deposed = whole;
+    out->lost = sim_arena_calloc(b->arena, p->n_pods + 1, sizeof(*out->lost));
+    for (uint32_t up = 0; up <= p->n_pods; up++) {
+        out->lost[up] = whole;
+    }
+    out->leader_choice = ha_build_choice(b, "%s/raft_leader", program->stream);
+}
+
 static void plan_slow_fsync(struct ha_program_plan *p, const struct ha_etcd_timing *t,
                             struct ha_builder *b, struct ha_quorum_plan *out)
 {
@@ -119,6 +148,10 @@ void ha_quorum_make_plan(const struct ha_world_plan *plan, struct ha_program_pla
     out->slow_gap = HA_NO_DIST;
     if (!program->is_file) {
         p->leader_title = sim_arena_printf(b->arena, "%s leader", program->name);
+    }
+    if (program->failover.is_set) {
+        plan_failover(p, b, out);
+    } else if (!program->is_file) {
         plan_elections(p, t, b, out);
         plan_slow_fsync(p, &t, b, out);
     }

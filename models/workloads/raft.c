@@ -32,7 +32,8 @@
  *
  * A leader that receives SIGTERM transfers leadership first. Measured, writes pause
  * for 10 ms (99 % below 30 ms) and requests wait inside etcd, so no request fails: no
- * outage, and no event.
+ * outage, and no event. The members of a program with `sees_exit` hand nothing over,
+ * but elect as soon as the leader's connections close.
  *
  * Sources: etcd-io/raft raft.go; k8s.io/apiserver pkg/storage/etcd3/store.go.
  */
@@ -138,7 +139,7 @@ static void close_election(struct ha_world *v)
 
 void ha_raft_leader_leaves(struct ha_world *v, uint32_t pod)
 {
-    if (ha_quorum_row(v)->leader != pod) {
+    if (ha_quorum_row(v)->leader != pod || v->p->program->sees_exit) {
         return;
     }
     note_leader_cause(v, pod);
@@ -178,7 +179,10 @@ void ha_raft_member_stopped(struct ha_world *v, uint32_t pod, enum ha_stop how)
     note_leader_cause(v, pod);
     ha_quorum_row(v)->leader = HA_NO_POD;
     ha_raft_refresh(v); /* other members may have failed in the same instant */
-    if (ha_raft_has_quorum(v) && !sim_is_armed(v->run, election_slot(v))) {
+    if (ha_raft_has_quorum(v) && v->p->program->sees_exit && how != HA_STOP_POWER &&
+        ha_infra_is_reachable(&v->k->infra, v->k->pod[pod].node)) {
+        open_election(v, ha_quorum_plan(v)->closed);
+    } else if (ha_raft_has_quorum(v) && !sim_is_armed(v->run, election_slot(v))) {
         open_election(v, lost_dist(v, ha_quorum_row(v)->members_up));
     }
 }

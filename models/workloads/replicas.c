@@ -5,6 +5,9 @@
  * removed, so the share of endpoints that do not answer is the share of requests that
  * fail.
  *
+ * Without any endpoint, kube-proxy sends clients to deleted pods that still pass their
+ * probe (k8s pkg/proxy/topology.go).
+ *
  * A guest answers while the process of its container runs, whatever that lacks.
  *
  * Source: Kubernetes documentation, "Service" and "EndpointSlices".
@@ -28,6 +31,13 @@ static bool is_up(const struct ha_world *v, double *bad)
             good +=
                 p == p->main ? p->process->serves(v, pod) : ha_process_answers(v, pod);
         }
+    }
+    for (uint32_t i = 0;
+         all == 0 && p->program->workload->has_pre_stop && i < p->n_pods; i++) {
+        const uint32_t both = HA_POD_READY | HA_POD_TERMINATING;
+
+        good += (v->k->pod[p->first + i].flags & both) == both &&
+                p->process->serves(v, p->first + i);
     }
     if (good < all) {
         *bad = (double)(all - good) / all;

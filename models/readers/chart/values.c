@@ -31,6 +31,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "models/design/claim_class.h"
 #include "models/design/fields.h"
 #include "models/design/host.h"
 #include "models/readers/chart/chart_version.h"
@@ -126,63 +127,6 @@ bool ha_values_has_limit_range(struct ha_reader *r, const struct ha_yaml *values
 
 /* ---- volumes ---- */
 
-static int no_class(struct values_reader *r, const struct ha_yaml *node,
-                    const char *name)
-{
-    const struct ha_host *host = &r->design->host;
-    const bool is_listed = host->class_source == HA_CLASSES_LISTED;
-    const struct ha_yaml *driver =
-        ha_yaml_get(host->storage_class[0].object, "provisioner");
-    struct ha_suggest nearest;
-    int code =
-        ha_yaml_error(r->in.err, node, "the host has no storage class \"%.60s\"", name);
-
-    ha_suggest_init(&nearest, name);
-    for (uint32_t i = 0; i < host->n_classes; i++) {
-        ha_suggest_offer(&nearest, host->storage_class[i].name);
-    }
-    ha_suggest_hint(r->in.err, &nearest,
-                    is_listed
-                        ? "add this line under storageClasses: in the host file:  "
-                          "- {name: %.60s, provisioner: %.60s}"
-                        : "add this line to the host file:  storageClasses: "
-                          "[{name: %.60s, provisioner: %.60s}]",
-                    name, ha_yaml_text(driver, "ebs.csi.aws.com"));
-    return code;
-}
-
-static int find_class(struct values_reader *r, const struct ha_yaml *claim,
-                      const struct ha_yaml *named, const char **out)
-{
-    struct ha_host *host = &r->design->host;
-    const char *name = ha_yaml_text(named, "");
-    int code;
-
-    for (uint32_t i = 0; i < host->n_classes; i++) {
-        const struct ha_storage_class *class = &host->storage_class[i];
-
-        if (name[0] == '\0' ? class->is_default : strcmp(class->name, name) == 0) {
-            *out = class->name;
-            return 0;
-        }
-    }
-    if (name[0] != '\0' && host->class_source == HA_CLASSES_ASSUMED) {
-        *out = ha_host_assume_class(r->in.arena, host, name);
-        return 0;
-    }
-    if (name[0] != '\0') {
-        return no_class(r, named, name);
-    }
-    code = ha_yaml_error(r->in.err, claim,
-                         "the volume claim names no storage class, and the host "
-                         "has no default one");
-    sim_err_hint(
-        r->in.err,
-        "set storageClass: %s in the claim, or default: true on a class of the host",
-        host->n_classes > 0 ? host->storage_class[0].name : "NAME");
-    return code;
-}
-
 /* Reads the claim "data" of volumeClaimTemplates, else the first one there,
  * else volumeClaim. */
 static int read_volume(struct values_reader *r, const char *set_path,
@@ -211,7 +155,8 @@ static int read_volume(struct values_reader *r, const char *set_path,
     if (problem != NULL) {
         return ha_yaml_error(r->in.err, size, "size of the volume claim: %s", problem);
     }
-    return find_class(r, claim, named, &out->storage_class);
+    return ha_host_class_of_claim(r->in.arena, &r->design->host, claim, named,
+                                  &out->storage_class, r->in.err);
 }
 
 /* ---- workloads ---- */

@@ -27,5 +27,16 @@ static bool set(struct ha_change *c, const char *value)
     return true;
 }
 
-const struct ha_parameter_kind ha_vary_lease = {
-    .set = set, .check = ha_check_count, .now = now};
+static int check(const struct ha_design *base, const char *name, const char *value,
+                 struct sim_err *err)
+{
+    if (base->judged == NULL) {
+        return ha_check_count(base, name, value, err);
+    }
+    sim_err_set(err, SIM_ERR_USAGE, "%s is a parameter of control planes", name);
+    sim_err_hint(err, "an application has workloads.%.60s.failover=5s,30s",
+                 base->judged->name);
+    return -(int)SIM_ERR_USAGE;
+}
+
+const struct ha_parameter_kind ha_vary_lease = {.set = set, .check = check, .now = now};

@@ -6,24 +6,28 @@
  */
 #include <stdlib.h>
 
+#include "models/design/reading_words.h"
 #include "models/variants/parameters/parameter_kind.h"
 
 /* ---- control plane ---- */
 
 static const char *now_api(struct sim_arena *arena, const struct ha_design *base)
 {
-    return sim_arena_printf(arena, "%u", base->vcluster.cp->replicas);
+    return sim_arena_printf(arena, "%u", ha_design_main(base)->replicas);
 }
 
 static const char *usual_api(struct sim_arena *arena, const struct ha_design *base)
 {
     (void)arena;
-    return base->owns_host ? "1,3,5" : "1,2,3,5";
+    const bool is_quorum = base->judged != NULL &&
+                           ha_program_is_quorum(ha_main_program(base, base->judged));
+
+    return base->owns_host || is_quorum ? "1,3,5" : "1,2,3,5";
 }
 
 static bool set_api(struct ha_change *c, const char *value)
 {
-    HA_CHANGE_SET(c, "%s=%s", c->base->vcluster.cp->keys.replicas, value);
+    HA_CHANGE_SET(c, "%s=%s", ha_design_main(c->base)->keys.replicas, value);
     return true;
 }
 
@@ -35,7 +39,7 @@ const struct ha_parameter_kind ha_vary_apiReplicas = {set_api, ha_check_count, n
 static const char *now_members(struct sim_arena *arena, const struct ha_design *base)
 {
     (void)arena;
-    return base->owns_host
+    return base->owns_host || base->judged != NULL
                ? NULL
                : ha_yaml_text(
                      ha_yaml_at(base->values, base->vcluster.etcd->keys.replicas), "1");
@@ -50,14 +54,25 @@ static const char *usual_members(struct sim_arena *arena, const struct ha_design
 
 static bool set_members(struct ha_change *c, const char *value)
 {
-    if (!c->store->has_pods) {
+    if (c->base->judged != NULL || !c->store->has_pods) {
         return false;
     }
     HA_CHANGE_SET(c, "%s=%s", c->base->vcluster.etcd->keys.replicas, value);
     return true;
 }
 
-const struct ha_parameter_kind ha_vary_members = {set_members, ha_check_count,
+static int check_members(const struct ha_design *base, const char *name,
+                         const char *value, struct sim_err *err)
+{
+    if (base->judged == NULL) {
+        return ha_check_count(base, name, value, err);
+    }
+    sim_err_set(err, SIM_ERR_USAGE, "%s is a parameter of control planes", name);
+    sim_err_hint(err, "replicas=3,5 varies %.60s", base->judged->name);
+    return -(int)SIM_ERR_USAGE;
+}
+
+const struct ha_parameter_kind ha_vary_members = {set_members, check_members,
                                                   now_members, usual_members};
 
 /* ---- both ---- */

@@ -6,10 +6,21 @@
 #define CLASS      ".persistence.volumeClaim.storageClass"
 #define MOST_USUAL 24
 
+/* Of an application, the claims of the judged workload are varied. */
+static bool has_claims(const struct ha_design *base)
+{
+    return base->judged->has_volume &&
+           ha_yaml_at(base->judged->object, "spec.volumeClaimTemplates") != NULL;
+}
+
 static int check(const struct ha_design *base, const char *name, const char *value,
                  struct sim_err *err)
 {
     (void)value;
+    if (base->judged != NULL && !has_claims(base)) {
+        return sim_err_set(err, SIM_ERR_USAGE, "%s: %.60s has no volumeClaimTemplates",
+                           name, base->judged->name);
+    }
     if (!base->owns_host) {
         return 0;
     }
@@ -20,6 +31,11 @@ static int check(const struct ha_design *base, const char *name, const char *val
 
 static bool set_all(struct ha_change *c, const char *value)
 {
+    if (c->base->judged != NULL) {
+        HA_CHANGE_SET(c, "%s.volumeClaimTemplates[0].spec.storageClassName=%s",
+                      c->base->judged->keys.root, value);
+        return true;
+    }
     HA_CHANGE_SET(c, HA_PATH_CP CLASS "=%s", value);
     HA_CHANGE_SET(c, HA_PATH_ETCD CLASS "=%s", value);
     return true;
@@ -30,9 +46,13 @@ const struct ha_parameter_kind ha_vary_volumeClass = {.set = set_all, .check = c
 static const char *now(struct sim_arena *arena, const struct ha_design *base)
 {
     const struct ha_vcluster *vc = &base->vcluster;
-    const struct ha_workload *holder = vc->store->has_pods ? vc->etcd : vc->cp;
 
     (void)arena;
+    if (base->judged != NULL) {
+        return has_claims(base) ? base->judged->storage_class : NULL;
+    }
+    const struct ha_workload *holder = vc->store->has_pods ? vc->etcd : vc->cp;
+
     if (base->owns_host) {
         return NULL;
     }
@@ -72,6 +92,9 @@ static const char *usual(struct sim_arena *arena, const struct ha_design *base)
 
 static bool set_data(struct ha_change *c, const char *value)
 {
+    if (c->base->judged != NULL) {
+        return set_all(c, value);
+    }
     if (!c->store->is_in_replica && !c->store->has_pods) {
         return false;
     }

@@ -74,9 +74,7 @@ static void add_present(struct ha_plan *plan)
     const struct ha_plan_design *fixed = &plan->design[plan->fixed];
     const struct ha_design *design = &base->target->design;
     const char *name =
-        design->vcluster.cp != NULL
-            ? ha_replicas_name(&a->arena, design, design->vcluster.cp->replicas)
-            : plan->name;
+        ha_replicas_name(&a->arena, design, ha_design_main(design)->replicas);
 
     judge(plan, plan->base, ha_advice_add(a, name, base));
     if (plan->fixed != plan->base && ha_plan_is_simulated(plan, plan->fixed)) {

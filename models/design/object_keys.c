@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-#include "models/readers/object_keys.h"
+#include "models/design/object_keys.h"
 
 #include <ctype.h>
 #include <string.h>

@@ -21,7 +21,7 @@
  * Sources: k8s.io/apimachinery pkg/labels/selector.go, pkg/apis/meta/v1/helpers.go;
  * k8s.io/component-helpers scheduling/corev1/nodeaffinity.
  */
-#include "models/objects/selector.h"
+#include "models/design/selector.h"
 
 #include <errno.h>
 #include <stdlib.h>

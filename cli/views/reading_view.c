@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The YAML of a reading gives the same numbers when it is read again: it has the keys
+ * that the user gave, the behaviours and the dependencies. The rest is in comments. */
+#include "cli/views/reading_view.h"
+
+#include <string.h>
+
+#include "models/design/reading_words.h"
+#include "models/text/yaml_write.h"
+
+static const char *kind_of(const struct ha_workload *w)
+{
+    return ha_yaml_text(ha_yaml_get(w->object, "kind"),
+                        w->is_statefulset ? "StatefulSet" : "Deployment");
+}
+
+/* "NAME (pods)" is the inner gate of a Service over several workloads. */
+static bool is_inner(const char *service)
+{
+    return strchr(service, ' ') != NULL;
+}
+
+static bool is_dependency(const struct ha_need *need)
+{
+    return need->kind == HA_NEED_SERVICE && !is_inner(need->name);
+}
+
+/* ---- JSON ---- */
+
+static json_t *workload_json(const struct ha_program *p)
+{
+    const struct ha_workload *w = p->workload;
+
+    return json_pack(
+        "{s:o, s:o, s:i, s:s, s:i, s:s?, s:b, s:o, s:s?}", "name",
+        cli_json_text(w->name), "kind", cli_json_text(kind_of(w)), "replicas",
+        (int)w->replicas, "behaviour", p->behaviour, "needs", (int)ha_program_needs(p),
+        "product", p->product, "assumed", (int)p->is_assumed, "failover",
+        p->failover.is_set
+            ? json_pack("{s:o, s:o, s:b}", "min_s", cli_json_number(p->failover.min_s),
+                        "max_s", cli_json_number(p->failover.max_s), "guess",
+                        (int)p->is_guess)
+            : json_null(),
+        "source", p->source);
+}
+
+json_t *cli_workloads_json(const struct ha_design *design)
+{
+    json_t *all = json_array();
+
+    for (uint32_t i = 0; design != NULL && i < design->n_workloads; i++) {
+        cli_json_push(all, workload_json(ha_main_program(design, design->workload[i])));
+    }
+    return all;
+}
+
+json_t *cli_services_json(const struct ha_design *design)
+{
+    json_t *all = json_array();
+
+    for (uint32_t i = 0; design != NULL && i < design->n_services; i++) {
+        const struct ha_service *s = &design->service[i];
+        json_t *programs = json_array();
+        json_t *others = json_array();
+
+        for (uint32_t k = 0; k < s->n_needs; k++) {
+            if (s->need[k].name != NULL) {
+                cli_json_push(s->need[k].kind <= HA_NEED_DATA ? programs : others,
+                              cli_json_text(s->need[k].name));
+            }
+        }
+        cli_json_push(all, json_pack("{s:o, s:o, s:o}", "name", cli_json_text(s->name),
+                                     "served_by", programs, "depends_on", others));
+    }
+    return all;
+}
+
+/* ---- YAML ---- */
+
+static const char *needs_words(struct sim_arena *arena, const struct ha_service *s)
+{
+    const char *words = "";
+
+    for (uint32_t k = 0; k < s->n_needs; k++) {
+        if (s->need[k].name != NULL) {
+            words = sim_arena_printf(arena, "%s%s%s", words,
+                                     words[0] == '\0'         ? ""
+                                     : s->gate == HA_GATE_ANY ? " or "
+                                                              : " and ",
+                                     s->need[k].name);
+        }
+    }
+    return words;
+}
+
+static void describe(FILE *out, struct sim_arena *arena, struct ha_yaml *all,
+                     const struct ha_design *design, const struct ha_program *p)
+{
+    const char *name = p->workload->name;
+    const char *failover = ha_failover_words(arena, p);
+    struct ha_yaml *own = ha_tree_set_map(arena, all, name);
+
+    fprintf(out, "# %s %s: %s\n", kind_of(p->workload), name,
+            ha_reading_words(arena, p));
+    if (failover != NULL) {
+        fprintf(out, "#   failover: %s\n#   source: %s\n", failover, p->source);
+    }
+    ha_tree_set_plain(arena, own, "behaviour", p->behaviour);
+    ha_tree_add_all(arena, own,
+                    ha_yaml_get(ha_yaml_get(design->user_values, "workloads"), name));
+}
+
+void cli_write_reading(FILE *out, const struct ha_design *design)
+{
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+
+    struct ha_yaml *tree = ha_yaml_new_map(&arena);
+    struct ha_yaml *workloads = ha_tree_set_map(&arena, tree, "workloads");
+    struct ha_yaml *services = ha_tree_set_map(&arena, tree, "services");
+
+    for (uint32_t i = 0; i < design->n_programs; i++) {
+        if (design->program[i].has_clients) {
+            describe(out, &arena, workloads, design, &design->program[i]);
+        }
+    }
+    for (uint32_t i = 0; i < design->n_services; i++) {
+        const struct ha_service *s = &design->service[i];
+
+        fprintf(out, "# service %s%s: needs %s\n", s->name, i == 0 ? " (judged)" : "",
+                needs_words(&arena, s));
+        if (is_inner(s->name)) {
+            continue;
+        }
+        struct ha_yaml *list = ha_tree_set_list(
+            &arena, ha_tree_set_map(&arena, services, s->name), "dependsOn");
+
+        for (uint32_t k = 0; k < s->n_needs; k++) {
+            if (is_dependency(&s->need[k])) {
+                ha_yaml_append(&arena, list,
+                               ha_yaml_new_scalar(&arena, s->need[k].name, false));
+            }
+        }
+    }
+    fputs("#\n# To correct this, save it, edit it, and add it with -f. A workload "
+          "takes product,\n"
+          "# behaviour, needs, failover, releases and start (nines schema workloads).\n"
+          "apiVersion: nines/v1\nkind: Workloads\n",
+          out);
+    ha_yaml_write(out, tree, false);
+    sim_arena_clear(&arena);
+}
+
+/* ---- tables ---- */
+
+void cli_add_reading(struct cli_document *doc, const struct ha_design *design)
+{
+    cli_add_name(doc, design->name,
+                 cli_text(doc, "an application of %u workload%s", design->n_workloads,
+                          cli_plural(design->n_workloads)));
+    cli_add_notes(doc, design);
+    cli_table(doc, "WORKLOAD", "KIND", "NEEDS", "FAILOVER")->has_long_texts = true;
+    for (uint32_t i = 0; i < design->n_workloads; i++) {
+        const struct ha_program *p = ha_main_program(design, design->workload[i]);
+        const char *failover = ha_failover_words(&doc->arena, p);
+
+        cli_row(doc, p->workload->name, kind_of(p->workload),
+                ha_reading_words(&doc->arena, p), failover != NULL ? failover : "-");
+    }
+    cli_table(doc, "SERVICE", "NEEDS");
+    for (uint32_t i = 0; i < design->n_services; i++) {
+        const struct ha_service *s = &design->service[i];
+
+        cli_row(doc, cli_text(doc, "%s%s", s->name, i == 0 ? " (judged)" : ""),
+                needs_words(&doc->arena, s));
+    }
+}

@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* A claim without a class gets the default one, as from the admission plugin. */
+#include "models/design/claim_class.h"
+
+#include <string.h>
+
+#include "models/design/host.h"
+#include "models/text/suggest.h"
+
+static int no_class(const struct ha_host *host, const struct ha_yaml *node,
+                    const char *name, struct sim_err *err)
+{
+    const bool is_listed = host->class_source == HA_CLASSES_LISTED;
+    const struct ha_yaml *driver =
+        ha_yaml_get(host->storage_class[0].object, "provisioner");
+    struct ha_suggest nearest;
+    int code =
+        ha_yaml_error(err, node, "the host has no storage class \"%.60s\"", name);
+
+    ha_suggest_init(&nearest, name);
+    for (uint32_t i = 0; i < host->n_classes; i++) {
+        ha_suggest_offer(&nearest, host->storage_class[i].name);
+    }
+    ha_suggest_hint(err, &nearest,
+                    is_listed
+                        ? "add this line under storageClasses: in the host file:  "
+                          "- {name: %.60s, provisioner: %.60s}"
+                        : "add this line to the host file:  storageClasses: "
+                          "[{name: %.60s, provisioner: %.60s}]",
+                    name, ha_yaml_text(driver, "ebs.csi.aws.com"));
+    return code;
+}
+
+int ha_host_class_of_claim(struct sim_arena *arena, struct ha_host *host,
+                           const struct ha_yaml *claim, const struct ha_yaml *named,
+                           const char **out, struct sim_err *err)
+{
+    const char *name = ha_yaml_text(named, "");
+    int code;
+
+    for (uint32_t i = 0; i < host->n_classes; i++) {
+        const struct ha_storage_class *class = &host->storage_class[i];
+
+        if (name[0] == '\0' ? class->is_default : strcmp(class->name, name) == 0) {
+            *out = class->name;
+            return 0;
+        }
+    }
+    if (name[0] != '\0' && host->class_source == HA_CLASSES_ASSUMED) {
+        *out = ha_host_assume_class(arena, host, name);
+        return 0;
+    }
+    if (name[0] != '\0') {
+        return no_class(host, named, name, err);
+    }
+    code = ha_yaml_error(err, claim,
+                         "the volume claim names no storage class, and the host "
+                         "has no default one");
+    sim_err_hint(
+        err,
+        "set storageClass: %s in the claim, or default: true on a class of the host",
+        host->n_classes > 0 ? host->storage_class[0].name : "NAME");
+    return code;
+}

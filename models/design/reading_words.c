@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Words for programs. Whatever no source gives is called a guess. */
+#include "models/design/reading_words.h"
+
+#include <string.h>
+
+#include "sim/check.h"
+
+const struct ha_program *ha_main_program(const struct ha_design *design,
+                                         const struct ha_workload *workload)
+{
+    uint32_t i = 0;
+
+    while (design->program[i].workload != workload || design->program[i].is_guest) {
+        i++;
+        SIM_CHECK(i < design->n_programs);
+    }
+    return &design->program[i];
+}
+
+uint32_t ha_program_needs(const struct ha_program *program)
+{
+    if (program->needed > 0) {
+        return program->needed;
+    }
+    return strcmp(program->behaviour, "quorum") == 0
+               ? program->workload->replicas / 2 + 1
+               : 1;
+}
+
+static bool is_leader(const struct ha_program *program)
+{
+    return strcmp(program->behaviour, "leader") == 0;
+}
+
+const char *ha_reading_words(struct sim_arena *arena, const struct ha_program *program)
+{
+    const uint32_t n = program->workload->replicas;
+    const char *why = program->is_assumed && n > 1 ? "assumed" : program->product;
+    const char *rule =
+        is_leader(program)
+            ? sim_arena_printf(arena, "1 leader among %u pod%s", n, n == 1 ? "" : "s")
+            : sim_arena_printf(arena, "%u of %u %s%s", ha_program_needs(program), n,
+                               ha_program_is_quorum(program) ? "member" : "replica",
+                               n == 1 ? "" : "s");
+
+    return why != NULL ? sim_arena_printf(arena, "%s (%s)", rule, why) : rule;
+}
+
+const char *ha_failover_words(struct sim_arena *arena, const struct ha_program *program)
+{
+    const struct ha_lease_times *lease = &program->lease;
+    const char *words = "as etcd elects";
+
+    if (!is_leader(program) && !ha_program_is_quorum(program)) {
+        return NULL;
+    }
+    if (program->failover.is_set) {
+        words = sim_arena_printf(arena, "%.4g to %.4g s", program->failover.min_s,
+                                 program->failover.max_s);
+    } else if (is_leader(program)) {
+        words = sim_arena_printf(arena, "lease %.4g/%.4g/%.4g s", lease->duration_s,
+                                 lease->renew_deadline_s, lease->retry_period_s);
+    } else if (program->election_s > 0) {
+        words =
+            sim_arena_printf(arena, "as etcd elects after %.4g s", program->election_s);
+    }
+    if (program->is_guess) {
+        words = sim_arena_printf(arena, "%s (a guess)", words);
+    }
+    if (program->resume.max_s > HA_MOMENT_S) {
+        words =
+            sim_arena_printf(arena, "%s, and a guessed %.4g to %.4g s until it serves",
+                             words, program->resume.min_s, program->resume.max_s);
+    }
+    return words;
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* How a workload of an application was read, in words that all answers share. */
+#ifndef HA_READING_WORDS_H
+#define HA_READING_WORDS_H
+
+#include "models/design/design.h"
+
+/* The program of a workload that is no guest. */
+const struct ha_program *ha_main_program(const struct ha_design *design,
+                                         const struct ha_workload *workload);
+
+/* The pods that a program needs to serve. */
+uint32_t ha_program_needs(const struct ha_program *program);
+
+/* "2 of 3 members (ZooKeeper)", "1 of 3 replicas (assumed)". */
+const char *ha_reading_words(struct sim_arena *arena, const struct ha_program *program);
+
+/* "9.2 to 10.2 s", "lease 15/10/2 s"; NULL for a program without a leader. */
+const char *ha_failover_words(struct sim_arena *arena,
+                              const struct ha_program *program);
+
+#endif

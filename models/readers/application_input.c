@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Deployments and StatefulSets are an application if the input has no control plane.
+ * In a dump of a host, they are only its load if --set describes a vCluster.
+ */
+#include "models/readers/application_input.h"
+
+#include <string.h>
+
+#include "models/readers/apps/app_objects.h"
+#include "models/readers/forms.h"
+#include "models/design/object_keys.h"
+#include "models/text/shown_values.h"
+#include "models/text/yaml_reader.h"
+
+bool ha_is_overlay_key(const char *key)
+{
+    return strcmp(key, "workloads") == 0 || strcmp(key, "services") == 0;
+}
+
+/* ---- kind: Workloads ---- */
+
+bool ha_form_workloads_matches(const struct ha_yaml *doc)
+{
+    return ha_app_is(doc, "Workloads") &&
+           strncmp(ha_yaml_text(ha_yaml_get(doc, "apiVersion"), "nines/"), "nines/",
+                   strlen("nines/")) == 0;
+}
+
+int ha_form_workloads_read(struct ha_layers *layers, const struct ha_yaml *doc,
+                           const char *path, struct sim_err *err)
+{
+    static const char *const keys[] = {"apiVersion", "kind",     "metadata",
+                                       "workloads",  "services", NULL};
+    static const char *const versions[] = {"nines/v1", NULL};
+    struct ha_reader in = {layers->arena, err, 0};
+
+    (void)path;
+    ha_read_keys(&in, doc, "a kind: Workloads", keys);
+    (void)ha_read_word(&in, doc, "apiVersion", versions, 0);
+    layers->overlay = ha_yaml_merge(layers->arena, layers->overlay, doc);
+    layers->overlay->place = doc->place;
+    return in.code;
+}
+
+/* ---- is it an application? ---- */
+
+void ha_application_adopt_pods(struct ha_layers *layers)
+{
+    if (layers->nodes->n == 0 && layers->values_file == NULL) {
+        ha_app_adopt_pods(layers->arena, layers->manifests, layers->pods);
+    }
+}
+
+static bool sets_values(const struct ha_design_request *request)
+{
+    for (uint32_t i = 0; request != NULL && i < request->n_sets; i++) {
+        const char *set = request->set[i];
+
+        if (!ha_is_object_key(set) &&
+            !ha_piece_is((struct ha_piece){set, strcspn(set, ".=")},
+                         "host|catalog|workloads|services")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ha_application_is_meant(const struct ha_layers *layers)
+{
+    for (uint32_t i = 0; i < layers->manifests->n; i++) {
+        if (ha_app_is_workload(layers->manifests->item[i])) {
+            return layers->nodes->n == 0 || !sets_values(layers->request);
+        }
+    }
+    return false;
+}
+
+int ha_application_check(const struct ha_layers *layers, struct sim_err *err)
+{
+    int code = 0;
+
+    if (layers->overlay != NULL && !layers->has_application) {
+        code = ha_yaml_error(err, layers->overlay,
+                             "workloads and services correct how an application is "
+                             "read, and the input is none");
+        sim_err_hint(err, "give its Deployments and StatefulSets: nines run app.yaml "
+                          "-f overlay.yaml");
+    } else if (layers->has_application && layers->values->n > 0) {
+        code = ha_origin_error(err, &layers->values->entry[0].value->place,
+                               "an application has no key \"%.60s\"",
+                               layers->values->entry[0].key);
+        sim_err_hint(err,
+                     "change a manifest with --set Deployment/NAME.spec.replicas=3, or "
+                     "its reading with --set workloads.NAME.needs=2");
+    }
+    return code;
+}
+
+/* ---- reading it ---- */
+
+static bool is_pod_of(const struct ha_yaml *pod, const struct ha_yaml *workload)
+{
+    const struct ha_yaml *wanted = ha_yaml_at(workload, "spec.selector.matchLabels");
+    const struct ha_yaml *labels = ha_yaml_at(pod, "metadata.labels");
+    bool is_own = ha_app_is_workload(workload) && wanted != NULL &&
+                  wanted->kind == HA_YAML_MAP && wanted->n > 0;
+
+    for (uint32_t i = 0; is_own && i < wanted->n; i++) {
+        is_own = strcmp(ha_yaml_text(ha_yaml_get(labels, wanted->entry[i].key), ""),
+                        ha_yaml_text(wanted->entry[i].value, "")) == 0;
+    }
+    return is_own && ha_app_are_near(pod, workload);
+}
+
+/* Of a whole cluster, few workloads are simulated: all its pods stay the load. */
+void ha_application_free_host(struct ha_layers *layers)
+{
+    const struct ha_yaml *workload[HA_MOST_WORKLOADS];
+    struct ha_yaml *rest = ha_yaml_new_list(layers->arena);
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < layers->manifests->n; i++) {
+        if (ha_app_is_workload(layers->manifests->item[i])) {
+            if (n == HA_MOST_WORKLOADS) {
+                return;
+            }
+            workload[n++] = layers->manifests->item[i];
+        }
+    }
+    for (uint32_t i = 0; layers->nodes->n > 0 && i < layers->pods->n; i++) {
+        uint32_t k = 0;
+
+        while (k < n && !is_pod_of(layers->pods->item[i], workload[k])) {
+            k++;
+        }
+        if (k == n) {
+            ha_yaml_append(layers->arena, rest, layers->pods->item[i]);
+        }
+    }
+    layers->pods = rest;
+}
+
+int ha_application_finish(struct ha_layers *layers,
+                          const struct ha_design_request *request,
+                          struct ha_design *design, struct sim_err *err)
+{
+    const struct ha_yaml *overlay =
+        layers->overlay != NULL ? layers->overlay : ha_yaml_new_map(layers->arena);
+    const struct ha_app_request app = {layers->manifests, overlay, request->service,
+                                       request->replicas};
+
+    if (layers->skipped != NULL) {
+        ha_layers_note(layers, "not read: %s", layers->why_skipped);
+    }
+    design->values = design->user_values = overlay;
+    return ha_application_read(design, &app, err);
+}

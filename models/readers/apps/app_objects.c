@@ -1,0 +1,258 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Which objects are read, which are skipped, and which stand for pods of operators. */
+#include "models/readers/apps/app_objects.h"
+
+#include <string.h>
+
+#include "models/text/shown_values.h"
+
+#define N_OPERATORS   (sizeof(operators) / sizeof(operators[0]))
+#define MOST_KINDS    5 /* named in the note */
+#define OTHERS_TO_GET "services,pdb,configmaps,pvc"
+
+static const struct operator_row {
+    const char *group, *kind, *gets, *owner;
+} operators[] = {
+#define HA_OPERATOR(group, kind, gets, owner) {group "/", kind, gets, owner},
+#include "models/readers/apps/operators.def"
+#undef HA_OPERATOR
+};
+
+static bool is_among(const char *word, const char *words)
+{
+    return ha_piece_is((struct ha_piece){word, strlen(word)}, words);
+}
+
+uint32_t ha_app_count(const struct ha_yaml *list)
+{
+    return list != NULL && list->kind == HA_YAML_LIST ? list->n : 0;
+}
+
+const char *ha_app_text(const struct ha_yaml *node, const char *path)
+{
+    return ha_yaml_text(ha_yaml_at(node, path), "");
+}
+
+bool ha_app_is(const struct ha_yaml *object, const char *kind)
+{
+    return strcmp(ha_yaml_text(ha_yaml_get(object, "kind"), ""), kind) == 0;
+}
+
+bool ha_app_is_workload(const struct ha_yaml *object)
+{
+    return ha_app_is(object, "Deployment") || ha_app_is(object, "StatefulSet");
+}
+
+bool ha_app_are_near(const struct ha_yaml *a, const struct ha_yaml *b)
+{
+    const char *first = ha_app_text(a, "metadata.namespace");
+    const char *second = ha_app_text(b, "metadata.namespace");
+
+    return first[0] == '\0' || second[0] == '\0' || strcmp(first, second) == 0;
+}
+
+const struct ha_yaml *ha_app_find(const struct ha_yaml *objects,
+                                  const struct ha_yaml *beside, const char *kind,
+                                  const char *name)
+{
+    for (uint32_t i = objects->n; i-- > 0;) {
+        const struct ha_yaml *object = objects->item[i];
+
+        if (ha_app_is(object, kind) &&
+            strcmp(ha_app_text(object, "metadata.name"), name) == 0 &&
+            ha_app_are_near(object, beside)) {
+            return object;
+        }
+    }
+    return NULL;
+}
+
+bool ha_app_is_role(const char *key)
+{
+    return is_among(key, "role|spilo-role|vault-active|openbao-active|isMaster|"
+                         "cnpg.io/instanceRole");
+}
+
+/* ---- pods of operators ---- */
+
+static const struct ha_yaml *owner_of(const struct ha_yaml *object)
+{
+    const struct ha_yaml *owners = ha_yaml_at(object, "metadata.ownerReferences");
+
+    return ha_app_count(owners) > 0 ? owners->item[0] : NULL;
+}
+
+static bool is_pod_of_operator(const struct ha_yaml *pod)
+{
+    const struct ha_yaml *owner = owner_of(pod);
+
+    for (size_t i = 0; owner != NULL && i < N_OPERATORS; i++) {
+        if (operators[i].owner[0] != '\0' && ha_app_is(owner, operators[i].owner)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool are_siblings(const struct ha_yaml *a, const struct ha_yaml *b)
+{
+    return is_pod_of_operator(b) && ha_app_are_near(a, b) &&
+           strcmp(ha_app_text(owner_of(a), "name"), ha_app_text(owner_of(b), "name")) ==
+               0;
+}
+
+/* The pod without its node, its role, and the labels that hold its own name. */
+static void set_template(struct sim_arena *arena, struct ha_yaml *spec,
+                         const struct ha_yaml *pod)
+{
+    const struct ha_yaml *labels = ha_yaml_at(pod, "metadata.labels");
+    const char *name = ha_app_text(pod, "metadata.name");
+    struct ha_yaml *template = ha_tree_set_map(arena, spec, "template");
+    struct ha_yaml *kept =
+        ha_tree_set_map(arena, ha_tree_set_map(arena, template, "metadata"), "labels");
+    struct ha_yaml *without = ha_yaml_new_map(arena);
+
+    for (uint32_t i = 0; labels != NULL && labels->kind == HA_YAML_MAP && i < labels->n;
+         i++) {
+        const struct ha_entry *label = &labels->entry[i];
+
+        if (!ha_app_is_role(label->key) &&
+            strcmp(ha_yaml_text(label->value, ""), name) != 0) {
+            ha_yaml_set(arena, kept, label->key, label->value);
+        }
+    }
+    ha_tree_set_plain(arena, without, "nodeName", "null");
+    ha_yaml_set(arena, template, "spec",
+                ha_yaml_merge(arena, ha_yaml_get(pod, "spec"), without));
+}
+
+static struct ha_yaml *set_of_pods(struct sim_arena *arena, const struct ha_yaml *pod,
+                                   uint32_t n)
+{
+    struct ha_yaml *set = ha_yaml_new_map(arena);
+    struct ha_yaml *meta = ha_tree_set_map(arena, set, "metadata");
+    struct ha_yaml *spec = ha_tree_set_map(arena, set, "spec");
+    struct ha_yaml *replicas =
+        ha_yaml_new_scalar(arena, sim_arena_printf(arena, "%u", n), true);
+
+    set->place = spec->place = replicas->place = pod->place;
+    ha_tree_set_text(arena, set, "kind", "StatefulSet");
+    ha_tree_set_text(arena, meta, "name", ha_app_text(owner_of(pod), "name"));
+    ha_tree_set_tree(arena, meta, "namespace", ha_yaml_at(pod, "metadata.namespace"));
+    ha_yaml_set(arena, spec, "replicas", replicas);
+    ha_tree_set_text(arena, spec, "podManagementPolicy", "Parallel");
+    set_template(arena, spec, pod);
+    return set;
+}
+
+void ha_app_adopt_pods(struct sim_arena *arena, struct ha_yaml *objects,
+                       const struct ha_yaml *pods)
+{
+    for (uint32_t i = 0; i < pods->n; i++) {
+        const struct ha_yaml *pod = pods->item[i];
+        uint32_t n = 0;
+
+        if (!is_pod_of_operator(pod) ||
+            ha_app_find(objects, pod, "StatefulSet",
+                        ha_app_text(owner_of(pod), "name")) != NULL) {
+            continue;
+        }
+        for (uint32_t k = i; k < pods->n; k++) {
+            n += are_siblings(pod, pods->item[k]);
+        }
+        ha_yaml_append(arena, objects, set_of_pods(arena, pod, n));
+    }
+}
+
+/* ---- custom resources ---- */
+
+static const struct operator_row *operator_of(const struct ha_yaml *object)
+{
+    const char *version = ha_app_text(object, "apiVersion");
+
+    for (size_t i = 0; i < N_OPERATORS; i++) {
+        if (strncmp(version, operators[i].group, strlen(operators[i].group)) == 0 &&
+            ha_app_is(object, operators[i].kind)) {
+            return &operators[i];
+        }
+    }
+    return NULL;
+}
+
+static const char *namespace_of(const struct ha_yaml *object)
+{
+    return ha_yaml_text(ha_yaml_at(object, "metadata.namespace"), "NAMESPACE");
+}
+
+int ha_app_refuse_operator(const struct ha_yaml *objects, struct sim_err *err)
+{
+    for (uint32_t i = 0; i < objects->n; i++) {
+        const struct ha_yaml *object = objects->item[i];
+        const struct operator_row *row = operator_of(object);
+
+        if (row != NULL) {
+            const int code = ha_yaml_error(
+                err, ha_yaml_get(object, "kind"),
+                "an operator makes the pods of the %s %.60s; they are not in the input",
+                row->kind, ha_app_text(object, "metadata.name"));
+
+            sim_err_hint(err,
+                         "kubectl get %s," OTHERS_TO_GET
+                         " -n %.63s -o yaml | nines run -f -",
+                         row->gets, namespace_of(object));
+            return code;
+        }
+    }
+    return 0;
+}
+
+static bool has_pods(const struct ha_yaml *objects, const struct ha_yaml *resource)
+{
+    const char *name = ha_app_text(resource, "metadata.name");
+
+    for (uint32_t i = 0; i < objects->n; i++) {
+        const struct ha_yaml *object = objects->item[i];
+
+        if (ha_app_is(object, "StatefulSet") && ha_app_are_near(object, resource) &&
+            (strcmp(ha_app_text(owner_of(object), "name"), name) == 0 ||
+             strcmp(ha_app_text(object, "metadata.name"), name) == 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void ha_app_note_skipped(struct ha_design *design, const struct ha_yaml *objects)
+{
+    const char *kinds = "";
+    uint32_t n = 0;
+    uint32_t n_kinds = 0;
+
+    for (uint32_t i = 0; i < objects->n; i++) {
+        const struct ha_yaml *object = objects->item[i];
+        const struct operator_row *row = operator_of(object);
+        const char *kind = ha_app_text(object, "kind");
+
+        if (is_among(kind, "Deployment|StatefulSet|Service|PodDisruptionBudget|"
+                           "PersistentVolumeClaim|HorizontalPodAutoscaler")) {
+            continue;
+        }
+        n++;
+        if (row != NULL && !has_pods(objects, object)) {
+            ha_design_warn(design,
+                           "the pods of the %s %.60s are not simulated, because an "
+                           "operator makes them. To add them: kubectl get "
+                           "%s," OTHERS_TO_GET " -n %.63s -o yaml",
+                           kind, ha_app_text(object, "metadata.name"), row->gets,
+                           namespace_of(object));
+        }
+        if (n_kinds <= MOST_KINDS && strstr(kinds, kind) == NULL) {
+            kinds = sim_arena_printf(&design->arena, "%s, %.40s", kinds,
+                                     n_kinds++ < MOST_KINDS ? kind : "...");
+        }
+    }
+    if (n > 0) {
+        ha_design_note(design, "%u other object%s skipped (%s)", n,
+                       n == 1 ? " is" : "s are", kinds + 2);
+    }
+}

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Finds the objects of an application in a list of Kubernetes objects. */
+#ifndef HA_APP_OBJECTS_H
+#define HA_APP_OBJECTS_H
+
+#include "models/design/design.h"
+
+/* The number of items of a list; 0 for anything else. */
+uint32_t ha_app_count(const struct ha_yaml *list);
+
+/* The text at a path, or "". */
+const char *ha_app_text(const struct ha_yaml *node, const char *path);
+
+/* Is the object of this kind? */
+bool ha_app_is(const struct ha_yaml *object, const char *kind);
+
+/* Is it a Deployment or a StatefulSet? */
+bool ha_app_is_workload(const struct ha_yaml *object);
+
+/* False if the two objects name different namespaces. */
+bool ha_app_are_near(const struct ha_yaml *a, const struct ha_yaml *b);
+
+/* The last object with this kind and name in the namespace of `beside`, or NULL. */
+const struct ha_yaml *ha_app_find(const struct ha_yaml *objects,
+                                  const struct ha_yaml *beside, const char *kind,
+                                  const char *name);
+
+/* Is this a label that a product or its operator sets while the pod runs? */
+bool ha_app_is_role(const char *key);
+
+/* Appends a StatefulSet for each group of pods that an operator runs without one. */
+void ha_app_adopt_pods(struct sim_arena *arena, struct ha_yaml *objects,
+                       const struct ha_yaml *pods);
+
+/* Refuses the first custom resource of an operator, and says how to get its pods.
+ * Returns 0 if the list has none. */
+int ha_app_refuse_operator(const struct ha_yaml *objects, struct sim_err *err);
+
+/* Counts the objects that are not read in the note of the design, and warns of custom
+ * resources whose pods are missing. */
+void ha_app_note_skipped(struct ha_design *design, const struct ha_yaml *objects);
+
+#endif

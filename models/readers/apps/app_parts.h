@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * An application while it is read. The steps, in their order:
+ *
+ *   app_programs.c   which workloads there are, and what runs in them
+ *   app_services.c   the services, and which one is judged
+ *   app_needs.c      what they depend on
+ *   app_pods.c       replicas, probes, roll-outs, volumes
+ *   app_budgets.c    PodDisruptionBudgets
+ *   application.c    limits, notes, and the lists of the design
+ */
+#ifndef HA_APP_PARTS_H
+#define HA_APP_PARTS_H
+
+#include "models/readers/apps/app_objects.h"
+#include "models/readers/apps/application.h"
+#include "models/readers/apps/products.h"
+#include "models/text/yaml_reader.h"
+
+/* Which pods of a workload a Service needs. */
+enum ha_app_role {
+    HA_ROLE_PROGRAM, /* those that its behaviour needs */
+    HA_ROLE_ANY_POD, /* any pod, though the program has a leader */
+    HA_ROLE_STANDBY, /* a pod beside the leader */
+    HA_N_APP_ROLES
+};
+
+/* A Deployment or StatefulSet. */
+struct ha_app_part {
+    const struct ha_yaml *object;
+    const struct ha_yaml *correction; /* its map in the overlay, or NULL */
+    const struct ha_yaml
+        *scaler;          /* the autoscaler that decides its replicas, or NULL */
+    const char *settings; /* app_settings.h */
+    const struct ha_product *product; /* or NULL */
+    const char *behaviour;
+    uint32_t n_arbiters; /* voters of another StatefulSet that count among its pods */
+    bool has_service;
+    bool is_kept;                  /* it is simulated */
+    bool has_role[HA_N_APP_ROLES]; /* a kept service asks for the role */
+    struct ha_workload workload;
+};
+
+struct ha_app_service {
+    const char *name;
+    const struct ha_yaml *object; /* the Service, or the workload that has its name */
+    enum ha_app_role role;
+    bool is_headless, is_kept;
+    bool is_corrected; /* the overlay says what it needs */
+    uint32_t n_parts, n_needs;
+    struct ha_app_part **part;
+    struct ha_app_service **need;
+    const char *hint;       /* the variable from which its needs are guessed, or NULL */
+    struct ha_origin place; /* of its needs */
+};
+
+struct ha_app {
+    struct ha_design *design;
+    const struct ha_app_request *request;
+    struct ha_reader in;
+    uint32_t n_parts, n_services;
+    struct ha_app_part *part;
+    struct ha_app_service *service, *judged;
+};
+
+/* Each step does nothing after an error, which stays in app->in. */
+
+/* Lists the workloads, with their names, replicas and behaviours. */
+void ha_app_list_parts(struct ha_app *app);
+/* Appends the programs of a part, whose workload is in the design. */
+void ha_app_add_programs(struct ha_app *app, const struct ha_app_part *part);
+/* The name of the program that has this role in a part. */
+const char *ha_app_program_name(struct ha_app *app, const struct ha_app_part *part,
+                                enum ha_app_role role);
+/* Reports a key of the overlay that names no `what`. `near` has the nearest name. */
+void ha_app_refuse_name(struct ha_app *app, const struct ha_origin *place,
+                        const char *what, const struct ha_suggest *near);
+
+/* Lists the services and their needs, and chooses the judged one. */
+void ha_app_list_services(struct ha_app *app);
+/* Adds the needs that the overlay gives, and those that variables suggest. */
+void ha_app_find_needs(struct ha_app *app);
+/* The service with this name, or NULL. Then `near`, unless NULL, has the nearest. */
+struct ha_app_service *ha_app_service(const struct ha_app *app, const char *name,
+                                      struct ha_suggest *near);
+/* Keeps a service, those that it needs, and their parts. */
+void ha_app_keep(struct ha_app_service *service);
+/* Appends a service to the design. */
+void ha_app_add_service(struct ha_app *app, const struct ha_app_service *service);
+
+/* Reads the number of replicas of a part, by its object or its autoscaler. */
+void ha_app_read_replicas(struct ha_app *app, struct ha_app_part *part);
+/* Fills the rest of its workload. */
+void ha_app_read_pods(struct ha_app *app, struct ha_app_part *part);
+
+/* Appends the budgets of the kept parts, whose workloads are in the design. */
+void ha_app_add_budgets(struct ha_app *app);
+
+#endif

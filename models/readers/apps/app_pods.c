@@ -1,0 +1,363 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The pods of a workload, by its manifest and the defaults of Kubernetes.
+ *
+ * A pod has at most one volume in the model: that of its first claim. Other volumes are
+ * dropped. Only the pods of a StatefulSet keep a volume or a vote, so a Deployment with
+ * either is simulated as a StatefulSet, and the note says so.
+ *
+ * Sources: kubernetes/api apps/v1/types.go, core/v1/types.go and autoscaling/v2;
+ * ResolveFenceposts of the Deployment controller.
+ *
+ * Leaves out: minReadySeconds and partitions, which only slow a roll-out.
+ */
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "models/design/claim_class.h"
+#include "models/design/host.h"
+#include "models/design/pod_resources.h"
+#include "models/readers/apps/app_parts.h"
+#include "models/design/object_keys.h"
+#include "models/text/units.h"
+
+#define MOST_S       1e7
+#define MOST_PODS    1000000
+#define EXIT_MIN_S   0.05 /* a process exits at once after SIGTERM: a guess */
+#define EXIT_MAX_S   0.5
+#define HOOK_S       2.0 /* a preStop hook that names no time: a guess, 0 to 30 s */
+#define LOCAL_CLASS  "hostPath"
+#define USUAL_VOLUME ((int64_t)1 << 30)
+
+/* ---- replicas ---- */
+
+static const struct ha_yaml *find_autoscaler(const struct ha_yaml *objects,
+                                             const struct ha_yaml *workload)
+{
+    for (uint32_t i = 0; i < objects->n; i++) {
+        const struct ha_yaml *object = objects->item[i];
+
+        if (ha_app_is(object, "HorizontalPodAutoscaler") &&
+            ha_app_are_near(object, workload) &&
+            ha_app_is(workload, ha_app_text(object, "spec.scaleTargetRef.kind")) &&
+            strcmp(ha_app_text(object, "spec.scaleTargetRef.name"),
+                   ha_app_text(workload, "metadata.name")) == 0) {
+            return object;
+        }
+    }
+    return NULL;
+}
+
+/* An autoscaler leaves 0 alone. A number from --set, which has no line, wins too. */
+void ha_app_read_replicas(struct ha_app *app, struct ha_app_part *part)
+{
+    const struct ha_yaml *given = ha_yaml_at(part->object, "spec.replicas");
+    const struct ha_yaml *scaler = find_autoscaler(app->request->objects, part->object);
+    struct ha_workload *w = &part->workload;
+
+    w->replicas =
+        (uint32_t)ha_read_int(&app->in, part->object, "spec.replicas", 1, 0, MOST_PODS);
+    if (scaler != NULL && w->replicas > 0 && (given == NULL || given->place.line > 0)) {
+        given = ha_yaml_at(scaler, "spec.minReplicas");
+        w->replicas = (uint32_t)ha_read_int(&app->in, scaler, "spec.minReplicas", 1, 0,
+                                            MOST_PODS);
+        part->scaler = scaler;
+    }
+    w->place = given != NULL ? given->place : part->object->place;
+}
+
+/* ---- roll-outs ---- */
+
+/* A number of pods, or a percentage of the replicas. */
+static double read_pods_or_share(struct ha_app *app, const struct ha_app_part *part,
+                                 const char *path)
+{
+    const struct ha_yaml *node = ha_yaml_at(part->object, path);
+    const char *text = ha_yaml_text(node, "25%");
+    double share = 0;
+
+    if (strchr(text, '%') == NULL) {
+        return (double)ha_read_int(&app->in, part->object, path, 0, 0, MOST_PODS);
+    }
+    if (ha_units_read_percent(text, &share) != NULL) {
+        ha_read_fail(&app->in, node,
+                     "expected a number of pods, or a share such as 25%%");
+    }
+    return round(share * 100) * part->workload.replicas / 100;
+}
+
+static void read_strategy(struct ha_app *app, struct ha_app_part *part)
+{
+    static const char *const of_deployment[] = {"RollingUpdate", "Recreate", NULL};
+    static const char *const of_set[] = {"RollingUpdate", "OnDelete", NULL};
+    static const char *const policies[] = {"OrderedReady", "Parallel", NULL};
+    const struct ha_yaml *spec = ha_yaml_get(part->object, "spec");
+    struct ha_workload *w = &part->workload;
+
+    if (w->is_statefulset) {
+        w->is_on_delete =
+            ha_read_word(&app->in, spec, "updateStrategy.type", of_set, 0) == 1;
+        w->is_ordered_ready =
+            ha_read_word(&app->in, spec, "podManagementPolicy", policies, 0) == 0;
+        return;
+    }
+    w->has_strategy = true;
+    w->is_recreated =
+        ha_read_word(&app->in, spec, "strategy.type", of_deployment, 0) == 1;
+    if (!w->is_recreated) {
+        w->max_surge = (uint32_t)fmin(
+            w->replicas, ceil(read_pods_or_share(
+                             app, part, "spec.strategy.rollingUpdate.maxSurge")));
+        w->max_unavailable = (uint32_t)fmin(
+            w->replicas, read_pods_or_share(
+                             app, part, "spec.strategy.rollingUpdate.maxUnavailable"));
+        w->max_unavailable += w->max_surge + w->max_unavailable == 0;
+    }
+}
+
+/* ---- probes and hooks ---- */
+
+/* Kubernetes takes 0 for the default. */
+static double read_seconds(struct ha_app *app, const struct ha_yaml *map,
+                           const char *key, double usual)
+{
+    const double given = (double)ha_read_int(&app->in, map, key, 0, 0, (int64_t)MOST_S);
+
+    return given > 0 ? given : usual;
+}
+
+/* The slowest container decides. */
+static void take_later(struct ha_delay_range *range, double min_s, double max_s)
+{
+    if (!range->is_set || min_s + max_s > range->min_s + range->max_s) {
+        *range = (struct ha_delay_range){true, min_s, max_s};
+    }
+}
+
+static void read_probes(struct ha_app *app, const struct ha_yaml *container,
+                        struct ha_workload *w)
+{
+    static const char *const kinds[] = {"startupProbe", "readinessProbe"};
+
+    for (size_t i = 0; i < 2; i++) {
+        const struct ha_yaml *probe = ha_read_map(&app->in, container, kinds[i]);
+        const double delay_s = read_seconds(app, probe, "initialDelaySeconds", 0);
+        const double period_s = read_seconds(app, probe, "periodSeconds", 10);
+        const double lost_s =
+            (read_seconds(app, probe, "failureThreshold", 3) - 1) * period_s +
+            read_seconds(app, probe, "timeoutSeconds", 1);
+
+        if (probe != NULL) {
+            take_later(&w->ready_gained, delay_s, delay_s + period_s);
+        }
+        if (probe != NULL && i == 1) {
+            take_later(&w->ready_lost, lost_s, lost_s + period_s);
+        }
+    }
+}
+
+/* How long the preStop hook of a container delays SIGTERM; 0 without one. */
+static double hook_s(struct ha_app *app, const struct ha_yaml *container)
+{
+    const struct ha_yaml *hook = ha_yaml_at(container, "lifecycle.preStop");
+    const struct ha_yaml *words = ha_yaml_at(hook, "exec.command");
+
+    for (uint32_t i = 0; i < ha_app_count(words); i++) {
+        const char *sleep = strstr(ha_yaml_text(words->item[i], ""), "sleep");
+        const char *number = sleep != NULL ? sleep + strlen("sleep") : "";
+
+        if (sleep != NULL && *number == '\0' && i + 1 < words->n) {
+            number = ha_yaml_text(words->item[i + 1], "");
+        }
+        if (strtod(number, NULL) > 0) {
+            return strtod(number, NULL);
+        }
+    }
+    return ha_yaml_is_null(hook) ? 0 : read_seconds(app, hook, "sleep.seconds", HOOK_S);
+}
+
+static void read_containers(struct ha_app *app, struct ha_app_part *part)
+{
+    const struct ha_yaml *spec = ha_yaml_at(part->object, "spec.template.spec");
+    const struct ha_yaml *containers = ha_read_list(&app->in, spec, "containers");
+    struct ha_workload *w = &part->workload;
+    double wait_s = 0;
+
+    if (ha_app_count(containers) == 0 &&
+        ha_read_fail(&app->in, part->object,
+                     "%.60s has no spec.template.spec.containers", w->name)) {
+        sim_err_hint(app->in.err, "if this is a patch, build it: kubectl kustomize "
+                                  "FOLDER | nines run -f -");
+    }
+    w->grace_s = (double)ha_read_int(&app->in, spec, "terminationGracePeriodSeconds",
+                                     30, 0, INT32_MAX);
+    w->ready_gained = (struct ha_delay_range){true, 0, 1}; /* without a probe */
+    for (uint32_t i = 0; i < ha_app_count(containers); i++) {
+        read_probes(app, containers->item[i], w);
+        wait_s = fmin(fmax(wait_s, hook_s(app, containers->item[i])), w->grace_s);
+    }
+    w->has_pre_stop = wait_s > 0;
+    w->exit = (struct ha_delay_range){true, wait_s + EXIT_MIN_S, wait_s + EXIT_MAX_S};
+}
+
+/* ---- volumes ---- */
+
+static const struct ha_yaml *find_volume(const struct ha_app_part *part,
+                                         const char *type)
+{
+    const struct ha_yaml *volumes =
+        ha_yaml_at(part->object, "spec.template.spec.volumes");
+
+    for (uint32_t i = 0; i < ha_app_count(volumes); i++) {
+        if (ha_yaml_get(volumes->item[i], type) != NULL) {
+            return volumes->item[i];
+        }
+    }
+    return NULL;
+}
+
+static bool is_shared(const struct ha_yaml *claim)
+{
+    const struct ha_yaml *modes = ha_yaml_at(claim, "spec.accessModes");
+    bool has_many = false;
+
+    for (uint32_t i = 0; i < ha_app_count(modes); i++) {
+        has_many = has_many || strstr(ha_yaml_text(modes->item[i], ""), "Many") != NULL;
+    }
+    return has_many;
+}
+
+/* `claim` may be NULL: it is not in the input. */
+static void use_claim(struct ha_app *app, struct ha_app_part *part,
+                      const struct ha_yaml *claim)
+{
+    struct ha_workload *w = &part->workload;
+
+    w->has_volume = true;
+    w->volume_bytes = ha_read_amount(&app->in, claim, "spec.resources.requests.storage",
+                                     USUAL_VOLUME);
+    if (app->in.code == 0) {
+        app->in.code = ha_host_class_of_claim(
+            app->in.arena, &app->design->host, claim != NULL ? claim : part->object,
+            ha_yaml_at(claim, "spec.storageClassName"), &w->storage_class, app->in.err);
+    }
+}
+
+/* All pods of a workload mount a claim that its template names. Each pod that an
+ * operator makes has its own: these sets have no apiVersion. */
+static void use_named_claim(struct ha_app *app, struct ha_app_part *part,
+                            const struct ha_yaml *volume)
+{
+    const char *name = ha_app_text(volume, "persistentVolumeClaim.claimName");
+    const struct ha_yaml *claim =
+        ha_app_find(app->request->objects, part->object, "PersistentVolumeClaim", name);
+    const struct ha_workload *w = &part->workload;
+    const bool has_own =
+        w->replicas == 1 || ha_yaml_get(part->object, "apiVersion") == NULL;
+
+    if (is_shared(claim) || (claim == NULL && !has_own)) {
+        ha_design_note(app->design,
+                       "the shared volume of %.60s is assumed never to fail", w->name);
+    } else if (has_own) {
+        use_claim(app, part, claim);
+    } else if (ha_read_fail(
+                   &app->in, volume,
+                   "the %u pods of %.60s share a claim that only one node can mount",
+                   w->replicas, w->name)) {
+        sim_err_hint(app->in.err, "use 1 replica, a claim with ReadWriteMany, or a "
+                                  "StatefulSet with volumeClaimTemplates");
+    }
+}
+
+static void read_volume(struct ha_app *app, struct ha_app_part *part)
+{
+    const struct ha_yaml *templates =
+        ha_read_list(&app->in, part->object, "spec.volumeClaimTemplates");
+    const struct ha_yaml *named = find_volume(part, "persistentVolumeClaim");
+    const struct ha_yaml *folder = find_volume(part, "hostPath");
+    struct ha_workload *w = &part->workload;
+
+    if (w->is_statefulset && ha_app_count(templates) > 0) {
+        use_claim(app, part, templates->item[0]);
+    } else if (named != NULL) {
+        use_named_claim(app, part, named);
+    } else if (w->is_statefulset &&
+               strstr(ha_app_text(folder, "name"), "data") != NULL) {
+        if (ha_host_class(&app->design->host, LOCAL_CLASS) == NULL) {
+            ha_host_add_local_class(app->in.arena, &app->design->host, LOCAL_CLASS);
+        }
+        w->has_volume = true;
+        w->storage_class = LOCAL_CLASS;
+        w->volume_bytes = USUAL_VOLUME;
+    }
+}
+
+/* ---- the whole workload ---- */
+
+static void read_template(struct ha_app *app, struct ha_app_part *part)
+{
+    struct sim_arena *arena = app->in.arena;
+    const struct ha_yaml *template = ha_yaml_at(part->object, "spec.template");
+    const struct ha_yaml *selector =
+        ha_read_map(&app->in, part->object, "spec.selector.matchLabels");
+    const struct ha_yaml *labels = ha_read_map(&app->in, template, "metadata.labels");
+    const struct ha_yaml *node = ha_yaml_at(template, "spec.nodeName");
+
+    if (ha_yaml_text(node, "")[0] != '\0' &&
+        ha_read_fail(&app->in, node, "nodeName is not simulated")) {
+        sim_err_hint(app->in.err, "write nodeSelector: {kubernetes.io/hostname: NODE}");
+    }
+    if (app->in.code != 0) {
+        return;
+    }
+    struct ha_yaml *pod = ha_yaml_share_map(arena, template);
+    struct ha_yaml *spec = ha_yaml_share_map(arena, ha_yaml_get(template, "spec"));
+
+    ha_tree_set_list(arena, spec, "volumes");
+    ha_pod_set_default_resources(arena, spec, NULL);
+    ha_yaml_set(arena, pod, "spec", spec);
+    part->workload.pod_template = pod;
+    part->workload.selector = selector != NULL && selector->n > 0 ? selector : labels;
+}
+
+static void name_keys(struct ha_app *app, struct ha_app_part *part)
+{
+    struct sim_arena *arena = app->in.arena;
+    const struct ha_yaml *objects = app->request->objects;
+    const char *key = ha_object_key(arena, objects, part->object);
+    struct ha_workload *w = &part->workload;
+
+    w->title = w->name;
+    w->object = part->object;
+    w->keys.root = sim_arena_printf(arena, "%s.spec", key);
+    w->keys.scheduling = sim_arena_printf(arena, "%s.spec.template.spec", key);
+    w->keys.replicas =
+        part->scaler != NULL
+            ? sim_arena_printf(arena, "%s.spec.minReplicas",
+                               ha_object_key(arena, objects, part->scaler))
+            : sim_arena_printf(arena, "%s.spec.replicas", key);
+}
+
+void ha_app_read_pods(struct ha_app *app, struct ha_app_part *part)
+{
+    struct ha_workload *w = &part->workload;
+    const bool is_quorum = strcmp(part->behaviour, "quorum") == 0;
+
+    name_keys(app, part);
+    read_containers(app, part);
+    read_template(app, part);
+    read_strategy(app, part);
+    read_volume(app, part);
+    w->replicas += part->n_arbiters;
+    w->store_part = is_quorum ? HA_STORE_PART_ALONE : HA_STORE_PART_NONE;
+    w->needs_names = is_quorum && w->replicas > 1;
+    if (!w->is_statefulset && (w->has_volume || is_quorum)) {
+        w->is_statefulset = true;
+        w->is_recreated = false;
+        ha_design_note(
+            app->design,
+            "the Deployment %.60s has a %s and is simulated as a StatefulSet", w->name,
+            is_quorum ? "quorum" : "volume");
+    }
+}

@@ -1,0 +1,377 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * What runs in a workload: what the overlay says, else its row of products.def, else
+ * equal replicas of which one is enough.
+ *
+ * An arbiter of MongoDB votes from a second StatefulSet. A quorum has one workload, so
+ * arbiters count as further pods of the first.
+ */
+#include <string.h>
+
+#include "models/readers/apps/app_parts.h"
+#include "models/readers/apps/app_settings.h"
+
+#define MOST_TIME_S 86400.0
+
+/* No manifest says how long a program needs to start, beyond its probes. A guess. */
+static const struct ha_delay_range plain_start = {true, 0.1, 1};
+
+/* What the overlay means by a behaviour without a product. */
+static const struct ha_product plain_quorum = {
+    .behaviour = "quorum",
+    .probe = HA_PROBE_PROCESS,
+    .flags = HA_PRODUCT_GUESS,
+    .source = "a guess: elections as fast as those of etcd"};
+static const struct ha_product plain_leader = {
+    .behaviour = "leader",
+    .flags = HA_PRODUCT_GUESS | HA_PRODUCT_NEEDS_API,
+    .source = "a guess: a Lease of client-go"};
+
+static bool behaves(const struct ha_app_part *part, const char *behaviour)
+{
+    return strcmp(part->behaviour, behaviour) == 0;
+}
+
+void ha_app_refuse_name(struct ha_app *app, const struct ha_origin *place,
+                        const char *what, const struct ha_suggest *near)
+{
+    if (app->in.code == 0) {
+        app->in.code = ha_origin_error(app->in.err, place, "there is no %s \"%.60s\"",
+                                       what, near->word);
+        ha_suggest_hint(app->in.err, near, "%s lists them",
+                        strcmp(what, "product") == 0
+                            ? "nines schema workloads"
+                            : "nines show, without this line,");
+    }
+}
+
+/* ---- the list ---- */
+
+static struct ha_app_part *find_part(const struct ha_app *app, const char *name,
+                                     struct ha_suggest *near)
+{
+    for (uint32_t i = 0; i < app->n_parts; i++) {
+        if (strcmp(app->part[i].workload.name, name) == 0) {
+            return &app->part[i];
+        }
+        if (near != NULL) {
+            ha_suggest_offer(near, app->part[i].workload.name);
+        }
+    }
+    return NULL;
+}
+
+/* Of equal objects the last one counts, as with kubectl apply. */
+static void add_part(struct ha_app *app, const struct ha_yaml *object)
+{
+    const char *kind = ha_app_text(object, "kind");
+    const char *name = ha_read_need(&app->in, object, "metadata.name");
+    struct ha_app_part *part = &app->part[app->n_parts];
+
+    if (app->in.code != 0 ||
+        ha_app_find(app->request->objects, object, kind, name) != object) {
+        return;
+    }
+    for (const struct ha_app_part *other = find_part(app, name, NULL); other != NULL;
+         other = find_part(app, name, NULL)) {
+        name = sim_arena_printf(app->in.arena, "%s-%s", name,
+                                !ha_app_are_near(object, other->object)
+                                    ? ha_app_text(object, "metadata.namespace")
+                                    : "2");
+    }
+    *part = (struct ha_app_part){.object = object, .behaviour = "replicas"};
+    part->workload.name = name;
+    part->workload.is_statefulset = ha_app_is(object, "StatefulSet");
+    ha_app_read_replicas(app, part);
+    if (part->workload.replicas > 0) {
+        app->n_parts++;
+    } else {
+        ha_design_note(app->design, "%.60s has 0 replicas and is left out", name);
+    }
+}
+
+static void read_corrections(struct ha_app *app)
+{
+    static const char *const keys[] = {"product",  "behaviour", "needs", "failover",
+                                       "releases", "start",     NULL};
+    const struct ha_yaml *all =
+        ha_read_map(&app->in, app->request->overlay, "workloads");
+
+    for (uint32_t i = 0; all != NULL && i < all->n; i++) {
+        struct ha_suggest near;
+
+        ha_suggest_init(&near, all->entry[i].key);
+
+        struct ha_app_part *part = find_part(app, all->entry[i].key, &near);
+
+        if (part == NULL) {
+            ha_app_refuse_name(app, &all->entry[i].place, "workload", &near);
+        } else {
+            part->correction = ha_read_map(&app->in, all->entry[i].value, "");
+            ha_read_keys(&app->in, part->correction, "a workload", keys);
+        }
+    }
+}
+
+/* ---- products ---- */
+
+static const struct ha_product *find_product(struct ha_app *app,
+                                             const struct ha_app_part *part)
+{
+    const char *key = ha_read_text(&app->in, part->correction, "product", NULL);
+    struct ha_suggest near;
+
+    if (key == NULL) {
+        return ha_product_of(part->settings, part->workload.is_statefulset);
+    }
+    const struct ha_product *row = ha_product_find(key, &near);
+
+    if (row == NULL) {
+        ha_app_refuse_name(app, &ha_yaml_get(part->correction, "product")->place,
+                           "product", &near);
+    }
+    return row;
+}
+
+static void recognise(struct ha_app *app, struct ha_app_part *part)
+{
+    static const char *const behaviours[] = {"replicas", "quorum", "leader", NULL};
+    static const struct ha_product *const plain[] = {NULL, &plain_quorum,
+                                                     &plain_leader};
+    const int given =
+        ha_read_word(&app->in, part->correction, "behaviour", behaviours, -1);
+    const char *name = part->workload.name;
+
+    part->settings = ha_settings_of(app->in.arena, app->request->objects, part->object);
+    part->product = find_product(app, part);
+    if (given >= 0 && (part->product == NULL ||
+                       strcmp(part->product->behaviour, behaviours[given]) != 0)) {
+        part->product = plain[given];
+    }
+    part->behaviour = part->product != NULL ? part->product->behaviour : "replicas";
+    if (given >= 0) {
+        return;
+    }
+    if (part->product == NULL && part->workload.replicas > 1 &&
+        ha_product_of_image(part->settings) != NULL) {
+        ha_design_warn(
+            app->design,
+            "%.60s has the image of %s, but is a Deployment and is taken for "
+            "a client. If its pods vote: --set workloads.%.60s.behaviour=quorum",
+            name, ha_product_of_image(part->settings), name);
+    }
+    if (part->product != NULL &&
+        ha_settings_have(part->settings, part->product->obstacle) &&
+        ha_read_fail(&app->in, part->object, "%.60s cannot be read as %s: %s", name,
+                     part->product->title, part->product->why_not)) {
+        sim_err_hint(
+            app->in.err,
+            "if all pods of this workload vote: --set workloads.%.60s.behaviour="
+            "quorum; if none does: =replicas",
+            name);
+    }
+}
+
+static bool only_votes(const struct ha_app_part *part)
+{
+    return part->product != NULL && part->correction == NULL &&
+           ha_settings_have(part->settings, part->product->voter_only);
+}
+
+static size_t shared_length(const char *a, const char *b)
+{
+    size_t n = 0;
+
+    while (a[n] != '\0' && a[n] == b[n]) {
+        n++;
+    }
+    return n;
+}
+
+/* The workload of the same product whose name is most like that of the arbiters. */
+static struct ha_app_part *members_beside(const struct ha_app *app,
+                                          const struct ha_app_part *arbiters)
+{
+    struct ha_app_part *best = NULL;
+    size_t most = 0;
+
+    for (uint32_t i = 0; i < app->n_parts; i++) {
+        struct ha_app_part *part = &app->part[i];
+        const size_t n =
+            1 + shared_length(part->workload.name, arbiters->workload.name);
+
+        if (part->product == arbiters->product && !only_votes(part) && n > most &&
+            ha_app_are_near(part->object, arbiters->object)) {
+            best = part;
+            most = n;
+        }
+    }
+    return best;
+}
+
+static void join_arbiters(struct ha_app *app)
+{
+    for (uint32_t i = app->n_parts; i-- > 0;) {
+        struct ha_app_part *part = &app->part[i];
+        struct ha_app_part *members =
+            only_votes(part) ? members_beside(app, part) : NULL;
+
+        if (members != NULL) {
+            members->n_arbiters += part->workload.replicas;
+            ha_design_note(app->design,
+                           "the arbiters %.60s vote, and are simulated as further pods "
+                           "of %.60s, with its placement and budget",
+                           part->workload.name, members->workload.name);
+            memmove(part, part + 1, (--app->n_parts - i) * sizeof(*part));
+        }
+    }
+}
+
+void ha_app_list_parts(struct ha_app *app)
+{
+    const struct ha_yaml *objects = app->request->objects;
+    const struct ha_yaml *first = NULL;
+
+    app->part = sim_arena_calloc(app->in.arena, objects->n, sizeof(*app->part));
+    for (uint32_t i = 0; i < objects->n; i++) {
+        if (ha_app_is_workload(objects->item[i])) {
+            first = first != NULL ? first : objects->item[i];
+            add_part(app, objects->item[i]);
+        }
+    }
+    if (app->n_parts == 0 &&
+        ha_read_fail(&app->in, first, "no workload has a replica")) {
+        sim_err_hint(app->in.err, "set spec.replicas to 1 or more");
+    }
+    read_corrections(app);
+    for (uint32_t i = 0; i < app->n_parts && app->in.code == 0; i++) {
+        recognise(app, &app->part[i]);
+    }
+    join_arbiters(app);
+}
+
+/* ---- programs ---- */
+
+static void read_range(struct ha_app *app, const struct ha_yaml *map, const char *key,
+                       struct ha_delay_range *out)
+{
+    const struct ha_yaml *node = ha_yaml_get(map, key);
+    const bool is_pair = ha_app_count(node) == 2;
+
+    if (ha_yaml_is_null(node)) {
+        return;
+    }
+    if (is_pair || node->kind == HA_YAML_SCALAR) {
+        *out = (struct ha_delay_range){
+            true, ha_read_duration(&app->in, is_pair ? node->item[0] : node, "", 0),
+            ha_read_duration(&app->in, is_pair ? node->item[1] : node, "", 0)};
+        if (out->min_s <= out->max_s && out->max_s > 0 && out->max_s <= MOST_TIME_S) {
+            return;
+        }
+    }
+    if (ha_read_fail(
+            &app->in, node,
+            "%s must be a time above 0 and up to 1d, or the least and the most", key)) {
+        sim_err_hint(app->in.err, "for example %s: [20s, 40s]", key);
+    }
+}
+
+static void refuse_idle(struct ha_app *app, const struct ha_app_part *part,
+                        const char *key)
+{
+    const struct ha_yaml *node = ha_yaml_get(part->correction, key);
+
+    if (!ha_yaml_is_null(node) &&
+        ha_read_fail(&app->in, node, "%s has no effect on %.60s, whose behaviour is %s",
+                     key, part->workload.name, part->behaviour)) {
+        sim_err_hint(app->in.err, "remove it, or set another behaviour");
+    }
+}
+
+static void read_needs(struct ha_app *app, const struct ha_app_part *part,
+                       struct ha_program *program)
+{
+    const uint32_t n = part->workload.replicas;
+    const uint32_t least = behaves(part, "quorum") ? n / 2 + 1 : 1;
+    const uint32_t most = behaves(part, "leader") ? 1 : n;
+
+    program->needed =
+        (uint32_t)ha_read_int(&app->in, part->correction, "needs", 0, 1, UINT16_MAX);
+    if (program->needed > 0 && (program->needed < least || program->needed > most) &&
+        ha_read_fail(&app->in, ha_yaml_get(part->correction, "needs"),
+                     "%.60s has %u pod%s and the behaviour %s, so it cannot need %u",
+                     part->workload.name, n, n == 1 ? "" : "s", part->behaviour,
+                     program->needed)) {
+        sim_err_hint(app->in.err, "write a number from %u to %u, or remove needs",
+                     least, most);
+    }
+}
+
+/* A failover time of the user is the whole time without a leader. */
+static void correct(struct ha_app *app, const struct ha_app_part *part,
+                    struct ha_program *program)
+{
+    read_needs(app, part, program);
+    read_range(app, part->correction, "start", &program->start);
+    if (!behaves(part, "leader")) {
+        refuse_idle(app, part, "releases");
+    }
+    program->releases =
+        ha_read_bool(&app->in, part->correction, "releases", program->releases);
+    if (part->product == NULL) {
+        refuse_idle(app, part, "failover");
+    } else if (!ha_yaml_is_null(ha_yaml_get(part->correction, "failover"))) {
+        read_range(app, part->correction, "failover", &program->failover);
+        program->failover_mean_s = 0;
+        program->resume = (struct ha_delay_range){true, 0, HA_MOMENT_S};
+        program->has_own_lock = program->has_own_lock || part->product == &plain_leader;
+        program->is_guess = false;
+        program->source = "given";
+    }
+}
+
+const char *ha_app_program_name(struct ha_app *app, const struct ha_app_part *part,
+                                enum ha_app_role role)
+{
+    static const char *const ending[HA_N_APP_ROLES] = {"", " (any pod)", " (standby)"};
+
+    return sim_arena_printf(app->in.arena, "%s%s", part->workload.name, ending[role]);
+}
+
+static void add(struct ha_app *app, const struct ha_program *program)
+{
+    if (app->in.code == 0) {
+        app->in.code = ha_design_add_program(app->design, program, app->in.err);
+    }
+}
+
+void ha_app_add_programs(struct ha_app *app, const struct ha_app_part *part)
+{
+    const struct ha_workload *w = &part->workload;
+    const struct ha_program plain = {
+        .name = w->name, .stream = w->name, .behaviour = "replicas", .workload = w};
+    struct ha_program program = plain;
+
+    if (part->product != NULL) {
+        ha_product_describe(part->product, part->settings, w->replicas, &program);
+    }
+    if (part->product == NULL || (part->product->flags & HA_PRODUCT_DEPLOYED) != 0) {
+        program.start = plain_start;
+    }
+    program.pod_title =
+        sim_arena_printf(app->in.arena, "%s %s", w->name,
+                         behaves(part, "quorum") ? "member" : "replica");
+    program.has_clients = true;
+    correct(app, part, &program);
+    program.is_assumed = part->product == NULL && program.needed == 0;
+    add(app, &program);
+    for (int role = HA_ROLE_ANY_POD; role < HA_N_APP_ROLES; role++) {
+        program = plain;
+        program.name = ha_app_program_name(app, part, (enum ha_app_role)role);
+        program.is_guest = true;
+        program.needed = role == HA_ROLE_STANDBY ? 2 : 1; /* one of two is the leader */
+        if (part->has_role[role]) {
+            add(app, &program);
+        }
+    }
+}

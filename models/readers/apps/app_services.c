@@ -1,0 +1,344 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The services of an application: each Service that selects pods, and under its own
+ * name each workload that has a leader, a quorum or no Service.
+ *
+ * Products label their pods while they run (role: primary), so no template has such a
+ * label. A selector that asks for one means the leader, or a standby.
+ *
+ * The judged service must not depend on numbers of replicas, or the variants of one
+ * design would be judged by different services.
+ */
+#include <string.h>
+
+#include "models/readers/apps/app_parts.h"
+#include "models/text/shown_values.h"
+
+static bool has_leader(const struct ha_app_part *part)
+{
+    return strcmp(part->behaviour, "replicas") != 0;
+}
+
+static bool is_quorum(const struct ha_app_part *part)
+{
+    return strcmp(part->behaviour, "quorum") == 0;
+}
+
+struct ha_app_service *ha_app_service(const struct ha_app *app, const char *name,
+                                      struct ha_suggest *near)
+{
+    if (near != NULL) {
+        ha_suggest_init(near, name);
+    }
+    for (uint32_t i = 0; i < app->n_services; i++) {
+        if (strcmp(app->service[i].name, name) == 0) {
+            return &app->service[i];
+        }
+        if (near != NULL) {
+            ha_suggest_offer(near, app->service[i].name);
+        }
+    }
+    return NULL;
+}
+
+/* ---- Services ---- */
+
+/* Does the selector match the pods? Then *role is the role that it asks for, or "". */
+static bool selects(const struct ha_yaml *selector, const struct ha_app_part *part,
+                    const char **role)
+{
+    const struct ha_yaml *labels =
+        ha_yaml_at(part->object, "spec.template.metadata.labels");
+
+    *role = "";
+    for (uint32_t i = 0; i < selector->n; i++) {
+        const char *wanted = ha_yaml_text(selector->entry[i].value, "");
+        const struct ha_yaml *own = ha_yaml_get(labels, selector->entry[i].key);
+
+        if (own == NULL && has_leader(part) && ha_app_is_role(selector->entry[i].key)) {
+            *role = wanted;
+        } else if (own == NULL || strcmp(ha_yaml_text(own, ""), wanted) != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static enum ha_app_role role_of(const struct ha_app_part *part, const char *service,
+                                const char *role)
+{
+    if (strcmp(part->behaviour, "leader") != 0) {
+        return HA_ROLE_PROGRAM;
+    }
+    if (ha_piece_is((struct ha_piece){role, strlen(role)},
+                    "replica|standby|slave|false")) {
+        return HA_ROLE_STANDBY;
+    }
+    return role[0] == '\0' && (part->product->flags & HA_PRODUCT_ANY_POD) != 0 &&
+                   strcmp(service, part->workload.name) != 0
+               ? HA_ROLE_ANY_POD
+               : HA_ROLE_PROGRAM;
+}
+
+/* "data" names the loss of a control plane's data in all answers. */
+static const char *free_name(const struct ha_app *app, const char *name,
+                             const char *more)
+{
+    while (strcmp(name, "data") == 0 || ha_app_service(app, name, NULL) != NULL) {
+        name = sim_arena_printf(app->in.arena, "%s-%s", name, more);
+    }
+    return name;
+}
+
+static void refuse_split(struct ha_app *app, const struct ha_app_service *s)
+{
+    for (uint32_t i = 1; i < s->n_parts; i++) {
+        const struct ha_app_part *a = s->part[i - 1];
+        const struct ha_app_part *b = s->part[i];
+
+        if (has_leader(a) && a->product == b->product && b->correction == NULL &&
+            (a->product->flags & HA_PRODUCT_DEPLOYED) == 0 &&
+            ha_read_fail(&app->in, b->object,
+                         "%.60s and %.60s seem to elect one leader, since the Service "
+                         "%.60s selects both. That is simulated only for one workload",
+                         a->workload.name, b->workload.name, s->name)) {
+            sim_err_hint(app->in.err,
+                         "give one StatefulSet with all members. If each has its own "
+                         "leader: --set workloads.%.60s.behaviour=%s",
+                         b->workload.name, b->behaviour);
+        }
+    }
+}
+
+/* The pods have one set of endpoints: that of the first Service with an address. */
+static void attach(const struct ha_app_service *s, struct ha_app_part *part,
+                   bool is_first)
+{
+    struct ha_workload *w = &part->workload;
+    const char **slot = s->is_headless ? &w->headless_service : &w->service;
+
+    if (w->service == NULL && (!s->is_headless || !has_leader(part))) {
+        w->lists_unready =
+            strcmp(ha_app_text(s->object, "spec.publishNotReadyAddresses"), "true") ==
+            0;
+    }
+    *slot = *slot == NULL && is_first ? s->name : *slot;
+    part->has_service = true;
+}
+
+static bool add_service(struct ha_app *app, const struct ha_yaml *object,
+                        struct ha_app_part **found)
+{
+    const struct ha_yaml *selector = ha_read_map(&app->in, object, "spec.selector");
+    const char *name = ha_app_text(object, "metadata.name");
+    struct ha_app_service s = {
+        .object = object,
+        .place = object->place,
+        .is_headless = strcmp(ha_app_text(object, "spec.clusterIP"), "None") == 0};
+
+    for (uint32_t i = 0; selector != NULL && selector->n > 0 && i < app->n_parts; i++) {
+        const char *role = "";
+
+        if (ha_app_are_near(object, app->part[i].object) &&
+            selects(selector, &app->part[i], &role)) {
+            s.role =
+                s.n_parts == 0 ? role_of(&app->part[i], name, role) : HA_ROLE_PROGRAM;
+            found[s.n_parts++] = &app->part[i];
+        }
+    }
+    if (s.n_parts == 0) {
+        return false;
+    }
+    s.name = free_name(
+        app, name, ha_yaml_text(ha_yaml_at(object, "metadata.namespace"), "service"));
+    s.part = sim_arena_calloc(app->in.arena, s.n_parts, sizeof(struct ha_app_part *));
+    for (uint32_t i = 0; i < s.n_parts; i++) {
+        s.part[i] = found[i];
+        attach(&s, found[i], i == 0);
+    }
+    refuse_split(app, &s);
+    app->service[app->n_services++] = s;
+    return true;
+}
+
+static void add_services(struct ha_app *app)
+{
+    const struct ha_yaml *objects = app->request->objects;
+    struct ha_app_part **found =
+        sim_arena_calloc(app->in.arena, app->n_parts, sizeof(struct ha_app_part *));
+    const char *idle = NULL;
+    uint32_t n_idle = 0;
+
+    for (uint32_t i = 0; i < objects->n; i++) {
+        const struct ha_yaml *object = objects->item[i];
+        const char *name = ha_app_text(object, "metadata.name");
+
+        if (ha_app_is(object, "Service") &&
+            ha_app_find(objects, object, "Service", name) == object &&
+            !add_service(app, object, found) && n_idle++ == 0) {
+            idle = name;
+        }
+    }
+    if (n_idle > 0) {
+        ha_design_note(
+            app->design, "the Service %.60s%s no workload of the input", idle,
+            n_idle == 1
+                ? " selects"
+                : sim_arena_printf(app->in.arena, " and %u more select", n_idle - 1));
+    }
+}
+
+static void add_own_service(struct ha_app *app, struct ha_app_part *part)
+{
+    const struct ha_app_service *same = ha_app_service(app, part->workload.name, NULL);
+    struct ha_app_service s = {
+        .object = part->object, .place = part->object->place, .n_parts = 1};
+
+    if ((part->has_service && !has_leader(part)) ||
+        (same != NULL && same->n_parts == 1 && same->part[0] == part)) {
+        return;
+    }
+    s.name = free_name(app, part->workload.name, "pods");
+    s.part = sim_arena_alloc(app->in.arena, sizeof(struct ha_app_part *));
+    s.part[0] = part;
+    app->service[app->n_services++] = s;
+}
+
+/* ---- the judged service ---- */
+
+static bool is_needed(const struct ha_app *app, const struct ha_app_service *s)
+{
+    for (uint32_t i = 0; i < app->n_services; i++) {
+        for (uint32_t k = 0; k < app->service[i].n_needs; k++) {
+            if (app->service[i].need[k] == s) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* What users call comes first: the top of the dependencies, else the elected
+ * product. */
+static int rank(const struct ha_app *app, const struct ha_app_service *s)
+{
+    const struct ha_app_part *part = s->part[0];
+    const bool is_top = s->n_needs > 0 && part->has_service && !is_needed(app, s);
+    const bool is_elected = has_leader(part) && s->role == HA_ROLE_PROGRAM;
+
+    return 32 * is_top + 16 * (is_elected && part->workload.is_statefulset) +
+           8 * (part->has_service || is_elected) + 4 * (s->role == HA_ROLE_PROGRAM) +
+           2 * (strcmp(s->name, part->workload.name) == 0) + !s->is_headless;
+}
+
+/* Charts give their main part the shortest name. */
+static void choose(struct ha_app *app)
+{
+    struct ha_suggest near;
+    int best = -1;
+
+    for (uint32_t i = 0; i < app->n_services; i++) {
+        struct ha_app_service *s = &app->service[i];
+        const int own = rank(app, s);
+
+        if (own > best ||
+            (own == best && strlen(s->name) < strlen(app->judged->name))) {
+            app->judged = s;
+            best = own;
+        }
+    }
+    if (app->request->service == NULL || app->in.code != 0) {
+        return;
+    }
+    struct ha_app_service *asked = ha_app_service(app, app->request->service, &near);
+
+    if (asked == NULL) {
+        app->in.code = sim_err_set(app->in.err, SIM_ERR_USAGE,
+                                   "--service: %.60s has no service \"%.60s\"",
+                                   app->design->name, app->request->service);
+        ha_suggest_hint(app->in.err, &near,
+                        "nines show lists the services, such as %.60s",
+                        app->judged->name);
+    } else {
+        app->judged = asked;
+    }
+}
+
+void ha_app_list_services(struct ha_app *app)
+{
+    if (app->in.code != 0) {
+        return;
+    }
+    app->service = sim_arena_calloc(app->in.arena, app->request->objects->n,
+                                    sizeof(*app->service));
+    add_services(app);
+    for (uint32_t i = 0; i < app->n_parts; i++) {
+        add_own_service(app, &app->part[i]);
+    }
+    ha_app_find_needs(app);
+    choose(app);
+}
+
+/* ---- gates ---- */
+
+static void add(struct ha_app *app, const struct ha_service *service)
+{
+    if (app->in.code == 0) {
+        app->in.code = ha_design_add_service(app->design, service, app->in.err);
+    }
+}
+
+static void add_need(struct ha_service *gate, enum ha_need_kind kind, const char *name)
+{
+    gate->need[gate->n_needs++] = (struct ha_need){kind, name, gate->place};
+}
+
+static struct ha_service new_gate(struct ha_app *app, const struct ha_app_service *s)
+{
+    return (struct ha_service){
+        .name = s->name,
+        .gate = HA_GATE_ALL,
+        .need = sim_arena_calloc(app->in.arena,
+                                 s->n_parts + s->n_needs + app->design->n_extras,
+                                 sizeof(struct ha_need)),
+        .place = s->place};
+}
+
+/* Any of several workloads serves. If one is a quorum, the others work for it. */
+static void add_programs(struct ha_app *app, const struct ha_app_service *s,
+                         struct ha_service *gate)
+{
+    bool has_quorum = false;
+
+    for (uint32_t i = 0; i < s->n_parts; i++) {
+        add_need(gate, HA_NEED_PROGRAM, ha_app_program_name(app, s->part[i], s->role));
+        has_quorum = has_quorum || is_quorum(s->part[i]);
+    }
+    gate->gate = s->n_parts > 1 && !has_quorum ? HA_GATE_ANY : HA_GATE_ALL;
+}
+
+void ha_app_add_service(struct ha_app *app, const struct ha_app_service *s)
+{
+    const struct ha_design *design = app->design;
+    struct ha_service gate = new_gate(app, s);
+    struct ha_service pods = new_gate(app, s);
+
+    add_programs(app, s, &pods);
+    pods.name = sim_arena_printf(app->in.arena, "%s (pods)", s->name);
+    for (uint32_t i = 0; i < design->n_extras; i++) {
+        if (strcmp(design->extra[i].service, "dns") != 0) {
+            add_need(&gate, HA_NEED_SYSTEM, design->extra[i].name);
+        }
+    }
+    for (uint32_t i = 0; i < s->n_needs; i++) {
+        add_need(&gate, HA_NEED_SERVICE, s->need[i]->name);
+    }
+    if (pods.gate == HA_GATE_ANY && gate.n_needs > 0) {
+        add_need(&gate, HA_NEED_SERVICE, pods.name);
+        add(app, &gate);
+        add(app, &pods);
+    } else {
+        add_programs(app, s, &gate);
+        add(app, &gate);
+    }
+}

@@ -1,0 +1,277 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * An application as workloads, programs, budgets and services; app_parts.h lists the
+ * steps.
+ *
+ * All workloads are simulated together, because they share nodes and drains. If there
+ * are too many, --service chooses: then only what that service needs is kept. Of too
+ * many services, the judged one and the first others are measured.
+ */
+#include "models/readers/apps/application.h"
+
+#include <string.h>
+
+#include "models/readers/apps/app_parts.h"
+
+#define MOST_NAMED 3 /* workloads or services in one sentence of the note */
+
+/* ---- limits ---- */
+
+static bool is_too_large(const struct ha_app *app, uint32_t *n_parts, uint64_t *n_pods)
+{
+    *n_parts = 0;
+    *n_pods = 0;
+    for (uint32_t i = 0; i < app->n_parts; i++) {
+        *n_parts += app->part[i].is_kept;
+        *n_pods += app->part[i].is_kept ? app->part[i].workload.replicas : 0;
+    }
+    return *n_parts > HA_MOST_WORKLOADS || *n_pods > HA_MOST_APP_PODS;
+}
+
+static void keep_parts(struct ha_app *app)
+{
+    uint32_t n_parts = 0;
+    uint64_t n_pods = 0;
+
+    for (uint32_t i = 0; i < app->n_parts; i++) {
+        app->part[i].is_kept = true;
+    }
+    if (is_too_large(app, &n_parts, &n_pods) && app->request->service != NULL) {
+        for (uint32_t i = 0; i < app->n_parts; i++) {
+            app->part[i].is_kept = false;
+        }
+        ha_design_note(app->design,
+                       "of %u workloads, only those that %.60s needs are simulated",
+                       app->n_parts, app->judged->name);
+    }
+    ha_app_keep(app->judged);
+    if (is_too_large(app, &n_parts, &n_pods)) {
+        const struct ha_origin *place = &app->judged->part[0]->workload.place;
+
+        app->in.code = sim_err_set(
+            app->in.err, SIM_ERR_LIMIT,
+            "%u workload%s with %llu pods: a design can have %d workloads and %d pods",
+            n_parts, n_parts == 1 ? "" : "s", (unsigned long long)n_pods,
+            HA_MOST_WORKLOADS, HA_MOST_APP_PODS);
+        sim_err_at(app->in.err, place->file, place->line, place->column);
+        if (app->request->service == NULL && n_parts > 1) {
+            sim_err_hint(app->in.err,
+                         "choose a service, and only what it needs is simulated: "
+                         "--service %.60s",
+                         app->judged->name);
+        } else {
+            sim_err_hint(app->in.err, "give fewer replicas or dependencies");
+        }
+    }
+}
+
+/* Gates that the service takes in the design: see ha_app_add_service. */
+static uint32_t gates_of(const struct ha_app_service *s)
+{
+    return s->n_parts > 1 ? 2 : 1;
+}
+
+static bool can_keep(const struct ha_app_service *s)
+{
+    bool can = s->role != HA_ROLE_STANDBY || s->part[0]->workload.replicas > 1;
+
+    for (uint32_t i = 0; i < s->n_parts; i++) {
+        can = can && s->part[i]->is_kept;
+    }
+    for (uint32_t i = 0; i < s->n_needs; i++) {
+        can = can && s->need[i]->is_kept;
+    }
+    return can;
+}
+
+static void keep_services(struct ha_app *app)
+{
+    uint32_t n = 0;
+    uint32_t n_left = 0;
+
+    for (uint32_t i = 0; i < app->n_services; i++) {
+        n += app->service[i].is_kept ? gates_of(&app->service[i]) : 0;
+    }
+    for (uint32_t before = 0; before != n;) { /* a service comes after its needs */
+        before = n;
+        n_left = 0;
+        for (uint32_t i = 0; i < app->n_services; i++) {
+            struct ha_app_service *s = &app->service[i];
+
+            if (!s->is_kept && can_keep(s) && n + gates_of(s) <= HA_MOST_SERVICES) {
+                ha_app_keep(s);
+                n += gates_of(s);
+            }
+            n_left += !s->is_kept;
+        }
+    }
+    if (n_left > 0) {
+        ha_design_note(app->design,
+                       "%u of %u services %s not measured (--service measures any one)",
+                       n_left, app->n_services, n_left == 1 ? "is" : "are");
+    }
+}
+
+static void check_standby(struct ha_app *app)
+{
+    for (uint32_t i = 0; i < app->n_services; i++) {
+        const struct ha_app_service *s = &app->service[i];
+
+        if (s->is_kept && s->role == HA_ROLE_STANDBY &&
+            s->part[0]->workload.replicas < 2 &&
+            ha_read_fail(&app->in, s->object,
+                         "%.60s selects a standby, and %.60s has only one pod", s->name,
+                         s->part[0]->workload.name)) {
+            sim_err_hint(app->in.err, "give it 2 replicas or more");
+        }
+    }
+}
+
+/* ---- notes ---- */
+
+static const char *joined(struct ha_design *design, const char *list, uint32_t n,
+                          const char *name)
+{
+    if (n > MOST_NAMED) {
+        return list;
+    }
+    return sim_arena_printf(&design->arena, "%s%s%.60s", list, n > 0 ? ", " : "",
+                            n < MOST_NAMED ? name : "...");
+}
+
+static void note_programs(struct ha_design *design)
+{
+    const char *assumed = "";
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < design->n_programs; i++) {
+        const struct ha_program *p = &design->program[i];
+
+        if (p->is_assumed && p->workload->replicas > 1) {
+            assumed = joined(design, assumed, n++, p->name);
+        }
+        if (p->is_guess && p->workload->replicas > 1) {
+            ha_design_note(design, "the failover time of %.60s is a guess", p->name);
+        }
+    }
+    if (n > 0) {
+        ha_design_note(design,
+                       "no known product runs in %s, so 1 pod is assumed to be enough",
+                       assumed);
+    }
+}
+
+static void note_reading(struct ha_app *app)
+{
+    struct ha_design *design = app->design;
+    uint32_t n = 0;
+
+    note_programs(design);
+    for (uint32_t i = 0; i < app->n_parts; i++) {
+        const struct ha_app_part *part = &app->part[i];
+
+        if (part->is_kept && part->product != NULL && part->product->start.max > 0 &&
+            ha_yaml_get(part->correction, "start") == NULL) {
+            ha_design_note(design,
+                           "people must unseal each restarted pod of %.60s: %.0f to "
+                           "%.0f min is a guess",
+                           part->workload.name, part->product->start.min / 60,
+                           part->product->start.max / 60);
+        }
+    }
+    for (uint32_t i = 0; i < app->n_services; i++) {
+        const struct ha_app_service *s = &app->service[i];
+
+        if (s->is_kept && s->hint != NULL && (s == app->judged || n++ < MOST_NAMED)) {
+            ha_design_note(
+                design,
+                "%.60s is assumed to need %.60s%s, because of its variable %.60s",
+                s->name, s->need[0]->name, s->n_needs > 1 ? " and more" : "", s->hint);
+        }
+    }
+    ha_app_note_skipped(design, app->request->objects);
+    ha_design_note(design, "the answer covers the infrastructure and roll-outs, not "
+                           "faults of the programs themselves");
+}
+
+/* ---- the lists ---- */
+
+static void add_workloads(struct ha_app *app)
+{
+    for (uint32_t i = 0; i < app->n_parts && app->in.code == 0; i++) {
+        struct ha_app_part *part = &app->part[i];
+
+        if (part->is_kept) {
+            ha_app_read_pods(app, part);
+        }
+        if (part->is_kept && app->in.code == 0) {
+            app->in.code =
+                ha_design_add_workload(app->design, &part->workload, app->in.err);
+            ha_app_add_programs(app, part);
+        }
+    }
+}
+
+/* The workload of a service that --replicas changes: its quorum, else its first. */
+static struct ha_workload *main_workload(const struct ha_app_service *s)
+{
+    for (uint32_t i = 0; i < s->n_parts; i++) {
+        if (strcmp(s->part[i]->behaviour, "quorum") == 0) {
+            return &s->part[i]->workload;
+        }
+    }
+    return &s->part[0]->workload;
+}
+
+int ha_application_read(struct ha_design *design, const struct ha_app_request *request,
+                        struct sim_err *err)
+{
+    struct ha_app app = {
+        .design = design, .request = request, .in = {&design->arena, err, 0}};
+
+    ha_app_list_parts(&app);
+    ha_app_list_services(&app);
+    if (app.in.code != 0) {
+        return app.in.code;
+    }
+    struct ha_workload *judged = main_workload(app.judged);
+
+    if (request->replicas > 0) {
+        judged->replicas = (uint32_t)request->replicas;
+    }
+    design->judged = judged;
+    design->host_keys = "host.";
+    design->namespace_name =
+        ha_yaml_text(ha_yaml_at(app.judged->object, "metadata.namespace"), "default");
+    keep_parts(&app);
+    keep_services(&app);
+    check_standby(&app);
+    add_workloads(&app);
+    ha_app_add_budgets(&app);
+    ha_app_add_service(&app, app.judged);
+    for (uint32_t i = 0; i < app.n_services; i++) {
+        if (app.service[i].is_kept && &app.service[i] != app.judged) {
+            ha_app_add_service(&app, &app.service[i]);
+        }
+    }
+    note_reading(&app);
+    return app.in.code;
+}
+
+void ha_application_limit_causes(struct ha_design *design)
+{
+    static const enum ha_param rates[] = {
+        HA_PARAM_CHANGE_OUTAGE_RATE, HA_PARAM_CERT_EXPIRY_RATE,
+        HA_PARAM_CERT_RENEWAL_RATE, HA_PARAM_RESTORE_EVENT_RATE,
+        HA_PARAM_STORE_FULL_RATE};
+
+    for (size_t i = 0; i < sizeof(rates) / sizeof(rates[0]); i++) {
+        struct ha_param_value *rate = &design->catalog.value[rates[i]];
+
+        if (rate->is_set && rate->mid > 0 && rate->confidence[0] == '\0') {
+            ha_design_warn(design, "%s has no effect: it concerns only control planes",
+                           ha_param_key(rates[i]));
+        }
+        rate->is_set = false;
+    }
+}

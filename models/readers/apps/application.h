@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Reads ordinary manifests as a design: an application (docs/applications.md). */
+#ifndef HA_APPLICATION_H
+#define HA_APPLICATION_H
+
+#include "models/design/design.h"
+
+#define HA_MOST_APP_PODS 500 /* replicas of all workloads together */
+
+struct ha_app_request {
+    const struct ha_yaml *objects; /* list of Kubernetes objects */
+    const struct ha_yaml *overlay; /* the merged files of kind: Workloads */
+    const char *service;           /* --service, or NULL */
+    int32_t replicas;              /* --replicas, or 0 */
+};
+
+/*
+ * Adds the workloads, programs, budgets and services to a design whose host and outside
+ * systems have been read. The judged service is the first one. Errors: SIM_ERR_INPUT
+ * with a place, SIM_ERR_USAGE for an unknown service, SIM_ERR_LIMIT.
+ */
+int ha_application_read(struct ha_design *design, const struct ha_app_request *request,
+                        struct sim_err *err);
+
+/* Takes the failure modes of control planes out of the design's catalogue. */
+void ha_application_limit_causes(struct ha_design *design);
+
+#endif
