@@ -136,6 +136,8 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
                       floor(100 * half_s(row, true) / row->downtime_s.value),
                       ha_short(shared != NULL ? shared : own, 40).s);
     } else {
+        const bool is_apart =
+            row != d->advised && row->against.verdict != SIM_VERDICT_NONE_SHOWN;
         const struct ha_text cost = ha_about(ha_cause_s(&row->finding, own), 2);
         const double after_s = ha_cause_s(&d->advised->finding, own);
         const struct ha_name after = plot_words(
@@ -144,8 +146,8 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
 
         plot_headline(chart, "The largest %scause is %s: %s a year %s%s",
                       shared != NULL ? "avoidable " : "", ha_short(own, 40).s, cost.s,
-                      plot_design_against(row, d->advised).s,
-                      row != d->advised ? after.s : "");
+                      plot_design_against(row, is_apart ? d->advised : row).s,
+                      is_apart ? after.s : "");
     }
 }
 

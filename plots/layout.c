@@ -102,12 +102,26 @@ static struct ha_name without_middle(const char *text, struct plot_font font,
     return plot_words("%.*s…%s", (int)head, text, tail);
 }
 
+/* Is this space, which begins no text, between a number and its unit? */
+static bool is_before_unit(const char *space)
+{
+    static const char *const unit[] = {"%", "ms", "s", "min", "h", "d"};
+    const size_t length = strcspn(space + 1, " ,.;:)\xC2");
+
+    for (size_t i = 0; i < sizeof(unit) / sizeof(unit[0]); i++) {
+        if (strlen(unit[i]) == length && strncmp(space + 1, unit[i], length) == 0) {
+            return space[-1] >= '0' && space[-1] <= '9';
+        }
+    }
+    return false;
+}
+
 /* Where a line of at most `length` bytes ends: before its last space, if it has one. A
- * number stays with its per cent sign. */
+ * number stays with its unit. */
 static size_t find_break(const char *text, size_t length)
 {
     for (size_t i = length; i > 0; i--) {
-        if (text[i] == ' ' && text[i + 1] != '%') {
+        if (text[i] == ' ' && !is_before_unit(text + i)) {
             return i;
         }
     }

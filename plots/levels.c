@@ -26,6 +26,10 @@ struct ha_name plot_level_words(struct sim_estimate downtime_s)
     if (!(downtime_s.value > 0)) {
         return plot_words("none seen, below %s", ha_about(downtime_s.high, 2).s);
     }
+    if (ha_scale_for(downtime_s.value).is_pair) { /* both ends would be too long */
+        return plot_words("%s ± %s", ha_duration(downtime_s).s,
+                          ha_about(ha_half_width(downtime_s), 1).s);
+    }
     return plot_words("%s (%s)", ha_duration(downtime_s).s,
                       ha_duration_range(downtime_s).s);
 }

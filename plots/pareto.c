@@ -15,7 +15,7 @@
 
 #define LEAST_USD    0.005
 #define RADIUS_PX    7 /* of a dot */
-#define MOST_NAME_PX 240
+#define MOST_NAME_PX 330
 #define MOST_STEPS   20 /* lines above or below a dot */
 #define TIC_PX       84
 #define PAGE_PX      220 /* height of the area in a page */
@@ -25,6 +25,7 @@ struct dot {
     struct plot_level level;
     bool is_front;
     double x, y;
+    double top, bottom;                   /* of the dot with its interval */
     double name_left, name_right, name_y; /* all 0: it has no name yet */
 };
 
@@ -155,8 +156,16 @@ static void put_key(const struct plot_designs *d, const struct picture *p,
 
 /* ---- names ---- */
 
+/* Does the way from a dot to the height y cross the name of another dot? */
+static bool crosses(const struct dot *dot, double y, double left, double right,
+                    double name_y)
+{
+    return dot->x > left - RADIUS_PX && dot->x < right + RADIUS_PX &&
+           name_y > fmin(dot->y, y) + 1 && name_y < fmax(dot->y, y) - 1;
+}
+
 static bool is_free(const struct picture *p, const struct plot_chart *chart,
-                    double left, double right, double y)
+                    const struct dot *dot, double left, double right, double y)
 {
     const double half_px = CHART_LINE_PX / 2.0;
     const struct dot *front = NULL; /* the line leaves it to the right */
@@ -164,10 +173,14 @@ static bool is_free(const struct picture *p, const struct plot_chart *chart,
                     y + half_px < chart->bottom;
 
     for (const struct dot *o = p->dot; o < p->dot + p->n; o++) {
-        is_clear &= fabs(o->y - y) >= half_px + RADIUS_PX || o->x <= left - RADIUS_PX ||
-                    o->x >= right + RADIUS_PX;
+        is_clear &= y + half_px <= o->top || y - half_px >= o->bottom ||
+                    o->x <= left - RADIUS_PX || o->x >= right + RADIUS_PX;
         is_clear &= fabs(o->name_y - y) >= CHART_LINE_PX || o->name_right + 8 <= left ||
                     o->name_left - 8 >= right;
+        if (o->name_y > 0) {
+            is_clear &= !crosses(dot, y, o->name_left, o->name_right, o->name_y) &&
+                        !crosses(o, o->name_y, left, right, y);
+        }
         if (o->is_front && front != NULL) {
             is_clear &=
                 fabs(front->y - y) >= half_px || o->x <= left || front->x >= right;
@@ -185,7 +198,8 @@ static void place_name(const struct plot_designs *d, struct picture *p,
 {
     const struct plot_row row = plot_design_row(d, dot->row);
     const struct plot_font font = {.size = 13, .is_bold = row.is_bold};
-    const struct plot_lines name = plot_wrap(row.name.s, font, MOST_NAME_PX, 1);
+    const struct plot_lines name = plot_wrap(
+        row.name.s, font, fmin(MOST_NAME_PX, 0.6 * (chart->right - chart->left)), 1);
     const double lefts[] = {dot->x + RADIUS_PX + 3,
                             dot->x - RADIUS_PX - 3 - name.width_px,
                             dot->x - name.width_px / 2};
@@ -196,7 +210,7 @@ static void place_name(const struct plot_designs *d, struct picture *p,
         const double left = lefts[k % 3];
         const double y = dot->y + step * (CHART_LINE_PX + 1.0);
 
-        if (is_free(p, chart, left, left + name.width_px, y)) {
+        if (is_free(p, chart, dot, left, left + name.width_px, y)) {
             dot->name_left = left;
             dot->name_right = left + name.width_px;
             dot->name_y = y;
@@ -215,14 +229,22 @@ static void place_name(const struct plot_designs *d, struct picture *p,
     }
 }
 
+static double height_of(const struct picture *p, const struct plot_chart *chart,
+                        double value_s)
+{
+    return chart->bottom -
+           (chart->bottom - chart->top) * plot_axis_part(&p->axis, value_s);
+}
+
 static void place_names(const struct plot_designs *d, struct picture *p,
                         struct plot_chart *chart)
 {
     for (struct dot *dot = p->dot; dot < p->dot + p->n; dot++) {
         dot->x = chart->left +
                  (chart->right - chart->left) * dot->row->usd_month / p->most_usd;
-        dot->y = chart->bottom - (chart->bottom - chart->top) *
-                                     plot_axis_part(&p->axis, dot->level.value_s);
+        dot->y = height_of(p, chart, dot->level.value_s);
+        dot->top = fmin(height_of(p, chart, dot->level.high_s), dot->y - RADIUS_PX);
+        dot->bottom = fmax(height_of(p, chart, dot->level.low_s), dot->y + RADIUS_PX);
     }
     for (int turn = 0; turn < 2; turn++) { /* the advised design first */
         for (struct dot *dot = p->dot; dot < p->dot + p->n; dot++) {
@@ -262,10 +284,10 @@ static void put_data(const struct plot_designs *d, const struct picture *p,
         plot_field(chart->dat,
                    d->advice->slo.is_asked ? ha_advice_verdict(dot->row) : "");
         fputc('\n', chart->dat);
-        if (dot->name_y > 0 && fabs(dot->name_y - dot->y) > 1.5 * CHART_LINE_PX) {
+        if (dot->name_y > 0 && fabs(dot->name_y - dot->y) > CHART_LINE_PX / 2.0) {
             fprintf(chart->gp,
                     "set arrow from screen %.4f, %.4f to screen %.4f, %.4f nohead back "
-                    "linestyle 2\n",
+                    "linewidth 0.7 linecolor rgb '#8B949E'\n",
                     dot->x / chart->width, 1 - dot->y / chart->height,
                     fmin(fmax(dot->x, dot->name_left - 2), dot->name_right + 2) /
                         chart->width,

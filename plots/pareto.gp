@@ -7,7 +7,6 @@ eval x_axis
 eval y_axis
 set border 3 back linestyle 1
 set tics out scale 0.5
-set style line 2 linewidth 0.7 linecolor rgb c_quiet
 
 do for [form in forms] {
     eval open(form)

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plots/shown_designs.h"
 
-#define MOST_NAME 36 /* columns of a name in a headline */
+#include <string.h>
+
+#define MOST_NAME 44 /* columns of a name in a headline */
 
 /* Rows of a lower rank are chosen first. */
 static int rank_of(const struct plot_designs *d, uint32_t i)
@@ -65,7 +67,11 @@ struct plot_row plot_design_row(const struct plot_designs *d,
 
 struct ha_name plot_design_words(const struct ha_advice_row *row)
 {
-    return plot_words("%s%s", ha_short(row->design, MOST_NAME).s,
+    const bool is_list =
+        strpbrk(row->design, ",:") != NULL; /* "replicas: 1, zones: 3" */
+
+    return plot_words("%s%s%s%s", is_list ? "“" : "",
+                      ha_short(row->design, MOST_NAME).s, is_list ? "”" : "",
                       row->is_fixed ? " (fixed)" : "");
 }
 

@@ -98,14 +98,14 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
 {
     const struct ha_survival *advised = &d->advised->survival;
     const struct ha_name after = zone_words(advised);
-    const struct ha_name before =
-        d->before->survival.n_placements > 0 ? zone_words(&d->before->survival) : after;
+    const struct ha_survival *earlier = &d->before->survival;
     const bool survives_node = advised->loss[0].kind == HA_LOSE_NODE &&
                                judged(advised, &advised->loss[0])->n_stops == 0;
 
-    if (strcmp(before.s, after.s) != 0 && strcmp(before.s, "never") != 0) {
+    if (ha_stops_share(judged(earlier, &earlier->any_zone)).low >
+        ha_stops_share(judged(advised, &advised->any_zone)).high) {
         plot_headline(chart, "With %s, a zone loss stops the service %s; %s, %s",
-                      plot_design_words(d->before).s, before.s,
+                      plot_design_words(d->before).s, zone_words(earlier).s,
                       plot_design_against(d->advised, d->before).s, after.s);
     } else if (judged(advised, &advised->any_zone)->n_stops > 0) {
         plot_headline(chart, "With %s, a zone loss stops the service %s",
@@ -122,51 +122,52 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
 struct cell {
     unsigned color;
     struct ha_name what, how_long;
+    struct ha_name brief; /* both in one line */
     bool is_bold;
 };
 
 static struct cell cell_of(const struct ha_stops *stops)
 {
-    if (stops->n_stops == 0) {
-        const bool is_brief = stops->pause_s < BRIEF_S;
-
-        return (struct cell){.color = is_brief ? CHART_PALE_GOOD : CHART_PALE_PAUSE,
-                             .what = plot_words("%s", is_brief ? "survives" : "pauses"),
-                             .how_long = plot_words(
-                                 "%s", is_brief ? "" : ha_about(stops->pause_s, 2).s)};
+    if (stops->n_stops == 0 && stops->pause_s < BRIEF_S) {
+        return (struct cell){
+            .color = CHART_PALE_GOOD, .what = {"survives"}, .brief = {"survives"}};
     }
-    const struct ha_name odds =
-        plot_words(" %.0f %%", fmin(fmax(100.0 * stops->n_stops / stops->n, 1), 99));
+    if (stops->n_stops == 0) {
+        const struct ha_text pause = ha_about(stops->pause_s, 2);
+
+        return (struct cell){CHART_PALE_PAUSE,
+                             {"pauses"},
+                             plot_words("%s", pause.s),
+                             plot_words("pauses %s", pause.s),
+                             false};
+    }
+    const bool is_always = stops->n_stops == stops->n;
+    const double percent =
+        is_always ? 100 : fmin(fmax(100.0 * stops->n_stops / stops->n, 1), 99);
 
     return (struct cell){
         .color = stops->stop_s > LONG_S ? CHART_PALE_BAD : CHART_PALE_PAUSE,
-        .what = plot_words("stops%s", stops->n_stops < stops->n ? odds.s : ""),
+        .what = is_always ? plot_words("stops") : plot_words("stops %.0f %%", percent),
         .how_long = plot_words("%s", ha_stops_length(stops).s),
+        .brief = plot_words("%.0f %%: %s", percent, ha_stops_length(stops).s),
         .is_bold = stops->stop_s > LONG_S};
 }
 
-/* Two lines if there is room. One line does without the word "stops" before a share. */
 static void label_cell(struct plot_chart *chart, const struct cell *cell, double x,
                        double y, double width_px, double height_px)
 {
     const struct plot_font big = {.align = PLOT_CENTER, .is_bold = cell->is_bold};
     const struct plot_font small = {.size = CHART_SMALL_PX, .align = PLOT_CENTER};
 
-    if (cell->how_long.s[0] == '\0') {
-        plot_label(chart, x, y, big, cell->what.s);
-    } else if (height_px >= 2 * CHART_LINE_PX) {
-        plot_label(chart, x, y - 8, big, cell->what.s);
-        plot_label(chart, x, y + 9, small, cell->how_long.s);
+    if (height_px < 2 * CHART_LINE_PX || plot_text_px(cell->what.s, big) > width_px) {
+        const struct plot_lines line = plot_wrap(cell->brief.s, small, width_px,
+                                                 height_px < 2 * CHART_LINE_PX ? 1 : 2);
+
+        plot_label_lines(chart, x, y, small, &line);
     } else {
-        struct ha_name line = plot_words("%s: %s", cell->what.s, cell->how_long.s);
-        const char *share = strchr(cell->what.s, ' ');
-
-        if (plot_text_px(line.s, small) > width_px && share != NULL) {
-            line = plot_words("%s: %s", share + 1, cell->how_long.s);
-        }
-        const struct plot_lines lines = plot_wrap(line.s, small, width_px, 1);
-
-        plot_label_lines(chart, x, y, small, &lines);
+        plot_label(chart, x, cell->how_long.s[0] != '\0' ? y - 8 : y, big,
+                   cell->what.s);
+        plot_label(chart, x, y + 9, small, cell->how_long.s);
     }
 }
 
@@ -236,10 +237,10 @@ bool plot_chart_survival(const struct plot_designs *d, struct plot_chart *chart)
     say_finding(d, chart);
     plot_designs_subline(
         d, chart,
-        plot_words("How often in %u placements, and how long (median). Stops: %s for "
-                   "over a minute.",
-                   advised->n_placements,
-                   ha_service_words(advised->service[advised->request.service]))
+        plot_words("%s for over a minute: how often in %u placements, and for how long "
+                   "(median).",
+                   ha_service_words(advised->service[advised->request.service]),
+                   advised->n_placements)
             .s);
     chart->top += HEAD_PX;
     const double bar_px = plot_rows_lay(chart, row, d->n, 10);

@@ -110,7 +110,7 @@ static void put_style(FILE *out, const char *description)
 {
     fputs("\n<desc>", out);
     ha_xml_text(out, description);
-    fputs("</desc>\n<style>\n@media (prefers-color-scheme: dark) {\n", out);
+    fputs("</desc>\n<style>\n@media screen and (prefers-color-scheme: dark) {\n", out);
     for (size_t i = 0; i < sizeof(palette) / sizeof(palette[0]); i++) {
         const char *light = palette[i].light;
         const char *dark = palette[i].dark;

@@ -66,6 +66,9 @@ static struct plot_role role_of(const struct ha_design *design,
 static void find_roles(struct plot_placement *p, struct roles *roles)
 {
     p->counted = p->design->program;
+    while (p->counted->is_guest) { /* each workload has a program that is no guest */
+        p->counted++;
+    }
     for (uint32_t w = p->design->n_workloads; w-- > 0;) {
         p->role[w] = role_of(p->design, p->design->workload[w]);
         p->counted = p->role[w].quorum != NULL ? p->role[w].quorum : p->counted;
@@ -142,8 +145,7 @@ static void say_finding(const struct panel *panel, uint32_t n, struct plot_chart
     const struct ha_advice_row *first = panel[0].row;
     const struct ha_advice_row *advised = panel[n - 1].row;
 
-    if (strcmp(exposed_words(&first->survival).s,
-               exposed_words(&advised->survival).s) != 0) {
+    if (first->survival.n_exposed > advised->survival.n_exposed) {
         plot_headline(
             chart, "One zone can take the service down in %s %s, and in %s %s",
             exposed_words(&first->survival).s, plot_design_against(first, advised).s,
@@ -268,9 +270,12 @@ bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
     }
     plot_subline(
         chart,
-        plot_words("One placement of the pods%s. Boxes are nodes.%s",
-                   panel[0].row->survival.n_exposed > 0 ? ", with such a zone" : "",
-                   has_quorum ? " Pods with an outline form the quorum." : "")
+        plot_words(
+            "One placement of the pods%s. Boxes are nodes.%s",
+            panel[0].row->survival.n_exposed + panel[n - 1].row->survival.n_exposed > 0
+                ? ", with such a zone"
+                : "",
+            has_quorum ? " Pods with an outline form the quorum." : "")
             .s);
     for (uint32_t i = 0; i < roles.n && i < MOST_KEYS; i++) {
         plot_key(chart, roles.role[i]->color, roles.role[i]->title.s);

@@ -6,8 +6,7 @@ load "style.gp"
 set xrange [0:100]
 unset xtics
 unset grid
-set for [year = 1:99] arrow year from year, graph 0 to year, graph 1 nohead front \
-    linewidth 1 linecolor rgb c_paper
+set samples 99
 if (needed > 0) {
     set for [row = 1:rows] arrow 100 + row from needed, row - (narrow ? 1.4 * half : 0.5) \
         to needed, row + (narrow ? 1.4 * half : 0.5) nohead front linewidth 2.5 linecolor rgb c_ink
@@ -20,6 +19,7 @@ do for [form in forms] {
     plot dat index "shares" using 2:1:(0):2:($1 - half):($1 + half) with boxxyerror \
              linecolor rgb c_good, \
          "" index "shares" using 2:1:2:(100):($1 - half):($1 + half) with boxxyerror \
-             linecolor rgb c_bad
+             linecolor rgb c_bad, \
+         "+" using ($0 + 1):(0.5):(0):(rows) with vectors nohead linecolor rgb c_paper
     unset output
 }

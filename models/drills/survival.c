@@ -9,7 +9,8 @@
  * node" tries the worst node of each service and the node of each leader, one at a
  * time, and keeps the longest downtime of each service. For "a node during a drain" the
  * worst node of the judged service is drained, and the worst of the other nodes crashes
- * as soon as the first evicted pod has stopped.
+ * as soon as the first evicted pod has stopped. If "a node" alone is worse, that
+ * counts: the drained node may be an idle one.
  *
  * The time of a drill grows with the nodes. So on a large host the idle ones are only
  * counted, as in `nines run`. The seeds of such a model mean nothing to other drills.
@@ -216,22 +217,28 @@ static uint32_t list_needed_nodes(const struct study *s, uint64_t seed,
     return n;
 }
 
-static struct outcome play_any_node(const struct study *s, uint64_t seed)
+/* Returns the nodes of the outcome that is worse for the judged service, or else of the
+ * first, with the longer downtime of each service. */
+static struct outcome worse_of(const struct study *s, struct outcome a,
+                               struct outcome b)
 {
     const uint32_t judged = s->request->service;
+    struct outcome worse = b.downtime_s[judged] > a.downtime_s[judged] ? b : a;
+
+    for (uint32_t k = 0; k < s->out->n_services; k++) {
+        worse.downtime_s[k] = fmax(a.downtime_s[k], b.downtime_s[k]);
+    }
+    return worse;
+}
+
+static struct outcome play_any_node(const struct study *s, uint64_t seed)
+{
     struct outcome worst = {.lost = NO_NODE, .drained = NO_NODE};
     uint32_t node[MOST_TRIED];
     const uint32_t n = list_needed_nodes(s, seed, node);
 
     for (uint32_t i = 0; i < n; i++) {
-        const struct outcome o = play(s, HA_LOSE_NODE, node[i], seed);
-
-        if (i == 0 || o.downtime_s[judged] > worst.downtime_s[judged]) {
-            worst.lost = o.lost;
-        }
-        for (uint32_t k = 0; k < s->out->n_services; k++) {
-            worst.downtime_s[k] = fmax(worst.downtime_s[k], o.downtime_s[k]);
-        }
+        worst = worse_of(s, play(s, HA_LOSE_NODE, node[i], seed), worst);
     }
     return worst;
 }
@@ -256,14 +263,21 @@ static double *downtimes(const struct study *s, uint32_t service, uint32_t loss)
 static uint32_t play_placement(const struct study *s, uint32_t i)
 {
     const uint32_t judged = s->request->service;
+    const uint64_t seed = s->request->seed + i;
+    const bool loses_any_node = s->out->n_losses > 0 && s->out->loss[0].name == NULL;
+    const struct outcome any_node =
+        loses_any_node ? play_any_node(s, seed) : (struct outcome){.lost = NO_NODE};
     uint32_t fatal_zones = 0;
 
     for (uint32_t k = 0; k < s->out->n_losses; k++) {
         struct ha_survived_loss *loss = &s->out->loss[k];
-        const uint64_t seed = s->request->seed + i;
-        const struct outcome o = loss->kind == HA_LOSE_NODE && s->entity[k] == NO_NODE
-                                     ? play_any_node(s, seed)
-                                     : play(s, loss->kind, s->entity[k], seed);
+        struct outcome o = any_node;
+
+        if (loss->kind == HA_LOSE_NODE_IN_DRAIN) {
+            o = worse_of(s, play(s, loss->kind, NO_NODE, seed), any_node);
+        } else if (loss->name != NULL) {
+            o = play(s, loss->kind, s->entity[k], seed);
+        }
 
         for (uint32_t service = 0; service < s->out->n_services; service++) {
             downtimes(s, service, k)[i] = o.downtime_s[service];

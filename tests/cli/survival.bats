@@ -39,6 +39,7 @@ stops_of() {
         nines trace "$fixed" --replicas 1 --set "host.nodePools[0].count=$count" \
             --lose node --repeat 10 -o json
         [ "$(stops_of node)" = "[10]" ]
+        [ "$(stops_of node-during-drain)" = "[10]" ]
     done
 }
 
@@ -84,4 +85,13 @@ stops_of() {
         [ "$(wc -l <<<"$placed")" = 8 ]
         [ "$(out | jq -r '.pods[] | "\(.name) \(.node)"' | sort)" = "$placed" ]
     done
+}
+
+@test "the picture of a drill lists each pod below its zone" {
+    nines place "$guide" --set host.usage=65%
+    placed=$(out | awk '/^guide-etcd-/ { print $3, substr($1, 7) }' | sort)
+    nines trace "$guide" --set host.usage=65% --lose zone=a -o svg
+    [ "$(wc -l <<<"$placed")" = 3 ]
+    [ "$(out | sed -n 's/.*text-anchor="end">\(.*\)<.text>/\1/p' |
+        awk '$1 == "zone" { zone = $2 } /^etcd-/ { print zone, $1 }' | sort)" = "$placed" ]
 }
