@@ -55,11 +55,16 @@ static struct pricing new_pricing(const struct ha_lint *lint,
 
 /* Adds a variant that is judged by a service. The control loop stops some 30 times a
  * year, whenever its leader is lost. Plain simulation in pairs shows a difference there
- * much sooner than importance sampling. */
+ * much sooner than importance sampling. It also serves the other services of an
+ * application, about which a run of the first one has learned nothing. */
 static const struct ha_variant *add_variant(struct pricing *p, struct ha_variant v,
                                             const char *service)
 {
     const struct sim_study *study = &p->runner.study;
+    const struct ha_design *design = p->lint->design;
+    const bool is_plain = design->judged != NULL
+                              ? strcmp(service, design->service[0].name) != 0
+                              : strcmp(service, LOOP) == 0;
 
     for (uint32_t i = 0; strcmp(v.name, HA_ALL_FIXES) == 0 && i < p->n; i++) {
         if (strcmp(p->variant[i].name, v.name) == 0 &&
@@ -68,8 +73,7 @@ static const struct ha_variant *add_variant(struct pricing *p, struct ha_variant
         }
     }
     v.service = service;
-    if (strcmp(service, LOOP) == 0 && study->years <= 0 &&
-        study->method == SIM_METHOD_AUTO) {
+    if (is_plain && study->years <= 0 && study->method == SIM_METHOD_AUTO) {
         v.years = LOOP_YEARS;
     }
     p->variant[p->n] = v;

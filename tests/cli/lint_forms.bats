@@ -137,6 +137,32 @@ YAML
         jq -e '.findings[0].price.verdict == "better"'
 }
 
+@test "each workload of an application is priced by its own service, and corrected" {
+    for row in web:3 worker:1; do
+        cat <<YAML
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${row%:*}}
+spec:
+  replicas: ${row#*:}
+  selector: {matchLabels: {app: ${row%:*}}}
+  template:
+    metadata: {labels: {app: ${row%:*}}}
+    spec:
+      containers: [{name: main, image: example/main}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: ${row%:*}}
+spec: {selector: {app: ${row%:*}}}
+YAML
+    done >app.yaml
+    "$NINES" lint app.yaml --rules single-replica --fail-on never -o json |
+        jq -e '.findings[0].price | .service == "worker" and .verdict == "better"'
+    corrects app.yaml
+}
+
 @test "the items of a List are corrected in place" {
     manifests 4 'emptyDir: {}'
     {
