@@ -75,7 +75,7 @@ DEB_BUILD := gcc make libc6-dev libgsl-dev libyaml-dev libjansson-dev librandom1
              libsuitesparse-dev libsqlite3-dev libutf8proc-dev
 DEB_RUN   := gnuplot-nox fonts-dejavu-core
 DEB_TEST  := libcriterion-dev bats jq python3-jsonschema python3-yaml shellcheck git \
-             groff-base
+             groff-base chromium poppler-utils
 DEB_CHECK := clang clang-format clang-tidy cppcheck libclang-rt-14-dev flake8 mypy
 DEB_ALL   := $(DEB_BUILD) $(DEB_RUN) $(DEB_TEST)
 SUDO      := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
@@ -356,7 +356,7 @@ demo: ## install what is missing, build, compare 3/5/7 replicas, leave a report 
 	@mkdir -p build/demo
 	build/nines compare -f configs/designs/guide.yaml \
 	  --replicas 3,5,7 --slo 99.99 --fail-on never \
-	  --max-time 45s --export json=build/demo/result.json --charts build/demo \
+	  --export json=build/demo/result.json --charts build/demo \
 	  --report build/demo/report.html
 	@ls build/demo
 

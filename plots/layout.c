@@ -5,6 +5,8 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "models/text/amounts.h"
+
 #define HEAD_PX       20 /* font sizes of the headline */
 #define SMALL_HEAD_PX 16
 #define FOOTER_PX     26
@@ -102,30 +104,19 @@ static struct ha_name without_middle(const char *text, struct plot_font font,
     return plot_words("%.*s…%s", (int)head, text, tail);
 }
 
-/* Is this space, which begins no text, between a number and its unit? */
-static bool is_before_unit(const char *space)
-{
-    static const char *const unit[] = {"%", "ms", "s", "min", "h", "d"};
-    const size_t length = strcspn(space + 1, " ,.;:)\xC2");
-
-    for (size_t i = 0; i < sizeof(unit) / sizeof(unit[0]); i++) {
-        if (strlen(unit[i]) == length && strncmp(space + 1, unit[i], length) == 0) {
-            return space[-1] >= '0' && space[-1] <= '9';
-        }
-    }
-    return false;
-}
-
-/* Where a line of at most `length` bytes ends: before its last space, if it has one. A
- * number stays with its unit. */
+/* Where a line of at most `length` bytes ends: before its last space, if it has one. An
+ * amount stays whole. */
 static size_t find_break(const char *text, size_t length)
 {
-    for (size_t i = length; i > 0; i--) {
-        if (text[i] == ' ' && !is_before_unit(text + i)) {
-            return i;
-        }
+    size_t end = length;
+
+    for (size_t i = 0; i <= length;) {
+        const size_t n = ha_amount_length(text + i);
+
+        end = i > 0 && text[i] == ' ' ? i : end;
+        i += n > 0 ? n : 1;
     }
-    return length;
+    return end;
 }
 
 struct plot_lines plot_wrap(const char *text, struct plot_font font, double width_px,

@@ -6,6 +6,7 @@
  */
 #include "cli/commands/commands.h"
 #include "cli/commands/designs_answer.h"
+#include "cli/commands/write_report.h"
 #include "cli/console/designs.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"

@@ -7,6 +7,7 @@
 
 #include "cli/commands/commands.h"
 #include "cli/commands/designs_answer.h"
+#include "cli/commands/write_report.h"
 #include "cli/console/designs.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
@@ -14,9 +15,9 @@
 static const struct cli_usage usage = {
     .name = "report",
     .synopsis = "nines report FILE... -O FILE.html [flags]",
-    .about =
-        "One HTML page about one or more designs: results, charts, assumptions with "
-        "their\nsources, and the command that repeats it.",
+    .about = "One HTML page for a design review: what to do, what it costs and what it "
+             "gives;"
+             "\nthe fixes, what survives which loss, one outage, and the assumptions.",
     .examples = "  nines report prod.yaml -f host.yaml --slo 99.99 -O prod.html\n"
                 "  nines report -f vcluster.yaml --replicas 3,5,7 -O replicas.html\n"
                 "  nines report three.yaml five.yaml -f host.yaml -O compared.html",

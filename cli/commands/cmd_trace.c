@@ -106,7 +106,7 @@ static struct ha_longest find_worst(const struct cli_trace_flags *a,
     study.progress_context = &of;
     cli_progress_start(&progress, &a->talk);
 
-    const struct ha_longest longest = ha_trace_longest(target, &study, HA_ALL_OUTAGES);
+    const struct ha_longest longest = ha_trace_longest(target, &study);
 
     cli_progress_end(&progress);
     return longest;

@@ -4,7 +4,7 @@
 #define CLI_DESIGNS_ANSWER_H
 
 #include "cli/formats/outputs.h"
-#include "cli/views/report_view.h"
+#include "cli/views/compare_view.h"
 
 /* As cli_outputs_check, and refuses JUnit without an SLO. */
 int cli_check_results(const struct cli_outputs *outputs, const struct cli_files *files,
@@ -20,11 +20,5 @@ uint32_t cli_listed_mistakes(const struct cli_outputs *outputs);
 int cli_compare_designs(const struct cli_effort *effort, const struct cli_talk *talk,
                         struct ha_comparison *c, struct ha_advice *advice,
                         uint32_t n_listed, bool has_report, struct sim_err *err);
-
-/* Draws the charts of a report, finds its outage, and writes the page as a whole or not
- * at all. The caller has filled `compared`, `author` and the command line. Errors:
- * SIM_ERR_IO, SIM_ERR_TOOL. */
-int cli_write_report(const char *path, struct cli_report_answer *report,
-                     struct sim_err *err);
 
 #endif

@@ -46,7 +46,8 @@ struct cli_span {
     bool names_program; /* a terminal gets the path of the program for "nines" */
 };
 
-/* Leading spaces make a cell a detail of the cell above it. */
+/* Leading spaces make a cell a detail of the cell above it. A strong first cell that
+ * begins with "> " marks its row as the chosen one. */
 struct cli_cell {
     struct cli_cell *next;
     struct cli_span *span;
@@ -76,7 +77,8 @@ struct cli_block {
     bool is_attached;    /* no blank line before it in a terminal */
     bool is_folded;      /* paragraph: a terminal breaks it into short lines */
     bool is_quiet;       /* paragraph: a footnote */
-    bool is_answer;      /* paragraph: stands out on a page */
+    bool is_answer;      /* paragraph, values: stands out on a page */
+    bool starts_page;    /* heading: on paper it begins a new page */
     bool is_spaced;      /* list: blank lines between the items */
     bool is_head_hidden; /* table: only pages show the head */
     bool may_split;      /* table: a narrow terminal shows it in groups of columns */

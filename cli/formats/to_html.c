@@ -8,10 +8,49 @@
 #include <string.h>
 
 #include "cli/formats/format.h"
+#include "models/text/amounts.h"
 #include "models/text/assets.h"
 #include "models/text/printable.h"
 
-static void put_cell(FILE *out, const struct cli_cell *cell)
+#define CHOSEN "> "
+
+/* ---- text ---- */
+
+static void put_part(FILE *out, const char *text, size_t length)
+{
+    char *part = cli_allocated(strndup(text, length));
+
+    ha_xml_text(out, part);
+    free(part);
+}
+
+/* No line breaks inside an amount. Its spaces stay plain, so that a search finds it. */
+static void put_words(FILE *out, const char *text)
+{
+    const char *written = text;
+
+    for (const char *at = text; *at != '\0';) {
+        const size_t n = ha_amount_length(at);
+
+        if (memchr(at, ' ', n) != NULL) {
+            put_part(out, written, (size_t)(at - written));
+            fprintf(out, "<span class=\"amount\">%.*s</span>", (int)n, at);
+            written = at + n;
+        }
+        at += n > 0 ? n : 1;
+    }
+    ha_xml_text(out, written);
+}
+
+/* Does the row of a table begin with the mark of the chosen one? */
+static bool is_chosen(const struct cli_span *first)
+{
+    return first->role == CLI_STRONG &&
+           strncmp(first->text, CHOSEN, strlen(CHOSEN)) == 0;
+}
+
+static void put_spans(FILE *out, const struct cli_span *s,
+                      void (*put)(FILE *, const char *))
 {
     static const char *const open[] = {[CLI_PLAIN] = "",
                                        [CLI_GOOD] = "<strong class=\"good\">",
@@ -19,14 +58,21 @@ static void put_cell(FILE *out, const struct cli_cell *cell)
                                        [CLI_QUIET] = "<span class=\"quiet\">",
                                        [CLI_STRONG] = "<strong>"};
 
-    for (const struct cli_span *s = cell->span; s != NULL; s = s->next) {
+    for (; s != NULL; s = s->next) {
         fprintf(out, "%s%s", s->starts_line ? "<br>" : "", open[s->role]);
-        ha_xml_text(out, s->text);
+        put(out, s->text);
         if (s->role != CLI_PLAIN) {
             fputs(s->role == CLI_QUIET ? "</span>" : "</strong>", out);
         }
     }
 }
+
+static void put_cell(FILE *out, const struct cli_cell *cell)
+{
+    put_spans(out, cell->span, put_words);
+}
+
+/* ---- blocks ---- */
 
 /* Writes the first cell of each row between two tags. */
 static void put_texts(FILE *out, const struct cli_block *b, const char *open,
@@ -43,8 +89,14 @@ static void put_row(FILE *out, const struct cli_block *b, const struct cli_row *
 {
     const char *element = b->kind == CLI_TABLE && row == b->row ? "th" : "td";
     const struct cli_cell *cell = row->cell;
+    struct cli_span name = *cell->span;
+    const struct cli_cell unmarked = {cell->next, &name};
 
-    fputs("<tr>", out);
+    if (is_chosen(&name)) {
+        name.text += strlen(CHOSEN);
+        cell = &unmarked;
+    }
+    fputs(cell == &unmarked ? "<tr class=\"chosen\">" : "<tr>", out);
     for (uint32_t i = 0; i < b->n_columns; i++) {
         const bool is_detail = cell != NULL && cell->span->text[0] == ' ';
 
@@ -63,13 +115,28 @@ static void put_row(FILE *out, const struct cli_block *b, const struct cli_row *
 
 static void put_table(FILE *out, const struct cli_block *b)
 {
-    fputs(b->has_long_texts ? "<table class=\"sources\">\n"
-                            : "<div class=\"wide\"><table>\n",
+    fputs(b->has_long_texts       ? "<table class=\"sources\">\n"
+          : b->kind == CLI_VALUES ? "<div class=\"wide\"><table class=\"values\">\n"
+                                  : "<div class=\"wide\"><table>\n",
           out);
     for (const struct cli_row *row = b->row; row != NULL; row = row->next) {
         put_row(out, b, row);
     }
     fputs(b->has_long_texts ? "</table>\n" : "</table></div>\n", out);
+}
+
+static void put_key_figures(FILE *out, const struct cli_block *b)
+{
+    fputs("<dl>\n", out);
+    for (const struct cli_row *row = b->row; row != NULL; row = row->next) {
+        for (const struct cli_cell *cell = row->cell; cell != NULL; cell = cell->next) {
+            fputs(cell == row->cell ? "<div><dt>" : "<dd>", out);
+            put_cell(out, cell);
+            fputs(cell == row->cell ? "</dt>" : "</dd>", out);
+        }
+        fputs("</div>\n", out);
+    }
+    fputs("</dl>\n", out);
 }
 
 static void put_commands(FILE *out, const struct cli_block *b)
@@ -81,7 +148,7 @@ static void put_commands(FILE *out, const struct cli_block *b)
     }
     fputs("<pre>", out);
     for (const struct cli_row *row = b->row; row != NULL; row = row->next) {
-        put_cell(out, row->cell);
+        put_spans(out, row->cell->span, ha_xml_text);
         if (row->cell->next != NULL) {
             fputs("   <span class=\"quiet\"># ", out);
             put_cell(out, row->cell->next);
@@ -131,7 +198,9 @@ static void put_block(FILE *out, const struct cli_block *b)
         put_texts(out, b, "<h1>", "</h1>");
         break;
     case CLI_HEADING:
-        put_texts(out, b, "<h2>", "</h2>");
+        put_texts(out, b,
+                  b->starts_page ? "<section class=\"page\"><h2>" : "<section><h2>",
+                  "</h2>");
         break;
     case CLI_APPENDIX:
         put_texts(out, b, "<details><summary>", "</summary>");
@@ -149,6 +218,8 @@ static void put_block(FILE *out, const struct cli_block *b)
         fputs("</ul>\n", out);
         break;
     case CLI_VALUES:
+        (b->is_answer ? put_key_figures : put_table)(out, b);
+        break;
     case CLI_TABLE:
         put_table(out, b);
         break;
@@ -166,16 +237,16 @@ static void put_block(FILE *out, const struct cli_block *b)
 
 static void put_body(FILE *out, const struct cli_document *doc)
 {
-    bool is_in_appendix = false;
+    const char *section_end = "";
 
     for (const struct cli_block *b = doc->first; b != NULL; b = b->next) {
         if (b->kind == CLI_HEADING || b->kind == CLI_APPENDIX) {
-            fputs(is_in_appendix ? "</details>\n" : "", out);
-            is_in_appendix = b->kind == CLI_APPENDIX;
+            fputs(section_end, out);
+            section_end = b->kind == CLI_APPENDIX ? "</details>\n" : "</section>\n";
         }
         put_block(out, b);
     }
-    fputs(is_in_appendix ? "</details>\n" : "", out);
+    fputs(section_end, out);
 }
 
 /* The title of the window is the first line of the document. */

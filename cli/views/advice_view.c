@@ -183,7 +183,7 @@ static bool is_patched(const struct ha_advice *a)
     return n > 0;
 }
 
-static void add_fix_command(struct cli_document *doc, const struct ha_advice *a)
+void cli_add_fix_command(struct cli_document *doc, const struct ha_advice *a)
 {
     const struct ha_target *today = a->row[a->today].finding.target;
     struct ha_design_request request = today->request;
@@ -225,7 +225,7 @@ void cli_add_changes(struct cli_document *doc, const struct ha_advice *a)
     }
     if (a->words.fix_first != NULL) {
         add_pair(doc, a->words.fix_first, NULL, has_settings);
-        add_fix_command(doc, a);
+        cli_add_fix_command(doc, a);
     }
 }
 

@@ -31,6 +31,9 @@ void cli_add_slo_rule(struct cli_document *doc, const struct ha_advice *advice,
  * applies its fixes. */
 void cli_add_changes(struct cli_document *doc, const struct ha_advice *advice);
 
+/* Adds the command that applies the advised fixes, or else lists the mistakes. */
+void cli_add_fix_command(struct cli_document *doc, const struct ha_advice *advice);
+
 /* Adds what no design changes, and how sure the advice is. */
 void cli_add_outlook(struct cli_document *doc, const struct ha_advice *advice);
 

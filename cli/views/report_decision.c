@@ -1,197 +1,284 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The first page of a report. */
+/* The first page of a report: the decision, its key figures, the designs side by side,
+ * and the facts that it rests on. */
+#include <string.h>
+
+#include "cli/views/advice_view.h"
 #include "cli/views/report_view.h"
-#include "models/inputs/input_range.h"
+#include "models/design/host.h"
+#include "models/design/sites.h"
+#include "models/text/shown_values.h"
 
-static struct sim_estimate downtime_of(const struct ha_finding *f)
+#define MOST_ROWS       16
+#define ROWS_WITH_CHART 8 /* a longer table leaves no room for the chart */
+#define MOST_ZONE_NAMES 5
+
+static void add_answer(struct cli_document *doc, const struct ha_advice *advice)
 {
-    return ha_downtime_s(f->result, ha_focus(f)->unavailability);
-}
+    const char *const more[] = {advice->words.verdict, advice->words.others,
+                                advice->words.licence};
 
-static enum ha_verdict verdict_of(const struct ha_comparison *c, uint32_t i)
-{
-    return ha_slo_judge(&c->slo, ha_focus(&c->finding[i])->slo_met_share);
-}
-
-static const char *const verdict_words[] = {"meets", "misses", "may or may not meet"};
-
-static void add_range_and_cost(struct cli_document *doc, const struct ha_finding *f)
-{
-    struct ha_input_range range;
-
-    ha_input_range(f, &range);
-    if (range.downtime_s.is_known) {
-        cli_add(doc, " Failure rates are estimates: the real downtime may be %s.",
-                ha_input_range_words(&range).s);
-    }
-    if (f->target->cost.is_known) {
-        cli_add(doc, " It costs %s a month (%s).",
-                ha_money(ha_cost_own(&f->target->cost)).s, cli_cost_words(f->target));
+    cli_paragraph(doc, "%s", advice->words.decision)->role = CLI_STRONG;
+    doc->last->is_answer = true;
+    for (size_t i = 0; i < sizeof(more) / sizeof(*more); i++) {
+        if (more[i] != NULL) {
+            cli_add(doc, " %s", more[i]);
+        }
     }
 }
 
-/* ---- one design ---- */
+/* ---- key figures ---- */
 
-/* " About 27 % of years exceed the 52.6 min of downtime that 99.99 % allows." */
-static void add_periods(struct cli_document *doc, const struct ha_finding *f,
-                        const struct ha_slo *slo)
+/* Returns a figure of a row in words; NULL if it is not known. */
+typedef const char *figure_fn(struct cli_document *doc, const struct ha_advice *advice,
+                              const struct ha_advice_row *row);
+
+static const char *downtime(struct cli_document *doc, const struct ha_advice *advice,
+                            const struct ha_advice_row *row)
 {
-    const struct sim_estimate met = ha_focus(f)->slo_met_share;
-    const struct ha_window_words words = ha_slo_words(slo, f->result->year_s);
-    const struct sim_estimate broken = {1 - met.value, 1 - met.high, 1 - met.low, true};
-
-    if (!met.is_known || !(f->result->budget_s > 0)) {
-        return;
-    }
-    if (broken.value < 1e-3) {
-        cli_add(doc, " Practically all %s stay within", words.plural);
-    } else {
-        cli_add(doc, " About %s %% of %s exceed", ha_of_100(broken).s, words.plural);
-    }
-    cli_add(doc, " the %s of downtime that %s %% allows.",
-            ha_about(f->result->budget_s, 3).s, slo->text);
-}
-
-static void add_downtime(struct cli_document *doc, const struct ha_finding *f,
-                         const struct ha_slo *slo)
-{
-    const struct sim_service_result *s = ha_focus(f);
-    const struct sim_estimate down = downtime_of(f);
-    struct ha_cause_rows rows;
-
-    cli_add(doc, " for ");
-    cli_add(doc, "%s", ha_duration(down).s)->role = CLI_STRONG;
-    cli_add(doc, " in an average year");
-    if (down.low < down.high) {
-        cli_add(doc, " (%.0f %% sure: %s)", 100 * f->result->confidence,
-                ha_duration_interval(down).s);
-    }
-    cli_add(doc, ", which is %s availability.",
-            ha_availability(s->unavailability.value).s);
-    add_periods(doc, f, slo);
-    ha_causes_rank(f, 1, &rows);
-    if (rows.n > 0) {
-        cli_add(doc, " Largest cause: %s (%.0f %%).", rows.row[0].name,
-                100 * rows.row[0].most_s / down.value);
-    }
-    add_range_and_cost(doc, f);
-    if (s->is_flagged) {
-        cli_line(doc, "Unreliable estimate")->role = CLI_STRONG;
-        cli_add(doc, ": %s.", s->why);
-    }
-}
-
-static void add_one(struct cli_document *doc, const struct ha_comparison *c)
-{
-    const struct ha_finding *f = &c->finding[0];
     double years;
 
-    if (c->slo.is_asked) {
-        cli_paragraph(doc, "%s ", f->target->name);
-        cli_add(doc, "%s", verdict_words[verdict_of(c, 0)])->role = CLI_STRONG;
-        cli_add(doc, " the SLO: %s %% in at least %.4g %% of %s.", c->slo.text,
-                100 * c->slo.sure, ha_slo_words(&c->slo, f->result->year_s).plural);
-        doc->last->is_answer = true;
+    (void)advice;
+    if (!row->downtime_s.is_known) {
+        return NULL;
     }
-    cli_add_name(doc, f->target->name, NULL);
-    doc->last->is_answer = true;
-    if (f->target->about[0] != '\0') {
-        cli_add(doc, " (%s)", f->target->about);
+    return ha_none_seen(row->finding.result, ha_focus(&row->finding), &years)
+               ? "none seen"
+               : cli_text(doc, "%s", ha_duration(row->downtime_s).s);
+}
+
+static const char *good_periods(struct cli_document *doc,
+                                const struct ha_advice *advice,
+                                const struct ha_advice_row *row)
+{
+    (void)advice;
+    return row->met_share.is_known ? cli_text(doc, "%s %%", ha_of_100(row->met_share).s)
+                                   : NULL;
+}
+
+static const char *bad_year(struct cli_document *doc, const struct ha_advice *advice,
+                            const struct ha_advice_row *row)
+{
+    const double downtime_s = ha_window_quantile(ha_focus(&row->finding), 0.95);
+
+    (void)advice;
+    return downtime_s >= 0 ? cli_text(doc, "%s", ha_about(downtime_s, 2).s) : NULL;
+}
+
+static const char *zone_loss(struct cli_document *doc, const struct ha_advice *advice,
+                             const struct ha_advice_row *row)
+{
+    const struct ha_stops *stops = &row->survival.any_zone.service[row->finding.focus];
+
+    (void)advice;
+    return stops->n > 0 ? cli_text(doc, "%s", ha_stops_words(stops).s) : NULL;
+}
+
+static const char *cost(struct cli_document *doc, const struct ha_advice *advice,
+                        const struct ha_advice_row *row)
+{
+    return advice->has_prices ? cli_text(doc, "%s", ha_money(row->usd_month).s) : NULL;
+}
+
+/* The figure of the advised design, and below it that of the design that it
+ * replaces. */
+static void add_figure(struct cli_document *doc, const struct cli_report_answer *a,
+                       const char *label, figure_fn *figure)
+{
+    const struct ha_advice *advice = a->compared.advice;
+    const struct ha_advice_row *before = a->replaced;
+    const char *value = figure(doc, advice, &advice->row[advice->chosen]);
+    const char *value_before = before != NULL ? figure(doc, advice, before) : NULL;
+
+    if (value != NULL) {
+        cli_row(doc, label, value);
     }
-    cli_add(doc, ": %s", ha_service_words(ha_focus(f)->name));
-    if (!ha_focus(f)->unavailability.is_known) {
-        cli_add(doc, ": nothing was simulated.");
-    } else if (ha_none_seen(f->result, ha_focus(f), &years)) {
-        cli_add(doc, " was never seen in %s simulated years.",
-                ha_count(f->result->simulated_years).s);
-    } else {
-        add_downtime(doc, f, &c->slo);
+    if (value != NULL && value_before != NULL) {
+        cli_cell(doc, "%s: %s",
+                 before->written == advice->today ? "as written"
+                                                  : ha_short(before->name, 32).s,
+                 value_before);
     }
 }
 
-/* ---- several designs ---- */
-
-/* Cheaper designs than the chosen one, of which it is not known whether they meet the
- * SLO. */
-static void add_undecided(struct cli_document *doc, const struct ha_comparison *c,
-                          const struct ha_cost *chosen)
+static void add_figures(struct cli_document *doc, const struct cli_report_answer *a)
 {
-    for (uint32_t i = 0; i < c->n; i++) {
-        const struct ha_target *target = c->finding[i].target;
+    const struct ha_advice *advice = a->compared.advice;
+    const struct ha_window_words periods =
+        ha_slo_words(&advice->slo, advice->row[0].finding.result->year_s);
 
-        if (chosen->is_known && target->cost.is_known &&
-            ha_cost_own(&target->cost) < ha_cost_own(chosen) &&
-            verdict_of(c, i) == HA_SLO_OPEN) {
-            cli_line(doc, "%s", target->name)->role = CLI_STRONG;
-            cli_add(doc,
-                    " costs less and may meet the SLO too: simulate longer to decide.");
+    cli_block(doc, CLI_VALUES)->is_answer = true;
+    add_figure(doc, a, "Downtime a year", downtime);
+    if (advice->slo.is_asked) {
+        add_figure(doc, a,
+                   cli_text(doc, "%s at %s %%", periods.title, advice->slo.text),
+                   good_periods);
+    } else {
+        add_figure(doc, a, "Worst year in 20", bad_year);
+    }
+    add_figure(doc, a, "A zone loss stops it", zone_loss);
+    add_figure(doc, a, "Cost a month", cost);
+}
+
+/* ---- facts ---- */
+
+static void add_fact(struct cli_document *doc, const char *label, const char *sentence)
+{
+    if (sentence != NULL) {
+        cli_row(doc, label)->role = CLI_STRONG;
+        cli_cell(doc, "%s", sentence);
+    }
+}
+
+static void add_settings(struct cli_document *doc, const struct ha_advice *advice)
+{
+    for (uint32_t i = 0; i < advice->n_design_settings && advice->n_designs > 1; i++) {
+        const char *setting = ha_shown_setting(&doc->arena, advice->setting[i]);
+
+        if (i == 0) {
+            add_fact(doc, "Set", setting);
+        } else {
+            cli_line(doc, "%s", setting);
         }
     }
 }
 
-static void add_choice(struct cli_document *doc, const struct ha_comparison *c)
+/* The worst mistake among the advised fixes; without such fixes, among all. */
+static void add_fixes(struct cli_document *doc, const struct ha_advice *advice)
 {
-    const struct ha_choice choice = ha_comparison_choose(c);
-    const struct ha_finding *f = &c->finding[choice.design];
+    const struct ha_advice_fix *first = advice->fix;
+    uint32_t n_free = 0;
 
-    cli_paragraph(doc, "%sTake ",
-                  c->slo.is_asked && !choice.meets_slo
-                      ? cli_text(doc, "None of these designs is known to meet %s %%. ",
-                                 c->slo.text)
-                      : "");
-    doc->last->is_answer = true;
-    cli_add(doc, "%s", f->target->name)->role = CLI_STRONG;
-    if (choice.meets_slo) {
-        cli_add(doc, ": the %sdesign that meets %s %%",
-                choice.is_cheapest ? "cheapest " : "", c->slo.text);
-    } else {
-        cli_add(doc, choice.is_cheapest
-                         ? ": the cheapest of those with the least downtime"
-                         : ": it has the least downtime");
+    if (advice->words.fix_first == NULL) {
+        return;
     }
-    cli_add(doc, ", with %s of downtime in an average year.",
-            ha_duration(downtime_of(f)).s);
-    add_range_and_cost(doc, f);
-    if (choice.meets_slo) {
-        add_undecided(doc, c, &f->target->cost);
+    for (uint32_t i = advice->n_fixes; i-- > 0;) {
+        first = advice->fix[i].is_advised ? &advice->fix[i] : first;
+        n_free += advice->fix[i].is_advised;
+    }
+    const struct ha_lint_finding *f = first->finding;
+
+    add_fact(doc, "Worst mistake", cli_place_words(&doc->arena, f));
+    cli_add(doc, ": %s", f->why);
+    if (f->price != NULL && f->price->verdict == SIM_VERDICT_BETTER &&
+        strcmp(f->price->service,
+               ha_focus(&advice->row[advice->today].finding)->name) == 0) {
+        cli_add(doc, " (%s a year)", ha_duration(f->price->saved_s).s);
+    }
+    if (n_free > 1) {
+        cli_add(doc, ". The section \"Fix first\" has all %u free fixes.", n_free);
+    } else {
+        cli_add(doc, ". The section \"Fix first\" has the fix.");
     }
 }
 
-static void add_designs(struct cli_document *doc, const struct ha_comparison *c)
+static void add_load(struct cli_document *doc, const struct ha_design *design)
 {
-    cli_table(doc, "design", "downtime a year", "worst year in 20");
-    if (c->slo.is_asked) {
-        cli_cell(doc, "%s %%", c->slo.text);
-    }
-    cli_cell(doc, "cost a month");
-    for (uint32_t i = 0; i < c->n; i++) {
-        const struct ha_finding *f = &c->finding[i];
-        const struct ha_cost *cost = &f->target->cost;
-        const double worst = ha_window_quantile(ha_focus(f), 0.95);
+    const struct ha_host *host = &design->host;
 
-        cli_row(doc, f->target->name)->role = CLI_STRONG;
-        cli_line(doc, "%s", f->target->about);
-        cli_cell(doc, "%s", ha_duration(downtime_of(f)).s);
-        cli_line(doc, "%s", ha_duration_interval(downtime_of(f)).s);
-        cli_cell(doc, "%s", worst >= 0 ? ha_about(worst, 3).s : "-");
-        if (c->slo.is_asked) {
-            cli_cell(doc, "%s", verdict_words[verdict_of(c, i)])->role = CLI_STRONG;
-            cli_add(doc, " the SLO");
-        }
-        cli_cell(doc, "%s", cost->is_known ? ha_money(ha_cost_own(cost)).s : "-");
+    if (design->owns_host) {
+        cli_add(doc, " Nothing else runs on them.");
+    } else if (host->has_usage) {
+        cli_add(doc, " Other pods request %.0f %% of it.", 100 * ha_host_usage(host));
+    } else if (host->n_tenants <= 1) {
+        cli_add(doc, " Its load is not given, so it is taken as empty.");
+    }
+    if (host->n_tenants > 1) {
+        cli_add(doc, " It carries %u virtual clusters like this one.", host->n_tenants);
     }
 }
 
-void cli_report_decision(struct cli_document *doc, const struct cli_compare_answer *a)
+static void add_host(struct cli_document *doc, const struct ha_target *target)
 {
-    if (a->comparison->n == 1) {
-        add_one(doc, a->comparison);
-    } else {
-        add_choice(doc, a->comparison);
-        add_designs(doc, a->comparison);
+    const struct ha_design *design = &target->design;
+    const struct ha_host *host = &design->host;
+    const uint32_t n_independent = ha_sites_count_independent(design);
+
+    add_fact(doc, "Host", host->is_default && !design->owns_host ? "Assumed: " : "");
+    cli_add(doc, "%u %s%s in %u zone%s", host->n_nodes,
+            design->owns_host ? "machine" : "node", cli_plural(host->n_nodes),
+            host->n_zones, cli_plural(host->n_zones));
+    for (uint32_t i = 0; i < host->n_zones && host->n_zones <= MOST_ZONE_NAMES; i++) {
+        cli_add(doc, "%s%s%s", i == 0 ? " (" : ", ", host->zone[i].name,
+                i + 1 == host->n_zones ? ")" : "");
     }
-    if (a->is_stopped) {
-        cli_paragraph(doc, "Partial")->role = CLI_STRONG;
-        cli_add(doc, ": the simulation was interrupted.");
+    if (n_independent > 0) {
+        cli_add(doc, ", %u of them independent", n_independent);
     }
+    cli_add(doc, ", with %s failure rates.", design->catalog.name);
+    add_load(doc, design);
+}
+
+static void add_facts(struct cli_document *doc, const struct ha_advice *advice)
+{
+    const struct ha_finding *f = &advice->row[advice->chosen].finding;
+
+    cli_block(doc, CLI_VALUES);
+    add_settings(doc, advice);
+    add_fixes(doc, advice);
+    add_fact(doc, "What remains", advice->words.gap);
+    add_fact(doc, "How sure", advice->words.range);
+    if (advice->words.range != NULL && advice->words.doubt != NULL) {
+        cli_add(doc, " %s", advice->words.doubt);
+    }
+    if (f->target->has_design) {
+        add_host(doc, f->target);
+    } else if (f->target->about[0] != '\0') {
+        add_fact(doc, "System", f->target->about);
+    }
+}
+
+/* ---- what limits the answer ---- */
+
+static void add_terms(struct cli_document *doc, const struct cli_compare_answer *a)
+{
+    const struct ha_advice *advice = a->advice;
+    const struct ha_finding *f = &advice->row[advice->chosen].finding;
+
+    cli_paragraph(doc, "Downtime means: %s.", ha_service_words(ha_focus(f)->name));
+    doc->last->is_quiet = true;
+    if (advice->words.rule != NULL) {
+        cli_add(doc, " %s", advice->words.rule);
+    }
+    if (advice->has_prices) {
+        cli_add(doc, " Cost: %s.", cli_cost_words(f->target));
+    }
+    if (advice->n > 1) {
+        cli_add(doc, " Chosen: %s.", advice->words.reason);
+    }
+}
+
+static void add_cautions(struct cli_document *doc, const struct cli_compare_answer *a)
+{
+    const struct ha_advice *advice = a->advice;
+    const struct ha_finding *f = &advice->row[advice->chosen].finding;
+
+    if (a->is_stopped || f->result->is_partial) {
+        cli_paragraph(doc, "Partial")->role = CLI_BAD;
+        cli_add(doc, ": %s.", cli_why_partial(a->effort, a->is_stopped));
+    }
+    if (ha_focus(f)->is_flagged) {
+        cli_paragraph(doc, "Unreliable estimate")->role = CLI_BAD;
+        cli_add(doc, ": %s.", ha_focus(f)->why);
+    }
+    cli_add_warnings(doc, &advice->row[advice->today].finding.target->design);
+}
+
+void cli_report_decision(struct cli_document *doc, const struct cli_report_answer *a)
+{
+    const struct ha_advice *advice = a->compared.advice;
+    const struct plot_picture *causes = cli_report_chart(a, "causes");
+
+    add_answer(doc, advice);
+    add_cautions(doc, &a->compared);
+    add_figures(doc, a);
+    if (advice->n_designs > 1) {
+        cli_add_advice_table(doc, advice, MOST_ROWS);
+    }
+    add_terms(doc, &a->compared);
+    add_facts(doc, advice);
+    if (causes != NULL && advice->n > ROWS_WITH_CHART) {
+        cli_heading(doc, "Causes");
+    }
+    cli_report_add_picture(doc, causes);
 }

@@ -1,22 +1,47 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The report: the result in plain sentences, charts, one outage, tables, assumptions
- * with their sources, how to repeat the simulation, and what the model leaves out.
+ * The report: its title, the list of its sections, and those sections that are a few
+ * sentences and a chart. The order is that of a design review: the decision, then its
+ * reasons, then how sure it is. Every choice comes from the advice.
  */
 #include "cli/views/report_view.h"
 
-#include <inttypes.h>
 #include <string.h>
 #include <time.h>
 
-#include "models/readers/chart/no_effect.h"
-#include "models/text/shown_values.h"
-#include "models/text/version.h"
-#include "models/text/yaml_write.h"
-#include "models/vcluster/coverage.h"
+#include "cli/views/advice_view.h"
+#include "models/inputs/input_range.h"
 
-/* "prod", "three, five", or "prod: 3 replicas, 5 replicas" for variants of one design,
- * whose targets are named after what varies. */
+#define MOST_NAMES 3 /* in the title */
+
+const struct plot_picture *cli_report_chart(const struct cli_report_answer *a,
+                                            const char *name)
+{
+    for (uint32_t i = 0; i < a->n_charts; i++) {
+        if (strcmp(a->chart[i].name, name) == 0 && a->chart[i].picture.has_finding) {
+            return &a->chart[i].picture;
+        }
+    }
+    return NULL;
+}
+
+void cli_report_add_picture(struct cli_document *doc,
+                            const struct plot_picture *picture)
+{
+    if (picture != NULL) {
+        cli_figure(doc, "", picture->wide, picture->narrow);
+    }
+}
+
+static const struct ha_advice_row *chosen_of(const struct cli_report_answer *a)
+{
+    return &a->compared.advice->row[a->compared.advice->chosen];
+}
+
+/* ---- the title ---- */
+
+/* "prod", "three and five", or "prod: 3 replicas and 5 replicas" for variants of one
+ * design, whose targets are named after what varies. */
 static void add_title(struct cli_document *doc, const struct cli_report_answer *a)
 {
     const struct ha_comparison *c = a->compared.comparison;
@@ -29,139 +54,138 @@ static void add_title(struct cli_document *doc, const struct cli_report_answer *
     if (first->has_design && strcmp(first->name, first->design.name) != 0) {
         cli_add(doc, "%s: ", first->design.name);
     }
-    for (uint32_t i = 0; i < c->n; i++) {
+    for (uint32_t i = 0; i < c->n && c->n <= MOST_NAMES; i++) {
         cli_add(doc, "%s%s", i > 0 ? ", " : "", c->finding[i].target->name);
+    }
+    if (c->n > MOST_NAMES) {
+        cli_add(doc, "%u designs", c->n);
     }
     if (!a->compared.effort->is_reproducible && localtime_r(&now, &day) != NULL) {
         strftime(date, sizeof(date), "%d %B %Y", &day);
     }
-    cli_below(doc, "%s", date + (date[0] == '0'));
-    doc->last->is_quiet = true;
-    if (a->author != NULL) {
-        cli_add(doc, "%s%s", date[0] != '\0' ? ", " : "", a->author);
+    if (date[0] != '\0' || a->author != NULL) {
+        cli_below(doc, "%s%s%s", date + (date[0] == '0'),
+                  date[0] != '\0' && a->author != NULL ? ", " : "",
+                  a->author != NULL ? a->author : "");
+        doc->last->is_quiet = true;
     }
 }
 
-static void add_outage(struct cli_document *doc, const struct cli_report_answer *a)
+/* ---- what survives what ---- */
+
+static void add_zone_loss(struct cli_document *doc, const struct ha_advice_row *row)
 {
-    const struct ha_target *target = a->compared.comparison->finding[0].target;
-    const struct cli_report_outage *o = &a->outage;
+    const struct ha_stops *stops = &row->survival.any_zone.service[row->finding.focus];
 
-    cli_heading(doc, "%s: the longest outage in %.0f years%s", target->name,
-                o->searched_years,
-                o->is_of_design ? " that the design can change" : "");
-    cli_figure(doc, "", o->picture.wide, o->picture.narrow);
-    cli_paragraph(doc, "%s", o->summary.sentence[0]);
-    for (int i = 1; i < HA_SUMMARY_SENTENCES; i++) {
-        cli_add(doc, " %s", o->summary.sentence[i]);
+    cli_add(doc, "%s", row->name)->role = CLI_STRONG;
+    if (stops->n_stops == 0) {
+        cli_add(doc, " survives the loss of any one zone. ");
+    } else if (stops->n_stops == stops->n) {
+        cli_add(doc, " stops whenever a zone is lost (median outage: %s). ",
+                ha_stops_length(stops).s);
+    } else {
+        cli_add(doc, " stops %s when a zone is lost (median outage: %s). ",
+                ha_stops_words(stops).s, ha_stops_length(stops).s);
     }
-    cli_begin_commands(doc, NULL);
-    cli_add_design_command(doc, "nines trace", target->request);
-    cli_add(doc, " --seed %" PRIu64 " --year %" PRIu64 " --around %" PRIu64,
-            a->compared.effort->seed, o->year, o->number);
 }
 
-/* Failure data of the first design. --set-for can change it for other designs. */
-static void add_assumptions(struct cli_document *doc, const struct ha_comparison *c)
+static void add_survival(struct cli_document *doc, const struct cli_report_answer *a)
 {
-    const struct ha_target *target = c->finding[0].target;
-    const struct ha_catalog *catalog = &target->design.catalog;
+    const struct ha_survival *survival = &chosen_of(a)->survival;
 
-    cli_heading(doc, "Assumptions");
-    cli_add_note(doc, target->note);
-    for (uint32_t i = 0; i < c->n; i++) {
-        cli_add_warnings(doc, &c->finding[i].target->design);
+    if (survival->n_placements == 0) {
+        return;
     }
-    cli_appendix(doc, "Failure rates and repair times (%s)", catalog->name);
-    cli_table(doc, "meaning", "value", "range (5 % to 95 %)", "source")
-        ->has_long_texts = true;
-    for (int i = 0; i < HA_N_PARAMS; i++) {
-        const struct ha_param_value *p = &catalog->value[i];
-
-        if (p->is_set) {
-            cli_row(doc, ha_param_title((enum ha_param)i));
-            cli_cell(doc, "%g %s", p->mid, ha_param_unit((enum ha_param)i));
-            cli_cell(doc, "%g to %g", p->lo, p->hi);
-            cli_cell(doc, "%s", p->source != NULL ? p->source : "");
-        }
+    cli_heading(doc, "What survives what");
+    cli_paragraph(doc, "%s", "");
+    if (a->replaced != NULL && a->replaced->survival.n_placements > 0) {
+        add_zone_loss(doc, a->replaced);
     }
+    add_zone_loss(doc, chosen_of(a));
+    cli_add(
+        doc,
+        "Each loss was played on %u placements of the pods. A stop is more than %.0f s "
+        "of downtime.",
+        survival->n_placements, HA_STOP_S)
+        ->role = CLI_QUIET;
+    cli_report_add_picture(doc, cli_report_chart(a, "topology"));
+    cli_report_add_picture(doc, cli_report_chart(a, "survival"));
 }
 
-static void add_repeat(struct cli_document *doc, const struct cli_report_answer *a)
+/* ---- the SLO ---- */
+
+static void add_slo(struct cli_document *doc, const struct cli_report_answer *a)
 {
-    const struct ha_comparison *c = a->compared.comparison;
+    const struct ha_advice *advice = a->compared.advice;
+    const struct ha_advice_row *row = chosen_of(a);
+    const struct ha_window_words periods =
+        ha_slo_words(&advice->slo, row->finding.result->year_s);
+    const double bad_s = ha_window_quantile(ha_focus(&row->finding), advice->slo.sure);
 
-    cli_heading(doc, "How to repeat this simulation");
-    cli_begin_commands(doc, NULL);
-    cli_add_command(doc, "nines");
-    for (int i = 0; i < a->argc; i++) {
-        fputc(' ', doc->more);
-        cli_put_argument(doc->more, a->argv[i]);
+    if (!advice->slo.is_asked || !row->met_share.is_known) {
+        return;
     }
-    cli_paragraph(doc,
-                  "nines %s, seed %" PRIu64
-                  ". The same version, seed and files give the same numbers. Values "
-                  "that the model does not read are <hidden>.",
-                  HA_VERSION, a->compared.effort->seed);
-    doc->last->is_quiet = true;
-    for (const struct ha_finding *f = c->finding; f < c->finding + c->n; f++) {
-        cli_line(doc, "%s: %s.", f->target->name, cli_method_words(doc, f));
+    cli_heading(doc, "The SLO");
+    cli_paragraph(doc, "%s", row->name)->role = CLI_STRONG;
+    cli_add(doc, " stays within the %s that %s %% allows in %s of %s.",
+            ha_about(ha_slo_budget(&advice->slo, row->finding.result->year_s), 3).s,
+            advice->slo.text, ha_of_100_sure(row->met_share).s, periods.plural);
+    if (bad_s > 0) {
+        cli_add(doc, " The worst %.4g %% of %s have %s of downtime or more.",
+                100 * (1 - advice->slo.sure), periods.plural, ha_about(bad_s, 2).s);
     }
-    for (const struct ha_finding *f = c->finding; f < c->finding + c->n; f++) {
-        if (f->target->has_design && f->target->design.user_values != NULL) {
-            cli_appendix(doc, "%s (hash %016" PRIx64 ")", f->target->name,
-                         f->target->fingerprint);
-            cli_code(doc, "yaml", "");
-            ha_yaml_write(
-                doc->more,
-                ha_shown_tree(&doc->arena, f->target->design.user_values, NULL), true);
-        }
-    }
+    cli_add(doc, " %s", advice->words.verdict)->role = CLI_STRONG;
+    cli_add_slo_rule(doc, advice, a->compared.effort);
+    cli_report_add_picture(doc, cli_report_chart(a, "years"));
 }
 
-static void add_limits(struct cli_document *doc, const struct ha_design *design)
+/* ---- how sure ---- */
+
+static void add_certainty(struct cli_document *doc, const struct cli_report_answer *a)
 {
-    const struct ha_no_effect *idle = NULL;
-    uint32_t n;
-    const struct ha_coverage *row = ha_coverage_rows(&n);
+    const struct ha_advice_row *row = chosen_of(a);
+    struct ha_input_range range;
 
-    cli_heading(doc, "What the model leaves out");
-    cli_block(doc, CLI_LIST);
-    while ((idle = ha_no_effect_next(design, idle)) != NULL) {
-        cli_item(doc, "%s has no effect here: %s.", idle->path, idle->why);
+    ha_input_range(&row->finding, &range);
+    if (!range.downtime_s.is_known) {
+        return;
     }
-    for (uint32_t i = 0; i < n; i++) {
-        if (row[i].state != HA_COVERAGE_DONE) {
-            cli_item(doc, "%s (%s): %s", row[i].title, ha_coverage_word(row[i].state),
-                     row[i].note);
-        }
+    cli_heading(doc, "How sure is this?");
+    cli_paragraph(doc, "With the assumed failure rates, ");
+    cli_add(doc, "%s", row->name)->role = CLI_STRONG;
+    cli_add(doc, " is down for %s a year (%.0f %% sure). But the rates are estimates: ",
+            ha_duration_interval(row->downtime_s).s,
+            100 * row->finding.result->confidence);
+    cli_add(doc, "the real downtime may be %s.", ha_input_range_words(&range).s);
+    if (a->compared.advice->words.doubt != NULL) {
+        cli_add(doc, " %s", a->compared.advice->words.doubt)->role = CLI_STRONG;
     }
+    cli_report_add_picture(doc, cli_report_chart(a, "inputs"));
 }
+
+/* ---- the whole ---- */
+
+/* The sections after the first page. Each adds its heading, or nothing when it has
+ * nothing to say. Together they fit on four pages of A4
+ * (tests/cli/report_layout.bats). */
+static void (*const sections[])(struct cli_document *,
+                                const struct cli_report_answer *) = {
+    cli_report_fixes,  add_survival,  add_slo,
+    cli_report_outage, add_certainty, cli_report_appendix};
 
 static void document(struct cli_document *doc, const void *answer)
 {
-    const struct cli_report_answer *a = answer;
-    const struct ha_comparison *c = a->compared.comparison;
-    const struct ha_target *first = c->finding[0].target;
+    add_title(doc, answer);
+    cli_report_decision(doc, answer);
+    for (size_t i = 0; i < sizeof(sections) / sizeof(*sections); i++) {
+        sections[i](doc, answer);
+    }
+    struct cli_block *second_page = doc->first;
 
-    add_title(doc, a);
-    cli_report_decision(doc, &a->compared);
-    for (uint32_t i = 0; i < a->n_charts; i++) {
-        cli_figure(doc, "", a->chart[i].wide, a->chart[i].narrow);
+    while (second_page->kind != CLI_HEADING) {
+        second_page = second_page->next;
     }
-    if (a->outage.is_found) {
-        add_outage(doc, a);
-    }
-    cli_heading(doc, "Results");
-    cli_compare_tables(doc, &a->compared);
-    cli_add_mistakes(doc, c->target, c->n, c->finding[0].focus);
-    if (first->has_design) {
-        add_assumptions(doc, c);
-    }
-    add_repeat(doc, a);
-    if (first->has_design) {
-        add_limits(doc, &first->design);
-    }
+    second_page->starts_page = true;
 }
 
 const struct cli_view cli_report_view = {.document = document};

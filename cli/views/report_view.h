@@ -1,26 +1,24 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The view of `nines report` and `compare --report`. */
+/* The view of `nines report` and `compare --report`. Its sections are listed in
+ * report_view.c. */
 #ifndef CLI_REPORT_VIEW_H
 #define CLI_REPORT_VIEW_H
 
 #include "cli/views/compare_view.h"
-#include "models/drills/outage_summary.h"
+#include "models/drills/avoidable_outage.h"
+#include "plots/draw_charts.h"
 
 #define CLI_MOST_CHARTS 16
 
-/* A chart as SVG, for screen and paper, and for phones. */
-struct cli_picture {
-    const char *wide, *narrow;
+struct cli_report_chart {
+    const char *name; /* as in plots/charts.def */
+    struct plot_picture picture;
 };
 
-/* The longest outage in some years of the first design. */
+/* One outage in the design that the user has, and in the advised one. */
 struct cli_report_outage {
-    bool is_found;
-    bool is_of_design; /* outages that strike every design were left out */
-    double searched_years;
-    uint64_t year, number;
-    struct ha_outage_summary summary;
-    struct cli_picture picture;
+    struct ha_avoidable_outage found;
+    struct plot_picture picture_before, picture_after;
 };
 
 struct cli_report_answer {
@@ -28,16 +26,44 @@ struct cli_report_answer {
     const char *author; /* may be NULL */
     int argc;           /* the command line, to repeat it */
     char **argv;
+    /* The row that the advice replaces; NULL if the advice is to change nothing. */
+    const struct ha_advice_row *replaced;
     uint32_t n_charts;
-    struct cli_picture chart[CLI_MOST_CHARTS];
-    struct cli_report_outage outage;
+    struct cli_report_chart chart[CLI_MOST_CHARTS];
+    const struct cli_report_outage *outage;
 };
 
 extern const struct cli_view cli_report_view;
 
-/* Adds the first page: for one design a paragraph, for several the one to take, what it
- * costs, and a table. A reader who stops there knows the answer. */
+/* ---- for the sections ---- */
+
+/* Returns the chart of that name; NULL if it was not drawn, or says nothing. */
+const struct plot_picture *cli_report_chart(const struct cli_report_answer *answer,
+                                            const char *name);
+
+/* Adds a picture, unless it is NULL. */
+void cli_report_add_picture(struct cli_document *doc,
+                            const struct plot_picture *picture);
+
+/* Adds the first page. A reader who stops there knows what to do, what it costs and
+ * what it gives. */
 void cli_report_decision(struct cli_document *doc,
-                         const struct cli_compare_answer *answer);
+                         const struct cli_report_answer *answer);
+
+/* Adds the mistakes of the advised design, each with its minutes, price and diff: as
+ * many as fit on a page. */
+void cli_report_fixes(struct cli_document *doc, const struct cli_report_answer *answer);
+
+/* Adds a closed section with the mistakes that cli_report_fixes has no room for. */
+void cli_report_more_fixes(struct cli_document *doc,
+                           const struct cli_report_answer *answer);
+
+/* Adds one outage, before and after the advice is followed. */
+void cli_report_outage(struct cli_document *doc,
+                       const struct cli_report_answer *answer);
+
+/* Adds the command that repeats the report, and closed sections for look-up. */
+void cli_report_appendix(struct cli_document *doc,
+                         const struct cli_report_answer *answer);
 
 #endif

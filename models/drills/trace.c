@@ -12,7 +12,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "models/analysis/cause_ranking.h"
 #include "sim/memory.h"
 
 #define YEARS_EACH 10 /* measured years of a history, as in sim/crude/crude.c */
@@ -170,15 +169,10 @@ struct ha_episode ha_trace_episode(const struct ha_trace *t,
     return e;
 }
 
-static bool is_shared(const struct sim_model *model, uint32_t cause)
-{
-    return cause < model->n_causes && ha_cause_is_shared(model->cause[cause]);
-}
-
 /* Looks for a longer outage in the measured years of one history. */
 static void search(const struct sim_timeline *line, const struct sim_model *model,
-                   const struct sim_study *study, enum ha_outages which, uint64_t first,
-                   uint64_t years, struct ha_longest *best)
+                   const struct sim_study *study, uint64_t first, uint64_t years,
+                   struct ha_longest *best)
 {
     uint64_t number = 0;
     uint64_t year = 0;
@@ -192,8 +186,7 @@ static void search(const struct sim_timeline *line, const struct sim_model *mode
         }
         number = first + (uint64_t)at + 1 == year ? number + 1 : 1;
         year = first + (uint64_t)at + 1;
-        if (o->ended_s - o->began_s > best->length_s &&
-            (which == HA_ALL_OUTAGES || !is_shared(model, o->cause))) {
+        if (o->ended_s - o->began_s > best->length_s) {
             *best = (struct ha_longest){true, year, number, o->ended_s - o->began_s, 0};
         }
     }
@@ -211,7 +204,7 @@ static void report(const struct sim_study *study, double years)
 }
 
 struct ha_longest ha_trace_longest(const struct ha_target *target,
-                                   const struct sim_study *study, enum ha_outages which)
+                                   const struct sim_study *study)
 {
     const double year_s = target->model->year_s;
     const uint64_t n_years = (uint64_t)study->years;
@@ -227,7 +220,7 @@ struct ha_longest ha_trace_longest(const struct ha_target *target,
             replay(script, first / YEARS_EACH, HUGE_VAL,
                    (double)(WARM_UP + years) * year_s, year_s);
 
-        search(&line, target->model, study, which, first, years, &best);
+        search(&line, target->model, study, first, years, &best);
         sim_script_free(script);
         done = (double)(first + years);
         report(study, done);

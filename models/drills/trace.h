@@ -98,15 +98,10 @@ struct ha_longest {
     double length_s;
     double searched_years; /* fewer than asked for after a request to stop */
 };
-enum ha_outages {
-    HA_ALL_OUTAGES,
-    HA_OUTAGES_OF_DESIGN /* not those that strike every design (ha_cause_is_shared) */
-};
 /* The longest outage of service study->focus among the first study->years years of
  * study->seed. Also used of the study: stop and progress, which may be NULL. */
 struct ha_longest ha_trace_longest(const struct ha_target *target,
-                                   const struct sim_study *study,
-                                   enum ha_outages which);
+                                   const struct sim_study *study);
 
 /* ---- what an event means; used while a trace is played ---- */
 

@@ -67,7 +67,7 @@ refused() {
     clean 0 report prod.yaml "${sets[@]}" --set-for "b:$source=CANARY" "${quick[@]}" \
         -O written/r.html
     grep -q 'replicas: 2' written/r.html
-    grep -q 'dataSource: &quot;&lt;hidden&gt;' written/r.html
+    grep -Eq 'dataSource: (&quot;)?&lt;hidden&gt;' written/r.html
 }
 
 @test "no format of run, compare, sweep, plan or lint shows a hidden value" {

@@ -227,22 +227,20 @@ PY
         --years 1 --method crude
     out_has "nines lint -f $guide -f configs/hosts/three-zones.yaml"
     nines report $guide --years 1 --method crude -O "$BATS_TEST_TMPDIR/page.html"
-    [ "$(grep -c "<li>$guide:" "$BATS_TEST_TMPDIR/page.html")" = 5 ]
+    [ "$(grep -c "class=.quiet.>$guide:" "$BATS_TEST_TMPDIR/page.html")" = 5 ]
     nines run configs/designs/guide-corrected.yaml --years 1 --method crude
     [ "$(grep -c Mistakes "$BATS_TEST_TMPDIR/out")" = 0 ]
 }
 
-@test "run, compare and report list the dearest mistake first, not the most severe one" {
+@test "run and compare list the dearest mistake first, not the most severe one" {
     nines run $guide --progress none
     sed -n '/Mistakes in the design/,$p' "$BATS_TEST_TMPDIR/out" >"$BATS_TEST_TMPDIR/list"
     sed -n 2p "$BATS_TEST_TMPDIR/list" | grep -F "$guide:84:17" # no-selector, a warning
     sed -n 4p "$BATS_TEST_TMPDIR/list" | grep -E 'costs [0-9.]+ min a year \(.*; the fix is free'
     nines compare configs/designs/guide-corrected.yaml $guide --precision 10% -o markdown \
-        --report "$BATS_TEST_TMPDIR/page.html" --progress none
+        --progress none
     grep -m1 -A2 -F -- "- $guide:84:17 **warning**" "$BATS_TEST_TMPDIR/out" |
         grep -E 'costs [0-9.]+ min a year'
-    sed -n '/Mistakes in the design/,$p' "$BATS_TEST_TMPDIR/page.html" |
-        grep -m1 '<li>' | grep -E ':84:17.*<br>costs [0-9.]+ min a year'
 }
 
 @test "scheduling rules of a wrong kind do not end the process" {

@@ -7,7 +7,7 @@ load helpers
 # page FILE: the checks that hold for every page
 page() {
     /usr/bin/python3 - "$1" <<'PY'
-import re, sys
+import sys
 from html.parser import HTMLParser
 text = open(sys.argv[1], encoding="utf-8").read()
 void = {"meta", "br", "rect", "path", "use", "circle", "feFlood", "feflood",
@@ -29,14 +29,16 @@ page.feed(text)
 assert not page.stack, page.stack
 assert text.startswith("<!DOCTYPE html>") and len(text) < 1 << 20
 assert "prefers-color-scheme:dark" in text and "@media print" in text
-def widths(form):
-    return [float(w) for w in re.findall(
-        r'<figure class="%s">\s*<svg[^>]*viewBox="0 0 ([0-9.]+) ' % form, text)]
-assert set(widths("screen")) <= {900} and set(widths("phone")) <= {400} # and nothing scrolls
-assert len(widths("screen")) == len(widths("phone")) == text.count("<svg") / 2
-assert "figure{margin:1.5em 0}svg{width:100%" in text
-print(len(widths("screen")))
+n = text.count("<svg") // 2
+assert text.count('<figure class="screen">') == text.count('<figure class="phone">') == n
+print(n)
 PY
+}
+
+# says FILE PATTERN: the text of the page, a block in each line, matches.
+says() {
+    sed -E 's/<(br|\/t[dh]|\/d[td])>/ /g; s/<[^>]*>//g' "$BATS_TEST_TMPDIR/$1" >"$BATS_TEST_TMPDIR/text"
+    grep -Eq -- "$2" "$BATS_TEST_TMPDIR/text" || { echo "not in $1: $2"; return 1; }
 }
 
 no_leftovers() {
@@ -48,8 +50,9 @@ no_leftovers() {
     nines report $stress $crew --slo 94 --years 100 -O "$BATS_TEST_TMPDIR/a.html"
     expect_code 0
     [ "$out" = "$BATS_TEST_TMPDIR/a.html" ]
-    [ "$(page "$BATS_TEST_TMPDIR/a.html")" = 4 ]
-    grep -q "<strong>misses</strong> the SLO" "$BATS_TEST_TMPDIR/a.html"
+    (($(page "$BATS_TEST_TMPDIR/a.html") > 0))
+    says a.html '^stress-crew .* %, missed'
+    says a.html 'The SLO is met when 95 % of years'
     grep -q "nines report $stress $crew --slo 94 --years 100" "$BATS_TEST_TMPDIR/a.html"
     grep -q "<td>worse</td>" "$BATS_TEST_TMPDIR/a.html"
     grep -q "<title>Availability of stress, stress-crew</title>" "$BATS_TEST_TMPDIR/a.html"
@@ -61,44 +64,62 @@ no_leftovers() {
     nines compare $stress $crew --slo 94 --years 100 --fail-on never \
         --report "$BATS_TEST_TMPDIR/c.html"
     expect_code 0
-    [[ $out == *"Downtime per year"* ]]
-    [ "$(page "$BATS_TEST_TMPDIR/c.html")" = 4 ]
+    says c.html "^$(head -n 1 <<<"$out")"
+    (($(page "$BATS_TEST_TMPDIR/c.html") > 0))
     grep -q "nines compare $stress $crew --slo 94 --years 100" "$BATS_TEST_TMPDIR/c.html"
     no_leftovers
     nines compare $stress $crew --years 100 --report "$BATS_TEST_TMPDIR/no/c.html"
     expect_code 1
 }
 
-@test "one design: assumptions with sources, the design, what is left out" {
-    nines report configs/designs/single-replica.yaml --catalog gcp --years 20 \
+@test "one design without --slo: its host, and an appendix that is closed" {
+    nines report configs/designs/guide-corrected.yaml --catalog gcp --years 5 --method crude \
         --set controlPlane.coredns.enabled=false -O "$BATS_TEST_TMPDIR/b.html"
     expect_code 0
     page "$BATS_TEST_TMPDIR/b.html"
-    for heading in Assumptions "How to repeat this simulation" "What the model leaves out"; do
-        grep -q "<h2>$heading</h2>" "$BATS_TEST_TMPDIR/b.html"
+    says b.html '^Host Assumed: 9 nodes in 3 zones .a, b, c., with gcp failure rates. Its load is not given'
+    for part in "The design" "Failure rates and repair times (gcp), with their sources" \
+        "What the model leaves out"; do
+        grep -qF "<details><summary>$part</summary>" "$BATS_TEST_TMPDIR/b.html"
     done
-    grep -q "coredns" "$BATS_TEST_TMPDIR/b.html"
-    refute grep -q "between these designs" "$BATS_TEST_TMPDIR/b.html"
+    says b.html '^ +enabled: false +# --set'
 }
 
-@test "the first page says which design to take, and what it costs" {
-    guide=configs/designs/guide.yaml
-    nines report $guide -f configs/hosts/three-zones.yaml --replicas 1,3 --years 200 \
-        --method crude --slo 99 --author "A & B" -O "$BATS_TEST_TMPDIR/e.html"
+@test "the first page has the advice of compare, what to set, and the load of the host" {
+    nines compare configs/designs/guide-corrected.yaml -f configs/hosts/three-zones.yaml \
+        --set host.tenants=4 --replicas 1,3 --years 200 --method crude --slo 99 -o json \
+        --report "$BATS_TEST_TMPDIR/e.html"
     expect_code 0
-    grep -q "Take <strong>1 replica</strong>: the cheapest design that meets 99 %" \
-        "$BATS_TEST_TMPDIR/e.html"
-    grep -Eq 'It costs \$[0-9]+ a month' "$BATS_TEST_TMPDIR/e.html"
-    grep -Eq '<p class="quiet">[1-9][0-9]? [A-Z][a-z]+ 20[0-9]+, A &amp; B</p>' \
-        "$BATS_TEST_TMPDIR/e.html"
+    says e.html '^Take 1 replica.*: .* of downtime a year, [$][0-9]+ a month'
+    grep -qF "$(jq -r .advice.decision <<<"$out")" "$BATS_TEST_TMPDIR/text"
+    says e.html '^Set controlPlane.*replicas=1'
+    says e.html '^Host .* It carries 4 virtual clusters'
+    grep -q '<tr class="chosen"><td><strong>1 replica' "$BATS_TEST_TMPDIR/e.html"
 }
 
-@test "variants of one design: the title names it and them" {
+@test "date and author stand below the title" {
+    nines report $stress --years 20 --author "A & B" -O "$BATS_TEST_TMPDIR/e.html"
+    says e.html '^[1-9][0-9]? [A-Z][a-z]+ 20[0-9]+, A &amp; B$'
+}
+
+@test "each fix has its minutes, its price and its diff" {
+    sed '/labelSelector: *# .2./,+2d' configs/designs/guide-corrected.yaml | file loose.yaml
+    nines report "$BATS_TEST_TMPDIR/loose.yaml" --precision 10% -O "$BATS_TEST_TMPDIR/f.html"
+    expect_code 0
+    says f.html '^Apply the free fix'
+    says f.html '^[12][.] This spread constraint of etcd .* Saves [0-9.]+ min a year .*[.] Free[.] .*loose.yaml:'
+    says f.html '^[+] +app: vcluster-etcd'
+    says f.html '^nines lint --fix -f .*git'
+}
+
+@test "variants of one design: the title names them, the appendix lists one" {
     nines report configs/designs/embedded-etcd.yaml --replicas 3,5 --years 2 \
         -O "$BATS_TEST_TMPDIR/d.html"
     expect_code 0
     grep -q "<title>Availability of embedded-etcd: 3 replicas, 5 replicas</title>" \
         "$BATS_TEST_TMPDIR/d.html"
+    [ "$(grep -c 'controlPlane:$' "$BATS_TEST_TMPDIR/d.html")" = 1 ]
+    says d.html '^controlPlane.statefulSet.highAvailability.replicas: [35]$'
 }
 
 @test "odd names are text, not markup; the same question gives the same page" {
@@ -116,10 +137,10 @@ no_leftovers() {
 
 @test "the design in the page is whole, however long its lines are" {
     long=$(printf 'word%.0s' {1..300})
-    echo "controlPlane: {statefulSet: {annotations: {note: $long}}}" | file long.yaml
+    echo "controlPlane: {statefulSet: {scheduling: {priorityClassName: $long}}}" | file long.yaml
     nines report "$BATS_TEST_TMPDIR/long.yaml" --years 1 -O "$BATS_TEST_TMPDIR/d.html"
     expect_code 0
-    grep -q "note: $long" "$BATS_TEST_TMPDIR/d.html"
+    grep -q "priorityClassName: $long" "$BATS_TEST_TMPDIR/d.html"
 }
 
 @test "refused before anything is simulated" {
@@ -140,56 +161,39 @@ no_leftovers() {
 
 @test "a full disk leaves no page" {
     export TMPDIR=$BATS_TEST_TMPDIR
-    (ulimit -f 40; "$NINES" report $stress $crew --years 40 -O "$BATS_TEST_TMPDIR/y.html" \
+    (ulimit -f 12; "$NINES" report $stress $crew --years 40 -O "$BATS_TEST_TMPDIR/y.html" \
         >/dev/null 2>"$BATS_TEST_TMPDIR/err") && code=0 || code=$?
     expect_code 1
     [ ! -e "$BATS_TEST_TMPDIR/y.html" ]
     no_leftovers
 }
 
-# The report's chart, sentences and command are about one outage, whatever the method of
-# the estimates; the command plays it again to the second.
-replays() { # replays METHOD DESIGN
-    nines report "$2" --method "$1" --years 2 --precision 50% -O "$BATS_TEST_TMPDIR/d.html"
+# replays FILE: the command of the page plays its outage again, to the second.
+replays() {
+    says "$1" '^nines trace '
+    eval "$(grep '^nines trace ' "$BATS_TEST_TMPDIR/text")"
     expect_code 0
-    page "$BATS_TEST_TMPDIR/d.html"
-    grep -q ": the longest outage in 20 years that the design can change" "$BATS_TEST_TMPDIR/d.html"
-    command=$(sed -n 's/.*<pre>nines \(trace .*--around [0-9]*\)<.*/\1/p' "$BATS_TEST_TMPDIR/d.html")
-    nines $command
-    expect_code 0
-    length=$(sed -n 's/.*: \(API unreachable for .*\)/\1/p' "$BATS_TEST_TMPDIR/out")
-    grep -q "<p>$length\." "$BATS_TEST_TMPDIR/d.html"
-    nines $command -o svg
-    for time in $(sed -n 's/.*>\(+[0-9]*:[0-9:]*\)<.*/\1/p' "$BATS_TEST_TMPDIR/out"); do
-        grep -qF ">$time<" "$BATS_TEST_TMPDIR/d.html"
-    done
+    length=$(sed -n 's/.*: API unreachable for \([^:]*\)[.] What happened.*/\1/p' "$BATS_TEST_TMPDIR/text" | head -n 1)
+    [ -n "$length" ]
+    grep -E "API unreachable +$length$" <<<"$out"
 }
 
-@test "the longest outage: chart, sentences, and the command that plays it again" {
-    export TMPDIR=$BATS_TEST_TMPDIR
-    replays crude configs/designs/single-replica.yaml
-    replays biased configs/designs/single-replica.yaml
-    replays biased configs/designs/kubeadm-3-nodes-3-zones.yaml
-}
-
-@test "a cheaper design that may meet the SLO is named beside the chosen one" {
-    # some 91 and 95 % of years meet it
-    nines compare configs/designs/single-replica.yaml configs/designs/guide-corrected.yaml \
-        --slo 99.95 --sure 91% --method crude --years 500 --fail-on never \
-        --report "$BATS_TEST_TMPDIR/cheaper.html"
+@test "the outage is the largest cause that the advice avoids, before and after the fix" {
+    nines report configs/designs/guide.yaml --set catalog.zone.major.rate=1/y --years 40 \
+        --method crude -O "$BATS_TEST_TMPDIR/o.html"
     expect_code 0
-    grep -q "Take <strong>guide-corrected</strong>" "$BATS_TEST_TMPDIR/cheaper.html"
-    grep -q "<strong>single-replica</strong> costs less and may meet the SLO too" \
-        "$BATS_TEST_TMPDIR/cheaper.html"
+    says o.html '^One outage, before and after: zone outage$'
+    says o.html '^Before, guide: API unreachable for [0-9]+ (h|d) .*etcd has [01] of 3 members and needs 2'
+    says o.html '^After, guide, fixed: (no downtime|API unreachable for [0-9.]+ m?s)'
+    replays o.html
 }
 
-@test "on a phone, every table scrolls or has its sources below the values" {
-    nines report configs/designs/guide-corrected.yaml --years 1 --method crude \
-        -O "$BATS_TEST_TMPDIR/phone.html"
-    /usr/bin/python3 - "$BATS_TEST_TMPDIR/phone.html" <<'PY'
-import re, sys
-page = re.sub(r'<div class="wide">.*?</div>', "wide", open(sys.argv[1]).read(), flags=re.S)
-assert page.count("wide\n") and page.count('<table class="sources">') == 1
-assert "<table>" not in page, "a table outside of .wide"
-PY
+@test "a design that survives each single failure is shown with two" {
+    nines report configs/designs/kubeadm-3-nodes-3-zones.yaml --set catalog.zone.major.rate=20/y \
+        --set catalog.zone.escalate_prob=off --years 40 --method crude -O "$BATS_TEST_TMPDIR/o.html"
+    expect_code 0
+    says o.html '^One outage: zone outage$'
+    says o.html 'it takes two at the same time'
+    says o.html '^nines trace .* --do zone-outage=[abc] --do zone-outage=[abc]@60s'
+    replays o.html
 }

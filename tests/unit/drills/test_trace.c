@@ -90,7 +90,7 @@ Test(trace, the_longest_outage_is_one_of_the_run)
     study.method = SIM_METHOD_CRUDE;
     study.years = 400;
     cr_assert_eq(sim_study_run(target.model, &study, &result, &err), 0);
-    const struct ha_longest longest = ha_trace_longest(&target, &study, HA_ALL_OUTAGES);
+    const struct ha_longest longest = ha_trace_longest(&target, &study);
 
     cr_assert(longest.is_found);
     ha_trace_year(&t, &target, 1, longest.year);

@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Collects what a report shows beyond the advice, and writes the page. */
+#include "cli/commands/write_report.h"
+
+#include <stdlib.h>
+
+#include "cli/console/signals.h"
+#include "cli/formats/outputs.h"
+#include "plots/gantt.h"
+
+static const char *const charts[] = {"causes", "topology", "survival",
+                                     "years",  "inputs",   "pareto"};
+_Static_assert(sizeof(charts) / sizeof(*charts) <= CLI_MOST_CHARTS, "too many charts");
+
+/* Signals are held back, so that no temporary directory remains. */
+static int draw_charts(struct sim_arena *arena, struct cli_report_answer *report,
+                       struct sim_err *err)
+{
+    int rc = 0;
+
+    cli_signals_hold();
+    for (size_t i = 0; rc == 0 && i < sizeof(charts) / sizeof(*charts); i++) {
+        struct cli_report_chart *chart = &report->chart[report->n_charts++];
+
+        chart->name = charts[i];
+        rc = plot_chart_svg(report->compared.advice, chart->name, arena,
+                            &chart->picture, err);
+    }
+    cli_signals_release();
+    return rc;
+}
+
+/* ---- the outage ---- */
+
+static const char *draw_gantt(struct sim_arena *arena, struct plot_gantt gantt,
+                              bool is_narrow)
+{
+    char *text = NULL;
+    size_t length;
+    FILE *memory = cli_allocated(open_memstream(&text, &length));
+
+    gantt.is_narrow = is_narrow;
+    plot_gantt_write(memory, &gantt);
+    fclose(memory);
+    const char *svg = sim_arena_strdup(arena, cli_allocated(text));
+
+    free(text);
+    return svg;
+}
+
+static struct plot_picture draw_drill(struct sim_arena *arena,
+                                      const struct ha_played_drill *played,
+                                      uint32_t service)
+{
+    if (!played->is_played) {
+        return (struct plot_picture){.has_finding = false};
+    }
+    const struct ha_trace *t = &played->trace;
+    const struct plot_gantt gantt = {.trace = t,
+                                     .service = service,
+                                     .from_s = t->from_s,
+                                     .to_s = t->line.event[t->line.n_events - 1].time_s,
+                                     .title = played->failure};
+
+    return (struct plot_picture){.has_finding = true,
+                                 .title = gantt.title,
+                                 .wide = draw_gantt(arena, gantt, false),
+                                 .narrow = draw_gantt(arena, gantt, true)};
+}
+
+static void find_outage(struct sim_arena *arena, const struct cli_report_answer *report,
+                        struct cli_report_outage *o)
+{
+    const struct ha_advice *advice = report->compared.advice;
+    const struct ha_finding *chosen = &advice->row[advice->chosen].finding;
+    const bool has_after = report->replaced != NULL;
+
+    ha_avoidable_outage_find(has_after ? &report->replaced->finding : chosen,
+                             has_after ? chosen : NULL, report->compared.effort->seed,
+                             &o->found);
+    o->picture_before = draw_drill(arena, &o->found.before, chosen->focus);
+    o->picture_after = draw_drill(arena, &o->found.after, chosen->focus);
+}
+
+/* ---- the page ---- */
+
+/* The first design, if it has more downtime and the user's files do not describe the
+ * chosen one. Else the chosen design as it is written. */
+static const struct ha_advice_row *find_replaced(const struct ha_advice *advice)
+{
+    if (!advice->keeps && advice->today != 0 &&
+        advice->row[0].against.verdict == SIM_VERDICT_WORSE) {
+        return &advice->row[0];
+    }
+    return advice->today != advice->chosen ? &advice->row[advice->today] : NULL;
+}
+
+int cli_write_report(const char *path, struct cli_report_answer *report,
+                     struct sim_err *err)
+{
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+    struct cli_report_outage *outage = sim_arena_alloc(&arena, sizeof(*outage));
+    int rc = draw_charts(&arena, report, err);
+
+    report->replaced = find_replaced(report->compared.advice);
+    report->outage = outage;
+    if (rc == 0 && !report->compared.is_stopped) {
+        find_outage(&arena, report, outage);
+    }
+    rc = rc == 0 ? cli_write_file(path, "html", &cli_report_view, report, err) : rc;
+    ha_avoidable_outage_release(&outage->found);
+    sim_arena_clear(&arena);
+    return rc;
+}

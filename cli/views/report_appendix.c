@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The appendix of a report: the command that repeats it, and closed sections with the
+ * full tables, the failure rates, the designs and the limits of the model. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "cli/views/report_view.h"
+#include "models/design/fingerprint.h"
+#include "models/readers/chart/no_effect.h"
+#include "models/text/shown_values.h"
+#include "models/text/version.h"
+#include "models/text/yaml_write.h"
+#include "models/vcluster/coverage.h"
+
+#define MOST_DIFFERENCES 12 /* values of one design */
+
+static void add_repeat(struct cli_document *doc, const struct cli_report_answer *a)
+{
+    cli_paragraph(doc,
+                  "Made with nines %s and seed %" PRIu64
+                  ". The same version, seed and files give the same numbers. Values "
+                  "that the model does not read are <hidden>.",
+                  HA_VERSION, a->compared.effort->seed);
+    doc->last->is_quiet = true;
+    cli_begin_commands(doc, NULL);
+    cli_add_command(doc, "nines");
+    for (int i = 0; i < a->argc; i++) {
+        fputc(' ', doc->more);
+        cli_put_argument(doc->more, a->argv[i]);
+    }
+}
+
+static void add_results(struct cli_document *doc, const struct cli_report_answer *a)
+{
+    const struct ha_advice *advice = a->compared.advice;
+
+    cli_appendix(doc, "All results of the designs as written");
+    cli_compare_tables(doc, &a->compared);
+    cli_report_add_picture(doc, cli_report_chart(a, "pareto"));
+    cli_paragraph(doc, "Methods:");
+    doc->last->is_quiet = true;
+    for (const struct ha_advice_row *r = advice->row; r < advice->row + advice->n;
+         r++) {
+        cli_line(doc, "%s: %s.", r->name, cli_method_words(doc, &r->finding));
+        if (ha_focus(&r->finding)->is_flagged) {
+            cli_add(doc, " Unreliable: %s.", ha_focus(&r->finding)->why);
+        }
+    }
+}
+
+static void add_rates(struct cli_document *doc, const struct ha_catalog *catalog)
+{
+    cli_appendix(doc, "Failure rates and repair times (%s), with their sources",
+                 catalog->name);
+    cli_table(doc, "meaning", "value", "range (5 % to 95 %)", "source")
+        ->has_long_texts = true;
+    for (int i = 0; i < HA_N_PARAMS; i++) {
+        const struct ha_param_value *p = &catalog->value[i];
+
+        if (p->is_set) {
+            cli_row(doc, ha_param_title((enum ha_param)i));
+            cli_cell(doc, "%g %s", p->mid, ha_param_unit((enum ha_param)i));
+            cli_cell(doc, "%g to %g", p->lo, p->hi);
+            cli_cell(doc, "%s", p->source != NULL ? p->source : "");
+        }
+    }
+}
+
+/* ---- one design, and how the others differ ---- */
+
+static const char *value_words(struct cli_document *doc, const struct ha_yaml *value)
+{
+    const char *text = "";
+
+    if (value == NULL || value->kind == HA_YAML_SCALAR) {
+        return value == NULL ? "not set" : value->text;
+    }
+    for (uint32_t i = 0; i < value->n; i++) {
+        if (value->kind != HA_YAML_LIST || value->item[i]->kind != HA_YAML_SCALAR) {
+            return "other items";
+        }
+        text = cli_text(doc, "%s%s%s", text, i > 0 ? ", " : "", value->item[i]->text);
+    }
+    return cli_text(doc, "[%s]", text);
+}
+
+/* Adds a line for each value that differs. Either tree may be NULL. *n counts them. */
+static void add_changes(struct cli_document *doc, const char *path,
+                        const struct ha_yaml *listed, const struct ha_yaml *other,
+                        uint32_t *n)
+{
+    if (listed != NULL && other != NULL &&
+        ha_fingerprint_tree(listed) == ha_fingerprint_tree(other)) {
+        return;
+    }
+    if (other == NULL || other->kind != HA_YAML_MAP) {
+        if (++*n <= MOST_DIFFERENCES) {
+            cli_item(doc, "%s: %s", path, value_words(doc, other));
+        }
+        return;
+    }
+    const char *dot = *path != '\0' ? "." : "";
+
+    for (const struct ha_entry *e = other->entry; e < other->entry + other->n; e++) {
+        add_changes(doc, cli_text(doc, "%s%s%s", path, dot, e->key),
+                    ha_yaml_get(listed, e->key), e->value, n);
+    }
+    for (uint32_t i = 0; listed != NULL && listed->kind == HA_YAML_MAP && i < listed->n;
+         i++) {
+        const struct ha_entry *e = &listed->entry[i];
+
+        if (ha_yaml_get(other, e->key) == NULL) {
+            add_changes(doc, cli_text(doc, "%s%s%s", path, dot, e->key), e->value, NULL,
+                        n);
+        }
+    }
+}
+
+static const struct ha_yaml *values_of(struct cli_document *doc,
+                                       const struct ha_target *target)
+{
+    return target->design.user_values != NULL
+               ? ha_shown_tree(&doc->arena, target->design.user_values, NULL)
+               : ha_yaml_new_map(&doc->arena);
+}
+
+static void add_name(struct cli_document *doc, const struct ha_target *target)
+{
+    cli_add_name(doc, target->name, target->about);
+    cli_add(doc, " (hash %016" PRIx64 ")", target->fingerprint)->role = CLI_QUIET;
+    cli_add_warnings(doc, &target->design);
+}
+
+static void add_designs(struct cli_document *doc, const struct ha_comparison *c,
+                        const struct ha_target *listed)
+{
+    const struct ha_yaml *values = values_of(doc, listed);
+
+    cli_appendix(doc,
+                 c->n > 1 ? "The design, and how the others differ" : "The design");
+    add_name(doc, listed);
+    cli_add_note(doc, listed->note);
+    cli_code(doc, "yaml", "");
+    ha_yaml_write(doc->more, values, true);
+    for (const struct ha_target *other = c->target; other < c->target + c->n; other++) {
+        uint32_t n = 0;
+
+        if (other == listed) {
+            continue;
+        }
+        add_name(doc, other);
+        cli_block(doc, CLI_LIST);
+        add_changes(doc, "", values, values_of(doc, other), &n);
+        if (n > MOST_DIFFERENCES) {
+            cli_item(doc, "and %u more", n - MOST_DIFFERENCES);
+        }
+    }
+}
+
+/* ---- limits ---- */
+
+static void add_limits(struct cli_document *doc, const struct ha_design *design)
+{
+    const struct ha_no_effect *idle = NULL;
+    uint32_t n;
+    const struct ha_coverage *row = ha_coverage_rows(&n);
+
+    cli_appendix(doc, "What the model leaves out");
+    cli_block(doc, CLI_LIST);
+    while ((idle = ha_no_effect_next(design, idle)) != NULL) {
+        cli_item(doc, "%s has no effect here: %s.", idle->path, idle->why);
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        if (row[i].state != HA_COVERAGE_DONE) {
+            cli_item(doc, "%s (%s): %s", row[i].title, ha_coverage_word(row[i].state),
+                     row[i].note);
+        }
+    }
+}
+
+void cli_report_appendix(struct cli_document *doc, const struct cli_report_answer *a)
+{
+    const struct ha_advice *advice = a->compared.advice;
+    const struct ha_target *today = advice->row[advice->today].finding.target;
+
+    cli_heading(doc, "Appendix");
+    add_repeat(doc, a);
+    cli_report_more_fixes(doc, a);
+    add_results(doc, a);
+    if (today->has_design) {
+        add_designs(doc, a->compared.comparison, today);
+        add_rates(doc, &today->design.catalog);
+        add_limits(doc, &today->design);
+    }
+}

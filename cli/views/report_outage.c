@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The outage in a report: one drill, before and after the advice is followed. */
+#include <inttypes.h>
+#include <math.h>
+
+#include "cli/views/report_view.h"
+
+static void add_cause(struct cli_document *doc, const struct ha_avoidable_outage *found,
+                      bool has_after)
+{
+    cli_heading(doc, "One outage%s: %s", has_after ? ", before and after" : "",
+                found->cause);
+    cli_paragraph(doc, "This is %s cause that %s: %s a year",
+                  found->is_largest ? "the largest" : "a",
+                  has_after ? "the advice reduces" : "a design can change",
+                  ha_about(found->before_s, 2).s);
+    if (has_after) {
+        cli_add(doc, " before, and %s after",
+                found->after_s > 0 ? ha_about(found->after_s, 2).s : "none");
+    }
+    cli_add(doc, ".%s ",
+            found->before.n_failures > 1
+                ? " One such failure does little harm; it takes two at the same time."
+                : "");
+    if (found->after.downtime_s > HA_STOP_S) {
+        cli_add(doc, "It can still stop the advised design. ");
+    }
+    cli_add(doc, "It is played as a drill: nothing else fails, and nobody intervenes.")
+        ->role = CLI_QUIET;
+}
+
+static void add_drill(struct cli_document *doc, const char *label,
+                      const struct ha_advice_row *row,
+                      const struct ha_played_drill *played)
+{
+    const char *service = ha_service_words(ha_focus(&row->finding)->name);
+
+    cli_paragraph(doc, "%s%s: ", label, row->name)->role = CLI_STRONG;
+    if (isinf(played->downtime_s)) {
+        cli_add(doc, "%s until somebody intervenes.", service)->role = CLI_BAD;
+    } else if (played->downtime_s > 0) {
+        cli_add(doc, "%s for %s.", service, ha_about(played->downtime_s, 3).s)->role =
+            played->downtime_s > HA_STOP_S ? CLI_BAD : CLI_GOOD;
+    } else {
+        cli_add(doc, "no downtime.")->role = CLI_GOOD;
+    }
+    cli_add(doc, " What happened: %s%s%s.", played->failure,
+            played->reason != NULL ? "; " : "",
+            played->reason != NULL ? played->reason : "");
+}
+
+static void add_command(struct cli_document *doc, const struct ha_advice_row *row,
+                        const struct ha_played_drill *played)
+{
+    cli_begin_commands(doc, NULL);
+    cli_add_design_command(doc, "nines trace", row->finding.target->request);
+    for (uint32_t i = 0; i < played->n_failures; i++) {
+        cli_add(doc, " --do ");
+        cli_put_word(doc->more, played->order[i]);
+    }
+    cli_add(doc, " --seed %" PRIu64, played->trace.seed);
+}
+
+void cli_report_outage(struct cli_document *doc, const struct cli_report_answer *a)
+{
+    const struct cli_report_outage *o = a->outage;
+    const struct ha_advice *advice = a->compared.advice;
+    const struct ha_advice_row *chosen = &advice->row[advice->chosen];
+    const bool has_after = a->replaced != NULL;
+    const struct ha_advice_row *before = has_after ? a->replaced : chosen;
+
+    if (o->found.cause == NULL) {
+        return;
+    }
+    add_cause(doc, &o->found, has_after);
+    add_drill(doc, has_after ? "Before, " : "", before, &o->found.before);
+    cli_report_add_picture(doc, &o->picture_before);
+    add_command(doc, before, &o->found.before);
+    if (o->found.after.is_played) {
+        add_drill(doc, "After, ", chosen, &o->found.after);
+        cli_report_add_picture(doc, &o->picture_after);
+    } else if (has_after) {
+        cli_paragraph(doc, "After, %s: ", chosen->name)->role = CLI_STRONG;
+        cli_add(doc, "this failure cannot stop it.")->role = CLI_GOOD;
+    }
+}

@@ -1,0 +1,146 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Opens reports in headless Chromium, and prints each fault that a reader would see.
+
+    browser.py [--pictures DIR] PAGE.html...
+
+Exit code 1 if there is a fault. Beside each page it leaves PAGE.txt, the text of the
+printed pages, with a form feed after each. CHROMIUM names another browser.
+"""
+import argparse
+import base64
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+
+MOST_PAGES = 5  # on A4, before the appendix
+SCREENS = {"phone": 390, "screen": 1000}
+FLAGS = ["--headless", "--disable-gpu", "--disable-quic", "--no-first-run",
+         "--disable-background-networking", "--disable-component-update", "--disable-sync",
+         "--remote-debugging-pipe", "--hide-scrollbars"]
+TEXT_COLORS = """[...document.querySelectorAll('p,text')]
+    .map(text => getComputedStyle(text).color + getComputedStyle(text).fill)"""
+FIND_FAULTS = pathlib.Path(__file__).with_name("page_faults.js").read_text()
+
+
+class Browser:
+    """One tab, driven by the DevTools protocol through the file descriptors 3 and 4."""
+
+    def __init__(self, profile):
+        flags = FLAGS + [f"--user-data-dir={profile}"] + ["--no-sandbox"] * (os.geteuid() == 0)
+        self.process = subprocess.Popen(
+            ["sh", "-c", 'exec "$@" 3<&0 4>&1 </dev/null >/dev/null 2>&1', "sh",
+             os.environ.get("CHROMIUM", "chromium"), *flags, "about:blank"],
+            stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        self.unread = b""
+        self.events = []
+        self.session = {}
+        tab = self.call("Target.createTarget", url="about:blank")
+        self.session = self.call("Target.attachToTarget", flatten=True, **tab)
+        self.call("Page.enable")
+        self.call("Network.enable")
+
+    def receive(self):
+        while b"\0" not in self.unread:
+            more = self.process.stdout.read1(1 << 20)
+            if not more:
+                sys.exit("Chromium has ended, or is not installed: make deps")
+            self.unread += more
+        message, self.unread = self.unread.split(b"\0", 1)
+        self.events.append(json.loads(message))
+        return self.events[-1]
+
+    def call(self, method, **params):
+        request = {"id": 1, "method": method, "params": params, **self.session}
+        self.process.stdin.write(json.dumps(request).encode() + b"\0")
+        self.process.stdin.flush()
+        while "id" not in (answer := self.receive()):
+            pass
+        assert "error" not in answer and "exceptionDetails" not in answer["result"], answer
+        return answer["result"]
+
+    def seen(self, method):
+        return [event["params"] for event in self.events if event.get("method") == method]
+
+    def load(self, url):
+        """Returns the addresses of everything else that the page has asked for."""
+        self.events = []
+        self.call("Page.navigate", url=url)
+        while not self.seen("Page.loadEventFired"):
+            self.receive()
+        return {event["request"]["url"] for event in self.seen("Network.requestWillBeSent")} - {url}
+
+    def evaluate(self, script):
+        return self.call("Runtime.evaluate", expression=script, returnByValue=True)["result"]
+
+    def show(self, width, theme, media="screen"):
+        self.call("Emulation.setDeviceMetricsOverride", width=width, height=800,
+                  deviceScaleFactor=1, mobile=False)
+        self.call("Emulation.setEmulatedMedia", media=media,
+                  features=[{"name": "prefers-color-scheme", "value": theme}])
+
+    def close(self):
+        self.process.stdin.close()
+        self.process.wait(30)
+
+
+def print_faults(browser, page):
+    browser.show(SCREENS["screen"], "light", "print")
+    pdf = page.with_suffix(".pdf")
+    pdf.write_bytes(base64.b64decode(browser.call("Page.printToPDF",
+                                                  preferCSSPageSize=True)["data"]))
+    subprocess.run(["pdftotext", "-layout", pdf], check=True)
+    sheets = page.with_suffix(".txt").read_text().split("\f")[:-1]
+    body = "\f".join(sheets).split("Appendix\n")[0].rstrip()
+    if body.count("\f") + 1 > MOST_PAGES or len(sheets) > MOST_PAGES + 1:
+        yield f"{len(sheets)} pages on A4"
+    light = browser.evaluate(TEXT_COLORS)
+    browser.show(SCREENS["screen"], "dark", "print")
+    if browser.evaluate(TEXT_COLORS) != light:
+        yield "paper has the colours of the dark theme"
+    second = browser.evaluate("document.querySelector('h2').textContent")["value"]
+    if len(sheets) < 2 or not sheets[1].lstrip().startswith(second):
+        yield "the decision does not fill exactly the first page"
+
+
+def take_pictures(browser, page, folder):
+    for screen, width in SCREENS.items():
+        for theme in ("light", "dark"):
+            browser.show(width, theme)
+            png = browser.call("Page.captureScreenshot", captureBeyondViewport=True)["data"]
+            (folder / f"{page.stem}-{screen}-{theme}.png").write_bytes(base64.b64decode(png))
+
+
+def faults_of(browser, page, pictures):
+    for url in browser.load(page.resolve().as_uri()):
+        yield f"loads {url}"
+    yield from print_faults(browser, page)
+    if pictures:
+        take_pictures(browser, page, pictures)
+    for screen, width in SCREENS.items():
+        browser.show(width, "light")
+        for fault in browser.evaluate(FIND_FAULTS)["value"]:
+            yield f"{screen}: {fault}"
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--pictures", type=pathlib.Path, help="save screenshots there")
+    parser.add_argument("pages", type=pathlib.Path, nargs="+")
+    asked = parser.parse_args()
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as profile:
+        browser = Browser(profile)
+        try:
+            faults = [f"{page.name}: {fault}" for page in asked.pages
+                      for fault in faults_of(browser, page, asked.pictures)]
+        finally:
+            browser.close()
+    print(*faults, sep="\n", end="\n" if faults else "")
+    return 1 if faults else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

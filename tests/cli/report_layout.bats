@@ -1,0 +1,54 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The report as its reader sees it in Chromium: on a phone, on a screen and on A4.
+
+load helpers
+
+browser=tests/cli/browser/browser.py
+quick=(--precision 10% -j 1 --reproducible)
+
+@test "reports fit a phone and five pages of A4, and no labels overlap" {
+    t=$BATS_TEST_TMPDIR
+    nines report -f configs/designs/guide.yaml -f configs/hosts/three-zones.yaml \
+        --set host.usage=40% --replicas 3,5,7 --slo 99.99 "${quick[@]}" -O "$t/three.html"
+    expect_code 0
+    nines report configs/designs/kubeadm-3-nodes-3-zones.yaml "${quick[@]}" -O "$t/one.html"
+    expect_code 0
+    nines report configs/designs/kubeadm-*.yaml configs/designs/vcluster-standalone.yaml \
+        --catalog on-prem --slo 99.9/30d --years 50 --method crude "${quick[@]:2}" \
+        -O "$t/seven.html"
+    expect_code 0
+    $browser "$t/three.html" "$t/one.html" "$t/seven.html"
+
+    # Page one alone: what to do, what it gives, what it costs, and on what that rests.
+    first=$(awk -v RS='\f' 'NR == 1' "$t/three.txt" | tr -s ' \n' ' ')
+    grep -E 'Keep 3 replicas and apply the free fixes: [0-9.]+ min of downtime a year, [$][0-9]+ a month' \
+        <<<"$first"
+    grep -F 'The SLO is met when 95 % of years have at most 52.6 min' <<<"$first"
+    grep -F 'configs/designs/guide.yaml:' <<<"$first"
+    grep -F 'Other pods request 40 % of it' <<<"$first"
+    # Each fix has its minutes and its diff. The appendix is closed.
+    [ "$(grep -cE '^ *(Saves|Adds) .* a year' "$t/three.txt")" = "$(grep -c '<pre>@@ ' "$t/three.html")" ]
+    grep -E '^ *[+] +app: vcluster-etcd' "$t/three.txt"
+    refute grep 'range (5 % to 95 %)' "$t/three.txt"
+}
+
+@test "the browser test finds each kind of fault" {
+    file bad.html <<'EOF'
+<!DOCTYPE html>
+<style>@media (prefers-color-scheme:dark){p{color:white}}</style>
+<img src="missing.png"><p style="width:500px">wide</p><p style="width:1px">99.99 %</p>
+<div class="wide" style="overflow:auto"><table style="width:2000px"><tr><td>long</table></div>
+<svg width="200" height="100"><text x="9" y="20">one</text><text x="12" y="22">two</text>
+<text x="190" y="50">outside</text><text x="9" y="80" font-size="5">tiny</text></svg>
+<h2>Second</h2><p style="height:2000mm">
+<p>last
+EOF
+    run $browser "$BATS_TEST_TMPDIR/bad.html"
+    [ "$status" = 1 ]
+    for fault in "loads file:" "pages on A4" "exactly the first page" "phone: the page is" \
+        'inside "99.99 %"' '"long" scrolls' '"one" and "two" overlap' '"outside" is cut off' \
+        '"tiny" is too small' "dark theme"; do
+        [[ $output == *"$fault"* ]] || { echo "not found: $fault in $output"; return 1; }
+    done
+}
