@@ -8,6 +8,7 @@
 #include <math.h>
 
 #include "cli/views/compare_view.h"
+#include "cli/views/write_time_view.h"
 #include "models/inputs/input_range.h"
 
 #define WIDE      0.1   /* relative half-width of an interval */
@@ -217,6 +218,7 @@ void cli_compare_measures(struct cli_document *doc, const struct ha_comparison *
             add_row(doc, c, s, sure, is_event ? outages_interval : downtime_interval);
         }
     }
+    cli_add_write_rows(doc, c);
     add_row(doc, c, focus, "Cost per month", cost);
     add_row(doc, c, focus, "  whole host", host_cost);
 }

@@ -11,6 +11,7 @@
 
 #include "cli/views/advice_view.h"
 #include "cli/views/result_tree.h"
+#include "cli/views/write_time_view.h"
 
 /* Each column is rounded by itself: 1 600 min may stand beside 0.021 min. */
 static void add_cause_cells(struct cli_document *doc, const struct ha_comparison *c,
@@ -181,6 +182,7 @@ void cli_compare_tables(struct cli_document *doc, const struct cli_compare_answe
         add_differences(doc, c);
     }
     cli_compare_costs(doc, c);
+    cli_add_write_note(doc, c, false);
 }
 
 /* ---- sentences ---- */
@@ -297,6 +299,7 @@ static void document(struct cli_document *doc, const void *answer)
     cli_add_changes(doc, a->advice);
     cli_add_outlook(doc, a->advice);
     if (is_brief) {
+        cli_add_write_note(doc, c, true);
         cli_add_footnote(doc, a->advice);
         return;
     }

@@ -2,6 +2,7 @@
 /* Results as a tree, as rows and as tests. A measure that a method does not give is
  * null in the tree, and has no row. */
 #include "cli/views/result_tree.h"
+#include "cli/views/write_time_view.h"
 
 #include <math.h>
 
@@ -260,6 +261,7 @@ static json_t *design(const struct ha_target *target)
                                                           : "vcluster"));
     cli_json_set(object, "hash", cli_json_text(hash));
     cli_json_set(object, "cost_usd_per_month", cost(&target->cost));
+    cli_json_set(object, "write_time_s", cli_write_time_json(target));
     cli_json_set(object, "lost_writes_per_loss_s", lost_writes(target));
     return object;
 }

@@ -197,6 +197,38 @@ entries:
     source: >-
       AWS Spot Instance Advisor: most general-purpose types below 5 % a month.
 
+  # share of the spot evictions that come in waves, with other nodes
+  node.spot_wave.share:
+    value: 0.2
+    range: [0.02, 0.6]
+    unit: prob
+    distribution: bernoulli
+    confidence: L
+    source: >-
+      A guess: no provider publishes it. aws/karpenter-provider-aws issue 5400 reports
+      several nodes at once.
+
+  # probability that a wave of evictions takes a spot node
+  node.spot_wave.node_frac:
+    value: 0.6
+    range: [0.2, 1]
+    unit: prob
+    distribution: bernoulli
+    confidence: L
+    source: >-
+      A guess: no provider publishes it.
+
+  # Karpenter drains a node to save money (only in pools with consolidation)
+  node.consolidation.rate:
+    value: 240
+    range: [25, 1500]
+    unit: 1/node-yr
+    distribution: exponential
+    confidence: L
+    source: >-
+      One report, aws/karpenter-provider-aws issue 6129: 3 consolidations in a day on 4
+      or 5 nodes. The range is a guess; it depends on how much the load changes.
+
   # ---- Pods and processes ----
 
   # a process in a pod crashes or is killed because memory runs out

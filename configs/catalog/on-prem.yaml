@@ -207,6 +207,23 @@ entries:
   # the provider reclaims a spot node (only if the host has spot nodes)
   node.spot_evict.rate: null
 
+  # share of the spot evictions that come in waves, with other nodes
+  node.spot_wave.share: null
+
+  # probability that a wave of evictions takes a spot node
+  node.spot_wave.node_frac: null
+
+  # Karpenter drains a node to save money (only in pools with consolidation)
+  node.consolidation.rate:
+    value: 240
+    range: [25, 1500]
+    unit: 1/node-yr
+    distribution: exponential
+    confidence: L
+    source: >-
+      One report, aws/karpenter-provider-aws issue 6129: 3 consolidations in a day on 4
+      or 5 nodes. The range is a guess; it depends on how much the load changes.
+
   # ---- Pods and processes ----
 
   # a process in a pod crashes or is killed because memory runs out

@@ -119,7 +119,10 @@ struct ha_cost ha_cost_of(const struct ha_design *design)
         cost.outside += design->extra[i].usd_month;
     }
     if (design->owns_host) {
+        price +=
+            design->vcluster.n_extra_machines * design->host.node[0].price_usd_month;
         cost.pods = price;
+        cost.outside += design->vcluster.balancer_usd_month;
         cost.owns_host = true;
     }
     cost.sites = ha_sites_usd_month(design);

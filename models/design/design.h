@@ -79,7 +79,8 @@ struct ha_host_node {
     const struct ha_yaml *bare;   /* without the load of other virtual clusters, or NULL
                                      when it has none */
     double price_usd_month;
-    uint32_t group; /* index into groups; 0 = none */
+    uint32_t group;       /* index into groups; 0 = none */
+    bool is_consolidated; /* Karpenter drains it to save money */
 };
 
 /* The nodes of one pool in one zone: their number, and the most to which an autoscaler
@@ -198,11 +199,12 @@ enum ha_vc_service {
 };
 
 /* Names of the programs of a control plane. */
-#define HA_PROGRAM_STORE  "etcd"
-#define HA_PROGRAM_API    "API"
-#define HA_PROGRAM_SYNCER "syncer"
-#define HA_PROGRAM_KCM    "controller-manager"
-#define HA_PROGRAM_DNS    "DNS"
+#define HA_PROGRAM_STORE   "etcd"
+#define HA_PROGRAM_API     "API"
+#define HA_PROGRAM_SYNCER  "syncer"
+#define HA_PROGRAM_KCM     "controller-manager"
+#define HA_PROGRAM_DNS     "DNS"
+#define HA_PROGRAM_ADDRESS "address"
 
 /* A probe that times out takes 3 s instead of 2: up to 1.5 times as long. */
 #define HA_PROBE_STRETCH 1.5
@@ -229,6 +231,15 @@ struct ha_vcluster {
     bool has_quota;
     bool has_limit_range;
     const struct ha_yaml *quota; /* merged hard limits, NULL without quota */
+
+    /* Only for a control plane on its own machines. */
+    bool has_separate_processes;    /* the API server outlives its controllers */
+    double heartbeat_s, election_s; /* of etcd; 0: as its flags say */
+    bool has_address;               /* clients use a virtual address */
+    struct ha_delay_range
+        address_moves;         /* after the loss of its node; not set: never */
+    uint32_t n_extra_machines; /* cost money, but run no pod */
+    double balancer_usd_month; /* of a cloud's load balancer */
 };
 
 #define HA_EXTRAS_MAX 8 /* their state is kept in one byte */

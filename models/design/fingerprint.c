@@ -82,6 +82,7 @@ static uint64_t hash_host(uint64_t hash, const struct ha_host *host)
         if (!ha_host_repeats_node(host, i)) { /* else the count of its group says all */
             hash = hash_number(hash, host->node[i].zone);
             hash = hash_tree(hash, host->node[i].object);
+            hash = host->node[i].is_consolidated ? hash_number(hash, 1) : hash;
         }
     }
     for (uint32_t i = 0; i < host->n_spares; i++) {
@@ -174,12 +175,22 @@ uint64_t ha_fingerprint_design(const struct ha_design *d)
         hash = hash_text(hash, d->release);
     }
     hash = hash_number(hash, d->chart_version);
-    if (!d->vcluster.has_syncer && !d->owns_host) {
+    if (!d->vcluster.has_syncer) {
         hash = hash_lists(hash, d);
     }
     if (d->judged != NULL) {
         hash = hash_application(hash_lists(hash, d), d);
     }
+    if (d->owns_host) {
+        const struct ha_vcluster *vc = &d->vcluster;
+        const double numbers[] = {vc->heartbeat_s, vc->election_s,
+                                  vc->address_moves.min_s, vc->address_moves.max_s,
+                                  vc->readiness_act_s};
+
+        hash =
+            ha_fingerprint_numbers(hash, sizeof(numbers) / sizeof(*numbers), numbers);
+    }
+    hash = hash_tree(hash, ha_yaml_get(d->host_values, "roundTrips"));
     hash = hash_host(hash, &d->host);
     for (int i = 0; i < HA_N_PARAMS; i++) {
         const struct ha_param_value *v = &d->catalog.value[i];

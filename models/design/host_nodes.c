@@ -342,8 +342,11 @@ static struct ha_host_node pool_node(struct ha_host_reader *r,
                                      const struct ha_host_node *before)
 {
     const char *name = ha_read_text(&r->in, pool, "name", NULL);
-    struct ha_host_node node = {
-        .zone = zone, .pool = name != NULL ? name : "", .group = r->out->n_groups - 1};
+    struct ha_host_node node = {.zone = zone,
+                                .pool = name != NULL ? name : "",
+                                .group = r->out->n_groups - 1,
+                                .is_consolidated =
+                                    ha_read_bool(&r->in, pool, "consolidation", false)};
 
     node.name = sim_arena_printf(r->in.arena, "%s%s%s%s%lld", name != NULL ? name : "",
                                  name != NULL ? "-" : "", r->out->zone[zone].name, what,

@@ -38,7 +38,6 @@
 
 /* Mean time from the loss of a leader to the first write: election.c in vcluster. */
 #define ELECTION_S 1.24
-#define BALANCER   "0.0225/h"
 
 /* A component under construction: what can happen to it, and how long each lasts. */
 struct part {
@@ -259,7 +258,7 @@ int ha_outside_add(struct ha_design *design, const struct ha_yaml *host,
     }
     if (code == 0 && design->vcluster.has_balancer) {
         code = add(design, "load balancer", balancer_system(design),
-                   is_cloud ? price(BALANCER) : 0, err);
+                   is_cloud ? price(HA_BALANCER_PRICE) : 0, err);
     }
     return code != 0 ? code : in.code;
 }

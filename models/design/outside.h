@@ -6,6 +6,8 @@
 
 #include "models/design/design.h"
 
+#define HA_BALANCER_PRICE "0.0225/h" /* of a cloud; sources: outside.c */
+
 /* Adds the systems that the values of the virtual cluster imply and that no dependency
  * of the host replaces. The catalogue and the virtual cluster must be complete. `host`:
  * the completed host file. */

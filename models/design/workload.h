@@ -81,8 +81,9 @@ struct ha_workload {
     struct ha_delay_range exit;         /* SIGTERM -> process gone */
     struct ha_delay_range ready_gained; /* process serves -> Ready */
     struct ha_delay_range ready_lost;   /* process stopped serving -> not Ready */
-    double memory_mib;   /* median of the hourly peak of a pod; 0: unknown */
-    double memory_sigma; /* of the logarithm of that peak */
+    double health_check_s; /* > 0: a load balancer asks the pods, not the API */
+    double memory_mib;     /* median of the hourly peak of a pod; 0: unknown */
+    double memory_sigma;   /* of the logarithm of that peak */
     enum ha_store_part store_part;
     bool needs_names;      /* a start resolves peers or a store with the host's DNS */
     bool needs_api;        /* its pods are created and started through the API */
@@ -152,7 +153,8 @@ enum ha_need_kind {
     HA_NEED_SERVICE,       /* another service is up */
     HA_NEED_SYSTEM,        /* an outside system (struct ha_extra) is up */
     HA_NEED_CONTROL_PLANE, /* no failure of the whole control plane is active */
-    HA_NEED_TENANT         /* no failure that ends all pods of a tenant is active */
+    HA_NEED_TENANT,        /* no failure that ends all pods of a tenant is active */
+    HA_NEED_READS          /* as HA_NEED_CONTROL_PLANE, but the store may be full */
 };
 
 /* An input of a gate. */

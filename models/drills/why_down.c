@@ -223,6 +223,11 @@ static void explain_service(struct ha_chain *chain, const struct ha_world *world
 
         if (v.p->behaviour == &ha_behaviour_quorum) {
             explain_quorum(chain, &v);
+        } else if (world->plan->design->vcluster.has_address &&
+                   strcmp(v.p->program->name, HA_PROGRAM_ADDRESS) == 0) {
+            add(chain, "%s", cause_word(&v, ha_program_cause(&v)));
+            add(chain, "the virtual address still leads to %s",
+                ha_world_pod_name(&v, v.p->behaviour->leader(&v)));
         } else if (v.p->behaviour->leader != NULL) {
             explain_lease(chain, &v);
         } else {

@@ -163,10 +163,11 @@ void ha_infra_mend_disk(struct ha_infra *w, uint32_t volume, enum ha_fm fm)
     ha_mark_volume(w, volume, HA_DIRTY_DISK);
 }
 
-/* No controller of a node, pod or volume reads a failure of the whole tenant. */
+/* No controller of a node, pod or volume reads a failure of the whole tenant,
+ * unless the controllers are the tenant's own. */
 static void mark_common(struct ha_infra *w, enum ha_fm fm)
 {
-    if ((ha_fm_mask_of_tenant() >> fm & 1) != 0) {
+    if ((ha_fm_mask_of_tenant() >> fm & 1) != 0 && !w->plan->is_own_cluster) {
         w->common->dirty |= HA_DIRTY_COMMON;
     } else {
         ha_mark_all(w, HA_DIRTY_COMMON);

@@ -140,7 +140,7 @@ static void heal(struct ha_infra *w, enum ha_fm fm, uint32_t e)
 static void run_clock(struct ha_infra *w, uint32_t fm, uint32_t e, uint32_t dist)
 {
     const struct ha_fm_plan *f = &w->plan->fm[fm];
-    if (f->own_dist != NULL) {
+    if (f->own_dist != NULL && f->own_dist[e] != HA_USUAL_DIST) {
         dist = f->own_dist[e];
     }
     bool is_asleep = ha_fm_row[fm].kind == HA_KIND_NODE && w->machine[e].is_idle != 0 &&
@@ -159,6 +159,15 @@ static void run_clocks(struct ha_infra *w, uint32_t fm, uint64_t entities,
     }
 }
 
+void ha_infra_postpone_drain(struct ha_infra *w, uint32_t node)
+{
+    const struct ha_fm_plan *f = &w->plan->fm[HA_FM_NODE_DRAIN];
+    if (f->is_on) {
+        sim_disarm(w->run, f->strike_slot + node);
+        run_clock(w, HA_FM_NODE_DRAIN, node, f->strike_dist);
+    }
+}
+
 void ha_infra_wake_machine(struct ha_infra *w, uint32_t node)
 {
     w->machine[node].is_idle = 0;
@@ -167,8 +176,8 @@ void ha_infra_wake_machine(struct ha_infra *w, uint32_t node)
          modes &= modes - 1) {
         uint32_t fm = (uint32_t)__builtin_ctz(modes);
         const struct ha_fm_plan *f = &w->plan->fm[fm];
-        if (!sim_is_armed(w->run, f->strike_slot + node) && can_strike(w, fm, node)) {
-            sim_arm(w->run, f->strike_slot + node, f->residual_dist);
+        if (!sim_is_armed(w->run, f->strike_slot + node)) {
+            run_clock(w, fm, node, f->residual_dist);
         }
     }
 }

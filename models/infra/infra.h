@@ -54,6 +54,7 @@ enum ha_fm_effect {
     HA_EFFECT_CLOUD_API, /* attaching disks, creating machines */
     HA_EFFECT_HOST_DNS,
     HA_EFFECT_STORAGE, /* all volumes */
+    HA_EFFECT_SPOT,    /* spot machines get their notice */
     /* On the region: the tenant alone. */
     HA_EFFECT_PODS,          /* pods are replaced in turn: models/kube/rollouts.c */
     HA_EFFECT_STORE,         /* the store accepts no writes */
@@ -203,7 +204,9 @@ struct ha_fm_plan {
      * the zone has none. */
     const uint16_t *const *counted_hit;
     uint32_t counted_choice; /* streams that draw it, one per zone */
-    double escalate_p;       /* zone outage: probability to spread to the region */
+    double patch_p; /* share of the drains of a consolidated node that patch it */
+    uint32_t patch_choice;
+    double escalate_p; /* zone outage: probability to spread to the region */
 };
 
 /* The links among the members of the quorum that a pod belongs to. */
@@ -224,6 +227,8 @@ struct ha_infra_plan {
     const char *const *pod_id, *const *volume_id, *const *link_id;
     const struct ha_pod_links *pod_links; /* of each pod row */
     const bool *node_is_spot;             /* NULL: none is */
+    const bool *node_is_consolidated;     /* NULL: none is */
+    bool is_own_cluster;         /* its API is that of the design, not of a host */
     const uint32_t *node_rack;   /* first node of its rack; NULL: no racks are known */
     const bool *volume_is_local; /* dies with its node */
     bool replaces_nodes;         /* a destroyed machine is replaced by a new one */
@@ -238,7 +243,8 @@ struct ha_infra_plan {
 
 #define HA_MOST_LINKS 64 /* bits of failed_links */
 
-#define HA_NO_DIST UINT32_MAX /* in own_dist: never strikes this entity */
+#define HA_NO_DIST    UINT32_MAX       /* in own_dist: never strikes this entity */
+#define HA_USUAL_DIST (UINT32_MAX - 1) /* in own_dist: as without it */
 
 #define HA_HIT_SHARES 1000 /* quantiles of the number of counted nodes hit */
 
@@ -251,8 +257,9 @@ struct ha_infra_spec {
     const char *const *node_name;
     const char *const *pod_name;
     const char *const *volume_name;
-    const char *const *pod_id, *const *volume_id; /* NULL: the names */
-    const bool *node_is_spot;
+    const char *const *pod_id, *const *volume_id;    /* NULL: the names */
+    const bool *node_is_spot, *node_is_consolidated; /* NULL: none is */
+    bool is_own_cluster;
     const uint32_t *node_rack; /* first node of its rack; NULL: no racks are known */
     const bool *volume_is_local;
     const uint16_t *pod_workload; /* NULL: all pods are of one workload */
@@ -436,6 +443,12 @@ static inline bool ha_infra_link_works(const struct ha_infra *w, uint32_t a, uin
            (w->common->failed_links >> ha_infra_link_of(w->plan, a, b) & 1) == 0;
 }
 
+/* Does Karpenter consolidate the node? */
+static inline bool ha_infra_is_consolidated(const struct ha_infra *w, uint32_t node)
+{
+    return w->plan->node_is_consolidated != NULL && w->plan->node_is_consolidated[node];
+}
+
 /* New machines can be created in the zone. */
 bool ha_infra_zone_can_provision(const struct ha_infra *w, uint32_t zone);
 /* No failure of region, zone or disk is active. */
@@ -502,6 +515,8 @@ void ha_infra_retire_machine(struct ha_infra *w, uint32_t node);
 void ha_infra_wake_machine(struct ha_infra *w, uint32_t node);
 /* A new machine takes the row, without the faults of the old one. */
 void ha_infra_replace_machine(struct ha_infra *w, uint32_t node);
+/* Starts the time until the node's next drain anew. */
+void ha_infra_postpone_drain(struct ha_infra *w, uint32_t node);
 /* The emptied node goes down for maintenance (duration of node_drain). */
 void ha_infra_begin_reboot(struct ha_infra *w, uint32_t node);
 /* Maintenance of the node is over; the timer of the next one starts. */

@@ -178,6 +178,23 @@ static void fill_batch(struct ha_kube *k, uint32_t first)
     }
 }
 
+/* Karpenter does not consolidate a node whose pods a budget never lets go. Only the
+ * drains that patch it take place. */
+static bool is_spared(struct ha_kube *k, uint32_t node)
+{
+    const struct ha_fm_plan *fm = &k->plan->infra.fm[HA_FM_NODE_DRAIN];
+    const double odds[2] = {1 - fm->patch_p, fm->patch_p};
+    bool is_kept = false;
+    if (!ha_infra_is_consolidated(&k->infra, node)) {
+        return false;
+    }
+    for (uint32_t p = 0; p < k->plan->n_pods; p++) {
+        is_kept = is_kept || (ha_pod_is_bound(k, p) && k->pod[p].node == node &&
+                              ha_kube_workload_of(k, p)->is_locked);
+    }
+    return is_kept && sim_choose(k->run, fm->patch_choice, 2, odds) == 0;
+}
+
 /* The first node that is due for maintenance and Ready begins the next batch. Without
  * campaigns, other nodes join it as soon as they are due. */
 static void begin_drains(struct ha_kube *k)
@@ -188,8 +205,13 @@ static void begin_drains(struct ha_kube *k)
         if (!is_due(k, n)) {
             continue;
         }
-        if (ha_infra_has_large_outage(&k->infra) || is_in_danger(k)) {
+        if (ha_infra_has_large_outage(&k->infra) || is_in_danger(k) ||
+            k->head->lacks_own_api != 0) {
             return;
+        }
+        if (is_spared(k, n)) {
+            ha_infra_end_maintenance(&k->infra, n);
+            continue;
         }
         join_batch(k, n);
         if (has_campaigns) {
@@ -237,15 +259,14 @@ static void finish(struct ha_kube *k, uint32_t node)
 /* A pod has come to the node. If a campaign is under way, the node counts as done. */
 void ha_drain_welcome(struct ha_kube *k, uint32_t node)
 {
-    const struct ha_fm_plan *fm = &k->plan->infra.fm[HA_FM_NODE_DRAIN];
     if (k->head->n_drains == 0 || k->node[node].upkeep != HA_UPKEEP_NONE ||
         count_pods(k, node) > 1) {
         return;
     }
     if (k->infra.machine[node].maintenance != 0) {
         ha_infra_end_maintenance(&k->infra, node);
-    } else if (fm->is_on) {
-        sim_arm(k->run, fm->strike_slot + node, fm->strike_dist);
+    } else {
+        ha_infra_postpone_drain(&k->infra, node);
     }
 }
 

@@ -9,22 +9,46 @@
  *
  * With publishNotReadyAddresses, a pod is an endpoint as soon as it has an address.
  *
+ * The load balancer of a control plane on its own machines needs no API: it asks the
+ * pods themselves, and its backends count as the endpoints.
+ *
  * Sources: k8s pkg/controller/endpointslice, kube-proxy's minimum sync period of 1 s.
  *
- * Leaves out: connections that are already open; load balancers with health checks
- * (model them as kind: System).
+ * Leaves out: connections that are already open.
  */
 #include "models/kube/kube.h"
 
+static void reconcile_backend(struct ha_kube *k, uint32_t pod)
+{
+    const struct ha_kube_workload *load = ha_kube_workload_of(k, pod);
+    bool is_active = ha_pod_is_active(k, pod);
+    bool should = is_active && ha_kube_process_is_reachable(k, pod) &&
+                  load->owner->is_serving(k, pod);
+    ha_arm_while(k->run, ha_purpose_slot(k, HA_PURPOSE_POD_ENDPOINT, pod),
+                 should != ha_pod_has(k, pod, HA_POD_ENDPOINT),
+                 should || !is_active ? k->plan->delay.endpoint : load->health_check);
+}
+
+void ha_backends_reconcile(struct ha_kube *k)
+{
+    for (uint32_t p = 0; k->plan->infra.is_own_cluster && p < k->plan->n_pods; p++) {
+        if (ha_kube_workload_of(k, p)->health_check != HA_NEVER) {
+            reconcile_backend(k, p);
+        }
+    }
+}
+
 void ha_endpoints_reconcile(struct ha_kube *k, uint32_t pod)
 {
+    if (ha_kube_workload_of(k, pod)->health_check != HA_NEVER) {
+        return;
+    }
     bool should = ha_kube_workload_of(k, pod)->lists_unready
                       ? k->pod[pod].stage >= HA_POD_STARTING
                       : ha_pod_has(k, pod, HA_POD_READY) && ha_pod_is_active(k, pod);
     bool is = ha_pod_has(k, pod, HA_POD_ENDPOINT);
     ha_arm_while(k->run, ha_purpose_slot(k, HA_PURPOSE_POD_ENDPOINT, pod),
-                 should != is && ha_infra_host_api_is_up(&k->infra),
-                 k->plan->delay.endpoint);
+                 should != is && ha_kube_api_is_up(k), k->plan->delay.endpoint);
 }
 
 void ha_endpoints_fire(struct ha_kube *k, uint32_t pod)

@@ -30,8 +30,7 @@ void ha_eviction_reconcile(struct ha_kube *k, uint32_t pod)
     uint32_t slot = ha_purpose_slot(k, HA_PURPOSE_POD_EVICT, pod);
     bool is_tainted = false;
     uint32_t delay = HA_NEVER;
-    if (ha_pod_is_bound(k, pod) && ha_pod_is_active(k, pod) &&
-        ha_infra_host_api_is_up(&k->infra)) {
+    if (ha_pod_is_bound(k, pod) && ha_pod_is_active(k, pod) && ha_kube_api_is_up(k)) {
         uint32_t node = k->pod[pod].node;
         uint32_t which = ha_node_has(k, node, HA_MARK_SILENT) ? 1 : 0;
         is_tainted = ha_node_has(k, node, HA_MARK_NO_EXECUTE);

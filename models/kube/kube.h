@@ -32,6 +32,7 @@ void ha_operator_reconcile(struct ha_kube *k);
 void ha_volume_reconcile(struct ha_kube *k, uint32_t volume);
 void ha_readiness_reconcile(struct ha_kube *k, uint32_t pod);
 void ha_endpoints_reconcile(struct ha_kube *k, uint32_t pod);
+void ha_backends_reconcile(struct ha_kube *k);
 void ha_blame_reconcile(struct ha_kube *k,
                         uint32_t pod); /* root causes only (pod_blame.c) */
 
@@ -114,6 +115,16 @@ static inline bool ha_kubelet_is_connected(const struct ha_kube *k, uint32_t nod
            k->node[node].upkeep != HA_UPKEEP_REBUILD &&
            ha_infra_kubelet_works(&k->infra, node) &&
            ha_infra_is_linked(&k->infra, node) && ha_infra_host_api_is_up(&k->infra);
+}
+
+/* Can controllers and kubelets change objects? On a control plane's own machines, that
+ * needs the API of the design. Static pods and their disks need none. */
+static inline bool ha_kube_api_is_up(const struct ha_kube *k)
+{
+    const bool is_broken = k->head->lacks_own_api != 0 ||
+                           (k->infra.common->faults & ha_fm_mask_of_tenant()) != 0;
+    return ha_infra_host_api_is_up(&k->infra) &&
+           !(k->plan->infra.is_own_cluster && is_broken);
 }
 
 /* Sets condition and marks of a Node object, also in the scheduler's state. */

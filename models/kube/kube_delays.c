@@ -271,6 +271,10 @@ static void workload_delays(struct ha_kube_workload *load, struct ha_builder *b,
     }
     load->ready_gained = add(b, spec->ready_gained);
     load->ready_lost = add(b, spec->ready_lost);
+    /* three checks fail, the first at a random moment of its period */
+    const double check_s = spec->workload->health_check_s;
+    load->health_check =
+        check_s > 0 ? add_uniform(b, check_s * 2 / 3, check_s) : HA_NEVER;
 }
 
 void ha_kube_delays_init(struct ha_kube_plan *plan, struct ha_builder *b,

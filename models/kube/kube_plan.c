@@ -151,6 +151,7 @@ static void plan_nodes(struct ha_kube_plan *plan, const struct ha_host *host,
     const char **rack = sim_arena_calloc(arena, plan->n_nodes, sizeof *rack);
     uint32_t *group = sim_arena_calloc(arena, plan->n_nodes, sizeof *group);
     const char **zone_name = sim_arena_calloc(arena, host->n_zones, sizeof *zone_name);
+    bool *consolidated = sim_arena_calloc(arena, plan->n_nodes, sizeof *consolidated);
     bool any_spot = false;
     for (uint32_t n = 0; n < plan->n_nodes; n++) {
         const struct ha_host_node *from = n < plan->n_own_nodes
@@ -162,6 +163,10 @@ static void plan_nodes(struct ha_kube_plan *plan, const struct ha_host *host,
         rack[n] = ha_kube_rack(from->object);
         spot[n] = ha_kube_is_spot(from->object);
         any_spot = any_spot || spot[n];
+        if (from->is_consolidated) {
+            consolidated[n] = true;
+            out->node_is_consolidated = consolidated;
+        }
     }
     plan->node_group = group;
     uint32_t *n_counted = sim_arena_calloc(arena, host->n_zones, sizeof *n_counted);
@@ -465,12 +470,13 @@ int ha_kube_plan_init(struct ha_kube_plan *plan, struct ha_builder *b,
     plan->backoff_is_flat = spec->flat_backoff;
     plan->owner_plan = spec->owner_plan;
     plan->owner_reconcile = spec->owner_reconcile;
-    struct ha_infra_spec infra = {.catalog = spec->catalog,
-                                  .replaces_nodes = plan->replaces_nodes,
-                                  .has_campaigns = plan->drain_batch > 1 &&
-                                                   !spec->lone_drains &&
-                                                   !b->exponential_delays,
-                                  .fm_off = spec->fm_off};
+    struct ha_infra_spec infra = {
+        .catalog = spec->catalog,
+        .replaces_nodes = plan->replaces_nodes,
+        .has_campaigns =
+            plan->drain_batch > 1 && !spec->lone_drains && !b->exponential_delays,
+        .is_own_cluster = spec->workload[0].workload->node != NULL,
+        .fm_off = spec->fm_off};
     plan_nodes(plan, host, b->arena, &infra);
     plan_pods(plan, b->arena, spec, &infra);
     ha_infra_plan_init(&plan->infra, b, &infra, 0, 0);

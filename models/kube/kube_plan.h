@@ -138,6 +138,7 @@ struct ha_kube_workload {
     uint32_t start_new;    /* process start on a node that is new to the pod */
     uint32_t ready_gained; /* serving -> condition Ready */
     uint32_t ready_lost;   /* not serving -> condition not Ready */
+    uint32_t health_check; /* not serving -> out of its load balancer; or HA_NEVER */
     uint32_t attach, detach, detach_destroyed;
 };
 

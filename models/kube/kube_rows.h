@@ -132,12 +132,14 @@ struct ha_volume_row {
 static_assert(sizeof(struct ha_volume_row) == 8, "no hidden padding");
 
 struct ha_head_row {
-    uint16_t n_drains;  /* nodes in the batch that is being maintained */
-    uint16_t n_extra;   /* machines beyond the counts of their pools */
-    uint16_t n_pending; /* pods in stage PENDING */
-    uint8_t all_full;   /* every zone fully disrupted: evictions stopped */
-    uint8_t rolling;    /* roll-outs under way, bits: see rollouts.c */
+    uint16_t n_drains;     /* nodes in the batch that is being maintained */
+    uint16_t n_extra;      /* machines beyond the counts of their pools */
+    uint16_t n_pending;    /* pods in stage PENDING */
+    uint8_t all_full;      /* every zone fully disrupted: evictions stopped */
+    uint8_t rolling;       /* roll-outs under way, bits: see rollouts.c */
+    uint8_t lacks_own_api; /* written by the owner: see ha_kube_api_is_up */
+    uint8_t pad;
 };
-static_assert(sizeof(struct ha_head_row) == 8, "no hidden padding");
+static_assert(sizeof(struct ha_head_row) == 10, "no hidden padding");
 
 #endif

@@ -43,6 +43,10 @@ static const char *pod_words(const struct ha_kube *k, uint32_t purpose, uint32_t
     case HA_PURPOSE_POD_READY:
         return ha_pod_has(k, pod, HA_POD_READY) ? "is Ready" : "is not Ready";
     case HA_PURPOSE_POD_ENDPOINT:
+        if (ha_kube_workload_of(k, pod)->health_check != HA_NEVER) {
+            return ha_pod_has(k, pod, HA_POD_ENDPOINT) ? "passes its health check"
+                                                       : "has failed its health check";
+        }
         return ha_pod_has(k, pod, HA_POD_ENDPOINT)
                    ? "is added to the Service endpoints"
                    : "is removed from the Service endpoints";

@@ -35,12 +35,15 @@ static bool is_silent(const struct ha_kube *k, uint32_t node)
 void ha_node_reconcile(struct ha_kube *k, uint32_t node)
 {
     const struct ha_node_row *row = &k->node[node];
-    bool api = ha_infra_host_api_is_up(&k->infra);
+    bool api = ha_kube_api_is_up(k);
     bool is_ready = row->phase == HA_NODE_IS_READY;
     bool is_sick = !ha_infra_kubelet_works(&k->infra, node);
     bool silent = is_silent(k, node);
-    bool may_return =
-        row->phase == HA_NODE_IS_NOT_READY && ha_kubelet_is_connected(k, node);
+    /* The static pods of an upgraded node start when it is Ready, and the API may need
+     * them. */
+    bool may_return = row->phase == HA_NODE_IS_NOT_READY &&
+                      ha_kubelet_is_connected(k, node) &&
+                      (api || row->upkeep != HA_UPKEEP_NONE);
     ha_arm_while(k->run, ha_purpose_slot(k, HA_PURPOSE_NODE_STALE, node),
                  api && is_ready && silent, k->plan->delay.stale);
     ha_arm_while(k->run, ha_purpose_slot(k, HA_PURPOSE_NODE_REPORT, node),

@@ -25,6 +25,6 @@ void ha_podgc_reconcile(struct ha_kube *k, uint32_t pod)
                       k->node[node].phase == HA_NODE_IS_NOT_READY &&
                       ha_node_has(k, node, HA_MARK_OUT_OF_SERVICE);
     ha_arm_while(k->run, ha_purpose_slot(k, HA_PURPOSE_POD_GC, pod),
-                 ha_infra_host_api_is_up(&k->infra) && (is_orphan || is_outcast),
+                 ha_kube_api_is_up(k) && (is_orphan || is_outcast),
                  is_orphan ? k->plan->delay.gc_orphan : k->plan->delay.gc_fast);
 }

@@ -51,7 +51,9 @@ void ha_readiness_reconcile(struct ha_kube *k, uint32_t pod)
     if (!ha_pod_is_bound(k, pod)) {
         return;
     }
-    if (!ha_pod_has(k, pod, HA_POD_READY)) {
+    if (k->plan->infra.is_own_cluster && !ha_kube_api_is_up(k)) {
+        sim_disarm(k->run, slot);
+    } else if (!ha_pod_has(k, pod, HA_POD_READY)) {
         reconcile_not_ready(k, pod, slot);
     } else if (k->node[k->pod[pod].node].phase != HA_NODE_IS_READY) {
         sim_disarm(k->run, slot);

@@ -81,6 +81,9 @@ static const struct controller controllers[] = {
          MACHINES | HA_DIRTY_POD | HA_DIRTY_READY | HA_DIRTY_DISK | HA_DIRTY_OWNER},
     {.pod = ha_endpoints_reconcile,
      .inputs = HA_DIRTY_COMMON | HA_DIRTY_POD | HA_DIRTY_READY},
+    {.whole = ha_backends_reconcile,
+     .inputs =
+         MACHINES | HA_DIRTY_POD | HA_DIRTY_READY | HA_DIRTY_DISK | HA_DIRTY_OWNER},
     {.pod = ha_blame_reconcile,
      .inputs = HA_DIRTY_COMMON | HA_DIRTY_ZONE | HA_DIRTY_MACHINE | HA_DIRTY_POD |
                HA_DIRTY_READY | HA_DIRTY_DISK},

@@ -124,8 +124,8 @@ static uint32_t turn_delay(const struct ha_kube *k, uint32_t n_tokens)
 static void reconcile_turn(struct ha_kube *k, uint32_t node, struct zone_count count)
 {
     uint32_t n_tokens = 0;
-    bool may = may_taint(count, &n_tokens) && ha_infra_host_api_is_up(&k->infra) &&
-               k->head->all_full == 0;
+    bool may =
+        may_taint(count, &n_tokens) && ha_kube_api_is_up(k) && k->head->all_full == 0;
     ha_arm_while(k->run, ha_purpose_slot(k, HA_PURPOSE_NODE_TAINT, node), may,
                  turn_delay(k, n_tokens));
 }
@@ -136,7 +136,7 @@ static void reconcile_pass(struct ha_kube *k, uint32_t node, struct zone_count c
 {
     const struct ha_node_row *row = &k->node[node];
     uint32_t slot = ha_purpose_slot(k, HA_PURPOSE_NODE_TAINT, node);
-    bool api = ha_infra_host_api_is_up(&k->infra);
+    bool api = ha_kube_api_is_up(k);
     bool has_taint = (row->marks & HA_MARK_NO_EXECUTE) != 0;
     if (row->phase == HA_NODE_IS_READY) {
         ha_arm_while(k->run, slot, api && has_taint, k->plan->delay.untaint);
@@ -170,7 +170,7 @@ static void reconcile_zone(struct ha_kube *k, uint32_t zone, struct zone_count c
     uint32_t n_tokens = 0;
     if (k->head->all_full == 0 && may_taint(count, &n_tokens) && count.not_ready > 0 &&
         k->zone[zone].n_queued > 0 && count.counted_out == 0 &&
-        k->zone[zone].has_token != 0 && ha_infra_host_api_is_up(&k->infra)) {
+        k->zone[zone].has_token != 0 && ha_kube_api_is_up(k)) {
         spend_token(k, zone);
     }
     ha_arm_while(k->run, ha_purpose_slot(k, HA_PURPOSE_ZONE_TOKEN, zone),

@@ -11,6 +11,7 @@
 
 #include "models/lint/lint_pods.h"
 #include "models/workloads/quorum.h"
+#include "models/workloads/write_time.h"
 
 #define STEP_MS          50.0
 #define MOST_ELECTION_MS 50000.0 /* etcd refuses more: embed/config.go */
@@ -58,7 +59,8 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         return;
     }
     const struct ha_etcd_timing t = ha_raft_timing(lint->design, pods->quorum);
-    const double trip_ms = round(2e3 * t.network.median_s);
+    const double trip_ms =
+        round(1e3 * ha_write_time_of(lint->design, pods->quorum).longest_rtt_s);
     const double heartbeat_ms = STEP_MS * ceil(trip_ms / STEP_MS);
     const double election_ms = fmax(ROUND_TRIPS * heartbeat_ms, 1e3 * t.election_s);
 
@@ -73,7 +75,10 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         "is %g ms: late heartbeats start needless elections",
         pods->quorum->name, trip_ms, 1e3 * t.heartbeat_s);
     ha_lint_risk_crashes(lint, pods, "late heartbeats stop each member");
-    if (list != NULL && election_ms <= MOST_ELECTION_MS) {
+    if (pods->form == HA_LINT_MACHINES && election_ms <= MOST_ELECTION_MS) {
+        ha_lint_fix(lint, "etcd.heartbeat=%.0fms", heartbeat_ms);
+        ha_lint_fix(lint, "etcd.electionTimeout=%.0fms", election_ms);
+    } else if (list != NULL && election_ms <= MOST_ELECTION_MS) {
         uint32_t n = ha_lint_count(lint, list);
 
         fix_flag(lint, list, "--heartbeat-interval=", heartbeat_ms, &n);

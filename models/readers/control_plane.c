@@ -7,6 +7,7 @@
  *                 are those of a design with 3
  *   processes     static pods: each is tied to its node (struct ha_workload.node) and
  *                 tolerates every NoExecute taint, so nothing moves or evicts it
+ *   witness       one more machine, in a zone of its own, with only a member of etcd
  *   disk          a volume that is tied to the node
  *   upgrades      drains. A disruption budget of one pod makes people wait until all
  *                 other nodes are healthy, as kubeadm and Cluster API require
@@ -16,14 +17,15 @@
  *   kubelet       static pods go on while it hangs, and load balancers ask the API
  *                 server itself. So a node that is only NotReady does not matter
  *   host          none: its API, its DNS and the cloud API are not needed by static
- *                 pods, so their outages are taken out of the catalogue
+ *                 pods, so their outages are taken out of the catalogue. The
+ *                 controllers of the nodes need the control plane's own API
  *
  * kubeadm, Talos, RKE2 and k0s restart etcd, the API server and the controller manager
  * separately. k3s and a standalone vCluster are one process, which ends if one part
  * does; that is the model of a vCluster pod with embedded etcd.
  *
- * A virtual address (kube-vip, keepalived) moves within a few seconds and counts as
- * perfect. The other load balancers are extra systems that the API needs:
+ * A virtual address is a program (models/vcluster/address.c).
+ * The other load balancers are extra systems that the API needs:
  *   cloud    0.2 failures a year (20 % of load balancers in Gill et al., SIGCOMM
  *            2011), half an hour each: 99.999 %. A judgement, range 1 to 50 minutes a
  *            year; the providers promise 99.99 %
@@ -41,6 +43,9 @@
 #include <string.h>
 
 #include "models/design/fields.h"
+#include "models/design/outside.h"
+#include "models/readers/control_plane_timers.h"
+#include "models/text/units.h"
 #include "models/text/yaml_reader.h"
 #include "sim/check.h"
 
@@ -139,22 +144,65 @@ static uint32_t count_of(const struct ha_yaml *tree, const char *path)
     return (uint32_t)n;
 }
 
+static const char *witness_of(const struct ha_yaml *tree)
+{
+    return ha_yaml_text(ha_yaml_get(tree, "witness"), NULL);
+}
+
+/* The zones of all machines but the witness. */
+static struct ha_yaml *own_zones(struct sim_arena *arena, const struct ha_yaml *tree)
+{
+    const struct ha_yaml *zones = ha_yaml_get(tree, "zones");
+    struct ha_yaml *own = ha_yaml_new_list(arena);
+
+    own->place = zones->place;
+    for (uint32_t i = 0; i < zones->n; i++) {
+        if (!word_is(tree, "witness", zones->item[i]->text) ||
+            witness_of(tree) == NULL) {
+            ha_yaml_append(arena, own, zones->item[i]);
+        }
+    }
+    return own;
+}
+
+static struct ha_yaml *add_machine(struct sim_arena *arena, struct ha_yaml *nodes,
+                                   const struct ha_yaml *tree, const char *zone,
+                                   const char *name)
+{
+    struct ha_yaml *node = ha_tree_add_map(arena, nodes);
+
+    node->place = tree->place;
+    ha_tree_set_text(arena, node, "name", name);
+    ha_tree_set_text(arena, node, "zone", zone);
+    ha_tree_add_all(arena, node, ha_yaml_get(tree, "machine"));
+    return node;
+}
+
 static void add_machines(struct sim_arena *arena, struct ha_yaml *nodes,
                          const struct ha_yaml *tree, uint32_t n, const char *suffix)
 {
-    const struct ha_yaml *zones = ha_yaml_get(tree, "zones");
+    const struct ha_yaml *zones = own_zones(arena, tree);
 
     for (uint32_t i = 0; i < n; i++) {
         const char *zone = zones->item[i % zones->n]->text;
-        struct ha_yaml *node = ha_tree_add_map(arena, nodes);
 
-        node->place = tree->place;
-        ha_tree_set_text(
-            arena, node, "name",
+        (void)add_machine(
+            arena, nodes, tree, zone,
             sim_arena_printf(arena, "%s%s%u", zone, suffix, i / zones->n + 1));
-        ha_tree_set_text(arena, node, "zone", zone);
-        ha_tree_add_all(arena, node, ha_yaml_get(tree, "machine"));
     }
+}
+
+/* The witness is the last machine, so that its member follows the others. */
+static void add_witness(struct sim_arena *arena, struct ha_yaml *nodes,
+                        struct ha_yaml *zones, const struct ha_yaml *tree)
+{
+    const char *zone = witness_of(tree);
+    struct ha_yaml *node =
+        add_machine(arena, nodes, tree, zone, sim_arena_printf(arena, "%s1", zone));
+
+    ha_tree_set_tree(arena, node, "taints", parse(arena, "[{key: witness}]"));
+    ha_yaml_append(arena, zones,
+                   ha_yaml_merge(arena, NULL, ha_yaml_get(tree, "witness")));
 }
 
 static struct ha_yaml *make_host(struct sim_arena *arena, const struct ha_yaml *tree)
@@ -162,12 +210,13 @@ static struct ha_yaml *make_host(struct sim_arena *arena, const struct ha_yaml *
     struct ha_yaml *host = parse(arena, host_text);
     struct ha_yaml *class = ha_yaml_get(host, "storageClasses")->item[0];
     struct ha_yaml *nodes = ha_tree_set_list(arena, host, "nodes");
+    struct ha_yaml *zones = own_zones(arena, tree);
 
     ha_tree_set_text(arena, class, "like", ha_yaml_get(tree, "disk")->text);
-    ha_tree_set_text(arena, host, "monitorGracePeriod",
-                     ha_yaml_at(tree, "loadBalancer.healthCheck")->text);
     ha_tree_set_tree(arena, host, "catalog", ha_yaml_get(tree, "catalog"));
-    ha_tree_set_tree(arena, host, "zones", ha_yaml_get(tree, "zones"));
+    if (ha_yaml_get(tree, "roundTrips") != NULL) {
+        ha_tree_set_tree(arena, host, "roundTrips", ha_yaml_get(tree, "roundTrips"));
+    }
     if (ha_yaml_get(tree, "sites") != NULL) {
         ha_tree_set_tree(arena, host, "sites", ha_yaml_get(tree, "sites"));
     }
@@ -175,6 +224,10 @@ static struct ha_yaml *make_host(struct sim_arena *arena, const struct ha_yaml *
     if (word_is(tree, "etcd.placement", "external")) {
         add_machines(arena, nodes, tree, count_of(tree, "etcd.members"), "-etcd");
     }
+    if (witness_of(tree) != NULL) {
+        add_witness(arena, nodes, zones, tree);
+    }
+    ha_tree_set_tree(arena, host, "zones", zones);
     return host;
 }
 
@@ -261,6 +314,30 @@ static int check_values(const struct ha_layers *l, const struct ha_yaml *tree,
     return code;
 }
 
+static int check_witness(const struct ha_layers *l, const struct ha_yaml *tree,
+                         struct sim_err *err)
+{
+    const struct ha_yaml *witness = ha_yaml_get(tree, "witness");
+    int code = 0;
+
+    if (witness_of(tree) == NULL) {
+        return 0;
+    }
+    if (witness->text[0] == '\0' || strcmp(witness->text, "true") == 0 ||
+        strcmp(witness->text, "false") == 0 || own_zones(l->arena, tree)->n == 0) {
+        code = ha_yaml_error(err, witness,
+                             "a witness needs the name of a zone of its own");
+        sim_err_hint(err, "for example zones: [dc1, dc2] and witness: dc3");
+    } else if (word_is(tree, "distribution", "vcluster") &&
+               word_is(tree, "etcd.placement", "stacked")) {
+        code = ha_yaml_error(
+            err, witness,
+            "the embedded etcd of a vCluster has no member without an API server");
+        sim_err_hint(err, "remove witness, and add its zone to zones");
+    }
+    return code;
+}
+
 static int check_sense(const struct ha_layers *l, const struct ha_yaml *tree,
                        struct sim_err *err)
 {
@@ -272,6 +349,8 @@ static int check_sense(const struct ha_layers *l, const struct ha_yaml *tree,
     if (code == 0 && zones->n == 0) {
         code = ha_yaml_error(err, zones, "a control plane needs at least one zone");
     }
+    code = code != 0 ? code : check_witness(l, tree, err);
+    code = code != 0 ? code : ha_control_plane_check_timers(tree, err);
 
     for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]) && code == 0; i++) {
         if (ha_yaml_get(l->host, keys[i]) != NULL) {
@@ -321,7 +400,8 @@ int ha_control_plane_expand(struct ha_layers *l, const struct ha_yaml *tree,
 #define STATIC_POD                                                                     \
     "{metadata: {labels: {component: %s, tier: control-plane}}, spec: {"               \
     "priorityClassName: system-node-critical,"                                         \
-    " tolerations: [{operator: Exists, effect: NoExecute}],"                           \
+    " tolerations: [{operator: Exists, effect: NoExecute},"                            \
+    " {key: witness, operator: Exists}],"                                              \
     " containers: [{name: %s, resources: {requests: %s}}]}}"
 
 static const char dns_pod[] =
@@ -363,6 +443,16 @@ static void add_disk(const struct ha_design *design, struct ha_workload *pods)
 
 void ha_control_plane_warn(struct ha_design *design, const struct ha_layers *l)
 {
+    for (uint32_t z = 0; z < design->host.n_zones; z++) {
+        const char *zone = design->host.zone[z].name;
+
+        if (strstr(zone, "witness") != NULL && witness_of(l->control_plane) == NULL) {
+            ha_design_warn(design,
+                           "the zone %.60s gets full nodes like any other. For one "
+                           "member of etcd without an API server, set witness: %.60s",
+                           zone, zone);
+        }
+    }
     if (!ha_yaml_is_null(ha_yaml_get(l->control_plane, "replacement")) &&
         !design->catalog.value[HA_PARAM_NODE_HW_PERM_RATE].is_set) {
         ha_design_warn(design,
@@ -379,18 +469,26 @@ static const struct ha_store *store_of(const struct ha_yaml *tree)
     if (word_is(tree, "etcd.placement", "external")) {
         return &ha_stores[HA_STORE_ETCD_NODES];
     }
-    if (!is_one_process(tree)) {
+    if (!is_one_process(tree) || witness_of(tree) != NULL) {
         return &ha_stores[HA_STORE_ETCD_STACKED];
     }
     return &ha_stores[count_of(tree, "nodes") > 1 ? HA_STORE_ETCD_EMBEDDED
                                                   : HA_STORE_SQLITE];
 }
 
+static void read_extra_costs(struct ha_vcluster *vc, const struct ha_yaml *tree)
+{
+    vc->n_extra_machines = (uint32_t)word_is(tree, "loadBalancer.kind", "machine") +
+                           (uint32_t)word_is(tree, "replacement.by", "spares");
+    if (word_is(tree, "loadBalancer.kind", "cloud")) {
+        (void)ha_units_read_price(HA_BALANCER_PRICE, &vc->balancer_usd_month);
+    }
+}
+
 void ha_control_plane_read(struct ha_design *design, const char *name,
                            const struct ha_layers *layers, const struct ha_yaml *tree)
 {
     struct ha_vcluster *vc = &design->vcluster;
-    struct ha_reader r = {&design->arena, NULL, 0};
     const struct ha_yaml *nodes = ha_yaml_get(layers->control_plane, "nodes");
     uint32_t n = count_of(tree, "nodes");
     bool is_one = is_one_process(tree);
@@ -410,11 +508,14 @@ void ha_control_plane_read(struct ha_design *design, const char *name,
     if (vc->store->has_pods) {
         *vc->etcd = make_pods(
             design, "etcd", "{cpu: 100m, memory: 100Mi}", vc->store->is_beside ? 0 : n,
-            vc->store->is_beside ? n : count_of(tree, "etcd.members"));
+            (vc->store->is_beside ? n : count_of(tree, "etcd.members")) +
+                (witness_of(tree) != NULL));
     }
     add_disk(design, vc->store->has_pods ? vc->etcd : vc->cp);
     *vc->pdb = (struct ha_pdb){
         .is_enabled = true, .max_unavailable = "1", .always_allow_unhealthy = true};
-    vc->readiness_act_s = ha_read_duration(&r, tree, "loadBalancer.healthCheck", 0);
+    vc->has_separate_processes = !is_one;
+    ha_control_plane_read_timers(design, layers->control_plane, tree);
+    read_extra_costs(vc, tree);
     vc->liveness_act_s = LIVENESS_ACT_S;
 }

@@ -4,7 +4,7 @@
  *
  *   workload        programs
  *   control plane   API; syncer (vCluster only); controller-manager; an embedded store;
- *                   embedded DNS
+ *                   embedded DNS; a virtual address
  *   etcd            etcd
  *   CoreDNS         DNS
  *
@@ -159,14 +159,15 @@ static int add_workloads(struct ha_design *design, struct sim_err *err)
 
 /* ---- programs ---- */
 
-/* The value of a flag of etcd in milliseconds, as seconds; 0 without a valid one. */
-static double flag_s(const struct ha_design *design, const char *flag)
+/* The value of a flag of etcd in milliseconds, as seconds; usual_s without a valid
+ * one. */
+static double flag_s(const struct ha_design *design, const char *flag, double usual_s)
 {
     const char *text = ha_etcd_flag(design, flag);
     char *end = NULL;
     const double ms = text == NULL ? 0.0 : strtod(text, &end);
 
-    return text != NULL && *end == '\0' && ms > 0.0 ? ms * 1e-3 : 0.0;
+    return text != NULL && *end == '\0' && ms > 0.0 ? ms * 1e-3 : usual_s;
 }
 
 static struct ha_program store_program(const struct ha_design *design)
@@ -183,8 +184,8 @@ static struct ha_program store_program(const struct ha_design *design)
         .is_file = !vc->store->is_raft,
         /* whoever installs a new machine also joins its member */
         .rejoins_alone = vc->store->is_in_replica || vc->etcd->node != NULL,
-        .heartbeat_s = flag_s(design, "heartbeat-interval"),
-        .election_s = flag_s(design, "election-timeout"),
+        .heartbeat_s = flag_s(design, "heartbeat-interval", vc->heartbeat_s),
+        .election_s = flag_s(design, "election-timeout", vc->election_s),
         .lacks_prevote = prevote != NULL && strcmp(prevote, "false") == 0};
 }
 
@@ -207,6 +208,10 @@ static int add_programs(struct ha_design *design, struct sim_err *err)
          .workload = vc->cp,
          .is_guest = true,
          .lease = {15.0, 10.0, 2.0}}, /* component-base config/v1alpha1/defaults.go */
+        {.name = HA_PROGRAM_ADDRESS,
+         .behaviour = "replicas",
+         .workload = vc->has_address ? vc->cp : NULL,
+         .is_guest = true},
         {.name = HA_PROGRAM_DNS,
          .pod_title = "CoreDNS pod",
          .behaviour = "replicas",
@@ -226,7 +231,7 @@ static int add_programs(struct ha_design *design, struct sim_err *err)
 
 /* ---- services ---- */
 
-#define MOST_OWN_NEEDS 3 /* of a service, beside extra systems */
+#define MOST_OWN_NEEDS 4 /* of a service, beside extra systems */
 
 static void add_need(struct ha_service *s, enum ha_need_kind kind, const char *name)
 {
@@ -238,6 +243,9 @@ static void needs_of_api(const struct ha_vcluster *vc, struct ha_service *s)
     add_need(s, HA_NEED_PROGRAM, HA_PROGRAM_API);
     if (vc->store->is_raft) {
         add_need(s, HA_NEED_PROGRAM, HA_PROGRAM_STORE);
+    }
+    if (vc->has_address) {
+        add_need(s, HA_NEED_PROGRAM, HA_PROGRAM_ADDRESS);
     }
 }
 
@@ -284,7 +292,9 @@ static int add_service(struct ha_design *design, const struct service_row *row,
 
     s.need = sim_arena_calloc(&design->arena, MOST_OWN_NEEDS + design->n_extras,
                               sizeof(*s.need));
-    if (row->needs_api || (is_dns && vc->coredns_is_embedded)) {
+    if (row == &service_rows[HA_SERVICE_API_READ] && vc->has_separate_processes) {
+        add_need(&s, HA_NEED_READS, NULL);
+    } else if (row->needs_api || (is_dns && vc->coredns_is_embedded)) {
         add_need(&s, HA_NEED_CONTROL_PLANE, NULL);
     } else if (!is_dns || vc->has_syncer) { /* else CoreDNS answers from its cache */
         add_need(&s, HA_NEED_TENANT, NULL); /* a restore deletes all synced pods */

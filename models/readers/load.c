@@ -43,6 +43,7 @@
 #include "models/readers/release_name.h"
 #include "models/design/outside.h"
 #include "models/design/quota.h"
+#include "models/design/round_trips.h"
 #include "models/design/sites.h"
 #include "models/readers/chart/raised_quota.h"
 #include "models/readers/chart/rules.h"
@@ -240,6 +241,7 @@ static int override_catalog(struct loader *ld)
     if (code == 0) {
         code = ha_catalog_override(ld->design, l->set_overrides, ld->in.err);
     }
+    code = code != 0 ? code : ha_round_trips_check(ld->design, ld->in.err);
     return code != 0 ? code : ha_sites_apply(ld->design, ld->in.err);
 }
 

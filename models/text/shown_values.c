@@ -18,7 +18,7 @@
 #define OWN_SETTINGS                                                                   \
     "host|catalog|disk|distribution|etcd|loadBalancer|machine|nodes|replacement|"      \
     "upgrades|zones|replicas|members|store|lease|storageClass|allReplicas|"            \
-    "apiReplicas|volumeClass|dataClass"
+    "apiReplicas|volumeClass|dataClass|sites|witness|roundTrips"
 
 static const struct {
     const char *path, *flag;
@@ -227,7 +227,8 @@ struct ha_yaml *ha_shown_tree(struct sim_arena *arena, const struct ha_yaml *tre
         c.path.is_own =
             ha_piece_is(whole(tree->entry[i].key),
                         "apiVersion|kind|metadata|name|catalog|disk|distribution|etcd|"
-                        "loadBalancer|machine|nodes|replacement|upgrades|zones");
+                        "loadBalancer|machine|nodes|replacement|upgrades|zones|"
+                        "sites|witness|roundTrips");
     }
     copy = copy_tree(&c, tree);
     if (n_hidden != NULL) {

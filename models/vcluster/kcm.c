@@ -38,6 +38,7 @@ struct kcm_plan {
     struct ha_lease_plan lease;
     uint32_t slow_fsync; /* distribution; HA_NO_DIST: never */
     uint32_t takeover_choice;
+    bool has_lease;
 };
 
 static bool can_write(const struct ha_world *v, uint32_t pod)
@@ -50,7 +51,7 @@ static bool can_write(const struct ha_world *v, uint32_t pod)
 static uint32_t plan_slow_fsync(const struct ha_world_plan *plan,
                                 struct ha_program_plan *p, struct ha_builder *b)
 {
-    if (p->store == NULL || p->store->n_pods > 1 || !plan->has_leases) {
+    if (p->store == NULL || p->store->n_pods > 1) {
         return HA_NO_DIST;
     }
     const struct ha_etcd_timing t = ha_raft_timing(plan->design, p->store->program);
@@ -72,7 +73,10 @@ static void make_plan(const struct ha_world_plan *plan, struct ha_program_plan *
 
     ha_lease_make_plan(plan, p, b, &out->lease);
     out->lease.can_try = can_write;
-    out->slow_fsync = plan_slow_fsync(plan, p, b);
+    /* Two leases together make too many states for a Markov chain. */
+    out->has_lease = plan->has_leases &&
+                     !(b->exponential_delays && plan->design->vcluster.has_syncer);
+    out->slow_fsync = out->has_lease ? plan_slow_fsync(plan, p, b) : HA_NO_DIST;
     if (!plan->design->vcluster.has_syncer) {
         out->takeover_choice = ha_build_choice(b, "%s/takeover", program->stream);
     }
@@ -109,7 +113,7 @@ static bool has_candidate(const struct ha_world *v)
 
 bool ha_kcm_works(const struct ha_world *v)
 {
-    if (!v->plan->has_leases) {
+    if (!plan_of(v)->has_lease) {
         return has_candidate(v);
     }
     return ha_lease_row(v)->phase == HA_LEASE_HELD &&
@@ -146,7 +150,7 @@ static void reconcile(struct ha_world *v, struct ha_kube *k)
     const uint32_t pod = ha_lease_row(v)->holder;
 
     (void)k;
-    if (!v->plan->has_leases) {
+    if (!plan_of(v)->has_lease) {
         return;
     }
     if (pod != HA_NO_POD && !ha_process_is_up(v, pod)) {

@@ -62,11 +62,13 @@ static bool api_is_up(const struct ha_world *v, double *bad)
 {
     const struct ha_store *store = ha_vc_plan(v)->store;
     const struct ha_world members = ha_world_as(v, v->p->store);
+    /* Which server a virtual address leads to is a program of its own. */
+    const bool is_direct = v->plan->design->vcluster.has_address;
     uint32_t all = 0;
     uint32_t good = 0;
 
     for (uint32_t pod = v->p->first; pod < v->p->first + v->p->n_pods; pod++) {
-        if (ha_pod_is_endpoint(v, pod)) {
+        if (is_direct ? serves(v, pod) : ha_pod_is_endpoint(v, pod)) {
             all++;
             good += serves(v, pod);
         }
@@ -186,6 +188,20 @@ static void reconcile_one(struct ha_world *v, struct ha_kube *k, uint32_t pod)
     }
 }
 
+/* On its own machines the control plane also serves the controllers of these nodes.
+ * They outlast an election. */
+static void report_own_api(const struct ha_world *v, struct ha_kube *k)
+{
+    const bool is_lacking = ha_world_common(v)->n_elections > 0
+                                ? k->head->lacks_own_api != 0
+                                : !ha_process_any_serves(v);
+
+    if (is_lacking != (k->head->lacks_own_api != 0)) {
+        k->head->lacks_own_api = is_lacking;
+        ha_mark_all(&k->infra, HA_DIRTY_COMMON);
+    }
+}
+
 static void reconcile(struct ha_world *v, struct ha_kube *k)
 {
     const bool store_works = !ha_store_is_down(v);
@@ -197,6 +213,9 @@ static void reconcile(struct ha_world *v, struct ha_kube *k)
     }
     for (uint32_t i = 0; i < v->p->n_pods; i++) {
         reconcile_one(v, k, v->p->first + i);
+    }
+    if (k->plan->infra.is_own_cluster) {
+        report_own_api(v, k);
     }
 }
 

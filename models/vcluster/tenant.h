@@ -3,6 +3,7 @@
  * What is special to a control plane, beside the behaviours of models/workloads:
  *
  *   vcluster_model.c  gives the programs of the design the code below
+ *   address.c         a virtual address that moves between the nodes
  *   coredns.c         pods that are created and started through the tenant's API
  *   kcm.c             kube-controller-manager's lease, which lies in the store
  *   replica.c         the container of an API server: start, probes, restart loop
@@ -55,6 +56,10 @@ uint8_t ha_store_cause(const struct ha_world *v);
 /* `replicas` whose requests also fail on connections to the store that hang. */
 struct ha_behaviour ha_api_behaviour(void);
 extern const struct ha_process ha_api_process;
+
+/* ---- address.c ---- */
+
+extern const struct ha_behaviour ha_address_behaviour;
 
 /* ---- kcm.c ---- */
 

@@ -24,6 +24,9 @@ static void specialise(struct ha_world_plan *plan, struct sim_arena *arena)
     api->behaviour = api_behaviour;
     api->process = &ha_api_process;
     kcm->behaviour = &ha_kcm_behaviour;
+    if (plan->design->vcluster.has_address) {
+        ha_world_program(plan, HA_PROGRAM_ADDRESS)->behaviour = &ha_address_behaviour;
+    }
     for (uint32_t i = 0; i < plan->n_programs; i++) {
         struct ha_program_plan *p = &plan->program[i];
 
@@ -43,7 +46,9 @@ static bool survives_one_pod(const struct ha_design *design)
     const uint32_t members =
         vc->store->is_in_replica ? vc->cp->replicas : vc->etcd->replicas;
 
-    return vc->cp->replicas > 1 && (members == 0 || members > 2);
+    const bool is_tied = vc->has_address && !vc->address_moves.is_set;
+
+    return vc->cp->replicas > 1 && !is_tied && (members == 0 || members > 2);
 }
 
 int ha_vcluster_model(const struct ha_design *design,

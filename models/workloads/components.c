@@ -56,6 +56,7 @@ static uint32_t common_of(uint32_t fm)
     case HA_EFFECT_KUBELET:
     case HA_EFFECT_PAUSE:
     case HA_EFFECT_STORAGE:
+    case HA_EFFECT_SPOT:
         break;
     case HA_EFFECT_CLOUD_API:
         return CLOUD_API;

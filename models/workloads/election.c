@@ -46,6 +46,8 @@
 
 #define TABLE_SAMPLES 16384u
 #define TABLE_CELLS   1024u
+#define LARGE_SAMPLES 16384u /* divided by the number of members */
+#define LARGE_CELLS   128u
 #define TABLE_SEED    0x6e696e65734c4157u
 #define MAX_MESSAGES  4096u
 #define NOBODY        (-1)
@@ -87,6 +89,7 @@ struct election {
     double now;
     double first_campaign;
     double leader_at;
+    double mail_from;    /* messages before this time change nothing */
     double counted_from; /* campaigns before this time are warming up */
     uint32_t campaigns, ignored;
 };
@@ -143,7 +146,7 @@ static void reset_member(struct election *e, struct member *m)
 static void send(struct election *e, double at, enum message_kind kind, uint32_t from,
                  uint32_t to, uint32_t term, bool is_reject)
 {
-    if (!e->member[to].is_present) {
+    if (!e->member[to].is_present || at < e->mail_from) {
         return;
     }
     SIM_CHECK(e->n_messages < MAX_MESSAGES);
@@ -457,6 +460,8 @@ void ha_election_sample(const struct ha_etcd_timing *timing,
     e.first_campaign = NEVER;
     e.leader_at = NEVER;
     e.counted_from = 0.0;
+    /* Pre-votes among too few members leave no trace, and many members send many. */
+    e.mail_from = timing->prevote && e.n > HA_ELECTION_MANY ? -2.0 : -NEVER;
     e.campaigns = 0;
     e.ignored = 0;
     SIM_CHECK(e.n >= 1 && e.n <= HA_ELECTION_MAX_MEMBERS && e.ticks >= 1);
@@ -508,18 +513,20 @@ struct sim_dist ha_election_dist(struct sim_arena *arena,
                                 who->members,      who->survivors, who->waiting,
                                 who->newcomers,    who->deposed};
 
+    const bool is_large = who->members > HA_ELECTION_MANY;
+
     static_assert(sizeof(*timing) == 9 * sizeof(double) &&
                       sizeof(*who) == 5 * sizeof(uint32_t),
                   "a new field belongs among the parameters");
     return ha_delay_sampled(
-        arena,
-        &(struct ha_delay_sampler){.seed = TABLE_SEED,
-                                   .n_samples = TABLE_SAMPLES,
-                                   .cells = TABLE_CELLS,
-                                   .n_parameters = sizeof(parameter) / sizeof(double),
-                                   .parameter = parameter,
-                                   .sample = sample_write,
-                                   .context = &question});
+        arena, &(struct ha_delay_sampler){
+                   .seed = TABLE_SEED,
+                   .n_samples = is_large ? LARGE_SAMPLES / who->members : TABLE_SAMPLES,
+                   .cells = is_large ? LARGE_CELLS : TABLE_CELLS,
+                   .n_parameters = sizeof(parameter) / sizeof(double),
+                   .parameter = parameter,
+                   .sample = sample_write,
+                   .context = &question});
 }
 
 struct sim_dist ha_election_step_down_dist(const struct ha_etcd_timing *timing)

@@ -17,6 +17,9 @@
 #include "sim/dist.h"
 
 #define HA_ELECTION_MAX_MEMBERS 63
+/* Beyond this many members, tables are coarser, so that they take tenths of a
+ * second. */
+#define HA_ELECTION_MANY 9
 
 /* A lognormal delay: median in seconds and standard deviation of the logarithm. */
 struct ha_delay {

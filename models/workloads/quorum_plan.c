@@ -5,6 +5,7 @@
  */
 #include <math.h>
 
+#include "models/design/round_trips.h"
 #include "models/infra/delay_tables.h"
 #include "models/infra/people.h"
 #include "models/workloads/quorum.h"
@@ -26,9 +27,7 @@ struct ha_etcd_timing ha_raft_timing(const struct ha_design *design,
     const struct ha_catalog *c = &design->catalog;
     const struct ha_param_value *p50 = &c->value[HA_PARAM_FSYNC_P50];
     const struct ha_param_value *p99 = &c->value[HA_PARAM_FSYNC_P99];
-    const struct ha_param_value *rtt =
-        &c->value[design->host.n_zones > 1 ? HA_PARAM_NET_RTT_INTER_ZONE
-                                           : HA_PARAM_NET_RTT_INTRA_ZONE];
+    const double rtt_s = ha_round_trip_mean_s(design);
     struct ha_etcd_timing t = ha_etcd_timing_default();
 
     t.heartbeat_s = program->heartbeat_s > 0 ? program->heartbeat_s : t.heartbeat_s;
@@ -40,8 +39,8 @@ struct ha_etcd_timing ha_raft_timing(const struct ha_design *design,
         t.fsync.median_s = p50->mid * 1e-3;
         t.fsync.sigma = log(p99->mid / p50->mid) / 2.3263478740408408;
     }
-    if (rtt->is_set && rtt->mid > 0.0) {
-        t.network.median_s = rtt->mid * 1e-3 / 2.0;
+    if (rtt_s > 0.0) {
+        t.network.median_s = rtt_s / 2.0;
         t.network.sigma = 0.4; /* catalogue: lognormal s = 0.4 */
     }
     return t;
@@ -68,9 +67,14 @@ static void plan_elections(const struct ha_program_plan *p, struct ha_etcd_timin
                      (struct ha_election_case){
                          .members = n, .waiting = p->needed - 1, .newcomers = 1});
     out->lost = sim_arena_calloc(b->arena, n + 1, sizeof(*out->lost));
+    /* In a large cluster one survivor more changes little: neighbours share a table. */
+    const uint32_t step = n > HA_ELECTION_MANY ? n / 6 : 1;
+
     for (uint32_t up = p->needed; up < n; up++) {
-        out->lost[up] = add_election(
-            b, &t, (struct ha_election_case){.members = n, .survivors = up});
+        const struct ha_election_case who = {.members = n,
+                                             .survivors = up + (n - 1 - up) % step};
+
+        out->lost[up] = add_election(b, &t, who);
     }
     if (!t.prevote && n > 1) {
         const struct ha_election_case back = {

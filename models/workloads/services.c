@@ -11,6 +11,9 @@
 
 uint32_t ha_services_faults(enum ha_need_kind kind)
 {
+    if (kind == HA_NEED_READS) {
+        return ha_fm_mask_of_tenant() & ~ha_fm_mask(HA_EFFECT_STORE);
+    }
     return kind == HA_NEED_CONTROL_PLANE ? ha_fm_mask_of_tenant()
            : kind == HA_NEED_TENANT      ? ha_fm_mask(HA_EFFECT_TENANT)
                                          : 0;

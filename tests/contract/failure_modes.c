@@ -3,7 +3,7 @@
  * Rules that hold for every failure mode, that is, for each row of failures.def:
  *   off      a mode without a rate has no timer slots
  *   own      a strike changes only entities of the mode's kind (a zone: also its nodes
- *            and disks)
+ *            and disks; a spot wave: spot nodes)
  *   heals    some time after the repair all is healthy, the repair timer is off, and
  *            the timer of the next strike runs
  *   share    the long-run share of time in which an entity is broken is
@@ -42,7 +42,13 @@ static void prepare(struct kube_world *w, enum ha_fm fm)
         s.rate[s.n_rates++] =
             (struct kube_rate){HA_PARAM_CHANGE_STOPPED_PROB, 0.5, HA_N_PARAMS, 0, 0};
     }
-    if (fm == HA_FM_SPOT_EVICTION) {
+    if (fm == HA_FM_SPOT_WAVE) {
+        s.rate[s.n_rates++] =
+            (struct kube_rate){HA_PARAM_NODE_SPOT_WAVE_SHARE, 0.5, HA_N_PARAMS, 0, 0};
+        s.rate[s.n_rates++] = (struct kube_rate){HA_PARAM_NODE_SPOT_WAVE_NODE_FRAC, 0.9,
+                                                 HA_N_PARAMS, 0, 0};
+    }
+    if (fm == HA_FM_SPOT_EVICTION || fm == HA_FM_SPOT_WAVE) {
         s.is_spot = true;
         s.rate[s.n_rates++] =
             (struct kube_rate){HA_N_PARAMS, 0, HA_PARAM_NODE_PROVISION, 120, 0.5};
@@ -57,7 +63,8 @@ static bool has_plain_cycle(enum ha_fm fm)
 {
     return fm != HA_FM_POD_CRASH && fm != HA_FM_SPOT_EVICTION && fm != HA_FM_ROLLOUT &&
            fm != HA_FM_CERT_RENEWAL && fm != HA_FM_NODE_DRAIN &&
-           fm != HA_FM_NODE_PRESSURE && fm != HA_FM_POD_PREEMPTION;
+           fm != HA_FM_NODE_PRESSURE && fm != HA_FM_POD_PREEMPTION &&
+           fm != HA_FM_SPOT_WAVE;
 }
 
 Test(failure_modes, are_off_without_a_rate)
@@ -118,7 +125,9 @@ static void check_own(enum ha_fm fm, const struct rows *a, const struct rows *b)
                   ha_fm_row[fm].key);
     }
     for (uint32_t n = 0; n < 6; n++) {
-        bool may = (kind == HA_KIND_ZONE && n < 2) || (kind == HA_KIND_NODE && n == 0);
+        bool may = (kind == HA_KIND_ZONE && n < 2) ||
+                   (kind == HA_KIND_NODE && n == 0) ||
+                   ha_fm_row[fm].effect == HA_EFFECT_SPOT;
         cr_expect(may || !differ(&a->machine[n], &b->machine[n], 8), "%s",
                   ha_fm_row[fm].key);
     }

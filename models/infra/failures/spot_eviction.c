@@ -7,18 +7,38 @@
  * healing timer is the end of the notice: the machine is destroyed with whatever
  * still runs on it. A new machine replaces it, as after any loss of a machine.
  *
- * Not modelled: rebalance recommendations, price spikes that reclaim many machines
- * together, and capacity that is unavailable for hours.
+ * A share of the evictions comes in waves (spot_wave.c); the others come one by one.
+ *
+ * Not modelled: rebalance recommendations, and capacity that is unavailable for hours.
  *
  * Sources: configs/catalog, row node.spot_evict.rate; notices: AWS, Google Cloud and
  * Azure documentation of spot machines.
  */
-#include <string.h>
+#include "models/infra/failures/spot_eviction.h"
 
-#include "models/infra/failure.h"
+#include <math.h>
+#include <string.h>
 
 #define NOTICE_AWS_S   120.0
 #define NOTICE_OTHER_S 30.0
+
+#define MOST_IN_WAVES 0.999 /* waves need the timers of single evictions */
+
+double ha_spot_wave_share(const struct ha_infra_spec *spec)
+{
+    const struct ha_catalog *c = spec->catalog;
+    const bool has_waves =
+        ha_catalog_probability(c, HA_PARAM_NODE_SPOT_WAVE_NODE_FRAC) > 0;
+    return has_waves ? fmin(ha_catalog_probability(c, HA_PARAM_NODE_SPOT_WAVE_SHARE),
+                            MOST_IN_WAVES)
+                     : 0;
+}
+
+static double rate(const struct ha_infra_spec *spec)
+{
+    return (1 - ha_spot_wave_share(spec)) *
+           ha_catalog_rate_per_year(spec->catalog, HA_PARAM_NODE_SPOT_EVICT_RATE);
+}
 
 static bool applies(const struct ha_infra_spec *spec)
 {
@@ -35,7 +55,7 @@ static void plan(struct ha_fm_plan *fm, struct ha_builder *b,
         b, sim_dist_deterministic(is_aws ? NOTICE_AWS_S : NOTICE_OTHER_S));
 }
 
-static bool can_strike(const struct ha_infra *w, uint32_t node)
+bool ha_spot_can_get_notice(const struct ha_infra *w, uint32_t node)
 {
     const struct ha_infra_machine *m = &w->machine[node];
     return w->plan->node_is_spot[node] && m->is_destroyed == 0 &&
@@ -54,8 +74,9 @@ static void heal(struct ha_infra *w, uint32_t node)
 
 const struct ha_fm_code ha_fm_spot_eviction = {
     .applies = applies,
+    .rate = rate,
     .plan = plan,
-    .can_strike = can_strike,
+    .can_strike = ha_spot_can_get_notice,
     .strike = strike,
     .heal = heal,
 };

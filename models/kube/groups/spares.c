@@ -25,7 +25,7 @@
  * 30 s to decide up to 100 nodes, scale-down-unneeded-time 10 min); GKE, EKS and AKS
  * documentation of surge upgrades.
  *
- * Leaves out: consolidation of nodes in use, back-off of groups whose provider has no
+ * Leaves out: back-off of groups whose provider has no
  * machines, priorities of groups (the first that fits is taken), several machines for
  * one pod.
  */

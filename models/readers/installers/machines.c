@@ -147,7 +147,7 @@ static void fill_control_plane(struct ha_draft *d, const struct ha_machines *all
         ha_draft_assume(d, "one machine as load balancer, because clients get the "
                            "address of one node (--set loadBalancer.kind=vip)");
     } else if (all->entrance != HA_ENTRANCE_VIP && (n > 1 || d->cluster->has_count)) {
-        ha_draft_assume(d, "a virtual address that never fails (--set "
+        ha_draft_assume(d, "a virtual address (--set "
                            "loadBalancer.kind=machine)");
     }
 }

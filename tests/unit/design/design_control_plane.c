@@ -105,7 +105,8 @@ Test(design_control_plane, a_load_balancer_may_fail, .fini = done)
     done();
     cr_assert_eq(load(HEAD "loadBalancer: {healthCheck: 30s}\n", 0)->n_extras, 0);
     cr_assert_eq(design_test.design.vcluster.readiness_act_s, 30);
-    cr_assert_eq(design_test.design.host.monitor_grace_s, 30);
+    cr_assert_eq(design_test.design.host.monitor_grace_s, 50);
+    cr_assert_eq(design_test.design.vcluster.cp->health_check_s, 30);
 }
 
 Test(design_control_plane, a_setting_without_effect_is_reported, .fini = done)

@@ -59,7 +59,7 @@ Test(drill, every_failure_mode_can_be_ordered)
         struct ha_trace t;
 
         if (order == HA_FM_SPOT_EVICTION || order == HA_FM_POD_PREEMPTION ||
-            order == HA_FM_BAD_ROLLOUT) {
+            order == HA_FM_BAD_ROLLOUT || order == HA_FM_SPOT_WAVE) {
             continue; /* need spot machines, a full host, a single replica */
         }
         ha_drill_play(&drill, &plan, &typical, &t);

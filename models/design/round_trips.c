@@ -1,0 +1,195 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Round trips by pair of zones. A pair that names a zone which the host lacks does not
+ * count, so one file can describe designs with two and with three zones.
+ *
+ * Distance changes how long writes and elections take. It does not change what fails
+ * together: all zones are one region.
+ */
+#include "models/design/round_trips.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "models/text/yaml_reader.h"
+
+#define REGION_LABEL "topology.kubernetes.io/region"
+#define LONGEST_S    5.0 /* etcd documentation, tuning: the bound for the whole earth */
+
+static uint32_t count_pairs(const struct ha_design *design)
+{
+    const struct ha_yaml *pairs = ha_yaml_get(design->host_values, "roundTrips");
+
+    return ha_yaml_is_null(pairs) ? 0 : pairs->n;
+}
+
+static const struct ha_yaml *pair_at(const struct ha_design *design, uint32_t i)
+{
+    return ha_yaml_get(design->host_values, "roundTrips")->item[i];
+}
+
+static const char *end_of(const struct ha_yaml *pair, uint32_t end)
+{
+    return ha_yaml_get(pair, "zones")->item[end]->text;
+}
+
+static bool joins(const struct ha_yaml *pair, const char *a, const char *b)
+{
+    return (strcmp(end_of(pair, 0), a) == 0 && strcmp(end_of(pair, 1), b) == 0) ||
+           (strcmp(end_of(pair, 0), b) == 0 && strcmp(end_of(pair, 1), a) == 0);
+}
+
+static double time_of(const struct ha_yaml *pair)
+{
+    struct ha_reader checked = {NULL, NULL, 0};
+
+    return ha_read_duration(&checked, pair, "time", 0);
+}
+
+double ha_round_trip_s(const struct ha_design *design, uint32_t a, uint32_t b)
+{
+    const struct ha_zone *zone = design->host.zone;
+    const struct ha_param_value *usual =
+        &design->catalog
+             .value[a == b ? HA_PARAM_NET_RTT_INTRA_ZONE : HA_PARAM_NET_RTT_INTER_ZONE];
+
+    for (uint32_t i = 0; i < count_pairs(design); i++) {
+        if (joins(pair_at(design, i), zone[a].name, zone[b].name)) {
+            return time_of(pair_at(design, i));
+        }
+    }
+    return usual->is_set ? usual->mid * 1e-3 : 0;
+}
+
+double ha_round_trip_mean_s(const struct ha_design *design)
+{
+    const uint32_t n = design->host.n_zones;
+    double sum_s = 0;
+
+    if (n == 1 || count_pairs(design) == 0) {
+        return ha_round_trip_s(design, 0, n > 1);
+    }
+    for (uint32_t b = 1; b < n; b++) {
+        for (uint32_t a = 0; a < b; a++) {
+            sum_s += ha_round_trip_s(design, a, b);
+        }
+    }
+    return sum_s / (n * (n - 1) / 2.0);
+}
+
+/* ---- checks ---- */
+
+static bool has_zone(const struct ha_host *host, const char *name)
+{
+    for (uint32_t z = 0; z < host->n_zones; z++) {
+        if (strcmp(host->zone[z].name, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static int check_pair(struct ha_design *design, uint32_t i, struct sim_err *err)
+{
+    const struct ha_yaml *pair = pair_at(design, i);
+    const struct ha_yaml *zones = ha_yaml_get(pair, "zones");
+    const struct ha_yaml *time = ha_yaml_get(pair, "time");
+    int code = 0;
+
+    if (ha_yaml_is_null(zones) || zones->n != 2) {
+        code = ha_yaml_error(err, zones != NULL ? zones : pair,
+                             "a round trip needs two zones");
+    } else if (!(time_of(pair) > 0 && time_of(pair) <= LONGEST_S)) {
+        code = ha_yaml_error(err, time != NULL ? time : pair,
+                             "a round trip needs a time above 0 and up to %g s",
+                             LONGEST_S);
+    }
+    if (code != 0) {
+        sim_err_hint(err, "for example {zones: [a, b], time: 20ms}");
+        return code;
+    }
+    for (uint32_t k = 0; k < i; k++) {
+        if (joins(pair_at(design, k), end_of(pair, 0), end_of(pair, 1))) {
+            code = ha_yaml_error(err, zones, "this pair of zones is listed twice");
+            sim_err_hint(err, "keep one: a round trip is equal in both directions");
+            return code;
+        }
+    }
+    const bool has_first = has_zone(&design->host, end_of(pair, 0));
+
+    if (!has_first || !has_zone(&design->host, end_of(pair, 1))) {
+        ha_design_warn(design, "a round trip has no effect: there is no zone \"%.60s\"",
+                       end_of(pair, has_first));
+    }
+    return 0;
+}
+
+/* ---- regions ---- */
+
+/* "us-east-1" of "us-east-1a", "europe-west1" of "europe-west1-b"; else NULL. */
+static const char *region_in_name(struct sim_arena *arena, const char *zone)
+{
+    size_t n = strlen(zone);
+
+    if (n < 8 || !islower((unsigned char)zone[n - 1])) {
+        return NULL;
+    }
+    n -= zone[n - 2] == '-' ? 2 : 1;
+    return isdigit((unsigned char)zone[n - 1]) && memchr(zone, '-', n) != NULL
+               ? sim_arena_printf(arena, "%.*s", (int)n, zone)
+               : NULL;
+}
+
+/* Remembers the first name. True, with a note, if `name` is another one. */
+static bool is_second_region(struct ha_design *design, const char **first,
+                             const char *name)
+{
+    *first = *first != NULL ? *first : name;
+    if (name == NULL || strcmp(name, *first) == 0) {
+        return false;
+    }
+    ha_design_note(design,
+                   "the nodes lie in several regions (%.40s, %.40s) but are simulated "
+                   "as one: a region outage stops them all%s",
+                   *first, name,
+                   count_pairs(design) > 0
+                       ? ""
+                       : ", and they count as close until roundTrips says otherwise");
+    return true;
+}
+
+static void note_regions(struct ha_design *design)
+{
+    const struct ha_host *host = &design->host;
+    const char *first = NULL;
+
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        const struct ha_yaml *labels =
+            ha_yaml_at(host->node[n].object, "metadata.labels");
+
+        if (is_second_region(design, &first,
+                             ha_yaml_text(ha_yaml_get(labels, REGION_LABEL), NULL))) {
+            return;
+        }
+    }
+    first = NULL;
+    for (uint32_t z = 0; z < host->n_zones; z++) {
+        if (is_second_region(design, &first,
+                             region_in_name(&design->arena, host->zone[z].name))) {
+            return;
+        }
+    }
+}
+
+int ha_round_trips_check(struct ha_design *design, struct sim_err *err)
+{
+    int code = 0;
+
+    for (uint32_t i = 0; i < count_pairs(design) && code == 0; i++) {
+        code = check_pair(design, i, err);
+    }
+    if (code == 0) {
+        note_regions(design);
+    }
+    return code;
+}

@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Timers by distribution and by the program that moves the virtual address. */
+#include "models/readers/control_plane_timers.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/text/yaml_reader.h"
+
+/* etcd checks these at its start: server/embed/config.go. */
+#define LEAST_HEARTBEAT_S  0.001
+#define LEAST_TICKS        5.0
+#define LONGEST_ELECTION_S 50.0
+
+#define SHORTEST_CHECK_S 0.001 /* healthCheck: 0s */
+
+/* From the loss of the holder's node until another node has the address. */
+static const struct {
+    const char *vip;
+    double min_s, max_s;
+} movers[] = {
+    /* A lease of 5 s in the manifests that it generates, of 15 s in those of Cluster
+     * API providers (kube-vip: cmd/kube-vip.go; kubernetes-sigs/cluster-api#4365). */
+    {"kube-vip", 5, 15},
+    /* An etcd session of 60 s, renewed every 20 s (siderolabs/talos:
+     * network/operator/vip.go; etcd: client/v3/concurrency/session.go). */
+    {"talos", 40, 60},
+    /* Three advertisements, one a second, and a skew of 0.6 s, less the age of the last
+     * one (RFC 5798, Master_Down_Interval, with priority 100). */
+    {"keepalived", 2.6, 3.6},
+};
+
+static const char *word_at(const struct ha_yaml *tree, const char *path)
+{
+    return ha_yaml_text(ha_yaml_at(tree, path), "");
+}
+
+static bool has(const struct ha_yaml *tree, const char *path)
+{
+    return !ha_yaml_is_null(ha_yaml_at(tree, path));
+}
+
+static double time_at(const struct ha_yaml *tree, const char *path, double usual_s)
+{
+    struct ha_reader checked = {NULL, NULL, 0};
+
+    return ha_read_duration(&checked, tree, path, usual_s);
+}
+
+/* ---- etcd ---- */
+
+/* k3s-io/k3s pkg/etcd/etcd.go, which RKE2 uses too. */
+static bool is_patient(const struct ha_yaml *tree)
+{
+    const char *distribution = word_at(tree, "distribution");
+
+    return strcmp(distribution, "k3s") == 0 || strcmp(distribution, "rke2") == 0;
+}
+
+static double heartbeat_s(const struct ha_yaml *tree)
+{
+    return time_at(tree, "etcd.heartbeat", is_patient(tree) ? 0.5 : 0.1);
+}
+
+static double election_s(const struct ha_yaml *tree)
+{
+    return time_at(tree, "etcd.electionTimeout", is_patient(tree) ? 5.0 : 1.0);
+}
+
+int ha_control_plane_check_timers(const struct ha_yaml *tree, struct sim_err *err)
+{
+    const struct ha_yaml *heartbeat = ha_yaml_at(tree, "etcd.heartbeat");
+    const struct ha_yaml *election = ha_yaml_at(tree, "etcd.electionTimeout");
+    int code = 0;
+
+    if (heartbeat_s(tree) < LEAST_HEARTBEAT_S) {
+        code = ha_yaml_error(err, heartbeat, "etcd needs a heartbeat of 1 ms or more");
+    } else if (election_s(tree) > LONGEST_ELECTION_S) {
+        code =
+            ha_yaml_error(err, election, "etcd refuses an election timeout above %g s",
+                          LONGEST_ELECTION_S);
+    } else if (election_s(tree) < LEAST_TICKS * heartbeat_s(tree) * (1 - 1e-9)) {
+        code = ha_yaml_error(
+            err, ha_yaml_is_null(election) ? heartbeat : election,
+            "etcd refuses an election timeout (%g ms) below %g heartbeats (%g ms each)",
+            1e3 * election_s(tree), LEAST_TICKS, 1e3 * heartbeat_s(tree));
+    }
+    if (code != 0) {
+        sim_err_hint(err,
+                     "for example etcd: {heartbeat: 250ms, electionTimeout: 2500ms}");
+    }
+    return code;
+}
+
+/* ---- the virtual address ---- */
+
+static struct ha_delay_range address_moves(const struct ha_yaml *tree)
+{
+    const char *vip = word_at(tree, "loadBalancer.vip");
+    size_t i = 0;
+
+    if (has(tree, "loadBalancer.failover")) {
+        const double failover_s = time_at(tree, "loadBalancer.failover", 0);
+        const bool never = strcmp(word_at(tree, "loadBalancer.failover"), "none") == 0;
+
+        return (struct ha_delay_range){!never, never ? 0 : fmax(failover_s, 1e-3),
+                                       never ? 0 : fmax(failover_s, 1e-3)};
+    }
+    vip = vip[0] != '\0' ? vip : word_at(tree, "distribution");
+    for (size_t k = 0; k < sizeof(movers) / sizeof(movers[0]); k++) {
+        i = strcmp(movers[k].vip, vip) == 0 ? k : i;
+    }
+    return (struct ha_delay_range){true, movers[i].min_s, movers[i].max_s};
+}
+
+static void warn_of(struct ha_design *design, const struct ha_yaml *written,
+                    const char *path, const char *why)
+{
+    if (has(written, path)) {
+        ha_design_warn(design, "%s has no effect: %s", path, why);
+    }
+}
+
+void ha_control_plane_read_timers(struct ha_design *design,
+                                  const struct ha_yaml *written,
+                                  const struct ha_yaml *tree)
+{
+    struct ha_vcluster *vc = &design->vcluster;
+    const bool is_vip = strcmp(word_at(tree, "loadBalancer.kind"), "vip") == 0;
+
+    vc->heartbeat_s = heartbeat_s(tree);
+    vc->election_s = election_s(tree);
+    vc->readiness_act_s =
+        fmax(time_at(tree, "loadBalancer.healthCheck", 0), SHORTEST_CHECK_S);
+    vc->cp->health_check_s = vc->readiness_act_s;
+    vc->has_address = is_vip && vc->cp->replicas > 1;
+    if (vc->has_address) {
+        vc->address_moves = address_moves(tree);
+    }
+    if (!vc->store->is_raft) {
+        warn_of(design, written, "etcd.heartbeat", "one node uses SQLite");
+        warn_of(design, written, "etcd.electionTimeout", "one node uses SQLite");
+    }
+    if (!vc->has_address) {
+        const char *why = is_vip ? "there is no second node" : "the kind is not vip";
+
+        warn_of(design, written, "loadBalancer.vip", why);
+        warn_of(design, written, "loadBalancer.failover", why);
+    } else if (has(written, "loadBalancer.failover")) {
+        warn_of(design, written, "loadBalancer.vip", "failover gives the time");
+    }
+}

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The timers of a kind: ControlPlane: those of etcd, and of the way to the API. */
+#ifndef HA_CONTROL_PLANE_TIMERS_H
+#define HA_CONTROL_PLANE_TIMERS_H
+
+#include "models/design/design.h"
+
+/* Refuses timers with which etcd does not start. `tree` is the ControlPlane with its
+ * defaults. Errors: SIM_ERR_INPUT with a place. */
+int ha_control_plane_check_timers(const struct ha_yaml *tree, struct sim_err *err);
+
+/* Sets the timers of design->vcluster, whose store and pods are known, and warns of
+ * keys without effect. `written` is the ControlPlane without its defaults. */
+void ha_control_plane_read_timers(struct ha_design *design,
+                                  const struct ha_yaml *written,
+                                  const struct ha_yaml *tree);
+
+#endif
