@@ -11,7 +11,7 @@
 #include "cli/formats/outputs.h"
 #include "cli/views/lint_view.h"
 #include "models/variants/lint_fixes.h"
-#include "models/fleet/fleet.h"
+#include "models/fleet/fleet_load.h"
 #include "models/lint/ignore.h"
 #include "models/lint/patch.h"
 #include "models/text/file.h"

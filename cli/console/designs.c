@@ -326,6 +326,7 @@ static int load_entry(const struct cli_designs *q, const struct entries *all,
     variant.request.n_files = files.n;
     variant.request.file = files.item;
     variant.request.replicas = entry->replicas;
+    variant.request.may_not_fit = q->may_not_fit;
     for (uint32_t k = 0; k < sets.n; k++) {
         ha_request_add(&variant.request, &c->arena, sets.item[k]);
     }

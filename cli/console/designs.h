@@ -18,6 +18,7 @@ struct cli_designs {
     struct cli_list vary;      /* NAME=VALUES */
     const char *replicas;      /* "3,5,7" or NULL */
     const char *baseline;      /* name of a design, or NULL */
+    bool may_not_fit;          /* as in struct ha_design_request */
 };
 
 /* clang-format off */

@@ -23,6 +23,20 @@ static json_t *loss_json(const struct ha_fleet_loss *l)
         "pods_refused_by_rules", (int)l->n_refused, "pods_waiting", (int)l->n_waiting,
         "is_evicted", l->is_evicted);
 
+    json_t *by_priority = json_array();
+    const enum ha_sched_resource scarcest = ha_fleet_scarcest(l);
+
+    for (uint32_t i = 0; i < l->n_priorities; i++) {
+        cli_json_push(by_priority,
+                      json_pack("{s:i, s:i}", "priority", l->no_room_of[i].priority,
+                                "pods", (int)l->no_room_of[i].n));
+    }
+    json_object_update_new(
+        out, json_pack("{s:o, s:i, s:i, s:i, s:{s:f}}", "without_room_by_priority",
+                       by_priority, "other_pods_without_room", (int)l->n_plain_no_room,
+                       "pods_preempted", (int)l->n_preempted, "nodes_added",
+                       (int)l->n_added, "needed_share", cli_resource_name[scarcest],
+                       l->needed_frac[scarcest]));
     if (l->n_moved > 0) {
         cli_json_set(out, "first_pod_placed_s", json_real(l->first_s));
         cli_json_set(out, "last_pod_placed_s", json_real(l->last_s));
@@ -48,12 +62,16 @@ static json_t *part_json(const struct ha_fleet_part *part)
                   "wanted", (int)part->n_wanted, "placed", (int)part->n_placed);
 
     const bool is_full = part->short_of != NULL;
+    const struct ha_lint_finding *mistake = ha_capacity_mistake(part->target);
 
     cli_json_set(out, "more_fit", json_integer(is_full ? 0 : part->room.n));
     cli_json_set(out, "short_of",
                  cli_json_text(is_full ? part->short_of : part->room.short_of));
     cli_json_set(out, "message",
                  cli_json_text(is_full ? part->message : part->room.message));
+    if (mistake != NULL) {
+        cli_json_set(out, "mistake", cli_json_text(mistake->rule->id));
+    }
     if (part->has_result) {
         const struct sim_service_result *s = ha_fleet_service(part);
         const double year_s = part->result.year_s;
@@ -84,7 +102,23 @@ static json_t *shares_json(const struct ha_fleet_case *c)
     return out;
 }
 
-static json_t *case_json(const struct ha_fleet_case *c)
+static json_t *node_sizes_json(const struct ha_fleet_case *c,
+                               const struct ha_node_sizes *sizes)
+{
+    json_t *out = json_array();
+
+    for (uint32_t i = 0; i < sizes->n; i++) {
+        json_t *one = json_pack("{s:f, s:I}", "cpu", (double)sizes->size[i].mcpu / 1000,
+                                "memory_bytes", (json_int_t)sizes->size[i].bytes);
+
+        cli_capacity_json(one, &c->resized[i]);
+        cli_json_push(out, one);
+    }
+    return out;
+}
+
+static json_t *case_json(const struct ha_fleet_case *c,
+                         const struct ha_node_sizes *sizes)
 {
     json_t *parts = json_array();
     json_t *zones = json_array();
@@ -104,10 +138,21 @@ static json_t *case_json(const struct ha_fleet_case *c)
         cli_json_set(zone, "api_down", down);
         cli_json_push(zones, zone);
     }
-    return json_pack("{s:i, s:i, s:o, s:o, s:o, s:o}", "virtual_clusters",
-                     (int)c->n_wanted, "placed", (int)c->n_placed, "requested_share",
-                     shares_json(c), "designs", parts, "worst_node",
-                     loss_json(&c->node), "zones", zones);
+    json_t *out = json_pack(
+        "{s:i, s:i, s:b, s:o, s:i, s:f}", "virtual_clusters", (int)c->n_wanted,
+        "placed", (int)c->n_placed, "passes", ha_reserves_pass(&c->reserves),
+        "reserves", cli_reserves_json(&c->reserves), "nodes", (int)c->fleet.n_nodes,
+        "usd_per_month", ha_nodes_usd_month(&c->part[0].target->design.host));
+
+    cli_capacity_json(out, &c->capacity);
+    if (sizes->n > 0) {
+        cli_json_set(out, "node_sizes", node_sizes_json(c, sizes));
+    }
+    json_object_update_new(out,
+                           json_pack("{s:o, s:o, s:o, s:o}", "requested_share",
+                                     shares_json(c), "designs", parts, "worst_node",
+                                     loss_json(&c->reserves.node), "zones", zones));
+    return out;
 }
 
 json_t *cli_fleet_json(const void *answer)
@@ -117,10 +162,20 @@ json_t *cli_fleet_json(const void *answer)
     json_t *sizes = json_array();
 
     for (uint32_t i = 0; i < view->n; i++) {
-        cli_json_push(sizes, case_json(&view->c[i]));
+        cli_json_push(sizes, case_json(&view->c[i], view->sizes));
     }
     cli_json_set(root, "sizes", sizes);
+    if (view->growth != NULL) {
+        cli_json_set(root, "growth", cli_growth_json(view->growth));
+    }
     return root;
+}
+
+static json_t *nodes_cell(const struct ha_fleet_case *c, enum ha_reserve which)
+{
+    const struct ha_nodes_needed *needed = &c->capacity.needed[which];
+
+    return needed->is_enough ? json_integer(needed->n) : json_null();
 }
 
 json_t *cli_fleet_rows(const void *answer)
@@ -128,7 +183,8 @@ json_t *cli_fleet_rows(const void *answer)
     const struct cli_fleet_answer *a = answer;
     json_t *rows =
         cli_rows("virtual_clusters,design,wanted,placed,downtime_s_per_year,low,high,"
-                 "zone_lost_down,zone_lost_pods_without_room,zone_lost_last_pod_s");
+                 "zone_lost_down,zone_lost_pods_without_room,zone_lost_last_pod_s,"
+                 "nodes_to_fit,nodes_to_lose_a_node,nodes_to_lose_a_zone");
 
     for (const struct ha_fleet_case *c = a->c; c < a->c + a->n; c++) {
         uint32_t down = 0;
@@ -147,12 +203,14 @@ json_t *cli_fleet_rows(const void *answer)
                 p->has_result ? ha_fleet_service(p)->unavailability
                               : (struct sim_estimate){.is_known = false};
 
-            cli_json_push(rows,
-                          json_pack("[i, o, i, i, o, i, i, o]", (int)c->n_wanted,
-                                    cli_json_text(p->target->name), (int)p->n_wanted,
-                                    (int)p->n_placed,
-                                    cli_rows_estimate(e, p->result.year_s), (int)down,
-                                    (int)no_room, cli_json_number(last_s)));
+            cli_json_push(
+                rows,
+                json_pack("[i, o, i, i, o, i, i, o, o, o, o]", (int)c->n_wanted,
+                          cli_json_text(p->target->name), (int)p->n_wanted,
+                          (int)p->n_placed, cli_rows_estimate(e, p->result.year_s),
+                          (int)down, (int)no_room, cli_json_number(last_s),
+                          nodes_cell(c, HA_RESERVE_FIT), nodes_cell(c, HA_RESERVE_NODE),
+                          nodes_cell(c, HA_RESERVE_ZONE)));
         }
     }
     return rows;

@@ -1,20 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The answer of `nines fleet`. For one size: what fits, what one virtual cluster gets,
- * and what losses do, each as a sentence or a small table. For several sizes: a row for
- * each.
+ * The answer of `nines fleet`. The verdict on the loss of a zone and the nodes that it
+ * takes come first. Then, for one size: what fits, what one virtual cluster gets, and
+ * what losses do. For several sizes: a row for each.
  */
 #include "cli/views/fleet_view.h"
 
-#include <math.h>
-
 const double cli_fleet_moment_s[] = {1, 10, 60, 600, 1800, 0};
-
-const char *const cli_resource_name[HA_SCHED_N_RESOURCES] = {
-    [HA_SCHED_OF_CPU] = "cpu",
-    [HA_SCHED_OF_MEMORY] = "memory",
-    [HA_SCHED_OF_PODS] = "pods",
-    [HA_SCHED_OF_VOLUMES] = "volumes"};
 
 static const char *share_words(struct cli_document *doc,
                                const struct ha_sched_share *share)
@@ -34,6 +26,155 @@ static const char *downtime_words(struct cli_document *doc,
         ha_downtime_s(&part->result, ha_fleet_service(part)->unavailability);
 
     return cli_text(doc, "%s (%s)", ha_duration(down).s, ha_duration_interval(down).s);
+}
+
+/* ---- the answer ---- */
+
+static const struct ha_host *host_of(const struct ha_fleet_case *c)
+{
+    return &c->part[0].target->design.host;
+}
+
+/* Names the mistake of each design whose virtual clusters stay down. */
+static void add_mistakes(struct cli_document *doc, const struct ha_fleet_case *c)
+{
+    const struct ha_reserves *r = &c->reserves;
+
+    for (uint32_t k = 0; k < c->n_parts; k++) {
+        const struct ha_lint_finding *f = ha_capacity_mistake(c->part[k].target);
+        uint32_t n_down = r->node.is_evicted ? r->node.n_down_of[k] : 0;
+
+        for (uint32_t z = 0; z < r->n_zones && !ha_reserves_lack_zones(r); z++) {
+            n_down += r->zone[z].n_down_of[k];
+        }
+        if (n_down > 0 && f != NULL) {
+            cli_line(doc, "The cause is the design: %s: %s [%s]",
+                     cli_place_words(&doc->arena, f), f->why, f->rule->id);
+        }
+    }
+}
+
+static void add_answer(struct cli_document *doc, const struct ha_fleet_case *c)
+{
+    cli_add_zone_verdict(doc, &c->fleet, &c->reserves);
+    add_mistakes(doc, c);
+    cli_add_nodes_advice(doc, &c->capacity, &c->reserves, host_of(c));
+}
+
+static void add_needed(struct cli_document *doc, const struct ha_fleet_case *c)
+{
+    static const char *const title[HA_N_RESERVES] = {"fit", "lose any node",
+                                                     "lose any zone"};
+
+    cli_table(doc, "TO", "NODES (A MONTH)", "FEWER ARE SHORT OF", "TODAY");
+    for (int i = 0; i < HA_N_RESERVES && !c->capacity.is_partial; i++) {
+        const struct ha_nodes_needed *needed = &c->capacity.needed[i];
+        const bool holds = ha_reserves_hold(&c->reserves, (enum ha_reserve)i);
+
+        cli_item(doc, "%s", title[i]);
+        cli_add_nodes_cell(doc, needed);
+        cli_cell(doc, "%s",
+                 needed->short_of != NULL ? needed->short_of
+                 : needed->n > 0          ? "(the smallest host)"
+                                          : "-");
+        cli_cell(doc, "%s", holds ? "yes" : "no")->role = holds ? CLI_GOOD : CLI_BAD;
+    }
+    cli_add_nodes_footnote(doc, &c->capacity, 1);
+}
+
+static void add_node_sizes(struct cli_document *doc, const struct ha_fleet_case *c,
+                           const struct ha_node_sizes *sizes)
+{
+    cli_table(doc, cli_text(doc, "NODE SIZE, FOR %u", c->n_wanted),
+              "NODES TO FIT (A MONTH)", "TO LOSE A NODE", "TO LOSE A ZONE", "BOUND BY");
+    for (uint32_t k = 0; sizes->n > 0 && k <= sizes->n; k++) {
+        const struct ha_capacity *capacity = k > 0 ? &c->resized[k - 1] : &c->capacity;
+        const char *bound = "-";
+
+        if (k == 0) {
+            cli_item(doc, "as today");
+        } else {
+            cli_item(doc, "%s cpu, %s", ha_cpu(sizes->size[k - 1].mcpu).s,
+                     ha_bytes(sizes->size[k - 1].bytes).s);
+        }
+        for (int i = 0; i < HA_N_RESERVES; i++) {
+            const struct ha_nodes_needed *needed = &capacity->needed[i];
+
+            cli_add_nodes_cell(doc, needed);
+            bound = needed->short_of != NULL ? needed->short_of : bound;
+        }
+        cli_cell(doc, "%s", bound);
+    }
+    for (uint32_t k = 0; k < sizes->n; k++) {
+        if (sizes->size[k].usd_month < 0) {
+            cli_below(doc, "A size without =PRICE is priced by its cores: a guess.");
+            return;
+        }
+    }
+}
+
+static void add_assumptions(struct cli_document *doc, const struct ha_fleet_case *c)
+{
+    const struct ha_fleet *f = &c->fleet;
+    bool has_usage = false;
+
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        has_usage = has_usage || f->others[n].n > 0;
+    }
+    if (has_usage) {
+        cli_add_note(doc,
+                     "the host's usage is taken as pods of priority 0 that can run on "
+                     "any node with the same taints; new nodes add none");
+    }
+    if (f->n_in_usage > 0) {
+        cli_add_note(doc,
+                     cli_text(doc,
+                              "%u of the virtual clusters run today: their requests "
+                              "are taken out of the usage",
+                              f->n_in_usage));
+    } else if (has_usage) {
+        cli_add_note(
+            doc, "the virtual clusters come on top of the usage: add --running N if "
+                 "N of them are part of it");
+    }
+    if (f->kind[0].tenant.workload.n == 0) {
+        cli_add_note(doc,
+                     "only control planes are counted: add --workload cpu=2,memory=4Gi "
+                     "for what runs in each");
+    }
+    if (f->scale_up_s >= 0 && !c->reserves.fits) {
+        cli_add_note(doc,
+                     "the autoscaler is counted only after a loss: set count to the "
+                     "nodes that run before it");
+    }
+    for (uint32_t k = 0; k < c->n_parts; k++) {
+        cli_add_notes(doc, &c->part[k].target->design);
+    }
+}
+
+/* The command that checks the advised host, and lint for a mistake. */
+static void add_next(struct cli_document *doc, const struct ha_fleet_case *c)
+{
+    const struct ha_nodes_needed *needed =
+        &c->capacity
+             .needed[c->reserves.n_used_zones > 1 ? HA_RESERVE_ZONE : HA_RESERVE_NODE];
+
+    if (doc->is_quiet || ha_reserves_pass(&c->reserves)) {
+        return;
+    }
+    if (needed->settings.n > 0 && needed->n > c->fleet.n_nodes) {
+        cli_paragraph(doc, "For %u nodes, add:", needed->n);
+        for (uint32_t i = 0; i < needed->settings.n; i++) {
+            cli_add(doc, " --set ");
+            cli_put_word(doc->more, needed->settings.item[i]);
+        }
+    }
+    cli_begin_commands(doc, "Next:");
+    for (uint32_t k = 0; k < c->n_parts && !needed->is_enough; k++) {
+        if (ha_capacity_mistake(c->part[k].target) != NULL) {
+            cli_add_design_command(doc, "nines lint", c->part[k].target->request);
+        }
+    }
 }
 
 /* ---- several sizes ---- */
@@ -56,7 +197,18 @@ static const struct ha_fleet_loss *worst_zone(const struct ha_fleet_case *c)
 
 static void add_sizes(struct cli_document *doc, const struct cli_fleet_answer *a)
 {
-    doc->indent = 2;
+    cli_table(doc, "VIRTUAL CLUSTERS", "NODES TO FIT (A MONTH)", "TO LOSE A NODE",
+              "TO LOSE A ZONE");
+    for (const struct ha_fleet_case *c = a->c; a->growth == NULL && c < a->c + a->n;
+         c++) {
+        cli_item(doc, "%u", c->n_wanted);
+        for (int i = 0; i < HA_N_RESERVES; i++) {
+            cli_add_nodes_cell(doc, &c->capacity.needed[i]);
+        }
+    }
+    if (a->growth == NULL) {
+        cli_add_nodes_footnote(doc, &a->c[a->n - 1].capacity, 1);
+    }
     cli_table(doc, "VIRTUAL CLUSTERS", "PLACED", "CPU", "MEMORY",
               "DOWNTIME OF ONE PER YEAR (95 %)", "DOWN", "PODS WITHOUT ROOM",
               "LAST POD PLACED");
@@ -69,14 +221,16 @@ static void add_sizes(struct cli_document *doc, const struct cli_fleet_answer *a
                 cli_whole(doc, zone->n_no_room),
                 zone->n_moved > 0 ? ha_length_of_time(zone->last_s).s : "-");
     }
-    cli_paragraph(doc, "The last three columns: while the worst zone is lost.");
+    cli_paragraph(
+        doc, "On today's nodes. The last three columns: while the worst zone is lost.");
     for (const struct ha_fleet_case *c = a->c; c < a->c + a->n; c++) {
-        if (c->node.n_no_room > 0) {
+        if (c->reserves.node.n_no_room > 0) {
             cli_below(doc,
                       "With %u, the loss of node %s leaves %u pod%s without room: the "
                       "others are short of %s.",
-                      c->n_wanted, c->node.name, c->node.n_no_room,
-                      cli_plural(c->node.n_no_room), c->node.short_of);
+                      c->n_wanted, c->reserves.node.name, c->reserves.node.n_no_room,
+                      cli_plural(c->reserves.node.n_no_room),
+                      c->reserves.node.short_of);
         }
     }
 }
@@ -88,22 +242,17 @@ static void add_part(struct cli_document *doc, const struct ha_fleet_case *c,
 {
     const struct ha_room *room = &part->room;
 
-    cli_below(doc, "%u virtual cluster%s like %s: ", part->n_wanted,
-              cli_plural(part->n_wanted), part->target->name);
+    (part == c->part ? cli_paragraph
+                     : cli_below)(doc, "%u virtual cluster%s like %s: ", part->n_wanted,
+                                  cli_plural(part->n_wanted), part->target->name);
     if (part->short_of != NULL) {
         cli_add(doc, "only %u fit%s. Then the host is short of %s.", part->n_placed,
                 part->n_placed == 1 ? "s" : "", part->short_of);
         cli_line(doc, "  %s", part->message);
-        if (c->n_parts == 1 && part->n_placed > 0) { /* from those that fit now */
-            cli_line(doc, "  All %u need about %.0f nodes like these, instead of %u.",
-                     part->n_wanted,
-                     ceil((double)part->n_wanted / part->n_placed * c->fleet.n_nodes),
-                     c->fleet.n_nodes);
-        }
     } else if (room->n == 0) {
         cli_add(doc, "all fit, but no more: the host is short of %s.", room->short_of);
     } else {
-        cli_add(doc, "all fit. %u more would%s%s.", room->n,
+        cli_add(doc, "all fit. %u more would, without any reserve%s%s.", room->n,
                 *room->pod != '\0' ? "; then the host is short of " : "",
                 room->short_of);
     }
@@ -170,19 +319,33 @@ static void add_loss(struct cli_document *doc, const struct ha_fleet_loss *l)
 
 static void add_losses(struct cli_document *doc, const struct ha_fleet_case *c)
 {
-    const struct ha_fleet_loss *full = &c->node; /* the first that leaves no room */
+    const struct ha_fleet_loss *full = &c->reserves.node; /* leaves most without room */
 
     cli_table(doc, "LOST", "HIT", "API STOPS", "STAYS DOWN", "PODS PLACED AGAIN",
               "WITHOUT ROOM", "WAIT");
-    add_loss(doc, &c->node);
+    add_loss(doc, &c->reserves.node);
     for (uint32_t z = 0; z < c->n_zones; z++) {
         add_loss(doc, &c->zone[z].loss);
-        full = full->message == NULL ? &c->zone[z].loss : full;
+        full = c->zone[z].loss.n_no_room > full->n_no_room ? &c->zone[z].loss : full;
     }
     if (full->message != NULL) {
         cli_paragraph(doc, "Without room: the other nodes are short of %s.",
                       full->short_of);
         cli_line(doc, "%s", full->message);
+        cli_line(doc, "Without %s %s, Pending:", full->is_zone ? "zone" : "node",
+                 full->name);
+        for (uint32_t i = 0; i < full->n_priorities; i++) {
+            cli_add(doc, "%s %u of priority %d", i > 0 ? "," : "",
+                    full->no_room_of[i].n, full->no_room_of[i].priority);
+        }
+        cli_add(doc, ". Preempted on other nodes: %u.", full->n_preempted);
+    }
+    for (uint32_t k = 0; k < c->n_parts; k++) {
+        if (c->part[k].n_placed > 0 && !c->part[k].has_result) {
+            cli_paragraph(doc, "The host is too full to simulate %s.",
+                          c->part[k].target->name);
+            return;
+        }
     }
     cli_table(doc, "API DOWN AFTER");
     for (const double *at_s = cli_fleet_moment_s; *at_s > 0; at_s++) {
@@ -196,23 +359,53 @@ static void add_losses(struct cli_document *doc, const struct ha_fleet_case *c)
     }
 }
 
+static void add_fleet(struct cli_document *doc, const struct ha_fleet_case *c)
+{
+    for (uint32_t k = 0; k < c->n_parts; k++) {
+        add_part(doc, c, &c->part[k]);
+    }
+    add_requested(doc, c);
+}
+
 static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_fleet_answer *a = answer;
-    const struct ha_fleet_case *c = a->c;
+    const struct ha_fleet_case *c = a->c; /* the largest */
 
-    for (uint32_t k = 0; a->n == 1 && k < c->n_parts; k++) {
-        add_part(doc, c, &c->part[k]);
+    if (a->n == 0) {
+        return;
     }
+    for (uint32_t i = 1; i < a->n; i++) {
+        c = a->c[i].n_wanted > c->n_wanted ? &a->c[i] : c;
+    }
+    cli_paragraph(doc, "%s", "");
+    doc->last->is_answer = true;
+    if (a->n > 1 && a->growth != NULL) {
+        cli_add_growth_ends(doc, a->growth);
+        cli_line(doc, "%s", "");
+    }
+    if (a->n > 1) {
+        cli_add(doc, "With %u virtual clusters: ", c->n_wanted);
+    }
+    add_answer(doc, c);
+    doc->indent = 2;
     if (a->n == 1) {
-        add_requested(doc, c);
+        add_needed(doc, c);
     }
-    for (uint32_t k = 0; a->n > 0 && k < c->n_parts; k++) {
-        cli_add_notes(doc, &c->part[k].target->design);
+    if (a->growth != NULL) {
+        cli_add_growth_table(doc, a->growth);
     }
     if (a->n > 1) {
         add_sizes(doc, a);
-    } else if (a->n == 1 && c->n_placed > 0) {
+    }
+    add_node_sizes(doc, c, a->sizes);
+    doc->indent = 0;
+    add_next(doc, c);
+    if (a->n == 1) {
+        add_fleet(doc, c);
+    }
+    add_assumptions(doc, c);
+    if (a->n == 1 && c->n_placed > 0) {
         doc->indent = 2;
         add_one(doc, c);
         add_losses(doc, c);

@@ -3,12 +3,14 @@
 #ifndef CLI_FLEET_VIEW_H
 #define CLI_FLEET_VIEW_H
 
-#include "cli/views/view_parts.h"
+#include "cli/views/capacity_view.h"
 #include "models/drills/fleet_study.h"
 
 struct cli_fleet_answer {
     uint32_t n; /* sizes of the fleet */
     const struct ha_fleet_case *c;
+    const struct ha_node_sizes *sizes;
+    const struct ha_growth *growth; /* or NULL */
 };
 
 extern const struct cli_view cli_fleet_view;
@@ -20,7 +22,5 @@ json_t *cli_fleet_rows(const void *answer);
 
 /* The moments after the loss of a zone that are shown; the last one is 0. */
 extern const double cli_fleet_moment_s[];
-/* "cpu", "memory" and so on. */
-extern const char *const cli_resource_name[HA_SCHED_N_RESOURCES];
 
 #endif

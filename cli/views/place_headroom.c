@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What `nines place --headroom` has found: sentences, then a table of losses. */
+#include "cli/views/capacity_view.h"
 #include "cli/views/place_view.h"
 #include "cli/views/survival_view.h"
 
@@ -8,15 +9,22 @@ static void add_room(struct cli_document *doc, const struct ha_place *p)
     const struct ha_headroom *headroom = &p->headroom;
     const struct ha_room *room = &headroom->room;
 
+    if (headroom->fleet != NULL) {
+        cli_below(doc, "%s", "");
+        cli_add_zone_verdict(doc, headroom->fleet, &headroom->reserves);
+    }
     if (headroom->has_room) {
-        cli_below(doc, "%u more virtual cluster%s like %s fit%s.", room->n,
-                  cli_plural(room->n), p->design.name, room->n == 1 ? "s" : "");
+        cli_below(doc, "%u more virtual cluster%s like %s fit%s, without any reserve.",
+                  room->n, cli_plural(room->n), p->design.name,
+                  room->n == 1 ? "s" : "");
         if (*room->pod != '\0') {
             cli_add(doc, " Then the host is short of %s:", room->short_of);
             cli_line(doc, "  %s: %s", room->pod, room->message);
         }
-        cli_line(doc, "That counts the pods of control planes. What runs in the "
-                      "clusters needs room, too.");
+        if (p->tenant.workload.n == 0) {
+            cli_line(doc, "That counts the pods of control planes. What runs in the "
+                          "clusters needs room, too.");
+        }
     }
     for (uint32_t i = 0; i < headroom->n_copies; i++) {
         const struct ha_copies *copies = &headroom->copies[i];

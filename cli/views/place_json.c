@@ -8,6 +8,7 @@
  */
 #include <math.h>
 
+#include "cli/views/capacity_view.h"
 #include "cli/views/place_view.h"
 #include "cli/views/survival_view.h"
 
@@ -424,6 +425,9 @@ static json_t *headroom_json(const struct ha_place *p)
 
     if (headroom->has_room) {
         json_object_set_new(out, "virtualClusters", room_json(&headroom->room));
+    }
+    if (headroom->fleet != NULL) {
+        json_object_set_new(out, "reserves", cli_reserves_json(&headroom->reserves));
     }
     for (uint32_t i = 0; i < headroom->n_copies; i++) {
         const struct ha_copies *one = &headroom->copies[i];

@@ -14,7 +14,7 @@
 #include "models/blocks/answers/answers.h"
 #include "models/design/fingerprint.h"
 #include "models/design/reading_words.h"
-#include "models/fleet/fleet.h"
+#include "models/fleet/fleet_load.h"
 #include "models/lint/ignore.h"
 #include "models/readers/known_kinds.h"
 #include "models/text/file.h"
@@ -232,13 +232,18 @@ static const char *assumptions(struct ha_target *target)
     return idle != NULL ? add_note(target, note, idle) : note;
 }
 
-int ha_target_remodel(struct ha_target *target, struct sim_err *err)
+static int make_model(struct ha_target *target, bool may_not_fit, struct sim_err *err)
 {
-    const struct ha_model_options options = {.causes_off = 0};
+    const struct ha_model_options options = {.may_not_fit = may_not_fit};
 
     target->model = &target->own_model;
     return ha_vcluster_model(&target->design, &options, &target->arena,
                              &target->own_model, err);
+}
+
+int ha_target_remodel(struct ha_target *target, struct sim_err *err)
+{
+    return make_model(target, false, err);
 }
 
 /* Commands that are printed for this target must get the raised quota, too. */
@@ -266,7 +271,7 @@ static int load_design(const struct ha_design_request *request,
     }
     target->has_design = true;
     rc = ha_fleet_load_host(&target->design, err);
-    rc = rc == 0 ? ha_target_remodel(target, err) : rc;
+    rc = rc == 0 ? make_model(target, request->may_not_fit, err) : rc;
     ha_lint_run(&target->lint, &target->design, &target->arena, NULL);
     if (rc == 0 && ha_file_exists(HA_LINT_CONFIG)) {
         rc = ha_lint_ignore(&target->lint, HA_LINT_CONFIG, err);

@@ -90,6 +90,8 @@ struct ha_host_node {
 struct ha_node_group {
     uint32_t count, max;
     uint32_t n_counted; /* also part of n_counted of the zone */
+    uint32_t
+        n_unlisted; /* further nodes of the autoscaler that a simulation leaves out */
 };
 
 enum ha_provisioner {
@@ -158,6 +160,9 @@ struct ha_host {
     uint32_t n_tenants;       /* virtual clusters like this one, itself included */
     bool sets_out_of_service; /* automation taints dead nodes out-of-service */
     double price_control_plane_usd_month;
+    /* Of the cpu, memory and pods that other pods request: the share that cannot leave
+     * a lost zone. Set with the load of other virtual clusters. */
+    double staying_frac[3];
 };
 
 #define HA_RACK_LABEL "topology.kubernetes.io/rack"

@@ -452,6 +452,8 @@ int ha_host_read(struct sim_arena *arena, const struct ha_yaml *tree,
         borrow_nodes(out, objects->equal);
     } else if (code == 0) {
         code = ha_host_read_nodes(&r);
+        code = code != 0 ? code : ha_host_add_extra_nodes(&r);
+        code = code != 0 ? code : ha_host_check_workload(&r);
     }
     return code != 0 ? code : r.in.code;
 }

@@ -88,6 +88,17 @@ struct ha_node_usage {
 void ha_host_add_usage(struct sim_arena *arena, struct ha_host *host,
                        const struct ha_node_usage *now);
 
+/* The amounts of status.KEY of a node: "allocatable", "used", "usedNow" or
+ * "capacity". */
+struct ha_node_usage ha_host_node_amounts(const struct ha_host_node *node,
+                                          const char *key);
+
+/* The requests of the workloads of one virtual cluster; pods: 0 when not given. */
+struct ha_node_usage ha_host_tenant_workload(const struct ha_design *design);
+
+/* The virtual clusters whose requests are part of the usage of the host. */
+uint32_t ha_host_tenants_in_usage(const struct ha_design *design);
+
 /* ---- shared by host.c and host_nodes.c ---- */
 
 struct ha_host_reader {
@@ -107,6 +118,10 @@ int ha_host_read_nodes(struct ha_host_reader *r);
 const struct ha_yaml *ha_host_with_usage(struct ha_host_reader *r,
                                          const struct ha_yaml *object,
                                          const struct ha_yaml *item);
+/* Adds the nodes of `extraNodes:` (host_extra.c). */
+int ha_host_add_extra_nodes(struct ha_host_reader *r);
+/* Refuses a resource in `tenantWorkload:` that is not counted. */
+int ha_host_check_workload(struct ha_host_reader *r);
 /* Adds up the Pod objects and notes on each Node what they request. */
 int ha_host_count_pods(struct ha_host_reader *r);
 

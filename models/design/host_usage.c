@@ -218,6 +218,12 @@ static struct ha_node_usage read_all(const struct ha_yaml *amounts)
     return out;
 }
 
+struct ha_node_usage ha_host_node_amounts(const struct ha_host_node *node,
+                                          const char *key)
+{
+    return read_all(ha_yaml_get(ha_yaml_get(node->object, "status"), key));
+}
+
 void ha_host_add_usage(struct sim_arena *arena, struct ha_host *host,
                        const struct ha_node_usage *now)
 {
@@ -245,6 +251,7 @@ void ha_host_add_usage(struct sim_arena *arena, struct ha_host *host,
 
         for (int k = 0; k < N_RESOURCES; k++) {
             usual.amount[k] += others.amount[k];
+            usual.amount[k] = usual.amount[k] > 0 ? usual.amount[k] : 0;
         }
         object = with_amounts(arena, object, "used", &usual);
         if (given == NULL) { /* else the present load of the others is not known */
@@ -273,4 +280,43 @@ int ha_host_count_pods(struct ha_host_reader *r)
         ha_host_add_usage(r->in.arena, host, now);
     }
     return code;
+}
+
+/* ---- virtual clusters ---- */
+
+int ha_host_check_workload(struct ha_host_reader *r)
+{
+    const struct ha_yaml *requests = ha_yaml_at(r->tree, "tenantWorkload.requests");
+
+    for (uint32_t i = 0; !ha_yaml_is_null(requests) && i < requests->n; i++) {
+        const struct ha_entry *entry = &requests->entry[i];
+
+        if (strcmp(entry->key, "cpu") != 0 && strcmp(entry->key, "memory") != 0) {
+            const int code = ha_origin_error(
+                r->in.err, &entry->place,
+                "tenantWorkload.requests: \"%.60s\" is not cpu or memory", entry->key);
+
+            sim_err_hint(r->in.err,
+                         "tenantWorkload: {requests: {cpu: 2, memory: 4Gi}}");
+            return code;
+        }
+    }
+    return 0;
+}
+
+struct ha_node_usage ha_host_tenant_workload(const struct ha_design *design)
+{
+    const struct ha_yaml *workload = ha_yaml_get(design->host_values, "tenantWorkload");
+    struct ha_node_usage out = read_all(ha_yaml_get(workload, "requests"));
+
+    out.amount[2] = read_amount("pods", ha_yaml_get(workload, "pods"));
+    return out;
+}
+
+uint32_t ha_host_tenants_in_usage(const struct ha_design *design)
+{
+    int64_t n = 0;
+
+    (void)ha_yaml_int(ha_yaml_get(design->host_values, "tenantsInUsage"), &n);
+    return (uint32_t)n;
 }

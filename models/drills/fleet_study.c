@@ -3,7 +3,8 @@
  * Studies a fleet in three steps.
  *
  *   1. The scheduler places all virtual clusters (models/fleet). Losses of nodes and
- *      zones are replayed over this placement.
+ *      zones are replayed over this placement, and on hosts with other numbers of
+ *      nodes (capacity_search.c).
  *   2. One virtual cluster of each design is simulated in full. The pods of all others
  *      are a load of the nodes.
  *   3. The loss of each zone is played as a drill, once for each virtual cluster with
@@ -13,9 +14,6 @@
  * Together or alone? Each cause of downtime has a reach: the region, a zone, a node, or
  * one virtual cluster. So the simulation of one shows how much of its downtime it
  * shares with others.
- *
- * Leaves out: in step 2 and 3, pods of others that move after a loss and make the other
- * nodes fuller. Step 1 has them.
  */
 #include "models/drills/fleet_study.h"
 
@@ -23,6 +21,7 @@
 #include <string.h>
 
 #include "models/drills/drill.h"
+#include "models/fleet/fleet_load.h"
 #include "sim/memory.h"
 
 #define MOST_PLAYED 200
@@ -176,8 +175,11 @@ static int study_part(struct ha_fleet_case *c, uint32_t k, struct ha_target *tar
     if (part->n_placed == 0) {
         return 0;
     }
-    ha_fleet_load(&c->fleet, k, &target->design);
+    ha_fleet_load(&c->fleet, k, c->reserves.zone, &target->design);
     rc = ha_target_remodel(target, err);
+    if (rc == -(int)SIM_ERR_INPUT) {
+        return 0; /* the model was made before: now the host is too full to start it */
+    }
     if (rc == 0) {
         rc = sim_study_run(target->model, study, &part->result, err);
     }
@@ -214,9 +216,29 @@ static void note_placement(struct ha_fleet_case *c, struct ha_target *target)
     }
 }
 
+static int search_nodes(struct ha_fleet_case *c, const struct ha_target *target,
+                        const struct ha_node_sizes *sizes,
+                        const struct sim_study *study, struct sim_err *err)
+{
+    struct ha_capacity_request request = {c->n_parts, target, {0}, study};
+    int rc = 0;
+
+    for (uint32_t k = 0; k < c->n_parts; k++) {
+        request.n_wanted[k] = c->part[k].n_wanted;
+    }
+    for (uint32_t i = 0; i < sizes->n && rc == 0; i++) {
+        rc = ha_capacity_search(&c->resized[i], &c->fleet.arena, &request, &c->fleet,
+                                &c->reserves, &sizes->size[i], err);
+    }
+    return rc != 0 ? rc
+                   : ha_capacity_search(&c->capacity, &c->fleet.arena, &request,
+                                        &c->fleet, &c->reserves, NULL, err);
+}
+
 int ha_fleet_study(struct ha_fleet_case *c, uint32_t n_targets,
                    struct ha_target *target, const uint32_t *n_wanted,
-                   const struct sim_study *study, struct sim_err *err)
+                   const struct ha_node_sizes *sizes, const struct sim_study *study,
+                   struct sim_err *err)
 {
     const struct ha_design *design[HA_MOST_FLEET_DESIGNS];
     int rc;
@@ -235,12 +257,13 @@ int ha_fleet_study(struct ha_fleet_case *c, uint32_t n_targets,
 
     const struct ha_host *host = &target[0].design.host;
 
-    c->node = ha_fleet_lose_worst_node(&c->fleet);
+    c->reserves = ha_fleet_find_reserves(&c->fleet, HA_RESERVE_ZONE, true);
     c->n_zones = host->n_zones;
     c->zone = sim_arena_calloc(&c->fleet.arena, host->n_zones, sizeof(*c->zone));
     for (uint32_t z = 0; z < host->n_zones; z++) {
-        c->zone[z].loss = ha_fleet_lose_zone(&c->fleet, host->zone[z].name);
+        c->zone[z].loss = c->reserves.zone[z];
     }
+    rc = search_nodes(c, target, sizes, study, err);
     for (uint32_t k = 0; k < n_targets && rc == 0; k++) {
         rc = study_part(c, k, &target[k], study, err);
     }

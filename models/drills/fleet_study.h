@@ -8,7 +8,7 @@
 #define HA_FLEET_STUDY_H
 
 #include "models/analysis/quantities.h"
-#include "models/fleet/fleet.h"
+#include "models/drills/capacity_search.h"
 #include "sim/study.h"
 
 /* How many virtual clusters a cause stops together. */
@@ -44,13 +44,17 @@ struct ha_fleet_part {
     double reach_s[HA_N_REACHES]; /* its downtime a year, by enum ha_reach */
 };
 
+#define HA_MOST_NODE_SIZES 8
+
 /* A fleet of one size. */
 struct ha_fleet_case {
     uint32_t n_wanted, n_placed;
     uint32_t n_parts;
     struct ha_fleet_part part[HA_MOST_FLEET_DESIGNS];
     struct ha_sched_share share[HA_SCHED_N_RESOURCES]; /* requested of the host */
-    struct ha_fleet_loss node;                         /* the worst one */
+    struct ha_reserves reserves;
+    struct ha_capacity capacity;
+    struct ha_capacity resized[HA_MOST_NODE_SIZES]; /* with each other size of node */
     uint32_t n_zones;
     struct ha_fleet_zone *zone;
     struct ha_fleet fleet;
@@ -59,14 +63,22 @@ struct ha_fleet_case {
 /* The zone drills last this long; nothing is known after it. */
 #define HA_FLEET_WATCHED_S 3600.0
 
+/* Other sizes of node to compare. */
+struct ha_node_sizes {
+    uint32_t n;
+    struct ha_node_size size[HA_MOST_NODE_SIZES];
+};
+
 /*
  * Studies n_wanted[i] virtual clusters of each target on their host. `study` says how
  * one virtual cluster is simulated. The hosts of the targets get the fleet as load.
- * Errors: as ha_fleet_place and sim_study_run. On error nothing is left to release.
+ * Errors: as ha_fleet_place, ha_capacity_search and sim_study_run. On error nothing is
+ * left to release.
  */
 int ha_fleet_study(struct ha_fleet_case *out, uint32_t n_targets,
                    struct ha_target *target, const uint32_t *n_wanted,
-                   const struct sim_study *study, struct sim_err *err);
+                   const struct ha_node_sizes *sizes, const struct sim_study *study,
+                   struct sim_err *err);
 void ha_fleet_case_release(struct ha_fleet_case *c);
 
 /* Virtual clusters whose API is down at this time after the loss of the zone. */

@@ -7,13 +7,18 @@
  * the states of the others. The designs take turns in the ratio of their numbers, as if
  * the fleet had grown evenly.
  *
- * Leaves out: what the tenants run in their virtual clusters (`usage:` of the host says
- * how much that is); preemption between virtual clusters; extended resources such as
+ * Each node has exactly its `usage`, cut into plain pods. Virtual clusters that are
+ * part of it (`tenantsInUsage`) are taken out first, from all nodes in proportion.
+ *
+ * Leaves out: preemption and the autoscaler before a loss; extended resources such as
  * GPUs; affinity to pods of other namespaces.
  */
 #include "models/fleet/fleet.h"
 
+#include <math.h>
 #include <string.h>
+
+#include "models/kube/kube_delays.h"
 
 static int check_hosts(uint32_t n_designs, const struct ha_design *const *design,
                        struct sim_err *err)
@@ -37,22 +42,167 @@ static int check_hosts(uint32_t n_designs, const struct ha_design *const *design
     return 0;
 }
 
+/* ---- the host ---- */
+
+static bool has_autoscaler(const struct ha_host *host)
+{
+    for (uint32_t g = 1; g < host->n_groups; g++) {
+        if (host->group[g].max > host->group[g].count) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The node without the amounts of its usage, which the fleet adds as pods. */
+static struct ha_host_node emptied(struct sim_arena *arena, struct ha_host_node node)
+{
+    node.object = node.bare != NULL ? node.bare : node.object;
+    node.bare = NULL;
+    if (ha_yaml_at(node.object, "status.used") != NULL) {
+        struct ha_yaml *object = ha_yaml_share_map(arena, node.object);
+        struct ha_yaml *status =
+            ha_yaml_share_map(arena, ha_yaml_get(object, "status"));
+
+        ha_yaml_set(arena, status, "used", ha_yaml_new_map(arena));
+        ha_yaml_set(arena, status, "usedNow", ha_yaml_new_map(arena));
+        ha_yaml_set(arena, object, "status", status);
+        node.object = object;
+    }
+    return node;
+}
+
+/* A copy of the design on empty nodes. With `grows`, the nodes of the autoscaler follow
+ * the others. The copy shares the memory of the design. */
+static const struct ha_design *on_empty_host(struct sim_arena *arena,
+                                             const struct ha_design *design, bool grows)
+{
+    const struct ha_host *host = &design->host;
+    struct ha_design *copy = sim_arena_alloc(arena, sizeof(*copy));
+    uint32_t *n_added = sim_arena_calloc(arena, host->n_groups, sizeof(*n_added));
+    struct ha_host *to = &copy->host;
+
+    *copy = *design;
+    to->node =
+        sim_arena_calloc(arena, host->n_nodes + host->n_spares, sizeof(*to->node));
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        to->node[n] = emptied(arena, host->node[n]);
+    }
+    for (uint32_t i = 0; grows && i < host->n_spares; i++) {
+        const uint32_t g = host->spare[i].group;
+
+        if (host->group[g].count + n_added[g]++ < host->group[g].max) {
+            to->node[to->n_nodes++] = emptied(arena, host->spare[i]);
+        }
+    }
+    return copy;
+}
+
+static void *new_state(struct ha_fleet *f, const struct ha_sched *sched)
+{
+    void *state = sim_arena_alloc(&f->arena, ha_sched_state_bytes(sched));
+
+    ha_sched_state_init(sched, state);
+    for (uint32_t n = f->n_nodes; n < ha_sched_n_nodes(sched); n++) {
+        ha_sched_node_set(sched, state, n, 0);
+    }
+    return state;
+}
+
 static int open_kind(struct ha_fleet *f, const struct ha_design *design,
                      uint32_t n_wanted, struct sim_err *err)
 {
     const struct ha_sched_options options = {design->host.k8s_minor, false};
     struct ha_fleet_kind *kind = &f->kind[f->n_kinds++];
-    const int code = ha_tenant_open(&kind->tenant, &f->arena, design, &options, err);
+    int code = ha_tenant_open(&kind->tenant, &f->arena,
+                              on_empty_host(&f->arena, design, false), &options, err);
 
+    kind->growing = &kind->tenant;
+    if (code == 0 && f->scale_up_s >= 0) {
+        struct ha_tenant *growing = sim_arena_calloc(&f->arena, 1, sizeof(*growing));
+
+        code = ha_tenant_open(growing, &f->arena,
+                              on_empty_host(&f->arena, design, true), &options, err);
+        kind->growing = growing;
+    }
     if (code != 0) {
         return code;
     }
     kind->n_wanted = n_wanted;
     kind->queue = ha_tenant_queue(&f->arena, &kind->tenant.objects);
-    kind->state = sim_arena_alloc(&f->arena, ha_sched_state_bytes(kind->tenant.sched));
-    ha_sched_state_init(kind->tenant.sched, kind->state);
+    kind->state = new_state(f, kind->tenant.sched);
     return 0;
 }
+
+/* ---- usage ---- */
+
+static struct ha_node_usage usage_of(struct ha_host_node node)
+{
+    node.object = node.bare != NULL ? node.bare : node.object;
+    return ha_host_node_amounts(
+        &node, ha_yaml_at(node.object, "status.usedNow") != NULL ? "usedNow" : "used");
+}
+
+/* The requests of the virtual clusters that are in the usage: cpu, memory, pods. */
+static void sum_running(const struct ha_fleet *f, uint64_t n_wanted, double *sum)
+{
+    for (uint32_t k = 0; k < f->n_kinds; k++) {
+        const struct ha_tenant *t = &f->kind[k].tenant;
+        const double n = (double)f->n_in_usage * f->kind[k].n_wanted / (double)n_wanted;
+
+        for (uint32_t s = 0; s < ha_tenant_n_seats(t); s++) {
+            const struct ha_sched_load load = ha_tenant_seat_load(t, s);
+
+            sum[0] += n * (double)load.amount[1];
+            sum[1] += n * (double)load.amount[2];
+            sum[2] += n * (double)load.amount[0];
+        }
+    }
+}
+
+static void cut_usage(struct ha_fleet *f, const struct ha_design *design,
+                      uint64_t n_wanted)
+{
+    const uint32_t n_running = ha_host_tenants_in_usage(design);
+    double running[HA_HOST_RESOURCES] = {0};
+    double all[HA_HOST_RESOURCES] = {0};
+
+    f->n_in_usage = n_running < n_wanted ? n_running : (uint32_t)n_wanted;
+    f->taken = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(*f->taken));
+    f->others = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(*f->others));
+    sum_running(f, n_wanted, running);
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        f->taken[n] = usage_of(design->host.node[n]);
+        for (int r = 0; r < HA_HOST_RESOURCES; r++) {
+            all[r] += (double)f->taken[n].amount[r];
+        }
+    }
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        struct ha_node_usage rest = f->taken[n];
+
+        for (int r = 0; r < HA_HOST_RESOURCES; r++) {
+            f->taken[n].amount[r] = (int64_t)((double)rest.amount[r] *
+                                              fmin(running[r] / fmax(all[r], 1), 1));
+            rest.amount[r] -= f->taken[n].amount[r];
+        }
+        f->others[n] = ha_plain_pods_of(&rest, false);
+    }
+}
+
+static void add_others(struct ha_fleet *f, struct ha_fleet_kind *kind)
+{
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        const struct ha_plain_pods *others = &f->others[n];
+
+        if (others->n > 0) {
+            ha_sched_add_load(kind->tenant.sched, kind->state, n, &others->each,
+                              (int)others->n - 1);
+            ha_sched_add_load(kind->tenant.sched, kind->state, n, &others->last, 1);
+        }
+    }
+}
+
+/* ---- virtual clusters ---- */
 
 /* The design that is furthest behind its share of the fleet; NULL: all are done. */
 static struct ha_fleet_kind *next_kind(struct ha_fleet *f)
@@ -75,8 +225,8 @@ static struct ha_fleet_kind *next_kind(struct ha_fleet *f)
 static void tell_others(struct ha_fleet *f, const struct ha_fleet_kind *kind,
                         const struct ha_seat *seat)
 {
-    for (uint32_t p = 0; p < kind->tenant.objects.n_pods; p++) {
-        const struct ha_sched_load load = ha_sched_pod_load(kind->tenant.sched, p);
+    for (uint32_t p = 0; p < ha_tenant_n_seats(&kind->tenant); p++) {
+        const struct ha_sched_load load = ha_tenant_seat_load(&kind->tenant, p);
 
         for (uint32_t k = 0; k < f->n_kinds; k++) {
             if (&f->kind[k] != kind) {
@@ -89,21 +239,19 @@ static void tell_others(struct ha_fleet *f, const struct ha_fleet_kind *kind,
 
 static void fill(struct ha_fleet *f, uint64_t seed)
 {
-    struct ha_fleet_kind *kind;
+    struct ha_filling filling = {.arena = &f->arena, .seed = seed};
 
-    while ((kind = next_kind(f)) != NULL) {
+    for (struct ha_fleet_kind *kind = next_kind(f); kind != NULL; kind = next_kind(f)) {
         struct ha_fleet_member *member = &f->member[f->n];
-        const struct ha_sched_verdict *refused;
 
         member->kind = (uint32_t)(kind - f->kind);
-        member->seat = sim_arena_calloc(&f->arena, kind->tenant.objects.n_pods,
+        member->seat = sim_arena_calloc(&f->arena, ha_tenant_n_seats(&kind->tenant),
                                         sizeof(*member->seat));
-        refused = ha_tenant_add(&kind->tenant, kind->state, f->n, kind->queue, &seed,
-                                member->seat);
-        if (refused != NULL) {
-            kind->short_of = ha_tenant_short_of(kind->tenant.sched, refused);
-            kind->message =
-                ha_sched_message(&f->arena, kind->tenant.sched, refused, NULL);
+        filling.tenant = &kind->tenant;
+        filling.queue = kind->queue;
+        if (!ha_tenant_add(&filling, kind->state, f->n, member->seat)) {
+            kind->short_of = filling.refusal.short_of;
+            kind->message = filling.refusal.message;
             continue;
         }
         tell_others(f, kind, member->seat);
@@ -111,6 +259,85 @@ static void fill(struct ha_fleet *f, uint64_t seed)
         f->n++;
     }
 }
+
+/* ---- the pods of each node ---- */
+
+static void count_pods(struct ha_fleet *f)
+{
+    f->first_pod = sim_arena_calloc(&f->arena, f->n_nodes + 1, sizeof(uint32_t));
+    for (uint32_t m = 0; m < f->n; m++) {
+        const uint32_t n_seats = ha_tenant_n_seats(&f->kind[f->member[m].kind].tenant);
+
+        for (uint32_t s = 0; s < n_seats; s++) {
+            f->first_pod[f->member[m].seat[s].node + 1]++;
+        }
+    }
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        const uint32_t n_pods = f->first_pod[n + 1] + f->others[n].n;
+
+        f->most_pods = n_pods > f->most_pods ? n_pods : f->most_pods;
+        f->first_pod[n + 1] = f->first_pod[n] + n_pods;
+    }
+}
+
+static void list_kind(struct ha_fleet *f, uint32_t kind, uint32_t *next)
+{
+    const struct ha_tenant *t = &f->kind[kind].tenant;
+
+    for (uint32_t s = 0; s < ha_tenant_n_seats(t); s++) {
+        struct ha_sched_load *load = sim_arena_alloc(&f->arena, sizeof(*load));
+        const bool is_plain = s >= t->objects.n_pods;
+
+        *load = ha_tenant_seat_load(t, s);
+        for (uint32_t m = 0; m < f->n; m++) {
+            if (f->member[m].kind != kind) {
+                continue;
+            }
+            const uint32_t node = (uint32_t)f->member[m].seat[s].node;
+
+            f->pod[next[node]++] = (struct ha_fleet_pod){
+                load, (int32_t)m, is_plain ? HA_SCHED_NONE : (int32_t)s,
+                is_plain ? 0 : t->objects.pod[s].priority, node};
+        }
+    }
+}
+
+static void list_pods(struct ha_fleet *f)
+{
+    uint32_t *next = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(*next));
+
+    count_pods(f);
+    f->pod = sim_arena_calloc(&f->arena, f->first_pod[f->n_nodes] + 1, sizeof(*f->pod));
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        const struct ha_plain_pods *others = &f->others[n];
+
+        next[n] = f->first_pod[n];
+        for (uint32_t i = 0; i < others->n; i++) {
+            f->pod[next[n]++] =
+                (struct ha_fleet_pod){i + 1 < others->n ? &others->each : &others->last,
+                                      HA_SCHED_NONE, HA_SCHED_NONE, 0, n};
+        }
+    }
+    for (uint32_t k = 0; k < f->n_kinds; k++) {
+        list_kind(f, k, next);
+    }
+}
+
+static void *find_growing_state(struct ha_fleet *f, const struct ha_fleet_kind *kind)
+{
+    if (kind->growing == &kind->tenant) {
+        return kind->state;
+    }
+    void *state = new_state(f, kind->growing->sched);
+
+    for (uint32_t i = 0; i < f->first_pod[f->n_nodes]; i++) {
+        ha_sched_add_load(kind->growing->sched, state, f->pod[i].node, f->pod[i].load,
+                          1);
+    }
+    return state;
+}
+
+/* ---- the fleet ---- */
 
 int ha_fleet_place(struct ha_fleet *f, uint32_t n_designs,
                    const struct ha_design *const *design, const uint32_t *n_wanted,
@@ -125,6 +352,8 @@ int ha_fleet_place(struct ha_fleet *f, uint32_t n_designs,
     }
     sim_arena_init(&f->arena);
     f->n_nodes = design[0]->host.n_nodes;
+    f->scale_up_s =
+        has_autoscaler(&design[0]->host) ? ha_kube_scale_up_s(&design[0]->catalog) : -1;
     for (uint32_t i = 0; i < n_designs && code == 0; i++) {
         code = open_kind(f, design[i], n_wanted[i], err);
         n += n_wanted[i];
@@ -134,7 +363,15 @@ int ha_fleet_place(struct ha_fleet *f, uint32_t n_designs,
         return code;
     }
     f->member = sim_arena_calloc(&f->arena, n + 1, sizeof(*f->member));
+    cut_usage(f, design[0], n);
+    for (uint32_t k = 0; k < f->n_kinds; k++) {
+        add_others(f, &f->kind[k]);
+    }
     fill(f, seed);
+    list_pods(f);
+    for (uint32_t k = 0; k < f->n_kinds; k++) {
+        f->kind[k].growing_state = find_growing_state(f, &f->kind[k]);
+    }
     return 0;
 }
 
@@ -143,80 +380,18 @@ void ha_fleet_release(struct ha_fleet *f)
     sim_arena_clear(&f->arena);
 }
 
-/* ---- the load of a host ---- */
-
-static void add_usage(struct ha_node_usage *usage, const struct ha_sched_load *load)
+bool ha_fleet_fits(const struct ha_fleet *f)
 {
-    usage->amount[0] += load->amount[1];
-    usage->amount[1] += load->amount[2];
-    usage->amount[2] += load->amount[0];
-}
-
-/* What the fleet requests of each node, without the last virtual cluster of a kind. */
-static const struct ha_node_usage *find_usage(struct ha_fleet *f, uint32_t kind)
-{
-    struct ha_node_usage *usage =
-        sim_arena_calloc(&f->arena, f->n_nodes, sizeof(*usage));
-    bool is_left_out = false;
-
-    for (uint32_t m = f->n; m > 0; m--) {
-        const struct ha_fleet_member *member = &f->member[m - 1];
-        const struct ha_tenant *tenant = &f->kind[member->kind].tenant;
-
-        if (member->kind == kind && !is_left_out) {
-            is_left_out = true;
-            continue;
-        }
-        for (uint32_t p = 0; p < tenant->objects.n_pods; p++) {
-            const struct ha_sched_load load = ha_sched_pod_load(tenant->sched, p);
-
-            add_usage(&usage[member->seat[p].node], &load);
+    for (uint32_t k = 0; k < f->n_kinds; k++) {
+        if (f->kind[k].n_placed < f->kind[k].n_wanted) {
+            return false;
         }
     }
-    return usage;
+    return true;
 }
 
-void ha_fleet_unload(struct ha_design *design)
+const struct ha_tenant *ha_fleet_tenant_of(const struct ha_fleet *f,
+                                           const struct ha_fleet_pod *pod)
 {
-    for (uint32_t n = 0; n < design->host.n_nodes; n++) {
-        struct ha_host_node *node = &design->host.node[n];
-
-        node->object = node->bare != NULL ? node->bare : node->object;
-        node->bare = NULL;
-    }
-}
-
-void ha_fleet_load(struct ha_fleet *f, uint32_t kind, struct ha_design *design)
-{
-    ha_fleet_unload(design);
-    if (f->n < 2) {
-        return;
-    }
-    for (uint32_t n = 0; n < design->host.n_nodes; n++) {
-        design->host.node[n].bare = design->host.node[n].object;
-    }
-    ha_host_add_usage(&design->arena, &design->host, find_usage(f, kind));
-}
-
-int ha_fleet_load_host(struct ha_design *design, struct sim_err *err)
-{
-    const struct ha_design *const designs[] = {design};
-    const uint32_t n_wanted[] = {design->host.n_tenants};
-    struct ha_fleet fleet;
-    int code;
-
-    if (design->host.n_tenants < 2 || design->owns_host) {
-        return 0;
-    }
-    code = ha_fleet_place(&fleet, 1, designs, n_wanted, 1, err);
-    if (code != 0) {
-        return code;
-    }
-    if (fleet.n < design->host.n_tenants) {
-        ha_design_warn(design, "the host has room for %u of its %u virtual clusters",
-                       fleet.n, design->host.n_tenants);
-    }
-    ha_fleet_load(&fleet, 0, design);
-    ha_fleet_release(&fleet);
-    return 0;
+    return f->kind[f->member[pod->member].kind].growing;
 }

@@ -14,7 +14,10 @@
 /* The virtual clusters of one design. */
 struct ha_fleet_kind {
     struct ha_tenant tenant;
-    void *state; /* of the scheduler: the pods of the whole fleet are loads */
+    void *state; /* of the scheduler: all pods of the host are loads */
+    /* The same with the nodes of the autoscaler, which are absent; for losses. */
+    const struct ha_tenant *growing;
+    void *growing_state;
     const uint32_t *queue;
     uint32_t n_wanted, n_placed;
     /* Why the next one did not fit; NULL when all fit. */
@@ -26,6 +29,15 @@ struct ha_fleet_member {
     struct ha_seat *seat; /* of each pod */
 };
 
+/* A pod on the host: of a virtual cluster, of its workload, or a part of `usage`. */
+struct ha_fleet_pod {
+    const struct ha_sched_load *load;
+    int32_t member; /* or HA_SCHED_NONE: usage */
+    int32_t pod;    /* of the design; or HA_SCHED_NONE: a plain pod */
+    int32_t priority;
+    uint32_t node;
+};
+
 /* It must not be moved. */
 struct ha_fleet {
     struct sim_arena arena;
@@ -34,6 +46,14 @@ struct ha_fleet {
     struct ha_fleet_kind kind[HA_MOST_FLEET_DESIGNS];
     uint32_t n; /* virtual clusters that have a place */
     struct ha_fleet_member *member;
+    uint32_t n_in_usage;         /* virtual clusters that were taken out of the usage */
+    struct ha_node_usage *taken; /* by node: their requests */
+    struct ha_plain_pods *others; /* by node: the rest of the usage */
+    /* The pods of node n are pod[first_pod[n]] to pod[first_pod[n + 1] - 1]. */
+    struct ha_fleet_pod *pod;
+    uint32_t *first_pod;
+    uint32_t most_pods; /* on one node */
+    double scale_up_s;  /* until the autoscaler has added a node; negative: none */
 };
 
 /*
@@ -47,41 +67,11 @@ int ha_fleet_place(struct ha_fleet *fleet, uint32_t n_designs,
                    uint64_t seed, struct sim_err *err);
 void ha_fleet_release(struct ha_fleet *fleet);
 
-/* The fleet becomes a load of the host of `design`, which is number `kind` of the
- * fleet: without one virtual cluster, that of the design itself. Replaces an earlier
- * load. */
-void ha_fleet_load(struct ha_fleet *fleet, uint32_t kind, struct ha_design *design);
-/* Takes this load away. */
-void ha_fleet_unload(struct ha_design *design);
+/* Did all virtual clusters find a place? */
+bool ha_fleet_fits(const struct ha_fleet *fleet);
 
-/* Places the other virtual clusters of the host (`tenants:`), which become a load. */
-int ha_fleet_load_host(struct ha_design *design, struct sim_err *err);
-
-/* ---- losses (fleet_loss.c) ---- */
-
-/* What the loss of a node or zone does to the fleet. */
-struct ha_fleet_loss {
-    const char *name; /* of the node or zone */
-    bool is_zone;
-    uint32_t n_nodes;
-    /* Virtual clusters: with a pod there; whose API stops at once; and whose API stays
-     * down when all pods that find another node run again. */
-    uint32_t n_hit, n_stopped, n_down;
-    uint32_t n_down_of[HA_MOST_FLEET_DESIGNS]; /* n_down by design */
-    /* Pods of Deployments: they run on other nodes; no node has room; a rule of the
-     * design forbids all other nodes. */
-    uint32_t n_moved, n_no_room, n_refused;
-    uint32_t n_waiting;             /* pods of StatefulSets: they wait for their node */
-    const char *short_of, *message; /* of the first pod without room, or NULL */
-    bool is_evicted; /* false: all zones are lost, so nothing is evicted */
-    double first_s;  /* from the loss until the first pod is placed again */
-    double last_s;   /* and the last one */
-    double return_s; /* when the nodes are back: until the last waiting pod is placed */
-};
-
-/* Loses the nodes whose zone has this name; the fleet is not changed. */
-struct ha_fleet_loss ha_fleet_lose_zone(struct ha_fleet *fleet, const char *zone);
-/* Loses the node that stops most virtual clusters; of these, the one that hits most. */
-struct ha_fleet_loss ha_fleet_lose_worst_node(struct ha_fleet *fleet);
+/* The tenant of a pod that is no part of `usage`, with the nodes of the autoscaler. */
+const struct ha_tenant *ha_fleet_tenant_of(const struct ha_fleet *fleet,
+                                           const struct ha_fleet_pod *pod);
 
 #endif

@@ -3,10 +3,11 @@
  * What the loss of a node or of a zone does to a fleet.
  *
  * Who is hit, whose API stops, and where the pods go, is found with the real scheduler
- * for all virtual clusters: they compete for the nodes that are left. Node after node,
- * the evicted pods of Deployments are placed again. Pods of StatefulSets and static
- * pods have no replacement while their old object exists, so they wait for their
- * node.
+ * for all pods of the host: they compete for the nodes that are left (replay.c). The
+ * evicted pods are placed in the order of their eviction; those of one node by
+ * priority, then at random. The autoscaler adds nodes for the rest. Pods of
+ * StatefulSets and static pods have no replacement while their old object exists, so
+ * they wait for their node.
  *
  * The queue of restarts. These limits decide how long it is; delays are means:
  *   - the taint that begins an eviction comes node by node: one each 10 s in a zone
@@ -17,333 +18,319 @@
  *     limited to 50 requests a second, and it places about 100 pods a second
  *     (kubernetes#81214).
  *
- * Leaves out: pods of other tenants that are evicted too and join the queue; the
- * autoscaler; people who act; new nodes.
+ * Leaves out: people who act; the replacement of lost machines.
  */
+#include "models/fleet/fleet_loss.h"
+
+#include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "models/fleet/fleet.h"
+#include "models/fleet/replay.h"
 #include "models/kube/kube_delays.h"
+#include "models/scheduler/moved_pods.h"
 
 #define API_PER_S 20.0
 
-/* A pod on a lost node. */
-struct lost_pod {
-    uint32_t member, pod;
-    uint32_t rank; /* of its node among the lost ones */
-};
-
-struct replay {
-    struct ha_fleet *f;
-    struct sim_arena arena;
-    const bool *is_lost;   /* by node */
-    struct ha_seat **seat; /* by member; NULL: not hit */
-    void *state[HA_MOST_FLEET_DESIGNS];
-    void *empty[HA_MOST_FLEET_DESIGNS]; /* a host without any load */
-    uint32_t n_pods;
-    struct lost_pod *pod; /* by rank */
-    double free_s;        /* the controllers are busy until then */
+struct loss {
+    struct ha_replay replay;
+    double free_s; /* the controllers are busy until then */
     struct ha_fleet_loss out;
 };
 
-/* ---- who is hit ---- */
-
-static struct ha_tenant_service judge(const struct ha_tenant *t,
-                                      const struct ha_seat *seat, const bool *is_lost)
+static const struct ha_host *host_of(const struct ha_fleet *f)
 {
+    return &f->kind[0].tenant.design->host;
+}
+
+static void add_staying(struct ha_fleet_loss *out, const struct ha_sched_load *load)
+{
+    out->staying.amount[0] += load->amount[1];
+    out->staying.amount[1] += load->amount[2];
+    out->staying.amount[2] += load->amount[0];
+}
+
+/* ---- who is down ---- */
+
+static struct ha_tenant_service judge(const struct ha_replay *r, uint32_t member)
+{
+    const struct ha_fleet *f = r->fleet;
+    const struct ha_tenant *t = &f->kind[f->member[member].kind].tenant;
     uint32_t running[HA_MOST_WORKLOADS] = {0};
 
     for (uint32_t p = 0; p < t->objects.n_pods; p++) {
+        const int32_t node = r->seat[member][p].node;
+
         running[t->rendered.pod[p].workload->index] +=
-            seat[p].node != HA_SCHED_NONE && !is_lost[seat[p].node];
+            node != HA_SCHED_NONE &&
+            ((uint32_t)node >= f->n_nodes || !r->is_lost[node]);
     }
     return ha_tenant_judge(t, running);
 }
 
-static bool is_hit(const struct ha_tenant *t, const struct ha_seat *seat,
-                   const bool *is_lost)
+static void count_stopped(struct loss *l)
 {
-    for (uint32_t p = 0; p < t->objects.n_pods; p++) {
-        if (is_lost[seat[p].node]) {
-            return true;
+    for (uint32_t m = 0; m < l->replay.fleet->n; m++) {
+        if (l->replay.seat[m] != NULL) {
+            l->out.n_hit++;
+            l->out.n_stopped += !judge(&l->replay, m).is_up;
         }
     }
-    return false;
 }
 
-/* Lists the pods of the lost nodes, node by node. */
-static void list_pods(struct replay *r)
+static void count_down(struct loss *l)
 {
-    const struct ha_fleet *f = r->f;
-    uint32_t *first = sim_arena_calloc(&r->arena, f->n_nodes + 1, sizeof(uint32_t));
-    uint32_t *rank = sim_arena_calloc(&r->arena, f->n_nodes, sizeof(uint32_t));
-    uint32_t n_lost = 0;
+    const struct ha_fleet *f = l->replay.fleet;
 
-    for (uint32_t n = 0; n < f->n_nodes; n++) {
-        rank[n] = n_lost;
-        n_lost += r->is_lost[n];
-    }
-    for (int pass = 0; pass < 2; pass++) { /* count, then fill */
-        for (uint32_t m = 0; m < f->n; m++) {
-            const struct ha_fleet_member *member = &f->member[m];
-            const uint32_t n_pods = f->kind[member->kind].tenant.objects.n_pods;
-
-            for (uint32_t p = 0; p < n_pods; p++) {
-                const int32_t node = member->seat[p].node;
-
-                if (!r->is_lost[node]) {
-                    continue;
-                }
-                if (pass == 0) {
-                    first[rank[node] + 1]++;
-                } else {
-                    r->pod[first[rank[node]]++] = (struct lost_pod){m, p, rank[node]};
-                }
-            }
+    l->out.lacks_quorum = true;
+    for (uint32_t m = 0; m < f->n; m++) {
+        if (l->replay.seat[m] == NULL) {
+            continue;
         }
-        for (uint32_t n = 0; n < n_lost && pass == 0; n++) {
-            first[n + 1] += first[n];
-        }
-        if (pass == 0) {
-            r->n_pods = first[n_lost];
-            r->pod = sim_arena_calloc(&r->arena, r->n_pods, sizeof(*r->pod));
+        const struct ha_tenant_service service = judge(&l->replay, m);
+
+        if (!service.is_up) {
+            l->out.n_down++;
+            l->out.n_down_of[f->member[m].kind]++;
+            l->out.lacks_quorum &= service.is_quorum && service.n > 1;
         }
     }
 }
 
 /* ---- eviction ---- */
 
-/* When a pod is evicted, in seconds from the loss; negative: never. */
-static double evicted_s(const struct replay *r, const struct lost_pod *lost)
+/* How long a pod stays on a node with the taint; negative: for ever. */
+static double tolerated_s(const struct ha_fleet *f, const struct ha_fleet_pod *pod)
 {
-    const struct ha_tenant *t = &r->f->kind[r->f->member[lost->member].kind].tenant;
-    double tolerated_s = 0;
+    double seconds = 0;
 
-    if (!r->out.is_evicted || ha_tenant_pod_waits(t, lost->pod)) {
+    if (pod->pod == HA_SCHED_NONE) {
+        return HA_OTHERS_TOLERATE_S;
+    }
+    const struct ha_tenant *t = ha_fleet_tenant_of(f, pod);
+
+    if (ha_tenant_pod_waits(t, (uint32_t)pod->pod)) {
         return -1;
     }
-    if (ha_sched_tolerates(t->sched, lost->pod, HA_SCHED_TAINT_FLAG(UNREACHABLE_EXEC),
-                           &tolerated_s) &&
-        tolerated_s < 0) {
-        return -1;
-    }
-    return ha_kube_taint_s(&t->design->host) + lost->rank * ha_kube_taint_step_s() +
-           tolerated_s;
+    return ha_sched_tolerates(t->sched, (uint32_t)pod->pod,
+                              HA_SCHED_TAINT_FLAG(UNREACHABLE_EXEC), &seconds)
+               ? seconds
+               : 0;
 }
 
-static void taint(const struct replay *r, const struct ha_sched *sched, void *state)
+static void evict_node(struct loss *l, uint32_t node, double tainted_s)
 {
-    for (uint32_t n = 0; n < r->f->n_nodes; n++) {
-        if (r->is_lost[n]) {
-            ha_sched_node_set(sched, state, n,
-                              ha_sched_node_flags(sched, state, n) |
-                                  HA_SCHED_TAINT_FLAG(UNREACHABLE) |
-                                  HA_SCHED_TAINT_FLAG(UNREACHABLE_EXEC));
-        }
-    }
-}
+    const struct ha_fleet *f = l->replay.fleet;
 
-/* Marks the lost nodes, and takes the evicted pods away. */
-static void evict(struct replay *r)
-{
-    for (uint32_t k = 0; k < r->f->n_kinds; k++) {
-        const struct ha_sched *sched = r->f->kind[k].tenant.sched;
-        const size_t bytes = ha_sched_state_bytes(sched);
+    for (uint32_t i = f->first_pod[node]; i < f->first_pod[node + 1]; i++) {
+        const struct ha_fleet_pod *pod = &f->pod[i];
+        const double stays_s = l->out.is_evicted ? tolerated_s(f, pod) : -1;
 
-        r->state[k] = sim_arena_alloc(&r->arena, bytes);
-        memcpy(r->state[k], r->f->kind[k].state, bytes);
-        taint(r, sched, r->state[k]);
-        r->empty[k] = sim_arena_alloc(&r->arena, bytes);
-        ha_sched_state_init(sched, r->empty[k]);
-        for (uint32_t n = 0; ha_sched_has_others(sched) && n < r->f->n_nodes; n++) {
-            ha_sched_set_others(sched, r->empty[k], n, HA_SCHED_EMPTY);
+        if (pod->pod != HA_SCHED_NONE) {
+            (void)ha_replay_seats(&l->replay, (uint32_t)pod->member);
         }
-        taint(r, sched, r->empty[k]);
-    }
-    for (uint32_t i = 0; i < r->n_pods; i++) {
-        if (evicted_s(r, &r->pod[i]) >= 0) {
-            r->seat[r->pod[i].member][r->pod[i].pod].node = HA_SCHED_NONE;
+        if (stays_s >= 0) {
+            ha_replay_evict(&l->replay, *pod, tainted_s + stays_s);
         } else {
-            r->out.n_waiting++;
+            l->out.n_waiting++;
+            add_staying(&l->out, pod->load);
         }
+    }
+}
+
+static int by_turn(const void *a, const void *b)
+{
+    const struct ha_replay_pod *x = a;
+    const struct ha_replay_pod *y = b;
+
+    if (x->evicted_s != y->evicted_s) {
+        return x->evicted_s < y->evicted_s ? -1 : 1;
+    }
+    if (x->pod.priority != y->pod.priority) {
+        return x->pod.priority > y->pod.priority ? -1 : 1;
+    }
+    return (x->order > y->order) - (x->order < y->order);
+}
+
+static void evict(struct loss *l)
+{
+    struct ha_replay *r = &l->replay;
+    double tainted_s = ha_kube_taint_s(host_of(r->fleet));
+
+    for (uint32_t n = 0; n < r->fleet->n_nodes; n++) {
+        if (r->is_lost[n]) {
+            evict_node(l, n, tainted_s);
+            tainted_s += ha_kube_taint_step_s();
+        }
+    }
+    if (r->n > 1) {
+        qsort(r->queue, r->n, sizeof(*r->queue), by_turn);
     }
 }
 
 /* ---- placing again ---- */
 
-/* The old objects of waiting pods are being deleted: spread constraints do not count
- * them. */
-static void enter(const struct replay *r, const struct ha_tenant *t, void *state,
-                  const struct ha_seat *seat)
+static void note_time(struct loss *l, double ready_s)
 {
-    ha_tenant_enter(t, state, seat);
-    for (uint32_t p = 0; p < t->objects.n_pods; p++) {
-        if (seat[p].node != HA_SCHED_NONE && r->is_lost[seat[p].node]) {
-            ha_sched_set_terminating(t->sched, state, p, true);
+    l->free_s = fmax(l->free_s, ready_s) + 1 / API_PER_S;
+    l->out.first_s = l->out.first_s > 0 ? l->out.first_s : l->free_s;
+    l->out.last_s = l->free_s;
+}
+
+/* Tries each pod without a node once. Victims of preemption join the queue. */
+static void place_all(struct loss *l)
+{
+    struct ha_replay *r = &l->replay;
+
+    for (uint32_t i = 0; i < r->n; i++) {
+        if (!r->queue[i].is_placed && ha_replay_place(r, i)) {
+            note_time(l, r->queue[i].evicted_s);
         }
     }
 }
 
-/* Would the pod find a node if nobody else were on the host? If not, the rules of the
- * design refuse it. */
-static bool fits_alone(const struct replay *r, uint32_t kind, uint32_t pod,
-                       struct ha_seat *seat)
+/* A lost zone provides no machine. */
+static const bool *find_groups_out(struct loss *l)
 {
-    const struct ha_tenant *t = &r->f->kind[kind].tenant;
-    bool fits;
+    const struct ha_host *host = &l->replay.fleet->kind[0].growing->design->host;
+    bool *is_out = sim_arena_calloc(&l->replay.arena, host->n_groups, sizeof(bool));
 
-    enter(r, t, r->empty[kind], seat);
-    fits = ha_sched_feasible_count(t->sched, r->empty[kind], pod, 1) > 0;
-    ha_tenant_leave(t, r->empty[kind], seat);
-    return fits;
-}
-
-static void note_time(struct replay *r, double evicted_at_s)
-{
-    const double starts_s = r->free_s > evicted_at_s ? r->free_s : evicted_at_s;
-
-    r->free_s = starts_s + 1 / API_PER_S;
-    if (r->out.n_moved == 0) {
-        r->out.first_s = r->free_s;
+    for (uint32_t n = 0; l->out.is_zone && n < host->n_nodes; n++) {
+        is_out[host->node[n].group] =
+            strcmp(host->zone[host->node[n].zone].name, l->out.name) == 0;
     }
-    r->out.last_s = r->free_s;
+    return is_out;
 }
 
-static void place(struct replay *r, const struct lost_pod *lost, uint64_t *seed)
+static void scale_up(struct loss *l)
 {
-    const uint32_t kind = r->f->member[lost->member].kind;
-    const struct ha_tenant *t = &r->f->kind[kind].tenant;
-    struct ha_seat *seat = r->seat[lost->member];
-    const struct ha_sched_load load = ha_sched_pod_load(t->sched, lost->pod);
-    struct ha_sched_attempt a = {.node = HA_SCHED_NONE};
-    const char *short_of = NULL;
-    const char *message = NULL;
+    struct ha_replay *r = &l->replay;
+    const bool *is_out = find_groups_out(l);
 
-    enter(r, t, r->state[kind], seat);
-    a.verdict = *ha_sched_place(t->sched, r->state[kind], lost->pod);
-    a.node = ha_tenant_choose(&a.verdict, seed);
-    if (a.node != HA_SCHED_NONE) {
-        note_time(r, evicted_s(r, lost));
-        r->out.n_moved++;
-        ha_tenant_commit(t, r->state[kind], &a, 0);
-        for (uint32_t k = 0; k < r->f->n_kinds; k++) {
-            if (k != kind) {
-                ha_sched_add_load(r->f->kind[k].tenant.sched, r->state[k],
-                                  (uint32_t)a.node, &load, 1);
-            }
+    l->out.halts_autoscaler =
+        ha_kube_autoscaler_halts(l->out.n_nodes, r->fleet->n_nodes);
+    for (uint32_t i = 0; i < r->n && !l->out.halts_autoscaler; i++) {
+        if (!r->queue[i].is_placed && ((r->n_added > 0 && ha_replay_place(r, i)) ||
+                                       ha_replay_grow(r, i, is_out))) {
+            note_time(l, r->queue[i].evicted_s + r->fleet->scale_up_s);
         }
     }
-    if (a.node == HA_SCHED_NONE && r->out.message == NULL) {
-        short_of = ha_tenant_short_of(t->sched, &a.verdict);
-        message = ha_sched_message(&r->f->arena, t->sched, &a.verdict, NULL);
+}
+
+/* ---- what is left ---- */
+
+static void count_priority(struct ha_fleet_loss *out, int32_t priority)
+{
+    uint32_t i = 0;
+
+    while (i < out->n_priorities && out->no_room_of[i].priority != priority) {
+        i++;
     }
-    ha_tenant_leave(t, r->state[kind], seat);
-    if (a.node != HA_SCHED_NONE) {
+    if (i < HA_MOST_PRIORITIES) {
+        out->n_priorities += i == out->n_priorities;
+        out->no_room_of[i].priority = priority;
+        out->no_room_of[i].n++;
+    }
+}
+
+/* Counts a pod without a node, and adds to `asked` what it would take. */
+static void count_pending(struct loss *l, uint32_t i, int64_t *asked)
+{
+    const struct ha_fleet_pod *pod = &l->replay.queue[i].pod;
+    struct ha_refusal why;
+
+    if (!ha_replay_lacks_room(&l->replay, i, l->out.n_no_room == 0 ? &why : NULL)) {
+        l->out.n_refused++;
+        add_staying(&l->out, pod->load);
         return;
     }
-    if (!fits_alone(r, kind, lost->pod, seat)) {
-        r->out.n_refused++;
-    } else if (r->out.n_no_room++ == 0) {
-        r->out.short_of = short_of;
-        r->out.message = message;
+    if (l->out.n_no_room++ == 0) {
+        l->out.short_of = why.short_of;
+        l->out.message = why.message;
+    }
+    l->out.n_plain_no_room += pod->pod == HA_SCHED_NONE;
+    count_priority(&l->out, pod->priority);
+    asked[HA_SCHED_OF_PODS] += pod->load->amount[0];
+    asked[HA_SCHED_OF_CPU] += pod->load->amount[1];
+    asked[HA_SCHED_OF_MEMORY] += pod->load->amount[2];
+    asked[HA_SCHED_OF_VOLUMES] += pod->load->volumes;
+}
+
+/* Ends the replay: the lost nodes are deleted from its state. */
+static void count_pods(struct loss *l)
+{
+    struct ha_replay *r = &l->replay;
+    const struct ha_sched *sched = r->fleet->kind[0].growing->sched;
+    int64_t asked[HA_SCHED_N_RESOURCES] = {0};
+
+    for (uint32_t i = 0; i < r->n; i++) {
+        if (r->queue[i].is_placed) {
+            l->out.n_moved += !r->queue[i].is_replaced;
+        } else {
+            count_pending(l, i, asked);
+        }
+    }
+    for (uint32_t n = 0; n < r->fleet->n_nodes; n++) {
+        if (r->is_lost[n]) {
+            ha_sched_node_set(sched, r->state[0], n, 0);
+        }
+    }
+    for (int k = 0; k < HA_SCHED_N_RESOURCES; k++) {
+        const struct ha_sched_share share =
+            ha_sched_find_share(sched, r->state[0], (enum ha_sched_resource)k);
+
+        l->out.needed_frac[k] =
+            share.all > 0 ? (double)(share.used + asked[k]) / (double)share.all : 0;
     }
 }
 
 /* ---- a loss ---- */
 
-static struct ha_fleet_loss lose(struct ha_fleet *f, const bool *is_lost,
-                                 const char *name, bool is_zone)
+struct ha_fleet_loss ha_fleet_lose(struct ha_fleet *f, const bool *is_lost,
+                                   const char *name, bool is_zone)
 {
-    struct replay r = {
-        .f = f, .is_lost = is_lost, .out = {.name = name, .is_zone = is_zone}};
-    uint64_t seed = 1;
-    uint32_t n_lost = 0;
+    struct loss l = {.out = {.name = name, .is_zone = is_zone}};
 
     for (uint32_t n = 0; n < f->n_nodes; n++) {
-        n_lost += is_lost[n];
+        l.out.n_nodes += is_lost[n];
     }
-    r.out.n_nodes = n_lost;
-    r.out.is_evicted = n_lost < f->n_nodes;
-    sim_arena_init(&r.arena);
-    r.seat = sim_arena_calloc(&r.arena, f->n, sizeof(*r.seat));
-    for (uint32_t m = 0; m < f->n; m++) {
-        const struct ha_fleet_member *member = &f->member[m];
-        const struct ha_tenant *t = &f->kind[member->kind].tenant;
-
-        if (is_hit(t, member->seat, is_lost)) {
-            const size_t bytes = t->objects.n_pods * sizeof(struct ha_seat);
-
-            r.out.n_hit++;
-            r.out.n_stopped += !judge(t, member->seat, is_lost).is_up;
-            r.seat[m] = sim_arena_alloc(&r.arena, bytes);
-            memcpy(r.seat[m], member->seat, bytes);
-        }
+    l.out.is_evicted = l.out.n_nodes < f->n_nodes;
+    ha_replay_init(&l.replay, f, is_lost);
+    evict(&l);
+    count_stopped(&l);
+    place_all(&l);
+    if (l.replay.n_preempted > 0) {
+        place_all(&l); /* a victim may have left more room than was needed */
     }
-    list_pods(&r);
-    evict(&r);
-    for (uint32_t i = 0; i < r.n_pods; i++) {
-        if (evicted_s(&r, &r.pod[i]) >= 0) {
-            place(&r, &r.pod[i], &seed);
-        }
+    if (f->scale_up_s >= 0) {
+        scale_up(&l);
     }
-    for (uint32_t m = 0; m < f->n; m++) {
-        const uint32_t kind = f->member[m].kind;
-
-        if (r.seat[m] != NULL &&
-            !judge(&f->kind[kind].tenant, r.seat[m], is_lost).is_up) {
-            r.out.n_down++;
-            r.out.n_down_of[kind]++;
-        }
-    }
-    r.out.return_s = r.out.n_waiting / API_PER_S;
-    sim_arena_clear(&r.arena);
-    return r.out;
+    count_down(&l);
+    count_pods(&l);
+    l.out.n_preempted = l.replay.n_preempted;
+    l.out.n_added = l.replay.n_added;
+    l.out.return_s = l.out.n_waiting / API_PER_S;
+    ha_replay_release(&l.replay);
+    return l.out;
 }
 
 struct ha_fleet_loss ha_fleet_lose_zone(struct ha_fleet *f, const char *zone)
 {
-    const struct ha_host *host = &f->kind[0].tenant.design->host;
+    const struct ha_host *host = host_of(f);
     bool *is_lost = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(bool));
 
     for (uint32_t n = 0; n < f->n_nodes; n++) {
         is_lost[n] = strcmp(host->zone[host->node[n].zone].name, zone) == 0;
     }
-    return lose(f, is_lost, zone, true);
+    return ha_fleet_lose(f, is_lost, zone, true);
 }
 
-struct ha_fleet_loss ha_fleet_lose_worst_node(struct ha_fleet *f)
+enum ha_sched_resource ha_fleet_scarcest(const struct ha_fleet_loss *loss)
 {
-    const struct ha_host *host = &f->kind[0].tenant.design->host;
-    uint32_t *n_stopped = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(uint32_t));
-    uint32_t *n_hit = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(uint32_t));
-    bool *is_lost = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(bool));
-    uint32_t worst = 0;
+    int most = 0;
 
-    for (uint32_t m = 0; m < f->n; m++) {
-        const struct ha_tenant *t = &f->kind[f->member[m].kind].tenant;
-        const struct ha_seat *seat = f->member[m].seat;
-
-        for (uint32_t p = 0; p < t->objects.n_pods; p++) {
-            const int32_t node = seat[p].node;
-            bool is_first = true;
-
-            for (uint32_t k = 0; k < p; k++) {
-                is_first = is_first && seat[k].node != node;
-            }
-            if (is_first) {
-                is_lost[node] = true;
-                n_hit[node]++;
-                n_stopped[node] += !judge(t, seat, is_lost).is_up;
-                is_lost[node] = false;
-            }
-        }
+    for (int k = 1; k < HA_SCHED_N_RESOURCES; k++) {
+        most = loss->needed_frac[k] > loss->needed_frac[most] ? k : most;
     }
-    for (uint32_t n = 1; n < f->n_nodes; n++) {
-        if (n_stopped[n] > n_stopped[worst] ||
-            (n_stopped[n] == n_stopped[worst] && n_hit[n] > n_hit[worst])) {
-            worst = n;
-        }
-    }
-    is_lost[worst] = true;
-    return lose(f, is_lost, host->node[worst].name, false);
+    return (enum ha_sched_resource)most;
 }

@@ -29,17 +29,24 @@
 
 /* ---- more virtual clusters ---- */
 
-/* The pods of the design become one more virtual cluster on the host. */
-static struct ha_room find_room(struct ha_place *p)
+/* Places all virtual clusters of the host as a fleet, so that the answers are those of
+ * `nines fleet`. Returns false when that fails. */
+static bool find_room(struct ha_place *p)
 {
-    const size_t bytes = ha_sched_state_bytes(p->tenant.sched);
-    void *state = sim_arena_alloc(&p->arena, bytes);
-    struct ha_seat *seat =
-        sim_arena_calloc(&p->arena, p->tenant.objects.n_pods, sizeof(*seat));
+    const struct ha_design *const design[] = {&p->design};
+    struct ha_fleet *f = sim_arena_alloc(&p->arena, sizeof(*f));
+    const struct ha_fleet_kind *kind = &f->kind[0];
+    struct sim_err err;
 
-    memcpy(state, p->state, bytes);
-    ha_tenant_leave(&p->tenant, state, seat);
-    return ha_tenant_room(&p->tenant, &p->arena, state);
+    if (ha_fleet_place(f, 1, design, &p->design.host.n_tenants, 1, &err) != 0) {
+        return false;
+    }
+    p->headroom.fleet = f;
+    p->headroom.reserves = ha_fleet_find_reserves(f, HA_RESERVE_ZONE, true);
+    p->headroom.room = kind->short_of != NULL
+                           ? (struct ha_room){0, kind->short_of, "next", kind->message}
+                           : ha_tenant_room(&kind->tenant, &p->arena, kind->state);
+    return true;
 }
 
 /* ---- more pods ---- */
@@ -333,11 +340,10 @@ static void find_losses(struct ha_place *p)
 void ha_place_find_headroom(struct ha_place *p)
 {
     p->has_headroom = true;
-    if (p->has_design && p->pod == HA_SCHED_NONE && !p->design.owns_host &&
-        ha_place_n_pending(&p->tries) == 0) {
-        p->headroom.has_room = true;
-        p->headroom.room = find_room(p);
-    } else {
+    p->headroom.has_room = p->has_design && p->pod == HA_SCHED_NONE &&
+                           !p->design.owns_host && find_room(p) &&
+                           ha_place_n_pending(&p->tries) == 0;
+    if (!p->headroom.has_room) {
         find_copies(p);
     }
     find_losses(p);

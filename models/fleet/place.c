@@ -17,6 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/scheduler/moved_pods.h"
 #include "models/text/intern.h"
 
 /* On larger clusters, verdicts of pending pods are kept only with keeps_all. */
@@ -261,6 +262,25 @@ struct ha_tenant_service ha_place_find_service(const struct ha_place *p,
     return ha_tenant_judge(&p->tenant, running);
 }
 
+static struct ha_sched_weight weigh(const void *is_lost, uint32_t node)
+{
+    const bool is_out = ((const bool *)is_lost)[node];
+
+    return (struct ha_sched_weight){.up = !is_out, .lost = is_out};
+}
+
+/* The other pods of the lost nodes move too. If some of them find no room, any pod may
+ * be among those, so the pods of the design come last. Else they come first. */
+static void move_others(const struct ha_place *p, const bool *is_lost, void *state)
+{
+    const struct ha_sched_move move = {
+        weigh, is_lost, 1, p->has_design ? p->design.host.staying_frac : NULL};
+
+    if (ha_sched_move_others(p->tenant.sched, state, &move)) {
+        ha_sched_unmove_others(p->tenant.sched, state);
+    }
+}
+
 uint32_t ha_place_lose(const struct ha_place *p, const bool *is_lost, void *state,
                        uint32_t *pod)
 {
@@ -285,6 +305,7 @@ uint32_t ha_place_lose(const struct ha_place *p, const bool *is_lost, void *stat
             pod[n++] = p->queue[i];
         }
     }
+    move_others(p, is_lost, state);
     return n;
 }
 
@@ -397,6 +418,9 @@ int ha_place_run(struct ha_place *p, const struct ha_place_request *request,
 
 void ha_place_release(struct ha_place *p)
 {
+    if (p->headroom.fleet != NULL) {
+        ha_fleet_release(p->headroom.fleet);
+    }
     if (p->has_design) {
         ha_design_release(&p->design);
     }

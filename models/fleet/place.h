@@ -13,7 +13,7 @@
 #include <stdint.h>
 
 #include "models/readers/load.h"
-#include "models/fleet/tenant_pods.h"
+#include "models/fleet/fleet_loss.h"
 #include "sim/arena.h"
 #include "sim/err.h"
 
@@ -100,6 +100,10 @@ struct ha_headroom {
     struct ha_safe_losses safe; /* after ha_place_find_safe_losses */
     bool has_room;
     struct ha_room room; /* more virtual clusters, when has_room; else copies */
+    /* NULL, or the host with all its virtual clusters, as `nines fleet` sees
+     * it. */
+    struct ha_fleet *fleet;
+    struct ha_reserves reserves;
     uint32_t n_copies;
     struct ha_copies *copies;
     uint32_t n_losses;

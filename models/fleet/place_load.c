@@ -8,7 +8,7 @@
  * - A design. It is rendered to the objects that the chart and the controllers make.
  *   All pods are pending.
  */
-#include "models/fleet/fleet.h"
+#include "models/fleet/fleet_load.h"
 #include "models/fleet/place.h"
 #include "models/text/yaml_file.h"
 

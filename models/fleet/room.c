@@ -14,6 +14,8 @@
 #include <string.h>
 
 #include "models/fleet/tenant_pods.h"
+#include "models/scheduler/moved_pods.h"
+#include "models/text/number_text.h"
 
 #define SLICE_NODES 12
 #define MOST        1000000u
@@ -75,28 +77,58 @@ const char *ha_tenant_short_of(const struct ha_sched *sched,
     return best != NULL ? words_for(sched, best, text, sizeof(text)) : "nodes";
 }
 
+struct ha_refusal ha_tenant_refusal(const struct ha_tenant *t, struct sim_arena *arena,
+                                    const struct ha_sched_verdict *refused)
+{
+    return (struct ha_refusal){ha_tenant_short_of(t->sched, refused),
+                               t->objects.pod[refused->pod].meta.name,
+                               ha_sched_message(arena, t->sched, refused, NULL)};
+}
+
+struct ha_refusal ha_plain_refusal(const struct ha_sched *sched,
+                                   struct sim_arena *arena, const void *state,
+                                   const struct ha_sched_load *load,
+                                   uint32_t taint_class)
+{
+    static const char *const words[HA_SCHED_N_RESOURCES] = {
+        [HA_SCHED_OF_CPU] = "cpu",
+        [HA_SCHED_OF_MEMORY] = "memory",
+        [HA_SCHED_OF_PODS] = "pods per node",
+        [HA_SCHED_OF_VOLUMES] = "volumes per node"};
+    uint32_t count[HA_SCHED_N_RESOURCES + 1] = {0};
+    int most = 0;
+
+    for (uint32_t n = 0; n < ha_sched_n_nodes(sched); n++) {
+        if (ha_sched_is_open(sched, state, n, taint_class)) {
+            count[ha_sched_load_lacks(sched, state, n, load)]++;
+        }
+    }
+    for (int r = 1; r < HA_SCHED_N_RESOURCES; r++) {
+        most = count[r] > count[most] ? r : most;
+    }
+    return (struct ha_refusal){
+        count[most] > 0 ? words[most] : "nodes that accept it", "",
+        sim_arena_printf(arena, "No node has room for a pod of %s cpu and %s memory.",
+                         ha_cpu(load->amount[1]).s, ha_bytes(load->amount[2]).s)};
+}
+
 /* ---- filling ---- */
 
 struct filling {
     const struct ha_tenant *t;
     struct sim_arena *arena;
     void *state;
-    const uint32_t *queue;
+    struct ha_filling adding;
     struct ha_seat *seat;
-    uint64_t seed;
     uint32_t n;
 };
 
-/* Adds virtual clusters until one does not fit; the verdict for its pod. */
-static const struct ha_sched_verdict *fill(struct filling *f, void *state)
+/* Adds virtual clusters until one does not fit. */
+static void fill(struct filling *f, void *state)
 {
-    const struct ha_sched_verdict *refused = NULL;
-
-    while (refused == NULL && f->n < MOST) {
-        refused = ha_tenant_add(f->t, state, f->n, f->queue, &f->seed, f->seat);
-        f->n += refused == NULL;
+    while (f->n < MOST && ha_tenant_add(&f->adding, state, f->n, f->seat)) {
+        f->n++;
     }
-    return refused;
 }
 
 /* The nodes, class by class: member[first[c]] to member[first[c] + size[c] - 1]. */
@@ -143,7 +175,7 @@ static void fill_slices(struct filling *f, const struct classes *c, uint32_t n_s
             ha_sched_node_set(sched, slice, i, 0);
         }
     }
-    (void)fill(f, slice);
+    fill(f, slice);
     for (uint32_t i = 0; i < f->t->objects.n_nodes; i++) {
         const uint32_t each = c->size[c->class[i]] / n_slices;
 
@@ -165,11 +197,9 @@ struct ha_room ha_tenant_room(const struct ha_tenant *t, struct sim_arena *arena
         .t = t,
         .arena = arena,
         .state = sim_arena_alloc(arena, bytes),
-        .queue = ha_tenant_queue(arena, &t->objects),
-        .seat = sim_arena_calloc(arena, t->objects.n_pods, sizeof(struct ha_seat)),
-        .seed = 1};
-    const struct ha_sched_verdict *refused;
-    struct ha_room out = {.short_of = "", .pod = "", .message = ""};
+        .adding = {t, arena, ha_tenant_queue(arena, &t->objects), 1, {"", "", ""}},
+        .seat = sim_arena_calloc(arena, ha_tenant_n_seats(t), sizeof(struct ha_seat))};
+    const struct ha_refusal *refusal = &f.adding.refusal;
 
     memcpy(f.state, state, bytes);
     const struct classes c = find_classes(&f);
@@ -177,12 +207,6 @@ struct ha_room ha_tenant_room(const struct ha_tenant *t, struct sim_arena *arena
     if (c.largest >= 2 * SLICE_NODES) {
         fill_slices(&f, &c, c.largest / SLICE_NODES);
     }
-    refused = fill(&f, f.state);
-    out.n = f.n;
-    if (refused != NULL) {
-        out.short_of = ha_tenant_short_of(t->sched, refused);
-        out.pod = t->objects.pod[refused->pod].meta.name;
-        out.message = ha_sched_message(arena, t->sched, refused, NULL);
-    }
-    return out;
+    fill(&f, f.state);
+    return (struct ha_room){f.n, refusal->short_of, refusal->pod, refusal->message};
 }

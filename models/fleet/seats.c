@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "models/fleet/tenant_pods.h"
+#include "models/scheduler/moved_pods.h"
 
 /* Binds the claims of a pod to the volumes that were made on this node; none if it is
  * HA_SCHED_NONE. */
@@ -86,26 +87,60 @@ static void start(const struct ha_tenant *t, uint32_t number, struct ha_seat *se
     }
 }
 
-const struct ha_sched_verdict *ha_tenant_add(const struct ha_tenant *t, void *state,
-                                             uint32_t number, const uint32_t *queue,
-                                             uint64_t *seed, struct ha_seat *seat)
+static void take_away(const struct ha_tenant *t, void *state,
+                      const struct ha_seat *seat, uint32_t n)
 {
+    for (uint32_t s = 0; s < n; s++) {
+        const struct ha_sched_load load = ha_tenant_seat_load(t, s);
+
+        ha_sched_add_load(t->sched, state, (uint32_t)seat[s].node, &load, -1);
+    }
+}
+
+/* The workload of a tenant tolerates no taints. */
+static bool add_workload(struct ha_filling *f, void *state, struct ha_seat *seat)
+{
+    const struct ha_tenant *t = f->tenant;
+
+    for (uint32_t s = t->objects.n_pods; s < ha_tenant_n_seats(t); s++) {
+        const struct ha_sched_load load = ha_tenant_seat_load(t, s);
+        const int32_t node = ha_sched_place_load(
+            t->sched, state, &load, 0, ha_tenant_draw(&f->seed, t->objects.n_nodes));
+
+        if (node == HA_SCHED_NONE) {
+            f->refusal = ha_plain_refusal(t->sched, f->arena, state, &load, 0);
+            f->refusal.pod = "workload";
+            take_away(t, state, seat, s);
+            return false;
+        }
+        ha_sched_add_load(t->sched, state, (uint32_t)node, &load, 1);
+        seat[s] = (struct ha_seat){node, HA_SCHED_NONE};
+    }
+    return true;
+}
+
+bool ha_tenant_add(struct ha_filling *f, void *state, uint32_t number,
+                   struct ha_seat *seat)
+{
+    const struct ha_tenant *t = f->tenant;
+
     start(t, number, seat);
     ha_tenant_enter(t, state, seat);
     for (uint32_t i = 0; i < t->objects.n_pods; i++) {
         const struct ha_sched_verdict *verdict =
-            ha_sched_place(t->sched, state, queue[i]);
+            ha_sched_place(t->sched, state, f->queue[i]);
         struct ha_sched_attempt a = {.verdict = *verdict};
 
         if (verdict->n_feasible == 0) {
+            f->refusal = ha_tenant_refusal(t, f->arena, verdict);
             for (uint32_t k = 0; k < i; k++) {
-                ha_sched_unbind(t->sched, state, queue[k]);
+                ha_sched_unbind(t->sched, state, f->queue[k]);
             }
-            return verdict;
+            return false;
         }
-        a.node = ha_tenant_choose(verdict, seed);
+        a.node = ha_tenant_choose(verdict, &f->seed);
         ha_tenant_commit(t, state, &a, 0);
     }
     ha_tenant_leave(t, state, seat);
-    return NULL;
+    return add_workload(f, state, seat);
 }

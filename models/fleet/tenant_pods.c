@@ -19,6 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/design/host.h"
 #include "models/objects/object_reader.h"
 
 #define EBS_VOLUMES     25
@@ -26,6 +27,54 @@
 #define AZURE_PER_VCPU  2
 #define AZURE_MOST      32
 #define MCPU_OF_ONE_CPU 1000
+
+/* The size of a pod that is only part of a sum. A guess: it decides how many pods are
+ * reported and how well they fill the gaps, but not how much must move. */
+#define PLAIN_MCPU      250
+#define PLAIN_BYTES     ((int64_t)1 << 30)
+#define MOST_PLAIN_PODS 30 /* of one node or tenant; more are taken as larger pods */
+
+/* ---- plain pods ---- */
+
+static struct ha_sched_load plain_load(int64_t slots, int64_t mcpu, int64_t bytes)
+{
+    return (struct ha_sched_load){.amount = {slots, mcpu, bytes},
+                                  .scored = {mcpu, bytes}};
+}
+
+struct ha_plain_pods ha_plain_pods_of(const struct ha_node_usage *sum, bool takes_slots)
+{
+    const int64_t mcpu = sum->amount[0];
+    const int64_t bytes = sum->amount[1];
+    const int64_t by_cpu = mcpu / PLAIN_MCPU + (mcpu % PLAIN_MCPU != 0);
+    const int64_t by_memory = bytes / PLAIN_BYTES + (bytes % PLAIN_BYTES != 0);
+    const int64_t slots = takes_slots || sum->amount[2] > 0;
+    int64_t n = by_cpu > by_memory ? by_cpu : by_memory;
+
+    n = n < MOST_PLAIN_PODS ? n : MOST_PLAIN_PODS;
+    if (sum->amount[2] > 0) {
+        n = sum->amount[2] < HA_SCHED_MAX_PODS ? sum->amount[2] : HA_SCHED_MAX_PODS;
+    }
+    if (n <= 0) {
+        return (struct ha_plain_pods){0};
+    }
+    return (struct ha_plain_pods){
+        (uint32_t)n, plain_load(slots, mcpu / n, bytes / n),
+        plain_load(slots, mcpu / n + mcpu % n, bytes / n + bytes % n)};
+}
+
+uint32_t ha_tenant_n_seats(const struct ha_tenant *t)
+{
+    return t->objects.n_pods + t->workload.n;
+}
+
+struct ha_sched_load ha_tenant_seat_load(const struct ha_tenant *t, uint32_t seat)
+{
+    if (seat < t->objects.n_pods) {
+        return ha_sched_pod_load(t->sched, seat);
+    }
+    return seat + 1 < ha_tenant_n_seats(t) ? t->workload.each : t->workload.last;
+}
 
 /* ---- volumes per node ---- */
 
@@ -129,10 +178,12 @@ int ha_tenant_open(struct ha_tenant *t, struct sim_arena *arena,
                    const struct ha_sched_options *options, struct sim_err *err)
 {
     const struct ha_rendered *r = &t->rendered;
+    const struct ha_node_usage workload = ha_host_tenant_workload(design);
     bool is_limited = false;
     int code = ha_gates_compile(arena, design, &t->gates, err);
 
     t->design = design;
+    t->workload = ha_plain_pods_of(&workload, true);
     ha_objects_init(&t->objects, arena);
     ha_render(arena, design, NULL, &t->rendered);
     for (uint32_t i = 0; i < r->n_objects - r->n_pods && code == 0; i++) {
@@ -204,6 +255,11 @@ static uint64_t next_number(uint64_t *seed)
     z = (z ^ (z >> 30)) * UINT64_C(0xbf58476d1ce4e5b9);
     z = (z ^ (z >> 27)) * UINT64_C(0x94d049bb133111eb);
     return z ^ (z >> 31);
+}
+
+uint32_t ha_tenant_draw(uint64_t *seed, uint32_t n)
+{
+    return (uint32_t)(next_number(seed) % n);
 }
 
 int32_t ha_tenant_choose(const struct ha_sched_verdict *verdict, uint64_t *seed)

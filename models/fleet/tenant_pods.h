@@ -7,14 +7,37 @@
 #include "models/scheduler/attempt.h"
 #include "models/workloads/service_gates.h"
 
+/* Pods of which only the sum of the requests is known, cut into equal pods. They have
+ * priority 0 and no placement rules (models/scheduler/moved_pods.h). */
+struct ha_plain_pods {
+    uint32_t n;
+    struct ha_sched_load each, last; /* the last pod has the remainder */
+};
+
+/* Cuts the sum into the number of pods that it names, or else into pods of a usual
+ * size. `takes_slots`: also pods that are assumed count against the pods of a node. */
+struct ha_node_usage;
+struct ha_plain_pods ha_plain_pods_of(const struct ha_node_usage *sum,
+                                      bool takes_slots);
+
 /* It must not be moved: the scheduler points to the objects. */
 struct ha_tenant {
     const struct ha_design *design; /* NULL: plain Kubernetes objects */
     struct ha_rendered rendered;    /* of the design; pod i is object pod i */
     struct ha_objects objects;
     const struct ha_sched *sched;
-    const struct ha_gates *gates; /* of the design */
+    const struct ha_gates *gates;  /* of the design */
+    struct ha_plain_pods workload; /* what runs in the virtual cluster */
 };
+
+/* The number of seats of a virtual cluster: its pods, then those of its workload. */
+uint32_t ha_tenant_n_seats(const struct ha_tenant *tenant);
+
+/* What the pod on this seat requests. */
+struct ha_sched_load ha_tenant_seat_load(const struct ha_tenant *tenant, uint32_t seat);
+
+/* A number from 0 to n - 1. It depends on *seed, which changes. */
+uint32_t ha_tenant_draw(uint64_t *seed, uint32_t n);
 
 /* Renders the design and compiles the scheduler. Everything lands in the arena; the
  * design must outlive it. Errors: as ha_sched_compile. */
@@ -54,13 +77,38 @@ void ha_tenant_enter(const struct ha_tenant *tenant, void *state,
                      const struct ha_seat *seat);
 void ha_tenant_leave(const struct ha_tenant *tenant, void *state, struct ha_seat *seat);
 
-/* Places the pods of virtual cluster `number`, which become loads; `seat` is filled.
- * When a pod finds no node, the state stays as it was, and the result is the verdict
- * for that pod, valid until the next placement of the thread. Else it is NULL. */
-const struct ha_sched_verdict *ha_tenant_add(const struct ha_tenant *tenant,
-                                             void *state, uint32_t number,
-                                             const uint32_t *queue, uint64_t *seed,
-                                             struct ha_seat *seat);
+/* Why a pod finds no node. */
+struct ha_refusal {
+    const char *short_of; /* "cpu", "volumes per node" */
+    const char *pod;
+    const char *message; /* of kube-scheduler */
+};
+
+/* The refusal of a verdict without feasible nodes. Its texts live in the arena. */
+struct ha_refusal ha_tenant_refusal(const struct ha_tenant *tenant,
+                                    struct sim_arena *arena,
+                                    const struct ha_sched_verdict *refused);
+
+/* The refusal of a plain pod for which no node of this taint class has room. */
+struct ha_refusal ha_plain_refusal(const struct ha_sched *sched,
+                                   struct sim_arena *arena, const void *state,
+                                   const struct ha_sched_load *load,
+                                   uint32_t taint_class);
+
+/* Places virtual clusters in a state, in which all pods are loads. */
+struct ha_filling {
+    const struct ha_tenant *tenant;
+    struct sim_arena *arena; /* for the refusal */
+    const uint32_t *queue;
+    uint64_t seed;
+    struct ha_refusal refusal; /* of the last virtual cluster that did not fit */
+};
+
+/* Places the pods of virtual cluster `number` and its workload, which become loads;
+ * `seat` is filled. Returns false when a pod finds no node; the state then stays as it
+ * was. */
+bool ha_tenant_add(struct ha_filling *filling, void *state, uint32_t number,
+                   struct ha_seat *seat);
 
 /* How many more virtual clusters fit. */
 struct ha_room {

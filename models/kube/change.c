@@ -82,6 +82,7 @@ void ha_node_update(struct ha_kube *k, uint32_t node, enum ha_node_phase phase,
     if (was_closed && !is_closed(row)) {
         ha_host_load_clear(k, node);
     }
+    ha_host_load_follow(k);
 }
 
 void ha_node_set_upkeep(struct ha_kube *k, uint32_t node, enum ha_upkeep upkeep)

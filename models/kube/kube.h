@@ -76,6 +76,14 @@ uint16_t ha_placement_find(struct ha_kube *k, uint32_t pod);
 /* Before a pod is placed: draws what other pods use of each node, unless it is known
  * from another placement a short time ago (host_load.c). */
 void ha_host_load_meet(struct ha_kube *k);
+/* Before a pending pod is placed: draws the load of the nodes, and adds the pods of
+ * lost nodes that come before this pod. */
+void ha_host_load_compete(struct ha_kube *k, uint32_t pod);
+/* After a placement, and when a Node object has changed: pods that wait for room now
+ * wait behind all pods of the nodes that are lost. */
+void ha_host_load_follow(struct ha_kube *k);
+/* Are so many nodes of a host with other pods out that its autoscaler halts? Pure. */
+bool ha_host_load_stops_autoscaler(const struct ha_kube *k);
 /* Evicts pods of other tenants for an unschedulable pod; false: that does not help. */
 bool ha_host_load_evict(struct ha_kube *k, uint32_t pod);
 /* A node opens for pods, new or after a drain: other pods have not come yet. */

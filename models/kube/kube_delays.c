@@ -113,6 +113,21 @@ double ha_kube_taint_step_s(void)
     return TOKEN_S;
 }
 
+double ha_kube_scale_up_s(const struct ha_catalog *catalog)
+{
+    struct sim_dist provision;
+
+    return ha_catalog_duration(catalog, HA_PARAM_NODE_PROVISION, &provision)
+               ? (SCALE_SCAN_S + SCALE_DECISION_S) / 2 + sim_dist_mean(&provision)
+               : -1;
+}
+
+/* Its defaults: --ok-total-unready-count 3, --max-total-unready-percentage 45. */
+bool ha_kube_autoscaler_halts(double n_out, double n_all)
+{
+    return n_out > 3 && n_out > 0.45 * n_all;
+}
+
 static void node_delays(struct ha_kube_delays *delay, struct ha_builder *b,
                         const struct ha_kube_spec *spec)
 {

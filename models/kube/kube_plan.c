@@ -128,6 +128,7 @@ static void plan_groups(struct ha_kube_plan *plan, const struct ha_host *host,
     }
     plan->n_groups = host->n_groups;
     plan->group = host->group;
+    memcpy(plan->staying_frac, host->staying_frac, sizeof(plan->staying_frac));
     plan->group_row = row;
 }
 

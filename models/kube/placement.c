@@ -139,9 +139,8 @@ void ha_placement_reconcile(struct ha_kube *k)
     }
 }
 
-void ha_placement_fire(struct ha_kube *k, uint32_t pod)
+static void attempt(struct ha_kube *k, uint32_t pod)
 {
-    ha_host_load_meet(k);
     const struct ha_sched_verdict *v =
         ha_sched_place(k->plan->sched, k->sched_state, pod);
     uint16_t node = choose(k, pod, v);
@@ -162,4 +161,11 @@ void ha_placement_fire(struct ha_kube *k, uint32_t pod)
         sim_arm(k->run, ha_purpose_slot(k, HA_PURPOSE_POD_STEP, pod),
                 ha_kube_workload_of(k, pod)->start_new);
     }
+}
+
+void ha_placement_fire(struct ha_kube *k, uint32_t pod)
+{
+    ha_host_load_compete(k, pod);
+    attempt(k, pod);
+    ha_host_load_follow(k);
 }

@@ -101,6 +101,28 @@ static void remove_own_pods(struct ha_layers *l, const char *release)
     l->pods = rest;
 }
 
+/* The vClusters among the pods are part of the usage, so `tenants` must not add
+ * them. */
+static void count_tenants(struct ha_layers *l)
+{
+    struct ha_intern seen;
+
+    ha_intern_init(&seen, l->arena);
+    for (uint32_t i = 0; i < l->pods->n; i++) {
+        const struct ha_yaml *pod = l->pods->item[i];
+
+        if (strcmp(label_of(pod, "app"), "vcluster") == 0) {
+            (void)ha_intern_text(&seen,
+                                 sim_arena_printf(l->arena, "%s/%s", namespace_of(pod),
+                                                  release_of(pod)));
+        }
+    }
+    if (seen.n > 0 && ha_yaml_get(l->host, "tenantsInUsage") == NULL) {
+        ha_tree_set_plain(l->arena, l->host, "tenantsInUsage",
+                          sim_arena_printf(l->arena, "%u", seen.n));
+    }
+}
+
 void ha_live_adopt(struct ha_layers *layers, const char *release)
 {
     if (layers->nodes->n > 0 && ha_yaml_get(layers->host, "kubernetes") == NULL) {
@@ -114,4 +136,5 @@ void ha_live_adopt(struct ha_layers *layers, const char *release)
         }
     }
     remove_own_pods(layers, release != NULL ? release : layers->release);
+    count_tenants(layers);
 }

@@ -254,6 +254,7 @@ static const struct ha_host *equal_host(const struct loader *ld)
     const struct ha_design *original = ld->request->original;
 
     return original != NULL && original->host.n_tenants < 2 &&
+                   original->host.n_nodes > 0 && original->host.node[0].bare == NULL &&
                    ha_fingerprint_tree(original->host_values) ==
                        ha_fingerprint_tree(ld->host)
                ? &original->host

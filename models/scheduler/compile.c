@@ -205,6 +205,7 @@ void ha_sched_build_nodes(struct ha_sched_build *b)
         }
     }
     ha_sched_build_others(b);
+    ha_sched_build_taint_classes(b);
     build_taints(b);
     build_images(b);
 }

@@ -19,6 +19,7 @@
 #include <math.h>
 
 #include "models/objects/object_reader.h"
+#include "models/scheduler/moved_pods.h"
 #include "models/scheduler/scheduler_internal.h"
 #include "sim/check.h"
 
@@ -88,6 +89,7 @@ static void build_node(const struct ha_sched *s, uint32_t node, int64_t *others)
         int64_t used = 0;
 
         ha_amounts_get(&object->used, resource[k], &used);
+        s->usual[(size_t)node * N_RESOURCES + k] = used;
         if (used > 0) {
             set_levels(others, k, s->allocatable[(size_t)node * s->n_columns + k],
                        used);
@@ -108,6 +110,8 @@ void ha_sched_build_others(struct ha_sched_build *b)
         if (s->others == NULL) {
             s->others = sim_arena_calloc(b->arena, (size_t)s->n_nodes * NODE_AMOUNTS,
                                          sizeof(int64_t));
+            s->usual = sim_arena_calloc(b->arena, (size_t)s->n_nodes * N_RESOURCES,
+                                        sizeof(int64_t));
         }
         build_node(s, n, s->others + (size_t)n * NODE_AMOUNTS);
     }
@@ -116,6 +120,14 @@ void ha_sched_build_others(struct ha_sched_build *b)
 bool ha_sched_has_others(const struct ha_sched *sched)
 {
     return sched->others != NULL;
+}
+
+const int64_t *ha_sched_others_now(const struct ha_sched *sched, const void *state,
+                                   uint32_t node)
+{
+    const size_t level = ((const uint8_t *)state + sched->off_level)[node];
+
+    return sched->others + (size_t)node * NODE_AMOUNTS + level * N_RESOURCES;
 }
 
 /* Adds the requests of a level to the sums of a node, or subtracts them. */
@@ -177,7 +189,11 @@ static bool make_room(const struct ha_sched *sched, void *state, uint32_t pod,
     const uint32_t before = ha_sched_view(sched, state).level[node];
     uint32_t level = before;
 
-    /* Mostly a rule of the pod refuses the node, and no eviction can help. */
+    /* The pods that came from lost nodes are the youngest, so they go first. */
+    if (ha_sched_evict_moved(sched, state, node) && fits(sched, state, pod, node)) {
+        return true;
+    }
+    /* The pod may be too large even without any other pod. */
     ha_sched_set_others(sched, state, node, HA_SCHED_EMPTY);
     const bool may_help = fits(sched, state, pod, node);
 
@@ -195,15 +211,14 @@ static bool make_room(const struct ha_sched *sched, void *state, uint32_t pod,
 bool ha_sched_evict_others(const struct ha_sched *sched, void *state, uint32_t pod,
                            uint32_t first)
 {
-    const struct ha_kube_pod *object = &sched->objects->pod[pod];
-
-    if (sched->others == NULL || object->priority <= 0 || object->never_preempts) {
+    if (sched->others == NULL || !ha_sched_preempts_others(sched, pod)) {
         return false;
     }
     for (uint32_t i = 0; i < sched->n_nodes; i++) {
         const uint32_t node = (first + i) % sched->n_nodes;
 
-        if (make_room(sched, state, pod, node)) {
+        if (ha_sched_rules_allow(sched, state, pod, node) &&
+            make_room(sched, state, pod, node)) {
             return true;
         }
     }

@@ -55,6 +55,8 @@ void ha_sched_layout(struct ha_sched *s)
     s->off_used = place(&at, (size_t)s->n_nodes * s->n_columns * sizeof(int64_t));
     s->off_scored = place(&at, (size_t)s->n_nodes * 2 * sizeof(int64_t));
     s->off_level = place(&at, s->others != NULL ? s->n_nodes : 0);
+    s->off_moved = place(
+        &at, s->others != NULL ? (3 * (size_t)s->n_nodes + 1) * sizeof(int64_t) : 0);
     s->off_total = place(&at, s->n_counters * sizeof(uint32_t));
     s->off_count = place(&at, (size_t)s->n_counters * s->n_nodes * sizeof(uint16_t));
     s->state_bytes = at;

@@ -163,6 +163,9 @@ struct ha_sched {
     const char **column;   /* names of resources */
     int64_t *allocatable;  /* [node][column] */
     int64_t *others;       /* [node][level][first three columns], or NULL */
+    int64_t *usual;        /* [node][first three columns]: average of `others` */
+    uint32_t *taint_class; /* by node; see moved_pods.h */
+    uint32_t n_taint_classes;
     uint32_t *first_taint; /* by node, n_nodes + 1 */
     struct ha_sched_node_taint *node_taint;
     struct ha_sched_taint *taint; /* the well-known ones first, in table order */
@@ -181,7 +184,7 @@ struct ha_sched {
     uint32_t max_terms;  /* domain arrays that one cycle may need */
 
     size_t off_flags, off_pod_node, off_pod_flags, off_claim, off_pdb, off_used,
-        off_scored, off_start, off_total, off_count, off_level, state_bytes;
+        off_scored, off_start, off_total, off_count, off_level, off_moved, state_bytes;
     size_t scratch_bytes;
 };
 
@@ -224,6 +227,17 @@ struct ha_sched_edit ha_sched_edit(const struct ha_sched *sched, void *state);
 
 /* Adds the requests of other pods to a state without pods (other_pods.c). */
 void ha_sched_start_others(const struct ha_sched *sched, void *state);
+
+/* What other pods request of a node at its present level: pods, cpu, memory. */
+const int64_t *ha_sched_others_now(const struct ha_sched *sched, const void *state,
+                                   uint32_t node);
+
+struct ha_sched_build;
+/* Sets the taint classes of the nodes (moved_pods.c). */
+void ha_sched_build_taint_classes(struct ha_sched_build *b);
+
+/* Evicts the load that ha_sched_move_others has put on a node; false: it has none. */
+bool ha_sched_evict_moved(const struct ha_sched *sched, void *state, uint32_t node);
 
 /* Sets the offsets (off_...) of the parts of the state. */
 void ha_sched_layout(struct ha_sched *sched);

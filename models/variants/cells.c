@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "models/analysis/cause_ranking.h"
+#include "models/fleet/fleet_load.h"
 #include "models/readers/chart/raised_quota.h"
 
 void ha_cell_read_answer(struct ha_cell *cell, const struct ha_answer *answer,
@@ -39,7 +40,9 @@ void ha_cell_read_answer(struct ha_cell *cell, const struct ha_answer *answer,
 
 void ha_cell_read_target(struct ha_cell *cell, struct ha_target *target)
 {
-    const char *note = ha_quota_raised_note(&target->design, &target->arena);
+    const char *note = ha_note_join(
+        &target->arena, ha_quota_raised_note(&target->design, &target->arena),
+        ha_fleet_warning(&target->design));
 
     snprintf(cell->note, sizeof(cell->note), "%s", note != NULL ? note : "");
     cell->has_cost = target->cost.is_known;

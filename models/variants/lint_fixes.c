@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "models/fleet/fleet.h"
+#include "models/fleet/fleet_load.h"
 #include "models/lint/ignore.h"
 #include "models/lint/seating.h"
 #include "models/text/file.h"

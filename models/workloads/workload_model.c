@@ -250,7 +250,9 @@ static int make_model(const struct ha_design *design,
     }
     code = code != 0 ? code : ha_gates_compile(arena, design, &plan->gates, err);
     code = code != 0 ? code : plan_kube(plan, &b, options, err);
-    code = code != 0 ? code : ha_world_check_schedulable(arena, plan, err);
+    if (code == 0 && !options->may_not_fit) {
+        code = ha_world_check_schedulable(arena, plan, err);
+    }
     if (code != 0) {
         return code;
     }

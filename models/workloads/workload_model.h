@@ -14,6 +14,7 @@ struct ha_model_options {
                                 mean, for exact answers */
     uint32_t causes_off;     /* failure modes that are off: bits by row number in
                                 models/infra/failures/failures.def */
+    bool may_not_fit;        /* pods that find no node at the start are no error */
     /* Simplifications, for exact answers with fewer states: */
     bool flat_backoff; /* a crashed container waits 10 s each time; crashes are not
                           counted */

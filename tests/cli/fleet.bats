@@ -49,7 +49,7 @@ EOF
     printf 'apiVersion: nines/v1\nkind: Host\ntenants: 12\n' >"$BATS_TEST_TMPDIR/host.yaml"
     nines fleet $guide -f "$BATS_TEST_TMPDIR/host.yaml"
     expect_code 0
-    out_has "12 virtual clusters like guide-corrected: all fit. 3 more would"
+    out_has "12 virtual clusters like guide-corrected: all fit. 3 more would, without any reserve"
     nines place $guide -f "$BATS_TEST_TMPDIR/host.yaml" --headroom
     out_has "3 more virtual clusters"
     nines run $guide -f "$BATS_TEST_TMPDIR/host.yaml" --set host.tenants=40 --years 1

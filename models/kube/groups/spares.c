@@ -209,7 +209,7 @@ void ha_spares_reconcile(struct ha_kube *k)
         scale_down(k);
     }
     if (!k->plan->has_autoscaler || k->head->n_pending == 0 ||
-        !ha_infra_host_api_is_up(&k->infra)) {
+        !ha_infra_host_api_is_up(&k->infra) || ha_host_load_stops_autoscaler(k)) {
         return;
     }
     for (uint32_t p = 0; p < k->plan->n_pods; p++) {

@@ -214,6 +214,7 @@ static void count_groups(const struct ha_host *host, uint32_t n_pods,
             group[g].n_counted = all->count - group[g].count;
         }
         group[g].max = group[g].count + (growth < n_pods ? growth : n_pods);
+        group[g].n_unlisted = growth - (group[g].max - group[g].count);
         nodes[g] = group[g].count;
     }
 }

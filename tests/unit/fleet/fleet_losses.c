@@ -3,7 +3,7 @@
 #include <criterion/criterion.h>
 #include <stdio.h>
 
-#include "models/fleet/fleet.h"
+#include "models/fleet/fleet_load.h"
 #include "models/kube/kube_delays.h"
 #include "tests/support/design_support.h"
 
@@ -112,19 +112,20 @@ Test(fleet_losses, the_worst_node_stops_most)
 /* The fleet as a load of the host: without the one that is simulated, and once only. */
 Test(fleet_losses, a_load_replaces_the_one_before)
 {
+    const struct ha_fleet_loss zone[3] = {0};
     const struct ha_yaml *bare;
     char first[64];
 
     place(single, HOST("nodePools: [{count: 2}]"), 13);
     bare = design_test.design.host.node[0].object;
-    ha_fleet_load(&fleet, 0, &design_test.design);
+    ha_fleet_load(&fleet, 0, zone, &design_test.design);
     snprintf(first, sizeof(first), "%s",
              ha_yaml_text(
                  ha_yaml_at(design_test.design.host.node[0].object, "status.used.cpu"),
                  "?"));
     /* 12 of 13 control planes on 6 nodes: 200m and 20m each */
     cr_assert_str_eq(first, "440m");
-    ha_fleet_load(&fleet, 0, &design_test.design);
+    ha_fleet_load(&fleet, 0, zone, &design_test.design);
     cr_assert_str_eq(
         ha_yaml_text(
             ha_yaml_at(design_test.design.host.node[0].object, "status.used.cpu"), "?"),

@@ -40,10 +40,11 @@ static uint32_t fill_plainly(struct scene *s)
     const uint32_t *queue = ha_tenant_queue(&s->arena, &s->tenant.objects);
     struct ha_seat *seat =
         sim_arena_calloc(&s->arena, s->tenant.objects.n_pods, sizeof(*seat));
-    uint64_t seed = 1;
+    struct ha_filling filling = {
+        .tenant = &s->tenant, .arena = &s->arena, .queue = queue, .seed = 1};
     uint32_t n = 0;
 
-    while (ha_tenant_add(&s->tenant, s->state, n, queue, &seed, seat) == NULL) {
+    while (ha_tenant_add(&filling, s->state, n, seat)) {
         n++;
     }
     return n;

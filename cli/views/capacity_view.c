@@ -1,0 +1,279 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "cli/views/capacity_view.h"
+
+const char *const cli_resource_name[HA_SCHED_N_RESOURCES] = {
+    [HA_SCHED_OF_CPU] = "cpu",
+    [HA_SCHED_OF_MEMORY] = "memory",
+    [HA_SCHED_OF_PODS] = "pods",
+    [HA_SCHED_OF_VOLUMES] = "volumes"};
+
+/* ---- the verdict ---- */
+
+/* The loss that leaves most pods without room, or NULL. */
+static const struct ha_fleet_loss *fullest(const struct ha_reserves *r)
+{
+    const struct ha_fleet_loss *most = NULL;
+
+    for (const struct ha_fleet_loss *l = r->zone; l < r->zone + r->n_zones; l++) {
+        most = l->n_no_room > (most != NULL ? most->n_no_room : 0) ? l : most;
+    }
+    return most == NULL && r->node.n_no_room > 0 ? &r->node : most;
+}
+
+static const char *without(struct cli_document *doc, const struct ha_fleet_loss *l)
+{
+    return cli_text(doc, "Without %s %s,", l->is_zone ? "zone" : "node", l->name);
+}
+
+static void add_no_room(struct cli_document *doc, const struct ha_fleet_loss *l)
+{
+    const enum ha_sched_resource scarcest = ha_fleet_scarcest(l);
+
+    cli_line(doc, "%s %u pod%s no room: ", without(doc, l), l->n_no_room,
+             l->n_no_room == 1 ? " finds" : "s find");
+    if (l->needed_frac[scarcest] > 1.005) {
+        cli_add(doc, "the other nodes would need %.0f %% of their %s.",
+                100 * l->needed_frac[scarcest], cli_resource_name[scarcest]);
+    } else {
+        cli_add(doc, "the other nodes are short of %s.", l->short_of);
+    }
+    if (l->halts_autoscaler) {
+        cli_line(doc,
+                 "The Cluster Autoscaler halts while over 45 %% of the nodes are out.");
+    } else if (l->n_added > 0) {
+        cli_line(doc, "That is after the autoscaler has added %u node%s.", l->n_added,
+                 cli_plural(l->n_added));
+    }
+}
+
+static void add_survived(struct cli_document *doc, const struct ha_fleet *f,
+                         const struct ha_reserves *r)
+{
+    const struct ha_fleet_loss *grown = &r->node;
+
+    cli_add(doc, "The loss of any %s is survived:", r->worst != NULL ? "zone" : "node")
+        ->role = CLI_GOOD;
+    cli_add(doc, " every pod that can move finds room, and %s stays down.",
+            f->n == 1 ? "no API"
+                      : cli_text(doc, "none of the %u virtual clusters", f->n));
+    for (const struct ha_fleet_loss *l = r->zone; l < r->zone + r->n_zones; l++) {
+        grown = l->n_added > grown->n_added ? l : grown;
+    }
+    if (grown->n_added > 0) {
+        cli_line(doc, "That takes %u new node%s of the autoscaler, and about %s.",
+                 grown->n_added, cli_plural(grown->n_added),
+                 ha_length_of_time(grown->last_s).s);
+    }
+}
+
+static void add_reasons(struct cli_document *doc, const struct ha_fleet *f,
+                        const struct ha_reserves *r)
+{
+    const struct ha_fleet_loss *down =
+        r->worst != NULL && r->worst->n_down > 0 ? r->worst : &r->node;
+    uint32_t n_wanted = 0;
+
+    for (uint32_t k = 0; k < f->n_kinds; k++) {
+        n_wanted += f->kind[k].n_wanted;
+    }
+    if (!r->fits) {
+        cli_line(doc,
+                 "Only %u of the %u virtual clusters fit before any loss: the host is "
+                 "short of %s.",
+                 f->n, n_wanted, r->short_of[HA_RESERVE_FIT]);
+    } else if (fullest(r) != NULL) {
+        add_no_room(doc, fullest(r));
+    } else if (!r->has_room[HA_RESERVE_NODE]) {
+        cli_line(doc,
+                 "Without one node, pods find no room: the others are short of %s.",
+                 r->short_of[HA_RESERVE_NODE]);
+    }
+    if (down->n_down > 0) {
+        cli_line(doc, "%s %u of %u virtual cluster%s stay%s down until it is back.",
+                 without(doc, down), down->n_down, f->n, cli_plural(f->n),
+                 down->n_down == 1 ? "s" : "");
+    }
+}
+
+void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *f,
+                          const struct ha_reserves *r)
+{
+    if (ha_reserves_hold(r, HA_RESERVE_ZONE)) {
+        add_survived(doc, f, r);
+        return;
+    }
+    cli_add(doc, "The loss of a zone is not survived")->role = CLI_BAD;
+    if (ha_reserves_lack_zones(r)) {
+        cli_add(
+            doc,
+            r->n_used_zones < 2
+                ? ": the host has only one."
+                : ": of two zones, one holds the majority of etcd. It takes three.");
+    } else if (r->fits && r->stays_up[HA_RESERVE_ZONE]) {
+        cli_add(doc, ": no API stays down, but pods stay Pending.");
+    } else {
+        cli_add(doc, ".");
+    }
+    if (r->n_used_zones < 2 && ha_reserves_hold(r, HA_RESERVE_NODE)) {
+        cli_line(doc, "%s", "");
+        add_survived(doc, f, r);
+    } else {
+        add_reasons(doc, f, r);
+    }
+}
+
+/* ---- nodes ---- */
+
+void cli_add_nodes_advice(struct cli_document *doc, const struct ha_capacity *capacity,
+                          const struct ha_reserves *today, const struct ha_host *host)
+{
+    const bool has_zones = today->n_used_zones > 1;
+    const struct ha_nodes_needed *needed =
+        &capacity->needed[has_zones ? HA_RESERVE_ZONE : HA_RESERVE_NODE];
+    const double usd = ha_nodes_usd_month(host);
+
+    if (capacity->is_partial) {
+        return;
+    }
+    if (needed->n == 0) {
+        cli_line(doc, "No number of these nodes gives every pod room.");
+        return;
+    }
+    cli_line(doc, "%s %s takes %u node%s",
+             needed->is_enough ? "Surviving" : "Room for the pods of",
+             has_zones ? "a zone" : "a node", needed->n, cli_plural(needed->n));
+    if (usd > 0) {
+        cli_add(doc, " (%s a month)", ha_money(needed->usd_month).s);
+    }
+    cli_add(doc, "; the host has %u", host->n_nodes);
+    if (usd > 0 && needed->n != host->n_nodes) {
+        cli_add(doc, " (%s)", ha_money(usd).s);
+    }
+    cli_add(doc, ".%s", needed->is_enough ? "" : " More nodes do not keep all up.");
+}
+
+void cli_add_nodes_cell(struct cli_document *doc, const struct ha_nodes_needed *needed)
+{
+    if (needed->n == 0) {
+        cli_cell(doc, "-");
+        return;
+    }
+    cli_cell(doc, "%u%s", needed->n, needed->is_enough ? "" : "*");
+    if (needed->usd_month > 0) {
+        cli_add(doc, " (%s)", ha_money(needed->usd_month).s);
+    }
+}
+
+void cli_add_nodes_footnote(struct cli_document *doc,
+                            const struct ha_capacity *capacity, uint32_t n)
+{
+    for (uint32_t i = 0; i < n * HA_N_RESERVES; i++) {
+        const struct ha_nodes_needed *needed =
+            &capacity[i / HA_N_RESERVES].needed[i % HA_N_RESERVES];
+
+        if (needed->n > 0 && !needed->is_enough) {
+            cli_below(doc, "* All pods find room, but virtual clusters stay down.");
+            return;
+        }
+    }
+}
+
+/* ---- growth ---- */
+
+void cli_add_growth_ends(struct cli_document *doc, const struct ha_growth *g)
+{
+    cli_add(doc, "Today's %u nodes", g->today_nodes);
+    for (int i = g->has_zones ? HA_RESERVE_ZONE : HA_RESERVE_NODE; i > HA_RESERVE_FIT;
+         i--) {
+        const char *what = i == HA_RESERVE_ZONE ? "zone" : "node";
+
+        if (g->most_tenants[i] == 0) {
+            cli_add(doc, " cannot lose a %s even with one virtual cluster,", what);
+        } else {
+            cli_add(doc, " %s a %s with up to %u%s,",
+                    g->is_enough[i] ? "survive" : "have room to lose", what,
+                    g->most_tenants[i],
+                    i == HA_RESERVE_ZONE || !g->has_zones ? " virtual clusters" : "");
+        }
+    }
+    cli_add(doc, " and hold %s%u.",
+            g->most_tenants[HA_RESERVE_FIT] == HA_MOST_TENANTS ? "at least " : "",
+            g->most_tenants[HA_RESERVE_FIT]);
+}
+
+void cli_add_growth_table(struct cli_document *doc, const struct ha_growth *g)
+{
+    cli_table(doc, "VIRTUAL CLUSTERS", "NODES TO FIT (A MONTH)", "TO LOSE A NODE",
+              "TO LOSE A ZONE");
+    for (const struct ha_capacity *c = g->point; c < g->point + g->n_points; c++) {
+        cli_item(doc, "%u", c->n_tenants);
+        for (int i = 0; i < HA_N_RESERVES; i++) {
+            cli_add_nodes_cell(doc, &c->needed[i]);
+        }
+    }
+    cli_add_nodes_footnote(doc, g->point, g->n_points);
+}
+
+/* ---- JSON ---- */
+
+static const char *const reserve_key[HA_N_RESERVES] = {"fit", "node_loss", "zone_loss"};
+
+json_t *cli_reserves_json(const struct ha_reserves *r)
+{
+    json_t *out = json_object();
+
+    for (int i = 0; i < HA_N_RESERVES; i++) {
+        cli_json_set(out, reserve_key[i],
+                     json_boolean(ha_reserves_hold(r, (enum ha_reserve)i)));
+    }
+    return out;
+}
+
+static json_t *needed_json(const struct ha_nodes_needed *needed)
+{
+    json_t *settings = json_array();
+
+    for (uint32_t i = 0; i < needed->settings.n; i++) {
+        cli_json_push(settings, cli_json_text(needed->settings.item[i]));
+    }
+    return json_pack("{s:i, s:b, s:f, s:s?, s:o}", "nodes", (int)needed->n, "is_enough",
+                     needed->is_enough, "usd_per_month", needed->usd_month, "short_of",
+                     needed->short_of, "set", settings);
+}
+
+void cli_capacity_json(json_t *object, const struct ha_capacity *capacity)
+{
+    json_t *totals = json_object();
+    json_t *details = json_object();
+
+    for (int i = 0; i < HA_N_RESERVES; i++) {
+        const struct ha_nodes_needed *needed = &capacity->needed[i];
+
+        cli_json_set(totals, reserve_key[i],
+                     needed->is_enough ? json_integer(needed->n) : json_null());
+        cli_json_set(details, reserve_key[i],
+                     needed->n > 0 ? needed_json(needed) : json_null());
+    }
+    cli_json_set(object, "nodes_needed", totals);
+    cli_json_set(object, "capacity", details);
+}
+
+json_t *cli_growth_json(const struct ha_growth *g)
+{
+    json_t *most = json_object();
+    json_t *points = json_array();
+
+    for (int i = 0; i < HA_N_RESERVES; i++) {
+        cli_json_set(most, reserve_key[i],
+                     g->is_enough[i] ? json_integer(g->most_tenants[i]) : json_null());
+    }
+    for (uint32_t i = 0; i < g->n_points; i++) {
+        json_t *point =
+            json_pack("{s:i}", "virtual_clusters", (int)g->point[i].n_tenants);
+
+        cli_capacity_json(point, &g->point[i]);
+        cli_json_push(points, point);
+    }
+    return json_pack("{s:i, s:o, s:o}", "nodes", (int)g->today_nodes,
+                     "most_virtual_clusters", most, "points", points);
+}

@@ -1,0 +1,506 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Searches the number of nodes with the scheduler.
+ *
+ * A trial loads the designs with the settings for a number of nodes, places the fleet
+ * and plays its losses, exactly as `nines fleet` does. The search begins at an estimate
+ * from the sum of the requests, doubles its stride, and then halves the interval. Its
+ * result passes and one step less fails. Packing is not monotonic, so a still smaller
+ * host may pass by chance; the result never contradicts the verdict on today's host.
+ *
+ * Pools with different taints first grow by equal steps. Then each set of them is
+ * made as small as it can be.
+ */
+#include "models/drills/capacity_search.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/text/input_faults.h"
+#include "sim/memory.h"
+
+#define GROWTH_POINTS 7
+/* A search gives up at this multiple of its estimate, and some steps more. */
+#define GIVE_UP_TIMES 4
+#define GIVE_UP_STEPS 10
+
+double ha_nodes_usd_month(const struct ha_host *host)
+{
+    double usd = 0;
+
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        usd += host->node[n].price_usd_month;
+    }
+    return usd;
+}
+
+const struct ha_lint_finding *ha_capacity_mistake(const struct ha_target *target)
+{
+    static const int rules[] = {HA_LINT_single_replica, HA_LINT_single_member,
+                                HA_LINT_no_selector,    HA_LINT_wrong_selector,
+                                HA_LINT_wrong_key,      HA_LINT_shared_zone,
+                                HA_LINT_shared_node,    HA_LINT_even_members};
+
+    for (size_t k = 0; k < sizeof(rules) / sizeof(rules[0]); k++) {
+        for (uint32_t i = 0; i < target->lint.n; i++) {
+            if (target->lint.finding[i].rule == &ha_lint_rules[rules[k]]) {
+                return &target->lint.finding[i];
+            }
+        }
+    }
+    return NULL;
+}
+
+static bool has_mistake(const struct ha_capacity_request *request)
+{
+    for (uint32_t k = 0; k < request->n_targets; k++) {
+        if (ha_capacity_mistake(&request->target[k]) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- the first number that passes ---- */
+
+typedef bool test_fn(void *context, int32_t x);
+
+/* The first x from `least` to `most` that passes; most + 1 if none does. */
+static int32_t find_first(test_fn *passes, void *context, int32_t least, int32_t most,
+                          double guess)
+{
+    int32_t fails = least - 1;
+    int32_t good = most + 1;
+    int32_t x = (int32_t)fmax(least, fmin(most, guess));
+
+    for (int32_t stride = 1; fails < x && x < good; stride *= 2) {
+        const bool is_good = passes(context, x);
+
+        *(is_good ? &good : &fails) = x;
+        x += is_good ? -stride : stride;
+    }
+    while (good - fails > 1) {
+        x = fails + (good - fails) / 2;
+        *(passes(context, x) ? &good : &fails) = x;
+    }
+    return good;
+}
+
+/* ---- a trial ---- */
+
+struct trial {
+    struct trial *next;
+    int32_t steps[HA_MOST_SCALED_CLASSES];
+    enum ha_reserve last; /* the reserves up to this one are known */
+    bool has_room[HA_N_RESERVES], stays_up[HA_N_RESERVES];
+    const char *short_of[HA_N_RESERVES]; /* literals */
+    uint32_t n_nodes;
+    double usd_month;
+    double needed_frac; /* estimate: the nodes for `last`, as a share of these */
+};
+
+struct search {
+    const struct ha_capacity_request *request;
+    struct sim_arena *arena;
+    struct ha_host_scale scale;
+    const struct ha_node_size *size;
+    struct ha_node_usage usage; /* of the whole host today */
+    struct trial *trials;
+    /* What is tested. */
+    enum ha_reserve reserve;
+    bool needs_up;
+    int32_t steps[HA_MOST_SCALED_CLASSES];
+    int32_t class; /* the one that varies; negative: all */
+};
+
+static struct ha_node_usage sum_usage(const struct ha_fleet *f)
+{
+    struct ha_node_usage sum = {{0}};
+
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        const struct ha_plain_pods *pods = &f->others[n];
+
+        for (int r = 0; r < 2; r++) {
+            sum.amount[r] += f->taken[n].amount[r] + pods->last.amount[r + 1] +
+                             ((int64_t)pods->n - 1) * pods->each.amount[r + 1];
+        }
+    }
+    return sum;
+}
+
+static double estimate_needed(const struct ha_fleet *f, const struct ha_reserves *r)
+{
+    const struct ha_fleet_kind *kind = &f->kind[0];
+    double most = 0;
+
+    for (int k = 0; k < HA_SCHED_N_RESOURCES; k++) {
+        const struct ha_sched_share share = ha_sched_find_share(
+            kind->tenant.sched, kind->state, (enum ha_sched_resource)k);
+
+        most = fmax(most, share.all > 0 ? (double)share.used / (double)share.all : 0);
+        most = fmax(most, r->worst != NULL ? r->worst->needed_frac[k] : 0);
+    }
+    return r->fits ? most : fmax(1, kind->n_wanted / fmax(kind->n_placed, 1));
+}
+
+static void note_result(struct search *s, struct trial *t, const struct ha_fleet *f,
+                        const struct ha_reserves *r)
+{
+    const struct ha_node_usage usage = sum_usage(f);
+    /* A node holds no more usage than it has room for; the rest was cut off. */
+    const char *cut =
+        (double)usage.amount[0] < 0.999 * (double)s->usage.amount[0]   ? "cpu"
+        : (double)usage.amount[1] < 0.999 * (double)s->usage.amount[1] ? "memory"
+                                                                       : NULL;
+
+    t->n_nodes = f->n_nodes;
+    t->usd_month = ha_nodes_usd_month(&f->kind[0].tenant.design->host);
+    t->needed_frac = estimate_needed(f, r);
+    for (int i = 0; i < HA_N_RESERVES; i++) {
+        t->has_room[i] = r->has_room[i] && cut == NULL;
+        t->stays_up[i] = r->stays_up[i];
+        t->short_of[i] =
+            cut != NULL ? cut : r->short_of[i < (int)t->last ? i : (int)t->last];
+    }
+}
+
+static int load_scaled(const struct ha_target *target, struct ha_settings more,
+                       struct sim_arena *arena, struct ha_design *design)
+{
+    struct ha_design_request request = target->request;
+    const char **set =
+        sim_arena_calloc(arena, request.n_sets + more.n + 1, sizeof(*set));
+    ha_fault_listener *listener = ha_fault_listen(NULL);
+    struct sim_err err;
+
+    for (uint32_t i = 0; i < request.n_sets + more.n; i++) {
+        set[i] = i < request.n_sets ? request.set[i] : more.item[i - request.n_sets];
+    }
+    request.set = set;
+    request.n_sets += more.n;
+    request.original = &target->design;
+    const int rc = ha_design_load(&request, design, &err);
+
+    ha_fault_listen(listener);
+    return rc;
+}
+
+/* A host that the readers refuse, as too small for the design, has no reserve. */
+static void run_trial(struct search *s, struct trial *t)
+{
+    const struct ha_capacity_request *q = s->request;
+    const struct ha_settings more =
+        ha_host_scale_settings(s->arena, &s->scale, t->steps, s->size);
+    struct ha_design *design = sim_alloc(q->n_targets, sizeof(*design));
+    const struct ha_design *list[HA_MOST_FLEET_DESIGNS];
+    struct ha_fleet fleet;
+    struct sim_err err;
+    uint32_t n = 0;
+
+    for (int i = 0; i < HA_N_RESERVES; i++) {
+        t->short_of[i] = "nodes";
+    }
+    while (n < q->n_targets &&
+           load_scaled(&q->target[n], more, s->arena, &design[n]) == 0) {
+        list[n] = &design[n];
+        n++;
+    }
+    if (n == q->n_targets &&
+        ha_fleet_place(&fleet, n, list, q->n_wanted, q->study->seed, &err) == 0) {
+        const struct ha_reserves r = ha_fleet_find_reserves(&fleet, t->last, false);
+
+        note_result(s, t, &fleet, &r);
+        ha_fleet_release(&fleet);
+    }
+    while (n > 0) {
+        ha_design_release(&design[--n]);
+    }
+    sim_free(design);
+}
+
+static struct trial *add_trial(struct search *s, enum ha_reserve last)
+{
+    struct trial *t = sim_arena_calloc(s->arena, 1, sizeof(*t));
+
+    memcpy(t->steps, s->steps, sizeof(t->steps));
+    t->last = last;
+    t->next = s->trials;
+    s->trials = t;
+    return t;
+}
+
+/* The trial with x steps; s->steps has them afterwards. */
+static const struct trial *trial_at(struct search *s, int32_t x)
+{
+    for (uint32_t c = 0; c < s->scale.n_classes; c++) {
+        s->steps[c] = s->class < 0 || s->class == (int32_t)c ? x : s->steps[c];
+    }
+    for (const struct trial *t = s->trials; t != NULL; t = t->next) {
+        if (memcmp(t->steps, s->steps, sizeof(s->steps)) == 0 &&
+            (t->last >= s->reserve || !t->has_room[t->last])) {
+            return t;
+        }
+    }
+    struct trial *t = add_trial(s, s->reserve);
+
+    if (!sim_study_is_interrupted(s->request->study)) {
+        run_trial(s, t);
+    }
+    return t;
+}
+
+static bool passes(void *context, int32_t x)
+{
+    struct search *s = context;
+    const struct trial *t = trial_at(s, x);
+
+    return t->has_room[s->reserve] && (t->stays_up[s->reserve] || !s->needs_up);
+}
+
+/* ---- the number of nodes ---- */
+
+/* The steps that the trial with x steps suggests. */
+static double guess_from(struct search *s, int32_t x)
+{
+    const struct trial *t = trial_at(s, x);
+    const double n_growing = s->scale.n_growing + (double)x * s->scale.step_nodes;
+
+    return x + ceil((t->needed_frac - 1) * fmax(n_growing, 1) / s->scale.step_nodes);
+}
+
+/* The fewest equal steps from `least` on; false: there are none. */
+static bool find_steps(struct search *s, int32_t least, double guess, int32_t *found)
+{
+    const double counts = (double)s->scale.n_growing / s->scale.step_nodes;
+    const double limit = GIVE_UP_TIMES * (counts + fmax(guess, least)) - counts;
+    int32_t most = (int32_t)fmin(s->scale.most_steps, fmax(limit, 0) + GIVE_UP_STEPS);
+
+    if (least <= 0) {
+        *(passes(s, 0) ? &most : &least) = passes(s, 0) ? 0 : 1;
+    }
+    *found = find_first(passes, s, least, most, guess);
+    return *found <= most;
+}
+
+/* Fills `out` for the host with x equal steps, which passes. */
+static void describe(struct search *s, int32_t x, struct ha_nodes_needed *out)
+{
+    const int32_t least = s->scale.least_steps;
+
+    if (x > least) {
+        const struct trial *less = trial_at(s, x - 1);
+
+        out->short_of = less->has_room[s->reserve] ? "room to spread the replicas"
+                                                   : less->short_of[s->reserve];
+    }
+    const struct trial *t = trial_at(s, x);
+
+    for (uint32_t c = s->scale.n_classes; s->scale.n_classes > 1 && c > 0; c--) {
+        s->class = (int32_t)c - 1;
+        t = trial_at(s, find_first(passes, s, least, x - 1, fmin(0, x - 1)));
+    }
+    s->class = -1;
+    out->n = t->n_nodes;
+    out->is_enough = t->stays_up[s->reserve];
+    out->usd_month = t->usd_month;
+    out->settings = ha_host_scale_settings(s->arena, &s->scale, t->steps, s->size);
+}
+
+/* Searches one reserve from *least on, and raises *least to the steps with room. More
+ * nodes can keep virtual clusters up whose replicas spread only where there is room. */
+static void find_needed(struct search *s, int32_t *least, bool may_spread,
+                        struct ha_nodes_needed *out)
+{
+    const bool is_first = s->reserve == HA_RESERVE_FIT;
+    int32_t x = 0;
+    int32_t more = 0;
+
+    s->needs_up = false;
+    double guess = guess_from(s, is_first ? 0 : *least);
+
+    if (is_first && guess > 0) { /* a first estimate from a full host is rough */
+        guess = guess_from(s, (int32_t)fmin(guess, s->scale.most_steps));
+    }
+    if (!find_steps(s, *least, guess, &x)) {
+        *least = INT32_MAX;
+        return;
+    }
+    *least = x;
+    s->needs_up = true;
+    if (!passes(s, x) && (may_spread || passes(s, 0)) && find_steps(s, x, x, &more)) {
+        x = more;
+    }
+    s->needs_up = passes(s, x);
+    describe(s, x, out);
+}
+
+int ha_capacity_search(struct ha_capacity *out, struct sim_arena *arena,
+                       const struct ha_capacity_request *request,
+                       const struct ha_fleet *fleet, const struct ha_reserves *today,
+                       const struct ha_node_size *size, struct sim_err *err)
+{
+    struct search s = {.request = request,
+                       .arena = arena,
+                       .scale =
+                           ha_host_scale_of(arena, &request->target->design, fleet),
+                       .size = size,
+                       .usage = sum_usage(fleet),
+                       .class = -1};
+    int32_t least = s.scale.least_steps;
+
+    if (size != NULL && s.scale.n_pools == 0) {
+        sim_err_set(err, SIM_ERR_USAGE,
+                    "only the nodes of a pool can have another size");
+        sim_err_hint(err, "nines import nodes.yaml writes a host file with pools");
+        return -(int)SIM_ERR_USAGE;
+    }
+    *out = (struct ha_capacity){0};
+    for (uint32_t k = 0; k < request->n_targets; k++) {
+        out->n_tenants += request->n_wanted[k];
+    }
+    if (size == NULL) {
+        note_result(&s, add_trial(&s, HA_RESERVE_ZONE), fleet, today);
+    }
+    for (int i = 0; i < HA_N_RESERVES && least != INT32_MAX; i++) {
+        const bool is_zone = i == HA_RESERVE_ZONE;
+
+        s.reserve = (enum ha_reserve)i;
+        if (!is_zone || today->n_used_zones > 1) {
+            find_needed(&s, &least,
+                        !has_mistake(request) &&
+                            !(is_zone && ha_reserves_lack_zones(today)),
+                        &out->needed[i]);
+        }
+    }
+    if (sim_study_is_interrupted(request->study)) {
+        *out = (struct ha_capacity){.n_tenants = out->n_tenants, .is_partial = true};
+    }
+    return 0;
+}
+
+/* ---- growth ---- */
+
+/* The request for n virtual clusters in all, in the ratio of the given one. */
+static struct ha_capacity_request with_tenants(const struct ha_capacity_request *given,
+                                               uint32_t n)
+{
+    struct ha_capacity_request out = *given;
+    uint64_t all = 0;
+    uint64_t before = 0;
+
+    for (uint32_t k = 0; k < given->n_targets; k++) {
+        all += given->n_wanted[k];
+    }
+    for (uint32_t k = 0; k < given->n_targets && all > 0; k++) {
+        const uint64_t after = before + given->n_wanted[k];
+
+        out.n_wanted[k] = (uint32_t)(after * n / all - before * n / all);
+        before = after;
+    }
+    return out;
+}
+
+static int place_today(struct ha_fleet *fleet, const struct ha_capacity_request *q,
+                       struct sim_err *err)
+{
+    const struct ha_design *list[HA_MOST_FLEET_DESIGNS];
+
+    for (uint32_t k = 0; k < q->n_targets; k++) {
+        list[k] = &q->target[k].design;
+    }
+    return ha_fleet_place(fleet, q->n_targets, list, q->n_wanted, q->study->seed, err);
+}
+
+struct ending {
+    const struct ha_capacity_request *request;
+    enum ha_reserve reserve;
+    bool needs_up;
+};
+
+static bool has_ended(void *context, int32_t n_tenants)
+{
+    const struct ending *e = context;
+    const struct ha_capacity_request q = with_tenants(e->request, (uint32_t)n_tenants);
+    struct ha_fleet fleet;
+    struct sim_err err;
+
+    if (sim_study_is_interrupted(q.study) || place_today(&fleet, &q, &err) != 0) {
+        return true;
+    }
+    const struct ha_reserves r = ha_fleet_find_reserves(&fleet, e->reserve, false);
+
+    ha_fleet_release(&fleet);
+    return !r.has_room[e->reserve] || (e->needs_up && !r.stays_up[e->reserve]);
+}
+
+static void find_ends(struct ha_growth *g, const struct ha_capacity_request *request)
+{
+    const struct ha_capacity *last = &g->point[g->n_points - 1];
+    const int32_t from = (int32_t)g->point[0].n_tenants;
+    int32_t most = HA_MOST_TENANTS;
+
+    for (int i = 0; i < HA_N_RESERVES && (i < HA_RESERVE_ZONE || g->has_zones); i++) {
+        const struct ha_nodes_needed *needed = &last->needed[i];
+        struct ending e = {request, (enum ha_reserve)i, needed->is_enough};
+        const double guess =
+            (double)last->n_tenants * g->today_nodes / fmax(needed->n, 1);
+        const bool is_over = from > most || has_ended(&e, from);
+
+        most = find_first(has_ended, &e, is_over ? 1 : from + 1,
+                          is_over && from <= most ? from - 1 : most,
+                          needed->n > 0 ? guess : from) -
+               1;
+        g->most_tenants[i] = (uint32_t)most;
+        g->is_enough[i] = needed->is_enough || needed->n == 0;
+    }
+}
+
+static int add_point(struct ha_growth *g, struct sim_arena *arena,
+                     const struct ha_capacity_request *request, struct sim_err *err)
+{
+    struct ha_fleet fleet;
+    int rc = place_today(&fleet, request, err);
+
+    if (rc == 0) {
+        const struct ha_reserves r =
+            ha_fleet_find_reserves(&fleet, HA_RESERVE_ZONE, true);
+
+        g->has_zones = r.n_used_zones > 1;
+        rc = ha_capacity_search(&g->point[g->n_points++], arena, request, &fleet, &r,
+                                NULL, err);
+        ha_fleet_release(&fleet);
+    }
+    return rc;
+}
+
+void ha_growth_around(uint32_t n, uint32_t *from, uint32_t *to)
+{
+    *from = (n + 1) / 2;
+    *to = 2 * n < HA_MOST_TENANTS ? 2 * n : HA_MOST_TENANTS;
+}
+
+int ha_growth_study(struct ha_growth *g, struct sim_arena *arena,
+                    const struct ha_capacity_request *request, uint32_t from,
+                    uint32_t to, struct sim_err *err)
+{
+    const struct ha_design *design = &request->target->design;
+    const uint32_t n_running = ha_host_tenants_in_usage(design);
+    const uint32_t n = to - from < GROWTH_POINTS ? to - from + 1 : GROWTH_POINTS;
+    int rc = 0;
+
+    *g = (struct ha_growth){.today_nodes = design->host.n_nodes,
+                            .today_tenants = n_running};
+    for (uint32_t k = 0; n_running == 0 && k < request->n_targets; k++) {
+        g->today_tenants += request->n_wanted[k];
+    }
+    for (uint32_t i = 0; i < n && rc == 0; i++) {
+        const struct ha_capacity_request q =
+            with_tenants(request, from + (n > 1 ? (to - from) * i / (n - 1) : 0));
+
+        rc = add_point(g, arena, &q, err);
+    }
+    if (rc == 0) {
+        find_ends(g, request);
+    }
+    return rc;
+}

@@ -1,0 +1,188 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Adds the requests of a fleet to the usage of its host, so that one virtual cluster is
+ * simulated among the others.
+ *
+ * After the loss of a zone not all of this load moves: StatefulSets wait, and spread
+ * constraints may forbid the other zones. The losses of the fleet give that share.
+ */
+#include "models/fleet/fleet_load.h"
+
+#include <string.h>
+
+#define TOO_MANY   "the host has room for "
+#define TOO_FULL   "the host is too full to lose a zone: "
+#define MANY_NODES 500 /* above it, arithmetic decides whether losses are played */
+
+static void add_usage(struct ha_node_usage *usage, const struct ha_sched_load *load)
+{
+    usage->amount[0] += load->amount[1];
+    usage->amount[1] += load->amount[2];
+    usage->amount[2] += load->amount[0];
+}
+
+/* What the fleet adds to each node, without the last control plane of a kind. */
+static const struct ha_node_usage *find_usage(struct ha_fleet *f, uint32_t kind)
+{
+    struct ha_node_usage *usage =
+        sim_arena_calloc(&f->arena, f->n_nodes, sizeof(*usage));
+    int32_t own = HA_SCHED_NONE;
+
+    for (uint32_t m = 0; m < f->n; m++) {
+        own = f->member[m].kind == kind ? (int32_t)m : own;
+    }
+    for (uint32_t i = 0; i < f->first_pod[f->n_nodes]; i++) {
+        const struct ha_fleet_pod *pod = &f->pod[i];
+
+        if (pod->member != HA_SCHED_NONE &&
+            (pod->member != own || pod->pod == HA_SCHED_NONE)) {
+            add_usage(&usage[pod->node], pod->load);
+        }
+    }
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        for (int r = 0; r < HA_HOST_RESOURCES; r++) {
+            usage[n].amount[r] -= f->taken[n].amount[r];
+        }
+    }
+    return usage;
+}
+
+static void set_staying(const struct ha_fleet *f, const struct ha_fleet_loss *zone,
+                        struct ha_host *host)
+{
+    struct ha_node_usage all = {{0}};
+
+    for (uint32_t i = 0; i < f->first_pod[f->n_nodes]; i++) {
+        add_usage(&all, f->pod[i].load);
+    }
+    for (int r = 0; r < HA_HOST_RESOURCES; r++) {
+        for (uint32_t z = 0; z < host->n_zones && all.amount[r] > 0 && f->n > 1; z++) {
+            host->staying_frac[r] +=
+                (double)zone[z].staying.amount[r] / (double)all.amount[r];
+        }
+    }
+}
+
+static bool is_own_warning(const char *text)
+{
+    return strncmp(text, TOO_MANY, strlen(TOO_MANY)) == 0 ||
+           strncmp(text, TOO_FULL, strlen(TOO_FULL)) == 0;
+}
+
+const char *ha_fleet_warning(const struct ha_design *design)
+{
+    for (uint32_t i = 0; i < design->n_warnings; i++) {
+        if (is_own_warning(design->warning[i])) {
+            return design->warning[i];
+        }
+    }
+    return NULL;
+}
+
+void ha_fleet_unload(struct ha_design *design)
+{
+    uint32_t n_kept = 0;
+
+    for (uint32_t n = 0; n < design->host.n_nodes; n++) {
+        struct ha_host_node *node = &design->host.node[n];
+
+        node->object = node->bare != NULL ? node->bare : node->object;
+        node->bare = NULL;
+    }
+    for (uint32_t i = 0; i < design->n_warnings; i++) {
+        if (!is_own_warning(design->warning[i])) {
+            design->warning[n_kept++] = design->warning[i];
+        }
+    }
+    design->n_warnings = n_kept;
+    memset(design->host.staying_frac, 0, sizeof(design->host.staying_frac));
+}
+
+void ha_fleet_load(struct ha_fleet *f, uint32_t kind, const struct ha_fleet_loss *zone,
+                   struct ha_design *design)
+{
+    struct ha_host *host = &design->host;
+
+    ha_fleet_unload(design);
+    if (f->n == 0 || (f->n == 1 && f->kind[kind].tenant.workload.n == 0)) {
+        return;
+    }
+    /* Variants of a design may share its nodes. */
+    struct ha_host_node *node =
+        sim_arena_calloc(&design->arena, host->n_nodes, sizeof(*node));
+
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        node[n] = host->node[n];
+        node[n].bare = node[n].object;
+    }
+    host->node = node;
+    ha_host_add_usage(&design->arena, host, find_usage(f, kind));
+    set_staying(f, zone, host);
+}
+
+static void warn(struct ha_design *design, const struct ha_fleet *f,
+                 const struct ha_fleet_loss *zone)
+{
+    const struct ha_fleet_loss *worst = zone;
+
+    for (uint32_t z = 1; z < design->host.n_zones; z++) {
+        worst = zone[z].n_no_room > worst->n_no_room ? &zone[z] : worst;
+    }
+    if (f->n < design->host.n_tenants && design->host.n_tenants > 1) {
+        ha_design_warn(design,
+                       TOO_MANY "%u of its %u virtual clusters, and the answer is for "
+                                "those; nines fleet finds the number of nodes",
+                       f->n, design->host.n_tenants);
+    } else if (worst->n_no_room > 0) {
+        ha_design_warn(design,
+                       TOO_FULL "without zone %.60s, %u pod%s no room (short of %s); "
+                                "nines fleet finds the number of nodes",
+                       worst->name, worst->n_no_room,
+                       worst->n_no_room == 1 ? " finds" : "s find", worst->short_of);
+    }
+}
+
+/* May there be a load to add, or something to warn about? */
+static bool needs_fleet(const struct ha_design *design)
+{
+    const struct ha_host *host = &design->host;
+    const struct ha_node_usage workload = ha_host_tenant_workload(design);
+
+    if (design->owns_host) {
+        return false;
+    }
+    if (host->n_tenants > 1 || ha_plain_pods_of(&workload, true).n > 0) {
+        return true;
+    }
+    if (!host->has_usage || host->n_zones < 2) {
+        return false;
+    }
+    return ha_host_usage(host) >
+           (host->n_nodes > MANY_NODES ? 1 - 1.0 / host->n_zones : 0);
+}
+
+int ha_fleet_load_host(struct ha_design *design, struct sim_err *err)
+{
+    const struct ha_design *const designs[] = {design};
+    const uint32_t n_wanted[] = {design->host.n_tenants};
+    struct ha_fleet fleet;
+
+    if (!needs_fleet(design)) {
+        return 0;
+    }
+    const int code = ha_fleet_place(&fleet, 1, designs, n_wanted, 1, err);
+
+    if (code != 0) {
+        return code;
+    }
+    struct ha_fleet_loss *zone =
+        sim_arena_calloc(&fleet.arena, design->host.n_zones, sizeof(*zone));
+
+    for (uint32_t z = 0; z < design->host.n_zones; z++) {
+        zone[z] = ha_fleet_lose_zone(&fleet, design->host.zone[z].name);
+    }
+    ha_fleet_load(&fleet, 0, zone, design);
+    warn(design, &fleet, zone);
+    ha_fleet_release(&fleet);
+    return 0;
+}

@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What the loss of a node or zone does to a fleet, and which losses it survives. */
+#ifndef HA_FLEET_LOSS_H
+#define HA_FLEET_LOSS_H
+
+#include "models/fleet/fleet.h"
+
+#define HA_MOST_PRIORITIES 8
+
+struct ha_fleet_loss {
+    const char *name; /* of the node or zone */
+    bool is_zone;
+    uint32_t n_nodes;
+    /* Virtual clusters: with a pod there; whose API stops at once; and whose API stays
+     * down when all pods that find another node run again. */
+    uint32_t n_hit, n_stopped, n_down;
+    uint32_t n_down_of[HA_MOST_FLEET_DESIGNS]; /* n_down by design */
+    bool lacks_quorum; /* each of those that stay down has lost a majority */
+    /* Pods of Deployments, of the fleet and of others: they run on other nodes; no node
+     * has room; a rule of the design forbids all other nodes. */
+    uint32_t n_moved, n_no_room, n_refused;
+    uint32_t n_plain_no_room; /* of n_no_room: no pods of a control plane */
+    uint32_t n_preempted;     /* evicted from other nodes by pods of higher priority */
+    uint32_t n_waiting;       /* pods of StatefulSets: they wait for their node */
+    uint32_t n_added;         /* nodes that the autoscaler adds */
+    bool halts_autoscaler;    /* too many nodes are out for it */
+    uint32_t n_priorities;
+    struct {
+        int32_t priority;
+        uint32_t n;
+    } no_room_of[HA_MOST_PRIORITIES]; /* n_no_room by priority */
+    const char *short_of, *message;   /* of the first pod without room, or NULL */
+    /* What the remaining nodes would have to hold, as a share of what they have. */
+    double needed_frac[HA_SCHED_N_RESOURCES];
+    struct ha_node_usage staying; /* requests of the pods that wait or are refused */
+    bool is_evicted;              /* false: all zones are lost, so nothing is evicted */
+    double first_s;  /* from the loss until the first pod is placed again */
+    double last_s;   /* and the last one */
+    double return_s; /* when the nodes are back: until the last waiting pod is placed */
+};
+
+/* Loses the nodes of `is_lost`. The fleet is not changed, but its arena gets the texts.
+ * `name` must outlive the result. */
+struct ha_fleet_loss ha_fleet_lose(struct ha_fleet *fleet, const bool *is_lost,
+                                   const char *name, bool is_zone);
+
+/* Loses the nodes whose zone has this name. */
+struct ha_fleet_loss ha_fleet_lose_zone(struct ha_fleet *fleet, const char *zone);
+
+/* Loses each node in turn, and returns the worst loss. */
+struct ha_fleet_loss ha_fleet_lose_worst_node(struct ha_fleet *fleet);
+
+/* The resource of which the remaining nodes need the largest share. */
+enum ha_sched_resource ha_fleet_scarcest(const struct ha_fleet_loss *loss);
+
+/* ---- reserves (reserves.c) ---- */
+
+/* What a host is large enough for. Each includes those before it. */
+enum ha_reserve { HA_RESERVE_FIT, HA_RESERVE_NODE, HA_RESERVE_ZONE, HA_N_RESERVES };
+
+struct ha_reserves {
+    bool fits;
+    struct ha_fleet_loss node; /* the worst one */
+    uint32_t n_zones;
+    struct ha_fleet_loss *zone;          /* of each zone of the host */
+    const struct ha_fleet_loss *worst;   /* of these; NULL if only one zone has nodes */
+    uint32_t n_used_zones;               /* that have nodes */
+    bool has_room[HA_N_RESERVES];        /* every pod finds a node */
+    bool stays_up[HA_N_RESERVES];        /* no virtual cluster stays down */
+    const char *short_of[HA_N_RESERVES]; /* what the host lacks, without room */
+};
+
+/* Plays the losses that decide the reserves up to `last`; the others are false. Without
+ * `is_thorough`, it stops at the first reserve without room. Lives in the fleet. */
+struct ha_reserves ha_fleet_find_reserves(struct ha_fleet *fleet, enum ha_reserve last,
+                                          bool is_thorough);
+
+/* Has the host this reserve: room for all pods, and no virtual cluster stays down? */
+bool ha_reserves_hold(const struct ha_reserves *r, enum ha_reserve which);
+
+/* Does a virtual cluster stay down because the host has too few zones? No design
+ * survives the loss of the only zone, and no quorum that of either of two. */
+bool ha_reserves_lack_zones(const struct ha_reserves *r);
+
+/* Do all fit, and survive each loss that the host has the nodes and zones for? */
+bool ha_reserves_pass(const struct ha_reserves *r);
+
+#endif

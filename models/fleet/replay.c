@@ -1,0 +1,409 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The scheduler and the autoscaler after a loss, for all pods of a host.
+ *
+ * Preemption follows kube-scheduler: on each node that the rules of the pod allow, all
+ * pods of lower priority are removed, and put back, the most important first, while the
+ * pod still fits. The node with the lowest top priority among its victims wins, then
+ * the one with the fewest victims. At most 100 nodes are compared.
+ * Source: k8s pkg/scheduler/framework/plugins/defaultpreemption.
+ *
+ * Leaves out: disruption budgets in the choice of victims; victims that are evicted for
+ * anti-affinity and not for room.
+ */
+#include "models/fleet/replay.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "models/scheduler/moved_pods.h"
+#include "sim/memory.h"
+
+#define MOST_CANDIDATES 100
+
+static const struct ha_sched *sched_of(const struct ha_replay *r, uint32_t kind)
+{
+    return r->fleet->kind[kind].growing->sched;
+}
+
+static void set_flags(struct ha_replay *r, uint32_t node, uint32_t flags)
+{
+    for (uint32_t k = 0; k < r->fleet->n_kinds; k++) {
+        ha_sched_node_set(sched_of(r, k), r->state[k], node, flags);
+    }
+}
+
+static void add_load(struct ha_replay *r, uint32_t node,
+                     const struct ha_sched_load *load, int by)
+{
+    for (uint32_t k = 0; k < r->fleet->n_kinds; k++) {
+        ha_sched_add_load(sched_of(r, k), r->state[k], node, load, by);
+    }
+}
+
+void ha_replay_init(struct ha_replay *r, struct ha_fleet *f, const bool *is_lost)
+{
+    *r = (struct ha_replay){.fleet = f, .is_lost = is_lost, .seed = 1};
+    sim_arena_init(&r->arena);
+    r->n_nodes = ha_sched_n_nodes(sched_of(r, 0));
+    r->seat = sim_arena_calloc(&r->arena, f->n + 1, sizeof(struct ha_seat *));
+    r->is_preempted =
+        sim_arena_calloc(&r->arena, f->first_pod[f->n_nodes] + 1, sizeof(bool));
+    r->last_placed = sim_arena_calloc(&r->arena, r->n_nodes, sizeof(uint32_t));
+    for (uint32_t k = 0; k < f->n_kinds; k++) {
+        const size_t bytes = ha_sched_state_bytes(sched_of(r, k));
+
+        r->state[k] = sim_arena_alloc(&r->arena, bytes);
+        memcpy(r->state[k], f->kind[k].growing_state, bytes);
+    }
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        if (is_lost[n]) {
+            set_flags(r, n,
+                      ha_sched_node_flags(sched_of(r, 0), r->state[0], n) |
+                          HA_SCHED_TAINT_FLAG(UNREACHABLE) |
+                          HA_SCHED_TAINT_FLAG(UNREACHABLE_EXEC));
+        }
+    }
+}
+
+void ha_replay_release(struct ha_replay *r)
+{
+    sim_free(r->queue);
+    sim_arena_clear(&r->arena);
+}
+
+struct ha_seat *ha_replay_seats(struct ha_replay *r, uint32_t member)
+{
+    if (r->seat[member] == NULL) {
+        const struct ha_fleet_member *m = &r->fleet->member[member];
+        const size_t bytes =
+            r->fleet->kind[m->kind].tenant.objects.n_pods * sizeof(struct ha_seat);
+
+        r->seat[member] = sim_arena_alloc(&r->arena, bytes);
+        memcpy(r->seat[member], m->seat, bytes);
+    }
+    return r->seat[member];
+}
+
+void ha_replay_evict(struct ha_replay *r, struct ha_fleet_pod pod, double evicted_s)
+{
+    if (r->n == r->capacity) {
+        r->capacity = 2 * r->capacity + 64;
+        r->queue = sim_realloc(r->queue, r->capacity, sizeof(*r->queue));
+    }
+    r->queue[r->n++] =
+        (struct ha_replay_pod){.pod = pod,
+                               .evicted_s = evicted_s,
+                               .order = ha_tenant_draw(&r->seed, UINT32_MAX)};
+    add_load(r, pod.node, pod.load, -1);
+    if (pod.pod != HA_SCHED_NONE) {
+        ha_replay_seats(r, (uint32_t)pod.member)[pod.pod].node = HA_SCHED_NONE;
+    }
+}
+
+static void bind(struct ha_replay *r, uint32_t i, uint32_t node)
+{
+    struct ha_replay_pod *entry = &r->queue[i];
+
+    add_load(r, node, entry->pod.load, 1);
+    if (entry->pod.pod != HA_SCHED_NONE) {
+        ha_replay_seats(r, (uint32_t)entry->pod.member)[entry->pod.pod].node =
+            (int32_t)node;
+    }
+    entry->pod.node = node;
+    entry->is_placed = true;
+    entry->next = r->last_placed[node];
+    r->last_placed[node] = i + 1;
+}
+
+/* ---- a pod of a design ---- */
+
+/* A virtual cluster whose pods are pods in the state, so that its rules apply. */
+struct visit {
+    const struct ha_tenant *tenant;
+    void *state;
+    struct ha_seat *seat;
+    uint32_t pod;
+};
+
+/* The old objects of waiting pods are being deleted: spread constraints do not count
+ * them. */
+static struct visit enter(struct ha_replay *r, const struct ha_fleet_pod *pod)
+{
+    const struct visit v = {
+        ha_fleet_tenant_of(r->fleet, pod), r->state[r->fleet->member[pod->member].kind],
+        ha_replay_seats(r, (uint32_t)pod->member), (uint32_t)pod->pod};
+
+    ha_tenant_enter(v.tenant, v.state, v.seat);
+    for (uint32_t p = 0; p < v.tenant->objects.n_pods; p++) {
+        const int32_t node = v.seat[p].node;
+
+        if (node != HA_SCHED_NONE && (uint32_t)node < r->fleet->n_nodes &&
+            r->is_lost[node]) {
+            ha_sched_set_terminating(v.tenant->sched, v.state, p, true);
+        }
+    }
+    return v;
+}
+
+static void leave(const struct visit *v)
+{
+    ha_tenant_leave(v->tenant, v->state, v->seat);
+}
+
+/* Lists at most `most` nodes that only lack room for the pod. Returns their number. */
+static uint32_t list_full_nodes(struct ha_replay *r, const struct visit *v,
+                                const struct ha_sched_verdict *refused, uint32_t *node,
+                                uint32_t most)
+{
+    const uint32_t first = ha_tenant_draw(&r->seed, r->n_nodes);
+    uint32_t n_full = 0;
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < r->n_nodes; i++) {
+        const uint32_t at = (first + i) % r->n_nodes;
+
+        if (refused->node[at].plugin == HA_SCHED_NODE_RESOURCES_FIT) {
+            node[n_full++] = at;
+        }
+    }
+    for (uint32_t i = 0; i < n_full && n < most; i++) {
+        if (ha_sched_rules_allow(v->tenant->sched, v->state, v->pod, node[i])) {
+            node[n++] = node[i];
+        }
+    }
+    return n;
+}
+
+/* ---- preemption ---- */
+
+struct victim {
+    struct ha_fleet_pod pod;
+    bool *is_gone;
+    uint32_t age; /* older pods have lower numbers */
+};
+
+static int by_importance(const void *a, const void *b)
+{
+    const struct victim *x = a;
+    const struct victim *y = b;
+
+    if (x->pod.priority != y->pod.priority) {
+        return x->pod.priority > y->pod.priority ? -1 : 1;
+    }
+    return (x->age > y->age) - (x->age < y->age);
+}
+
+/* Lists the pods of a node below a priority, the most important first. */
+static uint32_t list_lower(struct ha_replay *r, uint32_t node, int32_t priority,
+                           struct victim *out)
+{
+    const struct ha_fleet *f = r->fleet;
+    const bool is_old = node < f->n_nodes;
+    const uint32_t end = is_old ? f->first_pod[node + 1] : 0;
+    uint32_t n = 0;
+
+    for (uint32_t i = is_old ? f->first_pod[node] : 0; i < end; i++) {
+        if (!r->is_preempted[i] && f->pod[i].priority < priority) {
+            out[n++] = (struct victim){f->pod[i], &r->is_preempted[i], i};
+        }
+    }
+    for (uint32_t i = r->last_placed[node]; i > 0; i = r->queue[i - 1].next) {
+        struct ha_replay_pod *entry = &r->queue[i - 1];
+
+        if (!entry->is_replaced && entry->pod.priority < priority) {
+            out[n++] = (struct victim){entry->pod, &entry->is_replaced, end + i};
+        }
+    }
+    qsort(out, n, sizeof(*out), by_importance);
+    return n;
+}
+
+/* Lists the victims on a node and returns their number; 0: evicting does not help. */
+static uint32_t find_victims(struct ha_replay *r, const struct ha_fleet_pod *pod,
+                             uint32_t node, struct victim *victim)
+{
+    const uint32_t kind = r->fleet->member[pod->member].kind;
+    const struct ha_sched *sched = sched_of(r, kind);
+    void *state = r->state[kind];
+    const uint32_t n_lower = list_lower(r, node, pod->priority, victim);
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < n_lower; i++) {
+        ha_sched_add_load(sched, state, node, victim[i].pod.load, -1);
+    }
+    const bool helps =
+        ha_sched_load_lacks(sched, state, node, pod->load) == HA_SCHED_N_RESOURCES;
+
+    for (uint32_t i = 0; i < n_lower; i++) {
+        ha_sched_add_load(sched, state, node, victim[i].pod.load, 1);
+        if (helps && ha_sched_load_lacks(sched, state, node, pod->load) !=
+                         HA_SCHED_N_RESOURCES) {
+            ha_sched_add_load(sched, state, node, victim[i].pod.load, -1);
+            victim[n++] = victim[i];
+        }
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        ha_sched_add_load(sched, state, node, victim[i].pod.load, 1);
+    }
+    return n;
+}
+
+/* Evicts pods for entry i on the best of n nodes, and returns it; or HA_SCHED_NONE. */
+static int32_t preempt(struct ha_replay *r, uint32_t i, const uint32_t *node,
+                       uint32_t n)
+{
+    const struct ha_replay_pod entry = r->queue[i];
+    struct victim *victim =
+        sim_alloc((size_t)r->fleet->most_pods + r->n + 1, sizeof(*victim));
+    int32_t best = HA_SCHED_NONE;
+    int32_t best_priority = INT32_MAX;
+    uint32_t best_n = 0;
+
+    for (uint32_t k = 0; k < n; k++) {
+        const uint32_t n_victims = find_victims(r, &entry.pod, node[k], victim);
+        const int32_t top = victim[0].pod.priority;
+
+        if (n_victims > 0 &&
+            (top < best_priority || (top == best_priority && n_victims < best_n))) {
+            best = (int32_t)node[k];
+            best_priority = top;
+            best_n = n_victims;
+        }
+    }
+    if (best != HA_SCHED_NONE) {
+        (void)find_victims(r, &entry.pod, (uint32_t)best, victim);
+        r->n_preempted += best_n;
+        r->too_large = NULL;
+    }
+    for (uint32_t k = 0; k < best_n; k++) {
+        *victim[k].is_gone = true; /* before the queue moves */
+    }
+    for (uint32_t k = 0; k < best_n; k++) {
+        ha_replay_evict(r, victim[k].pod, entry.evicted_s);
+    }
+    sim_free(victim);
+    return best;
+}
+
+/* ---- placing ---- */
+
+static int32_t find_for_design(struct ha_replay *r, uint32_t i, bool may_preempt)
+{
+    const struct visit v = enter(r, &r->queue[i].pod);
+    const struct ha_sched_verdict *verdict =
+        ha_sched_place(v.tenant->sched, v.state, v.pod);
+    int32_t found = ha_tenant_choose(verdict, &r->seed);
+    uint32_t *node = NULL;
+    uint32_t n = 0;
+
+    if (found == HA_SCHED_NONE && may_preempt &&
+        ha_sched_preempts_others(v.tenant->sched, v.pod)) {
+        node = sim_alloc(r->n_nodes, sizeof(*node));
+        n = list_full_nodes(r, &v, verdict, node, MOST_CANDIDATES);
+    }
+    leave(&v);
+    if (n > 0) {
+        found = preempt(r, i, node, n);
+    }
+    sim_free(node);
+    return found;
+}
+
+static bool is_at_least(const struct ha_sched_load *a, const struct ha_sched_load *b)
+{
+    return a->amount[0] >= b->amount[0] && a->amount[1] >= b->amount[1] &&
+           a->amount[2] >= b->amount[2];
+}
+
+static int32_t find_for_plain(struct ha_replay *r, const struct ha_fleet_pod *pod)
+{
+    const uint32_t class = ha_sched_taint_class(sched_of(r, 0), pod->node);
+
+    if (r->too_large != NULL && r->too_large_class == class &&
+        is_at_least(pod->load, r->too_large)) {
+        return HA_SCHED_NONE;
+    }
+    const int32_t node =
+        ha_sched_place_load(sched_of(r, 0), r->state[0], pod->load, class,
+                            ha_tenant_draw(&r->seed, r->n_nodes));
+
+    if (node == HA_SCHED_NONE) {
+        r->too_large = pod->load;
+        r->too_large_class = class;
+    }
+    return node;
+}
+
+static bool place(struct ha_replay *r, uint32_t i, bool may_preempt)
+{
+    const int32_t node = r->queue[i].pod.pod == HA_SCHED_NONE
+                             ? find_for_plain(r, &r->queue[i].pod)
+                             : find_for_design(r, i, may_preempt);
+
+    if (node != HA_SCHED_NONE) {
+        bind(r, i, (uint32_t)node);
+    }
+    return node != HA_SCHED_NONE;
+}
+
+bool ha_replay_place(struct ha_replay *r, uint32_t i)
+{
+    return place(r, i, true);
+}
+
+/* The first absent node of each group is tried. The search begins at a random node, so
+ * that the groups grow alike. */
+bool ha_replay_grow(struct ha_replay *r, uint32_t i, const bool *group_is_out)
+{
+    const struct ha_host *host = &r->fleet->kind[0].growing->design->host;
+    const uint32_t n_spares = r->n_nodes - r->fleet->n_nodes;
+    const uint32_t first = n_spares > 0 ? ha_tenant_draw(&r->seed, n_spares) : 0;
+    uint32_t tried_group = 0;
+
+    for (uint32_t k = 0; k < n_spares; k++) {
+        const uint32_t node = r->fleet->n_nodes + (first + k) % n_spares;
+        const uint32_t group = host->node[node].group;
+
+        if (group == tried_group || group_is_out[group] ||
+            ha_sched_node_flags(sched_of(r, 0), r->state[0], node) != 0) {
+            continue;
+        }
+        tried_group = group;
+        r->too_large = NULL;
+        set_flags(r, node, HA_SCHED_NODE_PRESENT);
+        if (place(r, i, false)) {
+            r->n_added++;
+            return true;
+        }
+        set_flags(r, node, 0);
+    }
+    return false;
+}
+
+bool ha_replay_lacks_room(struct ha_replay *r, uint32_t i, struct ha_refusal *why)
+{
+    const struct ha_fleet_pod *pod = &r->queue[i].pod;
+    struct sim_arena *arena = &r->fleet->arena;
+
+    if (pod->pod == HA_SCHED_NONE) {
+        if (why != NULL) {
+            *why = ha_plain_refusal(sched_of(r, 0), arena, r->state[0], pod->load,
+                                    ha_sched_taint_class(sched_of(r, 0), pod->node));
+        }
+        return true;
+    }
+    const struct visit v = enter(r, pod);
+    const struct ha_sched_verdict *verdict =
+        ha_sched_place(v.tenant->sched, v.state, v.pod);
+    uint32_t *node = sim_alloc(r->n_nodes, sizeof(*node));
+    const bool lacks_room = list_full_nodes(r, &v, verdict, node, 1) > 0;
+
+    if (lacks_room && why != NULL) {
+        *why = ha_tenant_refusal(v.tenant, arena,
+                                 ha_sched_place(v.tenant->sched, v.state, v.pod));
+    }
+    leave(&v);
+    sim_free(node);
+    return lacks_room;
+}

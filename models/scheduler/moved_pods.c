@@ -1,0 +1,320 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Moves the pods of other tenants from lost nodes to the rest.
+ *
+ * Pod by pod: the scores are LeastAllocated and BalancedAllocation, as in plugins/; the
+ * other plugins score all nodes alike for a pod without rules. kube-scheduler stops at
+ * 100 feasible nodes or a few more (minFeasibleNodesToFind), and so does this search.
+ *
+ * As sums: the lost load is compared with the free capacity of the other nodes, both on
+ * average. Each node then gives up that share of what it has free at the moment.
+ * Machines of an autoscaler stay free if all pods find room within its limit.
+ *
+ * The state has three moved amounts for each node, and a flag after the last one.
+ */
+#include "models/scheduler/moved_pods.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/scheduler/scheduler_internal.h"
+
+#define N_MOVED     3 /* pods, cpu, memory: the first columns */
+#define ENOUGH_FITS 100
+
+/* ---- which nodes may a pod use? ---- */
+
+void ha_sched_build_taint_classes(struct ha_sched_build *b)
+{
+    struct ha_sched *s = b->s;
+    struct ha_intern classes;
+
+    ha_intern_init(&classes, b->arena);
+    (void)ha_intern_text(&classes, "");
+    s->taint_class = sim_arena_calloc(b->arena, s->n_nodes, sizeof(uint32_t));
+    for (uint32_t n = 0; n < s->n_nodes; n++) {
+        const struct ha_kube_node *node = &s->objects->node[n];
+        const char *text = "";
+
+        for (uint32_t i = 0; i < node->n_taints; i++) {
+            const struct ha_taint *taint = &node->taint[i];
+
+            if (taint->effect != HA_TAINT_PREFER_NO_SCHEDULE) {
+                text = sim_arena_printf(b->arena, "%s%s=%s,", text, taint->key,
+                                        taint->value);
+            }
+        }
+        s->taint_class[n] = ha_intern_text(&classes, text);
+    }
+    s->n_taint_classes = classes.n;
+}
+
+uint32_t ha_sched_taint_class(const struct ha_sched *sched, uint32_t node)
+{
+    return sched->taint_class[node];
+}
+
+bool ha_sched_preempts_others(const struct ha_sched *sched, uint32_t pod)
+{
+    const struct ha_kube_pod *object = &sched->objects->pod[pod];
+
+    return object->priority > 0 && !object->never_preempts;
+}
+
+bool ha_sched_rules_allow(const struct ha_sched *sched, const void *state, uint32_t pod,
+                          uint32_t node)
+{
+    struct ha_sched_cycle c = ha_sched_cycle_begin(sched, state, pod, 1);
+    struct ha_sched_node_verdict row = {0};
+    uint32_t n_rules = 0;
+
+    if (ha_sched_prepare(&c) != HA_SCHED_NONE || !ha_sched_is_present(&c.v, node)) {
+        return false;
+    }
+    for (uint32_t i = 0; i < c.n_active; i++) {
+        if (c.active[i] != HA_SCHED_NODE_RESOURCES_FIT) {
+            c.active[n_rules++] = c.active[i];
+        }
+    }
+    c.n_active = n_rules;
+    return ha_sched_filter(&c, node, &row);
+}
+
+bool ha_sched_is_open(const struct ha_sched *sched, const void *state, uint32_t node,
+                      uint32_t taint_class)
+{
+    const uint32_t *flags = (const void *)((const char *)state + sched->off_flags);
+
+    return flags[node] == HA_SCHED_NODE_PRESENT &&
+           sched->taint_class[node] == taint_class;
+}
+
+/* ---- pod by pod ---- */
+
+static size_t row_of(const struct ha_sched *s, uint32_t node)
+{
+    return (size_t)node * s->n_columns;
+}
+
+static enum ha_sched_resource lacks(const struct ha_sched *s, const int64_t *used,
+                                    uint32_t node, const struct ha_sched_load *load)
+{
+    static const enum ha_sched_resource resource[HA_COL_FIRST_SCALAR] = {
+        HA_SCHED_OF_PODS, HA_SCHED_OF_CPU, HA_SCHED_OF_MEMORY, HA_SCHED_OF_VOLUMES};
+    const size_t row = row_of(s, node);
+
+    for (uint32_t k = 0; k < HA_COL_FIRST_SCALAR; k++) {
+        if (load->amount[k] > 0 &&
+            load->amount[k] > s->allocatable[row + k] - used[row + k]) {
+            return resource[k];
+        }
+    }
+    for (uint32_t k = HA_COL_FIRST_SCALAR; load->volumes > 0 && k < s->n_columns; k++) {
+        if (strcmp(s->column[k], HA_SCHED_VOLUMES) == 0 &&
+            load->volumes > s->allocatable[row + k] - used[row + k]) {
+            return HA_SCHED_OF_VOLUMES;
+        }
+    }
+    return HA_SCHED_N_RESOURCES;
+}
+
+enum ha_sched_resource ha_sched_load_lacks(const struct ha_sched *sched,
+                                           const void *state, uint32_t node,
+                                           const struct ha_sched_load *load)
+{
+    return lacks(sched, ha_sched_view(sched, state).used, node, load);
+}
+
+static int64_t score(const struct ha_sched *s, const struct ha_sched_view *v,
+                     uint32_t node, const struct ha_sched_load *load)
+{
+    int64_t free_percent = 0;
+    double share[2] = {0, 0};
+
+    for (uint32_t k = 0; k < 2; k++) {
+        const size_t cell = row_of(s, node) + HA_COL_CPU + k;
+        const int64_t all = s->allocatable[cell];
+        const int64_t scored = v->scored[(size_t)node * 2 + k] + load->scored[k];
+
+        if (all > 0) {
+            free_percent += scored > all ? 0 : (all - scored) * 100 / all;
+            share[k] =
+                (double)(v->used[cell] + load->amount[HA_COL_CPU + k]) / (double)all;
+        }
+    }
+    return free_percent / 2 + (int64_t)((1 - fabs(share[0] - share[1]) / 2) * 100);
+}
+
+int32_t ha_sched_place_load(const struct ha_sched *sched, const void *state,
+                            const struct ha_sched_load *load, uint32_t taint_class,
+                            uint32_t first)
+{
+    const struct ha_sched_view v = ha_sched_view(sched, state);
+    int32_t best = HA_SCHED_NONE;
+    int64_t best_score = INT64_MIN;
+    uint32_t n_fits = 0;
+
+    for (uint32_t i = 0; i < sched->n_nodes && n_fits < ENOUGH_FITS; i++) {
+        const uint32_t node = (first + i) % sched->n_nodes;
+
+        if (!ha_sched_is_open(sched, state, node, taint_class) ||
+            lacks(sched, v.used, node, load) != HA_SCHED_N_RESOURCES) {
+            continue;
+        }
+        const int64_t total = score(sched, &v, node, load);
+
+        n_fits++;
+        if (total > best_score) {
+            best_score = total;
+            best = (int32_t)node;
+        }
+    }
+    return best;
+}
+
+/* ---- as sums ---- */
+
+static int64_t *moved_of(const struct ha_sched *s, void *state, uint32_t node)
+{
+    return (int64_t *)(void *)((char *)state + s->off_moved) + (size_t)node * N_MOVED;
+}
+
+bool ha_sched_has_moved(const struct ha_sched *sched, const void *state)
+{
+    const int64_t *moved = (const void *)((const char *)state + sched->off_moved);
+
+    return sched->others != NULL && moved[(size_t)sched->n_nodes * N_MOVED] != 0;
+}
+
+/* Returns whether the amounts of the node have changed. */
+static bool set_moved(const struct ha_sched *s, void *state, uint32_t node,
+                      const int64_t *amount)
+{
+    int64_t *moved = moved_of(s, state, node);
+    struct ha_sched_load more = {0};
+
+    if (memcmp(moved, amount, N_MOVED * sizeof(*moved)) == 0) {
+        return false;
+    }
+    for (uint32_t k = 0; k < N_MOVED; k++) {
+        more.amount[k] = amount[k] - moved[k];
+        moved[k] = amount[k];
+    }
+    more.scored[0] = more.amount[HA_COL_CPU];
+    more.scored[1] = more.amount[HA_COL_MEMORY];
+    ha_sched_add_load(s, state, node, &more, 1);
+    return true;
+}
+
+bool ha_sched_evict_moved(const struct ha_sched *sched, void *state, uint32_t node)
+{
+    static const int64_t nothing[N_MOVED];
+
+    return set_moved(sched, state, node, nothing);
+}
+
+void ha_sched_unmove_others(const struct ha_sched *sched, void *state)
+{
+    if (ha_sched_has_moved(sched, state)) {
+        for (uint32_t n = 0; n < sched->n_nodes; n++) {
+            (void)ha_sched_evict_moved(sched, state, n);
+        }
+        *moved_of(sched, state, sched->n_nodes) = 0;
+    }
+}
+
+/* Of the nodes of one taint class, by column. */
+struct balance {
+    double lost[N_MOVED], free[N_MOVED], may_join[N_MOVED];
+};
+
+static struct balance find_balance(const struct ha_sched *s, const void *state,
+                                   const struct ha_sched_move *move, uint32_t class)
+{
+    static const uint32_t host_order[N_MOVED] = {2, 0, 1};
+    const struct ha_sched_view v = ha_sched_view(s, state);
+    struct balance b = {0};
+
+    for (uint32_t n = 0; n < s->n_nodes; n++) {
+        if (s->taint_class[n] != class) {
+            continue;
+        }
+        const struct ha_sched_weight w = move->weigh(move->context, n);
+        const int64_t *now = ha_sched_others_now(s, state, n);
+        const int64_t *usual =
+            v.level[n] == HA_SCHED_NOW ? now : s->usual + (size_t)n * N_MOVED;
+
+        for (uint32_t k = 0; k < N_MOVED; k++) {
+            const int64_t all = s->allocatable[row_of(s, n) + k];
+            const int64_t own = v.used[row_of(s, n) + k] - now[k];
+
+            b.lost[k] += w.lost * (double)usual[k];
+            b.free[k] += w.up * (double)(all - usual[k]) - fmin(w.up, 1) * (double)own;
+            b.may_join[k] += w.may_join * (double)all;
+        }
+    }
+    for (uint32_t k = 0; k < N_MOVED && move->staying_frac != NULL; k++) {
+        b.lost[k] *= 1 - move->staying_frac[host_order[k]];
+    }
+    return b;
+}
+
+/* Each open node gives up `taken` of what it has free. */
+static void fill_class(const struct ha_sched *s, void *state, uint32_t class,
+                       const double *taken, bool spares_empty_nodes)
+{
+    const struct ha_sched_view v = ha_sched_view(s, state);
+
+    for (uint32_t n = 0; n < s->n_nodes; n++) {
+        int64_t amount[N_MOVED];
+
+        if (!ha_sched_is_open(s, state, n, class) ||
+            (spares_empty_nodes && v.level[n] == HA_SCHED_EMPTY)) {
+            continue;
+        }
+        for (uint32_t k = 0; k < N_MOVED; k++) {
+            const size_t cell = row_of(s, n) + k;
+
+            amount[k] =
+                (int64_t)(taken[k] *
+                          fmax((double)(s->allocatable[cell] - v.used[cell]), 0));
+        }
+        if (set_moved(s, state, n, amount)) {
+            *moved_of(s, state, s->n_nodes) = 1;
+        }
+    }
+}
+
+static bool move_class(const struct ha_sched *s, void *state,
+                       const struct ha_sched_move *move, uint32_t class)
+{
+    const struct balance b = find_balance(s, state, move, class);
+    double taken[N_MOVED];
+    double most = 1;
+    bool has_room = true;
+
+    for (uint32_t k = 0; k < N_MOVED; k++) {
+        const double free = fmax(b.free[k], 1);
+
+        taken[k] = move->arrived_frac * b.lost[k] / free;
+        most = fmax(most, taken[k]);
+        has_room = has_room && b.lost[k] <= free + b.may_join[k];
+    }
+    for (uint32_t k = 0; k < N_MOVED; k++) {
+        taken[k] /= most; /* when one resource is used up, no further pod comes */
+    }
+    fill_class(s, state, class, taken, has_room && b.may_join[HA_COL_CPU] > 0);
+    return has_room;
+}
+
+bool ha_sched_move_others(const struct ha_sched *sched, void *state,
+                          const struct ha_sched_move *move)
+{
+    bool has_room = true;
+
+    ha_sched_unmove_others(sched, state);
+    for (uint32_t c = 0; sched->others != NULL && c < sched->n_taint_classes; c++) {
+        has_room = move_class(sched, state, move, c) && has_room;
+    }
+    return has_room;
+}

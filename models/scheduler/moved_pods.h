@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Where the pods of other tenants go when their node is lost.
+ *
+ * Of these pods only the requests are known. They are assumed to be pods of Deployments
+ * with priority 0 and without placement rules, which tolerate the loss of a node for
+ * 300 s. They move to nodes that have the taints of their own node, and the emptier
+ * nodes get more. First come, first served; a pod with a higher priority evicts them.
+ *
+ * A fleet moves them pod by pod (ha_sched_place_load). A simulation and `nines place`
+ * know their sum for each node, and move sums (ha_sched_move_others).
+ */
+#ifndef HA_MOVED_PODS_H
+#define HA_MOVED_PODS_H
+
+#include "models/scheduler/scheduler.h"
+
+/* The default of the admission plugin DefaultTolerationSeconds. */
+#define HA_OTHERS_TOLERATE_S 300.0
+
+/* Nodes with equal NoSchedule and NoExecute taints have one class; 0: no such taint. */
+uint32_t ha_sched_taint_class(const struct ha_sched *sched, uint32_t node);
+
+/* May this pod evict pods of priority 0? */
+bool ha_sched_preempts_others(const struct ha_sched *sched, uint32_t pod);
+
+/* Do all filters but that of resources accept the node for this unbound pod? */
+bool ha_sched_rules_allow(const struct ha_sched *sched, const void *state, uint32_t pod,
+                          uint32_t node);
+
+/* ---- pod by pod ---- */
+
+/* The first resource of which the node has too little for this load, or
+ * HA_SCHED_N_RESOURCES when it fits. Ephemeral storage counts as
+ * HA_SCHED_OF_VOLUMES. */
+enum ha_sched_resource ha_sched_load_lacks(const struct ha_sched *sched,
+                                           const void *state, uint32_t node,
+                                           const struct ha_sched_load *load);
+
+/* Is the node there, of this taint class, and neither cordoned nor lost? */
+bool ha_sched_is_open(const struct ha_sched *sched, const void *state, uint32_t node,
+                      uint32_t taint_class);
+
+/* The node that kube-scheduler gives a pod without placement rules, or HA_SCHED_NONE.
+ * The search begins at node `first`, which decides among equally good nodes. */
+int32_t ha_sched_place_load(const struct ha_sched *sched, const void *state,
+                            const struct ha_sched_load *load, uint32_t taint_class,
+                            uint32_t first);
+
+/* ---- as sums ---- */
+
+/* How many real nodes a node stands for. */
+struct ha_sched_weight {
+    double up, lost;
+    double may_join; /* machines like it that an autoscaler can add */
+};
+
+struct ha_sched_move {
+    struct ha_sched_weight (*weigh)(const void *context, uint32_t node);
+    const void *context;
+    double arrived_frac;        /* of the pods of the lost nodes, 0 to 1 */
+    const double *staying_frac; /* of cpu, memory and pods: does not move; or NULL */
+};
+
+/* Puts the load of the lost nodes on the others, as far as they have room. Replaces an
+ * earlier move. Returns false when some of it finds no room. May be called in a run. */
+bool ha_sched_move_others(const struct ha_sched *sched, void *state,
+                          const struct ha_sched_move *move);
+
+/* Takes the moved load away. */
+void ha_sched_unmove_others(const struct ha_sched *sched, void *state);
+
+/* Does the state have moved load? */
+bool ha_sched_has_moved(const struct ha_sched *sched, const void *state);
+
+#endif

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The chart `capacity`: nodes against virtual clusters. */
+#ifndef PLOT_CAPACITY_H
+#define PLOT_CAPACITY_H
+
+#include "models/drills/capacity_search.h"
+#include "plots/chart_files.h"
+
+/* Lays out the chart for a struct ha_growth; false when no number of nodes is known. */
+bool plot_capacity_fill(const void *growth, struct plot_chart *chart);
+
+/* Writes the chart and its sources into an existing directory. Errors: as
+ * plot_chart_draw. */
+int plot_capacity_draw(const struct ha_growth *growth, const char *dir,
+                       struct sim_err *err);
+
+#endif
