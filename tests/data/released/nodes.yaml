@@ -16,4 +16,12 @@ items:
   - apiVersion: v1
     kind: Pod
     metadata: {name: web, namespace: shop}
-    spec: {nodeName: a1, containers: [{name: web, resources: {requests: {cpu: "1"}}}]}
+    spec: {containers: [{name: web, resources: {requests: {cpu: "1"}}}]}
+  - apiVersion: v1
+    kind: Pod
+    metadata: {name: cache, namespace: shop}
+    spec: {nodeName: a1, containers: [{name: cache, resources: {requests: {cpu: "1"}}}]}
+  - apiVersion: v1
+    kind: Pod
+    metadata: {name: queue, namespace: shop}
+    spec: {nodeName: b1, containers: [{name: queue, resources: {requests: {cpu: "1"}}}]}
