@@ -142,9 +142,16 @@ $(B)/gen/no_tables.bin:
 	@mkdir -p $(@D)
 	@head -c 8 /dev/zero > $@
 
+# The tables are equal in all variants, and a sanitized program takes minutes to make them.
+ifeq ($(VARIANT),release)
 $(B)/gen/tables.bin: $(B)/gen/make_tables $(wildcard configs/designs/*.yaml)
 	@echo "GEN $@"
 	@$^ > $@
+else
+$(B)/gen/tables.bin: $(LIB_OBJ) $(B)/gen/assets.o
+	@$(MAKE) --no-print-directory VARIANT=release build/release/gen/tables.bin
+	@cp build/release/gen/tables.bin $@
+endif
 
 $(B)/gen/%.S: $(B)/gen/%.bin
 	@printf '%s\n' '.section .rodata' '.balign 16' '.globl ha_raw_delay_tables' \
@@ -195,7 +202,7 @@ test-library: $(B)/two_of_three
 	@tests/library/check.sh $<
 
 test-cli: $(B)/nines
-	@NINES="$(CURDIR)/$(B)/nines" bats --jobs 1 tests/cli
+	@NINES="$(CURDIR)/$(B)/nines" JOBS=$(JOBS) tests/cli/all.sh
 
 # The long statistical test. Shorter: make soak SOAK_SEEDS=100 SOAK_PARTS=designs
 SOAK_SEEDS ?= 1000
@@ -228,6 +235,7 @@ settings: build/nines ## measure what each setting changes, for docs/settings.md
 
 # ---- checks -----------------------------------------------------------------
 check: export WERROR := -Werror
+check: export TIDY_NODES := 225000
 check: deps-check ## everything before a release: style, analysers, sanitizers, fuzzing
 	@$(MAKE) --no-print-directory -j$(JOBS) all test-unit
 	@$(MAKE) --no-print-directory layers shape format-check shellcheck
@@ -238,7 +246,10 @@ check: deps-check ## everything before a release: style, analysers, sanitizers, 
 	@$(MAKE) --no-print-directory fuzz FUZZ_S=60
 
 CODE_DIRS   = .ci $(filter-out build/,$(wildcard */))
-CHECK_FILES = TIDY_FLAGS='$(STD) $(DEFS)' JOBS=$(JOBS) tests/style/check_files.sh
+# Steps that the analyser takes in one function. `make check` takes clang's own limit.
+TIDY_NODES ?= 20000
+TIDY_DEPTH  = -Xclang -analyzer-config -Xclang max-nodes=$(TIDY_NODES)
+CHECK_FILES = TIDY_FLAGS='$(STD) $(DEFS) $(TIDY_DEPTH)' JOBS=$(JOBS) tests/style/check_files.sh
 
 check-new: ## format and linters over all files that tests/style/exempt.txt does not name
 	@$(CHECK_FILES) $$(find $(CODE_DIRS) -type f)
