@@ -58,28 +58,39 @@ static bool is_on(const struct ha_placed_pod *pod, const char *node)
     return pod->node != NULL && strcmp(pod->node, node) == 0;
 }
 
-/* Nodes with a counted pod come first, so that these are never left out. */
-static struct busy_nodes list_busy(const struct plot_placement *p, uint32_t zone)
+/* Nodes are listed by their first pod. Counted pods go first, so that they are never
+ * left out. */
+static bool is_first_on_node(const struct plot_placement *p, uint32_t i,
+                             const char *node)
 {
     const struct ha_placed_pod *pod = p->pods->pod;
     const uint32_t counted = p->counted->workload->index;
+
+    for (uint32_t k = 0; k < p->pods->n_pods; k++) {
+        const bool is_counted = pod[k].workload == counted;
+        const bool is_earlier =
+            is_counted == (pod[i].workload == counted) ? k < i : is_counted;
+
+        if (is_earlier && is_on(&pod[k], node)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static struct busy_nodes list_busy(const struct plot_placement *p, uint32_t zone)
+{
     struct busy_nodes busy = {.n = 0};
 
-    for (uint32_t turn = 0; turn < 2 * p->pods->n_pods; turn++) {
-        const uint32_t i = turn % p->pods->n_pods;
-        bool is_new = pod[i].node != NULL && pod[i].zone == zone &&
-                      (pod[i].workload == counted) == (turn < p->pods->n_pods);
+    for (int turn = 0; turn < 2; turn++) {
+        for (uint32_t i = 0; i < p->pods->n_pods; i++) {
+            const struct ha_placed_pod *pod = &p->pods->pod[i];
+            const bool is_counted = pod->workload == p->counted->workload->index;
 
-        for (uint32_t k = 0; is_new && k < p->pods->n_pods; k++) {
-            const bool is_earlier =
-                (pod[k].workload == counted) == (pod[i].workload == counted)
-                    ? k < i
-                    : pod[k].workload == counted;
-
-            is_new = !(is_earlier && is_on(&pod[k], pod[i].node));
-        }
-        if (is_new && busy.n++ < MOST_NODES) {
-            busy.name[busy.n - 1] = pod[i].node;
+            if (pod->node != NULL && pod->zone == zone && is_counted == (turn == 0) &&
+                is_first_on_node(p, i, pod->node) && busy.n++ < MOST_NODES) {
+                busy.name[busy.n - 1] = pod->node;
+            }
         }
     }
     return busy;
