@@ -239,7 +239,7 @@ bool plot_chart_survival(const struct plot_designs *d, struct plot_chart *chart)
         d, chart,
         plot_words("%s for over a minute: how often in %u placements, and for how long "
                    "(median).",
-                   ha_service_words(advised->service[advised->request.service]),
+                   ha_service_stop(advised->service[advised->request.service]).s,
                    advised->n_placements)
             .s);
     chart->top += HEAD_PX;

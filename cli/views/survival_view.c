@@ -46,7 +46,7 @@ static void add_unharmed(struct cli_document *doc, const struct ha_survival *s)
             if (n++ == 0) {
                 cli_below(doc, "Never:");
             }
-            cli_add(doc, "%s %s", n > 1 ? "," : "", ha_service_words(s->service[i]));
+            cli_add(doc, "%s %s", n > 1 ? "," : "", ha_service_stop(s->service[i]).s);
         }
     }
 }
@@ -68,7 +68,7 @@ void cli_add_survival(struct cli_document *doc, const struct ha_survival *s)
     cli_table(doc, "LOST")->may_split = true;
     for (uint32_t i = 0; i < s->n_services; i++) {
         if (has_column(s, i)) {
-            cli_cell(doc, "%s", ha_service_words(s->service[i]));
+            cli_cell(doc, "%s", ha_service_stop(s->service[i]).s);
         }
     }
     for (uint32_t k = 0; k < s->n_losses; k++) {
@@ -89,7 +89,7 @@ static void add_verdict(struct cli_document *doc, const struct ha_survival *s,
     const struct ha_stops *stops = &loss->service[s->request.service];
 
     cli_below(doc, "Losing %s: %s ", loss == &s->any_zone ? "a zone" : loss->title,
-              ha_service_words(s->service[s->request.service]));
+              ha_service_stop(s->service[s->request.service]).s);
     if (stops->n_stops > 0) {
         cli_add(doc, "%s", ha_stops_words(stops).s)->role = CLI_BAD;
         cli_add(doc, " (median: %s).", ha_stops_length(stops).s);

@@ -6,6 +6,7 @@
 #include <math.h>
 #include <stdio.h>
 
+#include "models/analysis/quantities.h"
 #include "models/text/estimate_text.h"
 
 #define TAIL 0.025 /* on each side of a 95 % interval */
@@ -57,6 +58,16 @@ struct ha_text ha_stops_words(const struct ha_stops *stops)
                  fmin(fmax(100.0 * stops->n_stops / stops->n, 1), 99));
     }
     return text;
+}
+
+struct ha_name ha_service_stop(const char *service)
+{
+    struct ha_name words;
+
+    snprintf(words.s, sizeof(words.s), "%.240s%s",
+             ha_short(ha_service_words(service), 60).s,
+             ha_service_find(service) == NULL ? " down" : "");
+    return words;
 }
 
 struct ha_text ha_stops_length(const struct ha_stops *stops)

@@ -4,6 +4,7 @@
 #define HA_STOPS_H
 
 #include "models/text/number_text.h"
+#include "models/text/printable.h"
 #include "sim/result.h"
 
 #define HA_STOP_S 60.0 /* a service that is down for longer has stopped */
@@ -26,6 +27,9 @@ struct sim_estimate ha_stops_share(const struct ha_stops *stops);
 
 /* Returns how often it stops: "never", "28 % of the time" or "always". */
 struct ha_text ha_stops_words(const struct ha_stops *stops);
+
+/* Returns what a stop of this service is called: "API unreachable", "consul down". */
+struct ha_name ha_service_stop(const char *service);
 
 /* Returns for how long: "6 h 1 min" or "never ends"; "" if it never stops. */
 struct ha_text ha_stops_length(const struct ha_stops *stops);
