@@ -160,6 +160,10 @@ void ha_lint_fix_replicas(struct ha_lint *lint, const struct ha_lint_pods *pods,
 {
     const struct ha_vcluster *vc = &lint->design->vcluster;
 
+    if (pods->is_store && pods->form == HA_LINT_MACHINES &&
+        ha_lint_written(lint, "witness") != NULL) {
+        n--; /* its member is not counted by the key */
+    }
     ha_lint_fix(lint, "%s=%u", pods->replicas, n);
     if (pods->form == HA_LINT_MACHINES && vc->store->is_beside &&
         ha_lint_written(lint, vc->etcd->keys.replicas) != NULL) {

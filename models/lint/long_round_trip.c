@@ -9,13 +9,34 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/design/round_trips.h"
 #include "models/lint/lint_pods.h"
+#include "models/lint/seating.h"
 #include "models/workloads/quorum.h"
-#include "models/workloads/write_time.h"
 
 #define STEP_MS          50.0
 #define MOST_ELECTION_MS 50000.0 /* etcd refuses more: embed/config.go */
 #define ROUND_TRIPS      10
+
+/* Between any two zones in which the members may run. */
+static double longest_trip_s(struct ha_seating *s, const struct ha_workload *w)
+{
+    const struct ha_host *host = &s->design.host;
+    bool *is_used = sim_arena_calloc(&s->arena, host->n_zones, sizeof(bool));
+    double longest_s = 0;
+
+    for (uint32_t n = 0; s->is_known && n < host->n_nodes; n++) {
+        is_used[host->node[n].zone] |= s->accepts[w->index][n];
+    }
+    for (uint32_t a = 0; a < host->n_zones; a++) {
+        for (uint32_t b = 0; is_used[a] && b <= a; b++) {
+            if (is_used[b]) {
+                longest_s = fmax(longest_s, ha_round_trip_s(&s->design, a, b));
+            }
+        }
+    }
+    return longest_s;
+}
 
 /* The path of the list with the flags of etcd; NULL if a script starts it. */
 static const char *flags_path(struct ha_lint *lint, const struct ha_lint_pods *pods)
@@ -59,8 +80,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         return;
     }
     const struct ha_etcd_timing t = ha_raft_timing(lint->design, pods->quorum);
-    const double trip_ms =
-        round(1e3 * ha_write_time_of(lint->design, pods->quorum).longest_rtt_s);
+    const double trip_ms = round(1e3 * longest_trip_s(lint->seating, pods->workload));
     const double heartbeat_ms = STEP_MS * ceil(trip_ms / STEP_MS);
     const double election_ms = fmax(ROUND_TRIPS * heartbeat_ms, 1e3 * t.election_s);
 
@@ -70,7 +90,10 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     const char *list = pods->form == HA_LINT_MACHINES ? NULL : flags_path(lint, pods);
 
     ha_lint_add(
-        lint, list != NULL ? list : pods->replicas,
+        lint,
+        list != NULL                     ? list
+        : pods->form == HA_LINT_MACHINES ? "etcd.heartbeat"
+                                         : pods->replicas,
         "a round trip between %s members takes %g ms, and the heartbeat interval "
         "is %g ms: late heartbeats start needless elections",
         pods->quorum->name, trip_ms, 1e3 * t.heartbeat_s);

@@ -202,6 +202,21 @@ print(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}, indent=2)
     grep -F 'room2, room3]' cp.yaml
 }
 
+@test "a witness is a third zone, and one of the members" {
+    printf 'kind: ControlPlane\nnodes: 3\nzones: [dc1, dc2]\nwitness: dc3\n' >cp.yaml
+    [ "$(found cp.yaml)" = even-members ]
+    corrects cp.yaml
+    grep -x 'nodes: 4' cp.yaml
+}
+
+@test "one far pair of zones needs slower timers, which k3s has" {
+    printf 'kind: ControlPlane\nzones: [a, b, c]\nroundTrips: [{zones: [a, c], time: 140ms}]\n' >cp.yaml
+    [ "$(found cp.yaml)" = long-round-trip ]
+    [ "$(found cp.yaml --set distribution=k3s)" = "" ]
+    corrects cp.yaml
+    grep -F 'heartbeat: 150ms' cp.yaml
+}
+
 @test "a third site has a price, and is no free fix" {
     printf 'kind: ControlPlane\ncatalog: on-prem\nzones: [a, b]\n' >cp.yaml
     nines lint cp.yaml --progress none
