@@ -8,7 +8,7 @@
  *                                          run out (vcluster.address_moves)
  *   only its API server fails              the holder's health check notices it, and
  *                                          hands the address to a node that serves
- *   the API server receives SIGTERM        the holder hands it over at once
+ *   its API server or etcd gets SIGTERM    the holder hands it over at once
  *
  * An address whose time to move is not set never moves.
  *
@@ -117,8 +117,20 @@ static void start(struct ha_world *v)
     row_of(v)->holder = (uint16_t)(v->p->first + v->p->n_pods - 1);
 }
 
+/* The member of a stacked etcd on the holder's node has received SIGTERM. */
+static bool member_leaves(const struct ha_world *v)
+{
+    const uint32_t node = row_of(v)->holder - v->p->first;
+
+    return ha_vc_plan(v)->store->is_beside &&
+           v->pod[v->p->store->first + node].phase == HA_APP_LEAVING;
+}
+
 static void reconcile(struct ha_world *v, struct ha_kube *k)
 {
+    if (plan_of(v)->can_move && member_leaves(v)) {
+        (void)move(v, serves);
+    }
     const uint32_t holder = row_of(v)->holder;
     const bool must_move = plan_of(v)->can_move && !serves(v, holder);
     const bool is_silent = !is_heard(v, holder);

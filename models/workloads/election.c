@@ -46,8 +46,8 @@
 
 #define TABLE_SAMPLES 16384u
 #define TABLE_CELLS   1024u
-#define LARGE_SAMPLES 16384u /* divided by the number of members */
-#define LARGE_CELLS   128u
+#define LARGE_SAMPLES 8192u /* divided by the number of members */
+#define LARGE_CELLS   64u
 #define TABLE_SEED    0x6e696e65734c4157u
 #define MAX_MESSAGES  4096u
 #define NOBODY        (-1)
