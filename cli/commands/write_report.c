@@ -74,12 +74,13 @@ static void find_outage(struct sim_arena *arena, const struct cli_report_answer 
     const struct ha_advice *advice = report->compared.advice;
     const struct ha_finding *chosen = &advice->row[advice->chosen].finding;
     const bool has_after = report->replaced != NULL;
+    const uint32_t service = chosen->focus;
 
     ha_avoidable_outage_find(has_after ? &report->replaced->finding : chosen,
                              has_after ? chosen : NULL, report->compared.effort->seed,
                              &o->found);
-    o->picture_before = draw_drill(arena, &o->found.before, chosen->focus);
-    o->picture_after = draw_drill(arena, &o->found.after, chosen->focus);
+    o->picture_before = draw_drill(arena, &o->found.before, service);
+    o->picture_after = draw_drill(arena, &o->found.after, service);
 }
 
 /* ---- the page ---- */

@@ -235,7 +235,7 @@ static void add_terms(struct cli_document *doc, const struct cli_compare_answer 
     const struct ha_advice *advice = a->advice;
     const struct ha_finding *f = &advice->row[advice->chosen].finding;
 
-    cli_paragraph(doc, "Downtime means: %s.", ha_service_words(ha_focus(f)->name));
+    cli_paragraph(doc, "Downtime means: %s.", cli_report_downtime_words(doc, f));
     doc->last->is_quiet = true;
     if (advice->words.rule != NULL) {
         cli_add(doc, " %s", advice->words.rule);

@@ -33,7 +33,7 @@ static void add_drill(struct cli_document *doc, const char *label,
                       const struct ha_advice_row *row,
                       const struct ha_played_drill *played)
 {
-    const char *service = ha_service_words(ha_focus(&row->finding)->name);
+    const char *service = cli_report_downtime_words(doc, &row->finding);
 
     cli_paragraph(doc, "%s%s: ", label, row->name)->role = CLI_STRONG;
     if (isinf(played->downtime_s)) {

@@ -33,6 +33,15 @@ void cli_report_add_picture(struct cli_document *doc,
     }
 }
 
+const char *cli_report_downtime_words(struct cli_document *doc,
+                                      const struct ha_finding *finding)
+{
+    const char *name = ha_focus(finding)->name;
+    const char *words = ha_service_words(name);
+
+    return strcmp(words, name) == 0 ? cli_text(doc, "%s down", name) : words;
+}
+
 static const struct ha_advice_row *chosen_of(const struct cli_report_answer *a)
 {
     return &a->compared.advice->row[a->compared.advice->chosen];

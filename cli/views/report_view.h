@@ -41,6 +41,10 @@ extern const struct cli_view cli_report_view;
 const struct plot_picture *cli_report_chart(const struct cli_report_answer *answer,
                                             const char *name);
 
+/* Returns what downtime means for a design: "API unreachable", "db down". */
+const char *cli_report_downtime_words(struct cli_document *doc,
+                                      const struct ha_finding *finding);
+
 /* Adds a picture, unless it is NULL. */
 void cli_report_add_picture(struct cli_document *doc,
                             const struct plot_picture *picture);

@@ -129,56 +129,6 @@ int ha_comparison_play(struct ha_comparison *c, struct ha_runner runner,
     return rc;
 }
 
-static bool has_less(const struct ha_comparison *c, uint32_t a, uint32_t b)
-{
-    return ha_focus(&c->finding[a])->unavailability.value <
-           ha_focus(&c->finding[b])->unavailability.value;
-}
-
-static bool is_candidate(const struct ha_comparison *c, uint32_t i, uint32_t best,
-                         bool meets_slo)
-{
-    struct sim_comparison found;
-
-    if (meets_slo) {
-        return ha_slo_judge(&c->slo, ha_focus(&c->finding[i])->slo_met_share) ==
-               HA_SLO_MET;
-    }
-    sim_compare(c->finding[best].result, c->finding[i].result, c->finding[0].focus,
-                &found);
-    return i == best || found.verdict != SIM_VERDICT_WORSE;
-}
-
-struct ha_choice ha_comparison_choose(const struct ha_comparison *c)
-{
-    struct ha_choice out = {.is_cheapest = true};
-    uint32_t best = 0;
-    bool is_found = false;
-
-    for (uint32_t i = 0; i < c->n; i++) {
-        best = has_less(c, i, best) ? i : best;
-        out.is_cheapest = out.is_cheapest && c->finding[i].target->cost.is_known;
-        out.meets_slo =
-            out.meets_slo ||
-            (c->slo.is_asked &&
-             ha_slo_judge(&c->slo, ha_focus(&c->finding[i])->slo_met_share) ==
-                 HA_SLO_MET);
-    }
-    for (uint32_t i = 0; i < c->n; i++) {
-        const struct ha_cost *cost = &c->finding[i].target->cost;
-        const struct ha_cost *least = &c->finding[out.design].target->cost;
-
-        if (is_candidate(c, i, best, out.meets_slo) &&
-            (!is_found || (out.is_cheapest && ha_cost_own(cost) != ha_cost_own(least)
-                               ? ha_cost_own(cost) < ha_cost_own(least)
-                               : has_less(c, i, out.design)))) {
-            out.design = i;
-            is_found = true;
-        }
-    }
-    return out;
-}
-
 void ha_comparison_release(struct ha_comparison *c)
 {
     for (uint32_t i = 0; i < c->n_targets; i++) {

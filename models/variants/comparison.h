@@ -50,18 +50,6 @@ int ha_run_paired(struct ha_runner *runner, struct ha_variant *variant, uint32_t
 int ha_comparison_play(struct ha_comparison *c, struct ha_runner runner,
                        struct sim_err *err);
 
-/* The design to take after ha_comparison_play. */
-struct ha_choice {
-    uint32_t design;
-    bool meets_slo;   /* it meets the SLO, and others may not */
-    bool is_cheapest; /* cheaper ones miss the SLO or have more downtime */
-};
-
-/* Of the designs that meet the SLO, the cheapest. If none does or none was asked for,
- * the cheapest of those for which no more downtime is shown than for the best one.
- * Where prices are unknown, the one with the least downtime. */
-struct ha_choice ha_comparison_choose(const struct ha_comparison *c);
-
 /* Releases targets and results. */
 void ha_comparison_release(struct ha_comparison *c);
 

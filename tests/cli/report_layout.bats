@@ -24,11 +24,12 @@ quick=(--precision 10% -j 1 --reproducible)
     first=$(awk -v RS='\f' 'NR == 1' "$t/three.txt" | tr -s ' \n' ' ')
     grep -E 'Keep 3 replicas and apply the free fixes: [0-9.]+ min of downtime a year, [$][0-9]+ a month' \
         <<<"$first"
-    grep -F 'The SLO is met when 95 % of years have at most 52.6 min' <<<"$first"
+    grep -F 'The SLO is met when 95 % of years stay within 52.6 min' <<<"$first"
     grep -F 'configs/designs/guide.yaml:' <<<"$first"
     grep -F 'Other pods request 40 % of it' <<<"$first"
     # Each fix has its minutes and its diff. The appendix is closed.
-    [ "$(grep -cE '^ *(Saves|Adds) .* a year' "$t/three.txt")" = "$(grep -c '<pre>@@ ' "$t/three.html")" ]
+    [ "$(grep -cE '^ *(Saves|Adds) .* a year' "$t/three.txt")" = 4 ]
+    [ "$(grep -c '^ *@@ ' "$t/three.txt")" = 4 ]
     grep -E '^ *[+] +app: vcluster-etcd' "$t/three.txt"
     refute grep 'range (5 % to 95 %)' "$t/three.txt"
 }
