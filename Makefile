@@ -56,7 +56,7 @@ HEADERS    := $(call find,sim models plots cli tests,*.h)
 DEF_FILES  := $(call find,sim models plots cli,*.def)
 
 .DEFAULT_GOAL := all
-.PHONY: all lib help deps deps-check demo test check soak validation references settings \
+.PHONY: all lib help deps deps-check demo test check soak soak-advice validation references settings \
         bench fuzz mutation long-tests layers shape outputs \
         format format-check tidy tidy-files shellcheck cppcheck test-unit test-rows test-cli \
         test-library test-san test-tsan install clean check-new check-changed check-clang \
@@ -222,6 +222,9 @@ long-tests: $(B)/soak $(B)/bench
 
 soak: $(B)/soak ## long statistical tests: coverage over 1,000 seeds (3 CPU hours)
 	@$(SOAK)
+
+soak-advice: build/nines ## follow the advice for 100 random designs and hosts (5 CPU minutes)
+	@tests/cli/followed_advice.py build/nines 1 100
 
 validation: $(B)/soak ## the same, written to docs/validation.md
 	@{ $(SOAK); } > $(B)/validation.md; held=$$?; \
@@ -397,6 +400,7 @@ $(B)/bench: $(patsubst %.c,$(B)/%.o,$(wildcard tests/bench/*.c) tests/support/ko
 bench: $(B)/bench build/nines ## speed of the engine and of answers, as ratios
 	@./$<
 	@tests/bench/answers.sh
+	@tests/bench/advice.sh
 	@tests/bench/dumps.sh
 
 -include $(ALL_SRC:%.c=$(B)/%.d)

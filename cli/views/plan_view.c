@@ -175,6 +175,7 @@ static void add_change(struct cli_document *doc, const struct cli_plan_answer *a
     }
     cli_add(doc, ".");
     add_catch(doc, plan);
+    cli_add_note(doc, best->note);
     const uint32_t n_fixes =
         plan->best == plan->advised || !cli_is_brief(doc) ? best->fixes.n : 0;
 
@@ -225,8 +226,10 @@ static void add_partial(struct cli_document *doc, const struct cli_plan_answer *
 {
     if (a->plan->is_partial) {
         cli_paragraph(doc, "PARTIAL:")->role = CLI_BAD;
-        cli_add(doc, " %s. Cheaper designs may exist.",
-                a->is_stopped ? "interrupted" : "stopped by the time limit");
+        cli_add(doc, " %s. %s",
+                a->is_stopped ? "interrupted" : "stopped by the time limit",
+                a->plan->n_found > 0 ? "Cheaper designs may exist."
+                                     : "Search longer to find the best one.");
     }
 }
 

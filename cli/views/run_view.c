@@ -59,17 +59,29 @@ static void add_method(struct cli_document *doc, const struct cli_run_answer *a)
     }
 }
 
+/* Each clause of the note gets a line of its own. */
+static void add_target_in_lines(struct cli_document *doc,
+                                const struct ha_target *target)
+{
+    cli_add_name(doc, target->name, target->about);
+    for (const char *clause = target->note; clause != NULL;) {
+        const char *end = strstr(clause, "; ");
+
+        cli_below(doc, "%.*s",
+                  (int)(end != NULL ? (size_t)(end - clause) : strlen(clause)), clause);
+        clause = end != NULL ? end + 2 : NULL;
+    }
+    cli_add_warnings(doc, &target->design);
+}
+
 static void add_head(struct cli_document *doc, const struct cli_run_answer *a)
 {
     const struct sim_result *r = a->finding.result;
 
-    struct cli_block *before = doc->last;
-
-    cli_add_target(doc, a->finding.target);
-    for (struct cli_block *b = before->next; b != NULL; b = b->next) {
-        b->is_folded = is_brief(doc, a);
-    }
-    if (!is_brief(doc, a)) {
+    if (is_brief(doc, a)) {
+        add_target_in_lines(doc, a->finding.target);
+    } else {
+        cli_add_target(doc, a->finding.target);
         add_method(doc, a);
     }
     if (r->is_partial) {

@@ -108,7 +108,7 @@ static bool is_worth_a_row(const struct ha_lint *lint,
         if (lint->finding[i].ignored == NULL &&
             (fixes == NULL || ha_free_fixes_have(fixes, rule)) &&
             (rule->severity > HA_SEVERITY_NOTE ||
-             (service != NULL && strcmp(service, rule->service) == 0))) {
+             (service != NULL && strcmp(service, lint->finding[i].service) == 0))) {
             return true;
         }
     }

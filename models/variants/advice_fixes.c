@@ -31,11 +31,26 @@ static const char *diff_of(struct ha_advice *a, const struct ha_target *target,
     return diff;
 }
 
+static bool is_side_note(const struct ha_advice *a, const struct ha_lint_finding *f)
+{
+    return f->rule->severity == HA_SEVERITY_NOTE &&
+           strcmp(f->service, ha_focus(&a->row[a->today].finding)->name) != 0;
+}
+
+/* Notes about other services come last, so the order does not depend on whether they
+ * have prices. */
+static bool is_before(const struct ha_advice *a, const struct ha_lint_finding *x,
+                      const struct ha_lint_finding *y)
+{
+    return is_side_note(a, x) != is_side_note(a, y) ? is_side_note(a, y)
+                                                    : ha_lint_is_before(x, y);
+}
+
 static void insert(struct ha_advice *a, struct ha_advice_fix fix)
 {
     uint32_t at = a->n_fixes++;
 
-    for (; at > 0 && ha_lint_is_before(fix.finding, a->fix[at - 1].finding); at--) {
+    for (; at > 0 && is_before(a, fix.finding, a->fix[at - 1].finding); at--) {
         a->fix[at] = a->fix[at - 1];
     }
     a->fix[at] = fix;

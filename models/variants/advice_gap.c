@@ -12,6 +12,7 @@
 #include "models/infra/infra.h"
 #include "models/variants/advice_steps.h"
 
+#define VAGUE 0.2  /* precision of a result that says nothing about other SLOs */
 #define ROUGH 0.05 /* precision of the simulations with a rarer cause */
 
 static const char *const usual_slos[] = {"90",     "95",     "98",     "99",
@@ -38,7 +39,8 @@ static void find_highest(struct ha_advice *a, const struct ha_advice_row *row)
     const double margin = (1 - a->slo.sure) / 2;
 
     /* Too few periods do not show the bad ones. */
-    if (s->is_flagged || s->n_windows * margin < 3) {
+    if (s->is_flagged || s->n_windows * margin < 3 ||
+        sim_estimate_relative_half_width(s->unavailability) > VAGUE) {
         return;
     }
     for (size_t i = 0; i < sizeof(usual_slos) / sizeof(*usual_slos); i++) {

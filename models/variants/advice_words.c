@@ -8,6 +8,8 @@
 #include "models/text/estimate_text.h"
 #include "models/variants/advice_steps.h"
 
+#define VAGUE 0.2 /* half-width of a difference, over the downtime */
+
 #define TEXT(...)  sim_arena_printf(&a->arena, __VA_ARGS__)
 #define NAME(text) ha_short(text, 48).s
 
@@ -64,7 +66,7 @@ static const char *decision(struct ha_advice *a)
                     ha_duration(a->row[a->today].downtime_s).s, money);
     }
     if (a->n_designs == 1) {
-        return TEXT("%s has %s.", NAME(row->design), gives);
+        return TEXT("%s: %s.", NAME(row->design), gives);
     }
     return TEXT("%s %s%s%s: %s.", a->keeps ? "Keep" : "Take", quoted(a, row->design),
                 row->is_fixed ? " and apply " : "", row->is_fixed ? fixes : "", gives);
@@ -88,13 +90,8 @@ static const struct ha_advice_row *find_rival(const struct ha_advice *a)
     return rival;
 }
 
-static const char *others(struct ha_advice *a)
+static const char *compare_with(struct ha_advice *a, const struct ha_advice_row *rival)
 {
-    const struct ha_advice_row *rival = find_rival(a);
-
-    if (rival == NULL) {
-        return NULL;
-    }
     const double more_usd = rival->usd_month - chosen_of(a)->usd_month;
     const struct sim_estimate more_s =
         ha_downtime_s(rival->finding.result, rival->against.difference);
@@ -122,6 +119,25 @@ static const char *others(struct ha_advice *a)
                ? TEXT("The best alternative (%s) saves at most %s a year%s.",
                       NAME(rival->name), ha_about(-more_s.low, 2).s, money)
                : TEXT("No other design is shown to have less downtime.");
+}
+
+/* The choice rests on the estimates. That is said where they cannot carry it. */
+static const char *others(struct ha_advice *a)
+{
+    const struct ha_advice_row *rival = find_rival(a);
+
+    if (rival == NULL) {
+        return NULL;
+    }
+    const struct sim_estimate d = rival->against.difference;
+    const double own = ha_focus(&chosen_of(a)->finding)->unavailability.value;
+
+    if (rival->against.verdict == SIM_VERDICT_NONE_SHOWN &&
+        ha_half_width(d) > VAGUE * own) {
+        return "The simulation is too short to tell the designs apart, so this choice "
+               "is unsure.";
+    }
+    return compare_with(a, rival);
 }
 
 static const char *reason(struct ha_advice *a)

@@ -218,7 +218,7 @@ static bool is_default_run(const struct ha_runner *r)
     return r->study.precision == usual.study.precision &&
            r->study.max_events == usual.study.max_events && !r->study.first_year &&
            !r->study.sensitivity && !r->study.all_causes && r->service == NULL &&
-           r->slo.target == usual.slo.target && r->slo.window_s == usual.slo.window_s;
+           !r->slo.is_asked;
 }
 
 /* Turns the runner of a default run into that of the usual price. First it simulates

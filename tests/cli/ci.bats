@@ -61,7 +61,7 @@ PY
     sed -n 1p "$work/comparison.md" | grep -E '^- \*\*Before\*\* \(old\): [0-9].* of downtime a year'
     sed -n 2p "$work/comparison.md" | grep -E '^- \*\*After\*\* \(vcluster\): [0-9].* a month$'
     sed -n 3p "$work/comparison.md" | grep -E '^- \*\*Verdict\*\*: worse: downtime [+0-9]'
-    grep -F "**error** vcluster.yaml:" "$work/comparison.md"
+    grep -E '^- vcluster.yaml:[0-9:]+ \*\*error\*\*' "$work/comparison.md"
 }
 
 @test "both jobs fail on a new mistake that costs too little downtime to be seen" {

@@ -19,11 +19,11 @@ kubeadm=configs/designs/kubeadm-3-nodes-1-zone.yaml
 }
 
 @test "nodes are counted by --replicas and --set" {
-    nines compare $kubeadm --replicas 3,5 --years 1 --method crude
+    nines compare -v $kubeadm --replicas 3,5 --years 1 --method crude
     out_has "5 nodes: 5 control-plane nodes in 1 zone, stacked etcd"
-    nines run $kubeadm --set nodes=7 --years 1 --method crude
+    nines run -v $kubeadm --set nodes=7 --years 1 --method crude
     out_has "7 control-plane nodes"
-    nines run $kubeadm --set node=7
+    nines run -v $kubeadm --set node=7
     expect_code 2
     err_has 'did you mean "nodes"?'
 }

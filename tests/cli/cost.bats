@@ -52,10 +52,10 @@ EOF
 }
 
 @test "what a design costs more is said; whole hosts where hosts differ" {
-    nines compare -f "$one" -f "$host" --years 2 --set-for "big:$requests.cpu=2"
+    nines compare -v -f "$one" -f "$host" --years 2 --set-for "big:$requests.cpu=2"
     out_has "Cost per month"
     out_has 'big would cost $25 a month more than one'
-    nines compare -f "$one" -f "$host" --years 2 \
+    nines compare -v -f "$one" -f "$host" --years 2 \
         --set-for "dear:host.nodePools[0].price=200/month"
     out_has 'dear would cost $300 a month more than one (whole hosts)'
 }

@@ -76,14 +76,14 @@ refused() {
     for format in json yaml csv markdown; do
         all+=(--export "$format=written/$format")
     done
-    clean '0|3' run prod.yaml "${sets[@]}" "${quick[@]}" -v "${all[@]}" --slo 99 \
+    clean '0|3|4' run prod.yaml "${sets[@]}" "${quick[@]}" -v "${all[@]}" --slo 99 \
         --export junit=written/junit
     clean 0 compare prod.yaml "--set-for=b:$source=CANARY" "${quick[@]}" "${all[@]}" \
         --charts written/charts
     clean 0 sweep prod.yaml "$source=CANARY1,CANARY2" "${sets[@]}" "${quick[@]}" \
         "${all[@]}" --store written/s.db --charts written/charts
     for format in table json csv markdown; do
-        clean '0|3' plan prod.yaml "${sets[@]}" --slo 90 --vary "$source=CANARY1" \
+        clean '0|3|4' plan prod.yaml "${sets[@]}" --slo 90 --vary "$source=CANARY1" \
             "${quick[@]}" -o "$format" --patch written/patch.yaml
     done
     for format in table json sarif junit markdown; do

@@ -74,7 +74,7 @@ rules_found() {
     cp G.yaml once.yaml
     "$program" lint G.yaml --fix | git apply --allow-empty # nothing is left to correct
     cmp G.yaml once.yaml
-    "$program" run G.yaml --slo 99.95 --progress none >ran # 5 % do not decide it
+    "$program" run G.yaml --slo 99.95 --progress none >ran
     grep -F "SLO met: " ran
 }
 
@@ -217,23 +217,23 @@ PY
 
 @test "run and compare end with the worst mistakes, a report lists all" {
     sed 's/app: vcluster-etcd/app: vcluster-ectd/' $guide >"$BATS_TEST_TMPDIR/typo.yaml"
-    nines run "$BATS_TEST_TMPDIR/typo.yaml" --years 1 --method crude
+    nines run -v "$BATS_TEST_TMPDIR/typo.yaml" --years 1 --method crude
     out_has "typo.yaml:93:16"
     out_has "3 more, and how to correct them: nines lint -f $BATS_TEST_TMPDIR/typo.yaml"
     nines run "$BATS_TEST_TMPDIR/typo.yaml" --years 1 --method crude -o json
     jq -e '.design.warnings | any(test("typo.yaml:80:.*no pod has the labels"))' \
         "$BATS_TEST_TMPDIR/out"
-    nines compare $guide configs/designs/guide-corrected.yaml -f configs/hosts/three-zones.yaml \
+    nines compare -v $guide configs/designs/guide-corrected.yaml -f configs/hosts/three-zones.yaml \
         --years 1 --method crude
     out_has "nines lint -f $guide -f configs/hosts/three-zones.yaml"
     nines report $guide --years 1 --method crude -O "$BATS_TEST_TMPDIR/page.html"
     [ "$(grep -c "class=.quiet.>$guide:" "$BATS_TEST_TMPDIR/page.html")" = 5 ]
-    nines run configs/designs/guide-corrected.yaml --years 1 --method crude
+    nines run -v configs/designs/guide-corrected.yaml --years 1 --method crude
     [ "$(grep -c Mistakes "$BATS_TEST_TMPDIR/out")" = 0 ]
 }
 
 @test "run and compare list the dearest mistake first, not the most severe one" {
-    nines run $guide --progress none
+    nines run -v $guide --progress none
     sed -n '/Mistakes in the design/,$p' "$BATS_TEST_TMPDIR/out" >"$BATS_TEST_TMPDIR/list"
     sed -n 2p "$BATS_TEST_TMPDIR/list" | grep -F "$guide:84:17" # no-selector, a warning
     sed -n 4p "$BATS_TEST_TMPDIR/list" | grep -E 'costs [0-9.]+ min a year \(.*; the fix is free'

@@ -124,7 +124,7 @@ PY
 @test "causes of different systems are told apart by name" {
     nines compare $stress $systems/zone.json --years 2000 -o csv
     grep -o 'member[^,]*' "$BATS_TEST_TMPDIR/out" | sort -u >"$BATS_TEST_TMPDIR/names"
-    nines compare $stress $systems/zone.json --years 2000
+    nines compare -v $stress $systems/zone.json --years 2000
     refute grep -q '^  other  ' "$BATS_TEST_TMPDIR/out"
     while read -r name; do
         out_has "  $name"

@@ -30,12 +30,12 @@ quick=(--vary "replicas=1,3" --sure 50% --years 20 --method crude --progress non
 }
 
 @test "a winner that needs the commercial vCluster comes with the best one that does not" {
-    nines plan configs/designs/guide-corrected.yaml --slo 50 --vary replicas=3 \
+    nines plan -v configs/designs/guide-corrected.yaml --slo 50 --vary replicas=3 \
         --vary store=etcd.embedded,etcd.deploy --sure 50% --years 20 --method crude \
         --progress none
     expect_code 0
     out_has 'It needs the commercial vCluster (embedded etcd), whose price is not included.'
-    out_has 'The cheapest without it: none, the design as it is'
+    out_has 'The cheapest without a licence: none, the design as it is'
     out_has 'migrateFromDeployedEtcd: true'
 }
 

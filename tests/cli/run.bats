@@ -189,11 +189,11 @@ EOF
 }
 
 @test "requests that fail while others succeed are said" {
-    nines run configs/designs/embedded-etcd.yaml --years 5
+    nines run -v configs/designs/embedded-etcd.yaml --years 5
     expect_code 0
     grep -Eq "Failed requests +[0-9.]+ min/yr +partial failures included" \
         "$BATS_TEST_TMPDIR/out"
-    nines run -f $stress
+    nines run -v -f $stress
     expect_code 0
     refute out_has "Failed requests"
 }
@@ -214,7 +214,7 @@ EOF
 }
 
 @test "a wide interval of another service: the flag that is proposed narrows it" {
-    nines run configs/designs/guide-corrected.yaml --seed 3 # most seeds leave no wide interval
+    nines run -v configs/designs/guide-corrected.yaml --seed 3 # most seeds leave no wide interval
     flag=$(sed -n 's/^  To narrow the interval of .*: //p' "$BATS_TEST_TMPDIR/out")
     [ "$flag" = "--service control-loop" ]
     # shellcheck disable=SC2086 # two words
@@ -255,10 +255,10 @@ EOF
 
 @test "the range from inputs: printed, in JSON, and gone when all inputs are exact" {
     design=configs/designs/guide.yaml
-    nines run $design --precision 20%
+    nines run -v $design --precision 20%
     expect_code 0
     out_has 'The real downtime'
-    out_has 'how often a change, bug, overload or mistake takes the control plane down'
+    [[ $(tr -s ' \n' ' ' <<<"$out") == *'how often a change, bug, overload or mistake takes the'* ]]
     nines run $design --precision 20% --sensitivity -o json
     expect_code 0
     valid $schemas/nines-result-v1.schema.json "$BATS_TEST_TMPDIR/out"

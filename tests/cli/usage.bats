@@ -50,17 +50,17 @@ load helpers
 
 @test "proposed commands can be pasted: program as called, --slo kept" {
     design=configs/designs/embedded-etcd.yaml
-    "$NINES" run -f $design --years 20 --slo 99.9 --fail-on never >"$BATS_TEST_TMPDIR/out"
+    "$NINES" run -v -f $design --years 20 --slo 99.9 --fail-on never >"$BATS_TEST_TMPDIR/out"
     out_has "Next: $NINES compare -f $design --slo 99.9 --replicas 1,3,5 "
     out_has "  $NINES place -f $design "
     one=configs/designs/single-replica.yaml # SQLite cannot have three replicas
-    nines run $one --set controlPlane.coredns.enabled=false --years 2
+    nines run -v $one --set controlPlane.coredns.enabled=false --years 2
     command=$(sed -n 's/^  Next: nines \(.*\)   #.*/\1/p' <<<"$out")
     # shellcheck disable=SC2086 # it is pasted, so split
-    nines $command --years 1
+    nines $command --years 1 -v
     expect_code 0
     out_has "ha: 3 control-plane replicas, embedded etcd"
-    nines run -f $design --replicas 5 --years 2
+    nines run -v -f $design --replicas 5 --years 2
     out_has "$design --replicas 5 "
     out_has "5 control-plane replicas"
     refute "$NINES" run --sede 3 2>"$BATS_TEST_TMPDIR/err"
@@ -71,9 +71,9 @@ load helpers
     for design in "configs/designs/embedded-etcd.yaml -f configs/hosts/one-zone.yaml" \
         configs/designs/kubeadm-3-nodes-1-zone.yaml; do
         # shellcheck disable=SC2086 # a file and a flag
-        nines run $design
+        nines run -v $design
         command=$(sed -n 's/^  Next: nines \(.*\)   #.*/\1/p' <<<"$out")
-        eval "nines $command --years 1"
+        eval "nines $command --years 1 -v"
         expect_code 0
         grep "^three-zones: .* 3 zones" <<<"$out"
     done
@@ -81,7 +81,7 @@ load helpers
 
 @test "proposed commands name each value once, and all of them run" {
     path=controlPlane.coredns.deployment.replicas
-    nines run configs/designs/guide.yaml --set $path=3 --replicas 1 --set $path=1 --years 2
+    nines run -v configs/designs/guide.yaml --set $path=3 --replicas 1 --set $path=1 --years 2
     grep -o "nines [a-z]* -f .*" <<<"$out" | sed 's/ *#.*//' >"$BATS_TEST_TMPDIR/commands"
     [ "$(wc -l <"$BATS_TEST_TMPDIR/commands")" = 4 ] # lint, compare, place, trace
     while read -r _ command; do
@@ -279,8 +279,9 @@ load helpers
 @test "explain knows every label of the tables" {
     {
         "$NINES" run $stress --years 40 --slo 94 --first-year --sensitivity --fail-on never
-        "$NINES" run configs/designs/guide.yaml --years 40 --method crude
-        "$NINES" compare $stress $crew --years 40 --slo 94 --fail-on never
+        "$NINES" run configs/designs/guide.yaml --years 40 --method crude -v |
+            sed '/^ *SERVICE  /,$d' # the table of all measures follows
+        "$NINES" compare -v $stress $crew --years 40 --slo 94 --fail-on never
     } | sed -n 's/^ \{0,4\}\([A-Z][A-Za-z0-9%.]*\( [a-zA-Z0-9%.]\+\)*\)  .*/\1/p' |
         sed 's/, [a-z/]*$//; s/ \/ year$//' | sort -u >"$BATS_TEST_TMPDIR/labels"
     [ "$(wc -l <"$BATS_TEST_TMPDIR/labels")" -gt 12 ]

@@ -23,7 +23,7 @@ YAML
     nines compare $guide --replicas 3,7 "${short[@]}" -o json
     expect_code 0
     [ "$(grep -c 'default quota is too small' <<<"$out")" = 1 ]
-    nines compare $guide --replicas 3,7 "${short[@]}"
+    nines compare -v $guide --replicas 3,7 "${short[@]}"
     out_has "too small for 7 replicas, and was raised"
     out_has "$raised"
     nines sweep $guide replicas=3,7 "${short[@]}"
@@ -82,7 +82,7 @@ YAML
 
 @test "plan says that it raised the quota, and its patch has the new limit" {
     patch=$BATS_TEST_TMPDIR/plan.yaml
-    nines plan $guide --set controlPlane.statefulSet.highAvailability.replicas=1 \
+    nines plan -v $guide --set controlPlane.statefulSet.highAvailability.replicas=1 \
         --vary allReplicas=7 --slo 99.99 --sure 60% --precision 10% --patch "$patch"
     expect_code 0
     out_has "too small for 7 replicas, and was raised"
@@ -112,7 +112,7 @@ YAML
 }
 
 @test "replicas changes etcd in sweep and compare, and not in plan" {
-    nines compare $guide --vary replicas=1,5 "${short[@]}"
+    nines compare -v $guide --vary replicas=1,5 "${short[@]}"
     out_has "replicas: 5: 5 control-plane replicas, deployed etcd x5"
     nines plan $guide --vary replicas=5 --no-fixes --slo 99.9999999 "${short[@]}" -o json
     jq -e '[.designs[].set[]] == ["controlPlane.statefulSet.highAvailability.replicas=5"]' <<<"$out"
@@ -132,13 +132,13 @@ YAML
 }
 
 @test "one fix has one price in lint, run and compare" {
-    price() { grep -m1 -oE 'costs [0-9.]+ min a year \([^)]*\); the fix' <<<"$out"; }
+    price() { grep -m1 -oE 'costs [0-9.]+ min a year \([^)]*\); the fix is free' <<<"$out"; }
     nines lint $guide
     want=$(price)
-    nines run $guide
+    nines run -v $guide
     [ "$(price)" = "$want" ]
-    nines run $guide --slo 99/30d --precision 10%
+    nines run -v $guide --slo 99/30d --precision 10%
     [ "$(price)" = "$want" ]
-    nines compare $guide --replicas 3,1 --precision 10%
+    nines compare -v $guide --replicas 3,1 --precision 10%
     [ "$(price)" = "$want" ]
 }

@@ -53,7 +53,11 @@ Test(slo, an_interrupt_before_the_verdict_leaves_the_first_answer_as_partial)
     study.budget_s = ha_slo_budget(&slo, kofn.model.year_s);
     cr_assert(sim_study_run(&kofn.model, &study, &first, &err) == 0);
     slo.is_asked = true;
+    slo.goes_on = true;
     slo.sure = first.service[0].slo_met_share.value;
+    sim_result_release(&first);
+    study.needed_share = slo.sure;
+    cr_assert(sim_study_run(&kofn.model, &study, &first, &err) == 0);
     study.stop = &stop_now;
     study.progress = interrupt_second_study;
     study.progress_context = &n_studies;
@@ -62,4 +66,20 @@ Test(slo, an_interrupt_before_the_verdict_leaves_the_first_answer_as_partial)
     cr_assert_eq(result.n_events, first.n_events);
     sim_result_release(&first);
     sim_result_release(&result);
+}
+
+Test(slo, borderline_is_undecided_within_one_point)
+{
+    struct ha_slo slo = ha_slo_default();
+
+    slo.is_asked = true;
+    cr_assert(
+        ha_slo_is_borderline(&slo, (struct sim_estimate){0.952, 0.945, 0.958, true}));
+    cr_assert(
+        !ha_slo_is_borderline(&slo, (struct sim_estimate){0.955, 0.945, 0.965, true}));
+    cr_assert(
+        !ha_slo_is_borderline(&slo, (struct sim_estimate){0.955, 0.951, 0.958, true}));
+    slo.sure = 0.99;
+    cr_assert(
+        !ha_slo_is_borderline(&slo, (struct sim_estimate){0.99, 0.985, 0.995, true}));
 }

@@ -1,0 +1,131 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The advice of run, compare and plan (docs/advice.md).
+# shellcheck disable=SC2154 # helpers.bash sets out, code and schemas
+
+load helpers
+
+guide=configs/designs/guide.yaml
+corrected=configs/designs/guide-corrected.yaml
+host=configs/hosts/three-zones.yaml
+
+# is FILTER: the exported JSON satisfies it.
+is() {
+    jq -e "$1" "$BATS_TEST_TMPDIR/json" >/dev/null ||
+        { jq '{advice, fixed, differences}' "$BATS_TEST_TMPDIR/json"; return 1; }
+}
+
+ask() {
+    nines "$@" -j 1 --export "json=$BATS_TEST_TMPDIR/json"
+}
+
+# The last output has at most 24 lines. Only commands are wider than 100 columns.
+fits_a_screen() {
+    [ "$(wc -l <<<"$out")" -le 24 ] || { echo "$out"; return 1; }
+    refute grep -E '^.{101}' <(grep -v -e 'nines ' -e '█' <<<"$out")
+}
+
+@test "the guide: keep 3 replicas and fix the selector, for one price in all commands" {
+    ask compare $guide -f $host --replicas 3,5,7 --slo 99.99
+    expect_code 3
+    fits_a_screen
+    [[ $out == "Keep 3 replicas and apply the free fixes: "* ]]
+    out_has "No design meets 99.99 %. This one meets 99.9 %"
+    out_has "The SLO is met when 95 % of years stay within 52.6 min"
+    grep -E '^  3 replicas  .* % of the time' <<<"$out"
+    grep -E '^> 3 replicas, fixed .* never' <<<"$out"
+    grep -E '^  7 replicas - 5 replicas +-[0-9.]+ min/yr +\(-.*\) +better' <<<"$out"
+    valid "$schemas/nines-compare-v1.schema.json" "$BATS_TEST_TMPDIR/json"
+    is '.advice | .design == "3 replicas" and (.fixes | index("no-selector"))'
+    is '[.designs[].design.name] == [.fixed[].design] and (.designs | length) == 3'
+    is '.advice.gap | .cause == "change-induced outage" and .slo_met_share_with_set.low > 0.85'
+    price=$(grep -o '(no-selector, [0-9.]* min a year)' <<<"$out")
+
+    ask run $guide -f $host
+    fits_a_screen
+    [[ $out == "Apply the free fixes: "* ]]
+    out_has "$price"
+    valid "$schemas/nines-result-v1.schema.json" "$BATS_TEST_TMPDIR/json"
+    is '.fixed[0].downtime_min_per_year.high < .services[0].downtime_min_per_year.low'
+
+    ask plan $guide -f $host --slo 99.95 --vary replicas=2,3,5
+    expect_code 0
+    fits_a_screen
+    [[ $out == "Keep 3 replicas and apply the free fixes: "* ]]
+    out_has "$price"
+    valid "$schemas/nines-plan-v1.schema.json" "$BATS_TEST_TMPDIR/json"
+    is '.advice | .design == "3 replicas" and (.fixes | index("no-selector"))'
+
+    nines lint $guide -f $host -j 1 --rules no-selector,blocked-drains,needless-volume,slow-takeover
+    minutes=${price#*, }
+    out_has "costs ${minutes%)}"
+}
+
+@test "the cheapest design that meets the SLO is taken, and its settings are named" {
+    ask compare $corrected --replicas 1,3 --slo 99.5 --precision 10% -q
+    is '.advice | .design == "1 replica" and .rule == "cheapest-that-meets"'
+    is '.advice.set | index("controlPlane.statefulSet.highAvailability.replicas=1")'
+    [[ $out == "Take 1 replica"* ]]
+    ask compare $corrected --replicas 1,3 --slo 99.95 --precision 10% -q
+    is '.advice | .design == "3 replicas" and .set == [] and .fixes == []'
+    ask compare $corrected --replicas 1,3 --slo 99.9 --precision 10% -q
+    is '.advice | .design == "1 replica" and .changes_with.design == "3 replicas"'
+    [[ ${out//$'\n'/ } == *"at the high end of that range, take 3 replicas."* ]]
+}
+
+@test "the exit code is about the design as written, also when its fixes meet the SLO" {
+    ask run $guide -f $host --set catalog.zone.major.rate=5/y \
+        --set catalog.zone.escalate_prob=0 --slo 99.9 --precision 20%
+    expect_code 3
+    [[ $out == "SLO missed: "* ]]
+    out_has "Fixed, it meets 99.9 %."
+    is '.slo.verdict == "missed" and .advice.verdict == "met"'
+}
+
+@test "a licensed feature is named" {
+    ask compare $corrected configs/designs/embedded-etcd.yaml --precision 10% -q
+    is '.advice | .design == "embedded-etcd" and .licensed == "embedded etcd"'
+    out_has "It needs the commercial vCluster"
+}
+
+@test "what stops both designs alike cancels, unless its rate differs" {
+    ask compare $corrected --replicas 3,5 --precision 10% -q
+    is '[.designs[].services[0].downtime_min_per_year] | .[0].low < .[1].high'
+    is '.differences[0].verdict == "better"'
+    # 36.6 min a year at 0.5 changes a year
+    ask compare $corrected --set-for more:catalog.change.outage.rate=0.55/y --precision 10% -q
+    is '.differences[0].difference_min_per_year | .low < 3.66 and 3.66 < .high and .low > 2'
+}
+
+@test "a verdict within the band is borderline, and the flag that goes on is named" {
+    ask run $corrected --slo 99.95 --sure 96.1%
+    expect_code 4
+    [[ $out == "SLO borderline: "* ]]
+    out_has "95.32 to 96.88 % is borderline"
+    out_has "--precision 2.5%"
+    is '.slo.verdict == "open" and .advice.verdict == "borderline"'
+}
+
+@test "the printed command applies the fixes from any folder" {
+    mkdir -p "$BATS_TEST_TMPDIR/bin" "$BATS_TEST_TMPDIR/my repo/values"
+    ln -s "$(realpath "$NINES")" "$BATS_TEST_TMPDIR/bin/nines"
+    git init -q "$BATS_TEST_TMPDIR/my repo"
+    values="$BATS_TEST_TMPDIR/my repo/values/prod.yaml"
+    elsewhere=$PWD/$host
+    PATH=$BATS_TEST_TMPDIR/bin:$PATH
+    for place in "$PWD:$values" "$BATS_TEST_TMPDIR/my repo:values/prod.yaml" \
+        "$BATS_TEST_TMPDIR/my repo/values:prod.yaml"; do
+        cp $guide "$values"
+        (
+            cd "${place%%:*}" || exit 1
+            line=$(command nines run "${place#*:}" -f "$elsewhere" --years 1 | grep ' lint --fix ')
+            [[ $line != *"-C / "* ]] && bash -c "$line"
+        )
+        nines lint "$values" -f $host --no-price --fail-on note
+        expect_code 0
+    done
+}
+
+@test "followed advice gives what it promises, for random designs and hosts" {
+    tests/cli/followed_advice.py "$NINES" 1 4
+}
