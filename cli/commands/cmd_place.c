@@ -44,6 +44,8 @@ static int parse(int argc, char **argv, struct asked *a)
 {
     const struct cli_option rows[] = {
         CLI_ROWS_INPUT(&a->input),
+        {0, "service", CLI_OPT_TEXT, &a->input.service, "NAME", NULL,
+         "of an application: the service to judge"},
         CLI_ROW_REPLICAS(&a->input),
         {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Placement"},
         {0, "pod", CLI_OPT_TEXT, &a->pod, "POD", NULL,

@@ -89,8 +89,9 @@ static void add_verdict(struct cli_document *doc, const struct ha_place *p)
             n_nodes = c->n_nodes;
         }
     }
-    cli_below(doc, "%s when ",
-              p->has_design ? "The API goes on" : "Every pod finds a node");
+    cli_below(doc, "%s %s when ",
+              p->has_design ? cli_place_subject(p, "The API") : "Every pod",
+              p->has_design ? "goes on" : "finds a node");
     if (n_nodes == 0) {
         cli_add(doc, "no node is lost");
     } else {
@@ -106,13 +107,14 @@ static void add_verdict(struct cli_document *doc, const struct ha_place *p)
 }
 
 /* One placement may be a lucky one, or an unlucky one. */
-static void add_odds(struct cli_document *doc, const struct ha_survival *s)
+static void add_odds(struct cli_document *doc, const struct ha_survival *s,
+                     const char *subject)
 {
     const struct ha_stops *zone = &s->any_zone.service[0];
 
     if (zone->n_stops > 0 && zone->n_stops < zone->n) {
         cli_line(doc, "That is this placement. Over %u placements, ", s->n_placements);
-        cli_add(doc, "the loss of a zone stops the API %s", ha_stops_words(zone).s)
+        cli_add(doc, "the loss of a zone stops %s %s", subject, ha_stops_words(zone).s)
             ->role = CLI_BAD;
         cli_add(doc, ".");
     }
@@ -129,10 +131,10 @@ void cli_add_headroom(struct cli_document *doc, const struct cli_place_answer *a
     }
     add_verdict(doc, p);
     if (a->survival != NULL) {
-        add_odds(doc, a->survival);
+        add_odds(doc, a->survival, cli_place_subject(p, "the API"));
     }
     if (p->has_design) {
-        cli_table(doc, "LOST", "API",
+        cli_table(doc, "LOST", cli_place_subject(p, "API"),
                   headroom->loss[0].at_once.is_quorum ? "MEMBERS LEFT"
                                                       : "REPLICAS LEFT",
                   "PENDING", "WHICH");

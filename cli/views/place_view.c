@@ -162,6 +162,13 @@ const char *cli_api_words(struct cli_document *doc, bool is_up_at_once,
     return is_up_at_once ? "goes on" : "stops until pods have moved";
 }
 
+const char *cli_place_subject(const struct ha_place *p, const char *usual)
+{
+    const struct ha_design *design = p->tenant.design;
+
+    return design != NULL && design->judged != NULL ? design->service[0].name : usual;
+}
+
 /* What the loss means for the API, here and in other placements of the design. */
 static void add_service(struct cli_document *doc, const struct cli_place_answer *a)
 {
@@ -171,19 +178,24 @@ static void add_service(struct cli_document *doc, const struct cli_place_answer 
     const struct ha_tenant_service *s = loss->at_once.is_up ? &loss->at_once : &moved;
     const char *lost = loss->is_zone ? "the zone" : "the node";
 
-    cli_add(doc, "the API %s. %u of %u %s run%s, %u %s needed.",
+    const bool is_application = p->tenant.design->judged != NULL;
+
+    cli_add(doc, "%s %s. %u of %u %s run%s, %u %s needed.",
+            cli_place_subject(p, "the API"),
             cli_api_words(doc, loss->at_once.is_up, moved.is_up, lost), s->up, s->n,
-            s->is_quorum ? "etcd members" : "control-plane replicas",
+            is_application ? "pods"
+            : s->is_quorum ? "etcd members"
+                           : "control-plane replicas",
             s->up == 1 ? "s" : "", s->needed, s->needed == 1 ? "is" : "are");
     if (a->without != NULL) {
         const struct ha_stops *stops = &a->without->loss[0].service[0];
 
         cli_line(doc,
                  "Among equally good nodes kube-scheduler takes any%s: in %u of %u "
-                 "placements the API stops for more than a minute",
+                 "placements %s stops for more than a minute",
                  ha_sched_has_others(p->tenant.sched) ? ", and other pods come and go"
                                                       : "",
-                 stops->n_stops, stops->n);
+                 stops->n_stops, stops->n, cli_place_subject(p, "the API"));
         if (stops->n_stops > 0) {
             cli_add(doc, " (median: %s)", ha_stops_length(stops).s);
         }

@@ -31,4 +31,7 @@ const char *cli_api_words(struct cli_document *doc, bool is_up_at_once,
  * rawScores), and `without` and `headroom` when requested. Free it with json_decref. */
 json_t *cli_place_json(const struct cli_place_answer *a);
 
+/* The judged service of an application by its name; else `usual`, such as "the API". */
+const char *cli_place_subject(const struct ha_place *p, const char *usual);
+
 #endif

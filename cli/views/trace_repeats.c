@@ -44,7 +44,7 @@ static void add_quantiles(struct cli_document *doc, const struct ha_repeats *r)
     cli_table(doc, "MEASURE", "5 %", "MEDIAN", "95 %", "LONGEST",
               has_range ? "EXPECTED" : NULL);
     for (uint32_t m = 0; m < r->n_measures; m++) {
-        cli_row(doc, ha_service_words(r->measure[m].name));
+        cli_row(doc, ha_measure_words(&r->measure[m]));
         for (uint32_t c = 0; c < 4; c++) {
             cli_cell(doc, "%s", cli_measured(ha_repeats_quantile(r, m, quantile[c])).s);
         }
@@ -96,7 +96,7 @@ static void add_histogram(struct cli_document *doc, const struct ha_repeats *r,
         most = count[bin] > most ? count[bin] : most;
     }
     cli_paragraph(doc, "%s (a bar counts from its time up to the next)",
-                  ha_service_words(r->measure[measure].name));
+                  ha_measure_words(&r->measure[measure]));
     cli_block(doc, CLI_VALUES)->is_attached = true;
     doc->last->column[0].least = 10;
     if (first > 0) {

@@ -233,7 +233,7 @@ static void add_measured(struct cli_document *doc, const struct ha_measure *meas
     const bool is_met = ha_measure_is_met(measure, value_s);
     struct ha_text text;
 
-    cli_row(doc, ha_service_words(measure->name), value_words(measure, value_s, &text));
+    cli_row(doc, ha_measure_words(measure), value_words(measure, value_s, &text));
     if (measure->has_range) {
         cli_add(doc, "   %s", is_met ? "✓" : "✗")->role = is_met ? CLI_GOOD : CLI_BAD;
         cli_add(doc, " expected %s", cli_expected(doc, measure));

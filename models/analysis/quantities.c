@@ -9,7 +9,11 @@
 #include "models/analysis/quantities.h"
 
 #include <math.h>
+#include <pthread.h>
+#include <stdio.h>
 #include <string.h>
+
+#include "models/text/intern.h"
 
 #define DURATION_FIRST_S 0.01 /* left edge of the first histogram bin */
 #define BINS_PER_DECADE  8.0
@@ -44,11 +48,32 @@ const struct ha_service_text *ha_service_find(const char *name)
     return NULL;
 }
 
+/* The words are kept until the process ends, like those of the table. */
+static const char *down_words(const char *name)
+{
+    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+    static struct sim_arena arena;
+    static struct ha_intern table;
+    char words[320];
+
+    snprintf(words, sizeof(words), "%.300s down", name);
+    pthread_mutex_lock(&lock);
+    if (table.arena == NULL) {
+        sim_arena_init(&arena);
+        ha_intern_init(&table, &arena);
+    }
+    const uint32_t i = ha_intern_text(&table, words);
+    const char *kept = table.entry[i].bytes;
+
+    pthread_mutex_unlock(&lock);
+    return kept;
+}
+
 const char *ha_service_words(const char *name)
 {
     const struct ha_service_text *s = ha_service_find(name);
 
-    return s != NULL ? s->words : name;
+    return s != NULL ? s->words : down_words(name);
 }
 
 bool ha_service_is_event(const char *name)

@@ -178,7 +178,7 @@ uint64_t ha_fingerprint_design(const struct ha_design *d)
     if (!d->vcluster.has_syncer) {
         hash = hash_lists(hash, d);
     }
-    if (d->judged != NULL) {
+    if (d->judged != NULL || d->n_services > HA_N_VC_SERVICES) {
         hash = hash_application(hash_lists(hash, d), d);
     }
     if (d->owns_host) {

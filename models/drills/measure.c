@@ -9,6 +9,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/analysis/quantities.h"
 #include "models/workloads/leader.h"
 #include "models/workloads/quorum.h"
 
@@ -229,6 +230,14 @@ void ha_measuring_end(struct ha_measuring *m, const struct ha_trace *t)
             }
         }
     }
+}
+
+const char *ha_measure_words(const struct ha_measure *measure)
+{
+    const bool is_plain =
+        measure->kind == HA_MEASURE_SERVICE && strchr(measure->name, ' ') == NULL;
+
+    return is_plain ? ha_service_words(measure->name) : measure->name;
 }
 
 bool ha_measure_is_met(const struct ha_measure *measure, double value_s)

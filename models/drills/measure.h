@@ -63,4 +63,7 @@ void ha_measuring_end(struct ha_measuring *m, const struct ha_trace *trace);
 /* Is the value in the expected range? True without one. */
 bool ha_measure_is_met(const struct ha_measure *measure, double value_s);
 
+/* The label of a measure: "API unreachable", "web down", or its own name. */
+const char *ha_measure_words(const struct ha_measure *measure);
+
 #endif

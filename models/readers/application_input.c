@@ -30,12 +30,14 @@ bool ha_form_workloads_matches(const struct ha_yaml *doc)
 int ha_form_workloads_read(struct ha_layers *layers, const struct ha_yaml *doc,
                            const char *path, struct sim_err *err)
 {
-    static const char *const keys[] = {"apiVersion", "kind",     "metadata",
-                                       "workloads",  "services", NULL};
+    static const char *const keys[] = {"apiVersion", "kind",   "metadata", "workloads",
+                                       "services",   "runsIn", NULL};
+    static const char *const places[] = {"host", "vcluster", NULL};
     static const char *const versions[] = {"nines/v1", NULL};
     struct ha_reader in = {layers->arena, err, 0};
 
     (void)path;
+    (void)ha_read_word(&in, doc, "runsIn", places, 0);
     ha_read_keys(&in, doc, "a kind: Workloads", keys);
     (void)ha_read_word(&in, doc, "apiVersion", versions, 0);
     layers->overlay = ha_yaml_merge(layers->arena, layers->overlay, doc);
@@ -66,20 +68,48 @@ static bool sets_values(const struct ha_design_request *request)
     return false;
 }
 
-bool ha_application_is_meant(const struct ha_layers *layers)
+static bool has_workloads(const struct ha_layers *layers)
 {
     for (uint32_t i = 0; i < layers->manifests->n; i++) {
         if (ha_app_is_workload(layers->manifests->item[i])) {
-            return layers->nodes->n == 0 || !sets_values(layers->request);
+            return true;
         }
     }
     return false;
+}
+
+bool ha_application_is_meant(const struct ha_layers *layers)
+{
+    return has_workloads(layers) &&
+           (layers->nodes->n == 0 || !sets_values(layers->request));
+}
+
+bool ha_application_is_inside(const struct ha_layers *layers)
+{
+    return strcmp(ha_app_text(layers->overlay, "runsIn"), "vcluster") == 0;
+}
+
+static int check_inside(const struct ha_layers *l, struct sim_err *err)
+{
+    int code = 0;
+
+    if (l->values_file == NULL || l->control_plane != NULL || l->is_rendered ||
+        l->api != NULL || !has_workloads(l)) {
+        code = ha_yaml_error(err, ha_yaml_get(l->overlay, "runsIn"),
+                             "runsIn: vcluster needs the values of a vCluster and the "
+                             "Deployments that run in it");
+        sim_err_hint(err, "nines run vcluster.yaml -f app.yaml -f overlay.yaml");
+    }
+    return code;
 }
 
 int ha_application_check(const struct ha_layers *layers, struct sim_err *err)
 {
     int code = 0;
 
+    if (ha_application_is_inside(layers)) {
+        return check_inside(layers, err);
+    }
     if (layers->overlay != NULL && !layers->has_application) {
         code = ha_yaml_error(err, layers->overlay,
                              "workloads and services correct how an application is "
@@ -150,6 +180,10 @@ int ha_application_finish(struct ha_layers *layers,
     const struct ha_app_request app = {layers->manifests, overlay, request->service,
                                        request->replicas};
 
+    if (!layers->has_application) { /* the flags are those of the vCluster */
+        return ha_application_read(
+            design, &(struct ha_app_request){layers->manifests, overlay, NULL, 0}, err);
+    }
     if (layers->skipped != NULL) {
         ha_layers_note(layers, "not read: %s", layers->why_skipped);
     }

@@ -17,6 +17,9 @@ void ha_application_adopt_pods(struct ha_layers *layers);
  */
 bool ha_application_is_meant(const struct ha_layers *layers);
 
+/* Does the overlay say that the manifests run inside the vCluster of the values? */
+bool ha_application_is_inside(const struct ha_layers *layers);
+
 /* After --set: refuses an overlay without an application, and vCluster values that
  * have no vCluster. */
 int ha_application_check(const struct ha_layers *layers, struct sim_err *err);

@@ -337,6 +337,16 @@ static int finish_control_plane(struct loader *ld)
     return code;
 }
 
+/* The workloads of a hosted control plane, and those that run inside it. */
+static int list_tenant(struct loader *ld)
+{
+    const int code = ha_control_plane_list(ld->design, ld->in.err);
+
+    return code == 0 && ha_application_is_inside(ld->layers)
+               ? ha_application_finish(ld->layers, ld->request, ld->design, ld->in.err)
+               : code;
+}
+
 /* Ordinary manifests, in place of the values. */
 static int finish_application(struct loader *ld)
 {
@@ -388,7 +398,7 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
         code = ld.in.code;
     }
     if (code == 0) {
-        code = ha_control_plane_list(design, err);
+        code = list_tenant(&ld);
         ha_fault_note(&code, ha_labels_check(design, err), err);
         if (request->is_variant || request->replicas > 0) {
             ha_quota_raise(design, ha_chart_of(layers->chart.minor).defaults);
@@ -467,7 +477,7 @@ static int finish_values(struct ha_layers *layers,
         code = read_host(&ld);
     }
     code = code != 0 ? code : read_tenant(&ld);
-    return code != 0 ? code : ha_control_plane_list(design, err);
+    return code != 0 ? code : list_tenant(&ld);
 }
 
 int ha_design_load_values(const struct ha_design_request *request,

@@ -235,7 +235,9 @@ static int check_beside(struct ha_layers *l, struct sim_err *err)
     } else if (l->host_file == NULL && l->installed == NULL && l->object_name == NULL) {
         code = ha_refuse_known_kind(l->manifests, err); /* meant as the host */
     }
-    note_unread(l);
+    if (!ha_application_is_inside(l)) {
+        note_unread(l);
+    }
     return code;
 }
 

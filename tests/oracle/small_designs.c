@@ -122,6 +122,16 @@ Test(small_designs, three_members_crash)
                             .biased_precision = 0.1});
 }
 
+Test(small_designs, members_of_an_application_crash)
+{
+    static const char *const set[] = {"catalog.etcd.crash.rate=20000/y", NULL};
+
+    compare(&(struct small){.file = "tests/data/readers/apps/k-of-n.yaml",
+                            .set = set,
+                            .on = HA_FM_BIT(POD_CRASH),
+                            .crude_years = 3.0});
+}
+
 Test(small_designs, two_replicas_elect_a_leader)
 {
     static const char *const set[] = {

@@ -318,7 +318,7 @@ static void correct(struct ha_app *app, const struct ha_app_part *part,
     }
     program->releases =
         ha_read_bool(&app->in, part->correction, "releases", program->releases);
-    if (part->product == NULL) {
+    if (behaves(part, "replicas")) {
         refuse_idle(app, part, "failover");
     } else if (!ha_yaml_is_null(ha_yaml_get(part->correction, "failover"))) {
         read_range(app, part->correction, "failover", &program->failover);

@@ -81,10 +81,20 @@ static enum ha_app_role role_of(const struct ha_app_part *part, const char *serv
 }
 
 /* "data" names the loss of a control plane's data in all answers. */
+static bool is_reserved(const struct ha_app *app, const char *name)
+{
+    bool is = strcmp(name, "data") == 0;
+
+    for (uint32_t i = 0; i < app->design->n_services; i++) {
+        is = is || strcmp(app->design->service[i].name, name) == 0;
+    }
+    return is;
+}
+
 static const char *free_name(const struct ha_app *app, const char *name,
                              const char *more)
 {
-    while (strcmp(name, "data") == 0 || ha_app_service(app, name, NULL) != NULL) {
+    while (is_reserved(app, name) || ha_app_service(app, name, NULL) != NULL) {
         name = sim_arena_printf(app->in.arena, "%s-%s", name, more);
     }
     return name;
@@ -299,7 +309,7 @@ static struct ha_service new_gate(struct ha_app *app, const struct ha_app_servic
         .name = s->name,
         .gate = HA_GATE_ALL,
         .need = sim_arena_calloc(app->in.arena,
-                                 s->n_parts + s->n_needs + app->design->n_extras,
+                                 s->n_parts + s->n_needs + app->design->n_extras + 1,
                                  sizeof(struct ha_need)),
         .place = s->place};
 }
@@ -325,8 +335,14 @@ void ha_app_add_service(struct ha_app *app, const struct ha_app_service *s)
 
     add_programs(app, s, &pods);
     pods.name = sim_arena_printf(app->in.arena, "%s (pods)", s->name);
+    if (design->vcluster.cp != NULL) { /* a restore deletes all synced pods */
+        add_need(&gate, HA_NEED_TENANT, NULL);
+    }
     for (uint32_t i = 0; i < design->n_extras; i++) {
-        if (strcmp(design->extra[i].service, "dns") != 0) {
+        const char *who = design->extra[i].service;
+
+        if (strcmp(who, "all") == 0 ||
+            (strcmp(who, "api") == 0 && design->vcluster.cp == NULL)) {
             add_need(&gate, HA_NEED_SYSTEM, design->extra[i].name);
         }
     }

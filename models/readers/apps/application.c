@@ -86,7 +86,7 @@ static bool can_keep(const struct ha_app_service *s)
 
 static void keep_services(struct ha_app *app)
 {
-    uint32_t n = 0;
+    uint32_t n = app->design->n_services;
     uint32_t n_left = 0;
 
     for (uint32_t i = 0; i < app->n_services; i++) {
@@ -189,12 +189,54 @@ static void note_reading(struct ha_app *app)
                 s->name, s->need[0]->name, s->n_needs > 1 ? " and more" : "", s->hint);
         }
     }
+    if (app->n_parts > 1 && app->judged->n_needs == 0 && !app->judged->is_corrected &&
+        app->judged->part[0]->product == NULL) {
+        ha_design_note(design, "%.60s is assumed to need no other service",
+                       app->judged->name);
+    }
     ha_app_note_skipped(design, app->request->objects);
+    if (design->vcluster.cp != NULL) {
+        ha_design_note(design,
+                       "the application runs inside the vCluster (--service %.60s "
+                       "judges it), and its own faults are not simulated",
+                       app->judged->name);
+        return;
+    }
     ha_design_note(design, "the answer covers the infrastructure and roll-outs, not "
                            "faults of the programs themselves");
 }
 
 /* ---- the lists ---- */
+
+/* As its DNS: the control plane creates the pods, and they wait for its API. */
+static void put_in_vcluster(struct ha_app *app, struct ha_app_part *part)
+{
+    const struct ha_design *design = app->design;
+    struct ha_workload *w = &part->workload;
+    bool is_taken = false;
+
+    for (uint32_t i = 0; i < design->n_programs; i++) {
+        is_taken = is_taken || strcmp(design->program[i].name, w->name) == 0 ||
+                   strcmp(design->program[i].workload->name, w->name) == 0;
+    }
+    if (is_taken &&
+        ha_read_fail(&app->in, part->object,
+                     "a part of the vCluster is called %.60s, too", w->name)) {
+        sim_err_hint(app->in.err,
+                     "rename the workload, or the vCluster: --release NAME");
+    }
+    if ((w->is_statefulset || strcmp(part->behaviour, "replicas") != 0) &&
+        ha_read_fail(
+            &app->in, part->object,
+            "%.60s has a volume, a leader or a StatefulSet; inside a vCluster only "
+            "stateless Deployments are simulated",
+            w->name)) {
+        sim_err_hint(app->in.err,
+                     "simulate it on the host: leave out the values and runsIn");
+    }
+    w->needs_api = true;
+    w->synced_by = design->vcluster.name;
+}
 
 static void add_workloads(struct ha_app *app)
 {
@@ -203,6 +245,9 @@ static void add_workloads(struct ha_app *app)
 
         if (part->is_kept) {
             ha_app_read_pods(app, part);
+        }
+        if (part->is_kept && app->design->vcluster.cp != NULL) {
+            put_in_vcluster(app, part);
         }
         if (part->is_kept && app->in.code == 0) {
             app->in.code =
@@ -239,10 +284,12 @@ int ha_application_read(struct ha_design *design, const struct ha_app_request *r
     if (request->replicas > 0) {
         judged->replicas = (uint32_t)request->replicas;
     }
-    design->judged = judged;
-    design->host_keys = "host.";
-    design->namespace_name =
-        ha_yaml_text(ha_yaml_at(app.judged->object, "metadata.namespace"), "default");
+    if (design->vcluster.cp == NULL) {
+        design->judged = judged;
+        design->host_keys = "host.";
+        design->namespace_name = ha_yaml_text(
+            ha_yaml_at(app.judged->object, "metadata.namespace"), "default");
+    }
     keep_parts(&app);
     keep_services(&app);
     check_standby(&app);

@@ -118,7 +118,7 @@ Test(design_faults, kinds_of_documents, .fini = done)
         {"kind: Catalog\nextends: moon\n", "unknown catalogue \"moon\"", "aws, gcp", 0,
          0},
         {"kind: List\n", "needs items", "", 1, 1},
-        {"kind: List\nitems:\n- kind: Pod\n", "nines simulates control planes",
+        {"kind: List\nitems:\n- kind: Pod\n", "no Deployment or StatefulSet",
          "give a vcluster.yaml", 3, 3},
         {"kind: Node\nmetadata: {}\n", "needs metadata.name", "", 1, 1},
         {"kind: Node\nmetadata: {name: x}\n", "no status.allocatable",

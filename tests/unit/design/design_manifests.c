@@ -92,7 +92,7 @@ static void refuses(const char *text, const char *other, const char *message)
 Test(design_manifests, what_is_missing_is_named, .fini = done)
 {
     refuses(API, NULL, "api needs an etcd");
-    refuses(ETCD BUDGET, NULL, "simulates control planes");
+    refuses(BUDGET, NULL, "no Deployment or StatefulSet");
     refuses(API ETCD OTHER_API, NULL, "2 designs: api, other");
     refuses(API ETCD, "configs/designs/embedded-etcd.yaml", "given twice");
 }
