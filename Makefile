@@ -402,6 +402,7 @@ bench: $(B)/bench build/nines ## speed of the engine and of answers, as ratios
 	@tests/bench/answers.sh
 	@tests/bench/advice.sh
 	@tests/bench/dumps.sh
+	@tests/bench/capacity.sh
 
 -include $(ALL_SRC:%.c=$(B)/%.d)
 

@@ -132,24 +132,62 @@ static int read_svg(const char *path, struct sim_arena *arena, const char **svg,
     return rc;
 }
 
-static int draw_both(const struct ha_advice *advice, const struct kind *kind,
-                     const char *dir, struct sim_arena *arena, struct plot_picture *out,
+/* A chart of the advice, or with `fill` one about another subject. */
+struct page_chart {
+    const char *name;
+    const struct kind *kind;
+    plot_chart_fill fill;
+    const void *subject;
+};
+
+static int draw_shape(const struct page_chart *what, struct plot_chart *chart,
+                      const char *dir, struct sim_err *err)
+{
+    chart->name = what->name;
+    return what->fill != NULL
+               ? plot_chart_draw(chart, what->fill, what->subject, dir, err)
+               : draw(what->subject, what->kind, chart, dir, err);
+}
+
+static int draw_both(const struct page_chart *what, const char *dir,
+                     struct sim_arena *arena, struct plot_picture *out,
                      struct sim_err *err)
 {
-    const char *path = sim_arena_printf(arena, "%s/%s.svg", dir, kind->name);
+    const char *path = sim_arena_printf(arena, "%s/%s.svg", dir, what->name);
     struct plot_chart page = {.shape = PLOT_PAGE};
-    int rc = draw(advice, kind, &page, dir, err);
+    int rc = draw_shape(what, &page, dir, err);
 
     if (rc != 0 || !page.has_finding) {
         return rc;
     }
     out->title = sim_arena_strdup(arena, page.headline);
     rc = read_svg(path, arena, &out->wide, err);
-    rc = rc == 0
-             ? draw(advice, kind, &(struct plot_chart){.shape = PLOT_PHONE}, dir, err)
-             : rc;
+    rc = rc == 0 ? draw_shape(what, &(struct plot_chart){.shape = PLOT_PHONE}, dir, err)
+                 : rc;
     rc = rc == 0 ? read_svg(path, arena, &out->narrow, err) : rc;
     out->has_finding = rc == 0;
+    return rc;
+}
+
+static int draw_for_page(const struct page_chart *what, struct sim_arena *arena,
+                         struct plot_picture *out, struct sim_err *err)
+{
+    static const char *const end[] = {"svg", "gp", "dat"};
+    const char *tmp = getenv("TMPDIR");
+    char *dir = sim_arena_printf(arena, "%s/nines-XXXXXX",
+                                 tmp != NULL && tmp[0] != '\0' ? tmp : "/tmp");
+
+    if (mkdtemp(dir) == NULL) {
+        return sim_err_set(err, SIM_ERR_IO, "cannot make a directory %s: %s", dir,
+                           strerror(errno));
+    }
+    const int rc = draw_both(what, dir, arena, out, err);
+
+    for (size_t i = 0; i < sizeof(end) / sizeof(end[0]); i++) {
+        unlink(sim_arena_printf(arena, "%s/%s.%s", dir, what->name, end[i]));
+    }
+    unlink(sim_arena_printf(arena, "%s/style.gp", dir));
+    rmdir(dir);
     return rc;
 }
 
@@ -157,10 +195,6 @@ int plot_chart_svg(const struct ha_advice *advice, const char *name,
                    struct sim_arena *arena, struct plot_picture *out,
                    struct sim_err *err)
 {
-    static const char *const end[] = {"svg", "gp", "dat"};
-    const char *tmp = getenv("TMPDIR");
-    char *dir = sim_arena_printf(arena, "%s/nines-XXXXXX",
-                                 tmp != NULL && tmp[0] != '\0' ? tmp : "/tmp");
     size_t k = 0;
 
     while (k < N_KINDS && strcmp(kinds[k].name, name) != 0) {
@@ -168,19 +202,17 @@ int plot_chart_svg(const struct ha_advice *advice, const char *name,
     }
     SIM_CHECK(k < N_KINDS);
     *out = (struct plot_picture){.has_finding = false};
-    if (advice->n == 0) {
-        return 0;
-    }
-    if (mkdtemp(dir) == NULL) {
-        return sim_err_set(err, SIM_ERR_IO, "cannot make a directory %s: %s", dir,
-                           strerror(errno));
-    }
-    const int rc = draw_both(advice, &kinds[k], dir, arena, out, err);
+    return advice->n == 0
+               ? 0
+               : draw_for_page(&(struct page_chart){name, &kinds[k], NULL, advice},
+                               arena, out, err);
+}
 
-    for (size_t i = 0; i < sizeof(end) / sizeof(end[0]); i++) {
-        unlink(sim_arena_printf(arena, "%s/%s.%s", dir, name, end[i]));
-    }
-    unlink(sim_arena_printf(arena, "%s/style.gp", dir));
-    rmdir(dir);
-    return rc;
+int plot_subject_svg(const char *name, plot_chart_fill layout, const void *subject,
+                     struct sim_arena *arena, struct plot_picture *out,
+                     struct sim_err *err)
+{
+    *out = (struct plot_picture){.has_finding = false};
+    return draw_for_page(&(struct page_chart){name, NULL, layout, subject}, arena, out,
+                         err);
 }

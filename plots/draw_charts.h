@@ -27,4 +27,9 @@ int plot_chart_svg(const struct ha_advice *advice, const char *name,
                    struct sim_arena *arena, struct plot_picture *out,
                    struct sim_err *err);
 
+/* As plot_chart_svg, for a chart about another subject than the advice. */
+int plot_subject_svg(const char *name, plot_chart_fill layout, const void *subject,
+                     struct sim_arena *arena, struct plot_picture *out,
+                     struct sim_err *err);
+
 #endif

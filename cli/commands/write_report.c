@@ -6,11 +6,12 @@
 
 #include "cli/console/signals.h"
 #include "cli/formats/outputs.h"
+#include "plots/capacity.h"
 #include "plots/gantt.h"
 
 static const char *const charts[] = {"causes", "topology", "survival",
                                      "years",  "inputs",   "pareto"};
-_Static_assert(sizeof(charts) / sizeof(*charts) <= CLI_MOST_CHARTS, "too many charts");
+_Static_assert(sizeof(charts) / sizeof(*charts) < CLI_MOST_CHARTS, "too many charts");
 
 /* Signals are held back, so that no temporary directory remains. */
 static int draw_charts(struct sim_arena *arena, struct cli_report_answer *report,
@@ -26,6 +27,43 @@ static int draw_charts(struct sim_arena *arena, struct cli_report_answer *report
         rc = plot_chart_svg(report->compared.advice, chart->name, arena,
                             &chart->picture, err);
     }
+    cli_signals_release();
+    return rc;
+}
+
+/* For a host with tenants: the nodes for half as many up to twice as many. */
+static int find_growth(struct sim_arena *arena, struct cli_report_answer *report,
+                       struct sim_err *err)
+{
+    const struct ha_advice *advice = report->compared.advice;
+    const struct ha_target *target = advice->row[advice->chosen].finding.target;
+    struct sim_study study = sim_study_default();
+    uint32_t from = 0;
+    uint32_t to = 0;
+
+    if (!target->has_design || target->design.owns_host ||
+        target->design.host.n_tenants < 2) {
+        return 0;
+    }
+    const struct ha_capacity_request request = {
+        1, target, {target->design.host.n_tenants}, &study};
+    struct ha_growth *growth = sim_arena_alloc(arena, sizeof(*growth));
+    struct cli_report_chart *chart = &report->chart[report->n_charts];
+
+    study.seed = report->compared.effort->seed;
+    study.stop = &cli_stop;
+    ha_growth_around(request.n_wanted[0], &from, &to);
+    int rc = ha_growth_study(growth, arena, &request, from, to, err);
+
+    if (rc != 0 || cli_is_stopped()) {
+        return rc;
+    }
+    report->growth = growth;
+    report->n_charts++;
+    chart->name = "capacity";
+    cli_signals_hold();
+    rc = plot_subject_svg(chart->name, plot_capacity_fill, growth, arena,
+                          &chart->picture, err);
     cli_signals_release();
     return rc;
 }
@@ -109,6 +147,7 @@ int cli_write_report(const char *path, struct cli_report_answer *report,
     report->outage = outage;
     if (rc == 0 && !report->compared.is_stopped) {
         find_outage(&arena, report, outage);
+        rc = find_growth(&arena, report, err);
     }
     rc = rc == 0 ? cli_write_file(path, "html", &cli_report_view, report, err) : rc;
     ha_avoidable_outage_release(&outage->found);

@@ -102,6 +102,12 @@ void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *f,
         add_survived(doc, f, r);
         return;
     }
+    if (r->fits && r->worst != NULL && r->worst->n_down + r->worst->n_no_room == 0) {
+        cli_add(doc, "The loss of a zone is survived, but not that of every node.")
+            ->role = CLI_BAD;
+        add_reasons(doc, f, r);
+        return;
+    }
     cli_add(doc, "The loss of a zone is not survived")->role = CLI_BAD;
     if (ha_reserves_lack_zones(r)) {
         cli_add(

@@ -6,6 +6,7 @@
 
 #include "cli/views/compare_view.h"
 #include "models/drills/avoidable_outage.h"
+#include "models/drills/capacity_search.h"
 #include "plots/draw_charts.h"
 
 #define CLI_MOST_CHARTS 16
@@ -31,6 +32,7 @@ struct cli_report_answer {
     uint32_t n_charts;
     struct cli_report_chart chart[CLI_MOST_CHARTS];
     const struct cli_report_outage *outage;
+    const struct ha_growth *growth; /* of a host with tenants; else NULL */
 };
 
 extern const struct cli_view cli_report_view;

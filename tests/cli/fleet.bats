@@ -48,7 +48,8 @@ EOF
 @test "tenants in the host file: the others are a load for run and place, too" {
     printf 'apiVersion: nines/v1\nkind: Host\ntenants: 12\n' >"$BATS_TEST_TMPDIR/host.yaml"
     nines fleet $guide -f "$BATS_TEST_TMPDIR/host.yaml"
-    expect_code 0
+    expect_code 3 # API pods must stay in their zone, and one zone has no room for them
+    out_has "The loss of a zone is survived, but not that of every node."
     out_has "12 virtual clusters like guide-corrected: all fit. 3 more would, without any reserve"
     nines place $guide -f "$BATS_TEST_TMPDIR/host.yaml" --headroom
     out_has "3 more virtual clusters"

@@ -1,0 +1,194 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The load of lost nodes moves, and nines fleet finds the number of nodes for it.
+
+load helpers
+
+guide=configs/designs/guide-corrected.yaml
+quick=(--method crude --years 1 -j 1)
+critical=controlPlane.statefulSet.scheduling.priorityClassName=system-cluster-critical
+dns=controlPlane.coredns
+
+# fleet ARG...: the answer as JSON, checked against its schema by the first test.
+fleet() {
+    nines fleet "$@" "${quick[@]}" -o json
+}
+
+# holds FILTER: true of the first size of the last answer.
+holds() {
+    [ "$(jq ".sizes[0] | $1" <<<"$out")" = true ] || { echo "not $1: $out $err"; return 1; }
+}
+
+# The flags of the advice for a zone, in the array `advice`.
+read_advice() {
+    mapfile -t advice < <(jq -r "${1:-.sizes[0]}"'.capacity.zone_loss.set[] | "--set", .' "$BATS_TEST_TMPDIR/out")
+}
+
+host() {
+    printf 'apiVersion: nines/v1\nkind: Host\n%s\n' "$1" | file host.yaml
+    host=(-f "$BATS_TEST_TMPDIR/host.yaml")
+}
+
+@test "the usage of a lost zone needs room, and the advice gives it" {
+    fleet $guide --set host.usage=75% --tenants 1 --node-sizes 8x32Gi,2x16Gi=0.1/h
+    expect_code 3
+    valid $schemas/nines-fleet-v1.schema.json "$BATS_TEST_TMPDIR/out"
+    holds '.zones[0] | .pods_without_room > 0 and .needed_share.cpu > 1.125'
+    holds '.nodes_needed.zone_loss == 12 and .capacity.zone_loss.usd_per_month > 1.33 * .usd_per_month'
+    holds '[.node_sizes[].nodes_needed.zone_loss] == [6, 24]'
+    holds '.node_sizes[1].capacity.zone_loss.usd_per_month / 24 / 73.05 | . > 0.999 and . < 1.001'
+    read_advice '.sizes[0].node_sizes[0]'
+    local large=("${advice[@]}")
+    read_advice
+    fleet $guide --set host.usage=75% --tenants 1 "${advice[@]}"
+    expect_code 0
+    holds '.nodes == 12'
+    fleet $guide --set host.usage=75% --tenants 1 "${large[@]}"
+    expect_code 0
+    holds '.nodes == 6'
+}
+
+@test "the verdict comes first, and names the mistake of the design" {
+    nines fleet configs/designs/guide.yaml --set 'host.nodePools[0].count=8' --tenants 20 "${quick[@]}"
+    expect_code 3
+    [[ $(head -1 <<<"$out") == "The loss of a zone is not survived"* ]]
+    head -4 <<<"$out" | grep -q 'guide.yaml:83:.*labelSelector'
+    fleet configs/designs/guide.yaml --set 'host.nodePools[0].count=8' --tenants 20
+    holds '.nodes_needed.zone_loss == null and .capacity.zone_loss.nodes > 0 and .designs[0].mistake == "no-selector"'
+}
+
+@test "a host with too few zones is told so, and fails only for room" {
+    for zones in '{a}' '{a,b}'; do
+        nines fleet $guide --set "host.zones=$zones" --set 'host.nodePools[0].count=5' --tenants 2 "${quick[@]}"
+        expect_code 0
+        head -1 <<<"$out" | grep -Eq 'not survived: (the host has only one|of two zones)'
+    done
+    fleet $guide --set 'host.zones={a,b}' --set 'host.nodePools[0].count=5' --set host.usage=60% --tenants 2
+    expect_code 3
+}
+
+@test "a host without room for one virtual cluster gets its number of nodes, too" {
+    fleet $guide --set host.usage=99% --tenants 1
+    expect_code 3
+    holds '.placed == 0 and .nodes_needed.fit == 12'
+}
+
+@test "virtual clusters that run today are not counted twice" {
+    fleet $guide --set host.usage=60% --tenants 9
+    holds '.placed < 9'
+    fleet $guide --set host.usage=60% --tenants 9 --running 9
+    holds '.placed == 9 and (.requested_share.cpu - 0.6 | fabs) < 0.002'
+}
+
+@test "the workloads of tenants need room, and move" {
+    fleet $guide --tenants 4
+    holds '.requested_share.cpu < 0.25 and .passes'
+    fleet $guide --tenants 4 --workload cpu=5,memory=2Gi,pods=10
+    expect_code 3
+    holds '.placed == 4 and .requested_share.cpu > 0.8 and .zones[0].other_pods_without_room > 0'
+    fleet $guide --tenants 4 --workload cpu=50,pods=1
+    holds '.placed == 0 and .nodes_needed.fit == null'
+}
+
+@test "an autoscaler adds nodes after its delay, up to its limit" {
+    host 'usage: 85%
+nodePools: [{count: 4, maxCount: 8}]'
+    fleet $guide "${host[@]}" --tenants 1
+    expect_code 0
+    holds 'all(.zones[]; .nodes_added >= 3 and .nodes_added <= 4 and .last_pod_placed_s > 450)'
+    fleet $guide "${host[@]}" --tenants 1 --set 'host.nodePools[0].maxCount=5'
+    expect_code 3
+    holds 'all(.zones[]; .nodes_added == 2 and .pods_without_room > 0)'
+}
+
+@test "pools with other taints are sized on their own, and single nodes get extra ones" {
+    host 'nodePools:
+  - {name: gpu, count: 1, usage: 50%, taints: [{key: gpu}]}
+  - {name: main, count: 1}'
+    fleet $guide "${host[@]}" --tenants 20
+    holds '.capacity.zone_loss.set | length == 1 and (.[0] | startswith("host.nodePools[1].count"))'
+    host 'usage: 70%
+nodes: [{name: x, zone: a}, {name: y, zone: b}, {name: z, zone: c}]'
+    fleet $guide "${host[@]}" --tenants 1
+    holds '.nodes_needed.zone_loss == 6'
+    read_advice
+    fleet $guide "${host[@]}" --tenants 1 "${advice[@]}"
+    expect_code 0
+}
+
+@test "growth: each reserve ends at the count that is named" {
+    fleet $guide --set host.usage=20% --tenants 4..20 --charts "$BATS_TEST_TMPDIR/charts"
+    valid $schemas/nines-fleet-v1.schema.json "$BATS_TEST_TMPDIR/out"
+    grep -q 'survives a zone' "$BATS_TEST_TMPDIR/charts/capacity.svg"
+    jq -r '.growth.most_virtual_clusters | to_entries[] | "\(.key) \(.value)"' "$BATS_TEST_TMPDIR/out" | file ends
+    [ "$(wc -l <"$BATS_TEST_TMPDIR/ends")" -eq 3 ]
+    while read -r reserve n; do
+        fleet $guide --set host.usage=20% --tenants "$n,$((n + 1))"
+        jq -e "[.sizes[].reserves.$reserve] == [true, false]" "$BATS_TEST_TMPDIR/out"
+    done <"$BATS_TEST_TMPDIR/ends"
+}
+
+@test "what is wrong with the flags of capacity" {
+    for bad in "--tenants 9..3" "--tenants 1..2..3" "--tenants 1,2..3" "--running x" "--workload gpu=1" \
+        "--workload cpu=x" "--node-sizes 8" "--node-sizes 8x32" "--node-sizes 8x32Gi=1"; do
+        # shellcheck disable=SC2086 # a flag and its value
+        nines fleet $guide --set host.tenants=2 $bad
+        expect_code 2
+        [ -z "$out" ]
+    done
+}
+
+@test "sweep says when not all tenants fit" {
+    nines sweep $guide --set host.tenants=20 nodes=3,6 "${quick[@]}"
+    [ "$(grep -c 'the host has room for' <<<"$out")" -eq 1 ]
+    out_has "room for 15 of its 20"
+}
+
+# Drills of 16 in which DNS is still down 30 min after the loss of the zone of its pod.
+dns_stays_down() {
+    local seed n=0
+    for seed in $(seq 16); do
+        nines trace $guide --set $dns.deployment.replicas=1 --set $dns.deployment.resources.requests.cpu=200m \
+            "$@" --lose zone=a --for 1h --service dns --seed "$seed" -o json
+        n=$((n + $(jq '[.outages[] | select(.service == "dns" and .duration_s > 1800)] | length' <<<"$out")))
+    done
+    echo $n
+}
+
+@test "in a drill, a full host leaves a pod Pending; a priority or an autoscaler helps" {
+    [ "$(dns_stays_down --set host.usage=50%)" -eq 0 ]
+    [ "$(dns_stays_down --set host.usage=85%)" -ge 2 ]
+    [ "$(dns_stays_down --set host.usage=85% --set $dns.priorityClassName=system-cluster-critical)" -eq 0 ]
+    [ "$(dns_stays_down --set host.usage=85% --set 'host.nodePools[0].maxCount=9')" -le 1 ]
+}
+
+@test "the pods that stay Pending are those of a real kube-scheduler" {
+    local case sets n=0
+    while read -r case; do
+        host "$(jq -r '"usage: {cpu: \(.others * .other_mcpu)m, memory: \(.others * 256)Mi, pods: \(.others)}
+nodePools: [{count: 3, allocatable: {cpu: 4, memory: 16Gi}}]"' <<<"$case")"
+        sets=(--set "controlPlane.statefulSet.resources.requests.cpu=$(jq .api_mcpu <<<"$case")m"
+            --set "$dns.deployment.resources.requests.cpu=$(jq .dns_mcpu <<<"$case")m")
+        if [ "$(jq .critical <<<"$case")" = true ]; then sets+=(--set "$critical"); fi
+        if [ "$(jq .spread <<<"$case")" = true ]; then sets+=(-f tests/data/zone_loss/spread.yaml); fi
+        fleet tests/data/zone_loss/vcluster.yaml "${host[@]}" "${sets[@]}" --tenants "$(jq .tenants <<<"$case")"
+        # Only API pods have rules.
+        holds ".zones[0] | .without_room_by_priority
+            + [{priority: 2000000000, pods: .pods_refused_by_rules} | select(.pods > 0)]
+            == $(jq -c .pending <<<"$case")"
+        n=$((n + 1))
+    done < <(jq -c '.cases[]' tests/data/zone_loss/recorded.json)
+    [ "$n" -eq 5 ]
+}
+
+# Each host takes 2 CPU seconds. RANDOM_FLEETS=30 tries more.
+@test "random hosts: the advised count passes, one step less fails, and all commands agree" {
+    tests/cli/random_fleets.py "$NINES" "$BATS_TEST_TMPDIR" 1 "${RANDOM_FLEETS:-5}"
+}
+
+@test "the report of a host with tenants has a section on capacity" {
+    nines report $guide --set host.tenants=6 --precision 20% -j 1 --out "$BATS_TEST_TMPDIR/r.html"
+    expect_code 0
+    grep -q '>Capacity<' "$BATS_TEST_TMPDIR/r.html"
+    grep -q 'survives a zone' "$BATS_TEST_TMPDIR/r.html"
+}
