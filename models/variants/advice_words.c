@@ -258,6 +258,16 @@ static const char *gap(struct ha_advice *a)
 
 /* ---- the rest ---- */
 
+/* A price in the downtime of another service must not be read as that of the table. */
+static const char *price_words(struct ha_advice *a, const struct ha_lint_price *price)
+{
+    const bool is_other =
+        strcmp(price->service, ha_focus(&chosen_of(a)->finding)->name) != 0;
+
+    return TEXT(", %s%s%s a year", is_other ? ha_service_words(price->service) : "",
+                is_other ? " for " : "", ha_duration(price->saved_s).s);
+}
+
 static const char *fix_first(struct ha_advice *a)
 {
     char place[640];
@@ -277,7 +287,7 @@ static const char *fix_first(struct ha_advice *a)
     return TEXT("Fix first%s: %s, %s (%s%s).",
                 a->n_fixes > 1 ? TEXT(" (1 of %u)", a->n_fixes) : "",
                 ha_lint_place(f, place, sizeof(place)), f->why, f->rule->id,
-                has_price ? TEXT(", %s a year", ha_duration(f->price->saved_s).s) : "");
+                has_price ? price_words(a, f->price) : "");
 }
 
 static const char *range(struct ha_advice *a)
