@@ -89,6 +89,15 @@ static void add_share_cell(struct cli_document *doc, const struct ha_advice *a,
     }
 }
 
+static void add_name_cell(struct cli_document *doc, const struct ha_advice_row *row,
+                          bool is_chosen)
+{
+    const char *indent = doc->is_page ? "" : "  ";
+
+    cli_item(doc, "%s%s", is_chosen ? "> " : indent, ha_short(row->name, NAME_WIDTH).s)
+        ->role = is_chosen ? CLI_STRONG : CLI_PLAIN;
+}
+
 void cli_add_advice_table(struct cli_document *doc, const struct ha_advice *a,
                           uint32_t most)
 {
@@ -114,12 +123,7 @@ void cli_add_advice_table(struct cli_document *doc, const struct ha_advice *a,
         if (i >= n_first && !is_chosen) {
             continue;
         }
-        cli_item(doc, "%s%s",
-                 is_chosen      ? "> "
-                 : doc->is_page ? ""
-                                : "  ",
-                 ha_short(row->name, NAME_WIDTH).s)
-            ->role = is_chosen ? CLI_STRONG : CLI_PLAIN;
+        add_name_cell(doc, row, is_chosen);
         cli_cell(doc, "%s", downtime_cell(doc, row));
         add_share_cell(doc, a, row);
         if (has_zones) {
@@ -224,7 +228,7 @@ void cli_add_changes(struct cli_document *doc, const struct ha_advice *a)
         }
     }
     if (a->words.fix_first != NULL) {
-        add_pair(doc, a->words.fix_first, NULL, has_settings);
+        add_pair(doc, a->words.fix_first, NULL, has_settings || cli_is_brief(doc));
         cli_add_fix_command(doc, a);
     }
 }
@@ -260,7 +264,8 @@ static const char *add_warnings(struct cli_document *doc, const char *text,
     return text;
 }
 
-void cli_add_footnote(struct cli_document *doc, const struct ha_advice *a)
+void cli_add_footnote(struct cli_document *doc, const struct ha_advice *a,
+                      const char *first)
 {
     const char *note = a->row[a->today].finding.target->note;
     const char *text = note != NULL ? cli_text(doc, "%s. ", note) : "";
@@ -269,6 +274,9 @@ void cli_add_footnote(struct cli_document *doc, const struct ha_advice *a)
         if (!a->row[i].is_fixed || i == a->chosen) {
             text = add_warnings(doc, text, &a->row[i].finding.target->design);
         }
+    }
+    if (first != NULL && !doc->is_quiet) {
+        text = cli_text(doc, "%s %s", first, text);
     }
     if (*text != '\0' || !doc->is_quiet) {
         cli_add_sentence(doc, cli_text(doc, "%sMore: -v", text));

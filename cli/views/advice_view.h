@@ -37,8 +37,10 @@ void cli_add_fix_command(struct cli_document *doc, const struct ha_advice *advic
 /* Adds what no design changes, and how sure the advice is. */
 void cli_add_outlook(struct cli_document *doc, const struct ha_advice *advice);
 
-/* Ends a brief answer: what was assumed about the designs, and their warnings. */
-void cli_add_footnote(struct cli_document *doc, const struct ha_advice *advice);
+/* Ends a brief answer: a sentence of the caller (or NULL), what was assumed about the
+ * designs, and their warnings. */
+void cli_add_footnote(struct cli_document *doc, const struct ha_advice *advice,
+                      const char *first);
 
 /* Returns the value of the JSON key `advice`. */
 json_t *cli_advice_tree(const struct ha_advice *advice);

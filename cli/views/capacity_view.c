@@ -134,8 +134,8 @@ void cli_add_nodes_advice(struct cli_document *doc, const struct ha_capacity *ca
                           const struct ha_reserves *today, const struct ha_host *host)
 {
     const bool has_zones = today->n_used_zones > 1;
-    const struct ha_nodes_needed *needed =
-        &capacity->needed[has_zones ? HA_RESERVE_ZONE : HA_RESERVE_NODE];
+    const enum ha_reserve reserve = has_zones ? HA_RESERVE_ZONE : HA_RESERVE_NODE;
+    const struct ha_nodes_needed *needed = &capacity->needed[reserve];
     const double usd = ha_nodes_usd_month(host);
 
     if (capacity->is_partial) {
@@ -145,9 +145,18 @@ void cli_add_nodes_advice(struct cli_document *doc, const struct ha_capacity *ca
         cli_line(doc, "No number of these nodes gives every pod room.");
         return;
     }
+    /* On a smaller host, pods may happen to be spread better than the design
+     * demands. */
+    if (needed->is_enough && needed->n < host->n_nodes && today->has_room[reserve] &&
+        !ha_reserves_hold(today, reserve)) {
+        cli_line(doc, "The %u nodes have room enough; their number is not the cause.",
+                 host->n_nodes);
+        return;
+    }
     cli_line(doc, "%s %s takes %u node%s",
              needed->is_enough ? "Surviving" : "Room for the pods of",
-             has_zones ? "a zone" : "a node", needed->n, cli_plural(needed->n));
+             has_zones ? "any node or zone" : "a node", needed->n,
+             cli_plural(needed->n));
     if (usd > 0) {
         cli_add(doc, " (%s a month)", ha_money(needed->usd_month).s);
     }

@@ -182,7 +182,7 @@ void cli_compare_tables(struct cli_document *doc, const struct cli_compare_answe
         add_differences(doc, c);
     }
     cli_compare_costs(doc, c);
-    cli_add_write_note(doc, c, false);
+    cli_add_write_note(doc, c);
 }
 
 /* ---- sentences ---- */
@@ -299,8 +299,7 @@ static void document(struct cli_document *doc, const void *answer)
     cli_add_changes(doc, a->advice);
     cli_add_outlook(doc, a->advice);
     if (is_brief) {
-        cli_add_write_note(doc, c, true);
-        cli_add_footnote(doc, a->advice);
+        cli_add_footnote(doc, a->advice, cli_write_sentence(doc, c));
         return;
     }
     add_head(doc, a);

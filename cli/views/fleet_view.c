@@ -64,7 +64,7 @@ static void add_answer(struct cli_document *doc, const struct ha_fleet_case *c)
 static void add_needed(struct cli_document *doc, const struct ha_fleet_case *c)
 {
     static const char *const title[HA_N_RESERVES] = {"fit", "lose any node",
-                                                     "lose any zone"};
+                                                     "lose any node or zone"};
 
     cli_table(doc, "TO", "NODES (A MONTH)", "FEWER ARE SHORT OF", "TODAY");
     for (int i = 0; i < HA_N_RESERVES && !c->capacity.is_partial; i++) {

@@ -268,7 +268,7 @@ static void document(struct cli_document *doc, const void *answer)
     }
     cli_add_outlook(doc, advice);
     if (is_brief) {
-        cli_add_footnote(doc, advice);
+        cli_add_footnote(doc, advice, NULL);
     } else {
         cli_add_notes(doc, &plan->design[plan->best].variant.target->design);
     }

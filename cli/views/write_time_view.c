@@ -2,6 +2,8 @@
 /* The write times of models/workloads/write_time.h, for people and for programs. */
 #include "cli/views/write_time_view.h"
 
+#include <string.h>
+
 #include "cli/formats/tree.h"
 #include "models/workloads/write_time.h"
 
@@ -69,21 +71,34 @@ void cli_add_write_rows(struct cli_document *doc, const struct ha_comparison *c)
     }
 }
 
-static void add_medians(struct cli_document *doc, const struct ha_comparison *c,
-                        const struct ha_write_time *time)
+static const char *median_words(struct cli_document *doc, const struct ha_write_time *t)
 {
-    const char *separator = " ";
-
-    for (uint32_t i = 0; i < c->n; i++) {
-        if (time[i].is_known) {
-            cli_add(doc, "%s%s (%s)", separator,
-                    leader_matters(&time[i]) ? by_leader(doc, &time[i])
-                                             : words(doc, time[i].typical_s),
-                    c->finding[i].target->name);
-            separator = ", ";
-        }
+    if (!t->is_known) {
+        return "-";
     }
-    cli_add(doc, ". ");
+    return leader_matters(t) ? by_leader(doc, t) : words(doc, t->typical_s);
+}
+
+const char *cli_write_sentence(struct cli_document *doc, const struct ha_comparison *c)
+{
+    struct ha_write_time time[HA_MOST_DESIGNS];
+    const char *first;
+    const char *all;
+    bool are_equal = true;
+
+    if (!times_of(c, time)) {
+        return NULL;
+    }
+    first = all = median_words(doc, &time[0]);
+    for (uint32_t i = 1; i < c->n; i++) {
+        const char *median = median_words(doc, &time[i]);
+
+        are_equal = are_equal && strcmp(median, first) == 0;
+        all = cli_text(doc, "%s, %s", all, median);
+    }
+    return cli_text(doc, "A write takes %s %s; throughput is not simulated.",
+                    are_equal ? first : all,
+                    are_equal ? "in each" : "in the designs' order");
 }
 
 static void add_throughput(struct cli_document *doc, uint32_t n,
@@ -106,21 +121,14 @@ static void add_throughput(struct cli_document *doc, uint32_t n,
     cli_add(doc, ".");
 }
 
-void cli_add_write_note(struct cli_document *doc, const struct ha_comparison *c,
-                        bool with_times)
+void cli_add_write_note(struct cli_document *doc, const struct ha_comparison *c)
 {
     struct ha_write_time time[HA_MOST_DESIGNS];
 
-    if (!times_of(c, time)) {
-        return;
+    if (times_of(c, time)) {
+        cli_paragraph(doc, "Write times are those of an idle store. ");
+        add_throughput(doc, c->n, time);
     }
-    cli_paragraph(doc, "%s",
-                  with_times ? "A write takes"
-                             : "Write times are those of an idle store. ");
-    if (with_times) {
-        add_medians(doc, c, time);
-    }
-    add_throughput(doc, c->n, time);
 }
 
 json_t *cli_write_time_json(const struct ha_target *target)

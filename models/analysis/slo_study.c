@@ -202,18 +202,3 @@ void ha_answer_release(struct ha_answer *answer)
     }
     *answer = (struct ha_answer){.n_looks = 0};
 }
-
-int ha_slo_study_run(const struct sim_model *model, const struct sim_study *study,
-                     const struct ha_slo *slo, struct sim_result *result,
-                     struct sim_err *err)
-{
-    struct ha_answer answer = {.n_looks = 0};
-    const int rc =
-        ha_answer_improve(&answer, model, study, slo, &HA_POLICY_DECIDE, err);
-
-    if (rc != 0) {
-        ha_answer_release(&answer);
-    }
-    *result = answer.result;
-    return rc;
-}

@@ -54,9 +54,4 @@ double ha_answer_precision(const struct ha_answer *answer, uint32_t focus);
 /* Releases the result, if there is one. The answer is then empty. */
 void ha_answer_release(struct ha_answer *answer);
 
-/* Simulates one design with HA_POLICY_DECIDE. Errors: as sim_study_run. */
-int ha_slo_study_run(const struct sim_model *model, const struct sim_study *study,
-                     const struct ha_slo *slo, struct sim_result *result,
-                     struct sim_err *err);
-
 #endif

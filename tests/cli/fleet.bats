@@ -81,3 +81,11 @@ EOF
     most=$(jq '[.sizes[0].zones[].stays_down] | max' "$BATS_TEST_TMPDIR/out")
     grep -q "$most of 12 virtual clusters stay without API" "$BATS_TEST_TMPDIR/charts/fleet.svg"
 }
+
+@test "a design that fails on a host with room is not told to take fewer nodes" {
+    nines fleet configs/designs/guide.yaml --tenants 2 --years 1
+    expect_code 3
+    out_has "[no-selector]"
+    out_has "their number is not the cause"
+    refute out_has "Surviving"
+}

@@ -87,7 +87,7 @@ setup() {
 @test "names stay text in the Markdown of fleet, and in the hint of trace --lose zone" {
     file named.yaml <<<'{kind: Design, name: "<b>x", host: {zones: ["a b", c]}}'
     nines fleet "$BATS_TEST_TMPDIR/named.yaml" --tenants 2 --years 1 -o markdown
-    expect_code 0
+    expect_code 3 # one replica does not survive the loss of its zone
     refute grep -E '(^|[^\\])<b>' "$BATS_TEST_TMPDIR/out"
     nines trace "$BATS_TEST_TMPDIR/named.yaml" --lose zone -o svg
     expect_code 2

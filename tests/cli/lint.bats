@@ -227,7 +227,7 @@ PY
         --years 1 --method crude
     out_has "nines lint -f $guide -f configs/hosts/three-zones.yaml"
     nines report $guide --years 1 --method crude -O "$BATS_TEST_TMPDIR/page.html"
-    [ "$(grep -c "class=.quiet.>$guide:" "$BATS_TEST_TMPDIR/page.html")" = 5 ]
+    [ "$(grep -c "class=.quiet.>$guide:" "$BATS_TEST_TMPDIR/page.html")" = 6 ]
     nines run -v configs/designs/guide-corrected.yaml --years 1 --method crude
     [ "$(grep -c Mistakes "$BATS_TEST_TMPDIR/out")" = 0 ]
 }

@@ -292,7 +292,7 @@ load helpers
 
 @test "explain knows every column of fleet and place" {
     {
-        "$NINES" fleet configs/designs/guide.yaml --tenants 2
+        "$NINES" fleet configs/designs/guide.yaml --tenants 2 || [ $? = 3 ]
         "$NINES" place configs/designs/guide.yaml --headroom
     } | grep -E '^ *[A-Z]{3,}.*  [A-Z]{3,}|^  API DOWN AFTER' | sed 's/   *\([0-9].*\)*/\n/g' |
         sed 's/^ *//; /^[^A-Z]/d; /^$/d' | sort -u >"$BATS_TEST_TMPDIR/columns"

@@ -44,7 +44,7 @@ Test(slo, an_interrupt_before_the_verdict_leaves_the_first_answer_as_partial)
     struct sim_study study = sim_study_default();
     struct ha_slo slo = ha_slo_default();
     struct sim_result first;
-    struct sim_result result;
+    struct ha_answer answer = {.n_looks = 0};
     struct sim_err err;
     int n_studies = 0;
 
@@ -61,11 +61,12 @@ Test(slo, an_interrupt_before_the_verdict_leaves_the_first_answer_as_partial)
     study.stop = &stop_now;
     study.progress = interrupt_second_study;
     study.progress_context = &n_studies;
-    cr_assert(ha_slo_study_run(&kofn.model, &study, &slo, &result, &err) == 0);
-    cr_assert(result.is_partial && !first.is_partial);
-    cr_assert_eq(result.n_events, first.n_events);
+    cr_assert(ha_answer_improve(&answer, &kofn.model, &study, &slo, &HA_POLICY_DECIDE,
+                                &err) == 0);
+    cr_assert(answer.result.is_partial && !first.is_partial);
+    cr_assert_eq(answer.result.n_events, first.n_events);
     sim_result_release(&first);
-    sim_result_release(&result);
+    ha_answer_release(&answer);
 }
 
 Test(slo, borderline_is_undecided_within_one_point)
