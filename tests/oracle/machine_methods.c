@@ -88,7 +88,7 @@ Test(machine_methods, a_witness_and_slow_elections)
         .set = {"distribution=rke2,nodes=2,zones={a,b},witness=c",
                 "catalog.node.host_fail.rate=3/y,catalog.node.host_fail.recover=2m"},
         .on = HA_FM_BIT(HOST_FAIL),
-        .years = 100});
+        .years = 800});
 }
 
 Test(machine_methods, a_lease_in_short_outages)
