@@ -254,9 +254,10 @@ bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
 
     for (uint32_t i = d->before == d->advised; i < 2; i++) {
         if (row[i]->survival.any_zone.service[0].n > 0) {
-            panel[n] = (struct panel){.row = row[i],
-                                      .placement = {&row[i]->finding.target->design,
-                                                    &row[i]->survival.shown}};
+            panel[n] =
+                (struct panel){.row = row[i],
+                               .placement = {.design = &row[i]->finding.target->design,
+                                             .pods = &row[i]->survival.shown}};
             find_roles(&panel[n++].placement, &roles);
         }
     }

@@ -8,6 +8,7 @@
 #include "cli/formats/outputs.h"
 #include "plots/capacity.h"
 #include "plots/gantt.h"
+#include "sim/check.h"
 
 static const char *const charts[] = {"causes", "topology", "survival",
                                      "years",  "inputs",   "pareto"};
@@ -127,6 +128,7 @@ static void find_outage(struct sim_arena *arena, const struct cli_report_answer 
  * chosen one. Else the chosen design as it is written. */
 static const struct ha_advice_row *find_replaced(const struct ha_advice *advice)
 {
+    SIM_CHECK(advice->row != NULL);
     if (!advice->keeps && advice->today != 0 &&
         advice->row[0].against.verdict == SIM_VERDICT_WORSE) {
         return &advice->row[0];
