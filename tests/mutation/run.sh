@@ -12,7 +12,7 @@ cc=${CC:-gcc}
 flags=(-std=c17 -D_POSIX_C_SOURCE=200809L -D_DEFAULT_SOURCE -O1 -ffp-contract=off
     -DHAVE_INLINE -pthread -I.)
 tests=("$objects"/tests/{support/cluster,unit/kube/sched_oracles,oracle/sched_cases}.o)
-libs=(-lgsl -lgslcblas -lyaml -ljansson -lamd -lm -pthread -lcriterion)
+libs=(-lgsl -lgslcblas -lyaml -ljansson -lsqlite3 -lutf8proc -lamd -lm -pthread -lcriterion)
 
 rm -rf "$work"
 mkdir -p "$work/logs"
