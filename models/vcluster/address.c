@@ -198,6 +198,7 @@ static int explain(const struct ha_world *v, uint32_t timer, uint32_t pod, char 
 
 const struct ha_behaviour ha_address_behaviour = {
     .row_bytes = sizeof(struct address_row),
+    .reads_nodes = true,
     .plan = make_plan,
     .start = start,
     .reconcile = reconcile,

@@ -41,9 +41,11 @@ struct ha_process {
 struct ha_behaviour {
     const struct ha_process *process; /* of a program that is no guest */
     size_t row_bytes;                 /* of its state, a multiple of 8; zero at first */
-    size_t pod_bytes;                 /* more state for each pod, after the row */
-    uint32_t most_pods;               /* 0: no limit */
-    bool keeps_data;                  /* on the volumes of its pods */
+    bool
+        reads_nodes; /* reconcile also reads nodes on which none of its pods is bound */
+    size_t pod_bytes;   /* more state for each pod, after the row */
+    uint32_t most_pods; /* 0: no limit */
+    bool keeps_data;    /* on the volumes of its pods */
 
     /* How many pods must run so that it can serve, in placements and in runs. */
     uint32_t (*needed)(const struct ha_program *program);

@@ -98,7 +98,8 @@ void ha_world_reconcile(struct ha_kube *k, uint32_t dirty)
         use_blank_disks(v.plan, k);
     }
     for (const struct ha_program_plan *p = v.plan->program; p < end; p++) {
-        if ((k->changed.pods & p->watches) == 0) {
+        if ((k->changed.pods & p->watches) == 0 &&
+            !(p->behaviour->reads_nodes && k->changed.nodes != 0)) {
             continue;
         }
         v.p = p;
