@@ -54,13 +54,7 @@ static bool read_source(struct ha_wrapper *w, const struct ha_yaml *source)
         return false;
     }
     if (ha_wrapper_begin(w, release)) {
-        for (uint32_t i = 0; i < ha_wrapper_count(files); i++) {
-            const char *file = ha_yaml_text(files->item[i], "");
-
-            if (strcmp(file, "values.yaml") != 0) { /* that of the chart itself */
-                ha_wrapper_elsewhere(w, files->item[i], "file", file);
-            }
-        }
+        ha_wrapper_files_elsewhere(w, files);
         ha_wrapper_add(w, values);
         ha_wrapper_set_all(w, parameters);
     }

@@ -81,13 +81,7 @@ static void read_values(struct ha_wrapper *w, const struct ha_yaml *spec)
     const struct ha_yaml *files = ha_yaml_at(spec, "chart.spec.valuesFiles");
     const struct ha_yaml *from = ha_yaml_get(spec, "valuesFrom");
 
-    for (uint32_t i = 0; i < ha_wrapper_count(files); i++) {
-        const char *file = ha_yaml_text(files->item[i], "");
-
-        if (strcmp(file, "values.yaml") != 0) { /* that of the chart itself */
-            ha_wrapper_elsewhere(w, files->item[i], "file", file);
-        }
-    }
+    ha_wrapper_files_elsewhere(w, files);
     for (uint32_t i = 0; i < ha_wrapper_count(from); i++) {
         const struct ha_yaml *item = from->item[i];
 

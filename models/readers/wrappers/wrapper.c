@@ -257,6 +257,17 @@ bool ha_wrapper_installs_vcluster(struct ha_wrapper *w, struct ha_release releas
     return is_named || is_parent || ha_has_control_plane_keys(all);
 }
 
+void ha_wrapper_files_elsewhere(struct ha_wrapper *w, const struct ha_yaml *files)
+{
+    for (uint32_t i = 0; i < ha_wrapper_count(files); i++) {
+        const char *file = ha_yaml_text(files->item[i], "");
+
+        if (strcmp(file, "values.yaml") != 0) { /* that of the chart itself */
+            ha_wrapper_elsewhere(w, files->item[i], "file", file);
+        }
+    }
+}
+
 void ha_wrapper_add_from(struct ha_wrapper *w, const struct ha_yaml *reference,
                          const char *kind, const char *key)
 {

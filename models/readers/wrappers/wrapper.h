@@ -90,6 +90,9 @@ void ha_wrapper_set_all(struct ha_wrapper *w, const struct ha_yaml *list);
 void ha_wrapper_elsewhere(struct ha_wrapper *w, const struct ha_yaml *place,
                           const char *kind, const char *name);
 
+/* Says that further values are in each file of a list, which may be NULL. */
+void ha_wrapper_files_elsewhere(struct ha_wrapper *w, const struct ha_yaml *files);
+
 /* Adds the values under a key of a ConfigMap or Secret, if the input holds it; else
  * they are elsewhere. `reference` has its name. */
 void ha_wrapper_add_from(struct ha_wrapper *w, const struct ha_yaml *reference,
