@@ -28,16 +28,6 @@ const struct ha_service_text ha_service_text[] = {
     {"system", "system down", "the reliability system works", false},
     {NULL, NULL, NULL, false}};
 
-uint32_t ha_service_index(const struct sim_model *model, const char *name)
-{
-    uint32_t s = 0;
-
-    while (s + 1 < model->n_services && strcmp(model->service[s], name) != 0) {
-        s++;
-    }
-    return s;
-}
-
 const struct ha_service_text *ha_service_find(const char *name)
 {
     for (const struct ha_service_text *s = ha_service_text; s->name != NULL; s++) {

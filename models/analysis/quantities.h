@@ -45,8 +45,6 @@ struct ha_service_text {
 extern const struct ha_service_text ha_service_text[];
 /* NULL when there is none of that name. */
 const struct ha_service_text *ha_service_find(const char *name);
-/* The index of a service in a model; that of the last one when it has no such name. */
-uint32_t ha_service_index(const struct sim_model *model, const char *name);
 /* "API unreachable" for "api-read"; "web down" for a service without words. */
 const char *ha_service_words(const char *name);
 /* Is this service an event (data loss) rather than a duration? */
