@@ -104,7 +104,7 @@ bool soak_idle_nodes(void)
     printf(
         "\n## Idle nodes\n\n"
         "Large hosts, with every node simulated and with idle nodes counted "
-        "(docs/model/idle_nodes.md).\n\n"
+        "(docs/model.md, Large hosts).\n\n"
         "- Nodes: simulated one by one in the two cases, spare rows included.\n"
         "- Measures: unavailability and outages a year of each service and cause, if "
         "known to 20 %%.\n"

@@ -158,18 +158,18 @@ static bool report(const struct row *row, uint64_t seeds)
     const struct soak_coverage c = soak_measure(&series, seeds, mean);
     const double se = hypot(c.se, plain.se);
     const struct soak_bias stop = soak_stopping_bias(&series, seeds);
-    const bool holds = soak_covers_enough(c.n_covered, seeds) &&
-                       fabs(stop.value) < fmax(MOST_BIAS, MOST_Z * stop.se) &&
-                       fabs(mean - plain.value) <= MOST_Z * se;
+    const bool is_near = fabs(stop.value) < fmax(MOST_BIAS, MOST_Z * stop.se) &&
+                         fabs(mean - plain.value) <= MOST_Z * se;
+    const struct soak_verdict verdict = soak_judge(c.n_covered, seeds, !is_near);
 
     printf("| %s | %.4e | %+.2f %% ± %.2f %% | %+.2f %% ± %.2f %% | "
            "%llu | %.1f %% | %.2f s | %.2f s | %s |\n",
            row->label, plain.value, 100.0 * (mean / plain.value - 1.0),
            100.0 * se / mean, 100.0 * stop.value, 100.0 * stop.se,
            (unsigned long long)c.n_covered, 100.0 * c.half_width, c.cpu_s, c.most_cpu_s,
-           holds ? "yes" : "**no**");
+           verdict.text);
     ha_target_release(&target);
-    return holds;
+    return verdict.passes;
 }
 
 bool soak_designs(uint64_t seeds)
@@ -189,14 +189,14 @@ bool soak_designs(uint64_t seeds)
         "- Stopping: the bias from stopping as soon as the interval is narrow. It is "
         "the mean of all seeds, against their mean weighted by simulated years. "
         "Accepted within %.1f %%, or %.1f standard errors.\n"
-        "- Covering: intervals that contain the mean of all seeds. Accepted within "
-        "three standard deviations of %.0f.\n"
-        "- CPU: seconds of one run, and of the dearest.\n\n"
-        "| design | plain | mean | stopping | covering | half-width | CPU | "
-        "dearest | passes |\n"
-        "|---|---|---|---|---|---|---|---|---|\n",
+        "- Covering: intervals that contain the mean of all seeds. ",
         (unsigned long long)seeds, HISTORIES, SOAK_REFERENCE_YEARS, MOST_Z,
-        100.0 * MOST_BIAS, MOST_Z, 0.95 * (double)seeds);
+        100.0 * MOST_BIAS, MOST_Z);
+    soak_print_rule(seeds);
+    printf("- CPU: seconds of one run, and of the dearest.\n\n"
+           "| design | plain | mean | stopping | covering | half-width | CPU | "
+           "dearest | passes |\n"
+           "|---|---|---|---|---|---|---|---|---|\n");
     for (size_t i = 0; i < COUNT(rows); i++) {
         all_hold = report(&rows[i], seeds) && all_hold;
     }

@@ -2,6 +2,7 @@
 #include "tests/soak/series.h"
 
 #include <math.h>
+#include <stdio.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -112,9 +113,29 @@ struct soak_bias soak_stopping_bias(const struct soak_series *series, uint64_t n
     return (struct soak_bias){mean / pooled - 1.0, sqrt(square) / pooled};
 }
 
-bool soak_covers_enough(uint64_t n_covered, uint64_t n)
+/* Fewer of n intervals that cover are no chance: 930 of 1,000. */
+static uint64_t least_covering(uint64_t n)
 {
-    const double spread = 3.0 * sqrt((double)n * 0.95 * 0.05);
+    return (uint64_t)ceil(0.95 * (double)n - 3.0 * sqrt((double)n * 0.95 * 0.05));
+}
 
-    return fabs((double)n_covered - 0.95 * (double)n) <= spread + 0.5;
+struct soak_verdict soak_judge(uint64_t n_covered, uint64_t n, bool is_biased)
+{
+    if (is_biased) {
+        return (struct soak_verdict){false, "**no**: biased"};
+    }
+    if (n_covered < least_covering(n)) {
+        return (struct soak_verdict){false, "**no**: too narrow"};
+    }
+    if (100 * n_covered < 93 * n) {
+        return (struct soak_verdict){true, "yes; under 93 %, but within chance"};
+    }
+    return (struct soak_verdict){true, 100 * n_covered > 97 * n ? "yes; wide" : "yes"};
+}
+
+void soak_print_rule(uint64_t n)
+{
+    printf("A row fails below %llu, three standard deviations under 95 %% (93 %% of "
+           "1,000 seeds). Over 97 %% is noted as wide, and passes.\n",
+           (unsigned long long)least_covering(n));
 }

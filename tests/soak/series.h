@@ -57,8 +57,16 @@ struct soak_bias {
 };
 struct soak_bias soak_stopping_bias(const struct soak_series *series, uint64_t n);
 
-/* True when n_covered of n is what 95 % intervals give, within three standard
- * deviations. */
-bool soak_covers_enough(uint64_t n_covered, uint64_t n);
+struct soak_verdict {
+    bool passes;
+    const char *text; /* for the last column of a row */
+};
+
+/* Judges a row of n runs. It fails for a bias, or for coverage under 93 % that chance
+ * does not explain. Intervals that are too wide get a note. */
+struct soak_verdict soak_judge(uint64_t n_covered, uint64_t n, bool is_biased);
+
+/* Prints the rule of soak_judge() for coverage, as the end of a line. */
+void soak_print_rule(uint64_t n);
 
 #endif

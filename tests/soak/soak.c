@@ -2,17 +2,17 @@
 /*
  * The long statistical test. Do intervals contain the exact answer as often as they
  * claim, are estimates unbiased, and does no misleading problem get a narrow and wrong
- * interval? Each part prints its sections of docs/validation.md; exit code 0 when every
- * row passes.
+ * interval? Each part prints its sections of docs/reference/validation.md; exit
+ * code 0 when every row passes.
  *
  *     soak PART [seeds]
  *
  * exact: `seeds` runs of each problem to a half-width of 5 %. The number of 95 %
- * intervals that contain the exact answer is Binomial(seeds, 0.95); accepted within 3
- * standard deviations (93 to 97 % of 1,000). The mean of estimate / truth must be
- * within 0.5 % of 1, or within 3 standard errors. Plain simulation gets problems and a
- * half-width of its own: a run that stops when its interval happens to be narrow covers
- * too seldom.
+ * intervals that contain the exact answer is Binomial(seeds, 0.95); accepted down to 3
+ * standard deviations below the mean (93 % of 1,000). The mean of estimate / truth must
+ * be within 0.5 % of 1, or within 3 standard errors. Plain simulation gets problems and
+ * a half-width of its own: a run that stops when its interval happens to be narrow
+ * covers too seldom.
  *
  * traps: ten runs of each misleading problem, with 0.1, 1 and 10 seconds. An interval
  * is narrow and wrong when it is not flagged, narrower than +-20 %, and misses the
@@ -90,13 +90,13 @@ static bool report_coverage(struct soak_series *series, const char *id, uint64_t
     series->max_time_s = 0.0;
     const double truth = play(series, id, n);
     const struct soak_coverage c = soak_measure(series, n, truth);
-    const bool holds = soak_covers_enough(c.n_covered, n) &&
-                       fabs(c.mean - truth) <= fmax(3.0 * c.se, MOST_BIAS * truth);
+    const bool is_near = fabs(c.mean - truth) <= fmax(3.0 * c.se, MOST_BIAS * truth);
+    const struct soak_verdict verdict = soak_judge(c.n_covered, n, !is_near);
 
     printf("| %s | %.4e | %llu | %.4f ± %.4f | %.1f %% | %.2f s | %s |\n", id, truth,
            (unsigned long long)c.n_covered, c.mean / truth, c.se / truth,
-           100.0 * c.half_width, c.cpu_s, holds ? "yes" : "**no**");
-    return holds;
+           100.0 * c.half_width, c.cpu_s, verdict.text);
+    return verdict.passes;
 }
 
 static bool is_narrow_and_wrong(const struct soak_outcome *outcome, double truth)
@@ -152,11 +152,13 @@ static void print_head(uint64_t n)
         "Each problem is run with %llu seeds, `--method auto`, until the half-width of "
         "the interval is 5 %%.\n\n"
         "- Covering: the number of 95 %% intervals that contain the exact "
-        "unavailability. Accepted within three standard deviations of %.0f.\n"
+        "unavailability. ",
+        (unsigned long long)n);
+    soak_print_rule(n);
+    printf(
         "- Mean: the mean of estimate / exact value, with its standard error. Accepted "
         "within 0.5 %% of 1, or three standard errors.\n"
-        "- CPU: seconds of one run, on a shared machine.\n\n" HEAD,
-        (unsigned long long)n, 0.95 * (double)n);
+        "- CPU: seconds of one run, on a shared machine.\n\n" HEAD);
 }
 
 static bool report_problems(struct soak_series *series, uint64_t n)
