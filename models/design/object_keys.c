@@ -4,11 +4,6 @@
 #include <ctype.h>
 #include <string.h>
 
-static const char *text_at(const struct ha_yaml *object, const char *path)
-{
-    return ha_yaml_text(ha_yaml_at(object, path), "");
-}
-
 /* The rest of `key` behind "PART/", or NULL. */
 static const char *behind(const char *key, const char *part)
 {
@@ -25,19 +20,19 @@ bool ha_is_object_key(const char *key)
 
 bool ha_object_has_key(const struct ha_yaml *object, const char *key)
 {
-    const char *name = behind(key, text_at(object, "kind"));
+    const char *name = behind(key, ha_yaml_text_at(object, "kind"));
 
     if (name != NULL && strchr(name, '/') != NULL) {
-        name = behind(name, text_at(object, "metadata.namespace"));
+        name = behind(name, ha_yaml_text_at(object, "metadata.namespace"));
     }
-    return name != NULL && strcmp(name, text_at(object, "metadata.name")) == 0;
+    return name != NULL && strcmp(name, ha_yaml_text_at(object, "metadata.name")) == 0;
 }
 
 const char *ha_object_key(struct sim_arena *arena, const struct ha_yaml *manifests,
                           const struct ha_yaml *object)
 {
-    const char *kind = text_at(object, "kind");
-    const char *name = text_at(object, "metadata.name");
+    const char *kind = ha_yaml_text_at(object, "kind");
+    const char *name = ha_yaml_text_at(object, "metadata.name");
     const char *key = sim_arena_printf(arena, "%s/%s", kind, name);
     uint32_t n = 0;
 
@@ -46,7 +41,7 @@ const char *ha_object_key(struct sim_arena *arena, const struct ha_yaml *manifes
     }
     if (n > 1) {
         key = sim_arena_printf(arena, "%s/%s/%s", kind,
-                               text_at(object, "metadata.namespace"), name);
+                               ha_yaml_text_at(object, "metadata.namespace"), name);
     }
     return ha_escaped_key(arena, key);
 }

@@ -113,9 +113,7 @@ const struct ha_yaml *ha_lint_written(const struct ha_lint *lint, const char *pa
 
 uint32_t ha_lint_count(const struct ha_lint *lint, const char *path)
 {
-    const struct ha_yaml *list = ha_lint_written(lint, path);
-
-    return list != NULL && list->kind == HA_YAML_LIST ? list->n : 0;
+    return ha_yaml_count(ha_lint_written(lint, path));
 }
 
 /* ---- services ---- */

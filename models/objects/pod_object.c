@@ -83,7 +83,7 @@ static uint32_t count_ports(const struct ha_yaml *list)
     for (uint32_t i = 0; list != NULL && i < list->n; i++) {
         const struct ha_yaml *ports = ha_yaml_get(list->item[i], "ports");
 
-        n += ports != NULL && ports->kind == HA_YAML_LIST ? ports->n : 0;
+        n += ha_yaml_count(ports);
     }
     return n;
 }

@@ -86,7 +86,7 @@ bool ha_application_is_meant(const struct ha_layers *layers)
 
 bool ha_application_is_inside(const struct ha_layers *layers)
 {
-    return strcmp(ha_app_text(layers->overlay, "runsIn"), "vcluster") == 0;
+    return strcmp(ha_yaml_text_at(layers->overlay, "runsIn"), "vcluster") == 0;
 }
 
 static int check_inside(const struct ha_layers *l, struct sim_err *err)

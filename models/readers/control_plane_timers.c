@@ -30,11 +30,6 @@ static const struct {
     {"keepalived", 2.6, 3.6},
 };
 
-static const char *word_at(const struct ha_yaml *tree, const char *path)
-{
-    return ha_yaml_text(ha_yaml_at(tree, path), "");
-}
-
 static bool has(const struct ha_yaml *tree, const char *path)
 {
     return !ha_yaml_is_null(ha_yaml_at(tree, path));
@@ -52,7 +47,7 @@ static double time_at(const struct ha_yaml *tree, const char *path, double usual
 /* k3s-io/k3s pkg/etcd/etcd.go, which RKE2 uses too. */
 static bool is_patient(const struct ha_yaml *tree)
 {
-    const char *distribution = word_at(tree, "distribution");
+    const char *distribution = ha_yaml_text_at(tree, "distribution");
 
     return strcmp(distribution, "k3s") == 0 || strcmp(distribution, "rke2") == 0;
 }
@@ -96,17 +91,18 @@ int ha_control_plane_check_timers(const struct ha_yaml *tree, struct sim_err *er
 
 static struct ha_delay_range address_moves(const struct ha_yaml *tree)
 {
-    const char *vip = word_at(tree, "loadBalancer.vip");
+    const char *vip = ha_yaml_text_at(tree, "loadBalancer.vip");
     size_t i = 0;
 
     if (has(tree, "loadBalancer.failover")) {
         const double failover_s = time_at(tree, "loadBalancer.failover", 0);
-        const bool never = strcmp(word_at(tree, "loadBalancer.failover"), "none") == 0;
+        const bool never =
+            strcmp(ha_yaml_text_at(tree, "loadBalancer.failover"), "none") == 0;
 
         return (struct ha_delay_range){!never, never ? 0 : fmax(failover_s, 1e-3),
                                        never ? 0 : fmax(failover_s, 1e-3)};
     }
-    vip = vip[0] != '\0' ? vip : word_at(tree, "distribution");
+    vip = vip[0] != '\0' ? vip : ha_yaml_text_at(tree, "distribution");
     for (size_t k = 0; k < sizeof(movers) / sizeof(movers[0]); k++) {
         i = strcmp(movers[k].vip, vip) == 0 ? k : i;
     }
@@ -126,7 +122,7 @@ void ha_control_plane_read_timers(struct ha_design *design,
                                   const struct ha_yaml *tree)
 {
     struct ha_vcluster *vc = &design->vcluster;
-    const bool is_vip = strcmp(word_at(tree, "loadBalancer.kind"), "vip") == 0;
+    const bool is_vip = strcmp(ha_yaml_text_at(tree, "loadBalancer.kind"), "vip") == 0;
 
     vc->heartbeat_s = heartbeat_s(tree);
     vc->election_s = election_s(tree);

@@ -181,7 +181,7 @@ static bool has_form(const struct ha_yaml *doc, const void *context)
 static int add_values_file(struct ha_layers *l, const struct ha_yaml *values,
                            const char *path, struct sim_err *err)
 {
-    if (ha_layers_search(l, has_form, NULL) == NULL) {
+    if (!l->has_form) {
         return ha_layers_add_values(l, values, path, err);
     }
     ha_sources_add(
@@ -538,6 +538,7 @@ int ha_layers_add_documents(struct ha_layers *l, uint32_t n, const struct ha_doc
 
     l->n_files = n;
     l->docs = docs;
+    l->has_form = ha_layers_search(l, has_form, NULL) != NULL;
     for (uint32_t f = 0; f < n; f++) {
         for (uint32_t i = 0; i < docs[f].n; i++) {
             ha_fault_note(&code, add_document(l, docs[f].doc[i], path[f], err), err);

@@ -43,6 +43,7 @@ struct ha_layers {
     const struct ha_design_request *request; /* or NULL */
     uint32_t n_files;
     const struct ha_docs *docs; /* of each file */
+    bool has_form;              /* one of them has a form of forms.def */
     const char *wanted;         /* --design NAME, or NULL */
     struct ha_offer *offers;    /* the named designs of the input (choice.c) */
     const char *note;           /* see ha_layers_note; or NULL */

@@ -27,16 +27,6 @@ static const struct {
 
 /* ---- containers ---- */
 
-static uint32_t count(const struct ha_yaml *list)
-{
-    return list != NULL && list->kind == HA_YAML_LIST ? list->n : 0;
-}
-
-static const char *text_at(const struct ha_yaml *node, const char *path)
-{
-    return ha_yaml_text(ha_yaml_at(node, path), "");
-}
-
 static const struct ha_yaml *of_pod(const struct ha_yaml *workload, const char *key)
 {
     return ha_yaml_get(ha_yaml_at(workload, "spec.template.spec"), key);
@@ -62,10 +52,12 @@ static uint32_t parts_in(const struct ha_yaml *containers)
 {
     uint32_t parts = 0;
 
-    for (uint32_t c = 0; c < count(containers); c++) {
-        const uint32_t own = parts_of_name(text_at(containers->item[c], "image"));
+    for (uint32_t c = 0; c < ha_yaml_count(containers); c++) {
+        const uint32_t own =
+            parts_of_name(ha_yaml_text_at(containers->item[c], "image"));
 
-        parts |= own != 0 ? own : parts_of_name(text_at(containers->item[c], "name"));
+        parts |= own != 0 ? own
+                          : parts_of_name(ha_yaml_text_at(containers->item[c], "name"));
     }
     return parts;
 }
@@ -75,7 +67,7 @@ static uint32_t parts_of(const struct ha_yaml *workload)
 {
     const uint32_t parts = parts_in(of_pod(workload, "containers"));
 
-    if (strcmp(text_at(workload, "kind"), "Job") == 0) {
+    if (strcmp(ha_yaml_text_at(workload, "kind"), "Job") == 0) {
         return 0;
     }
     return (parts & SYNCER) != 0 ? parts | parts_in(of_pod(workload, "initContainers"))
@@ -91,12 +83,12 @@ static const char *flag_of_container(const struct ha_yaml *container, const char
     for (size_t k = 0; k < sizeof(lists) / sizeof(lists[0]); k++) {
         const struct ha_yaml *list = ha_yaml_get(container, lists[k]);
 
-        for (uint32_t i = 0; i < count(list); i++) {
+        for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
             const char *text =
-                ha_yaml_text(list->item[i], text_at(list->item[i], "value"));
+                ha_yaml_text(list->item[i], ha_yaml_text_at(list->item[i], "value"));
             const char *found = strstr(text, flag);
 
-            if (strcmp(text_at(list->item[i], "name"), flag) == 0) {
+            if (strcmp(ha_yaml_text_at(list->item[i], "name"), flag) == 0) {
                 return text;
             }
             if (found != NULL) {
@@ -115,7 +107,7 @@ static const char *flag_of(const struct ha_yaml *workload, const char *flag)
     const struct ha_yaml *containers = of_pod(workload, "containers");
     const char *value = NULL;
 
-    for (uint32_t c = 0; c < count(containers) && value == NULL; c++) {
+    for (uint32_t c = 0; c < ha_yaml_count(containers) && value == NULL; c++) {
         value = flag_of_container(containers->item[c], flag);
     }
     return value;
@@ -130,12 +122,12 @@ bool ha_manifest_has_syncer(const struct ha_yaml *workload)
 
 static bool holds_data(const struct ha_yaml *mount, const char *folder)
 {
-    const char *path = text_at(mount, "mountPath");
+    const char *path = ha_yaml_text_at(mount, "mountPath");
 
     if (folder != NULL && folder[0] == '/') {
         return path[0] != '\0' && strncmp(folder, path, strlen(path)) == 0;
     }
-    return strstr(text_at(mount, "name"), "data") != NULL ||
+    return strstr(ha_yaml_text_at(mount, "name"), "data") != NULL ||
            strstr(path, "/data") != NULL ||
            strncmp(path, "/var/lib/", strlen("/var/lib/")) == 0;
 }
@@ -147,12 +139,13 @@ static bool is_data_volume(const struct ha_yaml *workload, const char *name)
     bool is_data = false;
 
     folder = folder != NULL ? folder : flag_of(workload, "ETCD_DATA_DIR");
-    for (uint32_t c = 0; c < count(containers); c++) {
+    for (uint32_t c = 0; c < ha_yaml_count(containers); c++) {
         const struct ha_yaml *mounts = ha_yaml_get(containers->item[c], "volumeMounts");
 
-        for (uint32_t i = 0; i < count(mounts); i++) {
-            is_data = is_data || (strcmp(text_at(mounts->item[i], "name"), name) == 0 &&
-                                  holds_data(mounts->item[i], folder));
+        for (uint32_t i = 0; i < ha_yaml_count(mounts); i++) {
+            is_data = is_data ||
+                      (strcmp(ha_yaml_text_at(mounts->item[i], "name"), name) == 0 &&
+                       holds_data(mounts->item[i], folder));
         }
     }
     return is_data;
@@ -163,15 +156,15 @@ const struct ha_yaml *ha_manifest_data_volume(const struct ha_yaml *workload)
     const struct ha_yaml *volumes = of_pod(workload, "volumes");
 
     if ((parts_of(workload) & (ETCD | OWN_STORE)) == 0 ||
-        count(ha_yaml_at(workload, "spec.volumeClaimTemplates")) > 0) {
+        ha_yaml_count(ha_yaml_at(workload, "spec.volumeClaimTemplates")) > 0) {
         return NULL;
     }
-    for (uint32_t i = 0; i < count(volumes); i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(volumes); i++) {
         const struct ha_yaml *volume = volumes->item[i];
 
         if ((ha_yaml_get(volume, "hostPath") != NULL ||
              ha_yaml_get(volume, "persistentVolumeClaim") != NULL) &&
-            is_data_volume(workload, text_at(volume, "name"))) {
+            is_data_volume(workload, ha_yaml_text_at(volume, "name"))) {
             return volume;
         }
     }
@@ -182,14 +175,14 @@ const struct ha_yaml *ha_manifest_data_volume(const struct ha_yaml *workload)
 
 static const char *name_of(const struct ha_yaml *object)
 {
-    return text_at(object, "metadata.name");
+    return ha_yaml_text_at(object, "metadata.name");
 }
 
 /* A ReplicaSet in a dump repeats its Deployment. */
 static bool runs(const struct ha_yaml *workload, uint32_t part)
 {
     return (parts_of(workload) & part) != 0 &&
-           (strcmp(text_at(workload, "kind"), "ReplicaSet") != 0 ||
+           (strcmp(ha_yaml_text_at(workload, "kind"), "ReplicaSet") != 0 ||
             ha_yaml_at(workload, "metadata.ownerReferences") == NULL);
 }
 
@@ -221,8 +214,8 @@ static size_t nearness(const struct ha_yaml *a, const struct ha_yaml *b)
     while (first[n] != '\0' && first[n] == second[n]) {
         n++;
     }
-    return strcmp(text_at(a, "metadata.namespace"), text_at(b, "metadata.namespace")) ==
-                   0
+    return strcmp(ha_yaml_text_at(a, "metadata.namespace"),
+                  ha_yaml_text_at(b, "metadata.namespace")) == 0
                ? n + 1000
                : n;
 }
@@ -254,8 +247,8 @@ static const char *config_secret(const struct ha_yaml *workload)
 {
     const struct ha_yaml *volumes = of_pod(workload, "volumes");
 
-    for (uint32_t i = 0; i < count(volumes); i++) {
-        const char *name = text_at(volumes->item[i], "secret.secretName");
+    for (uint32_t i = 0; i < ha_yaml_count(volumes); i++) {
+        const char *name = ha_yaml_text_at(volumes->item[i], "secret.secretName");
 
         if (strncmp(name, "vc-config-", strlen("vc-config-")) == 0) {
             return name;

@@ -86,6 +86,12 @@ bool ha_yaml_is_null(const struct ha_yaml *node);
 /* The text of a scalar, or `fallback` if node is NULL, null or not a scalar. */
 const char *ha_yaml_text(const struct ha_yaml *node, const char *fallback);
 
+/* The text of the scalar at a path, or "". */
+const char *ha_yaml_text_at(const struct ha_yaml *node, const char *path);
+
+/* The number of items of a list; 0 for NULL and for anything else. */
+uint32_t ha_yaml_count(const struct ha_yaml *list);
+
 /* Returns true and sets *value if node is a plain YAML boolean. */
 bool ha_yaml_bool(const struct ha_yaml *node, bool *value);
 

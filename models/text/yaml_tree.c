@@ -101,6 +101,16 @@ const char *ha_yaml_text(const struct ha_yaml *node, const char *fallback)
     return node->text;
 }
 
+const char *ha_yaml_text_at(const struct ha_yaml *node, const char *path)
+{
+    return ha_yaml_text(ha_yaml_at(node, path), "");
+}
+
+uint32_t ha_yaml_count(const struct ha_yaml *list)
+{
+    return list != NULL && list->kind == HA_YAML_LIST ? list->n : 0;
+}
+
 bool ha_yaml_bool(const struct ha_yaml *node, bool *value)
 {
     static const char *const yes[] = {"true", "True", "TRUE"};

@@ -60,7 +60,7 @@ static void add_budget(struct ha_app *app, const struct ha_yaml *object)
         .min_available = read_amount(app, object, "spec.minAvailable"),
         .max_unavailable = read_amount(app, object, "spec.maxUnavailable"),
         .always_allow_unhealthy =
-            strcmp(ha_app_text(object, "spec.unhealthyPodEvictionPolicy"),
+            strcmp(ha_yaml_text_at(object, "spec.unhealthyPodEvictionPolicy"),
                    "AlwaysAllow") == 0,
         .place = object->place,
         .object = object};
@@ -73,7 +73,7 @@ static void add_budget(struct ha_app *app, const struct ha_yaml *object)
         ha_design_note(app->design,
                        "the budget %.60s selects no simulated pod template, and has no "
                        "effect here",
-                       ha_app_text(object, "metadata.name"));
+                       ha_yaml_text_at(object, "metadata.name"));
     }
     ha_design_add_budget(app->design, pdb, workloads);
 }
@@ -87,7 +87,7 @@ void ha_app_add_budgets(struct ha_app *app)
 
         if (ha_app_is(object, "PodDisruptionBudget") &&
             ha_app_find(objects, object, "PodDisruptionBudget",
-                        ha_app_text(object, "metadata.name")) == object) {
+                        ha_yaml_text_at(object, "metadata.name")) == object) {
             add_budget(app, object);
         }
     }

@@ -126,8 +126,8 @@ static bool is_host_in(const char *variable, const char *value, const char *name
 static void guess_from(struct ha_app *app, struct ha_app_service *s,
                        const struct ha_yaml *variable)
 {
-    const char *name = ha_app_text(variable, "name");
-    const char *value = ha_app_text(variable, "value");
+    const char *name = ha_yaml_text_at(variable, "name");
+    const char *value = ha_yaml_text_at(variable, "value");
 
     for (uint32_t i = 0; i < app->n_services && value[0] != '\0'; i++) {
         struct ha_app_service *other = &app->service[i];
@@ -151,10 +151,10 @@ static void guess(struct ha_app *app, struct ha_app_service *s)
         ha_settings_have(part->workload.name, TOOLS)) {
         return;
     }
-    for (uint32_t c = 0; c < ha_app_count(containers); c++) {
+    for (uint32_t c = 0; c < ha_yaml_count(containers); c++) {
         const struct ha_yaml *env = ha_yaml_get(containers->item[c], "env");
 
-        for (uint32_t i = 0; i < ha_app_count(env); i++) {
+        for (uint32_t i = 0; i < ha_yaml_count(env); i++) {
             guess_from(app, s, env->item[i]);
         }
     }

@@ -23,16 +23,6 @@ static bool is_among(const char *word, const char *words)
     return ha_piece_is((struct ha_piece){word, strlen(word)}, words);
 }
 
-uint32_t ha_app_count(const struct ha_yaml *list)
-{
-    return list != NULL && list->kind == HA_YAML_LIST ? list->n : 0;
-}
-
-const char *ha_app_text(const struct ha_yaml *node, const char *path)
-{
-    return ha_yaml_text(ha_yaml_at(node, path), "");
-}
-
 bool ha_app_is(const struct ha_yaml *object, const char *kind)
 {
     return strcmp(ha_yaml_text(ha_yaml_get(object, "kind"), ""), kind) == 0;
@@ -45,8 +35,8 @@ bool ha_app_is_workload(const struct ha_yaml *object)
 
 bool ha_app_are_near(const struct ha_yaml *a, const struct ha_yaml *b)
 {
-    const char *first = ha_app_text(a, "metadata.namespace");
-    const char *second = ha_app_text(b, "metadata.namespace");
+    const char *first = ha_yaml_text_at(a, "metadata.namespace");
+    const char *second = ha_yaml_text_at(b, "metadata.namespace");
 
     return first[0] == '\0' || second[0] == '\0' || strcmp(first, second) == 0;
 }
@@ -59,7 +49,7 @@ const struct ha_yaml *ha_app_find(const struct ha_yaml *objects,
         const struct ha_yaml *object = objects->item[i];
 
         if (ha_app_is(object, kind) &&
-            strcmp(ha_app_text(object, "metadata.name"), name) == 0 &&
+            strcmp(ha_yaml_text_at(object, "metadata.name"), name) == 0 &&
             ha_app_are_near(object, beside)) {
             return object;
         }
@@ -79,7 +69,7 @@ static const struct ha_yaml *owner_of(const struct ha_yaml *object)
 {
     const struct ha_yaml *owners = ha_yaml_at(object, "metadata.ownerReferences");
 
-    return ha_app_count(owners) > 0 ? owners->item[0] : NULL;
+    return ha_yaml_count(owners) > 0 ? owners->item[0] : NULL;
 }
 
 static bool is_pod_of_operator(const struct ha_yaml *pod)
@@ -97,8 +87,8 @@ static bool is_pod_of_operator(const struct ha_yaml *pod)
 static bool are_siblings(const struct ha_yaml *a, const struct ha_yaml *b)
 {
     return is_pod_of_operator(b) && ha_app_are_near(a, b) &&
-           strcmp(ha_app_text(owner_of(a), "name"), ha_app_text(owner_of(b), "name")) ==
-               0;
+           strcmp(ha_yaml_text_at(owner_of(a), "name"),
+                  ha_yaml_text_at(owner_of(b), "name")) == 0;
 }
 
 /* The pod without its node, its role, and the labels that hold its own name. */
@@ -106,7 +96,7 @@ static void set_template(struct sim_arena *arena, struct ha_yaml *spec,
                          const struct ha_yaml *pod)
 {
     const struct ha_yaml *labels = ha_yaml_at(pod, "metadata.labels");
-    const char *name = ha_app_text(pod, "metadata.name");
+    const char *name = ha_yaml_text_at(pod, "metadata.name");
     struct ha_yaml *template = ha_tree_set_map(arena, spec, "template");
     struct ha_yaml *kept =
         ha_tree_set_map(arena, ha_tree_set_map(arena, template, "metadata"), "labels");
@@ -137,7 +127,7 @@ static struct ha_yaml *set_of_pods(struct sim_arena *arena, const struct ha_yaml
 
     set->place = spec->place = replicas->place = pod->place;
     ha_tree_set_text(arena, set, "kind", "StatefulSet");
-    ha_tree_set_text(arena, meta, "name", ha_app_text(owner_of(pod), "name"));
+    ha_tree_set_text(arena, meta, "name", ha_yaml_text_at(owner_of(pod), "name"));
     ha_tree_set_tree(arena, meta, "namespace", ha_yaml_at(pod, "metadata.namespace"));
     ha_yaml_set(arena, spec, "replicas", replicas);
     ha_tree_set_text(arena, spec, "podManagementPolicy", "Parallel");
@@ -154,7 +144,7 @@ void ha_app_adopt_pods(struct sim_arena *arena, struct ha_yaml *objects,
 
         if (!is_pod_of_operator(pod) ||
             ha_app_find(objects, pod, "StatefulSet",
-                        ha_app_text(owner_of(pod), "name")) != NULL) {
+                        ha_yaml_text_at(owner_of(pod), "name")) != NULL) {
             continue;
         }
         for (uint32_t k = i; k < pods->n; k++) {
@@ -168,7 +158,7 @@ void ha_app_adopt_pods(struct sim_arena *arena, struct ha_yaml *objects,
 
 static const struct operator_row *operator_of(const struct ha_yaml *object)
 {
-    const char *version = ha_app_text(object, "apiVersion");
+    const char *version = ha_yaml_text_at(object, "apiVersion");
 
     for (size_t i = 0; i < N_OPERATORS; i++) {
         if (strncmp(version, operators[i].group, strlen(operators[i].group)) == 0 &&
@@ -194,7 +184,7 @@ int ha_app_refuse_operator(const struct ha_yaml *objects, struct sim_err *err)
             const int code = ha_yaml_error(
                 err, ha_yaml_get(object, "kind"),
                 "an operator makes the pods of the %s %.60s; they are not in the input",
-                row->kind, ha_app_text(object, "metadata.name"));
+                row->kind, ha_yaml_text_at(object, "metadata.name"));
 
             sim_err_hint(err,
                          "kubectl get %s," OTHERS_TO_GET
@@ -208,14 +198,14 @@ int ha_app_refuse_operator(const struct ha_yaml *objects, struct sim_err *err)
 
 static bool has_pods(const struct ha_yaml *objects, const struct ha_yaml *resource)
 {
-    const char *name = ha_app_text(resource, "metadata.name");
+    const char *name = ha_yaml_text_at(resource, "metadata.name");
 
     for (uint32_t i = 0; i < objects->n; i++) {
         const struct ha_yaml *object = objects->item[i];
 
         if (ha_app_is(object, "StatefulSet") && ha_app_are_near(object, resource) &&
-            (strcmp(ha_app_text(owner_of(object), "name"), name) == 0 ||
-             strcmp(ha_app_text(object, "metadata.name"), name) == 0)) {
+            (strcmp(ha_yaml_text_at(owner_of(object), "name"), name) == 0 ||
+             strcmp(ha_yaml_text_at(object, "metadata.name"), name) == 0)) {
             return true;
         }
     }
@@ -231,7 +221,7 @@ void ha_app_note_skipped(struct ha_design *design, const struct ha_yaml *objects
     for (uint32_t i = 0; i < objects->n; i++) {
         const struct ha_yaml *object = objects->item[i];
         const struct operator_row *row = operator_of(object);
-        const char *kind = ha_app_text(object, "kind");
+        const char *kind = ha_yaml_text_at(object, "kind");
 
         if (is_among(kind, "Deployment|StatefulSet|Service|PodDisruptionBudget|"
                            "PersistentVolumeClaim|HorizontalPodAutoscaler")) {
@@ -243,7 +233,7 @@ void ha_app_note_skipped(struct ha_design *design, const struct ha_yaml *objects
                            "the pods of the %s %.60s are not simulated, because an "
                            "operator makes them. To add them: kubectl get "
                            "%s," OTHERS_TO_GET " -n %.63s -o yaml",
-                           kind, ha_app_text(object, "metadata.name"), row->gets,
+                           kind, ha_yaml_text_at(object, "metadata.name"), row->gets,
                            namespace_of(object));
         }
         if (n_kinds <= MOST_KINDS && strstr(kinds, kind) == NULL) {

@@ -5,12 +5,6 @@
 
 #include "models/design/design.h"
 
-/* The number of items of a list; 0 for anything else. */
-uint32_t ha_app_count(const struct ha_yaml *list);
-
-/* The text at a path, or "". */
-const char *ha_app_text(const struct ha_yaml *node, const char *path);
-
 /* Is the object of this kind? */
 bool ha_app_is(const struct ha_yaml *object, const char *kind);
 

@@ -40,9 +40,9 @@ static const struct ha_yaml *find_autoscaler(const struct ha_yaml *objects,
 
         if (ha_app_is(object, "HorizontalPodAutoscaler") &&
             ha_app_are_near(object, workload) &&
-            ha_app_is(workload, ha_app_text(object, "spec.scaleTargetRef.kind")) &&
-            strcmp(ha_app_text(object, "spec.scaleTargetRef.name"),
-                   ha_app_text(workload, "metadata.name")) == 0) {
+            ha_app_is(workload, ha_yaml_text_at(object, "spec.scaleTargetRef.kind")) &&
+            strcmp(ha_yaml_text_at(object, "spec.scaleTargetRef.name"),
+                   ha_yaml_text_at(workload, "metadata.name")) == 0) {
             return object;
         }
     }
@@ -163,7 +163,7 @@ static double hook_s(struct ha_app *app, const struct ha_yaml *container)
     const struct ha_yaml *hook = ha_yaml_at(container, "lifecycle.preStop");
     const struct ha_yaml *words = ha_yaml_at(hook, "exec.command");
 
-    for (uint32_t i = 0; i < ha_app_count(words); i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(words); i++) {
         const char *sleep = strstr(ha_yaml_text(words->item[i], ""), "sleep");
         const char *number = sleep != NULL ? sleep + strlen("sleep") : "";
 
@@ -184,7 +184,7 @@ static void read_containers(struct ha_app *app, struct ha_app_part *part)
     struct ha_workload *w = &part->workload;
     double wait_s = 0;
 
-    if (ha_app_count(containers) == 0 &&
+    if (ha_yaml_count(containers) == 0 &&
         ha_read_fail(&app->in, part->object,
                      "%.60s has no spec.template.spec.containers", w->name)) {
         sim_err_hint(app->in.err, "if this is a patch, build it: kubectl kustomize "
@@ -193,7 +193,7 @@ static void read_containers(struct ha_app *app, struct ha_app_part *part)
     w->grace_s = (double)ha_read_int(&app->in, spec, "terminationGracePeriodSeconds",
                                      30, 0, INT32_MAX);
     w->ready_gained = (struct ha_delay_range){true, 0, 1}; /* without a probe */
-    for (uint32_t i = 0; i < ha_app_count(containers); i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(containers); i++) {
         read_probes(app, containers->item[i], w);
         wait_s = fmin(fmax(wait_s, hook_s(app, containers->item[i])), w->grace_s);
     }
@@ -209,7 +209,7 @@ static const struct ha_yaml *find_volume(const struct ha_app_part *part,
     const struct ha_yaml *volumes =
         ha_yaml_at(part->object, "spec.template.spec.volumes");
 
-    for (uint32_t i = 0; i < ha_app_count(volumes); i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(volumes); i++) {
         if (ha_yaml_get(volumes->item[i], type) != NULL) {
             return volumes->item[i];
         }
@@ -222,7 +222,7 @@ static bool is_shared(const struct ha_yaml *claim)
     const struct ha_yaml *modes = ha_yaml_at(claim, "spec.accessModes");
     bool has_many = false;
 
-    for (uint32_t i = 0; i < ha_app_count(modes); i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(modes); i++) {
         has_many = has_many || strstr(ha_yaml_text(modes->item[i], ""), "Many") != NULL;
     }
     return has_many;
@@ -249,7 +249,7 @@ static void use_claim(struct ha_app *app, struct ha_app_part *part,
 static void use_named_claim(struct ha_app *app, struct ha_app_part *part,
                             const struct ha_yaml *volume)
 {
-    const char *name = ha_app_text(volume, "persistentVolumeClaim.claimName");
+    const char *name = ha_yaml_text_at(volume, "persistentVolumeClaim.claimName");
     const struct ha_yaml *claim =
         ha_app_find(app->request->objects, part->object, "PersistentVolumeClaim", name);
     const struct ha_workload *w = &part->workload;
@@ -278,12 +278,12 @@ static void read_volume(struct ha_app *app, struct ha_app_part *part)
     const struct ha_yaml *folder = find_volume(part, "hostPath");
     struct ha_workload *w = &part->workload;
 
-    if (w->is_statefulset && ha_app_count(templates) > 0) {
+    if (w->is_statefulset && ha_yaml_count(templates) > 0) {
         use_claim(app, part, templates->item[0]);
     } else if (named != NULL) {
         use_named_claim(app, part, named);
     } else if (w->is_statefulset &&
-               strstr(ha_app_text(folder, "name"), "data") != NULL) {
+               strstr(ha_yaml_text_at(folder, "name"), "data") != NULL) {
         if (ha_host_class(&app->design->host, LOCAL_CLASS) == NULL) {
             ha_host_add_local_class(app->in.arena, &app->design->host, LOCAL_CLASS);
         }

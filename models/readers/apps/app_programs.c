@@ -64,7 +64,7 @@ static struct ha_app_part *find_part(const struct ha_app *app, const char *name,
 /* Of equal objects the last one counts, as with kubectl apply. */
 static void add_part(struct ha_app *app, const struct ha_yaml *object)
 {
-    const char *kind = ha_app_text(object, "kind");
+    const char *kind = ha_yaml_text_at(object, "kind");
     const char *name = ha_read_need(&app->in, object, "metadata.name");
     struct ha_app_part *part = &app->part[app->n_parts];
 
@@ -76,7 +76,7 @@ static void add_part(struct ha_app *app, const struct ha_yaml *object)
          other = find_part(app, name, NULL)) {
         name = sim_arena_printf(app->in.arena, "%s-%s", name,
                                 !ha_app_are_near(object, other->object)
-                                    ? ha_app_text(object, "metadata.namespace")
+                                    ? ha_yaml_text_at(object, "metadata.namespace")
                                     : "2");
     }
     *part = (struct ha_app_part){.object = object, .behaviour = "replicas"};
@@ -256,7 +256,7 @@ static void read_range(struct ha_app *app, const struct ha_yaml *map, const char
                        struct ha_delay_range *out)
 {
     const struct ha_yaml *node = ha_yaml_get(map, key);
-    const bool is_pair = ha_app_count(node) == 2;
+    const bool is_pair = ha_yaml_count(node) == 2;
 
     if (ha_yaml_is_null(node)) {
         return;

@@ -129,8 +129,8 @@ static void attach(const struct ha_app_service *s, struct ha_app_part *part,
 
     if (w->service == NULL && (!s->is_headless || !has_leader(part))) {
         w->lists_unready =
-            strcmp(ha_app_text(s->object, "spec.publishNotReadyAddresses"), "true") ==
-            0;
+            strcmp(ha_yaml_text_at(s->object, "spec.publishNotReadyAddresses"),
+                   "true") == 0;
     }
     *slot = *slot == NULL && is_first ? s->name : *slot;
     part->has_service = true;
@@ -140,11 +140,11 @@ static bool add_service(struct ha_app *app, const struct ha_yaml *object,
                         struct ha_app_part **found)
 {
     const struct ha_yaml *selector = ha_read_map(&app->in, object, "spec.selector");
-    const char *name = ha_app_text(object, "metadata.name");
+    const char *name = ha_yaml_text_at(object, "metadata.name");
     struct ha_app_service s = {
         .object = object,
         .place = object->place,
-        .is_headless = strcmp(ha_app_text(object, "spec.clusterIP"), "None") == 0};
+        .is_headless = strcmp(ha_yaml_text_at(object, "spec.clusterIP"), "None") == 0};
 
     for (uint32_t i = 0; selector != NULL && selector->n > 0 && i < app->n_parts; i++) {
         const char *role = "";
@@ -181,7 +181,7 @@ static void add_services(struct ha_app *app)
 
     for (uint32_t i = 0; i < objects->n; i++) {
         const struct ha_yaml *object = objects->item[i];
-        const char *name = ha_app_text(object, "metadata.name");
+        const char *name = ha_yaml_text_at(object, "metadata.name");
 
         if (ha_app_is(object, "Service") &&
             ha_app_find(objects, object, "Service", name) == object &&

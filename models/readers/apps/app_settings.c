@@ -96,7 +96,7 @@ static void put_map(struct text *t, const struct ha_yaml *map)
 
 static void put_words(struct text *t, const struct ha_yaml *list)
 {
-    for (uint32_t i = 0; i < ha_app_count(list); i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
         put(t, written(list->item[i]));
     }
 }
@@ -105,8 +105,8 @@ static void put_words(struct text *t, const struct ha_yaml *list)
 static void put_config_maps(struct text *t, const struct ha_yaml *list,
                             const char *path)
 {
-    for (uint32_t i = 0; i < ha_app_count(list); i++) {
-        const char *name = ha_app_text(list->item[i], path);
+    for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
+        const char *name = ha_yaml_text_at(list->item[i], path);
 
         if (name[0] != '\0') {
             put_map(t,
@@ -120,14 +120,14 @@ static void put_container(struct sim_arena *arena, struct text *t,
                           const struct ha_yaml *container)
 {
     const struct ha_yaml *env = ha_yaml_get(container, "env");
-    const char *image = ha_app_text(container, "image");
+    const char *image = ha_yaml_text_at(container, "image");
     const char *base = strrchr(image, '/') != NULL ? strrchr(image, '/') + 1 : image;
 
     put_pair(t, "image", sim_arena_strndup(arena, base, strcspn(base, ":@")));
     put_words(t, ha_yaml_get(container, "command"));
     put_words(t, ha_yaml_get(container, "args"));
-    for (uint32_t i = 0; i < ha_app_count(env); i++) {
-        put_pair(t, ha_app_text(env->item[i], "name"),
+    for (uint32_t i = 0; i < ha_yaml_count(env); i++) {
+        put_pair(t, ha_yaml_text_at(env->item[i], "name"),
                  written(ha_yaml_get(env->item[i], "value")));
     }
     if (ha_yaml_at(container, "lifecycle.preStop") != NULL) {
@@ -142,7 +142,7 @@ const char *ha_settings_of(struct sim_arena *arena, const struct ha_yaml *object
     const struct ha_yaml *pod = ha_yaml_at(workload, "spec.template");
     const struct ha_yaml *containers = ha_yaml_at(pod, "spec.containers");
     const struct ha_yaml *volumes = ha_yaml_at(pod, "spec.volumes");
-    const char *name = ha_app_text(workload, "metadata.name");
+    const char *name = ha_yaml_text_at(workload, "metadata.name");
     const char *dash = strrchr(name, '-');
     char *bytes = NULL;
     size_t length = 0;
@@ -151,11 +151,11 @@ const char *ha_settings_of(struct sim_arena *arena, const struct ha_yaml *object
     SIM_CHECK(t.out != NULL);
     put(&t, dash != NULL ? dash : ""); /* "-arb" */
     put_map(&t, ha_yaml_at(pod, "metadata.labels"));
-    for (uint32_t i = 0; i < ha_app_count(containers); i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(containers); i++) {
         put_container(arena, &t, containers->item[i]);
     }
     put_config_maps(&t, volumes, "configMap.name");
-    for (uint32_t i = 0; i < ha_app_count(volumes); i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(volumes); i++) {
         put_config_maps(&t, ha_yaml_at(volumes->item[i], "projected.sources"),
                         "configMap.name");
     }

@@ -31,20 +31,16 @@ struct capi {
     const char *catalog;           /* NULL: no cloud with failure data */
 };
 
-static const char *text_at(const struct ha_yaml *map, const char *path)
-{
-    return ha_yaml_text(ha_yaml_at(map, path), "");
-}
-
 /* The object that a reference with kind and name points to, or NULL. */
 static const struct ha_yaml *follow(const struct capi *c, const struct ha_yaml *ref)
 {
     const struct ha_yaml *others = c->d.cluster->others;
 
     for (uint32_t i = 0; i < others->n; i++) {
-        if (strcmp(text_at(others->item[i], "kind"), text_at(ref, "kind")) == 0 &&
-            strcmp(text_at(others->item[i], "metadata.name"), text_at(ref, "name")) ==
-                0) {
+        if (strcmp(ha_yaml_text_at(others->item[i], "kind"),
+                   ha_yaml_text_at(ref, "kind")) == 0 &&
+            strcmp(ha_yaml_text_at(others->item[i], "metadata.name"),
+                   ha_yaml_text_at(ref, "name")) == 0) {
             return others->item[i];
         }
     }
@@ -57,8 +53,8 @@ static const struct ha_yaml *find_cluster(const struct ha_installed *kcp)
         const struct ha_yaml *object = kcp->others->item[i];
 
         if (ha_is_object_of(object, CAPI, "Cluster") &&
-            strcmp(text_at(object, "spec.controlPlaneRef.name"),
-                   text_at(kcp->doc, "metadata.name")) == 0) {
+            strcmp(ha_yaml_text_at(object, "spec.controlPlaneRef.name"),
+                   ha_yaml_text_at(kcp->doc, "metadata.name")) == 0) {
             return object;
         }
     }
@@ -68,11 +64,11 @@ static const struct ha_yaml *find_cluster(const struct ha_installed *kcp)
 static bool is_part(const struct capi *c, const struct ha_yaml *object,
                     const char *kind)
 {
-    const char *name = text_at(object, "spec.clusterName");
+    const char *name = ha_yaml_text_at(object, "spec.clusterName");
 
     return ha_is_object_of(object, CAPI, kind) &&
            (c->cluster == NULL || name[0] == '\0' ||
-            strcmp(name, text_at(c->cluster, "metadata.name")) == 0);
+            strcmp(name, ha_yaml_text_at(c->cluster, "metadata.name")) == 0);
 }
 
 /* The reference has moved with the versions of the API. */
@@ -98,10 +94,11 @@ static void add_domains(struct capi *c, struct ha_yaml *zones,
         const bool is_map = domains->kind == HA_YAML_MAP;
         const struct ha_yaml *item =
             is_map ? domains->entry[i].value : domains->item[i];
-        const char *name =
-            is_map ? domains->entry[i].key : ha_yaml_text(item, text_at(item, "name"));
+        const char *name = is_map ? domains->entry[i].key
+                                  : ha_yaml_text(item, ha_yaml_text_at(item, "name"));
 
-        if (name[0] != '\0' && strcmp(text_at(item, "controlPlane"), "false") != 0) {
+        if (name[0] != '\0' &&
+            strcmp(ha_yaml_text_at(item, "controlPlane"), "false") != 0) {
             ha_draft_add_name(&c->d, zones, name);
         }
     }
@@ -114,8 +111,8 @@ static struct ha_yaml *find_zones(struct capi *c)
                                         "spec.controlPlaneRegions"};
     const struct ha_yaml *infra =
         follow(c, ha_yaml_at(c->cluster, "spec.infrastructureRef"));
-    const int64_t limit =
-        ha_count_in(text_at(infra, "spec.network.vpc.availabilityZoneUsageLimit"));
+    const int64_t limit = ha_count_in(
+        ha_yaml_text_at(infra, "spec.network.vpc.availabilityZoneUsageLimit"));
     struct ha_yaml *zones = ha_yaml_new_list(c->d.in.arena);
     int64_t n = c->catalog != NULL ? 3 : 1;
 
@@ -177,7 +174,7 @@ static bool has_kube_vip(struct capi *c)
         ha_read_list(&c->d.in, c->spec, "kubeadmConfigSpec.files");
 
     for (uint32_t i = 0; files != NULL && i < files->n; i++) {
-        if (strstr(text_at(files->item[i], "path"), "kube-vip") != NULL) {
+        if (strstr(ha_yaml_text_at(files->item[i], "path"), "kube-vip") != NULL) {
             return true;
         }
     }
@@ -232,8 +229,8 @@ static int64_t add_workers(struct capi *c, const struct ha_yaml *object)
     struct ha_yaml *pool = ha_yaml_new_map(d->in.arena);
 
     pool->place = object->place;
-    ha_draft_set(d, pool, "name", text_at(object, "metadata.name"), object);
-    if (ha_draft_set_ec2_size(d, pool, text_at(machine, "instanceType")) == 0) {
+    ha_draft_set(d, pool, "name", ha_yaml_text_at(object, "metadata.name"), object);
+    if (ha_draft_set_ec2_size(d, pool, ha_yaml_text_at(machine, "instanceType")) == 0) {
         ha_draft_assume(d,
                         "4 vCPU and 16 GiB a node (nines import --host writes a file "
                         "to edit)");
@@ -244,8 +241,8 @@ static int64_t add_workers(struct capi *c, const struct ha_yaml *object)
         ha_tree_set_plain(d->in.arena, pool, "spot", "true");
     }
     add_domains(c, zones, ha_yaml_at(object, "spec.failureDomains"));
-    if (text_at(spec, "failureDomain")[0] != '\0') {
-        ha_draft_add_name(d, zones, text_at(spec, "failureDomain"));
+    if (ha_yaml_text_at(spec, "failureDomain")[0] != '\0') {
+        ha_draft_add_name(d, zones, ha_yaml_text_at(spec, "failureDomain"));
     }
     if (zones->n == 0) {
         ha_draft_assume(d, "workers without a failure domain share one zone");
@@ -260,7 +257,7 @@ static void fill_host(struct capi *c)
     const struct ha_yaml *others = c->d.cluster->others;
     int64_t n = 0;
 
-    ha_draft_set_version(&c->d, text_at(c->spec, "version"));
+    ha_draft_set_version(&c->d, ha_yaml_text_at(c->spec, "version"));
     for (uint32_t i = 0; i < others->n; i++) {
         if (is_part(c, others->item[i], "MachineDeployment") ||
             is_part(c, others->item[i], "MachinePool")) {
@@ -283,7 +280,7 @@ static int read_cluster(struct ha_layers *layers, const struct ha_installed *clu
                      .cluster = find_cluster(cluster)};
 
     for (size_t i = 0; i < sizeof(clouds) / sizeof(clouds[0]); i++) {
-        if (strcmp(text_at(machine_ref(c.spec), "kind"), clouds[i].kind) == 0) {
+        if (strcmp(ha_yaml_text_at(machine_ref(c.spec), "kind"), clouds[i].kind) == 0) {
             c.catalog = clouds[i].catalog;
         }
     }

@@ -64,7 +64,7 @@ static bool read_source(struct ha_wrapper *w, const struct ha_yaml *source)
 static void read_application(struct ha_wrapper *w)
 {
     const struct ha_yaml *sources = ha_yaml_at(w->object, "spec.sources");
-    const uint32_t n = ha_wrapper_count(sources);
+    const uint32_t n = ha_yaml_count(sources);
     const struct ha_yaml *first =
         n > 0 ? sources->item[0] : ha_yaml_at(w->object, "spec.source");
     bool is_read = read_source(w, first);
@@ -105,10 +105,10 @@ static void read_set(struct ha_wrapper *w)
     uint32_t n_elements = 0;
 
     w->is_template = true;
-    for (uint32_t g = 0; g < ha_wrapper_count(generators); g++) {
+    for (uint32_t g = 0; g < ha_yaml_count(generators); g++) {
         const struct ha_yaml *list = ha_yaml_at(generators->item[g], "list.elements");
 
-        for (uint32_t i = 0; i < ha_wrapper_count(list); i++, n_elements++) {
+        for (uint32_t i = 0; i < ha_yaml_count(list); i++, n_elements++) {
             read_template(w, set, list->item[i]);
         }
     }

@@ -26,7 +26,7 @@ int ha_form_crossplane_read(struct ha_layers *layers, const struct ha_yaml *doc,
                                       ha_yaml_get(spec, "set"))) {
         ha_wrapper_skip(&w, "installs the chart", release.chart);
     } else if (ha_wrapper_begin(&w, release)) {
-        for (uint32_t i = 0; i < ha_wrapper_count(from); i++) {
+        for (uint32_t i = 0; i < ha_yaml_count(from); i++) {
             const struct ha_yaml *secret = ha_yaml_get(from->item[i], "secretKeyRef");
             const struct ha_yaml *map = ha_yaml_get(from->item[i], "configMapKeyRef");
             const struct ha_yaml *reference = secret != NULL ? secret : map;

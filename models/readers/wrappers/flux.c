@@ -82,7 +82,7 @@ static void read_values(struct ha_wrapper *w, const struct ha_yaml *spec)
     const struct ha_yaml *from = ha_yaml_get(spec, "valuesFrom");
 
     ha_wrapper_files_elsewhere(w, files);
-    for (uint32_t i = 0; i < ha_wrapper_count(from); i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(from); i++) {
         const struct ha_yaml *item = from->item[i];
 
         if (ha_wrapper_text(item, "targetPath") == NULL) {
@@ -90,7 +90,7 @@ static void read_values(struct ha_wrapper *w, const struct ha_yaml *spec)
         }
     }
     ha_wrapper_add(w, ha_yaml_get(spec, "values"));
-    for (uint32_t i = 0; i < ha_wrapper_count(from); i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(from); i++) {
         const char *target = ha_wrapper_text(from->item[i], "targetPath");
 
         if (target != NULL) {

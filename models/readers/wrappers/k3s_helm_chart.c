@@ -25,10 +25,10 @@ int ha_form_k3s_helm_chart_read(struct ha_layers *layers, const struct ha_yaml *
     } else if (ha_wrapper_begin(&w, release)) {
         ha_wrapper_add(&w, ha_yaml_get(spec, "values"));
         ha_wrapper_add(&w, ha_yaml_get(spec, "valuesContent"));
-        for (uint32_t s = 0; s < ha_wrapper_count(secrets); s++) {
+        for (uint32_t s = 0; s < ha_yaml_count(secrets); s++) {
             const struct ha_yaml *keys = ha_yaml_get(secrets->item[s], "keys");
 
-            for (uint32_t k = 0; k < ha_wrapper_count(keys); k++) {
+            for (uint32_t k = 0; k < ha_yaml_count(keys); k++) {
                 ha_wrapper_add_from(&w, secrets->item[s], "Secret",
                                     ha_yaml_text(keys->item[k], ""));
             }

@@ -43,10 +43,10 @@ static const struct ha_yaml *find_version(const struct ha_yaml *spec,
 {
     const struct ha_yaml *versions = ha_yaml_get(spec, "versions");
     const size_t n_fixed = strcmp(wanted, "latest") == 0 ? 0 : strcspn(wanted, "xX*");
-    const struct ha_yaml *best = ha_wrapper_count(versions) == 0 ? spec : NULL;
+    const struct ha_yaml *best = ha_yaml_count(versions) == 0 ? spec : NULL;
     double best_rank = -1;
 
-    for (uint32_t i = 0; i < ha_wrapper_count(versions); i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(versions); i++) {
         const char *version =
             ha_yaml_text(ha_yaml_get(versions->item[i], "version"), "");
 
@@ -68,7 +68,7 @@ static const struct ha_yaml *parameters_of(struct ha_wrapper *w,
     struct ha_layers own;
 
     ha_layers_init(&own, arena, &w->layers->chart);
-    for (uint32_t i = 0; i < ha_wrapper_count(list) && w->code == 0; i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(list) && w->code == 0; i++) {
         const char *name = ha_wrapper_text(list->item[i], "variable");
         const struct ha_yaml *value = ha_yaml_get(list->item[i], "defaultValue");
 
@@ -103,7 +103,7 @@ static void read_version(struct ha_wrapper *w, const struct ha_yaml *version,
     if (version == NULL && reference != NULL) {
         ha_wrapper_elsewhere(w, reference, TEMPLATE,
                              ha_yaml_text(ha_yaml_get(reference, "name"), ""));
-    } else if (ha_wrapper_count(ha_yaml_get(version, "parameters")) > 0) {
+    } else if (ha_yaml_count(ha_yaml_get(version, "parameters")) > 0) {
         ha_layers_note(w->layers, "parameters of the template that are not given have "
                                   "their default values");
     }

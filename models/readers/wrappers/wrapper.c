@@ -31,11 +31,6 @@ const char *ha_wrapper_name(const struct ha_wrapper *w)
     return ha_yaml_text(ha_yaml_at(w->object, "metadata.name"), "vcluster");
 }
 
-uint32_t ha_wrapper_count(const struct ha_yaml *list)
-{
-    return list != NULL && list->kind == HA_YAML_LIST ? list->n : 0;
-}
-
 /* The name of a vCluster chart, or NULL. Before 0.20 each distribution had a chart. */
 static const char *known_chart(const char *chart)
 {
@@ -221,7 +216,7 @@ static const struct ha_yaml *tree_of(struct ha_wrapper *w, const struct ha_yaml 
 {
     struct ha_layers own = own_layers(w);
 
-    for (uint32_t i = 0; i < ha_wrapper_count(list); i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
         set_in(w, &own, ha_wrapper_text(list->item[i], "name"),
                ha_yaml_get(list->item[i], "value"));
     }
@@ -259,7 +254,7 @@ bool ha_wrapper_installs_vcluster(struct ha_wrapper *w, struct ha_release releas
 
 void ha_wrapper_files_elsewhere(struct ha_wrapper *w, const struct ha_yaml *files)
 {
-    for (uint32_t i = 0; i < ha_wrapper_count(files); i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(files); i++) {
         const char *file = ha_yaml_text(files->item[i], "");
 
         if (strcmp(file, "values.yaml") != 0) { /* that of the chart itself */

@@ -39,9 +39,6 @@ const char *ha_wrapper_name(const struct ha_wrapper *w);
 /* The text at a path; NULL if it is missing or empty. */
 const char *ha_wrapper_text(const struct ha_yaml *node, const char *path);
 
-/* The number of items of a list; 0 for anything else. */
-uint32_t ha_wrapper_count(const struct ha_yaml *list);
-
 /* True for the name or address of a vCluster chart, of any distribution. */
 bool ha_is_vcluster_chart(const char *chart);
 
