@@ -18,6 +18,7 @@
 #include "cli/console/color.h"
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
+#include "sim/thread_start.h"
 
 #define BAR_CELLS     22
 #define LEAST_CELLS   4
@@ -201,7 +202,7 @@ static bool start_thread(struct cli_progress *p)
     pthread_condattr_destroy(&monotonic);
     sigfillset(&all);
     pthread_sigmask(SIG_SETMASK, &all, &before);
-    const int failed = pthread_create(&p->thread, NULL, draw_until_end, p);
+    const int failed = sim_thread_start(&p->thread, draw_until_end, p);
 
     pthread_sigmask(SIG_SETMASK, &before, NULL);
     return failed == 0;

@@ -19,6 +19,7 @@
 #include "models/text/suggest.h"
 #include "sim/clock.h"
 #include "sim/memory.h"
+#include "sim/thread_start.h"
 
 #define LEAST_TIME_S 0.1 /* for each variant, also when the time limit is used up */
 #define MOST_THREADS 256
@@ -368,7 +369,7 @@ int ha_runner_run_cells(struct ha_runner *r, struct ha_cells *cells,
     crew.rc = sim_guard(learn, &crew, err);
     while (n_started + 1 < r->study.jobs && n_started + 1 < cells->n &&
            n_started < MOST_THREADS &&
-           pthread_create(&thread[n_started], NULL, work_on, &crew) == 0) {
+           sim_thread_start(&thread[n_started], work_on, &crew) == 0) {
         n_started++;
     }
     work_on(&crew);

@@ -18,6 +18,7 @@
 
 #include "sim/check.h"
 #include "sim/core/guard.h"
+#include "sim/thread_start.h"
 
 #define MAX_JOBS   1024
 #define MAX_PLACES (4 * MAX_JOBS)
@@ -156,7 +157,7 @@ uint64_t sim_threads_run(const struct sim_work *work, unsigned jobs, uint64_t fi
         worker[i] = (struct worker){.crew = &crew, .index = i};
     }
     while (n_started < jobs &&
-           pthread_create(&thread[n_started], NULL, work_on, &worker[n_started]) == 0) {
+           sim_thread_start(&thread[n_started], work_on, &worker[n_started]) == 0) {
         n_started++;
     }
     work_on(&worker[0]);
