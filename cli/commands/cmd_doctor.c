@@ -12,8 +12,9 @@
  *                     in 10,000 seeds, and the seed is fixed
  *   speed             in events per second
  *   gnuplot           and its terminals; only charts need it
+ *   samples, manual   their folders
  *
- * A missing gnuplot is a warning. Any other failure gives exit code 1.
+ * A missing gnuplot or folder is a warning. Any other failure gives exit code 1.
  */
 #include <math.h>
 #include <stdarg.h>
@@ -27,6 +28,7 @@
 #include "cli/views/doctor_view.h"
 #include "models/blocks/blocks.h"
 #include "models/text/estimate_text.h"
+#include "models/text/shipped.h"
 #include "plots/gnuplot.h"
 #include "sim/check.h"
 #include "sim/study.h"
@@ -167,6 +169,14 @@ static void check_gnuplot(void)
            has_svg ? "yes" : "no", has_png ? "yes" : "no");
 }
 
+static void check_folder(const char *what, const char *path)
+{
+    const struct ha_shipped folder = ha_shipped(path);
+
+    report(folder.is_found ? CLI_CHECK_OK : CLI_CHECK_WARNING, what, "%s",
+           folder.is_found ? folder.s : "not installed; no command needs these files");
+}
+
 static int examine(struct cli_outputs *outputs)
 {
     struct sim_err err;
@@ -178,6 +188,8 @@ static int examine(struct cli_outputs *outputs)
     is_right = check_random();
     is_right = check_engine() && is_right;
     check_gnuplot();
+    check_folder("samples", "configs");
+    check_folder("manual", "docs");
     if (cli_outputs_write(outputs, &found, &err) != 0) {
         return cli_fail(&err);
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * nines version. The first line identifies the program; the others name its compiler,
- * the vCluster charts that it knows, and its libraries.
+ * the vCluster charts that it knows, its libraries, and its folders.
  */
 #include <gsl/gsl_version.h>
 #include <jansson.h>
@@ -12,15 +12,23 @@
 #include "cli/commands/commands.h"
 #include "cli/console/options.h"
 #include "models/readers/chart/table.h"
+#include "models/text/shipped.h"
 #include "models/text/version.h"
 
 static const struct cli_usage usage = {
     .name = "version",
     .synopsis = "nines version",
     .about = "Prints the versions of nines, its compiler, the vCluster charts that it "
-             "knows,\nand its libraries.",
+             "knows,\nand its libraries, and where the samples and the manual are.",
     .examples = "  nines version",
 };
+
+static void print_folder(const char *name, const char *path)
+{
+    const struct ha_shipped folder = ha_shipped(path);
+
+    printf("%-9s %s\n", name, folder.is_found ? folder.s : "not installed");
+}
 
 int cmd_version(int argc, char **argv)
 {
@@ -44,5 +52,7 @@ int cmd_version(int argc, char **argv)
     printf("libyaml   %s\n", yaml_get_version_string());
     printf("jansson   %s\n", jansson_version_str());
     printf("sqlite    %s\n", sqlite3_libversion());
+    print_folder("samples", "configs");
+    print_folder("manual", "docs");
     return 0;
 }

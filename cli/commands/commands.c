@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "cli/console/color.h"
+#include "cli/console/command_line.h"
 #include "cli/console/error.h"
 #include "models/text/suggest.h"
 
@@ -73,4 +74,5 @@ void cli_print_overview(void)
         }
     }
     printf("\nnines help COMMAND shows examples and flags.\n");
+    cli_put_help(stdout, "Samples: configs/\nManual:  docs/\n");
 }

@@ -100,6 +100,13 @@ void cli_man_print(void)
     fputs(".SH ENVIRONMENT\n"
           ".TP\n.B NO_COLOR\nwhen set and not empty: no colour, unless \\-\\-color "
           "says otherwise\n"
-          ".TP\n.B TERM\ndumb: no colour and no progress bar\n",
+          ".TP\n.B TERM\ndumb: no colour and no progress bar\n"
+          ".SH FILES\n"
+          "PREFIX is the folder above the program's bin, such as /usr.\n"
+          ".B nines version\nprints both folders.\n"
+          ".TP\n.I PREFIX/share/nines/\n"
+          "sample designs, hosts, scenarios and failure data; configs/ in this page\n"
+          ".TP\n.I PREFIX/share/doc/nines/\n"
+          "README.md, CHANGELOG.md, and the manual in docs/\n",
           stdout);
 }

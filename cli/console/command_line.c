@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "models/text/printable.h"
+#include "models/text/shipped.h"
 #include "models/text/shown_values.h"
 
 void cli_put_word(FILE *out, const char *word)
@@ -30,6 +31,31 @@ void cli_put_word(FILE *out, const char *word)
         }
     }
     fputc('\'', out);
+}
+
+static bool names_shipped_file(const char *word)
+{
+    return strncmp(word, "docs/", strlen("docs/")) == 0 ||
+           strncmp(word, "configs/", strlen("configs/")) == 0;
+}
+
+void cli_put_help(FILE *out, const char *text)
+{
+    for (const char *at = text; *at != '\0';) {
+        const bool starts_word = at == text || strchr(" \n(=", at[-1]) != NULL;
+        char path[PATH_MAX];
+
+        if (!starts_word || !names_shipped_file(at)) {
+            fputc(*at++, out);
+            continue;
+        }
+        size_t length = strcspn(at, " \n),;:#");
+
+        length -= at[length - 1] == '.'; /* the end of a sentence */
+        snprintf(path, sizeof(path), "%.*s", (int)length, at);
+        cli_put_word(out, ha_shipped(path).s);
+        at += length;
+    }
 }
 
 const char *cli_shown_argument(struct sim_arena *arena, const char *word)

@@ -10,6 +10,10 @@
 /* Writes an argument of a command line, quoted for a shell when necessary. */
 void cli_put_word(FILE *out, const char *word);
 
+/* Writes a text of our own. A word that starts with "docs/" or "configs/" becomes the
+ * path at which the user finds that file (models/text/shipped.h). */
+void cli_put_help(FILE *out, const char *text);
+
 /* An argument that the user typed, for printing: in a setting ("a.b=c", also after
  * "--set=" or "NAME:"), values that the model does not read are <hidden>. Readers take
  * that text for any value, so the command still gives the same answer. */

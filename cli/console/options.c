@@ -19,6 +19,7 @@
 #include <string.h>
 
 #include "cli/console/color.h"
+#include "cli/console/command_line.h"
 #include "cli/console/error.h"
 #include "models/text/suggest.h"
 #include "models/text/units.h"
@@ -454,12 +455,16 @@ static void print_row(const struct cli_option *row)
 
 void cli_print_help(const struct cli_usage *usage, const struct cli_option *rows)
 {
-    printf("%s\n\nExamples\n%s\n\nUsage\n  %s\n", usage->about, usage->examples,
-           usage->synopsis);
+    cli_put_help(stdout, usage->about);
+    fputs("\n\nExamples\n", stdout);
+    cli_put_help(stdout, usage->examples);
+    printf("\n\nUsage\n  %s\n", usage->synopsis);
     for (; rows->kind != CLI_OPT_END; rows++) {
         print_row(rows);
     }
     if (usage->after != NULL) {
-        printf("\n%s\n", usage->after);
+        putchar('\n');
+        cli_put_help(stdout, usage->after);
+        putchar('\n');
     }
 }

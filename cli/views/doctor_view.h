@@ -5,7 +5,7 @@
 
 #include "cli/formats/format.h"
 
-#define CLI_MOST_CHECKS 8
+#define CLI_MOST_CHECKS 10
 
 enum cli_check_state { CLI_CHECK_OK, CLI_CHECK_WARNING, CLI_CHECK_FAILED };
 

@@ -21,6 +21,7 @@
 #include "models/text/file.h"
 #include "models/text/invisible.h"
 #include "models/text/yaml.h"
+#include "models/text/shipped.h"
 
 #define MAX_MESSAGE 768 /* the size of a message in struct sim_err */
 #define MAX_BYTES   ((size_t)512 * 1024 * 1024)
@@ -151,6 +152,17 @@ int ha_yaml_error(struct sim_err *err, const struct ha_yaml *node, const char *f
 
 /* ---- reading ---- */
 
+/* The manual names samples by their path in the source tree. */
+static void point_to_sample(const char *path, struct sim_err *err)
+{
+    const struct ha_shipped sample = ha_shipped(path);
+
+    if (strncmp(path, "configs/", strlen("configs/")) == 0 && sample.is_found &&
+        strcmp(sample.s, path) != 0) {
+        sim_err_hint(err, "the sample of that name is %s", sample.s);
+    }
+}
+
 int ha_source_open(const char *path, size_t most, struct ha_source *out,
                    struct sim_err *err)
 {
@@ -166,6 +178,7 @@ int ha_source_open(const char *path, size_t most, struct ha_source *out,
     out->rest = is_stdin ? stdin : fopen(path, "rb");
     if (out->rest == NULL) {
         sim_err_set(err, SIM_ERR_IO, "cannot open %s: %s", path, strerror(errno));
+        point_to_sample(path, err);
         return -SIM_ERR_IO;
     }
     errno = 0;

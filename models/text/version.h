@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The version of the program. It is printed and written into every result. */
+/* The version of the program. It is printed and written into every result, and
+ * `make deb` reads it from here. */
 #ifndef CLI_VERSION_H
 #define CLI_VERSION_H
 
-#define HA_VERSION "0.1.0"
+#define HA_VERSION "0.2.0"
 
 #endif
