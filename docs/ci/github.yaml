@@ -20,8 +20,7 @@ jobs:
           apt-get update
           apt-get install -y ca-certificates git make
           git clone --depth 1 "$NINES_REPOSITORY" /opt/nines
-          make -C /opt/nines deps all
-          ln -s /opt/nines/build/nines /usr/local/bin/nines
+          make -C /opt/nines install
       - uses: actions/checkout@v4
         with: {fetch-depth: 0}
       - name: Look for mistakes

@@ -12,8 +12,7 @@ nines:
     - apt-get update
     - apt-get install -y ca-certificates git make
     - git clone --depth 1 "$NINES_REPOSITORY" /opt/nines
-    - make -C /opt/nines deps all
-    - ln -s /opt/nines/build/nines /usr/local/bin/nines
+    - make -C /opt/nines install
   script:
     - nines lint vcluster.yaml -f host.yaml -o junit > nines.xml || mistakes=$?
     - base=$CI_MERGE_REQUEST_DIFF_BASE_SHA

@@ -1,0 +1,122 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: GPL-3.0-or-later
+# install.sh install PROGRAM | uninstall: the work of `make install` and `make uninstall`,
+# below $DESTDIR$PREFIX. models/text/shipped.c finds the samples and the manual there.
+#
+# Each file, and each folder that had to be made, is recorded in a list. So uninstall
+# also removes the files of another version, and leaves alone what was there before or
+# was added since.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+umask 022
+
+prefix=${PREFIX-/usr/local}
+root=${DESTDIR:-}${prefix/#\~\//${HOME:-}/}
+[[ $root != \~/* ]] || root=$HOME/${root#\~/}
+samples=share/nines
+manual=share/doc/nines
+list=$samples/.installed
+
+# each_file COMMAND: calls COMMAND TARGET HOW... for each file of an installation.
+each_file() {
+    local file
+
+    "$1" bin/nines install -m 755 "$program"
+    "$1" share/man/man1/nines.1 generate help --man
+    "$1" share/bash-completion/completions/nines generate completion bash
+    "$1" share/zsh/site-functions/_nines generate completion zsh
+    "$1" share/fish/vendor_completions.d/nines.fish generate completion fish
+    while IFS= read -r file; do
+        "$1" "$samples/${file#configs/}" install -m 644 "$file"
+    done < <(find configs -type f ! -name '.*' ! -path 'configs/package/*' | sort)
+    while IFS= read -r file; do
+        "$1" "$manual/$file" install -m 644 "$file"
+    done < <(find README.md CHANGELOG.md COPYING docs -type f ! -name '.*' | sort)
+    # With this link, the paths and links of the manual work as in the source tree.
+    "$1" $manual/configs ln -sfT ../../nines
+}
+
+# generate ARGUMENT... FILE: writes what the program prints.
+generate() {
+    "$program" "${@:1:$#-1}" >"${!#}"
+}
+
+# make_folder FOLDER: makes it and its parents, and records those that are new.
+make_folder() {
+    [[ $1 != */* ]] || make_folder "${1%/*}"
+    if [ ! -d "$root/$1" ]; then
+        mkdir -- "$root/$1"
+        made+=("$1/")
+    fi
+}
+
+put() {
+    make_folder "${1%/*}"
+    made+=("$1")
+    "${@:2}" "$root/$1"
+}
+
+record() {
+    [ ! -d "$root/$samples" ] || printf '%s\n' "${made[@]}" >"$root/$list"
+}
+
+name() {
+    echo "$1"
+}
+
+# Removes the files on standard input, then the folders ("NAME/") if they are empty.
+remove() {
+    local path
+
+    while IFS= read -r path; do
+        if [ ! -e "$root/$path" ] && [ ! -L "$root/$path" ]; then
+            continue
+        elif [[ $path != */ ]]; then
+            rm -f -- "$root/$path"
+        elif [ ! -L "$root/${path%/}" ]; then
+            rmdir --ignore-fail-on-non-empty -- "$root/$path"
+        fi
+    done < <(grep . | LC_ALL=C sort -ru)
+}
+
+# What is installed. Version 0.1.0 wrote no list; its files have the names of today.
+installed() {
+    if [ -f "$root/$list" ]; then
+        cat "$root/$list"
+        printf '%s\n' $list $samples/
+    else
+        each_file name | sed -E "p; \%^$samples/%!d; s%[^/]*\$%%"
+        echo $samples/
+    fi
+}
+
+uninstall() {
+    local paths
+
+    paths=$(installed)
+    remove <<<"$paths"
+}
+
+program=${2:-}
+made=()
+case ${1:-} in
+install)
+    if ! mkdir -p -- "$root/" 2>/dev/null || [ ! -w "$root/" ]; then
+        echo "cannot write to $root. Use sudo, or: make install PREFIX=~/.local" >&2
+        exit 1
+    fi
+    uninstall
+    trap record EXIT
+    make_folder $samples
+    each_file put
+    echo "installed $root/bin/nines; samples in $root/$samples, manual in $root/$manual"
+    ;;
+uninstall)
+    uninstall
+    echo "removed nines from $root"
+    ;;
+*)
+    echo "usage: $0 install PROGRAM | uninstall" >&2
+    exit 2
+    ;;
+esac

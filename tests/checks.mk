@@ -1,0 +1,133 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Part of the Makefile: checks of the code. Style, analysers, sanitizers, fuzzing, mutants.
+
+.PHONY: check check-new check-changed check-clang sanitize outputs layers shape format \
+        format-check tidy tidy-files shellcheck cppcheck test-san test-tsan fuzz mutation
+
+# ---- checks -----------------------------------------------------------------
+check: export WERROR := -Werror
+check: export TIDY_NODES := 225000
+check: deps-check ## everything before a release: style, analysers, sanitizers, fuzzing
+	@$(MAKE) --no-print-directory -j$(JOBS) all test-unit
+	@$(MAKE) --no-print-directory layers shape format-check shellcheck
+	@$(MAKE) --no-print-directory long-tests mutation
+	@$(MAKE) --no-print-directory check-new check-clang tidy cppcheck sanitize
+	@$(MAKE) --no-print-directory -j$(JOBS) test-san
+	@$(MAKE) --no-print-directory -j$(JOBS) test-tsan
+	@$(MAKE) --no-print-directory fuzz FUZZ_S=60
+
+CODE_DIRS   = .ci $(filter-out build/,$(wildcard */))
+# Steps that the analyser takes in one function. `make check` takes clang's own limit.
+TIDY_NODES ?= 20000
+TIDY_DEPTH  = -Xclang -analyzer-config -Xclang max-nodes=$(TIDY_NODES)
+CHECK_FILES = TIDY_FLAGS='$(STD) $(DEFS) $(TIDY_DEPTH)' JOBS=$(JOBS) tests/style/check_files.sh
+
+check-new: ## format and linters over all files that tests/style/exempt.txt does not name
+	@$(CHECK_FILES) $$(find $(CODE_DIRS) -type f)
+
+check-changed: ## the same over FILES="...", else over what differs from SINCE (origin/main)
+	@set -e; files="$(FILES)"; [ -n "$$files" ] || \
+	  files=$$(git diff --name-only --merge-base $(or $(SINCE),origin/main) && \
+	           git ls-files --others --exclude-standard); $(CHECK_FILES) $$files
+
+check-clang: ## clang compiles the program without a warning
+	@printf '%s\n' $(LIB_SRC) $(MAINS) | xargs -P $(JOBS) -n 20 clang -fsyntax-only \
+	  $(STD) $(WARN) $(CLANG_WARN) -Werror $(DEFS) && echo "clang: clean"
+
+sanitize: ## address and undefined sanitizers on the samples and on every reader
+	@$(MAKE) --no-print-directory -j$(JOBS) VARIANT=san build/san/nines build/san/test-readers
+	@build/san/test-readers -j$(JOBS)
+	@JOBS=$(JOBS) tests/style/sanitize.sh build/san/nines
+
+outputs: build/nines ## hashes of what some 130 commands print: equal before and after a move
+	@tests/style/outputs.sh
+
+layers: build/nines ## direction of includes, prefixes of names
+	@tests/style/layers.sh build/release
+
+shape: ## length of lines, functions and files
+	@tests/style/shape.sh
+
+format: ## rewrite sources in house style
+	@clang-format -i $(FORMAT_FILES)
+
+format-check:
+	@clang-format --dry-run -Werror $(FORMAT_FILES) && echo "format: clean"
+
+FORMAT_FILES = $(call find,sim models plots cli tests,*.[ch])
+
+# One stamp per source file, later than its object file: so a file is analysed again when
+# it or a header that it includes has changed. SINCE=main takes only the files changed
+# since that commit. Headers are left to check-new, which knows the exempt ones.
+TIDY_SRC    := $(LIB_SRC) cli/main.c
+ifneq ($(SINCE),)
+TIDY_SRC    := $(filter $(TIDY_SRC),$(shell git diff --name-only $(SINCE)))
+endif
+TIDY_STAMPS := $(patsubst %.c,build/tidy/%.ok,$(TIDY_SRC))
+
+tidy: ## clang-tidy over changed files, in parallel; SINCE=COMMIT narrows it
+	@$(MAKE) --no-print-directory -j$(JOBS) tidy-files
+	@echo "tidy: clean"
+
+tidy-files: $(TIDY_STAMPS)
+
+build/tidy/%.ok: %.c build/release/%.o .clang-tidy
+	@mkdir -p $(@D)
+	@clang-tidy --quiet --header-filter='^$$' $< -- $(STD) $(DEFS) 2>/dev/null && touch $@
+
+SHELL_FILES = .ci/run $(foreach e,sh bash bats,$(call find,$(CODE_DIRS),*.$(e)))
+
+shellcheck: ## shellcheck over scripts and command-line tests
+	@shellcheck $(SHELL_FILES) && echo "shellcheck: clean"
+
+cppcheck:
+	@cppcheck --quiet --std=c11 --enable=warning,performance,portability \
+	  --inline-suppr --suppressions-list=tests/style/cppcheck.txt --error-exitcode=1 \
+	  -I. sim models plots cli && echo "cppcheck: clean"
+
+# All tests again under address and undefined sanitizers, the command line included.
+test-san:
+	@$(MAKE) --no-print-directory VARIANT=san test-unit test-cli
+
+# The thread sanitizer cannot run Criterion, so it watches the program itself.
+test-tsan:
+	@$(MAKE) --no-print-directory VARIANT=tsan build/tsan/nines
+	@NINES=build/tsan/nines tests/cli/threads.sh
+
+# ---- fuzzing ----------------------------------------------------------------
+FUZZ_S    ?= 60
+FUZZERS   := $(patsubst tests/fuzz/%.c,build/fuzz/%,$(wildcard tests/fuzz/fuzz_*.c))
+FUZZ_CC   := $(filter ccache,$(CC)) clang
+FUZZ_OPT  := -O1 -g -DSIM_DEBUG -fsanitize=fuzzer,address,undefined \
+             -fno-sanitize-recover=undefined
+
+# Inputs of findings are kept in build/fuzz/found.
+fuzz: $(FUZZERS) ## fuzz each reader, the model and the whole program, FUZZ_S seconds each
+	@$(MAKE) --no-print-directory VARIANT=san build/san/nines
+	@mkdir -p build/fuzz/found; failed=0; for f in $(FUZZERS); do n=$$(basename $$f); \
+	  mkdir -p build/fuzz/corpus/$$n; seeds=tests/fuzz/corpus/$${n#fuzz_}; \
+	  [ -d $$seeds ] || seeds=tests/fuzz/corpus/design; echo "== $$n, $(FUZZ_S) s"; \
+	  $$f -max_total_time=$(FUZZ_S) -timeout=10 -rss_limit_mb=4096 -verbosity=0 \
+	    -artifact_prefix=build/fuzz/found/ -print_final_stats=1 \
+	    build/fuzz/corpus/$$n $$seeds tests/data/readers 2>&1 | \
+	    sed -n -E '/ERROR|SUMMARY|Test unit|number_of_executed_units/p' || failed=1; \
+	done; echo "== whole program, $(FUZZ_S) s"; \
+	tests/fuzz/mutate_program.py build/san/nines --seconds $(FUZZ_S) --seed $$RANDOM || \
+	  failed=1; exit $$failed
+
+FUZZ_OBJ := $(LIB_SRC:%.c=build/fuzz/obj/%.o)
+
+build/fuzz/obj/%.o: %.c $(HEADERS) $(DEF_FILES)
+	@mkdir -p $(@D)
+	@$(FUZZ_CC) $(STD) $(DEFS) $(subst =fuzzer,=fuzzer-no-link,$(FUZZ_OPT)) -c -o $@ $<
+
+build/fuzz/%: tests/fuzz/%.c tests/fuzz/merged_design.c $(FUZZ_OBJ) $(subst $(B),build/release,$(BUILT_IN))
+	@echo "FUZZ $@"
+	@$(FUZZ_CC) $(STD) $(DEFS) $(FUZZ_OPT) -o $@ $^ $(LDLIBS)
+
+# ---- mutants ----------------------------------------------------------------
+$(B)/all.a: $(LIB_OBJ) $(BUILT_IN)
+	@rm -f $@ && ar rcs $@ $^
+
+mutation: deps $(TEST_BINS) $(B)/all.a ## break placement in 73 ways; the tests must notice each
+	@JOBS=$(JOBS) CC="$(CC)" tests/mutation/run.sh $(B)

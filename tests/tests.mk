@@ -1,0 +1,92 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Part of the Makefile: tests of what the program answers, and of its speed.
+
+.PHONY: test test-unit test-rows test-library test-cli long-tests soak soak-advice \
+        validation references settings bench
+
+# ---- tests ------------------------------------------------------------------
+# One Criterion program per folder; each test runs in a process of its own.
+TEST_DIRS := unit contract oracle
+TEST_BINS := $(TEST_DIRS:%=$(B)/test-%)
+
+define test_program
+$(B)/test-$(1): $$(patsubst %.c,$(B)/%.o,$$(call find,$(2) tests/support,*.c)) \
+                $$(LIB_OBJ) $(BUILT_IN)
+	@echo "LD $$@"
+	@$$(CC) $$(LDFLAGS_ALL) -o $$@ $$^ $$(LDLIBS) -lcriterion
+endef
+$(foreach d,$(TEST_DIRS),$(eval $(call test_program,$(d),tests/$(d))))
+# The unit tests of all code that reads users' files, for `make sanitize`.
+READER_TESTS := $(wildcard $(addprefix tests/unit/,text readers design objects inputs))
+$(eval $(call test_program,readers,$(READER_TESTS)))
+
+test: deps ## quick tests: units, contracts, oracles, command line
+	@$(MAKE) --no-print-directory -j$(JOBS) all $(TEST_BINS)
+	@$(MAKE) --no-print-directory test-unit
+	@$(MAKE) --no-print-directory test-rows
+	@$(MAKE) --no-print-directory test-library
+	@$(MAKE) --no-print-directory test-cli
+
+test-unit: $(TEST_BINS)
+	@set -e; for t in $(TEST_BINS); do echo "== $$t"; ./$$t -j$(JOBS); done
+
+# A failure mode, a service and a store are added by one row each.
+test-rows: build/release/nines
+	@tests/contract/one_row.sh
+
+# A program that uses the engine as others would: its header, libsim.a, nothing else.
+$(B)/two_of_three: tests/library/two_of_three.c $(B)/libsim.a
+	@echo "LD $@"
+	@$(CC) $(STD) -Wall -I. $(LDFLAGS_ALL) -o $@ $^ $(SIM_LDLIBS)
+
+test-library: $(B)/two_of_three
+	@tests/library/check.sh $<
+
+test-cli: $(B)/nines
+	@NINES="$(CURDIR)/$(B)/nines" JOBS=$(JOBS) tests/cli/all.sh
+
+# The long statistical test. Shorter: make soak SOAK_SEEDS=100 SOAK_PARTS=designs
+SOAK_SEEDS ?= 1000
+SOAK_PARTS ?= exact traps small drills designs idle inputs plans published
+SOAK = failed=0; for part in $(SOAK_PARTS); do $(B)/soak $$part $(SOAK_SEEDS) || failed=1; done; \
+       echo; [ $$failed = 0 ] && echo 'Every row passes.' || { echo '**Some rows fail.**'; false; }
+
+$(B)/soak: $(patsubst %.c,$(B)/%.o,$(wildcard tests/soak/*.c)) \
+           $(addprefix $(B)/tests/support/,problem.o idle_cases.o drill_timing.o samples.o \
+                                    plan_cases.o published_rows.o) \
+           $(LIB_OBJ) $(BUILT_IN)
+	@echo "LD $@"
+	@$(CC) $(LDFLAGS_ALL) -o $@ $^ $(LDLIBS) -lcriterion
+
+# What takes too long to be run for each change must at least be built.
+long-tests: $(B)/soak $(B)/bench
+
+soak: $(B)/soak ## long statistical tests: coverage over 1,000 seeds (3 CPU hours)
+	@$(SOAK)
+
+soak-advice: build/nines ## follow the advice for 100 random designs and hosts (5 CPU minutes)
+	@tests/cli/followed_advice.py build/nines 1 100
+
+validation: $(B)/soak ## the same, written to docs/validation.md
+	@{ $(SOAK); } > $(B)/validation.md; held=$$?; \
+	  cp $(B)/validation.md docs/validation.md; exit $$held
+
+references: $(B)/soak ## the plain runs that the soak compares with; after a change of the model
+	@$(B)/soak references > $(B)/designs.tsv && cp $(B)/designs.tsv tests/data/plain/
+
+settings: build/nines ## measure what each setting changes, for docs/settings.md (10 min)
+	@tests/bench/settings.py > $(B)/settings.md && cp $(B)/settings.md docs/settings.md
+
+# ---- bench ------------------------------------------------------------------
+$(B)/bench: $(patsubst %.c,$(B)/%.o,$(wildcard tests/bench/*.c) tests/support/kofn.c \
+              tests/support/problem.c) \
+            $(LIB_OBJ) $(BUILT_IN)
+	@echo "LD $@"
+	@$(CC) $(LDFLAGS_ALL) -o $@ $^ $(LDLIBS)
+
+bench: $(B)/bench build/nines ## speed of the engine and of answers, as ratios
+	@./$<
+	@tests/bench/answers.sh
+	@tests/bench/advice.sh
+	@tests/bench/dumps.sh
+	@tests/bench/capacity.sh
