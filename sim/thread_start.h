@@ -6,7 +6,8 @@
 #include <pthread.h>
 
 /* As much as Linux gives the main thread, which does the same work. The default for
- * other threads is 128 KiB with musl, and 2 MiB with glibc under `ulimit -s unlimited`. */
+ * other threads is 128 KiB with musl, and 2 MiB with glibc if `ulimit -s` is
+ * unlimited. */
 #define SIM_THREAD_STACK_BYTES ((size_t)8 << 20)
 
 /* Starts run(context) as pthread_create does, with SIM_THREAD_STACK_BYTES of stack.
