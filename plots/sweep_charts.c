@@ -8,11 +8,35 @@
 
 #include "models/inputs/input_range.h"
 
+#define MOST_AXES  2
 #define SHORT_WORD 8  /* "enabled", "cpu": such a last key needs the one before it */
 #define MOST_VALUE 24 /* columns of a value in a headline */
 
-int plot_sweep_draw(const struct ha_sweep *sweep, const char *method, const char *dir,
-                    struct sim_err *err)
+int plot_sweep_check(const struct ha_sweep *sweep, struct sim_err *err)
+{
+    const struct ha_parameter *last = NULL;
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < sweep->space.n; i++) {
+        if (sweep->space.parameter[i].values.n > 1) {
+            last = &sweep->space.parameter[i];
+            n++;
+        }
+    }
+    if (n <= MOST_AXES) {
+        return 0;
+    }
+    sim_err_set(err, SIM_ERR_USAGE,
+                "--charts draws one or two parameters, but %u have several values", n);
+    sim_err_hint(err,
+                 "leave out --charts, or give all but two a single value, such as "
+                 "%.100s=%.100s",
+                 last->name, last->shown[0]);
+    return -(int)SIM_ERR_USAGE;
+}
+
+static int draw_axes(const struct ha_sweep *sweep, const char *method, const char *dir,
+                     struct sim_err *err)
 {
     const struct ha_parameter *p = sweep->space.parameter;
     const bool is_line = sweep->space.n == 1;
@@ -22,6 +46,28 @@ int plot_sweep_draw(const struct ha_sweep *sweep, const char *method, const char
              is_line ? "" : ", ", is_line ? "" : p[1].name, method);
     return plot_chart_draw(&chart, is_line ? plot_sweep_line : plot_heat_map, sweep,
                            dir, err);
+}
+
+/* A parameter with one value does not change the order of the cells, so a copy of the
+ * sweep can do without it. The line of the method names it. */
+int plot_sweep_draw(const struct ha_sweep *sweep, const char *method, const char *dir,
+                    struct sim_err *err)
+{
+    struct ha_sweep axes = *sweep;
+    struct ha_name fixed = {""};
+
+    axes.space.n = 0;
+    for (uint32_t i = 0; i < sweep->space.n; i++) {
+        const struct ha_parameter *p = &sweep->space.parameter[i];
+
+        if (sweep->space.n <= MOST_AXES || p->values.n > 1 ||
+            (axes.space.n == 0 && i + 1 == sweep->space.n)) {
+            axes.space.parameter[axes.space.n++] = *p;
+        } else {
+            fixed = plot_words("%s%s=%s  ·  ", fixed.s, p->name, p->shown[0]);
+        }
+    }
+    return draw_axes(&axes, plot_words("%s%s", fixed.s, method).s, dir, err);
 }
 
 struct plot_level plot_cell_level(const struct ha_cell *cell)

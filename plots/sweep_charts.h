@@ -7,8 +7,11 @@
 #include "plots/chart_files.h"
 #include "plots/levels.h"
 
-/* Draws the chart into the directory; `method` names service and seed. Errors: as
- * plot_chart_draw. */
+/* Checks that at most two parameters have several values. Errors: SIM_ERR_USAGE. */
+int plot_sweep_check(const struct ha_sweep *sweep, struct sim_err *err);
+
+/* Draws the chart into the directory; `method` names service and seed. The sweep must
+ * pass plot_sweep_check. Errors: as plot_chart_draw. */
 int plot_sweep_draw(const struct ha_sweep *sweep, const char *method, const char *dir,
                     struct sim_err *err);
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * nines sweep: what happens to the answer when one or two parameters change. An
- * argument with "=" is a parameter, any other one a file of the design.
+ * nines sweep: what happens to the answer when parameters change. An argument with "="
+ * is a parameter. Any other one is a file of the design, or a store to merge.
  */
 #include "cli/commands/commands.h"
+#include "cli/commands/sweep_stores.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
 #include "cli/formats/outputs.h"
@@ -12,17 +13,23 @@
 
 /* Half of the time of an answer does not depend on its precision, so a coarser default
  * would save little. Range that makes sense: 1 to 30 %. */
-#define PRECISION       0.1
-#define MOST_PARAMETERS 2 /* that tables and charts can show */
+#define PRECISION 0.1
+#define NOT_GIVEN UINT64_MAX /* --jobs */
 
 static const struct cli_usage usage = {
     .name = "sweep",
-    .synopsis = "nines sweep FILE [-f FILE]... PATH=VALUES [PATH=VALUES] [flags]",
-    .about = "What happens to the answer when one or two parameters change.",
-    .examples = "  nines sweep vcluster.yaml replicas=1,3,5 zones=1..3 --slo 99.99\n"
-                "  nines sweep vcluster.yaml -f host.yaml lease=15,30,60\n"
-                "  nines sweep vcluster.yaml catalog.node.drain.rate=1/y..100/y --log\n"
-                "  nines sweep vcluster.yaml replicas=1..5 nodes=2..5 --store sweep.db",
+    .synopsis = "nines sweep FILE [-f FILE]... PATH=VALUES... [flags]",
+    .about = "What happens to the answer when parameters change: each combination of "
+             "values.",
+    .examples =
+        "  nines sweep vcluster.yaml replicas=1,3,5 zones=1..3 --slo 99.99\n"
+        "  nines sweep vcluster.yaml -f host.yaml lease=15,30,60\n"
+        "  nines sweep vcluster.yaml catalog.node.drain.rate=1/y..100/y --log\n"
+        "  nines sweep vcluster.yaml replicas=1..5 nodes=2..5 --store sweep.db\n"
+        "  nines sweep vcluster.yaml replicas=3,5 zones=1..3 lease=30,60 --shard 0/2 "
+        "--store a.db\n"
+        "  nines sweep vcluster.yaml replicas=3,5 zones=1..3 lease=30,60 --merge a.db "
+        "-o csv",
     .after =
         "PATH is a path of --set, or a short word:\n"
 #define HA_PARAMETER(name, meaning) "  " #name ": " meaning "\n"
@@ -30,6 +37,12 @@ static const struct cli_usage usage = {
 #undef HA_PARAMETER
         "  replicas: allReplicas; storageClass: volumeClass\n"
         "VALUES are a list (3,5,7) or a range (1..5, 15s..60s).\n"
+        "A sweep has at most 12 parameters and 100,000 designs.\n"
+        "--shard auto reads the index of a Slurm array, srun or mpirun; --shard auto/N "
+        "that of\n"
+        "a Kubernetes Indexed Job with N completions. Such a task uses one thread, or\n"
+        "SLURM_CPUS_PER_TASK, unless -j is given. A shard prints no result; --merge "
+        "does.\n"
         "Exit codes: 0 done, or a design meets the SLO; 1 could not finish; 2 wrong "
         "usage\nor design; 3 every design misses the SLO; 4 SLO undecided; 130 "
         "interrupted.",
@@ -43,7 +56,7 @@ struct asked {
     struct cli_talk talk;
     uint64_t steps; /* 0: not given */
     bool is_log;
-    const char *store;
+    struct cli_stores stores;
     const char *charts;
 };
 
@@ -56,8 +69,7 @@ static int parse(int argc, char **argv, struct asked *a)
          "values of a range (default: up to 10 whole numbers, else 5)"},
         {0, "log", CLI_OPT_FLAG, &a->is_log, NULL, NULL,
          "divide ranges by equal factors: 1, 10, 100"},
-        {0, "store", CLI_OPT_TEXT, &a->store, "FILE.db", NULL,
-         "keep finished designs in FILE.db; an interrupted sweep goes on"},
+        CLI_ROWS_STORES(&a->stores),
         {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "SLO and service"},
         CLI_ROWS_SLO(&a->effort),
         CLI_ROWS_SIMULATION(&a->effort),
@@ -72,8 +84,10 @@ static int parse(int argc, char **argv, struct asked *a)
 
     a->input.service = a->effort.service;
     for (uint32_t i = 0; i < words.n; i++) {
-        cli_list_add(ha_parameter_is(words.item[i]) ? &a->parameters : &files,
-                     words.item[i]);
+        if (!cli_stores_take_word(&a->stores, words.item[i])) {
+            cli_list_add(ha_parameter_is(words.item[i]) ? &a->parameters : &files,
+                         words.item[i]);
+        }
     }
     for (uint32_t i = 0; i < a->input.files.n; i++) {
         cli_list_add(&files, a->input.files.item[i]);
@@ -86,17 +100,23 @@ static int parse(int argc, char **argv, struct asked *a)
 
 static int check(struct asked *a, struct sim_err *err)
 {
-    const struct cli_files files = {.read = {&a->input.files, NULL},
-                                    .written = a->store};
-    int rc = cli_effort_settle(&a->effort, err);
+    int rc = cli_stores_settle(&a->stores, &a->input.files, err);
+    const struct cli_files files = {.read = {&a->input.files, &a->stores.sources},
+                                    .written = a->stores.path};
 
+    if (a->effort.jobs == NOT_GIVEN) {
+        a->effort.jobs = a->stores.task.n_threads > 0 ? a->stores.task.n_threads
+                                                      : cli_effort_default().jobs;
+    }
+    rc = rc == 0 ? cli_effort_settle(&a->effort, err) : rc;
     if (rc == 0 && a->input.files.n == 0) {
         rc = sim_err_set(err, SIM_ERR_USAGE, "no design: name its file");
-        sim_err_hint(err, "nines sweep vcluster.yaml replicas=1,3,5");
-    } else if (rc == 0 && (a->parameters.n == 0 || a->parameters.n > MOST_PARAMETERS)) {
-        rc = sim_err_set(err, SIM_ERR_USAGE,
-                         "a sweep varies one or two parameters, but %u are named",
-                         a->parameters.n);
+        sim_err_hint(err, "%s",
+                     a->stores.merges.n > 0
+                         ? "--merge needs the files, parameters and flags of the shards"
+                         : "nines sweep vcluster.yaml replicas=1,3,5");
+    } else if (rc == 0 && a->parameters.n == 0) {
+        rc = sim_err_set(err, SIM_ERR_USAGE, "no parameter: name what is to be varied");
         sim_err_hint(err, "for example replicas=1,3,5 or zones=1..3");
     } else if (rc == 0 && (a->steps == 1 || a->steps > HA_MOST_VALUES)) {
         rc = sim_err_set(err, SIM_ERR_USAGE, "--steps must be from 2 to %d",
@@ -144,25 +164,48 @@ static int draw(const struct cli_sweep_answer *view, const char *dir,
     return rc;
 }
 
-/* On stderr: a sweep that went on prints the bytes of one that ran through. */
-static void note_other_builds(const struct asked *a, const struct ha_sweep *sweep)
+/* A merge says what is missing before it spends time on that. */
+static int simulate(struct asked *a, struct ha_sweep *sweep, struct sim_err *err)
 {
-    const int64_t n =
-        sweep->cells.store != NULL ? ha_cell_store_others(sweep->cells.store) : 0;
-    uint32_t n_anew = 0;
+    const struct cli_talk silent = {.progress = CLI_PROGRESS_NONE};
+    struct cli_progress progress;
+    int rc = cli_stores_open(&a->stores, sweep, err);
 
-    for (uint32_t i = 0; i < sweep->cells.n; i++) {
-        const struct ha_cell *cell = &sweep->cells.cell[i];
+    if (rc == 0 && a->stores.merges.n > 0) {
+        rc = ha_sweep_look_up(sweep, cli_effort_start(&a->effort, &silent, &progress),
+                              err);
+        if (rc == 0 && !cli_is_stopped()) {
+            cli_stores_report_merge(&a->stores, sweep, &a->talk);
+        }
+    }
+    if (rc == 0) {
+        rc =
+            ha_sweep_run(sweep, cli_effort_start(&a->effort, &a->talk, &progress), err);
+        cli_progress_end(&progress);
+    }
+    if (rc == 0 && !a->talk.is_quiet) {
+        cli_stores_report_run(&a->stores, sweep);
+    }
+    ha_cell_store_close(sweep->cells.store);
+    sweep->cells.store = NULL;
+    return rc;
+}
 
-        n_anew += cell->state >= HA_CELL_DONE && !cell->is_recalled;
+/* The SLO does not decide the exit code: a batch system would take 3 for a crash. */
+static int run_shard(struct asked *a, struct ha_sweep *sweep)
+{
+    struct sim_err err;
+
+    if ((a->outputs.format != 0 || a->outputs.exports.n > 0 || a->charts != NULL) &&
+        !a->talk.is_quiet) {
+        fputs("note: a shard prints no result; -o, --export and --charts act with "
+              "--merge\n",
+              stderr);
     }
-    if (n > 0 && n_anew > 0 && !a->talk.is_quiet) {
-        fprintf(stderr,
-                "note: the store has %lld answer%s of another build of nines, kept but "
-                "not used: %u design%s computed anew\n",
-                (long long)n, n == 1 ? "" : "s", n_anew,
-                n_anew == 1 ? " was" : "s were");
+    if (simulate(a, sweep, &err) != 0) {
+        return cli_fail(&err);
     }
+    return cli_is_stopped() ? CLI_EXIT_INTERRUPTED : CLI_EXIT_DONE;
 }
 
 static int run_and_show(struct asked *a, struct ha_sweep *sweep)
@@ -172,26 +215,14 @@ static int run_and_show(struct asked *a, struct ha_sweep *sweep)
                                     .service = a->effort.service != NULL
                                                    ? a->effort.service
                                                    : sweep->design->service[0].name};
-    struct cli_progress progress;
     struct sim_err err;
 
     if ((a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0) ||
-        (a->store != NULL &&
-         ha_cell_store_open(a->store, &sweep->cells.store, &err) != 0)) {
-        return cli_fail(&err);
-    }
-    const int rc =
-        ha_sweep_run(sweep, cli_effort_start(&a->effort, &a->talk, &progress), &err);
-
-    cli_progress_end(&progress);
-    note_other_builds(a, sweep);
-    ha_cell_store_close(sweep->cells.store);
-    sweep->cells.store = NULL;
-    if (rc != 0) {
+        simulate(a, sweep, &err) != 0) {
         return cli_fail(&err);
     }
     view.is_stopped = cli_is_stopped();
-    view.is_kept = a->store != NULL;
+    view.is_kept = a->stores.path != NULL;
     if (cli_outputs_write(&a->outputs, &view, &err) != 0 ||
         (a->charts != NULL && draw(&view, a->charts, &err) != 0)) {
         return cli_fail(&err);
@@ -211,7 +242,12 @@ static int load_and_run(struct asked *a)
                                              a->parameters.item, steps, &err) != 0) {
         return cli_fail(&err);
     }
-    code = run_and_show(a, &sweep);
+    sweep.cells.shard = a->stores.task.shard;
+    if (a->charts != NULL && plot_sweep_check(&sweep, &err) != 0) {
+        code = cli_fail(&err);
+    } else {
+        code = a->stores.shard != NULL ? run_shard(a, &sweep) : run_and_show(a, &sweep);
+    }
     ha_sweep_release(&sweep);
     return code;
 }
@@ -221,6 +257,7 @@ int cmd_sweep(int argc, char **argv)
     struct asked a = {.effort = cli_effort_default()};
 
     a.effort.precision = a.effort.usual_precision = PRECISION;
+    a.effort.jobs = NOT_GIVEN;
     int code = parse(argc, argv, &a);
 
     if (code == CLI_PARSED) {
@@ -228,6 +265,7 @@ int cmd_sweep(int argc, char **argv)
     }
     cli_input_release(&a.input);
     cli_list_release(&a.parameters);
+    cli_stores_release(&a.stores);
     cli_outputs_release(&a.outputs);
     return code;
 }

@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The answer of `nines sweep`. With one parameter, and with -v or -o wide, each cell is
- * a row with its interval. With two parameters, each measure is a grid; the line above
- * says how wide the intervals are.
+ * The answer of `nines sweep`. With two parameters, each measure is a grid; the line
+ * above says how wide the intervals are. Otherwise, and with -v or -o wide, each cell
+ * is a row with its interval.
  */
 #include "cli/views/sweep_view.h"
 
 #include <string.h>
 
 #define MOST_REASONS 5 /* of refused designs */
+#define MOST_NOTES   10
 
 enum measure {
     DOWNTIME,
@@ -71,10 +72,13 @@ static void add_rows(struct cli_document *doc, const struct cli_sweep_answer *a,
                      const char *const *title)
 {
     const struct ha_sweep *sweep = a->sweep;
-    const struct ha_parameter *p = sweep->space.parameter;
-    const bool has_two = sweep->space.n > 1;
+    const char *first[HA_MOST_PARAMETERS + 1] = {NULL}; /* cells of a row */
 
-    cli_table(doc, p[0].name, has_two ? p[1].name : NULL)->may_split = true;
+    for (uint32_t k = 0; k < sweep->space.n; k++) {
+        first[k] = sweep->space.parameter[k].name;
+    }
+    /* Each part of a split table repeats only the first column. */
+    cli_table_of(doc, first)->may_split = sweep->space.n <= 2;
     for (int m = 0; m < N_MEASURES; m++) {
         if (title[m] != NULL) {
             cli_cell(doc, "%s", title[m]);
@@ -83,8 +87,10 @@ static void add_rows(struct cli_document *doc, const struct cli_sweep_answer *a,
     for (uint32_t i = 0; i < sweep->cells.n; i++) {
         const struct ha_cell *cell = &sweep->cells.cell[i];
 
-        cli_row(doc, ha_sweep_value(sweep, i, 0),
-                has_two ? ha_sweep_value(sweep, i, 1) : NULL);
+        for (uint32_t k = 0; k < sweep->space.n; k++) {
+            first[k] = ha_sweep_value(sweep, i, k);
+        }
+        cli_row_of(doc, first);
         for (int m = 0; m < N_MEASURES; m++) {
             if (title[m] != NULL && (m == DOWNTIME || cell->state >= HA_CELL_DONE)) {
                 add_measure(doc, a, cell, (enum measure)m);
@@ -131,7 +137,7 @@ static void add_tables(struct cli_document *doc, const struct cli_sweep_answer *
         title[OUTAGES] = "Outages / year";
         title[CAUSE] = "Largest changeable cause";
     }
-    if (a->sweep->space.n == 1 || doc->has_detail) {
+    if (a->sweep->space.n != 2 || doc->has_detail) {
         add_rows(doc, a, title);
         return;
     }
@@ -153,58 +159,78 @@ static void add_values(struct cli_document *doc, const struct ha_sweep *sweep,
     }
 }
 
-/* The number of cells that are refused for the reason of `first`; 0 when one of them
- * comes before it. */
-static uint32_t count_alike(const struct ha_sweep *sweep, uint32_t first)
+static const char *reason_of(const struct ha_cell *cell)
 {
-    const struct ha_cell *cell = sweep->cells.cell;
-    uint32_t n = 0;
+    return cell->state == HA_CELL_REFUSED ? cell->why : "";
+}
+
+static const char *note_of(const struct ha_cell *cell)
+{
+    return cell->note;
+}
+
+/* Cells with equal text. */
+struct alike {
+    uint32_t first, n;
+};
+
+/* Fills the first `most` groups of cells with equal text, except those without text.
+ * Returns the number of all groups. */
+static size_t group_by(const struct ha_sweep *sweep,
+                       const char *(*text_of)(const struct ha_cell *),
+                       struct alike *group, size_t most)
+{
+    json_t *group_of_text = json_object();
 
     for (uint32_t i = 0; i < sweep->cells.n; i++) {
-        if (cell[i].state == HA_CELL_REFUSED &&
-            strcmp(cell[i].why, cell[first].why) == 0) {
-            if (i < first) {
-                return 0;
-            }
-            n++;
+        const char *text = text_of(&sweep->cells.cell[i]);
+        const json_t *known = json_object_get(group_of_text, text);
+        const size_t at = known != NULL ? (size_t)json_integer_value(known)
+                                        : json_object_size(group_of_text);
+
+        if (text[0] == '\0') {
+            continue;
+        }
+        json_object_set_new_nocheck(group_of_text, text, json_integer((json_int_t)at));
+        if (at < most) {
+            group[at] = known != NULL ? (struct alike){group[at].first, group[at].n + 1}
+                                      : (struct alike){i, 1};
         }
     }
+    const size_t n = json_object_size(group_of_text);
+
+    json_decref(group_of_text);
     return n;
 }
 
 static void add_refusals(struct cli_document *doc, const struct ha_sweep *sweep)
 {
-    uint32_t n_reasons = 0;
+    struct alike group[MOST_REASONS] = {{0}};
+    const size_t n = group_by(sweep, reason_of, group, MOST_REASONS);
 
-    for (uint32_t i = 0; i < sweep->cells.n; i++) {
-        const struct ha_cell *cell = &sweep->cells.cell[i];
-        const uint32_t n = cell->state == HA_CELL_REFUSED ? count_alike(sweep, i) : 0;
+    for (size_t i = 0; i < n && i < MOST_REASONS; i++) {
+        const uint32_t n_more = group[i].n - 1;
 
-        if (n > 0 && n_reasons++ < MOST_REASONS) {
-            cli_paragraph(doc, "Refused:");
-            add_values(doc, sweep, i);
-            cli_add(doc, "%s: %s", n > 1 ? cli_text(doc, " and %u more", n - 1) : "",
-                    cell->why);
-        }
+        cli_paragraph(doc, "Refused:");
+        add_values(doc, sweep, group[i].first);
+        cli_add(doc, "%s: %s", n_more > 0 ? cli_text(doc, " and %u more", n_more) : "",
+                sweep->cells.cell[group[i].first].why);
     }
-    if (n_reasons > MOST_REASONS) {
-        cli_below(doc, "and for %u further reasons: -o csv", n_reasons - MOST_REASONS);
+    if (n > MOST_REASONS) {
+        cli_below(doc, "and for %zu further reasons: -o csv", n - MOST_REASONS);
     }
 }
 
 static void add_notes(struct cli_document *doc, const struct ha_sweep *sweep)
 {
-    const struct ha_cell *cell = sweep->cells.cell;
+    struct alike group[MOST_NOTES] = {{0}};
+    const size_t n = group_by(sweep, note_of, group, MOST_NOTES);
 
-    for (uint32_t i = 0; i < sweep->cells.n; i++) {
-        uint32_t first = 0;
-
-        while (strcmp(cell[first].note, cell[i].note) != 0) {
-            first++;
-        }
-        if (first == i && cell[i].note[0] != '\0') {
-            cli_paragraph(doc, "Note: %s", cell[i].note);
-        }
+    for (size_t i = 0; i < n && i < MOST_NOTES; i++) {
+        cli_paragraph(doc, "Note: %s", sweep->cells.cell[group[i].first].note);
+    }
+    if (n > MOST_NOTES) {
+        cli_below(doc, "and %zu further notes: -o json", n - MOST_NOTES);
     }
 }
 

@@ -8,10 +8,8 @@
  * key.
  *
  * The key of a row is a hash of the cell's key and of the program, so each build has
- * rows of its own and never replaces those of another.
- *
- * A file is ours if its header has APPLICATION_ID, which SQLite reserves for this
- * purpose. SQLite itself restores a file whose writer was killed.
+ * rows of its own and never replaces those of another. A change of the table needs a
+ * new FORMAT in store_file.c.
  */
 #include "models/variants/cell_store.h"
 
@@ -20,17 +18,15 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
+#include <sys/auxv.h>
 
 #include "models/design/fingerprint.h"
 #include "models/text/file.h"
+#include "models/variants/store_file.h"
 #include "sim/memory.h"
 
-#define APPLICATION_ID 0x6e696e65 /* "nine" */
-#define FORMAT         1          /* of the table; raise it with each change */
-#define WAIT_MS        30000      /* for another sweep that writes to the file */
-#define LEAST_BYTES    512        /* of an SQLite file that is not empty: one page */
-#define MOST_PROGRAM   ((size_t)1 << 30)
+#define MOST_PROGRAM ((size_t)1 << 30)
+#define SQL_BYTES    2048
 
 enum kind { FLAG, REAL, ESTIMATE, TEXT };
 
@@ -61,172 +57,101 @@ static const struct column {
 #define N_COLUMNS (sizeof(columns) / sizeof(columns[0]))
 
 struct ha_cell_store {
-    sqlite3 *file;
+    struct ha_store_file file;
     sqlite3_stmt *find, *keep;
     int64_t program;
-    const char *path;
 };
 
 /* ---- opening ---- */
 
-static int fail(const struct ha_cell_store *store, struct sim_err *err)
+/* Two builds may give different answers, also if their version is equal. Without /proc,
+ * the program is found by the name that it was started with. */
+static int hash_program(int64_t *hash, struct sim_err *err)
 {
-    return sim_err_set(err, SIM_ERR_IO, "%.200s: %.300s", store->path,
-                       sqlite3_errmsg(store->file));
-}
-
-static int refuse(const char *path, struct sim_err *err)
-{
-    sim_err_set(err, SIM_ERR_USAGE,
-                "%.200s is not a store of nines sweep; it was not changed", path);
-    sim_err_hint(err, "choose another name: the file is made when it does not exist");
-    return -(int)SIM_ERR_USAGE;
-}
-
-/* Two builds may give different answers, also if their version is equal. */
-static int64_t hash_program(void)
-{
+    const char *started_as = (const char *)getauxval(AT_EXECFN);
     FILE *in = fopen("/proc/self/exe", "rb");
     size_t length = 0;
-    char *bytes = in != NULL ? ha_stream_read(in, MOST_PROGRAM, &length) : NULL;
-    const uint64_t hash = ha_fingerprint_bytes(bytes, bytes != NULL ? length : 0);
 
+    in = in == NULL && started_as != NULL ? fopen(started_as, "rb") : in;
+
+    char *bytes = in != NULL ? ha_stream_read(in, MOST_PROGRAM, &length) : NULL;
+
+    *hash = (int64_t)ha_fingerprint_bytes(bytes, bytes != NULL ? length : 0);
     free(bytes);
     if (in != NULL) {
         fclose(in);
     }
-    return (int64_t)hash;
-}
-
-/* The number that a query returns; -1 when the file cannot be read. */
-static int64_t read_number(const struct ha_cell_store *store, const char *sql)
-{
-    sqlite3_stmt *query = NULL;
-    int64_t value = -1;
-
-    if (sqlite3_prepare_v2(store->file, sql, -1, &query, NULL) == SQLITE_OK &&
-        sqlite3_step(query) == SQLITE_ROW) {
-        value = sqlite3_column_int64(query, 0);
-    }
-    sqlite3_finalize(query);
-    return value;
-}
-
-/* Writes the names of all columns, each with `after` behind it. */
-static void put_columns(FILE *sql, const char *after)
-{
-    for (size_t i = 0; i < N_COLUMNS; i++) {
-        fprintf(sql, ", %s%s", columns[i].name, after);
-        if (columns[i].kind == ESTIMATE) {
-            fprintf(sql, ", %s_low%s, %s_high%s", columns[i].name, after,
-                    columns[i].name, after);
-        }
-    }
-}
-
-static int make_table(const struct ha_cell_store *store, struct sim_err *err)
-{
-    char text[2048] = "";
-    FILE *sql = fmemopen(text, sizeof(text), "w");
-    int rc;
-
-    fprintf(sql,
-            "BEGIN IMMEDIATE; PRAGMA application_id = %d; PRAGMA user_version = %d; "
-            "CREATE TABLE IF NOT EXISTS cell " /* another sweep may have been first */
-            "(key INTEGER PRIMARY KEY, program INTEGER, state INTEGER",
-            APPLICATION_ID, FORMAT);
-    put_columns(sql, "");
-    fputs("); COMMIT", sql);
-    fclose(sql);
-    rc = sqlite3_exec(store->file, text, NULL, NULL, NULL);
-    return rc == SQLITE_OK ? 0 : fail(store, err);
-}
-
-static int check_file(const struct ha_cell_store *store, struct sim_err *err)
-{
-    const int64_t pages = read_number(store, "PRAGMA page_count");
-
-    if (pages < 0 && sqlite3_errcode(store->file) != SQLITE_NOTADB) {
-        return fail(store, err);
-    }
-    if (pages == 0) {
-        return make_table(store, err);
-    }
-    if (read_number(store, "PRAGMA application_id") != APPLICATION_ID) {
-        return refuse(store->path, err);
-    }
-    const int64_t format = read_number(store, "PRAGMA user_version");
-
-    if (format != FORMAT) {
-        sim_err_set(err, SIM_ERR_USAGE,
-                    "%.200s is a store of another version of nines: it has format "
-                    "%lld, and this version reads format %d; it was not changed",
-                    store->path, (long long)format, FORMAT);
-        sim_err_hint(err, "use the version that wrote it, or choose another name");
-        return -(int)SIM_ERR_USAGE;
+    if (bytes == NULL) {
+        sim_err_set(err, SIM_ERR_IO,
+                    "cannot read the file of this program, which a store needs to tell "
+                    "one build from another");
+        sim_err_hint(err, "make it readable: chmod a+r");
+        return -(int)SIM_ERR_IO;
     }
     return 0;
 }
 
-/* SQLite takes a file of one byte for an empty one, and would overwrite it. */
-static bool is_too_short(const char *path)
+/* Writes the names of all columns between two texts. */
+static void name_columns(char text[SQL_BYTES], const char *before, const char *after)
 {
-    struct stat status;
+    FILE *sql = fmemopen(text, SQL_BYTES, "w");
 
-    return stat(path, &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0 &&
-           status.st_size < LEAST_BYTES;
+    fputs(before, sql);
+    for (size_t i = 0; i < N_COLUMNS; i++) {
+        fprintf(sql, ", %s", columns[i].name);
+        if (columns[i].kind == ESTIMATE) {
+            fprintf(sql, ", %s_low, %s_high", columns[i].name, columns[i].name);
+        }
+    }
+    fputs(after, sql);
+    fclose(sql);
+}
+
+static void describe_table(char text[SQL_BYTES])
+{
+    name_columns(text,
+                 "CREATE TABLE IF NOT EXISTS cell "
+                 "(key INTEGER PRIMARY KEY, program INTEGER, state INTEGER",
+                 ")");
 }
 
 static int prepare(struct ha_cell_store *store, struct sim_err *err)
 {
-    char text[2048] = "";
-    FILE *sql = fmemopen(text, sizeof(text), "w");
+    char text[SQL_BYTES];
+    char values[256];
+    FILE *sql = fmemopen(values, sizeof(values), "w");
     int rc;
 
-    fputs("SELECT state", sql);
-    put_columns(sql, "");
-    fputs(" FROM cell WHERE key = ? AND program = ?", sql);
-    fclose(sql);
-    rc = sqlite3_prepare_v2(store->file, text, -1, &store->find, NULL);
+    name_columns(text, "SELECT state", " FROM cell WHERE key = ? AND program = ?");
+    rc = sqlite3_prepare_v2(store->file.db, text, -1, &store->find, NULL);
 
-    memset(text, 0, sizeof(text));
-    sql = fmemopen(text, sizeof(text), "w");
-    fputs("REPLACE INTO cell (key, program, state", sql);
-    put_columns(sql, "");
     fputs(") VALUES (?, ?, ?", sql);
     for (size_t i = 0; i < N_COLUMNS; i++) {
         fputs(columns[i].kind == ESTIMATE ? ", ?, ?, ?" : ", ?", sql);
     }
     fputs(")", sql);
     fclose(sql);
+    name_columns(text, "REPLACE INTO cell (key, program, state", values);
     if (rc == SQLITE_OK) {
-        rc = sqlite3_prepare_v2(store->file, text, -1, &store->keep, NULL);
+        rc = sqlite3_prepare_v2(store->file.db, text, -1, &store->keep, NULL);
     }
-    return rc == SQLITE_OK ? 0 : fail(store, err);
+    return rc == SQLITE_OK ? 0 : ha_store_file_fail(&store->file, err);
 }
 
 int ha_cell_store_open(const char *path, struct ha_cell_store **out,
                        struct sim_err *err)
 {
     struct ha_cell_store *store = sim_alloc(1, sizeof(*store));
-    int rc;
+    char table[SQL_BYTES];
+    int rc = hash_program(&store->program, err);
 
-    store->path = path;
-    if (is_too_short(path)) {
-        rc = refuse(path, err);
-    } else if (sqlite3_open(path, &store->file) != SQLITE_OK) {
-        rc = fail(store, err);
-    } else {
-        sqlite3_busy_timeout(store->file, WAIT_MS);
-        sqlite3_exec(store->file, "PRAGMA synchronous = NORMAL", NULL, NULL, NULL);
-        rc = check_file(store, err);
-    }
+    describe_table(table);
+    rc = rc == 0 ? ha_store_file_open(&store->file, path, table, err) : rc;
     rc = rc == 0 ? prepare(store, err) : rc;
     if (rc != 0) {
         ha_cell_store_close(store);
         return rc;
     }
-    store->program = hash_program();
     *out = store;
     return 0;
 }
@@ -236,7 +161,7 @@ void ha_cell_store_close(struct ha_cell_store *store)
     if (store != NULL) {
         sqlite3_finalize(store->find);
         sqlite3_finalize(store->keep);
-        sqlite3_close(store->file);
+        ha_store_file_close(&store->file);
         sim_free(store);
     }
 }
@@ -245,11 +170,17 @@ void ha_cell_store_close(struct ha_cell_store *store)
 
 int64_t ha_cell_store_others(const struct ha_cell_store *store)
 {
-    char sql[80];
+    sqlite3_stmt *query = NULL;
 
-    snprintf(sql, sizeof(sql), "SELECT count(*) FROM cell WHERE program != %lld",
-             (long long)store->program);
-    return read_number(store, sql);
+    sqlite3_prepare_v2(store->file.db, "SELECT count(*) FROM cell WHERE program != ?",
+                       -1, &query, NULL);
+    sqlite3_bind_int64(query, 1, store->program);
+
+    const int64_t n =
+        sqlite3_step(query) == SQLITE_ROW ? sqlite3_column_int64(query, 0) : 0;
+
+    sqlite3_finalize(query);
+    return n;
 }
 
 static int64_t row_key(const struct ha_cell_store *store, uint64_t key)
@@ -334,11 +265,21 @@ static void write_field(sqlite3_stmt *row, int *at, const struct column *column,
     }
 }
 
+/* Writes the values that are bound to store->keep. */
+static int write_row(struct ha_cell_store *store, struct sim_err *err)
+{
+    const int rc = sqlite3_step(store->keep) == SQLITE_DONE
+                       ? 0
+                       : ha_store_file_fail(&store->file, err);
+
+    sqlite3_reset(store->keep);
+    return rc;
+}
+
 int ha_cell_store_keep(struct ha_cell_store *store, uint64_t key,
                        const struct ha_cell *cell, struct sim_err *err)
 {
     int at = 4;
-    int rc;
 
     sqlite3_clear_bindings(store->keep);
     sqlite3_bind_int64(store->keep, 1, row_key(store, key));
@@ -348,10 +289,125 @@ int ha_cell_store_keep(struct ha_cell_store *store, uint64_t key,
         write_field(store->keep, &at, &columns[i],
                     (const char *)cell + columns[i].offset);
     }
-    rc = sqlite3_step(store->keep);
-    if (rc != SQLITE_DONE) {
-        fail(store, err);
+    return write_row(store, err);
+}
+
+/* ---- merging ---- */
+
+static int execute(const struct ha_cell_store *store, const char *sql,
+                   struct sim_err *err)
+{
+    return sqlite3_exec(store->file.db, sql, NULL, NULL, NULL) == SQLITE_OK
+               ? 0
+               : ha_store_file_fail(&store->file, err);
+}
+
+/* The array doubles whenever its length is a power of two. */
+static void add_key(struct ha_store_source *source, int64_t key)
+{
+    const size_t n = source->n_rows++;
+
+    if ((n & (n - 1)) == 0) {
+        source->key = sim_realloc(source->key, 2 * n + 1, sizeof(*source->key));
     }
-    sqlite3_reset(store->keep);
-    return rc == SQLITE_DONE ? 0 : -(int)SIM_ERR_IO;
+    source->key[n] = key;
+}
+
+/* Copies the rows of this build, and counts all rows in `source`. */
+static int copy_rows(struct ha_cell_store *store, const struct ha_store_file *from,
+                     struct ha_store_source *source, struct sim_err *err)
+{
+    char text[SQL_BYTES];
+    sqlite3_stmt *row = NULL;
+    int step = SQLITE_ERROR;
+    int rc = 0;
+
+    name_columns(text, "SELECT key, program, state", " FROM cell");
+    sqlite3_prepare_v2(from->db, text, -1, &row, NULL);
+    while (rc == 0 && row != NULL && (step = sqlite3_step(row)) == SQLITE_ROW) {
+        if (sqlite3_column_int64(row, 1) != store->program) {
+            source->n_other_builds++;
+            continue;
+        }
+        for (int i = 0; i < sqlite3_column_count(row); i++) {
+            sqlite3_bind_value(store->keep, i + 1, sqlite3_column_value(row, i));
+        }
+        rc = write_row(store, err);
+        add_key(source, sqlite3_column_int64(row, 0));
+    }
+    rc = rc == 0 && step != SQLITE_DONE ? ha_store_file_fail(from, err) : rc;
+    sqlite3_finalize(row);
+    return rc;
+}
+
+static int take_rows(struct ha_cell_store *store, const struct ha_store_file *from,
+                     struct ha_store_source *source, struct sim_err *err)
+{
+    int rc = execute(store, "BEGIN IMMEDIATE", err);
+
+    rc = rc == 0 ? copy_rows(store, from, source, err) : rc;
+    rc = rc == 0 ? execute(store, "COMMIT", err) : rc;
+    if (rc != 0) {
+        (void)execute(store, "ROLLBACK", NULL);
+    }
+    return rc;
+}
+
+int ha_cell_store_merge(struct ha_cell_store *store, struct ha_store_source *source,
+                        struct sim_err *err)
+{
+    struct ha_store_file from;
+    char table[SQL_BYTES];
+
+    describe_table(table);
+
+    int rc = ha_store_file_open_to_read(&from, source->path, table, err);
+
+    rc = rc == 0 ? take_rows(store, &from, source, err) : rc;
+    ha_store_file_close(&from);
+    return rc;
+}
+
+int ha_cell_store_copy(struct ha_cell_store *store, const struct ha_cell_store *from,
+                       struct sim_err *err)
+{
+    struct ha_store_source source = {.path = from->file.path};
+    const int rc = take_rows(store, &from->file, &source, err);
+
+    ha_store_source_release(&source);
+    return rc;
+}
+
+static int compare_keys(const void *a, const void *b)
+{
+    const int64_t first = *(const int64_t *)a;
+    const int64_t second = *(const int64_t *)b;
+
+    return (first > second) - (first < second);
+}
+
+void ha_cell_store_count_used(const struct ha_cell_store *store,
+                              const struct ha_cell *cell, uint32_t n_cells,
+                              struct ha_store_source *source, uint32_t n_sources)
+{
+    int64_t *wanted = sim_alloc(n_cells, sizeof(*wanted));
+
+    for (uint32_t i = 0; i < n_cells; i++) {
+        wanted[i] = row_key(store, cell[i].store_key);
+    }
+    qsort(wanted, n_cells, sizeof(*wanted), compare_keys);
+    for (struct ha_store_source *s = source; s < source + n_sources; s++) {
+        s->n_used = 0;
+        for (size_t i = 0; i < s->n_rows; i++) {
+            s->n_used += bsearch(&s->key[i], wanted, n_cells, sizeof(*wanted),
+                                 compare_keys) != NULL;
+        }
+    }
+    sim_free(wanted);
+}
+
+void ha_store_source_release(struct ha_store_source *source)
+{
+    sim_free(source->key);
+    source->key = NULL;
 }

@@ -16,10 +16,11 @@ enum ha_cell_state {
 /* The answer for one design. It holds no pointers. */
 struct ha_cell {
     enum ha_cell_state state;
-    bool is_flagged;  /* the interval is not reliable; `why` says why */
-    bool is_partial;  /* the precision would take too many events */
-    bool is_recalled; /* not simulated now, but found in a store */
-    uint64_t key;     /* equal for equal questions; 0: the design was not loaded */
+    bool is_flagged;    /* the interval is not reliable; `why` says why */
+    bool is_partial;    /* the precision would take too many events */
+    bool is_recalled;   /* not simulated now, but found in a store */
+    uint64_t key;       /* equal for equal questions; 0: the design was not loaded */
+    uint64_t store_key; /* the key, and the inputs as they were written */
     bool has_cost;
     double cost_usd_month; /* what the design adds to its host */
     double year_s;

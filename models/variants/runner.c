@@ -151,6 +151,8 @@ int ha_runner_run(struct ha_runner *r, struct ha_variant *variant, uint32_t n,
 struct crew {
     struct ha_runner *runner;
     struct ha_cells *cells;
+    bool only_looks_up;
+    uint32_t n; /* cells to fill */
     pthread_mutex_t loading;
     pthread_mutex_t lock; /* for the store, and all below */
     uint32_t next;        /* variant to take */
@@ -185,7 +187,8 @@ static int learn(void *context)
     study.max_time_s = 0;
     study.learns_only = true;
     study.experience = &teacher->experience;
-    if (sim_study_run(teacher->model, &study, &result, &ignored) == 0) {
+    if (!crew->cells->is_looked_up &&
+        sim_study_run(teacher->model, &study, &result, &ignored) == 0) {
         sim_result_release(&result);
     }
     /* A variant must not fill an empty experience: others read it at the same time. */
@@ -228,21 +231,34 @@ static uint64_t key_of(const struct work *w, const struct sim_study *study)
                                   sizeof(number) / sizeof(number[0]), number);
 }
 
+/* The fingerprint of a design is made to find equal designs, and has only the fields
+ * that it knows of. A store must never give the answer to another question, so its key
+ * also has the merged files. */
+static uint64_t store_key_of(uint64_t key, const struct ha_design *design)
+{
+    const uint64_t part[] = {key, ha_fingerprint_tree(design->host_values),
+                             ha_fingerprint_tree(design->manifests),
+                             ha_fingerprint_tree(design->machines)};
+
+    return ha_fingerprint_bytes(part, sizeof(part));
+}
+
 /* The cell stays open when the study was stopped. */
 static int find_answer(struct work *w, struct sim_study *study)
 {
     const struct ha_runner *r = w->crew->runner;
     const struct ha_cells *cells = w->crew->cells;
     const uint64_t key = key_of(w, study);
+    const uint64_t store_key = store_key_of(key, &w->variant.target->design);
     struct ha_answer *answer = &w->variant.answer;
     int rc = 0;
 
     pthread_mutex_lock(&w->crew->lock);
     w->cell->is_recalled =
-        cells->store != NULL && ha_cell_store_find(cells->store, key, w->cell);
+        cells->store != NULL && ha_cell_store_find(cells->store, store_key, w->cell);
     pthread_mutex_unlock(&w->crew->lock);
-    if (!w->cell->is_recalled) {
-        study->jobs = study->jobs / cells->n > 1 ? study->jobs / cells->n : 1;
+    if (!w->cell->is_recalled && !w->crew->only_looks_up) {
+        study->jobs = study->jobs / w->crew->n > 1 ? study->jobs / w->crew->n : 1;
         study->max_time_s = 0; /* else answers would depend on the machine */
         rc = ha_answer_improve(answer, w->variant.target->model, study, &r->slo,
                                &r->policy, &w->err);
@@ -251,6 +267,7 @@ static int find_answer(struct work *w, struct sim_study *study)
         ha_cell_read_answer(w->cell, answer, study);
     }
     w->cell->key = key;
+    w->cell->store_key = store_key;
     ha_cell_read_target(w->cell, w->variant.target);
     return rc == -(int)SIM_ERR_INTERRUPTED ? 0 : rc;
 }
@@ -285,7 +302,7 @@ static int load_and_answer(void *context)
 static void report_crew(const struct crew *crew)
 {
     const struct ha_runner *r = crew->runner;
-    const uint32_t n = crew->cells->n;
+    const uint32_t n = crew->n;
     const uint32_t n_simulated = crew->n_finished - crew->n_recalled;
     const double passed_s = sim_clock_s() - r->began_s;
     const struct sim_progress latest = {
@@ -316,7 +333,7 @@ static void keep(struct work *w, uint32_t i, int rc)
         rc = rc == -(int)SIM_ERR_MEMORY ? rc : 0;
     } else if (cells->store != NULL && cell->state != HA_CELL_OPEN &&
                !cell->is_recalled) {
-        rc = ha_cell_store_keep(cells->store, cell->key, cell, &w->err);
+        rc = ha_cell_store_keep(cells->store, cell->store_key, cell, &w->err);
     }
     if (rc != 0 && crew->rc == 0) {
         crew->rc = rc;
@@ -329,14 +346,31 @@ static void keep(struct work *w, uint32_t i, int rc)
     }
 }
 
+static bool is_wanted(const struct ha_cells *cells, uint32_t i)
+{
+    return cells->cell[i].state == HA_CELL_OPEN &&
+           ha_shard_has(cells->shard, i, cells->n);
+}
+
+static bool may_go_on(const struct crew *crew)
+{
+    return crew->rc == 0 &&
+           !(crew->only_looks_up ? sim_study_is_interrupted(&crew->runner->study)
+                                 : ha_runner_is_over(crew->runner));
+}
+
 static void *work_on(void *context)
 {
     struct crew *crew = context;
     const struct ha_cells *cells = crew->cells;
 
     pthread_mutex_lock(&crew->lock);
-    while (crew->rc == 0 && crew->next < cells->n && !ha_runner_is_over(crew->runner)) {
+    while (crew->next < cells->n && may_go_on(crew)) {
         const uint32_t i = crew->next++;
+
+        if (!is_wanted(cells, i)) {
+            continue;
+        }
         struct work w = {
             .crew = crew, .variant = cells->variant[i], .cell = &cells->cell[i]};
 
@@ -350,11 +384,12 @@ static void *work_on(void *context)
     return NULL;
 }
 
-int ha_runner_run_cells(struct ha_runner *r, struct ha_cells *cells,
-                        struct sim_err *err)
+static int fill_cells(struct ha_runner *r, struct ha_cells *cells, bool only_looks_up,
+                      struct sim_err *err)
 {
     struct crew crew = {.runner = r,
                         .cells = cells,
+                        .only_looks_up = only_looks_up,
                         .loading = PTHREAD_MUTEX_INITIALIZER,
                         .lock = PTHREAD_MUTEX_INITIALIZER,
                         .refused = cells->n,
@@ -362,12 +397,18 @@ int ha_runner_run_cells(struct ha_runner *r, struct ha_cells *cells,
     pthread_t thread[MOST_THREADS];
     unsigned n_started = 0;
 
-    snprintf(cells->name, sizeof(cells->name), "%u designs", cells->n);
-    memset(cells->cell, 0, cells->n * sizeof(*cells->cell));
+    if (!cells->is_looked_up) {
+        memset(cells->cell, 0, cells->n * sizeof(*cells->cell));
+    }
+    for (uint32_t i = cells->n; i-- > 0;) {
+        crew.n += is_wanted(cells, i);
+        crew.refused = cells->cell[i].state == HA_CELL_REFUSED ? i : crew.refused;
+    }
+    snprintf(cells->name, sizeof(cells->name), "%u designs", crew.n);
     r->began_s = sim_clock_s();
     r->experience = NULL;
-    crew.rc = sim_guard(learn, &crew, err);
-    while (n_started + 1 < r->study.jobs && n_started + 1 < cells->n &&
+    crew.rc = crew.n > 0 ? sim_guard(learn, &crew, err) : 0;
+    while (n_started + 1 < r->study.jobs && n_started + 1 < crew.n &&
            n_started < MOST_THREADS &&
            sim_thread_start(&thread[n_started], work_on, &crew) == 0) {
         n_started++;
@@ -376,5 +417,18 @@ int ha_runner_run_cells(struct ha_runner *r, struct ha_cells *cells,
     for (unsigned i = 0; i < n_started; i++) {
         pthread_join(thread[i], NULL);
     }
+    cells->is_looked_up = only_looks_up;
     return crew.rc;
+}
+
+int ha_runner_run_cells(struct ha_runner *r, struct ha_cells *cells,
+                        struct sim_err *err)
+{
+    return fill_cells(r, cells, false, err);
+}
+
+int ha_runner_look_up_cells(struct ha_runner *r, struct ha_cells *cells,
+                            struct sim_err *err)
+{
+    return fill_cells(r, cells, true, err);
 }

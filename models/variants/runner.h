@@ -11,6 +11,7 @@
 #define HA_RUNNER_H
 
 #include "models/variants/cell_store.h"
+#include "models/variants/shard.h"
 #include "models/variants/variant.h"
 
 /* A runner serves one list of variants. Copy it for another list. */
@@ -63,6 +64,8 @@ struct ha_cells {
     struct ha_cell *cell;        /* n answers */
     struct ha_cell_store *store; /* has earlier answers and gets new ones; or NULL */
     struct ha_target *teacher;   /* what is learned about it starts all; or NULL */
+    struct ha_shard shard;       /* the variants to work on; the others stay open */
+    bool is_looked_up;           /* filled: ha_runner_look_up_cells has run */
     struct sim_err refusal;      /* filled: the error of the first refused variant */
     char name[32];               /* filled: "12 designs", for progress */
 };
@@ -73,5 +76,11 @@ struct ha_cells {
  * store. */
 int ha_runner_run_cells(struct ha_runner *runner, struct ha_cells *cells,
                         struct sim_err *err);
+
+/* As ha_runner_run_cells, but only asks the store: cells that it does not have stay
+ * open. It ignores the time limit. A later ha_runner_run_cells with an equal runner
+ * fills the open cells. */
+int ha_runner_look_up_cells(struct ha_runner *runner, struct ha_cells *cells,
+                            struct sim_err *err);
 
 #endif

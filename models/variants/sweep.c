@@ -33,8 +33,11 @@ static int list_variants(struct ha_sweep *sweep, struct sim_err *err)
     struct ha_cells *cells = &sweep->cells;
 
     if (ha_space_size(&sweep->space) > HA_SWEEP_MOST_DESIGNS) {
-        return sim_err_set(err, SIM_ERR_USAGE, "a sweep has at most %d designs",
-                           HA_SWEEP_MOST_DESIGNS);
+        sim_err_set(err, SIM_ERR_USAGE,
+                    "a sweep has at most %d designs, but these values give %.0f",
+                    HA_SWEEP_MOST_DESIGNS, ha_space_size(&sweep->space));
+        sim_err_hint(err, "take fewer values or fewer --steps");
+        return -(int)SIM_ERR_USAGE;
     }
     cells->n = (uint32_t)ha_space_size(&sweep->space);
     cells->variant = sim_arena_calloc(&sweep->arena, cells->n, sizeof(*cells->variant));
@@ -70,22 +73,56 @@ int ha_sweep_load(struct ha_sweep *sweep, const struct ha_design_request *reques
     return rc;
 }
 
-int ha_sweep_run(struct ha_sweep *sweep, struct ha_runner runner, struct sim_err *err)
+/* Can a variant outside the shard be loaded, with the judged service? */
+static bool has_valid_elsewhere(const struct ha_cells *cells,
+                                const struct ha_runner *runner)
 {
-    sweep->slo = runner.slo;
-    runner.policy = (struct ha_policy){
-        .begins_rough = runner.slo.is_asked && runner.study.precision <= FINE_PRECISION,
-        .reaches_precision = true};
+    bool is_valid = false;
 
-    const int rc = ha_runner_run_cells(&runner, &sweep->cells, err);
+    for (uint32_t i = 0; !is_valid && i < cells->n; i++) {
+        struct ha_variant variant = cells->variant[i];
+        struct sim_study study;
+        struct sim_err ignored;
 
-    for (uint32_t i = 0; i < sweep->cells.n; i++) {
-        if (rc != 0 || sweep->cells.cell[i].state != HA_CELL_REFUSED) {
-            return rc;
-        }
+        is_valid =
+            !ha_shard_has(cells->shard, i, cells->n) && ha_variant_load(&variant) &&
+            ha_runner_study(runner, variant.target->model, &study, &ignored) == 0;
+        ha_variant_release(&variant);
+    }
+    return is_valid;
+}
+
+/* A shard may consist of refused designs, as long as the sweep does not. */
+static int fill(struct ha_sweep *sweep, struct ha_runner *runner, bool only_looks_up,
+                struct sim_err *err)
+{
+    sweep->slo = runner->slo;
+    runner->policy =
+        (struct ha_policy){.begins_rough = runner->slo.is_asked &&
+                                           runner->study.precision <= FINE_PRECISION,
+                           .reaches_precision = true};
+
+    const int rc = only_looks_up ? ha_runner_look_up_cells(runner, &sweep->cells, err)
+                                 : ha_runner_run_cells(runner, &sweep->cells, err);
+    const struct ha_sweep_count count = ha_sweep_count(sweep);
+
+    if (rc != 0 || count.n_refused < count.n_all || count.n_all == 0 ||
+        has_valid_elsewhere(&sweep->cells, runner)) {
+        return rc;
     }
     *err = sweep->cells.refusal;
     return -err->code;
+}
+
+int ha_sweep_run(struct ha_sweep *sweep, struct ha_runner runner, struct sim_err *err)
+{
+    return fill(sweep, &runner, false, err);
+}
+
+int ha_sweep_look_up(struct ha_sweep *sweep, struct ha_runner runner,
+                     struct sim_err *err)
+{
+    return fill(sweep, &runner, true, err);
 }
 
 void ha_sweep_release(struct ha_sweep *sweep)
@@ -98,6 +135,20 @@ void ha_sweep_release(struct ha_sweep *sweep)
 }
 
 /* ---- reading ---- */
+
+struct ha_sweep_count ha_sweep_count(const struct ha_sweep *sweep)
+{
+    const struct ha_cells *cells = &sweep->cells;
+    struct ha_sweep_count count = {.n_all = ha_shard_size(cells->shard, cells->n)};
+
+    for (const struct ha_cell *c = cells->cell; c < cells->cell + cells->n; c++) {
+        count.n_recalled += c->is_recalled;
+        count.n_simulated += c->state >= HA_CELL_DONE && !c->is_recalled;
+        count.n_refused += c->state == HA_CELL_REFUSED;
+    }
+    count.n_open = count.n_all - count.n_recalled - count.n_simulated - count.n_refused;
+    return count;
+}
 
 uint32_t ha_sweep_columns(const struct ha_sweep *sweep)
 {

@@ -13,15 +13,16 @@
 #include "models/variants/runner.h"
 #include "models/variants/space.h"
 
-#define HA_SWEEP_MOST_DESIGNS 10000
+#define HA_SWEEP_MOST_DESIGNS 100000
 
 struct ha_sweep {
     const struct ha_design *design; /* as it is, before a parameter changes */
     const char *about;              /* what it is, as in struct ha_target; or NULL */
     const char *note;               /* what is assumed about it; or NULL */
     struct ha_space space;
-    struct ha_cells cells; /* one for each combination; the caller may set its store */
-    struct ha_slo slo;     /* by ha_sweep_run */
+    struct ha_cells
+        cells; /* one for each combination; the caller may set store and shard */
+    struct ha_slo slo; /* by ha_sweep_run */
 
     struct ha_variant base; /* the design as it is */
     struct ha_design read;  /* its design, when it cannot be simulated */
@@ -34,9 +35,24 @@ int ha_sweep_load(struct ha_sweep *sweep, const struct ha_design_request *reques
                   uint32_t n, const char *const *parameter, struct ha_steps steps,
                   struct sim_err *err);
 
-/* Simulates the cells that the store does not have. A sweep in which every cell is
- * refused is an error: that of the first cell. Other errors: as ha_runner_run_cells. */
+/* Simulates the cells of the shard that the store does not have. A sweep in which every
+ * cell is refused is an error: that of the first cell. Other errors: as
+ * ha_runner_run_cells. */
 int ha_sweep_run(struct ha_sweep *sweep, struct ha_runner runner, struct sim_err *err);
+
+/* Fills only the cells that the store has; ha_sweep_run may follow with an equal
+ * runner. Errors: as ha_sweep_run. */
+int ha_sweep_look_up(struct ha_sweep *sweep, struct ha_runner runner,
+                     struct sim_err *err);
+
+/* How many cells of a shard are in which state. */
+struct ha_sweep_count {
+    uint32_t n_all;
+    uint32_t n_recalled, n_simulated, n_refused, n_open;
+};
+
+/* Counts the cells of the sweep's shard. */
+struct ha_sweep_count ha_sweep_count(const struct ha_sweep *sweep);
 
 /* The number of cells for each value of the first parameter. */
 uint32_t ha_sweep_columns(const struct ha_sweep *sweep);

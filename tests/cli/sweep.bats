@@ -3,6 +3,7 @@
 # nines sweep: combinations of parameters, and a store that survives being killed.
 
 load helpers
+load stores
 
 design=configs/designs/guide-corrected.yaml
 short="--years 5 --method crude"
@@ -22,6 +23,39 @@ sweep() {
     jq -e '[.cells[].values | join(" ")] == ["3 1", "3 2", "4 1", "4 2"] and
            .cells[2].state == "refused" and .cells[3].verdict != null' \
         "$BATS_TEST_TMPDIR/out"
+}
+
+@test "more than two parameters: a row for each design, in every format" {
+    line=("replicas=1,3" "zones=1,3" "lease=30,60" "catalog.node.drain.rate=5/y")
+    sweep "${line[@]}" -o json
+    expect_code 0
+    valid $schemas/nines-sweep-v1.schema.json "$BATS_TEST_TMPDIR/out"
+    jq -e '(.cells | length) == 8 and .cells[5].values == ["3", "1", "60", "5/y"]' <<<"$out"
+    there=$(jq -c '.cells[5] | del(.values)' <<<"$out")
+    sweep replicas=3 zones=1 lease=60 --set catalog.node.drain.rate=5/y -o json
+    [ "$(jq -c '.cells[0] | del(.values)' <<<"$out")" = "$there" ]
+    sweep "${line[@]}" -o csv
+    out_has "replicas,zones,lease,catalog.node.drain.rate,state,downtime_min_per_year,"
+    out_has "3,1,60,5/y,done,"
+    COLUMNS=40 sweep "${line[@]}"
+    [ "$(grep -cE '^[13] +[13] +[36]0 +5/y +[0-9].*\(' <<<"$out")" = 8 ]
+    sweep "${line[@]}" -o markdown
+    grep -qE '^\| *3 *\| *1 *\| *60 *\| *5/y *\|' <<<"$out"
+}
+
+@test "too many designs or parameters are refused" {
+    sweep catalog.node.drain.rate=1/y..100/y catalog.pod.restart=1s..100s lease=15..114 --steps 100
+    expect_code 2
+    err_has "at most 100000 designs, but these values give 1000000"
+    sweep catalog.a{1..13}=1
+    expect_code 2
+    err_has "at most 12 parameters"
+}
+
+@test "designs that are refused for one reason are named once" {
+    sweep controlPlane.statefulSet.highAvailability.leaseDuration=15,60 replicas=2..4 zones=3
+    [ "$(grep -c '^Refused' <<<"$out")" = 1 ]
+    out_has "leaseDuration=15 replicas=2 zones=3 and 2 more: leaseDuration (15 s)"
 }
 
 @test "a cell is the answer of run with the same settings" {
@@ -64,11 +98,9 @@ sweep() {
     sweep catalog.pod.restart=10s..2m
     expect_code 2
     err_has "not a range of numbers in one unit"
-    sweep replicas=1,3 zones=1,2 nodes=1,2
-    expect_code 2
-    err_has "one or two parameters, but 3"
     sweep
     expect_code 2
+    err_has "no parameter"
     sweep replicas=1,
     expect_code 2
     sweep $'catalog.pod.restart=10s,\e[31m20s'
@@ -114,18 +146,6 @@ sweep() {
     out_has "2 designs meet it"
     sweep replicas=1,3 --slo 99.9999999 --sure 99%
     expect_code 3
-}
-
-# rows: how many cells the store holds; a file that is not a store yet has none
-rows() {
-    /usr/bin/python3 - "$1" <<'PY'
-import sqlite3, sys
-try:
-    print(sqlite3.connect(f"file:{sys.argv[1]}?mode=rw", uri=True)
-          .execute("select count(*) from cell").fetchone()[0])
-except sqlite3.Error:
-    print(0)
-PY
 }
 
 @test "a sweep that is killed goes on, and ends with the bytes of one that was not" {
@@ -188,15 +208,6 @@ with sqlite3.connect("other.db") as c: c.execute("create table t (a)")'
     cmp "$design" mine.yaml
 }
 
-# sql FILE STATEMENTS: prints the rows of the last statement
-sql() {
-    /usr/bin/python3 -c 'import sqlite3, sys
-*first, last = sys.argv[2].rstrip(";\n").split(";\n")
-with sqlite3.connect(sys.argv[1]) as c:
-    c.executescript(";".join(first))
-    print(*c.execute(last), sep="\n")' "$1" "$2"
-}
-
 @test "a store of the first release keeps its rows, and a note says what is computed anew" {
     store=$BATS_TEST_TMPDIR/old.db
     sql "$store" "$(cat tests/data/stores/format-1.sql)"
@@ -219,6 +230,19 @@ with sqlite3.connect(sys.argv[1]) as c:
     NINES=$BATS_TEST_TMPDIR/other sweep replicas=3 --store "$store"
     err_has "1 design was computed anew"
     [ "$(rows "$store")" = 2 ]
+}
+
+@test "without /proc, two builds still keep a row each" {
+    hide() { unshare --mount --map-root-user sh -c 'mount -t tmpfs none /proc && exec "$@"' - "$@"; }
+    hide "$NINES" version || skip "the program cannot be run without /proc here"
+    cp "$NINES" "$BATS_TEST_TMPDIR/other"
+    echo >>"$BATS_TEST_TMPDIR/other"
+    for program in "$NINES" "$BATS_TEST_TMPDIR/other"; do
+        # shellcheck disable=SC2086
+        hide "$program" sweep $design replicas=3 $short --store "$BATS_TEST_TMPDIR/sweep.db"
+    done
+    sweep replicas=3 --store "$BATS_TEST_TMPDIR/sweep.db"
+    [ "$(rows "$BATS_TEST_TMPDIR/sweep.db")" = 2 ]
 }
 
 @test "a store of another format is called that, and stays as it is" {
@@ -256,4 +280,22 @@ c.execute("COMMIT")' "$store" &
     grep -q "<desc>.*[Dd]owntime" "$BATS_TEST_TMPDIR/charts/heat_map.svg"
     grep -q ">refused<" "$BATS_TEST_TMPDIR/charts/heat_map.svg"
     grep -q ">Rows: replicas\." "$BATS_TEST_TMPDIR/charts/sweep_line.svg"
+}
+
+@test "charts: a third parameter needs a single value" {
+    charts=$BATS_TEST_TMPDIR/charts
+    sweep replicas=1,3 lease=30,60 zones=1,3 --charts "$charts"
+    expect_code 2
+    err_has "--charts draws one or two parameters, but 3 have several values"
+    err_has "a single value, such as zones=1"
+    [ "$out" = "" ]
+    [ ! -e "$charts" ]
+    command -v gnuplot >/dev/null || skip "gnuplot is not installed"
+    sweep replicas=1,3 lease=30 zones=1,3 --charts "$charts"
+    expect_code 0
+    grep -q "lease=30" "$charts/heat_map.svg"
+    sweep replicas=1,3 zones=1,3 --set controlPlane.statefulSet.highAvailability.leaseDuration=30 \
+        --set controlPlane.statefulSet.highAvailability.renewDeadline=20 \
+        --set controlPlane.statefulSet.highAvailability.retryPeriod=7 --charts "$charts.two"
+    sed 's/lease=30  ·  //' "$charts/heat_map.dat" | diff - "$charts.two/heat_map.dat"
 }
