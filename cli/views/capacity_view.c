@@ -145,10 +145,7 @@ void cli_add_nodes_advice(struct cli_document *doc, const struct ha_capacity *ca
         cli_line(doc, "No number of these nodes gives every pod room.");
         return;
     }
-    /* On a smaller host, pods may happen to be spread better than the design
-     * demands. */
-    if (needed->is_enough && needed->n < host->n_nodes && today->has_room[reserve] &&
-        !ha_reserves_hold(today, reserve)) {
+    if (!needed->is_enough && today->has_room[reserve]) {
         cli_line(doc, "The %u nodes have room enough; their number is not the cause.",
                  host->n_nodes);
         return;
@@ -187,7 +184,8 @@ void cli_add_nodes_footnote(struct cli_document *doc,
             &capacity[i / HA_N_RESERVES].needed[i % HA_N_RESERVES];
 
         if (needed->n > 0 && !needed->is_enough) {
-            cli_below(doc, "* All pods find room, but virtual clusters stay down.");
+            cli_below(doc, "* Counts only the room for pods: it does not keep all "
+                           "virtual clusters up.");
             return;
         }
     }

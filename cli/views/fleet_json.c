@@ -145,6 +145,11 @@ static json_t *case_json(const struct ha_fleet_case *c,
         "usd_per_month", ha_nodes_usd_month(&c->part[0].target->design.host));
 
     cli_capacity_json(out, &c->capacity);
+    if (c->n_other_seeds > 0) {
+        cli_json_set(out, "other_placements",
+                     json_pack("{s:i, s:i}", "tried", (int)c->n_other_seeds,
+                               "with_one_down", (int)c->n_seeds_down));
+    }
     if (sizes->n > 0) {
         cli_json_set(out, "node_sizes", node_sizes_json(c, sizes));
     }

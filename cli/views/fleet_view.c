@@ -40,6 +40,13 @@ static void add_mistakes(struct cli_document *doc, const struct ha_fleet_case *c
 {
     const struct ha_reserves *r = &c->reserves;
 
+    if (c->n_seeds_down > 0) {
+        cli_line(doc,
+                 "Do not rely on that: in %u of %u other placements, a virtual cluster "
+                 "stays down.",
+                 c->n_seeds_down, c->n_other_seeds)
+            ->role = CLI_BAD;
+    }
     for (uint32_t k = 0; k < c->n_parts; k++) {
         const struct ha_lint_finding *f = ha_capacity_mistake(c->part[k].target);
         uint32_t n_down = r->node.is_evicted ? r->node.n_down_of[k] : 0;
@@ -47,7 +54,7 @@ static void add_mistakes(struct cli_document *doc, const struct ha_fleet_case *c
         for (uint32_t z = 0; z < r->n_zones && !ha_reserves_lack_zones(r); z++) {
             n_down += r->zone[z].n_down_of[k];
         }
-        if (n_down > 0 && f != NULL) {
+        if (n_down + c->n_seeds_down > 0 && f != NULL) {
             cli_line(doc, "The cause is the design: %s: %s [%s]",
                      cli_place_words(&doc->arena, f), f->why, f->rule->id);
         }

@@ -253,9 +253,16 @@ void ha_host_add_usage(struct sim_arena *arena, struct ha_host *host,
             usual.amount[k] += others.amount[k];
             usual.amount[k] = usual.amount[k] > 0 ? usual.amount[k] : 0;
         }
+        const struct ha_yaml *before = ha_yaml_at(object, "status.usedNow");
+        struct ha_node_usage present = before != NULL ? read_all(before) : others;
+
+        for (int k = 0; k < N_RESOURCES; k++) {
+            present.amount[k] += now[n].amount[k];
+        }
         object = with_amounts(arena, object, "used", &usual);
-        if (given == NULL) { /* else the present load of the others is not known */
-            object = with_amounts(arena, object, "usedNow", &now[n]);
+        /* `usage` is an average. Only a fleet was placed on exactly that load. */
+        if (given == NULL || host->node[n].bare != NULL) {
+            object = with_amounts(arena, object, "usedNow", &present);
         }
         host->node[n].object = object;
     }

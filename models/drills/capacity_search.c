@@ -5,8 +5,12 @@
  * A trial loads the designs with the settings for a number of nodes, places the fleet
  * and plays its losses, exactly as `nines fleet` does. The search begins at an estimate
  * from the sum of the requests, doubles its stride, and then halves the interval. Its
- * result passes and one step less fails. Packing is not monotonic, so a still smaller
- * host may pass by chance; the result never contradicts the verdict on today's host.
+ * result passes and one step less fails.
+ *
+ * Passing is not monotonic in the number of nodes: pods pack differently on each host,
+ * and a host with one node in each zone spreads the replicas that a larger one does
+ * not. So today's host divides the search. If it fails, only larger hosts are tried. If
+ * it passes and one step less fails, it is the result; advice that was followed stands.
  *
  * Pools with different taints first grow by equal steps. Then each set of them is
  * made as small as it can be.
@@ -96,7 +100,7 @@ struct trial {
     const char *short_of[HA_N_RESERVES]; /* literals */
     uint32_t n_nodes;
     double usd_month;
-    double needed_frac; /* estimate: the nodes for `last`, as a share of these */
+    double needed_frac[HA_N_RESERVES]; /* estimate, as a share of these nodes */
 };
 
 struct search {
@@ -128,8 +132,10 @@ static struct ha_node_usage sum_usage(const struct ha_fleet *f)
     return sum;
 }
 
-static double estimate_needed(const struct ha_fleet *f, const struct ha_reserves *r)
+static double estimate_needed(const struct ha_fleet *f, const struct ha_reserves *r,
+                              enum ha_reserve which)
 {
+    const struct ha_fleet_loss *zone = which == HA_RESERVE_ZONE ? r->worst : NULL;
     const struct ha_fleet_kind *kind = &f->kind[0];
     double most = 0;
 
@@ -138,25 +144,32 @@ static double estimate_needed(const struct ha_fleet *f, const struct ha_reserves
             kind->tenant.sched, kind->state, (enum ha_sched_resource)k);
 
         most = fmax(most, share.all > 0 ? (double)share.used / (double)share.all : 0);
-        most = fmax(most, r->worst != NULL ? r->worst->needed_frac[k] : 0);
+        most = fmax(most, zone != NULL ? zone->needed_frac[k] : 0);
     }
     return r->fits ? most : fmax(1, kind->n_wanted / fmax(kind->n_placed, 1));
+}
+
+/* A node holds no more usage than it has room for. Returns the resource of which some
+ * was cut off, or NULL. Rounding a share to a whole amount loses less than 1 a node. */
+static const char *find_cut(const struct search *s, const struct ha_fleet *f)
+{
+    const struct ha_node_usage usage = sum_usage(f);
+
+    if (usage.amount[0] + f->n_nodes < s->usage.amount[0]) {
+        return "cpu";
+    }
+    return usage.amount[1] + f->n_nodes < s->usage.amount[1] ? "memory" : NULL;
 }
 
 static void note_result(struct search *s, struct trial *t, const struct ha_fleet *f,
                         const struct ha_reserves *r)
 {
-    const struct ha_node_usage usage = sum_usage(f);
-    /* A node holds no more usage than it has room for; the rest was cut off. */
-    const char *cut =
-        (double)usage.amount[0] < 0.999 * (double)s->usage.amount[0]   ? "cpu"
-        : (double)usage.amount[1] < 0.999 * (double)s->usage.amount[1] ? "memory"
-                                                                       : NULL;
+    const char *cut = find_cut(s, f);
 
     t->n_nodes = f->n_nodes;
     t->usd_month = ha_nodes_usd_month(&f->kind[0].tenant.design->host);
-    t->needed_frac = estimate_needed(f, r);
     for (int i = 0; i < HA_N_RESERVES; i++) {
+        t->needed_frac[i] = estimate_needed(f, r, (enum ha_reserve)i);
         t->has_room[i] = r->has_room[i] && cut == NULL;
         t->stays_up[i] = r->stays_up[i];
         t->short_of[i] =
@@ -241,7 +254,8 @@ static const struct trial *trial_at(struct search *s, int32_t x)
             return t;
         }
     }
-    struct trial *t = add_trial(s, s->reserve);
+    /* The search for each reserve asks for one step less than today. */
+    struct trial *t = add_trial(s, x == -1 ? HA_RESERVE_ZONE : s->reserve);
 
     if (!sim_study_is_interrupted(s->request->study)) {
         run_trial(s, t);
@@ -264,8 +278,9 @@ static double guess_from(struct search *s, int32_t x)
 {
     const struct trial *t = trial_at(s, x);
     const double n_growing = s->scale.n_growing + (double)x * s->scale.step_nodes;
+    const double more = (t->needed_frac[s->reserve] - 1) * fmax(n_growing, 1);
 
-    return x + ceil((t->needed_frac - 1) * fmax(n_growing, 1) / s->scale.step_nodes);
+    return x + ceil(more / s->scale.step_nodes);
 }
 
 /* The fewest equal steps from `least` on; false: there are none. */
@@ -275,8 +290,11 @@ static bool find_steps(struct search *s, int32_t least, double guess, int32_t *f
     const double limit = GIVE_UP_TIMES * (counts + fmax(guess, least)) - counts;
     int32_t most = (int32_t)fmin(s->scale.most_steps, fmax(limit, 0) + GIVE_UP_STEPS);
 
-    if (least <= 0) {
-        *(passes(s, 0) ? &most : &least) = passes(s, 0) ? 0 : 1;
+    if (least <= 0 && !passes(s, 0)) {
+        least = 1;
+    } else if (least <= 0) {
+        most = least < 0 && passes(s, -1) ? -1 : 0;
+        least = most < 0 ? least : 0;
     }
     *found = find_first(passes, s, least, most, guess);
     return *found <= most;
@@ -285,7 +303,8 @@ static bool find_steps(struct search *s, int32_t least, double guess, int32_t *f
 /* Fills `out` for the host with x equal steps, which passes. */
 static void describe(struct search *s, int32_t x, struct ha_nodes_needed *out)
 {
-    const int32_t least = s->scale.least_steps;
+    /* When the host must grow, no pool shrinks. */
+    const int32_t least = x > 0 ? 0 : s->scale.least_steps;
 
     if (x > least) {
         const struct trial *less = trial_at(s, x - 1);
@@ -301,14 +320,31 @@ static void describe(struct search *s, int32_t x, struct ha_nodes_needed *out)
     }
     s->class = -1;
     out->n = t->n_nodes;
-    out->is_enough = t->stays_up[s->reserve];
+    out->is_enough = s->needs_up;
     out->usd_month = t->usd_month;
     out->settings = ha_host_scale_settings(s->arena, &s->scale, t->steps, s->size);
 }
 
-/* Searches one reserve from *least on, and raises *least to the steps with room. More
- * nodes can keep virtual clusters up whose replicas spread only where there is room. */
-static void find_needed(struct search *s, int32_t *least, bool may_spread,
+/* What the number of nodes can do for virtual clusters that stay down. */
+enum help {
+    HELP_NONE,  /* today they have room and stay down, for a known cause */
+    HELP_ROOM,  /* the design or the zones have a fault: only room may be missing */
+    HELP_SPREAD /* replicas may spread only where there is more room than they need */
+};
+
+static enum help find_help(const struct search *s, const struct ha_reserves *today)
+{
+    if (!has_mistake(s->request) &&
+        !(s->reserve == HA_RESERVE_ZONE && ha_reserves_lack_zones(today))) {
+        return HELP_SPREAD;
+    }
+    return today->has_room[s->reserve] && !today->stays_up[s->reserve] ? HELP_NONE
+                                                                       : HELP_ROOM;
+}
+
+/* Searches one reserve from *least on, and raises *least to the result: first the steps
+ * that give all pods room, then those that also keep all virtual clusters up. */
+static void find_needed(struct search *s, int32_t *least, enum help help,
                         struct ha_nodes_needed *out)
 {
     const bool is_first = s->reserve == HA_RESERVE_FIT;
@@ -318,20 +354,20 @@ static void find_needed(struct search *s, int32_t *least, bool may_spread,
     s->needs_up = false;
     double guess = guess_from(s, is_first ? 0 : *least);
 
-    if (is_first && guess > 0) { /* a first estimate from a full host is rough */
-        guess = guess_from(s, (int32_t)fmin(guess, s->scale.most_steps));
+    if (is_first) { /* the sum of the requests does not show what packing wastes */
+        guess = guess_from(s, (int32_t)fmax(*least, fmin(guess, s->scale.most_steps)));
     }
     if (!find_steps(s, *least, guess, &x)) {
         *least = INT32_MAX;
         return;
     }
-    *least = x;
     s->needs_up = true;
-    if (!passes(s, x) && (may_spread || passes(s, 0)) && find_steps(s, x, x, &more)) {
-        x = more;
-    }
-    s->needs_up = passes(s, x);
-    describe(s, x, out);
+    const bool may_stay_up =
+        help == HELP_SPREAD || (help == HELP_ROOM && passes(s, x > 0 ? x : 0));
+
+    s->needs_up = may_stay_up && find_steps(s, x, x, &more);
+    *least = s->needs_up ? more : x;
+    describe(s, *least, out);
 }
 
 int ha_capacity_search(struct ha_capacity *out, struct sim_arena *arena,
@@ -362,13 +398,11 @@ int ha_capacity_search(struct ha_capacity *out, struct sim_arena *arena,
         note_result(&s, add_trial(&s, HA_RESERVE_ZONE), fleet, today);
     }
     for (int i = 0; i < HA_N_RESERVES && least != INT32_MAX; i++) {
-        const bool is_zone = i == HA_RESERVE_ZONE;
+        const bool may_be_enough = i == 0 || out->needed[i - 1].is_enough;
 
         s.reserve = (enum ha_reserve)i;
-        if (!is_zone || today->n_used_zones > 1) {
-            find_needed(&s, &least,
-                        !has_mistake(request) &&
-                            !(is_zone && ha_reserves_lack_zones(today)),
+        if (i != HA_RESERVE_ZONE || today->n_used_zones > 1) {
+            find_needed(&s, &least, may_be_enough ? find_help(&s, today) : HELP_NONE,
                         &out->needed[i]);
         }
     }
@@ -417,6 +451,11 @@ struct ending {
     bool needs_up;
 };
 
+static bool is_over(const struct ending *e, const struct ha_reserves *r)
+{
+    return !r->has_room[e->reserve] || (e->needs_up && !r->stays_up[e->reserve]);
+}
+
 static bool has_ended(void *context, int32_t n_tenants)
 {
     const struct ending *e = context;
@@ -430,13 +469,15 @@ static bool has_ended(void *context, int32_t n_tenants)
     const struct ha_reserves r = ha_fleet_find_reserves(&fleet, e->reserve, false);
 
     ha_fleet_release(&fleet);
-    return !r.has_room[e->reserve] || (e->needs_up && !r.stays_up[e->reserve]);
+    return is_over(e, &r);
 }
 
-static void find_ends(struct ha_growth *g, const struct ha_capacity_request *request)
+/* A reserve ends before the first point at which today's host lacks it, and after the
+ * points before that one. `today` has the reserves at each point. */
+static void find_ends(struct ha_growth *g, const struct ha_capacity_request *request,
+                      const struct ha_reserves *today)
 {
     const struct ha_capacity *last = &g->point[g->n_points - 1];
-    const int32_t from = (int32_t)g->point[0].n_tenants;
     int32_t most = HA_MOST_TENANTS;
 
     for (int i = 0; i < HA_N_RESERVES && (i < HA_RESERVE_ZONE || g->has_zones); i++) {
@@ -444,29 +485,36 @@ static void find_ends(struct ha_growth *g, const struct ha_capacity_request *req
         struct ending e = {request, (enum ha_reserve)i, needed->is_enough};
         const double guess =
             (double)last->n_tenants * g->today_nodes / fmax(needed->n, 1);
-        const bool is_over = from > most || has_ended(&e, from);
+        int32_t least = 1;
 
-        most = find_first(has_ended, &e, is_over ? 1 : from + 1,
-                          is_over && from <= most ? from - 1 : most,
-                          needed->n > 0 ? guess : from) -
-               1;
+        for (uint32_t p = 0; p < g->n_points; p++) {
+            const int32_t n = (int32_t)g->point[p].n_tenants;
+
+            if (n <= most && is_over(&e, &today[p])) {
+                most = n - 1;
+            } else if (n <= most) {
+                least = n + 1;
+            }
+        }
+        most =
+            find_first(has_ended, &e, least, most, needed->n > 0 ? guess : least) - 1;
         g->most_tenants[i] = (uint32_t)most;
         g->is_enough[i] = needed->is_enough || needed->n == 0;
     }
 }
 
+/* Only the verdicts of *today outlive the call. */
 static int add_point(struct ha_growth *g, struct sim_arena *arena,
-                     const struct ha_capacity_request *request, struct sim_err *err)
+                     const struct ha_capacity_request *request,
+                     struct ha_reserves *today, struct sim_err *err)
 {
     struct ha_fleet fleet;
     int rc = place_today(&fleet, request, err);
 
     if (rc == 0) {
-        const struct ha_reserves r =
-            ha_fleet_find_reserves(&fleet, HA_RESERVE_ZONE, true);
-
-        g->has_zones = r.n_used_zones > 1;
-        rc = ha_capacity_search(&g->point[g->n_points++], arena, request, &fleet, &r,
+        *today = ha_fleet_find_reserves(&fleet, HA_RESERVE_ZONE, true);
+        g->has_zones = today->n_used_zones > 1;
+        rc = ha_capacity_search(&g->point[g->n_points++], arena, request, &fleet, today,
                                 NULL, err);
         ha_fleet_release(&fleet);
     }
@@ -486,6 +534,7 @@ int ha_growth_study(struct ha_growth *g, struct sim_arena *arena,
     const struct ha_design *design = &request->target->design;
     const uint32_t n_running = ha_host_tenants_in_usage(design);
     const uint32_t n = to - from < GROWTH_POINTS ? to - from + 1 : GROWTH_POINTS;
+    struct ha_reserves today[GROWTH_POINTS] = {0};
     int rc = 0;
 
     *g = (struct ha_growth){.today_nodes = design->host.n_nodes,
@@ -497,10 +546,10 @@ int ha_growth_study(struct ha_growth *g, struct sim_arena *arena,
         const struct ha_capacity_request q =
             with_tenants(request, from + (n > 1 ? (to - from) * i / (n - 1) : 0));
 
-        rc = add_point(g, arena, &q, err);
+        rc = add_point(g, arena, &q, &today[i], err);
     }
     if (rc == 0) {
-        find_ends(g, request);
+        find_ends(g, request, today);
     }
     return rc;
 }

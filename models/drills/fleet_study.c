@@ -26,6 +26,9 @@
 
 #define MOST_PLAYED 200
 
+/* Other placements are tried until they have this many virtual clusters together. */
+#define LUCK_TENANTS 60
+
 /* ---- together or alone ---- */
 
 enum ha_reach ha_cause_reach(const char *name)
@@ -207,12 +210,45 @@ static void note_placement(struct ha_fleet_case *c, struct ha_target *target)
                                        .message = kind->message};
         c->n_wanted += kind->n_wanted;
         if (kind->short_of == NULL) {
-            part->room = ha_tenant_room(&kind->tenant, &f->arena, kind->state);
+            part->room = ha_fleet_room(f, k);
         }
     }
     for (int r = 0; r < HA_SCHED_N_RESOURCES; r++) {
         c->share[r] = ha_sched_find_share(f->kind[0].tenant.sched, f->kind[0].state,
                                           (enum ha_sched_resource)r);
+    }
+}
+
+/* A design with a mistake can pass because its few virtual clusters happen to be spread
+ * well. Other seeds show that. */
+static void try_other_seeds(struct ha_fleet_case *c,
+                            const struct ha_design *const *design,
+                            const uint32_t *n_wanted, const struct sim_study *study)
+{
+    bool has_mistake = false;
+
+    for (uint32_t k = 0; k < c->n_parts; k++) {
+        has_mistake = has_mistake || ha_capacity_mistake(c->part[k].target) != NULL;
+    }
+    if (!has_mistake || !ha_reserves_hold(&c->reserves, HA_RESERVE_ZONE)) {
+        return;
+    }
+    while (c->n_other_seeds * c->n_wanted < LUCK_TENANTS &&
+           !sim_study_is_interrupted(study)) {
+        struct ha_fleet other;
+        struct sim_err err;
+        bool is_down = false;
+
+        if (ha_fleet_place(&other, c->n_parts, design, n_wanted,
+                           study->seed + c->n_other_seeds + 1, &err) != 0) {
+            return;
+        }
+        for (uint32_t z = 0; z < c->n_zones && !is_down; z++) {
+            is_down = ha_fleet_lose_zone(&other, c->zone[z].loss.name).n_down > 0;
+        }
+        c->n_other_seeds++;
+        c->n_seeds_down += is_down;
+        ha_fleet_release(&other);
     }
 }
 
@@ -263,6 +299,7 @@ int ha_fleet_study(struct ha_fleet_case *c, uint32_t n_targets,
     for (uint32_t z = 0; z < host->n_zones; z++) {
         c->zone[z].loss = c->reserves.zone[z];
     }
+    try_other_seeds(c, design, n_wanted, study);
     rc = search_nodes(c, target, sizes, study, err);
     for (uint32_t k = 0; k < n_targets && rc == 0; k++) {
         rc = study_part(c, k, &target[k], study, err);

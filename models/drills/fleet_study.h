@@ -53,6 +53,9 @@ struct ha_fleet_case {
     struct ha_fleet_part part[HA_MOST_FLEET_DESIGNS];
     struct ha_sched_share share[HA_SCHED_N_RESOURCES]; /* requested of the host */
     struct ha_reserves reserves;
+    /* When a design with a mistake passes: the other placements that were tried, and
+     * those in which a virtual cluster stays down after the loss of a zone. */
+    uint32_t n_other_seeds, n_seeds_down;
     struct ha_capacity capacity;
     struct ha_capacity resized[HA_MOST_NODE_SIZES]; /* with each other size of node */
     uint32_t n_zones;

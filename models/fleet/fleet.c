@@ -8,7 +8,8 @@
  * the fleet had grown evenly.
  *
  * Each node has exactly its `usage`, cut into plain pods. Virtual clusters that are
- * part of it (`tenantsInUsage`) are taken out first, from all nodes in proportion.
+ * part of it (`tenantsInUsage`) are taken out first: each pod of the design from the
+ * nodes that it may run on, in proportion to their usage.
  *
  * Leaves out: preemption and the autoscaler before a loss; extended resources such as
  * GPUs; affinity to pods of other namespaces.
@@ -19,6 +20,8 @@
 #include <string.h>
 
 #include "models/kube/kube_delays.h"
+#include "models/scheduler/moved_pods.h"
+#include "sim/memory.h"
 
 static int check_hosts(uint32_t n_designs, const struct ha_design *const *design,
                        struct sim_err *err)
@@ -143,49 +146,80 @@ static struct ha_node_usage usage_of(struct ha_host_node node)
         &node, ha_yaml_at(node.object, "status.usedNow") != NULL ? "usedNow" : "used");
 }
 
-/* The requests of the virtual clusters that are in the usage: cpu, memory, pods. */
-static void sum_running(const struct ha_fleet *f, uint64_t n_wanted, double *sum)
+/* Lists the nodes that the pod on a seat may run on, and returns their number. A pod
+ * whose volumes do not exist yet has none: then all are listed. */
+static uint32_t list_allowed(const struct ha_fleet *f, const struct ha_fleet_kind *kind,
+                             uint32_t seat, uint32_t *node)
 {
-    for (uint32_t k = 0; k < f->n_kinds; k++) {
-        const struct ha_tenant *t = &f->kind[k].tenant;
-        const double n = (double)f->n_in_usage * f->kind[k].n_wanted / (double)n_wanted;
+    const struct ha_sched *sched = kind->tenant.sched;
+    const bool is_plain = seat >= kind->tenant.objects.n_pods;
+    uint32_t n = 0;
 
-        for (uint32_t s = 0; s < ha_tenant_n_seats(t); s++) {
-            const struct ha_sched_load load = ha_tenant_seat_load(t, s);
-
-            sum[0] += n * (double)load.amount[1];
-            sum[1] += n * (double)load.amount[2];
-            sum[2] += n * (double)load.amount[0];
+    for (uint32_t i = 0; i < f->n_nodes; i++) {
+        if (!is_plain || ha_sched_taint_class(sched, i) == 0) {
+            node[n++] = i;
         }
     }
+    const uint32_t n_kept =
+        is_plain ? n : ha_sched_keep_allowed(sched, kind->state, seat, node, n, n);
+
+    return n_kept > 0 ? n_kept : n;
+}
+
+/* Takes the requests of n_running virtual clusters out of `rest`, the usage by node. */
+static void take_out(const struct ha_fleet *f, const struct ha_fleet_kind *kind,
+                     double n_running, double (*rest)[HA_HOST_RESOURCES])
+{
+    static const int column[HA_HOST_RESOURCES] = {1, 2, 0}; /* cpu, memory, pods */
+    uint32_t *node = sim_alloc(f->n_nodes, sizeof(*node));
+
+    for (uint32_t s = 0; s < ha_tenant_n_seats(&kind->tenant); s++) {
+        const struct ha_sched_load load = ha_tenant_seat_load(&kind->tenant, s);
+        const uint32_t n = list_allowed(f, kind, s, node);
+
+        for (int r = 0; r < HA_HOST_RESOURCES; r++) {
+            const double asked = n_running * (double)load.amount[column[r]];
+            double all = 0;
+
+            for (uint32_t i = 0; i < n; i++) {
+                all += rest[node[i]][r];
+            }
+            for (uint32_t i = 0; i < n && all > 0; i++) {
+                rest[node[i]][r] *= fmax(1 - asked / all, 0);
+            }
+        }
+    }
+    sim_free(node);
 }
 
 static void cut_usage(struct ha_fleet *f, const struct ha_design *design,
                       uint64_t n_wanted)
 {
     const uint32_t n_running = ha_host_tenants_in_usage(design);
-    double running[HA_HOST_RESOURCES] = {0};
-    double all[HA_HOST_RESOURCES] = {0};
+    double(*rest)[HA_HOST_RESOURCES] =
+        sim_arena_calloc(&f->arena, f->n_nodes, sizeof(*rest));
 
     f->n_in_usage = n_running < n_wanted ? n_running : (uint32_t)n_wanted;
     f->taken = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(*f->taken));
     f->others = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(*f->others));
-    sum_running(f, n_wanted, running);
     for (uint32_t n = 0; n < f->n_nodes; n++) {
         f->taken[n] = usage_of(design->host.node[n]);
         for (int r = 0; r < HA_HOST_RESOURCES; r++) {
-            all[r] += (double)f->taken[n].amount[r];
+            rest[n][r] = (double)f->taken[n].amount[r];
         }
     }
+    for (uint32_t k = 0; k < f->n_kinds && f->n_in_usage > 0; k++) {
+        take_out(f, &f->kind[k],
+                 (double)f->n_in_usage * f->kind[k].n_wanted / (double)n_wanted, rest);
+    }
     for (uint32_t n = 0; n < f->n_nodes; n++) {
-        struct ha_node_usage rest = f->taken[n];
+        struct ha_node_usage left;
 
         for (int r = 0; r < HA_HOST_RESOURCES; r++) {
-            f->taken[n].amount[r] = (int64_t)((double)rest.amount[r] *
-                                              fmin(running[r] / fmax(all[r], 1), 1));
-            rest.amount[r] -= f->taken[n].amount[r];
+            left.amount[r] = llround(rest[n][r]);
+            f->taken[n].amount[r] -= left.amount[r];
         }
-        f->others[n] = ha_plain_pods_of(&rest, false);
+        f->others[n] = ha_plain_pods_of(&left, false);
     }
 }
 
@@ -258,6 +292,7 @@ static void fill(struct ha_fleet *f, uint64_t seed)
         kind->n_placed++;
         f->n++;
     }
+    f->seed = filling.seed;
 }
 
 /* ---- the pods of each node ---- */
@@ -388,6 +423,13 @@ bool ha_fleet_fits(const struct ha_fleet *f)
         }
     }
     return true;
+}
+
+struct ha_room ha_fleet_room(struct ha_fleet *f, uint32_t kind)
+{
+    const struct ha_fleet_kind *k = &f->kind[kind];
+
+    return ha_tenant_room(&k->tenant, &f->arena, k->state, f->n, f->seed);
 }
 
 const struct ha_tenant *ha_fleet_tenant_of(const struct ha_fleet *f,

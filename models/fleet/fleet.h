@@ -53,6 +53,7 @@ struct ha_fleet {
     struct ha_fleet_pod *pod;
     uint32_t *first_pod;
     uint32_t most_pods; /* on one node */
+    uint64_t seed;      /* for the virtual cluster that would come next */
     double scale_up_s;  /* until the autoscaler has added a node; negative: none */
 };
 
@@ -69,6 +70,10 @@ void ha_fleet_release(struct ha_fleet *fleet);
 
 /* Did all virtual clusters find a place? */
 bool ha_fleet_fits(const struct ha_fleet *fleet);
+
+/* How many more virtual clusters of a design fit: those that a larger fleet with this
+ * seed would place. */
+struct ha_room ha_fleet_room(struct ha_fleet *fleet, uint32_t kind);
 
 /* The tenant of a pod that is no part of `usage`, with the nodes of the autoscaler. */
 const struct ha_tenant *ha_fleet_tenant_of(const struct ha_fleet *fleet,

@@ -151,14 +151,15 @@ static void leave(const struct visit *v)
     ha_tenant_leave(v->tenant, v->state, v->seat);
 }
 
-/* Lists at most `most` nodes that only lack room for the pod. Returns their number. */
+/* Lists the nodes that only lack room for the pod, as candidates for preemption. Returns
+ * their number. */
 static uint32_t list_full_nodes(struct ha_replay *r, const struct visit *v,
-                                const struct ha_sched_verdict *refused, uint32_t *node,
-                                uint32_t most)
+                                uint32_t *node)
 {
+    const struct ha_sched_verdict *refused =
+        ha_sched_place(v->tenant->sched, v->state, v->pod);
     const uint32_t first = ha_tenant_draw(&r->seed, r->n_nodes);
     uint32_t n_full = 0;
-    uint32_t n = 0;
 
     for (uint32_t i = 0; i < r->n_nodes; i++) {
         const uint32_t at = (first + i) % r->n_nodes;
@@ -167,12 +168,8 @@ static uint32_t list_full_nodes(struct ha_replay *r, const struct visit *v,
             node[n_full++] = at;
         }
     }
-    for (uint32_t i = 0; i < n_full && n < most; i++) {
-        if (ha_sched_rules_allow(v->tenant->sched, v->state, v->pod, node[i])) {
-            node[n++] = node[i];
-        }
-    }
-    return n;
+    return ha_sched_keep_allowed(v->tenant->sched, v->state, v->pod, node, n_full,
+                                 MOST_CANDIDATES);
 }
 
 /* ---- preemption ---- */
@@ -291,16 +288,16 @@ static int32_t preempt(struct ha_replay *r, uint32_t i, const uint32_t *node,
 static int32_t find_for_design(struct ha_replay *r, uint32_t i, bool may_preempt)
 {
     const struct visit v = enter(r, &r->queue[i].pod);
-    const struct ha_sched_verdict *verdict =
-        ha_sched_place(v.tenant->sched, v.state, v.pod);
-    int32_t found = ha_tenant_choose(verdict, &r->seed);
+    const struct ha_sched_best best =
+        ha_sched_find_best(v.tenant->cache, v.state, v.pod);
+    int32_t found = ha_tenant_choose(best, &r->seed);
     uint32_t *node = NULL;
     uint32_t n = 0;
 
-    if (found == HA_SCHED_NONE && may_preempt &&
+    if (found == HA_SCHED_NONE && may_preempt && best.has_full_node &&
         ha_sched_preempts_others(v.tenant->sched, v.pod)) {
         node = sim_alloc(r->n_nodes, sizeof(*node));
-        n = list_full_nodes(r, &v, verdict, node, MOST_CANDIDATES);
+        n = list_full_nodes(r, &v, node);
     }
     leave(&v);
     if (n > 0) {
@@ -394,16 +391,13 @@ bool ha_replay_lacks_room(struct ha_replay *r, uint32_t i, struct ha_refusal *wh
         return true;
     }
     const struct visit v = enter(r, pod);
-    const struct ha_sched_verdict *verdict =
-        ha_sched_place(v.tenant->sched, v.state, v.pod);
-    uint32_t *node = sim_alloc(r->n_nodes, sizeof(*node));
-    const bool lacks_room = list_full_nodes(r, &v, verdict, node, 1) > 0;
+    const bool lacks_room =
+        ha_sched_find_best(v.tenant->cache, v.state, v.pod).has_full_node;
 
     if (lacks_room && why != NULL) {
         *why = ha_tenant_refusal(v.tenant, arena,
                                  ha_sched_place(v.tenant->sched, v.state, v.pod));
     }
     leave(&v);
-    sim_free(node);
     return lacks_room;
 }

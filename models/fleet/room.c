@@ -9,7 +9,7 @@
  * interchangeable, and kube-scheduler fills them evenly. So the host is cut into equal
  * slices, with SLICE_NODES nodes of its largest class in each. One slice is filled, and
  * all others get a copy of it. What the slices left over is then filled with the whole
- * host in view. With small hosts there is one slice, and nothing is approximated.
+ * host in view. Up to MOST_EXACT nodes, nothing is approximated.
  */
 #include <string.h>
 
@@ -17,6 +17,7 @@
 #include "models/scheduler/moved_pods.h"
 #include "models/text/number_text.h"
 
+#define MOST_EXACT  500 /* nodes */
 #define SLICE_NODES 12
 #define MOST        1000000u
 /* Combinations of reasons that are told apart: those of the first six resources. */
@@ -120,13 +121,13 @@ struct filling {
     void *state;
     struct ha_filling adding;
     struct ha_seat *seat;
-    uint32_t n;
+    uint32_t first, n;
 };
 
 /* Adds virtual clusters until one does not fit. */
 static void fill(struct filling *f, void *state)
 {
-    while (f->n < MOST && ha_tenant_add(&f->adding, state, f->n, f->seat)) {
+    while (f->n < MOST && ha_tenant_add(&f->adding, state, f->first + f->n, f->seat)) {
         f->n++;
     }
 }
@@ -190,21 +191,22 @@ static void fill_slices(struct filling *f, const struct classes *c, uint32_t n_s
 }
 
 struct ha_room ha_tenant_room(const struct ha_tenant *t, struct sim_arena *arena,
-                              const void *state)
+                              const void *state, uint32_t first, uint64_t seed)
 {
     const size_t bytes = ha_sched_state_bytes(t->sched);
     struct filling f = {
         .t = t,
+        .first = first,
         .arena = arena,
         .state = sim_arena_alloc(arena, bytes),
-        .adding = {t, arena, ha_tenant_queue(arena, &t->objects), 1, {"", "", ""}},
+        .adding = {t, arena, ha_tenant_queue(arena, &t->objects), seed, {"", "", ""}},
         .seat = sim_arena_calloc(arena, ha_tenant_n_seats(t), sizeof(struct ha_seat))};
     const struct ha_refusal *refusal = &f.adding.refusal;
 
     memcpy(f.state, state, bytes);
     const struct classes c = find_classes(&f);
 
-    if (c.largest >= 2 * SLICE_NODES) {
+    if (t->objects.n_nodes > MOST_EXACT && c.largest >= 2 * SLICE_NODES) {
         fill_slices(&f, &c, c.largest / SLICE_NODES);
     }
     fill(&f, f.state);

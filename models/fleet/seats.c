@@ -127,18 +127,20 @@ bool ha_tenant_add(struct ha_filling *f, void *state, uint32_t number,
     start(t, number, seat);
     ha_tenant_enter(t, state, seat);
     for (uint32_t i = 0; i < t->objects.n_pods; i++) {
-        const struct ha_sched_verdict *verdict =
-            ha_sched_place(t->sched, state, f->queue[i]);
-        struct ha_sched_attempt a = {.verdict = *verdict};
+        const uint32_t pod = f->queue[i];
+        struct ha_sched_attempt a = {
+            .verdict.pod = pod,
+            .node =
+                ha_tenant_choose(ha_sched_find_best(t->cache, state, pod), &f->seed)};
 
-        if (verdict->n_feasible == 0) {
-            f->refusal = ha_tenant_refusal(t, f->arena, verdict);
+        if (a.node == HA_SCHED_NONE) {
+            f->refusal =
+                ha_tenant_refusal(t, f->arena, ha_sched_place(t->sched, state, pod));
             for (uint32_t k = 0; k < i; k++) {
                 ha_sched_unbind(t->sched, state, f->queue[k]);
             }
             return false;
         }
-        a.node = ha_tenant_choose(verdict, &f->seed);
         ha_tenant_commit(t, state, &a, 0);
     }
     ha_tenant_leave(t, state, seat);

@@ -207,6 +207,9 @@ int ha_tenant_open(struct ha_tenant *t, struct sim_arena *arena,
     if (code == 0) {
         code = ha_sched_compile(arena, &t->objects, options, &t->sched, err);
     }
+    if (code == 0) {
+        t->cache = ha_sched_cache_new(arena, t->sched);
+    }
     return code;
 }
 
@@ -262,11 +265,10 @@ uint32_t ha_tenant_draw(uint64_t *seed, uint32_t n)
     return (uint32_t)(next_number(seed) % n);
 }
 
-int32_t ha_tenant_choose(const struct ha_sched_verdict *verdict, uint64_t *seed)
+int32_t ha_tenant_choose(struct ha_sched_best best, uint64_t *seed)
 {
-    return verdict->n_best > 0
-               ? (int32_t)verdict->best[next_number(seed) % verdict->n_best]
-               : HA_SCHED_NONE;
+    return best.n > 0 ? (int32_t)best.node[ha_tenant_draw(seed, best.n)]
+                      : HA_SCHED_NONE;
 }
 
 enum ha_sched_binding ha_tenant_binding(const struct ha_tenant *t, uint32_t pod)

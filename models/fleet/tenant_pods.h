@@ -5,6 +5,7 @@
 
 #include "models/objects/render.h"
 #include "models/scheduler/attempt.h"
+#include "models/scheduler/best_nodes.h"
 #include "models/workloads/service_gates.h"
 
 /* Pods of which only the sum of the requests is known, cut into equal pods. They have
@@ -26,6 +27,7 @@ struct ha_tenant {
     struct ha_rendered rendered;    /* of the design; pod i is object pod i */
     struct ha_objects objects;
     const struct ha_sched *sched;
+    struct ha_sched_cache *cache;  /* of a design; changes when pods are placed */
     const struct ha_gates *gates;  /* of the design */
     struct ha_plain_pods workload; /* what runs in the virtual cluster */
 };
@@ -52,7 +54,7 @@ const uint32_t *ha_tenant_queue(struct sim_arena *arena,
 
 /* Any of the equally good nodes, as kube-scheduler takes; HA_SCHED_NONE when no node
  * fits. The choice depends on *seed, which changes. */
-int32_t ha_tenant_choose(const struct ha_sched_verdict *verdict, uint64_t *seed);
+int32_t ha_tenant_choose(struct ha_sched_best best, uint64_t *seed);
 
 /* ha_sched_commit; and a new volume of a design can then be used where its kind of
  * storage allows it: on its node, in its zone, or everywhere. */
@@ -119,9 +121,9 @@ struct ha_room {
 };
 
 /* Fills the host of a state, in which all pods are loads, with more of these virtual
- * clusters. The state is not changed. */
+ * clusters. `first` is the number of the first one, and `seed` decides among equally good nodes. The state is not changed. */
 struct ha_room ha_tenant_room(const struct ha_tenant *tenant, struct sim_arena *arena,
-                              const void *state);
+                              const void *state, uint32_t first, uint64_t seed);
 
 /* What most of the nodes that refused a pod were short of. */
 const char *ha_tenant_short_of(const struct ha_sched *sched,

@@ -72,6 +72,22 @@ int32_t ha_sched_prepare(struct ha_sched_cycle *c)
     return HA_SCHED_NONE;
 }
 
+bool ha_sched_prepare_rules(struct ha_sched_cycle *c)
+{
+    uint32_t n_rules = 0;
+
+    if (ha_sched_prepare(c) != HA_SCHED_NONE) {
+        return false;
+    }
+    for (uint32_t i = 0; i < c->n_active; i++) {
+        if (c->active[i] != HA_SCHED_NODE_RESOURCES_FIT) {
+            c->active[n_rules++] = c->active[i];
+        }
+    }
+    c->n_active = n_rules;
+    return true;
+}
+
 bool ha_sched_filter(const struct ha_sched_cycle *c, uint32_t node,
                      struct ha_sched_node_verdict *row)
 {

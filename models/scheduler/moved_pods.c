@@ -61,23 +61,23 @@ bool ha_sched_preempts_others(const struct ha_sched *sched, uint32_t pod)
     return object->priority > 0 && !object->never_preempts;
 }
 
-bool ha_sched_rules_allow(const struct ha_sched *sched, const void *state, uint32_t pod,
-                          uint32_t node)
+uint32_t ha_sched_keep_allowed(const struct ha_sched *sched, const void *state,
+                               uint32_t pod, uint32_t *node, uint32_t n, uint32_t most)
 {
     struct ha_sched_cycle c = ha_sched_cycle_begin(sched, state, pod, 1);
-    struct ha_sched_node_verdict row = {0};
-    uint32_t n_rules = 0;
+    uint32_t n_kept = 0;
 
-    if (ha_sched_prepare(&c) != HA_SCHED_NONE || !ha_sched_is_present(&c.v, node)) {
-        return false;
+    if (!ha_sched_prepare_rules(&c)) {
+        return 0;
     }
-    for (uint32_t i = 0; i < c.n_active; i++) {
-        if (c.active[i] != HA_SCHED_NODE_RESOURCES_FIT) {
-            c.active[n_rules++] = c.active[i];
+    for (uint32_t i = 0; i < n && n_kept < most; i++) {
+        struct ha_sched_node_verdict row = {0};
+
+        if (ha_sched_is_present(&c.v, node[i]) && ha_sched_filter(&c, node[i], &row)) {
+            node[n_kept++] = node[i];
         }
     }
-    c.n_active = n_rules;
-    return ha_sched_filter(&c, node, &row);
+    return n_kept;
 }
 
 bool ha_sched_is_open(const struct ha_sched *sched, const void *state, uint32_t node,

@@ -24,9 +24,10 @@ uint32_t ha_sched_taint_class(const struct ha_sched *sched, uint32_t node);
 /* May this pod evict pods of priority 0? */
 bool ha_sched_preempts_others(const struct ha_sched *sched, uint32_t pod);
 
-/* Do all filters but that of resources accept the node for this unbound pod? */
-bool ha_sched_rules_allow(const struct ha_sched *sched, const void *state, uint32_t pod,
-                          uint32_t node);
+/* Of the n nodes in `node`, keeps the first `most` that all filters but that of
+ * resources accept for this unbound pod. Returns their number. */
+uint32_t ha_sched_keep_allowed(const struct ha_sched *sched, const void *state,
+                               uint32_t pod, uint32_t *node, uint32_t n, uint32_t most);
 
 /* ---- pod by pod ---- */
 

@@ -215,9 +215,9 @@ bool ha_sched_evict_others(const struct ha_sched *sched, void *state, uint32_t p
         return false;
     }
     for (uint32_t i = 0; i < sched->n_nodes; i++) {
-        const uint32_t node = (first + i) % sched->n_nodes;
+        uint32_t node = (first + i) % sched->n_nodes;
 
-        if (ha_sched_rules_allow(sched, state, pod, node) &&
+        if (ha_sched_keep_allowed(sched, state, pod, &node, 1, 1) > 0 &&
             make_room(sched, state, pod, node)) {
             return true;
         }

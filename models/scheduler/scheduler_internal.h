@@ -260,7 +260,8 @@ struct ha_sched_cycle {
     const struct ha_sched_ghosts *ghosts; /* or NULL */
     uint32_t n_present;
     uint32_t n_feasible;
-    uint32_t *feasible;                 /* nodes, ascending; set before scoring */
+    uint32_t *feasible;                 /* nodes; set before scoring */
+    const uint32_t *n_alike;            /* by node: how many it stands for; NULL: 1 */
     int64_t *raw;                       /* by position in feasible[] */
     const char *refusal;                /* set by prepare: reason to reject all nodes */
     bool refusal_is_final;              /* UnschedulableAndUnresolvable */
@@ -317,6 +318,10 @@ struct ha_sched_cycle ha_sched_cycle_begin(const struct ha_sched *sched,
 /* Prepares all plugins. Returns the plugin that rejects the pod for all nodes at once,
  * or HA_SCHED_NONE. */
 int32_t ha_sched_prepare(struct ha_sched_cycle *c);
+
+/* Prepares all plugins, and leaves the filter of resources out. Returns false when the
+ * pod is rejected for all nodes at once. */
+bool ha_sched_prepare_rules(struct ha_sched_cycle *c);
 
 /* Filters one node; true when feasible. The row must be zeroed. */
 bool ha_sched_filter(const struct ha_sched_cycle *c, uint32_t node,

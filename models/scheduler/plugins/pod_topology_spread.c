@@ -123,6 +123,30 @@ static void subtract_ghosts(const struct ha_sched_cycle *c,
     }
 }
 
+/* Sums the pods by domain. The loop runs for each pod and node, so the tests that most
+ * constraints do not need are decided before it. */
+static void count_hard(const struct ha_sched_cycle *c,
+                       const struct ha_sched_spread *spread, int32_t *sum)
+{
+    const struct ha_sched_shape *shape = c->shape;
+    const uint32_t n_nodes = c->s->n_nodes;
+    const int32_t *value = c->s->key[spread->key].value;
+    const uint16_t *count =
+        spread->counter < 0 ? NULL : c->v.count + (size_t)spread->counter * n_nodes;
+    const bool has_one_key = shape->n_hard == 1;
+    const bool counts_all = !spread->honors_taints && shape->fits == NULL;
+
+    for (uint32_t node = 0; node < n_nodes; node++) {
+        if (value[node] >= 0 && ha_sched_is_present(&c->v, node) &&
+            (has_one_key || has_keys(c, shape->hard, shape->n_hard, node)) &&
+            (counts_all || is_counted(c, spread, node))) {
+            int32_t *cell = &sum[value[node]];
+
+            *cell = pods_in(*cell) + (count != NULL ? count[node] : 0);
+        }
+    }
+}
+
 static bool prepare(struct ha_sched_cycle *c)
 {
     const struct ha_sched_shape *shape = c->shape;
@@ -140,15 +164,7 @@ static bool prepare(struct ha_sched_cycle *c)
 
         clear_domains(sum, key->n_values);
         own->hard[i].sum = sum;
-        for (uint32_t node = 0; node < c->s->n_nodes; node++) {
-            if (ha_sched_is_present(&c->v, node) &&
-                has_keys(c, shape->hard, shape->n_hard, node) &&
-                is_counted(c, spread, node)) {
-                int32_t *cell = &sum[key->value[node]];
-
-                *cell = pods_in(*cell) + count_on(c, spread, node);
-            }
-        }
+        count_hard(c, spread, sum);
         subtract_ghosts(c, spread, sum);
         summarize(key, &own->hard[i]);
     }
@@ -201,7 +217,9 @@ static void measure(struct ha_sched_cycle *c, struct prepared *own)
     for (uint32_t i = 0; i < c->n_feasible; i++) {
         own->is_ignored[i] = shape->has_own_spreads &&
                              !has_keys(c, shape->soft, shape->n_soft, c->feasible[i]);
-        n_taking_part += !own->is_ignored[i];
+        if (!own->is_ignored[i]) {
+            n_taking_part += c->n_alike != NULL ? c->n_alike[c->feasible[i]] : 1;
+        }
     }
     for (uint32_t k = 0; k < shape->n_soft; k++) {
         const struct ha_sched_key *key = &c->s->key[shape->soft[k].key];

@@ -57,13 +57,13 @@ Test(fleet_room, a_large_host_in_slices_holds_what_it_holds_as_a_whole)
 {
     static const char host[] = "apiVersion: nines/v1\nkind: Host\n"
                                "usage: 20%\n"
-                               "nodePools: [{count: 61}]\n";
+                               "nodePools: [{count: 169}]\n";
     struct scene s;
     struct ha_room room;
     uint32_t n;
 
     open_scene(&s, guide, host);
-    room = ha_tenant_room(&s.tenant, &s.arena, s.state);
+    room = ha_tenant_room(&s.tenant, &s.arena, s.state, 0, 1);
     n = fill_plainly(&s);
     cr_assert_gt(n, 200);
     cr_assert_float_eq(room.n, n, 0.02 * n, "%u in slices, %u one by one", room.n, n);
@@ -95,7 +95,7 @@ Test(fleet_room, what_the_next_one_lacks)
         snprintf(text, sizeof(text), "apiVersion: nines/v1\nkind: Host\n%s",
                  rows[i].host);
         open_scene(&s, single, text);
-        room = ha_tenant_room(&s.tenant, &s.arena, s.state);
+        room = ha_tenant_room(&s.tenant, &s.arena, s.state, 0, 1);
         cr_assert_gt(room.n, 0);
         cr_assert_str_eq(room.short_of, rows[i].short_of);
         close_scene(&s);
@@ -116,7 +116,7 @@ Test(fleet_room, the_limit_of_volumes_can_be_given)
 
         snprintf(text, sizeof(text), host, i == 0 ? "" : ", volumes: 4");
         open_scene(&s, single, text);
-        n[i] = ha_tenant_room(&s.tenant, &s.arena, s.state).n;
+        n[i] = ha_tenant_room(&s.tenant, &s.arena, s.state, 0, 1).n;
         close_scene(&s);
     }
     cr_assert_eq(n[0], 9 * 25);
