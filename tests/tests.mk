@@ -64,8 +64,9 @@ long-tests: $(B)/soak $(B)/bench
 soak: $(B)/soak ## long statistical tests: coverage over 1,000 seeds (3 CPU hours)
 	@$(SOAK)
 
-soak-advice: build/nines ## follow the advice for 100 random designs and hosts (5 CPU minutes)
+soak-advice: build/nines ## follow the advice for 100 random designs and 30 fleets (6 CPU minutes)
 	@tests/cli/followed_advice.py build/nines 1 100
+	@mkdir -p $(B)/fleets && tests/cli/random_fleets.py build/nines $(B)/fleets 1 30
 
 validation: $(B)/soak ## the same, written to docs/validation.md
 	@{ $(SOAK); } > $(B)/validation.md; held=$$?; \

@@ -11,6 +11,7 @@
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
 #include "plots/draw_charts.h"
+#include "models/fleet/fleet_load.h"
 
 static const struct cli_usage usage = {
     .name = "compare",
@@ -156,6 +157,9 @@ static int compare(struct asked *a, struct ha_comparison *c, struct ha_advice *a
         return cli_fail(&err);
     }
     report.compared.is_stopped = cli_is_stopped();
+    for (uint32_t i = 0; i < c->n_targets; i++) {
+        cli_outputs_warn(&a->outputs, ha_fleet_warning(&c->target[i].design));
+    }
     if (cli_outputs_write(&a->outputs, &report.compared, &err) != 0 ||
         (a->charts != NULL && draw_charts(advice, a->charts, &err) != 0) ||
         (a->page != NULL && cli_write_report(a->page, &report, &err) != 0)) {

@@ -12,6 +12,7 @@
 #include "cli/console/options.h"
 #include "cli/formats/outputs.h"
 #include "cli/views/place_view.h"
+#include "models/fleet/fleet_load.h"
 
 static const struct cli_usage usage = {
     .name = "place",
@@ -102,6 +103,7 @@ static int write_answer(struct asked *a, const struct ha_place *p, struct sim_er
     if (p->has_design && p->has_headroom) {
         answer.survival = find_odds(p, NULL, &all);
     }
+    cli_outputs_warn(&a->outputs, p->has_design ? ha_fleet_warning(&p->design) : NULL);
     rc = cli_outputs_add(&a->outputs, p->is_case ? &cli_case_view : &cli_place_view,
                          &answer, err);
     ha_survival_release(&without);

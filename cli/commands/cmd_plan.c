@@ -13,6 +13,7 @@
 #include "models/text/file.h"
 #include "models/text/units.h"
 #include "plots/draw_charts.h"
+#include "models/fleet/fleet_load.h"
 
 static const struct cli_usage usage = {
     .name = "plan",
@@ -165,6 +166,9 @@ static int report(struct asked *a, struct ha_plan *plan)
         (writes_patch && write_patch(a->patch, overlay.file, &err) != 0)) {
         return cli_fail(&err);
     }
+    cli_outputs_warn(
+        &a->outputs,
+        ha_fleet_warning(&plan->design[plan->best].variant.target->design));
     if (cli_outputs_write(&a->outputs, &answer, &err) != 0 ||
         (a->charts != NULL && draw_charts(plan, a->charts, &err) != 0)) {
         return cli_fail(&err);

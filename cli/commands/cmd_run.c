@@ -13,6 +13,7 @@
 #include "cli/console/signals.h"
 #include "cli/views/run_view.h"
 #include "models/text/file.h"
+#include "models/fleet/fleet_load.h"
 
 static const struct cli_usage usage = {
     .name = "run",
@@ -77,6 +78,7 @@ static int run(struct asked *a, struct ha_comparison *c, struct ha_advice *advic
                                           .is_stopped = cli_is_stopped(),
                                           .input = &a->input};
 
+    cli_outputs_warn(&a->outputs, ha_fleet_warning(&c->target[0].design));
     if (cli_outputs_write(&a->outputs, &answer, &err) != 0 ||
         (a->keep_years != NULL &&
          cli_write_file(a->keep_years, "csv", &cli_years_view, &answer, &err) != 0)) {

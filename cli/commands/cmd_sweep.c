@@ -3,6 +3,8 @@
  * nines sweep: what happens to the answer when parameters change. An argument with "="
  * is a parameter. Any other one is a file of the design, or a store to merge.
  */
+#include <string.h>
+
 #include "cli/commands/commands.h"
 #include "cli/commands/sweep_stores.h"
 #include "cli/console/error.h"
@@ -208,6 +210,24 @@ static int run_shard(struct asked *a, struct ha_sweep *sweep)
     return cli_is_stopped() ? CLI_EXIT_INTERRUPTED : CLI_EXIT_DONE;
 }
 
+#define MOST_WARNINGS 10
+
+/* CSV has no column for the notes, such as that not all tenants fit. */
+static void warn_of_notes(const struct asked *a, const struct ha_sweep *sweep)
+{
+    const char *last = "";
+
+    for (uint32_t i = 0, n = 0; i < sweep->cells.n && n < MOST_WARNINGS; i++) {
+        const char *note = sweep->cells.cell[i].note;
+
+        if (note[0] != '\0' && strcmp(note, last) != 0) {
+            cli_outputs_warn(&a->outputs, note);
+            last = note;
+            n++;
+        }
+    }
+}
+
 static int run_and_show(struct asked *a, struct ha_sweep *sweep)
 {
     struct cli_sweep_answer view = {.sweep = sweep,
@@ -223,6 +243,7 @@ static int run_and_show(struct asked *a, struct ha_sweep *sweep)
     }
     view.is_stopped = cli_is_stopped();
     view.is_kept = a->stores.path != NULL;
+    warn_of_notes(a, sweep);
     if (cli_outputs_write(&a->outputs, &view, &err) != 0 ||
         (a->charts != NULL && draw(&view, a->charts, &err) != 0)) {
         return cli_fail(&err);

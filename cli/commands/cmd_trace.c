@@ -9,6 +9,7 @@
 #include "cli/console/error.h"
 #include "cli/console/progress.h"
 #include "cli/console/signals.h"
+#include "models/fleet/fleet_load.h"
 
 #define SEARCHED_YEARS 100
 #define MOST_REPEATS   1000000
@@ -234,6 +235,7 @@ static int load_and_trace(struct cli_trace_flags *a)
     if (ha_target_load(&request, &target, &err) != 0) {
         return cli_fail(&err);
     }
+    cli_outputs_warn(&a->outputs, ha_fleet_warning(&target.design));
     code =
         cli_drill_is_asked(&a->drill) ? cli_trace_drill(a, &target) : trace(a, &target);
     ha_target_release(&target);

@@ -241,6 +241,18 @@ static void write_answer(FILE *out, struct format format, const struct cli_view 
     }
 }
 
+void cli_outputs_warn(const struct cli_outputs *o, const char *warning)
+{
+    const struct format format = format_of(o, o->view, 0);
+
+    if (warning != NULL && *warning != '\0' &&
+        (format.write_own != NULL || format.source >= CLI_FROM_TREE)) {
+        fputs("nines: warning: ", stderr);
+        cli_put_commands(stderr, warning);
+        fputc('\n', stderr);
+    }
+}
+
 int cli_outputs_add(struct cli_outputs *o, const struct cli_view *view,
                     const void *answer, struct sim_err *err)
 {

@@ -63,6 +63,10 @@ bool cli_outputs_fit(const struct cli_outputs *outputs, const struct cli_view *v
 int cli_outputs_write(struct cli_outputs *outputs, const void *answer,
                       struct sim_err *err);
 
+/* For a warning that changes the meaning of the answer: prints it on stderr when
+ * standard output has a format for programs. Does nothing for NULL and "". */
+void cli_outputs_warn(const struct cli_outputs *outputs, const char *warning);
+
 /* The two steps of cli_outputs_write, for commands with several answers or views: add
  * each answer, then commit the exports once. Errors: SIM_ERR_IO. */
 int cli_outputs_add(struct cli_outputs *outputs, const struct cli_view *view,

@@ -227,7 +227,15 @@ static void add_notes(struct cli_document *doc, const struct ha_sweep *sweep)
     const size_t n = group_by(sweep, note_of, group, MOST_NOTES);
 
     for (size_t i = 0; i < n && i < MOST_NOTES; i++) {
-        cli_paragraph(doc, "Note: %s", sweep->cells.cell[group[i].first].note);
+        cli_paragraph(doc, "Note");
+        if (group[i].n < sweep->cells.n) {
+            cli_add(doc, " for");
+            add_values(doc, sweep, group[i].first);
+        }
+        if (group[i].n < sweep->cells.n && group[i].n > 1) {
+            cli_add(doc, " and %u more", group[i].n - 1);
+        }
+        cli_add(doc, ": %s", sweep->cells.cell[group[i].first].note);
     }
     if (n > MOST_NOTES) {
         cli_below(doc, "and %zu further notes: -o json", n - MOST_NOTES);

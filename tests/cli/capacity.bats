@@ -80,6 +80,36 @@ host() {
     holds '.placed == 9 and (.requested_share.cpu - 0.6 | fabs) < 0.002'
 }
 
+@test "those that run in a pool of their own are taken out of that pool" {
+    host 'nodePools:
+  - {name: gpu, count: 3, usage: 50%, taints: [{key: gpu}]}
+  - {name: main, count: 3, usage: 60%}'
+    fleet $guide "${host[@]}" --tenants 9 --running 9
+    # The 40 % that are free hold 6.6 more. Taken out of both pools, far fewer would.
+    holds '.placed == 9 and .designs[0].more_fit >= 5'
+}
+
+@test "virtual clusters among the pods of a real cluster are not counted twice" {
+    # Each of five requests what one of the design does, 2140m, in three pods.
+    jq -n '{apiVersion: "v1", kind: "List", items: [
+        (range(6) | {apiVersion: "v1", kind: "Node",
+            metadata: {name: "n\(.)", labels: {"kubernetes.io/hostname": "n\(.)", "topology.kubernetes.io/zone": "z\(. % 3)"}},
+            status: ({cpu: "4", memory: "16Gi", pods: "110", "ephemeral-storage": "100Gi"} | {capacity: ., allocatable: .})}),
+        (range(15) | {apiVersion: "v1", kind: "Pod",
+            metadata: {name: "p\(.)", namespace: "t\(. / 3 | floor)", labels: {app: "vcluster", release: "t\(. / 3 | floor)"}},
+            spec: {nodeName: "n\(. % 6)", containers: [{name: "c", resources: {requests: {cpu: "\([714, 713, 713][. % 3])m"}}}]}})]}' |
+        file dump.json
+    local live=("$guide" -f "$BATS_TEST_TMPDIR/dump.json")
+    for n in 5 8; do
+        fleet "${live[@]}" --tenants $n
+        holds ".placed == $n and (.requested_share.cpu - $n * 2.14 / 24 | fabs) < 0.002"
+    done
+    fleet "${live[@]}" --tenants 5 --release t2
+    holds '(.requested_share.cpu - 5 * 2.14 / 24 | fabs) < 0.002'
+    fleet "${live[@]}" --tenants 5 --running 0
+    holds '(.requested_share.cpu - 10 * 2.14 / 24 | fabs) < 0.002'
+}
+
 @test "the workloads of tenants need room, and move" {
     fleet $guide --tenants 4
     holds '.requested_share.cpu < 0.25 and .passes'
@@ -141,7 +171,62 @@ nodes: [{name: x, zone: a}, {name: y, zone: b}, {name: z, zone: c}]'
 @test "sweep says when not all tenants fit" {
     nines sweep $guide --set host.tenants=20 nodes=3,6 "${quick[@]}"
     [ "$(grep -c 'the host has room for' <<<"$out")" -eq 1 ]
-    out_has "room for 15 of its 20"
+    out_has "Note for nodes=3: the host has room for 15 of its 20"
+}
+
+@test "formats for programs do not hide that not all tenants fit" {
+    local full=("$guide" --set host.tenants=20)
+    for words in "place -o json" "trace --lose zone=a -o json" "run -o csv ${quick[*]}" \
+        "sweep replicas=3,5 -o csv ${quick[*]}" "compare --replicas 3,5 -o csv ${quick[*]}"; do
+        # shellcheck disable=SC2086 # a command and its flags
+        nines $words "${full[@]}"
+        err_has "warning: the host has room for 15 of its 20"
+    done
+}
+
+@test "as many more fit as the answer for fewer says" {
+    local large=("$guide" --set 'host.nodePools[0].count=25' --set host.usage=60%) n
+    fleet "${large[@]}" --tenants 7
+    n=$(jq '.sizes[0] | .placed + .designs[0].more_fit' <<<"$out")
+    fleet "${large[@]}" --tenants $((n + 1))
+    holds ".placed == $n"
+}
+
+@test "a host on which the fleet only just fits can be simulated" {
+    host 'usage: 40%
+tenants: 4
+tenantWorkload: {requests: {cpu: 1, memory: 4Gi}}
+nodePools: [{count: 1, capacity: {cpu: 8, memory: 32Gi}}]'
+    fleet $guide "${host[@]}"
+    holds '.reserves.fit and .designs[0].more_fit == 0'
+    nines trace $guide "${host[@]}" --lose zone=a
+    expect_code 0
+}
+
+@test "a share of usage that is rounded does not cost a step" {
+    # 13.34 % of 27 nodes is a few millicores less than 20 % of 18.
+    fleet $guide --set "$critical" --set host.usage=20% --set 'host.nodePools[0].count=6' \
+        --tenants 12 --workload cpu=3,memory=2Gi
+    holds '.nodes_needed.zone_loss == 27'
+}
+
+@test "a design that fails is not told to take a host so small that it spreads the pods" {
+    fleet configs/designs/guide.yaml --tenants 2 --node-sizes 16x64Gi
+    holds '.nodes == 9 and .nodes_needed == {fit: 3, node_loss: 3, zone_loss: null}'
+    holds '.capacity.zone_loss.is_enough == false and .node_sizes[0].nodes_needed.zone_loss == null'
+    fleet configs/designs/guide.yaml --tenants 2 --set 'host.nodePools[0].count=1'
+    holds '.nodes_needed.zone_loss == 3 and .other_placements.with_one_down == 0'
+}
+
+@test "a mistake that one placement happens to survive is named" {
+    local seed
+    for seed in $(seq 20); do
+        nines fleet configs/designs/guide.yaml --tenants 1 --seed "$seed" "${quick[@]}"
+        if [[ $out == "The loss of any zone is survived"* ]]; then break; fi
+    done
+    expect_code 0
+    out_has "Do not rely on that"
+    out_has "[no-selector]"
 }
 
 # Drills of 16 in which DNS is still down 30 min after the loss of the zone of its pod.
@@ -181,7 +266,7 @@ nodePools: [{count: 3, allocatable: {cpu: 4, memory: 16Gi}}]"' <<<"$case")"
     [ "$n" -eq 5 ]
 }
 
-# Each host takes 2 CPU seconds. RANDOM_FLEETS=30 tries more.
+# Each host takes over a CPU second. `make soak-advice` tries 30.
 @test "random hosts: the advised count passes, one step less fails, and all commands agree" {
     tests/cli/random_fleets.py "$NINES" "$BATS_TEST_TMPDIR" 1 "${RANDOM_FLEETS:-5}"
 }

@@ -5,16 +5,19 @@
     random_fleets.py NINES FOLDER FIRST_SEED LAST_SEED
 
 Each advised count is written into a host file, as a user would. That host has the reserve,
-and one with a node less in each zone has not. `place --headroom` and `trace` say the same.
+and one with a node less in each zone has not. On each of these hosts, the verdict agrees with
+the count that is searched from there, with `place --headroom` and with `trace`.
 """
 import json
 import math
 import pathlib
 import random
+import re
 import subprocess
 import sys
 
 NINES, FOLDER = sys.argv[1], pathlib.Path(sys.argv[2])
+HOUR_S = 3600
 DESIGNS = [
     ["configs/designs/guide-corrected.yaml"],
     ["configs/designs/embedded-etcd.yaml"],
@@ -27,6 +30,16 @@ def nines(*words):
     done = subprocess.run([NINES, *words], capture_output=True, text=True, check=False)
     assert done.returncode in (0, 3), (words, done.stderr)
     return done
+
+
+def pending_pods(trace):
+    """The pods that found no node in the first hour."""
+    pending = set()
+    for event in trace["events"]:
+        found = re.match(r"pod (\S+) (is unschedulable|starts on)", event["text"])
+        if found and event["time_s"] < HOUR_S:
+            (pending.discard if found[2] == "starts on" else pending.add)(found[1])
+    return pending
 
 
 class Case:
@@ -45,6 +58,8 @@ class Case:
         if draw.random() < 0.4:
             self.host["tenantWorkload"] = {
                 "requests": {"cpu": draw.randint(1, 3), "memory": f"{draw.randint(1, 8)}Gi"}}
+        if draw.random() < 0.15:
+            self.design = ["configs/designs/guide.yaml"]  # nothing spreads its etcd
 
     def files(self, count):
         """The flags for a host with `count` nodes in each zone, and today's load."""
@@ -59,26 +74,45 @@ class Case:
                      "-o", "json")
         size = json.loads(done.stdout)["sizes"][0]
         assert (done.returncode == 0) == size["reserves"]["zone_loss"], self.seed
+        for reserve, total in size["nodes_needed"].items():
+            enough = total is not None and total <= size["nodes"]
+            assert size["reserves"][reserve] == enough, (self.seed, count, reserve)
         return size
 
-    def check_others(self, count, size):
+    def check_place(self, count, size):
         place = json.loads(nines("place", *self.files(count), "--headroom", "--max-sets", "1",
                                  "-o", "json").stdout)
-        trace = subprocess.run([NINES, "trace", *self.files(count), "--lose", "zone=a"],
-                               capture_output=True, text=True, check=False)
-        lacks_room = size["placed"] < size["virtual_clusters"] or any(
-            zone["pods_without_room"] > 0 for zone in size["zones"])
         assert place["headroom"]["reserves"] == size["reserves"], (self.seed, count)
-        objects = "warning: the host" in trace.stdout or "cannot be placed" in trace.stderr
-        assert objects == lacks_room, (self.seed, count, trace.stderr)
+
+    def check_trace(self, count, size):
+        """trace follows one virtual cluster through the loss of zone a."""
+        done = subprocess.run([NINES, "trace", *self.files(count), "--lose", "zone=a", "--for", "2h",
+                               "-o", "json"], capture_output=True, text=True, check=False)
+        where = (self.seed, count, done.stderr)
+        if size["placed"] < size["virtual_clusters"]:
+            assert re.search(f"room for {size['placed']} of|cannot be placed", done.stderr), where
+            return
+        named = re.search(r"(\d+) pods? finds? no room", done.stderr)
+        without_room = max(zone["pods_without_room"] for zone in size["zones"])
+        assert (int(named[1]) if named else 0) == without_room, where
+        trace = json.loads(done.stdout)
+        pending = pending_pods(trace)
+        zone = size["zones"][0]
+        if zone["pods_refused_by_rules"] >= size["placed"]:
+            assert pending, where
+        if size["reserves"]["zone_loss"] and "mistake" not in size["designs"][0]:
+            assert all(outage["duration_s"] < HOUR_S for outage in trace["outages"]), where
+            assert len(pending) <= math.ceil(zone["pods_refused_by_rules"] / size["placed"]), where
 
     def check(self):
         today = self.fleet(self.count)
         sizes = {self.count: today}
         for reserve, total in today["nodes_needed"].items():
+            if total is None:
+                assert "mistake" in today["designs"][0], (self.seed, reserve)
+                continue
             count, rest = divmod(total, len(self.zones))
             assert rest == 0, self.seed
-            assert today["reserves"][reserve] == (count <= self.count), self.seed
             for tried, holds in ((count, True), (count - 1, False)):
                 if self.usage * self.count > 100 * tried or tried == 0:
                     assert not holds, self.seed  # no host file can say this
@@ -87,8 +121,10 @@ class Case:
                     sizes[tried] = self.fleet(tried)
                 assert sizes[tried]["reserves"][reserve] == holds, (self.seed, reserve, tried)
                 if reserve == "zone_loss":
-                    self.check_others(tried, sizes[tried])
-        print(self.seed, today["nodes"], today["nodes_needed"])
+                    self.check_place(tried, sizes[tried])
+                    self.check_trace(tried, sizes[tried])
+            assert sizes[count]["nodes_needed"][reserve] == total, (self.seed, reserve)
+        print(self.seed, today["nodes"], today["nodes_needed"], flush=True)
 
 
 for number in range(int(sys.argv[3]), int(sys.argv[4]) + 1):
