@@ -31,10 +31,10 @@ static void put_words(const struct ha_growth *g, uint32_t top, struct plot_chart
     static const char *const aim[HA_N_RESERVES] = {"fit", "lose a node", "lose a zone"};
     const struct ha_capacity *last = &g->point[g->n_points - 1];
 
-    plot_headline(
-        chart, "%u virtual clusters need %u nodes to %s; today's %u are enough for %s",
-        last->n_tenants, last->needed[top].n, aim[top], g->today_nodes,
-        g->most_tenants[top] == 0 ? "none" : plot_words("%u", g->most_tenants[top]).s);
+    plot_headline(chart, "%u virtual clusters need %u nodes to %s; today's %u serve %s",
+                  last->n_tenants, last->needed[top].n, aim[top], g->today_nodes,
+                  g->most_tenants[top] == 0 ? "none"
+                                            : plot_words("%u", g->most_tenants[top]).s);
     plot_subline(chart,
                  last->needed[top].is_enough
                      ? "Nodes needed, and their price a month."

@@ -41,8 +41,10 @@ static void add_no_room(struct cli_document *doc, const struct ha_fleet_loss *l)
         cli_line(doc,
                  "The Cluster Autoscaler halts while over 45 %% of the nodes are out.");
     } else if (l->n_added > 0) {
-        cli_line(doc, "That is after the autoscaler has added %u node%s.", l->n_added,
-                 cli_plural(l->n_added));
+        cli_line(
+            doc,
+            "That is after the autoscaler has added %u node%s; maxCount limits it.",
+            l->n_added, cli_plural(l->n_added));
     }
 }
 
@@ -203,10 +205,13 @@ void cli_add_growth_ends(struct cli_document *doc, const struct ha_growth *g)
         if (g->most_tenants[i] == 0) {
             cli_add(doc, " cannot lose a %s even with one virtual cluster,", what);
         } else {
+            const char *unit =
+                g->most_tenants[i] == 1 ? " virtual cluster" : " virtual clusters";
+
             cli_add(doc, " %s a %s with up to %u%s,",
                     g->is_enough[i] ? "survive" : "have room to lose", what,
                     g->most_tenants[i],
-                    i == HA_RESERVE_ZONE || !g->has_zones ? " virtual clusters" : "");
+                    i == HA_RESERVE_ZONE || !g->has_zones ? unit : "");
         }
     }
     cli_add(doc, " and hold %s%u.",

@@ -6,6 +6,8 @@
  */
 #include "cli/views/fleet_view.h"
 
+#include <string.h>
+
 const double cli_fleet_moment_s[] = {1, 10, 60, 600, 1800, 0};
 
 static const char *share_words(struct cli_document *doc,
@@ -113,9 +115,50 @@ static void add_node_sizes(struct cli_document *doc, const struct ha_fleet_case 
         cli_cell(doc, "%s", bound);
     }
     for (uint32_t k = 0; k < sizes->n; k++) {
+        if (c->resized[k].needed[HA_RESERVE_FIT].n == 0 && !c->resized[k].is_partial) {
+            cli_below(doc, "-: no number of such nodes gives every pod room.");
+            break;
+        }
+    }
+    for (uint32_t k = 0; k < sizes->n; k++) {
         if (sizes->size[k].usd_month < 0) {
             cli_below(doc, "A size without =PRICE is priced by its cores: a guess.");
             return;
+        }
+    }
+}
+
+static bool is_bound_by(const struct ha_capacity *capacity, const char *what)
+{
+    for (int i = 0; i < HA_N_RESERVES; i++) {
+        const char *short_of = capacity->needed[i].short_of;
+
+        if (short_of != NULL && strcmp(short_of, what) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Host files seldom state these limits, so a default may decide the number of nodes. */
+static void add_limits(struct cli_document *doc, const struct ha_fleet_case *c)
+{
+    static const char *const limit[][2] = {{"ephemeral storage", "ephemeral-storage"},
+                                           {"pods per node", "pods"},
+                                           {"volumes per node", "volumes"}};
+
+    for (size_t i = 0; i < sizeof(limit) / sizeof(limit[0]); i++) {
+        bool binds = is_bound_by(&c->capacity, limit[i][0]);
+
+        for (uint32_t k = 0; k < HA_MOST_NODE_SIZES; k++) {
+            binds = binds || is_bound_by(&c->resized[k], limit[i][0]);
+        }
+        if (binds) {
+            cli_add_note(doc,
+                         cli_text(doc,
+                                  "the limit of %s decides a number of nodes: it is a "
+                                  "default unless the host file has capacity.%s",
+                                  limit[i][0], limit[i][1]));
         }
     }
 }
@@ -136,8 +179,8 @@ static void add_assumptions(struct cli_document *doc, const struct ha_fleet_case
     if (f->n_in_usage > 0) {
         cli_add_note(doc,
                      cli_text(doc,
-                              "%u of the virtual clusters run today: their requests "
-                              "are taken out of the usage",
+                              "%u of the virtual clusters run today: what this design "
+                              "requests is taken out of the usage for each",
                               f->n_in_usage));
     } else if (has_usage) {
         cli_add_note(
@@ -149,6 +192,7 @@ static void add_assumptions(struct cli_document *doc, const struct ha_fleet_case
                      "only control planes are counted: add --workload cpu=2,memory=4Gi "
                      "for what runs in each");
     }
+    add_limits(doc, c);
     if (f->scale_up_s >= 0 && !c->reserves.fits) {
         cli_add_note(doc,
                      "the autoscaler is counted only after a loss: set count to the "

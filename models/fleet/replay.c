@@ -151,8 +151,8 @@ static void leave(const struct visit *v)
     ha_tenant_leave(v->tenant, v->state, v->seat);
 }
 
-/* Lists the nodes that only lack room for the pod, as candidates for preemption. Returns
- * their number. */
+/* Lists the nodes that only lack room for the pod, as candidates for preemption.
+ * Returns their number. */
 static uint32_t list_full_nodes(struct ha_replay *r, const struct visit *v,
                                 uint32_t *node)
 {

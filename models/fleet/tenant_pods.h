@@ -121,7 +121,8 @@ struct ha_room {
 };
 
 /* Fills the host of a state, in which all pods are loads, with more of these virtual
- * clusters. `first` is the number of the first one, and `seed` decides among equally good nodes. The state is not changed. */
+ * clusters. `first` is the number of the first one, and `seed` decides among equally
+ * good nodes. The state is not changed. */
 struct ha_room ha_tenant_room(const struct ha_tenant *tenant, struct sim_arena *arena,
                               const void *state, uint32_t first, uint64_t seed);
 

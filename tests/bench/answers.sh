@@ -114,6 +114,8 @@ for format in json table; do # a table also prices the mistakes in the design
 done
 row "run, single replica, 9 nodes" run -f "$designs/single-replica.yaml" -f "$nine" \
     -j 1 --reproducible
+row "run, default, on a host at 65 %" run -f "$designs/guide-corrected.yaml" -f "$nine" \
+    --set host.usage=65% -j 1
 row "compare --replicas 3,5,7, to 2 %" compare -f "$designs/guide-complete.yaml" -f "$nine" \
     --replicas 3,5,7 -j 1 --reproducible
 row "loading a design (show)" show -f "$designs/guide-complete.yaml" -f "$nine"

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# What the search for the number of nodes costs. Targets: 1,000 virtual clusters on up to
-# 500 nodes in 10 CPU seconds and 300 MB, and ten times the tenants for at most 15 times
-# the time.
+# What the search for the number of nodes costs. The target is 1,000 virtual clusters on up
+# to 500 nodes in 10 CPU seconds and 300 MB. Fails when ten times the tenants take more than
+# 15 times the time.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
@@ -21,4 +21,4 @@ PY
 
 { search 100 14; search 1000 140; } | awk '
     { printf "fleet of %4d: %5.1f CPU s, %3d MB, %d nodes\n", NR == 1 ? 100 : 1000, $1, $2, $3; cpu[NR] = $1 }
-    END { printf "ten times the tenants: %.1f times the time\n", cpu[2] / cpu[1] }'
+    END { printf "ten times the tenants: %.1f times the time\n", cpu[2] / cpu[1]; exit cpu[2] > 15 * cpu[1] }'

@@ -48,6 +48,13 @@ host() {
     holds '.nodes == 6'
 }
 
+@test "node sizes: a limit that is only a default is named, and so is a size that is too small" {
+    nines fleet $guide --tenants 30 --node-sizes 64x256Gi,1x1Gi "${quick[@]}"
+    grep -Eq '64 cpu, 256Gi .* ephemeral storage$' <<<"$out"
+    out_has "it is a default unless the host file has capacity.ephemeral-storage"
+    out_has "no number of such nodes gives every pod room"
+}
+
 @test "the verdict comes first, and names the mistake of the design" {
     nines fleet configs/designs/guide.yaml --set 'host.nodePools[0].count=8' --tenants 20 "${quick[@]}"
     expect_code 3
@@ -126,6 +133,10 @@ nodePools: [{count: 4, maxCount: 8}]'
     fleet $guide "${host[@]}" --tenants 1
     expect_code 0
     holds 'all(.zones[]; .nodes_added >= 3 and .nodes_added <= 4 and .last_pod_placed_s > 450)'
+    local usual_s
+    usual_s=$(jq '.sizes[0].zones[0].last_pod_placed_s' <<<"$out")
+    fleet $guide "${host[@]}" --tenants 1 --set catalog.node.provision=30m # a median; the mean counts
+    holds ".zones[0].last_pod_placed_s | . > $usual_s + 1500 and . < $usual_s + 2100"
     fleet $guide "${host[@]}" --tenants 1 --set 'host.nodePools[0].maxCount=5'
     expect_code 3
     holds 'all(.zones[]; .nodes_added == 2 and .pods_without_room > 0)'
