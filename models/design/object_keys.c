@@ -28,18 +28,26 @@ bool ha_object_has_key(const struct ha_yaml *object, const char *key)
     return name != NULL && strcmp(name, ha_yaml_text_at(object, "metadata.name")) == 0;
 }
 
+bool ha_objects_are_one(const struct ha_yaml *a, const struct ha_yaml *b)
+{
+    return strcmp(ha_yaml_text_at(a, "metadata.namespace"),
+                  ha_yaml_text_at(b, "metadata.namespace")) == 0;
+}
+
 const char *ha_object_key(struct sim_arena *arena, const struct ha_yaml *manifests,
                           const struct ha_yaml *object)
 {
     const char *kind = ha_yaml_text_at(object, "kind");
     const char *name = ha_yaml_text_at(object, "metadata.name");
     const char *key = sim_arena_printf(arena, "%s/%s", kind, name);
-    uint32_t n = 0;
+    bool has_namesake = false;
 
     for (uint32_t i = 0; i < manifests->n; i++) {
-        n += ha_object_has_key(manifests->item[i], key);
+        has_namesake =
+            has_namesake || (ha_object_has_key(manifests->item[i], key) &&
+                             !ha_objects_are_one(manifests->item[i], object));
     }
-    if (n > 1) {
+    if (has_namesake) {
         key = sim_arena_printf(arena, "%s/%s/%s", kind,
                                ha_yaml_text_at(object, "metadata.namespace"), name);
     }

@@ -24,4 +24,8 @@ const char *ha_object_key(struct sim_arena *arena, const struct ha_yaml *manifes
 /* A text as a key or value of a setting, where . [ ] = , have a meaning. */
 const char *ha_escaped_key(struct sim_arena *arena, const char *key);
 
+/* Of two objects with one key: are they in one namespace? Then the later one replaces
+ * the earlier one, as with kubectl apply. */
+bool ha_objects_are_one(const struct ha_yaml *a, const struct ha_yaml *b);
+
 #endif

@@ -55,6 +55,7 @@ struct ha_workload {
     const char *title; /* in messages: "the control plane" */
     uint32_t index;    /* in the design's list */
     uint32_t replicas;
+    uint32_t n_arbiters; /* of these, voters that another StatefulSet describes */
     struct ha_workload_keys keys;
     struct ha_origin place;       /* where replicas was set */
     const struct ha_yaml *object; /* its manifest among the design's; or NULL */

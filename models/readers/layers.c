@@ -436,7 +436,7 @@ static int add_list(struct ha_layers *l, const struct ha_yaml *doc, const char *
 static int unknown_kind(const struct ha_yaml *node, struct sim_err *err)
 {
     static const char *const kinds[] = {"Host", "Catalog",  "Design", "ControlPlane",
-                                        "Node", "NodeList", "List"};
+                                        "Node", "NodeList", "List",   "Workloads"};
     const char *kind = ha_yaml_text(node, "");
     struct ha_suggest nearest;
     int code =
@@ -474,6 +474,9 @@ static int add_document(struct ha_layers *l, struct ha_yaml *doc, const char *pa
     }
     if (form != NULL) {
         return form->read(l, doc, path, err);
+    }
+    if (kind_node == NULL && ha_yaml_get(doc, "apiVersion") != NULL) {
+        return ha_yaml_error(err, doc, "this document has an apiVersion: add its kind");
     }
     if (kind_node == NULL) {
         return add_values_file(l, doc, path, err);

@@ -64,7 +64,7 @@ int ha_layers_open_object(struct ha_layers *l, const char *key, bool may_add,
         if (!ha_object_has_key(l->manifests->item[i], key)) {
             continue;
         }
-        if (found != NULL) {
+        if (found != NULL && !ha_objects_are_one(*found, l->manifests->item[i])) {
             code = ha_origin_error(err, place, "two manifests are called %.100s", key);
             sim_err_hint(err, "write KIND/NAMESPACE/NAME");
             return code;

@@ -33,6 +33,12 @@ bool ha_app_is_workload(const struct ha_yaml *object)
     return ha_app_is(object, "Deployment") || ha_app_is(object, "StatefulSet");
 }
 
+bool ha_app_is_autoscaler(const struct ha_yaml *object)
+{
+    return ha_app_is(object, "HorizontalPodAutoscaler") ||
+           ha_app_is(object, "ScaledObject");
+}
+
 bool ha_app_are_near(const struct ha_yaml *a, const struct ha_yaml *b)
 {
     const char *first = ha_yaml_text_at(a, "metadata.namespace");
@@ -156,8 +162,26 @@ void ha_app_adopt_pods(struct sim_arena *arena, struct ha_yaml *objects,
 
 /* ---- custom resources ---- */
 
+/* Is it a custom resource that orders a number of pods, without describing them? */
+static bool orders_pods(const struct ha_yaml *object)
+{
+    static const char *const keys[] = {"replicas", "instances", "members", "size",
+                                       "clusterSize"};
+    const char *version = ha_yaml_text_at(object, "apiVersion");
+    const struct ha_yaml *spec = ha_yaml_get(object, "spec");
+    bool does = false;
+    int64_t n = 0;
+
+    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+        does = does || ha_yaml_int(ha_yaml_get(spec, keys[i]), &n);
+    }
+    return does && strchr(version, '.') != NULL && strstr(version, "k8s.io/") == NULL &&
+           ha_yaml_at(spec, "template.spec.containers") == NULL;
+}
+
 static const struct operator_row *operator_of(const struct ha_yaml *object)
 {
+    static const struct operator_row any = {.gets = "statefulsets,deployments"};
     const char *version = ha_yaml_text_at(object, "apiVersion");
 
     for (size_t i = 0; i < N_OPERATORS; i++) {
@@ -166,7 +190,7 @@ static const struct operator_row *operator_of(const struct ha_yaml *object)
             return &operators[i];
         }
     }
-    return NULL;
+    return orders_pods(object) ? &any : NULL;
 }
 
 static const char *namespace_of(const struct ha_yaml *object)
@@ -181,10 +205,11 @@ int ha_app_refuse_operator(const struct ha_yaml *objects, struct sim_err *err)
         const struct operator_row *row = operator_of(object);
 
         if (row != NULL) {
-            const int code = ha_yaml_error(
-                err, ha_yaml_get(object, "kind"),
-                "an operator makes the pods of the %s %.60s; they are not in the input",
-                row->kind, ha_yaml_text_at(object, "metadata.name"));
+            const int code = ha_yaml_error(err, ha_yaml_get(object, "kind"),
+                                           "an operator makes the pods of the %.40s "
+                                           "%.60s; they are not in the input",
+                                           ha_yaml_text_at(object, "kind"),
+                                           ha_yaml_text_at(object, "metadata.name"));
 
             sim_err_hint(err,
                          "kubectl get %s," OTHERS_TO_GET
@@ -203,7 +228,7 @@ static bool has_pods(const struct ha_yaml *objects, const struct ha_yaml *resour
     for (uint32_t i = 0; i < objects->n; i++) {
         const struct ha_yaml *object = objects->item[i];
 
-        if (ha_app_is(object, "StatefulSet") && ha_app_are_near(object, resource) &&
+        if (ha_app_is_workload(object) && ha_app_are_near(object, resource) &&
             (strcmp(ha_yaml_text_at(owner_of(object), "name"), name) == 0 ||
              strcmp(ha_yaml_text_at(object, "metadata.name"), name) == 0)) {
             return true;
@@ -224,13 +249,14 @@ void ha_app_note_skipped(struct ha_design *design, const struct ha_yaml *objects
         const char *kind = ha_yaml_text_at(object, "kind");
 
         if (is_among(kind, "Deployment|StatefulSet|Service|PodDisruptionBudget|"
-                           "PersistentVolumeClaim|HorizontalPodAutoscaler")) {
+                           "PersistentVolumeClaim") ||
+            ha_app_is_autoscaler(object)) {
             continue;
         }
         n++;
         if (row != NULL && !has_pods(objects, object)) {
             ha_design_warn(design,
-                           "the pods of the %s %.60s are not simulated, because an "
+                           "the pods of the %.40s %.60s are not simulated, because an "
                            "operator makes them. To add them: kubectl get "
                            "%s," OTHERS_TO_GET " -n %.63s -o yaml",
                            kind, ha_yaml_text_at(object, "metadata.name"), row->gets,

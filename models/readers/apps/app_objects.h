@@ -11,6 +11,9 @@ bool ha_app_is(const struct ha_yaml *object, const char *kind);
 /* Is it a Deployment or a StatefulSet? */
 bool ha_app_is_workload(const struct ha_yaml *object);
 
+/* Is it a HorizontalPodAutoscaler, or a ScaledObject of KEDA? */
+bool ha_app_is_autoscaler(const struct ha_yaml *object);
+
 /* False if the two objects name different namespaces. */
 bool ha_app_are_near(const struct ha_yaml *a, const struct ha_yaml *b);
 

@@ -34,7 +34,6 @@ struct ha_app_part {
     const char *settings; /* app_settings.h */
     const struct ha_product *product; /* or NULL */
     const char *behaviour;
-    uint32_t n_arbiters; /* voters of another StatefulSet that count among its pods */
     bool has_service;
     bool is_kept;                  /* it is simulated */
     bool has_role[HA_N_APP_ROLES]; /* a kept service asks for the role */

@@ -32,37 +32,58 @@
 
 /* ---- replicas ---- */
 
+/* KEDA makes a HorizontalPodAutoscaler for each ScaledObject, and overwrites it. */
 static const struct ha_yaml *find_autoscaler(const struct ha_yaml *objects,
                                              const struct ha_yaml *workload)
 {
+    const struct ha_yaml *found = NULL;
+
     for (uint32_t i = 0; i < objects->n; i++) {
         const struct ha_yaml *object = objects->item[i];
+        const struct ha_yaml *target = ha_yaml_at(object, "spec.scaleTargetRef");
 
-        if (ha_app_is(object, "HorizontalPodAutoscaler") &&
-            ha_app_are_near(object, workload) &&
-            ha_app_is(workload, ha_yaml_text_at(object, "spec.scaleTargetRef.kind")) &&
-            strcmp(ha_yaml_text_at(object, "spec.scaleTargetRef.name"),
+        if (ha_app_is_autoscaler(object) && ha_app_are_near(object, workload) &&
+            (found == NULL || ha_app_is(object, "ScaledObject") ||
+             !ha_app_is(found, "ScaledObject")) &&
+            ha_app_is(workload,
+                      ha_yaml_text(ha_yaml_get(target, "kind"), "Deployment")) &&
+            strcmp(ha_yaml_text_at(target, "name"),
                    ha_yaml_text_at(workload, "metadata.name")) == 0) {
-            return object;
+            found = object;
         }
     }
-    return NULL;
+    return found;
 }
 
-/* An autoscaler leaves 0 alone. A number from --set, which has no line, wins too. */
+static const char *minimum_path(const struct ha_yaml *scaler)
+{
+    return ha_app_is(scaler, "ScaledObject") ? "spec.minReplicaCount"
+                                             : "spec.minReplicas";
+}
+
+/* A HorizontalPodAutoscaler leaves 0 alone. A number from --set, which has no line, wins
+ * over any autoscaler. */
 void ha_app_read_replicas(struct ha_app *app, struct ha_app_part *part)
 {
     const struct ha_yaml *given = ha_yaml_at(part->object, "spec.replicas");
     const struct ha_yaml *scaler = find_autoscaler(app->request->objects, part->object);
+    const bool is_keda = ha_app_is(scaler, "ScaledObject");
     struct ha_workload *w = &part->workload;
 
     w->replicas =
         (uint32_t)ha_read_int(&app->in, part->object, "spec.replicas", 1, 0, MOST_PODS);
-    if (scaler != NULL && w->replicas > 0 && (given == NULL || given->place.line > 0)) {
-        given = ha_yaml_at(scaler, "spec.minReplicas");
-        w->replicas = (uint32_t)ha_read_int(&app->in, scaler, "spec.minReplicas", 1, 0,
-                                            MOST_PODS);
+    if (scaler != NULL && (w->replicas > 0 || is_keda) &&
+        (given == NULL || given->place.line > 0)) {
+        given = ha_yaml_at(scaler, minimum_path(scaler));
+        w->replicas = (uint32_t)ha_read_int(&app->in, scaler, minimum_path(scaler),
+                                            is_keda ? 0 : 1, 0, MOST_PODS);
         part->scaler = scaler;
+    }
+    if (part->scaler != NULL && w->replicas == 0) {
+        w->replicas = 1;
+        ha_design_note(app->design,
+                       "%.60s may scale to zero, and is simulated with 1 replica",
+                       w->name);
     }
     w->place = given != NULL ? given->place : part->object->place;
 }
@@ -334,8 +355,9 @@ static void name_keys(struct ha_app *app, struct ha_app_part *part)
     w->keys.scheduling = sim_arena_printf(arena, "%s.spec.template.spec", key);
     w->keys.replicas =
         part->scaler != NULL
-            ? sim_arena_printf(arena, "%s.spec.minReplicas",
-                               ha_object_key(arena, objects, part->scaler))
+            ? sim_arena_printf(arena, "%s.%s",
+                               ha_object_key(arena, objects, part->scaler),
+                               minimum_path(part->scaler))
             : sim_arena_printf(arena, "%s.spec.replicas", key);
 }
 
@@ -349,7 +371,7 @@ void ha_app_read_pods(struct ha_app *app, struct ha_app_part *part)
     read_template(app, part);
     read_strategy(app, part);
     read_volume(app, part);
-    w->replicas += part->n_arbiters;
+    w->replicas += w->n_arbiters;
     w->store_part = is_quorum ? HA_STORE_PART_ALONE : HA_STORE_PART_NONE;
     w->needs_names = is_quorum && w->replicas > 1;
     if (!w->is_statefulset && (w->has_volume || is_quorum)) {

@@ -3,10 +3,11 @@
  * What runs in a workload: what the overlay says, else its row of products.def, else
  * equal replicas of which one is enough.
  *
- * An arbiter of MongoDB votes from a second StatefulSet. A quorum has one workload, so
- * arbiters count as further pods of the first.
+ * An arbiter or a hidden member of MongoDB votes from a second StatefulSet. A quorum has
+ * one workload, so both count as further pods of the first.
  */
 #include <string.h>
+#include <strings.h>
 
 #include "models/readers/apps/app_parts.h"
 #include "models/readers/apps/app_settings.h"
@@ -217,12 +218,31 @@ static void join_arbiters(struct ha_app *app)
             only_votes(part) ? members_beside(app, part) : NULL;
 
         if (members != NULL) {
-            members->n_arbiters += part->workload.replicas;
+            members->workload.n_arbiters += part->workload.replicas;
             ha_design_note(app->design,
-                           "the arbiters %.60s vote, and are simulated as further pods "
+                           "the pods of %.60s vote, and are simulated as further pods "
                            "of %.60s, with its placement and budget",
                            part->workload.name, members->workload.name);
             memmove(part, part + 1, (--app->n_parts - i) * sizeof(*part));
+        }
+    }
+}
+
+/* Kubernetes refuses "kind: service". Skipping it would change the answer. */
+static void check_kind(struct ha_app *app, const struct ha_yaml *object)
+{
+    static const char *const kinds[] = {
+        "Deployment",          "StatefulSet",           "Service",
+        "PodDisruptionBudget", "PersistentVolumeClaim", "HorizontalPodAutoscaler"};
+    const char *kind = ha_yaml_text_at(object, "kind");
+
+    for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
+        if (strcmp(kind, kinds[i]) != 0 && strlen(kind) <= strlen(kinds[i]) + 1 &&
+            strncasecmp(kind, kinds[i], strlen(kinds[i])) == 0 &&
+            strchr(ha_yaml_text_at(object, "apiVersion"), '.') == NULL &&
+            ha_read_fail(&app->in, ha_yaml_get(object, "kind"),
+                         "Kubernetes has no kind \"%s\"", kind)) {
+            sim_err_hint(app->in.err, "write kind: %s", kinds[i]);
         }
     }
 }
@@ -234,6 +254,7 @@ void ha_app_list_parts(struct ha_app *app)
 
     app->part = sim_arena_calloc(app->in.arena, objects->n, sizeof(*app->part));
     for (uint32_t i = 0; i < objects->n; i++) {
+        check_kind(app, objects->item[i]);
         if (ha_app_is_workload(objects->item[i])) {
             first = first != NULL ? first : objects->item[i];
             add_part(app, objects->item[i]);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Collects and searches the settings of a workload. Init containers are left out: they
- * often wait for another product, with that product's image. */
+ * often wait for another product, with that product's image. So are clients and tools. */
 #include "models/readers/apps/app_settings.h"
 
 #include <ctype.h>
@@ -9,11 +9,19 @@
 #include <string.h>
 
 #include "models/readers/apps/app_objects.h"
+#include "models/text/shown_values.h"
 #include "models/text/units.h"
 #include "sim/check.h"
 
 #define MOST_MARK   64
 #define MOST_NUMBER 1e7
+
+/* Containers that have the image or the variables of a product, and are no member. */
+#define TOOL_IMAGES "exporter|pgbouncer"
+#define TOOL_PROGRAMS                                                                  \
+    "sleep|tail|cat|etcdctl|etcdutl|zkCli.sh|rabbitmqctl|rabbitmqadmin|redis-cli|"     \
+    "valkey-cli|mongos|mongosh|mongodump|patronictl|psql"
+#define ENDLESS_SLEEP "while true; do sleep"
 
 struct text {
     FILE *out;
@@ -116,14 +124,67 @@ static void put_config_maps(struct text *t, const struct ha_yaml *list,
     }
 }
 
+/* Word i of the command of a container, followed by its args; "" behind the last. */
+static const char *word_of(const struct ha_yaml *container, uint32_t i)
+{
+    const struct ha_yaml *command = ha_yaml_get(container, "command");
+    const struct ha_yaml *args = ha_yaml_get(container, "args");
+    const uint32_t n = ha_yaml_count(command);
+
+    if (i < n) {
+        return written(command->item[i]);
+    }
+    return i - n < ha_yaml_count(args) ? written(args->item[i - n]) : "";
+}
+
+/* Does the first word of the text name one of the programs, with or without a path? */
+static bool runs(const char *text, const char *programs)
+{
+    struct ha_piece word = {text, strcspn(text, " \n")};
+
+    for (const char *at = text; at < word.text + word.length; at++) {
+        if (*at == '/') {
+            word =
+                (struct ha_piece){at + 1, word.length - (size_t)(at + 1 - word.text)};
+        }
+    }
+    return ha_piece_is(word, programs);
+}
+
+/* Does the container only wait, or run a client? A script with further commands may
+ * still start a server, so only an endless loop or a single command counts. */
+static bool runs_tool(const struct ha_yaml *container)
+{
+    const char *first = word_of(container, 0);
+
+    if (!runs(first, "sh|bash|ash") || word_of(container, 1)[0] != '-') {
+        return runs(first, TOOL_PROGRAMS);
+    }
+    const char *script = word_of(container, 2);
+
+    if (strcmp(script, "--") == 0) {
+        script = word_of(container, 3);
+    }
+    script += strncmp(script, "exec ", strlen("exec ")) == 0 ? strlen("exec ") : 0;
+
+    const char *rest = script + strcspn(script, ";&\n");
+
+    return strncmp(script, ENDLESS_SLEEP, strlen(ENDLESS_SLEEP)) == 0 ||
+           (runs(script, TOOL_PROGRAMS) && rest[strspn(rest, "; \n")] == '\0');
+}
+
 static void put_container(struct sim_arena *arena, struct text *t,
                           const struct ha_yaml *container)
 {
     const struct ha_yaml *env = ha_yaml_get(container, "env");
     const char *image = ha_yaml_text_at(container, "image");
     const char *base = strrchr(image, '/') != NULL ? strrchr(image, '/') + 1 : image;
+    const char *name = sim_arena_strndup(arena, base, strcspn(base, ":@"));
 
-    put_pair(t, "image", sim_arena_strndup(arena, base, strcspn(base, ":@")));
+    if (ha_settings_have(name, TOOL_IMAGES) || runs_tool(container)) {
+        return;
+    }
+    put_pair(t, "image", name);
     put_words(t, ha_yaml_get(container, "command"));
     put_words(t, ha_yaml_get(container, "args"));
     for (uint32_t i = 0; i < ha_yaml_count(env); i++) {
@@ -149,7 +210,7 @@ const char *ha_settings_of(struct sim_arena *arena, const struct ha_yaml *object
     struct text t = {open_memstream(&bytes, &length), ' ', true, objects, workload};
 
     SIM_CHECK(t.out != NULL);
-    put(&t, dash != NULL ? dash : ""); /* "-arb" */
+    put_pair(&t, "nameEnd", dash != NULL ? dash + 1 : name);
     put_map(&t, ha_yaml_at(pod, "metadata.labels"));
     for (uint32_t i = 0; i < ha_yaml_count(containers); i++) {
         put_container(arena, &t, containers->item[i]);

@@ -7,7 +7,7 @@
  * case, and has no quotes and no comment lines. Words lose their inner dashes, dots and
  * underscores. A colon is "=", without blanks around it. So ZOO_TICK_TIME: "2000" and
  * tickTime=2000 both contain "ticktime=2000". An image is "image=NAME", without its
- * registry and tag.
+ * registry and tag. The last part of the workload's name is "nameend=PART".
  */
 #ifndef HA_APP_SETTINGS_H
 #define HA_APP_SETTINGS_H

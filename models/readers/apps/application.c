@@ -147,7 +147,8 @@ static void note_programs(struct ha_design *design)
     for (uint32_t i = 0; i < design->n_programs; i++) {
         const struct ha_program *p = &design->program[i];
 
-        if (p->is_assumed && p->workload->replicas > 1) {
+        if (p->is_assumed &&
+            (p->workload->replicas > 1 || p->workload == design->judged)) {
             assumed = joined(design, assumed, n++, p->name);
         }
         if (p->is_guess && p->workload->replicas > 1) {
