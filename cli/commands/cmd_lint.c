@@ -25,7 +25,8 @@ static const struct cli_usage usage = {
         "  nines lint vcluster.yaml -f host.yaml\n"
         "  nines lint vcluster.yaml --no-price\n"
         "  nines lint vcluster.yaml --fix | git apply --unidiff-zero --allow-empty\n"
-        "  nines lint vcluster.yaml --strict -o sarif",
+        "  nines lint vcluster.yaml --strict -o sarif\n"
+        "  nines lint vcluster.yaml --service api-write",
     .after = "Exit codes: 0 no finding as severe as --fail-on; 1 could not finish; 2 "
              "wrong usage\nor design; 3 such a finding, with --fix one that the diff "
              "does not correct;\n130 interrupted.",
@@ -66,6 +67,8 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, "config", CLI_OPT_TEXT, &a->config, "FILE", NULL,
          "findings to ignore, with reasons (default: " HA_LINT_CONFIG
          ", if it exists)"},
+        {0, "service", CLI_OPT_TEXT, &a->input.service, "NAME", NULL,
+         "price the findings in the downtime of this service"},
         {0, "slo", CLI_OPT_TEXT, &a->effort.slo_text, "PERCENT[/PERIOD]", NULL,
          "a finding that costs more than the SLO allows is an error"},
         {0, "fail-on", CLI_OPT_CHOICE, &a->fail_on, "SEVERITY",
@@ -162,7 +165,9 @@ static int check(struct asked *a, const struct ha_design_request *request,
         config = NULL;
     }
     ha_lint_run(&lint, design, arena, a->rules);
-    if (config != NULL && ha_lint_ignore(&lint, config, &err) != 0) {
+    if ((request->service != NULL &&
+         ha_lint_judge(&lint, request->service, &err) != 0) ||
+        (config != NULL && ha_lint_ignore(&lint, config, &err) != 0)) {
         return cli_fail(&err);
     }
     if (a->wants_fix) {

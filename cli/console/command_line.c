@@ -131,6 +131,9 @@ void cli_put_design(FILE *out, const struct ha_design_request *design)
     if (design->catalog != NULL) {
         put_flag(out, "--catalog", design->catalog);
     }
+    if (design->service != NULL) {
+        put_flag(out, "--service", design->service);
+    }
     if (design->replicas > 0) {
         fprintf(out, " --replicas %" PRId32, design->replicas);
     }

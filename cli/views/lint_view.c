@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "models/lint/patch.h"
+#include "models/text/source_line.h"
 
 /* The last steps of a path: three keys, or those behind the last item of a list. */
 static const char *last_steps(const char *setting, const char *equals)
@@ -52,11 +53,25 @@ static size_t parent_length(const char *setting, const char *equals)
     return dot > setting ? (size_t)(dot - setting) : 0;
 }
 
+/* --set needs a backslash before the dots of a label; a file does not. */
+static const char *without_escapes(struct sim_arena *arena, const char *text)
+{
+    char *plain = sim_arena_alloc(arena, strlen(text) + 1);
+
+    for (char *at = plain; *text != '\0'; text++) {
+        if (text[0] != '\\' || text[1] != '.') {
+            *at++ = *text;
+        }
+    }
+    return plain;
+}
+
 const char *cli_fix_words(struct sim_arena *arena, const struct ha_lint_finding *f)
 {
     const char *text = "";
     const char *above = "";
     size_t above_length = 0;
+    size_t n_object = 0; /* length of the key of an object that the fix adds */
 
     for (uint32_t i = 0; i < f->n_fixes; i++) {
         const char *setting = f->fix[i];
@@ -69,6 +84,15 @@ const char *cli_fix_words(struct sim_arena *arena, const struct ha_lint_finding 
                                                      : last_steps(setting, equals);
         const bool is_removed = strcmp(equals, "=null") == 0;
 
+        const char *version = strstr(setting, ".apiVersion=");
+
+        if (version != NULL) { /* the other settings fill a new object */
+            text =
+                sim_arena_printf(arena, "add %.*s", (int)(version - setting), setting);
+            n_object = (size_t)(version - setting) + 1;
+            continue;
+        }
+        begin = begin < setting + n_object ? setting + n_object : begin;
         begin = i == 0 && f->n_fixes > 1 ? from_list(setting, begin) : begin;
         text =
             sim_arena_printf(arena, "%s%s%s%.*s%s%s", text, i > 0 ? ", " : "",
@@ -77,7 +101,7 @@ const char *cli_fix_words(struct sim_arena *arena, const struct ha_lint_finding 
         above = setting;
         above_length = length;
     }
-    return text;
+    return without_escapes(arena, text);
 }
 
 static void add_finding(struct cli_document *doc, const struct cli_lint_answer *a,
@@ -160,7 +184,8 @@ static void document(struct cli_document *doc, const void *answer)
         if (lint->finding[at].ignored == NULL) {
             add_finding(doc, a, at);
             count[a->prices->of[at].severity]++;
-            is_patched |= ha_lint_is_patched(&lint->finding[at]);
+            is_patched |= ha_lint_is_patched(&lint->finding[at]) &&
+                          strcmp(lint->finding[at].place.file, HA_STDIN_NAME) != 0;
         }
     }
     cli_block(doc, CLI_LIST);

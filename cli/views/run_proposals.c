@@ -29,10 +29,6 @@ static void propose_replicas(struct cli_document *doc, const struct cli_run_answ
             ha_program_is_quorum(ha_main_program(design, design->judged));
 
         cli_add(doc, " --replicas %s", is_quorum ? "1,3,5" : "1,2,3");
-        if (request.service != NULL) {
-            cli_add(doc, " --service ");
-            cli_put_word(doc->more, request.service);
-        }
         cli_cell(doc, "compare numbers of replicas of %s", design->judged->name);
     } else if (vc->store->is_in_replica && !vc->store->is_etcd) {
         cli_add(doc, SET_HA "backingStore.etcd.embedded.enabled=true" SET_HA

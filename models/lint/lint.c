@@ -61,7 +61,7 @@ static const struct ha_yaml *root_of(const struct ha_design *design, const char 
         return design->machines != NULL ? design->machines : design->user_values;
     }
     *path = rest;
-    for (uint32_t i = 0; i < design->manifests->n; i++) {
+    for (uint32_t i = design->manifests->n; i-- > 0;) { /* the last one counts */
         if (ha_object_has_key(design->manifests->item[i], step)) {
             return design->manifests->item[i];
         }
@@ -131,6 +131,60 @@ static bool depends_on(const struct ha_design *design, const struct ha_service *
         }
     }
     return false;
+}
+
+/* Does the service need the workload, directly or through other services? `seen` has a
+ * bit for each service that was visited, which bounds the recursion. */
+static bool reaches(const struct ha_design *design, uint32_t service,
+                    const struct ha_workload *workload, uint32_t *seen)
+{
+    const struct ha_service *s = &design->service[service];
+    bool does = depends_on(design, s, workload);
+
+    *seen |= UINT32_C(1) << service;
+    for (uint32_t i = 0; i < s->n_needs && !does; i++) {
+        for (uint32_t k = 0;
+             s->need[i].kind == HA_NEED_SERVICE && k < design->n_services; k++) {
+            does = does || ((*seen >> k & 1) == 0 &&
+                            strcmp(design->service[k].name, s->need[i].name) == 0 &&
+                            reaches(design, k, workload, seen));
+        }
+    }
+    return does;
+}
+
+/* Makes the downtime of a service the price of each finding that can stop it. */
+static void judge(struct ha_lint *lint, uint32_t service)
+{
+    const struct ha_design *design = lint->design;
+
+    lint->judged = service;
+    for (struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n; f++) {
+        uint32_t seen = 0;
+
+        if (reaches(design, service, design->workload[f->workload], &seen)) {
+            f->service = sim_arena_strdup(lint->arena, design->service[service].name);
+        }
+    }
+}
+
+int ha_lint_judge(struct ha_lint *lint, const char *service, struct sim_err *err)
+{
+    const struct ha_design *design = lint->design;
+    struct ha_suggest near;
+
+    ha_suggest_init(&near, service);
+    for (uint32_t i = 0; i < design->n_services; i++) {
+        if (strcmp(design->service[i].name, service) == 0) {
+            judge(lint, i);
+            return 0;
+        }
+        ha_suggest_offer(&near, design->service[i].name);
+    }
+    sim_err_set(err, SIM_ERR_USAGE, "--service: there is no service \"%.60s\"",
+                service);
+    ha_suggest_hint(err, &near, "nines show -o json lists the services");
+    return -(int)SIM_ERR_USAGE;
 }
 
 /* The service of the rule, if it needs the workload. Else the first one that does. */
@@ -260,6 +314,9 @@ void ha_lint_run(struct ha_lint *lint, const struct ha_design *design,
     }
     ha_seating_release(&seating);
     lint->seating = NULL;
+    if (design->judged != NULL) {
+        judge(lint, 0);
+    }
 }
 
 int ha_lint_check_ids(const char *rules, struct sim_err *err)

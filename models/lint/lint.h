@@ -69,6 +69,7 @@ struct ha_lint {
     uint32_t n;
     struct ha_lint_finding finding[HA_MOST_FINDINGS];
     uint32_t n_dropped; /* findings beyond HA_MOST_FINDINGS */
+    uint32_t judged; /* index of the service in which all fixes together are priced */
 
     /* Only while the rules run. */
     const struct ha_lint_rule *rule;    /* the one that looks for mistakes now */
@@ -80,6 +81,10 @@ struct ha_lint {
  * list of ids with commas; NULL: all. */
 void ha_lint_run(struct ha_lint *lint, const struct ha_design *design,
                  struct sim_arena *arena, const char *rules);
+
+/* Prices in the downtime of this service each finding about a workload that it needs.
+ * Errors: SIM_ERR_USAGE if the design has no such service. */
+int ha_lint_judge(struct ha_lint *lint, const char *service, struct sim_err *err);
 
 /* "vcluster.yaml:14:9", or the flag that has the value. */
 const char *ha_lint_place(const struct ha_lint_finding *f, char *text, size_t size);

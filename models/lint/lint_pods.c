@@ -155,6 +155,22 @@ bool ha_lint_has_node_objects(const struct ha_lint *lint)
 
 /* ---- parts of fixes ---- */
 
+/* The minimum of an autoscaler must not exceed its maximum. */
+static void raise_maximum(struct ha_lint *lint, const char *path, uint32_t n)
+{
+    const char *key = strstr(path, ".spec.minReplica");
+    int64_t most = 0;
+
+    if (key == NULL) {
+        return;
+    }
+    path = HA_LINT_TEXT(lint, "%.*s.spec.max%s", (int)(key - path), path,
+                        key + strlen(".spec.min"));
+    if (ha_yaml_int(ha_lint_written(lint, path), &most) && most < n) {
+        ha_lint_fix(lint, "%s=%u", path, n);
+    }
+}
+
 void ha_lint_fix_replicas(struct ha_lint *lint, const struct ha_lint_pods *pods,
                           uint32_t n)
 {
@@ -164,7 +180,8 @@ void ha_lint_fix_replicas(struct ha_lint *lint, const struct ha_lint_pods *pods,
         ha_lint_written(lint, "witness") != NULL) {
         n--; /* its member is not counted by the key */
     }
-    ha_lint_fix(lint, "%s=%u", pods->replicas, n);
+    ha_lint_fix(lint, "%s=%u", pods->replicas, n - pods->workload->n_arbiters);
+    raise_maximum(lint, pods->replicas, n);
     if (pods->form == HA_LINT_MACHINES && vc->store->is_beside &&
         ha_lint_written(lint, vc->etcd->keys.replicas) != NULL) {
         ha_lint_fix(lint, "%s=%u", vc->etcd->keys.replicas, n); /* they must be equal */

@@ -16,6 +16,27 @@ const char *ha_lint_claims_path(struct ha_lint *lint, const struct ha_lint_pods 
                               pods->form == HA_LINT_VALUES ? "persistence" : "spec");
 }
 
+/* Does a container mount the volume where databases keep their files? */
+static bool is_mounted_as_data(const struct ha_yaml *object, const char *volume)
+{
+    const struct ha_yaml *containers =
+        ha_yaml_at(object, "spec.template.spec.containers");
+
+    for (uint32_t c = 0; c < ha_yaml_count(containers); c++) {
+        const struct ha_yaml *mounts = ha_yaml_get(containers->item[c], "volumeMounts");
+
+        for (uint32_t i = 0; i < ha_yaml_count(mounts); i++) {
+            const char *path = ha_yaml_text_at(mounts->item[i], "mountPath");
+
+            if (strcmp(ha_yaml_text_at(mounts->item[i], "name"), volume) == 0 &&
+                (strstr(path, "/data") == path || strstr(path, "/var/lib/") == path)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* The index of the volume that holds the data of a manifest without claims, or -1. */
 static int data_volume(const struct ha_lint_pods *pods)
 {
@@ -35,7 +56,8 @@ static int data_volume(const struct ha_lint_pods *pods)
             return (int)i;
         }
         if (found < 0 && is_folder &&
-            (strstr(name, "data") != NULL || volumes->n == 1)) {
+            (strstr(name, "data") != NULL || volumes->n == 1 ||
+             is_mounted_as_data(object, name))) {
             found = (int)i;
         }
     }

@@ -3,6 +3,7 @@
  * fix of a vCluster is embedded etcd with three. */
 #include <string.h>
 
+#include "models/design/reading_words.h"
 #include "models/lint/lint_pods.h"
 
 #define STORE    "controlPlane.backingStore"
@@ -52,11 +53,15 @@ static void check_api(struct ha_lint *lint, const struct ha_lint_pods *pods)
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
     const struct ha_workload *w = pods->workload;
-    const bool has_data = w->has_volume || w->is_statefulset;
 
     if (w->replicas != 1) {
         return;
     }
+    const struct ha_program *program = ha_main_program(lint->design, w);
+    /* A product with a leader copies its data to the other pods. */
+    const bool has_data = (w->has_volume || w->is_statefulset) &&
+                          strcmp(program->behaviour, "leader") != 0;
+
     if (pods->is_api) {
         check_api(lint, pods);
     } else if (pods->quorum == NULL && !pods->is_dns) {
@@ -65,7 +70,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
                     "node is lost%s",
                     pods->title, has_data ? OWN_DATA : "");
         if (!has_data) {
-            ha_lint_fix_replicas(lint, pods, 2);
+            ha_lint_fix_replicas(lint, pods, program->voters > 0 ? 3 : 2);
         }
     }
 }

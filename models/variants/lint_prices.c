@@ -81,12 +81,17 @@ static const struct ha_variant *add_variant(struct pricing *p, struct ha_variant
 }
 
 /* The price of a risk begins at 0, so it moves no finding up in the order. It is not
- * needed when the list is full with findings that come before it by their severity. */
+ * needed when the list is full with findings that come before it by their severity. A
+ * short list also needs no prices for services of an application that are not judged. */
 static bool is_never_listed(const struct ha_lint *lint, uint32_t i, uint32_t n_listed)
 {
     const enum ha_severity severity = lint->finding[i].rule->severity;
     uint32_t n_before = 0;
 
+    if (n_listed > 0 && n_listed < HA_MOST_FINDINGS && lint->design->judged != NULL &&
+        strcmp(lint->finding[i].service, lint->design->service[0].name) != 0) {
+        return true;
+    }
     for (uint32_t j = 0; j < lint->n; j++) {
         const struct ha_lint_finding *f = &lint->finding[j];
 
@@ -171,6 +176,11 @@ static void read_price(struct pair pair, struct ha_lint_price *price)
         price->saved_s.low -= unseen_s(without, s);
         price->saved_s.high += unseen_s(without, s);
     }
+    price->saved_s.high =
+        fmax(/* no fix saves more than there is */
+             price->saved_s.value,
+             fmin(price->saved_s.high,
+                  ha_downtime_s(without, without->service[s].unavailability).high));
     if (price->assumes != NULL) {
         price->saved_s =
             (struct sim_estimate){0, 0, fmax(price->saved_s.high, 0), true};
@@ -271,12 +281,13 @@ int ha_lint_prices_find(struct ha_lint_prices *prices, const struct ha_lint *lin
         return rc;
     }
     target.name = lint->design->name; /* progress may show it after the release */
-    p.variant[p.n++] = ha_variant_lend(&target);
+    p.variant[p.n] = ha_variant_lend(&target);
+    p.variant[p.n++].service = lint->design->service[lint->judged].name;
     add_pairs(&p, false, 0);
     add_pairs(&p, true, 0);
     if (p.n > 1) {
         const struct pair all = {add_variant(&p, ha_lint_fixed(lint, request, NULL),
-                                             lint->design->service[0].name),
+                                             lint->design->service[lint->judged].name),
                                  &p.variant[0]};
 
         rc = is_usual ? make_rough(&p.runner, &target, false, err) : 0;
