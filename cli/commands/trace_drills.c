@@ -172,7 +172,7 @@ static int settle(const struct cli_trace_flags *a, struct ha_scenario *scenario,
     int rc;
 
     if (scenario == NULL) {
-        d->n_measures = ha_measures_default(d->ready.target.model, d->measure);
+        d->n_measures = ha_measures_default(&d->ready.target, d->measure);
         return cli_drill_plan(&a->drill, &d->ready, &d->plan, err);
     }
     rc = ha_scenario_settle(scenario, &d->ready, err);
@@ -188,7 +188,7 @@ static int settle(const struct cli_trace_flags *a, struct ha_scenario *scenario,
     d->n_measures = scenario->n_measures;
     memcpy(d->measure, scenario->measure, sizeof(d->measure));
     if (rc == 0 && d->n_measures == 0) {
-        d->n_measures = ha_measures_default(d->ready.target.model, d->measure);
+        d->n_measures = ha_measures_default(&d->ready.target, d->measure);
     }
     return rc;
 }

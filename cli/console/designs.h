@@ -25,7 +25,7 @@ struct cli_designs {
 #define CLI_ROWS_DESIGNS(d)                                                            \
     {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Comparison"},                        \
     {0, "replicas", CLI_OPT_TEXT, &(d)->replicas, "3,5,7", NULL,                       \
-     "one design with these numbers of control-plane and etcd replicas"},              \
+     "one design with these numbers of replicas, as in nines help run"},              \
     {0, "vary", CLI_OPT_LIST, &(d)->vary, "NAME=VALUES", NULL,                         \
      "each design with these values, as in sweep: lease=15,60 or zones=1..3"},         \
     {0, "set-for", CLI_OPT_LIST, &(d)->sets_for, "NAME:PATH=VALUE", NULL,              \

@@ -169,6 +169,23 @@ static int add_step(const struct cli_drill *flags, const struct ha_drill *drill,
     return 0;
 }
 
+/* What "leader" means in an application: that of the judged workload, else the first
+ * one. NULL if nobody is elected. */
+static const char *find_leader(const struct ha_drill *drill)
+{
+    const char *judged = drill->given->design.judged->name;
+    const char *word = NULL;
+
+    for (const struct ha_role_word *r = drill->role; r < drill->role + drill->n_roles;
+         r++) {
+        if (r->role.task == HA_TASK_LEADER &&
+            (word == NULL || strcmp(r->role.program, judged) == 0)) {
+            word = r->word;
+        }
+    }
+    return word;
+}
+
 static int add_loss(const struct cli_drill *flags, const struct ha_drill *drill,
                     const char *text, struct ha_drill_plan *plan, struct sim_err *err)
 {
@@ -178,6 +195,16 @@ static int add_loss(const struct cli_drill *flags, const struct ha_drill *drill,
 
     if (rc != 0) {
         return rc;
+    }
+    if (strcmp(w.what, "leader") == 0 && drill->given->design.judged != NULL) {
+        if (find_leader(drill) == NULL) {
+            sim_err_set(err, SIM_ERR_USAGE,
+                        "--lose: no workload of this application has a leader");
+            sim_err_hint(err, "--lose pod=%.60s-0", drill->given->design.judged->name);
+            return -(int)SIM_ERR_USAGE;
+        }
+        snprintf(w.target, sizeof(w.target), "%s", find_leader(drill));
+        return add_step(flags, drill, "--lose", HA_FM_POD_CRASH, &w, plan, err);
     }
     ha_suggest_init(&near, w.what);
     for (size_t i = 0; i < N_LOSSES; i++) {

@@ -54,7 +54,7 @@ struct cli_effort cli_effort_default(void);
     {0, "sure", CLI_OPT_SHARE, &(q)->sure, "SHARE", NULL,                              \
      "share of years or periods that must meet the SLO (default 95%)"},                \
     {0, "service", CLI_OPT_TEXT, &(q)->service, "NAME", NULL,                          \
-     "service to judge: api-read (default), api-write, dns, data, ..."}
+     "service to judge: api-read (default), api-write, dns, data; or a Service"}
 
 #define CLI_ROWS_EFFORT(q, fail_choices)                                               \
     {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "SLO and service"},                   \

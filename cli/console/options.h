@@ -106,7 +106,7 @@ struct cli_input {
 /* For commands that read one design; `compare` and `report` take a list. */
 #define CLI_ROW_REPLICAS(in)                                                           \
     {0, "replicas", CLI_OPT_UINT, &(in)->replicas, "N", NULL,                          \
-     "number of control-plane and etcd replicas; overrides the files"}
+     "replicas of control plane and etcd, or of the judged workload"}
 
 #define CLI_ROWS_TALK(talk)                                                            \
     {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Messages"},                          \

@@ -98,6 +98,31 @@ static void add_name_cell(struct cli_document *doc, const struct ha_advice_row *
         ->role = is_chosen ? CLI_STRONG : CLI_PLAIN;
 }
 
+/* The second measure of an application, for the designs as written. */
+static void add_failed_requests(struct cli_document *doc, const struct ha_advice *a,
+                                uint32_t n_rows)
+{
+    const char *text = NULL;
+
+    for (const struct ha_advice_row *row = a->row;
+         row < a->row + a->n && row < a->row + n_rows; row++) {
+        const struct sim_estimate failed = ha_focus(&row->finding)->failed_share;
+
+        if (row->finding.target->design.judged != NULL && failed.is_known &&
+            row == &a->row[row->written]) {
+            text = cli_text(doc, "%s %s (%s)",
+                            text != NULL
+                                ? cli_text(doc, "%s,", text)
+                                : "Failed requests a year, with partial failures:",
+                            ha_duration(ha_downtime_s(row->finding.result, failed)).s,
+                            ha_short(row->name, NAME_WIDTH).s);
+        }
+    }
+    if (text != NULL) {
+        cli_add_sentence(doc, cli_text(doc, "%s.", text));
+    }
+}
+
 void cli_add_advice_table(struct cli_document *doc, const struct ha_advice *a,
                           uint32_t most)
 {
@@ -135,6 +160,7 @@ void cli_add_advice_table(struct cli_document *doc, const struct ha_advice *a,
                      row->licensed != NULL ? " + licence" : "");
         }
     }
+    add_failed_requests(doc, a, n_first);
 }
 
 /* ---- below the table ---- */

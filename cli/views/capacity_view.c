@@ -48,6 +48,16 @@ static void add_no_room(struct cli_document *doc, const struct ha_fleet_loss *l)
     }
 }
 
+static const char *tenant_word(const struct ha_fleet *f)
+{
+    return f->kind[0].tenant.design->judged != NULL ? "application" : "virtual cluster";
+}
+
+static const char *service_word(const struct ha_fleet *f)
+{
+    return f->kind[0].tenant.design->judged != NULL ? "application" : "API";
+}
+
 static void add_survived(struct cli_document *doc, const struct ha_fleet *f,
                          const struct ha_reserves *r)
 {
@@ -56,8 +66,8 @@ static void add_survived(struct cli_document *doc, const struct ha_fleet *f,
     cli_add(doc, "The loss of any %s is survived:", r->worst != NULL ? "zone" : "node")
         ->role = CLI_GOOD;
     cli_add(doc, " every pod that can move finds room, and %s stays down.",
-            f->n == 1 ? "no API"
-                      : cli_text(doc, "none of the %u virtual clusters", f->n));
+            f->n == 1 ? cli_text(doc, "no %s", service_word(f))
+                      : cli_text(doc, "none of the %u %ss", f->n, tenant_word(f)));
     for (const struct ha_fleet_loss *l = r->zone; l < r->zone + r->n_zones; l++) {
         grown = l->n_added > grown->n_added ? l : grown;
     }
@@ -80,9 +90,8 @@ static void add_reasons(struct cli_document *doc, const struct ha_fleet *f,
     }
     if (!r->fits) {
         cli_line(doc,
-                 "Only %u of the %u virtual clusters fit before any loss: the host is "
-                 "short of %s.",
-                 f->n, n_wanted, r->short_of[HA_RESERVE_FIT]);
+                 "Only %u of the %u %ss fit before any loss: the host is short of %s.",
+                 f->n, n_wanted, tenant_word(f), r->short_of[HA_RESERVE_FIT]);
     } else if (fullest(r) != NULL) {
         add_no_room(doc, fullest(r));
     } else if (!r->has_room[HA_RESERVE_NODE]) {
@@ -91,9 +100,9 @@ static void add_reasons(struct cli_document *doc, const struct ha_fleet *f,
                  r->short_of[HA_RESERVE_NODE]);
     }
     if (down->n_down > 0) {
-        cli_line(doc, "%s %u of %u virtual cluster%s stay%s down until it is back.",
-                 without(doc, down), down->n_down, f->n, cli_plural(f->n),
-                 down->n_down == 1 ? "s" : "");
+        cli_line(doc, "%s %u of %u %s%s stay%s down until it is back.",
+                 without(doc, down), down->n_down, f->n, tenant_word(f),
+                 cli_plural(f->n), down->n_down == 1 ? "s" : "");
     }
 }
 
@@ -112,13 +121,15 @@ void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *f,
     }
     cli_add(doc, "The loss of a zone is not survived")->role = CLI_BAD;
     if (ha_reserves_lack_zones(r)) {
-        cli_add(
-            doc,
-            r->n_used_zones < 2
-                ? ": the host has only one."
-                : ": of two zones, one holds the majority of etcd. It takes three.");
+        if (r->n_used_zones < 2) {
+            cli_add(doc, ": the host has only one.");
+        } else {
+            cli_add(doc,
+                    ": of two zones, one holds the majority of %s. It takes three.",
+                    f->kind[0].tenant.design->judged != NULL ? "the members" : "etcd");
+        }
     } else if (r->fits && r->stays_up[HA_RESERVE_ZONE]) {
-        cli_add(doc, ": no API stays down, but pods stay Pending.");
+        cli_add(doc, ": no %s stays down, but pods stay Pending.", service_word(f));
     } else {
         cli_add(doc, ".");
     }

@@ -68,6 +68,14 @@ static const char *changeable(const struct subject *x)
     return part.is_known ? cli_duration_words(x->doc, part) : NULL;
 }
 
+static const char *failed_requests(const struct subject *x)
+{
+    return x->f->target->design.judged != NULL && x->s->failed_share.is_known
+               ? cli_duration_words(x->doc,
+                                    ha_downtime_s(x->f->result, x->s->failed_share))
+               : NULL;
+}
+
 static const char *nines(const struct subject *x)
 {
     return x->is_none_seen
@@ -197,6 +205,7 @@ void cli_compare_measures(struct cli_document *doc, const struct ha_comparison *
     add_row(doc, c, focus, sure, downtime_interval);
     add_row(doc, c, focus, "  if failure rates differ", input_range);
     add_row(doc, c, focus, "  design can change", changeable);
+    add_row(doc, c, focus, "Failed requests/yr", failed_requests);
     add_row(doc, c, focus, "Nines", nines);
     add_row(doc, c, focus, meet, slo_share);
     add_row(doc, c, focus, sure, slo_interval);
@@ -210,7 +219,9 @@ void cli_compare_measures(struct cli_document *doc, const struct ha_comparison *
         char *label = cli_text(doc, "%s%s", ha_service_words(first->service[s].name),
                                is_event ? "" : " / year");
 
-        label[0] = (char)toupper((unsigned char)label[0]);
+        if (ha_service_find(first->service[s].name) != NULL) { /* else a user's name */
+            label[0] = (char)toupper((unsigned char)label[0]);
+        }
         if (s != focus) {
             add_row(doc, c, s, label, is_event ? outages : downtime);
         }

@@ -187,7 +187,10 @@ static void add_assumptions(struct cli_document *doc, const struct ha_fleet_case
             doc, "the virtual clusters come on top of the usage: add --running N if "
                  "N of them are part of it");
     }
-    if (f->kind[0].tenant.workload.n == 0) {
+    if (f->kind[0].tenant.design->judged != NULL) {
+        cli_add_note(doc, "a virtual cluster stands here for one copy of the "
+                          "application, and its API for the judged service");
+    } else if (f->kind[0].tenant.workload.n == 0) {
         cli_add_note(doc,
                      "only control planes are counted: add --workload cpu=2,memory=4Gi "
                      "for what runs in each");

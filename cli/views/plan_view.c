@@ -176,6 +176,12 @@ static void add_change(struct cli_document *doc, const struct cli_plan_answer *a
     cli_add(doc, ".");
     add_catch(doc, plan);
     cli_add_note(doc, best->note);
+    const struct ha_workload *judged = best->variant.target->design.judged;
+
+    if (judged != NULL && judged->replicas == 1) {
+        cli_below(doc, "With one replica each restart is an outage, and nines lint "
+                       "calls it an error. To keep more: --vary replicas=2,3,5");
+    }
     const uint32_t n_fixes =
         plan->best == plan->advised || !cli_is_brief(doc) ? best->fixes.n : 0;
 

@@ -160,6 +160,11 @@ void cli_add_reading(struct cli_document *doc, const struct ha_design *design)
                  cli_text(doc, "an application of %u workload%s", design->n_workloads,
                           cli_plural(design->n_workloads)));
     cli_add_notes(doc, design);
+    cli_add_reading_tables(doc, design);
+}
+
+void cli_add_reading_tables(struct cli_document *doc, const struct ha_design *design)
+{
     cli_table(doc, "WORKLOAD", "KIND", "NEEDS", "FAILOVER")->has_long_texts = true;
     for (uint32_t i = 0; i < design->n_workloads; i++) {
         const struct ha_program *p = ha_main_program(design, design->workload[i]);

@@ -14,7 +14,10 @@ json_t *cli_services_json(const struct ha_design *design);
 /* Writes the reading of an application as a kind: Workloads, to be corrected. */
 void cli_write_reading(FILE *out, const struct ha_design *design);
 
-/* Adds the tables of an application's workloads and services. */
+/* Adds the name of an application, its notes and its tables. */
 void cli_add_reading(struct cli_document *doc, const struct ha_design *design);
+
+/* Adds the tables of an application's workloads and services. */
+void cli_add_reading_tables(struct cli_document *doc, const struct ha_design *design);
 
 #endif

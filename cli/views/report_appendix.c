@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "cli/views/reading_view.h"
 #include "cli/views/report_view.h"
 #include "models/design/fingerprint.h"
 #include "models/readers/chart/no_effect.h"
@@ -48,8 +49,26 @@ static void add_results(struct cli_document *doc, const struct cli_report_answer
     }
 }
 
-static void add_rates(struct cli_document *doc, const struct ha_catalog *catalog)
+/* An application has no control plane of its own, and maybe no quorum. */
+static bool concerns(const struct ha_design *design, enum ha_param param)
 {
+    const char *key = ha_param_key(param);
+    const struct ha_piece group = {key, strcspn(key, ".")};
+    bool has_quorum = false;
+
+    for (uint32_t i = 0; i < design->n_programs; i++) {
+        has_quorum = has_quorum || ha_program_is_quorum(&design->program[i]);
+    }
+    return design->judged == NULL ||
+           !(ha_piece_is(group, "change|cert|store|database") ||
+             (design->n_extras == 0 && ha_piece_is(group, "balancer")) ||
+             (!has_quorum && ha_piece_is(group, "etcd|fsync|link|net|restore|backup")));
+}
+
+static void add_rates(struct cli_document *doc, const struct ha_design *design)
+{
+    const struct ha_catalog *catalog = &design->catalog;
+
     cli_appendix(doc, "Failure rates and repair times (%s), with their sources",
                  catalog->name);
     cli_table(doc, "meaning", "value", "range (5 % to 95 %)", "source")
@@ -57,7 +76,7 @@ static void add_rates(struct cli_document *doc, const struct ha_catalog *catalog
     for (int i = 0; i < HA_N_PARAMS; i++) {
         const struct ha_param_value *p = &catalog->value[i];
 
-        if (p->is_set) {
+        if (p->is_set && concerns(design, (enum ha_param)i)) {
             cli_row(doc, ha_param_title((enum ha_param)i));
             cli_cell(doc, "%g %s", p->mid, ha_param_unit((enum ha_param)i));
             cli_cell(doc, "%g to %g", p->lo, p->hi);
@@ -140,8 +159,13 @@ static void add_designs(struct cli_document *doc, const struct ha_comparison *c,
                  c->n > 1 ? "The design, and how the others differ" : "The design");
     add_name(doc, listed);
     cli_add_note(doc, listed->note);
-    cli_code(doc, "yaml", "");
-    ha_yaml_write(doc->more, values, true);
+    if (listed->design.judged != NULL) {
+        cli_add_reading_tables(doc, &listed->design);
+    }
+    if (listed->design.judged == NULL || values->n > 0) {
+        cli_code(doc, "yaml", "");
+        ha_yaml_write(doc->more, values, true);
+    }
     for (const struct ha_target *other = c->target; other < c->target + c->n; other++) {
         uint32_t n = 0;
 
@@ -167,6 +191,12 @@ static void add_limits(struct cli_document *doc, const struct ha_design *design)
 
     cli_appendix(doc, "What the model leaves out");
     cli_block(doc, CLI_LIST);
+    if (design->judged != NULL) {
+        cli_item(doc,
+                 "Faults of the programs themselves: bugs, bad releases and overload.");
+        cli_item(doc, "Retries of clients, routing by zone, and outages of DNS between "
+                      "services.");
+    }
     while ((idle = ha_no_effect_next(design, idle)) != NULL) {
         cli_item(doc, "%s has no effect here: %s.", idle->path, idle->why);
     }
@@ -189,7 +219,7 @@ void cli_report_appendix(struct cli_document *doc, const struct cli_report_answe
     add_results(doc, a);
     if (today->has_design) {
         add_designs(doc, a->compared.comparison, today);
-        add_rates(doc, &today->design.catalog);
+        add_rates(doc, &today->design);
         add_limits(doc, &today->design);
     }
 }

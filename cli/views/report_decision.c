@@ -5,6 +5,7 @@
 
 #include "cli/views/advice_view.h"
 #include "cli/views/report_view.h"
+#include "models/design/reading_words.h"
 #include "models/design/host.h"
 #include "models/design/sites.h"
 #include "models/text/shown_values.h"
@@ -209,6 +210,27 @@ static void add_host(struct cli_document *doc, const struct ha_target *target)
     add_load(doc, design);
 }
 
+/* What an answer about an application rests on, and its second measure. */
+static void add_application(struct cli_document *doc, const struct ha_finding *f)
+{
+    const struct ha_design *design = &f->target->design;
+    const struct sim_estimate failed = ha_focus(f)->failed_share;
+
+    if (failed.is_known) {
+        add_fact(
+            doc, "Failed requests",
+            cli_text(
+                doc,
+                "%s a year, with the share that goes to dead pods while others serve.",
+                ha_duration(ha_downtime_s(f->result, failed)).s));
+    }
+    add_fact(
+        doc, "Read as",
+        cli_text(doc, "%s needs %s; %s.", design->judged->name,
+                 ha_reading_words(&doc->arena, ha_main_program(design, design->judged)),
+                 design->note));
+}
+
 static void add_facts(struct cli_document *doc, const struct ha_advice *advice)
 {
     const struct ha_finding *f = &advice->row[advice->chosen].finding;
@@ -220,6 +242,9 @@ static void add_facts(struct cli_document *doc, const struct ha_advice *advice)
     add_fact(doc, "How sure", advice->words.range);
     if (advice->words.range != NULL && advice->words.doubt != NULL) {
         cli_add(doc, " %s", advice->words.doubt);
+    }
+    if (f->target->design.judged != NULL) {
+        add_application(doc, f);
     }
     if (f->target->has_design) {
         add_host(doc, f->target);

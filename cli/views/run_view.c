@@ -113,12 +113,22 @@ static void add_outages(struct cli_document *doc, const struct sim_result *r,
         cli_row(doc, "  duration");
         cli_cell(doc, "%s on average", ha_duration(s->mean_outage_s).s);
     }
-    /* Some requests also fail while others succeed. Said when it adds 2 % or more. */
+}
+
+/* Some requests also fail while others succeed. Of an application this is the second
+ * measure; of other designs it is said when it adds 2 % or more. */
+static void add_failed(struct cli_document *doc, const struct cli_run_answer *a)
+{
+    const struct sim_service_result *s = ha_focus(&a->finding);
+
     if (s->failed_share.is_known &&
-        s->failed_share.value > 1.02 * s->unavailability.value) {
+        (a->finding.target->design.judged != NULL ||
+         (!is_brief(doc, a) &&
+          s->failed_share.value > 1.02 * s->unavailability.value))) {
         cli_row(
             doc, "Failed requests",
-            cli_text(doc, "%s/yr", ha_duration(ha_downtime_s(r, s->failed_share)).s),
+            cli_text(doc, "%s/yr",
+                     ha_duration(ha_downtime_s(a->finding.result, s->failed_share)).s),
             "partial failures included");
     }
 }
@@ -204,6 +214,7 @@ static void add_downtime(struct cli_document *doc, const struct cli_run_answer *
         add_periods(doc, a);
         add_outages(doc, r, s);
     }
+    add_failed(doc, a);
     if (a->effort->is_first_year) { /* in a new system, no part has aged */
         add_duration(doc, r, "Time to first outage", s->mttff_s);
         add_duration(doc, r, "Downtime in year 1",

@@ -345,6 +345,9 @@ static void add_health(struct cli_document *doc, const struct ha_trace *t,
     if (s->controllers[0] != '\0') {
         cli_row(doc, "controllers", s->controllers);
     }
+    if (s->leaders[0] != '\0') {
+        cli_row(doc, "leaders", s->leaders);
+    }
     cli_row(doc, "nodes");
     cli_cell(doc, "%u of %u Ready%s%s%s", s->n_ready, s->n_nodes,
              s->has_others ? ", idle ones left out" : "",

@@ -195,10 +195,8 @@ const char *cli_price_words(struct sim_arena *arena, const struct ha_lint_price 
             sim_arena_printf(arena, "costs 0 to %s a year", ha_about(saved.high, 2).s);
     }
     if (strcmp(price->service, "api-read") != 0) {
-        const char *words = ha_service_words(price->service);
-
-        text = sim_arena_printf(arena, "%s, %s%s", text, words,
-                                strcmp(words, price->service) == 0 ? " down" : "");
+        text =
+            sim_arena_printf(arena, "%s, %s", text, ha_service_words(price->service));
     }
     if (price->assumes != NULL) {
         text = sim_arena_printf(arena, "%s, %s", text, price->assumes);

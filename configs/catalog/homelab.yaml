@@ -204,7 +204,7 @@ entries:
       Engineering estimate; no published figure. Covers container start, connection to
       the store and cache synchronisation.
 
-  # an etcd member crashes
+  # a member of a quorum crashes
   etcd.crash.rate:
     value: 1
     range: [0.1, 6]
@@ -215,7 +215,7 @@ entries:
       Engineering estimate; no rates of etcd panics and out-of-memory kills are
       published.
 
-  # how long a crashed etcd member takes until it votes again
+  # how long a crashed member of a quorum takes until it votes again
   etcd.restart:
     value: 15
     range: [6, 60]
@@ -286,7 +286,7 @@ entries:
       Backblaze Drive Stats 2024-2025 (1.4-1.6 %); B. Schroeder et al., FAST 2016
       (flash 1-2.7 % a year); SD cards 5-10 %.
 
-  # a volume answers so slowly that etcd loses its leader
+  # a volume answers so slowly that a leader on it loses its role
   volume.stall.rate:
     value: 12
     range: [2, 60]
@@ -461,7 +461,7 @@ entries:
     source: >-
       Judgement: until somebody restarts the router.
 
-  # two members of etcd lose the connection to each other, and to nobody else
+  # two members of a quorum lose the connection to each other, and to nobody else
   link.failure.rate:
     value: 0
     range: [0, 1.5]
@@ -473,7 +473,7 @@ entries:
       (docs/model/link_failure.md). Upper end assumed: half that of zone partitions. A.
       Alquraan et al., OSDI 2018: a third of 136 failures by partitions had partial ones.
 
-  # how long two members of etcd cannot reach each other
+  # how long two members of a quorum cannot reach each other
   link.failure.duration:
     value: 5
     range: [1, 30]

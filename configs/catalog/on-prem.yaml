@@ -249,7 +249,7 @@ entries:
       Engineering estimate; no published figure. Covers container start, connection to
       the store and cache synchronisation.
 
-  # an etcd member crashes
+  # a member of a quorum crashes
   etcd.crash.rate:
     value: 0.5
     range: [0.05, 3]
@@ -260,7 +260,7 @@ entries:
       Engineering estimate; no rates of etcd panics and out-of-memory kills are
       published.
 
-  # how long a crashed etcd member takes until it votes again
+  # how long a crashed member of a quorum takes until it votes again
   etcd.restart:
     value: 10
     range: [4, 30]
@@ -331,7 +331,7 @@ entries:
       S. Maneas et al., FAST 2020 (enterprise SSD 0.22 % a year, models 0.07-1.2 %);
       W. Jiang et al., FAST 2008 (whole storage path 4.6 % in low-end arrays).
 
-  # a volume answers so slowly that etcd loses its leader
+  # a volume answers so slowly that a leader on it loses its role
   volume.stall.rate:
     value: 0.5
     range: [0.05, 4]
@@ -531,7 +531,7 @@ entries:
       R. Govindan et al., SIGCOMM 2016, section 5: 80 % of 103 network incidents
       lasted 10-100 min, lognormal median 32 min, sigma 0.90.
 
-  # two members of etcd lose the connection to each other, and to nobody else
+  # two members of a quorum lose the connection to each other, and to nobody else
   link.failure.rate:
     value: 0
     range: [0, 0.25]
@@ -543,7 +543,7 @@ entries:
       (docs/model/link_failure.md). Upper end assumed: half that of zone partitions. A.
       Alquraan et al., OSDI 2018: a third of 136 failures by partitions had partial ones.
 
-  # how long two members of etcd cannot reach each other
+  # how long two members of a quorum cannot reach each other
   link.failure.duration:
     value: 5
     range: [1, 30]

@@ -23,6 +23,7 @@
 
 #define MOST_DRILLS  96 /* for one cause and one number of failures */
 #define MOST_SEEDS   32
+#define LEAST_SAVED  0.1  /* of a cause; less may be the noise of the simulation */
 #define MOST_CAUSES  4    /* that are tried */
 #define SECOND_AT_S  60.0 /* the second failure */
 #define ENOUGH_SHARE 0.25 /* of the estimate, that single failures must explain */
@@ -253,7 +254,8 @@ static enum ha_fm find_cause(const struct ha_finding *before,
         const double saved_s =
             ha_cause_s(before, cause) - (after != NULL ? ha_cause_s(after, cause) : 0);
 
-        if (!ha_cause_is_shared(cause) && saved_s > most_s && saved_s < *below_s) {
+        if (!ha_cause_is_shared(cause) && saved_s > most_s && saved_s < *below_s &&
+            saved_s > LEAST_SAVED * ha_cause_s(before, cause)) {
             most_s = saved_s;
             largest = (enum ha_fm)mode;
         }

@@ -12,6 +12,7 @@
 #include "models/analysis/quantities.h"
 #include "models/workloads/leader.h"
 #include "models/workloads/quorum.h"
+#include "models/workloads/services.h"
 
 /* ---- conditions ---- */
 
@@ -111,14 +112,19 @@ const struct ha_condition ha_conditions[] = {
      kcm_leads},
     {NULL, NULL, false, false, NULL}};
 
-uint32_t ha_measures_default(const struct sim_model *model, struct ha_measure *measure)
+uint32_t ha_measures_default(const struct ha_target *target, struct ha_measure *measure)
 {
+    const struct sim_model *model = target->model;
     uint32_t n =
         model->n_services < HA_MOST_MEASURES ? model->n_services : HA_MOST_MEASURES;
 
     for (uint32_t s = 0; s < n; s++) {
         measure[s] = (struct ha_measure){
             .name = model->service[s], .kind = HA_MEASURE_SERVICE, .service = s};
+    }
+    if (target->design.judged != NULL && n < HA_MOST_MEASURES) {
+        measure[n++] =
+            (struct ha_measure){.name = "failed requests", .kind = HA_MEASURE_FAILED};
     }
     return n;
 }
@@ -170,6 +176,19 @@ static void look_at_pod(struct ha_measuring *m, uint32_t i, const struct ha_worl
     }
 }
 
+static void look_at_requests(struct ha_measuring *m, uint32_t i,
+                             const struct ha_world *v, double now_s)
+{
+    double bad[HA_MOST_SERVICES];
+
+    if (m->since_s[i] >= 0) {
+        m->value_s[i] += m->share[i] * (now_s - m->since_s[i]);
+    }
+    (void)ha_services_down(v, bad);
+    m->share[i] = bad[m->measure[i].service];
+    m->since_s[i] = m->share[i] > 0 ? now_s : -1;
+}
+
 static void look_at_condition(struct ha_measuring *m, uint32_t i,
                               const struct ha_world *v, double now_s)
 {
@@ -197,6 +216,8 @@ void ha_measuring_look(struct ha_measuring *m, const struct sim_run *run, double
             m->value_s[i] = HUGE_VAL;
         } else if (m->measure[i].kind == HA_MEASURE_POD) {
             look_at_pod(m, i, &v, now_s);
+        } else if (m->measure[i].kind == HA_MEASURE_FAILED) {
+            look_at_requests(m, i, &v, now_s);
         } else if (m->measure[i].kind == HA_MEASURE_UNTIL) {
             look_at_condition(m, i, &v, now_s);
         }

@@ -10,9 +10,10 @@
 
 enum ha_measure_kind {
     HA_MEASURE_SERVICE, /* total downtime of a service */
-    HA_MEASURE_POD,     /* total time during which a pod does not run */
-    HA_MEASURE_UNTIL,   /* how long a condition did not hold */
-    HA_MEASURE_LOST     /* writes lost with the data: the greatest age of a backup */
+    HA_MEASURE_FAILED, /* that, and the times in which a share of its requests fails, each counted by that share */
+    HA_MEASURE_POD,    /* total time during which a pod does not run */
+    HA_MEASURE_UNTIL,  /* how long a condition did not hold */
+    HA_MEASURE_LOST    /* writes lost with the data: the greatest age of a backup */
 };
 
 /* Conditions of `until`, as listed in measure.c. A state may be lost and come back: its
@@ -37,9 +38,10 @@ struct ha_measure {
     double at_least_s, at_most_s; /* both infinite: it is expected never to happen */
 };
 
-/* The downtime of each service, for drills that measure nothing else. Returns their
- * number. */
-uint32_t ha_measures_default(const struct sim_model *model, struct ha_measure *measure);
+/* The downtime of each service, and the failed requests of an application's judged one,
+ * for drills that measure nothing else. Returns their number. */
+uint32_t ha_measures_default(const struct ha_target *target,
+                             struct ha_measure *measure);
 
 /* Values while a drill is played. */
 struct ha_measuring {
@@ -49,6 +51,7 @@ struct ha_measuring {
     double began_s;                   /* of the first step; negative: not yet */
     double value_s[HA_MOST_MEASURES]; /* infinity: it never happened */
     double since_s[HA_MOST_MEASURES]; /* down, or not true, since; negative: it is */
+    double share[HA_MOST_MEASURES];   /* of the requests that fail since then */
     uint32_t pod[HA_MOST_MEASURES];   /* whoever had the role at the first step */
 };
 

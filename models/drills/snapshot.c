@@ -161,6 +161,23 @@ static void take_quorum(const struct ha_world *v, struct ha_snapshot *out)
     }
 }
 
+/* "zk-1 leads zk; nobody leads db" */
+static const char *leaders_words(const struct ha_world *all, struct sim_arena *arena)
+{
+    const char *words = "";
+
+    for (uint32_t i = 0; i < all->plan->n_programs; i++) {
+        const struct ha_world v = ha_world_as(all, &all->plan->program[i]);
+
+        if (v.p->program->has_clients && v.p->leader_title != NULL) {
+            words = sim_arena_printf(
+                arena, "%s%s%s leads %s", words, words[0] != '\0' ? "; " : "",
+                ha_world_pod_name(&v, v.p->behaviour->leader(&v)), v.p->program->name);
+        }
+    }
+    return words;
+}
+
 void ha_snapshot_take(const struct ha_world_plan *plan, const struct sim_run *run,
                       struct sim_arena *arena, struct ha_snapshot *out)
 {
@@ -175,7 +192,8 @@ void ha_snapshot_take(const struct ha_world_plan *plan, const struct sim_run *ru
     *out = (struct ha_snapshot){.down = ha_world_common(&v)->down,
                                 .etcd_leader = "nobody",
                                 .lease = "",
-                                .controllers = ""};
+                                .controllers = "",
+                                .leaders = leaders_words(&v, arena)};
     if (etcd.p != NULL && ha_program_is_quorum(etcd.p->program)) {
         take_quorum(&etcd, out);
     }

@@ -27,6 +27,7 @@ struct ha_snapshot {
     uint32_t members_up, n_members, quorum;
     const char *lease;       /* "held by prod-0"; "" for a single replica */
     const char *controllers; /* "run on a1"; "" in a vCluster: see its lease */
+    const char *leaders;     /* of the workloads of an application; "" without any */
 };
 
 /* Reads the state of a world. Texts lie in the arena. */

@@ -64,9 +64,9 @@ struct ha_name ha_service_stop(const char *service)
 {
     struct ha_name words;
 
-    snprintf(words.s, sizeof(words.s), "%.240s%s",
-             ha_short(ha_service_words(service), 60).s,
-             ha_service_find(service) == NULL ? " down" : "");
+    snprintf(words.s, sizeof(words.s), "%.240s",
+             ha_service_words(
+                 ha_service_find(service) != NULL ? service : ha_short(service, 60).s));
     return words;
 }
 

@@ -191,7 +191,8 @@ static void explain_lease(struct ha_chain *chain, const struct ha_world *v)
     if (p->behaviour == &ha_behaviour_leader &&
         !ha_infra_host_api_is_up(&v->k->infra) && host != SIM_NO_CAUSE) {
         add(chain, "%s", v->plan->cause[host]);
-        add(chain, "the %s cannot reach the host API", p->program->name);
+        add(chain, "%s%s cannot reach the host API",
+            p->program->has_clients ? "" : "the ", p->program->name);
     } else if (p->leader_title == NULL ||
                !(p != p->main ? is_up(&main) : ha_process_any_serves(v))) {
         explain_replicas(chain, &main);

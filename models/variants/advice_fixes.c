@@ -33,11 +33,12 @@ static const char *diff_of(struct ha_advice *a, const struct ha_target *target,
 
 static bool is_side_note(const struct ha_advice *a, const struct ha_lint_finding *f)
 {
-    return f->rule->severity == HA_SEVERITY_NOTE &&
+    return (f->rule->severity == HA_SEVERITY_NOTE ||
+            a->row[a->today].finding.target->design.judged != NULL) &&
            strcmp(f->service, ha_focus(&a->row[a->today].finding)->name) != 0;
 }
 
-/* Notes about other services come last, so the order does not depend on whether they
+/* Notes about other services, and in an application all findings about them, come last, so the order does not depend on whether they
  * have prices. */
 static bool is_before(const struct ha_advice *a, const struct ha_lint_finding *x,
                       const struct ha_lint_finding *y)

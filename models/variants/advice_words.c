@@ -8,7 +8,8 @@
 #include "models/text/estimate_text.h"
 #include "models/variants/advice_steps.h"
 
-#define VAGUE 0.2 /* half-width of a difference, over the downtime */
+#define NO_GAIN 0.01 /* a smaller saving, over the downtime, is not worth its digits */
+#define VAGUE   0.2  /* half-width of a difference, over the downtime */
 
 #define TEXT(...)  sim_arena_printf(&a->arena, __VA_ARGS__)
 #define NAME(text) ha_short(text, 48).s
@@ -61,6 +62,12 @@ static const char *decision(struct ha_advice *a)
         a->has_prices ? TEXT(", %s a month", ha_money(row->usd_month).s) : "";
     const char *gives = TEXT("%s%s", downtime_words(a, row), money);
 
+    if (a->n_designs == 1 && row->is_fixed &&
+        a->row[a->today].against.verdict == SIM_VERDICT_NONE_SHOWN &&
+        row->downtime_s.value > (1 - NO_GAIN) * a->row[a->today].downtime_s.value) {
+        return TEXT("Apply %s: %s, about as much as now%s.", fixes,
+                    downtime_words(a, row), money);
+    }
     if (a->n_designs == 1 && row->is_fixed) {
         return TEXT("Apply %s: %s instead of %s%s.", fixes, downtime_words(a, row),
                     ha_duration(a->row[a->today].downtime_s).s, money);

@@ -4,6 +4,7 @@
  * for `vcluster create`. It is the difference between the merged values of the user's
  * files and those of the design, so it also has what --set changed. Maps keep only
  * changed keys, lists are written as a whole, and null removes a key, as Helm merges.
+ * Of an application it has the changed objects.
  */
 #include "models/variants/overlay.h"
 
@@ -106,6 +107,55 @@ static const char *text_of(struct sim_arena *arena, const struct ha_yaml *change
     return kept;
 }
 
+/* The object of the design that a setting changes, unless an operator makes it. */
+static const struct ha_yaml *
+object_of(struct sim_arena *arena, const struct ha_yaml *manifests, const char *setting)
+{
+    for (uint32_t i = manifests->n; i-- > 0;) {
+        const char *key = ha_object_key(arena, manifests, manifests->item[i]);
+
+        if (strncmp(setting, key, strlen(key)) == 0 && setting[strlen(key)] == '.') {
+            return ha_yaml_get(manifests->item[i], "apiVersion") != NULL
+                       ? manifests->item[i]
+                       : NULL;
+        }
+    }
+    return NULL;
+}
+
+/* A later object replaces an earlier one, so each changed object is written whole. */
+static void list_objects(struct sim_arena *arena,
+                         const struct ha_design_request *request,
+                         const struct ha_yaml *manifests, struct ha_overlay *out)
+{
+    const struct ha_yaml **changed =
+        sim_arena_calloc(arena, request->n_sets + 1, sizeof(const struct ha_yaml *));
+    bool has_hidden = false;
+
+    for (uint32_t i = 0; i < request->n_sets; i++) {
+        has_hidden = has_hidden || strcmp(ha_shown_setting(arena, request->set[i]),
+                                          request->set[i]) != 0;
+    }
+    out->yaml = out->file = "";
+    for (uint32_t i = 0; i < request->n_sets; i++) {
+        uint32_t first = 0;
+
+        changed[i] = has_hidden ? NULL : object_of(arena, manifests, request->set[i]);
+        while (changed[first] != changed[i]) {
+            first++;
+        }
+        if (changed[i] == NULL) {
+            out->rest[out->n_rest++] = request->set[i];
+        } else if (first == i) {
+            out->yaml = sim_arena_printf(
+                arena, "%s---\n%s", out->yaml,
+                text_of(arena, ha_shown_tree(arena, changed[i], NULL)));
+            out->file = sim_arena_printf(arena, "%s---\n%s", out->file,
+                                         text_of(arena, changed[i]));
+        }
+    }
+}
+
 int ha_variant_overlay(const struct ha_variant *variant, struct sim_arena *arena,
                        struct ha_overlay *out, struct sim_err *err)
 {
@@ -120,6 +170,10 @@ int ha_variant_overlay(const struct ha_variant *variant, struct sim_arena *arena
     }
     *out = (struct ha_overlay){
         .rest = sim_arena_calloc(arena, request->n_sets + 1, sizeof(*out->rest))};
+    if (variant->target != NULL && variant->target->design.judged != NULL) {
+        list_objects(arena, request, variant->target->design.manifests, out);
+        return 0;
+    }
     ha_layers_init(&before, arena, &chart);
     ha_layers_init(&after, arena, &chart);
     rc = ha_layers_read(&before, request, err);

@@ -3,27 +3,10 @@
 # Ordinary manifests as a design: how they are read, corrected, refused and simulated.
 
 load helpers
+load application_helpers
 
-web=configs/applications/web.yaml
-zk=configs/applications/zookeeper.yaml
-db=configs/applications/patroni.yaml
 apps=tests/data/readers/apps
 drills=tests/data/application-drills.yaml
-
-# is FILTER: the JSON of the last run satisfies it.
-is() {
-    expect_code 0
-    jq -e "$1" "$BATS_TEST_TMPDIR/out" >/dev/null || { echo "not $1: $out $err"; return 1; }
-}
-
-# workload KIND NAME REPLICAS CONTAINERS
-workload() {
-    echo "---
-apiVersion: apps/v1
-kind: $1
-metadata: {name: $2}
-spec: {replicas: $3, template: {metadata: {labels: {app: $2}}, spec: {containers: [$4]}}}"
-}
 
 # only_crashes RATE SECONDS: a host on which only nodes crash, so often and so long.
 only_crashes() {
@@ -46,7 +29,7 @@ only_crashes() {
         workload StatefulSet kraft 5 '{name: a, image: kafka, env: [{name: KAFKA_PROCESS_ROLES, value: controller}]}'
         workload StatefulSet broker 3 '{name: a, image: kafka, env: [{name: KAFKA_PROCESS_ROLES, value: broker}]}'
         workload StatefulSet agent 3 '{name: a, image: app}, {name: b, image: hashicorp/vault, args: [agent]}'
-        workload Deployment box 2 '{name: a, image: etcd, command: [sleep, "9"]}'
+        workload Deployment box 2 '{name: a, image: etcd, command: [./start.sh]}'
         workload Deployment off 2 '{name: a, image: app, args: [--leader-elect=false]}'
         workload StatefulSet mongo 2 '{name: a, image: mongo, args: [--replSet, rs]}'
         workload StatefulSet mongo-arb 1 '{name: a, image: mongo, args: [--replSet, rs]}'

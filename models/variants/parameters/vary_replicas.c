@@ -13,7 +13,9 @@
 
 static const char *now_api(struct sim_arena *arena, const struct ha_design *base)
 {
-    return sim_arena_printf(arena, "%u", ha_design_main(base)->replicas);
+    const struct ha_workload *w = ha_design_main(base);
+
+    return sim_arena_printf(arena, "%u", w->replicas - w->n_arbiters);
 }
 
 static const char *usual_api(struct sim_arena *arena, const struct ha_design *base)
@@ -22,6 +24,9 @@ static const char *usual_api(struct sim_arena *arena, const struct ha_design *ba
     const bool is_quorum = base->judged != NULL &&
                            ha_program_is_quorum(ha_main_program(base, base->judged));
 
+    if (is_quorum && base->judged->n_arbiters % 2 == 1) {
+        return "2,4";
+    }
     return base->owns_host || is_quorum ? "1,3,5" : "1,2,3,5";
 }
 
