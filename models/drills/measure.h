@@ -10,10 +10,10 @@
 
 enum ha_measure_kind {
     HA_MEASURE_SERVICE, /* total downtime of a service */
-    HA_MEASURE_FAILED, /* that, and the times in which a share of its requests fails, each counted by that share */
-    HA_MEASURE_POD,    /* total time during which a pod does not run */
-    HA_MEASURE_UNTIL,  /* how long a condition did not hold */
-    HA_MEASURE_LOST    /* writes lost with the data: the greatest age of a backup */
+    HA_MEASURE_FAILED,  /* its failed requests: time, weighted by their share */
+    HA_MEASURE_POD,     /* total time during which a pod does not run */
+    HA_MEASURE_UNTIL,   /* how long a condition did not hold */
+    HA_MEASURE_LOST     /* writes lost with the data: the greatest age of a backup */
 };
 
 /* Conditions of `until`, as listed in measure.c. A state may be lost and come back: its

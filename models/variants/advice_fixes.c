@@ -38,8 +38,8 @@ static bool is_side_note(const struct ha_advice *a, const struct ha_lint_finding
            strcmp(f->service, ha_focus(&a->row[a->today].finding)->name) != 0;
 }
 
-/* Notes about other services, and in an application all findings about them, come last, so the order does not depend on whether they
- * have prices. */
+/* Notes about other services, and in an application all findings about them, come last,
+ * so the order does not depend on whether they have prices. */
 static bool is_before(const struct ha_advice *a, const struct ha_lint_finding *x,
                       const struct ha_lint_finding *y)
 {

@@ -82,7 +82,8 @@ static const struct ha_variant *add_variant(struct pricing *p, struct ha_variant
 
 /* The price of a risk begins at 0, so it moves no finding up in the order. It is not
  * needed when the list is full with findings that come before it by their severity. A
- * short list also needs no prices for services of an application that are not judged. */
+ * short list also needs no prices for services of an application that are not
+ * judged. */
 static bool is_never_listed(const struct ha_lint *lint, uint32_t i, uint32_t n_listed)
 {
     const enum ha_severity severity = lint->finding[i].rule->severity;

@@ -61,8 +61,8 @@ static const char *minimum_path(const struct ha_yaml *scaler)
                                              : "spec.minReplicas";
 }
 
-/* A HorizontalPodAutoscaler leaves 0 alone. A number from --set, which has no line, wins
- * over any autoscaler. */
+/* A HorizontalPodAutoscaler leaves 0 alone. A number from --set, which has no line,
+ * wins over any autoscaler. */
 void ha_app_read_replicas(struct ha_app *app, struct ha_app_part *part)
 {
     const struct ha_yaml *given = ha_yaml_at(part->object, "spec.replicas");

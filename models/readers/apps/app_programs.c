@@ -3,8 +3,8 @@
  * What runs in a workload: what the overlay says, else its row of products.def, else
  * equal replicas of which one is enough.
  *
- * An arbiter or a hidden member of MongoDB votes from a second StatefulSet. A quorum has
- * one workload, so both count as further pods of the first.
+ * An arbiter or a hidden member of MongoDB votes from a second StatefulSet. A quorum
+ * has one workload, so both count as further pods of the first.
  */
 #include <string.h>
 #include <strings.h>

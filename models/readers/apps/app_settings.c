@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Collects and searches the settings of a workload. Init containers are left out: they
- * often wait for another product, with that product's image. So are clients and tools. */
+ * often wait for another product, with that product's image. So are clients and
+ * tools. */
 #include "models/readers/apps/app_settings.h"
 
 #include <ctype.h>
