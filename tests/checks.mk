@@ -8,11 +8,11 @@
 check: export WERROR := -Werror
 check: export TIDY_NODES := 225000
 check: deps-check ## everything before a release: style, analysers, sanitizers, fuzzing
-	@$(MAKE) --no-print-directory -j$(JOBS) all test-unit
+	@$(MAKE) --no-print-directory test-all
 	@$(MAKE) --no-print-directory layers shape format-check shellcheck
 	@$(MAKE) --no-print-directory long-tests mutation
 	@$(MAKE) --no-print-directory check-new check-clang tidy cppcheck sanitize
-	@$(MAKE) --no-print-directory -j$(JOBS) test-san
+	@$(MAKE) --no-print-directory test-san
 	@$(MAKE) --no-print-directory -j$(JOBS) test-tsan
 	@$(MAKE) --no-print-directory fuzz FUZZ_S=60
 
@@ -85,9 +85,15 @@ cppcheck:
 	  --inline-suppr --suppressions-list=tests/style/cppcheck.txt --error-exitcode=1 \
 	  -I. sim models plots cli && echo "cppcheck: clean"
 
-# All tests again under address and undefined sanitizers, the command line included.
-test-san:
-	@$(MAKE) --no-print-directory VARIANT=san test-unit test-cli
+# Tests with a mark (tests/support/marks.h) are left out. A sanitizer exits with 99, since
+# some tests expect its default, 1. The command line is tested also after a failure.
+test-san: export SANITIZED := 1
+test-san: export ASAN_OPTIONS := exitcode=99
+test-san: export UBSAN_OPTIONS := exitcode=99:print_stacktrace=1
+test-san: deps ## the quick tests under address and undefined sanitizers
+	@$(MAKE) --no-print-directory -j$(JOBS) VARIANT=san build/san/nines \
+	  $(TEST_DIRS:%=build/san/test-%)
+	@$(MAKE) --no-print-directory -k VARIANT=san test-unit test-cli
 
 # The thread sanitizer cannot run Criterion, so it watches the program itself.
 test-tsan:

@@ -26,6 +26,7 @@ fits_a_screen() {
 }
 
 @test "the guide: keep 3 replicas and fix the selector, for one price in all commands" {
+    mark_statistics
     ask compare $guide -f $host --replicas 3,5,7 --slo 99.99
     expect_code 3
     fits_a_screen
@@ -74,6 +75,7 @@ fits_a_screen() {
 }
 
 @test "the exit code is about the design as written, also when its fixes meet the SLO" {
+    mark_long
     ask run $guide -f $host --set catalog.zone.major.rate=5/y \
         --set catalog.zone.escalate_prob=0 --slo 99.9 --precision 20%
     expect_code 3
@@ -127,5 +129,6 @@ fits_a_screen() {
 }
 
 @test "followed advice gives what it promises, for random designs and hosts" {
+    mark_long
     tests/cli/followed_advice.py "$NINES" 1 4
 }

@@ -252,6 +252,7 @@ dns_stays_down() {
 }
 
 @test "in a drill, a full host leaves a pod Pending; a priority or an autoscaler helps" {
+    mark_long
     [ "$(dns_stays_down --set host.usage=50%)" -eq 0 ]
     [ "$(dns_stays_down --set host.usage=85%)" -ge 2 ]
     [ "$(dns_stays_down --set host.usage=85% --set $dns.priorityClassName=system-cluster-critical)" -eq 0 ]
@@ -279,6 +280,7 @@ nodePools: [{count: 3, allocatable: {cpu: 4, memory: 16Gi}}]"' <<<"$case")"
 
 # Each host takes over a CPU second. `make soak-advice` tries 30.
 @test "random hosts: the advised count passes, one step less fails, and all commands agree" {
+    mark_long
     tests/cli/random_fleets.py "$NINES" "$BATS_TEST_TMPDIR" 1 "${RANDOM_FLEETS:-5}"
 }
 

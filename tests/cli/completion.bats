@@ -39,13 +39,15 @@ complete_in_bash() {
     "$NINES" help --man | sed 's/\\-/-/g' >"$BATS_TEST_TMPDIR/man"
     for command in $(commands); do
         grep -q "nines $command" "$BATS_TEST_TMPDIR/man"
-        for flag in $("$NINES" "$command" --help | grep -oE '^ +(-[a-z], )?--[a-z-]+' | grep -oE '[a-z-]{3,}$'); do
-            name=${flag#--}
-            for file in bash zsh fish man; do
-                grep -qE -- "(--|-l )$name\b" "$BATS_TEST_TMPDIR/$file" ||
-                    { echo "$command --$name is not in $file"; false; }
-            done
-        done
+        "$NINES" "$command" --help >>"$BATS_TEST_TMPDIR/help"
+    done
+    sed -nE 's/^ +(-[a-z], )?--([a-z-]+).*/\2/p' "$BATS_TEST_TMPDIR/help" |
+        sort -u >"$BATS_TEST_TMPDIR/flags"
+    [ "$(wc -l <"$BATS_TEST_TMPDIR/flags")" -gt 50 ]
+    for file in bash zsh fish man; do
+        grep -oE -- '(--|-l )[a-z-]+' "$BATS_TEST_TMPDIR/$file" | sed -E 's/^(--|-l )//' |
+            sort -u | comm -13 - "$BATS_TEST_TMPDIR/flags" |
+            sed "s/.*/--& is not in $file/" | refute grep .
     done
 }
 

@@ -50,12 +50,23 @@ no_leftovers() {
     err_has "cannot write standard output: Broken pipe"
 }
 
+# until_simulating: nines has used more CPU time than reading a design takes. Time on the
+# clock would not do on a busy machine.
+until_simulating() {
+    local stat ticks=30
+
+    [ -z "${SANITIZED:-}" ] || ticks=150
+    while read -ra stat <"/proc/$pid/stat" && [ "${stat[13]}" -lt $ticks ]; do
+        sleep 0.03
+    done
+}
+
 interrupt() {
     sig=$1
     shift
     "$NINES" "$@" >"$BATS_TEST_TMPDIR/out" 2>"$BATS_TEST_TMPDIR/err" &
     pid=$!
-    sleep 0.3
+    until_simulating
     kill -"$sig" $pid
     wait $pid && code=0 || code=$?
     out=$(cat "$BATS_TEST_TMPDIR/out")
@@ -95,8 +106,8 @@ interrupt() {
 
 # begin ARGUMENTS...: starts nines; its process number is in $pid.
 begin() {
-    # without <&0 a background job reads /dev/null
-    "$NINES" "$@" <&0 >"$BATS_TEST_TMPDIR/out" 2>"$BATS_TEST_TMPDIR/err" &
+    # without <&0 a background job reads /dev/null; under nohup it would ignore SIGHUP
+    env --default-signal=HUP "$NINES" "$@" <&0 >"$BATS_TEST_TMPDIR/out" 2>"$BATS_TEST_TMPDIR/err" &
     pid=$!
 }
 
@@ -177,7 +188,7 @@ expect_nothing_left() {
 @test "the second signal leaves no gnuplot and no temporary folder" {
     hanging_gnuplot
     begin report $rare --years 1e9 --method crude -j 1 -O "$BATS_TEST_TMPDIR/page.html"
-    sleep 0.3
+    until_simulating
     kill -TERM $pid
     until_drawing
     kill -TERM $pid

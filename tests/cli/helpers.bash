@@ -74,3 +74,11 @@ refute() {
         return 1
     fi
 }
+
+# Marks, as the first line of a test. tests/support/marks.h explains them.
+mark_long() {
+    [ -n "${LONG_TESTS:-}" ] || skip "long: make test-all runs it"
+}
+mark_statistics() {
+    [ -z "${SANITIZED:-}" ] || skip "only statistics: make test runs it"
+}

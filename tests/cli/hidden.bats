@@ -82,10 +82,8 @@ refused() {
         --charts written/charts
     clean 0 sweep prod.yaml "$source=CANARY1,CANARY2" "${sets[@]}" "${quick[@]}" \
         "${all[@]}" --store written/s.db --charts written/charts
-    for format in table json csv markdown; do
-        clean '0|3|4' plan prod.yaml "${sets[@]}" --slo 90 --vary "$source=CANARY1" \
-            "${quick[@]}" -o "$format" --patch written/patch.yaml
-    done
+    clean '0|3|4' plan prod.yaml "${sets[@]}" --slo 90 --vary "$source=CANARY1" \
+        "${quick[@]}" "${all[@]}" --patch written/patch.yaml
     for format in table json sarif junit markdown; do
         clean '0|3' lint prod.yaml "${sets[@]}" --no-price -o "$format"
     done

@@ -128,7 +128,7 @@ exports() {
 @test "plan" {
     for format in json csv; do
         prints "plan.$format" 0 plan "${design[@]}" --slo 90 --vary replicas=1,3 \
-            --precision 20% -j 1
+            --years 200 --method crude -j 1
     done
 }
 

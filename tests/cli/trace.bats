@@ -28,11 +28,11 @@ design=configs/designs/guide-corrected.yaml
 }
 
 @test "the command that run prints finds the longest outage of that run" {
-    nines run -v -f configs/designs/guide-complete.yaml --method crude --years 400
+    nines run -v -f configs/designs/guide-complete.yaml --method crude --years 400 \
+        --keep-years "$BATS_TEST_TMPDIR/years.csv"
     again=$(sed -n 's/^ *nines \(trace .*\)   # see the longest outage of this run.*/\1/p' "$BATS_TEST_TMPDIR/out")
     nines $again -o json
     jq '[.outages[] | select(.service == "api-read").duration_s] | max' "$BATS_TEST_TMPDIR/out" >"$BATS_TEST_TMPDIR/longest"
-    nines run -f configs/designs/guide-complete.yaml --method crude --years 400 --keep-years "$BATS_TEST_TMPDIR/years.csv"
     # it makes up most of the worst year
     awk -F, -v s="$(cat "$BATS_TEST_TMPDIR/longest")" '{worst = $3} END {exit !(s <= worst && s > worst / 2)}' \
         "$BATS_TEST_TMPDIR/years.csv"

@@ -68,6 +68,7 @@ load helpers
 }
 
 @test "more zones are proposed where the outage of the only zone costs most" {
+    mark_statistics
     for design in "configs/designs/embedded-etcd.yaml -f configs/hosts/one-zone.yaml" \
         configs/designs/kubeadm-3-nodes-1-zone.yaml; do
         # shellcheck disable=SC2086 # a file and a flag

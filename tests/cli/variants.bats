@@ -132,6 +132,7 @@ YAML
 }
 
 @test "one fix has one price in lint, run and compare" {
+    mark_statistics
     price() { grep -m1 -oE 'costs [0-9.]+ min a year \([^)]*\); the fix is free' <<<"$out"; }
     nines lint $guide
     want=$(price)

@@ -117,7 +117,7 @@ sed -i "s/^  $key: .*/&\\n  $key.paper: keys\\n  $key.paper.enabled: bool/" \
     configs/schema/vcluster-chart.yaml
 
 # The tables of delays (-o: not made again) are those of designs without the new rows.
-make --no-print-directory -o build/release/gen/tables.bin OPT_release=-O0 \
+make --no-print-directory -j"$(nproc)" -o build/release/gen/tables.bin OPT_release=-O0 \
     OPT_HOT_release= build/release/nines >log 2>&1 || { cat log; exit 1; }
 nines=build/release/nines
 

@@ -8,6 +8,7 @@
 #include <criterion/criterion.h>
 #include <math.h>
 
+#include "tests/support/marks.h"
 #include "tests/support/problem.h"
 
 #define HALVES 2.3
@@ -78,6 +79,7 @@ static void check_rare(enum sim_method method, double years)
 
 Test(first_outage, rare)
 {
+    test_mark_long();
     check_rare(SIM_METHOD_BIASED, 0.0);
     check_rare(SIM_METHOD_CRUDE, 40000.0);
 }

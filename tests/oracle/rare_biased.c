@@ -9,6 +9,7 @@
 #include <signal.h>
 #include <string.h>
 
+#include "tests/support/marks.h"
 #include "tests/support/problem.h"
 
 static void run(const struct test_problem *problem, enum sim_method method,
@@ -60,6 +61,7 @@ Test(rare_biased, balanced_systems)
  * no scheduled timer tells how long the danger lasts. */
 Test(rare_biased, chains_of_stages)
 {
+    test_mark_statistics();
     check_steady("../chains/stages-1of3");
 }
 
@@ -89,6 +91,7 @@ Test(rare_biased, parts_that_wear_out_begin_at_any_age)
  * normal errors, a false alarm has a chance below 1e-9. */
 Test(rare_biased, the_longer_way_to_an_outage_is_found_too)
 {
+    test_mark_statistics();
     struct test_problem problem;
     struct sim_study study = sim_study_default();
 

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tests/support/marks.h"
 #include "tests/support/problem.h"
 
 #define HALVES 2.3
@@ -122,6 +123,7 @@ Test(sensitivity, elasticities_biased)
 
 Test(sensitivity, crude)
 {
+    test_mark_statistics();
     check_problem("composite-vcluster-3nodes", SIM_METHOD_CRUDE, 0.1);
     check_problem("renewal-zoned-1-1-1", SIM_METHOD_CRUDE, 0.25);
     check_problem("coverage-3", SIM_METHOD_CRUDE, 0.05);

@@ -17,6 +17,7 @@
 
 #include "sim/exact.h"
 #include "sim/study.h"
+#include "tests/support/marks.h"
 #include "tests/support/sample_designs.h"
 
 #define ALL_OFF    ((UINT32_C(1) << HA_N_FMS) - 1u)
@@ -106,6 +107,7 @@ Test(small_designs, one_replica)
 
 Test(small_designs, three_replicas_crash_often)
 {
+    test_mark_statistics();
     static const char *const set[] = {"catalog.pod.crash.rate=20000/y", NULL};
 
     compare(&(struct small){.file = "tests/data/small/external.yaml",
@@ -116,6 +118,7 @@ Test(small_designs, three_replicas_crash_often)
 
 Test(small_designs, three_members_crash)
 {
+    test_mark_long();
     compare(&(struct small){.file = "tests/data/small/embedded.yaml",
                             .on = HA_FM_BIT(POD_CRASH),
                             .crude_years = 2000.0,
@@ -124,6 +127,7 @@ Test(small_designs, three_members_crash)
 
 Test(small_designs, members_of_an_application_crash)
 {
+    test_mark_statistics();
     static const char *const set[] = {"catalog.etcd.crash.rate=20000/y", NULL};
 
     compare(&(struct small){.file = "tests/data/readers/apps/k-of-n.yaml",

@@ -10,6 +10,7 @@
 
 #include "models/infra/infra.h"
 #include "sim/study.h"
+#include "tests/support/marks.h"
 #include "tests/support/sample_designs.h"
 
 #define LOCAL_DISKS "host.storageClasses[0].provisioner=rancher.io/local-path"
@@ -40,6 +41,7 @@ static struct sim_estimate down_by(enum ha_fm cause, const char *const *set,
 
 Test(vcluster_empty_nodes, the_one_node_with_the_pod_fails_in_every_run)
 {
+    test_mark_statistics();
     static const char *const small[] = {NULL};
     static const char *const large[] = {"host.nodePools[0].count=11", NULL};
     const double expected = down_by(HA_FM_NODE_HANG, small, 1).value;
@@ -54,6 +56,7 @@ Test(vcluster_empty_nodes, the_one_node_with_the_pod_fails_in_every_run)
  * rare excursion can raise the estimate by a per cent, and then widens its interval. */
 Test(vcluster_empty_nodes, changes_go_wrong_during_drains_too)
 {
+    test_mark_statistics();
     static const char *const small[] = {LOCAL_DISKS, NULL};
     static const char *const large[] = {LOCAL_DISKS, "host.nodePools[0].count=100",
                                         NULL};

@@ -138,7 +138,8 @@ const struct published_row published_row[] = {
      .measure = availability,
      .unit = "%",
      .low = 99.99,
-     .high = 99.998},
+     .high = 99.998,
+     .is_slow = true},
     {.system = "EC2, a single instance",
      .figure = "at least 99.5 %",
      .source = "AWS Compute SLA",
@@ -171,7 +172,8 @@ const struct published_row published_row[] = {
      .measure = availability,
      .unit = "%",
      .low = 99.92,
-     .high = 99.96},
+     .high = 99.96,
+     .is_slow = true},
     {.system = "EKS, control plane in several zones",
      .figure = "at least 99.95 %",
      .source = "Amazon EKS SLA",
@@ -267,6 +269,11 @@ const uint32_t published_n_rows = sizeof(published_row) / sizeof(published_row[0
 
 double published_measure(const struct published_row *row)
 {
+    return published_measure_to(row, sim_study_default().precision);
+}
+
+double published_measure_to(const struct published_row *row, double precision)
+{
     struct ha_design_request request = {
         .n_files = 1, .file = &row->file, .set = row->set, .catalog = row->catalog};
     struct sim_study study = sim_study_default();
@@ -282,6 +289,7 @@ double published_measure(const struct published_row *row)
         return NAN;
     }
     study.method = row->method;
+    study.precision = precision;
     if (sim_study_run(target.model, &study, &result, &err) == 0) {
         value = row->measure(&result.service[0], row);
         sim_result_release(&result);

@@ -22,6 +22,7 @@ struct published_row {
     const char *unit;
     double low, high; /* published range, in this unit */
     enum sim_method method;
+    bool is_slow; /* not in `make test`, but in `make test-all` */
     bool is_long; /* only in the soak */
     /* Why the model is known to miss the range; NULL: it must not. */
     const char *miss;
@@ -32,6 +33,9 @@ extern const uint32_t published_n_rows;
 
 /* Simulates a row. Returns the figure, or NaN when that fails. */
 double published_measure(const struct published_row *row);
+
+/* Like published_measure, but to this relative precision of the whole downtime. */
+double published_measure_to(const struct published_row *row, double precision);
 
 /* True when the figure lies in the published range, or outside if that is known. */
 bool published_holds(const struct published_row *row, double value);

@@ -8,6 +8,7 @@
 #include <math.h>
 
 #include "sim/dist.h"
+#include "tests/support/marks.h"
 
 static struct sim_arena arena;
 
@@ -108,6 +109,7 @@ Test(engine_dist, density_is_the_derivative)
 /* E[X^k] = integral of the quantile^k over (0, 1), in small steps of H. */
 Test(engine_dist, moments_match_the_quantiles)
 {
+    test_mark_statistics();
     struct sim_dist law[N_LAWS];
     uint32_t n = make_laws(law);
 

@@ -14,6 +14,7 @@
 #include "sim/check.h"
 #include "sim/core/draw.h"
 #include "sim/model.h"
+#include "tests/support/marks.h"
 
 #define KS_LIMIT 2.23
 
@@ -142,6 +143,7 @@ Test(engine_rng, every_law_is_drawn_as_it_is_computed)
  * and tails (1 in 2200) of the ziggurats are tested too. */
 Test(engine_rng, ziggurats_against_gsl)
 {
+    test_mark_statistics();
     enum { N = 3000000 };
     double *u = malloc(N * sizeof(*u));
     struct sim_rng_key key = sim_rng_key_of(5, 0, 0);

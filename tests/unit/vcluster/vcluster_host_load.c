@@ -11,6 +11,7 @@
 #include <criterion/criterion.h>
 
 #include "sim/study.h"
+#include "tests/support/marks.h"
 #include "tests/support/sample_designs.h"
 
 #define SCHEDULING "controlPlane.statefulSet.scheduling."
@@ -48,6 +49,7 @@ static double downtime_s(const char *usage, const char *one, const char *two)
 
 Test(vcluster_host_load, a_full_host_is_worse_and_a_half_full_one_is_not)
 {
+    test_mark_statistics();
     const char *near = SCHEDULING "affinity=null";
     const char *uneven = SCHEDULING "topologySpreadConstraints=null";
 

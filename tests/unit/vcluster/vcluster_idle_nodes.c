@@ -7,6 +7,7 @@
 #include "models/kube/kube.h"
 #include "tests/support/design_support.h"
 #include "tests/support/idle_cases.h"
+#include "tests/support/marks.h"
 #include "tests/support/sample_designs.h"
 #include "tests/support/scene.h"
 
@@ -183,6 +184,7 @@ Test(idle_nodes, nodes_without_rows_wait_for_their_taints_too)
  * new seed would fail with probability 1e-4. */
 Test(idle_nodes, drains_hit_a_pod_as_often_as_with_all_nodes)
 {
+    test_mark_statistics();
     const struct idle_case drains = {.file = SINGLE,
                                      .causes_on = HA_FM_BIT(NODE_DRAIN),
                                      .set = {"host.nodePools[0].count=12"}};

@@ -8,6 +8,7 @@
 
 #include "models/workloads/host/memory_limit.h"
 #include "sim/study.h"
+#include "tests/support/marks.h"
 #include "tests/support/sample_designs.h"
 
 #define YEARS 50.0
@@ -46,6 +47,7 @@ static double hours_down(const char *file, const char *setting, uint32_t service
 /* 26 h with 512Mi, 1 h with 4Gi. One zone outage of 15 h in 50 years adds 0.3 h. */
 Test(vcluster_settings, a_low_memory_limit_stops_a_single_replica)
 {
+    test_mark_statistics();
     const char *single = "configs/designs/single-replica.yaml";
 
     cr_assert_gt(hours_down(single, LIMIT "512Mi", HA_SERVICE_API_READ), 15);

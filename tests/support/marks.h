@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Marks of tests that not every target runs. Call one as the first line of a test.
+ * Where it applies, the test ends there and counts as skipped. tests/cli/helpers.bash
+ * has the same marks.
+ */
+#ifndef TESTS_MARKS_H
+#define TESTS_MARKS_H
+
+/* The test is long by nature: 7 CPU seconds or more. `make test-all` runs it. */
+void test_mark_long(void);
+
+/* The test spends its time on repeating code that other tests run, too, to narrow an
+ * interval. `make test-san` leaves it out. */
+void test_mark_statistics(void);
+
+#endif
