@@ -81,7 +81,7 @@ struct cli_effort cli_effort_default(void);
     {0, "order", CLI_OPT_UINT, &(q)->order, "N", NULL,                                 \
      "exact: phases that approximate a non-exponential delay (default 4)"},            \
     {0, "max-states", CLI_OPT_UINT, &(q)->max_states, "N", NULL,                       \
-     "exact: refuse models with more states (default 4000000)"},                       \
+     "exact: most states (default 4000000; designs 150000)"},                       \
     {0, "seed", CLI_OPT_UINT, &(q)->seed, "N", NULL, "random seed (default 1)"},       \
     {'j', "jobs", CLI_OPT_UINT, &(q)->jobs, "N", NULL,                                 \
      "number of threads (default: all cores); never changes results"}

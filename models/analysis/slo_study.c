@@ -14,6 +14,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/analysis/design_study.h"
 #include "sim/clock.h"
 
 #define ROUGH       0.1 /* precision of a rough look */
@@ -111,7 +112,8 @@ static double next_precision(const struct ha_answer *a, const struct sim_study *
     const struct sim_service_result *s = &a->result.service[study->focus];
     const bool is_rough = ha_answer_precision(a, study->focus) > study->precision;
 
-    if (study->years > 0 || !a->result.is_repeatable) {
+    if (study->years > 0 || study->method == SIM_METHOD_EXACT ||
+        !a->result.is_repeatable) {
         return 0;
     }
     if (is_rough && policy->reaches_precision) {
@@ -170,7 +172,7 @@ int ha_answer_improve(struct ha_answer *a, const struct sim_model *model,
     }
     if (a->n_looks == 0) {
         look.precision = fmax(study->precision, policy->begins_rough ? ROUGH : 0);
-        rc = sim_study_run(model, &look, &a->result, err);
+        rc = ha_study_run(model, &look, slo->is_asked, &a->result, err);
         if (rc != 0) {
             return rc;
         }

@@ -159,6 +159,7 @@ struct ha_host {
     uint32_t drain_batch;     /* nodes that are drained at the same time */
     uint32_t n_tenants;       /* virtual clusters like this one, itself included */
     bool sets_out_of_service; /* automation taints dead nodes out-of-service */
+    bool keeps_pods;          /* NoExecute taints evict no pod */
     double price_control_plane_usd_month;
     /* Of the cpu, memory and pods that other pods request: the share that cannot leave
      * a lost zone. Set with the load of other virtual clusters. */

@@ -99,7 +99,7 @@ static uint64_t hash_host(uint64_t hash, const struct ha_host *host)
     for (size_t i = 0; i < sizeof(numbers) / sizeof(numbers[0]); i++) {
         hash = hash_number(hash, numbers[i]);
     }
-    return hash;
+    return host->keeps_pods ? hash_text(hash, "keeps pods") : hash;
 }
 
 /* What manifests say beyond the values. */

@@ -132,6 +132,7 @@ static void read_rules(struct ha_host_reader *r)
         ha_read_bool(&r->in, r->tree, "repairInPlace", provider->repairs_in_place);
     out->n_tenants = (uint32_t)ha_read_int(&r->in, r->tree, "tenants", 1, 1, 10000);
     out->sets_out_of_service = ha_read_bool(&r->in, r->tree, "outOfService", false);
+    out->keeps_pods = !ha_read_bool(&r->in, r->tree, "taintEviction", true);
     out->drain_limit_s =
         ha_read_duration(&r->in, drain, "limit", provider->drain_limit_s);
     out->drain_is_forced =

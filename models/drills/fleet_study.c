@@ -15,6 +15,7 @@
  * one virtual cluster. So the simulation of one shows how much of its downtime it
  * shares with others.
  */
+#include "models/analysis/design_study.h"
 #include "models/drills/fleet_study.h"
 
 #include <math.h>
@@ -184,7 +185,7 @@ static int study_part(struct ha_fleet_case *c, uint32_t k, struct ha_target *tar
         return 0; /* the model was made before: now the host is too full to start it */
     }
     if (rc == 0) {
-        rc = sim_study_run(target->model, study, &part->result, err);
+        rc = ha_study_run(target->model, study, true, &part->result, err);
     }
     if (rc == 0) {
         part->has_result = true;

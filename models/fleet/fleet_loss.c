@@ -104,6 +104,9 @@ static double tolerated_s(const struct ha_fleet *f, const struct ha_fleet_pod *p
 {
     double seconds = 0;
 
+    if (host_of(f)->keeps_pods) {
+        return -1;
+    }
     if (pod->pod == HA_SCHED_NONE) {
         return HA_OTHERS_TOLERATE_S;
     }

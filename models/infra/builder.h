@@ -39,6 +39,7 @@ struct ha_dist_use {
 struct ha_builder {
     struct sim_arena *arena;
     bool exponential_delays; /* each distribution becomes exponential */
+    bool keeps_repairs;      /* except the durations of failures */
     uint32_t n_slots, cap_slots;
     struct sim_slot *slot;
     struct ha_slot_use *use;

@@ -165,7 +165,8 @@ static void plan_mode(struct ha_infra_plan *plan, struct ha_builder *b,
     f->strike_dist = ha_build_dist(b, sim_dist_exponential(SIM_YEAR_S / rate));
     f->first_dist = f->strike_dist;
     if (f->has_heal) {
-        f->heal_dist = ha_build_dist(b, heal);
+        f->heal_dist =
+            b->keeps_repairs ? ha_build_dist_as_is(b, heal) : ha_build_dist(b, heal);
     }
     if (row->cls == SIM_OTHER) {
         make_periodic(f, b, row->kind);

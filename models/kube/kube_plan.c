@@ -382,7 +382,8 @@ static void lay_out(struct ha_kube_plan *plan)
 
 #define DEFAULT_TOLERATION_S 300.0 /* admission DefaultTolerationSeconds */
 
-static void plan_tolerations(struct ha_kube_plan *plan, struct ha_builder *b)
+static void plan_tolerations(struct ha_kube_plan *plan, struct ha_builder *b,
+                             const struct ha_host *host)
 {
     static const uint32_t taint[2] = {HA_SCHED_TAINT_FLAG(NOT_READY_EXEC),
                                       HA_SCHED_TAINT_FLAG(UNREACHABLE_EXEC)};
@@ -393,6 +394,7 @@ static void plan_tolerations(struct ha_kube_plan *plan, struct ha_builder *b)
             if (!ha_sched_tolerates(plan->sched, load->first_pod, taint[t], &seconds)) {
                 seconds = DEFAULT_TOLERATION_S; /* admission adds the default */
             }
+            seconds = host->keeps_pods ? -1 : seconds;
             load->evict_at_once[t] = !(seconds < 0) && !(seconds > 0);
             load->evict[t] = seconds > 0
                                  ? ha_build_dist(b, sim_dist_deterministic(seconds))
@@ -489,7 +491,7 @@ int ha_kube_plan_init(struct ha_kube_plan *plan, struct ha_builder *b,
         return code;
     }
     plan_load(plan, b, spec->lone_drains);
-    plan_tolerations(plan, b);
+    plan_tolerations(plan, b, host);
     lay_out(plan);
     return 0;
 }

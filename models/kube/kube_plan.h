@@ -200,6 +200,7 @@ struct ha_kube_plan {
     bool has_evictions;     /* some pod is evicted by NoExecute taints */
     bool gate_is_lumped;    /* one delay instead of volume checks (exact solutions) */
     bool backoff_is_flat;   /* crashes are not counted: every back-off is equal */
+    bool takes_first_node;  /* of equally good ones; set by the owner of the plan */
     const void *owner_plan; /* plan of models/workloads; not used here */
     void (*owner_reconcile)(struct ha_kube *k, uint32_t dirty); /* may be NULL */
     size_t head_at, zones_at, nodes_at, pods_at, volumes_at, sched_at, state_end;

@@ -55,7 +55,7 @@ static uint16_t choose(struct ha_kube *k, uint32_t pod,
     SIM_CHECK(v->n_best > 0);
     uint32_t n_nodes = ha_idle_count_best(k, v);
     uint32_t pick = 0;
-    if (n_nodes > 1) {
+    if (n_nodes > 1 && !k->plan->takes_first_node) {
         pick = sim_choose(k->run, k->plan->place_choice + pod, n_nodes, NULL);
     }
     return (uint16_t)ha_idle_take_best(k, v, pick);

@@ -154,6 +154,9 @@ void ha_raft_leader_leaves(struct ha_world *v, uint32_t pod)
 
 void ha_raft_keep_connections(struct ha_world *v, uint32_t pod)
 {
+    if (v->p->program->has_clients) {
+        return; /* only the endpoints decide which of their requests fail */
+    }
     v->pod[pod].data |= HA_DATA_STICKY;
     ha_arm_while(v->run, ha_pod_timer(v, HA_QUORUM_STICKY, pod), true,
                  ha_quorum_plan(v)->sticky);

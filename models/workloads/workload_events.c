@@ -114,7 +114,7 @@ void ha_world_reconcile(struct ha_kube *k, uint32_t dirty)
 
 /* ---- callbacks of the engine ---- */
 
-static void start(const void *plan_ptr, struct sim_run *run)
+void ha_world_start(const void *plan_ptr, struct sim_run *run)
 {
     const struct ha_world_plan *plan = plan_ptr;
     struct ha_kube k = ha_kube_view(&plan->kube, run);
@@ -169,7 +169,7 @@ static bool services_are_fresh(const struct ha_kube *k)
 }
 #endif
 
-static void fire(const void *plan_ptr, struct sim_run *run, uint32_t slot)
+void ha_world_fire(const void *plan_ptr, struct sim_run *run, uint32_t slot)
 {
     const struct ha_world_plan *plan = plan_ptr;
     const struct ha_slot_use use = plan->kube.use[slot];
@@ -311,8 +311,8 @@ static int explain(const void *plan_ptr, const struct sim_run *run, uint32_t slo
 
 void ha_world_set_callbacks(const struct ha_world_plan *plan, struct sim_model *out)
 {
-    out->start = start;
-    out->fire = fire;
+    out->start = ha_world_start;
+    out->fire = ha_world_fire;
     out->down = down;
     out->is_calm = is_calm;
     if (plan->kube.has_many_awake) {

@@ -8,6 +8,10 @@
 /* Lets the programs act on the changed rows: owner_reconcile of the kube plan. */
 void ha_world_reconcile(struct ha_kube *k, uint32_t dirty);
 
+/* `start` and `fire` of a model whose plan is a struct ha_world_plan. */
+void ha_world_start(const void *plan, struct sim_run *run);
+void ha_world_fire(const void *plan, struct sim_run *run, uint32_t slot);
+
 /* Sets the functions of a model with this plan. */
 void ha_world_set_callbacks(const struct ha_world_plan *plan, struct sim_model *out);
 

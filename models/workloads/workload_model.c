@@ -8,6 +8,7 @@
 
 #include "models/objects/render.h"
 #include "models/workloads/behaviour.h"
+#include "models/workloads/coarse_chain.h"
 #include "models/workloads/components.h"
 #include "models/workloads/dependencies.h"
 #include "models/workloads/host/evictions.h"
@@ -240,7 +241,8 @@ static int make_model(const struct ha_design *design,
     struct ha_world_plan *plan = sim_arena_calloc(arena, 1, sizeof(*plan));
     struct ha_builder b;
 
-    ha_build_init(&b, arena, options->exponential_delays);
+    ha_build_init(&b, arena, options->exponential_delays || options->is_coarse);
+    b.keeps_repairs = options->is_coarse && !options->exponential_delays;
     plan->design = design;
     plan->has_leases = !options->no_leases;
     int code = list_programs(plan, arena, err);
@@ -265,6 +267,9 @@ static int make_model(const struct ha_design *design,
         plan_causes(plan, arena);
         ha_extras_place(plan, &b);
         fill_model(plan, &b, out);
+    }
+    if (code == 0 && options->is_coarse) {
+        ha_coarse_chain_make(plan, out);
     }
     return code;
 }

@@ -19,6 +19,7 @@ struct ha_model_options {
     bool flat_backoff; /* a crashed container waits 10 s each time; crashes are not
                           counted */
     bool no_leases;    /* no elections: every replica works as a leader */
+    bool is_coarse;    /* all that coarse_chain.h lists */
     bool lone_drains;  /* the drain of a node begins no campaign (drills) */
     bool all_nodes;    /* simulate idle nodes one by one (simulated_host.c) */
 };

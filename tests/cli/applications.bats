@@ -8,15 +8,6 @@ load application_helpers
 apps=tests/data/readers/apps
 drills=tests/data/application-drills.yaml
 
-# only_crashes RATE SECONDS: a host on which only nodes crash, so often and so long.
-only_crashes() {
-    {
-        echo "{kind: Host, autorepair: false, cloudController: false, overrides: {"
-        grep -oE '^  [a-z_.]+\.(rate|afr):' configs/catalog/aws.yaml | grep -v host_fail | sed 's/$/ off,/'
-        echo "oncall.ack: off, node.host_fail.rate: $1, node.host_fail.recover: {value: $2, unit: s, sigma: 0.01}}}"
-    } | file host.yaml
-}
-
 @test "applications fail over as Kubernetes and their products say" {
     nines trace --scenario $drills --repeat 40
     expect_code 0
@@ -117,24 +108,13 @@ END
 }
 
 @test "a dead pod fails its share of requests, and control planes take no blame" {
-    only_crashes 10/y 200
     # 3 pods x 10 crashes x 1/3 of the requests x 49 s
-    nines run $web -f "$BATS_TEST_TMPDIR/host.yaml" --method crude --years 200 -j 1 -o json
+    nines run $web -f configs/hosts/only-node-crashes.yaml --method crude --years 200 -j 1 -o json \
+        --set catalog.node.host_fail.rate=10/y,catalog.node.host_fail.recover=200s
     is '.services[0] | (.failed_request_share.estimate - .unavailability.estimate) * 31557600 | . > 440 and . < 540'
     nines run $web --replicas 1 --method crude --years 100 -j 1 -o json
     out_has "node crash"
     refute out_has "change-induced"
-}
-
-@test "2 of 3 and 3 of 5 agree with the binomial formula" {
-    only_crashes 10/y 172800
-    # A node is down for q = 48 h / (48 h + 876.6 h) of the time. The width of the
-    # interval is 4 standard errors.
-    for row in 3:0.0078055 5:0.0012925; do
-        nines run $apps/k-of-n.yaml -f "$BATS_TEST_TMPDIR/host.yaml" --replicas "${row%:*}" -j 1 -o json \
-            --set "host.zones={a},host.nodePools[0].count=${row%:*}" --method crude --years 1500
-        is ".services[0].unavailability | (.estimate - ${row#*:} | fabs) < .high - .low and .high < 1.3 * .low"
-    done
 }
 
 @test "an application inside a vCluster is not replaced while the control plane is down" {

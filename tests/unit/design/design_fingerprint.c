@@ -42,6 +42,7 @@ Test(design_fingerprint, changes_with_each_setting)
         "host.autorepair=true",
         "host.repairInPlace=true",
         "host.outOfService=true",
+        "host.taintEviction=false",
         "host.drain.limit=77m",
         "host.drain.forced=true",
         "host.drain.surge=false",
