@@ -59,15 +59,15 @@ enum ha_sched_resource ha_fleet_scarcest(const struct ha_fleet_loss *loss);
 enum ha_reserve { HA_RESERVE_FIT, HA_RESERVE_NODE, HA_RESERVE_ZONE, HA_N_RESERVES };
 
 struct ha_reserves {
-    bool fits;
-    struct ha_fleet_loss node; /* the worst one */
-    uint32_t n_zones;
+    struct ha_fleet_loss node;           /* the worst one */
     struct ha_fleet_loss *zone;          /* of each zone of the host */
     const struct ha_fleet_loss *worst;   /* of these; NULL if only one zone has nodes */
-    uint32_t n_used_zones;               /* that have nodes */
-    bool has_room[HA_N_RESERVES];        /* every pod finds a node */
-    bool stays_up[HA_N_RESERVES];        /* no virtual cluster stays down */
     const char *short_of[HA_N_RESERVES]; /* what the host lacks, without room */
+    uint32_t n_zones;
+    uint32_t n_used_zones; /* that have nodes */
+    bool fits;
+    bool has_room[HA_N_RESERVES]; /* every pod finds a node */
+    bool stays_up[HA_N_RESERVES]; /* no virtual cluster stays down */
 };
 
 /* Plays the losses that decide the reserves up to `last`; the others are false. Without

@@ -86,8 +86,9 @@ class Case:
 
     def check_trace(self, count, size):
         """trace follows one virtual cluster through the loss of zone a."""
-        done = subprocess.run([NINES, "trace", *self.files(count), "--lose", "zone=a", "--for", "2h",
-                               "-o", "json"], capture_output=True, text=True, check=False)
+        done = subprocess.run([NINES, "trace", *self.files(count), "--lose", "zone=a",
+                               "--for", "2h", "-o", "json"],
+                              capture_output=True, text=True, check=False)
         where = (self.seed, count, done.stderr)
         if size["placed"] < size["virtual_clusters"]:
             assert re.search(f"room for {size['placed']} of|cannot be placed", done.stderr), where
