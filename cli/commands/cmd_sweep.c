@@ -30,8 +30,8 @@ static const struct cli_usage usage = {
         "  nines sweep vcluster.yaml replicas=1..5 nodes=2..5 --store sweep.db\n"
         "  nines sweep vcluster.yaml replicas=3,5 zones=1..3 lease=30,60 --shard 0/2 "
         "--store a.db\n"
-        "  nines sweep vcluster.yaml replicas=3,5 zones=1..3 lease=30,60 --merge a.db "
-        "-o csv",
+        "  nines sweep vcluster.yaml replicas=3,5 zones=1..3 lease=30,60 -o csv "
+        "--merge a.db",
     .after =
         "PATH is a path of --set, or a short word:\n"
 #define HA_PARAMETER(name, meaning) "  " #name ": " meaning "\n"

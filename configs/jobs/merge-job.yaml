@@ -29,8 +29,8 @@ spec:
             - --export=csv=/stores/result.csv
             - --jobs=2 # as many as the CPUs below
           resources:
-            requests: {cpu: "2", memory: 512Mi}
-            limits: {memory: 512Mi}
+            requests: {cpu: "2", memory: 1Gi}
+            limits: {memory: 1Gi}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../.."
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-[ $# -gt 0 ] || set -- --precision 10%
+[ $# -gt 0 ] || set -- --precision 20%
 python3 - "$work" "${NINES:-build/nines}" sweep configs/designs/guide-corrected.yaml \
     replicas=1..5 zones=2,3 nodes=3,4 lease=20,30,40,50,60 \
     catalog.node.drain.rate="$(seq -s , -f %g/y 2 2 20)" -j 1 -o csv "$@" <<'PY'
