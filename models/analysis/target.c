@@ -261,7 +261,7 @@ static void keep_raised_quota(struct ha_target *target)
     request->set = set;
 }
 
-static int load_design(const struct ha_design_request *request,
+static int read_design(const struct ha_design_request *request,
                        struct ha_target *target, struct sim_err *err)
 {
     int rc = ha_design_load(request, &target->design, err);
@@ -271,24 +271,37 @@ static int load_design(const struct ha_design_request *request,
     }
     target->has_design = true;
     rc = ha_fleet_load_host(&target->design, err);
-    rc = rc == 0 ? make_model(target, request->may_not_fit, err) : rc;
+    if (rc != 0) {
+        ha_design_release(&target->design);
+        return rc;
+    }
+    target->name = target->design.name;
+    target->cost = ha_cost_of(&target->design);
+    target->fingerprint = ha_fingerprint_design(&target->design);
+    return 0;
+}
+
+int ha_target_complete(struct ha_target *target, struct sim_err *err)
+{
+    if (target->model != NULL) {
+        return 0;
+    }
+    int rc = make_model(target, target->request.may_not_fit, err);
+
     ha_lint_run(&target->lint, &target->design, &target->arena, NULL);
     if (rc == 0 && ha_file_exists(HA_LINT_CONFIG)) {
         rc = ha_lint_ignore(&target->lint, HA_LINT_CONFIG, err);
     }
     if (rc != 0) {
-        ha_design_release(&target->design);
+        ha_target_release(target);
         return rc;
     }
-    if (request->replicas == 0) { /* --replicas raises it again */
+    if (target->request.replicas == 0) { /* --replicas raises it again */
         keep_raised_quota(target);
     }
-    target->name = target->design.name;
     target->about = describe(target);
     target->note = assumptions(target);
-    target->cost = ha_cost_of(&target->design);
     target->backup = ha_backup_of(&target->design);
-    target->fingerprint = ha_fingerprint_design(&target->design);
     return 0;
 }
 
@@ -311,7 +324,7 @@ static struct ha_design_request copy(struct sim_arena *arena,
     return to;
 }
 
-int ha_target_load(const struct ha_design_request *request, struct ha_target *target,
+int ha_target_read(const struct ha_design_request *request, struct ha_target *target,
                    struct sim_err *err)
 {
     const struct ha_target_format *format = NULL;
@@ -326,12 +339,20 @@ int ha_target_load(const struct ha_design_request *request, struct ha_target *ta
     rc = find_format(request, &target->arena, &doc, &format, err);
     if (rc == 0) {
         rc = format != NULL ? load_system(request, format, doc, target, err)
-                            : load_design(request, target, err);
+                            : read_design(request, target, err);
     }
     if (rc != 0) {
         sim_arena_clear(&target->arena);
     }
     return rc;
+}
+
+int ha_target_load(const struct ha_design_request *request, struct ha_target *target,
+                   struct sim_err *err)
+{
+    const int rc = ha_target_read(request, target, err);
+
+    return rc == 0 ? ha_target_complete(target, err) : rc;
 }
 
 void ha_target_release(struct ha_target *target)

@@ -51,6 +51,13 @@ struct ha_target_format {
 int ha_target_load(const struct ha_design_request *request, struct ha_target *target,
                    struct sim_err *err);
 
+/* The two steps of ha_target_load. The first one gives a design its name, cost and
+ * fingerprint. The second one adds the model and the rest, and takes twice as long. On
+ * error nothing is left to release. */
+int ha_target_read(const struct ha_design_request *request, struct ha_target *target,
+                   struct sim_err *err);
+int ha_target_complete(struct ha_target *target, struct sim_err *err);
+
 /* Makes the model of a design again, after a change of target->design. */
 int ha_target_remodel(struct ha_target *target, struct sim_err *err);
 

@@ -16,17 +16,15 @@ void ha_cell_read_answer(struct ha_cell *cell, const struct ha_answer *answer,
     const struct sim_service_result *s = &r->service[study->focus];
     uint32_t i = 0;
 
-    *cell = (struct ha_cell){
-        .state = is_rough ? HA_CELL_HOPELESS : HA_CELL_DONE,
-        .is_flagged = s->is_flagged,
-        .is_partial = r->is_partial,
-        .year_s = r->year_s,
-        .simulated_years = r->simulated_years,
-        .unavailability = s->unavailability,
-        .outages_per_year = s->outages_per_year,
-        .slo_met_share = s->slo_met_share,
-        .changeable_s = ha_changeable_s(r, s),
-    };
+    cell->state = is_rough ? HA_CELL_HOPELESS : HA_CELL_DONE;
+    cell->is_flagged = s->is_flagged;
+    cell->is_partial = r->is_partial;
+    cell->year_s = r->year_s;
+    cell->simulated_years = r->simulated_years;
+    cell->unavailability = s->unavailability;
+    cell->outages_per_year = s->outages_per_year;
+    cell->slo_met_share = s->slo_met_share;
+    cell->changeable_s = ha_changeable_s(r, s);
     snprintf(cell->method, sizeof(cell->method), "%s", r->method);
     snprintf(cell->why, sizeof(cell->why), "%s", s->is_flagged ? s->why : "");
     while (i < s->n_causes && ha_cause_is_shared(s->cause[i].name)) {

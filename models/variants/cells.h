@@ -36,7 +36,7 @@ struct ha_cell {
     char note[512]; /* what was changed so that the design can run; or "" */
 };
 
-/* Fills the state and the estimates of a cell from an answer to this study. */
+/* Fills the state and the estimates of an open cell from an answer to this study. */
 void ha_cell_read_answer(struct ha_cell *cell, const struct ha_answer *answer,
                          const struct sim_study *study);
 

@@ -197,23 +197,39 @@ static int learn(void *context)
     return 0;
 }
 
-/* A hash of everything that decides the answer, except the program. */
-static uint64_t key_of(const struct work *w, const struct sim_study *study)
+/* To name the first service is the same as to name none. */
+static uint64_t service_key_of(const struct work *w)
+{
+    const struct ha_design *design = &w->variant.target->design;
+    const char *name =
+        w->variant.service != NULL ? w->variant.service : w->crew->runner->service;
+
+    return name == NULL || (design->n_services > 0 &&
+                            strcmp(name, design->service[0].name) == 0)
+               ? 0
+               : ha_fingerprint_bytes(name, strlen(name));
+}
+
+/* A hash of everything that decides the answer, except the program. It needs no model,
+ * so an answer that the store has costs little. */
+static uint64_t key_of(const struct work *w)
 {
     const struct ha_runner *r = w->crew->runner;
+    const struct sim_study *study = &r->study;
     const struct ha_target *teacher = w->crew->cells->teacher;
     const uint64_t designs[] = {
         w->variant.target->fingerprint,
-        teacher != NULL && r->experience != NULL ? teacher->fingerprint : 0};
+        teacher != NULL && r->experience != NULL ? teacher->fingerprint : 0,
+        service_key_of(w)};
     const double number[] = {study->method,
                              (double)study->seed,
                              study->years,
                              study->precision,
                              study->confidence,
                              (double)study->max_events,
-                             study->window_s,
-                             study->budget_s,
-                             study->focus,
+                             r->slo.window_s,
+                             r->slo.target_miss,
+                             w->variant.years,
                              study->all_causes,
                              study->first_year,
                              study->order,
@@ -243,44 +259,52 @@ static uint64_t store_key_of(uint64_t key, const struct ha_design *design)
     return ha_fingerprint_bytes(part, sizeof(part));
 }
 
-/* The cell stays open when the study was stopped. */
-static int find_answer(struct work *w, struct sim_study *study)
+static int simulate(struct work *w, struct sim_study *study)
 {
     const struct ha_runner *r = w->crew->runner;
-    const struct ha_cells *cells = w->crew->cells;
-    const uint64_t key = key_of(w, study);
-    const uint64_t store_key = store_key_of(key, &w->variant.target->design);
     struct ha_answer *answer = &w->variant.answer;
-    int rc = 0;
+
+    study->jobs = study->jobs / w->crew->n > 1 ? study->jobs / w->crew->n : 1;
+    study->max_time_s = 0; /* else answers would depend on the machine */
+
+    const int rc = ha_answer_improve(answer, w->variant.target->model, study, &r->slo,
+                                     &r->policy, &w->err);
+
+    if (rc == 0 && answer->n_looks > 0 && !answer->is_stopped) {
+        ha_cell_read_answer(w->cell, answer, study);
+    }
+    return rc == -(int)SIM_ERR_INTERRUPTED ? 0 : rc; /* then the cell stays open */
+}
+
+static int refusal_of(struct work *w)
+{
+    w->err = *w->variant.refusal;
+    return -w->err.code;
+}
+
+/* Asks the store, and makes a model only if it has no answer. */
+static int load(void *context)
+{
+    struct work *w = context;
+    struct ha_cell_store *store = w->crew->cells->store;
+
+    if (!ha_variant_begin_load(&w->variant)) {
+        return refusal_of(w);
+    }
+    const uint64_t key = key_of(w);
+    const uint64_t store_key = store_key_of(key, &w->variant.target->design);
 
     pthread_mutex_lock(&w->crew->lock);
     w->cell->is_recalled =
-        cells->store != NULL && ha_cell_store_find(cells->store, store_key, w->cell);
+        store != NULL && ha_cell_store_find(store, store_key, w->cell);
     pthread_mutex_unlock(&w->crew->lock);
-    if (!w->cell->is_recalled && !w->crew->only_looks_up) {
-        study->jobs = study->jobs / w->crew->n > 1 ? study->jobs / w->crew->n : 1;
-        study->max_time_s = 0; /* else answers would depend on the machine */
-        rc = ha_answer_improve(answer, w->variant.target->model, study, &r->slo,
-                               &r->policy, &w->err);
-    }
-    if (rc == 0 && answer->n_looks > 0 && !answer->is_stopped) {
-        ha_cell_read_answer(w->cell, answer, study);
+    if (!w->cell->is_recalled && !ha_variant_load(&w->variant)) {
+        return refusal_of(w);
     }
     w->cell->key = key;
     w->cell->store_key = store_key;
     ha_cell_read_target(w->cell, w->variant.target);
-    return rc == -(int)SIM_ERR_INTERRUPTED ? 0 : rc;
-}
-
-static int load(void *context)
-{
-    struct work *w = context;
-
-    if (ha_variant_load(&w->variant)) {
-        return 0;
-    }
-    w->err = *w->variant.refusal;
-    return -w->err.code;
+    return 0;
 }
 
 static int load_and_answer(void *context)
@@ -293,8 +317,17 @@ static int load_and_answer(void *context)
     pthread_mutex_lock(&w->crew->loading);
     rc = sim_guard(load, w, &w->err);
     pthread_mutex_unlock(&w->crew->loading);
-    rc = rc == 0 ? make_study(w->crew->runner, &w->variant, &study, &w->err) : rc;
-    rc = rc == 0 ? find_answer(w, &study) : rc;
+    if (rc == -(int)SIM_ERR_MEMORY) {
+        return rc; /* the guard has freed the target */
+    }
+    if (rc == 0 && !w->cell->is_recalled) {
+        rc = make_study(w->crew->runner, &w->variant, &study, &w->err);
+        if (rc != 0) {
+            *w->cell = (struct ha_cell){.key = 0}; /* no cost and no note */
+        } else if (!w->crew->only_looks_up) {
+            rc = simulate(w, &study);
+        }
+    }
     ha_variant_release(&w->variant);
     return rc;
 }

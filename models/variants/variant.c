@@ -50,13 +50,13 @@ void ha_variant_spell(struct ha_variant *variant, struct sim_arena *arena,
     }
 }
 
-bool ha_variant_load(struct ha_variant *variant)
+bool ha_variant_begin_load(struct ha_variant *variant)
 {
     if (variant->target == NULL && variant->refusal == NULL) {
         struct ha_target *target = sim_alloc(1, sizeof(*target));
         struct sim_err err;
         ha_fault_listener *listener = ha_fault_listen(NULL);
-        const int rc = ha_target_load(&variant->request, target, &err);
+        const int rc = ha_target_read(&variant->request, target, &err);
 
         ha_fault_listen(listener);
         if (rc != 0) {
@@ -68,6 +68,24 @@ bool ha_variant_load(struct ha_variant *variant)
         variant->target = target;
     }
     return variant->refusal == NULL;
+}
+
+bool ha_variant_load(struct ha_variant *variant)
+{
+    if (!ha_variant_begin_load(variant)) {
+        return false;
+    }
+    struct sim_err err;
+    ha_fault_listener *listener = ha_fault_listen(NULL);
+    const int rc = ha_target_complete(variant->target, &err);
+
+    ha_fault_listen(listener);
+    if (rc != 0) {
+        sim_free(variant->target);
+        variant->target = NULL;
+        ha_variant_refuse(variant, &err);
+    }
+    return rc == 0;
 }
 
 void ha_variant_refuse(struct ha_variant *variant, const struct sim_err *err)

@@ -52,6 +52,9 @@ void ha_variant_spell(struct ha_variant *variant, struct sim_arena *arena,
 /* Loads the target, unless it is there. Returns false when the variant is refused. */
 bool ha_variant_load(struct ha_variant *variant);
 
+/* As ha_variant_load, but only as far as ha_target_read. ha_variant_load may follow. */
+bool ha_variant_begin_load(struct ha_variant *variant);
+
 /* Marks a variant as refused for this reason. */
 void ha_variant_refuse(struct ha_variant *variant, const struct sim_err *err);
 

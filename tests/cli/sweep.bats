@@ -185,6 +185,14 @@ with sqlite3.connect(sys.argv[1]) as c: c.execute("update cell set outages_per_y
     sweep replicas=3 --store "$store" -o json --set catalog.node.drain.rate=50/y
     [ "$(estimate)" != 77 ]
     [ "$(rows "$store")" = 3 ]
+    sweep replicas=3 --store "$store" -o json --service api-read
+    [ "$(estimate)" = 77 ]
+    for flags in "--service dns" "--slo 99.9" "--slo 99.99/30d" "--set host.usage=50%"; do
+        # shellcheck disable=SC2086
+        sweep replicas=3 --store "$store" -o json $flags
+        [ "$(estimate)" != 77 ]
+    done
+    [ "$(rows "$store")" = 7 ]
 }
 
 @test "a file that is no store is an error, and stays as it is" {
