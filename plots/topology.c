@@ -12,6 +12,7 @@
 
 #include "plots/zone_column.h"
 
+#define WORD_LENGTH   12
 #define MOST_ZONES    6  /* columns of a panel */
 #define LEAST_ZONE_PX 68 /* their width */
 #define MOST_ZONE_PX  260
@@ -31,13 +32,22 @@ struct panel {
     struct ha_name note; /* what is not shown; may be "" */
 };
 
-/* The roles of all panels. Equal words have equal colours. */
+/* The roles of all panels. Equal titles have equal colours. */
 struct roles {
     uint32_t n;
     const struct plot_role *role[MOST_ROLES];
 };
 
 /* ---- roles ---- */
+
+/* The workloads of a chart differ at the ends of their names. */
+static struct ha_name word_of(const char *name)
+{
+    while (strlen(name) > WORD_LENGTH && strchr(name, '-') != NULL) {
+        name = strchr(name, '-') + 1;
+    }
+    return ha_short(name, WORD_LENGTH);
+}
 
 static struct plot_role role_of(const struct ha_design *design,
                                 const struct ha_workload *w)
@@ -52,7 +62,7 @@ static struct plot_role role_of(const struct ha_design *design,
             role.quorum = ha_program_is_quorum(p) && w->replicas > 1 ? p : role.quorum;
         }
     }
-    role.word = ha_short(host != NULL ? host->name : w->name, 12);
+    role.word = word_of(host != NULL ? host->name : w->name);
     role.title = ha_short(
         host != NULL && host->pod_title != NULL ? host->pod_title : w->name, 40);
     if (role.quorum != NULL && role.quorum != host) {
@@ -76,7 +86,8 @@ static void find_roles(struct plot_placement *p, struct roles *roles)
     for (uint32_t w = 0; w < p->design->n_workloads; w++) {
         uint32_t i = 0;
 
-        while (i < roles->n && strcmp(roles->role[i]->word.s, p->role[w].word.s) != 0) {
+        while (i < roles->n &&
+               strcmp(roles->role[i]->title.s, p->role[w].title.s) != 0) {
             i++;
         }
         roles->n += i == roles->n;

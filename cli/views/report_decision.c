@@ -211,12 +211,13 @@ static void add_host(struct cli_document *doc, const struct ha_target *target)
 }
 
 /* What an answer about an application rests on, and its second measure. */
-static void add_application(struct cli_document *doc, const struct ha_finding *f)
+static void add_application(struct cli_document *doc, const struct ha_advice *advice)
 {
+    const struct ha_finding *f = &advice->row[advice->chosen].finding;
     const struct ha_design *design = &f->target->design;
     const struct sim_estimate failed = ha_focus(f)->failed_share;
 
-    if (failed.is_known) {
+    if (failed.is_known && advice->n_designs == 1) { /* else it is below the table */
         add_fact(
             doc, "Failed requests",
             cli_text(
@@ -244,7 +245,7 @@ static void add_facts(struct cli_document *doc, const struct ha_advice *advice)
         cli_add(doc, " %s", advice->words.doubt);
     }
     if (f->target->design.judged != NULL) {
-        add_application(doc, f);
+        add_application(doc, advice);
     }
     if (f->target->has_design) {
         add_host(doc, f->target);

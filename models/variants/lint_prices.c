@@ -81,18 +81,12 @@ static const struct ha_variant *add_variant(struct pricing *p, struct ha_variant
 }
 
 /* The price of a risk begins at 0, so it moves no finding up in the order. It is not
- * needed when the list is full with findings that come before it by their severity. A
- * short list also needs no prices for services of an application that are not
- * judged. */
+ * needed when the list is full with findings that come before it by their severity. */
 static bool is_never_listed(const struct ha_lint *lint, uint32_t i, uint32_t n_listed)
 {
     const enum ha_severity severity = lint->finding[i].rule->severity;
     uint32_t n_before = 0;
 
-    if (n_listed > 0 && n_listed < HA_MOST_FINDINGS && lint->design->judged != NULL &&
-        strcmp(lint->finding[i].service, lint->design->service[0].name) != 0) {
-        return true;
-    }
     for (uint32_t j = 0; j < lint->n; j++) {
         const struct ha_lint_finding *f = &lint->finding[j];
 
@@ -102,13 +96,21 @@ static bool is_never_listed(const struct ha_lint *lint, uint32_t i, uint32_t n_l
     return lint->finding[i].risk != NULL && n_listed > 0 && n_before >= n_listed;
 }
 
-/* Adds the variants of the notes, or of the other findings. */
+/* A note, or a finding about a service of an application that is not judged. */
+static bool is_aside(const struct ha_lint *lint, const struct ha_lint_finding *f)
+{
+    return f->rule->severity == HA_SEVERITY_NOTE ||
+           (lint->design->judged != NULL &&
+            strcmp(f->service, lint->design->service[0].name) != 0);
+}
+
+/* Adds the variants of the findings that are aside, or of the other findings. */
 static void add_pairs(struct pricing *p, bool of_notes, uint32_t n_listed)
 {
     for (uint32_t i = 0; i < p->lint->n; i++) {
         const struct ha_lint_finding *f = &p->lint->finding[i];
 
-        if (f->ignored != NULL || (f->rule->severity == HA_SEVERITY_NOTE) != of_notes ||
+        if (f->ignored != NULL || is_aside(p->lint, f) != of_notes ||
             (f->n_fixes == 0 && f->risk == NULL) ||
             is_never_listed(p->lint, i, n_listed)) {
             continue;

@@ -128,3 +128,21 @@ quick=(--method crude --years 2 -j 1)
     grep -qF "web (judged)" "$BATS_TEST_TMPDIR/r.html"
     refute grep -E "etcd member|etcd's|takes the control plane|down down" "$BATS_TEST_TMPDIR/r.html"
 }
+
+@test "members without a readiness probe stay Ready when the quorum is lost" {
+    workload StatefulSet kv 3 '{name: a, image: etcd}' | file kv.yaml
+    nines trace "$BATS_TEST_TMPDIR/kv.yaml" --do node-crash=kv-1 --do node-crash=kv-2 --for 1h --at 3m
+    out_has "kv down"
+    grep -qE 'kv-0 .* Running, Ready' <<<"$out"
+}
+
+@test "the topology tells workloads with one prefix apart" {
+    {
+        workload StatefulSet release-consul-server 3 '{name: a, image: consul, args: [-server]}'
+        workload Deployment release-consul-injector 1 '{name: a, image: app}'
+    } | file app.yaml
+    nines report "$BATS_TEST_TMPDIR/app.yaml" "${quick[@]}" -O "$BATS_TEST_TMPDIR/r.html"
+    expect_code 0
+    grep -qF ">injector<" "$BATS_TEST_TMPDIR/r.html"
+    grep -qF ">release-consul-injector replica<" "$BATS_TEST_TMPDIR/r.html"
+}

@@ -376,6 +376,10 @@ void ha_app_add_programs(struct ha_app *app, const struct ha_app_part *part)
     if (part->product != NULL) {
         ha_product_describe(part->product, part->settings, w->replicas, &program);
     }
+    if (program.probe == HA_PROBE_QUORUM &&
+        !w->ready_lost.is_set) { /* no readiness probe asks for the quorum */
+        program.probe = HA_PROBE_PROCESS;
+    }
     if (part->product == NULL || (part->product->flags & HA_PRODUCT_DEPLOYED) != 0) {
         program.start = plain_start;
     }
