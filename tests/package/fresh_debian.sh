@@ -72,7 +72,10 @@ cp "$package" "$root/tmp/nines.deb"
 quietly inside apt-get install -y --no-install-recommends /tmp/nines.deb
 main_job package
 quietly inside apt-get purge -y --autoremove nines
-[ -z "$(find "$root/usr" -name '*nines*' | tee /dev/stderr)" ]
+if find "$root/usr" -name '*nines*' | grep .; then
+    echo "These files are left after the removal of the package."
+    exit 1
+fi
 
 echo "== make install"
 quietly inside apt-get install -y --no-install-recommends make
