@@ -87,7 +87,10 @@ cppcheck:
 
 # Tests with a mark (tests/support/marks.h) are left out. A sanitizer exits with 99, since
 # some tests expect its default, 1. The command line is tested also after a failure.
+# NINES_CHECK_EVERY (models/kube/reconcile.c) makes simulations 3 times as fast; `make
+# sanitize` checks every event.
 test-san: export SANITIZED := 1
+test-san: export NINES_CHECK_EVERY := 101
 test-san: export ASAN_OPTIONS := exitcode=99
 test-san: export UBSAN_OPTIONS := exitcode=99:print_stacktrace=1
 test-san: deps ## the quick tests under address and undefined sanitizers

@@ -27,6 +27,7 @@
  * Sources: Kubernetes' own design ("controllers"); see docs/model.
  */
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "models/kube/kube.h"
 
@@ -206,6 +207,24 @@ static bool is_settled(struct ha_kube *k)
     take_turn(k);
     return k->infra.common->dirty == 0 && fingerprint(k) == before;
 }
+
+#define ALWAYS_CHECKED 2000 /* first events of each thread */
+
+/* is_settled costs several times as much as the event itself. With NINES_CHECK_EVERY=N
+ * in the environment, a long run checks only every Nth event. */
+static bool is_check_due(void)
+{
+    static _Thread_local uint64_t n_events;
+    static _Thread_local uint64_t every;
+
+    if (every == 0) {
+        const char *text = getenv("NINES_CHECK_EVERY");
+
+        every = text != NULL ? strtoull(text, NULL, 10) : 1;
+        every += every == 0;
+    }
+    return ++n_events <= ALWAYS_CHECKED || n_events % every == 0;
+}
 #endif
 
 uint32_t ha_kube_reconcile(struct ha_kube *k)
@@ -217,7 +236,7 @@ uint32_t ha_kube_reconcile(struct ha_kube *k)
         take_turn(k);
         SIM_CHECK(++turns < MAX_TURNS);
     }
-    SIM_DEBUG_CHECK(is_settled(k));
+    SIM_DEBUG_CHECK(!is_check_due() || is_settled(k));
     return seen;
 }
 
