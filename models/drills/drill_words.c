@@ -176,7 +176,8 @@ struct ha_text ha_drill_names(const struct ha_drill *drill, enum ha_fm_kind kind
 static bool are_linked(const struct ha_infra_plan *infra, uint32_t a, uint32_t b)
 {
     return a < infra->n_of[HA_KIND_POD] && b < infra->n_of[HA_KIND_POD] &&
-           (infra->pod_links[a].all & infra->pod_links[b].all) != 0;
+           infra->pod_links[a].n_links > 0 && infra->pod_links[b].n_links > 0 &&
+           infra->pod_links[a].first_pod == infra->pod_links[b].first_pod;
 }
 
 /* A role, or a pod that has links. */

@@ -46,7 +46,7 @@ bool ha_infra_has_large_outage(const struct ha_infra *w)
 
 bool ha_infra_is_calm(const struct ha_infra *w)
 {
-    if (w->common->faults != 0 || w->common->failed_links != 0) {
+    if (w->common->faults != 0 || w->common->n_failed_links != 0) {
         return false;
     }
     for (uint32_t z = 0; z < w->plan->n_of[HA_KIND_ZONE]; z++) {

@@ -138,7 +138,7 @@ struct ha_infra_common {
     uint32_t faults; /* region-wide modes */
     uint32_t dirty;  /* enum ha_dirty; 0 between events */
     struct ha_changed changed;
-    uint64_t failed_links; /* one bit each: link_failure.c */
+    uint64_t n_failed_links; /* which ones: ha_infra_failed_links */
 };
 static_assert(sizeof(struct ha_infra_common) == 40, "no hidden padding");
 
@@ -212,7 +212,7 @@ struct ha_fm_plan {
 /* The links among the members of the quorum that a pod belongs to. */
 struct ha_pod_links {
     uint32_t first_pod, first_link;
-    uint64_t all; /* as bits of failed_links; 0: the pod has none that can fail */
+    uint32_t n_links; /* 0: the pod is no member, or the only one */
 };
 
 struct ha_infra_plan {
@@ -240,8 +240,6 @@ struct ha_infra_plan {
     size_t common_at, zones_at, machines_at, disks_at, processes_at, state_end;
     size_t common_note_at, machine_notes_at, disk_notes_at, notes_end;
 };
-
-#define HA_MOST_LINKS 64 /* bits of failed_links */
 
 #define HA_NO_DIST    UINT32_MAX       /* in own_dist: never strikes this entity */
 #define HA_USUAL_DIST (UINT32_MAX - 1) /* in own_dist: as without it */
@@ -428,11 +426,20 @@ static inline uint32_t ha_infra_link_of(const struct ha_infra_plan *plan, uint32
            ha_infra_link(a - links->first_pod, b - links->first_pod);
 }
 
+/* One byte a link, 1 while it has failed. They follow the common row, and exist only if
+ * links can fail. */
+static inline uint8_t *ha_infra_failed_links(const struct ha_infra *w)
+{
+    return (uint8_t *)(w->common + 1);
+}
+
 /* Some link in the quorum of this pod has failed. */
 static inline bool ha_infra_has_failed_link(const struct ha_infra *w, uint32_t pod)
 {
-    return w->common->failed_links != 0 &&
-           (w->common->failed_links & w->plan->pod_links[pod].all) != 0;
+    const struct ha_pod_links *links = &w->plan->pod_links[pod];
+    return w->common->n_failed_links != 0 &&
+           memchr(ha_infra_failed_links(w) + links->first_link, 1, links->n_links) !=
+               NULL;
 }
 
 /* Do these members of one quorum reach each other, as far as their link goes? A member
@@ -440,7 +447,7 @@ static inline bool ha_infra_has_failed_link(const struct ha_infra *w, uint32_t p
 static inline bool ha_infra_link_works(const struct ha_infra *w, uint32_t a, uint32_t b)
 {
     return !ha_infra_has_failed_link(w, a) || a == b ||
-           (w->common->failed_links >> ha_infra_link_of(w->plan, a, b) & 1) == 0;
+           ha_infra_failed_links(w)[ha_infra_link_of(w->plan, a, b)] == 0;
 }
 
 /* Does Karpenter consolidate the node? */

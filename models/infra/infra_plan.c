@@ -197,28 +197,29 @@ static uint32_t count_members(const struct ha_infra_spec *spec, uint32_t first)
     return end - first;
 }
 
-/* Names the links between the members of each quorum, and returns their number. A
- * quorum whose links would be beyond HA_MOST_LINKS has none that fail. */
+/* Names the links between the members of each quorum, and returns their number. */
 static uint32_t plan_links(struct ha_infra_plan *plan, struct sim_arena *arena,
                            const struct ha_infra_spec *spec)
 {
     struct ha_pod_links *of = sim_arena_calloc(arena, spec->n_pods + 1, sizeof *of);
-    const char **name = sim_arena_calloc(arena, HA_MOST_LINKS, sizeof *name);
-    const char **id = sim_arena_calloc(arena, HA_MOST_LINKS, sizeof *id);
     uint32_t n_links = 0;
     for (uint32_t first = 0; first < spec->n_pods;) {
         const uint32_t n = count_members(spec, first);
         const uint32_t more = n > 1 ? n * (n - 1) / 2 : 0;
-        if (more > 0 && n_links + more <= HA_MOST_LINKS) {
-            for (uint32_t i = 0; i < n; i++) {
-                of[first + i] =
-                    (struct ha_pod_links){first, n_links, ha_row_range(n_links, more)};
-            }
-            name_links(arena, plan->pod_name + first, n, name + n_links);
-            name_links(arena, plan->pod_id + first, n, id + n_links);
-            n_links += more;
+        for (uint32_t i = 0; i < n; i++) {
+            of[first + i] = (struct ha_pod_links){first, n_links, more};
         }
+        n_links += more;
         first += n > 0 ? n : 1;
+    }
+    const char **name = sim_arena_calloc(arena, n_links + 1, sizeof *name);
+    const char **id = sim_arena_calloc(arena, n_links + 1, sizeof *id);
+    for (uint32_t pod = 0; pod < spec->n_pods; pod++) {
+        if (of[pod].n_links > 0 && of[pod].first_pod == pod) {
+            const uint32_t n = count_members(spec, pod);
+            name_links(arena, plan->pod_name + pod, n, name + of[pod].first_link);
+            name_links(arena, plan->pod_id + pod, n, id + of[pod].first_link);
+        }
     }
     plan->pod_links = of;
     plan->link_name = name;
@@ -239,6 +240,7 @@ static void lay_out(struct ha_infra_plan *plan, size_t state_at, size_t notes_at
     const uint32_t *n = plan->n_of;
     size_t end = state_at;
     plan->common_at = reserve(&end, 1, sizeof(struct ha_infra_common));
+    end += plan->fm[HA_FM_LINK_FAILURE].is_on ? n[HA_KIND_LINK] : 0;
     plan->zones_at = reserve(&end, n[HA_KIND_ZONE], sizeof(struct ha_infra_zone));
     plan->machines_at = reserve(&end, n[HA_KIND_NODE], sizeof(struct ha_infra_machine));
     plan->disks_at = reserve(&end, n[HA_KIND_VOLUME], sizeof(struct ha_infra_disk));

@@ -187,7 +187,7 @@ static bool holds(const struct ha_kube *k, enum ha_fm fm)
         faults = k->infra.machine[0].faults;
         break;
     case HA_KIND_LINK:
-        return (k->infra.common->failed_links & 1) != 0;
+        return ha_infra_failed_links(&k->infra)[0] != 0;
     default:
         faults = k->infra.disk[0].faults;
         break;

@@ -7,9 +7,6 @@
  * TCP, which stops sending when no acknowledgement comes back. Measured with etcd
  * 3.4.23: tests/data/timing/README.md.
  *
- * The links of all quorums are bits of one word. So a quorum of more than 11 members
- * does not have this mode, nor does one that comes after 64 links of others.
- *
  * Not modelled: links that lose a part of their packets; links between other pods.
  *
  * Sources: configs/catalog, rows link.failure.*.
@@ -18,12 +15,16 @@
 
 static bool can_strike(const struct ha_infra *w, uint32_t link)
 {
-    return (w->common->failed_links >> link & 1) == 0;
+    return ha_infra_failed_links(w)[link] == 0;
 }
 
 static void flip(struct ha_infra *w, uint32_t link)
 {
-    w->common->failed_links ^= UINT64_C(1) << link;
+    uint8_t *has_failed = &ha_infra_failed_links(w)[link];
+
+    w->common->n_failed_links -= *has_failed;
+    *has_failed ^= 1;
+    w->common->n_failed_links += *has_failed;
     /* Who leads, and who hears the leader, concerns all members and their clients. */
     w->common->dirty |= HA_DIRTY_PROCESS;
     w->common->changed.pods = HA_ALL_ROWS;

@@ -177,6 +177,23 @@ Test(workloads_world, failed_links_stay_in_their_quorum)
     sim_script_release(&s.script);
 }
 
+Test(workloads_world, links_fail_also_after_the_first_64)
+{
+    add_app("a", "quorum", 13, 0);
+    add_app("b", "quorum", 3, 0);
+    play();
+    const struct ha_infra_plan *infra = &s.t.plan->kube.infra;
+    const uint32_t first = test_design_pod(&s.t, "b-0");
+
+    cr_assert_eq(infra->n_of[HA_KIND_LINK], 78 + 3);
+    for (uint32_t i = 1; i < 3; i++) {
+        scene_strike(&s, HA_FM_LINK_FAILURE, ha_infra_link_of(infra, first, first + i),
+                     600);
+    }
+    cr_assert_eq(s.script.down, 2, "the leader of b reaches nobody");
+    sim_script_release(&s.script);
+}
+
 enum { A, B, WEB, TOP, ALL, ANY, TWO }; /* the services of add_gates */
 
 static void add_gates(void)
