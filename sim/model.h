@@ -171,6 +171,9 @@ struct sim_model {
                         struct sim_closed_form *out);
     const struct sim_components *components;
     const struct sim_parameters *parameters;
+    /* biased: intervals allow for long outages that were not seen. They do so in full
+     * from this share of the downtime in brief outages on. 0: the default, 0.05. */
+    double many_brief;
 };
 
 /* ---- What a model may call, inside start() and fire() only ---------------- */

@@ -95,4 +95,5 @@ bench: $(B)/bench build/nines ## speed of the engine and of answers, as ratios
 	@tests/bench/advice.sh
 	@tests/bench/dumps.sh
 	@tests/bench/capacity.sh
+	@tests/bench/applications.sh
 	@tests/bench/shards.sh

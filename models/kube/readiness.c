@@ -30,6 +30,10 @@ static void reconcile_ready(struct ha_kube *k, uint32_t pod, uint32_t slot)
     const struct ha_kube_workload *load = ha_kube_workload_of(k, pod);
     bool is_lost = ha_kubelet_is_connected(k, k->pod[pod].node) && !is_serving(k, pod);
     bool is_gone = k->pod[pod].stage != HA_POD_RUNNING;
+    if (!ha_pod_has(k, pod, HA_POD_PROBED) && is_serving(k, pod)) {
+        /* It has restarted before the kubelet could report that it was not Ready. */
+        ha_pod_set(k, pod, HA_POD_PROBED, true);
+    }
     ha_arm_while(k->run, slot, is_lost,
                  is_gone ? k->plan->delay.ready_lost_crash : load->ready_lost);
 }

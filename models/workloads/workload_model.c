@@ -21,6 +21,10 @@
 
 #define FALLBACK_SIGMA 0.7 /* of durations that the catalogue does not have */
 
+/* The default of many_brief fits the elections of etcd, of about a second. Failovers of
+ * applications take 10 to 30 times as long, and hide no more long outages for that. */
+#define APPLICATION_BRIEF 1.0
+
 static_assert(HA_MOST_SERVICES <= SIM_MAX_SERVICES, "the engine measures each service");
 
 static int list_programs(struct ha_world_plan *plan, struct sim_arena *arena,
@@ -227,6 +231,7 @@ static void fill_model(struct ha_world_plan *plan, struct ha_builder *b,
                               .state_bytes = plan->state_end,
                               .notes_bytes = plan->notes_end,
                               .year_s = SIM_YEAR_S};
+    out->many_brief = design->judged != NULL ? APPLICATION_BRIEF : 0;
     ha_world_set_callbacks(plan, out);
     ha_services_name_common(plan, out);
     out->components = ha_world_components(plan, b);

@@ -270,7 +270,8 @@ void sim_bias_plan_pace(struct sim_bias_plan *plan, double events_per_s);
 void sim_bias_plan_visit(struct sim_bias_plan *plan, double visit_s);
 /* Downtime of outages that begin with this group and may not have been seen yet.
  * brief_share: the part of all downtime that is in sim_bias_totals.brief_s. */
-double sim_bias_unseen_s(const struct sim_bias_group *group, double brief_share);
+double sim_bias_unseen_s(const struct sim_model *model,
+                         const struct sim_bias_group *group, double brief_share);
 /* Sets how many excursions begin and are followed, for batches of n_visits visits. */
 void sim_bias_allocate(struct sim_bias_plan *plan,
                        const struct sim_bias_learned *learned, double n_visits);

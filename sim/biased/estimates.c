@@ -165,7 +165,8 @@ static double rare_share(const struct sim_batches *view,
             group.up_s += batch[i].learned->group[g].up_s;
             group.hits += batch[i].learned->group[g].hits;
         }
-        const double share = sim_bias_unseen_s(&group, brief_s / seen_s) / seen_s;
+        const double share =
+            sim_bias_unseen_s(plan->model, &group, brief_s / seen_s) / seen_s;
         sum2 += share * share;
     }
     return sqrt(sum2);

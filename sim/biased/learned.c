@@ -79,9 +79,12 @@ void sim_bias_learned_merge(struct sim_bias_learned *learned,
  * made intervals four times as wide as their coverage needs. So it shrinks with the
  * share of brief outages. Both constants are empirical.
  */
-double sim_bias_unseen_s(const struct sim_bias_group *group, double brief_share)
+double sim_bias_unseen_s(const struct sim_model *model,
+                         const struct sim_bias_group *group, double brief_share)
 {
-    return UNSEEN * fmin(brief_share / MANY_BRIEF, 1.0) * group->up_s /
+    const double many = model->many_brief > 0.0 ? model->many_brief : MANY_BRIEF;
+
+    return UNSEEN * fmin(brief_share / many, 1.0) * group->up_s /
            fmax(group->hits, 1.0);
 }
 
