@@ -141,7 +141,7 @@ static bool clear_old(struct ha_kube *k, const struct ha_kube_workload *load)
 void ha_deployment_reconcile(struct ha_kube *k, const struct ha_kube_workload *load)
 {
     if (load->is_statefulset || !ha_kube_api_is_up(k) ||
-        (has_own_controller(load) && !load->owner->may_create(k))) {
+        !ha_owner_may_create(k, load)) {
         return;
     }
     if (load->is_recreated && k->head->rolling != 0 && clear_old(k, load)) {

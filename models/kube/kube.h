@@ -52,6 +52,14 @@ void ha_drain_fire_retry(struct ha_kube *k, uint32_t pod);
 void ha_drain_fire_limit(struct ha_kube *k);
 void ha_operator_fire(struct ha_kube *k);
 
+/* Can the controller of this workload act, as far as its owner knows? Pure. */
+static inline bool ha_owner_may_create(const struct ha_kube *k,
+                                       const struct ha_kube_workload *load)
+{
+    return load->owner == NULL || load->owner->may_create == NULL ||
+           load->owner->may_create(k);
+}
+
 /* Is the node in the batch that is being maintained? Pure. */
 static inline bool ha_drain_has(const struct ha_kube *k, uint32_t node)
 {

@@ -42,8 +42,8 @@ struct ha_kube_owner {
     /* Would its readiness probe succeed now? Asked only while RUNNING. Pure.
      * NULL: always. */
     bool (*is_serving)(const struct ha_kube *k, uint32_t pod);
-    /* Can the controller of this Deployment act now (create a missing pod, continue a
-     * roll-out)? Only for Deployments with a controller outside the host cluster. Call
+    /* Can the controller of this workload act now (create a missing pod, continue a
+     * roll-out)? Only for workloads with a controller outside the host cluster. Call
      * ha_kube_touch when it changes. Pure. NULL: always. */
     bool (*may_create)(const struct ha_kube *k);
     /* Would a process started now exit again, because something outside its pod is

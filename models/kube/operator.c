@@ -69,7 +69,8 @@ static bool is_held_back(const struct ha_kube *k, uint32_t pod)
 {
     const struct ha_kube_workload *load = ha_kube_workload_of(k, pod);
     return k->pod[pod].stage == HA_POD_ABSENT && load->is_ordered_ready &&
-           pod < load->first_pod + load->replicas && ha_quota_allows(k, load);
+           pod < load->first_pod + load->replicas && ha_quota_allows(k, load) &&
+           ha_owner_may_create(k, load);
 }
 
 static bool is_stuck(const struct ha_kube *k, uint32_t pod)

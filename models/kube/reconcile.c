@@ -64,7 +64,8 @@ static const struct controller controllers[] = {
      .inputs = HA_DIRTY_COMMON | HA_DIRTY_ZONE | HA_DIRTY_POD | HA_DIRTY_READY |
                HA_DIRTY_ROLLOUT},
     {.workload = ha_statefulset_reconcile,
-     .inputs = HA_DIRTY_COMMON | HA_DIRTY_POD | HA_DIRTY_READY | HA_DIRTY_ROLLOUT},
+     .inputs = HA_DIRTY_COMMON | HA_DIRTY_POD | HA_DIRTY_READY | HA_DIRTY_ROLLOUT |
+               HA_DIRTY_OWNER},
     {.workload = ha_deployment_reconcile,
      .inputs = HA_DIRTY_COMMON | HA_DIRTY_POD | HA_DIRTY_READY | HA_DIRTY_ROLLOUT |
                HA_DIRTY_OWNER},
@@ -74,7 +75,8 @@ static const struct controller controllers[] = {
      .inputs = MACHINES | HA_DIRTY_POD | HA_DIRTY_VOLUME},
     {.whole = ha_spares_reconcile, .inputs = MACHINES | HA_DIRTY_POD | HA_DIRTY_VOLUME},
     {.whole = ha_idle_reconcile, .inputs = MACHINES | HA_DIRTY_POD | HA_DIRTY_VOLUME},
-    {.whole = ha_operator_reconcile, .inputs = MACHINES | HA_DIRTY_POD | HA_DIRTY_DISK},
+    {.whole = ha_operator_reconcile,
+     .inputs = MACHINES | HA_DIRTY_POD | HA_DIRTY_DISK | HA_DIRTY_OWNER},
     {.volume = ha_volume_reconcile,
      .inputs = MACHINES | HA_DIRTY_POD | HA_DIRTY_VOLUME | HA_DIRTY_DISK},
     {.pod = ha_readiness_reconcile,

@@ -81,7 +81,8 @@ static void roll_budgeted(struct ha_kube *k, const struct ha_kube_workload *set)
 
 void ha_statefulset_reconcile(struct ha_kube *k, const struct ha_kube_workload *set)
 {
-    if (!set->is_statefulset || !ha_infra_host_api_is_up(&k->infra)) {
+    if (!set->is_statefulset || !ha_infra_host_api_is_up(&k->infra) ||
+        !ha_owner_may_create(k, set)) {
         return;
     }
     bool all_fit = create_missing(k, set);

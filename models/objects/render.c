@@ -197,10 +197,12 @@ static const struct ha_yaml *render_pod(struct ha_renderer *r,
         ha_tree_set_text(arena, labels, "statefulset.kubernetes.io/pod-name", name);
         ha_tree_set_text(arena, labels, "apps.kubernetes.io/pod-index",
                          sim_arena_printf(arena, "%u", ordinal));
-        set_owner(arena, meta, "apps/v1", "StatefulSet", w->name);
-    } else if (w->synced_by != NULL) {
+    }
+    if (w->synced_by != NULL) {
         set_owner(arena, meta, "v1", "Service", w->synced_by);
-    } else {
+    } else if (w->node == NULL && w->is_statefulset) {
+        set_owner(arena, meta, "apps/v1", "StatefulSet", w->name);
+    } else if (w->node == NULL) {
         set_owner(arena, meta, "apps/v1", "ReplicaSet",
                   sim_arena_printf(arena, "%s-rs", w->name));
     }

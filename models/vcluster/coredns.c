@@ -14,6 +14,9 @@
  * at least one of these pods is in the endpoints and its process runs. If the
  * containers are killed because they have no store, DNS is down too.
  *
+ * Applications inside the tenant are replaced in the same way. Those with a StatefulSet
+ * or a leader keep the process of their behaviour, which starts without the API.
+ *
  * Not modelled: new records (they need the API); lookups of names outside the
  * cluster.
  *
@@ -47,7 +50,8 @@ static bool controllers_work(const struct ha_world *v)
     return ha_kcm_works(&kcm) && last.p->behaviour->is_up(&last, &bad);
 }
 
-static void reconcile(struct ha_world *v, struct ha_kube *k)
+/* Brings can_create up to date. Returns whether the API serves. */
+static bool follow_control_plane(struct ha_world *v, struct ha_kube *k)
 {
     const struct ha_world servers = ha_world_as(v, ha_vc_plan(v)->api);
     const bool api = ha_process_any_serves(&servers);
@@ -57,6 +61,13 @@ static void reconcile(struct ha_world *v, struct ha_kube *k)
         ha_api_row(v)->can_create = can_create;
         ha_kube_touch(k, HA_ALL_ROWS);
     }
+    return api;
+}
+
+static void reconcile(struct ha_world *v, struct ha_kube *k)
+{
+    const bool api = follow_control_plane(v, k);
+
     for (uint32_t pod = v->p->first; pod < v->p->first + v->p->n_pods; pod++) {
         if (v->pod[pod].phase == HA_APP_WAITING && api) {
             ha_process_begin(v, pod);
@@ -75,7 +86,7 @@ static void blame(const struct ha_world *v, uint32_t pod, struct ha_shares *s)
     }
 }
 
-const struct ha_process ha_tenant_process = {
+static const struct ha_process tenant_process = {
     .started = started,
     .stopping = ha_process_leave,
     .reconcile = reconcile,
@@ -83,3 +94,30 @@ const struct ha_process ha_tenant_process = {
     .blame = blame,
     .answers = {.is_serving = ha_process_is_ready, .may_create = may_create},
 };
+
+static void reconcile_stateful(struct ha_world *v, struct ha_kube *k)
+{
+    const struct ha_process *own = v->p->behaviour->process;
+
+    (void)follow_control_plane(v, k);
+    if (own->reconcile != NULL) {
+        own->reconcile(v, k);
+    }
+}
+
+void ha_tenant_adopt(struct ha_program_plan *p, const struct ha_program_plan *api,
+                     struct sim_arena *arena)
+{
+    p->api = api;
+    p->watches = HA_ALL_ROWS;
+    if (p->behaviour->leader == NULL && !p->program->workload->is_statefulset) {
+        p->process = &tenant_process;
+        return;
+    }
+    struct ha_process *process = sim_arena_alloc(arena, sizeof(*process));
+
+    *process = *p->behaviour->process;
+    process->reconcile = reconcile_stateful;
+    process->answers.may_create = may_create;
+    p->process = process;
+}

@@ -69,6 +69,8 @@ bool ha_kcm_works(const struct ha_world *v);
 
 /* ---- coredns.c ---- */
 
-extern const struct ha_process ha_tenant_process;
+/* Makes a program run inside the tenant whose API servers are `api`. */
+void ha_tenant_adopt(struct ha_program_plan *p, const struct ha_program_plan *api,
+                     struct sim_arena *arena);
 
 #endif

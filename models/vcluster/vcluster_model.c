@@ -33,8 +33,7 @@ static void specialise(struct ha_world_plan *plan, struct sim_arena *arena)
         if (p->program->workload == api->program->workload) {
             p->store = store;
         } else if (p->program->workload->needs_api) {
-            p->process = &ha_tenant_process;
-            p->watches = HA_ALL_ROWS;
+            ha_tenant_adopt(p, api, arena);
         }
     }
 }

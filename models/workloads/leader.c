@@ -12,7 +12,8 @@
  * graceful stop releases the lease only if the program says so.
  *
  * The primary of a database is such a holder, too. Its program has a failover time in
- * place of the times of a Lease, and may keep its lock elsewhere.
+ * place of the times of a Lease, and may keep its lock elsewhere. An application inside
+ * a vCluster has its Lease on the API of that vCluster.
  *
  * A takeover can fail (failover.fail_prob): the new holder renews the lease, but its
  * controllers do nothing until people restart the container.
@@ -48,9 +49,18 @@ static bool has_lease(const struct ha_world *v)
     return v->p->constants != NULL;
 }
 
-static bool host_api_is_up(const struct ha_world *v)
+/* The system that keeps the lease answers. */
+static bool lock_is_up(const struct ha_world *v)
 {
-    return v->p->program->has_own_lock || ha_infra_host_api_is_up(&v->k->infra);
+    if (v->p->program->has_own_lock) {
+        return true;
+    }
+    if (v->p->api == NULL) {
+        return ha_infra_host_api_is_up(&v->k->infra);
+    }
+    const struct ha_world servers = ha_world_as(v, v->p->api);
+
+    return ha_process_any_serves(&servers);
 }
 
 static bool has_voters(const struct ha_world *v)
@@ -63,10 +73,10 @@ static bool has_voters(const struct ha_world *v)
     return missing == 0;
 }
 
-/* Leader election in this pod runs, and its calls reach the host's API. */
+/* Leader election in this pod runs, and its calls reach the lease. */
 static bool can_try(const struct ha_world *v, uint32_t pod)
 {
-    return ha_process_is_up(v, pod) && host_api_is_up(v) && v->pod[pod].is_reachable &&
+    return ha_process_is_up(v, pod) && lock_is_up(v) && v->pod[pod].is_reachable &&
            (v->p->program->is_guest || ha_kube_disk_works(v->k, pod)) &&
            (pod == ha_lease_row(v)->holder || has_voters(v));
 }
@@ -175,7 +185,10 @@ static void holder_stops(struct ha_world *v, struct ha_kube *k)
     uint32_t pod = ha_lease_row(v)->holder;
 
     if (pod != HA_NO_POD && ha_process_is_up(v, pod)) {
-        uint8_t cause = ha_infra_common_cause(&k->infra);
+        const struct ha_world servers = ha_world_as(v, v->p->api);
+        uint8_t cause = v->p->api != NULL && !lock_is_up(v)
+                            ? ha_program_cause(&servers)
+                            : ha_infra_common_cause(&k->infra);
 
         ha_kube_kill_container(k, pod, cause);
     }
@@ -236,7 +249,7 @@ static bool is_calm(const struct ha_world *v)
 static bool is_up(const struct ha_world *v, double *bad)
 {
     *bad = 0.0;
-    if (!host_api_is_up(v)) {
+    if (!lock_is_up(v)) {
         return false;
     }
     return has_lease(v)
@@ -248,7 +261,11 @@ static void blame(const struct ha_world *v, struct ha_shares *s)
 {
     const uint8_t host = ha_infra_host_api_cause(&v->k->infra);
 
-    if (!host_api_is_up(v) && host != SIM_NO_CAUSE) {
+    if (!lock_is_up(v) && v->p->api != NULL) {
+        const struct ha_world servers = ha_world_as(v, v->p->api);
+
+        servers.p->behaviour->blame(&servers, s);
+    } else if (!lock_is_up(v) && host != SIM_NO_CAUSE) {
         ha_blame_add(s, host, 1.0);
     } else if (!has_lease(v)) {
         ha_behaviour_replicas.blame(v, s);

@@ -91,6 +91,7 @@ struct ha_program_plan {
     const struct ha_process *process;    /* of its container */
     const struct ha_program_plan *main;  /* the program of its pods that is no guest */
     const struct ha_program_plan *store; /* a quorum that it needs to serve, or NULL */
+    const struct ha_program_plan *api;   /* keeps its lease; NULL: the host's API */
     const void *constants;               /* of its behaviour */
     const char *leader_title;            /* "etcd leader"; NULL: nobody is elected */
     uint32_t index;

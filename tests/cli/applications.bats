@@ -133,7 +133,37 @@ measure:
 END
     nines trace --scenario "$BATS_TEST_TMPDIR/drill.yaml"
     expect_code 0
-    nines run configs/designs/single-replica.yaml -f $zk -f "$BATS_TEST_TMPDIR/inside.yaml"
-    expect_code 2
-    err_has "only stateless Deployments"
+}
+
+@test "so is a member of a quorum, and a leader needs the API of the vCluster" {
+    file inside.yaml <<<'{kind: Workloads, runsIn: vcluster}'
+    file drill.yaml <<END
+apiVersion: nines/v1
+kind: Scenario
+name: the quorum goes on, and its container restarts, but no pod is created
+design: [$PWD/configs/designs/single-replica.yaml, $PWD/$zk, inside.yaml]
+steps:
+  - {at: 1m, do: volume-stall, target: API replica, for: 1h}
+  - {at: 10m, do: pod-crash, target: zk-1}
+  - {at: 20m, do: delete-pod, target: zk-2}
+measure:
+  - {downtime: zk, expect: {atMost: 0s}}
+  - {downtime: zk-1, expect: {atLeast: 1s, atMost: 1m}}
+  - {downtime: zk-2, expect: {atLeast: 40m, atMost: 55m}}
+---
+apiVersion: nines/v1
+kind: Scenario
+name: the lock of Patroni
+design: [$PWD/configs/designs/single-replica.yaml, $PWD/$db, inside.yaml]
+steps:
+  - {at: 1m, do: volume-stall, target: API replica, for: 1h}
+measure:
+  - {downtime: db, expect: {atLeast: 59m, atMost: 70m}}
+END
+    nines trace --scenario "$BATS_TEST_TMPDIR/drill.yaml"
+    expect_code 0
+    nines run configs/designs/single-replica.yaml -f $db -f "$BATS_TEST_TMPDIR/inside.yaml" \
+        --service db --method crude --years 20 -j 1 -o json
+    is '.services[] | select(.name == "db") | .causes | any(.name == "certificate renewal") and
+        all(.name != "other" or .share < 0.05)'
 }

@@ -217,8 +217,8 @@ Test(application_failovers, a_roll_out_of_the_only_replica_is_no_outage)
     }
 }
 
-/* The old pod serves during its preStop hook. Then its object goes (1.25 s), the new pod
- * is placed (1 s), starts (3 s), is probed (10 s) and becomes an endpoint (1 s). */
+/* The old pod serves during its preStop hook. Then its object goes (1.25 s), the new
+ * pod is placed (1 s), starts (3 s), is probed (10 s) and becomes an endpoint (1 s). */
 Test(application_failovers, recreate_is_an_outage)
 {
     struct sample down = {0};

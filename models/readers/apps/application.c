@@ -226,15 +226,6 @@ static void put_in_vcluster(struct ha_app *app, struct ha_app_part *part)
         sim_err_hint(app->in.err,
                      "rename the workload, or the vCluster: --release NAME");
     }
-    if ((w->is_statefulset || strcmp(part->behaviour, "replicas") != 0) &&
-        ha_read_fail(
-            &app->in, part->object,
-            "%.60s has a volume, a leader or a StatefulSet; inside a vCluster only "
-            "stateless Deployments are simulated",
-            w->name)) {
-        sim_err_hint(app->in.err,
-                     "simulate it on the host: leave out the values and runsIn");
-    }
     w->needs_api = true;
     w->synced_by = design->vcluster.name;
 }
