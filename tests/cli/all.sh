@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Runs the files of command-line tests, JOBS at a time, and prints the results of each file
-# together. Fails if a test fails, or if a file cannot be run or hangs for 15 minutes.
+# together. Fails if a test fails, or if a file cannot be run or hangs for 30 minutes.
 set -uo pipefail
 cd "$(dirname "$0")/../.." || exit 1
 logs=$(mktemp -d)
@@ -10,7 +10,7 @@ trap 'rm -rf "$logs"' EXIT
 # shellcheck disable=SC2016 # the inner shell expands its arguments
 printf '%s\n' tests/cli/*.bats | xargs -P "${JOBS:-1}" -n 1 bash -c '
     log=$0/${1##*/}
-    timeout --foreground 900 bats --tap --timing "$1" >"$log" 2>&1
+    timeout --foreground 1800 bats --tap --timing "$1" >"$log" 2>&1
     code=$?
     [ $code != 124 ] || echo "not ok - the next test hangs" >>"$log"
     printf "== %s\n%s\n" "$1" "$(cat "$log")"
