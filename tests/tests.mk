@@ -2,7 +2,7 @@
 # Part of the Makefile: tests of what the program answers, and of its speed.
 
 .PHONY: test test-all test-unit test-rows test-library test-cli long-tests soak \
-        soak-advice validation references settings bench
+        soak-advice validation references reference settings bench
 
 # ---- tests ------------------------------------------------------------------
 # One Criterion program per folder; each test runs in a process of its own.
@@ -72,15 +72,20 @@ soak-advice: build/nines ## follow the advice for 100 random designs and 30 flee
 	@tests/cli/followed_advice.py build/nines 1 100
 	@mkdir -p $(B)/fleets && tests/cli/random_fleets.py build/nines $(B)/fleets 1 30
 
-validation: $(B)/soak ## the same, written to docs/validation.md
+validation: $(B)/soak ## the same, written to docs/reference/validation.md
 	@{ $(SOAK); } > $(B)/validation.md; held=$$?; \
-	  cp $(B)/validation.md docs/validation.md; exit $$held
+	  cp $(B)/validation.md docs/reference/validation.md; exit $$held
 
 references: $(B)/soak ## the plain runs that the soak compares with; after a change of the model
 	@$(B)/soak references > $(B)/designs.tsv && cp $(B)/designs.tsv tests/data/plain/
 
-settings: build/nines ## measure what each setting changes, for docs/settings.md (10 min)
-	@tests/bench/settings.py > $(B)/settings.md && cp $(B)/settings.md docs/settings.md
+reference: build/nines ## write docs/reference from the tables, and the README's picture
+	@tests/docs/reference.py build/nines docs/reference
+	@build/nines compare configs/designs/guide.yaml --replicas 3,5,7 --charts $(B)/charts >/dev/null
+	@cp $(B)/charts/causes.svg docs/causes.svg
+
+settings: build/nines ## measure what each setting changes, for docs/reference/settings.md (10 min)
+	@tests/bench/settings.py > $(B)/settings.md && cp $(B)/settings.md docs/reference/settings.md
 
 # ---- bench ------------------------------------------------------------------
 $(B)/bench: $(patsubst %.c,$(B)/%.o,$(wildcard tests/bench/*.c) tests/support/kofn.c \

@@ -10,7 +10,7 @@
  *     explain zone.major      the values below zone.major, with range and source
  *     explain api-read        when the service api-read is up
  *     explain causes          all root causes, with the keys of their rate and duration
- *     explain "zone outage"   one root cause, with its rate, duration and their sources
+ *     explain "zone outage"   one root cause (explain_causes.c)
  *     explain controlPlane    a key of vcluster.yaml (explain_values.c)
  *     explain findings        what nines lint looks for
  *     explain no-selector     one of these mistakes
@@ -96,7 +96,7 @@ static bool explain_fields(const struct ha_field *field, size_t n, const char *t
     return is_any;
 }
 
-static void print_param(const struct ha_catalog *catalog, enum ha_param i)
+void cli_explain_param(const struct ha_catalog *catalog, enum ha_param i)
 {
     const struct ha_param_value *v = &catalog->value[i];
 
@@ -136,7 +136,7 @@ static bool explain_params(const char *word, const struct ha_catalog *catalog)
     }
     for (int i = 0; i < HA_N_PARAMS; i++) {
         if (is_below(ha_param_key((enum ha_param)i), word)) {
-            print_param(catalog, (enum ha_param)i);
+            cli_explain_param(catalog, (enum ha_param)i);
             is_any = true;
         }
     }
@@ -151,53 +151,6 @@ static bool explain_service(const char *word)
                    s->meaning, s->words);
             return true;
         }
-    }
-    return false;
-}
-
-/* ---- root causes ---- */
-
-static const char *param_or_none(enum ha_param param)
-{
-    return param == HA_N_PARAMS ? "-" : ha_param_key(param);
-}
-
-static void list_causes(void)
-{
-    struct cli_document doc;
-
-    cli_document_init(&doc);
-    cli_table(&doc, "CAUSE", "RATE", "DURATION");
-    for (int i = 0; i < HA_N_FMS; i++) {
-        cli_row(&doc, ha_fm_row[i].title, ha_param_key(ha_fm_row[i].rate),
-                param_or_none(ha_fm_row[i].duration));
-    }
-    cli_document_print(stdout, &doc);
-    puts("\nOrders for nines trace --do are these causes, written with dashes "
-         "(planned-drain),\nand delete-pod.");
-    printf(
-        "\nnines explain CAUSE shows these values and their sources. Each cause has a "
-        "page in\ndocs/model/.\n");
-}
-
-static bool explain_cause(const char *word, const struct ha_catalog *catalog)
-{
-    if (strcmp(word, "causes") == 0) {
-        list_causes();
-        return true;
-    }
-    for (int i = 0; i < HA_N_FMS; i++) {
-        if (strcmp(word, ha_fm_row[i].title) != 0 &&
-            strcmp(word, ha_fm_row[i].key) != 0) {
-            continue;
-        }
-        printf("%s: a root cause, described in docs/model/%s.md\n", ha_fm_row[i].title,
-               ha_fm_row[i].key);
-        print_param(catalog, ha_fm_row[i].rate);
-        if (ha_fm_row[i].duration != HA_N_PARAMS) {
-            print_param(catalog, ha_fm_row[i].duration);
-        }
-        return true;
     }
     return false;
 }
@@ -358,7 +311,7 @@ static int explain(const char *word, const char *catalog_name)
     sim_arena_init(&arena);
     if (ha_catalog_read_builtin(&arena, catalog_name, NULL, &catalog, &err) != 0) {
         code = cli_fail(&err);
-    } else if (!explain_service(word) && !explain_cause(word, &catalog) &&
+    } else if (!explain_service(word) && !cli_explain_cause(word, &catalog) &&
                !explain_params(word, &catalog) && !explain_word(word) &&
                !explain_finding(word) && !cli_explain_values(word) &&
                !explain_host_key(word)) {

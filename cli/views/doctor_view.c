@@ -11,16 +11,16 @@ static void add_coverage(struct cli_document *doc)
     const struct ha_coverage *row = ha_coverage_rows(&n);
 
     cli_heading(doc, "What the model covers");
-    cli_table(doc, "rule", "state", "title")->is_head_hidden = true;
+    cli_table(doc, "state", "title")->is_head_hidden = true;
     doc->last->indent = 2;
     for (uint32_t i = 0; i < n; i++) {
-        cli_row(doc, row[i].rule, ha_coverage_word(row[i].state), row[i].title);
+        cli_row(doc, ha_coverage_word(row[i].state), row[i].title);
     }
     cli_heading(doc, "What the model leaves out");
     cli_block(doc, CLI_VALUES)->indent = 2;
     for (uint32_t i = 0; i < n; i++) {
-        if (row[i].state != HA_COVERAGE_DONE) {
-            cli_row(doc, row[i].rule, row[i].note);
+        if (ha_coverage_gap(&row[i]) != NULL) {
+            cli_row(doc, row[i].title, ha_coverage_gap(&row[i]));
         }
     }
 }

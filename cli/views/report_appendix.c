@@ -201,9 +201,8 @@ static void add_limits(struct cli_document *doc, const struct ha_design *design)
         cli_item(doc, "%s has no effect here: %s.", idle->path, idle->why);
     }
     for (uint32_t i = 0; i < n; i++) {
-        if (row[i].state != HA_COVERAGE_DONE) {
-            cli_item(doc, "%s (%s): %s", row[i].title, ha_coverage_word(row[i].state),
-                     row[i].note);
+        if (ha_coverage_gap(&row[i]) != NULL) {
+            cli_item(doc, "%s: %s", row[i].title, ha_coverage_gap(&row[i]));
         }
     }
 }

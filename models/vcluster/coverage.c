@@ -5,9 +5,11 @@
  * R1-R16 are rules of the tenant control plane (quorum, replicas, probes, leases,
  * DNS, data). E1-E12 are rules of the host (nodes, pods, controllers, volumes,
  * budgets, drains). Each row says done, partly or not yet, and what is not modelled.
- * `nines doctor` and docs/model/coverage.md show the table.
+ * `nines doctor` and docs/reference/rules.md show the table.
  */
 #include "models/vcluster/coverage.h"
+
+#include <string.h>
 
 static const struct ha_coverage rows[] = {
 #define HA_COVERAGE(rule, state, title, note) {rule, title, HA_COVERAGE_##state, note},
@@ -26,4 +28,15 @@ const char *ha_coverage_word(enum ha_coverage_state state)
     static const char *const word[] = {"done", "partly", "not yet"};
 
     return word[state];
+}
+
+const char *ha_coverage_gap(const struct ha_coverage *row)
+{
+    static const char mark[] = "Not modelled: ";
+    const char *gap = strstr(row->note, mark);
+
+    if (gap != NULL) {
+        return gap + sizeof(mark) - 1;
+    }
+    return row->state == HA_COVERAGE_DONE ? NULL : row->note;
 }

@@ -20,4 +20,7 @@ const struct ha_coverage *ha_coverage_rows(uint32_t *n);
 /* "done", "partly", "not yet". */
 const char *ha_coverage_word(enum ha_coverage_state state);
 
+/* What the model leaves out of this rule; NULL if nothing. */
+const char *ha_coverage_gap(const struct ha_coverage *row);
+
 #endif

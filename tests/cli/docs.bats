@@ -21,8 +21,8 @@ setup_file() {
     cp configs/designs/embedded-etcd.yaml "$work/five.yaml"
     cp configs/hosts/three-zones.yaml "$work/host.yaml"
     cp tests/data/readers/wrappers/argo-value-files.yaml "$work/application.yaml"
-    # the system that docs/model/blocks.md shows, without its weibull part, to be solved
-    sed -n '/^kind: System/,/^up:/p' docs/model/blocks.md |
+    # the system that docs/inputs.md shows, without its weibull part, to be solved
+    sed -n '/^kind: System/,/^up:/p' docs/inputs.md |
         sed 's/{dist: [a-z]*, mean: \([0-9a-z]*\),.*}/\1/' >"$work/system.yaml"
     cp "$work/system.yaml" "$work/small.yaml"
     cp tests/data/scheduler/case-001.json "$work/case.json"
@@ -76,9 +76,16 @@ spec: {replicas: 3, template: {spec: {containers: [{name: k0s, image: k0sproject
 EOF
     cat >"$work/bin/kubectl" <<'EOF'
 #!/bin/sh
-case "$*" in *deployments*) cat hosted.yaml ;; *) cat nodes.yaml ;; esac
+case "$*" in
+    *deployments*) cat hosted.yaml ;;
+    kustomize* | *deploy,*) cat configs/applications/zookeeper.yaml ;;
+    *) cat nodes.yaml ;;
+esac
 EOF
-    printf '#!/bin/sh\ncat rendered.yaml\n' >"$work/bin/helm"
+    cat >"$work/bin/helm" <<'EOF'
+#!/bin/sh
+case "$*" in *vcluster*) cat rendered.yaml ;; *) cat configs/applications/zookeeper.yaml ;; esac
+EOF
     printf '#!/bin/sh\ncat >/dev/null\n' >"$work/bin/man"
     cp "$work/bin/man" "$work/bin/check-jsonschema"
     cp "$work/bin/man" "$work/bin/git"
@@ -115,7 +122,7 @@ examples_of() {
 @test "what the pages and --help show" {
     mkdir -p "$work/.zfunc" "$work/.config/fish/completions"
     {
-        lines_of README.md docs/cli/*.md docs/model/*.md docs/*.md
+        lines_of README.md docs/*.md
         for command in $("$NINES" help | sed -n 's/^  \([a-z]*\) .*/\1/p'); do
             examples_of "$command"
         done
@@ -126,64 +133,29 @@ examples_of() {
     done <"$BATS_TEST_TMPDIR/lines"
 }
 
-# Numbers change with each release, words must not. The examples of plan are left out:
-# they take a quarter of a minute.
-@test "the examples of lint, place and fleet print what the pages show" {
-    cp configs/designs/guide-complete.yaml "$BATS_TEST_TMPDIR"
+@test "the examples print what the pages show" {
+    cp configs/designs/guide{,-complete}.yaml "$BATS_TEST_TMPDIR"
     cp configs/designs/guide-corrected.yaml "$BATS_TEST_TMPDIR/vcluster.yaml"
     cp configs/hosts/three-zones.yaml "$BATS_TEST_TMPDIR/host.yaml"
-    for page in lint place fleet; do
-        (cd "$BATS_TEST_TMPDIR" && /usr/bin/python3 - "$program" "$root/docs/cli/$page.md") <<'PY'
-import re, shlex, subprocess, sys
+    ln -s "$root/configs" "$BATS_TEST_TMPDIR/configs"
+    cd "$BATS_TEST_TMPDIR"
+    "$root/tests/docs/examples.py" "$program" "$root"/README.md "$root"/docs/*.md
+}
 
-def words(line):
-    line = re.sub(r"\d[\d.,]*", "N", line)
-    line = re.sub(r"N (ns|us|ms|s|min|h|d)\b( N (ms|s|min|h)\b)*", "TIME", line)
-    return " ".join(line.split())
-
-program, page = sys.argv[1:]
-n_lines = 0
-for command, lines in re.findall(r"^    \$ nines (.*)\n((?:    .*\n|\n)*)", open(page).read(), re.M):
-    if "prod-etcd-2" in command:
-        continue # on a host that the page does not show
-    more = ["--precision", "10%"] if command.startswith("lint") else []
-    answer = subprocess.run([program, *shlex.split(command), *more], capture_output=True, text=True)
-    assert answer.returncode in (0, 3), answer.stderr
-    printed = {words(line) for line in answer.stdout.splitlines()}
-    for line in filter(str.strip, lines.splitlines()):
-        assert words(line) in printed, f"{page}: not in the answer now: {line}\n{answer.stdout}"
-        n_lines += 1
-assert n_lines > 3, page
-PY
+@test "the reference is what make reference writes" {
+    tests/docs/reference.py "$program" "$BATS_TEST_TMPDIR"
+    for page in commands failure-modes keys rules; do
+        diff "docs/reference/$page.md" "$BATS_TEST_TMPDIR/$page.md"
     done
 }
 
-@test "every command has a page, and every page a command" {
-    "$NINES" help | sed -n 's/^  \([a-z]*\) .*/\1/p' | sort >"$BATS_TEST_TMPDIR/commands"
-    (cd docs/cli && printf '%s\n' *.md | sed 's/\.md$//' | sort) |
-        diff "$BATS_TEST_TMPDIR/commands" -
+@test "links lead to a file and a heading, and the README names every page" {
+    tests/docs/links.py
 }
 
-@test "every flag stands in a page" {
-    for command in run compare sweep plan place lint report show calibrate; do
-        for flag in $("$NINES" $command --help | grep -oE '^ +(-[a-zA-Z], )?--[a-z-]+' |
-            grep -oE '[a-z-]{3,}$'); do
-            cat docs/flags.md docs/cli/*.md | grep -qE -- "$flag\b" ||
-                { echo "$command $flag stands nowhere"; bad=1; }
-        done
-    done
-    [ -z "${bad:-}" ]
-}
-
-@test "the page of lint has every finding" {
-    "$NINES" explain findings | sed -E 's/^([^ ]+) +([a-z]+) +(.*)$/| `\1` | \2 | \3 |/' |
-        diff - <(sed -n '/^## What it looks for/,$s/^| `/&/p' docs/cli/lint.md)
-}
-
-@test "links between pages lead somewhere" {
-    for page in README.md docs/*.md docs/*/*.md; do
-        grep -oE '\]\([^)#:]+' "$page" | sed 's/^](//' | while read -r target; do
-            [ -e "$(dirname "$page")/$target" ] || { echo "$page: $target"; exit 1; }
-        done
-    done
+@test "explain says what a failure mode does, and what is not modelled" {
+    nines explain "zone outage"
+    expect_code 0
+    out_has "zone.major.node_frac"
+    out_has "Not modelled: Recovery in steps"
 }

@@ -24,8 +24,6 @@ EOF
     nines trace --scenario configs/scenarios/failover-times.yaml --repeat 1000
     expect_code 0
     [ "$(grep -c ': met in' "$BATS_TEST_TMPDIR/out")" -ge 19 ]
-    # the table of the documentation has a row for each
-    [ "$(grep -c '^| [0-9]* | ' docs/drills.md)" = "$(grep -c '^kind:' configs/scenarios/failover-times.yaml)" ]
 }
 
 @test "the scenario of the documentation goes as it says" {

@@ -29,13 +29,12 @@ load helpers
     done
 }
 
-@test "every listed command has a help page and a page in docs/cli" {
+@test "every listed command has a help page" {
     nines help
     for command in $(sed -n 's/^  \([a-z]*\)  .*/\1/p' "$BATS_TEST_TMPDIR/out"); do
         nines help "$command"
         expect_code 0
         out_has Examples
-        [ -f "docs/cli/$command.md" ]
     done
 }
 
@@ -195,7 +194,9 @@ load helpers
     nines doctor
     expect_code 0
     out_has "published test values"
-    out_has "R1   done"
+    out_has "Store quorum and leader"
+    out_has "reads from the watch cache"
+    refute grep -qE '\b[RE][0-9]+\b' "$BATS_TEST_TMPDIR/out"
     refute grep -q FAILED "$BATS_TEST_TMPDIR/out"
 }
 

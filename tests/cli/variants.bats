@@ -107,7 +107,6 @@ YAML
         jq -e --argjson swept "$outages" \
             'any(.designs[]; (.is_base | not) and .downtime_min_per_year.estimate == $swept)' \
             <<<"$out"
-        grep -qF "| \`$word\` |" docs/cli/sweep.md
     done < <(sed -n 's/^HA_PARAMETER(\([A-Za-z]*\),.*/\1/p' models/variants/parameters/parameters.def)
 }
 

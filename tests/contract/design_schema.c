@@ -70,25 +70,3 @@ Test(design_schema, they_are_well_formed)
         sim_arena_clear(&arena);
     }
 }
-
-Test(design_schema, every_field_is_in_the_manual)
-{
-    for (size_t k = 0; k < N_FIELD_KINDS; k++) {
-        size_t n;
-        const struct ha_field *table = field_kinds[k].fields(&n);
-        static char manual[65536];
-        FILE *file = fopen(field_kinds[k].manual, "rb");
-
-        cr_assert_not_null(file);
-        memset(manual, 0, sizeof(manual));
-        cr_assert_gt(fread(manual, 1, sizeof(manual) - 1, file), 1000);
-        fclose(file);
-        for (size_t i = 0; i < n; i++) {
-            char row[256];
-
-            snprintf(row, sizeof(row), "| `%s` |", table[i].path);
-            cr_assert_not_null(strstr(manual, row), "%s lacks %s",
-                               field_kinds[k].manual, table[i].path);
-        }
-    }
-}

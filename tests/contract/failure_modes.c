@@ -8,7 +8,6 @@
  *            the timer of the next strike runs
  *   share    the long-run share of time in which an entity is broken is
  *            mean / (1/rate + mean)
- *   page     docs/model/KEY.md exists
  *   flat     worlds can be copied and moved while it strikes often
  * A new row is tested without a change here, unless it needs a special host (see
  * prepare) or has no simple repair timer (see has_plain_cycle).
@@ -76,17 +75,6 @@ Test(failure_modes, are_off_without_a_rate)
         cr_assert(w.builder.use[s].purpose >= HA_PURPOSE_KUBE);
     }
     kube_world_clear(&w);
-}
-
-Test(failure_modes, have_a_page_each)
-{
-    for (uint32_t fm = 0; fm < HA_N_FMS; fm++) {
-        char path[128];
-        (void)snprintf(path, sizeof path, "docs/model/%s.md", ha_fm_row[fm].key);
-        FILE *page = fopen(path, "r");
-        cr_assert(page != NULL, "%s is missing", path);
-        (void)fclose(page);
-    }
 }
 
 /* Rows of infra as bytes, to compare before and after a strike. */

@@ -18,10 +18,9 @@
 
 const struct field_kind field_kinds[N_FIELD_KINDS] = {
     {"Host", "a cluster that carries virtual clusters",
-     "configs/schema/nines-host-v1.schema.json", "docs/inputs.md", ha_host_fields},
+     "configs/schema/nines-host-v1.schema.json", ha_host_fields},
     {"ControlPlane", "a control plane on its own machines",
-     "configs/schema/nines-control-plane-v1.schema.json", "docs/control-plane.md",
-     ha_control_plane_fields}};
+     "configs/schema/nines-control-plane-v1.schema.json", ha_control_plane_fields}};
 
 struct printer {
     const char *kind;

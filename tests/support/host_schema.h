@@ -11,7 +11,6 @@
 struct field_kind {
     const char *name, *title; /* kind: NAME; title of its schema */
     const char *published;    /* file with the schema */
-    const char *manual;       /* page with one row for each field */
     const struct ha_field *(*fields)(size_t *n);
 };
 #define N_FIELD_KINDS 2
