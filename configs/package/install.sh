@@ -19,7 +19,7 @@ list=$samples/.installed
 
 # each_file COMMAND: calls COMMAND TARGET HOW... for each file of an installation.
 each_file() {
-    local file
+    local file mode
 
     "$1" bin/nines install -m 755 "$program"
     "$1" share/man/man1/nines.1 generate help --man
@@ -27,7 +27,8 @@ each_file() {
     "$1" share/zsh/site-functions/_nines generate completion zsh
     "$1" share/fish/vendor_completions.d/nines.fish generate completion fish
     while IFS= read -r file; do
-        "$1" "$samples/${file#configs/}" install -m 644 "$file"
+        [[ $file = *.sh ]] && mode=755 || mode=644
+        "$1" "$samples/${file#configs/}" install -m $mode "$file"
     done < <(find configs -type f ! -name '.*' ! -path 'configs/package/*' | sort)
     while IFS= read -r file; do
         "$1" "$manual/$file" install -m 644 "$file"
