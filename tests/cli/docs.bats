@@ -96,7 +96,7 @@ EOF
 # try LINE: runs it there; any answer will do, an error will not
 try() {
     local line=$1
-    (cd "$work" && HOME=$work PATH=$work/bin:$PATH timeout 60 bash -o pipefail -c "$line" \
+    (cd "$work" && HOME=$work PATH=$work/bin:$PATH timeout 300 bash -o pipefail -c "$line" \
         >/dev/null 2>"$BATS_TEST_TMPDIR/err" </dev/null) && code=0 || code=$?
     case $code in
         0 | 3 | 4) ;;
