@@ -226,13 +226,31 @@ static double count_elections(const struct ha_world_plan *plan)
     return ways;
 }
 
+static bool has_restarts(struct ha_chain_scope scope)
+{
+    return scope.pods_move ||
+           (scope.modes & (HA_FM_BIT(POD_CRASH) | ha_fm_mask_of_nodes())) != 0;
+}
+
+/* States of a pod of this workload between a failure and serving again. */
+static double count_steps(const struct ha_world_plan *plan, struct ha_chain_scope scope,
+                          uint32_t workload)
+{
+    if (!has_restarts(scope)) {
+        return 0;
+    }
+    if (scope.pods_move) {
+        return MOVING_STEPS;
+    }
+    return waits_for_endpoints(plan, workload) ? REPLICA_STEPS : MEMBER_STEPS;
+}
+
 double ha_coarse_chain_size(const struct sim_model *model, struct ha_chain_scope scope)
 {
     const struct ha_world_plan *plan = model->plan;
     const struct ha_kube_plan *kube = &plan->kube;
     const double node_ways = count_phases(model, scope, HA_KIND_NODE);
     const bool crashes = (scope.modes & HA_FM_BIT(POD_CRASH)) != 0;
-    const bool restarts = crashes || (scope.modes & ha_fm_mask_of_nodes()) != 0;
     const bool is_placed_once = places_alike(kube, scope) || kube->infra.is_own_cluster;
     uint32_t n_free = kube->n_own_nodes; /* nodes without a pod so far */
     double size = count_phases(model, scope, HA_KIND_REGION);
@@ -241,16 +259,11 @@ double ha_coarse_chain_size(const struct sim_model *model, struct ha_chain_scope
     size *= pow(count_phases(model, scope, HA_KIND_VOLUME), kube->n_volumes);
     size *=
         pow(count_phases(model, scope, HA_KIND_LINK), kube->infra.n_of[HA_KIND_LINK]);
-    size *= restarts || scope.pods_move ? count_elections(plan) : 1;
+    size *= has_restarts(scope) ? count_elections(plan) : 1;
     size *= ha_sched_has_others(kube->sched) ? pow(LOAD_STEPS, kube->n_own_nodes) : 1;
     for (uint32_t w = 0; w < kube->n_workloads; w++) {
-        const double steps = scope.pods_move                ? MOVING_STEPS
-                             : !restarts                    ? 0
-                             : waits_for_endpoints(plan, w) ? REPLICA_STEPS
-                                                            : MEMBER_STEPS;
-
         for (uint32_t i = 0; i < kube->workload[w].replicas; i++) {
-            size *= (n_free > 0 ? node_ways : 1) + steps;
+            size *= (n_free > 0 ? node_ways : 1) + count_steps(plan, scope, w);
             size *= crashes ? HA_RESTARTS_MAX + 1 : 1;
             size *= is_placed_once ? 1 : fmax(1, (double)kube->n_own_nodes - i);
             n_free -= n_free > 0;
