@@ -44,7 +44,7 @@ static void advise(const struct sim_model *model, const struct sim_study *study,
     if (least < size && least <= study->max_states) {
         sim_err_hint(err, SIMULATE ", or let only nodes crash: -f %.300s", host.s);
     } else if (size <= SLOW_STATES && study->max_states < ROOM * SLOW_STATES) {
-        sim_err_hint(err, SIMULATE ", or try for a minute or more: --max-states %d",
+        sim_err_hint(err, SIMULATE ", or try for some minutes: --max-states %d",
                      ROOM * SLOW_STATES);
     } else {
         sim_err_hint(err,
