@@ -25,16 +25,25 @@
 
 /* ---- verdicts ---- */
 
-/* Stretches one side of an interval on the scale of log odds. */
+/* Stretches one side of an interval on the scale of log odds. An estimate close to 0 or
+ * 1 lies so far out on that scale that the result would be useless. The bound for rare
+ * events grows at most with the square of the factor, so that is the limit. */
 static double stretch(double value, double end, double factor)
 {
-    if (value <= 0 || value >= 1 || end <= 0 || end >= 1) {
-        return end <= 0 || end >= 1 ? end : 1 - fmin((1 - end) * factor * factor, 1);
+    if (end <= 0 || end >= 1) {
+        return end;
+    }
+    const bool is_low = end < value;
+    const double limit = is_low ? 1 - fmin((1 - end) * factor * factor, 1)
+                                : fmin(end * factor * factor, 1);
+
+    if (value <= 0 || value >= 1) {
+        return limit;
     }
     const double middle = log(value / (1 - value));
     const double odds = exp(middle + factor * (log(end / (1 - end)) - middle));
 
-    return odds / (1 + odds);
+    return is_low ? fmax(odds / (1 + odds), limit) : fmin(odds / (1 + odds), limit);
 }
 
 /* The judged service, with the interval for joint verdicts. */
