@@ -44,7 +44,7 @@ struct sim_cause_result {
     struct sim_estimate outages_per_year; /* outages this cause triggered */
 };
 
-/* How much one component matters to the focus service; docs/model/sensitivity.md. */
+/* How much one component matters to the focus service; docs/failure-data.md. */
 struct sim_component_result {
     const char *name;                 /* owned by the model */
     uint32_t component;               /* index into model->components */

@@ -470,7 +470,7 @@ entries:
     confidence: L
     source: >-
       Off by default: one failed link stops no healthy cluster
-      (docs/model/link_failure.md). Upper end assumed: half that of zone partitions. A.
+      (docs/reference/failure-modes.md). Upper end assumed: half that of zone partitions. A.
       Alquraan et al., OSDI 2018: a third of 136 failures by partitions had partial ones.
 
   # how long two members of a quorum cannot reach each other

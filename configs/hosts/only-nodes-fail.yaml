@@ -2,7 +2,7 @@
 #
 # Turns off everything that strikes more than one node at once. What is left are
 # independent failures of machines, disks and processes, and planned work: what the
-# binomial formula counts. See docs/control-plane.md.
+# binomial formula counts. See docs/choosing.md.
 apiVersion: nines/v1
 kind: Host
 overrides:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Members of etcd that lose one another. What happens when they are back depends on one
-# flag of etcd. `nines explain link-failure` and docs/model/link_failure.md say why.
+# flag of etcd. `nines explain link-failure` and docs/reference/failure-modes.md say why.
 apiVersion: nines/v1
 kind: Scenario
 name: one etcd member is cut off for six minutes, with pre-vote

@@ -18,7 +18,7 @@
 #include "sim/clock.h"
 
 #define ROUGH       0.1 /* precision of a rough look */
-#define BIASED_WORK 3   /* an event of importance sampling (docs/performance.md) */
+#define BIASED_WORK 3   /* an event of importance sampling */
 #define LEAST_STEP                                                                     \
     0.3 /* where work is limited, a look takes at most 11 times as long */
 #define LEAST_GAIN 0.75 /* a look that is hardly more precise is not worth its time */

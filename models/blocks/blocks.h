@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Reliability block systems, `kind: System` (docs/model/blocks.md): components that
+ * Reliability block systems, `kind: System` (docs/inputs.md): components that
  * fail and are repaired, repair crews, and gates that say when the system is up. They
  * describe what Kubernetes does not, such as a load balancer or a database.
  *

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The components and parameters of a reliability system, for measures of importance and
- * sensitivity (docs/model/sensitivity.md).
+ * sensitivity (docs/failure-data.md).
  *
  * Each class is a component. "Broken" is the share of its units that do not run, so
  * each measure is that of one unit picked at random. The exception is the share of

@@ -2,7 +2,7 @@
 /*
  * How far the downtime may be off because nobody knows the failure rates exactly. The
  * interval of an estimate covers only the randomness of the simulation. The method and
- * its limits: docs/model/uncertainty.md.
+ * its limits: docs/failure-data.md.
  */
 #ifndef HA_INPUT_RANGE_H
 #define HA_INPUT_RANGE_H

@@ -24,7 +24,7 @@
  * The order of the controllers changes the number of turns but not the outcome, because
  * controllers are level-triggered: they act on the present state, not on events.
  *
- * Sources: Kubernetes' own design ("controllers"); see docs/model.
+ * Sources: Kubernetes' own design ("controllers"); see docs/model.md.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The components and parameters of guarded events, for measures of importance and
- * sensitivity (docs/model/sensitivity.md).
+ * sensitivity (docs/failure-data.md).
  *
  * Each name of a failure event is a component, of which only the outages it triggers
  * are known. The parameters are those that occur in rates only. A rate may depend on a

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The advice: which design to take, and what to change in it. `run`, `compare`, `plan`
- * and the report all print this one choice. The rule is in docs/advice.md.
+ * and the report all print this one choice. The rule is in docs/choosing.md.
  *
  *     ha_advise(&advice, &comparison, runner, (struct ha_advice_wishes){0}, &err);
  *     puts(advice.words.decision);

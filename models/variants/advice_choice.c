@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The rule that chooses a row (docs/advice.md), and whether it would choose another
+ * The rule that chooses a row (docs/choosing.md), and whether it would choose another
  * design with other failure rates.
  *
  * Other rates are not simulated. The downtime of a row follows from its causes

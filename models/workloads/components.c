@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The components of a design, as a platform engineer names them, for measures of
- * importance (docs/model/sensitivity.md).
+ * importance (docs/failure-data.md).
  *
  *   component                      is broken while
  *   region, cloud API, host control plane, host DNS

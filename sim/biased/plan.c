@@ -18,7 +18,8 @@
  *   - Excursions that begin with each group (sim/biased/allocation.c).
  *   - The control variate of repair times (sim/biased/control.c): how much to add.
  *
- * docs/performance.md says what each of them saves.
+ * Longer recoveries and the allocation over groups save most: each about three quarters
+ * of the work on the sample designs.
  *
  * The scores of the pilot never enter an estimate.
  *

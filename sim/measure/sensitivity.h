@@ -2,7 +2,7 @@
 /*
  * What the downtime is sensitive to: importance of components and elasticities of
  * parameters, measured along simulated paths. Inside sim/ only. The definitions are in
- * docs/model/sensitivity.md.
+ * docs/failure-data.md.
  *
  * A driver keeps one trail per path and calls, in this order:
  *

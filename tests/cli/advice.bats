@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The advice of run, compare and plan (docs/advice.md).
+# The advice of run, compare and plan (docs/choosing.md).
 # shellcheck disable=SC2154 # helpers.bash sets out, code and schemas
 
 load helpers

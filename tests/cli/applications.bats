@@ -101,6 +101,7 @@ END
 @test "too many workloads are refused, and --service chooses" {
     for i in $(seq 40); do workload Deployment "w$i" 2 '{name: a, image: app}'; done | file many.yaml
     nines run "$BATS_TEST_TMPDIR/many.yaml"
+    expect_code 2
     err_has "40 workloads with 80 pods"
     err_has "--service w1"
     nines show "$BATS_TEST_TMPDIR/many.yaml" --service w33 -o json

@@ -19,7 +19,6 @@ setup_file() {
     cp configs/designs/single-replica.yaml "$work/c.yaml"
     cp configs/designs/guide-complete.yaml "$work/three.yaml"
     cp configs/designs/embedded-etcd.yaml "$work/five.yaml"
-    cp configs/hosts/three-zones.yaml "$work/host.yaml"
     cp tests/data/readers/wrappers/argo-value-files.yaml "$work/application.yaml"
     # the system that docs/inputs.md shows, without its weibull part, to be solved
     sed -n '/^kind: System/,/^up:/p' docs/inputs.md |
@@ -96,6 +95,7 @@ EOF
 # try LINE: runs it there; any answer will do, an error will not
 try() {
     local line=$1
+    cp "$root/configs/hosts/three-zones.yaml" "$work/host.yaml" # an example may replace it
     (cd "$work" && HOME=$work PATH=$work/bin:$PATH timeout 300 bash -o pipefail -c "$line" \
         >/dev/null 2>"$BATS_TEST_TMPDIR/err" </dev/null) && code=0 || code=$?
     case $code in
@@ -134,7 +134,6 @@ examples_of() {
 }
 
 @test "the examples print what the pages show" {
-    cp configs/designs/guide{,-complete}.yaml "$BATS_TEST_TMPDIR"
     cp configs/designs/guide-corrected.yaml "$BATS_TEST_TMPDIR/vcluster.yaml"
     cp configs/hosts/three-zones.yaml "$BATS_TEST_TMPDIR/host.yaml"
     ln -s "$root/configs" "$BATS_TEST_TMPDIR/configs"

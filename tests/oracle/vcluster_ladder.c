@@ -3,7 +3,7 @@
  * The ladder of designs: one replica, three in one zone, three in three zones, with
  * the rates of aws and on-prem. Minutes of API downtime a year must lie in the bands
  * that an independent small Monte-Carlo model gave with the rates drawn from their
- * ranges (docs/model/ladder.md), and the steps must go the right way. Few years, as
+ * ranges, and the steps must go the right way. Few years, as
  * the bands are wide; fixed seed. In that model nobody moves pods away from a dead
  * machine: they wait for its repair. So nobody is on call here either.
  */

@@ -49,7 +49,7 @@ static void keep_parts(struct ha_app *app)
         const struct ha_origin *place = &app->judged->part[0]->workload.place;
 
         app->in.code = sim_err_set(
-            app->in.err, SIM_ERR_LIMIT,
+            app->in.err, SIM_ERR_INPUT,
             "%u workload%s with %llu pods: a design can have %d workloads and %d pods",
             n_parts, n_parts == 1 ? "" : "s", (unsigned long long)n_pods,
             HA_MOST_WORKLOADS, HA_MOST_APP_PODS);

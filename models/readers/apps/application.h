@@ -18,7 +18,8 @@ struct ha_app_request {
  * Adds the workloads, programs, budgets and services to a design whose host and outside
  * systems have been read. The judged service is the first one. If the design has a
  * vCluster already, they run inside it and come after its own. Errors: SIM_ERR_INPUT
- * with a place, SIM_ERR_USAGE for an unknown service, SIM_ERR_LIMIT.
+ * with a place, also for too many workloads or pods; SIM_ERR_USAGE for an unknown
+ * service; SIM_ERR_LIMIT.
  */
 int ha_application_read(struct ha_design *design, const struct ha_app_request *request,
                         struct sim_err *err);
