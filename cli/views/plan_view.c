@@ -195,7 +195,7 @@ static void add_change(struct cli_document *doc, const struct cli_plan_answer *a
         return;
     }
     if (a->patch != NULL) {
-        cli_below(doc, "Its changes are in %s.", a->patch);
+        cli_below(doc, "%s has the changes for \"%s\".", a->patch, change_of(best));
     } else if (cli_is_brief(doc)) {
         cli_below(doc,
                   "To write its changes to a file for another -f: --patch plan.yaml");
