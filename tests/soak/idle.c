@@ -3,10 +3,9 @@
  * Each case is played twice, with idle nodes counted and with every node simulated, and
  * every service, cause and outage rate is compared.
  *
- * A row fails when a measure differs by more than MAX_Z standard errors and by more
- * than IDLE_SMALL. All rows together have some 1,500 measures, most of them dependent.
- * If they were normal and independent, a false alarm would come with probability 1e-3.
- * The seeds are fixed.
+ * A row fails when a measure exceeds the known drift by MAX_Z standard errors. All rows
+ * together have some 1,500 measures, most of them dependent. If they were normal and
+ * independent, a false alarm would come with probability 1e-3. The seeds are fixed.
  */
 #include "tests/soak/idle.h"
 
@@ -48,6 +47,12 @@ static const struct idle_case cases[] = {
      .catalog = "on-prem",
      .years = 3000,
      .set = {COUNT(17)}},
+    {.name = "on-prem",
+     .file = SINGLE,
+     .catalog = "on-prem",
+     .years = 600,
+     .drift = 0.02,
+     .set = {COUNT(67)}},
     {.name = "automatic repair",
      .file = EXTERNAL,
      .catalog = "gcp",
@@ -87,12 +92,12 @@ static bool report(const struct idle_case *of, double years)
 
     idle_case_play(of, years, &out);
     bool holds =
-        out.err.message[0] == '\0' && out.n_measures > 0 && out.large_z < MAX_Z;
-    printf(
-        "| %s | %u, %u | %.0f | %.1f s, %.1f s | %u | %.1f (%+.1f %%): %s%s | %s |\n",
-        of->name, out.n_nodes, out.n_rows, years, out.cpu_s[1], out.cpu_s[0],
-        out.n_measures, out.worst_z, 100.0 * out.worst_change, out.worst,
-        out.err.message, holds ? "yes" : "**no**");
+        out.err.message[0] == '\0' && out.n_measures > 0 && out.excess_z < MAX_Z;
+    printf("| %s | %u, %u | %.0f | %.1f s, %.1f s | %u | %.1f (%+.1f %%): %s%s | %.1f "
+           "%% | %.1f | %s |\n",
+           of->name, out.n_nodes, out.n_rows, years, out.cpu_s[1], out.cpu_s[0],
+           out.n_measures, out.worst_z, 100.0 * out.worst_change, out.worst,
+           out.err.message, 100.0 * out.drift, out.excess_z, holds ? "yes" : "**no**");
     fflush(stdout);
     return holds;
 }
@@ -108,12 +113,15 @@ bool soak_idle_nodes(void)
         "- Nodes: simulated one by one in the two cases, spare rows included.\n"
         "- Measures: unavailability and outages a year of each service and cause, if "
         "known to 20 %%.\n"
-        "- Largest difference: in standard errors. A row fails at %.0f, if the "
-        "difference is also above %.1f %%. Counted hosts have up to 0.3 %% more "
-        "drains, and long runs show that.\n\n"
-        "| design | nodes | years | CPU | measures | largest difference | passes |\n"
-        "|---|---|---|---|---|---|---|\n",
-        MAX_Z, 100.0 * IDLE_SMALL);
+        "- Largest difference: in standard errors.\n"
+        "- Allowed: hosts with counted nodes have this many more drains, because "
+        "those of idle nodes delay no other.\n"
+        "- Excess: the most by which a measure exceeds that, in standard errors. A "
+        "row fails at %.0f.\n\n"
+        "| design | nodes | years | CPU | measures | largest difference | allowed | "
+        "excess | passes |\n"
+        "|---|---|---|---|---|---|---|---|---|\n",
+        MAX_Z);
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         all_hold = report(&cases[i], cases[i].years) && all_hold;
     }

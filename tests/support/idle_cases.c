@@ -78,9 +78,7 @@ static void compare(struct idle_outcome *out, const struct sim_estimate *counted
     }
     double z = (high->value - low->value) / error;
     out->n_measures++;
-    if (high->value > (1.0 + IDLE_SMALL) * low->value) {
-        out->large_z = fmax(out->large_z, z);
-    }
+    out->excess_z = fmax(out->excess_z, z - out->drift * low->value / error);
     if (z > out->worst_z) {
         out->worst_z = z;
         out->worst_change = counted->value / all->value - 1.0;
@@ -118,6 +116,7 @@ void idle_case_play(const struct idle_case *of, double years, struct idle_outcom
     struct played all;
 
     memset(out, 0, sizeof *out);
+    out->drift = of->drift > 0 ? of->drift : IDLE_DRIFT;
     if (play(of, years, false, &counted, &out->err) != 0) {
         return;
     }

@@ -11,9 +11,10 @@
 
 #include "sim/err.h"
 
-/* A known difference stays below this share: the next drain of a node is due one period
- * after the last one ended, and drains of counted nodes take no time. */
-#define IDLE_SMALL 0.005
+/* A known difference: the next drain of a node is due one period after the last one
+ * ended, and drains of counted nodes take no time. It grows with the number of nodes
+ * and the length of a reboot. */
+#define IDLE_DRIFT 0.005
 
 #define IDLE_MAX_SETS 8
 
@@ -23,12 +24,14 @@ struct idle_case {
     const char *catalog;
     uint32_t causes_on; /* failure modes, bits; 0: all */
     double years;
+    double drift; /* the known difference, as a share; 0: IDLE_DRIFT */
     const char *set[IDLE_MAX_SETS];
 };
 
 struct idle_outcome {
     uint32_t n_measures; /* known to 20 % or better */
-    double large_z;      /* worst_z among the differences above IDLE_SMALL */
+    double drift;        /* the known difference, as a share */
+    double excess_z;     /* largest excess over it, in standard errors */
     double worst_z;      /* largest difference, in standard errors */
     double worst_change; /* the difference, as a part of the value */
     char worst[160];     /* what differs most */

@@ -263,6 +263,8 @@ const struct published_row published_row[] = {
      .unit = "%",
      .low = 68,
      .high = 79,
+     .method = SIM_METHOD_CRUDE,
+     .years = 10000,
      .is_long = true},
 };
 const uint32_t published_n_rows = sizeof(published_row) / sizeof(published_row[0]);
@@ -290,6 +292,7 @@ double published_measure_to(const struct published_row *row, double precision)
     }
     study.method = row->method;
     study.precision = precision;
+    study.years = row->years;
     if (sim_study_run(target.model, &study, &result, &err) == 0) {
         value = row->measure(&result.service[0], row);
         sim_result_release(&result);
