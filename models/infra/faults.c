@@ -44,9 +44,9 @@ bool ha_infra_has_large_outage(const struct ha_infra *w)
     return has_one;
 }
 
-bool ha_infra_is_calm(const struct ha_infra *w)
+bool ha_infra_is_calm(const struct ha_infra *w, uint32_t ignored)
 {
-    if (w->common->faults != 0 || w->common->n_failed_links != 0) {
+    if ((w->common->faults & ~ignored) != 0 || w->common->n_failed_links != 0) {
         return false;
     }
     for (uint32_t z = 0; z < w->plan->n_of[HA_KIND_ZONE]; z++) {

@@ -458,8 +458,8 @@ static inline bool ha_infra_is_consolidated(const struct ha_infra *w, uint32_t n
 
 /* New machines can be created in the zone. */
 bool ha_infra_zone_can_provision(const struct ha_infra *w, uint32_t zone);
-/* No failure of region, zone or disk is active. */
-bool ha_infra_is_calm(const struct ha_infra *w);
+/* No failure of region, zone or disk is active, but for these bits of common ones. */
+bool ha_infra_is_calm(const struct ha_infra *w, uint32_t ignored);
 
 /* The oldest active cause of the entity, or SIM_NO_CAUSE. */
 uint8_t ha_infra_machine_cause(const struct ha_infra *w, uint32_t node);

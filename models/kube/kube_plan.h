@@ -310,11 +310,13 @@ void ha_kube_fire(struct ha_kube *k, uint32_t purpose, uint32_t entity);
  * each event. Returns which kinds of rows changed (bits of enum ha_dirty), 0: none. */
 uint32_t ha_kube_reconcile(struct ha_kube *k);
 
-/* Healthy: nothing is broken, pending or under way in Kubernetes and the machines.
- * Pure. */
+/* Healthy: nothing is broken, pending or under way in Kubernetes and the machines,
+ * but for a roll-out that hangs. Pure. */
 bool ha_kube_is_calm(const struct ha_kube *k);
 /* Healthy, whatever happens to nodes without a pod. */
 bool ha_kube_is_calm_in_use(const struct ha_kube *k);
+/* Is it a new pod without a node, before which the roll-out stops no old pod? */
+bool ha_rollout_waits_for(const struct ha_kube *k, uint32_t pod);
 /* A pod of the design or a disk of one is on the node. */
 bool ha_kube_uses_node(const struct ha_kube *k, uint32_t node);
 

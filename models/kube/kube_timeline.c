@@ -16,7 +16,9 @@ static const char *step_words(const struct ha_kube *k, uint32_t pod)
     case HA_POD_PENDING:
         return ha_pod_has(k, pod, HA_POD_NOMINATED)
                    ? "evicts lower-priority pods to make room"
-                   : "is unschedulable: it fits on no node";
+               : ha_rollout_waits_for(k, pod) ? "is unschedulable: it fits on no node, "
+                                                "and the roll-out waits for it"
+                                              : "is unschedulable: it fits on no node";
     case HA_POD_BOUND:
         return k->pod[pod].gate == HA_GATE_MOUNTING ? "mounts its volume"
                : k->pod[pod].gate == 0              ? "is assigned to node"

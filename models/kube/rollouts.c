@@ -41,6 +41,14 @@ uint8_t ha_rollout_cause(const struct ha_kube *k)
     return (k->head->rolling & 1) != 0 ? HA_FM_ROLLOUT : HA_FM_CERT_RENEWAL;
 }
 
+bool ha_rollout_waits_for(const struct ha_kube *k, uint32_t pod)
+{
+    const struct ha_kube_workload *load = ha_kube_workload_of(k, pod);
+    return k->head->rolling != 0 && !load->is_statefulset && !load->is_recreated &&
+           load->max_unavailable == 0 && k->pod[pod].stage == HA_POD_PENDING &&
+           k->pod[pod].flags == HA_POD_UNPLACEABLE;
+}
+
 static bool is_complete(const struct ha_kube *k, const struct ha_kube_workload *load)
 {
     uint32_t n_ready = 0;

@@ -78,11 +78,12 @@ static bool workload_is_calm(const struct ha_kube *k,
     uint32_t n_good = 0;
     for (uint32_t p = load->first_pod; p < load->first_pod + load->n_pods; p++) {
         const struct ha_pod_row *pod = &k->pod[p];
-        if (pod->stage == HA_POD_ABSENT) {
+        if (pod->stage == HA_POD_ABSENT || ha_rollout_waits_for(k, p)) {
             continue;
         }
         if (pod->stage != HA_POD_RUNNING || pod->restarts != 0 ||
-            pod->flags != (HA_POD_READY | HA_POD_ENDPOINT | HA_POD_PROBED)) {
+            (pod->flags & ~(uint32_t)HA_POD_OLD) !=
+                (HA_POD_READY | HA_POD_ENDPOINT | HA_POD_PROBED)) {
             return false;
         }
         n_good++;
@@ -99,11 +100,26 @@ static bool volume_is_calm(const struct ha_kube *k, uint32_t v)
            (!load->is_attachable || volume->stage == HA_VOLUME_ATTACHED);
 }
 
+/* A roll-out can hang for weeks while all replicas serve. That must count as calm, or
+ * importance sampling would search no rare outages in this time. */
+static bool rollout_hangs(const struct ha_kube *k)
+{
+    for (uint32_t p = 0; p < k->plan->n_pods; p++) {
+        if (ha_rollout_waits_for(k, p)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* All but the nodes. */
 static bool rest_is_calm(const struct ha_kube *k)
 {
-    if (k->head->all_full != 0 || k->head->rolling != 0 ||
-        !ha_infra_is_calm(&k->infra)) {
+    const bool is_rolling = k->head->rolling != 0;
+    const uint32_t rollouts = HA_FM_BIT(ROLLOUT) | HA_FM_BIT(CERT_RENEWAL);
+
+    if (k->head->all_full != 0 || (is_rolling && !rollout_hangs(k)) ||
+        !ha_infra_is_calm(&k->infra, is_rolling ? rollouts : 0)) {
         return false;
     }
     for (uint32_t w = 0; w < k->plan->n_workloads; w++) {

@@ -115,7 +115,8 @@ void ha_lint_each_rule(struct ha_lint *lint, ha_lint_visitor *visit)
     }
 }
 
-static bool has_key(const struct ha_yaml *list, const char *key, const char *when)
+/* The index of the first such rule in a list; -1 without one. */
+static int32_t find_key(const struct ha_yaml *list, const char *key, const char *when)
 {
     for (uint32_t i = 0; list != NULL && list->kind == HA_YAML_LIST && i < list->n;
          i++) {
@@ -124,21 +125,21 @@ static bool has_key(const struct ha_yaml *list, const char *key, const char *whe
         if (strcmp(ha_yaml_text(ha_yaml_get(item, "topologyKey"), ""), key) == 0 &&
             strcmp(ha_yaml_text(ha_yaml_get(item, "whenUnsatisfiable"), ""), when) ==
                 0) {
-            return true;
+            return (int32_t)i;
         }
     }
-    return false;
+    return -1;
 }
 
 bool ha_lint_is_apart(const struct ha_lint_pods *pods, const char *key)
 {
-    return has_key(ha_yaml_at(pods->spec, HA_LINT_APART), key, "");
+    return find_key(ha_yaml_at(pods->spec, HA_LINT_APART), key, "") >= 0;
 }
 
 bool ha_lint_is_spread(const struct ha_lint_pods *pods, const char *key)
 {
     return ha_lint_is_apart(pods, key) ||
-           has_key(ha_yaml_get(pods->spec, HA_LINT_SPREAD), key, "DoNotSchedule");
+           find_key(ha_yaml_get(pods->spec, HA_LINT_SPREAD), key, "DoNotSchedule") >= 0;
 }
 
 double ha_lint_fullness(const struct ha_lint *lint)
@@ -221,17 +222,32 @@ void ha_lint_fix_selector(struct ha_lint *lint, const struct ha_lint_pods *pods,
     }
 }
 
-const char *ha_lint_fix_spread(struct ha_lint *lint, const struct ha_lint_pods *pods,
-                               const char *key)
+/* A preferred constraint is made required, rather than doubled. */
+void ha_lint_fix_spread(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                        const char *key)
 {
     const char *list = HA_LINT_TEXT(lint, "%s." HA_LINT_SPREAD, pods->scheduling);
-    const char *path = HA_LINT_TEXT(lint, "%s[%u]", list, ha_lint_count(lint, list));
+    const struct ha_yaml *written = ha_lint_written(lint, list);
+    const int32_t soft = find_key(written, key, "ScheduleAnyway");
+    const struct ha_yaml *old = soft >= 0 ? written->item[soft] : NULL;
+    const char *path = HA_LINT_TEXT(
+        lint, "%s[%u]", list, old != NULL ? (uint32_t)soft : ha_lint_count(lint, list));
 
-    ha_lint_fix(lint, "%s.maxSkew=1", path);
-    ha_lint_fix(lint, "%s.topologyKey=%s", path, key);
+    if (strcmp(ha_yaml_text(ha_yaml_get(old, "maxSkew"), ""), "1") != 0) {
+        ha_lint_fix(lint, "%s.maxSkew=1", path);
+    }
+    if (old == NULL) {
+        ha_lint_fix(lint, "%s.topologyKey=%s", path, key);
+    }
     ha_lint_fix(lint, "%s.whenUnsatisfiable=DoNotSchedule", path);
-    ha_lint_fix_selector(lint, pods, HA_LINT_TEXT(lint, "%s.labelSelector", path));
-    return path;
+    if (old == NULL) { /* else no-selector and wrong-selector see to it */
+        ha_lint_fix_selector(lint, pods, HA_LINT_TEXT(lint, "%s.labelSelector", path));
+    }
+    /* A lost node or zone must not count as an empty one, which pods would wait for.
+     * Members of a StatefulSet should wait for their zone, to stay spread. */
+    if (!pods->workload->is_statefulset || strcmp(key, HA_LINT_NODE_LABEL) == 0) {
+        ha_lint_fix(lint, "%s.nodeTaintsPolicy=Honor", path);
+    }
 }
 
 void ha_lint_risk_crashes(struct ha_lint *lint, const struct ha_lint_pods *pods,

@@ -74,9 +74,9 @@ void ha_lint_fix_replicas(struct ha_lint *lint, const struct ha_lint_pods *pods,
 void ha_lint_fix_selector(struct ha_lint *lint, const struct ha_lint_pods *pods,
                           const char *path);
 
-/* Adds a required spread constraint, and returns its path. */
-const char *ha_lint_fix_spread(struct ha_lint *lint, const struct ha_lint_pods *pods,
-                               const char *key);
+/* Makes a spread over the values of this label required. */
+void ha_lint_fix_spread(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                        const char *key);
 
 /* Prices the last finding as the risk that these pods crash as often as the catalogue's
  * range allows. `cause` continues "if": "the limit makes each pod crash". */

@@ -140,6 +140,37 @@ struct ha_seats ha_seating_count(const struct ha_seating *s,
     return seats;
 }
 
+/* A copy of the state, in which this pod has no node. */
+static void *state_without(struct ha_seating *s, uint32_t pod)
+{
+    const size_t n_bytes = ha_sched_state_bytes(s->tenant.sched);
+    void *state = memcpy(sim_arena_alloc(&s->arena, n_bytes), s->state, n_bytes);
+
+    ha_sched_unbind(s->tenant.sched, state, pod);
+    return state;
+}
+
+bool ha_seating_repels_more(struct ha_seating *s, const struct ha_workload *w)
+{
+    if (!s->is_known || s->pending != HA_SCHED_NONE ||
+        ha_yaml_at(w->pod_template, "spec.affinity.podAntiAffinity") == NULL) {
+        return false;
+    }
+    const struct ha_sched *sched = s->tenant.sched;
+    const uint32_t pod = s->tenant.rendered.first[w->index];
+    void *state = state_without(s, pod);
+
+    ha_sched_add_copy(sched, state, pod,
+                      (uint32_t)ha_sched_pod_node(sched, s->state, pod));
+    const struct ha_sched_verdict *v = ha_sched_place(sched, state, pod);
+    bool is_repelled = false;
+
+    for (uint32_t n = 0; v->pre_filter == HA_SCHED_NONE && n < v->n_nodes; n++) {
+        is_repelled = is_repelled || v->node[n].plugin == HA_SCHED_INTER_POD_AFFINITY;
+    }
+    return is_repelled && v->n_best == 0;
+}
+
 /* The Node object stays, as in a drain or in the first minutes after a failure. */
 const char *ha_seating_lose(struct ha_seating *s, uint32_t pod)
 {
@@ -151,10 +182,8 @@ const char *ha_seating_lose(struct ha_seating *s, uint32_t pod)
         (w->has_volume && ha_tenant_binding(&s->tenant, pod) == HA_SCHED_ON_NODE)) {
         return NULL;
     }
-    void *state = sim_arena_alloc(&s->arena, ha_sched_state_bytes(sched));
+    void *state = state_without(s, pod);
 
-    memcpy(state, s->state, ha_sched_state_bytes(sched));
-    ha_sched_unbind(sched, state, pod);
     ha_sched_node_set(sched, state, node,
                       ha_sched_node_flags(sched, state, node) | HA_SCHED_CORDON);
     const struct ha_sched_attempt attempt = ha_sched_try(sched, state, pod, false);

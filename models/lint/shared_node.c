@@ -51,9 +51,8 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         pods->quorum != NULL ? "several members" : "several replicas");
     if (has_nodes) {
         add_anti_affinity(lint, pods);
-    } else if (seats.n_nodes > 1) { /* a lost node must not count as an empty one */
-        ha_lint_fix(lint, "%s.nodeTaintsPolicy=Honor",
-                    ha_lint_fix_spread(lint, pods, HA_LINT_NODE_LABEL));
+    } else if (seats.n_nodes > 1) {
+        ha_lint_fix_spread(lint, pods, HA_LINT_NODE_LABEL);
     }
 }
 

@@ -12,10 +12,10 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         return;
     }
     ha_lint_add(lint, HA_LINT_TEXT(lint, "%s." HA_LINT_SPREAD, pods->scheduling),
-                "no rule spreads the pods of %s over the zones: the outage of one zone "
-                "may stop most of them",
+                "no required rule spreads the pods of %s over the zones: the outage of "
+                "one zone may stop most of them",
                 pods->title);
-    (void)ha_lint_fix_spread(lint, pods, HA_LINT_ZONE_LABEL);
+    ha_lint_fix_spread(lint, pods, HA_LINT_ZONE_LABEL);
 }
 
 void ha_lint_shared_zone(struct ha_lint *lint)

@@ -168,3 +168,25 @@ END
     is '.services[] | select(.name == "db") | .causes | any(.name == "certificate renewal") and
         all(.name != "other" or .share < 0.05)'
 }
+
+@test "the address of a Service or of one of its pods is a dependency" {
+    while read -r needs address; do
+        {
+            workload Deployment web 2 "{name: a, image: app, env: [{name: A, value: '$address'}]}"
+            workload StatefulSet zk 3 '{name: a, image: zookeeper}'
+            echo '--- {apiVersion: v1, kind: Service, metadata: {name: peers}, spec: {selector: {app: zk}}}'
+        } | file app.yaml
+        nines show "$BATS_TEST_TMPDIR/app.yaml" -o json
+        is "any(.services[]; .depends_on == [\"peers\"]) == $needs"
+    done <<'ROWS'
+true peers:2181
+true zk-0.peers:2181,zk-1.peers:2181
+true zk://zk-12.peers.shop.svc.cluster.local
+true zk-0.peers
+false myzk-0.peers:2181
+false other-0.peers:2181
+false zk-.peers:2181
+false zk-0.peerson:2181
+false 0.peers:2181
+ROWS
+}

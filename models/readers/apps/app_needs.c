@@ -99,10 +99,35 @@ static void read_overlay(struct ha_app *app)
 
 /* ---- variables ---- */
 
+/* Does a host name begin here? */
+static bool begins_host(const char *value, const char *at)
+{
+    return at == value || strchr("@, ", at[-1]) != NULL ||
+           (at - value > 1 && strncmp(at - 2, "//", 2) == 0);
+}
+
+/* Does the name of a pod of the StatefulSet stand before it, as in zk-0.zk? */
+static bool follows_pod(const char *value, const char *at, const char *set)
+{
+    const size_t n = strlen(set);
+    size_t end = (size_t)(at - value);
+
+    if (end < 2 || value[--end] != '.' || !isdigit((unsigned char)value[end - 1])) {
+        return false;
+    }
+    while (end > 0 && isdigit((unsigned char)value[end - 1])) {
+        end--;
+    }
+    return end > n && value[--end] == '-' && strncmp(value + end - n, set, n) == 0 &&
+           begins_host(value, value + end - n);
+}
+
 /* Is the name a host in this value? Alone, it is one only in a variable for hosts:
  * DB_NAME=postgres names no Service. */
-static bool is_host_in(const char *variable, const char *value, const char *name)
+static bool is_host_in(const char *variable, const char *value,
+                       const struct ha_app_service *service)
 {
+    const char *name = service->name;
     const size_t n = strlen(name);
 
     if (strcmp(value, name) == 0) {
@@ -110,13 +135,13 @@ static bool is_host_in(const char *variable, const char *value, const char *name
     }
     for (const char *at = strstr(value, name); at != NULL && n > 0;
          at = strstr(at + 1, name)) {
-        const bool begins = at == value || strchr("@, ", at[-1]) != NULL ||
-                            (at - value > 1 && strncmp(at - 2, "//", 2) == 0);
+        const bool is_pod = follows_pod(value, at, service->part[0]->workload.name);
         const bool has_port = at[n] == ':' && isdigit((unsigned char)at[n + 1]);
         const bool ends = at > value && (at[n] == '/' || at[n] == '\0');
         const bool has_domain = at[n] == '.' && strstr(at, ".svc") != NULL;
 
-        if (begins && (has_port || ends || has_domain)) {
+        if (is_pod ? strchr(":.,/ ", at[n]) != NULL
+                   : begins_host(value, at) && (has_port || ends || has_domain)) {
             return true;
         }
     }
@@ -134,7 +159,7 @@ static void guess_from(struct ha_app *app, struct ha_app_service *s,
 
         if (other->part[0]->workload.is_statefulset &&
             ha_app_are_near(s->object, other->object) &&
-            is_host_in(name, value, other->name) && !closes_circle(app, s, other)) {
+            is_host_in(name, value, other) && !closes_circle(app, s, other)) {
             add_need(app, s, other);
             s->hint = s->hint != NULL ? s->hint : name;
         }
