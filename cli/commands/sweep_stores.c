@@ -293,7 +293,7 @@ void cli_stores_report_run(const struct cli_stores *s, const struct ha_sweep *sw
         fprintf(stderr,
                 "note: the store has %lld answer%s of another build of nines, kept but "
                 "not used: %u design%s computed anew\n",
-                (long long)n, n == 1 ? "" : "s", n_anew,
+                (long long)n, cli_plural((uint64_t)n), n_anew,
                 n_anew == 1 ? " was" : "s were");
     }
     if (s->shard != NULL) {

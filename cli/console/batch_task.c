@@ -16,11 +16,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/console/effort.h"
 #include "cli/console/options.h"
 
-#define UNSET        (-1)
-#define MOST_THREADS 256 /* as for --jobs */
-#define JOB_INDEX    "JOB_COMPLETION_INDEX"
+#define UNSET     (-1)
+#define JOB_INDEX "JOB_COMPLETION_INDEX"
 
 /* The first row whose two variables are set counts. mpirun comes first, because under
  * Slurm its processes inherit the numbers of the srun that started its daemons. */
@@ -210,9 +210,9 @@ static int read_environment(int64_t given, struct cli_task *task, struct sim_err
     task->shard.index = (uint32_t)(job.index * rank.count + rank.index);
     task->shard.count = (uint32_t)(job.count * rank.count);
     task->is_auto = true;
-    task->n_threads = n_cpus < 1              ? 1
-                      : n_cpus < MOST_THREADS ? (uint32_t)n_cpus
-                                              : MOST_THREADS;
+    task->n_threads = n_cpus < 1               ? 1
+                      : n_cpus < CLI_MOST_JOBS ? (uint32_t)n_cpus
+                                               : CLI_MOST_JOBS;
     return 0;
 }
 

@@ -13,7 +13,6 @@
 #include "cli/console/signals.h"
 #include "models/variants/mistakes.h"
 
-#define MOST_JOBS   256
 #define MOST_YEARS  1e12
 #define MOST_EVENTS 3e8 /* by precision: some 15 minutes on two cores */
 #define MOST_ORDER  100
@@ -49,9 +48,9 @@ int cli_effort_settle(struct cli_effort *q, struct sim_err *err)
     }
     q->slo.sure = q->sure;
     q->slo.goes_on = q->precision < q->usual_precision;
-    if (q->jobs < 1 || q->jobs > MOST_JOBS) {
+    if (q->jobs < 1 || q->jobs > CLI_MOST_JOBS) {
         return sim_err_set(err, SIM_ERR_USAGE, "--jobs must be from 1 to %d",
-                           MOST_JOBS);
+                           CLI_MOST_JOBS);
     }
     if (q->years > MOST_YEARS) {
         return sim_err_set(err, SIM_ERR_USAGE, "--years must be at most %.0e",

@@ -14,6 +14,8 @@
 #include "models/variants/advice.h"
 #include "sim/study.h"
 
+#define CLI_MOST_JOBS 256
+
 /* In the order of the choices of --fail-on. Only `compare` has the last one. */
 enum cli_fail_on {
     CLI_FAIL_ON_SLO,

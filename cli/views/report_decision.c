@@ -173,6 +173,30 @@ static void add_fixes(struct cli_document *doc, const struct ha_advice *advice)
     }
 }
 
+/* Fixes may do little for the judged service, and much for another one. */
+static void add_other_gain(struct cli_document *doc, const struct ha_advice *advice)
+{
+    const char *judged = ha_focus(&advice->row[advice->today].finding)->name;
+    const struct ha_lint_finding *best = NULL;
+
+    for (uint32_t i = 0; i < advice->n_fixes; i++) {
+        const struct ha_lint_price *price = advice->fix[i].finding->price;
+
+        if (advice->fix[i].is_advised && price != NULL &&
+            price->verdict == SIM_VERDICT_BETTER &&
+            strcmp(price->service, judged) != 0 &&
+            (best == NULL || price->saved_s.value > best->price->saved_s.value)) {
+            best = advice->fix[i].finding;
+        }
+    }
+    if (best != NULL) {
+        add_fact(doc, "Other gain",
+                 cli_text(doc, "The fix for %s saves %s a year of \"%s\".",
+                          best->rule->id, ha_duration(best->price->saved_s).s,
+                          ha_service_words(best->price->service)));
+    }
+}
+
 static void add_load(struct cli_document *doc, const struct ha_design *design)
 {
     const struct ha_host *host = &design->host;
@@ -239,6 +263,7 @@ static void add_facts(struct cli_document *doc, const struct ha_advice *advice)
     cli_block(doc, CLI_VALUES);
     add_settings(doc, advice);
     add_fixes(doc, advice);
+    add_other_gain(doc, advice);
     add_fact(doc, "What remains", advice->words.gap);
     add_fact(doc, "How sure", advice->words.range);
     if (advice->words.range != NULL && advice->words.doubt != NULL) {
