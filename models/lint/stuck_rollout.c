@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * With up to three replicas, the default maxUnavailable of 25 % rounds down to 0: no old
- * pod goes before a new one is Ready. If required anti-affinity leaves no node for that
- * one, nothing moves. A rule with matchLabelKeys can tell old pods from new ones.
+ * With up to three replicas, the default maxUnavailable of 25 % rounds down to 0: no
+ * old pod goes before a new one is Ready. If required anti-affinity leaves no node for
+ * that one, nothing moves. A rule with matchLabelKeys can tell old pods from new ones.
  */
 #include "models/lint/lint_pods.h"
 #include "models/lint/seating.h"

@@ -209,8 +209,8 @@ static inline bool ha_pod_is_endpoint(const struct ha_world *v, uint32_t pod)
     return (v->k->pod[pod].flags & HA_POD_ENDPOINT) != 0;
 }
 
-/* False for a spare row of a Deployment, and for the extra pod of a roll-out that hangs:
- * it replaces no lost one. */
+/* False for a spare row of a Deployment, and for the extra pod of a roll-out that
+ * hangs: it replaces no lost one. */
 static inline bool ha_pod_is_wanted(const struct ha_world *v, uint32_t pod)
 {
     if (ha_rollout_waits_for(v->k, pod)) {
