@@ -104,6 +104,31 @@ static int exit_code(const struct asked *a, const struct cli_lint_answer *view)
     return CLI_EXIT_DONE;
 }
 
+static void tell_how_to_apply(const struct asked *a, const struct ha_lint *lint,
+                              bool lacks_context)
+{
+    const int32_t replicas = cli_input_request(&a->input).replicas;
+    const struct ha_patch_place place =
+        ha_lint_patch_place(lint, a->input.files.n, a->input.files.item);
+
+    if (replicas > 0) {
+        fprintf(stderr,
+                "nines: note: --replicas %d is not in the diff: set it in your files\n",
+                replicas);
+    }
+    if (*place.folder != '\0' || place.strip > 1) {
+        fputs("nines: note: a file is outside this folder, so the diff needs git -C ",
+              stderr);
+        cli_put_word(stderr, *place.folder != '\0' ? place.folder : ".");
+        fprintf(stderr, " apply -p%u\n", place.strip);
+    }
+    if (lacks_context) {
+        fputs("nines: note: this diff needs git apply --unidiff-zero. It leaves out "
+              "lines that may hold passwords; --reveal keeps them\n",
+              stderr);
+    }
+}
+
 static int print(struct asked *a, const struct ha_lint *lint,
                  const struct ha_lint_prices *prices)
 {
@@ -117,11 +142,8 @@ static int print(struct asked *a, const struct ha_lint *lint,
         rc = ha_lint_write_patch(stdout, lint, a->input.files.n, a->input.files.item,
                                  &options, &err);
         ha_lint_write_changes(stderr, lint, rc == 0);
-        if (rc == 0 && options.lacks_context) {
-            fputs(
-                "nines: note: this diff needs git apply --unidiff-zero. It leaves out "
-                "lines that may hold passwords; --reveal keeps them\n",
-                stderr);
+        if (rc == 0) {
+            tell_how_to_apply(a, lint, options.lacks_context);
         }
         a->outputs.has_no_stdout = true;
     }

@@ -121,7 +121,9 @@ static int write_patch(const char *path, const char *yaml, struct sim_err *err)
     if (rc != 0) {
         return rc;
     }
-    fputs(yaml, file.stream);
+    /* An empty file would be refused as the output of a command that failed. */
+    fputs(*yaml != '\0' ? yaml : "# The cheapest design changes no file.\n",
+          file.stream);
     return ha_file_commit(&file, err);
 }
 

@@ -43,7 +43,7 @@ void cli_add_decision(struct cli_document *doc, const struct ha_advice *a)
     doc->last->is_answer = true;
     doc->last->is_folded = true;
     add_pair(doc, a->words.verdict, a->words.others, true);
-    cli_add_sentence(doc, a->words.licence);
+    cli_add_sentence(doc, a->words.caveat);
 }
 
 /* ---- the table ---- */
@@ -213,6 +213,16 @@ static bool is_patched(const struct ha_advice *a)
     return n > 0;
 }
 
+static bool is_first_of_rule(const struct ha_free_fixes *fixes, uint32_t i)
+{
+    uint32_t first = 0;
+
+    while (strcmp(fixes->rule[first], fixes->rule[i]) != 0) {
+        first++;
+    }
+    return first == i;
+}
+
 void cli_add_fix_command(struct cli_document *doc, const struct ha_advice *a)
 {
     const struct ha_target *today = a->row[a->today].finding.target;
@@ -234,7 +244,9 @@ void cli_add_fix_command(struct cli_document *doc, const struct ha_advice *a)
     }
     cli_add_design_command(doc, "nines lint --fix", request);
     for (uint32_t i = 0; advised.n < a->n_fixes && i < a->fixes.n; i++) {
-        cli_add(doc, "%s%s", i == 0 ? " --rules " : ",", a->fixes.rule[i]);
+        if (is_first_of_rule(&a->fixes, i)) {
+            cli_add(doc, "%s%s", i == 0 ? " --rules " : ",", a->fixes.rule[i]);
+        }
     }
     cli_add_git_apply(doc, &advised, request.n_files, request.file);
 }
@@ -248,7 +260,7 @@ void cli_add_changes(struct cli_document *doc, const struct ha_advice *a)
     }
     if (has_settings) {
         cli_block(doc, CLI_VALUES);
-        cli_row(doc, "Set:", ha_shown_setting(&doc->arena, a->setting[0]));
+        cli_row(doc, "Set by hand:", ha_shown_setting(&doc->arena, a->setting[0]));
         for (uint32_t i = 1; i < a->n_design_settings; i++) {
             cli_line(doc, "%s", ha_shown_setting(&doc->arena, a->setting[i]));
         }

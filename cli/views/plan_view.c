@@ -125,8 +125,9 @@ static void add_certainty(struct cli_document *doc, const struct ha_plan *plan)
 }
 
 /* What the cheapest design needs beyond its price, and the best one without that. */
-static void add_catch(struct cli_document *doc, const struct ha_plan *plan)
+static void add_catch(struct cli_document *doc, const struct cli_plan_answer *a)
 {
+    const struct ha_plan *plan = a->plan;
     const struct ha_plan_design *best = &plan->design[plan->best];
     const struct ha_target *base = plan->design[plan->base].variant.target;
     const struct ha_store *store = best->variant.target->design.vcluster.store;
@@ -147,13 +148,15 @@ static void add_catch(struct cli_document *doc, const struct ha_plan *plan)
             cli_below(doc, "No design without a licence is known to meet the SLO.");
         }
     }
-    if (base != NULL && (plan->best == plan->advised || !cli_is_brief(doc)) &&
+    if (base != NULL &&
+        (plan->best == plan->advised || a->patch != NULL || !cli_is_brief(doc)) &&
         store != base->design.vcluster.store) {
         cli_below(
             doc,
             store == &ha_stores[HA_STORE_ETCD_EMBEDDED] &&
                     base->design.vcluster.store == &ha_stores[HA_STORE_ETCD_DEPLOYED]
-                ? "migrateFromDeployedEtcd copies the data of an existing cluster."
+                ? "migrateFromDeployedEtcd copies the data of an existing cluster. "
+                  "Remove it afterwards: until then, the old etcd runs and costs too."
                 : "The change does not move the data of an existing cluster.");
     }
 }
@@ -165,6 +168,10 @@ static void add_change(struct cli_document *doc, const struct cli_plan_answer *a
     const double saved = plan->design[plan->base].usd_month - best->usd_month;
 
     if (plan->best == plan->base) {
+        if (a->patch != NULL && a->overlay->yaml[0] == '\0') {
+            cli_paragraph(doc, "%s has no change: no other design is cheaper.",
+                          a->patch);
+        }
         return;
     }
     cli_paragraph(doc, "%s: %s", plan->n_found > 0 ? "The cheapest" : "The change",
@@ -174,7 +181,7 @@ static void add_change(struct cli_document *doc, const struct cli_plan_answer *a
                 saved > 0 ? "less" : "more");
     }
     cli_add(doc, ".");
-    add_catch(doc, plan);
+    add_catch(doc, a);
     cli_add_note(doc, best->note);
     const struct ha_workload *judged = best->variant.target->design.judged;
 

@@ -17,7 +17,7 @@
 static void add_answer(struct cli_document *doc, const struct ha_advice *advice)
 {
     const char *const more[] = {advice->words.verdict, advice->words.others,
-                                advice->words.licence};
+                                advice->words.caveat};
 
     cli_paragraph(doc, "%s", advice->words.decision)->role = CLI_STRONG;
     doc->last->is_answer = true;
@@ -137,7 +137,7 @@ static void add_settings(struct cli_document *doc, const struct ha_advice *advic
         const char *setting = ha_shown_setting(&doc->arena, advice->setting[i]);
 
         if (i == 0) {
-            add_fact(doc, "Set", setting);
+            add_fact(doc, "Set by hand", setting);
         } else {
             cli_line(doc, "%s", setting);
         }

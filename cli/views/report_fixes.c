@@ -61,6 +61,10 @@ static uint32_t count_shown(const struct ha_advice *advice)
 static void add_minutes(struct cli_document *doc, const struct ha_lint_price *price,
                         const char *judged)
 {
+    if (price != NULL && !price->is_known && *price->why_not != '\0') {
+        cli_line(doc, "Its minutes are not known: %s", price->why_not);
+        return;
+    }
     if (price == NULL || !price->is_known) {
         cli_line(doc, "Its minutes were not simulated; nines lint has them");
         return;

@@ -503,7 +503,7 @@ static void document(struct cli_document *doc, const void *answer)
     } else if (a->finding.target->has_design) {
         cli_add_sentence(doc,
                          a->advice->gap.setting != NULL ? a->advice->words.gap : NULL);
-        cli_add_sentence(doc, a->advice->words.licence);
+        cli_add_sentence(doc, a->advice->words.caveat);
         cli_add_mistakes(doc, a->finding.target, 1, a->finding.focus);
         cli_run_next(doc, a);
     }

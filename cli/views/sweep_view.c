@@ -242,6 +242,22 @@ static void add_notes(struct cli_document *doc, const struct ha_sweep *sweep)
     }
 }
 
+static void add_replicas_note(struct cli_document *doc, const struct ha_sweep *sweep)
+{
+    const struct ha_vcluster *vc = &sweep->design->vcluster;
+
+    if (sweep->design->judged != NULL || vc->etcd->replicas == 0 ||
+        vc->etcd->replicas == vc->cp->replicas) {
+        return;
+    }
+    for (uint32_t i = 0; i < sweep->space.n; i++) {
+        if (strcmp(sweep->space.parameter[i].name, "replicas") == 0) {
+            cli_add_note(
+                doc, "replicas also sets the members of etcd; apiReplicas leaves them");
+        }
+    }
+}
+
 static void add_marks(struct cli_document *doc, const struct cli_sweep_answer *a)
 {
     const struct ha_sweep *sweep = a->sweep;
@@ -324,6 +340,7 @@ static void document(struct cli_document *doc, const void *answer)
 
     cli_add_name(doc, a->sweep->design->name, a->sweep->about);
     cli_add_note(doc, a->sweep->note);
+    add_replicas_note(doc, a->sweep);
     cli_below(doc, "Downtime means: %s. Seed %llu", ha_service_words(a->service),
               (unsigned long long)effort->seed);
     if (effort->years > 0) {

@@ -58,9 +58,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         return;
     }
     const struct ha_program *program = ha_main_program(lint->design, w);
-    /* A product with a leader copies its data to the other pods. */
-    const bool has_data = (w->has_volume || w->is_statefulset) &&
-                          strcmp(program->behaviour, "leader") != 0;
+    const bool has_data = ha_has_own_data(lint->design, w);
 
     if (pods->is_api) {
         check_api(lint, pods);

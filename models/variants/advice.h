@@ -86,8 +86,8 @@ struct ha_advice_words {
     const char *others;   /* what the other designs would give for their price */
     const char *verdict;  /* on the SLO, and the highest one that holds */
     const char *holds;    /* that last part of the verdict alone */
-    const char *licence;
-    const char *rule;      /* of the SLO: it belongs wherever a verdict stands */
+    const char *caveat;   /* a licence, or a guess that the choice rests on */
+    const char *rule;     /* of the SLO: it belongs wherever a verdict stands */
     const char *fix_first; /* the worst mistake, with its place and price */
     const char *gap;       /* what no design changes, and what would help */
     const char *range;     /* of the downtime, because failure rates are estimates */

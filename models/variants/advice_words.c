@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/analysis/cause_ranking.h"
+#include "models/design/reading_words.h"
 #include "models/inputs/input_range.h"
 #include "models/text/estimate_text.h"
 #include "models/variants/advice_steps.h"
@@ -324,13 +325,34 @@ static const char *doubt(struct ha_advice *a)
                 doubt->is_high ? "high" : "low", quoted(a, a->row[doubt->row].design));
 }
 
+/* A licence, or an assumption that the differences between the designs rest on. */
+static const char *caveat(struct ha_advice *a)
+{
+    const struct ha_advice_row *row = chosen_of(a);
+    const struct ha_design *design = &row->finding.target->design;
+    const struct ha_workload *judged = design->judged;
+
+    if (row->licensed != NULL) {
+        return TEXT(
+            "It needs the commercial vCluster (%s), whose price is not included.",
+            row->licensed);
+    }
+    if (a->n_designs > 1 && judged != NULL && ha_has_own_data(design, judged) &&
+        ha_main_program(design, judged)->is_assumed) {
+        return TEXT(
+            "More replicas help only if the pods of %s share their data and each "
+            "can serve alone. That is a guess: a plain database does not.",
+            NAME(judged->name));
+    }
+    return NULL;
+}
+
 void ha_advice_put_in_words(struct ha_advice *a)
 {
-    const char *licensed = chosen_of(a)->licensed;
-
     a->words = (struct ha_advice_words){.decision = decision(a),
                                         .others = others(a),
                                         .verdict = verdict(a),
+                                        .caveat = caveat(a),
                                         .fix_first = fix_first(a),
                                         .gap = gap(a),
                                         .range = range(a),
@@ -338,9 +360,4 @@ void ha_advice_put_in_words(struct ha_advice *a)
                                         .reason = reason(a)};
     a->words.holds = a->gap.holds != NULL ? holds(a, "It") + 1 : NULL;
     a->words.rule = a->words.verdict != NULL ? rule(a) : NULL;
-    if (licensed != NULL) {
-        a->words.licence =
-            TEXT("It needs the commercial vCluster (%s), whose price is not included.",
-                 licensed);
-    }
 }

@@ -146,3 +146,24 @@ quick=(--method crude --years 2 -j 1)
     grep -qF ">injector<" "$BATS_TEST_TMPDIR/r.html"
     grep -qF ">release-consul-injector replica<" "$BATS_TEST_TMPDIR/r.html"
 }
+
+@test "more replicas of an unknown database are called a guess" {
+    workload StatefulSet pg 1 '{name: a, image: postgres}' | file pg.yaml
+    nines compare "$BATS_TEST_TMPDIR/pg.yaml" --replicas 1,2 --method crude --years 20
+    out_has "only if the pods of pg share their data"
+    out_has "Set by hand:"
+    for known in $web $db $zk; do
+        nines compare "$known" --replicas 1,3 --method crude --years 20
+        expect_code 0
+        refute out_has "share their data"
+    done
+}
+
+@test "a patch without a change says so, and can be read" {
+    patch=$BATS_TEST_TMPDIR/plan.yaml
+    workload Deployment one 1 '{name: a, image: app, resources: {requests: {cpu: 1}}}' | file one.yaml
+    nines plan "$BATS_TEST_TMPDIR/one.yaml" --slo 90 --method crude --years 300 --patch "$patch"
+    out_has "has no change"
+    nines show "$BATS_TEST_TMPDIR/one.yaml" -f "$patch" -o json
+    is '[.workloads[].replicas] == [1]'
+}

@@ -12,7 +12,7 @@ setup() {
     mkdir -p "$clone"/{build/release,sim,models,plots,cli,tests}
     cp -R Makefile COPYING ./*.md configs docs "$clone"
     cp "$NINES" "$clone/build/release/nines"
-    unset MAKEFLAGS MAKELEVEL PREFIX DESTDIR CPPFLAGS CFLAGS LDFLAGS
+    unset MAKEFLAGS MAKELEVEL VARIANT PREFIX DESTDIR CPPFLAGS CFLAGS LDFLAGS
 }
 
 # MAKE=true leaves out the steps that install packages and build.

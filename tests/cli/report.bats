@@ -92,7 +92,7 @@ no_leftovers() {
     expect_code 0
     says e.html '^Take 1 replica.*: .* of downtime a year, [$][0-9]+ a month'
     grep -qF "$(jq -r .advice.decision <<<"$out")" "$BATS_TEST_TMPDIR/text"
-    says e.html '^Set controlPlane.*replicas=1'
+    says e.html '^Set by hand controlPlane.*replicas=1'
     says e.html '^Host .* It carries 4 virtual clusters'
     grep -q '<tr class="chosen"><td><strong>1 replica' "$BATS_TEST_TMPDIR/e.html"
 }

@@ -85,3 +85,14 @@ hangs() {
         grep -q 'maxSkew: 1' web.yaml
     done
 }
+
+@test "a diff says what it leaves out, and how git takes it from another folder" {
+    deployment
+    mkdir below
+    cd below
+    nines lint ../web.yaml --fix --replicas 5
+    err_has "--replicas 5 is not in the diff"
+    err_has "git -C .. apply -p1"
+    git -C .. apply -p1 --unidiff-zero <"$BATS_TEST_TMPDIR/out"
+    grep -q DoNotSchedule ../web.yaml
+}

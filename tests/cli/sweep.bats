@@ -307,3 +307,13 @@ c.execute("COMMIT")' "$store" &
         --set controlPlane.statefulSet.highAvailability.retryPeriod=7 --charts "$charts.two"
     sed 's/lease=30  ·  //' "$charts/heat_map.dat" | diff - "$charts.two/heat_map.dat"
 }
+
+@test "replicas says that it changes an etcd of another size" {
+    set -- configs/designs/guide-corrected.yaml --years 2 --method crude \
+        --set controlPlane.statefulSet.highAvailability.replicas=2
+    nines sweep "$@" replicas=2,3
+    out_has "replicas also sets the members of etcd"
+    nines sweep "$@" apiReplicas=2,3
+    expect_code 0
+    refute out_has "members of etcd"
+}
