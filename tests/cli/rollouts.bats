@@ -36,31 +36,31 @@ apart() {
 }
 
 hangs() {
-    "$NINES" lint web.yaml -f host.yaml --no-price --fail-on never -o json "$@" |
+    "$NINES" lint -f host.yaml --no-price --fail-on never -o json "$@" |
         jq -e 'any(.findings[]; .rule == "stuck-rollout")'
 }
 
 @test "a roll-out that hangs is found, and ends after the fix" {
     apart "$term"
-    hangs
+    hangs web.yaml
     nines trace web.yaml -f host.yaml --do planned-roll-out
     out_has "the roll-out waits for it"
     refute out_has "is up"
     "$NINES" lint web.yaml -f host.yaml --fix --rules stuck-rollout | git apply --unidiff-zero
-    refute hangs
+    refute hangs web.yaml
     nines trace web.yaml -f host.yaml --do planned-roll-out
     [ "$(grep -c 'is up' "$BATS_TEST_TMPDIR/out")" -eq 3 ]
 }
 
 @test "a spare node, another strategy or a rule that spares new pods is no finding" {
     apart "$term"
-    refute hangs --set 'host.nodePools[0].count=2'
-    refute hangs --set 'host.nodePools[0].maxCount=2'
-    refute hangs --set Deployment/web.spec.strategy.type=Recreate
+    refute hangs web.yaml --set 'host.nodePools[0].count=2'
+    refute hangs web.yaml --set 'host.nodePools[0].maxCount=2'
+    refute hangs web.yaml --set Deployment/web.spec.strategy.type=Recreate
     apart "$term, matchLabelKeys: [pod-template-hash]"
-    refute hangs
+    refute hangs web.yaml
     apart "${term/web/other}"
-    refute hangs
+    refute hangs web.yaml
 }
 
 @test "outages count also while a roll-out hangs" {
