@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "models/design/object_keys.h"
 #include "models/lint/lint.h"
 #include "models/text/yaml_edit.h"
 #include "tests/support/design_support.h"
@@ -39,6 +40,21 @@ static const char *const mistake[HA_N_LINT_RULES] = {
     [HA_LINT_long_round_trip] =
         CP(THREE) EMBEDDED HOST("overrides: {net.rtt.inter_zone: 130ms}"),
     [HA_LINT_no_room] = CP(SPREAD) EMBEDDED HOST("nodePools: [{count: 1}]"),
+    [HA_LINT_stuck_rollout] =
+        "apiVersion: apps/v1\n"
+        "kind: Deployment\n"
+        "metadata: {name: web}\n"
+        "spec:\n"
+        "  replicas: 3\n"
+        "  template:\n"
+        "    metadata: {labels: {app: web}}\n"
+        "    spec:\n"
+        "      containers: [{name: web, image: web}]\n"
+        "      affinity:\n"
+        "        podAntiAffinity:\n"
+        "          requiredDuringSchedulingIgnoredDuringExecution:\n"
+        "            - labelSelector: {matchLabels: {app: web}}\n"
+        "              topologyKey: topology.kubernetes.io/zone\n",
     [HA_LINT_no_requests] =
         CP("statefulSet: {resources: {requests: {cpu: null}}}\n") HOST("usage: 80%"),
     [HA_LINT_no_priority] = CP(THREE) EMBEDDED HOST("usage: 80%"),
@@ -170,7 +186,8 @@ Test(lint_rules, each_finds_its_mistake_and_its_fixes_correct_it)
         }
         cr_assert_eq(find(path, set, n, rule), 0, "%s: --set does not help", id);
         ha_design_release(&design_test.design);
-        if (!is_in_file) { /* it changes the host */
+        /* It changes the host, or a manifest, whose diff tests/cli/ applies. */
+        if (!is_in_file || ha_is_object_key(set[0])) {
             continue;
         }
         text = fixed_text(mistake[rule], set, n);
