@@ -78,7 +78,8 @@ static bool workload_is_calm(const struct ha_kube *k,
     uint32_t n_good = 0;
     for (uint32_t p = load->first_pod; p < load->first_pod + load->n_pods; p++) {
         const struct ha_pod_row *pod = &k->pod[p];
-        if (pod->stage == HA_POD_ABSENT || ha_rollout_waits_for(k, p)) {
+        if (pod->stage == HA_POD_ABSENT ||
+            (pod->stage == HA_POD_PENDING && ha_rollout_waits_for(k, p))) {
             continue;
         }
         if (pod->stage != HA_POD_RUNNING || pod->restarts != 0 ||

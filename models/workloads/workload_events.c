@@ -239,10 +239,10 @@ static bool programs_are_calm(const struct ha_kube *k, const struct sim_run *run
 
     for (uint32_t pod = 0; pod < v.plan->kube.n_pods; pod++) {
         const struct ha_process_row *row = &v.pod[pod];
-        const bool exists =
-            k->pod[pod].stage != HA_POD_ABSENT && !ha_rollout_waits_for(k, pod);
+        const bool exists = k->pod[pod].stage != HA_POD_ABSENT;
 
-        if (row->data != 0 || row->is_failing || (exists && row->phase != HA_APP_UP)) {
+        if (row->data != 0 || row->is_failing ||
+            (exists && row->phase != HA_APP_UP && !ha_rollout_waits_for(k, pod))) {
             return false;
         }
     }
