@@ -169,8 +169,9 @@ static void add_change(struct cli_document *doc, const struct cli_plan_answer *a
 
     if (plan->best == plan->base) {
         if (a->patch != NULL && a->overlay->yaml[0] == '\0') {
-            cli_paragraph(doc, "%s has no change: no other design is cheaper.",
-                          a->patch);
+            cli_paragraph(
+                doc, "%s has no change: no cheaper design is known to meet the SLO.",
+                a->patch);
         }
         return;
     }
