@@ -41,8 +41,9 @@ inside() {
 # main_job FOLDER: the comparison of `make demo`, in a new folder of the user's home.
 main_job() {
     inside runuser -u tester -- bash -euo pipefail -s "$1" <<'JOB'
-mkdir "/home/tester/$1"
-cd "/home/tester/$1"
+cd ~tester
+mkdir "$1"
+cd "$1"
 nines doctor --no-coverage | tee doctor.txt
 if grep -qE 'warning|FAILED' doctor.txt; then exit 1; fi
 samples=$(nines version | sed -n 's/^samples  *//p')
@@ -84,5 +85,5 @@ quietly inside make -C /tmp/clone install
 rm -rf "$root/tmp/clone"
 main_job source
 
-diff "$root"/home/tester/{package,source}/result.json
+inside bash -c 'cd ~tester && diff {package,source}/result.json'
 echo "Both installations work, and give the same answer."
