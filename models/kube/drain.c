@@ -36,7 +36,8 @@
  * time, and the batches put them in a row. A pod that a drain has moved is not moved
  * again in this campaign: its new node counts as done, if it had no other pod. EKS
  * reaches this by closing all old nodes to new pods before the first drain, and kured
- * with --prefer-no-schedule-taint. Elsewhere a pod may move two or three times.
+ * with --prefer-no-schedule-taint. Elsewhere a pod may move two or three times. A pod
+ * with a local volume only returns to its node, which keeps its turn.
  *
  * A spot machine with an interruption notice is drained too, but is in no batch. Pods
  * that are still there at the end of the notice die with the machine.
@@ -229,12 +230,8 @@ static void begin_drains(struct ha_kube *k)
  * them, on the timer that is free between two batches. */
 static void drain_idle_nodes(struct ha_kube *k, uint32_t last)
 {
-    bool has_local = false;
     uint32_t n_due = 0;
-    for (uint32_t w = 0; w < k->plan->n_workloads; w++) {
-        has_local = has_local || k->plan->workload[w].is_local;
-    }
-    for (uint32_t n = 0; has_local && n < k->plan->n_nodes; n++) {
+    for (uint32_t n = 0; n < k->plan->n_nodes; n++) {
         n_due += n != last && is_due(k, n);
     }
     if (n_due == 0) {
@@ -254,7 +251,7 @@ static void leave_batch(struct ha_kube *k, uint32_t node)
     if (k->head->n_drains == 0) {
         sim_disarm(k->run, ha_purpose_slot(k, HA_PURPOSE_DRAIN_LIMIT, 0));
     }
-    if (k->head->n_drains == 0 && k->plan->has_counted) {
+    if (k->head->n_drains == 0 && k->plan->has_counted && k->plan->has_local) {
         drain_idle_nodes(k, node);
     }
     ha_infra_end_maintenance(&k->infra, node);

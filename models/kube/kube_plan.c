@@ -124,6 +124,7 @@ static void plan_workloads(struct ha_kube_plan *plan, struct sim_arena *arena,
         }
         if (load->has_volume) {
             plan_storage(load, spec->host, what->storage_class);
+            plan->has_local = plan->has_local || load->is_local;
             plan->n_volumes += what->replicas;
         }
     }
@@ -422,10 +423,7 @@ static void plan_tolerations(struct ha_kube_plan *plan, struct ha_builder *b,
 static void plan_spares(struct ha_kube_plan *plan, const struct ha_host *host)
 {
     bool can_add = plan->delay.provision != HA_NEVER;
-    plan->has_surge = host->drain_surges && can_add;
-    for (uint32_t w = 0; w < plan->n_workloads; w++) {
-        plan->has_surge = plan->has_surge && !plan->workload[w].is_local;
-    }
+    plan->has_surge = host->drain_surges && can_add && !plan->has_local;
     for (uint32_t g = 1; g < host->n_groups; g++) {
         plan->has_autoscaler = plan->has_autoscaler ||
                                (can_add && host->group[g].max > host->group[g].count);

@@ -199,6 +199,7 @@ struct ha_kube_plan {
     const struct ha_node_group *group;     /* by node_group */
     const struct ha_group_rows *group_row; /* by node_group */
     bool has_many_awake; /* many nodes fail and are drained although they have no pod */
+    bool has_local;      /* some volume stays on its first node */
     bool has_counted;    /* some group has counted nodes */
     uint32_t drain_batch;  /* nodes that are drained at the same time */
     uint32_t drain_choice; /* choice stream: is the node in the batch? */

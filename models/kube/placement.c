@@ -155,7 +155,7 @@ static void attempt(struct ha_kube *k, uint32_t pod)
         return;
     }
     ha_pod_bind(k, pod, node);
-    if (ha_pod_occupies(k, pod, node)) {
+    if (ha_pod_occupies(k, pod, node) && !ha_kube_workload_of(k, pod)->is_local) {
         ha_drain_welcome(k, node);
     }
     if (k->pod[pod].stage == HA_POD_STARTING &&

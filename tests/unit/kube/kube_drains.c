@@ -294,6 +294,28 @@ Test(kube_drains, a_campaign_moves_a_pod_once)
     cr_assert(n_down >= 79 && n_down <= 81, "%u", n_down);
 }
 
+/* A roll-out makes the pod anew while the other node is drained. Its node has not been
+ * patched by that. */
+Test(kube_drains, a_pod_that_returns_to_its_local_volume_leaves_the_node_due)
+{
+    begin(&(struct kube_setup){.zones = 1,
+                               .nodes_per_zone = 2,
+                               .replicas = 1,
+                               .has_volume = true,
+                               .storage = HA_STORAGE_LOCAL,
+                               .rollouts_per_year = 4,
+                               .n_rates = 1,
+                               .rate = {KUBE_DRAINS(3600)}});
+    const uint32_t own = k.pod[0].node;
+
+    sim_script_at(&script, 100, kube_strike(&w, HA_FM_NODE_DRAIN, 1 - own));
+    sim_script_at(&script, 101, kube_strike(&w, HA_FM_NODE_DRAIN, own));
+    sim_script_at(&script, 102, kube_strike(&w, HA_FM_ROLLOUT, 0));
+    sim_script_play(&script, 1000);
+    cr_assert(count_running() == 1 && k.pod[0].node == own);
+    cr_assert(k.infra.machine[own].maintenance == HA_MAINTENANCE_DUE);
+}
+
 /* Five nodes in one zone, two of them with a replica, are drained two at a time. The
  * replicas are in the same batch with probability 1/4, so they stop together in 2 of
  * the 8 campaigns a year: 20 +- 3.9 times in ten years. Chance of a false alarm, at 4
