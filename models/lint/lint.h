@@ -41,8 +41,8 @@ enum ha_fix_kind {
     HA_FIX_SETTINGS,
     HA_FIX_COUNT,    /* the number of replicas or members */
     HA_FIX_MACHINES, /* where the machines of a kind: ControlPlane stand */
-    /* The host. Its file only describes it, so such a fix is priced, but is never part
-     * of a diff or of "all fixes". */
+    /* The host, which its file only describes, or a choice that is the user's. Such a
+     * fix is priced, but is never part of a diff or of "all fixes". */
     HA_FIX_HOST
 };
 

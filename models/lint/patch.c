@@ -131,9 +131,10 @@ void ha_lint_write_changes(FILE *out, const struct ha_lint *lint, bool has_diff)
             continue;
         }
         fprintf(out, "%s. The change is:\n",
-                f->kind == HA_FIX_HOST ? ", because the host or a product must change"
-                : has_diff             ? ", because no file sets its value"
-                                       : "");
+                f->kind == HA_FIX_HOST
+                    ? ", because it needs more than a change of the file"
+                : has_diff ? ", because no file sets its value"
+                           : "");
         for (uint32_t k = 0; k < f->n_fixes; k++) {
             fprintf(out, "    %s\n", ha_printable(lint->arena, f->fix[k]));
         }

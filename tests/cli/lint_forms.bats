@@ -238,7 +238,7 @@ print(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}, indent=2)
     nines lint "$sound" -f two.yaml --rules quorum-zone --fix --no-price --strict
     expect_code 3
     [ ! -s out ]
-    [ "$(grep -c 'the host or a product must change' err)" = 1 ]
+    [ "$(grep -c 'it needs more than a change of the file' err)" = 1 ]
 }
 
 @test "nodes that an autoscaler can add are room" {

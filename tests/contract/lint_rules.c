@@ -48,6 +48,9 @@ static const char *const mistake[HA_N_LINT_RULES] = {
         "- {name: ssd, provisioner: ebs.csi.aws.com}"),
     [HA_LINT_shared_node] = CP(THREE) ETCD(""),
     [HA_LINT_quorum_zone] = "kind: ControlPlane\nnodes: 5\nzones: [room1, room2]\n",
+    [HA_LINT_pinned_zone] =
+        WEB("2", "nodeSelector: {topology.kubernetes.io/zone: a}, ", ""),
+    [HA_LINT_recreated_replicas] = WEB("2, strategy: {type: Recreate}", "", ""),
     [HA_LINT_zone_blind_copies] =
         "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {\n"
         " replicas: 5, template: {metadata: {labels: {app: db}}, spec: {containers:\n"
