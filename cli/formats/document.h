@@ -86,7 +86,8 @@ struct cli_block {
     bool is_spaced;      /* list: blank lines between the items */
     bool is_head_hidden; /* table: only pages show the head */
     bool may_split;      /* table: a narrow terminal shows it in groups of columns */
-    bool has_long_texts; /* table: a phone shows the last cell below the others */
+    /* A table: a terminal folds the last cell; a phone shows it below the others. */
+    bool has_long_texts;
 };
 
 struct cli_document {

@@ -14,6 +14,7 @@
 
 #define GAP          2
 #define FOLDED_WIDTH 100 /* longer lines are hard to read */
+#define LEAST_FOLDED 30  /* a narrower last column is not folded */
 
 struct pen {
     FILE *out;
@@ -164,7 +165,10 @@ static void put_columns(struct pen *p, const struct cli_block *b, const int *wid
                 const bool is_right = cli_column_of(b, i).is_right;
 
                 move_to(p, is_right ? at + width[i] - cell_width(cell) : at);
-                put_cell(p, cell, CLI_PLAIN, -1, false);
+                const bool is_folded = b->has_long_texts && cell->next == NULL &&
+                                       at + LEAST_FOLDED <= p->width;
+
+                put_cell(p, cell, CLI_PLAIN, is_folded ? at : -1, is_folded);
                 at += width[i] + GAP;
             }
         }

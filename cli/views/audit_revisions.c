@@ -120,17 +120,45 @@ static struct changes find_changes(struct sim_arena *arena,
     return c;
 }
 
-/* The first finding about a workload of the service that the old revision lacks. */
+/* The needed service from which most of a change comes; else the change itself. */
+static const struct change *source_of(const struct changes *all, const struct change *c)
+{
+    const struct change *source = c;
+    double most_s = c->more_s / 2;
+
+    for (const struct change *k = all->item; k < all->item + all->n; k++) {
+        for (uint32_t i = 0; i < c->after->n_needs; i++) {
+            if (k->after == c->after->need[i] && k->more_s > fmax(most_s, 0)) {
+                source = k;
+                most_s = k->more_s;
+            }
+        }
+    }
+    /* The recursion is bounded, because services have no circles. */
+    return source == c ? c : source_of(all, source);
+}
+
+static bool needs_workload(const struct ha_audit_row *row, const char *name)
+{
+    for (uint32_t i = 0; i < row->n_workloads; i++) {
+        if (row->workload[i].is_needed && strcmp(row->workload[i].name, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The first finding that the old revision lacks, about a workload of the service
+ * itself. */
 static const struct ha_lint_finding *cause_of(const struct cli_audit_answer *v,
                                               const struct ha_audit_row *row)
 {
     for (const struct ha_audit_finding *f = v->audit->finding; f != NULL; f = f->next) {
         const char *name = f->row->workload[f->finding.workload].name;
-        bool is_cause = false;
+        bool is_cause = needs_workload(row, name);
 
-        for (uint32_t i = 0; i < row->n_workloads; i++) {
-            is_cause = is_cause || (row->workload[i].is_needed &&
-                                    strcmp(row->workload[i].name, name) == 0);
+        for (uint32_t i = 0; i < row->n_needs; i++) {
+            is_cause = is_cause && !needs_workload(row->need[i], name);
         }
         for (const struct ha_audit_finding *old = v->before->finding;
              is_cause && old != NULL; old = old->next) {
@@ -155,11 +183,12 @@ static const char *downtime_words(struct cli_document *doc,
 }
 
 static void add_row(struct cli_document *doc, const struct cli_audit_answer *v,
-                    const struct change *c)
+                    const struct changes *all, const struct change *c)
 {
     const bool has_figures = c->after != NULL && ha_row_has_figures(c->after);
-    const struct ha_lint_finding *f =
-        has_figures && c->kind < BETTER ? cause_of(v, c->after) : NULL;
+    const bool is_worse = has_figures && c->kind < BETTER;
+    const struct ha_audit_row *source = row_of(is_worse ? source_of(all, c) : c);
+    const struct ha_lint_finding *f = is_worse ? cause_of(v, source) : NULL;
 
     cli_row(doc, row_of(c)->title, downtime_words(doc, c->before),
             downtime_words(doc, c->after));
@@ -172,7 +201,34 @@ static void add_row(struct cli_document *doc, const struct cli_audit_answer *v,
     } else if (c->after != NULL && !has_figures) {
         cli_cell(doc, "%s", cli_audit_refusal_words(&doc->arena, c->after));
     } else {
-        cli_cell(doc, "%s:%d", row_of(c)->place.file, row_of(c)->place.line);
+        cli_cell(doc, "%s:%d", source->place.file, source->place.line);
+    }
+}
+
+/* Services share outages, so their minutes do not add up. The cost lacks workloads that
+ * cannot be read, and is not compared if those differ. */
+static void add_amounts(struct cli_document *doc, const struct cli_audit_answer *v,
+                        const struct changes *all)
+{
+    const double more_usd = v->audit->usd_month - v->before->usd_month;
+    const struct change *most = NULL;
+    bool has_prices = v->audit->usd_month > 0;
+
+    for (const struct change *c = all->item; c < all->item + all->n; c++) {
+        if (fabs(c->more_s) > (most != NULL ? fabs(most->more_s) : 0)) {
+            most = c;
+        }
+        has_prices = has_prices && (c->before == NULL || c->before->refusal == NULL) &&
+                     (c->after == NULL || c->after->refusal == NULL);
+    }
+    if (most != NULL) {
+        cli_add(doc, ": %s has %s %s downtime a year", row_of(most)->title,
+                ha_step_time(fabs(most->more_s)).s, most->more_s > 0 ? "more" : "less");
+    }
+    cli_add(doc, ".");
+    if (has_prices && fabs(more_usd) >= HA_LEAST_USD) {
+        cli_add(doc, " Pods and volumes cost %s a month %s.",
+                ha_money(fabs(more_usd)).s, more_usd > 0 ? "more" : "less");
     }
 }
 
@@ -181,20 +237,12 @@ void cli_audit_add_revisions(struct cli_document *doc, const struct cli_audit_an
     const struct changes c = find_changes(&doc->arena, v);
     const uint32_t n_worse = c.n_of[BROKEN] + c.n_of[WEAKER] + c.n_of[WORSE];
     const uint32_t most = doc->has_detail ? UINT32_MAX : MOST_SHOWN;
-    double more_s = 0;
 
-    for (uint32_t i = 0; i < c.n; i++) {
-        more_s += c.item[i].more_s;
-    }
     cli_paragraph(doc, "%u of %u service%s get%s worse, %u better", n_worse,
                   v->audit->n_rows, cli_plural(v->audit->n_rows),
                   n_worse == 1 ? "s" : "", c.n_of[BETTER])
         ->role = n_worse > 0 ? CLI_BAD : CLI_GOOD;
-    if (more_s != 0) {
-        cli_add(doc, ": together %s %s downtime a year", ha_step_time(fabs(more_s)).s,
-                more_s > 0 ? "more" : "less");
-    }
-    cli_add(doc, ".");
+    add_amounts(doc, v, &c);
     if (c.n_of[ADDED] + c.n_of[REMOVED] > 0) {
         cli_add(doc, " %u added, %u removed.", c.n_of[ADDED], c.n_of[REMOVED]);
     }
@@ -204,7 +252,7 @@ void cli_audit_add_revisions(struct cli_document *doc, const struct cli_audit_an
     cli_table(doc, "SERVICE", "DOWN BEFORE", "DOWN NOW", "STOPS WITH", "LOOK AT")
         ->has_long_texts = true;
     for (uint32_t i = 0; i < c.n && i < most; i++) {
-        add_row(doc, v, &c.item[i]);
+        add_row(doc, v, &c, &c.item[i]);
     }
 }
 

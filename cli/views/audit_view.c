@@ -93,9 +93,13 @@ const char *cli_audit_demand_words(struct sim_arena *arena,
                     ha_survives_words(row->demand.survive),
                     cli_audit_stop_words(arena, row));
     }
-    return TEXT("%s %% of the periods meet %s %%, and %.0f %% must",
-                ha_of_100(row->shape->cell.slo_met_share).s, row->demand.slo.text,
-                100 * row->demand.slo.sure);
+    const struct sim_estimate met = row->shape->cell.slo_met_share;
+    const bool is_open = ha_row_judge(row) == HA_SLO_OPEN;
+
+    return TEXT("%s%s %% of the periods meet %s %% (target %.0f %%)",
+                is_open ? "undecided: " : "",
+                (is_open ? ha_of_100_interval(met) : ha_of_100(met)).s,
+                row->demand.slo.text, 100 * row->demand.slo.sure);
 }
 
 static const char *joined(struct sim_arena *arena, struct ha_words words)
@@ -124,7 +128,7 @@ static const char *today_words(struct sim_arena *arena, const struct ha_today *t
 /* ---- the verdict ---- */
 
 struct counts {
-    uint32_t n, zone, node;
+    uint32_t n, zone, node, n_unplaced;
     uint32_t n_today, zone_today, node_today, down_today;
     uint32_t n_demands, verdict[HA_SLO_OPEN + 1];
 };
@@ -141,6 +145,7 @@ static struct counts count(const struct ha_audit *a)
             c.zone += ha_row_survives(row) < HA_SURVIVES_ZONE;
             c.node += ha_row_survives(row) < HA_SURVIVES_NODE;
         }
+        c.n_unplaced += row->is_unplaced;
         c.n_today += row->today.is_known;
         c.zone_today += row->today.zones.n > 0;
         c.node_today += row->today.nodes.n > 0;
@@ -161,6 +166,10 @@ static void add_verdict(struct cli_document *doc, const struct ha_audit *a)
     doc->last->is_answer = true;
     if (c.n < a->n_rows) {
         cli_add(doc, " %u more could not be judged.", a->n_rows - c.n);
+    }
+    if (c.n_unplaced > 1 && 2 * c.n_unplaced > a->n_rows) {
+        cli_below(doc, "Most workloads find no node. Are these the files of one "
+                       "cluster, with all its nodes?");
     }
     if (c.n_today > 0) {
         cli_below(doc,

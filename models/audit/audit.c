@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "models/design/app_reading.h"
+#include "models/design/cost.h"
 #include "models/design/fingerprint.h"
 #include "models/readers/apps/app_objects.h"
 #include "models/readers/regions_input.h"
@@ -153,6 +154,16 @@ static void refuse_unreachable(struct ha_audit *a, struct ha_audit_row *row,
     row->is_unreachable = true;
 }
 
+static void count_cost(struct ha_audit *a, const char *name,
+                       const struct ha_design *design, const struct ha_workload *w)
+{
+    const uint32_t n = a->priced.n;
+
+    if (ha_intern_text(&a->priced, name) == n) {
+        a->usd_month += ha_cost_of_workload(design, w);
+    }
+}
+
 static void read_design(struct ha_audit *a, struct ha_audit_row *row,
                         const struct ha_lint *lint)
 {
@@ -168,6 +179,9 @@ static void read_design(struct ha_audit *a, struct ha_audit_row *row,
 
         row->workload[i] =
             (struct ha_audit_workload){name_of(a, row, w), ha_lint_is_needed(lint, w)};
+        if (row->is_guest || row->workload[i].is_needed) {
+            count_cost(a, row->workload[i].name, design, w);
+        }
     }
     for (uint32_t i = 0; i < lint->n; i++) {
         if (row->is_guest || row->workload[lint->finding[i].workload].is_needed) {
@@ -399,6 +413,7 @@ int ha_audit_read(struct ha_audit *a, const struct ha_design_request *request,
     sim_arena_init(&a->arena);
     ha_intern_init(&a->keys, &a->arena);
     ha_intern_init(&a->found, &a->arena);
+    ha_intern_init(&a->priced, &a->arena);
 
     int rc = ha_cluster_read(&a->cluster, request, err);
 

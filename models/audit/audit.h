@@ -124,6 +124,7 @@ struct ha_audit {
     struct ha_audit_finding *finding;
     uint32_t n_changes;
     struct ha_audit_change *change; /* the largest gain first */
+    double usd_month;               /* of the pods and volumes that the rows need */
     bool has_pods;
     struct ha_words idle_demands; /* entries of the file that match no service */
     /* Set its store and shard before ha_audit_screen. Then it has all shapes. */
@@ -131,7 +132,7 @@ struct ha_audit {
     /* Private. */
     uint64_t host_key;
     double began_s;
-    struct ha_intern keys, found;
+    struct ha_intern keys, found, priced;
     struct ha_audit_finding **last_finding;
     struct ha_index pods;
     struct ha_intern nodes;

@@ -96,6 +96,31 @@ static double disk_price(const struct ha_host *host, const char *storage_class)
     return 0;
 }
 
+static void add_workload(struct ha_cost *cost, const struct ha_design *design,
+                         const struct ha_workload *w, struct size whole, double price)
+{
+    const struct size pod = pod_size(w->pod_template);
+    const double share = fmax(pod.cpu / whole.cpu, pod.memory / whole.memory);
+
+    cost->pods += w->replicas * share * price;
+    if (w->has_volume) {
+        cost->volumes += w->replicas * (double)w->volume_bytes / GB *
+                         disk_price(&design->host, w->storage_class);
+    }
+}
+
+double ha_cost_of_workload(const struct ha_design *design, const struct ha_workload *w)
+{
+    struct ha_cost cost = {.is_known = false};
+    double price;
+    const struct size whole = host_size(&design->host, &price);
+
+    if (price > 0 && whole.cpu > 0 && whole.memory > 0) {
+        add_workload(&cost, design, w, whole, price);
+    }
+    return cost.pods + cost.volumes;
+}
+
 struct ha_cost ha_cost_of(const struct ha_design *design)
 {
     const uint32_t n = design->n_workloads;
@@ -110,13 +135,9 @@ struct ha_cost ha_cost_of(const struct ha_design *design)
     for (uint32_t i = 0; i < n + n_others; i++) {
         const struct ha_workload *w =
             i < n ? design->workload[i] : design->reading->other[i - n];
-        const struct size pod = pod_size(w->pod_template);
-        const double share = fmax(pod.cpu / whole.cpu, pod.memory / whole.memory);
 
-        cost.pods += w->replicas * share * price;
-        if (w->has_volume) {
-            cost.volumes += w->replicas * (double)w->volume_bytes / GB *
-                            disk_price(&design->host, w->storage_class);
+        if (!w->is_unpriced) {
+            add_workload(&cost, design, w, whole, price);
         }
     }
     for (uint32_t i = 0; i < design->n_extras; i++) {

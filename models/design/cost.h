@@ -20,6 +20,9 @@ struct ha_cost {
 /* The cost of the control plane, the members of the store and CoreDNS. */
 struct ha_cost ha_cost_of(const struct ha_design *design);
 
+/* The cost of the pods and volumes of one workload; 0 on a host without prices. */
+double ha_cost_of_workload(const struct ha_design *design, const struct ha_workload *w);
+
 /* The cost that the design itself causes: pods, volumes, outside systems, other
  * regions, and the sites of a host that it owns. */
 double ha_cost_own(const struct ha_cost *cost);

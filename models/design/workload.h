@@ -110,6 +110,7 @@ struct ha_workload {
     double min_ready_s; /* minReadySeconds: Ready -> available */
     enum ha_volume_surge volume_surge;
     bool is_released; /* the user's own program: replaced at release.rate */
+    bool is_unpriced; /* a neighbour in a cluster of which the design has only a part */
 
     struct ha_probes probes;
     const struct ha_traffic *traffic;  /* its load balancer; NULL: only kube-proxy */

@@ -197,6 +197,51 @@ EOF
     [ "$(grep -n -m 1 '<details' <<<"$out" | cut -d: -f1)" -le 16 ]
 }
 
+@test "the comment has the dollars, and points to the need that causes most of a change" {
+    pair() {
+        web front "$1" | sed 's/^          image: .*/&\n          env: [{name: DB_HOST, value: "zk:80"}]/'
+        web zk "$2" | sed 's/kind: Deployment/kind: StatefulSet/; s/nginx:1.27/zookeeper:3.9/'
+    }
+    pair 3 3 | file old.yaml
+    pair 1 2 | file new.yaml
+    nines audit "$BATS_TEST_TMPDIR/old.yaml" "$BATS_TEST_TMPDIR/new.yaml" -j 1 --top 0 -o markdown
+    expect_code 0
+    head -n 1 <<<"$out" | grep -E 'shop/(front|zk) has .* more downtime a year.*cost .?[$][0-9]+ a month less'
+    grep -m 1 '^| shop/front' <<<"$out" | grep -F even-members
+}
+
+@test "a workload that fits on no node stops no other row" {
+    { web huge 3 | sed 's/cpu: [0-9]*m/cpu: 64/'; web small 3; } | file app.yaml
+    nines audit "$BATS_TEST_TMPDIR/app.yaml" -f configs/hosts/three-zones.yaml "${quick[@]}"
+    expect_code 0
+    out_has "0 of 1 service stops with a zone; 0 with a node. 1 more could not be judged."
+    grep -E '^shop/huge +cannot be placed' <<<"$out"
+    [ "$(grep -v '^Next:' <<<"$out" | wc -L)" -le 100 ]
+}
+
+@test "a pin to one zone and the strategy Recreate are named, and left to the user" {
+    {
+        web pinned 3 | sed 's/^      containers:/      nodeSelector: {topology.kubernetes.io\/zone: a}\n&/'
+        web anew 3 | sed 's/^  replicas: 3/&\n  strategy: {type: Recreate}/'
+    } | file app.yaml
+    nines audit "$BATS_TEST_TMPDIR/app.yaml" -j 1 --precision 10% -o json
+    [ "$(of shop/pinned '.steps[] | select(.rule == "pinned-zone") | .state')" = '"price-unknown"' ]
+    [ "$(of shop/anew '.steps[] | select(.rule == "recreated-replicas") | .state')" = '"price-unknown"' ]
+    nines lint "$BATS_TEST_TMPDIR/app.yaml" --fix --no-price --rules pinned-zone,recreated-replicas
+    [ -z "$out" ]
+}
+
+@test "a service of a large input is not billed for a neighbour" {
+    local i
+    for i in $(seq 33); do web "w$i" 3; done | file app.yaml
+    web stuck 3 | sed 's/maxUnavailable: 1/maxUnavailable: 0/; s/minAvailable: 2/minAvailable: 3/' | file stuck.yaml
+    nines run "$BATS_TEST_TMPDIR/app.yaml" --service w1 "${quick[@]}" -o json
+    alone=$(jq .advice.cost_usd_per_month <<<"$out")
+    nines run "$BATS_TEST_TMPDIR/app.yaml" -f "$BATS_TEST_TMPDIR/stuck.yaml" --service w1 "${quick[@]}" -o json
+    jq -e --argjson alone "$alone" '.advice.cost_usd_per_month == $alone and $alone > 0 and
+        (.design.note | contains("32 of the 34"))' <<<"$out"
+}
+
 @test "lint checks more workloads than a design holds" {
     awk -v workloads=40 -v nodes=9 -v weak=1 -f tests/bench/cluster.awk | file big.yaml
     nines lint "$BATS_TEST_TMPDIR/big.yaml" --strict --rules single-replica,single-member -o json

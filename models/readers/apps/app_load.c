@@ -4,7 +4,8 @@
  * divided among the nodes that it may use, in proportion to their size.
  *
  * The default host is only an assumption, and the user's cluster surely holds the
- * user's pods. So their load fills at most half of the room on the default host.
+ * user's pods. So their load fills at most half of the room on the default host. On a
+ * real host, a workload that does not fit even alone is no load.
  *
  * Leaves out: node affinity, and the values and effects of tolerations.
  */
@@ -103,6 +104,24 @@ static struct amounts node_amounts(const struct ha_host_node *node, const char *
         {(double)usage.amount[0], (double)usage.amount[1], (double)usage.amount[2]}};
 }
 
+bool ha_app_is_load(const struct ha_app *app, const struct ha_app_part *part)
+{
+    const struct ha_host *host = &app->design->host;
+    const struct ha_yaml *spec = ha_yaml_at(part->object, "spec.template.spec");
+    const double cpu = fmax((double)ha_pod_request(spec, "cpu", 0), 1);
+    const double memory = fmax((double)ha_pod_request(spec, "memory", 0), 1);
+    double n_left = host->is_default ? 0 : part->workload.replicas;
+
+    for (uint32_t i = 0; i < host->n_nodes && n_left > 0; i++) {
+        if (may_use(spec, host->node[i].object)) {
+            const struct amounts room = node_amounts(&host->node[i], "allocatable");
+
+            n_left -= floor(fmin(room.of[0] / cpu, room.of[1] / memory));
+        }
+    }
+    return n_left <= 0;
+}
+
 static struct loads find_loads(const struct ha_app *app)
 {
     const struct ha_host *host = &app->design->host;
@@ -125,6 +144,8 @@ static struct loads find_loads(const struct ha_app *app)
         if (part->is_kept) {
             l.largest_pod =
                 fmax(l.largest_pod, divide(host, &l, spec, pod, n_pods, l.kept));
+        } else if (!ha_app_is_load(app, part)) {
+            continue;
         } else if (ha_yaml_get(spec, "nodeSelector") != NULL ||
                    ha_yaml_get(spec, "tolerations") != NULL) {
             (void)divide(host, &l, spec, pod, n_pods, l.others);

@@ -196,6 +196,8 @@ struct ha_hits ha_app_budgets_of(struct ha_app *app, const struct ha_app_part *p
 void ha_app_keep_for_slice(struct ha_app *app, bool has_neighbours, int *is_crowded);
 /* May the parts that are not kept leave the kept ones no room after a loss? */
 bool ha_app_is_crowded(const struct ha_app *app);
+/* False if the host could not hold its pods even alone: they wait, and use nothing. */
+bool ha_app_is_load(const struct ha_app *app, const struct ha_app_part *part);
 /* Adds the requests of the parts that are not kept to the usage of the host. */
 void ha_app_load_host(struct ha_app *app);
 

@@ -134,6 +134,9 @@ static void keep_parts(struct ha_app *app)
     const uint32_t n_missed = ha_app_keep_neighbours(app, is_crowded);
     const uint32_t n_left = app->n_parts - size_of(app, true).n_parts;
 
+    for (struct ha_app_part *p = app->part; p < app->part + app->n_parts; p++) {
+        p->workload.is_unpriced = !all_fit && !p->is_needed && p != app->varied;
+    }
     if (n_left > 0) {
         (app->request->is_whole ? ha_design_warn : ha_design_note)(
             app->design,

@@ -182,7 +182,8 @@ static void sum_loads(struct ha_slicer *s)
             ha_yaml_at(app->part[i].object, "spec.template.spec");
         const uint64_t key[] = {ha_fingerprint_tree(ha_yaml_get(spec, "nodeSelector")),
                                 ha_fingerprint_tree(ha_yaml_get(spec, "tolerations"))};
-        const double n = app->part[i].workload.replicas;
+        const double n =
+            ha_app_is_load(app, &app->part[i]) ? app->part[i].workload.replicas : 0;
 
         s->own[i] =
             (struct ha_slice_load){spec,
