@@ -97,7 +97,9 @@ static void put_marks(struct plot_chart *chart, const struct ha_growth *g, uint3
                           CHART_LINE_PX;
 
     plot_block(chart, "marks", "virtual_clusters nodes text");
-    put_mark(chart, f, g->today_tenants, g->today_nodes, 15,
+    /* The label goes to the side of today's level that the lines leave free. */
+    put_mark(chart, f, g->today_tenants, g->today_nodes,
+             end > g->today_tenants + (f.x_max - f.x_min) / 8 ? -15 : 15,
              g->today_tenants <= g->most_tenants[HA_RESERVE_FIT] ? "today" : "too few");
     if (end >= f.x_min && end <= f.x_max) {
         put_mark(chart, f, end, g->today_nodes, -15, plot_words("until %u", end).s);

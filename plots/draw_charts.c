@@ -53,8 +53,9 @@ static bool fill(const void *data, struct plot_chart *chart)
     const struct ha_finding *f = &s->designs.advised->finding;
 
     snprintf(chart->method, sizeof(chart->method), "%.100s  ·  %.100s, seed %llu",
-             ha_service_words(ha_focus(f)->name), method_words(&s->designs).s,
-             (unsigned long long)f->result->seed);
+             f->target->design.measures_requests ? "downtime means failed requests"
+                                                 : ha_service_words(ha_focus(f)->name),
+             method_words(&s->designs).s, (unsigned long long)f->result->seed);
     return s->kind->fill(&s->designs, chart);
 }
 

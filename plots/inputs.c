@@ -25,7 +25,7 @@ static struct ha_name range_words(const struct ha_param_value *value, const char
     double unit_s;
 
     if (strncmp(unit, "1/", 2) == 0) {
-        return plot_words("%.2g" SP "to" SP "%.3g" SP "a" SP "year", value->lo,
+        return plot_words("%.2g" SP "to" SP "%.4g" SP "a" SP "year", value->lo,
                           value->hi);
     }
     if (strcmp(unit, "prob") == 0) {

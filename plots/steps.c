@@ -14,6 +14,7 @@
 
 struct fall {
     uint32_t n, n_steps, n_choices;
+    double choice_s; /* the most that a choice is shown to save */
     struct plot_row row[MOST_BARS];
     struct bar {
         double from_s, to_s;
@@ -36,11 +37,13 @@ static struct ha_name price_words(double usd_month, bool is_known)
                       usd_month > 0 ? "more" : "less");
 }
 
-static struct ha_name gain_words(const struct ha_step *step)
+static struct ha_name gain_words(const struct ha_advice *a, const struct ha_step *step)
 {
     const double saved_s = step->saved_s.value;
+    const bool lacks_price =
+        step->needs != NULL || (step->design != NULL && ha_advice_adds_site(a));
     const struct ha_name price = price_words(
-        step->usd_month, step->needs == NULL && (step->has_price || step->is_setting));
+        step->usd_month, !lacks_price && (step->has_price || step->is_setting));
 
     if (fabs(saved_s) < HA_SMALL_FRAC * step->level_s) {
         return plot_words("about the same, %s", price.s);
@@ -76,7 +79,7 @@ static void add_steps(struct fall *f, const struct ha_advice *a)
             add(f,
                 (struct plot_row){.name =
                                       plot_words("%u. %s", ++f->n_steps, step->title),
-                                  .text = gain_words(step)},
+                                  .text = gain_words(a, step)},
                 (struct bar){then_s - step->saved_s.value, then_s,
                              step->saved_s.value > 0 ? CHART_GOOD : CHART_BAD});
             then_s -= step->saved_s.value;
@@ -89,12 +92,13 @@ static void add_steps(struct fall *f, const struct ha_advice *a)
     rest.saved_s.value = is_practice ? 0 : then_s - a->path.level_s.value;
     if (n_rest > 0) {
         add(f,
-            (struct plot_row){.name = plot_words("%u. %u %s", f->n_steps + 1, n_rest,
-                                                 !is_practice ? "more steps"
-                                                 : n_rest == 1
-                                                     ? "free fix, good practice"
-                                                     : "free fixes, good practice"),
-                              .text = gain_words(&rest)},
+            (struct plot_row){
+                .name = plot_words("%u. %s: %u %s", f->n_steps + 1,
+                                   is_practice ? "good practice" : "the rest", n_rest,
+                                   !is_practice  ? "steps"
+                                   : n_rest == 1 ? "free fix"
+                                                 : "free fixes"),
+                .text = gain_words(a, &rest)},
             (struct bar){then_s - rest.saved_s.value, then_s, CHART_GOOD});
     }
 }
@@ -108,10 +112,13 @@ static void add_choices(struct fall *f, const struct ha_advice *a)
         if (step->state == HA_STEP_LEFT || step->state == HA_STEP_UNNEEDED) {
             add(f,
                 (struct plot_row){.name = plot_words("your choice: %s", step->name),
-                                  .text = gain_words(step)},
+                                  .text = gain_words(a, step)},
                 (struct bar){fmax(end_s - step->saved_s.value, 0), end_s,
                              CHOICE_COLOR});
             f->n_choices++;
+            if (ha_step_gains(step, HA_SMALL_FRAC)) {
+                f->choice_s = fmax(f->choice_s, step->saved_s.value);
+            }
         }
     }
 }
@@ -125,10 +132,11 @@ static void say_finding(const struct fall *f, const struct ha_advice *a,
     if (f->n_steps > 0) {
         plot_headline(chart, "The advised steps take the downtime from %s to %s a year",
                       before.s, after.s);
+    } else if (f->choice_s > 0) {
+        plot_headline(chart, "A step that is left to you saves %s of the %s a year",
+                      ha_step_time(f->choice_s).s, after.s);
     } else {
-        plot_headline(chart, "Downtime a year: %s; %s", after.s,
-                      f->n_choices > 0 ? "less is your choice"
-                                       : "no step saves much of it");
+        plot_headline(chart, "Downtime a year: %s; no step saves much of it", after.s);
     }
 }
 
@@ -164,7 +172,7 @@ bool plot_chart_steps(const struct plot_designs *d, struct plot_chart *chart)
         add_total(&f, a, "advised", d->advised);
     }
     add_choices(&f, a);
-    chart->has_finding = f.n_steps + f.n_choices > 0;
+    chart->has_finding = f.n_steps > 0 || f.choice_s > 0;
     say_finding(&f, a, chart);
 
     const double floor_s = chart->has_finding ? find_floor_s(&f, d->before) : 0;

@@ -149,14 +149,12 @@ int cmd_compare(int argc, char **argv)
         CLI_ROWS_RECOVERY(&a.effort),
         CLI_ROWS_SIMULATION(&a.effort),
         CLI_ROWS_OUTPUTS(&a.outputs, &cli_compare_view, &a.talk),
-        {0, "charts", CLI_OPT_TEXT, &a.charts, "DIR", NULL,
-         "write charts to DIR: SVG, PNG, PDF, gnuplot files and data"},
+        CLI_ROW_CHARTS(&a.charts),
         {0, "report", CLI_OPT_TEXT, &a.page, "FILE.html", NULL,
          "also write the HTML page of `nines report`"},
         {0, "causes", CLI_OPT_UINT, &a.n_causes, "N", NULL,
          "number of causes to print (default 8 with -v); the rest is summed"},
-        {0, "reproducible", CLI_OPT_FLAG, &a.effort.is_reproducible, NULL, NULL,
-         "write cpu_s and wall_s as 0, so that equal runs give equal bytes"},
+        CLI_ROW_REPRODUCIBLE(&a.effort),
         CLI_ROWS_TALK(&a.talk),
         CLI_ROWS_END};
 

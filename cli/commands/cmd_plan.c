@@ -65,8 +65,7 @@ static int parse(int argc, char **argv, struct asked *a)
         CLI_ROWS_OUTPUTS(&a->outputs, &cli_plan_view, &a->talk),
         {0, "patch", CLI_OPT_TEXT, &a->patch, "FILE.yaml", NULL,
          "write the changes of the cheapest design, for another -f"},
-        {0, "charts", CLI_OPT_TEXT, &a->charts, "DIR", NULL,
-         "write charts to DIR: SVG, PNG, PDF, gnuplot files and data"},
+        CLI_ROW_CHARTS(&a->charts),
         CLI_ROWS_TALK(&a->talk),
         CLI_ROWS_END};
 

@@ -25,7 +25,7 @@ static const struct cli_usage usage = {
     .after =
         "Gnuplot must be installed: it draws the charts.\nExit codes: 0 written; 1 "
         "could not finish; 2 wrong usage or design; 130 interrupted,\nwith a partial "
-        "report.",
+        "report. No verdict changes it, also with --fail-on: gate with run or compare.",
 };
 
 static int report(struct cli_asked_designs *a, struct ha_comparison *c,
@@ -51,6 +51,11 @@ static int report(struct cli_asked_designs *a, struct ha_comparison *c,
     }
     if (answer.compared.is_stopped) {
         return CLI_EXIT_INTERRUPTED;
+    }
+    if (a->effort.fail_on != CLI_FAIL_ON_NEVER) {
+        fputs(
+            "note: --fail-on has no effect on a report; it has on run --report FILE\n",
+            stderr);
     }
     if (!a->talk.is_quiet) {
         printf("%s\n", a->page);
@@ -85,5 +90,6 @@ int cmd_report(int argc, char **argv)
         CLI_ROWS_TALK(&a.talk),
         CLI_ROWS_END};
 
+    a.effort.fail_on = CLI_FAIL_ON_NEVER;
     return cli_designs_command(&a, &usage, rows, 1);
 }

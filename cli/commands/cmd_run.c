@@ -56,8 +56,7 @@ static int parse(int argc, char **argv, struct asked *a)
          "number of causes to print (default 3, with -v 8); the rest is summed"},
         {0, "keep-years", CLI_OPT_TEXT, &a->keep_years, "FILE", NULL,
          "write the downtime of every simulated year or period as CSV"},
-        {0, "reproducible", CLI_OPT_FLAG, &a->effort.is_reproducible, NULL, NULL,
-         "write cpu_s and wall_s as 0, so that equal runs give equal bytes"},
+        CLI_ROW_REPRODUCIBLE(&a->effort),
         CLI_ROWS_TALK(&a->talk),
         CLI_ROWS_END};
 

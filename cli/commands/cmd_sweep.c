@@ -136,6 +136,9 @@ static int exit_code(const struct ha_sweep *sweep, const struct ha_slo *slo)
     if (cli_is_stopped()) {
         return CLI_EXIT_INTERRUPTED;
     }
+    if (slo->is_asked && ha_sweep_unreachable(sweep) != NULL) {
+        return CLI_EXIT_NO;
+    }
     for (uint32_t i = 0; slo->is_asked && i < sweep->cells.n; i++) {
         const struct ha_cell *cell = &sweep->cells.cell[i];
 

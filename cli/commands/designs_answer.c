@@ -10,7 +10,10 @@
 int cli_check_results(const struct cli_outputs *outputs, const struct cli_files *files,
                       const struct cli_effort *effort, struct sim_err *err)
 {
-    if (!effort->slo.is_asked && cli_outputs_need(outputs, CLI_FROM_TESTS)) {
+    const bool has_gate = effort->slo.is_asked || effort->survive > HA_SURVIVES_NONE ||
+                          effort->rto_text != NULL || effort->rpo_text != NULL;
+
+    if (!has_gate && cli_outputs_need(outputs, CLI_FROM_TESTS)) {
         sim_err_set(err, SIM_ERR_USAGE, "the format junit needs an SLO");
         sim_err_hint(err, "add one, for example --slo 99.99");
         return -(int)SIM_ERR_USAGE;

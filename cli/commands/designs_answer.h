@@ -9,7 +9,7 @@
 #include "cli/views/compare_view.h"
 #include "models/variants/side_runs.h"
 
-/* As cli_outputs_check, and refuses JUnit without an SLO. */
+/* As cli_outputs_check, and refuses JUnit without a requirement. */
 int cli_check_results(const struct cli_outputs *outputs, const struct cli_files *files,
                       const struct cli_effort *effort, struct sim_err *err);
 

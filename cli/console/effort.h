@@ -79,6 +79,10 @@ struct cli_effort cli_effort_default(void);
     {0, "fail-on", CLI_OPT_CHOICE, &(q)->fail_on, "WHAT", fail_choices,                \
      "what gives exit code 3 (default slo)"}
 
+#define CLI_ROW_REPRODUCIBLE(q)                                                        \
+    {0, "reproducible", CLI_OPT_FLAG, &(q)->is_reproducible, NULL, NULL,               \
+     "write cpu_s and wall_s as 0, so that equal runs give equal bytes"}
+
 #define CLI_ROWS_SIMULATION(q)                                                         \
     {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Simulation"},                        \
     {0, "years", CLI_OPT_NUMBER, &(q)->years, "N", NULL,                               \

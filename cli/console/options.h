@@ -127,6 +127,10 @@ struct cli_input {
     {0, "replicas", CLI_OPT_REPLICAS, &(in)->replicas, "[NAME=]N", NULL,               \
      "replicas of control plane and etcd, of the judged workload, or of NAME"}
 
+#define CLI_ROW_CHARTS(dir)                                                            \
+    {0, "charts", CLI_OPT_TEXT, dir, "DIR", NULL,                                      \
+     "write charts to DIR: SVG, PNG, PDF, gnuplot files and data"}
+
 #define CLI_ROWS_TALK(talk)                                                            \
     {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Messages"},                          \
     {0, "color", CLI_OPT_CHOICE, &(talk)->color, "WHEN", "auto|always|never",          \

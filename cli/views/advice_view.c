@@ -208,7 +208,10 @@ void cli_add_advice_table(struct cli_document *doc, const struct ha_advice *a,
             continue;
         }
         add_name_cell(doc, ha_advice_title(a, &doc->arena, row->name), is_chosen);
-        cli_cell(doc, "%s", downtime_cell(doc, row, is_tight));
+        cli_cell(doc, "%s",
+                 ha_advice_is_same(a, row) && !doc->has_detail
+                     ? "same as advised"
+                     : downtime_cell(doc, row, is_tight));
         if (a->words.guess != NULL) {
             const struct sim_estimate other_s = ha_advice_other_s(row);
 
@@ -287,8 +290,10 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_advice *a
         wishes->survive == HA_SURVIVES_REGION && start->finding.target->regions != NULL;
 
     cli_below(doc, "--survive %s %s:", ha_survives_key(wishes->survive),
-              start->lacks_loss ? "missed" : "met")
-        ->role = start->lacks_loss ? CLI_BAD : CLI_GOOD;
+              start->lacks_loss       ? "missed"
+              : start->is_unreachable ? "met only after that fix"
+                                      : "met")
+        ->role = start->lacks_loss || start->is_unreachable ? CLI_BAD : CLI_GOOD;
     cli_add(doc, " %s, the loss of %s %s the service.",
             a->n_designs > 1
                 ? cli_text(doc, "with %s", ha_short(start->name, NAME_WIDTH).s)

@@ -220,7 +220,7 @@ void cli_add_node_sizes(struct cli_document *doc, const struct ha_capacity *toda
                         const struct ha_node_sizes *sizes)
 {
     cli_table(doc, cli_text(doc, "NODE SIZE, FOR %u", today->n_tenants),
-              "NODES TO FIT (A MONTH)", "TO LOSE A NODE", "TO LOSE A ZONE", "BOUND BY");
+              "NODES TO FIT (A MONTH)", "SURVIVE A NODE", "SURVIVE A ZONE", "BOUND BY");
     for (uint32_t k = 0; sizes->n > 0 && k <= sizes->n; k++) {
         const struct ha_capacity *capacity = k > 0 ? &resized[k - 1] : today;
         const char *bound = "-";
@@ -304,7 +304,7 @@ void cli_add_growth_ends(struct cli_document *doc, const struct ha_growth *g)
 void cli_add_growth_table(struct cli_document *doc, const struct ha_growth *g)
 {
     cli_table(doc, CLI_HEADING(doc, "%ss", g->tenant), "NODES TO FIT (A MONTH)",
-              "TO LOSE A NODE", "TO LOSE A ZONE");
+              "SURVIVE A NODE", "SURVIVE A ZONE");
     for (const struct ha_capacity *c = g->point; c < g->point + g->n_points; c++) {
         cli_item(doc, "%u", c->n_tenants);
         for (int i = 0; i < HA_N_RESERVES; i++) {

@@ -254,6 +254,12 @@ static void add_comment(struct cli_document *doc, const struct cli_compare_answe
     cli_add_warnings(doc, &a->revision->after->finding.target->design);
 }
 
+static bool has_design_step(const struct ha_advice *advice)
+{
+    return advice->n_designs == 2 && advice->path.first != NULL &&
+           advice->path.first->design != NULL;
+}
+
 static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_compare_answer *a = answer;
@@ -270,7 +276,8 @@ static void document(struct cli_document *doc, const void *answer)
     add_health(doc, a);
     cli_add_advice_table(doc, a->advice, a->advice->n);
     cli_add_slo_rule(doc, a->advice, a->effort);
-    if (is_brief && c->n_differences > 0) {
+    /* Of two designs, the step from one to the other has their difference. */
+    if (is_brief && c->n_differences > 0 && (c->n > 2 || !has_design_step(a->advice))) {
         add_differences(doc, c);
     }
     if (is_brief && a->wants_causes) {
@@ -355,7 +362,8 @@ static json_t *tests(const void *answer)
 {
     const struct cli_compare_answer *a = answer;
 
-    return cli_result_tests(a->comparison->finding, a->comparison->n, a->effort);
+    return cli_result_tests(a->comparison->finding, a->comparison->n, a->effort,
+                            a->advice);
 }
 
 const struct cli_view cli_compare_view = {

@@ -67,8 +67,9 @@ void cli_report_nodes(struct cli_document *doc, const struct cli_report_answer *
     if (!need->reserves.fits) {
         cli_add(doc,
                 " Only %u fit today, because the host is short of %s. The downtime "
-                "below is that of one of those.",
-                fleet->n, need->reserves.short_of[HA_RESERVE_FIT]);
+                "and cost below are those of one %s that fits.",
+                fleet->n, need->reserves.short_of[HA_RESERVE_FIT],
+                fleet->kind[0].tenant.design->nouns.tenant);
     }
     if (needed->n > 0 && !needed->is_enough) {
         cli_add(doc, " More nodes alone do not keep the %s up.",

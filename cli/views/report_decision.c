@@ -72,9 +72,8 @@ static const char *downtime(struct cli_document *doc, const struct ha_advice *ad
 {
     double years;
 
-    (void)advice;
-    if (!row->downtime_s.is_known) {
-        return NULL;
+    if (!row->downtime_s.is_known || ha_advice_is_same(advice, row)) {
+        return row->downtime_s.is_known ? "same" : NULL;
     }
     return ha_none_seen(row->finding.result, ha_focus(&row->finding), &years)
                ? "none seen"
@@ -167,18 +166,23 @@ static void add_fact(struct cli_document *doc, const char *label, const char *se
     }
 }
 
-static void add_first_mistake(struct cli_document *doc, const struct ha_advice *advice)
+/* The mistake whose step saves most, also if that step is left to the user. */
+static void add_worst_mistake(struct cli_document *doc, const struct ha_advice *advice)
 {
-    const struct ha_step *step = advice->path.first;
+    const struct ha_step *worst = NULL;
 
-    while (step != NULL && step->state == HA_STEP_ADVISED && step->finding == NULL) {
-        step = step->next;
+    for (const struct ha_step *s = advice->path.first; s != NULL; s = s->next) {
+        if (s->finding != NULL && s->service == NULL &&
+            (s->state == HA_STEP_ADVISED ||
+             (s->state <= HA_STEP_UNNEEDED && ha_step_gains(s, HA_WORTH_FRAC))) &&
+            (worst == NULL || s->saved_s.value > worst->saved_s.value)) {
+            worst = s;
+        }
     }
-    if (step != NULL && step->state == HA_STEP_ADVISED) {
+    if (worst != NULL) {
         add_fact(doc, "Worst mistake",
-                 cli_place_words(&doc->arena, ha_step_finding(step)));
-        cli_add(doc, ": %s. The section \"Fix first\" has the changes.",
-                ha_step_finding(step)->why);
+                 cli_place_words(&doc->arena, ha_step_finding(worst)));
+        cli_add(doc, ": %s.", ha_step_finding(worst)->why);
     }
 }
 
@@ -274,9 +278,16 @@ static void add_application(struct cli_document *doc, const struct ha_advice *ad
     }
     add_fact(
         doc, "Read as",
-        cli_text(doc, "%s needs %s; %s.", design->main->name,
-                 ha_reading_words(&doc->arena, ha_main_program(design, design->main)),
-                 design->note));
+        cli_text(doc, "%s needs %s.", design->main->name,
+                 ha_reading_words(&doc->arena, ha_main_program(design, design->main))));
+    for (int kind = 0; kind < CLI_N_NOTE_KINDS; kind++) {
+        const struct ha_words clauses = cli_note_clauses(doc, design->note, kind);
+
+        add_fact(doc, cli_note_title[kind], clauses.n > 0 ? clauses.word[0] : NULL);
+        for (uint32_t i = 1; i < clauses.n; i++) {
+            cli_line(doc, "%s", clauses.word[i]);
+        }
+    }
 }
 
 static void add_facts(struct cli_document *doc, const struct cli_report_answer *a)
@@ -285,7 +296,7 @@ static void add_facts(struct cli_document *doc, const struct cli_report_answer *
     const struct ha_finding *f = &advice->row[advice->chosen].finding;
 
     cli_block(doc, CLI_VALUES);
-    add_first_mistake(doc, advice);
+    add_worst_mistake(doc, advice);
     add_harmful(doc, advice);
     add_other_gain(doc, a);
     add_fact(doc, "What remains", advice->words.gap);

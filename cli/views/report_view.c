@@ -93,6 +93,9 @@ static void add_zone_loss(struct cli_document *doc, const struct ha_advice_row *
     } else if (stops->n_stops == stops->n) {
         cli_add(doc, " stops whenever a zone is lost (median outage: %s). ",
                 ha_stops_length(stops).s);
+    } else if (stops->is_one_of_two) {
+        cli_add(doc, " is always stopped by one of the two zones (median outage: %s). ",
+                ha_stops_length(stops).s);
     } else {
         cli_add(doc, " stops %s when a zone is lost (median outage: %s). ",
                 ha_stops_words(stops).s, ha_stops_length(stops).s);

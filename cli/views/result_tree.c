@@ -466,8 +466,32 @@ static void add_slo_case(json_t *suite, struct sim_arena *arena,
                      numbers_of(arena, f));
 }
 
+/* What gives exit code 3 beside the SLO: see cli_effort_row_exit. */
+static void add_other_gates(json_t *suite, struct sim_arena *arena,
+                            const struct ha_advice_row *row, const struct cli_effort *q)
+{
+    const struct {
+        bool is_asked, is_missed;
+        const char *name;
+    } gate[] = {{row->is_unreachable, true, "its Service selects its pods"},
+                {q->survive > HA_SURVIVES_NONE, row->lacks_loss,
+                 "it survives the loss of --survive"},
+                {q->rto_text != NULL || q->rpo_text != NULL, row->lacks_recovery,
+                 "it recovers within --rto and --rpo"}};
+    const enum cli_outcome if_missed =
+        q->fail_on == CLI_FAIL_ON_NEVER ? CLI_SKIPPED : CLI_FAILED;
+
+    for (size_t i = 0; i < sizeof(gate) / sizeof(*gate); i++) {
+        if (gate[i].is_asked) {
+            cli_test_outcome(cli_test_case(suite, gate[i].name),
+                             gate[i].is_missed ? if_missed : CLI_PASSED, "missed",
+                             numbers_of(arena, &row->finding));
+        }
+    }
+}
+
 json_t *cli_result_tests(const struct ha_finding *finding, uint32_t n,
-                         const struct cli_effort *q)
+                         const struct cli_effort *q, const struct ha_advice *advice)
 {
     const enum cli_outcome if_flagged =
         q->fail_on == CLI_FAIL_ON_WARNING ? CLI_FAILED : CLI_SKIPPED;
@@ -484,7 +508,15 @@ json_t *cli_result_tests(const struct ha_finding *finding, uint32_t n,
                       json_sprintf("%llu", (unsigned long long)r->seed),
                       "simulated_years", json_sprintf("%.17g", r->simulated_years)));
 
-        add_slo_case(suite, &arena, f, q);
+        if (q->slo.is_asked) {
+            add_slo_case(suite, &arena, f, q);
+        }
+        for (uint32_t i = 0; i < advice->n; i++) {
+            if (advice->row[i].finding.target == f->target) {
+                add_other_gates(suite, &arena, &advice->row[i], q);
+                break;
+            }
+        }
         cli_test_outcome(cli_test_case(suite, "the estimate is reliable"),
                          ha_focus(f)->is_flagged ? if_flagged : CLI_PASSED,
                          ha_focus(f)->why, numbers_of(&arena, f));

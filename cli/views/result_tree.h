@@ -18,9 +18,11 @@ void cli_result_row(json_t *rows, const struct ha_finding *finding, const char *
                     const char *cause, const char *measure, const char *unit,
                     struct sim_estimate e);
 
-/* Returns a suite for each of n designs, with two cases: the SLO, and the reliability
- * of the estimate. The outcomes agree with the exit code, also under --fail-on. */
+/* Returns a suite for each of n designs, with a case for each requirement, and one for
+ * the reliability of the estimate. The outcomes agree with the exit code, also under
+ * --fail-on. */
 json_t *cli_result_tests(const struct ha_finding *finding, uint32_t n,
-                         const struct cli_effort *effort);
+                         const struct cli_effort *effort,
+                         const struct ha_advice *advice);
 
 #endif

@@ -63,29 +63,12 @@ static void add_method(struct cli_document *doc, const struct cli_run_answer *a)
     }
 }
 
-/* Each clause of the note gets a line of its own. */
-static void add_target_in_lines(struct cli_document *doc,
-                                const struct ha_target *target)
-{
-    cli_add_name(doc, target->name, target->about);
-    for (const char *clause = target->note; clause != NULL;) {
-        const char *end = strstr(clause, "; ");
-
-        cli_below(doc, "%.*s",
-                  (int)(end != NULL ? (size_t)(end - clause) : strlen(clause)), clause);
-        clause = end != NULL ? end + 2 : NULL;
-    }
-    cli_add_warnings(doc, &target->design);
-}
-
 static void add_head(struct cli_document *doc, const struct cli_run_answer *a)
 {
     const struct sim_result *r = a->finding.result;
 
-    if (is_brief(doc, a)) {
-        add_target_in_lines(doc, a->finding.target);
-    } else {
-        cli_add_target(doc, a->finding.target);
+    cli_add_target(doc, a->finding.target);
+    if (!is_brief(doc, a)) {
         add_method(doc, a);
     }
     if (r->is_partial) {
@@ -498,10 +481,10 @@ static void add_answer(struct cli_document *doc, const struct cli_run_answer *a)
     doc->last->is_folded = true;
     cli_add_sentence(doc, is_asked ? NULL : advice->words.unread);
     cli_add_sentence(doc, advice->words.guess);
-    cli_add_survive_verdict(doc, advice);
-    cli_add_sentence(doc, advice->words.beyond);
     cli_add_sentence(doc, verdict);
     cli_add_slo_rule(doc, advice, a->effort);
+    cli_add_survive_verdict(doc, advice);
+    cli_add_sentence(doc, advice->words.beyond);
     cli_add_sentence(doc, advice->words.caveat);
     cli_add_path(doc, advice);
     cli_add_changes(doc, advice);
@@ -576,7 +559,7 @@ static json_t *tests(const void *answer)
 {
     const struct cli_run_answer *a = answer;
 
-    return cli_result_tests(&a->finding, 1, a->effort);
+    return cli_result_tests(&a->finding, 1, a->effort, a->advice);
 }
 
 static json_t *year_rows(const void *answer)

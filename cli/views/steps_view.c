@@ -8,7 +8,7 @@
 #include "models/lint/patch.h"
 #include "models/text/shown_values.h"
 
-#define TITLE_WIDTH  50
+#define TITLE_WIDTH  54
 #define BRIEF_OTHERS 3 /* steps that are not advised, on a terminal without -v */
 
 /* ---- the table ---- */
@@ -63,6 +63,16 @@ static void add_row(struct cli_document *doc, const char *number, const char *ti
     cli_row(doc, label, saved, then, usd_month, survives);
 }
 
+/* The fixes that belong to a step give way to its name in a terminal. */
+static const char *title_of(struct cli_document *doc, const char *before,
+                            const struct ha_step *step)
+{
+    const bool fits =
+        doc->is_page || strlen(before) + strlen(step->title) <= TITLE_WIDTH;
+
+    return cli_text(doc, "%s%s", before, fits ? step->title : step->name);
+}
+
 static uint32_t add_advised(struct cli_document *doc, const struct ha_advice *a)
 {
     double then_s = a->path.start_s.value;
@@ -71,8 +81,11 @@ static uint32_t add_advised(struct cli_document *doc, const struct ha_advice *a)
     for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
         if (step->state == HA_STEP_ADVISED) {
             then_s -= step->saved_s.value;
-            add_row(doc, cli_whole(doc, ++n), step->title, saves(doc, step),
-                    ha_advice_time(a, then_s).s, cli_step_money(doc, step),
+            add_row(doc, cli_whole(doc, ++n), title_of(doc, "", step), saves(doc, step),
+                    ha_advice_time(a, then_s).s,
+                    step->design != NULL && ha_advice_adds_site(a)
+                        ? cli_text(doc, "%s + site", money(doc, step->usd_month))
+                        : cli_step_money(doc, step),
                     loss_words(step->survives));
         }
     }
@@ -95,10 +108,12 @@ static void add_practice(struct cli_document *doc, const struct ha_advice *a,
     }
     if (last != NULL) {
         add_row(doc, cli_whole(doc, number),
-                cli_text(doc, "%u free fix%s, good practice", n, n == 1 ? "" : "es"),
+                cli_text(doc, "good practice: %u free fix%s", n, n == 1 ? "" : "es"),
                 a->waypoints.is_direct ? "unsure" : "little",
-                ha_advice_time(a, a->path.level_s.value).s, money(doc, usd_month),
-                loss_words(last->survives));
+                ha_advice_is_same(a, &a->row[a->start])
+                    ? "same"
+                    : ha_advice_time(a, a->path.level_s.value).s,
+                money(doc, usd_month), loss_words(last->survives));
     }
 }
 
@@ -126,8 +141,8 @@ static void add_others(struct cli_document *doc, const struct ha_advice *a)
             const bool is_choice = step->state < HA_STEP_HARMFUL;
 
             add_row(doc, "",
-                    cli_text(doc, "%s: %s", is_choice ? "your choice" : "not advised",
-                             is_choice ? step->title : step->name),
+                    is_choice ? title_of(doc, "your choice: ", step)
+                              : cli_text(doc, "not advised: %s", step->name),
                     saves(doc, step), "",
                     step->to->variant.refusal == NULL ? cli_step_money(doc, step) : "",
                     is_choice ? loss_words(step->survives) : "");

@@ -394,6 +394,11 @@ static void document(struct cli_document *doc, const void *answer)
     const bool has_guess = add_guess(doc, a->sweep);
 
     cli_add_note(doc, a->sweep->note);
+    if (ha_sweep_unreachable(a->sweep) != NULL) {
+        cli_below(doc, "As written, %s. Figures and verdicts hold only after that fix.",
+                  ha_sweep_unreachable(a->sweep)->why)
+            ->role = CLI_BAD;
+    }
     add_replicas_note(doc, a->sweep);
     cli_below(doc, "Downtime means: %s. Seed %llu", ha_service_words(a->service),
               (unsigned long long)effort->seed);

@@ -19,10 +19,57 @@ void cli_add_name(struct cli_document *doc, const char *name, const char *about)
     }
 }
 
+const char *const cli_note_title[CLI_N_NOTE_KINDS] = {"Assumed", "Left out", "Note"};
+
+static int kind_of_clause(const char *clause)
+{
+    static const char *const sign[][5] = {
+        [CLI_NOTE_ASSUMED] = {"assumed", "a guess", "taken as", "taken to"},
+        [CLI_NOTE_LEFT_OUT] = {"not simulated", "not measured", "left out", "skipped",
+                               "not faults"}};
+
+    for (int kind = 0; kind < CLI_NOTE_OTHER; kind++) {
+        for (size_t i = 0; i < sizeof(*sign) / sizeof(**sign); i++) {
+            if (sign[kind][i] != NULL && strstr(clause, sign[kind][i]) != NULL) {
+                return kind;
+            }
+        }
+    }
+    return CLI_NOTE_OTHER;
+}
+
+struct ha_words cli_note_clauses(struct cli_document *doc, const char *note, int kind)
+{
+    struct ha_words clauses = {0, NULL};
+
+    while (note != NULL) {
+        const char *end = strstr(note, "; ");
+        const char *clause =
+            cli_text(doc, "%.*s",
+                     (int)(end != NULL ? (size_t)(end - note) : strlen(note)), note);
+
+        if (kind_of_clause(clause) == kind) {
+            ha_words_add(&clauses, &doc->arena, clause);
+        }
+        note = end != NULL ? end + 2 : NULL;
+    }
+    return clauses;
+}
+
 void cli_add_note(struct cli_document *doc, const char *note)
 {
-    if (note != NULL) {
+    if (note != NULL && (doc->is_page || strstr(note, "; ") == NULL)) {
         cli_below(doc, "%s", note);
+        return;
+    }
+    for (int kind = 0; kind < CLI_N_NOTE_KINDS; kind++) {
+        const struct ha_words clauses = cli_note_clauses(doc, note, kind);
+
+        for (uint32_t i = 0; i < clauses.n; i++) {
+            cli_below(doc, "%s%s",
+                      i == 0 ? cli_text(doc, "- %s: ", cli_note_title[kind]) : "  ",
+                      clauses.word[i]);
+        }
     }
 }
 

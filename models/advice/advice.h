@@ -175,6 +175,12 @@ struct sim_estimate ha_advice_other_s(const struct ha_advice_row *row);
 /* Does that reading change a verdict, or a downtime by more than HA_WORTH_FRAC? */
 bool ha_advice_readings_differ(const struct ha_advice *advice);
 
+/* Does the downtime of the row differ from that of the advised one only by noise? */
+bool ha_advice_is_same(const struct ha_advice *advice, const struct ha_advice_row *row);
+
+/* Has the advised design more zones outside a cloud, which no file gives a price? */
+bool ha_advice_adds_site(const struct ha_advice *advice);
+
 /* The name of a row or design for people. In an application of several workloads, it
  * says whose replicas are meant: "3 replicas of db". */
 const char *ha_advice_title(const struct ha_advice *advice, struct sim_arena *arena,

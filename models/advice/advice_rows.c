@@ -20,6 +20,9 @@ const char *ha_advice_title(const struct ha_advice *a, struct sim_arena *arena,
     const struct ha_design *design = &a->row[0].finding.target->design;
     const char *word = name + strspn(name, "0123456789 ");
 
+    if (strcmp(name, "one") == 0 && a->row[a->n - 1].finding.target->regions != NULL) {
+        return "one region";
+    }
     if (design->reading == NULL || design->reading->n_workloads < 2 ||
         (strncmp(word, "replicas:", strlen("replicas:")) != 0 &&
          (word == name || strncmp(word, "replica", strlen("replica")) != 0))) {
@@ -46,6 +49,27 @@ struct ha_text ha_advice_time(const struct ha_advice *a, double downtime_s)
     return ha_duration(start.value > 0 && downtime_s > 0
                            ? ha_scaled(start, downtime_s / start.value)
                            : a->row[a->chosen].downtime_s);
+}
+
+bool ha_advice_is_same(const struct ha_advice *a, const struct ha_advice_row *row)
+{
+    const struct ha_advice_row *chosen = &a->row[a->chosen];
+    const struct sim_estimate more_s =
+        ha_downtime_s(row->finding.result, row->against.difference);
+
+    return row != chosen && more_s.is_known &&
+           row->against.verdict == SIM_VERDICT_NONE_SHOWN &&
+           fmax(more_s.high, -more_s.low) < HA_WORTH_FRAC * chosen->downtime_s.value;
+}
+
+bool ha_advice_adds_site(const struct ha_advice *a)
+{
+    const struct ha_target *before = a->row[a->start].finding.target;
+    const struct ha_target *after = a->row[a->chosen].finding.target;
+
+    return after->design.host.n_zones > before->design.host.n_zones &&
+           !after->design.host.has_cloud_controller &&
+           after->cost.sites <= before->cost.sites;
 }
 
 static struct ha_advice_row *add(struct ha_advice *a, const struct ha_advice_design *d,

@@ -150,6 +150,24 @@ static const char *decision(struct ha_advice *a)
                 *more == '\0' && a->has_prices ? ", at no cost" : more);
 }
 
+static uint32_t zones_of(const struct ha_advice_row *row)
+{
+    return row->finding.target->design.host.n_zones;
+}
+
+/* Does the step add zones that one of the compared designs has, with its price? */
+static bool has_row_with_zones(const struct ha_advice *a, const struct ha_step *step)
+{
+    const uint32_t n = step->to->variant.target->design.host.n_zones;
+
+    for (uint32_t i = 0; n > zones_of(chosen_of(a)) && i < a->n; i++) {
+        if (zones_of(&a->row[i]) >= n) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The largest gain that is left to the user. */
 static const char *beyond(struct ha_advice *a)
 {
@@ -165,15 +183,19 @@ static const char *beyond(struct ha_advice *a)
     const enum ha_survives advised = ha_waypoint_survives(&a->waypoints, a->path.here);
 
     if (!ha_step_gains(step, HA_SMALL_FRAC)) {
-        return step->survives <= advised
+        return step->survives <= advised || has_row_with_zones(a, step)
                    ? NULL
                    : TEXT("Your choice: %s. The service then survives the loss of %s, "
                           "but %s.",
                           step->name, ha_survives_words(step->survives), step->why_not);
     }
-    return TEXT("Your choice: %s. That saves %s a year%s, but %s.", step->name,
+    return TEXT("Your choice: %s. That saves %s a year%s, but %s.%s", step->name,
                 ha_step_time(step->saved_s.value).s,
-                step == unneeded ? more_money(a, step->usd_month) : "", step->why_not);
+                step == unneeded ? more_money(a, step->usd_month) : "", step->why_not,
+                step->survives > advised && advised < HA_SURVIVES_ZONE
+                    ? TEXT(" Until then, the loss of %s can stop the service.",
+                           advised == HA_SURVIVES_NONE ? "one node" : "a zone")
+                    : "");
 }
 
 /* Of the other designs, the row that argues best against the choice: the one with the
@@ -335,11 +357,12 @@ static const char *rule(struct ha_advice *a)
                     : "; the average does not decide");
 }
 
-/* "one in 3 years", "2 a year" */
+/* "once in 3 years", "once a year", "2 times a year" */
 static const char *rate_words(struct ha_advice *a, double per_year)
 {
-    return per_year < 0.7 ? TEXT("one in %.0f years", fmax(1 / per_year, 2))
-                          : TEXT("%.2g a year", per_year);
+    return per_year < 0.7    ? TEXT("once in %.0f years", fmax(1 / per_year, 2))
+           : per_year < 1.05 ? "once a year"
+                             : TEXT("%.3g times a year", per_year);
 }
 
 /* What a rarer largest cause gives; "" when that was not simulated. */
@@ -347,17 +370,18 @@ static const char *if_rarer(struct ha_advice *a)
 {
     const struct ha_advice_gap *gap = &a->gap;
     const struct ha_window_words periods = periods_of(a);
-    const char *never = gap->met_if_never.is_known ? TEXT("without any, %.0f %%",
-                                                          100 * gap->met_if_never.value)
-                                                   : NULL;
+    const char *never = gap->met_if_never.is_known
+                            ? TEXT("if never, %.0f %%", 100 * gap->met_if_never.value)
+                            : NULL;
 
     if (gap->met_if_rare.is_known) {
-        return TEXT(" With %s instead of %s, %.0f %% of %s meet the SLO%s%s.",
-                    rate_words(a, gap->low_per_year), rate_words(a, gap->rate_per_year),
-                    100 * gap->met_if_rare.value, periods.plural,
-                    never != NULL ? "; " : "", never != NULL ? never : "");
+        return TEXT(
+            " If it came %s instead of %s, %.0f %% of %s would meet the SLO%s%s.",
+            rate_words(a, gap->low_per_year), rate_words(a, gap->rate_per_year),
+            100 * gap->met_if_rare.value, periods.plural, never != NULL ? "; " : "",
+            never != NULL ? never : "");
     }
-    return never != NULL ? TEXT(" Without any, %.0f %% of %s meet the SLO.",
+    return never != NULL ? TEXT(" Without it, %.0f %% of %s would meet the SLO.",
                                 100 * gap->met_if_never.value, periods.plural)
                          : "";
 }
@@ -371,10 +395,11 @@ static const char *gap(struct ha_advice *a)
     }
     const char *help = ha_cause_advice(gap->cause);
     const double all_s = fmax(chosen_of(a)->downtime_s.value, gap->shared_s);
-    const char *shared = gap->shared_s > (1 - HA_SMALL_FRAC) * all_s
+    const struct ha_text part = ha_about(gap->shared_s, 2);
+    const char *shared = strcmp(part.s, ha_about(all_s, 2).s) == 0
                              ? "Nearly all of this downtime hits every design. "
-                             : TEXT("%s of the %s hit every design. ",
-                                    ha_about(gap->shared_s, 2).s, ha_about(all_s, 2).s);
+                             : TEXT("About %s of the %s hit every design. ", part.s,
+                                    ha_advice_time(a, all_s).s);
 
     return TEXT("%sLargest cause: %s, %s%s%s.%s", gap->shared_s > 0 ? shared : "",
                 NAME(gap->cause), ha_about(gap->cause_s, 2).s,
@@ -418,7 +443,12 @@ static const char *range(struct ha_advice *a)
     if (!range.downtime_s.is_known) {
         return range.left_out;
     }
-    return TEXT("Failure rates are estimates: the real downtime may be %s to %s.",
+    const bool is_after =
+        a->n_designs == 1 && count(a, HA_STEP_ADVISED) > 0 &&
+        chosen_of(a)->finding.result != a->row[a->start].finding.result;
+
+    return TEXT("Failure rates are estimates: %sthe real downtime may be %s to %s.",
+                is_after ? "after the steps, " : "",
                 ha_about(range.downtime_s.low, 2).s,
                 ha_about(range.downtime_s.high, 2).s);
 }
@@ -464,6 +494,9 @@ static const char *caveat(struct ha_advice *a)
     if (moves_data) {
         return data + 1;
     }
+    if (ha_advice_adds_site(a)) {
+        return "The price of another site is not included: give it under \"sites\".";
+    }
     if (a->n_designs > 1 && design->reading != NULL && varied->why_not_more != NULL &&
         ha_main_program(design, varied)->is_assumed &&
         varied->replicas > ha_design_varied(start)->replicas) {
@@ -478,8 +511,9 @@ static const char *caveat(struct ha_advice *a)
 static const char *unread(struct ha_advice *a)
 {
     const struct ha_app_reading *reading = chosen_of(a)->finding.target->design.reading;
-    const struct ha_lint_finding *f =
-        ha_lint_unreachable(&a->row[a->today].waypoint->lint);
+    const struct ha_advice_row *written = &a->row[a->today];
+    const struct ha_lint_finding *f = ha_lint_unreachable(
+        &(written->is_unreachable ? written : &a->row[a->start])->waypoint->lint);
 
     if (f != NULL) {
         return TEXT("As written, %s. Figures and verdicts hold only after that fix.",

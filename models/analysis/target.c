@@ -332,6 +332,11 @@ int ha_target_complete(struct ha_target *target, struct sim_err *err)
     if (target->request.replicas == 0) { /* --replicas raises it again */
         keep_raised_quota(target);
     }
+    if (ha_lint_unreachable(&target->lint) != NULL) {
+        ha_design_warn(&target->design, "%s",
+                       "no request reaches the service until the selector of a "
+                       "Service is corrected (nines lint); the figures assume that");
+    }
     target->about = describe(target);
     target->note = assumptions(target);
     target->backup = ha_backup_of(&target->design);

@@ -54,6 +54,8 @@ struct ha_text ha_stops_words(const struct ha_stops *stops)
                  stops->n == 0         ? "-"
                  : stops->n_stops == 0 ? "never"
                                        : "always");
+    } else if (stops->is_one_of_two) {
+        snprintf(text.s, sizeof(text.s), "for 1 of 2 zones");
     } else {
         snprintf(text.s, sizeof(text.s), "%.0f %% of the time",
                  fmin(fmax(100.0 * stops->n_stops / stops->n, 1), 99));

@@ -16,6 +16,7 @@ struct ha_stops {
     double stop_s;    /* their median downtime; infinity: it never ended; 0: none */
     double pause_s;   /* median downtime of the others: elections and takeovers */
     double longest_s;
+    bool is_one_of_two; /* of two zones, one is fatal in each placement */
 };
 
 /* Sums up the downtimes of n placements, and sorts them. */
@@ -25,7 +26,8 @@ struct ha_stops ha_stops_count(double *downtime_s, uint32_t n);
  * interval. */
 struct sim_estimate ha_stops_share(const struct ha_stops *stops);
 
-/* Returns how often it stops: "never", "28 % of the time" or "always". */
+/* Returns how often it stops: "never", "28 % of the time", "for 1 of 2 zones" or
+ * "always". */
 struct ha_text ha_stops_words(const struct ha_stops *stops);
 
 /* Returns what a stop of this service is called: "API unreachable", "consul down". */

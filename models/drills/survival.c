@@ -333,6 +333,11 @@ static void sum_up(const struct study *s)
         out->any_zone.service[service] =
             count_stops(s, service, first_zone, out->n_losses);
     }
+    struct ha_stops *judged = &out->any_zone.service[out->request.service];
+
+    judged->is_one_of_two = judged->n == 2 * out->n_placements &&
+                            judged->n_stops == out->n_placements &&
+                            out->n_exposed == out->n_placements;
 }
 
 /* ---- the placement that is shown ---- */

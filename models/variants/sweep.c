@@ -203,6 +203,15 @@ static int fill(struct ha_sweep *sweep, struct ha_runner *runner, bool only_look
     return -err->code;
 }
 
+const struct ha_lint_finding *ha_sweep_unreachable(const struct ha_sweep *sweep)
+{
+    const struct ha_variant *base = &sweep->base;
+
+    return base->refusal == NULL && base->target != NULL
+               ? ha_lint_unreachable(&base->target->lint)
+               : NULL;
+}
+
 int ha_sweep_run(struct ha_sweep *sweep, struct ha_runner runner, struct sim_err *err)
 {
     return fill(sweep, &runner, false, err);

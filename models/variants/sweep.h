@@ -38,6 +38,9 @@ int ha_sweep_load(struct ha_sweep *sweep, const struct ha_design_request *reques
                   uint32_t n, const char *const *parameter, struct ha_steps steps,
                   struct sim_err *err);
 
+/* As ha_lint_unreachable, for the design as it is. */
+const struct ha_lint_finding *ha_sweep_unreachable(const struct ha_sweep *sweep);
+
 /* Simulates the cells of the shard that the store does not have. A sweep in which every
  * cell is refused is an error: that of the first cell. Other errors: as
  * ha_runner_run_cells. */

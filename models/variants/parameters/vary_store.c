@@ -58,10 +58,8 @@ static bool set(struct ha_change *c, const char *value)
     for (int i = 0; i < HA_N_STORES; i++) {
         const char *path =
             sim_arena_printf(c->arena, STORE ".%s.enabled", ha_stores[i].key);
-        bool is_on = false;
 
-        if (&ha_stores[i] != c->store &&
-            ha_yaml_bool(ha_yaml_at(values, path), &is_on) && is_on) {
+        if (&ha_stores[i] != c->store && ha_is_true_at(values, path)) {
             HA_CHANGE_SET(c, "%s=false", path);
         }
     }

@@ -117,8 +117,8 @@ def print_faults(browser, page):
     browser.show(SCREENS["screen"], "dark", "print")
     if browser.evaluate(TEXT_COLORS) != light:
         yield "paper has the colours of the dark theme"
-    second = browser.evaluate("document.querySelector('h2').textContent")["value"]
-    if len(sheets) < 2 or not sheets[1].lstrip().startswith(second):
+    second = browser.evaluate("document.querySelector('h2')?.textContent ?? ''")["value"]
+    if second and (len(sheets) < 2 or not sheets[1].lstrip().startswith(second)):
         yield "the decision does not fill exactly the first page"
 
 

@@ -1,0 +1,49 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# What fails a gate shows in every command and format, and noise shows in none.
+
+load helpers
+
+quick=(-j 1 --years 3 --method crude)
+designs=configs/designs
+
+@test "no command passes a Service that selects no pod in silence" {
+    sed 's/^  selector: {app: web}/  selector: {app: wbe}/' configs/applications/web.yaml | file app.yaml
+    app=$BATS_TEST_TMPDIR/app.yaml
+    nines sweep "$app" replicas=2,3 --slo 99 -j 1
+    expect_code 3
+    out_has "the Service web selects no pod, so"
+    nines plan "$app" --slo 99 --vary replicas=2,3 -j 1 --precision 10%
+    out_has "As written, the Service web selects no pod"
+    nines trace "$app" --lose zone
+    out_has "no request reaches the service"
+    nines run "$app" --survive zone "${quick[@]}" -o junit
+    expect_code 3
+    out_has 'failures="1"'
+}
+
+@test "JUnit has a case for --survive, also without an SLO" {
+    nines run $designs/guide.yaml --survive zone "${quick[@]}" -o junit
+    expect_code 3
+    out_has 'failures="1"'
+    nines compare $designs/guide.yaml $designs/guide-corrected.yaml --survive zone "${quick[@]}" -o junit
+    expect_code 0
+    [ "$(grep -c 'survives the loss' <<<"$out")" = 2 ]
+    [ "$(grep -c '<failure' <<<"$out")" = 1 ]
+}
+
+@test "report says that --fail-on does not act" {
+    nines report $designs/single-replica.yaml --slo 99.999 --fail-on slo "${quick[@]}" \
+        -O "$BATS_TEST_TMPDIR/page.html"
+    expect_code 0
+    err_has "--fail-on has no effect"
+}
+
+@test "rows that differ by noise read same, and a third room is not called free" {
+    nines compare $designs/guide-corrected.yaml --replicas 3,5 -j 1
+    grep -E '^  5 replicas +same as advised' <<<"$out"
+    printf 'kind: ControlPlane\ncatalog: on-prem\nnodes: 3\nzones: [a, b]\n' | file rooms.yaml
+    nines compare "$BATS_TEST_TMPDIR/rooms.yaml" --vary zones=2,3 -j 1 --precision 5%
+    out_has "The price of another site is not included"
+    grep -E '^  zones: 2 +[0-9].* for 1 of 2 zones' <<<"$out"
+}
