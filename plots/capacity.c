@@ -7,8 +7,9 @@
 
 #include <math.h>
 
-#define AXIS_PX 50
-#define PAGE_PX 210 /* height of the area, except on a slide */
+#define LABEL_PX 60 /* the width of "until 100" */
+#define AXIS_PX  50
+#define PAGE_PX  210 /* height of the area, except on a slide */
 
 /* The ranges of the axes. */
 struct frame {
@@ -96,10 +97,13 @@ static void put_marks(struct plot_chart *chart, const struct ha_growth *g, uint3
                               (chart->bottom - chart->top) >
                           CHART_LINE_PX;
 
+    const double spare_px = ((double)end - g->today_tenants) / (f.x_max - f.x_min) *
+                            (chart->right - chart->left);
+
     plot_block(chart, "marks", "virtual_clusters nodes text");
     /* The label goes to the side of today's level that the lines leave free. */
     put_mark(chart, f, g->today_tenants, g->today_nodes,
-             end > g->today_tenants + (f.x_max - f.x_min) / 8 ? -15 : 15,
+             end > g->today_tenants && spare_px > LABEL_PX ? -15 : 15,
              g->today_tenants <= g->most_tenants[HA_RESERVE_FIT] ? "today" : "too few");
     if (end >= f.x_min && end <= f.x_max) {
         put_mark(chart, f, end, g->today_nodes, -15, plot_words("until %u", end).s);

@@ -110,6 +110,34 @@ static void put_box(struct plot_chart *chart, const struct box *b, double width,
                                           : "?");
 }
 
+static void put_segment(struct plot_chart *chart, double *x, double *y, double to_x,
+                        double to_y, bool has_head)
+{
+    fprintf(chart->dat, "%.1f %.1f %.1f %.1f %d\n", *x, *y, to_x - *x, to_y - *y,
+            has_head);
+    *x = to_x;
+    *y = to_y;
+}
+
+/* An arrow crosses the columns on its way between two of their boxes. */
+static void put_arrow(struct plot_chart *chart, const struct map *m,
+                      const struct box *from, const struct box *to, double width,
+                      double height)
+{
+    const double column_px = (to->x - from->x) / (from->column - to->column);
+    double x = from->x + width / 2;
+    double y = from->y;
+
+    for (uint32_t c = from->column - 1; c > to->column; c--) {
+        const double row_px = height / m->n_in[c];
+        const double gap_y = chart->top + row_px * round((to->y - chart->top) / row_px);
+
+        put_segment(chart, &x, &y, x + column_px - width, gap_y, false);
+        put_segment(chart, &x, &y, x + width, gap_y, false);
+    }
+    put_segment(chart, &x, &y, to->x - width / 2, to->y, true);
+}
+
 static void put_map(struct plot_chart *chart, struct map *m)
 {
     const double column_px = (chart->width - CHART_MARGIN_PX) / (double)m->n_columns;
@@ -131,14 +159,13 @@ static void put_map(struct plot_chart *chart, struct map *m)
         b->y = chart->top + (b->y + 0.5) * height / m->n_in[b->column];
         put_box(chart, b, width, fmin(36, height / n_rows - 3));
     }
-    plot_block(chart, "arrows", "x y dx dy");
+    plot_block(chart, "arrows", "x y dx dy has_head");
     for (const struct box *b = m->box; b < m->box + m->n; b++) {
         for (uint32_t i = 0; i < b->row->n_needs; i++) {
             const struct box *to = find(m, b->row->need[i]);
 
             if (to != NULL && to->column < b->column) {
-                fprintf(chart->dat, "%.1f %.1f %.1f %.1f\n", b->x + width / 2, b->y,
-                        to->x - b->x - width, to->y - b->y);
+                put_arrow(chart, m, b, to, width, height);
             }
         }
     }

@@ -8,9 +8,10 @@ set yrange [bottom:top]
 
 do for [form in forms] {
     eval open(form)
-    # An arrow that ran behind a box would seem to start there.
     plot dat index "boxes" using 1:2:3:4:5 with boxxyerror linecolor rgb variable, \
-         dat index "arrows" using 1:2:3:4 with vectors head size 7,20 fixed filled \
-             linewidth 1 linecolor rgb c_quiet
+         dat index "arrows" using 1:2:3:4 with vectors nohead \
+             linewidth 1 linecolor rgb c_quiet, \
+         dat index "arrows" using 1:($5 > 0 ? $2 : NaN):3:4 with vectors \
+             head size 7,20 fixed filled linewidth 1 linecolor rgb c_quiet
     unset output
 }

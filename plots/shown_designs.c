@@ -39,7 +39,7 @@ struct plot_row plot_design_row(const struct plot_designs *d,
 {
     const bool is_advised = row == d->advised && d->advice->n > 1;
 
-    return (struct plot_row){.name = plot_words("%s%s%s", ha_short(row->design, 60).s,
+    return (struct plot_row){.name = plot_words("%s%s%s", ha_short(row->title, 60).s,
                                                 row->is_fixed ? ", fixed" : "",
                                                 is_advised ? " (advised)" : ""),
                              .is_bold = is_advised};
@@ -48,11 +48,10 @@ struct plot_row plot_design_row(const struct plot_designs *d,
 struct ha_name plot_design_words(const struct ha_advice_row *row)
 {
     const bool is_list =
-        strpbrk(row->design, ",:") != NULL; /* "replicas: 1, zones: 3" */
+        strpbrk(row->title, ",:") != NULL; /* "replicas: 1, zones: 3" */
 
-    return plot_words("%s%s%s%s", is_list ? "“" : "",
-                      ha_short(row->design, MOST_NAME).s, is_list ? "”" : "",
-                      row->is_fixed ? " (fixed)" : "");
+    return plot_words("%s%s%s%s", is_list ? "“" : "", ha_short(row->title, MOST_NAME).s,
+                      is_list ? "”" : "", row->is_fixed ? " (fixed)" : "");
 }
 
 struct ha_name plot_design_against(const struct ha_advice_row *row,

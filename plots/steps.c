@@ -166,7 +166,7 @@ bool plot_chart_steps(const struct plot_designs *d, struct plot_chart *chart)
     if (!(a->path.start_s.value > 0) || !d->advised->finding.target->has_design) {
         return false;
     }
-    add_total(&f, a, a->n_designs > 1 ? d->before->name : "as written", d->before);
+    add_total(&f, a, a->n_designs > 1 ? d->before->title : "as written", d->before);
     add_steps(&f, a);
     if (f.n > 1) {
         add_total(&f, a, "advised", d->advised);

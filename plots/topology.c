@@ -242,7 +242,10 @@ static void put_title(const struct plot_designs *d, const struct panel *panel,
         when = d->advice->n > 1 ? "Advised: " : "";
     }
     const struct plot_lines name =
-        plot_wrap(plot_words("%s%s", when, panel->row->name).s, bold, box.width, 1);
+        plot_wrap(plot_words("%s%s%s", when, panel->row->title,
+                             panel->row->is_fixed ? ", fixed" : "")
+                      .s,
+                  bold, box.width, 1);
     const struct ha_name quorum =
         plot_words("; %s needs %u of its %u members", ha_short(p->counted->name, 12).s,
                    w->replicas / 2 + 1, w->replicas);

@@ -129,7 +129,7 @@ static void add_figure(struct cli_document *doc, const struct cli_report_answer 
     if (value != NULL && value_before != NULL && strcmp(value, value_before) != 0) {
         cli_cell(doc, "%s: %s",
                  before->written == advice->today ? "as written"
-                                                  : ha_short(before->name, 32).s,
+                                                  : ha_short(before->title, 32).s,
                  value_before);
     }
 }
@@ -283,9 +283,13 @@ static void add_application(struct cli_document *doc, const struct ha_advice *ad
     for (int kind = 0; kind < CLI_N_NOTE_KINDS; kind++) {
         const struct ha_words clauses = cli_note_clauses(doc, design->note, kind);
 
-        add_fact(doc, cli_note_title[kind], clauses.n > 0 ? clauses.word[0] : NULL);
-        for (uint32_t i = 1; i < clauses.n; i++) {
-            cli_line(doc, "%s", clauses.word[i]);
+        for (uint32_t i = 0; i < clauses.n; i++) {
+            if (i == 0) {
+                add_fact(doc, cli_note_title[kind], clauses.word[i]);
+            } else {
+                cli_line(doc, "%s", clauses.word[i]);
+            }
+            cli_add(doc, i + 1 < clauses.n ? ";" : ".");
         }
     }
 }

@@ -87,7 +87,7 @@ static void add_zone_loss(struct cli_document *doc, const struct ha_advice_row *
 {
     const struct ha_stops *stops = &row->survival.any_zone.service[row->finding.focus];
 
-    cli_add(doc, "%s", row->name)->role = CLI_STRONG;
+    cli_add(doc, "%s%s", row->title, row->is_fixed ? ", fixed" : "")->role = CLI_STRONG;
     if (stops->n_stops == 0) {
         cli_add(doc, " survives the loss of any one zone. ");
     } else if (stops->n_stops == stops->n) {

@@ -211,7 +211,7 @@ void cli_add_path(struct cli_document *doc, const struct ha_advice *a)
         for (uint32_t i = 1; i <= 3; i++) {
             table->column[i].is_right = true;
         }
-        add_row(doc, "", a->n_designs > 1 ? start->name : "as written", "",
+        add_row(doc, "", a->n_designs > 1 ? start->title : "as written", "",
                 ha_advice_time(a, start->downtime_s.value).s,
                 a->has_prices ? cli_text(doc, "%s", ha_money(start->usd_month).s) : "",
                 loss_words(a->start_survives));

@@ -19,6 +19,7 @@
 struct ha_advice_row {
     const char *name;   /* "3 replicas", "3 replicas, fixed" */
     const char *design; /* name of the user's design: "3 replicas" */
+    const char *title;  /* that name by ha_advice_title */
     uint32_t written;   /* row of that design as written */
     bool is_fixed;
     bool is_added;         /* the files' own design, beside those that were asked for */

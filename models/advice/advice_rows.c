@@ -218,6 +218,9 @@ void ha_advice_list_rows(struct ha_advice *a)
     a->chosen = a->design[a->chosen_design].row;
     a->today = a->row[a->chosen].written;
     fill_prices(a);
+    for (uint32_t i = 0; i < a->n; i++) {
+        a->row[i].title = ha_advice_title(a, &a->arena, a->row[i].design);
+    }
 }
 
 void ha_advice_compare_rows(struct ha_advice *a)

@@ -45,6 +45,16 @@ of() {
     out_has "a node, via zk"
 }
 
+@test "the ranking and the map are drawn, also with an arrow across a column" {
+    needs() { sed "s/^          image: .*/&\\n          env: [{name: A, value: '$1:80'}, {name: B, value: '$2:80'}]/"; }
+    { web a 3 | needs b c; web b 3 | needs c c; web c 1; } | file app.yaml
+    nines audit "$BATS_TEST_TMPDIR/app.yaml" "${quick[@]}" --charts "$BATS_TEST_TMPDIR/charts"
+    expect_code 0
+    grep -F 'shop/c' "$BATS_TEST_TMPDIR/charts/ranking.svg"
+    grep -F '2 services need shop/c' "$BATS_TEST_TMPDIR/charts/dependencies.svg"
+    [ "$(grep -cE '^([-0-9.]+ ){4}0$' "$BATS_TEST_TMPDIR/charts/dependencies.dat")" = 2 ]
+}
+
 @test "a change counts all services that need its workload" {
     jq -e '.changes[0] | .title == "run 3 members of team-3/zk" and .services == 4 and
         .total_saved_min_per_year > 100' "$answer"
