@@ -132,7 +132,7 @@ build/fuzz/obj/%.o: %.c $(HEADERS) $(DEF_FILES)
 
 build/fuzz/%: tests/fuzz/%.c tests/fuzz/merged_design.c $(FUZZ_OBJ) $(subst $(B),build/release,$(BUILT_IN))
 	@echo "FUZZ $@"
-	@$(FUZZ_CC) $(STD) $(DEFS) $(FUZZ_OPT) -o $@ $^ $(LDLIBS)
+	@$(FUZZ_CC) $(STD) $(DEFS) $(FUZZ_OPT) -Werror -o $@ $^ $(LDLIBS)
 
 # ---- mutants ----------------------------------------------------------------
 $(B)/all.a: $(LIB_OBJ) $(BUILT_IN)

@@ -76,6 +76,10 @@ refused() {
     tr -d '#\n' <<<"$out" | grep -q 'although it shares 2'
 }
 
+@test "kubespray: a broken range of hosts is refused" {
+    refused "$(sed 's/e\[1:3\]/e[1:x]/' $data/kubespray.yaml)" 'cannot tell which hosts' 'node[1:3]'
+}
+
 @test "Cluster API: the objects around a KubeadmControlPlane" {
     imported '[.nodes, .zones, .catalog, .loadBalancer.kind] == [5, ["a", "b"], "aws", "cloud"]' \
         $data/cluster-api.yaml

@@ -43,7 +43,7 @@ static int place_file(const char *path, struct sim_err *err)
 
     if (code == 0) {
         ha_place_find_headroom(&place);
-        json_decref(cli_place_json(&place));
+        json_decref(cli_place_json(&(struct cli_place_answer){.place = &place}));
         ha_place_release(&place);
     }
     return code;

@@ -98,7 +98,7 @@ static void add_host(struct inventory *inv, const char *name,
     const uint32_t i = ha_intern_text(&inv->names, name);
 
     if (i == inv->all.n) {
-        const struct ha_yaml at = {.place = entry->place};
+        const struct ha_yaml at = {.kind = HA_YAML_MAP, .place = entry->place};
 
         (void)ha_machines_add(&inv->d, &inv->all, name, &at);
     }
@@ -125,7 +125,7 @@ static void add_hosts(struct inventory *inv, const struct ha_entry *entry,
 
     if (open == NULL || *colon != ':' || *close != ']' || strchr(close, '[') != NULL ||
         first < 0 || last < first || last > INT32_MAX) {
-        const struct ha_yaml at = {.place = entry->place};
+        const struct ha_yaml at = {.kind = HA_YAML_MAP, .place = entry->place};
 
         if (ha_read_fail(&inv->d.in, &at,
                          "cannot tell which hosts \"%.80s\" stands for", entry->key)) {
