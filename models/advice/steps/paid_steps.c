@@ -119,6 +119,25 @@ static struct basket fill_basket(struct ha_path *p)
     return b;
 }
 
+/* A second region is no remedy for the loss of a node or a zone. It stays in the basket
+ * only if the other steps survive that loss. */
+static void drop_region(struct ha_path *p, struct basket *b)
+{
+    const struct ha_path_wishes *w = &p->wishes;
+    struct basket rest = {.n = 0};
+
+    for (uint32_t i = 0; i < b->n; i++) {
+        if (!ha_step_adds_region(b->step[i])) {
+            rest.step[rest.n++] = b->step[i];
+        }
+    }
+    if (rest.n < b->n && w->has_survive && w->survive < HA_SURVIVES_REGION &&
+        !w->objectives.has_rto && !w->objectives.has_rpo &&
+        !is_enough(p, &rest, UINT32_MAX, false)) {
+        *b = rest;
+    }
+}
+
 /* Returns the bits of the cheapest steps that are enough; 0 if there are none. */
 static uint32_t find_cheapest(struct ha_path *p, const struct basket *b, bool with_slo)
 {
@@ -191,7 +210,10 @@ bool ha_path_meet(struct ha_path *p)
     if (!has_offer || is_met_for_free(p, has_slo)) {
         return has_slo && has_offer;
     }
-    const struct basket b = fill_basket(p);
+    struct basket b = fill_basket(p);
+
+    drop_region(p, &b);
+
     uint32_t bits = find_cheapest(p, &b, has_slo);
     const bool is_met = bits != 0 && has_slo;
 
