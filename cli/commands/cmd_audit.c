@@ -9,9 +9,11 @@
 #include "models/lint/ignore.h"
 #include "plots/audit_charts.h"
 
-#define ROUGH     0.15 /* the precision of the screening, unless --precision is given */
-#define USUAL_TOP 10
-#define NOT_GIVEN UINT64_MAX /* --jobs */
+#define ROUGH         0.15 /* precision of the screening, without --precision */
+#define USUAL_TOP     10
+#define FAIL_ON       "slo|worse"
+#define FAIL_ON_WORSE 1
+#define NOT_GIVEN     UINT64_MAX /* --jobs */
 
 static const struct cli_usage usage = {
     .name = "audit",
@@ -23,11 +25,12 @@ static const struct cli_usage usage = {
         "  nines audit rendered/ -f nodes.yaml --namespace shop --survive zone\n"
         "  nines audit cluster.yaml --store audit.db --export html=audit.html\n"
         "  nines audit main/ branch/ -f nodes.yaml -o markdown",
-    .after = "Two arguments are two revisions, as in compare; -f adds to both.\n"
-             "An audit takes at most 10,000 workloads.\n"
-             "Exit codes: 0 done, or all requirements are met; 1 could not finish; 2 "
-             "wrong usage\nor input; 3 a service misses its requirement; 4 one is "
-             "undecided, or cannot be\njudged; 130 interrupted.",
+    .after =
+        "Two arguments are two revisions, as in compare; -f adds to both.\n"
+        "An audit takes at most 10,000 workloads.\n"
+        "Exit codes: 0 done, or all requirements are met; 1 could not finish; 2 "
+        "wrong usage\nor input; 3 a service misses its requirement; 4 a requirement "
+        "is undecided, or its\nservice cannot be judged; 130 interrupted.",
 };
 
 struct asked {
@@ -41,6 +44,7 @@ struct asked {
     const char *space, *config, *charts;
     uint64_t n_top;
     double rough_frac;
+    int fail_on; /* an index in FAIL_ON */
 };
 
 static int parse(int argc, char **argv, struct asked *a)
@@ -64,6 +68,8 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, "sure", CLI_OPT_SHARE, &q->sure, "SHARE", NULL,
          "share of years or periods that must meet the SLO (default 95%)"},
         CLI_ROW_SURVIVE(q),
+        {0, "fail-on", CLI_OPT_CHOICE, &a->fail_on, "WHAT", FAIL_ON,
+         "worse: exit code 3 also if a service is worse than in OLD (default slo)"},
         {0, "config", CLI_OPT_TEXT, &a->config, "FILE", NULL,
          "own requirements, accepted findings (default: " HA_LINT_CONFIG ")"},
         CLI_ROWS_STORES(&a->stores),
@@ -116,6 +122,9 @@ static int check(struct asked *a, struct sim_err *err)
                          "--shard",
                          a->words.n);
         sim_err_hint(err, "name the folder of the files, or write -f before each");
+    } else if (rc == 0 && a->fail_on == FAIL_ON_WORSE && a->words.n != 2) {
+        rc = sim_err_set(err, SIM_ERR_USAGE, "--fail-on worse needs two revisions");
+        sim_err_hint(err, "nines audit OLD NEW --fail-on worse");
     }
     rc = rc == 0 && a->charts != NULL ? plot_charts_prepare(a->charts, err) : rc;
     return rc == 0 ? cli_outputs_check(&a->outputs, &files, err) : rc;
@@ -239,7 +248,10 @@ static int read_and_show(struct asked *a)
     rc = rc == 0 ? simulate(a, audit, n, &err) : rc;
     if (rc == 0 && a->stores.shard == NULL) {
         rc = show(a, audit, n, &err);
-        code = exit_code(audit);
+        code =
+            a->fail_on == FAIL_ON_WORSE && cli_audit_count_worse(audit, &audit[1]) > 0
+                ? CLI_EXIT_NO
+                : exit_code(audit);
     }
     while (n_read > 0) {
         ha_audit_release(&audit[--n_read]);

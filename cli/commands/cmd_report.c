@@ -10,6 +10,7 @@
 #include "cli/commands/write_report.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
+#include "plots/draw_charts.h"
 
 static const struct cli_usage usage = {
     .name = "report",
@@ -41,12 +42,15 @@ static int report(struct cli_asked_designs *a, struct ha_comparison *c,
 
     if ((answer.fleet_flags != NULL &&
          cli_fleet_check(c->n_targets, c->target, &err) != 0) ||
+        (a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0) ||
         cli_compare_designs(&a->effort, &a->talk, c, advice, HA_LOSE_ALL, true, &err) !=
             0) {
         return cli_fail(&err);
     }
     answer.compared.is_stopped = cli_is_stopped();
-    if (cli_write_report(a->page, &answer, &err) != 0) {
+    if (cli_write_report(a->page, &answer, &err) != 0 ||
+        (a->charts != NULL &&
+         cli_draw_charts(advice, a->charts, &a->talk, &err) != 0)) {
         return cli_fail(&err);
     }
     if (answer.compared.is_stopped) {
@@ -81,6 +85,7 @@ int cmd_report(int argc, char **argv)
         CLI_ROWS_SIMULATION(&a.effort),
         {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Output"},
         {'O', "out", CLI_OPT_TEXT, &a.page, "FILE", NULL, "write the page to FILE"},
+        CLI_ROW_CHARTS(&a.charts),
         {0, "causes", CLI_OPT_UINT, &a.n_causes, "N", NULL,
          "number of causes in the table (default 8); the rest is summed"},
         {0, "author", CLI_OPT_TEXT, &a.author, "NAME", NULL,

@@ -151,7 +151,7 @@ static void put_commands(FILE *out, const struct cli_block *b)
     for (const struct cli_row *row = b->row; row != NULL; row = row->next) {
         put_spans(out, row->cell->span, ha_xml_text);
         if (row->cell->next != NULL) {
-            fputs("   <span class=\"quiet\"># ", out);
+            fputs("\n  <span class=\"quiet\"># ", out);
             put_cell(out, row->cell->next);
             fputs("</span>", out);
         }

@@ -115,7 +115,7 @@ static void put_commands(FILE *out, const struct cli_block *b)
     put_fence(out, b, "sh");
     for (const struct cli_row *row = b->row; row != NULL; row = row->next) {
         for (const struct cli_cell *cell = row->cell; cell != NULL; cell = cell->next) {
-            fputs(cell != row->cell ? "   # " : "", out);
+            fputs(cell != row->cell ? "\n  # " : "", out);
             for (const struct cli_span *s = cell->span; s != NULL; s = s->next) {
                 ha_put_line(out, s->text, strlen(s->text));
             }

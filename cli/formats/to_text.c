@@ -241,8 +241,10 @@ static void put_commands(struct pen *p, const struct cli_block *b)
     for (const struct cli_row *row = b->row; row != NULL; row = row->next) {
         move_to(p, at);
         put_cell(p, row->cell, CLI_PLAIN, -1, false);
-        if (row->cell->next != NULL) {
-            put(p, "   # ", CLI_QUIET, false);
+        if (row->cell->next != NULL) { /* zsh takes a pasted comment as arguments */
+            end_line(p);
+            move_to(p, at + GAP);
+            put(p, "# ", CLI_QUIET, false);
             put_cell(p, row->cell->next, CLI_QUIET, -1, false);
         }
         end_line(p);

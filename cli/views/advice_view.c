@@ -267,11 +267,37 @@ void cli_add_slo_rule(struct cli_document *doc, const struct ha_advice *a,
              true);
 }
 
+const char *cli_remedy_words(struct cli_document *doc, const struct ha_advice *a)
+{
+    for (const struct ha_step *s = a->path.first; s != NULL; s = s->next) {
+        if (s->state == HA_STEP_LEFT && s->survives >= a->wishes.path.survive &&
+            (!ha_step_adds_region(s) || a->wishes.path.survive == HA_SURVIVES_REGION)) {
+            return cli_text(
+                doc, "To survive it, %s%s.", s->name,
+                s->finding != NULL
+                    ? cli_text(doc, " (%s)",
+                               cli_place_words(&doc->arena, ha_step_finding(s)))
+                    : "");
+        }
+    }
+    return NULL;
+}
+
+static const char *after_steps_words(struct cli_document *doc,
+                                     const struct ha_advice *a)
+{
+    const char *remedy = cli_remedy_words(doc, a);
+
+    if (!a->row[a->chosen].lacks_loss) {
+        return "The advised design survives it.";
+    }
+    return remedy != NULL ? remedy : "No advised step changes that.";
+}
+
 void cli_add_survive_verdict(struct cli_document *doc, const struct ha_advice *a)
 {
     const struct ha_path_wishes *wishes = &a->wishes.path;
     const struct ha_advice_row *start = &a->row[a->start];
-    const struct ha_advice_row *chosen = &a->row[a->chosen];
 
     if (a->n > 0) { /* lint --no-price has no rows */
         cli_add_recovery_verdict(doc, a);
@@ -303,8 +329,7 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_advice *a
             : fails_over      ? "only moves"
                               : "never stops");
     if (start->lacks_loss && !wishes->is_untried) {
-        cli_add(doc, chosen->lacks_loss ? " No advised step changes that."
-                                        : " The advised design survives it.");
+        cli_add(doc, " %s", after_steps_words(doc, a));
     }
     doc->last->is_folded = true;
 }

@@ -120,6 +120,25 @@ static struct changes find_changes(struct sim_arena *arena,
     return c;
 }
 
+static uint32_t count_worse(const struct changes *c)
+{
+    return c->n_of[BROKEN] + c->n_of[WEAKER] + c->n_of[WORSE];
+}
+
+uint32_t cli_audit_count_worse(const struct ha_audit *audit,
+                               const struct ha_audit *before)
+{
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+
+    const struct changes all = find_changes(
+        &arena, &(struct cli_audit_answer){.audit = audit, .before = before});
+
+    sim_arena_clear(&arena);
+    return count_worse(&all);
+}
+
 /* The needed service from which most of a change comes; else the change itself. */
 static const struct change *source_of(const struct changes *all, const struct change *c)
 {
@@ -235,7 +254,7 @@ static void add_amounts(struct cli_document *doc, const struct cli_audit_answer 
 void cli_audit_add_revisions(struct cli_document *doc, const struct cli_audit_answer *v)
 {
     const struct changes c = find_changes(&doc->arena, v);
-    const uint32_t n_worse = c.n_of[BROKEN] + c.n_of[WEAKER] + c.n_of[WORSE];
+    const uint32_t n_worse = count_worse(&c);
     const uint32_t most = doc->has_detail ? UINT32_MAX : MOST_SHOWN;
 
     cli_paragraph(doc, "%u of %u service%s get%s worse, %u better", n_worse,

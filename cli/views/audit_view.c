@@ -5,6 +5,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/drills/stops.h"
+
 #define MOST_CHANGES 5 /* on the first screen, as are these */
 #define MOST_LISTED  3
 #define USUAL_ROWS   10
@@ -119,7 +121,13 @@ static const char *today_words(struct sim_arena *arena, const struct ha_today *t
         return today->is_down ? "it is down" : "no pods";
     }
     if (today->nodes.n > 0) {
-        return TEXT("node %s", joined(arena, today->nodes));
+        struct ha_words names = {0, NULL};
+
+        for (uint32_t i = 0; i < today->nodes.n; i++) {
+            ha_words_add(&names, arena,
+                         TEXT("%s", ha_node_words(today->nodes.word[i]).s));
+        }
+        return TEXT("node %s", joined(arena, names));
     }
     return today->zones.n > 0 ? TEXT("zone %s", joined(arena, today->zones))
                               : "nothing";
@@ -207,8 +215,13 @@ static const char *step_words(struct cli_document *doc, const struct ha_audit_ro
     const struct ha_audit_step *best = ha_row_best_step(row);
 
     if (best != NULL) {
-        return cli_text(doc, "%s: saves %s", near_title(doc, row, best),
-                        ha_step_time(best->saved_s.value).s);
+        const char *title = near_title(doc, row, best);
+        const char *fixes = /* a terminal has them in the table of changes */
+            doc->is_page || doc->has_detail ? NULL : strstr(title, ", with ");
+
+        return cli_text(doc, "%.*s: saves %s",
+                        (int)(fixes != NULL ? (size_t)(fixes - title) : strlen(title)),
+                        title, ha_step_time(best->saved_s.value).s);
     }
     for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
         if (s->state == HA_STEP_BY_HAND ||
@@ -302,15 +315,25 @@ static bool is_skewed(const struct ha_audit_row *row)
                             row->shape->node_frac.value < 1)));
 }
 
+/* Such rows come first: the list of the worst services does not have them. */
+static bool is_surprise(const struct ha_audit_row *row)
+{
+    return row->today.is_down ||
+           (ha_row_has_figures(row) &&
+            ha_row_survives(row) >=
+                (row->today.nodes.n > 0 ? HA_SURVIVES_NODE : HA_SURVIVES_ZONE));
+}
+
 static void add_today(struct cli_document *doc, const struct ha_audit *a)
 {
     uint32_t n = 0;
 
     cli_table(doc, "PODS TODAY", "STOPS NOW WITH", "IN THE LONG RUN");
-    for (uint32_t i = 0; i < a->n_rows; i++) {
-        const struct ha_audit_row *row = a->row[i];
+    for (uint32_t i = 0; i < 2 * a->n_rows; i++) {
+        const struct ha_audit_row *row = a->row[i % a->n_rows];
         const bool is_shown =
-            is_skewed(row) || (doc->has_detail && row->today.zones.n > 0);
+            is_surprise(row) == (i < a->n_rows) &&
+            (is_skewed(row) || (doc->has_detail && row->today.zones.n > 0));
 
         if (is_shown && n++ < most_of(doc, MOST_CHANGES)) {
             cli_row(doc, row->title, today_words(&doc->arena, &row->today),

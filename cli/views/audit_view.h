@@ -36,6 +36,10 @@ const char *cli_audit_demand_words(struct sim_arena *arena,
 void cli_audit_add_revisions(struct cli_document *doc,
                              const struct cli_audit_answer *v);
 
+/* Returns the number of services that are worse than before, or no longer judged. */
+uint32_t cli_audit_count_worse(const struct ha_audit *audit,
+                               const struct ha_audit *before);
+
 /* Returns the changed services of two revisions as JSON. */
 json_t *cli_audit_revisions_tree(const struct cli_audit_answer *v);
 

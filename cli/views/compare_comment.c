@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/views/compare_view.h"
+#include "models/design/app_reading.h"
 
 #define MOST_CHANGES  3 /* before the fold */
 #define MOST_MISTAKES 2
@@ -233,6 +234,24 @@ static void add_cautions(struct cli_document *doc, const struct cli_compare_answ
     }
 }
 
+static void add_scope(struct cli_document *doc, const struct ha_advice_row *row)
+{
+    const struct ha_lint *lint = &row->waypoint->lint;
+    const struct ha_design *design = &row->finding.target->design;
+    uint32_t n_left = design->reading != NULL ? design->reading->n_workloads : 0;
+
+    for (uint32_t i = 0; n_left > 0 && i < lint->design->n_workloads; i++) {
+        n_left -= ha_lint_is_needed(lint, lint->design->workload[i]);
+    }
+    if (n_left > 0) {
+        add_label(doc, "Not judged");
+        cli_add(doc,
+                "%u workload%s that %s does not need. nines audit OLD NEW judges all "
+                "services",
+                n_left, cli_plural(n_left), ha_focus(&row->finding)->name);
+    }
+}
+
 void cli_compare_comment(struct cli_document *doc, const struct cli_compare_answer *a)
 {
     static const struct loss_words lost = {"No longer survives", "Survives less often",
@@ -255,6 +274,7 @@ void cli_compare_comment(struct cli_document *doc, const struct cli_compare_answ
     }
     add_mistakes(doc, r, false);
     add_cautions(doc, a);
+    add_scope(doc, r->after);
     cli_appendix(doc, "Changed values, mistakes, and downtime by cause");
     doc->last->is_folded = true;
     cli_block(doc, CLI_LIST);

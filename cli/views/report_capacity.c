@@ -76,7 +76,13 @@ void cli_report_nodes(struct cli_document *doc, const struct cli_report_answer *
                 fleet->kind[0].tenant.design->nouns.service);
     }
     if (a->n_advised_nodes > needed->n) {
-        cli_add(doc, " With the advised steps it takes %u nodes.", a->n_advised_nodes);
+        cli_add(
+            doc, " With the advised steps it takes %u nodes%s.", a->n_advised_nodes,
+            needed->n > 0 && needed->usd_month > 0
+                ? cli_text(
+                      doc, ", for about %s",
+                      ha_money(needed->usd_month / needed->n * a->n_advised_nodes).s)
+                : "");
     }
 }
 

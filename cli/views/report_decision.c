@@ -24,6 +24,10 @@ static const char *missed_words(struct cli_document *doc,
     const struct ha_advice_row *chosen = &advice->row[advice->chosen];
     const char *loss = ha_survives_words(advice->wishes.path.survive);
 
+    if (chosen->lacks_loss && cli_remedy_words(doc, advice) != NULL) {
+        return cli_text(doc, "The loss of %s can stop the service. %s", loss,
+                        cli_remedy_words(doc, advice));
+    }
     if (chosen->lacks_loss) {
         return cli_text(doc, "The loss of %s can stop the service%s.", loss,
                         chosen->is_fixed ? ", also after the advised steps" : "");
@@ -153,7 +157,9 @@ static void add_figures(struct cli_document *doc, const struct cli_report_answer
         add_figure(doc, a, "Worst year in 20", bad_year);
     }
     add_figure(doc, a, "A zone loss stops it", zone_loss);
-    add_figure(doc, a, "Cost a month", cost);
+    add_figure(doc, a,
+               cli_report_leads_with_nodes(a) ? "Cost a month, each" : "Cost a month",
+               cost);
 }
 
 /* ---- facts ---- */
@@ -183,6 +189,17 @@ static void add_worst_mistake(struct cli_document *doc, const struct ha_advice *
         add_fact(doc, "Worst mistake",
                  cli_place_words(&doc->arena, ha_step_finding(worst)));
         cli_add(doc, ": %s.", ha_step_finding(worst)->why);
+    }
+}
+
+static void add_by_hand(struct cli_document *doc, const struct ha_advice *advice)
+{
+    for (const struct ha_step *s = advice->path.first; s != NULL; s = s->next) {
+        if (ha_step_is_error_by_hand(s)) {
+            add_fact(doc, "Fix by hand", cli_place_words(&doc->arena, s->finding));
+            cli_add(doc, ": %s.", s->finding->why);
+            return;
+        }
     }
 }
 
@@ -301,6 +318,7 @@ static void add_facts(struct cli_document *doc, const struct cli_report_answer *
 
     cli_block(doc, CLI_VALUES);
     add_worst_mistake(doc, advice);
+    add_by_hand(doc, advice);
     add_harmful(doc, advice);
     add_other_gain(doc, a);
     add_fact(doc, "What remains", advice->words.gap);

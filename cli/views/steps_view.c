@@ -185,8 +185,7 @@ static void add_reasons(struct cli_document *doc, const struct ha_advice *a)
 static void add_by_hand(struct cli_document *doc, const struct ha_advice *a)
 {
     for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
-        if (step->state == HA_STEP_BY_HAND && step->service == NULL &&
-            step->finding->rule->severity == HA_SEVERITY_ERROR) {
+        if (ha_step_is_error_by_hand(step)) {
             cli_add_sentence(doc, cli_text(doc, "To correct by hand: %s, %s (%s).",
                                            cli_place_words(&doc->arena, step->finding),
                                            step->finding->why, step->rule));

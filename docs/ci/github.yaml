@@ -42,7 +42,9 @@ jobs:
           old=$(mktemp -d)
           git archive "$base" | tar -x -C "$old"
           cp "$old/host.yaml" old-host.yaml || cp host.yaml old-host.yaml
-          if [ -f "$DESIGN" ]; then cp "$old/$DESIGN" old.yaml; else (cd "$old" && $RENDER "$DESIGN") > old.yaml; DESIGN=new.yaml; fi
+          if [ -f "$DESIGN" ]; then cp "$old/$DESIGN" old.yaml; else (cd "$old" && $RENDER "$DESIGN") > old.yaml; DESIGN=new.yaml; rendered=1; fi
           name=$(basename "$DESIGN")
           nines compare old.yaml "$DESIGN" --file-for old:old-host.yaml --file-for "${name%%.*}:host.yaml" \
+            --fail-on worse -o markdown >> "$GITHUB_STEP_SUMMARY"
+          [ -z "${rendered:-}" ] || nines audit old.yaml new.yaml -f host.yaml --top 0 \
             --fail-on worse -o markdown >> "$GITHUB_STEP_SUMMARY"

@@ -31,6 +31,8 @@ nines:
     - name=$(basename "$new")
     - nines compare old.yaml "$new" --file-for old:old-host.yaml --file-for "${name%%.*}:host.yaml"
       --fail-on worse -o markdown > comparison.md
+    - |
+      [ -f "$DESIGN" ] || nines audit old.yaml new.yaml -f host.yaml --top 0 --fail-on worse -o markdown >> comparison.md
     - exit "${mistakes:-0}" # 3: lint found errors
   artifacts:
     when: always

@@ -182,6 +182,10 @@ static const char *beyond(struct ha_advice *a)
     }
     const enum ha_survives advised = ha_waypoint_survives(&a->waypoints, a->path.here);
 
+    if (ha_step_adds_region(step) && advised < HA_SURVIVES_ZONE && step->next != NULL &&
+        step->next->state == HA_STEP_LEFT) {
+        step = step->next; /* a zone comes before a region */
+    }
     if (!ha_step_gains(step, HA_SMALL_FRAC)) {
         return step->survives <= advised || has_row_with_zones(a, step)
                    ? NULL
@@ -448,8 +452,7 @@ static const char *range(struct ha_advice *a)
         chosen_of(a)->finding.result != a->row[a->start].finding.result;
 
     return TEXT("Failure rates are estimates: %sthe real downtime may be %s to %s.",
-                is_after ? "after the steps, " : "",
-                ha_about(range.downtime_s.low, 2).s,
+                is_after ? "once fixed, " : "", ha_about(range.downtime_s.low, 2).s,
                 ha_about(range.downtime_s.high, 2).s);
 }
 

@@ -60,8 +60,9 @@ static void read_guesses(struct ha_audit *a, struct ha_audit_row *row,
         ha_request_add(&other, &a->arena, COPY(design->guess[i].other));
     }
     row->other = shape_for(a, row, &other, key, true);
-    row->guess = TEXT("%s %s%s", first->workload->name, first->taken_words,
-                      design->n_guesses > 1 ? ", and more of that kind" : "");
+    row->guess =
+        TEXT("%s %s%s", first->workload->name, first->taken_words,
+             design->n_guesses > 1 ? " (other workloads are guessed too)" : "");
     row->other_words = COPY(first->other_words);
 }
 

@@ -45,7 +45,8 @@ static void read_entry(struct ha_audit *a, struct ha_reader *in,
     const struct ha_yaml *target = ha_yaml_get(item, "slo");
     const struct ha_slo slo = read_slo(in, target, &a->wishes.demand.slo);
     const int survive = ha_read_word(in, item, "survive", losses, -1);
-    bool is_used = a->wishes.space != NULL; /* it may be for another namespace */
+    bool is_used = a->wishes.space != NULL && /* it may be for another namespace */
+                   (space == NULL || strcmp(space, a->wishes.space) != 0);
 
     if (target == NULL && survive < 0 &&
         ha_read_fail(in, item, "this entry demands nothing")) {

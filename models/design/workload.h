@@ -110,6 +110,7 @@ struct ha_workload {
     double min_ready_s; /* minReadySeconds: Ready -> available */
     enum ha_volume_surge volume_surge;
     bool is_released; /* the user's own program: replaced at release.rate */
+    bool has_peers;   /* a Service also selects another workload of its program */
     bool is_unpriced; /* a neighbour in a cluster of which the design has only a part */
 
     struct ha_probes probes;

@@ -59,7 +59,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     }
     const struct ha_program *program = ha_main_program(lint->design, w);
 
-    if (program->copies.n_pods > 1 ||
+    if (w->has_peers || program->copies.n_pods > 1 ||
         (program->copies.group == NULL && program->copies.electorate != NULL)) {
         return; /* its peers are in other workloads */
     }

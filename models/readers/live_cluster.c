@@ -18,8 +18,8 @@ const char *ha_live_catalog(struct ha_layers *layers)
         return found;
     }
     ha_layers_note(layers,
-                   "the failure data on-prem are a guess, because the nodes have %s; "
-                   "--catalog chooses others",
+                   "the failure data on-prem are a guess, because the nodes have %s "
+                   "(--catalog chooses others)",
                    found == NULL ? "no providerID"
                                  : "the providerID of a provider without figures");
     return "on-prem";

@@ -220,6 +220,43 @@ EOF
     grep -m 1 '^| shop/front' <<<"$out" | grep -F even-members
 }
 
+@test "--fail-on worse fails for a service that compare does not judge" {
+    { web a 3; web b 3; } | file old.yaml
+    { web a 3; web b 1; } | file new.yaml
+    revisions=("$BATS_TEST_TMPDIR/old.yaml" "$BATS_TEST_TMPDIR/new.yaml")
+    nines compare "${revisions[@]}" --service a "${quick[@]}" -o markdown
+    out_has "**Not judged**: 1 workload that a does not need"
+    nines audit "${revisions[@]}" "${quick[@]}" --fail-on worse
+    expect_code 3
+    nines audit "${revisions[1]}" "${revisions[0]}" "${quick[@]}" --fail-on worse
+    expect_code 0
+    nines audit "${revisions[0]}" --fail-on worse
+    expect_code 2
+}
+
+@test "one workload for each zone behind one Service is no mistake" {
+    for zone in a b c; do
+        echo "--- {apiVersion: apps/v1, kind: Deployment, metadata: {name: in-$zone}, spec: {replicas: 1,
+            template: {metadata: {labels: {app: in, zone: $zone}}, spec: {containers: [{name: in, image: in}],
+            nodeSelector: {topology.kubernetes.io/zone: $zone}}}}}"
+    done | file app.yaml
+    nines lint "$BATS_TEST_TMPDIR/app.yaml" --no-price --rules single-replica
+    expect_code 3
+    echo '--- {apiVersion: v1, kind: Service, metadata: {name: in}, spec: {selector: {app: in}}}' >>"$BATS_TEST_TMPDIR/app.yaml"
+    nines lint "$BATS_TEST_TMPDIR/app.yaml" --no-price --rules single-replica
+    expect_code 0
+    sed -i 's/replicas: 1/replicas: 2/' "$BATS_TEST_TMPDIR/app.yaml"
+    nines lint "$BATS_TEST_TMPDIR/app.yaml" --no-price --strict --rules pinned-zone
+    expect_code 0
+}
+
+@test "an entry of .nines.yaml that matches nothing is named, also with --namespace" {
+    web a 3 | file app.yaml
+    echo 'services: [{namespace: shop, name: typo, slo: 99}, {namespace: far, slo: 99}]' | file own.yaml
+    nines audit "$BATS_TEST_TMPDIR/app.yaml" -n shop --config "$BATS_TEST_TMPDIR/own.yaml" "${quick[@]}"
+    [ "$(grep -c 'this entry matches no service' <<<"$out")" = 1 ]
+}
+
 @test "a workload that fits on no node stops no other row" {
     { web huge 3 | sed 's/cpu: [0-9]*m/cpu: 64/'; web small 3; } | file app.yaml
     nines audit "$BATS_TEST_TMPDIR/app.yaml" -f configs/hosts/three-zones.yaml "${quick[@]}"

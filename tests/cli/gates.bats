@@ -32,10 +32,11 @@ designs=configs/designs
     [ "$(grep -c '<failure' <<<"$out")" = 1 ]
 }
 
-@test "report says that --fail-on does not act" {
+@test "report draws charts, and says that --fail-on does not act" {
     nines report $designs/single-replica.yaml --slo 99.999 --fail-on slo "${quick[@]}" \
-        -O "$BATS_TEST_TMPDIR/page.html"
+        -O "$BATS_TEST_TMPDIR/page.html" --charts "$BATS_TEST_TMPDIR/charts"
     expect_code 0
+    [ -s "$BATS_TEST_TMPDIR/charts/topology.png" ]
     err_has "--fail-on has no effect"
 }
 
@@ -46,4 +47,19 @@ designs=configs/designs
     nines compare "$BATS_TEST_TMPDIR/rooms.yaml" --vary zones=2,3 -j 1 --precision 5%
     out_has "The price of another site is not included"
     grep -E '^  zones: 2 +[0-9].* for 1 of 2 zones' <<<"$out"
+}
+
+@test "a missed --survive names the step that is left to the user" {
+    sed 's/^      containers:/      nodeSelector: {topology.kubernetes.io\/zone: a}\n&/' \
+        configs/applications/web.yaml | file app.yaml
+    nines run "$BATS_TEST_TMPDIR/app.yaml" --survive zone -j 1 --precision 10%
+    expect_code 3
+    tr '\n' ' ' <<<"$out" | grep -E 'To survive it, let web run in all zones [(].*app.yaml:[0-9]+'
+    refute grep -F 'Run in a second region' <<<"$out"
+}
+
+@test "no printed command ends in a comment, which zsh would take as arguments" {
+    nines run $designs/kubeadm-3-nodes-3-zones.yaml "${quick[@]}"
+    out_has "# compare numbers of nodes"
+    refute grep 'nines .* #' <<<"$out"
 }

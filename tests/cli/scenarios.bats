@@ -135,7 +135,7 @@ EOF
 @test "the printed command plays the scenario that it stands under" {
     drills=configs/scenarios/guide-drills.yaml
     nines trace --scenario $drills --repeat 20
-    again=$(sed -n 's/^  nines \(trace .*--only 2 --seed [0-9]*\)  .*/\1/p' "$BATS_TEST_TMPDIR/out")
+    again=$(sed -n 's/^  nines \(trace .*--only 2 --seed [0-9]*\)$/\1/p' "$BATS_TEST_TMPDIR/out")
     longest=$(awk '/^  etcd-leader / {print $8, $9; exit}' "$BATS_TEST_TMPDIR/out")
     nines $again
     expect_code 0

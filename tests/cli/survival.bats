@@ -47,7 +47,7 @@ stops_of() {
     nines trace "$fixed" --lose node --repeat 10 -o json
     longest=$(out | jq '.losses[1].services[0].longest_s')
     nines trace "$fixed" --lose node --repeat 10
-    read -ra again < <(out | sed -n 's/^ *[^ ]*nines \(trace .* --seed [0-9]*\) .*/\1/p')
+    read -ra again < <(out | sed -n 's/^ *[^ ]*nines \(trace .* --seed [0-9]*\)$/\1/p')
     nines "${again[@]}" -o json
     out | jq -e --argjson s "$longest" '.measures[0].value_s - $s | fabs < 1e-6'
 }

@@ -21,7 +21,7 @@ design=configs/designs/guide-corrected.yaml
     nines trace -f $design --worst --years 20
     expect_code 0
     out_has "The longest outage in 20 simulated years"
-    again=$(sed -n 's/^  nines \(trace .*[0-9]\)  .*/\1/p' "$BATS_TEST_TMPDIR/out")
+    again=$(sed -n 's/^  nines \(trace .*[0-9]\)$/\1/p' "$BATS_TEST_TMPDIR/out")
     sed '/^The longest/d' "$BATS_TEST_TMPDIR/out" >"$BATS_TEST_TMPDIR/first"
     nines $again
     diff "$BATS_TEST_TMPDIR/first" "$BATS_TEST_TMPDIR/out"
@@ -30,7 +30,8 @@ design=configs/designs/guide-corrected.yaml
 @test "the command that run prints finds the longest outage of that run" {
     nines run -v -f configs/designs/guide-complete.yaml --method crude --years 400 \
         --keep-years "$BATS_TEST_TMPDIR/years.csv"
-    again=$(sed -n 's/^ *nines \(trace .*\)   # see the longest outage of this run.*/\1/p' "$BATS_TEST_TMPDIR/out")
+    again=$(grep -B 1 '# see the longest outage of this run' "$BATS_TEST_TMPDIR/out" |
+        sed -n 's/^ *nines //p')
     nines $again -o json
     jq '[.outages[] | select(.service == "api-read").duration_s] | max' "$BATS_TEST_TMPDIR/out" >"$BATS_TEST_TMPDIR/longest"
     # it makes up most of the worst year
@@ -97,7 +98,7 @@ design=configs/designs/guide-corrected.yaml
     expect_code 0
     [ "$(grep -c '^  zone [abc]  *[0-9]* %: [0-9]* h' "$BATS_TEST_TMPDIR/out")" = 3 ]
     share=$(awk '/^  zone b  / {print $3; exit}' "$BATS_TEST_TMPDIR/out")
-    again=$(sed -n 's/^  nines \(trace .*--lose zone=[abc] --seed [0-9]*\)  .*/\1/p' "$BATS_TEST_TMPDIR/out")
+    again=$(sed -n 's/^  nines \(trace .*--lose zone=[abc] --seed [0-9]*\)$/\1/p' "$BATS_TEST_TMPDIR/out")
     nines $again
     expect_code 0
     grep -Eq "^  API unreachable +[1-9][0-9]* d" "$BATS_TEST_TMPDIR/out"
@@ -233,7 +234,7 @@ design=configs/designs/guide-corrected.yaml
     expect_code 0
     grep -q "^  never  *█.* [0-9]" "$BATS_TEST_TMPDIR/out"
     longest=$(awk '/^  API unreachable  / {print $(NF-3), $(NF-2), $(NF-1), $NF}' "$BATS_TEST_TMPDIR/out")
-    again=$(sed -n 's/^  nines \(trace .*--seed [0-9]*\)  .*/\1/p' "$BATS_TEST_TMPDIR/out")
+    again=$(sed -n 's/^  nines \(trace .*--seed [0-9]*\)$/\1/p' "$BATS_TEST_TMPDIR/out")
     nines $again
     expect_code 0
     out_has "zone outage: guide-etcd"

@@ -50,11 +50,11 @@ load helpers
 @test "proposed commands can be pasted: program as called, --slo kept" {
     design=configs/designs/embedded-etcd.yaml
     "$NINES" run -v -f $design --years 20 --slo 99.9 --fail-on never >"$BATS_TEST_TMPDIR/out"
-    out_has "Next: $NINES compare -f $design --slo 99.9 --replicas 1,3,5 "
-    out_has "  $NINES place -f $design "
+    out_has "Next: $NINES compare -f $design --slo 99.9 --replicas 1,3,5"
+    out_has "  $NINES place -f $design"
     one=configs/designs/single-replica.yaml # SQLite cannot have three replicas
     nines run -v $one --set controlPlane.coredns.enabled=false --years 2
-    command=$(sed -n 's/^  Next: nines \(.*\)   #.*/\1/p' <<<"$out")
+    command=$(sed -n 's/^  Next: nines \(.*\)/\1/p' <<<"$out")
     # shellcheck disable=SC2086 # it is pasted, so split
     nines $command --years 1 -v
     expect_code 0

@@ -33,6 +33,12 @@ static void add_word(struct ha_offers *o, struct ha_step *step, const char *word
     ha_words_add(&step->own_words, &o->all->arena, word);
 }
 
+bool ha_step_is_error_by_hand(const struct ha_step *step)
+{
+    return step->state == HA_STEP_BY_HAND && step->service == NULL &&
+           step->finding->rule->severity == HA_SEVERITY_ERROR;
+}
+
 bool ha_step_is_advised(const struct ha_step *step)
 {
     return step->state == HA_STEP_ADVISED || step->state == HA_STEP_PRACTICE;

@@ -95,6 +95,9 @@ bool ha_step_gains(const struct ha_step *step, double frac);
 /* Does it add a region? Its gain rests on guesses. */
 bool ha_step_adds_region(const struct ha_step *step);
 
+/* Is it an error of the judged service that no setting corrects? */
+bool ha_step_is_error_by_hand(const struct ha_step *step);
+
 /* Is it advised, as a numbered step or as good practice? */
 bool ha_step_is_advised(const struct ha_step *step);
 

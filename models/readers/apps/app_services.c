@@ -158,6 +158,15 @@ static void append(struct ha_app *app, const struct ha_app_service *s)
     app->service[app->n_services++] = *s;
 }
 
+static bool are_peers(const struct ha_app_part *a, const struct ha_app_part *b)
+{
+    const char *service = ha_yaml_text_at(a->object, "spec.serviceName");
+
+    return strcmp(ha_app_image(a), ha_app_image(b)) == 0 ||
+           (*service != '\0' &&
+            strcmp(service, ha_yaml_text_at(b->object, "spec.serviceName")) == 0);
+}
+
 static bool add_service(struct ha_app *app, const struct ha_yaml *object,
                         struct ha_app_part **found)
 {
@@ -191,6 +200,9 @@ static bool add_service(struct ha_app *app, const struct ha_yaml *object,
     for (uint32_t i = 0; i < s.n_parts; i++) {
         s.part[i] = found[i];
         attach(&s, found[i], i == 0);
+        if (i > 0 && are_peers(found[i], found[i - 1])) {
+            found[i]->workload.has_peers = found[i - 1]->workload.has_peers = true;
+        }
     }
     refuse_split(app, &s);
     append(app, &s);
