@@ -46,8 +46,7 @@ static const struct ha_yaml *root_of(const struct ha_design *design,
         return design->keys.document != NULL ? design->keys.document
                                              : design->user_values;
     }
-    for (uint32_t i = ha_yaml_count(design->manifests);
-         i-- > 0;) { /* the last counts */
+    for (uint32_t i = design->manifests->n; i-- > 0;) { /* the last one counts */
         if (ha_object_has_key(design->manifests->item[i], step)) {
             return design->manifests->item[i];
         }

@@ -24,6 +24,9 @@ void fuzz_layers(fuzz_filler fill, fuzz_user use, const char *text, size_t size)
     sim_arena_init(&design.arena);
     ha_layers_init(&layers, &design.arena, &chart);
     code = fill(&layers, text, size, &err);
+    design.docs = layers.docs;
+    design.value_blocks = layers.blocks;
+    design.manifests = layers.manifests;
     code = code != 0 ? code : ha_layers_choose_chart(&layers, &err);
     code = code != 0 ? code : ha_layers_settle_chart(&layers, false, &design, &err);
     if (code == 0) {
