@@ -136,7 +136,7 @@ Test(formats, names_are_no_markup)
     expect_has(written("markdown", "[a](b)|_c_"), "| \\[a\\](b)\\|\\_c_ | 7 |");
     expect_has(written("markdown", "> a"), "\n- \\> a");
     expect_has(written("markdown", "1. a"), "\n- 1\\. a");
-    expect_has(written("markdown", "```"), "`````sh\ntool ```   # purpose\n`````\n");
+    expect_has(written("markdown", "```"), "`````sh\ntool ```\n  # purpose\n`````\n");
     cr_expect_null(strstr(written("html", "<i>"), "<i>"));
     expect_has(written("html", "<i>"), "<del>-old\n</del><ins>+&lt;i&gt;\n</ins>");
     expect_has(written("csv", "=a,\"b\""), "\r\n\"'=a,\"\"b\"\"\",,,,-3\r\n");
