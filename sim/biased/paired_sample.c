@@ -16,9 +16,10 @@
 #define STREAM       (UINT64_C(7) << 40) /* first history */
 #define PILOT_STREAM (UINT64_C(9) << 40)
 
-#define WARM_EVENTS     250.0 /* of a warm-up, at most */
-#define VISIT           0.5   /* measured time, in warm-ups */
-#define PLAIN_VISIT     4.0   /* the same for plain simulation */
+/* Of a warm-up, at most. With half as many, gains of the control loop are 6 % high. */
+#define WARM_EVENTS     500.0
+#define VISIT           0.5 /* measured time, in warm-ups */
+#define PLAIN_VISIT     4.0 /* the same for plain simulation */
 #define PILOT_HISTORIES 6
 #define PILOT_FOLLOW    0.01  /* of excursions that have no control variate */
 #define LEAST_HEALTHY   0.5   /* share of the time, for excursions to fit */
