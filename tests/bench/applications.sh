@@ -64,5 +64,5 @@ row "zookeeper.yaml, 3 of 5, --method exact" target 1 0 configs/applications/zoo
 thirty=("$(many 30)" --set 'host.nodePools[0].count=10' -o json)
 row "30 workloads, 150 pods: a Deployment judged" target 1 0 "${thirty[@]}" --service web1
 row "  a quorum judged" target 1 0 "${thirty[@]}" --service zk3
-row "100 workloads: refused" gate 1 2 "$(many 100)"
+row "100 workloads: a Deployment judged" target 1 0 "$(many 100)" --service web1
 exit $failed
