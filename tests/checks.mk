@@ -96,7 +96,7 @@ test-san: export UBSAN_OPTIONS := exitcode=99:print_stacktrace=1
 test-san: deps ## the quick tests under address and undefined sanitizers
 	@$(MAKE) --no-print-directory -j$(JOBS) VARIANT=san build/san/nines \
 	  $(TEST_DIRS:%=build/san/test-%)
-	@$(MAKE) --no-print-directory -k VARIANT=san test-unit test-cli
+	@$(MAKE) --no-print-directory -k VARIANT=san test-unit test-oracle test-cli
 
 # The thread sanitizer cannot run Criterion, so it watches the program itself.
 test-tsan:

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Part of the Makefile: tests of what the program answers, and of its speed.
 
-.PHONY: test test-all test-unit test-rows test-library test-cli long-tests soak \
-        soak-advice validation references reference settings bench
+.PHONY: test test-all test-unit test-oracle test-rows test-library test-cli long-tests \
+        soak soak-advice validation references reference settings bench
 
 # ---- tests ------------------------------------------------------------------
 # One Criterion program per folder; each test runs in a process of its own.
@@ -22,7 +22,7 @@ $(eval $(call test_program,readers,$(READER_TESTS)))
 
 test: deps ## quick tests: units, contracts, oracles, command line
 	@$(MAKE) --no-print-directory -j$(JOBS) all $(TEST_BINS)
-	@$(MAKE) --no-print-directory test-unit
+	@$(MAKE) --no-print-directory test-unit test-oracle
 	@$(MAKE) --no-print-directory test-library
 	@$(MAKE) --no-print-directory test-cli
 
@@ -30,8 +30,10 @@ test-all: ## the same, with the tests that are marked as long (tests/support/mar
 	@LONG_TESTS=1 $(MAKE) --no-print-directory test
 	@$(MAKE) --no-print-directory test-rows
 
-test-unit: $(TEST_BINS)
-	@failed=0; for t in $(TEST_BINS); do echo "== $$t"; ./$$t -j$(JOBS) || failed=1; done; \
+test-unit: $(B)/test-unit $(B)/test-contract ## the unit and contract tests alone
+test-oracle: $(B)/test-oracle
+test-unit test-oracle:
+	@failed=0; for t in $^; do echo "== $$t"; ./$$t -j$(JOBS) || failed=1; done; \
 	  exit $$failed
 
 # A failure mode, a service and a store are added by one row each.
