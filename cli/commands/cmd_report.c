@@ -57,9 +57,8 @@ static int report(struct cli_asked_designs *a, struct ha_comparison *c,
         return CLI_EXIT_INTERRUPTED;
     }
     if (a->effort.fail_on != CLI_FAIL_ON_NEVER) {
-        fputs(
-            "note: --fail-on has no effect on a report; it has on run --report FILE\n",
-            stderr);
+        fputs("note: --fail-on has no effect on a report; gate with run or compare\n",
+              stderr);
     }
     if (!a->talk.is_quiet) {
         printf("%s\n", a->page);
