@@ -23,10 +23,10 @@ static const char *missed_words(struct cli_document *doc,
 {
     const struct ha_advice_row *chosen = &advice->row[advice->chosen];
     const char *loss = ha_survives_words(advice->wishes.path.survive);
+    const char *remedy = chosen->lacks_loss ? cli_remedy_words(doc, advice) : NULL;
 
-    if (chosen->lacks_loss && cli_remedy_words(doc, advice) != NULL) {
-        return cli_text(doc, "The loss of %s can stop the service. %s", loss,
-                        cli_remedy_words(doc, advice));
+    if (remedy != NULL) {
+        return cli_text(doc, "The loss of %s can stop the service. %s", loss, remedy);
     }
     if (chosen->lacks_loss) {
         return cli_text(doc, "The loss of %s can stop the service%s.", loss,
@@ -76,8 +76,11 @@ static const char *downtime(struct cli_document *doc, const struct ha_advice *ad
 {
     double years;
 
-    if (!row->downtime_s.is_known || ha_advice_is_same(advice, row)) {
-        return row->downtime_s.is_known ? "same" : NULL;
+    if (!row->downtime_s.is_known) {
+        return NULL;
+    }
+    if (ha_advice_is_same(advice, row)) {
+        return "same";
     }
     return ha_none_seen(row->finding.result, ha_focus(&row->finding), &years)
                ? "none seen"

@@ -40,11 +40,14 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
     const struct ha_yaml *selector = ha_yaml_get(pods->spec, "nodeSelector");
     const bool has_affinity = ha_yaml_at(pods->spec, "affinity.nodeAffinity") != NULL;
-    const uint32_t zone = only_zone(lint->seating, pods->workload);
 
     if (pods->workload->replicas < 2 || pods->scheduling == NULL || pods->spare > 0 ||
-        lint->design->host.n_zones < 2 || (selector == NULL && !has_affinity) ||
-        zone == NO_ZONE || has_other_pin(lint, zone)) {
+        lint->design->host.n_zones < 2 || (selector == NULL && !has_affinity)) {
+        return;
+    }
+    const uint32_t zone = only_zone(lint->seating, pods->workload);
+
+    if (zone == NO_ZONE || has_other_pin(lint, zone)) {
         return;
     }
     const bool names_zone = ha_yaml_get(selector, HA_LINT_ZONE_LABEL) != NULL;
