@@ -434,13 +434,14 @@ static json_t *row_tree(const struct ha_advice *a, const struct ha_advice_row *r
 
 static json_t *settings_tree(const struct ha_advice *a)
 {
+    const struct ha_words set =
+        a->path.wishes.is_untried ? a->path.untried_settings : a->patch.settings;
     json_t *list = json_array();
     struct sim_arena arena;
 
     sim_arena_init(&arena);
-    for (uint32_t i = 0; i < a->patch.settings.n; i++) {
-        cli_json_push(
-            list, cli_json_text(ha_shown_setting(&arena, a->patch.settings.word[i])));
+    for (uint32_t i = 0; i < set.n; i++) {
+        cli_json_push(list, cli_json_text(ha_shown_setting(&arena, set.word[i])));
     }
     sim_arena_clear(&arena);
     return list;
@@ -487,6 +488,11 @@ json_t *cli_advice_tree(const struct ha_advice *a)
 {
     json_t *tree = row_tree(a, &a->row[a->chosen]);
 
+    if (a->path.wishes.is_untried) {
+        cli_json_set(
+            tree, "fixes",
+            cli_json_texts(a->path.untried_rules.n, a->path.untried_rules.word));
+    }
     cli_json_set(tree, "reason", cli_json_text(a->words.reason));
     cli_json_set(tree, "rule", json_string(ha_advice_reason_key(a->reason)));
     cli_json_set(tree, "decision", cli_json_text(a->words.decision));

@@ -8,6 +8,7 @@
 
 #include "models/lint/patch.h"
 #include "models/advice/advice_internal.h"
+#include "models/advice/advice_untried.h"
 
 /* 0 when the design cannot be read. */
 static uint64_t fingerprint_of(const struct ha_variant *variant)
@@ -148,6 +149,9 @@ void ha_advice_make_patch(struct ha_advice *a)
         files.request.replicas = 0;
     }
     a->patch.files = files.request;
+    if (today->has_design && a->path.wishes.is_untried) {
+        ha_advice_list_untried(a);
+    }
     if (!today->has_design || a->path.wishes.is_untried ||
         (a->path.first == NULL && !differs)) {
         return;

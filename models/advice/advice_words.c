@@ -9,6 +9,7 @@
 #include "models/inputs/input_range.h"
 #include "models/text/estimate_text.h"
 #include "models/advice/advice_internal.h"
+#include "models/advice/advice_untried.h"
 #include "models/design/app_reading.h"
 #include "models/design/guess_words.h"
 
@@ -420,17 +421,8 @@ static const char *fix_first(struct ha_advice *a)
     if (a->path.first != NULL && a->path.first->design != NULL) {
         return NULL; /* the first step is another design */
     }
-    step = step != NULL ? step : first_of(a, HA_STEP_UNTRIED);
-    for (const struct ha_step *s = step; s != NULL && step->state == HA_STEP_UNTRIED;
-         s = s->next) {
-        if (s->finding != NULL && step->finding != NULL &&
-            s->finding->rule->severity > step->finding->rule->severity) {
-            step = s;
-        }
-    }
-    if (step == NULL || step->finding == NULL ||
-        (step->state == HA_STEP_UNTRIED &&
-         step->finding->rule->severity == HA_SEVERITY_NOTE)) {
+    step = step != NULL ? step : ha_advice_first_untried(a);
+    if (step == NULL || step->finding == NULL) {
         return NULL;
     }
     const struct ha_lint_finding *f = ha_step_finding(step);

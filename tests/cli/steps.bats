@@ -157,3 +157,12 @@ END
     apply
     grep -A2 'name: seats' tickets.yaml | grep 'replicas: 2'
 }
+
+@test "a run of given years lists the free fixes untried, and names the largest cause first" {
+    ask run tight.yaml --years 2
+    is '.advice | .fixes == ["low-memory-limit"] and (.set | length == 1 and (.[0] | test("limits.memory=")))'
+    is '[.advice.steps[] | [.state, .advised]] | unique == [["not-tried", false]]'
+    [[ $out == *"Fix first: "*"(low-memory-limit)"* ]]
+    ask run tight.yaml --years 20 --set controlPlane.statefulSet.resources.limits.memory=4Gi
+    [[ $out == *"Fix first: "*"(single-replica)"* ]]
+}

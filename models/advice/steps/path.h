@@ -45,6 +45,8 @@ struct ha_path {
     struct sim_estimate start_s, level_s; /* their downtime a year */
     /* After ha_path_finish: the advised steps in their order, then the others. */
     struct ha_step *first;
+    /* If no step is tried, the advice lists the free fixes here, and what they set. */
+    struct ha_words untried_rules, untried_settings;
 
     /* Private. */
     struct ha_step *open;            /* offered, and not taken */
