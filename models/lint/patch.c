@@ -303,32 +303,35 @@ struct ha_patch_place ha_lint_patch_place(const struct ha_lint *lint, uint32_t n
 
 /* The uses of the lines of a source file, whose text lives as long as the process.
  * Finding them takes long, and an answer has one diff for each fix. */
-static const enum ha_line_use *uses_of(const char *text)
+static const enum ha_line_use *uses_of(const char *text, bool must_apply)
 {
     static struct sim_arena arena;
     static struct known {
         const char *text;
+        bool must_apply;
         const enum ha_line_use *use;
         struct known *older;
     } * newest;
     struct known *known = newest;
 
-    while (known != NULL && known->text != text) {
+    while (known != NULL && (known->text != text || known->must_apply != must_apply)) {
         known = known->older;
     }
     if (known == NULL) {
         known = sim_arena_alloc(&arena, sizeof(*known));
-        *known = (struct known){text, ha_line_uses(&arena, text), newest};
+        *known = (struct known){text, must_apply,
+                                ha_line_uses(&arena, text, must_apply), newest};
         newest = known;
     }
     return known->use;
 }
 
-static int refuse_line(const char *path, unsigned line, const char *with,
-                       struct sim_err *err)
+static int refuse_line(const char *path, unsigned line, struct sim_err *err)
 {
-    const int rc = ha_origin_error(err, &(struct ha_origin){path, (int)line, 0},
-                                   "the diff would print this line, with %s", with);
+    const int rc =
+        ha_origin_error(err, &(struct ha_origin){path, (int)line, 0},
+                        "the diff would print this line, with a comment or value "
+                        "that looks like a credential");
 
     sim_err_hint(err, "add --reveal, and keep the diff out of build logs");
     return rc;
@@ -346,7 +349,8 @@ static int write_diffs(FILE *out, const struct texts *t, struct sim_arena *arena
 
     for (uint32_t i = 0; rc == 0 && i < t->n; i++) {
         const bool is_free = options->reveals || t->before[i] == t->after[i];
-        const enum ha_line_use *use = is_free ? NULL : uses_of(t->before[i]);
+        const enum ha_line_use *use =
+            is_free ? NULL : uses_of(t->before[i], options->must_apply);
         const char *path = relative(arena, folder, t->path[i]);
         const long start = ftell(memory);
         const struct ha_diff_notes notes =
@@ -354,12 +358,8 @@ static int write_diffs(FILE *out, const struct texts *t, struct sim_arena *arena
 
         options->lacks_context = options->lacks_context || notes.lacks_context;
         if (notes.hidden_line > 0) {
-            rc = refuse_line(t->path[i], notes.hidden_line,
-                             "values that may be passwords", err);
-        } else if (notes.comment_line > 0 && options->must_apply) {
-            rc = refuse_line(t->path[i], notes.comment_line,
-                             "a comment that may hold a password", err);
-        } else if (notes.comment_line > 0) {
+            rc = refuse_line(t->path[i], notes.hidden_line, err);
+        } else if (notes.comment_line > 0 && !options->must_apply) {
             (void)fseek(memory, start, SEEK_SET);
             (void)ha_diff_write(memory, path, ha_without_comments(arena, t->before[i]),
                                 ha_without_comments(arena, t->after[i]), use);

@@ -30,7 +30,7 @@ bool ha_lint_is_rendered(const struct ha_lint *lint);
 
 struct ha_patch_options {
     bool reveals;    /* print lines with values that the model does not read */
-    bool must_apply; /* refuse a changed line with a comment; else the comment is cut */
+    bool must_apply; /* else it is for a report, without comments and unread values */
     bool lacks_context; /* result: git apply needs --unidiff-zero */
 };
 

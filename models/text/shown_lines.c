@@ -13,14 +13,14 @@
 
 #include <string.h>
 
+#include "models/text/credential_signs.h"
+
 #define VALUES_KEYS "values|values.yaml|valuesContent|helmValues|config.yaml"
 #define OWN_KINDS                                                                      \
     "Host|Catalog|Design|ControlPlane|System|Scenario|Workloads|"                      \
     "Product"
-#define MOST_KEY      320 /* bytes; the name of a label has at most 317 */
-#define MOST_LETTERS  14  /* of a word in a heading */
-#define MOST_CAPITALS 4
-#define NO_BLOCK      PTRDIFF_MAX
+#define MOST_KEY 320 /* bytes; the name of a label has at most 317 */
+#define NO_BLOCK PTRDIFF_MAX
 
 struct scanner {
     const char *at, *end;
@@ -145,6 +145,11 @@ static void note_document(struct scanner *s, struct ha_piece value)
     }
 }
 
+static enum ha_hidden_kind unread_kind(const struct scanner *s)
+{
+    return ha_path_may_hold_credential(&s->path) ? HA_HIDDEN_VALUE : HA_HIDDEN_UNREAD;
+}
+
 static void judge(struct scanner *s, struct ha_piece piece)
 {
     const struct ha_piece value = unquoted(piece);
@@ -155,8 +160,10 @@ static void judge(struct scanner *s, struct ha_piece piece)
     s->path.is_own = s->is_own;
     is_own = !is_listed && ha_value_is_shown(&s->path, value);
     s->path.is_own = false;
-    if (memchr(piece.text, '\n', piece.length) != NULL || (!is_listed && !is_own)) {
+    if (memchr(piece.text, '\n', piece.length) != NULL) {
         hide(s, piece, HA_HIDDEN_VALUE);
+    } else if (!is_listed && !is_own) {
+        hide(s, piece, unread_kind(s));
     } else if (login.length > 0) {
         hide(s, between(login.text, value.text + value.length), HA_HIDDEN_VALUE);
     } else if (is_own) {
@@ -304,7 +311,7 @@ static void scan_line(struct scanner *s)
     s->at = skip_blanks(s, s->at);
     indent = s->at - s->line;
     if (is_break(s, s->at) || indent > s->block || *s->at == '#') {
-        hide_rest(s, indent > s->block ? HA_HIDDEN_VALUE : HA_HIDDEN_COMMENT);
+        hide_rest(s, indent > s->block ? unread_kind(s) : HA_HIDDEN_COMMENT);
         return;
     }
     s->block = NO_BLOCK;
@@ -357,38 +364,25 @@ void ha_find_hidden(struct ha_piece text, struct ha_piece part,
 struct lines {
     const char *at;
     enum ha_line_use *use; /* of the line of `at` */
+    bool must_apply;
 };
 
-/* True for a comment of two or more ordinary words, such as "# CoreDNS HA": no digits,
- * no signs, no long word and no long run of capitals. */
-static bool is_heading(struct ha_piece comment)
+static enum ha_line_use use_of(const struct lines *l, struct ha_piece piece,
+                               enum ha_hidden_kind kind)
 {
-    unsigned n_words = 0;
-    unsigned n_letters = 0;
-    unsigned n_capitals = 0;
-
-    for (size_t i = 0; i < comment.length; i++) {
-        const char c = comment.text[i];
-        const bool is_capital = c >= 'A' && c <= 'Z';
-        const bool is_letter = is_capital || (c >= 'a' && c <= 'z');
-
-        n_words += is_letter && i > 0 && comment.text[i - 1] == ' ';
-        n_letters = is_letter ? n_letters + 1 : 0;
-        n_capitals = c == ' ' ? 0 : n_capitals + is_capital;
-        if ((!is_letter && strchr("# ,.-()", c) == NULL) || n_letters > MOST_LETTERS ||
-            n_capitals > MOST_CAPITALS) {
-            return false;
-        }
+    if (!l->must_apply) {
+        return kind == HA_HIDDEN_COMMENT ? HA_LINE_NO_CONTEXT : HA_LINE_HIDDEN;
     }
-    return n_words >= 2;
+    if (kind == HA_HIDDEN_VALUE || ha_looks_like_credential(piece)) {
+        return HA_LINE_HIDDEN;
+    }
+    return kind == HA_HIDDEN_COMMENT ? HA_LINE_IF_NEEDED : HA_LINE_NO_CONTEXT;
 }
 
 static void mark_lines(void *context, struct ha_piece piece, enum ha_hidden_kind kind)
 {
-    const enum ha_line_use use = kind == HA_HIDDEN_VALUE ? HA_LINE_HIDDEN
-                                 : is_heading(piece)     ? HA_LINE_IF_NEEDED
-                                                         : HA_LINE_NO_CONTEXT;
     struct lines *l = context;
+    const enum ha_line_use use = use_of(l, piece, kind);
 
     for (; kind != HA_HIDDEN_OWN && l->at < piece.text + piece.length; l->at++) {
         if (l->at >= piece.text && *l->use < use) {
@@ -398,7 +392,8 @@ static void mark_lines(void *context, struct ha_piece piece, enum ha_hidden_kind
     }
 }
 
-const enum ha_line_use *ha_line_uses(struct sim_arena *arena, const char *text)
+const enum ha_line_use *ha_line_uses(struct sim_arena *arena, const char *text,
+                                     bool must_apply)
 {
     const struct ha_piece all = {text, strlen(text)};
     enum ha_line_use *use;
@@ -408,7 +403,7 @@ const enum ha_line_use *ha_line_uses(struct sim_arena *arena, const char *text)
         n += text[i] == '\n';
     }
     use = sim_arena_calloc(arena, n, sizeof(*use));
-    ha_find_hidden(all, all, mark_lines, &(struct lines){text, use + 1});
+    ha_find_hidden(all, all, mark_lines, &(struct lines){text, use + 1, must_apply});
     return use;
 }
 

@@ -8,7 +8,8 @@
 #include "models/text/text_diff.h"
 
 enum ha_hidden_kind {
-    HA_HIDDEN_VALUE,   /* not read by the model, or the login of a URL */
+    HA_HIDDEN_VALUE,   /* not understood, or in a usual place for credentials */
+    HA_HIDDEN_UNREAD,  /* any other value that the model does not read */
     HA_HIDDEN_COMMENT, /* it may be a setting that was commented out */
     HA_HIDDEN_OWN      /* in a format of ours: read, if its key is a known one */
 };
@@ -22,8 +23,10 @@ typedef void ha_hidden_listener(void *context, struct ha_piece piece,
 void ha_find_hidden(struct ha_piece text, struct ha_piece part,
                     ha_hidden_listener *listener, void *context);
 
-/* For ha_diff_write: which lines of the text hold a hidden value, or a comment. */
-const enum ha_line_use *ha_line_uses(struct sim_arena *arena, const char *text);
+/* For ha_diff_write: which lines of the text hold a hidden value, or a comment. A diff
+ * that `must_apply` may change them, unless they look like a credential. */
+const enum ha_line_use *ha_line_uses(struct sim_arena *arena, const char *text,
+                                     bool must_apply);
 
 /* The text without its comments. All lines keep their numbers. */
 const char *ha_without_comments(struct sim_arena *arena, const char *text);

@@ -10,7 +10,7 @@
 enum ha_line_use {
     HA_LINE_FREE,
     HA_LINE_IF_NEEDED,  /* as the one line of context that git apply needs */
-    HA_LINE_NO_CONTEXT, /* it has a comment */
+    HA_LINE_NO_CONTEXT, /* only if it changes */
     HA_LINE_HIDDEN
 };
 

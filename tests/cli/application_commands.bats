@@ -83,7 +83,7 @@ quick=(--method crude --years 2 -j 1)
         is ".findings[0].price | .service == \"$service\" and .verdict == \"better\""
     done
     nines lint "$BATS_TEST_TMPDIR/app.yaml" --service back --no-price
-    out_has "app.yaml --service back --reveal | git"
+    out_has "app.yaml --service back | git"
     nines lint -f - --no-price <"$BATS_TEST_TMPDIR/app.yaml"
     refute out_has "git apply"
     nines lint configs/designs/guide.yaml --service dsn --no-price

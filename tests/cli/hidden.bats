@@ -227,13 +227,13 @@ END
     err_has '"much"'
 }
 
-@test "a comment on a changed line is cut in reports, and --fix needs --reveal" {
+@test "a comment on a changed line is cut in reports; --fix holds back a credential" {
     cat >noted.yaml <<'END'
 controlPlane:
   backingStore: {etcd: {embedded: {enabled: true}}}
   statefulSet:
     highAvailability:
-      replicas: 4 # was CANARY before
+      replicas: 4 # password was CANARY
 END
     nines report noted.yaml -O report.html "${quick[@]}"
     grep -q -- '-      replicas: 4' report.html
@@ -244,7 +244,31 @@ END
     refute grep CANARY out err
     nines lint noted.yaml --no-price --fix --reveal
     patch -s -p1 <out
-    grep -q 'replicas: [35] # was CANARY before' noted.yaml
+    grep -q 'replicas: [35] # password was CANARY' noted.yaml
+}
+
+@test "lint --fix prints changed lines whose comments and values look harmless" {
+    local line='controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}}, statefulSet: {%s'
+
+    line+='highAvailability: {replicas: 4}}} %s\n'
+    for note in '# [1]' '# was 2 until OPS-1234' '# no monkey sets the topologyKey' \
+        '# see https://example.com/docs/high-availability#replicas' \
+        '# requiredDuringSchedulingIgnoredDuringExecution'; do
+        # shellcheck disable=SC2059 # the format is above
+        printf "$line" 'command: [sleep, "5"], ' "$note" >a.yaml
+        nines lint a.yaml --no-price --fix --rules even-members
+        expect_code 0
+        git apply out
+        grep -F -- "$note" a.yaml | grep 'replicas: [35]'
+    done
+    for pair in '|# Login: admin CANARY' '|# apiKey CANARY' '|# DB_PASS=CANARY' \
+        '|# CANARY 9f86d081884c7d659a2f' '|# CANARYxK3vQ9zLp2Rw7Tb' '|# https://u:CANARY@db/x' \
+        'args: [--token, CANARY], |' 'env: [{name: A, value: CANARY}], |'; do
+        # shellcheck disable=SC2059 # the format is above
+        printf "$line" "${pair%|*}" "${pair#*|}" >a.yaml
+        clean 2 lint a.yaml --no-price --fix --rules even-members
+        err_has 'looks like a credential'
+    done
 }
 
 @test "logins and queries of URLs reach no output" {
