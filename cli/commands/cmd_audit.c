@@ -150,6 +150,7 @@ static int read_revision(const struct asked *a, uint32_t revision,
         .demand = {a->effort.slo,
                    survive > 0 ? (enum ha_survives)survive : HA_SURVIVES_NONE},
         .rough_frac = a->rough_frac,
+        .is_gate = true,
         .n_top = a->n_top < HA_MOST_AUDITED ? (uint32_t)a->n_top : HA_MOST_AUDITED,
         .tries_steps = revision == 0 && a->effort.years <= 0 &&
                        a->effort.method == SIM_METHOD_AUTO};

@@ -185,7 +185,7 @@ json_t *cli_audit_tree(const void *answer)
 
 /* ---- CSV ---- */
 
-static json_t *spaced(struct sim_arena *arena, struct ha_words words)
+static json_t *spaced(struct sim_arena *arena, struct ha_today_names words)
 {
     const char *text = "";
 

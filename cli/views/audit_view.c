@@ -87,6 +87,13 @@ const char *cli_audit_demand_words(struct sim_arena *arena,
     if (!ha_row_has_figures(row)) {
         return cli_audit_refusal_words(arena, row);
     }
+    if (ha_row_misses_today(row) && ha_row_survives(row) >= row->demand.survive) {
+        return TEXT("must survive %s, but today %s",
+                    ha_survives_words(row->demand.survive), row->today.why);
+    }
+    if (row->is_unsure && ha_row_judge(row) == HA_SLO_OPEN) {
+        return "undecided: the folder is not one deployment";
+    }
     if (row->other != NULL && ha_row_judge(row) == HA_SLO_OPEN) {
         return TEXT("undecided; it is a guess that %s", row->guess);
     }
@@ -129,8 +136,10 @@ static const char *today_words(struct sim_arena *arena, const struct ha_today *t
         }
         return TEXT("node %s", joined(arena, names));
     }
-    return today->zones.n > 0 ? TEXT("zone %s", joined(arena, today->zones))
-                              : "nothing";
+    return today->zones.n > 0
+               ? TEXT("zone %s", joined(arena, (struct ha_words){today->zones.n,
+                                                                 today->zones.word}))
+               : "nothing";
 }
 
 /* ---- the verdict ---- */
@@ -330,7 +339,7 @@ static void add_today(struct cli_document *doc, const struct ha_audit *a)
 
     cli_table(doc, "PODS TODAY", "STOPS NOW WITH", "IN THE LONG RUN");
     for (uint32_t i = 0; i < 2 * a->n_rows; i++) {
-        const struct ha_audit_row *row = a->row[i % a->n_rows];
+        const struct ha_audit_row *row = a->row[i < a->n_rows ? i : i - a->n_rows];
         const bool is_shown =
             is_surprise(row) == (i < a->n_rows) &&
             (is_skewed(row) || (doc->has_detail && row->today.zones.n > 0));
@@ -396,9 +405,6 @@ static void add_notes(struct cli_document *doc, const struct ha_audit *a)
                   "the input has them.",
                   c->n_charts, c->n_charts == 1 ? " installs" : "s install");
     }
-    for (uint32_t i = 0; i < a->idle_demands.n; i++) {
-        cli_below(doc, "%s: this entry matches no service.", a->idle_demands.word[i]);
-    }
     if (doc->has_detail || doc->is_page) {
         cli_below(
             doc,
@@ -419,7 +425,7 @@ static void add_next(struct cli_document *doc, const struct cli_audit_answer *v)
     const struct ha_audit *a = v->audit;
     const struct ha_audit_row *row = a->row[0];
 
-    if (doc->is_quiet || row->service == NULL || a->cluster.has_folder) {
+    if (doc->is_quiet || row->service == NULL) {
         return;
     }
     cli_begin_commands(doc, "Next:");

@@ -203,7 +203,7 @@ static void read_design(struct ha_audit *a, struct ha_audit_row *row,
         row->unread = COPY(design->reading->unread);
     }
     row->warnings = warnings_of(a, design);
-    row->today = ha_today_of(a, row, lint);
+    row->today = ha_today_of(&a->arena, lint, &a->given, row->space);
 }
 
 bool ha_audit_strip_row(struct ha_audit *a, struct ha_audit_row *row)
@@ -224,14 +224,12 @@ bool ha_audit_strip_row(struct ha_audit *a, struct ha_audit_row *row)
 static const struct sim_err *known_fault(const struct ha_audit *a,
                                          const struct ha_slice *slice)
 {
-    for (const struct ha_unread *u = a->cluster.unread; u != NULL; u = u->next) {
-        for (uint32_t i = a->cluster.host->n; i < slice->docs.n; i++) {
-            if (u->object == slice->docs.doc[i]) {
-                return &u->err;
-            }
-        }
+    const struct sim_err *fault = NULL;
+
+    for (uint32_t i = a->cluster.host->n; i < slice->docs.n && fault == NULL; i++) {
+        fault = ha_cluster_fault_of(&a->cluster, slice->docs.doc[i]);
     }
-    return NULL;
+    return fault;
 }
 
 /* A neighbour that cannot be read must not stop the row. */
@@ -277,14 +275,31 @@ static struct ha_audit_row *add_row(struct ha_audit *a, const char *name,
     *row = (struct ha_audit_row){
         .name = name != NULL ? name : ha_yaml_text_at(object, "metadata.name"),
         .space = space,
+        .is_unsure = a->cluster.is_unsure,
         .request = a->cluster.request};
     row->title = title_of(a, row);
     row->place = object != NULL ? object->place : (struct ha_origin){name, 1, 1};
     if (is_wanted &&
-        (a->wishes.space == NULL ||
+        (a->wishes.space == NULL || object == NULL ||
          strcmp(a->wishes.space, space[0] != '\0' ? space : "default") == 0)) {
+        if ((a->n_rows & (a->n_rows - 1)) == 0) { /* a power of two, or 0 */
+            void *more = sim_arena_calloc(&a->arena, 2 * a->n_rows + 1, sizeof(void *));
+
+            a->row =
+                a->n_rows > 0 ? memcpy(more, a->row, a->n_rows * sizeof(void *)) : more;
+        }
         a->row[a->n_rows++] = row;
     }
+    return row;
+}
+
+struct ha_audit_row *ha_audit_add_fault(struct ha_audit *a, const struct sim_err *err)
+{
+    struct ha_audit_row *row = add_row(a, COPY(err->file), NULL, true);
+
+    row->is_input = true;
+    row->place.line = err->line > 0 ? err->line : 1;
+    refuse(a, row, err);
     return row;
 }
 
@@ -342,34 +357,35 @@ static void list_unread(struct ha_audit *a)
     for (const struct ha_unread *u = a->cluster.unread; u != NULL; u = u->next) {
         const char *name = ha_yaml_text_at(u->object, "metadata.name");
 
-        if (name[0] == '\0' || !ha_app_is_workload(u->object)) {
-            add_row(a, name[0] == '\0' ? u->err.file : name, u->object, true)->refusal =
-                &u->err;
+        if (name[0] == '\0') {
+            (void)ha_audit_add_fault(a, &u->err);
+        } else if (!ha_app_is_workload(u->object)) {
+            add_row(a, name, u->object, true)->refusal = &u->err;
         }
     }
     for (uint32_t i = 0; i < survey->n_unread; i++) {
-        (void)ha_yaml_error(&err, survey->unread[i],
-                            "an operator makes the pods of this %.40s, and the input "
-                            "lacks them",
-                            ha_yaml_text_at(survey->unread[i], "kind"));
-        refuse(a, add_row(a, NULL, survey->unread[i], true), &err);
+        const struct ha_yaml *object = survey->unread[i];
+
+        /* A dump with Pods has all that its operators have made. */
+        if (a->cluster.design.pods == NULL ||
+            ha_yaml_at(object, "metadata.uid") == NULL) {
+            (void)ha_yaml_error(
+                &err, object,
+                ha_app_is_of_unread_kind(object)
+                    ? "a %.40s is not read, and the input lacks its pods"
+                    : "an operator makes the pods of this %.40s, and the "
+                      "input lacks them",
+                ha_yaml_text_at(object, "kind"));
+            sim_err_hint(&err, "add them: kubectl get pods -A -o yaml");
+            refuse(a, add_row(a, NULL, object, true), &err);
+        }
     }
 }
 
 static void list_rows(struct ha_audit *a)
 {
     const struct ha_cluster *c = &a->cluster;
-    size_t most = c->survey.n_services + c->survey.n_unread + 1;
 
-    for (const struct ha_guest *g = c->guest; g != NULL; g = g->next) {
-        most++;
-    }
-    for (const struct ha_unread *u = c->unread; u != NULL; u = u->next) {
-        most++;
-    }
-    a->row = sim_arena_calloc(&a->arena, most, sizeof(void *));
-    /* Two readings, each with and without neighbours. */
-    a->shape = sim_arena_calloc(&a->arena, 4 * most, sizeof(void *));
     list_services(a);
     for (const struct ha_guest *g = c->guest; g != NULL; g = g->next) {
         struct ha_audit_row *row = add_row(a, g->name, g->object, true);
@@ -380,6 +396,8 @@ static void list_rows(struct ha_audit *a)
         row->request.release = g->guess != NULL ? g->name : NULL;
     }
     list_unread(a);
+    /* Two readings, each with and without neighbours. */
+    a->shape = sim_arena_calloc(&a->arena, 4 * a->n_rows + 1, sizeof(void *));
 }
 
 static int refuse_empty(const struct ha_audit *a, struct sim_err *err)
@@ -410,7 +428,8 @@ static int check_rows(const struct ha_audit *a, struct sim_err *err)
 int ha_audit_read(struct ha_audit *a, const struct ha_design_request *request,
                   struct ha_audit_wishes wishes, struct sim_err *err)
 {
-    *a = (struct ha_audit){.wishes = wishes, .last_finding = &a->finding};
+    *a = (struct ha_audit){
+        .wishes = wishes, .given = *request, .last_finding = &a->finding};
     sim_arena_init(&a->arena);
     ha_intern_init(&a->keys, &a->arena);
     ha_intern_init(&a->found, &a->arena);
@@ -425,7 +444,6 @@ int ha_audit_read(struct ha_audit *a, const struct ha_design_request *request,
     list_rows(a);
     rc = a->n_rows == 0 ? refuse_empty(a, err) : ha_audit_read_demands(a, err);
     a->host_key = ha_shape_of_host(&a->cluster);
-    ha_today_begin(a);
     for (uint32_t i = 0; rc == 0 && i < a->n_rows; i++) {
         struct ha_audit_row *row = a->row[i];
 

@@ -13,9 +13,11 @@
 
 #include "models/advice/steps/path.h"
 #include "models/audit/whole_cluster.h"
+#include "models/drills/today.h"
 
 #define HA_AUDIT_KUBECTL                                                               \
-    "kubectl get nodes,sc,deploy,sts,ds,svc,ing,pdb,hpa,pvc,cm -A -o yaml"
+    "kubectl get no,ns,sc,pc,pv,pvc,deploy,sts,ds,po,svc,ing,ingressclass,pdb,hpa,cm " \
+    "-A -o yaml"
 
 /* What a service must meet. */
 struct ha_demand {
@@ -31,6 +33,7 @@ struct ha_audit_wishes {
     double rough_frac;       /* the precision of the screening */
     uint32_t n_top;          /* rows that are sharpened, and whose steps are tried */
     bool tries_steps;
+    bool is_gate; /* an entry of `config` that matches no service is a row */
 };
 
 struct ha_audit_step {
@@ -57,13 +60,6 @@ struct ha_shape {
     struct ha_audit_step *step;
 };
 
-/* Which losses stop a service with the pods where they are. */
-struct ha_today {
-    bool is_known; /* the input has pods of all workloads that it needs */
-    bool is_down;  /* without any loss */
-    struct ha_words zones, nodes;
-};
-
 struct ha_audit_workload {
     const char *name; /* NAMESPACE/NAME */
     bool is_needed;
@@ -88,10 +84,14 @@ struct ha_audit_row {
     uint32_t n_workloads, n_needs, n_steps;
     uint32_t n_dependents; /* services that need it, directly or not */
     bool is_guest;
-    bool is_unplaced;    /* the refusal is that a pod finds no node */
+    bool is_input;    /* no service: a fault of a file, or an entry of the config */
+    bool is_gated;    /* such a row decides the exit code, though it demands nothing */
+    bool is_unsure;   /* its folder is not one deployment, so it meets no requirement */
+    bool is_unplaced; /* the refusal is that a pod finds no node */
     bool is_unreachable; /* the refusal is that a Service selects no pod */
     /* Private. */
     bool is_bare;
+    bool is_named; /* by an entry of the config */
     uint32_t surveyed, last_search;
     struct ha_design_request request;
 };
@@ -125,8 +125,7 @@ struct ha_audit {
     uint32_t n_changes;
     struct ha_audit_change *change; /* the largest gain first */
     double usd_month;               /* of the pods and volumes that the rows need */
-    bool has_pods;
-    struct ha_words idle_demands; /* entries of the file that match no service */
+    struct ha_design_request given; /* as typed */
     /* Set its store and shard before ha_audit_screen. Then it has all shapes. */
     struct ha_cells cells;
     /* Private. */
@@ -134,8 +133,6 @@ struct ha_audit {
     double began_s;
     struct ha_intern keys, found, priced;
     struct ha_audit_finding **last_finding;
-    struct ha_index pods;
-    struct ha_intern nodes;
     struct sim_arena arena;
 };
 
@@ -170,6 +167,9 @@ enum ha_survives ha_row_survives(const struct ha_audit_row *row);
 /* Does the row demand anything? */
 bool ha_row_has_demand(const struct ha_audit_row *row);
 
+/* Would the loss that it must survive stop it, with the pods where they are? */
+bool ha_row_misses_today(const struct ha_audit_row *row);
+
 /* The verdict on its SLO and its loss together. It is open without figures, and if the
  * two readings of a guess disagree. */
 enum ha_verdict ha_row_judge(const struct ha_audit_row *row);
@@ -186,6 +186,10 @@ void ha_audit_load_row(struct ha_audit *audit, struct ha_audit_row *row);
  * has no others. */
 bool ha_audit_strip_row(struct ha_audit *audit, struct ha_audit_row *row);
 
+/* Adds a row for a fault of the input. */
+struct ha_audit_row *ha_audit_add_fault(struct ha_audit *audit,
+                                        const struct sim_err *err);
+
 /* Gives the rows their demands. Errors: SIM_ERR_IO, SIM_ERR_INPUT. */
 int ha_audit_read_demands(struct ha_audit *audit, struct sim_err *err);
 
@@ -194,13 +198,6 @@ uint64_t ha_shape_of_host(const struct ha_cluster *cluster);
 
 /* A hash of all that decides the answer for a design on that host, but not of names. */
 uint64_t ha_shape_of(const struct ha_lint *lint);
-
-/* Indexes the pods of the cluster. */
-void ha_today_begin(struct ha_audit *audit);
-
-/* Judges the first service of a design by the pods of the cluster. */
-struct ha_today ha_today_of(struct ha_audit *audit, const struct ha_audit_row *row,
-                            const struct ha_lint *lint);
 
 /* Lists the steps that a waypoint offers to a row, untried. */
 void ha_row_offer_steps(struct ha_audit *audit, struct ha_audit_row *row,

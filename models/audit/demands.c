@@ -61,13 +61,30 @@ static void read_entry(struct ha_audit *a, struct ha_reader *in,
             row->demand.slo = target != NULL ? slo : row->demand.slo;
             row->demand.survive =
                 survive >= 0 ? (enum ha_survives)survive : row->demand.survive;
-            is_used = true;
+            row->is_named = row->is_named || name != NULL;
+            is_used = is_used || name != NULL || !row->is_input;
         }
     }
-    if (!is_used) {
-        ha_words_add(
-            &a->idle_demands, &a->arena,
-            sim_arena_printf(&a->arena, "%s:%d", item->place.file, item->place.line));
+    if (!is_used && a->wishes.is_gate) {
+        struct sim_err err;
+
+        (void)ha_yaml_error(&err, item, "this entry matches no service");
+        sim_err_hint(&err, "correct or remove it; nines audit -v lists the services");
+        ha_audit_add_fault(a, &err)->is_gated = true;
+    }
+}
+
+/* A file that was not read may hold any service. */
+static void gate_files(struct ha_audit *a)
+{
+    bool has_demand = false;
+
+    for (uint32_t i = 0; i < a->n_rows; i++) {
+        has_demand = has_demand || ha_row_has_demand(a->row[i]);
+    }
+    for (uint32_t i = 0; i < a->n_rows; i++) {
+        a->row[i]->is_gated |=
+            has_demand && a->row[i]->is_input && !a->row[i]->is_named;
     }
 }
 
@@ -93,6 +110,7 @@ int ha_audit_read_demands(struct ha_audit *a, struct sim_err *err)
     for (uint32_t i = 0; in.code == 0 && i < ha_yaml_count(list); i++) {
         read_entry(a, &in, list->item[i]);
     }
+    gate_files(a);
     return in.code;
 }
 
@@ -131,7 +149,8 @@ enum ha_survives ha_row_survives(const struct ha_audit_row *row)
 
 bool ha_row_has_demand(const struct ha_audit_row *row)
 {
-    return row->demand.slo.is_asked || row->demand.survive > HA_SURVIVES_NONE;
+    return row->is_gated || row->demand.slo.is_asked ||
+           row->demand.survive > HA_SURVIVES_NONE;
 }
 
 static enum ha_verdict judge(const struct ha_shape *shape,
@@ -147,6 +166,12 @@ static enum ha_verdict judge(const struct ha_shape *shape,
                                 : HA_SLO_MET;
 }
 
+bool ha_row_misses_today(const struct ha_audit_row *row)
+{
+    return ha_today_misses(&row->today, row->demand.survive >= HA_SURVIVES_NODE,
+                           row->demand.survive >= HA_SURVIVES_ZONE);
+}
+
 enum ha_verdict ha_row_judge(const struct ha_audit_row *row)
 {
     if (!ha_row_has_demand(row)) {
@@ -154,6 +179,12 @@ enum ha_verdict ha_row_judge(const struct ha_audit_row *row)
     }
     const enum ha_verdict own = judge(row->shape, &row->demand);
 
+    if (ha_row_misses_today(row)) {
+        return HA_SLO_MISSED;
+    }
+    if (row->is_unsure && own == HA_SLO_MET) {
+        return HA_SLO_OPEN;
+    }
     return row->other == NULL || judge(row->other, &row->demand) == own ? own
                                                                         : HA_SLO_OPEN;
 }

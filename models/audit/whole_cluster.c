@@ -11,8 +11,20 @@
 #include "models/design/object_keys.h"
 #include "models/readers/apps/app_objects.h"
 #include "models/text/input_faults.h"
+#include "models/text/shown_values.h"
 
 #define USAGE_PARTS 50 /* the usage of a node is rounded down to these parts of it */
+
+/* What changes in a Node from dump to dump, and the maps and lists that hold it. */
+#define UNSTEADY_KEYS                                                                  \
+    "resourceVersion|managedFields|annotations|usedNow|images|volumesAttached|"        \
+    "volumesInUse|lastHeartbeatTime|lastTransitionTime|message|bootID"
+#define STEADY_PARTS "metadata|status|conditions|nodeInfo"
+
+static bool is_among(const char *word, const char *words)
+{
+    return ha_piece_is((struct ha_piece){word, strlen(word)}, words);
+}
 
 static int check_size(const struct ha_cluster *c, struct sim_err *err)
 {
@@ -71,15 +83,15 @@ static struct ha_yaml *remains_of(struct sim_arena *arena, const struct ha_yaml 
     return rest;
 }
 
-/* Returns false unless the error lies in an object that the audit can do without. */
-static bool put_aside(struct ha_cluster *c, const struct sim_err *err)
+/* Returns false unless the error lies in an object that the audit can do without.
+ * With `is_last`, a second fault of a workload removes what was left of it. */
+static bool put_aside(struct ha_cluster *c, const struct sim_err *err, bool is_last)
 {
     struct ha_yaml **faulty = NULL;
 
     find_faulty(c->objects, err, &faulty);
 
     struct ha_yaml **const object = faulty;
-    bool is_known = false;
 
     find_faulty(c->host, err, &faulty);
     find_faulty(c->pods, err, &faulty);
@@ -88,11 +100,12 @@ static bool put_aside(struct ha_cluster *c, const struct sim_err *err)
         ha_app_is(*object, "Product")) {
         return false;
     }
-    for (const struct ha_unread *u = c->unread; u != NULL; u = u->next) {
-        is_known = is_known || u->object == *object;
-    }
+    const bool is_known = ha_cluster_fault_of(c, *object) != NULL;
     const struct ha_origin place = (*object)->place;
 
+    if (is_known && !is_last) {
+        return true;
+    }
     if (!is_known && ha_app_is_workload(*object)) {
         *object = remains_of(&c->arena, *object);
         ha_cluster_add_unread(c, *object, err);
@@ -104,6 +117,33 @@ static bool put_aside(struct ha_cluster *c, const struct sim_err *err)
     *object = ha_yaml_new_scalar(&c->arena, "null", true);
     (*object)->place = place;
     return true;
+}
+
+/* The faults of one reading. A listener has no context, and loading has one thread. */
+static struct {
+    struct sim_arena *arena;
+    struct ha_unread *newest;
+} heard;
+
+static void hear(const struct sim_err *err)
+{
+    if (heard.newest == NULL || !ha_fault_is_same(&heard.newest->err, err)) {
+        struct ha_unread *fault = sim_arena_alloc(heard.arena, sizeof(*fault));
+
+        *fault = (struct ha_unread){.err = *err, .next = heard.newest};
+        heard.newest = fault;
+    }
+}
+
+/* Returns false if the last fault, which is in `err`, ends the audit. */
+static bool put_all_aside(struct ha_cluster *c, const struct sim_err *err)
+{
+    const bool goes_on = put_aside(c, err, true);
+
+    for (const struct ha_unread *f = heard.newest; f != NULL && goes_on; f = f->next) {
+        (void)put_aside(c, &f->err, false);
+    }
+    return goes_on;
 }
 
 static int survey(struct ha_cluster *c, const struct ha_design_request *given,
@@ -128,34 +168,53 @@ static int survey(struct ha_cluster *c, const struct ha_design_request *given,
                 whole->docs.doc[whole->docs.n++] = lists[k]->item[i];
             }
         }
+        heard.arena = &c->arena;
+        heard.newest = NULL;
         code = ha_design_load(&request, &c->design, err);
-    } while (code != 0 && put_aside(c, err));
+    } while (code != 0 && put_all_aside(c, err));
     c->is_loaded = code == 0;
     return code;
 }
 
 /* ---- what slices share ---- */
 
+/* The recursion is bounded, because the reader allows at most 200 levels. */
+static struct ha_yaml *steady_part(struct sim_arena *arena, const struct ha_yaml *tree)
+{
+    struct ha_yaml *copy =
+        tree->kind == HA_YAML_MAP ? ha_yaml_new_map(arena) : ha_yaml_new_list(arena);
+
+    copy->place = tree->place;
+    for (uint32_t i = 0; i < tree->n; i++) {
+        const struct ha_entry *e = tree->kind == HA_YAML_MAP ? &tree->entry[i] : NULL;
+
+        if (e == NULL) {
+            ha_yaml_append(arena, copy, steady_part(arena, tree->item[i]));
+        } else if (!is_among(e->key, UNSTEADY_KEYS)) {
+            ha_yaml_push_entry(arena, copy, e->key, e->place,
+                               is_among(e->key, STEADY_PARTS) && e->value->n > 0
+                                   ? steady_part(arena, e->value)
+                                   : e->value);
+        }
+    }
+    return copy;
+}
+
 /* The node with the load of the pods, and without what changes from dump to dump. */
 static struct ha_yaml *steady_node(struct sim_arena *arena,
                                    const struct ha_host_node *node)
 {
-    static const char *const kept[] = {"capacity", "allocatable", "nodeInfo",
-                                       "conditions"};
     static const char *const resource[] = {"cpu", "memory", "pods"};
     const struct ha_node_usage room = ha_host_node_amounts(node, "allocatable");
     const struct ha_node_usage used = ha_host_node_amounts(node, "used");
-    const struct ha_yaml *before = ha_yaml_get(node->object, "status");
-    struct ha_yaml *object = ha_yaml_share_map(arena, node->object);
-    struct ha_yaml *status = ha_tree_set_map(arena, object, "status");
+    struct ha_yaml *object = steady_part(arena, node->object);
+    struct ha_yaml *status = ha_yaml_share_map(arena, ha_yaml_get(object, "status"));
 
-    object->place = node->object->place;
-    for (size_t i = 0; i < sizeof(kept) / sizeof(kept[0]); i++) {
-        ha_tree_set_tree(arena, status, kept[i], ha_yaml_get(before, kept[i]));
-    }
-    if (ha_yaml_get(before, "used") == NULL) {
+    if (ha_yaml_get(status, "used") == NULL) {
         return object;
     }
+    ha_yaml_set(arena, object, "status", status);
+
     struct ha_yaml *amounts = ha_tree_set_map(arena, status, "used");
 
     for (int k = 0; k < HA_HOST_RESOURCES; k++) {
@@ -233,11 +292,14 @@ static void make_request(struct ha_cluster *c, const struct ha_design_request *g
 int ha_cluster_read(struct ha_cluster *c, const struct ha_design_request *request,
                     struct sim_err *err)
 {
-    ha_fault_listener *listener = ha_fault_listen(NULL);
+    ha_fault_listener *listener = ha_fault_listen(hear);
     int code = check_settings(request, err);
 
     *c = (struct ha_cluster){.is_loaded = false};
     sim_arena_init(&c->arena);
+    ha_intern_init(&c->faulty, &c->arena);
+    heard.arena = &c->arena;
+    heard.newest = NULL;
     c->host = ha_yaml_new_list(&c->arena);
     c->objects = ha_yaml_new_list(&c->arena);
     c->pods = ha_yaml_new_list(&c->arena);

@@ -13,6 +13,7 @@
 struct ha_unread {
     const struct ha_yaml *object; /* NULL for a file */
     struct sim_err err;
+    bool is_unsure; /* as in struct ha_folder_fault */
     struct ha_unread *next;
 };
 
@@ -28,7 +29,8 @@ struct ha_guest {
 struct ha_cluster {
     struct ha_design_request request; /* of a slice: add the slice and the service */
     struct ha_design design;          /* has the host, and no workload */
-    bool is_loaded, has_folder;
+    bool is_loaded;
+    bool is_unsure; /* a folder is not one deployment */
     struct ha_survey survey;
     struct ha_app_objects all; /* the manifests of that design */
     struct ha_yaml *host;      /* list: the documents with which each slice begins */
@@ -37,6 +39,7 @@ struct ha_cluster {
     struct ha_yaml *wrappers;  /* list: documents that may hold a virtual cluster */
     struct ha_guest *guest;
     struct ha_unread *unread;
+    struct ha_intern faulty; /* the objects of `unread`, each followed by its entry */
     uint32_t n_charts; /* objects that install a chart, whose workloads are missing */
     uint32_t n_other_documents; /* in folders; they are no Kubernetes objects */
     struct sim_arena arena;
@@ -59,6 +62,10 @@ int ha_cluster_add_path(struct ha_cluster *cluster, const char *path, uint32_t n
 /* Notes that a file or an object cannot be read. */
 void ha_cluster_add_unread(struct ha_cluster *cluster, const struct ha_yaml *object,
                            const struct sim_err *err);
+
+/* Returns why an object was put aside; NULL if it was not. */
+const struct sim_err *ha_cluster_fault_of(const struct ha_cluster *cluster,
+                                          const struct ha_yaml *object);
 
 /* Lists the virtual clusters, after the host has been read. */
 void ha_cluster_find_guests(struct ha_cluster *cluster);

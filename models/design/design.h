@@ -327,6 +327,7 @@ struct ha_not_simulated {
 #define HA_MOST_WARNINGS 16
 
 struct ha_app_reading; /* models/design/app_reading.h */
+struct ha_live_pods;   /* models/design/live_pods.h */
 
 struct ha_design {
     const char *name;             /* "three" for three.yaml, unless the file names it */
@@ -336,6 +337,7 @@ struct ha_design {
     const struct ha_yaml *value_blocks; /* list: the values of each file or wrapper */
     const struct ha_yaml *manifests;   /* list: other Kubernetes objects, after --set */
     const struct ha_docs *docs;        /* of each file */
+    const struct ha_live_pods *pods;   /* the Pods of a real cluster; or NULL */
     const struct ha_yaml *host_values; /* merged, with defaults */
     struct ha_design_keys keys;
     struct ha_nouns nouns;

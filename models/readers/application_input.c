@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "models/readers/apps/app_objects.h"
+#include "models/readers/apps/app_owners.h"
 #include "models/readers/apps/app_slice.h"
 #include "models/readers/apps/operators.h"
 #include "models/readers/apps/products.h"
@@ -76,10 +77,23 @@ int ha_form_product_read(struct ha_layers *layers, const struct ha_yaml *doc,
 
 /* ---- is it an application? ---- */
 
+/* Beside Nodes and without workloads, pods are the load under a vCluster. */
 void ha_application_adopt_pods(struct ha_layers *layers)
 {
-    if (layers->nodes->n == 0 && layers->values_file == NULL) {
-        ha_app_adopt_pods(layers->arena, layers->manifests, layers->pods);
+    static const struct ha_design_request none;
+    const struct ha_design_request *r =
+        layers->request != NULL ? layers->request : &none;
+    const struct ha_adoption wanted = {.takes_all = r->slice != NULL &&
+                                                    r->slice->to_fill != NULL,
+                                       .has_nodes = layers->nodes->n > 0,
+                                       .service = r->service};
+
+    layers->live = r->original != NULL
+                       ? r->original->pods
+                       : ha_live_pods_index(layers->arena, layers->pods);
+    if (layers->values_file == NULL && layers->pods->n > 0 &&
+        (wanted.takes_all || !wanted.has_nodes || ha_application_is_meant(layers))) {
+        ha_app_adopt_pods(layers->arena, layers->manifests, layers->live, wanted);
     }
 }
 

@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 
 size_t ha_yaml_ending(const char *name)
@@ -15,7 +16,7 @@ size_t ha_yaml_ending(const char *name)
     for (size_t i = 0; i < sizeof(endings) / sizeof(endings[0]); i++) {
         size_t n = strlen(endings[i]);
 
-        if (length > n && strcmp(name + length - n, endings[i]) == 0) {
+        if (length > n && strcasecmp(name + length - n, endings[i]) == 0) {
             return n;
         }
     }

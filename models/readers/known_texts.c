@@ -9,6 +9,7 @@
 
 #include <string.h>
 
+#include "models/readers/folder.h"
 #include "models/text/source_line.h"
 #include "models/text/yaml_file.h"
 
@@ -180,9 +181,33 @@ static int read_other_text(struct sim_arena *arena, struct lines in, int code,
     return refused != 0 ? refused : code;
 }
 
+static int read_folder(const char *path, struct ha_docs *out, struct sim_err *err)
+{
+    const struct ha_folder *folder = NULL;
+    const int code = ha_folder_read(path, &folder, err);
+
+    if (code != 0) {
+        return code;
+    }
+    *out = (struct ha_docs){folder->objects->n, folder->objects->item};
+    if (out->n > 0) {
+        return 0;
+    }
+    if (folder->fault != NULL && err != NULL) {
+        *err = folder->fault->err;
+    } else {
+        sim_err_set(err, SIM_ERR_INPUT, "the folder %.200s has no manifests", path);
+        sim_err_hint(err, "name a file, or render a chart first: helm template FOLDER");
+    }
+    return -SIM_ERR_INPUT;
+}
+
 int ha_input_read(struct sim_arena *arena, const char *path, uint32_t n_files,
                   struct ha_docs *out, struct sim_err *err)
 {
+    if (ha_is_folder(path)) {
+        return read_folder(path, out, err);
+    }
     const int code = ha_docs_read_one_of(arena, path, n_files, out, err);
     struct lines in = {.place.file = strcmp(path, "-") == 0 ? HA_STDIN_NAME : path};
     size_t length;

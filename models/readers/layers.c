@@ -25,6 +25,7 @@
 #include <string.h>
 
 #include "models/readers/application_input.h"
+#include "models/readers/apps/app_owners.h"
 #include "models/readers/chart_choice.h"
 #include "models/readers/control_plane.h"
 #include "models/design/fields.h"
@@ -485,7 +486,7 @@ static int add_document(struct ha_layers *l, struct ha_yaml *doc, const char *pa
         return add_list(l, doc, kind, path, err);
     }
     if (strcmp(kind, "Node") == 0 || strcmp(kind, "StorageClass") == 0 ||
-        is_object(doc, kind)) {
+        is_object(doc, kind) || ha_app_is_adopted(doc)) {
         return add_object(l, doc, path, err);
     }
     if (!is_own_kind(kind)) {

@@ -42,6 +42,7 @@
 #include "models/readers/chart_choice.h"
 #include "models/readers/extra_systems.h"
 #include "models/design/field_tables.h"
+#include "models/readers/folder.h"
 #include "models/readers/known_kinds.h"
 #include "models/readers/live_cluster.h"
 #include "models/readers/release_name.h"
@@ -56,6 +57,8 @@
 #include "models/text/input_faults.h"
 #include "models/text/printable.h"
 #include "models/text/yaml_reader.h"
+
+#define MOST_FILE_WARNINGS 3 /* of one folder; nines audit lists all */
 
 struct loader {
     const struct ha_design_request *request;
@@ -147,6 +150,7 @@ static int read_layers(const struct ha_design_request *request, bool is_verdict,
     int code = ha_layers_read(layers, request, err);
 
     design->docs = layers->docs;
+    design->pods = layers->live;
     design->value_blocks = layers->blocks;
     design->manifests = layers->manifests;
     for (uint32_t i = 0; code == 0 && i < request->n_sets; i++) {
@@ -465,12 +469,33 @@ static int open_layers(const struct ha_design_request *request, bool is_verdict,
     return code;
 }
 
+static void warn_of_folders(const struct ha_design_request *request,
+                            struct ha_design *out)
+{
+    for (uint32_t i = 0; i < request->n_files && request->slice == NULL; i++) {
+        const struct ha_folder *folder = NULL;
+        uint32_t n = 0;
+
+        if (!ha_is_folder(request->file[i]) ||
+            ha_folder_read(request->file[i], &folder, NULL) != 0) {
+            continue;
+        }
+        for (const struct ha_folder_fault *f = folder->fault; f != NULL; f = f->next) {
+            if (n++ < MOST_FILE_WARNINGS) {
+                ha_design_warn(out, "%s:%d: %s%s", f->err.file, f->err.line,
+                               f->is_unsure ? "" : "not read: ", f->err.message);
+            }
+        }
+    }
+}
+
 /* Keeps the notes of the readers, or releases the design after an error. */
 static int close_layers(const struct ha_layers *layers, struct ha_design *out, int code)
 {
     if (code != 0) {
         ha_design_release(out);
     } else {
+        warn_of_folders(layers->request, out);
         ha_no_effect_list(out);
         out->note = ha_note_join(&out->arena, layers->note, out->note);
         ha_fields_note(out, &layers->not_simulated);

@@ -18,6 +18,7 @@
 #include <string.h>
 
 #include "models/readers/apps/app_data.h"
+#include "models/readers/apps/app_owners.h"
 #include "models/readers/apps/app_settings.h"
 #include "models/readers/apps/products.h"
 #include "models/text/shown_values.h"
@@ -70,6 +71,7 @@ static uint32_t parts_of(struct sim_arena *arena, const struct ha_products *all,
     const struct ha_yaml *first = of_pod(workload, "initContainers");
 
     if (of_pod(workload, "containers") == NULL || ha_app_is(workload, "Job") ||
+        ha_app_is_adopted(workload) ||
         (ha_app_is(workload, "ReplicaSet") &&
          ha_yaml_at(workload, "metadata.ownerReferences") != NULL)) {
         return 0;

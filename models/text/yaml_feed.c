@@ -3,6 +3,10 @@
  * JSON is YAML, with one exception that real files have: Python and Java write an emoji
  * as two escapes, a UTF-16 surrogate pair, which libyaml refuses. In JSON, such a pair
  * is rewritten as one escape of YAML. That is two columns shorter.
+ *
+ * `kubectl cluster-info dump` writes JSON documents in a row, and the logs of all pods
+ * between them. Each document after the first gets "--- ", and a log leaves only its
+ * line ends. So lines keep their numbers.
  */
 #include "models/text/yaml_feed.h"
 
@@ -18,6 +22,23 @@
 #define MAX_OBJECT_BYTES (UINT64_C(512) << 20)
 #define MAX_INPUT_BYTES  (UINT64_C(4) << 30)
 
+#define LOG_START "==== START logs"
+#define LOG_END   "==== END logs"
+
+static bool has_log(const char *text, size_t length)
+{
+    const char *end = text + length;
+
+    for (const char *at = memchr(text, '\n', length); at != NULL;
+         at = memchr(at, '\n', (size_t)(end - at))) {
+        if ((size_t)(end - ++at) > strlen(LOG_START) &&
+            memcmp(at, LOG_START, strlen(LOG_START)) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 struct ha_feed ha_feed_of(const char *text, size_t length, FILE *rest)
 {
     size_t at = length >= 3 && memcmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
@@ -28,6 +49,11 @@ struct ha_feed ha_feed_of(const char *text, size_t length, FILE *rest)
         at++;
     }
     feed.is_json = at < length && (text[at] == '{' || text[at] == '[');
+    do {
+        at++;
+    } while (at < length && isspace((unsigned char)text[at]));
+    feed.dump.has_json = feed.is_json && at < length && text[at] == '"';
+    feed.dump.is_on = feed.dump.has_json || (length > 0 && has_log(text, length));
     if (rest != NULL && fstat(fileno(rest), &status) == 0 &&
         status.st_size > (off_t)MAX_INPUT_BYTES) {
         feed.n_fed = (uint64_t)status.st_size; /* the first read fails */
@@ -131,6 +157,90 @@ static size_t join_pairs(struct ha_feed *feed, unsigned char *buffer, size_t n,
     return (size_t)(to - buffer);
 }
 
+/* ---- dumps ---- */
+
+static int next_byte(struct ha_feed *feed)
+{
+    if (feed->length > 0) {
+        feed->length--;
+        return (unsigned char)*feed->text++;
+    }
+    return feed->rest != NULL ? getc_unlocked(feed->rest) : EOF;
+}
+
+/* A log that lacks its last line end has LOG_END within a line. */
+static void skip_log(struct ha_dump_filter *d, int c)
+{
+    if (d->n_matched == strlen(LOG_END)) {
+        d->is_in_log = c != '\n';
+    } else if (c == LOG_END[d->n_matched]) {
+        d->n_matched++;
+    } else if (c != '=' || d->n_matched != strspn(LOG_END, "=")) {
+        d->n_matched = c == '=';
+    }
+}
+
+/* Queues the beginning of a line, unless it begins a log. Returns the byte after. */
+static int look_for_log(struct ha_feed *feed, int c)
+{
+    struct ha_dump_filter *d = &feed->dump;
+
+    while (d->n_queued < strlen(LOG_START) && c == LOG_START[d->n_queued]) {
+        d->queue[d->n_queued++] = (char)c;
+        c = next_byte(feed);
+    }
+    d->is_in_log = d->n_queued == strlen(LOG_START);
+    d->n_queued = d->is_in_log ? 0 : d->n_queued;
+    d->n_matched = 0;
+    return c;
+}
+
+static void follow_json(struct ha_dump_filter *d, int c)
+{
+    if (d->is_in_string) {
+        d->is_in_string = d->is_escaped || c != '"';
+        d->is_escaped = !d->is_escaped && c == '\\';
+    } else if (!isspace(c)) {
+        if (c == '{' && d->has_ended) {
+            d->n_queued += (size_t)snprintf(d->queue + d->n_queued, sizeof("\n--- "),
+                                            "%s--- ", d->is_in_line ? "\n" : "");
+        }
+        d->is_in_string = c == '"';
+        d->depth += c == '{';
+        d->has_ended = c == '}' && d->depth > 0 && --d->depth == 0;
+    }
+}
+
+static size_t read_dump(struct ha_feed *feed, unsigned char *buffer, size_t size)
+{
+    struct ha_dump_filter *d = &feed->dump;
+    size_t n = 0;
+
+    while (n < size) {
+        if (d->at < d->n_queued) {
+            buffer[n++] = (unsigned char)d->queue[d->at++];
+            continue;
+        }
+        int c = next_byte(feed);
+
+        d->at = d->n_queued = 0;
+        c = c == '=' && !d->is_in_line && !d->is_in_log ? look_for_log(feed, c) : c;
+        if (c == EOF && d->n_queued == 0) {
+            break;
+        }
+        if (d->is_in_log) {
+            skip_log(d, c);
+        } else if (d->has_json && c != EOF) {
+            follow_json(d, c);
+        }
+        if (c != EOF && (!d->is_in_log || c == '\n')) {
+            d->queue[d->n_queued++] = (char)c;
+        }
+        d->is_in_line = c != '\n';
+    }
+    return n;
+}
+
 int ha_feed_read(void *data, unsigned char *buffer, size_t size, size_t *n_read)
 {
     struct ha_feed *feed = data;
@@ -140,6 +250,7 @@ int ha_feed_read(void *data, unsigned char *buffer, size_t size, size_t *n_read)
     SIM_CHECK(size > HA_FEED_PAIR); /* libyaml asks for about 16 KiB */
     memcpy(buffer, feed->held, n);
     feed->n_held = 0;
+    n += feed->dump.is_on ? read_dump(feed, buffer + n, size - n) : 0;
     n_text = feed->length < size - n ? feed->length : size - n;
     if (n_text > 0) {
         memcpy(buffer + n, feed->text, n_text);

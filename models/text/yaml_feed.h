@@ -12,6 +12,18 @@
 
 #define HA_FEED_PAIR 12 /* bytes of an escaped surrogate pair */
 
+/* Makes YAML of what `kubectl cluster-info dump` writes. */
+struct ha_dump_filter {
+    bool is_on, has_json;
+    bool is_in_log, is_in_string, is_escaped;
+    bool is_in_line; /* a byte of this line was read */
+    bool has_ended;  /* a JSON document, and no other byte since */
+    uint32_t depth;
+    size_t n_matched; /* bytes of the line that ends a log */
+    char queue[32];   /* bytes to hand over, or to look at again */
+    size_t at, n_queued;
+};
+
 struct ha_feed {
     const char *text; /* what is left of the text, or of the stream's beginning */
     size_t length;
@@ -21,6 +33,7 @@ struct ha_feed {
     bool is_json;
     unsigned char held[HA_FEED_PAIR]; /* an escape that the last buffer cut */
     size_t n_held;
+    struct ha_dump_filter dump;
 };
 
 /* Feeds `text`, and then `rest` unless that is NULL. */

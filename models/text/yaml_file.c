@@ -11,9 +11,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/text/shown_values.h"
 #include "models/text/source_line.h"
 
 #define LARGE_BYTES ((size_t)8 << 20) /* their tree takes about 100 MiB */
+
+#define OWN_GROUPS "networking.k8s.io|storage.k8s.io|scheduling.k8s.io"
+#define OWN_KINDS                                                                      \
+    "Node|Pod|Service|Namespace|ConfigMap|Secret|Ingress|IngressClass|StorageClass|"   \
+    "PriorityClass|PersistentVolume|PersistentVolumeClaim|Host|Catalog"
 
 struct parsed {
     const char *name;
@@ -25,6 +31,42 @@ struct parsed {
 
 static struct sim_arena trees; /* of no guard: it lives as long as the process */
 static struct parsed *newest;
+
+/* Other API groups use the kinds of Kubernetes for other things, as OpenShift does with
+ * Node. Such a kind gets its group, as kubectl writes it: Node.config.openshift.io. A
+ * workload with a pod template keeps its kind: OpenKruise copies those of apps/v1. */
+static void qualify_kind(struct ha_yaml *object)
+{
+    const struct ha_yaml *kind = ha_yaml_get(object, "kind");
+    const char *version = ha_yaml_text_at(object, "apiVersion");
+    const struct ha_piece name = {ha_yaml_text(kind, ""),
+                                  strlen(ha_yaml_text(kind, ""))};
+    const size_t n = strcspn(version, "/");
+
+    if (memchr(version, '.', n) != NULL && strstr(version, "nines") == NULL &&
+        !ha_piece_is((struct ha_piece){version, n}, OWN_GROUPS) &&
+        (ha_piece_is(name, OWN_KINDS) ||
+         (ha_piece_is(name, "Deployment|StatefulSet|DaemonSet") &&
+          ha_yaml_at(object, "spec.template.spec") == NULL))) {
+        struct ha_yaml *whole = ha_yaml_new_scalar(
+            &trees, sim_arena_printf(&trees, "%s.%.*s", kind->text, (int)n, version),
+            true);
+
+        whole->place = kind->place;
+        ha_yaml_set(&trees, object, "kind", whole);
+    }
+}
+
+static void qualify_kinds(struct ha_yaml *doc)
+{
+    const struct ha_yaml *items =
+        doc->kind == HA_YAML_LIST ? doc : ha_yaml_get(doc, "items");
+
+    qualify_kind(doc);
+    for (uint32_t i = 0; i < ha_yaml_count(items); i++) {
+        qualify_kind(items->item[i]);
+    }
+}
 
 /* The API server writes a PodList or NodeList, whose items have no kind. It becomes a
  * List as kubectl writes it, so that readers need to know only one form. */
@@ -80,6 +122,7 @@ static int parse(const char *path, const char *name, struct sim_err *err)
     ha_source_close(&source);
     for (uint32_t i = 0; i < file->docs.n; i++) {
         type_items(file->docs.doc[i]);
+        qualify_kinds(file->docs.doc[i]);
     }
     file->older = newest;
     newest = file;

@@ -172,8 +172,8 @@ services:
   - {name: typo, slo: 99}
 EOF
     nines audit "$all" "${quick[@]}" --survive zone --config "$config" --export json="$all.json"
-    expect_code 0
-    out_has "nines.yaml:6: this entry matches no service"
+    expect_code 4
+    out_has "nines.yaml:6:5: this entry"
     [ "$(jq -c '[.findings[] | select(.rule == "single-replica") | [.workload, .ignored]] | sort' \
         "$all.json")" = '[["sandbox/c",null],["shop/b","a batch job"]]' ]
     echo 'services: [{name: b, slo: 99.9999}]' | file nines.yaml

@@ -7,18 +7,22 @@
  * user's pods. So their load fills at most half of the room on the default host. On a
  * real host, a workload that does not fit even alone is no load.
  *
+ * With Pods in the input, a node has the average load of the nodes that are alike for
+ * the kept parts, without the pods of these. It keeps room for those that run today.
+ *
  * Leaves out: node affinity, and the values and effects of tolerations.
  */
 #include <math.h>
 #include <string.h>
 
-#include "models/design/host.h"
+#include "models/design/live_pods.h"
 #include "models/design/pod_resources.h"
 #include "models/readers/apps/app_parts.h"
 
 #define N_RESOURCES HA_HOST_RESOURCES
 /* Below this share of the nodes, the load changes no placement enough to be seen. */
 #define LIGHT_SHARE 0.2
+#define USAGE_PARTS 50  /* the load of a node is rounded down to these parts of it */
 #define USABLE      0.9 /* of the room; pods of several sizes leave gaps */
 
 struct amounts {
@@ -236,4 +240,153 @@ void ha_app_load_host(struct ha_app *app)
                        "are taken to use %.0f %% of yours",
                        100 * s.others, 100 * most);
     }
+}
+
+/* ---- pods that run ---- */
+
+/* Nodes of one size that the same kept parts may use. */
+struct alike {
+    struct amounts others, most_own; /* the sum of the one; the largest of the other */
+    double n;
+};
+
+/* What the pods of the kept parts request of each node of design->pods. */
+static const struct amounts *find_own(const struct ha_app *app)
+{
+    const struct ha_live_pods *pods = app->design->pods;
+    struct amounts *own =
+        sim_arena_calloc(app->in.arena, pods->nodes.n + 1, sizeof(*own));
+
+    for (const struct ha_app_part *p = app->part; p < app->part + app->n_parts; p++) {
+        struct ha_own_pods of =
+            ha_own_pods_of(p->is_kept ? pods : NULL, p->object, "", NULL);
+
+        while (ha_own_pods_next(&of)) {
+            struct ha_node_usage asked;
+            const struct ha_yaml *node = ha_pod_usage(of.pod, &asked);
+
+            for (int k = 0; node != NULL && k < N_RESOURCES; k++) {
+                own[ha_intern_find_text(&pods->nodes, node->text)].of[k] +=
+                    (double)asked.amount[k];
+            }
+        }
+    }
+    return own;
+}
+
+/* Returns the index of its kind; -1 if no kept part may use the node. */
+static int32_t kind_of(const struct ha_yaml *const *spec,
+                       const struct ha_host_node *node, struct ha_intern *kinds)
+{
+    int64_t key[3] = {0, 0, 0};
+
+    for (uint32_t i = 0; i < HA_MOST_WORKLOADS && spec[i] != NULL; i++) {
+        key[0] |= (int64_t)may_use(spec[i], node->object) << i;
+    }
+    const struct amounts room = node_amounts(node, "allocatable");
+
+    key[1] = llround(4 * log2(room.of[0] + 1));
+    key[2] = llround(4 * log2(room.of[1] + 1));
+    return key[0] != 0 ? (int32_t)ha_intern(kinds, key, sizeof(key)) : -1;
+}
+
+/* Returns false if the node has these amounts already. */
+static bool set_amounts(struct sim_arena *arena, struct ha_host_node *node,
+                        const char *key, struct amounts load)
+{
+    static const char *const resource[] = {"cpu", "memory", "pods"};
+    const struct amounts before = node_amounts(node, key);
+
+    if (load.of[0] == before.of[0] && load.of[1] == before.of[1] &&
+        load.of[2] == before.of[2]) {
+        return false;
+    }
+    struct ha_yaml *object = ha_yaml_share_map(arena, node->object);
+    struct ha_yaml *status = ha_yaml_share_map(arena, ha_yaml_get(object, "status"));
+    struct ha_yaml *amounts = ha_tree_set_map(arena, status, key);
+
+    for (int k = 0; k < N_RESOURCES; k++) {
+        ha_tree_set_text(
+            arena, amounts, resource[k],
+            sim_arena_printf(arena, k == 0 ? "%.0fm" : "%.0f", load.of[k]));
+    }
+    ha_yaml_set(arena, object, "status", status);
+    object->place = node->object->place;
+    node->object = object;
+    return true;
+}
+
+static struct amounts usual_load(const struct ha_host_node *node,
+                                 const struct alike *kind, bool is_of_pods)
+{
+    const struct amounts room = node_amounts(node, "allocatable");
+    struct amounts load = node_amounts(node, "used");
+
+    for (int k = 0; k < N_RESOURCES; k++) {
+        const double part = floor(room.of[k] / USAGE_PARTS) + 1;
+        const double usual =
+            is_of_pods ? part * floor(kind->others.of[k] / kind->n / part) : load.of[k];
+
+        load.of[k] = fmax(fmin(usual, room.of[k] - kind->most_own.of[k]), 0);
+    }
+    return load;
+}
+
+void ha_app_fit_load(struct ha_app *app)
+{
+    struct ha_host *host = &app->design->host;
+    const struct ha_live_pods *pods = app->design->pods;
+    const struct ha_slice *slice = app->request->slice;
+    const struct ha_yaml *spec[HA_MOST_WORKLOADS + 1] = {NULL};
+    struct ha_intern kinds;
+    bool is_new = false;
+
+    if (pods == NULL || host->is_default || app->in.code != 0) {
+        return;
+    }
+    const bool is_of_pods =
+        (app->request->pods_are_load ||
+         (slice != NULL && slice->survey != NULL &&
+          slice->survey->n_workloads > HA_MOST_WORKLOADS)) &&
+        ha_yaml_is_null(ha_yaml_get(app->design->host_values, "usage"));
+    const struct amounts *own = find_own(app);
+    struct alike *alike =
+        sim_arena_calloc(app->in.arena, host->n_nodes, sizeof(*alike));
+    int32_t *kind = sim_arena_calloc(app->in.arena, host->n_nodes, sizeof(*kind));
+    struct ha_host_node *node =
+        sim_arena_calloc(app->in.arena, host->n_nodes, sizeof(*node));
+
+    ha_intern_init(&kinds, app->in.arena);
+    for (uint32_t i = 0, n = 0; i < app->n_parts && n < HA_MOST_WORKLOADS; i++) {
+        if (app->part[i].is_kept) {
+            spec[n++] = ha_yaml_at(app->part[i].object, "spec.template.spec");
+        }
+    }
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        const int32_t at = ha_intern_find_text(&pods->nodes, host->node[n].name);
+
+        node[n] = host->node[n];
+        kind[n] = kind_of(spec, &node[n], &kinds);
+        if (kind[n] < 0) {
+            continue;
+        }
+        struct alike *a = &alike[kind[n]];
+        struct amounts now = {{0}};
+
+        for (int k = 0; k < N_RESOURCES && at >= 0; k++) {
+            now.of[k] = (double)pods->usage[at].amount[k] - own[at].of[k];
+            a->others.of[k] += now.of[k];
+            a->most_own.of[k] = fmax(a->most_own.of[k], own[at].of[k]);
+        }
+        a->n++;
+        is_new |= is_of_pods && ha_yaml_at(node[n].object, "status.usedNow") != NULL &&
+                  set_amounts(app->in.arena, &node[n], "usedNow", now);
+    }
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        is_new |= kind[n] >= 0 &&
+                  set_amounts(app->in.arena, &node[n], "used",
+                              usual_load(&node[n], &alike[kind[n]], is_of_pods));
+    }
+    host->unloaded = is_new && host->unloaded == NULL ? host->node : host->unloaded;
+    host->node = is_new ? node : host->node;
 }

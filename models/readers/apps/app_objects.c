@@ -4,12 +4,14 @@
 
 #include <string.h>
 
+#include "models/design/live_pods.h"
 #include "models/text/printable.h"
 #include "models/text/shown_values.h"
 
 #define MOST_KINDS 5 /* named in the note */
 #define TO_GET     "statefulsets,deployments,services,pdb,configmaps,pvc"
-#define POD_OWNERS "Cluster|StrimziPodSet" /* kinds whose pods have no StatefulSet */
+/* They have a pod template, and run no service. */
+#define PASSING_KINDS "Job|ScaledJob|PodTemplate|Workflow|AutoscalingRunnerSet"
 
 static bool is_among(const char *word, const char *words)
 {
@@ -55,13 +57,6 @@ bool ha_app_are_near(const struct ha_yaml *a, const struct ha_yaml *b)
     return first[0] == '\0' || second[0] == '\0' || strcmp(first, second) == 0;
 }
 
-static const struct ha_yaml *owner_of(const struct ha_yaml *object)
-{
-    const struct ha_yaml *owners = ha_yaml_at(object, "metadata.ownerReferences");
-
-    return ha_yaml_count(owners) > 0 ? owners->item[0] : NULL;
-}
-
 void ha_app_index(struct ha_app_objects *objects, struct sim_arena *arena,
                   const struct ha_yaml *list)
 {
@@ -89,10 +84,10 @@ void ha_app_index(struct ha_app_objects *objects, struct sim_arena *arena,
                          ha_yaml_text_at(resource, "kind"),
                          ha_yaml_text_at(resource, "metadata.name"));
         }
-        if (owner_of(object) != NULL &&
+        if (ha_owner_of(object) != NULL &&
             (ha_app_is_workload(object) || ha_app_is(object, "Pod"))) {
             ha_index_add(index, i, space, "owned by %s",
-                         ha_yaml_text_at(owner_of(object), "name"));
+                         ha_yaml_text_at(ha_owner_of(object), "name"));
         }
     }
 }
@@ -115,89 +110,6 @@ bool ha_app_is_role(const char *key)
 {
     return is_among(key, "role|spilo-role|vault-active|openbao-active|isMaster|"
                          "cnpg.io/instanceRole");
-}
-
-/* ---- pods of operators ---- */
-
-static bool is_pod_of_operator(const struct ha_yaml *pod)
-{
-    return is_among(ha_yaml_text_at(owner_of(pod), "kind"), POD_OWNERS);
-}
-
-/* The pod without its node, its role, and the labels that hold its own name. */
-static void set_template(struct sim_arena *arena, struct ha_yaml *spec,
-                         const struct ha_yaml *pod)
-{
-    const struct ha_yaml *labels = ha_yaml_at(pod, "metadata.labels");
-    const char *name = ha_yaml_text_at(pod, "metadata.name");
-    struct ha_yaml *template = ha_tree_set_map(arena, spec, "template");
-    struct ha_yaml *kept =
-        ha_tree_set_map(arena, ha_tree_set_map(arena, template, "metadata"), "labels");
-    struct ha_yaml *without = ha_yaml_new_map(arena);
-
-    for (uint32_t i = 0; labels != NULL && labels->kind == HA_YAML_MAP && i < labels->n;
-         i++) {
-        const struct ha_entry *label = &labels->entry[i];
-
-        if (!ha_app_is_role(label->key) &&
-            strcmp(ha_yaml_text(label->value, ""), name) != 0) {
-            ha_yaml_set(arena, kept, label->key, label->value);
-        }
-    }
-    ha_tree_set_plain(arena, without, "nodeName", "null");
-    ha_yaml_set(arena, template, "spec",
-                ha_yaml_merge(arena, ha_yaml_get(pod, "spec"), without));
-}
-
-static struct ha_yaml *set_of_pods(struct sim_arena *arena, const struct ha_yaml *pod,
-                                   uint32_t n)
-{
-    struct ha_yaml *set = ha_yaml_new_map(arena);
-    struct ha_yaml *meta = ha_tree_set_map(arena, set, "metadata");
-    struct ha_yaml *spec = ha_tree_set_map(arena, set, "spec");
-    struct ha_yaml *replicas =
-        ha_yaml_new_scalar(arena, sim_arena_printf(arena, "%u", n), true);
-
-    set->place = spec->place = replicas->place = pod->place;
-    ha_tree_set_text(arena, set, "kind", "StatefulSet");
-    ha_tree_set_text(arena, meta, "name", ha_yaml_text_at(owner_of(pod), "name"));
-    ha_tree_set_tree(arena, meta, "namespace", ha_yaml_at(pod, "metadata.namespace"));
-    ha_yaml_set(arena, spec, "replicas", replicas);
-    ha_tree_set_text(arena, spec, "podManagementPolicy", "Parallel");
-    set_template(arena, spec, pod);
-    return set;
-}
-
-void ha_app_adopt_pods(struct sim_arena *arena, struct ha_yaml *objects,
-                       const struct ha_yaml *pods)
-{
-    struct ha_app_objects given;
-    struct ha_app_objects live;
-    bool *is_counted = sim_arena_calloc(arena, pods->n, sizeof(*is_counted));
-
-    if (pods->n == 0) {
-        return;
-    }
-    ha_app_index(&given, arena, objects);
-    ha_app_index(&live, arena, pods);
-    for (uint32_t i = 0; i < pods->n; i++) {
-        const struct ha_yaml *pod = pods->item[i];
-        const char *owner = ha_yaml_text_at(owner_of(pod), "name");
-        uint32_t n = 0;
-
-        if (is_counted[i] || !is_pod_of_operator(pod) ||
-            ha_app_find(&given, pod, "StatefulSet", owner) != NULL) {
-            continue;
-        }
-        struct ha_hits siblings =
-            ha_index_find(&live.index, ha_app_space(pod), "owned by %s", owner);
-
-        while (ha_hits_next(&siblings)) {
-            is_counted[siblings.at] = true;
-            n += is_pod_of_operator(pods->item[siblings.at]);
-        }
-        ha_yaml_append(arena, objects, set_of_pods(arena, pod, n));
-    }
 }
 
 /* ---- custom resources ---- */
@@ -283,10 +195,25 @@ static bool has_pods(const struct ha_app_objects *objects,
            ha_app_find(objects, resource, "Deployment", name) != NULL;
 }
 
+bool ha_app_is_of_unread_kind(const struct ha_yaml *object)
+{
+    const struct ha_yaml *inner = /* of a Template of OpenShift */
+        ha_app_is(object, "Template") ? ha_yaml_get(object, "objects") : NULL;
+    bool has = ha_yaml_at(object, "spec.template.spec.containers") != NULL;
+
+    for (uint32_t i = 0; inner != NULL && i < ha_yaml_count(inner); i++) {
+        has = has || ha_yaml_at(inner->item[i], "spec.template.spec") != NULL;
+    }
+    return has && !ha_app_is_workload(object) && ha_owner_of(object) == NULL &&
+           !is_among(ha_yaml_text_at(object, "kind"), PASSING_KINDS) &&
+           strcmp(ha_yaml_text_at(object, "spec.replicas"), "0") != 0;
+}
+
 bool ha_app_is_unread(const struct ha_app_objects *objects,
                       const struct ha_yaml *object)
 {
-    return orders_pods(object) && !has_pods(objects, object);
+    return (orders_pods(object) || ha_app_is_of_unread_kind(object)) &&
+           !has_pods(objects, object);
 }
 
 void ha_app_note_skipped(struct ha_design *design, const struct ha_app_objects *objects)

@@ -49,15 +49,14 @@ const struct ha_yaml *ha_app_find(const struct ha_app_objects *objects,
 /* Is this a label that a product or its operator sets while the pod runs? */
 bool ha_app_is_role(const char *key);
 
-/* Appends a StatefulSet for each group of pods that an operator runs without one. */
-void ha_app_adopt_pods(struct sim_arena *arena, struct ha_yaml *objects,
-                       const struct ha_yaml *pods);
-
 /* Refuses the first custom resource of an operator, and says how to get its pods.
  * Returns 0 if the list has none. */
 int ha_app_refuse_operator(const struct ha_yaml *objects, struct sim_err *err);
 
-/* Is it a custom resource from which an operator makes pods that the input lacks? */
+/* Does it describe pods in a form that is not read, as a DeploymentConfig does? */
+bool ha_app_is_of_unread_kind(const struct ha_yaml *object);
+
+/* Is it such an object, or a custom resource, whose pods the input lacks? */
 bool ha_app_is_unread(const struct ha_app_objects *objects,
                       const struct ha_yaml *object);
 

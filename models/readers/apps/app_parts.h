@@ -200,6 +200,8 @@ bool ha_app_is_crowded(const struct ha_app *app);
 bool ha_app_is_load(const struct ha_app *app, const struct ha_app_part *part);
 /* Adds the requests of the parts that are not kept to the usage of the host. */
 void ha_app_load_host(struct ha_app *app);
+/* Corrects that usage by the Pods of the input, if it has any. */
+void ha_app_fit_load(struct ha_app *app);
 
 /* Reads the number of replicas of a part, by its object or its autoscaler. */
 void ha_app_read_replicas(struct ha_app *app, struct ha_app_part *part);

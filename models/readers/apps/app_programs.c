@@ -11,6 +11,7 @@
 
 #include "models/readers/apps/app_parts.h"
 #include "models/readers/apps/app_settings.h"
+#include "models/text/input_faults.h"
 
 /* What the overlay means by a behaviour without a product. */
 static const struct ha_product plain_quorum = {
@@ -315,8 +316,18 @@ static void index_parts(struct ha_app *app)
     }
 }
 
+/* A survey of a cluster reports the faults of all workloads at once. */
+static void go_on(struct ha_app *app, int *code)
+{
+    if (app->request->slice != NULL && app->request->slice->to_fill != NULL) {
+        ha_fault_note(code, app->in.code, app->in.err);
+        app->in.code = 0;
+    }
+}
+
 void ha_app_list_parts(struct ha_app *app)
 {
+    int code = 0;
     const struct ha_yaml *objects = app->request->objects;
     const struct ha_yaml *first = NULL;
 
@@ -329,8 +340,10 @@ void ha_app_list_parts(struct ha_app *app)
                                              : ha_app_is_workload(objects->item[i])) {
             first = first != NULL ? first : objects->item[i];
             add_part(app, objects->item[i]);
+            go_on(app, &code);
         }
     }
+    app->in.code = code != 0 ? code : app->in.code;
     if (app->n_parts == 0 && app->request->slice == NULL &&
         ha_read_fail(&app->in, first, "no workload has a replica")) {
         sim_err_hint(app->in.err, "set spec.replicas to 1 or more");
@@ -339,7 +352,9 @@ void ha_app_list_parts(struct ha_app *app)
     app->products = ha_products_read(&app->in, objects);
     for (uint32_t i = 0; i < app->n_parts && app->in.code == 0; i++) {
         recognise(app, &app->part[i]);
+        go_on(app, &code);
     }
+    app->in.code = code != 0 ? code : app->in.code;
     join_arbiters(app);
     ha_app_link_stores(app);
     index_parts(app);

@@ -270,6 +270,7 @@ void ha_app_choose_scope(struct ha_app *app)
 {
     app->reading->n_workloads = app->n_parts;
     keep_parts(app);
+    ha_app_fit_load(app);
     if (app->in.code == 0) {
         save_gates(app);
         keep_services(app);

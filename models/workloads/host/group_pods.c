@@ -7,15 +7,32 @@
  * The scheduler places the first pod of each workload on the empty host. In each zone,
  * the groups with the best score share the pods of the workload. Where a small group is
  * among the best, pods may need every group of the zone, and each counts as if it got
- * all of them.
+ * all of them. But a group gets no pod that its labels or taints keep out.
  */
 #include "models/workloads/host/group_pods.h"
+
+#include <string.h>
 
 /* What is known of a group while the pods of one workload are handed out. */
 struct standing {
     uint32_t zone;
     bool is_best;
+    bool is_barred; /* by node affinity or a taint */
 };
+
+/* A spread may count the nodes that the pod cannot use: by default the tainted ones. */
+static bool bars(int plugin, const struct ha_yaml *pod)
+{
+    const struct ha_yaml *spreads = ha_yaml_at(pod, "spec.topologySpreadConstraints");
+    bool does = plugin == HA_SCHED_NODE_AFFINITY || plugin == HA_SCHED_TAINT_TOLERATION;
+
+    for (uint32_t i = 0; does && i < ha_yaml_count(spreads); i++) {
+        does = plugin == HA_SCHED_NODE_AFFINITY &&
+               strcmp(ha_yaml_text_at(spreads->item[i], "nodeAffinityPolicy"),
+                      "Ignore") != 0;
+    }
+    return does;
+}
 
 /* Marks the groups with the best nodes of a zone, or all its groups if one of the best
  * is small. Returns the number of groups that share the pods. */
@@ -44,7 +61,7 @@ static uint32_t find_best(const struct ha_host *host, const struct ha_sched_verd
         }
     }
     for (uint32_t g = 1; is_small && g < host->n_groups; g++) {
-        of[g].is_best = of[g].is_best || of[g].zone == zone;
+        of[g].is_best = of[g].is_best || (of[g].zone == zone && !of[g].is_barred);
     }
     return is_small ? 1 : n_best;
 }
@@ -104,6 +121,10 @@ bool ha_group_pods(const struct ha_host *host, const struct ha_sched *sched,
     for (uint32_t w = 0; w < HA_MOST_WORKLOADS && rendered->count[w] > 0; w++) {
         const struct ha_sched_verdict *v = place(sched, state, rendered->first[w]);
 
+        for (uint32_t n = 0; n < host->n_nodes; n++) {
+            of[host->node[n].group].is_barred =
+                bars(v->node[n].plugin, rendered->pod[rendered->first[w]].object);
+        }
         all_fit = all_fit && v->n_feasible > 0;
         add_workload(host, v, n_pods[w], of, pods);
     }

@@ -20,7 +20,7 @@
  *
  * A node with a local volume is never idle, so it keeps its row while its pod is away.
  *
- * Every node is kept
+ * Every node that a pod may get is kept
  *   - in groups of fewer than HA_LARGE_GROUP nodes: there the errors of counting are
  *     largest and the gain is smallest;
  *   - in pools whose nodes are not interchangeable, because a pod asks for one by name;
@@ -77,6 +77,16 @@ static bool has_many(const struct ha_host *host, uint32_t n_pods)
         }
     }
     return false;
+}
+
+static bool has_many_unused(const struct ha_host *host, const double *pods)
+{
+    uint32_t n = 0;
+
+    for (uint32_t g = 1; g < host->n_groups; g++) {
+        n += pods[g] > 0 ? 0 : host->group[g].count;
+    }
+    return n >= HA_LARGE_GROUP;
 }
 
 /* ---- a sample of the nodes, for the scheduler ---- */
@@ -353,8 +363,8 @@ const struct ha_design *ha_simulated_host(struct sim_arena *arena,
         double *pods = sim_arena_calloc(&scratch, most, sizeof(*pods));
 
         group_singles(&scratch, host, ha_sched_node_kinds(&scratch, sched), is_mixed);
-        is_smaller =
-            has_many(host, n) && ha_group_pods(host, sched, &rendered, n_pods, pods);
+        is_smaller = ha_group_pods(host, sched, &rendered, n_pods, pods) &&
+                     (has_many(host, n) || has_many_unused(host, pods));
         if (is_smaller) {
             adopt_groups(&scratch, &smaller->host, host, sample_of);
             leave_out(arena, &smaller->host, n, pods, is_mixed);

@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "models/design/live_pods.h"
+
+#include <string.h>
+
+static uint32_t n_entries(const struct ha_yaml *map)
+{
+    return map != NULL && map->kind == HA_YAML_MAP ? map->n : 0;
+}
+
+bool ha_pod_is_finished(const struct ha_yaml *pod)
+{
+    const char *phase = ha_yaml_text_at(pod, "status.phase");
+
+    return strcmp(phase, "Succeeded") == 0 || strcmp(phase, "Failed") == 0;
+}
+
+const struct ha_yaml *ha_owner_of(const struct ha_yaml *object)
+{
+    const struct ha_yaml *owners = ha_yaml_at(object, "metadata.ownerReferences");
+
+    return ha_yaml_count(owners) > 0 ? owners->item[0] : NULL;
+}
+
+const struct ha_live_pods *ha_live_pods_index(struct sim_arena *arena,
+                                              const struct ha_yaml *list)
+{
+    if (list->n == 0) {
+        return NULL;
+    }
+    struct ha_live_pods *all = sim_arena_alloc(arena, sizeof(*all));
+
+    all->list = list;
+    all->usage = sim_arena_calloc(arena, list->n, sizeof(*all->usage));
+    ha_index_init(&all->labels, arena);
+    ha_intern_init(&all->nodes, arena);
+    for (uint32_t i = 0; i < list->n; i++) {
+        const struct ha_yaml *pod = list->item[i];
+        const struct ha_yaml *labels = ha_yaml_at(pod, "metadata.labels");
+        struct ha_node_usage asked;
+        const struct ha_yaml *node = ha_pod_usage(pod, &asked);
+
+        for (int k = 0; node != NULL && k < HA_HOST_RESOURCES; k++) {
+            all->usage[ha_intern_text(&all->nodes, node->text)].amount[k] +=
+                asked.amount[k];
+        }
+        for (uint32_t k = 0; k < n_entries(labels) && !ha_pod_is_finished(pod); k++) {
+            ha_index_add(&all->labels, i, ha_yaml_text_at(pod, "metadata.namespace"),
+                         "%s=%s", labels->entry[k].key,
+                         ha_yaml_text(labels->entry[k].value, ""));
+        }
+    }
+    return all;
+}
+
+/* Two workloads may have overlapping selectors. An owner is named after its workload,
+ * unless nines has made that workload. */
+struct ha_own_pods ha_own_pods_of(const struct ha_live_pods *all,
+                                  const struct ha_yaml *object, const char *space,
+                                  const struct ha_yaml *labels)
+{
+    struct ha_own_pods own = {.all = all, .labels = labels, .owner = ""};
+
+    if (object != NULL) {
+        const struct ha_yaml *given = ha_yaml_at(object, "spec.selector.matchLabels");
+
+        own.labels = n_entries(given) > 0
+                         ? given
+                         : ha_yaml_at(object, "spec.template.metadata.labels");
+        own.owner = ha_yaml_get(object, "nines") == NULL
+                        ? ha_yaml_text_at(object, "metadata.name")
+                        : "";
+        space = ha_yaml_text_at(object, "metadata.namespace");
+    }
+    for (uint32_t i = 0; all != NULL && i < n_entries(own.labels); i++) {
+        const struct ha_entry *label = &own.labels->entry[i];
+        const struct ha_hits hits = ha_index_find(
+            &all->labels, space, "%s=%s", label->key, ha_yaml_text(label->value, ""));
+
+        own.hits = i == 0 || hits.n < own.hits.n ? hits : own.hits;
+    }
+    return own;
+}
+
+bool ha_own_pods_next(struct ha_own_pods *own)
+{
+    bool is_own = false;
+
+    while (!is_own && ha_hits_next(&own->hits)) {
+        own->pod = own->all->list->item[own->hits.at];
+
+        const struct ha_yaml *labels = ha_yaml_at(own->pod, "metadata.labels");
+        const struct ha_yaml *owner = ha_owner_of(own->pod);
+
+        is_own = owner == NULL || strncmp(ha_yaml_text_at(owner, "name"), own->owner,
+                                          strlen(own->owner)) == 0;
+        for (uint32_t i = 0; is_own && i < own->labels->n; i++) {
+            const struct ha_entry *label = &own->labels->entry[i];
+
+            is_own = strcmp(ha_yaml_text(ha_yaml_get(labels, label->key), ""),
+                            ha_yaml_text(label->value, "")) == 0;
+        }
+    }
+    return is_own;
+}

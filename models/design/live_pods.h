@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The Pods of a real cluster, found by the workload that owns them.
+ *
+ *     struct ha_own_pods own = ha_own_pods_of(design->pods, object, NULL, NULL);
+ *
+ *     while (ha_own_pods_next(&own)) {
+ *         use(own.pod);
+ *     }
+ */
+#ifndef HA_LIVE_PODS_H
+#define HA_LIVE_PODS_H
+
+#include "models/design/host.h"
+#include "models/text/name_index.h"
+
+struct ha_live_pods {
+    const struct ha_yaml *list;
+    struct ha_index labels;      /* positions of the unfinished pods, under KEY=VALUE */
+    struct ha_intern nodes;      /* the names of their nodes */
+    struct ha_node_usage *usage; /* what they request of each of these nodes */
+};
+
+struct ha_own_pods {
+    const struct ha_yaml *pod;
+    struct ha_hits hits; /* hits.at is the position of `pod` in the list */
+    /* Private. */
+    const struct ha_live_pods *all;
+    const struct ha_yaml *labels;
+    const char *owner;
+};
+
+/* Indexes a list of Pods, which must not change. Returns NULL for an empty list. */
+const struct ha_live_pods *ha_live_pods_index(struct sim_arena *arena,
+                                              const struct ha_yaml *list);
+
+/* Has the pod ended for good? */
+bool ha_pod_is_finished(const struct ha_yaml *pod);
+
+/* The first owner of an object, or NULL. */
+const struct ha_yaml *ha_owner_of(const struct ha_yaml *object);
+
+/* Begins a search for the pods of a Deployment or the like. Without `object`, they are
+ * those with `labels` in the namespace `space`. `all` may be NULL. */
+struct ha_own_pods ha_own_pods_of(const struct ha_live_pods *all,
+                                  const struct ha_yaml *object, const char *space,
+                                  const struct ha_yaml *labels);
+
+/* Moves own->pod to the next pod. Returns false after the last one. */
+bool ha_own_pods_next(struct ha_own_pods *own);
+
+#endif
