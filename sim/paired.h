@@ -27,6 +27,7 @@ struct sim_paired_goal {
     double absolute;    /* unavailability */
     double most_events; /* of both models, for all but the first round */
     bool is_first_look; /* only a first round, and a short one */
+    double negligible;  /* it also ends when the whole interval is within this of 0 */
 };
 
 /* Fills other minus base. Of the study, only seed, jobs, confidence and the ways to

@@ -77,6 +77,11 @@ struct sim_study {
     volatile sig_atomic_t *stop; /* set it to nonzero, for example in a signal handler,
                                     to end the study early; may be NULL */
     double began_s;              /* set by sim_study_run: sim_clock_s() at the start */
+    /* With only_verdict: an interval this many times as wide must decide. 0: 1. */
+    double verdict_widen;
+    /* biased: true if no start of a history is much worse for the service than another.
+     * Fewer histories may then do. May be NULL. */
+    bool (*starts_are_alike)(const struct sim_model *model, uint32_t service);
 };
 
 /* Returns a study with the defaults named above. */

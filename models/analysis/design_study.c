@@ -13,6 +13,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "models/analysis/alike_starts.h"
 #include "models/regions/regions.h"
 #include "models/text/shipped.h"
 #include "models/vcluster/vcluster_model.h"
@@ -145,11 +146,14 @@ int ha_study_run(const struct sim_model *model, const struct sim_study *study,
         regions->region[0].design != NULL) {
         return solve_regions(regions, study, result, err);
     }
+    struct sim_study own = *study;
+
     if (study->method != SIM_METHOD_EXACT || model->fire != ha_world_fire) {
-        return sim_study_run(model, study, result, err);
+        own.starts_are_alike =
+            model->fire == ha_world_fire ? ha_starts_are_alike : NULL;
+        return sim_study_run(model, &own, result, err);
     }
     const double size = size_of(model, 1);
-    struct sim_study own = *study;
     int rc = -(int)SIM_ERR_STATES;
 
     if (size <= FEW_COARSE) {

@@ -5,6 +5,9 @@
  * confidence 1 - 0.05 / n (Bonferroni). It is the printed one, stretched on the scale
  * of log odds, on which such estimates are nearly normal.
  *
+ * A verdict needs only the share of periods. So importance sampling takes one further
+ * look for that share, within a budget, and the mean stays that of the look before.
+ *
  * Misses by far: the share of periods that meet the SLO is below the target by more
  * than the width of its interval.
  */
@@ -23,6 +26,7 @@
 #define LEAST_GAIN  0.75 /* a look that is hardly more precise is not worth its time */
 
 #define VERDICT_EVENTS 300000 /* of a look with policy.only_verdict */
+#define SHARE_EVENTS   600000 /* of the look for the share alone */
 
 /* ---- verdicts ---- */
 
@@ -47,6 +51,15 @@ static double stretch(double value, double end, double factor)
     return is_low ? fmax(odds / (1 + odds), limit) : fmin(odds / (1 + odds), limit);
 }
 
+/* How many times as wide the interval for joint verdicts is. */
+static double joint_factor(double confidence, const struct ha_policy *policy)
+{
+    const double tail = (1 - confidence) / 2;
+
+    return gsl_cdf_ugaussian_Qinv(tail / fmax(policy->n_joint, 1)) /
+           gsl_cdf_ugaussian_Qinv(tail);
+}
+
 /* The judged service, with the interval for joint verdicts. */
 static struct sim_service_result joint(const struct sim_result *result, uint32_t focus,
                                        const struct ha_policy *policy)
@@ -55,9 +68,7 @@ static struct sim_service_result joint(const struct sim_result *result, uint32_t
     struct sim_estimate *share = &service.slo_met_share;
 
     if (policy->n_joint > 0) {
-        const double tail = (1 - result->confidence) / 2;
-        const double factor = gsl_cdf_ugaussian_Qinv(tail / policy->n_joint) /
-                              gsl_cdf_ugaussian_Qinv(tail);
+        const double factor = joint_factor(result->confidence, policy);
 
         share->low = stretch(share->value, share->low, factor);
         share->high = stretch(share->value, share->high, factor);
@@ -115,6 +126,20 @@ static double deciding_precision(const struct sim_result *r, uint32_t focus,
     return precision > LEAST_GAIN * width ? 0 : precision;
 }
 
+static bool is_undecided(const struct ha_answer *a, const struct sim_study *study,
+                         const struct ha_slo *slo, const struct ha_policy *policy)
+{
+    return slo->is_asked && a->n_looks < policy->most_looks &&
+           a->result.service[study->focus].slo_met_share.is_known &&
+           ha_answer_judge(a, study->focus, slo, policy) == HA_SLO_OPEN;
+}
+
+/* A user who asks for more precision than usual gets whole looks instead. */
+static bool takes_share_alone(const struct ha_answer *a, const struct ha_slo *slo)
+{
+    return !slo->goes_on && strcmp(a->result.method, "biased") == 0;
+}
+
 /* The precision of the next look; 0 when the answer is good enough. */
 static double next_precision(const struct ha_answer *a, const struct sim_study *study,
                              const struct ha_slo *slo, const struct ha_policy *policy)
@@ -132,15 +157,14 @@ static double next_precision(const struct ha_answer *a, const struct sim_study *
     if (is_rough && policy->reaches_precision) {
         return policy->begins_rough && misses_by_far(slo, s) ? 0 : study->precision;
     }
-    if (!slo->is_asked || a->n_looks >= policy->most_looks || is_spent ||
-        !s->slo_met_share.is_known ||
-        ha_answer_judge(a, study->focus, slo, policy) != HA_SLO_OPEN) {
+    if (is_spent || !is_undecided(a, study, slo, policy)) {
         return 0;
     }
     if (s->is_flagged) {
         return a->precision > study->precision ? study->precision : 0;
     }
-    if (!slo->goes_on && ha_slo_is_borderline(slo, s->slo_met_share)) {
+    if (takes_share_alone(a, slo) ||
+        (!slo->goes_on && ha_slo_is_borderline(slo, s->slo_met_share))) {
         return 0;
     }
     return deciding_precision(&a->result, study->focus, slo, policy);
@@ -167,8 +191,74 @@ static int look_again(struct ha_answer *a, const struct sim_model *model,
         return 0;
     }
     sim_result_release(&a->result);
-    *a = (struct ha_answer){a->n_looks + 1, look->precision, false, result};
+    *a = (struct ha_answer){
+        .n_looks = a->n_looks + 1, .precision = look->precision, .result = result};
     return 1;
+}
+
+static bool wants_share(const struct ha_answer *a, const struct sim_study *study,
+                        const struct ha_slo *slo, const struct ha_policy *policy)
+{
+    const struct sim_service_result *s = &a->result.service[study->focus];
+
+    return !a->has_share_look && !(study->years > 0) && a->result.is_repeatable &&
+           takes_share_alone(a, slo) && !s->is_flagged &&
+           is_undecided(a, study, slo, policy) &&
+           !ha_slo_is_borderline(slo, s->slo_met_share);
+}
+
+/* Takes the share, and the distribution of the downtime of a period that gives it. */
+static void take_share(struct sim_result *result, uint32_t focus,
+                       const struct sim_service_result *from)
+{
+    struct sim_service_result *s = &result->service[focus];
+    const size_t bytes = from->n_windows * sizeof(double);
+
+    s->slo_met_share = from->slo_met_share;
+    s->n_windows = from->n_windows;
+    s->window_downtime_s =
+        memcpy(sim_arena_alloc(&result->arena, bytes), from->window_downtime_s, bytes);
+    s->window_weight =
+        memcpy(sim_arena_alloc(&result->arena, bytes), from->window_weight, bytes);
+}
+
+/* The causes that designs have in common decide the share. Their kept sums hold few
+ * long outages, so this look simulates them again. */
+static int look_for_share(struct ha_answer *a, const struct sim_model *model,
+                          struct sim_study look, const struct ha_policy *policy,
+                          struct sim_err *err)
+{
+    struct sim_experience tuning = {.memory = NULL};
+    struct sim_result result;
+
+    tuning.memory = look.experience != NULL ? look.experience->memory : NULL;
+    look.experience = tuning.memory != NULL ? &tuning : NULL;
+    look.method = SIM_METHOD_BIASED;
+    look.only_verdict = true;
+    look.verdict_widen = joint_factor(look.confidence, policy);
+    look.max_events = SHARE_EVENTS;
+    look.all_causes = look.first_year = look.sensitivity = false;
+
+    const int rc = sim_study_run(model, &look, &result, err);
+
+    if (rc != 0) {
+        a->is_stopped = rc == -(int)SIM_ERR_INTERRUPTED || rc == -(int)SIM_ERR_TIME;
+        return a->is_stopped ? 0 : rc;
+    }
+    const struct sim_service_result *s = &result.service[look.focus];
+    const struct sim_estimate old = a->result.service[look.focus].slo_met_share;
+
+    a->is_stopped = !result.is_repeatable;
+    a->has_share_look = true;
+    a->result.n_events += result.n_events;
+    a->result.cpu_s += result.cpu_s;
+    a->result.wall_s += result.wall_s;
+    if (!a->is_stopped && !s->is_flagged && s->slo_met_share.is_known &&
+        s->slo_met_share.high - s->slo_met_share.low < old.high - old.low) {
+        take_share(&a->result, look.focus, s);
+    }
+    sim_result_release(&result);
+    return 0;
 }
 
 int ha_answer_improve(struct ha_answer *a, const struct sim_model *model,
@@ -204,12 +294,19 @@ int ha_answer_improve(struct ha_answer *a, const struct sim_model *model,
     do {
         look.precision = next_precision(a, study, slo, policy);
         look.max_time_s = study->max_time_s > 0 ? ends_s - sim_clock_s() : 0;
-        if (look.precision <= 0) {
+        if (look.precision <= 0 && !wants_share(a, study, slo, policy)) {
             return 0;
         }
         a->is_stopped = sim_study_is_interrupted(study) ||
                         (study->max_time_s > 0 && look.max_time_s <= 0);
-        rc = a->is_stopped ? 0 : look_again(a, model, &look, study->precision, err);
+        if (a->is_stopped) {
+            rc = 0;
+        } else if (look.precision > 0) {
+            rc = look_again(a, model, &look, study->precision, err);
+        } else {
+            look.precision = study->precision;
+            rc = look_for_share(a, model, look, policy, err);
+        }
     } while (rc > 0);
     if (a->is_stopped && sim_study_is_interrupted(study)) {
         a->result.is_partial = true; /* the simulation would have gone on */

@@ -26,8 +26,8 @@ struct ha_policy {
     bool only_verdict;
 };
 
-/* The policy of `run` and `compare`: up to three more looks to decide the SLO, or to
- * show that it is borderline. */
+/* The policy of `run` and `compare`: further looks decide the SLO, or show that it is
+ * borderline. Importance sampling takes one, plain simulation up to three. */
 #define HA_POLICY_DECIDE ((struct ha_policy){.most_looks = 4})
 
 /* The policy for "what if this cause were rarer?" */
@@ -35,9 +35,10 @@ struct ha_policy {
 
 /* The best result of a design so far. It begins with all fields zero. */
 struct ha_answer {
-    uint32_t n_looks; /* 0: there is no result */
-    double precision; /* that the last look was asked for */
-    bool is_stopped;  /* a signal or the time limit came before the policy's goal */
+    uint32_t n_looks;    /* 0: there is no result */
+    double precision;    /* that the last look was asked for */
+    bool is_stopped;     /* a signal or the time limit came before the policy's goal */
+    bool has_share_look; /* a look was taken for the share of periods alone */
     struct sim_result result;
 };
 

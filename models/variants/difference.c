@@ -294,6 +294,7 @@ int ha_difference_measure(struct ha_runner *runner, struct ha_variant *before,
         .absolute = OF_TOTAL * wish.total_s / a.model->year_s,
         .most_events = MOST_EVENTS,
         .is_first_look = wish.is_screening,
+        .negligible = wish.enough_s / a.model->year_s,
     };
 
     study.began_s = runner->began_s > 0 ? runner->began_s : sim_clock_s();

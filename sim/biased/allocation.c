@@ -34,7 +34,10 @@
 #define LEAST_MIXED     6.0  /* excursions in a visit whose first event varies */
 #define ROUGH_MIXED     4.0  /* LEAST_MIXED of a rough study */
 #define LEAST_STALLS    4.0 /* followed in a visit, of a group that stalls recoveries */
-#define FOR_OUTAGES     0.3 /* over the precision: followed in a batch for outages */
+#define HARMFUL_STALLS  24.0  /* LEAST_STALLS, once stalls have shown harm */
+#define HARMFUL_EXITS   800.0 /* events of exits in a visit, once they have shown harm */
+#define SOME_HARM       0.003 /* share of the downtime */
+#define FOR_OUTAGES     0.3   /* over the precision: followed in a batch for outages */
 #define MOST_FOR_OTHERS 200.0 /* events of a group in a visit for the other numbers */
 #define NEAR_VERDICT    3.0   /* periods with a long outage, over those that may miss */
 #define MOST_SHARPER    10.0 /* times MOST_FOR_OTHERS for long outages near a verdict */
@@ -246,6 +249,41 @@ static double least_begun(const struct goal *goal, uint32_t g)
     return LEAST_COPIES * share_of(goal, g, group->all, goal->all);
 }
 
+static bool is_work(const struct sim_bias_plan *plan, uint32_t g)
+{
+    return g == plan->n_groups || plan->trait[g] == SIM_BIAS_STALLING;
+}
+
+static bool has_harmful_work(const struct goal *goal)
+{
+    double share = 0.0;
+
+    for (uint32_t g = 0; g <= goal->plan->n_groups; g++) {
+        if (is_work(goal->plan, g)) {
+            share += share_of(goal, g, goal->learned->group[g].all, goal->all);
+        }
+    }
+    return goal->plan->n_planned > 0 && share > SOME_HARM;
+}
+
+/* Planned work is a long outage only when it meets a long stall, a failure or a step that
+ * hangs. A run that follows few stalls and exits would stop early and too low, or go on
+ * for long after one such outage. So they get more once they have shown some harm. */
+static double followed_for_work(const struct goal *goal, uint32_t g, double events)
+{
+    const struct sim_bias_plan *plan = goal->plan;
+    const bool is_stall = plan->trait[g] == SIM_BIAS_STALLING;
+    const double least = is_stall ? LEAST_STALLS : 0.0;
+
+    if (!is_work(plan, g) || !plan->has_harmful_work || plan->is_rough ||
+        plan->only_verdict) {
+        return least;
+    }
+    return fmax((is_stall ? HARMFUL_STALLS : HARMFUL_EXITS / events) /
+                    sqrt(goal->n_visits),
+                least);
+}
+
 /* Gives a group `scale` times its demand, and at least even_cost. A whole number begins
  * in each visit: a fraction would add noise. */
 static void grant(struct sim_bias_plan *plan, const struct goal *goal, uint32_t g,
@@ -253,10 +291,10 @@ static void grant(struct sim_bias_plan *plan, const struct goal *goal, uint32_t 
 {
     const struct demand d = demand_of(goal, g);
     const double most = next_chances(goal, g);
-    const double for_stalls = plan->trait[g] == SIM_BIAS_STALLING ? LEAST_STALLS : 0.0;
+    const double for_work = followed_for_work(goal, g, d.events);
     const double least =
         fmax(fmax(even_cost / d.events, followed_for_rare(goal, g)),
-             fmax(followed_for_others(goal, g, d.events) / goal->n_visits, for_stalls));
+             fmax(followed_for_others(goal, g, d.events) / goal->n_visits, for_work));
     const double begun = ceil(fmax(fmax(scale * d.begun, least_begun(goal, g)), least));
 
     plan->copies[g] = most > 0.0 ? begun / most : 1.0;
@@ -297,6 +335,7 @@ void sim_bias_allocate(struct sim_bias_plan *plan,
     for (uint32_t g = 0; g <= plan->n_groups; g++) {
         cost += demand_of(&goal, g).cost;
     }
+    plan->has_harmful_work = has_harmful_work(&goal);
     plan->spent = effort(&goal, cost, fixed);
     const double scale = cost > 0.0 ? plan->spent / cost : 0.0;
     for (uint32_t g = 0; g <= plan->n_groups; g++) {

@@ -35,10 +35,10 @@
  * 1995.
  */
 #include <math.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/biased/bias_memory.h"
 #include "sim/biased/common_causes.h"
 #include "sim/biased/estimates.h"
 #include "sim/biased/forecast.h"
@@ -60,6 +60,7 @@
 #define MOST_GROWTH     2.5  /* of the number of visits between two checkpoints */
 #define LEAST_GROWTH    1.3  /* each checkpoint is a chance to stop too early */
 #define THRIFT          2.5  /* events, over those of a run without its worst batch */
+#define LEAST_THRIFT    1e6  /* events that a thrifty run may always take */
 #define FORESEEABLE     0.2  /* largest half-width that predicts the time left */
 #define MARGIN          1.1  /* more visits than the present spread asks for */
 #define LEAST_HEALTHY   0.01 /* share of the time, for excursions to start */
@@ -431,7 +432,8 @@ static void play_to_precision(struct study_run *run, double share)
         if (!is_good && run->study->is_thrifty && !run->is_new) {
             const double usual = sim_bias_usual_growth(&run->plan, run->study,
                                                        run->batch, run->n_batches);
-            run->most_events = fmin(run->most_events, THRIFT * usual * n_events);
+            run->most_events =
+                fmin(run->most_events, fmax(THRIFT * usual * n_events, LEAST_THRIFT));
         }
         const double growth = is_good ? 1.0 : growth_needed(run, half_width);
         const struct sim_bias_outlook outlook = {
@@ -492,23 +494,6 @@ static void play_from_new(struct study_run *run, struct sim_arena *arena,
     }
 }
 
-static void set_reason(struct sim_result *result, const struct study_run *run)
-{
-    uint64_t n_moments = 0;
-    uint64_t n_copies = 0;
-
-    for (uint32_t i = 0; i < run->n_batches; i++) {
-        n_moments += run->batch[i].tally->n_moments;
-        n_copies += run->batch[i].tally->n_copies;
-    }
-    if (result->reason[0] == '\0') {
-        snprintf(result->reason, sizeof result->reason,
-                 "importance sampling: %llu weighted excursions from %llu healthy "
-                 "states",
-                 (unsigned long long)n_copies, (unsigned long long)n_moments);
-    }
-}
-
 static int play_all(struct study_run *run, struct sim_arena *arena,
                     struct sim_result *result, struct sim_err *err)
 {
@@ -519,6 +504,7 @@ static int play_all(struct study_run *run, struct sim_arena *arena,
         return 0; /* sim_stop_refuse makes the error */
     }
     if (!is_stuck(run)) {
+        sim_bias_plan_batches(&run->plan, study, &run->learned);
         init_batches(run, arena, run->plan.n_batches,
                      study->is_rough ? ROUGH_STREAM : 0);
         init_learned(run, arena, 0);
@@ -538,9 +524,7 @@ static int play_all(struct study_run *run, struct sim_arena *arena,
                            "method biased does not fit: the system is (almost) "
                            "never healthy; use method crude");
     }
-    snprintf(result->method, sizeof result->method, "biased");
     sim_bias_result_fill(result, &run->plan, study, run->batch, run->n_batches);
-    set_reason(result, run);
     if (run->is_early) {
         sim_batches_flag_all(result, SIM_BATCHES_EARLY);
     } else if (is_left(run)) {

@@ -8,6 +8,7 @@
  *     moments      when they start
  *     excursion    simulates one excursion
  *     failures     which failure comes next, when, and the likelihood ratios
+ *     segments     the strategy from one failure to the next, and the weight
  *     recoveries   size-biased recoveries
  *     choices      makes unlikely outcomes of choices more frequent
  *     scores       adds up downtime and outages of an excursion
@@ -148,6 +149,7 @@ struct sim_bias_plan {
     bool is_rough;          /* sim_study.is_rough */
     bool only_verdict;      /* sim_study.only_verdict */
     uint32_t n_batches;     /* of the run */
+    bool has_harmful_work;  /* stalls and exits have shown some downtime */
     bool is_common[SIM_BIAS_GROUPS + 1]; /* by first group: sim_model.common_causes */
     struct sim_bias_common *common;     /* their kept sums; NULL: they are not shared */
     bool keeps_common;                  /* this run simulates them for the others */
@@ -286,6 +288,9 @@ void sim_bias_plan_controls(struct sim_bias_plan *plan,
                             const struct sim_bias_learned *learned, uint32_t s);
 /* Sets the length of warm-ups and visits from the pace of the main path. */
 void sim_bias_plan_pace(struct sim_bias_plan *plan, double events_per_s);
+/* After the pilot: lowers the number of batches where few will do. */
+void sim_bias_plan_batches(struct sim_bias_plan *plan, const struct sim_study *study,
+                           const struct sim_bias_learned *learned);
 /* Sets the measured time of a visit. */
 void sim_bias_plan_visit(struct sim_bias_plan *plan, double visit_s);
 /* Downtime of outages that begin with this group and may not have been seen yet.
@@ -298,15 +303,6 @@ void sim_bias_allocate(struct sim_bias_plan *plan,
 /* Tunes the plan with these sums, for batches of n_visits visits in all. */
 void sim_bias_plan_learn(struct sim_bias_plan *plan,
                          const struct sim_bias_learned *learned, double n_visits);
-
-/* A copy of the sums for runs of similar models. */
-struct sim_bias_memory *sim_bias_remember(struct sim_arena *arena,
-                                          const struct sim_bias_plan *plan,
-                                          const struct sim_bias_learned *learned);
-/* Fills empty sums from the experience, and tunes the plan with them. False: there is
- * none that fits. */
-bool sim_bias_recall(const struct sim_experience *experience,
-                     struct sim_bias_plan *plan, struct sim_bias_learned *learned);
 
 /* ---- Batch ---- */
 
@@ -382,6 +378,8 @@ struct sim_bias_path {
     double start_weight;
     double weight; /* start_weight times the likelihood ratio of closed segments and
                       draws */
+    double lowest; /* weight so far; Russian roulette scales it too */
+    double odds[SIM_BIAS_STRATEGIES];      /* of the strategies in the open segment */
     double log_ratio[SIM_BIAS_STRATEGIES]; /* ln(g_k / f) along the open segment */
     double intensity[SIM_BIAS_STRATEGIES]; /* wanted failures per second, c_k */
     uint32_t strategy;                     /* drawn for the open segment */
@@ -560,14 +558,14 @@ double sim_bias_last_recovery_s(const struct sim_bias_player *player);
 /* Begins a segment: draws its strategy and sets the wanted intensities. */
 void sim_bias_segment_open(struct sim_bias_player *player);
 /* Ends the segment: multiplies the weight by the likelihood ratio of the mixture. */
-void sim_bias_segment_close(const struct sim_bias_plan *plan,
-                            struct sim_bias_path *path);
+void sim_bias_segment_close(struct sim_bias_path *path);
 /* Records that failure timer `ix` fails at at_s (UINT32_MAX: the excursion begins with
  * another event). */
 void sim_bias_note_failure(struct sim_bias_player *player, uint32_t ix, double at_s);
 /* The present weight of the path, including the open segment. */
-double sim_bias_weight(const struct sim_bias_plan *plan,
-                       const struct sim_bias_path *path);
+double sim_bias_weight(const struct sim_bias_path *path);
+/* The factor >= 1 by which the weight has grown since it was lowest. */
+double sim_bias_growth(struct sim_bias_path *path);
 /* Draws the next failure within the window. Returns its index among the collected
  * timers and its *delay_s, or UINT32_MAX when there is none. */
 uint32_t sim_bias_next_failure(struct sim_bias_player *player, double *delay_s);

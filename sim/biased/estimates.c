@@ -23,6 +23,7 @@
 #include "sim/biased/estimates.h"
 
 #include <math.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -325,12 +326,32 @@ static void fill_sense(struct sim_result *result, const struct sim_bias_plan *pl
     sim_sense_fill(plan->sense, &sample, &result->arena, service);
 }
 
+static void set_method(struct sim_result *result, const struct sim_bias_batch *batch,
+                       uint32_t n)
+{
+    uint64_t n_moments = 0;
+    uint64_t n_copies = 0;
+
+    for (uint32_t i = 0; i < n; i++) {
+        n_moments += batch[i].tally->n_moments;
+        n_copies += batch[i].tally->n_copies;
+    }
+    snprintf(result->method, sizeof result->method, "biased");
+    if (result->reason[0] == '\0') {
+        snprintf(result->reason, sizeof result->reason,
+                 "importance sampling: %llu weighted excursions from %llu healthy "
+                 "states",
+                 (unsigned long long)n_copies, (unsigned long long)n_moments);
+    }
+}
+
 void sim_bias_result_fill(struct sim_result *result, const struct sim_bias_plan *plan,
                           const struct sim_study *study,
                           const struct sim_bias_batch *batch, uint32_t n)
 {
     const struct sim_model *model = plan->model;
 
+    set_method(result, batch, n);
     sim_batches_fill_begin(result, model, n);
     for (uint32_t i = 0; i < n; i++) {
         result->simulated_years += batch[i].tally->time_s / model->year_s;

@@ -38,6 +38,7 @@
 #define HEAVY          3   /* plain to its end above this likelihood ratio */
 #define SHORT_STEP     0.5 /* size-biased mean, over the time until all is healthy */
 #define LONG_TAIL      4.0 /* size-biased mean of a step, over its mean */
+#define STEP_GROWTH    4.0 /* of a weight by steps, since it was lowest */
 #define SURVIVAL_LEAST 0.05
 #define LIGHT          0.02 /* of a usual score; below it, Russian roulette */
 #define LONG_EVENTS    500  /* Russian roulette again after that many events */
@@ -66,13 +67,22 @@ static bool is_short_step(const struct sim_bias_player *player, uint32_t slot,
                                 delay->mean_s;
 }
 
+/* Steps that come out short multiply the weight. So as it grows, a step keeps more of
+ * its original distribution. */
 static struct sim_sized draw_sized(struct sim_run *run, uint32_t slot,
                                    const struct sim_dist *delay,
-                                   const struct sim_size_mix *mix)
+                                   struct sim_size_mix mix)
 {
+    const double least =
+        fmin(sim_bias_growth(&player_of(run)->path) / STEP_GROWTH, 1.0);
     const struct sim_draw pick = sim_timer_draw(run, slot);
 
-    return sim_sized_delay(delay, mix, pick, sim_timer_draw(run, slot));
+    if (run->model->slot[slot].cause == SIM_NO_CAUSE && least > mix.share[0]) {
+        const double rest = (1.0 - least) / (1.0 - mix.share[0]);
+
+        mix = (struct sim_size_mix){{least, rest * mix.share[1], rest * mix.share[2]}};
+    }
+    return sim_sized_delay(delay, &mix, pick, sim_timer_draw(run, slot));
 }
 
 static void take_sized(struct sim_bias_player *player, uint32_t slot,
@@ -103,7 +113,7 @@ static void hook_arm(struct sim_run *run, uint32_t slot, uint32_t dist)
     } else if (may_size(player, slot) && delay->kind != SIM_DIST_DETERMINISTIC &&
                !is_short_step(player, slot, delay)) {
         const struct sim_sized sized =
-            draw_sized(run, slot, delay, &plan->size_mix[slot]);
+            draw_sized(run, slot, delay, plan->size_mix[slot]);
         take_sized(player, slot, &sized);
         sim_world_arm_after(run, slot, dist, sized.x);
         sim_bias_note_recovery(player, slot, delay->mean_s, sized.ratio);
@@ -183,7 +193,7 @@ static void hook_arm_paused(struct sim_run *run, uint32_t slot, uint32_t dist)
         sim_world_arm(run, slot, dist);
         return;
     }
-    const struct sim_sized sized = draw_sized(run, slot, delay, &mix);
+    const struct sim_sized sized = draw_sized(run, slot, delay, mix);
 
     player->path.weight *= sized.ratio;
     player->path.n_sized += 1.0;
@@ -216,6 +226,7 @@ static bool decide(struct sim_bias_player *player, bool goes_on, double chance)
     sim_bias_control_reweigh(player, goes_on ? 1.0 / chance : 0.0);
     player->path.was_killed = !goes_on;
     player->path.weight /= chance;
+    player->path.lowest /= chance;
     return goes_on;
 }
 
@@ -463,7 +474,7 @@ static bool step(struct sim_bias_player *player)
         return true;
     }
     if (ix != UINT32_MAX) {
-        sim_bias_segment_close(plan, path);
+        sim_bias_segment_close(path);
         sim_bias_note_failure(player, ix, time_s);
     }
     fire(player, slot, time_s);
@@ -489,7 +500,7 @@ static void end_excursion(struct sim_bias_player *player)
     struct sim_bias_tally *tally = player->batch->tally;
 
     if (!path->was_killed) { /* the paths that continued have more weight instead */
-        const double weight = sim_bias_weight(player->plan, path);
+        const double weight = sim_bias_weight(path);
         const double ratio = weight / path->start_weight;
 
         tally->ratio_sum += ratio;
@@ -545,6 +556,8 @@ void sim_bias_play(struct sim_bias_player *player, uint32_t group, uint32_t slot
     player->path = (struct sim_bias_path){
         .start_weight = weight,
         .weight = weight,
+        .lowest = weight,
+        .odds = {[SIM_BIAS_PLAIN] = 1.0},
         .is_biased = true,
         .first = group,
         .repair = {.at_s = -1.0},

@@ -15,7 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/biased/biased_internal.h"
+#include "sim/biased/bias_memory.h"
 
 struct name {
     uint64_t id;

@@ -28,22 +28,7 @@
  * factor_ki at the failure of timer i. Over a whole window the sum is (sum of raised
  * hazards - sum of original hazards) w.
  *
- * Segments. A segment lasts from one failure to the next. One strategy is drawn for
- * the whole segment. If every event had its own bias, excursions with many harmless
- * events (a retry timer, restarts during a long node repair) would be useless: each
- * event multiplies the weight by the probability that nothing failed, and the product
- * goes to 0. Instead the weight is multiplied by the likelihood ratio against the
- * *mixture* of all strategies. This bounds the factor of a segment by 1 / odds of the
- * strategy without bias:
- *
- *     weight *= f / sum_k odds_k g_k  =  1 / sum_k odds_k exp(log_ratio_k)
- *
- * Strategies. Each strategy assumes how long the danger lasts, and wants an intensity
- * that makes a failure likely within that time. Scheduled timers show this time only
- * where a recovery is one timer. In a chain of short stages (detected, restarted,
- * ready, in the load balancer) only the first stage is scheduled. So some strategies
- * use the time until all is healthy that was learned for the group of the last
- * failure.
+ * The strategy of a segment sets the intensities (sim/biased/segments.c).
  *
  * Patience. Sometimes the danger lasts much longer: a drain that usually takes minutes
  * is refused for an hour. At the intensity for minutes, an hour without failure is so
@@ -56,8 +41,7 @@
  * and scores may be weighted at any event (sim_bias_weight).
  *
  * Sources: Shahabuddin, Management Science 40, 1994 (balanced failure biasing);
- * Hesterberg, Technometrics 37, 1995 (defensive mixtures); Nicola, Shahabuddin,
- * Nakayama, IEEE Trans. Reliability 50, 2001.
+ * Nicola, Shahabuddin, Nakayama, IEEE Trans. Reliability 50, 2001.
  */
 #include <math.h>
 #include <string.h>
@@ -69,8 +53,6 @@
 #define NO_WINDOW_S 3600.0 /* length of a window when nothing is scheduled */
 #define MOST_MASS   40.0   /* most expected failures of one timer in a window */
 #define BALANCED    0.3    /* part of the shares that is always balanced */
-#define EARLY       6.0    /* SIM_BIAS_EARLY: the usual time divided by this */
-#define LONG_REPAIR 3.0    /* SIM_BIAS_USUAL: at least the last recovery over this */
 #define NEARLY      0.99   /* of the patience: it is over, whatever the rounding */
 #define LATE_MASS   0.35   /* expected failures while a late segment doubles its age */
 
@@ -468,116 +450,4 @@ void sim_bias_account(struct sim_bias_player *player, double delay_s, uint32_t i
         path->log_ratio[k] +=
             log(raised_hazard(clocks, path, k, index) / clocks->hazard[index]);
     }
-}
-
-/* ---- Segments ---- */
-
-double sim_bias_weight(const struct sim_bias_plan *plan,
-                       const struct sim_bias_path *path)
-{
-    if (!path->is_biased) {
-        return path->weight;
-    }
-    double mixture = 0.0;
-
-    for (int k = 0; k < SIM_BIAS_STRATEGIES; k++) {
-        mixture += plan->odds[path->group][k] * exp(path->log_ratio[k]);
-    }
-    return path->weight / mixture;
-}
-
-/* Keeps the posterior odds of the strategies in the open segment, for learning. */
-static void keep_credit(const struct sim_bias_plan *plan, struct sim_bias_path *path)
-{
-    double mixture = 0.0;
-
-    if (path->n_steps == 0 || path->n_steps > SIM_BIAS_TRACE) {
-        /* An outage by the failure that closed the segment, or too many failures. */
-        return;
-    }
-    double *credit = path->step[path->n_steps - 1].credit;
-    for (int k = 0; k < SIM_BIAS_STRATEGIES; k++) {
-        credit[k] = plan->odds[path->group][k] * exp(path->log_ratio[k]);
-        mixture += credit[k];
-    }
-    for (int k = 0; k < SIM_BIAS_STRATEGIES; k++) {
-        credit[k] /= mixture;
-    }
-}
-
-void sim_bias_segment_close(const struct sim_bias_plan *plan,
-                            struct sim_bias_path *path)
-{
-    keep_credit(plan, path);
-    path->weight = sim_bias_weight(plan, path);
-    for (int k = 0; k < SIM_BIAS_STRATEGIES; k++) {
-        path->log_ratio[k] = 0.0;
-    }
-}
-
-double sim_bias_last_recovery_s(const struct sim_bias_player *player)
-{
-    const struct sim_run *run = &player->run;
-    double last_s = run->world->now_s;
-
-    for (uint32_t i = 0; i < player->plan->n_recoveries; i++) {
-        const double at_s = sim_timer_time(run, player->plan->recovery_slot[i]);
-        last_s = at_s > last_s ? at_s : last_s; /* not armed: NaN */
-    }
-    return last_s - run->world->now_s;
-}
-
-static uint32_t draw_strategy(const double *odds, double u)
-{
-    uint32_t k = 0;
-
-    for (; k + 1 < SIM_BIAS_STRATEGIES; k++) {
-        u -= odds[k];
-        if (u < 0.0) {
-            break;
-        }
-    }
-    return k;
-}
-
-/* The intensity that makes a failure likely within time_s; 0: no bias. */
-static double within(const struct sim_bias_plan *plan, double time_s)
-{
-    return time_s > 0.0 ? plan->mass / time_s : 0.0;
-}
-
-void sim_bias_segment_open(struct sim_bias_player *player)
-{
-    const struct sim_bias_plan *plan = player->plan;
-    struct sim_bias_path *path = &player->path;
-
-    for (int k = 0; k < SIM_BIAS_STRATEGIES; k++) {
-        path->log_ratio[k] = 0.0;
-        path->intensity[k] = 0.0;
-    }
-    player->clocks.is_current = false; /* the intensities are new */
-    path->strategy = draw_strategy(plan->odds[path->group],
-                                   sim_draw_uniform(sim_world_draw(&player->run)));
-    const double last_s = sim_bias_last_recovery_s(player);
-    const double learned_s = plan->healthy_in_s[path->group];
-    const double usual_s = learned_s > 0.0 ? learned_s : last_s;
-
-    path->opened_s = player->run.world->now_s;
-    path->patience_s = usual_s > 0.0 ? fmax(last_s, usual_s) : HUGE_VAL;
-    path->intensity[SIM_BIAS_LAST_RECOVERY] = within(plan, last_s);
-    path->intensity[SIM_BIAS_USUAL] = within(plan, fmax(usual_s, last_s / LONG_REPAIR));
-    path->intensity[SIM_BIAS_EARLY] = within(plan, usual_s / EARLY);
-}
-
-void sim_bias_note_failure(struct sim_bias_player *player, uint32_t ix, double at_s)
-{
-    const struct sim_bias_plan *plan = player->plan;
-    struct sim_bias_path *path = &player->path;
-
-    path->group = ix == UINT32_MAX ? plan->n_groups : plan->clock_group[ix];
-    if (path->n_steps < SIM_BIAS_TRACE) {
-        path->step[path->n_steps] = (struct sim_bias_step){
-            .at_s = at_s, .score = path->score[plan->focus], .group = path->group};
-    }
-    path->n_steps++;
 }

@@ -208,7 +208,8 @@ static bool want_more(struct pair *p)
 
 static bool is_sharp(const struct pair *p, struct sim_paired_goal goal)
 {
-    return p->half_width <= fmax(goal.relative * fabs(p->difference), goal.absolute);
+    return p->half_width <= fmax(goal.relative * fabs(p->difference), goal.absolute) ||
+           fabs(p->difference) + p->half_width < goal.negligible;
 }
 
 /* False: the study was stopped. The difference is NaN when this kind does not fit. */

@@ -114,7 +114,6 @@ static void begin_plan(struct sim_bias_plan *plan, struct sim_arena *arena,
                        struct sim_paired_side side)
 {
     static const struct sim_size_mix repair = {{0.4, 0.4, 0.2}};
-    static const struct sim_size_mix stall = {{0.1, 0.3, 0.6}};
     static const struct sim_size_mix step = {{0.94, 0.03, 0.03}};
     struct sim_study study = sim_study_default();
 
@@ -127,9 +126,9 @@ static void begin_plan(struct sim_bias_plan *plan, struct sim_arena *arena,
     for (uint32_t slot = 0; slot < side.model->n_slots; slot++) {
         const uint8_t cause = side.model->slot[slot].cause;
 
-        plan->size_mix[slot] = cause == SIM_NO_CAUSE                      ? step
-                               : side.model->traits.stalling >> cause & 1 ? stall
-                                                                          : repair;
+        if (cause == SIM_NO_CAUSE || (side.model->traits.stalling >> cause & 1) == 0) {
+            plan->size_mix[slot] = cause == SIM_NO_CAUSE ? step : repair;
+        }
     }
     for (uint32_t g = 0; g <= plan->n_groups; g++) {
         const double plain = plan->trait[g] == SIM_BIAS_BLANKET ? 1.0 : PLAIN_ODDS;

@@ -52,6 +52,7 @@
 #define ROUGH_WARM_EVENTS 150.0
 #define MEASURED_EVENTS   100.0  /* most events of the measured part of a visit */
 #define ENDLESS           200000 /* events after which an excursion is stopped */
+#define FEW_BATCHES       8
 #define USUAL_CLOCKS      100.0 /* most failure timers for which these events suffice */
 
 /* ---- Plan ---------------------------------------------------------------------------
@@ -197,6 +198,14 @@ static double size_of(const struct sim_bias_plan *plan)
                : 1.0;
 }
 
+/* A stall harms only when it is very long, which a pilot is too short to learn. */
+static bool is_stall(const struct sim_model *model, uint32_t slot)
+{
+    const uint8_t cause = model->slot[slot].cause;
+
+    return cause != SIM_NO_CAUSE && (model->traits.stalling >> cause & 1) != 0;
+}
+
 void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
                         const struct sim_model *model, const struct sim_study *study)
 {
@@ -227,9 +236,10 @@ void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
         sim_arena_calloc(arena, plan->n_clocks, sizeof *plan->clock_share);
     plan->size_mix = sim_arena_calloc(arena, model->n_slots, sizeof *plan->size_mix);
     for (uint32_t slot = 0; slot < model->n_slots; slot++) {
-        for (int k = 0; k < SIM_SIZE_ORDERS; k++) {
-            plan->size_mix[slot].share[k] = 1.0 / SIM_SIZE_ORDERS;
-        }
+        static const struct sim_size_mix even = {{1.0 / 3, 1.0 / 3, 1.0 / 3}};
+        static const struct sim_size_mix stall = {{0.1, 0.3, 0.6}};
+
+        plan->size_mix[slot] = is_stall(model, slot) ? stall : even;
     }
     for (uint32_t g = 0; g <= plan->n_groups; g++) {
         const double plain = least_plain(plan, g);
@@ -328,7 +338,7 @@ static void learn_sizes(struct sim_bias_plan *plan,
         const double *credit = learned->size_credit[slot].share;
         const double total = credit[0] + credit[1] + credit[2];
         double *share = plan->size_mix[slot].share;
-        if (!(total > 0.0)) {
+        if (!(total > 0.0) || is_stall(plan->model, slot)) {
             continue;
         }
         double sum = 0.0;
@@ -432,6 +442,22 @@ void sim_bias_plan_learn(struct sim_bias_plan *plan,
     sim_bias_allocate(plan, learned, n_visits);
     for (uint32_t s = 0; s < plan->model->n_services; s++) {
         sim_bias_plan_controls(plan, learned, s);
+    }
+}
+
+/* The first round of the usual batches often gives ten times the precision that was
+ * asked for. But it takes that many to meet rare placements, campaigns of drains that do
+ * harm, and the long outages that decide a verdict. */
+void sim_bias_plan_batches(struct sim_bias_plan *plan, const struct sim_study *study,
+                           const struct sim_bias_learned *learned)
+{
+    if (study->starts_are_alike != NULL && !(study->years > 0.0) &&
+        study->precision >= sim_study_default().precision && !plan->has_harmful_work &&
+        !(study->needed_share > 0.0) && !study->sensitivity && !study->all_causes &&
+        !study->first_year && learned->total->hit_weight > 0.0 &&
+        study->starts_are_alike(plan->model, plan->focus)) {
+        plan->n_batches = FEW_BATCHES;
+        sim_bias_allocate(plan, learned, SIM_BIAS_VISITS);
     }
 }
 

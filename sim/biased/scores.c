@@ -79,7 +79,7 @@ void sim_bias_score_time(struct sim_bias_player *player, double delay_s)
     if (path->meter.down == 0 && !is_degraded) {
         return;
     }
-    const double weighted_s = sim_bias_weight(player->plan, path) * delay_s;
+    const double weighted_s = sim_bias_weight(path) * delay_s;
     for (uint64_t left = path->meter.down; left != 0; left &= left - 1) {
         const uint32_t s = (uint32_t)__builtin_ctzll(left);
         double share[SIM_BATCH_CAUSES];
@@ -97,7 +97,7 @@ static void begin_outage(struct sim_bias_player *player, uint32_t s)
 {
     struct sim_bias_path *path = &player->path;
     struct sim_bias_service *service = &player->tally->service[s];
-    const double weight = sim_bias_weight(player->plan, path);
+    const double weight = sim_bias_weight(path);
     const double now_s = path->meter.began_s[s];
     const uint64_t bit = UINT64_C(1) << s;
 
@@ -117,7 +117,7 @@ static void begin_outage(struct sim_bias_player *player, uint32_t s)
 static void end_outage(struct sim_bias_player *player, uint32_t s)
 {
     struct sim_bias_path *path = &player->path;
-    const double weight = sim_bias_weight(player->plan, path);
+    const double weight = sim_bias_weight(path);
     const double duration_s = player->run.world->now_s - path->meter.began_s[s];
 
     if (duration_s > 0.0) { /* a loss ends the path at once, so it has no length */
@@ -136,7 +136,7 @@ void sim_bias_note_changes(struct sim_bias_player *player, uint32_t slot)
         sim_meter_look(&path->meter, &player->run, down, slot);
 
     if (path->is_biased && (change.begun >> player->plan->focus & 1) != 0) {
-        sim_bias_segment_close(player->plan, path);
+        sim_bias_segment_close(path);
         path->is_biased = false;
         sim_bias_control_begin(player);
     }
@@ -186,7 +186,7 @@ void sim_bias_sense_time(struct sim_bias_player *player, double delay_s, uint32_
     if (player->batch->sense == NULL) {
         return;
     }
-    const double weight = sim_bias_weight(player->plan, path);
+    const double weight = sim_bias_weight(path);
 
     sim_sense_pass(sense, &path->trail, &player->run, delay_s, slot,
                    player->batch->sense);
@@ -206,7 +206,7 @@ void sim_bias_sense_changes(struct sim_bias_player *player, bool was_down)
     sim_sense_look(sense, &path->trail, &player->run, path->meter.slot[sense->focus],
                    was_down, is_down);
     if (is_down && !was_down && player->run.model->is_absorbing) {
-        const double weight = sim_bias_weight(player->plan, path);
+        const double weight = sim_bias_weight(path);
 
         sim_sense_count_outage(sense, &path->trail, weight, player->batch->sense);
     }

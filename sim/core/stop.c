@@ -52,8 +52,9 @@ bool sim_study_is_decided(const struct sim_study *study, struct sim_estimate met
 {
     const double width = met.high - met.low;
     const double away = fabs(met.value - study->needed_share);
-    const bool is_apart =
-        met.low > study->needed_share || met.high < study->needed_share;
+    const double side =
+        met.value > study->needed_share ? met.value - met.low : met.high - met.value;
+    const bool is_apart = away > fmax(study->verdict_widen, 1.0) * side;
 
     return met.is_known && (width < CLOSE_CALL * (1.0 - study->needed_share) ||
                             (is_apart && width < fmax(away, SHARE_WIDTH)));

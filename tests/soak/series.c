@@ -6,6 +6,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "models/analysis/design_study.h"
 #include "sim/core/threads.h"
 #include "sim/study.h"
 
@@ -32,11 +33,15 @@ static void play_one(void *context, unsigned worker, uint64_t item, unsigned pla
     study.max_time_s = series->max_time_s;
     study.precision = series->precision;
     study.method = series->method;
-    outcome->has_failed = sim_study_run(series->model, &study, &result, &err) != 0;
+    study.is_thrifty = series->is_thrifty;
+    outcome->has_failed =
+        ha_study_run(series->model, &study, false, &result, &err) != 0;
     outcome->cpu_s = thread_s() - begin_s;
     if (!outcome->has_failed) {
         outcome->u = result.service[0].unavailability;
         outcome->years = result.simulated_years;
+        outcome->n_events = (double)result.n_events;
+        outcome->is_partial = result.is_partial;
         outcome->is_flagged = result.service[0].is_flagged;
         sim_result_release(&result);
     }

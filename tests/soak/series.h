@@ -16,7 +16,9 @@ struct soak_outcome {
     struct sim_estimate u; /* unavailability of service 0 */
     double years;
     double cpu_s;
+    double n_events;
     bool is_flagged;
+    bool is_partial;
     bool has_failed;
 };
 
@@ -25,6 +27,7 @@ struct soak_series {
     enum sim_method method;
     double precision;
     double max_time_s; /* 0: to the precision */
+    bool is_thrifty;   /* as in struct sim_study */
     struct soak_outcome outcome[SOAK_MAX_RUNS];
 };
 

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Does it matter to a service where its pods happen to start? */
+#ifndef HA_ALIKE_STARTS_H
+#define HA_ALIKE_STARTS_H
+
+#include "sim/model.h"
+
+/* True when the loss of equally many zones stops the service on each of 96 first
+ * placements. The model must be that of one design. The answer needs no seed. */
+bool ha_starts_are_alike(const struct sim_model *model, uint32_t service);
+
+#endif

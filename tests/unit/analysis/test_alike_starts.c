@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* How many histories a study begins with, and what a look for the share changes. */
+#include <criterion/criterion.h>
+
+#include "models/analysis/alike_starts.h"
+#include "models/analysis/slo_study.h"
+#include "models/analysis/target.h"
+
+static void load(struct ha_target *target, const char *file)
+{
+    const struct ha_design_request request = {.n_files = 1, .file = &file};
+    struct sim_err err = {0};
+
+    cr_assert_eq(ha_target_load(&request, target, &err), 0, "%s", err.message);
+}
+
+Test(alike_starts, need_a_spread_that_works)
+{
+    struct ha_target target;
+
+    load(&target, "configs/designs/guide.yaml");
+    cr_expect(!ha_starts_are_alike(target.model, 0));
+    ha_target_release(&target);
+    load(&target, "configs/designs/guide-corrected.yaml");
+    cr_expect(ha_starts_are_alike(target.model, 0));
+    ha_target_release(&target);
+}
+
+static struct ha_answer answer(const struct ha_target *target, const struct ha_slo *slo,
+                               uint32_t most_looks)
+{
+    struct sim_study study = sim_study_default();
+    struct ha_answer a = {.n_looks = 0};
+    struct sim_err err = {0};
+
+    study.budget_s = ha_slo_budget(slo, target->model->year_s);
+    cr_assert_eq(ha_answer_improve(&a, target->model, &study, slo,
+                                   &(struct ha_policy){.most_looks = most_looks}, &err),
+                 0);
+    return a;
+}
+
+/* Finds an SLO that one look leaves undecided, and not borderline. */
+static struct ha_answer open_answer(const struct ha_target *target, struct ha_slo *slo)
+{
+    struct sim_err err = {0};
+
+    cr_assert_eq(ha_slo_read("99.954", slo, &err), 0);
+    for (int i = 0;; i++) {
+        struct ha_answer a = answer(target, slo, 1);
+        const struct sim_estimate met = a.result.service->slo_met_share;
+
+        if (ha_slo_judge(slo, met) == HA_SLO_OPEN && !ha_slo_is_borderline(slo, met)) {
+            return a;
+        }
+        cr_assert_lt(i, 20);
+        ha_answer_release(&a);
+        slo->target_miss *= 0.99;
+    }
+}
+
+Test(share_look, sharpens_the_share_within_a_budget_and_keeps_the_mean)
+{
+    struct ha_slo slo = ha_slo_default();
+    struct ha_target target;
+
+    load(&target, "configs/designs/guide-corrected.yaml");
+
+    struct ha_answer one = open_answer(&target, &slo);
+    struct ha_answer more = answer(&target, &slo, 4);
+    const struct sim_service_result *a = one.result.service;
+    const struct sim_service_result *b = more.result.service;
+
+    cr_expect(more.has_share_look);
+    cr_expect_eq(b->unavailability.value, a->unavailability.value);
+    cr_expect_lt(b->slo_met_share.high - b->slo_met_share.low,
+                 a->slo_met_share.high - a->slo_met_share.low);
+    cr_expect_lt(more.result.n_events, one.result.n_events + 1500000);
+    ha_answer_release(&one);
+    ha_answer_release(&more);
+    ha_target_release(&target);
+}
