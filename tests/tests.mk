@@ -53,7 +53,7 @@ test-cli: $(B)/nines
 
 # The long statistical test. Shorter: make soak SOAK_SEEDS=100 SOAK_PARTS=designs
 SOAK_SEEDS ?= 1000
-SOAK_PARTS ?= exact traps small drills designs gains idle inputs plans published
+SOAK_PARTS ?= exact traps small drills designs steady verdicts gains idle inputs plans published
 SOAK = failed=0; for part in $(SOAK_PARTS); do $(B)/soak $$part $(SOAK_SEEDS) || failed=1; done; \
        echo; [ $$failed = 0 ] && echo 'Every row passes.' || { echo '**Some rows fail.**'; false; }
 

@@ -34,6 +34,7 @@
 #include "tests/soak/published.h"
 #include "tests/soak/series.h"
 #include "tests/soak/small.h"
+#include "tests/soak/steady.h"
 #include "tests/soak/uncertainty.h"
 #include "tests/support/problem.h"
 
@@ -230,6 +231,7 @@ static const struct {
     {"designs", .by_seeds = soak_designs},    {"idle", .fixed = soak_idle_nodes},
     {"inputs", .fixed = soak_uncertainty},    {"plans", .fixed = soak_plans},
     {"gains", .by_seeds = soak_gains},        {"published", .fixed = soak_published},
+    {"steady", .by_seeds = soak_steady},      {"verdicts", .by_seeds = soak_verdicts},
     {"references", .fixed = soak_references},
 };
 
