@@ -16,8 +16,9 @@
 static const struct kind {
     const char *name;
     bool (*fill)(const struct plot_designs *d, struct plot_chart *chart);
+    bool draws_downtime;
 } kinds[] = {
-#define PLOT_CHART(name) {#name, plot_chart_##name},
+#define PLOT_CHART(name, draws_downtime) {#name, plot_chart_##name, draws_downtime},
 #include "plots/charts.def"
 #undef PLOT_CHART
 };
@@ -52,6 +53,10 @@ static bool fill(const void *data, struct plot_chart *chart)
     const struct subject *s = data;
     const struct ha_finding *f = &s->designs.advised->finding;
 
+    if (s->kind->draws_downtime &&
+        (s->designs.advised->is_unreliable || s->designs.before->is_unreliable)) {
+        return false;
+    }
     snprintf(chart->method, sizeof(chart->method), "%.100s  ·  %.100s, seed %llu",
              f->target->design.measures_requests ? "downtime means failed requests"
                                                  : ha_service_words(ha_focus(f)->name),

@@ -16,7 +16,8 @@ struct plot_designs plot_designs_choose(const struct ha_advice *a, uint32_t most
         const bool is_needed = row == d.advised || row == d.before;
 
         d.n_all += !row->is_aside;
-        if (is_needed || (room > 0 && !row->is_aside)) {
+        d.n_unreliable += !row->is_aside && row->is_unreliable;
+        if (is_needed || (room > 0 && !row->is_aside && !row->is_unreliable)) {
             room -= !is_needed;
             d.row[d.n++] = row;
         }
@@ -29,8 +30,9 @@ void plot_designs_subline(const struct plot_designs *d, struct plot_chart *chart
 {
     char line[800];
 
-    snprintf(line, sizeof(line), "%s %u of the %u options are shown.", text, d->n,
-             d->n_all);
+    snprintf(line, sizeof(line), "%s %u of the %u options are shown%s.", text, d->n,
+             d->n_all,
+             d->n_unreliable > 0 ? "; unreliable estimates are left out" : "");
     plot_subline(chart, d->n < d->n_all ? line : text);
 }
 

@@ -13,14 +13,15 @@
 /* The rows of an advice that a chart has room for, in their order. */
 struct plot_designs {
     const struct ha_advice *advice;
-    uint32_t n, n_all; /* shown, and of how many */
+    uint32_t n, n_all;     /* shown, and of how many */
+    uint32_t n_unreliable; /* rows that are left out for that reason */
     const struct ha_advice_row *row[PLOT_MOST_DESIGNS];
     const struct ha_advice_row *advised;
     const struct ha_advice_row *before; /* what the user has now; may be `advised` */
 };
 
 /* Lays out a chart and writes its data. Returns false when there is nothing to draw. */
-#define PLOT_CHART(name)                                                               \
+#define PLOT_CHART(name, draws_downtime)                                               \
     bool plot_chart_##name(const struct plot_designs *d, struct plot_chart *chart);
 #include "plots/charts.def"
 #undef PLOT_CHART

@@ -29,9 +29,6 @@ static const struct cli_usage usage = {
         "one it is compared with; 4 SLO undecided; 130 interrupted.",
 };
 
-/* Designs often differ by a few per cent. */
-#define PRECISION 0.02
-
 /* For a gate on changes: is any design worse than the one it is compared with? An
  * unreliable estimate shows no difference, so it cannot pass. */
 static int worse_code(const struct ha_comparison *c)
@@ -158,6 +155,5 @@ int cmd_compare(int argc, char **argv)
         CLI_ROWS_TALK(&a.talk),
         CLI_ROWS_END};
 
-    a.effort.precision = a.effort.usual_precision = PRECISION;
     return cli_designs_command(&a, &usage, rows, 2);
 }

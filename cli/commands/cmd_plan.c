@@ -31,9 +31,6 @@ static const struct cli_usage usage = {
              "design meets\nthe SLO within the budget; 4 undecided; 130 interrupted.",
 };
 
-/* Designs often differ by a few per cent, as in `compare`. */
-#define PRECISION 0.02
-
 struct asked {
     struct cli_input input;
     struct cli_effort effort;
@@ -213,7 +210,6 @@ int cmd_plan(int argc, char **argv)
     struct asked a = {.effort = cli_effort_default(), .top = 3, .has_fixes = true};
     int code;
 
-    a.effort.precision = a.effort.usual_precision = PRECISION;
     code = parse(argc, argv, &a);
     if (code == CLI_PARSED) {
         code = plan_design(&a);

@@ -88,7 +88,7 @@ struct cli_effort cli_effort_default(void);
     {0, "years", CLI_OPT_NUMBER, &(q)->years, "N", NULL,                               \
      "simulate exactly N years"},                                                      \
     {0, "precision", CLI_OPT_SHARE, &(q)->precision, "SHARE", NULL,                    \
-     "stop at this half-width (default 5%; compare, plan 2%; sweep, fleet 10%)"},     \
+     "stop at this half-width (default 5%; sweep, fleet 10%)"},     \
     {0, "each-cause", CLI_OPT_FLAG, &(q)->is_each_cause, NULL, NULL,                   \
      "apply --precision also to each cause of 1 % of the downtime or more"},           \
     {0, "max-time", CLI_OPT_DURATION, &(q)->max_time_s, "TIME", NULL,                  \

@@ -1,19 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The order of an advice. The designs as written are simulated first, so their results
- * are those of a plain comparison. The path then tries the free fixes on the design
+ * The order of an advice. The designs as written are simulated first, and their totals
+ * are fitted to their differences. The path then tries the free fixes on the design
  * that the user has. All designs get those that do no harm, and one design is chosen.
  * The path leads there, and on by the steps that this design allows.
  */
 #include <math.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "models/advice/advice_internal.h"
 
 /* Designs that the user has not written are not simulated more precisely. */
 #define FINEST_FIXED 0.02
-#define SHARP_FRAC   0.2 /* of a difference: an interval as narrow is good enough */
 #define BUDGET_FRAC                                                                    \
     0.02 /* of the downtime that the SLO allows: it changes no verdict */
 
@@ -330,35 +328,6 @@ static uint32_t find_start(struct ha_advice *a, const struct ha_comparison *c)
     return a->n_designs > c->n ? c->n : 0;
 }
 
-/* Where two totals leave a difference vague, it is measured like a step. So the table
- * of differences agrees with the steps. */
-static void sharpen_difference(struct ha_advice *a, struct ha_difference *d)
-{
-    const struct ha_advice_design *before = &a->design[d->a];
-    const double year_s = before->written.answer.result.year_s;
-    const double level_s = total_s(&before->written).value;
-    const struct sim_estimate rough_s = ha_scaled(d->found.difference, year_s);
-
-    if (!(level_s > 0) || before->root->lint.design == NULL ||
-        ha_half_width(rough_s) <=
-            fmax(HA_SMALL_FRAC * level_s, SHARP_FRAC * fabs(rough_s.value))) {
-        return;
-    }
-    const struct sim_estimate gain_s = ha_waypoint_gain(
-        &a->waypoints, before->root, a->design[d->b].root, level_s, false);
-    const struct sim_estimate more_s =
-        ha_estimate_less((struct sim_estimate){0, 0, 0, true}, gain_s);
-
-    if (more_s.is_known && ha_half_width(more_s) < ha_half_width(rough_s)) {
-        d->found.difference = ha_scaled(more_s, 1 / year_s);
-        d->found.ratio = ha_estimate_plus((struct sim_estimate){1, 1, 1, true},
-                                          ha_scaled(more_s, 1 / level_s));
-        d->found.verdict = ha_verdict_of(more_s);
-        snprintf(d->found.how, sizeof(d->found.how),
-                 "both designs met the same forced failures");
-    }
-}
-
 int ha_advise(struct ha_advice *a, struct ha_comparison *c, struct ha_runner runner,
               struct ha_advice_wishes wishes, struct sim_err *err)
 {
@@ -377,12 +346,15 @@ int ha_advise(struct ha_advice *a, struct ha_comparison *c, struct ha_runner run
         d->written = c->variant[a->n_designs];
         d->written.n_given = c->n_common;
     }
-    rc = rc == 0 ? ha_advice_find(a, find_start(a, c), err) : rc;
     if (rc != 0) {
         return rc;
     }
-    for (uint32_t i = 0; i < c->n_differences && !a->waypoints.is_direct; i++) {
-        sharpen_difference(a, &c->difference[i]);
+    const uint32_t start = find_start(a, c);
+
+    ha_advice_fit(a, c);
+    rc = ha_advice_find(a, start, err);
+    if (rc != 0) {
+        return rc;
     }
     rc = ha_advice_find_gap(a, a->waypoints.is_direct ? NULL : &a->waypoints.runner,
                             err);

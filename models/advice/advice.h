@@ -33,9 +33,10 @@ struct ha_advice_row {
     struct sim_estimate downtime_s; /* a year */
     struct sim_estimate met_share;  /* of periods within the SLO */
     enum ha_verdict verdict;        /* HA_SLO_OPEN when no SLO is asked for */
-    bool is_borderline;             /* see ha_slo_is_borderline */
-    bool is_decided_by_guess;       /* the verdict is that under the other reading */
-    double usd_month;               /* ha_cost_among; 0 without `has_prices` */
+    bool is_unreliable;       /* its downtime: it is not drawn, and decides nothing */
+    bool is_borderline;       /* see ha_slo_is_borderline */
+    bool is_decided_by_guess; /* the verdict is that under the other reading */
+    double usd_month;         /* ha_cost_among; 0 without `has_prices` */
     const char *licensed; /* "embedded etcd" needs the commercial vCluster; or NULL */
     bool is_too_dear;     /* for the budget of a plan: it is not chosen */
     bool lacks_recovery;  /* it misses --rto or --rpo */

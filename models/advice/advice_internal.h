@@ -34,6 +34,10 @@ void ha_advice_begin(struct ha_advice *advice, struct ha_runner runner,
  * an answer. Fills the rows and the patch. Errors: SIM_ERR_MEMORY. */
 int ha_advice_find(struct ha_advice *advice, uint32_t start, struct sim_err *err);
 
+/* Fits the totals of the designs as written to their differences, and changes their
+ * results and the differences of the comparison to match. */
+void ha_advice_fit(struct ha_advice *advice, struct ha_comparison *comparison);
+
 /* Fills the rows from the designs. */
 void ha_advice_list_rows(struct ha_advice *advice);
 

@@ -5,6 +5,7 @@
 
 #include "models/text/estimate_text.h"
 #include "models/advice/advice_internal.h"
+#include "models/analysis/fitted_totals.h"
 #include "models/design/app_reading.h"
 
 const char *ha_replicas_name(struct sim_arena *arena, const struct ha_design *design,
@@ -99,6 +100,8 @@ static struct ha_advice_row *add(struct ha_advice *a, const struct ha_advice_des
         .licensed =
             store != NULL && ha_store_needs_license(store) ? store->title : NULL,
         .is_added = d->is_added,
+        .is_unreliable =
+            s->is_flagged && s->unavailability.value > 0 && !(w->twin->fitted_s > 0),
         .is_unreachable = ha_lint_unreachable(&w->lint) != NULL,
         .is_too_dear = d->is_too_dear,
         .lacks_recovery = !ha_recovery_meets(&f.target->recovery, &wishes->objectives),
@@ -130,6 +133,35 @@ static void add_rules(struct ha_advice *a, struct ha_words *rules,
     }
 }
 
+static void *copy_of(struct ha_advice *a, const void *from, size_t bytes)
+{
+    return bytes > 0 ? memcpy(sim_arena_alloc(&a->arena, bytes), from, bytes) : NULL;
+}
+
+/* A row whose downtime comes from steps gets a copy of its result, so that its causes
+ * add up to that downtime. */
+static void set_downtime(struct ha_advice *a, struct ha_advice_row *row,
+                         struct sim_estimate downtime_s)
+{
+    const struct sim_result *own = row->finding.result;
+    const bool is_moved =
+        downtime_s.is_known && downtime_s.value != row->downtime_s.value;
+
+    row->downtime_s = downtime_s;
+    if (!is_moved) {
+        return;
+    }
+    struct sim_result *copy = copy_of(a, own, sizeof(*own));
+
+    copy->service = copy_of(a, own->service, own->n_services * sizeof(*own->service));
+
+    struct sim_service_result *s = &copy->service[row->finding.focus];
+
+    s->cause = copy_of(a, s->cause, s->n_causes * sizeof(*s->cause));
+    ha_service_move(s, ha_scaled(downtime_s, 1 / own->year_s));
+    row->finding.result = copy;
+}
+
 static void add_design(struct ha_advice *a, struct ha_advice_design *d, bool is_chosen)
 {
     const uint32_t first = a->n;
@@ -156,7 +188,9 @@ static void add_design(struct ha_advice *a, struct ha_advice_design *d, bool is_
         d->downtime_s.value < (1 - HA_SMALL_FRAC) * row->downtime_s.value) {
         row->met_share = (struct sim_estimate){.is_known = false};
     }
-    row->downtime_s = row->is_fixed || is_chosen ? d->downtime_s : row->downtime_s;
+    if (row->is_fixed || (is_chosen && !(row->waypoint->twin->fitted_s > 0))) {
+        set_downtime(a, row, d->downtime_s);
+    }
     d->row = a->n - 1;
 }
 
@@ -186,6 +220,17 @@ enum sim_verdict ha_verdict_of(struct sim_estimate more)
     return more.high < 0 ? SIM_VERDICT_BETTER : SIM_VERDICT_NONE_SHOWN;
 }
 
+/* Two totals may be joined by other pairs than the one that was measured. Then their
+ * difference counts, and the interval grows by the disagreement. */
+static struct sim_estimate span(struct sim_estimate measured, double of_totals)
+{
+    const double apart = of_totals - measured.value;
+
+    return (struct sim_estimate){
+        of_totals, of_totals - hypot(measured.value - measured.low, apart),
+        of_totals + hypot(measured.high - measured.value, apart), true};
+}
+
 /* The difference that the advice went by, where two rows have one. */
 static void find_difference(struct ha_advice *a, struct ha_advice_row *row)
 {
@@ -203,6 +248,7 @@ static void find_difference(struct ha_advice *a, struct ha_advice_row *row)
                                 chosen->downtime_s.value, true);
     }
     if (more.is_known) {
+        more = span(more, row->downtime_s.value - chosen->downtime_s.value);
         row->against.difference = ha_scaled(more, 1 / year_s);
         row->against.verdict = ha_verdict_of(more);
     }

@@ -15,6 +15,7 @@
 struct ha_difference {
     uint32_t a, b;
     struct sim_comparison found; /* b - a */
+    bool is_measured; /* in a pair of its own, and not from the two studies */
 };
 
 struct ha_comparison {

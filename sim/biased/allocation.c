@@ -27,15 +27,16 @@
 
 #include "sim/biased/biased_internal.h"
 
-#define CAUSE_COUNTS    0.01 /* causes with a smaller share need not be precise */
-#define SAFE_Z          3.0  /* half-width over standard error, with a reserve */
-#define EVEN            0.3  /* part of the effort that every group gets alike */
-#define LEAST_COPIES    4.0  /* excursions in a visit that carry all the downtime */
-#define LEAST_MIXED     6.0  /* excursions in a visit whose first event varies */
-#define ROUGH_MIXED     4.0  /* LEAST_MIXED of a rough study */
-#define LEAST_STALLS    4.0 /* followed in a visit, of a group that stalls recoveries */
-#define HARMFUL_STALLS  24.0  /* LEAST_STALLS, once stalls have shown harm */
-#define HARMFUL_EXITS   800.0 /* events of exits in a visit, once they have shown harm */
+#define CAUSE_COUNTS   0.01 /* causes with a smaller share need not be precise */
+#define SAFE_Z         3.0  /* half-width over standard error, with a reserve */
+#define EVEN           0.3  /* part of the effort that every group gets alike */
+#define LEAST_COPIES   4.0  /* excursions in a visit that carry all the downtime */
+#define LEAST_MIXED    6.0  /* excursions in a visit whose first event varies */
+#define ROUGH_MIXED    4.0  /* LEAST_MIXED of a rough study */
+#define LEAST_STALLS   4.0  /* followed in a visit, of a group that stalls recoveries */
+#define HARMFUL_STALLS 24.0 /* LEAST_STALLS, once stalls have shown harm */
+/* events of exits in a visit, once they have shown harm */
+#define HARMFUL_EXITS   800.0
 #define SOME_HARM       0.003 /* share of the downtime */
 #define FOR_OUTAGES     0.3   /* over the precision: followed in a batch for outages */
 #define MOST_FOR_OTHERS 200.0 /* events of a group in a visit for the other numbers */
@@ -266,9 +267,10 @@ static bool has_harmful_work(const struct goal *goal)
     return goal->plan->n_planned > 0 && share > SOME_HARM;
 }
 
-/* Planned work is a long outage only when it meets a long stall, a failure or a step that
- * hangs. A run that follows few stalls and exits would stop early and too low, or go on
- * for long after one such outage. So they get more once they have shown some harm. */
+/* Planned work is a long outage only when it meets a long stall, a failure or a step
+ * that hangs. A run that follows few stalls and exits would stop early and too low, or
+ * go on for long after one such outage. So they get more once they have shown some
+ * harm. */
 static double followed_for_work(const struct goal *goal, uint32_t g, double events)
 {
     const struct sim_bias_plan *plan = goal->plan;

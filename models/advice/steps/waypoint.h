@@ -33,6 +33,7 @@ struct ha_waypoint {
     struct ha_waypoint *files; /* the waypoint before all changes */
     struct ha_waypoint *twin;  /* the first one with an equal model: it is simulated */
     const struct ha_variant *answered; /* of a twin: has its result; or NULL */
+    double fitted_s; /* of a twin: its downtime a year in a comparison; or 0 */
     /* Private. */
     struct ha_waypoint *next, *other_reading;
     bool knows_losses;

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/analysis/fitted_totals.h"
 #include "models/drills/survival.h"
 #include "models/variants/difference.h"
 #include "models/advice/steps/waypoint.h"
@@ -76,9 +77,9 @@ static struct sim_estimate direct_gain(struct ha_waypoints *all,
     return saved_s;
 }
 
-struct sim_estimate ha_waypoint_gain(struct ha_waypoints *all, struct ha_waypoint *from,
-                                     struct ha_waypoint *to, double level_s,
-                                     bool is_screening)
+static struct sim_estimate measure(struct ha_waypoints *all, struct ha_waypoint *from,
+                                   struct ha_waypoint *to, double level_s,
+                                   bool is_screening)
 {
     /* Commands know the downtime with different precision. Rounded, it is equal in all
      * of them, and so is the gain. */
@@ -104,6 +105,17 @@ struct sim_estimate ha_waypoint_gain(struct ha_waypoints *all, struct ha_waypoin
 
     return (struct sim_estimate){-more.value * year_s, -more.high * year_s,
                                  -more.low * year_s, more.is_known};
+}
+
+struct sim_estimate ha_waypoint_gain(struct ha_waypoints *all, struct ha_waypoint *from,
+                                     struct ha_waypoint *to, double level_s,
+                                     bool is_screening)
+{
+    const struct sim_estimate gain_s = measure(all, from, to, level_s, is_screening);
+
+    return from->twin->fitted_s > 0 && to->twin->fitted_s > 0
+               ? ha_estimate_moved(gain_s, from->twin->fitted_s - to->twin->fitted_s)
+               : gain_s;
 }
 
 /* ---- losses ---- */

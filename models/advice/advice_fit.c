@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * One figure for each design of a comparison. Its total is fitted to all studies and
+ * pairs before any step is tried (models/analysis/fitted_totals.h). So the rows, their
+ * differences and the steps all begin with the same figures.
+ */
+#include <math.h>
+#include <stdio.h>
+
+#include "models/advice/advice_internal.h"
+#include "models/analysis/fitted_totals.h"
+
+#define SHARP_FRAC 0.2 /* of a difference: an interval as narrow is good enough */
+
+static_assert(HA_MOST_DESIGNS < HA_MOST_FITTED, "with the design of the files");
+
+static struct sim_service_result *service_of(const struct ha_advice_design *d)
+{
+    return &d->written.answer.result.service[d->written.focus];
+}
+
+/* Where two totals leave a difference vague, it is measured like a step. */
+static void sharpen(struct ha_advice *a, struct ha_difference *d)
+{
+    const struct ha_advice_design *before = &a->design[d->a];
+    const struct ha_advice_design *after = &a->design[d->b];
+    const double year_s = before->written.answer.result.year_s;
+    const double level_s = service_of(before)->unavailability.value * year_s;
+    const struct sim_estimate rough_s = ha_scaled(d->found.difference, year_s);
+    const bool is_flagged =
+        service_of(before)->is_flagged || service_of(after)->is_flagged;
+
+    if (a->waypoints.is_direct || !(level_s > 0) || before->root->lint.design == NULL ||
+        (!is_flagged &&
+         ha_half_width(rough_s) <=
+             fmax(HA_SMALL_FRAC * level_s, SHARP_FRAC * fabs(rough_s.value)))) {
+        return;
+    }
+    const struct sim_estimate more_s = ha_estimate_less(
+        sim_estimate_exact(0),
+        ha_waypoint_gain(&a->waypoints, before->root, after->root, level_s, false));
+
+    if (more_s.is_known &&
+        (is_flagged || ha_half_width(more_s) < ha_half_width(rough_s))) {
+        d->found.difference = ha_scaled(more_s, 1 / year_s);
+        d->is_measured = true;
+        snprintf(d->found.how, sizeof(d->found.how),
+                 "both designs met the same forced failures");
+    }
+}
+
+/* A difference that comes from an unreliable study says nothing. */
+static struct ha_fit_pair pair_of(struct ha_advice *a, struct ha_difference *d)
+{
+    sharpen(a, d);
+
+    struct ha_fit_pair pair = {d->a, d->b, d->found.difference};
+
+    pair.more.is_known &=
+        d->is_measured || !(service_of(&a->design[d->a])->is_flagged ||
+                            service_of(&a->design[d->b])->is_flagged);
+    return pair;
+}
+
+static void take_totals(struct ha_difference *d, const struct ha_fit_total *total)
+{
+    struct sim_comparison *found = &d->found;
+    const double base = total[d->a].total.value;
+    const double other = total[d->b].total.value;
+
+    if (!total[d->a].is_fitted || !total[d->b].is_fitted) {
+        return;
+    }
+    found->difference = ha_estimate_moved(found->difference, other - base);
+    found->verdict = ha_verdict_of(found->difference);
+    found->ratio = d->is_measured || !(found->ratio.value > 0)
+                       ? ha_estimate_plus(sim_estimate_exact(1),
+                                          ha_scaled(found->difference, 1 / base))
+                       : ha_scaled(found->ratio, other / base / found->ratio.value);
+    found->ratio.low = fmax(found->ratio.low, 0);
+}
+
+void ha_advice_fit(struct ha_advice *a, struct ha_comparison *c)
+{
+    struct ha_fit_total total[HA_MOST_FITTED];
+    struct ha_fit_pair pair[HA_MOST_FITTED];
+    uint32_t n_pairs = 0;
+
+    /* Plain runs of equal length are their own pairs, and systems differ by factors. */
+    if (a->n_designs < 2 || !c->target[0].has_design ||
+        (a->waypoints.is_direct &&
+         a->waypoints.runner.study.method == SIM_METHOD_CRUDE)) {
+        return;
+    }
+    for (uint32_t i = 0; i < a->n_designs; i++) {
+        struct ha_advice_design *d = &a->design[i];
+
+        d->root = ha_waypoint_of(&a->waypoints, &d->written);
+        total[i] = (struct ha_fit_total){.total = service_of(d)->unavailability,
+                                         .is_unreliable = service_of(d)->is_flagged};
+    }
+    for (; n_pairs < c->n_differences; n_pairs++) {
+        pair[n_pairs] = pair_of(a, &c->difference[n_pairs]);
+    }
+    if (a->n_designs > c->n) { /* the design of the files */
+        const struct ha_finding files = ha_variant_finding(&a->design[c->n].written);
+        struct ha_difference d = {.a = c->n, .b = 0};
+
+        ha_compare(&files, &c->finding[0], &d.found);
+        pair[n_pairs++] = pair_of(a, &d);
+    }
+    ha_totals_fit(total, a->n_designs, pair, n_pairs);
+    for (uint32_t i = 0; i < a->n_designs; i++) {
+        if (total[i].is_fitted) {
+            ha_service_move(service_of(&a->design[i]), total[i].total);
+            a->design[i].root->twin->fitted_s =
+                total[i].total.value * a->design[i].written.answer.result.year_s;
+        }
+    }
+    for (uint32_t i = 0; i < c->n_differences; i++) {
+        take_totals(&c->difference[i], total);
+    }
+}
