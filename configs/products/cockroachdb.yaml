@@ -6,7 +6,7 @@ name: cockroachdb
 title: CockroachDB
 recognise:
   images: [cockroach, cockroachdb]
-  marks: [--join, "cockroach start ", " start --"]
+  marks: [--join=, "cockroach start ", " start --"]
   unless: [start-single-node]
 behaviour: copies
 traits: [holdsState, readinessNeedsPeers]

@@ -8,7 +8,7 @@ like: consul
 priority: 1
 recognise:
   images: [consul, consul-enterprise]
-  marks: [server=true, bootstrap_expect, " -server"]
+  marks: [server=true, bootstrap_expect, " -server="]
   moreMarks: [image=consul tag=1.4., image=consul tag=1.5., image=consul tag=1.6.,
               image=consul tag=1.7., image=consul tag=1.8., image=consul tag=1.9.]
 failover: {range: [11.7s, 20.2s], mean: 15.6s, meanOfFive: 15.6s}

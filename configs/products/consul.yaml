@@ -6,8 +6,8 @@ name: consul
 title: Consul
 recognise:
   images: [consul, consul-enterprise]
-  marks: [server=true, bootstrap_expect, component=server, " -server"]
-  moreMarks: [server=true, bootstrap_expect, " -server", "app=consul ", "name=consul "]
+  marks: [server=true, bootstrap_expect, "component=server ", " -server="]
+  moreMarks: [server=true, bootstrap_expect, " -server=", "app=consul ", "name=consul "]
 behaviour: quorum
 traits: [holdsState, readinessNeedsPeers]
 failover:

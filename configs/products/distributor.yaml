@@ -6,7 +6,7 @@ name: distributor
 title: distributors of Loki, Tempo or Mimir
 recognise:
   images: [loki, grafana-loki, tempo, grafana-tempo, mimir, grafana-mimir, cortex]
-  marks: ["component=distributor ", -target=distributor]
+  marks: ["component=distributor ", "-target=distributor "]
 behaviour: replicas
 traits: [mayBeDeployment]
 store: ingesters

@@ -7,7 +7,7 @@ title: ingesters of Loki, Tempo or Mimir
 recognise:
   images: [loki, grafana-loki, tempo, grafana-tempo, mimir, grafana-mimir, cortex]
   marks: ["component=ingester ", component=ingester-zone, "component=write ",
-          "component=single-binary ", -target=ingester, -target=write]
+          "component=single-binary ", "-target=ingester ", "-target=write "]
 behaviour: copies
 traits: [holdsState]
 store: ingesters

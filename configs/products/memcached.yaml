@@ -5,5 +5,5 @@ name: memcached
 title: Memcached
 recognise: {mainImages: [memcached]}
 behaviour: replicas
-traits: [holdsState, optional, mayBeDeployment]
+traits: [optional, mayBeDeployment]
 source: clients divide the keys, and a lost key is a miss; memcached.org

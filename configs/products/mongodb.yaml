@@ -10,8 +10,9 @@ recognise:
            percona-server-mongodb]
   marks: [REPLICA_SET_MODE=, replica_set_name=, replSet, automation-mongod]
 onlyVotes:
-  marks: [component=arbiter, REPLICA_SET_MODE=arbiter, "nameEnd=arb ", nameEnd=arbiter,
-          component=hidden, nameEnd=hidden]
+  marks: ["component=arbiter ", REPLICA_SET_MODE=arbiter, "nameEnd=arb ",
+          "nameEnd=arbiter ",
+          "component=hidden ", "nameEnd=hidden "]
 behaviour: quorum
 traits: [holdsState]
 failover:

@@ -6,7 +6,7 @@ name: nats
 title: NATS JetStream
 recognise:
   images: [nats]
-  marks: ["jetstream={", jetstream=enable, --jetstream, " -js"]
+  marks: ["jetstream={", jetstream=enable, --jetstream, " -js="]
 behaviour: quorum
 traits: [holdsState]
 failover: {range: [4s, 9s], mean: 5.7s, meanOfFive: 5s}

@@ -7,7 +7,7 @@ name: redis-sentinel
 title: Redis Sentinel
 recognise:
   images: [redis, valkey]
-  marks: [redis-sentinel, valkey-sentinel, --sentinel]
+  marks: [redis-sentinel, valkey-sentinel, --sentinel=]
   moreMarks: [image=redis-sentinel, image=valkey-sentinel, redis-server, valkey-server]
 behaviour: leader
 traits: [holdsState]

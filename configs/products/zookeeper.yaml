@@ -6,7 +6,9 @@ name: zookeeper
 title: ZooKeeper
 recognise:
   - images: [zookeeper, cp-zookeeper, kubernetes-zookeeper]
-  - {images: [pulsar, pulsar-all], marks: ["component=zookeeper ", bin/pulsar zookeeper]}
+  - {images: [pulsar, pulsar-all], marks: ["component=zookeeper "]}
+  - {images: [pulsar, pulsar-all], marks: [bin/pulsar zookeeper],
+     unless: ["component=broker ", "component=bookie ", "component=proxy "]}
 refuse: {marks: [":observer"]}
 because: some of its servers are observers
 behaviour: quorum

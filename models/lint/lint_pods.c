@@ -163,9 +163,20 @@ static void raise_maximum(struct ha_lint *lint, const char *path, uint32_t n)
 
 const char *ha_lint_why_not_more(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
-    const char *why = pods->workload->why_not_more;
+    const struct ha_workload *w = pods->workload;
+    const struct ha_program *p = ha_main_program(lint->design, w);
 
-    return why != NULL ? HA_LINT_TEXT(lint, "; more replicas are no fix: %s", why) : "";
+    if (w->why_not_more == NULL) {
+        return "";
+    }
+    if (p->is_assumed && !p->holds_state && !p->is_singleton && !w->is_daemonset) {
+        return HA_LINT_TEXT(
+            lint,
+            "; more replicas are no fix, unless its pods can work side by "
+            "side (--set workloads.%s.scales=true): %s",
+            ha_escaped_key(lint->arena, w->name), w->why_not_more);
+    }
+    return HA_LINT_TEXT(lint, "; more replicas are no fix: %s", w->why_not_more);
 }
 
 void ha_lint_fix_replicas(struct ha_lint *lint, const struct ha_lint_pods *pods,

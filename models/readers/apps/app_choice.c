@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The judged service is the one that users reach. If no object says which that is, it
- * is a guess: the top of the dependencies, else a store that elects a leader.
+ * is a guess: a front end by its name, else the top of the dependencies, else a store
+ * that elects a leader. Workers, tools and consoles come last.
  *
  * The choice must not depend on numbers of replicas, or the variants of one design
  * would be judged by different services.
@@ -11,11 +12,17 @@
 #include <string.h>
 
 #include "models/readers/apps/app_hosts.h"
-#include "models/readers/apps/app_parts.h"
+#include "models/readers/apps/app_purpose.h"
 
 #define SIDE_NAMES                                                                     \
     "exporter|cleanup|default-backend|defaultbackend|canary|-console|agent$"           \
     "|" HA_METRICS_NAMES
+#define FRONT_WORDS "web|webserver|www|frontend|front|gateway|proxy|public"
+#define PAGE_NAMES  "-ui$|-ui-|-webui|-dashboard$|-admin$"
+#define CONSOLE_NAMES                                                                  \
+    "pgadmin|adminer|phpmyadmin|mongo-express|redisinsight|redis-commander|kafdrop|"   \
+    "kafka-ui|akhq|flower$"
+#define WORKER_NAMES "worker|sidekiq|celery|consumer"
 
 enum reach { BY_NOTHING, BY_WEBHOOK, BY_NODE_PORT, BY_BALANCER, BY_ROUTE };
 
@@ -111,28 +118,108 @@ static void find_entries(struct ha_app *app)
 
 /* ---- the order ---- */
 
-static uint32_t rank(const struct ha_app_service *s)
+static bool is_store(const struct ha_app_part *part)
+{
+    return (part->traits & HA_PRODUCT_HOLDS_STATE) != 0 || part->store != NULL;
+}
+
+static bool is_front_name(const struct ha_app_service *s)
+{
+    const struct ha_yaml *labels =
+        ha_yaml_at(s->part[0]->object, "spec.template.metadata.labels");
+    const char *dash = strrchr(s->name, '-');
+    const char *last = dash != NULL ? dash + 1 : s->name;
+
+    return !s->is_headless && ha_app_is(s->object, "Service") &&
+           (ha_piece_is((struct ha_piece){last, strlen(last)}, FRONT_WORDS) ||
+            ha_has_any(s->name, "front-end$") ||
+            strcmp(ha_yaml_text(ha_yaml_get(labels, "app.kubernetes.io/instance"), ""),
+                   s->name) == 0);
+}
+
+/* The page of a store, or of a service that is itself a way in. A page in front of an
+ * API is what users reach. */
+static bool is_console(const struct ha_app_service *s)
+{
+    const struct ha_app_part *part = s->part[0];
+    bool is_beside = part->workload.is_statefulset && ha_has_any(s->name, PAGE_NAMES);
+    bool has_api = false;
+
+    for (const struct ha_app_mention *m = part->mention; m != NULL; m = m->next) {
+        const bool is_shown = is_store(m->service->part[0]) ||
+                              m->service->part[0]->workload.is_statefulset ||
+                              ha_has_any(m->service->name, "frontend$");
+
+        is_beside = is_beside || (m->why_not == NULL && is_shown &&
+                                  (ha_app_is_called(part, PAGE_NAMES) ||
+                                   strstr(ha_app_image(part), "/ui:") != NULL));
+        has_api = has_api || (m->why_not == NULL && !is_shown);
+    }
+    return ha_app_is_called(part, CONSOLE_NAMES) || (is_beside && !has_api);
+}
+
+static bool is_side(const struct ha_app_service *s)
+{
+    return ha_has_any(s->name, SIDE_NAMES) || s->is_optional ||
+           ha_app_is_tool(s->part[0]) || ha_app_makes_load(s->part[0]) || is_console(s);
+}
+
+/* It takes its work from a queue: no Service gives it an address. */
+static bool is_worker(const struct ha_app_service *s)
+{
+    const struct ha_app_part *part = s->part[0];
+
+    return ha_has_any(part->workload.name, WORKER_NAMES) ||
+           (part->workload.service == NULL && s->n_parts == 1 && !is_store(part) &&
+            strcmp(part->behaviour, "replicas") == 0);
+}
+
+/* One flag for each part: another one needs it, which is no worker, tool or console. */
+static bool *find_called(const struct ha_app *app)
+{
+    bool *is_called = sim_arena_calloc(app->in.arena, app->n_parts, sizeof(bool));
+
+    for (uint32_t i = 0; i < app->n_services; i++) {
+        const struct ha_app_service *s = &app->service[i];
+        const bool counts = !is_side(s) && !is_worker(s);
+
+        for (uint32_t k = 0; k < s->n_needs; k++) {
+            is_called[s->need[k]->part[0] - app->part] = true;
+        }
+        for (const struct ha_app_mention *m = s->part[0]->mention;
+             counts && !s->is_corrected && m != NULL; m = m->next) {
+            is_called[m->service->part[0] - app->part] |= m->why_not == NULL;
+        }
+    }
+    return is_called;
+}
+
+/* `has_lone_store`: nothing is seen to need some quorum. A front end that needs nothing
+ * may then be only its client. */
+static uint32_t rank(const struct ha_app_service *s, bool is_called,
+                     bool has_lone_store)
 {
     const struct ha_app_part *part = s->part[0];
     const bool is_elected =
         strcmp(part->behaviour, "replicas") != 0 && s->role == HA_ROLE_PROGRAM;
-    const bool is_side = ha_has_any(s->name, SIDE_NAMES) || s->is_optional;
     const bool is_front =
         s->n_parts > 1 && !s->is_headless && ha_app_is(s->object, "Service");
     /* Each test counts more than all later ones. */
-    const bool tests[] = {!is_side,
-                          s->n_named > 0 && part->has_service &&
-                              !s->is_needed, /* the top */
-                          s->reach > BY_NOTHING && s->n_named > 0,
-                          (is_elected && part->workload.is_statefulset) ||
-                              (is_front && part->store != NULL),
-                          part->has_service || is_elected,
-                          !ha_app_is(part->object, "DaemonSet"),
-                          s->role == HA_ROLE_PROGRAM,
-                          is_front,
-                          strcmp(s->name, part->workload.name) == 0,
-                          !s->is_headless};
-    uint32_t sum = is_side ? s->reach / BY_ROUTE : s->reach;
+    const bool tests[] = {
+        !is_side(s),
+        !is_worker(s) && !(is_store(part) && s->is_needed),
+        is_front_name(s) && !is_called && (s->n_named > 0 || !has_lone_store),
+        s->n_named > 0 && part->has_service && !is_called, /* the top */
+        s->reach > BY_NOTHING && s->n_named > 0,
+        (is_elected && part->workload.is_statefulset) ||
+            (is_front && part->store != NULL),
+        part->has_service || is_elected,
+        !ha_app_is(part->object, "DaemonSet"),
+        s->role == HA_ROLE_PROGRAM,
+        is_front,
+        strcmp(s->name, part->workload.name) == 0,
+        !s->is_headless};
+    uint32_t sum = is_side(s) ? s->reach / BY_ROUTE : s->reach;
 
     for (size_t i = 0; i < sizeof(tests) / sizeof(tests[0]); i++) {
         sum = 2 * sum + tests[i];
@@ -164,8 +251,22 @@ void ha_app_rank_services(struct ha_app *app)
     app->ranked = sim_arena_calloc(app->in.arena, app->n_services,
                                    sizeof(struct ha_app_service *));
     find_entries(app);
+
+    const bool *is_called = find_called(app);
+    bool has_lone_store = false;
+
     for (uint32_t i = 0; i < app->n_services; i++) {
-        app->service[i].rank = rank(&app->service[i]);
+        const struct ha_app_part *part = app->service[i].part[0];
+
+        has_lone_store =
+            has_lone_store ||
+            (strcmp(part->behaviour, "quorum") == 0 && part->store == NULL &&
+             part->workload.is_statefulset && !is_called[part - app->part]);
+    }
+    for (uint32_t i = 0; i < app->n_services; i++) {
+        app->service[i].rank =
+            rank(&app->service[i], is_called[app->service[i].part[0] - app->part],
+                 has_lone_store);
         app->ranked[i] = &app->service[i];
     }
     qsort(app->ranked, app->n_services, sizeof(struct ha_app_service *), compare);
@@ -244,11 +345,14 @@ static const char *why_judged(const struct ha_app *app)
 
 static void note_choice(struct ha_app *app)
 {
+    bool *is_listed = sim_arena_calloc(app->in.arena, app->n_parts, sizeof(bool));
     const char *others = "";
     uint32_t n = 0;
 
+    is_listed[app->judged->part[0] - app->part] = true;
     for (uint32_t i = 0; i < app->n_services && n <= HA_MOST_NAMED; i++) {
-        if (app->ranked[i]->part[0] != app->judged->part[0]) {
+        if (!is_listed[app->ranked[i]->part[0] - app->part]) {
+            is_listed[app->ranked[i]->part[0] - app->part] = true;
             others = ha_app_joined(app, others, n++, app->ranked[i]->name);
         }
     }

@@ -2,7 +2,7 @@
 /*
  * A word is a host if its form or its key says so:
  *
- *   form   redis://cache  user@db  db:5432  db.shop.svc  db-0.db
+ *   form   redis://cache  user@db  db:5432  db.shop.svc  db-0.db  _pg._tcp.db
  *   key    DB_HOST=db  --server db  host: db  <host>db</host>
  *
  * So DB_NAME=postgres, image: redis:7, /var/lib/redis and api.example.com name none.
@@ -218,6 +218,9 @@ static bool read_word(const struct scan *s, struct ha_piece word)
 
     if (n == 0 || is_other_part(s, word)) {
         return true;
+    }
+    if (n > 2 && ha_piece_is(label[1], "_tcp|_udp|_sctp")) { /* an SRV record */
+        return offer(s, label + 2, n - 2, (struct ha_piece){"", 0}, true);
     }
     return (n > 1 && is_pod(label[0]) && offer(s, label + 1, n - 1, label[0], true)) ||
            offer(s, label, n, (struct ha_piece){"", 0}, is_written_as_host(s, word)) ||

@@ -9,6 +9,7 @@
 
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/app_parts.h"
+#include "models/readers/apps/app_purpose.h"
 #include "models/readers/apps/app_texts.h"
 
 /* A blank matches the beginning of a word: " otel" is not in " hotel url". */
@@ -18,14 +19,17 @@
 #define OPTIONAL_KEYS                                                                  \
     " otel| otlp| jaeger| zipkin| tracing| traces| telemetry| statsd| prometheus|"     \
     " metrics| sentry| logstash| fluent| syslog| smtp| mail| email|cache| trivy| "     \
-    "scanner"
+    "scanner| log | logs| logging| loki| scrape"
+/* An event store or a queue of events is needed, so these count only for others. */
+#define EVENT_KEYS " event sink| events addr| events endpoint| events receiver"
 #define OPTIONAL_NAMES                                                                 \
     "jaeger|zipkin|statsd|exporter|smtp|memcached|trivy|" HA_METRICS_NAMES
 #define PEER_KEYS   "seed|peer|join|member|gossip|discovery|cluster|replica"
+#define PROXY_KEYS  "upstream|proxy pass|backend"
 #define LEADER_KEYS "master|primary"
 
 static const char optional[] =
-    "caches, tracing, metrics and mail are taken as optional";
+    "caches, logs, events, tracing, metrics and mail are taken as optional";
 
 struct search {
     struct ha_app *app;
@@ -67,7 +71,9 @@ const char *ha_app_image(const struct ha_app_part *part)
 static bool is_store(const struct ha_app_part *part)
 {
     return (part->traits & HA_PRODUCT_HOLDS_STATE) != 0 ||
-           (part->product != NULL && part->workload.is_statefulset);
+           (part->product != NULL && part->workload.is_statefulset &&
+            (part->store != NULL || strcmp(part->behaviour, "replicas") != 0 ||
+             (part->traits & HA_PRODUCT_OPTIONAL) != 0));
 }
 
 static bool mounts(const struct ha_app_part *part, const struct ha_yaml *holder)
@@ -97,6 +103,12 @@ static const char *why_only_named(const struct search *s, const char *key)
     if (ha_app_is_tool(s->part)) {
         return "by its name, the workload only watches or manages it";
     }
+    if (ha_app_makes_load(s->part)) {
+        return "by its name, the workload only sends test requests";
+    }
+    if (ha_app_is_collector(s->text->image)) {
+        return "a collector of logs or metrics only reads from it, or reports to it";
+    }
     return ha_has_any(key, OPTIONAL_KEYS) ? optional : NULL;
 }
 
@@ -119,7 +131,9 @@ static const char *why_not_needed(const struct search *s, const char *key,
         return why;
     }
     if ((other->traits & HA_PRODUCT_OPTIONAL) != 0 ||
-        ha_has_any(service->name, OPTIONAL_NAMES)) {
+        ha_has_any(service->name, OPTIONAL_NAMES) || ha_app_makes_load(other) ||
+        (ha_has_any(key, EVENT_KEYS) && !is_store(other)) ||
+        (ha_app_reports_to(s->part, other) && !ha_has_any(key, PROXY_KEYS))) {
         return optional;
     }
     if (is_sibling && s->part->workload.is_statefulset && is_peer_key(s->part, key)) {

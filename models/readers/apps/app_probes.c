@@ -166,7 +166,9 @@ void ha_app_read_start(struct ha_app *app, struct ha_app_part *part,
     for (uint32_t i = 0; i < ha_yaml_count(containers); i++) {
         const struct ha_yaml *container = containers->item[i];
 
+        /* The injector of Istio completes a container with the image "auto". */
         probes->is_absent = probes->is_absent &&
+                            strcmp(ha_yaml_text_at(container, "image"), "auto") != 0 &&
                             ha_yaml_is_null(ha_yaml_get(container, "readinessProbe")) &&
                             ha_yaml_is_null(ha_yaml_get(container, "startupProbe"));
         read_kill(app, container, i, probes);

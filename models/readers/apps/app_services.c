@@ -39,6 +39,24 @@ struct ha_app_service *ha_app_service(const struct ha_app *app, const char *name
     return NULL;
 }
 
+/* The controller of a StatefulSet gives each pod these labels. */
+static bool names_pod(const char *key)
+{
+    return strcmp(key, "statefulset.kubernetes.io/pod-name") == 0 ||
+           strcmp(key, "apps.kubernetes.io/pod-index") == 0;
+}
+
+static bool has_pod(const struct ha_app_part *part, const char *label)
+{
+    const char *name = ha_yaml_text_at(part->object, "metadata.name");
+    const size_t n = strlen(name);
+    const char *index =
+        strncmp(label, name, n) == 0 && label[n] == '-' ? label + n + 1 : label;
+
+    return ha_app_is(part->object, "StatefulSet") && index[0] != '\0' &&
+           index[strspn(index, "0123456789")] == '\0';
+}
+
 struct ha_hits ha_app_candidates(const struct ha_app *app, const char *space,
                                  const struct ha_yaml *selector)
 {
@@ -51,7 +69,9 @@ struct ha_hits ha_app_candidates(const struct ha_app *app, const char *space,
             ha_index_find(&app->names, space, "label %s=%s", label->key,
                           ha_yaml_text(label->value, ""));
 
-        best = hits.n < best.n && !ha_app_is_role(label->key) ? hits : best;
+        best = hits.n < best.n && !ha_app_is_role(label->key) && !names_pod(label->key)
+                   ? hits
+                   : best;
     }
     return best;
 }
@@ -70,6 +90,9 @@ static bool selects(const struct ha_yaml *selector, const struct ha_app_part *pa
         const char *wanted = ha_yaml_text(selector->entry[i].value, "");
         const struct ha_yaml *own = ha_yaml_get(labels, selector->entry[i].key);
 
+        if (names_pod(selector->entry[i].key) && has_pod(part, wanted)) {
+            continue;
+        }
         if (own == NULL && has_leader(part) && ha_app_is_role(selector->entry[i].key)) {
             *role = wanted;
         } else if (own == NULL || strcmp(ha_yaml_text(own, ""), wanted) != 0) {
@@ -158,10 +181,25 @@ static void append(struct ha_app *app, const struct ha_app_service *s)
     app->service[app->n_services++] = *s;
 }
 
-static bool are_peers(const struct ha_app_part *a, const struct ha_app_part *b)
+static const char *component_of(const struct ha_app_part *part)
+{
+    return ha_yaml_text(
+        ha_yaml_get(ha_yaml_at(part->object, "spec.template.metadata.labels"),
+                    "app.kubernetes.io/component"),
+        "");
+}
+
+/* A headless Service often lists all parts of a program, which do different work. */
+static bool are_peers(const struct ha_app_service *s, const struct ha_app_part *a,
+                      const struct ha_app_part *b)
 {
     const char *service = ha_yaml_text_at(a->object, "spec.serviceName");
 
+    if (((a->traits | b->traits) & HA_PRODUCT_SINGLETON) != 0 ||
+        (s->is_headless && !has_leader(a) &&
+         strcmp(component_of(a), component_of(b)) != 0)) {
+        return false;
+    }
     return strcmp(ha_app_image(a), ha_app_image(b)) == 0 ||
            (*service != '\0' &&
             strcmp(service, ha_yaml_text_at(b->object, "spec.serviceName")) == 0);
@@ -200,7 +238,7 @@ static bool add_service(struct ha_app *app, const struct ha_yaml *object,
     for (uint32_t i = 0; i < s.n_parts; i++) {
         s.part[i] = found[i];
         attach(&s, found[i], i == 0);
-        if (i > 0 && are_peers(found[i], found[i - 1])) {
+        if (i > 0 && are_peers(&s, found[i], found[i - 1])) {
             found[i]->workload.has_peers = found[i - 1]->workload.has_peers = true;
         }
     }

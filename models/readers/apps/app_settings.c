@@ -323,6 +323,7 @@ static void put_container(struct sim_arena *arena, struct text *t,
                           const struct ha_yaml *container)
 {
     const struct ha_yaml *env = ha_yaml_get(container, "env");
+    const struct ha_yaml *ports = ha_yaml_get(container, "ports");
     const char *image = ha_yaml_text_at(container, "image");
     const char *base = strrchr(image, '/') != NULL ? strrchr(image, '/') + 1 : image;
     const char *name = sim_arena_strndup(arena, base, strcspn(base, ":@"));
@@ -340,6 +341,9 @@ static void put_container(struct sim_arena *arena, struct text *t,
     put_words(t, ha_yaml_get(container, "args"));
     for (uint32_t i = 0; i < ha_yaml_count(env); i++) {
         put_pair(t, ha_yaml_text_at(env->item[i], "name"), value_of(t, env->item[i]));
+    }
+    for (uint32_t i = 0; i < ha_yaml_count(ports); i++) {
+        put_pair(t, "containerPort", ha_yaml_text_at(ports->item[i], "containerPort"));
     }
     put_probe(arena, t, ha_yaml_at(container, "readinessProbe.exec.command"));
     if (ha_yaml_at(container, "lifecycle.preStop") != NULL) {
@@ -457,6 +461,39 @@ static const char *find_value(const char *settings, const char *marks, bool is_n
 bool ha_settings_have(const char *settings, const char *marks)
 {
     return find_value(settings, marks, false) != NULL;
+}
+
+/* Is `at` within a word that is no flag, and neither side of NAME=VALUE? */
+static bool is_within_command(const char *settings, const char *at)
+{
+    const char *first = at;
+    const char *end = at;
+
+    while (first > settings && is_word(first[-1])) {
+        first--;
+    }
+    while (is_word(*end)) {
+        end++;
+    }
+    return first < at && at < end && *end != '=' &&
+           (first == settings || strchr(" /;&", first[-1]) != NULL);
+}
+
+bool ha_settings_have_words(const char *settings, const char *marks)
+{
+    for (const char *mark = marks; mark != NULL && *mark != '\0';) {
+        const size_t n = strcspn(mark, "|");
+        const char *from = settings;
+
+        for (const char *at = find(settings, &from, mark); at != NULL;
+             at = find(settings, &from, mark)) {
+            if (mark[n - 1] == '*' || !is_within_command(settings, at)) {
+                return true;
+            }
+        }
+        mark += n + (mark[n] == '|');
+    }
+    return false;
 }
 
 const char *ha_settings_word(struct sim_arena *arena, const char *settings,

@@ -14,6 +14,7 @@
  *   nameend=PART         the last part of the workload's name
  *   claims=N             the number of its volumeClaimTemplates
  *   probe=WORD           for each word of the command of a readiness probe
+ *   containerport=N      for each port of a container
  *   prestop=?            a container has a preStop hook
  *
  * A mark is a piece of such a text. Its "=" also matches a blank, as in "--flag value".
@@ -40,6 +41,10 @@ const char *ha_settings_mark(struct sim_arena *arena, const char *words);
 
 /* Does the text contain one of the marks? False for NULL. */
 bool ha_settings_have(const char *settings, const char *marks);
+
+/* Likewise, but a mark does not end within a word of a command: "pulsar zookeeper" is
+ * not in "pulsar zookeeper-shell". It may end within a flag, a name or a value. */
+bool ha_settings_have_words(const char *settings, const char *marks);
 
 /* The word that follows the first of the marks that is found; or NULL. */
 const char *ha_settings_word(struct sim_arena *arena, const char *settings,

@@ -4,7 +4,7 @@
  *
  * More replicas help only if the pods share their state, or have none. A second pod of
  * a plain database is a second database behind the same Service, so no advice may add
- * it. An emptyDir proves nothing: many charts run their stores without a claim.
+ * it. A missing claim proves nothing: many charts keep their data in an emptyDir.
  *
  * The pods of an unknown StatefulSet may be independent, or may vote. Several of them
  * behind one Service may replace each other, or be shards. Such a guess can decide the
@@ -13,7 +13,8 @@
 #include <string.h>
 
 #include "models/design/object_keys.h"
-#include "models/readers/apps/app_parts.h"
+#include "models/readers/apps/app_hosts.h"
+#include "models/readers/apps/app_purpose.h"
 #include "models/readers/apps/app_settings.h"
 #include "models/text/shown_values.h"
 
@@ -24,6 +25,24 @@
 /* Celery's beat: "Periodic Tasks" in its manual. The names are guesses. */
 #define SINGLETON_MARKS   "leaderelect=false|leaderelection=false| beat "
 #define SINGLETON_ENDINGS "beat|celerybeat|cron|clock|singleton"
+
+/* Settings and ports that the server of a store has, and its clients do not. */
+#define SERVER_MARKS                                                                   \
+    "quorumvoters=|kafkanodeid=|kafkabrokerid=|kafkaprocessroles=|"                    \
+    "advertisedlisteners=| pgdata=|postgresinitdb|postgreshostauthmethod=|"            \
+    "mysqlrootpassword=|mariadbrootpassword=|"                                         \
+    "mongoinitdb|zoomyid=|zookeeperclientport=|rabbitmqerlangcookie=|"                 \
+    "rabbitmqnodename=|listenclienturls=|discoverytype=singlenode|neo4jauth=|"         \
+    "influxdbinit|cassandraseeds=|mssqlpid=|redisserver |valkeyserver |"               \
+    "--appendonly|--requirepass| mongod | mysqld "
+#define SERVER_PORTS                                                                   \
+    "containerport=5432 |containerport=3306 |containerport=6379 |containerport=9092 |" \
+    "containerport=27017 |containerport=2181 |containerport=5672 |"                    \
+    "containerport=1433 |containerport=9042 "
+#define PROXY_NAMES "proxy|pool|bouncer|router|mongos$|envoy|pgcat|maxscale|gateway"
+#define FILE_MARKS  "sqlite|jdbc=h2=|=devfile "
+#define LEASE_MARKS "leaderelect|election|lease"
+#define TOOL_NAMES  "exporter|operator|state-metrics|external-dns|controller-manager"
 
 /* Is the last word of a name or an image one of the endings? */
 static bool ends_in(const char *name, const char *endings)
@@ -61,6 +80,78 @@ static bool writes_node_folder(const struct ha_app_part *part)
     return does;
 }
 
+/* Does the first container write to an emptyDir where programs keep their data? */
+static bool writes_own_folder(const struct ha_app_part *part)
+{
+    const struct ha_yaml *spec = ha_yaml_at(part->object, "spec.template.spec");
+    const struct ha_yaml *containers = ha_yaml_get(spec, "containers");
+    const struct ha_yaml *volumes = ha_yaml_get(spec, "volumes");
+    const struct ha_yaml *mounts = ha_yaml_get(
+        ha_yaml_count(containers) > 0 ? containers->item[0] : NULL, "volumeMounts");
+    bool does = false;
+
+    for (uint32_t i = 0; i < ha_yaml_count(mounts); i++) {
+        const char *name = ha_yaml_text_at(mounts->item[i], "name");
+        const char *path = ha_yaml_text_at(mounts->item[i], "mountPath");
+        const bool is_data =
+            (ha_has_any(path, "/var/lib/|/data|-data$|_data$|/storage|/db$|_home$") ||
+             ha_has_any(name, "data$|storage$")) &&
+            !ha_has_any(path,
+                        "tmp|cache|nginx|istio|/log$|/logs|/run/|plugins|/etc/") &&
+            strcmp(ha_yaml_text_at(mounts->item[i], "readOnly"), "true") != 0;
+
+        for (uint32_t k = 0; is_data && k < ha_yaml_count(volumes); k++) {
+            does =
+                does || (ha_yaml_get(volumes->item[k], "emptyDir") != NULL &&
+                         strcmp(ha_yaml_text_at(volumes->item[k], "name"), name) == 0);
+        }
+    }
+    return does;
+}
+
+/* Has it claims, and are they all for logs or a cache? */
+static bool claims_only_scratch(const struct ha_app_part *part)
+{
+    const struct ha_yaml *claims =
+        ha_yaml_at(part->object, "spec.volumeClaimTemplates");
+    bool does = ha_yaml_count(claims) > 0;
+
+    for (uint32_t i = 0; i < ha_yaml_count(claims); i++) {
+        does = does && ha_has_any(ha_yaml_text_at(claims->item[i], "metadata.name"),
+                                  "logs$|tmp$|scratch$");
+    }
+    return does;
+}
+
+/* Of a Deployment with one pod and no claim. */
+static const char *why_not_second(const struct ha_app_part *part)
+{
+    if (is_named(part, DATABASE_ENDINGS)) {
+        return "by its name it is a database, and each pod would be a separate one";
+    }
+    if (!ha_app_is_called(part, PROXY_NAMES) &&
+        ha_settings_have(part->settings, SERVER_MARKS "|" SERVER_PORTS)) {
+        return "it seems to be the server of a store, and each pod would be a separate "
+               "one";
+    }
+    if (ha_settings_have(part->settings, FILE_MARKS)) {
+        return "it seems to keep its database in a file of the pod";
+    }
+    if (part->product == NULL && writes_own_folder(part)) {
+        return "it seems to keep its data in an emptyDir, which pods do not share";
+    }
+    if (ha_settings_have(part->settings, SINGLETON_MARKS) ||
+        is_named(part, SINGLETON_ENDINGS) ||
+        (ha_app_is_called(part, TOOL_NAMES) &&
+         !ha_has_any(part->workload.name, "webhook|apiserver") &&
+         !ha_settings_have(part->settings, LEASE_MARKS))) {
+        return "it elects no leader, so two pods may do its work twice";
+    }
+    return part->workload.is_recreated
+               ? "its strategy Recreate says that two pods must not overlap"
+               : NULL;
+}
+
 /* Of a workload whose pods neither vote nor elect. */
 static const char *why_not_more_replicas(const struct ha_app_part *part)
 {
@@ -72,24 +163,17 @@ static const char *why_not_more_replicas(const struct ha_app_part *part)
     if (part->product != NULL && ha_app_is(part->object, "StatefulSet")) {
         return NULL; /* its pods are known to be equal */
     }
+    if (ha_app_is(part->object, "StatefulSet") &&
+        (part->scaler != NULL || claims_only_scratch(part))) {
+        return NULL; /* it is made to scale */
+    }
     if (w->has_volume || (w->replicas == 1 && writes_node_folder(part))) {
         return "each pod would have separate data on its volume";
     }
     if (w->is_statefulset) {
         return "the pods of a StatefulSet may each have separate data";
     }
-    if (w->replicas > 1) {
-        return NULL;
-    }
-    if (is_named(part, DATABASE_ENDINGS)) {
-        return "by its name it is a database, and each pod would be a separate one";
-    }
-    if (ha_settings_have(part->settings, SINGLETON_MARKS) ||
-        is_named(part, SINGLETON_ENDINGS)) {
-        return "it elects no leader, so two pods may do its work twice";
-    }
-    return w->is_recreated ? "its strategy Recreate says that two pods must not overlap"
-                           : NULL;
+    return w->replicas > 1 ? NULL : why_not_second(part);
 }
 
 static const char *why_not_more(const struct ha_app_part *part)
@@ -99,6 +183,9 @@ static const char *why_not_more(const struct ha_app_part *part)
     }
     if ((part->traits & HA_PRODUCT_SINGLETON) != 0) {
         return "each pod would have separate state";
+    }
+    if (ha_app_makes_load(part)) {
+        return "by its name it sends test requests, and more pods would send more";
     }
     if (strcmp(part->behaviour, "replicas") == 0) {
         return why_not_more_replicas(part);

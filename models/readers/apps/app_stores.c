@@ -3,9 +3,10 @@
  * Stores: workloads that hold copies of one data set, its shards, and its voters.
  *
  * Workloads are one store if their products name the same `store`, and they have the
- * same cluster setting, else the same Helm release, else the same first word in their
- * names. Voters that this leaves alone join the one store that lacks voters. A Service
- * of any part needs all parts that hold data or vote.
+ * same cluster setting, else the same Helm release and chart, else the same first word
+ * in their names. Two primaries are two stores. Voters that this leaves alone join the
+ * one store that lacks voters. A Service of any part needs all parts that hold data or
+ * vote.
  *
  * Erasure sets: minio/minio docs/distributed/SIZING.md, DefaultParityBlocks and
  * defaultWQuorum.
@@ -18,6 +19,7 @@
 #include "models/readers/apps/app_settings.h"
 
 #define RELEASE_MARKS "kubernetesio/instance=| release="
+#define CHART_MARKS   "appkubernetesio/name=| chart="
 #define MOST_PARTS    (HA_MOST_WORKLOADS + 1) /* a larger store is refused later */
 #define USUAL_COPIES  3
 #define LEAST_MASTERS 3
@@ -47,6 +49,11 @@ static bool votes(const struct ha_app_part *part)
            ha_product_holds(part->product->copies.votes, part->settings);
 }
 
+static bool is_primary(const struct ha_app_part *part)
+{
+    return (part->product->flags & HA_PRODUCT_SINGLETON) != 0;
+}
+
 static uint32_t count_parts(const struct ha_app_store *store,
                             bool (*test)(const struct ha_app_part *))
 {
@@ -70,8 +77,12 @@ static const char *cluster_of(struct ha_app *app, const struct ha_app_part *part
 {
     struct sim_arena *arena = app->in.arena;
     const char *name = ha_settings_word(arena, part->settings, part->product->cluster);
+    const char *release = ha_settings_word(arena, part->settings, RELEASE_MARKS);
+    const char *chart = ha_settings_word(arena, part->settings, CHART_MARKS);
 
-    name = name != NULL ? name : ha_settings_word(arena, part->settings, RELEASE_MARKS);
+    if (name == NULL && release != NULL) {
+        name = sim_arena_printf(arena, "%s/%s", release, chart != NULL ? chart : "");
+    }
     return name != NULL ? name
                         : sim_arena_strndup(arena, part->workload.name,
                                             strcspn(part->workload.name, "-"));
@@ -86,7 +97,8 @@ static void link_part(struct ha_app *app, struct ha_app_part *part)
                                    : "no store";
     struct ha_hits hits = ha_index_find(&app->names, space, "%s", key);
 
-    if (ha_hits_next(&hits) && app->part[hits.at].store->n < MOST_PARTS) {
+    if (ha_hits_next(&hits) && app->part[hits.at].store->n < MOST_PARTS &&
+        !(is_primary(part) && count_parts(app->part[hits.at].store, is_primary) > 0)) {
         join(app->part[hits.at].store, part);
         return;
     }

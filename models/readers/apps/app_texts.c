@@ -9,6 +9,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "models/readers/apps/app_hosts.h"
 #include "models/text/config_data.h"
 #include "models/text/printable.h"
 
@@ -62,12 +63,18 @@ static const char *written(const struct ha_yaml *node)
     return text[0] != '\0' && node->written != NULL ? node->written : text;
 }
 
+static void visit_text(const struct walk *w, struct ha_app_text t)
+{
+    t.image = ha_yaml_text_at(w->container, "image");
+    w->visit(w->context, &t);
+}
+
 static void visit_held(const struct walk *w, struct ha_app_text t, const char *key)
 {
     t.node = ha_config_data(w->arena, t.holder, key);
     if (t.node != NULL) {
         t.text = written(t.node);
-        w->visit(w->context, &t);
+        visit_text(w, t);
     }
 }
 
@@ -106,7 +113,7 @@ static void walk_variable(const struct walk *w, const struct ha_yaml *variable)
 
     if (t.node != NULL) {
         t.text = expanded(w, written(t.node));
-        w->visit(w->context, &t);
+        visit_text(w, t);
     }
     for (const struct holder *h = holders; h < holders + N_HOLDERS; h++) {
         const struct ha_yaml *ref =
@@ -169,7 +176,7 @@ static void walk_arguments(const struct walk *w, const struct ha_yaml *list)
             .node = list->item[i],
             .is_init = w->is_init};
 
-        w->visit(w->context, &t);
+        visit_text(w, t);
         flag = n > 0 && word[n] == '\0' && strcmp(word, "-c") != 0 ? word : "";
     }
 }
@@ -235,6 +242,50 @@ static void walk_list(const struct walk *w, const char *key,
     }
 }
 
+/* Does an init container copy files from elsewhere, or only wait? */
+static bool fetches(const struct ha_yaml *container)
+{
+    static const char *const keys[] = {"command", "args"};
+    bool does = ha_has_any(ha_yaml_text_at(container, "name"),
+                           "git|clone|download|fetch|restore|wait");
+
+    for (size_t k = 0; k < 2; k++) {
+        const struct ha_yaml *words = ha_yaml_get(container, keys[k]);
+
+        for (uint32_t i = 0; i < ha_yaml_count(words); i++) {
+            does = does || ha_has_any(ha_yaml_text(words->item[i], ""),
+                                      "git clone|clone$|wget|curl");
+        }
+    }
+    return does && !ha_has_any(ha_yaml_text_at(container, "name"), "conf");
+}
+
+/* Can an init container write settings to a volume that another container mounts? */
+static bool writes_settings(const struct ha_yaml *spec, const struct ha_yaml *container)
+{
+    const struct ha_yaml *mounts = ha_yaml_get(container, "volumeMounts");
+    const struct ha_yaml *others = ha_yaml_get(spec, "containers");
+    bool does = false;
+
+    for (uint32_t i = 0; i < ha_yaml_count(mounts); i++) {
+        const char *name = ha_yaml_text_at(mounts->item[i], "name");
+        const struct ha_yaml *volume =
+            find_named(ha_yaml_get(spec, "volumes"), "name", name);
+        const bool is_written =
+            (volume == NULL || ha_yaml_get(volume, "emptyDir") != NULL ||
+             ha_yaml_get(volume, "persistentVolumeClaim") != NULL) &&
+            strcmp(ha_yaml_text_at(mounts->item[i], "readOnly"), "true") != 0 &&
+            !ha_has_any(ha_yaml_text_at(mounts->item[i], "mountPath"),
+                        "/tmp$|/log$|/logs$");
+
+        for (uint32_t k = 0; is_written && k < ha_yaml_count(others); k++) {
+            does = does || find_named(ha_yaml_get(others->item[k], "volumeMounts"),
+                                      "name", name) != NULL;
+        }
+    }
+    return does && !fetches(container);
+}
+
 void ha_app_each_text(struct sim_arena *arena, const struct ha_app_objects *objects,
                       const struct ha_yaml *workload, ha_text_visitor *visit,
                       void *context)
@@ -248,8 +299,10 @@ void ha_app_each_text(struct sim_arena *arena, const struct ha_app_objects *obje
 
         for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
             w.container = list->item[i];
-            w.is_init = is_init && strcmp(ha_yaml_text_at(w.container, "restartPolicy"),
-                                          "Always") != 0;
+            w.is_init =
+                is_init &&
+                strcmp(ha_yaml_text_at(w.container, "restartPolicy"), "Always") != 0 &&
+                !writes_settings(spec, w.container);
             if (i == 0 ||
                 strstr(ha_yaml_text_at(w.container, "image"), "exporter") == NULL) {
                 walk_list(&w, "env", walk_variable);

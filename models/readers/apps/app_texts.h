@@ -13,7 +13,8 @@ struct ha_app_text {
     const char *text;             /* may be a secret: it is never printed */
     const struct ha_yaml *node;   /* where it is written */
     const struct ha_yaml *holder; /* its ConfigMap or Secret; or NULL */
-    bool is_init;                 /* only an init container gets it */
+    bool is_init;      /* only an init container gets it, and passes no file on */
+    const char *image; /* of the container */
 };
 
 typedef void ha_text_visitor(void *context, const struct ha_app_text *text);

@@ -13,9 +13,10 @@ bool ha_product_holds(const struct ha_product_test *test, const char *settings)
 {
     for (const struct ha_product_test *t = test; t != NULL; t = t->next) {
         if ((t->images == NULL || ha_settings_have(settings, t->images)) &&
-            (t->marks == NULL || ha_settings_have(settings, t->marks)) &&
-            (t->more_marks == NULL || ha_settings_have(settings, t->more_marks)) &&
-            !ha_settings_have(settings, t->unless)) {
+            (t->marks == NULL || ha_settings_have_words(settings, t->marks)) &&
+            (t->more_marks == NULL ||
+             ha_settings_have_words(settings, t->more_marks)) &&
+            !ha_settings_have_words(settings, t->unless)) {
             return true;
         }
     }
