@@ -7,7 +7,7 @@
 #include "cli/commands/commands.h"
 #include "cli/commands/lint_kustomize.h"
 #include "cli/console/effort.h"
-#include "cli/console/error.h"
+#include "cli/console/gate.h"
 #include "cli/console/signals.h"
 #include "cli/formats/outputs.h"
 #include "cli/views/audit_view.h"
@@ -114,7 +114,7 @@ static int exit_code(const struct asked *a, const struct cli_lint_answer *view)
     if (cli_is_stopped()) {
         return CLI_EXIT_INTERRUPTED;
     }
-    if (view->lacks_loss && fails(a, HA_SEVERITY_ERROR)) {
+    if (view->loss == HA_SLO_MISSED && fails(a, HA_SEVERITY_ERROR)) {
         return CLI_EXIT_NO;
     }
     for (uint32_t i = 0; i < view->lint->n; i++) {
@@ -126,7 +126,7 @@ static int exit_code(const struct asked *a, const struct cli_lint_answer *view)
             return CLI_EXIT_NO;
         }
     }
-    return CLI_EXIT_DONE;
+    return fails(a, HA_SEVERITY_ERROR) ? cli_verdict_exit(view->loss) : CLI_EXIT_DONE;
 }
 
 static void tell_how_to_apply(const struct asked *a, const struct ha_lint *lint,
@@ -250,8 +250,11 @@ static int find_prices(const struct asked *a, const struct ha_design_request *re
         rc = ha_lint_prices_find(prices, lint, request, runner, wishes, err);
         cli_progress_end(&progress);
     }
-    answer->lacks_loss =
-        rc == 0 && prices->advice.n > 0 && prices->advice.row[0].lacks_loss;
+    if (rc == 0 && prices->advice.n > 0) {
+        const struct ha_requirements demand = ha_advice_demand(&prices->advice);
+
+        answer->loss = ha_judge_row(&demand, &prices->advice.row[0]).loss;
+    }
     ha_lint_prices_sort(prices, lint, &effort.slo);
     return rc;
 }

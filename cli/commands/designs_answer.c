@@ -11,7 +11,8 @@ int cli_check_results(const struct cli_outputs *outputs, const struct cli_files 
                       const struct cli_effort *effort, struct sim_err *err)
 {
     const bool has_gate = effort->slo.is_asked || effort->survive > HA_SURVIVES_NONE ||
-                          effort->rto_text != NULL || effort->rpo_text != NULL;
+                          effort->rto_text != NULL || effort->rpo_text != NULL ||
+                          effort->fail_on == CLI_FAIL_ON_WORSE;
 
     if (!has_gate && cli_outputs_need(outputs, CLI_FROM_TESTS)) {
         sim_err_set(err, SIM_ERR_USAGE, "the format junit needs an SLO");

@@ -2,6 +2,7 @@
 #include "cli/commands/trace_guess.h"
 
 #include "cli/views/guess_view.h"
+#include "models/design/guess_words.h"
 
 /* Loads the target of the other reading. If it returns true, release both. */
 static bool load(const struct ha_target *own, struct ha_target *other,
@@ -10,7 +11,7 @@ static bool load(const struct ha_target *own, struct ha_target *other,
     struct ha_variant variant = ha_variant_of(&own->request);
     struct sim_err ignored;
 
-    if (own->design.n_guesses == 0) {
+    if (own->design.n_guesses == 0 || ha_doubts_are_unbounded(&own->design)) {
         return false;
     }
     sim_arena_init(arena);

@@ -10,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "cli/console/error.h"
+#include "cli/console/gate.h"
 #include "cli/console/signals.h"
 #include "models/text/units.h"
 
@@ -193,30 +193,14 @@ const char *cli_why_partial(const struct cli_effort *q, bool is_stopped)
                              : "the requested precision takes too many events";
 }
 
-int cli_effort_exit(const struct cli_effort *q, const struct ha_finding *finding)
+int cli_effort_row_exit(const struct cli_effort *q, const struct ha_advice_row *row)
 {
-    static const int code[] = {[HA_SLO_MET] = CLI_EXIT_DONE,
-                               [HA_SLO_MISSED] = CLI_EXIT_NO,
-                               [HA_SLO_OPEN] = CLI_EXIT_UNKNOWN};
-    const struct sim_service_result *s = ha_focus(ha_deciding(&q->slo, finding));
+    const struct ha_requirements demand = cli_effort_demand(q);
 
     if (q->fail_on == CLI_FAIL_ON_NEVER) {
         return CLI_EXIT_DONE;
     }
-    if (q->fail_on == CLI_FAIL_ON_WARNING && s->is_flagged) {
-        return CLI_EXIT_NO;
-    }
-    return q->slo.is_asked ? code[ha_slo_judge(&q->slo, s->slo_met_share)]
-                           : CLI_EXIT_DONE;
-}
-
-int cli_effort_row_exit(const struct cli_effort *q, const struct ha_advice_row *row)
-{
-    const bool has_gate = q->slo.is_asked || q->survive > HA_SURVIVES_NONE;
-
-    return (row->lacks_loss || row->lacks_recovery ||
-            (has_gate && row->is_unreachable)) &&
-                   q->fail_on != CLI_FAIL_ON_NEVER
+    return q->fail_on == CLI_FAIL_ON_WARNING && ha_focus(&row->finding)->is_flagged
                ? CLI_EXIT_NO
-               : cli_effort_exit(q, &row->finding);
+               : cli_verdict_exit(ha_judge_row(&demand, row).all);
 }

@@ -10,6 +10,7 @@
 #include "cli/views/steps_view.h"
 #include "models/text/shown_values.h"
 #include "cli/views/guess_view.h"
+#include "models/advice/verdict.h"
 
 #define TABLE_WIDTH    98
 #define NAME_WIDTH     44
@@ -87,15 +88,21 @@ static void add_share_cell(struct cli_document *doc, const struct ha_advice *a,
     static const enum cli_role role[] = {
         [HA_SLO_MET] = CLI_GOOD, [HA_SLO_MISSED] = CLI_BAD, [HA_SLO_OPEN] = CLI_PLAIN};
 
-    const struct ha_finding *other = row->finding.target->other_reading;
-    const struct sim_estimate met =
-        row->is_decided_by_guess ? ha_focus(other)->slo_met_share : row->met_share;
+    const struct sim_estimate met = row->met_share;
 
     cli_cell(doc, "%s", met.is_known ? cli_text(doc, "%s %%", ha_of_100(met).s) : "-");
     if (a->slo.is_asked) {
         cli_add(doc, ", ");
         cli_add(doc, "%s", ha_advice_verdict(row))->role = role[row->verdict];
     }
+}
+
+static void add_other_cell(struct cli_document *doc, const struct ha_advice_row *row)
+{
+    const struct sim_estimate other_s = ha_advice_other_s(row);
+    const char *word = row->finding.target->design.n_guesses > 0 ? "unknown" : "same";
+
+    cli_cell(doc, "%s", other_s.is_known ? ha_duration(other_s).s : word);
 }
 
 static void add_name_cell(struct cli_document *doc, const char *name, bool is_chosen)
@@ -213,9 +220,7 @@ void cli_add_advice_table(struct cli_document *doc, const struct ha_advice *a,
                      ? "same as advised"
                      : downtime_cell(doc, row, is_tight));
         if (a->words.guess != NULL) {
-            const struct sim_estimate other_s = ha_advice_other_s(row);
-
-            cli_cell(doc, "%s", other_s.is_known ? ha_duration(other_s).s : "same");
+            add_other_cell(doc, row);
         }
         add_share_cell(doc, a, row);
         if (has_zones) {
@@ -256,7 +261,7 @@ void cli_add_slo_rule(struct cli_document *doc, const struct ha_advice *a,
         const struct ha_advice_row *row = &a->row[i];
 
         if (row->verdict == HA_SLO_OPEN && row->met_share.is_known &&
-            (open == NULL || i == a->chosen)) {
+            !row->is_decided_by_guess && (open == NULL || i == a->chosen)) {
             open = row;
         }
     }
@@ -294,10 +299,37 @@ static const char *after_steps_words(struct cli_document *doc,
     return remedy != NULL ? remedy : "No advised step changes that.";
 }
 
+static enum ha_verdict loss_verdict(const struct ha_advice *a,
+                                    const struct ha_advice_row *row)
+{
+    const struct ha_requirements demand = ha_advice_demand(a);
+
+    return ha_judge_row(&demand, row).loss;
+}
+
+/* The exit code of a comparison is that of its best design. */
+static const struct ha_advice_row *judged_row(const struct ha_advice *a)
+{
+    static const int order[] = {
+        [HA_SLO_MET] = 0, [HA_SLO_OPEN] = 1, [HA_SLO_MISSED] = 2};
+    const struct ha_advice_row *best = &a->row[a->start];
+
+    if (a->is_search) {
+        return best;
+    }
+    best = loss_verdict(a, &a->row[a->today]) == HA_SLO_MET ? &a->row[a->today] : best;
+    for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+        if (!row->is_fixed &&
+            order[loss_verdict(a, row)] < order[loss_verdict(a, best)]) {
+            best = row;
+        }
+    }
+    return best;
+}
+
 void cli_add_survive_verdict(struct cli_document *doc, const struct ha_advice *a)
 {
     const struct ha_path_wishes *wishes = &a->wishes.path;
-    const struct ha_advice_row *start = &a->row[a->start];
 
     if (a->n > 0) { /* lint --no-price has no rows */
         cli_add_recovery_verdict(doc, a);
@@ -305,30 +337,25 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_advice *a
     if (!wishes->has_survive || wishes->survive == HA_SURVIVES_NONE) {
         return;
     }
-    /* The exit code of a comparison is that of its best design. */
-    if (a->n_designs > 1 && !a->is_search && !a->row[a->today].lacks_loss) {
-        start = &a->row[a->today];
-    }
-    for (uint32_t i = 0; i < a->n && start->lacks_loss && !a->is_search; i++) {
-        start = !a->row[i].is_fixed && !a->row[i].lacks_loss ? &a->row[i] : start;
-    }
+    const struct ha_advice_row *start = judged_row(a);
+    const enum ha_verdict verdict = loss_verdict(a, start);
     const bool fails_over =
         wishes->survive == HA_SURVIVES_REGION && start->finding.target->regions != NULL;
 
     cli_below(doc, "--survive %s %s:", ha_survives_key(wishes->survive),
-              start->lacks_loss       ? "missed"
-              : start->is_unreachable ? "met only after that fix"
-                                      : "met")
-        ->role = start->lacks_loss || start->is_unreachable ? CLI_BAD : CLI_GOOD;
+              verdict == HA_SLO_MET && start->is_unreachable ? "met only after that fix"
+                                                             : ha_verdict_word(verdict))
+        ->role = verdict != HA_SLO_MET || start->is_unreachable ? CLI_BAD : CLI_GOOD;
     cli_add(doc, " %s, the loss of %s %s the service.",
             a->n_designs > 1
                 ? cli_text(doc, "with %s", ha_short(start->name, NAME_WIDTH).s)
                 : "as written",
             ha_survives_words(wishes->survive),
-            start->lacks_loss ? "can stop"
-            : fails_over      ? "only moves"
-                              : "never stops");
-    if (start->lacks_loss && !wishes->is_untried) {
+            verdict == HA_SLO_MISSED ? "can stop"
+            : verdict == HA_SLO_OPEN ? "may stop"
+            : fails_over             ? "only moves"
+                                     : "never stops");
+    if (verdict == HA_SLO_MISSED && !wishes->is_untried) {
         cli_add(doc, " %s", after_steps_words(doc, a));
     }
     doc->last->is_folded = true;
@@ -410,6 +437,18 @@ void cli_add_footnote(struct cli_document *doc, const struct ha_advice *a,
 
 /* ---- for programs ---- */
 
+static json_t *requirements_tree(const struct ha_advice *a,
+                                 const struct ha_advice_row *row)
+{
+    const struct ha_requirements demand = ha_advice_demand(a);
+    const struct ha_objectives *limits = &a->wishes.path.objectives;
+
+    return demand.slo.is_asked || demand.survive > HA_SURVIVES_NONE ||
+                   limits->has_rto || limits->has_rpo
+               ? json_string(ha_verdict_word(ha_judge_row(&demand, row).all))
+               : json_null();
+}
+
 static json_t *row_tree(const struct ha_advice *a, const struct ha_advice_row *row)
 {
     const struct sim_result *r = row->finding.result;
@@ -425,10 +464,8 @@ static json_t *row_tree(const struct ha_advice *a, const struct ha_advice_row *r
         a->has_prices ? cli_json_number(row->usd_month) : json_null(), "licensed",
         cli_json_text_or_null(row->licensed));
 
-    if (row->finding.target->other_reading != NULL) {
-        cli_json_set(tree, "other_reading",
-                     cli_other_reading_json(row->finding.target));
-    }
+    cli_json_set(tree, "requirements", requirements_tree(a, row));
+    cli_set_other_reading(tree, &row->finding);
     return tree;
 }
 
@@ -479,9 +516,13 @@ static json_t *survive_tree(const struct ha_advice *a)
     if (!a->wishes.path.has_survive) {
         return json_null();
     }
-    return json_pack("{s:s, s:b, s:b}", "loss", ha_survives_key(a->wishes.path.survive),
-                     "met", !a->row[a->start].lacks_loss, "met_after_steps",
-                     !a->row[a->chosen].lacks_loss);
+    const enum ha_verdict verdict = loss_verdict(a, &a->row[a->start]);
+
+    return json_pack("{s:s, s:b, s:b, s:s}", "loss",
+                     ha_survives_key(a->wishes.path.survive), "met",
+                     verdict == HA_SLO_MET, "met_after_steps",
+                     loss_verdict(a, &a->row[a->chosen]) == HA_SLO_MET, "verdict",
+                     ha_verdict_word(verdict));
 }
 
 json_t *cli_advice_tree(const struct ha_advice *a)

@@ -30,8 +30,18 @@ static void add_headline(struct cli_document *doc, const struct cli_compare_answ
     const double more_usd =
         a->revision->after->usd_month - a->revision->before->usd_month;
     const char *verdict = sim_verdict_text(d->found.verdict);
+    const struct ha_change_verdict change =
+        a->change != NULL ? a->change[0] : (struct ha_change_verdict){0};
 
-    if (c->target[d->a].fingerprint == c->target[d->b].fingerprint) {
+    if (change.verdict != HA_SLO_MET && change.kind != HA_CHANGE_ADDS_DOWNTIME) {
+        cli_paragraph(
+            doc, "%s: %s %s", change.verdict == HA_SLO_MISSED ? "Worse" : "Undecided",
+            ha_focus(&c->finding[d->b])->name, ha_change_why(&doc->arena, change))
+            ->role = CLI_BAD;
+        cli_add(doc, ".%s",
+                change.kind == HA_CHANGE_VAGUE ? cli_vague_hint(a->effort) : "");
+        cli_add(doc, " Downtime %s %s", words.value, words.interval);
+    } else if (c->target[d->a].fingerprint == c->target[d->b].fingerprint) {
         cli_paragraph(doc, "No change in downtime")->role = CLI_STRONG;
     } else {
         cli_paragraph(doc, "%c%s: downtime %s", toupper((unsigned char)*verdict),
@@ -175,14 +185,18 @@ static void add_change(struct cli_document *doc, const struct ha_revision *r,
     }
 }
 
+/* The workloads of a control plane are named after its file, and keep their titles. */
 static bool has_mistake(const struct ha_lint *lint, const struct ha_lint *of,
                         const struct ha_lint_finding *f)
 {
+    const struct ha_workload *w = of->design->workload[f->workload];
+
     for (const struct ha_lint_finding *g = lint->finding; g < lint->finding + lint->n;
          g++) {
+        const struct ha_workload *old = lint->design->workload[g->workload];
+
         if (g->rule == f->rule &&
-            strcmp(lint->design->workload[g->workload]->name,
-                   of->design->workload[f->workload]->name) == 0) {
+            (strcmp(old->name, w->name) == 0 || strcmp(old->title, w->title) == 0)) {
             return true;
         }
     }

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "cli/views/advice_view.h"
+#include "cli/views/guess_view.h"
 #include "cli/views/recovery_view.h"
 #include "cli/views/result_tree.h"
 #include "cli/views/steps_view.h"
@@ -260,6 +261,42 @@ static bool has_design_step(const struct ha_advice *advice)
            advice->path.first->design != NULL;
 }
 
+static const char *change_words(struct sim_arena *arena,
+                                const struct cli_compare_answer *a, uint32_t i)
+{
+    const struct ha_comparison *c = a->comparison;
+    const struct ha_difference *d = &c->difference[i];
+
+    return sim_arena_printf(
+        arena, "from %s to %s, %s %s", ha_short(c->target[d->a].name, 36).s,
+        ha_short(c->target[d->b].name, 36).s, ha_focus(&c->finding[d->b])->name,
+        ha_change_why(arena, a->change[i]));
+}
+
+/* The reason for the exit code of --fail-on worse: its worst change. */
+static void add_change_verdict(struct cli_document *doc,
+                               const struct cli_compare_answer *a)
+{
+    static const char *const word[] = {[HA_SLO_MET] = "Not worse",
+                                       [HA_SLO_MISSED] = "Worse",
+                                       [HA_SLO_OPEN] = "Undecided"};
+    uint32_t worst = 0;
+
+    for (uint32_t i = 0; i < a->comparison->n_differences; i++) {
+        worst = a->change[i].kind < a->change[worst].kind ? i : worst;
+    }
+    cli_paragraph(doc, "%s:", word[a->change[worst].verdict])->role =
+        a->change[worst].verdict == HA_SLO_MET ? CLI_GOOD : CLI_BAD;
+    cli_add(doc, " %s.%s", change_words(&doc->arena, a, worst),
+            a->change[worst].kind == HA_CHANGE_VAGUE ? cli_vague_hint(a->effort) : "");
+    doc->last->is_folded = true;
+}
+
+const char *cli_vague_hint(const struct cli_effort *effort)
+{
+    return effort->years > 0 ? " Simulate more --years." : " Give a finer --precision.";
+}
+
 static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_compare_answer *a = answer;
@@ -271,6 +308,10 @@ static void document(struct cli_document *doc, const void *answer)
         if (!doc->has_detail) {
             return;
         }
+    }
+    if (a->change != NULL && !(doc->is_page && a->revision != NULL) &&
+        a->effort->fail_on == CLI_FAIL_ON_WORSE) {
+        add_change_verdict(doc, a);
     }
     cli_add_decision(doc, a->advice);
     add_health(doc, a);
@@ -327,7 +368,12 @@ static json_t *tree(const void *answer)
         cli_json_push(designs, cli_result_tree(&c->finding[i], a->effort));
     }
     for (uint32_t i = 0; i < c->n_differences; i++) {
-        cli_json_push(differences, difference_tree(c, &c->difference[i]));
+        json_t *difference = difference_tree(c, &c->difference[i]);
+
+        if (a->change != NULL) {
+            cli_json_set(difference, "change", cli_change_json(a->change[i]));
+        }
+        cli_json_push(differences, difference);
     }
     cli_json_set(root, "seed", json_integer((json_int_t)a->effort->seed));
     cli_json_set(root, "advice", cli_advice_tree(a->advice));
@@ -361,9 +407,25 @@ static json_t *rows(const void *answer)
 static json_t *tests(const void *answer)
 {
     const struct cli_compare_answer *a = answer;
+    const struct ha_comparison *c = a->comparison;
+    json_t *suites = cli_result_tests(c->finding, c->n, a->effort, a->advice);
+    struct sim_arena arena;
 
-    return cli_result_tests(a->comparison->finding, a->comparison->n, a->effort,
-                            a->advice);
+    if (a->change == NULL || a->effort->fail_on != CLI_FAIL_ON_WORSE) {
+        return suites;
+    }
+    json_t *suite = cli_test_suite(suites, "changes", NULL);
+
+    sim_arena_init(&arena);
+    for (uint32_t i = 0; i < c->n_differences; i++) {
+        const char *name = c->target[c->difference[i].b].name;
+
+        cli_test_outcome(
+            cli_test_case(suite, sim_arena_printf(&arena, "%s is not worse", name)),
+            cli_outcome_of(a->change[i].verdict), change_words(&arena, a, i), "");
+    }
+    sim_arena_clear(&arena);
+    return suites;
 }
 
 const struct cli_view cli_compare_view = {

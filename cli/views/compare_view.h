@@ -5,7 +5,7 @@
 
 #include "cli/views/view_parts.h"
 #include "models/advice/revision.h"
-#include "models/advice/advice.h"
+#include "models/advice/verdict.h"
 
 struct cli_compare_answer {
     const struct ha_comparison *comparison;
@@ -15,6 +15,8 @@ struct cli_compare_answer {
     const struct ha_advice *advice;
     bool wants_causes; /* --causes was given: they are shown also without -v */
     const struct ha_revision *revision; /* two revisions, for a page; else NULL */
+    const struct ha_change_verdict
+        *change; /* of each difference; NULL if none is judged */
 };
 
 extern const struct cli_view cli_compare_view;
@@ -27,6 +29,9 @@ struct cli_difference_words {
 struct cli_difference_words cli_describe_difference(struct cli_document *doc,
                                                     const struct ha_comparison *c,
                                                     const struct ha_difference *d);
+
+/* What decides a change whose difference is vague, as a sentence after a blank. */
+const char *cli_vague_hint(const struct cli_effort *effort);
 
 /* Adds the comment on two revisions, and begins its fold. */
 void cli_compare_comment(struct cli_document *doc,

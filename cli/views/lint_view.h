@@ -9,7 +9,7 @@ struct cli_lint_answer {
     const struct ha_lint *lint;
     const struct ha_lint_prices *prices;
     const struct cli_input *input; /* for the commands that are proposed */
-    bool lacks_loss;               /* the design does not survive that of --survive */
+    enum ha_verdict loss;          /* on --survive */
 };
 
 extern const struct cli_view cli_lint_view;

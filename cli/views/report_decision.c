@@ -6,6 +6,7 @@
 #include "cli/views/advice_view.h"
 #include "cli/views/report_view.h"
 #include "cli/views/steps_view.h"
+#include "models/advice/verdict.h"
 #include "models/design/reading_words.h"
 #include "models/design/host.h"
 #include "models/design/sites.h"
@@ -23,8 +24,13 @@ static const char *missed_words(struct cli_document *doc,
 {
     const struct ha_advice_row *chosen = &advice->row[advice->chosen];
     const char *loss = ha_survives_words(advice->wishes.path.survive);
+    const struct ha_requirements demand = ha_advice_demand(advice);
     const char *remedy = chosen->lacks_loss ? cli_remedy_words(doc, advice) : NULL;
 
+    if (ha_judge_row(&demand, &advice->row[advice->start]).all == HA_SLO_OPEN &&
+        advice->words.guess != NULL) {
+        return "Undecided: the requirements are met only if a guess is right.";
+    }
     if (remedy != NULL) {
         return cli_text(doc, "The loss of %s can stop the service. %s", loss, remedy);
     }

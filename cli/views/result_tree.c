@@ -11,7 +11,9 @@
 #include "models/design/releases.h"
 #include "models/inputs/input_range.h"
 #include "models/text/version.h"
+#include "cli/console/gate.h"
 #include "cli/views/guess_view.h"
+#include "models/design/guess_words.h"
 
 #define MOST_CAUSES 5 /* in the text of a failed test */
 
@@ -304,10 +306,8 @@ static json_t *slo_json(const struct ha_finding *finding, const struct cli_effor
     cli_json_set(object, "window_s", cli_json_number(r->window_s));
     cli_json_set(object, "budget_s", cli_json_number(r->budget_s));
     cli_json_set(object, "sure", cli_json_number(q->slo.sure));
-    cli_json_set(
-        object, "verdict",
-        cli_json_text(verdict[ha_slo_judge(
-            &q->slo, ha_focus(ha_deciding(&q->slo, finding))->slo_met_share)]));
+    cli_json_set(object, "verdict",
+                 cli_json_text(verdict[ha_finding_judge(&q->slo, finding)]));
     return object;
 }
 
@@ -342,9 +342,7 @@ json_t *cli_result_tree(const struct ha_finding *finding, const struct cli_effor
         cli_json_push(services, service(&listed[i], is_loss));
     }
     cli_json_set(object, "services", services);
-    if (finding->target->other_reading != NULL) {
-        cli_json_set(object, "other_reading", cli_other_reading_json(finding->target));
-    }
+    cli_set_other_reading(object, finding);
     return object;
 }
 
@@ -441,51 +439,56 @@ static const char *numbers_of(struct sim_arena *arena, const struct ha_finding *
     return text;
 }
 
-static void add_slo_case(json_t *suite, struct sim_arena *arena,
-                         const struct ha_finding *f, const struct cli_effort *q)
+struct gate {
+    bool is_asked;
+    enum ha_verdict verdict;
+    const char *name, *message;
+};
+
+static struct gate slo_gate(struct sim_arena *arena, const struct ha_finding *f,
+                            const struct ha_slo *slo, enum ha_verdict verdict)
 {
-    static const enum cli_outcome outcome[] = {[HA_SLO_MET] = CLI_PASSED,
-                                               [HA_SLO_MISSED] = CLI_FAILED,
-                                               [HA_SLO_OPEN] = CLI_UNDECIDED};
-    const struct sim_estimate met = ha_focus(ha_deciding(&q->slo, f))->slo_met_share;
-    const enum ha_verdict verdict = ha_slo_judge(&q->slo, met);
-    const struct ha_window_words words = ha_slo_words(&q->slo, f->result->year_s);
-    const char *name =
+    const struct sim_estimate met = ha_focus(f)->slo_met_share;
+    const struct ha_window_words words = ha_slo_words(slo, f->result->year_s);
+    struct gate gate = {
+        slo->is_asked, verdict,
         sim_arena_printf(arena, "%s meets %s %% in %.4g %% of %s", ha_focus(f)->name,
-                         q->slo.text, 100 * q->slo.sure, words.plural);
-    const char *message =
+                         slo->text, 100 * slo->sure, words.plural),
         met.is_known ? sim_arena_printf(arena, "%s %% of %s meet the SLO (%s %%)",
                                         ha_of_100(met).s, words.plural,
                                         ha_of_100_interval(met).s)
                      : sim_arena_printf(arena, "method %s does not give single %s",
-                                        f->result->method, words.plural);
-    const bool is_skipped = verdict != HA_SLO_MET && q->fail_on == CLI_FAIL_ON_NEVER;
+                                        f->result->method, words.plural)};
 
-    cli_test_outcome(cli_test_case(suite, name),
-                     is_skipped ? CLI_SKIPPED : outcome[verdict], message,
-                     numbers_of(arena, f));
+    if (slo->is_asked && verdict != ha_slo_judge(slo, met)) {
+        gate.message = ha_guess_words(arena, &f->target->design, NULL);
+    }
+    return gate;
 }
 
-/* What gives exit code 3 beside the SLO: see cli_effort_row_exit. */
-static void add_other_gates(json_t *suite, struct sim_arena *arena,
-                            const struct ha_advice_row *row, const struct cli_effort *q)
+static void add_gates(json_t *suite, struct sim_arena *arena,
+                      const struct ha_advice_row *row, const struct cli_effort *q)
 {
-    const struct {
-        bool is_asked, is_missed;
-        const char *name;
-    } gate[] = {{row->is_unreachable, true, "its Service selects its pods"},
-                {q->survive > HA_SURVIVES_NONE, row->lacks_loss,
-                 "it survives the loss of --survive"},
-                {q->rto_text != NULL || q->rpo_text != NULL, row->lacks_recovery,
-                 "it recovers within --rto and --rpo"}};
-    const enum cli_outcome if_missed =
-        q->fail_on == CLI_FAIL_ON_NEVER ? CLI_SKIPPED : CLI_FAILED;
+    const struct ha_finding *f = &row->finding;
+    const struct ha_requirements demand = cli_effort_demand(q);
+    const struct ha_judgement j = ha_judge_row(&demand, row);
+    const struct gate gate[] = {
+        slo_gate(arena, f, &q->slo, j.slo),
+        {row->is_unreachable, HA_SLO_MISSED, "its Service selects its pods", "missed"},
+        {demand.survive > HA_SURVIVES_NONE, j.loss, "it survives the loss of --survive",
+         j.loss == HA_SLO_OPEN ? ha_guess_words(arena, &f->target->design, NULL)
+                               : "missed"},
+        {q->rto_text != NULL || q->rpo_text != NULL,
+         row->lacks_recovery ? HA_SLO_MISSED : HA_SLO_MET,
+         "it recovers within --rto and --rpo", "missed"}};
 
-    for (size_t i = 0; i < sizeof(gate) / sizeof(*gate); i++) {
-        if (gate[i].is_asked) {
-            cli_test_outcome(cli_test_case(suite, gate[i].name),
-                             gate[i].is_missed ? if_missed : CLI_PASSED, "missed",
-                             numbers_of(arena, &row->finding));
+    for (const struct gate *g = gate; g < gate + sizeof(gate) / sizeof(*gate); g++) {
+        if (g->is_asked) {
+            cli_test_outcome(cli_test_case(suite, g->name),
+                             g->verdict != HA_SLO_MET && q->fail_on == CLI_FAIL_ON_NEVER
+                                 ? CLI_SKIPPED
+                                 : cli_outcome_of(g->verdict),
+                             g->message, numbers_of(arena, f));
         }
     }
 }
@@ -508,15 +511,7 @@ json_t *cli_result_tests(const struct ha_finding *finding, uint32_t n,
                       json_sprintf("%llu", (unsigned long long)r->seed),
                       "simulated_years", json_sprintf("%.17g", r->simulated_years)));
 
-        if (q->slo.is_asked) {
-            add_slo_case(suite, &arena, f, q);
-        }
-        for (uint32_t i = 0; i < advice->n; i++) {
-            if (advice->row[i].finding.target == f->target) {
-                add_other_gates(suite, &arena, &advice->row[i], q);
-                break;
-            }
-        }
+        add_gates(suite, &arena, ha_advice_written(advice, (uint32_t)(f - finding)), q);
         cli_test_outcome(cli_test_case(suite, "the estimate is reliable"),
                          ha_focus(f)->is_flagged ? if_flagged : CLI_PASSED,
                          ha_focus(f)->why, numbers_of(&arena, f));

@@ -14,7 +14,7 @@
 #include "cli/views/steps_view.h"
 #include "models/design/releases.h"
 #include "models/inputs/input_range.h"
-#include "models/design/guess_words.h"
+#include "models/advice/verdict.h"
 
 #define BRIEF_CAUSES 3
 #define MORE_CAUSES  8
@@ -411,22 +411,19 @@ static void add_causes(struct cli_document *doc, const struct cli_run_answer *a)
 static void add_verdict(struct cli_document *doc, const struct cli_run_answer *a)
 {
     const struct ha_slo *slo = &a->effort->slo;
-    const struct ha_finding *f = ha_deciding(slo, &a->finding);
+    const struct ha_finding *f = &a->finding;
     const struct sim_result *r = f->result;
     const struct sim_service_result *s = ha_focus(f);
     const struct ha_window_words words = ha_slo_words(slo, r->year_s);
     const enum ha_verdict verdict = ha_slo_judge(slo, s->slo_met_share);
     const bool is_met = verdict == HA_SLO_MET;
     const struct ha_advice_row *row = &a->advice->row[0];
-    const char *rule = cli_text(
-        doc, "%% of %s meet %s %% (target %.4g %%)%s", words.plural, slo->text,
-        100 * slo->sure,
-        f != &a->finding
-            ? cli_text(doc, " if %s",
-                       ha_other_reading_words(&doc->arena, &a->finding.target->design))
-            : "");
+    const char *rule = cli_text(doc, "%% of %s meet %s %% (target %.4g %%)",
+                                words.plural, slo->text, 100 * slo->sure);
 
-    if (verdict != HA_SLO_OPEN) {
+    if (verdict != row->verdict) {
+        cli_paragraph(doc, "SLO undecided: it is met only if a guess is right.");
+    } else if (verdict != HA_SLO_OPEN) {
         cli_add_slo_word(doc, is_met, row);
         cli_add(doc, " %s %s%s.", ha_of_100(s->slo_met_share).s, rule,
                 !is_met && s->unavailability.value <= slo->target_miss
@@ -472,18 +469,31 @@ static void add_answer(struct cli_document *doc, const struct cli_run_answer *a)
             ? advice->words.verdict
             : advice->words.holds;
 
+    const struct ha_requirements demand = ha_advice_demand(advice);
+    const struct ha_judgement j = ha_judge_row(&demand, &advice->row[0]);
+    const bool loss_leads =
+        j.loss == j.all && j.slo != j.all && (is_asked || j.loss == HA_SLO_OPEN);
+    const bool guess_leads = j.all == HA_SLO_OPEN;
+
+    if (loss_leads) {
+        cli_add_survive_verdict(doc, advice);
+    }
     if (is_asked) {
         cli_add_sentence(doc, advice->words.unread);
         add_verdict(doc, a);
+        doc->last->is_attached = doc->last->is_attached || loss_leads;
     }
+    cli_add_sentence(doc, guess_leads ? advice->words.guess : NULL);
     cli_paragraph(doc, "%s", advice->words.decision)->role = CLI_STRONG;
-    doc->last->is_attached = is_asked;
+    doc->last->is_attached = is_asked || loss_leads;
     doc->last->is_folded = true;
     cli_add_sentence(doc, is_asked ? NULL : advice->words.unread);
-    cli_add_sentence(doc, advice->words.guess);
+    cli_add_sentence(doc, guess_leads ? NULL : advice->words.guess);
     cli_add_sentence(doc, verdict);
     cli_add_slo_rule(doc, advice, a->effort);
-    cli_add_survive_verdict(doc, advice);
+    if (!loss_leads) {
+        cli_add_survive_verdict(doc, advice);
+    }
     cli_add_sentence(doc, advice->words.beyond);
     cli_add_sentence(doc, advice->words.caveat);
     cli_add_path(doc, advice);

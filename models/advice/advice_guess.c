@@ -3,49 +3,69 @@
 #include <math.h>
 
 #include "models/advice/advice_internal.h"
+#include "models/advice/verdict.h"
 #include "models/design/guess_words.h"
 #include "models/text/estimate_text.h"
+
+/* A rough run may miss the rare, long outages that only the other reading has, and so
+ * may a run that is tuned for the first reading. */
+static const struct ha_variant *simulate(struct ha_advice *a, struct ha_waypoint *other)
+{
+    const struct ha_runner usual = a->waypoints.runner;
+
+    a->waypoints.runner.study.is_rough = false;
+    a->waypoints.runner.experience = NULL;
+
+    const struct ha_variant *answer = ha_waypoint_answer(&a->waypoints, other);
+
+    a->waypoints.runner = usual;
+    return answer;
+}
 
 void ha_advice_add_other_reading(struct ha_advice *a, struct ha_advice_row *row,
                                  const struct ha_policy *policy)
 {
+    struct ha_target *target = row->waypoint->variant.target;
     struct ha_waypoint *other = ha_waypoint_other_reading(&a->waypoints, row->waypoint);
+    enum ha_verdict cautious = HA_SLO_OPEN;
 
-    if (other == row->waypoint || other->variant.refusal != NULL) {
+    if (other == row->waypoint) {
         return;
     }
-    const struct ha_variant *answer = ha_waypoint_answer(&a->waypoints, other);
+    const struct ha_variant *answer =
+        ha_doubts_are_unbounded(&target->design) ? NULL : simulate(a, other);
 
-    if (answer == NULL) { /* stopped */
-        row->verdict = ha_verdict_of_both(row->verdict, HA_SLO_OPEN);
-        return;
-    }
-    struct ha_finding *f = sim_arena_alloc(&a->arena, sizeof(*f));
+    target->lacks_other_reading = answer == NULL;
+    if (answer != NULL) {
+        struct ha_finding *f = sim_arena_alloc(&a->arena, sizeof(*f));
 
-    *f = ha_variant_finding(answer);
-    row->waypoint->variant.target->other_reading = f;
-    if (!a->slo.is_asked) {
-        return;
+        *f = ha_variant_finding(answer);
+        target->other_reading = f;
+        cautious = policy != NULL
+                       ? ha_answer_judge(&answer->answer, f->focus, &a->slo, policy)
+                       : ha_slo_judge(&a->slo, ha_focus(f)->slo_met_share);
     }
-    const struct sim_estimate met = ha_focus(f)->slo_met_share;
-    const enum ha_verdict own = row->verdict;
-
-    row->verdict = ha_verdict_of_both(
-        own, policy != NULL
-                 ? ha_answer_judge(&answer->answer, f->focus, &a->slo, policy)
-                 : ha_slo_judge(&a->slo, met));
-    if (row->verdict != own) {
-        row->is_borderline = ha_slo_is_borderline(&a->slo, met);
-        row->is_decided_by_guess = true;
-    }
+    row->is_decided_by_guess =
+        ha_verdict_of_both(row->verdict, cautious) != row->verdict;
+    row->verdict = ha_verdict_of_both(row->verdict, cautious);
 }
 
 struct sim_estimate ha_advice_other_s(const struct ha_advice_row *row)
 {
-    const struct ha_finding *f = row->finding.target->other_reading;
+    return ha_other_downtime_s(&row->finding);
+}
 
-    return f != NULL ? ha_downtime_s(f->result, ha_focus(f)->unavailability)
-                     : (struct sim_estimate){.is_known = false};
+static bool readings_differ(const struct ha_advice *a, const struct ha_advice_row *row)
+{
+    const struct ha_target *target = row->finding.target;
+    const struct ha_requirements demand = ha_advice_demand(a);
+    const struct sim_estimate other_s = ha_advice_other_s(row);
+
+    return (target->other_reading != NULL || target->lacks_other_reading) &&
+           (!other_s.is_known || row->is_decided_by_guess ||
+            ha_judge_row(&demand, row).loss == HA_SLO_OPEN ||
+            fabs(other_s.value - row->downtime_s.value) >
+                HA_WORTH_FRAC * row->downtime_s.value);
 }
 
 bool ha_advice_readings_differ(const struct ha_advice *a)
@@ -53,42 +73,34 @@ bool ha_advice_readings_differ(const struct ha_advice *a)
     bool do_differ = false;
 
     for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
-        const struct sim_estimate other_s = ha_advice_other_s(row);
-
-        do_differ = do_differ || row->is_decided_by_guess ||
-                    (other_s.is_known && fabs(other_s.value - row->downtime_s.value) >
-                                             HA_WORTH_FRAC * row->downtime_s.value);
+        do_differ = do_differ || readings_differ(a, row);
     }
     return do_differ;
 }
 
-static const char *other_time(struct ha_advice *a, const struct ha_advice_row *row)
-{
-    const struct sim_estimate other_s = ha_advice_other_s(row);
-
-    return sim_arena_strdup(
-        &a->arena, ha_duration(other_s.is_known ? other_s : row->downtime_s).s);
-}
-
+/* The design as written gives the exit code, so its doubts come first. */
 const char *ha_advice_guess_words(struct ha_advice *a)
 {
-    const struct ha_advice_row *chosen = &a->row[a->chosen];
-    const struct ha_advice_row *start = &a->row[a->start];
-    const struct ha_advice_row *guessed = chosen;
+    const struct ha_advice_row *row = &a->row[a->start];
 
     if (!ha_advice_readings_differ(a)) {
         return NULL;
     }
-    for (uint32_t i = 0; !ha_advice_other_s(guessed).is_known; i++) {
-        guessed = &a->row[i];
+    for (uint32_t i = 0; !readings_differ(a, row); i++) {
+        row = &a->row[i];
     }
-    const char *other =
-        guessed != chosen
-            ? sim_arena_printf(&a->arena, "%s a year with %s", other_time(a, guessed),
-                               ha_advice_title(a, &a->arena, guessed->name))
-            : sim_arena_printf(&a->arena, "%s a year%s%s", other_time(a, chosen),
-                               chosen != start ? " instead of " : "",
-                               chosen != start ? other_time(a, start) : "");
+    const struct sim_estimate other_s = ha_advice_other_s(row);
+    const char *design = "";
 
-    return ha_guess_words(&a->arena, &guessed->finding.target->design, other);
+    if (a->n_designs > 1) {
+        design = sim_arena_printf(&a->arena, " with %s",
+                                  ha_advice_title(a, &a->arena, row->name));
+    } else if (a->n > 1) {
+        design = row->is_fixed ? " after the steps" : " as written";
+    }
+    return ha_guess_words(
+        &a->arena, &row->finding.target->design,
+        other_s.is_known
+            ? sim_arena_printf(&a->arena, "%s a year%s", ha_duration(other_s).s, design)
+            : "an unknown downtime");
 }

@@ -3,6 +3,8 @@
 
 #include <math.h>
 
+#include "models/advice/verdict.h"
+
 #define MOST_LOADED   64
 #define MOST_MEASURED 8
 #define CAUSE_FRAC    0.2 /* of the whole difference: a smaller change is no cause */
@@ -10,17 +12,6 @@
 struct trial {
     struct ha_waypoint *from, *to; /* NULL: the change cannot be tried alone */
 };
-
-static const struct ha_advice_row *written_row(const struct ha_advice *a,
-                                               uint32_t design)
-{
-    const struct ha_advice_row *row = a->row;
-
-    while (row != &a->row[row->written] || design-- > 0) {
-        row++;
-    }
-    return row;
-}
 
 static struct trial load_trial(struct ha_advice *a, const struct ha_revision *r,
                                const struct ha_changed_value *v)
@@ -107,8 +98,8 @@ static void rank(struct ha_revision *r, uint32_t i, double whole_s)
 struct ha_revision ha_revision_study(struct ha_advice *a, const struct ha_comparison *c)
 {
     const struct ha_difference *d = &c->difference[0];
-    struct ha_revision r = {.before = written_row(a, d->a),
-                            .after = written_row(a, d->b)};
+    struct ha_revision r = {.before = ha_advice_written(a, d->a),
+                            .after = ha_advice_written(a, d->b)};
     const struct ha_target *before = &c->target[d->a];
     const struct ha_target *after = &c->target[d->b];
 

@@ -78,25 +78,41 @@ bool ha_service_is_event(const char *name)
     return s != NULL && s->is_event;
 }
 
+#define VAGUE 0.25 /* a relative half-width that still tells two readings apart */
+
 const struct sim_service_result *ha_focus(const struct ha_finding *finding)
 {
     return &finding->result->service[finding->focus];
 }
 
-const struct ha_finding *ha_deciding(const struct ha_slo *slo,
-                                     const struct ha_finding *finding)
+enum ha_verdict ha_finding_judge(const struct ha_slo *slo,
+                                 const struct ha_finding *finding)
+{
+    const struct ha_finding *other = finding->target->other_reading;
+
+    return ha_verdict_of_both(
+        ha_slo_judge(slo, ha_focus(finding)->slo_met_share),
+        finding->target->lacks_other_reading
+            ? HA_SLO_OPEN
+            : ha_slo_judge(slo,
+                           ha_focus(other != NULL ? other : finding)->slo_met_share));
+}
+
+struct sim_estimate ha_other_downtime_s(const struct ha_finding *finding)
 {
     const struct ha_finding *other = finding->target->other_reading;
 
     if (other == NULL) {
-        return finding;
+        return (struct sim_estimate){.is_known = false};
     }
-    const enum ha_verdict own = ha_slo_judge(slo, ha_focus(finding)->slo_met_share);
+    const struct sim_service_result *s = ha_focus(other);
+    struct sim_estimate down_s = ha_downtime_s(other->result, s->unavailability);
+    const double allowed = fmax(
+        2 * sim_estimate_relative_half_width(ha_focus(finding)->unavailability), VAGUE);
 
-    return ha_verdict_of_both(own, ha_slo_judge(slo, ha_focus(other)->slo_met_share)) ==
-                   own
-               ? finding
-               : other;
+    down_s.is_known = down_s.is_known && !s->is_flagged &&
+                      sim_estimate_relative_half_width(down_s) <= allowed;
+    return down_s;
 }
 
 struct ha_finding ha_finding_of(const struct ha_finding *finding, const char *service)

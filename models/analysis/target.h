@@ -41,6 +41,7 @@ struct ha_target {
     /* The judged service under the other reading of the design's guesses. NULL without
      * guesses, and until an advice has added it. */
     const struct ha_finding *other_reading;
+    bool lacks_other_reading; /* it has guesses, and that reading has no result */
     struct ha_recovery recovery;
     /* Of a kind: Regions; else NULL. Then `design`, `lint` and `own_model` are those of
      * the first region, and `model` and `cost` those of all. */

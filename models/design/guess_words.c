@@ -1,17 +1,30 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "models/design/guess_words.h"
 
+#include <string.h>
+
+#include "models/text/printable.h"
+
 #define MOST_NAMED 3
 
-/* "ledger needs a majority and queue keeps 3 copies" */
-static const char *reading_words(struct sim_arena *arena,
-                                 const struct ha_design *design, bool is_other)
+bool ha_doubts_are_unbounded(const struct ha_design *design)
 {
-    const uint32_t n = design->n_guesses;
+    bool are = false;
+
+    for (uint32_t i = 0; i < design->n_guesses; i++) {
+        are = are || design->guess[i].other == NULL;
+    }
+    return are;
+}
+
+/* "ledger needs a majority and queue keeps 3 copies" */
+static const char *reading_words(struct sim_arena *arena, const struct ha_guess *guess,
+                                 uint32_t n, bool is_other)
+{
     const char *words = "";
 
     for (uint32_t i = 0; i < n && i < MOST_NAMED; i++) {
-        const struct ha_guess *g = &design->guess[i];
+        const struct ha_guess *g = &guess[i];
         const char *gap = i + 1 < n ? ", " : " and ";
 
         words = sim_arena_printf(arena, "%s%s%s %s", words, i > 0 ? gap : "",
@@ -26,19 +39,62 @@ static const char *reading_words(struct sim_arena *arena,
 const char *ha_other_reading_words(struct sim_arena *arena,
                                    const struct ha_design *design)
 {
-    return reading_words(arena, design, true);
+    return reading_words(arena, design->guess, design->n_guesses, true);
+}
+
+const char *ha_taken_words(struct sim_arena *arena, const struct ha_guess *guess,
+                           uint32_t n)
+{
+    return reading_words(arena, guess, n, false);
+}
+
+/* All doubts in one flag. One without a cautious reading is confirmed in both. */
+static const char *flag_words(struct sim_arena *arena, const struct ha_guess *guess,
+                              uint32_t n, bool is_other)
+{
+    const char *value = "";
+
+    for (const struct ha_guess *g = guess; g < guess + n; g++) {
+        value = sim_arena_printf(arena, "%s%s%s", value, g > guess ? "," : "",
+                                 is_other && g->other != NULL ? g->other : g->taken);
+    }
+    if (value[strspn(value, HA_SHELL_HARMLESS)] == '\0') {
+        return sim_arena_printf(arena, "--set %s", value);
+    }
+    const char *flag = "--set '";
+
+    for (const char *end = strchr(value, '\''); end != NULL;
+         end = strchr(value, '\'')) {
+        flag = sim_arena_printf(arena, "%s%.*s'\\''", flag, (int)(end - value), value);
+        value = end + 1;
+    }
+    return sim_arena_printf(arena, "%s%s'", flag, value);
+}
+
+const char *ha_settling_words(struct sim_arena *arena, const struct ha_guess *guess,
+                              uint32_t n)
+{
+    const char *taken = flag_words(arena, guess, n, false);
+    const char *other = flag_words(arena, guess, n, true);
+
+    return strcmp(taken, other) == 0
+               ? sim_arena_printf(arena, "the missing objects or %s", taken)
+               : sim_arena_printf(arena, "%s or %s", taken, other);
 }
 
 const char *ha_guess_words(struct sim_arena *arena, const struct ha_design *design,
                            const char *other)
 {
-    const char *figure =
-        other != NULL ? sim_arena_printf(arena, " If %s: %s.",
-                                         reading_words(arena, design, true), other)
-                      : "";
+    const char *figure = "";
 
+    if (ha_doubts_are_unbounded(design)) {
+        figure = " The true downtime is unknown.";
+    } else if (other != NULL) {
+        figure = sim_arena_printf(arena, " If %s: %s.",
+                                  ha_other_reading_words(arena, design), other);
+    }
     return sim_arena_printf(
-        arena, "It is a guess that %s.%s Settle it with --set %s or --set %s%s.",
-        reading_words(arena, design, false), figure, design->guess[0].taken,
-        design->guess[0].other, design->n_guesses > 1 ? ", and the rest likewise" : "");
+        arena, "It is a guess that %s.%s To settle it, add %s to the command.",
+        ha_taken_words(arena, design->guess, design->n_guesses), figure,
+        ha_settling_words(arena, design->guess, design->n_guesses));
 }

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "models/design/guess_words.h"
 #include "models/readers/regions_input.h"
 
 /* A rough look first pays only when a precise answer takes much longer: the guide's
@@ -128,6 +129,7 @@ static void list_other(struct ha_sweep *sweep, uint32_t i)
     struct ha_variant *other = &sweep->others.variant[i];
     struct ha_design design;
     struct sim_err ignored;
+    bool is_unbounded = false;
 
     *other = sweep->cells.variant[i];
     other->request.original = sweep->design;
@@ -135,14 +137,15 @@ static void list_other(struct ha_sweep *sweep, uint32_t i)
     if (cell->state >= HA_CELL_DONE && ha_variant_read(other, &design, &ignored) == 0) {
         ha_variant_read_otherwise(other, &sweep->arena, &design);
         cell->has_guess = design.n_guesses > 0;
+        is_unbounded = ha_doubts_are_unbounded(&design);
         ha_design_release(&design);
     }
     other->request.original = sweep->cells.variant[i].request.original;
     /* The runner works only on open cells. */
     sweep->others.cell[i] = *cell;
     if (cell->has_guess || cell->state == HA_CELL_OPEN) {
-        sweep->others.cell[i] =
-            (struct ha_cell){.state = cell->has_guess ? HA_CELL_OPEN : HA_CELL_REFUSED};
+        sweep->others.cell[i] = (struct ha_cell){
+            .state = cell->has_guess && !is_unbounded ? HA_CELL_OPEN : HA_CELL_REFUSED};
     }
 }
 
@@ -166,9 +169,8 @@ static int fill_others(struct ha_sweep *sweep, struct ha_runner *runner,
         struct ha_cell *cell = &sweep->cells.cell[i];
         struct ha_cell *other = &others->cell[i];
 
-        cell->has_guess = cell->has_guess && other->state != HA_CELL_REFUSED;
         *other = cell->has_guess ? *other : *cell;
-        cell->other_verdict = other->state == HA_CELL_OPEN
+        cell->other_verdict = other->state < HA_CELL_DONE
                                   ? HA_SLO_OPEN
                                   : ha_cell_judge(&runner->slo, other);
     }

@@ -23,9 +23,15 @@ struct ha_variant ha_variant_lend(struct ha_target *target)
 void ha_variant_read_otherwise(struct ha_variant *variant, struct sim_arena *arena,
                                const struct ha_design *design)
 {
-    for (uint32_t i = 0; i < design->n_guesses; i++) {
-        ha_request_add(&variant->request, arena,
-                       sim_arena_strdup(arena, design->guess[i].other));
+    for (const struct ha_guess *g = design->guess;
+         g < design->guess + design->n_guesses; g++) {
+        if (g->other != NULL) {
+            ha_request_add(&variant->request, arena, sim_arena_strdup(arena, g->other));
+        }
+    }
+    /* Other dependencies could lead to the choice of another service. */
+    if (design->reading != NULL && design->n_guesses > 0) {
+        variant->request.service = sim_arena_strdup(arena, design->service[0].name);
     }
 }
 

@@ -25,12 +25,12 @@ begins_with() {
 
 @test "run gives both answers, and meets an SLO only under both" {
     nines run "$app" "${crashes[@]}" --slo 99.999
-    expect_code 3
-    begins_with "SLO missed"
+    expect_code 4
+    begins_with "SLO undecided"
     begins_with "If ledger needs a majority:"
     begins_with "$setting"
     nines run "$app" "${crashes[@]}" --slo 99.999 -o json --fail-on never
-    is '.slo.verdict == "missed" and .advice.verdict == "missed" and .services[0].downtime_min_per_year.high < 1'
+    is '.slo.verdict == "open" and .advice.start.requirements == "undecided" and .services[0].downtime_min_per_year.high < 1'
     is '.other_reading | .downtime_min_per_year.estimate > 50 and .guesses[0].workload == "ledger"'
     valid "$schemas/nines-result-v1.schema.json" "$BATS_TEST_TMPDIR/out"
     other=$(jq .other_reading.downtime_min_per_year.estimate <<<"$out")
@@ -50,7 +50,7 @@ begins_with() {
 
 @test "compare advises no size that is right under one reading only" {
     nines compare "$app" "${crashes[@]}" --replicas 2,3 --slo 99.99 -o json
-    is '.advice.design == "3 replicas" and [.designs[].slo.verdict] == ["missed", "met"]'
+    is '.advice.design == "3 replicas" and [.designs[].slo.verdict] == ["open", "met"]'
     valid "$schemas/nines-compare-v1.schema.json" "$BATS_TEST_TMPDIR/out"
     nines compare "$app" "${crashes[@]}" --replicas 2,3
     begins_with "Take 3 replicas"
@@ -60,7 +60,7 @@ begins_with() {
 
 @test "plan finds no design that meets the SLO under one reading only" {
     nines plan "$app" "${crashes[@]}" --slo 99.999
-    expect_code 3
+    expect_code 4
     out_has "needs a majority"
     nines plan "$app" "${crashes[@]}" --slo 99.999 --set workloads.ledger.behaviour=replicas
     expect_code 0
@@ -69,8 +69,8 @@ begins_with() {
 @test "sweep has both readings of each cell, also from its store" {
     for _ in new stored; do
         nines sweep "$app" replicas=1,2 "${crashes[@]}" --slo 99.999 --store "$BATS_TEST_TMPDIR/s.db" -o json --export table="$BATS_TEST_TMPDIR/text"
-        expect_code 3
-        jq -e '.cells | .[0].other_reading == null and (.[1] | .verdict == "missed" and
+        expect_code 4
+        jq -e '.cells | .[0].other_reading == null and (.[1] | .verdict == "open" and
             .slo_met_share.low > 0.95 and .other_reading.downtime_min_per_year.estimate > 50)' <<<"$out"
     done
     valid "$schemas/nines-sweep-v1.schema.json" "$BATS_TEST_TMPDIR/out"

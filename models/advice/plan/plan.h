@@ -41,8 +41,9 @@ struct ha_plan_design {
     struct ha_cost cost;
     double usd_month; /* ha_cost_among: the cost among the designs of this plan */
     enum ha_plan_state state;
+    bool is_unbounded; /* see ha_doubts_are_unbounded */
     bool knows_losses;
-    enum ha_survives survives;
+    enum ha_survives survives, own_survives; /* under both readings, and the first */
 };
 
 /* A limit without which the best design would meet the SLO. */

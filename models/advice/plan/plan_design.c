@@ -7,7 +7,9 @@
  * design that MOST_WORK does not decide is undecided: it is neither listed nor said to
  * miss the SLO.
  */
+#include "models/advice/verdict.h"
 #include "models/design/fingerprint.h"
+#include "models/design/guess_words.h"
 #include "models/design/raised_quota.h"
 #include "models/advice/plan/plan_internal.h"
 
@@ -33,6 +35,7 @@ int ha_plan_make(struct ha_plan *plan, const struct ha_variant *variant,
     }
     ha_variant_spell(&out->variant, &plan->arena, &design);
     if (design.n_guesses > 0) {
+        out->is_unbounded = ha_doubts_are_unbounded(&design);
         out->other = out->variant;
         ha_variant_read_otherwise(&out->other, &plan->arena, &design);
     }
@@ -58,7 +61,8 @@ static struct ha_policy policy_for(const struct ha_plan *plan, enum ha_plan_goal
 
 static bool has_other_reading(struct ha_plan_design *design)
 {
-    return design->other.name != NULL && ha_variant_load(&design->other);
+    return design->other.name != NULL && !design->is_unbounded &&
+           ha_variant_load(&design->other);
 }
 
 /* The verdict under both readings. The other one is simulated only if it matters. */
@@ -70,8 +74,11 @@ static enum ha_verdict judge(struct ha_runner *runner, struct ha_plan_design *de
         ha_answer_judge(&v->answer, v->focus, &runner->slo, &runner->policy);
     struct sim_err ignored;
 
-    if (own == HA_SLO_MISSED || !has_other_reading(design)) {
+    if (own == HA_SLO_MISSED || design->other.name == NULL) {
         return own;
+    }
+    if (!has_other_reading(design)) {
+        return HA_SLO_OPEN;
     }
     if (!ha_runner_is_over(runner)) {
         (void)ha_runner_simulate(runner, other, 1, &ignored);
@@ -89,7 +96,9 @@ bool ha_plan_design_survives(const struct ha_plan *plan, struct ha_plan_design *
     if (loss > HA_SURVIVES_NONE && !design->knows_losses &&
         ha_variant_load(&design->variant)) {
         design->knows_losses = true;
-        design->survives = ha_target_survives(design->variant.target, &plan->runner);
+        design->own_survives =
+            ha_target_survives(design->variant.target, &plan->runner);
+        design->survives = design->own_survives;
         if (design->survives > HA_SURVIVES_NONE && has_other_reading(design)) {
             const enum ha_survives other =
                 ha_target_survives(design->other.target, &plan->runner);
@@ -98,6 +107,25 @@ bool ha_plan_design_survives(const struct ha_plan *plan, struct ha_plan_design *
         }
     }
     return design->survives >= loss;
+}
+
+/* Losses are played only for a design that may meet the SLO. */
+static enum ha_verdict judge_all(struct ha_plan *plan, struct ha_plan_design *design)
+{
+    const struct ha_path_wishes *wishes = &plan->wishes.path;
+    const enum ha_verdict slo = judge(&plan->runner, design);
+    const struct ha_requirements demand = {plan->runner.slo,
+                                           wishes->has_survive && slo != HA_SLO_MISSED
+                                               ? wishes->survive
+                                               : HA_SURVIVES_NONE};
+
+    (void)ha_plan_design_survives(plan, design, demand.survive);
+
+    const struct ha_evidence evidence = {
+        .own = {slo, true, design->own_survives},
+        .cautious = {slo, !design->is_unbounded, design->survives}};
+
+    return ha_verdict_of_all(slo, ha_judge(&demand, &evidence).all);
 }
 
 int ha_plan_look(struct ha_plan *plan, struct ha_plan_design *design,
@@ -126,11 +154,7 @@ int ha_plan_look(struct ha_plan *plan, struct ha_plan_design *design,
         design->state = HA_PLAN_REFUSED;
     } else if (v->answer.n_looks > 0 &&
                (design->state != HA_PLAN_NO_BETTER || goal == HA_PLAN_VERDICT)) {
-        design->state = state[judge(runner, design)];
-        if (plan->wishes.path.has_survive && design->state != HA_PLAN_MISSES &&
-            !ha_plan_design_survives(plan, design, plan->wishes.path.survive)) {
-            design->state = HA_PLAN_MISSES;
-        }
+        design->state = state[judge_all(plan, design)];
     }
     return rc;
 }

@@ -1,0 +1,259 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "models/advice/verdict.h"
+
+#include <string.h>
+
+#include "models/design/guess_words.h"
+
+#define VAGUE_FRAC 0.1 /* of the downtime before a change */
+
+/* ---- requirements ---- */
+
+enum ha_verdict ha_verdict_of_all(enum ha_verdict a, enum ha_verdict b)
+{
+    return a == HA_SLO_MISSED || b == HA_SLO_MET ? a : b;
+}
+
+const char *ha_verdict_word(enum ha_verdict verdict)
+{
+    static const char *const word[] = {
+        [HA_SLO_MET] = "met", [HA_SLO_MISSED] = "missed", [HA_SLO_OPEN] = "undecided"};
+
+    return word[verdict];
+}
+
+static enum ha_verdict judge_loss(struct ha_outcome outcome, enum ha_survives loss)
+{
+    if (!outcome.knows_losses) {
+        return HA_SLO_OPEN;
+    }
+    return outcome.survives < loss ? HA_SLO_MISSED : HA_SLO_MET;
+}
+
+struct ha_judgement ha_judge(const struct ha_requirements *demand,
+                             const struct ha_evidence *e)
+{
+    const bool has_loss = demand->survive > HA_SURVIVES_NONE;
+    struct ha_judgement j = {HA_SLO_MET, HA_SLO_MET, HA_SLO_MET};
+
+    if (demand->slo.is_asked) {
+        j.slo = ha_verdict_of_both(e->own.slo, e->cautious.slo);
+    }
+    if (has_loss) {
+        j.loss = ha_verdict_of_both(judge_loss(e->own, demand->survive),
+                                    judge_loss(e->cautious, demand->survive));
+    }
+    j.all =
+        e->lacks_recovery || (e->is_unreachable && (has_loss || demand->slo.is_asked))
+            ? HA_SLO_MISSED
+            : ha_verdict_of_all(j.slo, j.loss);
+    return j;
+}
+
+struct ha_requirements ha_advice_demand(const struct ha_advice *a)
+{
+    const struct ha_path_wishes *wishes = &a->wishes.path;
+
+    return (struct ha_requirements){a->slo, wishes->has_survive ? wishes->survive
+                                                                : HA_SURVIVES_NONE};
+}
+
+static bool lacks_reading(const struct ha_advice_row *row)
+{
+    const struct ha_target *target = row->finding.target;
+
+    return target->has_design && ha_doubts_are_unbounded(&target->design);
+}
+
+/* The row has the SLO and the loss under both readings, and its waypoint the loss under
+ * the first. */
+struct ha_judgement ha_judge_row(const struct ha_requirements *demand,
+                                 const struct ha_advice_row *row)
+{
+    const struct ha_evidence evidence = {
+        .own = {row->verdict, true, row->waypoint->twin->survives},
+        .cautious = {row->verdict, !lacks_reading(row),
+                     row->lacks_loss ? HA_SURVIVES_NONE : demand->survive},
+        .is_unreachable = row->is_unreachable,
+        .lacks_recovery = row->lacks_recovery};
+
+    return ha_judge(demand, &evidence);
+}
+
+/* ---- changes ---- */
+
+static const struct ha_reference *find(struct ha_references all,
+                                       const struct ha_reference *wanted)
+{
+    for (const struct ha_reference *r = all.item; r < all.item + all.n; r++) {
+        if (strcmp(r->key, wanted->key) == 0) {
+            return r;
+        }
+    }
+    return NULL;
+}
+
+/* An address that was never resolved may lead out of the cluster. */
+static const struct ha_reference *new_lack(struct ha_references before,
+                                           struct ha_references after)
+{
+    for (const struct ha_reference *r = after.item; r < after.item + after.n; r++) {
+        const struct ha_reference *old = r->state != HA_FOUND ? find(before, r) : r;
+
+        if (r->state != HA_FOUND &&
+            (old != NULL ? old->state == HA_FOUND : r->state == HA_WITHOUT_PODS)) {
+            return old != NULL ? old : r;
+        }
+    }
+    return NULL;
+}
+
+static bool has_figures(const struct ha_revised *r)
+{
+    return !r->is_unplaced && !r->is_unread && !r->is_unreachable;
+}
+
+static bool is_weaker(struct ha_outcome before, struct ha_outcome after)
+{
+    return before.knows_losses &&
+           (!after.knows_losses || after.survives < before.survives);
+}
+
+static enum ha_change_kind kind_of_fault(const struct ha_revised *r)
+{
+    if (r->is_unplaced) {
+        return HA_CHANGE_UNPLACED;
+    }
+    return r->is_unreachable ? HA_CHANGE_UNREACHABLE : HA_CHANGE_UNREAD;
+}
+
+static enum ha_change_kind kind_of_figures(const struct ha_revised *before,
+                                           const struct ha_revised *after,
+                                           struct sim_estimate more_s,
+                                           struct sim_estimate cautious_more_s)
+{
+    if (is_weaker(before->own, after->own)) {
+        return HA_CHANGE_SURVIVES_LESS;
+    }
+    if (more_s.is_known && more_s.low > 0) {
+        return HA_CHANGE_ADDS_DOWNTIME;
+    }
+    if (is_weaker(before->cautious, after->cautious) ||
+        (cautious_more_s.is_known && cautious_more_s.low > 0)) {
+        return HA_CHANGE_IN_DOUBT;
+    }
+    return !more_s.is_known || more_s.high > VAGUE_FRAC * before->downtime_s
+               ? HA_CHANGE_VAGUE
+               : HA_CHANGE_HARMLESS;
+}
+
+struct ha_change_verdict ha_judge_change(const struct ha_revised *before,
+                                         const struct ha_revised *after,
+                                         struct sim_estimate more_s,
+                                         struct sim_estimate cautious_more_s)
+{
+    struct ha_change_verdict c = {.kind = HA_CHANGE_HARMLESS,
+                                  .lost = (enum ha_survives)(after->own.survives + 1),
+                                  .lack =
+                                      new_lack(before->references, after->references)};
+
+    if (!has_figures(before)) {
+        return c;
+    }
+    if (!has_figures(after)) {
+        c.kind = kind_of_fault(after);
+    } else if (c.lack != NULL) {
+        c.kind = HA_CHANGE_LACKS;
+    } else {
+        c.kind = kind_of_figures(before, after, more_s, cautious_more_s);
+    }
+    c.verdict = c.kind <= HA_CHANGE_ADDS_DOWNTIME ? HA_SLO_MISSED
+                : c.kind < HA_CHANGE_HARMLESS     ? HA_SLO_OPEN
+                                                  : HA_SLO_MET;
+    return c;
+}
+
+const struct ha_advice_row *ha_advice_written(const struct ha_advice *a,
+                                              uint32_t design)
+{
+    const struct ha_advice_row *row = a->row;
+
+    while (row != &a->row[row->written] || design-- > 0) {
+        row++;
+    }
+    return row;
+}
+
+static struct ha_revised revised(struct ha_advice *a, const struct ha_advice_row *row,
+                                 const struct ha_finding *f)
+{
+    const struct ha_target *target = f->target;
+    const struct ha_app_reading *reading =
+        target->has_design ? target->design.reading : NULL;
+    const enum ha_survives both = ha_waypoint_survives(&a->waypoints, row->waypoint);
+
+    return (struct ha_revised){
+        .is_unreachable = row->is_unreachable,
+        .own = {.knows_losses = true, .survives = row->waypoint->twin->survives},
+        .cautious = {.knows_losses = !lacks_reading(row), .survives = both},
+        .references = reading != NULL ? reading->references : (struct ha_references){0},
+        .downtime_s = ha_downtime_s(f->result, ha_focus(f)->unavailability).value};
+}
+
+struct ha_change_verdict ha_judge_difference(struct ha_advice *a,
+                                             const struct ha_comparison *c,
+                                             const struct ha_difference *d)
+{
+    const struct ha_advice_row *old = ha_advice_written(a, d->a);
+    const struct ha_advice_row *now = ha_advice_written(a, d->b);
+    const struct ha_revised before = revised(a, old, &c->finding[d->a]);
+    const struct ha_revised after = revised(a, now, &c->finding[d->b]);
+    struct ha_waypoint *from = ha_waypoint_other_reading(&a->waypoints, old->waypoint);
+    struct ha_waypoint *to = ha_waypoint_other_reading(&a->waypoints, now->waypoint);
+    struct sim_estimate more_s =
+        ha_downtime_s(c->finding[d->b].result, d->found.difference);
+    struct sim_estimate cautious_more_s = {.is_known = false};
+
+    a->waypoints.runner.progress = NULL; /* its display has ended with the advice */
+    if (c->target[d->a].fingerprint == c->target[d->b].fingerprint) {
+        more_s = (struct sim_estimate){0, 0, 0, true};
+    } else if (d->found.verdict != SIM_VERDICT_WORSE &&
+               (ha_focus(&c->finding[d->a])->is_flagged ||
+                ha_focus(&c->finding[d->b])->is_flagged)) {
+        more_s.is_known = false;
+    }
+    if (from != old->waypoint || to != now->waypoint) {
+        cautious_more_s =
+            ha_waypoint_gain(&a->waypoints, to, from, before.downtime_s, false);
+    }
+    return ha_judge_change(&before, &after, more_s, cautious_more_s);
+}
+
+const char *ha_change_word(struct ha_change_verdict change)
+{
+    static const char *const word[] = {[HA_SLO_MET] = "not worse",
+                                       [HA_SLO_MISSED] = "worse",
+                                       [HA_SLO_OPEN] = "undecided"};
+
+    return word[change.verdict];
+}
+
+const char *ha_change_why(struct sim_arena *arena, struct ha_change_verdict change)
+{
+    static const char *const why[] = {
+        [HA_CHANGE_UNPLACED] = "can no longer be placed",
+        [HA_CHANGE_UNREAD] = "can no longer be read",
+        [HA_CHANGE_UNREACHABLE] = "needs a Service that selects no pod",
+        [HA_CHANGE_ADDS_DOWNTIME] = "has more downtime",
+        [HA_CHANGE_IN_DOUBT] = "is worse if a guess is wrong",
+        [HA_CHANGE_VAGUE] = "may have a tenth more downtime",
+        [HA_CHANGE_HARMLESS] = "keeps its needs and the losses that it survives"};
+
+    if (change.kind == HA_CHANGE_LACKS) {
+        return sim_arena_printf(arena, "is left without %s", change.lack->title);
+    }
+    return change.kind == HA_CHANGE_SURVIVES_LESS
+               ? sim_arena_printf(arena, "no longer survives the loss of %s",
+                                  ha_survives_words(change.lost))
+               : why[change.kind];
+}

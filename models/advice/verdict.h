@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The verdict on requirements, and on a change. All commands, formats and exit codes
+ * take it from here.
+ *
+ * A design with doubts (guess_words.h) has a second, cautious reading. A requirement is
+ * met if it holds under both readings, and missed if it fails under the first. Else it
+ * is undecided.
+ */
+#ifndef HA_VERDICT_H
+#define HA_VERDICT_H
+
+#include "models/advice/advice.h"
+#include "models/design/app_reading.h"
+
+/* ---- requirements ---- */
+
+/* What a service must meet. */
+struct ha_requirements {
+    struct ha_slo slo;
+    enum ha_survives survive;
+};
+
+/* What was found under one reading. */
+struct ha_outcome {
+    enum ha_verdict slo;
+    bool knows_losses;
+    enum ha_survives survives;
+};
+
+/* Of a reading that was not simulated. */
+#define HA_OUTCOME_UNKNOWN ((struct ha_outcome){.slo = HA_SLO_OPEN})
+
+struct ha_evidence {
+    struct ha_outcome own, cautious; /* equal without doubts */
+    bool is_unreachable;             /* a needed Service selects no pod */
+    bool lacks_recovery;             /* it misses --rto or --rpo */
+};
+
+/* A requirement that was not asked for is met. */
+struct ha_judgement {
+    enum ha_verdict slo, loss;
+    enum ha_verdict all; /* decides the exit code */
+};
+
+struct ha_judgement ha_judge(const struct ha_requirements *demand,
+                             const struct ha_evidence *evidence);
+
+/* ha_judge for a row of an advice. The advice was asked for this demand. */
+struct ha_judgement ha_judge_row(const struct ha_requirements *demand,
+                                 const struct ha_advice_row *row);
+
+/* The demand of an advice. */
+struct ha_requirements ha_advice_demand(const struct ha_advice *advice);
+
+/* Missed if one of the two is missed, else undecided if one is. */
+enum ha_verdict ha_verdict_of_all(enum ha_verdict a, enum ha_verdict b);
+
+/* "met", "missed" or "undecided". */
+const char *ha_verdict_word(enum ha_verdict verdict);
+
+/* ---- changes ---- */
+
+/* A service in one revision. */
+struct ha_revised {
+    bool is_unplaced, is_unread, is_unreachable;
+    struct ha_outcome own, cautious; /* their `slo` is not used */
+    struct ha_references references;
+    double downtime_s; /* a year */
+};
+
+/* The reasons, worst first. */
+enum ha_change_kind {
+    HA_CHANGE_UNPLACED,
+    HA_CHANGE_UNREAD,
+    HA_CHANGE_UNREACHABLE,
+    HA_CHANGE_LACKS,
+    HA_CHANGE_SURVIVES_LESS,
+    HA_CHANGE_ADDS_DOWNTIME,
+    HA_CHANGE_IN_DOUBT, /* worse under the cautious reading, or newly unknown there */
+    HA_CHANGE_VAGUE,    /* the difference may be a tenth of the downtime */
+    HA_CHANGE_HARMLESS
+};
+
+struct ha_change_verdict {
+    enum ha_change_kind kind;
+    enum ha_verdict verdict;         /* missed: the change is worse */
+    enum ha_survives lost;           /* for HA_CHANGE_SURVIVES_LESS: the least loss */
+    const struct ha_reference *lack; /* for HA_CHANGE_LACKS */
+};
+
+/* `more_s` is the downtime a year that the change adds, and `cautious_more_s` that
+ * under the cautious reading. The second may be unknown without harm. */
+struct ha_change_verdict ha_judge_change(const struct ha_revised *before,
+                                         const struct ha_revised *after,
+                                         struct sim_estimate more_s,
+                                         struct sim_estimate cautious_more_s);
+
+/* ha_judge_change for a difference between the designs of an advice. It plays their
+ * losses. */
+struct ha_change_verdict ha_judge_difference(struct ha_advice *advice,
+                                             const struct ha_comparison *comparison,
+                                             const struct ha_difference *difference);
+
+/* The row of design number i of the comparison, as written. */
+const struct ha_advice_row *ha_advice_written(const struct ha_advice *advice,
+                                              uint32_t design);
+
+/* "worse", "undecided" or "not worse". */
+const char *ha_change_word(struct ha_change_verdict change);
+
+/* Continues the name of the service: "no longer survives the loss of a zone". */
+const char *ha_change_why(struct sim_arena *arena, struct ha_change_verdict change);
+
+#endif
