@@ -103,7 +103,7 @@ static void add_practice(struct cli_document *doc, const struct ha_advice *a,
         if (step->state == HA_STEP_PRACTICE) {
             usd_month += step->usd_month;
             last = step;
-            n++;
+            n += step->n_parts > 0 ? step->n_parts : 1;
         }
     }
     if (last != NULL) {
@@ -239,6 +239,9 @@ void cli_add_step_details(struct cli_document *doc, const struct ha_advice *a)
 
         cli_item(doc, "%s %s", cli_place_words(&doc->arena, f), f->rule->id);
         cli_line(doc, "%s", f->why);
+        for (uint32_t i = 1; i < step->n_parts; i++) {
+            cli_line(doc, "%s", step->part[i]->finding->why);
+        }
         if (step->state == HA_STEP_ADVISED && step->saved_s.is_known) {
             cli_line(doc, "the fix saves %s a year (%s)", ha_duration(step->saved_s).s,
                      ha_duration_interval(step->saved_s).s);

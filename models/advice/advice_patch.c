@@ -86,6 +86,23 @@ static bool is_only_of_rule(struct ha_words words, uint32_t i)
     return n_equal == 1;
 }
 
+/* A word for several workloads needs no names if it has all findings of its rule. */
+static const char *shortened(struct ha_advice *a, const struct ha_waypoint *at,
+                             struct ha_words words, uint32_t i, struct ha_edits own)
+{
+    const struct ha_lint_rule *rule = own.finding->rule;
+    uint32_t n_findings = 0;
+
+    if (strchr(words.word[i], '+') == NULL) {
+        return ha_waypoint_word(&a->replay, at, own.finding, is_only_of_rule(words, i));
+    }
+    for (uint32_t k = 0; k < at->lint.n; k++) {
+        n_findings +=
+            at->lint.finding[k].rule == rule && at->lint.finding[k].n_fixes > 0;
+    }
+    return n_findings == own.n && is_only_of_rule(words, i) ? rule->id : words.word[i];
+}
+
 /* Applies the words, and notes each in its shortest form. */
 static struct ha_edits replay(struct ha_advice *a, struct ha_waypoint *at,
                               struct ha_words words)
@@ -102,10 +119,11 @@ static struct ha_edits replay(struct ha_advice *a, struct ha_waypoint *at,
                                &edits);
         for (uint32_t k = 0; k < n && edits.n > first; k++) {
             ha_words_add(&a->patch.words, &a->arena,
-                         is_setting ? words.word[i + k]
-                                    : ha_waypoint_word(&a->replay, before,
-                                                       &edits.finding[first],
-                                                       is_only_of_rule(words, i)));
+                         is_setting
+                             ? words.word[i + k]
+                             : shortened(a, before, words, i,
+                                         (struct ha_edits){edits.n - first,
+                                                           edits.finding + first}));
         }
     }
     return edits;

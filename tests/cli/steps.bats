@@ -166,3 +166,30 @@ END
     ask run tight.yaml --years 20 --set controlPlane.statefulSet.resources.limits.memory=4Gi
     [[ $out == *"Fix first: "*"(single-replica)"* ]]
 }
+
+# chain N REPLICAS: an application of N services that need each other.
+chain() {
+    awk -v n="$1" -v replicas="$2" -f "$BATS_TEST_DIRNAME/../bench/chains.awk" >chain.yaml
+}
+
+@test "single pods of one chain are one step, and so are the fixes of one rule" {
+    chain 3 1
+    ask run chain.yaml
+    is '.advice.steps[0] | .rule == "single-replica" and .advised and .survives == "zone" and
+        (.title | startswith("run 2 replicas of 3 workloads"))'
+    is '[.advice.steps[] | select(.rule == "no-readiness-probe") | .title] == ["give 3 workloads a readiness probe"]'
+    is '.advice | .downtime_min_per_year.estimate < 11 and .start.downtime_min_per_year.estimate > 25'
+    adds_up
+    nines lint chain.yaml --fix --step single-replica:front+s3
+    [ "$(grep -c '^+ *replicas: 2' <<<"$out")" = 2 ]
+}
+
+@test "among the fixes of one rule, the one that harms and the one that gains are found" {
+    mark_statistics
+    chain 3 2
+    ask lint chain.yaml -f two-halls.yaml --set workloads.s3.needs=2 --rules shared-zone
+    out_has "not advised: spread s3 over the zones"
+    [[ $out == *" --step shared-zone:front,shared-zone:s2 "* ]]
+    ask run chain.yaml --set workloads.s3.needs=2
+    is '[.advice.steps[] | select(.rule == "replicas" and .advised) | .title] == ["run 3 replicas of s3"]'
+}

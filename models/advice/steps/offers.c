@@ -21,10 +21,36 @@ static struct ha_step *add(struct ha_offers *o, const char *id, const char *rule
 {
     struct ha_step *step = sim_arena_alloc(&o->all->arena, sizeof(*step));
 
-    *step = (struct ha_step){
-        .id = id, .rule = rule, .name = name, .title = name, .state = HA_STEP_UNTRIED};
+    *step = (struct ha_step){.id = id,
+                             .rule = rule,
+                             .name = name,
+                             .title = name,
+                             .workload = HA_NO_WORKLOAD,
+                             .state = HA_STEP_UNTRIED};
     *(o->last != NULL ? &o->last->next : &o->first) = step;
     o->last = step;
+    return step;
+}
+
+const char *ha_step_name(struct sim_arena *arena, const char *pattern,
+                         const char *title)
+{
+    const int n = (int)strcspn(pattern, "@");
+
+    return pattern[n] == '\0' ? pattern
+                              : sim_arena_printf(arena, "%.*s%s%s", n, pattern, title,
+                                                 pattern + n + 1);
+}
+
+static struct ha_step *add_for(struct ha_offers *o, const struct ha_workload *w,
+                               const char *id, const char *rule, const char *pattern)
+{
+    struct ha_step *step =
+        add(o, id, rule, ha_step_name(&o->all->arena, pattern, w->title));
+
+    step->workload = w->index;
+    step->workload_title = w->title;
+    step->pattern = pattern;
     return step;
 }
 
@@ -69,31 +95,28 @@ const char *ha_step_id(struct sim_arena *arena, const struct ha_lint *lint,
                             lint->design->workload[f->workload]->title);
 }
 
-static const char *count_name(struct ha_offers *o, const struct ha_workload *w,
-                              const char *count)
+static const char *count_pattern(struct ha_offers *o, const struct ha_workload *w,
+                                 const char *count)
 {
     const struct ha_design *design = o->at->lint.design;
     const char *noun = w == design->main && design->host.is_dedicated     ? "node"
                        : ha_program_is_quorum(ha_main_program(design, w)) ? "member"
                                                                           : "replica";
 
-    return TEXT("run %s %s%s of %s", count, noun, strcmp(count, "1") == 0 ? "" : "s",
-                w->title);
+    return TEXT("run %s %s%s of @", count, noun, strcmp(count, "1") == 0 ? "" : "s");
 }
 
-static const char *fix_name(struct ha_offers *o, const struct ha_lint_finding *f)
+static const char *fix_pattern(struct ha_offers *o, const struct ha_lint_finding *f)
 {
     const struct ha_workload *w = o->at->lint.design->workload[f->workload];
     const char *key = TEXT("%s=", w->keys.replicas != NULL ? w->keys.replicas : "");
-    const char *cure = f->rule->cure;
-    const int n = (int)strcspn(cure, "@");
 
     for (uint32_t i = 0; f->kind == HA_FIX_COUNT && i < f->n_fixes; i++) {
         if (strncmp(f->fix[i], key, strlen(key)) == 0) {
-            return count_name(o, w, f->fix[i] + strlen(key));
+            return count_pattern(o, w, f->fix[i] + strlen(key));
         }
     }
-    return cure[n] == '\0' ? cure : TEXT("%.*s%s%s", n, cure, w->title, cure + n + 1);
+    return f->rule->cure;
 }
 
 static bool has(const struct ha_offers *o, const char *id)
@@ -117,7 +140,8 @@ void ha_offer_fixes(struct ha_offers *o)
         if (f->ignored != NULL || has(o, id)) {
             continue;
         }
-        struct ha_step *step = add(o, id, f->rule->id, fix_name(o, f));
+        struct ha_step *step = add_for(o, lint->design->workload[f->workload], id,
+                                       f->rule->id, fix_pattern(o, f));
 
         step->finding = f;
         step->is_setting = f->kind == HA_FIX_SETTINGS;
@@ -160,8 +184,9 @@ void ha_offer_replicas(struct ha_offers *o)
         const uint32_t n = w->replicas + (votes ? 2 : 1);
 
         if (n <= (votes ? MOST_MEMBERS : MOST_REPLICAS)) {
-            struct ha_step *step = add(o, TEXT("replicas %u %s", n, w->title),
-                                       "replicas", count_name(o, w, TEXT("%u", n)));
+            struct ha_step *step =
+                add_for(o, w, TEXT("replicas %u %s", n, w->title), "replicas",
+                        count_pattern(o, w, TEXT("%u", n)));
 
             add_word(o, step, TEXT("%s=%u", w->keys.replicas, n - w->n_arbiters));
         }

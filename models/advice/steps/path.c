@@ -53,14 +53,24 @@ static bool is_in(const struct ha_step *step, enum range range)
             step->finding->rule->severity == HA_SEVERITY_ERROR);
 }
 
+static void screen_step(struct ha_path *p, struct ha_step *step, enum range range)
+{
+    if (!step->is_settled && (step->from != NULL || ha_step_apply(p, step)) &&
+        !p->wishes.is_one_block && is_in(step, range) &&
+        (step->level_s == 0 || is_stale(p, step))) {
+        ha_step_try(p, step, false);
+    }
+}
+
 static void screen(struct ha_path *p, enum range range)
 {
     ha_path_list(p, range == ALL ? HA_OFFER_ALL : HA_OFFER(fixes));
     for (struct ha_step *step = p->open; step != NULL; step = step->next) {
-        if (!step->is_settled && (step->from != NULL || ha_step_apply(p, step)) &&
-            !p->wishes.is_one_block && is_in(step, range) &&
-            (step->level_s == 0 || is_stale(p, step))) {
-            ha_step_try(p, step, false);
+        screen_step(p, step, range);
+        while (step->state == HA_STEP_REFUSED && step->n_parts > 0) {
+            ha_step_split(step, ha_step_half(p, step, false),
+                          ha_step_half(p, step, true));
+            screen_step(p, step, range);
         }
     }
 }
@@ -98,6 +108,28 @@ static bool may_gain(const struct ha_path *p, const struct ha_step *step)
                    : step->saved_s.high >= frac * step->level_s;
 }
 
+/* Nobody should pay for a group if one half has its gain. Returns true if it is split.
+ * Single pods stay together: each of them stops the service. */
+static bool narrow_gain(struct ha_path *p, struct ha_step *group)
+{
+    if (group->n_parts == 0 || group->is_whole || ha_step_is_free(group) ||
+        ha_step_doubles_pods(group)) {
+        return false;
+    }
+    struct ha_step *first = ha_step_half(p, group, false);
+    struct ha_step *second = ha_step_half(p, group, true);
+
+    ha_step_try(p, first, true);
+    ha_step_try(p, second, true);
+    group->is_whole =
+        fmax(first->least_s, second->least_s) < HA_MOST_OF_GAIN * group->least_s;
+    if (group->is_whole) {
+        return false;
+    }
+    ha_step_split(group, first, second);
+    return true;
+}
+
 /* Returns the step with the largest gain, if that is large enough. */
 static struct ha_step *find_best(struct ha_path *p, enum range range)
 {
@@ -110,7 +142,8 @@ static struct ha_step *find_best(struct ha_path *p, enum range range)
                 best = step;
             }
         }
-        if (best == NULL || (best->is_sharp && !ha_step_harms(p, best, true))) {
+        if (best == NULL || (best->is_sharp && !narrow_gain(p, best) &&
+                             !ha_step_harms(p, best, true))) {
             return best;
         }
         ha_step_try(p, best, true);
@@ -129,7 +162,7 @@ static void take_large(struct ha_path *p, enum range range)
             continue;
         }
         find_harm(p);
-        if (!ha_path_sift_small(p)) {
+        if (!ha_path_narrow_harm(p) && !ha_path_sift_small(p)) {
             return;
         }
     }
@@ -154,8 +187,11 @@ void ha_path_turn(struct ha_path *p, const char *name, struct ha_waypoint *desig
     const char *title = TEXT("take %s", name);
 
     go_back(p);
-    *step = (struct ha_step){
-        .id = "design", .rule = "design", .name = title, .design = design};
+    *step = (struct ha_step){.id = "design",
+                             .rule = "design",
+                             .name = title,
+                             .workload = HA_NO_WORKLOAD,
+                             .design = design};
     ha_step_try(p, step, true);
     p->open = NULL;
     ha_path_take(p, step);
@@ -349,6 +385,50 @@ void ha_path_finish(struct ha_path *p)
     append_open(p);
 }
 
+void ha_path_try_each(struct ha_path *p, struct ha_waypoints *all,
+                      const struct ha_variant *written, uint32_t workloads,
+                      struct sim_estimate downtime_s, struct sim_estimate changeable_s)
+{
+    struct ha_waypoint *start = ha_waypoint_of(all, written);
+
+    *p = (struct ha_path){
+        .all = all,
+        .wishes = {.offers = HA_OFFER(fixes) | HA_OFFER(replicas),
+                   .is_own_service = true},
+        .start = start,
+        .here = start,
+        .start_s = downtime_s,
+        .level_s = downtime_s,
+        .workloads = workloads,
+        .shared_s = changeable_s.is_known ? downtime_s.value - changeable_s.value : 0};
+    if (start->lint.design == NULL || workloads == 0) {
+        return;
+    }
+    p->service = start->lint.design->service[start->lint.judged].name;
+    p->wishes.is_untried = !(downtime_s.value > 0);
+    ha_path_list(p, HA_OFFER_ALL);
+    for (struct ha_step *step = p->open; step != NULL && !is_over(p);
+         step = step->next) {
+        ha_step_try(p, step, false);
+        if (may_gain(p, step) || (ha_step_doubles_pods(step) && step->to != NULL)) {
+            ha_step_try(p, step, true);
+        }
+    }
+    find_harm(p);
+    for (struct ha_step *step = p->open; step != NULL; step = step->next) {
+        if (step->state != HA_STEP_UNTRIED || !step->saved_s.is_known) {
+            continue;
+        }
+        if (may_gain(p, step)) {
+            step->state = HA_STEP_ADVISED;
+        } else if (ha_step_is_free(step)) {
+            step->state = HA_STEP_PRACTICE;
+        }
+    }
+    judge_open(p, false);
+    append_open(p);
+}
+
 /* ---- questions ---- */
 
 struct sim_estimate ha_path_gain(const struct ha_path *p)
@@ -363,16 +443,6 @@ struct sim_estimate ha_path_gain(const struct ha_path *p)
     return sum;
 }
 
-static bool is_among(struct ha_words ids, const char *id)
-{
-    for (uint32_t i = 0; i < ids.n; i++) {
-        if (strcmp(ids.word[i], id) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 bool ha_path_is_harmful(const struct ha_path *p, const char *id)
 {
     const struct ha_step *const list[] = {p->first, p->open};
@@ -380,11 +450,11 @@ bool ha_path_is_harmful(const struct ha_path *p, const char *id)
 
     for (size_t i = 0; i < sizeof(list) / sizeof(list[0]); i++) {
         for (const struct ha_step *step = list[i]; step != NULL; step = step->next) {
-            if (strcmp(step->id, id) == 0) {
+            if (ha_step_has(step, id)) {
                 return step->state == HA_STEP_HARMFUL;
             }
-            is_harmful = is_harmful ||
-                         (!ha_step_is_advised(step) && is_among(step->dropped, id));
+            is_harmful = is_harmful || (!ha_step_is_advised(step) &&
+                                        ha_words_have(step->dropped, id));
         }
     }
     return is_harmful;
@@ -405,8 +475,8 @@ const struct ha_step *ha_path_find(const struct ha_path *p, const char *id)
 {
     const struct ha_step *step = p->first;
 
-    while (step != NULL && strcmp(step->id, id) != 0 &&
-           !(ha_step_is_advised(step) && is_among(step->with, id))) {
+    while (step != NULL && !ha_step_has(step, id) &&
+           !(ha_step_is_advised(step) && ha_words_have(step->with, id))) {
         step = step->next;
     }
     return step;

@@ -49,8 +49,9 @@ struct ha_path {
     struct ha_words untried_rules, untried_settings;
 
     /* Private. */
-    struct ha_step *open;            /* offered, and not taken */
-    double regional_s;               /* downtime a year from outages of the region */
+    struct ha_step *open; /* offered, and not taken */
+    uint32_t workloads;   /* bits of those whose steps are listed, singly; 0: all */
+    double regional_s;    /* downtime a year from outages of the region */
     double start_shared_s, shared_s; /* downtime a year that no step avoids */
 };
 
@@ -66,6 +67,13 @@ void ha_path_turn(struct ha_path *path, const char *name, struct ha_waypoint *de
 
 /* Takes the steps that the rule allows, then good practice, and orders all. */
 void ha_path_finish(struct ha_path *path);
+
+/* In place of a path: tries each fix and each further replica of these workloads (bits)
+ * once, on a design whose downtime is known. The steps are in path->first, with the
+ * states that the rule gives them. None is taken, so their gains do not add up. */
+void ha_path_try_each(struct ha_path *path, struct ha_waypoints *all,
+                      const struct ha_variant *written, uint32_t workloads,
+                      struct sim_estimate downtime_s, struct sim_estimate changeable_s);
 
 /* Returns a design with all its free fixes but the harmful ones, and appends the fixes
  * to `edits` (may be NULL). */

@@ -5,6 +5,32 @@
 
 #include "models/advice/steps/path.h"
 
+#define HA_MOST_OF_GAIN 0.8 /* a part with this share of a gain explains it */
+
+/* ---- step_groups.c ---- */
+
+/* Returns the offers of `at`, with those for workloads that are alike as one step.
+ * Offers that `known` has are grouped as they are there. */
+struct ha_step *ha_steps_group(struct ha_path *path, const struct ha_waypoint *at,
+                               struct ha_step *offers, struct ha_step *known);
+
+/* Is this one of the words? */
+bool ha_words_have(struct ha_words words, const char *word);
+
+/* Returns the step of a list that has this id, as by ha_step_has; or NULL. */
+struct ha_step *ha_steps_find(struct ha_step *list, const char *id);
+
+/* Returns one half of a step that has parts, as a new step. */
+struct ha_step *ha_step_half(struct ha_path *path, const struct ha_step *group,
+                             bool is_second);
+
+/* Replaces a group in its list: it becomes the first half, and the second follows. */
+void ha_step_split(struct ha_step *group, const struct ha_step *first,
+                   struct ha_step *second);
+
+/* Does it give single pods a second replica? */
+bool ha_step_doubles_pods(const struct ha_step *step);
+
 /* ---- step_trial.c ---- */
 
 /* Makes path->open the steps of these kinds that path->here allows. Those that were
@@ -20,6 +46,10 @@ void ha_step_try(struct ha_path *path, struct ha_step *step, bool is_sharp);
 
 /* Measures the gain from path->here to step->to. */
 void ha_step_measure(struct ha_path *path, struct ha_step *step, bool is_sharp);
+
+/* Notes the id of a fix, or those of its parts, in step->with. */
+void ha_step_add_ids(struct ha_path *path, struct ha_step *step,
+                     const struct ha_step *fix);
 
 /* Does an applied step cost nothing? */
 bool ha_step_is_free(const struct ha_step *step);
@@ -38,6 +68,9 @@ void ha_path_take(struct ha_path *path, struct ha_step *step);
  * as one step; if one does harm among the others, marks it. Returns true in both
  * cases. */
 bool ha_path_sift_small(struct ha_path *path);
+
+/* Bisects the free groups that do harm. Returns true if a part of one is harmless. */
+bool ha_path_narrow_harm(struct ha_path *path);
 
 /* Takes the open free steps as good practice. */
 void ha_path_take_small(struct ha_path *path);

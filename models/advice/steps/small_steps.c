@@ -10,7 +10,6 @@
 
 /* What steps must gain together, beyond their own gains, to be one step. */
 #define TOGETHER_FRAC 0.02
-#define MOST_OF_GAIN  0.8 /* a pair with this share of the gain explains it */
 
 #define TEXT(...) sim_arena_printf(&p->all->arena, __VA_ARGS__)
 
@@ -32,16 +31,15 @@ static bool join(struct ha_path *p, struct ha_step *both, struct ha_step *step)
                              to->variant.refusal->message);
         return false;
     }
-    if (both->id != NULL) {
-        ha_words_add(&both->with, &p->all->arena, both->id);
-    }
+    ha_step_add_ids(p, both, step);
     ha_words_add(&both->words, &p->all->arena, step->own_words.word[0]);
     both->name = both->words.n == 1   ? step->name
                  : both->words.n == 2 ? TEXT("%s, and %s", both->name, step->name)
-                                      : TEXT("apply %u free fixes", both->words.n);
+                                      : TEXT("apply %u free fixes", both->with.n);
     both->title = both->name;
     both->id = step->id;
     both->rule = step->rule;
+    both->workload = step->workload;
     both->finding = step->finding;
     both->own_words = both->words;
     both->edits = edits;
@@ -85,6 +83,7 @@ static void take_copy(struct ha_path *p, struct ha_step both)
     struct ha_step *step = sim_arena_alloc(&p->all->arena, sizeof(*step));
 
     *step = both;
+    step->with.n = both.with.n > 1 ? both.with.n : 0;
     ha_path_take(p, step);
 }
 
@@ -94,7 +93,8 @@ static void take_together(struct ha_path *p, struct ha_step *last, struct ha_ste
 {
     ha_step_try(p, last, true);
     if (is_small(last) && ha_step_gains(last, HA_SMALL_FRAC) &&
-        last->least_s >= MOST_OF_GAIN * all.least_s && !ha_step_harms(p, last, true)) {
+        last->least_s >= HA_MOST_OF_GAIN * all.least_s &&
+        !ha_step_harms(p, last, true)) {
         ha_path_take(p, last);
         return;
     }
@@ -104,7 +104,7 @@ static void take_together(struct ha_path *p, struct ha_step *last, struct ha_ste
 
         if (is_small(step) && step->service == NULL && join(p, &pair, step) &&
             join(p, &pair, last) && gains_together(p, &pair) &&
-            pair.least_s >= MOST_OF_GAIN * all.least_s &&
+            pair.least_s >= HA_MOST_OF_GAIN * all.least_s &&
             !ha_step_harms(p, &pair, true)) {
             all = pair;
         }
@@ -112,30 +112,113 @@ static void take_together(struct ha_path *p, struct ha_step *last, struct ha_ste
     take_copy(p, all);
 }
 
-/* Finds the first step with which the steps up to it do harm, or gain much. */
-static void find_cause(struct ha_path *p)
+/* ---- harm ---- */
+
+/* Measures a step after those of `before`, in *all. Do they harm together? */
+static bool harms_after(struct ha_path *p, struct ha_step before, struct ha_step *step,
+                        struct ha_step *all)
+{
+    *all = before;
+    if (!join(p, all, step)) {
+        return false;
+    }
+    ha_step_measure(p, all, true);
+    return ha_step_harms(p, all, true);
+}
+
+/* Halves a group while only one half harms after `before`. Returns the step that is to
+ * blame; *all follows its harm. */
+static struct ha_step *narrow(struct ha_path *p, struct ha_step before,
+                              struct ha_step *group, struct ha_step *all)
+{
+    while (group->n_parts > 0) {
+        struct ha_step *half[] = {ha_step_half(p, group, false),
+                                  ha_step_half(p, group, true)};
+        struct ha_step with[2];
+        const bool is_first = harms_after(p, before, half[0], &with[0]);
+
+        if (harms_after(p, before, half[1], &with[1]) == is_first) {
+            break;
+        }
+        *all = with[!is_first];
+        ha_step_split(group, half[0], half[1]);
+        group = is_first ? group : group->next;
+        (void)ha_step_apply(p, group);
+    }
+    group->is_whole = true;
+    return group;
+}
+
+static void blame(struct ha_path *p, struct ha_step *step, const struct ha_step *all)
+{
+    step->state = HA_STEP_HARMFUL;
+    step->saved_s = all->saved_s;
+    step->least_s = all->least_s;
+    step->level_s = all->level_s;
+    step->is_sharp = true;
+    step->why_not = all->words.n > 1 ? TEXT("with the other fixes, %s", all->why_not)
+                                     : all->why_not;
+}
+
+bool ha_path_narrow_harm(struct ha_path *p)
 {
     for (struct ha_step *step = p->open; step != NULL; step = step->next) {
-        if (!is_small(step)) {
-            continue;
-        }
-        struct ha_step all = join_up_to(p, step);
-        const bool gains = gains_together(p, &all);
+        if (step->state == HA_STEP_HARMFUL && step->n_parts > 0 && !step->is_whole &&
+            step->from == p->here && ha_step_is_free(step)) {
+            const uint32_t n_parts = step->n_parts;
+            struct ha_step all = *step;
 
-        if (ha_step_harms(p, &all, true)) {
-            step->state = HA_STEP_HARMFUL;
-            step->saved_s = all.saved_s;
-            step->least_s = all.least_s;
-            step->is_settled = true;
-            step->why_not = all.words.n > 1
-                                ? TEXT("with the other fixes, %s", all.why_not)
-                                : all.why_not;
-            return;
+            blame(p, narrow(p, no_step(p), step, &all), &all);
+            if (step->n_parts < n_parts) {
+                return true;
+            }
         }
-        if (gains && !p->wishes.is_one_block) {
-            take_together(p, step, all);
-            return;
+    }
+    return false;
+}
+
+/* ---- all together ---- */
+
+/* Returns the small step with this index; NULL beyond the last one. */
+static struct ha_step *small_at(const struct ha_path *p, uint32_t i)
+{
+    struct ha_step *step = p->open;
+
+    while (step != NULL && !(is_small(step) && i-- == 0)) {
+        step = step->next;
+    }
+    return step;
+}
+
+/* Bisects for a step with which those up to it begin to harm, or to gain much. `all`
+ * has all small steps, and does one or the other. */
+static void find_cause(struct ha_path *p, struct ha_step all)
+{
+    struct ha_step before = no_step(p);
+    uint32_t n_quiet = 0;
+    uint32_t n_enough = all.words.n;
+
+    while (n_enough - n_quiet > 1) {
+        const uint32_t n = (n_quiet + n_enough) / 2;
+        struct ha_step first = join_up_to(p, small_at(p, n - 1));
+        const bool gains = gains_together(p, &first) && !p->wishes.is_one_block;
+
+        if (ha_step_harms(p, &first, true) || gains) {
+            all = first;
+            n_enough = n;
+        } else {
+            before = first;
+            n_quiet = n;
         }
+    }
+    struct ha_step *step = small_at(p, n_enough - 1);
+
+    if (all.state == HA_STEP_HARMFUL) {
+        step = narrow(p, before, step, &all);
+        blame(p, step, &all);
+        step->is_settled = true;
+    } else {
+        take_together(p, step, all);
     }
 }
 
@@ -152,7 +235,7 @@ bool ha_path_sift_small(struct ha_path *p)
     if (gains && !harms && p->wishes.is_one_block) {
         take_copy(p, all);
     } else if (gains || harms) {
-        find_cause(p);
+        find_cause(p, all);
     }
     return gains || harms;
 }

@@ -17,6 +17,7 @@ enum ha_step_kind {
 #define HA_OFFER_ALL   ((1U << HA_N_STEP_KINDS) - 1)
 
 #define HA_REGION_STEP "region" /* its id and rule */
+#define HA_NO_WORKLOAD UINT32_MAX
 
 /* In the order in which steps are listed. */
 enum ha_step_state {
@@ -39,6 +40,13 @@ struct ha_step {
     const char *service; /* the one that it helps, if that is not the judged one */
     const char *needs;   /* what no price list covers: "a third zone"; or NULL */
     const struct ha_lint_finding *finding; /* that it corrects; or NULL */
+    uint32_t workload; /* index of the one that it changes; or HA_NO_WORKLOAD */
+    const char *workload_title;
+    const char *pattern; /* of the name: "give @ a disruption budget"; or NULL */
+    /* Of one change to several workloads: the step of each. Id, finding and workload
+     * are those of the first. Else there are none. */
+    uint32_t n_parts;
+    struct ha_step *const *part;
     struct ha_words own_words;
     bool is_setting; /* it adds no pods and no machines */
     /* Of a step to another design: that design, from which the words lead on. */
@@ -63,6 +71,7 @@ struct ha_step {
 
     enum ha_step_state state;
     bool is_settled;     /* it does harm among other steps, and is not tried again */
+    bool is_whole;       /* no half of its parts explains its effect */
     const char *why_not; /* it is not advised; a clause without full stop */
     enum ha_survives survives; /* of `to`; the advice fills it for large steps */
     struct ha_step *next;
@@ -82,6 +91,13 @@ void ha_offers_list(struct ha_offers *offers, unsigned kinds);
 /* Returns the id of the step that corrects a finding. */
 const char *ha_step_id(struct sim_arena *arena, const struct ha_lint *lint,
                        const struct ha_lint_finding *f);
+
+/* Returns a pattern with the title of a workload in place of its @. */
+const char *ha_step_name(struct sim_arena *arena, const char *pattern,
+                         const char *title);
+
+/* Is this the id of the step, or of one of its parts? */
+bool ha_step_has(const struct ha_step *step, const char *id);
 
 /* Returns the finding of a step that has one, with its place in the user's files. */
 const struct ha_lint_finding *ha_step_finding(const struct ha_step *step);

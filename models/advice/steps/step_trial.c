@@ -34,14 +34,6 @@ static bool is_locked(const struct ha_path *p, const struct ha_step *step)
     return p->wishes.is_own_service && step->service != NULL;
 }
 
-static struct ha_step *find(struct ha_step *step, const char *id)
-{
-    while (step != NULL && strcmp(step->id, id) != 0) {
-        step = step->next;
-    }
-    return step;
-}
-
 /* A note about another service is no reason to change a design that has no mistake. */
 static bool has_only_side_notes(const struct ha_path *p, const struct ha_lint *lint)
 {
@@ -83,30 +75,40 @@ static struct ha_step *offered(struct ha_path *p, struct ha_waypoint *at,
     return offers.first;
 }
 
+static bool is_wanted(const struct ha_path *p, const struct ha_step *step)
+{
+    return !is_locked(p, step) && ha_steps_find(p->first, step->id) == NULL &&
+           (p->workloads == 0 || (step->workload != HA_NO_WORKLOAD &&
+                                  (p->workloads >> step->workload & 1) != 0));
+}
+
 void ha_path_list(struct ha_path *p, unsigned kinds)
 {
     struct ha_step *known = p->open;
-    struct ha_step **end = &p->open;
-    struct ha_step *next = NULL;
 
-    for (struct ha_step *step = offered(p, p->here, kinds); step != NULL; step = next) {
-        const struct ha_step *old = find(known, step->id);
-
-        next = step->next;
-        if (is_locked(p, step) || find(p->first, step->id) != NULL) {
-            continue;
+    p->open = offered(p, p->here, kinds);
+    for (struct ha_step **at = &p->open; *at != NULL;) {
+        if (is_wanted(p, *at)) {
+            at = &(*at)->next;
+        } else {
+            *at = (*at)->next;
         }
-        if (old != NULL) {
-            const struct ha_step now = *step;
+    }
+    if (!p->wishes.is_untried && p->workloads == 0) {
+        p->open = ha_steps_group(p, p->here, p->open, known);
+    }
+    for (struct ha_step *step = p->open; step != NULL; step = step->next) {
+        const struct ha_step *old = ha_steps_find(known, step->id);
+        const struct ha_step now = *step;
 
+        if (old != NULL && old->n_parts == now.n_parts) {
             *step = *old;
             step->finding = now.finding;
             step->own_words = now.own_words;
+            step->part = now.part;
+            step->next = now.next;
         }
-        *end = step;
-        end = &step->next;
     }
-    *end = NULL;
 }
 
 /* ---- applying ---- */
@@ -127,40 +129,71 @@ bool ha_step_is_free(const struct ha_step *step)
            step->usd_month < (step->is_setting ? HA_LEAST_USD : -HA_LEAST_USD);
 }
 
-/* Appends the free fixes of step->to. With `only_new`, those that path->here lacks.
- * A further zone may end the harm of a fix, so it gets the harmful ones too. */
+void ha_step_add_ids(struct ha_path *p, struct ha_step *step, const struct ha_step *fix)
+{
+    ha_words_add(&step->with, &p->all->arena, fix->id);
+    for (uint32_t i = 1; i < fix->n_parts; i++) {
+        ha_words_add(&step->with, &p->all->arena, fix->part[i]->id);
+    }
+}
+
+/* Returns false if the step cannot run with the fix, or costs more. */
+static bool add_fix(struct ha_path *p, struct ha_step *step, struct ha_step *fix)
+{
+    struct ha_edits edits = step->edits;
+
+    fix->to = ha_waypoint_after(p->all, step->to, fix->own_words, &edits);
+    if (fix->to == step->to || fix->to->variant.refusal != NULL) {
+        return fix->to == step->to; /* an earlier fix has corrected it */
+    }
+    find_price(step->to, fix);
+    if (!ha_step_is_free(fix)) {
+        return false;
+    }
+    ha_words_add(&step->words, &p->all->arena, fix->own_words.word[0]);
+    ha_step_add_ids(p, step, fix);
+    step->edits = edits;
+    step->to = fix->to;
+    return true;
+}
+
+/* Returns the fixes of step->to that are neither `seen` nor `done`, and adds them to
+ * the latter. A further zone may end the harm of a fix, so it gets harmful ones too. */
+static struct ha_step *list_new_fixes(struct ha_path *p, const struct ha_step *step,
+                                      struct ha_step *seen, struct ha_words *done)
+{
+    struct ha_step *first = offered(p, step->to, HA_OFFER(fixes));
+
+    for (struct ha_step **at = &first; *at != NULL;) {
+        const struct ha_step *fix = *at;
+
+        if (!fix->is_setting || fix->own_words.n == 0 || is_locked(p, fix) ||
+            ha_words_have(*done, fix->id) ||
+            (ha_path_is_harmful(p, fix->id) ? step->needs == NULL
+                                            : ha_steps_find(seen, fix->id) != NULL)) {
+            *at = fix->next;
+        } else {
+            ha_words_add(done, &p->all->arena, fix->id);
+            at = &(*at)->next;
+        }
+    }
+    return ha_steps_group(p, step->to, first, NULL);
+}
+
+/* Appends the free fixes of step->to. With `only_new`, those that path->here lacks. */
 static void add_free_fixes(struct ha_path *p, struct ha_step *step, bool only_new)
 {
     struct ha_step *seen = only_new ? offered(p, p->here, HA_OFFER(fixes)) : NULL;
-    struct ha_step *done = NULL;
+    struct ha_words done = {0, NULL};
     uint32_t n_before = UINT32_MAX;
 
     for (int round = 0; round < MOST_ROUNDS && n_before != step->words.n; round++) {
-        struct ha_step *next = NULL;
-
         n_before = step->words.n;
-        for (struct ha_step *fix = offered(p, step->to, HA_OFFER(fixes)); fix != NULL;
-             fix = next) {
-            struct ha_edits edits = step->edits;
-
-            next = fix->next;
-            if (!fix->is_setting || fix->own_words.n == 0 || is_locked(p, fix) ||
-                find(done, fix->id) != NULL ||
-                (ha_path_is_harmful(p, fix->id) ? step->needs == NULL
-                                                : find(seen, fix->id) != NULL)) {
-                continue;
-            }
-            fix->next = done;
-            done = fix;
-            fix->to = ha_waypoint_after(p->all, step->to, fix->own_words, &edits);
-            if (fix->to->variant.refusal == NULL) {
-                find_price(step->to, fix);
-            }
-            if (fix->to->variant.refusal == NULL && ha_step_is_free(fix)) {
-                ha_words_add(&step->words, &p->all->arena, fix->own_words.word[0]);
-                ha_words_add(&step->with, &p->all->arena, fix->id);
-                step->edits = edits;
-                step->to = fix->to;
+        for (struct ha_step *fix = list_new_fixes(p, step, seen, &done); fix != NULL;
+             fix = fix->next) {
+            while (!add_fix(p, step, fix) && fix->n_parts > 0) {
+                ha_step_split(fix, ha_step_half(p, fix, false),
+                              ha_step_half(p, fix, true));
             }
         }
     }
@@ -406,6 +439,19 @@ struct sim_estimate ha_estimate_plus(struct sim_estimate a, struct sim_estimate 
         a, (struct sim_estimate){-b.value, -b.high, -b.low, b.is_known});
 }
 
+/* The path does not come back to the designs that it has tried and not taken. */
+static void release_tried(const struct ha_path *p)
+{
+    for (const struct ha_step *step = p->open; step != NULL; step = step->next) {
+        struct ha_waypoint *tried = step->to != NULL ? step->to->twin : p->here->twin;
+
+        if (tried != p->here->twin && tried != p->start->twin) {
+            sim_samples_release(tried->variant.samples);
+            tried->variant.samples = NULL;
+        }
+    }
+}
+
 void ha_path_take(struct ha_path *p, struct ha_step *step)
 {
     const struct sim_estimate before = p->level_s;
@@ -423,6 +469,7 @@ void ha_path_take(struct ha_path *p, struct ha_step *step)
     step->why_not = NULL;
     step->state = step->state == HA_STEP_PRACTICE ? step->state : HA_STEP_ADVISED;
     p->here = step->to;
+    release_tried(p);
     if (step->saved_s.is_known) {
         p->level_s = ha_estimate_less(before, step->saved_s);
         p->level_s.low = fmax(p->level_s.low, 0);

@@ -6,7 +6,7 @@
 
 #include "models/lint/ignore.h"
 #include "models/text/file.h"
-#include "models/advice/steps/lint_fixes.h"
+#include "models/advice/steps/path_internal.h"
 #include "models/readers/regions_input.h"
 
 const struct ha_lint_rule ha_setting_rule = {
@@ -21,6 +21,16 @@ void ha_words_add(struct ha_words *words, struct sim_arena *arena, const char *w
     }
     longer[words->n++] = word;
     words->word = longer;
+}
+
+bool ha_words_have(struct ha_words words, const char *word)
+{
+    for (uint32_t i = 0; i < words.n; i++) {
+        if (strcmp(words.word[i], word) == 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static void add_edit(struct ha_edits *edits, struct sim_arena *arena,
@@ -165,6 +175,18 @@ struct ha_waypoint *ha_waypoint_other_reading(struct ha_waypoints *all,
 
 /* ---- words ---- */
 
+/* Is the name one of "a+b+c"? */
+static bool is_among(const char *name, const char *list)
+{
+    for (size_t n = 0; *list != '\0'; list += n + (list[n] == '+')) {
+        n = strcspn(list, "+");
+        if (n == strlen(name) && strncmp(list, name, n) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool is_named(const struct ha_lint *lint, const struct ha_lint_finding *f,
                      const char *word)
 {
@@ -173,7 +195,7 @@ static bool is_named(const struct ha_lint *lint, const struct ha_lint_finding *f
     return f->ignored == NULL && f->n_fixes > 0 && strncmp(word, f->rule->id, n) == 0 &&
            (word[n] == '\0' ||
             (word[n] == ':' &&
-             strcmp(word + n + 1, lint->design->workload[f->workload]->name) == 0));
+             is_among(lint->design->workload[f->workload]->name, word + n + 1)));
 }
 
 const char *ha_waypoint_word(struct ha_waypoints *all, const struct ha_waypoint *w,
