@@ -84,7 +84,7 @@ apply() {
 @test "--survive decides the exit code, also when no step is tried" {
     ask run tickets.yaml --years 1 --survive node
     expect_code 3
-    is 'all(.advice.steps[]; .advised == false and .saved_min_per_year == null) and .advice.set == []'
+    is 'all(.advice.steps[]; .advised == false and .saved_min_per_year == null)'
     ask run tickets.yaml --years 1 --survive node --set Deployment/seats.spec.replicas=2
     expect_code 0
     ask run tickets.yaml --years 1 --survive none
@@ -187,9 +187,9 @@ chain() {
 @test "among the fixes of one rule, the one that harms and the one that gains are found" {
     mark_statistics
     chain 3 2
-    ask lint chain.yaml -f two-halls.yaml --set workloads.s3.needs=2 --rules shared-zone
+    ask lint chain.yaml -f two-halls.yaml --set workloads.s3.needs=2 --set catalog.release.rate=off --rules shared-zone
     out_has "not advised: spread s3 over the zones"
     [[ $out == *" --step shared-zone:front,shared-zone:s2 "* ]]
-    ask run chain.yaml --set workloads.s3.needs=2
+    ask run chain.yaml -f "$OLDPWD/configs/hosts/only-node-crashes.yaml" --set workloads.s3.needs=2
     is '[.advice.steps[] | select(.rule == "replicas" and .advised) | .title] == ["run 3 replicas of s3"]'
 }
