@@ -29,8 +29,7 @@ static uint32_t count_lines(const struct ha_growth *g)
 
 static void put_words(const struct ha_growth *g, uint32_t top, struct plot_chart *chart)
 {
-    static const char *const aim[HA_N_RESERVES] = {"fit", "survive a node",
-                                                   "survive a zone"};
+    static const char *const aim[HA_N_RESERVES] = {"fit", "lose a node", "lose a zone"};
     const struct ha_capacity *asked = &g->point[g->asked];
     const struct ha_nodes_needed *needed = &asked->needed[top];
 
@@ -51,11 +50,10 @@ static void put_words(const struct ha_growth *g, uint32_t top, struct plot_chart
 static struct ha_name label_of(const struct ha_growth *g, uint32_t reserve,
                                const struct plot_chart *chart)
 {
-    static const char *const name[2][HA_N_RESERVES] = {
-        {"fits", "room for a node", "room for a zone"},
-        {"fits", "survives a node", "survives a zone"}};
+    static const char *const name[HA_N_RESERVES] = {"fits", "room for a node",
+                                                    "room for a zone"};
     const struct ha_nodes_needed *needed = &g->point[g->n_points - 1].needed[reserve];
-    const char *text = name[needed->is_enough][reserve];
+    const char *text = name[reserve];
 
     if (chart->shape == PLOT_PHONE || g->asked + 1 < g->n_points) {
         return plot_words("%s", text);

@@ -21,9 +21,8 @@
 static const struct cli_usage usage = {
     .name = "fleet",
     .synopsis = "nines fleet FILE [FILE]... [-f FILE]... [flags]",
-    .about =
-        "Many virtual clusters on one host: is the loss of a zone survived, and how "
-        "many\nnodes does that take.",
+    .about = "Many virtual clusters on one host: has it room to lose a zone, and how "
+             "many\nnodes does that take.",
     .examples =
         "  nines fleet vcluster.yaml -f host.yaml --tenants 12\n"
         "  nines fleet vcluster.yaml -f host.yaml --tenants 40..100 --running 40\n"
@@ -31,7 +30,7 @@ static const struct cli_usage usage = {
         "  nines fleet vcluster.yaml --tenants 20 --node-sizes 8x32Gi,16x64Gi\n"
         "  nines fleet a.yaml c.yaml -f host.yaml --tenants 5+20",
     .after =
-        "Exit codes: 0 all fit and survive; 1 could not finish; 2 wrong usage or "
+        "Exit codes: 0 all have room; 1 could not finish; 2 wrong usage or "
         "design;\n3 some do not fit, or after the loss of a node or zone a pod finds "
         "no room or a\nvirtual cluster stays down; 130 interrupted.",
 };

@@ -57,7 +57,7 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, "gone", CLI_OPT_FLAG, &a->is_gone, NULL, NULL,
          "also delete the Node objects of lost nodes (default: only taint them)"},
         {0, "headroom", CLI_OPT_FLAG, &a->wants_headroom, NULL, NULL,
-         "show how many more virtual clusters fit, and which losses are survived"},
+         "show how many more virtual clusters fit, and which losses leave room"},
         {0, "max-sets", CLI_OPT_UINT, &a->most_sets, "N", NULL,
          "sets of nodes tried for nodesThatMayBeLost in JSON (default 20000)"},
         {0, "order", CLI_OPT_TEXT, &a->order, "POD,POD...", NULL,

@@ -59,6 +59,9 @@ static size_t word_length(const char *text)
     static const char *const unit[] = {" %", " min", " h", " s"};
     const size_t n = strcspn(text, " \n");
 
+    if (strncmp(text, "--set ", strlen("--set ")) == 0) { /* it is copied as a whole */
+        return n + 1 + strcspn(text + n + 1, " \n");
+    }
     for (size_t i = 0; n > 0 && i < sizeof(unit) / sizeof(*unit); i++) {
         const size_t length = strlen(unit[i]);
 

@@ -68,16 +68,37 @@ static const struct ha_nouns *nouns_of(const struct ha_fleet *f)
     return &f->kind[0].tenant.design->nouns;
 }
 
-static void add_survived(struct cli_document *doc, const struct ha_fleet *f,
-                         const struct ha_reserves *r)
+/* Room says nothing about the time until the pods run again. */
+static void add_stops(struct cli_document *doc, const struct ha_fleet *f,
+                      const struct ha_reserves *r)
+{
+    const struct ha_fleet_loss *most = &r->node;
+
+    for (const struct ha_fleet_loss *l = r->zone; l < r->zone + r->n_zones; l++) {
+        most = l->n_stopped > most->n_stopped ? l : most;
+    }
+    if (most->n_stopped > 0) {
+        cli_line(doc, "%s %s until the pods run again.", without(doc, most),
+                 f->n == 1
+                     ? cli_text(doc, "%s stops", f->kind[0].tenant.design->name)
+                     : cli_text(doc, "%u of the %u %ss stop%s", most->n_stopped, f->n,
+                                nouns_of(f)->tenant, most->n_stopped == 1 ? "s" : ""))
+            ->role = CLI_BAD;
+    }
+}
+
+static void add_room(struct cli_document *doc, const struct ha_fleet *f,
+                     const struct ha_reserves *r)
 {
     const struct ha_fleet_loss *grown = &r->node;
 
-    cli_add(doc, "The loss of any %s is survived:", r->worst != NULL ? "zone" : "node")
+    cli_add(doc,
+            "The host has room to lose any %s:", r->worst != NULL ? "zone" : "node")
         ->role = CLI_GOOD;
-    cli_add(doc, " every pod that can move finds room, and %s stays down.",
+    cli_add(doc, " every pod that can move finds a node, and %s stays down.",
             f->n == 1 ? cli_text(doc, "no %s", nouns_of(f)->service)
                       : cli_text(doc, "none of the %u %ss", f->n, nouns_of(f)->tenant));
+    add_stops(doc, f, r);
     for (const struct ha_fleet_loss *l = r->zone; l < r->zone + r->n_zones; l++) {
         grown = l->n_added > grown->n_added ? l : grown;
     }
@@ -120,19 +141,22 @@ void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *f,
                           const struct ha_reserves *r)
 {
     if (ha_reserves_hold(r, HA_RESERVE_ZONE)) {
-        add_survived(doc, f, r);
+        add_room(doc, f, r);
         return;
     }
     if (r->fits && r->worst != NULL && r->worst->n_down + r->worst->n_no_room == 0) {
-        cli_add(doc, "The loss of a zone is survived, but not that of every node.")
-            ->role = CLI_BAD;
+        cli_add(doc, "The host has room to lose a zone, but not every node.")->role =
+            CLI_BAD;
         add_reasons(doc, f, r);
         return;
     }
-    cli_add(doc, "The loss of a zone is not survived")->role = CLI_BAD;
+    cli_add(doc, r->fits && r->has_room[HA_RESERVE_ZONE] && !ha_reserves_lack_zones(r)
+                     ? "The host has room to lose a zone, but that is not enough"
+                     : "The host has no room to lose a zone")
+        ->role = CLI_BAD;
     if (ha_reserves_lack_zones(r)) {
         if (r->n_used_zones < 2) {
-            cli_add(doc, ": the host has only one.");
+            cli_add(doc, ": it has only one.");
         } else {
             cli_add(doc,
                     ": of two zones, one holds the majority of the %s. It takes three.",
@@ -146,7 +170,7 @@ void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *f,
     }
     if (r->n_used_zones < 2 && ha_reserves_hold(r, HA_RESERVE_NODE)) {
         cli_line(doc, "%s", "");
-        add_survived(doc, f, r);
+        add_room(doc, f, r);
     } else {
         add_reasons(doc, f, r);
     }
@@ -174,8 +198,7 @@ void cli_add_nodes_advice(struct cli_document *doc, const struct ha_capacity *ca
                  host->n_nodes);
         return;
     }
-    cli_line(doc, "%s %s takes %u node%s",
-             needed->is_enough ? "Surviving" : "Room for the pods of",
+    cli_line(doc, "Room to lose %s takes %u node%s",
              has_zones ? "any node or zone" : "a node", needed->n,
              cli_plural(needed->n));
     if (usd > 0) {
@@ -220,7 +243,7 @@ void cli_add_node_sizes(struct cli_document *doc, const struct ha_capacity *toda
                         const struct ha_node_sizes *sizes)
 {
     cli_table(doc, cli_text(doc, "NODE SIZE, FOR %u", today->n_tenants),
-              "NODES TO FIT (A MONTH)", "SURVIVE A NODE", "SURVIVE A ZONE", "BOUND BY");
+              "NODES TO FIT (A MONTH)", "TO LOSE A NODE", "TO LOSE A ZONE", "BOUND BY");
     for (uint32_t k = 0; sizes->n > 0 && k <= sizes->n; k++) {
         const struct ha_capacity *capacity = k > 0 ? &resized[k - 1] : today;
         const char *bound = "-";
@@ -290,8 +313,7 @@ void cli_add_growth_ends(struct cli_document *doc, const struct ha_growth *g)
             const char *unit =
                 cli_text(doc, " %s%s", g->tenant, cli_plural(g->most_tenants[i]));
 
-            cli_add(doc, " %s a %s with up to %u%s,",
-                    g->is_enough[i] ? "survive" : "have room to lose", what,
+            cli_add(doc, " have room to lose a %s with up to %u%s,", what,
                     g->most_tenants[i],
                     i == HA_RESERVE_ZONE || !g->has_zones ? unit : "");
         }
@@ -304,7 +326,7 @@ void cli_add_growth_ends(struct cli_document *doc, const struct ha_growth *g)
 void cli_add_growth_table(struct cli_document *doc, const struct ha_growth *g)
 {
     cli_table(doc, CLI_HEADING(doc, "%ss", g->tenant), "NODES TO FIT (A MONTH)",
-              "SURVIVE A NODE", "SURVIVE A ZONE");
+              "TO LOSE A NODE", "TO LOSE A ZONE");
     for (const struct ha_capacity *c = g->point; c < g->point + g->n_points; c++) {
         cli_item(doc, "%u", c->n_tenants);
         for (int i = 0; i < HA_N_RESERVES; i++) {

@@ -17,7 +17,7 @@ const char *cli_capitals(struct cli_document *doc, const char *words);
 /* Adds a paragraph if the tenants that are said to run today cannot do so. */
 void cli_add_contradiction(struct cli_document *doc, const struct ha_fleet *fleet);
 
-/* Continues the last paragraph: is the loss of a zone survived, and why not? */
+/* Continues the last paragraph: has the host room to lose a zone, and why not? */
 void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *fleet,
                           const struct ha_reserves *reserves);
 

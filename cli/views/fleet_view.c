@@ -212,7 +212,7 @@ static const struct ha_fleet_loss *worst_zone(const struct ha_fleet_case *c)
 static void add_sizes(struct cli_document *doc, const struct cli_fleet_answer *a)
 {
     cli_table(doc, CLI_HEADING(doc, "%ss", nouns_of(a->c)->tenant),
-              "NODES TO FIT (A MONTH)", "SURVIVE A NODE", "SURVIVE A ZONE");
+              "NODES TO FIT (A MONTH)", "TO LOSE A NODE", "TO LOSE A ZONE");
     for (const struct ha_fleet_case *c = a->c; a->growth == NULL && c < a->c + a->n;
          c++) {
         cli_item(doc, "%u", c->n_wanted);

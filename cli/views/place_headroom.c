@@ -68,8 +68,8 @@ static void add_loss(struct cli_document *doc, const struct ha_place *p,
              c->n_pending > 0 ? objects->pod[c->first_pending].meta.name : "");
 }
 
-/* The largest number of nodes whose loss the API, or without a design every pod,
- * survives: the verdict before the table. */
+/* The largest number of nodes whose loss leaves the API its pods, or without a design
+ * every pod a node: the verdict before the table. */
 static void add_verdict(struct cli_document *doc, const struct ha_place *p)
 {
     const struct ha_headroom *headroom = &p->headroom;
@@ -89,14 +89,18 @@ static void add_verdict(struct cli_document *doc, const struct ha_place *p)
             n_nodes = c->n_nodes;
         }
     }
-    cli_below(doc, "%s %s when ",
-              p->has_design ? cli_place_subject(p, "The API") : "Every pod",
-              p->has_design ? "goes on" : "finds a node");
+    const char *subject = p->has_design ? cli_place_subject(p, "The API") : "Every pod";
+
     if (n_nodes == 0) {
-        cli_add(doc, "no node is lost");
-    } else {
-        cli_add(doc, "any %u %s lost", n_nodes, n_nodes == 1 ? "node is" : "nodes are");
+        cli_below(doc, "Losing one node%s can %s.", n_bad > 0 ? " or one zone" : "",
+                  p->has_design
+                      ? cli_text(doc, "stop %s", cli_place_subject(p, "the API"))
+                      : "leave a pod Pending");
+        return;
     }
+    cli_below(doc, "%s %s when any %u %s lost", subject,
+              p->has_design ? "keeps enough pods" : "finds a node", n_nodes,
+              n_nodes == 1 ? "node is" : "nodes are");
     if (n_zones > 0 && n_bad == 0) {
         cli_add(doc, ", or any zone");
     } else if (n_zones > 0) {

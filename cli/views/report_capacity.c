@@ -11,7 +11,7 @@ bool cli_report_leads_with_nodes(const struct cli_report_answer *a)
             a->need->fleet.contradiction != NULL);
 }
 
-/* "150 virtual clusters need 45 nodes to survive the loss of a zone; ..." */
+/* "150 virtual clusters need 45 nodes for room to lose a zone; ..." */
 static void add_headline(struct cli_document *doc, const struct cli_report_answer *a)
 {
     const struct ha_host_need *need = a->need;
@@ -29,9 +29,8 @@ static void add_headline(struct cli_document *doc, const struct cli_report_answe
         fputs(" other nodes: no number of these gives every pod room.", doc->more);
         return;
     }
-    fprintf(doc->more, " %u node%s %s the loss of a %s; ", needed->n,
-            cli_plural(needed->n), needed->is_enough ? "to survive" : "for room after",
-            need->aim == HA_RESERVE_ZONE ? "zone" : "node");
+    fprintf(doc->more, " %u node%s for room to lose a %s; ", needed->n,
+            cli_plural(needed->n), need->aim == HA_RESERVE_ZONE ? "zone" : "node");
     if (a->growth != NULL && a->growth->most_tenants[need->aim] > 0) {
         fprintf(doc->more, "today's %u last until %u.", need->fleet.n_nodes,
                 a->growth->most_tenants[need->aim]);

@@ -58,7 +58,7 @@ host() {
 @test "the verdict comes first, and names the mistake of the design" {
     nines fleet configs/designs/guide.yaml --set 'host.nodePools[0].count=8' --tenants 20 "${quick[@]}"
     expect_code 3
-    [[ $(head -1 <<<"$out") == "The loss of a zone is not survived"* ]]
+    [[ $(head -1 <<<"$out") == "The host has no room to lose a zone"* ]]
     head -4 <<<"$out" | grep -q 'guide.yaml:60:.*labelSelector'
     fleet configs/designs/guide.yaml --set 'host.nodePools[0].count=8' --tenants 20
     holds '.nodes_needed.zone_loss == null and .capacity.zone_loss.nodes > 0 and .designs[0].mistake == "no-selector"'
@@ -68,7 +68,7 @@ host() {
     for zones in '{a}' '{a,b}'; do
         nines fleet $guide --set "host.zones=$zones" --set 'host.nodePools[0].count=5' --tenants 2 "${quick[@]}"
         expect_code 0
-        head -1 <<<"$out" | grep -Eq 'not survived: (the host has only one|of two zones)'
+        head -1 <<<"$out" | grep -Eq 'no room to lose a zone: (it has only one|of two zones)'
     done
     fleet $guide --set 'host.zones={a,b}' --set 'host.nodePools[0].count=5' --set host.usage=60% --tenants 2
     expect_code 3
@@ -160,8 +160,8 @@ nodes: [{name: x, zone: a}, {name: y, zone: b}, {name: z, zone: c}]'
 @test "growth: each reserve ends at the count that is named" {
     fleet $guide --set host.usage=20% --tenants 4..20 --charts "$BATS_TEST_TMPDIR/charts"
     valid $schemas/nines-fleet-v1.schema.json "$BATS_TEST_TMPDIR/out"
-    grep -q 'survives a zone' "$BATS_TEST_TMPDIR/charts/capacity.svg"
-    grep -Eq '<desc>20 virtual clusters need [0-9]+ nodes to survive a zone; .* last until [0-9]+<' \
+    grep -q 'room for a zone' "$BATS_TEST_TMPDIR/charts/capacity.svg"
+    grep -Eq '<desc>20 virtual clusters need [0-9]+ nodes to lose a zone; .* last until [0-9]+<' \
         "$BATS_TEST_TMPDIR/charts/capacity.svg"
     grep -Eq 'but [0-9]+ pods stay Pending' "$BATS_TEST_TMPDIR/charts/fleet.svg"
     jq -r '.growth.most_virtual_clusters | to_entries[] | "\(.key) \(.value)"' "$BATS_TEST_TMPDIR/out" | file ends
@@ -236,7 +236,7 @@ nodePools: [{count: 1, capacity: {cpu: 8, memory: 32Gi}}]'
     local seed
     for seed in $(seq 20); do
         nines fleet configs/designs/guide.yaml --tenants 1 --seed "$seed" "${quick[@]}"
-        if [[ $out == "The loss of any zone is survived"* ]]; then break; fi
+        if [[ $out == "The host has room to lose any zone"* ]]; then break; fi
     done
     expect_code 0
     out_has "Do not rely on that"
@@ -291,5 +291,5 @@ nodePools: [{count: 3, allocatable: {cpu: 4, memory: 16Gi}}]"' <<<"$case")"
     nines report $guide --set host.tenants=6 --precision 20% -j 1 --out "$BATS_TEST_TMPDIR/r.html"
     expect_code 0
     grep -q '>Capacity<' "$BATS_TEST_TMPDIR/r.html"
-    grep -q 'survives a zone' "$BATS_TEST_TMPDIR/r.html"
+    grep -q 'room for a zone' "$BATS_TEST_TMPDIR/r.html"
 }

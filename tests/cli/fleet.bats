@@ -49,7 +49,7 @@ EOF
     printf 'apiVersion: nines/v1\nkind: Host\ntenants: 12\n' >"$BATS_TEST_TMPDIR/host.yaml"
     nines fleet $guide -f "$BATS_TEST_TMPDIR/host.yaml"
     expect_code 3 # API pods must stay in their zone, and one zone has no room for them
-    out_has "The loss of a zone is survived, but not that of every node."
+    out_has "The host has room to lose a zone, but not every node."
     out_has "12 virtual clusters like guide-corrected: all fit. 3 more would, without any reserve"
     nines place $guide -f "$BATS_TEST_TMPDIR/host.yaml" --headroom
     out_has "3 more virtual clusters"
@@ -87,5 +87,18 @@ EOF
     expect_code 3
     out_has "[no-selector]"
     out_has "their number is not the cause"
-    refute out_has "Surviving"
+    refute out_has "Room to lose"
+}
+
+@test "room is not called survival, and what stops meanwhile is named" {
+    file one.yaml <<<'{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 1,
+  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: a, image: app}]}}}}'
+    nines place "$BATS_TEST_TMPDIR/one.yaml" --headroom
+    expect_code 0
+    out_has "The host has room to lose any zone"
+    out_has "stops until the pods run again"
+    nines fleet "$BATS_TEST_TMPDIR/one.yaml" --tenants 3 --years 1 --method crude -j 1
+    expect_code 0
+    out_has "until the pods run again"
+    refute grep -qi surviv <<<"$out"
 }

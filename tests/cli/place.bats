@@ -75,13 +75,13 @@ EOF
         "$BATS_TEST_TMPDIR/out"
 }
 
-@test "headroom: how many more virtual clusters fit, and which losses are survived" {
+@test "headroom: how many more virtual clusters fit, and which losses leave room" {
     nines place configs/designs/guide-corrected.yaml --headroom
     expect_code 0
-    head -1 "$BATS_TEST_TMPDIR/out" | grep -q "^The loss of any zone is survived"
+    head -1 "$BATS_TEST_TMPDIR/out" | grep -q "^The host has room to lose any zone"
     sed -n 2p "$BATS_TEST_TMPDIR/out" | grep -Eq "^[1-9][0-9]* more virtual clusters"
     out_has "short of cpu"
-    out_has "The API goes on when any 1 node is lost, or any zone."
+    out_has "The API keeps enough pods when any 1 node is lost, or any zone."
     nines place configs/designs/guide-corrected.yaml --headroom -o json
     jq -e '.headroom | .virtualClusters.more > 0 and .virtualClusters.shortOf == "cpu"
            and ([.losses[] | select(.zone == null) | [.nodesLost, .apiWorksAtOnce, .apiWorksAfterMoves]]

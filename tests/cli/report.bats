@@ -105,7 +105,7 @@ no_leftovers() {
     expect_code 0
     says n.html "^For $nodes nodes, add: --set "
     grep -A1 '^Availability of' "$BATS_TEST_TMPDIR/text" |
-        grep "^7 virtual clusters need $nodes nodes to survive the loss of a zone; today.*s 9 last until ${last}[.]"
+        grep "^7 virtual clusters need $nodes nodes for room to lose a zone; today.*s 9 last until ${last}[.]"
     refute grep -q contradict "$BATS_TEST_TMPDIR/text"
     nines report configs/designs/kubeadm-3-nodes-3-zones.yaml --tenants 3 -O "$BATS_TEST_TMPDIR/n.html"
     expect_code 2
