@@ -187,7 +187,8 @@ chain() {
 @test "among the fixes of one rule, the one that harms and the one that gains are found" {
     mark_statistics
     chain 3 2
-    ask lint chain.yaml -f two-halls.yaml --set workloads.s3.needs=2 --set catalog.release.rate=off --rules shared-zone
+    ask lint chain.yaml -f two-halls.yaml --set workloads.s3.needs=2 --set Deployment/s3.spec.replicas=3 \
+        --set catalog.release.rate=off --rules shared-zone
     out_has "not advised: spread s3 over the zones"
     [[ $out == *" --step shared-zone:front,shared-zone:s2 "* ]]
     ask run chain.yaml -f "$OLDPWD/configs/hosts/only-node-crashes.yaml" --set workloads.s3.needs=2
