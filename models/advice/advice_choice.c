@@ -1,16 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The rule of steps/path.h, applied to whole designs, each with its free fixes; and
- * whether it would choose another design with other failure rates.
+ * The rule of steps/path.h, applied to whole designs, each with its free fixes.
  *
- * Other rates are not simulated. The downtime of a row follows from its causes
- * (models/inputs/input_range.c). Periods that miss the SLO are taken to arrive as a
- * Poisson process whose rate is proportional to the downtime. That is close for the
- * rate of the largest cause, and rough for durations.
+ * For other downtimes, periods that miss the SLO are taken to arrive as a Poisson
+ * process whose rate is proportional to the downtime. That is close for the rate of the
+ * largest cause, and rough for durations.
  */
 #include <math.h>
 
-#include "models/inputs/input_range.h"
+#include "models/advice/advice_doubt.h"
 #include "models/advice/advice_internal.h"
 
 /* What the rule knows about a design. */
@@ -196,34 +194,18 @@ static struct offer offer_of(const struct ha_advice *a, uint32_t design)
     return offer;
 }
 
-/* ---- other failure rates ---- */
+/* ---- other downtimes ---- */
 
-static struct offer offer_at(const struct ha_advice *a, uint32_t design,
-                             const struct ha_input_range *range, enum ha_param param,
-                             bool is_high)
+static struct offer offer_at(const struct ha_advice *a, uint32_t design, double factor)
 {
     struct offer offer = offer_of(a, design);
-    const struct ha_advice_row *row = offer.row;
-    const double own_s =
-        ha_downtime_s(row->finding.result, ha_focus(&row->finding)->unavailability)
-            .value;
+    const struct sim_estimate met = offer.row->met_share;
 
-    for (uint32_t i = 0; i < range->n; i++) {
-        const struct ha_input *input = &range->input[i];
-        const double factor = (is_high ? input->at_high_s : input->at_low_s) / own_s;
-
-        if (input->param == param) {
-            const struct sim_estimate met = row->met_share;
-
-            offer.downtime_s *= factor;
-            offer.verdict =
-                a->slo.is_asked
-                    ? ha_slo_judge(&a->slo,
-                                   (struct sim_estimate){
-                                       pow(met.value, factor), pow(met.low, factor),
-                                       pow(met.high, factor), met.is_known})
-                    : HA_SLO_OPEN;
-        }
+    offer.downtime_s *= factor;
+    if (a->slo.is_asked && fabs(factor - 1) >= HA_SMALL_FRAC) {
+        offer.verdict = ha_slo_judge(
+            &a->slo, (struct sim_estimate){pow(met.value, factor), pow(met.low, factor),
+                                           pow(met.high, factor), met.is_known});
     }
     return offer;
 }
@@ -237,32 +219,16 @@ static bool are_twins(const struct ha_advice *a, const struct offer *offer, uint
            are_equal(a->design[i].choice_s, a->design[k].choice_s);
 }
 
-static void find_doubt(struct ha_advice *a, struct offer *offer)
+uint32_t ha_advice_choice_at(struct ha_advice *a, const double *factor)
 {
-    struct ha_input_range *range =
-        sim_arena_calloc(&a->arena, a->n_designs, sizeof(*range));
+    struct offer *offer = sim_arena_calloc(&a->arena, a->n_designs, sizeof(*offer));
 
     for (uint32_t i = 0; i < a->n_designs; i++) {
-        ha_input_range(&offer[i].row->finding, &range[i]);
+        offer[i] = offer_at(a, i, factor[i]);
     }
-    const struct ha_input_range *own = &range[a->chosen_design];
+    const uint32_t other = choose(a, offer).design;
 
-    a->doubt.is_checked = own->n > 0;
-    for (uint32_t end = 0; end < 2 * own->n && !a->doubt.changes; end++) {
-        const enum ha_param param = own->input[end / 2].param;
-        const bool is_high = end % 2 == 0;
-
-        for (uint32_t i = 0; i < a->n_designs; i++) {
-            offer[i] = offer_at(a, i, &range[i], param, is_high);
-        }
-        const uint32_t other = choose(a, offer).design;
-
-        if (other != a->chosen_design &&
-            !are_twins(a, offer, other, a->chosen_design)) {
-            a->doubt = (struct ha_advice_doubt){true, true, param, is_high,
-                                                a->design[other].name};
-        }
-    }
+    return are_twins(a, offer, other, a->chosen_design) ? a->chosen_design : other;
 }
 
 void ha_advice_choose(struct ha_advice *a)
@@ -276,5 +242,5 @@ void ha_advice_choose(struct ha_advice *a)
 
     a->chosen_design = choice.design;
     a->reason = choice.reason;
-    find_doubt(a, offer);
+    ha_advice_find_doubt(a);
 }

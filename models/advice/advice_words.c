@@ -457,9 +457,11 @@ static const char *doubt(struct ha_advice *a)
     }
     const struct ha_name input = ha_input_words(doubt->param);
 
-    return TEXT("The choice depends on %s%s: at the %s end of that range, take %s.",
-                strncmp(input.s, "how ", 4) == 0 ? "" : "the ", input.s,
-                doubt->is_high ? "high" : "low", quoted(a, doubt->design));
+    return TEXT(
+        "The choice depends on %s%s (%s): at the %s end of that range, take %s.",
+        strncmp(input.s, "how ", 4) == 0 ? "" : "the ", input.s,
+        ha_param_key(doubt->param), doubt->is_high ? "high" : "low",
+        quoted(a, doubt->design));
 }
 
 /* A licence, or an assumption that the differences between the designs rest on. */
