@@ -120,7 +120,7 @@ static void add_object(struct hasher *h, const struct ha_yaml *object)
 {
     const char *kind = ha_yaml_text_at(object, "kind");
 
-    if (is_among(kind, "ConfigMap|Secret")) {
+    if (is_among(kind, "ConfigMap|Secret|PersistentVolume")) {
         return;
     }
     add_text(h, kind);
@@ -215,6 +215,7 @@ uint64_t ha_shape_of(const struct ha_lint *lint)
 
     sim_arena_init(&scratch);
     ha_intern_init(&h.names, &scratch);
+    h.hash = ha_fingerprint_existing(d);
     if (d->has_control_plane) {
         add_number(&h, d->chart_version);
         add_tree(&h, d->values, "", false);

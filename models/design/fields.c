@@ -305,10 +305,34 @@ static int check_open_map(const struct checker *c, const struct ha_field *field,
     return code;
 }
 
+static int check_zones(const struct checker *c, const struct ha_field *field,
+                       const struct ha_yaml *node)
+{
+    int code = 0;
+
+    if (node->kind != HA_YAML_MAP) {
+        return check_list(c, field, node);
+    }
+    for (uint32_t i = 0; i < node->n && code == 0; i++) {
+        const struct ha_yaml *value = node->entry[i].value;
+        int64_t count = 0;
+
+        if (value->kind == HA_YAML_LIST) {
+            code = check_list(c, field, value);
+        } else if (!ha_yaml_is_null(value) &&
+                   (!ha_yaml_int(value, &count) || count < 0 || count > 99)) {
+            code = wrong_type(c, field, value, "0 to 99 machines, or a list of names");
+        }
+    }
+    return code;
+}
+
 static int check_node(const struct checker *c, const struct ha_field *field,
                       const struct ha_yaml *node)
 {
     switch (field->type) {
+    case HA_FIELD_ZONES:
+        return check_zones(c, field, node);
     case HA_FIELD_WORDS:
     case HA_FIELD_ITEMS:
         return check_list(c, field, node);

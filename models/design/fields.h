@@ -16,6 +16,7 @@ enum ha_field_type {
     HA_FIELD_TIME,
     HA_FIELD_PRICE,
     HA_FIELD_WORDS,
+    HA_FIELD_ZONES, /* words, or a map from words to a count or to words */
     HA_FIELD_TEXTS,
     HA_FIELD_AMOUNTS,
     HA_FIELD_USAGE,

@@ -208,6 +208,46 @@ static uint64_t hash_application(uint64_t hash, const struct ha_design *d)
     return hash;
 }
 
+/* Only what the input has counts, so that other stored answers keep their keys. */
+static uint64_t hash_existing(uint64_t hash, const struct ha_workload *w)
+{
+    const struct ha_priority *p = &w->priority;
+    const double numbers[] = {w->index, p->value, p->never_preempts, p->ordinary};
+
+    if (p->is_known || p->ordinary != 0) {
+        hash =
+            ha_fingerprint_numbers(hash, sizeof(numbers) / sizeof(*numbers), numbers);
+    }
+    for (uint32_t i = 0; w->bound != NULL && i < w->replicas; i++) {
+        const struct ha_bound_volume *v = &w->bound[i];
+
+        hash = hash_number(hash, w->index);
+        for (uint32_t n = 0; n < v->n_nodes + v->n_zones; n++) {
+            hash =
+                hash_text(hash, n < v->n_nodes ? v->node[n] : v->zone[n - v->n_nodes]);
+        }
+    }
+    return hash;
+}
+
+uint64_t ha_fingerprint_existing(const struct ha_design *d)
+{
+    uint64_t hash = 0;
+
+    for (uint32_t i = 0; i < d->n_workloads; i++) {
+        hash = hash_existing(hash, d->workload[i]);
+    }
+    for (uint32_t i = 0; d->has_control_plane && i < d->n_budgets; i++) {
+        const struct ha_budget_spec *b = &d->budget[i];
+
+        if (d->vcluster.cp->object == NULL && b->pdb->object != NULL) {
+            hash = hash_tree(hash_number(hash, b->workloads),
+                             ha_yaml_get(b->pdb->object, "spec"));
+        }
+    }
+    return hash;
+}
+
 uint64_t ha_fingerprint_design(const struct ha_design *d)
 {
     uint64_t hash = hash_tree(HASH_START, d->values);
@@ -233,6 +273,11 @@ uint64_t ha_fingerprint_design(const struct ha_design *d)
 
         hash =
             ha_fingerprint_numbers(hash, sizeof(numbers) / sizeof(*numbers), numbers);
+    }
+    const uint64_t existing = ha_fingerprint_existing(d);
+
+    if (existing != 0) {
+        hash = hash_bytes(hash, &existing, sizeof(existing));
     }
     hash = hash_tree(hash, ha_yaml_get(d->host_values, "roundTrips"));
     hash = hash_host(hash, &d->host);

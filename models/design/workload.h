@@ -69,6 +69,25 @@ enum ha_volume_surge {
     HA_SURGE_WAITS   /* it waits on another node, and the old pod stays */
 };
 
+/* A volume that exists. Its pod can run only where the volume can be used. */
+struct ha_bound_volume {
+    const char *claim;      /* "data-db-0"; NULL: this pod has no volume yet */
+    const char *volume;     /* name of the PersistentVolume */
+    struct ha_origin place; /* of what ties it to its nodes or zones */
+    /* Names of the host. Without nodes, every node of the zones can use it. With nodes,
+     * the zones are theirs. A local disk has one node, a zonal disk one zone. */
+    uint32_t n_nodes, n_zones;
+    const char **node, **zone;
+};
+
+/* What the PriorityClasses of the input give the pods of a workload. */
+struct ha_priority {
+    bool is_known; /* false: see ha_workload_priority */
+    bool never_preempts;
+    int32_t value;
+    int32_t ordinary; /* of pods without a class: the globalDefault, else 0 */
+};
+
 struct ha_traffic; /* traffic_path.h */
 struct ha_webhook; /* webhook.h */
 
@@ -100,6 +119,8 @@ struct ha_workload {
     bool has_volume;         /* one PVC per pod */
     const char *storage_class; /* NULL when there is no volume */
     int64_t volume_bytes;
+    const struct ha_bound_volume *bound; /* one for each replica; NULL: none exists */
+    struct ha_priority priority;
     double grace_s; /* terminationGracePeriodSeconds */
 
     bool has_strategy; /* false: a Deployment rolls out with 25 % up and 25 % down */

@@ -54,6 +54,51 @@ const char *ha_workload_pod_name(struct sim_arena *arena, const struct ha_worklo
                             is_second(w, ordinal) ? "-surge" : "");
 }
 
+const struct ha_bound_volume *ha_workload_bound_volume(const struct ha_workload *w,
+                                                       uint32_t ordinal)
+{
+    return w->bound != NULL && ordinal < w->replicas && w->bound[ordinal].claim != NULL
+               ? &w->bound[ordinal]
+               : NULL;
+}
+
+bool ha_design_binds_node(const struct ha_design *design, const char *node)
+{
+    for (uint32_t k = 0; k < design->n_workloads; k++) {
+        const struct ha_workload *w = design->workload[k];
+
+        for (uint32_t i = 0; w->bound != NULL && i < w->replicas; i++) {
+            for (uint32_t n = 0; n < w->bound[i].n_nodes; n++) {
+                if (strcmp(w->bound[i].node[n], node) == 0) {
+                    return true;
+                }
+            }
+        }
+    }
+    return false;
+}
+
+/* The two built-in classes: k8s pkg/apis/scheduling/types.go. */
+int32_t ha_workload_priority(const struct ha_workload *w)
+{
+    const char *name = ha_yaml_text_at(w->pod_template, "spec.priorityClassName");
+    int64_t written;
+
+    if (w->priority.is_known) {
+        return w->priority.value;
+    }
+    if (ha_yaml_int(ha_yaml_at(w->pod_template, "spec.priority"), &written)) {
+        return (int32_t)written;
+    }
+    if (strcmp(name, "system-node-critical") == 0) {
+        return 2000001000;
+    }
+    if (strcmp(name, "system-cluster-critical") == 0) {
+        return 2000000000;
+    }
+    return w->priority.ordinary + (name[0] != '\0' ? HA_GUESSED_PRIORITY : 0);
+}
+
 /* ---- revisions ---- */
 
 static bool lists_key(const struct ha_yaml *rules, const char *path, const char *key)

@@ -23,6 +23,19 @@ const char *ha_workload_pod_name(struct sim_arena *arena, const struct ha_worklo
 /* The node to which this pod belongs, or NULL. */
 const char *ha_workload_pod_node(const struct ha_workload *w, uint32_t ordinal);
 
+/* The existing volume that decides where this pod runs, or NULL. */
+const struct ha_bound_volume *ha_workload_bound_volume(const struct ha_workload *w,
+                                                       uint32_t ordinal);
+
+/* Does an existing volume name this node of the host? */
+bool ha_design_binds_node(const struct ha_design *design, const char *node);
+
+/* The guess for a class that the input does not define: above ordinary pods. */
+#define HA_GUESSED_PRIORITY 1000000
+
+/* spec.priority of its pods, as admission sets it. */
+int32_t ha_workload_priority(const struct ha_workload *w);
+
 /* The label by which the scheduling rules of a Deployment tell its revisions apart,
  * such as "pod-template-hash". NULL if none does. */
 const char *ha_workload_revision_key(const struct ha_workload *w);

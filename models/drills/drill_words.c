@@ -137,6 +137,31 @@ static const char *const *names_of(const struct ha_infra_plan *infra,
     }
 }
 
+/* A machine of a control plane also answers to its zone and its number there: "a2". So
+ * does its pod: "etcd-a2". Returns the name that ends with the machine's own. */
+static struct ha_text resolve_number(const struct ha_infra_plan *infra,
+                                     const char *name)
+{
+    uint32_t n_seen[HA_MAX_ZONES] = {0};
+    const size_t n = strlen(name);
+    struct ha_text text = {""};
+
+    for (uint32_t i = 0; infra->is_own_cluster && i < infra->n_of[HA_KIND_NODE]; i++) {
+        const uint32_t zone = infra->node_zone[i];
+        char alias[128];
+
+        snprintf(alias, sizeof(alias), "%s%u", infra->zone_name[zone], ++n_seen[zone]);
+        const size_t start = n - strlen(alias);
+
+        if (n >= strlen(alias) && strcmp(name + start, alias) == 0 &&
+            (start == 0 || name[start - 1] == '-')) {
+            snprintf(text.s, sizeof(text.s), "%.*s%s", (int)start, name,
+                     infra->node_name[i]);
+        }
+    }
+    return text;
+}
+
 static bool find_named(const struct ha_drill *drill, enum ha_fm_kind kind,
                        const char *name, struct ha_drill_target *out,
                        struct ha_suggest *near)
@@ -150,6 +175,14 @@ static bool find_named(const struct ha_drill *drill, enum ha_fm_kind kind,
             return true;
         }
         ha_suggest_offer(near, names[i]);
+    }
+    const struct ha_text other = resolve_number(infra, name);
+
+    for (uint32_t i = 0; names != NULL && i < infra->n_of[kind]; i++) {
+        if (is_named(names[i], other.s, kind)) {
+            *out = (struct ha_drill_target){.kind = kind, .entity = i};
+            return true;
+        }
     }
     return false;
 }

@@ -381,7 +381,8 @@ static void list_kind(struct ha_fleet *f, uint32_t kind, uint32_t *next)
 
             f->pod[next[node]++] = (struct ha_fleet_pod){
                 load, (int32_t)m, is_plain ? HA_SCHED_NONE : (int32_t)s,
-                is_plain ? 0 : t->objects.pod[s].priority, node};
+                is_plain ? t->objects.ordinary_priority : t->objects.pod[s].priority,
+                node};
         }
     }
 }

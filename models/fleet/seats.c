@@ -9,6 +9,7 @@
  */
 #include <string.h>
 
+#include "models/design/workload_pods.h"
 #include "models/fleet/tenant_pods.h"
 #include "models/scheduler/moved_pods.h"
 
@@ -63,9 +64,23 @@ void ha_tenant_leave(const struct ha_tenant *t, void *state, struct ha_seat *sea
     }
 }
 
+/* A node that can use the volume, or HA_SCHED_NONE. */
+static int32_t node_of(const struct ha_host *host, const struct ha_bound_volume *v)
+{
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        const struct ha_host_node *node = &host->node[n];
+
+        if (v->n_nodes > 0 ? strcmp(node->name, v->node[0]) == 0
+                           : strcmp(host->zone[node->zone].name, v->zone[0]) == 0) {
+            return (int32_t)n;
+        }
+    }
+    return HA_SCHED_NONE;
+}
+
 /* No pod has a node yet. Volumes that are bound at once are made in the zones in turn:
  * the provisioner begins with a zone that depends on the name of the StatefulSet, so
- * with another one for each virtual cluster. */
+ * with another one for each virtual cluster. Existing volumes belong to the first. */
 static void start(const struct ha_tenant *t, uint32_t number, struct ha_seat *seat)
 {
     const struct ha_host *host = &t->design->host;
@@ -83,6 +98,9 @@ static void start(const struct ha_tenant *t, uint32_t number, struct ha_seat *se
                 seat[p].volume_node = (int32_t)n;
                 break;
             }
+        }
+        if (number == 0 && ha_workload_bound_volume(w, pod->ordinal) != NULL) {
+            seat[p].volume_node = node_of(host, &w->bound[pod->ordinal]);
         }
     }
 }

@@ -219,7 +219,7 @@ void ha_pod_bind(struct ha_kube *k, uint32_t pod, uint32_t node)
     SIM_DEBUG_CHECK(k->pod[pod].stage == HA_POD_PENDING);
     k->head->n_pending--;
     k->pod[pod].node = (uint16_t)node;
-    k->pod[pod].gate = 0;
+    k->pod[pod].nominated = 0; /* and its gate */
     ha_pod_set(k, pod, HA_POD_UNPLACEABLE | HA_POD_NOMINATED, false);
     tie_volume(k, pod, node);
     ha_sched_bind(k->plan->sched, k->sched_state, pod, node);

@@ -5,7 +5,8 @@
  * A pod with a deletionTimestamp does not count, so its replacement is created as soon
  * as it is deleted. The old object may stay for ever on its dead node, where
  * anti-affinity still counts it. Each pod object needs a row: a Deployment has two rows
- * for each replica, plus the surge. A new pod uses the lowest free row.
+ * for each replica, plus the surge. A new pod uses the lowest free row. If pods on dead
+ * nodes hold all other rows, one of them is forgotten, and no longer repels other pods.
  *
  * Roll-out: new pods are created up to replicas + maxSurge. Old pods are deleted,
  * unready ones first, while replicas - maxUnavailable remain available. If required
@@ -24,8 +25,7 @@
  * the syncer, about when the endpoints change. The controller of the host learns it at
  * once, so it may delete an old pod before the new one is in the endpoints.
  *
- * Deployments ignore disruption budgets. While stuck pods use all rows, no pod is
- * created.
+ * Deployments ignore disruption budgets.
  *
  * Sources: k8s pkg/controller/replicaset, pkg/controller/deployment/rolling.go.
  *
@@ -79,11 +79,31 @@ static void inherit_blame(struct ha_kube *k, const struct ha_kube_workload *load
     }
 }
 
+/* Frees the row of a pod that terminates on a dead node, unless a row is free or soon
+ * will be. */
+static void free_row(struct ha_kube *k, uint32_t first, uint32_t n_rows)
+{
+    uint32_t stuck = UINT32_MAX;
+    for (uint32_t p = first + n_rows; p-- > first;) {
+        if (ha_pod_is_active(k, p)) {
+            continue;
+        }
+        if (!ha_pod_has(k, p, HA_POD_STUCK | HA_POD_ORPHAN)) {
+            return;
+        }
+        stuck = p;
+    }
+    if (stuck != UINT32_MAX) {
+        ha_pod_remove(k, stuck);
+    }
+}
+
 static void create(struct ha_kube *k, const struct ha_kube_workload *load, uint32_t n)
 {
     const uint32_t n_rows = load->has_revisions ? load->n_pods / 2 : load->n_pods;
     const uint32_t first =
         load->first_pod + (k->head->revisions >> load->index & 1) * n_rows;
+    free_row(k, first, n_rows);
     for (uint32_t p = first; p < first + n_rows && n > 0; p++) {
         if (k->pod[p].stage == HA_POD_ABSENT && ha_admission_allows(k, load)) {
             inherit_blame(k, load, p);

@@ -46,7 +46,8 @@
  * begins while a zone or the region is out, or while a replica is missing because of a
  * broken machine: providers and people pause maintenance then. (This is a judgement:
  * providers announce it for large incidents, and nobody reboots a node on purpose while
- * another one is down.)
+ * another one is down.) A drill carries out its order all the same, also on a dead
+ * node, whose pods then stay Terminating. That node holds no place in the batch.
  *
  * Sources: kubernetes/kubectl pkg/drain; kubereboot/kured; GKE, EKS, AKS documentation
  * of node upgrades (1 h then forced; 15 min then failed; 30 min). EKS, "Understand each
@@ -128,11 +129,28 @@ static bool is_in_danger(const struct ha_kube *k)
     return misses_pod(k) && has_broken_machine(k);
 }
 
+static bool is_alive(const struct ha_kube *k, uint32_t node)
+{
+    return k->node[node].phase == HA_NODE_IS_READY && ha_kubelet_is_connected(k, node);
+}
+
 static bool is_due(const struct ha_kube *k, uint32_t node)
 {
     return k->infra.machine[node].maintenance != 0 &&
            k->node[node].upkeep == HA_UPKEEP_NONE &&
-           k->node[node].phase == HA_NODE_IS_READY && ha_kubelet_is_connected(k, node);
+           (k->plan->is_drill ? k->node[node].phase != HA_NODE_IS_GONE
+                              : is_alive(k, node));
+}
+
+/* Places of the batch that are taken. */
+static uint32_t count_taken(const struct ha_kube *k)
+{
+    uint32_t n_taken = k->head->n_drains;
+    for (uint32_t n = 0; k->plan->is_drill && n < k->plan->n_nodes; n++) {
+        n_taken -= ha_drain_has(k, n) && k->node[n].upkeep == HA_UPKEEP_EVICTING &&
+                   !is_alive(k, n);
+    }
+    return n_taken;
 }
 
 /* The node joins the batch. */
@@ -140,7 +158,7 @@ static void join_batch(struct ha_kube *k, uint32_t node)
 {
     k->infra.machine[node].maintenance = HA_MAINTENANCE_BEGUN;
     k->head->n_drains++;
-    if (orders_surge(k, node)) {
+    if (is_alive(k, node) && orders_surge(k, node)) {
         ha_node_set_upkeep(k, node, HA_UPKEEP_WAITING);
     } else {
         begin(k, node);
@@ -206,12 +224,13 @@ static void begin_drains(struct ha_kube *k)
         sim_is_armed(k->run, ha_purpose_slot(k, HA_PURPOSE_DRAIN_LIMIT, 0))) {
         return; /* see drain_idle_nodes */
     }
-    for (uint32_t n = 0; k->head->n_drains < most && n < k->plan->n_nodes; n++) {
+    for (uint32_t n = 0; n < k->plan->n_nodes; n++) {
         if (!is_due(k, n)) {
             continue;
         }
-        if (ha_infra_has_large_outage(&k->infra) || is_in_danger(k) ||
-            k->head->lacks_own_api != 0) {
+        if (count_taken(k) >= most || k->head->lacks_own_api != 0 ||
+            (!k->plan->is_drill &&
+             (ha_infra_has_large_outage(&k->infra) || is_in_danger(k)))) {
             return;
         }
         if (is_spared(k, n)) {
@@ -393,7 +412,12 @@ static void reconcile_evicting(struct ha_kube *k, uint32_t node)
     if (!is_planned && !has_notice(k, node)) {
         return; /* the machine no longer exists; cloud.c handles it */
     }
-    if (evict_all(k, node) && is_planned && !has_notice(k, node)) {
+    if (!evict_all(k, node) || !is_planned || has_notice(k, node)) {
+        return;
+    }
+    if (k->plan->is_drill && !is_alive(k, node)) {
+        finish(k, node); /* it is down already */
+    } else {
         go_down(k, node);
     }
 }
@@ -402,8 +426,7 @@ static void reconcile_node(struct ha_kube *k, uint32_t node)
 {
     switch (k->node[node].upkeep) {
     case HA_UPKEEP_WAITING:
-        if (has_machine(k, node) && k->node[node].phase == HA_NODE_IS_READY &&
-            ha_kubelet_is_connected(k, node)) {
+        if (has_machine(k, node) && is_alive(k, node)) {
             begin(k, node);
             reconcile_evicting(k, node);
         }
@@ -417,8 +440,7 @@ static void reconcile_node(struct ha_kube *k, uint32_t node)
         }
         break;
     case HA_UPKEEP_BACK:
-        if (k->node[node].phase == HA_NODE_IS_READY &&
-            ha_kubelet_is_connected(k, node)) {
+        if (is_alive(k, node)) {
             finish(k, node);
         }
         break;
@@ -499,7 +521,7 @@ void ha_drain_reconcile(struct ha_kube *k)
         sim_disarm(k->run, ha_purpose_slot(k, HA_PURPOSE_DRAIN_LIMIT, 0));
         return;
     }
-    if (k->head->n_drains < k->plan->drain_batch &&
+    if ((k->head->n_drains < k->plan->drain_batch || k->plan->is_drill) &&
         (k->changed.nodes | k->changed.pods) != 0) {
         begin_drains(k);
         nodes |= update_batch(k);

@@ -7,6 +7,7 @@
  *   tolerationSeconds set    deleted when they are over
  *   tolerated without limit  never deleted
  *   taint removed            eviction cancelled
+ *   Node object deleted      an eviction that is scheduled takes place
  *
  * Disruption budgets are ignored. The deletion is graceful, so on a dead node the pod
  * object stays in state Terminating (kubelet.c, podgc.c). No pod of a design tolerates
@@ -30,6 +31,10 @@ void ha_eviction_reconcile(struct ha_kube *k, uint32_t pod)
     uint32_t slot = ha_purpose_slot(k, HA_PURPOSE_POD_EVICT, pod);
     bool is_tainted = false;
     uint32_t delay = HA_NEVER;
+    if (ha_pod_has(k, pod, HA_POD_ORPHAN) && ha_pod_is_active(k, pod) &&
+        ha_kube_api_is_up(k)) {
+        return;
+    }
     if (ha_pod_is_bound(k, pod) && ha_pod_is_active(k, pod) && ha_kube_api_is_up(k)) {
         uint32_t node = k->pod[pod].node;
         uint32_t which = ha_node_has(k, node, HA_MARK_SILENT) ? 1 : 0;

@@ -34,7 +34,6 @@ static void plan_storage(struct ha_kube_workload *load, const struct ha_host *ho
     load->is_attachable = by != HA_STORAGE_LOCAL && by != HA_STORAGE_NETWORK;
     load->is_zonal = ha_storage_is_zonal(by);
     load->is_cloud_disk = load->is_attachable && by != HA_STORAGE_RBD;
-    load->is_immediate = class != NULL && class->is_immediate;
     load->provisioner = (uint8_t)by;
 }
 
@@ -98,7 +97,7 @@ static void plan_workloads(struct ha_kube_plan *plan, struct sim_arena *arena,
         const struct ha_workload *what = from->workload;
         load->name = what->name;
         load->index = w;
-        load->first_volume_zone = ha_render_volume_zone(what, 0, spec->host->n_zones);
+        plan->bound_workloads |= (uint32_t)(what->bound != NULL) << w;
         load->replicas = what->replicas;
         load->is_statefulset = what->is_statefulset;
         load->is_tied = what->node != NULL;
@@ -309,6 +308,19 @@ static void plan_pods(struct ha_kube_plan *plan, struct sim_arena *arena,
     out->pod_preempted = preempted;
 }
 
+static void plan_volume_zones(struct ha_kube_plan *plan, struct sim_arena *arena,
+                              const struct ha_kube_spec *spec)
+{
+    uint8_t *zone = sim_arena_calloc(arena, plan->n_volumes, sizeof *zone);
+    for (uint32_t v = 0; v < plan->n_volumes; v++) {
+        const uint32_t w = plan->pod_workload[plan->volume_pod[v]];
+        const int32_t known = ha_render_volume_zone(
+            spec->host, spec->workload[w].workload, v - plan->workload[w].first_volume);
+        zone[v] = known >= 0 ? (uint8_t)known : HA_NO_ZONE;
+    }
+    plan->volume_zone = zone;
+}
+
 /* ---- disruption budgets ---- */
 
 static void plan_pdbs(struct ha_kube_plan *plan, struct sim_arena *arena,
@@ -493,6 +505,7 @@ int ha_kube_plan_init(struct ha_kube_plan *plan, struct ha_builder *b,
                                   .fm_off = spec->fm_off};
     plan_nodes(plan, host, b->arena, &infra);
     plan_pods(plan, b->arena, spec, &infra);
+    plan_volume_zones(plan, b->arena, spec);
     ha_infra_plan_init(&plan->infra, b, &infra, 0, 0);
     ha_balancer_plan(plan, b->arena);
     ha_kube_plan_slots(plan, b);

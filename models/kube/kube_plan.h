@@ -126,7 +126,6 @@ struct ha_balancer {
 struct ha_kube_workload {
     const char *name;
     uint32_t index;
-    uint32_t first_volume_zone; /* of ordinal 0, when the class binds Immediate */
     uint32_t first_pod, n_pods; /* rows; a StatefulSet's ordinal is pod - first_pod */
     uint64_t pods;              /* the set of these rows */
     uint32_t replicas;
@@ -149,7 +148,6 @@ struct ha_kube_workload {
     bool has_volume;
     bool is_attachable;      /* volumes are attached and detached */
     bool is_cloud_disk;      /* attaching and detaching need the cloud API */
-    bool is_immediate;       /* volumeBindingMode Immediate */
     uint8_t provisioner;     /* enum ha_provisioner */
     bool is_zonal, is_local; /* volume stays in its first zone / on its first node */
     uint32_t first_volume;   /* volume of ordinal 0 */
@@ -210,6 +208,8 @@ struct ha_kube_plan {
     const uint16_t *pod_workload; /* workload of each pod row */
     const uint32_t *volume_pod;   /* pod that uses each volume */
     const uint32_t *volume_claim; /* its claim in the scheduler */
+    const uint8_t *volume_zone;   /* known before the first placement; or HA_NO_ZONE */
+    uint32_t bound_workloads;     /* bit w: volumes of workload w exist */
     const int32_t *priority;      /* of each pod row; NULL: all equal */
     uint32_t n_quotas;            /* limits that could ever be reached */
     struct ha_quota_limit *quota;

@@ -98,8 +98,10 @@ struct ha_pod_row {
     uint16_t flags;   /* enum ha_pod_flag */
     uint8_t stage;    /* enum ha_pod_stage */
     uint8_t restarts; /* crashes since the last 600 s of running, at most 7 */
-    uint8_t gate;     /* BOUND: volume checks so far, then HA_GATE_MOUNTING */
-    uint8_t pad;
+    union {
+        uint8_t gate;       /* BOUND: volume checks so far, then HA_GATE_MOUNTING */
+        uint16_t nominated; /* PENDING and NOMINATED: the node of its victims */
+    };
 };
 static_assert(sizeof(struct ha_pod_row) == 8, "no hidden padding");
 

@@ -12,17 +12,17 @@
  *
  * Preemption. If pods of the design differ in priority, an unschedulable pod may evict
  * pods of lower priority (preemption.c chooses them). The victims are deleted
- * gracefully; disruption budgets are respected if possible. The pod is nominated: it is
- * tried again when the victims are gone, and until then no pod of lower priority is
- * tried. It does not preempt again while lower-priority pods are terminating, nor
- * before some node becomes feasible.
+ * gracefully. The pod is nominated to their node, where it counts as present for all
+ * pods of equal or lower priority. It does not preempt again while its victims are
+ * terminating on a node that can take it. Otherwise an unschedulable pod is tried again
+ * as soon as a preemption would help.
  *
  * A node that died less than a grace period ago still looks healthy and may get pods,
  * as in a real cluster.
  *
  * Sources: k8s pkg/scheduler; KEP-4247.
  *
- * Pods of other tenants give way to pods with a priority above 0 (host_load.c), also on
+ * Pods of other tenants give way to pods with a higher priority (host_load.c), also on
  * a node that becomes Ready while the pod waits.
  *
  * Leaves out: the back-off queue (at most 10 s, and from 1.33 skipped when idle); pods
@@ -34,15 +34,7 @@ void ha_placement_init(struct ha_kube *k)
 {
     ha_sched_state_init(k->plan->sched, k->sched_state);
     for (uint32_t v = 0; v < k->plan->n_volumes; v++) {
-        uint32_t pod = k->plan->volume_pod[v];
-        const struct ha_kube_workload *load = ha_kube_workload_of(k, pod);
-        if (!load->is_immediate || !load->is_zonal) {
-            continue;
-        }
-        /* round-robin over the zones: models/objects/early_volumes.c */
-        k->infra.disk[v].zone =
-            (uint8_t)((load->first_volume_zone + (pod - load->first_pod)) %
-                      k->plan->n_zones);
+        k->infra.disk[v].zone = k->plan->volume_zone[v];
     }
 }
 
@@ -69,59 +61,112 @@ uint16_t ha_placement_find(struct ha_kube *k, uint32_t pod)
 
 /* ---- preemption ---- */
 
-/* Pods of lower priority are terminating, for this pod or for another. */
+static bool takes_pods(const struct ha_kube *k, uint32_t node)
+{
+    return k->node[node].phase == HA_NODE_IS_READY &&
+           !ha_node_has(k, node, HA_MARK_CORDONED);
+}
+
+/* Pods of lower priority are terminating on the node to which it is nominated. */
 static bool victims_leave(const struct ha_kube *k, uint32_t pod)
 {
     const int32_t *priority = k->plan->priority;
+    if (!ha_pod_has(k, pod, HA_POD_NOMINATED) ||
+        !takes_pods(k, k->pod[pod].nominated)) {
+        return false;
+    }
     for (uint32_t p = 0; p < k->plan->n_pods; p++) {
-        if (ha_pod_is_bound(k, p) && ha_pod_has(k, p, HA_POD_TERMINATING) &&
-            !ha_pod_has(k, p, HA_POD_STUCK) && priority[p] < priority[pod]) {
+        if (ha_pod_is_bound(k, p) && k->pod[p].node == k->pod[pod].nominated &&
+            ha_pod_has(k, p, HA_POD_TERMINATING) && priority[p] < priority[pod]) {
             return true;
         }
     }
     return false;
 }
 
-/* Evicts pods of lower priority to make room for this one; false if none can help. */
-static bool preempt(struct ha_kube *k, uint32_t pod, const struct ha_sched_verdict *v)
-{
-    struct ha_sched_preemption found =
-        ha_sched_preempt(k->plan->sched, k->sched_state, v);
-    for (uint32_t i = 0; found.node != HA_SCHED_NONE && i < found.n_victims; i++) {
-        ha_kube_delete_pod(k, found.victim[i], ha_kube_pod_cause(k, pod));
-    }
-    return found.node != HA_SCHED_NONE && found.n_victims > 0;
-}
-
-/* A nominated pod of higher priority comes first. */
-static bool yields(const struct ha_kube *k, uint32_t pod)
+/* Puts the nominated pods that come before this one on their nodes, in the scheduler's
+ * state, or takes them away again. */
+static void count_nominated(struct ha_kube *k, uint32_t pod, bool is_on)
 {
     const int32_t *priority = k->plan->priority;
     for (uint32_t p = 0; priority != NULL && p < k->plan->n_pods; p++) {
-        if (k->pod[p].stage == HA_POD_PENDING && ha_pod_has(k, p, HA_POD_NOMINATED) &&
-            priority[p] > priority[pod] &&
-            (victims_leave(k, p) ||
-             sim_is_armed(k->run, ha_purpose_slot(k, HA_PURPOSE_POD_STEP, p)))) {
+        if (p == pod || !ha_pod_has(k, p, HA_POD_NOMINATED) ||
+            priority[p] < priority[pod] || !takes_pods(k, k->pod[p].nominated)) {
+            continue;
+        }
+        if (is_on) {
+            ha_sched_bind(k->plan->sched, k->sched_state, p, k->pod[p].nominated);
+        } else {
+            ha_sched_unbind(k->plan->sched, k->sched_state, p);
+        }
+    }
+}
+
+/* A quick test that spares most searches for victims. Static pods never preempt. */
+static bool may_preempt(const struct ha_kube *k, uint32_t pod)
+{
+    const struct ha_kube_workload *load = ha_kube_workload_of(k, pod);
+    const int32_t *priority = k->plan->priority;
+    if (priority == NULL || (load->is_tied && !load->is_daemonset)) {
+        return false;
+    }
+    for (uint32_t p = 0; p < k->plan->n_pods; p++) {
+        if (priority[p] < priority[pod] && ha_pod_is_bound(k, p) &&
+            takes_pods(k, k->pod[p].node)) {
             return true;
         }
     }
     return false;
+}
+
+/* n_victims is 0 if no eviction helps. */
+static struct ha_sched_preemption find_victims(const struct ha_kube *k, uint32_t pod)
+{
+    const struct ha_sched *sched = k->plan->sched;
+    struct ha_sched_preemption found = {.node = HA_SCHED_NONE};
+    if (may_preempt(k, pod)) {
+        found = ha_sched_preempt(sched, k->sched_state,
+                                 ha_sched_place(sched, k->sched_state, pod));
+    }
+    found.n_victims = found.node != HA_SCHED_NONE ? found.n_victims : 0;
+    return found;
+}
+
+/* Evicts pods of lower priority to make room for this one, if that helps. */
+static void preempt(struct ha_kube *k, uint32_t pod)
+{
+    const struct ha_sched_preemption found = find_victims(k, pod);
+    for (uint32_t i = 0; i < found.n_victims; i++) {
+        ha_kube_delete_pod(k, found.victim[i], ha_kube_pod_cause(k, pod));
+    }
+    k->pod[pod].nominated = found.n_victims > 0 ? (uint16_t)found.node : 0;
+    ha_pod_set(k, pod, HA_POD_NOMINATED, found.n_victims > 0);
 }
 
 /* ---- the queue ---- */
 
+/* Would another attempt place an unschedulable pod, or change its nomination? */
+static bool is_worth_trying(struct ha_kube *k, uint32_t pod)
+{
+    count_nominated(k, pod, true);
+    const bool is_worth =
+        ha_sched_feasible_count(k->plan->sched, k->sched_state, pod, 1) > 0 ||
+        ha_host_load_evict(k, pod) ||
+        (!victims_leave(k, pod) &&
+         (ha_pod_has(k, pod, HA_POD_NOMINATED) || find_victims(k, pod).n_victims > 0));
+    count_nominated(k, pod, false);
+    return is_worth;
+}
+
 static void reconcile_pod(struct ha_kube *k, uint32_t pod)
 {
     uint32_t slot = ha_purpose_slot(k, HA_PURPOSE_POD_STEP, pod);
-    bool api = ha_infra_host_api_is_up(&k->infra) && !yields(k, pod);
+    bool api = ha_infra_host_api_is_up(&k->infra);
     if (!ha_pod_has(k, pod, HA_POD_UNPLACEABLE)) {
         ha_arm_while(k->run, slot, api, k->plan->delay.place);
         return;
     }
-    bool may_fit =
-        api && (ha_sched_feasible_count(k->plan->sched, k->sched_state, pod, 1) > 0 ||
-                ha_host_load_evict(k, pod));
-    ha_arm_while(k->run, slot, may_fit, k->plan->delay.replace);
+    ha_arm_while(k->run, slot, api && is_worth_trying(k, pod), k->plan->delay.replace);
 }
 
 void ha_placement_reconcile(struct ha_kube *k)
@@ -129,29 +174,25 @@ void ha_placement_reconcile(struct ha_kube *k)
     if (k->head->n_pending == 0) {
         return;
     }
-    for (int turn = 0; turn < 2; turn++) { /* nominated pods first */
-        for (uint32_t p = 0; p < k->plan->n_pods; p++) {
-            if (k->pod[p].stage == HA_POD_PENDING &&
-                ha_pod_has(k, p, HA_POD_NOMINATED) == (turn == 0)) {
-                reconcile_pod(k, p);
-            }
+    for (uint32_t p = 0; p < k->plan->n_pods; p++) {
+        if (k->pod[p].stage == HA_POD_PENDING) {
+            reconcile_pod(k, p);
         }
     }
 }
 
 static void attempt(struct ha_kube *k, uint32_t pod)
 {
-    const struct ha_sched_verdict *v =
-        ha_sched_place(k->plan->sched, k->sched_state, pod);
-    uint16_t node = choose(k, pod, v);
+    count_nominated(k, pod, true);
+    uint16_t node = choose(k, pod, ha_sched_place(k->plan->sched, k->sched_state, pod));
     if (node == HA_NOWHERE) {
         ha_pod_set(k, pod, HA_POD_UNPLACEABLE, true);
-        if (ha_host_load_evict(k, pod)) {
-            return;
+        if (!ha_host_load_evict(k, pod) && !victims_leave(k, pod)) {
+            preempt(k, pod);
         }
-        if (k->plan->priority != NULL && !victims_leave(k, pod)) {
-            ha_pod_set(k, pod, HA_POD_NOMINATED, preempt(k, pod, v));
-        }
+    }
+    count_nominated(k, pod, false);
+    if (node == HA_NOWHERE) {
         return;
     }
     ha_pod_bind(k, pod, node);

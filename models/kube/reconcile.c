@@ -278,6 +278,16 @@ static void settle(struct ha_kube *k, uint32_t pod)
     ha_pod_set(k, pod, HA_POD_READY | HA_POD_ENDPOINT | HA_POD_PROBED, true);
 }
 
+static void settle_all(struct ha_kube *k, uint32_t workloads)
+{
+    for (uint32_t w = 0; w < k->plan->n_workloads; w++) {
+        const struct ha_kube_workload *load = &k->plan->workload[w];
+        for (uint32_t i = 0; (workloads >> w & 1) != 0 && i < load->replicas; i++) {
+            settle(k, load->first_pod + i);
+        }
+    }
+}
+
 void ha_kube_start(struct ha_kube *k)
 {
     for (uint32_t z = 0; z < k->plan->n_zones; z++) {
@@ -289,12 +299,8 @@ void ha_kube_start(struct ha_kube *k)
     ha_infra_init(&k->infra);
     ha_placement_init(k);
     ha_spares_start(k);
-    for (uint32_t w = 0; w < k->plan->n_workloads; w++) {
-        const struct ha_kube_workload *load = &k->plan->workload[w];
-        for (uint32_t i = 0; i < load->replicas; i++) {
-            settle(k, load->first_pod + i);
-        }
-    }
+    settle_all(k, k->plan->bound_workloads); /* they have no choice of nodes */
+    settle_all(k, ~k->plan->bound_workloads);
     ha_idle_start(k);
     ha_balancer_start(k);
     ha_infra_start(&k->infra);

@@ -18,7 +18,8 @@
  * something ends the old pod. A drill shows that roll-out as open. Other runs go on
  * with the roll-outs of the other workloads.
  *
- * No roll-out begins while a zone or the region is out: people wait.
+ * No roll-out begins while a zone or the region is out: people wait. A drill carries
+ * out its order at once.
  *
  * If two kinds are under way, a pod that one has replaced can be outdated again for
  * the other. Outages then count for the kind that comes first in fm_of.
@@ -120,7 +121,7 @@ void ha_rollout_reconcile(struct ha_kube *k)
         bool is_due = (k->infra.common->faults >> fm_of[kind] & 1) != 0;
         bool is_begun = (k->head->rolling >> kind & 1) != 0;
         if (is_due && !is_begun) {
-            if (!ha_infra_has_large_outage(&k->infra)) {
+            if (k->plan->is_drill || !ha_infra_has_large_outage(&k->infra)) {
                 begin(k, kind);
             }
         } else if (is_due) {

@@ -35,7 +35,9 @@ static void check_doubles(struct ha_lint *lint, const struct ha_lint_pods *pods)
             "this PodDisruptionBudget and %.60s both select the pods of %s, so "
             "every eviction is refused and drains hang: delete this one, or its "
             "selector",
-            ha_yaml_text_at(kept->pdb->object, "metadata.name"), pods->title);
+            ha_yaml_text(ha_yaml_at(kept->pdb->object, "metadata.name"),
+                         "that of the chart"),
+            pods->title);
         ha_lint_fix(lint, "%s=null", path);
     }
 }

@@ -43,6 +43,12 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     }
     if (pods->form == HA_LINT_MANIFEST) {
         add_object(lint, pods);
+    } else if (pods->form == HA_LINT_VALUES && !pods->is_api &&
+               lint->design->host.drain_batch > 1) {
+        ha_lint_add(lint, pods->replicas,
+                    WHY "; the chart has none for them: apply one with maxUnavailable: "
+                        "1 and the selector app: vcluster-etcd, and give it with -f",
+                    pods->title);
     } else if (pods->form != HA_LINT_VALUES || !pods->is_api) {
         return;
     } else if (HA_CHART_MINOR(lint->design->chart_version) < FIRST_CHART_WITH_BUDGET) {

@@ -2,23 +2,21 @@
 /* After a loss, all pods of a full host compete for the nodes that are left. Only a
  * priority lets a pod take the place of others. The fix is the class that exists in
  * every cluster, so the rule is only about control planes and quorums. */
+#include "models/design/workload_pods.h"
 #include "models/lint/lint_pods.h"
 
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
-    int64_t priority = 0;
-
-    (void)ha_yaml_int(ha_yaml_get(pods->spec, "priority"), &priority);
     if (pods->scheduling == NULL || (!pods->is_api && pods->quorum == NULL) ||
-        priority > 0 ||
-        *ha_yaml_text(ha_yaml_get(pods->spec, "priorityClassName"), "") != '\0' ||
+        ha_workload_priority(pods->workload) > pods->workload->priority.ordinary ||
         ha_lint_fullness(lint) == 0) {
         return;
     }
     const char *path = HA_LINT_TEXT(lint, "%s.priorityClassName", pods->scheduling);
 
     ha_lint_add(lint, path,
-                "the pods of %s have no priority on a host that is %.0f %% full: after "
+                "the pods of %s have no priority over other pods, on a host that is "
+                "%.0f %% full: after "
                 "the loss of a node or zone they wait for room",
                 pods->title, 100 * ha_lint_fullness(lint));
     ha_lint_fix(lint, "%s=system-cluster-critical", path);

@@ -8,6 +8,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "models/design/object_keys.h"
 #include "models/lint/lint_pods.h"
 #include "models/lint/seating.h"
 
@@ -95,7 +96,72 @@ static void add_zones(struct ha_lint *lint, const struct ha_lint_pods *pods)
     }
 }
 
-static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
+/* ---- machines that the file puts into zones one by one ---- */
+
+/* The members in this zone. */
+static uint32_t count_in(const struct ha_host *host, const struct ha_workload *w,
+                         uint32_t zone)
+{
+    uint32_t count = 0;
+
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        for (uint32_t i = 0; host->node[n].zone == zone && i < w->replicas; i++) {
+            count += strcmp(w->node[i], host->node[n].name) == 0;
+        }
+    }
+    return count;
+}
+
+/* Spreads the machines of the map evenly over three zones or more. A witness stays. */
+static void spread_machines(struct ha_lint *lint, const struct ha_workload *w,
+                            const char *key)
+{
+    const struct ha_host *host = &lint->design->host;
+    const uint32_t n_witnesses = ha_yaml_get(lint->design->values, "witness") != NULL;
+    const uint32_t n_own = host->n_zones - n_witnesses;
+    const uint32_t n_zones =
+        (host->n_zones > ZONES ? host->n_zones : ZONES) - n_witnesses;
+    const uint32_t n = w->replicas - n_witnesses;
+
+    for (uint32_t z = 0; z < n_zones; z++) {
+        const uint32_t wanted = n / n_zones + (z < n % n_zones);
+        const char *zone =
+            z < n_own ? host->zone[z].name : name_of(lint, z + n_witnesses);
+
+        if (z >= n_own || wanted != count_in(host, w, z)) {
+            ha_lint_fix(lint, "%s.%s=%u", key, ha_escaped_key(lint->arena, zone),
+                        wanted);
+        }
+    }
+    ha_lint_needs(lint, HA_FIX_MACHINES,
+                  host->n_zones >= ZONES ? "machines in other zones"
+                  : host->n_zones == 1   ? "two more zones"
+                                         : "a third zone");
+}
+
+static void check_map(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                      const char *key)
+{
+    const struct ha_host *host = &lint->design->host;
+
+    for (uint32_t z = 0; pods->spare > 0 && z < host->n_zones; z++) {
+        const uint32_t n = count_in(host, pods->workload, z);
+
+        if (n > pods->spare) {
+            ha_lint_add(lint, key,
+                        "one zone holds the quorum: %u of the %u %s members are lost "
+                        "with %.60s; no zone should have more than %u",
+                        n, pods->workload->replicas, pods->quorum->name,
+                        host->zone[z].name, pods->spare);
+            spread_machines(lint, pods->workload, key);
+            return;
+        }
+    }
+}
+
+/* ---- the rule ---- */
+
+static void check_even(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
     const uint32_t n = pods->workload->replicas;
     const uint32_t n_zones = lint->design->host.n_zones;
@@ -121,6 +187,19 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
                         : "nodes in three zones that accept these pods");
     if (n_zones < ZONES) {
         add_zones(lint, pods);
+    }
+}
+
+static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
+{
+    const struct ha_yaml *values = lint->design->values;
+    const char *key = ha_yaml_at(values, "etcd.zones") != NULL ? "etcd.zones" : "zones";
+
+    if (pods->form == HA_LINT_MACHINES &&
+        ha_yaml_at(values, key)->kind == HA_YAML_MAP) {
+        check_map(lint, pods, key);
+    } else {
+        check_even(lint, pods);
     }
 }
 

@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "models/design/workload_pods.h"
 #include "models/kube/kube_plan.h"
 
 /* The nodes of the host, then those that an autoscaler can add. */
@@ -26,7 +27,7 @@ static void choose_nodes(struct ha_seating *s, const struct ha_host *from)
     host->n_nodes = host->n_spares = 0;
     for (uint32_t n = 0; n < from->n_nodes; n++) {
         n_equal = ha_host_repeats_node(from, n) ? n_equal + 1 : 0;
-        if (n_equal < enough) {
+        if (n_equal < enough || ha_design_binds_node(&s->design, from->node[n].name)) {
             host->node[host->n_nodes++] = from->node[n];
         }
     }
@@ -74,7 +75,14 @@ static void place_pods(struct ha_seating *s)
 {
     const struct ha_sched *sched = s->tenant.sched;
 
-    for (uint32_t pod = 0; pod < s->tenant.rendered.n_pods; pod++) {
+    const uint32_t n = s->tenant.rendered.n_pods;
+
+    for (uint32_t i = 0; i < 2 * n; i++) { /* pods with existing volumes first */
+        const uint32_t pod = i % n;
+
+        if ((s->tenant.rendered.pod[pod].workload->bound != NULL) != (i < n)) {
+            continue;
+        }
         struct ha_sched_attempt attempt = ha_sched_try(sched, s->state, pod, false);
 
         if (attempt.node == HA_SCHED_NONE) {

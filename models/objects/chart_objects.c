@@ -7,10 +7,6 @@
  * place` prints them. The Deployment of a synced workload, such as CoreDNS, is in the
  * tenant and not among the host's objects.
  *
- * Custom PriorityClasses named in the values get the value HA_CUSTOM_PRIORITY. The
- * design does not contain the real value; any positive one ranks their pods before
- * ordinary pods.
- *
  * Sources: loft-sh/vcluster chart/templates/{service,headless-service,etcd-service,
  * etcd-headless-service,pod-disruption-budget,resourcequota,limitrange}.yaml.
  */
@@ -146,30 +142,41 @@ static void emit_policies(struct ha_renderer *r)
     }
 }
 
+static struct ha_yaml *emit_priority_class(struct ha_renderer *r, const char *name,
+                                           int32_t value)
+{
+    struct ha_yaml *object =
+        ha_render_new(r, "scheduling.k8s.io/v1", "PriorityClass", name, false, NULL);
+
+    ha_tree_set_plain(r->arena, object, "value",
+                      sim_arena_printf(r->arena, "%d", (int)value));
+    ha_render_emit(r, object);
+    return object;
+}
+
 static void emit_priority_classes(struct ha_renderer *r)
 {
+    const int32_t ordinary = r->design->workload[0]->priority.ordinary;
     const char *seen[HA_MOST_WORKLOADS] = {NULL};
     uint32_t n_seen = 0;
 
     for (uint32_t i = 0; i < r->design->n_workloads; i++) {
         const struct ha_workload *w = r->design->workload[i];
-        const char *name =
-            ha_yaml_text(ha_yaml_at(w->pod_template, "spec.priorityClassName"), "");
+        const char *name = ha_yaml_text_at(w->pod_template, "spec.priorityClassName");
         bool is_new =
             name[0] != '\0' && strncmp(name, "system-", strlen("system-")) != 0;
-        struct ha_yaml *object;
 
         for (uint32_t k = 0; k < n_seen; k++) {
             is_new = is_new && strcmp(seen[k], name) != 0;
         }
-        if (!is_new) {
-            continue;
+        if (is_new) {
+            seen[n_seen++] = name;
+            (void)emit_priority_class(r, name, ha_workload_priority(w));
         }
-        seen[n_seen++] = name;
-        object = ha_render_new(r, "scheduling.k8s.io/v1", "PriorityClass", name, false,
-                               NULL);
-        ha_tree_set_plain(r->arena, object, "value", HA_CUSTOM_PRIORITY);
-        ha_render_emit(r, object);
+    }
+    if (ordinary != 0) {
+        ha_tree_set_plain(r->arena, emit_priority_class(r, "global-default", ordinary),
+                          "globalDefault", "true");
     }
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Volumes that exist before their pod.
+ * Volumes that exist before their pod: those of the input (struct ha_bound_volume), and
+ * those that are made with their claim.
  *
  * A storage class with volumeBindingMode Immediate provisions a volume as soon as the
  * claim is created, before the scheduler has chosen a node. The claims of a StatefulSet
@@ -11,6 +12,9 @@
  *
  * So the scheduler finds a bound claim and its PersistentVolume, as in a real cluster.
  */
+#include <string.h>
+
+#include "models/design/workload_pods.h"
 #include "models/objects/render_internal.h"
 #include "models/text/yaml.h"
 
@@ -18,8 +22,8 @@
 #define FNV32_PRIME 16777619u
 #define ZONE_LABEL  "topology.kubernetes.io/zone"
 
-uint32_t ha_render_volume_zone(const struct ha_workload *w, uint32_t ordinal,
-                               uint32_t n_zones)
+static uint32_t zone_in_turn(const struct ha_workload *w, uint32_t ordinal,
+                             uint32_t n_zones)
 {
     uint32_t hash = FNV32_BASIS; /* FNV-1, as hash/fnv.New32 of Go */
 
@@ -29,33 +33,74 @@ uint32_t ha_render_volume_zone(const struct ha_workload *w, uint32_t ordinal,
     return n_zones > 0 ? (hash + ordinal) % n_zones : 0;
 }
 
-/* The volume can be used on the nodes of one zone only. */
-static void tie_to_zone(struct sim_arena *arena, struct ha_yaml *spec, const char *zone)
+int32_t ha_render_volume_zone(const struct ha_host *host, const struct ha_workload *w,
+                              uint32_t ordinal)
 {
-    struct ha_yaml *affinity = ha_tree_set_map(arena, spec, "nodeAffinity");
-    struct ha_yaml *required = ha_tree_set_map(arena, affinity, "required");
-    struct ha_yaml *term =
-        ha_tree_add_map(arena, ha_tree_set_list(arena, required, "nodeSelectorTerms"));
-    struct ha_yaml *rule =
-        ha_tree_add_map(arena, ha_tree_set_list(arena, term, "matchExpressions"));
-    struct ha_yaml *values;
+    const struct ha_bound_volume *bound = ha_workload_bound_volume(w, ordinal);
+    const struct ha_storage_class *class = ha_host_class(host, w->storage_class);
 
-    ha_tree_set_text(arena, rule, "key", ZONE_LABEL);
+    for (uint32_t z = 0; bound != NULL && bound->n_zones == 1 && z < host->n_zones;
+         z++) {
+        if (strcmp(host->zone[z].name, bound->zone[0]) == 0) {
+            return (int32_t)z;
+        }
+    }
+    return bound == NULL && class != NULL && class->is_immediate &&
+                   ha_storage_is_zonal(class->provisioner) && host->n_zones > 0
+               ? (int32_t)zone_in_turn(w, ordinal, host->n_zones)
+               : -1;
+}
+
+/* Adds a term: the volume can be used on nodes that have this value. */
+static void allow(struct sim_arena *arena, struct ha_yaml *terms, bool is_node,
+                  const char *value)
+{
+    struct ha_yaml *rule = ha_tree_add_map(
+        arena, ha_tree_set_list(arena, ha_tree_add_map(arena, terms),
+                                is_node ? "matchFields" : "matchExpressions"));
+
+    ha_tree_set_text(arena, rule, "key", is_node ? "metadata.name" : ZONE_LABEL);
     ha_tree_set_text(arena, rule, "operator", "In");
-    values = ha_tree_set_list(arena, rule, "values");
-    ha_yaml_append(arena, values, ha_yaml_new_scalar(arena, zone, true));
+    ha_yaml_append(arena, ha_tree_set_list(arena, rule, "values"),
+                   ha_yaml_new_scalar(arena, value, false));
+}
+
+static void set_affinity(struct ha_renderer *r, const struct ha_workload *w,
+                         uint32_t ordinal, struct ha_yaml *spec)
+{
+    const struct ha_bound_volume *bound = ha_workload_bound_volume(w, ordinal);
+    const int32_t zone = ha_render_volume_zone(&r->design->host, w, ordinal);
+
+    if (bound == NULL && zone < 0) {
+        return;
+    }
+    struct ha_yaml *affinity = ha_tree_set_map(r->arena, spec, "nodeAffinity");
+    struct ha_yaml *terms = ha_tree_set_list(
+        r->arena, ha_tree_set_map(r->arena, affinity, "required"), "nodeSelectorTerms");
+
+    if (bound == NULL) {
+        allow(r->arena, terms, false, r->design->host.zone[zone].name);
+        return;
+    }
+    for (uint32_t i = 0; i < bound->n_nodes; i++) {
+        allow(r->arena, terms, true, bound->node[i]);
+    }
+    for (uint32_t i = 0; bound->n_nodes == 0 && i < bound->n_zones; i++) {
+        allow(r->arena, terms, false, bound->zone[i]);
+    }
 }
 
 void ha_render_early_volume(struct ha_renderer *r, const struct ha_workload *w,
                             uint32_t ordinal, struct ha_yaml *claim)
 {
-    const struct ha_host *host = &r->design->host;
-    const struct ha_storage_class *class = ha_host_class(host, w->storage_class);
+    const struct ha_storage_class *class =
+        ha_host_class(&r->design->host, w->storage_class);
     struct ha_yaml *meta;
     struct ha_yaml *volume;
     struct ha_yaml *spec;
 
-    if (class == NULL || !class->is_immediate) {
+    if (class == NULL ||
+        (!class->is_immediate && ha_workload_bound_volume(w, ordinal) == NULL)) {
         return;
     }
     const char *name = sim_arena_printf(r->arena, "pv-%s-%u", w->name, ordinal);
@@ -63,10 +108,7 @@ void ha_render_early_volume(struct ha_renderer *r, const struct ha_workload *w,
     volume = ha_render_new(r, "v1", "PersistentVolume", name, false, NULL);
     spec = ha_tree_set_map(r->arena, volume, "spec");
     ha_tree_set_text(r->arena, spec, "storageClassName", class->name);
-    if (ha_storage_is_zonal(class->provisioner) && host->n_zones > 0) {
-        tie_to_zone(r->arena, spec,
-                    host->zone[ha_render_volume_zone(w, ordinal, host->n_zones)].name);
-    }
+    set_affinity(r, w, ordinal, spec);
     ha_render_emit(r, volume);
     meta = ha_render_copy(r->arena, ha_yaml_get(claim, "metadata"));
     ha_tree_set_text(r->arena, ha_tree_set_map(r->arena, meta, "annotations"),

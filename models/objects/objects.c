@@ -480,6 +480,11 @@ int ha_objects_finish(struct ha_objects *set, struct sim_err *err)
     for (uint32_t i = 0; i < set->n_pods && code == 0; i++) {
         code = settle_priority(set, &set->pod[i], err);
     }
+    for (uint32_t i = 0; i < set->n_priorities; i++) {
+        if (set->priority_class[i].is_default) {
+            set->ordinary_priority = set->priority_class[i].value;
+        }
+    }
     settle_claims(set);
     return code;
 }

@@ -273,6 +273,7 @@ struct ha_objects {
     struct ha_kube_pdb *pdb;
     uint32_t n_priorities;
     struct ha_kube_priority_class *priority_class;
+    int32_t ordinary_priority; /* of pods that are not among the objects */
     uint32_t n_spaces;
     struct ha_kube_namespace *space;
     uint32_t n_services;

@@ -69,26 +69,15 @@ static void add_default_tolerations(struct sim_arena *arena, struct ha_yaml *spe
     ha_yaml_set(arena, spec, "tolerations", list);
 }
 
-/* Values of the two built-in classes (k8s pkg/apis/scheduling/types.go). */
-static const char *priority_of_class(const char *name)
+static void add_priority(struct sim_arena *arena, const struct ha_workload *w,
+                         struct ha_yaml *spec)
 {
-    if (strcmp(name, "system-node-critical") == 0) {
-        return "2000001000";
+    if (w->priority.is_known || ha_yaml_get(spec, "priority") == NULL) {
+        ha_tree_set_plain(arena, spec, "priority",
+                          sim_arena_printf(arena, "%d", (int)ha_workload_priority(w)));
     }
-    if (strcmp(name, "system-cluster-critical") == 0) {
-        return "2000000000";
-    }
-    return HA_CUSTOM_PRIORITY;
-}
-
-static void add_priority(struct sim_arena *arena, struct ha_yaml *spec)
-{
-    const char *name = ha_yaml_text(ha_yaml_get(spec, "priorityClassName"), "");
-
-    if (ha_yaml_get(spec, "priority") == NULL) {
-        const char *value = name[0] == '\0' ? "0" : priority_of_class(name);
-
-        ha_tree_set_plain(arena, spec, "priority", value);
+    if (w->priority.never_preempts) {
+        ha_tree_set_text(arena, spec, "preemptionPolicy", "Never");
     }
 }
 
@@ -230,7 +219,7 @@ static const struct ha_yaml *render_pod(struct ha_renderer *r,
         mount_claim(arena, spec, claim_name(arena, w, ordinal));
     }
     add_default_tolerations(arena, spec);
-    add_priority(arena, spec);
+    add_priority(arena, w, spec);
     ha_yaml_set(arena, pod, "spec", spec);
     return pod;
 }
@@ -276,9 +265,10 @@ void ha_render(struct sim_arena *arena, const struct ha_design *design,
         out->count[i] = n_pods != NULL ? n_pods[i] : design->workload[i]->replicas;
         out->n_pods += out->count[i];
     }
-    /* A workload has a priority class, 2 Services and 2 controllers; 2 policies. */
+    /* A workload has a priority class, 2 Services and 2 controllers. The design has 2
+     * policies and a default class. */
     r.capacity = host->n_nodes + host->n_spares + host->n_classes + 3 * out->n_pods +
-                 5 * design->n_workloads + design->n_budgets + 2;
+                 5 * design->n_workloads + design->n_budgets + 3;
     out->namespace_name = design->namespace_name;
     out->pod = sim_arena_calloc(arena, out->n_pods, sizeof(*out->pod));
     out->object = sim_arena_calloc(arena, r.capacity, sizeof(*out->object));

@@ -43,9 +43,9 @@ struct ha_rendered {
 void ha_render(struct sim_arena *arena, const struct ha_design *design,
                const uint32_t *n_pods, struct ha_rendered *out);
 
-/* The zone (index) in which the volume of a pod is made when its class has
- * volumeBindingMode Immediate. */
-uint32_t ha_render_volume_zone(const struct ha_workload *w, uint32_t ordinal,
-                               uint32_t n_zones);
+/* The index of the zone of a pod's volume, if that is known before the pod is placed:
+ * the volume exists, or its class has volumeBindingMode Immediate. Else -1. */
+int32_t ha_render_volume_zone(const struct ha_host *host, const struct ha_workload *w,
+                              uint32_t ordinal);
 
 #endif

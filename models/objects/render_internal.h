@@ -5,8 +5,6 @@
 
 #include "models/objects/render.h"
 
-#define HA_CUSTOM_PRIORITY "1000000"
-
 struct ha_renderer {
     struct sim_arena *arena;
     const struct ha_design *design;
@@ -29,8 +27,8 @@ struct ha_yaml *ha_render_copy(struct sim_arena *arena, const struct ha_yaml *ma
 struct ha_yaml *ha_render_copy_list(struct sim_arena *arena,
                                     const struct ha_yaml *list);
 
-/* If the class of the claim binds volumes at once: renders the volume and binds the
- * claim to it. */
+/* If the volume exists, or its class binds volumes at once: renders the volume and
+ * binds the claim to it. */
 void ha_render_early_volume(struct ha_renderer *r, const struct ha_workload *w,
                             uint32_t ordinal, struct ha_yaml *claim);
 

@@ -2,9 +2,7 @@
 /*
  * A control plane on its own machines, described as a design that the model knows.
  *
- *   machines      nodes a1, b1, c1, a2, ... of a host that has no other tasks. The
- *                 order is round-robin over the zones, so that the first 3 of 5 nodes
- *                 are those of a design with 3
+ *   machines      nodes of a host that has no other tasks (machine_order.c)
  *   processes     static pods: each is tied to its node (struct ha_workload.node) and
  *                 tolerates every NoExecute taint, so nothing moves or evicts it
  *   witness       one more machine, in a zone of its own, with only a member of etcd
@@ -45,6 +43,8 @@
 #include "models/design/fields.h"
 #include "models/design/outside.h"
 #include "models/readers/control_plane_timers.h"
+#include "models/readers/installed.h"
+#include "models/readers/machine_order.h"
 #include "models/text/units.h"
 #include "models/text/yaml_reader.h"
 #include "sim/check.h"
@@ -124,6 +124,8 @@ void ha_control_plane_adopt(struct ha_layers *l)
         ha_yaml_at(l->values, "controlPlane.standalone.autoNodes.quantity");
     struct ha_yaml *base = ha_yaml_new_map(l->arena);
 
+    ha_zones_set_count(l, "zones", "nodes");
+    ha_zones_set_count(l, "etcd.zones", "etcd.members");
     if (!is_standalone(l->values)) {
         return;
     }
@@ -152,7 +154,7 @@ static const char *witness_of(const struct ha_yaml *tree)
 /* The zones of all machines but the witness. */
 static struct ha_yaml *own_zones(struct sim_arena *arena, const struct ha_yaml *tree)
 {
-    const struct ha_yaml *zones = ha_yaml_get(tree, "zones");
+    const struct ha_yaml *zones = ha_zone_names(arena, ha_yaml_get(tree, "zones"));
     struct ha_yaml *own = ha_yaml_new_list(arena);
 
     own->place = zones->place;
@@ -178,17 +180,50 @@ static struct ha_yaml *add_machine(struct sim_arena *arena, struct ha_yaml *node
     return node;
 }
 
-static void add_machines(struct sim_arena *arena, struct ha_yaml *nodes,
-                         const struct ha_yaml *tree, uint32_t n, const char *suffix)
+/* Appends their zones to `zones`, if it lacks them. */
+static void add_machines(struct ha_layers *l, struct ha_yaml *nodes,
+                         struct ha_yaml *zones, const struct ha_yaml *tree,
+                         const struct ha_machine_wish *wish)
 {
-    const struct ha_yaml *zones = own_zones(arena, tree);
+    const struct ha_machine_seat *seat = ha_machines_in_order(l, wish);
 
-    for (uint32_t i = 0; i < n; i++) {
-        const char *zone = zones->item[i % zones->n]->text;
+    for (uint32_t i = 0; i < wish->n; i++) {
+        uint32_t z = 0;
 
-        (void)add_machine(
-            arena, nodes, tree, zone,
-            sim_arena_printf(arena, "%s%s%u", zone, suffix, i / zones->n + 1));
+        add_machine(l->arena, nodes, tree, seat[i].zone, seat[i].name)->place =
+            wish->zones->kind == HA_YAML_MAP ? wish->zones->place : tree->place;
+        while (z < zones->n && strcmp(zones->item[z]->text, seat[i].zone) != 0) {
+            z++;
+        }
+        if (z == zones->n) {
+            ha_yaml_append(l->arena, zones,
+                           ha_yaml_new_scalar(l->arena, seat[i].zone, false));
+        }
+    }
+}
+
+static void add_own_machines(struct ha_layers *l, struct ha_yaml *nodes,
+                             struct ha_yaml *zones, const struct ha_yaml *tree)
+{
+    const struct ha_yaml *given = ha_yaml_get(tree, "zones");
+    const struct ha_yaml *of_etcd = ha_yaml_at(tree, "etcd.zones");
+    const struct ha_yaml *own = own_zones(l->arena, tree);
+    struct ha_machine_wish wish = {
+        .zones = given->kind == HA_YAML_MAP ? given : own,
+        .n = count_of(tree, "nodes"),
+        .infix = "",
+        .last = ha_yaml_text(ha_yaml_at(tree, "loadBalancer.node"), NULL)};
+
+    for (const struct ha_installed *c = l->installed; c != NULL; c = c->next) {
+        wish.known =
+            c->machines != NULL && c->machines->n > 0 ? c->machines : wish.known;
+    }
+    add_machines(l, nodes, zones, tree, &wish);
+    if (word_is(tree, "etcd.placement", "external")) {
+        add_machines(l, nodes, zones, tree,
+                     &(struct ha_machine_wish){.zones = of_etcd != NULL ? of_etcd : own,
+                                               .n = count_of(tree, "etcd.members"),
+                                               .infix = "-etcd"});
     }
 }
 
@@ -205,8 +240,9 @@ static void add_witness(struct sim_arena *arena, struct ha_yaml *nodes,
                    ha_yaml_merge(arena, NULL, ha_yaml_get(tree, "witness")));
 }
 
-static struct ha_yaml *make_host(struct sim_arena *arena, const struct ha_yaml *tree)
+static struct ha_yaml *make_host(struct ha_layers *l, const struct ha_yaml *tree)
 {
+    struct sim_arena *arena = l->arena;
     struct ha_yaml *host = parse(arena, host_text);
     struct ha_yaml *class = ha_yaml_get(host, "storageClasses")->item[0];
     struct ha_yaml *nodes = ha_tree_set_list(arena, host, "nodes");
@@ -220,10 +256,7 @@ static struct ha_yaml *make_host(struct sim_arena *arena, const struct ha_yaml *
     if (ha_yaml_get(tree, "sites") != NULL) {
         ha_tree_set_tree(arena, host, "sites", ha_yaml_get(tree, "sites"));
     }
-    add_machines(arena, nodes, tree, count_of(tree, "nodes"), "");
-    if (word_is(tree, "etcd.placement", "external")) {
-        add_machines(arena, nodes, tree, count_of(tree, "etcd.members"), "-etcd");
-    }
+    add_own_machines(l, nodes, zones, tree);
     if (witness_of(tree) != NULL) {
         add_witness(arena, nodes, zones, tree);
     }
@@ -324,7 +357,8 @@ static int check_witness(const struct ha_layers *l, const struct ha_yaml *tree,
         return 0;
     }
     if (witness->text[0] == '\0' || strcmp(witness->text, "true") == 0 ||
-        strcmp(witness->text, "false") == 0 || own_zones(l->arena, tree)->n == 0) {
+        strcmp(witness->text, "false") == 0 || own_zones(l->arena, tree)->n == 0 ||
+        ha_yaml_get(ha_yaml_get(tree, "zones"), witness->text) != NULL) {
         code = ha_yaml_error(err, witness,
                              "a witness needs the name of a zone of its own");
         sim_err_hint(err, "for example zones: [dc1, dc2] and witness: dc3");
@@ -338,17 +372,35 @@ static int check_witness(const struct ha_layers *l, const struct ha_yaml *tree,
     return code;
 }
 
+static int check_zones(const struct ha_layers *l, const struct ha_yaml *tree,
+                       struct sim_err *err)
+{
+    const struct ha_yaml *zones[] = {ha_yaml_get(tree, "zones"),
+                                     ha_yaml_at(tree, "etcd.zones")};
+    int code = 0;
+
+    for (size_t i = 0; i < 2 && code == 0; i++) {
+        if (zones[i] != NULL && ha_zone_names(l->arena, zones[i])->n == 0) {
+            code =
+                ha_yaml_error(err, zones[i], "a control plane needs at least one zone");
+        }
+    }
+    if (code == 0 && zones[1] != NULL && word_is(tree, "etcd.placement", "stacked")) {
+        code =
+            ha_yaml_error(err, zones[1], "a stacked etcd is in the zones of the nodes");
+        sim_err_hint(err, "remove etcd.zones, or set placement: external");
+    }
+    return code;
+}
+
 static int check_sense(const struct ha_layers *l, const struct ha_yaml *tree,
                        struct sim_err *err)
 {
     static const char *const keys[] = {"nodes", "nodePools", "zones", "storageClasses"};
     const struct ha_yaml *members = ha_yaml_at(l->control_plane, "etcd.members");
-    const struct ha_yaml *zones = ha_yaml_get(tree, "zones");
     int code = check_values(l, tree, err);
 
-    if (code == 0 && zones->n == 0) {
-        code = ha_yaml_error(err, zones, "a control plane needs at least one zone");
-    }
+    code = code != 0 ? code : check_zones(l, tree, err);
     code = code != 0 ? code : check_witness(l, tree, err);
     code = code != 0 ? code : ha_control_plane_check_timers(tree, err);
 
@@ -385,7 +437,7 @@ int ha_control_plane_expand(struct ha_layers *l, const struct ha_yaml *tree,
     if (code != 0) {
         return code;
     }
-    l->host = ha_yaml_merge(l->arena, make_host(l->arena, tree), l->host);
+    l->host = ha_yaml_merge(l->arena, make_host(l, tree), l->host);
     add_balancer(l, tree);
     if (!ha_yaml_is_null(ha_yaml_get(l->control_plane, "replacement"))) {
         set_repair(l, &r, tree);
@@ -443,6 +495,15 @@ static void add_disk(const struct ha_design *design, struct ha_workload *pods)
 
 void ha_control_plane_warn(struct ha_design *design, const struct ha_layers *l)
 {
+    const char *holder = ha_yaml_text_at(l->control_plane, "loadBalancer.node");
+    const char *last = design->host.node[design->vcluster.cp->replicas - 1].name;
+
+    if (holder[0] != '\0' && strcmp(holder, last) != 0) {
+        ha_design_warn(
+            design,
+            "loadBalancer.node: no node is called %.60s, so %.60s has the address",
+            holder, last);
+    }
     for (uint32_t z = 0; z < design->host.n_zones; z++) {
         const char *zone = design->host.zone[z].name;
 

@@ -141,7 +141,9 @@ void ha_control_plane_read_timers(struct ha_design *design,
         const char *why = is_vip ? "there is no second node" : "the kind is not vip";
 
         warn_of(design, written, "loadBalancer.vip", why);
-        warn_of(design, written, "loadBalancer.failover", why);
+        if (!is_vip || !has(written, "loadBalancer.node")) {
+            warn_of(design, written, "loadBalancer.failover", why);
+        }
     } else if (has(written, "loadBalancer.failover")) {
         warn_of(design, written, "loadBalancer.vip", "failover gives the time");
     }

@@ -7,6 +7,7 @@
 #include "models/readers/application_input.h"
 #include "models/readers/manifest_parts.h"
 #include "models/readers/value_sources.h"
+#include "models/readers/variables.h"
 
 /* Objects of these API groups belong to the cluster, in whichever file they are. */
 static const char *const own_groups[] = {"cluster.x-k8s.io/", "k0s.k0sproject.io/",
@@ -22,8 +23,11 @@ struct ha_installed *ha_installed_add(struct ha_layers *layers,
         slot = &(*slot)->next;
     }
     *slot = sim_arena_alloc(layers->arena, sizeof(**slot));
-    **slot =
-        (struct ha_installed){.doc = doc, .path = path, .name = name, .read = read};
+    **slot = (struct ha_installed){.doc = doc,
+                                   .path = path,
+                                   .name = name,
+                                   .read = read,
+                                   .machines = ha_yaml_new_list(layers->arena)};
     return *slot;
 }
 
@@ -52,6 +56,44 @@ static const struct ha_yaml *take_others(struct ha_layers *l)
     }
     l->manifests = rest;
     return others;
+}
+
+#define MOST_NAMED 60 /* characters of the names of variables in the note */
+
+/* Appends the variables that the copy has filled in. The recursion is bounded by the
+ * depth limit of the reader. */
+static const char *name_filled(struct sim_arena *arena, const char *list,
+                               const struct ha_yaml *node, const struct ha_yaml *copy)
+{
+    if (node->kind == HA_YAML_SCALAR && strcmp(node->text, copy->text) != 0 &&
+        strstr(node->text, "${") != NULL && strlen(list) < MOST_NAMED) {
+        const char *name = strstr(node->text, "${") + 2;
+        const char *item =
+            sim_arena_printf(arena, ", %.*s", (int)strcspn(name, ":=}"), name);
+
+        return strstr(list, item) != NULL
+                   ? list
+                   : sim_arena_printf(arena, "%s%.60s", list, item);
+    }
+    for (uint32_t i = 0; node->kind != HA_YAML_SCALAR && i < node->n; i++) {
+        list =
+            node->kind == HA_YAML_MAP
+                ? name_filled(arena, list, node->entry[i].value, copy->entry[i].value)
+                : name_filled(arena, list, node->item[i], copy->item[i]);
+    }
+    return list;
+}
+
+const struct ha_yaml *ha_installed_fill(struct ha_layers *l, const struct ha_yaml *tree)
+{
+    const struct ha_yaml *filled = ha_fill_defaults(l->arena, tree);
+    const char *list = name_filled(l->arena, "", tree, filled);
+
+    if (list[0] != '\0') {
+        ha_layers_note(l, "variables are assumed to have their defaults: %s%s",
+                       list + 2, strlen(list) < MOST_NAMED ? "" : ", ...");
+    }
+    return filled;
 }
 
 static bool has_count(const struct ha_layers *l)
@@ -122,13 +164,14 @@ int ha_installed_adopt(struct ha_layers *layers, bool is_host, struct sim_err *e
                            c->doc->place.file);
             continue;
         }
-        c->others = others;
         c->is_host = is_host && !c->is_hosted;
         c->has_count = has_count(layers);
         if ((!c->is_host || can_choose_host) &&
             !ha_layers_offer(layers, c->doc, c->name != NULL ? c->name : c->path)) {
             continue;
         }
+        c->doc = ha_installed_fill(layers, c->doc);
+        c->others = ha_installed_fill(layers, others);
         code = done[c->is_hosted] != NULL ? refuse_second(done[c->is_hosted], c, err)
                                           : c->read(layers, c, err);
         done[c->is_hosted] = c;

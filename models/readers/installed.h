@@ -23,6 +23,7 @@ struct ha_installed {
     ha_installed_reader *read;
     const struct ha_yaml *others; /* list: the objects that belong to it */
     bool is_hosted;               /* its control plane runs as pods of a host */
+    struct ha_yaml *machines;     /* filled by the reader: `known` of ha_machine_wish */
     bool is_host;                 /* its workers are wanted, not its control plane */
     bool has_count;               /* the user has set the number of nodes */
     struct ha_installed *next;
@@ -40,5 +41,9 @@ struct ha_installed *ha_installed_add(struct ha_layers *layers,
  * Errors have a place.
  */
 int ha_installed_adopt(struct ha_layers *layers, bool is_host, struct sim_err *err);
+
+/* A copy with the default in place of each ${NAME:-default}. A note names them. */
+const struct ha_yaml *ha_installed_fill(struct ha_layers *layers,
+                                        const struct ha_yaml *tree);
 
 #endif

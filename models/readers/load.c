@@ -14,6 +14,7 @@
  *                 of manifests                                      manifests.c
  *                 of a kind: ControlPlane                           control_plane.c
  *   application   ordinary manifests, in place of a vCluster        apps/
+ *   existing      priorities.c, bound_volumes.c
  *   quota         room for the pods of vCluster                     quota.c
  *
  * Everything lives in the arena of the design. On error the arena is released here, so
@@ -39,12 +40,15 @@
 #include "models/design/app_reading.h"
 #include "models/readers/application_input.h"
 #include "models/readers/apps/app_slice.h"
+#include "models/readers/bound_volumes.h"
+#include "models/readers/budgets_beside.h"
 #include "models/readers/chart_choice.h"
 #include "models/readers/extra_systems.h"
 #include "models/design/field_tables.h"
 #include "models/readers/folder.h"
 #include "models/readers/known_kinds.h"
 #include "models/readers/live_cluster.h"
+#include "models/readers/priorities.h"
 #include "models/readers/release_name.h"
 #include "models/design/outside.h"
 #include "models/design/quota.h"
@@ -369,14 +373,24 @@ static int finish_control_plane(struct loader *ld)
 /* The workloads of a hosted control plane, and those that run inside it. */
 static int list_tenant(struct loader *ld)
 {
-    const int code = ha_control_plane_list(ld->design, ld->in.err);
+    int code = ha_control_plane_list(ld->design, ld->in.err);
 
     if (code == 0 && ld->layers->api != NULL) {
         return ha_control_plane_finish_pods(ld->layers, ld->design);
     }
+    code =
+        code != 0 ? code : ha_budgets_beside_read(ld->layers, ld->design, ld->in.err);
     return code == 0 && ha_application_is_inside(ld->layers)
                ? ha_application_finish(ld->layers, ld->request, ld->design, ld->in.err)
                : code;
+}
+
+/* What a running cluster has for the workloads, which must have been listed. */
+static int read_existing(struct loader *ld)
+{
+    const int code = ha_priorities_read(ld->layers, ld->design, ld->in.err);
+
+    return code != 0 ? code : ha_bound_volumes_read(ld->layers, ld->design, ld->in.err);
 }
 
 /* Ordinary manifests, in place of the values. */
@@ -391,6 +405,7 @@ static int finish_application(struct loader *ld)
     code = code != 0
                ? code
                : ha_application_finish(ld->layers, ld->request, ld->design, ld->in.err);
+    code = code != 0 ? code : read_existing(ld);
     code = code != 0 ? code : override_catalog(ld);
     ha_application_limit_causes(ld->design);
     if (code == 0 && is_pipe(ld->design->file) &&
@@ -436,6 +451,7 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
     }
     if (code == 0) {
         code = list_tenant(&ld);
+        code = code != 0 ? code : read_existing(&ld);
         ha_fault_note(&code, ha_labels_check(design, err), err);
         if (request->is_variant || request->replicas > 0) {
             ha_quota_raise(design, ha_chart_of(layers->chart.minor).defaults);

@@ -18,7 +18,8 @@ static void note_unread(struct ha_layers *l)
 {
     static const char plumbing[] =
         " Namespace Secret ConfigMap ServiceAccount Role RoleBinding ClusterRole "
-        "ClusterRoleBinding Service Ingress HelmRepository OCIRepository Cluster ";
+        "ClusterRoleBinding Service Ingress HelmRepository OCIRepository Cluster "
+        "PodDisruptionBudget PriorityClass PersistentVolume PersistentVolumeClaim ";
     const char *kinds = "";
 
     for (uint32_t i = 0; i < l->manifests->n && strlen(kinds) < 80; i++) {

@@ -58,7 +58,8 @@ bool ha_sched_preempts_others(const struct ha_sched *sched, uint32_t pod)
 {
     const struct ha_kube_pod *object = &sched->objects->pod[pod];
 
-    return object->priority > 0 && !object->never_preempts;
+    return object->priority > sched->objects->ordinary_priority &&
+           !object->never_preempts;
 }
 
 uint32_t ha_sched_keep_allowed(const struct ha_sched *sched, const void *state,

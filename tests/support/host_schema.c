@@ -98,6 +98,12 @@ static void print_type(const struct printer *p, const struct ha_field *field, in
     case HA_FIELD_WORDS:
         fprintf(p->out, "\"type\": \"array\", \"items\": %s", word);
         break;
+    case HA_FIELD_ZONES:
+        fprintf(p->out,
+                "\"type\": [\"array\", \"object\"], \"items\": %s, "
+                "\"additionalProperties\": {\"type\": [\"integer\", \"array\"]}",
+                word);
+        break;
     case HA_FIELD_TEXTS:
     case HA_FIELD_AMOUNTS:
         fprintf(p->out, "\"type\": \"object\", \"additionalProperties\": %s", word);

@@ -100,8 +100,7 @@ void ha_host_load_meet(struct ha_kube *k)
 bool ha_host_load_evict(struct ha_kube *k, uint32_t pod)
 {
     const struct ha_sched *sched = k->plan->sched;
-    if (!ha_sched_has_others(sched) ||
-        ha_sched_objects(sched)->pod[pod].priority <= 0) {
+    if (!ha_sched_has_others(sched) || !ha_sched_preempts_others(sched, pod)) {
         return false;
     }
     uint32_t first =

@@ -3,29 +3,11 @@
  * PodDisruptionBudgets. One without a selector covers no pod, one with an empty
  * selector all pods of its namespace (kubernetes/api policy/v1/types.go).
  */
-#include <string.h>
-
+#include "models/design/budget_object.h"
 #include "models/design/selector.h"
 #include "models/readers/apps/app_parts.h"
-#include "models/text/units.h"
 
 #define MOST_IDLE 5 /* named in the note */
-
-static const char *read_amount(struct ha_app *app, const struct ha_yaml *object,
-                               const char *path)
-{
-    const char *text = ha_read_text(&app->in, object, path, NULL);
-    double share = 0;
-
-    if (text != NULL && strchr(text, '%') == NULL) {
-        (void)ha_read_int(&app->in, object, path, 0, 0, INT32_MAX);
-    } else if (text != NULL &&
-               (ha_units_read_percent(text, &share) != NULL || share > 1)) {
-        ha_read_fail(&app->in, ha_yaml_at(object, path),
-                     "expected a number of pods, or a share such as 50%%");
-    }
-    return text;
-}
 
 static bool covers(struct ha_app *app, const struct ha_selector *selector,
                    const struct ha_app_part *part)
@@ -53,7 +35,6 @@ void ha_app_note_idle(struct ha_app *app, const char *prefix, const char *name,
 
 static void add_budget(struct ha_app *app, const struct ha_yaml *object)
 {
-    struct ha_pdb *pdb = sim_arena_alloc(app->in.arena, sizeof(*pdb));
     struct ha_selector selector;
     struct ha_hits hits = ha_app_candidates(
         app, ha_app_space(object), ha_yaml_at(object, "spec.selector.matchLabels"));
@@ -70,19 +51,11 @@ static void add_budget(struct ha_app *app, const struct ha_yaml *object)
             covers_any = true;
         }
     }
-    *pdb = (struct ha_pdb){
-        .is_enabled = workloads != 0,
-        .min_available = read_amount(app, object, "spec.minAvailable"),
-        .max_unavailable = read_amount(app, object, "spec.maxUnavailable"),
-        .always_allow_unhealthy =
-            strcmp(ha_yaml_text_at(object, "spec.unhealthyPodEvictionPolicy"),
-                   "AlwaysAllow") == 0,
-        .place = object->place,
-        .object = object};
-    if (pdb->min_available != NULL && pdb->max_unavailable != NULL &&
-        ha_read_fail(&app->in, ha_yaml_at(object, "spec.maxUnavailable"),
-                     "a budget cannot have both minAvailable and maxUnavailable")) {
-        sim_err_hint(app->in.err, "remove one of them");
+    struct ha_pdb *pdb = ha_budget_object_read(&app->in, object);
+
+    pdb->is_enabled = workloads != 0;
+    for (uint32_t i = 0; i < app->design->n_budgets; i++) { /* of the vCluster's pods */
+        covers_any = covers_any || app->design->budget[i].pdb->object == object;
     }
     if (!covers_any) {
         ha_app_note_idle(app, "the budget ", ha_yaml_text_at(object, "metadata.name"),

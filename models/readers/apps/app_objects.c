@@ -228,7 +228,7 @@ void ha_app_note_skipped(struct ha_design *design, const struct ha_app_objects *
 
         if (is_among(kind,
                      "Deployment|StatefulSet|DaemonSet|Rollout|Service|"
-                     "PodDisruptionBudget|"
+                     "PodDisruptionBudget|PriorityClass|PersistentVolume|"
                      "PersistentVolumeClaim|Product|Ingress|"
                      "MutatingWebhookConfiguration|ValidatingWebhookConfiguration") ||
             ha_app_is_autoscaler(object) || is_expanded(objects, object)) {

@@ -3,7 +3,7 @@
  * A slice has the workloads that app_scope.c keeps for a service, and around each one:
  *
  *   - the Services and budgets that select its pods;
- *   - the objects that it names: ConfigMaps, Secrets and claims;
+ *   - the objects that it names: ConfigMaps, Secrets, claims and their volumes;
  *   - the objects that name it or its Services: autoscalers, routes and webhooks.
  *
  * An overlay gives the slice the dependencies that were found in the whole cluster. All
@@ -94,11 +94,26 @@ static void index_name(struct ha_slicer *s, uint32_t at, const char *space,
     ha_index_add(&s->index, at, space, "names %.*s", (int)strcspn(name, "."), name);
 }
 
+/* "data-db-0" may be a claim of the pods of "data-db" or "db". */
+static void index_claim(struct ha_slicer *s, uint32_t at, const struct ha_yaml *claim)
+{
+    const char *end = strrchr(name_of(claim), '-');
+
+    for (const char *from = name_of(claim); end != NULL && from < end;
+         from = strchr(from, '-') + 1) {
+        ha_index_add(&s->index, at, ha_app_space(claim), "claim of %.*s",
+                     (int)(end - from), from);
+    }
+}
+
 static void index_object(struct ha_slicer *s, uint32_t at, const struct ha_yaml *object)
 {
     const char *kind = kind_of(object);
     const char *space = ha_app_space(object);
 
+    if (strcmp(kind, "PersistentVolumeClaim") == 0) {
+        index_claim(s, at, object);
+    }
     if (is_among(kind, NAMED_KINDS)) {
         ha_index_add(&s->index, at, space, "called %s", name_of(object));
     } else if (is_among(kind, SHARED_KINDS)) {
@@ -269,11 +284,22 @@ static void take_hits(struct ha_slicer *s, struct ha_hits hits)
     }
 }
 
+static void take_with_volumes(struct ha_slicer *s, struct ha_hits hits)
+{
+    while (ha_hits_next(&hits)) {
+        const struct ha_yaml *object = s->app.objects.list->item[hits.at];
+
+        take(s, object);
+        take_hits(s, ha_index_find(&s->index, "", "called %s",
+                                   ha_yaml_text_at(object, "spec.volumeName")));
+    }
+}
+
 static void take_called(struct ha_slicer *s, uint32_t at, const char *space,
                         const char *name)
 {
     (void)at;
-    take_hits(s, ha_index_find(&s->index, space, "called %s", name));
+    take_with_volumes(s, ha_index_find(&s->index, space, "called %s", name));
 }
 
 static void take_named(struct ha_slicer *s, const struct ha_yaml *object)
@@ -310,6 +336,10 @@ static void take_part(struct ha_slicer *s, struct ha_app_part *part,
     }
     take_named(s, part->object);
     each_name(s, 0, space, ha_yaml_get(part->object, "spec"), take_called);
+    if (ha_app_is(part->object, "StatefulSet")) {
+        take_with_volumes(
+            s, ha_index_find(&s->index, space, "claim of %s", name_of(part->object)));
+    }
     take_hits(s, ha_index_find(&s->index, space, "near"));
     take_hits(s, ha_app_budgets_of(app, part));
     take_empty_service(s, part);

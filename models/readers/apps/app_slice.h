@@ -17,6 +17,7 @@ struct ha_slice_load {
 };
 
 struct ha_survey;
+struct ha_priorities; /* models/readers/priorities.h */
 
 struct ha_slice {
     struct ha_docs docs;
@@ -46,7 +47,8 @@ struct ha_survey {
     struct ha_surveyed *service;
     uint32_t n_unread;
     const struct ha_yaml **unread; /* custom resources whose pods the input lacks */
-    struct ha_slicer *slicer;      /* private */
+    const struct ha_priorities *priorities; /* of the whole cluster */
+    struct ha_slicer *slicer;               /* private */
 };
 
 struct ha_app_request;

@@ -9,6 +9,7 @@
 
 #include "models/design/field_tables.h"
 #include "models/design/host.h"
+#include "models/readers/machine_order.h"
 
 #define MOST_ZONES 64 /* of a host */
 
@@ -341,6 +342,13 @@ static int finish_control_plane(struct ha_draft *d)
 
     l->control_plane = NULL;
     code = ha_layers_add_control_plane(l, d->tree, d->cluster->path, d->in.err);
+    if (ha_zones_count_machines(ha_yaml_get(over, "zones")) > 0) { /* all machines */
+        struct ha_yaml *gone = ha_yaml_new_map(l->arena);
+
+        ha_tree_set_plain(l->arena, gone, "zones", "null");
+        ha_tree_set_plain(l->arena, gone, "nodes", "null");
+        l->control_plane = ha_yaml_merge(l->arena, l->control_plane, gone);
+    }
     l->control_plane = ha_yaml_merge(l->arena, l->control_plane, over);
     l->name = name != NULL ? name : l->name;
     return code;

@@ -376,6 +376,7 @@ bool ha_form_eksctl_matches(const struct ha_yaml *doc)
 int ha_form_eksctl_read(struct ha_layers *layers, const struct ha_yaml *doc,
                         const char *path, struct sim_err *err)
 {
+    doc = ha_installed_fill(layers, doc);
     const struct ha_installed cluster = {
         .doc = doc,
         .path = path,

@@ -72,6 +72,9 @@ static void add_host(struct ha_draft *d, struct ha_machines *all,
                      "a host needs a role: controller, worker, "
                      "controller+worker or single");
     }
+    machine->address[0] = ha_yaml_text_at(host, "ssh.address");
+    machine->address[1] = ha_yaml_text_at(host, "openSSH.address");
+    machine->address[2] = ha_yaml_text_at(host, "privateAddress");
     machine->is_control = role != WORKER;
     machine->is_worker =
         role == WORKER || role == SINGLE ||
@@ -111,6 +114,7 @@ static void read_config(struct ha_draft *d, struct ha_machines *all,
     const char *source =
         ha_yaml_text(ha_yaml_at(config, "storage.kine.dataSource"), "");
 
+    all->endpoint = ha_yaml_text_at(config, "api.externalAddress");
     all->n_external_etcd = members != NULL ? members->n : 0;
     if (ha_is_true_at(config, "network.controlPlaneLoadBalancing.enabled")) {
         all->entrance = HA_ENTRANCE_VIP;

@@ -149,6 +149,26 @@ static bool has_kube_vip(struct capi *c)
     return false;
 }
 
+/* The keys of the providers for Hetzner, IBM, OpenStack, OCI and DigitalOcean. */
+static bool has_balancer(struct capi *c)
+{
+    static const char *const paths[] = {"spec.controlPlaneLoadBalancer",
+                                        "spec.apiServerLoadBalancer",
+                                        "spec.networkSpec.apiServerLoadBalancer",
+                                        "spec.network.apiServerLoadBalancers"};
+    const struct ha_yaml *infra =
+        ha_capi_follow(&c->d, ha_yaml_at(c->cluster, "spec.infrastructureRef"));
+
+    for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]); i++) {
+        const struct ha_yaml *balancer = ha_yaml_at(infra, paths[i]);
+
+        if (!ha_yaml_is_null(balancer)) {
+            return strcmp(ha_yaml_text_at(balancer, "enabled"), "false") != 0;
+        }
+    }
+    return false;
+}
+
 static void fill_control_plane(struct capi *c)
 {
     struct ha_draft *d = &c->d;
@@ -169,16 +189,14 @@ static void fill_control_plane(struct capi *c)
             ha_draft_assume(d, "3 members of the external etcd (--set etcd.members=N)");
         }
     }
-    if (c->catalog != NULL) {
+    if (c->catalog != NULL || has_balancer(c)) {
         ha_draft_set(d, ha_tree_set_map(d->in.arena, d->tree, "loadBalancer"), "kind",
                      "cloud", NULL);
-        return; /* machines of these clouds are not lost for good */
+    } else if (!has_kube_vip(c)) {
+        ha_draft_assume(d, "a virtual address (--set loadBalancer.kind=cloud)");
     }
-    if (!has_kube_vip(c)) {
-        ha_draft_assume(d, "a virtual address that never fails (--set "
-                           "loadBalancer.kind=cloud)");
-    }
-    if (has_health_check(c)) {
+    /* Machines of the three large clouds are not lost for good. */
+    if (c->catalog == NULL && has_health_check(c)) {
         ha_draft_set(d, ha_tree_set_map(d->in.arena, d->tree, "replacement"), "by",
                      "automatic", NULL);
     }

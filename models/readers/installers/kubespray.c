@@ -92,6 +92,16 @@ static void add_vars(struct inventory *inv, struct ha_yaml *node,
     ha_draft_add_taints(&inv->d, node, ha_yaml_get(vars, "node_taints"));
 }
 
+static void add_addresses(struct ha_machine *machine, const struct ha_yaml *vars)
+{
+    static const char *const keys[] = {"ansible_host", "ip", "access_ip"};
+
+    for (size_t k = 0; k < sizeof(keys) / sizeof(keys[0]); k++) {
+        machine->address[k] =
+            ha_yaml_text(ha_yaml_get(vars, keys[k]), machine->address[k]);
+    }
+}
+
 static void add_host(struct inventory *inv, const char *name,
                      const struct ha_entry *entry, const struct heritage *from)
 {
@@ -105,6 +115,7 @@ static void add_host(struct inventory *inv, const char *name,
     if (i < inv->all.n) {
         inv->role[i] |= from->role;
         add_vars(inv, inv->all.machine[i].node, from->vars);
+        add_addresses(&inv->all.machine[i], entry->value);
     }
 }
 
@@ -193,7 +204,8 @@ static void read_groups(struct inventory *inv)
         for (uint32_t i = 0; hosts != NULL && i < hosts->n; i++) {
             const struct heritage own = {0, hosts->entry[i].value};
 
-            if (has_node_vars(own.vars)) {
+            if (has_node_vars(own.vars) ||
+                ha_intern_find_text(&inv->names, hosts->entry[i].key) >= 0) {
                 add_hosts(inv, &hosts->entry[i], &own);
             }
         }
@@ -218,6 +230,9 @@ static void assign_roles(struct inventory *inv)
         ha_draft_assume(&inv->d, "stacked etcd, as the group etcd is empty");
     } else if (n_both != n_etcd || n_both != ha_machines_count_control(&inv->all)) {
         inv->all.n_external_etcd = n_etcd;
+    }
+    for (uint32_t i = 0; inv->all.n_external_etcd > 0 && i < inv->all.n; i++) {
+        inv->all.machine[i].is_etcd = (inv->role[i] & ETCD) != 0;
     }
     if (inv->all.n_external_etcd > 0 && n_both > 0) {
         ha_draft_assume(&inv->d,
@@ -247,6 +262,8 @@ static void read_settings(struct inventory *inv)
         ha_flags_set_etcd_time(d, "electionTimeout",
                                ha_yaml_get(vars, "etcd_election_timeout"));
         ha_draft_set_version(d, ha_yaml_text_at(vars, "kube_version"));
+        inv->all.endpoint = ha_yaml_text(
+            ha_yaml_at(vars, "loadbalancer_apiserver.address"), inv->all.endpoint);
         if (ha_is_true_at(vars, "kube_vip_controlplane_enabled")) {
             inv->all.entrance = HA_ENTRANCE_VIP;
         } else if (inv->all.entrance != HA_ENTRANCE_VIP &&

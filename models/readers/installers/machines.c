@@ -77,63 +77,183 @@ static void fill_host(struct ha_draft *d, const struct ha_machines *all)
 
 /* ---- the control plane ---- */
 
-static uint32_t count_in_zone(const struct ha_machines *all, const char *zone)
+static const char *name_of(const struct ha_machine *machine)
 {
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < all->n; i++) {
-        n += all->machine[i].is_control && strcmp(zone_of(&all->machine[i]), zone) == 0;
-    }
-    return n;
+    return ha_yaml_text_at(machine->node, "name");
 }
 
-/* A kind: ControlPlane fills its zones in turn, so the fuller ones come first. */
+static bool has_zone(const struct ha_machine *machine)
+{
+    return strcmp(zone_of(machine), "default") != 0;
+}
+
+static bool has_role(const struct ha_machine *machine, bool is_etcd)
+{
+    return is_etcd ? machine->is_etcd : machine->is_control;
+}
+
+/* Can each machine of the control plane be called by its name? */
+static bool have_names(const struct ha_machines *all, struct sim_arena *arena)
+{
+    struct ha_intern seen;
+
+    ha_intern_init(&seen, arena);
+    for (uint32_t i = 0; i < all->n; i++) {
+        const char *name = name_of(&all->machine[i]);
+
+        if (name[0] == '\0' || ha_is_variable(name) ||
+            ha_intern_text(&seen, name) != i) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The machines of each zone. Those of an etcd that shares some with the API servers
+ * are only counted, because they are simulated apart. */
+static struct ha_yaml *list_zones(struct ha_draft *d, const struct ha_machines *all,
+                                  bool is_etcd, const char *unlabelled)
+{
+    struct ha_yaml *zones = ha_yaml_new_map(d->in.arena);
+    bool is_named = have_names(all, d->in.arena);
+
+    zones->place = d->tree->place;
+    for (const struct ha_machine *m = all->machine; m < all->machine + all->n; m++) {
+        if (has_role(m, is_etcd)) {
+            struct ha_yaml *list = ha_draft_part(
+                d, zones, has_zone(m) ? zone_of(m) : unlabelled, HA_YAML_LIST);
+
+            ha_yaml_append(
+                d->in.arena, list,
+                ha_yaml_merge(d->in.arena, NULL, ha_yaml_get(m->node, "name")));
+            is_named = is_named && !(is_etcd && m->is_control);
+        }
+    }
+    for (uint32_t z = 0; !is_named && z < zones->n; z++) {
+        ha_draft_set_count(d, zones, zones->entry[z].key, zones->entry[z].value->n,
+                           NULL);
+    }
+    return zones;
+}
+
 static void fill_zones(struct ha_draft *d, const struct ha_machines *all)
 {
-    struct ha_yaml *found = ha_yaml_new_list(d->in.arena);
-    struct ha_yaml *zones;
-    uint32_t even;
+    uint32_t n_labelled[2] = {0, 0}; /* API servers, members of an external etcd */
 
-    for (uint32_t i = 0; i < all->n; i++) {
-        if (all->machine[i].is_control) {
-            ha_draft_add_name(d, found, zone_of(&all->machine[i]));
+    for (const struct ha_machine *m = all->machine; m < all->machine + all->n; m++) {
+        n_labelled[0] += m->is_control && has_zone(m);
+        n_labelled[1] += m->is_etcd && has_zone(m);
+    }
+    const char *unlabelled = n_labelled[0] > 0 ? "default" : "a";
+
+    if (n_labelled[0] < ha_machines_count_control(all)) {
+        ha_draft_assume(d, n_labelled[0] == 0
+                               ? "one zone (--set 'zones={a,b,c}')"
+                               : "nodes without a zone label share one zone");
+    }
+    ha_yaml_set(d->in.arena, d->tree, "zones", list_zones(d, all, false, unlabelled));
+    if (all->n_external_etcd > 0 && n_labelled[1] > 0) {
+        ha_yaml_set(d->in.arena, ha_draft_part(d, d->tree, "etcd", HA_YAML_MAP),
+                    "zones", list_zones(d, all, true, unlabelled));
+    } else if (all->n_external_etcd > 0 && n_labelled[0] > 0) {
+        ha_draft_assume(d, "members of etcd spread evenly over the zones (etcd.zones)");
+    }
+    for (uint32_t i = have_names(all, d->in.arena) ? 0 : all->n; i < all->n; i++) {
+        const struct ha_machine *m = &all->machine[i];
+
+        if (m->is_control || (!m->is_etcd && has_zone(m) == (n_labelled[0] > 0))) {
+            struct ha_yaml *item = ha_tree_add_map(d->in.arena, d->cluster->machines);
+
+            ha_draft_set(d, item, "name", name_of(m), NULL);
+            ha_draft_set(d, item, "zone", has_zone(m) ? zone_of(m) : unlabelled, NULL);
+            ha_tree_set_plain(d->in.arena, item, "worker",
+                              m->is_control ? "false" : "true");
         }
     }
-    if (found->n == 1 && strcmp(found->item[0]->text, "default") == 0) {
-        ha_draft_assume(d, "one zone (--set 'zones={a,b,c}')");
+}
+
+/* The machine whose name or address is the host of the endpoint, or NULL. */
+static const struct ha_machine *find_endpoint(struct sim_arena *arena,
+                                              const struct ha_machines *all)
+{
+    const char *url = all->endpoint != NULL ? all->endpoint : "";
+    const char *host = strstr(url, "//") != NULL ? strstr(url, "//") + 2 : url;
+
+    if (host != url) {
+        host = host[0] == '['
+                   ? sim_arena_strndup(arena, host + 1, strcspn(host + 1, "]"))
+                   : sim_arena_strndup(arena, host, strcspn(host, ":/"));
+    }
+    for (uint32_t i = 0; host[0] != '\0' && i < all->n; i++) {
+        const struct ha_machine *m = &all->machine[i];
+        const size_t n = strlen(name_of(m));
+        bool is_it =
+            strncmp(host, name_of(m), n) == 0 && (host[n] == '\0' || host[n] == '.');
+
+        for (size_t k = 0; k < sizeof(m->address) / sizeof(m->address[0]); k++) {
+            is_it =
+                is_it || (m->address[k] != NULL && strcmp(m->address[k], host) == 0);
+        }
+        if (is_it) {
+            return m;
+        }
+    }
+    return NULL;
+}
+
+/* Has the user said what leads clients to the API servers? */
+static bool is_entrance_set(const struct ha_layers *l)
+{
+    bool is_set = ha_yaml_at(l->control_plane, "loadBalancer.kind") != NULL ||
+                  ha_yaml_at(l->control_plane, "loadBalancer.vip") != NULL;
+
+    for (uint32_t i = 0; l->request != NULL && i < l->request->n_sets; i++) {
+        is_set = is_set || strstr(l->request->set[i], "loadBalancer.kind=") != NULL ||
+                 strstr(l->request->set[i], "loadBalancer.vip=") != NULL;
+    }
+    return is_set;
+}
+
+static void fill_entrance(struct ha_draft *d, const struct ha_machines *all,
+                          const struct ha_machine *first)
+{
+    const struct ha_machine *holder = find_endpoint(d->in.arena, all);
+    const uint32_t n = ha_machines_count_control(all);
+
+    if (is_entrance_set(d->layers)) {
         return;
     }
-    zones = ha_tree_set_list(d->in.arena, d->tree, "zones");
-    even = ha_machines_count_control(all) / (found->n > 0 ? found->n : 1);
-    for (uint32_t z = 0; z < found->n; z++) {
-        const uint32_t n = count_in_zone(all, found->item[z]->text);
-
-        if (strcmp(found->item[z]->text, "default") == 0) {
-            ha_draft_assume(d, "nodes without a zone label share one zone");
-        }
-        if (n > even) {
-            ha_draft_add_name(d, zones, found->item[z]->text);
-        }
-        if (n < even || n > even + 1) {
-            ha_draft_assume(d,
-                            "nodes spread evenly over the zones, which they are not");
-        }
+    if (holder == NULL && all->entrance == HA_ENTRANCE_ONE_NODE) {
+        holder = first;
     }
-    for (uint32_t z = 0; z < found->n; z++) {
-        ha_draft_add_name(d, zones, found->item[z]->text);
+    if (holder != NULL && n > 1) {
+        struct ha_yaml *out = ha_draft_part(d, d->tree, "loadBalancer", HA_YAML_MAP);
+
+        ha_draft_set(d, out, holder->is_control ? "failover" : "kind",
+                     holder->is_control ? "none" : "machine", holder->node);
+        if (holder->is_control && d->cluster->machines->n > 0) {
+            ha_draft_set(d, out, "node", name_of(holder), holder->node);
+        }
+        ha_draft_assume(d,
+                        "clients get the address of one node, %.60s, and it never "
+                        "moves (--set loadBalancer.kind=vip)",
+                        name_of(holder));
+    } else if (all->entrance != HA_ENTRANCE_VIP && (n > 1 || d->cluster->has_count)) {
+        ha_draft_assume(d, "a virtual address (--set "
+                           "loadBalancer.kind=machine)");
     }
 }
 
 static void fill_control_plane(struct ha_draft *d, const struct ha_machines *all)
 {
-    const uint32_t n = ha_machines_count_control(all);
     const struct ha_machine *first = all->machine;
 
     while (!first->is_control) {
         first++;
     }
     ha_draft_set(d, d->tree, "distribution", all->distribution, NULL);
-    ha_draft_set_count(d, d->tree, "nodes", n, first->node);
+    ha_draft_set_count(d, d->tree, "nodes", ha_machines_count_control(all),
+                       first->node);
     fill_zones(d, all);
     if (all->n_external_etcd > 0) {
         struct ha_yaml *etcd = ha_draft_part(d, d->tree, "etcd", HA_YAML_MAP);
@@ -141,15 +261,7 @@ static void fill_control_plane(struct ha_draft *d, const struct ha_machines *all
         ha_draft_set(d, etcd, "placement", "external", NULL);
         ha_draft_set_count(d, etcd, "members", all->n_external_etcd, NULL);
     }
-    if (n > 1 && all->entrance == HA_ENTRANCE_ONE_NODE) {
-        ha_draft_set(d, ha_tree_set_map(d->in.arena, d->tree, "loadBalancer"), "kind",
-                     "machine", NULL);
-        ha_draft_assume(d, "one machine as load balancer, because clients get the "
-                           "address of one node (--set loadBalancer.kind=vip)");
-    } else if (all->entrance != HA_ENTRANCE_VIP && (n > 1 || d->cluster->has_count)) {
-        ha_draft_assume(d, "a virtual address (--set "
-                           "loadBalancer.kind=machine)");
-    }
+    fill_entrance(d, all, first);
 }
 
 int ha_machines_finish(struct ha_draft *d, const struct ha_machines *all)

@@ -6,22 +6,27 @@
 #include "models/readers/installers/draft.h"
 
 struct ha_machine {
-    struct ha_yaml *node; /* an item of nodes: in a kind: Host */
-    bool is_control;      /* runs an API server */
-    bool is_worker;       /* runs ordinary pods */
+    struct ha_yaml *node;   /* an item of nodes: in a kind: Host */
+    bool is_control;        /* runs an API server */
+    bool is_worker;         /* runs ordinary pods */
+    bool is_etcd;           /* runs a member of an external etcd */
+    const char *address[3]; /* each may be NULL */
 };
 
 /* What leads clients to the API servers. */
 enum ha_entrance {
     HA_ENTRANCE_UNKNOWN,
     HA_ENTRANCE_VIP,
-    HA_ENTRANCE_ONE_NODE /* nothing: clients have the address of one API server */
+    HA_ENTRANCE_ONE_NODE /* nothing: clients have the address of the first API server */
 };
 
 struct ha_machines {
     const char *tool;         /* "a Talos cluster (talconfig)" */
     const char *distribution; /* as in a kind: ControlPlane */
     enum ha_entrance entrance;
+    const char
+        *endpoint; /* URL, name or address of the API; or NULL. If it is that of a
+ machine, it wins over `entrance` */
     uint32_t n_external_etcd; /* 0: stacked */
     uint32_t n;
     struct ha_machine *machine;

@@ -39,13 +39,6 @@ static bool has_vip(const struct ha_yaml *map)
     return is_patched(map, "vip:") || is_patched(map, "VIPConfig");
 }
 
-static bool is_endpoint(const struct ha_draft *d, const char *address)
-{
-    const char *url = ha_yaml_text(ha_yaml_get(d->cluster->doc, "endpoint"), "");
-
-    return strstr(url, sim_arena_printf(d->in.arena, "//%s:", address)) != NULL;
-}
-
 static void add_machine(struct ha_draft *d, struct ha_machines *all,
                         const struct ha_yaml *item, const char *name,
                         const char *address, const char *path)
@@ -57,6 +50,7 @@ static void add_machine(struct ha_draft *d, struct ha_machines *all,
         ha_yaml_get(doc, is_control ? "controlPlane" : "worker");
 
     machine->is_control = is_control;
+    machine->address[0] = address;
     machine->is_worker = !is_control ||
                          ha_is_true_at(doc, "allowSchedulingOnControlPlanes") ||
                          ha_is_true_at(doc, "allowSchedulingOnMasters");
@@ -71,9 +65,6 @@ static void add_machine(struct ha_draft *d, struct ha_machines *all,
     ha_talos_patch(d, machine, doc, "");
     if (is_control && (has_vip(item) || has_vip(role) || has_vip(doc))) {
         all->entrance = HA_ENTRANCE_VIP;
-    } else if (is_control && all->entrance != HA_ENTRANCE_VIP &&
-               is_endpoint(d, address)) {
-        all->entrance = HA_ENTRANCE_ONE_NODE;
     }
 }
 
@@ -100,7 +91,9 @@ static int read_cluster(struct ha_layers *layers, const struct ha_installed *clu
                         struct sim_err *err)
 {
     struct ha_draft d = ha_draft_begin(layers, cluster, err);
-    struct ha_machines all = {.tool = "a Talos cluster", .distribution = "talos"};
+    struct ha_machines all = {.tool = "a Talos cluster",
+                              .distribution = "talos",
+                              .endpoint = ha_yaml_text_at(cluster->doc, "endpoint")};
     const struct ha_yaml *nodes = ha_read_list(&d.in, cluster->doc, "nodes");
 
     for (uint32_t i = 0; nodes != NULL && i < nodes->n; i++) {

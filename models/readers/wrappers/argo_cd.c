@@ -9,7 +9,7 @@
 
 #include "models/design/field_tables.h"
 #include "models/readers/value_sources.h"
-#include "models/readers/wrappers/variables.h"
+#include "models/readers/variables.h"
 #include "models/readers/wrappers/wrapper.h"
 
 /* The chart of a source: from a Helm or OCI repository, or from the Git repository of

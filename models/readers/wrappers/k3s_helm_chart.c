@@ -4,7 +4,7 @@
  * then those of the HelmChartConfig with its name, then its set (k3s-io/helm-controller
  * pkg/controllers/chart/chart.go).
  */
-#include "models/readers/wrappers/variables.h"
+#include "models/readers/variables.h"
 #include "models/readers/wrappers/wrapper.h"
 
 #define GROUP  "helm.cattle.io"

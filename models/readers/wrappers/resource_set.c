@@ -6,7 +6,7 @@
  */
 #include "models/design/field_tables.h"
 #include "models/readers/value_sources.h"
-#include "models/readers/wrappers/variables.h"
+#include "models/readers/variables.h"
 #include "models/readers/wrappers/wrapper.h"
 
 bool ha_form_resource_set_matches(const struct ha_yaml *doc)

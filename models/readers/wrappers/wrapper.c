@@ -7,7 +7,7 @@
 #include "models/design/field_tables.h"
 #include "models/readers/chart/old_layout.h"
 #include "models/readers/value_sources.h"
-#include "models/readers/wrappers/variables.h"
+#include "models/readers/variables.h"
 #include "models/text/shown_values.h"
 #include "models/text/yaml_embedded.h"
 #include "models/text/yaml_helm.h"

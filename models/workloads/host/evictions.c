@@ -12,7 +12,7 @@
  * the pod that caused the shortage usually has the largest excess.
  *
  * A pod of another tenant that finds no node evicts pods of lower priority. Pods
- * without a priority class can be hit, in the share of time in which a node is full
+ * of ordinary priority or less can be hit, in the share of time in which a node is full
  * (models/scheduler/other_pods.c).
  *
  * Static pods are critical for their node, and are never evicted.
@@ -32,10 +32,8 @@
 
 static bool has_priority(const struct ha_workload *load)
 {
-    const struct ha_yaml *name =
-        ha_yaml_at(load->pod_template, "spec.priorityClassName");
-
-    return ha_workload_is_static(load) || ha_yaml_text(name, "")[0] != '\0';
+    return ha_workload_is_static(load) ||
+           ha_workload_priority(load) > load->priority.ordinary;
 }
 
 double ha_pressure_p(const struct ha_workload *load)

@@ -66,12 +66,10 @@ static uint32_t find_best(const struct ha_host *host, const struct ha_sched_verd
     return is_small ? 1 : n_best;
 }
 
-/* Hands out the pods of one workload. */
+/* Hands out the pods of one workload, of which a zone can get `share`. */
 static void add_workload(const struct ha_host *host, const struct ha_sched_verdict *v,
-                         uint32_t n_pods, struct standing *of, double *pods)
+                         double share, struct standing *of, double *pods)
 {
-    const double share = n_pods / (host->n_zones > 2 ? host->n_zones - 1.0 : 1.0);
-
     for (uint32_t g = 0; g < host->n_groups; g++) {
         of[g].is_best = false;
     }
@@ -126,7 +124,11 @@ bool ha_group_pods(const struct ha_host *host, const struct ha_sched *sched,
                 bars(v->node[n].plugin, rendered->pod[rendered->first[w]].object);
         }
         all_fit = all_fit && v->n_feasible > 0;
-        add_workload(host, v, n_pods[w], of, pods);
+        /* Existing volumes may all be in one zone. */
+        const bool is_bound = rendered->pod[rendered->first[w]].workload->bound != NULL;
+        const double n_zones = host->n_zones > 2 && !is_bound ? host->n_zones - 1 : 1;
+
+        add_workload(host, v, n_pods[w] / n_zones, of, pods);
     }
     sim_arena_clear(&scratch);
     return all_fit;

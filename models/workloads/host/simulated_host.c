@@ -104,9 +104,9 @@ static void collect_words(struct ha_intern *words, const struct ha_yaml *tree)
     }
 }
 
-/* Leaves one of each run of equal nodes in the host, and every node that a pod or a
- * storage class may ask for by name. Returns for each node the one that stands for
- * it. */
+/* Leaves one of each run of equal nodes in the host, and every node that a pod, a
+ * volume or a storage class may ask for by name. Returns for each node the one that
+ * stands for it. */
 static const uint32_t *take_sample(struct sim_arena *arena, struct ha_design *design)
 {
     const struct ha_host all = design->host;
@@ -126,7 +126,8 @@ static const uint32_t *take_sample(struct sim_arena *arena, struct ha_design *de
     host->n_nodes = 0;
     for (uint32_t n = 0; n < all.n_nodes; n++) {
         const bool is_named = ha_workload_is_static(design->workload[0]) ||
-                              ha_intern_find_text(&words, all.node[n].name) >= 0;
+                              ha_intern_find_text(&words, all.node[n].name) >= 0 ||
+                              ha_design_binds_node(design, all.node[n].name);
 
         if (is_named || was_named || !ha_host_repeats_node(&all, n)) {
             host->node[host->n_nodes++] = all.node[n];
@@ -363,6 +364,10 @@ const struct ha_design *ha_simulated_host(struct sim_arena *arena,
         double *pods = sim_arena_calloc(&scratch, most, sizeof(*pods));
 
         group_singles(&scratch, host, ha_sched_node_kinds(&scratch, sched), is_mixed);
+        for (uint32_t i = 0; i < host->n_nodes; i++) {
+            pods[host->node[i].group] +=
+                ha_design_binds_node(design, host->node[i].name);
+        }
         is_smaller = ha_group_pods(host, sched, &rendered, n_pods, pods) &&
                      (has_many(host, n) || has_many_unused(host, pods));
         if (is_smaller) {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Sources: pkg.go.dev/text/template; fluxcd.io, "Post build variable substitution". */
-#include "models/readers/wrappers/variables.h"
+#include "models/readers/variables.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,0 +1,246 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The node affinity of a volume is matched against the labels of the nodes. Storage
+ * drivers use labels of their own, which the nodes of a kind: Host lack. So if no node
+ * matches, the values are taken as names of nodes or of zones, by the label's name.
+ *
+ * The host may lack these names too, above all an assumed one. Then each name gets a
+ * node or zone of the host, and a warning says so. Volumes that share a place in the
+ * cluster share one in the design.
+ */
+#include "models/design/volume_places.h"
+
+#include <string.h>
+
+#include "models/design/workload_pods.h"
+
+void ha_volume_places_init(struct ha_volume_places *p, struct ha_design *design,
+                           struct sim_err *err)
+{
+    *p = (struct ha_volume_places){.design = design, .err = err};
+    ha_intern_init(&p->unknown[0], &design->arena);
+    ha_intern_init(&p->unknown[1], &design->arena);
+}
+
+/* The lists of a volume are short, and each is allocated for its length. */
+static void add_name(struct sim_arena *arena, const char ***list, uint32_t *n,
+                     const char *name)
+{
+    for (uint32_t i = 0; i < *n; i++) {
+        if (strcmp((*list)[i], name) == 0) {
+            return;
+        }
+    }
+    const char **longer = sim_arena_calloc(arena, *n + 1, sizeof(*longer));
+
+    for (uint32_t i = 0; i < *n; i++) {
+        longer[i] = (*list)[i];
+    }
+    longer[(*n)++] = name;
+    *list = longer;
+}
+
+static void add_node(struct ha_volume_places *p, const struct ha_host_node *node,
+                     bool is_alone, struct ha_bound_volume *out)
+{
+    struct ha_design *d = p->design;
+
+    if (is_alone) {
+        add_name(&d->arena, &out->node, &out->n_nodes, node->name);
+    }
+    add_name(&d->arena, &out->zone, &out->n_zones, d->host.zone[node->zone].name);
+}
+
+/* ---- by names ---- */
+
+/* The first node with this name, or in the zone with this name; or NULL. */
+static const struct ha_host_node *find_node(const struct ha_host *host, bool is_node,
+                                            const char *name)
+{
+    for (const struct ha_host_node *n = host->node; n < host->node + host->n_nodes;
+         n++) {
+        if (strcmp(is_node ? n->name : host->zone[n->zone].name, name) == 0) {
+            return n;
+        }
+    }
+    return NULL;
+}
+
+/* The node at place `turn` when the nodes that the pods may use are taken from the
+ * zones in turn. With `is_node` false, a zone counts once. */
+static const struct ha_host_node *
+stand_in(struct ha_design *d, const struct ha_workload *w, bool is_node, uint32_t turn)
+{
+    struct ha_workload users = *w;
+
+    if (ha_daemonset_find_nodes(&d->arena, &users, &d->host, NULL) != 0 ||
+        users.replicas == 0) {
+        return NULL;
+    }
+    uint32_t *seen = sim_arena_calloc(&d->arena, d->host.n_zones, sizeof(*seen));
+
+    for (uint32_t round = 0;; round = is_node ? (round + 1) % users.replicas : 0) {
+        memset(seen, 0, d->host.n_zones * sizeof(*seen));
+        for (uint32_t n = 0, i = 0; i < users.replicas; n++) {
+            const struct ha_host_node *node = &d->host.node[n];
+
+            if (strcmp(node->name, users.node[i]) != 0) {
+                continue;
+            }
+            i++;
+            if (seen[node->zone]++ == round && turn-- == 0) {
+                return node;
+            }
+        }
+    }
+}
+
+static void add_named(struct ha_volume_places *p, const struct ha_workload *w,
+                      bool is_node, const char *name, struct ha_bound_volume *out)
+{
+    const struct ha_host_node *node = find_node(&p->design->host, is_node, name);
+
+    if (node == NULL) {
+        const bool is_first = p->unknown[0].n + p->unknown[1].n == 0;
+
+        node =
+            stand_in(p->design, w, is_node, ha_intern_text(&p->unknown[is_node], name));
+        if (is_first && node != NULL) {
+            ha_design_warn(
+                p->design,
+                "the volume %.60s is in the %s %.60s, which the host lacks: "
+                "%.60s stands in for it. Add the nodes: kubectl get nodes -o "
+                "yaml",
+                out->volume, is_node ? "node" : "zone", name,
+                is_node ? node->name : p->design->host.zone[node->zone].name);
+        }
+    }
+    if (node != NULL) {
+        add_node(p, node, is_node, out);
+    }
+}
+
+/* ---- by labels ---- */
+
+/* kubernetes.io/hostname, openebs.io/nodename, topology.topolvm.io/node, ... */
+static bool names_node(const char *key)
+{
+    const char *slash = strrchr(key, '/');
+    const char *last = slash != NULL ? slash + 1 : key;
+
+    return strstr(last, "host") != NULL || strstr(last, "node") != NULL ||
+           strcmp(key, "metadata.name") == 0;
+}
+
+/* The requirement of a term that names nodes, or with `is_node` false, zones. */
+static const struct ha_requirement *find_rule(const struct ha_node_term *term,
+                                              bool is_node)
+{
+    for (uint32_t i = 0; i < term->labels.n + term->fields.n; i++) {
+        const struct ha_requirement *r = i < term->labels.n
+                                             ? &term->labels.item[i]
+                                             : &term->fields.item[i - term->labels.n];
+
+        if (r->op == HA_OP_IN && (is_node ? names_node(r->key)
+                                          : strstr(r->key, "zone") != NULL ||
+                                                strstr(r->key, "location") != NULL)) {
+            return r;
+        }
+    }
+    return NULL;
+}
+
+static void add_term(struct ha_volume_places *p, const struct ha_workload *w,
+                     const struct ha_node_term *term, struct ha_bound_volume *out)
+{
+    const struct ha_host *host = &p->design->host;
+    const bool is_node = find_rule(term, true) != NULL;
+    const struct ha_requirement *rule = find_rule(term, is_node);
+    bool has_match = false;
+
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        if (ha_node_term_matches(term, &p->labels[n], host->node[n].name)) {
+            add_node(p, &host->node[n], is_node, out);
+            has_match = true;
+        }
+    }
+    for (uint32_t i = 0; !has_match && rule != NULL && i < rule->n_values; i++) {
+        if (rule->value[i][0] != '\0') { /* Azure writes "" for "no zone" */
+            add_named(p, w, is_node, rule->value[i], out);
+        }
+    }
+}
+
+static void read_labels(struct ha_volume_places *p)
+{
+    struct ha_design *d = p->design;
+
+    p->labels = sim_arena_calloc(&d->arena, d->host.n_nodes, sizeof(*p->labels));
+    for (uint32_t n = 0; n < d->host.n_nodes; n++) {
+        (void)ha_labels_read(&d->arena,
+                             ha_yaml_at(d->host.node[n].object, "metadata.labels"),
+                             &p->labels[n], NULL);
+    }
+}
+
+/* Old volumes have a label instead: one zone, or several joined by "__". */
+static void add_labelled(struct ha_volume_places *p, const struct ha_workload *w,
+                         const struct ha_yaml *volume, struct ha_bound_volume *out)
+{
+    const struct ha_yaml *labels = ha_yaml_at(volume, "metadata.labels");
+    const char *zones = ha_yaml_text(
+        ha_yaml_get(labels, "topology.kubernetes.io/zone"),
+        ha_yaml_text(ha_yaml_get(labels, "failure-domain.beta.kubernetes.io/zone"),
+                     ""));
+
+    while (zones[0] != '\0') {
+        const char *end = strstr(zones, "__");
+        const size_t n = end != NULL ? (size_t)(end - zones) : strlen(zones);
+
+        add_named(p, w, false, sim_arena_strndup(&p->design->arena, zones, n), out);
+        zones += end != NULL ? n + 2 : n;
+    }
+}
+
+bool ha_volume_place(struct ha_volume_places *p, const struct ha_workload *w,
+                     const struct ha_yaml *volume, struct ha_bound_volume *out)
+{
+    const struct ha_yaml *given =
+        ha_yaml_at(volume, "spec.nodeAffinity.required.nodeSelectorTerms");
+    struct ha_node_terms terms = {0};
+    bool is_narrow = false;
+
+    if (p->labels == NULL) {
+        read_labels(p);
+    }
+    out->place = given != NULL ? given->place : volume->place;
+    p->code = ha_node_terms_read(&p->design->arena, given, false, &terms, p->err);
+    for (uint32_t i = 0; p->code == 0 && i < terms.n; i++) {
+        is_narrow = is_narrow || find_rule(&terms.item[i], true) != NULL ||
+                    find_rule(&terms.item[i], false) != NULL;
+        add_term(p, w, &terms.item[i], out);
+    }
+    if (terms.n == 0) {
+        add_labelled(p, w, volume, out);
+    } else if (!is_narrow && out->n_zones == p->design->host.n_zones) {
+        out->n_zones = 0; /* it names a region, or an operating system */
+    }
+    return out->n_zones > 0;
+}
+
+bool ha_volume_place_near(struct ha_volume_places *p, const struct ha_workload *w,
+                          const struct ha_yaml *node, struct ha_bound_volume *out)
+{
+    const struct ha_host *host = &p->design->host;
+    const enum ha_provisioner by = ha_host_class(host, w->storage_class)->provisioner;
+    const char *name = ha_yaml_text(node, "");
+    const struct ha_host_node *found = find_node(host, true, name);
+
+    if (by == HA_STORAGE_LOCAL && name[0] != '\0') {
+        add_named(p, w, true, name, out);
+    } else if (ha_storage_is_zonal(by) && found != NULL) {
+        add_node(p, found, false, out);
+    }
+    out->place = node != NULL ? node->place : w->place;
+    return out->n_zones > 0;
+}

@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A pod's claim is TEMPLATE-SET-ORDINAL, or the one that its Deployment names. Its
+ * PersistentVolume says where it can be used: by nodeAffinity, or by the zone label of
+ * old volumes. If the input has only the claim, the node for which it was provisioned
+ * decides (annotation selected-node).
+ *
+ * Another storage class from --set means new volumes, so the old ones do not hold.
+ *
+ * Sources: k8s pkg/controller/statefulset (getPersistentVolumeClaimName);
+ * pkg/scheduler/framework/plugins/{volumebinding,volumezone}.
+ */
+#include "models/readers/bound_volumes.h"
+
+#include <string.h>
+
+#include "models/design/volume_places.h"
+#include "models/readers/apps/app_objects.h"
+
+#define SELECTED_NODE "volume.kubernetes.io/selected-node"
+#define LOCAL_CLASS   "hostPath"
+
+struct finder {
+    struct ha_layers *l;
+    struct ha_volume_places places;
+    /* Positions among the manifests, under "claim NAME", "volume NAME" and "volume of
+     * CLAIM". */
+    struct ha_index index;
+    uint32_t n_claims;
+};
+
+static const char *name_of(const struct ha_yaml *object)
+{
+    return ha_yaml_text_at(object, "metadata.name");
+}
+
+static void index_objects(struct finder *f)
+{
+    ha_index_init(&f->index, f->l->arena);
+    for (uint32_t i = 0; i < f->l->manifests->n; i++) {
+        const struct ha_yaml *object = f->l->manifests->item[i];
+        const struct ha_yaml *claim = ha_yaml_at(object, "spec.claimRef");
+
+        if (ha_app_is(object, "PersistentVolumeClaim")) {
+            ha_index_add(&f->index, i, ha_app_space(object), "claim %s",
+                         name_of(object));
+            f->n_claims++;
+        } else if (ha_app_is(object, "PersistentVolume")) {
+            ha_index_add(&f->index, i, "", "volume %s", name_of(object));
+        }
+        if (claim != NULL && ha_app_is(object, "PersistentVolume") &&
+            strcmp(ha_yaml_text_at(object, "status.phase"), "Released") != 0) {
+            ha_index_add(&f->index, i, ha_yaml_text_at(claim, "namespace"),
+                         "volume of %s", ha_yaml_text_at(claim, "name"));
+            f->n_claims++;
+        }
+    }
+}
+
+/* The last one wins, as with kubectl apply. */
+static const struct ha_yaml *find(const struct finder *f, const char *space,
+                                  const char *what, const char *name)
+{
+    struct ha_hits hits = ha_index_find(&f->index, space, "%s %s", what, name);
+    const struct ha_yaml *last = NULL;
+
+    while (ha_hits_next(&hits)) {
+        last = f->l->manifests->item[hits.at];
+    }
+    return last;
+}
+
+/* ---- the claim of a pod ---- */
+
+/* Operators name claims SET-NUMBER or PREFIX-SET-NUMBER, and may skip numbers. */
+static const char *claim_of_operator(const struct finder *f,
+                                     const struct ha_workload *w, uint32_t ordinal)
+{
+    const char *set = name_of(w->object);
+    const size_t n_set = strlen(set);
+    const char *first = NULL;
+
+    for (uint32_t i = 0; i < f->l->manifests->n; i++) {
+        const struct ha_yaml *object = f->l->manifests->item[i];
+        const char *name = name_of(object);
+        const char *end = strrchr(name, '-');
+        const size_t n = end != NULL ? (size_t)(end - name) : 0;
+
+        if (!ha_app_is(object, "PersistentVolumeClaim") || n < n_set || end == NULL ||
+            !ha_app_are_near(object, w->object) ||
+            end[1 + strspn(end + 1, "0123456789")] != '\0' ||
+            strncmp(end - n_set, set, n_set) != 0 ||
+            (n > n_set && name[n - n_set - 1] != '-')) {
+            continue;
+        }
+        first = first != NULL ? first : name;
+        if (strncmp(first, name, n + 1) == 0 && ordinal-- == 0) {
+            return name;
+        }
+    }
+    return "";
+}
+
+static const char *claim_name(const struct finder *f, const struct ha_workload *w,
+                              uint32_t ordinal)
+{
+    const struct ha_yaml *templates =
+        ha_yaml_at(w->object, "spec.volumeClaimTemplates");
+    const struct ha_yaml *volumes = ha_yaml_at(w->object, "spec.template.spec.volumes");
+    int64_t start = 0;
+
+    if (w->object == NULL) { /* the chart of vCluster */
+        return sim_arena_printf(f->l->arena, "data-%s-%u", w->name, ordinal);
+    }
+    if (ha_yaml_get(w->object, "apiVersion") == NULL) {
+        return claim_of_operator(f, w, ordinal);
+    }
+    if (ha_yaml_count(templates) > 0) {
+        (void)ha_yaml_int(ha_yaml_at(w->object, "spec.ordinals.start"), &start);
+        return sim_arena_printf(f->l->arena, "%s-%s-%u", name_of(templates->item[0]),
+                                name_of(w->object), (uint32_t)start + ordinal);
+    }
+    for (uint32_t i = 0; ordinal == 0 && i < ha_yaml_count(volumes); i++) {
+        if (ha_yaml_get(volumes->item[i], "persistentVolumeClaim") != NULL) {
+            return ha_yaml_text_at(volumes->item[i], "persistentVolumeClaim.claimName");
+        }
+    }
+    return "";
+}
+
+/* ---- its volume ---- */
+
+static bool is_replaced(const struct finder *f, const struct ha_workload *w,
+                        const struct ha_yaml *object)
+{
+    const struct ha_design_request *request = f->l->request;
+    bool is_set = false;
+
+    for (uint32_t i = 0; request != NULL && i < request->n_sets; i++) {
+        is_set = is_set || (w->keys.storage_class != NULL &&
+                            strstr(request->set[i], w->keys.storage_class) != NULL);
+    }
+    return is_set && strcmp(ha_yaml_text_at(object, "spec.storageClassName"),
+                            w->storage_class) != 0;
+}
+
+static bool read_volume(struct finder *f, const struct ha_workload *w, const char *name,
+                        struct ha_bound_volume *out)
+{
+    const char *space = ha_app_space(w->object);
+    const struct ha_yaml *claim = find(f, space, "claim", name);
+    const char *bound_to = ha_yaml_text_at(claim, "spec.volumeName");
+    const struct ha_yaml *volume = bound_to[0] != '\0'
+                                       ? find(f, "", "volume", bound_to)
+                                       : find(f, space, "volume of", name);
+    const struct ha_yaml *node =
+        ha_yaml_get(ha_yaml_at(claim, "metadata.annotations"), SELECTED_NODE);
+
+    if (is_replaced(f, w, volume != NULL ? volume : claim)) {
+        return false;
+    }
+    out->volume = volume != NULL ? name_of(volume) : bound_to;
+    if (volume != NULL) {
+        return ha_volume_place(&f->places, w, volume, out);
+    }
+    return bound_to[0] != '\0' && ha_volume_place_near(&f->places, w, node, out);
+}
+
+/* A volume that only one node can use is a disk of that node, whatever its class. */
+static void make_local(struct ha_design *design, struct ha_workload *w)
+{
+    if (ha_host_class(&design->host, w->storage_class)->provisioner ==
+        HA_STORAGE_LOCAL) {
+        return;
+    }
+    if (ha_host_class(&design->host, LOCAL_CLASS) == NULL) {
+        ha_host_add_local_class(&design->arena, &design->host, LOCAL_CLASS);
+    }
+    w->storage_class = LOCAL_CLASS;
+}
+
+static void read_workload(struct finder *f, struct ha_design *design,
+                          struct ha_workload *w)
+{
+    struct ha_bound_volume *bound =
+        sim_arena_calloc(&design->arena, w->replicas, sizeof(*bound));
+    bool is_local = true;
+
+    for (uint32_t i = 0; i < w->replicas && f->places.code == 0; i++) {
+        const char *claim = claim_name(f, w, i);
+
+        if (claim[0] != '\0' && read_volume(f, w, claim, &bound[i])) {
+            bound[i].claim = claim;
+            w->bound = bound;
+            is_local = is_local && bound[i].n_nodes == 1;
+        }
+    }
+    if (w->bound != NULL && is_local) {
+        make_local(design, w);
+    }
+}
+
+int ha_bound_volumes_read(struct ha_layers *l, struct ha_design *design,
+                          struct sim_err *err)
+{
+    struct finder f = {.l = l};
+
+    index_objects(&f);
+    ha_volume_places_init(&f.places, design, err);
+    for (uint32_t i = 0; f.n_claims > 0 && i < design->n_workloads; i++) {
+        struct ha_workload *w = (struct ha_workload *)(uintptr_t)design->workload[i];
+
+        if (w->has_volume && w->node == NULL &&
+            ha_host_class(&design->host, w->storage_class) != NULL) {
+            read_workload(&f, design, w);
+        }
+    }
+    return f.places.code;
+}

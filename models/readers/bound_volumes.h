@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The volumes that the pods of a design have already. */
+#ifndef HA_BOUND_VOLUMES_H
+#define HA_BOUND_VOLUMES_H
+
+#include "models/readers/layers.h"
+
+/* Sets `bound` of each workload whose claims or PersistentVolumes are in the input.
+ * Errors: SIM_ERR_INPUT for a node affinity that cannot be read. */
+int ha_bound_volumes_read(struct ha_layers *layers, struct ha_design *design,
+                          struct sim_err *err);
+
+#endif

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* PodDisruptionBudgets of the host that select the pods of a vCluster's chart. */
+#ifndef HA_BUDGETS_BESIDE_H
+#define HA_BUDGETS_BESIDE_H
+
+#include "models/readers/layers.h"
+
+/* Adds them to a design that has only the workloads of the chart so far.
+ * Errors: SIM_ERR_INPUT for a budget that the API server refuses. */
+int ha_budgets_beside_read(struct ha_layers *layers, struct ha_design *design,
+                           struct sim_err *err);
+
+#endif

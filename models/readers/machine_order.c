@@ -1,0 +1,222 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Machines are taken from the zones in turn, so that the first 3 of 5 are those of a
+ * design with 3. A zone of a map takes turns until its machines are used up. If more
+ * are wanted, the workers of an installer's file follow, and then new machines; each
+ * time from the zone that has the fewest.
+ */
+#include "models/readers/machine_order.h"
+
+#include <string.h>
+
+struct order {
+    struct sim_arena *arena;
+    const struct ha_machine_wish *wish;
+    struct ha_machine_seat *seat;
+    uint32_t n;
+};
+
+static uint32_t count_machines(const struct ha_yaml *value)
+{
+    int64_t n = 0;
+
+    return ha_yaml_int(value, &n) ? (uint32_t)n : ha_yaml_count(value);
+}
+
+struct ha_yaml *ha_zone_names(struct sim_arena *arena, const struct ha_yaml *zones)
+{
+    struct ha_yaml *names = ha_yaml_new_list(arena);
+
+    names->place = zones->place;
+    for (uint32_t i = 0; i < zones->n; i++) {
+        if (zones->kind == HA_YAML_LIST) {
+            ha_yaml_append(arena, names, zones->item[i]);
+        } else if (count_machines(zones->entry[i].value) > 0) {
+            ha_yaml_append(arena, names,
+                           ha_yaml_new_scalar(arena, zones->entry[i].key, false));
+            names->item[names->n - 1]->place = zones->entry[i].place;
+        }
+    }
+    return names;
+}
+
+uint32_t ha_zones_count_machines(const struct ha_yaml *zones)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; zones != NULL && zones->kind == HA_YAML_MAP && i < zones->n;
+         i++) {
+        n += count_machines(zones->entry[i].value);
+    }
+    return n;
+}
+
+/* The zones at `path`. If --set has replaced a map of a file by a list, the map. */
+static const struct ha_yaml *find_map(const struct ha_layers *l, const char *path)
+{
+    const struct ha_yaml *zones = ha_yaml_at(l->control_plane, path);
+
+    for (uint32_t i = ha_yaml_count(l->objects);
+         i-- > 0 && zones != NULL && zones->kind != HA_YAML_MAP;) {
+        const struct ha_yaml *doc = l->objects->item[i];
+
+        if (strcmp(ha_yaml_text_at(doc, "kind"), "ControlPlane") == 0 &&
+            ha_yaml_at(doc, path) != NULL) {
+            return ha_yaml_at(doc, path);
+        }
+    }
+    return zones;
+}
+
+void ha_zones_set_count(struct ha_layers *l, const char *path, const char *key)
+{
+    const struct ha_yaml *zones = find_map(l, path);
+    const uint32_t n = ha_zones_count_machines(zones);
+
+    if (n > 0 && ha_yaml_is_null(ha_yaml_at(l->control_plane, key))) {
+        struct ha_yaml *count =
+            ha_yaml_new_scalar(l->arena, sim_arena_printf(l->arena, "%u", n), true);
+
+        count->place = zones->place;
+        (void)ha_layers_set_at(l, key, count, NULL);
+    }
+}
+
+static uint32_t count_in(const struct order *o, const char *zone)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < o->n; i++) {
+        n += strcmp(o->seat[i].zone, zone) == 0;
+    }
+    return n;
+}
+
+static int32_t find(const struct order *o, const char *name)
+{
+    for (uint32_t i = 0; i < o->n; i++) {
+        if (o->seat[i].name != NULL && strcmp(o->seat[i].name, name) == 0) {
+            return (int32_t)i;
+        }
+    }
+    return -1;
+}
+
+static void take_listed(struct order *o, uint32_t n_listed)
+{
+    const struct ha_yaml *zones = o->wish->zones;
+
+    for (uint32_t round = 0; o->n < n_listed; round++) {
+        for (const struct ha_entry *e = zones->entry; e < zones->entry + zones->n;
+             e++) {
+            if (round < count_machines(e->value)) {
+                o->seat[o->n++] = (struct ha_machine_seat){
+                    e->value->kind == HA_YAML_LIST ? e->value->item[round]->text : NULL,
+                    e->key};
+            }
+        }
+    }
+}
+
+static struct ha_machine_seat next_machine(const struct order *o,
+                                           const struct ha_yaml *names)
+{
+    const struct ha_yaml *known = o->wish->known;
+    struct ha_machine_seat best = {NULL, NULL};
+
+    for (uint32_t i = 0;
+         o->wish->zones->kind == HA_YAML_MAP && i < ha_yaml_count(known); i++) {
+        const struct ha_machine_seat worker = {ha_yaml_text_at(known->item[i], "name"),
+                                               ha_yaml_text_at(known->item[i], "zone")};
+
+        if (ha_is_true_at(known->item[i], "worker") && find(o, worker.name) < 0 &&
+            (best.zone == NULL || count_in(o, worker.zone) < count_in(o, best.zone))) {
+            best = worker;
+        }
+    }
+    for (uint32_t z = 0; best.name == NULL && z < names->n; z++) {
+        if (best.zone == NULL ||
+            count_in(o, names->item[z]->text) < count_in(o, best.zone)) {
+            best.zone = names->item[z]->text;
+        }
+    }
+    return best;
+}
+
+/* A machine without a name is one of the installer's that has moved, or a new one. */
+static const char *name_for(const struct order *o, const char *zone)
+{
+    const struct ha_yaml *known = o->wish->known;
+
+    for (uint32_t i = 0; i < ha_yaml_count(known); i++) {
+        if (!ha_is_true_at(known->item[i], "worker") &&
+            find(o, ha_yaml_text_at(known->item[i], "name")) < 0) {
+            return ha_yaml_text_at(known->item[i], "name");
+        }
+    }
+    for (uint32_t number = 1;; number++) {
+        const char *name =
+            sim_arena_printf(o->arena, "%s%s%u", zone, o->wish->infix, number);
+
+        if (find(o, name) < 0) {
+            return name;
+        }
+    }
+}
+
+static void move_to_end(struct order *o, const char *name)
+{
+    const uint32_t end = o->wish->n - 1;
+    const int32_t at = find(o, name);
+
+    if (at >= 0) {
+        const struct ha_machine_seat moved = o->seat[at];
+
+        for (uint32_t i = (uint32_t)at; i < end; i++) {
+            o->seat[i] = o->seat[i + 1];
+        }
+        o->seat[end] = moved;
+    }
+}
+
+static void note_difference(struct ha_layers *l, const struct order *o,
+                            uint32_t n_listed)
+{
+    const uint32_t n = o->wish->n;
+    const char *list = "";
+
+    for (uint32_t i = 0; i < n && strlen(list) < 120; i++) {
+        list = sim_arena_printf(l->arena, "%s, %.60s in %.60s", list, o->seat[i].name,
+                                o->seat[i].zone);
+    }
+    ha_layers_note(l, "zones lists %u machines, and the %u of this design are %s%s",
+                   n_listed, n, list + 2, strlen(list) < 120 ? "" : ", ...");
+}
+
+struct ha_machine_seat *ha_machines_in_order(struct ha_layers *l,
+                                             const struct ha_machine_wish *wish)
+{
+    const uint32_t n_listed = ha_zones_count_machines(wish->zones);
+    const struct ha_yaml *names = ha_zone_names(l->arena, wish->zones);
+    struct order o = {l->arena, wish,
+                      sim_arena_calloc(l->arena, wish->n + n_listed, sizeof(*o.seat)),
+                      0};
+
+    take_listed(&o, n_listed);
+    while (o.n < wish->n) {
+        o.seat[o.n] = next_machine(&o, names);
+        o.n++;
+    }
+    for (uint32_t i = 0; i < o.n; i++) {
+        if (o.seat[i].name == NULL) {
+            o.seat[i].name = name_for(&o, o.seat[i].zone);
+        }
+    }
+    if (wish->last != NULL) {
+        move_to_end(&o, wish->last);
+    }
+    if (n_listed > 0 && n_listed != wish->n) {
+        note_difference(l, &o, n_listed);
+    }
+    return o.seat;
+}

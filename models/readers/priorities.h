@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The priorities of a design's pods, from the PriorityClasses and Pods of the input. */
+#ifndef HA_PRIORITIES_H
+#define HA_PRIORITIES_H
+
+#include "models/readers/layers.h"
+
+/* Sets `priority` of each workload. The slices of a cluster use the classes of the
+ * whole cluster. Errors: SIM_ERR_INPUT for a class that the API server refuses. */
+int ha_priorities_read(struct ha_layers *layers, struct ha_design *design,
+                       struct sim_err *err);
+
+#endif
