@@ -129,7 +129,8 @@ struct sim_result {
     double years_to_repeat;
     uint32_t n_services;
     struct sim_service_result *service;
-    struct sim_arena arena; /* owns everything above */
+    struct sim_arena arena;  /* owns everything above */
+    uint64_t n_pilot_events; /* that chose the method and tuned it; not in n_events */
 };
 
 /* The bin of a duration in struct sim_service_result.duration_bin. */

@@ -128,7 +128,7 @@ static double guess_s(struct ha_advice *a, const struct ha_advice_design *d)
         return 0;
     }
     const struct sim_estimate gain =
-        ha_waypoint_gain(&a->waypoints, from, to, start->downtime_s.value, false);
+        ha_waypoint_gain(&a->waypoints, from, to, start->downtime_s.value, HA_SHARP);
 
     return fmax(start->downtime_s.value - gain.value - d->downtime_s.value, 0);
 }
@@ -143,7 +143,7 @@ static void find_downtime(struct ha_advice *a, struct ha_advice_design *d)
     if (near != NULL) {
         d->downtime_s = ha_estimate_less(
             near->downtime_s, ha_waypoint_gain(&a->waypoints, near->best, d->best,
-                                               near->downtime_s.value, false));
+                                               near->downtime_s.value, HA_SHARP));
     }
     if (near != NULL && d->downtime_s.is_known &&
         d->downtime_s.value > near->downtime_s.value / FAR_APART) {

@@ -38,7 +38,7 @@ static void sharpen(struct ha_advice *a, struct ha_difference *d)
     }
     const struct sim_estimate more_s = ha_estimate_less(
         sim_estimate_exact(0),
-        ha_waypoint_gain(&a->waypoints, before->root, after->root, level_s, false));
+        ha_waypoint_gain(&a->waypoints, before->root, after->root, level_s, HA_SHARP));
 
     if (more_s.is_known &&
         (is_flagged || ha_half_width(more_s) < ha_half_width(rough_s))) {

@@ -245,7 +245,7 @@ static void find_difference(struct ha_advice *a, struct ha_advice_row *row)
     } else if (!a->waypoints.is_direct && row->waypoint->lint.design != NULL &&
                row->downtime_s.value < FAR_APART * chosen->downtime_s.value) {
         more = ha_waypoint_gain(&a->waypoints, row->waypoint, chosen->waypoint,
-                                chosen->downtime_s.value, true);
+                                chosen->downtime_s.value, HA_SCREENING);
     }
     if (more.is_known) {
         more = span(more, row->downtime_s.value - chosen->downtime_s.value);

@@ -126,7 +126,7 @@ struct ha_revision ha_revision_study(struct ha_advice *a, const struct ha_compar
         if (trial[i].from != NULL) {
             r.change[i].more_s =
                 ha_waypoint_gain(&a->waypoints, trial[i].to, trial[i].from,
-                                 r.before->downtime_s.value, false);
+                                 r.before->downtime_s.value, HA_SHARP);
             rank(&r, i, whole_s);
             n_measured++;
         }

@@ -82,6 +82,7 @@ struct study_run {
     unsigned jobs;
     struct sim_bias_batch batch[SIM_BIAS_BATCHES];
     uint32_t n_batches;
+    uint64_t n_pilot_events;
     double n_visits;    /* target of the present round: the mean over the batches */
     double most_events; /* no round begins after that many */
     bool is_new;        /* simulates histories that start new */
@@ -320,6 +321,7 @@ static void learn_rounds(struct study_run *run, struct sim_level *level)
             return;
         }
         const uint64_t n = count_events(run) - n_before;
+        run->n_pilot_events += n;
         learn_round(run, level, n);
         n_tried += (double)n - run->learned.total->n_main_events;
         if ((round > 0 && knows_enough(run, n_tried)) || is_over(run, PILOT_TIME)) {
@@ -500,6 +502,7 @@ static int play_all(struct study_run *run, struct sim_arena *arena,
     const struct sim_study *study = run->study;
 
     learn(run, arena);
+    result->n_pilot_events += run->n_pilot_events;
     if (run->is_busy) {
         return 0; /* sim_stop_refuse makes the error */
     }

@@ -231,6 +231,7 @@ static int choose_by_pilot(const struct sim_model *model, const struct sim_study
     char why[192];
     const size_t at = (size_t)count_years(why, sizeof why, &pilot);
 
+    result->n_pilot_events = pilot.n_events;
     if (sim_study_is_over(study, 1.0)) {
         return sim_crude_run(model, study, result, err); /* returns an empty result */
     }

@@ -40,7 +40,7 @@ static void play_one(void *context, unsigned worker, uint64_t item, unsigned pla
     if (!outcome->has_failed) {
         outcome->u = result.service[0].unavailability;
         outcome->years = result.simulated_years;
-        outcome->n_events = (double)result.n_events;
+        outcome->n_events = (double)(result.n_events + result.n_pilot_events);
         outcome->is_partial = result.is_partial;
         outcome->is_flagged = result.service[0].is_flagged;
         sim_result_release(&result);

@@ -21,7 +21,7 @@
 
 #define MOST_SEEDS    40
 #define MOST_ERROR    0.10
-#define MOST_COST     4.0  /* events, over those of the median seed */
+#define MOST_COST     4.0  /* events with the pilots, over those of the median seed */
 #define MOST_UNSURE   0.01 /* share of the runs that are partial or flagged */
 #define LEAST_COVERED 0.93
 #define MOST_WRONG    0.05 /* share of the verdicts */

@@ -352,7 +352,7 @@ static void count_requests(struct ha_path *p, struct ha_step *step)
     }
     step->requests_s = ha_waypoint_gain(
         p->all, ha_waypoint_by_requests(p->all, step->from),
-        ha_waypoint_by_requests(p->all, step->to), step->level_s, false);
+        ha_waypoint_by_requests(p->all, step->to), step->level_s, HA_SHARP);
     step->requests_s.is_known = step->requests_s.is_known && step->requests_s.low > 0 &&
                                 step->requests_s.value >= HA_SMALL_FRAC * step->level_s;
 }

@@ -267,19 +267,24 @@ void ha_step_measure(struct ha_path *p, struct ha_step *step, bool is_sharp)
 {
     struct ha_waypoint *from = ha_waypoint_other_reading(p->all, p->here);
     struct ha_waypoint *to = ha_waypoint_other_reading(p->all, step->to);
+    const bool is_bought = step->has_price && step->usd_month >= HA_LEAST_USD &&
+                           step->needs == NULL && step->design == NULL;
+    const enum ha_sharpness sharpness = !is_sharp   ? HA_SCREENING
+                                        : is_bought ? HA_SHARP_IF_LARGE
+                                                    : HA_SHARP;
 
     step->from = p->here;
     step->level_s = p->level_s.value;
     step->is_sharp = is_sharp;
     step->saved_s = at_most(
-        ha_waypoint_gain(p->all, p->here, step->to, step->level_s, !is_sharp),
+        ha_waypoint_gain(p->all, p->here, step->to, step->level_s, sharpness),
         fmax(step->level_s -
                  (step->design != NULL || ha_step_adds_region(step) ? 0 : p->shared_s),
              0));
     step->least_s = step->saved_s.value;
     if (from != p->here || to != step->to) {
         const struct sim_estimate other =
-            ha_waypoint_gain(p->all, from, to, step->level_s, !is_sharp);
+            ha_waypoint_gain(p->all, from, to, step->level_s, sharpness);
 
         step->least_s = fmin(step->least_s, other.is_known ? other.value : 0);
     }
@@ -296,7 +301,7 @@ static void try_without_fixes(struct ha_path *p, struct ha_step *step)
     ha_step_measure(p, &alone, true);
     if (alone.saved_s.is_known &&
         ha_waypoint_gain(p->all, alone.to, step->to,
-                         step->level_s - fmax(alone.saved_s.value, 0), false)
+                         step->level_s - fmax(alone.saved_s.value, 0), HA_SHARP)
                 .value < -HA_SMALL_FRAC * (step->level_s - alone.saved_s.value)) {
         alone.dropped = step->with;
         *step = alone;

@@ -107,11 +107,17 @@ struct ha_waypoint *ha_waypoint_other_reading(struct ha_waypoints *all,
 struct ha_waypoint *ha_waypoint_by_requests(struct ha_waypoints *all,
                                             struct ha_waypoint *w);
 
+enum ha_sharpness {
+    HA_SHARP,
+    HA_SCREENING,     /* enough to rank steps */
+    HA_SHARP_IF_LARGE /* it may end once it is too small for a paid step */
+};
+
 /* Returns the seconds of downtime a year that `to` has less than `from`. `level_s` is
  * the downtime of `from`. Not known after a refusal, an error or a request to stop. */
 struct sim_estimate ha_waypoint_gain(struct ha_waypoints *all, struct ha_waypoint *from,
                                      struct ha_waypoint *to, double level_s,
-                                     bool is_screening);
+                                     enum ha_sharpness sharpness);
 
 /* Simulates the design as a whole, unless that has happened. Returns the variant with
  * the answer; NULL if there is none. */

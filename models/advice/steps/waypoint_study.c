@@ -11,6 +11,9 @@
 
 /* A design that does not survive a loss mostly shows that on a few placements. */
 #define FIRST_PLACEMENTS 6
+/* Of the rounded downtime, which is up to 1.41 times the downtime: so under 5 % of
+ * it. */
+#define NOT_LARGE 0.035
 
 static bool can_simulate(const struct ha_waypoints *all, const struct ha_waypoint *w)
 {
@@ -79,13 +82,15 @@ static struct sim_estimate direct_gain(struct ha_waypoints *all,
 
 static struct sim_estimate measure(struct ha_waypoints *all, struct ha_waypoint *from,
                                    struct ha_waypoint *to, double level_s,
-                                   bool is_screening)
+                                   enum ha_sharpness sharpness)
 {
     /* Commands know the downtime with different precision. Rounded, it is equal in all
      * of them, and so is the gain. */
-    const struct ha_difference_wish wish = {.total_s =
-                                                exp2(round(log2(fmax(level_s, 1e-3)))),
-                                            .is_screening = is_screening};
+    const double total_s = exp2(round(log2(fmax(level_s, 1e-3))));
+    const struct ha_difference_wish wish = {
+        .total_s = total_s,
+        .is_screening = sharpness == HA_SCREENING,
+        .enough_s = sharpness == HA_SHARP_IF_LARGE ? NOT_LARGE * total_s : 0};
     struct sim_comparison found = {.is_paired = false};
 
     if (!can_simulate(all, from) || !can_simulate(all, to)) {
@@ -109,9 +114,9 @@ static struct sim_estimate measure(struct ha_waypoints *all, struct ha_waypoint 
 
 struct sim_estimate ha_waypoint_gain(struct ha_waypoints *all, struct ha_waypoint *from,
                                      struct ha_waypoint *to, double level_s,
-                                     bool is_screening)
+                                     enum ha_sharpness sharpness)
 {
-    const struct sim_estimate gain_s = measure(all, from, to, level_s, is_screening);
+    const struct sim_estimate gain_s = measure(all, from, to, level_s, sharpness);
 
     return from->twin->fitted_s > 0 && to->twin->fitted_s > 0
                ? ha_estimate_moved(gain_s, from->twin->fitted_s - to->twin->fitted_s)
