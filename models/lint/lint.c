@@ -271,6 +271,13 @@ void ha_lint_risk(struct ha_lint *lint, const char *setting, const char *words)
     }
 }
 
+void ha_lint_name_fix(struct ha_lint *lint, const char *cure)
+{
+    if (lint->n_dropped == 0) {
+        lint->finding[lint->n - 1].cure = cure;
+    }
+}
+
 void ha_lint_needs(struct ha_lint *lint, enum ha_fix_kind kind, const char *needs)
 {
     if (lint->n_dropped == 0) {

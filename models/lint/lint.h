@@ -56,6 +56,7 @@ struct ha_lint_finding {
     const char *fix[HA_MOST_FIXES]; /* PATH=VALUE, as --set takes them */
     enum ha_fix_kind kind;
     const char *needs;             /* by ha_lint_needs; else NULL */
+    const char *cure;              /* by ha_lint_name_fix; NULL: that of the rule */
     const char *ignored;           /* the reason in .nines.yaml; else NULL */
     const char *risk, *risk_words; /* by ha_lint_risk; else NULL */
 };
@@ -123,6 +124,9 @@ void ha_lint_risk(struct ha_lint *lint, const char *setting, const char *words);
 /* The fix of the last finding is of this kind. `needs` (may be NULL) is what no price
  * list covers; it continues "the fix needs": "a third zone". */
 void ha_lint_needs(struct ha_lint *lint, enum ha_fix_kind kind, const char *needs);
+
+/* Gives the fix of the last finding a more exact name than the cure of its rule. */
+void ha_lint_name_fix(struct ha_lint *lint, const char *cure);
 
 /* What the user wrote at a path of --set; NULL if nothing. */
 const struct ha_yaml *ha_lint_written(const struct ha_lint *lint, const char *path);

@@ -5,54 +5,11 @@
  * because one change of the host corrects them: another node like each one that was
  * taken away.
  */
+#include "models/lint/lint_nodes.h"
 #include "models/lint/lint_pods.h"
 #include "models/lint/seating.h"
 
 #define MOST_NEW 3 /* pools or single nodes in one fix */
-
-/* The index in host.nodePools of the pool of a node group. */
-static uint32_t pool_of(struct ha_lint *lint, uint32_t group)
-{
-    uint32_t pool = 0;
-
-    for (uint32_t end = 1;; pool++) {
-        const uint32_t n =
-            ha_lint_count(lint, HA_LINT_TEXT(lint, "host.nodePools[%u].zones", pool));
-
-        end += n > 0 ? n : lint->design->host.n_zones;
-        if (group < end) {
-            return pool;
-        }
-    }
-}
-
-static void grow_pool(struct ha_lint *lint, uint32_t group)
-{
-    const struct ha_node_group *now = &lint->design->host.group[group];
-    const char *pool = HA_LINT_TEXT(lint, "host.nodePools[%u]", pool_of(lint, group));
-    int64_t most = 0;
-
-    if (ha_yaml_int(ha_lint_written(lint, HA_LINT_TEXT(lint, "%s.maxCount", pool)),
-                    &most) &&
-        most > 0) {
-        ha_lint_fix(lint, "%s.maxCount=%u", pool, now->max + 1);
-    }
-    ha_lint_fix(lint, "%s.count=%u", pool, now->count + 1);
-}
-
-static void add_node(struct ha_lint *lint, const struct ha_host_node *like, uint32_t at)
-{
-    static const char *const resources[] = {"cpu", "memory"};
-    const struct ha_yaml *capacity = ha_yaml_at(like->object, "status.capacity");
-
-    ha_lint_fix(lint, "host.nodes[%u].name=%s-more", at, like->name);
-    ha_lint_fix(lint, "host.nodes[%u].zone=%s", at,
-                lint->design->host.zone[like->zone].name);
-    for (size_t i = 0; i < sizeof(resources) / sizeof(resources[0]); i++) {
-        ha_lint_fix(lint, "host.nodes[%u].capacity.%s=%s", at, resources[i],
-                    ha_yaml_text(ha_yaml_get(capacity, resources[i]), "0"));
-    }
-}
 
 /* Does one more node like `a` also stand in for `b`? */
 static bool is_alike(struct ha_lint *lint, const struct ha_host_node *a,
@@ -60,7 +17,7 @@ static bool is_alike(struct ha_lint *lint, const struct ha_host_node *a,
 {
     return a->group == 0 || b->group == 0
                ? a->group == b->group && a->zone == b->zone
-               : pool_of(lint, a->group) == pool_of(lint, b->group);
+               : ha_lint_pool_of(lint, a->group) == ha_lint_pool_of(lint, b->group);
 }
 
 static void add_nodes(struct ha_lint *lint, const struct ha_host_node *const *like,
@@ -70,9 +27,9 @@ static void add_nodes(struct ha_lint *lint, const struct ha_host_node *const *li
 
     for (uint32_t i = 0; i < n; i++) {
         if (like[i]->group != 0) {
-            grow_pool(lint, like[i]->group);
+            ha_lint_grow_pool(lint, like[i]->group, 1);
         } else {
-            add_node(lint, like[i], at++);
+            ha_lint_add_node(lint, like[i], at++);
         }
     }
     ha_lint_needs(lint, HA_FIX_HOST, "more nodes");

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "models/kube/kube_plan.h"
+#include "models/lint/lint_nodes.h"
 #include "models/lint/lint_pods.h"
 #include "models/lint/seating.h"
 
@@ -69,19 +70,6 @@ static void avoid_spot(struct ha_lint *lint, const struct ha_lint_pods *pods)
     }
 }
 
-static void replace_spot(struct ha_lint *lint, const char *list)
-{
-    for (uint32_t i = 0; i < ha_lint_count(lint, list); i++) {
-        const char *path = HA_LINT_TEXT(lint, "%s[%u].spot", list, i);
-        bool is_spot = false;
-
-        if (ha_yaml_bool(ha_lint_written(lint, path), &is_spot) && is_spot) {
-            ha_lint_fix(lint, "%s=false", path);
-        }
-    }
-    ha_lint_needs(lint, HA_FIX_HOST, "on-demand nodes");
-}
-
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
     if (pods->quorum == NULL || pods->scheduling == NULL) {
@@ -100,8 +88,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     if (safe.n_even >= pods->workload->replicas && safe.n_zones == all.n_zones) {
         avoid_spot(lint, pods);
     } else {
-        replace_spot(lint, "host.nodePools");
-        replace_spot(lint, "host.nodes");
+        ha_lint_replace_spot(lint);
     }
 }
 

@@ -18,6 +18,7 @@
 #include "models/text/set_path.h"
 
 #define INDENT 2
+#define WORD   "abcdefghijklmnopqrstuvwxyz0123456789."
 
 struct setting {
     struct ha_set_path path;
@@ -40,7 +41,10 @@ struct place {
 static bool parse(struct sim_arena *arena, const char *text, struct setting *s)
 {
     s->path = ha_set_path_of(arena, text);
-    s->value = s->path.rest + (*s->path.rest == '=');
+
+    const char *value = s->path.rest + (*s->path.rest == '=');
+
+    s->value = ha_set_take(arena, &value, "");
     return s->path.problem == NULL;
 }
 
@@ -217,7 +221,16 @@ static void put_scalar(FILE *out, const char *text)
         strspn(text, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
                      "0123456789_./%-") == strlen(text);
 
-    fprintf(out, is_plain ? "%s" : "'%s'", text);
+    const char *quote = is_plain ? "" : strpbrk(text, "'\n") != NULL ? "\"" : "'";
+
+    fputs(quote, out);
+    for (const char *c = text; *c != '\0'; c++) {
+        if (*quote == '"' && strchr("\"\\\n", *c) != NULL) {
+            fputc('\\', out);
+        }
+        fputc(*c == '\n' ? 'n' : *c, out);
+    }
+    fputs(quote, out);
 }
 
 /* The steps from `from` on and the value, as lines. The first one begins at `column`,
@@ -264,11 +277,54 @@ struct change {
     FILE *out;
 };
 
+/* Changes one word of a text, such as the number in a script, and keeps its quotes and
+ * lines. Returns false if more differs, or if the place of the word is not clear. */
+static bool replace_word(const char *text, const char *old, const char *new,
+                         struct change *c)
+{
+    size_t head = 0;
+
+    for (size_t i = 0; old[i] != '\0' && old[i] == new[i]; i++) {
+        head = strchr(WORD, old[i]) == NULL ? i + 1 : head;
+    }
+    const size_t n_old = strspn(old + head, WORD);
+    const size_t n_new = strspn(new + head, WORD);
+    size_t lead = head; /* the word and the one before it are searched */
+    size_t n_found = 0;
+    size_t begin = 0;
+
+    while (lead > 0 && (lead == head || strchr(WORD, old[lead - 1]) != NULL)) {
+        lead--;
+    }
+    const size_t length = head + n_old - lead;
+
+    for (size_t i = c->begin; i + length <= c->end; i++) {
+        if (strncmp(text + i, old + lead, length) == 0) {
+            begin = i + head - lead;
+            n_found++;
+        }
+    }
+    if (head == 0 || old[head - 1] != ' ' || n_old == 0 || n_new == 0 || n_found != 1 ||
+        strcmp(old + head + n_old, new + head + n_new) != 0) {
+        return false;
+    }
+    *c = (struct change){begin, begin + n_old, c->out};
+    fprintf(c->out, "%.*s", (int)n_new, new + head);
+    return true;
+}
+
 static void replace_value(const char *text, struct place *at, const struct setting *s,
                           struct change *c)
 {
     c->begin = byte_of(text, at->node->start_mark.index);
     c->end = byte_of(text, at->node->end_mark.index);
+    if (at->node->type == YAML_SCALAR_NODE &&
+        replace_word(text, (const char *)at->node->data.scalar.value, s->value, c)) {
+        return;
+    }
+    while (c->end > c->begin && strchr(" \r\n", text[c->end - 1]) != NULL) {
+        c->end--; /* a block scalar ends behind its last line */
+    }
     if (c->begin == c->end) {
         fputc(' ', c->out); /* nothing stood behind the colon */
     }

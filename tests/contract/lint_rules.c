@@ -160,6 +160,12 @@ static const char *const mistake[HA_N_LINT_RULES] = {
         CP("statefulSet: {resources: {limits: {memory: 600Mi}}}\n"),
     [HA_LINT_hidden_limits] = "policies:\n  limitRange:\n    enabled: true\n",
     [HA_LINT_single_dns] = "controlPlane: {coredns: {enabled: true}}\n",
+    [HA_LINT_few_nodes] =
+        CP(THREE) EMBEDDED HOST("zones: [a]\nnodePools: [{count: 2}]"),
+    [HA_LINT_only_spot] = WEB("2", "", "") HOST("nodePools: [{count: 1, spot: true}]"),
+    [HA_LINT_fixed_address] =
+        "kind: ControlPlane\nnodes: 3\nloadBalancer: {failover: none}\n",
+    [HA_LINT_multi_zone_group] = CP(THREE) EMBEDDED HOST("nodePools: [{count: 1}]"),
     [HA_LINT_slow_takeover] = CP(THREE) ETCD(""),
 };
 
@@ -217,7 +223,9 @@ Test(lint_rules, each_finds_its_mistake_and_its_fixes_correct_it)
             cr_assert_str_eq(f->place.file, path);
             cr_assert_gt(f->place.line, 0);
             cr_assert_gt(strlen(f->why), 20);
-            cr_assert_eq(f->n_fixes == 0, rule == HA_LINT_unplaced, "%s", id);
+            cr_assert_eq(f->n_fixes == 0,
+                         rule == HA_LINT_unplaced || rule == HA_LINT_multi_zone_group,
+                         "%s", id);
             is_in_file = is_in_file && ha_lint_is_applied(f);
             for (uint32_t k = 0; k < f->n_fixes; k++) {
                 set[n++] = f->fix[k];

@@ -10,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#define MAX_FILES 64
+#define MAX_FILES 96
 
 struct design_test design_test;
 

@@ -46,6 +46,17 @@ Test(yaml_edit, a_value_is_replaced_and_nothing_else)
     expect("a: [1, {n: 2}]\n", "a[1].n=0", "a: [1, {n: 0}]\n");
 }
 
+Test(yaml_edit, a_text_keeps_its_form_or_gets_safe_quotes)
+{
+    expect("a: \"sleep 5; echo 'a, b'\"\n", "a=sleep 68; echo 'a\\, b'",
+           "a: \"sleep 68; echo 'a, b'\"\n");
+    expect("a: | # why\n  echo 5\n  sleep 0.1m\nb: 1\n", "a=echo 5\nsleep 68\n",
+           "a: | # why\n  echo 5\n  sleep 68\nb: 1\n");
+    expect("a: |\n  sleep 5\n  sleep 5\nb: 1\n", "a=sleep 5\nsleep 63\n",
+           "a: \"sleep 5\\nsleep 63\\n\"\nb: 1\n");
+    expect("a: 1\n", "a=it's \"b\"", "a: \"it's \\\"b\\\"\"\n");
+}
+
 Test(yaml_edit, a_new_key_stands_after_its_neighbours)
 {
     expect("a:\n    b: 1 # one\n\n# next\nc: 2\n", "a.d.e=3",

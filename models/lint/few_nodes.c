@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * No rule spreads three members over two nodes so that each node may be lost. The fix
+ * adds the fewest nodes that do. All workloads are one finding, because one change of
+ * the host corrects them. Nodes that an autoscaler can add count.
+ */
+#include "models/design/reading_words.h"
+#include "models/lint/lint_nodes.h"
+#include "models/lint/lint_pods.h"
+#include "models/lint/seating.h"
+
+/* How many more nodes the pods need, so that enough of them outlive each node. */
+static uint32_t n_lacking(struct ha_lint *lint, const struct ha_workload *w)
+{
+    const struct ha_program *quorum = ha_lint_look_at(lint, w).quorum;
+    const uint32_t needed =
+        ha_program_needs(quorum != NULL ? quorum : ha_main_program(lint->design, w));
+    const uint32_t spare = w->replicas > needed ? w->replicas - needed : 0;
+    const uint32_t n_nodes = ha_seating_count(lint->seating, w, false).n_nodes;
+    const uint32_t enough = spare > 0 ? (w->replicas + spare - 1) / spare : 0;
+
+    return !w->is_daemonset && w != lint->design->vcluster.coredns && n_nodes > 0 &&
+                   enough > n_nodes && ha_lint_is_needed(lint, w)
+               ? enough - n_nodes
+               : 0;
+}
+
+/* A pool grows in each of its zones. So a single node is less, if it is as good. */
+static uint32_t add_nodes(struct ha_lint *lint, const struct ha_workload *w,
+                          uint32_t more)
+{
+    const struct ha_seating *s = lint->seating;
+    const struct ha_host *host = &s->design.host;
+    const struct ha_host_node *like = host->node;
+    const struct ha_seats seats = ha_seating_count(s, w, false);
+    const uint32_t each = (more + seats.n_zones - 1) / seats.n_zones;
+
+    while (!s->accepts[w->index][like - host->node]) {
+        like++;
+    }
+    const bool takes_any =
+        seats.n_nodes == host->n_nodes &&
+        ha_yaml_at(w->pod_template, "spec.nodeSelector") == NULL &&
+        ha_yaml_at(w->pod_template, "spec.affinity.nodeAffinity") == NULL;
+    const bool has_objects = ha_lint_has_node_objects(lint);
+
+    if (takes_any && !has_objects && more == 1 &&
+        (like->group == 0 || seats.n_zones > 1)) {
+        ha_lint_add_node(lint, like, ha_lint_count(lint, "host.nodes"));
+        return 1;
+    }
+    if (like->group != 0) {
+        ha_lint_grow_pool(lint, like->group, each);
+        return each * seats.n_zones;
+    }
+    if (seats.n_nodes == host->n_nodes &&
+        ha_lint_written(lint, "host.extraNodes") == NULL) {
+        ha_lint_fix(lint, "host.extraNodes=%u", each);
+        return each * seats.n_zones;
+    }
+    return 0;
+}
+
+void ha_lint_few_nodes(struct ha_lint *lint)
+{
+    const struct ha_design *design = lint->design;
+    const struct ha_workload *w = NULL;
+    uint32_t most = 0;
+
+    for (uint32_t i = 0; !design->host.is_dedicated && i < design->n_workloads; i++) {
+        const uint32_t n = n_lacking(lint, design->workload[i]);
+
+        w = n > most ? design->workload[i] : w;
+        most = n > most ? n : most;
+    }
+    if (w == NULL) {
+        return;
+    }
+    const struct ha_lint_pods pods = ha_lint_look_at(lint, w);
+    const uint32_t n_nodes = ha_seating_count(lint->seating, w, false).n_nodes;
+
+    ha_lint_add(lint, pods.replicas,
+                "the %u pods of %s have only %u node%s, so the loss of one stops too "
+                "many of them: %u nodes are enough",
+                w->replicas, pods.title, n_nodes, n_nodes == 1 ? "" : "s",
+                n_nodes + most);
+
+    const uint32_t n_added = add_nodes(lint, w, most);
+
+    ha_lint_needs(lint, HA_FIX_HOST, NULL);
+    if (n_added > 0) {
+        ha_lint_name_fix(lint, n_added == 1
+                                   ? "add one node"
+                                   : HA_LINT_TEXT(lint, "add %u nodes", n_added));
+    }
+}

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Clients that know one of three servers lose the API with it (rancher/rke issue 381).
+ * The fix only describes the cure, which is a virtual address or a load balancer. */
+#include "models/lint/lint_pods.h"
+
+#define FAILOVER "loadBalancer.failover"
+
+void ha_lint_fixed_address(struct ha_lint *lint)
+{
+    const struct ha_vcluster *vc = &lint->design->vcluster;
+
+    if (!vc->has_address || vc->address_moves.is_set) {
+        return;
+    }
+    (void)ha_lint_look_at(lint, vc->cp);
+    ha_lint_add(
+        lint, FAILOVER,
+        "clients know the address of one of the %u nodes, so the API stops with "
+        "that node: use a virtual address, such as kube-vip, or a load balancer",
+        vc->cp->replicas);
+    ha_lint_fix(lint, FAILOVER "=null");
+    ha_lint_needs(lint, HA_FIX_HOST, NULL);
+}

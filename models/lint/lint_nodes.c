@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "models/lint/lint_nodes.h"
+
+uint32_t ha_lint_pool_of(struct ha_lint *lint, uint32_t group)
+{
+    uint32_t pool = 0;
+
+    for (uint32_t end = 1;; pool++) {
+        const uint32_t n =
+            ha_lint_count(lint, HA_LINT_TEXT(lint, "host.nodePools[%u].zones", pool));
+
+        end += n > 0 ? n : lint->design->host.n_zones;
+        if (group < end) {
+            return pool;
+        }
+    }
+}
+
+void ha_lint_grow_pool(struct ha_lint *lint, uint32_t group, uint32_t more)
+{
+    const struct ha_node_group *now = &lint->design->host.group[group];
+    const char *pool =
+        HA_LINT_TEXT(lint, "host.nodePools[%u]", ha_lint_pool_of(lint, group));
+    int64_t most = 0;
+
+    if (ha_yaml_int(ha_lint_written(lint, HA_LINT_TEXT(lint, "%s.maxCount", pool)),
+                    &most) &&
+        most > 0) {
+        ha_lint_fix(lint, "%s.maxCount=%u", pool, now->max + more);
+    }
+    ha_lint_fix(lint, "%s.count=%u", pool, now->count + more);
+}
+
+void ha_lint_add_node(struct ha_lint *lint, const struct ha_host_node *like,
+                      uint32_t at)
+{
+    static const char *const resources[] = {"cpu", "memory"};
+    const struct ha_yaml *capacity = ha_yaml_at(like->object, "status.capacity");
+
+    ha_lint_fix(lint, "host.nodes[%u].name=%s-more", at, like->name);
+    ha_lint_fix(lint, "host.nodes[%u].zone=%s", at,
+                lint->design->host.zone[like->zone].name);
+    for (size_t i = 0; i < sizeof(resources) / sizeof(resources[0]); i++) {
+        ha_lint_fix(lint, "host.nodes[%u].capacity.%s=%s", at, resources[i],
+                    ha_yaml_text(ha_yaml_get(capacity, resources[i]), "0"));
+    }
+}
+
+static void replace_spot(struct ha_lint *lint, const char *list)
+{
+    for (uint32_t i = 0; i < ha_lint_count(lint, list); i++) {
+        const char *path = HA_LINT_TEXT(lint, "%s[%u].spot", list, i);
+        bool is_spot = false;
+
+        if (ha_yaml_bool(ha_lint_written(lint, path), &is_spot) && is_spot) {
+            ha_lint_fix(lint, "%s=false", path);
+        }
+    }
+}
+
+void ha_lint_replace_spot(struct ha_lint *lint)
+{
+    replace_spot(lint, "host.nodePools");
+    replace_spot(lint, "host.nodes");
+    ha_lint_needs(lint, HA_FIX_HOST, "on-demand nodes");
+}
