@@ -124,7 +124,8 @@ static int compare(struct cli_asked_designs *a, struct ha_comparison *c,
     if (cli_outputs_write(&a->outputs, &report.compared, &err) != 0 ||
         (a->charts != NULL &&
          cli_draw_charts(advice, a->charts, &a->talk, &err) != 0) ||
-        (a->page != NULL && cli_write_report(a->page, &report, &err) != 0)) {
+        (a->page != NULL && cli_write_report(a->page, &report, &err) != 0) ||
+        cli_fix_advice(&a->fix, &a->outputs, advice, &err) != 0) {
         return cli_fail(&err);
     }
     return exit_code(a, c, advice);
@@ -146,6 +147,7 @@ int cmd_compare(int argc, char **argv)
         CLI_ROWS_RECOVERY(&a.effort),
         CLI_ROWS_SIMULATION(&a.effort),
         CLI_ROWS_OUTPUTS(&a.outputs, &cli_compare_view, &a.talk),
+        CLI_ROWS_FIX_ADVICE(&a.fix),
         CLI_ROW_CHARTS(&a.charts),
         {0, "report", CLI_OPT_TEXT, &a.page, "FILE.html", NULL,
          "also write the HTML page of `nines report`"},

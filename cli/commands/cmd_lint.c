@@ -5,7 +5,7 @@
  * the steps of the advice.
  */
 #include "cli/commands/commands.h"
-#include "cli/commands/lint_kustomize.h"
+#include "cli/commands/fix_files.h"
 #include "cli/console/effort.h"
 #include "cli/console/gate.h"
 #include "cli/console/signals.h"
@@ -16,7 +16,6 @@
 #include "models/design/app_reading.h"
 #include "models/fleet/fleet_load.h"
 #include "models/lint/ignore.h"
-#include "models/lint/patch.h"
 #include "models/text/file.h"
 
 static const struct cli_usage usage = {
@@ -24,12 +23,11 @@ static const struct cli_usage usage = {
     .synopsis = "nines lint FILE [-f FILE]... [flags]",
     .about = "Mistakes in a design, and what each costs in downtime: the design is "
              "simulated with\nand without the fix.",
-    .examples =
-        "  nines lint vcluster.yaml -f host.yaml\n"
-        "  nines lint vcluster.yaml --no-price\n"
-        "  nines lint vcluster.yaml --fix | git apply --unidiff-zero --allow-empty\n"
-        "  nines lint vcluster.yaml --strict -o sarif\n"
-        "  nines lint vcluster.yaml --service api-write",
+    .examples = "  nines lint vcluster.yaml -f host.yaml\n"
+                "  nines lint vcluster.yaml --no-price\n"
+                "  nines lint vcluster.yaml --fix --write\n"
+                "  nines lint vcluster.yaml --strict -o sarif\n"
+                "  nines lint vcluster.yaml --service api-write",
     .after = "Exit codes: 0 no finding as severe as --fail-on; 1 could not finish; 2 "
              "wrong usage\nor design; 3 such a finding, with --fix one that the diff "
              "does not correct;\n130 interrupted.",
@@ -47,11 +45,12 @@ struct asked {
     struct cli_input input;
     struct cli_effort effort;
     struct cli_talk talk;
-    const char *rules, *config, *added;
+    const char *rules, *config;
+    struct cli_fix_flags fix;
     struct cli_list steps;
     struct cli_outputs outputs;
     int fail_on;
-    bool is_strict, reveals, wants_fix, wants_kustomize, wants_price;
+    bool is_strict, wants_price;
 };
 
 static int parse(int argc, char **argv, struct asked *a)
@@ -61,16 +60,14 @@ static int parse(int argc, char **argv, struct asked *a)
         CLI_ROW_MEASURE(&a->input),
         CLI_ROW_REPLICAS(&a->input),
         {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Findings"},
-        {0, "fix", CLI_OPT_FLAG, &a->wants_fix, NULL, NULL,
-         "print a diff of your files with all fixes that do no harm"},
+        CLI_ROWS_FIX(&a->fix,
+                     "print a diff of your files with all fixes that do no harm"),
         {0, "step", CLI_OPT_LIST, &a->steps, "FIXES|PATH=VALUE", NULL,
          "with --fix: apply only this, untried: RULE[:WORKLOAD],... or a setting"},
-        {0, "kustomize", CLI_OPT_FLAG, &a->wants_kustomize, NULL, NULL,
+        {0, "kustomize", CLI_OPT_FLAG, &a->fix.wants_kustomize, NULL, NULL,
          "--fix as a patch for Kustomize; the default for manifests from a pipe"},
-        {0, "added", CLI_OPT_TEXT, &a->added, "FILE", NULL,
+        {0, "added", CLI_OPT_TEXT, &a->fix.added, "FILE", NULL,
          "write the new objects, which such a patch cannot hold, to FILE"},
-        {0, "reveal", CLI_OPT_FLAG, &a->reveals, NULL, NULL,
-         "that diff may show values that nines does not read, such as passwords"},
         {0, "price", CLI_OPT_FLAG, &a->wants_price, NULL, NULL,
          "simulate what each finding costs (default); --no-price is quick"},
         {0, "rules", CLI_OPT_TEXT, &a->rules, "ID,ID...", NULL,
@@ -92,11 +89,7 @@ static int parse(int argc, char **argv, struct asked *a)
         CLI_ROWS_TALK(&a->talk),
         CLI_ROWS_END};
 
-    const int code = cli_parse_design(&usage, rows, argc, argv, &a->input);
-
-    a->wants_kustomize = a->wants_kustomize || a->added != NULL;
-    a->wants_fix = a->wants_fix || a->wants_kustomize;
-    return code;
+    return cli_parse_design(&usage, rows, argc, argv, &a->input);
 }
 
 static bool fails(const struct asked *a, enum ha_severity severity)
@@ -121,56 +114,12 @@ static int exit_code(const struct asked *a, const struct cli_lint_answer *view)
         const struct ha_lint_finding *f = &view->lint->finding[i];
 
         if (f->ignored == NULL && fails(a, view->prices->of[i].severity) &&
-            !(a->wants_fix && ha_lint_is_patched(f) &&
+            !(a->fix.wants_fix && ha_lint_is_patched(f) &&
               !view->prices->of[i].is_harmful)) {
             return CLI_EXIT_NO;
         }
     }
     return fails(a, HA_SEVERITY_ERROR) ? cli_verdict_exit(view->loss) : CLI_EXIT_DONE;
-}
-
-static void tell_how_to_apply(const struct asked *a, const struct ha_lint *lint,
-                              bool lacks_context)
-{
-    const int32_t replicas = cli_input_request(&a->input).replicas;
-    const struct ha_patch_place place =
-        ha_lint_patch_place(lint, a->input.files.n, a->input.files.item);
-
-    if (replicas > 0) {
-        fprintf(stderr,
-                "nines: note: --replicas %d is not in the diff: set it in your files\n",
-                replicas);
-    }
-    if (*place.folder != '\0' || place.strip > 1) {
-        fputs("nines: note: a file is outside this folder, so the diff needs git -C ",
-              stderr);
-        cli_put_word(stderr, *place.folder != '\0' ? place.folder : ".");
-        fprintf(stderr, " apply -p%u\n", place.strip);
-    }
-    if (lacks_context) {
-        fputs("nines: note: this diff needs git apply --unidiff-zero. It leaves out "
-              "lines that may hold passwords; --reveal keeps them\n",
-              stderr);
-    }
-}
-
-static int write_fixes(const struct asked *a, const struct ha_lint *lint,
-                       struct sim_err *err)
-{
-    if (a->wants_kustomize || ha_lint_is_rendered(lint)) {
-        const struct ha_design_request request = cli_input_request(&a->input);
-
-        return cli_write_kustomize_patch(lint, &request, a->reveals, a->added, err);
-    }
-    struct ha_patch_options options = {.reveals = a->reveals, .must_apply = true};
-    const int rc = ha_lint_write_patch(stdout, lint, a->input.files.n,
-                                       a->input.files.item, &options, err);
-
-    ha_lint_write_changes(stderr, lint, rc == 0);
-    if (rc == 0) {
-        tell_how_to_apply(a, lint, options.lacks_context);
-    }
-    return rc;
 }
 
 /* All fixes but the harmful ones, and those that they call for. */
@@ -184,10 +133,12 @@ static int fix_all(const struct asked *a, const struct cli_lint_answer *answer,
     for (uint32_t i = 0; i < fixes.n; i++) {
         if (prices->of[i].is_harmful) {
             fixes.finding[i].ignored = prices->of[i].why_not;
-            fprintf(stderr, "nines: note: %s: %s is not in the diff, because %s\n",
+            fprintf(stderr, "nines: note: %s: %s is not %s, because %s\n",
                     ha_printable(fixes.arena,
                                  cli_place_words(fixes.arena, &fixes.finding[i])),
-                    fixes.finding[i].rule->id, prices->of[i].why_not);
+                    fixes.finding[i].rule->id,
+                    a->fix.wants_write ? "written" : "in the diff",
+                    prices->of[i].why_not);
         }
     }
     if (!prices->is_simulated && fixes.n > 0) {
@@ -197,7 +148,7 @@ static int fix_all(const struct asked *a, const struct cli_lint_answer *answer,
     ha_lint_follow(&fixes, request, a->rules, config,
                    ha_path_harm(&prices->advice.path));
     ha_lint_fit_quota(&fixes, request);
-    return write_fixes(a, &fixes, err);
+    return cli_fix_design(&a->fix, &a->outputs, &fixes, request, err);
 }
 
 /* The steps that another command has advised, in their order. */
@@ -215,7 +166,7 @@ static int fix_steps(const struct asked *a, const struct ha_design_request *requ
     int rc = ha_steps_replay(&all, &files, (struct ha_words){a->steps.n, a->steps.item},
                              &lint, err);
 
-    rc = rc == 0 ? write_fixes(a, lint, err) : rc;
+    rc = rc == 0 ? cli_fix_design(&a->fix, &a->outputs, lint, request, err) : rc;
     ha_waypoints_release(&all);
     return rc;
 }
@@ -283,10 +234,9 @@ static int check(struct asked *a, const struct ha_design_request *request,
     }
     int rc = find_prices(a, request, &answer, &prices, &err);
 
-    if (rc == 0 && a->wants_fix && !cli_is_stopped()) {
+    if (rc == 0 && a->fix.wants_fix && !cli_is_stopped()) {
         rc = fix_all(a, &answer, request, config, &err);
     }
-    a->outputs.has_no_stdout = a->wants_fix;
     ha_lint_fit_quota(&lint, request);
     rc = rc == 0 ? cli_outputs_write(&a->outputs, &answer, &err) : rc;
 
@@ -348,7 +298,7 @@ static int check_flags(const struct asked *a, struct sim_err *err)
     if (a->input.files.n == 0) {
         sim_err_set(err, SIM_ERR_USAGE, "no design: name its file");
         sim_err_hint(err, "nines lint vcluster.yaml");
-    } else if (a->steps.n > 0 && !a->wants_fix) {
+    } else if (a->steps.n > 0 && !a->fix.wants_fix) {
         sim_err_set(err, SIM_ERR_USAGE, "--step chooses what a diff has");
         sim_err_hint(err, "add --fix");
     } else if (a->effort.survive > HA_SURVIVES_NONE && !a->wants_price) {
@@ -368,16 +318,17 @@ static int load_and_check(struct asked *a)
     struct sim_err err;
     int code;
 
-    if (check_flags(a, &err) != 0 || cli_effort_settle(&a->effort, &err) != 0 ||
+    if (cli_fix_settle(&a->fix, &a->outputs, &err) != 0 || check_flags(a, &err) != 0 ||
+        cli_effort_settle(&a->effort, &err) != 0 ||
         cli_outputs_check(
             &a->outputs,
-            &(struct cli_files){.read = {&a->input.files}, .written = a->added},
+            &(struct cli_files){.read = {&a->input.files}, .written = a->fix.added},
             &err) != 0 ||
         ha_lint_check_ids(a->rules, &err) != 0 ||
         ha_design_load(&request, &design, &err) != 0) {
         return cli_fail(&err);
     }
-    if (is_cluster(&design) && asks_about_all(a) && !a->wants_fix) {
+    if (is_cluster(&design) && asks_about_all(a) && !a->fix.wants_fix) {
         ha_design_release(&design);
         return check_cluster(a, request);
     }

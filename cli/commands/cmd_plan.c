@@ -7,7 +7,6 @@
 
 #include "cli/commands/commands.h"
 #include "cli/commands/designs_answer.h"
-#include "cli/commands/designs_answer.h"
 #include "cli/console/effort.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
@@ -35,6 +34,7 @@ struct asked {
     struct cli_input input;
     struct cli_effort effort;
     struct cli_talk talk;
+    struct cli_fix_flags fix;
     struct cli_list vary;
     const char *budget, *patch, *charts;
     uint64_t top;
@@ -60,6 +60,7 @@ static int parse(int argc, char **argv, struct asked *a)
          "number of designs to find (default 3)"},
         CLI_ROWS_SIMULATION(&a->effort),
         CLI_ROWS_OUTPUTS(&a->outputs, &cli_plan_view, &a->talk),
+        CLI_ROWS_FIX_ADVICE(&a->fix),
         {0, "patch", CLI_OPT_TEXT, &a->patch, "FILE.yaml", NULL,
          "write the changes of the cheapest design, for another -f"},
         CLI_ROW_CHARTS(&a->charts),
@@ -95,7 +96,8 @@ static int check(struct asked *a, struct ha_plan *plan, struct sim_err *err)
         return sim_err_set(err, SIM_ERR_USAGE, "--top must be from 1 to %d",
                            HA_PLAN_MOST_TOP);
     }
-    if (cli_outputs_check(&a->outputs, &(struct cli_files){{&a->input.files}, a->patch},
+    if (cli_fix_settle(&a->fix, &a->outputs, err) != 0 ||
+        cli_outputs_check(&a->outputs, &(struct cli_files){{&a->input.files}, a->patch},
                           err) != 0) {
         return -(int)err->code;
     }
@@ -177,7 +179,8 @@ static int report(struct asked *a, struct ha_plan *plan)
         ha_fleet_warning(&plan->design[plan->best].variant.target->design));
     if (cli_outputs_write(&a->outputs, &answer, &err) != 0 ||
         (a->charts != NULL &&
-         cli_draw_charts(&plan->advice, a->charts, &a->talk, &err) != 0)) {
+         cli_draw_charts(&plan->advice, a->charts, &a->talk, &err) != 0) ||
+        cli_fix_advice(&a->fix, &a->outputs, &plan->advice, &err) != 0) {
         return cli_fail(&err);
     }
     return exit_code(plan);

@@ -22,6 +22,7 @@ static const struct cli_usage usage = {
         "Availability, downtime and root causes of one design on its host cluster.",
     .examples = "  nines run vcluster.yaml\n"
                 "  nines run vcluster.yaml -f host.yaml --slo 99.99\n"
+                "  nines run vcluster.yaml --fix --write\n"
                 "  nines run vcluster.yaml --precision 2% -o json\n"
                 "  kubectl get nodes -o yaml | nines run vcluster.yaml -f -\n"
                 "  nines run system.yaml --method exact",
@@ -34,6 +35,7 @@ struct asked {
     struct cli_effort effort;
     struct cli_outputs outputs;
     struct cli_talk talk;
+    struct cli_fix_flags fix;
     struct ha_side_runs sides;
     uint64_t n_causes;
     const char *keep_years;
@@ -50,6 +52,7 @@ static int parse(int argc, char **argv, struct asked *a)
         CLI_ROWS_RECOVERY(&a->effort),
         CLI_ROWS_SIMULATION(&a->effort),
         CLI_ROWS_OUTPUTS(&a->outputs, &cli_run_view, &a->talk),
+        CLI_ROWS_FIX_ADVICE(&a->fix),
         {0, "sensitivity", CLI_OPT_FLAG, &a->effort.is_sensitivity, NULL, NULL,
          "also print what is worth finding out, and which components matter"},
         {0, "causes", CLI_OPT_UINT, &a->n_causes, "N", NULL,
@@ -85,7 +88,8 @@ static int run(struct asked *a, struct ha_comparison *c, struct ha_advice *advic
     cli_outputs_warn(&a->outputs, ha_fleet_warning(&c->target[0].design));
     if (cli_outputs_write(&a->outputs, &answer, &err) != 0 ||
         (a->keep_years != NULL &&
-         cli_write_file(a->keep_years, "csv", &cli_years_view, &answer, &err) != 0)) {
+         cli_write_file(a->keep_years, "csv", &cli_years_view, &answer, &err) != 0) ||
+        cli_fix_advice(&a->fix, &a->outputs, advice, &err) != 0) {
         return cli_fail(&err);
     }
     return cli_is_stopped() ? CLI_EXIT_INTERRUPTED
@@ -102,7 +106,8 @@ static int load_and_run(struct asked *a)
     struct sim_err err;
     int code;
 
-    if (cli_effort_settle(&a->effort, &err) != 0 ||
+    if (cli_fix_settle(&a->fix, &a->outputs, &err) != 0 ||
+        cli_effort_settle(&a->effort, &err) != 0 ||
         cli_check_results(&a->outputs, &files, &a->effort, &err) != 0) {
         return cli_fail(&err);
     }

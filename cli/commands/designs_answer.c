@@ -135,7 +135,8 @@ int cli_designs_command(struct cli_asked_designs *a, const struct cli_usage *usa
     sim_arena_init(&arena);
     a->designs.input.service = a->effort.service;
     if (code == CLI_PARSED &&
-        (cli_effort_settle(&a->effort, &err) != 0 || check(a, usage, &err) != 0 ||
+        (cli_fix_settle(&a->fix, &a->outputs, &err) != 0 ||
+         cli_effort_settle(&a->effort, &err) != 0 || check(a, usage, &err) != 0 ||
          settle_fleet(a, &arena, &err) != 0 ||
          cli_designs_load(&a->designs, fewest, &c, &err) != 0)) {
         code = cli_fail(&err);

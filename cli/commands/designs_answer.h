@@ -3,6 +3,7 @@
 #ifndef CLI_DESIGNS_ANSWER_H
 #define CLI_DESIGNS_ANSWER_H
 
+#include "cli/commands/fix_files.h"
 #include "cli/console/designs.h"
 #include "cli/console/fleet_flags.h"
 #include "cli/formats/outputs.h"
@@ -40,6 +41,7 @@ struct cli_asked_designs {
     struct cli_outputs outputs;
     struct cli_talk talk;
     struct cli_fleet_flags fleet; /* only of a report */
+    struct cli_fix_flags fix;     /* only of compare */
     struct ha_side_runs sides;
     uint64_t n_causes;
     const char *charts, *page, *author;

@@ -373,7 +373,7 @@ void cli_add_changes(struct cli_document *doc, const struct ha_advice *a)
         cli_cell(doc, "try the fixes; this run has not");
         return;
     }
-    cli_add_apply_command(doc, a);
+    cli_add_apply_command(doc, a, cli_is_brief(doc));
 }
 
 void cli_add_outlook(struct cli_document *doc, const struct ha_advice *a)

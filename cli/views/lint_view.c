@@ -158,7 +158,7 @@ static void add_advice(struct cli_document *doc, const struct ha_advice *advice)
     cli_add_survive_verdict(doc, advice);
     cli_add_path(doc, advice);
     if (!doc->is_quiet) {
-        cli_add_apply_command(doc, advice);
+        cli_add_apply_command(doc, advice, false);
     }
 }
 
@@ -224,7 +224,8 @@ static void document(struct cli_document *doc, const void *answer)
     if (advice->n > 0) {
         add_advice(doc, advice);
     }
-    if (!doc->is_quiet && is_patched && !is_all_advised(a)) {
+    if (!doc->is_quiet && is_patched && !lint->design->has_old_layout &&
+        !is_all_advised(a)) {
         propose_fix(doc, lint, a->input);
     }
 }

@@ -65,8 +65,9 @@ const struct ha_lint_price *cli_report_other_price(const struct cli_report_answe
     const struct ha_advice *advice = a->compared.advice;
     const struct ha_lint *lint = &advice->row[advice->today].waypoint->lint;
 
-    for (uint32_t i = 0;
-         a->other_prices != NULL && step->service != NULL && i < lint->n; i++) {
+    for (uint32_t i = 0; a->other_prices != NULL && step->service != NULL &&
+                         step->finding != NULL && i < lint->n;
+         i++) {
         if (lint->finding[i].rule == step->finding->rule &&
             lint->finding[i].workload == step->finding->workload &&
             a->other_prices->of[i].verdict == SIM_VERDICT_BETTER) {
@@ -161,7 +162,7 @@ void cli_report_fixes(struct cli_document *doc, const struct cli_report_answer *
     }
     cli_heading(doc, ha_step_is_advised(step) ? "Fix first" : "Worth a look");
     cli_add_path(doc, advice);
-    cli_add_apply_command(doc, advice);
+    cli_add_apply_command(doc, advice, false);
     for (; step != rest; step = step->next) {
         if (is_described(step)) {
             add_step(doc, a, step);

@@ -282,13 +282,41 @@ static void add_settings(struct cli_document *doc, struct ha_words settings)
     }
 }
 
-void cli_add_apply_command(struct cli_document *doc, const struct ha_advice *a)
+static void add_obstacle(struct cli_document *doc, const struct ha_advice_patch *patch)
+{
+    const struct ha_lint *lint = patch->lint;
+    const struct ha_fixes fixes = {1, &lint, patch->files.n_files, patch->files.file,
+                                   false};
+    struct ha_fixed_texts texts;
+    struct sim_err err;
+
+    if (ha_fixes_apply(&texts, &fixes, &err) != 0) {
+        cli_add_sentence(doc,
+                         cli_text(doc, "No patch: %s; %s.", err.message,
+                                  lint->design->has_old_layout
+                                      ? err.hint
+                                      : "--fix lists the changes to make by hand"));
+    }
+}
+
+void cli_add_apply_command(struct cli_document *doc, const struct ha_advice *a,
+                           bool has_flag)
 {
     const struct ha_advice_patch *patch = &a->patch;
     const char *service = a->waypoints.runner.service;
 
     add_settings(doc, patch->by_hand);
     if (patch->settings.n == patch->by_hand.n) {
+        return;
+    }
+    if (!patch->has_diff && !ha_lint_is_rendered(patch->lint)) {
+        add_obstacle(doc, patch);
+        return;
+    }
+    if (has_flag) {
+        cli_add_sentence(doc, patch->has_diff
+                                  ? "Patch: add --fix. To edit the files: --fix --write"
+                                  : "Patch: add --fix.");
         return;
     }
     cli_begin_commands(doc, "Apply:")->is_attached = true;
@@ -302,9 +330,7 @@ void cli_add_apply_command(struct cli_document *doc, const struct ha_advice *a)
         cli_put_word(doc->more, a->wishes.config);
     }
     put_steps(doc, patch->words);
-    if (patch->has_diff || ha_lint_is_rendered(patch->lint)) {
-        cli_add_git_apply(doc, patch->lint, patch->files.n_files, patch->files.file);
-    }
+    cli_add_git_apply(doc, patch->lint, patch->files.n_files, patch->files.file);
 }
 
 /* ---- for programs ---- */

@@ -11,8 +11,9 @@
 void cli_add_path(struct cli_document *doc, const struct ha_advice *advice);
 
 /* Adds the settings to change by hand, and the command that applies the other advised
- * steps. */
-void cli_add_apply_command(struct cli_document *doc, const struct ha_advice *advice);
+ * steps. `has_flag`: it is the user's own command, with --fix. */
+void cli_add_apply_command(struct cli_document *doc, const struct ha_advice *advice,
+                           bool has_flag);
 
 /* Adds the place and the mistake behind each step. */
 void cli_add_step_details(struct cli_document *doc, const struct ha_advice *advice);

@@ -113,7 +113,8 @@ static int advise(struct ha_advice *advice, struct ha_comparison *c,
     if (rc != 0) {
         return rc;
     }
-    c->n_targets = c->baseline = 1;
+    c->n_targets = 1;
+    c->baseline = 0; /* the path starts here, also if --replicas changes the files */
     c->n_common = request.n_sets;
     wishes.path.offers = HA_OFFER(fixes);
     wishes.is_quick = true;

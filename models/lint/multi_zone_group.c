@@ -29,7 +29,10 @@ static const char *group_of(struct ha_lint *lint, const struct ha_host_node *nod
     if (node->is_consolidated || ha_yaml_get(labels, "karpenter.sh/nodepool") != NULL) {
         return NULL;
     }
-    return name != NULL || node->group == 0
+    /* A pool of AKS is one scale set. On AWS, one without a name may be several
+     * groups. */
+    return name != NULL || node->group == 0 ||
+                   strcmp(lint->design->catalog.name, "aws") == 0
                ? name
                : HA_LINT_TEXT(lint, "nodePools[%u]",
                               ha_lint_pool_of(lint, node->group));

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * A provider can reclaim all spot machines of a pool together, and have no new ones for
- * days (moov-io/infra issue 39). All workloads are one finding. If a quorum runs only on
- * spot machines, the rule spot-members has this fix already.
+ * days (moov-io/infra issue 39). All workloads are one finding. If a quorum runs only
+ * on spot machines, the rule spot-members has this fix already.
  */
 #include "models/lint/lint_nodes.h"
 #include "models/lint/lint_pods.h"

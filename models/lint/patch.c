@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Applies the fixes to the texts of the files, and compares them with the old ones. If
- * one fix cannot be written, there is no diff: fixes may depend on each other. */
+/* Compares the texts of the files after their fixes with the old ones. */
 #include "models/lint/patch.h"
 
 #include <limits.h>
@@ -9,143 +8,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "models/lint/document_target.h"
+#include "models/lint/fix_target.h"
 #include "models/design/object_keys.h"
 #include "models/text/printable.h"
 #include "models/text/set_path.h"
 #include "models/text/shown_lines.h"
 #include "models/text/source_line.h"
 #include "models/text/text_diff.h"
-#include "models/text/yaml_edit.h"
-
-struct texts {
-    uint32_t n;
-    const char *const *path;
-    const char **before, **after; /* "" for a file that no fix changes */
-    struct ha_docs *docs;         /* of each file, with the objects that fixes add */
-};
-
-static int refuse(const struct ha_fix_target *target, const char *why,
-                  struct sim_err *err)
-{
-    const int rc = sim_err_set(err, SIM_ERR_INPUT, "cannot write this fix: %s", why);
-
-    if (target->place.line > 0) {
-        sim_err_at(err, target->place.file, target->place.line, target->place.column);
-    }
-    sim_err_hint(err, "make the changes above by hand");
-    return rc;
-}
-
-/* Reads the file of a target, unless that has happened. */
-static int open_text(struct texts *t, const struct ha_fix_target *target,
-                     struct sim_err *err)
-{
-    const uint32_t i = target->file;
-    size_t length;
-    int rc = target->obstacle != NULL ? refuse(target, target->obstacle, err) : 0;
-
-    if (rc == 0 && t->before[i][0] == '\0') {
-        rc = ha_source_read(t->path[i], &t->before[i], &length, err);
-        t->after[i] = t->before[i];
-    }
-    return rc;
-}
-
-/* A new object goes to the end of the file that has the workload of its finding. */
-static int add_object(struct texts *t, const struct ha_lint *lint,
-                      const struct ha_lint_finding *f, const char *setting,
-                      struct sim_err *err)
-{
-    struct sim_arena *arena = lint->arena;
-    const struct ha_fix_target target = ha_document_target_of(
-        arena, t->n, t->path, t->docs, lint->design->workload[f->workload]->keys.root);
-    const uint32_t i = target.file;
-    int rc = open_text(t, &target, err);
-
-    if (rc != 0) {
-        return rc;
-    }
-    const char *added = ha_document_append(arena, "", setting);
-    struct ha_docs *docs = &t->docs[i];
-    struct ha_yaml **all =
-        sim_arena_calloc(arena, docs->n + 1, sizeof(struct ha_yaml *));
-    struct ha_docs last;
-
-    rc = ha_docs_parse(arena, t->path[i], added, strlen(added), &last, err);
-    if (rc == 0) {
-        memcpy(all, docs->doc, docs->n * sizeof(struct ha_yaml *));
-        all[docs->n++] = last.doc[0];
-        docs->doc = all;
-        last.doc[0]->place.line = 0; /* it is not in the file yet */
-        t->after[i] = ha_document_append(arena, t->after[i], setting);
-    }
-    return rc;
-}
-
-static struct ha_fix_target target_of(const struct texts *t, const struct ha_lint *lint,
-                                      const char *setting)
-{
-    return ha_is_object_key(setting) || lint->design->keys.document != NULL
-               ? ha_document_target_of(lint->arena, t->n, t->path, t->docs, setting)
-               : ha_fix_target_of(lint->arena, lint->design, t->n, t->path, setting);
-}
-
-static int apply(struct texts *t, const struct ha_lint *lint,
-                 const struct ha_lint_finding *f, const char *setting,
-                 struct sim_err *err)
-{
-    struct sim_arena *arena = lint->arena;
-
-    if (ha_document_append(arena, "", setting) != NULL) {
-        return add_object(t, lint, f, setting, err);
-    }
-    const struct ha_fix_target target = target_of(t, lint, setting);
-    const int rc = open_text(t, &target, err);
-    const char *edited = rc != 0 ? NULL
-                                 : ha_yaml_edit_below(arena, t->after[target.file],
-                                                      &target.root, target.setting);
-
-    if (edited == NULL) {
-        return rc != 0 ? rc
-                       : refuse(&target,
-                                "it needs a map or a list, and the file has another "
-                                "value or a merge key there",
-                                err);
-    }
-    t->after[target.file] = edited;
-    return 0;
-}
-
-void ha_lint_write_changes(FILE *out, const struct ha_lint *lint, bool has_diff)
-{
-    for (uint32_t i = 0; i < lint->n; i++) {
-        const struct ha_lint_finding *f = &lint->finding[i];
-
-        if (f->ignored != NULL || (has_diff && ha_lint_is_patched(f))) {
-            continue;
-        }
-        fprintf(out, "%s is not in the diff", f->rule->id);
-        if (f->n_fixes == 0) {
-            fprintf(out, ", because no setting corrects it: %s\n", f->why);
-            continue;
-        }
-        fprintf(out, "%s. The change is:\n",
-                f->kind == HA_FIX_HOST
-                    ? ", because it needs more than a change of the file"
-                : has_diff ? ", because no file sets its value"
-                           : "");
-        for (uint32_t k = 0; k < f->n_fixes; k++) {
-            fprintf(out, "    %s\n", ha_printable(lint->arena, f->fix[k]));
-        }
-    }
-}
-
-bool ha_lint_is_patched(const struct ha_lint_finding *f)
-{
-    return ha_lint_is_applied(f) && f->place.file != NULL &&
-           strncmp(f->place.file, "--", 2) != 0;
-}
+#include "sim/check.h"
 
 static bool is_pipe(const char *file)
 {
@@ -337,15 +207,12 @@ static int refuse_line(const char *path, unsigned line, struct sim_err *err)
     return rc;
 }
 
-/* Writes the diffs to memory first, because one of them may have to be refused. */
-static int write_diffs(FILE *out, const struct texts *t, struct sim_arena *arena,
+static int write_diffs(FILE *memory, const struct ha_fixed_texts *t,
                        struct ha_patch_options *options, struct sim_err *err)
 {
+    struct sim_arena *arena = t->arena;
     const char *folder = ha_lint_patch_folder(t->n, t->path);
-    char *text = NULL;
-    size_t length = 0;
-    FILE *memory = open_memstream(&text, &length);
-    int rc = memory != NULL ? 0 : sim_err_set(err, SIM_ERR_MEMORY, "out of memory");
+    int rc = 0;
 
     for (uint32_t i = 0; rc == 0 && i < t->n; i++) {
         const bool is_free = options->reveals || t->before[i] == t->after[i];
@@ -365,109 +232,38 @@ static int write_diffs(FILE *out, const struct texts *t, struct sim_arena *arena
                                 ha_without_comments(arena, t->after[i]), use);
         }
     }
-    if (memory != NULL) {
-        const long end = ftell(memory);
-
-        fclose(memory);
-        fwrite(text, 1, rc == 0 ? (size_t)end : 0, out);
-        free(text);
-    }
     return rc;
 }
 
-static int refuse_old_layout(struct sim_err *err)
+const char *ha_fixed_diff(const struct ha_fixed_texts *t,
+                          struct ha_patch_options *options, struct sim_err *err)
 {
-    const int rc = sim_err_set(
-        err, SIM_ERR_INPUT,
-        "the fixes use keys of chart 0.20 and later, and these values are older");
+    char *text = NULL;
+    size_t length = 0;
+    FILE *memory = open_memstream(&text, &length);
 
-    sim_err_hint(err,
-                 "convert them first: vcluster convert config --distro NAME -f FILE");
-    return rc;
-}
+    SIM_CHECK(memory != NULL);
 
-/* Can each fix of the rule of a finding be written? */
-static bool can_write(const struct texts *t, const struct ha_lint *lint,
-                      const struct ha_lint_finding *like)
-{
-    for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
-         f++) {
-        for (uint32_t k = 0; k < f->n_fixes && f->rule == like->rule; k++) {
-            if (target_of(t, lint, f->fix[k]).obstacle != NULL) {
-                return false;
-            }
-        }
-    }
-    return true;
-}
+    const int rc = write_diffs(memory, t, options, err);
+    const long end = ftell(memory);
 
-/* Adds to the refusal of one fix how to write the others. */
-static void offer_others(const struct texts *t, const struct ha_lint *lint,
-                         const struct ha_lint_finding *refused, struct sim_err *err)
-{
-    const char *steps = "";
-    const struct ha_lint_finding *end = lint->finding + lint->n;
+    fclose(memory);
 
-    for (const struct ha_lint_finding *f = lint->finding; f < end; f++) {
-        bool is_new = f->rule != refused->rule && ha_lint_is_patched(f);
+    const char *diff = rc == 0 ? sim_arena_strndup(t->arena, text, (size_t)end) : NULL;
 
-        for (const struct ha_lint_finding *g = lint->finding; g < f; g++) {
-            is_new = is_new && !(g->rule == f->rule && ha_lint_is_patched(g));
-        }
-        if (is_new && can_write(t, lint, f)) {
-            steps = sim_arena_printf(lint->arena, "%s,%s", steps, f->rule->id);
-        }
-    }
-    if (steps[0] != '\0') {
-        sim_err_hint(err, "make the changes above by hand, or leave out %s: --step %s",
-                     refused->rule->id, steps + 1);
-    }
-}
-
-int ha_lint_write_patch(FILE *out, const struct ha_lint *lint, uint32_t n_files,
-                        const char *const *file, struct ha_patch_options *options,
-                        struct sim_err *err)
-{
-    struct sim_arena *arena = lint->arena;
-    struct texts t = {n_files, file, sim_arena_calloc(arena, n_files, sizeof(char *)),
-                      sim_arena_calloc(arena, n_files, sizeof(char *)),
-                      sim_arena_calloc(arena, n_files, sizeof(struct ha_docs))};
-    int rc = lint->design->has_old_layout ? refuse_old_layout(err) : 0;
-
-    for (uint32_t i = 0; i < n_files; i++) {
-        t.before[i] = t.after[i] = "";
-        t.docs[i] = lint->design->docs[i];
-    }
-    for (uint32_t i = 0; rc == 0 && i < lint->n; i++) {
-        const struct ha_lint_finding *f = &lint->finding[i];
-
-        for (uint32_t k = 0; rc == 0 && k < f->n_fixes && ha_lint_is_patched(f); k++) {
-            rc = apply(&t, lint, f, f->fix[k], err);
-        }
-        if (rc != 0) {
-            offer_others(&t, lint, f, err);
-        }
-    }
-    return rc == 0 ? write_diffs(out, &t, arena, options, err) : rc;
+    free(text);
+    return diff;
 }
 
 const char *ha_lint_diff(const struct ha_lint *lint, uint32_t n_files,
                          const char *const *file, struct ha_patch_options options)
 {
+    const struct ha_fixes fixes = {1, &lint, n_files, file, false};
+    struct ha_fixed_texts t;
     struct sim_err ignored;
-    char *text = NULL;
-    size_t length = 0;
-    FILE *memory = open_memstream(&text, &length);
+    const char *diff = ha_fixes_apply(&t, &fixes, &ignored) == 0
+                           ? ha_fixed_diff(&t, &options, &ignored)
+                           : NULL;
 
-    if (memory == NULL) {
-        return NULL;
-    }
-    const int rc = ha_lint_write_patch(memory, lint, n_files, file, &options, &ignored);
-
-    fclose(memory);
-    const char *diff =
-        rc == 0 && length > 0 ? sim_arena_strdup(lint->arena, text) : NULL;
-
-    free(text);
-    return diff;
+    return diff != NULL && *diff != '\0' ? diff : NULL;
 }

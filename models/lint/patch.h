@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The fixes of findings, as a change of the user's files. */
+/* The fixes of findings, as a diff of the user's files. */
 #ifndef HA_LINT_PATCH_H
 #define HA_LINT_PATCH_H
 
-#include <stdio.h>
-
-#include "models/lint/lint.h"
+#include "models/lint/fixed_texts.h"
 
 /* The folder where `git apply` finds all files: "" for the current one; "..", "../.."
  * or "/" when a file is outside of it. */
@@ -21,10 +19,6 @@ struct ha_patch_place {
 struct ha_patch_place ha_lint_patch_place(const struct ha_lint *lint, uint32_t n_files,
                                           const char *const *file);
 
-/* Is the finding corrected by the diff? Not when it is ignored, or about the host or
- * a value of --set. */
-bool ha_lint_is_patched(const struct ha_lint_finding *f);
-
 /* Do the fixes change manifests that come from a pipe, which no diff can change? */
 bool ha_lint_is_rendered(const struct ha_lint *lint);
 
@@ -34,21 +28,15 @@ struct ha_patch_options {
     bool lacks_context; /* result: git apply needs --unidiff-zero */
 };
 
-/*
- * Writes a diff that `git apply` and `patch -p1` take in that folder. It is empty when
- * there is nothing to correct. `file` are the files of the
- * design, in order. Errors: SIM_ERR_INPUT when a fix cannot be written.
- */
-int ha_lint_write_patch(FILE *out, const struct ha_lint *lint, uint32_t n_files,
-                        const char *const *file, struct ha_patch_options *options,
-                        struct sim_err *err);
+/* Returns a diff that `git apply` and `patch -p1` take in that folder, in the arena of
+ * the texts; "" when nothing changes. NULL, with SIM_ERR_INPUT, if it has a line that
+ * must not be printed. */
+const char *ha_fixed_diff(const struct ha_fixed_texts *texts,
+                          struct ha_patch_options *options, struct sim_err *err);
 
-/* Returns that diff in the arena of lint; NULL if it is empty or cannot be written. */
+/* Returns the diff for the files of a design, in order; NULL if it is empty or cannot
+ * be written. */
 const char *ha_lint_diff(const struct ha_lint *lint, uint32_t n_files,
                          const char *const *file, struct ha_patch_options options);
-
-/* Lists what to change by hand: for the findings that the diff does not correct, or
- * for all if there is no diff. */
-void ha_lint_write_changes(FILE *out, const struct ha_lint *lint, bool has_diff);
 
 #endif

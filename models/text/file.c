@@ -168,12 +168,12 @@ int ha_file_open(struct ha_file *file, const char *path, struct sim_err *err)
 }
 
 /* Returns 0 or an errno; EINTR when a signal came while a pipe was full. */
-static int write_all(int fd, const struct ha_file *file)
+static int write_all(int fd, const char *text, size_t length)
 {
     size_t done = 0;
 
-    while (done < file->length) {
-        const ssize_t n = write(fd, file->text + done, file->length - done);
+    while (done < length) {
+        const ssize_t n = write(fd, text + done, length - done);
 
         if (n <= 0) {
             return n < 0 ? errno : ENOSPC;
@@ -193,7 +193,7 @@ static int write_directly(const struct ha_file *file)
     if (fd < 0) {
         return errno;
     }
-    number = write_all(fd, file);
+    number = write_all(fd, file->text, file->length);
     if (close(fd) != 0 && number == 0) {
         number = errno;
     }
@@ -226,35 +226,42 @@ const char *ha_file_unfinished(void)
     return has_unfinished ? unfinished : NULL;
 }
 
-static int replace(const struct ha_file *file)
+/* Writes a temporary file beside the target. Returns 0, or an errno and leaves none. */
+static int stage(char temporary[PATH_MAX], const char *target, const char *text,
+                 size_t length, bool is_private)
 {
-    const int n =
-        snprintf(unfinished, sizeof(unfinished), "%s.XXXXXX" SUFFIX, file->target);
+    const int n = snprintf(temporary, PATH_MAX, "%s.XXXXXX" SUFFIX, target);
     int number;
     int fd;
 
-    if (n < 0 || (size_t)n >= sizeof(unfinished)) {
+    if (n < 0 || n >= PATH_MAX) {
         return ENAMETOOLONG;
     }
-    has_unfinished = 1;
-    fd = mkstemps(unfinished, (int)strlen(SUFFIX));
+    has_unfinished = temporary == unfinished;
+    fd = mkstemps(temporary, (int)strlen(SUFFIX));
     if (fd < 0) {
-        number = errno;
-        has_unfinished = 0;
-        return number;
+        return errno;
     }
-    number = copy_rights(fd, file->target, file->is_private);
-    number = number == 0 ? write_all(fd, file) : number;
+    number = copy_rights(fd, target, is_private);
+    number = number == 0 ? write_all(fd, text, length) : number;
     if (number == 0 && fsync(fd) != 0) {
         number = errno;
     }
     if (close(fd) != 0 && number == 0) {
         number = errno;
     }
-    if (number == 0 && rename(unfinished, file->target) != 0) {
-        number = errno;
-    }
     if (number != 0) {
+        unlink(temporary);
+    }
+    return number;
+}
+
+static int replace(const char *target, const char *text, size_t length, bool is_private)
+{
+    int number = stage(unfinished, target, text, length, is_private);
+
+    if (number == 0 && rename(unfinished, target) != 0) {
+        number = errno;
         unlink(unfinished);
     }
     has_unfinished = 0;
@@ -270,7 +277,9 @@ int ha_file_commit(struct ha_file *file, struct sim_err *err)
     }
     file->stream = NULL;
     if (number == 0) {
-        number = is_replaceable(file->target) ? replace(file) : write_directly(file);
+        number = is_replaceable(file->target)
+                     ? replace(file->target, file->text, file->length, file->is_private)
+                     : write_directly(file);
     }
     ha_file_discard(file);
     return number == 0 ? 0 : io_error(err, "write", file->path, number);
@@ -284,6 +293,73 @@ void ha_file_discard(struct ha_file *file)
     }
     free(file->text);
     file->text = NULL;
+}
+
+/* ---- editing several files ---- */
+
+struct staged {
+    char target[PATH_MAX], temporary[PATH_MAX];
+};
+
+/* A rename would also replace a file that its owner has made read-only. */
+static int stage_edit(const struct ha_file_edit *edit, struct staged *s,
+                      struct sim_err *err)
+{
+    struct stat st;
+    char *now = NULL;
+    int number = resolve(edit->path, s->target);
+
+    if (number == 0 && !is_replaceable(s->target)) {
+        return sim_err_set(err, SIM_ERR_IO, "cannot edit %s: it is no regular file",
+                           edit->path);
+    }
+    if (number == 0 && (stat(s->target, &st) != 0 || access(s->target, W_OK) != 0)) {
+        number = errno;
+    } else if (number == 0 && (st.st_mode & 0222) == 0) {
+        number = EACCES;
+    }
+    if (number != 0) {
+        return io_error(err, "write", edit->path, number);
+    }
+    int rc = ha_file_read(edit->path, &now, err);
+
+    if (rc == 0 && (now == NULL || strcmp(now, edit->before) != 0)) {
+        rc = sim_err_set(err, SIM_ERR_IO, "%s has changed since it was read",
+                         edit->path);
+    }
+    free(now);
+    number = rc != 0 ? 0
+                     : stage(s->temporary, s->target, edit->after, strlen(edit->after),
+                             false);
+    return number != 0 ? io_error(err, "write", edit->path, number) : rc;
+}
+
+int ha_files_edit(uint32_t n, const struct ha_file_edit *edit, struct sim_err *err)
+{
+    struct staged *s = calloc(n + 1, sizeof(*s));
+    uint32_t n_staged = 0;
+    uint32_t n_done = 0;
+    int rc = 0;
+
+    SIM_CHECK(s != NULL);
+    for (; rc == 0 && n_staged < n; n_staged += rc == 0) {
+        rc = stage_edit(&edit[n_staged], &s[n_staged], err);
+    }
+    for (; rc == 0 && n_done < n; n_done += rc == 0) {
+        if (rename(s[n_done].temporary, s[n_done].target) != 0) {
+            rc = io_error(err, "write", edit[n_done].path, errno);
+        }
+    }
+    for (uint32_t i = 0; rc != 0 && i < n_staged; i++) {
+        if (i >= n_done) {
+            unlink(s[i].temporary);
+        } else if (replace(s[i].target, edit[i].before, strlen(edit[i].before),
+                           false) != 0) {
+            sim_err_hint(err, "%s is changed, and cannot be restored", edit[i].path);
+        }
+    }
+    free(s);
+    return rc;
 }
 
 /* ---- reading, and standard output ---- */

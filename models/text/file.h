@@ -11,6 +11,7 @@
 
 #include <limits.h>
 #include <stdbool.h>
+#include <stdint.h>
 #include <stdio.h>
 
 #include "sim/err.h"
@@ -40,6 +41,15 @@ int ha_file_commit(struct ha_file *file, struct sim_err *err);
 
 /* Discards the content. Does nothing after a commit. */
 void ha_file_discard(struct ha_file *file);
+
+struct ha_file_edit {
+    const char *path, *before, *after;
+};
+
+/* Replaces the text of n different regular files: of all, or after an error of none.
+ * Each must still have its text `before`. The caller holds back signals. Errors:
+ * SIM_ERR_IO. */
+int ha_files_edit(uint32_t n, const struct ha_file_edit *edit, struct sim_err *err);
 
 /* The temporary file that is being written, or NULL. A signal handler that ends the
  * process must remove it. */

@@ -122,7 +122,7 @@ fits_a_screen() {
         cp $guide "$values"
         (
             cd "${place%%:*}" || exit 1
-            line=$(command nines run "${place#*:}" -f "$elsewhere" --precision 20% |
+            line=$(command nines run "${place#*:}" -f "$elsewhere" --precision 20% -v |
                 sed -n 's/^Apply: //p')
             [[ $line != *"-C / "* ]] && bash -c "$line"
         )

@@ -167,7 +167,7 @@ def check(program, seed):
     flags = rng.choice([["run"], ["run"], ["compare", "--replicas", "3,5"]])
     flags = ["run"] if is_application else flags
     flags += rng.choice([[], [], ["--slo", "99.9"], ["--slo", "99.99"], ["--survive", "zone"]])
-    text, answer = nines(program, *flags, "-f", "design.yaml", "--seed", str(seed))
+    text, answer = nines(program, *flags, "-v", "-f", "design.yaml", "--seed", str(seed))
     advice = answer["advice"]
     print(seed, *flags, advice["decision"], flush=True)
     start, promised = check_sum(answer)

@@ -238,3 +238,26 @@ PY
     sed -n 2p "$BATS_TEST_TMPDIR/list" | grep -E "$guide:[0-9:]+ no-selector" # a warning
     sed -n 4p "$BATS_TEST_TMPDIR/list" | grep -E 'the fix saves [0-9.]+ min a year \('
 }
+
+@test "scheduling rules of a wrong kind do not end the process" {
+    file odd.yaml <<'YAML'
+controlPlane:
+  statefulSet:
+    scheduling:
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: {matchLabels: [a]}
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution: [3, null, {}]
+YAML
+    nines lint "$BATS_TEST_TMPDIR/odd.yaml" --no-price --fail-on never
+    expect_code 0
+}
+
+@test "--replicas does not undo the fix whose price is asked" {
+    nines lint configs/designs/guide.yaml --replicas 1 --rules single-replica
+    out_has "the fix costs \$53"
+}

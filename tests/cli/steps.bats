@@ -25,13 +25,6 @@ adds_up() {
         (.start.downtime_min_per_year.estimate - $gain - .downtime_min_per_year.estimate | fabs) < 0.01'
 }
 
-# Runs the command that the last answer has printed.
-apply() {
-    local line
-    line=$(sed -n 's/^Apply: nines //p' <<<"$out")
-    [ -n "$line" ] && bash -o pipefail -c "'$NINES' $line"
-}
-
 @test "a fix that does harm is in no patch, and has its reason" {
     mark_statistics
     ask run tenant.yaml -f two-halls.yaml
@@ -53,15 +46,14 @@ apply() {
     [ "$(grep -c '^+.*topologySpreadConstraints' <<<"$out")" = 2 ]
 }
 
-@test "the largest gain comes first although it costs money, and the printed command gives it" {
-    ask run tickets.yaml
+@test "the largest gain comes first although it costs money, and --write gives it" {
+    ask run tickets.yaml --write
     adds_up
-    [[ ${out//$'\n'/ } == "Run 2 replicas of seats: "*" a month more."* ]]
+    [[ $err == "Run 2 replicas of seats: "*" a month more."* ]]
     is '.advice.steps[0] | .rule == "single-replica" and .advised and .cost_usd_per_month > 5 and
         .saved_min_per_year.low > 5 and .survives == "zone"'
     is '.advice.steps[] | select(.rule == "replicas") | .advised == false'
     cp json before
-    apply
     nines run tickets.yaml --seed 7 --method biased -o json
     jq -e --slurpfile old before '$old[0].advice as $a |
         (.services[0].downtime_min_per_year.estimate / $a.downtime_min_per_year.estimate | . > 0.85 and . < 1.15) and
@@ -150,11 +142,10 @@ END
 }
 
 @test "compare begins at the files, also when no row is their design" {
-    ask compare tickets.yaml --service tickets --replicas seats=2,3 --precision 20%
+    ask compare tickets.yaml --service tickets --replicas seats=2,3 --precision 20% --write
     adds_up
     is '.advice.start.name == "1 replica (your files)" and .advice.design == "2 replicas"'
     is '[.designs[].design.name] == ["2 replicas", "3 replicas"]'
-    apply
     grep -A2 'name: seats' tickets.yaml | grep 'replicas: 2'
 }
 

@@ -165,7 +165,8 @@ static const char *const mistake[HA_N_LINT_RULES] = {
     [HA_LINT_only_spot] = WEB("2", "", "") HOST("nodePools: [{count: 1, spot: true}]"),
     [HA_LINT_fixed_address] =
         "kind: ControlPlane\nnodes: 3\nloadBalancer: {failover: none}\n",
-    [HA_LINT_multi_zone_group] = CP(THREE) EMBEDDED HOST("nodePools: [{count: 1}]"),
+    [HA_LINT_multi_zone_group] =
+        CP(THREE) EMBEDDED HOST("nodePools: [{name: all, count: 1}]"),
     [HA_LINT_slow_takeover] = CP(THREE) ETCD(""),
 };
 

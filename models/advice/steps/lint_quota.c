@@ -35,21 +35,37 @@ static uint32_t needs(const struct ha_lint *lint,
     return n;
 }
 
-/* The fix of `f` takes `more` of a hard limit. Where that is too small, it grows by
- * what all fixes take, so that the tenants keep their share. */
-static void take(const struct ha_lint *lint, struct ha_lint_finding *f,
-                 const struct ha_quota_use *use, int64_t more, int64_t more_in_all)
+/* A hard limit that is too small grows by what all fixes take, so that the tenants keep
+ * their share. Of the others, the finding names the one of which it takes most. */
+static void take(const struct ha_lint *lint, struct ha_lint_finding *f, uint32_t n,
+                 const struct ha_quota_use *now, const struct ha_quota_use *with,
+                 const struct ha_quota_use *without)
 {
-    const char *key = use->key;
+    double most = 0;
+    uint32_t at = 0;
 
-    if (use->need <= use->hard) {
-        f->why = sim_arena_printf(lint->arena, "%s%s %s of the quota's %s: %s", f->why,
-                                  strstr(f->why, TAKES) == NULL ? TAKES : " and",
-                                  ha_quota_amount(key, more).s, key,
-                                  ha_quota_amount(key, use->hard).s);
-    } else if (f->n_fixes < HA_MOST_FIXES) {
-        f->fix[f->n_fixes++] = ha_quota_setting(
-            lint->arena, key, ha_quota_amount(key, use->hard + more_in_all).s);
+    for (uint32_t k = 0; k < n; k++) {
+        const char *key = with[k].key;
+        const double more = (double)(with[k].need - without[k].need);
+
+        if (more > 0 && with[k].need <= with[k].hard &&
+            more / (double)with[k].hard > most) {
+            most = more / (double)with[k].hard;
+            at = k;
+        } else if (more > 0 && with[k].need > with[k].hard &&
+                   f->n_fixes < HA_MOST_FIXES) {
+            f->fix[f->n_fixes++] = ha_quota_setting(
+                lint->arena, key,
+                ha_quota_amount(key, with[k].hard + with[k].need - now[k].need).s);
+        }
+    }
+    if (most > 0 && strstr(f->why, TAKES) == NULL) {
+        const char *key = with[at].key;
+
+        f->why = sim_arena_printf(
+            lint->arena, "%s" TAKES " %s of the quota's %s: %s", f->why,
+            ha_quota_amount(key, with[at].need - without[at].need).s, key,
+            ha_quota_amount(key, with[at].hard).s);
     }
 }
 
@@ -71,14 +87,8 @@ void ha_lint_fit_quota(struct ha_lint *lint, const struct ha_design_request *req
         struct ha_lint_finding *f = &lint->finding[i];
         struct ha_quota_use without[HA_QUOTA_USES];
 
-        if (!ha_lint_is_applied(f) || needs(lint, request, f, without) != n) {
-            continue;
-        }
-        for (uint32_t k = 0; k < n; k++) {
-            if (with[k].need > without[k].need) {
-                take(lint, f, &with[k], with[k].need - without[k].need,
-                     with[k].need - now[k].need);
-            }
+        if (ha_lint_is_applied(f) && needs(lint, request, f, without) == n) {
+            take(lint, f, n, now, with, without);
         }
     }
 }

@@ -116,7 +116,7 @@ static const char *fix_pattern(struct ha_offers *o, const struct ha_lint_finding
             return count_pattern(o, w, f->fix[i] + strlen(key));
         }
     }
-    return f->rule->cure;
+    return f->cure != NULL ? f->cure : f->rule->cure;
 }
 
 static bool has(const struct ha_offers *o, const char *id)

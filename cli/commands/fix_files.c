@@ -1,0 +1,305 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "cli/commands/fix_files.h"
+
+#include "cli/console/signals.h"
+#include "cli/views/lint_view.h"
+#include "cli/views/view_parts.h"
+#include "models/lint/patch.h"
+#include "models/variants/kustomize_patch.h"
+
+static int refuse(struct sim_err *err, const char *message, const char *hint)
+{
+    sim_err_set(err, SIM_ERR_USAGE, "%s", message);
+    sim_err_hint(err, "%s", hint);
+    return -(int)SIM_ERR_USAGE;
+}
+
+int cli_fix_settle(struct cli_fix_flags *flags, struct cli_outputs *outputs,
+                   struct sim_err *err)
+{
+    flags->wants_kustomize = flags->wants_kustomize || flags->added != NULL;
+    flags->wants_fix = flags->wants_fix || flags->wants_kustomize || flags->wants_write;
+    outputs->has_no_stdout =
+        flags->wants_fix && !(flags->wants_write && outputs->format != 0);
+    if (outputs->has_no_stdout && outputs->format != 0) {
+        fprintf(stderr,
+                "nines: note: the diff takes the place of -o; use --export %s=FILE\n",
+                cli_outputs_first(outputs));
+    }
+    return flags->wants_write && flags->wants_kustomize
+               ? refuse(err, "--write edits your files, and --kustomize prints a patch",
+                        "leave out one of them")
+               : 0;
+}
+
+/* ---- what is left to the user ---- */
+
+static void list_left_of(const struct ha_lint *lint, const char *state, bool has_result)
+{
+    for (uint32_t i = 0; i < lint->n; i++) {
+        const struct ha_lint_finding *f = &lint->finding[i];
+
+        if (f->ignored != NULL || (has_result && ha_lint_is_patched(f))) {
+            continue;
+        }
+        fprintf(stderr, "%s is not %s",
+                f->rule == &ha_setting_rule ? "a step" : f->rule->id, state);
+        if (f->n_fixes == 0) {
+            fprintf(stderr, ", because no setting corrects it: %s\n", f->why);
+            continue;
+        }
+        fprintf(stderr, "%s. The change is:\n",
+                f->kind == HA_FIX_HOST
+                    ? ", because it needs more than a change of the file"
+                : has_result ? ", because no file sets its value"
+                             : "");
+        for (uint32_t k = 0; k < f->n_fixes; k++) {
+            fprintf(stderr, "    %s\n", ha_printable(lint->arena, f->fix[k]));
+        }
+    }
+    if (has_result && lint->n_dropped > 0) {
+        fprintf(stderr, "%u more are not %s: apply these, and run the command again\n",
+                lint->n_dropped, state);
+    }
+}
+
+/* Lists the findings that the result does not correct, or all if there is no result. */
+static void list_left(const struct ha_fixes *fixes, const char *state, bool has_result,
+                      const struct ha_design_request *request)
+{
+    for (uint32_t i = 0; i < fixes->n_lints; i++) {
+        list_left_of(fixes->lint[i], state, has_result);
+    }
+    if (has_result && request->replicas > 0) {
+        fprintf(stderr, "nines: note: --replicas %d is not %s: set it in your files\n",
+                (int)request->replicas, state);
+    }
+}
+
+/* ---- a patch for Kustomize ---- */
+
+static int write_added(const struct ha_yaml *objects, const char *path,
+                       struct sim_err *err)
+{
+    struct ha_file file;
+    const int rc = path != NULL ? ha_file_open(&file, path, err) : 0;
+
+    if (path != NULL && rc == 0) {
+        ha_kustomize_write(file.stream, objects);
+        return ha_file_commit(&file, err);
+    }
+    if (path == NULL && objects->n > 0) {
+        fputs("nines: note: a patch cannot add objects. List these under resources; "
+              "nines lint --added FILE saves them:\n",
+              stderr);
+        ha_kustomize_write(stderr, objects);
+    }
+    return rc;
+}
+
+static int print_patch(const struct cli_fix_flags *flags, const struct ha_fixes *fixes,
+                       const struct ha_design_request *request, struct sim_err *err)
+{
+    struct ha_kustomize_patch patch;
+    int rc =
+        ha_kustomize_patch_of(&patch, fixes->lint[0], request, flags->reveals, err);
+
+    list_left(fixes, "in the patch", rc == 0, request);
+    rc = rc == 0 ? write_added(patch.added, flags->added, err) : rc;
+    if (rc == 0 && patch.changes->n > 0) {
+        puts("# A patch for Kustomize. List this file under patches: [{path: FILE}]");
+        ha_kustomize_write(stdout, patch.changes);
+    }
+    return rc;
+}
+
+/* ---- a diff ---- */
+
+static void tell_how_to_apply(const struct ha_fixes *fixes, bool lacks_context)
+{
+    const struct ha_patch_place place =
+        fixes->is_sliced
+            ? (struct ha_patch_place){ha_lint_patch_folder(fixes->n_files, fixes->file),
+                                      1}
+            : ha_lint_patch_place(fixes->lint[0], fixes->n_files, fixes->file);
+
+    if (*place.folder != '\0' || place.strip > 1) {
+        fputs("nines: note: a file is outside this folder, so the diff needs git -C ",
+              stderr);
+        cli_put_word(stderr, *place.folder != '\0' ? place.folder : ".");
+        fprintf(stderr, " apply -p%u\n", place.strip);
+    }
+    if (lacks_context) {
+        fputs("nines: note: this diff needs git apply --unidiff-zero. It leaves out "
+              "lines that may hold passwords; --reveal keeps them\n",
+              stderr);
+    }
+}
+
+static int print_diff(const struct cli_fix_flags *flags, const struct ha_fixes *fixes,
+                      const struct ha_design_request *request, struct sim_err *err)
+{
+    struct ha_patch_options options = {.reveals = flags->reveals, .must_apply = true};
+    struct ha_fixed_texts texts;
+    const char *diff = ha_fixes_apply(&texts, fixes, err) == 0
+                           ? ha_fixed_diff(&texts, &options, err)
+                           : NULL;
+
+    list_left(fixes, "in the diff", diff != NULL, request);
+    if (diff == NULL) {
+        return -(int)err->code;
+    }
+    fputs(diff, stdout);
+    tell_how_to_apply(fixes, options.lacks_context);
+    return 0;
+}
+
+/* ---- edits in place ---- */
+
+/* A fix may count on a value of --set, or on nodes that the host does not have yet. */
+static int check_whole(const struct ha_lint *lint,
+                       const struct ha_design_request *request, struct sim_err *err)
+{
+    bool changes_host = false;
+
+    for (uint32_t i = 0; i < lint->n; i++) {
+        const struct ha_lint_finding *f = &lint->finding[i];
+
+        if (ha_lint_is_applied(f) && !ha_lint_is_patched(f)) {
+            return refuse(err, "a change is about a value that no file sets",
+                          "move that value from its flag into a file");
+        }
+        changes_host = changes_host || (f->ignored == NULL && f->kind == HA_FIX_HOST);
+    }
+    if (!changes_host || request->slice != NULL || ha_lint_is_unplaced(lint)) {
+        return 0;
+    }
+    struct ha_variant fixed = ha_lint_fixed(lint, request, NULL);
+    const bool runs = ha_variant_load(&fixed);
+
+    ha_variant_release(&fixed);
+    return runs ? 0
+                : refuse(err, "the changed files need the change of the host above",
+                         "change the host first, and describe it in its file");
+}
+
+static void name_changes(FILE *out, const struct ha_fixed_texts *t)
+{
+    for (const struct ha_file_change *c = t->change; c != NULL; c = c->next) {
+        const struct ha_lint_finding *f = c->finding;
+        const char *what =
+            f->rule == &ha_setting_rule
+                ? ""
+                : sim_arena_printf(t->arena, "%s of %s: ", f->rule->id,
+                                   c->design->workload[f->workload]->title);
+        const char *line =
+            sim_arena_printf(t->arena, "Changed %s: %s%s", t->path[c->file], what,
+                             cli_fix_words(t->arena, f));
+
+        fprintf(out, "%s\n", ha_printable(t->arena, line));
+    }
+    if (t->change == NULL) {
+        fputs("No file needs a change.\n", out);
+    }
+}
+
+static int edit_files(FILE *out, const struct ha_fixes *fixes,
+                      const struct ha_design_request *request, struct sim_err *err)
+{
+    struct ha_fixed_texts texts;
+    int rc = 0;
+
+    for (uint32_t i = 0; rc == 0 && i < fixes->n_lints; i++) {
+        if (ha_lint_is_rendered(fixes->lint[i])) {
+            rc = refuse(err, "--write edits files, but the manifests come from a pipe",
+                        "leave it out: --fix prints a patch for Kustomize");
+        } else if (!fixes->is_sliced) {
+            rc = check_whole(fixes->lint[i], request, err);
+        }
+    }
+    rc = rc == 0 ? ha_fixes_apply(&texts, fixes, err) : rc;
+    if (rc == 0) {
+        cli_signals_hold();
+        rc = ha_fixed_texts_save(&texts, err);
+        cli_signals_release();
+    }
+    if (rc == 0) {
+        name_changes(out, &texts);
+        fflush(out);
+    }
+    list_left(fixes, "written", rc == 0, request);
+    if (rc != 0) {
+        fputs("No file was changed.\n", stderr);
+    }
+    return rc;
+}
+
+/* ---- commands ---- */
+
+int cli_fix_files(const struct cli_fix_flags *flags, const struct cli_outputs *outputs,
+                  const struct ha_fixes *fixes, const struct ha_design_request *request,
+                  struct sim_err *err)
+{
+    if (flags->wants_write) {
+        return edit_files(outputs->has_no_stdout ? stdout : stderr, fixes, request,
+                          err);
+    }
+    return !fixes->is_sliced &&
+                   (flags->wants_kustomize || ha_lint_is_rendered(fixes->lint[0]))
+               ? print_patch(flags, fixes, request, err)
+               : print_diff(flags, fixes, request, err);
+}
+
+int cli_fix_design(const struct cli_fix_flags *flags, const struct cli_outputs *outputs,
+                   const struct ha_lint *lint, const struct ha_design_request *request,
+                   struct sim_err *err)
+{
+    const struct ha_fixes fixes = {1, &lint, request->n_files, request->file, false};
+
+    return cli_fix_files(flags, outputs, &fixes, request, err);
+}
+
+/* A run of a fixed length tries no step. It lists the free fixes. */
+static int fix_untried(const struct cli_fix_flags *flags,
+                       const struct cli_outputs *outputs, const struct ha_advice *a,
+                       struct sim_err *err)
+{
+    struct ha_waypoints all = {.runner.service = a->waypoints.runner.service,
+                               .is_unsimulated = true};
+    const struct ha_variant files = ha_variant_of(&a->patch.files);
+    struct ha_lint *lint = NULL;
+
+    fputs("nines: note: the fixes were not tried, and one may add downtime\n", stderr);
+    sim_arena_init(&all.arena);
+
+    int rc = ha_steps_replay(&all, &files, a->path.untried_rules, &lint, err);
+
+    rc = rc == 0 ? cli_fix_design(flags, outputs, lint, &a->patch.files, err) : rc;
+    ha_waypoints_release(&all);
+    return rc;
+}
+
+int cli_fix_advice(const struct cli_fix_flags *flags, const struct cli_outputs *outputs,
+                   const struct ha_advice *advice, struct sim_err *err)
+{
+    const struct ha_advice_patch *patch = &advice->patch;
+
+    if (!flags->wants_fix || cli_is_stopped()) {
+        return 0;
+    }
+    if (advice->path.untried_rules.n > 0) {
+        return fix_untried(flags, outputs, advice, err);
+    }
+    if (!outputs->talk->is_quiet && advice->n > 0) {
+        struct sim_arena arena;
+
+        sim_arena_init(&arena);
+        fprintf(stderr, "%s\n", ha_printable(&arena, advice->words.decision));
+        sim_arena_clear(&arena);
+    }
+    if (patch->lint == NULL || patch->lint->n == 0) {
+        fputs("nines: note: no advised step changes a file\n", stderr);
+        return 0;
+    }
+    return cli_fix_design(flags, outputs, patch->lint, &patch->files, err);
+}

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The texts of the user's files after the fixes of findings, with their comments. */
+#ifndef HA_FIXED_TEXTS_H
+#define HA_FIXED_TEXTS_H
+
+#include "models/lint/lint.h"
+
+/* Findings of one or more designs that were read from the same files. */
+struct ha_fixes {
+    uint32_t n_lints; /* at least 1 */
+    const struct ha_lint *const *lint;
+    uint32_t n_files;
+    const char *const *file;
+    bool is_sliced; /* the designs have only parts of the files, as in an audit */
+};
+
+/* A finding, and a file that its fix has changed. */
+struct ha_file_change {
+    const struct ha_design *design;
+    const struct ha_lint_finding *finding;
+    uint32_t file;
+    struct ha_file_change *next;
+};
+
+struct ha_fixed_texts {
+    struct sim_arena *arena; /* of the first lint */
+    uint32_t n;
+    const char *const *path;
+    const char **before, **after; /* "" for a file that no fix changes */
+    struct ha_docs *docs;         /* of each file, with the objects that fixes add */
+    struct ha_file_change *change;
+};
+
+/* Does a change of the files correct the finding? Not when it is ignored, or about the
+ * host or a value of --set. */
+bool ha_lint_is_patched(const struct ha_lint_finding *f);
+
+/* Applies the fixes in memory. Errors: SIM_ERR_INPUT when one cannot be written. */
+int ha_fixes_apply(struct ha_fixed_texts *texts, const struct ha_fixes *fixes,
+                   struct sim_err *err);
+
+/* Writes all changed files, or none. Errors: SIM_ERR_INPUT, and as ha_files_edit. */
+int ha_fixed_texts_save(const struct ha_fixed_texts *texts, struct sim_err *err);
+
+#endif
