@@ -171,6 +171,31 @@ static uint64_t hash_rollouts(uint64_t hash, const struct ha_workload *w)
     return ha_fingerprint_numbers(hash, sizeof(numbers) / sizeof(*numbers), numbers);
 }
 
+/* What follows from images, variables and arguments, which differ in every release. */
+static uint64_t hash_recognised(uint64_t hash, const struct ha_program *p)
+{
+    const struct ha_workload *w = p->workload;
+    const double numbers[] = {w->why_not_more != NULL,
+                              w->has_pre_stop,
+                              w->memory_mib,
+                              w->has_peers,
+                              w->needs_names,
+                              p->probe,
+                              p->voters,
+                              p->holds_state,
+                              p->is_singleton,
+                              p->failover_mean_s,
+                              p->sees_exit,
+                              p->rejoins_alone,
+                              p->has_own_lock,
+                              p->copies.has_masters,
+                              p->copies.n_pods};
+
+    hash =
+        hash_range(hash_range(hash_range(hash, p->resume), p->crash_failover), w->exit);
+    return ha_fingerprint_numbers(hash, sizeof(numbers) / sizeof(*numbers), numbers);
+}
+
 /* What the manifests of an application say beyond their pods. */
 static uint64_t hash_application(uint64_t hash, const struct ha_design *d)
 {
@@ -194,7 +219,7 @@ static uint64_t hash_application(uint64_t hash, const struct ha_design *d)
 
         hash = hash_text(hash_text(hash, w->storage_class), p->product);
         hash = hash_product(hash_range(hash_range(hash, p->failover), p->start), p);
-        hash = hash_rollouts(hash, w);
+        hash = hash_rollouts(hash_recognised(hash, p), w);
         hash =
             ha_fingerprint_numbers(hash, sizeof(numbers) / sizeof(*numbers), numbers);
     }

@@ -146,3 +146,36 @@ rows() {
     nines audit "$BATS_TEST_TMPDIR/app.yaml" "${quick[@]}" -o json
     [ "$(rows '[.name, .error != null]')" = '[["bad1",true],["bad2",true],["bad3",true],["good",false]]' ]
 }
+
+@test "a store notices the file of a dependency, and the label of a Namespace" {
+    local d=$BATS_TEST_TMPDIR
+    {
+        echo '--- {apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {elbv2.k8s.aws/pod-readiness-gate-inject: enabled}}}'
+        web a 2 | sed '/^kind: Service/,/^spec/{s/^metadata: {/&annotations: {service.beta.kubernetes.io\/aws-load-balancer-type: nlb-ip}, /
+            s/^spec:/&\n  type: LoadBalancer/}'
+    } | file app.yaml
+    echo '{kind: Host, dependencies: [{name: proxy, file: proxy.yaml}]}' | file host.yaml
+    echo '{kind: System, name: proxy, components: [{name: p, failure: 1y, repair: 1h}]}' | file proxy.yaml
+    computes() {
+        nines audit "$d/app.yaml" -f "$d/host.yaml" "${quick[@]}" --store "$d/a.db"
+        err_has ", $1 computed"
+    }
+    computes 1
+    computes 0
+    sed -i s/1y/5d/ "$d/proxy.yaml"
+    computes 1
+    sed -i s/elbv2.k8s.aws/example.org/ "$d/app.yaml"
+    computes 1
+}
+
+@test "small requests and the names of namespaces do not separate shapes; large requests do" {
+    one() {
+        echo "--- {apiVersion: v1, kind: Namespace, metadata: {name: $1, labels: {team: t$1}}}"
+        web a 3 "$1" | sed "s/cpu: 250m/cpu: $2/"
+    }
+    { one x 100m; one y 150m; one z 20m; } | file small.yaml
+    nines audit "$BATS_TEST_TMPDIR/small.yaml" "${quick[@]}" -o json
+    [ "$(jq .shapes <<<"$out")" = 1 ]
+    nines audit "$BATS_TEST_TMPDIR/small.yaml" "${quick[@]}" --set host.usage=90% -o json
+    [ "$(jq .shapes <<<"$out")" = 3 ]
+}

@@ -6,6 +6,9 @@
  *     #> TABLE FIELD: OLD => NEW     the first OLD is replaced; the design must differ
  *     #! TABLE FIELD: OLD => NEW     the design must be refused
  *
+ * A change of the designs of an audit must also change their shapes, or a store would
+ * return the answer for the old text.
+ *
  * Trees that a reader only copies do not count as a change: pods count as the scheduler
  * reads them. A new member of struct ha_workload needs a number in digest_workload.
  */
@@ -14,6 +17,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "models/audit/audit.h"
 #include "models/design/fingerprint.h"
 #include "models/objects/objects.h"
 #include "models/objects/render.h"
@@ -117,6 +121,33 @@ static bool load(const char *text, uint64_t *digest, struct sim_err *err)
     return is_read;
 }
 
+/* Sums over the shapes of an audit; 0 if it does not read the text. */
+struct audited {
+    uint64_t key, digest;
+};
+
+static struct audited audit_of(const char *text)
+{
+    static struct ha_audit audit;
+    const char *path = design_test_file("sample.yaml", text);
+    const struct ha_design_request request = {.n_files = 1, .file = &path};
+    struct audited sum = {0, 0};
+    struct ha_design design;
+    struct sim_err err = {0};
+
+    (void)ha_audit_read(&audit, &request, (struct ha_audit_wishes){0}, &err);
+    for (uint32_t i = 0; i < audit.n_shapes; i++) {
+        cr_assert_eq(ha_design_load(&audit.shape[i]->variant.request, &design, &err),
+                     0);
+        sum.key += audit.shape[i]->key;
+        sum.digest += digest_design(&design);
+        ha_design_release(&design);
+    }
+    ha_audit_release(&audit);
+    design_test_clean();
+    return sum;
+}
+
 static void read_file(const char *path, char *text)
 {
     FILE *file = fopen(path, "r");
@@ -128,7 +159,8 @@ static void read_file(const char *path, char *text)
 }
 
 /* `mark` is one line, and is cut into pieces. */
-static void check_mark(const char *text, uint64_t before, char *mark)
+static void check_mark(const char *text, uint64_t before, struct audited old_audit,
+                       char *mark)
 {
     char *old = strstr(mark, ": ");
     char *arrow = strstr(mark, " => ");
@@ -150,6 +182,13 @@ static void check_mark(const char *text, uint64_t before, char *mark)
     } else {
         cr_expect(load(changed, &after, &err), "%s: %s", mark, err.message);
         cr_expect_neq(after, before, "%s changes nothing", mark);
+
+        const struct audited now = old_audit.key != 0 ? audit_of(changed) : old_audit;
+        const bool is_name =
+            strstr(mark, "releaseName") || strstr(mark, "targetNamespace");
+
+        cr_expect(is_name || now.digest == old_audit.digest || now.key != old_audit.key,
+                  "%s keeps its shape", mark);
     }
 }
 
@@ -168,8 +207,12 @@ static void check_file(const char *path)
     cr_assert(load(text, &digest[0], &err), "%s: %s", path, err.message);
     cr_assert(load(text, &digest[1], &err));
     cr_assert_eq(digest[0], digest[1], "%s differs from itself", path);
+
+    const struct audited audited = audit_of(text);
+
+    cr_assert_eq(audited.key, audit_of(text).key, "%s has two shapes", path);
     for (char *mark; (mark = strtok_r(rest, "\n", &rest)) != NULL;) {
-        check_mark(text, digest[0], mark);
+        check_mark(text, digest[0], audited, mark);
     }
 }
 
