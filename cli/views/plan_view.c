@@ -40,7 +40,7 @@ static void add_designs(struct cli_document *doc, const struct ha_plan *plan)
                  cli_text(doc, "%u designs with other %s", plan->n, plan->varied));
     if (n_skipped > 0) {
         cli_add(doc, "; %u not simulated%s", n_skipped,
-                plan->is_partial ? "" : ", because they are dearer");
+                plan->is_partial ? "" : ", because they cannot win");
     }
     if (n_refused > 0) {
         cli_add(doc, "; %u more cannot run", n_refused);
@@ -164,6 +164,21 @@ static void add_catch(struct cli_document *doc, const struct cli_plan_answer *a)
     }
 }
 
+/* Is the cheapest design that meets the SLO another one than the advised? */
+static bool is_passed_over(const struct ha_plan *plan)
+{
+    return plan->n_found > 0 && plan->design[plan->best].usd_month + HA_LEAST_USD <=
+                                    plan->design[plan->advised].usd_month;
+}
+
+static const char *lead_of(const struct ha_plan *plan)
+{
+    if (is_passed_over(plan)) {
+        return "Cheaper, but not advised";
+    }
+    return plan->n_found > 0 ? "The cheapest" : "The change";
+}
+
 static void add_change(struct cli_document *doc, const struct cli_plan_answer *a)
 {
     const struct ha_plan *plan = a->plan;
@@ -178,13 +193,17 @@ static void add_change(struct cli_document *doc, const struct cli_plan_answer *a
         }
         return;
     }
-    cli_paragraph(doc, "%s: %s", plan->n_found > 0 ? "The cheapest" : "The change",
-                  change_of(best));
+    cli_paragraph(doc, "%s: %s", lead_of(plan), change_of(best));
     if (fabs(saved) >= HA_LEAST_USD) {
         cli_add(doc, " (%s a month %s than now)", ha_money(fabs(saved)).s,
                 saved > 0 ? "less" : "more");
     }
     cli_add(doc, ".");
+    if (is_passed_over(plan) && plan->advised == plan->fixed &&
+        saved < HA_CHEAPER_FRAC * plan->design[plan->fixed].usd_month) {
+        cli_add(doc, " A saving under %.0f %% is not worth a change.",
+                100 * HA_CHEAPER_FRAC);
+    }
     if (plan->gives_up != HA_SURVIVES_NONE) {
         cli_below(doc, "It gives up")->role = CLI_BAD;
         cli_add(doc, " what the present design survives: the loss of %s.",

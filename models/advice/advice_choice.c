@@ -146,6 +146,19 @@ static bool lacks(const struct ha_advice_row *row)
     return row->lacks_loss || row->lacks_recovery;
 }
 
+/* An unreliable figure decides nothing: such a design is not chosen, and if it is the
+ * present one, only a design that is surely better replaces it. */
+static bool is_unproven(const struct ha_advice *a, const struct offer *offer,
+                        uint32_t i)
+{
+    const struct ha_advice_row *now = offer[a->start_design].row;
+
+    return i != a->start_design &&
+           (offer[i].row->is_unreliable ||
+            (now->is_unreliable && !lacks(now) && !now->is_too_dear &&
+             offer[i].row->downtime_s.high >= now->downtime_s.low));
+}
+
 /* Losses are played only for a design that would be chosen. */
 static struct choice choose(struct ha_advice *a, struct offer *offer)
 {
@@ -155,8 +168,9 @@ static struct choice choose(struct ha_advice *a, struct offer *offer)
         can_survive |= !lacks(offer[i].row) && !offer[i].row->is_too_dear;
     }
     for (uint32_t i = 0; i < a->n_designs; i++) {
-        offer[i].is_out =
-            offer[i].row->is_too_dear || (can_survive && lacks(offer[i].row));
+        offer[i].is_out = offer[i].row->is_too_dear ||
+                          (can_survive && lacks(offer[i].row)) ||
+                          is_unproven(a, offer, i);
     }
     for (;;) {
         const struct choice choice = find_cheapest(a, offer);

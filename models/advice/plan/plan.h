@@ -22,7 +22,7 @@
 #define HA_PLAN_MOST_TOP     20
 
 enum ha_plan_state {
-    HA_PLAN_NOT_SIMULATED, /* dearer than the designs that were found */
+    HA_PLAN_NOT_SIMULATED, /* it can be neither listed nor advised */
     HA_PLAN_MEETS,
     HA_PLAN_MISSES,
     HA_PLAN_OPEN,      /* too close to the SLO */
@@ -38,6 +38,7 @@ struct ha_plan_design {
     bool is_commercial; /* needs the commercial vCluster, unlike the present design */
     const char *note;   /* on a default quota that was raised for it; or NULL */
     uint64_t fingerprint;
+    uint64_t world; /* a hash of its failure data and zones */
     struct ha_cost cost;
     double usd_month; /* ha_cost_among: the cost among the designs of this plan */
     enum ha_plan_state state;
@@ -90,8 +91,9 @@ struct ha_plan {
     uint32_t above_budget; /* the cheapest that meets the SLO for more money; n: none */
     uint32_t n_limits;
     struct ha_plan_limit limit[HA_PLAN_MOST_LIMITS];
-    bool is_open;            /* none was found, but some are undecided */
-    bool is_partial;         /* stopped by a signal or the time limit */
+    bool is_hopeless; /* the causes that stop any design miss the SLO by themselves */
+    bool is_open;     /* none was found, but some are undecided */
+    bool is_partial;  /* stopped by a signal or the time limit */
     struct ha_variant probe; /* the design as it is, on which fixes are tried */
     double told_apart;       /* ratio of downtimes from which two designs differ */
     struct sim_arena arena;  /* owns everything above but targets and results */

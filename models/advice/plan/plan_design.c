@@ -14,7 +14,10 @@
 #include "models/advice/plan/plan_internal.h"
 
 #define MOST_LOOKS 5
-#define MOST_WORK  12e6 /* events of plain simulation in one look: 8 CPU seconds */
+/* At the usual precision, a design whose estimate does not settle ends with these. */
+#define GLANCE_EVENTS  300000
+#define PRECISE_EVENTS 1000000
+#define MOST_WORK      12e6 /* events of plain simulation in one look: 8 CPU seconds */
 
 int ha_plan_make(struct ha_plan *plan, const struct ha_variant *variant,
                  bool with_fixes, struct ha_plan_design *out, struct sim_err *err)
@@ -42,6 +45,7 @@ int ha_plan_make(struct ha_plan *plan, const struct ha_variant *variant,
     out->note = ha_quota_raised_note(&design, &plan->arena);
     out->cost = ha_cost_of(&design);
     out->fingerprint = ha_fingerprint_design(&design);
+    out->world = ha_plan_world_of(&design);
     out->is_commercial = ha_store_needs_license(design.vcluster.store);
     ha_design_release(&design);
     return 0;
@@ -128,6 +132,23 @@ static enum ha_verdict judge_all(struct ha_plan *plan, struct ha_plan_design *de
     return ha_verdict_of_all(slo, ha_judge(&demand, &evidence).all);
 }
 
+static int simulate(struct ha_runner *runner, struct ha_variant *variant,
+                    enum ha_plan_goal goal, struct sim_err *err)
+{
+    const uint64_t asked = runner->study.max_events;
+    const uint64_t most = goal == HA_PLAN_GLANCE      ? GLANCE_EVENTS
+                          : goal == HA_PLAN_PRECISION ? PRECISE_EVENTS
+                                                      : asked;
+
+    if (most < asked && !runner->slo.goes_on && !ha_runner_is_fixed(runner)) {
+        runner->study.max_events = most;
+    }
+    const int rc = ha_runner_simulate(runner, variant, 1, err);
+
+    runner->study.max_events = asked;
+    return rc;
+}
+
 int ha_plan_look(struct ha_plan *plan, struct ha_plan_design *design,
                  enum ha_plan_goal goal, struct sim_err *err)
 {
@@ -140,7 +161,7 @@ int ha_plan_look(struct ha_plan *plan, struct ha_plan_design *design,
 
     runner->policy = policy_for(plan, goal);
     if (!ha_runner_is_over(runner)) {
-        rc = ha_runner_simulate(runner, v, 1, err);
+        rc = simulate(runner, v, goal, err);
     }
     if (rc == -(int)SIM_ERR_INTERRUPTED || v->answer.is_stopped) {
         plan->is_partial = true;

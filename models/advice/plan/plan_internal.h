@@ -41,6 +41,17 @@ bool ha_plan_design_survives(const struct ha_plan *plan, struct ha_plan_design *
  * be simulated afterwards. Errors: as ha_advice_find. */
 int ha_plan_advise(struct ha_plan *plan, struct sim_err *err);
 
+/* Returns the `world` of a design. */
+uint64_t ha_plan_world_of(const struct ha_design *design);
+
+/* Sets plan->is_hopeless, after a look at the design as it is.
+ * Errors: SIM_ERR_MEMORY. */
+int ha_plan_ask_shared(struct ha_plan *plan, struct sim_err *err);
+
+/* Do the shared causes and the cheaper designs show that this one can be neither listed
+ * nor advised? */
+bool ha_plan_is_needless(struct ha_plan *plan, uint32_t design);
+
 /* Finds out which limits keep the best design from the SLO. */
 int ha_plan_find_limits(struct ha_plan *plan, struct sim_err *err);
 

@@ -9,6 +9,8 @@
  *   3. Does it meet the SLO? This is a question about one probability, the share of
  *      years within the SLO (models/analysis/slo.h).
  *
+ * shared_floor.c says which designs need no answer at all.
+ *
  * Indifference zone. Designs whose downtimes differ by less than `told_apart` count as
  * equal, and the cheaper one is taken.
  */
@@ -59,7 +61,8 @@ static int compare_with_list(struct ha_plan *plan, uint32_t i, bool *is_better,
     const uint32_t last = plan->found[plan->n_found - 1];
     int rc = 0;
 
-    if (compare(plan, last, i) == SIM_VERDICT_NONE_SHOWN) {
+    if (compare(plan, last, i) == SIM_VERDICT_NONE_SHOWN &&
+        !plan->design[i].variant.answer.result.is_partial) {
         rc = sharpen(plan, last, err);
         rc = rc == 0 ? sharpen(plan, i, err) : rc;
     }
@@ -257,12 +260,13 @@ int ha_plan_search(struct ha_plan *plan, struct sim_err *err)
     plan->above_budget = plan->n;
     plan->open_source = plan->sturdy = plan->n;
     rc = ha_plan_look(plan, &plan->design[plan->base], HA_PLAN_GLANCE, err);
+    rc = rc == 0 ? ha_plan_ask_shared(plan, err) : rc;
     for (uint32_t i = 0; i < plan->n && rc == 0 && !is_enough(plan, i); i++) {
         if (ha_runner_is_over(&plan->runner)) {
             plan->is_partial = true;
             break;
         }
-        rc = try_design(plan, i, err);
+        rc = ha_plan_is_needless(plan, i) ? 0 : try_design(plan, i, err);
     }
     for (uint32_t i = 0; i < plan->n; i++) {
         if (plan->design[i].state != HA_PLAN_REFUSED) {

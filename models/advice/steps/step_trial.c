@@ -8,7 +8,8 @@
 #include "models/text/estimate_text.h"
 #include "models/advice/steps/path_internal.h"
 
-#define MOST_ROUNDS 3 /* of fixes that other fixes call for */
+#define MOST_KEPT   16 /* designs with samples */
+#define MOST_ROUNDS 3  /* of fixes that other fixes call for */
 /* A downtime that subtraction gives less precisely than this is simulated. */
 #define VAGUE_LEVEL 0.08
 
@@ -444,10 +445,17 @@ struct sim_estimate ha_estimate_plus(struct sim_estimate a, struct sim_estimate 
         a, (struct sim_estimate){-b.value, -b.high, -b.low, b.is_known});
 }
 
-/* The path does not come back to the designs that it has tried and not taken. */
+/* A path hardly comes back to the designs that it has tried and not taken. A plan does,
+ * so the samples of a few designs are kept. */
 static void release_tried(const struct ha_path *p)
 {
-    for (const struct ha_step *step = p->open; step != NULL; step = step->next) {
+    uint32_t n = 0;
+
+    for (const struct ha_waypoint *w = p->all->last; w != NULL; w = w->next) {
+        n += w->variant.samples != NULL;
+    }
+    for (const struct ha_step *step = p->open; step != NULL && n > MOST_KEPT;
+         step = step->next) {
         struct ha_waypoint *tried = step->to != NULL ? step->to->twin : p->here->twin;
 
         if (tried != p->here->twin && tried != p->start->twin) {
