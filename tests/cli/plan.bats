@@ -128,3 +128,11 @@ EOF
     nines plan $stress --slo 99.9
     expect_code 2
 }
+
+@test "if the shared causes miss the SLO, only designs that could be advised are simulated" {
+    mark_statistics
+    nines plan $design --slo 99.99 --vary replicas=1,3,5,7 -o json -j 1
+    expect_code 3
+    jq -e '[.designs[].change | select(test("replicas: [157]"))] == [] and .n_designs > .n_simulated and
+        .advice.design == "3 replicas" and .limits[0].is_binding' "$BATS_TEST_TMPDIR/out"
+}

@@ -185,3 +185,10 @@ chain() {
     ask run chain.yaml -f "$OLDPWD/configs/hosts/only-node-crashes.yaml" --set workloads.s3.needs=2
     is '[.advice.steps[] | select(.rule == "replicas" and .advised) | .title] == ["run 3 replicas of s3"]'
 }
+
+@test "the choice names the guess that moves the difference, not one that hits both designs" {
+    mark_statistics
+    ask compare two-rooms.yaml --replicas 3,5 --precision 5%
+    is '.advice | .design == "5 nodes" and .changes_with == {input: "zone.major.node_frac", end: "high", design: "3 nodes"}'
+    [[ ${out//$'\n'/ } == *"(zone.major.node_frac): at the high end of that range, take 3 nodes."* ]]
+}

@@ -120,7 +120,8 @@ bool ha_plan_is_needless(struct ha_plan *plan, uint32_t i)
     struct ha_plan_design *d = &plan->design[i];
     const uint64_t world = plan->design[plan->base].world;
 
-    if (i == plan->base || i == plan->fixed || d->world != world) {
+    if (i == plan->base || i == plan->fixed || d->world != world ||
+        ha_runner_is_fixed(&plan->runner)) {
         return false;
     }
     for (uint32_t k = 0; plan->design[k].usd_month + HA_LEAST_USD <= d->usd_month;
