@@ -3,8 +3,8 @@
  * What the causes that stop any design leave for a search to do.
  *
  * No design has less downtime than they cause. So once a design is near that floor, no
- * dearer one is worth its price. And if they alone miss the SLO, no design meets it: the
- * search then only has to find the design to advise.
+ * dearer one is worth its price. And if they alone miss the SLO, no design meets it:
+ * the search then only has to find the design to advise.
  *
  * Both hold only for designs with the failure data and the zones of the present one.
  */
