@@ -6,6 +6,7 @@
 
 #include "models/design/object_keys.h"
 #include "models/lint/document_target.h"
+#include "models/readers/folder.h"
 #include "models/readers/known_kinds.h"
 #include "models/text/file.h"
 #include "models/text/source_line.h"
@@ -194,12 +195,53 @@ static int apply_all(struct ha_fixed_texts *t, const struct ha_lint *lint,
     return rc;
 }
 
-int ha_fixes_apply(struct ha_fixed_texts *t, const struct ha_fixes *fixes,
+/* Puts the files of each folder in its place. A change of a folder that nobody deploys
+ * as it is could go to the wrong file. */
+static int list_files(struct sim_arena *arena, struct ha_fixes *fixes,
+                      struct sim_err *err)
+{
+    const char **all = NULL;
+    uint32_t n_all = 0;
+    int rc = 0;
+
+    for (uint32_t i = 0; rc == 0 && i < fixes->n_files; i++) {
+        const struct ha_folder *folder = NULL;
+
+        rc = ha_is_folder(fixes->file[i]) ? ha_folder_read(fixes->file[i], &folder, err)
+                                          : 0;
+
+        const uint32_t n = folder != NULL ? folder->files->n : 1;
+        const char **more = sim_arena_calloc(arena, n_all + n + 1, sizeof(*more));
+
+        for (uint32_t k = 0; k < n_all + n; k++) {
+            more[k] = k < n_all        ? all[k]
+                      : folder != NULL ? folder->files->item[k - n_all]->written
+                                       : fixes->file[i];
+        }
+        all = more;
+        n_all += n;
+        fixes->is_sliced = fixes->is_sliced || folder != NULL;
+    }
+    const struct ha_folder_fault *fault =
+        ha_folders_fault(fixes->n_files, fixes->file, true);
+
+    if (rc == 0 && fault != NULL) {
+        *err = fault->err;
+        rc = -(int)SIM_ERR_INPUT;
+    }
+    fixes->n_files = n_all;
+    fixes->file = all;
+    return rc;
+}
+
+int ha_fixes_apply(struct ha_fixed_texts *t, const struct ha_fixes *given,
                    struct sim_err *err)
 {
-    struct sim_arena *arena = fixes->lint[0]->arena;
+    struct sim_arena *arena = given->lint[0]->arena;
+    struct ha_fixes own = *given;
+    const struct ha_fixes *fixes = &own;
+    int rc = list_files(arena, &own, err);
     const uint32_t n = fixes->n_files;
-    int rc = 0;
 
     *t = (struct ha_fixed_texts){
         .arena = arena,

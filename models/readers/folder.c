@@ -398,3 +398,21 @@ int ha_folder_read(const char *path, const struct ha_folder **out, struct sim_er
     *out = &k->folder;
     return 0;
 }
+
+const struct ha_folder_fault *ha_folders_fault(uint32_t n, const char *const *path,
+                                               bool only_unsure)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        const struct ha_folder *folder = NULL;
+
+        if (!ha_is_folder(path[i]) || ha_folder_read(path[i], &folder, NULL) != 0) {
+            continue;
+        }
+        for (const struct ha_folder_fault *f = folder->fault; f != NULL; f = f->next) {
+            if (f->is_unsure || !only_unsure) {
+                return f;
+            }
+        }
+    }
+    return NULL;
+}

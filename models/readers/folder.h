@@ -26,6 +26,11 @@ bool ha_is_folder(const char *path);
  * if it cannot be listed; all others are its faults. */
 int ha_folder_read(const char *path, const struct ha_folder **out, struct sim_err *err);
 
+/* The first fault of the folders among these paths, or NULL. With `only_unsure`, a file
+ * that cannot be read does not count. */
+const struct ha_folder_fault *ha_folders_fault(uint32_t n, const char *const *path,
+                                               bool only_unsure);
+
 /* Is it of a kind that never changes an answer, such as an Event or a Role? */
 bool ha_is_unused_object(const struct ha_yaml *object);
 

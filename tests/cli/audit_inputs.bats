@@ -110,6 +110,8 @@ rows() {
     out_has "repo/a.yaml:"
     nines trace "$BATS_TEST_TMPDIR/repo" --lose zone=a
     expect_code 0
+    nines lint "$BATS_TEST_TMPDIR/repo" --no-price --write
+    grep 'replicas: 2' "$BATS_TEST_TMPDIR/repo/a.yaml"
 }
 
 @test "cluster-info dump is read, with its logs, also when it is large" {
