@@ -36,6 +36,22 @@ static const struct ha_dependency *next_of(const struct ha_design *design,
     return d;
 }
 
+/* Has an earlier service the same needs, as the headless Service of a workload has? */
+static bool is_twin(const struct ha_design *design, const struct ha_service *s)
+{
+    bool is = false;
+
+    for (const struct ha_service *other = design->service; other < s && !is; other++) {
+        is = other->n_needs == s->n_needs;
+        for (uint32_t i = 0; is && i < s->n_needs; i++) {
+            is = other->need[i].kind == s->need[i].kind &&
+                 (s->need[i].name == NULL ||
+                  strcmp(other->need[i].name, s->need[i].name) == 0);
+        }
+    }
+    return is;
+}
+
 static const char *evidence_words(struct sim_arena *arena,
                                   const struct ha_dependency *d)
 {
@@ -176,7 +192,7 @@ static void describe_needs(FILE *out, struct sim_arena *arena, struct ha_yaml *a
         if (d->why_not == NULL) {
             fprintf(out, "#   %s: by %s\n", d->need, evidence_words(arena, d));
             ha_yaml_append(arena, list, ha_yaml_new_scalar(arena, d->need, false));
-        } else {
+        } else if (!is_twin(design, s)) {
             fprintf(out, "#   not %s, despite %s: %s\n", d->need,
                     evidence_words(arena, d), d->why_not);
         }
@@ -235,7 +251,8 @@ static void add_evidence(struct cli_document *doc, const struct ha_design *desig
     for (uint32_t i = 0; i < design->n_services; i++) {
         const char *name = design->service[i].name;
 
-        for (const struct ha_dependency *d = next_of(design, name, NULL); d != NULL;
+        for (const struct ha_dependency *d = next_of(design, name, NULL);
+             d != NULL && !is_twin(design, &design->service[i]);
              d = next_of(design, name, d)) {
             if (!has_table) {
                 cli_table(doc, "SERVICE", "NAMES", "IN", "NEEDED")->has_long_texts =

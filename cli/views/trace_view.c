@@ -52,6 +52,10 @@ void cli_add_subject(struct cli_document *doc, const struct cli_drill_subject *s
                                  subject->other_words));
         doc->last->is_folded = true;
     }
+    if (reading != NULL && reading->choice != NULL) {
+        cli_below(doc, "%s", reading->choice);
+        doc->last->is_folded = true;
+    }
     cli_add_target(doc, subject->target);
 }
 

@@ -8,6 +8,7 @@ recognise: {marks: [cnpg.io/podRole=instance]}
 behaviour: leader
 traits: [holdsState, anyPodServes]
 releases: true
+restarts: {unless: [primaryUpdateMethod=switchover]} # api/v1/cluster_types.go
 needs:
   if: {marks: [synchronous.number=], unless: [dataDurability=preferred]}
   setting: [synchronous.number=]
@@ -22,7 +23,7 @@ operator:
     fields:
       act: >-
         instances resources storage.size storage.storageClass storage.pvcTemplate
-        topologySpreadConstraints priorityClassName enablePDB
+        topologySpreadConstraints priorityClassName enablePDB primaryUpdateMethod
         affinity.enablePodAntiAffinity affinity.topologyKey affinity.podAntiAffinityType
         affinity.nodeSelector affinity.nodeAffinity affinity.tolerations
         affinity.additionalPodAffinity
@@ -35,12 +36,14 @@ operator:
         storage.resizeInUseVolumes postgresql.parameters postgresql.pg_* postgresql.ldap
         postgresql.shared_preload_libraries postgresql.synchronous.method
       notSimulated: >-
-        failoverDelay=0 primaryUpdateStrategy=unsupervised primaryUpdateMethod=switchover
+        failoverDelay=0 primaryUpdateStrategy=unsupervised
     objects:
       - kind: StatefulSet
         metadata: {name: $(metadata.name)}
         nines:
-          settings: {synchronous: $(spec.postgresql.synchronous)}
+          settings:
+            synchronous: $(spec.postgresql.synchronous)
+            primaryUpdateMethod: $(spec.primaryUpdateMethod)
           keys:
             replicas: $key(spec.instances)
             scheduling: $key(spec)
@@ -49,9 +52,17 @@ operator:
         spec:
           replicas: $(spec.instances|=1)
           podManagementPolicy: Parallel
+          selector:
+            matchLabels: &labels {cnpg.io/cluster: $(metadata.name), cnpg.io/podRole: instance}
           template:
             metadata:
-              labels: &labels {cnpg.io/cluster: $(metadata.name), cnpg.io/podRole: instance}
+              labels:
+                <<: *labels
+                $with: spec.inheritedMetadata.labels
+                app.kubernetes.io/name: postgresql
+                app.kubernetes.io/instance: $(metadata.name)
+                app.kubernetes.io/component: database
+                app.kubernetes.io/managed-by: cloudnative-pg
             spec:
               containers:
                 - {name: postgres, image: postgresql, resources: $(spec.resources),
@@ -89,7 +100,15 @@ operator:
         spec: {selector: {<<: *labels, cnpg.io/instanceRole: replica}}
       - kind: Service
         metadata: {name: $(metadata.name)-r}
+        nines: {addresses: [$(metadata.name)-any]}
         spec: {selector: *labels}
+      # pkg/specs/secrets.go. Only the keys that have an address.
+      - kind: Secret
+        metadata: {name: $(metadata.name)-app}
+        stringData: &addresses
+          {host: &primary "$(metadata.name)-rw:5432", pgpass: *primary, uri: *primary,
+           jdbc-uri: *primary, fqdn-uri: *primary, fqdn-jdbc-uri: *primary}
+      - {kind: Secret, metadata: {name: $(metadata.name)-superuser}, stringData: *addresses}
       - $if: spec.enablePDB|=true
         kind: PodDisruptionBudget
         metadata: {name: $(metadata.name)}
@@ -97,3 +116,30 @@ operator:
           selector: {matchLabels: *labels}
           minAvailable: {$if: spec.instances|=1 is 1, $value: 1}
           maxUnavailable: {$unless: spec.instances|=1 is 1, $value: 1}
+  # docs/src/connection_pooling.md
+  - group: postgresql.cnpg.io
+    kind: Pooler
+    fields:
+      act: cluster instances type template:PodTemplate deploymentStrategy
+      harmless: pgbouncer monitoring serviceTemplate
+    objects:
+      - kind: Deployment
+        metadata: {name: $(metadata.name)}
+        nines:
+          product: pooler
+          keys: {replicas: $key(spec.instances)}
+        spec:
+          replicas: $(spec.instances|=1)
+          strategy: $(spec.deploymentStrategy)
+          selector: {matchLabels: &pooler {cnpg.io/poolerName: $(metadata.name)}}
+          template:
+            $with: spec.template
+            metadata:
+              labels: {<<: *pooler, cnpg.io/cluster: $(spec.cluster.name), cnpg.io/podRole: pooler}
+            spec:
+              containers:
+                - name: pgbouncer
+                  image: pgbouncer
+                  env: [{name: DATABASE_HOST, value: $(spec.cluster.name)-$(spec.type|=rw)}]
+                  readinessProbe: {timeoutSeconds: 5}
+      - {kind: Service, metadata: {name: $(metadata.name)}, spec: {selector: *pooler}}

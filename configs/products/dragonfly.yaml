@@ -22,8 +22,8 @@ operator:
       harmless: >-
         image imagePullPolicy imagePullSecrets args env aclFromSecret annotations labels
         authentication tlsSecretRef memcachedPort containerSecurityContext podSecurityContext
-        serviceAccountName skipFSGroup ownedObjectsMetadata networkPolicyEnabled snapshot.cron
-        snapshot.dir snapshot.enableOnMasterOnly serviceSpec.annotations serviceSpec.labels
+        serviceAccountName podMetadata skipFSGroup ownedObjectsMetadata networkPolicyEnabled
+        snapshot.cron snapshot.dir snapshot.enableOnMasterOnly serviceSpec.annotations serviceSpec.labels
     objects:
       - kind: StatefulSet
         metadata: {name: $(metadata.name)}
@@ -40,7 +40,7 @@ operator:
               app.kubernetes.io/name: dragonfly
               app.kubernetes.io/part-of: dragonfly
           template:
-            metadata: {labels: *labels}
+            metadata: {labels: {<<: *labels, $with: spec.podMetadata.labels|spec.labels}}
             spec:
               containers:
                 - name: dragonfly

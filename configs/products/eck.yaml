@@ -31,12 +31,29 @@ operator:
         spec:
           replicas: $(item.count|=0)
           podManagementPolicy: Parallel
+          selector:
+            matchLabels: &set
+              elasticsearch.k8s.elastic.co/cluster-name: $(metadata.name)
+              elasticsearch.k8s.elastic.co/statefulset-name: $(metadata.name)-es-$(item.name)
           template:
             $with: item.podTemplate
             metadata:
-              labels: &set
-                elasticsearch.k8s.elastic.co/cluster-name: $(metadata.name)
-                elasticsearch.k8s.elastic.co/statefulset-name: $(metadata.name)-es-$(item.name)
+              labels: # pkg/controller/elasticsearch/label/label.go
+                <<: *set
+                common.k8s.elastic.co/type: elasticsearch
+                elasticsearch.k8s.elastic.co/version: $(spec.version)
+                elasticsearch.k8s.elastic.co/node-master: &master
+                  $if: item.config.node.roles|=master is master
+                  $unless: item.config.node.master is false
+                  $value: "true"
+                elasticsearch.k8s.elastic.co/node-data: &data
+                  $if: item.config.node.roles|=data is data*
+                  $unless: item.config.node.data is false
+                  $value: "true"
+                elasticsearch.k8s.elastic.co/node-ingest: &ingest
+                  $if: item.config.node.roles|=ingest is ingest
+                  $unless: item.config.node.ingest is false
+                  $value: "true"
             spec:
               terminationGracePeriodSeconds: 180
               containers:
@@ -66,11 +83,24 @@ operator:
                 spec: {resources: {requests: {storage: 1Gi}}}
       - kind: Service
         metadata: {name: $(metadata.name)-es-http}
+        nines: {addresses: [$(metadata.name)-es-]} # internal-http, transport, a node set
         spec: {selector: *cluster}
-      - $unless: spec.podDisruptionBudget
+      # pdb/reconcile_default.go: among several nodes, the only master, data or ingest node
+      # must stay. The first budget that is made counts.
+      - &usual
+        $total: &nodes {$each: spec.nodeSets, add: item.count}
+        $if: total is 1
+        $unless: spec.podDisruptionBudget
         kind: PodDisruptionBudget
         metadata: {name: $(metadata.name)-es-default}
         spec: {maxUnavailable: 1, selector: {matchLabels: *cluster}}
+      - &blocking
+        <<: *usual
+        $total: {<<: [*nodes, *master]}
+        spec: {maxUnavailable: 0, selector: {matchLabels: *cluster}}
+      - {<<: *blocking, $total: {<<: [*nodes, *data]}}
+      - {<<: *blocking, $total: {<<: [*nodes, *ingest]}}
+      - {<<: *usual, $if: []}
       - $if: spec.podDisruptionBudget.spec
         kind: PodDisruptionBudget
         metadata: {name: $(metadata.name)-es-default}

@@ -51,4 +51,15 @@ operator:
         spec: {replicas: $(spec.arbiters), template: *pod}
       - kind: Service
         metadata: {name: $(metadata.name)-svc}
+        nines: {addresses: [$(spec.statefulSet.spec.serviceName)]}
         spec: {clusterIP: None, selector: *labels}
+      # controllers/mongodb_users.go. Only the keys that have an address.
+      - $each: spec.users
+        kind: Secret
+        metadata:
+          name:
+            $or: item.connectionStringSecretName
+            $value: $(metadata.name)-$(item.db|=admin)-$(item.name)
+        stringData:
+          connectionString.standard: &address "$(metadata.name)-svc:27017"
+          connectionString.standardSrv: *address

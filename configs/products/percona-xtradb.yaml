@@ -39,12 +39,17 @@ operator:
           replicas: $(item.size)
           # The operator recovers a cluster that has lost all pods (pxc.autoRecovery).
           podManagementPolicy: Parallel
+          selector:
+            matchLabels: &labels
+              app.kubernetes.io/name: percona-xtradb-cluster
+              app.kubernetes.io/instance: $(metadata.name)
+              app.kubernetes.io/component: $(itemName)
           template:
             metadata:
-              labels: &labels
-                app.kubernetes.io/name: percona-xtradb-cluster
-                app.kubernetes.io/instance: $(metadata.name)
-                app.kubernetes.io/component: $(itemName)
+              labels:
+                <<: *labels
+                app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
+                app.kubernetes.io/part-of: percona-xtradb-cluster
             spec:
               containers:
                 - name: $(itemName)
@@ -76,6 +81,7 @@ operator:
         $unless: item.enabled is false
         kind: Service
         metadata: {name: $(metadata.name)-$(itemName)}
+        nines: {addresses: [$(metadata.name)-$(itemName)-]} # replicas, unready
         spec: {selector: *labels}
       - $each: [spec.pxc, spec.haproxy, spec.proxysql]
         $unless: item.enabled is false

@@ -47,6 +47,7 @@ operator:
                 prometheus: $(metadata.name)
                 app.kubernetes.io/name: prometheus
                 app.kubernetes.io/instance: $(metadata.name)
+                app.kubernetes.io/managed-by: prometheus-operator
                 operator.prometheus.io/name: $(metadata.name)
                 operator.prometheus.io/shard: $(item)
             spec:
@@ -84,6 +85,7 @@ operator:
                 $with: spec.podMetadata.labels
                 alertmanager: $(metadata.name)
                 app.kubernetes.io/name: alertmanager
+                app.kubernetes.io/managed-by: prometheus-operator
                 app.kubernetes.io/instance: $(metadata.name)
             spec:
               <<: *placement

@@ -49,7 +49,8 @@ operator:
               affinity: $(spec.affinity)
               tolerations: $(spec.tolerations)
               topologySpreadConstraints:
-                - {maxSkew: 1, topologyKey: topology.kubernetes.io/zone,
+                - {$unless: metadata.annotations.rabbitmq.com/disable-default-topology-spread-constraints is true,
+                   maxSkew: 1, topologyKey: topology.kubernetes.io/zone,
                    whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: *labels}}
           volumeClaimTemplates:
             - $unless: [spec.persistence.storage is 0, spec.persistence.storage is 0Gi]
@@ -63,3 +64,7 @@ operator:
       - kind: Service
         metadata: {name: $(metadata.name)-nodes}
         spec: {clusterIP: None, selector: *labels}
+      # internal/resource/default_user_secret.go. Only the keys that have an address.
+      - kind: Secret
+        metadata: {name: $(metadata.name)-default-user}
+        stringData: {host: &address "$(metadata.name):5672", connection_string: *address}

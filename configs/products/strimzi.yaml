@@ -34,6 +34,8 @@ operator:
         spec:
           replicas: $(spec.replicas)
           podManagementPolicy: Parallel
+          selector:
+            matchLabels: {strimzi.io/cluster: $(parent.metadata.name), strimzi.io/pool-name: $(metadata.name)}
           template:
             metadata:
               labels:
@@ -47,6 +49,8 @@ operator:
                 strimzi.io/controller-role: {$if: spec.roles is controller, $value: "true"}
                 app.kubernetes.io/name: kafka
                 app.kubernetes.io/instance: $(parent.metadata.name)
+                app.kubernetes.io/part-of: strimzi-$(parent.metadata.name)
+                app.kubernetes.io/managed-by: strimzi-cluster-operator
             spec:
               $with: spec.template.pod|parent.spec.kafka.template.pod
               containers:
@@ -89,12 +93,25 @@ operator:
         spec:
           replicas: $(spec.kafka.replicas)
           podManagementPolicy: Parallel
+          selector:
+            matchLabels:
+              strimzi.io/cluster: $(metadata.name)
+              strimzi.io/name: $(metadata.name)-kafka
           template:
             metadata:
               labels:
+                <<: &common
+                  strimzi.io/kind: Kafka
+                  app.kubernetes.io/instance: $(metadata.name)
+                  app.kubernetes.io/part-of: strimzi-$(metadata.name)
+                  app.kubernetes.io/managed-by: strimzi-cluster-operator
+                $with: spec.kafka.template.pod.metadata.labels
                 strimzi.io/cluster: $(metadata.name)
                 strimzi.io/name: $(metadata.name)-kafka
                 strimzi.io/broker-role: "true"
+                strimzi.io/component-type: kafka
+                strimzi.io/pool-name: kafka
+                app.kubernetes.io/name: kafka
             spec:
               $with: spec.kafka.template.pod
               containers:
@@ -122,11 +139,17 @@ operator:
         spec:
           replicas: $(spec.zookeeper.replicas)
           podManagementPolicy: Parallel
+          selector:
+            matchLabels: &zookeeper
+              strimzi.io/cluster: $(metadata.name)
+              strimzi.io/name: $(metadata.name)-zookeeper
           template:
             metadata:
-              labels: &zookeeper
-                strimzi.io/cluster: $(metadata.name)
-                strimzi.io/name: $(metadata.name)-zookeeper
+              labels:
+                <<: [*zookeeper, *common]
+                $with: spec.zookeeper.template.pod.metadata.labels
+                strimzi.io/component-type: zookeeper
+                app.kubernetes.io/name: zookeeper
             spec:
               $with: spec.zookeeper.template.pod
               containers:
@@ -145,6 +168,8 @@ operator:
       - $if: child|spec.kafka.replicas
         kind: Service
         metadata: {name: $(metadata.name)-kafka-bootstrap}
+        nines:
+          addresses: [$(metadata.name)-kafka-external-bootstrap, $(metadata.name)-kafka-tls-bootstrap]
         spec:
           selector: {strimzi.io/name: $(metadata.name)-kafka, strimzi.io/broker-role: "true"}
       - $if: child|spec.kafka.replicas

@@ -13,16 +13,15 @@ operator:
       act: >-
         numberOfInstances resources volume.size volume.storageClass nodeAffinity tolerations
         topologySpreadConstraints podPriorityClassName patroni.ttl patroni.failsafe_mode
-        patroni.synchronous_*
+        patroni.synchronous_* enableConnectionPooler enableReplicaConnectionPooler
+        connectionPooler
       harmless: >-
         teamId users* databases preparedDatabases postgresql dockerImage env tls clone
         allowedSourceRanges enableLogicalBackup logicalBackup* podAnnotations spilo*
         serviceAnnotations enableShmVolume maintenanceWindows enableMasterLoadBalancer
         enableReplicaLoadBalancer enableMasterPoolerLoadBalancer initContainers
         enableReplicaPoolerLoadBalancer additionalVolumes patroni.initdb patroni.pg_hba patroni.slots
-      notSimulated: >-
-        patroni.loop_wait=10 patroni.retry_timeout=10 enableConnectionPooler=false
-        enableReplicaConnectionPooler=false
+      notSimulated: patroni.loop_wait=10 patroni.retry_timeout=10
     objects:
       - kind: StatefulSet
         metadata: {name: $(metadata.name)}
@@ -35,9 +34,10 @@ operator:
             storageClass: $key(spec.volume.storageClass)
         spec:
           replicas: $(spec.numberOfInstances)
+          selector: {matchLabels: &labels {application: spilo, cluster-name: $(metadata.name)}}
           template:
             metadata:
-              labels: &labels {application: spilo, cluster-name: $(metadata.name)}
+              labels: {<<: *labels, team: $(spec.teamId)}
             spec:
               containers:
                 - name: postgres
@@ -56,6 +56,7 @@ operator:
                 resources: {requests: {storage: $(spec.volume.size)}}
       - kind: Service
         metadata: {name: $(metadata.name)}
+        nines: {addresses: [$(metadata.name)-pooler]} # if the resource orders no pooler
         spec: {selector: {<<: *labels, spilo-role: master}}
       - kind: Service
         metadata: {name: $(metadata.name)-repl}
@@ -63,3 +64,29 @@ operator:
       - kind: PodDisruptionBudget
         metadata: {name: postgres-$(metadata.name)-pdb}
         spec: {minAvailable: 1, selector: {matchLabels: *labels}}
+      # pkg/cluster/connection_pooler.go
+      - &pooler
+        $if: &pools spec.enableConnectionPooler|spec.connectionPooler
+        kind: Deployment
+        metadata: {name: $(metadata.name)-pooler}
+        nines: {product: pooler, keys: {replicas: $key(spec.connectionPooler.numberOfInstances)}}
+        spec:
+          replicas: &poolers $(spec.connectionPooler.numberOfInstances|=2)
+          template:
+            metadata: {labels: &first {connection-pooler: $(metadata.name)-pooler}}
+            spec:
+              containers:
+                - &bouncer {name: connection-pooler, image: pgbouncer,
+                   resources: $(spec.connectionPooler.resources),
+                   env: [{name: PGHOST, value: $(metadata.name)}]}
+      - {$if: *pools, kind: Service, metadata: {name: $(metadata.name)-pooler}, spec: {selector: *first}}
+      - <<: *pooler
+        $if: spec.enableReplicaConnectionPooler
+        metadata: {name: $(metadata.name)-pooler-repl}
+        spec:
+          replicas: *poolers
+          template:
+            metadata: {labels: &second {connection-pooler: $(metadata.name)-pooler-repl}}
+            spec: {containers: [{<<: *bouncer, env: [{name: PGHOST, value: $(metadata.name)-repl}]}]}
+      - {$if: spec.enableReplicaConnectionPooler, kind: Service,
+         metadata: {name: $(metadata.name)-pooler-repl}, spec: {selector: *second}}

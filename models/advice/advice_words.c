@@ -516,9 +516,12 @@ static const char *unread(struct ha_advice *a)
         return TEXT("As written, %s. Figures and verdicts hold only after that fix.",
                     f->why);
     }
-    return reading != NULL && reading->unread != NULL
-               ? TEXT("The downtime is too low: %s.", reading->unread)
-               : NULL;
+    if (reading != NULL && reading->unread != NULL) {
+        return TEXT("The downtime is too low: %s.%s%s", reading->unread,
+                    reading->choice != NULL ? " " : "",
+                    reading->choice != NULL ? reading->choice : "");
+    }
+    return reading != NULL ? reading->choice : NULL;
 }
 
 void ha_advice_put_in_words(struct ha_advice *a)

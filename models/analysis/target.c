@@ -237,10 +237,11 @@ static const char *assumptions(struct ha_target *target)
                         "no vCluster values given: the chart's defaults are assumed");
     }
     note = note_host(target, note);
-    /* The first class is that of the provider. */
+    /* The first class is that of the provider, or one of the input. */
     for (uint32_t i = 1;
          host->class_source == HA_CLASSES_ASSUMED && i < host->n_classes; i++) {
-        if (host->storage_class[i].provisioner == HA_STORAGE_LOCAL) {
+        if (host->storage_class[i].provisioner == HA_STORAGE_LOCAL ||
+            host->storage_class[i].object->place.line > 0) {
             continue;
         }
         note = add_note(target, note,

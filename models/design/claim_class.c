@@ -74,8 +74,11 @@ int ha_host_class_of_claim(struct sim_arena *arena, struct ha_host *host,
             return 0;
         }
     }
-    if (name[0] != '\0' && host->class_source == HA_CLASSES_ASSUMED) {
-        *out = ha_host_assume_class(arena, host, name);
+    if (host->class_source == HA_CLASSES_ASSUMED) {
+        *out = name[0] != '\0' ? name : "default";
+        if (ha_host_class(host, *out) == NULL) {
+            (void)ha_host_assume_class(arena, host, *out);
+        }
         return 0;
     }
     if (name[0] != '\0') {

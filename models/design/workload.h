@@ -216,6 +216,7 @@ struct ha_program {
     struct ha_lease_times lease;
     bool has_own_lock; /* the lease is not on the host's API */
     bool releases;     /* a holder that is stopped gives up the lease */
+    bool restarts;     /* but not in a roll-out: it restarts, and keeps the lease */
     uint32_t voters;   /* pods that must be up for a takeover; 0: any */
     /* copies; `failover` is its pause after a loss, and `releases` says that a clean
      * stop causes none */

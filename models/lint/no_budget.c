@@ -35,9 +35,15 @@ static void add_object(struct ha_lint *lint, const struct ha_lint_pods *pods)
     ha_lint_fix_selector(lint, pods, HA_LINT_TEXT(lint, "%s.spec.selector", key));
 }
 
+/* An unknown operator may make a budget, and the labels of its pods are unknown. */
+static bool is_guessed(const struct ha_workload *w)
+{
+    return ha_yaml_at(w->object, "nines.guessed") != NULL;
+}
+
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
-    if (pods->workload->replicas < 2 || pods->is_dns ||
+    if (pods->workload->replicas < 2 || is_guessed(pods->workload) || pods->is_dns ||
         ha_lint_budget_of(lint, pods).pdb != NULL) {
         return;
     }

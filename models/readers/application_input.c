@@ -99,9 +99,12 @@ void ha_application_adopt_pods(struct ha_layers *layers)
 
 int ha_application_expand(struct ha_layers *layers, struct sim_err *err)
 {
-    return layers->values_file == NULL || ha_application_is_inside(layers)
-               ? ha_operators_expand(layers->arena, layers->manifests, err)
-               : 0;
+    if (layers->values_file != NULL && !ha_application_is_inside(layers)) {
+        return 0;
+    }
+    const int code = ha_operators_expand(layers->arena, layers->manifests, err);
+
+    return code != 0 ? code : ha_operators_guess(layers->arena, layers->manifests, err);
 }
 
 static bool sets_values(const struct ha_design_request *request)
@@ -260,6 +263,11 @@ int ha_application_finish(struct ha_layers *layers,
     }
     if (layers->skipped != NULL) {
         ha_layers_note(layers, "not read: %s", layers->why_skipped);
+    }
+    if (layers->nodes->n == 0 && !layers->has_host &&
+        ha_yaml_get(layers->host, "storageClasses") == NULL) {
+        /* A repository has some classes, and storage systems make others. */
+        design->host.class_source = HA_CLASSES_ASSUMED;
     }
     design->values = design->user_values = overlay;
     if (request->slice != NULL && request->slice->to_fill != NULL) {

@@ -141,10 +141,18 @@ static void stopping(struct ha_world *v, uint32_t pod)
     }
 }
 
+static bool is_rolled_out(const struct ha_world *v, uint32_t pod)
+{
+    const uint8_t cause = ha_kube_pod_cause(v->k, pod);
+
+    return cause == HA_FM_ROLLOUT || cause == HA_FM_RELEASE;
+}
+
 static void stopped(struct ha_world *v, uint32_t pod, enum ha_stop how)
 {
     if (v->p->program->releases && how == HA_STOP_GRACEFUL &&
-        ha_leader_holder(v) == pod) {
+        ha_leader_holder(v) == pod &&
+        !(v->p->program->restarts && is_rolled_out(v, pod))) {
         lose_controllers(v);
         ha_lease_release(v);
     }

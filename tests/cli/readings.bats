@@ -172,3 +172,158 @@ ROWS
     linted $data/injected.yaml
     is 'all(.findings[]; .rule != "no-readiness-probe")'
 }
+
+# path DOCUMENTS WORDS: the way by which requests reach web.
+path() {
+    shown < <(one web web; echo "---"; echo "$1")
+    out_has "requests reach web through $2;"
+}
+
+@test "an ingress class is known by its controller, and guessed by its name" {
+    nines show $data/default-class.yaml -o json
+    out_has "requests reach web through an ALB;"
+    while IFS='|' read -r class controller words; do
+        path "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: i},
+ spec: {ingressClassName: $class, defaultBackend: {service: {name: web}}}}
+---
+{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: known}, spec: {controller: '$controller'}}" "$words"
+    done <<'ROWS'
+azure-alb-external||an ingress controller (assumed)
+globalbackend||an ingress controller (assumed)
+alb-internal||an ALB (assumed)
+nginx||ingress-nginx
+nginx-internal||ingress-nginx (assumed)
+known|k8s.io/ingress-nginx|ingress-nginx
+known|nginx.org/ingress-controller|an ingress controller (assumed)
+ROWS
+}
+
+@test "without a type or a class, AWS makes a Classic load balancer" {
+    balancer() {
+        echo "{apiVersion: v1, kind: Service, spec: {type: LoadBalancer, selector: {app: web}},
+ metadata: {name: web, annotations: {service.beta.kubernetes.io/aws-load-balancer-$1}}}"
+    }
+    path "$(balancer 'type: external')" "an NLB"
+    path "$(balancer 'scheme: internal')" "an NLB (assumed)"
+    path "$(balancer 'ssl-cert: x')" "a Classic load balancer (assumed)"
+    # One node of nine gets its share for five to six intervals of 10 s.
+    nines trace "$BATS_TEST_TMPDIR/app.yaml" --lose node=c3 --for 1h -o json
+    is '.measures[] | select(.name == "failed requests").value_s | . > 50 / 9 and . < 60 / 9'
+}
+
+@test "only the value enabled turns the readiness gate of AWS on" {
+    gate() {
+        nines trace $data/gate-disabled.yaml --do planned-roll-out -o json \
+            --set "Namespace/shop.metadata.labels.elbv2\\.k8s\\.aws/pod-readiness-gate-inject=$1"
+        jq '.measures[0].value_s' <<<"$out"
+    }
+    [ "$(gate disabled)" = "$(gate null)" ]
+    [ "$(gate disabled)" != 0 ]
+    [ "$(gate enabled)" = 0 ]
+}
+
+@test "the Secrets and Services that operators make lead to their pods" {
+    nines show $data/operator-secret.yaml -o json
+    needs web '["pg-rw"]'
+    while read -r sample source service; do
+        case $source in
+        */*) fields="env: [{name: X, valueFrom: {secretKeyRef: {name: ${source%/*}, key: ${source#*/}}}}]" ;;
+        *) fields=$(names X "$source:80") ;;
+        esac
+        shown -f "tests/data/operators/$sample.yaml" --service web < <(one web web "$fields")
+        needs web "[\"$service\"]" || { echo "$source"; return 1; }
+    done <<'ROWS'
+eck search-es-internal-http search-es-http
+percona books-haproxy-replicas books-haproxy
+zalando acid-users-pooler acid-users
+rabbitmq jobs-default-user/host jobs
+ROWS
+    nines show tests/data/operators/zalando.yaml -o json --set postgresql/acid-users.spec.enableConnectionPooler=true
+    needs acid-users-pooler '["acid-users"]'
+    shown -f $data/operator-labels.yaml <<<'{apiVersion: postgresql.cnpg.io/v1, kind: Pooler,
+ metadata: {name: pool, namespace: shop}, spec: {cluster: {name: pg}, instances: 2}}'
+    needs pool '["pg-rw"]'
+}
+
+@test "the pods of an operator have its labels, its budget and its spread" {
+    linted $data/operator-labels.yaml
+    is 'all(.findings[]; .rule != "wrong-selector")'
+    blocks() {
+        linted $data/one-master.yaml --rules blocked-drains --set "Elasticsearch/logs.spec.$1"
+        is "(.findings | length > 0) == $2"
+    }
+    blocks 'nodeSets[0].count=1' true
+    blocks 'nodeSets[0].count=3' false
+    blocks 'nodeSets[0].count=3,Elasticsearch/logs.spec.nodeSets[1].count=1' true
+    blocks 'nodeSets[1].count=0' false
+    scores() {
+        "$NINES" place tests/data/operators/rabbitmq.yaml -o json \
+            --set "RabbitmqCluster/jobs.metadata.annotations.rabbitmq\\.com/disable-default-topology-spread-constraints=$1"
+    }
+    [ "$(scores false)" = "$(scores null)" ]
+    [ "$(scores false)" != "$(scores true)" ]
+}
+
+@test "a resource with replicas and storage is an unknown store" {
+    nines trace $data/unknown-operator.yaml --lose zone --repeat 3
+    expect_code 0
+    out_has "workloads.orders.behaviour="
+    shown < <(one web web "$(names DB_HOST pg-primary)"
+        echo '---
+{apiVersion: example.com/v1, kind: PostgresCluster, metadata: {name: pg},
+ spec: {instances: [{name: one, replicas: 2, dataVolumeClaimSpec: {}}]}}')
+    needs web '["pg"]'
+    is '.workloads[1] | .name == "pg-one" and .replicas == 2 and .assumed'
+    nines show $data/unknown-operator.yaml -o json --replicas 5
+    is '.workloads[0].replicas == 5'
+}
+
+@test "an assumed host has the classes that the manifests name" {
+    nines run $data/class-made-later.yaml --service notes --years 2 --method crude -j 1 -v
+    expect_code 0
+    out_has 'storage class "longhorn" is taken'
+}
+
+@test "a pod that must run beside a DaemonSet is placed, in any order" {
+    nines audit $data/near-daemonset.yaml --years 2 --method crude -j 1
+    refute out_has "NOT JUDGED"
+    { sed -n '19,$p' $data/near-daemonset.yaml; echo ---; sed -n 1,17p $data/near-daemonset.yaml; } | file app.yaml
+    nines place "$BATS_TEST_TMPDIR/app.yaml"
+    expect_code 0
+    out_has "10 placed"
+}
+
+@test "the first lines say if the judged service is a guess" {
+    nines trace $data/worker-judged.yaml --lose zone --repeat 2
+    head -3 <<<"$out" | grep -q "guess that users reach jobs-web. Else add --service jobs-runner"
+    for flags in "$data/worker-judged.yaml --service jobs-web" $data/srv-address.yaml $data/operator-secret.yaml; do
+        # shellcheck disable=SC2086 # several words
+        nines trace $flags --lose zone --repeat 2
+        refute out_has "guess that users reach"
+    done
+}
+
+@test "a roll-out of CloudNativePG restarts the primary, unless it is set to switch over" {
+    down() {
+        "$NINES" trace $data/operator-labels.yaml -o json "$@" | jq '.measures[0].value_s | round'
+    }
+    [ "$(down --do planned-roll-out)" -gt 10 ]
+    [ "$(down --do planned-roll-out --set Cluster/pg.spec.primaryUpdateMethod=switchover)" -lt 6 ]
+}
+
+@test "assumed nodes have the size and the labels that the pods need, and given ones do not" {
+    nines place $data/large-pod.yaml
+    expect_code 0
+    out_has "assumed to have 8 CPUs and 32 GiB"
+    nines place $data/large-pod.yaml --set 'host.nodePools[0].count=2'
+    out_has "1 placed"
+    nines place $data/large-pod.yaml -f - <<<'{apiVersion: nines/v1, kind: Host, nodePools: [{count: 1}]}'
+    out_has "Insufficient cpu"
+    wants() {
+        pods Deployment "$1" 1 "nodeSelector: {$2}, containers: [{name: a, image: a}]"
+    }
+    { wants a 'pool: a'; wants b 'pool: b, topology.kubernetes.io/zone: eu-1'; } | file app.yaml
+    nines place "$BATS_TEST_TMPDIR/app.yaml"
+    out_has "2 placed"
+    out_has "assumed to have the labels that the pods require"
+}

@@ -364,6 +364,51 @@ static void note_choice(struct ha_app *app)
     }
 }
 
+/* The recursion visits each service once. */
+static void mark_needed(const struct ha_app *app, const struct ha_app_service *s,
+                        bool *is_seen, bool *is_needed)
+{
+    if (is_seen[s - app->service]) {
+        return;
+    }
+    is_seen[s - app->service] = true;
+    for (uint32_t i = 0; i < s->n_parts; i++) {
+        is_needed[s->part[i] - app->part] = true;
+    }
+    for (uint32_t i = 0; i < s->n_needs; i++) {
+        mark_needed(app, s->need[i], is_seen, is_needed);
+    }
+}
+
+/* The choice is a guess if users may as well reach a service that is not a part of the
+ * judged one. */
+static void note_guess(struct ha_app *app)
+{
+    struct sim_arena *arena = app->in.arena;
+    bool *is_named = sim_arena_calloc(arena, app->n_parts, sizeof(bool));
+    const char *rival[2] = {NULL, NULL};
+    uint32_t n = 0;
+
+    mark_needed(app, app->judged,
+                sim_arena_calloc(arena, app->n_services, sizeof(bool)), is_named);
+    for (uint32_t i = 0; i < app->n_services && n < 2; i++) {
+        const struct ha_app_service *s = app->ranked[i];
+
+        if (!is_named[s->part[0] - app->part] && s->reach >= app->judged->reach &&
+            (s->reach > BY_NOTHING || s->part[0]->has_service ||
+             !app->judged->part[0]->has_service)) {
+            is_named[s->part[0] - app->part] = true;
+            rival[n++] = s->name;
+        }
+    }
+    if (n > 0) {
+        app->reading->choice = sim_arena_printf(
+            arena,
+            "It is a guess that users reach %.60s. Else add --service %.60s%s%.60s.",
+            app->judged->name, rival[0], n > 1 ? ", or " : "", n > 1 ? rival[1] : "");
+    }
+}
+
 void ha_app_choose_service(struct ha_app *app)
 {
     bool *seen = sim_arena_calloc(app->in.arena, app->n_services, sizeof(bool));
@@ -386,4 +431,7 @@ void ha_app_choose_service(struct ha_app *app)
         }
     }
     note_choice(app);
+    if (app->varied == NULL && app->request->slice == NULL) {
+        note_guess(app);
+    }
 }

@@ -187,26 +187,48 @@ static void look_for_resource(const struct search *s, const char *space,
     }
 }
 
+/* A further name of a Service that ends in "-" stands for all names that begin so,
+ * unless the input has a Service of that name. */
+static struct ha_app_service *find_address(const struct search *s, const char *space,
+                                           struct ha_piece name)
+{
+    const struct ha_app *app = s->app;
+    const int length = (int)(name.length < HA_MOST_HOST_KEY ? name.length : 0);
+
+    for (int n = length; n > 0; n--) {
+        if (n == length || name.text[n - 1] == '-') {
+            struct ha_hits hits =
+                ha_index_find(&app->names, space, "address %.*s", n, name.text);
+
+            if (ha_hits_next(&hits)) {
+                return &app->service[hits.at];
+            }
+        }
+        if (n == length &&
+            ha_index_find(&app->objects.index, space, "Service/%.*s", n, name.text).n >
+                0) {
+            break;
+        }
+    }
+    return NULL;
+}
+
 static bool visit_host(void *context, const struct ha_host_name *host)
 {
     const struct search *s = context;
-    struct ha_app *app = s->app;
     char given[HA_MOST_HOST_KEY];
 
     snprintf(given, sizeof(given), "%.*s", (int)host->space.length, host->space.text);
 
     const char *space = given[0] != '\0' ? given : ha_app_space(s->part->object);
-    struct ha_hits hits = ha_index_find(&app->names, space, "address %.*s",
-                                        (int)host->service.length, host->service.text);
+    struct ha_app_service *service = find_address(s, space, host->service);
 
-    if (!ha_hits_next(&hits)) {
+    if (service == NULL) {
         if (host->service.length < HA_MOST_HOST_KEY) {
             look_for_resource(s, space, host);
         }
         return false;
     }
-    struct ha_app_service *service = &app->service[hits.at];
-
     if (!has_pod(service, host->pod)) {
         return false;
     }
@@ -243,6 +265,15 @@ void ha_app_find_mentions(struct ha_app *app)
 
         ha_index_add(&app->names, i, ha_app_space(object), "address %s",
                      ha_yaml_text_at(object, "metadata.name"));
+    }
+    for (uint32_t i = 0; i < app->n_services; i++) { /* after the real names */
+        const struct ha_yaml *object = app->service[i].object;
+        const struct ha_yaml *more = ha_yaml_at(object, "nines.addresses");
+
+        for (uint32_t k = 0; k < ha_yaml_count(more); k++) {
+            ha_index_add(&app->names, i, ha_app_space(object), "address %s",
+                         ha_yaml_text(more->item[k], ""));
+        }
     }
     for (uint32_t i = 0; i < objects->n; i++) {
         if (ha_app_is_unread(&app->objects, objects->item[i])) {

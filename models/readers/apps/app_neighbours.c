@@ -227,6 +227,30 @@ struct ha_hits ha_app_budgets_of(struct ha_app *app, const struct ha_app_part *p
     return ha_index_find(&ties_of(app)->index, "", "budget %td", part - app->part);
 }
 
+bool ha_app_awaits_other(struct ha_app *app, const struct ha_app_part *part,
+                         const bool *is_added)
+{
+    const struct ha_yaml *rules =
+        ha_yaml_at(part->object, "spec.template.spec.affinity.podAffinity" REQUIRED);
+    bool does = false;
+
+    for (uint32_t i = 0; i < ha_yaml_count(rules) && !does; i++) {
+        struct ha_app_ties *t = ties_of(app);
+        const uint32_t n = select_parts(t, ha_yaml_get(rules->item[i], "labelSelector"),
+                                        "", MOST_TIES);
+        bool is_met = false;
+
+        for (uint32_t k = 0; k < n; k++) {
+            const struct ha_app_part *other = &app->part[t->found[k]];
+
+            is_met = is_met || other == part || is_added[t->found[k]];
+            does = does || other->is_kept;
+        }
+        does = does && !is_met;
+    }
+    return does;
+}
+
 /* ---- the search ---- */
 
 /* The recursion is bounded, because a design holds few workloads. */

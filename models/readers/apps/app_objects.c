@@ -231,7 +231,8 @@ void ha_app_note_skipped(struct ha_design *design, const struct ha_app_objects *
                      "PodDisruptionBudget|PriorityClass|PersistentVolume|"
                      "PersistentVolumeClaim|Product|Ingress|"
                      "MutatingWebhookConfiguration|ValidatingWebhookConfiguration") ||
-            ha_app_is_autoscaler(object) || is_expanded(objects, object)) {
+            ha_app_is_autoscaler(object) || is_expanded(objects, object) ||
+            ha_yaml_at(object, "nines.resource") != NULL) {
             continue;
         }
         n++;

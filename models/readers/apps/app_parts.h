@@ -189,6 +189,9 @@ void ha_app_read_others(struct ha_app *app);
 bool ha_app_keep_if_room(struct ha_app *app, struct ha_app_part *part);
 /* Keeps the parts that can affect the kept ones. Returns how many are left out. */
 uint32_t ha_app_keep_neighbours(struct ha_app *app, bool is_crowded);
+/* Must its pods run beside those of a kept part that is not yet in the design? */
+bool ha_app_awaits_other(struct ha_app *app, const struct ha_app_part *part,
+                         const bool *is_added);
 /* The positions among the objects of the budgets that cover a part. */
 struct ha_hits ha_app_budgets_of(struct ha_app *app, const struct ha_app_part *part);
 /* Sets is_needed and is_kept anew for app->judged, and changes nothing else. Of a large

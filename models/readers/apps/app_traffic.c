@@ -15,6 +15,7 @@
 
 #include "models/design/traffic_path.h"
 #include "models/readers/apps/app_parts.h"
+#include "models/text/shown_values.h"
 
 #define AWS   "service.beta.kubernetes.io/aws-load-balancer-"
 #define AZURE "service.beta.kubernetes.io/azure-load-balancer-health-probe-"
@@ -60,7 +61,41 @@ static bool is_provider(const struct way *way, const char *name)
     return strcmp(way->app->design->catalog.name, name) == 0;
 }
 
+static bool is_among(const char *word, const char *words)
+{
+    return ha_piece_is((struct ha_piece){word, strlen(word)}, words);
+}
+
 /* ---- Ingresses ---- */
+
+static bool has_word(const char *name, const char *word)
+{
+    for (const char *at = name; *at != '\0'; at += *at != '\0') {
+        const struct ha_piece piece = {at, strcspn(at, "-./")};
+
+        if (ha_piece_is(piece, word)) {
+            return true;
+        }
+        at += piece.length;
+    }
+    return false;
+}
+
+/* The class that an Ingress without one gets, or NULL. */
+static const struct ha_yaml *default_class(const struct way *way)
+{
+    const struct ha_app_objects *objects = &way->app->objects;
+
+    for (struct ha_hits hits = ha_index_find(&objects->index, "", "IngressClass");
+         ha_app_is(way->route, "Ingress") && ha_hits_next(&hits);) {
+        if (strcmp(annotation(objects->list->item[hits.at],
+                              "ingressclass.kubernetes.io/is-default-class"),
+                   "true") == 0) {
+            return objects->list->item[hits.at];
+        }
+    }
+    return NULL;
+}
 
 /* The controller of the Ingress's class, if the input has the class; else its name. */
 static const char *class_of(const struct way *way)
@@ -69,7 +104,8 @@ static const char *class_of(const struct way *way)
         ha_yaml_text(ha_yaml_at(way->route, "spec.ingressClassName"),
                      annotation(way->route, "kubernetes.io/ingress.class"));
     const struct ha_yaml *class =
-        ha_app_find(&way->app->objects, NULL, "IngressClass", name);
+        name[0] != '\0' ? ha_app_find(&way->app->objects, NULL, "IngressClass", name)
+                        : default_class(way);
 
     return ha_yaml_text(ha_yaml_at(class, "spec.controller"), name);
 }
@@ -94,12 +130,25 @@ static enum ha_path_id path_of_route(struct way *way)
 {
     const char *class = class_of(way);
     const bool is_bare = class[0] == '\0' && ha_app_is(way->route, "Ingress");
+    const bool is_name = strchr(class, '/') == NULL; /* anyone may have chosen it */
 
-    if (strstr(class, "nginx") != NULL ||
+    if (is_among(class, "nginx|k8s.io/ingress-nginx") ||
         (is_bare && is_annotated(way->route, "nginx.ingress"))) {
         return HA_PATH_NGINX;
     }
-    if (strstr(class, "alb") != NULL || (is_bare && is_annotated(way->route, ALB))) {
+    if (is_among(class, "alb|ingress.k8s.aws/alb|eks.amazonaws.com/alb") ||
+        (is_name && is_annotated(way->route, ALB) &&
+         (is_bare || has_word(class, "alb")))) {
+        return path_of_alb(way, class);
+    }
+    if (has_word(class, "nginx") && (is_name || strncmp(class, "k8s.io/", 7) == 0) &&
+        !is_annotated(way->route, "nginx.org/")) {
+        way->is_assumed = is_name;
+        return HA_PATH_NGINX;
+    }
+    if (is_name && has_word(class, "alb") && !has_word(class, "azure") &&
+        is_provider(way, "aws")) {
+        way->is_assumed = true;
         return path_of_alb(way, class);
     }
     if (strncmp(class, "gce", strlen("gce")) == 0 ||
@@ -132,6 +181,21 @@ static enum ha_path_id path_of_nlb(const struct ha_yaml *service, const char *cl
                : HA_PATH_NLB;
 }
 
+/* Without a type or a class, the cloud provider of AWS makes a Classic load balancer,
+ * unless the AWS Load Balancer Controller claims the Service. Only that reads these. */
+static bool is_classic(const struct way *way)
+{
+    static const char *const keys[] = {AWS "nlb-target-type", AWS "scheme", AWS "name",
+                                       AWS "attributes", AWS "target-group-attributes"};
+    bool is = ha_app_find(&way->app->objects, NULL, "Deployment",
+                          "aws-load-balancer-controller") == NULL;
+
+    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+        is = is && annotation(way->service, keys[i])[0] == '\0';
+    }
+    return is;
+}
+
 static enum ha_path_id path_of_balancer(struct way *way)
 {
     const struct ha_yaml *service = way->service;
@@ -139,8 +203,13 @@ static enum ha_path_id path_of_balancer(struct way *way)
     const enum ha_path_id metal =
         has_kind(way->app, "BGPAdvertisement") ? HA_PATH_BGP : HA_PATH_LAYER2;
 
-    if (strstr(class, "nlb") != NULL || is_annotated(service, AWS)) {
+    if (strstr(class, "nlb") != NULL ||
+        is_among(annotation(service, AWS "type"), "nlb|nlb-ip|external")) {
         return path_of_nlb(service, class);
+    }
+    if (class[0] == '\0' && is_annotated(service, AWS)) {
+        way->is_assumed = true;
+        return is_classic(way) ? HA_PATH_CLASSIC : path_of_nlb(service, class);
     }
     if (strstr(class, "metallb") != NULL || is_annotated(service, "metallb.") ||
         metal == HA_PATH_BGP || has_kind(way->app, "L2Advertisement")) {
@@ -188,13 +257,16 @@ static struct ha_delay_range read_check(const struct way *way, enum ha_path_id i
                  ALB "unhealthy-threshold-count", 15, 2, 2},
                 {HA_PATH_NLB_IP, HA_PATH_OLD_NLB, AWS "healthcheck-interval",
                  AWS "healthcheck-unhealthy-threshold", 10, 3, 2},
+                {HA_PATH_CLASSIC, HA_PATH_CLASSIC, AWS "healthcheck-interval",
+                 AWS "healthcheck-unhealthy-threshold", 10, 6, 6},
                 {HA_PATH_AZURE, HA_PATH_AZURE, AZURE "interval", AZURE "num-of-probe",
                  5, 2, 2}};
 
     for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
         if (id >= keys[i].first && id <= keys[i].last &&
-            number_or(way, keys[i].interval, 0) + number_or(way, keys[i].count, 0) >
-                0) {
+            (id == HA_PATH_CLASSIC ||
+             number_or(way, keys[i].interval, 0) + number_or(way, keys[i].count, 0) >
+                 0)) {
             const double interval_s = number_or(way, keys[i].interval, keys[i].usual_s);
             const double n = number_or(way, keys[i].count,
                                        is_local ? keys[i].local_n : keys[i].usual_n);
@@ -215,8 +287,10 @@ static bool has_gate(const struct way *way, const struct ha_app_part *part,
     return id == HA_PATH_NEG ||
            ha_yaml_count(
                ha_yaml_at(part->object, "spec.template.spec.readinessGates")) > 0 ||
-           ha_yaml_get(ha_yaml_at(space, "metadata.labels"),
-                       "elbv2.k8s.aws/pod-readiness-gate-inject") != NULL;
+           strcmp(ha_yaml_text(ha_yaml_get(ha_yaml_at(space, "metadata.labels"),
+                                           "elbv2.k8s.aws/pod-readiness-gate-inject"),
+                               ""),
+                  "enabled") == 0;
 }
 
 /* ---- workloads ---- */

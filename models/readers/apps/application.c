@@ -12,6 +12,8 @@
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/app_parts.h"
 
+#define LONGEST_CHAIN 4 /* of workloads that must run beside each other */
+
 static void check_standby(struct ha_app *app)
 {
     for (uint32_t i = 0; i < app->n_services; i++) {
@@ -63,18 +65,23 @@ static void note_programs(struct ha_app *app)
     }
 }
 
+/* The Services of one workload have equal needs, so only the first is named. */
 static void note_needs(struct ha_app *app)
 {
+    bool *is_noted = sim_arena_calloc(app->in.arena, app->n_parts, sizeof(bool));
     uint32_t n = 0;
 
+    is_noted[app->judged->part[0] - app->part] = true;
     for (uint32_t i = 0; i < app->n_services; i++) {
         const struct ha_app_service *s = app->ranked[i];
         const char *names = "";
 
         if (!s->is_kept || s->evidence == NULL ||
-            (s != app->judged && n++ >= HA_MOST_NAMED)) {
+            (s != app->judged &&
+             (is_noted[s->part[0] - app->part] || n++ >= HA_MOST_NAMED))) {
             continue;
         }
+        is_noted[s->part[0] - app->part] = true;
         for (uint32_t k = 0; k < s->n_needs; k++) {
             names = ha_app_joined(app, names, k, s->need[k]->name);
         }
@@ -149,6 +156,13 @@ static void note_reading(struct ha_app *app)
                            part->workload.name, part->product->start.min_s / 60,
                            part->product->start.max_s / 60);
         }
+        if (part->is_kept && ha_yaml_at(part->object, "nines.guessed") != NULL) {
+            ha_design_warn(design,
+                           "the operator of %.60s is unknown: only its number of pods, "
+                           "storage, requests and placement are read. A budget or rule "
+                           "that the operator adds is not simulated",
+                           ha_yaml_text_at(part->object, "nines.resource.key"));
+        }
     }
     note_needs(app);
     warn_of_members(app);
@@ -192,22 +206,35 @@ static void put_in_vcluster(struct ha_app *app, struct ha_app_part *part)
     w->synced_by = design->vcluster.name;
 }
 
+static void add_workload(struct ha_app *app, struct ha_app_part *part)
+{
+    ha_app_read_pods(app, part);
+    ha_app_read_scaling(app, part);
+    if (app->design->has_control_plane) {
+        put_in_vcluster(app, part);
+    }
+    if (app->in.code == 0) {
+        app->in.code =
+            ha_design_add_workload(app->design, &part->workload, app->in.err);
+        ha_app_add_programs(app, part);
+    }
+}
+
+/* Pods are first placed in this order, so one that needs a neighbour comes after it.
+ * The last round takes those that wait for each other. */
 static void add_workloads(struct ha_app *app)
 {
-    for (uint32_t i = 0; i < app->n_parts && app->in.code == 0; i++) {
-        struct ha_app_part *part = &app->part[i];
+    bool *is_added = sim_arena_calloc(app->in.arena, app->n_parts, sizeof(bool));
 
-        if (part->is_kept) {
-            ha_app_read_pods(app, part);
-            ha_app_read_scaling(app, part);
-        }
-        if (part->is_kept && app->design->has_control_plane) {
-            put_in_vcluster(app, part);
-        }
-        if (part->is_kept && app->in.code == 0) {
-            app->in.code =
-                ha_design_add_workload(app->design, &part->workload, app->in.err);
-            ha_app_add_programs(app, part);
+    for (int rounds_left = LONGEST_CHAIN; rounds_left >= 0; rounds_left--) {
+        for (uint32_t i = 0; i < app->n_parts && app->in.code == 0; i++) {
+            struct ha_app_part *part = &app->part[i];
+
+            if (part->is_kept && !is_added[i] &&
+                (rounds_left == 0 || !ha_app_awaits_other(app, part, is_added))) {
+                add_workload(app, part);
+                is_added[i] = true;
+            }
         }
     }
 }

@@ -10,7 +10,9 @@
  * A path begins in the resource, or with `parent`, `child`, `item` or `itemName`.
  * Keys of a map:
  *
- *     $if, $unless      "PATH", "PATH is VALUE", or a list of these
+ *     $if, $unless      "PATH", "PATH is VALUE", "PATH is START*", or a list of these
+ *     $total            {$each: LIST, add: PATH, $if, $unless}: the sum over the items
+ *                       of a list, which these conditions have as `total`
  *     $or: PATH         its value replaces the map
  *     $value            this template replaces the map
  *     $with: PATH       its value is merged over the map; containers by their names
@@ -21,6 +23,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/design/object_keys.h"
 #include "models/readers/apps/operators.h"
 #include "models/text/shown_values.h"
 
@@ -48,6 +51,21 @@ static struct ha_yaml *placed(const struct ha_template *t, struct ha_yaml *node)
 
 /* ---- paths ---- */
 
+/* The value of a key with dots, such as an annotation, that is all the rest. */
+static bool follow_rest(const struct ha_template *t, struct ha_template_root *at,
+                        const char *step, const char *rest)
+{
+    const char *key = sim_arena_printf(t->in->arena, "%s.%s", step, rest);
+
+    if (ha_yaml_get(at->node, key) == NULL) {
+        return false;
+    }
+    at->node = ha_yaml_get(at->node, key);
+    at->key = sim_arena_printf(t->in->arena, "%s.%s", at->key,
+                               ha_escaped_key(t->in->arena, key));
+    return true;
+}
+
 static struct ha_template_root follow(const struct ha_template *t, char *path)
 {
     struct ha_template_root at = t->resource;
@@ -57,6 +75,8 @@ static struct ha_template_root follow(const struct ha_template *t, char *path)
          step = strtok_r(NULL, ".", &rest)) {
         if (step == path && strcmp(step, "itemName") == 0) {
             at = t->item_name;
+        } else if (step == path && strcmp(step, "total") == 0) {
+            at = t->total;
         } else if (step == path && is_among(step, "parent|child|item")) {
             at = step[0] == 'p' ? t->parent : step[0] == 'c' ? t->child : t->item;
         } else if (isdigit((unsigned char)step[0])) {
@@ -64,6 +84,8 @@ static struct ha_template_root follow(const struct ha_template *t, char *path)
 
             at.node = i < ha_yaml_count(at.node) ? at.node->item[i] : NULL;
             at.key = sim_arena_printf(t->in->arena, "%s[%lu]", at.key, i);
+        } else if (rest != NULL && *rest != '\0' && follow_rest(t, &at, step, rest)) {
+            break;
         } else {
             at.node = ha_yaml_get(at.node, step);
             at.key = sim_arena_printf(t->in->arena, "%s.%s", at.key, step);
@@ -103,6 +125,13 @@ struct ha_template_root ha_template_find(const struct ha_template *t, const char
     return first;
 }
 
+static bool is_value(const struct ha_yaml *node, const char *value)
+{
+    const size_t n = strcspn(value, "*");
+
+    return strncmp(ha_yaml_text(node, ""), value, n + (value[n] == '\0')) == 0;
+}
+
 /* A list "is" each of its items. */
 static bool holds(const struct ha_template *t, const char *condition)
 {
@@ -116,11 +145,10 @@ static bool holds(const struct ha_template *t, const char *condition)
     if (node == NULL || is == NULL) {
         return node != NULL && strcmp(ha_yaml_text(node, ""), "false") != 0;
     }
-    bool does = strcmp(ha_yaml_text(node, ""), is + strlen(" is ")) == 0;
+    bool does = is_value(node, is + strlen(" is "));
 
     for (uint32_t i = 0; i < ha_yaml_count(node); i++) {
-        does =
-            does || strcmp(ha_yaml_text(node->item[i], ""), is + strlen(" is ")) == 0;
+        does = does || is_value(node->item[i], is + strlen(" is "));
     }
     return does;
 }
@@ -239,10 +267,33 @@ static const struct ha_yaml *find_at(const struct ha_template *t,
     return ha_template_find(t, ha_read_text(t->in, map, key, "")).node;
 }
 
+static void add_up(struct ha_template *t, const struct ha_yaml *rule)
+{
+    const struct ha_yaml *list = find_at(t, rule, "$each");
+    struct ha_template inner = *t;
+    long long sum = 0;
+
+    for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
+        inner.item = (struct ha_template_root){list->item[i], "none"};
+        if (are_all(&inner, rule, "$if", true) &&
+            are_all(&inner, rule, "$unless", false)) {
+            sum +=
+                ha_read_int(t->in, find_at(&inner, rule, "add"), "", 0, 0, INT32_MAX);
+        }
+    }
+    t->total = (struct ha_template_root){
+        ha_yaml_new_scalar(t->in->arena, sim_arena_printf(t->in->arena, "%lld", sum),
+                           true),
+        "none"};
+}
+
 static struct ha_yaml *fill_map(struct ha_template *t, const struct ha_yaml *template)
 {
     struct ha_yaml *map = placed(t, ha_yaml_new_map(t->in->arena));
 
+    if (ha_yaml_get(template, "$total") != NULL) {
+        add_up(t, ha_yaml_get(template, "$total"));
+    }
     if (!are_all(t, template, "$if", true) || !are_all(t, template, "$unless", false)) {
         return NULL;
     }
@@ -260,7 +311,7 @@ static struct ha_yaml *fill_map(struct ha_template *t, const struct ha_yaml *tem
         if (value != NULL) {
             ha_yaml_push_entry(t->in->arena, map, entry->key, value->place, value);
         } else if (entry->key[0] == '$' &&
-                   !is_among(entry->key, "$if|$unless|$or|$with|$each") &&
+                   !is_among(entry->key, "$if|$unless|$or|$with|$each|$total") &&
                    ha_read_fail(t->in, entry->value,
                                 "unknown key \"%.60s\" in a template", entry->key)) {
             sim_err_hint(t->in->err, "it can have $if, $unless, $or, $value and $with, "

@@ -9,6 +9,7 @@
 #include "models/readers/apps/products.h"
 
 #define MOST_ITEMS 64 /* of $each */
+#define GUESSED    "unknown-operator"
 
 struct expansion {
     struct ha_reader in;
@@ -46,6 +47,9 @@ void ha_operator_search_fields(const struct ha_field_search *search)
 {
     static const char *const sources[] = {"nines.resource", "nines.parent"};
 
+    if (ha_yaml_at(search->object, "nines.guessed") != NULL) {
+        return; /* a warning says what is read */
+    }
     for (size_t i = 0; i < sizeof(sources) / sizeof(sources[0]); i++) {
         const struct ha_yaml *source = ha_yaml_at(search->object, sources[i]);
         const struct ha_field_search own = {search->arena, search->list,
@@ -317,6 +321,58 @@ static void expand(struct expansion *e, struct rule rule,
             add_for_items(e, rule, &t, template, ha_read_text(&e->in, each, "", ""));
         }
     }
+}
+
+static void guess(struct expansion *e, const struct ha_yaml *resource)
+{
+    struct sim_arena *arena = e->in.arena;
+    struct ha_suggest near;
+    const struct ha_product *product = ha_product_find(&e->products, GUESSED, &near);
+    const struct ha_yaml *rules = ha_yaml_get(product->file, "operator");
+    const struct rule rule = {product,
+                              ha_yaml_count(rules) > 0 ? rules->item[0] : NULL};
+    const struct ha_yaml *templates = ha_yaml_get(rule.map, "objects");
+    const struct ha_yaml *stores = ha_guessed_stores(arena, resource);
+    struct ha_template t = {
+        .in = &e->in, .resource = root_of(e, resource), .parent = root_of(e, NULL)};
+
+    for (uint32_t i = 0; i < stores->n; i++) {
+        struct ha_yaml *store = stores->item[i];
+        const char *path = ha_yaml_text_at(store, "path");
+        const struct ha_template_root count =
+            ha_template_find(&t, sim_arena_printf(arena, "%s.%s", path,
+                                                  ha_yaml_text_at(store, "count")));
+
+        ha_tree_set_text(arena, store, "key", count.key);
+        ha_tree_set_tree(arena, store, "replicas", count.node);
+        t.item = ha_template_find(&t, path);
+        t.child = (struct ha_template_root){store, "none"};
+        for (uint32_t k = 0; k < ha_yaml_count(templates); k++) {
+            add_object(e, rule, &t, templates->item[k]);
+        }
+    }
+}
+
+int ha_operators_guess(struct sim_arena *arena, struct ha_yaml *objects,
+                       struct sim_err *err)
+{
+    struct expansion e = {.in = {arena, err, 0}, .list = objects};
+    const uint32_t n = objects->n;
+
+    for (uint32_t i = 0; i < n && e.in.code == 0; i++) {
+        const struct ha_yaml *object = objects->item[i];
+
+        if (ha_app_is_custom(object) && e.products.n == 0) {
+            e.products = ha_products_read(&e.in, objects);
+            ha_app_index(&e.objects, arena, objects);
+        }
+        if (ha_app_is_custom(object) && rule_of(&e, object).map == NULL &&
+            ha_app_is_unread(&e.objects, object) && !ha_app_is_of_unread_kind(object) &&
+            !is_replaced(&e, object)) {
+            guess(&e, object);
+        }
+    }
+    return e.in.code;
 }
 
 int ha_operators_expand(struct sim_arena *arena, struct ha_yaml *objects,

@@ -9,6 +9,8 @@
  *     resource, parent   what it is made from, and the `fields` of their kinds
  *     keys               paths of the resource's own settings
  *     product, settings  what runs in its pods, and more settings of that product
+ *     addresses          of a Service: further names that lead to its pods
+ *     guessed            no product file describes its resource
  */
 #ifndef HA_OPERATORS_H
 #define HA_OPERATORS_H
@@ -21,6 +23,11 @@
 int ha_operators_expand(struct sim_arena *arena, struct ha_yaml *objects,
                         struct sim_err *err);
 
+/* Likewise for the stores in resources that no product file describes, unless the list
+ * has their pods. */
+int ha_operators_guess(struct sim_arena *arena, struct ha_yaml *objects,
+                       struct sim_err *err);
+
 /* Was the object made by ha_operators_expand? */
 bool ha_is_made_by_operator(const struct ha_yaml *object);
 
@@ -30,6 +37,13 @@ void ha_operator_keys(const struct ha_yaml *object, struct ha_workload_keys *key
 /* Lists the fields that are not simulated, of the resources from which search->object
  * was made. */
 void ha_operator_search_fields(const struct ha_field_search *search);
+
+/* ---- operator_guess.c ---- */
+
+/* A list with a map for each store in the resource: its `path`, the `ending` of its
+ * name, the key of its `count`, and the `labels` of its pods. */
+const struct ha_yaml *ha_guessed_stores(struct sim_arena *arena,
+                                        const struct ha_yaml *resource);
 
 /* ---- operator_template.c ---- */
 
@@ -41,7 +55,7 @@ struct ha_template_root {
 
 struct ha_template {
     struct ha_reader *in;
-    struct ha_template_root resource, parent, child, item, item_name;
+    struct ha_template_root resource, parent, child, item, item_name, total;
     uint32_t n_nodes; /* made so far */
 };
 

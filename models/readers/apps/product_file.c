@@ -275,6 +275,7 @@ static void refuse_idle(struct ha_reader *in, const struct ha_product *p)
         const char *key, *behaviours;
     } uses[] = {{"copies", "copies"},
                 {"voters", "leader"},
+                {"restarts", "leader"},
                 {"releases", "leader copies"},
                 {"needs", "replicas quorum leader"},
                 {"failover", "quorum leader copies"},
@@ -353,7 +354,7 @@ static const struct ha_product *read_product(struct ha_reader *in,
                        "priority", "recognise", "onlyVotes", "refuse", "because",
                        "behaviour", "traits", "store", "cluster", "releases", "needs",
                        "voters", "failover", "copies", "start", "source", "note",
-                       "operator"));
+                       "operator", "restarts"));
     (void)ha_read_word(in, own, "apiVersion", WORDS("nines/v1"), 0);
     *p = (struct ha_product){.file = file, .is_given = is_given};
     p->key = ha_read_need(in, own, "name");
@@ -368,6 +369,7 @@ static const struct ha_product *read_product(struct ha_reader *in,
     p->store = ha_read_text(in, file, "store", NULL);
     p->cluster = read_marks(in, file, "cluster");
     p->releases = read_test(in, file, "releases");
+    p->restarts = read_test(in, file, "restarts");
     p->needs = read_amount(in, file, "needs", WORDS("all", "majority"));
     p->voters = read_amount(in, file, "voters", WORDS("all", "majority", "standbys"));
     p->source = ha_read_text(in, file, "source", "its product file");
