@@ -213,7 +213,7 @@ static void measure(struct search *s, struct ha_words settings, bool is_screenin
     const double now_s = chosen->downtime_s.value;
     struct ha_waypoint *own = ha_waypoint_after(all, chosen->best, settings, NULL);
     const struct sim_estimate less_s =
-        ha_waypoint_gain(all, chosen->best, own, now_s, true);
+        ha_waypoint_gain(all, chosen->best, own, now_s, HA_SCREENING);
     const double then_s =
         now_s - (less_s.low > 0 || less_s.high < 0 ? less_s.value : 0);
 

@@ -41,7 +41,7 @@ static void add_risk(struct ha_advice *a, const struct ha_lint_finding *f,
     const struct sim_estimate worst_s = ha_waypoint_gain(
         &a->waypoints,
         ha_waypoint_after(&a->waypoints, start, (struct ha_words){1, &word}, NULL),
-        start, a->path.start_s.value, true);
+        start, a->path.start_s.value, HA_SCREENING);
 
     if (worst_s.is_known && price->verdict == SIM_VERDICT_NONE_SHOWN) {
         price->is_known = true;

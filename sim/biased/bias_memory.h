@@ -5,6 +5,10 @@
 
 #include "sim/biased/biased_internal.h"
 
+/* Gives all recoveries their untuned mixture. The sums of the last pilot round then
+ * decide the plan alone, as they do for a run that recalls them. */
+void sim_bias_plan_forget_sizes(struct sim_bias_plan *plan);
+
 /* A copy of the sums for runs of similar models. */
 struct sim_bias_memory *sim_bias_remember(struct sim_arena *arena,
                                           const struct sim_bias_plan *plan,

@@ -345,6 +345,7 @@ static void learn_cheaply(struct study_run *run, struct sim_level *level)
     run->plan.warmup_s = warmup_s;
     run->plan.precision = precision;
     if (run->learned.total->n_visits > 0.0) {
+        sim_bias_plan_forget_sizes(&run->plan);
         sim_bias_plan_learn(&run->plan, &run->learned, SIM_BIAS_VISITS);
         if (!run->is_cut && run->to_fill != NULL) {
             run->to_fill->memory =

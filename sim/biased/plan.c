@@ -30,7 +30,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/biased/biased_internal.h"
+#include "sim/biased/bias_memory.h"
 #include "sim/check.h"
 
 /* Precision of the share of periods near a verdict, over the share that may miss. */
@@ -206,6 +206,16 @@ static bool is_stall(const struct sim_model *model, uint32_t slot)
     return cause != SIM_NO_CAUSE && (model->traits.stalling >> cause & 1) != 0;
 }
 
+void sim_bias_plan_forget_sizes(struct sim_bias_plan *plan)
+{
+    static const struct sim_size_mix even = {{1.0 / 3, 1.0 / 3, 1.0 / 3}};
+    static const struct sim_size_mix stall = {{0.1, 0.3, 0.6}};
+
+    for (uint32_t slot = 0; slot < plan->model->n_slots; slot++) {
+        plan->size_mix[slot] = is_stall(plan->model, slot) ? stall : even;
+    }
+}
+
 void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
                         const struct sim_model *model, const struct sim_study *study)
 {
@@ -235,12 +245,7 @@ void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
     plan->clock_share =
         sim_arena_calloc(arena, plan->n_clocks, sizeof *plan->clock_share);
     plan->size_mix = sim_arena_calloc(arena, model->n_slots, sizeof *plan->size_mix);
-    for (uint32_t slot = 0; slot < model->n_slots; slot++) {
-        static const struct sim_size_mix even = {{1.0 / 3, 1.0 / 3, 1.0 / 3}};
-        static const struct sim_size_mix stall = {{0.1, 0.3, 0.6}};
-
-        plan->size_mix[slot] = is_stall(model, slot) ? stall : even;
-    }
+    sim_bias_plan_forget_sizes(plan);
     for (uint32_t g = 0; g <= plan->n_groups; g++) {
         const double plain = least_plain(plan, g);
         plan->copies[g] = FIRST_COPIES;
