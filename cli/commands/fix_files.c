@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "cli/commands/fix_files.h"
 
+#include <string.h>
+#include <unistd.h>
+
 #include "cli/console/signals.h"
 #include "cli/views/lint_view.h"
 #include "cli/views/view_parts.h"
+#include "models/lint/migration.h"
 #include "models/lint/patch.h"
 #include "models/variants/kustomize_patch.h"
 
@@ -54,7 +58,9 @@ static void list_left_of(const struct ha_lint *lint, const char *state, bool has
                 : has_result ? ", because no file sets its value"
                              : "");
         for (uint32_t k = 0; k < f->n_fixes; k++) {
-            fprintf(stderr, "    %s\n", ha_printable(lint->arena, f->fix[k]));
+            fprintf(
+                stderr, "    %s\n",
+                ha_printable(lint->arena, ha_lint_shown_fix(lint->arena, f->fix[k])));
         }
     }
     if (has_result && lint->n_dropped > 0) {
@@ -73,6 +79,36 @@ static void list_left(const struct ha_fixes *fixes, const char *state, bool has_
     if (has_result && request->replicas > 0) {
         fprintf(stderr, "nines: note: --replicas %d is not %s: set it in your files\n",
                 (int)request->replicas, state);
+    }
+}
+
+/* `git apply` and Kustomize skip comments at the top. The user of a pipe does not see
+ * them, so standard error has them too. */
+static void warn_of_migrations(const struct ha_fixes *fixes, bool is_in_output)
+{
+    struct sim_arena *arena = fixes->lint[0]->arena;
+    const char *said = "";
+
+    for (uint32_t i = 0; i < fixes->n_lints; i++) {
+        const struct ha_lint *lint = fixes->lint[i];
+
+        for (const struct ha_lint_finding *f = lint->finding;
+             f < lint->finding + lint->n; f++) {
+            const char *words =
+                ha_lint_is_patched(f) ? ha_migration_of(arena, lint->design, f) : NULL;
+
+            if (words == NULL || strstr(said, words) != NULL) {
+                continue;
+            }
+            said = sim_arena_printf(arena, "%s%s", said, words);
+            if (is_in_output) {
+                printf("# Needs migration: %s\n", ha_printable(arena, words));
+            }
+            if (!is_in_output || !isatty(STDOUT_FILENO)) {
+                fprintf(stderr, "nines: warning: needs migration: %s\n",
+                        ha_printable(arena, words));
+            }
+        }
     }
 }
 
@@ -108,6 +144,7 @@ static int print_patch(const struct cli_fix_flags *flags, const struct ha_fixes 
     rc = rc == 0 ? write_added(patch.added, flags->added, err) : rc;
     if (rc == 0 && patch.changes->n > 0) {
         puts("# A patch for Kustomize. List this file under patches: [{path: FILE}]");
+        warn_of_migrations(fixes, true);
         ha_kustomize_write(stdout, patch.changes);
     }
     return rc;
@@ -149,6 +186,7 @@ static int print_diff(const struct cli_fix_flags *flags, const struct ha_fixes *
     if (diff == NULL) {
         return -(int)err->code;
     }
+    warn_of_migrations(fixes, true);
     fputs(diff, stdout);
     tell_how_to_apply(fixes, options.lacks_context);
     return 0;
@@ -226,6 +264,7 @@ static int edit_files(FILE *out, const struct ha_fixes *fixes,
     if (rc == 0) {
         name_changes(out, &texts);
         fflush(out);
+        warn_of_migrations(fixes, false);
     }
     list_left(fixes, "written", rc == 0, request);
     if (rc != 0) {

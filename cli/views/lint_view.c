@@ -75,7 +75,7 @@ const char *cli_fix_words(struct sim_arena *arena, const struct ha_lint_finding 
     size_t n_object = 0; /* length of the key of an object that the fix adds */
 
     for (uint32_t i = 0; i < f->n_fixes; i++) {
-        const char *setting = f->fix[i];
+        const char *setting = ha_lint_shown_fix(arena, f->fix[i]);
         const char *equals = strchr(setting, '=');
         const size_t length = parent_length(setting, equals);
         const bool is_same = i > 0 && length > 0 && length == above_length &&
@@ -121,6 +121,9 @@ static void add_finding(struct cli_document *doc, const struct cli_lint_answer *
     }
     if (f->n_fixes > 0 && !price->is_harmful) {
         cli_line(doc, "fix: %s", cli_fix_words(&doc->arena, f));
+        if (f->migration != NULL) {
+            cli_line(doc, "migration: %s", f->migration);
+        }
     }
 }
 
@@ -256,8 +259,8 @@ static json_t *finding_tree(const struct ha_lint_finding *f,
         "{s:s, s:s, s:o, s:i, s:i, s:o, s:o, s:o, s:o, s:o}", "rule", f->rule->id,
         "severity", ha_severity_name(price->severity), "file",
         cli_json_text(f->place.file), "line", f->place.line, "column", f->place.column,
-        "message", cli_json_text(f->why), "set", cli_json_texts(f->n_fixes, f->fix),
-        "price", price_tree(price, confidence), "price_unknown",
+        "message", cli_json_text(f->why), "set", cli_json_fix(f), "price",
+        price_tree(price, confidence), "price_unknown",
         cli_json_text_or_null(price->is_known ? NULL : price->why_not), "ignored",
         f->ignored != NULL ? cli_json_text(f->ignored) : json_null());
 }
@@ -272,8 +275,10 @@ static json_t *tree(const void *answer)
     for (uint32_t i = 0; i < a->lint->n; i++) {
         const uint32_t at = a->prices->order[i];
 
-        cli_json_push(findings, finding_tree(&a->lint->finding[at], &a->prices->of[at],
-                                             confidence));
+        cli_json_push(findings,
+                      cli_json_migration(finding_tree(&a->lint->finding[at],
+                                                      &a->prices->of[at], confidence),
+                                         a->lint->finding[at].migration));
     }
     cli_json_set(root, "design", cli_json_text(a->lint->design->name));
     cli_json_set(root, "findings", findings);

@@ -5,11 +5,13 @@
 #include <string.h>
 
 #include "cli/views/advice_view.h"
+#include "models/advice/steps/step_migration.h"
 #include "models/lint/patch.h"
 #include "models/text/shown_values.h"
 
-#define TITLE_WIDTH  54
-#define BRIEF_OTHERS 3 /* steps that are not advised, on a terminal without -v */
+#define BRIEF_MIGRATIONS 2
+#define TITLE_WIDTH      54
+#define BRIEF_OTHERS     3 /* steps that are not advised, on a terminal without -v */
 
 /* ---- the table ---- */
 
@@ -181,6 +183,45 @@ static void add_reasons(struct cli_document *doc, const struct ha_advice *a)
     }
 }
 
+static bool is_among(struct ha_words sentences, const char *sentence)
+{
+    for (uint32_t i = 0; i < sentences.n; i++) {
+        if (strcmp(sentences.word[i], sentence) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A terminal without -v has the sentences of the first steps, and counts the rest. */
+static void add_migrations(struct cli_document *doc, const struct ha_advice *a)
+{
+    struct ha_words said = {0, NULL};
+    uint32_t number = 0;
+    uint32_t n_more = 0;
+    bool is_practice = false;
+
+    for (const struct ha_step *step = a->path.first;
+         step != NULL && ha_step_is_advised(step); step = step->next) {
+        const char *words = ha_step_migration(&doc->arena, &a->path, step);
+
+        number += !is_practice;
+        is_practice = step->state == HA_STEP_PRACTICE;
+        if (words == NULL || is_among(said, words)) {
+            continue;
+        }
+        if (cli_is_brief(doc) && said.n >= (is_practice ? 1 : BRIEF_MIGRATIONS)) {
+            n_more++;
+        } else {
+            cli_add_sentence(doc, cli_text(doc, "Step %u: %s", number, words));
+        }
+        ha_words_add(&said, &doc->arena, words);
+    }
+    if (n_more > 0) {
+        cli_add(doc, " %u more: -v", n_more);
+    }
+}
+
 /* Mistakes that no setting corrects. A terminal without -v names the first error. */
 static void add_by_hand(struct cli_document *doc, const struct ha_advice *a)
 {
@@ -216,6 +257,7 @@ void cli_add_path(struct cli_document *doc, const struct ha_advice *a)
                 loss_words(a->start_survives));
         add_practice(doc, a, add_advised(doc, a) + 1);
         add_others(doc, a);
+        add_migrations(doc, a);
         add_saved_requests(doc, a);
         add_reasons(doc, a);
     }
@@ -393,9 +435,14 @@ static json_t *step_tree(const struct ha_advice *a, const struct ha_step *step)
 json_t *cli_steps_tree(const struct ha_advice *a)
 {
     json_t *list = json_array();
+    struct sim_arena arena;
 
+    sim_arena_init(&arena);
     for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
-        cli_json_push(list, step_tree(a, step));
+        cli_json_push(list,
+                      cli_json_migration(step_tree(a, step),
+                                         ha_step_migration(&arena, &a->path, step)));
     }
+    sim_arena_clear(&arena);
     return list;
 }

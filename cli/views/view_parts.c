@@ -256,6 +256,26 @@ const char *cli_place_words(struct sim_arena *arena, const struct ha_lint_findin
     return sim_arena_strdup(arena, ha_lint_place(f, text, sizeof(text)));
 }
 
+json_t *cli_json_migration(json_t *object, const char *sentence)
+{
+    cli_json_set(object, "needs_migration", json_boolean(sentence != NULL));
+    cli_json_set(object, "migration", cli_json_text_or_null(sentence));
+    return object;
+}
+
+json_t *cli_json_fix(const struct ha_lint_finding *f)
+{
+    json_t *list = json_array();
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+    for (uint32_t i = 0; i < f->n_fixes; i++) {
+        cli_json_push(list, cli_json_text(ha_lint_shown_fix(&arena, f->fix[i])));
+    }
+    sim_arena_clear(&arena);
+    return list;
+}
+
 bool cli_price_has_money(const struct ha_lint_price *price)
 {
     return price->has_cost && fabs(price->cost_usd_month) >= 0.005;

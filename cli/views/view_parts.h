@@ -66,6 +66,10 @@ void cli_add_cause_advice(struct cli_document *doc, const struct ha_finding *fin
 const char *cli_price_words(struct sim_arena *arena, const struct ha_lint_price *price);
 /* Does the fix change the monthly cost by a cent or more? */
 bool cli_price_has_money(const struct ha_lint_price *price);
+/* Sets the keys needs_migration and migration, and returns the object. */
+json_t *cli_json_migration(json_t *object, const char *sentence);
+/* Returns the settings of a fix as JSON. */
+json_t *cli_json_fix(const struct ha_lint_finding *f);
 /* Returns the place of a finding: "FILE:LINE:COLUMN". */
 const char *cli_place_words(struct sim_arena *arena, const struct ha_lint_finding *f);
 

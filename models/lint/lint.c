@@ -11,7 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/lint/migration.h"
 #include "models/lint/seating.h"
+#include "models/text/credential_signs.h"
 #include "models/design/object_keys.h"
 #include "models/text/set_path.h"
 #include "models/text/suggest.h"
@@ -211,6 +213,18 @@ const char *ha_lint_place(const struct ha_lint_finding *f, char *text, size_t si
     return text;
 }
 
+const char *ha_lint_shown_fix(struct sim_arena *arena, const char *setting)
+{
+    const char *key = strstr(setting, ".exec.command[");
+    const char *value = key != NULL ? strchr(key, '=') : NULL;
+
+    return value != NULL &&
+                   ha_looks_like_credential((struct ha_piece){value, strlen(value)})
+               ? sim_arena_printf(arena, "%.*s=" HA_HIDDEN, (int)(value - setting),
+                                  setting)
+               : setting;
+}
+
 bool ha_lint_is_applied(const struct ha_lint_finding *f)
 {
     return f->ignored == NULL && f->n_fixes > 0 && f->kind != HA_FIX_HOST;
@@ -316,6 +330,9 @@ void ha_lint_run(struct ha_lint *lint, const struct ha_design *design,
     }
     ha_seating_release(&seating);
     lint->seating = NULL;
+    for (uint32_t i = 0; i < lint->n; i++) {
+        lint->finding[i].migration = ha_migration_of(arena, design, &lint->finding[i]);
+    }
     if (design->has_reading) {
         judge(lint, 0);
     }

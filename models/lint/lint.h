@@ -57,6 +57,7 @@ struct ha_lint_finding {
     enum ha_fix_kind kind;
     const char *needs;             /* by ha_lint_needs; else NULL */
     const char *cure;              /* by ha_lint_name_fix; NULL: that of the rule */
+    const char *migration;         /* by ha_migration_of, for this design */
     const char *ignored;           /* the reason in .nines.yaml; else NULL */
     const char *risk, *risk_words; /* by ha_lint_risk; else NULL */
 };
@@ -91,6 +92,10 @@ bool ha_lint_is_needed(const struct ha_lint *lint, const struct ha_workload *wor
 
 /* "vcluster.yaml:14:9", or the flag that has the value. */
 const char *ha_lint_place(const struct ha_lint_finding *f, char *text, size_t size);
+
+/* A setting of a fix for printing. It may have a command of the user, which is hidden
+ * if it looks like a credential. */
+const char *ha_lint_shown_fix(struct sim_arena *arena, const char *setting);
 
 /* Is the fix of this finding one of "all fixes"? */
 bool ha_lint_is_applied(const struct ha_lint_finding *f);

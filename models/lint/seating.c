@@ -54,6 +54,14 @@ static bool is_accepted(const struct ha_seating *s,
             (host->has_usage || host->n_tenants > 1));
 }
 
+/* A volume that exists can be replaced. A fix says so where it must be. */
+static bool is_held(const struct ha_workload *w,
+                    const struct ha_sched_node_verdict *row)
+{
+    return w->bound != NULL && (row->plugin == HA_SCHED_VOLUME_BINDING ||
+                                row->plugin == HA_SCHED_VOLUME_ZONE);
+}
+
 /* Static pods and pods with volumes differ in the nodes that they can use. */
 static const bool *find_nodes(struct ha_seating *s, const struct ha_workload *w)
 {
@@ -65,7 +73,8 @@ static const bool *find_nodes(struct ha_seating *s, const struct ha_workload *w)
             s->tenant.sched, s->state, s->tenant.rendered.first[w->index] + i);
 
         for (uint32_t n = 0; v->pre_filter == HA_SCHED_NONE && n < v->n_nodes; n++) {
-            accepts[n] = accepts[n] || is_accepted(s, &v->node[n]);
+            accepts[n] =
+                accepts[n] || is_accepted(s, &v->node[n]) || is_held(w, &v->node[n]);
         }
     }
     return accepts;

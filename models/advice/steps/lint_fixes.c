@@ -5,6 +5,7 @@
 
 #include "models/fleet/fleet_load.h"
 #include "models/lint/ignore.h"
+#include "models/lint/misplaced_volumes.h"
 #include "models/lint/seating.h"
 #include "models/text/file.h"
 
@@ -15,6 +16,17 @@ static void add_fix(struct ha_variant *variant, struct sim_arena *arena,
 {
     for (uint32_t i = 0; i < f->n_fixes; i++) {
         ha_request_add(&variant->request, arena, sim_arena_strdup(arena, f->fix[i]));
+    }
+}
+
+void ha_request_replace_volumes(struct ha_design_request *request,
+                                struct sim_arena *arena, const struct ha_design *design,
+                                const struct ha_lint_finding *f)
+{
+    const struct ha_misplaced volumes = ha_misplaced_by_fix(arena, design, f);
+
+    for (uint32_t i = 0; i < volumes.n; i++) {
+        ha_request_add(request, arena, volumes.setting[i]);
     }
 }
 
@@ -32,6 +44,8 @@ struct ha_variant ha_lint_fixed(const struct ha_lint *lint,
     for (uint32_t i = 0; i < lint->n; i++) {
         if (&lint->finding[i] != left && ha_lint_is_applied(&lint->finding[i])) {
             add_fix(&fixed, lint->arena, &lint->finding[i]);
+            ha_request_replace_volumes(&fixed.request, lint->arena, lint->design,
+                                       &lint->finding[i]);
         }
     }
     return fixed;

@@ -12,6 +12,12 @@ struct ha_variant ha_lint_fixed(const struct ha_lint *lint,
                                 const struct ha_design_request *request,
                                 const struct ha_lint_finding *left);
 
+/* A fix is judged as if the volumes that contradict it had been replaced. Adds the
+ * settings for that; they are part of no patch. */
+void ha_request_replace_volumes(struct ha_design_request *request,
+                                struct sim_arena *arena, const struct ha_design *design,
+                                const struct ha_lint_finding *f);
+
 /* Says whether a fix was found to do harm. */
 struct ha_harm {
     bool (*is_in)(const void *context, const struct ha_lint *lint,

@@ -313,6 +313,7 @@ static struct ha_waypoint *apply(struct ha_waypoints *all, struct ha_waypoint *f
         for (uint32_t k = 0; k < f->n_fixes; k++) {
             add_setting(&variant, &all->arena, f->fix[k]);
         }
+        ha_request_replace_volumes(&variant.request, &all->arena, from->lint.design, f);
         if (edits != NULL) {
             add_edit(edits, &all->arena, f);
         }

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Whether the system that the user runs can take a step as it is. */
+#ifndef HA_STEP_MIGRATION_H
+#define HA_STEP_MIGRATION_H
+
+#include "models/advice/steps/path.h"
+
+/* Returns NULL if it can, else the sentence of the step's gravest change. The system is
+ * the design at the start of the path: what earlier steps add does not exist yet. */
+const char *ha_step_migration(struct sim_arena *arena, const struct ha_path *path,
+                              const struct ha_step *step);
+
+#endif

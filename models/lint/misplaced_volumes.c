@@ -1,0 +1,345 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The API server accepts such a rule. The roll-out then deletes a pod, whose volume
+ * allows only a node that the rule forbids, and the pod stays Pending (Kubernetes
+ * documentation, "Pod Topology Spread Constraints" and "Persistent Volumes").
+ *
+ * The volumes of the highest ordinals are named: a roll-out reaches them first.
+ */
+#include "models/lint/misplaced_volumes.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "models/design/object_keys.h"
+#include "models/design/workload_pods.h"
+#include "models/kube/kube_plan.h"
+#include "models/lint/lint_pods.h"
+#include "models/lint/seating.h"
+
+#define NODE_TERMS                                                                     \
+    "affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution"
+
+struct rule {
+    enum { APART, SPREAD, OFF_SPOT } kind;
+    bool is_by_node; /* else by zone */
+    uint32_t skew;
+};
+
+struct search {
+    struct sim_arena *arena;
+    const struct ha_design *design;
+    const struct ha_workload *w;
+    struct rule rule;
+    bool *goes; /* by ordinal: the volume must be replaced */
+};
+
+const char *ha_setting_below(const char *setting, const char *path)
+{
+    const size_t n = path != NULL ? strlen(path) : 0;
+
+    return n > 0 && strncmp(setting, path, n) == 0 && setting[n] != '\0' &&
+                   strchr(".[=", setting[n]) != NULL
+               ? setting + n + (setting[n] == '.')
+               : NULL;
+}
+
+bool ha_volumes_hold_pods(const struct ha_design *design, const struct ha_workload *w,
+                          bool on_nodes)
+{
+    const struct ha_storage_class *class =
+        ha_host_class(&design->host, w->storage_class);
+
+    return w->is_statefulset && w->has_volume && class != NULL &&
+           (class->provisioner == HA_STORAGE_LOCAL ||
+            (!on_nodes && ha_storage_is_zonal(class->provisioner)));
+}
+
+static uint32_t nodes_in(const struct ha_host *host, const char *zone)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < host->n_nodes; i++) {
+        n += strcmp(host->zone[host->node[i].zone].name, zone) == 0;
+    }
+    return n;
+}
+
+/* ---- volumes in the input ---- */
+
+static bool is_on_node(const struct search *s, const struct ha_bound_volume *v)
+{
+    return s->rule.is_by_node && v->n_nodes == 1;
+}
+
+/* The node or zone in which a volume holds its pod; NULL if the pod has a choice. Zonal
+ * disks concern anti-affinity between nodes, too: a zone may have too few. */
+static const char *domain_of(const struct search *s, uint32_t ordinal)
+{
+    const struct ha_bound_volume *v = ha_workload_bound_volume(s->w, ordinal);
+
+    if (v == NULL || s->goes[ordinal]) {
+        return NULL;
+    }
+    if (is_on_node(s, v)) {
+        return v->node[0];
+    }
+    return v->n_zones == 1 && (!s->rule.is_by_node || s->rule.kind == APART)
+               ? v->zone[0]
+               : NULL;
+}
+
+/* The volumes that stay in the domain of this one, itself included. */
+static uint32_t n_beside(const struct search *s, uint32_t ordinal)
+{
+    const char *domain = domain_of(s, ordinal);
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; domain != NULL && i < s->w->replicas; i++) {
+        const char *other = domain_of(s, i);
+
+        n += other != NULL && strcmp(other, domain) == 0;
+    }
+    return n;
+}
+
+/* Can the pods without a place fill each domain to within the skew of `most`? */
+static bool can_level(const struct search *s, uint32_t most, uint32_t n_domains)
+{
+    const double least = (double)most - s->rule.skew;
+    double n_needed = least * n_domains;
+
+    for (uint32_t i = 0; i < s->w->replicas; i++) {
+        const double n = n_beside(s, i);
+
+        n_needed -= n > least && n > 0 ? least / n : 1;
+    }
+    return least <= 0 || n_needed < 0.5;
+}
+
+static uint32_t count_domains(const struct search *s)
+{
+    struct ha_seating seating;
+
+    ha_seating_open(&seating, s->design);
+
+    const struct ha_seats seats = ha_seating_count(&seating, s->w, false);
+
+    ha_seating_release(&seating);
+    return s->rule.is_by_node ? seats.n_nodes : seats.n_zones;
+}
+
+static void find_skewed(struct search *s)
+{
+    const uint32_t n_domains = count_domains(s);
+
+    for (uint32_t round = 0; round < s->w->replicas; round++) {
+        uint32_t fullest = 0;
+
+        for (uint32_t i = 1; i < s->w->replicas; i++) {
+            fullest = n_beside(s, i) >= n_beside(s, fullest) ? i : fullest;
+        }
+        if (can_level(s, n_beside(s, fullest), n_domains)) {
+            return;
+        }
+        s->goes[fullest] = true;
+    }
+}
+
+static bool is_on_spot(const struct ha_host *host, const struct ha_bound_volume *v)
+{
+    for (uint32_t i = 0; v->n_nodes == 1 && i < host->n_nodes; i++) {
+        if (strcmp(host->node[i].name, v->node[0]) == 0) {
+            return ha_kube_is_spot(host->node[i].object);
+        }
+    }
+    return false;
+}
+
+static void find_forbidden(struct search *s)
+{
+    const struct ha_host *host = &s->design->host;
+
+    for (uint32_t i = s->w->replicas; i-- > 0;) {
+        const struct ha_bound_volume *v = ha_workload_bound_volume(s->w, i);
+
+        if (v != NULL && s->rule.kind == OFF_SPOT) {
+            s->goes[i] = is_on_spot(host, v);
+        } else if (v != NULL && domain_of(s, i) != NULL) {
+            const bool counts_nodes = s->rule.is_by_node && !is_on_node(s, v);
+
+            s->goes[i] =
+                n_beside(s, i) > (counts_nodes ? nodes_in(host, v->zone[0]) : 1);
+        }
+    }
+}
+
+/* The input may have only the claim of a volume. */
+static const char *unbinding(const struct search *s, const struct ha_bound_volume *v)
+{
+    const struct ha_yaml *objects = s->design->manifests;
+    const char *key = sim_arena_printf(s->arena, "PersistentVolume/%s", v->volume);
+
+    for (uint32_t i = 0; i < ha_yaml_count(objects); i++) {
+        if (ha_object_has_key(objects->item[i], key)) {
+            return sim_arena_printf(s->arena, "%s.spec.nodeAffinity=null",
+                                    ha_escaped_key(s->arena, key));
+        }
+    }
+    return sim_arena_printf(s->arena, "PersistentVolumeClaim/%s.spec.volumeName=null",
+                            ha_escaped_key(s->arena, v->claim));
+}
+
+static struct ha_misplaced name_volumes(struct search *s)
+{
+    struct sim_arena *arena = s->arena;
+    struct ha_misplaced found = {
+        .setting = sim_arena_calloc(arena, s->w->replicas, sizeof(char *))};
+    const char *names = "";
+
+    s->goes = sim_arena_calloc(arena, s->w->replicas, sizeof(bool));
+    (s->rule.kind == SPREAD ? find_skewed : find_forbidden)(s);
+    for (uint32_t i = 0; i < s->w->replicas; i++) {
+        const struct ha_bound_volume *v = ha_workload_bound_volume(s->w, i);
+
+        if (s->goes[i] && v != NULL) {
+            names = sim_arena_printf(arena, "%s%s%s (claim %s, %s %s)", names,
+                                     found.n > 0 ? " and " : "", v->volume, v->claim,
+                                     v->n_nodes == 1 ? "node" : "zone",
+                                     v->n_nodes == 1 ? v->node[0] : v->zone[0]);
+            found.setting[found.n++] = unbinding(s, v);
+        }
+    }
+    if (found.n > 0) {
+        found.words = sim_arena_printf(
+            arena,
+            "The rule leaves a pod of %s Pending until you replace the volume%s %s.",
+            s->w->title, found.n > 1 ? "s" : "", names);
+    }
+    return found;
+}
+
+/* ---- any volumes ---- */
+
+static bool may_contradict(const struct search *s)
+{
+    const struct ha_host *host = &s->design->host;
+    bool is_tight = false; /* a zone has fewer nodes than there are pods */
+
+    for (uint32_t z = 0; s->rule.kind == APART && z < host->n_zones; z++) {
+        is_tight = is_tight || nodes_in(host, host->zone[z].name) < s->w->replicas;
+    }
+    return ha_volumes_hold_pods(s->design, s->w, s->rule.is_by_node && !is_tight);
+}
+
+static struct ha_misplaced judge(struct search s)
+{
+    const bool is_local =
+        s.rule.is_by_node && ha_volumes_hold_pods(s.design, s.w, true);
+    const char *wanted = s.rule.kind == OFF_SPOT ? "on no spot machine"
+                         : is_local              ? "on different nodes"
+                         : s.rule.is_by_node     ? "in zones with a node for each"
+                                                 : "spread over the zones";
+
+    if (s.w->replicas < 2 && s.rule.kind != OFF_SPOT) {
+        return (struct ha_misplaced){.n = 0};
+    }
+    if (s.w->bound != NULL) {
+        return name_volumes(&s);
+    }
+    return (struct ha_misplaced){
+        .words = may_contradict(&s)
+                     ? sim_arena_printf(
+                           s.arena,
+                           "If %s runs already, first check that its volumes are %s "
+                           "(kubectl describe pv), or a pod stays Pending.",
+                           s.w->title, wanted)
+                     : NULL};
+}
+
+/* ---- the rules of a fix ---- */
+
+/* The value of a key of the list item that a setting changes, after the fix. */
+static const char *value_after(const struct search *s, const struct ha_lint_finding *f,
+                               const char *item, const char *key, const char *usual)
+{
+    const char *path = sim_arena_printf(s->arena, "%s.%s", item, key);
+    const struct ha_lint written = {.design = s->design, .arena = s->arena};
+
+    for (uint32_t i = f->n_fixes; i-- > 0;) {
+        const char *rest = ha_setting_below(f->fix[i], path);
+
+        if (rest != NULL && *rest == '=') {
+            return rest + 1;
+        }
+    }
+    return ha_yaml_text(ha_lint_written(&written, path), usual);
+}
+
+/* Fills s->rule. Returns false if the setting changes no hard rule of s->w. */
+static bool read_rule(struct search *s, const struct ha_lint_finding *f,
+                      const char *setting)
+{
+    const char *rest = ha_setting_below(setting, s->w->keys.scheduling);
+    const char *spread = rest != NULL ? ha_setting_below(rest, HA_LINT_SPREAD) : NULL;
+    const char *index =
+        rest != NULL && spread == NULL ? ha_setting_below(rest, HA_LINT_APART) : spread;
+
+    if (rest != NULL && ha_setting_below(rest, NODE_TERMS) != NULL) {
+        s->rule = (struct rule){OFF_SPOT, true, 0};
+        return true;
+    }
+    if (index == NULL || *index != '[' || strchr(index, ']') == NULL) {
+        return false;
+    }
+    const char *item = sim_arena_strndup(s->arena, setting,
+                                         (size_t)(strchr(index, ']') + 1 - setting));
+
+    s->rule = (struct rule){
+        spread != NULL ? SPREAD : APART,
+        strcmp(value_after(s, f, item, "topologyKey", ""), HA_LINT_NODE_LABEL) == 0,
+        (uint32_t)strtoul(value_after(s, f, item, "maxSkew", "1"), NULL, 10)};
+    return strcmp(value_after(s, f, item, "whenUnsatisfiable", ""), "ScheduleAnyway") !=
+           0;
+}
+
+struct ha_misplaced ha_misplaced_by_fix(struct sim_arena *arena,
+                                        const struct ha_design *design,
+                                        const struct ha_lint_finding *f)
+{
+    struct ha_misplaced found = {.n = 0};
+
+    for (uint32_t i = 0; found.words == NULL && i < design->n_workloads; i++) {
+        struct search s = {.arena = arena, .design = design, .w = design->workload[i]};
+        uint32_t k = 0;
+
+        while (s.w->has_volume && k < f->n_fixes && !read_rule(&s, f, f->fix[k])) {
+            k++;
+        }
+        found = s.w->has_volume && k < f->n_fixes ? judge(s) : found;
+    }
+    return found;
+}
+
+struct ha_misplaced ha_misplaced_by_template(struct sim_arena *arena,
+                                             const struct ha_design *design,
+                                             const struct ha_workload *w,
+                                             const struct ha_workload *next)
+{
+    static const char *const key[] = {HA_LINT_ZONE_LABEL, HA_LINT_NODE_LABEL};
+    const struct ha_lint_pods a = {.workload = w,
+                                   .spec = ha_yaml_get(w->pod_template, "spec")};
+    const struct ha_lint_pods b = {.workload = next,
+                                   .spec = ha_yaml_get(next->pod_template, "spec")};
+    struct ha_misplaced found = {.n = 0};
+
+    for (size_t i = 0; found.words == NULL && i < 2; i++) {
+        if (ha_lint_is_spread(&b, key[i]) && !ha_lint_is_spread(&a, key[i])) {
+            const struct rule rule = {ha_lint_is_apart(&b, key[i]) ? APART : SPREAD,
+                                      i == 1, 1};
+
+            found = judge((struct search){arena, design, w, rule, NULL});
+        }
+    }
+    return found;
+}

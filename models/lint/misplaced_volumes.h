@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Volumes that exist, against a new hard rule on where their pods may run. */
+#ifndef HA_MISPLACED_VOLUMES_H
+#define HA_MISPLACED_VOLUMES_H
+
+#include "models/lint/lint.h"
+
+struct ha_misplaced {
+    /* One sentence: which volumes to replace, or what to check if they are not in the
+     * input. NULL: no volume can contradict the rule. */
+    const char *words;
+    uint32_t n;
+    const char **setting; /* for --set: the design after replacing each of them */
+};
+
+/* For the rules that the fix of a finding adds, or gives an effect. */
+struct ha_misplaced ha_misplaced_by_fix(struct sim_arena *arena,
+                                        const struct ha_design *design,
+                                        const struct ha_lint_finding *f);
+
+/* For the rules that the workload `next` has, and `w` of the design lacks. */
+struct ha_misplaced ha_misplaced_by_template(struct sim_arena *arena,
+                                             const struct ha_design *design,
+                                             const struct ha_workload *w,
+                                             const struct ha_workload *next);
+
+/* Do the volumes of a StatefulSet hold its pods in their zones, or on their nodes? */
+bool ha_volumes_hold_pods(const struct ha_design *design, const struct ha_workload *w,
+                          bool on_nodes);
+
+/* The rest of a setting behind a path (may be NULL) and its dot: "b=1" or "[0]=1" or
+ * "=1". NULL if the setting is about another path. */
+const char *ha_setting_below(const char *setting, const char *path);
+
+#endif

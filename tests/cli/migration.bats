@@ -1,0 +1,125 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Each fix and step says whether a system that runs can take it.
+# shellcheck disable=SC2154,SC2016 # helpers.bash sets out and err; jq has variables too
+
+load helpers
+
+setup() {
+    NINES=$(realpath "$NINES")
+    schemas=$PWD/$schemas
+    cd "$BATS_TEST_TMPDIR" || return
+}
+
+# vcluster STORE REPLICAS
+vcluster() {
+    printf 'controlPlane:\n  backingStore: {%s}\n  statefulSet:\n    highAvailability:\n      replicas: %s\n' "$@"
+}
+
+# store CLASS: three members of etcd. Each further argument is LABEL=VALUE of a volume.
+store() {
+    local class=$1 i=0
+
+    shift
+    cat <<END
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: kv}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: kv}}
+  template:
+    metadata: {labels: {app: kv}}
+    spec:
+      containers: [{name: kv, image: etcd, readinessProbe: {httpGet: {path: /health, port: 2379}}}]
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec: {storageClassName: $class, resources: {requests: {storage: 1Gi}}}
+---
+kind: Host
+storageClasses:
+  - {name: local, provisioner: rancher.io/local-path}
+  - {name: zonal, provisioner: ebs.csi.aws.com}
+  - {name: shared, provisioner: efs.csi.aws.com}
+END
+    for place; do
+        cat <<END
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: pv-$i}
+spec:
+  claimRef: {name: data-kv-$i}
+  nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: ${place%=*}, operator: In, values: [${place#*=}]}]}]}}
+END
+        i=$((i + 1))
+    done
+}
+
+# says RULE PATTERN: the sentence of its finding in a.yaml matches; "-": there is none.
+says() {
+    nines lint a.yaml --no-price --rules "$1" -o json
+    jq -e --arg p "$2" '.findings[0] | if $p == "-" then .needs_migration == false and .migration == null
+        else .needs_migration and (.migration | test($p)) end' out || { cat out err; return 1; }
+}
+
+@test "a deployed etcd and another store need a migration, and embedded etcd grows by itself" {
+    vcluster 'etcd: {deploy: {enabled: true}}' 2 >a.yaml
+    says single-member 'second, empty cluster'
+    valid "$schemas/nines-lint-v1.schema.json" out
+    says no-budget -
+    nines lint a.yaml --no-price --rules single-member --fix
+    [[ $(head -1 out) == '# Needs migration: A running etcd keeps its members'* ]]
+    err_has 'needs migration: A running etcd'
+    git apply out
+    vcluster '' 1 >a.yaml
+    says single-replica 'embedded etcd does not move the data'
+    vcluster 'etcd: {embedded: {enabled: true}}' 1 >a.yaml
+    says single-replica -
+    nines lint a.yaml --write --step controlPlane.statefulSet.scheduling.podManagementPolicy=OrderedReady
+    err_has 'refuses to change podManagementPolicy'
+}
+
+@test "a step to another design says it too, and volumes that a step makes hold no pod yet" {
+    vcluster 'etcd: {deploy: {enabled: true}}' 1 >a.yaml
+    nines compare a.yaml --replicas 1,3 --years 300 -j 1 --export json=json
+    out_has 'Step 1: A running etcd keeps its members'
+    valid "$schemas/nines-compare-v1.schema.json" json
+    jq -e '.advice.steps | .[0].needs_migration and (.[1:] | length > 0 and all(.needs_migration | not))' json
+}
+
+@test "immutable fields need a migration" {
+    store local >a.yaml
+    says ordered-quorum 'podManagementPolicy of kv.*--cascade=orphan'
+    says node-local-data 'refuses to change the volumes of kv'
+    sed -i 's/replicas: 3/replicas: 1/' a.yaml
+    says single-member 'list of members'
+}
+
+@test "a hard rule says what to check, if volumes may contradict it" {
+    store zonal >a.yaml
+    says shared-zone 'first check that its volumes are spread over the zones'
+    says shared-node -
+    store local >a.yaml
+    says shared-node 'on different nodes'
+    store shared >a.yaml
+    says shared-zone -
+}
+
+@test "a hard rule names the volume that must be replaced, and is judged after that" {
+    local zone=topology.kubernetes.io/zone node=kubernetes.io/hostname
+
+    store zonal $zone={a,b,c} >a.yaml
+    says shared-zone -
+    store zonal $zone={a,a,b} >a.yaml
+    says shared-zone 'the volume pv-1 \(claim data-kv-1, zone a\)\.$'
+    store zonal $zone={c,c,c} >a.yaml
+    says shared-zone 'volumes pv-1 .* and pv-2 '
+    store local $node={a1,a2,b1} >a.yaml
+    says shared-node -
+    store local $node={a1,b1,a1} >a.yaml
+    says shared-node 'the volume pv-2 \(claim data-kv-2, node a1\)'
+    nines lint a.yaml --rules shared-node --years 20 -j 1 -o json
+    jq -e '.advice.steps[0] | .needs_migration and .state != "cannot-run" and
+        all(.set[]; startswith("StatefulSet/"))' out
+}
