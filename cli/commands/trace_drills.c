@@ -80,6 +80,24 @@ static bool shows_odds(const struct cli_trace_flags *a)
             cli_outputs_need(&a->outputs, CLI_FROM_PAGE));
 }
 
+/* A drill in which nothing has happened shows nothing. */
+static int refuse_idle(const struct ha_drill_plan *plan, const struct ha_trace *played,
+                       struct sim_err *err)
+{
+    if (plan->n_steps == 0 ||
+        (uint32_t)__builtin_popcountll(played->refused) < plan->n_steps) {
+        return 0;
+    }
+    sim_err_set(err, SIM_ERR_USAGE,
+                "%s is not possible in this design, or not on this target",
+                ha_drill_order_word(plan->step[0].order).s);
+    sim_err_hint(err,
+                 plan->step[0].order == HA_FM_SPOT_EVICTION
+                     ? "it needs a spot machine: name a node of a pool with spot: true"
+                     : "nines explain causes says what each failure needs");
+    return -(int)SIM_ERR_USAGE;
+}
+
 /* Plays the drill once: with typical delays, or those that a repetition with this seed
  * has. */
 static int play_once(struct cli_trace_flags *a, const struct drill *d,
@@ -102,6 +120,10 @@ static int play_once(struct cli_trace_flags *a, const struct drill *d,
     int rc;
 
     ha_drill_play(&d->ready, &d->plan, &how, &played);
+    if (refuse_idle(&d->plan, &played, err) != 0) {
+        ha_trace_release(&played);
+        return cli_fail(err);
+    }
     if (answer.odds != NULL) {
         odds = ha_survival_of_drill(&d->ready, &d->plan, d->service, cli_stop_flag());
     }

@@ -17,7 +17,7 @@ static const struct {
 } losses[] = {
     {"zone", HA_FM_ZONE_MAJOR, NULL},        {"node", HA_FM_HOST_FAIL, NULL},
     {"pod", HA_FM_POD_CRASH, NULL},          {"volume", HA_FM_VOLUME_LOSS, NULL},
-    {"link", HA_FM_LINK_FAILURE, NULL},      {"leader", HA_FM_POD_CRASH, "etcd leader"},
+    {"link", HA_FM_LINK_FAILURE, NULL},      {"leader", HA_FM_POD_CRASH, "leader"},
     {"region", HA_FM_REGION_DATAPLANE, NULL}};
 #define N_LOSSES (sizeof(losses) / sizeof(losses[0]))
 
@@ -130,15 +130,66 @@ static int refuse_nameless(const struct ha_drill *drill, const char *flag,
     return -(int)SIM_ERR_USAGE;
 }
 
-/* Adds a step, in order of time. */
+/* What "leader" means: that of etcd. In an application, that of the judged workload,
+ * else the first one. NULL if nobody is elected. */
+static const char *find_leader(const struct ha_drill *drill)
+{
+    const char *judged = drill->given->design.main->name;
+    const char *word = NULL;
+
+    if (!drill->given->design.has_reading) {
+        return "etcd leader";
+    }
+    for (const struct ha_role_word *r = drill->role; r < drill->role + drill->n_roles;
+         r++) {
+        if (r->role.task == HA_TASK_LEADER &&
+            (word == NULL || strcmp(r->role.program, judged) == 0)) {
+            word = r->word;
+        }
+    }
+    return word;
+}
+
+/* A node or a pod may be called "leader" too. */
+static int find_target(const struct ha_drill *drill, const char *flag,
+                       enum ha_fm_kind kind, const char *name,
+                       struct ha_drill_target *out, struct sim_err *err)
+{
+    const bool is_leader = strcmp(name, "leader") == 0;
+    struct ha_suggest near;
+
+    if ((!is_leader || kind != HA_KIND_POD) &&
+        ha_drill_find(drill, kind, name, out, &near)) {
+        return 0;
+    }
+    if (is_leader && find_leader(drill) == NULL) {
+        sim_err_set(err, SIM_ERR_USAGE,
+                    "%s: no workload of this application has a leader", flag);
+        sim_err_hint(err, "%s %s%.60s-0", flag, kind == HA_KIND_POD ? "pod=" : "",
+                     drill->given->design.main->name);
+        return -(int)SIM_ERR_USAGE;
+    }
+    name = is_leader ? find_leader(drill) : name;
+    if (ha_drill_find(drill, kind, name, out, &near)) {
+        return 0;
+    }
+    sim_err_set(err, SIM_ERR_USAGE, "%s: there is no %s \"%s\"", flag,
+                ha_drill_kind_word(kind), name);
+    ha_suggest_hint(err, &near, "%ss: %s", ha_drill_kind_word(kind),
+                    ha_drill_names(drill, kind).s);
+    return -(int)SIM_ERR_USAGE;
+}
+
+/* Adds a step, in order of time. The provider sets the notice of a spot eviction. */
 static int add_step(const struct cli_drill *flags, const struct ha_drill *drill,
                     const char *flag, uint32_t order, const struct words *w,
                     struct ha_drill_plan *plan, struct sim_err *err)
 {
     const enum ha_fm_kind kind = ha_drill_kind(order);
-    struct ha_drill_step step = {
-        .at_s = w->at_s, .order = order, .for_s = flags->for_s};
-    struct ha_suggest near;
+    struct ha_drill_step step = {.at_s = w->at_s,
+                                 .order = order,
+                                 .for_s =
+                                     order == HA_FM_SPOT_EVICTION ? -1 : flags->for_s};
     uint32_t i = plan->n_steps;
 
     if (i == HA_MOST_STEPS) {
@@ -155,11 +206,7 @@ static int add_step(const struct cli_drill *flags, const struct ha_drill *drill,
         return refuse_nameless(drill, flag, w, kind, err);
     }
     if (kind != HA_KIND_REGION &&
-        !ha_drill_find(drill, kind, w->target, &step.target, &near)) {
-        sim_err_set(err, SIM_ERR_USAGE, "%s: there is no %s \"%s\"", flag,
-                    ha_drill_kind_word(kind), w->target);
-        ha_suggest_hint(err, &near, "%ss: %s", ha_drill_kind_word(kind),
-                        ha_drill_names(drill, kind).s);
+        find_target(drill, flag, kind, w->target, &step.target, err) != 0) {
         return -(int)SIM_ERR_USAGE;
     }
     for (; i > 0 && plan->step[i - 1].at_s > step.at_s; i--) {
@@ -168,23 +215,6 @@ static int add_step(const struct cli_drill *flags, const struct ha_drill *drill,
     plan->step[i] = step;
     plan->n_steps++;
     return 0;
-}
-
-/* What "leader" means in an application: that of the judged workload, else the first
- * one. NULL if nobody is elected. */
-static const char *find_leader(const struct ha_drill *drill)
-{
-    const char *judged = drill->given->design.main->name;
-    const char *word = NULL;
-
-    for (const struct ha_role_word *r = drill->role; r < drill->role + drill->n_roles;
-         r++) {
-        if (r->role.task == HA_TASK_LEADER &&
-            (word == NULL || strcmp(r->role.program, judged) == 0)) {
-            word = r->word;
-        }
-    }
-    return word;
 }
 
 /* One region of a host that has several; it is struck through its first zone. */
@@ -218,16 +248,6 @@ static int add_loss(const struct cli_drill *flags, const struct ha_drill *drill,
 
     if (rc != 0) {
         return rc;
-    }
-    if (strcmp(w.what, "leader") == 0 && drill->given->design.has_reading) {
-        if (find_leader(drill) == NULL) {
-            sim_err_set(err, SIM_ERR_USAGE,
-                        "--lose: no workload of this application has a leader");
-            sim_err_hint(err, "--lose pod=%.60s-0", drill->given->design.main->name);
-            return -(int)SIM_ERR_USAGE;
-        }
-        snprintf(w.target, sizeof(w.target), "%s", find_leader(drill));
-        return add_step(flags, drill, "--lose", HA_FM_POD_CRASH, &w, plan, err);
     }
     if (strcmp(w.what, "region") == 0 && w.target[0] != '\0') {
         return add_region(flags, drill, &w, plan, err);

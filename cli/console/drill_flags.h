@@ -41,7 +41,7 @@ unsigned cli_drill_losses(const struct cli_drill *flags);
     {0, "do", CLI_OPT_LIST, &(d)->orders, "ORDER[=TARGET][@TIME]", NULL,               \
      "any root cause of `nines explain`, such as zone-partition=b; delete-pod=POD"},   \
     {0, "for", CLI_OPT_DURATION, &(d)->for_s, "TIME", NULL,                            \
-     "repair after TIME (default: the median of the failure data)"}
+     "repair after TIME (default: the median), but keep a spot notice"}
 /* clang-format on */
 
 /* Makes the plan of a drill. Errors: SIM_ERR_USAGE with the nearest known word. */

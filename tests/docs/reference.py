@@ -21,6 +21,7 @@ STRING = r'"(?:[^"\\]|\\.)*"'
 TYPES = {
     "TEXT": "text", "BOOL": "true, false", "TIME": "time", "PRICE": "price",
     "WORDS": "list of names", "TEXTS": "map of texts", "AMOUNTS": "map of quantities",
+    "ZONES": "list of names, or map",
     "USAGE": "share, or map", "ITEMS": "list", "GROUP": "map", "TREE": "map",
 }
 AFFECTS = {"REGION": "the whole design", "LINK": "a link between two members"}
