@@ -10,7 +10,8 @@ recognise:
   - {mainImages: [airflow], marks: ["component=worker ", "component=triggerer "]}
   - {mainImages: [thanos], marks: [" store "], unless: [" receive ", " rule ", " compact "]}
   - mainImages: [loki, grafana-loki, mimir, grafana-mimir, cortex]
-    marks: ["-target=index-gateway ", "-target=querier ", "-target=read "]
+    marks: ["-target=index-gateway ", "-target=querier ", "-target=read ",
+            "-target=store-gateway "]
 behaviour: replicas
 traits: [mayBeDeployment]
 source: the charts of Apache Airflow, Thanos and Grafana, which scale them by replicas

@@ -21,7 +21,7 @@
 #define PAGE_NAMES  "-ui$|-ui-|-webui|-dashboard$|-admin$"
 #define CONSOLE_NAMES                                                                  \
     "pgadmin|adminer|phpmyadmin|mongo-express|redisinsight|redis-commander|kafdrop|"   \
-    "kafka-ui|akhq|flower$"
+    "kafka-ui|akhq|flower$|attu$"
 #define WORKER_NAMES "worker|sidekiq|celery|consumer"
 
 enum reach { BY_NOTHING, BY_WEBHOOK, BY_NODE_PORT, BY_BALANCER, BY_ROUTE };
@@ -174,29 +174,35 @@ static bool is_worker(const struct ha_app_service *s)
             strcmp(part->behaviour, "replicas") == 0);
 }
 
-/* One flag for each part: another one needs it, which is no worker, tool or console. */
-static bool *find_called(const struct ha_app *app)
+/* Who needs a part. */
+struct callers {
+    bool has_any;
+    bool has_main; /* one that is no worker, tool or console */
+};
+
+static struct callers *find_callers(const struct ha_app *app)
 {
-    bool *is_called = sim_arena_calloc(app->in.arena, app->n_parts, sizeof(bool));
+    struct callers *all = sim_arena_calloc(app->in.arena, app->n_parts, sizeof(*all));
 
     for (uint32_t i = 0; i < app->n_services; i++) {
         const struct ha_app_service *s = &app->service[i];
         const bool counts = !is_side(s) && !is_worker(s);
 
+        all[s->part[0] - app->part].has_any |= s->is_needed;
         for (uint32_t k = 0; k < s->n_needs; k++) {
-            is_called[s->need[k]->part[0] - app->part] = true;
+            all[s->need[k]->part[0] - app->part].has_main = true;
         }
         for (const struct ha_app_mention *m = s->part[0]->mention;
              counts && !s->is_corrected && m != NULL; m = m->next) {
-            is_called[m->service->part[0] - app->part] |= m->why_not == NULL;
+            all[m->service->part[0] - app->part].has_main |= m->why_not == NULL;
         }
     }
-    return is_called;
+    return all;
 }
 
 /* `has_lone_store`: nothing is seen to need some quorum. A front end that needs nothing
  * may then be only its client. */
-static uint32_t rank(const struct ha_app_service *s, bool is_called,
+static uint32_t rank(const struct ha_app_service *s, struct callers callers,
                      bool has_lone_store)
 {
     const struct ha_app_part *part = s->part[0];
@@ -207,9 +213,9 @@ static uint32_t rank(const struct ha_app_service *s, bool is_called,
     /* Each test counts more than all later ones. */
     const bool tests[] = {
         !is_side(s),
-        !is_worker(s) && !(is_store(part) && s->is_needed),
-        is_front_name(s) && !is_called && (s->n_named > 0 || !has_lone_store),
-        s->n_named > 0 && part->has_service && !is_called, /* the top */
+        !is_worker(s) && !(is_store(part) && callers.has_any),
+        is_front_name(s) && !callers.has_main && (s->n_named > 0 || !has_lone_store),
+        s->n_named > 0 && part->has_service && !callers.has_main, /* the top */
         s->reach > BY_NOTHING && s->n_named > 0,
         (is_elected && part->workload.is_statefulset) ||
             (is_front && part->store != NULL),
@@ -252,7 +258,7 @@ void ha_app_rank_services(struct ha_app *app)
                                    sizeof(struct ha_app_service *));
     find_entries(app);
 
-    const bool *is_called = find_called(app);
+    const struct callers *callers = find_callers(app);
     bool has_lone_store = false;
 
     for (uint32_t i = 0; i < app->n_services; i++) {
@@ -261,11 +267,11 @@ void ha_app_rank_services(struct ha_app *app)
         has_lone_store =
             has_lone_store ||
             (strcmp(part->behaviour, "quorum") == 0 && part->store == NULL &&
-             part->workload.is_statefulset && !is_called[part - app->part]);
+             part->workload.is_statefulset && !callers[part - app->part].has_main);
     }
     for (uint32_t i = 0; i < app->n_services; i++) {
         app->service[i].rank =
-            rank(&app->service[i], is_called[app->service[i].part[0] - app->part],
+            rank(&app->service[i], callers[app->service[i].part[0] - app->part],
                  has_lone_store);
         app->ranked[i] = &app->service[i];
     }
