@@ -52,10 +52,15 @@ operator:
                 app.kubernetes.io/part-of: percona-xtradb-cluster
             spec:
               containers:
-                - name: $(itemName)
+                - &container
+                  $if: itemName is pxc
+                  name: $(itemName)
                   image: $(itemName)
                   resources: $(item.resources)
                   readinessProbe: {initialDelaySeconds: 15, periodSeconds: 30, failureThreshold: 5}
+                # The probe of HAProxy also stands for ProxySQL.
+                - {<<: *container, $if: [], $unless: itemName is pxc,
+                   readinessProbe: {initialDelaySeconds: 15, periodSeconds: 5}}
               priorityClassName: $(item.priorityClassName)
               nodeSelector: $(item.nodeSelector)
               tolerations: $(item.tolerations)

@@ -90,7 +90,9 @@ operator:
             spec:
               <<: *placement
               containers:
-                - {name: alertmanager, image: alertmanager, resources: $(spec.resources),
+                - {name: alertmanager, image: alertmanager,
+                   resources: {requests: {$with: spec.resources.requests, memory: 200Mi},
+                               limits: $(spec.resources.limits)},
                    readinessProbe: {initialDelaySeconds: 3, periodSeconds: 5, failureThreshold: 10}}
           volumeClaimTemplates: *claims
       - kind: Service

@@ -168,8 +168,7 @@ operator:
       - $if: child|spec.kafka.replicas
         kind: Service
         metadata: {name: $(metadata.name)-kafka-bootstrap}
-        nines:
-          addresses: [$(metadata.name)-kafka-external-bootstrap, $(metadata.name)-kafka-tls-bootstrap]
+        nines: {addresses: [$(metadata.name)-kafka-]} # LISTENER-bootstrap, and each broker
         spec:
           selector: {strimzi.io/name: $(metadata.name)-kafka, strimzi.io/broker-role: "true"}
       - $if: child|spec.kafka.replicas

@@ -43,5 +43,5 @@ operator:
                   item.volumeSpec.persistentVolumeClaim.storageClassName)"
       - kind: Service
         metadata: {name: $(metadata.name)}
-        nines: {addresses: [$(metadata.name)-]}
+        nines: {guessed: true, addresses: [$(metadata.name)-]}
         spec: {selector: {nines/resource: $(metadata.name)}}

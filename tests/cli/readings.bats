@@ -237,6 +237,7 @@ eck search-es-internal-http search-es-http
 percona books-haproxy-replicas books-haproxy
 zalando acid-users-pooler acid-users
 rabbitmq jobs-default-user/host jobs
+strimzi events-kafka-tls-bootstrap events-kafka-bootstrap
 ROWS
     nines show tests/data/operators/zalando.yaml -o json --set postgresql/acid-users.spec.enableConnectionPooler=true
     needs acid-users-pooler '["acid-users"]'
@@ -275,7 +276,7 @@ ROWS
     needs web '["pg"]'
     is '.workloads[1] | .name == "pg-one" and .replicas == 2 and .assumed'
     nines show $data/unknown-operator.yaml -o json --replicas 5
-    is '.workloads[0].replicas == 5'
+    is '.workloads[0].replicas == 5 and .not_simulated == []'
 }
 
 @test "an assumed host has the classes that the manifests name" {
