@@ -2,7 +2,7 @@
 /* nines audit: all services of a cluster, worst first, and what to fix first. */
 #include "cli/commands/commands.h"
 #include "cli/commands/sweep_stores.h"
-#include "cli/console/error.h"
+#include "cli/console/gate.h"
 #include "cli/console/signals.h"
 #include "cli/formats/outputs.h"
 #include "cli/views/audit_view.h"
@@ -44,6 +44,7 @@ struct asked {
     const char *space, *config, *charts;
     uint64_t n_top;
     double rough_frac;
+    struct ha_revisions revisions;
     int fail_on; /* an index in FAIL_ON */
 };
 
@@ -143,12 +144,10 @@ static int read_revision(const struct asked *a, uint32_t revision,
                          struct ha_audit *audit, struct sim_err *err)
 {
     const struct ha_design_request request = request_of(a, revision);
-    const int survive = a->effort.survive;
     const struct ha_audit_wishes wishes = {
         .space = a->space,
         .config = a->config,
-        .demand = {a->effort.slo,
-                   survive > 0 ? (enum ha_survives)survive : HA_SURVIVES_NONE},
+        .demand = cli_effort_demand(&a->effort),
         .rough_frac = a->rough_frac,
         .is_gate = true,
         .n_top = a->n_top < HA_MOST_AUDITED ? (uint32_t)a->n_top : HA_MOST_AUDITED,
@@ -182,6 +181,9 @@ static int simulate(struct asked *a, struct ha_audit *audit, uint32_t n,
             rc = ha_audit_finish(&audit[i], runner, err);
         }
     }
+    if (rc == 0 && n > 1) {
+        a->revisions = ha_revisions_find(&audit[1], audit, runner);
+    }
     cli_progress_end(&progress);
     if (rc == 0 && !a->talk.is_quiet) {
         const struct ha_cell_count count = ha_cells_count(&audit->cells);
@@ -197,18 +199,15 @@ static int simulate(struct asked *a, struct ha_audit *audit, uint32_t n,
     return rc;
 }
 
-static int exit_code(const struct ha_audit *audit)
+static int exit_code(const struct asked *a, const struct ha_audit *audit)
 {
-    int code = CLI_EXIT_DONE;
+    enum ha_verdict verdict =
+        a->fail_on == FAIL_ON_WORSE ? a->revisions.verdict : HA_SLO_MET;
 
-    for (uint32_t i = 0; i < audit->n_rows && code != CLI_EXIT_NO; i++) {
-        const enum ha_verdict verdict = ha_row_judge(audit->row[i]);
-
-        if (verdict != HA_SLO_MET) {
-            code = verdict == HA_SLO_MISSED ? CLI_EXIT_NO : CLI_EXIT_UNKNOWN;
-        }
+    for (uint32_t i = 0; i < audit->n_rows; i++) {
+        verdict = ha_verdict_of_all(verdict, ha_row_judge(audit->row[i]));
     }
-    return code;
+    return cli_verdict_exit(verdict);
 }
 
 /* Without gnuplot, the page has only its tables. */
@@ -217,6 +216,8 @@ static int show(struct asked *a, struct ha_audit *audit, uint32_t n,
 {
     struct cli_audit_answer view = {.audit = audit,
                                     .before = n > 1 ? &audit[1] : NULL,
+                                    .revisions = n > 1 ? &a->revisions : NULL,
+                                    .fails_on_worse = a->fail_on == FAIL_ON_WORSE,
                                     .request = request_of(a, 0),
                                     .confidence = sim_study_default().confidence};
 
@@ -249,10 +250,7 @@ static int read_and_show(struct asked *a)
     rc = rc == 0 ? simulate(a, audit, n, &err) : rc;
     if (rc == 0 && a->stores.shard == NULL) {
         rc = show(a, audit, n, &err);
-        code =
-            a->fail_on == FAIL_ON_WORSE && cli_audit_count_worse(audit, &audit[1]) > 0
-                ? CLI_EXIT_NO
-                : exit_code(audit);
+        code = exit_code(a, audit);
     }
     while (n_read > 0) {
         ha_audit_release(&audit[--n_read]);

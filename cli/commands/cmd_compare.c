@@ -7,7 +7,7 @@
 #include "cli/commands/commands.h"
 #include "cli/commands/designs_answer.h"
 #include "cli/commands/write_report.h"
-#include "cli/console/error.h"
+#include "cli/console/gate.h"
 #include "cli/console/signals.h"
 #include "plots/draw_charts.h"
 #include "models/fleet/fleet_load.h"
@@ -25,33 +25,27 @@ static const struct cli_usage usage = {
     .after =
         "-f and --set apply to every design.\nExit codes: 0 done, or a design meets "
         "the SLO; 1 could not finish; 2 wrong usage\nor design; 3 every design "
-        "misses the SLO, or with --fail-on worse a design has more\ndowntime than the "
-        "one it is compared with; 4 SLO undecided; 130 interrupted.",
+        "misses the SLO, or with --fail-on worse a design has more "
+        "downtime,\nsurvives less, or lacks what it needs; 4 undecided; 130 "
+        "interrupted.",
 };
 
-/* For a gate on changes: is any design worse than the one it is compared with? An
- * unreliable estimate shows no difference, so it cannot pass. */
-static int worse_code(const struct ha_comparison *c)
+/* Judges each difference, and returns the verdict on all. */
+static enum ha_verdict judge_changes(struct ha_advice *advice, struct ha_comparison *c,
+                                     struct ha_change_verdict *change)
 {
-    int code = CLI_EXIT_DONE;
+    enum ha_verdict verdict = HA_SLO_MET;
 
     for (uint32_t i = 0; i < c->n_differences; i++) {
-        const struct ha_difference *d = &c->difference[i];
-
-        if (d->found.verdict == SIM_VERDICT_WORSE) {
-            return CLI_EXIT_NO;
-        }
-        if (ha_focus(&c->finding[d->a])->is_flagged ||
-            ha_focus(&c->finding[d->b])->is_flagged) {
-            code = CLI_EXIT_UNKNOWN;
-        }
+        change[i] = ha_judge_difference(advice, c, &c->difference[i]);
+        verdict = ha_verdict_of_all(verdict, change[i].verdict);
     }
-    return code;
+    return verdict;
 }
 
 /* The exit code is that of the best design: SLO met, then undecided, then missed. */
-static int exit_code(const struct cli_asked_designs *a, const struct ha_comparison *c,
-                     const struct ha_advice *advice)
+static int exit_code(const struct cli_asked_designs *a, const struct ha_advice *advice,
+                     enum ha_verdict of_changes)
 {
     int code = CLI_EXIT_NO;
 
@@ -59,7 +53,7 @@ static int exit_code(const struct cli_asked_designs *a, const struct ha_comparis
         return CLI_EXIT_INTERRUPTED;
     }
     if (a->effort.fail_on == CLI_FAIL_ON_WORSE) {
-        return worse_code(c);
+        return cli_verdict_exit(of_changes);
     }
     for (uint32_t i = 0; i < advice->n; i++) {
         const int one = advice->row[i].is_fixed || advice->row[i].is_added
@@ -105,6 +99,8 @@ static int compare(struct cli_asked_designs *a, struct ha_comparison *c,
         .argc = a->argc,
         .argv = a->argv};
     struct ha_revision revision;
+    struct ha_change_verdict change[HA_MOST_DESIGNS];
+    enum ha_verdict of_changes = HA_SLO_MET;
     struct sim_err err;
 
     if ((a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0) ||
@@ -117,6 +113,11 @@ static int compare(struct cli_asked_designs *a, struct ha_comparison *c,
         revision = ha_revision_study(advice, c);
         report.compared.revision = &revision;
     }
+    if (c->n_differences > 0 &&
+        (report.compared.revision != NULL || a->effort.fail_on == CLI_FAIL_ON_WORSE)) {
+        of_changes = judge_changes(advice, c, change);
+        report.compared.change = change;
+    }
     report.compared.is_stopped = cli_is_stopped();
     for (uint32_t i = 0; i < c->n_targets; i++) {
         cli_outputs_warn(&a->outputs, ha_fleet_warning(&c->target[i].design));
@@ -128,7 +129,7 @@ static int compare(struct cli_asked_designs *a, struct ha_comparison *c,
         cli_fix_advice(&a->fix, &a->outputs, advice, &err) != 0) {
         return cli_fail(&err);
     }
-    return exit_code(a, c, advice);
+    return exit_code(a, advice, of_changes);
 }
 
 int cmd_compare(int argc, char **argv)

@@ -103,6 +103,7 @@ static json_t *service_tree(struct sim_arena *arena, const struct ha_audit_row *
                  json_boolean(has_figures && row->shape->cell.is_flagged));
     cli_json_set(tree, "today", today_tree(&row->today));
     cli_json_set(tree, "guess", cli_json_text_or_null(row->guess));
+    cli_json_set(tree, "settle_with", cli_json_text_or_null(row->settling));
     cli_json_set(tree, "other_reading_min_per_year",
                  other != NULL ? cli_json_estimate(other->unavailability,
                                                    other->year_s * PER_MIN, confidence)
@@ -257,6 +258,7 @@ json_t *cli_audit_tests(const void *answer)
         }
     }
     sim_arena_clear(&arena);
+    cli_audit_add_revision_tests(suites, answer);
     return suites;
 }
 

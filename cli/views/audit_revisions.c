@@ -1,151 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/*
- * What differs between two revisions of a cluster, short enough for a comment on a pull
- * request. A service counts as changed if it survives other losses, or if the intervals
- * of its downtime do not overlap.
- */
+/* What differs between two revisions of a cluster, short enough for a comment on a pull
+ * request. */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "cli/views/audit_view.h"
+#include "cli/views/guess_view.h"
 
 #define MOST_SHOWN 7
 
-/* In the order in which they are listed. */
-enum kind { BROKEN, WEAKER, WORSE, ADDED, BETTER, REMOVED, N_KINDS };
-
-struct change {
-    enum kind kind;
-    const struct ha_audit_row *before, *after; /* one of them may be NULL */
-    double more_s;
-};
-
-struct changes {
-    uint32_t n, n_of[N_KINDS];
-    struct change *item;
-};
-
-static enum kind kind_of(const struct ha_audit_row *before,
-                         const struct ha_audit_row *after)
-{
-    if (before == NULL || after == NULL) {
-        return after == NULL ? REMOVED : ADDED;
-    }
-    if (!ha_row_has_figures(before) || !ha_row_has_figures(after)) {
-        return ha_row_has_figures(before)  ? BROKEN
-               : ha_row_has_figures(after) ? BETTER
-                                           : N_KINDS;
-    }
-    if (before->shape->key == after->shape->key) {
-        return N_KINDS;
-    }
-    const struct sim_estimate x = ha_row_downtime_s(before);
-    const struct sim_estimate y = ha_row_downtime_s(after);
-
-    if (ha_row_survives(after) < ha_row_survives(before)) {
-        return WEAKER;
-    }
-    if (y.low > x.high) {
-        return WORSE;
-    }
-    return y.high < x.low || ha_row_survives(after) > ha_row_survives(before) ? BETTER
-                                                                              : N_KINDS;
-}
-
-static void add(struct changes *c, const struct ha_audit_row *before,
-                const struct ha_audit_row *after)
-{
-    const enum kind kind = kind_of(before, after);
-    const bool has_both = before != NULL && after != NULL &&
-                          ha_row_has_figures(before) && ha_row_has_figures(after);
-
-    if (kind != N_KINDS) {
-        c->n_of[kind]++;
-        c->item[c->n++] = (struct change){kind, before, after,
-                                          has_both ? ha_row_downtime_s(after).value -
-                                                         ha_row_downtime_s(before).value
-                                                   : 0};
-    }
-}
-
-static const struct ha_audit_row *row_of(const struct change *c)
-{
-    return c->after != NULL ? c->after : c->before;
-}
-
-static int in_order(const void *first, const void *second)
-{
-    const struct change *a = first;
-    const struct change *b = second;
-
-    if (a->kind != b->kind) {
-        return a->kind < b->kind ? -1 : 1;
-    }
-    if (fabs(a->more_s) != fabs(b->more_s)) {
-        return fabs(a->more_s) > fabs(b->more_s) ? -1 : 1;
-    }
-    return strcmp(row_of(a)->title, row_of(b)->title);
-}
-
-static struct changes find_changes(struct sim_arena *arena,
-                                   const struct cli_audit_answer *v)
-{
-    const struct ha_audit *old = v->before;
-    struct changes c = {.item = sim_arena_calloc(arena, old->n_rows + v->audit->n_rows,
-                                                 sizeof(struct change))};
-    bool *is_kept = sim_arena_calloc(arena, old->n_rows, sizeof(bool));
-    struct ha_index titles;
-
-    ha_index_init(&titles, arena);
-    for (uint32_t i = 0; i < old->n_rows; i++) {
-        ha_index_add(&titles, i, "", "%s", old->row[i]->title);
-    }
-    for (uint32_t i = 0; i < v->audit->n_rows; i++) {
-        struct ha_hits hits = ha_index_find(&titles, "", "%s", v->audit->row[i]->title);
-        const struct ha_audit_row *before = NULL;
-
-        while (before == NULL && ha_hits_next(&hits)) {
-            before = is_kept[hits.at] ? NULL : old->row[hits.at];
-            is_kept[hits.at] = true;
-        }
-        add(&c, before, v->audit->row[i]);
-    }
-    for (uint32_t i = 0; i < old->n_rows; i++) {
-        if (!is_kept[i]) {
-            add(&c, old->row[i], NULL);
-        }
-    }
-    qsort(c.item, c.n, sizeof(*c.item), in_order);
-    return c;
-}
-
-static uint32_t count_worse(const struct changes *c)
-{
-    return c->n_of[BROKEN] + c->n_of[WEAKER] + c->n_of[WORSE];
-}
-
-uint32_t cli_audit_count_worse(const struct ha_audit *audit,
-                               const struct ha_audit *before)
-{
-    struct sim_arena arena;
-
-    sim_arena_init(&arena);
-
-    const struct changes all = find_changes(
-        &arena, &(struct cli_audit_answer){.audit = audit, .before = before});
-
-    sim_arena_clear(&arena);
-    return count_worse(&all);
-}
-
 /* The needed service from which most of a change comes; else the change itself. */
-static const struct change *source_of(const struct changes *all, const struct change *c)
+static const struct ha_revised_row *source_of(const struct ha_revisions *all,
+                                              const struct ha_revised_row *c)
 {
-    const struct change *source = c;
+    const struct ha_revised_row *source = c;
     double most_s = c->more_s / 2;
 
-    for (const struct change *k = all->item; k < all->item + all->n; k++) {
+    for (const struct ha_revised_row *k = all->item; k < all->item + all->n; k++) {
         for (uint32_t i = 0; i < c->after->n_needs; i++) {
             if (k->after == c->after->need[i] && k->more_s > fmax(most_s, 0)) {
                 source = k;
@@ -201,21 +72,37 @@ static const char *downtime_words(struct cli_document *doc,
     return cli_text(doc, "%s", ha_duration(ha_row_downtime_s(row)).s);
 }
 
-static void add_row(struct cli_document *doc, const struct cli_audit_answer *v,
-                    const struct changes *all, const struct change *c)
+static const char *why_words(struct sim_arena *arena, const struct ha_revised_row *c)
 {
-    const bool has_figures = c->after != NULL && ha_row_has_figures(c->after);
-    const bool is_worse = has_figures && c->kind < BETTER;
-    const struct ha_audit_row *source = row_of(is_worse ? source_of(all, c) : c);
+    const char *why = sim_arena_printf(arena, "it %s", ha_change_why(arena, c->change));
+
+    return c->change.kind == HA_CHANGE_IN_DOUBT && c->after != NULL &&
+                   c->after->settling != NULL
+               ? sim_arena_printf(arena, "%s: %s. To settle it, add %s to the command",
+                                  why, c->after->guess, c->after->settling)
+               : why;
+}
+
+static void add_row(struct cli_document *doc, const struct cli_audit_answer *v,
+                    const struct ha_revisions *all, const struct ha_revised_row *c)
+{
+    const bool has_figures = c->after != NULL && ha_row_has_figures(c->after) &&
+                             c->change.kind != HA_CHANGE_LACKS;
+    const bool is_worse = has_figures && c->kind < HA_REVISION_BETTER;
+    const struct ha_audit_row *source =
+        ha_revised_row_of(is_worse ? source_of(all, c) : c);
     const struct ha_lint_finding *f = is_worse ? cause_of(v, source) : NULL;
 
-    cli_row(doc, row_of(c)->title, downtime_words(doc, c->before),
-            downtime_words(doc, c->after));
+    cli_row(doc, ha_revised_row_of(c)->title, downtime_words(doc, c->before),
+            c->change.kind == HA_CHANGE_LACKS ? "unknown"
+                                              : downtime_words(doc, c->after));
     cli_cell(doc, "%s%s",
              has_figures ? cli_audit_stop_words(&doc->arena, c->after) : "-",
-             c->kind == WEAKER ? " (new)" : "")
-        ->role = c->kind == WEAKER ? CLI_BAD : CLI_PLAIN;
-    if (f != NULL) {
+             c->kind == HA_REVISION_WEAKER ? " (new)" : "")
+        ->role = c->kind == HA_REVISION_WEAKER ? CLI_BAD : CLI_PLAIN;
+    if (c->change.kind == HA_CHANGE_LACKS || c->kind == HA_REVISION_UNDECIDED) {
+        cli_cell(doc, "%s", why_words(&doc->arena, c));
+    } else if (f != NULL) {
         cli_cell(doc, "%s: %s", cli_place_words(&doc->arena, f), f->rule->id);
     } else if (c->after != NULL && !has_figures) {
         cli_cell(doc, "%s", cli_audit_refusal_words(&doc->arena, c->after));
@@ -227,13 +114,13 @@ static void add_row(struct cli_document *doc, const struct cli_audit_answer *v,
 /* Services share outages, so their minutes do not add up. The cost lacks workloads that
  * cannot be read, and is not compared if those differ. */
 static void add_amounts(struct cli_document *doc, const struct cli_audit_answer *v,
-                        const struct changes *all)
+                        const struct ha_revisions *all)
 {
     const double more_usd = v->audit->usd_month - v->before->usd_month;
-    const struct change *most = NULL;
+    const struct ha_revised_row *most = NULL;
     bool has_prices = v->audit->usd_month > 0;
 
-    for (const struct change *c = all->item; c < all->item + all->n; c++) {
+    for (const struct ha_revised_row *c = all->item; c < all->item + all->n; c++) {
         if (fabs(c->more_s) > (most != NULL ? fabs(most->more_s) : 0)) {
             most = c;
         }
@@ -241,7 +128,7 @@ static void add_amounts(struct cli_document *doc, const struct cli_audit_answer 
                      (c->after == NULL || c->after->refusal == NULL);
     }
     if (most != NULL) {
-        cli_add(doc, ": %s has %s %s downtime a year", row_of(most)->title,
+        cli_add(doc, ": %s has %s %s downtime a year", ha_revised_row_of(most)->title,
                 ha_step_time(fabs(most->more_s)).s, most->more_s > 0 ? "more" : "less");
     }
     cli_add(doc, ".");
@@ -253,17 +140,22 @@ static void add_amounts(struct cli_document *doc, const struct cli_audit_answer 
 
 void cli_audit_add_revisions(struct cli_document *doc, const struct cli_audit_answer *v)
 {
-    const struct changes c = find_changes(&doc->arena, v);
-    const uint32_t n_worse = count_worse(&c);
+    const struct ha_revisions c = *v->revisions;
+    const uint32_t n_worse = c.n_of[HA_REVISION_BROKEN] + c.n_of[HA_REVISION_WEAKER] +
+                             c.n_of[HA_REVISION_WORSE];
     const uint32_t most = doc->has_detail ? UINT32_MAX : MOST_SHOWN;
 
     cli_paragraph(doc, "%u of %u service%s get%s worse, %u better", n_worse,
                   v->audit->n_rows, cli_plural(v->audit->n_rows),
-                  n_worse == 1 ? "s" : "", c.n_of[BETTER])
-        ->role = n_worse > 0 ? CLI_BAD : CLI_GOOD;
+                  n_worse == 1 ? "s" : "", c.n_of[HA_REVISION_BETTER])
+        ->role = c.verdict != HA_SLO_MET ? CLI_BAD : CLI_GOOD;
+    if (c.n_of[HA_REVISION_UNDECIDED] > 0) {
+        cli_add(doc, ", %u undecided", c.n_of[HA_REVISION_UNDECIDED])->role = CLI_BAD;
+    }
     add_amounts(doc, v, &c);
-    if (c.n_of[ADDED] + c.n_of[REMOVED] > 0) {
-        cli_add(doc, " %u added, %u removed.", c.n_of[ADDED], c.n_of[REMOVED]);
+    if (c.n_of[HA_REVISION_ADDED] + c.n_of[HA_REVISION_REMOVED] > 0) {
+        cli_add(doc, " %u added, %u removed.", c.n_of[HA_REVISION_ADDED],
+                c.n_of[HA_REVISION_REMOVED]);
     }
     if (c.n > most) {
         cli_add(doc, " The first %u (all: -v):", most);
@@ -277,26 +169,45 @@ void cli_audit_add_revisions(struct cli_document *doc, const struct cli_audit_an
 
 json_t *cli_audit_revisions_tree(const struct cli_audit_answer *v)
 {
-    static const char *const word[N_KINDS] = {"not-judged", "survives-less", "worse",
-                                              "added",      "better",        "removed"};
+    static const char *const word[HA_N_REVISION_KINDS] = {
+        "not-judged", "survives-less", "worse",  "undecided",
+        "added",      "better",        "removed"};
+    const struct ha_revisions all = *v->revisions;
     json_t *list = json_array();
-    struct sim_arena arena;
 
-    sim_arena_init(&arena);
-
-    const struct changes all = find_changes(&arena, v);
-
-    for (const struct change *c = all.item; c < all.item + all.n; c++) {
+    for (const struct ha_revised_row *c = all.item; c < all.item + all.n; c++) {
         cli_json_push(list,
-                      json_pack("{s:o, s:o, s:s, s:o}", "name",
-                                cli_json_text(row_of(c)->name), "namespace",
-                                cli_json_text(row_of(c)->space), "change",
+                      json_pack("{s:o, s:o, s:s, s:o, s:o}", "name",
+                                cli_json_text(ha_revised_row_of(c)->name), "namespace",
+                                cli_json_text(ha_revised_row_of(c)->space), "change",
                                 word[c->kind], "downtime_before_min_per_year",
                                 c->before != NULL
                                     ? cli_json_estimate(ha_row_downtime_s(c->before),
                                                         1.0 / 60, v->confidence)
-                                    : json_null()));
+                                    : json_null(),
+                                "gate", cli_change_json(c->change)));
+    }
+    return list;
+}
+
+void cli_audit_add_revision_tests(json_t *suites, const struct cli_audit_answer *v)
+{
+    if (!v->fails_on_worse) {
+        return;
+    }
+    const struct ha_revisions *all = v->revisions;
+    json_t *suite = cli_test_suite(suites, "changes", NULL);
+    json_t *test = cli_test_case(suite, "no service is worse");
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+    for (const struct ha_revised_row *c = all->item; c < all->item + all->n; c++) {
+        if (c->change.verdict != HA_SLO_MET) {
+            cli_test_outcome(test, cli_outcome_of(all->verdict),
+                             sim_arena_printf(&arena, "%s: %s", c->after->title,
+                                              why_words(&arena, c)),
+                             "");
+        }
     }
     sim_arena_clear(&arena);
-    return list;
 }

@@ -94,8 +94,10 @@ const char *cli_audit_demand_words(struct sim_arena *arena,
     if (row->is_unsure && ha_row_judge(row) == HA_SLO_OPEN) {
         return "undecided: the folder is not one deployment";
     }
-    if (row->other != NULL && ha_row_judge(row) == HA_SLO_OPEN) {
-        return TEXT("undecided; it is a guess that %s", row->guess);
+    if (row->settling != NULL && ha_row_judge(row) == HA_SLO_OPEN) {
+        return TEXT(
+            "undecided; it is a guess that %s. To settle it, add %s to the command",
+            row->guess, row->settling);
     }
     if (ha_row_survives(row) < row->demand.survive) {
         return TEXT("must survive %s, and stops with %s",

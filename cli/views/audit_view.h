@@ -4,12 +4,14 @@
 #define CLI_AUDIT_VIEW_H
 
 #include "cli/views/view_parts.h"
-#include "models/audit/audit.h"
+#include "models/audit/revisions.h"
 #include "plots/draw_charts.h"
 
 struct cli_audit_answer {
     const struct ha_audit *audit;
-    const struct ha_audit *before;    /* the old revision; or NULL */
+    const struct ha_audit *before;        /* the old revision; or NULL */
+    const struct ha_revisions *revisions; /* what differs from it; or NULL */
+    bool fails_on_worse;
     struct ha_design_request request; /* as typed */
     double confidence;
     struct plot_picture ranking, map; /* for pages; may have no finding */
@@ -36,9 +38,8 @@ const char *cli_audit_demand_words(struct sim_arena *arena,
 void cli_audit_add_revisions(struct cli_document *doc,
                              const struct cli_audit_answer *v);
 
-/* Returns the number of services that are worse than before, or no longer judged. */
-uint32_t cli_audit_count_worse(const struct ha_audit *audit,
-                               const struct ha_audit *before);
+/* Adds the JUnit case of --fail-on worse. */
+void cli_audit_add_revision_tests(json_t *suites, const struct cli_audit_answer *v);
 
 /* Returns the changed services of two revisions as JSON. */
 json_t *cli_audit_revisions_tree(const struct cli_audit_answer *v);

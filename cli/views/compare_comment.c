@@ -30,8 +30,7 @@ static void add_headline(struct cli_document *doc, const struct cli_compare_answ
     const double more_usd =
         a->revision->after->usd_month - a->revision->before->usd_month;
     const char *verdict = sim_verdict_text(d->found.verdict);
-    const struct ha_change_verdict change =
-        a->change != NULL ? a->change[0] : (struct ha_change_verdict){0};
+    const struct ha_change_verdict change = a->change[0];
 
     if (change.verdict != HA_SLO_MET && change.kind != HA_CHANGE_ADDS_DOWNTIME) {
         cli_paragraph(

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "models/design/app_reading.h"
+#include "models/design/object_keys.h"
 #include "models/design/reading_words.h"
 #include "models/text/printable.h"
 #include "models/text/yaml_write.h"
@@ -184,8 +185,25 @@ static void describe(FILE *out, struct sim_arena *arena, struct ha_yaml *all,
 static void describe_needs(FILE *out, struct sim_arena *arena, struct ha_yaml *all,
                            const struct ha_design *design, const struct ha_service *s)
 {
+    const char *setting =
+        sim_arena_printf(arena, "services.%s.", ha_escaped_key(arena, s->name));
+    const struct ha_guess *doubt = design->guess;
+
+    while (doubt < design->guess + design->n_guesses &&
+           strncmp(doubt->taken, setting, strlen(setting)) != 0) {
+        doubt++;
+    }
+    /* A list in the overlay would settle the doubt. */
+    const bool is_in_doubt = doubt < design->guess + design->n_guesses;
     struct ha_yaml *list =
-        ha_tree_set_list(arena, ha_tree_set_map(arena, all, s->name), "dependsOn");
+        is_in_doubt ? ha_yaml_new_list(arena)
+                    : ha_tree_set_list(arena, ha_tree_set_map(arena, all, s->name),
+                                       "dependsOn");
+
+    if (is_in_doubt) {
+        fprintf(out, "#   a guess: it %s; settle it with dependsOn\n",
+                doubt->taken_words);
+    }
 
     for (const struct ha_dependency *d = next_of(design, s->name, NULL); d != NULL;
          d = next_of(design, s->name, d)) {

@@ -35,6 +35,9 @@ void ha_advice_add_other_reading(struct ha_advice *a, struct ha_advice_row *row,
     const struct ha_variant *answer =
         ha_doubts_are_unbounded(&target->design) ? NULL : simulate(a, other);
 
+    if (row->lacks_loss) { /* plays it, even if the first reading survives nothing */
+        (void)ha_waypoint_survives(&a->waypoints, other);
+    }
     target->lacks_other_reading = answer == NULL;
     if (answer != NULL) {
         struct ha_finding *f = sim_arena_alloc(&a->arena, sizeof(*f));

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "models/advice/verdict.h"
 
+#include <math.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "models/design/guess_words.h"
@@ -65,15 +67,24 @@ static bool lacks_reading(const struct ha_advice_row *row)
     return target->has_design && ha_doubts_are_unbounded(&target->design);
 }
 
-/* The row has the SLO and the loss under both readings, and its waypoint the loss under
- * the first. */
+/* The waypoints have played their losses, if the advice was asked for one. */
+static struct ha_outcome cautious_outcome(const struct ha_advice_row *row)
+{
+    const struct ha_waypoint *w = row->waypoint;
+    const struct ha_waypoint *other = w->other_reading != NULL ? w->other_reading : w;
+
+    return (struct ha_outcome){row->verdict,
+                               !lacks_reading(row) && other->variant.refusal == NULL,
+                               other->twin->survives};
+}
+
+/* The SLO of a row is judged under both readings already. */
 struct ha_judgement ha_judge_row(const struct ha_requirements *demand,
                                  const struct ha_advice_row *row)
 {
     const struct ha_evidence evidence = {
         .own = {row->verdict, true, row->waypoint->twin->survives},
-        .cautious = {row->verdict, !lacks_reading(row),
-                     row->lacks_loss ? HA_SURVIVES_NONE : demand->survive},
+        .cautious = cautious_outcome(row),
         .is_unreachable = row->is_unreachable,
         .lacks_recovery = row->lacks_recovery};
 
@@ -200,9 +211,38 @@ static struct ha_revised revised(struct ha_advice *a, const struct ha_advice_row
         .downtime_s = ha_downtime_s(f->result, ha_focus(f)->unavailability).value};
 }
 
+/* Given years in which both designs had the very same history say little about a
+ * change. It is mostly one without any effect, which forced failures show at once. */
+static void look_again(struct ha_advice *a, const struct ha_comparison *c,
+                       struct ha_difference *d, double level_s)
+{
+    const struct sim_result *old = c->finding[d->a].result;
+    const struct sim_result *now = c->finding[d->b].result;
+
+    if (!a->waypoints.is_direct || !c->target[d->a].has_design || old->n_events == 0 ||
+        old->n_events != now->n_events || d->found.difference.value != 0) {
+        return;
+    }
+    a->waypoints.is_direct = false;
+
+    const struct sim_estimate more_s =
+        ha_waypoint_gain(&a->waypoints, ha_advice_written(a, d->b)->waypoint,
+                         ha_advice_written(a, d->a)->waypoint, level_s, true);
+
+    a->waypoints.is_direct = true;
+    if (more_s.is_known && more_s.high <= HA_SMALL_FRAC * level_s &&
+        more_s.low >= -HA_SMALL_FRAC * level_s) {
+        d->found.difference = ha_scaled(
+            (struct sim_estimate){0, fmin(more_s.low, 0), fmax(more_s.high, 0), true},
+            1 / now->year_s);
+        snprintf(d->found.how, sizeof(d->found.how),
+                 "both designs met the same forced failures");
+    }
+}
+
 struct ha_change_verdict ha_judge_difference(struct ha_advice *a,
                                              const struct ha_comparison *c,
-                                             const struct ha_difference *d)
+                                             struct ha_difference *d)
 {
     const struct ha_advice_row *old = ha_advice_written(a, d->a);
     const struct ha_advice_row *now = ha_advice_written(a, d->b);
@@ -210,11 +250,14 @@ struct ha_change_verdict ha_judge_difference(struct ha_advice *a,
     const struct ha_revised after = revised(a, now, &c->finding[d->b]);
     struct ha_waypoint *from = ha_waypoint_other_reading(&a->waypoints, old->waypoint);
     struct ha_waypoint *to = ha_waypoint_other_reading(&a->waypoints, now->waypoint);
-    struct sim_estimate more_s =
-        ha_downtime_s(c->finding[d->b].result, d->found.difference);
     struct sim_estimate cautious_more_s = {.is_known = false};
 
     a->waypoints.runner.progress = NULL; /* its display has ended with the advice */
+    look_again(a, c, d, before.downtime_s);
+
+    struct sim_estimate more_s =
+        ha_downtime_s(c->finding[d->b].result, d->found.difference);
+
     if (c->target[d->a].fingerprint == c->target[d->b].fingerprint) {
         more_s = (struct sim_estimate){0, 0, 0, true};
     } else if (d->found.verdict != SIM_VERDICT_WORSE &&

@@ -4,8 +4,8 @@
  * take it from here.
  *
  * A design with doubts (guess_words.h) has a second, cautious reading. A requirement is
- * met if it holds under both readings, and missed if it fails under the first. Else it
- * is undecided.
+ * met if it holds under both readings. It is missed if it fails under the first, and is
+ * not known to hold under the second. Else it is undecided.
  */
 #ifndef HA_VERDICT_H
 #define HA_VERDICT_H
@@ -97,10 +97,10 @@ struct ha_change_verdict ha_judge_change(const struct ha_revised *before,
                                          struct sim_estimate cautious_more_s);
 
 /* ha_judge_change for a difference between the designs of an advice. It plays their
- * losses. */
+ * losses, and may narrow the interval of the difference. */
 struct ha_change_verdict ha_judge_difference(struct ha_advice *advice,
                                              const struct ha_comparison *comparison,
-                                             const struct ha_difference *difference);
+                                             struct ha_difference *difference);
 
 /* The row of design number i of the comparison, as written. */
 const struct ha_advice_row *ha_advice_written(const struct ha_advice *advice,

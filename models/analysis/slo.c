@@ -185,5 +185,5 @@ struct ha_window_words ha_slo_words(const struct ha_slo *slo, double year_s)
 
 enum ha_verdict ha_verdict_of_both(enum ha_verdict a, enum ha_verdict b)
 {
-    return a == HA_SLO_MISSED || b == HA_SLO_MET ? a : HA_SLO_OPEN;
+    return a == b || (a == HA_SLO_MISSED && b == HA_SLO_OPEN) ? a : HA_SLO_OPEN;
 }

@@ -27,10 +27,12 @@ static void refuse(struct ha_audit *a, struct ha_audit_row *row,
 
 /* ---- the design of a row ---- */
 
-static struct ha_shape *shape_for(struct ha_audit *a, struct ha_audit_row *row,
-                                  const struct ha_design_request *request, uint64_t own,
-                                  bool is_other_reading)
+struct ha_shape *ha_audit_shape_of(struct ha_audit *a, struct ha_audit_row *row,
+                                   const struct ha_design_request *request,
+                                   const struct ha_lint *lint, bool is_other_reading)
 {
+    const uint64_t both[] = {a->host_key, ha_shape_of(lint)};
+    const uint64_t own = ha_fingerprint_bytes(both, sizeof(both));
     const struct ha_slo *slo = &row->demand.slo;
     const double number[] = {is_other_reading, slo->is_asked, slo->target,
                              slo->window_s, row->demand.survive};
@@ -48,22 +50,6 @@ static struct ha_shape *shape_for(struct ha_audit *a, struct ha_audit_row *row,
         a->shape[i]->variant.name = row->name;
     }
     return a->shape[i];
-}
-
-static void read_guesses(struct ha_audit *a, struct ha_audit_row *row,
-                         const struct ha_design *design, uint64_t key)
-{
-    const struct ha_guess *first = design->guess;
-    struct ha_design_request other = row->request;
-
-    for (uint32_t i = 0; i < design->n_guesses; i++) {
-        ha_request_add(&other, &a->arena, COPY(design->guess[i].other));
-    }
-    row->other = shape_for(a, row, &other, key, true);
-    row->guess =
-        TEXT("%s %s%s", first->workload->name, first->taken_words,
-             design->n_guesses > 1 ? " (other workloads are guessed too)" : "");
-    row->other_words = COPY(first->other_words);
 }
 
 /* A setting of a slice for the whole cluster, where the workload may have a
@@ -169,8 +155,6 @@ static void read_design(struct ha_audit *a, struct ha_audit_row *row,
                         const struct ha_lint *lint)
 {
     const struct ha_design *design = lint->design;
-    const uint64_t both[] = {a->host_key, ha_shape_of(lint)};
-    const uint64_t key = ha_fingerprint_bytes(both, sizeof(both));
 
     row->n_workloads = design->n_workloads;
     row->workload =
@@ -195,14 +179,15 @@ static void read_design(struct ha_audit *a, struct ha_audit_row *row,
         return;
     }
     row->is_unplaced = ha_lint_is_unplaced(lint);
-    row->shape = shape_for(a, row, &row->request, key, false);
-    if (design->n_guesses > 0) {
-        read_guesses(a, row, design, key);
-    }
+    row->shape = ha_audit_shape_of(a, row, &row->request, lint, false);
+    ha_audit_read_doubts(a, row, lint);
     if (design->reading != NULL && design->reading->unread != NULL) {
         row->unread = COPY(design->reading->unread);
     }
     row->warnings = warnings_of(a, design);
+    if (row->unseen != NULL && row->n_doubts == 0) {
+        ha_words_add(&row->warnings, &a->arena, row->unseen);
+    }
     row->today = ha_today_of(&a->arena, lint, &a->given, row->space);
 }
 
@@ -347,6 +332,9 @@ static void list_services(struct ha_audit *a)
     for (uint32_t i = 0; i < survey->n_services; i++) {
         count_dependent(row[i], i + 1);
     }
+    for (uint32_t i = 0; i < a->n_rows; i++) {
+        ha_audit_list_doubts(a, a->row[i], row);
+    }
 }
 
 static void list_unread(struct ha_audit *a)
@@ -362,6 +350,13 @@ static void list_unread(struct ha_audit *a)
         } else if (!ha_app_is_workload(u->object)) {
             add_row(a, name, u->object, true)->refusal = &u->err;
         }
+    }
+    for (uint32_t i = 0; i < survey->n_empty; i++) {
+        (void)ha_yaml_error(
+            &err, survey->empty[i],
+            "users reach this Service, and the input has no pod for it");
+        sim_err_hint(&err, "add its workload, or correct its selector");
+        refuse(a, add_row(a, NULL, survey->empty[i], true), &err);
     }
     for (uint32_t i = 0; i < survey->n_unread; i++) {
         const struct ha_yaml *object = survey->unread[i];

@@ -11,7 +11,7 @@
 #ifndef HA_AUDIT_H
 #define HA_AUDIT_H
 
-#include "models/advice/steps/path.h"
+#include "models/advice/verdict.h"
 #include "models/audit/whole_cluster.h"
 #include "models/drills/today.h"
 
@@ -19,19 +19,13 @@
     "kubectl get no,ns,sc,pc,pv,pvc,deploy,sts,ds,po,svc,ing,ingressclass,pdb,hpa,cm " \
     "-A -o yaml"
 
-/* What a service must meet. */
-struct ha_demand {
-    struct ha_slo slo;
-    enum ha_survives survive;
-};
-
 struct ha_audit_wishes {
     const char *space;  /* only the services of this namespace; or NULL */
     const char *config; /* as for ha_lint_ignore; NULL: HA_LINT_CONFIG, if it exists */
     const char *rules;  /* as for ha_lint_run */
-    struct ha_demand demand; /* of the services that the file does not list */
-    double rough_frac;       /* the precision of the screening */
-    uint32_t n_top;          /* rows that are sharpened, and whose steps are tried */
+    struct ha_requirements demand; /* of the services that the file does not list */
+    double rough_frac;             /* the precision of the screening */
+    uint32_t n_top; /* rows that are sharpened, and whose steps are tried */
     bool tries_steps;
     bool is_gate; /* an entry of `config` that matches no service is a row */
 };
@@ -74,8 +68,13 @@ struct ha_audit_row {
     const char *guess;             /* what it rests on, as a clause; or NULL */
     const char *other_words;       /* of `other`; they continue "if it" */
     const char *unread;            /* what it needs, but is not simulated; or NULL */
-    struct ha_demand demand;
+    struct ha_requirements demand;
     struct ha_shape *shape, *other; /* `other`: under the other reading; or NULL */
+    const char *settling;           /* the flags that settle `guess`; or NULL */
+    struct ha_audit_row **suspect;  /* what it needs under the cautious reading, too */
+    uint32_t n_suspects;
+    bool is_unbounded; /* a doubt has no cautious reading */
+    struct ha_references references;
     struct ha_today today;
     struct ha_words warnings; /* of its design, and fields that are not simulated */
     struct ha_audit_workload *workload;
@@ -90,6 +89,9 @@ struct ha_audit_row {
     bool is_unplaced; /* the refusal is that a pod finds no node */
     bool is_unreachable; /* the refusal is that a Service selects no pod */
     /* Private. */
+    const struct ha_guess *doubt; /* about what it needs */
+    uint32_t n_doubts;
+    const char *unseen; /* a warning of the survey; or NULL */
     bool is_bare;
     bool is_named; /* by an entry of the config */
     uint32_t surveyed, last_search;
@@ -170,14 +172,29 @@ bool ha_row_has_demand(const struct ha_audit_row *row);
 /* Would the loss that it must survive stop it, with the pods where they are? */
 bool ha_row_misses_today(const struct ha_audit_row *row);
 
-/* The verdict on its SLO and its loss together. It is open without figures, and if the
- * two readings of a guess disagree. */
+/* What its shapes and its suspects show, without today's placement. */
+struct ha_evidence ha_row_evidence(const struct ha_audit_row *row);
+
+/* The verdict on its SLO and its loss together. It is open without figures. */
 enum ha_verdict ha_row_judge(const struct ha_audit_row *row);
 
 /* The first step that gains much; NULL if none was found. */
 const struct ha_audit_step *ha_row_best_step(const struct ha_audit_row *row);
 
 /* ---- for the files of this folder ---- */
+
+/* Returns the shape of a design, which is new or that of an earlier row. */
+struct ha_shape *ha_audit_shape_of(struct ha_audit *audit, struct ha_audit_row *row,
+                                   const struct ha_design_request *request,
+                                   const struct ha_lint *lint, bool is_other_reading);
+
+/* Gives a row the doubts of the survey. `of_service` has the row of each service. */
+void ha_audit_list_doubts(struct ha_audit *audit, struct ha_audit_row *row,
+                          struct ha_audit_row *const *of_service);
+
+/* Adds the guesses of its design to them, and finds the shape of the other reading. */
+void ha_audit_read_doubts(struct ha_audit *audit, struct ha_audit_row *row,
+                          const struct ha_lint *lint);
 
 /* Reads the design of a row, and finds its shape. */
 void ha_audit_load_row(struct ha_audit *audit, struct ha_audit_row *row);

@@ -153,17 +153,41 @@ bool ha_row_has_demand(const struct ha_audit_row *row)
            row->demand.survive > HA_SURVIVES_NONE;
 }
 
-static enum ha_verdict judge(const struct ha_shape *shape,
-                             const struct ha_demand *demand)
+static struct ha_outcome outcome_of(const struct ha_shape *shape)
+{
+    return has_figures(shape)
+               ? (struct ha_outcome){ha_slo_judge(&shape->slo,
+                                                  shape->cell.slo_met_share),
+                                     true, survives(shape)}
+               : HA_OUTCOME_UNKNOWN;
+}
+
+static void weaken(struct ha_outcome *outcome, const struct ha_shape *shape)
 {
     if (!has_figures(shape)) {
-        return HA_SLO_OPEN;
+        outcome->knows_losses = false;
+    } else if (survives(shape) < outcome->survives) {
+        outcome->survives = survives(shape);
     }
-    if (survives(shape) < demand->survive) {
-        return HA_SLO_MISSED;
+}
+
+struct ha_evidence ha_row_evidence(const struct ha_audit_row *row)
+{
+    struct ha_evidence e = {
+        .own = outcome_of(row->shape),
+        .cautious = outcome_of(row->other != NULL ? row->other : row->shape),
+        .is_unreachable = row->is_unreachable};
+
+    for (uint32_t i = 0; i < row->n_suspects; i++) {
+        const struct ha_audit_row *suspect = row->suspect[i];
+
+        weaken(&e.cautious, suspect->shape);
+        weaken(&e.cautious, suspect->other != NULL ? suspect->other : suspect->shape);
     }
-    return demand->slo.is_asked ? ha_slo_judge(&demand->slo, shape->cell.slo_met_share)
-                                : HA_SLO_MET;
+    if (row->is_unbounded || row->is_unsure) {
+        e.cautious = HA_OUTCOME_UNKNOWN;
+    }
+    return e;
 }
 
 bool ha_row_misses_today(const struct ha_audit_row *row)
@@ -174,17 +198,11 @@ bool ha_row_misses_today(const struct ha_audit_row *row)
 
 enum ha_verdict ha_row_judge(const struct ha_audit_row *row)
 {
-    if (!ha_row_has_demand(row)) {
-        return HA_SLO_MET;
-    }
-    const enum ha_verdict own = judge(row->shape, &row->demand);
+    struct ha_evidence evidence = ha_row_evidence(row);
 
     if (ha_row_misses_today(row)) {
-        return HA_SLO_MISSED;
+        evidence.own.knows_losses = true;
+        evidence.own.survives = evidence.cautious.survives = HA_SURVIVES_NONE;
     }
-    if (row->is_unsure && own == HA_SLO_MET) {
-        return HA_SLO_OPEN;
-    }
-    return row->other == NULL || judge(row->other, &row->demand) == own ? own
-                                                                        : HA_SLO_OPEN;
+    return row->is_gated ? HA_SLO_OPEN : ha_judge(&row->demand, &evidence).all;
 }

@@ -10,6 +10,7 @@
 #include "models/design/traffic_path.h"
 #include "models/design/webhook.h"
 #include "models/design/zone_regions.h"
+#include "models/text/shown_values.h"
 
 /* FNV-1a, 64 bit. */
 #define HASH_START UINT64_C(14695981039346656037)
@@ -63,6 +64,39 @@ static uint64_t hash_tree(uint64_t hash, const struct ha_yaml *node)
     return hash_bytes(hash, ".", 1);
 }
 
+/* As hash_tree. The images and settings of containers change with every release, and
+ * count by what the readers have made of them: see hash_recognised. */
+static uint64_t hash_pod(uint64_t hash, const struct ha_yaml *node)
+{
+    const bool is_container = ha_yaml_get(node, "image") != NULL;
+
+    if (node == NULL || node->kind == HA_YAML_SCALAR) {
+        return hash_tree(hash, node);
+    }
+    for (uint32_t i = 0; i < node->n; i++) {
+        const char *key = node->kind == HA_YAML_MAP ? node->entry[i].key : NULL;
+
+        if (key == NULL) {
+            hash = hash_pod(hash, node->item[i]);
+        } else if (!is_container || !ha_piece_is((struct ha_piece){key, strlen(key)},
+                                                 "image|env|envFrom|command|args")) {
+            hash = hash_pod(hash_text(hash, key), node->entry[i].value);
+        }
+    }
+    return hash_bytes(hash, ".", 1);
+}
+
+/* The scheduler prefers nodes that have the image of a pod. */
+static bool lists_images(const struct ha_host *host)
+{
+    bool does = false;
+
+    for (uint32_t i = 0; i < host->n_nodes && !does; i++) {
+        does = ha_yaml_at(host->node[i].object, "status.images") != NULL;
+    }
+    return does;
+}
+
 /* The kind of volumes and the data about their disks are not part of the object. */
 static uint64_t hash_class(uint64_t hash, const struct ha_storage_class *class)
 {
@@ -111,13 +145,15 @@ static uint64_t hash_host(uint64_t hash, const struct ha_host *host)
 /* What manifests say beyond the values. */
 static uint64_t hash_lists(uint64_t hash, const struct ha_design *d)
 {
+    const bool is_read = d->has_reading && !lists_images(&d->host);
+
     for (uint32_t i = 0; i < d->n_programs; i++) {
         const struct ha_program *p = &d->program[i];
         const double numbers[] = {p->workload->replicas, p->workload->is_statefulset,
                                   p->needed};
 
         hash = hash_text(hash_text(hash, p->workload->name), p->behaviour);
-        hash = hash_tree(hash, p->workload->pod_template);
+        hash = (is_read ? hash_pod : hash_tree)(hash, p->workload->pod_template);
         hash =
             ha_fingerprint_numbers(hash, sizeof(numbers) / sizeof(*numbers), numbers);
     }

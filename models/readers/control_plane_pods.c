@@ -341,6 +341,39 @@ static void settle_budget(struct ha_design *design, const struct ha_yaml *given)
     ha_design_add_budget(design, own, api);
 }
 
+/* An etcd that the manifests lack is taken as external. If they have its Service, and
+ * that selects pods, it is more likely that its workload was left out. */
+static void doubt_store(struct ha_layers *l, struct ha_design *design)
+{
+    const char *address =
+        ha_settings_word(l->arena, l->app->part[0].settings, "etcdservers=");
+    const bool is_assumed =
+        design->vcluster.store == &ha_stores[HA_STORE_ETCD_EXTERNAL] &&
+        ha_yaml_get(l->host, "externalEtcd") == NULL && address != NULL;
+
+    for (uint32_t i = 0; is_assumed && i < l->manifests->n; i++) {
+        const struct ha_yaml *object = l->manifests->item[i];
+        const char *name = ha_yaml_text_at(object, "metadata.name");
+
+        if (ha_app_is(object, "Service") &&
+            ha_yaml_at(object, "spec.selector") != NULL &&
+            strcmp(name, ha_yaml_text_at(l->api, "metadata.name")) != 0 &&
+            ha_settings_have(address, ha_settings_mark(l->arena, name))) {
+            struct ha_guess *guess = sim_arena_alloc(l->arena, sizeof(*guess));
+
+            *guess = (struct ha_guess){
+                design->vcluster.cp, "host.externalEtcd.members=3", NULL,
+                sim_arena_printf(
+                    l->arena,
+                    "has an external etcd (the Service %.60s has no pod in the input)",
+                    name),
+                "has its etcd in pods"};
+            design->guess = guess;
+            design->n_guesses = 1;
+        }
+    }
+}
+
 int ha_control_plane_finish_pods(struct ha_layers *l, struct ha_design *design)
 {
     struct ha_app *app = l->app;
@@ -366,5 +399,6 @@ int ha_control_plane_finish_pods(struct ha_layers *l, struct ha_design *design)
     ha_app_list_fields(app);
     app->service = app->judged = NULL;
     settle_budget(design, ha_yaml_at(l->values, BUDGET));
+    doubt_store(l, design);
     return app->in.code;
 }

@@ -333,7 +333,7 @@ EOF
     { web a 3; web b 3 | sed 's/^  selector: {app: b}/  selector: {app: typo}/'; } | file two.yaml
     two=$BATS_TEST_TMPDIR/two.yaml
     nines audit "$two" "${quick[@]}" --survive node
-    expect_code 4
+    expect_code 3
     out_has "cannot be reached"
     out_has "1 of 2 met"
     nines run "$two" --service b "${quick[@]}" --survive node

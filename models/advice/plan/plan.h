@@ -44,7 +44,8 @@ struct ha_plan_design {
     enum ha_plan_state state;
     bool is_unbounded; /* see ha_doubts_are_unbounded */
     bool knows_losses;
-    enum ha_survives survives, own_survives; /* under both readings, and the first */
+    enum ha_survives survives, own_survives,
+        other_survives; /* under both readings; each */
 };
 
 /* A limit without which the best design would meet the SLO. */

@@ -69,7 +69,7 @@ static bool has_other_reading(struct ha_plan_design *design)
            ha_variant_load(&design->other);
 }
 
-/* The verdict under both readings. The other one is simulated only if it matters. */
+/* The verdict under both readings. */
 static enum ha_verdict judge(struct ha_runner *runner, struct ha_plan_design *design)
 {
     const struct ha_variant *v = &design->variant;
@@ -78,19 +78,19 @@ static enum ha_verdict judge(struct ha_runner *runner, struct ha_plan_design *de
         ha_answer_judge(&v->answer, v->focus, &runner->slo, &runner->policy);
     struct sim_err ignored;
 
-    if (own == HA_SLO_MISSED || design->other.name == NULL) {
+    if (design->other.name == NULL) {
         return own;
     }
     if (!has_other_reading(design)) {
-        return HA_SLO_OPEN;
+        return ha_verdict_of_both(own, HA_SLO_OPEN);
     }
     if (!ha_runner_is_over(runner)) {
         (void)ha_runner_simulate(runner, other, 1, &ignored);
     }
-    return other->answer.n_looks == 0
-               ? HA_SLO_OPEN
-               : ha_verdict_of_both(own,
-                                    ha_answer_judge(&other->answer, other->focus,
+    return ha_verdict_of_both(own,
+                              other->answer.n_looks == 0
+                                  ? HA_SLO_OPEN
+                                  : ha_answer_judge(&other->answer, other->focus,
                                                     &runner->slo, &runner->policy));
 }
 
@@ -102,13 +102,13 @@ bool ha_plan_design_survives(const struct ha_plan *plan, struct ha_plan_design *
         design->knows_losses = true;
         design->own_survives =
             ha_target_survives(design->variant.target, &plan->runner);
-        design->survives = design->own_survives;
-        if (design->survives > HA_SURVIVES_NONE && has_other_reading(design)) {
-            const enum ha_survives other =
-                ha_target_survives(design->other.target, &plan->runner);
-
-            design->survives = other < design->survives ? other : design->survives;
-        }
+        design->other_survives =
+            has_other_reading(design)
+                ? ha_target_survives(design->other.target, &plan->runner)
+                : design->own_survives;
+        design->survives = design->other_survives < design->own_survives
+                               ? design->other_survives
+                               : design->own_survives;
     }
     return design->survives >= loss;
 }
@@ -127,7 +127,8 @@ static enum ha_verdict judge_all(struct ha_plan *plan, struct ha_plan_design *de
 
     const struct ha_evidence evidence = {
         .own = {slo, true, design->own_survives},
-        .cautious = {slo, !design->is_unbounded, design->survives}};
+        .cautious = {slo, design->other.name == NULL || has_other_reading(design),
+                     design->other_survives}};
 
     return ha_verdict_of_all(slo, ha_judge(&demand, &evidence).all);
 }

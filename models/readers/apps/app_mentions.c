@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "models/readers/apps/app_accounts.h"
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/app_parts.h"
 #include "models/readers/apps/app_purpose.h"
@@ -21,9 +22,7 @@
     " metrics| sentry| logstash| fluent| syslog| smtp| mail| email|cache| trivy| "     \
     "scanner| log | logs| logging| loki| scrape"
 /* An event store or a queue of events is needed, so these count only for others. */
-#define EVENT_KEYS " event sink| events addr| events endpoint| events receiver"
-#define OPTIONAL_NAMES                                                                 \
-    "jaeger|zipkin|statsd|exporter|smtp|memcached|trivy|" HA_METRICS_NAMES
+#define EVENT_KEYS  " event sink| events addr| events endpoint| events receiver"
 #define PEER_KEYS   "seed|peer|join|member|gossip|discovery|cluster|replica"
 #define PROXY_KEYS  "upstream|proxy pass|backend"
 #define LEADER_KEYS "master|primary"
@@ -131,7 +130,7 @@ static const char *why_not_needed(const struct search *s, const char *key,
         return why;
     }
     if ((other->traits & HA_PRODUCT_OPTIONAL) != 0 ||
-        ha_has_any(service->name, OPTIONAL_NAMES) || ha_app_makes_load(other) ||
+        ha_has_any(service->name, HA_OPTIONAL_NAMES) || ha_app_makes_load(other) ||
         (ha_has_any(key, EVENT_KEYS) && !is_store(other)) ||
         (ha_app_reports_to(s->part, other) && !ha_has_any(key, PROXY_KEYS))) {
         return optional;
@@ -227,6 +226,10 @@ static bool visit_host(void *context, const struct ha_host_name *host)
         if (host->service.length < HA_MOST_HOST_KEY) {
             look_for_resource(s, space, host);
         }
+        if (why_only_named(s, host->key) == NULL &&
+            !ha_has_any(host->key, EVENT_KEYS)) {
+            ha_app_note_address(s->app, s->part, s->text, space, host->service);
+        }
         return false;
     }
     if (!has_pod(service, host->pod)) {
@@ -281,9 +284,11 @@ void ha_app_find_mentions(struct ha_app *app)
                          ha_yaml_text_at(objects->item[i], "metadata.name"));
         }
     }
+    ha_app_index_empty_services(app);
     for (uint32_t i = 0; i < app->n_parts; i++) {
         struct search s = {app, &app->part[i], NULL};
 
+        ha_app_note_holders(app, s.part);
         ha_app_each_text(app->in.arena, &app->objects, s.part->object, visit_text, &s);
     }
 }

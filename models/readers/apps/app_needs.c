@@ -8,7 +8,7 @@
  */
 #include <string.h>
 
-#include "models/readers/apps/app_parts.h"
+#include "models/readers/apps/app_accounts.h"
 
 static bool has_need(const struct ha_app_service *s, const struct ha_app_service *need)
 {
@@ -34,10 +34,10 @@ static bool reaches(struct ha_app_service *from, const struct ha_app_service *to
     return does;
 }
 
-static bool closes_circle(struct ha_app *app, const struct ha_app_service *s,
-                          struct ha_app_service *need)
+bool ha_app_reaches(struct ha_app *app, struct ha_app_service *from,
+                    const struct ha_app_service *to)
 {
-    return reaches(need, s, ++app->n_searches);
+    return reaches(from, to, ++app->n_searches);
 }
 
 static void make_room(struct ha_app *app, struct ha_app_service *s, uint32_t n)
@@ -76,7 +76,7 @@ static void read_need(struct ha_app *app, struct ha_app_service *s,
 
     if (need == NULL) {
         ha_app_refuse_name(app, &item->place, "service", &near);
-    } else if (!closes_circle(app, s, need)) {
+    } else if (!ha_app_reaches(app, need, s)) {
         if (!has_need(s, need)) {
             add_need(app, s,
                      (struct ha_app_mention){.service = need, .place = item->place});
@@ -153,7 +153,7 @@ static void follow(struct ha_app *app, struct ha_app_service *s, bool has_overla
                 found.why_not = "the overlay does not list it";
             } else if (found.why_not == NULL &&
                        (m->service->is_on_path ||
-                        (has_overlay && closes_circle(app, s, m->service)))) {
+                        (has_overlay && ha_app_reaches(app, m->service, s)))) {
                 found.why_not = "it would close a circle";
             }
             if (!has_need(s, m->service)) {
@@ -180,6 +180,10 @@ void ha_app_find_needs(struct ha_app *app)
     ha_app_rank_services(app);
     for (uint32_t i = 0; i < app->n_services; i++) {
         follow(app, app->ranked[i], has_overlay);
+    }
+    if (app->request->first_workload == 0) {
+        ha_app_find_ways_in(app);
+        ha_app_list_candidates(app);
     }
 }
 

@@ -6,6 +6,7 @@
  *   app_stores.c     which workloads are one store, and its copies
  *   app_services.c   the services
  *   app_needs.c      what they depend on, by the addresses of app_mentions.c
+ *   app_accounts.h   their way in, DNS, and what else they may depend on
  *   app_choice.c     which one is judged
  *   app_scope.c      which of them are simulated
  *   app_pods.c       replicas and volumes
@@ -65,6 +66,10 @@ struct ha_app_part {
     struct ha_app_store *store;     /* of which it is a part (app_stores.c); or NULL */
     struct ha_app_mention *mention; /* the first one, or NULL */
     const struct ha_yaml *unread; /* a custom resource that it seems to need; or NULL */
+    struct ha_app_gap *gap; /* its first reference that leads to nothing; or NULL */
+    uint32_t last_walk;     /* of app_doubts.c */
+    bool is_used;           /* by another service, or by users */
+    bool is_platform;       /* an ingress controller, a gateway or the cluster's DNS */
     bool has_service;
     bool has_store;                /* it holds the data of a control plane */
     bool is_needed;                /* by the judged service */
@@ -91,11 +96,12 @@ struct ha_app_service {
     uint32_t n_named; /* its needs, before circles are cut */
     bool is_optional; /* another workload names it, and can do without it */
     uint32_t reach, rank;
-    const struct ha_yaml *entry; /* the object by which users reach it; or NULL */
+    const struct ha_yaml *entry;   /* the object by which users reach it; or NULL */
+    struct ha_app_service *way_in; /* carries the requests of that route; or NULL */
 
     /* For searches along the needs. */
     bool is_followed, is_on_path;
-    uint32_t last_search;
+    uint32_t last_search, last_walk;
 };
 
 struct ha_app {
@@ -111,7 +117,10 @@ struct ha_app {
     struct ha_app_part *part;
     struct ha_app_service *service, *judged;
     struct ha_app_service **ranked; /* all services; what users reach comes first */
-    uint32_t n_searches;
+    struct ha_app_service *dns;     /* of the cluster; or NULL */
+    struct ha_app_service **met;    /* room for a walk of app_doubts.c; or NULL */
+    uint32_t n_searches, n_walks;
+    bool has_routes; /* one leads to a service */
     uint32_t n_idle; /* objects without effect, by ha_app_note_idle */
     struct ha_app_reading *reading;
     struct ha_dependency *last_dependency;

@@ -10,7 +10,7 @@
  * Beside the judged service, a design measures those whose workloads it holds anyway.
  */
 #include "models/design/app_reading.h"
-#include "models/readers/apps/app_parts.h"
+#include "models/readers/apps/app_accounts.h"
 
 struct size {
     uint32_t n_parts;
@@ -64,6 +64,9 @@ static void refuse_size(struct ha_app *app, struct size size)
 static void keep_needed(struct ha_app *app)
 {
     ha_app_keep(app->judged);
+    if (app->judged->way_in != NULL) {
+        ha_app_keep(app->judged->way_in);
+    }
     for (uint32_t i = 0; i < app->n_parts; i++) {
         app->part[i].is_needed = app->part[i].is_kept;
     }
@@ -204,7 +207,9 @@ static void save_gates(struct ha_app *app)
 static bool can_choose(const struct ha_app *app, const struct ha_app_service *s,
                        const bool *is_chosen, bool is_free)
 {
-    bool can = s->role != HA_ROLE_STANDBY || s->part[0]->workload.replicas > 1;
+    const struct ha_app_service *way = ha_app_way_in(app, s);
+    bool can = (s->role != HA_ROLE_STANDBY || s->part[0]->workload.replicas > 1) &&
+               (way == NULL || is_chosen[way - app->service]);
 
     for (uint32_t i = 0; i < s->n_parts; i++) {
         can = can && (is_free || s->part[i]->is_kept);

@@ -8,6 +8,7 @@
  */
 #include <string.h>
 
+#include "models/readers/apps/app_accounts.h"
 #include "models/readers/apps/app_parts.h"
 #include "models/text/shown_values.h"
 
@@ -329,13 +330,13 @@ static void add_need(struct ha_service *gate, enum ha_need_kind kind, const char
 
 static struct ha_service new_gate(struct ha_app *app, const struct ha_app_service *s)
 {
-    return (struct ha_service){.name = s->name,
-                               .gate = HA_GATE_ALL,
-                               .need = sim_arena_calloc(app->in.arena,
-                                                        s->n_parts + app->n_services +
-                                                            app->design->n_extras + 1,
-                                                        sizeof(struct ha_need)),
-                               .place = s->place};
+    return (struct ha_service){
+        .name = s->name,
+        .gate = HA_GATE_ALL,
+        .need = sim_arena_calloc(
+            app->in.arena, s->n_parts + app->n_services + 2 + app->design->n_extras + 1,
+            sizeof(struct ha_need)),
+        .place = s->place};
 }
 
 /* Any of several workloads serves. If one is a quorum or has copies, all are needed. */
@@ -372,6 +373,28 @@ static void add_dependencies(struct ha_app *app, const struct ha_app_service *s,
     }
 }
 
+/* Other services do not come by the way in. A gateway that needs the service counts
+ * only with its pods, or the gates would form a circle. */
+static void add_platform(struct ha_app *app, const struct ha_app_service *s,
+                         struct ha_service *gate)
+{
+    const struct ha_design *design = app->design;
+    struct ha_app_service *way = ha_app_way_in(app, s);
+
+    if (way != NULL && (way->is_inlined || ha_app_reaches(app, way, s))) {
+        add_need(gate, HA_NEED_PROGRAM,
+                 ha_app_program_name(app, way->part[0], way->role));
+    } else if (way != NULL) {
+        add_need(gate, HA_NEED_SERVICE, way->name);
+    }
+    for (uint32_t i = 0; design->has_control_plane && i < design->n_programs; i++) {
+        if (strcmp(design->program[i].name, HA_PROGRAM_DNS) == 0 &&
+            ha_app_uses_names(s)) {
+            add_need(gate, HA_NEED_SERVICE, design->service[HA_SERVICE_DNS].name);
+        }
+    }
+}
+
 void ha_app_add_service(struct ha_app *app, const struct ha_app_service *s)
 {
     const struct ha_design *design = app->design;
@@ -392,6 +415,7 @@ void ha_app_add_service(struct ha_app *app, const struct ha_app_service *s)
         }
     }
     add_dependencies(app, s, &gate, ++app->n_searches);
+    add_platform(app, s, &gate);
     if (pods.gate == HA_GATE_ANY && gate.n_needs > 0) {
         add_need(&gate, HA_NEED_SERVICE, pods.name);
         add(app, &gate);

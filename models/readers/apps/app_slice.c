@@ -17,7 +17,7 @@
 
 #include "models/design/fingerprint.h"
 #include "models/design/pod_resources.h"
-#include "models/readers/apps/app_parts.h"
+#include "models/readers/apps/app_accounts.h"
 #include "models/readers/apps/operators.h"
 #include "models/text/shown_values.h"
 
@@ -43,6 +43,7 @@ struct ha_slicer {
     struct ha_slice_load *load; /* of all parts */
     struct ha_slice_load *own;  /* of each part */
     uint32_t *load_of;          /* of each part */
+    const uint32_t *surveyed;   /* of each service, its index in the survey */
     /* The slice that is being cut. */
     struct ha_yaml *docs;
     struct ha_intern taken;
@@ -179,6 +180,17 @@ const char *ha_slice_name(const struct ha_slice *slice, const struct ha_yaml *ob
     }
     return is_service ? s->app.service[hits.at].name
                       : s->app.part[hits.at].workload.name;
+}
+
+const char *ha_slice_way_in(const struct ha_slice *slice, const char *service)
+{
+    if (slice == NULL || slice->survey == NULL) {
+        return NULL;
+    }
+    const struct ha_app_service *s =
+        ha_app_service(&slice->survey->slicer->app, service, NULL);
+
+    return s != NULL && s->way_in != NULL ? s->way_in->name : "";
 }
 
 /* ---- load ---- */
@@ -391,14 +403,15 @@ struct ha_slice *ha_survey_slice(struct ha_survey *survey, uint32_t service,
     }
     struct ha_yaml *overlay = ha_tree_add_map(arena, s->docs);
     struct ha_yaml *workloads = ha_tree_set_map(arena, overlay, "workloads");
+    struct ha_yaml *services = ha_tree_set_map(arena, overlay, "services");
 
     ha_tree_set_text(arena, overlay, "kind", "Workloads");
     sim_arena_init(&scratch);
     ha_intern_init(&s->taken, &scratch);
     app->judged = &app->service[survey->service[service].at];
     ha_app_keep_for_slice(app, has_neighbours, &s->is_crowded);
-    take_service(s, app->judged, workloads,
-                 ha_tree_set_map(arena, overlay, "services"));
+    take_service(s, app->judged, workloads, services);
+    take_service(s, app->judged->way_in, workloads, services);
     for (uint32_t i = 0; i < app->n_parts; i++) {
         if (app->part[i].is_kept) {
             take_part(s, &app->part[i], workloads);
@@ -413,6 +426,47 @@ struct ha_slice *ha_survey_slice(struct ha_survey *survey, uint32_t service,
                                .n_workloads = n_kept};
     add_loads(s, slice);
     return slice;
+}
+
+struct ha_slice *ha_survey_cautious_slice(struct ha_survey *survey, uint32_t service,
+                                          const struct ha_yaml *host)
+{
+    struct ha_app *app = &survey->slicer->app;
+    struct ha_app_doubts found = {.n = 0};
+
+    app->judged = &app->service[survey->service[service].at];
+    ha_app_begin_doubts(app, &found);
+
+    struct ha_slice *slice = ha_survey_slice(survey, service, host, true);
+
+    ha_app_end_doubts(&found);
+    return slice;
+}
+
+struct ha_surveyed_doubts ha_survey_doubts(struct ha_survey *survey, uint32_t service)
+{
+    struct ha_app *app = &survey->slicer->app;
+    struct ha_app_doubts found = {.n = 0};
+
+    app->judged = &app->service[survey->service[service].at];
+    ha_app_begin_doubts(app, &found);
+    ha_app_end_doubts(&found);
+
+    const struct ha_surveyed_doubts all = {
+        found.n,
+        found.n_suspects,
+        sim_arena_calloc(app->in.arena, found.n + 1, sizeof(*all.doubt)),
+        sim_arena_calloc(app->in.arena, found.n_suspects + 1, sizeof(*all.suspect)),
+        found.unseen != NULL ? found.unseen : found.unused,
+        found.references};
+
+    for (uint32_t i = 0; i < found.n; i++) {
+        all.doubt[i] = found.doubt[i].guess;
+    }
+    for (uint32_t i = 0; i < found.n_suspects; i++) {
+        all.suspect[i] = survey->slicer->surveyed[found.suspect[i] - app->service];
+    }
+    return all;
 }
 
 /* ---- the list of services ---- */
@@ -451,7 +505,7 @@ static const uint32_t *list_services(struct ha_survey *survey)
 
 static void list_all(struct ha_survey *survey)
 {
-    const struct ha_app *app = &survey->slicer->app;
+    struct ha_app *app = &survey->slicer->app;
     const struct ha_yaml *list = app->objects.list;
     const uint32_t *index = list_services(survey);
 
@@ -462,6 +516,18 @@ static void list_all(struct ha_survey *survey)
         s->need = sim_arena_calloc(app->in.arena, own->n_needs + 1, sizeof(*s->need));
         for (; s->n_needs < own->n_needs; s->n_needs++) {
             s->need[s->n_needs] = index[own->need[s->n_needs] - app->service];
+        }
+        /* The needs of the rows must not form a circle. */
+        if (own->way_in != NULL && !ha_app_reaches(app, own->way_in, own)) {
+            s->need[s->n_needs++] = index[own->way_in - app->service];
+        }
+    }
+    survey->slicer->surveyed = index;
+    survey->empty = sim_arena_calloc(app->in.arena, list->n + 1, sizeof(void *));
+    for (struct ha_hits hits = ha_index_find(&app->names, "", "empty");
+         ha_hits_next(&hits);) {
+        if (ha_app_is_exposed(app, list->item[hits.at])) {
+            survey->empty[survey->n_empty++] = list->item[hits.at];
         }
     }
     survey->n_workloads = app->n_parts;

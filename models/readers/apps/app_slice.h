@@ -7,6 +7,7 @@
 #ifndef HA_APP_SLICE_H
 #define HA_APP_SLICE_H
 
+#include "models/design/app_reading.h"
 #include "models/design/host.h"
 #include "models/text/name_index.h"
 
@@ -48,7 +49,9 @@ struct ha_survey {
     uint32_t n_unread;
     const struct ha_yaml **unread; /* custom resources whose pods the input lacks */
     const struct ha_priorities *priorities; /* of the whole cluster */
-    struct ha_slicer *slicer;               /* private */
+    uint32_t n_empty;
+    const struct ha_yaml **empty; /* Services that users reach, and that have no pods */
+    struct ha_slicer *slicer;     /* private */
 };
 
 struct ha_app_request;
@@ -62,6 +65,25 @@ int ha_survey_read(struct ha_survey *survey, struct ha_design *design,
  * the items of `host`. Without neighbours, it has only the workloads that it needs. */
 struct ha_slice *ha_survey_slice(struct ha_survey *survey, uint32_t service,
                                  const struct ha_yaml *host, bool has_neighbours);
+
+/* As ha_survey_slice, under the cautious reading of the service's doubts. */
+struct ha_slice *ha_survey_cautious_slice(struct ha_survey *survey, uint32_t service,
+                                          const struct ha_yaml *host);
+
+/* What a service may need beyond its slice (app_accounts.h). */
+struct ha_surveyed_doubts {
+    uint32_t n, n_suspects;
+    struct ha_guess *doubt;
+    uint32_t *suspect;  /* indexes of services */
+    const char *unseen; /* a warning that is no doubt; or NULL */
+    struct ha_references references;
+};
+
+struct ha_surveyed_doubts ha_survey_doubts(struct ha_survey *survey, uint32_t service);
+
+/* The name of the way in that a service has in the whole cluster, or "". Returns NULL
+ * if `slice` is no part of a survey. */
+const char *ha_slice_way_in(const struct ha_slice *slice, const char *service);
 
 /* The name that a workload, or with `is_service` the service of an object, has in the
  * whole cluster. Returns `name` if `slice` is NULL. */

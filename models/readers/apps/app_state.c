@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "models/design/object_keys.h"
+#include "models/readers/apps/app_accounts.h"
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/app_purpose.h"
 #include "models/readers/apps/app_settings.h"
@@ -240,30 +241,57 @@ static bool may_be_shard(const struct ha_app *app, const struct ha_app_part *par
     return false;
 }
 
-void ha_app_list_guesses(struct ha_app *app)
+/* Pods with disks may each hold the only copy of a shard, unless a setting says that
+ * there are enough copies for a majority. */
+struct ha_guess ha_app_guess_store(struct ha_app *app, const struct ha_app_part *part)
 {
     struct sim_arena *arena = app->in.arena;
-    struct ha_guess *all = sim_arena_calloc(arena, HA_MOST_WORKLOADS, sizeof(*all));
+    const bool is_unknown = is_unknown_store(part);
+    const bool is_shard = is_unknown && may_be_shard(app, part);
 
-    app->design->guess = all;
+    if (!is_shard && !(is_unknown && part->workload.replicas > 1)) {
+        return (struct ha_guess){.workload = NULL};
+    }
+    const char *key = ha_escaped_key(arena, part->workload.name);
+    struct ha_guess guess = {
+        .workload = &part->workload,
+        .taken = sim_arena_printf(arena, "workloads.%s.behaviour=replicas", key),
+        .other = sim_arena_printf(arena, "workloads.%s.behaviour=quorum", key),
+        .taken_words = is_shard ? "is a copy" : "needs any one pod",
+        .other_words = is_shard ? "is a shard" : "needs a majority"};
+
+    if (!is_shard && part->workload.replicas > 2 &&
+        ha_yaml_count(ha_yaml_at(part->object, "spec.volumeClaimTemplates")) > 0 &&
+        !claims_only_scratch(part) &&
+        ha_settings_number(part->settings, "replicationfactor=", 1) < 3) {
+        guess.other = sim_arena_printf(arena, "workloads.%s.needs=%u", key,
+                                       part->workload.replicas);
+        guess.other_words = "needs every pod";
+    }
+    return guess;
+}
+
+void ha_app_list_guesses(struct ha_app *app)
+{
+    struct ha_design *design = app->design;
+    struct ha_guess *all = sim_arena_calloc(
+        app->in.arena, (size_t)3 * HA_MOST_WORKLOADS + 1, sizeof(*all));
+
+    design->guess = all;
     for (uint32_t i = 0; i < app->n_parts && app->in.code == 0; i++) {
         const struct ha_app_part *part = &app->part[i];
-        const bool is_unknown = part->is_needed && is_unknown_store(part);
-        const bool is_shard = is_unknown && may_be_shard(app, part);
+        struct ha_guess *guess = &all[design->n_guesses];
 
-        if (is_shard || (is_unknown && part->workload.replicas > 1)) {
-            const char *key = ha_escaped_key(arena, part->workload.name);
-
-            all[app->design->n_guesses++] = (struct ha_guess){
-                .workload = &part->workload,
-                .taken =
-                    sim_arena_printf(arena, "workloads.%s.behaviour=replicas", key),
-                .other = sim_arena_printf(arena, "workloads.%s.behaviour=quorum", key),
-                .taken_words = is_shard ? "is a copy" : "needs any one pod",
-                .other_words = is_shard ? "is a shard" : "needs a majority"};
-        } else if (part->is_needed &&
-                   ha_app_guess_copies(app, part, &all[app->design->n_guesses])) {
-            app->design->n_guesses++;
+        if (part->is_needed) {
+            *guess = ha_app_guess_store(app, part);
+            design->n_guesses +=
+                guess->workload != NULL || ha_app_guess_copies(app, part, guess);
         }
+    }
+    /* A survey has the doubts of a slice. */
+    if (app->in.code == 0 && app->request->first_workload == 0 &&
+        !design->has_control_plane &&
+        (app->request->slice == NULL || app->request->slice->survey == NULL)) {
+        design->n_guesses += ha_app_list_doubts(app, &all[design->n_guesses]);
     }
 }

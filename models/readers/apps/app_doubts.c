@@ -1,0 +1,500 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Services that the judged one may need, although no address says so. The cautious
+ * reading adds these suspects to the dependencies:
+ *
+ *   - beside a setting that cannot be read, the Services that nothing is seen to use;
+ *   - beside an address that leads nowhere, the workload that lacks its Service;
+ *   - the other roles of one program, which find each other at run time;
+ *   - a store of the same release that nothing is seen to use;
+ *   - an ingress controller without any route, beside a service without any entry;
+ *   - several unused Services beside an entry that names none.
+ *
+ * What has no pods in the input cannot be added, so its doubt has no second reading.
+ * A list `dependsOn` in the overlay settles all doubts of its service.
+ */
+#include <string.h>
+
+#include "models/design/object_keys.h"
+#include "models/readers/apps/app_accounts.h"
+#include "models/readers/apps/app_purpose.h"
+
+#define LEAST_UNUSED 3 /* Services beside an entry that names none */
+#define SIDE_NAMES   HA_REPLICA_NAMES "|canary|preview|" HA_OPTIONAL_NAMES
+
+struct walk {
+    struct ha_app *app;
+    struct ha_app_doubts *found;
+    uint32_t n;
+    struct ha_app_service **met; /* needed under either reading */
+    /* Of the service that is looked at. */
+    struct ha_app_service *at;
+    const char *names, *why;
+    uint32_t n_names;
+};
+
+typedef bool fit_fn(struct walk *w, const struct ha_app_gap *gap,
+                    const struct ha_app_service *s);
+
+static const char *name_of(const struct ha_yaml *object)
+{
+    return ha_yaml_text_at(object, "metadata.name");
+}
+
+static bool is_store(const struct ha_app_part *part)
+{
+    return (part->traits & HA_PRODUCT_HOLDS_STATE) != 0 ||
+           ha_app_is(part->object, "StatefulSet");
+}
+
+static const char *release_of(const struct ha_app_part *part)
+{
+    const struct ha_yaml *labels =
+        ha_yaml_at(part->object, "spec.template.metadata.labels");
+
+    return ha_yaml_text(ha_yaml_get(labels, HA_RELEASE_LABEL),
+                        ha_yaml_text_at(labels, "release"));
+}
+
+static bool share_release(const struct ha_app_part *a, const struct ha_app_part *b)
+{
+    return release_of(a)[0] != '\0' && strcmp(release_of(a), release_of(b)) == 0;
+}
+
+/* Has it a port for more than metrics and probes? */
+static bool listens(const struct ha_app_part *part)
+{
+    const struct ha_yaml *list =
+        ha_yaml_at(part->object, "spec.template.spec.containers");
+    const struct ha_yaml *first = ha_yaml_count(list) > 0 ? list->item[0] : NULL;
+    const struct ha_yaml *ports = ha_yaml_get(first, "ports");
+    bool does = ha_yaml_count(ports) == 0 &&
+                (ha_yaml_at(first, "readinessProbe.tcpSocket") != NULL ||
+                 ha_yaml_at(first, "readinessProbe.httpGet") != NULL);
+
+    for (uint32_t i = 0; i < ha_yaml_count(ports); i++) {
+        does = does || !ha_has_any(ha_yaml_text_at(ports->item[i], "name"),
+                                   "metric|health|probe|prom");
+    }
+    return does;
+}
+
+/* Indexes one service of each workload that others might need, by its rank. */
+void ha_app_list_candidates(struct ha_app *app)
+{
+    bool *is_listed = sim_arena_calloc(app->in.arena, app->n_parts + 1, sizeof(bool));
+
+    for (uint32_t i = 0; i < app->n_services; i++) {
+        const struct ha_app_service *s = app->ranked[i];
+        const struct ha_app_part *part = s->part[0];
+
+        for (uint32_t k = 0; k < s->n_parts; k++) {
+            s->part[k]->is_used |=
+                s->is_needed || (s->entry != NULL && !is_store(part));
+        }
+        if (!is_listed[part - app->part] && !s->is_optional && !part->is_platform &&
+            (part->traits & HA_PRODUCT_OPTIONAL) == 0 && !ha_app_is_tool(part) &&
+            !ha_app_makes_load(part) && !ha_app_is_collector(ha_app_image(part)) &&
+            !ha_app_is(part->object, "DaemonSet") && s->role != HA_ROLE_STANDBY &&
+            !ha_has_any(s->name, SIDE_NAMES) &&
+            !ha_has_any(part->workload.name, SIDE_NAMES)) {
+            ha_index_add(&app->names, i, ha_app_space(part->object), "candidate");
+        }
+        is_listed[part - app->part] = true;
+        app->has_routes = app->has_routes || ha_app_is_routed(s);
+    }
+}
+
+/* ---- the walk ---- */
+
+/* The recursion visits each service once. */
+static void meet(struct walk *w, struct ha_app_service *s)
+{
+    if (s == NULL || s->last_walk == w->app->n_walks) {
+        return;
+    }
+    s->last_walk = w->app->n_walks;
+    w->met[w->n++] = s;
+    for (uint32_t i = 0; i < s->n_parts; i++) {
+        s->part[i]->last_walk = w->app->n_walks;
+    }
+    for (uint32_t i = 0; i < s->n_needs; i++) {
+        meet(w, s->need[i]);
+    }
+}
+
+/* The next candidate that is neither needed already nor a client; NULL after the
+ * last. */
+static struct ha_app_service *next_fitting(struct walk *w, struct ha_hits *hits,
+                                           const struct ha_app_gap *gap, fit_fn *fits)
+{
+    while (ha_hits_next(hits)) {
+        struct ha_app_service *s = w->app->ranked[hits->at];
+
+        if (s->part[0]->last_walk != w->app->n_walks && fits(w, gap, s) &&
+            !ha_app_reaches(w->app, s, w->at)) {
+            return s;
+        }
+    }
+    return NULL;
+}
+
+static void name_doubt(struct walk *w, const char *name, const char *why)
+{
+    w->names = ha_app_joined(w->app, w->names, w->n_names++, name);
+    w->why = w->why != NULL ? w->why : why;
+}
+
+static void suspect_among(struct walk *w, struct ha_hits hits,
+                          const struct ha_app_gap *gap, fit_fn *fits)
+{
+    struct ha_app_doubts *found = w->found;
+
+    for (struct ha_app_service *s = next_fitting(w, &hits, gap, fits);
+         s != NULL && found->n_suspects <= HA_MOST_WORKLOADS;
+         s = next_fitting(w, &hits, gap, fits)) {
+        found->suspect[found->n_suspects++] = s;
+        name_doubt(w, s->name, gap->words);
+        ha_app_add_need(w->app, w->at, s);
+        meet(w, s);
+    }
+}
+
+static void suspect_all(struct walk *w, const struct ha_app_gap *gap, fit_fn *fits)
+{
+    suspect_among(w, ha_index_find(&w->app->names, gap->space, "candidate"), gap, fits);
+}
+
+/* ---- who is suspected ---- */
+
+static bool is_unused(struct walk *w, const struct ha_app_gap *gap,
+                      const struct ha_app_service *s)
+{
+    (void)w;
+    (void)gap;
+    return !s->part[0]->is_used && s->part[0]->has_service;
+}
+
+/* Is `name` a whole run of the words of `text`, which dashes and blanks separate? */
+static bool has_words(const char *text, const char *name)
+{
+    for (const char *at = strstr(text, name); at != NULL && *name != '\0';
+         at = strstr(at + 1, name)) {
+        if ((at == text || strchr("- ", at[-1]) != NULL) &&
+            strchr("- ", at[strlen(name)]) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A variable that is named like an address may also lead to what others use. */
+static bool may_be_held(struct walk *w, const struct ha_app_gap *gap,
+                        const struct ha_app_service *s)
+{
+    return is_unused(w, gap, s) ||
+           (s->part[0]->has_service && (has_words(gap->name, name_of(s->object)) ||
+                                        (gap->is_explicit && is_store(s->part[0]))));
+}
+
+static bool may_be_addressed(struct walk *w, const struct ha_app_gap *gap,
+                             const struct ha_app_service *s)
+{
+    const struct ha_app_part *part = s->part[0];
+    const char *name = name_of(part->object);
+
+    (void)w;
+    if (strcmp(gap->name, ha_yaml_text_at(part->object, "spec.serviceName")) == 0) {
+        return true;
+    }
+    if (part->is_used) {
+        return false;
+    }
+    return (gap->is_explicit && part->workload.service == NULL &&
+            (is_store(part) || listens(part))) ||
+           ((gap->is_explicit || part->workload.service == NULL) &&
+            (has_words(name, gap->name) || has_words(gap->name, name)));
+}
+
+static bool is_role(struct walk *w, const struct ha_app_gap *gap,
+                    const struct ha_app_service *s)
+{
+    const struct ha_app_part *own = w->at->part[0];
+    const struct ha_app_part *part = s->part[0];
+
+    (void)gap;
+    return s->entry == NULL && strcmp(ha_app_image(own), ha_app_image(part)) == 0 &&
+           (own->known == NULL || own->known != part->known || !is_store(own)) &&
+           (part->has_service || listens(part)) &&
+           (share_release(own, part) || ha_app_share_settings(w->app, own, part));
+}
+
+static bool is_unused_store(struct walk *w, const struct ha_app_gap *gap,
+                            const struct ha_app_service *s)
+{
+    return is_unused(w, gap, s) && is_store(s->part[0]);
+}
+
+static bool is_store_of_release(struct walk *w, const struct ha_app_gap *gap,
+                                const struct ha_app_service *s)
+{
+    return is_unused_store(w, gap, s) && share_release(w->at->part[0], s->part[0]);
+}
+
+/* A proxy that names its services needs no route. */
+static bool is_idle_proxy(struct walk *w, const struct ha_app_gap *gap,
+                          const struct ha_app_service *s)
+{
+    (void)gap;
+    return !w->app->has_routes && s->entry == s->object && s->n_needs == 0;
+}
+
+static void suspect_around_judged(struct walk *w)
+{
+    const struct ha_app_part *part = w->at->part[0];
+    struct ha_app_gap gap = {.space = ha_app_space(part->object),
+                             .words = "nothing else in its release uses that store"};
+    struct ha_hits hits = ha_index_find(&w->app->names, gap.space, "candidate");
+    uint32_t n = 0;
+
+    suspect_all(w, &gap, is_store_of_release);
+    if (w->at->entry == NULL && !part->is_used && part->has_service &&
+        !is_store(part)) {
+        gap.words = "the input has no route through it";
+        suspect_among(w, ha_index_find(&w->app->names, "", "way in"), &gap,
+                      is_idle_proxy);
+    }
+    while (w->at->entry != NULL && part->mention == NULL && n < LEAST_UNUSED &&
+           next_fitting(w, &hits, &gap, is_unused) != NULL) {
+        n++;
+    }
+    if (n == LEAST_UNUSED) {
+        gap.words = "no manifest has their addresses";
+        suspect_all(w, &gap, is_unused);
+    }
+    hits = ha_index_find(&w->app->names, gap.space, "candidate");
+
+    const struct ha_app_service *store = next_fitting(w, &hits, &gap, is_unused_store);
+
+    if (store != NULL) {
+        w->found->unused = sim_arena_printf(
+            w->app->in.arena,
+            "nothing is seen to use the store %.60s, so it is not counted",
+            store->name);
+    }
+}
+
+static void suspect(struct walk *w)
+{
+    const struct ha_app_part *first = w->at->part[0];
+    const struct ha_app_gap role = {.space = ha_app_space(first->object),
+                                    .words = "they are roles of one program"};
+    /* A store does not need its clients. */
+    const bool is_client = !is_store(first) || first->known == NULL;
+
+    for (uint32_t i = 0; i < w->at->n_parts && is_client; i++) {
+        for (const struct ha_app_gap *g = w->at->part[i]->gap; g != NULL; g = g->next) {
+            if (g->kind != HA_GAP_PODS) {
+                suspect_all(w, g,
+                            g->kind == HA_GAP_HOLDER ? may_be_held : may_be_addressed);
+            }
+        }
+    }
+    suspect_all(w, &role, is_role);
+    if (w->at == w->app->judged && is_client) {
+        suspect_around_judged(w);
+    }
+}
+
+/* ---- what has no pods ---- */
+
+/* A Service without pods that users reach, or that an unread setting may name. */
+static const struct ha_yaml *find_empty(const struct walk *w,
+                                        const struct ha_app_gap *gap)
+{
+    const struct ha_app *app = w->app;
+
+    for (struct ha_hits hits =
+             ha_index_find(&app->names, gap != NULL ? gap->space : "", "empty");
+         ha_hits_next(&hits);) {
+        const struct ha_yaml *service = app->objects.list->item[hits.at];
+
+        if (gap == NULL ? ha_app_is_exposed(app, service)
+                        : !ha_app_is_exposed(app, service) &&
+                              !ha_has_any(name_of(service), SIDE_NAMES "|-ro$") &&
+                              strcmp(gap->space, "kube-system") != 0) {
+            return service;
+        }
+    }
+    return NULL;
+}
+
+static const char *empty_name(const struct walk *w)
+{
+    const struct ha_app *app = w->app;
+    const struct ha_app_service *s = w->at;
+    const struct ha_yaml *empty = ha_app_uses_names(s) ? ha_app_empty_dns(app) : NULL;
+
+    for (uint32_t i = 0; i < s->n_parts; i++) {
+        for (const struct ha_app_gap *g = s->part[i]->gap; g != NULL; g = g->next) {
+            if (g->kind == HA_GAP_PODS) {
+                return g->name;
+            }
+            if (empty == NULL && g->kind == HA_GAP_HOLDER &&
+                s->part[i]->known == NULL) {
+                empty = find_empty(w, g);
+            }
+        }
+    }
+    if (empty == NULL && s == app->judged) {
+        empty = ha_app_is_routed(s)      ? ha_app_empty_way_in(app, s)
+                : w->found->is_by_choice ? find_empty(w, NULL)
+                                         : NULL;
+    }
+    return empty != NULL ? name_of(empty) : NULL;
+}
+
+/* Returns what the service needs, and what cannot be simulated; NULL if nothing. */
+static const char *unseen_words(const struct walk *w)
+{
+    struct sim_arena *arena = w->app->in.arena;
+    const char *name = empty_name(w);
+
+    if (name != NULL) {
+        return sim_arena_printf(
+            arena, "the Service %.60s, which has no pod in the input", name);
+    }
+    for (uint32_t i = 0; i < w->at->n_parts; i++) {
+        const struct ha_yaml *resource = w->at->part[i]->unread;
+
+        if (resource != NULL) {
+            return sim_arena_printf(arena, "the %.40s %.60s, which is not simulated",
+                                    ha_yaml_text_at(resource, "kind"),
+                                    name_of(resource));
+        }
+    }
+    return NULL;
+}
+
+/* ---- the list ---- */
+
+static const char *setting_of(const struct walk *w)
+{
+    struct sim_arena *arena = w->app->in.arena;
+    const char *list = "";
+
+    for (uint32_t i = 0; i < w->at->n_needs; i++) {
+        if (w->at->need[i] != w->app->dns) {
+            list = sim_arena_printf(arena, "%s%s%s", list, list[0] != '\0' ? "," : "",
+                                    w->at->need[i]->name);
+        }
+    }
+    return sim_arena_printf(arena, "services.%s.dependsOn={%s}",
+                            ha_escaped_key(arena, w->at->name), list);
+}
+
+static void look_at(struct walk *w, struct ha_app_service *s)
+{
+    struct ha_app *app = w->app;
+    struct ha_app_doubts *found = w->found;
+    struct ha_app_doubt *d = &found->doubt[found->n];
+
+    *d = (struct ha_app_doubt){.service = s, .need = s->need, .n_needs = s->n_needs};
+    w->at = s;
+    w->names = "";
+    w->why = NULL;
+    w->n_names = 0;
+
+    const char *taken = setting_of(w);
+    const char *unseen = unseen_words(w);
+
+    for (const struct ha_app_gap *g = s->part[0]->gap;
+         g != NULL && found->unseen == NULL; g = g->next) {
+        if (g->kind == HA_GAP_HOLDER) {
+            found->unseen = sim_arena_printf(app->in.arena, "%.60s may need more: %s",
+                                             s->name, g->words);
+        }
+    }
+    if (unseen == NULL) {
+        suspect(w);
+    }
+    if (unseen == NULL && w->n_names == 0) {
+        return;
+    }
+    if (unseen == NULL && app->dns != NULL) {
+        ha_app_add_need(app, s, app->dns);
+        meet(w, app->dns);
+    }
+    found->n++;
+    d->guess = (struct ha_guess){
+        .workload = &s->part[0]->workload,
+        .taken = taken,
+        .other = unseen == NULL && found->n_suspects <= HA_MOST_WORKLOADS &&
+                         found->n < HA_MOST_WORKLOADS
+                     ? setting_of(w)
+                     : NULL,
+        .taken_words = unseen != NULL
+                           ? sim_arena_printf(app->in.arena, "does not need %s", unseen)
+                           : sim_arena_printf(app->in.arena, "does not need %s (%s)",
+                                              w->names, w->why),
+        .other_words = sim_arena_printf(app->in.arena, "needs %s",
+                                        unseen != NULL ? unseen : w->names)};
+}
+
+void ha_app_begin_doubts(struct ha_app *app, struct ha_app_doubts *found)
+{
+    struct walk w = {.app = app, .found = found};
+    struct ha_app_references list = {.n = 0};
+
+    if (app->met == NULL) {
+        app->met = sim_arena_calloc(app->in.arena, app->n_services + 1, sizeof(void *));
+    }
+    w.met = app->met;
+    app->n_walks++;
+    meet(&w, app->judged);
+    meet(&w, app->judged->way_in);
+    ha_intern_init(&list.keys, app->in.arena);
+    for (uint32_t i = 0; i < w.n && i < HA_MOST_WORKLOADS; i++) {
+        ha_app_list_references(app, w.met[i], &list);
+    }
+    found->references = (struct ha_references){list.n, list.item};
+    for (uint32_t i = 0; i < w.n && found->n < HA_MOST_WORKLOADS; i++) {
+        struct ha_app_service *s = w.met[i];
+
+        if (!s->is_corrected && !s->part[0]->is_platform &&
+            !ha_app_is_tool(s->part[0])) {
+            look_at(&w, s);
+        }
+    }
+}
+
+void ha_app_end_doubts(const struct ha_app_doubts *found)
+{
+    for (const struct ha_app_doubt *d = found->doubt; d < found->doubt + found->n;
+         d++) {
+        d->service->need = d->need;
+        d->service->n_needs = d->n_needs;
+    }
+}
+
+uint32_t ha_app_list_doubts(struct ha_app *app, struct ha_guess *guess)
+{
+    struct ha_app_doubts found = {.is_by_choice = app->request->service == NULL};
+    uint32_t n = 0;
+
+    ha_app_begin_doubts(app, &found);
+    ha_app_end_doubts(&found);
+    for (; n < found.n; n++) {
+        guess[n] = found.doubt[n].guess;
+    }
+    for (uint32_t i = 0; i < found.n_suspects; i++) {
+        guess[n] = ha_app_guess_store(app, found.suspect[i]->part[0]);
+        n += guess[n].workload != NULL;
+    }
+    app->reading->references = found.references;
+    app->reading->unused = found.unused;
+    if (found.unseen != NULL && found.n == 0) {
+        ha_design_note(app->design, "%s", found.unseen);
+    }
+    return n;
+}

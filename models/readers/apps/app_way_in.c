@@ -1,0 +1,398 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * What a service needs although no address says so: the ingress controller or gateway
+ * through which its route leads, and the DNS by which it finds other services.
+ *
+ * The controllers of cloud load balancers carry no request, so they are no way in.
+ *
+ * Sources of the labels: Gateway API, GEP-1762; Envoy Gateway, "owning-gateway-name";
+ * Istio, "Installing Gateways"; Kubernetes, "Customizing DNS Service".
+ */
+#include <string.h>
+
+#include "models/readers/apps/app_accounts.h"
+#include "models/readers/apps/app_settings.h"
+
+#define CLOUD_CLASSES                                                                  \
+    "alb$|/alb|alb-|gce$|gce-|gke-|eks.amazonaws|application-gateway|vpc-lattice"
+#define DNS_NAMES "kube-dns|coredns|dns-default"
+
+/* Programs that carry the requests of routes. All are pieces for ha_has_any. */
+static const struct proxy {
+    const char *images;
+    const char *names;   /* also needed in its name or namespace; or NULL */
+    const char *classes; /* in the class of a route, or its controller */
+    const char *kinds;   /* of the routes that it serves */
+} proxies[] = {
+    {"ingress-nginx/controller|nginx-ingress|ingress-nginx-controller", NULL, "nginx",
+     "Ingress$"},
+    {"nginx-gateway-fabric", NULL, "nginx", "Route$"},
+    {"traefik:|traefik$|traefik@", NULL, "traefik", "Ingress|Route$"},
+    {"haproxytech/kubernetes-ingress|haproxy-ingress", NULL, "haproxy", "Ingress$"},
+    {"kong:|kong$|kong-gateway", NULL, "kong", "Ingress$|Route$"},
+    {"apisix:|apisix$", NULL, "apisix", "Ingress$|Route$"},
+    {"envoy", "contour", "contour", "Ingress$|HTTPProxy|Route$"},
+    {"proxyv2|auto$", "ingress|gateway", "istio", "Ingress$|VirtualService"},
+    {"emissary", NULL, "ambassador", "Ingress$"},
+    {"skipper", NULL, "skipper", "Ingress$"},
+    {"", "router-default", "openshift", "Ingress$|Route$"}};
+#define N_PROXIES (sizeof(proxies) / sizeof(proxies[0]))
+
+/* How well a workload fits a route. */
+enum fit { NO_FIT, BY_KIND, BY_FAMILY, BY_NAME };
+
+struct route {
+    const char *kind;
+    const char *class;      /* "" if none is named */
+    const char *controller; /* of the class, or "" */
+    const struct ha_yaml *class_object;
+    const char *gateway;            /* its name, or NULL */
+    const struct ha_yaml *selector; /* of the pods of an Istio gateway, or NULL */
+    bool is_outside;                /* no pod of the cluster carries its requests */
+};
+
+static const char *label_of(const struct ha_app_part *part, const char *key)
+{
+    return ha_yaml_text(
+        ha_yaml_get(ha_yaml_at(part->object, "spec.template.metadata.labels"), key),
+        "");
+}
+
+static const char *annotation(const struct ha_yaml *object, const char *key)
+{
+    return ha_yaml_text(ha_yaml_get(ha_yaml_at(object, "metadata.annotations"), key),
+                        "");
+}
+
+/* The first object of a kind with this name in a namespace, else in any. */
+static const struct ha_yaml *find(const struct ha_app *app, const char *kind,
+                                  const char *space, const char *name)
+{
+    struct ha_hits hits =
+        ha_index_find(&app->objects.index, space, "%s/%s", kind, name);
+
+    if (hits.n == 0) {
+        hits = ha_index_find(&app->objects.index, "", "%s/%s", kind, name);
+    }
+    return ha_hits_next(&hits) ? app->objects.list->item[hits.at] : NULL;
+}
+
+/* ---- routes ---- */
+
+static void read_ingress(const struct ha_app *app, const struct ha_yaml *entry,
+                         struct route *r)
+{
+    r->class = ha_yaml_text(ha_yaml_at(entry, "spec.ingressClassName"),
+                            annotation(entry, "kubernetes.io/ingress.class"));
+    for (struct ha_hits hits = ha_index_find(&app->objects.index, "", "IngressClass");
+         r->class[0] == '\0' && ha_hits_next(&hits);) {
+        const struct ha_yaml *class = app->objects.list->item[hits.at];
+
+        if (strcmp(annotation(class, "ingressclass.kubernetes.io/is-default-class"),
+                   "true") == 0) {
+            r->class = ha_yaml_text_at(class, "metadata.name");
+        }
+    }
+    r->class_object = find(app, "IngressClass", "", r->class);
+    r->controller = ha_yaml_text_at(r->class_object, "spec.controller");
+}
+
+static void read_parent(const struct ha_app *app, const struct ha_yaml *entry,
+                        const struct ha_yaml *parent, struct route *r)
+{
+    const char *space =
+        ha_yaml_text(ha_yaml_get(parent, "namespace"), ha_app_space(entry));
+
+    r->gateway = ha_yaml_text_at(parent, "name");
+    r->class = ha_yaml_text_at(find(app, "Gateway", space, r->gateway),
+                               "spec.gatewayClassName");
+    r->class_object = find(app, "GatewayClass", "", r->class);
+    r->controller = ha_yaml_text_at(r->class_object, "spec.controllerName");
+    r->is_outside =
+        strcmp(ha_yaml_text_at(parent, "kind"), "Service") == 0; /* a mesh */
+}
+
+/* "mesh" stands for the sidecars. Another entry is NAME or NAMESPACE/NAME. */
+static void read_gateways(const struct ha_app *app, const struct ha_yaml *entry,
+                          const struct ha_yaml *list, struct route *r)
+{
+    r->is_outside = true;
+    for (uint32_t i = 0; i < ha_yaml_count(list) && r->is_outside; i++) {
+        const char *name = ha_yaml_text(list->item[i], "mesh");
+        const char *slash = strchr(name, '/');
+        const char *space = slash != NULL ? sim_arena_strndup(app->in.arena, name,
+                                                              (size_t)(slash - name))
+                                          : ha_app_space(entry);
+
+        r->is_outside = strcmp(name, "mesh") == 0;
+        r->selector =
+            ha_yaml_at(find(app, "Gateway", space, slash != NULL ? slash + 1 : name),
+                       "spec.selector");
+    }
+}
+
+static struct route read_route(const struct ha_app *app, const struct ha_yaml *entry)
+{
+    const struct ha_yaml *parents = ha_yaml_at(entry, "spec.parentRefs");
+    struct route r = {ha_yaml_text_at(entry, "kind"), "", "", NULL, NULL, NULL, false};
+
+    if (ha_app_is(entry, "Ingress")) {
+        read_ingress(app, entry, &r);
+    } else if (ha_app_is(entry, "VirtualService")) {
+        read_gateways(app, entry, ha_yaml_at(entry, "spec.gateways"), &r);
+    } else if (ha_yaml_count(parents) > 0) {
+        read_parent(app, entry, parents->item[0], &r);
+    } else if (ha_app_is(entry, "Route")) {
+        r.class = "openshift";
+    }
+    r.is_outside =
+        r.is_outside ||
+        ha_has_any(r.controller[0] != '\0' ? r.controller : r.class, CLOUD_CLASSES);
+    return r;
+}
+
+bool ha_app_is_routed(const struct ha_app_service *s)
+{
+    return s->entry != NULL && s->entry != s->object &&
+           ha_yaml_get(s->entry, "webhooks") == NULL &&
+           !ha_app_is(s->entry, "APIService");
+}
+
+bool ha_app_may_have_way_in(const struct ha_app *app, const struct ha_app_service *s)
+{
+    return ha_app_is_routed(s) && !read_route(app, s->entry).is_outside;
+}
+
+/* ---- the workloads that carry requests ---- */
+
+static const struct proxy *proxy_of(const struct ha_app_part *part)
+{
+    const struct ha_yaml *list =
+        ha_yaml_at(part->object, "spec.template.spec.containers");
+
+    for (const struct proxy *p = proxies; p < proxies + N_PROXIES; p++) {
+        bool has_image = p->images[0] == '\0';
+
+        for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
+            has_image = has_image ||
+                        ha_has_any(ha_yaml_text_at(list->item[i], "image"), p->images);
+        }
+        if (has_image &&
+            (p->names == NULL || ha_has_any(part->workload.name, p->names) ||
+             ha_has_any(ha_app_space(part->object), p->names))) {
+            return ha_has_any(part->workload.name, "egress") ? NULL : p;
+        }
+    }
+    return NULL;
+}
+
+static const char *gateway_of(const struct ha_app_part *part)
+{
+    static const char *const key[] = {"gateway.networking.k8s.io/gateway-name",
+                                      "gateway.envoyproxy.io/owning-gateway-name",
+                                      "istio.io/gateway-name"};
+    const char *name = "";
+
+    for (size_t i = 0; i < sizeof(key) / sizeof(*key) && name[0] == '\0'; i++) {
+        name = label_of(part, key[i]);
+    }
+    return name;
+}
+
+static bool is_selected(const struct ha_app_part *part, const struct ha_yaml *selector)
+{
+    bool is = selector->kind == HA_YAML_MAP && selector->n > 0;
+
+    for (uint32_t i = 0; is && i < selector->n; i++) {
+        is = strcmp(label_of(part, selector->entry[i].key),
+                    ha_yaml_text(selector->entry[i].value, "")) == 0;
+    }
+    return is;
+}
+
+static bool has_setting(const struct ha_app *app, const struct ha_app_part *part,
+                        const char *name, const char *value)
+{
+    struct sim_arena *arena = app->in.arena;
+
+    return value[0] != '\0' &&
+           ha_settings_have(
+               part->settings,
+               ha_settings_mark(arena, sim_arena_printf(arena, "%s=%s ", name, value)));
+}
+
+static enum fit fit_of(const struct ha_app *app, const struct ha_app_part *part,
+                       const struct route *r)
+{
+    const struct proxy *p = proxy_of(part);
+    const char *release = ha_yaml_text(
+        ha_yaml_get(ha_yaml_at(r->class_object, "metadata.labels"), HA_RELEASE_LABEL),
+        "-");
+
+    if (r->selector != NULL) {
+        return is_selected(part, r->selector) ? BY_NAME : NO_FIT;
+    }
+    if (gateway_of(part)[0] != '\0') {
+        return r->gateway != NULL && strcmp(r->gateway, gateway_of(part)) == 0 ? BY_NAME
+                                                                               : NO_FIT;
+    }
+    if (has_setting(app, part, "ingress-class", r->class) ||
+        has_setting(app, part, "controller-class", r->controller)) {
+        return r->gateway == NULL ? BY_NAME : NO_FIT;
+    }
+    if (p == NULL || !ha_has_any(r->kind, p->kinds) ||
+        (r->gateway == NULL && r->class[0] != '\0' &&
+         ha_settings_have(part->settings, "ingressclass="))) {
+        return NO_FIT;
+    }
+    if (ha_has_any(r->controller[0] != '\0' ? r->controller : r->class, p->classes)) {
+        return strcmp(release, label_of(part, HA_RELEASE_LABEL)) == 0 ? BY_NAME
+                                                                      : BY_FAMILY;
+    }
+    for (p = proxies; p < proxies + N_PROXIES; p++) {
+        if (ha_has_any(r->class, p->classes)) {
+            return NO_FIT;
+        }
+    }
+    return r->controller[0] == '\0' && (r->gateway == NULL || r->class[0] == '\0')
+               ? BY_KIND
+               : NO_FIT;
+}
+
+/* Tools such as external-dns have the flag of a class, too, but no Service for
+ * users. */
+static bool may_be_way_in(const struct ha_app_service *s)
+{
+    const struct ha_app_part *part = s->part[0];
+
+    return proxy_of(part) != NULL || gateway_of(part)[0] != '\0' ||
+                   label_of(part, "istio")[0] != '\0'
+               ? strcmp(label_of(part, "istio"), "pilot") != 0
+               : s->entry == s->object &&
+                     ha_settings_have(part->settings, "ingressclass=");
+}
+
+static void find_way_in(const struct ha_app *app, struct ha_app_service *s)
+{
+    const struct route r = read_route(app, s->entry);
+    enum fit best = NO_FIT;
+
+    for (struct ha_hits hits = ha_index_find(&app->names, "", "way in");
+         !r.is_outside && ha_hits_next(&hits);) {
+        struct ha_app_service *way = app->ranked[hits.at];
+        const enum fit fit = fit_of(app, way->part[0], &r);
+
+        if (fit > best && way->part[0] != s->part[0]) {
+            s->way_in = way;
+            best = fit;
+        }
+    }
+}
+
+struct ha_app_service *ha_app_way_in(const struct ha_app *app,
+                                     const struct ha_app_service *s)
+{
+    return s == app->judged || !s->is_needed ? s->way_in : NULL;
+}
+
+const struct ha_yaml *ha_app_empty_way_in(const struct ha_app *app,
+                                          const struct ha_app_service *s)
+{
+    for (struct ha_hits hits = ha_index_find(&app->names, "", "empty");
+         s->way_in == NULL && ha_hits_next(&hits);) {
+        const struct ha_yaml *service = app->objects.list->item[hits.at];
+        const char *type = ha_yaml_text_at(service, "spec.type");
+
+        if (strcmp(type, "LoadBalancer") == 0 ||
+            ha_has_any(ha_yaml_text_at(service, "metadata.name"),
+                       "ingress-nginx-controller$|ingressgateway$|traefik$") ||
+            (strcmp(type, "NodePort") == 0 &&
+             ha_has_any(ha_app_space(service), "ingress|gateway"))) {
+            return ha_app_may_have_way_in(app, s) ? service : NULL;
+        }
+    }
+    return NULL;
+}
+
+/* ---- DNS ---- */
+
+static bool is_dns(const struct ha_app_service *s)
+{
+    const struct ha_app_part *part = s->part[0];
+    const char *name = ha_yaml_text_at(s->object, "metadata.name");
+    const char *space = ha_app_space(part->object);
+
+    return strcmp(name, "kube-dns") == 0 ||
+           ((space[0] == '\0' || ha_has_any(space, "kube-system$|openshift-dns$")) &&
+            (ha_piece_is((struct ha_piece){name, strlen(name)}, DNS_NAMES) ||
+             ha_has_any(label_of(part, "k8s-app"), "kube-dns$") ||
+             (space[0] != '\0' &&
+              ha_has_any(ha_app_image(part), "coredns:|coredns@"))));
+}
+
+const struct ha_yaml *ha_app_empty_dns(const struct ha_app *app)
+{
+    struct ha_hits hits = ha_index_find(&app->names, "", "empty kube-dns");
+
+    return app->dns == NULL && ha_hits_next(&hits) ? app->objects.list->item[hits.at]
+                                                   : NULL;
+}
+
+bool ha_app_uses_names(const struct ha_app_service *s)
+{
+    bool does = s->n_needs > 0;
+
+    for (uint32_t i = 0; i < s->n_parts && !s->is_corrected; i++) {
+        for (const struct ha_app_gap *g = s->part[i]->gap; g != NULL; g = g->next) {
+            does = does || g->kind == HA_GAP_PODS ||
+                   (g->kind == HA_GAP_ADDRESS && g->is_explicit);
+        }
+    }
+    return does;
+}
+
+void ha_app_add_need(struct ha_app *app, struct ha_app_service *s,
+                     struct ha_app_service *need)
+{
+    struct ha_app_service **more =
+        sim_arena_calloc(app->in.arena, s->n_needs + 1, sizeof(void *));
+
+    for (uint32_t i = 0; i < s->n_needs; i++) {
+        more[i] = s->need[i];
+        if (more[i] == need) {
+            return;
+        }
+    }
+    if (!ha_app_reaches(app, need, s)) {
+        more[s->n_needs++] = need;
+        s->need = more;
+    }
+}
+
+void ha_app_find_ways_in(struct ha_app *app)
+{
+    for (uint32_t i = 0; i < app->n_services; i++) {
+        struct ha_app_service *s = app->ranked[i];
+
+        if (may_be_way_in(s)) {
+            ha_index_add(&app->names, i, "", "way in");
+            s->part[0]->is_platform = true;
+        } else if (app->dns == NULL && is_dns(s)) {
+            app->dns = s;
+            s->part[0]->is_platform = s->is_needed = true;
+        }
+    }
+    for (struct ha_app_service *s = app->service; s < app->service + app->n_services;
+         s++) {
+        const char *surveyed = ha_slice_way_in(app->request->slice, s->name);
+
+        if (surveyed != NULL) {
+            s->way_in = ha_app_service(app, surveyed, NULL);
+        } else if (ha_app_is_routed(s)) {
+            find_way_in(app, s);
+        }
+        if (app->dns != NULL && ha_app_uses_names(s)) {
+            ha_app_add_need(app, s, app->dns);
+        }
+    }
+}
