@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "cli/views/steps_view.h"
+#include "models/lint/migration.h"
 
 #define BRIEF_ROWS 5 /* that a terminal shows without -v */
 
@@ -151,16 +152,12 @@ static void add_catch(struct cli_document *doc, const struct cli_plan_answer *a)
             cli_below(doc, "No design without a licence is known to meet the SLO.");
         }
     }
-    if (base != NULL &&
-        (plan->best == plan->advised || a->patch != NULL || !cli_is_brief(doc)) &&
-        store != base->design.vcluster.store) {
-        cli_below(
-            doc,
-            store == &ha_stores[HA_STORE_ETCD_EMBEDDED] &&
-                    base->design.vcluster.store == &ha_stores[HA_STORE_ETCD_DEPLOYED]
-                ? "migrateFromDeployedEtcd copies the data of an existing cluster. "
-                  "Remove it afterwards: until then, the old etcd runs and costs too."
-                : "The change does not move the data of an existing cluster.");
+    /* The steps of the advised design have their own sentences. */
+    if (base != NULL && plan->best != plan->advised &&
+        (a->patch != NULL || !cli_is_brief(doc))) {
+        cli_add_sentence(doc, ha_migration_between(
+                                  &doc->arena, &base->design,
+                                  &plan->design[plan->best].variant.target->design));
     }
 }
 

@@ -196,26 +196,29 @@ static struct ha_misplaced name_volumes(struct search *s)
     struct ha_misplaced found = {
         .setting = sim_arena_calloc(arena, s->w->replicas, sizeof(char *))};
     const char *names = "";
+    uint32_t n_named = 0;
 
     s->goes = sim_arena_calloc(arena, s->w->replicas, sizeof(bool));
     (s->rule.kind == SPREAD ? find_skewed : find_forbidden)(s);
     for (uint32_t i = 0; i < s->w->replicas; i++) {
         const struct ha_bound_volume *v = ha_workload_bound_volume(s->w, i);
 
-        if (s->goes[i] && v != NULL) {
-            names = sim_arena_printf(arena, "%s%s%s (claim %s, %s %s)", names,
-                                     found.n > 0 ? " and " : "", v->volume, v->claim,
-                                     v->n_nodes == 1 ? "node" : "zone",
-                                     v->n_nodes == 1 ? v->node[0] : v->zone[0]);
+        if (v != NULL) {
             found.setting[found.n++] = unbinding(s, v);
         }
+        if (v != NULL && s->goes[i]) {
+            names = sim_arena_printf(arena, "%s%s%s (claim %s, %s %s)", names,
+                                     n_named++ > 0 ? " and " : "", v->volume, v->claim,
+                                     v->n_nodes == 1 ? "node" : "zone",
+                                     v->n_nodes == 1 ? v->node[0] : v->zone[0]);
+        }
     }
-    if (found.n > 0) {
-        found.words = sim_arena_printf(
-            arena,
-            "The rule leaves a pod of %s Pending until you replace the volume%s %s.",
-            s->w->title, found.n > 1 ? "s" : "", names);
+    if (n_named == 0) {
+        return (struct ha_misplaced){.n = 0};
     }
+    found.words = sim_arena_printf(
+        arena, "The rule leaves a pod of %s Pending until you replace the volume%s %s.",
+        s->w->title, n_named > 1 ? "s" : "", names);
     return found;
 }
 

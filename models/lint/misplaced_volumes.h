@@ -9,8 +9,9 @@ struct ha_misplaced {
     /* One sentence: which volumes to replace, or what to check if they are not in the
      * input. NULL: no volume can contradict the rule. */
     const char *words;
+    /* For --set, if some must be replaced: the rule places all pods of the workload. */
     uint32_t n;
-    const char **setting; /* for --set: the design after replacing each of them */
+    const char **setting;
 };
 
 /* For the rules that the fix of a finding adds, or gives an effect. */

@@ -117,9 +117,9 @@ says() {
     says shared-zone 'volumes pv-1 .* and pv-2 '
     store local $node={a1,a2,b1} >a.yaml
     says shared-node -
-    store local $node={a1,b1,a1} >a.yaml
-    says shared-node 'the volume pv-2 \(claim data-kv-2, node a1\)'
+    store local $node={a1,a1,a2} | sed 's/^kind: Host/&\nzones: [a]/' >a.yaml
+    says shared-node 'the volume pv-1 \(claim data-kv-1, node a1\)'
     nines lint a.yaml --rules shared-node --years 20 -j 1 -o json
-    jq -e '.advice.steps[0] | .needs_migration and .state != "cannot-run" and
+    jq -e '.advice.steps[0] | .needs_migration and .saved_min_per_year != null and
         all(.set[]; startswith("StatefulSet/"))' out
 }
