@@ -3,7 +3,8 @@
  * A fix is judged by its settings, not by its rule. So a new rule, and a setting that
  * the user types, get the warning too.
  *
- * Sources: kubernetes pkg/apis/apps/validation (ValidateStatefulSetUpdate); vcluster
+ * Sources: kubernetes pkg/apis/apps/validation (ValidateStatefulSetUpdate, and
+ * ValidateDeploymentStrategy), seen with kube-apiserver 1.34.3; vcluster
  * chart/templates/etcd-statefulset.yaml, which starts each member as part of a new
  * cluster; the vCluster documentation, which supports only the move from deployed to
  * embedded etcd.
@@ -167,6 +168,17 @@ static const char *of_field(struct sim_arena *arena, const struct ha_design *des
     const struct ha_piece field = first_key(ha_setting_below(rest, "spec"));
     const char *claim = ha_setting_below(rest, "persistence.volumeClaim");
 
+    if (strcmp(rest, "spec.strategy.type=Recreate") == 0 && !w->is_recreated) {
+        return TEXT("With server-side apply, the API server refuses Recreate while the "
+                    "live %s has a rollingUpdate: apply it once without --server-side.",
+                    title_of(w));
+    }
+    if (claim != NULL && ha_piece_is(first_key(claim), "enabled") &&
+        w == design->vcluster.cp && !design->vcluster.store->is_in_replica) {
+        return "The chart switches between a StatefulSet and a Deployment, so all pods "
+               "of "
+               "the control plane stop at once: plan a short outage.";
+    }
     if ((claim != NULL && !ha_piece_is(first_key(claim), "retentionPolicy")) ||
         ha_setting_below(rest, "persistence.volumeClaimTemplates") != NULL ||
         (is_kind(w, "StatefulSet") && ha_piece_is(field, "volumeClaimTemplates"))) {

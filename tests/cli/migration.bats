@@ -94,6 +94,9 @@ says() {
     says node-local-data 'refuses to change the volumes of kv'
     sed -i 's/replicas: 3/replicas: 1/' a.yaml
     says single-member 'list of members'
+    sed -i 's/kind: StatefulSet/kind: Deployment/; /volumeClaimTemplates/,+2d' a.yaml
+    nines lint a.yaml --fix --step Deployment/kv.spec.strategy.type=Recreate
+    out_has '# Needs migration: With server-side apply'
 }
 
 @test "a hard rule says what to check, if volumes may contradict it" {
