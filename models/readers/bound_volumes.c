@@ -5,6 +5,8 @@
  * old volumes. If the input has only the claim, the node for which it was provisioned
  * decides (annotation selected-node).
  *
+ * Volumes that no claim has yet go to the pods of a workload, if there is no choice.
+ *
  * Another storage class from --set means new volumes, so the old ones do not hold.
  *
  * Sources: k8s pkg/controller/statefulset (getPersistentVolumeClaimName);
@@ -23,10 +25,9 @@
 struct finder {
     struct ha_layers *l;
     struct ha_volume_places places;
-    /* Positions among the manifests, under "claim NAME", "volume NAME" and "volume of
-     * CLAIM". */
+    /* Positions among the manifests, under "claim NAME", "volume NAME", "volume of
+     * CLAIM", "claim of VOLUME" and "free CLASS". */
     struct ha_index index;
-    uint32_t n_claims;
 };
 
 static const char *name_of(const struct ha_yaml *object)
@@ -44,15 +45,19 @@ static void index_objects(struct finder *f)
         if (ha_app_is(object, "PersistentVolumeClaim")) {
             ha_index_add(&f->index, i, ha_app_space(object), "claim %s",
                          name_of(object));
-            f->n_claims++;
+            ha_index_add(&f->index, i, "", "claim of %s",
+                         ha_yaml_text_at(object, "spec.volumeName"));
         } else if (ha_app_is(object, "PersistentVolume")) {
+            if (claim == NULL) {
+                ha_index_add(&f->index, i, "", "free %s",
+                             ha_yaml_text_at(object, "spec.storageClassName"));
+            }
             ha_index_add(&f->index, i, "", "volume %s", name_of(object));
         }
         if (claim != NULL && ha_app_is(object, "PersistentVolume") &&
             strcmp(ha_yaml_text_at(object, "status.phase"), "Released") != 0) {
             ha_index_add(&f->index, i, ha_yaml_text_at(claim, "namespace"),
                          "volume of %s", ha_yaml_text_at(claim, "name"));
-            f->n_claims++;
         }
     }
 }
@@ -166,6 +171,57 @@ static bool read_volume(struct finder *f, const struct ha_workload *w, const cha
     return bound_to[0] != '\0' && ha_volume_place_near(&f->places, w, node, out);
 }
 
+static bool shares_class(const struct ha_design *design, const struct ha_workload *w)
+{
+    for (uint32_t i = 0; i < design->n_workloads; i++) {
+        const struct ha_workload *other = design->workload[i];
+
+        if (other != w && other->has_volume &&
+            strcmp(other->storage_class, w->storage_class) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Gives the volumes of its class that no claim has to the pods without a volume. */
+static void take_free(struct finder *f, struct ha_design *design,
+                      const struct ha_workload *w, struct ha_bound_volume *bound)
+{
+    struct ha_hits hits = ha_index_find(&f->index, "", "free %s", w->storage_class);
+    struct ha_yaml *volumes = ha_yaml_new_list(f->l->arena);
+    uint32_t n_wanted = 0;
+
+    while (ha_hits_next(&hits)) {
+        struct ha_yaml *volume = f->l->manifests->item[hits.at];
+
+        if (find(f, "", "claim of", name_of(volume)) == NULL &&
+            ha_yaml_at(volume, "spec.nodeAffinity") != NULL) {
+            ha_yaml_append(f->l->arena, volumes, volume);
+        }
+    }
+    for (uint32_t i = 0; i < w->replicas; i++) {
+        n_wanted += bound[i].claim == NULL;
+    }
+    if (n_wanted > 0 && volumes->n > 0 &&
+        (volumes->n > n_wanted || shares_class(design, w))) {
+        ha_design_note(design,
+                       "volumes of the class %.60s that no claim is bound to are "
+                       "assumed to be on every node",
+                       w->storage_class);
+        return;
+    }
+    for (uint32_t i = 0, k = 0;
+         i < w->replicas && k < volumes->n && f->places.code == 0; i++) {
+        if (bound[i].claim == NULL) {
+            bound[i].volume = name_of(volumes->item[k]);
+            if (ha_volume_place(&f->places, w, volumes->item[k++], &bound[i])) {
+                bound[i].claim = claim_name(f, w, i);
+            }
+        }
+    }
+}
+
 /* A volume that only one node can use is a disk of that node, whatever its class. */
 static void make_local(struct ha_design *design, struct ha_workload *w)
 {
@@ -191,6 +247,11 @@ static void read_workload(struct finder *f, struct ha_design *design,
 
         if (claim[0] != '\0' && read_volume(f, w, claim, &bound[i])) {
             bound[i].claim = claim;
+        }
+    }
+    take_free(f, design, w, bound);
+    for (uint32_t i = 0; i < w->replicas; i++) {
+        if (bound[i].claim != NULL) {
             w->bound = bound;
             is_local = is_local && bound[i].n_nodes == 1;
         }
@@ -207,7 +268,7 @@ int ha_bound_volumes_read(struct ha_layers *l, struct ha_design *design,
 
     index_objects(&f);
     ha_volume_places_init(&f.places, design, err);
-    for (uint32_t i = 0; f.n_claims > 0 && i < design->n_workloads; i++) {
+    for (uint32_t i = 0; l->manifests->n > 0 && i < design->n_workloads; i++) {
         struct ha_workload *w = (struct ha_workload *)(uintptr_t)design->workload[i];
 
         if (w->has_volume && w->node == NULL &&

@@ -53,14 +53,15 @@ refused() {
 }
 
 @test "talconfig: the control plane, or the workers" {
-    imported '[.distribution, .nodes, .zones, .catalog] == ["talos", 3, ["east", "west"], "on-prem"]' \
+    imported '[.distribution, .nodes, .zones, .catalog] == ["talos", 3, {east: ["192.0.2.2", "192.0.2.3"], west: ["cp1"]}, "on-prem"]
+        and (.zones | keys_unsorted) == ["east", "west"]' \
         $data/talconfig.yaml
     imported '[.nodes[].name] == ["w1", "w2", "gpu"] and .nodes[2].taints[0].key == "gpu"' \
         $data/talconfig.yaml --host
 }
 
 @test "k0sctl: roles, hosts that are removed, and no load balancer" {
-    imported '[.distribution, .nodes, .loadBalancer.kind] == ["k0s", 3, "machine"]' $data/k0sctl.yaml
+    imported '[.distribution, .nodes, .loadBalancer] == ["k0s", 3, {failover: "none", node: "c1"}]' $data/k0sctl.yaml
     imported '[.nodes[] | [.name, .zone]] == [["c3", "default"], ["w1", "yard"]]' $data/k0sctl.yaml --host
     refused "$(sed 's/type: etcd/type: kine/' $data/k0sctl.yaml)" 'k0s on an external database' 'type: etcd'
 }
@@ -223,7 +224,33 @@ per_zone='[.nodePools[] | {count, zone: .zones[]}] | group_by(.zone) | map(map(.
 
 @test "kubespray: its timers of etcd, and the address of one node" {
     imported '.etcd.heartbeat == "250ms" and .etcd.electionTimeout == "5s"
-        and .loadBalancer.kind == "machine"' $data/kubespray.ini
+        and .loadBalancer == {failover: "none", node: "node1"}' $data/kubespray.ini
+}
+
+@test "installers: a variable has its default, and the note names it" {
+    file eks.yaml <<'EOF'
+apiVersion: eksctl.io/v1alpha5
+kind: ClusterConfig
+metadata: {name: demo, region: '${REGION:-us-east-1}'}
+managedNodeGroups: [{name: all, desiredCapacity: '${COUNT:=4}'}]
+EOF
+    imported '.zones == ["us-east-1a", "us-east-1b"] and .nodePools[0].count == 2' "$BATS_TEST_TMPDIR/eks.yaml"
+    out_has "REGION, COUNT"
+}
+
+@test "Cluster API: the load balancer of a provider" {
+    file capi.yaml <<'EOF'
+{apiVersion: cluster.x-k8s.io/v1beta1, kind: Cluster, metadata: {name: x},
+ spec: {controlPlaneRef: {name: x}, infrastructureRef: {kind: HetznerCluster, name: x}}}
+---
+{apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: HetznerCluster, metadata: {name: x},
+ spec: {controlPlaneLoadBalancer: {enabled: '${BALANCED:-true}'}}}
+---
+{apiVersion: controlplane.cluster.x-k8s.io/v1beta1, kind: KubeadmControlPlane, metadata: {name: x}, spec: {replicas: 3}}
+EOF
+    imported '.loadBalancer.kind == "cloud"' "$BATS_TEST_TMPDIR/capi.yaml"
+    sed -i 's/:-true/:-false/' "$BATS_TEST_TMPDIR/capi.yaml"
+    imported '.loadBalancer == null' "$BATS_TEST_TMPDIR/capi.yaml"
 }
 
 @test "k0sctl: flags in any spelling, also those of the kubelet" {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Virtual addresses, witnesses, spot waves and consolidation under both methods that
- * sample: plain simulation and importance sampling agree within 4 standard errors.
+ * Virtual addresses, witnesses, spot waves, consolidation and what a running cluster
+ * has: plain simulation and importance sampling agree within 4 standard errors.
  * Each design has only the failure modes that its behaviour needs. Seeds are fixed.
  */
 #include <criterion/criterion.h>
@@ -14,6 +14,7 @@
 #define EMBEDDED "configs/designs/embedded-etcd.yaml"
 #define SINGLE   "configs/designs/single-replica.yaml"
 #define HOST     "configs/hosts/three-zones.yaml"
+#define RUNNING  "tests/data/running/"
 #define Z_95     1.96
 
 struct setting {
@@ -59,7 +60,8 @@ static double expect_agreement(const struct setting *s)
     const struct downtime biased = estimate(s, SIM_METHOD_BIASED);
 
     cr_expect_lt(plain.error_s, 0.15 * plain.value_s,
-                 "an interval that says something");
+                 "an interval that says something: %.1f s +- %.1f s", plain.value_s,
+                 plain.error_s);
     cr_expect_float_eq(plain.value_s, biased.value_s,
                        4 * hypot(plain.error_s, biased.error_s),
                        "plain %.1f s, biased %.1f s", plain.value_s, biased.value_s);
@@ -128,4 +130,90 @@ Test(machine_methods, consolidation)
 
     s.set[1] = "host.nodePools[0].consolidation=false";
     cr_expect_gt(consolidated_s, 10 * estimate(&s, SIM_METHOD_CRUDE).value_s);
+}
+
+/* ---- a cluster that already runs ---- */
+
+#define CRASHES(RATE, TIME)                                                            \
+    "catalog.node.host_fail.rate=" RATE ",catalog.node.host_fail.recover=" TIME
+
+/* Pods that did not preempt would wait for the node, 2 h each time. */
+Test(machine_methods, two_pods_preempt)
+{
+    const struct setting s = {
+        .file = RUNNING "second-preemption.yaml",
+        .set = {CRASHES("2/y", "2h"),
+                "workloads.web.needs=2,services.web.dependsOn=null"},
+        .on = HA_FM_BIT(HOST_FAIL),
+        .years = 150};
+
+    cr_expect_lt(expect_agreement(&s), 2 * 2 * 400.0);
+}
+
+/* Two of three members have their disks on one node: its crash is an outage. */
+Test(machine_methods, bound_volumes)
+{
+    const struct setting s = {.file = RUNNING "kv.yaml",
+                              .host = RUNNING "kv-volumes.yaml",
+                              .set = {CRASHES("1/y", "10m")},
+                              .on = HA_FM_BIT(HOST_FAIL),
+                              .years = 400};
+
+    cr_expect_gt(expect_agreement(&s), 500.0);
+}
+
+/* The next node often dies before the last one is back. Each loss costs 6 minutes. */
+Test(machine_methods, replacements_after_several_losses)
+{
+    const struct setting s = {
+        .file = RUNNING "one-pod.yaml",
+        .set =
+            {"host.zones={a},host.nodePools[0].count=4,catalog.oncall.ack=off",
+             "catalog.node.host_fail.rate=8/y,catalog.node.host_fail.recover.value=12h",
+             "catalog.node.host_fail.recover.distribution=fixed"},
+        .on = HA_FM_BIT(HOST_FAIL),
+        .years = 300};
+
+    cr_expect_float_eq(expect_agreement(&s), 8 * 360.0, 400.0);
+}
+
+#define TOLERATION "Deployment/web.spec.template.spec.tolerations[0]."
+
+Test(machine_methods, an_eviction_after_the_node_is_deleted)
+{
+    (void)expect_agreement(&(struct setting){
+        .file = RUNNING "one-pod.yaml",
+        .set = {"host.cloudController=true,catalog.node.provision=10m,catalog.node.hw_"
+                "perm.rate=6/y",
+                TOLERATION "key=node.kubernetes.io/unreachable," TOLERATION
+                           "operator=Exists",
+                "catalog.node.hw_perm.repair=10m," TOLERATION
+                "effect=NoExecute," TOLERATION "tolerationSeconds=20"},
+        .on = HA_FM_BIT(HARDWARE_LOSS),
+        .years = 200});
+}
+
+Test(machine_methods, a_budget_beside_a_vcluster)
+{
+    (void)expect_agreement(
+        &(struct setting){.file = RUNNING "deployed.yaml",
+                          .host = RUNNING "etcd-budget.yaml",
+                          .set = {CRASHES("20/y", "1d")},
+                          .on = HA_FM_BIT(HOST_FAIL) | HA_FM_BIT(NODE_DRAIN),
+                          .years = 40});
+}
+
+/* Zone a has the quorum, and the address never leaves its node. */
+Test(machine_methods, uneven_zones_and_a_fixed_address)
+{
+    (void)expect_agreement(&(struct setting){
+        .file = KUBEADM,
+        .set =
+            {"zones=null,nodes=5,zones.a=3,zones.b=1,zones.c=1",
+             "loadBalancer.failover=none,loadBalancer.node=b1",
+             CRASHES(
+                 "1/y",
+                 "10m") ",catalog.zone.major.rate=1/y,catalog.zone.major.duration=10m"},
+        .on = HA_FM_BIT(HOST_FAIL) | HA_FM_BIT(ZONE_MAJOR),
+        .years = 200});
 }

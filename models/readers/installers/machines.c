@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "models/readers/known_kinds.h"
+#include "models/readers/machine_order.h"
 
 struct ha_machine *ha_machines_add(struct ha_draft *d, struct ha_machines *all,
                                    const char *name, const struct ha_yaml *at)
@@ -109,6 +110,22 @@ static bool have_names(const struct ha_machines *all, struct sim_arena *arena)
     return true;
 }
 
+/* Zones with more than an even share of the machines come first. */
+static void order_zones(struct ha_yaml *zones)
+{
+    const uint32_t total = ha_zones_count_machines(zones);
+
+    for (uint32_t z = 0, n_first = 0; z < zones->n; z++) {
+        const struct ha_entry zone = zones->entry[z];
+
+        if (zone.value->n > total / zones->n) {
+            memmove(&zones->entry[n_first + 1], &zones->entry[n_first],
+                    (z - n_first) * sizeof(zone));
+            zones->entry[n_first++] = zone;
+        }
+    }
+}
+
 /* The machines of each zone. Those of an etcd that shares some with the API servers
  * are only counted, because they are simulated apart. */
 static struct ha_yaml *list_zones(struct ha_draft *d, const struct ha_machines *all,
@@ -129,6 +146,7 @@ static struct ha_yaml *list_zones(struct ha_draft *d, const struct ha_machines *
             is_named = is_named && !(is_etcd && m->is_control);
         }
     }
+    order_zones(zones);
     for (uint32_t z = 0; !is_named && z < zones->n; z++) {
         ha_draft_set_count(d, zones, zones->entry[z].key, zones->entry[z].value->n,
                            NULL);
