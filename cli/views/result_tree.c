@@ -269,6 +269,18 @@ static json_t *bad_releases(const struct ha_design *design)
                      (int)bad.has_canary, "is_included", (int)bad.is_counted);
 }
 
+static json_t *cluster_changes(const struct ha_design *design)
+{
+    const struct ha_cluster_changes changes = ha_cluster_changes(design);
+    const struct sim_estimate loss = {changes.loss_s, changes.low_s, changes.high_s,
+                                      true};
+
+    return !changes.is_known ? json_null()
+                             : json_pack("{s:o, s:b}", "min_per_year",
+                                         cli_json_estimate(loss, 1.0 / 60, 0.9),
+                                         "is_included", (int)changes.is_counted);
+}
+
 static json_t *design(const struct ha_target *target)
 {
     json_t *object = json_object();
@@ -284,6 +296,7 @@ static json_t *design(const struct ha_target *target)
         object, "measure",
         json_string(target->design.measures_requests ? "requests" : "downtime"));
     cli_json_set(object, "bad_releases", bad_releases(&target->design));
+    cli_json_set(object, "cluster_changes", cluster_changes(&target->design));
     cli_json_set(
         object, "kind",
         cli_json_text(target->has_design ? target->design.nouns.kind : "system"));

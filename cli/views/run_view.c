@@ -137,6 +137,20 @@ static void add_bad_releases(struct cli_document *doc, const struct ha_target *t
     }
 }
 
+static void add_cluster_changes(struct cli_document *doc,
+                                const struct ha_target *target)
+{
+    const struct ha_cluster_changes changes = ha_cluster_changes(&target->design);
+
+    if (changes.is_known) {
+        cli_row(doc, "Cluster changes",
+                cli_text(doc, "%s/yr", ha_about(changes.loss_s, 2).s));
+        cli_cell(doc, "%s: %s to %s",
+                 changes.is_counted ? "included" : "from one team's log, not added",
+                 ha_about(changes.low_s, 1).s, ha_about(changes.high_s, 1).s);
+    }
+}
+
 static void add_periods(struct cli_document *doc, const struct cli_run_answer *a)
 {
     const struct sim_result *r = a->finding.result;
@@ -226,6 +240,7 @@ static void add_downtime(struct cli_document *doc, const struct cli_run_answer *
         add_failed(doc, a);
     }
     add_bad_releases(doc, a->finding.target);
+    add_cluster_changes(doc, a->finding.target);
     if (a->effort->is_first_year) { /* in a new system, no part has aged */
         add_duration(doc, r, "Time to first outage", s->mttff_s);
         add_duration(doc, r, "Downtime in year 1",

@@ -1248,3 +1248,30 @@ entries:
     source: >-
       The hold time is 90 s (metallb/metallb internal/bgp/native/native.go). With BFD,
       set about 1 s.
+
+  # ---- Changes to the cluster ----
+
+  # a change to the cluster stops its services; in the total only if given
+  cluster.change.rate:
+    value: 1.1
+    range: [0.2, 4]
+    unit: 1/cluster-yr
+    distribution: exponential
+    confidence: L
+    source: >-
+      Seven changes in 6.5 years stopped many services of one shared cluster
+      (ministryofjustice/cloud-platform at 7f879f3, source/incidents; model-labelled).
+      The range is a judgement from two other records: 7 min a year in all
+      (cds-snc/status-statut), and about 150 (jenkins-infra/status).
+
+  # how long it takes to undo a change that stopped the cluster's services
+  cluster.change.duration:
+    value: 23
+    range: [12, 45]
+    unit: min
+    distribution: lognormal
+    sigma: 0.83
+    confidence: L
+    source: >-
+      The seven outages of ministryofjustice/cloud-platform lasted 7, 8, 11, 38, 47, 55
+      and 64 min: 33 min on average, with a geometric mean of 23.

@@ -43,6 +43,7 @@ overrides:
   rollout.rate: off
   release.rate: off
   release.bad.rate: off
+  cluster.change.rate: off
   cert.renewal.rate: off
   restore.event.rate: off
   database.maintenance.rate: off

@@ -54,7 +54,7 @@ bool ha_cause_is_shared(const char *name)
     case HA_EFFECT_TENANT:
         return true;
     default:
-        return false;
+        return mode == &ha_fm_row[HA_FM_CLUSTER_CHANGE];
     }
 }
 
@@ -62,6 +62,7 @@ const char *ha_cause_advice(const char *name)
 {
     static const char *const advice[HA_N_FMS] = {
         [HA_FM_CHANGE_OUTAGE] = "roll changes out in stages, and test them",
+        [HA_FM_CLUSTER_CHANGE] = "try each change on a test cluster first",
         [HA_FM_BAD_ROLLOUT] = "with three replicas, it stops at the first one",
         [HA_FM_CERT_EXPIRY] = "renew certificates automatically, with an alert before",
         [HA_FM_REGION_DATAPLANE] = "only a second region helps",

@@ -101,24 +101,51 @@ static double median_s(const struct ha_catalog *catalog, enum ha_param row)
     return catalog->value[row].is_set ? 60 * catalog->value[row].mid : 0; /* minutes */
 }
 
-static void find_range(const struct ha_catalog *catalog, struct ha_bad_releases *out)
+/* Returns by which factor a product of entries may be lower, or higher. */
+static double range_factor(const struct ha_catalog *catalog,
+                           const enum ha_param *factor, uint32_t n, bool is_high)
 {
-    static const enum ha_param factors[] = {HA_PARAM_RELEASE_BAD_RATE,
-                                            HA_PARAM_RELEASE_BAD_SHARE,
-                                            HA_PARAM_RELEASE_BAD_DURATION};
-    double down = 0;
-    double up = 0;
+    double distance = 0;
 
-    for (size_t i = 0; i < sizeof(factors) / sizeof(factors[0]); i++) {
-        const struct ha_param_value *v = &catalog->value[factors[i]];
+    for (uint32_t i = 0; i < n; i++) {
+        const struct ha_param_value *v = &catalog->value[factor[i]];
 
         if (v->is_set && v->lo > 0 && v->mid > 0) {
-            down = hypot(down, log(v->mid / v->lo));
-            up = hypot(up, log(v->hi / v->mid));
+            distance = hypot(distance, log(is_high ? v->hi / v->mid : v->mid / v->lo));
         }
     }
-    out->low_s = out->loss_s * exp(-down);
-    out->high_s = out->loss_s * exp(up);
+    return exp(is_high ? distance : -distance);
+}
+
+static void find_range(const struct ha_catalog *catalog, struct ha_bad_releases *out)
+{
+    static const enum ha_param factor[] = {HA_PARAM_RELEASE_BAD_RATE,
+                                           HA_PARAM_RELEASE_BAD_SHARE,
+                                           HA_PARAM_RELEASE_BAD_DURATION};
+
+    out->low_s = out->loss_s * range_factor(catalog, factor, 3, false);
+    out->high_s = out->loss_s * range_factor(catalog, factor, 3, true);
+}
+
+/* A control plane has change.outage.rate for its own changes. */
+struct ha_cluster_changes ha_cluster_changes(const struct ha_design *design)
+{
+    static const enum ha_param factor[] = {HA_PARAM_CLUSTER_CHANGE_RATE,
+                                           HA_PARAM_CLUSTER_CHANGE_DURATION};
+    const struct ha_catalog *catalog = &design->catalog;
+    const double rate = ha_catalog_rate_per_year(catalog, factor[0]);
+    const bool is_counted = is_given(catalog, factor[0]);
+    struct sim_dist undo;
+
+    if (!(rate > 0) || !ha_catalog_duration(catalog, factor[1], &undo) ||
+        (design->has_control_plane && !is_counted)) {
+        return (struct ha_cluster_changes){.is_known = false};
+    }
+    const double loss_s = rate * sim_dist_mean(&undo);
+
+    return (struct ha_cluster_changes){true, is_counted, loss_s,
+                                       loss_s * range_factor(catalog, factor, 2, false),
+                                       loss_s * range_factor(catalog, factor, 2, true)};
 }
 
 struct ha_bad_releases ha_bad_releases(const struct ha_design *design)
@@ -167,6 +194,8 @@ const struct ha_catalog *ha_releases_catalog(struct sim_arena *arena,
 
     *catalog = design->catalog;
     catalog->value[HA_PARAM_RELEASE_RATE] = catalog->value[release_rate(catalog)];
+    catalog->value[HA_PARAM_CLUSTER_CHANGE_RATE].is_set =
+        ha_cluster_changes(design).is_counted;
     if (own_program(design) == NULL) {
         catalog->value[HA_PARAM_RELEASE_RATE].is_set = false;
     }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Releases of the user's own programs, and what the bad ones cost. */
+/* What people change: releases of the user's own programs, and the cluster itself. */
 #ifndef HA_RELEASES_H
 #define HA_RELEASES_H
 
@@ -19,8 +19,18 @@ struct ha_bad_releases {
  * program. */
 struct ha_bad_releases ha_bad_releases(const struct ha_design *design);
 
-/* The catalogue as the model takes it. Releases are off without an own program, and bad
- * ones without the user's rate. A bad release is a whole outage of equal loss. */
+/* Seconds a year in which a change to the cluster stops all its services. */
+struct ha_cluster_changes {
+    bool is_known;   /* false: turned off, or a control plane without the user's rate */
+    bool is_counted; /* the rate is the user's own, so the loss is in the total */
+    double loss_s, low_s, high_s; /* with its 5 to 95 % range */
+};
+
+struct ha_cluster_changes ha_cluster_changes(const struct ha_design *design);
+
+/* The catalogue as the model takes it. Releases are off without an own program. Bad
+ * ones, and changes to the cluster, are off without the user's rate. A bad release is a
+ * whole outage of equal loss. */
 const struct ha_catalog *ha_releases_catalog(struct sim_arena *arena,
                                              const struct ha_design *design);
 

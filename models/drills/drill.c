@@ -59,6 +59,7 @@ static int complete_catalog(struct ha_drill *drill, bool has_all_nodes,
     catalog->value[HA_PARAM_ZONE_MAJOR_NODE_FRAC].mid = 1;
     catalog->value[HA_PARAM_ZONE_ESCALATE_PROB].mid = 0;
     catalog->value[HA_PARAM_RELEASE_BAD_RATE].confidence = ""; /* as if given */
+    catalog->value[HA_PARAM_CLUSTER_CHANGE_RATE].confidence = "";
     /* Nobody is on call: a drill shows what Kubernetes does alone. */
     catalog->value[HA_PARAM_ONCALL_ACK].is_set = false;
     return rc;

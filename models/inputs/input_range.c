@@ -25,12 +25,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/design/releases.h"
 #include "models/infra/infra.h"
 #include "models/text/estimate_text.h"
 #include "sim/check.h"
 
 #define N_POINTS   2048
-#define MOST_TERMS (SIM_MAX_CAUSES + 2)
+#define MOST_TERMS (SIM_MAX_CAUSES + 4)
 #define END_Z      1.6448536269514722 /* normal quantile of 95 % */
 /* Entries that move the downtime by a smaller share are not varied together with the
  * others. They would not change two digits of the range. */
@@ -281,6 +282,32 @@ static void add_measured(const struct law *law, const struct sim_service_result 
     qsort(out->input, out->n, sizeof(*out->input), by_effect);
 }
 
+/* Raises the upper end by the losses that are too uncertain for the total. */
+static void add_uncounted(struct law law, const struct ha_design *design,
+                          struct ha_input_range *out)
+{
+    static const char *const words[] = {NULL, "bad releases", "changes to the cluster",
+                                        "bad releases and changes to the cluster"};
+    const struct ha_bad_releases bad = ha_bad_releases(design);
+    const struct ha_cluster_changes changes = ha_cluster_changes(design);
+    const double bad_s = bad.is_counted || design->has_control_plane ? 0 : bad.loss_s;
+    const double changes_s = changes.is_counted ? 0 : changes.loss_s;
+    struct ha_input_range all = {.n = 0};
+
+    out->beside = words[(bad_s > 0) + (2 * (changes_s > 0))];
+    if (out->beside == NULL) {
+        return;
+    }
+    add_term(&law, bad_s, HA_PARAM_RELEASE_BAD_RATE, HA_PARAM_RELEASE_BAD_SHARE,
+             HA_PARAM_RELEASE_BAD_DURATION);
+    add_term(&law, changes_s, HA_PARAM_CLUSTER_CHANGE_RATE,
+             HA_PARAM_CLUSTER_CHANGE_DURATION, HA_N_PARAMS);
+    law.total_s += bad_s + changes_s;
+    fill_inputs(&law, &all);
+    fill_quantiles(&law, &all);
+    out->downtime_s.high = fmax(out->downtime_s.high, all.downtime_s.high);
+}
+
 void ha_input_range(const struct ha_finding *f, struct ha_input_range *out)
 {
     struct law law;
@@ -303,6 +330,7 @@ void ha_input_range(const struct ha_finding *f, struct ha_input_range *out)
     out->downtime_s.value = law.total_s;
     out->downtime_s.is_known = true;
     fill_quantiles(&law, out);
+    add_uncounted(law, &f->target->design, out);
     add_measured(&law, ha_focus(f), out);
 }
 
@@ -320,11 +348,13 @@ struct ha_range_words ha_input_range_words(const struct ha_input_range *range)
 {
     struct ha_range_words words;
 
-    snprintf(words.s, sizeof(words.s),
-             "between %s and %s a year (%.0f %% sure), above all because nobody knows "
-             "exactly %s",
-             ha_about(range->downtime_s.low, 2).s,
-             ha_about(range->downtime_s.high, 2).s, 100 * HA_INPUT_CONFIDENCE,
-             ha_input_words(range->input[0].param).s);
+    snprintf(
+        words.s, sizeof(words.s),
+        "between %s and %s a year (%.0f %% sure), %s%s%sbecause nobody knows "
+        "exactly %s",
+        ha_about(range->downtime_s.low, 2).s, ha_about(range->downtime_s.high, 2).s,
+        100 * HA_INPUT_CONFIDENCE, range->beside != NULL ? "because of " : "above all ",
+        range->beside != NULL ? range->beside : "",
+        range->beside != NULL ? ", and " : "", ha_input_words(range->input[0].param).s);
     return words;
 }

@@ -24,6 +24,9 @@ struct ha_input_range {
     /* Downtime a year, with its 5 % and 95 % quantiles. Unknown for reliability
      * systems, without downtime, and when all inputs are exact. */
     struct sim_estimate downtime_s;
+    /* What its upper end covers although the downtime lacks it: "bad releases and
+     * changes to the cluster"; or NULL. */
+    const char *beside;
     const char *left_out; /* a sentence, if a design can have no range; else NULL */
     uint32_t n;
     struct ha_input input[HA_N_PARAMS]; /* largest effect first */

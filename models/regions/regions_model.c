@@ -330,6 +330,7 @@ static void share_failures(struct composer *c)
     share(c, HA_FM_CHANGE_OUTAGE, changes, false);
     share(c, HA_FM_BAD_ROLLOUT, changes, false);
     share(c, HA_FM_RESTORE_EVENT, 1, false);
+    share(c, HA_FM_CLUSTER_CHANGE, 1, false);
 }
 
 /* ---- the whole ---- */

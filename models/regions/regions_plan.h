@@ -8,7 +8,7 @@
 #include "models/regions/regions.h"
 #include "sim/part.h"
 
-#define HA_MOST_SHARED 5
+#define HA_MOST_SHARED 6
 #define HA_AT_ONCE     UINT32_MAX /* in place of a distribution */
 
 /* The slots of the whole begin with these; those of the parts follow. */

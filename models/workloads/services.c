@@ -19,12 +19,15 @@ uint64_t ha_services_faults(enum ha_need_kind kind)
                                          : 0;
 }
 
-static inline bool has_bad_release(const struct ha_world *v,
-                                   const struct ha_gate_node *node)
+/* Does a bad release, or a change to the cluster, stop this program? */
+static inline bool has_bad_change(const struct ha_world *v,
+                                  const struct ha_gate_node *node)
 {
-    return (v->k->infra.common->faults & ha_fm_mask(HA_EFFECT_PROGRAMS)) != 0 &&
-           node->kind == HA_NEED_PROGRAM &&
-           v->plan->program[node->index].program->workload->is_released;
+    const uint64_t faults = v->k->infra.common->faults & ha_fm_mask(HA_EFFECT_PROGRAMS);
+
+    return faults != 0 && node->kind == HA_NEED_PROGRAM &&
+           ((faults & HA_FM_BIT(CLUSTER_CHANGE)) != 0 ||
+            v->plan->program[node->index].program->workload->is_released);
 }
 
 /* Judges one node. A service is taken as the last refresh has left it. */
@@ -34,7 +37,7 @@ static inline bool node_is_up(struct ha_world *v, const struct ha_gate_node *nod
     switch (node->kind) {
     case HA_NEED_PROGRAM:
         v->p = &v->plan->program[node->index];
-        return !has_bad_release(v, node) && v->p->behaviour->is_up(v, bad);
+        return !has_bad_change(v, node) && v->p->behaviour->is_up(v, bad);
     case HA_NEED_DATA:
         v->p = &v->plan->program[node->index];
         return !ha_quorum_row(v)->data_is_lost;
@@ -133,8 +136,12 @@ static void blame_input(const struct ha_world *world, const struct ha_gate_node 
 
         ha_blame_add(
             s, first != SIM_NO_CAUSE ? first : (uint8_t)__builtin_ctzll(faults), 1.0);
-    } else if (has_bad_release(world, node)) {
-        ha_blame_add(s, HA_FM_BAD_RELEASE, 1.0);
+    } else if (has_bad_change(world, node)) {
+        ha_blame_add(s,
+                     (infra->common->faults & HA_FM_BIT(CLUSTER_CHANGE)) != 0
+                         ? HA_FM_CLUSTER_CHANGE
+                         : HA_FM_BAD_RELEASE,
+                     1.0);
     } else if (node->kind == HA_NEED_SYSTEM) {
         ha_blame_add(s, (uint8_t)(HA_CAUSE_EXTRA + node->index), 1.0);
     } else {

@@ -169,6 +169,32 @@ TABLE
     is '.design.bad_releases | .has_canary and (.min_per_year.estimate - 4.5 | fabs) < 0.1'
 }
 
+@test "changes to the cluster stand apart, are in the range, and enter the total with the user's rate" {
+    three >app.yaml
+    nines run app.yaml -o json --method crude --years 20 --set catalog.release.bad.rate=off
+    is '.design.cluster_changes | (.min_per_year.estimate - 35.7 | fabs) < 0.1 and (.is_included | not)'
+    is '[.services[0].causes[].name] | index("change to the cluster") == null'
+    is '.services[0].downtime_min_per_year_by_inputs.high > 120'
+    nines run app.yaml -o json "${quiet[@]}" --method crude --years 50 --set catalog.cluster.change.rate=20/y
+    is '.design.cluster_changes.is_included and .services[0].causes[0].name == "change to the cluster"'
+    is '.services[0].downtime_min_per_year.estimate / (20 * 32.5) | . > 0.9 and . < 1.1'
+}
+
+@test "a public chart rolls out 4 times a year, and a team's own chart is released" {
+    three >app.yaml
+    own() {
+        nines run app.yaml -o json --method crude --years 1 \
+            --set "Deployment/web.metadata.labels.helm\.sh/chart=$1" \
+            --set "Deployment/web.spec.template.spec.containers[0].image=$2"
+        jq '.design.bad_releases != null' <<<"$out"
+    }
+    [ "$(own nextcloud-6.6.2 nextcloud:30.0.4-apache)" = false ]
+    [ "$(own dex-0.24.0 ghcr.io/dexidp/dex-ui:v2.44.0)" = false ]
+    [ "$(own web-0.1.0 ghcr.io/acme/web:4.2)" = true ]
+    [ "$(own web-2.3.0 ghcr.io/acme/web:3f9c2ab)" = true ]
+    [ "$(own web-2.3.0 registry.acme.example/web:4.2)" = true ]
+}
+
 @test "plain simulation and importance sampling agree on each new behaviour" {
     mark_statistics
     often=("${quiet[@]}" --set catalog.release.rate=4/y --set 'host.nodePools[0].count=1' --precision 10%)

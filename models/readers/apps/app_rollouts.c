@@ -5,7 +5,8 @@
  * A Rollout of Argo is a Deployment with another strategy. A canary ends as a rolling
  * update does; its pauses only slow it. Blue-green starts all new pods first.
  *
- * A program that no product file knows is taken for the user's own.
+ * A program that no product file knows is taken for the user's own, unless it looks
+ * like a public chart.
  *
  * Sources: kubernetes/api apps/v1/types.go; ResolveFenceposts of the Deployment
  * controller; argoproj/argo-rollouts docs/features/specification.md.
@@ -15,10 +16,16 @@
 
 #include "models/design/workload_pods.h"
 #include "models/readers/apps/app_parts.h"
+#include "models/readers/apps/app_settings.h"
 #include "models/text/units.h"
 
 #define MOST_PODS 1000000
 #define MOST_S    1e7
+#define DIGITS    "0123456789"
+#define PUBLIC_REGISTRIES                                                              \
+    "docker.io|registry-1.docker.io|index.docker.io|quay.io|ghcr.io|registry.k8s.io|"  \
+    "k8s.gcr.io|public.ecr.aws|mcr.microsoft.com|docker.elastic.co|docker.gitea.com|"  \
+    "codeberg.org|lscr.io|cr.fluentbit.io|cr.l5d.io|reg.kyverno.io|nvcr.io"
 
 static const char *const rolls_or_waits[] = {"RollingUpdate", "OnDelete", NULL};
 
@@ -149,9 +156,63 @@ void ha_app_read_rollout(struct ha_app *app, struct ha_app_part *part)
     }
 }
 
+/* ---- whose program it is ---- */
+
+/* An image without a registry is one of Docker Hub. */
+static bool is_public_registry(const char *image)
+{
+    const size_t n = strcspn(image, "/");
+
+    return image[n] == '\0' || strcspn(image, ".:") > n ||
+           ha_piece_is((struct ha_piece){image, n}, PUBLIC_REGISTRIES);
+}
+
+/* A pipeline tags an image with a commit, a build number or a branch. */
+static bool is_release_tag(const char *image)
+{
+    const char *name = strrchr(image, '/') != NULL ? strrchr(image, '/') : image;
+    const char *tag = name + strcspn(name, ":@");
+
+    if (*tag != ':') {
+        return false;
+    }
+    tag += 1 + (tag[1] == 'v');
+    return strncmp(tag, "latest", strlen("latest")) == 0 ||
+           (strspn(tag, DIGITS) > 0 && tag[strspn(tag, DIGITS)] == '.');
+}
+
+/* `helm create` begins at 0.1.0, and a team's own chart mostly stays there. */
+static bool is_public_chart(const struct ha_app_part *part)
+{
+    const struct ha_yaml *labels = ha_yaml_at(part->object, "metadata.labels");
+    const char *chart = ha_yaml_text(ha_yaml_get(labels, "helm.sh/chart"),
+                                     ha_yaml_text(ha_yaml_get(labels, "chart"), ""));
+    const struct ha_yaml *containers =
+        ha_yaml_at(part->object, "spec.template.spec.containers");
+    const char *image = ha_yaml_count(containers) > 0
+                            ? ha_yaml_text_at(containers->item[0], "image")
+                            : "";
+
+    return (strpbrk(chart, DIGITS) != NULL ||
+            (*chart != '\0' &&
+             ha_yaml_get(labels, "app.kubernetes.io/version") != NULL)) &&
+           strstr(chart, "-0.1.0") == NULL && strstr(chart, "-0.0.") == NULL &&
+           is_public_registry(image) && is_release_tag(image);
+}
+
 void ha_app_read_releases(struct ha_app *app, struct ha_app_part *part)
 {
+    const bool is_unknown =
+        part->known == NULL && strcmp(part->behaviour, "replicas") == 0;
+    const bool is_public = is_unknown && is_public_chart(part);
+
     part->workload.is_released =
-        ha_read_bool(&app->in, part->correction, "own",
-                     part->known == NULL && strcmp(part->behaviour, "replicas") == 0);
+        ha_read_bool(&app->in, part->correction, "own", is_unknown && !is_public);
+    if (is_public && ha_yaml_get(part->correction, "own") == NULL &&
+        app->judged != NULL && part == app->judged->part[0]) {
+        ha_design_note(app->design,
+                       "%.60s is assumed to be a public chart, with few roll-outs "
+                       "(workloads.%.60s.own=true if you release it)",
+                       part->workload.name, part->workload.name);
+    }
 }
