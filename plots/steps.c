@@ -77,23 +77,23 @@ static void add_steps(struct fall *f, const struct ha_advice *a)
     for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
         if (step->state == HA_STEP_ADVISED && f->n_steps < MOST_STEPS) {
             add(f,
-                (struct plot_row){.name =
-                                      plot_words("%u. %s", ++f->n_steps, step->title),
+                (struct plot_row){.name = plot_words("%u. %s", step->rank, step->title),
                                   .text = gain_words(a, step)},
                 (struct bar){then_s - step->saved_s.value, then_s,
                              step->saved_s.value > 0 ? CHART_GOOD : CHART_BAD});
             then_s -= step->saved_s.value;
+            f->n_steps++;
         } else if (ha_step_is_advised(step)) {
             is_practice = is_practice && step->state == HA_STEP_PRACTICE;
             rest.usd_month += step->usd_month;
-            n_rest++;
+            rest.rank = n_rest++ == 0 ? step->rank : rest.rank;
         }
     }
     rest.saved_s.value = is_practice ? 0 : then_s - a->path.level_s.value;
     if (n_rest > 0) {
         add(f,
             (struct plot_row){
-                .name = plot_words("%u. %s: %u %s", f->n_steps + 1,
+                .name = plot_words("%u. %s: %u %s", rest.rank,
                                    is_practice ? "good practice" : "the rest", n_rest,
                                    !is_practice  ? "steps"
                                    : n_rest == 1 ? "free fix"
@@ -109,9 +109,14 @@ static void add_choices(struct fall *f, const struct ha_advice *a)
 
     for (const struct ha_step *step = a->path.first;
          step != NULL && f->n_choices < MOST_CHOICES; step = step->next) {
-        if (step->state == HA_STEP_LEFT || step->state == HA_STEP_UNNEEDED) {
+        if (step->state == HA_STEP_LEFT || step->state == HA_STEP_UNNEEDED ||
+            ha_step_is_remedy(step)) {
             add(f,
-                (struct plot_row){.name = plot_words("your choice: %s", step->name),
+                (struct plot_row){.name = plot_words("%s: %s",
+                                                     ha_step_is_remedy(step)
+                                                         ? "by hand, at most"
+                                                         : "your choice",
+                                                     step->name),
                                   .text = gain_words(a, step)},
                 (struct bar){fmax(end_s - step->saved_s.value, 0), end_s,
                              CHOICE_COLOR});

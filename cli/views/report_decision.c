@@ -207,6 +207,9 @@ static void add_by_hand(struct cli_document *doc, const struct ha_advice *advice
         if (ha_step_is_error_by_hand(s)) {
             add_fact(doc, "Fix by hand", cli_place_words(&doc->arena, s->finding));
             cli_add(doc, ": %s.", s->finding->why);
+            if (s->way != NULL) {
+                cli_add(doc, " Use %s.", s->way);
+            }
             return;
         }
     }

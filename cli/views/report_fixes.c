@@ -88,6 +88,10 @@ static void add_minutes(struct cli_document *doc, const struct cli_report_answer
         cli_add(doc, " of \"%s\". ", ha_service_words(other->service));
     } else if (step->service != NULL) {
         cli_line(doc, "It is for \"%s\". ", ha_service_words(step->service));
+    } else if (ha_step_is_remedy(step)) {
+        cli_line(doc, "Saves up to %s a year", ha_step_time(step->saved_s.value).s)
+            ->role = CLI_GOOD;
+        cli_add(doc, ". Use %s. ", step->way);
     } else if (step->state == HA_STEP_PRACTICE) {
         cli_line(doc, "Good practice: it saves little. ");
     } else if (step->saved_s.is_known && step->saved_s.low > 0 &&
@@ -160,7 +164,8 @@ void cli_report_fixes(struct cli_document *doc, const struct cli_report_answer *
     if (step == NULL) {
         return;
     }
-    cli_heading(doc, ha_step_is_advised(step) ? "Fix first" : "Worth a look");
+    cli_heading(doc, ha_path_ranked(&advice->path, 1) != NULL ? "Fix first"
+                                                              : "Worth a look");
     cli_add_path(doc, advice);
     cli_add_apply_command(doc, advice, false);
     for (; step != rest; step = step->next) {

@@ -10,6 +10,7 @@
 #include "models/text/shown_values.h"
 
 #define BRIEF_MIGRATIONS 2
+#define BRIEF_WAYS       2
 #define TITLE_WIDTH      54
 #define BRIEF_OTHERS     3 /* steps that are not advised, on a terminal without -v */
 
@@ -75,21 +76,28 @@ static const char *title_of(struct cli_document *doc, const char *before,
     return cli_text(doc, "%s%s", before, fits ? step->title : step->name);
 }
 
+/* The downtime after a step counts only the steps that the patch has. */
 static uint32_t add_advised(struct cli_document *doc, const struct ha_advice *a)
 {
     double then_s = a->path.start_s.value;
     uint32_t n = 0;
 
-    for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
-        if (step->state == HA_STEP_ADVISED) {
-            then_s -= step->saved_s.value;
-            add_row(doc, cli_whole(doc, ++n), title_of(doc, "", step), saves(doc, step),
-                    ha_advice_time(a, then_s).s,
-                    step->design != NULL && ha_advice_adds_site(a)
-                        ? cli_text(doc, "%s + site", money(doc, step->usd_month))
-                        : cli_step_money(doc, step),
-                    loss_words(step->survives));
+    for (const struct ha_step *step = ha_path_ranked(&a->path, 1);
+         step != NULL && step->state != HA_STEP_PRACTICE;
+         step = ha_path_ranked(&a->path, n + 1)) {
+        if (ha_step_is_remedy(step)) {
+            add_row(doc, cli_whole(doc, ++n), title_of(doc, "by hand: ", step),
+                    cli_text(doc, "up to %s", ha_step_time(step->saved_s.value).s), "",
+                    cli_step_money(doc, step), "");
+            continue;
         }
+        then_s -= step->saved_s.value;
+        add_row(doc, cli_whole(doc, ++n), title_of(doc, "", step), saves(doc, step),
+                ha_advice_time(a, then_s).s,
+                step->design != NULL && ha_advice_adds_site(a)
+                    ? cli_text(doc, "%s + site", money(doc, step->usd_month))
+                    : cli_step_money(doc, step),
+                loss_words(step->survives));
     }
     return n;
 }
@@ -197,29 +205,41 @@ static bool is_among(struct ha_words sentences, const char *sentence)
 static void add_migrations(struct cli_document *doc, const struct ha_advice *a)
 {
     struct ha_words said = {0, NULL};
-    uint32_t number = 0;
     uint32_t n_more = 0;
-    bool is_practice = false;
 
     for (const struct ha_step *step = a->path.first;
          step != NULL && ha_step_is_advised(step); step = step->next) {
         const char *words = ha_step_migration(&doc->arena, &a->path, step);
+        const bool is_practice = step->state == HA_STEP_PRACTICE;
 
-        number += !is_practice;
-        is_practice = step->state == HA_STEP_PRACTICE;
         if (words == NULL || is_among(said, words)) {
             continue;
         }
         if (cli_is_brief(doc) && said.n >= (is_practice ? 1 : BRIEF_MIGRATIONS)) {
             n_more++;
         } else {
-            cli_add_sentence(doc, cli_text(doc, "Step %u: %s", number, words));
+            cli_add_sentence(doc, cli_text(doc, "Step %u: %s", step->rank, words));
         }
         ha_words_add(&said, &doc->arena, words);
     }
     if (n_more > 0) {
         cli_add(doc, " %u more: -v", n_more);
     }
+}
+
+/* A terminal without -v has the ways of the first remedies. Returns their number. */
+static uint32_t add_ways(struct cli_document *doc, const struct ha_advice *a)
+{
+    uint32_t n = 0;
+
+    for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
+        if (ha_step_is_remedy(step) && (n++ < BRIEF_WAYS || !cli_is_brief(doc))) {
+            cli_add_sentence(doc, cli_text(doc, "Step %u (%s): use %s.", step->rank,
+                                           cli_place_words(&doc->arena, step->finding),
+                                           step->way));
+        }
+    }
+    return n;
 }
 
 /* Mistakes that no setting corrects. A terminal without -v names the first error. */
@@ -241,9 +261,10 @@ void cli_add_path(struct cli_document *doc, const struct ha_advice *a)
 {
     const struct ha_advice_row *start = &a->row[a->start];
     const struct ha_step *first = a->path.first;
+    uint32_t n_ways = 0;
 
     if (first != NULL &&
-        (ha_step_is_advised(first) || first->state <= HA_STEP_HARMFUL ||
+        (ha_path_ranked(&a->path, 1) != NULL || first->state <= HA_STEP_HARMFUL ||
          (doc->has_detail && is_listed(doc, first, 0)))) {
         struct cli_block *table =
             cli_table(doc, "", "saves", "then", "a month", "survives");
@@ -257,11 +278,14 @@ void cli_add_path(struct cli_document *doc, const struct ha_advice *a)
                 loss_words(a->start_survives));
         add_practice(doc, a, add_advised(doc, a) + 1);
         add_others(doc, a);
+        n_ways = add_ways(doc, a);
         add_migrations(doc, a);
         add_saved_requests(doc, a);
         add_reasons(doc, a);
     }
-    add_by_hand(doc, a);
+    if (n_ways == 0 || !cli_is_brief(doc)) {
+        add_by_hand(doc, a);
+    }
 }
 
 void cli_add_step_details(struct cli_document *doc, const struct ha_advice *a)
@@ -412,15 +436,29 @@ const char *cli_step_state_key(enum ha_step_state of_step)
     return state[of_step];
 }
 
+static json_t *workloads_tree(const struct ha_step *step)
+{
+    json_t *list = json_array();
+
+    for (uint32_t i = 0; i < step->n_parts; i++) {
+        cli_json_push(list, cli_json_text(step->part[i]->workload_title));
+    }
+    if (step->n_parts == 0 && step->workload_title != NULL) {
+        cli_json_push(list, cli_json_text(step->workload_title));
+    }
+    return list;
+}
+
 static json_t *step_tree(const struct ha_advice *a, const struct ha_step *step)
 {
     const double confidence = a->row[0].finding.result->confidence;
     const bool is_played = step->state < HA_STEP_HARMFUL;
 
     return json_pack(
-        "{s:o, s:s, s:o, s:o, s:o, s:o, s:b, s:s, s:o, s:o, s:o}", "title",
-        cli_json_text(step->title), "rule", step->rule, "set", settings_tree(a, step),
-        "saved_min_per_year", cli_json_estimate(step->saved_s, 1.0 / 60, confidence),
+        "{s:o, s:s, s:o, s:o, s:o, s:o, s:b, s:s, s:o, s:o, s:o, s:o, s:o, s:o}",
+        "title", cli_json_text(step->title), "rule", step->rule, "set",
+        settings_tree(a, step), "saved_min_per_year",
+        cli_json_estimate(step->saved_s, 1.0 / 60, confidence),
         "saved_requests_min_per_year",
         cli_json_estimate(step->requests_s, 1.0 / 60, confidence), "cost_usd_per_month",
         step->has_price && step->needs == NULL ? cli_json_number(step->usd_month)
@@ -429,7 +467,10 @@ static json_t *step_tree(const struct ha_advice *a, const struct ha_step *step)
         "why_not", cli_json_text_or_null(step->why_not), "service",
         cli_json_text(step->service != NULL ? step->service : a->path.service),
         "survives",
-        is_played ? json_string(ha_survives_key(step->survives)) : json_null());
+        is_played ? json_string(ha_survives_key(step->survives)) : json_null(),
+        "workloads", workloads_tree(step), "rank",
+        step->rank > 0 ? json_integer(step->rank) : json_null(), "remedy",
+        cli_json_text_or_null(step->way));
 }
 
 json_t *cli_steps_tree(const struct ha_advice *a)

@@ -294,7 +294,10 @@ const char *cli_price_words(struct sim_arena *arena, const struct ha_lint_price 
     if (price->is_harmful) {
         return sim_arena_printf(arena, "the fix is not advised: %s", price->why_not);
     }
-    if (price->verdict == SIM_VERDICT_BETTER) {
+    if (price->verdict == SIM_VERDICT_BETTER && price->remedy != NULL) {
+        text = sim_arena_printf(arena, "costs up to %s a year",
+                                ha_step_time(saved.value).s);
+    } else if (price->verdict == SIM_VERDICT_BETTER) {
         text = sim_arena_printf(arena, "costs %s a year (%s)%s", ha_duration(saved).s,
                                 ha_duration_interval(saved).s,
                                 price->is_shared ? ", with the other fixes of its step"
@@ -312,6 +315,9 @@ const char *cli_price_words(struct sim_arena *arena, const struct ha_lint_price 
     }
     if (price->assumes != NULL) {
         text = sim_arena_printf(arena, "%s, %s", text, price->assumes);
+    }
+    if (price->remedy != NULL) {
+        return sim_arena_printf(arena, "%s; by hand: %s", text, price->remedy);
     }
     if (price->needs != NULL) {
         text = sim_arena_printf(arena, "%s; the fix needs %s", text, price->needs);

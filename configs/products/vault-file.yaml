@@ -12,4 +12,5 @@ recognise:
 behaviour: replicas
 traits: [holdsState, singleton]
 start: [5m, 1h]
+remedy: 3 Vault pods with Raft storage and auto-unseal
 source: developer.hashicorp.com/vault/docs/concepts/seal

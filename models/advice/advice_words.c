@@ -119,10 +119,21 @@ static const char *more_money(struct ha_advice *a, double more_usd)
                       more_usd > 0 ? "more" : "less");
 }
 
+/* The step by hand, if it gains more than any advised one; else NULL. */
+static const struct ha_step *leading_remedy(const struct ha_advice *a)
+{
+    const struct ha_step *first = ha_path_ranked(&a->path, 1);
+
+    return first != NULL && ha_step_is_remedy(first) && !a->row[a->start].is_unreachable
+               ? first
+               : NULL;
+}
+
 static const char *decision(struct ha_advice *a)
 {
     const struct ha_advice_row *row = chosen_of(a);
     const struct ha_advice_row *start = &a->row[a->start];
+    const struct ha_step *remedy = leading_remedy(a);
     const char *steps = steps_words(a);
     const char *down = downtime_words(a, row);
     const char *money =
@@ -132,6 +143,15 @@ static const char *decision(struct ha_advice *a)
         return TEXT("%s %s%s%s: %s%s.", a->keeps ? "Keep" : "Take",
                     quoted(a, row->design), steps != NULL ? " and " : "",
                     steps != NULL ? steps : "", down, money);
+    }
+    if (remedy != NULL) {
+        return TEXT("%c%s, by hand: that saves up to %s of the %s.",
+                    toupper((unsigned char)*remedy->name), remedy->name + 1,
+                    remedy->saved_s.value <
+                            (1 - HA_WORTH_FRAC) * start->downtime_s.value
+                        ? ha_step_time(remedy->saved_s.value).s
+                        : "all",
+                    downtime_words(a, start));
     }
     if (steps == NULL) {
         return TEXT("%s: %s%s.", NAME(row->design), down, money);
@@ -174,7 +194,12 @@ static const char *beyond(struct ha_advice *a)
 {
     const struct ha_step *step = first_of(a, HA_STEP_LEFT);
     const struct ha_step *unneeded = first_of(a, HA_STEP_UNNEEDED);
+    const struct ha_step *remedy = leading_remedy(a);
 
+    if (remedy != NULL && (a->n_designs > 1 || a->is_search)) {
+        return TEXT("To save more, %s, by hand: up to %s a year.", remedy->name,
+                    ha_step_time(remedy->saved_s.value).s);
+    }
     if (step == NULL || (unneeded != NULL && unneeded->least_s > step->least_s)) {
         step = unneeded;
     }
@@ -418,8 +443,9 @@ static const char *fix_first(struct ha_advice *a)
     const struct ha_step *step = first_of(a, HA_STEP_ADVISED);
     char place[640];
 
-    if (a->path.first != NULL && a->path.first->design != NULL) {
-        return NULL; /* the first step is another design */
+    if ((a->path.first != NULL && a->path.first->design != NULL) ||
+        leading_remedy(a) != NULL) {
+        return NULL; /* the first step is another design, or has its own sentence */
     }
     step = step != NULL ? step : ha_advice_first_untried(a);
     if (step == NULL || step->finding == NULL) {
@@ -443,9 +469,11 @@ static const char *range(struct ha_advice *a)
         a->n_designs == 1 && count(a, HA_STEP_ADVISED) > 0 &&
         chosen_of(a)->finding.result != a->row[a->start].finding.result;
 
-    return TEXT("Failure rates are estimates: %sthe real downtime may be %s to %s.",
+    return TEXT("Failure rates are estimates: %sthe real downtime may be %s to %s%s%s.",
                 is_after ? "once fixed, " : "", ha_about(range.downtime_s.low, 2).s,
-                ha_about(range.downtime_s.high, 2).s);
+                ha_about(range.downtime_s.high, 2).s,
+                range.beside != NULL ? ", with " : "",
+                range.beside != NULL ? range.beside : "");
 }
 
 static const char *doubt(struct ha_advice *a)

@@ -22,6 +22,9 @@ static void read_step(struct sim_arena *arena, const struct ha_step *step,
     price->is_harmful = step->state == HA_STEP_HARMFUL;
     price->is_vague = step->saved_s.high > VAGUE_FRAC * step->level_s;
     price->is_shared = step->with.n > 0 || step->n_parts > 0;
+    price->remedy = step->way != NULL
+                        ? sim_arena_printf(arena, "%s (%s)", step->name, step->way)
+                        : NULL;
     price->has_cost = step->has_price;
     price->cost_usd_month = step->usd_month;
     if (step->saved_s.value < -HA_SMALL_FRAC * step->level_s && price->is_harmful) {

@@ -21,7 +21,8 @@ struct ha_lint_price {
     bool is_shared; /* the gain is that of several fixes together */
     bool has_cost;
     double cost_usd_month; /* what the fix adds */
-    const char *needs;     /* what it takes besides: "a third zone"; or NULL */
+    const char *remedy; /* by hand, with the usual way; saved_s is its bound. Or NULL */
+    const char *needs;  /* what it takes besides: "a third zone"; or NULL */
 };
 
 /* It begins as zeros, and must not be moved. */

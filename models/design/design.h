@@ -352,7 +352,9 @@ struct ha_design {
     bool has_control_plane;         /* else the pointers in `vcluster` are NULL */
     bool has_reading; /* its programs and services were recognised in manifests */
     const struct ha_workload *varied; /* named by --replicas NAME=N; or NULL */
-    uint32_t n_guesses;               /* that may decide the answer */
+    /* A what-if: this workload serves while any node of the host works. Or NULL. */
+    const struct ha_workload *spared;
+    uint32_t n_guesses; /* that may decide the answer */
     const struct ha_guess *guess;
     const struct ha_app_reading *reading; /* of an application; else NULL */
     bool measures_requests; /* "down" means that a request fails: failed_requests.c */

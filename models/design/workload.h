@@ -103,6 +103,7 @@ struct ha_workload {
     /* NULL if more replicas are a safe change. Else why no advice may add a pod: "each
      * pod would be a separate database". */
     const char *why_not_more;
+    const char *remedy; /* for one pod, then: "Redis Sentinel ..."; NULL: not known */
     struct ha_workload_keys keys;
     struct ha_origin place;       /* where replicas was set */
     const struct ha_yaml *object; /* its manifest among the design's; or NULL */

@@ -30,6 +30,20 @@ static inline bool has_bad_change(const struct ha_world *v,
             v->plan->program[node->index].program->workload->is_released);
 }
 
+static bool is_spared(const struct ha_world *v)
+{
+    const struct ha_infra *infra = &v->k->infra;
+
+    for (uint32_t node = 0; v->p->program->workload == v->plan->design->spared &&
+                            node < infra->plan->n_of[HA_KIND_NODE];
+         node++) {
+        if (ha_infra_is_reachable(infra, node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Judges one node. A service is taken as the last refresh has left it. */
 static inline bool node_is_up(struct ha_world *v, const struct ha_gate_node *node,
                               double *bad)
@@ -37,7 +51,8 @@ static inline bool node_is_up(struct ha_world *v, const struct ha_gate_node *nod
     switch (node->kind) {
     case HA_NEED_PROGRAM:
         v->p = &v->plan->program[node->index];
-        return !has_bad_change(v, node) && v->p->behaviour->is_up(v, bad);
+        return !has_bad_change(v, node) &&
+               (v->p->behaviour->is_up(v, bad) || is_spared(v));
     case HA_NEED_DATA:
         v->p = &v->plan->program[node->index];
         return !ha_quorum_row(v)->data_is_lost;

@@ -4,6 +4,7 @@
 # depends on its seed, so each row is the mean of SEEDS (8) seeds.
 #
 #   gate    one workload costs no more than the guide's design; else this script fails
+#   target  12 services in chains take 5 runs of the guide
 #   target  30 workloads with 150 pods take 10 CPU seconds and 300 MB
 #   gate    more workloads than the limit are refused in less time than the guide takes
 set -euo pipefail
@@ -61,6 +62,10 @@ for sample in configs/applications/*.yaml; do
 done
 row "zookeeper.yaml, 3 of 5, --method exact" target 1 0 configs/applications/zookeeper.yaml \
     -f configs/hosts/only-node-crashes.yaml --replicas 5 --method exact
+for replicas in 1 2; do
+    awk -v n=12 -v replicas=$replicas -f tests/bench/chains.awk >"$work/chains.yaml"
+    row "12 services in chains, replicas: $replicas" target 2 0 "$work/chains.yaml"
+done
 thirty=("$(many 30)" --set 'host.nodePools[0].count=10' -o json)
 row "30 workloads, 150 pods: a Deployment judged" target 1 0 "${thirty[@]}" --service web1
 row "  a quorum judged" target 1 0 "${thirty[@]}" --service zk3

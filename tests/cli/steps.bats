@@ -192,3 +192,35 @@ chain() {
     is '.advice | .design == "5 nodes" and .changes_with == {input: "zone.major.node_frac", end: "high", design: "3 nodes"}'
     [[ ${out//$'\n'/ } == *"(zone.major.node_frac): at the high end of that range, take 3 nodes."* ]]
 }
+
+@test "the failover of a single store is a step with its gain, its way and its rank, in run and lint" {
+    chain 2 2
+    store=(--set Deployment/s2.spec.replicas=1 --set 'Deployment/s2.spec.template.spec.containers[0].image=redis:7.4'
+        -f "$OLDPWD/configs/hosts/only-node-crashes.yaml")
+    ask run chain.yaml "${store[@]}"
+    valid "$schemas/nines-result-v1.schema.json" json
+    [[ $out == "Give s2 a failover, by hand: that saves up to "* ]]
+    adds_up
+    is '.advice.steps[] | select(.rank == 1) | .title == "give s2 a failover" and .state == "by-hand" and
+        .workloads == ["s2"] and .set == [] and .cost_usd_per_month == null and (.remedy | test("Sentinel"))'
+    gain=$(jq '.advice.steps[] | select(.rank == 1) | .saved_min_per_year.estimate' json)
+    with=$(jq .advice.downtime_min_per_year.estimate json)
+    ask lint chain.yaml "${store[@]}"
+    is ".findings[] | select(.rule == \"single-replica\") | .price.saved_min_per_year.estimate / $gain | . > 0.9 and . < 1.1"
+    ask run chain.yaml "${store[@]}" --set 'services.front.dependsOn={}'
+    is "($with - .advice.downtime_min_per_year.estimate) / $gain | . > 0.85 and . < 1.15"
+}
+
+@test "a product file gives the way to a failover" {
+    chain 1 1
+    cat >ledger.yaml <<'END'
+apiVersion: nines/v1
+kind: Product
+name: ledger
+recognise: {images: [front]}
+traits: [holdsState, mayBeDeployment]
+remedy: the standby mode of Ledger
+END
+    ask run chain.yaml -f ledger.yaml --years 1
+    is '.advice.steps[] | select(.rule == "single-replica") | .remedy == "the standby mode of Ledger" and .rank == null'
+}

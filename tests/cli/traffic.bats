@@ -173,10 +173,10 @@ TABLE
     three >app.yaml
     nines run app.yaml -o json --method crude --years 20 --set catalog.release.bad.rate=off
     is '.design.cluster_changes | (.min_per_year.estimate - 35.7 | fabs) < 0.1 and (.is_included | not)'
-    is '[.services[0].causes[].name] | index("change to the cluster") == null'
+    is '[.services[0].causes[].name] | index("cluster change") == null'
     is '.services[0].downtime_min_per_year_by_inputs.high > 120'
     nines run app.yaml -o json "${quiet[@]}" --method crude --years 50 --set catalog.cluster.change.rate=20/y
-    is '.design.cluster_changes.is_included and .services[0].causes[0].name == "change to the cluster"'
+    is '.design.cluster_changes.is_included and .services[0].causes[0].name == "cluster change"'
     is '.services[0].downtime_min_per_year.estimate / (20 * 32.5) | . > 0.9 and . < 1.1'
 }
 
@@ -184,8 +184,8 @@ TABLE
     three >app.yaml
     own() {
         nines run app.yaml -o json --method crude --years 1 \
-            --set "Deployment/web.metadata.labels.helm\.sh/chart=$1" \
-            --set "Deployment/web.spec.template.spec.containers[0].image=$2"
+            --set "Deployment/app.metadata.labels.helm\.sh/chart=$1" \
+            --set "Deployment/app.spec.template.spec.containers[0].image=$2"
         jq '.design.bad_releases != null' <<<"$out"
     }
     [ "$(own nextcloud-6.6.2 nextcloud:30.0.4-apache)" = false ]

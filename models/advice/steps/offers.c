@@ -5,7 +5,7 @@
 #include "models/design/reading_words.h"
 #include "models/drills/host_scale.h"
 #include "models/fleet/fleet_load.h"
-#include "models/advice/steps/step.h"
+#include "models/advice/steps/path.h"
 
 #define ZONES 3
 /* More members make writes slower and hardly prevent outages (etcd FAQ, "What is
@@ -65,6 +65,13 @@ bool ha_step_is_error_by_hand(const struct ha_step *step)
            step->finding->rule->severity == HA_SEVERITY_ERROR;
 }
 
+bool ha_step_is_remedy(const struct ha_step *step)
+{
+    return step->state == HA_STEP_BY_HAND && step->way != NULL &&
+           step->saved_s.is_known && step->saved_s.low > 0 &&
+           step->saved_s.value >= HA_SMALL_FRAC * step->level_s;
+}
+
 bool ha_step_is_advised(const struct ha_step *step)
 {
     return step->state == HA_STEP_ADVISED || step->state == HA_STEP_PRACTICE;
@@ -119,6 +126,30 @@ static const char *fix_pattern(struct ha_offers *o, const struct ha_lint_finding
     return f->cure != NULL ? f->cure : f->rule->cure;
 }
 
+/* Makes the finding of a single pod that has no fix a step to a failover. */
+static void name_remedy(struct ha_offers *o, struct ha_step *step)
+{
+    const struct ha_design *design = o->at->lint.design;
+    const struct ha_workload *w = design->workload[step->workload];
+    const struct ha_lint_rule *rule = step->finding->rule;
+
+    if (w->why_not_more == NULL || (rule != &ha_lint_rules[HA_LINT_single_replica] &&
+                                    rule != &ha_lint_rules[HA_LINT_single_member])) {
+        return;
+    }
+    step->pattern = "give @ a failover";
+    if (w->remedy != NULL) {
+        step->way = w->remedy;
+    } else if (ha_main_program(design, w)->holds_state) {
+        step->way = "the replication of the product, or a managed service";
+    } else {
+        step->pattern = "let @ run with several pods";
+        step->way = w->has_volume ? "a shared volume or an object store for its data"
+                                  : "a shared store for its state, or leader election";
+    }
+    step->title = step->name = ha_step_name(&o->all->arena, step->pattern, w->title);
+}
+
 static bool has(const struct ha_offers *o, const char *id)
 {
     const struct ha_step *step = o->first;
@@ -149,6 +180,8 @@ void ha_offer_fixes(struct ha_offers *o)
         step->needs = f->rule == &ha_lint_rules[HA_LINT_no_room] ? NULL : f->needs;
         if (f->n_fixes > 0) {
             add_word(o, step, ha_waypoint_word(o->all, o->at, f, false));
+        } else {
+            name_remedy(o, step);
         }
     }
 }

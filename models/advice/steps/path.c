@@ -11,6 +11,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/design/releases.h"
 #include "models/text/estimate_text.h"
 #include "models/advice/steps/path_internal.h"
 
@@ -281,7 +282,10 @@ static void judge_paid(struct ha_path *p, struct ha_step *step, bool is_met)
                             : "the nodes of this host have no price";
     } else if (is_large && ha_step_adds_region(step)) {
         step->state = HA_STEP_LEFT;
-        step->why_not = "its gain rests on guesses: see nines compare --regions";
+        step->why_not = ha_cluster_changes(p->here->lint.design).is_known
+                            ? "it does not help against changes to the cluster, and "
+                              "its gain rests on guesses: see nines compare --regions"
+                            : "its gain rests on guesses: see nines compare --regions";
     } else if (is_large && is_met) {
         step->state = HA_STEP_UNNEEDED;
         step->why_not = "the SLO is met without it";
@@ -341,6 +345,52 @@ static void append_open(struct ha_path *p)
     }
 }
 
+/* No setting gives a single store a failover. So its gain is measured, after all other
+ * steps, as if its pod never failed. */
+static void measure_remedies(struct ha_path *p)
+{
+    for (struct ha_step *step = p->open; step != NULL && !is_over(p);
+         step = step->next) {
+        if (step->way == NULL || step->service != NULL || p->wishes.is_one_block ||
+            p->here->variant.target->regions != NULL) {
+            continue;
+        }
+        step->is_setting = false;
+        step->to = ha_waypoint_sparing(
+            p->all, p->here, p->here->lint.design->workload[step->workload]->name);
+        ha_step_measure(p, step, true);
+    }
+}
+
+/* Numbers the advised steps and the remedies together, the largest gain first. Good
+ * practice has the last number. */
+static void give_ranks(struct ha_path *p)
+{
+    struct ha_step *next = p->first;
+    uint32_t n = 0;
+
+    for (;;) {
+        struct ha_step *best =
+            next != NULL && next->state == HA_STEP_ADVISED ? next : NULL;
+
+        for (struct ha_step *s = p->first; s != NULL; s = s->next) {
+            if (ha_step_is_remedy(s) && s->rank == 0 &&
+                (best == NULL ||
+                 (best->design == NULL && s->saved_s.value > best->saved_s.value))) {
+                best = s;
+            }
+        }
+        if (best == NULL) {
+            break;
+        }
+        best->rank = ++n;
+        next = best == next ? next->next : next;
+    }
+    for (; next != NULL; next = next->next) {
+        next->rank = ha_step_is_advised(next) ? n + 1 : next->rank;
+    }
+}
+
 /* The fixes of these rules may save requests that fail while the service is up. */
 static void count_requests(struct ha_path *p, struct ha_step *step)
 {
@@ -382,7 +432,9 @@ void ha_path_finish(struct ha_path *p)
     for (struct ha_step *step = p->first; step != NULL; step = step->next) {
         count_requests(p, step);
     }
+    measure_remedies(p);
     append_open(p);
+    give_ranks(p);
 }
 
 void ha_path_try_each(struct ha_path *p, struct ha_waypoints *all,
@@ -426,6 +478,7 @@ void ha_path_try_each(struct ha_path *p, struct ha_waypoints *all,
         }
     }
     judge_open(p, false);
+    measure_remedies(p);
     append_open(p);
 }
 
@@ -469,6 +522,16 @@ static bool does_harm(const void *path, const struct ha_lint *lint,
 struct ha_harm ha_path_harm(const struct ha_path *p)
 {
     return (struct ha_harm){does_harm, p};
+}
+
+const struct ha_step *ha_path_ranked(const struct ha_path *p, uint32_t rank)
+{
+    const struct ha_step *step = p->first;
+
+    while (step != NULL && step->rank != rank) {
+        step = step->next;
+    }
+    return step;
 }
 
 const struct ha_step *ha_path_find(const struct ha_path *p, const char *id)

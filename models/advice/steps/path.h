@@ -94,6 +94,9 @@ bool ha_path_is_harmful(const struct ha_path *path, const char *id);
 /* The same question for findings. */
 struct ha_harm ha_path_harm(const struct ha_path *path);
 
+/* Returns the first step with this rank, from 1 on; NULL if there is none. */
+const struct ha_step *ha_path_ranked(const struct ha_path *path, uint32_t rank);
+
 /* Returns the step that has the fix with this id; NULL if there is none. */
 const struct ha_step *ha_path_find(const struct ha_path *path, const char *id);
 

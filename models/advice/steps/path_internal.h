@@ -14,9 +14,6 @@
 struct ha_step *ha_steps_group(struct ha_path *path, const struct ha_waypoint *at,
                                struct ha_step *offers, struct ha_step *known);
 
-/* Is this one of the words? */
-bool ha_words_have(struct ha_words words, const char *word);
-
 /* Returns the step of a list that has this id, as by ha_step_has; or NULL. */
 struct ha_step *ha_steps_find(struct ha_step *list, const char *id);
 

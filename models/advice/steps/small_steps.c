@@ -40,6 +40,7 @@ static bool join(struct ha_path *p, struct ha_step *both, struct ha_step *step)
     both->id = step->id;
     both->rule = step->rule;
     both->workload = step->workload;
+    both->workload_title = both->with.n > 1 ? NULL : step->workload_title;
     both->finding = step->finding;
     both->own_words = both->words;
     both->edits = edits;

@@ -42,6 +42,9 @@ struct ha_step {
     const struct ha_lint_finding *finding; /* that it corrects; or NULL */
     uint32_t workload; /* index of the one that it changes; or HA_NO_WORKLOAD */
     const char *workload_title;
+    /* Of a single pod to which no setting adds another: the usual way to a failover.
+     * The gain of such a step is that of a pod that never fails, so an upper bound. */
+    const char *way;
     const char *pattern; /* of the name: "give @ a disruption budget"; or NULL */
     /* Of one change to several workloads: the step of each. Id, finding and workload
      * are those of the first. Else there are none. */
@@ -73,6 +76,7 @@ struct ha_step {
     bool is_settled;     /* it does harm among other steps, and is not tried again */
     bool is_whole;       /* no half of its parts explains its effect */
     const char *why_not; /* it is not advised; a clause without full stop */
+    uint32_t rank;       /* its number among the advised steps and the remedies; or 0 */
     enum ha_survives survives; /* of `to`; the advice fills it for large steps */
     struct ha_step *next;
 };
@@ -113,6 +117,9 @@ bool ha_step_adds_region(const struct ha_step *step);
 
 /* Is it an error of the judged service that no setting corrects? */
 bool ha_step_is_error_by_hand(const struct ha_step *step);
+
+/* Is it a step by hand that may gain much? */
+bool ha_step_is_remedy(const struct ha_step *step);
 
 /* Is it advised, as a numbered step or as good practice? */
 bool ha_step_is_advised(const struct ha_step *step);

@@ -6,7 +6,8 @@
 
 #include "models/lint/ignore.h"
 #include "models/text/file.h"
-#include "models/advice/steps/path_internal.h"
+#include "models/advice/steps/lint_fixes.h"
+#include "models/design/fingerprint.h"
 #include "models/readers/regions_input.h"
 
 const struct ha_lint_rule ha_setting_rule = {
@@ -171,6 +172,37 @@ struct ha_waypoint *ha_waypoint_other_reading(struct ha_waypoints *all,
         w->other_reading = load(all, variant, w->files);
     }
     return w->other_reading;
+}
+
+/* Its request does not describe it, so it is the root of its own files. */
+static struct ha_waypoint *spare(struct ha_waypoints *all, const struct ha_waypoint *w,
+                                 const char *workload)
+{
+    struct ha_variant variant = variant_after(all, w);
+    struct ha_target *target = ha_variant_begin_load(&variant) ? variant.target : NULL;
+
+    for (uint32_t i = 0; target != NULL && i < target->design.n_workloads; i++) {
+        const double index = i;
+
+        if (strcmp(target->design.workload[i]->name, workload) == 0) {
+            target->design.spared = target->design.workload[i];
+            target->fingerprint =
+                ha_fingerprint_numbers(target->fingerprint, 1, &index);
+        }
+    }
+    return load(all, variant, NULL);
+}
+
+struct ha_waypoint *ha_waypoint_sparing(struct ha_waypoints *all, struct ha_waypoint *w,
+                                        const char *workload)
+{
+    struct ha_waypoint *other = ha_waypoint_other_reading(all, w);
+    struct ha_waypoint *spared = spare(all, w, workload);
+
+    spared->other_reading = other == w || other->variant.refusal != NULL
+                                ? spared
+                                : spare(all, other, workload);
+    return spared;
 }
 
 /* ---- words ---- */

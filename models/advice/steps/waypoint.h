@@ -68,6 +68,9 @@ extern const struct ha_lint_rule ha_setting_rule;
 /* Appends a word. Other copies of the list stay as they are. */
 void ha_words_add(struct ha_words *words, struct sim_arena *arena, const char *word);
 
+/* Is this one of the words? */
+bool ha_words_have(struct ha_words words, const char *word);
+
 /* Returns the number of words from `first` on that are applied together: one fix, or
  * all settings that follow each other. */
 uint32_t ha_words_together(struct ha_words words, uint32_t first);
@@ -102,6 +105,11 @@ const char *ha_waypoint_word(struct ha_waypoints *all, const struct ha_waypoint 
 /* Returns the design under the other reading of its guesses; `w` if it has none. */
 struct ha_waypoint *ha_waypoint_other_reading(struct ha_waypoints *all,
                                               struct ha_waypoint *w);
+
+/* Returns the design in which a workload serves whatever happens to its pods. No
+ * words can be applied to it. */
+struct ha_waypoint *ha_waypoint_sparing(struct ha_waypoints *all, struct ha_waypoint *w,
+                                        const char *workload);
 
 /* Returns the design with failed requests as its measure. */
 struct ha_waypoint *ha_waypoint_by_requests(struct ha_waypoints *all,

@@ -509,6 +509,8 @@ void ha_app_add_programs(struct ha_app *app, struct ha_app_part *part)
     correct(app, part, &program);
     ha_app_read_start(app, part, &program);
     ha_app_read_releases(app, part);
+    part->workload.remedy =
+        ha_product_remedy(&app->products, part->known, part->settings);
     program.is_assumed = part->product == NULL && program.needed == 0;
     add(app, &program);
     for (int role = HA_ROLE_ANY_POD; role < HA_N_APP_ROLES; role++) {

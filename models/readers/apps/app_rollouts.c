@@ -16,7 +16,7 @@
 
 #include "models/design/workload_pods.h"
 #include "models/readers/apps/app_parts.h"
-#include "models/readers/apps/app_settings.h"
+#include "models/text/shown_values.h"
 #include "models/text/units.h"
 
 #define MOST_PODS 1000000

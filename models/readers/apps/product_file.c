@@ -339,6 +339,34 @@ static const struct ha_yaml *inherit(struct ha_reader *in, const struct ha_yaml 
     return whole;
 }
 
+/* A text, or a list of {if, way}. */
+static const struct ha_product_remedy *read_remedies(struct ha_reader *in,
+                                                     const struct ha_yaml *file)
+{
+    const struct ha_yaml *node = ha_yaml_get(file, "remedy");
+    const struct ha_product_remedy *first = NULL;
+
+    if (ha_yaml_is_null(node)) {
+        return NULL;
+    }
+    for (uint32_t i = node->kind == HA_YAML_LIST ? node->n : 1; i-- > 0;) {
+        struct ha_product_remedy *remedy = sim_arena_alloc(in->arena, sizeof(*remedy));
+
+        if (node->kind == HA_YAML_LIST) {
+            const struct ha_yaml *item = ha_read_map(in, node->item[i], "");
+
+            ha_read_keys(in, item, "a remedy", WORDS("if", "way"));
+            remedy->when = read_test(in, item, "if");
+            remedy->way = ha_read_need(in, node->item[i], "way");
+        } else {
+            remedy->way = ha_read_text(in, file, "remedy", NULL);
+        }
+        remedy->next = first;
+        first = remedy;
+    }
+    return first;
+}
+
 static const struct ha_product *read_product(struct ha_reader *in,
                                              const struct ha_yaml *files,
                                              const struct ha_yaml *own, bool is_given)
@@ -354,7 +382,7 @@ static const struct ha_product *read_product(struct ha_reader *in,
                        "priority", "recognise", "onlyVotes", "refuse", "because",
                        "behaviour", "traits", "store", "cluster", "releases", "needs",
                        "voters", "failover", "copies", "start", "source", "note",
-                       "operator", "restarts"));
+                       "operator", "restarts", "remedy"));
     (void)ha_read_word(in, own, "apiVersion", WORDS("nines/v1"), 0);
     *p = (struct ha_product){.file = file, .is_given = is_given};
     p->key = ha_read_need(in, own, "name");
@@ -372,6 +400,7 @@ static const struct ha_product *read_product(struct ha_reader *in,
     p->restarts = read_test(in, file, "restarts");
     p->needs = read_amount(in, file, "needs", WORDS("all", "majority"));
     p->voters = read_amount(in, file, "voters", WORDS("all", "majority", "standbys"));
+    p->remedy = read_remedies(in, file);
     p->source = ha_read_text(in, file, "source", "its product file");
     p->note = ha_read_text(in, file, "note", NULL);
     ha_read_range(in, file, "start", &p->start);

@@ -153,3 +153,25 @@ void ha_product_describe(const struct ha_product *product, const char *settings,
     out->voters = ha_product_amount(&product->voters, settings, replicas);
     describe_failover(&product->failover, settings, replicas, out);
 }
+
+static const char *find_remedy(const struct ha_product *product, const char *settings,
+                               bool is_own)
+{
+    for (const struct ha_product_remedy *r = product->remedy; r != NULL; r = r->next) {
+        if (r->when != NULL ? ha_product_holds(r->when, settings) : is_own) {
+            return r->way;
+        }
+    }
+    return NULL;
+}
+
+const char *ha_product_remedy(const struct ha_products *all,
+                              const struct ha_product *own, const char *settings)
+{
+    const char *way = own != NULL ? find_remedy(own, settings, true) : NULL;
+
+    for (uint32_t i = 0; way == NULL && i < all->n; i++) {
+        way = find_remedy(all->item[i], settings, false);
+    }
+    return way;
+}

@@ -84,6 +84,13 @@ struct ha_product_copies {
     const char *shard; /* marks of the setting that names a shard, or NULL */
 };
 
+/* The usual way from a single pod to a failover. */
+struct ha_product_remedy {
+    const struct ha_product_test *when; /* NULL: for the pods of its own product */
+    const char *way;
+    const struct ha_product_remedy *next;
+};
+
 struct ha_product {
     const char *key, *title;
     const struct ha_yaml *file; /* with the keys that it inherits */
@@ -102,6 +109,7 @@ struct ha_product {
     struct ha_product_failover failover;
     struct ha_product_copies copies;
     struct ha_delay_range start; /* of a process, if people must act; always a guess */
+    const struct ha_product_remedy *remedy;
     const char *source;
     const char *note; /* what it assumes; continues the name of a workload. Or NULL */
 };
@@ -139,6 +147,11 @@ uint32_t ha_product_amount(const struct ha_product_amount *amount, const char *s
 const struct ha_product *ha_product_of(const struct ha_products *all,
                                        const char *settings, bool is_statefulset,
                                        const char *behaviour);
+
+/* The remedy for a single pod with these settings: that of its product (may be NULL),
+ * else the first of any product whose test holds; or NULL. */
+const char *ha_product_remedy(const struct ha_products *all,
+                              const struct ha_product *own, const char *settings);
 
 /* The product with this key, or NULL. Then `near` has the nearest key. */
 const struct ha_product *ha_product_find(const struct ha_products *all, const char *key,
