@@ -9,10 +9,10 @@
 #include <math.h>
 #include <string.h>
 
+#include "cli/views/changes_view.h"
 #include "cli/views/recovery_view.h"
 #include "cli/views/result_tree.h"
 #include "cli/views/steps_view.h"
-#include "models/design/releases.h"
 #include "models/inputs/input_range.h"
 #include "models/advice/verdict.h"
 
@@ -120,37 +120,6 @@ static void add_failed(struct cli_document *doc, const struct cli_run_answer *a)
     }
 }
 
-static void add_bad_releases(struct cli_document *doc, const struct ha_target *target)
-{
-    const struct ha_bad_releases bad = ha_bad_releases(&target->design);
-
-    if (bad.is_known) {
-        cli_row(doc, "Bad releases", cli_text(doc, "%s/yr", ha_about(bad.loss_s, 2).s));
-        cli_cell(doc, "%s: %s to %s; ",
-                 bad.is_counted ? "included" : "a guess, not added",
-                 ha_about(bad.low_s, 1).s, ha_about(bad.high_s, 1).s);
-        if (bad.has_canary) {
-            cli_add(doc, "with its canary");
-        } else {
-            cli_add(doc, "canary: %s", ha_about(bad.canary_s, 2).s);
-        }
-    }
-}
-
-static void add_cluster_changes(struct cli_document *doc,
-                                const struct ha_target *target)
-{
-    const struct ha_cluster_changes changes = ha_cluster_changes(&target->design);
-
-    if (changes.is_known) {
-        cli_row(doc, "Cluster changes",
-                cli_text(doc, "%s/yr", ha_about(changes.loss_s, 2).s));
-        cli_cell(doc, "%s: %s to %s",
-                 changes.is_counted ? "included" : "from one team's log, not added",
-                 ha_about(changes.low_s, 1).s, ha_about(changes.high_s, 1).s);
-    }
-}
-
 static void add_periods(struct cli_document *doc, const struct cli_run_answer *a)
 {
     const struct sim_result *r = a->finding.result;
@@ -239,8 +208,7 @@ static void add_downtime(struct cli_document *doc, const struct cli_run_answer *
     if (!by_requests) {
         add_failed(doc, a);
     }
-    add_bad_releases(doc, a->finding.target);
-    add_cluster_changes(doc, a->finding.target);
+    cli_add_change_rows(doc, &a->finding.target->design);
     if (a->effort->is_first_year) { /* in a new system, no part has aged */
         add_duration(doc, r, "Time to first outage", s->mttff_s);
         add_duration(doc, r, "Downtime in year 1",
