@@ -205,6 +205,9 @@ talos() {
         talos $endpoint m1:a:true m2:b:true m3:c:true | file talos.yaml
         down api-read 3600 3800 "$tmp/talos.yaml" --lose node=m2 --for 1h
     done
+    talos 'https://[2001:db8::7]:6443' m1:a:true m2:b:true m3:c:true |
+        sed 's|hostname: m2,|& networkInterfaces: [{addresses: ["2001:db8::7/64"]}],|' | file second.yaml
+    down api-read 3600 3800 "$tmp/second.yaml" --lose node=m2 --for 1h
     down api-read 0 10 "$tmp/talos.yaml" --lose node=m3 --for 1h
     down api-read 0 100 "$tmp/talos.yaml" --lose node=m2 --for 1h --set loadBalancer.kind=vip
 }

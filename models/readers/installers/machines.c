@@ -190,18 +190,23 @@ static void fill_zones(struct ha_draft *d, const struct ha_machines *all)
     }
 }
 
+const char *ha_endpoint_host(struct sim_arena *arena, const char *endpoint)
+{
+    const char *host = endpoint != NULL ? strstr(endpoint, "//") : NULL;
+
+    if (host == NULL) {
+        return endpoint != NULL ? endpoint : "";
+    }
+    return host[2] == '[' ? sim_arena_strndup(arena, host + 3, strcspn(host + 3, "]"))
+                          : sim_arena_strndup(arena, host + 2, strcspn(host + 2, ":/"));
+}
+
 /* The machine whose name or address is the host of the endpoint, or NULL. */
 static const struct ha_machine *find_endpoint(struct sim_arena *arena,
                                               const struct ha_machines *all)
 {
-    const char *url = all->endpoint != NULL ? all->endpoint : "";
-    const char *host = strstr(url, "//") != NULL ? strstr(url, "//") + 2 : url;
+    const char *host = ha_endpoint_host(arena, all->endpoint);
 
-    if (host != url) {
-        host = host[0] == '['
-                   ? sim_arena_strndup(arena, host + 1, strcspn(host + 1, "]"))
-                   : sim_arena_strndup(arena, host, strcspn(host, ":/"));
-    }
     for (uint32_t i = 0; host[0] != '\0' && i < all->n; i++) {
         const struct ha_machine *m = &all->machine[i];
         const size_t n = strlen(name_of(m));

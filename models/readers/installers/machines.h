@@ -37,6 +37,9 @@ struct ha_machines {
 struct ha_machine *ha_machines_add(struct ha_draft *d, struct ha_machines *all,
                                    const char *name, const struct ha_yaml *at);
 
+/* The name or address in a URL; any other text as it is; "" for NULL. */
+const char *ha_endpoint_host(struct sim_arena *arena, const char *endpoint);
+
 /* The number of machines that run an API server. */
 uint32_t ha_machines_count_control(const struct ha_machines *all);
 

@@ -39,18 +39,42 @@ static bool has_vip(const struct ha_yaml *map)
     return is_patched(map, "vip:") || is_patched(map, "VIPConfig");
 }
 
+/* Is the address, with the length of a prefix, among the node's own settings? The
+ * recursion is bounded by the depth limit of the reader. */
+static bool is_assigned(const struct ha_yaml *node, const char *address)
+{
+    const size_t n = strlen(address);
+    bool is_it = false;
+
+    for (uint32_t i = 0; node->kind != HA_YAML_SCALAR && i < node->n && !is_it; i++) {
+        is_it = is_assigned(
+            node->kind == HA_YAML_MAP ? node->entry[i].value : node->item[i], address);
+    }
+    const char *text = n > 0 ? ha_yaml_text(node, "") : "";
+
+    for (const char *at = text; *at != '\0' && !is_it; at++) {
+        is_it = (at == text || strchr(" \"'[", at[-1]) != NULL) &&
+                strncmp(at, address, n) == 0 && at[n] == '/';
+    }
+    return is_it;
+}
+
 static void add_machine(struct ha_draft *d, struct ha_machines *all,
                         const struct ha_yaml *item, const char *name,
                         const char *address, const char *path)
 {
     const struct ha_yaml *doc = d->cluster->doc;
     struct ha_machine *machine = ha_machines_add(d, all, name, item);
+    const char *endpoint = ha_endpoint_host(d->in.arena, all->endpoint);
     const bool is_control = ha_read_bool(&d->in, item, "controlPlane", false);
     const struct ha_yaml *role =
         ha_yaml_get(doc, is_control ? "controlPlane" : "worker");
 
     machine->is_control = is_control;
     machine->address[0] = address;
+    if (!has_vip(item) && is_assigned(item, endpoint)) {
+        machine->address[1] = endpoint;
+    }
     machine->is_worker = !is_control ||
                          ha_is_true_at(doc, "allowSchedulingOnControlPlanes") ||
                          ha_is_true_at(doc, "allowSchedulingOnMasters");
