@@ -2,7 +2,7 @@
 # Part of the Makefile: tests of what the program answers, and of its speed.
 
 .PHONY: test test-all test-unit test-oracle test-rows test-library test-cli long-tests \
-        soak soak-advice validation references reference settings bench
+        soak soak-laws soak-advice validation references reference settings bench
 
 # ---- tests ------------------------------------------------------------------
 # One Criterion program per folder; each test runs in a process of its own.
@@ -67,8 +67,14 @@ $(B)/soak: $(patsubst %.c,$(B)/%.o,$(wildcard tests/soak/*.c)) \
 # What takes too long to be run for each change must at least be built.
 long-tests: $(B)/soak $(B)/bench
 
-soak: $(B)/soak ## long statistical tests: coverage over 1,000 seeds (3 CPU hours)
+soak: $(B)/soak soak-laws ## long statistical tests: coverage over 1,000 seeds (3 CPU hours)
 	@$(SOAK)
+
+LAW_SAMPLES := $(wildcard configs/applications/*.yaml tests/data/applications/*.yaml)
+
+soak-laws: build/nines ## the laws of the gates, on 200 generated inputs and all samples (30 CPU minutes)
+	@for law in omit change agree; do \
+	  tests/cli/laws.py build/nines $$law 1 200 && tests/cli/laws.py build/nines $$law $(LAW_SAMPLES) || exit 1; done
 
 soak-advice: build/nines ## follow the advice for 100 random designs and 30 fleets (12 CPU minutes)
 	@tests/cli/followed_advice.py build/nines 1 100

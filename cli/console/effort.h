@@ -136,10 +136,7 @@ int cli_effort_advise(const struct cli_effort *effort, const struct cli_talk *ta
 /* Why a result is partial, in words. is_stopped: by a signal. */
 const char *cli_why_partial(const struct cli_effort *effort, bool is_stopped);
 
-/* The exit code for a finding, by --fail-on and the SLO: 0, 3 or 4. */
-int cli_effort_exit(const struct cli_effort *effort, const struct ha_finding *finding);
-
-/* The same for a row of an advice, and by --survive. */
+/* The exit code for a row of an advice, by its verdict and --fail-on: 0, 3 or 4. */
 int cli_effort_row_exit(const struct cli_effort *effort,
                         const struct ha_advice_row *row);
 

@@ -41,9 +41,9 @@ struct ha_app_reading {
     const struct ha_dependency *dependency; /* the first of all services; or NULL */
     /* "web seems to need the Cluster db, which is not simulated"; or NULL */
     const char *unread;
-    /* A sentence for the first lines, if the judged service is a guess; or NULL */
+    /* A sentence for the first lines, if the judged service is a guess or a store is
+     * left out; or NULL */
     const char *choice;
-    const char *unused;   /* "nothing is seen to use the store db ..."; or NULL */
     uint32_t n_workloads; /* of the input; the design may hold fewer */
     /* Those that are only load, and count in the cost. None of a larger input than a
      * design can hold. */

@@ -492,7 +492,13 @@ uint32_t ha_app_list_doubts(struct ha_app *app, struct ha_guess *guess)
         n += guess[n].workload != NULL;
     }
     app->reading->references = found.references;
-    app->reading->unused = found.unused;
+    if (found.unused != NULL) {
+        const char *choice = app->reading->choice;
+
+        app->reading->choice = sim_arena_printf(
+            app->in.arena, "%s%sNote that %s.", choice != NULL ? choice : "",
+            choice != NULL ? " " : "", found.unused);
+    }
     if (found.unseen != NULL && found.n == 0) {
         ha_design_note(app->design, "%s", found.unseen);
     }
