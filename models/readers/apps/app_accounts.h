@@ -32,8 +32,7 @@ struct ha_app_gap {
     const char
         *name; /* the host, which may be a secret; or the holder, key and variable */
     const char *words; /* "its Secret db is not in the input" */
-    /* Of a holder: a variable is named like an address. Of an address: it is no bare
-     * word of a file. */
+    /* It is written like an address, or its variable is named like one. */
     bool is_explicit;
     struct ha_app_gap *next;
 };

@@ -211,6 +211,7 @@ static bool may_be_addressed(struct walk *w, const struct ha_app_gap *gap,
         return false;
     }
     return (gap->is_explicit && part->workload.service == NULL &&
+            !ha_has_any(name, "controller|scheduler|worker") &&
             (is_store(part) || listens(part))) ||
            ((gap->is_explicit || part->workload.service == NULL) &&
             (has_words(name, gap->name) || has_words(gap->name, name)));

@@ -15,6 +15,9 @@
     "port$|level|format"
 #define TRUST_MARKS                                                                    \
     "tls|ssl|cert|-ca$|ca-|ca.crt|token|keytab|ssh|-keys|webhook|admission"
+#define HOST_ENDS                                                                      \
+    "host$|hosts$|hostname$|addr$|address$|server$|servers$|service$|url$|uri$|"       \
+    "endpoint$|upstream$|brokers$|-h$"
 #define NO_HOSTS "localhost|true|false|none|null|kubernetes|http|https|tcp"
 
 #define ROUTE_KINDS                                                                    \
@@ -29,6 +32,16 @@ static bool is_among(const char *word, const char *words)
 static const char *name_of(const struct ha_yaml *object)
 {
     return ha_yaml_text_at(object, "metadata.name");
+}
+
+static const char *lowered(struct sim_arena *arena, const char *text)
+{
+    char *copy = sim_arena_strdup(arena, text);
+
+    for (char *c = copy; *c != '\0'; c++) {
+        *c = *c == '_' ? '-' : (char)tolower((unsigned char)*c);
+    }
+    return copy;
 }
 
 static void add_gap(struct ha_app *app, struct ha_app_part *part, struct ha_app_gap gap)
@@ -126,7 +139,9 @@ void ha_app_note_address(struct ha_app *app, struct ha_app_part *part,
                              .space = sim_arena_strdup(arena, space),
                              .name = sim_arena_strndup(arena, host.text, host.length),
                              .is_explicit =
-                                 text->form != HA_TEXT_FILE || is_full(text, host)};
+                                 is_full(text, host) ||
+                                 (text->form != HA_TEXT_FILE &&
+                                  ha_has_any(lowered(arena, text->name), HOST_ENDS))};
 
     if (ha_has_any(gap.name, HA_OPTIONAL_NAMES)) {
         return;
@@ -223,16 +238,6 @@ static bool is_encrypted(const struct ha_yaml *holder)
     data = data != NULL ? data : ha_yaml_get(holder, "data");
     return data != NULL && data->kind == HA_YAML_MAP && data->n > 0 &&
            strncmp(ha_yaml_text(data->entry[0].value, ""), "ENC[", strlen("ENC[")) == 0;
-}
-
-static const char *lowered(struct sim_arena *arena, const char *text)
-{
-    char *copy = sim_arena_strdup(arena, text);
-
-    for (char *c = copy; *c != '\0'; c++) {
-        *c = *c == '_' ? '-' : (char)tolower((unsigned char)*c);
-    }
-    return copy;
 }
 
 /* Charts mount optional files for extras, which most installations lack. */
