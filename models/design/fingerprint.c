@@ -248,7 +248,7 @@ static uint64_t hash_application(uint64_t hash, const struct ha_design *d)
                                   p->heartbeat_s,
                                   p->election_s,
                                   p->lacks_prevote,
-                                  p->releases,
+                                  p->releases + 2 * p->restarts,
                                   p->lease.duration_s,
                                   p->lease.renew_deadline_s,
                                   p->lease.retry_period_s};

@@ -147,7 +147,8 @@ orders-proxy|ports: [{containerPort: 5432}]|1
 orders|env: [{name: PGDATA, value: /x}]|0
 orders|env: [{name: POSTGRES_PASSWORD, value: x}]|1
 notes|env: [{name: DB, value: "sqlite:///notes"}]|0
-kube-state-metrics||0
+kube-state-metrics|args: ["--resources=pods,leases", --release=a]|0
+jobs-controller||0
 db-operator||0
 db-operator|args: [--leader-elect]|1
 ROWS
@@ -327,4 +328,40 @@ ROWS
     nines place "$BATS_TEST_TMPDIR/app.yaml"
     out_has "2 placed"
     out_has "assumed to have the labels that the pods require"
+}
+
+@test "the stores of an unknown resource are found in its sections, and charts have none" {
+    while IFS='|' read -r version spec stores; do
+        shown < <(one web web; echo "---
+{apiVersion: $version, kind: Thing, metadata: {name: a}, spec: {$spec}}")
+        is "[.workloads[1:][] | \"\(.name) \(.replicas)\"] == $stores"
+    done <<'ROWS'
+example.com/v1|pools: [{name: p, servers: 4, volumeClaimTemplate: {}}]|["a-p 4"]
+example.com/v1|sharding: {config: {size: 3, volumeSpec: {}}, router: {size: 2}}|["a-sharding-config 3"]
+example.com/v1|layout: {shardsCount: 2, replicasCount: 3}, templates: {volumeClaimTemplates: []}|["a-layout 6"]
+example.com/v1|replicas: 3, persistence: {enabled: false}|[]
+helm.toolkit.fluxcd.io/v2|values: {replicas: 3, persistence: {size: 1Gi}}|[]
+ROWS
+}
+
+@test "an emptyDir is no state of a proxy, or of one role of a program" {
+    folder() {
+        echo "---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: $1}, spec: {template: {
+ metadata: {labels: {app.kubernetes.io/component: $1}}, spec: {volumes: [{name: v, emptyDir: {}}],
+ containers: [{name: a, image: $2, volumeMounts: [{name: v, mountPath: $3}]}]}}}}"
+    }
+    { folder a notes /bitnami/notes; folder b traefik /data; folder c flow /data; folder d flow /data; } | file app.yaml
+    linted "$BATS_TEST_TMPDIR/app.yaml" --rules single-replica
+    is '[.findings[].set | length] == [0, 1, 1, 1]'
+}
+
+@test "a product is not recognised by keys of a ConfigMap that its volume leaves out" {
+    for row in '[]:"leader"' '[{key: other}]:"replicas"'; do
+        shown < <(pods Deployment a 2 "containers: [{name: a, image: a}],
+ volumes: [{name: v, configMap: {name: c, items: ${row%:*}}}]"
+            echo '---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {enable.leader.election: "true", other: x}}')
+        is ".workloads[0].behaviour == ${row##*:}"
+    done
 }

@@ -19,7 +19,8 @@
     "connect|quorum|contactpoint"
 #define OTHER_KEY_ENDS                                                                 \
     "name|user|password|database|db|type|driver|scheme|protocol|account|engine|kind|"  \
-    "mode|role|id|label|image|namespace"
+    "mode|role|id|label|image|namespace|format|level|enabled|version|policy|strategy|" \
+    "method|class"
 /* Last labels that are no namespace. */
 #define ENDINGS                                                                        \
     "com|org|net|io|co|dev|app|ai|cloud|de|eu|uk|local|internal|example|conf|yaml|"    \

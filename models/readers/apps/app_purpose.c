@@ -34,6 +34,14 @@ bool ha_app_is_called(const struct ha_app_part *part, const char *words)
            ha_has_any(image_name(ha_app_image(part), name), words);
 }
 
+const char *ha_app_component(const struct ha_app_part *part)
+{
+    return ha_yaml_text(
+        ha_yaml_get(ha_yaml_at(part->object, "spec.template.metadata.labels"),
+                    "app.kubernetes.io/component"),
+        "");
+}
+
 bool ha_app_makes_load(const struct ha_app_part *part)
 {
     return ha_app_is_called(part, LOAD_NAMES);

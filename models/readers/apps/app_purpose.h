@@ -8,6 +8,9 @@
 /* Does its name or the name of its image contain one of the words (ha_has_any)? */
 bool ha_app_is_called(const struct ha_app_part *part, const char *words);
 
+/* The label app.kubernetes.io/component of its pods, or "". */
+const char *ha_app_component(const struct ha_app_part *part);
+
 /* Does it only send test requests? */
 bool ha_app_makes_load(const struct ha_app_part *part);
 

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "models/readers/apps/app_accounts.h"
-#include "models/readers/apps/app_parts.h"
+#include "models/readers/apps/app_purpose.h"
 #include "models/text/shown_values.h"
 
 static bool has_leader(const struct ha_app_part *part)
@@ -182,14 +182,6 @@ static void append(struct ha_app *app, const struct ha_app_service *s)
     app->service[app->n_services++] = *s;
 }
 
-static const char *component_of(const struct ha_app_part *part)
-{
-    return ha_yaml_text(
-        ha_yaml_get(ha_yaml_at(part->object, "spec.template.metadata.labels"),
-                    "app.kubernetes.io/component"),
-        "");
-}
-
 /* A headless Service often lists all parts of a program, which do different work. */
 static bool are_peers(const struct ha_app_service *s, const struct ha_app_part *a,
                       const struct ha_app_part *b)
@@ -197,8 +189,8 @@ static bool are_peers(const struct ha_app_service *s, const struct ha_app_part *
     const char *service = ha_yaml_text_at(a->object, "spec.serviceName");
 
     if (((a->traits | b->traits) & HA_PRODUCT_SINGLETON) != 0 ||
-        (s->is_headless && !has_leader(a) &&
-         strcmp(component_of(a), component_of(b)) != 0)) {
+        (s->is_headless && !(has_leader(a) && has_leader(b)) &&
+         strcmp(ha_app_component(a), ha_app_component(b)) != 0)) {
         return false;
     }
     return strcmp(ha_app_image(a), ha_app_image(b)) == 0 ||

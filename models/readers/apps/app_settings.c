@@ -166,17 +166,29 @@ static void put_pair(struct text *t, const char *name, const char *value)
     put(t, value[0] != '\0' ? value : "?");
 }
 
-static void put_map(struct text *t, const struct ha_yaml *map)
+/* `items` are those of a volume. If it has any, the pod sees only their keys. */
+static void put_items(struct text *t, const struct ha_yaml *map,
+                      const struct ha_yaml *items)
 {
     for (uint32_t i = 0; map != NULL && map->kind == HA_YAML_MAP && i < map->n; i++) {
         const char *value = written(map->entry[i].value);
+        bool is_seen = ha_yaml_count(items) == 0;
 
-        if (strchr(value, '\n') != NULL) { /* a file */
+        for (uint32_t k = 0; items != NULL && k < ha_yaml_count(items); k++) {
+            is_seen = is_seen || strcmp(ha_yaml_text_at(items->item[k], "key"),
+                                        map->entry[i].key) == 0;
+        }
+        if (is_seen && strchr(value, '\n') != NULL) { /* a file */
             put(t, value);
-        } else {
+        } else if (is_seen) {
             put_pair(t, map->entry[i].key, value);
         }
     }
+}
+
+static void put_map(struct text *t, const struct ha_yaml *map)
+{
+    put_items(t, map, NULL);
 }
 
 /* Each value below the node as "path=value". The depth of YAML bounds the recursion. */
@@ -218,9 +230,11 @@ static void put_config_maps(struct text *t, const struct ha_yaml *list,
         const char *name = ha_yaml_text_at(list->item[i], path);
 
         if (name[0] != '\0') {
-            put_map(t,
-                    ha_yaml_get(ha_app_find(t->objects, t->workload, "ConfigMap", name),
-                                "data"));
+            put_items(
+                t,
+                ha_yaml_get(ha_app_find(t->objects, t->workload, "ConfigMap", name),
+                            "data"),
+                ha_yaml_at(list->item[i], "configMap.items"));
         }
     }
 }

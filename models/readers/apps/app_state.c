@@ -25,7 +25,7 @@
 
 /* Celery's beat: "Periodic Tasks" in its manual. The names are guesses. */
 #define SINGLETON_MARKS   "leaderelect=false|leaderelection=false| beat "
-#define SINGLETON_ENDINGS "beat|celerybeat|cron|clock|singleton"
+#define SINGLETON_ENDINGS "beat|celerybeat|cron|clock|singleton|coordinator"
 
 /* Settings and ports that the server of a store has, and its clients do not. */
 #define SERVER_MARKS                                                                   \
@@ -40,10 +40,13 @@
     "containerport=5432 |containerport=3306 |containerport=6379 |containerport=9092 |" \
     "containerport=27017 |containerport=2181 |containerport=5672 |"                    \
     "containerport=1433 |containerport=9042 "
-#define PROXY_NAMES "proxy|pool|bouncer|router|mongos$|envoy|pgcat|maxscale|gateway"
+#define PROXY_NAMES                                                                    \
+    "proxy|pool|bouncer|router|mongos$|envoy|pgcat|maxscale|gateway|traefik|ingress"
 #define FILE_MARKS  "sqlite|jdbc=h2=|=devfile "
-#define LEASE_MARKS "leaderelect|election|lease"
-#define TOOL_NAMES  "exporter|operator|state-metrics|external-dns|controller-manager"
+#define LEASE_MARKS "leaderelect| election|-election|electionid|leaseduration|leasename"
+#define TOOL_NAMES                                                                     \
+    "exporter|operator|state-metrics|external-dns|controller-manager|-controller$|"    \
+    "deployer|installer|provisioner|reloader|autoscaler"
 
 /* Is the last word of a name or an image one of the endings? */
 static bool ends_in(const char *name, const char *endings)
@@ -96,6 +99,7 @@ static bool writes_own_folder(const struct ha_app_part *part)
         const char *path = ha_yaml_text_at(mounts->item[i], "mountPath");
         const bool is_data =
             (ha_has_any(path, "/var/lib/|/data|-data$|_data$|/storage|/db$|_home$") ||
+             strncmp(path, "/bitnami/", strlen("/bitnami/")) == 0 ||
              ha_has_any(name, "data$|storage$")) &&
             !ha_has_any(path,
                         "tmp|cache|nginx|istio|/log$|/logs|/run/|plugins|/etc/") &&
@@ -108,6 +112,21 @@ static bool writes_own_folder(const struct ha_app_part *part)
         }
     }
     return does;
+}
+
+/* A program that runs in several roles keeps its data where all can reach it. */
+static bool has_other_roles(const struct ha_app *app, const struct ha_app_part *part)
+{
+    struct ha_hits hits = ha_app_candidates(app, ha_app_space(part->object), NULL);
+    bool has = false;
+
+    while (!has && ha_hits_next(&hits)) {
+        const struct ha_app_part *other = &app->part[hits.at];
+
+        has = strcmp(ha_app_image(other), ha_app_image(part)) == 0 &&
+              strcmp(ha_app_component(other), ha_app_component(part)) != 0;
+    }
+    return has;
 }
 
 /* Has it claims, and are they all for logs or a cache? */
@@ -125,7 +144,8 @@ static bool claims_only_scratch(const struct ha_app_part *part)
 }
 
 /* Of a Deployment with one pod and no claim. */
-static const char *why_not_second(const struct ha_app_part *part)
+static const char *why_not_second(const struct ha_app *app,
+                                  const struct ha_app_part *part)
 {
     if (is_named(part, DATABASE_ENDINGS)) {
         return "by its name it is a database, and each pod would be a separate one";
@@ -138,13 +158,15 @@ static const char *why_not_second(const struct ha_app_part *part)
     if (ha_settings_have(part->settings, FILE_MARKS)) {
         return "it seems to keep its database in a file of the pod";
     }
-    if (part->product == NULL && writes_own_folder(part)) {
+    if (part->product == NULL && !ha_app_is_called(part, PROXY_NAMES) &&
+        writes_own_folder(part) && !has_other_roles(app, part)) {
         return "it seems to keep its data in an emptyDir, which pods do not share";
     }
     if (ha_settings_have(part->settings, SINGLETON_MARKS) ||
         is_named(part, SINGLETON_ENDINGS) ||
         (ha_app_is_called(part, TOOL_NAMES) &&
-         !ha_has_any(part->workload.name, "webhook|apiserver") &&
+         !ha_has_any(part->workload.name,
+                     "webhook|apiserver|admission|ingress|nginx|gateway") &&
          !ha_settings_have(part->settings, LEASE_MARKS))) {
         return "it elects no leader, so two pods may do its work twice";
     }
@@ -154,7 +176,8 @@ static const char *why_not_second(const struct ha_app_part *part)
 }
 
 /* Of a workload whose pods neither vote nor elect. */
-static const char *why_not_more_replicas(const struct ha_app_part *part)
+static const char *why_not_more_replicas(const struct ha_app *app,
+                                         const struct ha_app_part *part)
 {
     const struct ha_workload *w = &part->workload;
 
@@ -174,10 +197,11 @@ static const char *why_not_more_replicas(const struct ha_app_part *part)
     if (w->is_statefulset) {
         return "the pods of a StatefulSet may each have separate data";
     }
-    return w->replicas > 1 ? NULL : why_not_second(part);
+    return w->replicas > 1 ? NULL : why_not_second(app, part);
 }
 
-static const char *why_not_more(const struct ha_app_part *part)
+static const char *why_not_more(const struct ha_app *app,
+                                const struct ha_app_part *part)
 {
     if (part->workload.is_daemonset) {
         return "a DaemonSet has one pod on each node";
@@ -189,7 +213,7 @@ static const char *why_not_more(const struct ha_app_part *part)
         return "by its name it sends test requests, and more pods would send more";
     }
     if (strcmp(part->behaviour, "replicas") == 0) {
-        return why_not_more_replicas(part);
+        return why_not_more_replicas(app, part);
     }
     if (!ha_app_is(part->object, "StatefulSet") && part->workload.has_volume) {
         return "only one node can mount its volume";
@@ -204,7 +228,7 @@ static const char *why_not_more(const struct ha_app_part *part)
 
 void ha_app_read_scaling(struct ha_app *app, struct ha_app_part *part)
 {
-    const char *why = why_not_more(part);
+    const char *why = why_not_more(app, part);
 
     if (!ha_read_bool(&app->in, part->correction, "scales", why == NULL)) {
         part->workload.why_not_more = why != NULL ? why : "the overlay says so";

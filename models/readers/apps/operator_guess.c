@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * Finds the stores in a custom resource that no product file describes. A store is a
- * map with storage and a number of pods: the spec, one of its sections, or an item of a
- * list in it. The keys are those that most operators use.
+ * map with storage and a number of pods: the spec, a section of it, or an item of a
+ * list. The keys are those that most operators use.
  */
 #include <ctype.h>
 #include <string.h>
@@ -13,15 +13,19 @@
 
 #define STORAGE_KEYS "storage|persist|volumeclaim|volumespec|pvc|disksize|volume$"
 
-#define COUNT_KEYS "replicas|instances|members|nodes|size|clusterSize|numberOfInstances"
+#define COUNT_KEYS                                                                     \
+    "replicas|instances|members|nodes|size|clusterSize|numberOfInstances|servers|"     \
+    "count|replicaCount|replicasCount"
 
-/* Their resources describe machines, disks or services of a cloud, and no pods. */
+/* Their resources describe machines, disks, charts or services of a cloud. */
 #define OTHER_GROUPS                                                                   \
     "crossplane|upbound|cnrm.cloud|services.k8s.aws|azure.com|longhorn|machine|"       \
-    "karpenter|kubevirt|hypershift"
-#define OTHER_KINDS "Machine|NodePool$|Backup|Restore|Volume|Bucket|Stream$"
-#define MOST_PODS   100
-#define MOST_DEPTH  12
+    "karpenter|kubevirt|openshift.io|k8s.io/|fluxcd|argoproj|helm|cattle|ceph.rook"
+#define OTHER_KINDS    "Machine|NodePool$|Backup|Restore|Volume|Bucket|Stream$"
+#define OTHER_SECTIONS "values|backup|Backup|resources|metadata|status"
+#define MOST_SECTIONS  4 /* within each other */
+#define MOST_PODS      100
+#define MOST_DEPTH     12
 
 static bool has_storage(const struct ha_yaml *map)
 {
@@ -86,53 +90,89 @@ static void find_labels(struct sim_arena *arena, const struct ha_yaml *node,
     }
 }
 
-/* `is_counted`: it is an item of `instances`, so it has one pod unless it says more. */
-static void offer(struct sim_arena *arena, struct ha_yaml *stores,
-                  const struct ha_yaml *map, const char *path, const char *ending,
-                  bool is_counted)
+struct search {
+    struct sim_arena *arena;
+    struct ha_yaml *stores;
+    bool has_claims; /* the spec has templates of claims, which any map may use */
+    bool takes_any;  /* so a number of pods is enough */
+};
+
+static void add_store(const struct search *s, const struct ha_yaml *map,
+                      const char *path, const char *ending)
 {
-    if (map == NULL || map->kind != HA_YAML_MAP || !has_storage(map) ||
-        (count_key(map) == NULL && !is_counted)) {
+    struct ha_yaml *store = ha_tree_add_map(s->arena, s->stores);
+    struct ha_yaml *labels = ha_tree_set_map(s->arena, store, "labels");
+    const char *key = count_key(map) != NULL ? count_key(map) : "replicas";
+    int64_t n = 1;
+    int64_t n_shards = 1;
+
+    ha_tree_set_text(s->arena, store, "path", path);
+    ha_tree_set_text(s->arena, store, "ending", ending);
+    ha_tree_set_text(s->arena, store, "count", key);
+    ha_tree_set_tree(s->arena, store, "replicas", ha_yaml_get(map, key));
+    if (ha_yaml_int(ha_yaml_get(map, "shardsCount"), &n_shards) ||
+        ha_yaml_int(ha_yaml_get(map, "shards"), &n_shards)) {
+        (void)ha_yaml_int(ha_yaml_get(map, key), &n);
+    }
+    if (n_shards > 1 && n_shards <= MOST_PODS && n <= MOST_PODS) {
+        ha_tree_set_plain(s->arena, store, "replicas",
+                          sim_arena_printf(s->arena, "%d", (int)(n * n_shards)));
+    }
+    find_labels(s->arena, ha_yaml_at(map, "affinity.podAntiAffinity"), labels, 0);
+    find_labels(s->arena, ha_yaml_get(map, "topologySpreadConstraints"), labels, 0);
+}
+
+/* An item of `instances` has one pod unless it says more. MOST_SECTIONS bounds the
+ * recursion. */
+static void find_stores(struct search *s, const struct ha_yaml *map, const char *path,
+                        const char *ending, uint32_t depth)
+{
+    if (map == NULL || map->kind != HA_YAML_MAP || depth > MOST_SECTIONS ||
+        strcmp(ha_yaml_text_at(map, "enabled"), "false") == 0) {
         return;
     }
-    struct ha_yaml *store = ha_tree_add_map(arena, stores);
-    struct ha_yaml *labels = ha_tree_set_map(arena, store, "labels");
+    s->has_claims = s->has_claims || ha_yaml_get(map, "volumeClaimTemplates") != NULL;
+    if (count_key(map) != NULL ? s->takes_any || has_storage(map)
+                               : has_storage(map) && depth == 1 &&
+                                     strstr(path, "spec.instances.") == path) {
+        add_store(s, map, path, ending);
+    }
+    for (const struct ha_entry *e = map->entry; e < map->entry + map->n; e++) {
+        const char *inner = sim_arena_printf(s->arena, "%s.%s", path, e->key);
 
-    ha_tree_set_text(arena, store, "path", path);
-    ha_tree_set_text(arena, store, "ending", ending);
-    ha_tree_set_text(arena, store, "count",
-                     count_key(map) != NULL ? count_key(map) : "replicas");
-    find_labels(arena, ha_yaml_at(map, "affinity.podAntiAffinity"), labels, 0);
-    find_labels(arena, ha_yaml_get(map, "topologySpreadConstraints"), labels, 0);
+        if (strchr(e->key, '.') != NULL || ha_has_any(e->key, OTHER_SECTIONS)) {
+            continue;
+        }
+        find_stores(s, e->value, inner,
+                    sim_arena_printf(s->arena, "%s-%s", ending, e->key), depth + 1);
+        for (uint32_t i = 0; i < ha_yaml_count(e->value); i++) {
+            const struct ha_yaml *item = e->value->item[i];
+            const char *name = ha_yaml_text(ha_yaml_get(item, "name"),
+                                            ha_yaml_text_at(item, "component"));
+
+            find_stores(s, item, sim_arena_printf(s->arena, "%s.%u", inner, i),
+                        name[0] != '\0'
+                            ? sim_arena_printf(s->arena, "-%s", name)
+                            : sim_arena_printf(s->arena, "-%s%u", e->key, i),
+                        depth + 1);
+        }
+    }
 }
 
 const struct ha_yaml *ha_guessed_stores(struct sim_arena *arena,
                                         const struct ha_yaml *resource)
 {
     const struct ha_yaml *spec = ha_yaml_get(resource, "spec");
-    struct ha_yaml *stores = ha_yaml_new_list(arena);
+    struct search s = {arena, ha_yaml_new_list(arena), false, false};
 
-    if (spec == NULL || spec->kind != HA_YAML_MAP ||
-        ha_has_any(ha_yaml_text_at(resource, "apiVersion"), OTHER_GROUPS) ||
+    if (ha_has_any(ha_yaml_text_at(resource, "apiVersion"), OTHER_GROUPS) ||
         ha_has_any(ha_yaml_text_at(resource, "kind"), OTHER_KINDS)) {
-        return stores;
+        return s.stores;
     }
-    offer(arena, stores, spec, "spec", "", false);
-    for (const struct ha_entry *e = spec->entry; e < spec->entry + spec->n; e++) {
-        const char *path = sim_arena_printf(arena, "spec.%s", e->key);
-
-        offer(arena, stores, e->value, path, sim_arena_printf(arena, "-%s", e->key),
-              false);
-        for (uint32_t i = 0; i < ha_yaml_count(e->value); i++) {
-            const struct ha_yaml *item = e->value->item[i];
-            const char *name = ha_yaml_text(ha_yaml_get(item, "name"),
-                                            ha_yaml_text_at(item, "component"));
-
-            offer(arena, stores, item, sim_arena_printf(arena, "%s.%u", path, i),
-                  name[0] != '\0' ? sim_arena_printf(arena, "-%s", name)
-                                  : sim_arena_printf(arena, "-%s%u", e->key, i),
-                  strcmp(e->key, "instances") == 0);
-        }
+    find_stores(&s, spec, "spec", "", 0);
+    if (s.stores->n == 0 && s.has_claims) {
+        s.takes_any = true;
+        find_stores(&s, spec, "spec", "", 0);
     }
-    return stores;
+    return s.stores;
 }

@@ -323,6 +323,16 @@ static void expand(struct expansion *e, struct rule rule,
     }
 }
 
+static bool has_workload(const struct expansion *e, const struct ha_yaml *resource)
+{
+    const char *name = ha_yaml_text_at(resource, "metadata.name");
+    const char *space = ha_app_space(resource);
+
+    return ha_index_find(&e->objects.index, space, "owned by %s", name).n > 0 ||
+           ha_app_find(&e->objects, resource, "StatefulSet", name) != NULL ||
+           ha_app_find(&e->objects, resource, "Deployment", name) != NULL;
+}
+
 static void guess(struct expansion *e, const struct ha_yaml *resource)
 {
     struct sim_arena *arena = e->in.arena;
@@ -344,7 +354,6 @@ static void guess(struct expansion *e, const struct ha_yaml *resource)
                                                   ha_yaml_text_at(store, "count")));
 
         ha_tree_set_text(arena, store, "key", count.key);
-        ha_tree_set_tree(arena, store, "replicas", count.node);
         t.item = ha_template_find(&t, path);
         t.child = (struct ha_template_root){store, "none"};
         for (uint32_t k = 0; k < ha_yaml_count(templates); k++) {
@@ -367,7 +376,7 @@ int ha_operators_guess(struct sim_arena *arena, struct ha_yaml *objects,
             ha_app_index(&e.objects, arena, objects);
         }
         if (ha_app_is_custom(object) && rule_of(&e, object).map == NULL &&
-            ha_app_is_unread(&e.objects, object) && !ha_app_is_of_unread_kind(object) &&
+            !has_workload(&e, object) && !ha_app_is_of_unread_kind(object) &&
             !is_replaced(&e, object)) {
             guess(&e, object);
         }

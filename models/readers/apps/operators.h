@@ -41,7 +41,7 @@ void ha_operator_search_fields(const struct ha_field_search *search);
 /* ---- operator_guess.c ---- */
 
 /* A list with a map for each store in the resource: its `path`, the `ending` of its
- * name, the key of its `count`, and the `labels` of its pods. */
+ * name, its `replicas`, their key `count`, and the `labels` of its pods. */
 const struct ha_yaml *ha_guessed_stores(struct sim_arena *arena,
                                         const struct ha_yaml *resource);
 
