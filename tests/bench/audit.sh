@@ -5,6 +5,13 @@
 #   gate    one service among 30 workloads costs at most twice that service alone
 #   target  300 workloads on 60 nodes take 30 CPU seconds and 500 MB
 #   gate    ten times the workloads cost at most twelve times
+#   gate    four times the unreadable workloads cost at most eight times
+#   target  against 0.3.0: pools.yaml.gz takes 0.1 of its time, and 300 shapes take 0.2
+#   target  25 workloads in long chains take 20 runs of the guide and 200 MB
+#
+# With RELEASE=PATH, the program of 0.3.0 runs in turn. That takes ten minutes more.
+# pools.yaml.gz is the dump of a real control plane: 70 workloads, each on its own few
+# of 259 nodes.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 work=$(mktemp -d)
@@ -41,6 +48,24 @@ middle=$(cluster middle workloads=300 nodes=60 weak=1)
 row "audit: 300 workloads on 60 nodes" - audit "$middle" --store "$work/audit.db"
 row "  again, from the store" 0 audit "$middle" --store "$work/audit.db"
 row "  3,000 workloads on 600 nodes" 12 audit "$(cluster large workloads=3000 nodes=600 weak=1)"
-row "  300 workloads, each of another shape" 0 audit \
+
+# against TITLE ARG...: the ratio is to RELEASE, or else to the last row with "-".
+against() {
+    if [ -n "${RELEASE:-}" ]; then NINES=$RELEASE row "0.3.0" - "${@:2}"; fi
+    row "$1" 0 "${@:2}"
+}
+
+gzip -dc tests/bench/pools.yaml.gz >"$work/pools.yaml"
+awk -v n=25 -f tests/bench/chains.awk >"$work/chains.yaml"
+row "run: the guide" - run configs/designs/guide.yaml
+row "  audit: 25 workloads in long chains" 0 audit "$work/chains.yaml"
+against "  audit: 300 workloads, each with other requests" audit \
     "$(cluster mixed workloads=300 nodes=60 weak=1 sizes=60)"
+against "  audit: 70 workloads on 259 nodes in pools" audit "$work/pools.yaml"
+for n in 400 1600; do
+    awk '/^  replicas:/ && n++ % 2 { $0 = "  replicas: ${N}" } 1' \
+        "$(cluster "plain-$n" workloads=$n nodes=60)" >"$work/unread-$n.yaml"
+done
+row "audit: 400 workloads, half unreadable" - audit "$work/unread-400.yaml" --years 1 --top 0
+row "  1,600" 8 audit "$work/unread-1600.yaml" --years 1 --top 0
 exit $failed
