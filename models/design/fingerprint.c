@@ -219,6 +219,7 @@ static uint64_t hash_recognised(uint64_t hash, const struct ha_program *p)
                               p->probe,
                               p->voters,
                               p->holds_state,
+                              p->restarts,
                               p->is_singleton,
                               p->failover_mean_s,
                               p->sees_exit,

@@ -16,7 +16,6 @@
 
 #define LARGE_BYTES ((size_t)8 << 20) /* their tree takes about 100 MiB */
 
-#define OWN_GROUPS "networking.k8s.io|storage.k8s.io|scheduling.k8s.io"
 #define OWN_KINDS                                                                      \
     "Node|Pod|Service|Namespace|ConfigMap|Secret|Ingress|IngressClass|StorageClass|"   \
     "PriorityClass|PersistentVolume|PersistentVolumeClaim|Host|Catalog"
@@ -44,7 +43,7 @@ static void qualify_kind(struct ha_yaml *object)
     const size_t n = strcspn(version, "/");
 
     if (memchr(version, '.', n) != NULL && strstr(version, "nines") == NULL &&
-        !ha_piece_is((struct ha_piece){version, n}, OWN_GROUPS) &&
+        strstr(version, ".k8s.io/") == NULL &&
         (ha_piece_is(name, OWN_KINDS) ||
          (ha_piece_is(name, "Deployment|StatefulSet|DaemonSet") &&
           ha_yaml_at(object, "spec.template.spec") == NULL))) {

@@ -443,10 +443,11 @@ Test(design_faults, absurd_amounts_do_not_fit_into_a_quota, .fini = done)
 Test(design_faults, files, .fini = done)
 {
     const char *missing = "/nonexistent/prod.yaml";
-    const char *folder = "configs";
+    const char *folder = "plots";
 
     cr_assert_eq(design_test_load(NULL, 0, NULL, 0, 0), -SIM_ERR_USAGE);
     cr_assert_eq(design_test_load(&missing, 1, NULL, 0, 0), -SIM_ERR_IO);
     cr_assert_not_null(strstr(design_test.err.message, missing));
-    cr_assert_eq(design_test_load(&folder, 1, NULL, 0, 0), -SIM_ERR_IO);
+    cr_assert_eq(design_test_load(&folder, 1, NULL, 0, 0), -SIM_ERR_INPUT);
+    cr_assert_not_null(strstr(design_test.err.message, "has no manifests"));
 }

@@ -30,8 +30,8 @@ Test(yaml_large, only_fields_in_use_are_kept)
 {
     struct ha_yaml *const *item = items_of(
         "items:\n"
-        "- {spec: {containers: [{name: a, env: [1]}], nodeName: n1}, kind: Pod}\n"
-        "- {spec: {containers: [{name: a, env: [2]}], nodeName: n2}}\n"
+        "- {spec: {containers: [{name: a, tty: [1]}], nodeName: n1}, kind: Pod}\n"
+        "- {spec: {containers: [{name: a, tty: [2]}], nodeName: n2}}\n"
         "- {kind: Event, message: gone, metadata: {name: e}}\n"
         "- {kind: Secret, data: {config.yaml: e30=, password: x}}\n"
         "- {kind: Application, spec: {a: 1}, metadata: {managedFields: [1]}}\n"
