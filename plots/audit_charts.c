@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The worst services of an audit, each with its downtime and the loss that stops it. */
+/* The leading services of an audit, each with its downtime and the loss that stops
+ * it. */
 #include "plots/audit_charts.h"
 
 #include "plots/levels.h"
@@ -17,13 +18,13 @@ static bool lay_ranking(const void *subject, struct plot_chart *chart)
     uint32_t n = 0;
     uint32_t n_judged = 0;
 
-    for (; n < a->n_rows && n < MOST_ROWS && ha_row_has_figures(a->row[n]); n++) {
-        const struct sim_estimate down_s = ha_row_downtime_s(a->row[n]);
-        const enum ha_survives survives = ha_row_survives(a->row[n]);
+    for (; n < a->n_leading && n < MOST_ROWS; n++) {
+        const struct sim_estimate down_s = ha_row_downtime_s(a->ranked[n]);
+        const enum ha_survives survives = ha_row_survives(a->ranked[n]);
 
-        level[n] = plot_level_of(down_s, a->row[n]->shape->cell.changeable_s);
+        level[n] = plot_level_of(down_s, a->ranked[n]->shape->cell.changeable_s);
         row[n] = (struct plot_row){
-            .name = ha_short(a->row[n]->title, 60),
+            .name = ha_short(a->ranked[n]->title, 60),
             .text = plot_words("%s%s", ha_duration(down_s).s, stops[survives]),
             .text_color = survives == HA_SURVIVES_NONE ? CHART_BAD_INK : CHART_INK};
     }
@@ -37,10 +38,11 @@ static bool lay_ranking(const void *subject, struct plot_chart *chart)
         plot_levels_axis(level, n, a->row[0]->shape->cell.year_s, false);
 
     chart->has_finding = true;
-    plot_headline(chart, "%s is down most: %s a year; the median service %s",
-                  row[0].name.s, ha_duration(ha_row_downtime_s(a->row[0])).s,
+    plot_headline(chart, "%s is down most%s: %s a year; the median service %s",
+                  row[0].name.s, a->has_entry ? " for users" : "",
+                  ha_duration(ha_row_downtime_s(a->ranked[0])).s,
                   ha_duration(ha_row_downtime_s(a->row[n_judged / 2])).s);
-    plot_subline(chart, plot_words("The worst %u of %u services, with their 95 %% "
+    plot_subline(chart, plot_words("The first %u of %u services, with their 95 %% "
                                    "intervals.",
                                    n, n_judged)
                             .s);

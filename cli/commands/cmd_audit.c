@@ -1,16 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* nines audit: all services of a cluster, worst first, and what to fix first. */
 #include "cli/commands/commands.h"
+#include "cli/commands/fix_files.h"
 #include "cli/commands/sweep_stores.h"
 #include "cli/console/gate.h"
 #include "cli/console/signals.h"
 #include "cli/formats/outputs.h"
 #include "cli/views/audit_view.h"
 #include "models/lint/ignore.h"
+#include "models/readers/folder.h"
+#include "models/text/input_faults.h"
 #include "plots/audit_charts.h"
 
 #define ROUGH         0.15 /* precision of the screening, without --precision */
-#define USUAL_TOP     10
 #define FAIL_ON       "slo|worse"
 #define FAIL_ON_WORSE 1
 #define NOT_GIVEN     UINT64_MAX /* --jobs */
@@ -23,6 +25,7 @@ static const struct cli_usage usage = {
     .examples =
         "  " HA_AUDIT_KUBECTL " | nines audit -f -\n"
         "  nines audit rendered/ -f nodes.yaml --namespace shop --survive zone\n"
+        "  nines audit manifests/ -f nodes.yaml --write\n"
         "  nines audit cluster.yaml --store audit.db --export html=audit.html\n"
         "  nines audit main/ branch/ -f nodes.yaml -o markdown",
     .after =
@@ -41,6 +44,7 @@ struct asked {
     struct cli_outputs outputs;
     struct cli_talk talk;
     struct cli_stores stores;
+    struct cli_fix_flags fix;
     const char *space, *config, *charts;
     uint64_t n_top;
     double rough_frac;
@@ -62,7 +66,8 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, "catalog", CLI_OPT_TEXT, &a->input.catalog, "NAME", NULL,
          "failure rates (default: those of the nodes' provider)"},
         {0, "top", CLI_OPT_UINT, &a->n_top, "N", NULL,
-         "show and sharpen the N worst services, and try their steps (default 10)"},
+         "show and sharpen the N leading services, and try their steps (default 10)"},
+        CLI_ROWS_FIX(&a->fix, "print a diff of your files with the fixes of FIX FIRST"),
         {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Requirements"},
         {0, "slo", CLI_OPT_TEXT, &q->slo_text, "PERCENT[/PERIOD]", NULL,
          "availability target of each service; decides the exit code"},
@@ -126,6 +131,11 @@ static int check(struct asked *a, struct sim_err *err)
     } else if (rc == 0 && a->fail_on == FAIL_ON_WORSE && a->words.n != 2) {
         rc = sim_err_set(err, SIM_ERR_USAGE, "--fail-on worse needs two revisions");
         sim_err_hint(err, "nines audit OLD NEW --fail-on worse");
+    }
+    rc = rc == 0 ? cli_fix_settle(&a->fix, &a->outputs, err) : rc;
+    if (rc == 0 && a->fix.wants_fix && a->stores.shard != NULL) {
+        rc = sim_err_set(err, SIM_ERR_USAGE, "a shard has no fixes");
+        sim_err_hint(err, "give --fix to the command with --merge");
     }
     rc = rc == 0 && a->charts != NULL ? plot_charts_prepare(a->charts, err) : rc;
     return rc == 0 ? cli_outputs_check(&a->outputs, &files, err) : rc;
@@ -210,6 +220,28 @@ static int exit_code(const struct asked *a, const struct ha_audit *audit)
     return cli_verdict_exit(verdict);
 }
 
+/* `run` stops at what an audit puts aside, and prefers a control plane. */
+static bool can_run(const struct asked *a, const struct ha_audit *audit)
+{
+    struct ha_design_request request = request_of(a, 0);
+    ha_fault_listener *listener = ha_fault_listen(NULL);
+    struct ha_design design;
+    struct sim_err ignored;
+
+    request.service = audit->ranked[0]->service;
+
+    const bool is_loaded = !a->talk.is_quiet && !a->fix.wants_fix &&
+                           ha_row_has_figures(audit->ranked[0]) &&
+                           ha_design_load(&request, &design, &ignored) == 0;
+    const bool can = is_loaded && design.reading != NULL;
+
+    if (is_loaded) {
+        ha_design_release(&design);
+    }
+    ha_fault_listen(listener);
+    return can;
+}
+
 /* Without gnuplot, the page has only its tables. */
 static int show(struct asked *a, struct ha_audit *audit, uint32_t n,
                 struct sim_err *err)
@@ -219,6 +251,7 @@ static int show(struct asked *a, struct ha_audit *audit, uint32_t n,
                                     .revisions = n > 1 ? &a->revisions : NULL,
                                     .fails_on_worse = a->fail_on == FAIL_ON_WORSE,
                                     .request = request_of(a, 0),
+                                    .can_run = can_run(a, audit),
                                     .confidence = sim_study_default().confidence};
 
     if (cli_outputs_use(&a->outputs, "html") &&
@@ -232,6 +265,51 @@ static int show(struct asked *a, struct ha_audit *audit, uint32_t n,
         rc = plot_audit_draw(audit, a->charts, err);
         cli_signals_release();
     }
+    return rc;
+}
+
+/* A diff of a dump would change nothing in its cluster. */
+static bool is_dump(const struct ha_lint *lint)
+{
+    return lint->n > 0 &&
+           ha_yaml_at(lint->design->workload[lint->finding->workload]->object,
+                      "metadata.uid") != NULL;
+}
+
+static int fix(const struct asked *a, struct ha_audit *audit, struct sim_err *err)
+{
+    const struct ha_design_request request = request_of(a, 0);
+    const struct ha_folder_fault *fault =
+        ha_folders_fault(request.n_files, request.file, true);
+
+    if (fault != NULL) {
+        *err = fault->err;
+        return -err->code;
+    }
+    struct ha_audit_patch patch = ha_audit_patch_of(audit);
+    const struct ha_fixes fixes = {patch.n, patch.lint, request.n_files, request.file,
+                                   true};
+    struct cli_fix_flags flags = a->fix;
+
+    for (uint32_t i = 0; i < ha_audit_n_first_fixes(audit); i++) {
+        if (!ha_change_is_patched(audit, audit->fix[i])) {
+            fprintf(stderr, "nines: note: left to you: %s\n",
+                    ha_printable(&audit->arena, audit->fix[i]->step->name));
+        }
+    }
+    if (patch.n == 0 || patch.is_untried) {
+        fputs(patch.n == 0
+                  ? "nines: note: no leading fix changes a file\n"
+                  : "nines: note: the fixes were not tried, and one may add downtime\n",
+              stderr);
+    }
+    flags.wants_kustomize = patch.n > 0 && is_dump(patch.lint[0]);
+
+    const int rc = patch.n > 0
+                       ? cli_fix_files(&flags, &a->outputs, &fixes, patch.request, err)
+                       : 0;
+
+    ha_audit_patch_release(&patch);
     return rc;
 }
 
@@ -249,7 +327,8 @@ static int read_and_show(struct asked *a)
     }
     rc = rc == 0 ? simulate(a, audit, n, &err) : rc;
     if (rc == 0 && a->stores.shard == NULL) {
-        rc = show(a, audit, n, &err);
+        rc = a->fix.wants_fix && !cli_is_stopped() ? fix(a, audit, &err) : 0;
+        rc = rc == 0 ? show(a, audit, n, &err) : rc;
         code = exit_code(a, audit);
     }
     while (n_read > 0) {
@@ -263,7 +342,7 @@ static int read_and_show(struct asked *a)
 
 int cmd_audit(int argc, char **argv)
 {
-    struct asked a = {.effort = cli_effort_default(), .n_top = USUAL_TOP};
+    struct asked a = {.effort = cli_effort_default(), .n_top = CLI_AUDIT_ROWS};
 
     a.effort.precision = 0; /* not given */
     a.effort.jobs = NOT_GIVEN;

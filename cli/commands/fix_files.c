@@ -136,10 +136,23 @@ static int write_added(const struct ha_yaml *objects, const char *path,
 static int print_patch(const struct cli_fix_flags *flags, const struct ha_fixes *fixes,
                        const struct ha_design_request *request, struct sim_err *err)
 {
-    struct ha_kustomize_patch patch;
-    int rc =
-        ha_kustomize_patch_of(&patch, fixes->lint[0], request, flags->reveals, err);
+    struct sim_arena *arena = fixes->lint[0]->arena;
+    struct ha_kustomize_patch patch = {.changes = ha_yaml_new_list(arena),
+                                       .added = ha_yaml_new_list(arena)};
+    int rc = 0;
 
+    for (uint32_t i = 0; rc == 0 && i < fixes->n_lints; i++) {
+        struct ha_kustomize_patch one;
+
+        rc = ha_kustomize_patch_of(&one, fixes->lint[i], &request[i], flags->reveals,
+                                   err);
+        for (uint32_t k = 0; rc == 0 && k < one.changes->n; k++) {
+            ha_yaml_append(arena, patch.changes, one.changes->item[k]);
+        }
+        for (uint32_t k = 0; rc == 0 && k < one.added->n; k++) {
+            ha_yaml_append(arena, patch.added, one.added->item[k]);
+        }
+    }
     list_left(fixes, "in the patch", rc == 0, request);
     rc = rc == 0 ? write_added(patch.added, flags->added, err) : rc;
     if (rc == 0 && patch.changes->n > 0) {
@@ -283,10 +296,13 @@ int cli_fix_files(const struct cli_fix_flags *flags, const struct cli_outputs *o
         return edit_files(outputs->has_no_stdout ? stdout : stderr, fixes, request,
                           err);
     }
-    return !fixes->is_sliced &&
-                   (flags->wants_kustomize || ha_lint_is_rendered(fixes->lint[0]))
-               ? print_patch(flags, fixes, request, err)
-               : print_diff(flags, fixes, request, err);
+    bool is_rendered = flags->wants_kustomize;
+
+    for (uint32_t i = 0; i < fixes->n_lints; i++) {
+        is_rendered = is_rendered || ha_lint_is_rendered(fixes->lint[i]);
+    }
+    return is_rendered ? print_patch(flags, fixes, request, err)
+                       : print_diff(flags, fixes, request, err);
 }
 
 int cli_fix_design(const struct cli_fix_flags *flags, const struct cli_outputs *outputs,

@@ -334,6 +334,15 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_advice *a
     if (a->n > 0) { /* lint --no-price has no rows */
         cli_add_recovery_verdict(doc, a);
     }
+    const struct sim_err *unseen =
+        a->n > 0 ? ha_row_unseen(&a->row[a->start], false) : NULL;
+
+    if (unseen != NULL &&
+        (a->slo.is_asked || ha_advice_demand(a).survive > HA_SURVIVES_NONE)) {
+        cli_below(doc, "No pass for this folder: %s:%d: %s.", unseen->file,
+                  unseen->line, unseen->message)
+            ->role = CLI_BAD;
+    }
     if (!wishes->has_survive || wishes->survive == HA_SURVIVES_NONE) {
         return;
     }
@@ -355,7 +364,12 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_advice *a
             : verdict == HA_SLO_OPEN ? "may stop"
             : fails_over             ? "only moves"
                                      : "never stops");
-    if (verdict == HA_SLO_MISSED && !wishes->is_untried) {
+
+    const char *today = ha_row_stop_today(&doc->arena, wishes->survive, start);
+
+    if (today != NULL && !start->lacks_loss) {
+        cli_add(doc, " Today %s.", today);
+    } else if (verdict == HA_SLO_MISSED && !wishes->is_untried) {
         cli_add(doc, " %s", after_steps_words(doc, a));
     }
     doc->last->is_folded = true;

@@ -18,6 +18,15 @@ static struct sim_estimate stop_share(const struct ha_audit_row *row, bool is_zo
     return is_zone ? row->shape->zone_frac : row->shape->node_frac;
 }
 
+static const char *reach_of(const struct ha_audit_row *row)
+{
+    static const char *const word[] = {[HA_REACH_NONE] = "none",
+                                       [HA_REACH_SERVICES] = "services",
+                                       [HA_REACH_USERS] = "users"};
+
+    return word[row->reach];
+}
+
 static const char *verdict_of(const struct ha_audit_row *row)
 {
     static const char *const word[] = {
@@ -40,20 +49,21 @@ static json_t *step_tree(const struct ha_audit_row *row, const struct ha_audit_s
     return json_pack(
         "{s:o, s:o, s:o, s:o, s:o, s:b, s:s}", "title", cli_json_text(s->title), "rule",
         cli_json_text(s->rule), "workload",
-        cli_json_text(row->workload[s->workload].name), "saved_min_per_year",
-        cli_json_estimate(s->saved_s, PER_MIN, confidence), "cost_usd_per_month",
-        s->has_price ? cli_json_number(s->usd_month) : json_null(), "advised",
-        s->state <= HA_STEP_PRACTICE, "state", cli_step_state_key(s->state));
+        cli_json_text(row->workload[s->is.workload].name), "saved_min_per_year",
+        cli_json_estimate(s->is.saved_s, PER_MIN, confidence), "cost_usd_per_month",
+        s->is.has_price ? cli_json_number(s->is.usd_month) : json_null(), "advised",
+        s->is.state <= HA_STEP_PRACTICE, "state", cli_step_state_key(s->is.state));
 }
 
 static json_t *today_tree(const struct ha_today *t)
 {
-    return !t->is_known
-               ? json_null()
-               : json_pack("{s:b, s:o, s:o}", "down", t->is_down, "stops_with_zones",
-                           cli_json_texts(t->zones.n, t->zones.word),
-                           "stops_with_nodes",
-                           cli_json_texts(t->nodes.n, t->nodes.word));
+    return !t->is_known ? json_null()
+                        : json_pack("{s:b, s:o, s:o, s:o}", "down", t->is_down,
+                                    "stops_with_zones",
+                                    cli_json_texts(t->zones.n, t->zones.word),
+                                    "stops_with_nodes",
+                                    cli_json_texts(t->nodes.n, t->nodes.word), "why",
+                                    cli_json_text_or_null(t->why));
 }
 
 static void add_demand(json_t *tree, const struct ha_audit_row *row, double confidence)
@@ -92,7 +102,9 @@ static json_t *service_tree(struct sim_arena *arena, const struct ha_audit_row *
         "line", row->place.line, "needs", needs);
 
     for (uint32_t i = 0; has_figures && i < row->n_steps; i++) {
-        cli_json_push(steps, step_tree(row, &row->step[i], confidence));
+        cli_json_push(steps,
+                      cli_json_migration(step_tree(row, &row->step[i], confidence),
+                                         row->step[i].migration));
     }
     for (uint32_t i = 0; i < row->n_needs; i++) {
         cli_json_push(needs, cli_json_text(row->need[i]->title));
@@ -112,6 +124,9 @@ static json_t *service_tree(struct sim_arena *arena, const struct ha_audit_row *
     cli_json_set(tree, "warnings", cli_json_texts(row->warnings.n, row->warnings.word));
     cli_json_set(tree, "error", error_of(arena, row));
     add_demand(tree, row, confidence);
+    cli_json_set(tree, "rank", json_integer(row->rank));
+    cli_json_set(tree, "reached_by", json_string(reach_of(row)));
+    cli_json_set(tree, "aliases", cli_json_texts(row->aliases.n, row->aliases.word));
     return tree;
 }
 
@@ -125,14 +140,18 @@ static json_t *changes_tree(const struct ha_audit *a)
 
         cli_json_push(
             list,
-            json_pack("{s:o, s:o, s:o, s:o, s:o, s:i, s:i}", "title",
+            json_pack("{s:o, s:o, s:o, s:o, s:o, s:i, s:i, s:i, s:o, s:o}", "title",
                       cli_json_text(s->title), "rule", cli_json_text(s->rule),
-                      "workload", cli_json_text(c->row->workload[s->workload].name),
+                      "workload", cli_json_text(c->row->workload[s->is.workload].name),
                       "total_saved_min_per_year", cli_json_number(c->saved_s * PER_MIN),
                       "cost_usd_per_month",
-                      s->has_price ? cli_json_number(s->usd_month) : json_null(),
-                      "services", (int)c->n_services, "services_tried",
-                      (int)c->n_tried));
+                      s->is.has_price ? cli_json_number(s->is.usd_month) : json_null(),
+                      "services", (int)c->n_services, "services_tried", (int)c->n_tried,
+                      "rank", (int)c->rank, "owner",
+                      cli_json_text_or_null(c->row->workload[s->is.workload].owner),
+                      "today", cli_json_text_or_null(c->today)));
+        (void)cli_json_migration(json_array_get(list, json_array_size(list) - 1),
+                                 s->migration);
     }
     return list;
 }
@@ -151,9 +170,11 @@ json_t *cli_audit_findings_tree(const struct ha_audit *a)
                       f->rule->id, "severity", ha_severity_name(f->rule->severity),
                       "file", cli_json_text(f->place.file), "line", f->place.line,
                       "column", f->place.column, "message", cli_json_text(f->why),
-                      "set", cli_json_texts(f->n_fixes, f->fix), "ignored",
+                      "set", cli_json_fix(f), "ignored",
                       cli_json_text_or_null(f->ignored), "workload",
                       cli_json_text(own->row->workload[f->workload].name)));
+        (void)cli_json_migration(json_array_get(list, json_array_size(list) - 1),
+                                 f->migration);
     }
     return list;
 }
@@ -175,6 +196,7 @@ json_t *cli_audit_tree(const void *answer)
     cli_json_set(root, "shapes", json_integer(a->n_shapes));
     cli_json_set(root, "host_is_assumed",
                  json_boolean(a->cluster.design.host.is_default));
+    cli_json_set(root, "incomplete", json_boolean(cli_audit_is_incomplete(v)));
     cli_json_set(root, "services", services);
     cli_json_set(root, "changes", changes_tree(a));
     cli_json_set(root, "findings", cli_audit_findings_tree(a));
@@ -202,7 +224,8 @@ json_t *cli_audit_rows(const void *answer)
     json_t *rows = cli_rows(
         "name,namespace,downtime_min_per_year,downtime_low,downtime_high,"
         "zone_loss_stop_share,node_loss_stop_share,best_step,saved_min_per_year,"
-        "stops_today_with_zones,stops_today_with_nodes,verdict,guess,error");
+        "stops_today_with_zones,stops_today_with_nodes,verdict,guess,error,"
+        "rank,reached_by,incomplete");
     struct sim_arena arena;
 
     sim_arena_init(&arena);
@@ -213,17 +236,19 @@ json_t *cli_audit_rows(const void *answer)
 
         cli_json_push(
             rows,
-            json_pack("[o, o, o, o, o, o, o, o, o, o, o, o]", cli_json_text(row->name),
-                      cli_json_text(row->space),
+            json_pack("[o, o, o, o, o, o, o, o, o, o, o, o, i, s, s]",
+                      cli_json_text(row->name), cli_json_text(row->space),
                       cli_rows_estimate(ha_row_downtime_s(row), PER_MIN),
                       has ? cli_json_number(stop_share(row, true).value) : json_null(),
                       has ? cli_json_number(stop_share(row, false).value) : json_null(),
                       cli_json_text(step != NULL ? step->title : ""),
-                      step != NULL ? cli_json_number(step->saved_s.value * PER_MIN)
+                      step != NULL ? cli_json_number(step->is.saved_s.value * PER_MIN)
                                    : json_null(),
                       spaced(&arena, row->today.zones),
                       spaced(&arena, row->today.nodes), cli_json_text(verdict_of(row)),
-                      cli_json_text(row->guess), error_of(&arena, row)));
+                      cli_json_text(row->guess), error_of(&arena, row), (int)row->rank,
+                      reach_of(row),
+                      cli_audit_is_incomplete(answer) ? "true" : "false"));
     }
     sim_arena_clear(&arena);
     return rows;
@@ -257,6 +282,10 @@ json_t *cli_audit_tests(const void *answer)
                              "");
         }
     }
+    if (cli_audit_is_incomplete(answer)) {
+        cli_test_outcome(cli_test_case(suite, "the whole audit"), CLI_UNDECIDED,
+                         "incomplete: the audit was stopped", "");
+    }
     sim_arena_clear(&arena);
     cli_audit_add_revision_tests(suites, answer);
     return suites;
@@ -272,7 +301,7 @@ static const char *message_of(struct sim_arena *arena, const struct ha_audit *a,
     const char *gain = "";
 
     for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
-        if (s->workload == f->workload && s->state == HA_STEP_HARMFUL &&
+        if (s->is.workload == f->workload && s->is.state == HA_STEP_HARMFUL &&
             strcmp(s->rule, f->rule->id) == 0) {
             return sim_arena_printf(arena, "%s. Its usual fix does harm here.", f->why);
         }
@@ -280,7 +309,7 @@ static const char *message_of(struct sim_arena *arena, const struct ha_audit *a,
     for (const struct ha_audit_change *c = a->change; c < a->change + a->n_changes;
          c++) {
         if (c->n_tried > 0 && strcmp(c->step->rule, f->rule->id) == 0 &&
-            strcmp(c->row->workload[c->step->workload].name,
+            strcmp(c->row->workload[c->step->is.workload].name,
                    row->workload[f->workload].name) == 0) {
             gain = sim_arena_printf(arena, " That saves %s a year over %u service%s.",
                                     ha_step_time(c->saved_s).s, c->n_services,
@@ -310,5 +339,7 @@ void cli_audit_sarif(FILE *out, const void *answer)
         }
     }
     sim_arena_clear(&arena);
-    cli_sarif_write(out, results);
+    cli_sarif_write(
+        out, results,
+        cli_audit_is_incomplete(answer) ? "incomplete: the audit was stopped" : NULL);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The verdict, the worst services, the changes that help most, and then the rest. */
+/* The verdict, what users would feel, the changes that help most, and then the rest. */
 #include "cli/views/audit_view.h"
 
 #include <math.h>
@@ -7,9 +7,7 @@
 
 #include "models/drills/stops.h"
 
-#define MOST_CHANGES 5 /* on the first screen, as are these */
-#define MOST_LISTED  3
-#define USUAL_ROWS   10
+#define MOST_LISTED 3 /* faults on the first screen */
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
@@ -64,6 +62,18 @@ const char *cli_audit_stop_words(struct sim_arena *arena,
                 need != NULL ? ", via " : "", need != NULL ? need->name : "");
 }
 
+static const char *fault_words(const struct ha_audit_row *row)
+{
+    if (row->is_unplaced) {
+        return row->today.is_known && !row->today.is_down
+                   ? "it runs, but a new pod would find no node: "
+                   : "cannot be placed: ";
+    }
+    return row->is_unreachable ? "cannot be reached: "
+           : row->is_objection ? ""
+                               : "cannot be read: ";
+}
+
 const char *cli_audit_refusal_words(struct sim_arena *arena,
                                     const struct ha_audit_row *row)
 {
@@ -72,10 +82,7 @@ const char *cli_audit_refusal_words(struct sim_arena *arena,
     if (err == NULL) {
         return "not simulated: the audit was stopped";
     }
-    return TEXT("cannot be %s: %s%s",
-                row->is_unplaced      ? "placed"
-                : row->is_unreachable ? "reached"
-                                      : "read",
+    return TEXT("%s%s%s", fault_words(row),
                 err->line > 0 ? TEXT("%s:%d:%d: ", err->file, err->line, err->column)
                               : "",
                 err->message);
@@ -113,139 +120,125 @@ const char *cli_audit_demand_words(struct sim_arena *arena,
                 row->demand.slo.text, 100 * row->demand.slo.sure);
 }
 
-static const char *joined(struct sim_arena *arena, struct ha_words words)
-{
-    const char *text = "";
-
-    for (uint32_t i = 0; i < words.n && i < MOST_LISTED; i++) {
-        text = TEXT("%s%s%s", text, i > 0 ? ", " : "", words.word[i]);
-    }
-    return words.n > MOST_LISTED ? TEXT("%s and %u more", text, words.n - MOST_LISTED)
-                                 : text;
-}
-
-static const char *today_words(struct sim_arena *arena, const struct ha_today *today)
-{
-    if (!today->is_known || today->is_down) {
-        return today->is_down ? "it is down" : "no pods";
-    }
-    if (today->nodes.n > 0) {
-        struct ha_words names = {0, NULL};
-
-        for (uint32_t i = 0; i < today->nodes.n; i++) {
-            ha_words_add(&names, arena,
-                         TEXT("%s", ha_node_words(today->nodes.word[i]).s));
-        }
-        return TEXT("node %s", joined(arena, names));
-    }
-    return today->zones.n > 0
-               ? TEXT("zone %s", joined(arena, (struct ha_words){today->zones.n,
-                                                                 today->zones.word}))
-               : "nothing";
-}
-
 /* ---- the verdict ---- */
 
 struct counts {
-    uint32_t n, zone, node, n_unplaced;
+    uint32_t n, zone, node;
     uint32_t n_today, zone_today, node_today, down_today;
-    uint32_t n_demands, verdict[HA_SLO_OPEN + 1];
 };
 
-static struct counts count(const struct ha_audit *a)
+static struct counts count(const struct ha_audit *a, enum ha_tier tier)
 {
     struct counts c = {0};
 
     for (uint32_t i = 0; i < a->n_rows; i++) {
         const struct ha_audit_row *row = a->row[i];
 
-        if (ha_row_has_figures(row)) {
+        if (row->tier == tier) {
             c.n++;
             c.zone += ha_row_survives(row) < HA_SURVIVES_ZONE;
             c.node += ha_row_survives(row) < HA_SURVIVES_NODE;
+            c.n_today += row->today.is_known;
+            c.zone_today += row->today.zones.n + row->today.nodes.n > 0;
+            c.node_today += row->today.nodes.n > 0;
+            c.down_today += row->today.is_down;
         }
-        c.n_unplaced += row->is_unplaced;
-        c.n_today += row->today.is_known;
-        c.zone_today += row->today.zones.n > 0;
-        c.node_today += row->today.nodes.n > 0;
-        c.down_today += row->today.is_down;
-        c.n_demands += ha_row_has_demand(row);
-        c.verdict[ha_row_judge(row)] += ha_row_has_demand(row);
     }
     return c;
 }
 
-static void add_verdict(struct cli_document *doc, const struct ha_audit *a)
+static void add_requirements(struct cli_document *doc, const struct ha_audit *a)
 {
-    const struct counts c = count(a);
+    uint32_t n[HA_SLO_OPEN + 1] = {0};
+    uint32_t n_faults = 0;
 
-    cli_paragraph(doc, "%u of %u service%s stop%s with a zone; %u with a node.", c.zone,
-                  c.n, cli_plural(c.n), c.zone == 1 || c.n == 1 ? "s" : "", c.node)
-        ->role = c.zone > 0 || c.n == 0 ? CLI_BAD : CLI_GOOD;
-    doc->last->is_answer = true;
-    if (c.n < a->n_rows) {
-        cli_add(doc, " %u more could not be judged.", a->n_rows - c.n);
+    for (uint32_t i = 0; i < a->n_rows; i++) {
+        const struct ha_audit_row *row = a->row[i];
+
+        *(row->is_input ? &n_faults : &n[ha_row_judge(row)]) += ha_row_has_demand(row);
     }
-    if (c.n_unplaced > 1 && 2 * c.n_unplaced > a->n_rows) {
+    const uint32_t n_all = n[HA_SLO_MET] + n[HA_SLO_MISSED] + n[HA_SLO_OPEN];
+
+    if (n_all + n_faults > 0) {
+        cli_below(
+            doc, "Requirements: %u of %u met, %u missed%s%s.", n[HA_SLO_MET], n_all,
+            n[HA_SLO_MISSED],
+            n[HA_SLO_OPEN] > 0 ? cli_text(doc, ", %u undecided", n[HA_SLO_OPEN]) : "",
+            n_faults > 0 ? "; no pass while the input has a fault (NOT JUDGED)" : "")
+            ->role = n[HA_SLO_MET] == n_all + n_faults ? CLI_GOOD : CLI_BAD;
+    }
+}
+
+static void add_unjudged(struct cli_document *doc, const struct ha_audit *a)
+{
+    uint32_t n = 0;
+    uint32_t n_unplaced = 0;
+
+    for (uint32_t i = 0; i < a->n_rows; i++) {
+        n += a->row[i]->tier == HA_TIER_UNJUDGED && !a->row[i]->is_input;
+        n_unplaced += a->row[i]->is_unplaced;
+    }
+    if (n > 0) {
+        cli_add(doc, " %u more could not be judged.", n);
+    }
+    if (n_unplaced > 1 && 2 * n_unplaced > a->n_rows) {
         cli_below(doc, "Most workloads find no node. Are these the files of one "
                        "cluster, with all its nodes?");
     }
-    if (c.n_today > 0) {
-        cli_below(doc,
-                  "With the pods where they are today: %u with a zone; %u with a node",
-                  c.zone_today, c.node_today);
-        cli_add(doc, "%s.",
-                c.down_today > 0 ? cli_text(doc, "; %u down now", c.down_today) : "");
-    }
-    if (c.n_demands > 0) {
-        const uint32_t n_open = c.verdict[HA_SLO_OPEN];
+}
 
-        cli_below(doc, "Requirements: %u of %u met, %u missed%s.",
-                  c.verdict[HA_SLO_MET], c.n_demands, c.verdict[HA_SLO_MISSED],
-                  n_open > 0 ? cli_text(doc, ", %u undecided", n_open) : "")
-            ->role = c.verdict[HA_SLO_MET] == c.n_demands ? CLI_GOOD : CLI_BAD;
+static void add_verdict(struct cli_document *doc, const struct ha_audit *a)
+{
+    const struct counts c = count(a, HA_TIER_USERS);
+    const bool has_zones = a->cluster.design.host.n_zones > 1;
+    const uint32_t n = has_zones ? c.zone : c.node;
+
+    cli_paragraph(doc, "%u of %u service%s%s stop%s with a %s", n, c.n, cli_plural(c.n),
+                  a->has_entry ? " that users reach" : "",
+                  n == 1 || c.n == 1 ? "s" : "",
+                  has_zones ? cli_text(doc, "zone; %u with a node.", c.node)
+                            : "node. All nodes are in one zone.")
+        ->role = c.zone > 0 || c.n == 0 ? CLI_BAD : CLI_GOOD;
+    doc->last->is_answer = true;
+    add_unjudged(doc, a);
+    if (c.n_today > 0) {
+        cli_below(doc, "With the pods where they are today: %s%u with a node%s.",
+                  has_zones ? cli_text(doc, "%u with a zone; ", c.zone_today) : "",
+                  c.node_today,
+                  c.down_today > 0 ? cli_text(doc, "; %u down now", c.down_today) : "");
     }
+    add_requirements(doc, a);
 }
 
 /* ---- tables ---- */
-
-/* The title of a step without the namespace of its row. */
-static const char *near_title(struct cli_document *doc, const struct ha_audit_row *row,
-                              const struct ha_audit_step *step)
-{
-    const char *space = cli_text(doc, " %s/", row->space);
-    const char *at = strstr(step->title, space);
-
-    return at == NULL ? step->title
-                      : cli_text(doc, "%.*s %s", (int)(at - step->title), step->title,
-                                 at + strlen(space));
-}
 
 static const char *step_words(struct cli_document *doc, const struct ha_audit_row *row)
 {
     const struct ha_audit_step *best = ha_row_best_step(row);
 
     if (best != NULL) {
-        const char *title = near_title(doc, row, best);
-        const char *fixes = /* a terminal has them in the table of changes */
-            doc->is_page || doc->has_detail ? NULL : strstr(title, ", with ");
-
-        return cli_text(doc, "%.*s: saves %s",
-                        (int)(fixes != NULL ? (size_t)(fixes - title) : strlen(title)),
-                        title, ha_step_time(best->saved_s.value).s);
+        return cli_text(doc, "%s: %s %s", best->near_name,
+                        best->is_borrowed ? "up to" : "saves",
+                        ha_step_time(best->is.saved_s.value).s);
     }
     for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
-        if (s->state == HA_STEP_BY_HAND ||
-            (s->state == HA_STEP_UNTRIED && !row->shape->has_steps)) {
+        if (s->is.state == HA_STEP_BY_HAND || s->is.state == HA_STEP_UNTRIED) {
             return cli_text(doc, "%s: %s",
-                            s->state == HA_STEP_BY_HAND ? "by hand" : "not tried",
-                            near_title(doc, row, s));
+                            s->is.state == HA_STEP_BY_HAND ? "by hand" : "not tried",
+                            s->near_name);
+        }
+    }
+    for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
+        if (s->is.state == HA_STEP_NOT_WORTH &&
+            ha_row_survives(row) < HA_SURVIVES_NODE) {
+            return cli_text(doc, "gains little: %s", s->near_name);
         }
     }
     return row->shape->has_steps ? "none found" : "-";
 }
 
-static void add_service(struct cli_document *doc, const struct ha_audit_row *row)
+static void add_service(struct cli_document *doc, const struct ha_audit *a,
+                        const struct ha_audit_row *row)
 {
     const struct sim_estimate down_s = ha_row_downtime_s(row);
 
@@ -254,6 +247,10 @@ static void add_service(struct cli_document *doc, const struct ha_audit_row *row
              doc->has_detail ? cli_duration_words(doc, down_s) : ha_duration(down_s).s);
     cli_cell(doc, "%s", cli_audit_stop_words(&doc->arena, row));
     cli_cell(doc, "%s", step_words(doc, row));
+    if (row->today.why != NULL &&
+        (doc->has_detail || ha_row_is_skewed(row, a->cluster.design.host.n_zones))) {
+        cli_line(doc, "today %s", row->today.why)->role = CLI_BAD;
+    }
     if (row->guess != NULL) {
         cli_line(doc, "a guess: %s", row->guess)->role = CLI_QUIET;
     }
@@ -280,101 +277,83 @@ static void add_services(struct cli_document *doc, const struct ha_audit *a,
 {
     struct cli_block *table =
         cli_table(doc, "SERVICE", "DOWN A YEAR", "STOPS WITH", "BEST STEP");
+    const struct counts other = count(a, HA_TIER_OTHER);
+    const bool is_whole = most == UINT32_MAX;
 
     table->column[1].is_right = true;
     table->has_long_texts = true;
-    for (uint32_t i = 0; i < a->n_rows && i < most && ha_row_has_figures(a->row[i]);
-         i++) {
-        add_service(doc, a->row[i]);
+    for (uint32_t i = 0; i < a->n_leading + (is_whole ? other.n : 0) && i < most; i++) {
+        add_service(doc, a, a->ranked[i]);
+    }
+    if (!is_whole && a->n_leading > most) {
+        cli_below(doc, "and %u more (-v)", a->n_leading - most)->role = CLI_QUIET;
+    }
+    if (other.n > 0) {
+        cli_below(
+            doc,
+            "%s%u controllers, agents or Services that nothing is seen to use: %u "
+            "stop%s with a node%s",
+            is_whole ? "The last are " : "and ", other.n, other.node,
+            other.node == 1 ? "s" : "", is_whole ? "." : " (-v)")
+            ->role = CLI_QUIET;
     }
 }
 
-static void add_changes(struct cli_document *doc, const struct ha_audit *a)
+struct fault {
+    const struct ha_audit_row *first;
+    const char *others; /* names of further rows; or NULL */
+    uint32_t n;
+};
+
+static void add_fault(struct cli_document *doc, const struct fault *f)
 {
-    struct cli_block *table =
-        cli_table(doc, "FIX FIRST", "SERVICES", "THEY SAVE A YEAR", "A MONTH");
+    struct sim_arena *arena = &doc->arena;
+    const struct sim_err *err = f->first->refusal;
 
-    for (uint32_t k = 1; k < 4; k++) {
-        table->column[k].is_right = true;
+    cli_item(doc, "%s%s", f->first->is_input ? "the input" : f->first->title,
+             f->n > 1 ? TEXT(" and %u more", f->n - 1) : "");
+    cli_cell(doc, "%s%s",
+             f->first->is_input && err->line == 0 ? TEXT("%s: ", err->file) : "",
+             cli_audit_demand_words(arena, f->first));
+    if (err != NULL && err->hint[0] != '\0' && !f->first->is_unplaced) {
+        cli_line(doc, "%s", err->hint)->role = CLI_QUIET;
     }
-    for (uint32_t i = 0; i < a->n_changes && i < most_of(doc, MOST_CHANGES); i++) {
-        const struct ha_audit_change *c = &a->change[i];
-        const struct ha_audit_step *step = c->step;
-
-        cli_item(doc, "%s%s", step->title, c->n_tried == 0 ? ", by hand" : "");
-        cli_cell(doc, "%u", c->n_services);
-        cli_cell(doc, "%s%s",
-                 c->n_tried == 0              ? "up to "
-                 : c->n_tried < c->n_services ? "about "
-                                              : "",
-                 ha_step_time(c->saved_s).s);
-        cli_cell(doc, "%s",
-                 !step->has_price                       ? "no price"
-                 : fabs(step->usd_month) < HA_LEAST_USD ? "free"
-                                                        : ha_money(step->usd_month).s);
+    if (f->others != NULL) {
+        cli_line(doc, "%s", f->others)->role = CLI_QUIET;
     }
 }
 
-/* Is it worse today than on most placements? */
-static bool is_skewed(const struct ha_audit_row *row)
-{
-    const struct ha_today *t = &row->today;
-
-    return t->is_down || (ha_row_has_figures(row) &&
-                          ((t->nodes.n > 0 && row->shape->node_frac.value < 1) ||
-                           (t->zones.n > 0 && row->shape->zone_frac.value < 1 &&
-                            row->shape->node_frac.value < 1)));
-}
-
-/* Such rows come first: the list of the worst services does not have them. */
-static bool is_surprise(const struct ha_audit_row *row)
-{
-    return row->today.is_down ||
-           (ha_row_has_figures(row) &&
-            ha_row_survives(row) >=
-                (row->today.nodes.n > 0 ? HA_SURVIVES_NODE : HA_SURVIVES_ZONE));
-}
-
-static void add_today(struct cli_document *doc, const struct ha_audit *a)
-{
-    uint32_t n = 0;
-
-    cli_table(doc, "PODS TODAY", "STOPS NOW WITH", "IN THE LONG RUN");
-    for (uint32_t i = 0; i < 2 * a->n_rows; i++) {
-        const struct ha_audit_row *row = a->row[i < a->n_rows ? i : i - a->n_rows];
-        const bool is_shown =
-            is_surprise(row) == (i < a->n_rows) &&
-            (is_skewed(row) || (doc->has_detail && row->today.zones.n > 0));
-
-        if (is_shown && n++ < most_of(doc, MOST_CHANGES)) {
-            cli_row(doc, row->title, today_words(&doc->arena, &row->today),
-                    ha_row_has_figures(row) ? cli_audit_stop_words(&doc->arena, row)
-                                            : "not known");
-        }
-    }
-    if (n > most_of(doc, MOST_CHANGES)) {
-        cli_below(doc, "and %u more (-v)", n - MOST_CHANGES)->role = CLI_QUIET;
-    }
-}
-
-/* The rows that miss a requirement, and then those without figures. */
+/* Rows with equal words are one line. The place of an error does not count. */
 static void add_faults(struct cli_document *doc, const struct ha_audit *a,
                        bool is_unread)
 {
     const uint32_t most = doc->is_page ? UINT32_MAX : most_of(doc, MOST_LISTED);
-    uint32_t n = 0;
+    struct sim_arena *arena = &doc->arena;
+    struct fault *line = sim_arena_calloc(arena, a->n_rows, sizeof(*line));
+    struct ha_intern words;
 
-    cli_table(doc, is_unread ? "NOT JUDGED" : "NOT MET", "WHY")->has_long_texts = true;
+    ha_intern_init(&words, arena);
     for (uint32_t i = 0; i < a->n_rows; i++) {
-        const struct ha_audit_row *row = a->row[i];
+        const struct ha_audit_row *row = a->ranked[i];
 
         if (ha_row_has_figures(row) != is_unread &&
-            (is_unread || ha_row_judge(row) != HA_SLO_MET) && n++ < most) {
-            cli_row(doc, row->title, cli_audit_demand_words(&doc->arena, row));
+            (is_unread || ha_row_judge(row) != HA_SLO_MET)) {
+            struct fault *f = &line[ha_intern_text(
+                &words, row->refusal != NULL ? row->refusal->message
+                                             : cli_audit_demand_words(arena, row))];
+
+            f->first = f->n++ == 0 ? row : f->first;
+            if (f->n > 1 && f->n - 1 <= most_of(doc, is_unread ? 0 : MOST_LISTED)) {
+                f->others = TEXT("%s %s", f->n > 2 ? f->others : "also", row->title);
+            }
         }
     }
-    if (n > most) {
-        cli_below(doc, "and %u more (-v)", n - most)->role = CLI_QUIET;
+    cli_table(doc, is_unread ? "NOT JUDGED" : "NOT MET", "WHY")->has_long_texts = true;
+    for (const struct fault *f = line; f < line + words.n && f - line < most; f++) {
+        add_fault(doc, f);
+    }
+    if (words.n > most) {
+        cli_below(doc, "and %u more (-v)", words.n - most)->role = CLI_QUIET;
     }
 }
 
@@ -385,6 +364,7 @@ static void add_notes(struct cli_document *doc, const struct ha_audit *a)
     const struct ha_cluster *c = &a->cluster;
     const struct ha_host *host = &c->design.host;
     uint32_t n_warned = 0;
+    uint32_t n_needs = 0;
 
     cli_paragraph(doc, "%u workload%s on %u node%s in %u zone%s%s, %s failure rates%s.",
                   c->survey.n_workloads, cli_plural(c->survey.n_workloads),
@@ -396,10 +376,20 @@ static void add_notes(struct cli_document *doc, const struct ha_audit *a)
     doc->last->is_quiet = true;
     for (uint32_t i = 0; i < a->n_rows; i++) {
         n_warned += a->row[i]->warnings.n > 0;
+        n_needs += a->row[i]->n_needs;
     }
     if (n_warned > 0 && !doc->has_detail) {
         cli_add(doc, " -v has warnings about %u service%s.", n_warned,
                 cli_plural(n_warned));
+    }
+    if (!a->has_entry && a->n_leading > 1) {
+        cli_below(doc,
+                  "No route, LoadBalancer or NodePort leads to a service, so all are "
+                  "ranked by downtime.");
+    }
+    if (n_needs == 0 && a->n_rows > CLI_AUDIT_ROWS) {
+        cli_below(doc, "No manifest has the address of another service, so each is "
+                       "judged alone.");
     }
     if (c->n_charts > 0) {
         cli_below(doc,
@@ -410,7 +400,7 @@ static void add_notes(struct cli_document *doc, const struct ha_audit *a)
     if (doc->has_detail || doc->is_page) {
         cli_below(
             doc,
-            "The services have %u shape%s. Steps were tried for the worst ones "
+            "The services have %u shape%s. Steps were tried for the leading ones "
             "(--top). Dependencies are guessed from addresses; nines show lists "
             "them. The answer covers the infrastructure and roll-outs, not faults "
             "of the programs themselves.",
@@ -420,24 +410,6 @@ static void add_notes(struct cli_document *doc, const struct ha_audit *a)
         cli_below(doc, "%u documents in folders are no Kubernetes objects.",
                   c->n_other_documents);
     }
-}
-
-static void add_next(struct cli_document *doc, const struct cli_audit_answer *v)
-{
-    const struct ha_audit *a = v->audit;
-    const struct ha_audit_row *row = a->row[0];
-
-    if (doc->is_quiet || row->service == NULL) {
-        return;
-    }
-    cli_begin_commands(doc, "Next:");
-    cli_add_design_command(doc, "nines run", v->request);
-    fputs(" --service ", doc->more);
-    cli_put_word(doc->more, row->service);
-    cli_cell(doc, "%s",
-             a->cluster.unread != NULL
-                 ? "its causes and steps, once the whole input can be read"
-                 : "its causes, and its steps as a diff");
 }
 
 static void add_picture(struct cli_document *doc, const struct plot_picture *picture)
@@ -451,8 +423,13 @@ static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_audit_answer *v = answer;
     const struct ha_audit *a = v->audit;
-    const uint32_t n_shown = a->wishes.n_top > 0 ? a->wishes.n_top : USUAL_ROWS;
+    const uint32_t n_shown = a->wishes.n_top > 0 ? a->wishes.n_top : CLI_AUDIT_ROWS;
 
+    if (cli_audit_is_incomplete(v)) {
+        cli_paragraph(
+            doc, "Incomplete: the audit was stopped, so figures or steps are missing.")
+            ->role = CLI_BAD;
+    }
     if (v->before != NULL) {
         cli_audit_add_revisions(doc, v);
         if (!doc->is_page && !doc->has_detail) {
@@ -466,14 +443,15 @@ static void document(struct cli_document *doc, const void *answer)
     add_verdict(doc, a);
     add_picture(doc, &v->ranking);
     add_services(doc, a, most_of(doc, n_shown));
-    add_changes(doc, a);
-    add_today(doc, a);
+    cli_audit_add_changes(doc, a);
     add_faults(doc, a, false);
     add_faults(doc, a, true);
     add_picture(doc, &v->map);
     add_notes(doc, a);
-    add_next(doc, v);
-    if (doc->is_page && !doc->has_detail && v->before == NULL && count(a).n > n_shown) {
+    cli_audit_add_next(doc, v);
+    if (doc->is_page && !doc->has_detail && v->before == NULL &&
+        a->n_leading + count(a, HA_TIER_OTHER).n >
+            (n_shown < a->n_leading ? n_shown : a->n_leading)) {
         cli_appendix(doc, "All services");
         doc->last->is_folded = true;
         add_services(doc, a, UINT32_MAX);

@@ -7,6 +7,8 @@
 #include "models/audit/revisions.h"
 #include "plots/draw_charts.h"
 
+#define CLI_AUDIT_ROWS 10 /* on the first screen, without --top */
+
 struct cli_audit_answer {
     const struct ha_audit *audit;
     const struct ha_audit *before;        /* the old revision; or NULL */
@@ -14,6 +16,7 @@ struct cli_audit_answer {
     bool fails_on_worse;
     struct ha_design_request request; /* as typed */
     double confidence;
+    bool can_run;                     /* `nines run --service` reads these files too */
     struct plot_picture ranking, map; /* for pages; may have no finding */
 };
 
@@ -21,6 +24,12 @@ extern const struct cli_view cli_audit_view;
 extern const struct cli_view cli_cluster_lint_view;
 
 /* ---- shared by the files of these views ---- */
+
+/* Was one of the two revisions stopped before its end? */
+static inline bool cli_audit_is_incomplete(const struct cli_audit_answer *v)
+{
+    return v->audit->is_incomplete || (v->before != NULL && v->before->is_incomplete);
+}
 
 /* Returns what stops a row with figures: "a node", "a zone (28 %), by db". */
 const char *cli_audit_stop_words(struct sim_arena *arena,
@@ -33,6 +42,10 @@ const char *cli_audit_refusal_words(struct sim_arena *arena,
 /* Returns what a row demands and does not meet, or why that is not known. */
 const char *cli_audit_demand_words(struct sim_arena *arena,
                                    const struct ha_audit_row *row);
+
+/* Add the table of changes, and the next commands. */
+void cli_audit_add_changes(struct cli_document *doc, const struct ha_audit *a);
+void cli_audit_add_next(struct cli_document *doc, const struct cli_audit_answer *v);
 
 /* Adds what has changed between two revisions, in at most 15 lines. */
 void cli_audit_add_revisions(struct cli_document *doc,

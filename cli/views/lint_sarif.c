@@ -91,7 +91,7 @@ json_t *cli_sarif_result(const struct ha_lint_finding *f, enum ha_severity sever
         cli_json_text(f->n_fixes > 0 ? f->fix[0] : f->rule->id));
 }
 
-void cli_sarif_write(FILE *out, json_t *results)
+void cli_sarif_write(FILE *out, json_t *results, const char *failure)
 {
     json_t *object =
         json_pack("{s:s, s:s, s:[{s:{s:{s:s, s:s, s:o}}, s:s, s:o}]}", "$schema",
@@ -99,6 +99,12 @@ void cli_sarif_write(FILE *out, json_t *results)
                   "version", HA_VERSION, "rules", rules_json(), "columnKind",
                   "unicodeCodePoints", "results", results);
 
+    if (failure != NULL) {
+        cli_json_set(json_array_get(json_object_get(object, "runs"), 0), "invocations",
+                     json_pack("[{s:b, s:[{s:s, s:{s:s}}]}]", "executionSuccessful", 0,
+                               "toolExecutionNotifications", "level", "error",
+                               "message", "text", failure));
+    }
     cli_json_write(out, object);
     json_decref(object);
 }
@@ -118,5 +124,5 @@ void cli_lint_sarif(FILE *out, const void *answer)
                                            message_of(f, price)));
         }
     }
-    cli_sarif_write(out, results);
+    cli_sarif_write(out, results, NULL);
 }

@@ -22,8 +22,9 @@ void cli_lint_sarif(FILE *out, const void *answer);
 json_t *cli_sarif_result(const struct ha_lint_finding *f, enum ha_severity severity,
                          const char *file, json_t *message);
 
-/* Writes a list of such results as SARIF, and frees it. */
-void cli_sarif_write(FILE *out, json_t *results);
+/* Writes a list of such results as SARIF, and frees it. `failure` is NULL, or says why
+ * they are not all. */
+void cli_sarif_write(FILE *out, json_t *results, const char *failure);
 
 /* Returns the fixes in few words: "highAvailability.replicas: 3". The place of the
  * finding says the rest. */

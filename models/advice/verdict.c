@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "models/design/guess_words.h"
+#include "models/drills/today.h"
+#include "models/readers/folder.h"
 
 #define VAGUE_FRAC 0.1 /* of the downtime before a change */
 
@@ -78,16 +80,46 @@ static struct ha_outcome cautious_outcome(const struct ha_advice_row *row)
                                other->twin->survives};
 }
 
+const char *ha_row_stop_today(struct sim_arena *arena, enum ha_survives loss,
+                              const struct ha_advice_row *row)
+{
+    const struct ha_waypoint *w = row->waypoint;
+
+    if (loss == HA_SURVIVES_NONE || row->finding.target->regions != NULL) {
+        return NULL;
+    }
+    const struct ha_today today =
+        ha_today_of(arena, &w->lint, &w->variant.request, NULL);
+
+    return ha_today_misses(&today, true, loss >= HA_SURVIVES_ZONE) ? today.why : NULL;
+}
+
+const struct sim_err *ha_row_unseen(const struct ha_advice_row *row, bool only_unsure)
+{
+    const struct ha_design_request *request = &row->waypoint->variant.request;
+    const struct ha_folder_fault *fault =
+        ha_folders_fault(request->n_files, request->file, only_unsure);
+
+    return fault != NULL ? &fault->err : NULL;
+}
+
 /* The SLO of a row is judged under both readings already. */
 struct ha_judgement ha_judge_row(const struct ha_requirements *demand,
                                  const struct ha_advice_row *row)
 {
-    const struct ha_evidence evidence = {
+    struct ha_evidence evidence = {
         .own = {row->verdict, true, row->waypoint->twin->survives},
-        .cautious = cautious_outcome(row),
+        .cautious = ha_row_unseen(row, false) != NULL ? HA_OUTCOME_UNKNOWN
+                                                      : cautious_outcome(row),
         .is_unreachable = row->is_unreachable,
         .lacks_recovery = row->lacks_recovery};
+    struct sim_arena scratch;
 
+    sim_arena_init(&scratch);
+    if (ha_row_stop_today(&scratch, demand->survive, row) != NULL) {
+        evidence.own.survives = evidence.cautious.survives = HA_SURVIVES_NONE;
+    }
+    sim_arena_clear(&scratch);
     return ha_judge(demand, &evidence);
 }
 
@@ -169,15 +201,15 @@ struct ha_change_verdict ha_judge_change(const struct ha_revised *before,
                                       new_lack(before->references, after->references)};
 
     if (!has_figures(before)) {
-        return c;
-    }
-    if (!has_figures(after)) {
+        c.kind = HA_CHANGE_HARMLESS;
+    } else if (!has_figures(after)) {
         c.kind = kind_of_fault(after);
     } else if (c.lack != NULL) {
         c.kind = HA_CHANGE_LACKS;
     } else {
         c.kind = kind_of_figures(before, after, more_s, cautious_more_s);
     }
+    c.kind = after->is_unsure && c.kind > HA_CHANGE_UNSURE ? HA_CHANGE_UNSURE : c.kind;
     c.verdict = c.kind <= HA_CHANGE_ADDS_DOWNTIME ? HA_SLO_MISSED
                 : c.kind < HA_CHANGE_HARMLESS     ? HA_SLO_OPEN
                                                   : HA_SLO_MET;
@@ -204,6 +236,7 @@ static struct ha_revised revised(struct ha_advice *a, const struct ha_advice_row
     const enum ha_survives both = ha_waypoint_survives(&a->waypoints, row->waypoint);
 
     return (struct ha_revised){
+        .is_unsure = ha_row_unseen(row, true) != NULL,
         .is_unreachable = row->is_unreachable,
         .own = {.knows_losses = true, .survives = row->waypoint->twin->survives},
         .cautious = {.knows_losses = !lacks_reading(row), .survives = both},
@@ -288,6 +321,7 @@ const char *ha_change_why(struct sim_arena *arena, struct ha_change_verdict chan
         [HA_CHANGE_UNREAD] = "can no longer be read",
         [HA_CHANGE_UNREACHABLE] = "needs a Service that selects no pod",
         [HA_CHANGE_ADDS_DOWNTIME] = "has more downtime",
+        [HA_CHANGE_UNSURE] = "is in a folder that is not one deployment",
         [HA_CHANGE_IN_DOUBT] = "is worse if a guess is wrong",
         [HA_CHANGE_VAGUE] = "may have a tenth more downtime",
         [HA_CHANGE_HARMLESS] = "keeps its needs and the losses that it survives"};

@@ -50,6 +50,14 @@ struct ha_judgement ha_judge(const struct ha_requirements *demand,
 struct ha_judgement ha_judge_row(const struct ha_requirements *demand,
                                  const struct ha_advice_row *row);
 
+/* Why this loss would stop the service with its pods where they are: "both pods of web
+ * are on node n1". NULL if it would not, or the input has no Pods. */
+const char *ha_row_stop_today(struct sim_arena *arena, enum ha_survives loss,
+                              const struct ha_advice_row *row);
+
+/* The first fault of the folders of a row, as by ha_folders_fault; or NULL. */
+const struct sim_err *ha_row_unseen(const struct ha_advice_row *row, bool only_unsure);
+
 /* The demand of an advice. */
 struct ha_requirements ha_advice_demand(const struct ha_advice *advice);
 
@@ -64,6 +72,7 @@ const char *ha_verdict_word(enum ha_verdict verdict);
 /* A service in one revision. */
 struct ha_revised {
     bool is_unplaced, is_unread, is_unreachable;
+    bool is_unsure;                  /* its folder is not one deployment */
     struct ha_outcome own, cautious; /* their `slo` is not used */
     struct ha_references references;
     double downtime_s; /* a year */
@@ -77,6 +86,7 @@ enum ha_change_kind {
     HA_CHANGE_LACKS,
     HA_CHANGE_SURVIVES_LESS,
     HA_CHANGE_ADDS_DOWNTIME,
+    HA_CHANGE_UNSURE,
     HA_CHANGE_IN_DOUBT, /* worse under the cautious reading, or newly unknown there */
     HA_CHANGE_VAGUE,    /* the difference may be a tenth of the downtime */
     HA_CHANGE_HARMLESS

@@ -9,6 +9,7 @@
 #include "models/design/app_reading.h"
 #include "models/design/cost.h"
 #include "models/design/fingerprint.h"
+#include "models/design/live_pods.h"
 #include "models/readers/apps/app_objects.h"
 #include "models/readers/regions_input.h"
 
@@ -31,8 +32,8 @@ struct ha_shape *ha_audit_shape_of(struct ha_audit *a, struct ha_audit_row *row,
                                    const struct ha_design_request *request,
                                    const struct ha_lint *lint, bool is_other_reading)
 {
-    const uint64_t both[] = {a->host_key, ha_shape_of(lint)};
-    const uint64_t own = ha_fingerprint_bytes(both, sizeof(both));
+    const uint64_t parts[] = {a->host_key, ha_shape_of(lint), row->own};
+    const uint64_t own = ha_fingerprint_bytes(parts, sizeof(parts));
     const struct ha_slo *slo = &row->demand.slo;
     const double number[] = {is_other_reading, slo->is_asked, slo->target,
                              slo->window_s, row->demand.survive};
@@ -52,10 +53,8 @@ struct ha_shape *ha_audit_shape_of(struct ha_audit *a, struct ha_audit_row *row,
     return a->shape[i];
 }
 
-/* A setting of a slice for the whole cluster, where the workload may have a
- * namesake. */
-static const char *in_cluster(struct ha_audit *a, const char *setting,
-                              const struct ha_yaml *workload)
+const char *ha_audit_setting(struct ha_audit *a, const char *setting,
+                             const struct ha_yaml *workload)
 {
     const char *name = ha_yaml_text_at(workload, "metadata.name");
     const int kind = (int)strcspn(setting, "/.=");
@@ -91,10 +90,11 @@ static void keep_finding(struct ha_audit *a, const struct ha_audit_row *row,
     copy->place.file = COPY(copy->place.file);
     copy->why = COPY(f->why);
     copy->service = row->name;
-    copy->needs = copy->risk = copy->risk_words = NULL;
+    copy->needs = copy->risk = copy->risk_words = copy->cure = NULL;
+    copy->migration = f->migration != NULL ? COPY(f->migration) : NULL;
     copy->ignored = f->ignored != NULL ? COPY(f->ignored) : NULL;
     for (uint32_t i = 0; i < f->n_fixes; i++) {
-        copy->fix[i] = in_cluster(a, f->fix[i], w->object);
+        copy->fix[i] = ha_audit_setting(a, f->fix[i], w->object);
     }
     *a->last_finding = own;
     a->last_finding = &own->next;
@@ -111,6 +111,81 @@ static const char *name_of(struct ha_audit *a, const struct ha_audit_row *row,
     return space[0] == '\0'
                ? COPY(w->name)
                : TEXT("%s/%s", space, ha_yaml_text_at(w->object, "metadata.name"));
+}
+
+/* Argo CD may install a chart, and would undo a change of its release. Sources: Argo CD
+ * manual, "Resource Tracking"; helm pkg/action/validate.go. */
+static const char *owner_of(struct ha_audit *a, const struct ha_yaml *workload)
+{
+    const struct ha_yaml *made_from = ha_yaml_at(workload, "nines.resource.object");
+    const struct ha_yaml *meta =
+        ha_yaml_get(made_from != NULL ? made_from : workload, "metadata");
+    const struct ha_yaml *notes = ha_yaml_get(meta, "annotations");
+    const struct ha_yaml *labels = ha_yaml_get(meta, "labels");
+    const struct ha_yaml *owner = ha_owner_of(workload);
+    const char *argo = ha_yaml_text(
+        ha_yaml_get(notes, "argocd.argoproj.io/tracking-id"),
+        ha_yaml_text(ha_yaml_get(labels, "argocd.argoproj.io/instance"), NULL));
+    const char *helm =
+        ha_yaml_text(ha_yaml_get(notes, "meta.helm.sh/release-name"), NULL);
+
+    if (helm == NULL && argo == NULL && ha_yaml_get(meta, "uid") != NULL &&
+        strcmp(ha_yaml_text(ha_yaml_get(labels, "app.kubernetes.io/managed-by"), ""),
+               "Helm") == 0) {
+        helm = ha_yaml_text(ha_yaml_get(labels, "app.kubernetes.io/instance"), NULL);
+    }
+    if (argo != NULL) {
+        return TEXT("Argo CD application %.*s", (int)strcspn(argo, ":"), argo);
+    }
+    if (helm != NULL) {
+        return TEXT("Helm release %s", helm);
+    }
+    return ha_app_is_custom(owner) ? TEXT("%s %s", ha_yaml_text_at(owner, "kind"),
+                                          ha_yaml_text_at(owner, "name"))
+                                   : NULL;
+}
+
+static bool is_own(const struct ha_audit *a, const struct ha_audit_row *row,
+                   const struct ha_workload *w)
+{
+    const struct ha_surveyed *s =
+        row->service != NULL ? &a->cluster.survey.service[row->surveyed] : NULL;
+    bool is = s == NULL;
+
+    for (uint32_t i = 0; !is && i < s->n_parts; i++) {
+        is = strcmp(s->part[i], w->name) == 0;
+    }
+    return is;
+}
+
+static void read_workloads(struct ha_audit *a, struct ha_audit_row *row,
+                           const struct ha_lint *lint)
+{
+    const struct ha_design *design = lint->design;
+
+    row->own = 0;
+    row->n_workloads = design->n_workloads;
+    row->workload =
+        sim_arena_calloc(&a->arena, design->n_workloads, sizeof(*row->workload));
+    for (uint32_t i = 0; i < design->n_workloads; i++) {
+        const struct ha_workload *w = design->workload[i];
+        struct ha_audit_workload *own = &row->workload[i];
+        const bool is_near = strcmp(ha_app_space(w->object), row->space) == 0;
+        const uint32_t n = a->priced.n;
+
+        *own = (struct ha_audit_workload){.name = name_of(a, row, w),
+                                          .owner = owner_of(a, w->object),
+                                          .usd_month = ha_cost_of_workload(design, w),
+                                          .is_needed = ha_lint_is_needed(lint, w)};
+        own->near_name = row->is_guest ? COPY(w->title)
+                         : is_near ? COPY(ha_yaml_text_at(w->object, "metadata.name"))
+                                   : own->name;
+        row->own |= (uint32_t)is_own(a, row, w) << i;
+        if ((row->is_guest || own->is_needed) &&
+            ha_intern_text(&a->priced, own->name) == n) {
+            a->usd_month += own->usd_month;
+        }
+    }
 }
 
 static struct ha_words warnings_of(struct ha_audit *a, const struct ha_design *design)
@@ -141,33 +216,12 @@ static void refuse_unreachable(struct ha_audit *a, struct ha_audit_row *row,
     row->is_unreachable = true;
 }
 
-static void count_cost(struct ha_audit *a, const char *name,
-                       const struct ha_design *design, const struct ha_workload *w)
-{
-    const uint32_t n = a->priced.n;
-
-    if (ha_intern_text(&a->priced, name) == n) {
-        a->usd_month += ha_cost_of_workload(design, w);
-    }
-}
-
 static void read_design(struct ha_audit *a, struct ha_audit_row *row,
                         const struct ha_lint *lint)
 {
     const struct ha_design *design = lint->design;
 
-    row->n_workloads = design->n_workloads;
-    row->workload =
-        sim_arena_calloc(&a->arena, design->n_workloads, sizeof(*row->workload));
-    for (uint32_t i = 0; i < design->n_workloads; i++) {
-        const struct ha_workload *w = design->workload[i];
-
-        row->workload[i] =
-            (struct ha_audit_workload){name_of(a, row, w), ha_lint_is_needed(lint, w)};
-        if (row->is_guest || row->workload[i].is_needed) {
-            count_cost(a, row->workload[i].name, design, w);
-        }
-    }
+    read_workloads(a, row, lint);
     for (uint32_t i = 0; i < lint->n; i++) {
         if (row->is_guest || row->workload[lint->finding[i].workload].is_needed) {
             keep_finding(a, row, design->workload[lint->finding[i].workload],
@@ -289,13 +343,18 @@ struct ha_audit_row *ha_audit_add_fault(struct ha_audit *a, const struct sim_err
 }
 
 /* The recursion is bounded, because services have no circles. */
-static void count_dependent(struct ha_audit_row *row, uint32_t search)
+static void count_dependent(struct ha_audit_row *row, uint32_t search, bool is_entry)
 {
     for (uint32_t i = 0; i < row->n_needs; i++) {
-        if (row->need[i]->last_search != search) {
-            row->need[i]->last_search = search;
-            row->need[i]->n_dependents++;
-            count_dependent(row->need[i], search);
+        struct ha_audit_row *need = row->need[i];
+
+        if (need->last_search != search) {
+            need->last_search = search;
+            need->n_dependents++;
+            need->reach =
+                need->reach == HA_REACH_NONE ? HA_REACH_SERVICES : need->reach;
+            need->serves_users = need->serves_users || is_entry;
+            count_dependent(need, search, is_entry);
         }
     }
 }
@@ -309,10 +368,12 @@ static void list_services(struct ha_audit *a)
     for (uint32_t i = 0; i < survey->n_services; i++) {
         const struct ha_surveyed *s = &survey->service[i];
 
-        row[i] = add_row(a, NULL, s->object,
+        row[i] = add_row(a, s->title, s->object,
                          !ha_cluster_is_of_guest(&a->cluster, s->workload));
         row[i]->service = row[i]->request.service = s->name;
         row[i]->surveyed = i;
+        row[i]->reach = s->reach;
+        row[i]->aliases = (struct ha_words){s->n_aliases, s->alias};
         row[i]->place = s->workload->place;
         if (s->unread != NULL) {
             row[i]->unread = TEXT("it seems to need the %.40s %.60s, which is not "
@@ -330,7 +391,7 @@ static void list_services(struct ha_audit *a)
         }
     }
     for (uint32_t i = 0; i < survey->n_services; i++) {
-        count_dependent(row[i], i + 1);
+        count_dependent(row[i], i + 1, row[i]->reach == HA_REACH_USERS);
     }
     for (uint32_t i = 0; i < a->n_rows; i++) {
         ha_audit_list_doubts(a, a->row[i], row);
@@ -346,7 +407,7 @@ static void list_unread(struct ha_audit *a)
         const char *name = ha_yaml_text_at(u->object, "metadata.name");
 
         if (name[0] == '\0') {
-            (void)ha_audit_add_fault(a, &u->err);
+            ha_audit_add_fault(a, &u->err)->is_objection = u->is_unsure;
         } else if (!ha_app_is_workload(u->object)) {
             add_row(a, name, u->object, true)->refusal = &u->err;
         }
@@ -377,6 +438,20 @@ static void list_unread(struct ha_audit *a)
     }
 }
 
+static enum ha_reach reach_of_guest(const struct ha_cluster *c,
+                                    const struct ha_guest *g)
+{
+    for (uint32_t i = 0; i < c->survey.n_services; i++) {
+        const struct ha_surveyed *s = &c->survey.service[i];
+
+        if (s->reach == HA_REACH_USERS && strcmp(s->title, g->name) == 0 &&
+            strcmp(ha_app_space(s->object), g->space) == 0) {
+            return HA_REACH_USERS;
+        }
+    }
+    return HA_REACH_SERVICES; /* those that run in it */
+}
+
 static void list_rows(struct ha_audit *a)
 {
     const struct ha_cluster *c = &a->cluster;
@@ -386,6 +461,7 @@ static void list_rows(struct ha_audit *a)
         struct ha_audit_row *row = add_row(a, g->name, g->object, true);
 
         row->is_guest = true;
+        row->reach = reach_of_guest(c, g);
         row->guess = g->guess;
         row->request.slice = &g->slice;
         row->request.release = g->guess != NULL ? g->name : NULL;

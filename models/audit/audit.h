@@ -30,14 +30,38 @@ struct ha_audit_wishes {
     bool is_gate; /* an entry of `config` that matches no service is a row */
 };
 
-struct ha_audit_step {
-    const char *rule;
-    const char *title; /* in a shape, "@" stands for the workload */
+#define HA_MOST_WITH 8
+
+/* What is known about a step. A store keeps it, so it has no pointers. */
+struct ha_step_facts {
     uint32_t workload; /* index in the row */
     enum ha_step_state state;
     struct sim_estimate saved_s; /* not known unless it was tried */
     bool has_price;
     double usd_month;
+    uint32_t n_with; /* the free fixes that belong to it */
+    struct {
+        uint8_t rule, workload; /* indexes in ha_lint_rules, and in the row */
+    } with[HA_MOST_WITH];
+};
+
+struct ha_audit_step {
+    const char *rule;
+    const char *name;      /* "run 2 replicas of shop/web" */
+    const char *near_name; /* without the namespace of its row */
+    const char *title;     /* the name, with the number of its free fixes */
+    const char *migration; /* what a running system needs for it; or NULL */
+    struct ha_step_facts is;
+    bool is_borrowed; /* it was tried in a row that this one needs: an upper limit */
+};
+
+/* The order in which people get the rows. */
+enum ha_tier {
+    HA_TIER_USERS,  /* a route, a LoadBalancer or a NodePort reaches it */
+    HA_TIER_NEEDED, /* such a service needs it */
+    HA_TIER_USED,   /* another service uses it */
+    HA_TIER_OTHER,  /* controllers, agents and unused Services */
+    HA_TIER_UNJUDGED
 };
 
 struct ha_shape {
@@ -51,11 +75,14 @@ struct ha_shape {
     struct sim_estimate zone_frac, node_frac;
     bool is_top, has_steps;
     uint32_t n_steps;
-    struct ha_audit_step *step;
+    struct ha_tried_step *step; /* audit_steps.c */
 };
 
 struct ha_audit_workload {
-    const char *name; /* NAMESPACE/NAME */
+    const char *name;      /* NAMESPACE/NAME */
+    const char *near_name; /* the same, but only NAME in the namespace of the row */
+    const char *owner;     /* "the Helm release shop"; or NULL */
+    double usd_month;
     bool is_needed;
 };
 
@@ -81,10 +108,17 @@ struct ha_audit_row {
     struct ha_audit_row **need;
     struct ha_audit_step *step; /* in the order of the advice */
     uint32_t n_workloads, n_needs, n_steps;
+    struct ha_words aliases; /* the names of its Services */
+    uint32_t own;            /* bits: the workloads that serve it */
+    enum ha_reach reach;
+    bool serves_users; /* a service that users reach needs it */
+    enum ha_tier tier;
+    uint32_t rank;         /* 1 leads the screen */
     uint32_t n_dependents; /* services that need it, directly or not */
     bool is_guest;
-    bool is_input;    /* no service: a fault of a file, or an entry of the config */
-    bool is_gated;    /* such a row decides the exit code, though it demands nothing */
+    bool is_input;     /* no service: a fault of a file, or an entry of the config */
+    bool is_objection; /* of those: it was read, and the gate objects to it */
+    bool is_gated;     /* such a row decides the exit code, though it demands nothing */
     bool is_unsure;   /* its folder is not one deployment, so it meets no requirement */
     bool is_unplaced; /* the refusal is that a pod finds no node */
     bool is_unreachable; /* the refusal is that a Service selects no pod */
@@ -95,6 +129,7 @@ struct ha_audit_row {
     bool is_bare;
     bool is_named; /* by an entry of the config */
     uint32_t surveyed, last_search;
+    double felt_s;
     struct ha_design_request request;
 };
 
@@ -109,23 +144,31 @@ struct ha_audit_finding {
 struct ha_audit_change {
     const struct ha_audit_row *row; /* one in which it was tried */
     const struct ha_audit_step *step;
-    double saved_s; /* the sum */
+    double own_s;   /* what it saves that row */
+    double saved_s; /* the sum; other rows are taken to gain up to own_s */
     uint32_t n_services;
-    /* The others are taken to gain as much as the least of these. With 0, no setting
-     * makes the change, and saved_s is an upper limit. */
-    uint32_t n_tried;
+    uint32_t n_tried;  /* 1; or 0, and own_s is an upper limit too */
+    const char *today; /* it ends this: "both pods of web are on node n1"; or NULL */
+    enum ha_tier tier; /* the first one of these rows */
+    uint32_t rank;
 };
 
 struct ha_audit {
     struct ha_audit_wishes wishes;
     struct ha_cluster cluster;
     uint32_t n_rows;
-    struct ha_audit_row **row; /* after ha_audit_finish: worst first, refused last */
+    struct ha_audit_row **row;    /* after ha_audit_finish: worst first, refused last */
+    struct ha_audit_row **ranked; /* the same by their tiers */
+    uint32_t n_leading;           /* of these, the rows before HA_TIER_OTHER */
+    bool has_entry;               /* users reach one of the judged services */
+    bool is_incomplete;           /* a signal or the time limit has ended it */
     uint32_t n_shapes;
     struct ha_shape **shape;
     struct ha_audit_finding *finding;
     uint32_t n_changes;
     struct ha_audit_change *change; /* the largest gain first */
+    struct ha_audit_change **fix;   /* the same by their tiers */
+    uint32_t n_leading_fixes;
     double usd_month;               /* of the pods and volumes that the rows need */
     struct ha_design_request given; /* as typed */
     /* Set its store and shard before ha_audit_screen. Then it has all shapes. */
@@ -133,6 +176,7 @@ struct ha_audit {
     /* Private. */
     uint64_t host_key;
     double began_s;
+    uint32_t n_rankings;
     struct ha_intern keys, found, priced;
     struct ha_audit_finding **last_finding;
     struct sim_arena arena;
@@ -148,12 +192,34 @@ int ha_audit_read(struct ha_audit *audit, const struct ha_design_request *reques
 int ha_audit_screen(struct ha_audit *audit, struct ha_runner runner,
                     struct sim_err *err);
 
-/* Sharpens the worst shapes, tries their steps, and sorts the rows. Errors: as
+/* Sharpens the leading shapes, tries their steps, and sorts the rows. Errors: as
  * ha_runner_run_cells. */
 int ha_audit_finish(struct ha_audit *audit, struct ha_runner runner,
                     struct sim_err *err);
 
 void ha_audit_release(struct ha_audit *audit);
+
+/* ---- the patch ---- */
+
+/* The number of changes in audit->fix that the first screen and the patch have. */
+uint32_t ha_audit_n_first_fixes(const struct ha_audit *audit);
+
+/* Can a patch of the input make this change? */
+bool ha_change_is_patched(const struct ha_audit *audit,
+                          const struct ha_audit_change *c);
+
+/* The edits of the first fixes, for one row each. They live as long as `all`. */
+struct ha_audit_patch {
+    uint32_t n;
+    const struct ha_lint **lint;
+    struct ha_design_request *request; /* that reads the design of each */
+    bool is_untried; /* the audit has tried no step: these are the fixes of lint */
+    struct ha_waypoints *all; /* one for each */
+};
+
+/* Release the patch before the audit. */
+struct ha_audit_patch ha_audit_patch_of(struct ha_audit *audit);
+void ha_audit_patch_release(struct ha_audit_patch *patch);
 
 /* ---- questions about a row ---- */
 
@@ -180,6 +246,9 @@ enum ha_verdict ha_row_judge(const struct ha_audit_row *row);
 
 /* The first step that gains much; NULL if none was found. */
 const struct ha_audit_step *ha_row_best_step(const struct ha_audit_row *row);
+
+/* Do its pods give it a weakness today that most placements do not have? */
+bool ha_row_is_skewed(const struct ha_audit_row *row, uint32_t n_zones);
 
 /* ---- for the files of this folder ---- */
 
@@ -215,6 +284,18 @@ uint64_t ha_shape_of_host(const struct ha_cluster *cluster);
 
 /* A hash of all that decides the answer for a design on that host, but not of names. */
 uint64_t ha_shape_of(const struct ha_lint *lint);
+
+/* A setting of a slice for the whole cluster, where the workload may have a
+ * namesake. */
+const char *ha_audit_setting(struct ha_audit *audit, const char *setting,
+                             const struct ha_yaml *workload);
+
+/* Sorts the rows in both orders. */
+void ha_audit_rank(struct ha_audit *audit);
+
+/* A rough figure of the downtime a year that the workloads of a row cause
+ * themselves. */
+double ha_row_own_s(const struct ha_audit_row *row);
 
 /* Lists the steps that a waypoint offers to a row, untried. */
 void ha_row_offer_steps(struct ha_audit *audit, struct ha_audit_row *row,

@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The steps of rows. Each row lists what lint and the advice offer it. For a few shapes
- * the path of the advice tries them. The host is shared by all services, so no step of
- * one service changes it.
- *
- * A store keeps the steps of a shape as cells under consecutive keys. The first one has
- * their number, and is written last.
+ * The steps of rows. Each row lists what lint offers it. For a few shapes, each step of
+ * their own workloads is tried once, on the design as it is. The rows that need such a
+ * workload gain up to as much: outages of single pods overlap. The host is shared by
+ * all services, so no step of one service changes it.
  */
 #include <math.h>
 #include <stdio.h>
@@ -13,187 +11,157 @@
 #include <string.h>
 
 #include "models/audit/audit.h"
-#include "models/design/fingerprint.h"
 
-#define OFFERS     (HA_OFFER(fixes) | HA_OFFER(replicas))
 #define MOST_STEPS 64
+#define N_GROUPS   3 /* of changes in one tier */
 
-/* The id of a step ends with the title of its workload. */
-static uint32_t workload_of(const struct ha_design *design, const struct ha_step *step)
+/* A record of the store. It holds for all rows of a shape. */
+struct ha_tried_step {
+    char rule[48];
+    char name[200]; /* "@" stands for the workload */
+    struct ha_step_facts facts;
+    double workload_usd_month; /* in the row in which it was tried */
+};
+
+static struct ha_tried_step record_of(const struct ha_step *s)
 {
-    const size_t n = strlen(step->id);
+    struct ha_tried_step t;
+    struct ha_step_facts *f = &t.facts;
 
-    for (uint32_t i = 0; i < design->n_workloads; i++) {
-        const size_t k = strlen(design->workload[i]->title);
+    memset(&t, 0, sizeof(t));
+    snprintf(t.rule, sizeof(t.rule), "%s", s->rule);
+    snprintf(t.name, sizeof(t.name), "%s", s->pattern);
+    f->workload = s->workload;
+    f->state = s->own_words.n == 0 ? HA_STEP_BY_HAND : s->state;
+    f->saved_s = s->saved_s;
+    f->has_price = s->has_price && s->needs == NULL;
+    f->usd_month = s->usd_month;
+    for (uint32_t i = 0; i < s->edits.n && f->n_with < HA_MOST_WITH; i++) {
+        const struct ha_lint_finding *edit = &s->edits.finding[i];
 
-        if (k < n && step->id[n - k - 1] == ' ' &&
-            strcmp(step->id + n - k, design->workload[i]->title) == 0) {
-            return i;
+        if (edit->rule != &ha_setting_rule && strcmp(edit->rule->id, s->rule) != 0) {
+            f->with[f->n_with].rule = (uint8_t)(edit->rule - ha_lint_rules);
+            f->with[f->n_with++].workload = (uint8_t)edit->workload;
         }
     }
-    return design->main->index;
+    return t;
 }
 
-/* Puts "@" for the first place where the name stands as a word, after the verb. */
-static const char *without_name(struct sim_arena *arena, const char *title,
-                                const char *name)
+static uint32_t list_records(const struct ha_audit_row *row,
+                             const struct ha_step *first, struct ha_tried_step *out)
 {
-    const size_t n = strlen(name);
-
-    for (const char *at = strchr(title, ' '); at != NULL; at = strchr(at + 1, ' ')) {
-        if (strncmp(at + 1, name, n) == 0 && strchr(" ,'", at[n + 1]) != NULL) {
-            return sim_arena_printf(arena, "%.*s @%s", (int)(at - title), title,
-                                    at + n + 1);
-        }
-    }
-    return sim_arena_strdup(arena, title);
-}
-
-static uint32_t list_steps(struct ha_audit *a, const struct ha_design *design,
-                           const struct ha_step *first, struct ha_audit_step **out)
-{
-    struct ha_audit_step step[MOST_STEPS];
     uint32_t n = 0;
 
-    for (const struct ha_step *s = first; s != NULL && n < MOST_STEPS; s = s->next) {
-        const uint32_t w = workload_of(design, s);
+    for (const struct ha_step *s = first; s != NULL; s = s->next) {
+        for (uint32_t i = 0; i < (s->n_parts > 0 ? s->n_parts : 1); i++) {
+            const struct ha_step *one = s->n_parts > 0 ? s->part[i] : s;
 
-        if (s->service == NULL) {
-            step[n++] = (struct ha_audit_step){
-                .rule = sim_arena_strdup(&a->arena, s->rule),
-                .title = without_name(&a->arena, s->title, design->workload[w]->title),
-                .workload = w,
-                .state = s->own_words.n == 0 ? HA_STEP_BY_HAND : s->state,
-                .saved_s = s->saved_s,
-                .has_price = s->has_price && s->needs == NULL,
-                .usd_month = s->usd_month};
+            if (one->service == NULL && one->pattern != NULL &&
+                one->workload < row->n_workloads && n < MOST_STEPS) {
+                out[n] = record_of(one);
+                out[n++].workload_usd_month = row->workload[one->workload].usd_month;
+            }
         }
     }
-    *out = sim_arena_calloc(&a->arena, n + 1, sizeof(**out));
-    memcpy(*out, step, n * sizeof(*step));
     return n;
+}
+
+/* Rows of one shape may request other amounts, and further pods cost in proportion. */
+static struct ha_audit_step step_of(struct ha_audit *a, const struct ha_audit_row *row,
+                                    const struct ha_tried_step *t)
+{
+    const struct ha_audit_workload *w = &row->workload[t->facts.workload];
+    struct ha_audit_step step = {.rule = sim_arena_strdup(&a->arena, t->rule),
+                                 .name = ha_step_name(&a->arena, t->name, w->name),
+                                 .near_name =
+                                     ha_step_name(&a->arena, t->name, w->near_name),
+                                 .is = t->facts};
+    const uint32_t n = step.is.n_with;
+
+    step.title = n == 0 ? step.name
+                        : sim_arena_printf(&a->arena, "%s, with %u free fix%s",
+                                           step.name, n, n == 1 ? "" : "es");
+    step.is.usd_month *=
+        t->workload_usd_month > 0 ? w->usd_month / t->workload_usd_month : 1;
+    return step;
 }
 
 void ha_row_offer_steps(struct ha_audit *a, struct ha_audit_row *row,
                         struct ha_waypoints *all, struct ha_waypoint *at)
 {
-    const struct ha_design *design = at->lint.design;
     struct ha_offers offers = {
-        .all = all, .at = at, .service = design->service[0].name};
+        .all = all, .at = at, .service = at->lint.design->service[0].name};
+    struct ha_tried_step record[MOST_STEPS];
 
     ha_offers_list(&offers, HA_OFFER(fixes));
-    row->n_steps = list_steps(a, design, offers.first, &row->step);
-}
-
-/* ---- the store ---- */
-
-static uint64_t key_of(const struct ha_shape *shape, uint32_t i)
-{
-    const double number = i;
-
-    return ha_fingerprint_numbers(shape->cell.store_key, 1, &number);
-}
-
-static int keep_steps(struct ha_cell_store *store, const struct ha_shape *shape,
-                      struct sim_err *err)
-{
-    int rc = 0;
-
-    for (uint32_t i = 0; rc == 0 && i < shape->n_steps; i++) {
-        const struct ha_audit_step *step = &shape->step[i];
-        struct ha_cell cell = {.state = HA_CELL_DONE,
-                               .changeable_s = step->saved_s,
-                               .year_s = step->state,
-                               .simulated_years = step->workload,
-                               .is_flagged = step->has_price,
-                               .cause_s = step->usd_month};
-
-        snprintf(cell.cause, sizeof(cell.cause), "%s", step->rule);
-        snprintf(cell.why, sizeof(cell.why), "%s", step->title);
-        rc = ha_cell_store_keep(store, key_of(shape, i + 1), &cell, err);
-    }
-    const struct ha_cell head = {.state = HA_CELL_DONE, .cause_s = shape->n_steps};
-
-    return rc == 0 ? ha_cell_store_keep(store, key_of(shape, 0), &head, err) : rc;
-}
-
-static bool recall_steps(struct ha_audit *a, struct ha_shape *shape)
-{
-    struct ha_cell_store *store = a->cells.store;
-    struct ha_cell cell;
-
-    if (store == NULL || !ha_cell_store_find(store, key_of(shape, 0), &cell)) {
-        return false;
-    }
-    const uint32_t n = (uint32_t)fmin(fmax(cell.cause_s, 0), MOST_STEPS);
-
-    shape->step = sim_arena_calloc(&a->arena, n + 1, sizeof(*shape->step));
-    for (uint32_t i = 0; i < n; i++) {
-        if (!ha_cell_store_find(store, key_of(shape, i + 1), &cell) ||
-            cell.simulated_years >= shape->first->n_workloads) {
-            return false;
+    row->n_steps = list_records(row, offers.first, record);
+    row->step = sim_arena_calloc(&a->arena, row->n_steps + 1, sizeof(*row->step));
+    for (uint32_t i = 0; i < row->n_steps; i++) {
+        row->step[i] = step_of(a, row, &record[i]);
+        for (const struct ha_lint_finding *f = at->lint.finding;
+             f < at->lint.finding + at->lint.n; f++) {
+            if (f->migration != NULL && f->workload == record[i].facts.workload &&
+                strcmp(f->rule->id, record[i].rule) == 0) {
+                row->step[i].migration = sim_arena_strdup(&a->arena, f->migration);
+            }
         }
-        shape->step[i] =
-            (struct ha_audit_step){.rule = sim_arena_strdup(&a->arena, cell.cause),
-                                   .title = sim_arena_strdup(&a->arena, cell.why),
-                                   .workload = (uint32_t)cell.simulated_years,
-                                   .state = (enum ha_step_state)cell.year_s,
-                                   .saved_s = cell.changeable_s,
-                                   .has_price = cell.is_flagged,
-                                   .usd_month = cell.cause_s};
     }
-    shape->n_steps = n;
-    return true;
 }
 
 /* ---- trying ---- */
 
-int ha_shape_try_steps(struct ha_audit *a, struct ha_shape *shape,
-                       struct ha_runner runner, struct sim_err *err)
+static int try_each(const struct ha_audit *a, struct ha_shape *shape,
+                    struct ha_runner runner, struct sim_err *err)
 {
-    /* All steps that are worth their price count, also if the SLO is met. */
-    const struct ha_path_wishes wishes = {
-        .offers = OFFERS, .is_own_service = true, .is_one_block = false};
     struct ha_waypoints all = {.runner = runner, .config = a->wishes.config};
-    struct ha_variant written = shape->variant;
+    const struct ha_cell *cell = &shape->cell;
     struct ha_path path;
 
-    shape->has_steps = recall_steps(a, shape);
-    if (shape->has_steps) {
-        return 0;
-    }
+    /* All steps that are worth their price count, also if the SLO is met. */
     all.runner.slo = ha_slo_default();
     all.runner.began_s = 0;
     sim_arena_init(&all.arena);
-
-    int rc = ha_runner_simulate(&all.runner, &written, 1, err);
-
-    if (rc == 0 && written.answer.n_looks > 0) {
-        ha_path_begin(&path, &all, &written, wishes);
-        ha_path_take_free(&path);
-        ha_path_finish(&path);
-        rc = all.rc;
-        *err = rc != 0 ? all.err : *err;
-        shape->has_steps = rc == 0 && !ha_runner_is_over(&all.runner);
-        shape->n_steps =
-            list_steps(a, &written.target->design, path.first, &shape->step);
-    }
+    ha_path_try_each(&path, &all, &shape->variant, shape->first->own,
+                     ha_scaled(cell->unavailability, cell->year_s), cell->changeable_s);
+    *err = all.rc != 0 ? all.err : *err;
+    shape->has_steps = all.rc == 0 && !ha_runner_is_over(&all.runner);
+    shape->n_steps = list_records(shape->first, path.first, shape->step);
     ha_waypoints_release(&all);
-    ha_variant_release(&written);
-    if (rc != -(int)SIM_ERR_MEMORY) { /* the row is an answer without steps, too */
-        rc = shape->has_steps && a->cells.store != NULL && runner.study.max_time_s <= 0
-                 ? keep_steps(a->cells.store, shape, err)
-                 : 0;
+    return all.rc;
+}
+
+int ha_shape_try_steps(struct ha_audit *a, struct ha_shape *shape,
+                       struct ha_runner runner, struct sim_err *err)
+{
+    struct ha_cell_store *store = a->cells.store;
+    const size_t size = sizeof(*shape->step);
+
+    shape->step = sim_arena_calloc(&a->arena, MOST_STEPS, size);
+
+    struct ha_record record = {HA_RECORD_STEPS, shape->step, MOST_STEPS * size};
+
+    if (store != NULL &&
+        ha_cell_store_find_record(store, shape->cell.store_key, &record)) {
+        shape->has_steps = true;
+        shape->n_steps = (uint32_t)(record.size / size);
+        return 0;
     }
-    return rc;
+    const int rc = try_each(a, shape, runner, err);
+
+    record.size = shape->n_steps * size;
+    return rc == 0 && shape->has_steps && store != NULL && runner.study.max_time_s <= 0
+               ? ha_cell_store_keep_record(store, shape->cell.store_key, record, err)
+               : rc;
 }
 
 /* ---- rows ---- */
 
 static bool gains(const struct ha_audit_step *step)
 {
-    return (step->state == HA_STEP_ADVISED || step->state == HA_STEP_LEFT) &&
-           step->saved_s.is_known && step->saved_s.low > 0;
+    const struct ha_step_facts *is = &step->is;
+
+    return (is->state == HA_STEP_ADVISED || is->state == HA_STEP_LEFT) &&
+           is->saved_s.is_known && (is->saved_s.low > 0 || step->is_borrowed);
 }
 
 const struct ha_audit_step *ha_row_best_step(const struct ha_audit_row *row)
@@ -201,96 +169,136 @@ const struct ha_audit_step *ha_row_best_step(const struct ha_audit_row *row)
     const struct ha_audit_step *best = NULL;
 
     for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
-        if (gains(s) && (best == NULL || s->saved_s.value > best->saved_s.value)) {
+        if (gains(s) &&
+            (best == NULL || s->is.saved_s.value > best->is.saved_s.value)) {
             best = s;
         }
     }
     return best;
 }
 
-static void name_steps(struct ha_audit *a, struct ha_audit_row *row)
+/* Replaces the offer of this rule and workload, or adds the step. The list is new, so
+ * that changes can point into the old one. It is in the order of states and gains. */
+static void put_step(struct ha_audit *a, struct ha_audit_row *row,
+                     struct ha_audit_step step)
 {
-    if (row->shape != NULL && row->shape->has_steps) {
-        row->n_steps = row->shape->n_steps;
-        row->step = sim_arena_calloc(&a->arena, row->n_steps + 1, sizeof(*row->step));
-        memcpy(row->step, row->shape->step, row->n_steps * sizeof(*row->step));
-    }
-    for (struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
-        const int n = (int)strcspn(s->title, "@");
+    struct ha_audit_step *list =
+        sim_arena_calloc(&a->arena, row->n_steps + 2, sizeof(*list));
+    uint32_t n = 0;
 
-        if (s->title[n] != '\0') {
-            s->title =
-                sim_arena_printf(&a->arena, "%.*s%s%s", n, s->title,
-                                 row->workload[s->workload].name, s->title + n + 1);
+    for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
+        if (s->is.workload != step.is.workload || strcmp(s->rule, step.rule) != 0) {
+            list[n++] = *s;
+        } else {
+            step.migration = s->migration;
         }
     }
+    row->n_steps = n + 1;
+    for (;
+         n > 0 && (list[n - 1].is.state > step.is.state ||
+                   (list[n - 1].is.state == step.is.state &&
+                    fabs(list[n - 1].is.saved_s.value) < fabs(step.is.saved_s.value)));
+         n--) {
+        list[n] = list[n - 1];
+    }
+    list[n] = step;
+    row->step = list;
 }
 
 /* ---- changes ---- */
 
-/* Until the untried services are added, least_s[] has the least gain of each change. */
-static void add_tried(struct ha_audit *a, const struct ha_audit_row *row,
-                      struct ha_intern *ids, struct ha_index *by_workload,
-                      double *least_s)
+/* A database with one pod needs more than a setting. */
+static bool is_by_hand(const struct ha_audit_step *s)
+{
+    return s->is.state == HA_STEP_BY_HAND &&
+           (strcmp(s->rule, ha_lint_rules[HA_LINT_single_replica].id) == 0 ||
+            strcmp(s->rule, ha_lint_rules[HA_LINT_single_member].id) == 0);
+}
+
+/* Returns NULL for a workload that belongs to another row. */
+static struct ha_audit_change *change_for(struct ha_audit *a,
+                                          const struct ha_audit_row *row,
+                                          const struct ha_audit_step *s,
+                                          struct ha_index *index)
+{
+    const char *workload = row->workload[s->is.workload].name;
+    struct ha_hits hits = ha_index_find(index, "", "%s %s", s->rule, workload);
+
+    if ((row->own >> s->is.workload & 1) == 0 || ha_hits_next(&hits)) {
+        return hits.n > 0 ? &a->change[hits.at] : NULL;
+    }
+    ha_index_add(index, a->n_changes, "", "%s %s", s->rule, workload);
+    ha_index_add(index, a->n_changes, "", "%s", workload);
+    a->change[a->n_changes] = (struct ha_audit_change){
+        .row = row,
+        .step = s,
+        .tier = row->tier,
+        .own_s = is_by_hand(s) && !s->is.saved_s.is_known ? ha_row_own_s(row)
+                 : gains(s) || is_by_hand(s)              ? s->is.saved_s.value
+                                                          : 0,
+        .n_tried = gains(s)};
+    return &a->change[a->n_changes++];
+}
+
+/* A rule that spreads the pods also replaces them. Without one, a new pod is enough. */
+static const struct ha_audit_step *spreading_step(struct ha_audit *a,
+                                                  const struct ha_audit_row *row)
+{
+    const uint32_t w = row->today.workload;
+    const char *rule = ha_lint_rules[row->today.nodes.n > 0 ? HA_LINT_shared_node
+                                                            : HA_LINT_shared_zone]
+                           .id;
+    struct ha_audit_step *own = sim_arena_alloc(&a->arena, sizeof(*own));
+
+    for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
+        if (s->is.workload == w && strcmp(s->rule, rule) == 0 &&
+            (s->is.state <= HA_STEP_PRACTICE || s->is.state == HA_STEP_UNTRIED)) {
+            return s;
+        }
+    }
+    *own = (struct ha_audit_step){
+        .rule = "today",
+        .is = {.workload = w, .state = HA_STEP_BY_HAND, .has_price = true}};
+    own->title = own->name = own->near_name = ha_step_name(
+        &a->arena, "spread @ again by evicting one pod", row->workload[w].name);
+    return own;
+}
+
+static void add_changes(struct ha_audit *a, const struct ha_audit_row *row,
+                        struct ha_index *index)
 {
     for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
-        const char *workload = row->workload[s->workload].name;
-
-        if (!gains(s)) {
-            continue;
+        if (gains(s) || is_by_hand(s)) {
+            (void)change_for(a, row, s, index);
         }
-        const uint32_t i = ha_intern_text(
-            ids, sim_arena_printf(&a->arena, "%s %s", s->rule, workload));
-        struct ha_audit_change *change = &a->change[i];
+    }
+    if (row->today.is_crowded &&
+        ha_row_is_skewed(row, a->cluster.design.host.n_zones)) {
+        struct ha_audit_change *c = change_for(a, row, spreading_step(a, row), index);
 
-        if (i == a->n_changes) {
-            *change = (struct ha_audit_change){.row = row, .step = s};
-            least_s[a->n_changes++] = s->saved_s.value;
-            ha_index_add(by_workload, i, "", "%s", workload);
+        if (c != NULL) {
+            c->today = row->today.why;
         }
-        change->saved_s += s->saved_s.value;
-        change->n_services++;
-        change->n_tried++;
-        least_s[i] = fmin(least_s[i], s->saved_s.value);
     }
 }
 
-/* A database with one pod needs more than a setting, so its step cannot be tried. It
- * gains at most the downtime that the design can change. */
-static void add_by_hand(struct ha_audit *a, const struct ha_audit_row *row,
-                        struct ha_intern *ids, struct ha_index *by_workload,
-                        double *least_s)
+static void credit(struct ha_audit *a, struct ha_audit_row *row, uint32_t w,
+                   struct ha_audit_change *c)
 {
-    for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
-        const char *workload = row->workload[s->workload].name;
+    const double saved_s =
+        row == c->row ? c->own_s : fmin(c->own_s, row->shape->cell.changeable_s.value);
+    struct ha_audit_step step = *c->step;
 
-        if (s->state == HA_STEP_BY_HAND && row->n_needs == 0 &&
-            (strcmp(s->rule, ha_lint_rules[HA_LINT_single_replica].id) == 0 ||
-             strcmp(s->rule, ha_lint_rules[HA_LINT_single_member].id) == 0) &&
-            ha_intern_text(ids, sim_arena_printf(&a->arena, "%s %s", s->rule,
-                                                 workload)) == a->n_changes) {
-            ha_index_add(by_workload, a->n_changes, "", "%s", workload);
-            a->change[a->n_changes] = (struct ha_audit_change){.row = row, .step = s};
-            least_s[a->n_changes++] = row->shape->cell.changeable_s.value;
-        }
-    }
-}
-
-static void add_untried(struct ha_audit *a, const struct ha_audit_row *row,
-                        const struct ha_index *by_workload, const double *least_s)
-{
-    for (uint32_t w = 0; w < row->n_workloads; w++) {
-        struct ha_hits hits =
-            ha_index_find(by_workload, "", "%s", row->workload[w].name);
-
-        while (row->workload[w].is_needed && ha_hits_next(&hits)) {
-            if (row->shape->has_steps && a->change[hits.at].n_tried > 0) {
-                continue;
-            }
-            a->change[hits.at].saved_s +=
-                fmin(least_s[hits.at], row->shape->cell.changeable_s.value);
-            a->change[hits.at].n_services++;
-        }
+    c->saved_s += saved_s;
+    c->n_services++;
+    c->tier = row->tier < c->tier ? row->tier : c->tier;
+    if (row != c->row && c->n_tried > 0) {
+        step.is.workload = w;
+        step.is.saved_s = (struct sim_estimate){saved_s, 0, step.is.saved_s.high, true};
+        step.near_name =
+            strcmp(row->space, c->row->space) == 0 ? step.near_name : step.name;
+        step.is_borrowed = true;
+        put_step(a, row, step);
     }
 }
 
@@ -305,29 +313,60 @@ static int largest_first(const void *first, const void *second)
     return strcmp(a->step->title, b->step->title);
 }
 
+/* What users would feel comes first. Within a tier: the pods of today, then measured
+ * gains, then upper limits. */
+static uint32_t group_of(const struct ha_audit_change *c)
+{
+    const uint32_t tier = c->tier == HA_TIER_NEEDED ? HA_TIER_USERS : c->tier;
+
+    return N_GROUPS * tier + (c->today != NULL ? 0 : c->n_tried > 0 ? 1 : 2);
+}
+
+static void rank_changes(struct ha_audit *a)
+{
+    uint32_t n = 0;
+
+    a->fix = sim_arena_calloc(&a->arena, a->n_changes + 1, sizeof(void *));
+    for (uint32_t group = 0; group < N_GROUPS * HA_TIER_UNJUDGED; group++) {
+        a->n_leading_fixes = group == N_GROUPS * HA_TIER_OTHER ? n : a->n_leading_fixes;
+        for (struct ha_audit_change *c = a->change; c < a->change + a->n_changes; c++) {
+            if (group_of(c) == group) {
+                a->fix[n] = c;
+                c->rank = ++n;
+            }
+        }
+    }
+}
+
 void ha_audit_list_changes(struct ha_audit *a)
 {
     struct ha_index by_workload;
-    struct ha_intern ids;
+    uint32_t n = 0; /* rows with figures */
     size_t most = 1;
 
-    for (uint32_t i = 0; i < a->n_rows; i++) {
-        name_steps(a, a->row[i]);
-        most += a->row[i]->n_steps;
-    }
-    double *least_s = sim_arena_calloc(&a->arena, most, sizeof(*least_s));
+    for (; n < a->n_rows && ha_row_has_figures(a->row[n]); n++) {
+        const struct ha_shape *shape = a->row[n]->shape;
 
+        for (uint32_t i = 0; shape->has_steps && i < shape->n_steps; i++) {
+            put_step(a, a->row[n], step_of(a, a->row[n], &shape->step[i]));
+        }
+        most += a->row[n]->n_steps + 1;
+    }
     a->change = sim_arena_calloc(&a->arena, most, sizeof(*a->change));
-    ha_intern_init(&ids, &a->arena);
     ha_index_init(&by_workload, &a->arena);
-    for (uint32_t i = 0; i < a->n_rows; i++) {
-        add_tried(a, a->row[i], &ids, &by_workload, least_s);
+    for (uint32_t i = 0; i < n; i++) {
+        add_changes(a, a->ranked[i], &by_workload);
     }
-    for (uint32_t i = 0; i < a->n_rows && ha_row_has_figures(a->row[i]); i++) {
-        add_by_hand(a, a->row[i], &ids, &by_workload, least_s);
-    }
-    for (uint32_t i = 0; i < a->n_rows && ha_row_has_figures(a->row[i]); i++) {
-        add_untried(a, a->row[i], &by_workload, least_s);
+    for (uint32_t i = 0; i < n; i++) {
+        for (uint32_t w = 0; w < a->row[i]->n_workloads; w++) {
+            const struct ha_audit_workload *own = &a->row[i]->workload[w];
+            struct ha_hits hits = ha_index_find(&by_workload, "", "%s", own->name);
+
+            while (own->is_needed && ha_hits_next(&hits)) {
+                credit(a, a->row[i], w, &a->change[hits.at]);
+            }
+        }
     }
     qsort(a->change, a->n_changes, sizeof(*a->change), largest_first);
+    rank_changes(a);
 }

@@ -4,24 +4,27 @@
  *
  *   screen    each shape roughly, and further only to decide its SLO
  *   losses    each shape, as drills
- *   sharpen   the worst shapes, and those that could be among them
- *   steps     the worst shapes, and those that cost their dependents most
+ *   sharpen   the leading shapes, and those that could be among them
+ *   steps     the leading shapes, and those that cost their dependents most
  */
 #include <math.h>
-#include <stdlib.h>
-#include <string.h>
 
 #include "models/audit/audit.h"
 #include "models/drills/survival.h"
 #include "sim/clock.h"
 
-#define N_SHARED   3 /* shapes whose steps are tried for the sake of their dependents */
-#define KEY_LOSSES 1 /* added to the key of a shape */
+/* At least these shapes have their steps tried for the sake of their dependents. */
+#define N_SHARED 3
 
-/* A store keeps cells. So the two shares take the places of two estimates. */
+/* A record of the store: shares of the placements in which a loss stops a service. */
+struct ha_stop_shares {
+    struct sim_estimate zone, node;
+};
+
 static int play_losses(const struct ha_target *target, const struct sim_study *study,
-                       struct ha_cell *cell, struct sim_err *err)
+                       void *record, struct sim_err *err)
 {
+    struct ha_stop_shares *shares = record;
     struct ha_survival_request request = ha_survival_default(HA_LOSE_ZONES);
     struct ha_survival found;
 
@@ -33,39 +36,42 @@ static int play_losses(const struct ha_target *target, const struct sim_study *s
     if (rc != 0) {
         return rc;
     }
-    cell->unavailability = ha_stops_share(&found.any_zone.service[0]);
-    cell->outages_per_year = cell->unavailability;
+    shares->zone = shares->node = ha_stops_share(&found.any_zone.service[0]);
     ha_survival_release(&found);
     /* A zone is lost with all its nodes. */
-    if (cell->unavailability.value > 0) {
+    if (shares->zone.value > 0) {
         request.losses = HA_LOSE_NODE;
         rc = ha_survival_study(target, &request, &found, err);
         if (rc == 0) {
-            cell->outages_per_year = ha_stops_share(&found.loss[0].service[0]);
+            shares->node = ha_stops_share(&found.loss[0].service[0]);
             ha_survival_release(&found);
         }
     }
-    cell->state = sim_study_is_interrupted(study) ? HA_CELL_OPEN : HA_CELL_DONE;
     return rc;
 }
 
 enum pass { SCREEN, LOSSES, SHARPEN };
 
-static bool is_in_pass(const struct ha_shape *shape, enum pass pass)
+static bool is_in_pass(const struct ha_shape *shape, enum pass pass, double precision)
 {
-    if (pass == SCREEN) {
-        return shape->cell.state == HA_CELL_OPEN;
+    const struct ha_cell *cell = &shape->cell;
+
+    if (pass == SCREEN || cell->state < HA_CELL_DONE) {
+        return pass == SCREEN && cell->state == HA_CELL_OPEN;
     }
-    return shape->cell.state >= HA_CELL_DONE &&
-           (pass == LOSSES ? !shape->zone_frac.is_known : shape->is_top);
+    if (pass == LOSSES) {
+        return !shape->zone_frac.is_known;
+    }
+    return shape->is_top && (cell->is_flagged || sim_estimate_relative_half_width(
+                                                     cell->unavailability) > precision);
 }
 
 static void take_cell(struct ha_shape *shape, const struct ha_cell *cell,
-                      enum pass pass)
+                      const struct ha_stop_shares *shares)
 {
-    if (pass == LOSSES && cell->state == HA_CELL_DONE) {
-        shape->zone_frac = cell->unavailability;
-        shape->node_frac = cell->outages_per_year;
+    if (shares != NULL && cell->state == HA_CELL_DONE) {
+        shape->zone_frac = shares->zone;
+        shape->node_frac = shares->node;
     } else if (cell->state != HA_CELL_OPEN) {
         shape->cell = *cell;
     }
@@ -82,11 +88,13 @@ static int run_group(struct ha_audit *a, struct ha_runner runner, enum pass pass
     const uint32_t most = a->n_shapes - first;
     struct ha_shape **shape = sim_arena_calloc(&scratch, most, sizeof(void *));
     uint64_t *key = sim_arena_calloc(&scratch, most, sizeof(*key));
+    struct ha_stop_shares *shares = sim_arena_calloc(&scratch, most, sizeof(*shares));
     struct ha_cells cells = {
         .variant = sim_arena_calloc(&scratch, most, sizeof(struct ha_variant)),
         .store = a->cells.store,
         .shape = key,
         .fill = pass == LOSSES ? play_losses : NULL,
+        .records = {HA_RECORD_LOSSES, shares, sizeof(*shares)},
         .noun = pass == LOSSES ? "drills" : "shapes"};
 
     runner.slo = a->shape[first]->slo;
@@ -97,7 +105,7 @@ static int run_group(struct ha_audit *a, struct ha_runner runner, enum pass pass
             slo->target == runner.slo.target && slo->window_s == runner.slo.window_s) {
             is_done[i] = true;
             shape[cells.n] = a->shape[i];
-            key[cells.n] = a->shape[i]->key + (pass == LOSSES ? KEY_LOSSES : 0);
+            key[cells.n] = a->shape[i]->key;
             cells.variant[cells.n++] = a->shape[i]->variant;
         }
     }
@@ -106,7 +114,7 @@ static int run_group(struct ha_audit *a, struct ha_runner runner, enum pass pass
     const int rc = ha_runner_run_cells(&runner, &cells, err);
 
     for (uint32_t i = 0; i < cells.n; i++) {
-        take_cell(shape[i], &cells.cell[i], pass);
+        take_cell(shape[i], &cells.cell[i], pass == LOSSES ? &shares[i] : NULL);
     }
     sim_arena_clear(&scratch);
     return rc;
@@ -134,8 +142,8 @@ static int run_pass(struct ha_audit *a, struct ha_runner runner, enum pass pass,
 
     runner.policy = HA_POLICY_DECIDE;
     for (uint32_t i = 0; i < a->n_shapes; i++) {
-        is_done[i] =
-            !is_in_pass(a->shape[i], pass) || !ha_shard_has(shard, i, a->n_shapes);
+        is_done[i] = !is_in_pass(a->shape[i], pass, runner.study.precision) ||
+                     !ha_shard_has(shard, i, a->n_shapes);
     }
     for (uint32_t i = 0; rc == 0 && i < a->n_shapes; i++) {
         struct ha_runner own = runner;
@@ -202,42 +210,35 @@ int ha_audit_screen(struct ha_audit *a, struct ha_runner runner, struct sim_err 
     return rc;
 }
 
-/* ---- the worst ---- */
-
-static int worst_first(const void *first, const void *second)
-{
-    const struct ha_audit_row *a = *(const struct ha_audit_row *const *)first;
-    const struct ha_audit_row *b = *(const struct ha_audit_row *const *)second;
-    const double x = ha_row_has_figures(a) ? ha_row_downtime_s(a).value : -1;
-    const double y = ha_row_has_figures(b) ? ha_row_downtime_s(b).value : -1;
-
-    if (x != y) {
-        return x > y ? -1 : 1;
-    }
-    if (a->n_dependents != b->n_dependents) {
-        return a->n_dependents > b->n_dependents ? -1 : 1;
-    }
-    const int order = strcmp(a->title, b->title);
-
-    return order != 0 ? order
-                      : (a->surveyed > b->surveyed) - (a->surveyed < b->surveyed);
-}
+/* ---- the leading rows ---- */
 
 /* Marks the shapes of the first rows, and as many more that could take their place. */
 static void mark_top(struct ha_audit *a)
 {
     const uint32_t n_top = a->wishes.n_top;
-    double least_s = 0;
+    const struct ha_audit_row *last = NULL;
     uint32_t n_more = 0;
 
-    for (uint32_t i = 0; i < a->n_rows && ha_row_has_figures(a->row[i]); i++) {
-        const struct sim_estimate down = ha_row_downtime_s(a->row[i]);
-        struct ha_shape *shape = a->row[i]->shape;
+    for (uint32_t i = 0; i < a->n_leading; i++) {
+        const struct ha_audit_row *row = a->ranked[i];
 
-        least_s = i < n_top ? down.value : least_s;
-        shape->is_top =
-            shape->is_top || i < n_top || (down.high > least_s && n_more++ < n_top);
+        last = i < n_top ? row : last;
+        row->shape->is_top =
+            row->shape->is_top || i < n_top ||
+            (last != NULL && row->tier == last->tier &&
+             ha_row_downtime_s(row).high > ha_row_downtime_s(last).value &&
+             n_more++ < n_top);
     }
+}
+
+static bool has_own_offer(const struct ha_audit_row *row)
+{
+    for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
+        if ((row->own >> s->is.workload & 1) != 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* The row whose downtime counts most often, of those whose steps were not tried. */
@@ -246,11 +247,13 @@ static struct ha_audit_row *most_shared(const struct ha_audit *a)
     struct ha_audit_row *best = NULL;
     double most_s = 0;
 
-    for (uint32_t i = 0; i < a->n_rows && ha_row_has_figures(a->row[i]); i++) {
-        struct ha_audit_row *row = a->row[i];
-        const double sum_s = row->n_dependents * row->shape->cell.changeable_s.value;
+    for (uint32_t i = 0; i < a->n_leading; i++) {
+        struct ha_audit_row *row = a->ranked[i];
+        const double sum_s = row->n_dependents * ha_row_own_s(row);
 
-        if (!row->shape->has_steps && row->n_steps > 0 && sum_s > most_s) {
+        if (!row->shape->has_steps && has_own_offer(row) && sum_s > 0 &&
+            (best == NULL || (sum_s > most_s &&
+                              (row->tier < HA_TIER_USED || row->tier == best->tier)))) {
             best = row;
             most_s = sum_s;
         }
@@ -261,22 +264,21 @@ static struct ha_audit_row *most_shared(const struct ha_audit *a)
 static int try_row(struct ha_audit *a, const struct ha_audit_row *row,
                    struct ha_runner runner, struct sim_err *err)
 {
-    return ha_row_has_figures(row) && !row->shape->has_steps && has_time(a, &runner)
+    return row != NULL && !row->shape->has_steps && has_time(a, &runner)
                ? ha_shape_try_steps(a, row->shape, runner, err)
                : 0;
 }
 
 static int try_steps(struct ha_audit *a, struct ha_runner runner, struct sim_err *err)
 {
+    const uint32_t n_top = a->wishes.n_top;
     int rc = 0;
 
-    for (uint32_t i = 0; rc == 0 && i < a->wishes.n_top && i < a->n_rows; i++) {
-        rc = try_row(a, a->row[i], runner, err);
+    for (uint32_t i = 0; rc == 0 && i < n_top && i < a->n_leading; i++) {
+        rc = try_row(a, a->ranked[i], runner, err);
     }
-    for (uint32_t i = 0; rc == 0 && a->wishes.n_top > 0 && i < N_SHARED; i++) {
-        const struct ha_audit_row *row = most_shared(a);
-
-        rc = row != NULL ? try_row(a, row, runner, err) : 0;
+    for (uint32_t i = 0; rc == 0 && n_top > 0 && (i < N_SHARED || i < n_top / 2); i++) {
+        rc = try_row(a, most_shared(a), runner, err);
     }
     return rc;
 }
@@ -285,14 +287,19 @@ int ha_audit_finish(struct ha_audit *a, struct ha_runner runner, struct sim_err 
 {
     int rc = 0;
 
-    qsort(a->row, a->n_rows, sizeof(void *), worst_first);
+    ha_audit_rank(a);
     if (runner.study.years <= 0 && runner.study.precision < a->wishes.rough_frac &&
         a->wishes.n_top > 0) {
         mark_top(a);
         rc = run_pass(a, runner, SHARPEN, (struct ha_shard){0, 0}, err);
-        qsort(a->row, a->n_rows, sizeof(void *), worst_first);
+        ha_audit_rank(a);
     }
     rc = rc == 0 && a->wishes.tries_steps ? try_steps(a, runner, err) : rc;
     ha_audit_list_changes(a);
+    a->is_incomplete = sim_study_is_interrupted(&runner.study);
+    for (uint32_t i = 0; i < a->n_rows; i++) {
+        a->is_incomplete |=
+            a->row[i]->refusal == NULL && !ha_row_has_figures(a->row[i]);
+    }
     return rc;
 }

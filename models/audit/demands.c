@@ -31,6 +31,16 @@ static struct ha_slo read_slo(struct ha_reader *in, const struct ha_yaml *node,
     return slo;
 }
 
+static bool is_called(const struct ha_audit_row *row, const char *name)
+{
+    bool is = strcmp(name, row->name) == 0;
+
+    for (uint32_t i = 0; i < row->aliases.n; i++) {
+        is = is || strcmp(name, row->aliases.word[i]) == 0;
+    }
+    return is;
+}
+
 static void read_entry(struct ha_audit *a, struct ha_reader *in,
                        const struct ha_yaml *item)
 {
@@ -55,7 +65,7 @@ static void read_entry(struct ha_audit *a, struct ha_reader *in,
     for (uint32_t i = 0; i < a->n_rows; i++) {
         struct ha_audit_row *row = a->row[i];
 
-        if ((name == NULL || strcmp(name, row->name) == 0) &&
+        if ((name == NULL || is_called(row, name)) &&
             (space == NULL ||
              strcmp(space, row->space[0] != '\0' ? row->space : "default") == 0)) {
             row->demand.slo = target != NULL ? slo : row->demand.slo;
@@ -70,7 +80,10 @@ static void read_entry(struct ha_audit *a, struct ha_reader *in,
 
         (void)ha_yaml_error(&err, item, "this entry matches no service");
         sim_err_hint(&err, "correct or remove it; nines audit -v lists the services");
-        ha_audit_add_fault(a, &err)->is_gated = true;
+
+        struct ha_audit_row *row = ha_audit_add_fault(a, &err);
+
+        row->is_gated = row->is_objection = true;
     }
 }
 

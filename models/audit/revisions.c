@@ -21,6 +21,7 @@ static struct ha_revised revised(const struct ha_audit_row *row)
 
     return (struct ha_revised){.is_unplaced = row->is_unplaced && row->refusal != NULL,
                                .is_unread = row->refusal != NULL,
+                               .is_unsure = row->is_unsure && !row->is_input,
                                .is_unreachable = row->is_unreachable,
                                .own = evidence.own,
                                .cautious = evidence.cautious,
@@ -177,6 +178,10 @@ struct ha_revisions ha_revisions_find(const struct ha_audit *old, struct ha_audi
     ha_index_init(&titles, arena);
     for (uint32_t i = 0; i < old->n_rows; i++) {
         ha_index_add(&titles, i, "", "%s", old->row[i]->title);
+        for (uint32_t k = 0; k < old->row[i]->aliases.n; k++) {
+            ha_index_add(&titles, i, old->row[i]->space, " %s",
+                         old->row[i]->aliases.word[k]);
+        }
     }
     for (uint32_t i = 0; i < now->n_rows; i++) {
         struct ha_hits hits = ha_index_find(&titles, "", "%s", now->row[i]->title);
@@ -186,10 +191,21 @@ struct ha_revisions ha_revisions_find(const struct ha_audit *old, struct ha_audi
             before = is_kept[hits.at] ? NULL : old->row[hits.at];
             is_kept[hits.at] = true;
         }
-        add(&s, before, now->row[i]);
+        /* A workload with a new name behind its old Service is no new service. */
+        for (uint32_t k = 0; before == NULL && k < now->row[i]->aliases.n; k++) {
+            hits = ha_index_find(&titles, now->row[i]->space, " %s",
+                                 now->row[i]->aliases.word[k]);
+            if (ha_hits_next(&hits)) {
+                before = old->row[hits.at];
+                is_kept[hits.at] = true;
+            }
+        }
+        if (!now->row[i]->is_objection) {
+            add(&s, before, now->row[i]);
+        }
     }
     for (uint32_t i = 0; i < old->n_rows; i++) {
-        if (!is_kept[i]) {
+        if (!is_kept[i] && !old->row[i]->is_objection) {
             add(&s, old->row[i], NULL);
         }
     }

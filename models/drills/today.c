@@ -150,9 +150,10 @@ static bool stops(const struct seats *s, struct loss loss)
     return !ha_gates_count(s->gates, s->design, s->lint->judged, &census).is_up;
 }
 
-static const char *words_of(const struct seats *s, const char *title, const char *where,
-                            const uint32_t count[3])
+static const char *words_of(const struct seats *s, const struct ha_workload *w,
+                            const char *where, const uint32_t count[3])
 {
+    const char *title = ha_yaml_text(ha_yaml_at(w->object, "metadata.name"), w->title);
     const uint32_t n = count[0];
     const uint32_t n_hit = count[2];
 
@@ -190,7 +191,7 @@ static void explain(const struct seats *s, struct loss loss, const char *where,
 
         loss.workloads = 1U << w;
         if ((out->why == NULL || is_crowded) && stops(s, loss)) {
-            out->why = words_of(s, s->design->workload[w]->title, where, count);
+            out->why = words_of(s, s->design->workload[w], where, count);
             out->workload = w;
             out->is_crowded = is_crowded;
         }

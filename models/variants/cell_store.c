@@ -14,6 +14,9 @@
  * The column `state` holds a checksum of the key and the answer, and in its lowest bit
  * whether the cell is hopeless. Only the build that wrote a row reads that column, so
  * older releases can share the file. A row that fails its checksum counts as missing.
+ *
+ * A second table, `record`, holds what is no cell, as bytes. It is made with its first
+ * row, and older releases ignore it, so it needs no new FORMAT.
  */
 #include "models/variants/cell_store.h"
 
@@ -355,7 +358,7 @@ int ha_cell_store_keep(struct ha_cell_store *store, uint64_t key,
     return write_row(store, err);
 }
 
-/* ---- merging ---- */
+/* ---- records ---- */
 
 static int execute(const struct ha_cell_store *store, const char *sql,
                    struct sim_err *err)
@@ -363,6 +366,111 @@ static int execute(const struct ha_cell_store *store, const char *sql,
     return sqlite3_exec(store->file.db, sql, NULL, NULL, NULL) == SQLITE_OK
                ? 0
                : ha_store_file_fail(&store->file, err);
+}
+
+static int64_t record_sum(int64_t key, int kind, const void *bytes, size_t size)
+{
+    const uint64_t parts[] = {(uint64_t)key, (uint64_t)kind,
+                              ha_fingerprint_bytes(bytes, size)};
+
+    return (int64_t)ha_fingerprint_bytes(parts, sizeof(parts));
+}
+
+/* Selects key, kind, bytes and checksum. NULL if the file has no such table. */
+static sqlite3_stmt *select_records(sqlite3 *db, int64_t program, const char *more)
+{
+    char *sql = sqlite3_mprintf(
+        "SELECT key, kind, bytes, checksum FROM record WHERE program = %lld %s",
+        (long long)program, more);
+    sqlite3_stmt *row = NULL;
+
+    sqlite3_prepare_v2(db, sql, -1, &row, NULL);
+    sqlite3_free(sql);
+    return row;
+}
+
+static bool is_whole_record(sqlite3_stmt *row)
+{
+    const void *bytes = sqlite3_column_blob(row, 2);
+
+    return sqlite3_column_int64(row, 3) ==
+           record_sum(sqlite3_column_int64(row, 0), sqlite3_column_int(row, 1), bytes,
+                      (size_t)sqlite3_column_bytes(row, 2));
+}
+
+bool ha_cell_store_find_record(struct ha_cell_store *store, uint64_t key,
+                               struct ha_record *record)
+{
+    sqlite3_stmt *row =
+        select_records(store->file.db, store->program, "AND key = ? AND kind = ?");
+
+    sqlite3_bind_int64(row, 1, row_key(store, key));
+    sqlite3_bind_int(row, 2, (int)record->kind);
+
+    const bool has_row = row != NULL && sqlite3_step(row) == SQLITE_ROW;
+    const bool is_found = has_row && is_whole_record(row) &&
+                          (size_t)sqlite3_column_bytes(row, 2) <= record->size;
+
+    record->size = is_found ? (size_t)sqlite3_column_bytes(row, 2) : record->size;
+    if (is_found && record->size > 0) {
+        memcpy(record->bytes, sqlite3_column_blob(row, 2), record->size);
+    }
+    store->is_damaged = store->is_damaged || (has_row && !is_found);
+    sqlite3_finalize(row);
+    return is_found;
+}
+
+static int write_record(struct ha_cell_store *store, int64_t key, int kind,
+                        const void *bytes, size_t size, struct sim_err *err)
+{
+    sqlite3_stmt *row = NULL;
+    int rc = execute(store,
+                     "CREATE TABLE IF NOT EXISTS record (key INTEGER, kind INTEGER, "
+                     "program INTEGER, bytes BLOB, checksum INTEGER, "
+                     "PRIMARY KEY (key, kind))",
+                     err);
+
+    sqlite3_prepare_v2(store->file.db, "REPLACE INTO record VALUES (?, ?, ?, ?, ?)", -1,
+                       &row, NULL);
+    sqlite3_bind_int64(row, 1, key);
+    sqlite3_bind_int(row, 2, kind);
+    sqlite3_bind_int64(row, 3, store->program);
+    sqlite3_bind_blob(row, 4, bytes, (int)size, SQLITE_STATIC);
+    sqlite3_bind_int64(row, 5, record_sum(key, kind, bytes, size));
+    if (rc == 0 && sqlite3_step(row) != SQLITE_DONE) {
+        rc = ha_store_file_fail(&store->file, err);
+    }
+    sqlite3_finalize(row);
+    return rc;
+}
+
+int ha_cell_store_keep_record(struct ha_cell_store *store, uint64_t key,
+                              struct ha_record record, struct sim_err *err)
+{
+    return write_record(store, row_key(store, key), (int)record.kind, record.bytes,
+                        record.size, err);
+}
+
+/* ---- merging ---- */
+
+static int copy_records(struct ha_cell_store *store, const struct ha_store_file *from,
+                        struct ha_store_source *source, struct sim_err *err)
+{
+    sqlite3_stmt *row = select_records(from->db, store->program, "");
+    int rc = 0;
+
+    while (rc == 0 && row != NULL && sqlite3_step(row) == SQLITE_ROW) {
+        const bool is_whole = is_whole_record(row);
+
+        source->is_damaged = source->is_damaged || !is_whole;
+        rc = is_whole
+                 ? write_record(store, sqlite3_column_int64(row, 0),
+                                sqlite3_column_int(row, 1), sqlite3_column_blob(row, 2),
+                                (size_t)sqlite3_column_bytes(row, 2), err)
+                 : 0;
+    }
+    sqlite3_finalize(row);
+    return rc;
 }
 
 /* The array doubles whenever its length is a power of two. */
@@ -414,6 +522,7 @@ static int take_rows(struct ha_cell_store *store, const struct ha_store_file *fr
     int rc = execute(store, "BEGIN IMMEDIATE", err);
 
     rc = rc == 0 ? copy_rows(store, from, source, err) : rc;
+    rc = rc == 0 ? copy_records(store, from, source, err) : rc;
     rc = rc == 0 ? execute(store, "COMMIT", err) : rc;
     if (rc != 0) {
         (void)execute(store, "ROLLBACK", NULL);

@@ -42,6 +42,26 @@ int64_t ha_cell_store_others(const struct ha_cell_store *store);
 int ha_cell_store_keep(struct ha_cell_store *store, uint64_t key,
                        const struct ha_cell *cell, struct sim_err *err);
 
+/* What a store keeps beside cells. Each kind is a struct without pointers. */
+enum ha_record_kind {
+    HA_RECORD_LOSSES = 1, /* of an audit: struct ha_stop_shares */
+    HA_RECORD_STEPS       /* of an audit: an array of struct ha_tried_step */
+};
+
+struct ha_record {
+    enum ha_record_kind kind;
+    void *bytes;
+    size_t size;
+};
+
+/* Finds a record of at most record->size bytes, and sets its bytes and size. */
+bool ha_cell_store_find_record(struct ha_cell_store *store, uint64_t key,
+                               struct ha_record *record);
+
+/* Keeps a record. Errors: SIM_ERR_IO. */
+int ha_cell_store_keep_record(struct ha_cell_store *store, uint64_t key,
+                              struct ha_record record, struct sim_err *err);
+
 /* Takes all answers of this build from source->path, or after an error none. That file
  * is never changed. Errors: SIM_ERR_USAGE for a file that is missing, damaged or no
  * store of this format; SIM_ERR_IO. */

@@ -260,6 +260,29 @@ static uint64_t store_key_of(uint64_t key, const struct ha_design *design)
     return ha_fingerprint_bytes(part, sizeof(part));
 }
 
+static struct ha_record record_of(const struct work *w)
+{
+    const struct ha_cells *cells = w->crew->cells;
+    struct ha_record record = cells->records;
+
+    record.bytes = (char *)record.bytes + (size_t)(w->cell - cells->cell) * record.size;
+    return record;
+}
+
+static bool recall(const struct work *w, uint64_t key)
+{
+    struct ha_cell_store *store = w->crew->cells->store;
+
+    if (store == NULL || w->crew->cells->fill == NULL) {
+        return store != NULL && ha_cell_store_find(store, key, w->cell);
+    }
+    struct ha_record record = record_of(w);
+    const bool is_found = ha_cell_store_find_record(store, key, &record);
+
+    w->cell->state = is_found ? HA_CELL_DONE : HA_CELL_OPEN;
+    return is_found;
+}
+
 static int simulate(struct work *w, struct sim_study *study)
 {
     const struct ha_runner *r = w->crew->runner;
@@ -269,7 +292,11 @@ static int simulate(struct work *w, struct sim_study *study)
     study->max_time_s = 0; /* else answers would depend on the machine */
 
     if (w->crew->cells->fill != NULL) {
-        return w->crew->cells->fill(w->variant.target, study, w->cell, &w->err);
+        const int rc =
+            w->crew->cells->fill(w->variant.target, study, record_of(w).bytes, &w->err);
+
+        w->cell->state = sim_study_is_interrupted(study) ? HA_CELL_OPEN : HA_CELL_DONE;
+        return rc;
     }
     const int rc = ha_answer_improve(answer, w->variant.target->model, study, &r->slo,
                                      &r->policy, &w->err);
@@ -290,7 +317,6 @@ static int refusal_of(struct work *w)
 static int load(void *context)
 {
     struct work *w = context;
-    struct ha_cell_store *store = w->crew->cells->store;
 
     if (w->shape == NULL && !ha_variant_begin_load(&w->variant)) {
         return refusal_of(w);
@@ -300,8 +326,7 @@ static int load(void *context)
         w->shape != NULL ? key : store_key_of(key, &w->variant.target->design);
 
     pthread_mutex_lock(&w->crew->lock);
-    w->cell->is_recalled =
-        store != NULL && ha_cell_store_find(store, store_key, w->cell);
+    w->cell->is_recalled = recall(w, store_key);
     pthread_mutex_unlock(&w->crew->lock);
     if (!w->cell->is_recalled && !ha_variant_load(&w->variant)) {
         return refusal_of(w);
@@ -373,7 +398,10 @@ static void keep(struct work *w, uint32_t i, int rc)
         rc = rc == -(int)SIM_ERR_MEMORY ? rc : 0;
     } else if (cells->store != NULL && cell->state != HA_CELL_OPEN &&
                !cell->is_recalled) {
-        rc = ha_cell_store_keep(cells->store, cell->store_key, cell, &w->err);
+        rc = cells->fill != NULL
+                 ? ha_cell_store_keep_record(cells->store, cell->store_key,
+                                             record_of(w), &w->err)
+                 : ha_cell_store_keep(cells->store, cell->store_key, cell, &w->err);
     }
     if (rc != 0 && crew->rc == 0) {
         crew->rc = rc;

@@ -68,9 +68,11 @@ struct ha_cells {
     /* For each variant, a hash of all that decides its answer, in place of that of its
      * design. A store is then asked without loading it. May be NULL. */
     const uint64_t *shape;
-    /* Fills a cell in place of a simulation, on any thread. May be NULL. */
+    /* In place of a simulation, fills a record on any thread. `records` then has an
+     * array of n, and the size of one. A cell only says if its record is done. */
     int (*fill)(const struct ha_target *target, const struct sim_study *study,
-                struct ha_cell *cell, struct sim_err *err);
+                void *record, struct sim_err *err);
+    struct ha_record records;
     const char *noun;       /* what progress calls them; NULL: "designs" */
     bool is_looked_up;      /* filled: ha_runner_look_up_cells has run */
     struct sim_err refusal; /* filled: the error of the first refused variant */

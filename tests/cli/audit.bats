@@ -323,7 +323,7 @@ EOF
     nines audit "$BATS_TEST_TMPDIR/all.yaml" "${quick[@]}" --set Deployment/a.spec.replicas=1
     out_has "1 of 2 services stops with a zone; 1 with a node."
     nines audit "$BATS_TEST_TMPDIR/all.yaml" "${quick[@]}" --set 'host.zones={x}'
-    out_has "2 of 2 services stop with a zone"
+    out_has "All nodes are in one zone"
     nines audit "$BATS_TEST_TMPDIR/all.yaml" --set 'Deployment/a.spec.replicas=1,host.zones={x}'
     expect_code 2
     err_has "give each its own --set"

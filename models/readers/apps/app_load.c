@@ -345,9 +345,7 @@ void ha_app_fit_load(struct ha_app *app)
         return;
     }
     const bool is_of_pods =
-        (app->request->pods_are_load ||
-         (slice != NULL && slice->survey != NULL &&
-          slice->survey->n_workloads > HA_MOST_WORKLOADS)) &&
+        (app->request->pods_are_load || (slice != NULL && slice->pods_are_load)) &&
         ha_yaml_is_null(ha_yaml_get(app->design->host_values, "usage"));
     const struct amounts *own = find_own(app);
     struct alike *alike =

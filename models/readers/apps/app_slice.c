@@ -423,7 +423,8 @@ struct ha_slice *ha_survey_slice(struct ha_survey *survey, uint32_t service,
     *slice = (struct ha_slice){.docs = {s->docs->n, s->docs->item},
                                .is_application = true,
                                .survey = survey,
-                               .n_workloads = n_kept};
+                               .n_workloads = n_kept,
+                               .pods_are_load = s->request.pods_are_load};
     add_loads(s, slice);
     return slice;
 }
@@ -469,76 +470,6 @@ struct ha_surveyed_doubts ha_survey_doubts(struct ha_survey *survey, uint32_t se
     return all;
 }
 
-/* ---- the list of services ---- */
-
-/* Returns for each service of the application its index in the survey. */
-static const uint32_t *list_services(struct ha_survey *survey)
-{
-    const struct ha_app *app = &survey->slicer->app;
-    struct sim_arena *arena = app->in.arena;
-    uint32_t *index = sim_arena_calloc(arena, app->n_services + 1, sizeof(*index));
-    struct ha_intern seen;
-
-    survey->service =
-        sim_arena_calloc(arena, app->n_services + 1, sizeof(*survey->service));
-    ha_intern_init(&seen, arena);
-    for (uint32_t i = 0; i < app->n_services; i++) {
-        const struct ha_app_service *s = app->ranked[i];
-        const uint64_t key[] = {
-            s->role, ha_fingerprint_bytes(s->part, s->n_parts * sizeof(void *)),
-            s->is_corrected ? ha_fingerprint_bytes(s->need, s->n_needs * sizeof(void *))
-                            : 0};
-        const uint32_t at = (uint32_t)(s - app->service);
-
-        index[at] = ha_intern(&seen, key, sizeof(key));
-        if (index[at] == survey->n_services) {
-            survey->service[survey->n_services++] =
-                (struct ha_surveyed){.name = s->name,
-                                     .object = s->object,
-                                     .workload = s->part[0]->object,
-                                     .unread = s->part[0]->unread,
-                                     .at = at};
-        }
-    }
-    return index;
-}
-
-static void list_all(struct ha_survey *survey)
-{
-    struct ha_app *app = &survey->slicer->app;
-    const struct ha_yaml *list = app->objects.list;
-    const uint32_t *index = list_services(survey);
-
-    for (struct ha_surveyed *s = survey->service;
-         s < survey->service + survey->n_services; s++) {
-        const struct ha_app_service *own = &app->service[s->at];
-
-        s->need = sim_arena_calloc(app->in.arena, own->n_needs + 1, sizeof(*s->need));
-        for (; s->n_needs < own->n_needs; s->n_needs++) {
-            s->need[s->n_needs] = index[own->need[s->n_needs] - app->service];
-        }
-        /* The needs of the rows must not form a circle. */
-        if (own->way_in != NULL && !ha_app_reaches(app, own->way_in, own)) {
-            s->need[s->n_needs++] = index[own->way_in - app->service];
-        }
-    }
-    survey->slicer->surveyed = index;
-    survey->empty = sim_arena_calloc(app->in.arena, list->n + 1, sizeof(void *));
-    for (struct ha_hits hits = ha_index_find(&app->names, "", "empty");
-         ha_hits_next(&hits);) {
-        if (ha_app_is_exposed(app, list->item[hits.at])) {
-            survey->empty[survey->n_empty++] = list->item[hits.at];
-        }
-    }
-    survey->n_workloads = app->n_parts;
-    survey->unread = sim_arena_calloc(app->in.arena, list->n + 1, sizeof(void *));
-    for (uint32_t i = 0; i < list->n; i++) {
-        if (ha_app_is_unread(&app->objects, list->item[i])) {
-            survey->unread[survey->n_unread++] = list->item[i];
-        }
-    }
-}
-
 int ha_survey_read(struct ha_survey *survey, struct ha_design *design,
                    const struct ha_app_request *request, struct sim_err *err)
 {
@@ -557,7 +488,7 @@ int ha_survey_read(struct ha_survey *survey, struct ha_design *design,
     if (app->in.code == 0) {
         index_all(s);
         sum_loads(s);
-        list_all(survey);
+        s->surveyed = ha_survey_list(survey, app);
     }
     app->in.err = NULL;
     return app->in.code;

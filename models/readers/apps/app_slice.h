@@ -25,6 +25,7 @@ struct ha_slice {
     bool is_application;            /* even if a workload runs an API server */
     const struct ha_survey *survey; /* gives the names; or NULL */
     uint32_t n_workloads; /* that were chosen; a custom resource may bring more */
+    bool pods_are_load;   /* the usage of the nodes includes the pods of these */
     uint32_t n_loads;
     const struct ha_slice_load *load;
     /* Not NULL: the documents are the whole cluster. This is filled, and the design
@@ -32,12 +33,20 @@ struct ha_slice {
     struct ha_survey *to_fill;
 };
 
-/* A service of the cluster. Services with equal pods and needs are one. */
+enum ha_reach { HA_REACH_NONE, HA_REACH_SERVICES, HA_REACH_USERS };
+
+/* A service of the cluster. The Services of one workload are one, unless the overlay
+ * gives them other needs. That which is used most stands for them. */
 struct ha_surveyed {
     const char *name;               /* for --service: unique in the cluster */
     const struct ha_yaml *object;   /* its Service, or else its workload */
     const struct ha_yaml *workload; /* the first one that serves it */
     const struct ha_yaml *unread;   /* a custom resource that it needs; or NULL */
+    const char *title; /* the name of its workload; with several, that of its Service */
+    enum ha_reach reach;
+    uint32_t n_aliases, n_parts;
+    const char **alias; /* the names of its Services */
+    const char **part;  /* those of its workloads, as a design has them */
     uint32_t n_needs;
     uint32_t *need; /* indexes of the services that it needs directly */
     uint32_t at;    /* private */
@@ -60,6 +69,12 @@ struct ha_app_request;
  * ha_application_read, but only those that stop the listing. */
 int ha_survey_read(struct ha_survey *survey, struct ha_design *design,
                    const struct ha_app_request *request, struct sim_err *err);
+
+struct ha_app;
+
+/* The last step of ha_survey_read: fills the lists. Returns for each service of the
+ * application its index in the survey. */
+const uint32_t *ha_survey_list(struct ha_survey *survey, struct ha_app *app);
 
 /* Returns the slice of a service, in the arena of the design. Its documents begin with
  * the items of `host`. Without neighbours, it has only the workloads that it needs. */
