@@ -202,16 +202,17 @@ static bool may_be_addressed(struct walk *w, const struct ha_app_gap *gap,
 {
     const struct ha_app_part *part = s->part[0];
     const char *name = name_of(part->object);
+    const bool is_worker = ha_has_any(name, "controller|scheduler|worker");
 
     (void)w;
     if (strcmp(gap->name, ha_yaml_text_at(part->object, "spec.serviceName")) == 0) {
         return true;
     }
-    if (part->is_used) {
+    if (part->is_used ||
+        (is_worker && !gap->is_explicit && strcmp(name, gap->name) != 0)) {
         return false;
     }
-    return (gap->is_explicit && part->workload.service == NULL &&
-            !ha_has_any(name, "controller|scheduler|worker") &&
+    return (gap->is_explicit && part->workload.service == NULL && !is_worker &&
             (is_store(part) || listens(part))) ||
            ((gap->is_explicit || part->workload.service == NULL) &&
             (has_words(name, gap->name) || has_words(gap->name, name)));
