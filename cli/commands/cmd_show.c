@@ -92,8 +92,8 @@ static void warn(const struct asked *a, const struct cli_show_answer *answer)
 {
     const struct ha_design *design = answer->design;
 
-    if (design->note != NULL && !a->talk.is_quiet) {
-        fprintf(stderr, "nines: note: %s\n", design->note);
+    for (uint32_t i = 0; i < design->notes.n && !a->talk.is_quiet; i++) {
+        fprintf(stderr, "nines: note: %s\n", design->notes.note[i].text);
     }
     for (uint32_t i = 0; i < design->n_warnings; i++) {
         fprintf(stderr, "nines: warning: %s\n", design->warning[i]);

@@ -33,6 +33,18 @@ json_t *cli_json_text_or_null(const char *text)
     return text != NULL && *text != '\0' ? cli_json_text(text) : json_null();
 }
 
+json_t *cli_json_notes(struct ha_notes notes)
+{
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+
+    json_t *text = cli_json_text_or_null(ha_notes_text(&arena, notes));
+
+    sim_arena_clear(&arena);
+    return text;
+}
+
 json_t *cli_json_texts(uint32_t n, const char *const *text)
 {
     json_t *list = json_array();

@@ -9,6 +9,7 @@
 
 #include <jansson.h>
 
+#include "models/design/notes.h"
 #include "sim/result.h"
 
 /* Sets a key of an object, or appends to a list. Both take over the value. */
@@ -20,6 +21,8 @@
 json_t *cli_json_text(const char *text);
 /* As cli_json_text, but null for NULL and "". */
 json_t *cli_json_text_or_null(const char *text);
+/* The texts of notes as one string; null if there is none. */
+json_t *cli_json_notes(struct ha_notes notes);
 /* A list of n strings. */
 json_t *cli_json_texts(uint32_t n, const char *const *text);
 /* A number; null when it is not finite. */

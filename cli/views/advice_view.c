@@ -404,16 +404,12 @@ void cli_add_outlook(struct cli_document *doc, const struct ha_advice *a)
     add_pair(doc, text, NULL, cli_is_brief(doc));
 }
 
-/* The flags in a warning are left to -v. */
 static const char *add_warnings(struct cli_document *doc, const char *text,
                                 const struct ha_design *design)
 {
     for (uint32_t i = 0; i < design->n_warnings; i++) {
-        const char *warning = design->warning[i];
-        const char *flags = strstr(warning, ": --set ");
+        const char *warning = ha_brief_warning(design, i);
 
-        warning = flags != NULL ? cli_text(doc, "%.*s", (int)(flags - warning), warning)
-                                : warning;
         if (strstr(text, warning) == NULL) {
             text = cli_text(doc, "%s%swarning: %s.", text, *text != '\0' ? " " : "",
                             warning);
@@ -433,7 +429,8 @@ static void add_bullet(struct cli_document *doc, const char *text)
 void cli_add_footnote(struct cli_document *doc, const struct ha_advice *a,
                       const char *first)
 {
-    const char *note = a->row[a->today].finding.target->note;
+    const char *note =
+        ha_notes_text(&doc->arena, a->row[a->today].finding.target->notes);
     const char *warnings = "";
 
     for (uint32_t i = 0; i < a->n; i++) {

@@ -229,7 +229,7 @@ static void add_head(struct cli_document *doc, const struct cli_compare_answer *
         cli_add_name(doc, f[i].target->name, f[i].target->about);
         doc->last->is_attached = i > 0;
     }
-    cli_add_note(doc, f[0].target->note);
+    cli_add_note_list(doc, f[0].target->notes);
     for (uint32_t i = 0; i < c->n; i++) {
         cli_add_warnings(doc, &f[i].target->design);
     }
@@ -251,7 +251,7 @@ static void add_comment(struct cli_document *doc, const struct cli_compare_answe
     cli_compare_comment(doc, a);
     add_causes(doc, a, is_old_first ? "before" : "after",
                is_old_first ? "after" : "before");
-    cli_add_note(doc, a->revision->after->finding.target->note);
+    cli_add_note_list(doc, a->revision->after->finding.target->notes);
     cli_add_warnings(doc, &a->revision->after->finding.target->design);
 }
 

@@ -309,12 +309,12 @@ static void add_application(struct cli_document *doc, const struct ha_advice *ad
         doc, "Read as",
         cli_text(doc, "%s needs %s.", design->main->name,
                  ha_reading_words(&doc->arena, ha_main_program(design, design->main))));
-    for (int kind = 0; kind < CLI_N_NOTE_KINDS; kind++) {
-        const struct ha_words clauses = cli_note_clauses(doc, design->note, kind);
+    for (int kind = 0; kind < HA_N_NOTE_KINDS; kind++) {
+        const struct ha_words clauses = cli_note_clauses(doc, design->notes, kind);
 
         for (uint32_t i = 0; i < clauses.n; i++) {
             if (i == 0) {
-                add_fact(doc, cli_note_title[kind], clauses.word[i]);
+                add_fact(doc, ha_note_title(kind), clauses.word[i]);
             } else {
                 cli_line(doc, "%s", clauses.word[i]);
             }

@@ -289,7 +289,7 @@ static json_t *design(const struct ha_target *target)
     snprintf(hash, sizeof(hash), "%016llx", (unsigned long long)target->fingerprint);
     cli_json_set(object, "name", cli_json_text(target->name));
     cli_json_set(object, "about", cli_json_text(target->about));
-    cli_json_set(object, "note", cli_json_text_or_null(target->note));
+    cli_json_set(object, "note", cli_json_notes(target->notes));
     cli_json_set(object, "warnings", warnings(target));
     cli_json_set(object, "not_simulated", cli_skipped_fields_json(&target->design));
     cli_json_set(

@@ -58,8 +58,8 @@ static json_t *notes_of(const struct ha_design *design)
 {
     json_t *notes = json_array();
 
-    if (design->note != NULL) {
-        cli_json_push(notes, cli_json_text(design->note));
+    if (design->notes.n > 0) {
+        cli_json_push(notes, cli_json_notes(design->notes));
     }
     for (uint32_t i = 0; i < design->n_warnings; i++) {
         cli_json_push(notes, cli_json_text(design->warning[i]));

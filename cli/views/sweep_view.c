@@ -393,7 +393,7 @@ static void document(struct cli_document *doc, const void *answer)
 
     const bool has_guess = add_guess(doc, a->sweep);
 
-    cli_add_note(doc, a->sweep->note);
+    cli_add_note_list(doc, a->sweep->notes);
     if (ha_sweep_unreachable(a->sweep) != NULL) {
         cli_below(doc, "As written, %s. Figures and verdicts hold only after that fix.",
                   ha_sweep_unreachable(a->sweep)->why)

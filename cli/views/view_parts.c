@@ -19,55 +19,46 @@ void cli_add_name(struct cli_document *doc, const char *name, const char *about)
     }
 }
 
-const char *const cli_note_title[CLI_N_NOTE_KINDS] = {"Assumed", "Left out", "Note"};
-
-static int kind_of_clause(const char *clause)
-{
-    static const char *const sign[][5] = {
-        [CLI_NOTE_ASSUMED] = {"assumed", "a guess", "taken as", "taken to"},
-        [CLI_NOTE_LEFT_OUT] = {"not simulated", "not measured", "left out", "skipped",
-                               "not faults"}};
-
-    for (int kind = 0; kind < CLI_NOTE_OTHER; kind++) {
-        for (size_t i = 0; i < sizeof(*sign) / sizeof(**sign); i++) {
-            if (sign[kind][i] != NULL && strstr(clause, sign[kind][i]) != NULL) {
-                return kind;
-            }
-        }
-    }
-    return CLI_NOTE_OTHER;
-}
-
-struct ha_words cli_note_clauses(struct cli_document *doc, const char *note, int kind)
+struct ha_words cli_note_clauses(struct cli_document *doc, struct ha_notes notes,
+                                 enum ha_note_kind kind)
 {
     struct ha_words clauses = {0, NULL};
 
-    while (note != NULL) {
-        const char *end = strstr(note, "; ");
-        const char *clause =
-            cli_text(doc, "%.*s",
-                     (int)(end != NULL ? (size_t)(end - note) : strlen(note)), note);
+    for (uint32_t i = 0; i < notes.n; i++) {
+        const struct ha_note *note = &notes.note[i];
 
-        if (kind_of_clause(clause) == kind) {
-            ha_words_add(&clauses, &doc->arena, clause);
+        if (note->tag.kind == kind && note->text != NULL) {
+            ha_words_add(&clauses, &doc->arena,
+                         note->bare != NULL ? note->bare : note->text);
         }
-        note = end != NULL ? end + 2 : NULL;
     }
     return clauses;
 }
 
 void cli_add_note(struct cli_document *doc, const char *note)
 {
-    if (note != NULL && (doc->is_page || strstr(note, "; ") == NULL)) {
+    if (note != NULL) {
         cli_below(doc, "%s", note);
+    }
+}
+
+void cli_add_note_list(struct cli_document *doc, struct ha_notes notes)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < notes.n; i++) {
+        n += notes.note[i].text != NULL;
+    }
+    if (doc->is_page || n < 2) {
+        cli_add_note(doc, ha_notes_text(&doc->arena, notes));
         return;
     }
-    for (int kind = 0; kind < CLI_N_NOTE_KINDS; kind++) {
-        const struct ha_words clauses = cli_note_clauses(doc, note, kind);
+    for (enum ha_note_kind kind = 0; kind < HA_N_NOTE_KINDS; kind++) {
+        const struct ha_words clauses = cli_note_clauses(doc, notes, kind);
 
         for (uint32_t i = 0; i < clauses.n; i++) {
             cli_below(doc, "%s%s",
-                      i == 0 ? cli_text(doc, "- %s: ", cli_note_title[kind]) : "  ",
+                      i == 0 ? cli_text(doc, "- %s: ", ha_note_title(kind)) : "  ",
                       clauses.word[i]);
         }
     }
@@ -101,14 +92,14 @@ void cli_add_warnings(struct cli_document *doc, const struct ha_design *design)
 
 void cli_add_notes(struct cli_document *doc, const struct ha_design *design)
 {
-    cli_add_note(doc, design->note);
+    cli_add_note_list(doc, design->notes);
     cli_add_warnings(doc, design);
 }
 
 void cli_add_target(struct cli_document *doc, const struct ha_target *target)
 {
     cli_add_name(doc, target->name, target->about);
-    cli_add_note(doc, target->note);
+    cli_add_note_list(doc, target->notes);
     cli_add_warnings(doc, &target->design);
 }
 

@@ -18,13 +18,13 @@
 void cli_add_name(struct cli_document *doc, const char *name, const char *about);
 /* Adds the name of a target, what was assumed about it, and its warnings. */
 void cli_add_target(struct cli_document *doc, const struct ha_target *target);
-/* Adds a note, unless it is NULL, below the last block. A terminal shows one of several
- * clauses as a bullet for each kind. */
+/* Adds a sentence, unless it is NULL, below the last block. */
 void cli_add_note(struct cli_document *doc, const char *note);
-enum { CLI_NOTE_ASSUMED, CLI_NOTE_LEFT_OUT, CLI_NOTE_OTHER, CLI_N_NOTE_KINDS };
-extern const char *const cli_note_title[CLI_N_NOTE_KINDS];
-/* Returns the clauses of a note (may be NULL) that are of this kind. */
-struct ha_words cli_note_clauses(struct cli_document *doc, const char *note, int kind);
+/* Adds all notes in full. A terminal shows several as a bullet for each kind. */
+void cli_add_note_list(struct cli_document *doc, struct ha_notes notes);
+/* The texts of one kind, to stand under its title. */
+struct ha_words cli_note_clauses(struct cli_document *doc, struct ha_notes notes,
+                                 enum ha_note_kind kind);
 /* Adds the warnings of a design that the document does not have yet. */
 void cli_add_warnings(struct cli_document *doc, const struct ha_design *design);
 /* Adds the note and the warnings of a design that has no target. */

@@ -7,6 +7,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "models/analysis/target_regions.h"
 #include "models/problems/exact_problem.h"
@@ -143,59 +144,45 @@ static const char *describe(struct ha_target *target)
                             host->is_dedicated ? "" : size, d->catalog.name);
 }
 
-/* Adds a sentence to a note, which may be NULL. */
-static const char *add_note(struct ha_target *target, const char *note,
-                            const char *sentence)
-{
-    return ha_note_join(&target->arena, note, sentence);
-}
-
-/* Adds the systems outside the host whose figures are assumed. */
-static const char *add_outside_systems(struct ha_target *target, const char *note)
-{
-    const struct ha_design *d = &target->design;
-
-    for (uint32_t i = 0; i < d->n_extras; i++) {
-        if (d->extra[i].is_assumed) {
-            note =
-                add_note(target, note,
-                         sim_arena_printf(&target->arena,
-                                          "the %s is assumed to fail and cost as usual",
-                                          d->extra[i].name));
-        }
-    }
-    return note;
-}
+#define NOTE(...) ha_notes_add(&target->notes, &target->arena, __VA_ARGS__)
 
 /* Nodes that are assumed, or other pods that are not. */
-static const char *note_host(struct ha_target *target, const char *note)
+static void note_host(struct ha_target *target)
 {
     const struct ha_design *d = &target->design;
     const struct ha_host *host = &d->host;
     const bool is_empty =
         !host->has_usage && host->unloaded == NULL && host->n_tenants < 2;
+    const char *empty = is_empty ? "empty " : "";
 
     if (host->is_default) {
-        return add_note(
-            target, note,
-            sim_arena_printf(&target->arena,
-                             "%s: %u zones and %u %snodes with %s failure rates are "
-                             "assumed",
-                             host->file == NULL ? "no host file given"
-                                                : "the host file names no nodes",
-                             host->n_zones, host->n_nodes, is_empty ? "empty " : "",
-                             d->catalog.name));
+        NOTE(ha_assumed(HA_DECISIVE, "%u %snodes in %u zone%s", host->n_nodes, empty,
+                        host->n_zones, host->n_zones == 1 ? "" : "s"),
+             "%s: %u zones and %u %snodes with %s failure rates are assumed",
+             host->file == NULL ? "no host file given" : "the host file names no nodes",
+             host->n_zones, host->n_nodes, empty, d->catalog.name);
+    } else if (is_empty && !host->is_dedicated) {
+        NOTE(ha_assumed(HA_MAJOR, "empty nodes"),
+             "the host's nodes are taken as empty: add --set host.usage=60%% if other "
+             "pods use them");
     }
-    if (is_empty && !host->is_dedicated) {
-        return add_note(target, note,
-                        "the host's nodes are taken as empty: add --set "
-                        "host.usage=60% if other pods use them");
-    }
-    return note;
 }
 
-/* What was not said and is assumed, and what was said in vain; NULL: nothing. */
-static const char *note_memory_limits(struct ha_target *target, const char *note)
+/* Only a brief: the description of the target names the catalogue. */
+static void note_rates(struct ha_target *target)
+{
+    static const char *const spelled[] = {"AWS", "GCP", "Azure"};
+    const char *name = target->design.catalog.name;
+
+    for (size_t i = 0; i < sizeof(spelled) / sizeof(*spelled); i++) {
+        name = strcasecmp(name, spelled[i]) == 0 ? spelled[i] : name;
+    }
+    ha_notes_put(
+        &target->notes, &target->arena,
+        (struct ha_note){.tag = ha_assumed(HA_MAJOR, "%s failure rates", name)});
+}
+
+static void note_memory_limits(struct ha_target *target)
 {
     struct sim_arena *arena = &target->arena;
 
@@ -213,57 +200,62 @@ static const char *note_memory_limits(struct ha_target *target, const char *note
                                    at->line)
                 : "";
 
-        note = add_note(
-            target, note,
-            sim_arena_printf(
-                arena,
-                "the figure rests on an assumed peak of %.0f MiB for %s, so that its "
-                "memory limit of %.20s%s kills each pod %.0f times a year",
-                w->memory_mib, w->title, low.limit->text, line, low.kills_per_year));
+        NOTE(ha_assumed(HA_DECISIVE, "a memory peak of %.0f MiB for %s", w->memory_mib,
+                        w->title),
+             "the figure rests on an assumed peak of %.0f MiB for %s, so that its "
+             "memory limit of %.20s%s kills each pod %.0f times a year",
+             w->memory_mib, w->title, low.limit->text, line, low.kills_per_year);
     }
-    return note;
 }
 
-static const char *assumptions(struct ha_target *target)
+static void note_storage(struct ha_target *target)
 {
-    const struct ha_design *d = &target->design;
-    const struct ha_host *host = &d->host;
-    const char *note = note_memory_limits(target, d->note);
-    const char *idle;
+    const struct ha_host *host = &target->design.host;
 
-    if (d->has_control_plane && !d->has_old_layout &&
-        (d->user_values == NULL || d->user_values->n == 0)) {
-        note = add_note(target, note,
-                        "no vCluster values given: the chart's defaults are assumed");
-    }
-    note = note_host(target, note);
     /* The first class is that of the provider, or one of the input. */
     for (uint32_t i = 1;
          host->class_source == HA_CLASSES_ASSUMED && i < host->n_classes; i++) {
-        if (host->storage_class[i].provisioner == HA_STORAGE_LOCAL ||
-            host->storage_class[i].object->place.line > 0) {
-            continue;
+        const struct ha_storage_class *class = &host->storage_class[i];
+
+        if (class->provisioner != HA_STORAGE_LOCAL && class->object->place.line <= 0) {
+            NOTE(ha_assumed(HA_MINOR, "%s is a zonal SSD", class->name),
+                 "storage class \"%s\" is taken as a zonal SSD", class->name);
         }
-        note = add_note(target, note,
-                        sim_arena_printf(&target->arena,
-                                         "storage class \"%s\" is taken as a zonal SSD",
-                                         host->storage_class[i].name));
     }
     for (uint32_t i = 0; i < host->n_classes; i++) {
         const struct ha_storage_class *class = &host->storage_class[i];
 
         if (class->is_guessed) {
-            note = add_note(
-                target, note,
-                sim_arena_printf(&target->arena,
-                                 "storage class \"%s\" has an unknown driver and is "
-                                 "taken as an SSD of the provider",
-                                 class->name));
+            NOTE(ha_assumed(HA_MINOR, "%s is an SSD of the provider", class->name),
+                 "storage class \"%s\" has an unknown driver and is taken as an SSD of "
+                 "the provider",
+                 class->name);
         }
     }
-    note = add_outside_systems(target, note);
-    idle = ha_no_effect_note(&target->arena, d);
-    return idle != NULL ? add_note(target, note, idle) : note;
+}
+
+/* What was not said and is assumed, and what was said in vain. */
+static void take_notes(struct ha_target *target)
+{
+    const struct ha_design *d = &target->design;
+
+    target->notes = d->notes;
+    note_memory_limits(target);
+    if (d->has_control_plane && !d->has_old_layout &&
+        (d->user_values == NULL || d->user_values->n == 0)) {
+        NOTE(ha_assumed(HA_DECISIVE, "the chart's default values"),
+             "no vCluster values given: the chart's defaults are assumed");
+    }
+    note_host(target);
+    note_rates(target);
+    note_storage(target);
+    for (uint32_t i = 0; i < d->n_extras; i++) {
+        if (d->extra[i].is_assumed) {
+            NOTE(ha_assumed(HA_MINOR, "a usual %s", d->extra[i].name),
+                 "the %s is assumed to fail and cost as usual", d->extra[i].name);
+        }
+    }
+    ha_no_effect_note(&target->notes, &target->arena, d);
 }
 
 static int make_model(struct ha_target *target, bool may_not_fit, struct sim_err *err)
@@ -334,14 +326,20 @@ int ha_target_complete(struct ha_target *target, struct sim_err *err)
         keep_raised_quota(target);
     }
     if (ha_lint_unreachable(&target->lint) != NULL) {
-        ha_design_warn(&target->design, "%s",
-                       "no request reaches the service until the selector of a "
-                       "Service is corrected (nines lint); the figures assume that");
+        ha_design_warn_as(
+            &target->design,
+            ha_brief(
+                HA_NOTE_WARNING, HA_MAJOR,
+                "no request reaches the service: correct its selector (nines lint)"),
+            "%s",
+            "no request reaches the service until the selector of a "
+            "Service is corrected (nines lint); the figures assume that");
     }
     target->about = describe(target);
-    target->note = assumptions(target);
+    take_notes(target);
     target->backup = ha_backup_of(&target->design);
     rc = ha_target_join_regions(target, err);
+    target->note = ha_notes_text(&target->arena, target->notes);
     if (rc != 0) {
         ha_target_release(target);
     }
@@ -392,6 +390,7 @@ int ha_target_read(const struct ha_design_request *request, struct ha_target *ta
     }
     rc = target->regions != NULL ? ha_target_read_regions(target, err) : 0;
     rc = rc == 0 && format != NULL ? ha_target_join_regions(target, err) : rc;
+    target->note = rc == 0 ? ha_notes_text(&target->arena, target->notes) : NULL;
     if (rc != 0) {
         ha_target_release(target);
     }

@@ -174,22 +174,35 @@ int ha_target_read_regions(struct ha_target *target, struct sim_err *err)
     return 0;
 }
 
+static struct ha_note_tag in_region(const char *name, const struct ha_note_tag *tag)
+{
+    return tag->brief[0] != '\0'
+               ? ha_brief(tag->kind, tag->weight, "in %s, %s", name, tag->brief)
+               : *tag;
+}
+
 /* What the readers say about another region, and not about the first one. */
 static void take_notes(struct ha_target *target, const char *name,
                        const struct ha_design *other)
 {
     struct ha_design *first = &target->design;
 
-    if (other->note != NULL &&
-        (first->note == NULL || strcmp(first->note, other->note) != 0)) {
-        target->note = ha_note_join(
-            &target->arena, target->note,
-            sim_arena_printf(&target->arena, "in %s: %s", name, other->note));
+    for (uint32_t i = 0; i < other->notes.n; i++) {
+        const struct ha_note *note = &other->notes.note[i];
+
+        if (!ha_notes_have(first->notes, note)) {
+            ha_notes_add(&target->notes, &target->arena, in_region(name, &note->tag),
+                         "in %s: %s", name, note->text);
+        }
     }
     for (uint32_t i = 0; i < other->n_warnings; i++) {
+        struct ha_note_tag tag = other->warning_tag[i];
+
+        tag.kind = HA_NOTE_WARNING; /* a lack of room is that of the first region */
         if (i >= first->n_warnings ||
             strcmp(first->warning[i], other->warning[i]) != 0) {
-            ha_design_warn(first, "in %s: %s", name, other->warning[i]);
+            ha_design_warn_as(first, in_region(name, &tag), "in %s: %s", name,
+                              other->warning[i]);
         }
     }
 }
@@ -201,8 +214,8 @@ int ha_target_join_regions(struct ha_target *target, struct sim_err *err)
 
     target->recovery =
         ha_recovery_of(all, target->has_design ? &target->design : NULL, arena);
-    if (all != NULL && all->note != NULL) {
-        target->note = ha_note_join(arena, target->note, all->note);
+    if (all != NULL) {
+        ha_notes_add_all(&target->notes, arena, all->notes);
     }
     if (!ha_regions_are_joined(all)) {
         return 0;

@@ -2,50 +2,26 @@
 /* Small operations on a design. The readers fill it: models/readers/load.h. */
 #include "models/design/design.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
-#include "models/text/printable.h"
-#include "models/text/shown_values.h"
-
-const char *ha_sentence(struct sim_arena *arena, const char *fmt, va_list ap)
-{
-    char text[512];
-
-    vsnprintf(text, sizeof(text), fmt, ap);
-    return ha_printable(arena, ha_without_logins(arena, sim_arena_strdup(arena, text)));
-}
-
-const char *ha_note_join(struct sim_arena *arena, const char *note, const char *more)
-{
-    if (note == NULL) {
-        return more;
-    }
-    return more == NULL || strstr(note, more) != NULL
-               ? note
-               : sim_arena_printf(arena, "%s; %s", note, more);
-}
-
-void ha_design_warn(struct ha_design *design, const char *fmt, ...)
+void ha_design_warn_as(struct ha_design *design, struct ha_note_tag tag,
+                       const char *fmt, ...)
 {
     va_list ap;
 
     va_start(ap, fmt);
     if (design->n_warnings < HA_MOST_WARNINGS) {
+        design->warning_tag[design->n_warnings] = tag;
         design->warning[design->n_warnings++] = ha_sentence(&design->arena, fmt, ap);
     }
     va_end(ap);
 }
 
-void ha_design_note(struct ha_design *design, const char *fmt, ...)
+const char *ha_brief_warning(const struct ha_design *design, uint32_t i)
 {
-    struct sim_arena *arena = &design->arena;
-    va_list ap;
+    const char *brief = design->warning_tag[i].brief;
 
-    va_start(ap, fmt);
-    design->note = ha_note_join(arena, design->note, ha_sentence(arena, fmt, ap));
-    va_end(ap);
+    return brief[0] != '\0' ? brief : design->warning[i];
 }
 
 void ha_design_release(struct ha_design *design)

@@ -11,8 +11,7 @@
 #ifndef HA_DESIGN_H
 #define HA_DESIGN_H
 
-#include <stdarg.h>
-
+#include "models/design/notes.h"
 #include "models/design/workload.h"
 #include "models/text/yaml.h"
 #include "sim/arena.h"
@@ -367,30 +366,30 @@ struct ha_design {
     struct ha_catalog catalog;
     uint32_t n_extras;
     struct ha_extra *extra;
-    const char *release; /* the Helm release; NULL if nothing names it */
-    const char *note;    /* what the readers assumed or left out; or NULL */
+    const char *release;   /* the Helm release; NULL if nothing names it */
+    struct ha_notes notes; /* what the readers assumed or left out */
     uint32_t n_idle;
     struct ha_idle_setting *idle;
     uint32_t n_warnings; /* what runs, but not as it was meant */
     const char *warning[HA_MOST_WARNINGS];
-    struct ha_not_simulated not_simulated; /* the note names them */
+    struct ha_note_tag warning_tag[HA_MOST_WARNINGS];
+    struct ha_not_simulated not_simulated; /* a note names them */
     struct sim_arena arena;                /* owns everything above */
 };
 
-/* Adds a warning; beyond HA_MOST_WARNINGS it is dropped. */
-void ha_design_warn(struct ha_design *design, const char *fmt, ...)
-    __attribute__((format(printf, 2, 3)));
+/* Adds a warning; beyond HA_MOST_WARNINGS it is dropped. A long one needs a brief. */
+void ha_design_warn_as(struct ha_design *design, struct ha_note_tag tag,
+                       const char *fmt, ...) __attribute__((format(printf, 3, 4)));
+#define ha_design_warn(design, ...)                                                    \
+    ha_design_warn_as(design, (struct ha_note_tag){.kind = HA_NOTE_WARNING},           \
+                      __VA_ARGS__)
+/* Warning i for a first screen: its brief, or else its text. */
+const char *ha_brief_warning(const struct ha_design *design, uint32_t i);
 
-/* Adds a sentence, without full stop, to the note that stands above an answer. */
-void ha_design_note(struct ha_design *design, const char *fmt, ...)
-    __attribute__((format(printf, 2, 3)));
-
-/* Formats one printable line for a note or a warning. */
-const char *ha_sentence(struct sim_arena *arena, const char *fmt, va_list ap)
-    __attribute__((format(printf, 2, 0)));
-
-/* "NOTE; MORE". Either may be NULL, and a sentence is not repeated. */
-const char *ha_note_join(struct sim_arena *arena, const char *note, const char *more);
+/* Adds a note: a sentence without full stop. */
+#define ha_design_note_as(design, ...)                                                 \
+    ha_notes_add(&(design)->notes, &(design)->arena, __VA_ARGS__)
+#define ha_design_note(design, ...) ha_design_note_as(design, HA_REMARK, __VA_ARGS__)
 
 /* The stages in which vCluster checks its values, in their order. */
 enum ha_stage {

@@ -251,8 +251,8 @@ static bool is_first_with_name(const struct ha_not_simulated *list, uint32_t ind
     return true;
 }
 
-const char *ha_fields_sentence(struct sim_arena *arena,
-                               const struct ha_not_simulated *list)
+void ha_fields_add_note(struct ha_notes *notes, struct sim_arena *arena,
+                        const struct ha_not_simulated *list)
 {
     const char *names = "";
     uint32_t n = 0;
@@ -266,8 +266,16 @@ const char *ha_fields_sentence(struct sim_arena *arena,
         names = sim_arena_printf(arena, "%s and %s%u more", names,
                                  list->has_more ? "at least " : "", n - MOST_NAMED);
     }
-    return n > 0 ? sim_arena_printf(arena, "not simulated: %s", names + strlen(", "))
-                 : NULL;
+    if (n > 0) {
+        const char *bare = names + strlen(", ");
+
+        ha_notes_put(
+            notes, arena,
+            (struct ha_note){n <= 2 ? ha_left_out(HA_DECISIVE, "%s", bare)
+                                    : ha_left_out(HA_DECISIVE, "%s and %u other fields",
+                                                  list->field[0].name, n - 1),
+                             sim_arena_printf(arena, "not simulated: %s", bare), bare});
+    }
 }
 
 void ha_fields_note(struct ha_design *design, const struct ha_not_simulated *more)
@@ -279,5 +287,5 @@ void ha_fields_note(struct ha_design *design, const struct ha_not_simulated *mor
         append(arena, list, &more->field[i]);
     }
     list->has_more = list->has_more || more->has_more;
-    design->note = ha_note_join(arena, design->note, ha_fields_sentence(arena, list));
+    ha_fields_add_note(&design->notes, arena, list);
 }

@@ -33,9 +33,9 @@ void ha_fields_search_by(const struct ha_field_search *search, const char *acts,
 void ha_fields_add(const struct ha_field_search *search, const char *path,
                    const char *name, struct ha_origin place);
 
-/* "not simulated: A, B and 3 more"; NULL for an empty list. */
-const char *ha_fields_sentence(struct sim_arena *arena,
-                               const struct ha_not_simulated *list);
+/* Adds "not simulated: A, B and 3 more", unless the list is empty. */
+void ha_fields_add_note(struct ha_notes *notes, struct sim_arena *arena,
+                        const struct ha_not_simulated *list);
 
 /* Moves the items of `more` to the design, and names all its items in its note. */
 void ha_fields_note(struct ha_design *design, const struct ha_not_simulated *more);

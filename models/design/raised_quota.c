@@ -64,7 +64,11 @@ void ha_quota_raise(struct ha_design *design, const struct ha_yaml *defaults)
     if (limits->n > 0) {
         design->values = ha_yaml_merge(arena, design->values, over);
         design->vcluster.quota = ha_yaml_at(design->values, QUOTA);
-        ha_design_warn(design, "%s", ha_quota_raised_note(design, arena));
+        ha_design_warn_as(
+            design,
+            ha_brief(HA_NOTE_WARNING, HA_MAJOR,
+                     "the chart's default quota is too small, and was raised"),
+            "%s", ha_quota_raised_note(design, arena));
     }
 }
 

@@ -106,8 +106,11 @@ static void add_named(struct ha_volume_places *p, const struct ha_workload *w,
         node =
             stand_in(p->design, w, is_node, ha_intern_text(&p->unknown[is_node], name));
         if (is_first && node != NULL) {
-            ha_design_warn(
+            ha_design_warn_as(
                 p->design,
+                ha_brief(HA_NOTE_WARNING, HA_MAJOR,
+                         "the volume %s is in a %s that the host lacks", out->volume,
+                         is_node ? "node" : "zone"),
                 "the volume %.60s is in the %s %.60s, which the host lacks: "
                 "%.60s stands in for it. Add the nodes: kubectl get nodes -o "
                 "yaml",

@@ -68,9 +68,10 @@ static void keep_on_its_system(struct ha_design *design, struct ha_workload *w)
                      ha_yaml_text(ha_yaml_at(spec, "os.name"), "linux"));
     ha_yaml_set(arena, pod, "spec", own);
     w->pod_template = pod;
-    ha_design_note(design, "pods are assumed to run only on nodes of their system, but "
-                           "without a nodeSelector for " OS_LABEL
-                           " the scheduler may put Linux pods on Windows");
+    ha_design_note_as(design, HA_ASSUMED,
+                      "pods are assumed to run only on nodes of their system, but "
+                      "without a nodeSelector for " OS_LABEL
+                      " the scheduler may put Linux pods on Windows");
 }
 
 int ha_design_add_workload(struct ha_design *design, struct ha_workload *workload,

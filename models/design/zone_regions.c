@@ -56,10 +56,12 @@ static bool read_labels(struct ha_design *design, const char **label)
         do_differ = do_differ || strcmp(own, first) != 0;
         label[z] = label[z] != NULL ? label[z] : own;
         if (strcmp(own, label[z]) != 0) {
-            ha_design_note(design,
-                           "the zone %.40s has nodes of several regions, and counts as "
-                           "part of %.40s: give each region its own zones",
-                           host->zone[z].name, label[z]);
+            ha_design_note_as(
+                design,
+                ha_assumed(HA_MAJOR, "zone %s lies in one region", host->zone[z].name),
+                "the zone %.40s has nodes of several regions, and counts as "
+                "part of %.40s: give each region its own zones",
+                host->zone[z].name, label[z]);
         }
     }
     return do_differ;
@@ -142,8 +144,8 @@ void ha_zone_regions_find(struct ha_design *design)
     *regions = (struct ha_zone_regions){name, first, NULL};
     regions->about = describe(design, regions);
     host->regions = regions;
-    ha_design_note(design,
-                   "the regions %s fail one by one, and lie %.0f ms apart unless "
-                   "roundTrips says otherwise",
-                   regions->about, 1e3 * HA_REGION_ROUND_TRIP_S);
+    ha_design_note_as(design, HA_ASSUMED,
+                      "the regions %s fail one by one, and lie %.0f ms apart unless "
+                      "roundTrips says otherwise",
+                      regions->about, 1e3 * HA_REGION_ROUND_TRIP_S);
 }

@@ -10,8 +10,6 @@
 
 #include <string.h>
 
-#define TOO_MANY   "the host has room for "
-#define TOO_FULL   "the host is too full to lose a zone: "
 #define MANY_NODES 500 /* above it, arithmetic decides whether losses are played */
 
 static void add_usage(struct ha_node_usage *usage, const struct ha_sched_load *load)
@@ -63,16 +61,10 @@ static void set_staying(const struct ha_fleet *f, const struct ha_fleet_loss *zo
     }
 }
 
-static bool is_own_warning(const char *text)
-{
-    return strncmp(text, TOO_MANY, strlen(TOO_MANY)) == 0 ||
-           strncmp(text, TOO_FULL, strlen(TOO_FULL)) == 0;
-}
-
 const char *ha_fleet_warning(const struct ha_design *design)
 {
     for (uint32_t i = 0; i < design->n_warnings; i++) {
-        if (is_own_warning(design->warning[i])) {
+        if (design->warning_tag[i].kind == HA_NOTE_NO_ROOM) {
             return design->warning[i];
         }
     }
@@ -84,7 +76,8 @@ void ha_fleet_drop_warning(struct ha_design *design)
     uint32_t n_kept = 0;
 
     for (uint32_t i = 0; i < design->n_warnings; i++) {
-        if (!is_own_warning(design->warning[i])) {
+        if (design->warning_tag[i].kind != HA_NOTE_NO_ROOM) {
+            design->warning_tag[n_kept] = design->warning_tag[i];
             design->warning[n_kept++] = design->warning[i];
         }
     }
@@ -134,16 +127,23 @@ static void warn(struct ha_design *design, const struct ha_fleet *f,
         worst = zone[z].n_no_room > worst->n_no_room ? &zone[z] : worst;
     }
     if (f->n < design->host.n_tenants && design->host.n_tenants > 1) {
-        ha_design_warn(design,
-                       TOO_MANY "%u of its %u %ss, and the answer is for "
-                                "those; nines fleet finds the number of nodes",
-                       f->n, design->host.n_tenants, design->nouns.tenant);
+        ha_design_warn_as(design,
+                          ha_brief(HA_NOTE_NO_ROOM, HA_DECISIVE,
+                                   "the host has room for only %u of its %u %ss", f->n,
+                                   design->host.n_tenants, design->nouns.tenant),
+                          "the host has room for %u of its %u %ss, and the answer is "
+                          "for those; nines fleet finds the number of nodes",
+                          f->n, design->host.n_tenants, design->nouns.tenant);
     } else if (worst->n_no_room > 0) {
-        ha_design_warn(design,
-                       TOO_FULL "without zone %.60s, %u pod%s no room (short of %s); "
-                                "nines fleet finds the number of nodes",
-                       worst->name, worst->n_no_room,
-                       worst->n_no_room == 1 ? " finds" : "s find", worst->short_of);
+        ha_design_warn_as(design,
+                          ha_brief(HA_NOTE_NO_ROOM, HA_DECISIVE,
+                                   "the host is too full to lose a zone (short of %s)",
+                                   worst->short_of),
+                          "the host is too full to lose a zone: without zone %.60s, %u "
+                          "pod%s no room (short of %s); "
+                          "nines fleet finds the number of nodes",
+                          worst->name, worst->n_no_room,
+                          worst->n_no_room == 1 ? " finds" : "s find", worst->short_of);
     }
 }
 

@@ -262,7 +262,8 @@ int ha_application_finish(struct ha_layers *layers,
         return ha_application_read(design, &app, err);
     }
     if (layers->skipped != NULL) {
-        ha_layers_note(layers, "not read: %s", layers->why_skipped);
+        ha_layers_note_as(layers, ha_left_out(HA_MAJOR, "a part of the input"),
+                          "not read: %s", layers->why_skipped);
     }
     if (layers->nodes->n == 0 && !layers->has_host &&
         ha_yaml_get(layers->host, "storageClasses") == NULL) {

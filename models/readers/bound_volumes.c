@@ -205,10 +205,10 @@ static void take_free(struct finder *f, struct ha_design *design,
     }
     if (n_wanted > 0 && volumes->n > 0 &&
         (volumes->n > n_wanted || shares_class(design, w))) {
-        ha_design_note(design,
-                       "volumes of the class %.60s that no claim is bound to are "
-                       "assumed to be on every node",
-                       w->storage_class);
+        ha_design_note_as(design, HA_ASSUMED,
+                          "volumes of the class %.60s that no claim is bound to are "
+                          "assumed to be on every node",
+                          w->storage_class);
         return;
     }
     for (uint32_t i = 0, k = 0;

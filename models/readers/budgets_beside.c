@@ -104,9 +104,9 @@ static uint32_t list_candidates(struct ha_layers *l, struct ha_design *design,
         if (list[n].workloads != 0) {
             n++;
         } else if (l->nodes->n == 0 && !ha_application_is_inside(l)) {
-            ha_design_note(design,
-                           "the budget %.60s selects no pod of the vCluster %.60s",
-                           name, design->vcluster.name);
+            ha_design_note_as(design, ha_idle(HA_MAJOR, "the budget %s", name),
+                              "the budget %.60s selects no pod of the vCluster %.60s",
+                              name, design->vcluster.name);
         }
     }
     return n;

@@ -88,8 +88,9 @@ static int translate(struct ha_layers *l, struct ha_design *design, struct sim_e
     l->values = ha_yaml_overlay(l->arena, old.translated, old.modern);
     design->has_old_layout = true;
     design->chart_version = LAST_OLD_VERSION;
-    ha_layers_note(l, "values from before chart 0.20, read as for its %s chart",
-                   old.distro);
+    ha_layers_note_as(l, HA_ASSUMED,
+                      "values from before chart 0.20, read as for its %s chart",
+                      old.distro);
     ha_design_warn(design,
                    "advice names today's keys; get them with: vcluster convert config "
                    "--distro %s -f FILE",
@@ -107,8 +108,9 @@ static int guess_release(struct ha_layers *l, struct sim_err *err)
 
     if (code == 0 && m.gone.n > 0) {
         l->chart = ha_chart_of(m.last);
-        ha_layers_note(l, "chart 0.%d assumed, the last with %s (--chart-version)",
-                       m.last, ha_name_list_text(l->arena, &m.gone));
+        ha_layers_note_as(l, ha_assumed(HA_MINOR, "chart 0.%d", m.last),
+                          "chart 0.%d assumed, the last with %s (--chart-version)",
+                          m.last, ha_name_list_text(l->arena, &m.gone));
     }
     return code;
 }
@@ -149,12 +151,14 @@ static void note_named_version(struct ha_layers *l)
     const int minor = named_minor(l);
 
     if (ha_chart_version_read(named_text(l)) == HA_CHART_UNREADABLE) {
-        ha_layers_note(l, "\"%.40s\" names no version of the chart (--chart-version)",
-                       named_text(l));
+        ha_layers_note_as(l, HA_ASSUMED,
+                          "\"%.40s\" names no version of the chart (--chart-version)",
+                          named_text(l));
     } else if (minor > 0 && minor != l->chart.minor) {
-        ha_layers_note(l, "chart 0.%d is read as 0.%d, the nearest that %s", minor,
-                       l->chart.minor,
-                       minor > l->chart.minor ? "nines knows" : "has these keys");
+        ha_layers_note_as(l, ha_assumed(HA_MINOR, "chart 0.%d", l->chart.minor),
+                          "chart 0.%d is read as 0.%d, the nearest that %s", minor,
+                          l->chart.minor,
+                          minor > l->chart.minor ? "nines knows" : "has these keys");
     }
 }
 

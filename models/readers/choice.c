@@ -90,7 +90,8 @@ int ha_layers_check_choice(struct ha_layers *l, struct sim_err *err)
 
     if (l->offers == NULL) {
         if (l->wanted != NULL) {
-            ha_layers_note(l, "--design has no effect: the input holds one design");
+            ha_layers_note_as(l, ha_idle(HA_DECISIVE, "--design"),
+                              "--design has no effect: the input holds one design");
         }
         return 0;
     }

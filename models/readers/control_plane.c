@@ -508,19 +508,25 @@ void ha_control_plane_warn(struct ha_design *design, const struct ha_layers *l)
         const char *zone = design->host.zone[z].name;
 
         if (strstr(zone, "witness") != NULL && witness_of(l->control_plane) == NULL) {
-            ha_design_warn(design,
-                           "the zone %.60s gets full nodes like any other. For one "
-                           "member of etcd without an API server, set witness: %.60s",
-                           zone, zone);
+            ha_design_warn_as(
+                design,
+                ha_brief(HA_NOTE_WARNING, HA_MAJOR,
+                         "the zone %s gets full nodes, and is no witness", zone),
+                "the zone %.60s gets full nodes like any other. For one "
+                "member of etcd without an API server, set witness: %.60s",
+                zone, zone);
         }
     }
     if (!ha_yaml_is_null(ha_yaml_get(l->control_plane, "replacement")) &&
         !design->catalog.value[HA_PARAM_NODE_HW_PERM_RATE].is_set) {
-        ha_design_warn(design,
-                       "replacement has no effect: a failed machine of %s starts again "
-                       "on other hardware with its disk. To lose some for good, set "
-                       "node.hw_perm.rate",
-                       design->catalog.name);
+        ha_design_warn_as(
+            design,
+            ha_brief(HA_NOTE_WARNING, HA_MAJOR,
+                     "replacement has no effect with these failure rates"),
+            "replacement has no effect: a failed machine of %s starts again "
+            "on other hardware with its disk. To lose some for good, set "
+            "node.hw_perm.rate",
+            design->catalog.name);
     }
 }
 

@@ -163,8 +163,9 @@ static void choose_keys(struct ha_layers *l, struct ha_workload *w,
         w->keys.storage_class = chart->storage_class;
     }
     if (ha_yaml_at(l->values, chart->resources) != NULL) {
-        ha_layers_note(l, "%s has no effect on manifests: set %s", chart->resources,
-                       w->keys.resources);
+        ha_layers_note_as(l, ha_idle(HA_DECISIVE, "%s", chart->resources),
+                          "%s has no effect on manifests: set %s", chart->resources,
+                          w->keys.resources);
     }
 }
 

@@ -46,10 +46,11 @@ int ha_import(struct ha_layers *layers, bool is_host, const char *release, FILE 
     if (tree->n == 0) {
         return refuse(layers, err);
     }
+    struct ha_notes notes = layers->notes;
+
     fprintf(out, "# Made by nines import.\n");
-    ha_import_note(
-        out, ha_note_join(layers->arena, layers->note,
-                          ha_fields_sentence(layers->arena, &layers->not_simulated)));
+    ha_fields_add_note(&notes, layers->arena, &layers->not_simulated);
+    ha_import_note(out, ha_notes_text(layers->arena, notes));
     fprintf(out, "apiVersion: nines/v1\nkind: %s\n",
             tree == layers->host ? "Host" : "ControlPlane");
     ha_yaml_write(out, tree, false);

@@ -532,7 +532,7 @@ static void put_head(struct importer *im, const char *catalog)
             "# Comments say what was guessed.\n",
             im->nodes->n, im->nodes->n == 1 ? "" : "s", l->pods->n,
             l->pods->n == 1 ? "" : "s", l->classes->n, l->classes->n == 1 ? "" : "es");
-    ha_import_note(im->out, l->note);
+    ha_import_note(im->out, ha_notes_text(l->arena, l->notes));
     fprintf(im->out, "apiVersion: nines/v1\nkind: Host\ncatalog: %s  # %s%s\n", catalog,
             id[0] != '\0' ? "providerID " : "guessed: the nodes have no providerID",
             id);

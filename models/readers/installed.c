@@ -90,8 +90,9 @@ const struct ha_yaml *ha_installed_fill(struct ha_layers *l, const struct ha_yam
     const char *list = name_filled(l->arena, "", tree, filled);
 
     if (list[0] != '\0') {
-        ha_layers_note(l, "variables are assumed to have their defaults: %s%s",
-                       list + 2, strlen(list) < MOST_NAMED ? "" : ", ...");
+        ha_layers_note_as(l, ha_assumed(HA_MAJOR, "variables have their defaults"),
+                          "variables are assumed to have their defaults: %s%s",
+                          list + 2, strlen(list) < MOST_NAMED ? "" : ", ...");
     }
     return filled;
 }
@@ -158,10 +159,11 @@ int ha_installed_adopt(struct ha_layers *layers, bool is_host, struct sim_err *e
          c = c->next) {
         if (c->is_hosted && has_tenant(layers)) {
             /* as in a dump: its Deployment is there too, and says more */
-            ha_layers_note(layers,
-                           "not read: the TenantControlPlane in %s, because the input "
-                           "has another control plane",
-                           c->doc->place.file);
+            ha_layers_note_as(
+                layers, ha_left_out(HA_MAJOR, "the TenantControlPlane"),
+                "not read: the TenantControlPlane in %s, because the input "
+                "has another control plane",
+                c->doc->place.file);
             continue;
         }
         c->is_host = is_host && !c->is_hosted;

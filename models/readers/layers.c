@@ -526,15 +526,6 @@ void ha_layers_init(struct ha_layers *layers, struct sim_arena *arena,
     layers->pods = ha_yaml_new_list(arena);
 }
 
-void ha_layers_note(struct ha_layers *l, const char *fmt, ...)
-{
-    va_list ap;
-
-    va_start(ap, fmt);
-    l->note = ha_note_join(l->arena, l->note, ha_sentence(l->arena, fmt, ap));
-    va_end(ap);
-}
-
 int ha_layers_add_documents(struct ha_layers *l, uint32_t n, const struct ha_docs *docs,
                             const char *const *path, struct sim_err *err)
 {

@@ -54,8 +54,8 @@ struct ha_layers {
     bool has_form;              /* one of them has a form of forms.def */
     const char *wanted;         /* --design NAME, or NULL */
     struct ha_offer *offers,
-        *last_offer;  /* the named designs of the input (choice.c) */
-    const char *note; /* see ha_layers_note; or NULL */
+        *last_offer; /* the named designs of the input (choice.c) */
+    struct ha_notes notes;
     struct ha_not_simulated not_simulated; /* fields of wrappers and installers */
     /* The version of the chart as an object writes it ("0.24.1", "^0.22", "HEAD",
      * "vcluster-0.24.1"), or NULL. Set it before adding the object's values. */
@@ -65,10 +65,9 @@ struct ha_layers {
     bool has_old_layout;    /* a file has values from before 0.20 */
 };
 
-/* Adds a sentence, without full stop, to the note that stands above an answer: what a
- * reader assumed or left out. */
-void ha_layers_note(struct ha_layers *l, const char *fmt, ...)
-    __attribute__((format(printf, 2, 3)));
+/* Adds a note for the design: a sentence without full stop. */
+#define ha_layers_note_as(l, ...) ha_notes_add(&(l)->notes, (l)->arena, __VA_ARGS__)
+#define ha_layers_note(l, ...)    ha_layers_note_as(l, HA_REMARK, __VA_ARGS__)
 
 /* Says that `object` describes a design with this name. Returns true if the caller is
  * to read it: --design names it, or it is the first one. */

@@ -17,11 +17,11 @@ const char *ha_live_catalog(struct ha_layers *layers)
     if (found != NULL && strcmp(found, "on-prem") != 0) {
         return found;
     }
-    ha_layers_note(layers,
-                   "the failure data on-prem are a guess, because the nodes have %s "
-                   "(--catalog chooses others)",
-                   found == NULL ? "no providerID"
-                                 : "the providerID of a provider without figures");
+    ha_layers_note_as(layers, HA_ASSUMED,
+                      "the failure data on-prem are a guess, because the nodes have %s "
+                      "(--catalog chooses others)",
+                      found == NULL ? "no providerID"
+                                    : "the providerID of a provider without figures");
     return "on-prem";
 }
 
@@ -68,10 +68,11 @@ static const struct ha_yaml *find_own(struct ha_layers *l, const char *release)
             continue;
         }
         if (first != NULL && release == NULL && !is_same_vcluster(first, pod)) {
-            ha_layers_note(l,
-                           "the pods of all vClusters on the host count as its usage; "
-                           "if one is this design, name it: --release %.60s",
-                           release_of(first));
+            ha_layers_note_as(
+                l, ha_assumed(HA_MINOR, "this vCluster is not on the host yet"),
+                "the pods of all vClusters on the host count as its usage; "
+                "if one is this design, name it: --release %.60s",
+                release_of(first));
             return NULL;
         }
         first = first != NULL ? first : pod;
@@ -93,11 +94,12 @@ static void remove_own_pods(struct ha_layers *l, const char *release)
             ha_yaml_append(l->arena, rest, l->pods->item[i]);
         }
     }
-    ha_layers_note(l,
-                   "the vCluster %.60s on the host is taken for this design, so its %u "
-                   "pod%s not count as usage (--release names another)",
-                   release_of(own), l->pods->n - rest->n,
-                   l->pods->n - rest->n == 1 ? " does" : "s do");
+    ha_layers_note_as(
+        l, ha_assumed(HA_MINOR, "this is the vCluster %s", release_of(own)),
+        "the vCluster %.60s on the host is taken for this design, so its %u "
+        "pod%s not count as usage (--release names another)",
+        release_of(own), l->pods->n - rest->n,
+        l->pods->n - rest->n == 1 ? " does" : "s do");
     l->pods = rest;
 }
 

@@ -105,9 +105,10 @@ static int name_design(struct loader *ld)
 
     ld->design->measures_requests = ld->request->measures_requests;
     if (ld->design->measures_requests) {
-        ha_design_note(ld->design,
-                       "downtime here means failed requests: a third of them "
-                       "for 60 s counts as 20 s");
+        ha_design_note_as(ld->design,
+                          ha_remark(HA_DECISIVE, "downtime means failed requests"),
+                          "downtime here means failed requests: a third of them "
+                          "for 60 s counts as 20 s");
     }
     ld->design->file = sim_arena_strdup(ld->in.arena, first);
     ld->design->name = l->name != NULL ? l->name : l->object_name;
@@ -516,9 +517,12 @@ static int close_layers(const struct ha_layers *layers, struct ha_design *out, i
     if (code != 0) {
         ha_design_release(out);
     } else {
+        const struct ha_notes later = out->notes;
+
         warn_of_folders(layers->request, out);
         ha_no_effect_list(out);
-        out->note = ha_note_join(&out->arena, layers->note, out->note);
+        out->notes = layers->notes;
+        ha_notes_add_all(&out->notes, &out->arena, later);
         ha_fields_note(out, &layers->not_simulated);
     }
     return code;

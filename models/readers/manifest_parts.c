@@ -275,10 +275,10 @@ int ha_manifest_parts_find(struct ha_layers *l, struct sim_err *err)
         return 0;
     }
     if (syncer != NULL) {
-        ha_layers_note(l,
-                       "the syncer %.60s runs apart from the API server and is not "
-                       "simulated",
-                       name_of(syncer));
+        ha_layers_note_as(l, ha_left_out(HA_MAJOR, "the syncer"),
+                          "the syncer %.60s runs apart from the API server and is not "
+                          "simulated",
+                          name_of(syncer));
     }
     l->etcd = nearest(l, parts, HA_PRODUCT_ETCD);
     l->dns = nearest(l, parts, HA_PRODUCT_DNS);
@@ -294,8 +294,9 @@ static int guess_store(struct ha_layers *l)
 
     (void)ha_yaml_int(ha_yaml_at(l->api, "spec.replicas"), &replicas);
     store = replicas > 1 ? HA_STORE_ETCD_EMBEDDED : HA_STORE_SQLITE;
-    ha_layers_note(l, "the manifests name no store: %s is a guess",
-                   ha_stores[store].title);
+    ha_layers_note_as(l, ha_assumed(HA_DECISIVE, "%s", ha_stores[store].title),
+                      "the manifests name no store: %s is a guess",
+                      ha_stores[store].title);
     return store;
 }
 
@@ -321,12 +322,14 @@ static int find_store(struct ha_layers *l)
         return HA_STORE_ETCD_EMBEDDED;
     }
     if (address != NULL && address[0] != 'h') {
-        ha_layers_note(l, "a variable holds the address of the store: an external "
+        ha_layers_note_as(l, ha_assumed(HA_DECISIVE, "an external database"),
+                          "a variable holds the address of the store: an external "
                           "database is a guess");
         return HA_STORE_DATABASE_EXTERNAL;
     }
     if (address != NULL || ha_settings_have(settings, "etcdservers")) {
-        ha_layers_note(l, "etcd is not among the manifests and is taken as external");
+        ha_layers_note_as(l, ha_assumed(HA_DECISIVE, "an external etcd"),
+                          "etcd is not among the manifests and is taken as external");
         return HA_STORE_ETCD_EXTERNAL;
     }
     return guess_store(l);

@@ -31,7 +31,8 @@ static void note_unread(struct ha_layers *l)
         }
     }
     if (kinds[0] != '\0') {
-        ha_layers_note(l, "objects of these kinds are not read: %s", kinds + 2);
+        ha_layers_note_as(l, HA_LEFT_OUT, "objects of these kinds are not read: %s",
+                          kinds + 2);
     }
 }
 
@@ -93,7 +94,8 @@ int ha_manifests_adopt(struct ha_layers *l, struct sim_err *err)
     }
     if (l->values_file != NULL) {
         if (l->skipped != NULL && l->object_name == NULL) {
-            ha_layers_note(l, "not read: %s", l->why_skipped);
+            ha_layers_note_as(l, ha_left_out(HA_MAJOR, "a part of the input"),
+                              "not read: %s", l->why_skipped);
         }
         return check_beside(l, err);
     }

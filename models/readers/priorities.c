@@ -143,10 +143,11 @@ int ha_priorities_read(struct ha_layers *l, struct ha_design *design,
                    ha_yaml_text_at(design->workload[0]->pod_template, CLASS_NAME)) != 0;
     }
     if (guessed != NULL && has_rivals && design->has_reading) {
-        ha_design_note(design,
-                       "the PriorityClass %.60s is not in the input, so a high value "
-                       "is a guess",
-                       guessed);
+        ha_design_note_as(
+            design, ha_assumed(HA_MINOR, "%s is a high priority", guessed),
+            "the PriorityClass %.60s is not in the input, so a high value "
+            "is a guess",
+            guessed);
     }
     return in.code;
 }

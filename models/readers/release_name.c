@@ -125,10 +125,10 @@ int ha_release_name(const struct ha_layers *l, const char *flag,
         return 0;
     }
     if (found.has_any) {
-        ha_design_note(design,
-                       "the Helm release is taken to be \"%.60s\", %s (--release "
-                       "names another)",
-                       design->release, source);
+        ha_design_note_as(design, HA_ASSUMED,
+                          "the Helm release is taken to be \"%.60s\", %s (--release "
+                          "names another)",
+                          design->release, source);
     }
     *release = design->release;
     return 0;

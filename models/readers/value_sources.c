@@ -70,7 +70,8 @@ static int fill_gaps(struct ha_layers *l, struct sim_err *err)
             return refuse_missing(l, gap, err);
         }
         *link = file->next;
-        ha_layers_note(l, "%.200s is taken for %.200s", file->path, gap->what);
+        ha_layers_note_as(l, HA_ASSUMED, "%.200s is taken for %.200s", file->path,
+                          gap->what);
         gap->kind = HA_SOURCE_INLINE;
         gap->node = file->node;
         gap->path = file->path;

@@ -73,8 +73,8 @@ struct ha_regions {
     bool has_data, has_writer, goes_back, has_waves;
     double backup_s; /* between two backups; 0: as the design has it */
     double transfer_bytes_month;
-    const char *about; /* "east active, west standby" */
-    const char *note;  /* guesses, what is left out, settings without effect */
+    const char *about;     /* "east active, west standby" */
+    struct ha_notes notes; /* guesses, what is left out, settings without effect */
 };
 
 /* Reads the list of regions and the dependencies. Errors: SIM_ERR_INPUT, SIM_ERR_IO. */

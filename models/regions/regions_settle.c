@@ -32,16 +32,13 @@ struct settler {
     const char *idle;    /* keys that are given and change nothing */
 };
 
+#define LEFT_OUT "capacity after a failover, partitions between regions, split brain"
+
 static const struct sim_dist NO_TIME = {.kind = SIM_DIST_DETERMINISTIC};
 
 static void append(struct settler *s, const char **list, const char *item)
 {
     *list = *list != NULL ? TEXT("%s, %s", *list, item) : item;
-}
-
-static void note(struct settler *s, const char *sentence)
-{
-    s->all->note = ha_note_join(s->in.arena, s->all->note, sentence);
 }
 
 static bool is_given(const struct settler *s, const char *path)
@@ -265,24 +262,34 @@ static void write_note(struct settler *s)
     const struct ha_regions *all = s->all;
     const struct ha_design *design = all->region[0].design;
     const char *store = design != NULL ? ha_design_lone_store(design) : NULL;
+    struct ha_notes *notes = &s->all->notes;
+    struct sim_arena *arena = s->in.arena;
 
     if (store != NULL && has_role(all, HA_ROLE_ACTIVE, HA_ROLE_PILOT)) {
-        note(s, TEXT("this answer assumes replicated data, but %s cannot be replicated "
-                     "to another cluster: only role: cold is possible",
-                     store));
+        ha_notes_add(
+            notes, arena,
+            ha_assumed(HA_DECISIVE, "%s is replicated, which it cannot be", store),
+            "this answer assumes replicated data, but %s cannot be replicated "
+            "to another cluster: only role: cold is possible",
+            store);
     }
     if (all->has_data && all->actives != 1 && !all->has_writer) {
-        note(s, "each active region is taken to accept writes: else set data.writer");
+        ha_notes_add(
+            notes, arena, ha_assumed(HA_MAJOR, "each active region takes writes"),
+            "each active region is taken to accept writes: else set data.writer");
     }
     if (s->guesses != NULL) {
-        note(s, TEXT("guessed for the regions: %s", s->guesses));
+        ha_notes_add(notes, arena, ha_assumed(HA_MAJOR, "usual figures of a failover"),
+                     "guessed for the regions: %s", s->guesses);
     }
     if (s->idle != NULL) {
-        note(s, TEXT("no effect with these regions: %s", s->idle));
+        ha_notes_add(notes, arena, ha_idle(HA_DECISIVE, "%s", s->idle),
+                     "no effect with these regions: %s", s->idle);
     }
     if (all->n > 1) {
-        note(s, "not simulated: capacity after a failover, partitions between regions, "
-                "split brain");
+        ha_notes_put(notes, arena,
+                     (struct ha_note){ha_left_out(HA_MINOR, "split brain"),
+                                      "not simulated: " LEFT_OUT, LEFT_OUT});
     }
 }
 

@@ -38,11 +38,11 @@ void ha_cell_read_answer(struct ha_cell *cell, const struct ha_answer *answer,
 
 void ha_cell_read_target(struct ha_cell *cell, struct ha_target *target)
 {
-    const char *note = ha_note_join(
-        &target->arena, ha_quota_raised_note(&target->design, &target->arena),
-        ha_fleet_warning(&target->design));
+    const char *quota = ha_quota_raised_note(&target->design, &target->arena);
+    const char *room = ha_fleet_warning(&target->design);
 
-    snprintf(cell->note, sizeof(cell->note), "%s", note != NULL ? note : "");
+    snprintf(cell->note, sizeof(cell->note), "%s%s%s", quota != NULL ? quota : "",
+             quota != NULL && room != NULL ? "; " : "", room != NULL ? room : "");
     cell->has_cost = target->cost.is_known;
     cell->cost_usd_month = cell->has_cost ? ha_cost_own(&target->cost) : 0;
 }

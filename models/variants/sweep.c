@@ -23,7 +23,7 @@ static int load_base(struct ha_sweep *sweep, struct sim_err *err)
 
     sweep->design = &target->design;
     sweep->about = target->about;
-    sweep->note = target->note;
+    sweep->notes = target->notes;
     return 0;
 }
 

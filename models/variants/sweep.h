@@ -18,7 +18,7 @@
 struct ha_sweep {
     const struct ha_design *design; /* as it is, before a parameter changes */
     const char *about;              /* what it is, as in struct ha_target; or NULL */
-    const char *note;               /* what is assumed about it; or NULL */
+    struct ha_notes notes;          /* what is assumed about it */
     struct ha_space space;
     struct ha_cells
         cells; /* one for each combination; the caller may set store and shard */

@@ -26,10 +26,10 @@ void ha_app_note_idle(struct ha_app *app, const char *prefix, const char *name,
                       const char *why)
 {
     if (app->n_idle++ < MOST_IDLE) {
-        ha_design_note(app->design, "%s%.60s %s", prefix, name, why);
+        ha_design_note_as(app->design, HA_LEFT_OUT, "%s%.60s %s", prefix, name, why);
     } else {
-        ha_design_note(app->design,
-                       "more workloads have 0 replicas, or budgets no pods");
+        ha_design_note_as(app->design, HA_LEFT_OUT,
+                          "more workloads have 0 replicas, or budgets no pods");
     }
 }
 

@@ -235,10 +235,11 @@ void ha_app_load_host(struct ha_app *app)
     }
     ha_host_add_load(app->in.arena, host, load);
     if (factor < 1) {
-        ha_design_note(app->design,
-                       "the other workloads request %.0f %% of the assumed nodes, and "
-                       "are taken to use %.0f %% of yours",
-                       100 * s.others, 100 * most);
+        ha_design_note_as(
+            app->design, HA_ASSUMED,
+            "the other workloads request %.0f %% of the assumed nodes, and "
+            "are taken to use %.0f %% of yours",
+            100 * s.others, 100 * most);
     }
 }
 

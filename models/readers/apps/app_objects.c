@@ -237,12 +237,15 @@ void ha_app_note_skipped(struct ha_design *design, const struct ha_app_objects *
         }
         n++;
         if (orders_pods(object) && !has_pods(objects, object)) {
-            ha_design_warn(design,
-                           "the pods of the %.40s %.60s are not simulated, because an "
-                           "operator makes them. To add them: kubectl get " TO_GET
-                           " -n %s -o yaml",
-                           kind, ha_yaml_text_at(object, "metadata.name"),
-                           namespace_of(object).s);
+            ha_design_warn_as(
+                design,
+                ha_brief(HA_NOTE_WARNING, HA_MAJOR,
+                         "the pods of the %s %s are not simulated", kind,
+                         ha_yaml_text_at(object, "metadata.name")),
+                "the pods of the %.40s %.60s are not simulated, because an "
+                "operator makes them. To add them: kubectl get " TO_GET
+                " -n %s -o yaml",
+                kind, ha_yaml_text_at(object, "metadata.name"), namespace_of(object).s);
         }
         if (n_kinds <= MOST_KINDS && strstr(kinds, kind) == NULL) {
             kinds = sim_arena_printf(&design->arena, "%s, %.40s", kinds,
@@ -250,7 +253,7 @@ void ha_app_note_skipped(struct ha_design *design, const struct ha_app_objects *
         }
     }
     if (n > 0) {
-        ha_design_note(design, "%u other object%s skipped (%s)", n,
-                       n == 1 ? " is" : "s are", kinds + 2);
+        ha_design_note_as(design, HA_LEFT_OUT, "%u other object%s skipped (%s)", n,
+                          n == 1 ? " is" : "s are", kinds + 2);
     }
 }

@@ -99,9 +99,9 @@ void ha_app_read_replicas(struct ha_app *app, struct ha_app_part *part)
     }
     if (part->scaler != NULL && w->replicas == 0) {
         w->replicas = 1;
-        ha_design_note(app->design,
-                       "%.60s may scale to zero, and is simulated with 1 replica",
-                       w->name);
+        ha_design_note_as(
+            app->design, ha_assumed(HA_MAJOR, "%s never scales to zero", w->name),
+            "%.60s may scale to zero, and is simulated with 1 replica", w->name);
     }
     w->place = given != NULL ? given->place : part->object->place;
 }
@@ -168,8 +168,10 @@ static void use_named_claim(struct ha_app *app, struct ha_app_part *part,
         w->replicas == 1 || ha_yaml_get(part->object, "apiVersion") == NULL;
 
     if (is_shared(claim) || w->is_daemonset || (claim == NULL && !has_own)) {
-        ha_design_note(app->design,
-                       "the shared volume of %.60s is assumed never to fail", w->name);
+        ha_design_note_as(
+            app->design,
+            ha_assumed(HA_MAJOR, "the shared volume of %s never fails", w->name),
+            "the shared volume of %.60s is assumed never to fail", w->name);
     } else if (has_own) {
         use_claim(app, part, claim);
     } else if (ha_read_fail(
@@ -300,9 +302,9 @@ void ha_app_read_pods(struct ha_app *app, struct ha_app_part *part)
         w->is_statefulset = true;
         w->is_recreated = w->is_daemonset = false;
         w->node = NULL;
-        ha_design_note(app->design,
-                       "the %.20s %.60s has a %s and is simulated as a StatefulSet",
-                       ha_yaml_text_at(part->object, "kind"), w->name,
-                       w->has_volume && !is_quorum ? "volume" : "quorum");
+        ha_design_note_as(app->design, HA_ASSUMED,
+                          "the %.20s %.60s has a %s and is simulated as a StatefulSet",
+                          ha_yaml_text_at(part->object, "kind"), w->name,
+                          w->has_volume && !is_quorum ? "volume" : "quorum");
     }
 }

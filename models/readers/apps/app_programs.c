@@ -150,8 +150,10 @@ static void warn_of_client(struct ha_app *app, const struct ha_app_part *part)
     if (part->workload.replicas > 1 && member != NULL && member->behaviour != NULL &&
         member->recognised->images != NULL &&
         strcmp(member->behaviour, "replicas") != 0) {
-        ha_design_warn(
+        ha_design_warn_as(
             app->design,
+            ha_brief(HA_NOTE_WARNING, HA_MAJOR, "%s is taken for a client of %s", name,
+                     member->title),
             "%.60s has the image of %s, but is a Deployment and is taken for "
             "a client. If its pods are members: --set "
             "workloads.%.60s.product=%.60s",
@@ -268,10 +270,11 @@ static void join_arbiters(struct ha_app *app)
 
         if (members != NULL) {
             members->workload.n_arbiters += part->workload.replicas;
-            ha_design_note(app->design,
-                           "the pods of %.60s vote, and are simulated as further pods "
-                           "of %.60s, with its placement and budget",
-                           part->workload.name, members->workload.name);
+            ha_design_note_as(
+                app->design, HA_ASSUMED,
+                "the pods of %.60s vote, and are simulated as further pods "
+                "of %.60s, with its placement and budget",
+                part->workload.name, members->workload.name);
             memmove(part, part + 1, (--app->n_parts - i) * sizeof(*part));
         }
     }
@@ -476,8 +479,10 @@ static void describe_known(struct ha_app *app, const struct ha_app_part *part,
     if (part->product != NULL && part->product->note != NULL &&
         part->workload.replicas > 1 &&
         ha_yaml_get(part->correction, "copies") == NULL) {
-        ha_design_note(app->design, "%.60s %.300s", part->workload.name,
-                       part->product->note);
+        ha_design_note_as(
+            app->design,
+            ha_assumed(HA_MINOR, "usual settings of %s", part->workload.name),
+            "%.60s %.300s", part->workload.name, part->product->note);
     }
 }
 

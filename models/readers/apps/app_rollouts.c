@@ -84,10 +84,11 @@ static void read_set(struct ha_app *app, const struct ha_yaml *spec,
         read_pods_up(app, w, ha_yaml_get(rolling, "maxUnavailable"), "1");
     if (w->max_unavailable > 1 &&
         app->design->host.k8s_minor < HA_MAX_UNAVAILABLE_MINOR) {
-        ha_design_note(app->design,
-                       "maxUnavailable of %.60s acts from Kubernetes 1.%d on, and the "
-                       "host has 1.%d",
-                       w->name, HA_MAX_UNAVAILABLE_MINOR, app->design->host.k8s_minor);
+        ha_design_note_as(
+            app->design, ha_idle(HA_MINOR, "maxUnavailable of %s", w->name),
+            "maxUnavailable of %.60s acts from Kubernetes 1.%d on, and the "
+            "host has 1.%d",
+            w->name, HA_MAX_UNAVAILABLE_MINOR, app->design->host.k8s_minor);
     }
 }
 
@@ -210,9 +211,11 @@ void ha_app_read_releases(struct ha_app *app, struct ha_app_part *part)
         ha_read_bool(&app->in, part->correction, "own", is_unknown && !is_public);
     if (is_public && ha_yaml_get(part->correction, "own") == NULL &&
         app->judged != NULL && part == app->judged->part[0]) {
-        ha_design_note(app->design,
-                       "%.60s is assumed to be a public chart, with few roll-outs "
-                       "(workloads.%.60s.own=true if you release it)",
-                       part->workload.name, part->workload.name);
+        ha_design_note_as(
+            app->design,
+            ha_assumed(HA_MAJOR, "few roll-outs of %s", part->workload.name),
+            "%.60s is assumed to be a public chart, with few roll-outs "
+            "(workloads.%.60s.own=true if you release it)",
+            part->workload.name, part->workload.name);
     }
 }

@@ -141,25 +141,32 @@ static void keep_parts(struct ha_app *app)
         p->workload.is_unpriced = !all_fit && !p->is_needed && p != app->varied;
     }
     if (n_left > 0) {
-        (app->request->is_whole ? ha_design_warn : ha_design_note)(
-            app->design,
+        const char *text = sim_arena_printf(
+            app->in.arena,
             "%.60s does not need %u of the %u workloads, which count only as load on "
-            "the nodes%s",
-            app->judged->name, n_left, app->n_parts,
-            app->request->is_whole ? "; --service chooses another service" : "");
+            "the nodes",
+            app->judged->name, n_left, app->n_parts);
+
+        if (app->request->is_whole) {
+            ha_design_warn(app->design, "%s; --service chooses another service", text);
+        } else {
+            ha_design_note_as(app->design, HA_LEFT_OUT, "%s", text);
+        }
         ha_app_load_host(app);
     }
     if (n_missed > 0) {
-        ha_design_note(app->design,
-                       "%u of them may affect it by a budget or a placement rule",
-                       n_missed);
+        ha_design_note_as(app->design,
+                          ha_left_out(HA_MAJOR, "%u workload%s that may affect it",
+                                      n_missed, n_missed == 1 ? "" : "s"),
+                          "%u of them may affect it by a budget or a placement rule",
+                          n_missed);
     }
 }
 
 void ha_app_read_others(struct ha_app *app)
 {
     struct ha_design *design = app->design;
-    const char *note = design->note;
+    const struct ha_notes notes = design->notes;
     const uint32_t n_warnings = design->n_warnings;
     const uint32_t n_programs = design->n_programs;
     const uint32_t n = fits(size_of(app, false)) ? app->n_parts : 0;
@@ -175,7 +182,7 @@ void ha_app_read_others(struct ha_app *app)
             app->reading->other[app->reading->n_others++] = &part->workload;
         }
     }
-    design->note = note;
+    design->notes = notes;
     design->n_warnings = n_warnings;
 }
 
@@ -265,9 +272,10 @@ static void keep_services(struct ha_app *app)
         n_left += !is_measured[i] || s->is_inlined;
     }
     if (n_left > 0 && size_of(app, true).n_parts == app->n_parts) {
-        ha_design_note(app->design,
-                       "%u of %u services %s not measured (--service measures any one)",
-                       n_left, app->n_services, n_left == 1 ? "is" : "are");
+        ha_design_note_as(
+            app->design, HA_LEFT_OUT,
+            "%u of %u services %s not measured (--service measures any one)", n_left,
+            app->n_services, n_left == 1 ? "is" : "are");
     }
 }
 

@@ -259,8 +259,9 @@ static void add_services(struct ha_app *app)
         }
     }
     if (n_idle > 0) {
-        ha_design_note(
-            app->design, "the Service %.60s%s no pod template of the input", idle,
+        ha_design_note_as(
+            app->design, HA_LEFT_OUT,
+            "the Service %.60s%s no pod template of the input", idle,
             n_idle == 1
                 ? " selects"
                 : sim_arena_printf(app->in.arena, " and %u more select", n_idle - 1));

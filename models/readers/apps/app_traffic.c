@@ -13,6 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/text/printable.h"
 #include "models/design/traffic_path.h"
 #include "models/readers/apps/app_parts.h"
 #include "models/text/shown_values.h"
@@ -299,13 +300,23 @@ static void note_path(struct ha_app *app, const struct way *way,
                       const struct ha_app_service *s, const struct ha_traffic *traffic)
 {
     if (s->part[0]->workload.traffic == NULL) {
-        ha_design_note(app->design,
-                       "the lag of %s in front of %.60s is not simulated, because its "
-                       "pods are not equal replicas",
-                       traffic->path->title, s->name);
+        ha_design_note_as(
+            app->design, ha_left_out(HA_MINOR, "the lag in front of %s", s->name),
+            "the lag of %s in front of %.60s is not simulated, because its "
+            "pods are not equal replicas",
+            traffic->path->title, s->name);
     } else {
-        ha_design_note(app->design, "requests reach %.60s through %s%s", s->name,
-                       traffic->path->title, way->is_assumed ? " (assumed)" : "");
+        const char *bare = ha_printable(
+            app->in.arena,
+            sim_arena_printf(app->in.arena, "requests reach %.60s through %s", s->name,
+                             traffic->path->title));
+
+        ha_notes_put(
+            &app->design->notes, app->in.arena,
+            (struct ha_note){way->is_assumed ? HA_ASSUMED : HA_REMARK,
+                             sim_arena_printf(app->in.arena, "%s%s", bare,
+                                              way->is_assumed ? " (assumed)" : ""),
+                             bare});
     }
 }
 

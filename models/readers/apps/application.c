@@ -55,13 +55,15 @@ static void note_programs(struct ha_app *app)
             assumed = ha_app_joined(app, assumed, n++, p->name);
         }
         if (p->is_guess && p->workload->replicas > 1) {
-            ha_design_note(design, "the failover time of %.60s is a guess", p->name);
+            ha_design_note_as(design,
+                              ha_assumed(HA_MAJOR, "the failover time of %s", p->name),
+                              "the failover time of %.60s is a guess", p->name);
         }
     }
     if (n > 0) {
-        ha_design_note(design,
-                       "no known product runs in %s, so 1 pod is assumed to be enough",
-                       assumed);
+        ha_design_note_as(
+            design, ha_assumed(HA_MAJOR, "1 pod is enough for %s", assumed),
+            "no known product runs in %s, so 1 pod is assumed to be enough", assumed);
     }
 }
 
@@ -85,9 +87,12 @@ static void note_needs(struct ha_app *app)
         for (uint32_t k = 0; k < s->n_needs; k++) {
             names = ha_app_joined(app, names, k, s->need[k]->name);
         }
-        ha_design_note(app->design, "%.60s is assumed to need %s, because of its %s%s",
-                       s->name, names, s->evidence,
-                       s->n_needs > 1 ? " and more (nines show)" : "");
+        ha_design_note_as(app->design,
+                          ha_assumed(s == app->judged ? HA_DECISIVE : HA_MAJOR,
+                                     "%s needs %s", s->name, names),
+                          "%.60s is assumed to need %s, because of its %s%s", s->name,
+                          names, s->evidence,
+                          s->n_needs > 1 ? " and more (nines show)" : "");
     }
     for (uint32_t i = 0; i < app->n_parts && app->reading->unread == NULL; i++) {
         const struct ha_app_part *part = &app->part[i];
@@ -132,11 +137,14 @@ static void warn_of_members(struct ha_app *app)
         }
     }
     if (n > 0) {
-        ha_design_warn(app->design,
-                       "%.60s is assumed not to need %s, which may hold its data. To "
-                       "settle it, give the whole list: --set "
-                       "'services.%.60s.dependsOn={A,B}'",
-                       app->judged->name, names, app->judged->name);
+        ha_design_warn_as(
+            app->design,
+            ha_brief(HA_NOTE_WARNING, HA_MAJOR, "%s is assumed not to need %s",
+                     app->judged->name, names),
+            "%.60s is assumed not to need %s, which may hold its data. To "
+            "settle it, give the whole list: --set "
+            "'services.%.60s.dependsOn={A,B}'",
+            app->judged->name, names, app->judged->name);
     }
 }
 
@@ -150,37 +158,44 @@ static void note_reading(struct ha_app *app)
 
         if (part->is_kept && part->product != NULL && part->product->start.is_set &&
             ha_yaml_get(part->correction, "start") == NULL) {
-            ha_design_note(design,
-                           "people must unseal each restarted pod of %.60s: %.0f to "
-                           "%.0f min is a guess",
-                           part->workload.name, part->product->start.min_s / 60,
-                           part->product->start.max_s / 60);
+            ha_design_note_as(
+                design, ha_assumed(HA_MAJOR, "people unseal %s", part->workload.name),
+                "people must unseal each restarted pod of %.60s: %.0f to "
+                "%.0f min is a guess",
+                part->workload.name, part->product->start.min_s / 60,
+                part->product->start.max_s / 60);
         }
         if (part->is_kept && ha_yaml_at(part->object, "nines.guessed") != NULL) {
-            ha_design_warn(design,
-                           "the operator of %.60s is unknown: only its number of pods, "
-                           "storage, requests and placement are read. A budget or rule "
-                           "that the operator adds is not simulated",
-                           ha_yaml_text_at(part->object, "nines.resource.key"));
+            ha_design_warn_as(
+                design,
+                ha_brief(HA_NOTE_WARNING, HA_MAJOR, "the operator of %s is unknown",
+                         part->workload.name),
+                "the operator of %.60s is unknown: only its number of pods, "
+                "storage, requests and placement are read. A budget or rule "
+                "that the operator adds is not simulated",
+                ha_yaml_text_at(part->object, "nines.resource.key"));
         }
     }
     note_needs(app);
     warn_of_members(app);
     if (app->n_parts > 1 && app->judged->n_needs == 0 && !app->judged->is_corrected &&
         app->judged->part[0]->product == NULL) {
-        ha_design_note(design, "%.60s is assumed to need no other service",
-                       app->judged->name);
+        ha_design_note_as(
+            design,
+            ha_assumed(HA_DECISIVE, "%s needs no other service", app->judged->name),
+            "%.60s is assumed to need no other service", app->judged->name);
     }
     ha_app_note_skipped(design, &app->objects);
     if (design->has_control_plane) {
-        ha_design_note(design,
-                       "the application runs inside the vCluster (--service %.60s "
-                       "judges it), and its own faults are not simulated",
-                       app->judged->name);
+        ha_design_note_as(design, HA_LEFT_OUT,
+                          "the application runs inside the vCluster (--service %.60s "
+                          "judges it), and its own faults are not simulated",
+                          app->judged->name);
         return;
     }
-    ha_design_note(design, "the answer covers the infrastructure and roll-outs, not "
-                           "faults of the programs themselves");
+    ha_design_note_as(design, HA_LEFT_OUT,
+                      "the answer covers the infrastructure and roll-outs, not "
+                      "faults of the programs themselves");
 }
 
 /* ---- the lists ---- */

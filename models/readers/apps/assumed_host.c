@@ -168,17 +168,18 @@ static struct ha_yaml *pool_of(struct ha_design *design, const struct wishes *w,
         ha_tree_set_plain(w->arena, size, "cpu", sim_arena_printf(w->arena, "%d", n));
         ha_tree_set_text(w->arena, size, "memory",
                          sim_arena_printf(w->arena, "%dGi", n * GIB_PER_CPU));
-        ha_design_note(design,
-                       "the nodes are assumed to have %d CPUs and %d GiB, so that the "
-                       "largest pod fits",
-                       n, n * GIB_PER_CPU);
+        ha_design_note_as(
+            design, ha_assumed(HA_MINOR, "nodes of %d CPUs", n),
+            "the nodes are assumed to have %d CPUs and %d GiB, so that the "
+            "largest pod fits",
+            n, n * GIB_PER_CPU);
     }
     if (labels != NULL && labels->n > 0 && ha_yaml_get(given, "labels") == NULL) {
         ha_tree_set_tree(w->arena, pool, "labels", labels);
-        ha_design_note(design,
-                       "the nodes are assumed to have the labels that the pods "
-                       "require, such as %.60s",
-                       labels->entry[0].key);
+        ha_design_note_as(design, HA_ASSUMED,
+                          "the nodes are assumed to have the labels that the pods "
+                          "require, such as %.60s",
+                          labels->entry[0].key);
     }
     return pool;
 }
@@ -187,10 +188,10 @@ static void name_zones(struct ha_design *design, struct wishes *w, struct ha_yam
 {
     const struct ha_yaml *usual = ha_host_default(w->arena, "zones");
 
-    ha_design_note(design,
-                   "the zones are assumed to have the names that the pods require, "
-                   "such as %.60s",
-                   w->zones->item[0]->text);
+    ha_design_note_as(design, HA_ASSUMED,
+                      "the zones are assumed to have the names that the pods require, "
+                      "such as %.60s",
+                      w->zones->item[0]->text);
     for (uint32_t i = usual->n; w->zones->n < usual->n;) {
         wish_zone(w, usual->item[--i]->text);
     }

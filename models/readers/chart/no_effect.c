@@ -38,19 +38,19 @@ void ha_no_effect_list(struct ha_design *design)
     }
 }
 
-const char *ha_no_effect_note(struct sim_arena *arena, const struct ha_design *design)
+void ha_no_effect_note(struct ha_notes *notes, struct sim_arena *arena,
+                       const struct ha_design *design)
 {
-    const char *text = NULL;
+    const char *said = ""; /* rows with one reason follow each other */
 
     for (const struct ha_no_effect *row = rows; row < rows + N_ROWS; row++) {
         const char *name = strrchr(row->path, '.');
 
-        if (row->where == HEAD && applies(row, design) &&
-            (text == NULL || strstr(text, row->why) == NULL)) {
-            text = sim_arena_printf(arena, "%s%s%s has no effect here: %s",
-                                    text != NULL ? text : "", text != NULL ? "; " : "",
-                                    name != NULL ? name + 1 : row->path, row->why);
+        name = name != NULL ? name + 1 : row->path;
+        if (row->where == HEAD && applies(row, design) && strcmp(said, row->why) != 0) {
+            ha_notes_add(notes, arena, ha_idle(HA_MAJOR, "%s", name),
+                         "%s has no effect here: %s", name, row->why);
+            said = row->why;
         }
     }
-    return text;
 }

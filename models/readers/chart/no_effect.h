@@ -8,8 +8,8 @@
 /* Lists those that the user has set in design->idle. */
 void ha_no_effect_list(struct ha_design *design);
 
-/* What is said above each answer: one sentence for each reason, joined by "; ", or NULL
- * when there is nothing to say. */
-const char *ha_no_effect_note(struct sim_arena *arena, const struct ha_design *design);
+/* Adds one note for each reason that every answer must give. */
+void ha_no_effect_note(struct ha_notes *notes, struct sim_arena *arena,
+                       const struct ha_design *design);
 
 #endif

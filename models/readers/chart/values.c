@@ -276,9 +276,9 @@ static void read_coredns(struct values_reader *r)
     struct ha_vcluster *vc = &r->design->vcluster;
 
     if (ha_is_true_at(r->values, "privateNodes.enabled")) {
-        ha_design_note(r->design,
-                       "with privateNodes only the control plane runs on the "
-                       "host: the tenant's nodes and its DNS are left out");
+        ha_design_note_as(r->design, ha_left_out(HA_MAJOR, "private nodes"),
+                          "with privateNodes only the control plane runs on the "
+                          "host: the tenant's nodes and its DNS are left out");
     }
     vc->coredns_is_embedded = ha_is_true_at(r->values, COREDNS ".enabled") &&
                               ha_is_true_at(r->values, COREDNS ".embedded");
@@ -413,11 +413,11 @@ static void note_migration(struct values_reader *r)
 
     if (ha_read_bool(&r->in, embedded, "enabled", false) &&
         ha_read_bool(&r->in, embedded, "migrateFromDeployedEtcd", false)) {
-        ha_design_note(r->design,
-                       "with migrateFromDeployedEtcd the chart also runs an etcd "
-                       "StatefulSet of %g; only the embedded etcd is simulated",
-                       ha_read_number(&r->in, r->values,
-                                      ETCD_SET ".highAvailability.replicas", 1));
+        ha_design_note_as(r->design, ha_left_out(HA_MINOR, "the etcd to migrate from"),
+                          "with migrateFromDeployedEtcd the chart also runs an etcd "
+                          "StatefulSet of %g; only the embedded etcd is simulated",
+                          ha_read_number(&r->in, r->values,
+                                         ETCD_SET ".highAvailability.replicas", 1));
     }
 }
 
@@ -457,10 +457,12 @@ static void list_fields(struct ha_design *design)
         &(struct ha_field_search){&design->arena, &design->not_simulated, NULL},
         "vcluster.yaml", changed, "");
     if (ha_yaml_at(changed, "experimental.docker") != NULL) {
-        ha_design_warn(design,
-                       "experimental.docker is for the Docker driver, which runs "
-                       "everything on one machine. This answer is for a "
-                       "Kubernetes host");
+        ha_design_warn_as(
+            design,
+            ha_brief(HA_NOTE_WARNING, HA_MAJOR, "experimental.docker has no effect"),
+            "experimental.docker is for the Docker driver, which runs "
+            "everything on one machine. This answer is for a "
+            "Kubernetes host");
     }
 }
 

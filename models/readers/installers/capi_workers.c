@@ -71,9 +71,10 @@ static void set_machine(struct ha_draft *d, struct ha_yaml *pool,
     if (vcpu > 0 && mib > 0) {
         ha_draft_set_capacity(d, pool, vcpu, mib);
     } else if (ha_draft_set_machine_type(d, pool, type) == 0) {
-        ha_draft_assume(d,
-                        "4 vCPU and 16 GiB a node (nines import --host writes a file "
-                        "to edit)");
+        ha_draft_assume_as(
+            d, ha_assumed(HA_MINOR, "nodes of 4 CPUs"),
+            "4 vCPU and 16 GiB a node (nines import --host writes a file "
+            "to edit)");
     }
     if (ha_yaml_get(machine, "spotMarketOptions") != NULL ||
         ha_yaml_get(machine, "spotVMOptions") != NULL ||
@@ -139,7 +140,8 @@ static const struct ha_yaml *zones_of(struct ha_draft *d, const struct ha_yaml *
         ha_draft_add_name(d, zones, domain);
     }
     if (zones->n == 0) {
-        ha_draft_assume(d, "workers without a failure domain share one zone");
+        ha_draft_assume_as(d, ha_assumed(HA_DECISIVE, "workers share one zone"),
+                           "workers without a failure domain share one zone");
         ha_draft_add_name(d, zones, "default");
     }
     return ha_draft_emptiest_first(d, zones);

@@ -19,28 +19,13 @@ struct ha_draft ha_draft_begin(struct ha_layers *layers,
     struct ha_draft d = {.in = {layers->arena, err, 0},
                          .layers = layers,
                          .cluster = cluster,
-                         .tree = ha_yaml_new_map(layers->arena),
-                         .assumed = ""};
+                         .tree = ha_yaml_new_map(layers->arena)};
 
     d.tree->place = cluster->doc->place;
     if (cluster->name != NULL && !ha_is_variable(cluster->name)) {
         ha_draft_set(&d, d.tree, "name", cluster->name, NULL);
     }
     return d;
-}
-
-void ha_draft_assume(struct ha_draft *d, const char *fmt, ...)
-{
-    char phrase[256];
-    va_list ap;
-
-    va_start(ap, fmt);
-    (void)vsnprintf(phrase, sizeof(phrase), fmt, ap);
-    va_end(ap);
-    if (strstr(d->assumed, phrase) == NULL) {
-        d->assumed = sim_arena_printf(d->in.arena, "%s%s%s", d->assumed,
-                                      d->assumed[0] != '\0' ? "; " : "", phrase);
-    }
 }
 
 void ha_draft_search(struct ha_draft *d, const struct ha_yaml *object,
@@ -314,8 +299,15 @@ void ha_draft_add_pool(struct ha_draft *d, const struct ha_yaml *pool,
 void ha_draft_note(const struct ha_draft *d, const char *what)
 {
     ha_layers_note(d->layers, "%s is read as %s", d->tree->place.file, what);
-    if (d->assumed[0] != '\0') {
-        ha_layers_note(d->layers, "assumed, unless you set it: %s", d->assumed);
+    for (uint32_t i = 0; i < d->assumed.n; i++) {
+        struct ha_note note = d->assumed.note[i];
+
+        note.bare = note.text;
+        if (i == 0) {
+            note.text = sim_arena_printf(d->in.arena, "assumed, unless you set it: %s",
+                                         note.bare);
+        }
+        ha_notes_put(&d->layers->notes, d->layers->arena, note);
     }
 }
 

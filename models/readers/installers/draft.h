@@ -17,7 +17,7 @@ struct ha_draft {
     struct ha_layers *layers;
     const struct ha_installed *cluster;
     struct ha_yaml *tree;
-    const char *assumed; /* phrases, separated by semicolons */
+    struct ha_notes assumed; /* phrases */
 };
 
 /* Starts an empty tree with the name of the cluster. */
@@ -25,8 +25,9 @@ struct ha_draft ha_draft_begin(struct ha_layers *layers,
                                const struct ha_installed *cluster, struct sim_err *err);
 
 /* Adds a phrase to the list of assumptions, unless the list has it. */
-void ha_draft_assume(struct ha_draft *d, const char *fmt, ...)
-    __attribute__((format(printf, 2, 3)));
+#define ha_draft_assume_as(d, ...)                                                     \
+    ha_notes_add(&(d)->assumed, (d)->in.arena, __VA_ARGS__)
+#define ha_draft_assume(d, ...) ha_draft_assume_as(d, HA_ASSUMED, __VA_ARGS__)
 
 /* Sets map[key] to a text or a number. Messages about it will point to `at`; NULL
  * stands for the start of the document. */

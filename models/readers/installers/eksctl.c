@@ -46,7 +46,8 @@ static const char *zone_of_subnet(struct eks *e, const struct ha_entry *subnet)
     const size_t n = strlen(zone);
 
     if (n < 2 || strchr("0123456789", zone[n - 2]) == NULL || zone[n - 1] < 'a') {
-        ha_draft_assume(&e->d, "each subnet is in another zone");
+        ha_draft_assume_as(&e->d, ha_assumed(HA_MAJOR, "a zone for each subnet"),
+                           "each subnet is in another zone");
     }
     return zone;
 }
@@ -79,8 +80,9 @@ static void add_usual_zones(struct eks *e, struct ha_yaml *list, bool is_private
     const bool has_two =
         strcmp(region, "us-east-1") == 0 || strcmp(region, "us-west-1") == 0;
 
-    ha_draft_assume(&e->d, has_two ? "two zones, as eksctl chooses in this region"
-                                   : "three zones, as eksctl chooses");
+    ha_draft_assume_as(&e->d, ha_assumed(HA_MAJOR, "%d zones", has_two ? 2 : 3),
+                       has_two ? "two zones, as eksctl chooses in this region"
+                               : "three zones, as eksctl chooses");
     for (const char *letter = has_two ? "ab" : "abc"; *letter != '\0'; letter++) {
         ha_draft_add_name(&e->d, list,
                           sim_arena_printf(e->d.in.arena, "%s%c",
@@ -123,7 +125,8 @@ static const struct ha_yaml *zones_of(struct eks *e, const struct ha_yaml *group
         const char *zone = find_subnet(e, subnets->item[i]->text);
 
         if (zone == NULL) {
-            ha_draft_assume(&e->d, "each subnet is in another zone");
+            ha_draft_assume_as(&e->d, ha_assumed(HA_MAJOR, "a zone for each subnet"),
+                               "each subnet is in another zone");
         }
         ha_draft_add_name(&e->d, zones,
                           zone != NULL ? zone : usual->item[i % usual->n]->text);
@@ -285,11 +288,11 @@ static void add_group(struct eks *e, const struct ha_yaml *group, bool is_manage
     const int64_t batch = batch_of(e, group, count);
 
     if (ha_count_in(ha_yaml_text(ha_yaml_get(group, "maxSize"), "")) > count) {
-        ha_draft_assume(d,
-                        can_grow
-                            ? "an autoscaler grows %.40s to its maxSize"
-                            : "no autoscaler for %.40s, so its maxSize does not act",
-                        ha_yaml_get(pool, "name")->text);
+        ha_draft_assume_as(
+            d, ha_assumed(HA_MINOR, "%s autoscaler", can_grow ? "an" : "no"),
+            can_grow ? "an autoscaler grows %.40s to its maxSize"
+                     : "no autoscaler for %.40s, so its maxSize does not act",
+            ha_yaml_get(pool, "name")->text);
     }
     for (uint32_t z = 0; z < zones->n && z < (most > count ? most : count); z++) {
         ha_draft_add_name(d, e->zones, zones->item[z]->text);

@@ -86,7 +86,8 @@ static void add_host(struct ha_draft *d, struct ha_machines *all,
         ha_draft_add_label(d, machine->node, "kubernetes.io/os", "windows");
     }
     if (role == SINGLE && !d->cluster->is_host) {
-        ha_draft_assume(d, "one etcd member in place of SQLite");
+        ha_draft_assume_as(d, ha_assumed(HA_MAJOR, "etcd in place of SQLite"),
+                           "one etcd member in place of SQLite");
     }
 }
 
@@ -126,7 +127,8 @@ static void read_config(struct ha_draft *d, struct ha_machines *all,
     }
     if (ha_machines_count_control(all) == 1 &&
         (source[0] == '\0' || strncmp(source, "sqlite", strlen("sqlite")) == 0)) {
-        ha_draft_assume(d, "one etcd member in place of SQLite");
+        ha_draft_assume_as(d, ha_assumed(HA_MAJOR, "etcd in place of SQLite"),
+                           "one etcd member in place of SQLite");
     } else if (ha_read_fail(&d->in, type,
                             "nines does not simulate k0s on an external database")) {
         sim_err_hint(d->in.err, "for the same machines with etcd, write type: etcd");

@@ -121,11 +121,14 @@ static void set_store(struct ha_draft *d, struct ha_yaml *values)
 
     ha_tree_set_plain(d->in.arena, store, "enabled", "true");
     ha_draft_set(d, store, is_etcd ? "endpoint" : "dataSource", "datastore", NULL);
-    ha_draft_assume(d, is_etcd
-                           ? "the DataStore is an etcd of 3 members outside the host "
-                             "(--set host.externalEtcd.members=N)"
-                           : "the DataStore is a database with a standby outside the "
-                             "host (--set host.externalDatabase.standby=false)");
+    ha_draft_assume_as(
+        d,
+        ha_assumed(HA_DECISIVE, "%s",
+                   is_etcd ? "an external etcd of 3" : "a database with a standby"),
+        is_etcd ? "the DataStore is an etcd of 3 members outside the host "
+                  "(--set host.externalEtcd.members=N)"
+                : "the DataStore is a database with a standby outside the "
+                  "host (--set host.externalDatabase.standby=false)");
 }
 
 static void list_fields(struct ha_draft *d)

@@ -93,8 +93,10 @@ static struct ha_yaml *find_zones(struct capi *c)
     if (limit > 0 && limit <= 26) {
         n = limit;
     } else if (!c->d.cluster->is_host) {
-        ha_draft_assume(&c->d, n == 1 ? "one zone (--set 'zones={a,b,c}')"
-                                      : "three zones (--set 'zones={a}')");
+        ha_draft_assume_as(
+            &c->d, ha_assumed(HA_DECISIVE, "%s", n == 1 ? "one zone" : "three zones"),
+            n == 1 ? "one zone (--set 'zones={a,b,c}')"
+                   : "three zones (--set 'zones={a}')");
     }
     for (int z = 0; z < n; z++) {
         ha_draft_add_name(&c->d, zones, sim_arena_printf(c->d.in.arena, "%c", 'a' + z));
@@ -186,14 +188,16 @@ static void fill_control_plane(struct capi *c)
         if (members != NULL && members->n > 1) {
             ha_draft_set_count(d, out, "members", members->n, members);
         } else {
-            ha_draft_assume(d, "3 members of the external etcd (--set etcd.members=N)");
+            ha_draft_assume_as(d, ha_assumed(HA_MAJOR, "3 etcd members"),
+                               "3 members of the external etcd (--set etcd.members=N)");
         }
     }
     if (c->catalog != NULL || has_balancer(c)) {
         ha_draft_set(d, ha_tree_set_map(d->in.arena, d->tree, "loadBalancer"), "kind",
                      "cloud", NULL);
     } else if (!has_kube_vip(c)) {
-        ha_draft_assume(d, "a virtual address (--set loadBalancer.kind=cloud)");
+        ha_draft_assume_as(d, ha_assumed(HA_MAJOR, "a virtual address"),
+                           "a virtual address (--set loadBalancer.kind=cloud)");
     }
     /* Machines of the three large clouds are not lost for good. */
     if (c->catalog == NULL && has_health_check(c)) {

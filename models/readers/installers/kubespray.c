@@ -227,7 +227,8 @@ static void assign_roles(struct inventory *inv)
         return;
     }
     if (n_etcd == 0) {
-        ha_draft_assume(&inv->d, "stacked etcd, as the group etcd is empty");
+        ha_draft_assume_as(&inv->d, ha_assumed(HA_MAJOR, "stacked etcd"),
+                           "stacked etcd, as the group etcd is empty");
     } else if (n_both != n_etcd || n_both != ha_machines_count_control(&inv->all)) {
         inv->all.n_external_etcd = n_etcd;
     }
@@ -235,10 +236,11 @@ static void assign_roles(struct inventory *inv)
         inv->all.machine[i].is_etcd = (inv->role[i] & ETCD) != 0;
     }
     if (inv->all.n_external_etcd > 0 && n_both > 0) {
-        ha_draft_assume(&inv->d,
-                        "etcd on machines of its own, although it shares %u with API "
-                        "servers",
-                        n_both);
+        ha_draft_assume_as(
+            &inv->d, ha_assumed(HA_MAJOR, "etcd on its own machines"),
+            "etcd on machines of its own, although it shares %u with API "
+            "servers",
+            n_both);
     }
 }
 
@@ -274,7 +276,8 @@ static void read_settings(struct inventory *inv)
             d, NULL, "kubespray", vars,
             sim_arena_printf(d->in.arena, "%.60s.vars", inv->group[g].name));
     }
-    ha_draft_assume(d, "kubespray's defaults in place of group_vars, host_vars and the "
+    ha_draft_assume_as(d, ha_assumed(HA_MAJOR, "kubespray's defaults"),
+                       "kubespray's defaults in place of group_vars, host_vars and the "
                        "variables of an INI file");
 }
 

@@ -65,14 +65,17 @@ static void fill_host(struct ha_draft *d, const struct ha_machines *all)
 
         if (has_workers ? machine->is_worker : machine->is_control) {
             if (strcmp(zone_of(machine), "default") == 0) {
-                ha_draft_assume(d, "nodes without a zone label share one zone");
+                ha_draft_assume_as(
+                    d, ha_assumed(HA_DECISIVE, "nodes without a zone share one"),
+                    "nodes without a zone label share one zone");
             }
             ha_draft_add_name(d, zones, zone_of(machine));
             ha_draft_set(d, machine->node, "zone", zone_of(machine), machine->node);
             ha_yaml_append(d->in.arena, nodes, machine->node);
         }
     }
-    ha_draft_assume(d, "4 vCPU and 16 GiB a node (nines import --host writes a file to "
+    ha_draft_assume_as(d, ha_assumed(HA_MINOR, "nodes of 4 CPUs"),
+                       "4 vCPU and 16 GiB a node (nines import --host writes a file to "
                        "edit)");
 }
 
@@ -165,8 +168,12 @@ static void fill_zones(struct ha_draft *d, const struct ha_machines *all)
     const char *unlabelled = n_labelled[0] > 0 ? "default" : "a";
 
     if (n_labelled[0] < ha_machines_count_control(all)) {
-        ha_draft_assume(d, n_labelled[0] == 0
-                               ? "one zone (--set 'zones={a,b,c}')"
+        ha_draft_assume_as(
+            d,
+            ha_assumed(HA_DECISIVE, "%s",
+                       n_labelled[0] == 0 ? "one zone"
+                                          : "nodes without a zone share one"),
+            n_labelled[0] == 0 ? "one zone (--set 'zones={a,b,c}')"
                                : "nodes without a zone label share one zone");
     }
     ha_yaml_set(d->in.arena, d->tree, "zones", list_zones(d, all, false, unlabelled));
@@ -257,12 +264,14 @@ static void fill_entrance(struct ha_draft *d, const struct ha_machines *all,
         if (holder->is_control && d->cluster->machines->n > 0) {
             ha_draft_set(d, out, "node", name_of(holder), holder->node);
         }
-        ha_draft_assume(d,
-                        "clients get the address of one node, %.60s, and it never "
-                        "moves (--set loadBalancer.kind=vip)",
-                        name_of(holder));
+        ha_draft_assume_as(
+            d, ha_assumed(HA_DECISIVE, "clients use the address of one node"),
+            "clients get the address of one node, %.60s, and it never "
+            "moves (--set loadBalancer.kind=vip)",
+            name_of(holder));
     } else if (all->entrance != HA_ENTRANCE_VIP && (n > 1 || d->cluster->has_count)) {
-        ha_draft_assume(d, "a virtual address (--set "
+        ha_draft_assume_as(d, ha_assumed(HA_MAJOR, "a virtual address"),
+                           "a virtual address (--set "
                            "loadBalancer.kind=machine)");
     }
 }

@@ -142,18 +142,22 @@ static void read_set(struct ha_wrapper *w)
 
         read_template(w, set, NULL);
         if (!had_values && ha_sources_have(w->layers, HA_SOURCE_INLINE)) {
-            ha_layers_note(w->layers,
-                           "what the generators of the ApplicationSet find is not "
-                           "known: conditions on it are taken as false");
+            ha_layers_note_as(
+                w->layers,
+                ha_assumed(HA_MAJOR, "conditions of the ApplicationSet are false"),
+                "what the generators of the ApplicationSet find is not "
+                "known: conditions on it are taken as false");
         }
     }
     if (n_elements > 0 && n_lists < ha_yaml_count(generators)) {
-        ha_layers_note(w->layers, "only the list generators of the ApplicationSet are "
-                                  "read");
+        ha_layers_note_as(w->layers,
+                          ha_left_out(HA_MAJOR, "generators other than lists"),
+                          "only the list generators of the ApplicationSet are "
+                          "read");
     }
     if (patch != NULL) {
-        ha_layers_note(w->layers,
-                       "the templatePatch of the ApplicationSet is not applied");
+        ha_layers_note_as(w->layers, ha_left_out(HA_DECISIVE, "templatePatch"),
+                          "the templatePatch of the ApplicationSet is not applied");
     }
 }
 

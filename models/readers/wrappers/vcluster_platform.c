@@ -108,8 +108,9 @@ static void read_version(struct ha_wrapper *w, const struct ha_yaml *version,
         ha_wrapper_elsewhere(w, reference, TEMPLATE,
                              ha_yaml_text(ha_yaml_get(reference, "name"), ""));
     } else if (ha_yaml_count(ha_yaml_get(version, "parameters")) > 0) {
-        ha_layers_note(w->layers, "parameters of the template that are not given have "
-                                  "their default values");
+        ha_layers_note_as(w->layers, ha_assumed(HA_MINOR, "default parameters"),
+                          "parameters of the template that are not given have "
+                          "their default values");
     }
     w->is_template = true;
     ha_wrapper_add(w, ha_yaml_get(helm, "values"));

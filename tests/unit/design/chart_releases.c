@@ -171,7 +171,7 @@ Test(chart_releases, keys_that_were_once_valid_choose_the_chart, .fini = done)
 {
     load(K3S SNAPSHOTS, NULL);
     cr_expect_eq(design->chart_version, 3299);
-    cr_expect_not_null(strstr(design->note, "controlPlane.distro.k3s"));
+    cr_expect_not_null(strstr(design->notes.note[0].text, "controlPlane.distro.k3s"));
     cr_expect_eq(design->n_warnings, 0);
     load("sync: {toHost: {pods: {rewriteHosts: {initContainer: {image: alpine}}}}}",
          NULL);
@@ -287,7 +287,8 @@ Test(chart_releases, a_migration_is_named, .fini = done)
     load("controlPlane: {backingStore: {etcd: {embedded: {enabled: true, "
          "migrateFromDeployedEtcd: true}}}}",
          NULL);
-    cr_expect_not_null(strstr(design->note, "also runs an etcd StatefulSet"));
+    cr_expect_not_null(
+        strstr(design->notes.note[0].text, "also runs an etcd StatefulSet"));
 }
 
 Test(chart_releases, old_values_name_their_store, .fini = done)

@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Lists of notes, and their two short forms: one text, and one line of briefs. */
+#include "models/design/notes.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "models/text/printable.h"
+#include "models/text/shown_values.h"
+
+static const struct {
+    const char *of_texts, *of_briefs;
+} titles[HA_N_NOTE_KINDS] = {[HA_NOTE_ASSUMED] = {"Assumed", "Assumed"},
+                             [HA_NOTE_LEFT_OUT] = {"Left out", "Not simulated"},
+                             [HA_NOTE_IDLE] = {"Ignored", "No effect"},
+                             [HA_NOTE_REMARK] = {"Note", "Note"}};
+
+const char *ha_note_title(enum ha_note_kind kind)
+{
+    return titles[kind].of_texts;
+}
+
+const char *ha_sentence(struct sim_arena *arena, const char *fmt, va_list ap)
+{
+    char text[512];
+
+    (void)vsnprintf(text, sizeof(text), fmt, ap);
+    return ha_printable(arena, ha_without_logins(arena, sim_arena_strdup(arena, text)));
+}
+
+struct ha_note_tag ha_brief(enum ha_note_kind kind, enum ha_note_weight weight,
+                            const char *fmt, ...)
+{
+    struct ha_note_tag tag = {.kind = kind, .weight = weight};
+    struct sim_arena arena;
+    va_list ap;
+
+    sim_arena_init(&arena);
+    va_start(ap, fmt);
+
+    const char *text = ha_sentence(&arena, fmt, ap);
+    const bool fits = strlen(text) < sizeof(tag.brief);
+    size_t n = fits ? strlen(text) : sizeof(tag.brief) - sizeof("...");
+
+    va_end(ap);
+    while (((unsigned char)text[n] & 0xc0) == 0x80) { /* within a character */
+        n--;
+    }
+    (void)snprintf(tag.brief, sizeof(tag.brief), "%.*s%s", (int)n, text,
+                   fits ? "" : "...");
+    sim_arena_clear(&arena);
+    return tag;
+}
+
+static const char *words_of(const struct ha_note *note)
+{
+    return note->bare != NULL   ? note->bare
+           : note->text != NULL ? note->text
+                                : note->tag.brief;
+}
+
+bool ha_notes_have(struct ha_notes notes, const struct ha_note *note)
+{
+    for (uint32_t i = 0; i < notes.n; i++) {
+        if (strcmp(words_of(&notes.note[i]), words_of(note)) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void ha_notes_put(struct ha_notes *notes, struct sim_arena *arena, struct ha_note note)
+{
+    if (ha_notes_have(*notes, &note)) {
+        return;
+    }
+    struct ha_note *all = sim_arena_calloc(arena, notes->n + 1, sizeof(*all));
+
+    for (uint32_t i = 0; i < notes->n; i++) {
+        all[i] = notes->note[i];
+    }
+    all[notes->n++] = note;
+    notes->note = all;
+}
+
+void ha_notes_add(struct ha_notes *notes, struct sim_arena *arena,
+                  struct ha_note_tag tag, const char *fmt, ...)
+{
+    va_list ap;
+
+    va_start(ap, fmt);
+    ha_notes_put(notes, arena,
+                 (struct ha_note){.tag = tag, .text = ha_sentence(arena, fmt, ap)});
+    va_end(ap);
+}
+
+void ha_notes_add_all(struct ha_notes *notes, struct sim_arena *arena,
+                      struct ha_notes more)
+{
+    for (uint32_t i = 0; i < more.n; i++) {
+        ha_notes_put(notes, arena, more.note[i]);
+    }
+}
+
+const char *ha_notes_text(struct sim_arena *arena, struct ha_notes notes)
+{
+    const char *all = NULL;
+
+    for (uint32_t i = 0; i < notes.n; i++) {
+        const char *text = notes.note[i].text;
+
+        if (text != NULL) {
+            all = all != NULL ? sim_arena_printf(arena, "%s; %s", all, text) : text;
+        }
+    }
+    return all;
+}
+
+/* Lists the different briefs, the heaviest first. Returns their number. */
+static uint32_t rank(struct ha_notes notes, const struct ha_note_tag **ranked)
+{
+    uint32_t n = 0;
+
+    for (unsigned weight = HA_DECISIVE; weight <= HA_MINOR; weight++) {
+        for (uint32_t i = 0; i < notes.n; i++) {
+            const struct ha_note_tag *tag = &notes.note[i].tag;
+            bool is_new = tag->weight == weight && tag->brief[0] != '\0';
+
+            for (uint32_t k = 0; is_new && k < n; k++) {
+                is_new = strcmp(ranked[k]->brief, tag->brief) != 0;
+            }
+            if (is_new) {
+                ranked[n++] = tag;
+            }
+        }
+    }
+    return n;
+}
+
+static const char *line_of(struct sim_arena *arena, const struct ha_note_tag **ranked,
+                           uint32_t n_shown, uint32_t n)
+{
+    const char *line = "";
+
+    for (unsigned kind = 0; kind < HA_N_NOTE_KINDS; kind++) {
+        const char *before = sim_arena_printf(
+            arena, "%s%s: ", line[0] != '\0' ? ". " : "", titles[kind].of_briefs);
+
+        for (uint32_t i = 0; i < n_shown; i++) {
+            if (ranked[i]->kind == kind) {
+                line =
+                    sim_arena_printf(arena, "%s%s%s", line, before, ranked[i]->brief);
+                before = "; ";
+            }
+        }
+    }
+    return n_shown < n ? sim_arena_printf(arena, "%s; and %u more.", line, n - n_shown)
+                       : sim_arena_printf(arena, "%s.", line);
+}
+
+const char *ha_notes_line(struct sim_arena *arena, struct ha_notes notes,
+                          size_t columns)
+{
+    const struct ha_note_tag **ranked =
+        sim_arena_calloc(arena, notes.n + 1, sizeof(*ranked));
+    const uint32_t n = rank(notes, ranked);
+    const char *line = NULL;
+
+    for (uint32_t shown = n; shown > 0 && (line == NULL || strlen(line) > columns);
+         shown--) {
+        line = line_of(arena, ranked, shown, n);
+    }
+    return line;
+}

@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Lists of notes: their joined text, and the line of briefs on the first screen. */
+#include <criterion/criterion.h>
+#include <string.h>
+
+#include "models/analysis/target.h"
+
+static struct sim_arena arena;
+static struct ha_notes notes;
+
+static void begin(void)
+{
+    sim_arena_init(&arena);
+}
+
+static void end(void)
+{
+    sim_arena_clear(&arena);
+}
+
+TestSuite(notes, .init = begin, .fini = end);
+
+Test(notes, the_kind_does_not_depend_on_the_words)
+{
+    ha_notes_add(&notes, &arena, HA_LEFT_OUT, "a is assumed; b is a guess");
+    ha_notes_add(&notes, &arena, HA_REMARK, "c");
+    ha_notes_add(&notes, &arena, HA_REMARK, "c");
+    cr_assert_eq(notes.n, 2);
+    cr_expect_eq(notes.note[0].tag.kind, HA_NOTE_LEFT_OUT);
+    cr_expect_str_eq(ha_notes_text(&arena, notes), "a is assumed; b is a guess; c");
+    cr_expect_null(ha_notes_line(&arena, notes, HA_NOTES_COLUMNS));
+}
+
+Test(notes, copies_grow_apart)
+{
+    ha_notes_add(&notes, &arena, HA_REMARK, "a");
+
+    struct ha_notes copy = notes;
+
+    ha_notes_add(&copy, &arena, HA_REMARK, "b");
+    ha_notes_add(&notes, &arena, HA_REMARK, "c");
+    cr_expect_str_eq(ha_notes_text(&arena, copy), "a; b");
+    cr_expect_str_eq(ha_notes_text(&arena, notes), "a; c");
+}
+
+Test(notes, the_lightest_briefs_give_way)
+{
+    ha_notes_add(&notes, &arena, ha_assumed(HA_MINOR, "a usual load balancer"), "1");
+    ha_notes_add(&notes, &arena, ha_left_out(HA_DECISIVE, "hostAliases"), "2");
+    ha_notes_add(&notes, &arena, ha_assumed(HA_MAJOR, "empty nodes"), "3");
+    ha_notes_add(&notes, &arena, ha_assumed(HA_MAJOR, "empty nodes"), "4");
+    cr_expect_str_eq(
+        ha_notes_line(&arena, notes, 72),
+        "Assumed: empty nodes; a usual load balancer. Not simulated: hostAliases.");
+    cr_expect_str_eq(ha_notes_line(&arena, notes, 71),
+                     "Assumed: empty nodes. Not simulated: hostAliases; and 1 more.");
+    cr_expect_str_eq(ha_notes_line(&arena, notes, 10),
+                     "Not simulated: hostAliases; and 2 more.");
+}
+
+Test(notes, a_long_brief_is_cut_between_characters)
+{
+    const char *name = "x";
+
+    for (int i = 0; i < 60; i++) {
+        name = sim_arena_printf(&arena, "%s\u00e4", name);
+    }
+    const struct ha_note_tag tag = ha_left_out(HA_MAJOR, "%s", name);
+
+    cr_expect_str_eq(tag.brief + strlen(tag.brief) - 5, "\u00e4...");
+    ha_notes_add(&notes, &arena, tag, "1");
+    ha_notes_add(&notes, &arena, ha_idle(HA_MINOR, "a setting with a long name"), "2");
+    cr_expect_leq(strlen(ha_notes_line(&arena, notes, HA_NOTES_COLUMNS)),
+                  HA_NOTES_COLUMNS);
+}
+
+Test(notes, a_design_without_a_host_says_so_first)
+{
+    const char *file = "configs/designs/guide.yaml";
+    const struct ha_design_request request = {.n_files = 1, .file = &file};
+    struct ha_target target;
+    struct sim_err err = {0};
+
+    cr_assert_eq(ha_target_load(&request, &target, &err), 0, "%s", err.message);
+    cr_expect_str_eq(ha_notes_line(&arena, target.notes, HA_NOTES_COLUMNS),
+                     "Assumed: 9 empty nodes in 3 zones; AWS failure rates.");
+    ha_target_release(&target);
+}
