@@ -150,7 +150,7 @@ static void check_map(struct ha_lint *lint, const struct ha_lint_pods *pods,
         if (n > pods->spare) {
             ha_lint_add(lint, key,
                         "one zone holds the quorum: %u of the %u %s members are lost "
-                        "with %.60s; no zone should have more than %u",
+                        "with the zone %.60s; no zone should have more than %u",
                         n, pods->workload->replicas, pods->quorum->name,
                         host->zone[z].name, pods->spare);
             spread_machines(lint, pods->workload, key);

@@ -209,7 +209,10 @@ static void add_own_machines(struct ha_layers *l, struct ha_yaml *nodes,
     const struct ha_yaml *of_etcd = ha_yaml_at(tree, "etcd.zones");
     const struct ha_yaml *own = own_zones(l->arena, tree);
     struct ha_machine_wish wish = {
-        .zones = given->kind == HA_YAML_MAP ? given : own,
+        .zones =
+            given->kind == HA_YAML_MAP && own->n == ha_zone_names(l->arena, given)->n
+                ? given
+                : own,
         .n = count_of(tree, "nodes"),
         .infix = "",
         .last = ha_yaml_text(ha_yaml_at(tree, "loadBalancer.node"), NULL)};
@@ -358,7 +361,8 @@ static int check_witness(const struct ha_layers *l, const struct ha_yaml *tree,
     }
     if (witness->text[0] == '\0' || strcmp(witness->text, "true") == 0 ||
         strcmp(witness->text, "false") == 0 || own_zones(l->arena, tree)->n == 0 ||
-        ha_yaml_get(ha_yaml_get(tree, "zones"), witness->text) != NULL) {
+        (l->installed == NULL &&
+         ha_yaml_get(ha_yaml_get(tree, "zones"), witness->text) != NULL)) {
         code = ha_yaml_error(err, witness,
                              "a witness needs the name of a zone of its own");
         sim_err_hint(err, "for example zones: [dc1, dc2] and witness: dc3");

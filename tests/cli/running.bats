@@ -138,8 +138,11 @@ lose_shop=(--service shop --lose node=shop-0 --for 2h)
     placed web c1 $data/one-pod.yaml -f "$tmp/files.yaml" \
         --set 'Deployment/web.spec.template.spec.volumes[0].persistentVolumeClaim.claimName=files'
     { volume data-kv-0 kubernetes.io/hostname b1; volume data-kv-1 kubernetes.io/hostname b1; } | file near.yaml
-    nines audit $data/kv.yaml -f "$tmp/near.yaml" --survive node --years 1 --top 0
-    expect_code 3
+    sed /claimRef/d $data/kv-volumes.yaml | file free.yaml
+    for volumes in "$tmp/near.yaml" $data/kv-volumes.yaml "$tmp/free.yaml"; do
+        nines audit $data/kv.yaml -f "$volumes" --survive node --years 1 --top 0
+        expect_code 3
+    done
 }
 
 # ---- budgets ----
@@ -153,6 +156,20 @@ drains=(--drain a1 --drain b1)
     sed 's/app: vcluster-etcd/&, release: other/' $data/etcd-budget.yaml | file other.yaml
     down api-read 0 5 $data/deployed.yaml -f "$tmp/other.yaml" "${drains[@]}"
     down api-read 20 200 $data/deployed.yaml -f "$tmp/other.yaml" --release prod "${drains[@]}"
+}
+
+@test "a budget counts beside a rendered chart, whose own budget counts once" {
+    file rendered.yaml <<EOF
+{apiVersion: v1, kind: Secret, metadata: {name: vc-config-prod, namespace: team, labels: {app: vcluster, release: prod}},
+ data: {config.yaml: $(base64 -w0 $data/deployed.yaml)}}
+---
+{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: prod, namespace: team},
+ spec: {maxUnavailable: 1, selector: {matchLabels: {app: vcluster, release: prod}}}}
+EOF
+    down api-read 0 5 "$tmp/rendered.yaml" -f $data/etcd-budget.yaml "${drains[@]}"
+    holds '[.findings[].rule] | index("blocked-drains") | not' lint --no-price "$tmp/rendered.yaml" -f $data/etcd-budget.yaml
+    sed 's/{name: etcd}/{name: etcd, namespace: other}/' $data/etcd-budget.yaml | file other.yaml
+    down api-read 20 200 "$tmp/rendered.yaml" -f "$tmp/other.yaml" "${drains[@]}"
 }
 
 @test "lint sees budgets beside a vCluster" {
@@ -197,6 +214,8 @@ talos() {
     talos https://api.example.com:6443 m1:east:true m2:east:true m3:west:true w1:east:false w2:west:false | file talos.yaml
     placed etcd "m1 m3 m2" "$tmp/talos.yaml"
     placed etcd "m1 m3 m2 w2 w1" "$tmp/talos.yaml" --replicas 5
+    down api-read 0 100 "$tmp/talos.yaml" --set 'zones[2]=north' --lose zone=east --for 1h
+    placed etcd "m1 m2 west1" "$tmp/talos.yaml" --set nodes=2,witness=west
     holds '[.pods[] | select(.works | not) | .name] | index("etcd-m2")' trace "$tmp/talos.yaml" --lose node=east2 --at 10s
 }
 

@@ -96,15 +96,31 @@ static void index_name(struct ha_slicer *s, uint32_t at, const char *space,
 }
 
 /* "data-db-0" may be a claim of the pods of "data-db" or "db". */
-static void index_claim(struct ha_slicer *s, uint32_t at, const struct ha_yaml *claim)
+static void index_claim(struct ha_slicer *s, uint32_t at, const struct ha_yaml *meta)
 {
-    const char *end = strrchr(name_of(claim), '-');
+    const char *name = ha_yaml_text_at(meta, "name");
+    const char *end = strrchr(name, '-');
 
-    for (const char *from = name_of(claim); end != NULL && from < end;
+    for (const char *from = name; end != NULL && from < end;
          from = strchr(from, '-') + 1) {
-        ha_index_add(&s->index, at, ha_app_space(claim), "claim of %.*s",
+        ha_index_add(&s->index, at, ha_yaml_text_at(meta, "namespace"), "claim of %.*s",
                      (int)(end - from), from);
     }
+}
+
+/* A volume is found by the name of its claim; one without a claim, by its class. */
+static void index_volume(struct ha_slicer *s, uint32_t at, const struct ha_yaml *volume)
+{
+    const struct ha_yaml *claim = ha_yaml_at(volume, "spec.claimRef");
+
+    if (claim == NULL) {
+        ha_index_add(&s->index, at, "", "free %s",
+                     ha_yaml_text_at(volume, "spec.storageClassName"));
+        return;
+    }
+    index_claim(s, at, claim);
+    ha_index_add(&s->index, at, ha_yaml_text_at(claim, "namespace"), "called %s",
+                 ha_yaml_text_at(claim, "name"));
 }
 
 static void index_object(struct ha_slicer *s, uint32_t at, const struct ha_yaml *object)
@@ -113,7 +129,9 @@ static void index_object(struct ha_slicer *s, uint32_t at, const struct ha_yaml 
     const char *space = ha_app_space(object);
 
     if (strcmp(kind, "PersistentVolumeClaim") == 0) {
-        index_claim(s, at, object);
+        index_claim(s, at, ha_yaml_get(object, "metadata"));
+    } else if (strcmp(kind, "PersistentVolume") == 0) {
+        index_volume(s, at, object);
     }
     if (is_among(kind, NAMED_KINDS)) {
         ha_index_add(&s->index, at, space, "called %s", name_of(object));
@@ -296,12 +314,24 @@ static void take_hits(struct ha_slicer *s, struct ha_hits hits)
     }
 }
 
+/* The volumes that a claim, or a template of claims, may get. */
+static void take_free(struct ha_slicer *s, const struct ha_yaml *claim)
+{
+    const char *class = ha_yaml_text(ha_yaml_at(claim, "spec.storageClassName"), NULL);
+
+    if (class != NULL && ha_yaml_at(claim, "spec.volumeName") == NULL &&
+        !ha_app_is(claim, "PersistentVolume")) {
+        take_hits(s, ha_index_find(&s->index, "", "free %s", class));
+    }
+}
+
 static void take_with_volumes(struct ha_slicer *s, struct ha_hits hits)
 {
     while (ha_hits_next(&hits)) {
         const struct ha_yaml *object = s->app.objects.list->item[hits.at];
 
         take(s, object);
+        take_free(s, object);
         take_hits(s, ha_index_find(&s->index, "", "called %s",
                                    ha_yaml_text_at(object, "spec.volumeName")));
     }
@@ -349,6 +379,10 @@ static void take_part(struct ha_slicer *s, struct ha_app_part *part,
     take_named(s, part->object);
     each_name(s, 0, space, ha_yaml_get(part->object, "spec"), take_called);
     if (ha_app_is(part->object, "StatefulSet")) {
+        const struct ha_yaml *templates =
+            ha_yaml_at(part->object, "spec.volumeClaimTemplates");
+
+        take_free(s, ha_yaml_count(templates) > 0 ? templates->item[0] : NULL);
         take_with_volumes(
             s, ha_index_find(&s->index, space, "claim of %s", name_of(part->object)));
     }
