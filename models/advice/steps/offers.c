@@ -144,8 +144,9 @@ static void name_remedy(struct ha_offers *o, struct ha_step *step)
         step->way = "the replication of the product, or a managed service";
     } else {
         step->pattern = "let @ run with several pods";
-        step->way = w->has_volume ? "a shared volume or an object store for its data"
-                                  : "a shared store for its state, or leader election";
+        step->way = w->has_volume
+                        ? "shared storage and 2 replicas, if the program supports that"
+                        : "2 replicas, if its pods share their state or elect a leader";
     }
     step->title = step->name = ha_step_name(&o->all->arena, step->pattern, w->title);
 }
