@@ -34,7 +34,7 @@ enum {
 extern const struct ha_lint_rule ha_lint_rules[HA_N_LINT_RULES];
 
 #define HA_MOST_FIXES    16
-#define HA_MOST_FINDINGS 64
+#define HA_MOST_FINDINGS 256 /* 8 for each workload */
 
 /* What a fix changes. Only the first kind can be a free fix. */
 enum ha_fix_kind {
