@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * How many nodes does the fleet need as it grows? A line for each reserve, today's
- * nodes as a level, and today's fleet as a mark on it.
+ * How many nodes does the fleet need as it grows? One line for the highest reserve,
+ * today's nodes as a level, and today's fleet as a mark on it.
  */
 #include "plots/capacity.h"
 
@@ -16,17 +16,6 @@ struct frame {
     double x_min, x_max, y_max;
 };
 
-/* The reserves that have a line. */
-static uint32_t count_lines(const struct ha_growth *g)
-{
-    uint32_t n = 0;
-
-    while (n < HA_N_RESERVES && g->point[g->asked].needed[n].n > 0) {
-        n++;
-    }
-    return n;
-}
-
 static void put_words(const struct ha_growth *g, uint32_t top, struct plot_chart *chart)
 {
     static const char *const aim[HA_N_RESERVES] = {"fit", "lose a node", "lose a zone"};
@@ -39,10 +28,16 @@ static void put_words(const struct ha_growth *g, uint32_t top, struct plot_chart
                   g->most_tenants[top] == 0
                       ? "are too few for one"
                       : plot_words("last until %u", g->most_tenants[top]).s);
-    plot_subline(chart, needed->is_enough
-                            ? "Nodes needed. Each step is searched at its right end."
-                            : "Nodes that give all pods room. With this design, some "
-                              "copies stay down even then.");
+    plot_subline(
+        chart, plot_words("%s%s",
+                          needed->is_enough
+                              ? "Nodes needed."
+                              : "Nodes that give all pods room. With this design, some "
+                                "copies stay down even then.",
+                          g->n_steps > 0
+                              ? ""
+                              : " The circles are searched; the line only joins them.")
+                   .s);
     snprintf(chart->method, sizeof(chart->method), "searched with the scheduler");
     chart->has_finding = true;
 }
@@ -112,87 +107,67 @@ static void put_marks(struct plot_chart *chart, const struct ha_growth *g, uint3
     }
 }
 
-static void put_labels(struct plot_chart *chart, const struct ha_growth *g, uint32_t n,
+static void put_labels(struct plot_chart *chart, const struct ha_growth *g,
                        struct frame f)
 {
     const double px_each = (chart->bottom - chart->top) / f.y_max;
     const struct plot_font quiet = {
         .size = 13, .color = CHART_QUIET, .align = PLOT_RIGHT};
-    double y[HA_N_RESERVES];
 
-    for (uint32_t i = 0; i < n; i++) {
-        y[i] = g->point[g->n_points - 1].needed[i].n;
-    }
-    plot_spread(y, n, CHART_LINE_PX / px_each, 0, f.y_max);
-    for (uint32_t i = 0; i < n; i++) {
-        plot_label(chart, chart->right + 10, chart->bottom - y[i] * px_each,
-                   (struct plot_font){.color = plot_line_color(n - 1 - i)},
-                   label_of(g, i, chart).s);
-    }
+    plot_label(chart, chart->right + 10,
+               chart->bottom - g->point[g->n_points - 1].needed[g->aim].n * px_each,
+               (struct plot_font){.color = CHART_GOOD}, label_of(g, g->aim, chart).s);
     plot_label(chart, chart->right, chart->bottom + 38, quiet,
                plot_words("%ss", g->tenant).s);
 }
 
-/* The end of today's nodes is a point too. Returns the most nodes on the line. */
-static double put_line(struct plot_chart *chart, const struct ha_growth *g,
-                       uint32_t reserve)
+static double put_point(struct plot_chart *chart, uint32_t n_tenants,
+                        const struct ha_nodes_needed *needed)
 {
-    const uint32_t end = g->most_tenants[reserve];
+    if (needed->n > 0) {
+        fprintf(chart->dat, "%u %u %.0f\n", n_tenants, needed->n, needed->usd_month);
+    }
+    return needed->n;
+}
+
+/* Each step has its first and its last count. Returns the most nodes on the line. */
+static double put_line(struct plot_chart *chart, const struct ha_growth *g)
+{
+    const struct ha_growth_step *end = g->step + g->n_steps;
     double most = 0;
 
     plot_block(chart, "line", "virtual_clusters nodes usd_per_month");
-    for (const struct ha_capacity *c = g->point; c < g->point + g->n_points; c++) {
-        const struct ha_nodes_needed *needed = &c->needed[reserve];
-
-        if (needed->n > 0 && c > g->point && c[-1].n_tenants < end &&
-            end < c->n_tenants) {
-            fprintf(chart->dat, "%u %u %.0f\n", end, g->today_nodes,
-                    needed->usd_month / needed->n * g->today_nodes);
-        }
-        if (needed->n > 0) {
-            fprintf(chart->dat, "%u %u %.0f\n", c->n_tenants, needed->n,
-                    needed->usd_month);
-        }
-        most = fmax(most, needed->n);
+    for (const struct ha_growth_step *s = g->step; s < end; s++) {
+        most = fmax(most, put_point(chart, s->from_tenants, &s->needed));
+        put_point(chart,
+                  s + 1 < end ? s[1].from_tenants - 1
+                              : g->point[g->n_points - 1].n_tenants,
+                  &s->needed);
     }
-    return most;
-}
-
-/* Returns the most nodes on the lines. */
-static double put_lines(struct plot_chart *chart, const struct ha_growth *g, uint32_t n)
-{
-    double most = 0;
-
-    fputs("colors = \"", chart->gp);
-    for (uint32_t i = 0; i < n; i++) {
-        fprintf(chart->gp, "%s#%06X", i > 0 ? " " : "", plot_line_color(n - 1 - i));
-        most = fmax(most, put_line(chart, g, i));
+    for (uint32_t i = 0; g->n_steps == 0 && i < g->n_points; i++) {
+        most = fmax(
+            most, put_point(chart, g->point[i].n_tenants, &g->point[i].needed[g->aim]));
     }
-    fputs("\"\n", chart->gp);
     return most;
 }
 
 bool plot_capacity_fill(const void *growth, struct plot_chart *chart)
 {
     const struct ha_growth *g = growth;
-    const uint32_t n = count_lines(g);
     const double from = fmin(g->point[0].n_tenants, g->today_tenants);
     const double to = fmax(g->point[g->n_points - 1].n_tenants, g->today_tenants);
     const double span = fmax(to - from, 1);
-    double labels_px = 0;
+    const double labels_px =
+        plot_text_px(label_of(g, g->aim, chart).s, (struct plot_font){0});
 
-    if (n == 0) {
+    if (g->point[g->asked].needed[g->aim].n == 0) {
         return false;
     }
-    const double most = fmax(put_lines(chart, g, n), g->today_nodes);
+    const double most = fmax(put_line(chart, g), g->today_nodes);
     const double step = plot_round_step(fmax(most / 6, 1));
     const struct frame f = {from - span / 10, to, step * ceil(most * 1.1 / step)};
 
-    for (uint32_t i = 0; i < n; i++) {
-        labels_px = fmax(labels_px,
-                         plot_text_px(label_of(g, i, chart).s, (struct plot_font){0}));
-    }
-    put_words(g, n - 1, chart);
+    put_words(g, g->aim, chart);
     chart->left = CHART_MARGIN_PX + 36;
     chart->right = chart->width - CHART_MARGIN_PX - 10 - labels_px;
     chart->top += 14;
@@ -201,13 +176,13 @@ bool plot_capacity_fill(const void *growth, struct plot_chart *chart)
               AXIS_PX);
     fprintf(
         chart->gp,
-        "n_lines = %u\ny_max = %g\ny_step = %g\nx_min = %g\nx_max = %g\nx_step = %g\n"
+        "has_steps = %d\ny_max = %g\ny_step = %g\nx_min = %g\nx_max = %g\nx_step = %g\n"
         "today_y = %u\n",
-        n, f.y_max, step, f.x_min, f.x_max,
+        g->n_steps > 0, f.y_max, step, f.x_min, f.x_max,
         plot_round_step(fmax(span / (chart->shape == PLOT_PHONE ? 4 : 8), 1)),
         g->today_nodes);
-    put_marks(chart, g, n - 1, f);
-    put_labels(chart, g, n, f);
+    put_marks(chart, g, g->aim, f);
+    put_labels(chart, g, f);
     return true;
 }
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# How many nodes does the fleet need as it grows? One line for each reserve. Lines often
-# coincide, so each is thinner than the one below it.
+# How many nodes does the fleet need as it grows? The line has the first and the last
+# count of each step. Without steps it joins the counts that were searched.
 
 load "style.gp"
 set xrange [x_min:x_max]
@@ -10,11 +10,11 @@ set ytics y_step
 set grid ytics noxtics back linestyle 1
 set arrow from graph 0, first today_y to graph 1, first today_y nohead dashtype 2 \
     linewidth 1.2 linecolor rgb c_quiet
+line = has_steps ? "fsteps linewidth 3" : "linespoints pointtype 6 linewidth 1.5"
 
 do for [form in forms] {
     eval open(form)
-    plot for [i = 0:n_lines - 1] dat index i using 1:2 with fsteps \
-        linewidth 5.4 - 1.7 * i linecolor rgb word(colors, i + 1), \
+    plot dat index "line" using 1:2 with @line linecolor rgb c_good, \
         "" index "marks" using 1:2 with points pointtype 7 pointsize 1 linecolor rgb c_ink
     unset output
 }

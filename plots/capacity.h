@@ -6,7 +6,8 @@
 #include "models/drills/capacity_search.h"
 #include "plots/chart_files.h"
 
-/* Lays out the chart for a struct ha_growth; false when no number of nodes is known. */
+/* Lays out the chart for a struct ha_growth, after ha_growth_find_steps; false when no
+ * number of nodes is known. */
 bool plot_capacity_fill(const void *growth, struct plot_chart *chart);
 
 /* Writes the chart and its sources into an existing directory. Errors: as

@@ -74,7 +74,7 @@ static void collect_half(struct stack *stack, const struct ha_cause_rows *causes
         }
         if (n < most && c->most_s >= LEAST_SHARE * stack->longest_s) {
             stack->part[stack->n++] =
-                (struct part){c->name, c->name,
+                (struct part){c->name, ha_cause_words(c->name),
                               is_shared ? CHART_GREY : plot_fill_color(n), is_shared};
             n++;
         } else {
@@ -143,7 +143,7 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
                       plot_design_words(row).s,
                       floor(100 * half_s(row, true) / row->downtime_s.value),
                       own != NULL ? "avoidable " : "",
-                      ha_short(own != NULL ? own : shared, 40).s);
+                      ha_short(ha_cause_words(own != NULL ? own : shared), 40).s);
     } else {
         const bool is_apart =
             row != d->advised && row->against.verdict != SIM_VERDICT_NONE_SHOWN;
@@ -168,7 +168,7 @@ static void put_key(const struct stack *stack, struct plot_chart *chart, bool is
         if (!is_single) {
             plot_key(chart, stack->part[k].color, stack->part[k].name);
         } else if (k == 0 && has_shared) {
-            plot_key(chart, plot_fill_color(0), "the design can change it");
+            plot_key(chart, plot_fill_color(0), "avoidable");
         }
     }
     if (has_shared) {
@@ -183,7 +183,7 @@ static void put_part(struct plot_chart *chart, uint32_t row, const char *design,
 {
     fprintf(chart->dat, "%u %.9g %.9g 0x%06X", row + 1, from_s, length_s, part->color);
     plot_field(chart->dat, design);
-    plot_field(chart->dat, part->name);
+    plot_field(chart->dat, part->cause != NULL ? part->cause : part->name);
     fputc('\n', chart->dat);
 }
 
@@ -196,9 +196,8 @@ static void put_stacks(const struct plot_designs *d, const struct stack *stack,
     for (uint32_t i = 0; i < d->n; i++) {
         row[i] = plot_design_row(d, d->row[i]);
         row[i].text = plot_words(
-            "%s%s%s", stack->is_zoomed ? ha_about(half_s(d->row[i], false), 2).s : "",
-            stack->is_zoomed ? " of " : "",
-            plot_downtime_words(d->row[i]->downtime_s).s);
+            "%s", stack->is_zoomed ? ha_about(half_s(d->row[i], false), 2).s
+                                   : plot_downtime_words(d->row[i]->downtime_s).s);
     }
     const double bar_px = plot_rows_lay(chart, row, d->n, PLOT_AXIS_PX);
     const double px_per_s = (chart->right - chart->left) / axis.most_s;
@@ -264,13 +263,14 @@ bool plot_chart_causes(const struct plot_designs *d, struct plot_chart *chart)
     if (stack.is_zoomed) {
         const char *shared = largest(d->before, true);
 
-        plot_designs_subline(
-            d, chart,
-            plot_words("Downtime a year that a design can change. Not drawn: %s that "
-                       "hit every design, above all %s.",
-                       ha_about(half_s(d->before, true), 2).s,
-                       shared != NULL ? ha_short(shared, 40).s : "rare causes")
-                .s);
+        plot_designs_subline(d, chart,
+                             plot_words("Avoidable downtime a year. Not drawn: %s that "
+                                        "hit every design, above all %s.",
+                                        ha_about(half_s(d->before, true), 2).s,
+                                        shared != NULL
+                                            ? ha_short(ha_cause_words(shared), 40).s
+                                            : "rare causes")
+                                 .s);
     } else {
         plot_designs_subline(d, chart, "Downtime a year, by root cause.");
     }

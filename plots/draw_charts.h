@@ -7,7 +7,7 @@
 #include "models/advice/advice.h"
 #include "plots/chart_files.h"
 
-#define PLOT_GOOD_CHARTS 4
+#define PLOT_GOOD_CHARTS 5
 
 /* The names of the charts that were written: "steps, survival". */
 struct plot_written {

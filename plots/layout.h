@@ -53,7 +53,8 @@ struct plot_chart {
     bool has_finding;   /* false: a report leaves the chart out */
     int width, height;
     double left, right, top, bottom; /* edges of the area that gnuplot draws in */
-    FILE *gp, *dat;                  /* variables of the script; blocks of data */
+    double least_row_px; /* for rows.h: a page gives each row at least this */
+    FILE *gp, *dat;      /* variables of the script; blocks of data */
     /* Private. */
     FILE *labels;
     uint32_t n_labels, n_blocks;

@@ -60,7 +60,7 @@ void plot_levels_lay(struct plot_chart *chart, const struct plot_row *row,
         has_shared |= level[i].own_s < level[i].value_s;
     }
     if (has_shared && !axis->is_log) {
-        plot_key(chart, CHART_GOOD, "the design can change it");
+        plot_key(chart, CHART_GOOD, "avoidable");
         plot_key(chart, CHART_GREY, "stops any design");
     }
     chart->template = "levels";

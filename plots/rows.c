@@ -74,7 +74,9 @@ static double lay_wide(struct plot_chart *chart, const struct plot_row *row, uin
     const double pitch_px =
         chart->shape == PLOT_SLIDE
             ? fmin(plot_room_px(chart, below_px) / n, SLIDE_ROW_PX)
-            : PAGE_ROW_PX + (count_lines(row, n, MOST_NAME_PX) - 1) * CHART_LINE_PX;
+            : fmax(PAGE_ROW_PX +
+                       (count_lines(row, n, MOST_NAME_PX) - 1) * CHART_LINE_PX,
+                   chart->least_row_px);
     const uint32_t n_lines = (uint32_t)fmax((pitch_px - 2) / CHART_LINE_PX, 1);
     const uint32_t every = (uint32_t)ceil(CHART_LINE_PX / pitch_px);
     double names_px = 0;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "plots/shown_designs.h"
 
+#include <math.h>
 #include <string.h>
 
 #define MOST_NAME 44 /* columns of a name in a headline */
@@ -42,7 +43,7 @@ struct plot_row plot_design_row(const struct plot_designs *d,
     const bool is_advised = row == d->advised && d->advice->n > 1;
 
     return (struct plot_row){.name = plot_words("%s%s%s", ha_short(row->title, 60).s,
-                                                row->is_fixed ? ", fixed" : "",
+                                                row->is_fixed ? " + fixes" : "",
                                                 is_advised ? " (advised)" : ""),
                              .is_bold = is_advised};
 }
@@ -53,7 +54,7 @@ struct ha_name plot_design_words(const struct ha_advice_row *row)
         strpbrk(row->title, ",:") != NULL; /* "replicas: 1, zones: 3" */
 
     return plot_words("%s%s%s%s", is_list ? "“" : "", ha_short(row->title, MOST_NAME).s,
-                      is_list ? "”" : "", row->is_fixed ? " (fixed)" : "");
+                      is_list ? "”" : "", row->is_fixed ? " and the fixes" : "");
 }
 
 struct ha_name plot_design_against(const struct ha_advice_row *row,
@@ -72,6 +73,15 @@ unsigned plot_verdict_color(const struct ha_advice_row *row)
 
 struct ha_text plot_downtime_words(struct sim_estimate downtime_s)
 {
-    return downtime_s.value > 0 ? ha_duration(downtime_s)
+    return downtime_s.value > 0 ? ha_about(downtime_s.value, 2)
                                 : (struct ha_text){"none seen"};
+}
+
+struct ha_name plot_price_words(double usd_month, bool is_known)
+{
+    if (!is_known || fabs(usd_month) < HA_LEAST_USD) {
+        return plot_words("%s", is_known ? "free" : "price unknown");
+    }
+    return plot_words("%s a month %s", ha_money(fabs(usd_month)).s,
+                      usd_month > 0 ? "more" : "less");
 }

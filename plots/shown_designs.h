@@ -38,7 +38,7 @@ void plot_designs_subline(const struct plot_designs *d, struct plot_chart *chart
 struct plot_row plot_design_row(const struct plot_designs *d,
                                 const struct ha_advice_row *row);
 
-/* Returns a row as a part of a headline: "3 replicas", "3 replicas (fixed)". */
+/* Returns a row as a part of a headline: "3 replicas", "3 replicas and the fixes". */
 struct ha_name plot_design_words(const struct ha_advice_row *row);
 
 /* Returns a row in contrast to another one: "as written" and "with the fixes" for two
@@ -51,5 +51,8 @@ unsigned plot_verdict_color(const struct ha_advice_row *row);
 
 /* Returns the downtime a year, or "none seen". */
 struct ha_text plot_downtime_words(struct sim_estimate downtime_s);
+
+/* Returns a change of the price: "$28 a month more", "free" or "price unknown". */
+struct ha_name plot_price_words(double usd_month, bool is_known);
 
 #endif

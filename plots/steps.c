@@ -3,7 +3,6 @@
  * step. Steps that are left to the user hang below it. */
 #include <math.h>
 
-#include "models/analysis/cause_ranking.h"
 #include "plots/shown_designs.h"
 #include "plots/time_axis.h"
 
@@ -28,34 +27,28 @@ static void add(struct fall *f, struct plot_row row, struct bar bar)
     f->bar[f->n++] = bar;
 }
 
-static struct ha_name price_words(double usd_month, bool is_known)
-{
-    if (!is_known || fabs(usd_month) < HA_LEAST_USD) {
-        return plot_words("%s", is_known ? "free" : "price unknown");
-    }
-    return plot_words("%s a month %s", ha_money(fabs(usd_month)).s,
-                      usd_month > 0 ? "more" : "less");
-}
-
 static struct ha_name gain_words(const struct ha_advice *a, const struct ha_step *step)
 {
     const double saved_s = step->saved_s.value;
     const bool lacks_price =
         step->needs != NULL || (step->design != NULL && ha_advice_adds_site(a));
-    const struct ha_name price = price_words(
+    const struct ha_name price = plot_price_words(
         step->usd_month, !lacks_price && (step->has_price || step->is_setting));
 
     if (fabs(saved_s) < HA_SMALL_FRAC * step->level_s) {
         return plot_words("about the same, %s", price.s);
     }
-    return plot_words("%s %s, %s", saved_s > 0 ? "saves" : "adds",
-                      ha_step_time(fabs(saved_s)).s, price.s);
+    return plot_words("%s %s, %s",
+                      ha_step_is_remedy(step) ? "saves up to"
+                      : saved_s > 0           ? "saves"
+                                              : "adds",
+                      ha_about(fabs(saved_s), 2).s, price.s);
 }
 
 static void add_total(struct fall *f, const struct ha_advice *a, const char *name,
                       const struct ha_advice_row *row)
 {
-    const struct ha_text time = ha_advice_time(a, row->downtime_s.value);
+    const struct ha_text time = plot_downtime_words(row->downtime_s);
 
     add(f,
         (struct plot_row){.name = ha_short(name, 60),
@@ -64,6 +57,12 @@ static void add_total(struct fall *f, const struct ha_advice *a, const char *nam
                                                 : plot_words("%s", time.s),
                           .is_bold = true},
         (struct bar){0, row->downtime_s.value, CHART_GREY});
+}
+
+static struct ha_name rest_words(uint32_t n, bool is_practice)
+{
+    return is_practice ? plot_words("%u small fix%s", n, n == 1 ? "" : "es")
+                       : plot_words("%u more step%s", n, n == 1 ? "" : "s");
 }
 
 /* Good practice, and the steps for which there is no room, share the last bar. */
@@ -77,8 +76,11 @@ static void add_steps(struct fall *f, const struct ha_advice *a)
     for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
         if (step->state == HA_STEP_ADVISED && f->n_steps < MOST_STEPS) {
             add(f,
-                (struct plot_row){.name = plot_words("%u. %s", step->rank, step->title),
-                                  .text = gain_words(a, step)},
+                (struct plot_row){
+                    .name = plot_words(
+                        "%u. %s%s", step->rank, step->design != NULL ? "take " : "",
+                        step->design != NULL ? a->row[a->chosen].title : step->title),
+                    .text = gain_words(a, step)},
                 (struct bar){then_s - step->saved_s.value, then_s,
                              step->saved_s.value > 0 ? CHART_GOOD : CHART_BAD});
             then_s -= step->saved_s.value;
@@ -92,13 +94,9 @@ static void add_steps(struct fall *f, const struct ha_advice *a)
     rest.saved_s.value = is_practice ? 0 : then_s - a->path.level_s.value;
     if (n_rest > 0) {
         add(f,
-            (struct plot_row){
-                .name = plot_words("%u. %s: %u %s", rest.rank,
-                                   is_practice ? "good practice" : "the rest", n_rest,
-                                   !is_practice  ? "steps"
-                                   : n_rest == 1 ? "free fix"
-                                                 : "free fixes"),
-                .text = gain_words(a, &rest)},
+            (struct plot_row){.name = plot_words("%u. %s", rest.rank,
+                                                 rest_words(n_rest, is_practice).s),
+                              .text = gain_words(a, &rest)},
             (struct bar){then_s - rest.saved_s.value, then_s, CHART_GOOD});
     }
 }
@@ -112,12 +110,11 @@ static void add_choices(struct fall *f, const struct ha_advice *a)
         if (step->state == HA_STEP_LEFT || step->state == HA_STEP_UNNEEDED ||
             ha_step_is_remedy(step)) {
             add(f,
-                (struct plot_row){.name = plot_words("%s: %s",
-                                                     ha_step_is_remedy(step)
-                                                         ? "by hand, at most"
-                                                         : "your choice",
-                                                     step->name),
-                                  .text = gain_words(a, step)},
+                (struct plot_row){
+                    .name = ha_step_is_remedy(step)
+                                ? plot_words("%u. by hand: %s", step->rank, step->name)
+                                : plot_words("optional: %s", step->name),
+                    .text = gain_words(a, step)},
                 (struct bar){fmax(end_s - step->saved_s.value, 0), end_s,
                              CHOICE_COLOR});
             f->n_choices++;
@@ -131,35 +128,20 @@ static void add_choices(struct fall *f, const struct ha_advice *a)
 static void say_finding(const struct fall *f, const struct ha_advice *a,
                         struct plot_chart *chart)
 {
-    const struct ha_text before = ha_advice_time(a, a->path.start_s.value);
-    const struct ha_text after = ha_advice_time(a, a->path.level_s.value);
+    const struct ha_text before = ha_about(a->path.start_s.value, 2);
+    const struct ha_text after = ha_about(a->path.level_s.value, 2);
+    const double saved_s = a->path.start_s.value - a->path.level_s.value;
 
     if (f->n_steps > 0) {
-        plot_headline(chart, "The advised steps take the downtime from %s to %s a year",
-                      before.s, after.s);
+        plot_headline(chart, "The advised steps %s %s %s the %s a year",
+                      saved_s >= 0 ? "save" : "add", ha_about(fabs(saved_s), 2).s,
+                      saved_s >= 0 ? "of" : "to", before.s);
     } else if (f->choice_s > 0) {
-        plot_headline(chart, "A step that is left to you saves %s of the %s a year",
-                      ha_step_time(f->choice_s).s, after.s);
+        plot_headline(chart, "One step saves up to %s of the %s a year",
+                      ha_about(f->choice_s, 2).s, after.s);
     } else {
         plot_headline(chart, "Downtime a year: %s; no step saves much of it", after.s);
     }
-}
-
-/* Returns the downtime that no bar shows, because it would dwarf the steps. */
-static double find_floor_s(const struct fall *f, const struct ha_advice_row *start)
-{
-    const struct sim_estimate own =
-        ha_changeable_s(start->finding.result, ha_focus(&start->finding));
-    double floor_s = start->downtime_s.value - own.value;
-
-    for (uint32_t i = 0; i < f->n; i++) {
-        floor_s =
-            fmin(floor_s, f->bar[i].from_s > 0 ? f->bar[i].from_s : f->bar[i].to_s);
-    }
-    return own.is_known && own.value > 0 &&
-                   floor_s > (1 - PLOT_ZOOM_FRAC) * start->downtime_s.value
-               ? floor_s
-               : 0;
 }
 
 bool plot_chart_steps(const struct plot_designs *d, struct plot_chart *chart)
@@ -179,21 +161,10 @@ bool plot_chart_steps(const struct plot_designs *d, struct plot_chart *chart)
     add_choices(&f, a);
     chart->has_finding = f.n_steps > 0 || f.choice_s > 0;
     say_finding(&f, a, chart);
-
-    const double floor_s = chart->has_finding ? find_floor_s(&f, d->before) : 0;
-
-    plot_subline(
-        chart,
-        plot_words("Downtime a year%s. Each step is measured after those above it.",
-                   floor_s > 0 ? plot_words(" beyond the %s that hit every design",
-                                            ha_about(floor_s, 2).s)
-                                     .s
-                               : "")
-            .s);
+    plot_subline(chart, "Downtime a year. Each step is measured after those above it.");
     plot_block(chart, "bars", "row from_s to_s colour step text");
     for (uint32_t i = 0; i < f.n; i++) {
-        f.bar[i].from_s = fmax(f.bar[i].from_s - floor_s, 0);
-        f.bar[i].to_s -= floor_s;
+        f.bar[i].from_s = fmax(f.bar[i].from_s, 0);
         most_s = fmax(most_s, fmax(f.bar[i].from_s, f.bar[i].to_s));
         fprintf(chart->dat, "%u %.9g %.9g %u", i + 1, f.bar[i].from_s, f.bar[i].to_s,
                 f.bar[i].color);

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What survives what: a cell for each design and loss. Blue: the service goes on. Yellow: it
-# is down for minutes at most. Orange: it stops for longer.
+# pauses for a minute at most. Orange: it stops.
 
 load "style.gp"
 set xrange [0.5:columns + 0.5]

@@ -13,7 +13,7 @@
 #define MOST_ZONES   4 /* with a column each */
 #define MOST_COLUMNS (2 + MOST_ZONES)
 #define BRIEF_S      5.0   /* an election: clients retry and go on */
-#define LONG_S       600.0 /* a longer stop lasts until something is repaired */
+#define LONG_S       600.0 /* a longer stop lasts until a repair, and is bold */
 #define HEAD_PX      38    /* of the titles of the columns */
 #define ALIKE_TIMES  1.15
 #define GAP_PX       2
@@ -181,35 +181,29 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
 struct cell {
     unsigned color;
     struct ha_name what, how_long;
-    struct ha_name brief; /* both in one line */
     bool is_bold;
 };
 
 static struct cell cell_of(const struct ha_stops *stops)
 {
     if (stops->n_stops == 0 && stops->pause_s < BRIEF_S) {
-        return (struct cell){
-            .color = CHART_PALE_GOOD, .what = {"survives"}, .brief = {"survives"}};
+        return (struct cell){.color = CHART_PALE_GOOD, .what = {"survives"}};
     }
     if (stops->n_stops == 0) {
         const struct ha_text pause = ha_about(stops->pause_s, 2);
 
-        return (struct cell){CHART_PALE_PAUSE,
-                             {"pauses"},
-                             plot_words("%s", pause.s),
-                             plot_words("pauses %s", pause.s),
-                             false};
+        return (struct cell){
+            CHART_PALE_PAUSE, {"pauses"}, plot_words("%s", pause.s), false};
     }
     const bool is_always = stops->n_stops == stops->n;
     const double percent =
         is_always ? 100 : fmin(fmax(100.0 * stops->n_stops / stops->n, 1), 99);
 
-    return (struct cell){
-        .color = stops->stop_s > LONG_S ? CHART_PALE_BAD : CHART_PALE_PAUSE,
-        .what = is_always ? plot_words("stops") : plot_words("stops %.0f %%", percent),
-        .how_long = plot_words("%s", ha_stops_length(stops).s),
-        .brief = plot_words("%.0f %%: %s", percent, ha_stops_length(stops).s),
-        .is_bold = stops->stop_s > LONG_S};
+    return (struct cell){.color = CHART_PALE_BAD,
+                         .what = is_always ? plot_words("stops")
+                                           : plot_words("stops %.0f %%", percent),
+                         .how_long = plot_words("%s", ha_stops_length(stops).s),
+                         .is_bold = stops->stop_s > LONG_S};
 }
 
 static void label_cell(struct plot_chart *chart, const struct cell *cell, double x,
@@ -218,16 +212,46 @@ static void label_cell(struct plot_chart *chart, const struct cell *cell, double
     const struct plot_font big = {.align = PLOT_CENTER, .is_bold = cell->is_bold};
     const struct plot_font small = {.size = CHART_SMALL_PX, .align = PLOT_CENTER};
 
-    if (height_px < 2 * CHART_LINE_PX || plot_text_px(cell->what.s, big) > width_px) {
-        const struct plot_lines line = plot_wrap(cell->brief.s, small, width_px,
-                                                 height_px < 2 * CHART_LINE_PX ? 1 : 2);
+    const struct ha_name both =
+        plot_words("%s%s%s", cell->what.s, cell->how_long.s[0] != '\0' ? ": " : "",
+                   cell->how_long.s);
 
-        plot_label_lines(chart, x, y, small, &line);
+    if (height_px < 2 * CHART_LINE_PX) {
+        plot_label(chart, x, y, small,
+                   plot_text_px(both.s, small) <= width_px ? both.s : cell->what.s);
     } else {
-        plot_label(chart, x, cell->how_long.s[0] != '\0' ? y - 8 : y, big,
+        plot_label(chart, x, cell->how_long.s[0] != '\0' ? y - 8 : y,
+                   plot_text_px(cell->what.s, big) <= width_px ? big : small,
                    cell->what.s);
         plot_label(chart, x, y + 9, small, cell->how_long.s);
     }
+}
+
+/* Shares and medians of drills differ by chance. */
+static bool is_alike(const struct ha_stops *a, const struct ha_stops *b)
+{
+    const double a_s = a->n_stops > 0 ? a->stop_s : fmax(a->pause_s, BRIEF_S);
+    const double b_s = b->n_stops > 0 ? b->stop_s : fmax(b->pause_s, BRIEF_S);
+    const struct sim_estimate x = ha_stops_share(a);
+    const struct sim_estimate y = ha_stops_share(b);
+
+    return cell_of(a).color == cell_of(b).color &&
+           (a->n_stops == a->n) == (b->n_stops == b->n) &&
+           fabs(x.value - y.value) <= hypot(ha_half_width(x), ha_half_width(y)) &&
+           (a_s == b_s || fmax(a_s, b_s) < ALIKE_TIMES * fmin(a_s, b_s));
+}
+
+/* A design with fixes keeps the figures that it had as written, where only chance tells
+ * them apart. */
+static const struct ha_stops *shown_stops(const struct plot_designs *d,
+                                          const struct grid *grid, uint32_t i,
+                                          uint32_t k)
+{
+    const struct ha_stops *own = stops_at(grid, d->row[i], k);
+    const struct ha_stops *written =
+        stops_at(grid, &d->advice->row[d->row[i]->written], k);
+
+    return own != NULL && written != NULL && is_alike(own, written) ? written : own;
 }
 
 static void put_cells(const struct plot_designs *d, const struct grid *grid,
@@ -243,7 +267,7 @@ static void put_cells(const struct plot_designs *d, const struct grid *grid,
         "row column colour placements stops median_stop_s median_pause_s design loss");
     for (uint32_t i = 0; i < d->n; i++) {
         for (uint32_t k = 0; k < grid->n; k++) {
-            const struct ha_stops *stops = stops_at(grid, d->row[i], k);
+            const struct ha_stops *stops = shown_stops(d, grid, i, k);
 
             if (stops == NULL) {
                 continue;
@@ -275,16 +299,6 @@ static void put_titles(const struct grid *grid, struct plot_chart *chart)
         plot_label_lines(chart, chart->left + (k + 0.5) * width_px,
                          chart->top - 4 - lines.n * 8.0, font, &lines);
     }
-}
-
-/* Medians of drills differ by chance. */
-static bool is_alike(const struct ha_stops *a, const struct ha_stops *b)
-{
-    const double a_s = a->n_stops > 0 ? a->stop_s : fmax(a->pause_s, BRIEF_S);
-    const double b_s = b->n_stops > 0 ? b->stop_s : fmax(b->pause_s, BRIEF_S);
-
-    return strcmp(cell_of(a).what.s, cell_of(b).what.s) == 0 &&
-           (a_s == b_s || fmax(a_s, b_s) < ALIKE_TIMES * fmin(a_s, b_s));
 }
 
 static bool has_equal_cells(const struct grid *grid, const struct ha_advice_row *a,
@@ -321,7 +335,7 @@ static struct plot_designs merge_rows(const struct plot_designs *d,
             row[merged.n++] = own;
         } else {
             row[at].name = merged.row[at]->written == d->row[i]->written
-                               ? plot_words("%s, also fixed%s", row[at].name.s,
+                               ? plot_words("%s, also with fixes%s", row[at].name.s,
                                             own.is_bold ? " (advised)" : "")
                                : plot_words("%s; %s", row[at].name.s, own.name.s);
             row[at].is_bold |= own.is_bold;
@@ -355,6 +369,7 @@ bool plot_chart_survival(const struct plot_designs *d, struct plot_chart *chart)
                    advised->n_placements)
             .s);
     chart->top += HEAD_PX;
+    chart->least_row_px = 2 * (CHART_LINE_PX + GAP_PX);
     const double bar_px = plot_rows_lay(chart, row, merged.n, 10);
     const double pitch_px = (chart->bottom - chart->top) / merged.n;
 

@@ -243,7 +243,7 @@ static void put_title(const struct plot_designs *d, const struct panel *panel,
     }
     const struct plot_lines name =
         plot_wrap(plot_words("%s%s%s", when, panel->row->title,
-                             panel->row->is_fixed ? ", fixed" : "")
+                             panel->row->is_fixed ? " + fixes" : "")
                       .s,
                   bold, box.width, 1);
     const struct ha_name quorum =
@@ -323,6 +323,19 @@ static void put_panels(const struct plot_designs *d, struct panel *panel, uint32
     }
 }
 
+static uint32_t find_risky_zones(const struct ha_survival *s)
+{
+    uint32_t zones = 0;
+    uint32_t z = 0;
+
+    for (const struct ha_survived_loss *l = s->loss; l < s->loss + s->n_losses; l++) {
+        if (l->kind == HA_LOSE_ZONES) {
+            zones |= (uint32_t)(l->service[s->request.service].n_stops > 0) << z++;
+        }
+    }
+    return zones;
+}
+
 /* Two forms of one design that have the same pods and the same weak zones. */
 static bool look_alike(const struct ha_advice_row *a, const struct ha_advice_row *b)
 {
@@ -342,11 +355,12 @@ bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
 
     for (uint32_t i = look_alike(d->before, d->advised); i < 2; i++) {
         if (row[i]->survival.any_zone.service[0].n > 0) {
-            panel[n] =
-                (struct panel){.row = row[i],
-                               .placement = {.design = &row[i]->finding.target->design,
-                                             .n_losses = row[i]->survival.n_losses,
-                                             .pods = &row[i]->survival.shown}};
+            panel[n] = (struct panel){
+                .row = row[i],
+                .placement = {.design = &row[i]->finding.target->design,
+                              .risky_zones = find_risky_zones(&row[i]->survival),
+                              .n_losses = row[i]->survival.n_losses,
+                              .pods = &row[i]->survival.shown}};
             find_regions(&panel[n]);
             find_roles(&panel[n++].placement, &roles);
         }
@@ -364,7 +378,7 @@ bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
         plot_words(
             "One placement of the pods%s. Boxes are nodes.%s",
             panel[0].row->survival.n_exposed + panel[n - 1].row->survival.n_exposed > 0
-                ? ", with such a zone"
+                ? ", with such a zone. “May stop”: in other placements"
                 : "",
             has_quorum ? " Pods with an outline form the quorum." : "")
             .s);

@@ -9,6 +9,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/kube/kube_plan.h"
+
 #define PAD_PX     5
 #define HEAD_PX    26 /* name of the zone */
 #define FOOT_PX    40 /* two lines: its share of the quorum, and what its loss does */
@@ -175,18 +177,38 @@ static void put_pods(struct plot_chart *chart, const struct plot_placement *p,
     }
 }
 
+static bool is_spot(const struct ha_host *host, const char *name)
+{
+    for (const struct ha_host_node *n = host->node; n < host->node + host->n_nodes;
+         n++) {
+        if (strcmp(n->name, name) == 0) {
+            return n->object != NULL && ha_kube_is_spot(n->object);
+        }
+    }
+    return false;
+}
+
 static void put_node(struct plot_chart *chart, const struct plot_placement *p,
                      const char *name, struct plot_box box)
 {
     const double more_px = fmax(box.height - NAMED_PX, 0);
-    const struct plot_box line = {box.x + PAD_PX,
-                                  box.y + box.height - POD_PX - 4 - 0.8 * more_px,
-                                  box.width - 2 * PAD_PX, POD_PX + 0.6 * more_px};
+    struct plot_box line = {box.x + PAD_PX,
+                            box.y + box.height - POD_PX - 4 - 0.8 * more_px,
+                            box.width - 2 * PAD_PX, POD_PX + 0.6 * more_px};
 
-    plot_box_put(chart, box, CHART_PAPER, "node", name);
+    const struct plot_font mark = {
+        .size = CHART_SMALL_PX, .color = CHART_BAD_INK, .align = PLOT_RIGHT};
+    const double mark_px =
+        is_spot(&p->design->host, name) ? plot_text_px(" spot", mark) : 0;
+    const double y =
+        box.height > FLAT_PX ? box.y + 10 + 0.15 * more_px : box.y + box.height / 2;
+
+    plot_box_put(chart, box, CHART_PAPER, mark_px > 0 ? "spot-node" : "node", name);
+    plot_label(chart, line.x + line.width, y, mark, mark_px > 0 ? "spot" : "");
     if (box.height > FLAT_PX) {
-        put_line(chart, line.x, box.y + 10 + 0.15 * more_px, line.width, small,
-                 ha_node_words(name).s);
+        put_line(chart, line.x, y, line.width - mark_px, small, ha_node_words(name).s);
+    } else {
+        line.width -= mark_px;
     }
     put_pods(chart, p, name, line);
 }
@@ -247,7 +269,9 @@ static void put_foot(struct plot_chart *chart, const struct plot_placement *p,
                      plot_words("%u of %u", n, w->replicas).s, share, box.width));
     put_line(chart, box.x, y - 13, box.width, loss,
              is_fatal ? fitting("if lost: outage", "outage", loss, box.width)
-                      : fitting("if lost: survived", "safe", loss, box.width));
+             : (p->risky_zones >> zone & 1) != 0
+                 ? fitting("if lost: may stop", "may stop", loss, box.width)
+                 : fitting("if lost: survived", "safe", loss, box.width));
 }
 
 static double node_px(const struct plot_placement *p, uint32_t zone, double height_px)

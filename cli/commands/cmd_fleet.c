@@ -125,8 +125,13 @@ static int study_growth(struct asked *a, const struct ha_comparison *c,
     memcpy(request.n_wanted, a->fleet.n_wanted[0], sizeof(request.n_wanted));
     cli_fleet_range(&a->fleet, &from, &to);
     view->growth = growth;
-    return from < to ? ha_growth_study(growth, &a->arena, &request, from, to, err)
-                     : ha_growth_study_around(growth, &a->arena, &request, err);
+    const int rc = from < to
+                       ? ha_growth_study(growth, &a->arena, &request, from, to, err)
+                       : ha_growth_study_around(growth, &a->arena, &request, err);
+
+    return rc == 0 && a->charts != NULL
+               ? ha_growth_find_steps(growth, &a->arena, &request, err)
+               : rc;
 }
 
 static int study(struct asked *a, struct ha_comparison *c, struct ha_fleet_case *found,

@@ -29,33 +29,28 @@ static const struct cli_usage usage = {
         "report. No verdict changes it, also with --fail-on: gate with run or compare.",
 };
 
-static int report(struct cli_asked_designs *a, struct ha_comparison *c,
-                  struct ha_advice *advice)
+static int write_all(struct cli_asked_designs *a, struct ha_comparison *c,
+                     struct ha_advice *advice, struct cli_report_answer *answer)
 {
-    struct cli_report_answer answer = {
-        .compared = {c, &a->effort, (uint32_t)a->n_causes, false, advice, true, NULL,
-                     NULL},
-        .author = a->author,
-        .fleet_flags = cli_fleet_is_asked(&a->fleet) ? &a->fleet : NULL,
-        .argc = a->argc,
-        .argv = a->argv};
     struct sim_err err;
 
-    if ((answer.fleet_flags != NULL &&
-         cli_fleet_check(c->n_targets, c->target, &err) != 0) ||
-        (a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0) ||
-        cli_compare_designs(&a->effort, &a->talk, c, advice, HA_LOSE_ALL, true, &err) !=
-            0) {
+    answer->compared.comparison = c;
+    if (cli_compare_designs(&a->effort, &a->talk, c, advice, HA_LOSE_ALL, true, &err) !=
+        0) {
         return cli_fail(&err);
     }
-    answer.compared.is_stopped = cli_is_stopped();
-    if (cli_write_report(a->page, &answer, &err) != 0 ||
+    answer->compared.is_stopped = cli_is_stopped();
+    if (cli_write_report(a->page, answer, &err) != 0 ||
         (a->charts != NULL &&
          cli_draw_charts(advice, a->charts, &a->talk, &err) != 0)) {
         return cli_fail(&err);
     }
-    if (answer.compared.is_stopped) {
+    if (answer->compared.is_stopped) {
         return CLI_EXIT_INTERRUPTED;
+    }
+    if (a->charts != NULL && !a->talk.is_quiet &&
+        cli_report_chart(answer, "capacity") != NULL) {
+        fputs("Chart of the nodes: capacity.\n", stderr);
     }
     if (a->effort.fail_on != CLI_FAIL_ON_NEVER) {
         fputs("note: --fail-on has no effect on a report; gate with run or compare\n",
@@ -65,6 +60,62 @@ static int report(struct cli_asked_designs *a, struct ha_comparison *c,
         printf("%s\n", a->page);
     }
     return CLI_EXIT_DONE;
+}
+
+/* A report that asks for more nodes judges the designs on those nodes. */
+static int write_for_needed_host(struct cli_asked_designs *a,
+                                 struct ha_comparison *given, struct ha_advice *advice,
+                                 struct cli_report_answer *answer)
+{
+    static struct ha_comparison grown; /* large */
+    const struct ha_settings more = cli_report_grown_host(given, answer, &given->arena);
+    struct cli_designs designs = a->designs;
+    struct cli_list *sets = &designs.input.sets;
+    struct sim_err err;
+    int code;
+
+    if (more.n == 0) {
+        return write_all(a, given, advice, answer);
+    }
+    *sets = (struct cli_list){0, NULL};
+    for (uint32_t i = 0; i < a->designs.input.sets.n; i++) {
+        cli_list_add(sets, a->designs.input.sets.item[i]);
+    }
+    for (uint32_t i = 0; i < more.n; i++) {
+        cli_list_add(sets, more.item[i]);
+    }
+    if (cli_designs_load(&designs, 1, &grown, &err) != 0) {
+        code = cli_fail(&err);
+    } else {
+        answer->on_given_host = given;
+        code = write_all(a, &grown, advice, answer);
+        ha_advice_release(advice);
+        *advice = (struct ha_advice){.n = 0};
+        ha_comparison_release(&grown);
+    }
+    cli_list_release(sets);
+    return code;
+}
+
+static int report(struct cli_asked_designs *a, struct ha_comparison *c,
+                  struct ha_advice *advice)
+{
+    struct cli_report_answer answer = {
+        .compared = {c, &a->effort, (uint32_t)a->n_causes, false, advice, true, NULL,
+                     NULL},
+        .author = a->author,
+        .fleet_flags = cli_fleet_is_asked(&a->fleet) ? &a->fleet : NULL,
+        .charts_dir = a->charts,
+        .argc = a->argc,
+        .argv = a->argv};
+    struct sim_err err;
+
+    if ((answer.fleet_flags != NULL &&
+         cli_fleet_check(c->n_targets, c->target, &err) != 0) ||
+        (a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0)) {
+        return cli_fail(&err);
+    }
+    return write_for_needed_host(a, c, advice, &answer);
 }
 
 int cmd_report(int argc, char **argv)

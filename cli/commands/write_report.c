@@ -10,8 +10,8 @@
 #include "plots/capacity.h"
 #include "plots/gantt.h"
 
-static const char *const charts[] = {"steps", "causes", "topology", "survival",
-                                     "inputs"};
+static const char *const charts[] = {"savings",  "steps",    "causes",
+                                     "topology", "survival", "inputs"};
 _Static_assert(sizeof(charts) / sizeof(*charts) < CLI_MOST_CHARTS, "too many charts");
 
 /* Signals are held back, so that no temporary directory remains. */
@@ -49,6 +49,7 @@ static int find_growth(struct sim_arena *arena, struct cli_report_answer *report
     int rc = from < to ? ha_growth_study(growth, arena, request, from, to, err)
                        : ha_growth_study_around(growth, arena, request, err);
 
+    rc = rc == 0 ? ha_growth_find_steps(growth, arena, request, err) : rc;
     if (rc != 0 || cli_is_stopped()) {
         return rc;
     }
@@ -58,6 +59,9 @@ static int find_growth(struct sim_arena *arena, struct cli_report_answer *report
     cli_signals_hold();
     rc = plot_subject_svg(chart->name, plot_capacity_fill, growth, arena,
                           &chart->picture, err);
+    if (rc == 0 && report->charts_dir != NULL) {
+        rc = plot_capacity_draw(growth, report->charts_dir, err);
+    }
     cli_signals_release();
     return rc;
 }
@@ -79,23 +83,86 @@ static uint32_t count_advised_nodes(struct sim_arena *arena,
     return need->capacity.needed[need->aim].n;
 }
 
+static bool asks_for_nodes(const struct ha_target *target,
+                           const struct cli_fleet_flags *flags)
+{
+    const struct ha_host *host = &target->design.host;
+
+    return target->has_design && !host->is_dedicated &&
+           (flags != NULL || host->n_tenants > 1 ||
+            ha_fleet_warning(&target->design) != NULL);
+}
+
+static struct sim_study study_of(const struct cli_effort *effort)
+{
+    struct sim_study study = sim_study_default();
+
+    study.seed = effort->seed;
+    study.stop = cli_stop_flag();
+    return study;
+}
+
+struct ha_settings cli_report_grown_host(const struct ha_comparison *c,
+                                         const struct cli_report_answer *report,
+                                         struct sim_arena *arena)
+{
+    const struct sim_study study = study_of(report->compared.effort);
+    const struct ha_target *end = c->target + c->n_targets;
+    struct ha_host_need *need = sim_arena_alloc(arena, sizeof(*need));
+    struct ha_settings found = {.n = 0};
+    uint32_t most = c->target->design.host.n_nodes;
+    struct sim_err ignored;
+
+    for (const struct ha_target *t = c->target; t < end; t++) {
+        if (!asks_for_nodes(t, report->fleet_flags) || t->regions != NULL ||
+            t->design.host.n_nodes != most || t->cost.host != c->target->cost.host) {
+            return found;
+        }
+    }
+    for (const struct ha_target *t = c->target;
+         t < end && ha_host_need_find(need, t, NULL, &study, &ignored) == 0; t++) {
+        const struct ha_nodes_needed *needed = &need->capacity.needed[need->aim];
+
+        if (needed->n > most) {
+            most = needed->n;
+            found.n = needed->settings.n;
+            found.item = sim_arena_calloc(arena, found.n, sizeof(*found.item));
+            for (uint32_t i = 0; i < found.n; i++) {
+                found.item[i] = sim_arena_strdup(arena, needed->settings.item[i]);
+            }
+        }
+        ha_host_need_release(need);
+    }
+    return found;
+}
+
+/* The chosen design as written, on the host of the files. */
+static const struct ha_target *find_given(const struct cli_report_answer *report)
+{
+    const struct ha_advice *advice = report->compared.advice;
+    const struct ha_advice_row *row = &advice->row[advice->today];
+    const struct ha_comparison *given = report->on_given_host;
+
+    if (given == NULL) {
+        return row->finding.target;
+    }
+    const uint32_t i = ha_comparison_find(given, row->design);
+
+    return i < given->n_targets ? &given->target[i] : row->finding.target;
+}
+
 static int find_nodes(struct sim_arena *arena, struct cli_report_answer *report,
                       struct ha_host_need *need, struct sim_err *err)
 {
     const struct ha_advice *advice = report->compared.advice;
     const struct cli_fleet_flags *flags = report->fleet_flags;
-    const struct ha_target *target = advice->row[advice->today].finding.target;
+    const struct ha_target *target = find_given(report);
     const struct ha_host *host = &target->design.host;
-    struct sim_study study = sim_study_default();
+    const struct sim_study study = study_of(report->compared.effort);
 
-    if (!target->has_design || host->is_dedicated ||
-        (flags == NULL && host->n_tenants < 2 &&
-         ha_fleet_warning(&target->design) == NULL)) {
+    if (!asks_for_nodes(target, flags)) {
         return 0;
     }
-    study.seed = report->compared.effort->seed;
-    study.stop = cli_stop_flag();
-
     const struct ha_capacity_request request = {1, target, {host->n_tenants}, &study};
     const int rc = ha_host_need_find(need, target, flags != NULL ? &flags->sizes : NULL,
                                      &study, err);

@@ -5,6 +5,13 @@
 
 #include "cli/views/report_view.h"
 
+/* Returns the settings that give the loaded designs the nodes which the largest of
+ * their fleets needs. None if they have these nodes, or different hosts. The caller has
+ * filled `fleet_flags` and the effort. */
+struct ha_settings cli_report_grown_host(const struct ha_comparison *c,
+                                         const struct cli_report_answer *report,
+                                         struct sim_arena *arena);
+
 /* Draws the charts of a report, finds its outage, and writes the page as a whole or not
  * at all. The caller has filled `compared`, `author` and the command line. Errors:
  * SIM_ERR_IO, SIM_ERR_TOOL. */

@@ -6,6 +6,7 @@
 
 #include "cli/views/result_tree.h"
 #include "models/advice/region_worth.h"
+#include "models/advice/verdict.h"
 #include "models/design/zone_regions.h"
 
 #define NAME_WIDTH 30
@@ -65,7 +66,7 @@ void cli_add_region_loss(struct cli_document *doc, const struct ha_target *targe
         cli_paragraph(
             doc,
             "Regions: %s. The loss of %s takes %s to overcome (%s). The other "
-            "losses are those within %s, without a failover.",
+            "losses strike %s, and the same failover ends a longer stop.",
             target->regions->about, target->regions->region[0].name,
             ha_about(target->recovery.rto_s, 2).s, target->recovery.how,
             target->regions->region[0].name);
@@ -77,12 +78,49 @@ void cli_add_region_loss(struct cli_document *doc, const struct ha_target *targe
     }
 }
 
-static void add_verdict(struct cli_document *doc, const char *flag, double limit_s,
+const char *cli_limit_words(struct cli_document *doc, const char *name, double limit_s)
+{
+    return cli_text(doc, "%s %s", name,
+                    limit_s > 0 ? ha_length_of_time(limit_s).s : "0");
+}
+
+static void add_limit_cell(struct cli_document *doc, bool is_known, double value_s,
+                           bool has_limit, double limit_s)
+{
+    const bool is_met = is_known && value_s <= limit_s;
+
+    cli_cell(doc, "%s%s", is_known ? time_words(doc, value_s) : "not known",
+             has_limit ? ", " : "");
+    if (has_limit) {
+        cli_add(doc, "%s", is_met ? "met" : "missed")->role =
+            is_met ? CLI_GOOD : CLI_BAD;
+    }
+}
+
+void cli_add_recovery_cells(struct cli_document *doc, const struct ha_recovery *r,
+                            const struct ha_objectives *limit)
+{
+    add_limit_cell(doc, r->how != NULL, r->rto_p95_s, limit->has_rto, limit->rto_s);
+    add_limit_cell(doc, r->how != NULL, r->rpo_most_s, limit->has_rpo, limit->rpo_s);
+}
+
+bool cli_shows_recovery(const struct ha_advice *advice)
+{
+    const struct ha_objectives *limit = &advice->wishes.path.objectives;
+    bool is_wanted = limit->has_rto || limit->has_rpo;
+
+    for (uint32_t i = 0; i < advice->n; i++) {
+        is_wanted = is_wanted || advice->row[i].finding.target->regions != NULL;
+    }
+    return is_wanted;
+}
+
+static void add_verdict(struct cli_document *doc, const char *name, double limit_s,
                         double value_s)
 {
     const bool is_met = value_s <= limit_s;
 
-    cli_below(doc, "%s %s %s:", flag, limit_s > 0 ? ha_length_of_time(limit_s).s : "0",
+    cli_below(doc, "%s %s:", cli_limit_words(doc, name, limit_s),
               is_met ? "met" : "missed")
         ->role = is_met ? CLI_GOOD : CLI_BAD;
 }
@@ -180,37 +218,26 @@ static void add_worths(struct cli_document *doc, const struct ha_comparison *c)
 }
 
 static void add_row(struct cli_document *doc, const struct ha_finding *f,
-                    const struct ha_objectives *limit)
+                    const struct ha_advice *advice, const struct ha_advice_row *row)
 {
     const struct ha_target *target = f->target;
     const struct ha_recovery *r = &target->recovery;
-    const bool is_known = r->how != NULL;
 
     cli_item(doc, "%s", ha_short(target->name, NAME_WIDTH).s);
     cli_cell(doc, "%s",
              ha_duration(ha_downtime_s(f->result, ha_focus(f)->unavailability)).s);
-    cli_cell(doc, "%s", is_known ? time_words(doc, r->rto_s) : "-");
-    cli_cell(doc, "%s", is_known ? time_words(doc, r->rto_p95_s) : "-")->role =
-        limit->has_rto && r->rto_p95_s > limit->rto_s ? CLI_BAD : CLI_PLAIN;
-    cli_cell(doc, "%s", is_known ? time_words(doc, r->rpo_most_s) : "-")->role =
-        limit->has_rpo && r->rpo_most_s > limit->rpo_s ? CLI_BAD : CLI_PLAIN;
+    cli_cell(doc, "%s", r->how != NULL ? time_words(doc, r->rto_s) : "-");
+    cli_add_recovery_cells(doc, r, &advice->wishes.path.objectives);
     cli_cell(doc, "%s",
              has_regions(target) ? failovers_words(doc, ha_failovers_per_year(f))
                                  : "-");
-    cli_cell(doc, "%s",
-             target->cost.is_known ? ha_money(ha_cost_own(&target->cost)).s : "-");
+    cli_cell(doc, "%s", advice->has_prices ? ha_money(row->usd_month).s : "-");
 }
 
 void cli_add_recovery_table(struct cli_document *doc, const struct ha_comparison *c,
                             const struct ha_advice *advice)
 {
-    const struct ha_objectives *limit = &advice->wishes.path.objectives;
-    bool is_wanted = limit->has_rto || limit->has_rpo;
-
-    for (uint32_t i = 0; i < c->n; i++) {
-        is_wanted = is_wanted || c->finding[i].target->regions != NULL;
-    }
-    if (!is_wanted) {
+    if (!cli_shows_recovery(advice)) {
         return;
     }
     struct cli_block *table = cli_table(doc, "As written", "down/yr", "RTO", "RTO 95 %",
@@ -221,7 +248,7 @@ void cli_add_recovery_table(struct cli_document *doc, const struct ha_comparison
         table->column[i].is_right = true;
     }
     for (uint32_t i = 0; i < c->n; i++) {
-        add_row(doc, &c->finding[i], limit);
+        add_row(doc, &c->finding[i], advice, ha_advice_written(advice, i));
     }
     if (c->left_out != NULL) {
         cli_paragraph(doc, "%s", c->left_out);

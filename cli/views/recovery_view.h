@@ -13,6 +13,18 @@ void cli_add_recovery_rows(struct cli_document *doc, const struct ha_finding *fi
 /* Adds a paragraph on the loss of a region, if the design has several. */
 void cli_add_region_loss(struct cli_document *doc, const struct ha_target *target);
 
+/* Has a design regions, or is --rto or --rpo given? */
+bool cli_shows_recovery(const struct ha_advice *advice);
+
+/* Returns a name with its limit: "RTO 15 min". */
+const char *cli_limit_words(struct cli_document *doc, const char *name, double limit_s);
+
+/* Adds two cells: the RTO and the RPO of 95 % of the recoveries, each met or missed if
+ * it has a limit. */
+void cli_add_recovery_cells(struct cli_document *doc,
+                            const struct ha_recovery *recovery,
+                            const struct ha_objectives *limit);
+
 /* Adds the verdicts on --rto and --rpo, if they are given. */
 void cli_add_recovery_verdict(struct cli_document *doc, const struct ha_advice *advice);
 

@@ -7,8 +7,8 @@
 bool cli_report_leads_with_nodes(const struct cli_report_answer *a)
 {
     return a->need != NULL &&
-           (a->fleet_flags != NULL || ha_host_need_is_unmet(a->need) ||
-            a->need->fleet.contradiction != NULL);
+           (a->fleet_flags != NULL || a->on_given_host != NULL ||
+            ha_host_need_is_unmet(a->need) || a->need->fleet.contradiction != NULL);
 }
 
 /* "150 virtual clusters need 45 nodes for room to lose a zone; ..." */
@@ -64,10 +64,14 @@ void cli_report_nodes(struct cli_document *doc, const struct cli_report_answer *
     add_headline(doc, a);
     add_price(doc, need);
     if (!need->reserves.fits) {
-        cli_add(doc,
-                " Only %u fit today, because the host is short of %s. The downtime "
-                "and cost below are those of one %s that fits.",
-                fleet->n, need->reserves.short_of[HA_RESERVE_FIT],
+        cli_add(doc, " Only %u fit today, because the host is short of %s.", fleet->n,
+                need->reserves.short_of[HA_RESERVE_FIT]);
+    }
+    if (a->on_given_host != NULL) {
+        cli_add(doc, " Downtime and losses below are for a host of %u nodes.",
+                a->compared.comparison->target->design.host.n_nodes);
+    } else if (!need->reserves.fits) {
+        cli_add(doc, " The downtime and cost below are those of one %s that fits.",
                 fleet->kind[0].tenant.design->nouns.tenant);
     }
     if (needed->n > 0 && !needed->is_enough) {
@@ -95,7 +99,7 @@ void cli_report_capacity(struct cli_document *doc, const struct cli_report_answe
     const struct ha_nodes_needed *needed = &need->capacity.needed[need->aim];
 
     cli_heading(doc, "Capacity");
-    cli_paragraph(doc, "%s", "");
+    cli_paragraph(doc, "%s", a->on_given_host != NULL ? "Today: " : "");
     cli_add_zone_verdict(doc, &need->fleet, &need->reserves);
     if (a->growth != NULL) {
         cli_line(doc, "%s", "");

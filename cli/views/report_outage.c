@@ -14,7 +14,7 @@ static void add_cause(struct cli_document *doc, const struct ha_avoidable_outage
                 found->cause);
     cli_paragraph(doc, "This is %s cause that %s: %s a year",
                   found->is_largest ? "the largest" : "a",
-                  has_after ? "the advice reduces" : "a design can change",
+                  has_after ? "the advice reduces" : "is avoidable",
                   ha_about(found->before_s, 2).s);
     if (has_after) {
         cli_add(doc, " before, and %s after",
@@ -36,9 +36,11 @@ static void add_drill(struct cli_document *doc, const char *label,
                       const struct ha_advice_row *row,
                       const struct ha_played_drill *played)
 {
+    const struct ha_target *target = row->finding.target;
     const char *service = cli_report_downtime_words(doc, &row->finding);
 
-    cli_paragraph(doc, "%s%s: ", label, row->name)->role = CLI_STRONG;
+    cli_paragraph(doc, "%s%s: ", label, cli_report_row_name(doc, row))->role =
+        CLI_STRONG;
     if (isinf(played->downtime_s)) {
         cli_add(doc, "%s until somebody intervenes.", service)->role = CLI_BAD;
     } else if (played->downtime_s > 0) {
@@ -50,6 +52,11 @@ static void add_drill(struct cli_document *doc, const char *label,
     cli_add(doc, " What happened: %s%s%s.", played->failure,
             played->reason != NULL ? "; " : "",
             played->reason != NULL ? played->reason : "");
+    if (target->regions != NULL && target->regions->n > 1 &&
+        played->downtime_s > target->recovery.rto_s) {
+        cli_add(doc, " That is the first region alone: a failover ends it after %s.",
+                ha_about(target->recovery.rto_s, 2).s);
+    }
 }
 
 static void add_command(struct cli_document *doc, const struct ha_advice_row *row,
@@ -91,7 +98,8 @@ void cli_report_outage(struct cli_document *doc, const struct cli_report_answer 
         add_drill(doc, "After, ", chosen, &o->found.after);
         cli_report_add_picture(doc, &o->picture_after);
     } else if (has_after) {
-        cli_paragraph(doc, "After, %s: ", chosen->name)->role = CLI_STRONG;
+        cli_paragraph(doc, "After, %s: ", cli_report_row_name(doc, chosen))->role =
+            CLI_STRONG;
         cli_add(doc, "this failure cannot stop it.")->role = CLI_GOOD;
     }
 }

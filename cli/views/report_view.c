@@ -43,6 +43,12 @@ const char *cli_report_downtime_words(struct cli_document *doc,
     return strcmp(words, name) == 0 ? cli_text(doc, "%s down", name) : words;
 }
 
+const char *cli_report_row_name(struct cli_document *doc,
+                                const struct ha_advice_row *row)
+{
+    return cli_text(doc, "%s%s", row->title, row->is_fixed ? " with the fixes" : "");
+}
+
 static const struct ha_advice_row *chosen_of(const struct cli_report_answer *a)
 {
     return &a->compared.advice->row[a->compared.advice->chosen];
@@ -65,7 +71,9 @@ static void add_title(struct cli_document *doc, const struct cli_report_answer *
         cli_add(doc, "%s: ", first->design.name);
     }
     for (uint32_t i = 0; i < c->n && c->n <= MOST_NAMES; i++) {
-        cli_add(doc, "%s%s", i > 0 ? ", " : "", c->finding[i].target->name);
+        cli_add(doc, "%s%s", i > 0 ? ", " : "",
+                ha_advice_title(a->compared.advice, &doc->arena,
+                                c->finding[i].target->name));
     }
     if (c->n > MOST_NAMES) {
         cli_add(doc, "%u designs", c->n);
@@ -87,7 +95,7 @@ static void add_zone_loss(struct cli_document *doc, const struct ha_advice_row *
 {
     const struct ha_stops *stops = &row->survival.any_zone.service[row->finding.focus];
 
-    cli_add(doc, "%s%s", row->title, row->is_fixed ? ", fixed" : "")->role = CLI_STRONG;
+    cli_add(doc, "%s", cli_report_row_name(doc, row))->role = CLI_STRONG;
     if (stops->n_stops == 0) {
         cli_add(doc, " survives the loss of any one zone. ");
     } else if (stops->n_stops == stops->n) {
@@ -140,7 +148,7 @@ static void add_slo(struct cli_document *doc, const struct cli_report_answer *a)
         return;
     }
     cli_heading(doc, "The SLO");
-    cli_paragraph(doc, "%s", row->name)->role = CLI_STRONG;
+    cli_paragraph(doc, "%s", cli_report_row_name(doc, row))->role = CLI_STRONG;
     cli_add(doc, " stays within the %s that %s %% allows in %s of %s.",
             ha_about(ha_slo_budget(&advice->slo, row->finding.result->year_s), 3).s,
             advice->slo.text, ha_of_100_sure(row->met_share).s, periods.plural);
@@ -163,12 +171,12 @@ static void add_certainty(struct cli_document *doc, const struct cli_report_answ
     if (range.left_out != NULL) {
         cli_paragraph(doc, "%s", range.left_out);
     }
-    if (!range.downtime_s.is_known) {
+    if (!range.downtime_s.is_known || row->is_unreliable) {
         return;
     }
     cli_heading(doc, "How sure is this?");
     cli_paragraph(doc, "With the assumed failure rates, ");
-    cli_add(doc, "%s", row->name)->role = CLI_STRONG;
+    cli_add(doc, "%s", cli_report_row_name(doc, row))->role = CLI_STRONG;
     cli_add(doc, " is down for %s a year (%.0f %% sure). But the rates are estimates: ",
             ha_duration_interval(row->downtime_s).s,
             100 * row->finding.result->confidence);

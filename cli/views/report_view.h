@@ -38,8 +38,12 @@ struct cli_report_answer {
     /* Of the findings of the chosen design as written that concern other services. */
     const struct ha_lint_prices *other_prices;
     const struct cli_fleet_flags *fleet_flags; /* NULL: none was given */
-    /* Of the chosen design as written, on a host that has tenants or is too full; else
-     * NULL. */
+    /* The designs on the host of the files, if `compared` has them on a larger one that
+     * the fleet needs; else NULL. */
+    const struct ha_comparison *on_given_host;
+    const char *charts_dir; /* gets the chart `capacity`; may be NULL */
+    /* Of the chosen design as written, on the host of the files if that has tenants or
+     * is too full; else NULL. */
     const struct ha_host_need *need;
     uint32_t n_advised_nodes;       /* needed with the steps; 0: not searched */
     const struct ha_growth *growth; /* of a host with tenants; else NULL */
@@ -56,6 +60,10 @@ const struct plot_picture *cli_report_chart(const struct cli_report_answer *answ
 /* Returns what downtime means for a design: "API unreachable", "db down". */
 const char *cli_report_downtime_words(struct cli_document *doc,
                                       const struct ha_finding *finding);
+
+/* Returns the name of a row for people: "3 replicas with the fixes". */
+const char *cli_report_row_name(struct cli_document *doc,
+                                const struct ha_advice_row *row);
 
 /* Adds a picture, unless it is NULL. */
 void cli_report_add_picture(struct cli_document *doc,

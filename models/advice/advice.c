@@ -356,6 +356,7 @@ int ha_advise(struct ha_advice *a, struct ha_comparison *c, struct ha_runner run
     if (rc != 0) {
         return rc;
     }
+    ha_advice_pair_savings(a, c);
     rc = ha_advice_find_gap(a, a->waypoints.is_direct ? NULL : &a->waypoints.runner,
                             err);
     ha_advice_put_in_words(a);

@@ -44,6 +44,7 @@ struct ha_advice_row {
     bool is_unreachable;  /* see ha_lint_unreachable */
     struct ha_survival survival;   /* of the wished losses; zeros when not played */
     struct sim_comparison against; /* this row minus the chosen one */
+    struct sim_estimate saved_s;   /* a year, against the row `start` */
 };
 
 enum ha_advice_reason {
@@ -130,6 +131,9 @@ struct ha_advice {
     struct ha_advice_row *row; /* each design as written, then its fixed row if any */
     uint32_t n_designs;
     bool has_prices; /* all rows have one */
+    /* Designs with a second region are compared, which costs its whole host. So each
+     * row also counts the rest of the first host. */
+    bool prices_hosts;
 
     uint32_t chosen; /* row */
     uint32_t today;  /* row: the chosen design as written */
@@ -190,6 +194,11 @@ const char *ha_advice_title(const struct ha_advice *advice, struct sim_arena *ar
 
 /* "met", "missed", "borderline" or "undecided". */
 const char *ha_advice_verdict(const struct ha_advice_row *row);
+
+/* Why the row is chosen, with each requirement that took part: "the cheapest design
+ * that meets the SLO and the RTO". */
+const char *ha_advice_reason_words(const struct ha_advice *advice,
+                                   struct sim_arena *arena);
 
 /* "cheapest-that-meets", "near-best" ...: the reason for programs. */
 const char *ha_advice_reason_key(enum ha_advice_reason reason);

@@ -184,6 +184,7 @@ static struct choice choose(struct ha_advice *a, struct offer *offer)
             return choice;
         }
         offer[choice.design].is_out = true;
+        a->design[choice.design].survives_less = true;
     }
 }
 

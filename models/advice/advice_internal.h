@@ -16,7 +16,8 @@ struct ha_advice_design {
     const struct ha_variant *fixed; /* with its free fixes, if simulated; or NULL */
     const struct ha_policy *policy; /* that judges the SLO of these two; or NULL */
     bool is_too_dear;
-    bool is_added; /* that of the files, which the user has not asked for */
+    bool survives_less; /* than the design that the user has, so it was not chosen */
+    bool is_added;      /* that of the files, which the user has not asked for */
 
     struct ha_waypoint *root, *best; /* as written, and with its fixes or steps */
     struct ha_edits edits;           /* that lead from one to the other */
@@ -44,8 +45,11 @@ void ha_advice_list_rows(struct ha_advice *advice);
 /* Returns the verdict on a design that has this much more downtime than another. */
 enum sim_verdict ha_verdict_of(struct sim_estimate more);
 
-/* Fills the difference of each row to the chosen one. */
+/* Fills the difference of each row to the chosen one, and to the start. */
 void ha_advice_compare_rows(struct ha_advice *advice);
+
+/* Narrows saved_s of the designs as written by the differences of their comparison. */
+void ha_advice_pair_savings(struct ha_advice *advice, const struct ha_comparison *c);
 
 /* Fills chosen_design, reason and doubt from the rows. */
 void ha_advice_choose(struct ha_advice *advice);

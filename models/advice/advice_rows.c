@@ -15,14 +15,37 @@ const char *ha_replicas_name(struct sim_arena *arena, const struct ha_design *de
                             n == 1 ? "" : "s");
 }
 
+static const struct {
+    const char *name, *title;
+} patterns[] = {{"one", "one region"},
+                {"cold", "a cold second region"},
+                {"pilot", "a pilot-light region"},
+                {"standby", "a standby region"},
+                {"active", "two active regions"}};
+
+static bool has_pattern(const struct ha_advice *a, const char *name)
+{
+    for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+        const struct ha_regions *regions = row->finding.target->regions;
+
+        if (regions != NULL && regions->n <= 2 && regions->pattern != NULL &&
+            strcmp(regions->pattern, name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 const char *ha_advice_title(const struct ha_advice *a, struct sim_arena *arena,
                             const char *name)
 {
     const struct ha_design *design = &a->row[0].finding.target->design;
     const char *word = name + strspn(name, "0123456789 ");
 
-    if (strcmp(name, "one") == 0 && a->row[a->n - 1].finding.target->regions != NULL) {
-        return "one region";
+    for (size_t i = 0; i < sizeof(patterns) / sizeof(*patterns); i++) {
+        if (strcmp(name, patterns[i].name) == 0 && has_pattern(a, name)) {
+            return patterns[i].title;
+        }
     }
     if (design->reading == NULL || design->reading->n_workloads < 2 ||
         (strncmp(word, "replicas:", strlen("replicas:")) != 0 &&
@@ -197,18 +220,23 @@ static void add_design(struct ha_advice *a, struct ha_advice_design *d, bool is_
 /* Designs on different hosts also differ in the price of their nodes. */
 static void fill_prices(struct ha_advice *a)
 {
+    const struct ha_cost *start = &a->row[a->start].finding.target->cost;
     double least_host = HUGE_VAL;
 
     a->has_prices = true;
+    a->prices_hosts = false;
     for (uint32_t i = 0; i < a->n; i++) {
-        const struct ha_cost *cost = &a->row[i].finding.target->cost;
+        const struct ha_target *target = a->row[i].finding.target;
 
-        a->has_prices = a->has_prices && cost->is_known;
-        least_host = fmin(least_host, cost->host);
+        a->has_prices = a->has_prices && target->cost.is_known;
+        a->prices_hosts |= a->n_designs > 1 && !start->owns_host &&
+                           target->regions != NULL && target->regions->n > 1;
+        least_host = fmin(least_host, target->cost.host);
     }
     for (uint32_t i = 0; a->has_prices && i < a->n; i++) {
         a->row[i].usd_month =
-            ha_cost_among(&a->row[i].finding.target->cost, least_host);
+            ha_cost_among(&a->row[i].finding.target->cost, least_host) +
+            (a->prices_hosts ? least_host - start->pods : 0);
     }
 }
 
@@ -269,11 +297,59 @@ void ha_advice_list_rows(struct ha_advice *a)
     }
 }
 
+static struct sim_estimate above_chosen_s(const struct ha_advice *a,
+                                          const struct ha_advice_row *row)
+{
+    return row == &a->row[a->chosen]
+               ? sim_estimate_exact(0)
+               : ha_downtime_s(row->finding.result, row->against.difference);
+}
+
 void ha_advice_compare_rows(struct ha_advice *a)
 {
     for (uint32_t i = 0; i < a->n; i++) {
         if (i != a->chosen) {
             find_difference(a, &a->row[i]);
+        }
+    }
+    for (struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+        row->saved_s = ha_estimate_less(above_chosen_s(a, &a->row[a->start]),
+                                        above_chosen_s(a, row));
+    }
+}
+
+/* Adds up the differences from the start to each design that they lead to. */
+static void follow_differences(const struct ha_advice *a, const struct ha_comparison *c,
+                               struct sim_estimate *saved_s)
+{
+    saved_s[a->start_design] = sim_estimate_exact(0);
+    for (uint32_t turn = 0; turn < c->n * c->n_differences; turn++) {
+        const struct ha_difference *d = &c->difference[turn % c->n_differences];
+        const struct sim_estimate more_s =
+            ha_downtime_s(c->finding[d->a].result, d->found.difference);
+
+        if (saved_s[d->a].is_known && !saved_s[d->b].is_known) {
+            saved_s[d->b] = ha_estimate_less(saved_s[d->a], more_s);
+        } else if (saved_s[d->b].is_known && !saved_s[d->a].is_known) {
+            saved_s[d->a] = ha_estimate_plus(saved_s[d->b], more_s);
+        }
+    }
+}
+
+void ha_advice_pair_savings(struct ha_advice *a, const struct ha_comparison *c)
+{
+    const struct ha_advice_row *start = &a->row[a->start];
+    struct sim_estimate paired_s[HA_MOST_DESIGNS + 1] = {{.is_known = false}};
+
+    follow_differences(a, c, paired_s);
+    for (uint32_t i = 0; i < a->n_designs; i++) {
+        struct ha_advice_row *row = &a->row[a->row[a->design[i].row].written];
+
+        if (paired_s[i].is_known &&
+            (!row->saved_s.is_known ||
+             ha_half_width(paired_s[i]) <= ha_half_width(row->saved_s))) {
+            row->saved_s =
+                span(paired_s[i], start->downtime_s.value - row->downtime_s.value);
         }
     }
 }

@@ -303,26 +303,6 @@ static const char *others(struct ha_advice *a)
     return compare_with(a, rival);
 }
 
-static const char *reason(struct ha_advice *a)
-{
-    const char *cheapest = a->has_prices ? "cheapest" : "smallest";
-
-    switch (a->reason) {
-    case HA_ADVICE_MEETS:
-        return TEXT("the %s design that meets the SLO", cheapest);
-    case HA_ADVICE_MATCHES:
-        return "as good as a design that meets the SLO, and no dearer";
-    case HA_ADVICE_NEAR_BEST:
-        return TEXT("the %s design within %.0f %% of the least downtime", cheapest,
-                    100 * HA_WORTH_FRAC);
-    case HA_ADVICE_PRESENT:
-        return "the present design is good enough, and another one would save little";
-    case HA_ADVICE_ONLY:
-        break;
-    }
-    return "the only design";
-}
-
 /* ---- the SLO ---- */
 
 /* "It meets 99.9 %, and perhaps 99.95 %." */
@@ -432,7 +412,7 @@ static const char *gap(struct ha_advice *a)
                                     ha_advice_time(a, all_s).s);
 
     return TEXT("%sLargest cause: %s, %s%s%s.%s", gap->shared_s > 0 ? shared : "",
-                NAME(gap->cause), ha_about(gap->cause_s, 2).s,
+                NAME(ha_cause_words(gap->cause)), ha_about(gap->cause_s, 2).s,
                 *help != '\0' ? "; " : "", help, if_rarer(a));
 }
 
@@ -565,7 +545,7 @@ void ha_advice_put_in_words(struct ha_advice *a)
                                         .gap = gap(a),
                                         .range = range(a),
                                         .doubt = doubt(a),
-                                        .reason = reason(a)};
+                                        .reason = ha_advice_reason_words(a, &a->arena)};
     a->words.holds = a->gap.holds != NULL ? holds(a, "It") + 1 : NULL;
     a->words.rule = a->words.verdict != NULL ? rule(a) : NULL;
 }

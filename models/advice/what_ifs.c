@@ -50,7 +50,7 @@ static void add_row(struct ha_what_ifs *all, const struct ha_advice *a,
                     const char *name, const struct ha_advice_row *row)
 {
     add(all, a, name, row->finding.target,
-        row->downtime_s.is_known ? row->downtime_s.value : -1);
+        row->downtime_s.is_known && !row->is_unreliable ? row->downtime_s.value : -1);
 }
 
 /* The steps have the numbers of their table. */
@@ -100,7 +100,7 @@ void ha_what_ifs_play(struct ha_what_ifs *out, const struct ha_advice *a,
         if (is_alternative(step)) {
             add(out, a,
                 sim_arena_printf(arena, "%s: %s",
-                                 step->state < HA_STEP_HARMFUL ? "your choice"
+                                 step->state < HA_STEP_HARMFUL ? "optional"
                                                                : "not advised",
                                  step->name),
                 step->to->variant.target,

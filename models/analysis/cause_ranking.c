@@ -58,6 +58,11 @@ bool ha_cause_is_shared(const char *name)
     }
 }
 
+const char *ha_cause_words(const char *name)
+{
+    return find_mode(name) == &ha_fm_row[HA_FM_CHANGE_OUTAGE] ? "bad change" : name;
+}
+
 const char *ha_cause_advice(const char *name)
 {
     static const char *const advice[HA_N_FMS] = {

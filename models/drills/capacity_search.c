@@ -20,10 +20,10 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/drills/capacity_internal.h"
 #include "models/text/input_faults.h"
 #include "sim/memory.h"
 
-#define GROWTH_POINTS 7
 /* A search gives up at this multiple of its estimate, and some steps more. */
 #define GIVE_UP_TIMES 4
 #define GIVE_UP_STEPS 10
@@ -55,7 +55,7 @@ const struct ha_lint_finding *ha_capacity_mistake(const struct ha_target *target
     return NULL;
 }
 
-static uint32_t count_wanted(const struct ha_capacity_request *request)
+uint32_t ha_capacity_wanted(const struct ha_capacity_request *request)
 {
     uint32_t n = 0;
 
@@ -77,11 +77,8 @@ static bool has_mistake(const struct ha_capacity_request *request)
 
 /* ---- the first number that passes ---- */
 
-typedef bool test_fn(void *context, int32_t x);
-
-/* The first x from `least` to `most` that passes; most + 1 if none does. */
-static int32_t find_first(test_fn *passes, void *context, int32_t least, int32_t most,
-                          double guess)
+int32_t ha_find_first(ha_test_fn *passes, void *context, int32_t least, int32_t most,
+                      double guess)
 {
     int32_t fails = least - 1;
     int32_t good = most + 1;
@@ -187,8 +184,8 @@ static void note_result(struct search *s, struct trial *t, const struct ha_fleet
     }
 }
 
-static int load_scaled(const struct ha_target *target, struct ha_settings more,
-                       struct sim_arena *arena, struct ha_design *design)
+int ha_load_scaled(const struct ha_target *target, struct ha_settings more,
+                   struct sim_arena *arena, struct ha_design *design)
 {
     struct ha_design_request request = target->request;
     const char **set =
@@ -224,7 +221,7 @@ static void run_trial(struct search *s, struct trial *t)
         t->short_of[i] = "nodes";
     }
     while (n < q->n_targets &&
-           load_scaled(&q->target[n], more, s->arena, &design[n]) == 0) {
+           ha_load_scaled(&q->target[n], more, s->arena, &design[n]) == 0) {
         list[n] = &design[n];
         n++;
     }
@@ -306,7 +303,7 @@ static bool find_steps(struct search *s, int32_t least, double guess, int32_t *f
         most = least < 0 && passes(s, -1) ? -1 : 0;
         least = most < 0 ? least : 0;
     }
-    *found = find_first(passes, s, least, most, guess);
+    *found = ha_find_first(passes, s, least, most, guess);
     return *found <= most;
 }
 
@@ -326,7 +323,7 @@ static void describe(struct search *s, int32_t x, struct ha_nodes_needed *out)
 
     for (uint32_t c = s->scale.n_classes; s->scale.n_classes > 1 && c > 0; c--) {
         s->class = (int32_t)c - 1;
-        t = trial_at(s, find_first(passes, s, least, x - 1, fmin(0, x - 1)));
+        t = trial_at(s, ha_find_first(passes, s, least, x - 1, fmin(0, x - 1)));
     }
     s->class = -1;
     out->n = t->n_nodes;
@@ -400,7 +397,7 @@ int ha_capacity_search(struct ha_capacity *out, struct sim_arena *arena,
         sim_err_hint(err, "nines import nodes.yaml writes a host file with pools");
         return -(int)SIM_ERR_USAGE;
     }
-    *out = (struct ha_capacity){.n_tenants = count_wanted(request)};
+    *out = (struct ha_capacity){.n_tenants = ha_capacity_wanted(request)};
     if (size == NULL) {
         note_result(&s, add_trial(&s, HA_RESERVE_ZONE), fleet, today);
     }
@@ -417,167 +414,4 @@ int ha_capacity_search(struct ha_capacity *out, struct sim_arena *arena,
         *out = (struct ha_capacity){.n_tenants = out->n_tenants, .is_partial = true};
     }
     return 0;
-}
-
-/* ---- growth ---- */
-
-/* The request for n virtual clusters in all, in the ratio of the given one. */
-static struct ha_capacity_request with_tenants(const struct ha_capacity_request *given,
-                                               uint32_t n)
-{
-    struct ha_capacity_request out = *given;
-    uint64_t all = 0;
-    uint64_t before = 0;
-
-    for (uint32_t k = 0; k < given->n_targets; k++) {
-        all += given->n_wanted[k];
-    }
-    for (uint32_t k = 0; k < given->n_targets && all > 0; k++) {
-        const uint64_t after = before + given->n_wanted[k];
-
-        out.n_wanted[k] = (uint32_t)(after * n / all - before * n / all);
-        before = after;
-    }
-    return out;
-}
-
-static int place_today(struct ha_fleet *fleet, const struct ha_capacity_request *q,
-                       struct sim_err *err)
-{
-    const struct ha_design *list[HA_MOST_FLEET_DESIGNS];
-
-    for (uint32_t k = 0; k < q->n_targets; k++) {
-        list[k] = &q->target[k].design;
-    }
-    return ha_fleet_place(fleet, q->n_targets, list, q->n_wanted, q->study->seed, err);
-}
-
-struct ending {
-    const struct ha_capacity_request *request;
-    enum ha_reserve reserve;
-    bool needs_up;
-};
-
-static bool is_over(const struct ending *e, const struct ha_reserves *r)
-{
-    return !r->has_room[e->reserve] || (e->needs_up && !r->stays_up[e->reserve]);
-}
-
-static bool has_ended(void *context, int32_t n_tenants)
-{
-    const struct ending *e = context;
-    const struct ha_capacity_request q = with_tenants(e->request, (uint32_t)n_tenants);
-    struct ha_fleet fleet;
-    struct sim_err err;
-
-    if (sim_study_is_interrupted(q.study) || place_today(&fleet, &q, &err) != 0) {
-        return true;
-    }
-    const struct ha_reserves r = ha_fleet_find_reserves(&fleet, e->reserve, false);
-
-    ha_fleet_release(&fleet);
-    return is_over(e, &r);
-}
-
-/* A reserve ends before the first point at which today's host lacks it, and after the
- * points before that one. `today` has the reserves at each point. */
-static void find_ends(struct ha_growth *g, const struct ha_capacity_request *request,
-                      const struct ha_reserves *today)
-{
-    const struct ha_capacity *last = &g->point[g->n_points - 1];
-    int32_t most = HA_MOST_TENANTS;
-
-    for (int i = 0; i < HA_N_RESERVES && (i < HA_RESERVE_ZONE || g->has_zones); i++) {
-        const struct ha_nodes_needed *needed = &last->needed[i];
-        struct ending e = {request, (enum ha_reserve)i, needed->is_enough};
-        const double guess =
-            (double)last->n_tenants * g->today_nodes / fmax(needed->n, 1);
-        int32_t least = 1;
-
-        for (uint32_t p = 0; p < g->n_points; p++) {
-            const int32_t n = (int32_t)g->point[p].n_tenants;
-
-            if (n <= most && is_over(&e, &today[p])) {
-                most = n - 1;
-            } else if (n <= most) {
-                least = n + 1;
-            }
-        }
-        most =
-            find_first(has_ended, &e, least, most, needed->n > 0 ? guess : least) - 1;
-        g->most_tenants[i] = (uint32_t)most;
-        g->is_enough[i] = needed->is_enough || needed->n == 0;
-    }
-}
-
-/* Only the verdicts of *today outlive the call. */
-static int add_point(struct ha_growth *g, struct sim_arena *arena,
-                     const struct ha_capacity_request *request,
-                     struct ha_reserves *today, struct sim_err *err)
-{
-    struct ha_fleet fleet;
-    int rc = place_today(&fleet, request, err);
-
-    if (rc == 0) {
-        *today = ha_fleet_find_reserves(&fleet, HA_RESERVE_ZONE, true);
-        g->has_zones = today->n_used_zones > 1;
-        rc = ha_capacity_search(&g->point[g->n_points++], arena, request, &fleet, today,
-                                NULL, err);
-        ha_fleet_release(&fleet);
-    }
-    return rc;
-}
-
-/* `size` ascends; equal neighbours are one point. */
-static int study_sizes(struct ha_growth *g, struct sim_arena *arena,
-                       const struct ha_capacity_request *request,
-                       const uint32_t size[GROWTH_POINTS], uint32_t asked,
-                       struct sim_err *err)
-{
-    const struct ha_design *design = &request->target->design;
-    const uint32_t n_running = ha_host_tenants_in_usage(design);
-    struct ha_reserves today[GROWTH_POINTS] = {0};
-    int rc = 0;
-
-    *g = (struct ha_growth){.tenant = design->nouns.tenant,
-                            .today_nodes = design->host.n_nodes,
-                            .today_tenants =
-                                n_running > 0 ? n_running : count_wanted(request)};
-    for (uint32_t i = 0; i < GROWTH_POINTS && rc == 0; i++) {
-        if (i == 0 || size[i] > size[i - 1]) {
-            const struct ha_capacity_request q = with_tenants(request, size[i]);
-
-            g->asked = size[i] == asked ? g->n_points : g->asked;
-            rc = add_point(g, arena, &q, &today[g->n_points], err);
-        }
-    }
-    if (rc == 0) {
-        find_ends(g, request, today);
-    }
-    return rc;
-}
-
-int ha_growth_study(struct ha_growth *g, struct sim_arena *arena,
-                    const struct ha_capacity_request *request, uint32_t from,
-                    uint32_t to, struct sim_err *err)
-{
-    uint32_t size[GROWTH_POINTS];
-
-    for (uint32_t i = 0; i < GROWTH_POINTS; i++) {
-        size[i] = from + (to - from) * i / (GROWTH_POINTS - 1);
-    }
-    return study_sizes(g, arena, request, size, to, err);
-}
-
-int ha_growth_study_around(struct ha_growth *g, struct sim_arena *arena,
-                           const struct ha_capacity_request *request,
-                           struct sim_err *err)
-{
-    const uint32_t n = count_wanted(request);
-    uint32_t size[GROWTH_POINTS];
-
-    for (uint32_t i = 0; i < GROWTH_POINTS; i++) { /* in quarters of n */
-        size[i] = (uint32_t)fmin(ceil(n * (i + 2) / 4.0), HA_MOST_TENANTS);
-    }
-    return study_sizes(g, arena, request, size, n, err);
 }

@@ -10,6 +10,7 @@
 
 #define HA_MOST_TENANTS       10000
 #define HA_MOST_GROWTH_POINTS 16
+#define HA_MOST_GROWTH_STEPS  24
 
 struct ha_capacity_request {
     uint32_t n_targets;
@@ -61,6 +62,14 @@ struct ha_growth {
     uint32_t asked; /* the point that the user asked about */
     bool has_zones;
     const char *tenant; /* the noun of the first design */
+    /* Filled by ha_growth_find_steps: the counts from which `aim` takes another number
+     * of nodes, the first point among them. None if there are too many. */
+    enum ha_reserve aim; /* the highest reserve that nodes give at the asked point */
+    uint32_t n_steps;
+    struct ha_growth_step {
+        uint32_t from_tenants;
+        struct ha_nodes_needed needed;
+    } step[HA_MOST_GROWTH_STEPS];
 };
 
 /*
@@ -75,5 +84,11 @@ int ha_growth_study(struct ha_growth *out, struct sim_arena *arena,
 int ha_growth_study_around(struct ha_growth *out, struct sim_arena *arena,
                            const struct ha_capacity_request *request,
                            struct sim_err *err);
+
+/* Searches where the nodes change between the points of a study of this request, so
+ * that a chart is right at each count. Errors: as ha_fleet_place. */
+int ha_growth_find_steps(struct ha_growth *growth, struct sim_arena *arena,
+                         const struct ha_capacity_request *request,
+                         struct sim_err *err);
 
 #endif

@@ -84,3 +84,25 @@ void ha_region_drill_play(const struct ha_target *target,
             sim_script_downtime(t->script, m->measure[i].service, t->from_s, t->to_s);
     }
 }
+
+double ha_region_takeover_s(const struct ha_target *target,
+                            const struct sim_timeline *line, uint32_t service)
+{
+    const struct ha_regions *regions = ha_regions_of(target->model);
+
+    if (regions == NULL || regions->n < 2) {
+        return HUGE_VAL;
+    }
+    if (ha_regions_are_routed(regions)) {
+        return 0; /* the others serve all along */
+    }
+    for (const struct sim_outage *o = line->outage; o < line->outage + line->n_outages;
+         o++) {
+        const double at_s = fmax(o->began_s, HA_DRILL_QUIET_S) + target->recovery.rto_s;
+
+        if (o->service == service && o->ended_s > at_s) {
+            return at_s;
+        }
+    }
+    return HUGE_VAL;
+}

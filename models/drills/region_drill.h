@@ -18,4 +18,10 @@ void ha_region_drill_play(const struct ha_target *target,
                           const struct ha_drill_plan *plan,
                           const struct ha_drill_run *how, struct ha_trace *trace);
 
+/* Returns when another region takes over from a drill of the first region alone: after
+ * an outage of the service that lasts as long as the median failover. Infinity:
+ * never. */
+double ha_region_takeover_s(const struct ha_target *target,
+                            const struct sim_timeline *line, uint32_t service);
+
 #endif

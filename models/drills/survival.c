@@ -23,6 +23,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/drills/region_drill.h"
 #include "models/drills/repeats.h"
 #include "models/workloads/service_gates.h"
 #include "sim/memory.h"
@@ -143,15 +144,20 @@ static double drain(const struct study *s, struct sim_script *script, uint32_t n
     return waited_s;
 }
 
-static void sum_outages(const struct sim_script *script, struct outcome *o)
+/* With several regions the loss strikes the first one, and a failover ends it. */
+static void sum_outages(const struct study *s, const struct sim_script *script,
+                        struct outcome *o)
 {
     const struct sim_timeline line = sim_script_timeline(script);
+    const double failover_s =
+        ha_region_takeover_s(s->drill.given, &line, s->request->service);
 
     for (size_t i = 0; i < line.n_outages; i++) {
         const struct sim_outage *outage = &line.outage[i];
 
-        o->downtime_s[outage->service] +=
-            fmax(outage->ended_s - fmax(outage->began_s, HA_DRILL_QUIET_S), 0);
+        o->downtime_s[outage->service] += fmax(
+            fmin(outage->ended_s, failover_s) - fmax(outage->began_s, HA_DRILL_QUIET_S),
+            0);
     }
 }
 
@@ -178,7 +184,7 @@ static struct outcome play(const struct study *s, enum ha_loss_kind kind,
     }
     ha_drill_follow(&s->drill, script,
                     HA_DRILL_QUIET_S + o.lost_at_s + s->request->watch_s);
-    sum_outages(script, &o);
+    sum_outages(s, script, &o);
     sim_script_free(script);
     return o;
 }

@@ -293,3 +293,14 @@ nodePools: [{count: 3, allocatable: {cpu: 4, memory: 16Gi}}]"' <<<"$case")"
     grep -q '>Capacity<' "$BATS_TEST_TMPDIR/r.html"
     grep -q 'room for a zone' "$BATS_TEST_TMPDIR/r.html"
 }
+
+@test "the chart of the nodes agrees with fleet at each count" {
+    load=(--set host.usage=20% --workload "cpu=2,memory=4Gi")
+    fleet $guide "${load[@]}" --tenants 1..16 --charts "$BATS_TEST_TMPDIR"
+    # The line has the first and the last count of each step.
+    drawn=$(sed -n '/^# line/,/^$/p' "$BATS_TEST_TMPDIR/capacity.dat" |
+        awk '/^[0-9]/ { while (n < $1) print ++n, $2 }')
+    fleet $guide "${load[@]}" --tenants "$(seq -s, 16)"
+    [ "$drawn" = "$(jq -r '.sizes[] | "\(.virtual_clusters) \(.capacity.zone_loss.nodes)"' <<<"$out")" ]
+    (($(cut -d' ' -f2 <<<"$drawn" | uniq | wc -l) > 3))
+}

@@ -361,3 +361,16 @@ YAML
     jq -e '[.break_even[].pays_below] | length == 2 and all(. > 0.5 and . < 0.951)' \
         "$BATS_TEST_TMPDIR/all.json"
 }
+
+@test "a failover ends the stop of a lost zone" {
+    single=(configs/applications/web.yaml --set Deployment/web.spec.replicas=1)
+    stop='[.losses[].services[0] | select(.stops > 0) | .median_stop_s] | unique'
+    nines trace "${single[@]}" --lose zone --repeat 3 -o json
+    is "$stop | min > 300"
+    regions "$pair" 'failover: {detect: 1m, decide: 0s, promote: 1m}'
+    nines trace "${single[@]}" -f "$dr" --lose zone --repeat 3 -o json
+    is "$stop == [120]"
+    regions 'pattern: active'
+    nines trace "${single[@]}" -f "$dr" --lose zone --repeat 3 -o json
+    is "$stop == []"
+}

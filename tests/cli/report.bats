@@ -218,7 +218,7 @@ replays() {
     expect_code 0
     says o.html '^One outage, before and after: zone outage$'
     says o.html '^Before, guide: API unreachable for [0-9]+ (h|d) .*etcd has [01] of 3 members and needs 2'
-    says o.html '^After, guide, fixed: (no downtime|API unreachable for [0-9.]+ m?s)'
+    says o.html '^After, guide with the fixes: (no downtime|API unreachable for [0-9.]+ m?s)'
     replays o.html
     # The what-ifs of the same page: one zone holds two members, and none does after the fix.
     says o.html '^Zone [abc] is lost: the service stops for [0-9]+ [hd].* guide-etcd has (1 of 3 pods|no pod) left'

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Why a design is chosen. The rule (advice_choice.c) first drops the designs that miss
+ * a requirement, so the reason names these requirements too. */
+#include "models/advice/advice_internal.h"
+
+#define MOST_LIMITS 3
+
+/* Did a cheaper design drop out because it survives less than the present one? */
+static bool keeps_floor(const struct ha_advice *a)
+{
+    for (uint32_t i = 0; i < a->n_designs; i++) {
+        if (a->design[i].survives_less) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* "meets the RTO and survives the loss of a zone"; "" without such requirements. */
+static const char *demand_words(const struct ha_advice *a, bool has_slo,
+                                struct sim_arena *arena)
+{
+    const struct ha_advice_row *row = &a->row[a->chosen];
+    const struct ha_path_wishes *w = &a->wishes.path;
+    const bool is_met = !row->lacks_loss && !row->lacks_recovery;
+    const bool has_loss = is_met && w->has_survive && w->survive > HA_SURVIVES_NONE;
+    const char *limit[MOST_LIMITS];
+    const char *text = "";
+    uint32_t n = 0;
+
+    limit[n] = "SLO";
+    n += has_slo;
+    limit[n] = "RTO";
+    n += is_met && w->objectives.has_rto;
+    limit[n] = "RPO";
+    n += is_met && w->objectives.has_rpo;
+    for (uint32_t i = 0; i < n; i++) {
+        text = sim_arena_printf(arena, "%s%s the %s", text,
+                                i == 0      ? "meets"
+                                : i + 1 < n ? ","
+                                            : " and",
+                                limit[i]);
+    }
+    if (!has_loss && !keeps_floor(a)) {
+        return text;
+    }
+    return sim_arena_printf(
+        arena, "%s%ssurvives the loss of %s", text,
+        n > 1   ? ", and "
+        : n > 0 ? " and "
+                : "",
+        ha_survives_words(has_loss ? w->survive : ha_path_floor(&a->path)));
+}
+
+const char *ha_advice_reason_words(const struct ha_advice *a, struct sim_arena *arena)
+{
+    const char *cheapest = a->has_prices ? "cheapest" : "smallest";
+    const char *demands = demand_words(a, a->reason == HA_ADVICE_MEETS, arena);
+    const char *among =
+        *demands != '\0' ? sim_arena_printf(arena, " that %s", demands) : "";
+
+    switch (a->reason) {
+    case HA_ADVICE_MEETS:
+        return sim_arena_printf(arena, "the %s design%s", cheapest, among);
+    case HA_ADVICE_MATCHES:
+        return "as good as a design that meets the SLO, and no dearer";
+    case HA_ADVICE_NEAR_BEST:
+        return sim_arena_printf(
+            arena, "the %s design%s%s within %.0f %% of the least downtime", cheapest,
+            among, *among != '\0' ? ", and of those is" : "", 100 * HA_WORTH_FRAC);
+    case HA_ADVICE_PRESENT:
+        return "the present design is good enough, and another one would save little";
+    case HA_ADVICE_ONLY:
+        break;
+    }
+    return "the only design";
+}
