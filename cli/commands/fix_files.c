@@ -250,7 +250,7 @@ static void name_changes(FILE *out, const struct ha_fixed_texts *t)
         fprintf(out, "%s\n", ha_printable(t->arena, line));
     }
     if (t->change == NULL) {
-        fputs("No file needs a change.\n", out);
+        fputs("No fix changes a file.\n", out);
     }
 }
 

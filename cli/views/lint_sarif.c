@@ -79,7 +79,11 @@ json_t *cli_sarif_result(const struct ha_lint_finding *f, enum ha_severity sever
                          const char *file, json_t *message)
 {
     const bool is_in_file = f->place.line > 0;
+    json_t *fix = cli_json_fix(f);
+    json_t *print = f->n_fixes > 0 ? json_incref(json_array_get(fix, 0))
+                                   : cli_json_text(f->rule->id);
 
+    json_decref(fix);
     return json_pack(
         "{s:s, s:i, s:s, s:{s:o}, s:[{s:{s:{s:o}, s:{s:i, s:i}}}], s:{s:o}}", "ruleId",
         f->rule->id, "ruleIndex", (int)(f->rule - ha_lint_rules), "level",
@@ -87,8 +91,7 @@ json_t *cli_sarif_result(const struct ha_lint_finding *f, enum ha_severity sever
         "physicalLocation", "artifactLocation", "uri",
         uri_of(is_in_file ? f->place.file : file), "region", "startLine",
         is_in_file ? f->place.line : 1, "startColumn", is_in_file ? f->place.column : 1,
-        "partialFingerprints", "setting/v1",
-        cli_json_text(f->n_fixes > 0 ? f->fix[0] : f->rule->id));
+        "partialFingerprints", "setting/v1", print);
 }
 
 void cli_sarif_write(FILE *out, json_t *results, const char *failure)

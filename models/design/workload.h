@@ -88,8 +88,9 @@ struct ha_priority {
     int32_t ordinary; /* of pods without a class: the globalDefault, else 0 */
 };
 
-struct ha_traffic; /* traffic_path.h */
-struct ha_webhook; /* webhook.h */
+struct ha_stop_hook; /* stop_hook.h */
+struct ha_traffic;   /* traffic_path.h */
+struct ha_webhook;   /* webhook.h */
 
 /* Its fields are grouped by meaning; a design has few workloads.
  * NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding) */
@@ -136,6 +137,7 @@ struct ha_workload {
     bool is_unpriced; /* a neighbour in a cluster of which the design has only a part */
 
     struct ha_probes probes;
+    const struct ha_stop_hook *hook;   /* of each container of a manifest; else NULL */
     const struct ha_traffic *traffic;  /* its load balancer; NULL: only kube-proxy */
     const struct ha_webhook *webhooks; /* list of those that its pods serve, or NULL */
     bool lists_unready;                /* its Service has publishNotReadyAddresses */

@@ -264,14 +264,19 @@ void ha_lint_add(struct ha_lint *lint, const char *path, const char *why, ...)
 void ha_lint_fix(struct ha_lint *lint, const char *setting, ...)
 {
     struct ha_lint_finding *f = &lint->finding[lint->n - 1];
-    char text[1024];
     va_list ap;
 
     if (lint->n_dropped == 0 && f->n_fixes < HA_MOST_FIXES) {
         va_start(ap, setting);
-        vsnprintf(text, sizeof(text), setting, ap);
+
+        const size_t size = (size_t)vsnprintf(NULL, 0, setting, ap) + 1;
+        char *text = sim_arena_alloc(lint->arena, size);
+
         va_end(ap);
-        f->fix[f->n_fixes++] = sim_arena_strdup(lint->arena, text);
+        va_start(ap, setting);
+        vsnprintf(text, size, setting, ap);
+        va_end(ap);
+        f->fix[f->n_fixes++] = text;
     }
 }
 

@@ -4,55 +4,48 @@
  * keeps it serving, at most for the grace period. The fix covers the longest lag of the
  * catalogue, and leaves the process time to exit.
  *
- * kube-proxy alone follows within 2 s, which is no finding. A hook that names no time
- * may wait long enough by itself.
+ * kube-proxy alone follows within 2 s, which is no finding. A hook whose wait is not
+ * known may be long enough, and is never changed. No fix shortens a wait.
  */
 #include <math.h>
 #include <string.h>
 
+#include "models/design/stop_hook.h"
 #include "models/design/traffic_path.h"
 #include "models/lint/lint_rollouts.h"
 
 #define EXIT_S      10.0 /* of the grace period, after the hook */
 #define SLEEP_MINOR 30   /* KEP-3960: the action `sleep` is on by default */
 
-static bool is_unknown(const struct ha_yaml *hook)
+/* Returns the word of a command with another last duration, as the value of a setting.
+ * The unit keeps a word that is only a duration from becoming a number. */
+static const char *with_duration(struct ha_lint *lint, const struct ha_stop_hook *hook,
+                                 double seconds)
 {
-    const struct ha_yaml *words = ha_yaml_at(hook, "exec.command");
-    bool sleeps = ha_yaml_is_null(hook) || ha_yaml_get(hook, "sleep") != NULL;
+    const char *rest = hook->text + hook->offset + hook->length;
+    const char *word = HA_LINT_TEXT(lint, "%.*s%.0f%s", (int)hook->offset, hook->text,
+                                    seconds, hook->offset == 0 ? "s" : rest);
+    char *value = sim_arena_alloc(lint->arena, 2 * strlen(word) + 1);
 
-    for (uint32_t i = 0; i < ha_yaml_count(words); i++) {
-        sleeps = sleeps || strstr(ha_yaml_text(words->item[i], ""), "sleep") != NULL;
+    for (char *at = value; *word != '\0'; word++) {
+        if (*word == ',' || *word == '\\') {
+            *at++ = '\\';
+        }
+        *at++ = *word;
     }
-    return !sleeps;
+    return value;
 }
 
-/* A command of the user may do more than sleep, so only its number changes. */
-static void fix_hook(struct ha_lint *lint, const char *path, double wait_s)
+/* A command of the user may do more than sleep, so only its last duration grows. */
+static void fix_hook(struct ha_lint *lint, const char *path,
+                     const struct ha_stop_hook *hook, double wait_s)
 {
-    const struct ha_yaml *words =
-        ha_yaml_at(ha_lint_written(lint, path), "exec.command");
-
-    for (uint32_t i = 0; i < ha_yaml_count(words); i++) {
-        const char *text = ha_yaml_text(words->item[i], "");
-        const char *sleep = strstr(text, "sleep");
-
-        if (sleep == NULL) {
-            continue;
-        }
-        const char *rest = sleep + strlen("sleep");
-        const char *number = rest + strspn(rest, " ");
-
-        if (*rest == '\0') {
-            ha_lint_fix(lint, "%s.exec.command[%u]=%.0fs", path, i + 1, wait_s);
-        } else {
-            ha_lint_fix(lint, "%s.exec.command[%u]=%.*s %.0f%s", path, i,
-                        (int)(rest - text), text, wait_s,
-                        number + strspn(number, "0123456789."));
-        }
-        return;
-    }
-    if (lint->design->host.k8s_minor >= SLEEP_MINOR) {
+    if (hook->kind == HA_HOOK_COMMAND) {
+        ha_lint_fix(
+            lint, "%s.exec.command[%u]=%s", path, hook->word,
+            with_duration(lint, hook, ceil(hook->last_s + wait_s - hook->seconds)));
+    } else if (hook->kind == HA_HOOK_ACTION ||
+               lint->design->host.k8s_minor >= SLEEP_MINOR) {
         ha_lint_fix(lint, "%s.sleep.seconds=%.0f", path, wait_s);
     } else {
         ha_lint_fix(lint, "%s.exec.command[0]=sleep", path);
@@ -64,17 +57,17 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
     const struct ha_workload *w = pods->workload;
 
-    if (w->traffic == NULL) {
+    if (w->traffic == NULL || w->hook == NULL) {
         return;
     }
     const struct ha_lags lags = ha_traffic_lags(w->traffic, &lint->design->catalog);
     const char *path =
         HA_LINT_TEXT(lint, "%s.lifecycle.preStop",
                      ha_lint_container(lint, pods, ha_lint_server(pods)));
-    const double wait_s = ceil(lags.safe_s);
+    const struct ha_stop_hook *hook = &w->hook[ha_lint_server(pods)];
+    const double wait_s = ceil(fmax(lags.safe_s, hook->seconds));
 
-    if (w->exit.min_s >= lags.removal.max_s ||
-        is_unknown(ha_lint_written(lint, path)) ||
+    if (w->exit.min_s >= lags.removal.max_s || hook->kind == HA_HOOK_UNKNOWN ||
         (w->traffic->targets != HA_TARGETS_PODS &&
          w->traffic->targets != HA_TARGETS_LOCAL)) {
         return;
@@ -85,7 +78,9 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         "pod serves for %.0f s: each release and drain loses requests",
         w->traffic->path->title, lags.removal.min_s, lags.removal.max_s, pods->title,
         w->exit.min_s);
-    fix_hook(lint, path, wait_s);
+    if (hook->seconds < lags.safe_s) {
+        fix_hook(lint, path, hook, wait_s);
+    }
     if (w->grace_s < wait_s + EXIT_S) {
         ha_lint_fix(lint, "%s.terminationGracePeriodSeconds=%.0f", pods->scheduling,
                     wait_s + EXIT_S);

@@ -47,7 +47,7 @@ END
     cmp old/web.yaml in/web.yaml
     cmp old/api.yaml in/api.yaml
     nines lint "${both[@]}" --fix --write
-    [ "$out" = "No file needs a change." ]
+    [ "$out" = "No fix changes a file." ]
 }
 
 @test "--write changes no file if one change cannot be made" {

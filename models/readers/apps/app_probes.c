@@ -13,16 +13,15 @@
  * Sources: k8s pkg/kubelet/prober/worker.go; kubernetes/api core/v1/types.go.
  */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
+#include "models/design/stop_hook.h"
 #include "models/readers/apps/app_parts.h"
 #include "models/readers/apps/app_settings.h"
 
 #define MOST_S     1e7
 #define EXIT_MIN_S 0.05 /* a process exits at once after SIGTERM: a guess */
 #define EXIT_MAX_S 0.5
-#define HOOK_S     2.0 /* a preStop hook that names no time: a guess, 0 to 30 s */
 
 #define JVM_MARKS                                                                      \
     "javaopts|javatooloptions|jdkjavaoptions|jvmopts|springprofiles| java "
@@ -69,24 +68,16 @@ static void read_probes(struct ha_app *app, const struct ha_yaml *container,
     }
 }
 
-/* How long the preStop hook of a container delays SIGTERM; 0 without one. */
-static double hook_s(struct ha_app *app, const struct ha_yaml *container)
+/* Returns how long the preStop hook of a container delays SIGTERM. */
+static double read_hook(struct ha_app *app, const struct ha_yaml *container,
+                        struct ha_stop_hook *out)
 {
     const struct ha_yaml *hook = ha_yaml_at(container, "lifecycle.preStop");
-    const struct ha_yaml *words = ha_yaml_at(hook, "exec.command");
 
-    for (uint32_t i = 0; i < ha_yaml_count(words); i++) {
-        const char *sleep = strstr(ha_yaml_text(words->item[i], ""), "sleep");
-        const char *number = sleep != NULL ? sleep + strlen("sleep") : "";
-
-        if (sleep != NULL && *number == '\0' && i + 1 < words->n) {
-            number = ha_yaml_text(words->item[i + 1], "");
-        }
-        if (strtod(number, NULL) > 0) {
-            return strtod(number, NULL);
-        }
-    }
-    return ha_yaml_is_null(hook) ? 0 : read_seconds(app, hook, "sleep.seconds", HOOK_S);
+    (void)read_seconds(app, hook, "sleep.seconds", 0); /* refuses a wrong number */
+    *out = ha_stop_hook_read(hook);
+    return out->kind == HA_HOOK_UNKNOWN ? fmax(out->seconds, HA_UNKNOWN_HOOK_S)
+                                        : out->seconds;
 }
 
 void ha_app_read_containers(struct ha_app *app, struct ha_app_part *part)
@@ -94,6 +85,8 @@ void ha_app_read_containers(struct ha_app *app, struct ha_app_part *part)
     const struct ha_yaml *spec = ha_yaml_at(part->object, "spec.template.spec");
     const struct ha_yaml *containers = ha_read_list(&app->in, spec, "containers");
     struct ha_workload *w = &part->workload;
+    struct ha_stop_hook *hook =
+        sim_arena_calloc(app->in.arena, ha_yaml_count(containers) + 1, sizeof(*hook));
     double wait_s = 0;
 
     if (ha_yaml_count(containers) == 0 &&
@@ -107,8 +100,10 @@ void ha_app_read_containers(struct ha_app *app, struct ha_app_part *part)
     w->ready_gained = (struct ha_delay_range){true, 0, 1}; /* without a probe */
     for (uint32_t i = 0; i < ha_yaml_count(containers); i++) {
         read_probes(app, containers->item[i], w);
-        wait_s = fmin(fmax(wait_s, hook_s(app, containers->item[i])), w->grace_s);
+        wait_s = fmin(fmax(wait_s, read_hook(app, containers->item[i], &hook[i])),
+                      w->grace_s);
     }
+    w->hook = hook;
     w->has_pre_stop = wait_s > 0;
     w->exit = (struct ha_delay_range){true, wait_s + EXIT_MIN_S, wait_s + EXIT_MAX_S};
 }
