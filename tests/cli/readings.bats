@@ -278,6 +278,7 @@ ROWS
     is '.workloads[1] | .name == "pg-one" and .replicas == 2 and .assumed'
     nines show $data/unknown-operator.yaml -o json --replicas 5
     is '.workloads[0].replicas == 5 and .not_simulated == []'
+    refute out_has "releases a year"
 }
 
 @test "an assumed host has the classes that the manifests name" {
@@ -364,4 +365,10 @@ ROWS
 {apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {enable.leader.election: "true", other: x}}')
         is ".workloads[0].behaviour == ${row##*:}"
     done
+}
+
+@test "the Service for the standbys of a single instance has no row" {
+    nines audit $data/operator-secret.yaml --years 2 --method crude -j 1
+    out_has "via pg"
+    refute out_has pg-ro
 }

@@ -203,8 +203,9 @@ static bool is_public_chart(const struct ha_app_part *part)
 
 void ha_app_read_releases(struct ha_app *app, struct ha_app_part *part)
 {
-    const bool is_unknown =
-        part->known == NULL && strcmp(part->behaviour, "replicas") == 0;
+    const bool is_unknown = part->known == NULL &&
+                            strcmp(part->behaviour, "replicas") == 0 &&
+                            ha_yaml_at(part->object, "nines.guessed") == NULL;
     const bool is_public = is_unknown && is_public_chart(part);
 
     part->workload.is_released =
