@@ -322,6 +322,8 @@ ROWS
     out_has "1 placed"
     nines place $data/large-pod.yaml -f - <<<'{apiVersion: nines/v1, kind: Host, nodePools: [{count: 1}]}'
     out_has "Insufficient cpu"
+    nines place $data/large-pod.yaml --set 'StatefulSet/warehouse.spec.template.spec.containers[0].resources.limits.nvidia\.com/gpu=2'
+    out_has "1 placed"
     wants() {
         pods Deployment "$1" 1 "nodeSelector: {$2}, containers: [{name: a, image: a}]"
     }

@@ -2,7 +2,8 @@
 /*
  * Manifests that run somewhere fit their cluster, so the assumed one is made to fit:
  *
- *   size     the nodes double until the largest pod fits beside what the kubelet keeps
+ *   size     the nodes double until the largest pod fits beside what the kubelet keeps.
+ *            They get its devices, such as GPUs
  *   labels   the first pool gets the labels that pods require. A label that contradicts
  *            them gets another pool
  *   zones    they take the names that pods require
@@ -32,14 +33,38 @@
 struct wishes {
     struct sim_arena *arena;
     int64_t n_cpus;
-    struct ha_yaml *labels; /* a list with a map for each pool */
-    struct ha_yaml *zones;  /* list */
+    struct ha_yaml *devices; /* map: the most of each, such as GPUs, that a pod needs */
+    struct ha_yaml *labels;  /* a list with a map for each pool */
+    struct ha_yaml *zones;   /* list */
     bool has_other_zone;
 };
 
 static bool is_among(const char *word, const char *words)
 {
     return ha_piece_is((struct ha_piece){word, strlen(word)}, words);
+}
+
+static void wish_devices(struct wishes *w, const struct ha_yaml *spec)
+{
+    const struct ha_yaml *containers = ha_yaml_get(spec, "containers");
+
+    for (uint32_t c = 0; c < ha_yaml_count(containers); c++) {
+        const struct ha_yaml *all = ha_yaml_at(containers->item[c], "resources.limits");
+
+        for (uint32_t i = 0; all != NULL && all->kind == HA_YAML_MAP && i < all->n;
+             i++) {
+            const char *key = all->entry[i].key;
+            const int64_t n =
+                strchr(key, '/') != NULL ? ha_pod_request(spec, key, 0) : 0;
+            int64_t most = 0;
+
+            (void)ha_yaml_int(ha_yaml_get(w->devices, key), &most);
+            if (n > most) {
+                ha_tree_set_plain(w->arena, w->devices, key,
+                                  sim_arena_printf(w->arena, "%lld", (long long)n));
+            }
+        }
+    }
 }
 
 /* The providers leave pods at least 97 % of the CPU and 78 % of the memory. */
@@ -57,6 +82,7 @@ static void wish_size(struct wishes *w, const struct ha_yaml *given)
         n *= 2;
     }
     w->n_cpus = n <= MOST_CPUS && n > w->n_cpus ? n : w->n_cpus;
+    wish_devices(w, spec);
 }
 
 static void wish_zone(struct wishes *w, const char *name)
@@ -160,7 +186,8 @@ static struct ha_yaml *pool_of(struct ha_design *design, const struct wishes *w,
         ha_tree_set_text(w->arena, pool, "name",
                          sim_arena_printf(w->arena, "pool%u", i + 1));
     }
-    if (w->n_cpus > USUAL_CPUS && ha_yaml_get(given, "capacity") == NULL &&
+    if ((w->n_cpus > USUAL_CPUS || w->devices->n > 0) &&
+        ha_yaml_get(given, "capacity") == NULL &&
         ha_yaml_get(given, "allocatable") == NULL) {
         struct ha_yaml *size = ha_tree_set_map(w->arena, pool, "capacity");
         const int n = (int)w->n_cpus;
@@ -168,11 +195,12 @@ static struct ha_yaml *pool_of(struct ha_design *design, const struct wishes *w,
         ha_tree_set_plain(w->arena, size, "cpu", sim_arena_printf(w->arena, "%d", n));
         ha_tree_set_text(w->arena, size, "memory",
                          sim_arena_printf(w->arena, "%dGi", n * GIB_PER_CPU));
+        ha_tree_add_all(w->arena, size, w->devices);
         ha_design_note_as(
             design, ha_assumed(HA_MINOR, "nodes of %d CPUs", n),
-            "the nodes are assumed to have %d CPUs and %d GiB, so that the "
+            "the nodes are assumed to have %d CPUs and %d GiB%s, so that the "
             "largest pod fits",
-            n, n * GIB_PER_CPU);
+            n, n * GIB_PER_CPU, w->devices->n > 0 ? ", and devices such as GPUs" : "");
     }
     if (labels != NULL && labels->n > 0 && ha_yaml_get(given, "labels") == NULL) {
         ha_tree_set_tree(w->arena, pool, "labels", labels);
@@ -204,8 +232,12 @@ const struct ha_yaml *ha_assumed_host(struct ha_design *design,
 {
     struct sim_arena *arena = &design->arena;
     const struct ha_yaml *given = ha_yaml_get(host, "nodePools");
-    struct wishes w = {arena, USUAL_CPUS, ha_yaml_new_list(arena),
-                       ha_yaml_new_list(arena), false};
+    struct wishes w = {arena,
+                       USUAL_CPUS,
+                       ha_yaml_new_map(arena),
+                       ha_yaml_new_list(arena),
+                       ha_yaml_new_list(arena),
+                       false};
 
     if (ha_yaml_get(host, "nodes") != NULL ||
         (given != NULL && given->place.line > 0)) {
@@ -228,7 +260,7 @@ const struct ha_yaml *ha_assumed_host(struct ha_design *design,
     if (w.has_other_zone && ha_yaml_get(host, "zones") == NULL &&
         ha_yaml_get(host, "sites") == NULL) {
         name_zones(design, &w, out);
-    } else if (w.n_cpus == USUAL_CPUS && w.labels->n == 1 &&
+    } else if (w.n_cpus == USUAL_CPUS && w.devices->n == 0 && w.labels->n == 1 &&
                w.labels->item[0]->n == 0) {
         return host;
     }
