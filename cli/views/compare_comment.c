@@ -32,7 +32,8 @@ static void add_headline(struct cli_document *doc, const struct cli_compare_answ
     const char *verdict = sim_verdict_text(d->found.verdict);
     const struct ha_change_verdict change = a->change[0];
 
-    if (change.verdict != HA_SLO_MET && change.kind != HA_CHANGE_ADDS_DOWNTIME) {
+    if (change.verdict != HA_SLO_MET &&
+        (d->found.verdict != SIM_VERDICT_WORSE || change.kind <= HA_CHANGE_LACKS)) {
         cli_paragraph(
             doc, "%s: %s %s", change.verdict == HA_SLO_MISSED ? "Worse" : "Undecided",
             ha_focus(&c->finding[d->b])->name, ha_change_why(&doc->arena, change))

@@ -54,9 +54,8 @@ void ha_app_note_address(struct ha_app *app, struct ha_app_part *part,
  * addresses. */
 void ha_app_note_holders(struct ha_app *app, struct ha_app_part *part);
 
-/* Do the two parts use one ConfigMap or Secret? */
-bool ha_app_share_settings(struct ha_app *app, const struct ha_app_part *a,
-                           const struct ha_app_part *b);
+/* The names of the ConfigMaps and Secrets that have its settings, ended by NULL. */
+const char **ha_app_holders_of(struct ha_app *app, const struct ha_app_part *part);
 /* Adds the references of a service to the list. */
 void ha_app_list_references(struct ha_app *app, const struct ha_app_service *service,
                             struct ha_app_references *list);

@@ -79,6 +79,26 @@ static bool listens(const struct ha_app_part *part)
     return does;
 }
 
+/* Roles of one program have one image, and one release or one holder of settings. */
+static void add_candidate(struct ha_app *app, uint32_t rank)
+{
+    const struct ha_app_part *part = app->ranked[rank]->part[0];
+    const char *space = ha_app_space(part->object);
+    const char *image = ha_app_image(part);
+
+    ha_index_add(&app->names, rank, space, "candidate");
+    if (is_store(part)) {
+        ha_index_add(&app->names, rank, space, "candidate store");
+    }
+    if (release_of(part)[0] != '\0') {
+        ha_index_add(&app->names, rank, space, "role %s in %s", image,
+                     release_of(part));
+    }
+    for (const char **name = ha_app_holders_of(app, part); *name != NULL; name++) {
+        ha_index_add(&app->names, rank, space, "role %s with %s", image, *name);
+    }
+}
+
 /* Indexes one service of each workload that others might need, by its rank. */
 void ha_app_list_candidates(struct ha_app *app)
 {
@@ -98,7 +118,7 @@ void ha_app_list_candidates(struct ha_app *app)
             !ha_app_is(part->object, "DaemonSet") && s->role != HA_ROLE_STANDBY &&
             !ha_has_any(s->name, SIDE_NAMES) &&
             !ha_has_any(part->workload.name, SIDE_NAMES)) {
-            ha_index_add(&app->names, i, ha_app_space(part->object), "candidate");
+            add_candidate(app, i);
         }
         is_listed[part - app->part] = true;
         app->has_routes = app->has_routes || ha_app_is_routed(s);
@@ -128,7 +148,7 @@ static void meet(struct walk *w, struct ha_app_service *s)
 static struct ha_app_service *next_fitting(struct walk *w, struct ha_hits *hits,
                                            const struct ha_app_gap *gap, fit_fn *fits)
 {
-    while (ha_hits_next(hits)) {
+    while (w->found->n_suspects <= HA_MOST_WORKLOADS && ha_hits_next(hits)) {
         struct ha_app_service *s = w->app->ranked[hits->at];
 
         if (s->part[0]->last_walk != w->app->n_walks && fits(w, gap, s) &&
@@ -150,8 +170,7 @@ static void suspect_among(struct walk *w, struct ha_hits hits,
 {
     struct ha_app_doubts *found = w->found;
 
-    for (struct ha_app_service *s = next_fitting(w, &hits, gap, fits);
-         s != NULL && found->n_suspects <= HA_MOST_WORKLOADS;
+    for (struct ha_app_service *s = next_fitting(w, &hits, gap, fits); s != NULL;
          s = next_fitting(w, &hits, gap, fits)) {
         found->suspect[found->n_suspects++] = s;
         name_doubt(w, s->name, gap->words);
@@ -163,6 +182,12 @@ static void suspect_among(struct walk *w, struct ha_hits hits,
 static void suspect_all(struct walk *w, const struct ha_app_gap *gap, fit_fn *fits)
 {
     suspect_among(w, ha_index_find(&w->app->names, gap->space, "candidate"), gap, fits);
+}
+
+static void suspect_stores(struct walk *w, const struct ha_app_gap *gap, fit_fn *fits)
+{
+    suspect_among(w, ha_index_find(&w->app->names, gap->space, "candidate store"), gap,
+                  fits);
 }
 
 /* ---- who is suspected ---- */
@@ -188,34 +213,49 @@ static bool has_words(const char *text, const char *name)
     return false;
 }
 
-/* A variable that is named like an address may also lead to what others use. */
 static bool may_be_held(struct walk *w, const struct ha_app_gap *gap,
                         const struct ha_app_service *s)
 {
     return is_unused(w, gap, s) ||
-           (s->part[0]->has_service && (has_words(gap->name, name_of(s->object)) ||
-                                        (gap->is_explicit && is_store(s->part[0]))));
+           (s->part[0]->has_service && has_words(gap->name, s->name));
+}
+
+static bool has_service(struct walk *w, const struct ha_app_gap *gap,
+                        const struct ha_app_service *s)
+{
+    (void)w;
+    (void)gap;
+    return s->part[0]->has_service;
+}
+
+static bool is_governed(struct walk *w, const struct ha_app_gap *gap,
+                        const struct ha_app_service *s)
+{
+    (void)w;
+    return strcmp(gap->name, ha_yaml_text_at(s->part[0]->object, "spec.serviceName")) ==
+           0;
 }
 
 static bool may_be_addressed(struct walk *w, const struct ha_app_gap *gap,
                              const struct ha_app_service *s)
 {
     const struct ha_app_part *part = s->part[0];
-    const char *name = name_of(part->object);
-    const bool is_worker = ha_has_any(name, "controller|scheduler|worker");
+    const char *name = part->workload.name;
+    const bool lacks_service = part->workload.service == NULL;
 
     (void)w;
-    if (strcmp(gap->name, ha_yaml_text_at(part->object, "spec.serviceName")) == 0) {
-        return true;
-    }
-    if (part->is_used ||
-        (is_worker && !gap->is_explicit && strcmp(name, gap->name) != 0)) {
+    if (part->is_used || !(gap->is_explicit || lacks_service)) {
         return false;
     }
-    return (gap->is_explicit && part->workload.service == NULL && !is_worker &&
-            (is_store(part) || listens(part))) ||
-           ((gap->is_explicit || part->workload.service == NULL) &&
-            (has_words(name, gap->name) || has_words(gap->name, name)));
+    const bool is_named = has_words(name, gap->name) || has_words(gap->name, name);
+
+    if (!is_named && !(gap->is_explicit && lacks_service)) {
+        return false;
+    }
+    if (ha_has_any(name, "controller|scheduler|worker")) {
+        return is_named && (gap->is_explicit || strcmp(name, gap->name) == 0);
+    }
+    return is_named || is_store(part) || listens(part);
 }
 
 static bool is_role(struct walk *w, const struct ha_app_gap *gap,
@@ -225,22 +265,15 @@ static bool is_role(struct walk *w, const struct ha_app_gap *gap,
     const struct ha_app_part *part = s->part[0];
 
     (void)gap;
-    return s->entry == NULL && strcmp(ha_app_image(own), ha_app_image(part)) == 0 &&
+    return s->entry == NULL &&
            (own->known == NULL || own->known != part->known || !is_store(own)) &&
-           (part->has_service || listens(part)) &&
-           (share_release(own, part) || ha_app_share_settings(w->app, own, part));
-}
-
-static bool is_unused_store(struct walk *w, const struct ha_app_gap *gap,
-                            const struct ha_app_service *s)
-{
-    return is_unused(w, gap, s) && is_store(s->part[0]);
+           (part->has_service || listens(part));
 }
 
 static bool is_store_of_release(struct walk *w, const struct ha_app_gap *gap,
                                 const struct ha_app_service *s)
 {
-    return is_unused_store(w, gap, s) && share_release(w->at->part[0], s->part[0]);
+    return is_unused(w, gap, s) && share_release(w->at->part[0], s->part[0]);
 }
 
 /* A proxy that names its services needs no route. */
@@ -259,7 +292,7 @@ static void suspect_around_judged(struct walk *w)
     struct ha_hits hits = ha_index_find(&w->app->names, gap.space, "candidate");
     uint32_t n = 0;
 
-    suspect_all(w, &gap, is_store_of_release);
+    suspect_stores(w, &gap, is_store_of_release);
     if (w->at->entry == NULL && !part->is_used && part->has_service &&
         !is_store(part)) {
         gap.words = "the input has no route through it";
@@ -274,9 +307,9 @@ static void suspect_around_judged(struct walk *w)
         gap.words = "no manifest has their addresses";
         suspect_all(w, &gap, is_unused);
     }
-    hits = ha_index_find(&w->app->names, gap.space, "candidate");
+    hits = ha_index_find(&w->app->names, gap.space, "candidate store");
 
-    const struct ha_app_service *store = next_fitting(w, &hits, &gap, is_unused_store);
+    const struct ha_app_service *store = next_fitting(w, &hits, &gap, is_unused);
 
     if (store != NULL) {
         w->found->unused = sim_arena_printf(
@@ -286,23 +319,48 @@ static void suspect_around_judged(struct walk *w)
     }
 }
 
+static void suspect_by_gap(struct walk *w, const struct ha_app_gap *gap)
+{
+    if (gap->kind == HA_GAP_ADDRESS) {
+        suspect_stores(w, gap, is_governed);
+        suspect_all(w, gap, may_be_addressed);
+    } else if (gap->kind == HA_GAP_HOLDER) {
+        suspect_all(w, gap, may_be_held);
+        if (gap->is_explicit) { /* it may also name a store that others use */
+            suspect_stores(w, gap, has_service);
+        }
+    }
+}
+
+static void suspect_roles(struct walk *w, const struct ha_app_part *part)
+{
+    const struct ha_index *index = &w->app->names;
+    const char *image = ha_app_image(part);
+    const struct ha_app_gap gap = {.space = ha_app_space(part->object),
+                                   .words = "they are roles of one program"};
+
+    suspect_among(
+        w, ha_index_find(index, gap.space, "role %s in %s", image, release_of(part)),
+        &gap, is_role);
+    for (const char **name = ha_app_holders_of(w->app, part); *name != NULL; name++) {
+        suspect_among(w,
+                      ha_index_find(index, gap.space, "role %s with %s", image, *name),
+                      &gap, is_role);
+    }
+}
+
 static void suspect(struct walk *w)
 {
     const struct ha_app_part *first = w->at->part[0];
-    const struct ha_app_gap role = {.space = ha_app_space(first->object),
-                                    .words = "they are roles of one program"};
     /* A store does not need its clients. */
     const bool is_client = !is_store(first) || first->known == NULL;
 
     for (uint32_t i = 0; i < w->at->n_parts && is_client; i++) {
         for (const struct ha_app_gap *g = w->at->part[i]->gap; g != NULL; g = g->next) {
-            if (g->kind != HA_GAP_PODS) {
-                suspect_all(w, g,
-                            g->kind == HA_GAP_HOLDER ? may_be_held : may_be_addressed);
-            }
+            suspect_by_gap(w, g);
         }
     }
-    suspect_all(w, &role, is_role);
+    suspect_roles(w, first);
     if (w->at == w->app->judged && is_client) {
         suspect_around_judged(w);
     }
@@ -460,7 +518,9 @@ void ha_app_begin_doubts(struct ha_app *app, struct ha_app_doubts *found)
         ha_app_list_references(app, w.met[i], &list);
     }
     found->references = (struct ha_references){list.n, list.item};
-    for (uint32_t i = 0; i < w.n && found->n < HA_MOST_WORKLOADS; i++) {
+    for (uint32_t i = 0; i < w.n && found->n < HA_MOST_WORKLOADS &&
+                         found->n_suspects <= HA_MOST_WORKLOADS;
+         i++) {
         struct ha_app_service *s = w.met[i];
 
         if (!s->is_corrected && !s->part[0]->is_platform &&

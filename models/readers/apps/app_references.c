@@ -271,21 +271,19 @@ void ha_app_note_holders(struct ha_app *app, struct ha_app_part *part)
     }
 }
 
-bool ha_app_share_settings(struct ha_app *app, const struct ha_app_part *a,
-                           const struct ha_app_part *b)
+const char **ha_app_holders_of(struct ha_app *app, const struct ha_app_part *part)
 {
-    const struct uses own = uses_of(app, a);
-    const struct uses other = uses_of(app, b);
+    const struct uses all = uses_of(app, part);
+    const char **names = sim_arena_calloc(app->in.arena, all.n + 1, sizeof(*names));
+    uint32_t n = 0;
 
-    for (const struct use *u = own.item; u < own.item + own.n; u++) {
-        for (const struct use *v = other.item; v < other.item + other.n; v++) {
-            if (strcmp(u->name, v->name) == 0 && strcmp(u->kind, v->kind) == 0 &&
-                !ha_has_any(u->name, TRUST_MARKS)) {
-                return true;
-            }
+    for (const struct use *u = all.item; u < all.item + all.n; u++) {
+        if (!ha_has_any(u->name, TRUST_MARKS) &&
+            (u == all.item || strcmp(u->name, u[-1].name) != 0)) {
+            names[n++] = u->name;
         }
     }
-    return false;
+    return names;
 }
 
 /* ---- the list ---- */
