@@ -256,6 +256,7 @@ int ha_application_finish(struct ha_layers *layers,
                                  .pods_are_load = keeps_pods(layers)};
 
     if (!layers->has_application) { /* the flags are those of the vCluster */
+        app.measured = app.service;
         app.service = NULL;
         app.replicas = request->varied != NULL ? request->replicas : 0;
         app.is_whole = true;

@@ -158,6 +158,26 @@ setting() {
     done
 }
 
+@test "an application inside a vCluster has doubts, too" {
+    { part web 3 '' "$(secret DATABASE_URL url)"; part db 1; } >"$app"
+    echo '--- {apiVersion: nines/v1, kind: Workloads, runsIn: vcluster}' >>"$app"
+    nines run configs/designs/guide-corrected.yaml -f "$app" --service web --survive node "${quick[@]}"
+    expect_code 4
+}
+
+@test "an SLO is judged under both readings of a doubt, in run and audit alike" {
+    crashes=(-f configs/hosts/only-node-crashes.yaml --method crude --years 80 -j 1
+        --set 'catalog.node.host_fail.rate=10/y,catalog.node.host_fail.recover=200s')
+    { part web 3 '' "$(secret DATABASE_URL url)"; part db 1; } >"$app"
+    for row in 99.999:4:undecided 99.9:0:met; do
+        IFS=: read -r slo exit_code word <<<"$row"
+        nines run "$app" --service web --slo "$slo" --sure 80% "${crashes[@]}"
+        expect_code "$exit_code"
+        nines audit "$app" --slo "$slo" --sure 80% "${crashes[@]}" -o json
+        jq -e ".services[] | select(.name == \"web\") | .verdict == \"$word\"" <<<"$out"
+    done
+}
+
 @test "a change that leaves a service without what it needs is worse" {
     client() { part web 3 '' 'env: [{name: API_URL, value: "http://api"}]'; }
     { client; part api 1; } >"$app"

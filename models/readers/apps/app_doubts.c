@@ -542,10 +542,19 @@ void ha_app_end_doubts(const struct ha_app_doubts *found)
 uint32_t ha_app_list_doubts(struct ha_app *app, struct ha_guess *guess)
 {
     struct ha_app_doubts found = {.is_by_choice = app->request->service == NULL};
+    struct ha_app_service *judged = app->judged;
+    const char *measured = app->request->measured;
     uint32_t n = 0;
 
-    ha_app_begin_doubts(app, &found);
-    ha_app_end_doubts(&found);
+    if (app->design->has_control_plane) {
+        app->judged = measured != NULL ? ha_app_service(app, measured, NULL) : NULL;
+        found.is_by_choice = false;
+    }
+    if (app->judged != NULL) {
+        ha_app_begin_doubts(app, &found);
+        ha_app_end_doubts(&found);
+    }
+    app->judged = judged;
     for (; n < found.n; n++) {
         guess[n] = found.doubt[n].guess;
     }

@@ -314,7 +314,6 @@ void ha_app_list_guesses(struct ha_app *app)
     }
     /* A survey has the doubts of a slice. */
     if (app->in.code == 0 && app->request->first_workload == 0 &&
-        !design->has_control_plane &&
         (app->request->slice == NULL || app->request->slice->survey == NULL)) {
         design->n_guesses += ha_app_list_doubts(app, &all[design->n_guesses]);
     }

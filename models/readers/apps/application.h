@@ -13,8 +13,9 @@ struct ha_app_request {
     const struct ha_yaml *objects; /* list of Kubernetes objects */
     const struct ha_yaml *overlay; /* the merged files of kind: Workloads */
     const char *service;           /* --service, or NULL */
-    int32_t replicas;              /* --replicas, or 0 */
-    const char *varied;            /* the workload that it names, or NULL */
+    const char *measured;    /* inside a vCluster: --service, which may be its own */
+    int32_t replicas;        /* --replicas, or 0 */
+    const char *varied;      /* the workload that it names, or NULL */
     uint32_t first_workload; /* > 0: only the objects from here on are workloads */
     bool is_whole;           /* as in struct ha_design_request */
     bool pods_are_load;      /* the usage of the host has the pods of all workloads */
