@@ -35,6 +35,13 @@ hooked() {
 END
 }
 
+@test "the answer says that the wait of an unknown hook is a guess" {
+    # shellcheck disable=SC2016 # the variable is the hook's
+    hooked '[sh, -c, "sleep $DRAIN"]' 30
+    nines run app.yaml --years 1 -j 1 -o json
+    jq -e '.design.note | test("preStop hook of app is not known, and is taken as 2 s")' out
+}
+
 @test "a script of several lines keeps its form" {
     hooked $'[sh, -c, "echo bye\\nsleep 5\\n"]' 90
     nines lint app.yaml --no-price --rules short-prestop --write

@@ -10,10 +10,12 @@
  * Sources: the annotations of kubernetes-sigs/aws-load-balancer-controller,
  * kubernetes/ingress-gce, kubernetes-sigs/cloud-provider-azure and metallb/metallb.
  */
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "models/text/printable.h"
+#include "models/design/stop_hook.h"
 #include "models/design/traffic_path.h"
 #include "models/readers/apps/app_parts.h"
 #include "models/text/shown_values.h"
@@ -296,6 +298,21 @@ static bool has_gate(const struct way *way, const struct ha_app_part *part,
 
 /* ---- workloads ---- */
 
+/* Behind a load balancer, the wait of a hook decides how many requests fail. */
+static void note_hooks(struct ha_app *app, const struct ha_workload *w)
+{
+    const uint32_t n = ha_yaml_count(ha_yaml_at(w->pod_template, "spec.containers"));
+
+    for (uint32_t i = 0; w->traffic != NULL && w->hook != NULL && i < n; i++) {
+        if (w->hook[i].kind == HA_HOOK_UNKNOWN) {
+            ha_design_note_as(app->design, HA_ASSUMED,
+                              "the wait of a preStop hook of %.60s is not known, and "
+                              "is taken as %g s",
+                              w->name, fmax(w->hook[i].seconds, HA_UNKNOWN_HOOK_S));
+        }
+    }
+}
+
 static void note_path(struct ha_app *app, const struct way *way,
                       const struct ha_app_service *s, const struct ha_traffic *traffic)
 {
@@ -353,6 +370,7 @@ static void read_service(struct ha_app *app, const struct ha_app_service *s,
                 strcmp(part->behaviour, "replicas") == 0 ? traffic : NULL;
             if (s == app->judged && i == 0) {
                 note_path(app, &way, s, traffic);
+                note_hooks(app, &part->workload);
             }
         }
         is_read[part - app->part] |= id != NO_PATH || s == app->judged || s->is_needed;
