@@ -149,6 +149,7 @@ orders|env: [{name: POSTGRES_PASSWORD, value: x}]|1
 notes|env: [{name: DB, value: "sqlite:///notes"}]|0
 kube-state-metrics|args: ["--resources=pods,leases", --release=a]|0
 jobs-controller||0
+pushgateway||0
 db-operator||0
 db-operator|args: [--leader-elect]|1
 ROWS

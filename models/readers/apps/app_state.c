@@ -25,7 +25,7 @@
 
 /* Celery's beat: "Periodic Tasks" in its manual. The names are guesses. */
 #define SINGLETON_MARKS   "leaderelect=false|leaderelection=false| beat "
-#define SINGLETON_ENDINGS "beat|celerybeat|cron|clock|singleton|coordinator"
+#define SINGLETON_ENDINGS "beat|celerybeat|cron|clock|singleton|coordinator|pushgateway"
 
 /* Settings and ports that the server of a store has, and its clients do not. */
 #define SERVER_MARKS                                                                   \
