@@ -222,6 +222,18 @@ static void take_share(struct sim_result *result, uint32_t focus,
         memcpy(sim_arena_alloc(&result->arena, bytes), from->window_weight, bytes);
 }
 
+/* How many times as far the lower end of the joint interval lies. Close to 1, that is
+ * more than the joint factor. */
+static double widening(const struct sim_result *result, uint32_t focus,
+                       const struct ha_policy *policy)
+{
+    const struct sim_estimate own = result->service[focus].slo_met_share;
+    const double low = joint(result, focus, policy).slo_met_share.low;
+
+    return fmax(joint_factor(result->confidence, policy),
+                own.low < own.value ? (own.value - low) / (own.value - own.low) : 1);
+}
+
 /* The causes that designs have in common decide the share. Their kept sums hold few
  * long outages, so this look simulates them again. */
 static int look_for_share(struct ha_answer *a, const struct sim_model *model,
@@ -235,7 +247,7 @@ static int look_for_share(struct ha_answer *a, const struct sim_model *model,
     look.experience = tuning.memory != NULL ? &tuning : NULL;
     look.method = SIM_METHOD_BIASED;
     look.only_verdict = true;
-    look.verdict_widen = joint_factor(look.confidence, policy);
+    look.verdict_widen = widening(&a->result, look.focus, policy);
     look.max_events = SHARE_EVENTS;
     look.all_causes = look.first_year = look.sensitivity = false;
 
