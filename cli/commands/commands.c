@@ -52,11 +52,7 @@ int cli_command_unknown(const char *name)
 void cli_print_overview(void)
 {
     static const char *const heading[CLI_N_GROUPS] = {
-        [CLI_GROUP_ANSWER] = "Answer a question",
-        [CLI_GROUP_LOOK] = "Look inside",
-        [CLI_GROUP_SHARE] = "Share",
-        [CLI_GROUP_HELP] = "Files and help",
-    };
+        [CLI_GROUP_MAIN] = "Commands", [CLI_GROUP_MORE] = "More"};
 
     printf("nines - availability of Kubernetes and vCluster designs, by simulation\n");
     for (int group = 0; group < CLI_N_GROUPS; group++) {

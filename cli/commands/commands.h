@@ -7,10 +7,8 @@
 #define CLI_COMMANDS_H
 
 enum cli_group {
-    CLI_GROUP_ANSWER, /* "Answer a question" */
-    CLI_GROUP_LOOK,   /* "Look inside" */
-    CLI_GROUP_SHARE,  /* "Share" */
-    CLI_GROUP_HELP,   /* "Files and help" */
+    CLI_GROUP_MAIN, /* what a design review needs */
+    CLI_GROUP_MORE,
     CLI_N_GROUPS
 };
 

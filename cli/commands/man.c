@@ -71,9 +71,7 @@ static void put_command(const struct cli_usage *usage, const struct cli_option *
     fputs("\n.PP\n.nf\n", stdout);
     put_text(usage->examples);
     fputs("\n.fi\n", stdout);
-    for (; rows->kind != CLI_OPT_END; rows++) {
-        put_option(rows);
-    }
+    cli_each_help_row(rows, put_option);
     if (usage->after != NULL) {
         fputs(".PP\n", stdout);
         put_text(usage->after);

@@ -21,6 +21,7 @@
 #include "cli/console/color.h"
 #include "cli/console/command_line.h"
 #include "cli/console/error.h"
+#include "models/text/shown_values.h"
 #include "models/text/suggest.h"
 #include "models/text/units.h"
 #include "sim/check.h"
@@ -483,15 +484,46 @@ static void print_row(const struct cli_option *row)
     }
 }
 
+/* A design review needs none of these. */
+static bool is_for_experts(const char *name)
+{
+    return ha_piece_is((struct ha_piece){name, strlen(name)},
+                       "design|release|chart-version|measure|set-for|file-for|baseline|"
+                       "sure|first-year|strict|max-sets|kubernetes|store|shard|merge|"
+                       "precision|each-cause|max-time|method|order|max-states|reveal|"
+                       "sensitivity|causes|keep-years|reproducible|color|progress");
+}
+
+void cli_each_help_row(const struct cli_option *rows,
+                       void (*print)(const struct cli_option *row))
+{
+    static const struct cli_option experts = {.kind = CLI_OPT_HEADING,
+                                              .help = "For experts"};
+
+    for (int is_last = 0; is_last < 2; is_last++) {
+        const struct cli_option *heading = is_last ? &experts : NULL;
+
+        for (const struct cli_option *row = rows; row->kind != CLI_OPT_END; row++) {
+            if (row->kind == CLI_OPT_HEADING) {
+                heading = is_last ? heading : row;
+            } else if (is_for_experts(row->name) == is_last) {
+                if (heading != NULL) {
+                    print(heading);
+                }
+                heading = NULL;
+                print(row);
+            }
+        }
+    }
+}
+
 void cli_print_help(const struct cli_usage *usage, const struct cli_option *rows)
 {
     cli_put_help(stdout, usage->about);
     fputs("\n\nExamples\n", stdout);
     cli_put_help(stdout, usage->examples);
     printf("\n\nUsage\n  %s\n", usage->synopsis);
-    for (; rows->kind != CLI_OPT_END; rows++) {
-        print_row(rows);
-    }
+    cli_each_help_row(rows, print_row);
     if (usage->after != NULL) {
         putchar('\n');
         cli_put_help(stdout, usage->after);

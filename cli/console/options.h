@@ -162,6 +162,11 @@ int cli_parse(const struct cli_usage *usage, const struct cli_option *rows, int 
 int cli_parse_design(const struct cli_usage *usage, const struct cli_option *rows,
                      int argc, char **argv, struct cli_input *input);
 
+/* Calls `print` for each heading and option, in the order of the help: the options for
+ * experts leave their groups and come last. */
+void cli_each_help_row(const struct cli_option *rows,
+                       void (*print)(const struct cli_option *row));
+
 /* Prints the help of a command on stdout: examples first. */
 void cli_print_help(const struct cli_usage *usage, const struct cli_option *rows);
 

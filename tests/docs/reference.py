@@ -12,6 +12,7 @@ import pathlib
 import re
 import subprocess
 import sys
+import textwrap
 from typing import Any, Iterable, Sequence
 
 import yaml
@@ -25,6 +26,7 @@ TYPES = {
     "USAGE": "share, or map", "ITEMS": "list", "GROUP": "map", "TREE": "map",
 }
 AFFECTS = {"REGION": "the whole design", "LINK": "a link between two members"}
+EXPERTS = "For experts"
 SHARED_BY = 3  # a group of flags that so many commands have is printed once
 
 
@@ -61,11 +63,33 @@ def block(text: str) -> str:
     return f"```text\n{text}\n```"
 
 
+def flags_of(part: str) -> list[str]:
+    """Each flag of a group, with the lines that continue it."""
+    return re.split(r"\n(?= {2,6}-)", part)[1:]
+
+
+def common_flags_of_experts(helps: Iterable[Sequence[str]]) -> list[str]:
+    counts = collections.Counter(flag for parts in helps for part in parts
+                                 if part.startswith(EXPERTS) for flag in flags_of(part))
+    return [flag for flag, count in counts.items() if count >= SHARED_BY]
+
+
+def by_name(part: str, common: Sequence[str]) -> str:
+    """The group, with only the names of the common flags."""
+    flags = flags_of(part)
+    names = " ".join(flag.split()[0] for flag in flags if flag in common)
+    return "\n".join([EXPERTS, *(flag for flag in flags if flag not in common),
+                      *textwrap.wrap(names, 100, break_on_hyphens=False,
+                                     initial_indent=" " * 6, subsequent_indent=" " * 6)])
+
+
 def commands() -> list[str]:
     listed = rows("cli/commands/commands.def", "CLI_COMMAND")
     helps = {name: nines("help", name).strip().split("\n\n") for _, name, _ in listed}
+    experts = common_flags_of_experts(helps.values())
     counts = collections.Counter(part for parts in helps.values() for part in parts
-                                 if re.match(r"[^\n]*\n +-", part))
+                                 if re.match(r"[^\n]*\n +-", part)
+                                 and not part.startswith(EXPERTS))
     shared: dict[str, str] = {}
     for part, count in counts.most_common():
         if count >= SHARED_BY:
@@ -75,9 +99,10 @@ def commands() -> list[str]:
             "may be in any order, and `--` ends the flags.",
             table(["command", "what it answers"],
                   [(f"[{name}](#{name})", about) for _, name, about in listed]),
-            "## Shared flags", block("\n\n".join(shared.values()))]
+            "## Shared flags", block("\n\n".join([*shared.values(), "\n".join([EXPERTS, *experts])]))]
     for name, parts in helps.items():
-        own = [part for part in parts if part not in shared.values()]
+        own = [by_name(part, experts) if part.startswith(EXPERTS) else part
+               for part in parts if part not in shared.values()]
         page += [f"## {name}", block("\n\n".join(own))]
         groups = [title for title, part in shared.items() if part in parts]
         if groups:
