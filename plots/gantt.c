@@ -87,8 +87,7 @@ static bool exists(const struct ha_lane *lane, double from_s, double to_s)
 static bool follows_zone(const struct ha_lane *lane)
 {
     for (size_t i = 0; i < lane->n_spans; i++) {
-        if (lane->span[i].state == HA_LANE_DOWN &&
-            strstr(lane->span[i].label, "zone")) {
+        if (ha_span_follows_zone(&lane->span[i])) {
             return true;
         }
     }

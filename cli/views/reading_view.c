@@ -17,12 +17,6 @@ static const char *kind_of(const struct ha_workload *w)
                         w->is_statefulset ? "StatefulSet" : "Deployment");
 }
 
-/* "NAME (pods)" is the inner gate of a Service over several workloads. */
-static bool is_inner(const char *service)
-{
-    return strchr(service, ' ') != NULL;
-}
-
 /* The dependency of a service after `d`, or its first one; NULL after the last. */
 static const struct ha_dependency *next_of(const struct ha_design *design,
                                            const char *service,
@@ -237,7 +231,7 @@ void cli_write_reading(FILE *out, const struct ha_design *design)
 
         fprintf(out, "# service %s%s: needs %s\n", s->name, i == 0 ? " (judged)" : "",
                 needs_words(&arena, s));
-        if (is_inner(s->name)) {
+        if (s->is_inner) {
             continue;
         }
         describe_needs(out, &arena, services, design, s);

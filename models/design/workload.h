@@ -266,6 +266,7 @@ struct ha_service {
     const char *name;
     enum ha_gate gate;
     uint32_t at_least; /* for HA_GATE_AT_LEAST */
+    bool is_inner;     /* the gate over the pods of a Service; users cannot name it */
     uint32_t n_needs;
     struct ha_need *need; /* of an `all` gate, the first that fails takes the blame */
     struct ha_origin place;

@@ -97,6 +97,16 @@ static const char *fault_words(uint64_t faults)
     return "";
 }
 
+bool ha_span_follows_zone(const struct ha_span *span)
+{
+    for (int fm = 0; fm < HA_N_FMS && span->state == HA_LANE_DOWN; fm++) {
+        if (span->label == ha_fm_row[fm].title) {
+            return ha_fm_row[fm].kind == HA_KIND_ZONE;
+        }
+    }
+    return false;
+}
+
 static struct now state_of_pod(const struct ha_world *v, uint32_t pod)
 {
     const struct ha_pod_row *row = &v->k->pod[pod];

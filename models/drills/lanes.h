@@ -65,6 +65,9 @@ void ha_lanes_look(struct ha_lanes *lanes, const struct sim_run *run,
 /* Ends the last span of each lane. */
 void ha_lanes_end(struct ha_lanes *lanes, double now_s);
 
+/* Is it down because of a failure of a zone? */
+bool ha_span_follows_zone(const struct ha_span *span);
+
 /* Did the lane change, or was it not well, between two times? */
 bool ha_lane_is_news(const struct ha_lane *lane, double from_s, double to_s);
 

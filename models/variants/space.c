@@ -225,6 +225,8 @@ const struct ha_parameter *ha_space_apply(const struct ha_space *space,
             continue;
         }
         variant->request = change.request;
+        variant->is_resized =
+            variant->name[0] == '\0' && strcmp(p->name, "replicas") == 0;
         variant->name = sim_arena_printf(space->arena, "%s%s%s: %s", variant->name,
                                          variant->name[0] != '\0' ? ", " : "", p->name,
                                          p->kind == &ha_vary_store ? change.store->title

@@ -16,6 +16,7 @@
 struct ha_variant {
     /* What it is. Until it is loaded, a variant may be copied. */
     const char *name; /* "store: embedded etcd, replicas: 2"; "" for no change */
+    bool is_resized;  /* only the parameter "replicas" has changed */
     struct ha_design_request request; /* that of the user, then its own settings */
     uint32_t n_given;                 /* settings of the request that are the user's */
     const char *service;              /* to judge it by; NULL: that of the runner */

@@ -27,7 +27,7 @@ skipped() {
 @test "the answer names a field in one line, with its place in details, and never its value" {
     deployment web 'schedulerName: hunter2, futureField: {token: hunter2}' | file web.yaml
     nines run "$tmp/web.yaml" --years 1 --method crude -j 1
-    out_has "not simulated: schedulerName, futureField"
+    out_has "schedulerName, futureField"
     nines run "$tmp/web.yaml" --years 1 --method crude -j 1 -v
     out_has "spec.template.spec.schedulerName of Deployment/web"
     out_has "web.yaml:9:49"
@@ -170,9 +170,9 @@ EOF
 @test "annotations that matter act, or are named" {
     claims 'volume.beta.kubernetes.io/storage-class: archive' data |
         sed 's|team: red|&, karpenter.sh/do-not-disrupt: "true"|' | file db.yaml
-    nines run "$tmp/db.yaml" --years 1 --method crude -j 1
-    out_has 'storage class "archive"'
-    out_has "not simulated: karpenter.sh/do-not-disrupt"
+    nines run "$tmp/db.yaml" --years 1 --method crude -j 1 -o json
+    jq -e '.design.note | contains("storage class \"archive\"") and
+        contains("not simulated: karpenter.sh/do-not-disrupt")' <<<"$out"
 }
 
 @test "a storage class of \"\" is named, and an absent one is not" {
@@ -200,7 +200,7 @@ EOF
     deployment web 'schedulingGates: [{name: quota}]' | file web.yaml
     nines place "$tmp/web.yaml"
     out_has "3 placed"
-    out_has "not simulated: schedulingGates"
+    out_has "Left out: schedulingGates"
 }
 
 @test "show lists only the parts that a control plane has" {

@@ -106,10 +106,10 @@ refused() {
 @test "installers: flags and own files win, and the answer says what was assumed" {
     echo '{kind: ControlPlane, nodes: 5}' | file five.yaml
     nines run -f "$BATS_TEST_TMPDIR/five.yaml" -f $data/k0sctl.yaml --set 'zones={a,b}' --catalog gcp \
-        -j 1 --method crude --years 20
+        -j 1 --method crude --years 20 -o json
     expect_code 0
-    out_has '5 control-plane nodes in 2 zones, stacked etcd, gcp'
-    out_has 'assumed, unless you set it'
+    jq -e '.design | (.about | contains("5 control-plane nodes in 2 zones, stacked etcd, gcp")) and
+        (.note | contains("assumed, unless you set it"))' <<<"$out"
 }
 
 @test "installers: the imported file gives the answer of the original" {
@@ -270,7 +270,7 @@ EOF
     imported '[.nodes[] | [.name, .zone]] == [["a", "default"], ["c", "north"], ["d", "south"]]' \
         "$BATS_TEST_TMPDIR/k0s.yaml" --host
     nines place $small -f "$BATS_TEST_TMPDIR/k0s.yaml"
-    out_has "not simulated: max-pods"
+    out_has "Left out: max-pods"
 }
 
 @test "talconfig: inline patches give taints, and patch files are named" {

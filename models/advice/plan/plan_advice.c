@@ -4,7 +4,6 @@
  * When none was found, it takes the cheapest of those near the least downtime.
  */
 #include <math.h>
-#include <string.h>
 
 #include "models/advice/advice_internal.h"
 #include "models/advice/plan/plan_internal.h"
@@ -49,7 +48,7 @@ static const char *name_of(struct ha_advice *a, const struct ha_variant *variant
     const struct ha_design *design = &variant->target->design;
     const uint32_t n = design->main->replicas;
 
-    return strcmp(variant->name, sim_arena_printf(&a->arena, "replicas: %u", n)) == 0
+    return variant->is_resized && ha_design_varied(design) == design->main
                ? ha_replicas_name(&a->arena, design, n)
                : variant->name;
 }

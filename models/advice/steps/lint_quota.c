@@ -4,12 +4,8 @@
  * its hard limits, which may refuse it. What it needs is then compared with them, and
  * with the needs of the design without one of the fixes.
  */
-#include <string.h>
-
 #include "models/advice/steps/lint_fixes.h"
 #include "models/design/raised_quota.h"
-
-#define TAKES "; the fix takes from the tenants"
 
 /* What the design takes of the present quota with all fixes but those of `left`.
  * Returns 0 when it cannot run for another reason. */
@@ -59,12 +55,13 @@ static void take(const struct ha_lint *lint, struct ha_lint_finding *f, uint32_t
                 ha_quota_amount(key, with[k].hard + with[k].need - now[k].need).s);
         }
     }
-    if (most > 0 && strstr(f->why, TAKES) == NULL) {
+    if (most > 0 && !f->names_quota) {
         const char *key = with[at].key;
 
+        f->names_quota = true;
         f->why = sim_arena_printf(
-            lint->arena, "%s" TAKES " %s of the quota's %s: %s", f->why,
-            ha_quota_amount(key, with[at].need - without[at].need).s, key,
+            lint->arena, "%s; the fix takes from the tenants %s of the quota's %s: %s",
+            f->why, ha_quota_amount(key, with[at].need - without[at].need).s, key,
             ha_quota_amount(key, with[at].hard).s);
     }
 }

@@ -571,7 +571,7 @@ uint32_t ha_app_list_doubts(struct ha_app *app, struct ha_guess *guess)
             choice != NULL ? " " : "", found.unused);
     }
     if (found.unseen != NULL && found.n == 0) {
-        ha_design_note(app->design, "%s", found.unseen);
+        ha_design_note_as(app->design, HA_ASSUMED, "%s", found.unseen);
     }
     return n;
 }

@@ -396,6 +396,7 @@ void ha_app_add_service(struct ha_app *app, const struct ha_app_service *s)
 
     add_programs(app, s, &pods);
     pods.name = sim_arena_printf(app->in.arena, "%s" HA_INNER_GATE, s->name);
+    pods.is_inner = true;
     if (design->has_control_plane) { /* a restore deletes all synced pods */
         add_need(&gate, HA_NEED_TENANT, NULL);
     }
