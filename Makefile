@@ -147,11 +147,12 @@ $(B)/gen/no_tables.bin:
 	@mkdir -p $(@D)
 	@head -c 8 /dev/zero > $@
 
-# The tables are equal in all variants, and a sanitized program takes minutes to make them.
-ifeq ($(VARIANT),release)
+# The tables are equal in all variants for one processor, and a sanitized program takes
+# minutes to make them.
+ifneq ($(filter release arm64,$(VARIANT)),)
 $(B)/gen/tables.bin: $(B)/gen/make_tables $(wildcard configs/designs/*.yaml)
 	@echo "GEN $@"
-	@$^ > $@
+	@$(EMULATOR) $^ > $@
 else
 $(B)/gen/tables.bin: $(LIB_OBJ) $(B)/gen/assets.o
 	@$(MAKE) --no-print-directory VARIANT=release build/release/gen/tables.bin
@@ -177,7 +178,7 @@ demo: deps-build ## install what is missing, build, compare 3/5/7 replicas, leav
 	@ls build/demo
 
 # Building and installing work without tests/.
-include configs/package/package.mk $(wildcard tests/tests.mk tests/checks.mk)
+include configs/package/package.mk $(wildcard tests/tests.mk tests/checks.mk tests/arm64/arm64.mk)
 -include $(ALL_SRC:%.c=$(B)/%.d)
 
 clean: ## remove build/

@@ -99,7 +99,8 @@ def commands() -> list[str]:
             "may be in any order, and `--` ends the flags.",
             table(["command", "what it answers"],
                   [(f"[{name}](#{name})", about) for _, name, about in listed]),
-            "## Shared flags", block("\n\n".join([*shared.values(), "\n".join([EXPERTS, *experts])]))]
+            "## Shared flags",
+            block("\n\n".join([*shared.values(), "\n".join([EXPERTS, *experts])]))]
     for name, parts in helps.items():
         own = [by_name(part, experts) if part.startswith(EXPERTS) else part
                for part in parts if part not in shared.values()]
