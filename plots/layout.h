@@ -53,6 +53,7 @@ struct plot_chart {
     bool has_finding;   /* false: a report leaves the chart out */
     int width, height;
     double left, right, top, bottom; /* edges of the area that gnuplot draws in */
+    double most_name_px; /* for rows.h: longer names are folded; 0: its default */
     double least_row_px; /* for rows.h: a page gives each row at least this */
     FILE *gp, *dat;      /* variables of the script; blocks of data */
     /* Private. */

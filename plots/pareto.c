@@ -78,13 +78,18 @@ static void say_finding(const struct plot_designs *d, const struct picture *p,
                         struct plot_chart *chart)
 {
     const struct ha_advice_row *row = d->advised;
+    bool has_cheaper = false; /* that meets the SLO: then it is not the reason */
 
+    for (uint32_t i = 0; i < p->n; i++) {
+        has_cheaper |= p->dot[i].row->verdict == HA_SLO_MET &&
+                       p->dot[i].row->usd_month < row->usd_month - HA_LEAST_USD;
+    }
     for (uint32_t i = 1; i < p->n; i++) {
         chart->has_finding |=
             p->dot[i].is_front && p->dot[i].row->written != p->dot[0].row->written &&
             p->dot[i].level.value_s < (1 - HA_WORTH_FRAC) * p->dot[0].level.value_s;
     }
-    if (row->verdict == HA_SLO_MET) {
+    if (row->verdict == HA_SLO_MET && !has_cheaper) {
         plot_headline(chart, "%s a month is enough for %s %%, with %s",
                       ha_money(row->usd_month).s, d->advice->slo.text,
                       plot_design_words(row).s);

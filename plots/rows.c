@@ -71,11 +71,11 @@ static double lay_narrow(struct plot_chart *chart, const struct plot_row *row,
 static double lay_wide(struct plot_chart *chart, const struct plot_row *row, uint32_t n,
                        double below_px)
 {
+    const double name_px = chart->most_name_px > 0 ? chart->most_name_px : MOST_NAME_PX;
     const double pitch_px =
         chart->shape == PLOT_SLIDE
             ? fmin(plot_room_px(chart, below_px) / n, SLIDE_ROW_PX)
-            : fmax(PAGE_ROW_PX +
-                       (count_lines(row, n, MOST_NAME_PX) - 1) * CHART_LINE_PX,
+            : fmax(PAGE_ROW_PX + (count_lines(row, n, name_px) - 1) * CHART_LINE_PX,
                    chart->least_row_px);
     const uint32_t n_lines = (uint32_t)fmax((pitch_px - 2) / CHART_LINE_PX, 1);
     const uint32_t every = (uint32_t)ceil(CHART_LINE_PX / pitch_px);
@@ -85,7 +85,7 @@ static double lay_wide(struct plot_chart *chart, const struct plot_row *row, uin
     for (uint32_t i = 0; i < n; i += every) {
         names_px =
             fmax(names_px, plot_wrap(row[i].name.s, name_font(&row[i], PLOT_RIGHT),
-                                     MOST_NAME_PX, n_lines)
+                                     name_px, n_lines)
                                .width_px);
         texts_px = fmax(texts_px, plot_wrap(row[i].text.s, text_font(&row[i]),
                                             MOST_TEXT_PX, n_lines)
@@ -96,8 +96,7 @@ static double lay_wide(struct plot_chart *chart, const struct plot_row *row, uin
     plot_area(chart, n * pitch_px, below_px);
     for (uint32_t i = 0; i < n; i += every) {
         const struct plot_font font = name_font(&row[i], PLOT_RIGHT);
-        const struct plot_lines name =
-            plot_wrap(row[i].name.s, font, MOST_NAME_PX, n_lines);
+        const struct plot_lines name = plot_wrap(row[i].name.s, font, name_px, n_lines);
         const struct plot_lines text =
             plot_wrap(row[i].text.s, text_font(&row[i]), MOST_TEXT_PX, n_lines);
         const double y = plot_row_y(chart, i, n);

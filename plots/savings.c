@@ -84,13 +84,11 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
             d->advice->has_prices ? ", " : "",
             d->advice->has_prices ? price_words(d, best).s : "");
     }
-    plot_designs_subline(
-        d, chart,
-        plot_words(
-            "Against %s, with %s of downtime a year. Lines are the %.0f %% intervals.",
-            before.s, plot_downtime_words(d->before->downtime_s).s,
-            100 * d->before->finding.result->confidence)
-            .s);
+    plot_designs_subline(d, chart,
+                         plot_words("Each against %s. Lines are the %.0f %% intervals.",
+                                    before.s,
+                                    100 * d->before->finding.result->confidence)
+                             .s);
 }
 
 /* Bars and their texts between two places. A phone has the texts in its rows. */

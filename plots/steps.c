@@ -88,14 +88,13 @@ static void add_steps(struct fall *f, const struct ha_advice *a)
         } else if (ha_step_is_advised(step)) {
             is_practice = is_practice && step->state == HA_STEP_PRACTICE;
             rest.usd_month += step->usd_month;
-            rest.rank = n_rest++ == 0 ? step->rank : rest.rank;
+            n_rest++;
         }
     }
     rest.saved_s.value = is_practice ? 0 : then_s - a->path.level_s.value;
     if (n_rest > 0) {
         add(f,
-            (struct plot_row){.name = plot_words("%u. %s", rest.rank,
-                                                 rest_words(n_rest, is_practice).s),
+            (struct plot_row){.name = rest_words(n_rest, is_practice),
                               .text = gain_words(a, &rest)},
             (struct bar){then_s - rest.saved_s.value, then_s, CHART_GOOD});
     }
@@ -103,18 +102,17 @@ static void add_steps(struct fall *f, const struct ha_advice *a)
 
 static void add_choices(struct fall *f, const struct ha_advice *a)
 {
-    const double end_s = a->path.level_s.value;
+    const double end_s = f->n_steps > 0 ? a->path.level_s.value : a->path.start_s.value;
 
     for (const struct ha_step *step = a->path.first;
          step != NULL && f->n_choices < MOST_CHOICES; step = step->next) {
         if (step->state == HA_STEP_LEFT || step->state == HA_STEP_UNNEEDED ||
             ha_step_is_remedy(step)) {
             add(f,
-                (struct plot_row){
-                    .name = ha_step_is_remedy(step)
-                                ? plot_words("%u. by hand: %s", step->rank, step->name)
-                                : plot_words("optional: %s", step->name),
-                    .text = gain_words(a, step)},
+                (struct plot_row){.name = ha_step_is_remedy(step)
+                                              ? plot_words("by hand: %s", step->name)
+                                              : plot_words("optional: %s", step->name),
+                                  .text = gain_words(a, step)},
                 (struct bar){fmax(end_s - step->saved_s.value, 0), end_s,
                              CHOICE_COLOR});
             f->n_choices++;
@@ -129,7 +127,6 @@ static void say_finding(const struct fall *f, const struct ha_advice *a,
                         struct plot_chart *chart)
 {
     const struct ha_text before = ha_about(a->path.start_s.value, 2);
-    const struct ha_text after = ha_about(a->path.level_s.value, 2);
     const double saved_s = a->path.start_s.value - a->path.level_s.value;
 
     if (f->n_steps > 0) {
@@ -138,9 +135,9 @@ static void say_finding(const struct fall *f, const struct ha_advice *a,
                       saved_s >= 0 ? "of" : "to", before.s);
     } else if (f->choice_s > 0) {
         plot_headline(chart, "One step saves up to %s of the %s a year",
-                      ha_about(f->choice_s, 2).s, after.s);
+                      ha_about(f->choice_s, 2).s, before.s);
     } else {
-        plot_headline(chart, "Downtime a year: %s; no step saves much of it", after.s);
+        plot_headline(chart, "Downtime a year: %s; no step saves much of it", before.s);
     }
 }
 
@@ -155,7 +152,7 @@ bool plot_chart_steps(const struct plot_designs *d, struct plot_chart *chart)
     }
     add_total(&f, a, a->n_designs > 1 ? d->before->title : "as written", d->before);
     add_steps(&f, a);
-    if (f.n > 1) {
+    if (f.n_steps > 0) { /* else the two totals differ by chance */
         add_total(&f, a, "advised", d->advised);
     }
     add_choices(&f, a);

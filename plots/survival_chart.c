@@ -16,6 +16,8 @@
 #define LONG_S       600.0 /* a longer stop lasts until a repair, and is bold */
 #define HEAD_PX      38    /* of the titles of the columns */
 #define ALIKE_TIMES  1.15
+#define NAME_PX      200 /* leaves room for the names of zones */
+#define FOLDED_ROWS  8   /* on a slide, more rows have only one line each */
 #define GAP_PX       2
 
 struct grid {
@@ -369,6 +371,7 @@ bool plot_chart_survival(const struct plot_designs *d, struct plot_chart *chart)
                    advised->n_placements)
             .s);
     chart->top += HEAD_PX;
+    chart->most_name_px = merged.n <= FOLDED_ROWS ? NAME_PX : 0;
     chart->least_row_px = 2 * (CHART_LINE_PX + GAP_PX);
     const double bar_px = plot_rows_lay(chart, row, merged.n, 10);
     const double pitch_px = (chart->bottom - chart->top) / merged.n;

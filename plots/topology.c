@@ -9,6 +9,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/design/reading_words.h"
 #include "models/design/zone_regions.h"
 #include "plots/region_bands.h"
 
@@ -80,6 +81,9 @@ static void find_roles(struct plot_placement *p, struct roles *roles)
     p->counted = p->design->program;
     while (p->counted->is_guest) { /* each workload has a program that is no guest */
         p->counted++;
+    }
+    if (p->design->has_reading) {
+        p->counted = ha_main_program(p->design, p->design->main);
     }
     for (uint32_t w = p->design->n_workloads; w-- > 0;) {
         p->role[w] = role_of(p->design, p->design->workload[w]);
@@ -351,6 +355,7 @@ bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
     struct panel panel[2];
     struct roles roles = {.n = 0};
     bool has_quorum = false;
+    bool has_risk = false;
     uint32_t n = 0;
 
     for (uint32_t i = look_alike(d->before, d->advised); i < 2; i++) {
@@ -361,6 +366,8 @@ bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
                               .risky_zones = find_risky_zones(&row[i]->survival),
                               .n_losses = row[i]->survival.n_losses,
                               .pods = &row[i]->survival.shown}};
+            has_risk |= (panel[n].placement.risky_zones &
+                         ~row[i]->survival.shown.fatal_zones) != 0;
             find_regions(&panel[n]);
             find_roles(&panel[n++].placement, &roles);
         }
@@ -376,11 +383,12 @@ bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
     plot_subline(
         chart,
         plot_words(
-            "One placement of the pods%s. Boxes are nodes.%s",
+            "One placement of the pods%s. Boxes are nodes.%s%s",
             panel[0].row->survival.n_exposed + panel[n - 1].row->survival.n_exposed > 0
-                ? ", with such a zone. “May stop”: in other placements"
+                ? ", with such a zone"
                 : "",
-            has_quorum ? " Pods with an outline form the quorum." : "")
+            has_quorum ? " Pods with an outline form the quorum." : "",
+            has_risk ? " “May stop” is about other placements." : "")
             .s);
     for (uint32_t i = 0; i < roles.n && i < MOST_KEYS; i++) {
         plot_key(chart, roles.role[i]->color, roles.role[i]->title.s);

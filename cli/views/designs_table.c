@@ -52,7 +52,7 @@ static const struct ha_stops *zone_loss(const struct ha_advice_row *row)
     return &row->survival.any_zone.service[row->finding.focus];
 }
 
-/* The columns beside name, downtime and difference. */
+/* The columns beside name and downtime. */
 struct columns {
     bool has_other, has_loss, has_recovery, has_zones;
 };
@@ -64,14 +64,16 @@ static struct columns add_head(struct cli_document *doc, const struct ha_advice 
                         .has_loss = w->has_survive && w->survive > HA_SURVIVES_NONE,
                         .has_recovery = cli_shows_recovery(a)};
 
-    for (uint32_t i = 0; i < a->n && !c.has_loss; i++) {
+    for (uint32_t i = 0; i < a->n && !c.has_loss && !c.has_recovery; i++) {
         c.has_zones |= zone_loss(&a->row[i])->n > 0;
     }
-    cli_table(doc, "",
+    cli_table(doc, a->chosen != a->today ? "as written" : "",
               a->row[0].finding.target->design.measures_requests ? "failed a year"
-                                                                 : "down a year",
-              "difference")
+                                                                 : "down a year")
         ->may_split = true;
+    if (!c.has_recovery) { /* a phone has no room for both; the chart has it too */
+        cli_cell(doc, "difference");
+    }
     if (c.has_other) {
         cli_cell(doc, "if the guess is wrong");
     }
@@ -110,7 +112,9 @@ static void add_row(struct cli_document *doc, const struct ha_advice *a,
              ha_short(row->title, NAME_WIDTH).s)
         ->role = is_chosen ? CLI_STRONG : CLI_PLAIN;
     cli_cell(doc, "%s", cli_row_downtime(doc, row));
-    cli_cell(doc, "%s", change_words(doc, a, row));
+    if (!c.has_recovery) {
+        cli_cell(doc, "%s", change_words(doc, a, row));
+    }
     if (c.has_other) {
         cli_cell(doc, "%s",
                  row->finding.target->design.n_guesses == 0 ? "same"

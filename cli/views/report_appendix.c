@@ -157,7 +157,6 @@ static void add_designs(struct cli_document *doc, const struct ha_comparison *c,
     cli_appendix(doc,
                  c->n > 1 ? "The design, and how the others differ" : "The design");
     add_name(doc, listed);
-    cli_add_note(doc, listed->note);
     if (listed->design.has_reading) {
         cli_add_reading_tables(doc, &listed->design);
     }
@@ -215,6 +214,10 @@ void cli_report_appendix(struct cli_document *doc, const struct cli_report_answe
     cli_heading(doc, "Appendix");
     add_repeat(doc, a);
     cli_report_more_fixes(doc, a);
+    if (today->notes.n > 0) {
+        cli_appendix(doc, "Assumptions and notes");
+        cli_add_note_list(doc, today->notes);
+    }
     add_results(doc, a);
     if (today->has_design) {
         add_designs(doc, a->compared.comparison, today);

@@ -96,14 +96,14 @@ const char *ha_advice_guess_words(struct ha_advice *a)
     const char *design = "";
 
     if (a->n_designs > 1) {
-        design = sim_arena_printf(&a->arena, " with %s",
-                                  ha_advice_title(a, &a->arena, row->name));
+        design = sim_arena_printf(&a->arena, " with %s%s", row->title,
+                                  row->is_fixed ? " and its fixes" : "");
     } else if (a->n > 1) {
         design = row->is_fixed ? " after the steps" : " as written";
     }
-    return ha_guess_words(
-        &a->arena, &row->finding.target->design,
-        other_s.is_known
-            ? sim_arena_printf(&a->arena, "%s a year%s", ha_duration(other_s).s, design)
-            : "an unknown downtime");
+    return ha_guess_words(&a->arena, &row->finding.target->design,
+                          other_s.is_known
+                              ? sim_arena_printf(&a->arena, "%s a year%s",
+                                                 ha_about(other_s.value, 2).s, design)
+                              : "an unknown downtime");
 }

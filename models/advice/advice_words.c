@@ -15,8 +15,9 @@
 
 #define VAGUE 0.2 /* half-width of a difference, over the downtime */
 
-#define TEXT(...)  sim_arena_printf(&a->arena, __VA_ARGS__)
-#define NAME(text) ha_short(text, 48).s
+#define TEXT(...)    sim_arena_printf(&a->arena, __VA_ARGS__)
+#define TIME(time_s) ha_about(time_s, 2).s
+#define NAME(text)   ha_short(text, 48).s
 
 static const struct ha_advice_row *chosen_of(const struct ha_advice *a)
 {
@@ -46,7 +47,7 @@ static const char *if_other(struct ha_advice *a, const struct ha_advice_row *row
 
 /* ---- the decision ---- */
 
-/* "48.9 min of downtime a year" */
+/* "49 min of downtime a year" */
 static const char *downtime_words(struct ha_advice *a, const struct ha_advice_row *row)
 {
     const struct sim_service_result *s = ha_focus(&row->finding);
@@ -67,7 +68,7 @@ static const char *downtime_words(struct ha_advice *a, const struct ha_advice_ro
     if (ha_none_seen(row->finding.result, s, &years)) {
         return TEXT("no downtime seen%s", service);
     }
-    return TEXT("%s of %s a year%s", ha_advice_time(a, row->downtime_s.value).s,
+    return TEXT("%s of %s a year%s", TIME(row->downtime_s.value),
                 ha_loss_words(&row->finding.target->design), service);
 }
 
@@ -149,7 +150,7 @@ static const char *decision(struct ha_advice *a)
                     toupper((unsigned char)*remedy->name), remedy->name + 1,
                     remedy->saved_s.value <
                             (1 - HA_WORTH_FRAC) * start->downtime_s.value
-                        ? ha_step_time(remedy->saved_s.value).s
+                        ? TIME(remedy->saved_s.value)
                         : "all",
                     downtime_words(a, start));
     }
@@ -161,14 +162,18 @@ static const char *decision(struct ha_advice *a)
                     money);
     }
     if (count(a, HA_STEP_ADVISED) == 0) {
-        return TEXT("A%s as good practice: %s, about as much as now%s.", steps + 1,
-                    down, money);
+        return TEXT("A%s: %s, about as much as now%s.", steps + 1, down, money);
     }
     const char *more = more_money(a, row->usd_month - start->usd_month);
+    const double before_s = start->downtime_s.value;
+    const char *change =
+        strcmp(TIME(before_s), TIME(row->downtime_s.value)) != 0
+            ? TEXT(" instead of %s", TIME(before_s))
+            : TEXT(", %s %s than now", TIME(fabs(before_s - row->downtime_s.value)),
+                   before_s < row->downtime_s.value ? "more" : "less");
 
-    return TEXT("%c%s: %s instead of %s%s.", toupper((unsigned char)*steps), steps + 1,
-                down, ha_advice_time(a, start->downtime_s.value).s,
-                *more == '\0' && a->has_prices ? ", at no cost" : more);
+    return TEXT("%c%s: %s%s%s.", toupper((unsigned char)*steps), steps + 1, down,
+                change, *more == '\0' && a->has_prices ? ", at no cost" : more);
 }
 
 static uint32_t zones_of(const struct ha_advice_row *row)
@@ -198,7 +203,7 @@ static const char *beyond(struct ha_advice *a)
 
     if (remedy != NULL && (a->n_designs > 1 || a->is_search)) {
         return TEXT("To save more, %s, by hand: up to %s a year.", remedy->name,
-                    ha_step_time(remedy->saved_s.value).s);
+                    TIME(remedy->saved_s.value));
     }
     if (step == NULL || (unneeded != NULL && unneeded->least_s > step->least_s)) {
         step = unneeded;
@@ -215,12 +220,12 @@ static const char *beyond(struct ha_advice *a)
     if (!ha_step_gains(step, HA_SMALL_FRAC)) {
         return step->survives <= advised || has_row_with_zones(a, step)
                    ? NULL
-                   : TEXT("Your choice: %s. The service then survives the loss of %s, "
+                   : TEXT("Optional: %s. The service then survives the loss of %s, "
                           "but %s.",
                           step->name, ha_survives_words(step->survives), step->why_not);
     }
-    return TEXT("Your choice: %s. That saves %s a year%s, but %s.%s", step->name,
-                ha_step_time(step->saved_s.value).s,
+    return TEXT("Optional: %s. That saves %s a year%s, but %s.%s", step->name,
+                TIME(step->saved_s.value),
                 step == unneeded ? more_money(a, step->usd_month) : "", step->why_not,
                 step->survives > advised && advised < HA_SURVIVES_ZONE
                     ? TEXT(" Until then, the loss of %s can stop the service.",
@@ -254,7 +259,8 @@ static const char *compare_with(struct ha_advice *a, const struct ha_advice_row 
     const struct sim_estimate more_s =
         ha_downtime_s(rival->finding.result, rival->against.difference);
     const char *money = more_money(a, more_usd);
-    const char *name = TEXT("%s", NAME(ha_advice_title(a, &a->arena, rival->name)));
+    const char *name =
+        TEXT("%s%s", NAME(rival->title), rival->is_fixed ? " with fixes" : "");
     const struct sim_estimate guess_s = ha_advice_other_s(rival);
     const double own_s =
         fmax(ha_advice_other_s(chosen_of(a)).value, chosen_of(a)->downtime_s.value);
@@ -305,7 +311,7 @@ static const char *others(struct ha_advice *a)
 
 /* ---- the SLO ---- */
 
-/* "It meets 99.9 %, and perhaps 99.95 %." */
+/* "It meets 99.9 %; 99.95 % is too close to call." */
 static const char *holds(struct ha_advice *a, const char *subject)
 {
     const struct ha_advice_gap *gap = &a->gap;
@@ -313,14 +319,18 @@ static const char *holds(struct ha_advice *a, const char *subject)
     if (gap->holds == NULL) {
         return "";
     }
-    return TEXT(" %s meets %s %%%s.", subject, gap->holds,
-                gap->perhaps != NULL ? TEXT(", and perhaps %s %%", gap->perhaps) : "");
+    return TEXT(
+        " %s meets %s %%%s.", subject, gap->holds,
+        gap->perhaps != NULL ? TEXT("; %s %% is too close to call", gap->perhaps) : "");
 }
 
 static const char *verdict(struct ha_advice *a)
 {
     const struct ha_advice_row *row = chosen_of(a);
-    const char *subject = row->is_fixed && a->n_designs == 1 ? "Then it" : "It";
+    const char *subject =
+        row->is_fixed && a->n_designs == 1 && a->row[a->start].verdict != HA_SLO_MET
+            ? "Then it"
+            : "It";
     bool is_any_open = false;
 
     for (uint32_t i = 0; i < a->n; i++) {
@@ -406,10 +416,10 @@ static const char *gap(struct ha_advice *a)
     const char *help = ha_cause_advice(gap->cause);
     const double all_s = fmax(chosen_of(a)->downtime_s.value, gap->shared_s);
     const struct ha_text part = ha_about(gap->shared_s, 2);
-    const char *shared = strcmp(part.s, ha_about(all_s, 2).s) == 0
-                             ? "Nearly all of this downtime hits every design. "
-                             : TEXT("About %s of the %s hit every design. ", part.s,
-                                    ha_advice_time(a, all_s).s);
+    const char *shared =
+        strcmp(part.s, ha_about(all_s, 2).s) == 0
+            ? "Nearly all of this downtime hits every design. "
+            : TEXT("About %s of the %s hit every design. ", part.s, TIME(all_s));
 
     return TEXT("%sLargest cause: %s, %s%s%s.%s", gap->shared_s > 0 ? shared : "",
                 NAME(ha_cause_words(gap->cause)), ha_about(gap->cause_s, 2).s,
@@ -449,11 +459,11 @@ static const char *range(struct ha_advice *a)
         a->n_designs == 1 && count(a, HA_STEP_ADVISED) > 0 &&
         chosen_of(a)->finding.result != a->row[a->start].finding.result;
 
-    return TEXT("Failure rates are estimates: %sthe real downtime may be %s to %s%s%s.",
-                is_after ? "once fixed, " : "", ha_about(range.downtime_s.low, 2).s,
-                ha_about(range.downtime_s.high, 2).s,
-                range.beside != NULL ? ", with " : "",
-                range.beside != NULL ? range.beside : "");
+    return TEXT(
+        "Failure rates are estimates: %sthe real downtime may be %s to %s%s%s.",
+        is_after ? "after the steps, " : "", ha_about(range.downtime_s.low, 2).s,
+        ha_about(range.downtime_s.high, 2).s, range.beside != NULL ? ", with " : "",
+        range.beside != NULL ? range.beside : "");
 }
 
 static const char *doubt(struct ha_advice *a)

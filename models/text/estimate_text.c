@@ -238,7 +238,10 @@ struct ha_text ha_about(double seconds, int digits)
     if (scale.is_pair) {
         return pair_text(seconds, round_step(step * scale.unit_s));
     }
-    snprintf(text.s, sizeof(text.s), "%.60s %s", ha_rounded(value, step).s, scale.name);
+    const bool carries = round(value / step) >= pow(10, digits); /* 9.96 is "10" */
+
+    snprintf(text.s, sizeof(text.s), "%.60s %s",
+             ha_rounded(value, carries ? 10 * step : step).s, scale.name);
     return text;
 }
 

@@ -22,7 +22,7 @@ block() {
 }
 
 @test "each chart has SVG, PNG and PDF in 16:9, a gnuplot file and data" {
-    for name in causes topology survival years inputs pareto downtime ladder; do
+    for name in savings causes topology survival years inputs pareto downtime ladder; do
         [ -s "$guide/$name.gp" ]
         [ -s "$guide/$name.dat" ]
         grep -q 'viewBox="0 0 960 540"' "$guide/$name.svg"
@@ -108,6 +108,18 @@ EOF
     grep -Eq ">16[0-9] other nodes<" "$guide/topology.svg"
 }
 
+@test "a bar has the length that its label says" {
+    # steps: the totals begin at 0
+    block "$guide/steps.dat" bars | awk 'NR == 1 { split($6, word, "_")
+        exit !($2 == 0 && word[2] == "min," && ($3 / 60 - word[1])^2 <= 0.25) }'
+}
+
+@test "a stop has a colour of its own, and topology agrees with survival" {
+    block "$guide/survival.dat" cells | awk '($5 > 0) != ($3 == "0xFAD9C0") { exit 1 }'
+    # as written, each zone stops some placement: one is fatal here, and two may be
+    [ "$(grep -c '"if lost: may stop"' "$guide/topology.dat")" = 2 ]
+}
+
 @test "a sound design on nodes with long names: zoomed causes, short names, one row for equals" {
     for node in a1 b1 c1; do
         cat <<EOF
@@ -116,7 +128,8 @@ apiVersion: v1
 kind: Node
 metadata:
   name: ip-10-0-0-$node.eu-west-1.compute.internal
-  labels: {topology.kubernetes.io/zone: ${node%1}, kubernetes.io/hostname: $node}
+  labels: {topology.kubernetes.io/zone: ${node%1}, kubernetes.io/hostname: $node,
+    eks.amazonaws.com/capacityType: $([ $node = a1 ] && echo SPOT || echo ON_DEMAND)}
 spec: {providerID: "aws:///${node%1}/i-$node"}
 status: {allocatable: {cpu: 8, memory: 32Gi, pods: 110, ephemeral-storage: 100Gi}}
 EOF
@@ -126,6 +139,7 @@ EOF
         --set-for twin:controlPlane.statefulSet.resources.requests.cpu=600m --charts "$t"
     expect_code 0
     grep -q '>ip-10-0-0-a1<' "$t/topology.svg"
+    [ "$(block "$t/topology.dat" boxes | awk '$6 == "spot-node" { print substr($7, 1, 12) }' | uniq)" = ip-10-0-0-a1 ]
     grep -q 'Not drawn: ' "$t/causes.svg"
     refute grep -q change-induced <(block "$t/causes.dat" parts)
     (($(block "$t/survival.dat" cells | cut -d' ' -f1 | sort -u | wc -l) < $(block "$t/downtime.dat" levels | wc -l)))

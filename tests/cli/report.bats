@@ -41,6 +41,18 @@ says() {
     grep -Eq -- "$2" "$BATS_TEST_TMPDIR/text" || { echo "not in $1: $2"; return 1; }
 }
 
+# first_page FILE: prints the text before the first heading, with that of its chart.
+first_page() {
+    sed '/<h2/,$d; /<style/,/<\/style>/d' "$BATS_TEST_TMPDIR/$1" |
+        sed -E 's/<(br|\/t[dh]|\/d[td])>/ /g; s/<[^>]*>//g'
+}
+
+# is_plain FILE: page one has no word of the manual, and no time with three digits.
+is_plain() {
+    refute grep -Ei "\\b(fixed|good practice|your choice|perhaps|design can change|change-induced|judged|pays)\\b|[0-9]{2}[.][0-9] min" \
+        <(first_page "$1")
+}
+
 no_leftovers() {
     [ -z "$(find "$BATS_TEST_TMPDIR" -name 'nines-*' -o -name '*.part')" ]
 }
@@ -51,7 +63,7 @@ no_leftovers() {
     expect_code 0
     [ "$out" = "$BATS_TEST_TMPDIR/a.html" ]
     (($(page "$BATS_TEST_TMPDIR/a.html") > 0))
-    says a.html '^stress-crew .* %, missed'
+    says a.html '^stress-crew .* more missed'
     says a.html 'The SLO is met when 95 % of years'
     grep -q "nines report $stress $crew --slo 94 --years 100" "$BATS_TEST_TMPDIR/a.html"
     grep -q "<td>worse</td>" "$BATS_TEST_TMPDIR/a.html"
@@ -95,14 +107,21 @@ no_leftovers() {
     says e.html '^nines lint --fix .* --step controlPlane.*replicas=1'
     says e.html '^Host .* It is to carry 4 virtual clusters'
     grep -q '<tr class="chosen"><td><strong>1 replica' "$BATS_TEST_TMPDIR/e.html"
+    is_plain e.html
+    # One row for each design, and the chart of their difference against its price.
+    [ "$(first_page e.html | grep -cE '^[13] replicas? .* met ')" = 2 ]
+    first_page e.html | grep -E 'Going from 3 replicas to 1 replica adds .* a year, [$][0-9]+ a month less'
 }
 
 @test "too few nodes lead the page, with the figures of fleet" {
     fleet=(configs/designs/guide-corrected.yaml --workload "cpu=2,memory=4Gi" --tenants 6..7)
     nines fleet "${fleet[@]}" --years 1 -o json
     read -r nodes last < <(jq -r '"\(.sizes[1].nodes_needed.zone_loss) \(.growth.most_virtual_clusters.zone_loss)"' <<<"$out")
-    nines report "${fleet[@]}" --years 1 --reproducible -O "$BATS_TEST_TMPDIR/n.html"
+    nines report "${fleet[@]}" --years 1 --reproducible -O "$BATS_TEST_TMPDIR/n.html" \
+        --charts "$BATS_TEST_TMPDIR/charts"
     expect_code 0
+    [ -s "$BATS_TEST_TMPDIR/charts/capacity.png" ]
+    says n.html "^Host As advised: $nodes nodes"
     says n.html "^For $nodes nodes, add: --set "
     grep -A1 '^Availability of' "$BATS_TEST_TMPDIR/text" |
         grep "^7 virtual clusters need $nodes nodes for room to lose a zone; today.*s 9 last until ${last}[.]"
@@ -129,6 +148,33 @@ no_leftovers() {
     minutes=$(jq '.measures[0].value_s / 60 | round' <<<"$out")
     says r.html "^Region east is lost: the service stops for $minutes min[.] "
     says r.html '^Region west is lost: the service goes on'
+}
+
+@test "regions: RTO and RPO met or missed, whole hosts in each row, and the true reason" {
+    nines compare configs/applications/web.yaml --regions one,active --slo 90 --rto 15m --rpo 1m \
+        --years 80 --method crude -j 1 -o json --report "$BATS_TEST_TMPDIR/r.html"
+    expect_code 0
+    host=$(jq '.designs[0].design.cost_usd_per_month.host' <<<"$out")
+    jq -e --argjson host "$host" '.advice | .design == "active" and
+        (.start.cost_usd_per_month - $host | fabs) < 0.1 and (.cost_usd_per_month - 2 * $host | fabs) < 0.1 and
+        .reason == "the cheapest design that meets the SLO, the RTO and the RPO"' <<<"$out"
+    first_page r.html | file first
+    grep -E 'RTO 15 min RPO 1 min' "$BATS_TEST_TMPDIR/first"
+    grep -E '^one region .* met [0-9].*, missed none, met [$]' "$BATS_TEST_TMPDIR/first"
+    grep -E '^two active regions .* met [0-9.]+ min, met none, met [$]' "$BATS_TEST_TMPDIR/first"
+    is_plain r.html
+    # Notes are in the appendix.
+    refute grep -F 'is assumed to' "$BATS_TEST_TMPDIR/first"
+    says r.html 'is assumed to be enough'
+}
+
+@test "page one has no figure for an unreliable estimate" {
+    nines report $rare --method biased --years 1 -O "$BATS_TEST_TMPDIR/u.html"
+    expect_code 0
+    first_page u.html | file first
+    grep -F 'The downtime is not known.' "$BATS_TEST_TMPDIR/first"
+    grep -F 'Unreliable estimate for' "$BATS_TEST_TMPDIR/first"
+    refute grep -E '[0-9] (m?s|min|h|d)\b' "$BATS_TEST_TMPDIR/first"
 }
 
 @test "date and author stand below the title" {

@@ -27,7 +27,7 @@ quick=(--precision 10% -j 1 --reproducible)
         <<<"$first"
     grep -F 'The SLO is met when 95 % of years stay within 52.6 min' <<<"$first"
     grep -F 'configs/designs/guide.yaml:' <<<"$first"
-    grep -E 'Other gain The fix for slow-takeover saves [0-9.]+ min a year of' <<<"$first"
+    grep -E 'Other gain [0-9.]+ min a year less of .*: shorten the lease' <<<"$first"
     grep -F 'Other pods request 40 % of it' <<<"$first"
     grep -F 'The SLO of 99.99 % is missed' <<<"$first"
     # The fix that gains has its minutes and its diff. The appendix is closed.

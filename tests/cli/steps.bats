@@ -64,7 +64,7 @@ adds_up() {
 @test "with an SLO only what meets it is bought, and a larger gain is still shown" {
     ask run tickets.yaml --slo 99.9
     expect_code 0
-    out_has "Your choice: run 2 replicas of seats."
+    out_has "Optional: run 2 replicas of seats."
     is '.advice.steps[] | select(.rule == "single-replica") | .state == "not-needed"'
     ask run tickets.yaml --slo 99.9 --survive zone
     expect_code 3
@@ -90,11 +90,11 @@ adds_up() {
     mark_statistics
     ask compare servers.yaml --replicas 3,5 --slo 99.9 --precision 5%
     adds_up
-    out_has "Your choice: run etcd in three zones."
+    out_has "Optional: run etcd in three zones."
     is '.advice.steps[] | select(.rule == "quorum-zone") | .state == "price-unknown" and .saved_min_per_year.low > 10'
     design=$(jq .advice.design json)
     ask plan servers.yaml --vary replicas=3,5 --slo 99.9 --precision 5%
-    out_has "Your choice: run etcd in three zones."
+    out_has "Optional: run etcd in three zones."
     is ".advice.design == $design"
 }
 

@@ -34,6 +34,7 @@ Test(ha_number, durations_use_the_unit_of_their_size)
     cr_assert_str_eq(ha_duration(est(5.066, 4.94, 5.19)).s, "5.07 s");
     cr_assert_str_eq(ha_duration(est(0, 0, 3)).s, "0 s");
     cr_assert_str_eq(ha_about(23.9, 2).s, "24 s");
+    cr_assert_str_eq(ha_about(599, 2).s, "10 min");
     cr_assert_str_eq(ha_about(3155.76, 3).s, "52.6 min");
     cr_assert_str_eq(ha_about(0, 2).s, "0 s");
     cr_assert_str_eq(ha_about(86400, 2).s, "1 d");
