@@ -200,7 +200,7 @@ EOF
     deployment web 'schedulingGates: [{name: quota}]' | file web.yaml
     nines place "$tmp/web.yaml"
     out_has "3 placed"
-    out_has "Left out: schedulingGates"
+    out_has "the field schedulingGates"
 }
 
 @test "show lists only the parts that a control plane has" {

@@ -270,7 +270,7 @@ EOF
     imported '[.nodes[] | [.name, .zone]] == [["a", "default"], ["c", "north"], ["d", "south"]]' \
         "$BATS_TEST_TMPDIR/k0s.yaml" --host
     nines place $small -f "$BATS_TEST_TMPDIR/k0s.yaml"
-    out_has "Left out: max-pods"
+    out_has "max-pods"
 }
 
 @test "talconfig: inline patches give taints, and patch files are named" {

@@ -62,7 +62,7 @@ static void note_programs(struct ha_app *app)
     }
     if (n > 0) {
         ha_design_note_as(
-            design, ha_assumed(HA_MAJOR, "1 pod is enough for %s", assumed),
+            design, ha_assumed(HA_MINOR, "1 pod is enough for %s", assumed),
             "no known product runs in %s, so 1 pod is assumed to be enough", assumed);
     }
 }
@@ -87,12 +87,15 @@ static void note_needs(struct ha_app *app)
         for (uint32_t k = 0; k < s->n_needs; k++) {
             names = ha_app_joined(app, names, k, s->need[k]->name);
         }
-        ha_design_note_as(app->design,
-                          ha_assumed(s == app->judged ? HA_DECISIVE : HA_MAJOR,
-                                     "%s needs %s", s->name, names),
-                          "%.60s is assumed to need %s, because of its %s%s", s->name,
-                          names, s->evidence,
-                          s->n_needs > 1 ? " and more (nines show)" : "");
+        ha_design_note_as(
+            app->design,
+            ha_assumed(s == app->judged ? HA_DECISIVE : HA_MAJOR, "%s needs %s",
+                       s->name,
+                       s->n_needs > 2
+                           ? sim_arena_printf(app->in.arena, "%u services", s->n_needs)
+                           : names),
+            "%.60s is assumed to need %s, because of its %s%s", s->name, names,
+            s->evidence, s->n_needs > 1 ? " and more (nines show)" : "");
     }
     for (uint32_t i = 0; i < app->n_parts && app->reading->unread == NULL; i++) {
         const struct ha_app_part *part = &app->part[i];

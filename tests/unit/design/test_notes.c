@@ -76,7 +76,7 @@ Test(notes, a_long_brief_is_cut_between_characters)
 
 Test(notes, a_design_without_a_host_says_so_first)
 {
-    const char *file = "configs/designs/guide.yaml";
+    const char *file = "configs/designs/embedded-etcd.yaml";
     const struct ha_design_request request = {.n_files = 1, .file = &file};
     struct ha_target target;
     struct sim_err err = {0};
