@@ -23,6 +23,9 @@ static struct ha_words notes_of(struct cli_document *doc,
     if (w[step->is.workload].owner != NULL) {
         ha_words_add(&notes, arena, TEXT("in the %s", w[step->is.workload].owner));
     }
+    if (step->way != NULL && is_long) {
+        ha_words_add(&notes, arena, step->way);
+    }
     if (step->migration != NULL) {
         ha_words_add(&notes, arena,
                      is_long ? step->migration : "needs a migration (-v)");

@@ -216,6 +216,12 @@ static const char *step_words(struct cli_document *doc, const struct ha_audit_ro
 {
     const struct ha_audit_step *best = ha_row_best_step(row);
 
+    for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
+        if (s->way != NULL && best != NULL &&
+            best->is.saved_s.value < HA_WORTH_FRAC * ha_row_downtime_s(row).value) {
+            return cli_text(doc, "by hand: %s", s->near_name);
+        }
+    }
     if (best != NULL) {
         return cli_text(doc, "%s: %s %s", best->near_name,
                         best->is_borrowed ? "up to" : "saves",
@@ -289,12 +295,11 @@ static void add_services(struct cli_document *doc, const struct ha_audit *a,
         cli_below(doc, "and %u more (-v)", a->n_leading - most)->role = CLI_QUIET;
     }
     if (other.n > 0) {
-        cli_below(
-            doc,
-            "%s%u controllers, agents or Services that nothing is seen to use: %u "
-            "stop%s with a node%s",
-            is_whole ? "The last are " : "and ", other.n, other.node,
-            other.node == 1 ? "s" : "", is_whole ? "." : " (-v)")
+        cli_below(doc, "%s %u %s that nothing is seen to use: %u stop%s with a node%s",
+                  is_whole ? "The table ends with" : "and", other.n,
+                  other.n == 1 ? "controller, agent or Service"
+                               : "controllers, agents or Services",
+                  other.node, other.node == 1 ? "s" : "", is_whole ? "." : " (-v)")
             ->role = CLI_QUIET;
     }
 }

@@ -50,6 +50,7 @@ struct ha_audit_step {
     const char *name;      /* "run 2 replicas of shop/web" */
     const char *near_name; /* without the namespace of its row */
     const char *title;     /* the name, with the number of its free fixes */
+    const char *way;       /* of a step by hand: the usual one; or NULL */
     const char *migration; /* what a running system needs for it; or NULL */
     struct ha_step_facts is;
     bool is_borrowed; /* it was tried in a row that this one needs: an upper limit */
@@ -176,6 +177,7 @@ struct ha_audit {
     /* Private. */
     uint64_t host_key;
     double began_s;
+    bool has_budget; /* of events: no precision was asked for */
     uint32_t n_rankings;
     struct ha_intern keys, found, priced;
     struct ha_audit_finding **last_finding;

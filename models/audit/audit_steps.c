@@ -13,12 +13,13 @@
 #include "models/audit/audit.h"
 
 #define MOST_STEPS 64
-#define N_GROUPS   3 /* of changes in one tier */
+#define N_GROUPS   4 /* of changes in one tier */
 
 /* A record of the store. It holds for all rows of a shape. */
 struct ha_tried_step {
     char rule[48];
     char name[200]; /* "@" stands for the workload */
+    char way[240];
     struct ha_step_facts facts;
     double workload_usd_month; /* in the row in which it was tried */
 };
@@ -31,6 +32,7 @@ static struct ha_tried_step record_of(const struct ha_step *s)
     memset(&t, 0, sizeof(t));
     snprintf(t.rule, sizeof(t.rule), "%s", s->rule);
     snprintf(t.name, sizeof(t.name), "%s", s->pattern);
+    snprintf(t.way, sizeof(t.way), "%s", s->way != NULL ? s->way : "");
     f->workload = s->workload;
     f->state = s->own_words.n == 0 ? HA_STEP_BY_HAND : s->state;
     f->saved_s = s->saved_s;
@@ -81,6 +83,7 @@ static struct ha_audit_step step_of(struct ha_audit *a, const struct ha_audit_ro
     step.title = n == 0 ? step.name
                         : sim_arena_printf(&a->arena, "%s, with %u free fix%s",
                                            step.name, n, n == 1 ? "" : "es");
+    step.way = t->way[0] != '\0' ? sim_arena_strdup(&a->arena, t->way) : NULL;
     step.is.usd_month *=
         t->workload_usd_month > 0 ? w->usd_month / t->workload_usd_month : 1;
     return step;
@@ -211,7 +214,8 @@ static void put_step(struct ha_audit *a, struct ha_audit_row *row,
 static bool is_by_hand(const struct ha_audit_step *s)
 {
     return s->is.state == HA_STEP_BY_HAND &&
-           (strcmp(s->rule, ha_lint_rules[HA_LINT_single_replica].id) == 0 ||
+           ((s->is.saved_s.is_known && s->is.saved_s.low > 0) ||
+            strcmp(s->rule, ha_lint_rules[HA_LINT_single_replica].id) == 0 ||
             strcmp(s->rule, ha_lint_rules[HA_LINT_single_member].id) == 0);
 }
 
@@ -314,12 +318,17 @@ static int largest_first(const void *first, const void *second)
 }
 
 /* What users would feel comes first. Within a tier: the pods of today, then measured
- * gains, then upper limits. */
+ * gains, then upper limits, then gains that are small beside the downtime. */
 static uint32_t group_of(const struct ha_audit_change *c)
 {
     const uint32_t tier = c->tier == HA_TIER_NEEDED ? HA_TIER_USERS : c->tier;
 
-    return N_GROUPS * tier + (c->today != NULL ? 0 : c->n_tried > 0 ? 1 : 2);
+    const bool is_small = c->own_s < HA_WORTH_FRAC * ha_row_downtime_s(c->row).value;
+
+    return N_GROUPS * tier + (c->today != NULL ? 0
+                              : is_small       ? 3
+                              : c->n_tried > 0 ? 1
+                                               : 2);
 }
 
 static void rank_changes(struct ha_audit *a)

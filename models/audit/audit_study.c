@@ -15,6 +15,9 @@
 
 /* At least these shapes have their steps tried for the sake of their dependents. */
 #define N_SHARED 3
+/* Of one shape, unless the user asks for a precision or an SLO. */
+#define SCREEN_EVENTS  600000
+#define SHARPEN_EVENTS 1600000
 
 /* A record of the store: shares of the placements in which a loss stops a service. */
 struct ha_stop_shares {
@@ -98,6 +101,9 @@ static int run_group(struct ha_audit *a, struct ha_runner runner, enum pass pass
         .noun = pass == LOSSES ? "drills" : "shapes"};
 
     runner.slo = a->shape[first]->slo;
+    if (a->has_budget && !runner.slo.is_asked) {
+        runner.study.max_events = pass == SHARPEN ? SHARPEN_EVENTS : SCREEN_EVENTS;
+    }
     for (uint32_t i = first; i < a->n_shapes; i++) {
         const struct ha_slo *slo = &a->shape[i]->slo;
 
@@ -196,6 +202,7 @@ int ha_audit_screen(struct ha_audit *a, struct ha_runner runner, struct sim_err 
     int rc = 0;
 
     a->began_s = sim_clock_s();
+    a->has_budget = runner.study.precision < a->wishes.rough_frac;
     runner.study.precision = fmax(runner.study.precision, a->wishes.rough_frac);
     do {
         rc = run_pass(a, runner, SCREEN, shard, err);

@@ -80,7 +80,10 @@ bool ha_is_unused_object(const struct ha_yaml *object)
 {
     const char *kind = ha_yaml_text_at(object, "kind");
 
-    return is_among(kind, UNUSED_KINDS) ||
+    const struct ha_yaml *items =
+        ha_yaml_get(object, "items"); /* of an empty PodList */
+
+    return is_among(kind, UNUSED_KINDS) || (items != NULL && ha_yaml_is_null(items)) ||
            (strcmp(kind, "ReplicaSet") == 0 && ha_owner_of(object) != NULL);
 }
 

@@ -205,8 +205,10 @@ bool ha_app_is_crowded(const struct ha_app *app)
     const struct shares s = find_shares(host, &l);
     const double n_domains = host->n_zones > 1 ? host->n_zones : host->n_nodes;
 
+    /* After the loss of the only node, there is no room to compete for. */
     return s.others > LIGHT_SHARE / 2 &&
-           (s.all > USABLE * (1 - 1 / n_domains) || s.others + l.largest_pod > USABLE);
+           (s.all > USABLE * (n_domains > 1 ? 1 - 1 / n_domains : 1) ||
+            s.others + l.largest_pod > USABLE);
 }
 
 void ha_app_load_host(struct ha_app *app)
