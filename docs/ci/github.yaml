@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-latest
     container: debian:12
     env:
-      DESIGN: vcluster.yaml # or the folder of a chart or overlay; list it in `paths` too
+      DESIGN: vcluster.yaml # or the folder of a chart or overlay; add FOLDER/** to `paths`
       RENDER: helm template # for a folder; or: kubectl kustomize. Install that tool below
       NINES_REPOSITORY: https://git.example.com/nines.git # where you keep nines
     steps:

@@ -7,7 +7,7 @@ nines:
       changes: [vcluster.yaml, host.yaml, .nines.yaml]
   variables:
     GIT_DEPTH: 0
-    DESIGN: vcluster.yaml # or the folder of a chart or overlay; list it in `changes` too
+    DESIGN: vcluster.yaml # or the folder of a chart or overlay; add FOLDER/**/* to `changes`
     RENDER: helm template # for a folder; or: kubectl kustomize. Install that tool below
     NINES_REPOSITORY: https://git.example.com/nines.git # where you keep nines
   before_script:
