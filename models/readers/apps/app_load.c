@@ -71,6 +71,23 @@ static bool may_use(const struct ha_yaml *spec, const struct ha_yaml *node)
     return may;
 }
 
+bool ha_app_shares_nodes(const struct ha_app *app, const struct ha_app_part *part)
+{
+    const struct ha_host *host = &app->design->host;
+    const struct ha_yaml *spec = ha_yaml_at(part->object, "spec.template.spec");
+
+    for (const struct ha_app_part *p = app->part; p < app->part + app->n_parts; p++) {
+        for (uint32_t n = 0; p->is_needed && n < host->n_nodes; n++) {
+            if (may_use(spec, host->node[n].object) &&
+                may_use(ha_yaml_at(p->object, "spec.template.spec"),
+                        host->node[n].object)) {
+                return true;
+            }
+        }
+    }
+    return host->is_default;
+}
+
 /* Adds `n` pods to the nodes that `spec` may use. Returns the share of such a node that
  * one of them takes. */
 static double divide(const struct ha_host *host, const struct loads *l,

@@ -10,7 +10,7 @@
  *   priority    on a crowded host, its pods may evict those of the service
  *
  * The first two follow from workload to workload. Of the last two, a few workloads show
- * the effect, and a cluster may have hundreds.
+ * the effect, and a cluster may have hundreds. They must share nodes with the service.
  */
 #include <math.h>
 #include <stdlib.h>
@@ -302,7 +302,8 @@ uint32_t ha_app_keep_neighbours(struct ha_app *app, bool is_crowded)
         const bool may_evict =
             class[0] != '\0' && own != NULL && strcmp(class, own) != 0;
 
-        if (!app->part[i].is_kept &&
+        if (!app->part[i].is_kept && (p->blocks_drains || may_evict) &&
+            ha_app_shares_nodes(app, &app->part[i]) &&
             ((p->blocks_drains && n_blocking++ < MOST_OF_A_KIND) ||
              (may_evict && ++n_evicting > 0))) {
             keep(t, i);

@@ -212,6 +212,8 @@ bool ha_app_is_crowded(const struct ha_app *app);
 bool ha_app_is_load(const struct ha_app *app, const struct ha_app_part *part);
 /* Adds the requests of the parts that are not kept to the usage of the host. */
 void ha_app_load_host(struct ha_app *app);
+/* May a part use a node that a needed part may use? */
+bool ha_app_shares_nodes(const struct ha_app *app, const struct ha_app_part *part);
 /* Corrects that usage by the Pods of the input, if it has any. */
 void ha_app_fit_load(struct ha_app *app);
 
