@@ -35,6 +35,17 @@ static const char *missed_words(struct cli_document *doc,
         advice->words.guess != NULL) {
         return "Undecided: the requirements are met only if a guess is right.";
     }
+    const struct ha_advice_row *start = &advice->row[advice->start];
+    const char *today = ha_row_stop_today(&doc->arena, demand.survive, start);
+
+    if (today != NULL && !start->lacks_loss) {
+        return cli_text(doc, "The loss of %s can stop the service: today %s.", loss,
+                        today);
+    }
+    if (ha_judge_row(&demand, start).all == HA_SLO_OPEN &&
+        ha_row_unseen(start, false) != NULL) {
+        return cli_text(doc, "Undecided: %s.", ha_row_unseen(start, false)->message);
+    }
     if (remedy != NULL) {
         return cli_text(doc, "The loss of %s can stop the service. %s", loss, remedy);
     }

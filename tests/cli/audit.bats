@@ -315,7 +315,7 @@ EOF
     nines audit "$BATS_TEST_TMPDIR/db.yaml" -j 1 --top 0
     expect_code 0
     [ "$(head -n 1 <<<"$out")" = "2 of 2 services stop with a zone; 2 with a node." ]
-    grep -E 'shop/db, by hand +2 +up to' <<<"$out"
+    grep -E 'shop/db a failover, by hand +2 +up to' <<<"$out"
 }
 
 @test "--set changes a workload or the host, for all rows" {

@@ -153,3 +153,16 @@ ranked() {
     jq -e '.services[0].node_loss_stop_share.estimate > 0.9' <<<"$out"
     err_has damaged
 }
+
+@test "a row agrees with run --service on nodes that are 90 % full" {
+    { web a 2; web b 1 | sed 's/250m/100m/'; } | file app.yaml
+    local full=("$BATS_TEST_TMPDIR/app.yaml" --set host.usage=90% -j 1 --method biased --precision 15% -o json)
+    nines audit "${full[@]}"
+    local rows=$out name
+    for name in a b; do
+        nines run "${full[@]}" --service $name
+        jq -e --argjson all "$rows" --arg name $name '.services[0].downtime_min_per_year as $own |
+            $all.services[] | select(.name == $name) | .downtime_min_per_year |
+            .low < $own.high and $own.low < .high' <<<"$out"
+    done
+}
