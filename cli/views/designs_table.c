@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "cli/views/designs_table.h"
 
-#include <math.h>
-
 #include "cli/views/recovery_view.h"
 #include "models/advice/verdict.h"
 
@@ -18,24 +16,6 @@ const char *cli_row_downtime(struct cli_document *doc, const struct ha_advice_ro
     return ha_none_seen(row->finding.result, ha_focus(&row->finding), &years)
                ? "none seen"
                : cli_text(doc, "%s", ha_about(row->downtime_s.value, 2).s);
-}
-
-static const char *change_words(struct cli_document *doc, const struct ha_advice *a,
-                                const struct ha_advice_row *row)
-{
-    const struct ha_advice_row *start = &a->row[a->start];
-    const struct sim_estimate saved_s = row->saved_s;
-
-    if (row == start) {
-        return "";
-    }
-    if (!saved_s.is_known || row->is_unreliable || start->is_unreliable) {
-        return "not known";
-    }
-    return saved_s.low > 0 || saved_s.high < 0
-               ? cli_text(doc, "%s %s", ha_about(fabs(saved_s.value), 2).s,
-                          saved_s.value > 0 ? "less" : "more")
-               : "not clear";
 }
 
 static void add_verdict(struct cli_document *doc, enum ha_verdict verdict,
@@ -71,9 +51,6 @@ static struct columns add_head(struct cli_document *doc, const struct ha_advice 
               a->row[0].finding.target->design.measures_requests ? "failed a year"
                                                                  : "down a year")
         ->may_split = true;
-    if (!c.has_recovery) { /* a phone has no room for both; the chart has it too */
-        cli_cell(doc, "difference");
-    }
     if (c.has_other) {
         cli_cell(doc, "if the guess is wrong");
     }
@@ -112,9 +89,6 @@ static void add_row(struct cli_document *doc, const struct ha_advice *a,
              ha_short(row->title, NAME_WIDTH).s)
         ->role = is_chosen ? CLI_STRONG : CLI_PLAIN;
     cli_cell(doc, "%s", cli_row_downtime(doc, row));
-    if (!c.has_recovery) {
-        cli_cell(doc, "%s", change_words(doc, a, row));
-    }
     if (c.has_other) {
         cli_cell(doc, "%s",
                  row->finding.target->design.n_guesses == 0 ? "same"

@@ -63,7 +63,7 @@ no_leftovers() {
     expect_code 0
     [ "$out" = "$BATS_TEST_TMPDIR/a.html" ]
     (($(page "$BATS_TEST_TMPDIR/a.html") > 0))
-    says a.html '^stress-crew .* more missed'
+    says a.html '^stress-crew .* missed'
     says a.html 'The SLO is met when 95 % of years'
     grep -q "nines report $stress $crew --slo 94 --years 100" "$BATS_TEST_TMPDIR/a.html"
     grep -q "<td>worse</td>" "$BATS_TEST_TMPDIR/a.html"
