@@ -303,6 +303,7 @@ static void add_typed(struct hasher *h, const struct ha_design *d)
     for (uint32_t n = 0; d->host.unloaded != NULL && n < d->host.n_nodes; n++) {
         add_hash(
             h, ha_fingerprint_tree(ha_yaml_at(d->host.node[n].object, "status.used")));
+        add_number(h, ha_yaml_at(d->host.node[n].object, "status.usedNow") != NULL);
     }
 }
 

@@ -352,6 +352,22 @@ static struct amounts usual_load(const struct ha_host_node *node,
     return load;
 }
 
+/* Without a snapshot, loads begin spread around their average. That could take the
+ * little room in which pods run today, so such a node begins at the average. */
+static bool set_load(struct sim_arena *arena, struct ha_host_node *node,
+                     const struct alike *kind, bool is_of_pods)
+{
+    const struct amounts load = usual_load(node, kind, is_of_pods);
+    const struct amounts room = node_amounts(node, "allocatable");
+    const bool is_tight = room.of[0] - load.of[0] < 2 * kind->most_own.of[0] ||
+                          room.of[1] - load.of[1] < 2 * kind->most_own.of[1];
+    const bool is_new = is_tight &&
+                        ha_yaml_at(node->object, "status.usedNow") == NULL &&
+                        set_amounts(arena, node, "usedNow", load);
+
+    return set_amounts(arena, node, "used", load) || is_new;
+}
+
 void ha_app_fit_load(struct ha_app *app)
 {
     struct ha_host *host = &app->design->host;
@@ -402,8 +418,7 @@ void ha_app_fit_load(struct ha_app *app)
     }
     for (uint32_t n = 0; n < host->n_nodes; n++) {
         is_new |= kind[n] >= 0 &&
-                  set_amounts(app->in.arena, &node[n], "used",
-                              usual_load(&node[n], &alike[kind[n]], is_of_pods));
+                  set_load(app->in.arena, &node[n], &alike[kind[n]], is_of_pods);
     }
     host->unloaded = is_new && host->unloaded == NULL ? host->node : host->unloaded;
     host->node = is_new ? node : host->node;
