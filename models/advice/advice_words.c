@@ -157,12 +157,12 @@ static const char *decision(struct ha_advice *a)
     if (steps == NULL) {
         return TEXT("%s: %s%s.", NAME(row->design), down, money);
     }
+    steps = TEXT("%c%s", toupper((unsigned char)*steps), steps + 1);
     if (start->is_unreachable) {
-        return TEXT("%c%s: %s%s.", toupper((unsigned char)*steps), steps + 1, down,
-                    money);
+        return TEXT("%s: %s%s.", steps, down, money);
     }
     if (count(a, HA_STEP_ADVISED) == 0) {
-        return TEXT("A%s: %s, about as much as now%s.", steps + 1, down, money);
+        return TEXT("%s: %s, about as much as now%s.", steps, down, money);
     }
     const char *more = more_money(a, row->usd_month - start->usd_month);
     const double before_s = start->downtime_s.value;
@@ -172,8 +172,8 @@ static const char *decision(struct ha_advice *a)
             : TEXT(", %s %s than now", TIME(fabs(before_s - row->downtime_s.value)),
                    before_s < row->downtime_s.value ? "more" : "less");
 
-    return TEXT("%c%s: %s%s%s.", toupper((unsigned char)*steps), steps + 1, down,
-                change, *more == '\0' && a->has_prices ? ", at no cost" : more);
+    return TEXT("%s: %s%s%s.", steps, down, change,
+                *more == '\0' && a->has_prices ? ", at no cost" : more);
 }
 
 static uint32_t zones_of(const struct ha_advice_row *row)
@@ -475,11 +475,10 @@ static const char *doubt(struct ha_advice *a)
     }
     const struct ha_name input = ha_input_words(doubt->param);
 
-    return TEXT(
-        "The choice depends on %s%s (%s): at the %s end of that range, take %s.",
-        strncmp(input.s, "how ", 4) == 0 ? "" : "the ", input.s,
-        ha_param_key(doubt->param), doubt->is_high ? "high" : "low",
-        quoted(a, doubt->design));
+    return TEXT("The choice depends on one input, %s (%s): at the %s end of that "
+                "range, take %s.",
+                input.s, ha_param_key(doubt->param), doubt->is_high ? "high" : "low",
+                quoted(a, doubt->design));
 }
 
 /* A licence, or an assumption that the differences between the designs rest on. */

@@ -339,7 +339,6 @@ int ha_target_complete(struct ha_target *target, struct sim_err *err)
     take_notes(target);
     target->backup = ha_backup_of(&target->design);
     rc = ha_target_join_regions(target, err);
-    target->note = ha_notes_text(&target->arena, target->notes);
     if (rc != 0) {
         ha_target_release(target);
     }
@@ -390,7 +389,6 @@ int ha_target_read(const struct ha_design_request *request, struct ha_target *ta
     }
     rc = target->regions != NULL ? ha_target_read_regions(target, err) : 0;
     rc = rc == 0 && format != NULL ? ha_target_join_regions(target, err) : rc;
-    target->note = rc == 0 ? ha_notes_text(&target->arena, target->notes) : NULL;
     if (rc != 0) {
         ha_target_release(target);
     }

@@ -24,7 +24,6 @@ struct ha_finding; /* quantities.h */
 struct ha_target {
     const char *name;      /* "prod"; commands may rename it ("5 replicas") */
     const char *about;     /* "3 control-plane replicas, deployed etcd x3, ..." */
-    const char *note;      /* the texts of `notes`, joined; or NULL */
     struct ha_notes notes; /* those of the design, its host and its regions */
     const char *file;      /* first file, as typed */
     struct ha_design_request request; /* as given: what names this target again */
