@@ -58,7 +58,7 @@ host() {
 @test "the verdict comes first, and names the mistake of the design" {
     nines fleet configs/designs/guide.yaml --set 'host.nodePools[0].count=8' --tenants 20 "${quick[@]}"
     expect_code 3
-    [[ $(head -1 <<<"$out") == "The host has no room to lose a zone"* ]]
+    [[ $(head -1 <<<"$out") == "The host has room to lose a zone, but that is not enough"* ]]
     head -4 <<<"$out" | grep -q 'guide.yaml:60:.*labelSelector'
     fleet configs/designs/guide.yaml --set 'host.nodePools[0].count=8' --tenants 20
     holds '.nodes_needed.zone_loss == null and .capacity.zone_loss.nodes > 0 and .designs[0].mistake == "no-selector"'
