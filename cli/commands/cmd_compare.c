@@ -94,8 +94,7 @@ static int compare(struct cli_asked_designs *a, struct ha_comparison *c,
                      .effort = &a->effort,
                      .n_causes =
                          a->n_causes == CLI_USUAL_CAUSES ? 8 : (uint32_t)a->n_causes,
-                     .advice = advice,
-                     .wants_causes = a->n_causes != CLI_USUAL_CAUSES},
+                     .advice = advice},
         .argc = a->argc,
         .argv = a->argv};
     struct ha_revision revision;
@@ -117,6 +116,9 @@ static int compare(struct cli_asked_designs *a, struct ha_comparison *c,
         (report.compared.revision != NULL || a->effort.fail_on == CLI_FAIL_ON_WORSE)) {
         of_changes = judge_changes(advice, c, change);
         report.compared.change = change;
+    }
+    if (a->n_causes == CLI_USUAL_CAUSES) {
+        report.compared.weakness = cli_screen_weakness(&a->outputs, advice);
     }
     report.compared.is_stopped = cli_is_stopped();
     for (uint32_t i = 0; i < c->n_targets; i++) {

@@ -101,8 +101,10 @@ static int report(struct cli_asked_designs *a, struct ha_comparison *c,
                   struct ha_advice *advice)
 {
     struct cli_report_answer answer = {
-        .compared = {c, &a->effort, (uint32_t)a->n_causes, false, advice, true, NULL,
-                     NULL},
+        .compared = {.comparison = c,
+                     .effort = &a->effort,
+                     .n_causes = (uint32_t)a->n_causes,
+                     .advice = advice},
         .author = a->author,
         .fleet_flags = cli_fleet_is_asked(&a->fleet) ? &a->fleet : NULL,
         .charts_dir = a->charts,

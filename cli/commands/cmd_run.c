@@ -78,12 +78,16 @@ static int run(struct asked *a, struct ha_comparison *c, struct ha_advice *advic
         cli_add_side_runs(&a->effort, &a->outputs, c, &a->sides, &err) != 0) {
         return cli_fail(&err);
     }
-    const struct cli_run_answer answer = {.finding = c->finding[0],
-                                          .advice = advice,
-                                          .effort = &a->effort,
-                                          .n_causes = (uint32_t)a->n_causes,
-                                          .is_stopped = cli_is_stopped(),
-                                          .input = &a->input};
+    const bool asks_for_more = a->n_causes != CLI_USUAL_CAUSES ||
+                               a->effort.is_sensitivity || a->effort.is_first_year;
+    const struct cli_run_answer answer = {
+        .finding = c->finding[0],
+        .advice = advice,
+        .effort = &a->effort,
+        .n_causes = (uint32_t)a->n_causes,
+        .is_stopped = cli_is_stopped(),
+        .input = &a->input,
+        .weakness = asks_for_more ? NULL : cli_screen_weakness(&a->outputs, advice)};
 
     cli_outputs_warn(&a->outputs, ha_fleet_warning(&c->target[0].design));
     if (cli_outputs_write(&a->outputs, &answer, &err) != 0 ||

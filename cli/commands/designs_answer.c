@@ -4,6 +4,7 @@
 
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
+#include "models/advice/weakness.h"
 #include "plots/draw_charts.h"
 #include "plots/gnuplot.h"
 
@@ -24,13 +25,29 @@ int cli_check_results(const struct cli_outputs *outputs, const struct cli_files 
 
 unsigned cli_shown_losses(const struct cli_outputs *outputs)
 {
-    const bool has_text = cli_outputs_need(outputs, CLI_FROM_DOCUMENT) ||
-                          cli_outputs_need(outputs, CLI_FROM_DETAILS);
+    const bool has_details =
+        (cli_outputs_need(outputs, CLI_FROM_DOCUMENT) && outputs->talk->is_verbose) ||
+        cli_outputs_need(outputs, CLI_FROM_DETAILS);
 
     return cli_outputs_need(outputs, CLI_FROM_PAGE) ||
-                   (has_text && !outputs->talk->is_quiet)
+                   (has_details && !outputs->talk->is_quiet)
                ? HA_LOSE_ZONES
                : 0;
+}
+
+const struct ha_weakness *cli_screen_weakness(const struct cli_outputs *outputs,
+                                              struct ha_advice *advice)
+{
+    if (advice->n == 0 || outputs->talk->is_verbose || cli_is_stopped() ||
+        !cli_outputs_need(outputs, CLI_FROM_DOCUMENT)) {
+        return NULL;
+    }
+    const struct ha_advice_row *start = &advice->row[advice->start];
+
+    return start->finding.target->has_design && start->downtime_s.is_known &&
+                   !ha_service_is_event(ha_focus(&start->finding)->name)
+               ? ha_advice_weakness(advice)
+               : NULL;
 }
 
 int cli_add_side_runs(const struct cli_effort *effort,

@@ -17,6 +17,11 @@ int cli_check_results(const struct cli_outputs *outputs, const struct cli_files 
 /* Returns the losses whose odds the outputs show: bits of enum ha_loss_kind. */
 unsigned cli_shown_losses(const struct cli_outputs *outputs);
 
+/* Plays the losses that a first screen shows. Returns NULL if the answer has none: it
+ * is not a design's downtime, it was interrupted, or no terminal text is asked for. */
+const struct ha_weakness *cli_screen_weakness(const struct cli_outputs *outputs,
+                                              struct ha_advice *advice);
+
 /* Simulates loaded designs, advises, and plays these losses. With `has_report` it first
  * checks that gnuplot can run. Errors: SIM_ERR_TOOL, and as cli_effort_advise. */
 int cli_compare_designs(const struct cli_effort *effort, const struct cli_talk *talk,

@@ -401,49 +401,7 @@ void cli_add_outlook(struct cli_document *doc, const struct ha_advice *a)
                 text != NULL ? cli_text(doc, "%s %s", text, sentence[i]) : sentence[i];
         }
     }
-    add_pair(doc, text, NULL, cli_is_brief(doc));
-}
-
-static const char *add_warnings(struct cli_document *doc, const char *text,
-                                const struct ha_design *design)
-{
-    for (uint32_t i = 0; i < design->n_warnings; i++) {
-        const char *warning = ha_brief_warning(design, i);
-
-        if (strstr(text, warning) == NULL) {
-            text = cli_text(doc, "%s%swarning: %s.", text, *text != '\0' ? " " : "",
-                            warning);
-        }
-    }
-    return text;
-}
-
-static void add_bullet(struct cli_document *doc, const char *text)
-{
-    if (*text != '\0') {
-        cli_add_sentence(doc, cli_text(doc, "- %s", text));
-        doc->last->is_quiet = true;
-    }
-}
-
-void cli_add_footnote(struct cli_document *doc, const struct ha_advice *a,
-                      const char *first)
-{
-    const char *note =
-        ha_notes_text(&doc->arena, a->row[a->today].finding.target->notes);
-    const char *warnings = "";
-
-    for (uint32_t i = 0; i < a->n; i++) {
-        if (!a->row[i].is_fixed || i == a->chosen) {
-            warnings = add_warnings(doc, warnings, &a->row[i].finding.target->design);
-        }
-    }
-    add_bullet(doc, warnings);
-    add_bullet(doc, note != NULL ? cli_text(doc, "note: %s.", note) : "");
-    if (!doc->is_quiet) {
-        add_bullet(doc,
-                   first != NULL ? cli_text(doc, "%s More: -v", first) : "More: -v");
-    }
+    add_pair(doc, text, NULL, false);
 }
 
 /* ---- for programs ---- */

@@ -4,6 +4,7 @@
 #define CLI_ADVICE_VIEW_H
 
 #include "cli/views/view_parts.h"
+#include "models/advice/weakness.h"
 #include "models/advice/advice.h"
 
 /* Is this a terminal without -v, where an answer must fit one screen? */
@@ -35,11 +36,6 @@ void cli_add_changes(struct cli_document *doc, const struct ha_advice *advice);
 
 /* Adds what no design changes, and how sure the advice is. */
 void cli_add_outlook(struct cli_document *doc, const struct ha_advice *advice);
-
-/* Ends a brief answer: a sentence of the caller (or NULL), what was assumed about the
- * designs, and their warnings. */
-void cli_add_footnote(struct cli_document *doc, const struct ha_advice *advice,
-                      const char *first);
 
 /* Returns the value of the JSON key `advice`. */
 json_t *cli_advice_tree(const struct ha_advice *advice);

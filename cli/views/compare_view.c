@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The answer of `nines compare`: the advice and its table on one screen; with -v also
+ * The answer of `nines compare`: its first screen; with -v the advice, its table and
  * the designs side by side. A difference is "better" or "worse" only when its interval
  * excludes equality. Reliability systems differ by factors, and get a ratio.
  */
@@ -9,6 +9,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "cli/views/advice_screen.h"
 #include "cli/views/advice_view.h"
 #include "cli/views/guess_view.h"
 #include "cli/views/recovery_view.h"
@@ -145,12 +146,9 @@ struct cli_difference_words cli_describe_difference(struct cli_document *doc,
 static void add_differences(struct cli_document *doc, const struct ha_comparison *c)
 {
     const struct ha_difference *first = &c->difference[0];
-    const bool is_brief = cli_is_brief(doc);
 
-    if (!is_brief) {
-        cli_paragraph(doc, "Differences")->role = CLI_STRONG;
-    }
-    if (!is_brief && first->found.is_paired) {
+    cli_paragraph(doc, "Differences")->role = CLI_STRONG;
+    if (first->found.is_paired) {
         cli_add(doc, ", over the same %s simulated years",
                 ha_count(fmin(c->finding[first->a].result->simulated_years,
                               c->finding[first->b].result->simulated_years))
@@ -165,10 +163,8 @@ static void add_differences(struct cli_document *doc, const struct ha_comparison
         cli_row(doc, words.name, words.value, words.interval,
                 sim_verdict_text(d->found.verdict));
     }
-    if (!is_brief) {
-        cli_below(doc, "%s", first->found.how);
-        doc->last->is_quiet = true;
-    }
+    cli_below(doc, "%s", first->found.how);
+    doc->last->is_quiet = true;
     doc->indent = 0;
 }
 
@@ -255,41 +251,64 @@ static void add_comment(struct cli_document *doc, const struct cli_compare_answe
     cli_add_warnings(doc, &a->revision->after->finding.target->design);
 }
 
-static bool has_design_step(const struct ha_advice *advice)
-{
-    return advice->n_designs == 2 && advice->path.first != NULL &&
-           advice->path.first->design != NULL;
-}
-
 static const char *change_words(struct sim_arena *arena,
                                 const struct cli_compare_answer *a, uint32_t i)
 {
     const struct ha_comparison *c = a->comparison;
     const struct ha_difference *d = &c->difference[i];
 
-    return sim_arena_printf(
-        arena, "from %s to %s, %s %s", ha_short(c->target[d->a].name, 36).s,
-        ha_short(c->target[d->b].name, 36).s, ha_focus(&c->finding[d->b])->name,
-        ha_change_why(arena, a->change[i]));
+    return sim_arena_printf(arena, "from %s to %s, %s %s",
+                            ha_short(c->target[d->a].name, 36).s,
+                            ha_short(c->target[d->b].name, 36).s,
+                            cli_service_words(arena, &c->finding[d->b]),
+                            ha_change_why(arena, a->change[i]));
 }
 
-/* The reason for the exit code of --fail-on worse: its worst change. */
-static void add_change_verdict(struct cli_document *doc,
-                               const struct cli_compare_answer *a)
+static struct cli_sentence change_verdict(struct cli_document *doc,
+                                          const struct cli_compare_answer *a)
 {
-    static const char *const word[] = {[HA_SLO_MET] = "Not worse",
-                                       [HA_SLO_MISSED] = "Worse",
-                                       [HA_SLO_OPEN] = "Undecided"};
+    static const char *const word[] = {[HA_SLO_MET] = "Not worse:",
+                                       [HA_SLO_MISSED] = "Worse:",
+                                       [HA_SLO_OPEN] = "Undecided:"};
     uint32_t worst = 0;
 
     for (uint32_t i = 0; i < a->comparison->n_differences; i++) {
         worst = a->change[i].kind < a->change[worst].kind ? i : worst;
     }
-    cli_paragraph(doc, "%s:", word[a->change[worst].verdict])->role =
-        a->change[worst].verdict == HA_SLO_MET ? CLI_GOOD : CLI_BAD;
-    cli_add(doc, " %s.%s", change_words(&doc->arena, a, worst),
-            a->change[worst].kind == HA_CHANGE_VAGUE ? cli_vague_hint(a->effort) : "");
-    doc->last->is_folded = true;
+    return (struct cli_sentence){
+        .lead = word[a->change[worst].verdict],
+        .role = a->change[worst].verdict == HA_SLO_MET ? CLI_GOOD : CLI_BAD,
+        .text = cli_text(
+            doc, " %s.%s", change_words(&doc->arena, a, worst),
+            a->change[worst].kind == HA_CHANGE_VAGUE ? cli_vague_hint(a->effort) : "")};
+}
+
+/* The verdict on the requirements is that on the best design as written. */
+static void add_screen(struct cli_document *doc, const struct cli_compare_answer *a)
+{
+    struct cli_advice_screen s = {
+        {.doc = doc},  a->advice,
+        a->weakness,   a->effort,
+        a->is_stopped, a->change != NULL && a->effort->fail_on == CLI_FAIL_ON_WORSE};
+    const struct ha_requirements demand = ha_advice_demand(a->advice);
+    enum ha_verdict best = HA_SLO_MISSED;
+
+    for (uint32_t i = 0; i < a->comparison->n; i++) {
+        const enum ha_verdict own =
+            ha_judge_row(&demand, ha_advice_written(a->advice, i)).all;
+
+        best = own == HA_SLO_MISSED || best == HA_SLO_MET ? best : own;
+    }
+    if (s.is_gate) {
+        const struct cli_sentence verdict = change_verdict(doc, a);
+
+        cli_lead(&s.screen, verdict.role, verdict.lead, verdict.text);
+    } else {
+        cli_say_choice(&s, best);
+    }
+    cli_add_designs(&s, true);
+    cli_say(&s.screen, CLI_SHOULD, a->comparison->left_out);
+    cli_advice_screen_end(&s);
 }
 
 const char *cli_vague_hint(const struct cli_effort *effort)
@@ -301,8 +320,11 @@ static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_compare_answer *a = answer;
     const struct ha_comparison *c = a->comparison;
-    const bool is_brief = cli_is_brief(doc);
 
+    if (a->weakness != NULL && cli_is_brief(doc)) {
+        add_screen(doc, a);
+        return;
+    }
     if (doc->is_page && a->revision != NULL) {
         add_comment(doc, a);
         if (!doc->has_detail) {
@@ -311,27 +333,20 @@ static void document(struct cli_document *doc, const void *answer)
     }
     if (a->change != NULL && !(doc->is_page && a->revision != NULL) &&
         a->effort->fail_on == CLI_FAIL_ON_WORSE) {
-        add_change_verdict(doc, a);
+        const struct cli_sentence verdict = change_verdict(doc, a);
+
+        cli_paragraph(doc, "%s", verdict.lead)->role = verdict.role;
+        cli_add(doc, "%s", verdict.text);
+        doc->last->is_folded = true;
     }
     cli_add_decision(doc, a->advice);
     add_health(doc, a);
     cli_add_advice_table(doc, a->advice, a->advice->n);
     cli_add_slo_rule(doc, a->advice, a->effort);
-    /* Of two designs, the step from one to the other has their difference. */
-    if (is_brief && c->n_differences > 0 && (c->n > 2 || !has_design_step(a->advice))) {
-        add_differences(doc, c);
-    }
-    if (is_brief && a->wants_causes) {
-        add_causes(doc, a, NULL, NULL);
-    }
     cli_add_recovery_table(doc, c, a->advice);
     cli_add_path(doc, a->advice);
     cli_add_changes(doc, a->advice);
     cli_add_outlook(doc, a->advice);
-    if (is_brief) {
-        cli_add_footnote(doc, a->advice, cli_write_sentence(doc, c));
-        return;
-    }
     add_head(doc, a);
     cli_compare_tables(doc, a);
     cli_add_step_details(doc, a->advice);

@@ -13,10 +13,10 @@ struct cli_compare_answer {
     uint32_t n_causes; /* rows shown; the rest is summed */
     bool is_stopped;   /* by Ctrl-C or a signal */
     const struct ha_advice *advice;
-    bool wants_causes; /* --causes was given: they are shown also without -v */
     const struct ha_revision *revision; /* two revisions, for a page; else NULL */
     const struct ha_change_verdict
-        *change; /* of each difference; NULL if none is judged */
+        *change;                        /* of each difference; NULL if none is judged */
+    const struct ha_weakness *weakness; /* for a first screen; NULL: it has none */
 };
 
 extern const struct cli_view cli_compare_view;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The answer of `nines fleet`. The verdict on the loss of a zone and the nodes that it
- * takes come first. Then, for one size: what fits, what one virtual cluster gets, and
- * what losses do. For several sizes: a row for each.
+ * The answer of `nines fleet` under -v and on pages. The verdict on the loss of a zone
+ * and the nodes that it takes come first. Then, for one size: what fits, what one
+ * virtual cluster gets, and what losses do. For several sizes: a row for each.
  */
 #include "cli/views/fleet_view.h"
 
@@ -109,7 +109,8 @@ static bool is_bound_by(const struct ha_capacity *capacity, const char *what)
 }
 
 /* Host files seldom state these limits, so a default may decide the number of nodes. */
-static void add_limits(struct cli_document *doc, const struct ha_fleet_case *c)
+static void note_limits(struct ha_notes *notes, struct sim_arena *arena,
+                        const struct ha_fleet_case *c)
 {
     static const char *const limit[][2] = {{"ephemeral storage", "ephemeral-storage"},
                                            {"pods per node", "pods"},
@@ -122,54 +123,62 @@ static void add_limits(struct cli_document *doc, const struct ha_fleet_case *c)
             binds = binds || is_bound_by(&c->resized[k], limit[i][0]);
         }
         if (binds) {
-            cli_add_note(doc,
-                         cli_text(doc,
-                                  "the limit of %s decides a number of nodes: it is a "
-                                  "default unless the host file has capacity.%s",
-                                  limit[i][0], limit[i][1]));
+            ha_notes_add(notes, arena,
+                         ha_assumed(HA_MAJOR, "the limit of %s", limit[i][0]),
+                         "the limit of %s decides a number of nodes: it is a default "
+                         "unless the host file has capacity.%s",
+                         limit[i][0], limit[i][1]);
         }
     }
 }
 
-static void add_assumptions(struct cli_document *doc, const struct ha_fleet_case *c)
+static struct ha_notes notes_of(struct sim_arena *arena, const struct ha_fleet_case *c)
 {
     const struct ha_fleet *f = &c->fleet;
+    struct ha_notes notes = {0, NULL};
     bool has_usage = false;
 
     for (uint32_t n = 0; n < f->n_nodes; n++) {
         has_usage = has_usage || f->others[n].n > 0;
     }
     if (has_usage) {
-        cli_add_note(doc,
+        ha_notes_add(&notes, arena, HA_ASSUMED,
                      "the host's usage is taken as pods of priority 0 that can run on "
-                     "any node with the same taints; new nodes add none");
+                     "any node with the same taints, and new nodes start empty");
     }
     if (f->n_in_usage > 0) {
-        cli_add_note(doc, cli_text(doc,
-                                   "%u of the %ss run today: what this design "
-                                   "requests is taken out of the usage for each",
-                                   f->n_in_usage, nouns_of(c)->tenant));
+        ha_notes_add(
+            &notes, arena,
+            ha_assumed(HA_MINOR, "%u are part of today's usage", f->n_in_usage),
+            "%u of the %ss run today: what this design requests is taken out of the "
+            "usage for each",
+            f->n_in_usage, nouns_of(c)->tenant);
     } else if (has_usage) {
-        cli_add_note(doc, cli_text(doc,
-                                   "the %ss come on top of the usage: add --running N "
-                                   "if N of them are part of it",
-                                   nouns_of(c)->tenant));
+        ha_notes_add(&notes, arena,
+                     ha_assumed(HA_DECISIVE,
+                                "all come on top of today's usage (else --running N)"),
+                     "the %ss come on top of the usage: add --running N if N of them "
+                     "are part of it",
+                     nouns_of(c)->tenant);
     }
     if (f->kind[0].tenant.design->has_control_plane &&
         f->kind[0].tenant.workload.n == 0) {
-        cli_add_note(doc,
+        ha_notes_add(&notes, arena,
+                     ha_left_out(HA_DECISIVE, "what runs in them (--workload)"),
                      "only control planes are counted: add --workload cpu=2,memory=4Gi "
                      "for what runs in each");
     }
-    add_limits(doc, c);
+    note_limits(&notes, arena, c);
     if (f->scale_up_s >= 0 && !c->reserves.fits) {
-        cli_add_note(doc,
+        ha_notes_add(&notes, arena,
+                     ha_left_out(HA_DECISIVE, "the autoscaler before a loss"),
                      "the autoscaler is counted only after a loss: set count to the "
                      "nodes that run before it");
     }
     for (uint32_t k = 0; k < c->n_parts; k++) {
-        cli_add_notes(doc, &c->part[k].target->design);
+        ha_notes_add_all(&notes, arena, c->part[k].target->notes);
     }
+    return notes;
 }
 
 /* The command that checks the advised host, and lint for a mistake. */
@@ -392,6 +401,10 @@ static void document(struct cli_document *doc, const void *answer)
     for (uint32_t i = 1; i < a->n; i++) {
         c = a->c[i].n_wanted > c->n_wanted ? &a->c[i] : c;
     }
+    if (!doc->has_detail && !doc->is_page) {
+        cli_fleet_screen(doc, a, c, notes_of(&doc->arena, c));
+        return;
+    }
     cli_add_contradiction(doc, &c->fleet);
     cli_paragraph(doc, "%s", "");
     doc->last->is_answer = true;
@@ -419,7 +432,10 @@ static void document(struct cli_document *doc, const void *answer)
     if (a->n == 1) {
         add_fleet(doc, c);
     }
-    add_assumptions(doc, c);
+    cli_add_note_list(doc, notes_of(&doc->arena, c));
+    for (uint32_t k = 0; k < c->n_parts; k++) {
+        cli_add_warnings(doc, &c->part[k].target->design);
+    }
     if (a->n == 1 && c->n_placed > 0) {
         doc->indent = 2;
         add_one(doc, c);

@@ -15,6 +15,10 @@ struct cli_fleet_answer {
 
 extern const struct cli_view cli_fleet_view;
 
+/* Adds the first screen (fleet_screen.c). `c` is the largest fleet. */
+void cli_fleet_screen(struct cli_document *doc, const struct cli_fleet_answer *a,
+                      const struct ha_fleet_case *c, struct ha_notes notes);
+
 /* Returns `nines.fleet/v1` of a cli_fleet_answer. */
 json_t *cli_fleet_json(const void *answer);
 /* Returns a row for each size and design of a cli_fleet_answer. */

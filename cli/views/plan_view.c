@@ -9,10 +9,9 @@
 #include <math.h>
 #include <string.h>
 
+#include "cli/views/advice_screen.h"
 #include "cli/views/steps_view.h"
 #include "models/lint/migration.h"
-
-#define BRIEF_ROWS 5 /* that a terminal shows without -v */
 
 static const char *change_of(const struct ha_plan_design *design)
 {
@@ -153,8 +152,7 @@ static void add_catch(struct cli_document *doc, const struct cli_plan_answer *a)
         }
     }
     /* The steps of the advised design have their own sentences. */
-    if (base != NULL && plan->best != plan->advised &&
-        (a->patch != NULL || !cli_is_brief(doc))) {
+    if (base != NULL && plan->best != plan->advised) {
         cli_add_sentence(doc, ha_migration_between(
                                   &doc->arena, &base->design,
                                   &plan->design[plan->best].variant.target->design));
@@ -214,8 +212,7 @@ static void add_change(struct cli_document *doc, const struct cli_plan_answer *a
         cli_below(doc, "With one replica each restart is an outage, and nines lint "
                        "calls it an error. To keep more: --vary replicas=2,3,5");
     }
-    const uint32_t n_fixes =
-        plan->best == plan->advised || !cli_is_brief(doc) ? best->fixes.n : 0;
+    const uint32_t n_fixes = best->fixes.n;
 
     if (n_fixes > 0) {
         cli_below(doc, "Free fixes of nines lint in it:");
@@ -228,13 +225,10 @@ static void add_change(struct cli_document *doc, const struct cli_plan_answer *a
     }
     if (a->patch != NULL) {
         cli_below(doc, "%s has the changes for \"%s\".", a->patch, change_of(best));
-    } else if (cli_is_brief(doc)) {
-        cli_below(doc,
-                  "To write its changes to a file for another -f: --patch plan.yaml");
     } else {
         cli_below(doc, "Its changes, for a file plan.yaml (--patch writes it):");
     }
-    if (doc->is_page || (a->patch == NULL && doc->has_detail)) {
+    if (doc->is_page || a->patch == NULL) {
         cli_code(doc, "yaml", a->overlay->yaml);
     }
 }
@@ -271,46 +265,87 @@ static void add_partial(struct cli_document *doc, const struct cli_plan_answer *
     }
 }
 
+/* Why no design meets the SLO, or what the cheapest one would give up. */
+static void say_limit(struct cli_screen *s, const struct cli_plan_answer *a)
+{
+    const struct ha_plan *plan = a->plan;
+    const struct ha_plan_design *best = &plan->design[plan->best];
+
+    if (plan->n_found == 0 && plan->above_budget < plan->n) {
+        cli_sayf(s, CLI_MUST,
+                 "The budget is the limit: %s a month buy a design that meets it (%s).",
+                 ha_money(plan->design[plan->above_budget].usd_month).s,
+                 change_of(&plan->design[plan->above_budget]));
+    }
+    for (uint32_t i = 0; plan->n_found == 0 && i < plan->n_limits; i++) {
+        if (plan->limit[i].is_binding) {
+            cli_sayf(s, CLI_SHOULD, "%s, the SLO would be met.", plan->limit[i].lifted);
+        }
+    }
+    if (is_passed_over(plan)) {
+        cli_sayf(s, CLI_SHOULD, "Cheaper, but not advised: %s, for %s a month; %s.",
+                 change_of(best), ha_money(best->usd_month).s,
+                 plan->gives_up != HA_SURVIVES_NONE
+                     ? cli_text(s->doc, "it does not survive %s",
+                                ha_survives_words(plan->gives_up))
+                     : "it saves little");
+    }
+    if (plan->design[plan->advised].is_commercial && plan->n_found > 0 &&
+        plan->open_source < plan->n) {
+        cli_sayf(s, CLI_SHOULD, "The cheapest without a licence: %s, %s a month.",
+                 change_of(&plan->design[plan->open_source]),
+                 ha_money(plan->design[plan->open_source].usd_month).s);
+    }
+}
+
+static void add_screen(struct cli_document *doc, const struct cli_plan_answer *a)
+{
+    const struct ha_plan *plan = a->plan;
+    struct cli_advice_screen s = {{.doc = doc}, &plan->advice, a->weakness,
+                                  a->effort,    a->is_stopped, false};
+
+    cli_say_choice(&s, plan->n_found > 0 ? HA_SLO_MET
+                       : plan->is_open   ? HA_SLO_OPEN
+                                         : HA_SLO_MISSED);
+    cli_add_designs(&s, false);
+    say_limit(&s.screen, a);
+    cli_advice_screen_end(&s);
+}
+
+/* The file of --patch needs the sentences on its design, which the screen lacks. */
 static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_plan_answer *a = answer;
     const struct ha_plan *plan = a->plan;
     const struct ha_advice *advice = &plan->advice;
-    const bool is_brief = cli_is_brief(doc);
-    const bool needs_no_file = a->overlay->yaml[0] == '\0';
 
     add_partial(doc, a);
     if (advice->n == 0) {
         return;
     }
-    cli_add_decision(doc, advice);
-    if (is_brief) {
-        cli_add_advice_table(doc, advice, BRIEF_ROWS);
-    } else {
-        add_designs(doc, plan);
+    if (a->weakness != NULL && cli_is_brief(doc)) {
+        add_screen(doc, a);
+        if (a->patch != NULL) {
+            add_change(doc, a);
+        }
+        return;
     }
+    cli_add_decision(doc, advice);
+    add_designs(doc, plan);
     cli_add_slo_rule(doc, advice, a->effort);
     if (plan->n_found == 0) {
         add_none(doc, plan);
-    } else if (!is_brief) {
+    } else {
         add_certainty(doc, plan);
     }
     cli_add_path(doc, advice);
     cli_add_changes(doc, advice);
-    if (!advice->keeps || plan->best != plan->advised || !is_brief ||
-        a->patch != NULL) {
-        add_change(doc, a);
-    }
-    /* The command needs the file, unless the reader sees its text. */
-    if (!doc->is_quiet && (a->patch != NULL || needs_no_file || !is_brief)) {
+    add_change(doc, a);
+    if (!doc->is_quiet) {
         propose_run(doc, a);
     }
     cli_add_outlook(doc, advice);
-    if (is_brief) {
-        cli_add_footnote(doc, advice, NULL);
-    } else {
-        cli_add_notes(doc, &plan->design[plan->best].variant.target->design);
-    }
+    cli_add_notes(doc, &plan->design[plan->best].variant.target->design);
 }
 
 const struct cli_view cli_plan_view = {

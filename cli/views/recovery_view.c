@@ -34,13 +34,12 @@ static const char *failovers_words(struct cli_document *doc, struct sim_estimate
                        : "none seen";
 }
 
-void cli_add_recovery_rows(struct cli_document *doc, const struct ha_finding *finding,
-                           bool is_brief)
+void cli_add_recovery_rows(struct cli_document *doc, const struct ha_finding *finding)
 {
     const struct ha_recovery *r = &finding->target->recovery;
     const struct sim_estimate n = ha_failovers_per_year(finding);
 
-    if (r->how == NULL || (is_brief && finding->target->regions == NULL)) {
+    if (r->how == NULL) {
         return;
     }
     if (has_regions(finding->target)) {

@@ -5,10 +5,8 @@
 
 #include "cli/views/view_parts.h"
 
-/* Adds rows to a block of values: RTO, RPO, and the failovers if there are regions. A
- * brief answer has them only with regions. */
-void cli_add_recovery_rows(struct cli_document *doc, const struct ha_finding *finding,
-                           bool is_brief);
+/* Adds rows to a block of values: RTO, RPO, and the failovers if there are regions. */
+void cli_add_recovery_rows(struct cli_document *doc, const struct ha_finding *finding);
 
 /* Adds a paragraph on the loss of a region, if the design has several. */
 void cli_add_region_loss(struct cli_document *doc, const struct ha_target *target);

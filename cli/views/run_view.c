@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The answer of `nines run`: the verdict and the advice, then result, causes and next
- * commands. In a terminal without -v, a design gets only what fits one screen.
+ * commands. In a terminal without -v, a design gets its first screen instead.
  * Nothing depends on how long the run took, so that equal seeds give equal text.
  */
 #include "cli/views/run_view.h"
@@ -9,6 +9,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "cli/views/advice_screen.h"
 #include "cli/views/changes_view.h"
 #include "cli/views/recovery_view.h"
 #include "cli/views/result_tree.h"
@@ -16,16 +17,10 @@
 #include "models/inputs/input_range.h"
 #include "models/advice/verdict.h"
 
-#define BRIEF_CAUSES 3
 #define MORE_CAUSES  8
 #define BAR_CELLS    12
 #define BAR          "████████████" /* BAR_CELLS of them */
 #define LEAST_CHANCE 0.001          /* smaller ones are shown as "one in N" */
-
-static bool is_brief(const struct cli_document *doc, const struct cli_run_answer *a)
-{
-    return cli_is_brief(doc) && a->finding.target->has_design;
-}
 
 static void begin_values(struct cli_document *doc)
 {
@@ -68,9 +63,7 @@ static void add_head(struct cli_document *doc, const struct cli_run_answer *a)
     const struct sim_result *r = a->finding.result;
 
     cli_add_target(doc, a->finding.target);
-    if (!is_brief(doc, a)) {
-        add_method(doc, a);
-    }
+    add_method(doc, a);
     if (r->is_partial) {
         cli_below(doc, "partial:")->role = CLI_BAD;
         cli_add(doc, " %s; the intervals are those reached so far",
@@ -110,8 +103,7 @@ static void add_failed(struct cli_document *doc, const struct cli_run_answer *a)
 
     if (s->failed_share.is_known &&
         (a->finding.target->design.counts_failed_requests ||
-         (!is_brief(doc, a) &&
-          s->failed_share.value > 1.02 * s->unavailability.value))) {
+         s->failed_share.value > 1.02 * s->unavailability.value)) {
         cli_row(
             doc, "Failed requests",
             cli_text(doc, "%s/yr",
@@ -199,13 +191,9 @@ static void add_downtime(struct cli_document *doc, const struct cli_run_answer *
     } else {
         add_duration(doc, r, "  design can change", part);
     }
-    if (!is_brief(doc, a)) {
-        add_periods(doc, a);
-    }
-    if (!is_brief(doc, a) && !by_requests) {
-        add_outages(doc, r, s);
-    }
+    add_periods(doc, a);
     if (!by_requests) {
+        add_outages(doc, r, s);
         add_failed(doc, a);
     }
     cli_add_change_rows(doc, &a->finding.target->design);
@@ -248,7 +236,7 @@ static void add_result(struct cli_document *doc, const struct cli_run_answer *a)
     } else {
         add_downtime(doc, a);
     }
-    cli_add_recovery_rows(doc, &a->finding, is_brief(doc, a));
+    cli_add_recovery_rows(doc, &a->finding);
     add_cost(doc, a->finding.target);
 }
 
@@ -351,8 +339,8 @@ static void add_causes(struct cli_document *doc, const struct cli_run_answer *a)
         ha_focus(&a->finding)->unavailability.value * a->finding.result->year_s;
     const struct ha_scale scale = ha_scale_column(total_s);
     struct ha_cause_rows rows;
-    const uint32_t usual = is_brief(doc, a) ? BRIEF_CAUSES : MORE_CAUSES;
-    const uint32_t n_causes = a->n_causes == CLI_USUAL_CAUSES ? usual : a->n_causes;
+    const uint32_t n_causes =
+        a->n_causes == CLI_USUAL_CAUSES ? MORE_CAUSES : a->n_causes;
     double rest_s = 0;
 
     ha_causes_rank(&a->finding, 1, &rows);
@@ -483,34 +471,21 @@ static void add_answer(struct cli_document *doc, const struct cli_run_answer *a)
     cli_add_changes(doc, advice);
 }
 
-static void add_brief_end(struct cli_document *doc, const struct cli_run_answer *a)
-{
-    const struct ha_advice *advice = a->advice;
-
-    if (advice->words.fix_first == NULL && advice->patch.settings.n == 0) {
-        cli_run_next(doc, a);
-    }
-    if (advice->gap.setting != NULL) {
-        cli_add_sentence(doc, advice->words.gap);
-    }
-    if (advice->words.range != NULL) {
-        cli_add_sentence(doc, cli_text(doc, "%s More: -v", advice->words.range));
-    }
-}
-
 static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_run_answer *a = answer;
 
+    if (a->weakness != NULL && cli_is_brief(doc)) {
+        cli_run_screen(&(struct cli_advice_screen){
+            {.doc = doc}, a->advice, a->weakness, a->effort, a->is_stopped, false});
+        return;
+    }
     add_answer(doc, a);
     add_head(doc, a);
     doc->indent = 2;
     add_result(doc, a);
-    doc->last->is_attached = is_brief(doc, a);
-    if (!is_brief(doc, a)) {
-        add_input_range(doc, &a->finding);
-        add_services(doc, a);
-    }
+    add_input_range(doc, &a->finding);
+    add_services(doc, a);
     add_causes(doc, a);
     if (a->effort->is_sensitivity) {
         cli_run_sensitivity(doc, &a->finding);
@@ -519,10 +494,7 @@ static void document(struct cli_document *doc, const void *answer)
         cli_run_details(doc, &a->finding);
     }
     add_health(doc, a);
-    if (is_brief(doc, a)) {
-        doc->indent = 0;
-        add_brief_end(doc, a);
-    } else if (a->finding.target->has_design) {
+    if (a->finding.target->has_design) {
         cli_add_sentence(doc,
                          a->advice->gap.setting != NULL ? a->advice->words.gap : NULL);
         cli_add_step_details(doc, a->advice);

@@ -11,7 +11,8 @@ struct cli_run_answer {
     const struct cli_effort *effort;
     uint32_t n_causes; /* rows shown, or CLI_USUAL_CAUSES; the rest is summed */
     bool is_stopped;   /* by Ctrl-C or a signal */
-    const struct cli_input *input; /* for the commands that are proposed */
+    const struct cli_input *input;      /* for the commands that are proposed */
+    const struct ha_weakness *weakness; /* for a first screen; NULL: it has none */
 };
 
 extern const struct cli_view cli_run_view;

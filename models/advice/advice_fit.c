@@ -112,7 +112,7 @@ void ha_advice_fit(struct ha_advice *a, struct ha_comparison *c)
     ha_totals_fit(total, a->n_designs, pair, n_pairs);
     for (uint32_t i = 0; i < a->n_designs; i++) {
         if (total[i].is_fitted) {
-            ha_service_move(service_of(&a->design[i]), total[i].total);
+            ha_service_move(service_of(&a->design[i]), total[i].total, HA_MOVE_BY_FIT);
             a->design[i].root->twin->fitted_s =
                 total[i].total.value * a->design[i].written.answer.result.year_s;
         }

@@ -181,7 +181,7 @@ static void set_downtime(struct ha_advice *a, struct ha_advice_row *row,
     struct sim_service_result *s = &copy->service[row->finding.focus];
 
     s->cause = copy_of(a, s->cause, s->n_causes * sizeof(*s->cause));
-    ha_service_move(s, ha_scaled(downtime_s, 1 / own->year_s));
+    ha_service_move(s, ha_scaled(downtime_s, 1 / own->year_s), HA_MOVE_BY_STEPS);
     row->finding.result = copy;
 }
 

@@ -125,7 +125,8 @@ void ha_totals_fit(struct ha_fit_total *total, uint32_t n,
 
 /* ---- moving a result ---- */
 
-void ha_service_move(struct sim_service_result *s, struct sim_estimate unavailability)
+void ha_service_move(struct sim_service_result *s, struct sim_estimate unavailability,
+                     enum ha_move why)
 {
     const double old = s->unavailability.value;
     const double shift = unavailability.value - old;
@@ -143,6 +144,8 @@ void ha_service_move(struct sim_service_result *s, struct sim_estimate unavailab
             reach += shift > 0 ? e.high - e.value : e.value - fmax(e.low, 0);
         }
     }
+    reach = why == HA_MOVE_BY_STEPS && shift < 0 ? own : reach;
+
     const double taken = copysign(fmin(fabs(shift), reach), shift);
     const double for_own = own > 0 ? 1 + taken / own : 1;
     const double for_all = unavailability.value / (old + taken);

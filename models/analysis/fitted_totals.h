@@ -30,11 +30,13 @@ void ha_totals_fit(struct ha_fit_total *total, uint32_t n,
 /* Returns an estimate with another value, and an interval of the same widths. */
 struct sim_estimate ha_estimate_moved(struct sim_estimate e, double value);
 
+enum ha_move { HA_MOVE_BY_FIT, HA_MOVE_BY_STEPS };
+
 /* Gives a service another unavailability, so that its causes still add up. The causes
- * that a design can change take the shift, in proportion, as far as their intervals
- * reach; all causes take the rest. The number of outages and the downtimes of SLO
- * periods stay: long outages that stop any design decide them. */
+ * that a design can change take the shift, in proportion: after a fit, as far as their
+ * intervals reach. All causes take the rest. The number of outages and the downtimes of
+ * SLO periods stay: long outages that stop any design decide them. */
 void ha_service_move(struct sim_service_result *service,
-                     struct sim_estimate unavailability);
+                     struct sim_estimate unavailability, enum ha_move why);
 
 #endif

@@ -66,7 +66,7 @@ static void move_to(double total, struct sim_cause_result cause[3])
                                          .unavailability = about(4, 1)};
     cause[2] = (struct sim_cause_result){.name = ha_fm_row[HA_FM_HOST_FAIL].title,
                                          .unavailability = about(2, 1)};
-    ha_service_move(&s, about(total, 1));
+    ha_service_move(&s, about(total, 1), HA_MOVE_BY_FIT);
     cr_expect_float_eq(cause[0].unavailability.value + cause[1].unavailability.value +
                            cause[2].unavailability.value,
                        total, 1e-9);

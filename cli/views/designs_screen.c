@@ -1,0 +1,359 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The first screen of `compare` and `plan`: the choice, and one row for each design. */
+#include <math.h>
+#include <string.h>
+
+#include "cli/views/advice_screen.h"
+#include "cli/views/advice_view.h"
+
+#define PLAN_ROWS 5
+
+#define TEXT(...) cli_text(s->screen.doc, __VA_ARGS__)
+
+/* A design has one row, or one as written and then one with its fixes. */
+static bool is_design(const struct ha_advice *a, const struct ha_advice_row *row)
+{
+    return row == &a->row[row->written];
+}
+
+static const struct ha_advice_row *fixed_of(const struct ha_advice *a,
+                                            const struct ha_advice_row *row)
+{
+    return row + 1 < a->row + a->n && !is_design(a, row + 1) ? row + 1 : row;
+}
+
+/* Do the fixes change a downtime enough to matter to the choice? */
+static bool do_fixes_matter(const struct ha_advice *a)
+{
+    bool does = false;
+
+    for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+        const struct ha_advice_row *written = &a->row[row->written];
+
+        does |=
+            row->downtime_s.value < (1 - HA_WORTH_FRAC) * written->downtime_s.value ||
+            (row->verdict == HA_SLO_MET && written->verdict != HA_SLO_MET);
+    }
+    return does;
+}
+
+/* ---- line 1 ---- */
+
+static const char *money_words(struct cli_advice_screen *s, double more_usd)
+{
+    return fabs(more_usd) < HA_LEAST_USD
+               ? ""
+               : TEXT(", for %s a month %s", ha_money(fabs(more_usd)).s,
+                      more_usd > 0 ? "more" : "less");
+}
+
+/* What the change to the chosen design gives; or else what the best other one would. */
+static const char *reason_words(struct cli_advice_screen *s)
+{
+    const struct ha_advice *a = s->advice;
+    const struct ha_advice_row *chosen = &a->row[a->chosen];
+    const struct ha_advice_row *start = &a->row[a->start];
+    const struct ha_step *change = a->path.first;
+    const bool is_after = do_fixes_matter(a);
+    const double level_s = (is_after ? chosen : &a->row[a->today])->downtime_s.value;
+    const struct ha_advice_row *best = NULL;
+
+    if (change != NULL && change->design != NULL) {
+        return change->saved_s.low > 0
+                   ? TEXT("That saves %s a year%s.",
+                          cli_gain_words(s->screen.doc, change),
+                          money_words(s, a->row[a->today].usd_month - start->usd_month))
+                   : TEXT(
+                         "It is down %s a year%s.",
+                         cli_row_time(s->screen.doc, &a->row[a->today]),
+                         money_words(s, a->row[a->today].usd_month - start->usd_month));
+    }
+    for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+        const struct ha_advice_row *own = is_after ? fixed_of(a, row) : row;
+
+        if (is_design(a, row) && row->written != a->today && !own->is_unreliable &&
+            own->downtime_s.value < (best != NULL ? best->downtime_s.value : level_s) -
+                                        HA_SMALL_FRAC * level_s) {
+            best = own;
+        }
+    }
+    if (best == NULL || !(is_after ? best->against.verdict == SIM_VERDICT_BETTER
+                                   : best->saved_s.low > 0)) {
+        return is_after ? "Others then save no more."
+                        : "No other design is shown to save downtime.";
+    }
+    return TEXT(
+        "%s would save %s%s a year%s.", best->title,
+        level_s - best->downtime_s.value < HA_WORTH_FRAC * level_s ? "only " : "",
+        cli_change_time(s->screen.doc, level_s - best->downtime_s.value, level_s),
+        money_words(s, best->usd_month - chosen->usd_month));
+}
+
+/* "99.99 % and --survive zone" */
+static const char *demand_words(struct cli_advice_screen *s)
+{
+    const struct ha_path_wishes *wishes = &s->advice->wishes.path;
+    const char *const part[] = {
+        s->advice->slo.is_asked ? TEXT("%s %%", s->advice->slo.text) : NULL,
+        wishes->survive > HA_SURVIVES_NONE
+            ? TEXT("--survive %s", ha_survives_key(wishes->survive))
+            : NULL,
+        wishes->objectives.has_rto ? "the RTO" : NULL,
+        wishes->objectives.has_rpo ? "the RPO" : NULL};
+    const char *text = NULL;
+
+    for (size_t i = 0; i < sizeof(part) / sizeof(*part); i++) {
+        if (part[i] != NULL) {
+            text = text != NULL ? TEXT("%s and %s", text, part[i]) : part[i];
+        }
+    }
+    return text;
+}
+
+void cli_say_choice(struct cli_advice_screen *s, enum ha_verdict verdict)
+{
+    const struct ha_advice *a = s->advice;
+    const struct ha_advice_row *chosen = &a->row[a->chosen];
+    const struct ha_requirements demand = ha_advice_demand(a);
+    const struct ha_step *first = ha_path_ranked(&a->path, 1);
+    const char *asked = demand_words(s);
+    const bool meets = asked != NULL && ha_judge_row(&demand, chosen).all == HA_SLO_MET;
+    const bool has_step = do_fixes_matter(a) && first != NULL &&
+                          first->design == NULL && first->state == HA_STEP_ADVISED;
+    const char *choice =
+        TEXT("%s %s%s%s", a->keeps ? "Keep" : "Take", chosen->title,
+             has_step ? TEXT(" and %s", first->name) : "",
+             a->doubt.changes && !a->keeps ? ", if a guess is right" : "");
+
+    cli_say(&s->screen, CLI_MUST,
+            a->row[a->start].is_unreachable ? a->words.unread : NULL);
+    if (asked != NULL && verdict != HA_SLO_MET) {
+        cli_lead(&s->screen, CLI_BAD,
+                 TEXT("No design %s %s%s.",
+                      verdict == HA_SLO_OPEN ? "is known to meet" : "meets", asked,
+                      meets ? " as written" : ""),
+                 TEXT(" %s%s.", choice, meets ? ": then it does" : ""));
+    } else {
+        const bool is_forced =
+            meets && ha_judge_row(&demand, &a->row[a->start]).all != HA_SLO_MET;
+
+        cli_lead(&s->screen, CLI_STRONG, choice,
+                 is_forced && a->reason == HA_ADVICE_MEETS && !a->keeps
+                     ? TEXT(": the cheapest way to meet %s.", asked)
+                 : is_forced ? TEXT(": then it meets %s.", asked)
+                 : meets     ? TEXT(": it meets %s.", asked)
+                             : ".");
+    }
+    if (!cli_say_more(&s->screen, reason_words(s))) {
+        cli_say(&s->screen, a->keeps ? CLI_MAY : CLI_SHOULD, reason_words(s));
+    }
+}
+
+/* ---- the table ---- */
+
+static bool is_shown(struct sim_estimate more_s)
+{
+    return more_s.low > 0 || more_s.high < 0;
+}
+
+static const char *against_words(struct cli_advice_screen *s,
+                                 struct sim_estimate more_s, double level_s)
+{
+    if (more_s.is_known && is_shown(more_s)) {
+        return TEXT("%s%s", more_s.value > 0 ? "+" : "-",
+                    cli_change_time(s->screen.doc, more_s.value, level_s));
+    }
+    return more_s.is_known && fmax(more_s.high, -more_s.low) < HA_WORTH_FRAC * level_s
+               ? "same"
+               : "unsure";
+}
+
+/* In whole minutes, a row is the start plus its difference: rounded each by itself, the
+ * three figures would not add up. */
+static const char *total_words(struct cli_advice_screen *s,
+                               const struct ha_advice_row *row,
+                               struct sim_estimate more_s)
+{
+    const double start_s = s->advice->row[s->advice->start].downtime_s.value;
+    struct ha_advice_row shown = *row;
+
+    if (more_s.is_known && fmin(start_s, row->downtime_s.value) >= 600 &&
+        fmax(start_s, row->downtime_s.value) < 5400) {
+        const double shift_s =
+            is_shown(more_s) || fabs(more_s.value) > 60 ? round(more_s.value / 60) : 0;
+
+        shown.downtime_s.value = 60 * (round(start_s / 60) + shift_s);
+    }
+    return cli_row_time(s->screen.doc, &shown);
+}
+
+static void add_verdict(struct cli_advice_screen *s, const char *figure,
+                        enum ha_verdict verdict)
+{
+    cli_screen_cell(
+        &s->screen,
+        TEXT("%s%s%s", figure, *figure != '\0' ? ", " : "", ha_verdict_word(verdict)),
+        verdict == HA_SLO_MET ? CLI_GOOD : CLI_BAD);
+}
+
+static void add_recovery(struct cli_advice_screen *s, const struct ha_recovery *r,
+                         double time_s, double limit_s)
+{
+    add_verdict(s,
+                r->how == NULL  ? ""
+                : isinf(time_s) ? "all"
+                                : cli_time(s->screen.doc, time_s),
+                r->how != NULL && time_s <= limit_s ? HA_SLO_MET : HA_SLO_MISSED);
+}
+
+static void add_head(struct cli_advice_screen *s, bool is_comparison, bool has_fixes)
+{
+    const struct ha_advice *a = s->advice;
+    const struct ha_objectives *limit = &a->wishes.path.objectives;
+    const struct ha_advice_row *start = &a->row[a->start];
+    const int n_digits = (int)strspn(start->design, "0123456789");
+    const char *const head[] = {
+        start->finding.target->design.measures_requests ? "failed a year"
+                                                        : "down a year",
+        !is_comparison ? NULL
+        : n_digits > 0 && start->design[n_digits] == ' '
+            ? TEXT("against %.*s", n_digits, start->design)
+            : "difference",
+        has_fixes ? "with fixes" : NULL,
+        a->slo.is_asked ? TEXT("%s %%", a->slo.text) : NULL,
+        limit->has_rto ? TEXT("RTO %s", s->effort->rto_text) : NULL,
+        limit->has_rpo ? TEXT("RPO %s", s->effort->rpo_text) : NULL,
+        "survives",
+        a->has_prices ? "a month" : NULL};
+
+    cli_screen_row(&s->screen, "", CLI_PLAIN);
+    for (size_t i = 0; i < sizeof(head) / sizeof(*head); i++) {
+        if (head[i] != NULL) {
+            cli_screen_cell(&s->screen, head[i], CLI_STRONG);
+        }
+    }
+}
+
+static void add_design(struct cli_advice_screen *s, bool is_comparison,
+                       const struct ha_advice_row *row, bool has_fixes)
+{
+    const struct ha_advice *a = s->advice;
+    const struct ha_objectives *limit = &a->wishes.path.objectives;
+    const struct ha_recovery *r = &row->finding.target->recovery;
+    const struct ha_advice_row *start = &a->row[a->start];
+    const struct sim_estimate more_s =
+        is_comparison && row != start && !row->is_unreliable && !start->is_unreliable
+            ? ha_estimate_less(sim_estimate_exact(0), row->saved_s)
+            : sim_estimate_unknown();
+    const bool is_chosen = row == &a->row[a->today] && !s->is_gate;
+
+    cli_screen_row(&s->screen,
+                   TEXT("%s %s%s", is_chosen ? ">" : " ", row->title,
+                        row->is_fixed && !has_fixes ? ", with fixes" : ""),
+                   is_chosen ? CLI_STRONG : CLI_PLAIN);
+    cli_screen_cell(&s->screen,
+                    row->is_fixed && has_fixes ? "" : total_words(s, row, more_s),
+                    CLI_PLAIN);
+    if (is_comparison) {
+        cli_screen_cell(&s->screen,
+                        row != start ? against_words(s, more_s, start->downtime_s.value)
+                                     : "",
+                        CLI_PLAIN);
+    }
+    if (has_fixes) {
+        cli_screen_cell(&s->screen, cli_row_time(s->screen.doc, fixed_of(a, row)),
+                        CLI_PLAIN);
+    }
+    if (a->slo.is_asked) {
+        add_verdict(s, "", row->verdict);
+    }
+    if (limit->has_rto) {
+        add_recovery(s, r, r->rto_p95_s, limit->rto_s);
+    }
+    if (limit->has_rpo) {
+        add_recovery(s, r, r->rpo_most_s, limit->rpo_s);
+    }
+    cli_screen_cell(&s->screen, cli_survived_words(s->weakness->survives[row - a->row]),
+                    CLI_PLAIN);
+    if (a->has_prices) {
+        cli_screen_cell(&s->screen, TEXT("%s", ha_money(row->usd_month).s), CLI_PLAIN);
+    }
+}
+
+/* ---- the steps ---- */
+
+static const char *step_words(struct cli_advice_screen *s, const struct ha_step *step)
+{
+    return TEXT(
+        "%s%s (saves %s a year; %s%s)", step->name, step->way != NULL ? " by hand" : "",
+        cli_gain_words(s->screen.doc, step), cli_price_of_step(s->screen.doc, step),
+        step->has_price && step->usd_month >= HA_LEAST_USD && step->needs == NULL &&
+                step->way == NULL
+            ? " a month"
+            : "");
+}
+
+/* A step that gains more than any of the designs leads; other steps follow the
+ * table. */
+static void say_steps(struct cli_advice_screen *s)
+{
+    const struct ha_path *path = &s->advice->path;
+    const struct ha_step *optional = cli_optional_step(s->advice);
+    const struct ha_step *first = NULL;
+    uint32_t n_more = 0;
+
+    if (optional != NULL && !ha_step_adds_region(optional) &&
+        ha_step_gains(optional, HA_WORTH_FRAC)) {
+        s->screen.is_below = optional->saved_s.value < ha_path_gain(path).value;
+        cli_sayf(&s->screen, CLI_MUST, "%s: %s.",
+                 s->screen.is_below ? "Optional" : "Better still",
+                 step_words(s, optional));
+    }
+    s->screen.is_below = true;
+    for (const struct ha_step *step = path->first; step != NULL; step = step->next) {
+        if (step->rank > 0 && step->design == NULL) {
+            n_more += first != NULL;
+            first = first == NULL || step->rank < first->rank ? step : first;
+        }
+    }
+    if (first != NULL) {
+        cli_sayf(&s->screen, CLI_MUST, "To do: %s%s.", step_words(s, first),
+                 n_more > 0
+                     ? TEXT(", and %u more fix%s", n_more, n_more == 1 ? "" : "es")
+                     : "");
+    }
+}
+
+void cli_add_designs(struct cli_advice_screen *s, bool is_comparison)
+{
+    const struct ha_advice *a = s->advice;
+    const struct ha_advice_row *start = &a->row[a->start];
+    const struct ha_advice_row *chosen = &a->row[a->chosen];
+    const bool has_fixes = do_fixes_matter(a) && !s->is_gate &&
+                           !a->wishes.path.objectives.has_rto &&
+                           !a->wishes.path.objectives.has_rpo;
+
+    if (s->weakness->survives[a->start] < HA_SURVIVES_ZONE && !s->is_gate) {
+        cli_say_weakness(s, "Today, losing", cli_subject(s));
+    }
+    cli_say(&s->screen, CLI_MUST, start->is_unreachable ? NULL : a->words.unread);
+    cli_say_doubts(s);
+    add_head(s, is_comparison, has_fixes);
+    for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+        if (is_design(a, row) && (is_comparison || s->screen.n_rows < PLAN_ROWS ||
+                                  row == &a->row[a->today])) {
+            add_design(s, is_comparison, row, has_fixes);
+        }
+    }
+    if (!s->is_gate) {
+        say_steps(s);
+    }
+    if (a->slo.is_asked && chosen->verdict == HA_SLO_OPEN &&
+        chosen->met_share.is_known && !chosen->is_decided_by_guess) {
+        cli_sayf(&s->screen, CLI_SHOULD, "To decide %s %%, simulate longer: %s",
+                 a->slo.text, cli_deciding_flag(s->screen.doc, chosen, s->effort));
+    } else if (a->slo.is_asked && chosen->verdict == HA_SLO_MISSED &&
+               a->gap.holds != NULL) {
+        cli_sayf(&s->screen, CLI_MAY, "The advised design meets %s %%.", a->gap.holds);
+    }
+}

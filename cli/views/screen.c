@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "cli/views/screen.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/text/estimate_text.h"
+#include "models/text/printable.h"
+#include "sim/check.h"
+
+#define MOST_LINES 16
+#define GAP        2 /* between columns */
+#define LEAST_NAME 24
+#define LOST       8 /* columns that folding at words loses in a line */
+
+void cli_say(struct cli_screen *s, enum cli_weight weight, const char *text)
+{
+    if (text != NULL && s->n < CLI_SCREEN_SENTENCES) {
+        s->sentence[s->n++] = (struct cli_sentence){
+            .text = text, .weight = weight, .is_below = s->is_below};
+    }
+}
+
+void cli_lead(struct cli_screen *s, enum cli_role role, const char *lead,
+              const char *text)
+{
+    cli_say(s, CLI_MUST, text);
+    s->sentence[s->n - 1].lead = lead;
+    s->sentence[s->n - 1].role = role;
+}
+
+static int width_of(const struct cli_sentence *sentence)
+{
+    return ha_text_width(sentence->text) +
+           (sentence->lead != NULL ? ha_text_width(sentence->lead) : 0);
+}
+
+bool cli_say_more(struct cli_screen *s, const char *text)
+{
+    SIM_CHECK(s->n > 0);
+
+    struct cli_sentence *last = &s->sentence[s->n - 1];
+
+    if (text == NULL || width_of(last) + 1 + ha_text_width(text) > CLI_SCREEN_WIDTH) {
+        return text == NULL;
+    }
+    last->text = cli_text(s->doc, "%s %s", last->text, text);
+    return true;
+}
+
+void cli_screen_row(struct cli_screen *s, const char *first, enum cli_role role)
+{
+    SIM_CHECK(s->n_rows < CLI_SCREEN_ROWS);
+    s->n_rows++;
+    s->n_columns = 0;
+    cli_screen_cell(s, first, role);
+}
+
+void cli_screen_cell(struct cli_screen *s, const char *text, enum cli_role role)
+{
+    SIM_CHECK(s->n_columns < CLI_SCREEN_COLUMNS);
+    s->role[s->n_rows - 1][s->n_columns] = role;
+    s->cell[s->n_rows - 1][s->n_columns++] = text;
+}
+
+/* ---- fitting ---- */
+
+static bool has_table(const struct cli_screen *s)
+{
+    return s->n_rows > 1;
+}
+
+/* Without the blank lines around the table. */
+static uint32_t count_lines(const struct cli_screen *s)
+{
+    uint32_t n = has_table(s) ? s->n_rows : 0;
+
+    for (const struct cli_sentence *t = s->sentence; t < s->sentence + s->n; t++) {
+        const int more = width_of(t) - CLI_SCREEN_WIDTH;
+
+        n += 1 + (more > 0 ? 1 + (uint32_t)more / (CLI_SCREEN_WIDTH - LOST) : 0);
+    }
+    return n;
+}
+
+/* Drops sentences of this weight, the last one first. */
+static void drop(struct cli_screen *s, enum cli_weight weight, uint32_t most_lines)
+{
+    for (uint32_t i = s->n; i-- > 0 && count_lines(s) > most_lines;) {
+        if (s->sentence[i].weight == weight) {
+            s->n--;
+            memmove(&s->sentence[i], &s->sentence[i + 1],
+                    (s->n - i) * sizeof(*s->sentence));
+        }
+    }
+}
+
+/* ---- writing ---- */
+
+static void put_sentences(struct cli_screen *s, bool is_below, bool has_blank)
+{
+    for (const struct cli_sentence *t = s->sentence; t < s->sentence + s->n; t++) {
+        if (t->is_below == is_below) {
+            cli_paragraph(s->doc, "%s", t->lead != NULL ? t->lead : "")->role = t->role;
+            cli_add(s->doc, "%s", t->text);
+            s->doc->last->is_folded = true;
+            s->doc->last->is_attached = !has_blank;
+            has_blank = false;
+        }
+    }
+}
+
+static void put_table(struct cli_screen *s, bool has_blank)
+{
+    int room = CLI_SCREEN_WIDTH;
+
+    for (uint32_t k = 1; k < s->n_columns; k++) {
+        int most = 0;
+
+        for (uint32_t i = 0; i < s->n_rows; i++) {
+            most = ha_text_width(s->cell[i][k]) > most ? ha_text_width(s->cell[i][k])
+                                                       : most;
+        }
+        room -= most + GAP;
+    }
+    struct cli_block *table = cli_block(s->doc, CLI_TABLE);
+
+    table->is_attached = !has_blank;
+    table->may_split = true;
+    for (uint32_t i = 0; i < s->n_rows; i++) {
+        cli_item(s->doc, "%s",
+                 ha_short(s->cell[i][0], room > LEAST_NAME ? room : LEAST_NAME).s)
+            ->role = s->role[i][0];
+        for (uint32_t k = 1; k < s->n_columns; k++) {
+            cli_cell(s->doc, "%s", s->cell[i][k])->role = s->role[i][k];
+        }
+    }
+}
+
+void cli_screen_end(struct cli_screen *s)
+{
+    const uint32_t n_blanks = has_table(s) ? 2 : 1;
+
+    drop(s, CLI_MAY, MOST_LINES - n_blanks);
+    drop(s, CLI_SHOULD, MOST_LINES);
+
+    const bool has_blanks = count_lines(s) + n_blanks <= MOST_LINES;
+
+    put_sentences(s, false, false);
+    if (has_table(s)) {
+        put_table(s, has_blanks);
+    }
+    put_sentences(s, true, has_blanks);
+}
+
+/* ---- times ---- */
+
+const char *cli_time(struct cli_document *doc, double time_s)
+{
+    return cli_text(doc, "%s", ha_about(time_s, 2).s);
+}
+
+const char *cli_change_time(struct cli_document *doc, double change_s, double level_s)
+{
+    const double size_s = fabs(change_s);
+
+    return cli_text(doc, "%s",
+                    ha_about(size_s, level_s >= 600 && size_s < 600 ? 1 : 2).s);
+}

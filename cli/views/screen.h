@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The first screen: what a terminal shows without -v. It has sentences above one table,
+ * and sentences below it. A view says all that it has, and how much each sentence
+ * matters. Those that matter least give way until 16 lines of 100 columns hold the
+ * rest.
+ */
+#ifndef CLI_SCREEN_H
+#define CLI_SCREEN_H
+
+#include "cli/formats/document.h"
+
+#define CLI_SCREEN_WIDTH     100
+#define CLI_SCREEN_SENTENCES 32
+#define CLI_SCREEN_ROWS      28 /* with the head */
+#define CLI_SCREEN_COLUMNS   8
+#define CLI_SCREEN_WARNINGS  2
+
+enum cli_weight { CLI_MAY, CLI_SHOULD, CLI_MUST };
+
+struct cli_sentence {
+    const char *lead; /* its first words, which have the role; or NULL */
+    enum cli_role role;
+    const char *text;
+    enum cli_weight weight;
+    bool is_below;
+};
+
+/* Begins as zeros, with its document. */
+struct cli_screen {
+    struct cli_document *doc;
+    bool is_below; /* set by the view; new sentences take it */
+    uint32_t n, n_rows, n_columns, n_warnings;
+    const char *warning[CLI_SCREEN_WARNINGS];
+    struct cli_sentence sentence[CLI_SCREEN_SENTENCES];
+    const char *cell[CLI_SCREEN_ROWS][CLI_SCREEN_COLUMNS];
+    enum cli_role role[CLI_SCREEN_ROWS][CLI_SCREEN_COLUMNS];
+};
+
+/* Adds a sentence on a line of its own. NULL adds nothing. */
+void cli_say(struct cli_screen *s, enum cli_weight weight, const char *text);
+#define cli_sayf(s, weight, ...) cli_say(s, weight, cli_text((s)->doc, __VA_ARGS__))
+
+/* Adds a sentence that always stays, and begins with words that stand out. */
+void cli_lead(struct cli_screen *s, enum cli_role role, const char *lead,
+              const char *text);
+
+/* Appends to the last sentence if its line has room. Returns false if not. */
+bool cli_say_more(struct cli_screen *s, const char *text);
+
+/* Begins a row of the table; the first is its head. Its first cell is shortened if the
+ * table would be too wide. */
+void cli_screen_row(struct cli_screen *s, const char *first, enum cli_role role);
+void cli_screen_cell(struct cli_screen *s, const char *text, enum cli_role role);
+
+/* Writes the screen into its document. */
+void cli_screen_end(struct cli_screen *s);
+
+/* A time with two significant digits. */
+const char *cli_time(struct cli_document *doc, double time_s);
+
+/* A change of a downtime of `level_s`, no finer than that downtime is printed. */
+const char *cli_change_time(struct cli_document *doc, double change_s, double level_s);
+
+#endif

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The worst loss that stops a service, and the line of the files that causes it. */
+#ifndef HA_WEAKNESS_H
+#define HA_WEAKNESS_H
+
+#include "models/advice/advice.h"
+
+struct ha_weakness {
+    /* By row of the advice, for the first row of each design: the largest loss that it
+     * survives with its pods where they are, and under the cautious reading. */
+    enum ha_survives *survives, *surely_survives;
+    /* Of the design that the user has: "redis has one pod", and its mistake; or
+     * NULL. */
+    const char *why;
+    const struct ha_lint_finding *finding;
+};
+
+/* Plays the losses. The result lies in the arena of the advice. */
+const struct ha_weakness *ha_advice_weakness(struct ha_advice *advice);
+
+/* A mistake in a few words: "redis has one pod". */
+const char *ha_weakness_words(struct sim_arena *arena, const struct ha_design *design,
+                              const struct ha_lint_finding *f);
+
+#endif
