@@ -19,7 +19,7 @@
 
 static const struct ha_advice_row *start_of(const struct cli_advice_screen *s)
 {
-    return &s->advice->row[s->advice->start];
+    return &s->advice->row[s->weakness->row];
 }
 
 /* ---- words ---- */
@@ -72,7 +72,7 @@ const char *cli_gain_words(struct cli_document *doc, const struct ha_step *step)
     const double most_s = fmax(e.high, HA_SMALL_FRAC * step->level_s);
 
     if (most_s > HA_WORTH_FRAC * step->level_s) {
-        return "none shown";
+        return "little";
     }
     return most_s <= 60 && step->level_s >= 600
                ? "under 1 min"
@@ -88,6 +88,12 @@ const char *cli_price_of_step(struct cli_document *doc, const struct ha_step *st
     return step->usd_month < HA_LEAST_USD
                ? "free"
                : cli_text(doc, "+%s", ha_money(step->usd_month).s);
+}
+
+bool cli_is_required(const struct ha_advice *a, const struct ha_step *step)
+{
+    return a->row[a->chosen].lacks_loss && step->survives >= a->wishes.path.survive &&
+           (!ha_step_adds_region(step) || a->wishes.path.survive == HA_SURVIVES_REGION);
 }
 
 /* A zone comes before a region. */
@@ -122,7 +128,7 @@ void cli_say_weakness(struct cli_advice_screen *s, const char *losing,
                       const char *subject)
 {
     const struct ha_weakness *weak = s->weakness;
-    const enum ha_survives survives = weak->survives[s->advice->start];
+    const enum ha_survives survives = weak->survives[weak->row];
     const char *why =
         weak->why == NULL
             ? ""
@@ -138,9 +144,8 @@ void cli_say_weakness(struct cli_advice_screen *s, const char *losing,
         cli_sayf(&s->screen, CLI_MUST, "%s a node%s does not stop %s%s.", losing,
                  survives == HA_SURVIVES_ZONE ? " or a zone" : ", a zone or a region",
                  survives == HA_SURVIVES_ZONE ? subject : TEXT("%s for good", subject),
-                 weak->surely_survives[s->advice->start] < survives
-                     ? ", if a guess is right"
-                     : "");
+                 weak->surely_survives[weak->row] < survives ? ", if a guess is right"
+                                                             : "");
     }
 }
 
@@ -179,6 +184,21 @@ void cli_say_doubts(struct cli_advice_screen *s)
 
 /* ---- below the table ---- */
 
+/* An error stays one, also if its fix adds downtime. */
+static void say_harm(struct cli_advice_screen *s, const struct ha_step *step)
+{
+    const struct ha_lint_finding *f =
+        step->finding != NULL ? ha_step_finding(step) : NULL;
+
+    if (f != NULL && f->rule->severity == HA_SEVERITY_ERROR) {
+        cli_sayf(
+            &s->screen, CLI_MUST, "Not in the patch%s: %s. The fix has a price: %s.",
+            cli_line_words(s->screen.doc, f->place), f->rule->title, step->why_not);
+    } else {
+        cli_sayf(&s->screen, CLI_MAY, "Do not %s: %s.", step->name, step->why_not);
+    }
+}
+
 /* Only the first step of several that need a migration has its sentence here. */
 static void say_steps(struct cli_advice_screen *s)
 {
@@ -205,7 +225,7 @@ static void say_steps(struct cli_advice_screen *s)
                      step->workload_title, step->way);
             has_way = true;
         } else if (step->state == HA_STEP_HARMFUL && !has_harm) {
-            cli_sayf(&s->screen, CLI_MAY, "Do not %s: %s.", step->name, step->why_not);
+            say_harm(s, step);
             has_harm = true;
         } else if (ha_step_is_error_by_hand(step) && step->rank == 0 && !has_error) {
             cli_sayf(&s->screen, CLI_SHOULD, "To correct by hand%s: %s.",

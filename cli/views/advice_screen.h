@@ -28,6 +28,9 @@ void cli_say_choice(struct cli_advice_screen *s, enum ha_verdict verdict);
 /* Adds the table, and the steps below it. A plan shows only its first designs. */
 void cli_add_designs(struct cli_advice_screen *s, bool is_comparison);
 
+/* The same without the sentences above the table. */
+void cli_add_design_table(struct cli_advice_screen *s, bool is_comparison);
+
 /* ---- parts of all (advice_screen.c) ---- */
 
 /* "the API", "web". */
@@ -46,6 +49,9 @@ const char *cli_price_of_step(struct cli_document *doc, const struct ha_step *st
 
 /* The step with the largest gain that is left to the user; or NULL. */
 const struct ha_step *cli_optional_step(const struct ha_advice *advice);
+
+/* Does --survive need this step, which the advice leaves to the user? */
+bool cli_is_required(const struct ha_advice *advice, const struct ha_step *step);
 
 /* " (shop.yaml:110)"; "" without a line. */
 const char *cli_line_words(struct cli_document *doc, struct ha_origin place);

@@ -79,7 +79,7 @@ static const char *reason_words(struct cli_advice_screen *s)
     }
     if (best == NULL || !(is_after ? best->against.verdict == SIM_VERDICT_BETTER
                                    : best->saved_s.low > 0)) {
-        return is_after ? "Others then save no more."
+        return is_after ? "After that, no other design saves more."
                         : "No other design is shown to save downtime.";
     }
     return TEXT(
@@ -123,7 +123,7 @@ void cli_say_choice(struct cli_advice_screen *s, enum ha_verdict verdict)
     const char *choice =
         TEXT("%s %s%s%s", a->keeps ? "Keep" : "Take", chosen->title,
              has_step ? TEXT(" and %s", first->name) : "",
-             a->doubt.changes && !a->keeps ? ", if a guess is right" : "");
+             a->doubt.changes && !a->keeps ? ", though a guess decides that" : "");
 
     cli_say(&s->screen, CLI_MUST,
             a->row[a->start].is_unreachable ? a->words.unread : NULL);
@@ -168,21 +168,23 @@ static const char *against_words(struct cli_advice_screen *s,
                : "unsure";
 }
 
-/* In whole minutes, a row is the start plus its difference: rounded each by itself, the
- * three figures would not add up. */
+/* A row is the start plus its difference, in the steps in which both are printed.
+ * Rounded each by itself, the three figures would not add up. */
 static const char *total_words(struct cli_advice_screen *s,
                                const struct ha_advice_row *row,
                                struct sim_estimate more_s)
 {
     const double start_s = s->advice->row[s->advice->start].downtime_s.value;
+    const double step_s = start_s >= 6000 ? 600 : 60;
     struct ha_advice_row shown = *row;
 
-    if (more_s.is_known && fmin(start_s, row->downtime_s.value) >= 600 &&
-        fmax(start_s, row->downtime_s.value) < 5400) {
-        const double shift_s =
-            is_shown(more_s) || fabs(more_s.value) > 60 ? round(more_s.value / 60) : 0;
+    if (more_s.is_known && fmin(start_s, row->downtime_s.value) >= 10 * step_s &&
+        fmax(start_s, row->downtime_s.value) < 100 * step_s) {
+        const bool differs = is_shown(more_s) || fabs(more_s.value) > step_s;
 
-        shown.downtime_s.value = 60 * (round(start_s / 60) + shift_s);
+        shown.downtime_s.value =
+            step_s *
+            (round(start_s / step_s) + (differs ? round(more_s.value / step_s) : 0));
     }
     return cli_row_time(s->screen.doc, &shown);
 }
@@ -240,6 +242,7 @@ static void add_design(struct cli_advice_screen *s, bool is_comparison,
     const struct ha_advice *a = s->advice;
     const struct ha_objectives *limit = &a->wishes.path.objectives;
     const struct ha_recovery *r = &row->finding.target->recovery;
+    const struct ha_design *design = &row->finding.target->design;
     const struct ha_advice_row *start = &a->row[a->start];
     const struct sim_estimate more_s =
         is_comparison && row != start && !row->is_unreliable && !start->is_unreliable
@@ -248,8 +251,11 @@ static void add_design(struct cli_advice_screen *s, bool is_comparison,
     const bool is_chosen = row == &a->row[a->today] && !s->is_gate;
 
     cli_screen_row(&s->screen,
-                   TEXT("%s %s%s", is_chosen ? ">" : " ", row->title,
-                        row->is_fixed && !has_fixes ? ", with fixes" : ""),
+                   TEXT("%s %s", is_chosen ? ">" : " ",
+                        row == a->row && s->weakness->row != a->start
+                            ? ha_replicas_name(&s->screen.doc->arena, design,
+                                               ha_design_varied(design)->replicas)
+                            : row->title),
                    is_chosen ? CLI_STRONG : CLI_PLAIN);
     cli_screen_cell(&s->screen,
                     row->is_fixed && has_fixes ? "" : total_words(s, row, more_s),
@@ -293,51 +299,55 @@ static const char *step_words(struct cli_advice_screen *s, const struct ha_step 
             : "");
 }
 
-/* A step that gains more than any of the designs leads; other steps follow the
- * table. */
-static void say_steps(struct cli_advice_screen *s)
+/* A step that is needed, or gains more than the advice, stands above the table. */
+static void say_optional(struct cli_advice_screen *s)
 {
-    const struct ha_path *path = &s->advice->path;
-    const struct ha_step *optional = cli_optional_step(s->advice);
-    const struct ha_step *first = NULL;
-    uint32_t n_more = 0;
+    const struct ha_advice *a = s->advice;
+    const struct ha_step *step = cli_optional_step(a);
 
-    if (optional != NULL && !ha_step_adds_region(optional) &&
-        ha_step_gains(optional, HA_WORTH_FRAC)) {
-        s->screen.is_below = optional->saved_s.value < ha_path_gain(path).value;
+    if (step != NULL && cli_is_required(a, step)) {
+        cli_sayf(&s->screen, CLI_MUST, "To survive %s: %s.",
+                 ha_survives_words(a->wishes.path.survive), step_words(s, step));
+    } else if (step != NULL && !ha_step_adds_region(step) &&
+               ha_step_gains(step, HA_WORTH_FRAC)) {
+        s->screen.is_below = step->saved_s.value < ha_path_gain(&a->path).value;
         cli_sayf(&s->screen, CLI_MUST, "%s: %s.",
-                 s->screen.is_below ? "Optional" : "Better still",
-                 step_words(s, optional));
-    }
-    s->screen.is_below = true;
-    for (const struct ha_step *step = path->first; step != NULL; step = step->next) {
-        if (step->rank > 0 && step->design == NULL) {
-            n_more += first != NULL;
-            first = first == NULL || step->rank < first->rank ? step : first;
-        }
-    }
-    if (first != NULL) {
-        cli_sayf(&s->screen, CLI_MUST, "To do: %s%s.", step_words(s, first),
-                 n_more > 0
-                     ? TEXT(", and %u more fix%s", n_more, n_more == 1 ? "" : "es")
-                     : "");
+                 s->screen.is_below ? "Optional" : "Better than any of these",
+                 step_words(s, step));
+        s->screen.is_below = false;
     }
 }
 
-void cli_add_designs(struct cli_advice_screen *s, bool is_comparison)
+/* The order of small fixes is chance, so none of them is named. */
+static void say_steps(struct cli_advice_screen *s)
+{
+    const struct ha_step *first = NULL;
+    uint32_t n = 0;
+
+    for (const struct ha_step *step = s->advice->path.first; step != NULL;
+         step = step->next) {
+        if (step->rank > 0 && step->design == NULL) {
+            n += step->state == HA_STEP_PRACTICE && step->n_parts > 0 ? step->n_parts
+                                                                      : 1;
+            first = first == NULL || step->rank < first->rank ? step : first;
+        }
+    }
+    if (first != NULL && n > 1 &&
+        first->saved_s.value < HA_WORTH_FRAC * first->level_s) {
+        cli_sayf(&s->screen, CLI_MUST, "To do: %u small fixes, which -v lists.", n);
+    } else if (first != NULL) {
+        cli_sayf(&s->screen, CLI_MUST, "To do: %s%s.", step_words(s, first),
+                 n > 1 ? TEXT(", and %u more fix%s", n - 1, n == 2 ? "" : "es") : "");
+    }
+}
+
+void cli_add_design_table(struct cli_advice_screen *s, bool is_comparison)
 {
     const struct ha_advice *a = s->advice;
-    const struct ha_advice_row *start = &a->row[a->start];
-    const struct ha_advice_row *chosen = &a->row[a->chosen];
     const bool has_fixes = do_fixes_matter(a) && !s->is_gate &&
                            !a->wishes.path.objectives.has_rto &&
                            !a->wishes.path.objectives.has_rpo;
 
-    if (s->weakness->survives[a->start] < HA_SURVIVES_ZONE && !s->is_gate) {
-        cli_say_weakness(s, "Today, losing", cli_subject(s));
-    }
-    cli_say(&s->screen, CLI_MUST, start->is_unreachable ? NULL : a->words.unread);
-    cli_say_doubts(s);
     add_head(s, is_comparison, has_fixes);
     for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
         if (is_design(a, row) && (is_comparison || s->screen.n_rows < PLAN_ROWS ||
@@ -345,9 +355,27 @@ void cli_add_designs(struct cli_advice_screen *s, bool is_comparison)
             add_design(s, is_comparison, row, has_fixes);
         }
     }
+    s->screen.is_below = true;
     if (!s->is_gate) {
         say_steps(s);
     }
+}
+
+void cli_add_designs(struct cli_advice_screen *s, bool is_comparison)
+{
+    const struct ha_advice *a = s->advice;
+    const struct ha_advice_row *chosen = &a->row[a->chosen];
+
+    if (!s->is_gate) {
+        say_optional(s);
+    }
+    if (s->weakness->survives[a->start] < HA_SURVIVES_ZONE && !s->is_gate) {
+        cli_say_weakness(s, "Today, losing", cli_subject(s));
+    }
+    cli_say(&s->screen, CLI_MUST,
+            a->row[a->start].is_unreachable ? NULL : a->words.unread);
+    cli_say_doubts(s);
+    cli_add_design_table(s, is_comparison);
     if (a->slo.is_asked && chosen->verdict == HA_SLO_OPEN &&
         chosen->met_share.is_known && !chosen->is_decided_by_guess) {
         cli_sayf(&s->screen, CLI_SHOULD, "To decide %s %%, simulate longer: %s",

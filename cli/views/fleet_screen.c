@@ -235,7 +235,8 @@ static void say_next(struct cli_screen *s, const struct ha_fleet_case *c)
         flags = TEXT("%s --set %s", flags, ha_shell_word(needed->settings.item[i]).s);
     }
     if (*flags != '\0' && needed->n > c->fleet.n_nodes) {
-        cli_sayf(s, CLI_SHOULD, "To try that host, add%s", flags);
+        cli_sayf(s, CLI_SHOULD, "For these %u nodes (count is per zone), add%s",
+                 needed->n, flags);
     }
     cli_say(s, CLI_MUST, "Downtime, each loss, all assumptions: -v");
 }

@@ -130,7 +130,8 @@ static void say_plainly(struct cli_advice_screen *s)
     const char *after = cli_row_time(s->screen.doc, &a->row[a->chosen]);
     const bool is_name =
         a->row->finding.target->design.reading != NULL || a->row->finding.focus > 0;
-    const bool gains = a->path.first != NULL && a->path.first->state == HA_STEP_ADVISED;
+    const bool gains = a->n_designs == 1 && a->path.first != NULL &&
+                       a->path.first->state == HA_STEP_ADVISED;
 
     cli_lead(&s->screen, CLI_STRONG,
              TEXT("%c%s %s", is_name ? *subject : toupper((unsigned char)*subject),
@@ -208,6 +209,7 @@ static uint32_t sum_steps(const struct ha_path *path, uint32_t from,
 {
     uint32_t n = 0;
 
+    sum->name = NULL;
     for (const struct ha_step *step = path->first; step != NULL; step = step->next) {
         if (step->rank < from || step->state != state) {
             continue;
@@ -215,7 +217,8 @@ static uint32_t sum_steps(const struct ha_path *path, uint32_t from,
         const struct ha_step before = *sum;
 
         *sum = *step;
-        if (n++ > 0) {
+        n += state == HA_STEP_PRACTICE && step->n_parts > 0 ? step->n_parts : 1;
+        if (before.name != NULL) {
             sum->saved_s = ha_estimate_plus(before.saved_s, step->saved_s);
             sum->usd_month += before.usd_month;
         }
@@ -269,11 +272,24 @@ static void add_steps(struct cli_advice_screen *s)
     }
     step = cli_optional_step(s->advice);
     if (step != NULL) {
-        add_row(s, "", TEXT("optional: %s", step->name), step, &best);
+        add_row(s, "",
+                TEXT("%s: %s", cli_is_required(s->advice, step) ? "needed" : "optional",
+                     step->name),
+                step, &best);
     }
     if (path->wishes.is_untried) {
         add_untried(s, &best);
     }
+}
+
+static bool has_remedy(const struct ha_advice *a)
+{
+    const struct ha_step *step = a->path.first;
+
+    while (step != NULL && !ha_step_is_remedy(step)) {
+        step = step->next;
+    }
+    return step != NULL;
 }
 
 /* What the steps do about a requirement that is not met. */
@@ -301,9 +317,11 @@ static void say_outcome(struct cli_advice_screen *s)
         const char *remedy = cli_remedy_words(s->screen.doc, a);
 
         cli_say(&s->screen, CLI_MUST,
-                remedy != NULL ? remedy
-                               : TEXT("The patch does not make it survive %s.",
-                                      ha_survives_words(a->wishes.path.survive)));
+                remedy != NULL
+                    ? remedy
+                    : TEXT("The patch alone does not make it survive %s%s.",
+                           ha_survives_words(a->wishes.path.survive),
+                           has_remedy(a) ? ": that takes the work by hand too" : ""));
     }
     if (s->screen.n_rows == 1 && !a->path.wishes.is_untried) {
         cli_say(&s->screen, CLI_SHOULD, "No change to the design is worth making.");
@@ -313,8 +331,12 @@ static void say_outcome(struct cli_advice_screen *s)
 void cli_run_screen(struct cli_advice_screen *s)
 {
     say_answer(s);
-    add_steps(s);
-    s->screen.is_below = true;
-    say_outcome(s);
+    if (s->advice->n_designs > 1) { /* --replicas differs from the files */
+        cli_add_design_table(s, true);
+    } else {
+        add_steps(s);
+        s->screen.is_below = true;
+        say_outcome(s);
+    }
     cli_advice_screen_end(s);
 }

@@ -165,5 +165,10 @@ const char *cli_change_time(struct cli_document *doc, double change_s, double le
     const double size_s = fabs(change_s);
 
     return cli_text(doc, "%s",
-                    ha_about(size_s, level_s >= 600 && size_s < 600 ? 1 : 2).s);
+                    ha_about(size_s, size_s < (level_s >= 6000  ? 6000
+                                               : level_s >= 600 ? 600
+                                                                : 0)
+                                         ? 1
+                                         : 2)
+                        .s);
 }

@@ -52,10 +52,10 @@ const char *ha_weakness_words(struct sim_arena *arena, const struct ha_design *d
     return f->rule->title;
 }
 
-static const struct ha_lint_finding *find_mistake(struct ha_advice *a,
-                                                  enum ha_survives loss)
+static const struct ha_lint_finding *
+find_mistake(struct ha_advice *a, const struct ha_weakness *w, enum ha_survives loss)
 {
-    const struct ha_lint *lint = &a->row[a->start].waypoint->lint;
+    const struct ha_lint *lint = &a->row[w->row].waypoint->lint;
     const struct ha_lint_finding *found = NULL;
     uint32_t least = UINT32_MAX;
 
@@ -91,23 +91,27 @@ static const char *play(struct ha_advice *a, struct ha_weakness *w, uint32_t i)
 
 const struct ha_weakness *ha_advice_weakness(struct ha_advice *a)
 {
-    const struct ha_design *design = &a->row[a->start].finding.target->design;
     struct ha_weakness *w = sim_arena_alloc(&a->arena, sizeof(*w));
     const char *today = NULL;
+
+    /* `run --replicas` asks about one design, although the files have another. */
+    w->row = a->n_designs == 2 && a->row[a->start].is_added ? 0 : a->start;
+
+    const struct ha_design *design = &a->row[w->row].finding.target->design;
 
     w->survives = sim_arena_calloc(&a->arena, a->n, sizeof(*w->survives));
     w->surely_survives = sim_arena_calloc(&a->arena, a->n, sizeof(*w->survives));
     for (uint32_t i = 0; i < a->n; i++) {
         const char *why = a->row[i].written == i ? play(a, w, i) : NULL;
 
-        today = i == a->start ? why : today;
+        today = i == w->row ? why : today;
     }
     if (today != NULL) {
         w->why = sim_arena_printf(&a->arena, "today, %s", today);
-    } else if (w->survives[a->start] == HA_SURVIVES_NODE && design->host.n_zones == 1) {
+    } else if (w->survives[w->row] == HA_SURVIVES_NODE && design->host.n_zones == 1) {
         w->why = "all nodes are in one zone";
-    } else if (w->survives[a->start] < HA_SURVIVES_ZONE) {
-        w->finding = find_mistake(a, w->survives[a->start] + 1);
+    } else if (w->survives[w->row] < HA_SURVIVES_ZONE) {
+        w->finding = find_mistake(a, w, w->survives[w->row] + 1);
         w->why = w->finding != NULL ? ha_weakness_words(&a->arena, design, w->finding)
                                     : NULL;
     }

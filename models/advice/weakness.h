@@ -9,7 +9,8 @@ struct ha_weakness {
     /* By row of the advice, for the first row of each design: the largest loss that it
      * survives with its pods where they are, and under the cautious reading. */
     enum ha_survives *survives, *surely_survives;
-    /* Of the design that the user has: "redis has one pod", and its mistake; or
+    uint32_t row; /* of the design that the user has, or asks about */
+    /* Of that design: "redis has one pod", and its mistake; or
      * NULL. */
     const char *why;
     const struct ha_lint_finding *finding;
