@@ -239,17 +239,18 @@ static void say_steps(struct cli_advice_screen *s)
 static void say_floor(struct cli_advice_screen *s)
 {
     const struct ha_advice_gap *gap = &s->advice->gap;
+    const struct ha_advice_row *chosen = &s->advice->row[s->advice->chosen];
     struct cli_document *doc = s->screen.doc;
 
-    if (gap->cause == NULL || s->advice->row[s->advice->chosen].is_unreliable) {
+    if (gap->cause == NULL || chosen->is_unreliable ||
+        !(sim_estimate_relative_half_width(chosen->downtime_s) <= WIDE)) {
         return;
     }
     const bool is_change = gap->cause == ha_fm_row[HA_FM_CHANGE_OUTAGE].title;
     const char *cause =
         is_change ? "bad changes" : TEXT("%s", ha_short(gap->cause, 40).s);
 
-    if (!(gap->shared_s > 0) ||
-        s->advice->row[s->advice->chosen].finding.target->regions != NULL) {
+    if (!(gap->shared_s > 0) || chosen->finding.target->regions != NULL) {
         cli_sayf(&s->screen, CLI_MAY, "The largest cause is %s: %s a year.", cause,
                  cli_time(doc, gap->cause_s));
     } else if (is_change) {

@@ -215,10 +215,7 @@ void cli_add_advice_table(struct cli_document *doc, const struct ha_advice *a,
             continue;
         }
         add_name_cell(doc, ha_advice_title(a, &doc->arena, row->name), is_chosen);
-        cli_cell(doc, "%s",
-                 ha_advice_is_same(a, row) && !doc->has_detail
-                     ? "same as advised"
-                     : downtime_cell(doc, row, is_tight));
+        cli_cell(doc, "%s", downtime_cell(doc, row, is_tight));
         if (a->words.guess != NULL) {
             add_other_cell(doc, row);
         }

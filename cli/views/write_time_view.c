@@ -71,35 +71,6 @@ void cli_add_write_rows(struct cli_document *doc, const struct ha_comparison *c)
     }
 }
 
-static const char *median_words(struct cli_document *doc, const struct ha_write_time *t)
-{
-    if (!t->is_known) {
-        return "-";
-    }
-    return leader_matters(t) ? by_leader(doc, t) : words(doc, t->typical_s);
-}
-
-const char *cli_write_sentence(struct cli_document *doc, const struct ha_comparison *c)
-{
-    struct ha_write_time time[HA_MOST_DESIGNS];
-    const char *first;
-    bool are_equal = true;
-
-    if (!times_of(c, time)) {
-        return NULL;
-    }
-    first = median_words(doc, &time[0]);
-    for (uint32_t i = 1; i < c->n; i++) {
-        const char *median = median_words(doc, &time[i]);
-
-        are_equal = are_equal && strcmp(median, first) == 0;
-    }
-    return are_equal
-               ? cli_text(doc, "A write takes %s in each; throughput is not simulated.",
-                          first)
-               : "The time of a write differs (-v); throughput is not simulated.";
-}
-
 static void add_throughput(struct cli_document *doc, uint32_t n,
                            const struct ha_write_time *time)
 {

@@ -15,10 +15,6 @@ void cli_add_write_rows(struct cli_document *doc, const struct ha_comparison *c)
 /* Adds the sentence on what the rows leave out. */
 void cli_add_write_note(struct cli_document *doc, const struct ha_comparison *c);
 
-/* The medians in one sentence, for an answer without the rows; NULL if none is
- * known. */
-const char *cli_write_sentence(struct cli_document *doc, const struct ha_comparison *c);
-
 /* Returns the times in seconds; JSON null if they are not known. */
 json_t *cli_write_time_json(const struct ha_target *target);
 

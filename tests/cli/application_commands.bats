@@ -92,7 +92,7 @@ quick=(--method crude --years 2 -j 1)
 }
 
 @test "the patch of a plan holds the changed objects" {
-    nines plan $web --slo 90 --method crude --years 300 -j 1 --patch "$BATS_TEST_TMPDIR/plan.yaml"
+    nines plan -v $web --slo 90 --method crude --years 300 -j 1 --patch "$BATS_TEST_TMPDIR/plan.yaml"
     expect_code 0
     out_has "1 pod is assumed to be enough"
     out_has "--vary replicas=2,3,5"
@@ -117,7 +117,7 @@ quick=(--method crude --years 2 -j 1)
 @test "answers about an application have both measures, and no words of a control plane" {
     for command in "run ${quick[*]}" "compare --replicas 2,3 ${quick[*]}" "trace --lose zone" "place --headroom"; do
         read -ra words <<<"$command"
-        nines "${words[@]}" -f $web --set catalog.node.notready.rate=100/y --set workloads.web.needs=2
+        nines "${words[@]}" -v -f $web --set catalog.node.notready.rate=100/y --set workloads.web.needs=2
         [ -n "$out" ]
         refute grep -E 'etcd|\bAPI\b|irtual cluster|down down' <<<"$out"
         [[ $command == [tp]* ]] || out_has "Failed requests"

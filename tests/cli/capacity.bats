@@ -49,14 +49,14 @@ host() {
 }
 
 @test "node sizes: a limit that is only a default is named, and so is a size that is too small" {
-    nines fleet $guide --tenants 30 --node-sizes 64x256Gi,1x1Gi "${quick[@]}"
+    nines fleet -v $guide --tenants 30 --node-sizes 64x256Gi,1x1Gi "${quick[@]}"
     grep -Eq '64 cpu, 256Gi .* ephemeral storage$' <<<"$out"
     out_has "it is a default unless the host file has capacity.ephemeral-storage"
     out_has "no number of such nodes gives every pod room"
 }
 
 @test "the verdict comes first, and names the mistake of the design" {
-    nines fleet configs/designs/guide.yaml --set 'host.nodePools[0].count=8' --tenants 20 "${quick[@]}"
+    nines fleet -v configs/designs/guide.yaml --set 'host.nodePools[0].count=8' --tenants 20 "${quick[@]}"
     expect_code 3
     [[ $(head -1 <<<"$out") == "The host has room to lose a zone, but that is not enough"* ]]
     head -4 <<<"$out" | grep -q 'guide.yaml:60:.*labelSelector'
@@ -66,7 +66,7 @@ host() {
 
 @test "a host with too few zones is told so, and fails only for room" {
     for zones in '{a}' '{a,b}'; do
-        nines fleet $guide --set "host.zones=$zones" --set 'host.nodePools[0].count=5' --tenants 2 "${quick[@]}"
+        nines fleet -v $guide --set "host.zones=$zones" --set 'host.nodePools[0].count=5' --tenants 2 "${quick[@]}"
         expect_code 0
         head -1 <<<"$out" | grep -Eq 'no room to lose a zone: (it has only one|of two zones)'
     done
@@ -235,7 +235,7 @@ nodePools: [{count: 1, capacity: {cpu: 8, memory: 32Gi}}]'
 @test "a mistake that one placement happens to survive is named" {
     local seed
     for seed in $(seq 20); do
-        nines fleet configs/designs/guide.yaml --tenants 1 --seed "$seed" "${quick[@]}"
+        nines fleet -v configs/designs/guide.yaml --tenants 1 --seed "$seed" "${quick[@]}"
         if [[ $out == "The host has room to lose any zone"* ]]; then break; fi
     done
     expect_code 0

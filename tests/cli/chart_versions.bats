@@ -36,7 +36,7 @@ EOF
 
 @test "a key that was once valid: run answers with a note, show asks the newest chart" {
     three_on_k3s
-    nines run "$values" "${quick[@]}"
+    nines run -v "$values" "${quick[@]}"
     expect_code 0
     out_has "chart 0.32 assumed"
     nines show "$values"

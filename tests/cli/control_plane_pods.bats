@@ -70,7 +70,7 @@ shows() {
     local m=$BATS_TEST_TMPDIR/m.yaml
     { deployment front kube-apiserver && autoscaler; } >"$m"
     shows '.control_plane.replicas == 1' "$m"
-    nines run "$m" --replicas 4 --years 1
+    nines run -v "$m" --replicas 4 --years 1
     out_has "4 control-plane replicas"
     nines lint "$m" --no-price -o json
     out_has 'HorizontalPodAutoscaler/front.spec.minReplicas=3'

@@ -100,11 +100,11 @@ EOF
 
 @test "settings without effect are named, with the reason" {
     volumes=controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim
-    nines run configs/designs/guide-corrected.yaml --years 1 --method crude \
+    nines run -v configs/designs/guide-corrected.yaml --years 1 --method crude \
         --set $volumes.retentionPolicy=Delete --set 'snapshots.auto.schedule=0 * * * *'
     out_has "retentionPolicy has no effect here: it is about the volumes of a deleted"
     out_has "snapshots has no effect here: vCluster makes none of this store"
-    nines run configs/designs/guide-corrected.yaml --years 1 --method crude
+    nines run -v configs/designs/guide-corrected.yaml --years 1 --method crude
     refute grep "no effect" <<<"$out"
 }
 
@@ -176,21 +176,23 @@ END
 }
 
 @test "a host without usage counts as empty, and the output says so once" {
-    nines run -f configs/designs/single-replica.yaml --years 1
+    nines run -v -f configs/designs/single-replica.yaml --years 1
     out_has "3 zones and 9 empty nodes"
-    nines run -f configs/designs/single-replica.yaml -f configs/hosts/three-zones.yaml --years 1
+    nines run -v -f configs/designs/single-replica.yaml -f configs/hosts/three-zones.yaml --years 1
     out_has "the host's nodes are taken as empty: add --set host.usage=60%"
     [ "$(grep -c empty <<<"$out")" = 1 ]
-    nines run -f configs/designs/single-replica.yaml -f configs/hosts/three-zones.yaml \
+    nines run -v -f configs/designs/single-replica.yaml -f configs/hosts/three-zones.yaml \
         --set host.usage=0% --years 1
     [[ $out != *empty* ]]
-    nines run -f configs/designs/single-replica.yaml --set host.usage=50% --years 1
+    nines run -v -f configs/designs/single-replica.yaml --set host.usage=50% --years 1
     out_has "3 zones and 9 nodes"
 }
 
 @test "a directory, an empty file, bytes that are no text" {
-    in_tmp run -f .
-    [ "$code" = 1 ]
+    mkdir "$BATS_TEST_TMPDIR/nothing"
+    in_tmp run -f nothing
+    expect_code 2
+    err_has "has no manifests"
     for text in '' '# only a comment' $'---\n---\n'; do
         echo "$text" | file empty.yaml
         for command in run show place; do
@@ -202,7 +204,7 @@ END
     echo '{}' | file defaults.yaml
     in_tmp run -f defaults.yaml --years 1
     expect_code 0
-    [[ $out == *"no vCluster values given: the chart's defaults are assumed"* ]]
+    out_has "the chart's default values"
     head -c 3000 "$NINES" | file binary.yaml
     in_tmp run -f binary.yaml
     expect_code 2

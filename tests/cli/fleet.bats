@@ -30,7 +30,7 @@ EOF
 }
 
 @test "growth: a row for each size, and the exit code says that not all fit" {
-    nines fleet $guide --tenants 2,20
+    nines fleet -v $guide --tenants 2,20
     expect_code 3
     grep -Eq "^ *2 +2 " "$BATS_TEST_TMPDIR/out"
     grep -Eq "^ *20 +15 " "$BATS_TEST_TMPDIR/out"
@@ -47,13 +47,13 @@ EOF
 
 @test "tenants in the host file: the others are a load for run and place, too" {
     printf 'apiVersion: nines/v1\nkind: Host\ntenants: 12\n' >"$BATS_TEST_TMPDIR/host.yaml"
-    nines fleet $guide -f "$BATS_TEST_TMPDIR/host.yaml"
+    nines fleet -v $guide -f "$BATS_TEST_TMPDIR/host.yaml"
     expect_code 3 # API pods must stay in their zone, and one zone has no room for them
     out_has "The host has room to lose a zone, but not every node."
     out_has "12 virtual clusters like guide-corrected: all fit. 3 more would, without any reserve"
     nines place $guide -f "$BATS_TEST_TMPDIR/host.yaml" --headroom
     out_has "3 more virtual clusters"
-    nines run $guide -f "$BATS_TEST_TMPDIR/host.yaml" --set host.tenants=40 --years 1
+    nines run -v $guide -f "$BATS_TEST_TMPDIR/host.yaml" --set host.tenants=40 --years 1
     out_has "the host has room for 15 of its 40 virtual clusters"
 }
 
@@ -83,7 +83,7 @@ EOF
 }
 
 @test "a design that fails on a host with room is not told to take fewer nodes" {
-    nines fleet configs/designs/guide.yaml --tenants 2 --years 1
+    nines fleet -v configs/designs/guide.yaml --tenants 2 --years 1
     expect_code 3
     out_has "[no-selector]"
     out_has "their number is not the cause"
@@ -97,7 +97,7 @@ EOF
     expect_code 0
     out_has "The host has room to lose any zone"
     out_has "stops until the pods run again"
-    nines fleet "$BATS_TEST_TMPDIR/one.yaml" --tenants 3 --years 1 --method crude -j 1
+    nines fleet -v "$BATS_TEST_TMPDIR/one.yaml" --tenants 3 --years 1 --method crude -j 1
     expect_code 0
     out_has "until the pods run again"
     refute grep -qi surviv <<<"$out"

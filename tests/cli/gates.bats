@@ -42,9 +42,9 @@ designs=configs/designs
 
 @test "rows that differ by noise read same, and a third room is not called free" {
     nines compare $designs/guide-corrected.yaml --replicas 3,5 -j 1
-    grep -E '^  5 replicas +same as advised' <<<"$out"
+    grep -E '^  5 replicas +[0-9]+ min +same' <<<"$out"
     printf 'kind: ControlPlane\ncatalog: on-prem\nnodes: 3\nzones: [a, b]\n' | file rooms.yaml
-    nines compare "$BATS_TEST_TMPDIR/rooms.yaml" --vary zones=2,3 -j 1 --precision 5%
+    nines compare -v "$BATS_TEST_TMPDIR/rooms.yaml" --vary zones=2,3 -j 1 --precision 5%
     out_has "The price of another site is not included"
     grep -E '^  zones: 2 +[0-9].* for 1 of 2 zones' <<<"$out"
 }
@@ -59,7 +59,7 @@ designs=configs/designs
 }
 
 @test "no printed command ends in a comment, which zsh would take as arguments" {
-    nines run $designs/kubeadm-3-nodes-3-zones.yaml "${quick[@]}"
+    nines run -v $designs/kubeadm-3-nodes-3-zones.yaml "${quick[@]}"
     out_has "# compare numbers of nodes"
     refute grep 'nines .* #' <<<"$out"
 }

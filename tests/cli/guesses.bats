@@ -24,7 +24,7 @@ begins_with() {
 }
 
 @test "run gives both answers, and meets an SLO only under both" {
-    nines run "$app" "${crashes[@]}" --slo 99.999
+    nines run -v "$app" "${crashes[@]}" --slo 99.999
     expect_code 4
     begins_with "SLO undecided"
     begins_with "If ledger needs a majority:"
@@ -36,7 +36,7 @@ begins_with() {
     other=$(jq .other_reading.downtime_min_per_year.estimate <<<"$out")
     nines run "$app" "${crashes[@]}" --set workloads.ledger.behaviour=quorum -o json
     is ".services[0].downtime_min_per_year.estimate == $other and .other_reading == null"
-    nines run "$app" "${crashes[@]}" --slo 99.999 --set workloads.ledger.behaviour=replicas
+    nines run -v "$app" "${crashes[@]}" --slo 99.999 --set workloads.ledger.behaviour=replicas
     expect_code 0
     refute out_has "a guess that"
 }
@@ -52,7 +52,7 @@ begins_with() {
     nines compare "$app" "${crashes[@]}" --replicas 2,3 --slo 99.99 -o json
     is '.advice.design == "3 replicas" and [.designs[].slo.verdict] == ["open", "met"]'
     valid "$schemas/nines-compare-v1.schema.json" "$BATS_TEST_TMPDIR/out"
-    nines compare "$app" "${crashes[@]}" --replicas 2,3
+    nines compare -v "$app" "${crashes[@]}" --replicas 2,3
     begins_with "Take 3 replicas"
     out_has "other reading"
     out_has "other columns hold only if the guess is right"
@@ -99,7 +99,7 @@ begins_with() {
         pods Deployment web 2 'containers: [{name: a, image: app, env: [{name: DB_HOST, value: store-rw}]}]'
         echo '--- {apiVersion: db.example.org/v1, kind: Store, metadata: {name: store}, spec: {instances: 3}}'
     } >"$app"
-    nines run "$app" "${crashes[@]}" --slo 99
+    nines run -v "$app" "${crashes[@]}" --slo 99
     [[ $out == "The downtime is too low: web seems to need the Store store"* ]]
 }
 
@@ -108,7 +108,7 @@ begins_with() {
         pods Deployment web 2 'containers: [{name: a, image: app, env: [{name: API_URL, value: "http://api"}]}]'
         pods Deployment api 1 'containers: [{name: a, image: app}]'
     } >"$app"
-    nines compare "$app" --replicas api=1,2 "${crashes[@]}" --years 20
+    nines compare -v "$app" --replicas api=1,2 "${crashes[@]}" --years 20
     begins_with "Take 2 replicas of api"
     begins_with " for web, "
     out_has "  1 replica of api "

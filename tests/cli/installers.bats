@@ -135,7 +135,7 @@ refused() {
 @test "real cluster: run and import see the same nodes, and call on-prem a guess" {
     imported '.catalog == "on-prem" and .zones == ["a", "b", "c"] and .kubernetes == "1.30"' $data/live-cluster.yaml
     file host.yaml <<<"$out"
-    nines run $small -f $data/live-cluster.yaml -j 1 --method crude --years 20
+    nines run -v $small -f $data/live-cluster.yaml -j 1 --method crude --years 20
     out_has 'on-prem are a guess'
     first=$(answer $small -f $data/live-cluster.yaml)
     [ "$first" = "$(answer $small -f "$BATS_TEST_TMPDIR/host.yaml")" ]

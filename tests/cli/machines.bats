@@ -86,8 +86,6 @@ answer() {
     far=(--set 'zones={a,b},nodes=5,roundTrips[0].zones={a,b},roundTrips[0].time=60ms')
     [ "$(answer '.design.write_time_s | .fastest_leader < 0.01 and
         .slowest_leader > 0.04 and .slowest_leader < 0.07' $three "${far[@]}")" = true ]
-    nines compare $three "${far[@]}" --replicas 3,5 -j 1 --years 1
-    grep -q "The time of a write differs (-v); throughput is not simulated" <<<"$(tr "\n" " " <"$BATS_TEST_TMPDIR/out")"
     nines compare $three "${far[@]}" --replicas 3,5 -j 1 --years 1 -v
     out_has "A write takes"
     grep -q "Throughput is not simulated.* 4 followers instead of 2" <<<"$(tr "\n" " " <"$BATS_TEST_TMPDIR/out")"

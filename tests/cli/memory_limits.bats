@@ -23,7 +23,7 @@ finds() {
 
 @test "run names the line and the assumed peak, and the fix of lint removes both" {
     limited 640Mi >tight.yaml
-    nines run tight.yaml --years 1 -j 1
+    nines run -v tight.yaml --years 1 -j 1
     tr -s '\n ' ' ' <out | grep 'assumed peak of 400 MiB.*limit of 640Mi (tight.yaml:5)'
     nines lint tight.yaml --no-price
     out_has "tight.yaml:5:17"
@@ -32,7 +32,7 @@ finds() {
     patch -s -p1 <out
     diff tight.yaml <(limited 2Gi)
     finds 0 tight.yaml
-    nines run tight.yaml --years 1 -j 1
+    nines run -v tight.yaml --years 1 -j 1
     refute out_has "assumed peak"
 }
 
@@ -40,7 +40,7 @@ finds() {
     echo 'policies: {limitRange: {enabled: true}}' >range.yaml
     limited null >>range.yaml
     finds 0 range.yaml
-    nines run range.yaml --years 1 -j 1
+    nines run -v range.yaml --years 1 -j 1
     tr -s '\n ' ' ' <out | grep 'assumed peak of 400 MiB.*limit of 512Mi'
 }
 

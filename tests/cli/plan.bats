@@ -64,7 +64,7 @@ quick=(--vary "replicas=1,3" --sure 50% --years 20 --method crude --progress non
 }
 
 @test "a budget below the cheapest design that meets the SLO is named as the limit" {
-    nines plan $design --slo 50 --budget 1/month "${quick[@]}"
+    nines plan -v $design --slo 50 --budget 1/month "${quick[@]}"
     expect_code 3
     out_has 'No design within $1.00 a month meets the SLO. The budget is the limit'
 }
@@ -80,7 +80,7 @@ quick=(--vary "replicas=1,3" --sure 50% --years 20 --method crude --progress non
 }
 
 @test "designs without room on the nodes are refused, with the reason" {
-    nines plan configs/designs/guide-corrected.yaml --slo 99.999 --vary replicas=3,5 \
+    nines plan -v configs/designs/guide-corrected.yaml --slo 99.999 --vary replicas=3,5 \
         --set host.nodePools[0].count=1 --years 20 --method crude --progress none
     expect_code 3
     out_has 'Cannot run (replicas: 5'
@@ -96,7 +96,7 @@ nodePools: [{count: 1, capacity: {cpu: 1, memory: 2Gi}}]
 EOF
     nines run $design -f "$BATS_TEST_TMPDIR/small.yaml" --set "$many"
     expect_code 2
-    nines plan $design -f "$BATS_TEST_TMPDIR/small.yaml" --set "$many" --slo 50 "${quick[@]}"
+    nines plan -v $design -f "$BATS_TEST_TMPDIR/small.yaml" --set "$many" --slo 50 "${quick[@]}"
     expect_code 0
     out_has 'replicas: 1'
 }

@@ -298,7 +298,7 @@ quorum_is() {
 
 @test "the answer says that it has no range by failure rates" {
     regions "$pair"
-    nines run "$web" -f "$dr" --years 5 -j 1 \
+    nines run -v "$web" -f "$dr" --years 5 -j 1 \
         --export "json=$BATS_TEST_TMPDIR/run.json"
     out_has "their range is left out"
     jq -e '.services[0].inputs_note | contains("left out")' "$BATS_TEST_TMPDIR/run.json"
@@ -355,7 +355,7 @@ kind: Service
 metadata: {name: shop}
 spec: {selector: {app: shop}, ports: [{port: 80}]}
 YAML
-    nines compare "$BATS_TEST_TMPDIR/shop.yaml" --regions one,cold,standby --years 3 -j 1 \
+    nines compare -v "$BATS_TEST_TMPDIR/shop.yaml" --regions one,cold,standby --years 3 -j 1 \
         --survive region --export "json=$BATS_TEST_TMPDIR/all.json"
     out_has "region met: with standby"
     jq -e '[.break_even[].pays_below] | length == 2 and all(. > 0.5 and . < 0.951)' \

@@ -21,7 +21,7 @@ downtime() {
 }
 
 @test "the selectors name the release, and the answer says so" {
-    nines run "$spread" --precision 20% -j 1
+    nines run -v "$spread" --precision 20% -j 1
     out_has '"prod", as in the selectors'
     nines lint "$spread" --no-price
     refute out_has wrong-selector

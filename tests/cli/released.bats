@@ -82,7 +82,7 @@ exports() {
 }
 
 @test "catalogue entries that no longer act" {
-    nines run "${design[@]}" -f "$data/racks.yaml" "${quick[@]}" \
+    nines run -v "${design[@]}" -f "$data/racks.yaml" "${quick[@]}" \
         --set catalog.rack.fail.rate=0.1/y
     expect_code 0
     cat "$BATS_TEST_TMPDIR"/{out,err} | grep "net.loss.inter_zone no longer acts"

@@ -30,7 +30,7 @@ nines() { "${NINES:-build/nines}" "$@"; }
                  {\"cpu\": \"8\", \"memory\": \"32Gi\", \"pods\": \"110\",
                  \"ephemeral-storage\": \"100Gi\"}}}]}" |
                  "${NINES:-build/nines}" run -f configs/designs/single-replica.yaml -f - \
-                 --years 2 --progress none --fail-on never 2>&1'
+                 -v --years 2 --progress none --fail-on never 2>&1'
     [ "$status" -eq 0 ]
     [[ "$output" == *"1 zone, 1 node"* ]]
 }

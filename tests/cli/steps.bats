@@ -27,7 +27,7 @@ adds_up() {
 
 @test "a fix that does harm is in no patch, and has its reason" {
     mark_statistics
-    ask run tenant.yaml -f two-halls.yaml
+    ask run -v tenant.yaml -f two-halls.yaml
     adds_up
     valid "$schemas/nines-result-v1.schema.json" json
     out_has "Not advised: spread etcd over the zones, because it adds "
@@ -62,14 +62,14 @@ adds_up() {
 }
 
 @test "with an SLO only what meets it is bought, and a larger gain is still shown" {
-    ask run tickets.yaml --slo 99.9
+    ask run -v tickets.yaml --slo 99.9
     expect_code 0
     out_has "Optional: run 2 replicas of seats."
     is '.advice.steps[] | select(.rule == "single-replica") | .state == "not-needed"'
-    ask run tickets.yaml --slo 99.9 --survive zone
+    ask run -v tickets.yaml --slo 99.9 --survive zone
     expect_code 3
     out_has "--survive zone missed"
-    is '.advice.survive == {loss: "zone", met: false, met_after_steps: true}'
+    is '.advice.survive == {loss: "zone", met: false, met_after_steps: true, verdict: "missed"}'
     is '[.advice.steps[] | select(.state == "advised") | .rule] == ["single-replica"]'
 }
 
@@ -88,12 +88,12 @@ adds_up() {
 
 @test "compare and plan agree on 3 or 5 nodes, and name the third room" {
     mark_statistics
-    ask compare servers.yaml --replicas 3,5 --slo 99.9 --precision 5%
+    ask compare -v servers.yaml --replicas 3,5 --slo 99.9 --precision 5%
     adds_up
     out_has "Optional: run etcd in three zones."
     is '.advice.steps[] | select(.rule == "quorum-zone") | .state == "price-unknown" and .saved_min_per_year.low > 10'
     design=$(jq .advice.design json)
-    ask plan servers.yaml --vary replicas=3,5 --slo 99.9 --precision 5%
+    ask plan -v servers.yaml --vary replicas=3,5 --slo 99.9 --precision 5%
     out_has "Optional: run etcd in three zones."
     is ".advice.design == $design"
 }
@@ -120,7 +120,7 @@ adds_up() {
  nodePools: [{count: 2, capacity: {cpu: 4, memory: 16Gi}, price: 100/month}]}
 END
     echo 'lint: {ignore: [{rule: no-priority, reason: no classes}, {rule: no-room, reason: rare}]}' >.nines.yaml
-    ask run "$OLDPWD/configs/designs/embedded-etcd.yaml" -f full.yaml --survive zone --precision 20%
+    ask run -v "$OLDPWD/configs/designs/embedded-etcd.yaml" -f full.yaml --survive zone --precision 20%
     expect_code 3
     is '.advice.steps[] | select(.rule == "nodes") | .advised and .cost_usd_per_month > 290 and .survives == "zone"'
     out_has "Set by hand:  host.nodePools[0].count=3"
@@ -150,11 +150,11 @@ END
 }
 
 @test "a run of given years lists the free fixes untried, and names the largest cause first" {
-    ask run tight.yaml --years 2
+    ask run -v tight.yaml --years 2
     is '.advice | .fixes == ["low-memory-limit"] and (.set | length == 1 and (.[0] | test("limits.memory=")))'
     is '[.advice.steps[] | [.state, .advised]] | unique == [["not-tried", false]]'
     [[ $out == *"Fix first: "*"(low-memory-limit)"* ]]
-    ask run tight.yaml --years 20 --set controlPlane.statefulSet.resources.limits.memory=4Gi
+    ask run -v tight.yaml --years 20 --set controlPlane.statefulSet.resources.limits.memory=4Gi
     [[ $out == *"Fix first: "*"(single-replica)"* ]]
 }
 
@@ -197,7 +197,7 @@ chain() {
     chain 2 2
     store=(--set Deployment/s2.spec.replicas=1 --set 'Deployment/s2.spec.template.spec.containers[0].image=redis:7.4'
         -f "$OLDPWD/configs/hosts/only-node-crashes.yaml")
-    ask run chain.yaml "${store[@]}"
+    ask run -v chain.yaml "${store[@]}"
     valid "$schemas/nines-result-v1.schema.json" json
     [[ $out == "Give s2 a failover, by hand: that saves up to "* ]]
     adds_up

@@ -91,7 +91,7 @@ TABLE
 @test "under --measure requests, the headings say so" {
     { three; service; ingress alb; } >app.yaml
     flags=(--measure requests --method crude --years 5 -j 1)
-    nines run app.yaml "${flags[@]}"
+    nines run -v app.yaml "${flags[@]}"
     out_has "Failed requests by cause"
     nines compare app.yaml --replicas 3,4 "${flags[@]}" -v
     out_has "Failed requests per year"

@@ -46,7 +46,7 @@ YAML
 
 @test "in a rendered chart, only a limit that differs from the default is the user's" {
     rendered 20 | file default.yaml
-    nines run "$BATS_TEST_TMPDIR/default.yaml" --replicas 7 "${short[@]}"
+    nines run -v "$BATS_TEST_TMPDIR/default.yaml" --replicas 7 "${short[@]}"
     expect_code 0
     out_has "$raised"
     rendered 21 | file written.yaml
@@ -63,7 +63,7 @@ metadata: {name: vc-config-guide}
 data:
   config.yaml: $("$NINES" show $guide --defaults --reveal | base64 -w0)
 YAML
-    nines run "$BATS_TEST_TMPDIR/complete.yaml" --replicas 7 "${short[@]}"
+    nines run -v "$BATS_TEST_TMPDIR/complete.yaml" --replicas 7 "${short[@]}"
     expect_code 0
     out_has "$raised"
 }

@@ -7,9 +7,9 @@ wrappers=tests/data/readers/wrappers
 manifests=tests/data/readers/manifests
 tmp=$BATS_TEST_TMPDIR
 
-# is_read_as TEXT ARG...: the first line of a short run describes the design so.
+# is_read_as TEXT ARG...: a short run describes the design so.
 is_read_as() {
-    nines run "${@:2}" --years 1 --method crude -j 1
+    nines run -v "${@:2}" --years 1 --method crude -j 1
     expect_code 0
     out_has "$1"
 }
@@ -124,7 +124,7 @@ YAML
     file budget.yaml <<'YAML'
 {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web}, spec: {minAvailable: 1}}
 YAML
-    is_read_as "not read: PodDisruptionBudget" configs/designs/embedded-etcd.yaml -f "$tmp/budget.yaml"
+    is_read_as "the budget web selects no pod" configs/designs/embedded-etcd.yaml -f "$tmp/budget.yaml"
 }
 
 @test "the store of k3s is read from its endpoint, or is called a guess" {
