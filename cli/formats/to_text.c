@@ -168,10 +168,10 @@ static void put_columns(struct pen *p, const struct cli_block *b, const int *wid
                 const bool is_right = cli_column_of(b, i).is_right;
 
                 move_to(p, is_right ? at + width[i] - cell_width(cell) : at);
-                const bool is_folded = b->has_long_texts && cell->next == NULL &&
-                                       at + LEAST_FOLDED <= p->width;
+                const bool is_long = b->has_long_texts && cell->next == NULL;
 
-                put_cell(p, cell, CLI_PLAIN, is_folded ? at : -1, is_folded);
+                put_cell(p, cell, CLI_PLAIN, is_long ? at : -1,
+                         is_long && at + LEAST_FOLDED <= p->width);
                 at += width[i] + GAP;
             }
         }

@@ -49,7 +49,7 @@ static void add_change(struct cli_document *doc, const struct ha_audit_change *c
              is->state == HA_STEP_BY_HAND && c->today == NULL ? ", by hand" : "");
     cli_cell(doc, "%u", c->n_services);
     cli_cell(doc, "%s%s", c->saved_s > 0 && c->n_tried < c->n_services ? "up to " : "",
-             c->saved_s > 0 ? ha_step_time(c->saved_s).s : "-");
+             c->saved_s > 0 ? ha_about(c->saved_s, 2).s : "-");
     cli_cell(doc, "%s",
              !is->has_price                       ? "-"
              : fabs(is->usd_month) < HA_LEAST_USD ? "free"

@@ -69,7 +69,7 @@ static const char *downtime_words(struct cli_document *doc,
     if (row == NULL || !ha_row_has_figures(row)) {
         return row == NULL ? "-" : "not judged";
     }
-    return cli_text(doc, "%s", ha_duration(ha_row_downtime_s(row)).s);
+    return cli_text(doc, "%s", cli_audit_time(ha_row_downtime_s(row)).s);
 }
 
 static const char *why_words(struct sim_arena *arena, const struct ha_revised_row *c)
@@ -97,7 +97,10 @@ static void add_row(struct cli_document *doc, const struct cli_audit_answer *v,
             c->change.kind == HA_CHANGE_LACKS ? "unknown"
                                               : downtime_words(doc, c->after));
     cli_cell(doc, "%s%s",
-             has_figures ? cli_audit_stop_words(&doc->arena, c->after) : "-",
+             !has_figures ? "-"
+             : c->kind == HA_REVISION_WEAKER
+                 ? cli_audit_stop_words(&doc->arena, c->after)
+                 : cli_audit_stop_today_words(&doc->arena, c->after),
              c->kind == HA_REVISION_WEAKER ? " (new)" : "")
         ->role = c->kind == HA_REVISION_WEAKER ? CLI_BAD : CLI_PLAIN;
     if (c->change.kind == HA_CHANGE_LACKS || c->kind == HA_REVISION_UNDECIDED) {

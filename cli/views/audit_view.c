@@ -62,6 +62,36 @@ const char *cli_audit_stop_words(struct sim_arena *arena,
                 need != NULL ? ", via " : "", need != NULL ? need->name : "");
 }
 
+const char *cli_audit_stop_today_words(struct sim_arena *arena,
+                                       const struct ha_audit_row *row)
+{
+    const struct ha_today *t = &row->today;
+    const uint32_t w = t->workload;
+    const char *loss = t->is_down                                          ? "down"
+                       : t->nodes.n > 0 && row->shape->node_frac.value < 1 ? "a node"
+                       : t->zones.n > 0 && ha_row_survives(row) == HA_SURVIVES_ZONE
+                           ? "a zone"
+                           : NULL;
+
+    if (loss == NULL) {
+        return cli_audit_stop_words(arena, row);
+    }
+    if (w >= row->n_workloads || (row->own >> w & 1) != 0) {
+        return TEXT("%s today", loss);
+    }
+    const char *slash = strrchr(row->workload[w].name, '/');
+
+    return TEXT("%s today, via %s", loss,
+                slash != NULL ? slash + 1 : row->workload[w].name);
+}
+
+/* A wide interval leaves no more digits anyway, or none. */
+struct ha_text cli_audit_time(struct sim_estimate down_s)
+{
+    return down_s.high < 2 * down_s.value ? ha_about(down_s.value, 2)
+                                          : ha_duration(down_s);
+}
+
 static const char *fault_words(const struct ha_audit_row *row)
 {
     if (row->is_unplaced) {
@@ -216,6 +246,13 @@ static const char *step_words(struct cli_document *doc, const struct ha_audit_ro
 {
     const struct ha_audit_step *best = ha_row_best_step(row);
 
+    if (row->today_step != NULL) {
+        return row->today_step;
+    }
+    if (best != NULL && best->is.state == HA_STEP_BY_HAND) {
+        return cli_text(doc, "%s, by hand: up to %s", best->near_name,
+                        ha_about(best->is.saved_s.value, 2).s);
+    }
     for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
         if (s->way != NULL && best != NULL &&
             best->is.saved_s.value < HA_WORTH_FRAC * ha_row_downtime_s(row).value) {
@@ -225,7 +262,7 @@ static const char *step_words(struct cli_document *doc, const struct ha_audit_ro
     if (best != NULL) {
         return cli_text(doc, "%s: %s %s", best->near_name,
                         best->is_borrowed ? "up to" : "saves",
-                        ha_step_time(best->is.saved_s.value).s);
+                        ha_about(best->is.saved_s.value, 2).s);
     }
     for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
         if (s->is.state == HA_STEP_BY_HAND || s->is.state == HA_STEP_UNTRIED) {
@@ -250,8 +287,9 @@ static void add_service(struct cli_document *doc, const struct ha_audit *a,
 
     cli_item(doc, "%s%s", row->title, row->is_guest ? " (vCluster)" : "");
     cli_cell(doc, "%s",
-             doc->has_detail ? cli_duration_words(doc, down_s) : ha_duration(down_s).s);
-    cli_cell(doc, "%s", cli_audit_stop_words(&doc->arena, row));
+             doc->has_detail ? cli_duration_words(doc, down_s)
+                             : cli_audit_time(down_s).s);
+    cli_cell(doc, "%s", cli_audit_stop_today_words(&doc->arena, row));
     cli_cell(doc, "%s", step_words(doc, row));
     if (row->today.why != NULL &&
         (doc->has_detail || ha_row_is_skewed(row, a->cluster.design.host.n_zones))) {
@@ -264,7 +302,7 @@ static void add_service(struct cli_document *doc, const struct ha_audit *a,
         const struct ha_cell *cell = &row->other->cell;
 
         cli_add(doc, "; if it %s: %s", row->other_words,
-                ha_duration(ha_scaled(cell->unavailability, cell->year_s)).s)
+                cli_audit_time(ha_scaled(cell->unavailability, cell->year_s)).s)
             ->role = CLI_QUIET;
     }
     if (row->unread != NULL) {

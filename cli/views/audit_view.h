@@ -35,6 +35,13 @@ static inline bool cli_audit_is_incomplete(const struct cli_audit_answer *v)
 const char *cli_audit_stop_words(struct sim_arena *arena,
                                  const struct ha_audit_row *row);
 
+/* The same; or "a node today, via dns", if today's placement is weaker. */
+const char *cli_audit_stop_today_words(struct sim_arena *arena,
+                                       const struct ha_audit_row *row);
+
+/* A downtime with two digits at most. */
+struct ha_text cli_audit_time(struct sim_estimate down_s);
+
 /* Returns why a row has no figures, with the place. */
 const char *cli_audit_refusal_words(struct sim_arena *arena,
                                     const struct ha_audit_row *row);

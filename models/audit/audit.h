@@ -109,6 +109,7 @@ struct ha_audit_row {
     struct ha_audit_row **need;
     struct ha_audit_step *step; /* in the order of the advice */
     uint32_t n_workloads, n_needs, n_steps;
+    const char *today_step;  /* the name of the step that spreads its pods; or NULL */
     struct ha_words aliases; /* the names of its Services */
     uint32_t own;            /* bits: the workloads that serve it */
     enum ha_reach reach;
@@ -246,7 +247,7 @@ struct ha_evidence ha_row_evidence(const struct ha_audit_row *row);
 /* The verdict on its SLO and its loss together. It is open without figures. */
 enum ha_verdict ha_row_judge(const struct ha_audit_row *row);
 
-/* The first step that gains much; NULL if none was found. */
+/* The step or the remedy by hand that gains most; NULL if none was found. */
 const struct ha_audit_step *ha_row_best_step(const struct ha_audit_row *row);
 
 /* Do its pods give it a weakness today that most placements do not have? */

@@ -167,12 +167,24 @@ static bool gains(const struct ha_audit_step *step)
            is->saved_s.is_known && (is->saved_s.low > 0 || step->is_borrowed);
 }
 
+/* A step by hand whose upper limit was measured. It is ranked with those that gain. */
+static bool is_remedy(const struct ha_audit_row *row, const struct ha_audit_step *step)
+{
+    const struct ha_step own = {.state = step->is.state,
+                                .way = step->way,
+                                .saved_s = step->is.saved_s,
+                                .level_s = ha_row_downtime_s(row).value};
+
+    return ha_step_is_remedy(&own) ||
+           (step->is_borrowed && own.state == HA_STEP_BY_HAND);
+}
+
 const struct ha_audit_step *ha_row_best_step(const struct ha_audit_row *row)
 {
     const struct ha_audit_step *best = NULL;
 
     for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
-        if (gains(s) &&
+        if ((gains(s) || is_remedy(row, s)) &&
             (best == NULL || s->is.saved_s.value > best->is.saved_s.value)) {
             best = s;
         }
@@ -268,7 +280,7 @@ static const struct ha_audit_step *spreading_step(struct ha_audit *a,
     return own;
 }
 
-static void add_changes(struct ha_audit *a, const struct ha_audit_row *row,
+static void add_changes(struct ha_audit *a, struct ha_audit_row *row,
                         struct ha_index *index)
 {
     for (const struct ha_audit_step *s = row->step; s < row->step + row->n_steps; s++) {
@@ -278,8 +290,10 @@ static void add_changes(struct ha_audit *a, const struct ha_audit_row *row,
     }
     if (row->today.is_crowded &&
         ha_row_is_skewed(row, a->cluster.design.host.n_zones)) {
-        struct ha_audit_change *c = change_for(a, row, spreading_step(a, row), index);
+        const struct ha_audit_step *step = spreading_step(a, row);
+        struct ha_audit_change *c = change_for(a, row, step, index);
 
+        row->today_step = step->near_name;
         if (c != NULL) {
             c->today = row->today.why;
         }
@@ -296,11 +310,14 @@ static void credit(struct ha_audit *a, struct ha_audit_row *row, uint32_t w,
     c->saved_s += saved_s;
     c->n_services++;
     c->tier = row->tier < c->tier ? row->tier : c->tier;
-    if (row != c->row && c->n_tried > 0) {
+    step.near_name =
+        strcmp(row->space, c->row->space) == 0 ? step.near_name : step.name;
+    if (c->today != NULL && row->today_step != NULL && row->today.workload == w) {
+        row->today_step = step.near_name;
+    }
+    if (row != c->row && (c->n_tried > 0 || is_remedy(c->row, c->step))) {
         step.is.workload = w;
         step.is.saved_s = (struct sim_estimate){saved_s, 0, step.is.saved_s.high, true};
-        step.near_name =
-            strcmp(row->space, c->row->space) == 0 ? step.near_name : step.name;
         step.is_borrowed = true;
         put_step(a, row, step);
     }
@@ -318,17 +335,18 @@ static int largest_first(const void *first, const void *second)
 }
 
 /* What users would feel comes first. Within a tier: the pods of today, then measured
- * gains, then upper limits, then gains that are small beside the downtime. */
+ * gains and remedies, then guessed ones, then those that are small beside the
+ * downtime. */
 static uint32_t group_of(const struct ha_audit_change *c)
 {
     const uint32_t tier = c->tier == HA_TIER_NEEDED ? HA_TIER_USERS : c->tier;
 
     const bool is_small = c->own_s < HA_WORTH_FRAC * ha_row_downtime_s(c->row).value;
 
-    return N_GROUPS * tier + (c->today != NULL ? 0
-                              : is_small       ? 3
-                              : c->n_tried > 0 ? 1
-                                               : 2);
+    return N_GROUPS * tier + (c->today != NULL                               ? 0
+                              : is_small                                     ? 3
+                              : c->n_tried > 0 || is_remedy(c->row, c->step) ? 1
+                                                                             : 2);
 }
 
 static void rank_changes(struct ha_audit *a)

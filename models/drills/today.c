@@ -197,6 +197,7 @@ static void explain(const struct seats *s, struct loss loss, const char *where,
         }
     }
     if (out->why == NULL) {
+        out->workload = NOWHERE;
         out->why = sim_arena_printf(s->arena, "too many of its pods are %s",
                                     where != NULL ? where : "not ready");
     }
