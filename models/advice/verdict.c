@@ -145,7 +145,7 @@ static const struct ha_reference *new_lack(struct ha_references before,
 
         if (r->state != HA_FOUND &&
             (old != NULL ? old->state == HA_FOUND : r->state == HA_WITHOUT_PODS)) {
-            return old != NULL ? old : r;
+            return r->state == HA_WITHOUT_PODS ? r : old;
         }
     }
     return NULL;

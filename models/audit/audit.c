@@ -10,7 +10,7 @@
 #include "models/design/cost.h"
 #include "models/design/fingerprint.h"
 #include "models/design/live_pods.h"
-#include "models/readers/apps/app_objects.h"
+#include "models/readers/apps/app_idle.h"
 #include "models/readers/regions_input.h"
 
 #define TEXT(...)  sim_arena_printf(&a->arena, __VA_ARGS__)
@@ -413,10 +413,18 @@ static void list_unread(struct ha_audit *a)
         }
     }
     for (uint32_t i = 0; i < survey->n_empty; i++) {
+        const struct ha_yaml *idle =
+            ha_survey_idle(survey, ha_app_space(survey->empty[i]),
+                           ha_yaml_text_at(survey->empty[i], "metadata.name"));
+
         (void)ha_yaml_error(
-            &err, survey->empty[i],
-            "users reach this Service, and the input has no pod for it");
-        sim_err_hint(&err, "add its workload, or correct its selector");
+            &err, idle != NULL ? ha_yaml_at(idle, "spec.replicas") : survey->empty[i],
+            "users reach this Service, and %s",
+            idle != NULL ? "its workload " HA_IDLE_WORDS
+                         : "the input has no pod for it");
+        sim_err_hint(&err, "%s",
+                     idle != NULL ? "raise replicas, or remove its route"
+                                  : "add its workload, or correct its selector");
         refuse(a, add_row(a, NULL, survey->empty[i], true), &err);
     }
     for (uint32_t i = 0; i < survey->n_unread; i++) {

@@ -78,7 +78,7 @@ const char *ha_settling_words(struct sim_arena *arena, const struct ha_guess *gu
     const char *other = flag_words(arena, guess, n, true);
 
     return strcmp(taken, other) == 0
-               ? sim_arena_printf(arena, "the missing objects or %s", taken)
+               ? sim_arena_printf(arena, "those pods to the input, or %s", taken)
                : sim_arena_printf(arena, "%s or %s", taken, other);
 }
 

@@ -5,7 +5,7 @@
     laws.py PROGRAM LAW FIRST_SEED LAST_SEED
     laws.py PROGRAM LAW FILE...
 
-    omit    leaving one object out of the input never turns a miss into a pass
+    omit    leaving one object, or a workload with its Service, out never turns a miss into a pass
     change  a change after which a loss is no longer survived is worse; a new tag is not
     agree   run, compare, report, plan, audit and JUnit give one verdict
 
@@ -192,6 +192,18 @@ def omit(case):
         if i == case.n_files % len(objects) or is_workload(thing):
             done = case.call("compare", whole, path, *case.service, "--survive", loss, "-q")
             case.check(done.returncode != 0, "compare " + what, path)
+    if not case.is_sample:
+        omit_file(case)
+
+
+def omit_file(case):
+    """People keep a workload and its Service in one file. The address in its client stays."""
+    for at, thing in enumerate(case.objects):
+        if thing["metadata"]["name"] in ("api", "ledger", "db-main") and is_workload(thing):
+            path = case.write(case.objects[:at] + case.objects[at + 2:])
+            what = f"passes without {thing['metadata']['name']} and its Service"
+            case.check(case.run(path, "node") == 4, "run " + what, path)
+            case.check(case.audit(path, "--survive", "node") == "undecided", "audit " + what, path)
 
 
 def gates(case, old, new):

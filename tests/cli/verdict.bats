@@ -94,6 +94,28 @@ setting() {
     expect_code 4
 }
 
+@test "an address in the cluster without a Service is a doubt, also down the chain" {
+    chain() { part web 3 '' 'env: [{name: API_URL, value: "http://api"}]'; part api 3 '' "$1"; }
+    for row in db.shop.svc.cluster.local:5432=4 db:5432=4 db.example.com:5432=0 db.lan:5432=0; do
+        chain "$(secret DATABASE_URL url)" >"$app"
+        echo "--- {apiVersion: v1, kind: Secret, metadata: {name: access}, stringData: {url: 'postgres://a:b@${row%=*}/x'}}" >>"$app"
+        gate "${row#*=}"
+    done
+    chain 'env: [{name: DB_HOST, value: db}]' >"$app"
+    gate 4
+    gate 0 --set "$(setting 1)"
+    echo '--- {apiVersion: v1, kind: Service, metadata: {name: db}, spec: {type: ExternalName, externalName: db.example.com}}' >>"$app"
+    gate 0
+}
+
+@test "a needed workload that is scaled to 0 is called so" {
+    { part web 3 '' 'env: [{name: API_URL, value: "http://api"}]'; part api 1; } >"$app"
+    { part web 3 '' 'env: [{name: API_URL, value: "http://api"}]'; part api 0; } >"$new"
+    nines audit "$app" "$new" --fail-on worse "${quick[@]}" -o json
+    expect_code 3
+    jq -e '[.revisions[0].gate, .services[0].guess] | all(tostring | test("api, which has replicas: 0"))' <<<"$out"
+}
+
 @test "roles of one program are a doubt, and a store that nothing uses is named" {
     shared='envFrom: [{configMapRef: {name: flow}}]'
     { part web 3 flow "$shared"; part history 1 flow "$shared"; } >"$app"

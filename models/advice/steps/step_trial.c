@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/analysis/cause_ranking.h"
+#include "models/design/guess_words.h"
 #include "models/infra/infra.h"
 #include "models/text/estimate_text.h"
 #include "models/advice/steps/path_internal.h"
@@ -362,10 +363,14 @@ bool ha_step_harms(struct ha_path *p, struct ha_step *step, bool plays_losses)
     const enum ha_survives floor = plays_losses ? ha_path_floor(p) : HA_SURVIVES_NONE;
 
     if (step->saved_s.is_known && step->least_s < -small_s && is_shown) {
-        step->why_not = TEXT(
-            "it adds %s of downtime a year%s", ha_step_time(-step->least_s).s,
-            step->saved_s.value < -small_s ? ""
-                                           : ", if a majority of the pods is needed");
+        const struct ha_design *design = &step->to->variant.target->design;
+
+        design = design->n_guesses > 0 ? design : &p->start->variant.target->design;
+        step->why_not =
+            TEXT("it adds %s of downtime a year%s", ha_step_time(-step->least_s).s,
+                 step->saved_s.value < -small_s || design->n_guesses == 0
+                     ? ""
+                     : TEXT(", if %s", ha_other_reading_words(&p->all->arena, design)));
     } else if (floor > HA_SURVIVES_NONE &&
                ha_waypoint_survives(p->all, step->to) < floor) {
         step->why_not = TEXT("the service would no longer survive the loss of %s",

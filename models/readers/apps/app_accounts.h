@@ -34,6 +34,8 @@ struct ha_app_gap {
     const char *words; /* "its Secret db is not in the input" */
     /* It is written like an address, or its variable is named like one. */
     bool is_explicit;
+    /* Of an address that only a Service can have, the setting that holds it; or NULL */
+    const char *inner;
     struct ha_app_gap *next;
 };
 
@@ -50,6 +52,8 @@ void ha_app_index_empty_services(struct ha_app *app);
 void ha_app_note_address(struct ha_app *app, struct ha_app_part *part,
                          const struct ha_app_text *text, const char *space,
                          struct ha_piece host);
+/* Is `name` a whole run of the words of `text`, which dashes and blanks separate? */
+bool ha_app_has_words(const char *text, const char *name);
 /* Notes the Secrets and ConfigMaps that the part cannot read, and may have
  * addresses. */
 void ha_app_note_holders(struct ha_app *app, struct ha_app_part *part);

@@ -17,6 +17,7 @@
 
 #include "models/design/object_keys.h"
 #include "models/readers/apps/app_accounts.h"
+#include "models/readers/apps/app_idle.h"
 #include "models/readers/apps/app_purpose.h"
 
 #define LEAST_UNUSED 3 /* Services beside an entry that names none */
@@ -45,6 +46,12 @@ static bool is_store(const struct ha_app_part *part)
 {
     return (part->traits & HA_PRODUCT_HOLDS_STATE) != 0 ||
            ha_app_is(part->object, "StatefulSet");
+}
+
+/* A store does not need its clients. */
+static bool is_client(const struct ha_app_part *part)
+{
+    return !is_store(part) || part->known == NULL;
 }
 
 static const char *release_of(const struct ha_app_part *part)
@@ -200,24 +207,11 @@ static bool is_unused(struct walk *w, const struct ha_app_gap *gap,
     return !s->part[0]->is_used && s->part[0]->has_service;
 }
 
-/* Is `name` a whole run of the words of `text`, which dashes and blanks separate? */
-static bool has_words(const char *text, const char *name)
-{
-    for (const char *at = strstr(text, name); at != NULL && *name != '\0';
-         at = strstr(at + 1, name)) {
-        if ((at == text || strchr("- ", at[-1]) != NULL) &&
-            strchr("- ", at[strlen(name)]) != NULL) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool may_be_held(struct walk *w, const struct ha_app_gap *gap,
                         const struct ha_app_service *s)
 {
     return is_unused(w, gap, s) ||
-           (s->part[0]->has_service && has_words(gap->name, s->name));
+           (s->part[0]->has_service && ha_app_has_words(gap->name, s->name));
 }
 
 static bool has_service(struct walk *w, const struct ha_app_gap *gap,
@@ -247,7 +241,8 @@ static bool may_be_addressed(struct walk *w, const struct ha_app_gap *gap,
     if (part->is_used || !(gap->is_explicit || lacks_service)) {
         return false;
     }
-    const bool is_named = has_words(name, gap->name) || has_words(gap->name, name);
+    const bool is_named =
+        ha_app_has_words(name, gap->name) || ha_app_has_words(gap->name, name);
 
     if (!is_named && !(gap->is_explicit && lacks_service)) {
         return false;
@@ -352,16 +347,14 @@ static void suspect_roles(struct walk *w, const struct ha_app_part *part)
 static void suspect(struct walk *w)
 {
     const struct ha_app_part *first = w->at->part[0];
-    /* A store does not need its clients. */
-    const bool is_client = !is_store(first) || first->known == NULL;
 
-    for (uint32_t i = 0; i < w->at->n_parts && is_client; i++) {
+    for (uint32_t i = 0; i < w->at->n_parts && is_client(first); i++) {
         for (const struct ha_app_gap *g = w->at->part[i]->gap; g != NULL; g = g->next) {
             suspect_by_gap(w, g);
         }
     }
     suspect_roles(w, first);
-    if (w->at == w->app->judged && is_client) {
+    if (w->at == w->app->judged && is_client(first)) {
         suspect_around_judged(w);
     }
 }
@@ -389,7 +382,7 @@ static const struct ha_yaml *find_empty(const struct walk *w,
     return NULL;
 }
 
-static const char *empty_name(const struct walk *w)
+static const struct ha_yaml *empty_service(const struct walk *w)
 {
     const struct ha_app *app = w->app;
     const struct ha_app_service *s = w->at;
@@ -398,7 +391,10 @@ static const char *empty_name(const struct walk *w)
     for (uint32_t i = 0; i < s->n_parts; i++) {
         for (const struct ha_app_gap *g = s->part[i]->gap; g != NULL; g = g->next) {
             if (g->kind == HA_GAP_PODS) {
-                return g->name;
+                struct ha_hits hits =
+                    ha_index_find(&app->names, g->space, "empty %s", g->name);
+
+                return ha_hits_next(&hits) ? app->objects.list->item[hits.at] : NULL;
             }
             if (empty == NULL && g->kind == HA_GAP_HOLDER &&
                 s->part[i]->known == NULL) {
@@ -411,18 +407,36 @@ static const char *empty_name(const struct walk *w)
                 : w->found->is_by_choice ? find_empty(w, NULL)
                                          : NULL;
     }
-    return empty != NULL ? name_of(empty) : NULL;
+    return empty;
+}
+
+/* Must the address be that of a Service, for which no workload of the input fits? */
+static bool leads_nowhere(struct walk *w, const struct ha_app_gap *gap)
+{
+    struct ha_hits hits = ha_index_find(&w->app->names, gap->space, "candidate");
+    bool does = gap->inner != NULL;
+
+    while (does && ha_hits_next(&hits)) {
+        const struct ha_app_service *s = w->app->ranked[hits.at];
+
+        does = !is_governed(w, gap, s) && (s == w->at || !may_be_addressed(w, gap, s));
+    }
+    return does;
 }
 
 /* Returns what the service needs, and what cannot be simulated; NULL if nothing. */
-static const char *unseen_words(const struct walk *w)
+static const char *unseen_words(struct walk *w)
 {
     struct sim_arena *arena = w->app->in.arena;
-    const char *name = empty_name(w);
+    const struct ha_yaml *empty = empty_service(w);
+    const struct ha_yaml *idle = ha_app_idle_behind(&w->app->objects, empty);
 
-    if (name != NULL) {
+    if (idle != NULL) {
+        return sim_arena_printf(arena, "%.60s, which " HA_IDLE_WORDS, name_of(idle));
+    }
+    if (empty != NULL) {
         return sim_arena_printf(
-            arena, "the Service %.60s, which has no pod in the input", name);
+            arena, "the Service %.60s, which has no pod in the input", name_of(empty));
     }
     for (uint32_t i = 0; i < w->at->n_parts; i++) {
         const struct ha_yaml *resource = w->at->part[i]->unread;
@@ -431,6 +445,14 @@ static const char *unseen_words(const struct walk *w)
             return sim_arena_printf(arena, "the %.40s %.60s, which is not simulated",
                                     ha_yaml_text_at(resource, "kind"),
                                     name_of(resource));
+        }
+    }
+    for (uint32_t i = 0; i < w->at->n_parts && is_client(w->at->part[0]); i++) {
+        for (const struct ha_app_gap *g = w->at->part[i]->gap; g != NULL; g = g->next) {
+            if (leads_nowhere(w, g)) {
+                return sim_arena_printf(arena, "the absent Service that its %s names",
+                                        g->inner);
+            }
         }
     }
     return NULL;

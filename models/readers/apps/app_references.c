@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/readers/apps/app_accounts.h"
+#include "models/readers/apps/app_idle.h"
 
 #define MOST_GAPS 64 /* addresses of one workload; a large file has many odd words */
 
@@ -44,6 +45,18 @@ static const char *lowered(struct sim_arena *arena, const char *text)
     return copy;
 }
 
+bool ha_app_has_words(const char *text, const char *name)
+{
+    for (const char *at = strstr(text, name); at != NULL && *name != '\0';
+         at = strstr(at + 1, name)) {
+        if ((at == text || strchr("- ", at[-1]) != NULL) &&
+            strchr("- ", at[strlen(name)]) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void add_gap(struct ha_app *app, struct ha_app_part *part, struct ha_app_gap gap)
 {
     struct ha_app_gap **at = &part->gap;
@@ -51,7 +64,8 @@ static void add_gap(struct ha_app *app, struct ha_app_part *part, struct ha_app_
 
     for (; *at != NULL; at = &(*at)->next, n++) {
         if ((*at)->kind == gap.kind && strcmp((*at)->name, gap.name) == 0 &&
-            (*at)->is_explicit >= gap.is_explicit) {
+            (*at)->is_explicit >= gap.is_explicit &&
+            ((*at)->inner != NULL || gap.inner == NULL)) {
             return;
         }
     }
@@ -114,15 +128,53 @@ bool ha_app_is_exposed(const struct ha_app *app, const struct ha_yaml *service)
                    .n > 0;
 }
 
-/* Is the host part of a URL, or followed by a port or by ".NAMESPACE.svc"? */
-static bool is_full(const struct ha_app_text *text, struct ha_piece host)
+/* Is the host followed by ".NAMESPACE.svc"? */
+static bool has_domain(struct ha_piece host)
 {
     const char *end = host.text + host.length;
-    const char *rest = *end == '.' ? end + 1 + strcspn(end + 1, ". \n") : end;
 
+    return *end == '.' &&
+           strncmp(end + 1 + strcspn(end + 1, ". \n"), ".svc", strlen(".svc")) == 0;
+}
+
+static bool has_port(const char *end)
+{
+    return *end == ':' && isdigit((unsigned char)end[1]);
+}
+
+/* Is the host part of a URL, or followed by a port or by the domain? */
+static bool is_full(const struct ha_app_text *text, struct ha_piece host)
+{
     return (host.text > text->text && strchr("/@", host.text[-1]) != NULL) ||
-           (*end == ':' && isdigit((unsigned char)end[1])) ||
-           strncmp(rest, ".svc", strlen(".svc")) == 0;
+           has_port(host.text + host.length) || has_domain(host);
+}
+
+/* Can only a Service have this address? "db.lan" may be a machine. In a file, a name
+ * without a port may be one that the file defines, as an upstream of nginx is. */
+static bool is_inner(const struct ha_app *app, const struct ha_app_part *part,
+                     const struct ha_app_text *text, const struct ha_app_gap *gap,
+                     struct ha_piece host)
+{
+    const char *end = host.text + host.length;
+    const char *own = ha_yaml_text_at(part->object, "spec.serviceName");
+
+    if (strpbrk(gap->name, "${") != NULL || strcmp(gap->name, own) == 0 ||
+        strcmp(gap->name, name_of(part->object)) == 0) {
+        return false;
+    }
+    if (has_domain(host)) {
+        return true;
+    }
+    if (*end == '.') {
+        struct ha_hits hits = ha_index_find(&app->objects.index, gap->space, "Service");
+
+        if (hits.in_space == NULL) {
+            return false;
+        }
+        end += 1 + strcspn(end + 1, ":/ \n");
+    }
+    return ha_yaml_at(part->object, "spec.template.spec.hostAliases") == NULL &&
+           (has_port(end) || (text->form != HA_TEXT_FILE && gap->is_explicit));
 }
 
 void ha_app_note_address(struct ha_app *app, struct ha_app_part *part,
@@ -148,8 +200,11 @@ void ha_app_note_address(struct ha_app *app, struct ha_app_part *part,
     }
     if (ha_index_find(&app->names, space, "empty %s", gap.name).n > 0) {
         gap.kind = HA_GAP_PODS;
-    } else if (ha_app_find(&app->objects, part->object, "Service", gap.name) != NULL) {
+    } else if (ha_index_find(&app->objects.index, space, "Service/%s", gap.name).n >
+               0) {
         return; /* it leads out of the cluster */
+    } else if (is_inner(app, part, text, &gap, host)) {
+        gap.inner = ha_app_text_words(arena, text);
     }
     gap.words = sim_arena_printf(arena, "its %s names a Service that the input lacks",
                                  ha_app_text_words(arena, text));
@@ -288,10 +343,10 @@ const char **ha_app_holders_of(struct ha_app *app, const struct ha_app_part *par
 
 /* ---- the list ---- */
 
-/* `what` and `name` make the title. */
+/* `what` and `name` make the title. `idle` is the workload, if it is scaled to 0. */
 static void refer(struct ha_app *app, struct ha_app_references *list,
                   const struct ha_app_service *from, const char *what, const char *name,
-                  enum ha_reference_state state)
+                  enum ha_reference_state state, const struct ha_yaml *idle)
 {
     struct sim_arena *arena = app->in.arena;
     const char *title = sim_arena_printf(arena, "%s%.60s", what, name);
@@ -308,6 +363,13 @@ static void refer(struct ha_app *app, struct ha_app_references *list,
             more[i] = list->item[i];
         }
         list->item = more;
+    }
+    if (idle != NULL) {
+        state = HA_WITHOUT_PODS;
+        title = strcmp(name, name_of(idle)) == 0
+                    ? sim_arena_printf(arena, "%s, which " HA_IDLE_WORDS, title)
+                    : sim_arena_printf(arena, "%s: %.60s " HA_IDLE_WORDS, title,
+                                       name_of(idle));
     }
     list->item[list->n++] =
         (struct ha_reference){key, state != HA_ABSENT ? title : NULL, state};
@@ -335,14 +397,17 @@ static void list_of_part(struct ha_app *app, const struct ha_app_service *s,
     for (const struct use *u = all.item; u < all.item + all.n; u++) {
         if (!u->is_optional) {
             refer(app, list, s, u->kind[0] == 'S' ? "the Secret " : "the ConfigMap ",
-                  u->name, has_holder(app, part, u) ? HA_FOUND : HA_ABSENT);
+                  u->name, has_holder(app, part, u) ? HA_FOUND : HA_ABSENT, NULL);
         }
     }
     for (const struct ha_app_gap *g = part->gap; g != NULL && !s->is_corrected;
          g = g->next) {
         if (g->kind != HA_GAP_HOLDER) {
             refer(app, list, s, "the pods of ", g->name,
-                  g->kind == HA_GAP_PODS ? HA_WITHOUT_PODS : HA_ABSENT);
+                  g->kind == HA_GAP_PODS ? HA_WITHOUT_PODS : HA_ABSENT,
+                  g->kind == HA_GAP_PODS
+                      ? ha_app_idle_named(&app->objects, g->space, g->name)
+                      : NULL);
         }
     }
 }
@@ -353,19 +418,21 @@ void ha_app_list_references(struct ha_app *app, const struct ha_app_service *s,
     for (uint32_t i = 0; i < s->n_needs; i++) {
         const struct ha_yaml *object = s->need[i]->object;
 
-        refer(app, list, s, "the pods of ", name_of(object), HA_FOUND);
+        refer(app, list, s, "the pods of ", name_of(object), HA_FOUND, NULL);
         refer(app, list, s, "the Service ", name_of(object),
-              ha_app_is(object, "Service") ? HA_FOUND : HA_ABSENT);
+              ha_app_is(object, "Service") ? HA_FOUND : HA_ABSENT, NULL);
     }
     for (uint32_t i = 0; i < s->n_parts; i++) {
         list_of_part(app, s, s->part[i], list);
     }
     if (ha_app_uses_names(s)) {
         refer(app, list, s, "the cluster's DNS", "",
-              app->dns != NULL ? HA_FOUND : HA_ABSENT);
+              app->dns != NULL ? HA_FOUND : HA_ABSENT,
+              ha_app_idle_behind(&app->objects, ha_app_empty_dns(app)));
     }
     if (s == app->judged && ha_app_may_have_way_in(app, s)) {
         refer(app, list, s, "its ingress controller or gateway", "",
-              s->way_in != NULL ? HA_FOUND : HA_ABSENT);
+              s->way_in != NULL ? HA_FOUND : HA_ABSENT,
+              ha_app_idle_behind(&app->objects, ha_app_empty_way_in(app, s)));
     }
 }

@@ -18,6 +18,7 @@
 #include "models/design/fingerprint.h"
 #include "models/design/pod_resources.h"
 #include "models/readers/apps/app_accounts.h"
+#include "models/readers/apps/app_idle.h"
 #include "models/readers/apps/operators.h"
 #include "models/text/shown_values.h"
 
@@ -209,6 +210,14 @@ const char *ha_slice_way_in(const struct ha_slice *slice, const char *service)
         ha_app_service(&slice->survey->slicer->app, service, NULL);
 
     return s != NULL && s->way_in != NULL ? s->way_in->name : "";
+}
+
+const struct ha_yaml *ha_survey_idle(const struct ha_survey *survey, const char *space,
+                                     const char *name)
+{
+    return survey->slicer != NULL
+               ? ha_app_idle_named(&survey->slicer->app.objects, space, name)
+               : NULL;
 }
 
 /* ---- load ---- */
