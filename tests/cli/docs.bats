@@ -140,11 +140,21 @@ examples_of() {
 }
 
 @test "the examples print what the pages show" {
-    cp configs/designs/guide-corrected.yaml "$BATS_TEST_TMPDIR/vcluster.yaml"
-    cp configs/hosts/three-zones.yaml "$BATS_TEST_TMPDIR/host.yaml"
-    ln -s "$root/configs" "$BATS_TEST_TMPDIR/configs"
-    cd "$BATS_TEST_TMPDIR"
-    "$root/tests/docs/examples.py" "$program" "$root"/README.md "$root"/docs/*.md
+    tests/docs/examples.py "$program" README.md docs/*.md
+}
+
+@test "an example that differs fails, and --write mends it" {
+    page=$BATS_TEST_TMPDIR/page.md
+    printf '    $ cd configs/designs\n    $ nines place guide.yaml | head -3\n\nText.\n' >"$page"
+    run tests/docs/examples.py "$program" "$page"
+    [ "$status" = 1 ]
+    tests/docs/examples.py --write "$program" "$page"
+    [ "$(wc -l <"$page")" = 7 ]
+    tests/docs/examples.py "$program" "$page"
+    [ "$(uname -m)" = x86_64 ] || return 0
+    sed -i '3,5s/9 nodes/8 nodes/' "$page"
+    run tests/docs/examples.py "$program" "$page"
+    [[ $output == *"8 nodes"*"but prints"*"9 nodes"* ]]
 }
 
 @test "the reference is what make reference writes" {
