@@ -54,7 +54,7 @@ metadata: {name: p}
 spec: {containers: [{name: c, image: i, resources: {requests: {cpu: 1}}}]}
 status: {phase: Pending}
 EOF
-    for name in rendered main branch; do
+    for name in rendered manifests main branch; do
         mkdir -p "$work/$name"
         cp configs/applications/web.yaml "$work/$name"
     done
@@ -145,14 +145,14 @@ examples_of() {
 
 @test "an example that differs fails, and --write mends it" {
     page=$BATS_TEST_TMPDIR/page.md
-    printf '    $ cd configs/designs\n    $ nines place guide.yaml | head -3\n\nText.\n' >"$page"
+    printf '    $ cd configs/designs\n    $ nines place guide.yaml | head -2\n\nText.\n' >"$page"
     run tests/docs/examples.py "$program" "$page"
     [ "$status" = 1 ]
     tests/docs/examples.py --write "$program" "$page"
-    [ "$(wc -l <"$page")" = 7 ]
+    [ "$(wc -l <"$page")" = 6 ]
     tests/docs/examples.py "$program" "$page"
     [ "$(uname -m)" = x86_64 ] || return 0
-    sed -i '3,5s/9 nodes/8 nodes/' "$page"
+    sed -i '3s/9 nodes/8 nodes/' "$page"
     run tests/docs/examples.py "$program" "$page"
     [[ $output == *"8 nodes"*"but prints"*"9 nodes"* ]]
 }
