@@ -140,6 +140,32 @@ static int settle_fleet(struct cli_asked_designs *a, struct sim_arena *arena,
     return rc;
 }
 
+/* Of designs that were refused: is their only fault a pod without a node, and is the
+ * first design, or the baseline, sound? */
+static bool only_changes_lack_room(struct cli_designs designs, uint32_t fewest,
+                                   struct ha_comparison *c)
+{
+    struct ha_target old;
+    struct sim_err err;
+
+    designs.may_not_fit = true;
+    if (cli_is_stopped() || cli_designs_load(&designs, fewest, c, &err) != 0) {
+        return false;
+    }
+    struct ha_design_request request =
+        c->target[c->baseline < c->n_targets ? c->baseline : 0].request;
+
+    request.may_not_fit = false;
+
+    const bool is_sound = ha_target_load(&request, &old, &err) == 0;
+
+    if (is_sound) {
+        ha_target_release(&old);
+    }
+    ha_comparison_release(c);
+    return is_sound;
+}
+
 int cli_designs_command(struct cli_asked_designs *a, const struct cli_usage *usage,
                         const struct cli_option *rows, uint32_t fewest)
 {
@@ -154,9 +180,16 @@ int cli_designs_command(struct cli_asked_designs *a, const struct cli_usage *usa
     if (code == CLI_PARSED &&
         (cli_fix_settle(&a->fix, &a->outputs, &err) != 0 ||
          cli_effort_settle(&a->effort, &err) != 0 || check(a, usage, &err) != 0 ||
-         settle_fleet(a, &arena, &err) != 0 ||
-         cli_designs_load(&a->designs, fewest, &c, &err) != 0)) {
+         settle_fleet(a, &arena, &err) != 0)) {
         code = cli_fail(&err);
+    } else if (code == CLI_PARSED &&
+               cli_designs_load(&a->designs, fewest, &c, &err) != 0) {
+        code = cli_fail(&err);
+        if (a->effort.fail_on == CLI_FAIL_ON_WORSE &&
+            only_changes_lack_room(a->designs, fewest, &c)) {
+            fputs("Worse: after the change, a pod can no longer be placed.\n", stderr);
+            code = CLI_EXIT_NO;
+        }
     } else if (code == CLI_PARSED) {
         code = a->answer(a, &c, &advice);
         ha_side_runs_release(&a->sides);

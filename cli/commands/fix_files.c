@@ -275,9 +275,10 @@ static int edit_files(FILE *out, const struct ha_fixes *fixes,
         cli_signals_release();
     }
     if (rc == 0) {
-        name_changes(out, &texts);
         fflush(out);
         warn_of_migrations(fixes, false);
+        name_changes(out, &texts);
+        fflush(out);
     }
     list_left(fixes, "written", rc == 0, request);
     if (rc != 0) {

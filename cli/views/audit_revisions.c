@@ -6,6 +6,7 @@
 
 #include "cli/views/audit_view.h"
 #include "cli/views/guess_view.h"
+#include "models/readers/apps/app_idle.h"
 
 #define MOST_SHOWN 7
 
@@ -83,6 +84,15 @@ static const char *why_words(struct sim_arena *arena, const struct ha_revised_ro
                : why;
 }
 
+/* The workload of a row that is gone, if the new revision scales it to 0; or NULL. */
+static const struct ha_yaml *idle_of(const struct cli_audit_answer *v,
+                                     const struct ha_revised_row *c)
+{
+    return c->after == NULL ? ha_survey_idle(&v->audit->cluster.survey,
+                                             c->before->space, c->before->name)
+                            : NULL;
+}
+
 static void add_row(struct cli_document *doc, const struct cli_audit_answer *v,
                     const struct ha_revisions *all, const struct ha_revised_row *c)
 {
@@ -105,6 +115,9 @@ static void add_row(struct cli_document *doc, const struct cli_audit_answer *v,
         ->role = c->kind == HA_REVISION_WEAKER ? CLI_BAD : CLI_PLAIN;
     if (c->change.kind == HA_CHANGE_LACKS || c->kind == HA_REVISION_UNDECIDED) {
         cli_cell(doc, "%s", why_words(&doc->arena, c));
+    } else if (idle_of(v, c) != NULL) {
+        cli_cell(doc, "%s:%d: it " HA_IDLE_WORDS, idle_of(v, c)->place.file,
+                 idle_of(v, c)->place.line);
     } else if (f != NULL) {
         cli_cell(doc, "%s: %s", cli_place_words(&doc->arena, f), f->rule->id);
     } else if (c->after != NULL && !has_figures) {
@@ -156,9 +169,14 @@ void cli_audit_add_revisions(struct cli_document *doc, const struct cli_audit_an
         cli_add(doc, ", %u undecided", c.n_of[HA_REVISION_UNDECIDED])->role = CLI_BAD;
     }
     add_amounts(doc, v, &c);
-    if (c.n_of[HA_REVISION_ADDED] + c.n_of[HA_REVISION_REMOVED] > 0) {
-        cli_add(doc, " %u added, %u removed.", c.n_of[HA_REVISION_ADDED],
-                c.n_of[HA_REVISION_REMOVED]);
+
+    uint32_t n_removed = c.n_of[HA_REVISION_REMOVED];
+
+    for (uint32_t i = 0; i < c.n; i++) {
+        n_removed -= idle_of(v, &c.item[i]) != NULL;
+    }
+    if (c.n_of[HA_REVISION_ADDED] + n_removed > 0) {
+        cli_add(doc, " %u added, %u removed.", c.n_of[HA_REVISION_ADDED], n_removed);
     }
     if (c.n > most) {
         cli_add(doc, " The first %u (all: -v):", most);

@@ -99,9 +99,9 @@ static const char *fault_words(const struct ha_audit_row *row)
                    ? "it runs, but a new pod would find no node: "
                    : "cannot be placed: ";
     }
-    return row->is_unreachable ? "cannot be reached: "
-           : row->is_objection ? ""
-                               : "cannot be read: ";
+    return row->is_unreachable                 ? "cannot be reached: "
+           : row->is_objection || row->is_idle ? ""
+                                               : "cannot be read: ";
 }
 
 const char *cli_audit_refusal_words(struct sim_arena *arena,

@@ -489,24 +489,11 @@ static const char *caveat(struct ha_advice *a)
     const struct ha_workload *varied = ha_design_varied(design);
     const struct ha_design *start = &a->row[a->start].finding.target->design;
 
-    /* A plan says more about a change of the store. */
-    const bool moves_data =
-        !a->is_search && design->vcluster.store != start->vcluster.store && a->keeps;
-    const char *data =
-        moves_data
-            ? TEXT(" The steps change the store to %s, and do not move the data of an "
-                   "existing cluster; nines plan compares the stores.",
-                   design->vcluster.store->title)
-            : "";
-
     if (row->licensed != NULL &&
         (a->n_designs > 1 || a->row[a->start].licensed == NULL)) {
         return TEXT(
-            "It needs the commercial vCluster (%s), whose price is not included.%s",
-            row->licensed, data);
-    }
-    if (moves_data) {
-        return data + 1;
+            "It needs the commercial vCluster (%s), whose price is not included.",
+            row->licensed);
     }
     if (ha_advice_adds_site(a)) {
         return "The price of another site is not included: give it under \"sites\".";

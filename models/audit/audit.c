@@ -425,7 +425,11 @@ static void list_unread(struct ha_audit *a)
         sim_err_hint(&err, "%s",
                      idle != NULL ? "raise replicas, or remove its route"
                                   : "add its workload, or correct its selector");
-        refuse(a, add_row(a, NULL, survey->empty[i], true), &err);
+
+        struct ha_audit_row *row = add_row(a, NULL, survey->empty[i], true);
+
+        refuse(a, row, &err);
+        row->is_idle = idle != NULL;
     }
     for (uint32_t i = 0; i < survey->n_unread; i++) {
         const struct ha_yaml *object = survey->unread[i];

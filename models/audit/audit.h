@@ -123,6 +123,7 @@ struct ha_audit_row {
     bool is_gated;     /* such a row decides the exit code, though it demands nothing */
     bool is_unsure;   /* its folder is not one deployment, so it meets no requirement */
     bool is_unplaced; /* the refusal is that a pod finds no node */
+    bool is_idle;     /* the refusal is that its workload is scaled to 0 */
     bool is_unreachable; /* the refusal is that a Service selects no pod */
     /* Private. */
     const struct ha_guess *doubt; /* about what it needs */

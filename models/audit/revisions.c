@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/readers/apps/app_idle.h"
+
 struct search {
     struct ha_revisions found;
     struct ha_runner runner;
@@ -121,6 +123,13 @@ static void judge(struct search *s, struct ha_revised_row *r)
         r->change = ha_judge_change(&before, &after, more_s, cautious_s);
     }
     r->kind = kind_of(r, more_s);
+    if (r->change.kind == HA_CHANGE_UNREAD && r->after->is_idle) {
+        static const struct ha_reference pods = {
+            "", "pods: its workload " HA_IDLE_WORDS, HA_WITHOUT_PODS};
+
+        r->change.kind = HA_CHANGE_LACKS;
+        r->change.lack = &pods;
+    }
     /* Without what it needs, the figure of a service says nothing. */
     r->more_s = more_s.is_known && r->change.kind > HA_CHANGE_LACKS ? more_s.value : 0;
 }

@@ -278,12 +278,26 @@ static void settle(struct ha_kube *k, uint32_t pod)
     ha_pod_set(k, pod, HA_POD_READY | HA_POD_ENDPOINT | HA_POD_PROBED, true);
 }
 
-static void settle_all(struct ha_kube *k, uint32_t workloads)
+static bool has_bound_claim(const struct ha_kube *k, uint32_t pod)
+{
+    const uint32_t volume = ha_kube_volume_of(k, pod);
+
+    return volume != UINT32_MAX &&
+           ha_sched_claim_binding(k->plan->sched, k->sched_state,
+                                  k->plan->volume_claim[volume]) != HA_SCHED_UNBOUND;
+}
+
+static void settle_all(struct ha_kube *k, uint32_t workloads, bool only_bound)
 {
     for (uint32_t w = 0; w < k->plan->n_workloads; w++) {
         const struct ha_kube_workload *load = &k->plan->workload[w];
         for (uint32_t i = 0; (workloads >> w & 1) != 0 && i < load->replicas; i++) {
-            settle(k, load->first_pod + i);
+            const uint32_t pod = load->first_pod + i;
+
+            if (k->pod[pod].stage == HA_POD_ABSENT &&
+                (!only_bound || has_bound_claim(k, pod))) {
+                settle(k, pod);
+            }
         }
     }
 }
@@ -299,8 +313,8 @@ void ha_kube_start(struct ha_kube *k)
     ha_infra_init(&k->infra);
     ha_placement_init(k);
     ha_spares_start(k);
-    settle_all(k, k->plan->bound_workloads); /* they have no choice of nodes */
-    settle_all(k, ~k->plan->bound_workloads);
+    settle_all(k, k->plan->bound_workloads, true); /* they have no choice of nodes */
+    settle_all(k, UINT32_MAX, false);
     ha_idle_start(k);
     ha_balancer_start(k);
     ha_infra_start(&k->infra);

@@ -88,8 +88,9 @@ static void place_pods(struct ha_seating *s)
 
     for (uint32_t i = 0; i < 2 * n; i++) { /* pods with existing volumes first */
         const uint32_t pod = i % n;
+        const struct ha_rendered_pod *p = &s->tenant.rendered.pod[pod];
 
-        if ((s->tenant.rendered.pod[pod].workload->bound != NULL) != (i < n)) {
+        if ((ha_workload_bound_volume(p->workload, p->ordinal) != NULL) != (i < n)) {
             continue;
         }
         struct ha_sched_attempt attempt = ha_sched_try(sched, s->state, pod, false);

@@ -13,6 +13,7 @@
  */
 #include "models/workloads/schedulable.h"
 
+#include "models/design/workload_pods.h"
 #include "models/scheduler/attempt.h"
 
 static int refuse(struct sim_arena *arena, const struct ha_world_plan *plan,
@@ -27,6 +28,17 @@ static int refuse(struct sim_arena *arena, const struct ha_world_plan *plan,
     if (err != NULL &&
         err->file[0] == '\0') { /* replicas is not in the file: the chart's default */
         sim_err_at(err, design->file, 0, 0);
+    }
+    const struct ha_bound_volume *v = ha_workload_bound_volume(
+        w, verdict->pod - plan->kube.workload[w->index].first_pod);
+
+    if (v != NULL && (v->n_nodes == 1 || v->n_zones == 1)) {
+        sim_err_hint(err,
+                     "the volume %.80s (claim %.80s) holds it %s %.80s: replace that "
+                     "volume, or let the pod run there",
+                     v->volume, v->claim, v->n_nodes == 1 ? "on node" : "in zone",
+                     v->n_nodes == 1 ? v->node[0] : v->zone[0]);
+        return -SIM_ERR_INPUT;
     }
     sim_err_hint(
         err, "nines place, with the same flags, shows why each node refuses the pod; "
@@ -59,10 +71,16 @@ int ha_world_check_schedulable(struct sim_arena *arena,
         ha_sched_node_set(sched, state, n,
                           plan->kube.has_autoscaler ? HA_SCHED_NODE_PRESENT : 0);
     }
-    for (uint32_t w = 0; w < plan->kube.n_workloads; w++) {
+    for (uint32_t k = 0; k < 2 * plan->kube.n_workloads;
+         k++) { /* existing volumes first */
+        const uint32_t w = k % plan->kube.n_workloads;
         const struct ha_kube_workload *load = &plan->kube.workload[w];
 
         for (uint32_t i = 0; i < load->replicas; i++) {
+            if ((ha_workload_bound_volume(plan->design->workload[w], i) != NULL) !=
+                (k == w)) {
+                continue;
+            }
             uint32_t pod = load->first_pod + i;
             struct ha_sched_attempt attempt = ha_sched_try(sched, state, pod, false);
 

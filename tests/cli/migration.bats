@@ -126,3 +126,27 @@ says() {
     jq -e '.advice.steps[0] | .needs_migration and .saved_min_per_year != null and
         all(.set[]; startswith("StatefulSet/"))' out
 }
+
+@test "pods with volumes are placed first, and one that a rule refuses names its volume" {
+    local zone=topology.kubernetes.io/zone
+    local rule="{maxSkew: 1, topologyKey: $zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: kv}}}"
+
+    spread() { store zonal "$@" | sed "s#^      containers:#      topologySpreadConstraints: [$rule]\n&#"; }
+    spread $zone={a,a,b} >a.yaml
+    nines run a.yaml --years 1 --method crude -j 1
+    expect_code 2
+    err_has 'the volume pv-1 (claim data-kv-1)'
+    for last in a c; do
+        spread "$zone=$last" | sed 's/data-kv-0/data-kv-2/' >a.yaml
+        nines run a.yaml --years 1 --method crude -j 1 --survive zone
+        expect_code 0
+    done
+}
+
+@test "a step names a change of members, and --write warns before it lists its changes" {
+    vcluster 'etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: 1}}}}' 1 >a.yaml
+    nines lint a.yaml --rules single-replica --years 20 -j 1 -o json
+    jq -e '.advice.steps[0].title | test("3 members of etcd")' out
+    "$NINES" lint a.yaml --no-price --rules single-replica --write >both 2>&1
+    grep -m1 -E '^Changed|needs migration' both | grep -q 'needs migration'
+}

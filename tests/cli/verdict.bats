@@ -114,6 +114,24 @@ setting() {
     nines audit "$app" "$new" --fail-on worse "${quick[@]}" -o json
     expect_code 3
     jq -e '[.revisions[0].gate, .services[0].guess] | all(tostring | test("api, which has replicas: 0"))' <<<"$out"
+    { part web 3; route alb; } >"$app"
+    { part web 0; route alb; part other 1; } >"$new"
+    nines audit "$app" "$new" --fail-on worse "${quick[@]}" -o json
+    expect_code 3
+    jq -e '.revisions[0].gate | tostring | test("has replicas: 0")' <<<"$out"
+}
+
+@test "a change after which a pod finds no node is worse, if the old design is sound" {
+    part web 3 >"$app"
+    part web 3 '' 'resources: {requests: {cpu: 900}}' | sed 's/containers:/nodeSelector: {disk: none}, &/' >"$new"
+    file host.yaml <<<'{kind: Host, zones: [a, b, c]}'
+    echo 'a: [' >"$new.bad"
+    for row in "3 $app $new --fail-on worse" "2 $app $new" "2 $new $app --fail-on worse" \
+        "3 $new $app --fail-on worse --baseline app" "2 $app $new $new.bad --fail-on worse"; do
+        read -ra words <<<"$row"
+        nines compare "${words[@]:1}" -f "$BATS_TEST_TMPDIR/host.yaml" "${quick[@]}"
+        expect_code "${words[0]}"
+    done
 }
 
 @test "roles of one program are a doubt, and a store that nothing uses is named" {

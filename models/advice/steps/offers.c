@@ -6,6 +6,7 @@
 #include "models/drills/host_scale.h"
 #include "models/fleet/fleet_load.h"
 #include "models/advice/steps/path.h"
+#include "models/lint/misplaced_volumes.h"
 
 #define ZONES 3
 /* More members make writes slower and hardly prevent outages (etcd FAQ, "What is
@@ -113,6 +114,24 @@ static const char *count_pattern(struct ha_offers *o, const struct ha_workload *
     return TEXT("run %s %s%s of @", count, noun, strcmp(count, "1") == 0 ? "" : "s");
 }
 
+/* More replicas of a control plane may come with more members of its etcd. */
+static const char *members_words(struct ha_offers *o, const struct ha_lint_finding *f)
+{
+    const struct ha_design *design = o->at->lint.design;
+    const char *path = design->keys.members.path;
+
+    for (uint32_t i = 0;
+         design->workload[f->workload] != design->vcluster.etcd && i < f->n_fixes;
+         i++) {
+        const char *rest = ha_setting_below(f->fix[i], path);
+
+        if (rest != NULL && *rest == '=') {
+            return TEXT(" and %s members of etcd", rest + 1);
+        }
+    }
+    return "";
+}
+
 static const char *fix_pattern(struct ha_offers *o, const struct ha_lint_finding *f)
 {
     const struct ha_workload *w = o->at->lint.design->workload[f->workload];
@@ -120,7 +139,8 @@ static const char *fix_pattern(struct ha_offers *o, const struct ha_lint_finding
 
     for (uint32_t i = 0; f->kind == HA_FIX_COUNT && i < f->n_fixes; i++) {
         if (strncmp(f->fix[i], key, strlen(key)) == 0) {
-            return count_pattern(o, w, f->fix[i] + strlen(key));
+            return TEXT("%s%s", count_pattern(o, w, f->fix[i] + strlen(key)),
+                        members_words(o, f));
         }
     }
     return f->cure != NULL ? f->cure : f->rule->cure;
