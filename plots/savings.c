@@ -6,7 +6,6 @@
  */
 #include <math.h>
 
-#include "models/analysis/fitted_totals.h"
 #include "plots/shown_designs.h"
 
 #define HEAD_PX  22 /* titles of the halves */
@@ -20,14 +19,6 @@ struct half {
     struct ha_name text[PLOT_MOST_DESIGNS];
     unsigned color[PLOT_MOST_DESIGNS];
 };
-
-/* A bar is the difference of the two totals that the table has. */
-static struct sim_estimate saved_of(const struct plot_designs *d,
-                                    const struct ha_advice_row *row)
-{
-    return ha_estimate_moved(row->saved_s,
-                             d->before->downtime_s.value - row->downtime_s.value);
-}
 
 static bool is_shown(struct sim_estimate e)
 {
@@ -62,10 +53,10 @@ static const struct ha_advice_row *find_best(const struct plot_designs *d)
         if (row->written == d->advised->written) {
             return row;
         }
-        if (saved_of(d, row).low > 0 &&
+        if (row->saved_s.low > 0 &&
             (best == NULL || (row->usd_month < best->usd_month
-                                  ? saved_of(d, row).high >= saved_of(d, best).value
-                                  : saved_of(d, row).low > saved_of(d, best).value))) {
+                                  ? row->saved_s.high >= best->saved_s.value
+                                  : row->saved_s.low > best->saved_s.value))) {
             best = row;
         }
     }
@@ -83,10 +74,10 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
     } else {
         plot_headline(
             chart, "Going from %s to %s %s%s%s%s%s", before.s,
-            plot_design_words(best).s, is_shown(saved_of(d, best)) ? "" : "makes ",
-            saved_words(saved_of(d, best)).s,
-            is_shown(saved_of(d, best))
-                ? plot_words(" %s %s a year", saved_of(d, best).value > 0 ? "of" : "to",
+            plot_design_words(best).s, is_shown(best->saved_s) ? "" : "makes ",
+            saved_words(best->saved_s).s,
+            is_shown(best->saved_s)
+                ? plot_words(" %s %s a year", best->saved_s.value > 0 ? "of" : "to",
                              plot_downtime_words(d->before->downtime_s).s)
                       .s
                 : "",
@@ -150,12 +141,12 @@ bool plot_chart_savings(const struct plot_designs *d, struct plot_chart *chart)
         const double more_usd = r->usd_month - d->before->usd_month;
 
         if (r == d->before || !r->saved_s.is_known ||
-            !isfinite(ha_half_width(saved_of(d, r)))) {
+            !isfinite(ha_half_width(r->saved_s))) {
             continue;
         }
-        time.value[n] = saved_of(d, r);
-        time.text[n] = saved_words(saved_of(d, r));
-        time.color[n] = saved_of(d, r).value > 0 ? CHART_GOOD : CHART_BAD;
+        time.value[n] = r->saved_s;
+        time.text[n] = saved_words(r->saved_s);
+        time.color[n] = r->saved_s.value > 0 ? CHART_GOOD : CHART_BAD;
         money.value[n] =
             sim_estimate_exact(fabs(more_usd) < HA_LEAST_USD ? 0 : more_usd);
         money.text[n] = price_words(d, r);

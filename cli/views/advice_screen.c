@@ -3,6 +3,7 @@
  * common. */
 #include "cli/views/advice_screen.h"
 
+#include <ctype.h>
 #include <math.h>
 #include <string.h>
 
@@ -218,7 +219,8 @@ static void say_steps(struct cli_advice_screen *s)
                     step->state == HA_STEP_PRACTICE
                         ? "A small fix needs care on a running cluster: --fix says "
                           "what to check first."
-                        : TEXT("On a running cluster: %s", words));
+                        : TEXT("On a running cluster: %c%s",
+                               tolower((unsigned char)*words), words + 1));
             migration = words;
         } else if (step->way != NULL && step->rank == 1 && !has_way) {
             cli_sayf(&s->screen, CLI_SHOULD, "The usual way for %s: %s.",

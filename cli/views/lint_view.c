@@ -152,13 +152,25 @@ static void propose_fix(struct cli_document *doc, const struct ha_lint *lint,
     cli_add_git_apply(doc, lint, input->files.n, input->files.item);
 }
 
+/* What decides the exit code comes first, then what to do. */
+static void add_answer(struct cli_document *doc, const struct ha_advice *advice,
+                       const uint32_t *count)
+{
+    if (advice->n > 0) {
+        cli_add_survive_verdict(doc, advice);
+    }
+    add_sum(doc, count);
+    doc->last->is_attached = true;
+    if (advice->n > 0) {
+        cli_add_sentence(doc, advice->words.decision);
+        doc->last->row->cell->span->role = CLI_STRONG;
+        cli_add_sentence(doc, advice->words.unread);
+        cli_add_sentence(doc, advice->words.guess);
+    }
+}
+
 static void add_advice(struct cli_document *doc, const struct ha_advice *advice)
 {
-    cli_add_sentence(doc, advice->words.decision);
-    doc->last->row->cell->span->role = CLI_STRONG;
-    cli_add_sentence(doc, advice->words.unread);
-    cli_add_sentence(doc, advice->words.guess);
-    cli_add_survive_verdict(doc, advice);
     cli_add_path(doc, advice);
     if (!doc->is_quiet) {
         cli_add_apply_command(doc, advice, false);
@@ -190,7 +202,14 @@ static void document(struct cli_document *doc, const void *answer)
     const struct ha_advice *advice = &a->prices->advice;
     bool is_patched = false;
 
+    for (uint32_t i = 0; i < lint->n; i++) {
+        count[a->prices->of[i].severity] += lint->finding[i].ignored == NULL;
+    }
+    if (count[0] + count[1] + count[2] > 0) {
+        add_answer(doc, advice, count);
+    }
     cli_add_notes(doc, lint->design);
+
     const struct cli_block *found = cli_block(doc, CLI_LIST);
 
     doc->last->is_spaced = true;
@@ -199,7 +218,6 @@ static void document(struct cli_document *doc, const void *answer)
 
         if (lint->finding[at].ignored == NULL) {
             add_finding(doc, a, at);
-            count[a->prices->of[at].severity]++;
             is_patched |= ha_lint_is_patched(&lint->finding[at]) &&
                           !a->prices->of[at].is_harmful &&
                           (strcmp(lint->finding[at].place.file, HA_STDIN_NAME) != 0 ||
@@ -219,10 +237,10 @@ static void document(struct cli_document *doc, const void *answer)
         cli_add_survive_verdict(doc, advice);
         return;
     }
-    add_sum(doc, count);
     if (lint->n_dropped > 0) {
-        cli_line(doc, "%u more are not listed: correct these, or choose with --rules.",
-                 lint->n_dropped);
+        cli_paragraph(doc,
+                      "%u more are not listed: correct these, or choose with --rules.",
+                      lint->n_dropped);
     }
     if (advice->n > 0) {
         add_advice(doc, advice);

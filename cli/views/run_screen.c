@@ -47,12 +47,12 @@ static void say_slo(struct cli_advice_screen *s, enum ha_verdict verdict, bool i
     } else if (!row->met_share.is_known) {
         why = TEXT("this run does not give single %s", periods.plural);
     } else {
-        const double over = 100 * (1 - row->met_share.value);
+        const double within = 100 * row->met_share.value;
 
-        why = TEXT("%s%.*f %% of %s exceed %s, and %.4g %% may",
-                   verdict == HA_SLO_OPEN ? "about " : "",
-                   fabs(over - 100 * (1 - slo->sure)) < 1, over, periods.plural,
-                   allowed, 100 * (1 - slo->sure));
+        why = TEXT("%s %.*f %% of %s stay within %s; %.4g %% must",
+                   verdict == HA_SLO_OPEN ? "about" : "only",
+                   fabs(within - 100 * slo->sure) < 1, within, periods.plural, allowed,
+                   100 * slo->sure);
     }
     cli_lead(&s->screen, role_of[verdict],
              TEXT("%s %% is %s:", slo->text, ha_verdict_word(verdict)),

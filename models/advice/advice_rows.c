@@ -315,6 +315,10 @@ void ha_advice_compare_rows(struct ha_advice *a)
     for (struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
         row->saved_s = ha_estimate_less(above_chosen_s(a, &a->row[a->start]),
                                         above_chosen_s(a, row));
+        if (row->saved_s.is_known && row->downtime_s.is_known) {
+            row->saved_s = span(row->saved_s, a->row[a->start].downtime_s.value -
+                                                  row->downtime_s.value);
+        }
     }
 }
 

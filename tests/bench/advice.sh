@@ -1,38 +1,49 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# What advice costs, in multiples of a default `nines run` of the guide without steps. Each
-# command runs in turn with that run, so that a busy machine slows both alike.
-# The targets are 3, 6 and 10 default runs of 0.2.0, each of which takes 1.8 of these.
+# What advice costs, in CPU time on one thread. Each command runs in turn with the one that
+# it is divided by, so that a busy machine slows both alike.
+#
+# RELEASE=PATH is the program of 0.3.0. Without it, that release is built in build/since/.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-design=(-f configs/designs/guide.yaml -j 1)
-seeds=${SEEDS:-5}
+guide=configs/designs/guide.yaml
+seeds=${SEEDS:-3}
+release=${RELEASE:-build/since/173afe83/build/nines}
+if [ ! -x "$release" ]; then
+    mkdir -p build/since/173afe83
+    git archive 173afe83 | tar -x -C build/since/173afe83
+    make -s -C build/since/173afe83 all >/dev/null
+fi
 
 # CPU seconds of one command, whatever its verdict.
 cpu() {
     local TIMEFORMAT='%U %S'
-    { time build/nines "$@" "${design[@]}" >/dev/null 2>&1 || [ $? -ge 3 ]; } 2>&1 |
-        awk '{ print $1 + $2 }'
+    { time "$@" -j 1 >/dev/null 2>&1 || [ $? -ge 3 ]; } 2>&1 | awk '{ print $1 + $2 }'
 }
 
-# row TARGET ARG...: the median over the seeds, and the worst seed over that median.
+# row TITLE TARGET ARG...: against the command in the array `other`, or else against 0.3.0.
 row() {
-    local target=$1 seed
-    shift
+    local title=$1 target=$2 seed
+    shift 2
+    local against=("${other[@]}")
+    [ ${#against[@]} -gt 0 ] || against=("$release" "$@")
     for seed in $(seq "$seeds"); do
-        echo "$(cpu "$@" --seed "$seed") $(cpu run --max-time 1h --seed "$seed")"
-    done | sort -n | awk -v title="$*" -v target="$target" '
-        { own[NR] = $1; plain += $2 }
-        END {
-            median = own[int((NR + 1) / 2)]
-            printf "%-46s %8.1f %8s %8.1f\n", title, median * NR / plain, target, own[NR] / median
-        }'
+        echo "$(cpu build/nines "$@" --seed "$seed") $(cpu "${against[@]}" --seed "$seed")"
+    done | awk -v title="$title" -v target="$target" '
+        { own += $1; other += $2 }
+        END { printf "%-46s %8.1f %8.2f %8s\n", title, own / NR, own / other, target }'
 }
 
-printf '%-46s %8s %8s %8s\n' "The guide's design, in runs without steps" now target worst
-row 5.4 run
-row - lint
-for slo in 99.95 99.99; do
-    row 11 compare --replicas 3,5,7 --slo $slo
-    row 18 plan --slo $slo
-done
+other=()
+printf '%-46s %8s %8s %8s\n' "Against 0.3.0" "CPU s" ratio target
+row "run of the guide" 0.85 run $guide
+row "compare 3, 5 and 7 replicas, 99.99 %" 0.55 compare $guide --replicas 3,5,7 --slo 99.99
+row "compare four patterns of regions" 0.45 \
+    compare configs/applications/patroni.yaml --regions one,cold,standby,active
+row "plan, 99.95 %" 0.45 plan $guide --slo 99.95
+row "plan, 99.99 %" 0.45 plan $guide --slo 99.99
+
+other=(build/nines run "$guide")
+echo "In runs of the guide"
+row "plan of the shop, 99.95 %" 10 \
+    plan configs/reviews/shop.yaml -f configs/reviews/eks.yaml --slo 99.95
