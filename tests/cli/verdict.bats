@@ -96,11 +96,13 @@ setting() {
 
 @test "an address in the cluster without a Service is a doubt, also down the chain" {
     chain() { part web 3 '' 'env: [{name: API_URL, value: "http://api"}]'; part api 3 '' "$1"; }
-    for row in db.shop.svc.cluster.local:5432=4 db:5432=4 db.example.com:5432=0 db.lan:5432=0; do
+    for row in db.shop.svc.cluster.local:5432=4 db:5432=4 db=4 db.example.com:5432=0 db.lan:5432=0; do
         chain "$(secret DATABASE_URL url)" >"$app"
         echo "--- {apiVersion: v1, kind: Secret, metadata: {name: access}, stringData: {url: 'postgres://a:b@${row%=*}/x'}}" >>"$app"
         gate "${row#*=}"
     done
+    chain 'env: [{name: DD_SERVICE, value: pay}, {name: S3_URL, value: "s3://files"}, {name: JOB, value: "job@sha256:123abc"}]' >"$app"
+    gate 0
     chain 'env: [{name: DB_HOST, value: db}]' >"$app"
     gate 4
     gate 0 --set "$(setting 1)"

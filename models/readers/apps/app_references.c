@@ -19,6 +19,9 @@
 #define HOST_ENDS                                                                      \
     "host$|hosts$|hostname$|addr$|address$|server$|servers$|service$|url$|uri$|"       \
     "endpoint$|upstream$|brokers$|-h$"
+#define SCHEMES                                                                        \
+    "http|https|ws|grpc|tcp|postgres|postgresql|mysql|mariadb|redis|rediss|amqp|"      \
+    "amqps|mongodb|nats|ldap"
 #define NO_HOSTS "localhost|true|false|none|null|kubernetes|http|https|tcp"
 
 #define ROUTE_KINDS                                                                    \
@@ -149,6 +152,24 @@ static bool is_full(const struct ha_app_text *text, struct ha_piece host)
            has_port(host.text + host.length) || has_domain(host);
 }
 
+/* Is the host in the URL of a server? That of s3://bucket is none. */
+static bool has_scheme(const struct ha_app_text *text, struct ha_piece host)
+{
+    const char *from = host.text;
+
+    while (from > text->text && strchr(" \t\n,;", from[-1]) == NULL) {
+        from--;
+    }
+    const char *end = strstr(from, "://");
+
+    for (from = end;
+         end != NULL && from > text->text && isalnum((unsigned char)from[-1]);) {
+        from--;
+    }
+    return end != NULL && end < host.text &&
+           ha_piece_is((struct ha_piece){from, (size_t)(end - from)}, SCHEMES);
+}
+
 /* Can only a Service have this address? "db.lan" may be a machine. In a file, a name
  * without a port may be one that the file defines, as an upstream of nginx is. */
 static bool is_inner(const struct ha_app *app, const struct ha_app_part *part,
@@ -173,8 +194,20 @@ static bool is_inner(const struct ha_app *app, const struct ha_app_part *part,
         }
         end += 1 + strcspn(end + 1, ":/ \n");
     }
-    return ha_yaml_at(part->object, "spec.template.spec.hostAliases") == NULL &&
-           (has_port(end) || (text->form != HA_TEXT_FILE && gap->is_explicit));
+    if (ha_yaml_at(part->object, "spec.template.spec.hostAliases") != NULL) {
+        return false;
+    }
+    const size_t n_digits = has_port(end) ? strspn(end + 1, "0123456789") : 0;
+
+    if (n_digits > 0) { /* or the tag or digest of an image */
+        return n_digits <= strlen("65535") &&
+               !isalnum((unsigned char)end[1 + n_digits]) &&
+               (n_digits > 2 || strncmp(end, ":80", strlen(":80")) == 0);
+    }
+    return text->form != HA_TEXT_FILE &&
+           (has_scheme(text, host) ||
+            (host.text == text->text && *end == '\0' &&
+             ha_has_any(lowered(app->in.arena, text->name), "host$|addr$|address$")));
 }
 
 void ha_app_note_address(struct ha_app *app, struct ha_app_part *part,
