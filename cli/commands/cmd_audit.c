@@ -303,7 +303,7 @@ static int fix(const struct asked *a, struct ha_audit *audit, struct sim_err *er
                   : "nines: note: the fixes were not tried, and one may add downtime\n",
               stderr);
     }
-    flags.wants_kustomize = patch.n > 0 && is_dump(patch.lint[0]);
+    flags.is_of_dump = patch.n > 0 && is_dump(patch.lint[0]);
 
     const int rc = patch.n > 0
                        ? cli_fix_files(&flags, &a->outputs, &fixes, patch.request, err)

@@ -254,19 +254,18 @@ static void name_changes(FILE *out, const struct ha_fixed_texts *t)
     }
 }
 
-static int edit_files(FILE *out, const struct ha_fixes *fixes,
+static int edit_files(FILE *out, const struct ha_fixes *fixes, bool is_rendered,
                       const struct ha_design_request *request, struct sim_err *err)
 {
     struct ha_fixed_texts texts;
-    int rc = 0;
+    int rc =
+        is_rendered
+            ? refuse(err, "--write edits files, but the manifests come from a pipe",
+                     "leave it out: --fix prints a patch for Kustomize")
+            : 0;
 
-    for (uint32_t i = 0; rc == 0 && i < fixes->n_lints; i++) {
-        if (ha_lint_is_rendered(fixes->lint[i])) {
-            rc = refuse(err, "--write edits files, but the manifests come from a pipe",
-                        "leave it out: --fix prints a patch for Kustomize");
-        } else if (!fixes->is_sliced) {
-            rc = check_whole(fixes->lint[i], request, err);
-        }
+    for (uint32_t i = 0; rc == 0 && !fixes->is_sliced && i < fixes->n_lints; i++) {
+        rc = check_whole(fixes->lint[i], request, err);
     }
     rc = rc == 0 ? ha_fixes_apply(&texts, fixes, err) : rc;
     if (rc == 0) {
@@ -293,15 +292,27 @@ int cli_fix_files(const struct cli_fix_flags *flags, const struct cli_outputs *o
                   const struct ha_fixes *fixes, const struct ha_design_request *request,
                   struct sim_err *err)
 {
-    if (flags->wants_write) {
-        return edit_files(outputs->has_no_stdout ? stdout : stderr, fixes, request,
-                          err);
-    }
-    bool is_rendered = flags->wants_kustomize;
+    struct sim_arena *arena = fixes->lint[0]->arena;
+    const struct ha_fix_homes homes = ha_fixes_find_homes(fixes);
+    const bool has_files = homes.has_manifest && !homes.has_obstacle;
+    bool is_rendered = false;
 
     for (uint32_t i = 0; i < fixes->n_lints; i++) {
         is_rendered = is_rendered || ha_lint_is_rendered(fixes->lint[i]);
     }
+    is_rendered = is_rendered && !has_files;
+    if (homes.dump != NULL) {
+        fprintf(stderr,
+                "nines: note: only the dump %s has %s, and a change of a dump reaches "
+                "no cluster; add the manifests with -f\n",
+                ha_printable(arena, homes.dump), ha_printable(arena, homes.object));
+    }
+    if (flags->wants_write) {
+        return edit_files(outputs->has_no_stdout ? stdout : stderr, fixes, is_rendered,
+                          request, err);
+    }
+    is_rendered =
+        is_rendered || flags->wants_kustomize || (flags->is_of_dump && !has_files);
     return is_rendered ? print_patch(flags, fixes, request, err)
                        : print_diff(flags, fixes, request, err);
 }

@@ -10,6 +10,8 @@
 
 struct cli_fix_flags {
     bool wants_fix, wants_write, wants_kustomize, reveals;
+    bool
+        is_of_dump; /* the patch is for Kustomize, unless the input has the manifests */
     const char *added;
 };
 

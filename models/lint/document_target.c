@@ -32,6 +32,46 @@ static const char *find_object(struct sim_arena *arena, const struct ha_yaml *do
     return ha_object_has_key(doc, key) ? "" : NULL;
 }
 
+/* Has it been read from a cluster? Generators write a status of zeros. */
+static bool is_live(const struct ha_yaml *object)
+{
+    const struct ha_yaml *status = ha_yaml_get(object, "status");
+    bool is = ha_yaml_text_at(object, "metadata.uid")[0] != '\0';
+
+    for (uint32_t i = 0; status != NULL && status->kind == HA_YAML_MAP && i < status->n;
+         i++) {
+        const char *value = ha_yaml_text(status->entry[i].value, "");
+
+        is = is || (value[0] != '\0' && strcmp(value, "0") != 0);
+    }
+    return is;
+}
+
+/* Is it the object from a cluster, or a running pod, which shows that its file is a
+ * dump? The recursion is bounded, because the reader allows at most 200 levels. */
+static bool shows_dump(const struct ha_yaml *doc, const char *key)
+{
+    const struct ha_yaml *items = ha_yaml_get(doc, "items");
+    bool does = (strcmp(ha_yaml_text_at(doc, "kind"), "Pod") == 0 ||
+                 ha_object_has_key(doc, key)) &&
+                is_live(doc);
+
+    for (uint32_t i = 0; !does && i < ha_yaml_count(items); i++) {
+        does = shows_dump(items->item[i], key);
+    }
+    return does;
+}
+
+static bool is_dump_of(const struct ha_docs *docs, const char *key)
+{
+    bool is = false;
+
+    for (uint32_t d = 0; !is && d < docs->n; d++) {
+        is = shows_dump(docs->doc[d], key);
+    }
+    return is;
+}
+
 static bool is_control_plane(const struct ha_yaml *doc)
 {
     return strcmp(ha_yaml_text(ha_yaml_get(doc, "kind"), ""), "ControlPlane") == 0;
@@ -54,7 +94,8 @@ static const char *obstacle_in(const char *file, const struct ha_yaml *doc)
                : NULL;
 }
 
-/* Of several kind: ControlPlane, the last one that has the key counts. */
+/* Of several kind: ControlPlane, the last one that has the key counts. So does the last
+ * of equal objects; but a change of a dump reaches no cluster, so a manifest wins. */
 struct ha_fix_target ha_document_target_of(struct sim_arena *arena, uint32_t n_files,
                                            const char *const *file,
                                            const struct ha_docs *docs,
@@ -80,7 +121,12 @@ struct ha_fix_target ha_document_target_of(struct sim_arena *arena, uint32_t n_f
                     ? ""
                     : NULL;
 
-            if (prefix != NULL) {
+            const bool is_dump =
+                prefix != NULL && is_object && is_dump_of(&docs[i], key);
+
+            target.has_dump = target.has_dump || is_dump;
+            if (prefix != NULL && (is_first || !is_dump || target.is_dump)) {
+                target.is_dump = is_dump;
                 target.file = i;
                 target.root = (struct ha_edit_root){.document = d, .prefix = prefix};
                 target.place = doc->place;

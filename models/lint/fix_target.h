@@ -12,6 +12,8 @@ struct ha_fix_target {
     struct ha_origin place;   /* of the nearest value that the user wrote */
     const char *setting;      /* its path begins at that root */
     const char *obstacle;     /* why the fix cannot be written, or NULL */
+    bool is_dump;             /* only a dump of a cluster has its object */
+    bool has_dump;            /* a dump has its object, and maybe a manifest too */
 };
 
 /* The target of a setting (PATH=VALUE). `file` are the files of the design. */

@@ -9,6 +9,7 @@
 #include "models/readers/folder.h"
 #include "models/readers/known_kinds.h"
 #include "models/text/file.h"
+#include "models/text/set_path.h"
 #include "models/text/source_line.h"
 #include "models/text/yaml_edit.h"
 
@@ -234,8 +235,8 @@ static int list_files(struct sim_arena *arena, struct ha_fixes *fixes,
     return rc;
 }
 
-int ha_fixes_apply(struct ha_fixed_texts *t, const struct ha_fixes *given,
-                   struct sim_err *err)
+static int read_files(struct ha_fixed_texts *t, const struct ha_fixes *given,
+                      struct sim_err *err)
 {
     struct sim_arena *arena = given->lint[0]->arena;
     struct ha_fixes own = *given;
@@ -258,6 +259,50 @@ int ha_fixes_apply(struct ha_fixed_texts *t, const struct ha_fixes *given,
             t->docs[i] = fixes->lint[0]->design->docs[i];
         }
     }
+    return rc;
+}
+
+static void find_homes(const struct ha_fixed_texts *t, const struct ha_lint *lint,
+                       struct ha_fix_homes *homes)
+{
+    for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
+         f++) {
+        if (!ha_lint_is_patched(f) || !ha_is_object_key(f->fix[0])) {
+            continue;
+        }
+        const bool is_new = ha_document_append(t->arena, "", f->fix[0]) != NULL;
+        const char *key =
+            is_new ? lint->design->workload[f->workload]->keys.root : f->fix[0];
+        const struct ha_fix_target target = target_of(t, lint, key);
+
+        if (target.is_dump && homes->dump == NULL) {
+            homes->dump = target.place.file;
+            homes->object = ha_set_path_of(t->arena, key).step[0].text;
+        }
+        homes->has_manifest |=
+            target.has_dump && !target.is_dump && target.obstacle == NULL;
+        homes->has_obstacle |= target.obstacle != NULL;
+    }
+}
+
+struct ha_fix_homes ha_fixes_find_homes(const struct ha_fixes *fixes)
+{
+    struct ha_fix_homes homes = {.dump = NULL};
+    struct ha_fixed_texts t;
+    struct sim_err ignored;
+    const int rc = read_files(&t, fixes, &ignored);
+
+    for (uint32_t i = 0; rc == 0 && i < fixes->n_lints; i++) {
+        find_homes(&t, fixes->lint[i], &homes);
+    }
+    return homes;
+}
+
+int ha_fixes_apply(struct ha_fixed_texts *t, const struct ha_fixes *fixes,
+                   struct sim_err *err)
+{
+    int rc = read_files(t, fixes, err);
+
     for (uint32_t i = 0; rc == 0 && i < fixes->n_lints; i++) {
         rc = apply_all(t, fixes->lint[i], err);
     }

@@ -35,6 +35,17 @@ struct ha_fixed_texts {
  * host or a value of --set. */
 bool ha_lint_is_patched(const struct ha_lint_finding *f);
 
+/* Where the objects are that fixes change. */
+struct ha_fix_homes {
+    const char *dump;   /* a dump that alone has one of them; or NULL */
+    const char *object; /* the first such object */
+    bool has_manifest;  /* a file that can be edited has one, and so does a dump */
+    bool has_obstacle;  /* one cannot be edited, as in a pipe */
+};
+
+/* It finds nothing if the files cannot be read. */
+struct ha_fix_homes ha_fixes_find_homes(const struct ha_fixes *fixes);
+
 /* Applies the fixes in memory. Errors: SIM_ERR_INPUT when one cannot be written. */
 int ha_fixes_apply(struct ha_fixed_texts *texts, const struct ha_fixes *fixes,
                    struct sim_err *err);
