@@ -5,6 +5,7 @@
  * the steps of the advice.
  */
 #include "cli/commands/commands.h"
+#include "cli/console/designs.h"
 #include "cli/commands/fix_files.h"
 #include "cli/console/effort.h"
 #include "cli/console/gate.h"
@@ -186,7 +187,7 @@ static int find_prices(const struct asked *a, const struct ha_design_request *re
     wishes.config = a->config;
     wishes.path.is_one_block = false;
     wishes.is_direct = effort.precision > 0 || cli_effort_is_fixed(&effort);
-    effort.service = request->service;
+    effort.service = cli_service_in(lint->design, request->service);
     if (wishes.is_direct) {
         effort.precision = effort.precision > 0 ? effort.precision : FINE_PRECISION;
         effort.usual_precision = FINE_PRECISION;
@@ -225,7 +226,7 @@ static int check(struct asked *a, const struct ha_design_request *request,
     }
     ha_lint_run(&lint, design, arena, a->rules);
     if ((request->service != NULL &&
-         ha_lint_judge(&lint, request->service, &err) != 0) ||
+         ha_lint_judge(&lint, cli_service_in(design, request->service), &err) != 0) ||
         (config != NULL && ha_lint_ignore(&lint, config, &err) != 0)) {
         return cli_fail(&err);
     }

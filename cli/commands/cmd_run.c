@@ -123,6 +123,7 @@ static int load_and_run(struct asked *a)
     if (ha_target_load(&request, &c.target[0], &err) != 0) {
         return cli_fail(&err);
     }
+    a->effort.service = cli_service_in(&c.target[0].design, a->effort.service);
     c.n_targets = c.baseline = 1;
     c.n_common = request.n_sets;
     code = run(a, &c, &advice);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/commands/commands.h"
+#include "cli/console/designs.h"
 #include "cli/commands/sweep_stores.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
@@ -272,6 +273,7 @@ static int load_and_run(struct asked *a)
                                              a->parameters.item, steps, &err) != 0) {
         return cli_fail(&err);
     }
+    a->effort.service = cli_service_in(sweep.design, a->effort.service);
     sweep.cells.shard = a->stores.task.shard;
     if (a->charts != NULL && plot_sweep_check(&sweep, &err) != 0) {
         code = cli_fail(&err);

@@ -5,6 +5,7 @@
  * It plays a drill, or one year of a simulated history again, and explains the outages.
  */
 #include "cli/commands/commands.h"
+#include "cli/console/designs.h"
 #include "cli/commands/trace_drills.h"
 #include "cli/console/error.h"
 #include "cli/console/progress.h"
@@ -243,6 +244,7 @@ static int load_and_trace(struct cli_trace_flags *a)
     if (ha_regions_of(target.model) != NULL) {
         target.model = ha_regions_uncounted(&target.arena, target.model);
     }
+    a->service = cli_service_in(&target.design, a->service);
     cli_outputs_warn(&a->outputs, ha_fleet_warning(&target.design));
     code =
         cli_drill_is_asked(&a->drill) ? cli_trace_drill(a, &target) : trace(a, &target);

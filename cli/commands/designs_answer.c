@@ -191,6 +191,7 @@ int cli_designs_command(struct cli_asked_designs *a, const struct cli_usage *usa
             code = CLI_EXIT_NO;
         }
     } else if (code == CLI_PARSED) {
+        a->effort.service = cli_service_in(&c.target[0].design, a->effort.service);
         code = a->answer(a, &c, &advice);
         ha_side_runs_release(&a->sides);
         ha_advice_release(&advice);

@@ -434,6 +434,16 @@ int cli_designs_load(struct cli_designs *q, uint32_t fewest, struct ha_compariso
     return rc;
 }
 
+const char *cli_service_in(const struct ha_design *design, const char *asked)
+{
+    bool is_own = asked == NULL || design->reading == NULL || design->has_control_plane;
+
+    for (uint32_t i = 0; !is_own && i < design->n_services; i++) {
+        is_own = strcmp(design->service[i].name, asked) == 0;
+    }
+    return is_own ? asked : design->service[0].name;
+}
+
 void cli_designs_release(struct cli_designs *q)
 {
     cli_input_release(&q->input);

@@ -47,6 +47,10 @@ struct cli_designs {
 int cli_designs_load(struct cli_designs *designs, uint32_t fewest,
                      struct ha_comparison *comparison, struct sim_err *err);
 
+/* The name that a design has for the service of --service, which may be that of a row
+ * of an audit. The design was read with `asked`, which may be NULL. */
+const char *cli_service_in(const struct ha_design *design, const char *asked);
+
 void cli_designs_release(struct cli_designs *designs);
 
 #endif

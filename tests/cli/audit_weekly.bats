@@ -120,6 +120,39 @@ ranked() {
     expect_code 0
 }
 
+@test "a manifest is patched and not its dump, in any order; a dump alone is named" {
+    local d=$BATS_TEST_TMPDIR mark
+    web a 1 >"$d/app.yaml"
+    for mark in 's/namespace: shop/&, uid: u1/' '0,/^spec:/s//status: {replicas: 1}\n&/'; do
+        sed "$mark" "$d/app.yaml" >"$d/dump.yaml"
+        nines audit "$d/dump.yaml" -f "$d/app.yaml" "${quick[@]}" --fix
+        local diff=$out
+        grep '^+++ .*app.yaml' <<<"$out"
+        nines audit "$d/app.yaml" -f "$d/dump.yaml" "${quick[@]}" --fix
+        [ "$out" = "$diff" ]
+        refute err_has "only the dump"
+        nines audit "$d/dump.yaml" "${quick[@]}" --fix
+        err_has "only the dump"
+    done
+    nines audit "$d/app.yaml" -f - "${quick[@]}" --write <"$d/dump.yaml"
+    grep 'replicas: 2' "$d/app.yaml"
+}
+
+@test "the name of a row works as --service" {
+    { web a 3 | sed '0,/name: a,/s//name: green,/'; web a 1 zoo; } | file app.yaml
+    local app=$BATS_TEST_TMPDIR/app.yaml pair
+    for pair in green=3 shop/green=3 zoo/a=1; do
+        nines run "$app" --service "${pair%=*}" "${quick[@]}" --survive node
+        expect_code $((${pair#*=} == 1 ? 3 : 0))
+    done
+    nines lint "$app" --service zoo/a --no-price
+    expect_code 3
+    nines trace "$app" --service green --years 1
+    expect_code 0
+    nines run "$app" --service zoo/green "${quick[@]}"
+    expect_code 2
+}
+
 @test "after a pipe, --fix gives a patch for Kustomize, and no printed command lacks its input" {
     { web a 1; web b 1 zoo; } | file app.yaml
     nines audit -f - "${quick[@]}" --fix <"$BATS_TEST_TMPDIR/app.yaml"

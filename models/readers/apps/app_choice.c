@@ -13,6 +13,7 @@
 
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/app_purpose.h"
+#include "models/readers/apps/app_slice.h"
 
 #define SIDE_NAMES                                                                     \
     "exporter|cleanup|default-backend|defaultbackend|canary|-console|agent$"           \
@@ -324,6 +325,7 @@ static void choose_asked(struct ha_app *app, const char *name)
     struct ha_suggest near;
     struct ha_app_service *asked = ha_app_service(app, name, &near);
 
+    asked = asked != NULL ? asked : ha_survey_find(app, name);
     if (asked != NULL) {
         app->judged = asked;
         return;

@@ -285,7 +285,9 @@ void ha_app_adopt_pods(struct sim_arena *arena, struct ha_yaml *objects,
     (void)ha_operators_expand(arena, all, &ignored);
 
     const uint32_t n = find_groups(arena, all, pods, group);
+    const char *slash = wanted.service != NULL ? strchr(wanted.service, '/') : NULL;
 
+    wanted.service = slash != NULL ? slash + 1 : wanted.service;
     for (const struct group *g = group; g < group + n; g++) {
         if (wanted.takes_all || g->is_selected ||
             (!wanted.has_nodes && is_among(g->owner, STORE_OWNERS)) ||

@@ -76,6 +76,10 @@ struct ha_app;
  * application its index in the survey. */
 const uint32_t *ha_survey_list(struct ha_survey *survey, struct ha_app *app);
 
+/* The service of the only row with this NAME or NAMESPACE/NAME; or NULL. The services
+ * must be ranked. */
+struct ha_app_service *ha_survey_find(const struct ha_app *app, const char *title);
+
 /* Returns the slice of a service, in the arena of the design. Its documents begin with
  * the items of `host`. Without neighbours, it has only the workloads that it needs. */
 struct ha_slice *ha_survey_slice(struct ha_survey *survey, uint32_t service,

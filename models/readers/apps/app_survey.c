@@ -121,12 +121,9 @@ static void list_needs(struct ha_survey *survey, struct ha_app *app,
     state[at] = 2;
 }
 
-const uint32_t *ha_survey_list(struct ha_survey *survey, struct ha_app *app)
+/* The second row of a workload has the name of its Service. */
+static void settle_titles(struct ha_survey *survey, const struct ha_app *app)
 {
-    const struct ha_yaml *list = app->objects.list;
-    const uint32_t *index = list_services(survey, app);
-    uint8_t *state = sim_arena_calloc(app->in.arena, survey->n_services + 1, 1);
-
     struct ha_intern titles;
 
     ha_intern_init(&titles, app->in.arena);
@@ -139,6 +136,37 @@ const uint32_t *ha_survey_list(struct ha_survey *survey, struct ha_app *app)
                                             ha_app_space(s->object), s->title)) < n) {
             s->title = name_of(s->object);
         }
+    }
+}
+
+struct ha_app_service *ha_survey_find(const struct ha_app *app, const char *title)
+{
+    struct ha_survey survey = {.n_services = 0};
+    struct ha_app_service *found = NULL;
+    uint32_t n = 0;
+
+    (void)list_services(&survey, app);
+    settle_titles(&survey, app);
+    for (const struct ha_surveyed *s = survey.service;
+         s < survey.service + survey.n_services; s++) {
+        if (strcmp(title, s->title) == 0 ||
+            strcmp(title, sim_arena_printf(app->in.arena, "%s/%s",
+                                           ha_app_space(s->object), s->title)) == 0) {
+            found = &app->service[s->at];
+            n++;
+        }
+    }
+    return n == 1 ? found : NULL;
+}
+
+const uint32_t *ha_survey_list(struct ha_survey *survey, struct ha_app *app)
+{
+    const struct ha_yaml *list = app->objects.list;
+    const uint32_t *index = list_services(survey, app);
+    uint8_t *state = sim_arena_calloc(app->in.arena, survey->n_services + 1, 1);
+
+    settle_titles(survey, app);
+    for (uint32_t i = 0; i < survey->n_services; i++) {
         if (state[i] == 0) {
             list_needs(survey, app, index, state, i);
         }
