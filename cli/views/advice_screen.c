@@ -73,7 +73,7 @@ const char *cli_gain_words(struct cli_document *doc, const struct ha_step *step)
     const double most_s = fmax(e.high, HA_SMALL_FRAC * step->level_s);
 
     if (most_s > HA_WORTH_FRAC * step->level_s) {
-        return "little";
+        return "too little to measure";
     }
     return most_s <= 60 && step->level_s >= 600
                ? "under 1 min"
@@ -84,7 +84,7 @@ const char *cli_price_of_step(struct cli_document *doc, const struct ha_step *st
 {
     if (step->needs != NULL || step->way != NULL ||
         (!step->has_price && !step->is_setting)) {
-        return "no price";
+        return "price unknown";
     }
     return step->usd_month < HA_LEAST_USD
                ? "free"
@@ -257,11 +257,11 @@ static void say_floor(struct cli_advice_screen *s)
                  cli_time(doc, gap->cause_s));
     } else if (is_change) {
         cli_sayf(&s->screen, CLI_SHOULD,
-                 "%s a year hit every design; %s of them are bad changes. Roll out in "
-                 "stages.",
+                 "No design avoids %s a year; bad changes cause %s of them. Roll out "
+                 "in stages.",
                  cli_time(doc, gap->shared_s), cli_time(doc, gap->cause_s));
     } else {
-        cli_sayf(&s->screen, CLI_MAY, "%s a year hit every design in one region.",
+        cli_sayf(&s->screen, CLI_MAY, "No design in one region avoids %s a year.",
                  cli_time(doc, gap->shared_s));
     }
     if (gap->met_if_rare.is_known && gap->met_if_rare.low >= s->advice->slo.sure) {

@@ -110,23 +110,55 @@ static const char *demand_words(struct cli_advice_screen *s)
     return text;
 }
 
+static const char *step_words(struct cli_advice_screen *s, const struct ha_step *step)
+{
+    return TEXT(
+        "%s%s (saves %s a year; %s%s)", step->name, step->way != NULL ? " by hand" : "",
+        cli_gain_words(s->screen.doc, step), cli_price_of_step(s->screen.doc, step),
+        step->has_price && step->usd_month >= HA_LEAST_USD && step->needs == NULL &&
+                step->way == NULL
+            ? " a month"
+            : "");
+}
+
+/* The step that gains more than the advice, but is left to the user; or NULL. */
+static const struct ha_step *better_step(struct cli_advice_screen *s)
+{
+    const struct ha_advice *a = s->advice;
+    const struct ha_step *step = cli_optional_step(a);
+
+    return step != NULL && !ha_step_adds_region(step) &&
+                   ha_step_gains(step, HA_WORTH_FRAC) &&
+                   step->saved_s.value >= ha_path_gain(&a->path).value &&
+                   demand_words(s) == NULL
+               ? step
+               : NULL;
+}
+
 void cli_say_choice(struct cli_advice_screen *s, enum ha_verdict verdict)
 {
     const struct ha_advice *a = s->advice;
     const struct ha_advice_row *chosen = &a->row[a->chosen];
     const struct ha_requirements demand = ha_advice_demand(a);
     const struct ha_step *first = ha_path_ranked(&a->path, 1);
+    const struct ha_step *better = better_step(s);
     const char *asked = demand_words(s);
     const bool meets = asked != NULL && ha_judge_row(&demand, chosen).all == HA_SLO_MET;
     const bool has_step = do_fixes_matter(a) && first != NULL &&
                           first->design == NULL && first->state == HA_STEP_ADVISED;
     const char *choice =
-        TEXT("%s %s%s%s", a->keeps ? "Keep" : "Take", chosen->title,
-             has_step ? TEXT(" and %s", first->name) : "",
-             a->doubt.changes && !a->keeps ? ", though a guess decides that" : "");
+        TEXT("%s %s%s%s",
+             better != NULL ? (a->keeps ? "Either way, keep" : "Otherwise take")
+             : a->keeps     ? "Keep"
+                            : "Take",
+             chosen->title, has_step ? TEXT(" and %s", first->name) : "",
+             a->doubt.changes && !a->keeps ? " (this rests on a guess)" : "");
 
     cli_say(&s->screen, CLI_MUST,
             a->row[a->start].is_unreachable ? a->words.unread : NULL);
+    if (better != NULL) {
+        cli_lead(&s->screen, CLI_STRONG, "Best:", TEXT(" %s.", step_words(s, better)));
+    }
     if (asked != NULL && verdict != HA_SLO_MET) {
         cli_lead(&s->screen, CLI_BAD,
                  TEXT("No design %s %s%s.",
@@ -288,17 +320,6 @@ static void add_design(struct cli_advice_screen *s, bool is_comparison,
 
 /* ---- the steps ---- */
 
-static const char *step_words(struct cli_advice_screen *s, const struct ha_step *step)
-{
-    return TEXT(
-        "%s%s (saves %s a year; %s%s)", step->name, step->way != NULL ? " by hand" : "",
-        cli_gain_words(s->screen.doc, step), cli_price_of_step(s->screen.doc, step),
-        step->has_price && step->usd_month >= HA_LEAST_USD && step->needs == NULL &&
-                step->way == NULL
-            ? " a month"
-            : "");
-}
-
 /* A step that is needed, or gains more than the advice, stands above the table. */
 static void say_optional(struct cli_advice_screen *s)
 {
@@ -308,7 +329,7 @@ static void say_optional(struct cli_advice_screen *s)
     if (step != NULL && cli_is_required(a, step)) {
         cli_sayf(&s->screen, CLI_MUST, "To survive %s: %s.",
                  ha_survives_words(a->wishes.path.survive), step_words(s, step));
-    } else if (step != NULL && !ha_step_adds_region(step) &&
+    } else if (step != NULL && step != better_step(s) && !ha_step_adds_region(step) &&
                ha_step_gains(step, HA_WORTH_FRAC)) {
         s->screen.is_below = step->saved_s.value < ha_path_gain(&a->path).value;
         cli_sayf(&s->screen, CLI_MUST, "%s: %s.",

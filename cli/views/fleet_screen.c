@@ -164,7 +164,7 @@ static void add_row(struct cli_screen *s, const struct ha_fleet_case *c,
                         CLI_PLAIN);
     }
     cli_screen_cell(
-        s, last->usd_month > 0 ? TEXT("%s", ha_money(last->usd_month).s) : "no price",
+        s, last->usd_month > 0 ? TEXT("%s", ha_money(last->usd_month).s) : "unknown",
         CLI_PLAIN);
     cli_screen_cell(s, last->short_of != NULL ? last->short_of : "", CLI_PLAIN);
 }

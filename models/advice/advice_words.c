@@ -475,8 +475,8 @@ static const char *doubt(struct ha_advice *a)
     }
     const struct ha_name input = ha_input_words(doubt->param);
 
-    return TEXT("The choice depends on one input, %s (%s): at the %s end of that "
-                "range, take %s.",
+    return TEXT("One uncertain input decides the choice: %s (%s). At the %s end of "
+                "that range, take %s.",
                 input.s, ha_param_key(doubt->param), doubt->is_high ? "high" : "low",
                 quoted(a, doubt->design));
 }

@@ -190,7 +190,7 @@ chain() {
     mark_statistics
     ask compare two-rooms.yaml --replicas 3,5 --precision 5%
     is '.advice | .design == "5 nodes" and .changes_with == {input: "zone.major.node_frac", end: "high", design: "3 nodes"}'
-    [[ ${out//$'\n'/ } == *"(zone.major.node_frac): at the high end of that range, take 3 nodes."* ]]
+    [[ ${out//$'\n'/ } == *"(zone.major.node_frac). At the high end of that range, take 3 nodes."* ]]
 }
 
 @test "the failover of a single store is a step with its gain, its way and its rank, in run and lint" {
