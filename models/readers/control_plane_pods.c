@@ -16,6 +16,7 @@
 #include "models/readers/apps/app_data.h"
 #include "models/readers/apps/app_parts.h"
 #include "models/readers/apps/app_settings.h"
+#include "models/readers/apps/app_texts.h"
 #include "models/readers/chart/values.h"
 #include "models/readers/control_plane_parts.h"
 #include "models/readers/manifest_parts.h"
@@ -342,8 +343,42 @@ static void settle_budget(struct ha_design *design, const struct ha_yaml *given)
     ha_design_add_budget(design, own, api);
 }
 
-/* An etcd that the manifests lack is taken as external. If they have its Service, and
- * that selects pods, it is more likely that its workload was left out. */
+struct store_search {
+    struct ha_layers *l;
+    bool is_absent; /* --etcd-servers names a Service that the input lacks */
+};
+
+static void look_for_store(void *context, const struct ha_app_text *text)
+{
+    struct store_search *s = context;
+    const char *flag = strstr(text->name, "etcd-servers") != NULL
+                           ? text->text
+                           : strstr(text->text, "etcd-servers=");
+    const char *url = flag != NULL ? strstr(flag, "://") : NULL;
+
+    if (url == NULL) {
+        return;
+    }
+    url += strlen("://");
+
+    const size_t n = strspn(url, "abcdefghijklmnopqrstuvwxyz0123456789-");
+    const char *host = sim_arena_strndup(s->l->arena, url, strcspn(url, ":/, "));
+    const char *name = sim_arena_strndup(s->l->arena, url, n);
+    bool is_absent = n > 0 && strcmp(host, "localhost") != 0 &&
+                     (url[n] == ':' || strstr(host, ".svc") != NULL);
+
+    for (uint32_t i = 0; i < s->l->manifests->n; i++) {
+        const struct ha_yaml *object = s->l->manifests->item[i];
+
+        is_absent =
+            is_absent && !(ha_app_is(object, "Service") &&
+                           strcmp(name, ha_yaml_text_at(object, "metadata.name")) == 0);
+    }
+    s->is_absent = s->is_absent || is_absent;
+}
+
+/* An etcd that the manifests lack is taken as external. If its address is that of a
+ * Service that is absent, or selects pods, it is more likely that it was left out. */
 static void doubt_store(struct ha_layers *l, struct ha_design *design)
 {
     const char *address =
@@ -351,6 +386,13 @@ static void doubt_store(struct ha_layers *l, struct ha_design *design)
     const bool is_assumed =
         design->vcluster.store == &ha_stores[HA_STORE_ETCD_EXTERNAL] &&
         ha_yaml_get(l->host, "externalEtcd") == NULL && address != NULL;
+    struct store_search search = {l, false};
+
+    if (is_assumed) {
+        ha_app_each_text(l->arena, &l->app->objects, l->api, look_for_store, &search);
+    }
+    const char *why =
+        search.is_absent ? "the input lacks the Service of --etcd-servers" : NULL;
 
     for (uint32_t i = 0; is_assumed && i < l->manifests->n; i++) {
         const struct ha_yaml *object = l->manifests->item[i];
@@ -360,18 +402,19 @@ static void doubt_store(struct ha_layers *l, struct ha_design *design)
             ha_yaml_at(object, "spec.selector") != NULL &&
             strcmp(name, ha_yaml_text_at(l->api, "metadata.name")) != 0 &&
             ha_settings_have(address, ha_settings_mark(l->arena, name))) {
-            struct ha_guess *guess = sim_arena_alloc(l->arena, sizeof(*guess));
-
-            *guess = (struct ha_guess){
-                design->vcluster.cp, "host.externalEtcd.members=3", NULL,
-                sim_arena_printf(
-                    l->arena,
-                    "has an external etcd (the Service %.60s has no pod in the input)",
-                    name),
-                "has its etcd in pods"};
-            design->guess = guess;
-            design->n_guesses = 1;
+            why = sim_arena_printf(l->arena,
+                                   "the Service %.60s has no pod in the input", name);
         }
+    }
+    if (why != NULL) {
+        struct ha_guess *guess = sim_arena_alloc(l->arena, sizeof(*guess));
+
+        *guess = (struct ha_guess){
+            design->vcluster.cp, "host.externalEtcd.members=3", NULL,
+            sim_arena_printf(l->arena, "has an external etcd (%s)", why),
+            "has its etcd in pods"};
+        design->guess = guess;
+        design->n_guesses = 1;
     }
 }
 

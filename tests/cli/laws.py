@@ -199,9 +199,10 @@ def omit(case):
 def omit_file(case):
     """People keep a workload and its Service in one file. The address in its client stays."""
     for at, thing in enumerate(case.objects):
-        if thing["metadata"]["name"] in ("api", "ledger", "db-main") and is_workload(thing):
+        name = thing["metadata"]["name"]
+        if is_workload(thing) and name in ("api", "ledger", "db-main", "store"):
             path = case.write(case.objects[:at] + case.objects[at + 2:])
-            what = f"passes without {thing['metadata']['name']} and its Service"
+            what = f"passes without {name} and its Service"
             case.check(case.run(path, "node") == 4, "run " + what, path)
             case.check(case.audit(path, "--survive", "node") == "undecided", "audit " + what, path)
 
