@@ -48,6 +48,13 @@ static uint32_t count_needed_zones(const struct sim_model *model, uint32_t servi
 
 bool ha_starts_are_alike(const struct sim_model *model, uint32_t service)
 {
+    const struct ha_world_plan *plan = model->plan;
+
+    /* People repair a machine in days. Rare second failures then need many
+     * histories. */
+    if (!plan->design->host.has_cloud_controller) {
+        return false;
+    }
     const uint32_t first = count_needed_zones(model, service, 1);
 
     for (uint64_t seed = 2; seed <= STARTS; seed++) {

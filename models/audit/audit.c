@@ -286,8 +286,9 @@ void ha_audit_load_row(struct ha_audit *a, struct ha_audit_row *row)
         struct ha_waypoint *at = fault == NULL ? ha_waypoint_of(&all, &variant) : NULL;
 
         row->refusal = NULL;
-        if (at == NULL || at->variant.refusal != NULL) {
-            refuse(a, row, at == NULL ? fault : at->variant.refusal);
+        fault = fault != NULL ? fault : at->variant.refusal;
+        if (fault != NULL) {
+            refuse(a, row, fault);
         } else {
             read_design(a, row, &at->lint);
         }

@@ -87,7 +87,7 @@ static void place_pods(struct ha_seating *s)
     const uint32_t n = s->tenant.rendered.n_pods;
 
     for (uint32_t i = 0; i < 2 * n; i++) { /* pods with existing volumes first */
-        const uint32_t pod = i % n;
+        const uint32_t pod = i < n ? i : i - n;
         const struct ha_rendered_pod *p = &s->tenant.rendered.pod[pod];
 
         if ((ha_workload_bound_volume(p->workload, p->ordinal) != NULL) != (i < n)) {

@@ -393,7 +393,8 @@ int ha_folder_read(const char *path, const struct ha_folder **out, struct sim_er
         k->end = &k->folder.fault;
         ha_intern_init(&k->names, &arena);
         if (realpath(path, k->real) == NULL || add_folder(k, path, 0, &own) != 0) {
-            return sim_err_set(err, SIM_ERR_IO, "cannot read the folder %.200s", path);
+            sim_err_set(err, SIM_ERR_IO, "cannot read the folder %.200s", path);
+            return -(int)SIM_ERR_IO;
         }
         k->older = newest;
         newest = k;
