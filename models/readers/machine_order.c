@@ -186,12 +186,12 @@ static void note_difference(struct ha_layers *l, const struct order *o,
     const char *list = "";
 
     for (uint32_t i = 0; i < n && strlen(list) < 120; i++) {
-        list = sim_arena_printf(l->arena, "%s, %.60s in %.60s", list, o->seat[i].name,
-                                o->seat[i].zone);
+        list = sim_arena_printf(l->arena, "%s%s%.60s in %.60s", list, i ? ", " : "",
+                                o->seat[i].name, o->seat[i].zone);
     }
     ha_layers_note_as(l, HA_ASSUMED,
                       "zones lists %u machines, and the %u of this design are %s%s",
-                      n_listed, n, list + 2, strlen(list) < 120 ? "" : ", ...");
+                      n_listed, n, list, strlen(list) < 120 ? "" : ", ...");
 }
 
 struct ha_machine_seat *ha_machines_in_order(struct ha_layers *l,
