@@ -34,8 +34,11 @@ check-clang: ## clang compiles the program without a warning
 	@printf '%s\n' $(LIB_SRC) $(MAINS) | xargs -P $(JOBS) -n 20 clang -fsyntax-only \
 	  $(STD) $(WARN) $(CLANG_WARN) -Werror $(DEFS) && echo "clang: clean"
 
-sanitize: ## address and undefined sanitizers on the samples and on every reader
+.PHONY: sanitize-build
+sanitize-build:
 	@$(MAKE) --no-print-directory -j$(JOBS) VARIANT=san build/san/nines build/san/test-readers
+
+sanitize: sanitize-build ## address and undefined sanitizers on the samples and on every reader
 	@build/san/test-readers -j$(JOBS)
 	@JOBS=$(JOBS) tests/style/sanitize.sh build/san/nines
 
