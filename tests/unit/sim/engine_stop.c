@@ -7,6 +7,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "sim/core/stop.h"
 #include "sim/study.h"
 #include "tests/support/kofn.h"
 
@@ -143,4 +144,15 @@ Test(engine_stop, the_exact_method_has_a_time_limit)
     study.max_time_s = 1e-9;
     cr_assert_eq(sim_study_run(&kofn.model, &study, &result, &err), -SIM_ERR_TIME);
     cr_assert(strstr(err.message, "out of time") != NULL, "%s", err.message);
+}
+
+Test(engine_stop, a_tie_is_as_narrow_for_a_small_share_as_for_a_large_one)
+{
+    const struct sim_study few = {.needed_share = 0.2};
+    const struct sim_study most = {.needed_share = 0.8};
+
+    cr_assert(!sim_study_is_decided(&few, (struct sim_estimate){.25, .18, .32, true}));
+    cr_assert(!sim_study_is_decided(&most, (struct sim_estimate){.75, .68, .82, true}));
+    cr_assert(sim_study_is_decided(&few, (struct sim_estimate){.2, .19, .21, true}));
+    cr_assert(sim_study_is_decided(&most, (struct sim_estimate){.8, .79, .81, true}));
 }
