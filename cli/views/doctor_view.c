@@ -19,8 +19,8 @@ static void add_coverage(struct cli_document *doc)
     cli_heading(doc, "What the model leaves out");
     cli_block(doc, CLI_VALUES)->indent = 2;
     for (uint32_t i = 0; i < n; i++) {
-        if (ha_coverage_gap(&row[i]) != NULL) {
-            cli_row(doc, row[i].title, ha_coverage_gap(&row[i]));
+        if (row[i].gap != NULL) {
+            cli_row(doc, row[i].title, row[i].gap);
         }
     }
 }

@@ -200,8 +200,8 @@ static void add_limits(struct cli_document *doc, const struct ha_design *design)
                  design->idle[i].why);
     }
     for (uint32_t i = 0; i < n; i++) {
-        if (ha_coverage_gap(&row[i]) != NULL) {
-            cli_item(doc, "%s: %s", row[i].title, ha_coverage_gap(&row[i]));
+        if (row[i].gap != NULL) {
+            cli_item(doc, "%s: %s", row[i].title, row[i].gap);
         }
     }
 }

@@ -158,16 +158,13 @@ static bool is_repeated(struct steps *p, const struct sim_event *event, uint8_t 
     return false;
 }
 
-#define NODE "node "
-
 /* " is NotReady: ..." of "node a1 is NotReady: ..."; NULL for other events. */
-static const char *phrase_of(const struct sim_event *event)
+static const char *phrase_of(const struct ha_trace *t, size_t i)
 {
-    const char *name = event->text + strlen(NODE);
+    const struct sim_event *event = &t->line.event[i];
 
-    return strncmp(event->text, NODE, strlen(NODE)) == 0 &&
-                   event->down_after == event->down_before
-               ? strchr(name, ' ')
+    return t->mark[i].node != NULL && event->down_after == event->down_before
+               ? event->text + t->mark[i].phrase_at
                : NULL;
 }
 
@@ -186,12 +183,12 @@ static size_t add_others(const struct steps *p, size_t i, size_t end, char *text
                          size_t size)
 {
     const struct sim_event *event = p->trace->line.event;
-    const char *phrase = p->doc->has_detail ? NULL : phrase_of(&event[i]);
+    const char *phrase = p->doc->has_detail ? NULL : phrase_of(p->trace, i);
     size_t last = i;
 
     snprintf(text, size, "%s", event[i].text);
     for (size_t k = i + 1; phrase != NULL && k < end; k++) {
-        const char *other = phrase_of(&event[k]);
+        const char *other = phrase_of(p->trace, k);
         const size_t used = strlen(text);
 
         if (is_hidden(p, k)) {
@@ -201,9 +198,8 @@ static size_t add_others(const struct steps *p, size_t i, size_t end, char *text
             event[k].time_s > event[i].time_s + TOGETHER_S) {
             break;
         }
-        snprintf(text + used, size - used, "%s%.*s", last == i ? "; also " : ", ",
-                 (int)(other - event[k].text - (ptrdiff_t)strlen(NODE)),
-                 event[k].text + strlen(NODE));
+        snprintf(text + used, size - used, "%s%s", last == i ? "; also " : ", ",
+                 p->trace->mark[k].node);
         last = k;
     }
     return last;

@@ -199,10 +199,8 @@ static const char *failure_of(struct sim_arena *arena, const struct ha_trace *t,
     for (size_t i = 0; i < t->line.n_events && n < n_failures; i++) {
         if (t->mark[i].weight == HA_TRACE_ROOT &&
             t->line.event[i].time_s >= t->from_s) {
-            const char *event = t->line.event[i].text; /* may go on: "; there: PODS" */
-
             text = sim_arena_printf(arena, "%s%s%.*s", text, n++ > 0 ? ", then " : "",
-                                    (int)strcspn(event, ";"), event);
+                                    (int)t->mark[i].pods_at, t->line.event[i].text);
         }
     }
     return text;

@@ -291,24 +291,42 @@ static void name_waiting(const struct ha_kube *k, struct sim_event *event)
     }
 }
 
+static const char *node_of(const struct ha_world_plan *plan, struct ha_slot_use use)
+{
+    const bool is_node = use.purpose < HA_PURPOSE_KUBE
+                             ? ha_fm_row[use.purpose % HA_N_FMS].kind == HA_KIND_NODE
+                             : use.purpose <= HA_PURPOSE_NODE_RETIRE;
+
+    return is_node ? plan->kube.infra.node_name[use.entity] : NULL;
+}
+
 static struct ha_trace_mark mark_of(struct ha_watcher *w, const struct sim_run *run,
                                     struct sim_event *event)
 {
     const struct sim_model *model = w->model;
+    struct ha_trace_mark mark = {.weight = HA_TRACE_DETAIL,
+                                 .pods_at = (uint8_t)strlen(event->text)};
 
     if (!w->has_design) {
         const bool is_failure =
             event->slot != SIM_NO_SLOT && model->slot[event->slot].cls == SIM_FAILURE;
 
-        return (struct ha_trace_mark){is_failure ? HA_TRACE_ROOT : HA_TRACE_STEP,
-                                      model->is_calm(model->plan, run)};
+        mark.weight = is_failure ? HA_TRACE_ROOT : HA_TRACE_STEP;
+        mark.is_healthy = model->is_calm(model->plan, run);
+        return mark;
     }
     const struct ha_world_plan *plan = model->plan;
     const struct ha_kube k = ha_kube_view_const(&plan->kube, run);
     const struct ha_world v = ha_world_view(&k);
-    struct ha_trace_mark mark = {HA_TRACE_DETAIL, is_healthy(&v)};
 
+    mark.is_healthy = is_healthy(&v);
     if (event->slot != SIM_NO_SLOT) {
+        mark.node = node_of(plan, plan->kube.use[event->slot]);
+        if (mark.node != NULL) {
+            const size_t at = strlen("node ") + strlen(mark.node);
+
+            mark.phrase_at = at < mark.pods_at ? (uint8_t)at : mark.pods_at;
+        }
         mark.weight = weigh(w, &v, event);
         if (mark.weight == HA_TRACE_ROOT) {
             name_pods(&v, plan->kube.use[event->slot], event);

@@ -28,6 +28,10 @@ enum ha_trace_weight {
 struct ha_trace_mark {
     uint8_t weight;  /* enum ha_trace_weight */
     bool is_healthy; /* after the event, everything that the design needs works */
+    /* The event's text is "node NAME", a phrase, and then the pods that it concerns. */
+    const char *node;  /* NULL: the event is not one of a node */
+    uint8_t phrase_at; /* with a node */
+    uint8_t pods_at;   /* the end of the text, if it names none */
 };
 
 /* The chain of causes of an outage, from the root cause to the service. */

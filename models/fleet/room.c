@@ -27,31 +27,32 @@
 
 /* The words for a rejection: a resource, or the rule of a plugin. */
 static const char *words_for(const struct ha_sched *sched,
-                             const struct ha_sched_node_verdict *row, char *text,
-                             size_t size)
+                             const struct ha_sched_node_verdict *row)
 {
-    static const char insufficient[] = "Insufficient ";
-    const char *reason = ha_sched_row_reason(sched, row, 0, text, size);
+    static const char *const words[][2] = {{"cpu", "cpu"},
+                                           {"memory", "memory"},
+                                           {"ephemeral-storage", "ephemeral storage"},
+                                           {"pods", "pods per node"},
+                                           {HA_SCHED_VOLUMES, "volumes per node"}};
+    const char *resource = ha_sched_row_lacks(sched, row);
 
-    if (row->plugin != HA_SCHED_NODE_RESOURCES_FIT || reason == NULL) {
+    if (resource == NULL) {
         return row->plugin == HA_SCHED_INTER_POD_AFFINITY    ? "nodes (anti-affinity)"
                : row->plugin == HA_SCHED_POD_TOPOLOGY_SPREAD ? "zones (spread)"
                : row->plugin == HA_SCHED_VOLUME_BINDING      ? "room beside its volumes"
                                                              : "nodes that accept it";
     }
-    if (strncmp(reason, insufficient, sizeof(insufficient) - 1) == 0) {
-        reason += sizeof(insufficient) - 1;
-        return strcmp(reason, "cpu") == 0      ? "cpu"
-               : strcmp(reason, "memory") == 0 ? "memory"
-                                               : "ephemeral storage";
+    for (size_t i = 0; i < sizeof(words) / sizeof(*words); i++) {
+        if (strcmp(resource, words[i][0]) == 0) {
+            return words[i][1];
+        }
     }
-    return strcmp(reason, "Too many pods") == 0 ? "pods per node" : "volumes per node";
+    return "an extended resource";
 }
 
 const char *ha_tenant_short_of(const struct ha_sched *sched,
                                const struct ha_sched_verdict *refused)
 {
-    char text[512];
     uint32_t count[HA_SCHED_N_PLUGINS][MOST_REASONS] = {{0}};
     const struct ha_sched_node_verdict *best = NULL;
     uint32_t most = 0;
@@ -75,7 +76,7 @@ const char *ha_tenant_short_of(const struct ha_sched *sched,
             best = row;
         }
     }
-    return best != NULL ? words_for(sched, best, text, sizeof(text)) : "nodes";
+    return best != NULL ? words_for(sched, best) : "nodes";
 }
 
 struct ha_refusal ha_tenant_refusal(const struct ha_tenant *t, struct sim_arena *arena,

@@ -355,6 +355,11 @@ const char *ha_sched_row_reason(const struct ha_sched *sched,
                                 const struct ha_sched_node_verdict *row, uint32_t k,
                                 char *text, size_t size);
 
+/* The first resource that a node lacks: "pods", "cpu", HA_SCHED_VOLUMES, ...; NULL if
+ * it was rejected for another reason. */
+const char *ha_sched_row_lacks(const struct ha_sched *sched,
+                               const struct ha_sched_node_verdict *row);
+
 /* The message of the FailedScheduling event: "0/5 nodes are available: ...". Pass
  * `preemption` if it was tried without success, to add its part; else NULL. */
 char *ha_sched_message(struct sim_arena *arena, const struct ha_sched *sched,

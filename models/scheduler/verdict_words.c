@@ -37,6 +37,14 @@ const char *ha_sched_row_reason(const struct ha_sched *sched,
     return k == 0 ? plugin->only_reason : NULL;
 }
 
+const char *ha_sched_row_lacks(const struct ha_sched *sched,
+                               const struct ha_sched_node_verdict *row)
+{
+    return row->plugin == HA_SCHED_NODE_RESOURCES_FIT && row->reasons != 0
+               ? sched->column[__builtin_ctz(row->reasons)]
+               : NULL;
+}
+
 /* ---- counting reasons ---- */
 
 struct histogram {

@@ -483,7 +483,7 @@ static int syntax_error(struct reader *r, const yaml_parser_t *parser)
                 parser->problem != NULL ? parser->problem : "unreadable text",
                 parser->context != NULL ? " " : "",
                 parser->context != NULL ? parser->context : "");
-    if (r->err != NULL) {
+    if (r->err != NULL && r->file[0] != '\0') { /* else its place is not yet known */
         ha_invisible_note_near(r->err, r->text, r->length, (int)mark.line + 1);
     }
     return code;

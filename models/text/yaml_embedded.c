@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+#include "models/text/invisible.h"
 #include "models/text/source_line.h"
 #include "models/text/yaml_helm.h"
 
@@ -85,11 +86,8 @@ static int move_error(const struct block *block, const struct sim_err *inner,
                       struct sim_err *err)
 {
     const struct ha_origin place = moved(block, inner->line, inner->column);
-    /* The note on an invisible character is made anew, for the line in the file. */
-    const char *note = strstr(inner->message, "; line ");
-    const int length = note != NULL ? (int)(note - inner->message) : -1;
     const int code = block->indent >= 0
-                         ? ha_origin_error(err, &place, "%.*s", length, inner->message)
+                         ? ha_origin_error(err, &place, "%s", inner->message)
                          : ha_origin_error(err, &place, "in line %d of this text: %s",
                                            inner->line, inner->message);
 
@@ -112,6 +110,10 @@ int ha_yaml_parse_embedded(struct sim_arena *arena, const struct ha_yaml *node,
     block = (struct block){node->place, find_indent(node)};
     if (ha_docs_parse(arena, "", node->written, strlen(node->written), &docs, &inner) !=
         0) {
+        if (block.indent < 0) { /* a line of a block gets this note from its file */
+            ha_invisible_note_near(&inner, node->written, strlen(node->written),
+                                   inner.line);
+        }
         return move_error(&block, &inner, err);
     }
     for (uint32_t i = 0; i < docs.n; i++) {

@@ -9,11 +9,15 @@
  */
 #include "models/vcluster/coverage.h"
 
-#include <string.h>
+#include <stddef.h>
 
 static const struct ha_coverage rows[] = {
-#define HA_COVERAGE(rule, state, title, note) {rule, title, HA_COVERAGE_##state, note},
+#define HA_COVERAGE(rule, state, title, note)                                          \
+    {rule, title, HA_COVERAGE_##state, note, NULL},
+#define HA_WITH_GAP(rule, state, title, note, gap)                                     \
+    {rule, title, HA_COVERAGE_##state, note " Not modelled: " gap, gap},
 #include "models/vcluster/coverage.def"
+#undef HA_WITH_GAP
 #undef HA_COVERAGE
 };
 
@@ -28,15 +32,4 @@ const char *ha_coverage_word(enum ha_coverage_state state)
     static const char *const word[] = {"done", "partly", "not yet"};
 
     return word[state];
-}
-
-const char *ha_coverage_gap(const struct ha_coverage *row)
-{
-    static const char mark[] = "Not modelled: ";
-    const char *gap = strstr(row->note, mark);
-
-    if (gap != NULL) {
-        return gap + sizeof(mark) - 1;
-    }
-    return row->state == HA_COVERAGE_DONE ? NULL : row->note;
 }

@@ -12,6 +12,7 @@ struct ha_coverage {
     const char *title;
     enum ha_coverage_state state;
     const char *note; /* what is simulated, and what is not */
+    const char *gap;  /* what is not; or NULL */
 };
 
 /* All rows in order. *n is their number. */
@@ -19,8 +20,5 @@ const struct ha_coverage *ha_coverage_rows(uint32_t *n);
 
 /* "done", "partly", "not yet". */
 const char *ha_coverage_word(enum ha_coverage_state state);
-
-/* What the model leaves out of this rule; NULL if nothing. */
-const char *ha_coverage_gap(const struct ha_coverage *row);
 
 #endif

@@ -177,8 +177,8 @@ def rules() -> list[str]:
                in rows("models/lint/rules.def", "HA_LINT")]),
         "## Rules that the model follows",
         table(["subject", "what is simulated"],
-              [(title, note) for _, _, title, note
-               in rows("models/vcluster/coverage.def", "HA_COVERAGE")]),
+              [(title, " Not modelled: ".join(texts)) for _, _, title, *texts
+               in rows("models/vcluster/coverage.def", "HA_(?:COVERAGE|WITH_GAP)")]),
     ]
 
 
