@@ -77,6 +77,9 @@ const char *ha_settling_words(struct sim_arena *arena, const struct ha_guess *gu
     const char *taken = flag_words(arena, guess, n, false);
     const char *other = flag_words(arena, guess, n, true);
 
+    if (n == 1 && guess->flag != NULL) {
+        return sim_arena_printf(arena, "%s or %s", guess->flag, taken);
+    }
     return strcmp(taken, other) == 0
                ? sim_arena_printf(arena, "those pods to the input, or %s", taken)
                : sim_arena_printf(arena, "%s or %s", taken, other);

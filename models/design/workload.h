@@ -278,6 +278,7 @@ struct ha_guess {
     const struct ha_workload *workload;
     const char *taken, *other; /* for --set; each settles the guess for one reading */
     const char *taken_words, *other_words; /* continue "if NAME": "needs a majority" */
+    const char *flag; /* simulates what is in doubt, if `other` cannot; or NULL */
 };
 
 struct ha_design;

@@ -14,12 +14,14 @@
 
 #include "models/design/claim_class.h"
 #include "models/readers/apps/app_data.h"
+#include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/app_parts.h"
 #include "models/readers/apps/app_settings.h"
 #include "models/readers/apps/app_texts.h"
 #include "models/readers/chart/values.h"
 #include "models/readers/control_plane_parts.h"
 #include "models/readers/manifest_parts.h"
+#include "models/text/printable.h"
 
 #define POD    "spec.template.spec"
 #define CLAIM  "persistence.volumeClaim"
@@ -344,75 +346,118 @@ static void settle_budget(struct ha_design *design, const struct ha_yaml *given)
 }
 
 struct store_search {
-    struct ha_layers *l;
-    bool is_absent; /* --etcd-servers names a Service that the input lacks */
+    struct sim_arena *arena;
+    bool is_database;
+    const char *name; /* first label of the store's host; or NULL */
+    bool is_inner;    /* only a Service has such an address */
 };
 
+/* The text from the flag on that gives the address of the store; or NULL. */
+static const char *find_flag(const struct store_search *s,
+                             const struct ha_app_text *text)
+{
+    const bool is_kine = text->image != NULL && strstr(text->image, "kine") != NULL;
+    const char *flag = !s->is_database ? "etcd-servers"
+                       : is_kine       ? "endpoint"
+                                       : "datastore-endpoint";
+
+    return strstr(text->name, flag) != NULL ||
+                   (s->is_database &&
+                    ha_has_any(text->name, "DATASTORE_ENDPOINT|KINE_ENDPOINT"))
+               ? text->text
+               : strstr(text->text, flag);
+}
+
+/* SCHEME://[LOGIN@]HOST, or MySQL's tcp(HOST). */
 static void look_for_store(void *context, const struct ha_app_text *text)
 {
     struct store_search *s = context;
-    const char *flag = strstr(text->name, "etcd-servers") != NULL
-                           ? text->text
-                           : strstr(text->text, "etcd-servers=");
+    const char *flag = find_flag(s, text);
     const char *url = flag != NULL ? strstr(flag, "://") : NULL;
 
-    if (url == NULL) {
+    if (url == NULL || s->is_inner) {
         return;
     }
     url += strlen("://");
 
+    const char *login =
+        strrchr(sim_arena_strndup(s->arena, url, strcspn(url, " ?")), '@');
+
+    url = login != NULL ? login + 1 : url;
+    url += strncmp(url, "tcp(", strlen("tcp(")) == 0 ? strlen("tcp(") : 0;
+
     const size_t n = strspn(url, "abcdefghijklmnopqrstuvwxyz0123456789-");
-    const char *host = sim_arena_strndup(s->l->arena, url, strcspn(url, ":/, "));
-    const char *name = sim_arena_strndup(s->l->arena, url, n);
-    bool is_absent = n > 0 && strcmp(host, "localhost") != 0 &&
-                     (url[n] == ':' || strstr(host, ".svc") != NULL);
+    const char *host = sim_arena_strndup(s->arena, url, strcspn(url, ":/,)'\" "));
+    const bool is_bare = strlen(host) == n && (s->is_database || url[n] == ':');
 
-    for (uint32_t i = 0; i < s->l->manifests->n; i++) {
-        const struct ha_yaml *object = s->l->manifests->item[i];
-
-        is_absent =
-            is_absent && !(ha_app_is(object, "Service") &&
-                           strcmp(name, ha_yaml_text_at(object, "metadata.name")) == 0);
-    }
-    s->is_absent = s->is_absent || is_absent;
+    s->name = sim_arena_strndup(s->arena, url, n);
+    s->is_inner = n > 0 && strcmp(host, "localhost") != 0 &&
+                  (is_bare || strstr(host, ".svc") != NULL);
 }
 
-/* An etcd that the manifests lack is taken as external. If its address is that of a
- * Service that is absent, or selects pods, it is more likely that it was left out. */
-static void doubt_store(struct ha_layers *l, struct ha_design *design)
+/* Returns why a store that is taken as external may run in the cluster; or NULL. */
+static const char *why_inside(struct ha_layers *l, bool is_database)
 {
     const char *address =
-        ha_settings_word(l->arena, l->app->part[0].settings, "etcdservers=");
-    const bool is_assumed =
-        design->vcluster.store == &ha_stores[HA_STORE_ETCD_EXTERNAL] &&
-        ha_yaml_get(l->host, "externalEtcd") == NULL && address != NULL;
-    struct store_search search = {l, false};
+        is_database
+            ? NULL
+            : ha_settings_word(l->arena, l->app->part[0].settings, "etcdservers=");
+    struct store_search search = {.arena = l->arena, .is_database = is_database};
+    bool is_absent = true;
 
-    if (is_assumed) {
-        ha_app_each_text(l->arena, &l->app->objects, l->api, look_for_store, &search);
-    }
-    const char *why =
-        search.is_absent ? "the input lacks the Service of --etcd-servers" : NULL;
-
-    for (uint32_t i = 0; is_assumed && i < l->manifests->n; i++) {
+    ha_app_each_text(l->arena, &l->app->objects, l->api, look_for_store, &search);
+    for (uint32_t i = 0; i < l->manifests->n; i++) {
         const struct ha_yaml *object = l->manifests->item[i];
         const char *name = ha_yaml_text_at(object, "metadata.name");
+        const bool is_named = search.name != NULL && strcmp(name, search.name) == 0;
 
-        if (ha_app_is(object, "Service") &&
-            ha_yaml_at(object, "spec.selector") != NULL &&
+        if (!ha_app_is(object, "Service")) {
+            continue;
+        }
+        is_absent = is_absent && !is_named;
+        if (ha_yaml_at(object, "spec.selector") != NULL &&
             strcmp(name, ha_yaml_text_at(l->api, "metadata.name")) != 0 &&
-            ha_settings_have(address, ha_settings_mark(l->arena, name))) {
-            why = sim_arena_printf(l->arena,
-                                   "the Service %.60s has no pod in the input", name);
+            (is_named ||
+             (address != NULL &&
+              ha_settings_have(address, ha_settings_mark(l->arena, name))))) {
+            return sim_arena_printf(
+                l->arena,
+                is_database ? "the pods behind the Service %.60s are not simulated"
+                            : "the Service %.60s has no pod in the input",
+                name);
         }
     }
+    return !search.is_inner || !is_absent ? NULL
+           : is_database ? "the input lacks the Service that its address names"
+                         : "the input lacks the Service of --etcd-servers";
+}
+
+/* A store that the manifests lack is taken as external. If its address is that of a
+ * Service that is absent, or selects pods, it is more likely to run in the cluster. */
+static void doubt_store(struct ha_layers *l, struct ha_design *design)
+{
+    const bool is_database =
+        design->vcluster.store == &ha_stores[HA_STORE_DATABASE_EXTERNAL];
+    const bool is_assumed =
+        (is_database || design->vcluster.store == &ha_stores[HA_STORE_ETCD_EXTERNAL]) &&
+        ha_yaml_get(l->host, is_database ? "externalDatabase" : "externalEtcd") == NULL;
+    const char *why = is_assumed ? why_inside(l, is_database) : NULL;
+
     if (why != NULL) {
         struct ha_guess *guess = sim_arena_alloc(l->arena, sizeof(*guess));
 
         *guess = (struct ha_guess){
-            design->vcluster.cp, "host.externalEtcd.members=3", NULL,
-            sim_arena_printf(l->arena, "has an external etcd (%s)", why),
-            "has its etcd in pods"};
+            design->vcluster.cp,
+            is_database ? "host.externalDatabase.standby=true"
+                        : "host.externalEtcd.members=3",
+            NULL,
+            sim_arena_printf(l->arena, "has an external %s (%s)",
+                             is_database ? "database" : "etcd", why),
+            is_database ? "has its database in pods" : "has its etcd in pods",
+            is_database ? sim_arena_printf(
+                              l->arena, "--service %s",
+                              ha_shell_word(ha_yaml_text_at(l->api, "metadata.name")).s)
+                        : NULL};
         design->guess = guess;
         design->n_guesses = 1;
     }

@@ -154,3 +154,41 @@ YAML
         refute grep -iE 'virtual cluster|\bAPI\b' <<<"$out"
     done
 }
+
+@test "a database in the cluster is not passed as an external one" {
+    local k3s=tests/data/readers/manifests/k3s-on-mysql.yaml m=$BATS_TEST_TMPDIR/m.yaml
+    local gate=(--survive node --years 1 -q) address
+
+    for address in 'mysql://tcp(db:3306)/k3s' 'postgres://k3s:p%40ss@db/k3s' \
+        'postgres://k3s@db.data.svc:5432/k3s'; do
+        sed "s|mysql://.*/k3s|$address|" "$k3s" >"$m"
+        nines run "$m" "${gate[@]}"
+        expect_code 4
+    done
+    nines run "$m" "${gate[@]}" --set host.externalDatabase.standby=true
+    expect_code 0
+    sed 's|db:3306|db.example.com:3306|' "$k3s" >"$m"
+    nines run "$m" "${gate[@]}"
+    expect_code 0
+
+    cat "$k3s" - >"$m" <<'YAML'
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db}
+spec:
+  template:
+    metadata: {labels: {run: db}}
+    spec: {containers: [{name: main, image: "mysql:8"}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: db}
+spec: {selector: {run: db}, ports: [{port: 3306}]}
+YAML
+    nines run "$m" "${gate[@]}"
+    expect_code 4
+    out_has "--service plane"
+    nines run "$m" "${gate[@]}" --service plane
+    expect_code 3
+}

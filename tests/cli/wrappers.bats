@@ -128,7 +128,8 @@ YAML
 }
 
 @test "the store of k3s is read from its endpoint, or is called a guess" {
-    is_read_as "3 control-plane replicas, external database" "$manifests/k3s-on-mysql.yaml"
+    sed 's/db:3306/db.example.com:3306/' "$manifests/k3s-on-mysql.yaml" | file outside.yaml
+    is_read_as "3 control-plane replicas, external database" "$tmp/outside.yaml"
     refute out_has "guess"
     sed '/args:/d' "$manifests/k3s-on-mysql.yaml" | file bare.yaml
     is_read_as "embedded etcd is a guess" "$tmp/bare.yaml"
