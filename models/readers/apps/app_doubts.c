@@ -407,6 +407,11 @@ static const struct ha_yaml *empty_service(const struct walk *w)
                 : w->found->is_by_choice ? find_empty(w, NULL)
                                          : NULL;
     }
+    /* Without a way in, the lost workload may be the one that the user means. */
+    if (empty == NULL && s == app->judged && w->found->is_by_choice &&
+        s->entry == NULL) {
+        empty = find_empty(w, &(struct ha_app_gap){.space = ha_app_space(s->object)});
+    }
     return empty;
 }
 
@@ -503,7 +508,11 @@ static void look_at(struct walk *w, struct ha_app_service *s)
     if (unseen == NULL && w->n_names == 0) {
         return;
     }
-    if (unseen == NULL && app->dns != NULL) {
+    if (unseen == NULL && app->dns != NULL) { /* a suspect is reached by its name */
+        if (app->dns->last_walk != app->n_walks &&
+            found->n_suspects <= HA_MOST_WORKLOADS) {
+            found->suspect[found->n_suspects++] = app->dns;
+        }
         ha_app_add_need(app, s, app->dns);
         meet(w, app->dns);
     }
