@@ -7,7 +7,8 @@ released_files.bats prepares:
     released_lines.py NINES [--record]
 
 With --record, NINES is a release, and the lines with the code "-" get their expectations.
-These hold for two seeds, so that they depend less on which failures were drawn."""
+These hold for two seeds, so that they depend less on which failures were drawn.
+The keys include those that an earlier release filled, unless its answer was another one."""
 import collections
 import json
 import pathlib
