@@ -62,7 +62,7 @@ static int write_all(struct cli_asked_designs *a, struct ha_comparison *c,
     return CLI_EXIT_DONE;
 }
 
-/* A report that asks for more nodes judges the designs on those nodes. */
+/* A report on a fleet that needs more nodes judges the designs on those nodes. */
 static int write_for_needed_host(struct cli_asked_designs *a,
                                  struct ha_comparison *given, struct ha_advice *advice,
                                  struct cli_report_answer *answer)

@@ -83,13 +83,20 @@ static uint32_t count_advised_nodes(struct sim_arena *arena,
     return need->capacity.needed[need->aim].n;
 }
 
-static bool asks_for_nodes(const struct ha_target *target,
-                           const struct cli_fleet_flags *flags)
+static bool is_fleet(const struct ha_target *target,
+                     const struct cli_fleet_flags *flags)
 {
     const struct ha_host *host = &target->design.host;
 
     return target->has_design && !host->is_dedicated &&
-           (flags != NULL || host->n_tenants > 1 ||
+           (flags != NULL || host->n_tenants > 1);
+}
+
+static bool asks_for_nodes(const struct ha_target *target,
+                           const struct cli_fleet_flags *flags)
+{
+    return is_fleet(target, flags) ||
+           (target->has_design && !target->design.host.is_dedicated &&
             ha_fleet_warning(&target->design) != NULL);
 }
 
@@ -114,7 +121,7 @@ struct ha_settings cli_report_grown_host(const struct ha_comparison *c,
     struct sim_err ignored;
 
     for (const struct ha_target *t = c->target; t < end; t++) {
-        if (!asks_for_nodes(t, report->fleet_flags) || t->regions != NULL ||
+        if (!is_fleet(t, report->fleet_flags) || t->regions != NULL ||
             t->design.host.n_nodes != most || t->cost.host != c->target->cost.host) {
             return found;
         }

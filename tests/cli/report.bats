@@ -113,6 +113,15 @@ no_leftovers() {
     first_page e.html | grep -E 'Going from 3 replicas to 1 replica adds .* a year, [$][0-9]+ a month less'
 }
 
+@test "without a fleet, a full host is judged as it is, as compare does" {
+    local full=(configs/designs/guide-corrected.yaml --set host.usage=80% --years 1)
+
+    nines report "${full[@]}" -O "$BATS_TEST_TMPDIR/f.html"
+    expect_code 0
+    says f.html '^The host needs [0-9]+ nodes'
+    says f.html '^Host Assumed: 9 nodes'
+}
+
 @test "too few nodes lead the page, with the figures of fleet" {
     fleet=(configs/designs/guide-corrected.yaml --workload "cpu=2,memory=4Gi" --tenants 6..7)
     nines fleet "${fleet[@]}" --years 1 -o json
