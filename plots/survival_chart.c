@@ -236,11 +236,15 @@ static bool is_alike(const struct ha_stops *a, const struct ha_stops *b)
     const double b_s = b->n_stops > 0 ? b->stop_s : fmax(b->pause_s, BRIEF_S);
     const struct sim_estimate x = ha_stops_share(a);
     const struct sim_estimate y = ha_stops_share(b);
+    /* The median of few stops is less sure. */
+    const double times = a->n_stops > 0 && a->n_stops < a->n
+                             ? fmax(1 + 2 / sqrt(a->n_stops), ALIKE_TIMES)
+                             : ALIKE_TIMES;
 
     return cell_of(a).color == cell_of(b).color &&
            (a->n_stops == a->n) == (b->n_stops == b->n) &&
            fabs(x.value - y.value) <= hypot(ha_half_width(x), ha_half_width(y)) &&
-           (a_s == b_s || fmax(a_s, b_s) < ALIKE_TIMES * fmin(a_s, b_s));
+           (a_s == b_s || fmax(a_s, b_s) < times * fmin(a_s, b_s));
 }
 
 /* A design with fixes keeps the figures that it had as written, where only chance tells
