@@ -88,7 +88,7 @@ static void add_steps(struct fall *f, const struct ha_advice *a)
         } else if (ha_step_is_advised(step)) {
             is_practice = is_practice && step->state == HA_STEP_PRACTICE;
             rest.usd_month += step->usd_month;
-            n_rest++;
+            n_rest += ha_step_count(step);
         }
     }
     rest.saved_s.value = is_practice ? 0 : then_s - a->path.level_s.value;

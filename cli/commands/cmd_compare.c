@@ -69,11 +69,16 @@ static int exit_code(const struct cli_asked_designs *a, const struct ha_advice *
 }
 
 /* Two designs that no flag varies are an old and a new revision. */
+static bool are_revisions(const struct cli_asked_designs *a,
+                          const struct ha_comparison *c)
+{
+    return c->n_targets == 2 && a->designs.replicas == NULL && a->designs.vary.n == 0;
+}
+
 static bool wants_comment(const struct cli_asked_designs *a,
                           const struct ha_comparison *c)
 {
-    return c->n_targets == 2 && a->designs.replicas == NULL && a->designs.vary.n == 0 &&
-           cli_outputs_need(&a->outputs, CLI_FROM_PAGE);
+    return are_revisions(a, c) && cli_outputs_need(&a->outputs, CLI_FROM_PAGE);
 }
 
 static unsigned shown_losses(const struct cli_asked_designs *a,
@@ -119,6 +124,11 @@ static int compare(struct cli_asked_designs *a, struct ha_comparison *c,
     }
     if (a->n_causes == CLI_USUAL_CAUSES) {
         report.compared.weakness = cli_screen_weakness(&a->outputs, advice);
+    }
+    if (report.compared.weakness != NULL && report.compared.change != NULL &&
+        report.compared.revision == NULL && are_revisions(a, c)) {
+        revision = ha_revision_study(advice, c);
+        report.compared.revision = &revision;
     }
     report.compared.is_stopped = cli_is_stopped();
     for (uint32_t i = 0; i < c->n_targets; i++) {

@@ -301,15 +301,23 @@ static int add_target(struct ha_comparison *c, const struct entries *all, uint32
         ha_target_release(target);
         return 0;
     }
-    if (variant->name[0] != '\0') {
-        name = all->n > 1
-                   ? sim_arena_printf(&target->arena, "%s, %s", name, variant->name)
-                   : variant->name;
+    target->title = all->entry[i].name == NULL && all->entry[i].replicas > 0
+                        ? ha_replicas_title(&target->arena, &target->design,
+                                            (uint32_t)all->entry[i].replicas)
+                        : name;
+    if (variant->name[0] != '\0' && all->n > 1) {
+        name = sim_arena_printf(&target->arena, "%s, %s", name, variant->name);
+        target->title =
+            sim_arena_printf(&target->arena, "%s, %s", target->title, variant->title);
+    } else if (variant->name[0] != '\0') {
+        name = variant->name;
+        target->title = variant->title;
     }
     target->name = name;
     for (unsigned number = 2; ha_comparison_find(c, target->name) < c->n_targets;
          number++) {
         target->name = sim_arena_printf(&target->arena, "%s-%u", name, number);
+        target->title = NULL;
     }
     c->n_targets++;
     return 0;

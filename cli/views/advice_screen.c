@@ -14,7 +14,8 @@
 #include "models/lint/patch.h"
 #include "models/text/shown_values.h"
 
-#define WIDE 0.15 /* an interval with a longer side is printed */
+#define ROUNDING 1e-9 /* of an interval: what a subtraction leaves of nothing */
+#define WIDE     0.15 /* an interval with a longer side is printed */
 
 #define TEXT(...) cli_text(s->screen.doc, __VA_ARGS__)
 
@@ -44,13 +45,34 @@ const char *cli_row_time(struct cli_document *doc, const struct ha_advice_row *r
     if (!e.is_known || row->is_unreliable) {
         return "unknown";
     }
-    if (!(e.value > 0)) {
+    if (!(e.value > ROUNDING * e.high)) {
         return e.high > 0 ? cli_text(doc, "under %s", cli_time(doc, e.high)) : "0 s";
     }
     return sim_estimate_relative_half_width(e) > WIDE
                ? cli_text(doc, "%s (%s to %s)", cli_time(doc, e.value),
                           cli_time(doc, e.low), cli_time(doc, e.high))
                : cli_time(doc, e.value);
+}
+
+const char *cli_allowed_words(struct cli_advice_screen *s,
+                              const struct ha_advice_row *row)
+{
+    const double budget_s = row->finding.result->budget_s;
+
+    return TEXT("%s", ha_about(budget_s, budget_s < 6000 ? 2 : 3).s);
+}
+
+const char *cli_share_words(struct cli_advice_screen *s,
+                            const struct ha_advice_row *row)
+{
+    const struct ha_slo *slo = &s->advice->slo;
+    const double within = 100 * row->met_share.value;
+
+    return TEXT("%s %.*f %% of %s stay within %s; %.4g %% must",
+                row->verdict == HA_SLO_OPEN ? "about" : "only",
+                fabs(within - 100 * slo->sure) < 1, within,
+                ha_slo_words(slo, row->finding.result->year_s).plural,
+                cli_allowed_words(s, row), 100 * slo->sure);
 }
 
 const char *cli_survived_words(enum ha_survives survives)
@@ -294,6 +316,7 @@ static void say_range(struct cli_advice_screen *s)
 {
     const struct ha_advice *a = s->advice;
     const struct ha_advice_row *row = &a->row[a->n_designs > 1 ? a->today : a->start];
+    const char *of = s->is_gate ? TEXT(" of %s", ha_short(row->title, 24).s) : "";
     struct ha_input_range range;
 
     ha_input_range(&row->finding, &range);
@@ -308,10 +331,12 @@ static void say_range(struct cli_advice_screen *s)
             TEXT("%s to %s", cli_time(s->screen.doc, range.downtime_s.low),
                  cli_time(s->screen.doc, range.downtime_s.high));
 
-        cli_say(&s->screen, CLI_MUST,
-                range.beside != NULL
-                    ? TEXT("Real downtime, with %s, may be %s.", range.beside, span)
-                    : TEXT("Failure rates are estimates: the truth may be %s.", span));
+        cli_say(
+            &s->screen, CLI_MUST,
+            range.beside != NULL
+                ? TEXT("Real downtime%s, with %s, may be %s.", of, range.beside, span)
+                : TEXT("Failure rates are estimates: the %s%s may be %s.",
+                       s->is_gate ? "downtime" : "truth", of, span));
         if (!a->doubt.changes && !s->is_gate &&
             !cli_say_more(&s->screen, a->words.doubt)) {
             cli_say(&s->screen, CLI_MAY, a->words.doubt);

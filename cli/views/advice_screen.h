@@ -40,6 +40,14 @@ const char *cli_subject(struct cli_advice_screen *s);
 /* The downtime of a row; with its interval if that is wide. */
 const char *cli_row_time(struct cli_document *doc, const struct ha_advice_row *row);
 
+/* The downtime that the SLO allows in a period. */
+const char *cli_allowed_words(struct cli_advice_screen *s,
+                              const struct ha_advice_row *row);
+
+/* "only 73 % of years stay within 53 min; 95 % must", of a row whose share is known. */
+const char *cli_share_words(struct cli_advice_screen *s,
+                            const struct ha_advice_row *row);
+
 /* "a zone", "not even a node". */
 const char *cli_survived_words(enum ha_survives survives);
 

@@ -12,6 +12,7 @@
 #define MOST_MISTAKES 2
 #define MOST_FOLDED   20
 #define PATH_WIDTH    120
+#define END_WIDTH     56 /* of a path on the first screen */
 #define VALUE_WIDTH   40
 
 static void add_label(struct cli_document *doc, const char *label)
@@ -156,33 +157,46 @@ static bool is_file_of(const struct ha_advice_row *row, const char *file)
     return false;
 }
 
-static void add_change(struct cli_document *doc, const struct ha_revision *r,
-                       const struct ha_revision_change *change)
+/* The end of a long path says more than its beginning. */
+static const char *path_words(struct cli_document *doc, const char *path)
+{
+    const size_t n = strlen(path);
+    const char *end = n > END_WIDTH ? strchr(path + n - END_WIDTH, '.') : NULL;
+
+    return doc->is_page || end == NULL
+               ? cli_text(doc, "%s",
+                          ha_short(path, doc->is_page ? PATH_WIDTH : END_WIDTH).s)
+               : cli_text(doc, "…%s", ha_short(end + 1, END_WIDTH).s);
+}
+
+const char *cli_change_words(struct cli_document *doc, const struct ha_revision *r,
+                             const struct ha_revision_change *change)
 {
     const struct ha_changed_value *v = &change->value;
     const char *before = v->before != NULL ? value_words(doc, v->before) : "";
     const char *after = v->after != NULL ? value_words(doc, v->after) : "";
+    const bool has_line = v->place.line > 0 && (is_file_of(r->after, v->place.file) ||
+                                                is_file_of(r->before, v->place.file));
+    const struct sim_estimate more_s = change->more_s;
+    const char *how = "is changed";
 
-    if (v->place.line > 0 &&
-        (is_file_of(r->after, v->place.file) || is_file_of(r->before, v->place.file))) {
-        cli_add(doc, "%s:%d: ", v->place.file, v->place.line);
-    }
-    cli_add(doc, "%s ", ha_short(v->path, PATH_WIDTH).s);
     if (v->after == NULL) {
-        cli_add(doc, "is removed%s%s", *before != '\0' ? "; it was " : "", before);
+        how =
+            cli_text(doc, "is removed%s%s", *before != '\0' ? "; it was " : "", before);
     } else if (v->before == NULL) {
-        cli_add(doc, "is new%s%s", *after != '\0' ? ": " : "", after);
+        how = cli_text(doc, "is new%s%s", *after != '\0' ? ": " : "", after);
     } else if (*before != '\0' && *after != '\0' && v->is_read) {
-        cli_add(doc, "goes from %s to %s", before, after);
-    } else {
-        cli_add(doc, "is changed");
+        how = cli_text(doc, "goes from %s to %s", before, after);
     }
-    if (change->more_s.is_known &&
-        (change->more_s.low > 0 || change->more_s.high < 0)) {
-        cli_add(doc, ". Alone, that %s %s a year",
-                change->more_s.value > 0 ? "adds" : "saves",
-                ha_about(fabs(change->more_s.value), 2).s);
-    }
+    return cli_text(doc, "%s%s %s%s",
+                    has_line ? cli_text(doc, "%s:%d: ", v->place.file, v->place.line)
+                             : "",
+                    path_words(doc, v->path), how,
+                    more_s.is_known && (more_s.low > 0 || more_s.high < 0)
+                        ? cli_text(doc, ". Alone, that %s %s a year",
+                                   more_s.value > 0 ? "adds" : "saves",
+                                   ha_about(fabs(more_s.value), 2).s)
+                        : "");
 }
 
 /* The workloads of a control plane are named after its file, and keep their titles. */
@@ -284,7 +298,7 @@ void cli_compare_comment(struct cli_document *doc, const struct cli_compare_answ
     add_losses(doc, &won, r->before, r->after);
     for (uint32_t i = 0; i < n_first && i < MOST_CHANGES; i++) {
         add_label(doc, r->n_causes > 0 ? "Cause" : "Changed");
-        add_change(doc, r, &r->change[i]);
+        cli_add(doc, "%s", cli_change_words(doc, r, &r->change[i]));
     }
     add_mistakes(doc, r, false);
     add_cautions(doc, a);
@@ -294,7 +308,7 @@ void cli_compare_comment(struct cli_document *doc, const struct cli_compare_answ
     cli_block(doc, CLI_LIST);
     for (uint32_t i = 0; i < r->n && i < MOST_FOLDED; i++) {
         add_label(doc, "Changed");
-        add_change(doc, r, &r->change[i]);
+        cli_add(doc, "%s", cli_change_words(doc, r, &r->change[i]));
     }
     add_mistakes(doc, r, true);
 }

@@ -283,6 +283,17 @@ static struct cli_sentence change_verdict(struct cli_document *doc,
             a->change[worst].kind == HA_CHANGE_VAGUE ? cli_vague_hint(a->effort) : "")};
 }
 
+static void say_change(struct cli_screen *s, const struct ha_revision *r)
+{
+    if (r != NULL && r->n > 0) {
+        cli_sayf(s, CLI_MUST, "%s: %s.", r->n_causes > 0 ? "Cause" : "Changed",
+                 cli_change_words(s->doc, r, r->change));
+    }
+    if (r != NULL && r->n > 1) {
+        cli_sayf(s, CLI_SHOULD, "All %u changes: -o markdown", r->n);
+    }
+}
+
 /* The verdict on the requirements is that on the best design as written. */
 static void add_screen(struct cli_document *doc, const struct cli_compare_answer *a)
 {
@@ -303,6 +314,7 @@ static void add_screen(struct cli_document *doc, const struct cli_compare_answer
         const struct cli_sentence verdict = change_verdict(doc, a);
 
         cli_lead(&s.screen, verdict.role, verdict.lead, verdict.text);
+        say_change(&s.screen, a->revision);
     } else {
         cli_say_choice(&s, best);
     }

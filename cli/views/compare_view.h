@@ -13,7 +13,7 @@ struct cli_compare_answer {
     uint32_t n_causes; /* rows shown; the rest is summed */
     bool is_stopped;   /* by Ctrl-C or a signal */
     const struct ha_advice *advice;
-    const struct ha_revision *revision; /* two revisions, for a page; else NULL */
+    const struct ha_revision *revision; /* two revisions, for a page or a gate */
     const struct ha_change_verdict
         *change;                        /* of each difference; NULL if none is judged */
     const struct ha_weakness *weakness; /* for a first screen; NULL: it has none */
@@ -32,6 +32,11 @@ struct cli_difference_words cli_describe_difference(struct cli_document *doc,
 
 /* What decides a change whose difference is vague, as a sentence after a blank. */
 const char *cli_vague_hint(const struct cli_effort *effort);
+
+/* "new.yaml:7: replicas goes from 3 to 1" */
+const char *cli_change_words(struct cli_document *doc,
+                             const struct ha_revision *revision,
+                             const struct ha_revision_change *change);
 
 /* Adds the comment on two revisions, and begins its fold. */
 void cli_compare_comment(struct cli_document *doc,

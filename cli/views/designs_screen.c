@@ -79,7 +79,7 @@ static const char *reason_words(struct cli_advice_screen *s)
     }
     if (best == NULL || !(is_after ? best->against.verdict == SIM_VERDICT_BETTER
                                    : best->saved_s.low > 0)) {
-        return is_after ? "After that, no other design saves more."
+        return is_after ? "With the fixes, no other design is better."
                         : "No other design is shown to save downtime.";
     }
     return TEXT(
@@ -89,36 +89,60 @@ static const char *reason_words(struct cli_advice_screen *s)
         money_words(s, best->usd_month - chosen->usd_month));
 }
 
+/* Is the SLO not met, although the average year keeps it? */
+static bool fails_by_bad_years(const struct ha_advice *a)
+{
+    const struct ha_advice_row *chosen = &a->row[a->chosen];
+
+    return a->slo.is_asked && chosen->verdict != HA_SLO_MET &&
+           chosen->met_share.is_known &&
+           chosen->downtime_s.value <
+               a->slo.target_miss * chosen->finding.result->year_s;
+}
+
+static const char *slo_words(struct cli_advice_screen *s)
+{
+    const struct ha_slo *slo = &s->advice->slo;
+
+    return fails_by_bad_years(s->advice)
+               ? TEXT("%s %% in %.4g %% of %s", slo->text, 100 * slo->sure,
+                      ha_slo_words(slo, s->advice->row->finding.result->year_s).plural)
+               : TEXT("%s %%", slo->text);
+}
+
 /* "99.99 % and --survive zone" */
 static const char *demand_words(struct cli_advice_screen *s)
 {
     const struct ha_path_wishes *wishes = &s->advice->wishes.path;
     const char *const part[] = {
-        s->advice->slo.is_asked ? TEXT("%s %%", s->advice->slo.text) : NULL,
+        s->advice->slo.is_asked ? slo_words(s) : NULL,
         wishes->survive > HA_SURVIVES_NONE
             ? TEXT("--survive %s", ha_survives_key(wishes->survive))
             : NULL,
         wishes->objectives.has_rto ? "the RTO" : NULL,
         wishes->objectives.has_rpo ? "the RPO" : NULL};
     const char *text = NULL;
+    const char *last = NULL;
 
     for (size_t i = 0; i < sizeof(part) / sizeof(*part); i++) {
         if (part[i] != NULL) {
-            text = text != NULL ? TEXT("%s and %s", text, part[i]) : part[i];
+            text = text != NULL ? TEXT("%s, %s", text, last) : last;
+            last = part[i];
         }
     }
-    return text;
+    return text != NULL ? TEXT("%s and %s", text, last) : last;
 }
 
 static const char *step_words(struct cli_advice_screen *s, const struct ha_step *step)
 {
-    return TEXT(
-        "%s%s (saves %s a year; %s%s)", step->name, step->way != NULL ? " by hand" : "",
-        cli_gain_words(s->screen.doc, step), cli_price_of_step(s->screen.doc, step),
-        step->has_price && step->usd_month >= HA_LEAST_USD && step->needs == NULL &&
-                step->way == NULL
-            ? " a month"
-            : "");
+    return TEXT("%s (%ssaves %s a year; %s%s)", step->name,
+                step->way != NULL ? "set up by hand; " : "",
+                cli_gain_words(s->screen.doc, step),
+                cli_price_of_step(s->screen.doc, step),
+                step->has_price && step->usd_month >= HA_LEAST_USD &&
+                        step->needs == NULL && step->way == NULL
+                    ? " a month"
+                    : "");
 }
 
 /* The step that gains more than the advice, but is left to the user; or NULL. */
@@ -148,11 +172,13 @@ void cli_say_choice(struct cli_advice_screen *s, enum ha_verdict verdict)
                           first->design == NULL && first->state == HA_STEP_ADVISED;
     const char *choice =
         TEXT("%s %s%s%s",
-             better != NULL ? (a->keeps ? "Either way, keep" : "Otherwise take")
+             better != NULL ? (a->keeps ? "If you cannot, keep" : "If you cannot, take")
              : a->keeps     ? "Keep"
                             : "Take",
              chosen->title, has_step ? TEXT(" and %s", first->name) : "",
-             a->doubt.changes && !a->keeps ? " (this rests on a guess)" : "");
+             !a->doubt.changes ? ""
+             : a->keeps        ? " (a close call)"
+                               : " (a close call that rests on a guess)");
 
     cli_say(&s->screen, CLI_MUST,
             a->row[a->start].is_unreachable ? a->words.unread : NULL);
@@ -240,7 +266,30 @@ static void add_recovery(struct cli_advice_screen *s, const struct ha_recovery *
                 r->how != NULL && time_s <= limit_s ? HA_SLO_MET : HA_SLO_MISSED);
 }
 
-static void add_head(struct cli_advice_screen *s, bool is_comparison, bool has_fixes)
+/* The columns that not every table has. */
+struct columns {
+    bool is_comparison; /* rows are the start plus their difference */
+    bool has_difference, has_fixes, has_losses;
+};
+
+/* Recovery takes the room of the difference, and of losses that are equal in all. */
+static struct columns columns_of(const struct cli_advice_screen *s, bool is_comparison)
+{
+    const struct ha_advice *a = s->advice;
+    const struct ha_objectives *limit = &a->wishes.path.objectives;
+    const bool has_room = !limit->has_rto && !limit->has_rpo;
+    struct columns c = {is_comparison, is_comparison && has_room,
+                        has_room && !s->is_gate && do_fixes_matter(a),
+                        has_room || a->wishes.path.survive > HA_SURVIVES_NONE};
+
+    for (uint32_t i = 0; i < a->n; i++) {
+        c.has_losses |= is_design(a, &a->row[i]) &&
+                        s->weakness->survives[i] != s->weakness->survives[a->start];
+    }
+    return c;
+}
+
+static void add_head(struct cli_advice_screen *s, struct columns c)
 {
     const struct ha_advice *a = s->advice;
     const struct ha_objectives *limit = &a->wishes.path.objectives;
@@ -249,15 +298,15 @@ static void add_head(struct cli_advice_screen *s, bool is_comparison, bool has_f
     const char *const head[] = {
         start->finding.target->design.measures_requests ? "failed a year"
                                                         : "down a year",
-        !is_comparison ? NULL
+        !c.has_difference ? NULL
         : n_digits > 0 && start->design[n_digits] == ' '
             ? TEXT("against %.*s", n_digits, start->design)
             : "difference",
-        has_fixes ? "with fixes" : NULL,
+        c.has_fixes ? "with fixes" : NULL,
         a->slo.is_asked ? TEXT("%s %%", a->slo.text) : NULL,
         limit->has_rto ? TEXT("RTO %s", s->effort->rto_text) : NULL,
         limit->has_rpo ? TEXT("RPO %s", s->effort->rpo_text) : NULL,
-        "survives",
+        c.has_losses ? "survives" : NULL,
         a->has_prices ? "a month" : NULL};
 
     cli_screen_row(&s->screen, "", CLI_PLAIN);
@@ -268,8 +317,8 @@ static void add_head(struct cli_advice_screen *s, bool is_comparison, bool has_f
     }
 }
 
-static void add_design(struct cli_advice_screen *s, bool is_comparison,
-                       const struct ha_advice_row *row, bool has_fixes)
+static void add_design(struct cli_advice_screen *s, struct columns c,
+                       const struct ha_advice_row *row)
 {
     const struct ha_advice *a = s->advice;
     const struct ha_objectives *limit = &a->wishes.path.objectives;
@@ -277,7 +326,7 @@ static void add_design(struct cli_advice_screen *s, bool is_comparison,
     const struct ha_design *design = &row->finding.target->design;
     const struct ha_advice_row *start = &a->row[a->start];
     const struct sim_estimate more_s =
-        is_comparison && row != start && !row->is_unreliable && !start->is_unreliable
+        c.is_comparison && row != start && !row->is_unreliable && !start->is_unreliable
             ? ha_estimate_less(sim_estimate_exact(0), row->saved_s)
             : sim_estimate_unknown();
     const bool is_chosen = row == &a->row[a->today] && !s->is_gate;
@@ -290,15 +339,15 @@ static void add_design(struct cli_advice_screen *s, bool is_comparison,
                             : row->title),
                    is_chosen ? CLI_STRONG : CLI_PLAIN);
     cli_screen_cell(&s->screen,
-                    row->is_fixed && has_fixes ? "" : total_words(s, row, more_s),
+                    row->is_fixed && c.has_fixes ? "" : total_words(s, row, more_s),
                     CLI_PLAIN);
-    if (is_comparison) {
+    if (c.has_difference) {
         cli_screen_cell(&s->screen,
                         row != start ? against_words(s, more_s, start->downtime_s.value)
                                      : "",
                         CLI_PLAIN);
     }
-    if (has_fixes) {
+    if (c.has_fixes) {
         cli_screen_cell(&s->screen, cli_row_time(s->screen.doc, fixed_of(a, row)),
                         CLI_PLAIN);
     }
@@ -311,8 +360,11 @@ static void add_design(struct cli_advice_screen *s, bool is_comparison,
     if (limit->has_rpo) {
         add_recovery(s, r, r->rpo_most_s, limit->rpo_s);
     }
-    cli_screen_cell(&s->screen, cli_survived_words(s->weakness->survives[row - a->row]),
-                    CLI_PLAIN);
+    if (c.has_losses) {
+        cli_screen_cell(&s->screen,
+                        cli_survived_words(s->weakness->survives[row - a->row]),
+                        CLI_PLAIN);
+    }
     if (a->has_prices) {
         cli_screen_cell(&s->screen, TEXT("%s", ha_money(row->usd_month).s), CLI_PLAIN);
     }
@@ -348,8 +400,7 @@ static void say_steps(struct cli_advice_screen *s)
     for (const struct ha_step *step = s->advice->path.first; step != NULL;
          step = step->next) {
         if (step->rank > 0 && step->design == NULL) {
-            n += step->state == HA_STEP_PRACTICE && step->n_parts > 0 ? step->n_parts
-                                                                      : 1;
+            n += ha_step_count(step);
             first = first == NULL || step->rank < first->rank ? step : first;
         }
     }
@@ -365,18 +416,19 @@ static void say_steps(struct cli_advice_screen *s)
 void cli_add_design_table(struct cli_advice_screen *s, bool is_comparison)
 {
     const struct ha_advice *a = s->advice;
-    const bool has_fixes = do_fixes_matter(a) && !s->is_gate &&
-                           !a->wishes.path.objectives.has_rto &&
-                           !a->wishes.path.objectives.has_rpo;
+    const struct columns columns = columns_of(s, is_comparison);
 
-    add_head(s, is_comparison, has_fixes);
+    add_head(s, columns);
     for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
         if (is_design(a, row) && (is_comparison || s->screen.n_rows < PLAN_ROWS ||
                                   row == &a->row[a->today])) {
-            add_design(s, is_comparison, row, has_fixes);
+            add_design(s, columns, row);
         }
     }
     s->screen.is_below = true;
+    if (a->has_prices && a->prices_hosts) {
+        cli_say(&s->screen, CLI_SHOULD, "Prices include all nodes of each region.");
+    }
     if (!s->is_gate) {
         say_steps(s);
     }
@@ -399,8 +451,9 @@ void cli_add_designs(struct cli_advice_screen *s, bool is_comparison)
     cli_add_design_table(s, is_comparison);
     if (a->slo.is_asked && chosen->verdict == HA_SLO_OPEN &&
         chosen->met_share.is_known && !chosen->is_decided_by_guess) {
-        cli_sayf(&s->screen, CLI_SHOULD, "To decide %s %%, simulate longer: %s",
-                 a->slo.text, cli_deciding_flag(s->screen.doc, chosen, s->effort));
+        cli_sayf(&s->screen, CLI_SHOULD, "%s %% is undecided: %s. To decide it: %s",
+                 a->slo.text, cli_share_words(s, chosen),
+                 cli_deciding_flag(s->screen.doc, chosen, s->effort));
     } else if (a->slo.is_asked && chosen->verdict == HA_SLO_MISSED &&
                a->gap.holds != NULL) {
         cli_sayf(&s->screen, CLI_MAY, "The advised design meets %s %%.", a->gap.holds);

@@ -63,8 +63,8 @@ static void say_answer(struct cli_screen *s, const struct ha_fleet_case *c)
                  " more nodes do not help.");
     } else {
         const char *lack =
-            r->fits ? TEXT("today's %u have no room to lose a %s", n_today, loss)
-                    : TEXT("today's %u hold only %u", n_today, c->n_placed);
+            r->fits ? TEXT("today's %u nodes have no room to lose a %s", n_today, loss)
+                    : TEXT("today's %u nodes hold only %u", n_today, c->n_placed);
 
         cli_lead(s, CLI_BAD,
                  c->capacity.is_partial
@@ -114,7 +114,10 @@ static void say_loss(struct cli_screen *s, const struct ha_fleet_case *c)
 {
     const struct ha_fleet_loss *l = worst_loss(&c->reserves);
     const char *losing =
-        TEXT("%s %s %s", ha_reserves_pass(&c->reserves) ? "Losing" : "Today, losing",
+        TEXT("%s %s %s",
+             ha_reserves_pass(&c->reserves)
+                 ? "Losing"
+                 : TEXT("With %u on today's nodes, losing", c->n_placed),
              l->is_zone ? "zone" : "node", ha_short(l->name, 30).s);
 
     if (l->n_down + l->n_stopped > 0) {
@@ -126,8 +129,7 @@ static void say_loss(struct cli_screen *s, const struct ha_fleet_case *c)
                  "In %u of %u other placements, a loss stops one of them%s.",
                  c->n_seeds_down, c->n_other_seeds, mistake_words(s, c));
     } else if (l->n_no_room > 0) {
-        cli_sayf(s, CLI_MUST,
-                 "%s stops none, but %u pod%s no room: the other nodes lack %s.",
+        cli_sayf(s, CLI_MUST, "%s stops none, but %u pod%s no room for lack of %s.",
                  losing, l->n_no_room, l->n_no_room == 1 ? " finds" : "s find",
                  l->short_of);
     } else if (c->n_placed > 0) {
@@ -235,7 +237,8 @@ static void say_next(struct cli_screen *s, const struct ha_fleet_case *c)
         flags = TEXT("%s --set %s", flags, ha_shell_word(needed->settings.item[i]).s);
     }
     if (*flags != '\0' && needed->n > c->fleet.n_nodes) {
-        cli_sayf(s, CLI_SHOULD, "For these %u nodes (count is per zone), add%s",
+        cli_sayf(s, CLI_SHOULD,
+                 "To simulate the same load on %u nodes (count is per zone), add%s",
                  needed->n, flags);
     }
     cli_say(s, CLI_MUST, "Downtime, each loss, all assumptions: -v");

@@ -19,6 +19,11 @@ static const char *change_of(const struct ha_plan_design *design)
                                            : "none, the design as it is";
 }
 
+static const char *title_of(const struct ha_plan_design *design)
+{
+    return design->variant.title != NULL ? design->variant.title : change_of(design);
+}
+
 static uint32_t count(const struct ha_plan *plan, enum ha_plan_state state)
 {
     uint32_t n = 0;
@@ -119,7 +124,8 @@ static void add_certainty(struct cli_document *doc, const struct ha_plan *plan)
                        "than the cheaper ones.");
     cli_line(doc, "Downtimes that differ by less than %.1f %% are not told apart.",
              100 * plan->told_apart);
-    cli_line(doc, "The verdicts on the SLO hold together with %.0f %% confidence.",
+    cli_line(doc,
+             "The verdicts on other designs hold together with %.0f %% confidence.",
              100 * plan->runner.study.confidence);
     if (n_open > 0) {
         cli_line(doc, "%u design%s too close to the SLO to decide.", n_open,
@@ -265,6 +271,25 @@ static void add_partial(struct cli_document *doc, const struct cli_plan_answer *
     }
 }
 
+/* Why the cheapest design is passed over, after its title. */
+static const char *catch_words(struct cli_document *doc, const struct ha_plan *plan)
+{
+    const struct ha_plan_design *best = &plan->design[plan->best];
+    const double now_usd = plan->design[plan->advised].usd_month;
+
+    if (plan->gives_up != HA_SURVIVES_NONE) {
+        return cli_text(doc, "; it does not survive %s",
+                        ha_survives_words(plan->gives_up));
+    }
+    if (best->is_commercial) {
+        return "; it needs a licence";
+    }
+    return now_usd - best->usd_month < HA_CHEAPER_FRAC * now_usd
+               ? cli_text(doc, "; %s a month less is not worth a change",
+                          ha_money(now_usd - best->usd_month).s)
+               : cli_text(doc, ", for %s a month", ha_money(best->usd_month).s);
+}
+
 /* Why no design meets the SLO, or what the cheapest one would give up. */
 static void say_limit(struct cli_screen *s, const struct cli_plan_answer *a)
 {
@@ -275,7 +300,7 @@ static void say_limit(struct cli_screen *s, const struct cli_plan_answer *a)
         cli_sayf(s, CLI_MUST,
                  "The budget is the limit: %s a month buy a design that meets it (%s).",
                  ha_money(plan->design[plan->above_budget].usd_month).s,
-                 change_of(&plan->design[plan->above_budget]));
+                 title_of(&plan->design[plan->above_budget]));
     }
     for (uint32_t i = 0; plan->n_found == 0 && i < plan->n_limits; i++) {
         if (plan->limit[i].is_binding) {
@@ -283,17 +308,13 @@ static void say_limit(struct cli_screen *s, const struct cli_plan_answer *a)
         }
     }
     if (is_passed_over(plan)) {
-        cli_sayf(s, CLI_SHOULD, "Cheaper, but not advised: %s, for %s a month; %s.",
-                 change_of(best), ha_money(best->usd_month).s,
-                 plan->gives_up != HA_SURVIVES_NONE
-                     ? cli_text(s->doc, "it does not survive %s",
-                                ha_survives_words(plan->gives_up))
-                     : "it saves little");
+        cli_sayf(s, CLI_SHOULD, "Cheaper, but not advised: %s%s.", title_of(best),
+                 catch_words(s->doc, plan));
     }
     if (plan->design[plan->advised].is_commercial && plan->n_found > 0 &&
         plan->open_source < plan->n) {
         cli_sayf(s, CLI_SHOULD, "The cheapest without a licence: %s, %s a month.",
-                 change_of(&plan->design[plan->open_source]),
+                 title_of(&plan->design[plan->open_source]),
                  ha_money(plan->design[plan->open_source].usd_month).s);
     }
 }

@@ -31,7 +31,7 @@ static const struct ha_dependency *next_of(const struct ha_design *design,
     return d;
 }
 
-/* Has an earlier service the same needs, as the headless Service of a workload has? */
+/* Does an earlier service have the same needs? A headless Service often repeats one. */
 static bool is_twin(const struct ha_design *design, const struct ha_service *s)
 {
     bool is = false;

@@ -95,7 +95,8 @@ static void add_zone_loss(struct cli_document *doc, const struct ha_advice_row *
 {
     const struct ha_stops *stops = &row->survival.any_zone.service[row->finding.focus];
 
-    cli_add(doc, "%s", cli_report_row_name(doc, row))->role = CLI_STRONG;
+    cli_add(doc, "%s:", cli_report_row_name(doc, row))->role = CLI_STRONG;
+    cli_add(doc, " the service");
     if (stops->n_stops == 0) {
         cli_add(doc, " survives the loss of any one zone. ");
     } else if (stops->n_stops == stops->n) {

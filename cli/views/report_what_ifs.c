@@ -260,13 +260,29 @@ static const char *odds_words(struct cli_document *doc, const struct ha_stops *s
     if (stops->n_stops == stops->n && stops_here) {
         return "It stops in every placement.";
     }
-    return stops_here ? cli_text(doc, "It stops in %u of %u placements.",
-                                 stops->n_stops, stops->n)
-                      : cli_text(doc, "It stops in %u of %u placements (%s).",
-                                 stops->n_stops, stops->n, ha_stops_length(stops).s);
+    return stops_here
+               ? cli_text(doc, "It stops in %u of %u placements.", stops->n_stops,
+                          stops->n)
+               : cli_text(
+                     doc,
+                     "With other placements of the pods it stops: in %u of %u (%s).",
+                     stops->n_stops, stops->n, ha_stops_length(stops).s);
+}
+
+/* Is it the loss of a region in which another design has its whole host? */
+static bool is_whole_host(const struct ha_what_ifs *all, const char *title)
+{
+    bool is = false;
+
+    for (const struct ha_what_if *w = all->design; w < all->design + all->n; w++) {
+        is |=
+            find_region(w, title) != NULL && find_region(w, title)->zones == UINT32_MAX;
+    }
+    return is;
 }
 
 static struct cli_scene_words outcome_of(struct cli_document *doc,
+                                         const struct ha_what_ifs *all,
                                          const struct ha_what_if *w, const char *title)
 {
     const struct ha_survival *s = w->survival;
@@ -277,9 +293,8 @@ static struct cli_scene_words outcome_of(struct cli_document *doc,
     }
     if (k == s->n_losses) {
         return (struct cli_scene_words){
-            strncmp(title, "the ", 4) == 0
-                ? "This design has no single region."
-                : cli_text(doc, "This design has no %s.", title),
+            is_whole_host(all, title) ? "This design has no single region."
+                                      : cli_text(doc, "This design has no %s.", title),
             "", CLI_STRONG};
     }
     const struct ha_shown_loss *shown = &s->shown.loss[k];
@@ -343,7 +358,7 @@ void cli_report_what_ifs(struct cli_document *doc, const struct cli_report_answe
         }
         add_regions(doc, scenes, w, &scene->zone);
         for (uint32_t k = 0; k < scenes->n_losses; k++) {
-            scene->outcome[k] = outcome_of(doc, w, scenes->loss[k]);
+            scene->outcome[k] = outcome_of(doc, all, w, scenes->loss[k]);
         }
     }
     cli_heading(doc, "What if?");

@@ -34,12 +34,10 @@ static void say_slo(struct cli_advice_screen *s, enum ha_verdict verdict, bool i
     const struct ha_advice_row *row = s->advice->row;
     const struct sim_result *r = row->finding.result;
     const struct ha_window_words periods = ha_slo_words(slo, r->year_s);
-    const char *allowed =
-        TEXT("%s", ha_about(r->budget_s, r->budget_s < 6000 ? 2 : 3).s);
     const char *why = "";
 
     if (verdict == HA_SLO_MET) {
-        why = TEXT("%s are allowed%s", allowed,
+        why = TEXT("%s are allowed%s", cli_allowed_words(s, row),
                    slo->window_s > 0 ? TEXT(" %s", periods.per) : "");
     } else if (verdict == HA_SLO_OPEN &&
                ha_slo_judge(slo, row->met_share) == HA_SLO_MET) {
@@ -47,12 +45,7 @@ static void say_slo(struct cli_advice_screen *s, enum ha_verdict verdict, bool i
     } else if (!row->met_share.is_known) {
         why = TEXT("this run does not give single %s", periods.plural);
     } else {
-        const double within = 100 * row->met_share.value;
-
-        why = TEXT("%s %.*f %% of %s stay within %s; %.4g %% must",
-                   verdict == HA_SLO_OPEN ? "about" : "only",
-                   fabs(within - 100 * slo->sure) < 1, within, periods.plural, allowed,
-                   100 * slo->sure);
+        why = cli_share_words(s, row);
     }
     cli_lead(&s->screen, role_of[verdict],
              TEXT("%s %% is %s:", slo->text, ha_verdict_word(verdict)),
@@ -217,7 +210,7 @@ static uint32_t sum_steps(const struct ha_path *path, uint32_t from,
         const struct ha_step before = *sum;
 
         *sum = *step;
-        n += state == HA_STEP_PRACTICE && step->n_parts > 0 ? step->n_parts : 1;
+        n += ha_step_count(step);
         if (before.name != NULL) {
             sum->saved_s = ha_estimate_plus(before.saved_s, step->saved_s);
             sum->usd_month += before.usd_month;
@@ -256,7 +249,7 @@ static void add_steps(struct cli_advice_screen *s)
            step->state != HA_STEP_PRACTICE;
          rank++) {
         add_row(s, cli_whole(s->screen.doc, rank),
-                step->way != NULL ? TEXT("%s, by hand", step->name) : step->name, step,
+                step->way != NULL ? TEXT("by hand: %s", step->name) : step->name, step,
                 &best);
     }
     uint32_t n = sum_steps(path, rank, HA_STEP_ADVISED, &sum);

@@ -40,11 +40,11 @@ static const char *saves(struct cli_document *doc, const struct ha_step *step)
         return "-";
     }
     if (fabs(e.value) < HA_SMALL_FRAC * step->level_s) {
-        return "little";
+        return "under 1 %";
     }
     if (step->state == HA_STEP_ADVISED ? e.low <= 0 && e.high >= 0
                                        : e.low <= 0 && step->state != HA_STEP_HARMFUL) {
-        return step->state == HA_STEP_ADVISED ? "unsure" : "little";
+        return step->state == HA_STEP_ADVISED ? "unsure" : "none shown";
     }
     return cli_text(doc, "%s%s", e.value < 0 ? "-" : "", ha_step_time(fabs(e.value)).s);
 }
@@ -113,13 +113,13 @@ static void add_practice(struct cli_document *doc, const struct ha_advice *a,
         if (step->state == HA_STEP_PRACTICE) {
             usd_month += step->usd_month;
             last = step;
-            n += step->n_parts > 0 ? step->n_parts : 1;
+            n += ha_step_count(step);
         }
     }
     if (last != NULL) {
         add_row(doc, cli_whole(doc, number),
-                cli_text(doc, "good practice: %u free fix%s", n, n == 1 ? "" : "es"),
-                a->waypoints.is_direct ? "unsure" : "little",
+                cli_text(doc, "%u small fix%s", n, n == 1 ? "" : "es"),
+                a->waypoints.is_direct ? "unsure" : "negligible",
                 ha_advice_is_same(a, &a->row[a->start])
                     ? "same"
                     : ha_advice_time(a, a->path.level_s.value).s,
@@ -151,7 +151,7 @@ static void add_others(struct cli_document *doc, const struct ha_advice *a)
             const bool is_choice = step->state < HA_STEP_HARMFUL;
 
             add_row(doc, "",
-                    is_choice ? title_of(doc, "your choice: ", step)
+                    is_choice ? title_of(doc, "optional: ", step)
                               : cli_text(doc, "not advised: %s", step->name),
                     saves(doc, step), "",
                     step->to->variant.refusal == NULL ? cli_step_money(doc, step) : "",
@@ -185,7 +185,7 @@ static void add_reasons(struct cli_document *doc, const struct ha_advice *a)
             cli_add_sentence(
                 doc,
                 cli_text(doc, "%s: %s, because %s.",
-                         step->state < HA_STEP_HARMFUL ? "Your choice" : "Not advised",
+                         step->state < HA_STEP_HARMFUL ? "Optional" : "Not advised",
                          step->name, step->why_not));
         }
     }
@@ -267,7 +267,7 @@ void cli_add_path(struct cli_document *doc, const struct ha_advice *a)
         (ha_path_ranked(&a->path, 1) != NULL || first->state <= HA_STEP_HARMFUL ||
          (doc->has_detail && is_listed(doc, first, 0)))) {
         struct cli_block *table =
-            cli_table(doc, "", "saves", "then", "a month", "survives");
+            cli_table(doc, "", "saves", "leaves", "a month", "survives");
 
         for (uint32_t i = 1; i <= 3; i++) {
             table->column[i].is_right = true;

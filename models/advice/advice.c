@@ -297,12 +297,13 @@ static void add_files(struct ha_advice *a, const struct ha_comparison *c)
 
     if (answer != NULL && answer->target->has_design) {
         const struct ha_design *design = &answer->target->design;
+        const uint32_t n = ha_design_varied(design)->replicas;
 
         a->design[a->n_designs++] = (struct ha_advice_design){
-            .name =
-                sim_arena_printf(&a->arena, "%s (your files)",
-                                 ha_replicas_name(&a->arena, design,
-                                                  ha_design_varied(design)->replicas)),
+            .name = sim_arena_printf(&a->arena, "%s (your files)",
+                                     ha_replicas_name(&a->arena, design, n)),
+            .title = sim_arena_printf(&a->arena, "%s (your files)",
+                                      ha_replicas_title(&a->arena, design, n)),
             .written = *answer,
             .is_added = true};
     }
@@ -343,6 +344,7 @@ int ha_advise(struct ha_advice *a, struct ha_comparison *c, struct ha_runner run
         struct ha_advice_design *d = &a->design[a->n_designs];
 
         d->name = c->target[a->n_designs].name;
+        d->title = c->target[a->n_designs].title;
         d->written = c->variant[a->n_designs];
         d->written.n_given = c->n_common;
     }

@@ -19,7 +19,7 @@
 struct ha_advice_row {
     const char *name;   /* "3 replicas", "3 replicas, fixed" */
     const char *design; /* name of the user's design: "3 replicas" */
-    const char *title;  /* that name by ha_advice_title */
+    const char *title;  /* that design for people: "3 replicas of db" */
     uint32_t written;   /* row of that design as written */
     bool is_fixed;
     bool is_added;         /* the files' own design, beside those that were asked for */
@@ -91,6 +91,7 @@ struct ha_advice_doubt {
     bool changes;
     enum ha_param param; /* of those that change it, the one with the largest effect */
     bool is_high;        /* at the high end */
+    const char *setting; /* for --set: the entry at that end */
     const char *design;  /* wins there */
 };
 
@@ -163,10 +164,6 @@ int ha_advise(struct ha_advice *advice, struct ha_comparison *comparison,
               struct ha_runner runner, struct ha_advice_wishes wishes,
               struct sim_err *err);
 
-/* "3 replicas", or "3 nodes" for a control plane without a host. */
-const char *ha_replicas_name(struct sim_arena *arena, const struct ha_design *design,
-                             uint32_t n);
-
 /* Returns the diff of the user's files for one step; NULL if there is none. */
 const char *ha_advice_diff(const struct ha_advice *advice, const struct ha_step *step,
                            struct sim_arena *arena);
@@ -187,8 +184,7 @@ bool ha_advice_is_same(const struct ha_advice *advice, const struct ha_advice_ro
 /* Has the advised design more zones outside a cloud, which no file gives a price? */
 bool ha_advice_adds_site(const struct ha_advice *advice);
 
-/* The name of a row or design for people. In an application of several workloads, it
- * says whose replicas are meant: "3 replicas of db". */
+/* The title of the row or design of that name. */
 const char *ha_advice_title(const struct ha_advice *advice, struct sim_arena *arena,
                             const char *name);
 

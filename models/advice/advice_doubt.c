@@ -62,10 +62,26 @@ static const struct ha_param_value *value_of(const struct ha_advice *a,
     return &finding_of(a, a->chosen_design)->target->design.catalog.value[param];
 }
 
+static const char *setting_of(struct ha_advice *a, enum ha_param param, bool is_high)
+{
+    const struct ha_param_value *value = value_of(a, param);
+    const char *unit = ha_param_unit(param);
+
+    return sim_arena_printf(&a->arena, "catalog.%s=%.6g%s", ha_param_key(param),
+                            is_high ? value->hi : value->lo,
+                            strcmp(unit, "prob") == 0     ? ""
+                            : strncmp(unit, "1/", 2) == 0 ? "/y"
+                                                          : unit);
+}
+
 static void note(struct ha_advice *a, enum ha_param param, bool is_high, uint32_t other)
 {
-    a->doubt =
-        (struct ha_advice_doubt){true, true, param, is_high, a->design[other].name};
+    a->doubt = (struct ha_advice_doubt){true,
+                                        true,
+                                        param,
+                                        is_high,
+                                        setting_of(a, param, is_high),
+                                        a->design[other].name};
 }
 
 /* ---- rates and durations ---- */
@@ -189,18 +205,6 @@ static bool find_rivals(struct search *s, uint64_t causes, double most)
         has_rival = has_rival || s->is_rival[rival];
     }
     return has_rival;
-}
-
-static const char *setting_of(struct ha_advice *a, enum ha_param param, bool is_high)
-{
-    const struct ha_param_value *value = value_of(a, param);
-    const char *unit = ha_param_unit(param);
-
-    return sim_arena_printf(&a->arena, "catalog.%s=%.6g%s", ha_param_key(param),
-                            is_high ? value->hi : value->lo,
-                            strcmp(unit, "prob") == 0     ? ""
-                            : strncmp(unit, "1/", 2) == 0 ? "/y"
-                                                          : unit);
 }
 
 /* Fills the factors from the chosen design and its rivals with these settings. A

@@ -5,7 +5,6 @@
  * differences and the steps all begin with the same figures.
  */
 #include <math.h>
-#include <stdio.h>
 
 #include "models/advice/advice_internal.h"
 #include "models/analysis/fitted_totals.h"
@@ -42,10 +41,7 @@ static void sharpen(struct ha_advice *a, struct ha_difference *d)
 
     if (more_s.is_known &&
         (is_flagged || ha_half_width(more_s) < ha_half_width(rough_s))) {
-        d->found.difference = ha_scaled(more_s, 1 / year_s);
-        d->is_measured = true;
-        snprintf(d->found.how, sizeof(d->found.how),
-                 "both designs met the same forced failures");
+        ha_difference_take(d, more_s, year_s);
     }
 }
 

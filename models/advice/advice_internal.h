@@ -12,6 +12,7 @@
 struct ha_advice_design {
     /* Filled by the command. */
     const char *name;
+    const char *title;         /* NULL: the name */
     struct ha_variant written; /* borrows its target and its answer, if it has them */
     const struct ha_variant *fixed; /* with its free fixes, if simulated; or NULL */
     const struct ha_policy *policy; /* that judges the SLO of these two; or NULL */

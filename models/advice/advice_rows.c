@@ -6,14 +6,6 @@
 #include "models/text/estimate_text.h"
 #include "models/advice/advice_internal.h"
 #include "models/analysis/fitted_totals.h"
-#include "models/design/app_reading.h"
-
-const char *ha_replicas_name(struct sim_arena *arena, const struct ha_design *design,
-                             uint32_t n)
-{
-    return sim_arena_printf(arena, "%u %s%s", n, design->nouns.replica,
-                            n == 1 ? "" : "s");
-}
 
 static const struct {
     const char *name, *title;
@@ -36,26 +28,28 @@ static bool has_pattern(const struct ha_advice *a, const char *name)
     return false;
 }
 
-const char *ha_advice_title(const struct ha_advice *a, struct sim_arena *arena,
-                            const char *name)
+static const char *title_of(const struct ha_advice *a, const struct ha_advice_design *d)
 {
-    const struct ha_design *design = &a->row[0].finding.target->design;
-    const char *word = name + strspn(name, "0123456789 ");
-
     for (size_t i = 0; i < sizeof(patterns) / sizeof(*patterns); i++) {
-        if (strcmp(name, patterns[i].name) == 0 && has_pattern(a, name)) {
+        if (strcmp(d->name, patterns[i].name) == 0 && has_pattern(a, d->name)) {
             return patterns[i].title;
         }
     }
-    if (design->reading == NULL || design->reading->n_workloads < 2 ||
-        (strncmp(word, "replicas:", strlen("replicas:")) != 0 &&
-         (word == name || strncmp(word, "replica", strlen("replica")) != 0))) {
-        return name;
-    }
-    const char *rest = word + strcspn(word, ",:");
+    return d->title != NULL ? d->title : d->name;
+}
 
-    return sim_arena_printf(arena, "%.*s of %s%s", (int)(rest - name), name,
-                            ha_design_varied(design)->name, rest);
+const char *ha_advice_title(const struct ha_advice *a, struct sim_arena *arena,
+                            const char *name)
+{
+    for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+        if (strcmp(name, row->design) == 0) {
+            return row->title;
+        }
+        if (strcmp(name, row->name) == 0) {
+            return sim_arena_printf(arena, "%s, fixed", row->title);
+        }
+    }
+    return name;
 }
 
 const char *ha_advice_verdict(const struct ha_advice_row *row)
@@ -292,8 +286,9 @@ void ha_advice_list_rows(struct ha_advice *a)
     a->chosen = a->design[a->chosen_design].row;
     a->today = a->row[a->chosen].written;
     fill_prices(a);
-    for (uint32_t i = 0; i < a->n; i++) {
-        a->row[i].title = ha_advice_title(a, &a->arena, a->row[i].design);
+    for (const struct ha_advice_design *d = a->design; d < a->design + a->n_designs;
+         d++) {
+        a->row[d->row].title = a->row[a->row[d->row].written].title = title_of(a, d);
     }
 }
 

@@ -146,7 +146,7 @@ static const char *decision(struct ha_advice *a)
                     steps != NULL ? steps : "", down, money);
     }
     if (remedy != NULL) {
-        return TEXT("%c%s, by hand: that saves up to %s of the %s.",
+        return TEXT("%c%s (set up by hand): that saves up to %s of the %s.",
                     toupper((unsigned char)*remedy->name), remedy->name + 1,
                     remedy->saved_s.value <
                             (1 - HA_WORTH_FRAC) * start->downtime_s.value
@@ -475,9 +475,9 @@ static const char *doubt(struct ha_advice *a)
     }
     const struct ha_name input = ha_input_words(doubt->param);
 
-    return TEXT("One uncertain input decides the choice: %s (%s). At the %s end of "
-                "that range, take %s.",
-                input.s, ha_param_key(doubt->param), doubt->is_high ? "high" : "low",
+    return TEXT("One uncertain input decides the choice: %s. At the %s end of its "
+                "range (%s), take %s.",
+                input.s, doubt->is_high ? "high" : "low", doubt->setting,
                 quoted(a, doubt->design));
 }
 
@@ -491,9 +491,9 @@ static const char *caveat(struct ha_advice *a)
 
     if (row->licensed != NULL &&
         (a->n_designs > 1 || a->row[a->start].licensed == NULL)) {
-        return TEXT(
-            "It needs the commercial vCluster (%s), whose price is not included.",
-            row->licensed);
+        return TEXT("The design needs the commercial vCluster (%s), whose price is not "
+                    "included.",
+                    row->licensed);
     }
     if (ha_advice_adds_site(a)) {
         return "The price of another site is not included: give it under \"sites\".";

@@ -2,7 +2,6 @@
 #include "models/advice/verdict.h"
 
 #include <math.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "models/design/guess_words.h"
@@ -265,11 +264,10 @@ static void look_again(struct ha_advice *a, const struct ha_comparison *c,
     a->waypoints.is_direct = true;
     if (more_s.is_known && more_s.high <= HA_SMALL_FRAC * level_s &&
         more_s.low >= -HA_SMALL_FRAC * level_s) {
-        d->found.difference = ha_scaled(
+        ha_difference_take(
+            d,
             (struct sim_estimate){0, fmin(more_s.low, 0), fmax(more_s.high, 0), true},
-            1 / now->year_s);
-        snprintf(d->found.how, sizeof(d->found.how),
-                 "both designs met the same forced failures");
+            now->year_s);
     }
 }
 
@@ -324,7 +322,7 @@ const char *ha_change_why(struct sim_arena *arena, struct ha_change_verdict chan
         [HA_CHANGE_UNSURE] = "is in a folder that is not one deployment",
         [HA_CHANGE_IN_DOUBT] = "is worse if a guess is wrong",
         [HA_CHANGE_VAGUE] = "may have a tenth more downtime",
-        [HA_CHANGE_HARMLESS] = "keeps its needs and the losses that it survives"};
+        [HA_CHANGE_HARMLESS] = "survives as much, and shows no more downtime"};
 
     if (change.kind == HA_CHANGE_LACKS) {
         return sim_arena_printf(arena, "is left without %s", change.lack->title);

@@ -43,6 +43,11 @@ static uint32_t rank_of(struct ha_advice *a, const struct ha_lint *lint,
 const char *ha_weakness_words(struct sim_arena *arena, const struct ha_design *design,
                               const struct ha_lint_finding *f)
 {
+    if (f->rule == &ha_lint_rules[HA_LINT_even_members] &&
+        design->workload[f->workload]->replicas == 2) {
+        return ha_step_name(arena, "@ has two members, and needs both",
+                            design->workload[f->workload]->title);
+    }
     for (size_t i = 0; i < N_CAUSES; i++) {
         if (f->rule == &ha_lint_rules[causes[i].rule]) {
             return ha_step_name(arena, causes[i].why,

@@ -251,7 +251,7 @@ static void take_notes(struct ha_target *target)
     note_storage(target);
     for (uint32_t i = 0; i < d->n_extras; i++) {
         if (d->extra[i].is_assumed) {
-            NOTE(ha_assumed(HA_MINOR, "a usual %s", d->extra[i].name),
+            NOTE(ha_assumed(HA_MINOR, "default rates for the %s", d->extra[i].name),
                  "the %s is assumed to fail and cost as usual", d->extra[i].name);
         }
     }

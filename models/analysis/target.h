@@ -23,6 +23,7 @@ struct ha_finding; /* quantities.h */
 
 struct ha_target {
     const char *name;      /* "prod"; commands may rename it ("5 replicas") */
+    const char *title;     /* for people, among other designs; NULL: the name */
     const char *about;     /* "3 control-plane replicas, deployed etcd x3, ..." */
     struct ha_notes notes; /* those of the design, its host and its regions */
     const char *file;      /* first file, as typed */

@@ -19,7 +19,19 @@
 #include "models/variants/comparison.h"
 
 #include <math.h>
+#include <stdio.h>
 #include <string.h>
+
+#include "models/text/estimate_text.h"
+
+void ha_difference_take(struct ha_difference *d, struct sim_estimate more_s,
+                        double year_s)
+{
+    d->found.difference = ha_scaled(more_s, 1 / year_s);
+    d->is_measured = true;
+    snprintf(d->found.how, sizeof(d->found.how),
+             "both designs met the same forced failures");
+}
 
 uint32_t ha_comparison_find(const struct ha_comparison *c, const char *name)
 {

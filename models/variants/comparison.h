@@ -18,6 +18,10 @@ struct ha_difference {
     bool is_measured; /* in a pair of its own, and not from the two studies */
 };
 
+/* Takes what a pair of its own has shown: b has so much more downtime a year. */
+void ha_difference_take(struct ha_difference *d, struct sim_estimate more_s,
+                        double year_s);
+
 struct ha_comparison {
     /* Filled by the caller. */
     uint32_t n_targets;

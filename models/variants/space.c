@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "models/variants/space.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "models/text/printable.h"
@@ -202,6 +203,23 @@ static const struct ha_store *store_of(const struct ha_space *space,
     return space->base->vcluster.store;
 }
 
+/* One value of a parameter, for people. */
+static const char *title_of(const struct ha_space *space, const struct ha_parameter *p,
+                            uint32_t at, const struct ha_change *change)
+{
+    const uint32_t n = (uint32_t)strtoul(p->values.item[at], NULL, 10);
+
+    if (p->kind == &ha_vary_store) {
+        return change->store->title;
+    }
+    if (p->kind == &ha_vary_members) {
+        return sim_arena_printf(space->arena, "%u member%s", n, n == 1 ? "" : "s");
+    }
+    return strcmp(p->name, "replicas") == 0
+               ? ha_replicas_title(space->arena, space->base, n)
+               : sim_arena_printf(space->arena, "%s: %s", p->name, p->shown[at]);
+}
+
 const struct ha_parameter *ha_space_apply(const struct ha_space *space,
                                           uint32_t combination,
                                           struct ha_variant *variant)
@@ -227,6 +245,10 @@ const struct ha_parameter *ha_space_apply(const struct ha_space *space,
         variant->request = change.request;
         variant->is_resized =
             variant->name[0] == '\0' && strcmp(p->name, "replicas") == 0;
+        variant->title = variant->title == NULL
+                             ? title_of(space, p, at, &change)
+                             : sim_arena_printf(space->arena, "%s, %s", variant->title,
+                                                title_of(space, p, at, &change));
         variant->name = sim_arena_printf(space->arena, "%s%s%s: %s", variant->name,
                                          variant->name[0] != '\0' ? ", " : "", p->name,
                                          p->kind == &ha_vary_store ? change.store->title

@@ -1,9 +1,28 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "models/variants/variant.h"
 
+#include "models/design/app_reading.h"
 #include "models/design/raised_quota.h"
 #include "models/text/input_faults.h"
 #include "sim/memory.h"
+
+const char *ha_replicas_name(struct sim_arena *arena, const struct ha_design *design,
+                             uint32_t n)
+{
+    return sim_arena_printf(arena, "%u %s%s", n, design->nouns.replica,
+                            n == 1 ? "" : "s");
+}
+
+const char *ha_replicas_title(struct sim_arena *arena, const struct ha_design *design,
+                              uint32_t n)
+{
+    const char *name = ha_replicas_name(arena, design, n);
+
+    return design->reading != NULL && design->reading->n_workloads > 1
+               ? sim_arena_printf(arena, "%s of %s", name,
+                                  ha_design_varied(design)->name)
+               : name;
+}
 
 struct ha_variant ha_variant_of(const struct ha_design_request *request)
 {

@@ -15,8 +15,9 @@
 
 struct ha_variant {
     /* What it is. Until it is loaded, a variant may be copied. */
-    const char *name; /* "store: embedded etcd, replicas: 2"; "" for no change */
-    bool is_resized;  /* only the parameter "replicas" has changed */
+    const char *name;  /* "store: embedded etcd, replicas: 2"; "" for no change */
+    const char *title; /* for people: "embedded etcd, 2 replicas"; NULL: the name */
+    bool is_resized;   /* only the parameter "replicas" has changed */
     struct ha_design_request request; /* that of the user, then its own settings */
     uint32_t n_given;                 /* settings of the request that are the user's */
     const char *service;              /* to judge it by; NULL: that of the runner */
@@ -33,6 +34,14 @@ struct ha_variant {
 
     struct sim_samples *samples; /* what ha_difference_measure has simulated; or NULL */
 };
+
+/* "3 replicas", or "3 nodes" for a control plane without a host. */
+const char *ha_replicas_name(struct sim_arena *arena, const struct ha_design *design,
+                             uint32_t n);
+
+/* The same for people. Of several workloads it names the one: "3 replicas of db". */
+const char *ha_replicas_title(struct sim_arena *arena, const struct ha_design *design,
+                              uint32_t n);
 
 /* The design of a request as it is. */
 struct ha_variant ha_variant_of(const struct ha_design_request *request);

@@ -61,7 +61,7 @@ ask() {
     is '.advice | .design == "3 replicas" and .set == [] and .fixes == []'
     ask compare $corrected --replicas 1,3 --slo 99.9 --survive none --precision 10% -q
     is '.advice | .design == "1 replica" and .changes_with.design == "3 replicas"'
-    [[ ${out//$'\n'/ } == *"At the high end of that range, take 3 replicas."* ]]
+    [[ ${out//$'\n'/ } == *"At the high end of its range (catalog."*"), take 3 replicas."* ]]
 }
 
 @test "the exit code is about the design as written, also when its fixes meet the SLO" {
@@ -79,7 +79,7 @@ ask() {
     is '.advice.design == "guide-corrected"' # the price of a licence is not known
     ask compare configs/designs/embedded-etcd.yaml $corrected --precision 10% -q
     is '.advice | .design == "embedded-etcd" and .licensed == "embedded etcd"'
-    out_has "It needs the commercial vCluster"
+    out_has "The design needs the commercial vCluster"
 }
 
 @test "what stops both designs alike cancels, unless its rate differs" {

@@ -40,7 +40,7 @@ line() { sed -n "$1p" <<<"$out" | grep -E -- "$2"; }
     fits
     line 1 '^99 % is met: web is down'
     line 2 '^Losing one node can stop it: db has one pod \(app.yaml:[0-9]+\)'
-    grep -E '^1  give db a failover, by hand +up to' <<<"$out"
+    grep -E '^1  by hand: give db a failover +up to' <<<"$out"
 }
 
 @test "compare: one row for each design, whose figures add up; no column for an SLO that nobody asked for" {
@@ -63,7 +63,18 @@ line() { sed -n "$1p" <<<"$out" | grep -E -- "$2"; }
     expect_code 3
     fits
     line 1 '^Worse: .*the API no longer survives the loss of a zone'
+    line 2 '^Cause: .*guide-corrected.yaml:[0-9]+:'
+    out_has labelSelector
     refute grep -E 'To do|--fix' <<<"$out"
+}
+
+@test "compare: RTO and RPO take the room of the difference, and prices say their basis" {
+    pods Deployment web 1 'containers: [{name: c, image: web}]' | file app.yaml
+    nines compare "$BATS_TEST_TMPDIR/app.yaml" --regions one,cold,pilot,standby,active \
+        --rto 15m --rpo 1m --years 20 --method crude
+    grep -E '^ +down a year +RTO 15m +RPO 1m' <<<"$out"
+    grep -E '^> two active regions +under [0-9]' <<<"$out" # no outage was seen
+    out_has 'Prices include all nodes of each region'
 }
 
 @test "plan: one screen" {
@@ -71,6 +82,16 @@ line() { sed -n "$1p" <<<"$out" | grep -E -- "$2"; }
     expect_code 0
     fits
     line 1 '^Keep 3 replicas: it meets 99.9 %'
+}
+
+@test "plan: the present design has the verdict of run, also close to the SLO" {
+    local design=(configs/reviews/vcluster.yaml -f configs/reviews/gke.yaml --slo 99.95)
+
+    nines plan "${design[@]}" --vary store=etcd.embedded,etcd.deploy --vary members=3 --no-fixes
+    expect_code 0
+    fits
+    grep -E '^[> ] 3 replicas +5[0-9] min +met ' <<<"$out"
+    refute out_has undecided
 }
 
 @test "fleet: the number of nodes is line 1, and the cheapest size is named" {

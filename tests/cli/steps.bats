@@ -190,7 +190,7 @@ chain() {
     mark_statistics
     ask compare two-rooms.yaml --replicas 3,5 --precision 5%
     is '.advice | .design == "5 nodes" and .changes_with == {input: "zone.major.node_frac", end: "high", design: "3 nodes"}'
-    [[ ${out//$'\n'/ } == *"(zone.major.node_frac). At the high end of that range, take 3 nodes."* ]]
+    [[ ${out//$'\n'/ } == *"At the high end of its range (catalog.zone.major.node_frac=1), take 3 nodes."* ]]
 }
 
 @test "the failover of a single store is a step with its gain, its way and its rank, in run and lint" {
@@ -199,7 +199,7 @@ chain() {
         -f "$OLDPWD/configs/hosts/only-node-crashes.yaml")
     ask run -v chain.yaml "${store[@]}"
     valid "$schemas/nines-result-v1.schema.json" json
-    [[ $out == "Give s2 a failover, by hand: that saves up to "* ]]
+    [[ $out == "Give s2 a failover (set up by hand): that saves up to "* ]]
     adds_up
     is '.advice.steps[] | select(.rank == 1) | .title == "give s2 a failover" and .state == "by-hand" and
         .workloads == ["s2"] and .set == [] and .cost_usd_per_month == null and (.remedy | test("Sentinel"))'

@@ -67,10 +67,13 @@ static void add(struct ha_plan *plan, uint32_t i, uint32_t *index)
         return;
     }
     struct ha_advice_design *out = &a->design[a->n_designs];
+    struct ha_policy *policy = sim_arena_alloc(&a->arena, sizeof(*policy));
 
+    *policy = ha_plan_policy(plan, d, HA_PLAN_VERDICT);
     *out = (struct ha_advice_design){.name = name_of(a, &d->variant),
+                                     .title = d->variant.title,
                                      .written = d->variant,
-                                     .policy = &plan->runner.policy,
+                                     .policy = policy,
                                      .is_too_dear = !ha_plan_is_affordable(plan, i)};
     if (a->n_designs > 0 && d->fixes.n > 0) { /* the first one needs an answer */
         out->fixed = &d->variant;
@@ -90,9 +93,10 @@ static void add_present(struct ha_plan *plan, uint32_t *index)
 
     a->design[0] = (struct ha_advice_design){
         .name = ha_replicas_name(&a->arena, design, design->main->replicas),
+        .title =
+            ha_replicas_title(&a->arena, design, ha_design_varied(design)->replicas),
         .written = *base,
         .fixed = has_fixed ? &plan->design[plan->fixed].variant : NULL,
-        .policy = &plan->runner.policy,
         .is_too_dear = !ha_plan_is_affordable(plan, plan->fixed)};
     index[a->n_designs++] = plan->base;
 }

@@ -3,7 +3,8 @@
  * One design of a plan: making it, and simulating it as far as a question needs.
  *
  * Close to the SLO a verdict needs several looks, each more precise than the one
- * before. All verdicts of a plan hold together with the confidence of the study. A
+ * before. The verdicts on the designs that a search picks from hold together with the
+ * confidence of the study. The present design is judged by itself, as in `run`. A
  * design that MOST_WORK does not decide is undecided: it is neither listed nor said to
  * miss the SLO.
  */
@@ -51,8 +52,13 @@ int ha_plan_make(struct ha_plan *plan, const struct ha_variant *variant,
     return 0;
 }
 
-static struct ha_policy policy_for(const struct ha_plan *plan, enum ha_plan_goal goal)
+struct ha_policy ha_plan_policy(const struct ha_plan *plan,
+                                const struct ha_plan_design *design,
+                                enum ha_plan_goal goal)
 {
+    const bool is_present =
+        design == &plan->design[plan->base] || design == &plan->design[plan->fixed];
+
     if (goal == HA_PLAN_WHAT_IF) {
         return HA_POLICY_WHAT_IF;
     }
@@ -60,7 +66,7 @@ static struct ha_policy policy_for(const struct ha_plan *plan, enum ha_plan_goal
                               .reaches_precision = goal == HA_PLAN_PRECISION,
                               .most_looks = goal == HA_PLAN_VERDICT ? MOST_LOOKS : 0,
                               .most_work = MOST_WORK,
-                              .n_joint = MOST_LOOKS * plan->n};
+                              .n_joint = is_present ? 1 : MOST_LOOKS * plan->n};
 }
 
 static bool has_other_reading(struct ha_plan_design *design)
@@ -160,7 +166,7 @@ int ha_plan_look(struct ha_plan *plan, struct ha_plan_design *design,
     struct ha_variant *v = &design->variant;
     int rc = 0;
 
-    runner->policy = policy_for(plan, goal);
+    runner->policy = ha_plan_policy(plan, design, goal);
     if (!ha_runner_is_over(runner)) {
         rc = simulate(runner, v, goal, err);
     }

@@ -17,6 +17,11 @@ enum ha_plan_goal {
     HA_PLAN_PRECISION /* an answer as precise as those that are printed */
 };
 
+/* How far a design is simulated for a goal, and how its SLO is judged. */
+struct ha_policy ha_plan_policy(const struct ha_plan *plan,
+                                const struct ha_plan_design *design,
+                                enum ha_plan_goal goal);
+
 /* Simulates a design as far as the goal needs, and sets its state. HA_PLAN_NO_BETTER
  * stays, unless the verdict is asked for. Errors: as ha_runner_simulate. */
 int ha_plan_look(struct ha_plan *plan, struct ha_plan_design *design,

@@ -199,10 +199,10 @@ static int find_sturdy(struct ha_plan *plan, struct sim_err *err)
                            &plan->sturdy, err);
 }
 
-/* The present design with its fixes may be advised although it has no rank. */
-static int judge_present(struct ha_plan *plan, struct sim_err *err)
+/* The present design is shown, and may be advised, although it has no rank. */
+static int judge_present(struct ha_plan *plan, uint32_t i, struct sim_err *err)
 {
-    struct ha_plan_design *d = &plan->design[plan->fixed];
+    struct ha_plan_design *d = &plan->design[i];
     const enum ha_plan_state state = d->state;
     const int rc = ha_plan_look(plan, d, HA_PLAN_VERDICT, err);
 
@@ -217,10 +217,11 @@ static int finish(struct ha_plan *plan, struct sim_err *err)
     int rc = sharpen(plan, plan->base, err);
 
     plan->best = plan->advised = plan->base;
-    if (rc == 0 && plan->n_found > 0 && ha_plan_is_affordable(plan, plan->fixed)) {
-        rc = judge_present(plan, err);
-    }
     rc = rc == 0 ? sharpen(plan, plan->fixed, err) : rc;
+    if (rc == 0 && plan->n_found > 0) {
+        rc = judge_present(plan, plan->base, err);
+        rc = rc == 0 ? judge_present(plan, plan->fixed, err) : rc;
+    }
     plan->is_open = plan->n_found == 0 && has_open(plan);
     plan->told_apart = 0;
     for (uint32_t i = 0; i < plan->n_found && rc == 0; i++) {

@@ -78,6 +78,11 @@ bool ha_step_is_advised(const struct ha_step *step)
     return step->state == HA_STEP_ADVISED || step->state == HA_STEP_PRACTICE;
 }
 
+uint32_t ha_step_count(const struct ha_step *step)
+{
+    return step->state == HA_STEP_PRACTICE && step->n_parts > 0 ? step->n_parts : 1;
+}
+
 bool ha_step_adds_region(const struct ha_step *step)
 {
     return step->id != NULL && strcmp(step->id, HA_REGION_STEP) == 0;

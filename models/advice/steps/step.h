@@ -124,6 +124,9 @@ bool ha_step_is_remedy(const struct ha_step *step);
 /* Is it advised, as a numbered step or as good practice? */
 bool ha_step_is_advised(const struct ha_step *step);
 
+/* The number of fixes that it counts as: a group of small fixes as its parts. */
+uint32_t ha_step_count(const struct ha_step *step);
+
 #define HA_STEP_KIND(name) void ha_offer_##name(struct ha_offers *offers);
 #include "models/advice/steps/steps.def"
 #undef HA_STEP_KIND
