@@ -17,6 +17,7 @@
 /* Services that their clients do without, for ha_has_any. */
 #define HA_OPTIONAL_NAMES                                                              \
     "jaeger|zipkin|statsd|exporter|smtp|memcached|trivy|" HA_METRICS_NAMES
+#define HA_SIDE_NAMES    HA_REPLICA_NAMES "|canary|preview|" HA_OPTIONAL_NAMES
 #define HA_RELEASE_LABEL "app.kubernetes.io/instance"
 
 enum ha_gap_kind {
@@ -71,6 +72,11 @@ void ha_app_find_ways_in(struct ha_app *app);
 const struct ha_yaml *ha_app_empty_way_in(const struct ha_app *app,
                                           const struct ha_app_service *service);
 const struct ha_yaml *ha_app_empty_dns(const struct ha_app *app);
+/* A Service without pods that a service may need, or that the user may have meant if
+ * the judged one `is_by_choice` of the program; NULL if there is none. */
+const struct ha_yaml *ha_app_empty_need(const struct ha_app *app,
+                                        const struct ha_app_service *service,
+                                        bool is_by_choice);
 /* The way in, if the gate of the service has it; else NULL. */
 struct ha_app_service *ha_app_way_in(const struct ha_app *app,
                                      const struct ha_app_service *service);

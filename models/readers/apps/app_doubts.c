@@ -21,7 +21,6 @@
 #include "models/readers/apps/app_purpose.h"
 
 #define LEAST_UNUSED 3 /* Services beside an entry that names none */
-#define SIDE_NAMES   HA_REPLICA_NAMES "|canary|preview|" HA_OPTIONAL_NAMES
 
 struct walk {
     struct ha_app *app;
@@ -123,8 +122,8 @@ void ha_app_list_candidates(struct ha_app *app)
             (part->traits & HA_PRODUCT_OPTIONAL) == 0 && !ha_app_is_tool(part) &&
             !ha_app_makes_load(part) && !ha_app_is_collector(ha_app_image(part)) &&
             !ha_app_is(part->object, "DaemonSet") && s->role != HA_ROLE_STANDBY &&
-            !ha_has_any(s->name, SIDE_NAMES) &&
-            !ha_has_any(part->workload.name, SIDE_NAMES)) {
+            !ha_has_any(s->name, HA_SIDE_NAMES) &&
+            !ha_has_any(part->workload.name, HA_SIDE_NAMES)) {
             add_candidate(app, i);
         }
         is_listed[part - app->part] = true;
@@ -361,60 +360,6 @@ static void suspect(struct walk *w)
 
 /* ---- what has no pods ---- */
 
-/* A Service without pods that users reach, or that an unread setting may name. */
-static const struct ha_yaml *find_empty(const struct walk *w,
-                                        const struct ha_app_gap *gap)
-{
-    const struct ha_app *app = w->app;
-
-    for (struct ha_hits hits =
-             ha_index_find(&app->names, gap != NULL ? gap->space : "", "empty");
-         ha_hits_next(&hits);) {
-        const struct ha_yaml *service = app->objects.list->item[hits.at];
-
-        if (gap == NULL ? ha_app_is_exposed(app, service)
-                        : !ha_app_is_exposed(app, service) &&
-                              !ha_has_any(name_of(service), SIDE_NAMES "|-ro$") &&
-                              strcmp(gap->space, "kube-system") != 0) {
-            return service;
-        }
-    }
-    return NULL;
-}
-
-static const struct ha_yaml *empty_service(const struct walk *w)
-{
-    const struct ha_app *app = w->app;
-    const struct ha_app_service *s = w->at;
-    const struct ha_yaml *empty = ha_app_uses_names(s) ? ha_app_empty_dns(app) : NULL;
-
-    for (uint32_t i = 0; i < s->n_parts; i++) {
-        for (const struct ha_app_gap *g = s->part[i]->gap; g != NULL; g = g->next) {
-            if (g->kind == HA_GAP_PODS) {
-                struct ha_hits hits =
-                    ha_index_find(&app->names, g->space, "empty %s", g->name);
-
-                return ha_hits_next(&hits) ? app->objects.list->item[hits.at] : NULL;
-            }
-            if (empty == NULL && g->kind == HA_GAP_HOLDER &&
-                s->part[i]->known == NULL) {
-                empty = find_empty(w, g);
-            }
-        }
-    }
-    if (empty == NULL && s == app->judged) {
-        empty = ha_app_is_routed(s)      ? ha_app_empty_way_in(app, s)
-                : w->found->is_by_choice ? find_empty(w, NULL)
-                                         : NULL;
-    }
-    /* Without a way in, the lost workload may be the one that the user means. */
-    if (empty == NULL && s == app->judged && w->found->is_by_choice &&
-        s->entry == NULL) {
-        empty = find_empty(w, &(struct ha_app_gap){.space = ha_app_space(s->object)});
-    }
-    return empty;
-}
-
 /* Must the address be that of a Service, for which no workload of the input fits? */
 static bool leads_nowhere(struct walk *w, const struct ha_app_gap *gap)
 {
@@ -433,7 +378,8 @@ static bool leads_nowhere(struct walk *w, const struct ha_app_gap *gap)
 static const char *unseen_words(struct walk *w)
 {
     struct sim_arena *arena = w->app->in.arena;
-    const struct ha_yaml *empty = empty_service(w);
+    const struct ha_yaml *empty =
+        ha_app_empty_need(w->app, w->at, w->found->is_by_choice);
     const struct ha_yaml *idle = ha_app_idle_behind(&w->app->objects, empty);
 
     if (idle != NULL) {

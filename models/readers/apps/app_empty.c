@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Services whose pods are not in the input, and which may matter to another one. */
+#include <string.h>
+
+#include "models/readers/apps/app_accounts.h"
+
+/* One that users reach. */
+static const struct ha_yaml *find_exposed(const struct ha_app *app)
+{
+    for (struct ha_hits hits = ha_index_find(&app->names, "", "empty");
+         ha_hits_next(&hits);) {
+        if (ha_app_is_exposed(app, app->objects.list->item[hits.at])) {
+            return app->objects.list->item[hits.at];
+        }
+    }
+    return NULL;
+}
+
+/* One that only the workloads of a namespace reach. */
+static const struct ha_yaml *find_inner(const struct ha_app *app, const char *space)
+{
+    for (struct ha_hits hits = ha_index_find(&app->names, space, "empty");
+         strcmp(space, "kube-system") != 0 && ha_hits_next(&hits);) {
+        const struct ha_yaml *service = app->objects.list->item[hits.at];
+
+        if (!ha_app_is_exposed(app, service) &&
+            !ha_has_any(ha_yaml_text_at(service, "metadata.name"),
+                        HA_SIDE_NAMES "|-ro$")) {
+            return service;
+        }
+    }
+    return NULL;
+}
+
+/* Without a way in, the judged service may be what is left behind a lost front end. */
+static const struct ha_yaml *find_front(const struct ha_app *app,
+                                        const struct ha_app_service *s)
+{
+    const struct ha_yaml *exposed = find_exposed(app);
+
+    return exposed == NULL && s->entry == NULL
+               ? find_inner(app, ha_app_space(s->object))
+               : exposed;
+}
+
+const struct ha_yaml *ha_app_empty_need(const struct ha_app *app,
+                                        const struct ha_app_service *s,
+                                        bool is_by_choice)
+{
+    const struct ha_yaml *empty = ha_app_uses_names(s) ? ha_app_empty_dns(app) : NULL;
+
+    for (uint32_t i = 0; i < s->n_parts; i++) {
+        for (const struct ha_app_gap *g = s->part[i]->gap; g != NULL; g = g->next) {
+            if (g->kind == HA_GAP_PODS) {
+                struct ha_hits hits =
+                    ha_index_find(&app->names, g->space, "empty %s", g->name);
+
+                return ha_hits_next(&hits) ? app->objects.list->item[hits.at] : NULL;
+            }
+            if (empty == NULL && g->kind == HA_GAP_HOLDER &&
+                s->part[i]->known == NULL) {
+                empty = find_inner(app, g->space); /* an unread setting may name it */
+            }
+        }
+    }
+    if (empty != NULL || s != app->judged) {
+        return empty;
+    }
+    return ha_app_is_routed(s) ? ha_app_empty_way_in(app, s)
+           : is_by_choice      ? find_front(app, s)
+                               : NULL;
+}
