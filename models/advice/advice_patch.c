@@ -133,8 +133,9 @@ static void list_settings(struct ha_advice *a, struct ha_edits edits)
 {
     struct ha_advice_patch *patch = &a->patch;
 
-    for (const struct ha_lint_finding *f = edits.finding; f < edits.finding + edits.n;
-         f++) {
+    for (uint32_t at = 0; at < edits.n; at++) {
+        const struct ha_lint_finding *f = &edits.finding[at];
+
         for (uint32_t k = 0; k < f->n_fixes; k++) {
             ha_words_add(&patch->settings, &a->arena, f->fix[k]);
             if (!ha_lint_is_patched(f) ||

@@ -127,7 +127,9 @@ struct ha_judgement ha_judge_row(const struct ha_requirements *demand,
 static const struct ha_reference *find(struct ha_references all,
                                        const struct ha_reference *wanted)
 {
-    for (const struct ha_reference *r = all.item; r < all.item + all.n; r++) {
+    for (uint32_t at = 0; at < all.n; at++) {
+        const struct ha_reference *r = &all.item[at];
+
         if (strcmp(r->key, wanted->key) == 0) {
             return r;
         }
@@ -139,7 +141,8 @@ static const struct ha_reference *find(struct ha_references all,
 static const struct ha_reference *new_lack(struct ha_references before,
                                            struct ha_references after)
 {
-    for (const struct ha_reference *r = after.item; r < after.item + after.n; r++) {
+    for (uint32_t at = 0; at < after.n; at++) {
+        const struct ha_reference *r = &after.item[at];
         const struct ha_reference *old = r->state != HA_FOUND ? find(before, r) : r;
 
         if (r->state != HA_FOUND &&

@@ -107,8 +107,9 @@ static void take_listed(struct order *o, uint32_t n_listed)
     const struct ha_yaml *zones = o->wish->zones;
 
     for (uint32_t round = 0; o->n < n_listed; round++) {
-        for (const struct ha_entry *e = zones->entry; e < zones->entry + zones->n;
-             e++) {
+        for (uint32_t at = 0; at < zones->n; at++) {
+            const struct ha_entry *e = &zones->entry[at];
+
             if (round < count_machines(e->value)) {
                 o->seat[o->n++] = (struct ha_machine_seat){
                     e->value->kind == HA_YAML_LIST ? e->value->item[round]->text : NULL,

@@ -42,8 +42,9 @@ struct ha_variant ha_variant_lend(struct ha_target *target)
 void ha_variant_read_otherwise(struct ha_variant *variant, struct sim_arena *arena,
                                const struct ha_design *design)
 {
-    for (const struct ha_guess *g = design->guess;
-         g < design->guess + design->n_guesses; g++) {
+    for (uint32_t at = 0; at < design->n_guesses; at++) {
+        const struct ha_guess *g = &design->guess[at];
+
         if (g->other != NULL) {
             ha_request_add(&variant->request, arena, sim_arena_strdup(arena, g->other));
         }

@@ -51,7 +51,8 @@ static struct ha_yaml *common_labels(struct sim_arena *arena, const struct group
     const bool is_store = is_among(g->owner, STORE_OWNERS);
     struct ha_yaml *kept = ha_yaml_new_map(arena);
 
-    for (const struct ha_entry *e = labels->entry; e < labels->entry + labels->n; e++) {
+    for (uint32_t at = 0; at < labels->n; at++) {
+        const struct ha_entry *e = &labels->entry[at];
         const char *value = ha_yaml_text(e->value, "");
         bool is_common =
             !is_among(e->key, "pod-template-hash|controller-revision-hash") &&

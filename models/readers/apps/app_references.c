@@ -334,7 +334,8 @@ void ha_app_note_holders(struct ha_app *app, struct ha_app_part *part)
     struct sim_arena *arena = app->in.arena;
     const struct uses all = uses_of(app, part);
 
-    for (const struct use *u = all.item; u < all.item + all.n; u++) {
+    for (uint32_t at = 0; at < all.n; at++) {
+        const struct use *u = &all.item[at];
         const struct ha_yaml *holder =
             ha_app_find(&app->objects, part->object, u->kind, u->name);
 
@@ -365,7 +366,9 @@ const char **ha_app_holders_of(struct ha_app *app, const struct ha_app_part *par
     const char **names = sim_arena_calloc(app->in.arena, all.n + 1, sizeof(*names));
     uint32_t n = 0;
 
-    for (const struct use *u = all.item; u < all.item + all.n; u++) {
+    for (uint32_t at = 0; at < all.n; at++) {
+        const struct use *u = &all.item[at];
+
         if (!ha_has_any(u->name, TRUST_MARKS) &&
             (u == all.item || strcmp(u->name, u[-1].name) != 0)) {
             names[n++] = u->name;
@@ -427,7 +430,9 @@ static void list_of_part(struct ha_app *app, const struct ha_app_service *s,
 {
     const struct uses all = uses_of(app, part);
 
-    for (const struct use *u = all.item; u < all.item + all.n; u++) {
+    for (uint32_t at = 0; at < all.n; at++) {
+        const struct use *u = &all.item[at];
+
         if (!u->is_optional) {
             refer(app, list, s, u->kind[0] == 'S' ? "the Secret " : "the ConfigMap ",
                   u->name, has_holder(app, part, u) ? HA_FOUND : HA_ABSENT, NULL);

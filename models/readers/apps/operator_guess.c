@@ -137,7 +137,8 @@ static void find_stores(struct search *s, const struct ha_yaml *map, const char 
                                      strstr(path, "spec.instances.") == path) {
         add_store(s, map, path, ending);
     }
-    for (const struct ha_entry *e = map->entry; e < map->entry + map->n; e++) {
+    for (uint32_t at = 0; at < map->n; at++) {
+        const struct ha_entry *e = &map->entry[at];
         const char *inner = sim_arena_printf(s->arena, "%s.%s", path, e->key);
 
         if (strchr(e->key, '.') != NULL || ha_has_any(e->key, OTHER_SECTIONS)) {

@@ -138,7 +138,9 @@ static struct ha_yaml *list_zones(struct ha_draft *d, const struct ha_machines *
     bool is_named = have_names(all, d->in.arena);
 
     zones->place = d->tree->place;
-    for (const struct ha_machine *m = all->machine; m < all->machine + all->n; m++) {
+    for (uint32_t at = 0; at < all->n; at++) {
+        const struct ha_machine *m = &all->machine[at];
+
         if (has_role(m, is_etcd)) {
             struct ha_yaml *list = ha_draft_part(
                 d, zones, has_zone(m) ? zone_of(m) : unlabelled, HA_YAML_LIST);
@@ -161,7 +163,9 @@ static void fill_zones(struct ha_draft *d, const struct ha_machines *all)
 {
     uint32_t n_labelled[2] = {0, 0}; /* API servers, members of an external etcd */
 
-    for (const struct ha_machine *m = all->machine; m < all->machine + all->n; m++) {
+    for (uint32_t at = 0; at < all->n; at++) {
+        const struct ha_machine *m = &all->machine[at];
+
         n_labelled[0] += m->is_control && has_zone(m);
         n_labelled[1] += m->is_etcd && has_zone(m);
     }
