@@ -144,10 +144,10 @@ static int64_t sum(const struct ha_yaml *spec, const struct asked *asked)
     int64_t sidecars = 0;
     int64_t starting = 0;
 
-    for (uint32_t i = 0; main != NULL && i < main->n; i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(main); i++) {
         running = add(running, amount_of(main->item[i], asked, asked->unstated));
     }
-    for (uint32_t i = 0; init != NULL && i < init->n; i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(init); i++) {
         const int64_t own = amount_of(init->item[i], asked, asked->unstated);
         const char *restart =
             ha_yaml_text(ha_yaml_get(init->item[i], "restartPolicy"), "");

@@ -36,7 +36,7 @@
  * plugin/pkg/admission/defaulttolerationseconds. */
 static bool tolerates(const struct ha_yaml *list, const char *key)
 {
-    for (uint32_t i = 0; list != NULL && i < list->n; i++) {
+    for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
         const char *its_key = ha_yaml_text(ha_yaml_get(list->item[i], "key"), "");
         const char *effect = ha_yaml_text(ha_yaml_get(list->item[i], "effect"), "");
 
@@ -48,6 +48,13 @@ static bool tolerates(const struct ha_yaml *list, const char *key)
     return false;
 }
 
+/* Such a value stays as it is, so that the reader of the pod refuses it at its
+ * place. */
+static bool is_no_list(const struct ha_yaml *value)
+{
+    return !ha_yaml_is_null(value) && value->kind != HA_YAML_LIST;
+}
+
 static void add_default_tolerations(struct sim_arena *arena, struct ha_yaml *spec)
 {
     static const char *const keys[] = {"node.kubernetes.io/not-ready",
@@ -55,6 +62,9 @@ static void add_default_tolerations(struct sim_arena *arena, struct ha_yaml *spe
     const struct ha_yaml *given = ha_yaml_get(spec, "tolerations");
     struct ha_yaml *list = ha_render_copy_list(arena, given);
 
+    if (is_no_list(given)) {
+        return;
+    }
     for (size_t k = 0; k < sizeof(keys) / sizeof(keys[0]); k++) {
         if (!tolerates(given, keys[k])) {
             struct ha_yaml *item = ha_yaml_new_map(arena);
@@ -111,7 +121,10 @@ static void mount_claim(struct sim_arena *arena, struct ha_yaml *spec,
     struct ha_yaml *list = ha_yaml_new_list(arena);
     struct ha_yaml *volume = ha_yaml_new_map(arena);
 
-    for (uint32_t i = 0; given != NULL && i < given->n; i++) {
+    if (is_no_list(given)) {
+        return;
+    }
+    for (uint32_t i = 0; i < ha_yaml_count(given); i++) {
         const char *name = ha_yaml_text(ha_yaml_get(given->item[i], "name"), "");
 
         if (strcmp(name, "data") != 0) {

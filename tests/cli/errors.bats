@@ -254,3 +254,21 @@ END
     run_tty "TERM=xterm NO_COLOR=1" | refute grep -q $'\033\[1m'
     run_tty TERM=dumb | refute grep -q $'\033'
 }
+
+@test "a list that is written as a map, or a map as a list, crashes nothing" {
+    tests/cli/wrong_shapes.py "$NINES" tests/data/readers/apps/k-of-n.yaml configs/reviews/shop.yaml
+    file dash.yaml <<'YAML'
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers: [{name: c, image: web}]
+      tolerations: {key: spot, operator: Exists}
+YAML
+    nines run "$BATS_TEST_TMPDIR/dash.yaml" --years 1
+    expect_code 2
+    err_has "dash.yaml:9:"
+}
