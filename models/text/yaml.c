@@ -424,8 +424,14 @@ static int follow_items(struct reader *r, const yaml_event_t *event)
         large->kept = ha_yaml_new_list(r->lasting);
         large->kept->place = large->items->place;
         large->total_before = r->total;
+
+        /* The maps before the list must not be settled in the arena of an item. */
+        const int code = settle_keys(r, r->root);
+
         r->arena = &large->item;
-    } else if (large->items != NULL && r->depth == ITEM_DEPTH) {
+        return code;
+    }
+    if (large->items != NULL && r->depth == ITEM_DEPTH) {
         return keep_item(r);
     } else if (large->items != NULL && r->depth < ITEM_DEPTH) {
         large->items = NULL;

@@ -62,6 +62,21 @@ Test(yaml_large, an_alias_may_name_an_anchor_of_an_earlier_item)
     }
 }
 
+/* The sanitizer sees it if the merged map lives in the memory of an item. */
+Test(yaml_large, a_merge_before_the_items_outlives_them)
+{
+    static const char text[] = "base: &a {x: '1'}\n"
+                               "own: {<<: *a, y: '2'}\n"
+                               "items: [{kind: Event}, {kind: Node, spec: {z: '3'}}]\n";
+    struct ha_docs docs;
+    struct sim_err err;
+
+    cr_assert_eq(
+        ha_docs_parse_large(&arena, "t", text, strlen(text), NULL, &docs, &err), 0);
+    cr_assert_str_eq(ha_yaml_text_at(docs.doc[0], "own.x"), "1");
+    cr_assert_str_eq(ha_yaml_text_at(docs.doc[0], "own.y"), "2");
+}
+
 Test(yaml_large, a_surrogate_pair_is_joined_wherever_a_buffer_ends)
 {
     static const char end[] = "\"\\\\\\ud83d\\uDE80\\ud83d!\"]";
