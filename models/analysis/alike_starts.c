@@ -51,8 +51,8 @@ bool ha_starts_are_alike(const struct sim_model *model, uint32_t service)
     const struct ha_world_plan *plan = model->plan;
 
     /* People repair a machine in days. Rare second failures then need many
-     * histories. */
-    if (!plan->design->host.has_cloud_controller) {
+     * histories. In one zone, the count of needed zones tells no placements apart. */
+    if (!plan->design->host.has_cloud_controller || plan->design->host.n_zones < 2) {
         return false;
     }
     const uint32_t first = count_needed_zones(model, service, 1);

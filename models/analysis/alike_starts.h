@@ -5,9 +5,9 @@
 
 #include "sim/model.h"
 
-/* True when a cloud replaces the nodes, and the loss of equally many zones stops the
- * service on each of 96 first placements. The model must be that of one design. The
- * answer needs no seed. */
+/* True when a cloud of several zones replaces the nodes, and the loss of equally many
+ * zones stops the service on each of 96 first placements. The model must be that of one
+ * design. The answer needs no seed. */
 bool ha_starts_are_alike(const struct sim_model *model, uint32_t service);
 
 #endif

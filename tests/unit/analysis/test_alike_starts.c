@@ -26,6 +26,19 @@ Test(alike_starts, need_a_spread_that_works)
     ha_target_release(&target);
 }
 
+Test(alike_starts, are_not_known_in_one_zone)
+{
+    static const char *const file[] = {"configs/designs/guide-corrected.yaml",
+                                       "configs/hosts/one-zone.yaml"};
+    const struct ha_design_request request = {.n_files = 2, .file = file};
+    struct ha_target target;
+    struct sim_err err = {0};
+
+    cr_assert_eq(ha_target_load(&request, &target, &err), 0, "%s", err.message);
+    cr_expect(!ha_starts_are_alike(target.model, 0));
+    ha_target_release(&target);
+}
+
 static struct ha_answer answer(const struct ha_target *target, const struct ha_slo *slo,
                                uint32_t most_looks)
 {
