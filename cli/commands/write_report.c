@@ -83,21 +83,23 @@ static uint32_t count_advised_nodes(struct sim_arena *arena,
     return need->capacity.needed[need->aim].n;
 }
 
+static bool has_shared_host(const struct ha_target *target)
+{
+    return target->has_design && !target->design.host.is_dedicated;
+}
+
 static bool is_fleet(const struct ha_target *target,
                      const struct cli_fleet_flags *flags)
 {
-    const struct ha_host *host = &target->design.host;
-
-    return target->has_design && !host->is_dedicated &&
-           (flags != NULL || host->n_tenants > 1);
+    return has_shared_host(target) &&
+           (flags != NULL || target->design.host.n_tenants > 1);
 }
 
 static bool asks_for_nodes(const struct ha_target *target,
                            const struct cli_fleet_flags *flags)
 {
     return is_fleet(target, flags) ||
-           (target->has_design && !target->design.host.is_dedicated &&
-            ha_fleet_warning(&target->design) != NULL);
+           (has_shared_host(target) && ha_fleet_warning(&target->design) != NULL);
 }
 
 static struct sim_study study_of(const struct cli_effort *effort)

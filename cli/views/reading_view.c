@@ -31,7 +31,8 @@ static const struct ha_dependency *next_of(const struct ha_design *design,
     return d;
 }
 
-/* Does an earlier service have the same needs? A headless Service often repeats one. */
+/* True if an earlier service has the same needs. That is common: many workloads have
+ * both a normal and a headless Service. */
 static bool is_twin(const struct ha_design *design, const struct ha_service *s)
 {
     bool is = false;

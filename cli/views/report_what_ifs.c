@@ -272,13 +272,14 @@ static const char *odds_words(struct cli_document *doc, const struct ha_stops *s
 /* Is it the loss of a region in which another design has its whole host? */
 static bool is_whole_host(const struct ha_what_ifs *all, const char *title)
 {
-    bool is = false;
-
     for (const struct ha_what_if *w = all->design; w < all->design + all->n; w++) {
-        is |=
-            find_region(w, title) != NULL && find_region(w, title)->zones == UINT32_MAX;
+        const struct ha_region_loss *region = find_region(w, title);
+
+        if (region != NULL && region->zones == UINT32_MAX) {
+            return true;
+        }
     }
-    return is;
+    return false;
 }
 
 static struct cli_scene_words outcome_of(struct cli_document *doc,

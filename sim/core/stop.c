@@ -26,7 +26,7 @@
 #define GRACE_S      0.5 /* the longest grace time; also used after a stop request */
 #define FAR_BEHIND   5   /* times study->max_events */
 #define FIRST_ROUNDS 3000000 /* events: the first rounds may grow faster than that */
-#define CLOSE_CALL   0.2 /* width of a tie: of the needed share or its rest, the less */
+#define CLOSE_CALL   0.2     /* width of a tie, in units of min(share, 1 - share) */
 #define SHARE_WIDTH  0.04 /* of the interval of a share that is good enough to print */
 #define BUSY_SHARE   1e-6
 #define BUSY_EVENTS  2000000
