@@ -148,7 +148,7 @@ static enum ha_change_kind kind_of_figures(const struct ha_revised *before,
     if (after->is_repair) {
         return HA_CHANGE_HARMLESS;
     }
-    if (is_weaker(before->own, after->own)) {
+    if (is_weaker(before->own, after->own) || after->loses_drain) {
         return HA_CHANGE_SURVIVES_LESS;
     }
     if (more_s.is_known && more_s.low > 0) {
@@ -178,9 +178,11 @@ struct ha_change_verdict ha_judge_change(const struct ha_revised *before,
                                          struct sim_estimate more_s,
                                          struct sim_estimate cautious_more_s)
 {
-    struct ha_change_verdict c = {.kind = HA_CHANGE_HARMLESS,
-                                  .lost = (enum ha_survives)(after->own.survives + 1)};
+    struct ha_change_verdict c = {.kind = HA_CHANGE_HARMLESS};
 
+    if (is_weaker(before->own, after->own)) {
+        c.lost = (enum ha_survives)(after->own.survives + 1);
+    }
     if (has_figures(before)) {
         c.kind = has_figures(after)
                      ? kind_of_figures(before, after, more_s, cautious_more_s)
@@ -256,7 +258,11 @@ const char *ha_change_why(struct sim_arena *arena, struct ha_change_verdict chan
     if (change.harm != NULL) {
         return sim_arena_printf(arena, "%s: %s", why, change.harm->words);
     }
-    return change.kind == HA_CHANGE_SURVIVES_LESS
-               ? sim_arena_printf(arena, "%s %s", why, ha_failure_words(change.lost))
-               : why;
+    if (change.kind != HA_CHANGE_SURVIVES_LESS) {
+        return why;
+    }
+    return sim_arena_printf(arena, "%s %s", why,
+                            change.lost == HA_SURVIVES_NONE
+                                ? "a node failure during a drain"
+                                : ha_failure_words(change.lost));
 }

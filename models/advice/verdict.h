@@ -108,13 +108,16 @@ struct ha_revised {
     bool is_changed;     /* one of its objects is */
     bool is_repair;      /* as in struct ha_review */
     bool has_old_doubts; /* its further doubts are about unchanged workloads */
+    bool loses_drain;    /* it no longer tolerates a node failure during a drain */
     const struct ha_change_harm *harm; /* the worst one; or NULL */
 };
 
 struct ha_change_verdict {
     enum ha_change_kind kind;
-    enum ha_verdict verdict;           /* missed: the change is worse */
-    enum ha_survives lost;             /* for HA_CHANGE_SURVIVES_LESS: the least loss */
+    enum ha_verdict verdict; /* missed: the change is worse */
+    /* For HA_CHANGE_SURVIVES_LESS: the least loss. HA_SURVIVES_NONE stands for a node
+     * failure during a drain, if only that is no longer tolerated. */
+    enum ha_survives lost;
     const struct ha_change_harm *harm; /* if it decides; else NULL */
 };
 

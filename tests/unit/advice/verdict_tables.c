@@ -82,6 +82,7 @@ static const struct {
     {{SOUND}, {SOUND}, 1, 0, HA_CHANGE_VAGUE, OPEN},
     {{SOUND}, {SOUND}, 1, 2, HA_CHANGE_ADDS_DOWNTIME, MISSED},
     {{SOUND}, {TOLERATES(NODE, NODE)}, -90, -80, HA_CHANGE_SURVIVES_LESS, MISSED},
+    {{SOUND}, {SOUND, .loses_drain = true}, -90, -80, HA_CHANGE_SURVIVES_LESS, MISSED},
     {{SOUND}, {TOLERATES(ZONE, NONE)}, 0, 0, HA_CHANGE_IN_DOUBT, OPEN},
     {{SOUND},
      {TOLERATES(ZONE, NONE), .has_old_doubts = true},
