@@ -210,6 +210,21 @@ ranked() {
     err_has damaged
 }
 
+@test "a store of 0.5.0 keeps its cells and records beside new ones" {
+    local store=$BATS_TEST_TMPDIR/old.db old='where program = -4893164588154435062' cells records
+    web a 1 | file app.yaml
+    sql "$store" "$(cat tests/data/stores/format-1-records.sql)"
+    cells=$(sql "$store" "select * from cell")
+    records=$(sql "$store" "select * from record")
+    nines audit "$BATS_TEST_TMPDIR/app.yaml" "${quick[@]}" --merge "$store"
+    expect_code 0
+    nines audit "$BATS_TEST_TMPDIR/app.yaml" "${quick[@]}" --store "$store"
+    expect_code 0
+    [ "$(sql "$store" "select * from cell $old")" = "$cells" ]
+    [ "$(sql "$store" "select * from record $old")" = "$records" ]
+    [ "$(sql "$store" "select count(distinct program) from record")" = "(2,)" ]
+}
+
 @test "a row agrees with run --service on nodes that are 90 % full" {
     { web a 2; web b 1 | sed 's/250m/100m/'; } | file app.yaml
     local full=("$BATS_TEST_TMPDIR/app.yaml" --set host.usage=90% -j 1 --method biased --precision 15% -o json)

@@ -7,7 +7,7 @@
 
 load helpers
 
-releases=(66c3149 85b6a9d 6803ba5 173afe8 5655d66)
+releases=(66c3149 85b6a9d 6803ba5 173afe8 5655d66 2e5b165)
 design=tests/data/released/three.yaml
 
 setup() {
@@ -67,30 +67,10 @@ opens() {
 }
 
 @test "the command lines of the releases keep their exit codes and filled keys" {
-    local program name
+    local program
 
     program=$(realpath "$NINES")
-    cp -r tests/data/released/named/. "$BATS_TEST_TMPDIR/173afe8"
-    cp tests/data/scheduler/case-001.json "$BATS_TEST_TMPDIR/173afe8/case.json"
-    cp "$exact/zones-3-as-3.json" "$BATS_TEST_TMPDIR/173afe8/problem.json"
-    cp "$stress" "$BATS_TEST_TMPDIR/173afe8/system.json"
-    cd "$BATS_TEST_TMPDIR/173afe8"
-    for name in vcluster prod base a b old new; do
-        cp configs/designs/guide-corrected.yaml $name.yaml
-    done
-    cp configs/designs/guide{,-complete}.yaml .
-    cp guide.yaml linted.yaml
-    cp guide.yaml fixed.yaml
-    cp -r ../5655d66/configs/reviews .
-    cp configs/designs/guide-complete.yaml three.yaml
-    cp configs/designs/embedded-etcd.yaml five.yaml
-    cp configs/designs/single-replica.yaml c.yaml
-    cp configs/hosts/three-zones.yaml host.yaml
-    cp system.yaml small.yaml
-    sed 's/^metadata: {name: web}/metadata: {name: web, namespace: shop}/' \
-        configs/applications/web.yaml >cluster.yaml
-    for name in rendered main branch old new manifests; do
-        mkdir $name && cp cluster.yaml $name/web.yaml
-    done
+    tests/cli/released_folder.sh "$BATS_TEST_TMPDIR/files"
+    cd "$BATS_TEST_TMPDIR/files"
     "$BATS_TEST_DIRNAME/released_lines.py" "$program" ${RECORD:+--record}
 }
