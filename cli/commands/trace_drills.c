@@ -172,7 +172,7 @@ static int play_losses(struct cli_trace_flags *a, const struct ha_target *target
     request.n_placements = a->repeat > 0 ? (uint32_t)a->repeat : request.n_placements;
     request.seed = cli_trace_seed(a);
     request.for_s = a->drill.for_s;
-    request.watch_s = a->drill.watch_s;
+    request.watch_s = request.outage_watch_s = a->drill.watch_s;
     request.stop = cli_stop_flag();
     if (cli_trace_service(a, target->model, &request.service, &err) != 0 ||
         ha_survival_study(target, &request, &survival, &err) != 0) {

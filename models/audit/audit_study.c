@@ -33,6 +33,7 @@ static int play_losses(const struct ha_target *target, const struct sim_study *s
 
     request.stop = study->stop;
     request.watch_s = HA_ODDS_WATCH_S;
+    request.outage_watch_s = 0;
 
     int rc = ha_survival_study(target, &request, &found, err);
 

@@ -12,7 +12,7 @@
 
 #define TAIL 0.025 /* on each side of a 95 % interval */
 
-struct ha_stops ha_stops_count(double *downtime_s, uint32_t n)
+struct ha_stops ha_stops_count(double *downtime_s, double *down_s, uint32_t n)
 {
     struct ha_stops stops = {.n = n};
 
@@ -26,7 +26,39 @@ struct ha_stops ha_stops_count(double *downtime_s, uint32_t n)
     stops.stop_s = stops.n_stops > 0 ? downtime_s[n - 1 - stops.n_stops / 2] : 0;
     stops.pause_s = stops.n_stops < n ? downtime_s[(n - stops.n_stops) / 2] : 0;
     stops.longest_s = downtime_s[n - 1];
+    stops.n_down = stops.n_stops;
+    stops.down_s = stops.stop_s;
+    if (down_s != NULL) {
+        gsl_sort(down_s, 1, n);
+        while (stops.n_down < n && down_s[n - 1 - stops.n_down] > 0) {
+            stops.n_down++;
+        }
+        stops.down_s = down_s[n - 1 - stops.n_down / 2];
+    }
     return stops;
+}
+
+/* A share that is neither none nor all is never rounded to 0% or 100%. */
+static double percent(uint32_t k, uint32_t n)
+{
+    return fmin(fmax(100.0 * k / n, 1), 99);
+}
+
+struct ha_text ha_stops_effect(const struct ha_stops *stops)
+{
+    if (stops->n_down == 0) {
+        return stops->n == 0 ? (struct ha_text){"-"} : (struct ha_text){"stays up"};
+    }
+    struct ha_text text;
+    int at = 0;
+
+    if (stops->n_down < stops->n) {
+        at = snprintf(text.s, sizeof(text.s),
+                      "%.0f%%: ", percent(stops->n_down, stops->n));
+    }
+    snprintf(text.s + at, sizeof(text.s) - (size_t)at, "down %.40s",
+             isinf(stops->down_s) ? "indefinitely" : ha_about(stops->down_s, 2).s);
+    return text;
 }
 
 /* The interval of Clopper and Pearson (Biometrika 26, 1934). */
@@ -58,7 +90,7 @@ struct ha_text ha_stops_words(const struct ha_stops *stops)
         snprintf(text.s, sizeof(text.s), "for 1 of 2 zones");
     } else {
         snprintf(text.s, sizeof(text.s), "%.0f%% of the time",
-                 fmin(fmax(100.0 * stops->n_stops / stops->n, 1), 99));
+                 percent(stops->n_stops, stops->n));
     }
     return text;
 }

@@ -1,5 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* How often a loss stops a service, and for how long: numbers and their words. */
+/*
+ * How often a loss takes a service down, and for how long: numbers and their words.
+ *
+ * A service "stays up" if it loses no majority and no last replica. A failover of
+ * seconds may happen: an election, a lease takeover, or endpoints being dropped.
+ * Otherwise it is "down", however briefly. A "stop" is any downtime of more than a
+ * minute, so a slow failover is down too.
+ */
 #ifndef HA_STOPS_H
 #define HA_STOPS_H
 
@@ -16,11 +23,18 @@ struct ha_stops {
     double stop_s;    /* their median downtime; infinity: it never ended; 0: none */
     double pause_s;   /* median downtime of the others: elections and takeovers */
     double longest_s;
+    uint32_t n_down; /* placements in which it does not stay up; all stops are such */
+    double down_s;   /* their median downtime; infinity: it never ended; 0: none */
     bool is_one_of_two; /* of two zones, one is fatal in each placement */
 };
 
-/* Sums up the downtimes of n placements, and sorts them. */
-struct ha_stops ha_stops_count(double *downtime_s, uint32_t n);
+/* Sums up the downtimes of n placements, and sorts them. down_s has the same times, but
+ * 0 where the service stays up; with NULL, only the stops count as down. */
+struct ha_stops ha_stops_count(double *downtime_s, double *down_s, uint32_t n);
+
+/* Returns what happens: "stays up", "down 40 s", "21%: down 7 h", or "down
+ * indefinitely" if the outage outlasts the drill; "-" without any placement. */
+struct ha_text ha_stops_effect(const struct ha_stops *stops);
 
 /* Returns the share of placements in which the service stops, with its 95 %
  * interval. */

@@ -38,11 +38,14 @@ struct study {
     struct ha_survival *out;
     uint32_t *entity;   /* [loss] its zone or node; NO_NODE: the worst node */
     double *downtime_s; /* [service][loss][placement] */
+    double *down_s;     /* the same, but 0 where the service stays up */
 };
 
 /* One loss on one placement. */
 struct outcome {
     double downtime_s[HA_MOST_SERVICES];
+    double down_s[HA_MOST_SERVICES]; /* the same, but 0 if the service stays up */
+    uint32_t lacking;       /* services, as bits, that were down for lack of pods */
     uint32_t lost, drained; /* nodes, or NO_NODE */
     double lost_at_s;
 };
@@ -53,7 +56,8 @@ struct ha_survival_request ha_survival_default(unsigned losses)
                                         .n_placements = HA_PLACEMENTS,
                                         .seed = 1,
                                         .for_s = -1,
-                                        .watch_s = HA_DRILL_WATCH_S};
+                                        .watch_s = HA_DRILL_WATCH_S,
+                                        .outage_watch_s = HA_DRILL_WATCH_S};
 }
 
 /* ---- one loss on one placement ---- */
@@ -103,6 +107,44 @@ static void sum_outages(const struct study *s, const struct sim_script *script,
             fmin(outage->ended_s, failover_s) - fmax(outage->began_s, HA_DRILL_QUIET_S),
             0);
     }
+    for (uint32_t i = 0; i < s->out->n_services; i++) {
+        if ((o->lacking >> i & 1) != 0 || o->downtime_s[i] > HA_STOP_S) {
+            o->down_s[i] = o->downtime_s[i];
+        }
+    }
+}
+
+struct lookout {
+    const struct ha_drill *drill;
+    uint32_t *lacking;
+};
+
+/* After each event: which of the services that are down have too few pods? */
+static void look(void *context, const struct sim_run *run, struct sim_event *event)
+{
+    const struct lookout *lookout = context;
+
+    if ((event->down_after & ~*lookout->lacking) != 0) {
+        const struct ha_kube k = ha_kube_view_const(&lookout->drill->plan->kube, run);
+
+        *lookout->lacking |=
+            (uint32_t)event->down_after & ha_lacking_services(&k, NO_NODE, NO_NODE);
+    }
+}
+
+/* Plays on while the judged service is down, in steps that double. */
+static void follow_outage(const struct study *s, struct sim_script *script,
+                          double end_s)
+{
+    const struct sim_model *model = s->drill.target.model;
+    double now_s = sim_script_timeline(script).now_s;
+
+    while (now_s < end_s && !s->request->ends_at_down &&
+           (model->down(model->plan, sim_script_run(script)) >> s->request->service &
+            1) != 0) {
+        now_s = fmin(2 * now_s - HA_DRILL_QUIET_S, end_s);
+        sim_script_play(script, now_s);
+    }
 }
 
 /* `entity` is the zone or node; a drain finds its nodes. */
@@ -112,8 +154,10 @@ static struct outcome play(const struct study *s, enum ha_loss_kind kind,
     struct sim_script *script = sim_script_new(s->drill.target.model, seed);
     struct outcome o = {.lost = kind == HA_LOSE_NODE ? entity : NO_NODE,
                         .drained = NO_NODE};
+    struct lookout lookout = {&s->drill, &o.lacking};
 
     ha_drill_begin(&s->drill, script, seed);
+    sim_script_set_watch(script, look, &lookout);
     if (kind == HA_LOSE_ZONES) {
         strike(s, script, HA_FM_ZONE_MAJOR, entity);
     } else if (kind == HA_LOSE_NODE_IN_DRAIN) {
@@ -128,6 +172,8 @@ static struct outcome play(const struct study *s, enum ha_loss_kind kind,
     }
     ha_drill_follow(&s->drill, script,
                     HA_DRILL_QUIET_S + o.lost_at_s + s->request->watch_s);
+    follow_outage(s, script,
+                  HA_DRILL_QUIET_S + o.lost_at_s + s->request->outage_watch_s);
     sum_outages(s, script, &o);
     sim_script_free(script);
     return o;
@@ -180,6 +226,7 @@ static struct outcome worse_of(const struct study *s, struct outcome a,
 
     for (uint32_t k = 0; k < s->out->n_services; k++) {
         worse.downtime_s[k] = fmax(a.downtime_s[k], b.downtime_s[k]);
+        worse.down_s[k] = fmax(a.down_s[k], b.down_s[k]);
     }
     return worse;
 }
@@ -206,10 +253,10 @@ static const char *node_name(const struct study *s, uint32_t node)
                                   s->drill.plan->kube.infra.node_name[node]);
 }
 
-static double *downtimes(const struct study *s, uint32_t service, uint32_t loss)
+/* Where the placements of a service and loss begin in downtime_s and down_s. */
+static size_t index_of(const struct study *s, uint32_t service, uint32_t loss)
 {
-    return s->downtime_s +
-           ((size_t)service * s->out->n_losses + loss) * s->request->n_placements;
+    return ((size_t)service * s->out->n_losses + loss) * s->request->n_placements;
 }
 
 /* Plays all losses on placement i. Returns the zones that stop the judged service. */
@@ -233,8 +280,10 @@ static uint32_t play_placement(const struct study *s, uint32_t i)
             o = play(s, loss->kind, s->entity[k], seed);
         }
         for (uint32_t service = 0; service < s->out->n_services; service++) {
-            downtimes(s, service, k)[i] = o.downtime_s[service];
+            s->downtime_s[index_of(s, service, k) + i] = o.downtime_s[service];
+            s->down_s[index_of(s, service, k) + i] = o.down_s[service];
         }
+        loss->service[judged].n_down += o.down_s[judged] > 0;
         if (i == 0 || o.downtime_s[judged] > loss->service[judged].longest_s) {
             loss->service[judged].longest_s = o.downtime_s[judged];
             loss->longest_seed = seed;
@@ -254,13 +303,16 @@ static struct ha_stops count_stops(const struct study *s, uint32_t service,
                                    uint32_t first, uint32_t end)
 {
     const uint32_t each = s->out->n_placements;
-    double *all_s = sim_alloc((size_t)(end - first) * each + 1, sizeof(double));
+    const uint32_t n = (end - first) * each;
+    double *all_s = sim_alloc(2 * (size_t)n + 1, sizeof(double));
 
     for (uint32_t k = first; k < end; k++) {
-        memcpy(all_s + (size_t)(k - first) * each, downtimes(s, service, k),
-               each * sizeof(double));
+        double *to = all_s + (size_t)(k - first) * each;
+
+        memcpy(to, s->downtime_s + index_of(s, service, k), each * sizeof(double));
+        memcpy(to + n, s->down_s + index_of(s, service, k), each * sizeof(double));
     }
-    const struct ha_stops stops = ha_stops_count(all_s, (end - first) * each);
+    const struct ha_stops stops = ha_stops_count(all_s, all_s + n, n);
 
     sim_free(all_s);
     return stops;
@@ -441,6 +493,18 @@ static int list_losses(struct study *s, struct sim_err *err)
     return 0;
 }
 
+static bool must_end(const struct study *s)
+{
+    const struct ha_survival_request *r = s->request;
+
+    for (uint32_t k = 0; r->ends_at_down && k < s->out->n_losses; k++) {
+        if (s->out->loss[k].service[r->service].n_down > 0) {
+            return true;
+        }
+    }
+    return r->stop != NULL && *r->stop != 0;
+}
+
 static void play_all(struct study *s)
 {
     const struct ha_survival_request *r = s->request;
@@ -451,11 +515,11 @@ static void play_all(struct study *s)
     for (uint32_t i = 0; i < model->n_services; i++) {
         out->service[i] = sim_arena_strdup(&out->arena, model->service[i]);
     }
-    s->downtime_s = sim_arena_calloc(
-        &s->drill.arena, (size_t)out->n_services * out->n_losses * r->n_placements,
-        sizeof(double));
-    for (; out->n_placements < r->n_placements && (r->stop == NULL || *r->stop == 0);
-         out->n_placements++) {
+    const size_t n = index_of(s, out->n_services, 0);
+
+    s->downtime_s = sim_arena_calloc(&s->drill.arena, 2 * n, sizeof(double));
+    s->down_s = s->downtime_s + n;
+    for (; out->n_placements < r->n_placements && !must_end(s); out->n_placements++) {
         const uint32_t fatal_zones = play_placement(s, out->n_placements);
 
         if (fatal_zones != 0 && out->n_exposed++ == 0) {
@@ -496,6 +560,7 @@ int ha_survival_study(const struct ha_target *target,
     if (rc != 0) {
         return rc;
     }
+    s.drill.target.own_model.explain = NULL; /* nobody reads the steps */
     sim_arena_init(&out->arena);
     out->request = *request;
     out->can_replay = !s.drill.plan->kube.has_counted;
@@ -528,7 +593,7 @@ struct ha_stops ha_survival_of_drill(const struct ha_drill *drill,
     struct sim_err ignored;
 
     r.for_s = step->for_s;
-    r.watch_s = plan->watch_s;
+    r.watch_s = r.outage_watch_s = plan->watch_s;
     r.stop = stop;
     if (plan->n_steps == 1 && step->order == HA_FM_ZONE_MAJOR &&
         step->target.kind == HA_KIND_ZONE && may_count_nodes(drill->given, NULL) &&
@@ -538,7 +603,7 @@ struct ha_stops ha_survival_of_drill(const struct ha_drill *drill,
         return stops;
     }
     ha_repeats_play(drill, plan, 1, &down, r.seed, r.n_placements, stop, &repeats);
-    stops = ha_stops_count(repeats.sorted_s, repeats.n);
+    stops = ha_stops_count(repeats.sorted_s, NULL, repeats.n);
     ha_repeats_release(&repeats);
     return stops;
 }

@@ -39,9 +39,15 @@ struct ha_survival_request {
     const char *only; /* instead: the node, or else the zone, of this name; or NULL */
     uint32_t service; /* the judged one: it chooses nodes and the shown placement */
     uint32_t n_placements;
-    uint64_t seed;   /* placement i (from 0) is that of `nines trace --seed` seed + i */
-    double for_s;    /* until a loss is repaired; negative: as the catalogue says */
-    double watch_s;  /* the longest time to follow a loss */
+    uint64_t seed;  /* placement i (from 0) is that of `nines trace --seed` seed + i */
+    double for_s;   /* until a loss is repaired; negative: as the catalogue says */
+    double watch_s; /* the longest time to follow a loss */
+    /* An outage of the judged service that is still open then is followed up to this
+     * time, so that its length is known. 0: the length does not matter. */
+    double outage_watch_s;
+    /* For a yes or no: ends after the first placement in which the judged service does
+     * not stay up. Only n_down == 0 or n_down > 0 then has a meaning. */
+    bool ends_at_down;
     bool skips_node; /* no node is lost alone: that is known to be tolerated */
     const volatile sig_atomic_t *stop; /* or NULL */
 };

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "models/drills/worst_node.h"
 
+#include "models/workloads/behaviour.h"
 #include "models/workloads/service_gates.h"
 
 static bool runs_on(const struct ha_kube *k, uint32_t pod, uint32_t node)
@@ -16,6 +17,30 @@ uint32_t ha_count_pods_on(const struct ha_kube *k, uint32_t node)
         n += runs_on(k, pod, node);
     }
     return n;
+}
+
+/* A pod counts from the time that its process answers until it is deleted, and a member
+ * of a quorum only while it votes. */
+uint32_t ha_lacking_services(const struct ha_kube *k, uint32_t node, uint32_t other)
+{
+    const struct ha_world v = ha_world_view(k);
+    struct ha_census census = {0};
+
+    for (uint32_t pod = 0; pod < k->plan->n_pods; pod++) {
+        const uint32_t w = k->plan->pod_workload[pod];
+        const uint32_t at = k->pod[pod].node;
+        const bool is_placed = k->pod[pod].stage >= HA_POD_BOUND;
+        const bool counts = ha_process_answers(&v, pod) && at != node && at != other &&
+                            (k->pod[pod].flags & HA_POD_TERMINATING) == 0 &&
+                            (v.plan->keeper[w] == NULL || v.pod[pod].is_member);
+
+        if (ha_pod_is_wanted(&v, pod)) {
+            ha_census_add(&census, w,
+                          is_placed ? k->infra.plan->node_zone[at] : HA_CENSUS_NO_ZONE,
+                          counts);
+        }
+    }
+    return ha_gates_count(v.plan->gates, v.plan->design, 0, &census).all_down;
 }
 
 static bool is_alone_in_zone(const struct ha_kube *k, uint32_t node)

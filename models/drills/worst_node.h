@@ -16,6 +16,10 @@
 uint32_t ha_worst_node(const struct ha_drill *drill, const struct ha_kube *k,
                        uint32_t service, uint32_t drained);
 
+/* The services, as bits, that have no majority or no replica left without these two
+ * nodes. Each may be HA_NO_WORST_NODE. */
+uint32_t ha_lacking_services(const struct ha_kube *k, uint32_t node, uint32_t other);
+
 /* The pods whose process runs on the node. */
 uint32_t ha_count_pods_on(const struct ha_kube *k, uint32_t node);
 

@@ -296,7 +296,8 @@ struct ha_tenant_service ha_gates_count(const struct ha_gates *gates,
         verdict[i] = (struct ha_gate_value){.is_up = node->kind != HA_NEED_PROGRAM ||
                                                      has_pods(design, node, census)};
     }
-    out.is_up = (ha_gates_judge(gates, verdict) >> service & 1) == 0;
+    out.all_down = ha_gates_judge(gates, verdict);
+    out.is_up = (out.all_down >> service & 1) == 0;
 
     const struct ha_gate_node *shown = telling_program(gates, design, service, verdict);
 

@@ -55,6 +55,7 @@ struct ha_tenant_service {
     bool is_up;
     bool is_quorum;         /* n counts the members of a quorum, else replicas */
     uint32_t n, up, needed; /* pods, those that run, and those needed */
+    uint32_t all_down;      /* all services that are down by this census, as bits */
 };
 
 /* Can the service work with the pods that run by the census, if nothing else
