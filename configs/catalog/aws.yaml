@@ -479,7 +479,7 @@ entries:
       Lognormal fit to the events of zone.major.rate (16: median 5.8 h, sigma 1.22;
       pooled over three providers 9.0 h, 1.32).
 
-  # probability that a major zone event takes down a node of the zone
+  # mean share of a zone's nodes that a major zone event takes down
   zone.major.node_frac:
     value: 0.6
     range: [0.1, 1]

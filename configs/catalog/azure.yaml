@@ -286,7 +286,7 @@ entries:
       Lognormal fit to the events of zone.major.rate (10: median 17.2 h, sigma 0.76),
       drawn towards the pooled fit.
 
-  # probability that a major zone event takes down a node of the zone
+  # mean share of a zone's nodes that a major zone event takes down
   zone.major.node_frac:
     value: 0.5
     range: [0.1, 1]

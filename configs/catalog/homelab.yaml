@@ -331,7 +331,7 @@ entries:
     source: >-
       EIA-861 (United States 2022): 5.5 h a customer-year, so a mean of 3.9 h each.
 
-  # probability that a major zone event takes down a node of the zone
+  # mean share of a zone's nodes that a major zone event takes down
   zone.major.node_frac:
     value: 1
     range: [0.8, 1]

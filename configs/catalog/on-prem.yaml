@@ -342,7 +342,7 @@ entries:
     source: >-
       Uptime Institute annual outage analyses; judgement.
 
-  # probability that a major zone event takes down a node of the zone
+  # mean share of a zone's nodes that a major zone event takes down
   zone.major.node_frac:
     value: 0.8
     range: [0.3, 1]

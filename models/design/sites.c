@@ -17,6 +17,7 @@
 #include <string.h>
 
 #include "models/text/yaml_reader.h"
+#include "models/design/host.h"
 #include "models/design/zone_regions.h"
 
 static uint32_t count_sites(const struct ha_design *design)
@@ -98,7 +99,16 @@ static int check_site(struct ha_design *design, uint32_t i, struct sim_err *err)
     return 0;
 }
 
-/* One zone alone has no other to spread to. */
+/* A cloud's region has other zones, whether the host uses them or not. A single server
+ * room has none to spread to. */
+uint32_t ha_sites_count_spreading(const struct ha_design *design, uint32_t n_zones)
+{
+    const bool is_cloud = ha_host_provider(design)->has_cloud_controller;
+
+    return n_zones > 1 || is_cloud ? n_zones : 0;
+}
+
+/* One site alone that is not independent has no other to spread to. */
 static void lower_escalation(struct ha_design *design, uint32_t n_independent)
 {
     struct ha_param_value *p = &design->catalog.value[HA_PARAM_ZONE_ESCALATE_PROB];

@@ -9,6 +9,10 @@
  * zone.escalate_prob for the independent ones. Errors: SIM_ERR_INPUT with a place. */
 int ha_sites_apply(struct ha_design *design, struct sim_err *err);
 
+/* Of n_zones that the host has in one region, returns how many can have an outage that
+ * spreads to the region. */
+uint32_t ha_sites_count_spreading(const struct ha_design *design, uint32_t n_zones);
+
 /* Returns what the sites in which the host has nodes cost, in US dollars a month. */
 double ha_sites_usd_month(const struct ha_design *design);
 

@@ -205,15 +205,19 @@ struct ha_fm_plan {
     uint32_t residual_dist;   /* strike_dist from a random moment on; modes of nodes */
     const uint32_t *own_dist; /* [entity] replaces both; NULL: not needed */
     uint32_t heal_dist;
-    uint32_t choice; /* stream: which nodes are hit, does it spread? */
-    double hit_p;    /* zone modes: probability for each node */
+    uint32_t choice; /* stream: which nodes are hit? */
+    /* Zone modes: the probability that the whole zone is hit, and otherwise that for
+     * each node. */
+    double whole_p, hit_p;
+    uint32_t extent_choice; /* streams, one per zone: is it whole, does it spread? */
     /* Zone modes: [zone] how many counted nodes are hit, HA_HIT_SHARES quantiles. NULL:
      * the zone has none. */
     const uint16_t *const *counted_hit;
     uint32_t counted_choice; /* streams that draw it, one per zone */
     double patch_p; /* share of the drains of a consolidated node that patch it */
     uint32_t patch_choice;
-    double escalate_p; /* zone outage: probability to spread to the region */
+    double escalate_p;  /* zone outage: probability to spread to the region */
+    bool spreads_alone; /* also when the host has no other zone in that region */
 };
 
 /* The links among the members of the quorum that a pod belongs to. */
@@ -276,6 +280,7 @@ struct ha_infra_spec {
     const double *pod_pressure;  /* probability that memory pressure evicts it */
     const double *pod_preempted; /* share of time in which it can be preempted */
     bool replaces_nodes, has_campaigns;
+    bool lone_zone_spreads;    /* the outage of a region's only zone can spread */
     const uint32_t *n_counted; /* [zone] nodes that have no row; NULL: all have one */
     uint64_t fm_off;           /* bit m: failure mode m is off */
 };

@@ -26,6 +26,7 @@
 #include <string.h>
 
 #include "models/design/releases.h"
+#include "models/design/sites.h"
 #include "models/infra/infra.h"
 #include "models/text/estimate_text.h"
 #include "sim/check.h"
@@ -78,13 +79,11 @@ static double spread_share(const struct ha_design *design)
 {
     const struct ha_catalog *c = &design->catalog;
     const double own = ha_catalog_rate_per_year(c, HA_PARAM_REGION_DATAPLANE_RATE);
-    const double spread = design->host.n_zones *
+    const double spread = ha_sites_count_spreading(design, design->host.n_zones) *
                           ha_catalog_rate_per_year(c, HA_PARAM_ZONE_MAJOR_RATE) *
                           ha_catalog_probability(c, HA_PARAM_ZONE_ESCALATE_PROB);
 
-    return design->host.n_zones > 1 && design->host.regions == NULL
-               ? spread / (own + spread)
-               : 0;
+    return spread > 0 && design->host.regions == NULL ? spread / (own + spread) : 0;
 }
 
 static void add_mode(struct law *law, const struct ha_design *design, enum ha_fm fm,

@@ -488,6 +488,7 @@ int ha_kube_plan_init(struct ha_kube_plan *plan, struct ha_builder *b,
                                                    !spec->lone_drains &&
                                                    !b->exponential_delays,
                                   .is_own_cluster = is_static,
+                                  .lone_zone_spreads = spec->lone_zone_spreads,
                                   .fm_off = spec->fm_off};
     plan_nodes(plan, host, b->arena, &infra);
     plan_pods(plan, b->arena, spec, &infra);

@@ -303,6 +303,7 @@ struct ha_kube_spec {
     uint64_t fm_off;   /* failure modes left out, bits */
     bool flat_backoff; /* each crash has the first back-off: fewer states for `exact` */
     bool lone_drains;  /* the drain of a node begins no campaign */
+    bool lone_zone_spreads; /* the outage of a region's only zone can spread */
     const void *owner_plan;
     void (*owner_reconcile)(struct ha_kube *k, uint32_t dirty);
 };

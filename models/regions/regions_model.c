@@ -17,6 +17,7 @@
 #include <string.h>
 
 #include "models/blocks/blocks.h"
+#include "models/design/sites.h"
 #include "models/regions/regions_plan.h"
 #include "models/vcluster/vcluster_model.h"
 #include "models/workloads/workload_world.h"
@@ -271,13 +272,11 @@ static void lower_rate(struct composer *c, struct ha_region_part *region,
 static double spreading_per_s(const struct ha_design *design)
 {
     const struct ha_catalog *catalog = &design->catalog;
-    const uint32_t n_zones = design->host.regions == NULL ? design->host.n_zones : 1;
+    const uint32_t n_zones = design->host.regions == NULL ? design->host.n_zones : 0;
 
-    return n_zones > 1
-               ? n_zones * ha_catalog_rate_per_year(catalog, HA_PARAM_ZONE_MAJOR_RATE) *
-                     ha_catalog_probability(catalog, HA_PARAM_ZONE_ESCALATE_PROB) /
-                     SIM_YEAR_S
-               : 0;
+    return ha_sites_count_spreading(design, n_zones) *
+           ha_catalog_rate_per_year(catalog, HA_PARAM_ZONE_MAJOR_RATE) *
+           ha_catalog_probability(catalog, HA_PARAM_ZONE_ESCALATE_PROB) / SIM_YEAR_S;
 }
 
 static void share(struct composer *c, enum ha_fm mode, double frac, bool is_providers)

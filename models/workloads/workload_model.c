@@ -6,6 +6,7 @@
  */
 #include "models/workloads/workload_model.h"
 
+#include "models/design/sites.h"
 #include "models/design/releases.h"
 #include "models/infra/cause_traits.h"
 #include "models/objects/render.h"
@@ -114,6 +115,8 @@ static int plan_kube(struct ha_world_plan *plan, struct ha_builder *b,
                                       .n_objects = rendered.n_objects,
                                       .object = rendered.object,
                                       .fm_off = options->causes_off,
+                                      .lone_zone_spreads =
+                                          ha_sites_count_spreading(design, 1) > 0,
                                       .flat_backoff = options->flat_backoff,
                                       .lone_drains = options->lone_drains,
                                       .owner_plan = plan,

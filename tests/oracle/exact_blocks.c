@@ -159,7 +159,7 @@ Test(exact_blocks, phase_types_approach_the_closed_form)
  * two equal exponentials is an exponential law. */
 Test(exact_blocks, inversion_agrees_with_the_closed_sum)
 {
-    static const char *const text =
+    static const char text[] =
         "{format: ha-exact-problem/1, model: {kind: single_unit_downtime,"
         " mttf_s: 2592000, thresholds_s: [60, 3153.6, 7200], repair: %s}}";
     static const char *const repair[] = {

@@ -215,5 +215,5 @@ Test(machine_methods, uneven_zones_and_a_fixed_address)
                  "1/y",
                  "10m") ",catalog.zone.major.rate=1/y,catalog.zone.major.duration=10m"},
         .on = HA_FM_BIT(HOST_FAIL) | HA_FM_BIT(ZONE_MAJOR),
-        .years = 200});
+        .years = 600});
 }

@@ -53,7 +53,7 @@ static double dark_rate(const struct ha_infra_spec *spec)
 static void plan_dark(struct ha_fm_plan *fm, struct ha_builder *b,
                       const struct ha_infra_spec *spec)
 {
-    fm->hit_p = 1;
+    fm->whole_p = 1;
     ha_zone_outage_plan(fm, b, spec, HA_FM_REGION_ALONE);
 }
 

@@ -3,12 +3,17 @@
  * Zone outages, major and minor: a share of the zone's machines and disks fails
  * together and recovers together.
  *
- * Published figures for the affected share of a zone range from 7 % to all of it. So
- * each machine is hit independently, with the catalogue's probability
- * (zone.*.node_frac). An attached disk fails if its machine fails: both depend on the
- * same power and network. A disk of the zone that is not attached is hit with the
- * same probability as a machine. Disks that are replicated over zones belong to no
- * zone and do not fail.
+ * Published figures for the affected share of a zone range from 7 % to all of it. So an
+ * outage takes the whole zone with the probability whole_p, and otherwise hits each
+ * machine independently with hit_p. Each mode derives both from its zone.*.node_frac.
+ *
+ * An attached disk fails if its machine fails: both depend on the same power and
+ * network. A disk of the zone that is not attached is hit with the same probability as
+ * a machine. Disks that are replicated over zones belong to no zone and do not fail.
+ *
+ * The extent of an outage has a random stream of its own. The number of draws for the
+ * machines depends on the design, and two compared designs must agree on which outages
+ * take the whole zone.
  *
  * Nodes with equal labels topology.kubernetes.io/rack are hit together: they share
  * power and a switch. With the on-prem catalogue, minor outages then take down a rack
@@ -72,22 +77,32 @@ void ha_zone_outage_plan(struct ha_fm_plan *fm, struct ha_builder *b,
     for (uint32_t z = 0; z < spec->n_zones; z++) {
         ha_build_choice(b, "zone/%s/%s/hit", spec->zone_name[z], ha_fm_row[which].key);
     }
+    fm->extent_choice = b->n_choices;
+    for (uint32_t z = 0; z < spec->n_zones; z++) {
+        ha_build_choice(b, "zone/%s/%s/extent", spec->zone_name[z],
+                        ha_fm_row[which].key);
+    }
     if (spec->n_counted != NULL) {
         plan_counted(fm, b, spec, which);
     }
 }
 
-static bool is_hit(struct ha_infra *w, uint32_t zone, enum ha_fm which)
+bool ha_zone_outage_draw(struct ha_infra *w, uint32_t stream, double probability)
 {
-    const struct ha_fm_plan *f = &w->plan->fm[which];
-    if (!(f->hit_p > 0)) {
+    if (!(probability > 0)) {
         return false;
     }
-    if (f->hit_p >= 1) {
+    if (probability >= 1) {
         return true;
     }
-    const double odds[2] = {1 - f->hit_p, f->hit_p};
-    return sim_choose(w->run, f->choice + zone, 2, odds) == 1;
+    const double odds[2] = {1 - probability, probability};
+    return sim_choose(w->run, stream, 2, odds) == 1;
+}
+
+static bool is_hit(struct ha_infra *w, uint32_t zone, enum ha_fm which, bool is_whole)
+{
+    const struct ha_fm_plan *f = &w->plan->fm[which];
+    return is_whole || ha_zone_outage_draw(w, f->choice + zone, f->hit_p);
 }
 
 /* How many of the zone's counted nodes are hit. */
@@ -124,15 +139,18 @@ static void strike_machine(struct ha_infra *w, uint32_t node, enum ha_fm which,
 }
 
 /* The first node of a rack decides for all. */
-static void strike_machines(struct ha_infra *w, uint32_t zone, enum ha_fm which)
+static void strike_machines(struct ha_infra *w, uint32_t zone, enum ha_fm which,
+                            bool is_whole)
 {
     const uint32_t *rack = w->plan->node_rack;
     uint32_t n_counted = w->plan->n_counted != NULL ? w->plan->n_counted[zone] : 0;
-    uint32_t n_out = w->zone[zone].n_counted_out + hit_counted(w, zone, which);
+    uint32_t n_hit = is_whole ? n_counted : hit_counted(w, zone, which);
+    uint32_t n_out = w->zone[zone].n_counted_out + n_hit;
     uint32_t n_nodes = w->plan->n_of[HA_KIND_NODE];
     for (uint32_t n = 0; n < n_nodes; n++) {
         bool decides = rack != NULL ? rack[n] == n : w->machine[n].is_spare == 0;
-        if (w->plan->node_zone[n] != zone || !decides || !is_hit(w, zone, which)) {
+        if (w->plan->node_zone[n] != zone || !decides ||
+            !is_hit(w, zone, which, is_whole)) {
             continue;
         }
         strike_machine(w, n, which, n_counted, &n_out);
@@ -147,17 +165,19 @@ static void strike_machines(struct ha_infra *w, uint32_t zone, enum ha_fm which)
 
 void ha_zone_outage_strike(struct ha_infra *w, uint32_t zone, enum ha_fm which)
 {
+    const struct ha_fm_plan *f = &w->plan->fm[which];
+    const bool is_whole = ha_zone_outage_draw(w, f->extent_choice + zone, f->whole_p);
     uint64_t bit = UINT64_C(1) << which;
     w->zone[zone].faults |= bit;
     ha_mark_all(w, HA_DIRTY_ZONE);
-    strike_machines(w, zone, which);
+    strike_machines(w, zone, which, is_whole);
     for (uint32_t v = 0; v < w->plan->n_of[HA_KIND_VOLUME]; v++) {
         const struct ha_infra_disk *disk = &w->disk[v];
         if (disk->zone != zone) {
             continue;
         }
         bool is_out = disk->node == HA_NOWHERE
-                          ? is_hit(w, zone, which)
+                          ? is_hit(w, zone, which, is_whole)
                           : (w->machine[disk->node].faults & bit) != 0;
         if (is_out) {
             ha_infra_break_disk(w, v, which);

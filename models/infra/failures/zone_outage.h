@@ -5,11 +5,15 @@
 
 #include "models/infra/failure.h"
 
-/* Makes one choice stream per zone: is a machine hit? (probability fm->hit_p) */
+/* Makes the choice streams of each zone. The caller has set fm->hit_p. */
 void ha_zone_outage_plan(struct ha_fm_plan *fm, struct ha_builder *b,
                          const struct ha_infra_spec *spec, enum ha_fm which);
 
-/* Each machine of the zone fails with probability hit_p, and its disks with it. */
+/* Returns true with that probability. A certain outcome takes no draw. */
+bool ha_zone_outage_draw(struct ha_infra *w, uint32_t stream, double probability);
+
+/* The whole zone fails with probability whole_p, and otherwise each machine with hit_p.
+ * Disks fail with their machines. */
 void ha_zone_outage_strike(struct ha_infra *w, uint32_t zone, enum ha_fm which);
 
 /* Clears the mode's fault bit on every machine and disk of the zone. */
