@@ -7,7 +7,7 @@
 #include "cli/console/signals.h"
 #include "cli/views/lint_view.h"
 #include "cli/views/view_parts.h"
-#include "models/lint/fix_check.h"
+#include "models/advice/fix_check.h"
 #include "models/lint/patch.h"
 #include "models/text/file.h"
 #include "models/text/shown_values.h"

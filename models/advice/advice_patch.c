@@ -6,7 +6,7 @@
  */
 #include <string.h>
 
-#include "models/lint/fix_check.h"
+#include "models/advice/fix_check.h"
 #include "models/lint/patch.h"
 #include "models/advice/advice_internal.h"
 #include "models/advice/advice_untried.h"

@@ -88,6 +88,7 @@ struct ha_priority {
     int32_t ordinary; /* of pods without a class: the globalDefault, else 0 */
 };
 
+struct ha_pdb;
 struct ha_stop_hook; /* stop_hook.h */
 struct ha_traffic;   /* traffic_path.h */
 struct ha_webhook;   /* webhook.h */
@@ -100,8 +101,9 @@ struct ha_workload {
     const char *title; /* in messages: "the control plane" */
     uint32_t index;    /* in the design's list */
     uint32_t replicas;
-    uint32_t n_arbiters; /* of these, voters that another StatefulSet describes */
-    uint32_t n_counted;  /* the members that its settings count, if too few; else 0 */
+    uint32_t most_replicas; /* the maximum of its autoscaler; 0 without one */
+    uint32_t n_arbiters;    /* of these, voters that another StatefulSet describes */
+    uint32_t n_counted; /* the members that its settings count, if too few; else 0 */
     /* NULL if more replicas are a safe change. Else why no advice may add a pod: "each
      * pod would be a separate database". */
     const char *why_not_more;
@@ -135,7 +137,7 @@ struct ha_workload {
     enum ha_volume_surge volume_surge;
     bool is_released; /* the user's own program: replaced at release.rate */
     bool has_peers;   /* a Service also selects another workload of its program */
-    bool has_unsynced_budget; /* its budget is inside a vCluster, and stays there */
+    const struct ha_pdb *unsynced_budget; /* it stays inside its vCluster; or NULL */
     bool is_unpriced; /* a neighbour in a cluster of which the design has only a part */
 
     struct ha_probes probes;

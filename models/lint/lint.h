@@ -68,15 +68,20 @@ struct ha_lint_finding {
     uint32_t n_fixes;
     const char *fix[HA_MOST_FIXES]; /* PATH=VALUE, as --set takes them */
     enum ha_fix_kind kind;
-    bool is_fatal;                 /* a broken link: the workload serves no request */
-    bool names_quota;              /* `why` says what the fix takes from the quota */
-    const char *needs;             /* by ha_lint_needs; else NULL */
-    const char *cure;              /* by ha_lint_name_fix; NULL: that of the rule */
-    const char *migration;         /* by ha_migration_of, for this design */
-    uint32_t migration_at;         /* index of the setting that needs it */
-    const char *remark;            /* by ha_lint_remark; else NULL */
-    const char *left_out;          /* why no patch may have the fix; else NULL */
-    const char *ignored;           /* the reason in .nines.yaml; else NULL */
+    bool is_fatal;         /* a broken link: the workload serves no request */
+    bool names_quota;      /* `why` says what the fix takes from the quota */
+    const char *needs;     /* by ha_lint_needs; else NULL */
+    const char *cure;      /* by ha_lint_name_fix; NULL: that of the rule */
+    const char *migration; /* by ha_migration_of, for this design */
+    uint32_t migration_at; /* index of the setting that needs it */
+    const char *remark;    /* by ha_lint_remark; else NULL */
+    const char *left_out;  /* why no patch may have the fix; else NULL */
+    /* If it is left out only because it loses data: the word of `lint --step` that
+     * writes it all the same; "" for plain settings. Else NULL. */
+    const char *lossy_step;
+    const char *
+        *assumes;        /* for each setting, a comment in the patch or NULL; or NULL */
+    const char *ignored; /* the reason in .nines.yaml; else NULL */
     const char *risk, *risk_words; /* by ha_lint_risk; else NULL */
 };
 
@@ -89,6 +94,7 @@ struct ha_lint {
     struct ha_lint_finding finding[HA_MOST_FINDINGS];
     uint32_t n_dropped; /* findings beyond HA_MOST_FINDINGS */
     uint32_t judged; /* index of the service in which all fixes together are priced */
+    bool may_lose_data; /* the user has named each fix with --step */
 
     /* Only while the rules run. */
     const struct ha_lint_rule *rule;    /* the one that looks for mistakes now */

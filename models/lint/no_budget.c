@@ -124,7 +124,7 @@ static void check_manifest(struct ha_lint *lint, const struct ha_lint_pods *pods
 {
     const struct ha_guess *guess = open_guess(lint->design, pods->workload);
 
-    if (pods->workload->has_unsynced_budget) {
+    if (pods->workload->unsynced_budget != NULL) {
         ha_lint_add(
             lint, pods->path,
             "%s's PodDisruptionBudget stays inside the vCluster, so drains of the "

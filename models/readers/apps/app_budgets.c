@@ -41,6 +41,7 @@ static void add_budget(struct ha_app *app, const struct ha_yaml *object)
     struct ha_hits hits = ha_app_candidates(
         app, ha_app_space(object), ha_yaml_at(object, "spec.selector.matchLabels"));
     const bool is_seen = ha_syncer_passes_budgets(app->design);
+    struct ha_pdb *pdb = ha_budget_object_read(&app->in, object);
     uint32_t workloads = 0;
     bool covers_any = false;
 
@@ -51,12 +52,10 @@ static void add_budget(struct ha_app *app, const struct ha_yaml *object)
 
         if (covers(app, &selector, part)) {
             workloads |= (uint32_t)part->is_kept << part->workload.index;
-            part->workload.has_unsynced_budget = !is_seen;
+            part->workload.unsynced_budget = is_seen ? NULL : pdb;
             covers_any = true;
         }
     }
-    struct ha_pdb *pdb = ha_budget_object_read(&app->in, object);
-
     pdb->is_enabled = workloads != 0 && is_seen;
     if (workloads != 0 && !is_seen) {
         ha_design_warn_as(app->design,

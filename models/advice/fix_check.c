@@ -7,7 +7,7 @@
  * count is noticed. Where the files are not read whole, or cannot be edited, the fixes
  * are applied as settings.
  */
-#include "models/lint/fix_check.h"
+#include "models/advice/fix_check.h"
 
 #include <string.h>
 
