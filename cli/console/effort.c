@@ -179,8 +179,7 @@ struct ha_advice_wishes cli_effort_wishes(const struct cli_effort *q, unsigned o
         .path = {.offers = offers,
                  .objectives = q->objectives,
                  .has_survive = q->survive >= 0,
-                 .survive =
-                     q->survive >= 0 ? (enum ha_survives)q->survive : HA_SURVIVES_NONE,
+                 .survive = ha_tolerance_of_choice(q->survive),
                  .is_one_block = cli_effort_is_fixed(q)}};
 }
 

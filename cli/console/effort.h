@@ -44,7 +44,7 @@ struct cli_effort {
     bool is_each_cause;   /* the precision also holds for causes of 1 % share or more */
     bool is_reproducible; /* cpu_s and wall_s are written as 0 */
     int fail_on;          /* enum cli_fail_on */
-    int survive;          /* enum ha_survives; negative: not given */
+    int survive;          /* index in HA_SURVIVES_CHOICES; negative: not given */
     const char *rto_text, *rpo_text;
     struct ha_slo slo; /* by cli_effort_settle, as are the objectives */
     struct ha_objectives objectives;

@@ -10,8 +10,7 @@
 /* What --slo and --survive ask for. */
 static inline struct ha_requirements cli_effort_demand(const struct cli_effort *q)
 {
-    return (struct ha_requirements){
-        q->slo, q->survive > 0 ? (enum ha_survives)q->survive : HA_SURVIVES_NONE};
+    return (struct ha_requirements){q->slo, ha_tolerance_of_choice(q->survive)};
 }
 
 /* 0, 3 or 4. */

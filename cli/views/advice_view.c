@@ -356,21 +356,21 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_advice *a
         a->n > 0 ? ha_row_unseen(&a->row[a->start], false) : NULL;
 
     if (unseen != NULL &&
-        (a->slo.is_asked || ha_advice_demand(a).survive > HA_SURVIVES_NONE)) {
+        (a->slo.is_asked || ha_advice_demand(a).survive.loss > HA_SURVIVES_NONE)) {
         cli_below(doc, "No pass for this folder: %s:%d: %s.", unseen->file,
                   unseen->line, unseen->message)
             ->role = CLI_BAD;
     }
-    if (!wishes->has_survive || wishes->survive == HA_SURVIVES_NONE) {
+    if (!wishes->has_survive || wishes->survive.loss == HA_SURVIVES_NONE) {
         return;
     }
     const struct ha_advice_row *start = judged_row(a);
     const enum ha_verdict verdict = loss_verdict(a, start);
-    const bool fails_over =
-        wishes->survive == HA_SURVIVES_REGION && start->finding.target->regions != NULL;
+    const bool fails_over = wishes->survive.loss == HA_SURVIVES_REGION &&
+                            start->finding.target->regions != NULL;
 
-    cli_below(doc, "Requirement to tolerate %s: %s.", ha_failure_words(wishes->survive),
-              ha_met_words(verdict))
+    cli_below(doc, "Requirement to tolerate %s: %s.",
+              ha_tolerance_words(wishes->survive), ha_met_words(verdict))
         ->role = verdict != HA_SLO_MET ? CLI_BAD : CLI_GOOD;
     if (start->is_unreachable) {
         cli_add(doc, " No request succeeds.");
@@ -385,7 +385,7 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_advice *a
             : fails_over             ? "only causes a failover"
                                      : "never takes the service down");
 
-    const char *today = ha_row_stop_today(&doc->arena, wishes->survive, start);
+    const char *today = ha_row_stop_today(&doc->arena, wishes->survive.loss, start);
 
     if (today != NULL && !start->lacks_loss) {
         cli_add(doc, " Today %s.", today);
@@ -432,7 +432,7 @@ static json_t *requirements_tree(const struct ha_advice *a,
     const struct ha_requirements demand = ha_advice_demand(a);
     const struct ha_objectives *limits = &a->wishes.path.objectives;
 
-    return demand.slo.is_asked || demand.survive > HA_SURVIVES_NONE ||
+    return demand.slo.is_asked || demand.survive.loss > HA_SURVIVES_NONE ||
                    limits->has_rto || limits->has_rpo
                ? json_string(ha_verdict_word(ha_judge_row(&demand, row).all))
                : json_null();
@@ -511,7 +511,7 @@ static json_t *survive_tree(const struct ha_advice *a)
     const enum ha_verdict verdict = loss_verdict(a, &a->row[a->start]);
 
     return json_pack("{s:s, s:b, s:b, s:s}", "loss",
-                     ha_survives_key(a->wishes.path.survive), "met",
+                     ha_tolerance_key(a->wishes.path.survive), "met",
                      verdict == HA_SLO_MET, "met_after_steps",
                      loss_verdict(a, &a->row[a->chosen]) == HA_SLO_MET, "verdict",
                      ha_verdict_word(verdict));

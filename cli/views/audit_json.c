@@ -79,7 +79,7 @@ static void add_demand(json_t *tree, const struct ha_audit_row *row, double conf
                                        : unknown,
                                    1, confidence));
     cli_json_set(tree, "must_survive",
-                 json_string(ha_survives_key(row->demand.survive)));
+                 json_string(ha_tolerance_key(row->demand.survive)));
     cli_json_set(tree, "verdict", cli_json_text_or_null(verdict_of(row)));
 }
 

@@ -125,9 +125,9 @@ const char *cli_audit_demand_words(struct sim_arena *arena,
     if (!ha_row_has_figures(row)) {
         return cli_audit_refusal_words(arena, row);
     }
-    if (ha_row_misses_today(row) && ha_row_survives(row) >= row->demand.survive) {
-        return TEXT("must tolerate the loss of %s, but today %s",
-                    ha_survives_words(row->demand.survive), row->today.why);
+    if (ha_row_misses_today(row) && ha_row_survives(row) >= row->demand.survive.loss) {
+        return TEXT("must tolerate %s, but today %s",
+                    ha_tolerance_words(row->demand.survive), row->today.why);
     }
     if (row->is_unsure && ha_row_judge(row) == HA_SLO_OPEN) {
         return "undecided: the folder is not one deployment";
@@ -137,10 +137,13 @@ const char *cli_audit_demand_words(struct sim_arena *arena,
             "undecided; it is assumed that %s. To settle it, add %s to the command",
             row->guess, row->settling);
     }
-    if (ha_row_survives(row) < row->demand.survive) {
-        return TEXT("must tolerate the loss of %s; taken down by %s",
-                    ha_survives_words(row->demand.survive),
+    if (ha_row_survives(row) < row->demand.survive.loss) {
+        return TEXT("must tolerate %s; taken down by %s",
+                    ha_tolerance_words(row->demand.survive),
                     cli_audit_stop_words(arena, row));
+    }
+    if (row->demand.survive.has_drain && !row->shape->survives_drain) {
+        return "must tolerate " HA_DRAIN_WORDS ", which can take it down";
     }
     const struct sim_estimate met = row->shape->cell.slo_met_share;
     const bool is_open = ha_row_judge(row) == HA_SLO_OPEN;

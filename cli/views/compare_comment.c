@@ -35,15 +35,14 @@ const char *cli_unmet_words(struct cli_document *doc,
     const struct ha_judgement j = ha_judge_row(
         &demand, ha_advice_written(a->advice, a->comparison->difference[i].b));
 
-    return cli_text(
-        doc, "%s%s",
-        j.slo != HA_SLO_MET
-            ? cli_text(doc, " The SLO of %s%% is %s.", demand.slo.text, word[j.slo])
-            : "",
-        j.loss != HA_SLO_MET
-            ? cli_text(doc, " The requirement to tolerate the loss of %s is %s.",
-                       ha_survives_words(demand.survive), word[j.loss])
-            : "");
+    return cli_text(doc, "%s%s",
+                    j.slo != HA_SLO_MET ? cli_text(doc, " The SLO of %s%% is %s.",
+                                                   demand.slo.text, word[j.slo])
+                                        : "",
+                    j.loss != HA_SLO_MET
+                        ? cli_text(doc, " The requirement to tolerate %s is %s.",
+                                   ha_tolerance_words(demand.survive), word[j.loss])
+                        : "");
 }
 
 /* ---- minutes and dollars ---- */

@@ -95,7 +95,7 @@ static void put_failures(struct pen p, const struct ha_decision_row *r)
     struct cli_advice_screen *s = p.s;
     const struct ha_decision *d = s->advice->decision;
     const struct ha_objectives *limit = &s->advice->wishes.path.objectives;
-    const bool is_asked = ha_advice_demand(s->advice).survive > HA_SURVIVES_NONE;
+    const bool is_asked = ha_advice_demand(s->advice).survive.loss > HA_SURVIVES_NONE;
     int width = ha_text_width("ZONE");
 
     for (uint32_t i = 0; i < d->n; i++) {

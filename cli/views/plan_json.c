@@ -152,8 +152,8 @@ json_t *cli_plan_json(const void *answer)
         "limits", limits_json(plan), "designs", designs, "told_apart_from",
         plan->told_apart, "overlay",
         plan->n_found > 0 ? cli_json_text(a->overlay->yaml) : json_null(), "gives_up",
-        plan->gives_up != HA_SURVIVES_NONE
-            ? json_string(ha_survives_key(plan->gives_up))
+        plan->gives_up.loss != HA_SURVIVES_NONE
+            ? json_string(ha_tolerance_key(plan->gives_up))
             : json_null(),
         "advice", plan->advice.n > 0 ? cli_advice_tree(&plan->advice) : json_null());
 }

@@ -213,10 +213,10 @@ static void add_change(struct cli_document *doc, const struct cli_plan_answer *a
         cli_add(doc, " A saving under %.0f%% is not worth a change.",
                 100 * HA_CHEAPER_FRAC);
     }
-    if (plan->gives_up != HA_SURVIVES_NONE) {
+    if (plan->gives_up.loss != HA_SURVIVES_NONE) {
         cli_below(doc, "It gives up")->role = CLI_BAD;
         cli_add(doc, " what the current design tolerates: %s.",
-                ha_failure_words(plan->gives_up));
+                ha_tolerance_words(plan->gives_up));
     }
     add_catch(doc, a);
     cli_add_note(doc, best->note);
@@ -285,9 +285,9 @@ static const char *catch_words(struct cli_document *doc, const struct ha_plan *p
     const struct ha_plan_design *best = &plan->design[plan->best];
     const double now_usd = plan->design[plan->advised].usd_month;
 
-    if (plan->gives_up != HA_SURVIVES_NONE) {
+    if (plan->gives_up.loss != HA_SURVIVES_NONE) {
         return cli_text(doc, "; it does not tolerate %s",
-                        ha_failure_words(plan->gives_up));
+                        ha_tolerance_words(plan->gives_up));
     }
     if (best->is_commercial) {
         return "; it needs a licence";

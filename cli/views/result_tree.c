@@ -489,7 +489,8 @@ static void add_gates(json_t *suite, struct sim_arena *arena,
     const struct gate gate[] = {
         slo_gate(arena, f, &q->slo, j.slo),
         {row->is_unreachable, HA_SLO_MISSED, "its Service selects its pods", "missed"},
-        {demand.survive > HA_SURVIVES_NONE, j.loss, "it survives the loss of --survive",
+        {demand.survive.loss > HA_SURVIVES_NONE, j.loss,
+         "it survives the loss of --survive",
          j.loss == HA_SLO_OPEN ? ha_guess_words(arena, &f->target->design, NULL)
                                : "missed"},
         {q->rto_text != NULL || q->rpo_text != NULL,

@@ -37,16 +37,16 @@ static uint32_t list_verdicts(struct cli_advice_screen *s, struct verdict *v)
     const struct ha_decision_row *asked = a->decision->asked;
     const struct ha_objectives *limit = &a->wishes.path.objectives;
     const struct ha_recovery *r = &asked->row->finding.target->recovery;
-    const enum ha_survives failure = ha_advice_demand(a).survive;
+    const struct ha_tolerance failure = ha_advice_demand(a).survive;
     uint32_t n = 0;
 
     if (a->slo.is_asked) {
         v[n++] = (struct verdict){cli_slo_label(s), asked->judgement.slo,
                                   ha_slo_evidence(ARENA, a, asked)};
     }
-    if (failure > HA_SURVIVES_NONE) {
+    if (failure.loss > HA_SURVIVES_NONE) {
         v[n++] = (struct verdict){
-            TEXT("Requirement to tolerate %s", ha_failure_words(failure)),
+            TEXT("Requirement to tolerate %s", ha_tolerance_words(failure)),
             asked->judgement.loss, ""};
     }
     if (limit->has_rto) {
@@ -132,7 +132,7 @@ static void note_outcome(struct cli_advice_screen *s)
                       after.loss == HA_SLO_MET      ? "tolerates"
                       : after.loss == HA_SLO_MISSED ? "does not tolerate"
                                                     : "may not tolerate",
-                      ha_failure_words(a->wishes.path.survive)));
+                      ha_tolerance_words(a->wishes.path.survive)));
     }
 }
 

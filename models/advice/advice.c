@@ -226,9 +226,13 @@ static void end_path(struct ha_advice *a)
     for (struct ha_step *step = a->path.first;
          step != NULL && !a->wishes.path.ignores_losses; step = step->next) {
         if (step->state < HA_STEP_HARMFUL) {
+            struct ha_waypoint *to =
+                step->state == HA_STEP_PRACTICE ? d->best : step->to;
+
             a->start_survives = ha_waypoint_survives(&a->waypoints, a->path.start);
-            step->survives = ha_waypoint_survives(
-                &a->waypoints, step->state == HA_STEP_PRACTICE ? d->best : step->to);
+            step->survives = ha_waypoint_survives(&a->waypoints, to);
+            step->survives_drain = a->wishes.path.survive.has_drain &&
+                                   ha_waypoint_survives_drain(&a->waypoints, to);
         }
     }
 }

@@ -234,8 +234,7 @@ static struct choice choose(struct ha_advice *a, struct offer *offer,
             return (struct choice){a->start_design, HA_ADVICE_PRESENT};
         }
         if (choice.design == a->start_design ||
-            ha_waypoint_survives(&a->waypoints, offer[choice.design].row->waypoint) >=
-                ha_path_floor(&a->path)) {
+            ha_path_given_up(&a->path, offer[choice.design].row->waypoint) == NULL) {
             return choice;
         }
         offer[choice.design].is_out = true;

@@ -36,7 +36,7 @@ void ha_advice_add_other_reading(struct ha_advice *a, struct ha_advice_row *row,
         ha_doubts_are_unbounded(&target->design) ? NULL : simulate(a, other);
 
     if (row->lacks_loss) { /* plays it, even if the first reading survives nothing */
-        (void)ha_waypoint_survives(&a->waypoints, other);
+        (void)ha_waypoint_tolerates(&a->waypoints, other, a->wishes.path.survive);
     }
     target->lacks_other_reading = answer == NULL;
     if (answer != NULL) {

@@ -24,7 +24,8 @@ static const char *demand_words(const struct ha_advice *a, bool has_slo,
     const struct ha_advice_row *row = &a->row[a->chosen];
     const struct ha_path_wishes *w = &a->wishes.path;
     const bool is_met = !row->lacks_loss && !row->lacks_recovery;
-    const bool has_loss = is_met && w->has_survive && w->survive > HA_SURVIVES_NONE;
+    const bool has_loss =
+        is_met && w->has_survive && w->survive.loss > HA_SURVIVES_NONE;
     const char *limit[MOST_LIMITS];
     const char *text = "";
     uint32_t n = 0;
@@ -50,7 +51,7 @@ static const char *demand_words(const struct ha_advice *a, bool has_slo,
         n > 1   ? ", and "
         : n > 0 ? " and "
                 : "",
-        ha_failure_words(has_loss ? w->survive : ha_path_floor(&a->path)));
+        ha_tolerance_words(has_loss ? w->survive : ha_path_floor(&a->path)));
 }
 
 const char *ha_advice_reason_words(const struct ha_advice *a, struct sim_arena *arena)

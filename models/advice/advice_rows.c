@@ -124,8 +124,7 @@ static struct ha_advice_row *add(struct ha_advice *a, const struct ha_advice_des
         .is_unreachable = ha_lint_unreachable(&w->lint) != NULL,
         .is_too_dear = d->is_too_dear,
         .lacks_recovery = !ha_recovery_meets(&f.target->recovery, &wishes->objectives),
-        .lacks_loss = wishes->has_survive && wishes->survive > HA_SURVIVES_NONE &&
-                      ha_waypoint_survives(&a->waypoints, w) < wishes->survive};
+        .lacks_loss = !ha_waypoint_tolerates(&a->waypoints, w, wishes->survive)};
     if (a->slo.is_asked) {
         row->verdict =
             d->policy != NULL && (answer == d->fixed || answer == &d->written)

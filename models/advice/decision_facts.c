@@ -50,9 +50,9 @@ void ha_facts_add_requirements(struct ha_facts *f, const struct ha_advice *a,
                  a->aside.sure->title),
             false);
     }
-    if (demand.survive > HA_SURVIVES_NONE) {
+    if (demand.survive.loss > HA_SURVIVES_NONE) {
         add(f, "Requirement",
-            TEXT("Tolerate %s: %s.", ha_failure_words(demand.survive),
+            TEXT("Tolerate %s: %s.", ha_tolerance_words(demand.survive),
                  ha_outcome_words(own.loss, d->best.loss)),
             own.loss == HA_SLO_MISSED);
     }

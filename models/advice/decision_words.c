@@ -93,8 +93,11 @@ const char *ha_join(struct sim_arena *arena, const char *first, const char *seco
 
 bool ha_step_is_required(const struct ha_advice *a, const struct ha_step *step)
 {
-    return a->row[a->chosen].lacks_loss && step->survives >= a->wishes.path.survive &&
-           (!ha_step_adds_region(step) || a->wishes.path.survive == HA_SURVIVES_REGION);
+    const struct ha_tolerance needed = a->wishes.path.survive;
+
+    return a->row[a->chosen].lacks_loss && step->survives >= needed.loss &&
+           (!needed.has_drain || step->survives_drain) &&
+           (!ha_step_adds_region(step) || needed.loss == HA_SURVIVES_REGION);
 }
 
 /* A zone comes before a region. */

@@ -22,18 +22,22 @@ const char *ha_verdict_word(enum ha_verdict verdict)
     return word[verdict];
 }
 
-static enum ha_verdict judge_loss(struct ha_outcome outcome, enum ha_survives loss)
+static enum ha_verdict judge_loss(struct ha_outcome outcome, struct ha_tolerance needed)
 {
     if (!outcome.knows_losses) {
         return HA_SLO_OPEN;
     }
-    return outcome.survives < loss ? HA_SLO_MISSED : HA_SLO_MET;
+    if (outcome.survives < needed.loss ||
+        (needed.has_drain && !outcome.survives_drain)) {
+        return HA_SLO_MISSED;
+    }
+    return HA_SLO_MET;
 }
 
 struct ha_judgement ha_judge(const struct ha_requirements *demand,
                              const struct ha_evidence *e)
 {
-    const bool has_loss = demand->survive > HA_SURVIVES_NONE;
+    const bool has_loss = demand->survive.loss > HA_SURVIVES_NONE;
     struct ha_judgement j = {HA_SLO_MET, HA_SLO_MET, HA_SLO_MET};
 
     if (demand->slo.is_asked) {
@@ -52,10 +56,7 @@ struct ha_judgement ha_judge(const struct ha_requirements *demand,
 
 struct ha_requirements ha_advice_demand(const struct ha_advice *a)
 {
-    const struct ha_path_wishes *wishes = &a->wishes.path;
-
-    return (struct ha_requirements){a->slo, wishes->has_survive ? wishes->survive
-                                                                : HA_SURVIVES_NONE};
+    return (struct ha_requirements){a->slo, a->wishes.path.survive};
 }
 
 static bool lacks_reading(const struct ha_advice_row *row)
@@ -73,7 +74,7 @@ static struct ha_outcome cautious_outcome(const struct ha_advice_row *row)
 
     return (struct ha_outcome){row->verdict,
                                !lacks_reading(row) && other->variant.refusal == NULL,
-                               other->twin->survives};
+                               other->twin->survives, other->twin->survives_drain};
 }
 
 const char *ha_row_stop_today(struct sim_arena *arena, enum ha_survives loss,
@@ -104,7 +105,8 @@ struct ha_judgement ha_judge_row(const struct ha_requirements *demand,
                                  const struct ha_advice_row *row)
 {
     struct ha_evidence evidence = {
-        .own = {row->verdict, true, row->waypoint->twin->survives},
+        .own = {row->verdict, true, row->waypoint->twin->survives,
+                row->waypoint->twin->survives_drain},
         .cautious = ha_row_unseen(row, false) != NULL ? HA_OUTCOME_UNKNOWN
                                                       : cautious_outcome(row),
         .is_unreachable = row->is_unreachable,
@@ -112,7 +114,7 @@ struct ha_judgement ha_judge_row(const struct ha_requirements *demand,
     struct sim_arena scratch;
 
     sim_arena_init(&scratch);
-    if (ha_row_stop_today(&scratch, demand->survive, row) != NULL) {
+    if (ha_row_stop_today(&scratch, demand->survive.loss, row) != NULL) {
         evidence.own.survives = evidence.cautious.survives = HA_SURVIVES_NONE;
     }
     sim_arena_clear(&scratch);
@@ -263,6 +265,6 @@ const char *ha_change_why(struct sim_arena *arena, struct ha_change_verdict chan
     }
     return sim_arena_printf(arena, "%s %s", why,
                             change.lost == HA_SURVIVES_NONE
-                                ? "a node failure during a drain"
+                                ? HA_DRAIN_WORDS
                                 : ha_failure_words(change.lost));
 }

@@ -18,7 +18,7 @@
 /* What a service must meet. */
 struct ha_requirements {
     struct ha_slo slo;
-    enum ha_survives survive;
+    struct ha_tolerance survive;
 };
 
 /* What was found under one reading. */
@@ -26,6 +26,7 @@ struct ha_outcome {
     enum ha_verdict slo;
     bool knows_losses;
     enum ha_survives survives;
+    bool survives_drain; /* played only if a requirement asks for it */
 };
 
 /* Of a reading that was not simulated. */

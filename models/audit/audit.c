@@ -36,7 +36,7 @@ struct ha_shape *ha_audit_shape_of(struct ha_audit *a, struct ha_audit_row *row,
     const uint64_t own = ha_fingerprint_bytes(parts, sizeof(parts));
     const struct ha_slo *slo = &row->demand.slo;
     const double number[] = {is_other_reading, slo->is_asked, slo->target,
-                             slo->window_s, row->demand.survive};
+                             slo->window_s, row->demand.survive.loss};
     const uint64_t key =
         ha_fingerprint_numbers(own, sizeof(number) / sizeof(number[0]), number);
     const uint32_t i = ha_intern(&a->keys, &key, sizeof(key));

@@ -54,7 +54,28 @@ static int play_losses(const struct ha_target *target, const struct sim_study *s
     return rc;
 }
 
-enum pass { SCREEN, LOSSES, SHARPEN };
+/* The record is whether the service stays up if a node fails during a drain. */
+static int play_drain(const struct ha_target *target, const struct sim_study *study,
+                      void *record, struct sim_err *err)
+{
+    struct ha_survival_request request = ha_survival_default(HA_LOSE_NODE_IN_DRAIN);
+    struct ha_survival found;
+
+    request.stop = study->stop;
+    request.watch_s = HA_ODDS_WATCH_S;
+    request.outage_watch_s = 0;
+    request.ends_at_down = true;
+
+    const int rc = ha_survival_study(target, &request, &found, err);
+
+    if (rc == 0) {
+        *(bool *)record = found.loss[0].service[0].n_down == 0;
+        ha_survival_release(&found);
+    }
+    return rc;
+}
+
+enum pass { SCREEN, LOSSES, DRAINS, SHARPEN };
 
 static bool is_in_pass(const struct ha_shape *shape, enum pass pass, double precision)
 {
@@ -65,6 +86,9 @@ static bool is_in_pass(const struct ha_shape *shape, enum pass pass, double prec
     }
     if (pass == LOSSES) {
         return !shape->zone_frac.is_known;
+    }
+    if (pass == DRAINS) {
+        return shape->node_frac.value == 0;
     }
     return shape->is_top && (cell->is_flagged || sim_estimate_relative_half_width(
                                                      cell->unavailability) > precision);
@@ -101,6 +125,14 @@ static int run_group(struct ha_audit *a, struct ha_runner runner, enum pass pass
         .records = {HA_RECORD_LOSSES, shares, sizeof(*shares)},
         .noun = pass == LOSSES ? "drills" : "shapes"};
 
+    bool *survives_drain = sim_arena_calloc(&scratch, most, sizeof(bool));
+
+    if (pass == DRAINS) {
+        cells.fill = play_drain;
+        cells.records =
+            (struct ha_record){HA_RECORD_DRAIN, survives_drain, sizeof(bool)};
+        cells.noun = "drills";
+    }
     runner.slo = a->shape[first]->slo;
     if (a->has_budget && !runner.slo.is_asked) {
         runner.study.max_events = pass == SHARPEN ? SHARPEN_EVENTS : SCREEN_EVENTS;
@@ -121,7 +153,11 @@ static int run_group(struct ha_audit *a, struct ha_runner runner, enum pass pass
     const int rc = ha_runner_run_cells(&runner, &cells, err);
 
     for (uint32_t i = 0; i < cells.n; i++) {
-        take_cell(shape[i], &cells.cell[i], pass == LOSSES ? &shares[i] : NULL);
+        if (pass == DRAINS) {
+            shape[i]->survives_drain = survives_drain[i];
+        } else {
+            take_cell(shape[i], &cells.cell[i], pass == LOSSES ? &shares[i] : NULL);
+        }
     }
     sim_arena_clear(&scratch);
     return rc;
@@ -145,6 +181,7 @@ static int run_pass(struct ha_audit *a, struct ha_runner runner, enum pass pass,
                     struct ha_shard shard, struct sim_err *err)
 {
     bool *is_done = sim_arena_calloc(&a->arena, a->n_shapes + 1, sizeof(bool));
+    const bool is_drill = pass == LOSSES || pass == DRAINS;
     int rc = 0;
 
     runner.policy = HA_POLICY_DECIDE;
@@ -155,8 +192,8 @@ static int run_pass(struct ha_audit *a, struct ha_runner runner, enum pass pass,
     for (uint32_t i = 0; rc == 0 && i < a->n_shapes; i++) {
         struct ha_runner own = runner;
 
-        if (!is_done[i] && (has_time(a, &own) || pass == LOSSES)) {
-            own.study.max_time_s = pass == LOSSES ? 0 : own.study.max_time_s;
+        if (!is_done[i] && (has_time(a, &own) || is_drill)) {
+            own.study.max_time_s = is_drill ? 0 : own.study.max_time_s;
             rc = run_group(a, own, pass, i, is_done, err);
         }
     }
@@ -197,6 +234,16 @@ static bool settle_refused(struct ha_audit *a)
     return has_new;
 }
 
+static bool asks_about_drains(const struct ha_audit *a)
+{
+    for (uint32_t i = 0; i < a->n_rows; i++) {
+        if (a->row[i]->demand.survive.has_drain) {
+            return true;
+        }
+    }
+    return false;
+}
+
 int ha_audit_screen(struct ha_audit *a, struct ha_runner runner, struct sim_err *err)
 {
     const struct ha_shard shard = a->cells.shard;
@@ -209,6 +256,7 @@ int ha_audit_screen(struct ha_audit *a, struct ha_runner runner, struct sim_err 
         rc = run_pass(a, runner, SCREEN, shard, err);
     } while (rc == 0 && shard.count == 0 && settle_refused(a));
     rc = rc == 0 ? run_pass(a, runner, LOSSES, shard, err) : rc;
+    rc = rc == 0 && asks_about_drains(a) ? run_pass(a, runner, DRAINS, shard, err) : rc;
     a->cells.n = a->n_shapes;
     a->cells.cell =
         sim_arena_calloc(&a->arena, a->n_shapes + 1, sizeof(struct ha_cell));

@@ -46,7 +46,13 @@ static void read_entry(struct ha_audit *a, struct ha_reader *in,
 {
     static const char *const keys[] = {"name",    "namespace", "slo",
                                        "survive", "reason",    NULL};
-    static const char *const losses[] = {"none", "node", "zone", NULL};
+    static const char *const losses[] = {"none",  "node",       "zone",
+                                         "drain", "zone,drain", NULL};
+    static const struct ha_tolerance tolerance[] = {{HA_SURVIVES_NONE, false},
+                                                    {HA_SURVIVES_NODE, false},
+                                                    {HA_SURVIVES_ZONE, false},
+                                                    {HA_SURVIVES_NODE, true},
+                                                    {HA_SURVIVES_ZONE, true}};
 
     ha_read_keys(in, item, "a service", keys);
 
@@ -70,7 +76,7 @@ static void read_entry(struct ha_audit *a, struct ha_reader *in,
              strcmp(space, row->space[0] != '\0' ? row->space : "default") == 0)) {
             row->demand.slo = target != NULL ? slo : row->demand.slo;
             row->demand.survive =
-                survive >= 0 ? (enum ha_survives)survive : row->demand.survive;
+                survive >= 0 ? tolerance[survive] : row->demand.survive;
             row->is_named = row->is_named || name != NULL;
             is_used = is_used || name != NULL || !row->is_input;
         }
@@ -163,7 +169,7 @@ enum ha_survives ha_row_survives(const struct ha_audit_row *row)
 bool ha_row_has_demand(const struct ha_audit_row *row)
 {
     return row->is_gated || row->demand.slo.is_asked ||
-           row->demand.survive > HA_SURVIVES_NONE;
+           row->demand.survive.loss > HA_SURVIVES_NONE;
 }
 
 static struct ha_outcome outcome_of(const struct ha_shape *shape)
@@ -171,7 +177,7 @@ static struct ha_outcome outcome_of(const struct ha_shape *shape)
     return has_figures(shape)
                ? (struct ha_outcome){ha_slo_judge(&shape->slo,
                                                   shape->cell.slo_met_share),
-                                     true, survives(shape)}
+                                     true, survives(shape), shape->survives_drain}
                : HA_OUTCOME_UNKNOWN;
 }
 
@@ -182,6 +188,8 @@ static void weaken(struct ha_outcome *outcome, const struct ha_shape *shape)
     } else if (survives(shape) < outcome->survives) {
         outcome->survives = survives(shape);
     }
+    outcome->survives_drain =
+        outcome->survives_drain && has_figures(shape) && shape->survives_drain;
 }
 
 struct ha_evidence ha_row_evidence(const struct ha_audit_row *row)
@@ -205,8 +213,8 @@ struct ha_evidence ha_row_evidence(const struct ha_audit_row *row)
 
 bool ha_row_misses_today(const struct ha_audit_row *row)
 {
-    return ha_today_misses(&row->today, row->demand.survive >= HA_SURVIVES_NODE,
-                           row->demand.survive >= HA_SURVIVES_ZONE);
+    return ha_today_misses(&row->today, row->demand.survive.loss >= HA_SURVIVES_NODE,
+                           row->demand.survive.loss >= HA_SURVIVES_ZONE);
 }
 
 enum ha_verdict ha_row_judge(const struct ha_audit_row *row)

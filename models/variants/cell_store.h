@@ -45,7 +45,8 @@ int ha_cell_store_keep(struct ha_cell_store *store, uint64_t key,
 /* What a store keeps beside cells. Each kind is a struct without pointers. */
 enum ha_record_kind {
     HA_RECORD_LOSSES = 1, /* of an audit: struct ha_stop_shares */
-    HA_RECORD_STEPS       /* of an audit: an array of struct ha_tried_step */
+    HA_RECORD_STEPS,      /* of an audit: an array of struct ha_tried_step */
+    HA_RECORD_DRAIN       /* of an audit: a bool, true if the service stays up */
 };
 
 struct ha_record {

@@ -16,7 +16,7 @@
 #ifndef HA_PLAN_H
 #define HA_PLAN_H
 
-#include "models/advice/advice.h"
+#include "models/advice/verdict.h"
 
 #define HA_PLAN_MOST_DESIGNS 2000
 #define HA_PLAN_MOST_TOP     20
@@ -44,9 +44,9 @@ struct ha_plan_design {
     double usd_month; /* ha_cost_among: the cost among the designs of this plan */
     enum ha_plan_state state;
     bool is_unbounded; /* see ha_doubts_are_unbounded */
-    bool knows_losses;
-    enum ha_survives survives, own_survives,
-        other_survives; /* under both readings; each */
+    bool knows_losses, knows_drain;
+    enum ha_survives survives;       /* under both readings */
+    struct ha_outcome own, cautious; /* what the drills found under each reading */
 };
 
 /* A limit without which the best design would meet the SLO. */
@@ -91,7 +91,7 @@ struct ha_plan {
     uint32_t sturdy;
     /* The cheapest that meets the SLO without the migration of `best`; else n. */
     uint32_t in_place;
-    enum ha_survives gives_up; /* the loss that `best` no longer survives; or none */
+    struct ha_tolerance gives_up; /* what `best` no longer tolerates; or nothing */
     uint32_t above_budget; /* the cheapest that meets the SLO for more money; n: none */
     uint32_t n_limits;
     struct ha_plan_limit limit[HA_PLAN_MOST_LIMITS];

@@ -104,42 +104,72 @@ static enum ha_verdict judge(struct ha_runner *runner, struct ha_plan_design *de
                                                     &runner->slo, &runner->policy));
 }
 
-bool ha_plan_design_survives(const struct ha_plan *plan, struct ha_plan_design *design,
-                             enum ha_survives loss)
+/* The target of the cautious reading; without one, that of the design. */
+static const struct ha_target *cautious_target(struct ha_plan_design *design)
 {
-    if (loss > HA_SURVIVES_NONE && !design->knows_losses &&
-        ha_variant_load(&design->variant)) {
-        design->knows_losses = true;
-        design->own_survives =
-            ha_target_survives(design->variant.target, &plan->runner);
-        design->other_survives =
-            has_other_reading(design)
-                ? ha_target_survives(design->other.target, &plan->runner)
-                : design->own_survives;
-        design->survives = design->other_survives < design->own_survives
-                               ? design->other_survives
-                               : design->own_survives;
+    return has_other_reading(design) ? design->other.target : design->variant.target;
+}
+
+bool ha_plan_design_survives(const struct ha_plan *plan, struct ha_plan_design *design,
+                             struct ha_tolerance needed)
+{
+    struct ha_outcome *own = &design->own;
+    struct ha_outcome *cautious = &design->cautious;
+
+    if (needed.loss == HA_SURVIVES_NONE || !ha_variant_load(&design->variant)) {
+        return needed.loss == HA_SURVIVES_NONE;
     }
-    return design->survives >= loss;
+    const struct ha_target *target = design->variant.target;
+    const struct ha_target *other = cautious_target(design);
+
+    if (!design->knows_losses) {
+        design->knows_losses = true;
+        own->survives = ha_target_survives(target, &plan->runner);
+        cautious->survives =
+            other == target ? own->survives : ha_target_survives(other, &plan->runner);
+        design->survives =
+            cautious->survives < own->survives ? cautious->survives : own->survives;
+    }
+    if (needed.has_drain && !design->knows_drain) {
+        design->knows_drain = true;
+        own->survives_drain = ha_target_survives_drain(target, &plan->runner);
+        cautious->survives_drain = other == target
+                                       ? own->survives_drain
+                                       : ha_target_survives_drain(other, &plan->runner);
+    }
+    return design->survives >= needed.loss &&
+           (!needed.has_drain || (own->survives_drain && cautious->survives_drain));
+}
+
+struct ha_tolerance ha_plan_floor(struct ha_plan *plan)
+{
+    struct ha_plan_design *base = &plan->design[plan->base];
+
+    (void)ha_plan_design_survives(plan, base,
+                                  (struct ha_tolerance){HA_SURVIVES_NODE, true});
+    return ha_tolerance_to_keep(
+        &plan->wishes.path,
+        (struct ha_tolerance){base->survives, base->own.survives_drain &&
+                                                  base->cautious.survives_drain});
 }
 
 /* Losses are played only for a design that may meet the SLO. */
 static enum ha_verdict judge_all(struct ha_plan *plan, struct ha_plan_design *design)
 {
-    const struct ha_path_wishes *wishes = &plan->wishes.path;
+    const struct ha_requirements demand = {plan->runner.slo, plan->wishes.path.survive};
     const enum ha_verdict slo = judge(&plan->runner, design);
-    const struct ha_requirements demand = {plan->runner.slo,
-                                           wishes->has_survive && slo != HA_SLO_MISSED
-                                               ? wishes->survive
-                                               : HA_SURVIVES_NONE};
 
+    if (slo == HA_SLO_MISSED) {
+        return slo;
+    }
     (void)ha_plan_design_survives(plan, design, demand.survive);
 
-    const struct ha_evidence evidence = {
-        .own = {slo, true, design->own_survives},
-        .cautious = {slo, design->other.name == NULL || has_other_reading(design),
-                     design->other_survives}};
+    struct ha_evidence evidence = {.own = design->own, .cautious = design->cautious};
 
+    evidence.own.slo = evidence.cautious.slo = slo;
+    evidence.own.knows_losses = true;
+    evidence.cautious.knows_losses =
+        design->other.name == NULL || has_other_reading(design);
     return ha_verdict_of_all(slo, ha_judge(&demand, &evidence).all);
 }
 

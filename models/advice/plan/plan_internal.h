@@ -41,7 +41,10 @@ int ha_plan_list(struct ha_plan *plan, const struct ha_design *base,
 
 /* Does a design survive this loss? It is played once. */
 bool ha_plan_design_survives(const struct ha_plan *plan, struct ha_plan_design *design,
-                             enum ha_survives loss);
+                             struct ha_tolerance needed);
+
+/* Returns what an advised design must keep tolerating, as ha_path_floor does. */
+struct ha_tolerance ha_plan_floor(struct ha_plan *plan);
 
 /* Fills the advice from the present results, and sets plan->best. The designs must not
  * be simulated afterwards. Errors: as ha_advice_find. */

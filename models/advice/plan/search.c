@@ -172,7 +172,7 @@ static bool has_open(const struct ha_plan *plan)
 
 /* What a design must do beside meeting the SLO without a new licence. */
 struct terms {
-    enum ha_survives loss;
+    struct ha_tolerance loss;
     double most_usd;
     bool is_in_place; /* without a migration */
 };
@@ -219,21 +219,25 @@ static double worth_usd(const struct ha_plan *plan)
  * with its free fixes. */
 static int find_sturdy(struct ha_plan *plan, struct sim_err *err)
 {
-    const struct ha_path_wishes *wishes = &plan->wishes.path;
     struct ha_plan_design *base = &plan->design[plan->base];
     struct ha_plan_design *best = &plan->design[plan->found[0]];
 
     if (best == base || best == &plan->design[plan->fixed]) {
         return 0;
     }
-    (void)ha_plan_design_survives(plan, base, HA_SURVIVES_ZONE);
-    if (!ha_plan_design_survives(plan, best, base->survives)) {
-        plan->gives_up = base->survives;
+    const struct ha_tolerance floor = ha_plan_floor(plan);
+    const struct ha_tolerance today = {base->survives, false};
+
+    if (!ha_plan_design_survives(plan, best, today)) {
+        plan->gives_up = today;
     }
-    if (wishes->has_survive || plan->gives_up == HA_SURVIVES_NONE) {
+    if (ha_plan_design_survives(plan, best, floor)) {
         return 0;
     }
-    return find_unlicensed(plan, (struct terms){base->survives, worth_usd(plan), false},
+    if (plan->gives_up.loss == HA_SURVIVES_NONE) {
+        plan->gives_up = (struct ha_tolerance){HA_SURVIVES_NODE, true};
+    }
+    return find_unlicensed(plan, (struct terms){floor, worth_usd(plan), false},
                            &plan->sturdy, err);
 }
 
@@ -241,14 +245,12 @@ static int find_sturdy(struct ha_plan *plan, struct sim_err *err)
 static int find_in_place(struct ha_plan *plan, struct sim_err *err)
 {
     const uint32_t best = plan->sturdy < plan->n ? plan->sturdy : plan->found[0];
-    const enum ha_survives loss = plan->wishes.path.has_survive
-                                      ? HA_SURVIVES_NONE
-                                      : plan->design[plan->base].survives;
 
     return plan->design[best].migration == NULL
                ? 0
-               : find_unlicensed(plan, (struct terms){loss, worth_usd(plan), true},
-                                 &plan->in_place, err);
+               : find_unlicensed(
+                     plan, (struct terms){ha_plan_floor(plan), worth_usd(plan), true},
+                     &plan->in_place, err);
 }
 
 /* The present design is shown, and may be advised, although it has no rank. */

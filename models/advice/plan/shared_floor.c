@@ -85,17 +85,6 @@ int ha_plan_ask_shared(struct ha_plan *plan, struct sim_err *err)
     return rc == -(int)SIM_ERR_MEMORY ? rc : 0;
 }
 
-/* The loss that an advised design must survive, as ha_path_floor gives it. */
-static enum ha_survives needed_loss(struct ha_plan *plan)
-{
-    const struct ha_path_wishes *wishes = &plan->wishes.path;
-    const enum ha_survives most =
-        wishes->has_survive ? wishes->survive : HA_SURVIVES_ZONE;
-    struct ha_plan_design *base = &plan->design[plan->base];
-
-    return ha_plan_design_survives(plan, base, most) ? most : base->survives;
-}
-
 /* Is design k enough, so that no dearer one can be listed or advised? */
 static bool is_final(struct ha_plan *plan, uint32_t k)
 {
@@ -113,9 +102,8 @@ static bool is_final(struct ha_plan *plan, uint32_t k)
     if (!plan->is_hopeless) {
         return plan->n_found > 0 && plan->found[plan->n_found - 1] == k;
     }
-    return !d->is_commercial &&
-           ha_plan_design_survives(
-               plan, d, wishes->has_survive ? wishes->survive : needed_loss(plan));
+    return !d->is_commercial && ha_plan_design_survives(plan, d, wishes->survive) &&
+           ha_plan_design_survives(plan, d, ha_plan_floor(plan));
 }
 
 bool ha_plan_is_needless(struct ha_plan *plan, uint32_t i)
@@ -134,5 +122,5 @@ bool ha_plan_is_needless(struct ha_plan *plan, uint32_t i)
         }
     }
     return plan->is_hopeless && ha_variant_load(&d->variant) &&
-           !ha_plan_design_survives(plan, d, needed_loss(plan));
+           !ha_plan_design_survives(plan, d, ha_plan_floor(plan));
 }

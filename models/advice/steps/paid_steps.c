@@ -60,8 +60,7 @@ static bool survives(struct ha_path *p, struct ha_waypoint *w)
         !ha_recovery_meets(&w->variant.target->recovery, &p->wishes.objectives)) {
         return false;
     }
-    return !p->wishes.has_survive || p->wishes.survive == HA_SURVIVES_NONE ||
-           ha_waypoint_survives(p->all, w) >= p->wishes.survive;
+    return ha_waypoint_tolerates(p->all, w, p->wishes.survive);
 }
 
 /* What is bought must be enough under both readings of a guess. For what the user has,
@@ -152,7 +151,7 @@ static void drop_region(struct ha_path *p, struct basket *b)
             rest.step[rest.n++] = b->step[i];
         }
     }
-    if (rest.n < b->n && w->has_survive && w->survive < HA_SURVIVES_REGION &&
+    if (rest.n < b->n && w->has_survive && w->survive.loss < HA_SURVIVES_REGION &&
         !w->objectives.has_rto && !w->objectives.has_rpo &&
         !is_enough(p, &rest, UINT32_MAX, false)) {
         *b = rest;

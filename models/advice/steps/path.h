@@ -24,9 +24,9 @@
 
 struct ha_path_wishes {
     unsigned offers; /* bits of HA_OFFER */
-    /* --survive: the design must survive this loss, and may give up larger ones. */
+    /* --survive: the design must tolerate these failures (see ha_path_floor). */
     bool has_survive;
-    enum ha_survives survive;
+    struct ha_tolerance survive;
     struct ha_objectives objectives; /* --rto and --rpo */
     bool may_add_region;
     bool stays_in_place;     /* only a requirement justifies a migration */
@@ -84,9 +84,17 @@ struct ha_waypoint *ha_path_fixed(struct ha_path *path, struct ha_waypoint *desi
 /* Returns what the advised steps gain together. */
 struct sim_estimate ha_path_gain(const struct ha_path *path);
 
-/* Returns the loss that advice must keep surviving: that of the start, or less if
- * --survive allows it. */
-enum ha_survives ha_path_floor(const struct ha_path *path);
+/* Returns which of today's tolerated failures advice must keep. That is all of them up
+ * to a zone outage. --survive node gives up the zone outage, and only --survive none
+ * gives up the node failure during a drain. */
+struct ha_tolerance ha_tolerance_to_keep(const struct ha_path_wishes *wishes,
+                                         struct ha_tolerance today);
+
+/* The same for the start of a path. */
+struct ha_tolerance ha_path_floor(const struct ha_path *path);
+
+/* Returns the words for a failure of the floor that `w` does not tolerate; or NULL. */
+const char *ha_path_given_up(const struct ha_path *path, struct ha_waypoint *w);
 
 /* Was the step with this id found to do harm, alone or with the step that calls for
  * it? */

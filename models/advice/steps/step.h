@@ -78,6 +78,7 @@ struct ha_step {
     const char *why_not; /* it is not advised; a clause without full stop */
     uint32_t rank;       /* its number among the advised steps and the remedies; or 0 */
     enum ha_survives survives; /* of `to`; the advice fills it for large steps */
+    bool survives_drain;       /* likewise, but only if --survive asks for it */
     struct ha_step *next;
 };
 

@@ -55,7 +55,8 @@ static bool wants_region(const struct ha_path *p)
     const struct ha_path_wishes *w = &p->wishes;
 
     return w->may_add_region &&
-           (p->regional_s >= p->level_s.value / 2 || w->survive == HA_SURVIVES_REGION ||
+           (p->regional_s >= p->level_s.value / 2 ||
+            w->survive.loss == HA_SURVIVES_REGION ||
             !ha_recovery_meets(&p->start->variant.target->recovery, &w->objectives));
 }
 
@@ -337,17 +338,40 @@ bool ha_step_gains(const struct ha_step *step, double frac)
            step->least_s >= frac * step->level_s;
 }
 
-enum ha_survives ha_path_floor(const struct ha_path *p)
+struct ha_tolerance ha_tolerance_to_keep(const struct ha_path_wishes *wishes,
+                                         struct ha_tolerance today)
 {
+    const struct ha_tolerance asked = wishes->survive;
+    const bool asks_only_drain = asked.has_drain && asked.loss == HA_SURVIVES_NODE;
     const enum ha_survives most =
-        p->wishes.has_survive ? p->wishes.survive : HA_SURVIVES_ZONE;
+        wishes->has_survive && !asks_only_drain ? asked.loss : HA_SURVIVES_ZONE;
+    const enum ha_survives loss = today.loss < most ? today.loss : most;
 
-    if (most == HA_SURVIVES_NONE || p->wishes.ignores_losses) {
-        return HA_SURVIVES_NONE;
+    return (struct ha_tolerance){loss, loss > HA_SURVIVES_NONE && today.has_drain};
+}
+
+struct ha_tolerance ha_path_floor(const struct ha_path *p)
+{
+    if (p->wishes.ignores_losses) {
+        return (struct ha_tolerance){HA_SURVIVES_NONE, false};
     }
-    const enum ha_survives today = ha_waypoint_survives(p->all, p->start);
+    return ha_tolerance_to_keep(
+        &p->wishes,
+        (struct ha_tolerance){ha_waypoint_survives(p->all, p->start),
+                              ha_waypoint_survives_drain(p->all, p->start)});
+}
 
-    return today < most ? today : most;
+const char *ha_path_given_up(const struct ha_path *p, struct ha_waypoint *w)
+{
+    const struct ha_tolerance floor = ha_path_floor(p);
+
+    if (floor.loss > HA_SURVIVES_NONE && ha_waypoint_survives(p->all, w) < floor.loss) {
+        return ha_failure_words(floor.loss);
+    }
+    if (floor.has_drain && !ha_waypoint_survives_drain(p->all, w)) {
+        return HA_DRAIN_WORDS;
+    }
+    return NULL;
 }
 
 bool ha_step_harms(struct ha_path *p, struct ha_step *step, bool plays_losses)
@@ -360,7 +384,6 @@ bool ha_step_harms(struct ha_path *p, struct ha_step *step, bool plays_losses)
     const bool is_shown =
         step->saved_s.high < -sure_s || step->least_s < step->saved_s.value ||
         (!p->all->is_direct && step->is_setting && step->least_s < -2 * small_s);
-    const enum ha_survives floor = plays_losses ? ha_path_floor(p) : HA_SURVIVES_NONE;
 
     if (step->saved_s.is_known && step->least_s < -small_s && is_shown) {
         const struct ha_design *design = &step->to->variant.target->design;
@@ -371,10 +394,9 @@ bool ha_step_harms(struct ha_path *p, struct ha_step *step, bool plays_losses)
                  step->saved_s.value < -small_s || design->n_guesses == 0
                      ? ""
                      : TEXT(", if %s", ha_other_reading_words(&p->all->arena, design)));
-    } else if (floor > HA_SURVIVES_NONE &&
-               ha_waypoint_survives(p->all, step->to) < floor) {
-        step->why_not =
-            TEXT("the service would no longer tolerate %s", ha_failure_words(floor));
+    } else if (plays_losses && ha_path_given_up(p, step->to) != NULL) {
+        step->why_not = TEXT("the service would no longer tolerate %s",
+                             ha_path_given_up(p, step->to));
     } else {
         return false;
     }

@@ -25,7 +25,16 @@ enum ha_survives {
     HA_SURVIVES_ZONE,
     HA_SURVIVES_REGION
 };
-#define HA_SURVIVES_CHOICES "none|node|zone|region"
+
+/* The failures that a service must tolerate. A node failure during a drain stands
+ * beside the order above: three members in three zones tolerate a zone outage but not
+ * that failure, and five members in one zone do the opposite. */
+struct ha_tolerance {
+    enum ha_survives loss;
+    bool has_drain; /* then `loss` is at least a node */
+};
+#define HA_SURVIVES_CHOICES "none|node|zone|region|drain|zone,drain|region,drain"
+#define HA_DRAIN_WORDS      "a node failure during a drain"
 
 struct ha_waypoint {
     struct ha_variant variant; /* has a refusal if the design cannot run */
@@ -36,8 +45,9 @@ struct ha_waypoint {
     double fitted_s; /* of a twin: its downtime a year in a comparison; or 0 */
     /* Private. */
     struct ha_waypoint *next, *other_reading;
-    bool knows_losses;
+    bool knows_losses, knows_drain;
     enum ha_survives survives;
+    bool survives_drain;
 };
 
 /* Owns waypoints. Fill the first part; all else begins as zeros. */
@@ -139,6 +149,28 @@ enum ha_survives ha_target_survives(const struct ha_target *target,
 
 /* As ha_target_survives, under both readings; each design is played once. */
 enum ha_survives ha_waypoint_survives(struct ha_waypoints *all, struct ha_waypoint *w);
+
+/* Does a design stay up on every placement if a node fails during a drain? */
+bool ha_target_survives_drain(const struct ha_target *target,
+                              const struct ha_runner *runner);
+
+/* As ha_target_survives_drain, under both readings; each design is played once. */
+bool ha_waypoint_survives_drain(struct ha_waypoints *all, struct ha_waypoint *w);
+
+/* Does the design tolerate all these failures, under both readings? It plays only the
+ * drills that are asked for. */
+bool ha_waypoint_tolerates(struct ha_waypoints *all, struct ha_waypoint *w,
+                           struct ha_tolerance needed);
+
+/* Returns the tolerance that has this index in HA_SURVIVES_CHOICES; none if the index
+ * is negative. */
+struct ha_tolerance ha_tolerance_of_choice(int index);
+
+/* "a zone outage", "a zone outage and a node failure during a drain". */
+const char *ha_tolerance_words(struct ha_tolerance tolerance);
+
+/* Its word in HA_SURVIVES_CHOICES. */
+const char *ha_tolerance_key(struct ha_tolerance tolerance);
 
 /* "nothing", "a node", "a zone" or "a region". */
 const char *ha_survives_words(enum ha_survives survives);

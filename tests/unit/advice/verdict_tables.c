@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The verdicts on requirements and on changes, from given evidence. */
 #include <criterion/criterion.h>
+#include <string.h>
 
 #include "models/advice/verdict.h"
 
@@ -54,10 +55,37 @@ Test(verdict_tables, a_requirement_is_met_only_under_both_readings)
 
     for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
         const struct ha_requirements demand = {{.is_asked = rows[i].has_slo},
-                                               rows[i].survive};
+                                               {rows[i].survive, false}};
 
         cr_expect_eq(ha_judge(&demand, &rows[i].evidence).all, rows[i].all, "%s",
                      rows[i].what);
+    }
+}
+
+Test(verdict_tables, a_failure_during_a_drain_is_required_beside_the_others)
+{
+    static const struct {
+        const char *choice;
+        struct ha_outcome own, cautious;
+        enum ha_verdict all;
+    } rows[] = {
+        {"drain", {MET, true, ZONE, false}, {MET, true, ZONE, false}, MISSED},
+        {"drain", {MET, true, NODE, true}, {MET, true, NODE, true}, MET},
+        {"drain", {MET, true, ZONE, true}, {MET, true, ZONE, false}, OPEN},
+        {"zone,drain", {MET, true, NODE, true}, {MET, true, NODE, true}, MISSED},
+        {"zone,drain", {MET, true, ZONE, true}, {MET, true, ZONE, true}, MET},
+        {"zone", {MET, true, ZONE, false}, {MET, true, ZONE, false}, MET}};
+
+    for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
+        struct ha_requirements demand = {.slo.is_asked = false};
+        const struct ha_evidence evidence = {.own = rows[i].own,
+                                             .cautious = rows[i].cautious};
+
+        for (int k = 0; strcmp(ha_tolerance_key(demand.survive), rows[i].choice) != 0;
+             k++) {
+            demand.survive = ha_tolerance_of_choice(k);
+        }
+        cr_expect_eq(ha_judge(&demand, &evidence).all, rows[i].all, "row %zu", i);
     }
 }
 

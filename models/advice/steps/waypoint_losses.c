@@ -1,0 +1,202 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Which failures a design tolerates, according to the drills (drills/survival.h).
+ *
+ * A failure counts as tolerated only if the service stays up on every placement. One
+ * placement with an outage therefore settles the question, and the drills end there.
+ * Their seeds are fixed, so these answers never depend on --seed.
+ *
+ * A design with doubts tolerates only what it tolerates under both of its readings.
+ */
+#include "models/advice/steps/waypoint.h"
+#include "models/design/zone_regions.h"
+#include "models/drills/survival.h"
+#include "sim/check.h"
+
+/* ---- drills ---- */
+
+static bool always_survives(const struct ha_target *target,
+                            const struct ha_runner *runner, enum ha_loss_kind loss)
+{
+    struct ha_survival_request request = ha_survival_default(loss);
+    struct ha_survival survival;
+    struct sim_study study;
+    struct sim_err ignored;
+
+    if (ha_runner_study(runner, target->model, &study, &ignored) != 0) {
+        return false;
+    }
+    request.service = study.focus;
+    request.stop = study.stop;
+    request.watch_s = HA_ODDS_WATCH_S;
+    request.outage_watch_s = 0;
+    request.ends_at_down = true;
+    if (ha_survival_study(target, &request, &survival, &ignored) != 0) {
+        return false;
+    }
+    bool stays_up = survival.n_placements > 0;
+
+    for (uint32_t i = 0; i < survival.n_losses; i++) {
+        stays_up = stays_up && survival.loss[i].service[request.service].n_down == 0;
+    }
+    ha_survival_release(&survival);
+    return stays_up;
+}
+
+/* Of a host whose zones lie in several regions. */
+static bool survives_each_region(const struct ha_target *target,
+                                 const struct ha_runner *runner)
+{
+    const struct ha_host *host = &target->design.host;
+    struct ha_drill_plan plan = {.n_steps = 1, .watch_s = HA_ODDS_WATCH_S};
+    struct ha_drill drill;
+    struct sim_study study;
+    struct sim_err ignored;
+
+    if (host->regions == NULL ||
+        ha_runner_study(runner, &target->own_model, &study, &ignored) != 0 ||
+        ha_drill_open_zones(&drill, target, &ignored) != 0) {
+        return false;
+    }
+    bool does = drill.plan->kube.infra.fm[HA_FM_REGION_ALONE].is_on;
+
+    for (uint32_t z = 0; does && z < host->n_zones; z++) {
+        plan.step[0] =
+            (struct ha_drill_step){.order = HA_FM_REGION_ALONE,
+                                   .target = {.kind = HA_KIND_ZONE, .entity = z},
+                                   .for_s = -1};
+        does =
+            host->regions->first[z] != z ||
+            ha_survival_of_drill(&drill, &plan, study.focus, study.stop).n_stops == 0;
+    }
+    ha_drill_close(&drill);
+    return does;
+}
+
+/* A zone is lost with all its nodes, so the loss of a node need not be played too. */
+enum ha_survives ha_target_survives(const struct ha_target *target,
+                                    const struct ha_runner *runner)
+{
+    const struct ha_regions *regions = target->regions;
+    const bool has_other = regions != NULL && regions->n > 1;
+
+    if (has_other && (!target->has_design || ha_regions_are_routed(regions))) {
+        return HA_SURVIVES_REGION;
+    }
+    if (!target->has_design) {
+        return HA_SURVIVES_NONE;
+    }
+    if (always_survives(target, runner, HA_LOSE_ZONES)) {
+        return has_other || survives_each_region(target, runner) ? HA_SURVIVES_REGION
+                                                                 : HA_SURVIVES_ZONE;
+    }
+    return always_survives(target, runner, HA_LOSE_NODE) ? HA_SURVIVES_NODE
+                                                         : HA_SURVIVES_NONE;
+}
+
+bool ha_target_survives_drain(const struct ha_target *target,
+                              const struct ha_runner *runner)
+{
+    return target->has_design && always_survives(target, runner, HA_LOSE_NODE_IN_DRAIN);
+}
+
+/* ---- waypoints ---- */
+
+static enum ha_survives played(struct ha_waypoints *all, struct ha_waypoint *w)
+{
+    if (!w->twin->knows_losses && w->variant.refusal == NULL) {
+        w->twin->knows_losses = true;
+        w->twin->survives = ha_target_survives(w->variant.target, &all->runner);
+    }
+    return w->twin->survives;
+}
+
+enum ha_survives ha_waypoint_survives(struct ha_waypoints *all, struct ha_waypoint *w)
+{
+    const enum ha_survives own = played(all, w);
+    const enum ha_survives other =
+        own == HA_SURVIVES_NONE ? own : played(all, ha_waypoint_other_reading(all, w));
+
+    return other < own ? other : own;
+}
+
+static bool played_drain(struct ha_waypoints *all, struct ha_waypoint *w)
+{
+    if (!w->twin->knows_drain && w->variant.refusal == NULL) {
+        w->twin->knows_drain = true;
+        w->twin->survives_drain =
+            ha_target_survives_drain(w->variant.target, &all->runner);
+    }
+    return w->twin->survives_drain;
+}
+
+bool ha_waypoint_survives_drain(struct ha_waypoints *all, struct ha_waypoint *w)
+{
+    return played_drain(all, w) && played_drain(all, ha_waypoint_other_reading(all, w));
+}
+
+bool ha_waypoint_tolerates(struct ha_waypoints *all, struct ha_waypoint *w,
+                           struct ha_tolerance needed)
+{
+    const bool has_loss =
+        needed.loss == HA_SURVIVES_NONE || ha_waypoint_survives(all, w) >= needed.loss;
+    const bool has_drain = !needed.has_drain || ha_waypoint_survives_drain(all, w);
+
+    return has_loss && has_drain;
+}
+
+/* ---- words ---- */
+
+/* In the order of HA_SURVIVES_CHOICES, which begins with enum ha_survives. */
+static const struct choice {
+    struct ha_tolerance tolerance;
+    const char *key, *words;
+} choices[] = {
+    {{HA_SURVIVES_NONE, false}, "none", "no failure"},
+    {{HA_SURVIVES_NODE, false}, "node", "a node failure"},
+    {{HA_SURVIVES_ZONE, false}, "zone", "a zone outage"},
+    {{HA_SURVIVES_REGION, false}, "region", "a region outage"},
+    {{HA_SURVIVES_NODE, true}, "drain", HA_DRAIN_WORDS},
+    {{HA_SURVIVES_ZONE, true}, "zone,drain", "a zone outage and " HA_DRAIN_WORDS},
+    {{HA_SURVIVES_REGION, true},
+     "region,drain",
+     "a region outage and " HA_DRAIN_WORDS}};
+
+static const struct choice *choice_of(struct ha_tolerance tolerance)
+{
+    SIM_CHECK(!tolerance.has_drain || tolerance.loss > HA_SURVIVES_NONE);
+    return &choices[tolerance.loss + (tolerance.has_drain ? HA_SURVIVES_REGION : 0)];
+}
+
+struct ha_tolerance ha_tolerance_of_choice(int index)
+{
+    SIM_CHECK(index < (int)(sizeof(choices) / sizeof(*choices)));
+    return choices[index > 0 ? index : 0].tolerance;
+}
+
+const char *ha_tolerance_words(struct ha_tolerance tolerance)
+{
+    return choice_of(tolerance)->words;
+}
+
+const char *ha_tolerance_key(struct ha_tolerance tolerance)
+{
+    return choice_of(tolerance)->key;
+}
+
+const char *ha_survives_words(enum ha_survives loss)
+{
+    static const char *const words[] = {"nothing", "a node", "a zone", "a region"};
+
+    return words[loss];
+}
+
+const char *ha_failure_words(enum ha_survives failure)
+{
+    return choices[failure].words;
+}
+
+const char *ha_survives_key(enum ha_survives loss)
+{
+    return choices[loss].key;
+}
