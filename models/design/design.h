@@ -172,6 +172,7 @@ struct ha_host {
     const struct ha_intern
         *own_pods;          /* ha_pod_id of the design's among them; or NULL */
     uint32_t n_spare_nodes; /* how many nodes the reserve for node failures loses */
+    double margin_frac;     /* of each node's CPU and memory, that counts keep free */
     uint32_t n_classes;
     struct ha_storage_class *storage_class;
     enum ha_class_source class_source;

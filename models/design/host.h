@@ -19,6 +19,7 @@ struct ha_cluster_objects {
         *specs; /* list: pod specs of the design; they choose workers */
     const struct ha_host *equal; /* a host with equal nodes, read before; or NULL */
     const struct ha_yaml *all;   /* list: every object of the input; or NULL */
+    bool has_manifests;          /* `specs` has all workloads of the input */
 };
 
 struct ha_provider {
@@ -105,10 +106,11 @@ void ha_host_add_usage(struct sim_arena *arena, struct ha_host *host,
                        const struct ha_node_usage *now);
 
 /* Adds a load to each node that is its average over the years; `overhead` is the part
- * that never moves. The host gets new nodes, and keeps the old ones as `unloaded`. */
+ * that never moves, and `mobile` the part that any untainted node accepts. The host gets new nodes, and keeps the old ones as `unloaded`. */
 void ha_host_add_load(struct sim_arena *arena, struct ha_host *host,
                       const struct ha_node_usage *load,
-                      const struct ha_node_usage *overhead);
+                      const struct ha_node_usage *overhead,
+                      const struct ha_node_usage *mobile);
 
 /* The amounts of status.KEY of a node: "allocatable", "capacity", "used", "usedNow", or
  * "overhead": the part of these two that never moves, such as pods of DaemonSets. */
@@ -142,6 +144,9 @@ const struct ha_yaml *ha_host_with_usage(struct ha_host_reader *r,
                                          const struct ha_yaml *item);
 /* Adds the nodes of `extraNodes:` (host_extra.c). */
 int ha_host_add_extra_nodes(struct ha_host_reader *r);
+/* Labels the nodes outside the main pool (host_pools.c). Returns whether one of them
+ * has no taint. */
+bool ha_host_label_pools(struct ha_host_reader *r);
 /* Sets is_usable and is_worker of all nodes and spares (host_workers.c). */
 void ha_host_mark_workers(struct ha_host_reader *r);
 /* Sets host->workers from these marks. */

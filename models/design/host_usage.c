@@ -171,76 +171,13 @@ struct mobility {
     bool *is_mobile; /* by rules */
 };
 
-static uint32_t intern_rules(struct ha_intern *seen, const struct ha_yaml *spec)
-{
-    const uint64_t rules = ha_spec_reach_id(spec);
-
-    return ha_intern(seen, &rules, sizeof(rules));
-}
-
-/* Numbers the nodes and spares, alike if the rules of all pods treat them alike. */
-static const uint32_t *find_selections(struct ha_host_reader *r, uint32_t n_all)
-{
-    uint32_t *selection = sim_arena_calloc(r->in.arena, n_all, sizeof(*selection));
-    uint32_t *next = sim_arena_calloc(r->in.arena, 2 * (size_t)n_all, sizeof(*next));
-    bool *is_selected = sim_arena_calloc(r->in.arena, n_all, sizeof(bool));
-    struct ha_intern seen;
-
-    ha_intern_init(&seen, r->in.arena);
-    for (uint32_t i = 0; i < r->objects->pods->n; i++) {
-        const struct ha_yaml *pod = r->objects->pods->item[i];
-        const uint32_t n_seen = seen.n;
-
-        if (ha_pod_stays_on_node(pod) ||
-            ha_pod_usage(pod, &(struct ha_node_usage){{0}}) == NULL ||
-            intern_rules(&seen, ha_yaml_get(pod, "spec")) < n_seen) {
-            continue;
-        }
-        ha_spec_selects(ha_yaml_get(pod, "spec"), r->out, is_selected);
-        memset(next, 0, 2 * (size_t)n_all * sizeof(*next));
-        for (uint32_t n = 0, n_used = 0; n < n_all; n++) {
-            uint32_t *to = &next[2 * (size_t)selection[n] + is_selected[n]];
-
-            *to = *to != 0 ? *to : ++n_used;
-            selection[n] = *to - 1;
-        }
-    }
-    return selection;
-}
-
-/* The main pool has the most CPU without taints. Returns whether another has some. */
-static bool label_selections(struct ha_host_reader *r, const bool *is_plain)
-{
-    const uint32_t n_all = r->out->n_nodes + r->out->n_spares;
-    const uint32_t *selection = find_selections(r, n_all);
-    int64_t *mcpu = sim_arena_calloc(r->in.arena, n_all, sizeof(*mcpu));
-    uint32_t best = 0;
-    bool is_split = false;
-
-    for (uint32_t n = 0; n < r->out->n_nodes; n++) {
-        if (is_plain[n]) {
-            mcpu[selection[n]] +=
-                ha_host_node_amounts(&r->out->node[n], "allocatable").amount[0];
-            best = mcpu[selection[n]] > mcpu[best] ? selection[n] : best;
-        }
-    }
-    for (uint32_t n = 0; n < n_all; n++) {
-        if (selection[n] != best) {
-            ha_node_set_label(r->in.arena, ha_host_node_at(r->out, n),
-                              HA_SELECTION_LABEL,
-                              sim_arena_printf(r->in.arena, "%u", selection[n]));
-            is_split |= is_plain[n];
-        }
-    }
-    return is_split;
-}
-
 /* A toleration lets a pod run on a tainted node, but does not keep it there. */
 static bool is_mobile(struct ha_host_reader *r, struct mobility *m,
                       const struct ha_yaml *spec)
 {
     const uint32_t n_seen = m->rules.n;
-    const uint32_t at = intern_rules(&m->rules, spec);
+    const uint64_t rules = ha_spec_reach_id(spec);
+    const uint32_t at = ha_intern(&m->rules, &rules, sizeof(rules));
 
     if (at == n_seen) {
         m->is_mobile[at] = ha_spec_allows_all(r->in.arena, spec, r->out, m->is_plain);
@@ -392,7 +329,8 @@ static const struct ha_yaml *with_more(struct sim_arena *arena,
 
 void ha_host_add_load(struct sim_arena *arena, struct ha_host *host,
                       const struct ha_node_usage *load,
-                      const struct ha_node_usage *overhead)
+                      const struct ha_node_usage *overhead,
+                      const struct ha_node_usage *mobile)
 {
     struct ha_host_node *node = sim_arena_calloc(arena, host->n_nodes, sizeof(*node));
 
@@ -411,6 +349,9 @@ void ha_host_add_load(struct sim_arena *arena, struct ha_host *host,
             if (overhead[n].amount[0] + overhead[n].amount[1] + overhead[n].amount[2] >
                 0) {
                 object = with_more(arena, object, "overhead", &overhead[n]);
+            }
+            if (mobile[n].amount[0] + mobile[n].amount[1] > 0) {
+                object = with_more(arena, object, "mobile", &mobile[n]);
             }
             node[n].object = ha_yaml_at(object, "status.usedNow") != NULL
                                  ? with_more(arena, object, "usedNow", &load[n])
@@ -438,17 +379,18 @@ int ha_host_count_pods(struct ha_host_reader *r)
         sim_arena_calloc(r->in.arena, host->n_nodes, sizeof(*now));
     struct node_parts *parts =
         sim_arena_calloc(r->in.arena, host->n_nodes, sizeof(*parts));
+    const bool is_split = ha_host_label_pools(r);
     int code = 0;
 
     if (pods == NULL || pods->n == 0) {
         return 0;
     }
     struct mobility m = {.is_plain = ha_spec_nodes(r->in.arena, NULL, host),
+                         .is_split = is_split,
                          .is_mobile =
                              sim_arena_calloc(r->in.arena, pods->n, sizeof(bool))};
 
     ha_intern_init(&m.rules, r->in.arena);
-    m.is_split = label_selections(r, m.is_plain);
     host->has_unlisted_usage = host->has_usage;
     host->has_usage = true;
     for (uint32_t i = 0; i < pods->n && code == 0; i++) {

@@ -12,8 +12,8 @@
 /* The value of a label of a v1 Node, or "". */
 const char *ha_node_label(const struct ha_yaml *object, const char *key);
 
-/* nines gives this label to nodes that the selectors of a dump's pods tell apart from
- * the main pool. Nodes that all of them treat alike have equal values. */
+/* nines gives this label to the nodes that selectors tell apart from the main pool. The
+ * nodes of one pool have equal values (host_pools.c). */
 #define HA_SELECTION_LABEL "nines/selection"
 
 /* Its instance type by its label, or "". */

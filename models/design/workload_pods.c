@@ -234,23 +234,6 @@ static int read_demands(struct sim_arena *arena, const struct ha_yaml *spec,
     return code;
 }
 
-const bool *ha_spec_nodes(struct sim_arena *arena, const struct ha_yaml *spec,
-                          const struct ha_host *host)
-{
-    const uint32_t n = host->n_nodes + host->n_spares;
-    bool *may = sim_arena_calloc(arena, n, sizeof(*may));
-    struct demands d = {.tolerations = ha_yaml_get(spec, "tolerations")};
-    const bool is_valid = read_demands(arena, spec, &d, NULL) == 0;
-
-    for (uint32_t i = 0; is_valid && i < n; i++) {
-        const struct ha_host_node *node = ha_host_node_at(host, i);
-
-        may[i] = !ha_is_true_at(node->object, "spec.unschedulable") &&
-                 meets(arena, node, &d);
-    }
-    return may;
-}
-
 bool ha_spec_allows_all(struct sim_arena *arena, const struct ha_yaml *spec,
                         const struct ha_host *host, const bool *is_asked)
 {
@@ -316,6 +299,20 @@ static bool mark_nodes(const struct ha_yaml *spec, const struct ha_host *host,
     }
     sim_arena_clear(&arena);
     return names_nodes;
+}
+
+const bool *ha_spec_nodes(struct sim_arena *arena, const struct ha_yaml *spec,
+                          const struct ha_host *host)
+{
+    const uint32_t n = host->n_nodes + host->n_spares;
+    bool *may = sim_arena_calloc(arena, n, sizeof(*may));
+
+    (void)mark_nodes(spec, host, false, false, may);
+    for (uint32_t i = 0; i < n; i++) {
+        may[i] &=
+            !ha_is_true_at(ha_host_node_at(host, i)->object, "spec.unschedulable");
+    }
+    return may;
 }
 
 void ha_spec_selects(const struct ha_yaml *spec, const struct ha_host *host, bool *does)

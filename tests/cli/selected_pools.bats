@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The selectors of a dump's pods keep them in their pool, also if it has no taint.
+# The selectors of a dump's pods, and of manifests, keep pods in their pool, also if it has no taint.
 # shellcheck disable=SC2154 # helpers sets the variables
 
 load helpers
@@ -85,4 +85,30 @@ STATEFUL='if .metadata.name == "p3-0" then .spec.volumes = [{name: "v", persiste
     nines place "$dump" --without n3
     expect_code 3
     out_has "(2 nodes)"
+}
+
+# pools WORKLOAD...: each is "NAME REPLICAS CPU RULES". Pool web has a node of 8 CPU in each of 3 zones, and batch two.
+pools() {
+    file host.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a, b, c], nodePools: [
+  {name: web, count: 1, capacity: {cpu: 8, memory: 32Gi}, labels: {pool: web}},
+  {name: batch, count: 2, capacity: {cpu: 8, memory: 32Gi}, labels: {pool: batch}}]}'
+    local workload name replicas cpu rules
+    for workload; do
+        read -r name replicas cpu rules <<<"$workload"
+        echo "--- {apiVersion: apps/v1, kind: Deployment, metadata: {name: $name}, spec: {replicas: $replicas,
+  selector: {matchLabels: {app: $name}}, template: {metadata: {labels: {app: $name}},
+  spec: {containers: [{name: c, image: $name, resources: {requests: {cpu: $cpu}}}], $rules}}}}"
+    done | file app.yaml
+    files=("$BATS_TEST_TMPDIR/app.yaml" -f "$BATS_TEST_TMPDIR/host.yaml")
+}
+
+@test "the selectors of manifests tell pools apart, so each pool gets the nodes that it lacks" {
+    # Without a zone, 3 pods of 4 CPU need 3 nodes, and 42 pods of 1 CPU need 6.
+    pools 'front 3 4 nodeSelector: {pool: web}' 'crunch 42 1 nodeSelector: {pool: batch}'
+    answers 3 '.sizes[0].nodes_needed.zone_loss == 15' fleet "${files[@]}" -j 1
+}
+
+@test "a selector or an affinity gives the same answers of run, audit, fleet and place" {
+    mark_long
+    tests/cli/spelled_selectors.py "$NINES" "$BATS_TEST_TMPDIR" 1 "${SPELLED_SELECTORS:-2}"
 }

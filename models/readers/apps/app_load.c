@@ -10,8 +10,6 @@
  * With Pods in the input, a node has the average load of the nodes that are alike for
  * the kept parts, without the pods of these. It keeps room for those that run on it
  * today, and the load that it cannot take goes to the others.
- *
- * Leaves out: node affinity, and the values and effects of tolerations.
  */
 #include <math.h>
 #include <string.h>
@@ -36,6 +34,7 @@ struct amounts {
 struct loads {
     struct amounts *room, *kept, *others;
     struct amounts *staying; /* the part of `others` that belongs to DaemonSets */
+    struct amounts *mobile;  /* the part that any untainted node accepts */
     double largest_pod;      /* of the kept parts, as a share of a node */
 };
 
@@ -44,47 +43,56 @@ struct shares {
     double others, all;
 };
 
-static bool tolerates(const struct ha_yaml *spec, const struct ha_yaml *taint)
+/* The answers of ha_spec_nodes so far. A cluster has many workloads, but few different
+ * rules, and each answer reads the labels of all nodes. */
+struct ha_app_reaches {
+    struct ha_intern rules; /* ha_spec_reach_id */
+    const bool **may;       /* by rules; it has room for the next power of two */
+};
+
+const bool *ha_app_usable_nodes(struct ha_app *app, const struct ha_yaml *spec)
 {
-    const struct ha_yaml *list = ha_yaml_get(spec, "tolerations");
-    bool does = strcmp(ha_yaml_text_at(taint, "effect"), "PreferNoSchedule") == 0;
+    struct sim_arena *arena = app->in.arena;
+    const uint64_t rules = ha_spec_reach_id(spec);
 
-    for (uint32_t i = 0; i < ha_yaml_count(list) && !does; i++) {
-        const char *key = ha_yaml_text_at(list->item[i], "key");
-
-        does = key[0] == '\0' || strcmp(key, ha_yaml_text_at(taint, "key")) == 0;
+    if (app->reaches == NULL) {
+        app->reaches = sim_arena_calloc(arena, 1, sizeof(*app->reaches));
+        ha_intern_init(&app->reaches->rules, arena);
     }
-    return does;
+    struct ha_app_reaches *known = app->reaches;
+    const uint32_t n_known = known->rules.n;
+    const uint32_t at = ha_intern(&known->rules, &rules, sizeof(rules));
+
+    if (at == n_known) {
+        if ((at & (at - 1)) == 0) { /* 0 or a power of two */
+            const bool **more =
+                sim_arena_calloc(arena, 2 * (size_t)at + 1, sizeof(*more));
+
+            for (uint32_t i = 0; i < at; i++) {
+                more[i] = known->may[i];
+            }
+            known->may = more;
+        }
+        known->may[at] = ha_spec_nodes(arena, spec, &app->design->host);
+    }
+    return known->may[at];
 }
 
-static bool may_use(const struct ha_yaml *spec, const struct ha_yaml *node)
+static const struct ha_yaml *spec_of(const struct ha_app_part *part)
 {
-    const struct ha_yaml *wanted = ha_yaml_get(spec, "nodeSelector");
-    const struct ha_yaml *labels = ha_yaml_at(node, "metadata.labels");
-    const struct ha_yaml *taints = ha_yaml_at(node, "spec.taints");
-    bool may = true;
-
-    for (uint32_t i = 0;
-         may && wanted != NULL && wanted->kind == HA_YAML_MAP && i < wanted->n; i++) {
-        may = strcmp(ha_yaml_text(ha_yaml_get(labels, wanted->entry[i].key), ""),
-                     ha_yaml_text(wanted->entry[i].value, "")) == 0;
-    }
-    for (uint32_t i = 0; may && i < ha_yaml_count(taints); i++) {
-        may = tolerates(spec, taints->item[i]);
-    }
-    return may;
+    return ha_yaml_at(part->object, "spec.template.spec");
 }
 
-bool ha_app_shares_nodes(const struct ha_app *app, const struct ha_app_part *part)
+bool ha_app_shares_nodes(struct ha_app *app, const struct ha_app_part *part)
 {
     const struct ha_host *host = &app->design->host;
-    const struct ha_yaml *spec = ha_yaml_at(part->object, "spec.template.spec");
+    const bool *may = ha_app_usable_nodes(app, spec_of(part));
 
     for (const struct ha_app_part *p = app->part; p < app->part + app->n_parts; p++) {
-        for (uint32_t n = 0; p->is_needed && n < host->n_nodes; n++) {
-            if (may_use(spec, host->node[n].object) &&
-                may_use(ha_yaml_at(p->object, "spec.template.spec"),
-                        host->node[n].object)) {
+        const bool *other = p->is_needed ? ha_app_usable_nodes(app, spec_of(p)) : NULL;
+
+        for (uint32_t n = 0; other != NULL && n < host->n_nodes; n++) {
+            if (may[n] && other[n]) {
                 return true;
             }
         }
@@ -94,17 +102,18 @@ bool ha_app_shares_nodes(const struct ha_app *app, const struct ha_app_part *par
 
 /* Adds `n` pods to the nodes that `spec` may use. Returns the share of such a node that
  * one of them takes. */
-static double divide(const struct ha_host *host, const struct loads *l,
+static double divide(struct ha_app *app, const struct loads *l,
                      const struct ha_yaml *spec, struct amounts pod, double n,
                      struct amounts *load)
 {
+    const bool *may = ha_app_usable_nodes(app, spec);
     struct amounts room = {{0}};
     double n_nodes = 0;
     double share = 0;
 
     for (int pass = 0; pass < 2; pass++) {
-        for (uint32_t i = 0; i < host->n_nodes; i++) {
-            if (!may_use(spec, host->node[i].object)) {
+        for (uint32_t i = 0; i < app->design->host.n_nodes; i++) {
+            if (!may[i]) {
                 continue;
             }
             n_nodes += pass == 0;
@@ -129,16 +138,17 @@ static struct amounts node_amounts(const struct ha_host_node *node, const char *
         {(double)usage.amount[0], (double)usage.amount[1], (double)usage.amount[2]}};
 }
 
-bool ha_app_is_load(const struct ha_app *app, const struct ha_app_part *part)
+bool ha_app_is_load(struct ha_app *app, const struct ha_app_part *part)
 {
     const struct ha_host *host = &app->design->host;
-    const struct ha_yaml *spec = ha_yaml_at(part->object, "spec.template.spec");
+    const struct ha_yaml *spec = spec_of(part);
     const double cpu = fmax((double)ha_pod_request(spec, "cpu", 0), 1);
     const double memory = fmax((double)ha_pod_request(spec, "memory", 0), 1);
     double n_left = host->is_default ? 0 : part->workload.replicas;
+    const bool *may = ha_app_usable_nodes(app, spec);
 
     for (uint32_t i = 0; i < host->n_nodes && n_left > 0; i++) {
-        if (may_use(spec, host->node[i].object)) {
+        if (may[i]) {
             const struct amounts room = node_amounts(&host->node[i], "allocatable");
 
             n_left -= floor(fmin(room.of[0] / cpu, room.of[1] / memory));
@@ -147,13 +157,32 @@ bool ha_app_is_load(const struct ha_app *app, const struct ha_app_part *part)
     return n_left <= 0;
 }
 
-static struct loads find_loads(const struct ha_app *app)
+/* Adds pods that are not simulated to the load. Those of DaemonSets stay on their node.
+ * Those that every untainted node accepts may leave their pool when it is full. */
+static void add_others(struct ha_app *app, const struct loads *l,
+                       const struct ha_yaml *spec, struct amounts pod, double n,
+                       bool stays)
+{
+    const bool *may = ha_app_usable_nodes(app, spec);
+    const bool *is_plain = ha_app_usable_nodes(app, NULL);
+    bool is_mobile = true;
+
+    for (uint32_t i = 0; i < app->design->host.n_nodes; i++) {
+        is_mobile &= may[i] || !is_plain[i];
+    }
+    (void)divide(app, l, spec, pod, n, l->others);
+    if (stays || is_mobile) {
+        (void)divide(app, l, spec, pod, n, stays ? l->staying : l->mobile);
+    }
+}
+
+static struct loads find_loads(struct ha_app *app)
 {
     const struct ha_host *host = &app->design->host;
     const struct ha_slice *slice = app->request->slice;
     const size_t n = host->n_nodes;
-    struct amounts *all = sim_arena_calloc(app->in.arena, 4 * n + 1, sizeof(*all));
-    struct loads l = {all, all + n, all + 2 * n, all + 3 * n, 0};
+    struct amounts *all = sim_arena_calloc(app->in.arena, 5 * n + 1, sizeof(*all));
+    struct loads l = {all, all + n, all + 2 * n, all + 3 * n, all + 4 * n, 0};
     struct amounts anywhere = {{0}};
 
     for (uint32_t i = 0; i < n; i++) {
@@ -161,22 +190,19 @@ static struct loads find_loads(const struct ha_app *app)
     }
     for (uint32_t i = 0; i < app->n_parts; i++) {
         const struct ha_app_part *part = &app->part[i];
-        const struct ha_yaml *spec = ha_yaml_at(part->object, "spec.template.spec");
+        const struct ha_yaml *spec = spec_of(part);
         const struct amounts pod = {{(double)ha_pod_request(spec, "cpu", 0),
                                      (double)ha_pod_request(spec, "memory", 0), 1}};
         const double n_pods = part->workload.replicas;
 
         if (part->is_kept) {
             l.largest_pod =
-                fmax(l.largest_pod, divide(host, &l, spec, pod, n_pods, l.kept));
+                fmax(l.largest_pod, divide(app, &l, spec, pod, n_pods, l.kept));
         } else if (!ha_app_is_load(app, part)) {
             continue;
-        } else if (part->workload.is_daemonset) {
-            (void)divide(host, &l, spec, pod, n_pods, l.others);
-            (void)divide(host, &l, spec, pod, n_pods, l.staying);
-        } else if (ha_yaml_get(spec, "nodeSelector") != NULL ||
-                   ha_yaml_get(spec, "tolerations") != NULL) {
-            (void)divide(host, &l, spec, pod, n_pods, l.others);
+        } else if (part->workload.is_daemonset ||
+                   ha_spec_reach_id(spec) != ha_spec_reach_id(NULL)) {
+            add_others(app, &l, spec, pod, n_pods, part->workload.is_daemonset);
         } else {
             for (int k = 0; k < N_RESOURCES; k++) {
                 anywhere.of[k] += n_pods * pod.of[k];
@@ -187,12 +213,9 @@ static struct loads find_loads(const struct ha_app *app)
         struct amounts sum;
 
         memcpy(sum.of, slice->load[i].amount, sizeof(sum.of));
-        (void)divide(host, &l, slice->load[i].spec, sum, 1, l.others);
-        if (slice->load[i].stays) {
-            (void)divide(host, &l, slice->load[i].spec, sum, 1, l.staying);
-        }
+        add_others(app, &l, slice->load[i].spec, sum, 1, slice->load[i].stays);
     }
-    (void)divide(host, &l, NULL, anywhere, 1, l.others);
+    add_others(app, &l, NULL, anywhere, 1, false);
     return l;
 }
 
@@ -221,7 +244,7 @@ static struct shares find_shares(const struct ha_host *host, const struct loads 
     return out;
 }
 
-bool ha_app_is_crowded(const struct ha_app *app)
+bool ha_app_is_crowded(struct ha_app *app)
 {
     const struct ha_host *host = &app->design->host;
 
@@ -254,8 +277,9 @@ void ha_app_load_host(struct ha_app *app)
         return;
     }
     struct ha_node_usage *load =
-        sim_arena_calloc(app->in.arena, 2 * (size_t)host->n_nodes, sizeof(*load));
+        sim_arena_calloc(app->in.arena, 3 * (size_t)host->n_nodes, sizeof(*load));
     struct ha_node_usage *overhead = load + host->n_nodes;
+    struct ha_node_usage *mobile = overhead + host->n_nodes;
 
     for (uint32_t i = 0; i < host->n_nodes; i++) {
         for (int k = 0; k < N_RESOURCES; k++) {
@@ -263,9 +287,11 @@ void ha_app_load_host(struct ha_app *app)
                 (int64_t)fmin(factor * l.others[i].of[k], l.room[i].of[k]);
             overhead[i].amount[k] =
                 (int64_t)fmin(factor * l.staying[i].of[k], l.room[i].of[k]);
+            mobile[i].amount[k] =
+                (int64_t)fmin(factor * l.mobile[i].of[k], l.room[i].of[k]);
         }
     }
-    ha_host_add_load(app->in.arena, host, load, overhead);
+    ha_host_add_load(app->in.arena, host, load, overhead, mobile);
     if (factor < 1) {
         ha_design_note_as(
             app->design, HA_ASSUMED,
@@ -319,16 +345,17 @@ static const struct amounts *find_own(const struct ha_app *app)
     return own;
 }
 
-/* Returns the index of its kind; -1 if no kept part may use the node. */
-static int32_t kind_of(const struct ha_yaml *const *spec,
-                       const struct ha_host_node *node, struct ha_intern *kinds)
+/* Returns the index of the kind of node `n`; -1 if no kept part may use it. `may` has
+ * the usable nodes of each kept part, then NULL. */
+static int32_t kind_of(const bool *const *may, const struct ha_host *host, uint32_t n,
+                       struct ha_intern *kinds)
 {
     int64_t key[3] = {0, 0, 0};
 
-    for (uint32_t i = 0; i < HA_MOST_WORKLOADS && spec[i] != NULL; i++) {
-        key[0] |= (int64_t)may_use(spec[i], node->object) << i;
+    for (uint32_t i = 0; i < HA_MOST_WORKLOADS && may[i] != NULL; i++) {
+        key[0] |= (int64_t)may[i][n] << i;
     }
-    const struct amounts room = node_amounts(node, "allocatable");
+    const struct amounts room = node_amounts(&host->node[n], "allocatable");
 
     key[1] = llround(4 * log2(room.of[0] + 1));
     key[2] = llround(4 * log2(room.of[1] + 1));
@@ -372,11 +399,11 @@ static void take_out_own(const struct ha_app *app, const struct amounts *own,
     }
 }
 
-static struct fitted_node *sort_nodes(const struct ha_app *app)
+static struct fitted_node *sort_nodes(struct ha_app *app)
 {
     const struct ha_host *host = &app->design->host;
     const struct ha_live_pods *pods = app->design->pods;
-    const struct ha_yaml *spec[HA_MOST_WORKLOADS + 1] = {NULL};
+    const bool *may[HA_MOST_WORKLOADS + 1] = {NULL};
     const struct amounts *own = find_own(app);
     struct alike *alike =
         sim_arena_calloc(app->in.arena, host->n_nodes, sizeof(*alike));
@@ -387,12 +414,12 @@ static struct fitted_node *sort_nodes(const struct ha_app *app)
     ha_intern_init(&kinds, app->in.arena);
     for (uint32_t i = 0, n = 0; i < app->n_parts && n < HA_MOST_WORKLOADS; i++) {
         if (app->part[i].is_kept) {
-            spec[n++] = ha_yaml_at(app->part[i].object, "spec.template.spec");
+            may[n++] = ha_app_usable_nodes(app, spec_of(&app->part[i]));
         }
     }
     for (uint32_t n = 0; n < host->n_nodes; n++) {
         const int32_t at = ha_intern_find_text(&pods->nodes, host->node[n].name);
-        const int32_t kind = kind_of(spec, &host->node[n], &kinds);
+        const int32_t kind = kind_of(may, host, n, &kinds);
 
         fit[n] = (struct fitted_node){.kind = kind >= 0 ? &alike[kind] : NULL,
                                       .now = node_amounts(&host->node[n], "overhead"),

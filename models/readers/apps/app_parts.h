@@ -137,6 +137,7 @@ struct ha_app {
     struct ha_dependency *last_dependency;
     struct ha_app_part *varied; /* named by --replicas; or NULL */
     struct ha_app_ties *ties;   /* of app_neighbours.c; NULL until they are needed */
+    struct ha_app_reaches *reaches; /* of app_load.c; likewise */
 };
 
 /* Each step does nothing after an error, which stays in app->in. */
@@ -225,14 +226,16 @@ struct ha_hits ha_app_budgets_of(struct ha_app *app, const struct ha_app_part *p
 /* Sets is_needed and is_kept anew for app->judged, and changes nothing else. Of a large
  * cluster, *is_crowded is found only once: begin with -1. */
 void ha_app_keep_for_slice(struct ha_app *app, bool has_neighbours, int *is_crowded);
+/* ha_spec_nodes for the design's host. Equal rules are matched only once. */
+const bool *ha_app_usable_nodes(struct ha_app *app, const struct ha_yaml *spec);
 /* May the parts that are not kept leave the kept ones no room after a loss? */
-bool ha_app_is_crowded(const struct ha_app *app);
+bool ha_app_is_crowded(struct ha_app *app);
 /* False if the host could not hold its pods even alone: they wait, and use nothing. */
-bool ha_app_is_load(const struct ha_app *app, const struct ha_app_part *part);
+bool ha_app_is_load(struct ha_app *app, const struct ha_app_part *part);
 /* Adds the requests of the parts that are not kept to the usage of the host. */
 void ha_app_load_host(struct ha_app *app);
 /* May a part use a node that a needed part may use? */
-bool ha_app_shares_nodes(const struct ha_app *app, const struct ha_app_part *part);
+bool ha_app_shares_nodes(struct ha_app *app, const struct ha_app_part *part);
 /* Corrects that usage by the Pods of the input, if it has any. */
 void ha_app_fit_load(struct ha_app *app);
 

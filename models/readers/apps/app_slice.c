@@ -215,7 +215,8 @@ const struct ha_yaml *ha_survey_idle(const struct ha_survey *survey, const char 
 
 static void sum_loads(struct ha_slicer *s)
 {
-    const struct ha_app *app = &s->app;
+    struct ha_app *app = &s->app;
+    const struct ha_host *host = &app->design->host;
     struct ha_intern kinds;
 
     s->load = sim_arena_calloc(app->in.arena, app->n_parts + 1, sizeof(*s->load));
@@ -227,8 +228,8 @@ static void sum_loads(struct ha_slicer *s)
             ha_yaml_at(app->part[i].object, "spec.template.spec");
         const bool stays = app->part[i].workload.is_daemonset;
         const uint64_t key[] = {stays,
-                                ha_fingerprint_tree(ha_yaml_get(spec, "nodeSelector")),
-                                ha_fingerprint_tree(ha_yaml_get(spec, "tolerations"))};
+                                ha_fingerprint_bytes(ha_app_usable_nodes(app, spec),
+                                                     host->n_nodes + host->n_spares)};
         const double n =
             ha_app_is_load(app, &app->part[i]) ? app->part[i].workload.replicas : 0;
 

@@ -13,7 +13,7 @@
 
 /* The requests of all workloads outside a slice that may use the same nodes. */
 struct ha_slice_load {
-    const struct ha_yaml *spec; /* of a pod: its nodeSelector and tolerations */
+    const struct ha_yaml *spec; /* of one of their pods */
     double amount[HA_HOST_RESOURCES];
     bool stays; /* of DaemonSets */
 };
