@@ -61,7 +61,7 @@ bool plot_chart_downtime(const struct plot_designs *d, struct plot_chart *chart)
         d, chart,
         d->advice->slo.is_asked
             ? "Averages with their 95% confidence intervals. The SLO is judged "
-              "by single periods, not by the average."
+              "by single periods, not only by the average."
             : "Averages with their 95% confidence intervals.");
     plot_levels_lay(chart, row, level, d->n, &axis);
     return true;

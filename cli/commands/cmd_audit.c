@@ -80,7 +80,7 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, "slo", CLI_OPT_TEXT, &q->slo_text, "PERCENT[/PERIOD]", NULL,
          "availability target of each service; decides the exit code"},
         {0, "sure", CLI_OPT_SHARE, &q->sure, "SHARE", NULL,
-         "share of years or periods that must meet the SLO (default 95%)"},
+         "share of periods that must meet the SLO (default: 95%, and the mean)"},
         CLI_ROW_SURVIVE(q),
         {0, "fail-on", CLI_OPT_CHOICE, &a->fail_on, "WHAT", FAIL_ON,
          "worse: exit code 3 also if the change from OLD is worse (default slo)"},

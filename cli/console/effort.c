@@ -25,7 +25,6 @@ struct cli_effort cli_effort_default(void)
     const long cores = sysconf(_SC_NPROCESSORS_ONLN);
 
     return (struct cli_effort){
-        .sure = 0.95,
         .precision = 0.05,
         .usual_precision = 0.05,
         .most_events = sim_study_default().max_events,
@@ -66,7 +65,8 @@ int cli_effort_settle(struct cli_effort *q, struct sim_err *err)
             return rc;
         }
     }
-    q->slo.sure = q->sure;
+    q->slo.ignores_mean = q->sure > 0;
+    q->slo.sure = q->sure > 0 ? q->sure : q->slo.sure;
     q->slo.goes_on = q->precision < q->usual_precision;
     if (q->jobs < 1 || q->jobs > CLI_MOST_JOBS) {
         return sim_err_set(err, SIM_ERR_USAGE, "--jobs must be from 1 to %d",

@@ -27,7 +27,7 @@ enum cli_fail_on {
 
 struct cli_effort {
     const char *slo_text;
-    double sure;
+    double sure; /* 0: not given */
     double years;
     double precision;
     double usual_precision; /* who asks for less than this accepts the cost */
@@ -57,7 +57,7 @@ struct cli_effort cli_effort_default(void);
     {0, "slo", CLI_OPT_TEXT, &(q)->slo_text, "PERCENT[/PERIOD]", NULL,                 \
      "availability target: 99.99 or 99.9/30d; decides the exit code"},                 \
     {0, "sure", CLI_OPT_SHARE, &(q)->sure, "SHARE", NULL,                              \
-     "share of years or periods that must meet the SLO (default 95%)"},                \
+     "share of periods that must meet the SLO (default: 95%, and the mean)"},          \
     {0, "service", CLI_OPT_TEXT, &(q)->service, "NAME", NULL,                          \
      "service to judge: api-read (default), api-write, dns, data; or a Service"}
 

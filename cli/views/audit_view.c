@@ -147,7 +147,12 @@ const char *cli_audit_demand_words(struct sim_arena *arena,
     }
     const struct sim_estimate met = row->shape->cell.slo_met_share;
     const bool is_open = ha_row_judge(row) == HA_SLO_OPEN;
+    const struct sim_estimate mean = row->shape->cell.unavailability;
 
+    if (ha_slo_mean_decides(&row->demand.slo, met, mean)) {
+        return TEXT("%s%s for %s%%", is_open ? "undecided: " : "",
+                    ha_slo_mean_words(&row->demand.slo, mean).s, row->demand.slo.text);
+    }
     return TEXT("%s%s%% of the periods meet %s%% (target %.0f%%)",
                 is_open ? "undecided: " : "",
                 (is_open ? ha_of_100_interval(met) : ha_of_100(met)).s,

@@ -88,13 +88,15 @@ static void add_limits(struct cli_document *doc, const struct ha_plan *plan)
 
     for (uint32_t i = 0; i < plan->n_limits; i++) {
         const struct ha_plan_limit *limit = &plan->limit[i];
+        const char *lack = limit->share.low >= plan->runner.slo.sure
+                               ? "but the average downtime may exceed the error budget"
+                               : "not enough";
 
         is_any = is_any || limit->is_binding;
         cli_add_sentence(
-            doc,
-            cli_text(doc, "%s, %s%% of %s would meet the SLO: %s.", limit->lifted,
-                     ha_of_100(limit->share).s, words.plural,
-                     limit->is_binding ? "that is the binding limit" : "not enough"));
+            doc, cli_text(doc, "%s, %s%% of %s would meet the SLO: %s.", limit->lifted,
+                          ha_of_100(limit->share).s, words.plural,
+                          limit->is_binding ? "that is the binding limit" : lack));
     }
     if (!is_any && plan->n_limits > 0) {
         cli_below(doc, "Lifting one of these limits is not enough.");

@@ -463,6 +463,7 @@ static struct gate slo_gate(struct sim_arena *arena, const struct ha_finding *f,
                             const struct ha_slo *slo, enum ha_verdict verdict)
 {
     const struct sim_estimate met = ha_focus(f)->slo_met_share;
+    const struct sim_estimate mean = ha_focus(f)->unavailability;
     const struct ha_window_words words = ha_slo_words(slo, f->result->year_s);
     struct gate gate = {
         slo->is_asked, verdict,
@@ -474,8 +475,10 @@ static struct gate slo_gate(struct sim_arena *arena, const struct ha_finding *f,
                      : sim_arena_printf(arena, "method %s does not give single %s",
                                         f->result->method, words.plural)};
 
-    if (slo->is_asked && verdict != ha_slo_judge(slo, met)) {
+    if (slo->is_asked && verdict != ha_slo_judge(slo, met, mean)) {
         gate.message = ha_guess_words(arena, &f->target->design, NULL);
+    } else if (ha_slo_mean_decides(slo, met, mean)) {
+        gate.message = sim_arena_strdup(arena, ha_slo_mean_words(slo, mean).s);
     }
     return gate;
 }

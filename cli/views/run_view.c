@@ -385,7 +385,7 @@ static void add_verdict(struct cli_document *doc, const struct cli_run_answer *a
     const struct sim_result *r = f->result;
     const struct sim_service_result *s = ha_focus(f);
     const struct ha_window_words words = ha_slo_words(slo, r->year_s);
-    const enum ha_verdict verdict = ha_slo_judge(slo, s->slo_met_share);
+    const enum ha_verdict verdict = ha_slo_judge_service(slo, s);
     const bool is_met = verdict == HA_SLO_MET;
     const struct ha_advice_row *row = &a->advice->row[0];
     const char *rule = cli_text(doc, "%% of %s meet %s%% (target %.4g%%)", words.plural,
@@ -396,6 +396,9 @@ static void add_verdict(struct cli_document *doc, const struct cli_run_answer *a
         cli_add(doc, " No request succeeds.");
     } else if (verdict != row->verdict) {
         cli_paragraph(doc, "SLO undecided: it is met only if an assumption holds.");
+    } else if (ha_slo_mean_decides(slo, s->slo_met_share, s->unavailability)) {
+        cli_paragraph(doc, "SLO %s: %s.", ha_met_words(verdict),
+                      ha_slo_mean_words(slo, s->unavailability).s);
     } else if (verdict != HA_SLO_OPEN) {
         cli_paragraph(doc, "SLO %s:", ha_met_words(verdict))->role =
             is_met ? CLI_GOOD : CLI_BAD;

@@ -366,12 +366,12 @@ static void add_verdict(struct cli_document *doc, const struct cli_sweep_answer 
         }
     }
     cli_paragraph(doc,
-                  "SLO %s%% in %.4g%% of %s: %u design%s meet%s it, %u miss%s it, %u "
+                  "SLO %s%% %sin %.4g%% of %s: %u design%s meet%s it, %u miss%s it, %u "
                   "undecided.",
-                  slo->text, 100 * slo->sure, ha_slo_words(slo, SIM_YEAR_S).plural,
-                  n[HA_SLO_MET], cli_plural(n[HA_SLO_MET]),
-                  n[HA_SLO_MET] == 1 ? "s" : "", n[HA_SLO_MISSED],
-                  n[HA_SLO_MISSED] == 1 ? "es" : "", n[HA_SLO_OPEN]);
+                  slo->text, slo->ignores_mean ? "" : "on average and ",
+                  100 * slo->sure, ha_slo_words(slo, SIM_YEAR_S).plural, n[HA_SLO_MET],
+                  cli_plural(n[HA_SLO_MET]), n[HA_SLO_MET] == 1 ? "s" : "",
+                  n[HA_SLO_MISSED], n[HA_SLO_MISSED] == 1 ? "es" : "", n[HA_SLO_OPEN]);
     add_cheapest(doc, sweep, "The cheapest that meets it:", cheapest[HA_SLO_MET]);
     if (cheapest[HA_SLO_MET] != NULL && cheapest[HA_SLO_OPEN] != NULL &&
         cheapest[HA_SLO_OPEN]->ranked_usd_month <

@@ -84,15 +84,19 @@ static bool keeps_verdict(const struct ha_advice *a, const struct ha_advice_desi
     const struct sim_estimate met = ha_focus(&start)->slo_met_share;
     const struct sim_estimate gain = ha_path_gain(&a->path);
     const double level_s = a->path.start_s.value;
+    struct sim_estimate mean = ha_focus(&start)->unavailability;
 
+    mean.low *= 1 - gain.high / level_s;
+    mean.high *= 1 - gain.low / level_s;
     return a->n_designs == 1 && a->wishes.is_quick && a->slo.is_asked &&
            !a->waypoints.is_direct && a->path.first != NULL &&
            a->path.first->state == HA_STEP_PRACTICE && d->best == a->path.here &&
            gain.is_known && gain.high < level_s &&
-           ha_slo_judge(&a->slo, (struct sim_estimate){
-                                     met.value, pow(met.low, 1 - gain.low / level_s),
-                                     pow(met.high, 1 - gain.high / level_s),
-                                     met.is_known}) != HA_SLO_OPEN;
+           ha_slo_judge(&a->slo,
+                        (struct sim_estimate){
+                            met.value, pow(met.low, 1 - gain.low / level_s),
+                            pow(met.high, 1 - gain.high / level_s), met.is_known},
+                        mean) != HA_SLO_OPEN;
 }
 
 /* Finds a result for d->best: its own, or that of a design with its downtime. */

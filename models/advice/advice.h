@@ -86,6 +86,7 @@ struct ha_advice_gap {
     const char *setting; /* "catalog.change.outage.rate=0.1/y"; or NULL */
     double rate_per_year, low_per_year;
     struct sim_estimate met_if_rare, met_if_never;
+    bool is_met_if_rare; /* by the share and by the mean */
 };
 
 /* Does another design win when one entry of the catalogue is at an end of its range? */

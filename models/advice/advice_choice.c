@@ -269,15 +269,20 @@ static struct offer offer_at(const struct ha_advice *a, uint32_t design, double 
 {
     struct offer offer = offer_of(a, design);
     const struct sim_estimate met = offer.row->met_share;
+    const struct sim_estimate mean =
+        sim_estimate_scale(ha_focus(&offer.row->finding)->unavailability, factor);
 
     offer.downtime_s *= factor;
     if (a->slo.is_asked && fabs(factor - 1) >= HA_SMALL_FRAC) {
         offer.verdict = ha_slo_judge(
-            &a->slo, (struct sim_estimate){pow(met.value, factor), pow(met.low, factor),
-                                           pow(met.high, factor), met.is_known});
+            &a->slo,
+            (struct sim_estimate){pow(met.value, factor), pow(met.low, factor),
+                                  pow(met.high, factor), met.is_known},
+            mean);
         /* A clear miss was simulated only roughly. Its wide interval is no doubt. */
         if (offer.row->verdict == HA_SLO_MISSED &&
-            pow(met.value, factor) < a->slo.sure) {
+            ha_slo_judge(&a->slo, sim_estimate_exact(pow(met.value, factor)),
+                         sim_estimate_exact(mean.value)) == HA_SLO_MISSED) {
             offer.verdict = HA_SLO_MISSED;
         }
     }

@@ -36,6 +36,7 @@ static void find_highest(struct ha_advice *a, const struct ha_advice_row *row)
 {
     const struct ha_finding *guess = row->finding.target->other_reading;
     const struct sim_service_result *s = ha_focus(&row->finding);
+    const struct sim_service_result *cautious = guess != NULL ? ha_focus(guess) : s;
     const double margin = (1 - a->slo.sure) / 2;
 
     /* Too few periods do not show the bad ones. */
@@ -54,20 +55,24 @@ static void find_highest(struct ha_advice *a, const struct ha_advice_row *row)
         }
         const double budget_s = ha_slo_budget(&other, row->finding.result->year_s);
         const double share =
-            fmin(share_within(s, budget_s),
-                 guess != NULL ? share_within(ha_focus(guess), budget_s) : 1);
+            fmin(share_within(s, budget_s), share_within(cautious, budget_s));
+        const struct sim_estimate met = {share, share - margin, share + margin, true};
+        const enum ha_verdict verdict =
+            ha_verdict_of_all(ha_slo_judge(&other, met, s->unavailability),
+                              ha_slo_judge_mean(&other, cautious->unavailability));
 
-        if (share < a->slo.sure + margin) {
-            a->gap.perhaps = share >= a->slo.sure - margin ? usual_slos[i] : NULL;
+        if (verdict != HA_SLO_MET) {
+            a->gap.perhaps = verdict == HA_SLO_OPEN ? usual_slos[i] : NULL;
             return;
         }
         a->gap.holds = usual_slos[i];
     }
 }
 
-/* The share of periods within the SLO for the chosen row with one more setting. */
+/* The share of periods within the SLO for the chosen row with one more setting, and
+ * whether the SLO is then met. */
 static int try_setting(struct ha_advice *a, struct ha_runner *runner,
-                       const char *setting, struct sim_estimate *share,
+                       const char *setting, struct sim_estimate *share, bool *is_met,
                        struct sim_err *err)
 {
     const struct ha_target *chosen = a->row[a->chosen].finding.target;
@@ -83,6 +88,7 @@ static int try_setting(struct ha_advice *a, struct ha_runner *runner,
         const struct ha_finding f = ha_variant_finding(&variant);
 
         *share = ha_focus(&f)->slo_met_share;
+        *is_met = ha_slo_judge_service(&a->slo, ha_focus(&f)) == HA_SLO_MET;
     }
     ha_variant_release(&variant);
     return rc == -(int)SIM_ERR_MEMORY ? rc : 0;
@@ -103,14 +109,15 @@ static int try_rarer(struct ha_advice *a, struct ha_runner runner, enum ha_param
         gap->low_per_year = gap->rate_per_year * value->lo / value->mid;
         gap->setting = sim_arena_printf(&a->arena, "catalog.%s=%.3g/y",
                                         ha_param_key(rate), gap->low_per_year);
-        rc = try_setting(a, &runner, gap->setting, &gap->met_if_rare, err);
+        rc = try_setting(a, &runner, gap->setting, &gap->met_if_rare,
+                         &gap->is_met_if_rare, err);
     }
     if (rc == 0 && !(gap->met_if_rare.value >= a->slo.sure) &&
         !ha_runner_is_over(&runner)) {
         rc = try_setting(
             a, &runner,
             sim_arena_printf(&a->arena, "catalog.%s=off", ha_param_key(rate)),
-            &gap->met_if_never, err);
+            &gap->met_if_never, &(bool){false}, err);
     }
     return rc;
 }

@@ -46,7 +46,7 @@ void ha_advice_add_other_reading(struct ha_advice *a, struct ha_advice_row *row,
         target->other_reading = f;
         cautious = policy != NULL
                        ? ha_answer_judge(&answer->answer, f->focus, &a->slo, policy)
-                       : ha_slo_judge(&a->slo, ha_focus(f)->slo_met_share);
+                       : ha_slo_judge_service(&a->slo, ha_focus(f));
     }
     row->is_decided_by_guess =
         ha_verdict_of_both(row->verdict, cautious) != row->verdict;

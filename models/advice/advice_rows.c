@@ -115,7 +115,7 @@ static struct ha_advice_row *add(struct ha_advice *a, const struct ha_advice_des
         .downtime_s = ha_downtime_s(f.result, s->unavailability),
         .met_share = s->slo_met_share,
         .verdict = HA_SLO_OPEN,
-        .is_borderline = ha_slo_is_borderline(&a->slo, s->slo_met_share),
+        .is_borderline = ha_slo_is_borderline(&a->slo, s),
         .licensed =
             store != NULL && ha_store_needs_license(store) ? store->title : NULL,
         .is_added = d->is_added,
@@ -129,7 +129,7 @@ static struct ha_advice_row *add(struct ha_advice *a, const struct ha_advice_des
         row->verdict =
             d->policy != NULL && (answer == d->fixed || answer == &d->written)
                 ? ha_answer_judge(&answer->answer, f.focus, &a->slo, d->policy)
-                : ha_slo_judge(&a->slo, s->slo_met_share);
+                : ha_slo_judge_service(&a->slo, s);
     }
     ha_advice_add_other_reading(a, row, d->policy);
     if (row->is_unreachable && a->slo.is_asked) {

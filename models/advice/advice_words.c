@@ -386,14 +386,15 @@ static const char *rule(struct ha_advice *a)
     for (uint32_t i = 0; i < a->n; i++) {
         has_borderline = has_borderline || a->row[i].is_borderline;
     }
-    return TEXT("%s is met when %.4g%% of %s stay within %s%s.",
+    return TEXT("%s is met when %.4g%% of %s%s stay within %s%s.",
                 a->slo.is_asked ? "The SLO" : "An SLO", sure, periods.plural,
+                a->slo.ignores_mean ? "" : ", and their average,",
                 a->slo.is_asked
                     ? TEXT("the error budget of %s", ha_about(budget_s, 3).s)
                     : "its error budget",
                 has_borderline
                     ? TEXT("; %.4g to %.4g%% is borderline", sure - band, sure + band)
-                    : "; the average does not decide");
+                    : "");
 }
 
 /* "once in 3 years", "once a year", "2 times a year" */

@@ -451,18 +451,26 @@ const char *ha_slo_evidence(struct sim_arena *arena, const struct ha_advice *a,
     const double year_s = row->finding.result->year_s;
     const struct ha_window_words periods = ha_slo_words(&a->slo, year_s);
     const double used = 100 * row->downtime_s.value / (a->slo.target_miss * year_s);
+    const struct sim_estimate mean = ha_focus(&row->finding)->unavailability;
 
     if (row->is_unreachable) {
         return "No request succeeds.";
     }
-    if (r->judgement.slo == HA_SLO_MET) {
+    if (r->judgement.slo == HA_SLO_MET ||
+        (r->judgement.slo == HA_SLO_MISSED &&
+         ha_slo_mean_decides(&a->slo, row->met_share, mean))) {
         return sim_arena_printf(
             arena, "Expected downtime is %s/yr, %s of the error budget.", r->downtime,
             used < 1 ? "under 1%" : sim_arena_printf(arena, "%.0f%%", used));
     }
     if (r->judgement.slo == HA_SLO_OPEN &&
-        ha_slo_judge(&a->slo, row->met_share) == HA_SLO_MET) {
+        ha_slo_judge(&a->slo, row->met_share, mean) == HA_SLO_MET) {
         return "The SLO is met only if an assumption holds.";
+    }
+    if (ha_slo_mean_decides(&a->slo, row->met_share, mean)) {
+        return sim_arena_printf(
+            arena, "Expected downtime is %s/yr, and may exceed the error budget.",
+            r->downtime);
     }
     if (!row->met_share.is_known || row->is_unreliable) {
         return sim_arena_printf(
@@ -486,9 +494,12 @@ static const char *slo(struct ha_advice *a, const struct ha_decision *d)
     if (!a->slo.is_asked) {
         return NULL;
     }
-    if (ha_slo_judge(&a->slo, r->row->met_share) == HA_SLO_MET ||
+    if (ha_slo_judge_share(&a->slo, r->row->met_share) == HA_SLO_MET ||
+        ha_slo_mean_decides(&a->slo, r->row->met_share,
+                            ha_focus(&r->row->finding)->unavailability) ||
         !r->row->met_share.is_known) {
-        return ha_join(&a->arena, lead, ha_slo_evidence(&a->arena, a, r));
+        lead = ha_join(&a->arena, lead, ha_slo_evidence(&a->arena, a, r));
+        return ha_join(&a->arena, lead, verdict == HA_SLO_MISSED ? holds : NULL);
     }
     return ha_join(&a->arena,
                    TEXT("%s The error budget (%s) must hold in %.4g%% of %s.", lead,
@@ -528,7 +539,7 @@ static const char *why(struct ha_advice *a, const struct ha_decision *d)
                           a->aside.assumption == NULL &&
                           row->usd_month <= d->current->row->usd_month + HA_LEAST_USD;
     const char *cut =
-        gap->met_if_rare.is_known && gap->met_if_rare.low >= a->slo.sure
+        gap->is_met_if_rare
             ? TEXT("To meet %s%%, cut those outages by %.0f%%.", a->slo.text,
                    ceil(100 * (1 - gap->low_per_year / gap->rate_per_year) - 1e-6))
             : NULL;

@@ -9,11 +9,6 @@
 
 /* ---- requirements ---- */
 
-enum ha_verdict ha_verdict_of_all(enum ha_verdict a, enum ha_verdict b)
-{
-    return a == HA_SLO_MISSED || b == HA_SLO_MET ? a : b;
-}
-
 const char *ha_verdict_word(enum ha_verdict verdict)
 {
     static const char *const word[] = {

@@ -62,9 +62,6 @@ const struct sim_err *ha_row_unseen(const struct ha_advice_row *row, bool only_u
 /* The demand of an advice. */
 struct ha_requirements ha_advice_demand(const struct ha_advice *advice);
 
-/* Missed if one of the two is missed, else undecided if one is. */
-enum ha_verdict ha_verdict_of_all(enum ha_verdict a, enum ha_verdict b);
-
 /* "met", "missed" or "undecided". */
 const char *ha_verdict_word(enum ha_verdict verdict);
 

@@ -91,11 +91,10 @@ enum ha_verdict ha_finding_judge(const struct ha_slo *slo,
     const struct ha_finding *other = finding->target->other_reading;
 
     return ha_verdict_of_both(
-        ha_slo_judge(slo, ha_focus(finding)->slo_met_share),
+        ha_slo_judge_service(slo, ha_focus(finding)),
         finding->target->lacks_other_reading
             ? HA_SLO_OPEN
-            : ha_slo_judge(slo,
-                           ha_focus(other != NULL ? other : finding)->slo_met_share));
+            : ha_slo_judge_service(slo, ha_focus(other != NULL ? other : finding)));
 }
 
 struct sim_estimate ha_other_downtime_s(const struct ha_finding *finding)

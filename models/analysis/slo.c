@@ -90,29 +90,104 @@ double ha_slo_budget(const struct ha_slo *slo, double year_s)
     return slo->target_miss * ha_slo_window(slo, year_s);
 }
 
-enum ha_verdict ha_slo_judge(const struct ha_slo *slo, struct sim_estimate met_share)
-{
-    if (!met_share.is_known) {
-        return HA_SLO_OPEN;
-    }
-    if (met_share.low >= slo->sure) {
-        return HA_SLO_MET;
-    }
-    return met_share.high < slo->sure ? HA_SLO_MISSED : HA_SLO_OPEN;
-}
-
 double ha_slo_band(const struct ha_slo *slo)
 {
     return SIM_TIE_FRAC * fmin(slo->sure, 1 - slo->sure);
 }
 
-bool ha_slo_is_borderline(const struct ha_slo *slo, struct sim_estimate met_share)
+/* ---- verdicts ---- */
+
+/* An estimate that must be at least `least`. It is borderline within `band` of it. */
+struct condition {
+    struct sim_estimate estimate;
+    double least, band;
+};
+
+static struct condition on_share(const struct ha_slo *slo,
+                                 struct sim_estimate met_share)
 {
-    return slo->is_asked && met_share.is_known &&
-           ha_slo_judge(slo, met_share) == HA_SLO_OPEN &&
-           met_share.low >= slo->sure - ha_slo_band(slo) &&
-           met_share.high <= slo->sure + ha_slo_band(slo);
+    return (struct condition){met_share, slo->sure, ha_slo_band(slo)};
 }
+
+/* The part of the error budget that the mean leaves must not be negative. */
+static struct condition on_mean(const struct ha_slo *slo, struct sim_estimate down)
+{
+    const double budget = slo->target_miss;
+    const struct sim_estimate left = {budget - down.value, budget - down.high,
+                                      budget - down.low, down.is_known};
+
+    return (struct condition){slo->ignores_mean ? sim_estimate_exact(budget) : left, 0,
+                              SIM_TIE_FRAC * budget};
+}
+
+static enum ha_verdict judge(struct condition c)
+{
+    if (!c.estimate.is_known) {
+        return HA_SLO_OPEN;
+    }
+    if (c.estimate.low >= c.least) {
+        return HA_SLO_MET;
+    }
+    return c.estimate.high < c.least ? HA_SLO_MISSED : HA_SLO_OPEN;
+}
+
+static bool is_borderline(struct condition c)
+{
+    return c.estimate.is_known && judge(c) == HA_SLO_OPEN &&
+           c.estimate.low >= c.least - c.band && c.estimate.high <= c.least + c.band;
+}
+
+enum ha_verdict ha_slo_judge_share(const struct ha_slo *slo,
+                                   struct sim_estimate met_share)
+{
+    return judge(on_share(slo, met_share));
+}
+
+enum ha_verdict ha_slo_judge_mean(const struct ha_slo *slo,
+                                  struct sim_estimate unavailability)
+{
+    return judge(on_mean(slo, unavailability));
+}
+
+enum ha_verdict ha_slo_judge(const struct ha_slo *slo, struct sim_estimate met_share,
+                             struct sim_estimate unavailability)
+{
+    return ha_verdict_of_all(ha_slo_judge_share(slo, met_share),
+                             ha_slo_judge_mean(slo, unavailability));
+}
+
+enum ha_verdict ha_slo_judge_service(const struct ha_slo *slo,
+                                     const struct sim_service_result *service)
+{
+    return ha_slo_judge(slo, service->slo_met_share, service->unavailability);
+}
+
+bool ha_slo_mean_decides(const struct ha_slo *slo, struct sim_estimate met_share,
+                         struct sim_estimate unavailability)
+{
+    return ha_slo_judge(slo, met_share, unavailability) !=
+           ha_slo_judge_share(slo, met_share);
+}
+
+bool ha_slo_mean_is_borderline(const struct ha_slo *slo,
+                               struct sim_estimate unavailability)
+{
+    return is_borderline(on_mean(slo, unavailability));
+}
+
+bool ha_slo_is_borderline(const struct ha_slo *slo,
+                          const struct sim_service_result *service)
+{
+    const struct condition share = on_share(slo, service->slo_met_share);
+    const struct condition mean = on_mean(slo, service->unavailability);
+
+    if (is_borderline(share)) {
+        return slo->is_asked && (judge(mean) == HA_SLO_MET || is_borderline(mean));
+    }
+    return slo->is_asked && judge(share) == HA_SLO_MET && is_borderline(mean);
+}
+
+/* ---- simulating further ---- */
 
 double ha_two_digits(double x, double (*round_to)(double))
 {
@@ -121,29 +196,34 @@ double ha_two_digits(double x, double (*round_to)(double))
     return round_to(x / step * (1 + 1e-12)) * step;
 }
 
-/* The part of the present interval that can be expected to decide the verdict, or to
- * lie within the band. */
-static double narrower(const struct ha_slo *slo, const struct sim_estimate met)
+/* The part of the present interval that can be expected to decide a condition, or to lie
+ * within the band. */
+static double deciding_part(const struct ha_slo *slo, struct condition c)
 {
-    const double distance = fabs(met.value - slo->sure);
-    const double half =
-        met.value > slo->sure ? met.value - met.low : met.high - met.value;
-    const double band = slo->goes_on ? 0 : ha_slo_band(slo);
-    const double within = fmin((met.value - slo->sure + band) / (met.value - met.low),
-                               (slo->sure + band - met.value) / (met.high - met.value));
+    const struct sim_estimate e = c.estimate;
+    const double distance = fabs(e.value - c.least);
+    const double half = e.value > c.least ? e.value - e.low : e.high - e.value;
+    const double band = slo->goes_on ? 0 : c.band;
+    const double within = fmin((e.value - c.least + band) / (e.value - e.low),
+                               (c.least + band - e.value) / (e.high - e.value));
 
-    return fmax(SAFE * fmin(fmax(distance / half, within), 1), MOST_NARROW);
+    return judge(c) == HA_SLO_OPEN ? fmin(fmax(distance / half, within), 1) : 1;
+}
+
+static double narrower(const struct ha_slo *slo, const struct sim_service_result *s)
+{
+    const double part = fmin(deciding_part(slo, on_share(slo, s->slo_met_share)),
+                             deciding_part(slo, on_mean(slo, s->unavailability)));
+
+    return fmax(SAFE * part, MOST_NARROW);
 }
 
 double ha_slo_next_precision(const struct ha_slo *slo,
-                             const struct sim_service_result *service)
+                             const struct sim_service_result *service, double width)
 {
-    const double width = sim_estimate_relative_half_width(service->unavailability);
-
     return isfinite(width) && width > 0
-               ? ha_two_digits(fmax(narrower(slo, service->slo_met_share) * width,
-                                    HA_FINEST_PRECISION),
-                               floor)
+               ? ha_two_digits(
+                     fmax(narrower(slo, service) * width, HA_FINEST_PRECISION), floor)
                : 0;
 }
 
@@ -156,8 +236,9 @@ struct ha_text ha_slo_advice(const struct ha_slo *slo, const struct sim_result *
 
     strict.goes_on = true;
 
-    const double part = narrower(&strict, service->slo_met_share);
-    const double precision = ha_slo_next_precision(&strict, service);
+    const double part = narrower(&strict, service);
+    const double precision = ha_slo_next_precision(
+        &strict, service, sim_estimate_relative_half_width(service->unavailability));
     struct ha_text text;
 
     if (years > 0 || result->is_partial || precision <= 0) {
@@ -165,6 +246,21 @@ struct ha_text ha_slo_advice(const struct ha_slo *slo, const struct sim_result *
                  ha_two_digits(fmax(result->simulated_years, 1) / (part * part), ceil));
     } else {
         snprintf(text.s, sizeof(text.s), "--precision %.2g%%", 100 * precision);
+    }
+    return text;
+}
+
+/* ---- words ---- */
+
+struct ha_text ha_slo_mean_words(const struct ha_slo *slo,
+                                 struct sim_estimate unavailability)
+{
+    struct ha_text text = {"expected downtime may exceed the error budget"};
+
+    if (ha_slo_judge_mean(slo, unavailability) != HA_SLO_OPEN) {
+        snprintf(text.s, sizeof(text.s),
+                 "expected downtime is %.0f%% of the error budget",
+                 100 * unavailability.value / slo->target_miss);
     }
     return text;
 }
@@ -186,4 +282,9 @@ struct ha_window_words ha_slo_words(const struct ha_slo *slo, double year_s)
 enum ha_verdict ha_verdict_of_both(enum ha_verdict a, enum ha_verdict b)
 {
     return a == b || (a == HA_SLO_MISSED && b == HA_SLO_OPEN) ? a : HA_SLO_OPEN;
+}
+
+enum ha_verdict ha_verdict_of_all(enum ha_verdict a, enum ha_verdict b)
+{
+    return a == HA_SLO_MISSED || b == HA_SLO_MET ? a : b;
 }

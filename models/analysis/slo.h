@@ -1,8 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The SLO: "99.99" or "99.99/30d", how much downtime it allows, and whether a result
- * meets it. It is met when a large enough share of periods keeps the target. The
- * average does not decide, because an average hides the bad year.
+ * meets it. It is met when two conditions hold:
+ *
+ *   - A large enough share of periods keeps the target. The mean alone would hide the
+ *     bad year.
+ *   - The mean downtime is within the error budget. The share alone ignores how bad the
+ *     other periods are, and with short periods it only counts outages.
+ *
+ * A user who names the share (--sure) has chosen the rule, and the mean is not judged.
  */
 #ifndef HA_SLO_H
 #define HA_SLO_H
@@ -24,6 +30,7 @@ struct ha_slo {
     double window_s;    /* 0: one year of the model */
     bool goes_on;       /* a borderline verdict is simulated further */
     double sure;        /* share of periods that must meet it */
+    bool ignores_mean;  /* the user has given that share */
     char text[24];      /* the target as typed: "99.99" */
 };
 
@@ -41,10 +48,26 @@ double ha_slo_window(const struct ha_slo *slo, double year_s);
 
 enum ha_verdict { HA_SLO_MET, HA_SLO_MISSED, HA_SLO_OPEN };
 
-/* Compares the share of periods that meet the target with slo->sure. The verdict is
- * OPEN (undecided) when slo->sure lies within the interval, or when the share is
- * unknown. */
-enum ha_verdict ha_slo_judge(const struct ha_slo *slo, struct sim_estimate met_share);
+/* Judges both conditions. A condition is OPEN (undecided) when its limit lies within the
+ * interval, or when the estimate is unknown. One that is missed decides. */
+enum ha_verdict ha_slo_judge(const struct ha_slo *slo, struct sim_estimate met_share,
+                             struct sim_estimate unavailability);
+enum ha_verdict ha_slo_judge_service(const struct ha_slo *slo,
+                                     const struct sim_service_result *service);
+
+/* Each condition by itself. A mean that is ignored counts as MET. */
+enum ha_verdict ha_slo_judge_share(const struct ha_slo *slo,
+                                   struct sim_estimate met_share);
+enum ha_verdict ha_slo_judge_mean(const struct ha_slo *slo,
+                                  struct sim_estimate unavailability);
+
+/* Is the mean the reason for the verdict? Then the share alone gives a better one. */
+bool ha_slo_mean_decides(const struct ha_slo *slo, struct sim_estimate met_share,
+                         struct sim_estimate unavailability);
+
+/* That reason in words: "expected downtime is 374% of the error budget". */
+struct ha_text ha_slo_mean_words(const struct ha_slo *slo,
+                                 struct sim_estimate unavailability);
 
 /* Half the width of the borderline band around slo->sure: a fifth of the share of
  * periods that may miss the target. For 95 %, the band is 94 to 96 %. Failure rates are
@@ -52,8 +75,14 @@ enum ha_verdict ha_slo_judge(const struct ha_slo *slo, struct sim_estimate met_s
  */
 double ha_slo_band(const struct ha_slo *slo);
 
-/* True for an undecided verdict whose whole interval lies within the band. */
-bool ha_slo_is_borderline(const struct ha_slo *slo, struct sim_estimate met_share);
+/* True for an undecided verdict if the interval of each undecided condition lies within
+ * its band. That of the mean reaches a fifth of the error budget to each side. */
+bool ha_slo_is_borderline(const struct ha_slo *slo,
+                          const struct sim_service_result *service);
+
+/* The same for the mean alone. */
+bool ha_slo_mean_is_borderline(const struct ha_slo *slo,
+                               struct sim_estimate unavailability);
 
 /* The flag of a longer simulation that can be expected to decide an open verdict:
  * "--precision 1.6%". After a study of `years` (0: by precision), or after one that
@@ -62,9 +91,9 @@ struct ha_text ha_slo_advice(const struct ha_slo *slo, const struct sim_result *
                              const struct sim_service_result *service, double years);
 
 /* The precision that can be expected to decide an open verdict or, unless slo->goes_on,
- * to show that it is borderline; 0 when unknown. */
+ * to show that it is borderline; 0 when unknown. `width` is the precision so far. */
 double ha_slo_next_precision(const struct ha_slo *slo,
-                             const struct sim_service_result *service);
+                             const struct sim_service_result *service, double width);
 
 /* x > 0 with two significant digits, so that a flag can repeat it. `round_to` is floor
  * or ceil. */
@@ -80,5 +109,8 @@ struct ha_window_words ha_slo_words(const struct ha_slo *slo, double year_s);
 
 /* The verdict on a design that has two readings: it meets an SLO only under both. */
 enum ha_verdict ha_verdict_of_both(enum ha_verdict a, enum ha_verdict b);
+
+/* Missed if one of the two is missed, else undecided if one is. */
+enum ha_verdict ha_verdict_of_all(enum ha_verdict a, enum ha_verdict b);
 
 #endif

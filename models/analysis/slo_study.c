@@ -3,10 +3,12 @@
  * Joint confidence. A search gives many verdicts, and each could be wrong. So they use
  * an interval that is wider than the one printed: for n looks in all, it has the
  * confidence 1 - 0.05 / n (Bonferroni). It is the printed one, stretched on the scale
- * of log odds, on which such estimates are nearly normal.
+ * of log odds, on which such estimates are nearly normal. The interval of the mean is
+ * stretched as it is.
  *
- * A verdict needs only the share of periods. So importance sampling takes one further
- * look for that share, within a budget, and the mean stays that of the look before.
+ * Mostly it is the share of periods that leaves a verdict open. So importance sampling
+ * takes one further look for that share, within a budget, and the mean stays that of
+ * the look before. A mean that leaves it open needs whole looks.
  *
  * Misses by far: the share of periods that meet the SLO is below the target by more
  * than the width of its interval.
@@ -66,12 +68,15 @@ static struct sim_service_result joint(const struct sim_result *result, uint32_t
 {
     struct sim_service_result service = result->service[focus];
     struct sim_estimate *share = &service.slo_met_share;
+    struct sim_estimate *mean = &service.unavailability;
 
     if (policy->n_joint > 0) {
         const double factor = joint_factor(result->confidence, policy);
 
         share->low = stretch(share->value, share->low, factor);
         share->high = stretch(share->value, share->high, factor);
+        mean->low = mean->value - factor * (mean->value - mean->low);
+        mean->high = mean->value + factor * (mean->high - mean->value);
     }
     return service;
 }
@@ -82,7 +87,7 @@ enum ha_verdict ha_answer_judge(const struct ha_answer *answer, uint32_t focus,
 {
     const struct sim_service_result s = joint(&answer->result, focus, policy);
 
-    return s.is_flagged ? HA_SLO_OPEN : ha_slo_judge(slo, s.slo_met_share);
+    return s.is_flagged ? HA_SLO_OPEN : ha_slo_judge_service(slo, &s);
 }
 
 static bool misses_by_far(const struct ha_slo *slo, const struct sim_service_result *s)
@@ -111,13 +116,14 @@ static double deciding_precision(const struct sim_result *r, uint32_t focus,
     const struct sim_service_result *own = &r->service[focus];
     /* Whether a verdict is borderline does not depend on other verdicts. */
     const bool may_be_borderline =
-        !slo->goes_on && ha_slo_judge(slo, own->slo_met_share) == HA_SLO_OPEN;
-    const double wanted = ha_slo_next_precision(slo, may_be_borderline ? own : &s);
+        !slo->goes_on && ha_slo_judge_service(slo, own) == HA_SLO_OPEN;
+    const double width = sim_estimate_relative_half_width(own->unavailability);
+    const double wanted =
+        ha_slo_next_precision(slo, may_be_borderline ? own : &s, width);
 
     if (policy->most_work <= 0 || wanted <= 0) {
         return wanted;
     }
-    const double width = sim_estimate_relative_half_width(s.unavailability);
     const double work =
         (double)r->n_events * (strcmp(r->method, "crude") == 0 ? 1 : BIASED_WORK);
     const double step = fmax(sqrt(work / policy->most_work), LEAST_STEP);
@@ -138,6 +144,15 @@ static bool is_undecided(const struct ha_answer *a, const struct sim_study *stud
 static bool takes_share_alone(const struct ha_answer *a, const struct ha_slo *slo)
 {
     return !slo->goes_on && strcmp(a->result.method, "biased") == 0;
+}
+
+static bool wants_mean(const struct ha_answer *a, uint32_t focus,
+                       const struct ha_slo *slo, const struct ha_policy *policy)
+{
+    const struct sim_estimate mean = joint(&a->result, focus, policy).unavailability;
+
+    return ha_slo_judge_mean(slo, mean) == HA_SLO_OPEN &&
+           !ha_slo_mean_is_borderline(slo, a->result.service[focus].unavailability);
 }
 
 /* The precision of the next look; 0 when the answer is good enough. */
@@ -163,8 +178,8 @@ static double next_precision(const struct ha_answer *a, const struct sim_study *
     if (s->is_flagged) {
         return a->precision > study->precision ? study->precision : 0;
     }
-    if (takes_share_alone(a, slo) ||
-        (!slo->goes_on && ha_slo_is_borderline(slo, s->slo_met_share))) {
+    if ((takes_share_alone(a, slo) && !wants_mean(a, study->focus, slo, policy)) ||
+        (!slo->goes_on && ha_slo_is_borderline(slo, s))) {
         return 0;
     }
     return deciding_precision(&a->result, study->focus, slo, policy);
@@ -204,7 +219,10 @@ static bool wants_share(const struct ha_answer *a, const struct sim_study *study
     return !a->has_share_look && !(study->years > 0) && a->result.is_repeatable &&
            takes_share_alone(a, slo) && !s->is_flagged &&
            is_undecided(a, study, slo, policy) &&
-           !ha_slo_is_borderline(slo, s->slo_met_share);
+           ha_slo_judge_share(slo,
+                              joint(&a->result, study->focus, policy).slo_met_share) ==
+               HA_SLO_OPEN &&
+           !ha_slo_is_borderline(slo, s);
 }
 
 /* Takes the share, and the distribution of the downtime of a period that gives it. */
@@ -273,7 +291,7 @@ static int look_for_share(struct ha_answer *a, const struct sim_model *model,
     return 0;
 }
 
-int ha_answer_improve(struct ha_answer *a, const struct sim_model *model,
+static int take_looks(struct ha_answer *a, const struct sim_model *model,
                       const struct sim_study *study, const struct ha_slo *slo,
                       const struct ha_policy *policy, struct sim_err *err)
 {
@@ -325,6 +343,24 @@ int ha_answer_improve(struct ha_answer *a, const struct sim_model *model,
         a->result.is_repeatable = false;
     }
     return rc;
+}
+
+/* A look for the verdict alone ends when the share is known, and its mean may still be
+ * vague. If only the mean stands between the design and the SLO, whole looks decide. */
+int ha_answer_improve(struct ha_answer *a, const struct sim_model *model,
+                      const struct sim_study *study, const struct ha_slo *slo,
+                      const struct ha_policy *policy, struct sim_err *err)
+{
+    const int rc = take_looks(a, model, study, slo, policy, err);
+
+    if (rc != 0 || !policy->only_verdict || a->is_stopped || study->years > 0 ||
+        ha_slo_judge_share(slo, a->result.service[study->focus].slo_met_share) !=
+            HA_SLO_MET ||
+        !wants_mean(a, study->focus, slo, policy)) {
+        return rc;
+    }
+    ha_answer_release(a);
+    return take_looks(a, model, study, slo, &HA_POLICY_DECIDE, err);
 }
 
 void ha_answer_release(struct ha_answer *answer)

@@ -22,7 +22,7 @@ struct ha_policy {
      * of the study; 0: each by itself. */
     uint32_t n_joint;
     /* One look within a small budget of events, which ends when the SLO is decided.
-     * Only its share of periods that meet the SLO may be used. */
+     * Only its verdict and its share of periods that meet the SLO may be used. */
     bool only_verdict;
 };
 

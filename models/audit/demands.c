@@ -27,6 +27,7 @@ static struct ha_slo read_slo(struct ha_reader *in, const struct ha_yaml *node,
         sim_err_hint(in->err, "write 99.9, 99.99/30d or none");
     }
     slo.sure = flags->sure;
+    slo.ignores_mean = flags->ignores_mean;
     slo.goes_on = flags->goes_on;
     return slo;
 }
@@ -176,7 +177,8 @@ static struct ha_outcome outcome_of(const struct ha_shape *shape)
 {
     return has_figures(shape)
                ? (struct ha_outcome){ha_slo_judge(&shape->slo,
-                                                  shape->cell.slo_met_share),
+                                                  shape->cell.slo_met_share,
+                                                  shape->cell.unavailability),
                                      true, survives(shape), shape->survives_drain}
                : HA_OUTCOME_UNKNOWN;
 }

@@ -52,9 +52,10 @@ void ha_cell_read_target(struct ha_cell *cell, struct ha_target *target)
 
 enum ha_verdict ha_cell_judge(const struct ha_slo *slo, const struct ha_cell *cell)
 {
-    const enum ha_verdict own = cell->state == HA_CELL_HOPELESS
-                                    ? HA_SLO_MISSED
-                                    : ha_slo_judge(slo, cell->slo_met_share);
+    const enum ha_verdict own =
+        cell->state == HA_CELL_HOPELESS
+            ? HA_SLO_MISSED
+            : ha_slo_judge(slo, cell->slo_met_share, cell->unavailability);
 
     return cell->has_guess ? ha_verdict_of_both(own, cell->other_verdict) : own;
 }

@@ -216,6 +216,7 @@ static bool report_verdicts(const struct row *row, uint64_t seeds)
     struct verdicts v = {.model = target.model, .slo = ha_slo_default()};
 
     SIM_CHECK(ha_slo_read("99.95", &v.slo, &err) == 0);
+    v.slo.ignores_mean = true; /* the right verdicts are those on the share */
     find_budgets(&v, share, budget_s);
     for (int i = 0; i < 2; i++) {
         const enum ha_verdict wrong =

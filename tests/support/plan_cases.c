@@ -76,6 +76,7 @@ static struct ha_plan plan_of(const struct plan_space *space, double sure)
 
     (void)ha_slo_read(SLO, &plan.runner.slo, &err);
     plan.runner.slo.sure = sure;
+    plan.runner.slo.ignores_mean = true; /* as with --sure */
     plan.runner.study.precision = PRECISION;
     return plan;
 }

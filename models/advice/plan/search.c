@@ -99,7 +99,7 @@ static bool follows_borderline(const struct ha_plan *plan, uint32_t i)
 
         if (plan->design[i].state == HA_PLAN_OPEN &&
             plan->design[k].state == HA_PLAN_OPEN &&
-            ha_slo_is_borderline(&plan->runner.slo, ha_focus(&other)->slo_met_share) &&
+            ha_slo_is_borderline(&plan->runner.slo, ha_focus(&other)) &&
             ha_focus(&other)->unavailability.value <=
                 ha_focus(&own)->unavailability.value * (1 + HA_WORTH_FRAC)) {
             return true;

@@ -47,7 +47,7 @@ static enum ha_verdict judge_reading(struct ha_path *p, struct ha_waypoint *w)
                                    : NULL;
     const enum ha_verdict verdict =
         s != NULL && !s->is_flagged && s->slo_met_share.is_known
-            ? ha_slo_judge(&runner.slo, s->slo_met_share)
+            ? ha_slo_judge_service(&runner.slo, s)
             : HA_SLO_MISSED;
 
     ha_variant_release(&trial);

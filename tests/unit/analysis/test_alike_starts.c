@@ -63,7 +63,8 @@ static struct ha_answer open_answer(const struct ha_target *target, struct ha_sl
         struct ha_answer a = answer(target, slo, 1);
         const struct sim_estimate met = a.result.service->slo_met_share;
 
-        if (ha_slo_judge(slo, met) == HA_SLO_OPEN && !ha_slo_is_borderline(slo, met)) {
+        if (ha_slo_judge_share(slo, met) == HA_SLO_OPEN &&
+            !ha_slo_is_borderline(slo, a.result.service)) {
             return a;
         }
         cr_assert_lt(i, 20);

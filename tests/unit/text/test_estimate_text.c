@@ -136,10 +136,10 @@ Test(ha_number, a_verdict_needs_the_whole_interval_on_one_side)
     struct sim_estimate unknown = est(1, 1, 1);
 
     unknown.is_known = false;
-    cr_assert_eq(ha_slo_judge(&slo, est(0.97, 0.95, 0.98)), HA_SLO_MET);
-    cr_assert_eq(ha_slo_judge(&slo, est(0.96, 0.94, 0.97)), HA_SLO_OPEN);
-    cr_assert_eq(ha_slo_judge(&slo, est(0.94, 0.93, 0.949)), HA_SLO_MISSED);
-    cr_assert_eq(ha_slo_judge(&slo, unknown), HA_SLO_OPEN);
+    cr_assert_eq(ha_slo_judge_share(&slo, est(0.97, 0.95, 0.98)), HA_SLO_MET);
+    cr_assert_eq(ha_slo_judge_share(&slo, est(0.96, 0.94, 0.97)), HA_SLO_OPEN);
+    cr_assert_eq(ha_slo_judge_share(&slo, est(0.94, 0.93, 0.949)), HA_SLO_MISSED);
+    cr_assert_eq(ha_slo_judge_share(&slo, unknown), HA_SLO_OPEN);
 }
 
 Test(ha_number, interval_without_upper_end_says_or_more)
