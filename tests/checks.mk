@@ -48,7 +48,7 @@ outputs: build/nines ## hashes of what some 130 commands print: equal before and
 layers: build/nines ## direction of includes, prefixes of names
 	@tests/style/layers.sh build/release
 
-shape: ## length of lines, functions and files
+shape: ## length of lines, functions and files; checks in the tests that cannot fail
 	@tests/style/shape.sh
 
 format: ## rewrite sources in house style

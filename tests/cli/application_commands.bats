@@ -119,14 +119,14 @@ quick=(--method crude --years 2 -j 1)
         read -ra words <<<"$command"
         nines "${words[@]}" -v -f $web --set catalog.node.notready.rate=100/y --set workloads.web.needs=2
         [ -n "$out" ]
-        refute grep -E 'etcd|\bAPI\b|irtual cluster|down down' <<<"$out"
+        refute grep -E 'etcd|\bAPI\b|irtual cluster|\b([a-z]{4}) \1\b' <<<"$out"
         [[ $command == [tp]* ]] || out_has "Failed requests"
     done
     nines report $web "${quick[@]}" -O "$BATS_TEST_TMPDIR/r.html"
     expect_code 0
     grep -qF "1 pod is assumed to be enough" "$BATS_TEST_TMPDIR/r.html"
     grep -qF "web (judged)" "$BATS_TEST_TMPDIR/r.html"
-    refute grep -E "etcd member|etcd's|takes the control plane|down down" "$BATS_TEST_TMPDIR/r.html"
+    refute grep -E "etcd member|etcd's|takes the control plane|\b([a-z]{4}) \1\b" "$BATS_TEST_TMPDIR/r.html"
 }
 
 @test "members without a readiness probe stay Ready when the quorum is lost" {

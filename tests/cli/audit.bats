@@ -342,7 +342,7 @@ EOF
     expect_code 3
     out_has "As configured, the Service b selects no pod"
     out_has "Requirement to tolerate a node failure: not met"
-    refute out_has "b tolerates a node failure or"
+    refute out_has "tolerates a node failure or"
     nines lint "$two" --service b -j 1 --years 3
     out_has "no request succeeds until it is fixed"
     nines run "$two" --service a "${quick[@]}" --survive node

@@ -87,7 +87,7 @@ ranked() {
     nines audit "$BATS_TEST_TMPDIR/app.yaml" "${tried[@]}"
     grep -A 1 '^FIX FIRST' <<<"$out" | grep 'replicas of shop/wiki'
     tr '\n' ' ' <<<"$out" | grep '1 workload keeps its data .*: shop/db[.]'
-    refute grep '^give shop/db a failover' <<<"$out"
+    refute grep '^give .* a failover' <<<"$out"
     refute grep -E '[0-9]{2}\.[0-9] min|[0-9]\.[0-9]{2} min' <<<"$out"
 }
 

@@ -59,7 +59,7 @@ assert root.find(ns + "desc").text.strip()
 assert "prefers-color-scheme: dark" in text
 assert "rgb(" not in text and "scale(0.00)" not in text
 # no rule for all text: the colours of text are its groups', and each has its pair
-assert "text:not" not in text
+assert "text" not in text.split("<style>")[1].split("</style>")[0]
 for group in root.iter(ns + "g"):
     color = group.get("fill")
     is_key = "".join(group.itertext()).strip() == "■"

@@ -190,7 +190,7 @@ settings() {
         "$(pods Deployment db-metrics 1 "$(variable DB_HOST db)")"
     needs acme-metrics-front '["acme-metrics-store"]'
     needs db-metrics '["db"]'
-    refute is '.services[0].name == "acme-agent"'
+    is '.services[0].name != "acme-agent"'
 }
 
 @test "a part needs its masters under any name, and data nodes that register are a doubt" {

@@ -67,12 +67,28 @@ is_sarif() {
     jq -e -f tests/cli/sarif.jq "$1"
 }
 
-# refute COMMAND...: it must fail. (A bare "! command" is no test: bats goes on.)
+# refute COMMAND...: it must answer no, with the code 1. Any other code is an accident, such
+# as a file that grep did not find. (A bare "! command" is no test: bats goes on.)
 refute() {
-    if "$@"; then
-        echo "did not fail: $*"
-        return 1
+    local answer=0
+
+    "$@" || answer=$?
+    [ $answer = 1 ] || { echo "ended with $answer, expected 1: $*"; return 1; }
+}
+
+# jq -e FILTER...: the filter has results, and each is true. jq itself judges only the last
+# result, and jq 1.6 also passes on the empty output of a run that failed.
+jq() {
+    local results
+
+    if [ "$1" != -e ]; then
+        command jq "$@"
+        return
     fi
+    results=$(command jq "${@:2}") || return
+    [ -n "$results" ] || { echo "jq has no result: ${*:2}" >&2; return 4; }
+    echo "$results"
+    [[ $'\n'$results$'\n' != *$'\n'@(false|null)$'\n'* ]]
 }
 
 # Marks, as the first line of a test. tests/support/marks.h explains them.

@@ -63,7 +63,7 @@ answer() {
     expect_code 0
     [ "$(grep -o 'kube-apiserver-[a-z0-9]*' "$BATS_TEST_TMPDIR/out" | sort -u | wc -l)" = 4 ]
     out_has etcd-witness1
-    refute grep -q 'kube-apiserver-witness\|witness1.*coredns' "$BATS_TEST_TMPDIR/out"
+    refute grep -q 'kube-apiserver-[a-z]*witness\|witness1.*coredns' "$BATS_TEST_TMPDIR/out"
     nines show $three --set 'zones={dc1,dc2,witness}'
     err_has "set witness: witness"
     nines show $three --set witness=w

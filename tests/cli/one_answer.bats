@@ -103,5 +103,5 @@ setup() {
            loadBalancer: {failover: none}}' | file address.yaml
     nines report "$tmp/address.yaml" --replicas 3,5 --precision 15% -j 1 -O "$tmp/page.html"
     grep -q 'Use 5 nodes' "$tmp/page.html"
-    refute grep -q 'With 5 nodes + fixes, the API tolerates a node' "$tmp/page.html"
+    refute grep -q 'With 5 nodes + fixes, [A-Za-z ]* tolerates a node' "$tmp/page.html"
 }

@@ -102,11 +102,12 @@ EOF
 }
 
 @test "a time limit gives a partial answer" {
-    nines plan $design --slo 99.95 --max-time 10ms --progress none
+    nines plan $design --slo 99.95 --max-time 10ms --progress none \
+        --export json="$BATS_TEST_TMPDIR/plan.json"
     expect_code 4
     out_has 'Partial result: stopped by the time limit'
     out_has 'Search longer to find the best one.'
-    refute out_has 'The best one for'
+    jq -e '.is_partial and all(.designs[]; .rank == null)' "$BATS_TEST_TMPDIR/plan.json"
 }
 
 @test "wrong usage names the fix" {

@@ -149,9 +149,10 @@ agrees() {
         .[1].cost_usd_per_month.regions == 0 and
         .[2].cost_usd_per_month.regions == .[0].cost_usd_per_month.host'
     valid configs/schema/nines-compare-v1.schema.json "$BATS_TEST_TMPDIR/out"
-    nines compare "$guide" --regions one,cold,standby,active --years 5 -j 1
+    nines compare "$guide" --regions one,cold,standby,active --years 5 -j 1 \
+        --export json="$BATS_TEST_TMPDIR/cold.json"
     out_has "Only a restore (cold) is offered"
-    refute out_has "west standby"
+    jq -e '[.designs[].design.name] == ["one", "cold"]' "$BATS_TEST_TMPDIR/cold.json"
 }
 
 # An instant failover that succeeds removes nearly all downtime.

@@ -76,7 +76,7 @@ title() {
     /usr/bin/python3 tests/cli/chart_texts.py "$t/summary.pdf"
     texts "$t/summary.dat" | grep -x '2 more not shown'
     [ -s "$t/savings.svg" ]
-    refute grep -q 'id="savings_' "$t/page.html"
+    [ "$(grep -oE 'id="(summary|savings)_' "$t/page.html" | sort -u)" = 'id="summary_' ]
 }
 
 @test "labels name designs, not flags" {

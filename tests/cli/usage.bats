@@ -62,7 +62,7 @@ load helpers
     nines run -v -f $design --replicas 5 --years 2
     out_has "$design --replicas 5 "
     out_has "5 control-plane replicas"
-    refute "$NINES" run --sede 3 2>"$BATS_TEST_TMPDIR/err"
+    "$NINES" run --sede 3 2>"$BATS_TEST_TMPDIR/err" || [ $? = 2 ]
     err_has "$NINES help run"
 }
 
