@@ -1,7 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Zones are warm, nodes blue, spot purple, planned work and pods green, disks brown.
- * The usual causes have the colours of Okabe and Ito. None is in the palette of
- * plots/svg.c, so all are equal on dark pages. */
+/*
+ * Chooses the colour of a root cause. The colour depends on the cause and not on its
+ * rank, so a reader who has learned it on one chart finds it again on the next.
+ *
+ * - A cause that is common to all designs is grey, because no decision changes it.
+ * - A failure mode has a fixed colour, and related modes have related colours: zones
+ *   are warm, nodes blue, spot instances purple, planned work and pods green, and disks
+ *   brown. The most frequent modes have the colours of Okabe and Ito, which readers
+ *   with colour blindness can tell apart.
+ * - Any other cause, such as one that the user has named, gets a spare colour by a hash
+ *   of its name. If the chart already uses that colour, it gets the next free one.
+ *
+ * plots/svg.c replaces some colours on dark pages. These are not among them, so a cause
+ * looks the same on light and dark pages.
+ */
 #include "plots/cause_colors.h"
 
 #include "models/analysis/cause_ranking.h"
@@ -24,23 +36,35 @@ static const unsigned of_mode[HA_N_FMS] = {
     [HA_FM_CLOUD_API] = 0x6B6ECF,      [HA_FM_BAD_ROLLOUT] = 0xB2182B,
     [HA_FM_BAD_RELEASE] = 0xD6616B,    [HA_FM_LINK_FAILURE] = 0xBCBD22};
 
-/* For other causes; no failure mode has one of these. */
+/* The spare colours. No failure mode has one of these. */
 static const unsigned of_name[] = {0x3A8FB7, 0xF28E2B, 0x59A14F, 0xE15759,
                                    0xB07AA1, 0xEDC948, 0x76B7B2, 0x9C755F};
 #define N_NAMED (sizeof(of_name) / sizeof(*of_name))
 
-static bool is_used(unsigned color, const unsigned *used, uint32_t n)
+static bool is_used(unsigned color, const unsigned *used, uint32_t n_used)
 {
-    while (n > 0 && used[n - 1] != color) {
-        n--;
+    for (uint32_t i = 0; i < n_used; i++) {
+        if (used[i] == color) {
+            return true;
+        }
     }
-    return n > 0;
+    return false;
+}
+
+static size_t hash_of(const char *name)
+{
+    size_t hash = 0;
+
+    for (; *name != '\0'; name++) {
+        hash = (31 * hash + (unsigned char)*name) % 65521;
+    }
+    return hash;
 }
 
 unsigned plot_cause_color(const char *name, const unsigned *used, uint32_t n)
 {
     const enum ha_fm mode = ha_cause_mode(name);
-    size_t at = 0;
+    size_t at = hash_of(name);
 
     if (ha_cause_is_shared(name)) {
         return CHART_GREY;
@@ -48,9 +72,7 @@ unsigned plot_cause_color(const char *name, const unsigned *used, uint32_t n)
     if (mode != HA_N_FMS && of_mode[mode] != 0) {
         return of_mode[mode];
     }
-    for (; *name != '\0'; name++) {
-        at = (31 * at + (unsigned char)*name) % 65521;
-    }
+    /* With more causes than spare colours, a colour is used twice. */
     for (uint32_t i = 0; i < n && is_used(of_name[at % N_NAMED], used, n); i++) {
         at++;
     }

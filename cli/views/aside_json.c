@@ -1,4 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Writes the caveats and alternatives of a recommendation as JSON: the findings that
+ * the recommended design would add, a design that is known to meet an undecided SLO, a
+ * cheaper option, and the finding that only the user can fix.
+ *
+ * People read these as notes below the table. A script should not have to parse those
+ * sentences, so each has a key. Every key is always present, and is null, false or empty
+ * if there is nothing to say. models/advice decides the content (struct
+ * ha_advice_aside).
+ */
 #include "cli/views/aside_json.h"
 
 #include "models/advice/decision_words.h"
@@ -15,6 +25,8 @@ static json_t *warnings_json(struct ha_edits warnings)
     return list;
 }
 
+/* A design other than the recommended one, with its cost and the migration that it
+ * needs. Returns null if there is no such design. */
 static json_t *option_json(const struct ha_advice *a, const struct ha_advice_row *row,
                            const char *migration)
 {
@@ -30,6 +42,7 @@ static json_t *option_json(const struct ha_advice *a, const struct ha_advice_row
 void cli_set_aside(json_t *tree, const struct ha_advice *a)
 {
     const struct ha_advice_aside *aside = &a->aside;
+    /* An option may also be better at a higher price. The key is not for that one. */
     const bool is_cheaper = aside->saving != NULL &&
                             aside->saving->usd_month <= a->row[a->chosen].usd_month;
 

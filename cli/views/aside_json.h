@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What belongs beside a recommendation, for programs. */
+/* The JSON of the caveats and alternatives that stand beside a recommendation. */
 #ifndef CLI_ASIDE_JSON_H
 #define CLI_ASIDE_JSON_H
 

@@ -1,13 +1,23 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * How many pods of an unknown store are needed: one, a majority, or all?
+ * Decides what to assume about a data store whose manifests do not say how it works.
  *
- * The first reading is "one". The cautious one is "a majority", and "all" if the pods
- * have disks, since each may hold the only copy of a shard. A PodDisruptionBudget is
- * its maker's word on how many may go, so the cautious reading needs only the rest, or
- * a majority if that is more. Several StatefulSets behind one Service may replace each
- * other, or be shards. All pods are needed if each seems to have its own data, or if
- * none takes over from another, whatever a budget says.
+ * Three pods of an unknown StatefulSet may be three copies, a quorum, or three shards.
+ * nines cannot tell, so it makes a guess with two readings (struct ha_guess). It
+ * simulates the hopeful one, "any one pod is enough", and checks requirements against
+ * the cautious one too. Each reading is a --set that settles the question.
+ *
+ *   what is seen                             the cautious reading needs
+ *   several pods                             a majority
+ *   disks, and no replication factor of 3    all: each may hold a shard's only copy
+ *   such disks, and a PodDisruptionBudget    the pods that the PDB keeps, but at least
+ *                                            a majority: its author knows the store
+ *   nothing joins the pods, or promotes one  all, whatever a PDB says
+ *   several StatefulSets behind one Service  each of them, as a shard
+ *
+ * A second guess is about placement. An unknown operator may run each member of a list,
+ * such as a list of racks, as a workload of one pod. The hopeful reading is that the
+ * operator keeps those pods apart, and the cautious one that they may share a node.
  */
 #include <math.h>
 #include <string.h>
@@ -15,23 +25,31 @@
 #include "models/design/object_keys.h"
 #include "models/readers/apps/app_accounts.h"
 #include "models/readers/apps/app_settings.h"
+#include "sim/check.h"
 
 #define RESOURCE_NAME "nines.resource.object.metadata.name"
 
+#define NO_GUESS ((struct ha_guess){.workload = NULL})
+/* One for each workload, and those of ha_app_list_doubts. */
+#define MOST_GUESSES ((size_t)3 * HA_MOST_WORKLOADS + 1)
+
 #define TEXT(...) sim_arena_printf(app->in.arena, __VA_ARGS__)
 
+/* Has the user set this key for the workload? */
 static bool is_given(const struct ha_app_part *part, const char *key)
 {
     return !ha_yaml_is_null(ha_yaml_get(part->correction, key));
 }
 
+/* The argument of --set that gives a workload this value. */
 static const char *setting(struct ha_app *app, const char *name, const char *value)
 {
     return TEXT("workloads.%s.%s", ha_escaped_key(app->in.arena, name), value);
 }
 
-/* The pods that its budgets let go at a time; 0 without a budget. One that a setting or
- * a fix has added has no line, and is not its maker's word. */
+/* How many pods the workload's PDBs allow to be down at a time; 0 without a PDB. A
+ * maxUnavailable without a line was added by a setting or a fix. It says nothing about
+ * the store, so it does not count. */
 static uint32_t spare_pods(struct ha_app *app, const struct ha_app_part *part)
 {
     const uint32_t n = part->workload.replicas;
@@ -44,39 +62,55 @@ static uint32_t spare_pods(struct ha_app *app, const struct ha_app_part *part)
         const struct ha_yaml *least = ha_yaml_get(spec, "minAvailable");
         const struct ha_yaml *most = ha_yaml_get(spec, "maxUnavailable");
 
-        spare = !ha_yaml_is_null(least)
-                    ? fmin(spare, n - ha_app_pods_of(ha_yaml_text(least, ""), n))
-                : most != NULL && most->place.line > 0
-                    ? fmin(spare, ha_app_pods_of(ha_yaml_text(most, ""), n))
-                    : 0;
+        if (!ha_yaml_is_null(least)) {
+            spare = fmin(spare, n - ha_app_pods_of(ha_yaml_text(least, ""), n));
+        } else if (most != NULL && most->place.line > 0) {
+            spare = fmin(spare, ha_app_pods_of(ha_yaml_text(most, ""), n));
+        } else {
+            spare = 0;
+        }
     }
     return spare > 0 ? (uint32_t)spare : 0;
 }
 
+/* What the pods would need in order to replace each other, and are not seen to have.
+ * The words continue "nothing is seen to". Returns NULL if nothing is missing. */
+static const char *missing_step(struct ha_app *app, const struct ha_app_part *part)
+{
+    if (ha_app_why_separate(app, part) != NULL) {
+        return "join its pods";
+    }
+    if (ha_app_lacks_failover(app, part)) {
+        return "promote a replica";
+    }
+    return NULL;
+}
+
+/* How many pods of an unknown StatefulSet are needed: one, a majority, or more? */
 static struct ha_guess guess_pods(struct ha_app *app, const struct ha_app_part *part)
 {
     const char *name = part->workload.name;
     const uint32_t n = part->workload.replicas;
-    const char *lack = ha_app_why_separate(app, part) != NULL ? "join its pods"
-                       : ha_app_lacks_failover(app, part)     ? "promote a replica"
-                                                              : NULL;
-    const bool is_separate = lack != NULL;
+    const char *missing = missing_step(app, part);
+    const bool is_separate = missing != NULL;
     const uint32_t spare = is_separate ? 0 : spare_pods(app, part);
     const bool may_need_all =
         is_separate ||
         (ha_app_has_disks(part) &&
          ha_settings_number(part->settings, "replicationfactor=", 1) < 3);
-    struct ha_guess guess = {
-        .workload = &part->workload,
-        .taken = setting(app, name, "behaviour=replicas"),
-        .other = setting(app, name, "behaviour=quorum"),
-        .taken_words =
-            is_separate
-                ? TEXT("needs any one pod (although nothing is seen to %s)", lack)
-                : "needs any one pod",
-        .other_words = "needs a majority",
-        .is_open_to_budget = spare == 0 && n > 2 && may_need_all && !is_separate};
+    struct ha_guess guess = {.workload = &part->workload,
+                             .taken = setting(app, name, "behaviour=replicas"),
+                             .other = setting(app, name, "behaviour=quorum"),
+                             .taken_words = "needs any one pod",
+                             .other_words = "needs a majority",
+                             .is_open_to_budget =
+                                 spare == 0 && n > 2 && may_need_all && !is_separate};
 
+    SIM_CHECK(spare < n);
+    if (is_separate) {
+        guess.taken_words =
+            TEXT("needs any one pod (although nothing is seen to %s)", missing);
+    }
     if (may_need_all && n - spare > n / 2 + 1) {
         guess.majority = guess.other;
         guess.other = setting(app, name, TEXT("needs=%u", n - spare));
@@ -86,8 +120,9 @@ static struct ha_guess guess_pods(struct ha_app *app, const struct ha_app_part *
     return guess;
 }
 
-/* The kept service of which the part is one of several unknown StatefulSets, while any
- * one of them is enough; or NULL. A quorum among them makes the service need all. */
+/* Returns the needed service that has this part and other unknown StatefulSets behind
+ * it, and for which any one of them is taken to be enough; or NULL. If one of them is
+ * read as a quorum, the service needs them all, as shards. */
 static const struct ha_app_service *sharded_service(const struct ha_app *app,
                                                     const struct ha_app_part *part)
 {
@@ -108,19 +143,25 @@ static const struct ha_app_service *sharded_service(const struct ha_app *app,
     return NULL;
 }
 
-/* Are its workloads the uncorrected items of one list of a resource, such as racks? */
+/* Are the service's workloads the items of one list in a custom resource, such as its
+ * racks, and has the user said nothing about any of them? */
 static bool is_one_list(const struct ha_app *app, const struct ha_app_service *s)
 {
     const char *section = ha_yaml_text_at(s->part[0]->object, "nines.section");
-    bool is = section[0] != '\0' &&
-              ha_index_find(&app->names, "", "workload %s", s->name).n == 0 &&
-              strcmp(s->name, ha_yaml_text_at(s->part[0]->object, RESOURCE_NAME)) == 0;
 
-    for (uint32_t i = 0; is && i < s->n_parts; i++) {
-        is = !is_given(s->part[i], "behaviour") && !is_given(s->part[i], "needs") &&
-             strcmp(section, ha_yaml_text_at(s->part[i]->object, "nines.section")) == 0;
+    if (section[0] == '\0' ||
+        ha_index_find(&app->names, "", "workload %s", s->name).n > 0 ||
+        strcmp(s->name, ha_yaml_text_at(s->part[0]->object, RESOURCE_NAME)) != 0) {
+        return false;
     }
-    return is;
+    for (uint32_t i = 0; i < s->n_parts; i++) {
+        if (is_given(s->part[i], "behaviour") || is_given(s->part[i], "needs") ||
+            strcmp(section, ha_yaml_text_at(s->part[i]->object, "nines.section")) !=
+                0) {
+            return false;
+        }
+    }
+    return true;
 }
 
 /* The items of one list share one question. */
@@ -149,37 +190,52 @@ static struct ha_guess guess_shard(struct ha_app *app, const struct ha_app_part 
     return guess;
 }
 
+/* Why each pod may have data of its own, or NULL if nothing suggests that. */
+static const char *why_separate(struct ha_app *app, const struct ha_app_part *part)
+{
+    const struct ha_workload *w = &part->workload;
+
+    if (w->replicas == 1 || w->is_daemonset ||
+        ha_is_true_at(part->correction, "scales")) {
+        return NULL;
+    }
+    if (ha_app_lacks_peers(app, part)) {
+        return "its settings name no cluster";
+    }
+    if (part->product == NULL && part->has_service) {
+        return ha_app_why_separate(app, part);
+    }
+    return NULL;
+}
+
+/* Do the pods of a Deployment or of a known product share their data? */
 static struct ha_guess guess_separate(struct ha_app *app,
                                       const struct ha_app_part *part)
 {
     const struct ha_workload *w = &part->workload;
-    const char *why =
-        w->replicas == 1 || w->is_daemonset || ha_is_true_at(part->correction, "scales")
-            ? NULL
-        : ha_app_lacks_peers(app, part)              ? "its settings name no cluster"
-        : part->product == NULL && part->has_service ? ha_app_why_separate(app, part)
-                                                     : NULL;
+    const char *why = why_separate(app, part);
 
-    return why == NULL
-               ? (struct ha_guess){.workload = NULL}
-               : (struct ha_guess){
-                     .workload = w,
-                     .taken = setting(app, w->name, "scales=true"),
-                     .other = setting(app, w->name, TEXT("needs=%u", w->replicas)),
-                     .taken_words =
-                         TEXT("shares data between its pods (although %s)", why),
-                     .other_words = "needs every pod"};
+    if (why == NULL) {
+        return NO_GUESS;
+    }
+    return (struct ha_guess){
+        .workload = w,
+        .taken = setting(app, w->name, "scales=true"),
+        .other = setting(app, w->name, TEXT("needs=%u", w->replicas)),
+        .taken_words = TEXT("shares data between its pods (although %s)", why),
+        .other_words = "needs every pod"};
 }
 
+/* Chooses the question about the pods that are needed, unless the user has answered it. */
 static struct ha_guess guess_needs(struct ha_app *app, const struct ha_app_part *part)
 {
-    const bool is_set = ha_app_is(part->object, "StatefulSet");
+    const bool is_unknown_set =
+        ha_app_is(part->object, "StatefulSet") && part->product == NULL;
 
-    if (is_given(part, "needs") ||
-        (is_set && part->product == NULL && is_given(part, "behaviour"))) {
-        return (struct ha_guess){.workload = NULL};
+    if (is_given(part, "needs") || (is_unknown_set && is_given(part, "behaviour"))) {
+        return NO_GUESS;
     }
-    if (!is_set || part->product != NULL) {
+    if (!is_unknown_set) {
         return guess_separate(app, part);
     }
     const struct ha_app_service *sharded = sharded_service(app, part);
@@ -187,12 +243,15 @@ static struct ha_guess guess_needs(struct ha_app *app, const struct ha_app_part 
     if (sharded != NULL) {
         return guess_shard(app, part, sharded);
     }
-    return part->workload.replicas > 1 ? guess_pods(app, part)
-                                       : (struct ha_guess){.workload = NULL};
+    if (part->workload.replicas > 1) {
+        return guess_pods(app, part);
+    }
+    return NO_GUESS;
 }
 
 /* ---- where an unknown operator puts its pods ---- */
 
+/* Is it a single pod from a list of a custom resource, with no rule for its place? */
 static bool is_loose(const struct ha_app_part *part)
 {
     const struct ha_yaml *spec = ha_yaml_at(part->object, "spec.template.spec");
@@ -233,12 +292,15 @@ static const struct ha_app_part *first_loose(const struct ha_app *app,
 static const struct ha_yaml *spread_correction(const struct ha_app *app,
                                                const struct ha_app_part *part)
 {
-    return is_given(part, "spread")
-               ? part->correction
-               : ha_yaml_get(ha_yaml_get(app->request->overlay, "workloads"),
-                             ha_yaml_text_at(part->object, RESOURCE_NAME));
+    if (is_given(part, "spread")) {
+        return part->correction;
+    }
+    return ha_yaml_get(ha_yaml_get(app->request->overlay, "workloads"),
+                       ha_yaml_text_at(part->object, RESOURCE_NAME));
 }
 
+/* The pods of the list get a common label, and soft spread constraints over zones and
+ * nodes that select it. */
 void ha_app_assume_spread(struct ha_app *app, const struct ha_app_part *part,
                           struct ha_yaml *pod, struct ha_yaml *spec)
 {
@@ -277,7 +339,8 @@ void ha_app_assume_spread(struct ha_app *app, const struct ha_app_part *part,
 
 /* ---- the list ---- */
 
-/* While all pods may be needed, their places do not matter. */
+/* A workload has at most one guess. The one about its needed pods comes first: while
+ * all pods may be needed, their places do not matter. */
 struct ha_guess ha_app_guess_store(struct ha_app *app, const struct ha_app_part *part)
 {
     const struct ha_guess needs = guess_needs(app, part);
@@ -298,8 +361,7 @@ struct ha_guess ha_app_guess_store(struct ha_app *app, const struct ha_app_part 
 void ha_app_list_guesses(struct ha_app *app)
 {
     struct ha_design *design = app->design;
-    struct ha_guess *all = sim_arena_calloc(
-        app->in.arena, (size_t)3 * HA_MOST_WORKLOADS + 1, sizeof(*all));
+    struct ha_guess *all = sim_arena_calloc(app->in.arena, MOST_GUESSES, sizeof(*all));
 
     design->guess = all;
     for (uint32_t i = 0; i < app->n_parts && app->in.code == 0; i++) {
@@ -312,9 +374,10 @@ void ha_app_list_guesses(struct ha_app *app)
                 guess->workload != NULL || ha_app_guess_copies(app, part, guess);
         }
     }
-    /* A survey has the doubts of a slice. */
+    /* The doubts of a slice were found by the survey of the whole cluster. */
     if (app->in.code == 0 && app->request->first_workload == 0 &&
         (app->request->slice == NULL || app->request->slice->survey == NULL)) {
         design->n_guesses += ha_app_list_doubts(app, &all[design->n_guesses]);
     }
+    SIM_CHECK(design->n_guesses <= MOST_GUESSES);
 }

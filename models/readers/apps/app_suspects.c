@@ -1,4 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Lists the workloads that another workload may need, although no manifest says so.
+ *
+ * A workload may refer to something that nines cannot read, such as a Secret that is
+ * not in the input. That Secret may hold the address of a database. app_doubts.c then
+ * looks for suspects: workloads that fit the reference, and that nothing else is seen to
+ * use. This file prepares that search in two ways.
+ *
+ * - It marks the workloads whose purpose is known, because users or other services
+ *   reach them.
+ * - It indexes the candidates by namespace, so that a large cluster is not searched
+ *   again for each reference. Every workload is a candidate unless it is of a kind that
+ *   applications can do without: a metrics collector, a console, a standby, a part of
+ *   the platform, a DaemonSet, or an optional product.
+ */
 #include "models/readers/apps/app_suspects.h"
 
 #include <string.h>
@@ -31,19 +46,27 @@ bool ha_app_listens(const struct ha_app_part *part, const char *port)
     const char *probed =
         ha_yaml_text(ha_yaml_at(first, "readinessProbe.tcpSocket.port"),
                      ha_yaml_text_at(first, "readinessProbe.httpGet.port"));
-    bool does = port[0] != '\0'            ? strcmp(port, probed) == 0
-                : ha_yaml_count(ports) > 0 ? ha_app_has_main_port(ports)
-                                           : probed[0] != '\0';
 
-    for (uint32_t i = 0; port[0] != '\0' && i < ha_yaml_count(ports); i++) {
-        does =
-            does || strcmp(ha_yaml_text_at(ports->item[i], "containerPort"), port) == 0;
+    if (port[0] == '\0') {
+        if (ha_yaml_count(ports) > 0) {
+            return ha_app_has_main_port(ports);
+        }
+        return probed[0] != '\0';
     }
-    return does;
+    for (uint32_t i = 0; i < ha_yaml_count(ports); i++) {
+        if (strcmp(ha_yaml_text_at(ports->item[i], "containerPort"), port) == 0) {
+            return true;
+        }
+    }
+    return strcmp(port, probed) == 0;
 }
 
-/* Roles of one program have one image, and one release or one holder of settings. Data
- * nodes and workers without a Service also register with the role that they name. */
+/* Indexes a candidate under each key by which app_doubts.c may look for it.
+ *
+ * The "role" keys find the other roles of one program, such as its servers and workers.
+ * Those run the same image, and share a release or a ConfigMap or Secret. A data node,
+ * or a worker without a Service, is also a role of the workload whose address it has,
+ * because it may register there. */
 static void add_candidate(struct ha_app *app, uint32_t rank)
 {
     const struct ha_app_part *part = app->ranked[rank]->part[0];
@@ -70,15 +93,16 @@ static void add_candidate(struct ha_app *app, uint32_t rank)
     }
 }
 
-/* A known product may say that its clients do without it. */
+/* Can an application depend on this service at all? A known product may say that its
+ * clients do without it. */
 static bool may_be_needed(const struct ha_app_service *s)
 {
     const struct ha_app_part *part = s->part[0];
-    const uint32_t state = HA_PRODUCT_STANDS_ALONE | HA_PRODUCT_HOLDS_STATE;
+    const bool is_stateless_tool = (part->traits & HA_PRODUCT_STANDS_ALONE) != 0 &&
+                                   (part->traits & HA_PRODUCT_HOLDS_STATE) == 0;
 
     return !s->is_optional && !part->is_platform && s->role != HA_ROLE_STANDBY &&
-           (part->traits & HA_PRODUCT_OPTIONAL) == 0 &&
-           (part->traits & state) != HA_PRODUCT_STANDS_ALONE &&
+           (part->traits & HA_PRODUCT_OPTIONAL) == 0 && !is_stateless_tool &&
            !ha_app_is_collector(ha_app_image(part)) &&
            !ha_app_runs(part, HA_CONSOLE_NAMES) &&
            !ha_app_is(part->object, "DaemonSet");
@@ -91,7 +115,7 @@ static void mark_used(const struct ha_app_service *s)
     }
 }
 
-/* Indexes one service of each workload that others might need, by its rank. */
+/* A workload may be behind several services. Only the first in rank is indexed. */
 void ha_app_list_candidates(struct ha_app *app)
 {
     bool *is_listed = sim_arena_calloc(app->in.arena, app->n_parts + 1, sizeof(bool));

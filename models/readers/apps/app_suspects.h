@@ -1,20 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Which workloads another one may need, and what can link the two. */
+/* Questions about a workload that tell whether another workload may need it. */
 #ifndef HA_APP_SUSPECTS_H
 #define HA_APP_SUSPECTS_H
 
 #include "models/readers/apps/app_parts.h"
 
-/* Is it a known store, or any StatefulSet? */
+/* Is the workload a known data store, or any StatefulSet? */
 bool ha_app_may_hold_data(const struct ha_app_part *part);
 
-/* Are they of different releases? All workloads without a release count as one. */
+/* Do the workloads belong to different Helm releases? All workloads without a release
+ * count as one release. */
 bool ha_app_are_apart(const struct ha_app_part *a, const struct ha_app_part *b);
 
-/* Do both name one release? */
+/* Do both workloads name a Helm release, and the same one? */
 bool ha_app_share_release(const struct ha_app_part *a, const struct ha_app_part *b);
 
-/* Has it this port? "" asks for any that is for more than metrics. */
+/* Does the workload's first container declare or probe this port? The port "" asks for
+ * any port that serves more than metrics. */
 bool ha_app_listens(const struct ha_app_part *part, const char *port);
 
 #endif
