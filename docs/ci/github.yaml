@@ -1,11 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# For GitHub Actions: copy this file to .github/workflows/nines.yaml, and set two variables
-# of the repository: NINES_URL, the address of nines-0.5.0-linux-x86_64.tar.gz, and NINES_SHA256.
+# For GitHub Actions: copy this file to .github/workflows/nines.yaml, and fill in `env`.
+# The answer stands in the job's summary.
 name: nines
 on: pull_request # no `paths`: a required check that is skipped blocks the merge
 permissions:
   contents: read
-  pull-requests: write # only for the comment
 jobs:
   availability:
     runs-on: ubuntu-24.04
@@ -14,8 +13,9 @@ jobs:
       HOST: host.yaml
       RENDER: "" # for a chart: helm template; for an overlay: kubectl kustomize
       NINES_VERSION: 0.5.0
-      NINES_URL: ${{ vars.NINES_URL }}
-      NINES_SHA256: ${{ vars.NINES_SHA256 }}
+      # Write these here: a pull request from a fork gets no variables of the repository.
+      NINES_URL: "" # the address of your copy of nines-0.5.0-linux-x86_64.tar.gz
+      NINES_SHA256: "" # its checksum
     steps:
       - uses: actions/checkout@v4
         with: {fetch-depth: 2} # the merge, and the target branch as its first parent
@@ -28,19 +28,32 @@ jobs:
       - name: Judge the change
         shell: bash
         run: |
-          mkdir .base && git archive HEAD^ | tar -x -C .base
-          renamed=$(git diff -M --name-status HEAD^ HEAD | awk -F '\t' '$3 == ENVIRON["DESIGN"] {print $2}')
-          old=.base/${renamed:-$DESIGN} new=$DESIGN
+          base=HEAD^
+          git worktree add -q -f --detach .base "$base"
+          old=.base/$DESIGN new=$DESIGN
+          # A design that was moved: the place from which its files came.
+          if [ ! -e "$old" ]; then
+            moved=$(git -c core.quotePath=false diff -M --name-status "$base" HEAD |
+              awk -F '\t' -v to="${DESIGN%/}/" 'index($3 "/", to) == 1 {
+                for (n = split($3, a, "/") - split(to, a, "/"); n >= 0; n--) sub("/?[^/]*$", "", $2)
+                print ".base/" $2 }' | sort -u)
+            old=${moved:-$old}
+          fi
+          if [ ! -e "$old" ] && ! git diff --quiet --no-renames --diff-filter=D "$base" HEAD -- '*.y*ml' '*.json'; then
+            echo "**Undecided:** $DESIGN is new, and files were deleted. If the design moves, move it unchanged in a change of its own." | tee comparison.md >> "$GITHUB_STEP_SUMMARY"
+            exit 4
+          fi
           [ -e ".base/$HOST" ] || cp --parents "$HOST" .base
-          if [ -n "$RENDER" ] && [ -e "$old" ]; then $RENDER "$old" > old.yaml; old=old.yaml; fi
-          if [ -n "$RENDER" ]; then $RENDER "$new" > new.yaml; new=new.yaml; fi
-          [ -e "$old" ] || mkdir -p "$old"
+          if [ -n "$RENDER" ]; then
+            # Both from clean checkouts, so that only a fault of its own files stops the old one.
+            git worktree add -q -f --detach .head HEAD
+            $RENDER ".head/$new" > new.yaml
+            if [ -e "$old" ] && $RENDER "$old" > old.yaml; then old=old.yaml; else old=.none; fi
+            new=new.yaml
+          fi
+          if [ ! -e "$old" ]; then
+            printf 'The old revision lacks %s or does not render, so all services count as new.\n\n' "$DESIGN" >> "$GITHUB_STEP_SUMMARY"
+            mkdir -p "$old"
+          fi
           nines audit "$old" "$new" --file-for "old:.base/$HOST" --file-for "new:$HOST" \
             --fail-on worse -o markdown | tee comparison.md >> "$GITHUB_STEP_SUMMARY"
-      - name: Comment
-        if: always()
-        continue-on-error: true # a pull request from a fork may not write
-        env:
-          GH_TOKEN: ${{ github.token }}
-          NUMBER: ${{ github.event.number }}
-        run: gh pr comment "$NUMBER" --body-file comparison.md --edit-last --create-if-none

@@ -1,6 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# For GitLab: add this job to .gitlab-ci.yml, and set two CI/CD variables of the project:
-# NINES_URL, the address of nines-0.5.0-linux-x86_64.tar.gz, and NINES_SHA256.
+# For GitLab: add this to .gitlab-ci.yml, and fill in `variables`.
+# Without `workflow`, a merge request's pipeline would lack your jobs that have no `rules`, and
+# their failures would not block the merge. If you have such a section, add the first rule to it.
+workflow:
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+    - if: $CI_PIPELINE_SOURCE == "push" && $CI_COMMIT_BRANCH && $CI_OPEN_MERGE_REQUESTS
+      when: never # the merge request's pipeline runs instead
+    - when: always
 nines:
   image: buildpack-deps:bookworm-scm # has curl and git; RENDER needs an image with its tool
   rules:
@@ -11,6 +18,8 @@ nines:
     HOST: host.yaml
     RENDER: "" # for a chart: helm template; for an overlay: kubectl kustomize
     NINES_VERSION: 0.5.0
+    NINES_URL: "" # the address of your copy of nines-0.5.0-linux-x86_64.tar.gz
+    NINES_SHA256: "" # its checksum
   before_script:
     - tools=$(mktemp -d)
     - curl -fsSL "${NINES_URL:?}" -o "$tools/nines.tar.gz"
@@ -20,13 +29,32 @@ nines:
   script:
     - |
       base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}
-      mkdir .base && git archive "$base" | tar -x -C .base
-      renamed=$(git diff -M --name-status "$base" HEAD | awk -F '\t' '$3 == ENVIRON["DESIGN"] {print $2}')
-      old=.base/${renamed:-$DESIGN} new=$DESIGN
+      git worktree add -q -f --detach .base "$base"
+      old=.base/$DESIGN new=$DESIGN
+      # A design that was moved: the place from which its files came.
+      if [ ! -e "$old" ]; then
+        moved=$(git -c core.quotePath=false diff -M --name-status "$base" HEAD |
+          awk -F '\t' -v to="${DESIGN%/}/" 'index($3 "/", to) == 1 {
+            for (n = split($3, a, "/") - split(to, a, "/"); n >= 0; n--) sub("/?[^/]*$", "", $2)
+            print ".base/" $2 }' | sort -u)
+        old=${moved:-$old}
+      fi
+      if [ ! -e "$old" ] && ! git diff --quiet --no-renames --diff-filter=D "$base" HEAD -- '*.y*ml' '*.json'; then
+        echo "**Undecided:** $DESIGN is new, and files were deleted. If the design moves, move it unchanged in a change of its own." | tee comparison.md
+        exit 4
+      fi
       [ -e ".base/$HOST" ] || cp --parents "$HOST" .base
-      if [ -n "$RENDER" ] && [ -e "$old" ]; then $RENDER "$old" > old.yaml; old=old.yaml; fi
-      if [ -n "$RENDER" ]; then $RENDER "$new" > new.yaml; new=new.yaml; fi
-      [ -e "$old" ] || mkdir -p "$old"
+      if [ -n "$RENDER" ]; then
+        # Both from clean checkouts, so that only a fault of its own files stops the old one.
+        git worktree add -q -f --detach .head HEAD
+        $RENDER ".head/$new" > new.yaml
+        if [ -e "$old" ] && $RENDER "$old" > old.yaml; then old=old.yaml; else old=.none; fi
+        new=new.yaml
+      fi
+      if [ ! -e "$old" ]; then
+        echo "The old revision lacks $DESIGN or does not render, so all services count as new."
+        mkdir -p "$old"
+      fi
     - nines audit "$old" "$new" --file-for "old:.base/$HOST" --file-for "new:$HOST"
       --fail-on worse --export markdown=comparison.md
   artifacts:

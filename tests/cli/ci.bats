@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The sample jobs of docs/ci/: their shell lines run in a repository with two commits. They
 # install an archive that this file makes, whose program simulates only a few years.
+# shellcheck disable=SC2016 # a script that a test writes has its own variables
 
 load helpers
 load application_helpers
@@ -33,7 +34,7 @@ app() {
     pods Deployment "$1" "$2" "containers: [{name: a, image: '$1:1', env: [{name: TOKEN, value: secret-$2}]}]"
 }
 
-# job github|gitlab: its steps but the comment, in a fresh clone. Sets code and report.
+# job github|gitlab: its steps, in a fresh clone. Sets code and report.
 job() {
     local run=$BATS_TEST_TMPDIR/run-$1
     rm -rf "$run"
@@ -44,13 +45,13 @@ import sys, yaml
 job = yaml.safe_load(open(sys.argv[1]))
 job = job.get("nines") or job["jobs"]["availability"]
 for name, value in (job.get("variables") or job["env"]).items():
-    if name in ("DESIGN", "RENDER"):  # a test may have set them
+    if name in ("DESIGN", "RENDER", "NINES_URL", "NINES_SHA256"):  # a test may have set them
         print('export %s="${%s:-%s}"' % (name, name, value))
-    elif "${{" not in str(value):
+    else:
         print('export %s="%s"' % (name, value))
 print("\n".join(job.get("before_script", []) + job.get("script", [])))
 for step in job.get("steps", []):
-    if "run" in step and not step.get("continue-on-error"):
+    if "run" in step:
         print(step["run"] + 'PATH=$(cat "$GITHUB_PATH"):$PATH')
 PY
     [ "$(grep -c '^nines ' "$run/job.sh")" = 1 ]
@@ -100,6 +101,53 @@ both() {
     sed -i 's/replicas: 3/replicas: 1/' second.yaml
     commit
     DESIGN=second.yaml both 3 'single-replica'
+}
+
+@test "both jobs follow a moved folder, and read one that archives leave out" {
+    mkdir manifests/shop
+    app a 3 >manifests/shop/a.yaml
+    app b 3 >manifests/b.yaml
+    echo '* export-ignore' >.gitattributes
+    commit
+    app b 1 >manifests/b.yaml
+    commit
+    both 3 '1 of 2 services gets worse'
+    mkdir deploy
+    git mv manifests deploy/prod
+    app a 1 >deploy/prod/shop/a.yaml
+    commit
+    DESIGN=deploy/prod both 3 '1 of 2 services gets worse'
+    git mv deploy/prod live
+    commit
+    DESIGN=live/ both 0 '^\*\*Not worse:\*\* 0 of 2 services get worse, 0 better\.$'
+}
+
+@test "neither job passes if the old design is lost in a move" {
+    { seq -f '# note %g' 100; app a 3; } >manifests/app.yaml
+    commit
+    git rm -q manifests/app.yaml
+    mkdir deploy
+    app a 1 >deploy/app.yaml
+    commit
+    DESIGN=deploy both 4 '^\*\*Undecided:'
+}
+
+@test "both jobs pass the repair of a revision that does not render, and stop its cause" {
+    printf '#!/bin/sh\ncat "$1"/app.txt\n' >"$BATS_TEST_TMPDIR/render"
+    chmod +x "$BATS_TEST_TMPDIR/render"
+    export RENDER=$BATS_TEST_TMPDIR/render
+    app a 3 >manifests/app.txt
+    commit
+    git mv manifests/app.txt manifests/ap.txt
+    commit
+    for name in github gitlab; do
+        job $name
+        [ "$code" = 1 ]
+    done
+    git mv manifests/ap.txt manifests/app.txt
+    commit
+    both 0 '1 added'
+    grep 'does not render' "$BATS_TEST_TMPDIR/run-github/summary"
 }
 
 @test "each revision has its own host" {
