@@ -8,6 +8,8 @@
 #include "cli/views/guess_view.h"
 #include "cli/views/review_view.h"
 #include "models/readers/apps/app_idle.h"
+#include "models/analysis/fitted_totals.h"
+#include "models/text/printable.h"
 
 #define MOST_SHOWN 7 /* items and rows together */
 #define MOST_ITEMS 2
@@ -76,6 +78,21 @@ static const char *downtime_words(struct cli_document *doc,
     return cli_text(doc, "%s", cli_audit_time(ha_row_downtime_s(row)).s);
 }
 
+/* Two separate totals differ by chance, so the table would contradict line 1. The new
+ * downtime is therefore the old one plus the difference that was measured. */
+static const char *now_words(struct cli_document *doc, const struct ha_revised_row *c)
+{
+    if (c->more_s == 0 || !ha_row_has_figures(c->before)) {
+        return downtime_words(doc, c->after);
+    }
+    const struct sim_estimate before_s = ha_row_downtime_s(c->before);
+
+    return cli_text(
+        doc, "%s",
+        cli_audit_time(ha_estimate_moved(before_s, fmax(before_s.value + c->more_s, 0)))
+            .s);
+}
+
 static const char *why_words(struct sim_arena *arena, const struct ha_revised_row *c)
 {
     const char *why = sim_arena_printf(arena, "it %s", ha_change_why(arena, c->change));
@@ -106,12 +123,12 @@ static void add_row(struct cli_document *doc, const struct cli_audit_answer *v,
     const bool has_figures =
         c->after != NULL && ha_row_has_figures(c->after) && !is_broken;
     const bool is_worse = has_figures && c->kind < HA_REVISION_BETTER;
-    const struct ha_audit_row *source =
-        ha_revised_row_of(is_worse ? source_of(all, c) : c);
+    const struct ha_revised_row *origin = is_worse ? source_of(all, c) : c;
+    const struct ha_audit_row *source = ha_revised_row_of(origin);
     const struct ha_lint_finding *f = is_worse ? cause_of(v, source) : NULL;
 
     cli_row(doc, ha_revised_row_of(c)->title, downtime_words(doc, c->before),
-            is_broken ? "unknown" : downtime_words(doc, c->after));
+            is_broken ? "unknown" : now_words(doc, c));
     cli_cell(doc, "%s%s",
              !has_figures ? "-"
              : c->kind == HA_REVISION_WEAKER
@@ -133,9 +150,36 @@ static void add_row(struct cli_document *doc, const struct cli_audit_answer *v,
         cli_cell(doc, "%s: %s", cli_place_words(&doc->arena, f), f->rule->id);
     } else if (c->after != NULL && !has_figures) {
         cli_cell(doc, "%s", cli_audit_refusal_words(&doc->arena, c->after));
+    } else if (origin->changed != NULL && origin->changed->first.path != NULL) {
+        const struct ha_changed_field *field = &origin->changed->first;
+
+        cli_cell(doc, "%s:%d: %.60s", field->place.file, field->place.line,
+                 ha_printable(&doc->arena, field->path));
     } else {
         cli_cell(doc, "%s:%d", source->place.file, source->place.line);
     }
+}
+
+/* Gives the reason for the verdict, unless more downtime is that reason. Returns the
+ * row that it names; or NULL. */
+static const struct ha_revised_row *add_reason(struct cli_document *doc,
+                                               const struct ha_revisions *all)
+{
+    const struct ha_revised_row *worst = all->item;
+
+    if (all->n == 0 || all->n_judged == 0 || all->verdict == HA_SLO_MET ||
+        worst->change.verdict != all->verdict ||
+        worst->change.kind == HA_CHANGE_ADDS_DOWNTIME) {
+        return NULL;
+    }
+    struct ha_change_verdict change = worst->change;
+
+    change.harm = NULL; /* an item of the list has its words */
+    cli_add(doc, ": %s %s", worst->after->title,
+            worst->before == NULL && worst->after->is_unserved
+                ? "has a new route, but the input lacks its pods"
+                : ha_change_why(&doc->arena, change));
+    return worst;
 }
 
 /* Services share outages, so their minutes do not add up. The cost lacks workloads that
@@ -157,8 +201,11 @@ static void add_amounts(struct cli_document *doc, const struct cli_audit_answer 
         has_prices = has_prices && (c->before == NULL || c->before->refusal == NULL) &&
                      (c->after == NULL || c->after->refusal == NULL);
     }
+    const struct ha_revised_row *told = add_reason(doc, all);
+
     if (most != NULL) {
-        cli_add(doc, ": %s has %s %s downtime a year", ha_revised_row_of(most)->title,
+        cli_add(doc, "%s %s has %s %s downtime a year", told == NULL ? ":" : ", and",
+                most == told ? "it" : ha_revised_row_of(most)->title,
                 ha_step_time(fabs(most->more_s)).s, most->more_s > 0 ? "more" : "less");
     }
     cli_add(doc, ".");

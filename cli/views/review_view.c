@@ -5,6 +5,7 @@
 
 #include "models/design/app_reading.h"
 #include "models/readers/apps/application.h"
+#include "models/text/printable.h"
 
 #define MOST_ITEMS 3
 #define REASON     "reason: WHY"
@@ -36,11 +37,13 @@ const char *cli_unjudged_words(struct cli_document *doc, const struct ha_review 
 
     for (const struct ha_changed_object *c = all->item; c < all->item + all->n; c++) {
         if (!c->is_judged && n++ < most) {
+            const char *what = c->after == NULL ? "removed" : c->unjudged_path;
+
             list = cli_text(doc, "%s%s%s%s", n > 1 ? list : "", n > 1 ? ", " : "",
                             c->title,
-                            c->field != NULL   ? cli_text(doc, " (%.40s)", c->field)
-                            : c->after == NULL ? " (removed)"
-                                               : "");
+                            what != NULL ? cli_text(doc, " (%.60s)",
+                                                    ha_printable(&doc->arena, what))
+                                         : "");
         }
     }
     return n > most ? cli_text(doc, "%s and %u more", list, n - most) : list;

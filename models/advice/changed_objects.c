@@ -13,6 +13,7 @@
 #include "models/readers/known_kinds.h"
 #include "models/text/printable.h"
 #include "models/text/shown_values.h"
+#include "models/text/units.h"
 
 #define MOST_KEY      700
 #define MOST_NAMELESS 200 /* documents of one kind and file that are told apart */
@@ -37,12 +38,17 @@ struct walk {
     bool acts;                         /* a field differs that the model reads */
     const char *field;                 /* the first that is not judged */
     const struct ha_yaml *unquoted[2]; /* in each revision: a string that is none */
+    const struct ha_yaml *excess[2];   /* in each revision: a request above its limit */
+    struct ha_changed_field first, first_unjudged;
 };
 
 /* Where the walk is. */
 struct step {
     const char *path, *key; /* without the indexes of lists */
     const char *program;    /* the one of PROGRAM_KEYS above it; or NULL */
+    /* The path that people are shown. It ends where one revision has nothing. */
+    const char *shown;
+    struct ha_origin place; /* of `shown`; in the new revision, if that has it */
     bool is_cosmetic, is_link;
 };
 
@@ -84,9 +90,51 @@ static bool is_number_or_boolean(const struct ha_yaml *node)
            strcmp(node->text, "true") == 0 || strcmp(node->text, "false") == 0;
 }
 
+/* Returns the first request of a container that is above its limit; or NULL. */
+static const struct ha_yaml *excess_in(const struct ha_yaml *resources)
+{
+    const struct ha_yaml *requests = ha_yaml_get(resources, "requests");
+
+    for (uint32_t i = 0;
+         requests != NULL && requests->kind == HA_YAML_MAP && i < requests->n; i++) {
+        const struct ha_entry *e = &requests->entry[i];
+        const struct ha_yaml *limit =
+            ha_yaml_get(ha_yaml_get(resources, "limits"), e->key);
+        const char *(*const read)(const char *, int64_t *) =
+            strcmp(e->key, "cpu") == 0 ? ha_units_read_cpu : ha_units_read_bytes;
+        int64_t requested = 0;
+        int64_t allowed = 0;
+
+        if (strcmp(e->key, "storage") != 0 &&
+            read(text_of(e->value), &requested) == NULL &&
+            read(text_of(limit), &allowed) == NULL && requested > allowed) {
+            return e->value;
+        }
+    }
+    return NULL;
+}
+
+/* Keeps the first field, without the steps that all fields of a pod have in common. */
+static void note_field(struct ha_changed_field *field, struct step at)
+{
+    static const char *const common[] = {"spec.", "template.", "spec.", "containers."};
+
+    if (field->path != NULL || at.shown == NULL) {
+        return;
+    }
+    *field = (struct ha_changed_field){at.shown, at.place};
+    for (size_t i = 0; i < sizeof(common) / sizeof(*common); i++) {
+        if (strncmp(field->path, common[i], strlen(common[i])) == 0) {
+            field->path += strlen(common[i]);
+        }
+    }
+}
+
 static void compare_texts(struct walk *w, struct step at, const char *a, const char *b)
 {
-    if (strcmp(a, b) == 0 || ha_is_among(at.key, TAG_KEYS) ||
+    if (strcmp(a, b) == 0 ||
+        (ha_is_among(at.key, TAG_KEYS) &&
+         strstr(at.path, "volumeClaimTemplates") == NULL) ||
         (strcmp(at.key, "image") == 0 &&
          ha_image_name_length(a) == ha_image_name_length(b) &&
          strncmp(a, b, ha_image_name_length(a)) == 0)) {
@@ -106,6 +154,7 @@ static void compare_texts(struct walk *w, struct step at, const char *a, const c
                                 ? at.program
                                 : ha_fields_without_effect(w->arena, w->kind, at.path);
 
+        note_field(field != NULL ? &w->first_unjudged : &w->first, at);
         w->field = w->field != NULL ? w->field : field;
         w->acts = w->acts || (field == NULL && !ha_is_among(at.key, "name|key") &&
                               strstr(at.path, "spec.selector") != at.path);
@@ -119,17 +168,27 @@ static void compare_key(struct walk *w, struct step above, const char *key,
                         const struct ha_yaml *a, const struct ha_yaml *b)
 {
     const bool is_top = above.path[0] == '\0';
-    const struct step at = {
-        w->arena == NULL || is_top
-            ? key
-            : sim_arena_printf(w->arena, "%s.%s", above.path, key),
-        key,
-        above.program == NULL && ha_is_among(key, PROGRAM_KEYS) ? key : above.program,
-        above.is_cosmetic || strcmp(key, "metadata") == 0 ||
-            (is_top && strcmp(key, "status") == 0 && strcmp(w->kind, "Node") != 0),
-        above.is_link || ha_is_among(key, LINK_KEYS)};
+    const struct ha_yaml *now = ha_yaml_get(b, key);
+    struct step at = above;
 
-    compare(w, at, ha_yaml_get(a, key), ha_yaml_get(b, key));
+    at.key = key;
+    at.path = w->arena == NULL || is_top
+                  ? key
+                  : sim_arena_printf(w->arena, "%s.%s", above.path, key);
+    if (a != NULL && b != NULL && above.program == NULL) {
+        at.shown = at.path;
+        at.place = (now != NULL ? now : b)->place;
+    }
+    if (above.program == NULL && ha_is_among(key, PROGRAM_KEYS)) {
+        at.program = key;
+    }
+    /* The API server refuses a change of the labels of a claim template. */
+    at.is_cosmetic |=
+        (strcmp(key, "metadata") == 0 &&
+         strcmp(above.key, "volumeClaimTemplates") != 0) ||
+        (is_top && strcmp(key, "status") == 0 && strcmp(w->kind, "Node") != 0);
+    at.is_link |= ha_is_among(key, LINK_KEYS);
+    compare(w, at, ha_yaml_get(a, key), now);
 }
 
 /* The recursion is bounded, because the reader allows at most 200 levels. */
@@ -147,6 +206,10 @@ static void compare(struct walk *w, struct step at, const struct ha_yaml *a,
                          "spec.containers.env.value$|spec.initContainers.env.value$")) {
         w->unquoted[0] = is_number_or_boolean(a) ? a : w->unquoted[0];
         w->unquoted[1] = is_number_or_boolean(b) ? b : w->unquoted[1];
+    }
+    if (strcmp(at.key, "resources") == 0 && strstr(at.path, "spec.") == at.path) {
+        w->excess[0] = w->excess[0] != NULL ? w->excess[0] : excess_in(a);
+        w->excess[1] = w->excess[1] != NULL ? w->excess[1] : excess_in(b);
     }
     if (w->arena != NULL && !at.is_cosmetic && is_number_or_boolean(b) &&
         strcmp(text_of(a), text_of(b)) == 0 && !a->is_plain) {
@@ -267,7 +330,10 @@ static void add_change(struct ha_changed_objects *found, struct walk w,
         w.field == NULL || ha_is_among(w.kind, READ_KINDS) ||
             (is_read && (before == NULL || after == NULL)),
         is_read && w.field != NULL ? ha_printable(w.arena, w.field) : NULL,
-        w.unquoted[0] == NULL ? w.unquoted[1] : NULL};
+        w.unquoted[0] == NULL ? w.unquoted[1] : NULL,
+        w.excess[0] == NULL ? w.excess[1] : NULL,
+        w.first.path != NULL ? w.first : w.first_unjudged,
+        w.first_unjudged.path};
     found->alters_model = found->alters_model ||
                           ha_is_among(w.kind, "Host|Node|Catalog|Workloads") ||
                           (w.acts && before != NULL && !ha_app_is(doc, "Service"));

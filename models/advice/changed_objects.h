@@ -9,12 +9,20 @@
 #include "models/readers/load.h"
 #include "models/text/intern.h"
 
+struct ha_changed_field {
+    const char *path; /* "readinessProbe.initialDelaySeconds"; not yet printable */
+    struct ha_origin place;
+};
+
 struct ha_changed_object {
     const struct ha_yaml *before, *after; /* one may be NULL */
     const char *title;                    /* "Deployment/web", or a file */
     bool is_judged;                       /* each of its changes is */
     const char *field; /* the first that is not, if others of its kind are; or NULL */
     const struct ha_yaml *unquoted; /* a value that newly is no string, but must be */
+    const struct ha_yaml *excess;   /* a request that newly is above its limit */
+    struct ha_changed_field first; /* best one that the model reads; may have no path */
+    const char *unjudged_path;     /* as in `first`, of a field that is not; or NULL */
 };
 
 struct ha_changed_objects {

@@ -72,17 +72,25 @@ static void review_object(struct ha_review *r, const struct ha_changed_object *c
             ha_trees_differ(old, now) &&
             (old != NULL || strcmp(ha_yaml_text(now, ""), "None") == 0)) {
             (void)add(r, HA_CHANGE_MIGRATION, now->place,
-                      TEXT("%s cannot change its %s: move to a new one", c->title,
-                           fixed[i][1]));
+                      TEXT("the API server refuses to change %s of %s", fixed[i][1],
+                           c->title));
         }
     }
     if (size_of(c->after) > 0 && size_of(c->after) < size_of(c->before)) {
-        (void)add(r, HA_CHANGE_MIGRATION, c->after->place,
-                  TEXT("%s cannot shrink: move to a new one", c->title));
+        (void)add(
+            r, HA_CHANGE_MIGRATION, c->after->place,
+            TEXT("the API server refuses to shrink %s, and a new claim starts empty",
+                 c->title));
     }
     if (c->before != NULL && ha_app_is(c->before, CLAIM) && is_deleted(r, c)) {
         (void)add(r, HA_CHANGE_LOSES_DATA, c->before->place,
                   TEXT("%s is removed, and its data with it", c->title));
+    }
+    if (c->excess != NULL) {
+        (void)add(r, HA_CHANGE_NEW_ERROR, c->excess->place,
+                  TEXT("this request of %s is above its limit, so the API server "
+                       "refuses its pods",
+                       c->title));
     }
     if (c->unquoted != NULL) {
         (void)add(r, HA_CHANGE_NEW_ERROR, c->unquoted->place,
@@ -244,6 +252,7 @@ static void review_link(struct ha_review *r, const struct ha_app_link *was,
     harm->before = workload;
     harm->after = l->workload;
     ha_review_read(r, l->from);
+    ha_review_read(r, l->kind == HA_LINK_HOLDER ? l->to : NULL);
 }
 
 /* All links of a kind are gone. An alias needs none, a headless Service no ports. */
@@ -464,8 +473,7 @@ static const char *migration_of(struct ha_review *r, const struct ha_design *bef
                                 const struct ha_design *after,
                                 const struct ha_workload *a, struct ha_workload b)
 {
-    static const char *const fixed[] = {"spec.selector", "spec.serviceName",
-                                        "spec.volumeClaimTemplates"};
+    static const char *const fixed[] = {"spec.selector", "spec.serviceName"};
     struct ha_design next = *after;
 
     if (b.object != NULL && ha_yaml_at(b.object, "spec.volumeClaimTemplates") == NULL &&

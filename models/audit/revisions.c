@@ -44,22 +44,28 @@ static bool is_at(const struct ha_yaml *object, struct ha_origin place)
            strcmp(object->place.file, place.file) == 0;
 }
 
-/* A row without a slice stands for the object at its place. */
-static bool has_changed_object(const struct ha_audit *a,
-                               const struct ha_changed_objects *all,
-                               const struct ha_audit_row *row)
+/* Returns the first change among the objects of a row; or NULL. A row without a slice
+ * stands for the object at its place. */
+static const struct ha_changed_object *
+first_change(const struct ha_audit *a, const struct ha_changed_objects *all,
+             const struct ha_audit_row *row)
 {
     const struct ha_slice *slice = row->request.slice;
-    bool has = false;
 
     for (uint32_t i = a->cluster.host->n; slice != NULL && i < slice->docs.n; i++) {
-        has = has || ha_change_of(all, slice->docs.doc[i]) != NULL;
+        const struct ha_changed_object *change = ha_change_of(all, slice->docs.doc[i]);
+
+        if (change != NULL) {
+            return change;
+        }
     }
     for (uint32_t i = 0; slice == NULL && i < all->n; i++) {
-        has = has || is_at(all->item[i].before, row->place) ||
-              is_at(all->item[i].after, row->place);
+        if (is_at(all->item[i].before, row->place) ||
+            is_at(all->item[i].after, row->place)) {
+            return &all->item[i];
+        }
     }
-    return has;
+    return NULL;
 }
 
 static bool is_changed(const struct ha_revisions *all, const struct ha_revised_row *r)
@@ -73,8 +79,8 @@ static bool is_changed(const struct ha_revisions *all, const struct ha_revised_r
         return strcmp(text[0], text[1]) != 0;
     }
     return r->before == NULL ||
-           has_changed_object(all->before, &all->review.changed, r->before) ||
-           has_changed_object(all->after, &all->review.changed, r->after);
+           first_change(all->before, &all->review.changed, r->before) != NULL ||
+           first_change(all->after, &all->review.changed, r->after) != NULL;
 }
 
 static const struct ha_yaml *workload_of(const struct ha_audit *a,
@@ -392,6 +398,7 @@ void ha_revisions_judge(struct ha_revisions *all, struct ha_runner runner)
         r.change.kind = HA_CHANGE_HARMLESS;
         if (r.after != NULL) {
             judge(&s, &r);
+            r.changed = first_change(all->after, &all->review.changed, r.after);
             all->n_judged += r.after->refusal == NULL;
         }
         if (r.kind != HA_N_REVISION_KINDS) {

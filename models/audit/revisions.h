@@ -27,6 +27,7 @@ struct ha_revised_row {
     enum ha_revision_kind kind;
     const struct ha_audit_row *before, *after; /* one of them may be NULL */
     struct ha_change_verdict change;
+    const struct ha_changed_object *changed; /* the first of its objects; or NULL */
     double more_s; /* downtime a year; 0 if the figures cannot be compared */
 };
 

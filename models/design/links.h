@@ -20,6 +20,7 @@ enum ha_link_kind {
     HA_LINK_ADDRESS,  /* variable, argument or file to Service and port */
     HA_LINK_HOLDER,   /* variable or volume to ConfigMap or Secret, and key */
     HA_LINK_CLAIM,    /* volume to PersistentVolumeClaim */
+    HA_LINK_MOUNT,    /* mount to volume or claim template */
     HA_LINK_SELECTOR, /* selector of a workload to its template */
     HA_LINK_DNS,      /* workload that uses names to the DNS of the cluster */
     HA_LINK_USERS     /* workload to the route or load balancer that leads to it */

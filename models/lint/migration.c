@@ -3,13 +3,18 @@
  * A fix is judged by its settings, not by its rule. So a new rule, and a setting that
  * the user types, get the warning too.
  *
+ * A sentence says what a running system refuses, what is at risk, and which page of the
+ * maker describes the way. It gives steps only if a test runs them against the real
+ * program, because steps that are right for three members can delete the only copy of
+ * one. tests/oracle/etcd_migrations.sh runs those for etcd, and api_refusals.py the one
+ * for Recreate.
+ *
  * Sources, by the function that has the sentence:
  *   other_store     vCluster documentation: manage/migrate-etcd-backing-store.mdx and
  *                   manage/backup-restore/restore.mdx support no other change of store
- *   other_members,  etcd documentation, "Runtime reconfiguration" and "Disaster
- *   claim_steps     recovery". vCluster's chart/templates/etcd-statefulset.yaml starts
- *                   each member as part of a new cluster. The sentences are tried on a
- *                   real etcd by tests/oracle/etcd_migrations.sh. For SQLite: K3s
+ *   other_members   etcd documentation, "Runtime reconfiguration" and "Disaster
+ *                   recovery". vCluster's chart/templates/etcd-statefulset.yaml starts
+ *                   each member as part of a new cluster. For SQLite: K3s
  *                   documentation, "High Availability Embedded etcd"
  *   other_field     Kubernetes, pkg/apis/apps/validation (ValidateStatefulSetUpdate and
  *                   ValidateDeploymentStrategy), seen with kube-apiserver 1.34.3
@@ -20,10 +25,13 @@
  */
 #include "models/lint/migration.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "models/design/reading_words.h"
+#include "models/lint/fixed_values.h"
 #include "models/lint/misplaced_volumes.h"
+#include "models/readers/apps/operators.h"
 #include "models/text/shown_values.h"
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
@@ -31,7 +39,6 @@
 #define MUTABLE_IN_SET                                                                 \
     "replicas|ordinals|template|updateStrategy|revisionHistoryLimit|"                  \
     "persistentVolumeClaimRetentionPolicy|minReadySeconds"
-#define ORPHAN "delete its StatefulSet with --cascade=orphan"
 
 static const char *title_of(const struct ha_workload *w)
 {
@@ -53,13 +60,12 @@ static const char *other_store(struct sim_arena *arena, const struct ha_store *f
     if (from == &ha_stores[HA_STORE_ETCD_DEPLOYED] &&
         to == &ha_stores[HA_STORE_ETCD_EMBEDDED]) {
         return "A running cluster (0.24.2 or later) loses its data without "
-               "migrateFromDeployedEtcd: true. Remove that key after the migration, or "
-               "the old etcd keeps running.";
+               "migrateFromDeployedEtcd: true, and the old etcd runs as long as that "
+               "key is set. See vCluster's guide \"Migrate etcd backing store\".";
     }
-    return TEXT(
-        "The change to %s does not move the data of an existing cluster: create "
-        "a new cluster, and deploy its objects again.",
-        to->title);
+    return TEXT("The change to %s does not move the data of an existing cluster, which "
+                "would start empty: use it only when you create a new cluster.",
+                to->title);
 }
 
 const char *ha_store_licence(const struct ha_store *store)
@@ -90,81 +96,78 @@ static bool is_plain_quorum(const struct ha_design *design, const struct ha_work
 /* Operators, installers and embedded etcd add members by themselves. */
 static const char *other_members(struct sim_arena *arena,
                                  const struct ha_design *design,
-                                 const struct ha_workload *w)
+                                 const struct ha_workload *w, bool shrinks)
 {
     const struct ha_vcluster *vc = &design->vcluster;
 
+    if (is_deployed_etcd(design, w) && shrinks) {
+        return "A running etcd keeps its members, and loses its quorum without a "
+               "majority of them: first run etcdctl member remove for each member that "
+               "goes, one at a time.";
+    }
     if (is_deployed_etcd(design, w)) {
         return "A running etcd keeps its members, and new ones form a second, empty "
                "cluster: save a snapshot with etcdctl, stop etcd, and restore the "
                "snapshot onto the volume of each member, old and new.";
     }
     if (design->host.is_dedicated && vc->store->is_in_replica && !vc->store->is_etcd) {
-        return "The only node keeps its data in SQLite: K3s converts it to etcd when "
-               "it "
-               "restarts with --cluster-init; other distributions need a new cluster.";
+        return "The only node keeps its data in SQLite, which further nodes cannot "
+               "share. For K3s, see its page \"High Availability Embedded etcd\".";
     }
     if (w == vc->etcd ? vc->store->is_beside : !is_plain_quorum(design, w)) {
         return NULL;
     }
-    return TEXT("A running %s must add or remove each member itself, or new ones may "
-                "form a second cluster: change its list of members one at a time.",
-                title_of(w));
+    return TEXT("A running %s keeps its own list of members, so %s. Its manual says "
+                "how to change that list.",
+                title_of(w),
+                shrinks ? "removed pods count as failed"
+                        : "new pods may form a second cluster");
 }
 
-/* A member that returns with an empty disk is refused, so the second one ends the
- * quorum. */
-static const char *claim_steps(const struct ha_design *design,
-                               const struct ha_workload *w)
+static const char *other_claims(struct sim_arena *arena, const struct ha_workload *w)
 {
-    if (is_deployed_etcd(design, w)) {
-        return "for one member at a time: etcdctl member remove, etcdctl member add, "
-               "and "
-               "replace its pod and claim. Each new pod needs "
-               "--initial-cluster-state=existing";
-    }
-    return is_plain_quorum(design, w)
-               ? "for one member at a time: remove it from the quorum, replace its pod "
-                 "and claim, and add it again"
-               : "replace one pod and its claim at a time";
-}
-
-static const char *other_claims(struct sim_arena *arena, const struct ha_design *design,
-                                const struct ha_workload *w)
-{
-    if (w == design->vcluster.cp && !design->vcluster.store->is_in_replica) {
-        return TEXT("The API server refuses to change the volumes of %s: " ORPHAN
-                    ", apply the change, then delete the old pods and claims.",
+    if (ha_is_made_by_operator(w->object)) {
+        return TEXT("The claims of %s exist already, and a new claim starts empty. The "
+                    "manual of its operator says which changes it can make in place.",
                     title_of(w));
     }
-    return TEXT("The API server refuses to change the volumes of %s: back up, " ORPHAN
-                ", apply the change, then %s.",
-                title_of(w), claim_steps(design, w));
+    return TEXT(
+        "The API server refuses to change the claim templates of %s, and a new claim "
+        "starts empty. To enlarge one in place, see \"Expanding Persistent "
+        "Volumes Claims\" in the Kubernetes documentation.",
+        title_of(w));
 }
 
 static const char *other_field(struct sim_arena *arena, const struct ha_workload *w,
                                struct ha_piece field)
 {
-    return TEXT("The API server refuses to change %.*s of %s: first delete its %s with "
-                "--cascade=orphan, which keeps the pods.",
+    const char *kind = w->is_daemonset ? "DaemonSet" : "Deployment";
+
+    return TEXT("The API server refuses to change %.*s of %s, and replacing its %s may "
+                "stop all its pods.",
                 (int)field.length, field.text, title_of(w),
-                w->is_statefulset ? "StatefulSet"
-                : w->is_daemonset ? "DaemonSet"
-                                  : "Deployment");
+                w->is_statefulset ? "StatefulSet" : kind);
 }
 
+/* A member of etcd that returns with an empty disk is refused, so the second one would
+ * end the quorum. */
 static const char *other_zones(struct sim_arena *arena, const struct ha_design *design)
 {
     if (design->host.is_dedicated) {
-        return "A machine stays in its zone: join one in the new zone and then remove "
-               "an old one, one at a time.";
+        return "A machine stays in its zone, so a new machine must join the cluster in "
+               "the new zone.";
     }
     for (uint32_t i = 0; i < design->n_workloads; i++) {
         const struct ha_workload *w = design->workload[i];
 
         if (w->replicas > 1 && ha_volumes_hold_pods(design, w, false)) {
-            return TEXT("The volumes of %s stay in their zones: to use a new zone, %s.",
-                        title_of(w), claim_steps(design, w));
+            return TEXT(
+                "The volumes of %s stay in their zones%s.", title_of(w),
+                is_deployed_etcd(design, w) && w->replicas > 2
+                    ? ". To use a new zone, for one member at a time: etcdctl member "
+                      "remove, etcdctl member add, and replace its pod and claim. Each "
+                      "new pod needs --initial-cluster-state=existing"
+                    : ", and a new volume in another zone starts empty");
         }
     }
     return NULL;
@@ -234,7 +237,12 @@ static const char *of_members(struct sim_arena *arena, const struct ha_design *d
 {
     const struct ha_workload *w = resized(arena, design, setting);
 
-    return w != NULL ? other_members(arena, design, w) : NULL;
+    if (w == NULL) {
+        return NULL;
+    }
+    const unsigned long n_pods = strtoul(strrchr(setting, '=') + 1, NULL, 10);
+
+    return other_members(arena, design, w, n_pods > 0 && n_pods < w->replicas);
 }
 
 /* `rest` continues the root of the workload. */
@@ -252,13 +260,12 @@ static const char *of_field(struct sim_arena *arena, const struct ha_design *des
     if (claim != NULL && ha_piece_is(first_key(claim), "enabled") &&
         w == design->vcluster.cp && !design->vcluster.store->is_in_replica) {
         return "The chart switches between a StatefulSet and a Deployment, so all pods "
-               "of "
-               "the control plane stop at once: plan a short outage.";
+               "of the control plane stop at once, which is a short outage.";
     }
     if ((claim != NULL && !ha_piece_is(first_key(claim), "retentionPolicy")) ||
         ha_setting_below(rest, "persistence.volumeClaimTemplates") != NULL ||
         (is_kind(w, "StatefulSet") && ha_piece_is(field, "volumeClaimTemplates"))) {
-        return other_claims(arena, design, w);
+        return other_claims(arena, w);
     }
     if (w->is_statefulset &&
         ha_setting_below(rest, "scheduling.podManagementPolicy") != NULL) {
@@ -285,9 +292,8 @@ static const char *of_fields(struct sim_arena *arena, const struct ha_design *de
         }
         if (w->has_volume && ha_setting_below(setting, w->keys.storage_class) != NULL) {
             return TEXT(
-                "A claim keeps its storage class: back up %s, apply the change, "
-                "then %s.",
-                title_of(w), claim_steps(design, w));
+                "A claim keeps its storage class, and a new claim of %s starts empty.",
+                title_of(w));
         }
     }
     return NULL;
@@ -313,8 +319,9 @@ static const char *of_address(struct sim_arena *arena, const struct ha_design *d
     return (vc->has_address ? !vc->address_moves.is_set
                             : design->host.is_dedicated && vc->cp->replicas == 1) &&
                    ha_setting_below(setting, "loadBalancer") != NULL
-               ? "Add the new address to the certificates of the API servers first, "
-                 "then point each kubelet and kubeconfig at it."
+               ? "The certificates of the API servers lack the new address, and each "
+                 "kubelet and kubeconfig has the old one. See \"PKI certificates and "
+                 "requirements\" in the Kubernetes documentation."
                : NULL;
 }
 
@@ -390,21 +397,25 @@ const char *ha_why_by_hand(struct sim_arena *arena, const struct ha_design *runn
 
 static const char *between_workloads(struct sim_arena *arena,
                                      const struct ha_design *running,
+                                     const struct ha_design *next,
                                      const struct ha_workload *a,
                                      const struct ha_workload *b)
 {
     const char *members =
-        a->replicas != b->replicas ? other_members(arena, running, a) : NULL;
+        a->replicas != b->replicas
+            ? other_members(arena, running, a, b->replicas < a->replicas)
+            : NULL;
 
     if (members != NULL) {
         return members;
     }
     if (a->is_statefulset && a->keys.root != NULL &&
         (a->has_volume != b->has_volume ||
+         ha_claim_templates_differ(running, a, next, b) ||
          (a->has_volume && (a->volume_bytes != b->volume_bytes ||
                             (a->storage_class != NULL && b->storage_class != NULL &&
                              strcmp(a->storage_class, b->storage_class) != 0))))) {
-        return other_claims(arena, running, a);
+        return other_claims(arena, a);
     }
     if (a->is_statefulset && b->is_statefulset &&
         a->is_ordered_ready != b->is_ordered_ready) {
@@ -423,12 +434,17 @@ const char *ha_migration_between(struct sim_arena *arena,
         running->vcluster.store != next->vcluster.store) {
         return other_store(arena, running->vcluster.store, next->vcluster.store);
     }
+    const char *fixed = ha_changed_fixed_value(running, next);
+
+    if (fixed != NULL) {
+        return TEXT("vCluster refuses to change %s of an existing cluster.", fixed);
+    }
     for (uint32_t i = 0; i < running->n_workloads; i++) {
         for (uint32_t k = 0; words == NULL && k < next->n_workloads; k++) {
             const struct ha_workload *a = running->workload[i];
 
             if (strcmp(title_of(a), title_of(next->workload[k])) == 0) {
-                words = between_workloads(arena, running, a, next->workload[k]);
+                words = between_workloads(arena, running, next, a, next->workload[k]);
             }
         }
     }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Whether a system that runs can take a change as it is. Each function returns NULL if
- * it can, and else one sentence on what to do. */
+ * it can, and else a sentence on what it refuses, and what is at risk. */
 #ifndef HA_MIGRATION_H
 #define HA_MIGRATION_H
 

@@ -216,9 +216,11 @@ static struct ha_misplaced name_volumes(struct search *s)
     if (n_named == 0) {
         return (struct ha_misplaced){.n = 0};
     }
-    found.words = sim_arena_printf(
-        arena, "The rule leaves a pod of %s Pending until you replace the volume%s %s.",
-        s->w->title, n_named > 1 ? "s" : "", names);
+    found.words =
+        sim_arena_printf(arena,
+                         "The rule leaves a pod of %s Pending, because it is tied to "
+                         "the volume%s %s. A new volume starts empty.",
+                         s->w->title, n_named > 1 ? "s" : "", names);
     return found;
 }
 

@@ -27,8 +27,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     ha_lint_add(
         lint, path,
         "a pod of %s is Ready only with its peers, and OrderedReady creates them "
-        "only after it: once all pods are gone, they never come back. To change "
-        "the policy, first delete the StatefulSet with --cascade=orphan",
+        "only after it: once all pods are gone, they never come back",
         pods->title);
     /* The resource of an operator has no such key. */
     if (has_values ||

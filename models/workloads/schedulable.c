@@ -37,8 +37,8 @@ static int refuse(struct sim_arena *arena, const struct ha_world_plan *plan,
 
     if (v != NULL && (v->n_nodes == 1 || v->n_zones == 1)) {
         sim_err_hint(err,
-                     "the volume %.80s (claim %.80s) holds it %s %.80s: replace that "
-                     "volume, or let the pod run there",
+                     "the volume %.80s (claim %.80s) holds it %s %.80s: let the pod "
+                     "run there, because a new volume starts empty",
                      v->volume, v->claim, v->n_nodes == 1 ? "on node" : "in zone",
                      v->n_nodes == 1 ? v->node[0] : v->zone[0]);
         return -SIM_ERR_INPUT;

@@ -91,8 +91,8 @@ says() {
 
 @test "immutable fields need a migration" {
     store local >a.yaml
-    says ordered-quorum 'podManagementPolicy of kv.*--cascade=orphan'
-    says node-local-data 'refuses to change the volumes of kv'
+    says ordered-quorum 'podManagementPolicy of kv, and replacing its StatefulSet may stop'
+    says node-local-data 'refuses to change the claim templates of kv'
     sed -i 's/replicas: 3/replicas: 1/' a.yaml
     says single-member 'list of members'
     sed -i 's/kind: StatefulSet/kind: Deployment/; /volumeClaimTemplates/,+2d' a.yaml
@@ -116,7 +116,7 @@ says() {
     store zonal $zone={a,b,c} >a.yaml
     says shared-zone -
     store zonal $zone={a,a,b} >a.yaml
-    says shared-zone 'the volume pv-1 \(claim data-kv-1, zone a\)\.$'
+    says shared-zone 'the volume pv-1 \(claim data-kv-1, zone a\)\. A new volume starts empty'
     store zonal $zone={c,c,c} >a.yaml
     says shared-zone 'volumes pv-1 .* and pv-2 '
     store local $node={a1,a2,b1} >a.yaml
@@ -150,4 +150,23 @@ says() {
     jq -e '.advice.steps[0].title | test("3 members of etcd")' out
     "$NINES" lint a.yaml --no-price --rules single-replica --write >both 2>&1
     grep -m1 -E '^Changed|needs migration' both | grep -q 'needs migration'
+}
+
+@test "a smaller etcd needs no snapshot, and a larger volume no new claim" {
+    for n in 3 5; do
+        vcluster "etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: $n}}}}" 3 >$n.yaml
+    done
+    nines audit 5.yaml 3.yaml --years 1 --method crude -j 1 -o json
+    jq -e '.gate.harms[0].why | test("member remove") and (test("snapshot") | not)' out
+    nines audit 3.yaml 5.yaml --years 1 --method crude -j 1 -o json
+    jq -e '.gate.harms[0].why | test("snapshot")' out
+    store zonal >a.yaml
+    sed s/1Gi/2Gi/ a.yaml >b.yaml
+    nines audit a.yaml b.yaml --years 1 --method crude -j 1 -o json
+    jq -e '.gate.harms[0].why | test("starts empty") and (test("delete|replace") | not)' out
+}
+
+@test "the printed steps for etcd work on a real etcd" {
+    command -v etcd && command -v etcdctl || skip "needs etcd and etcdctl"
+    "$BATS_TEST_DIRNAME/../oracle/etcd_migrations.sh"
 }

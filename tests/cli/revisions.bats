@@ -244,3 +244,72 @@ paste_lines() {
     expect_code 4
     jq -e '.gate.doubts | length == 1' <<<"$out"
 }
+
+@test "the check refuses what a real API server refused, and passes what it accepted" {
+    "$root/tests/oracle/api_refusals.py" check "$NINES"
+}
+
+@test "a request above its limit and a mount without its volume are worse, unless they are old" {
+    part web 2 'resources: {requests: {memory: 1Gi}, limits: {memory: 1Gi}}' >old.yaml
+    sed 's/requests: {memory: 1Gi/requests: {memory: 2Gi/' old.yaml >new.yaml
+    gate 3 '.harms | map(.kind) == ["new-error"]'
+    cp new.yaml old.yaml
+    sed -i s/2Gi/1500Mi/ new.yaml
+    gate 0
+    part web 2 'volumeMounts: [{name: conf, mountPath: /etc/web}]' 'volumes: [{name: conf, emptyDir: {}}]' >old.yaml
+    sed 's/conf, emptyDir/config, emptyDir/' old.yaml >new.yaml
+    gate 3 '.harms | map(.kind) == ["broken-link"]'
+    cp new.yaml old.yaml
+    sed -i s/web:1/web:2/ new.yaml
+    gate 0
+}
+
+@test "a key that an ExternalSecret or SealedSecret loses is worse, also in a move between them" {
+    reader() {
+        part web 2 'env: [{name: P, valueFrom: {secretKeyRef: {name: login, key: password}}}]'
+        echo "--- {apiVersion: $1, kind: $2, metadata: {name: login}, spec: {$3}}"
+    }
+    reader external-secrets.io/v1 ExternalSecret 'data: [{secretKey: password}]' >old.yaml
+    reader external-secrets.io/v1 ExternalSecret 'data: [{secretKey: pass}]' >new.yaml
+    gate 3 '.harms[0].kind == "broken-link" and .not_judged == []'
+    reader external-secrets.io/v1 ExternalSecret 'dataFrom: [{extract: {key: db}}]' >new.yaml
+    gate 0 '.not_judged | length == 1'
+    reader bitnami.com/v1alpha1 SealedSecret 'encryptedData: {password: AgA}' >new.yaml
+    gate 0
+    reader bitnami.com/v1alpha1 SealedSecret 'encryptedData: {pass: AgA}' >new.yaml
+    gate 3 '.harms[0].kind == "broken-link"'
+}
+
+@test "values that vCluster or the API server refuses to change need a migration" {
+    local claim='controlPlane: {statefulSet: {persistence: {volumeClaim: {%s}}}}' row
+
+    # shellcheck disable=SC2059
+    for row in "4|$(printf "$claim" 'storageClass: gp3')" "4|$(printf "$claim" 'accessModes: [ReadWriteOncePod]')" \
+        "0|$(printf "$claim" 'size: 5120Mi, retentionPolicy: Delete, enabled: true')" \
+        '4|sync: {toHost: {namespaces: {enabled: true, mappings: {byName: {a: b}}}}}' \
+        '0|sync: {toHost: {namespaces: {enabled: false}}}'; do
+        echo 'controlPlane: {statefulSet: {highAvailability: {replicas: 1}}}' >old.yaml
+        echo "${row#*|}" >new.yaml
+        gate "${row%%|*}" '.harms | all(.kind == "migration" and (.why | test("refuses")))'
+    done
+    echo 'controlPlane: {distro: {k3s: {enabled: true}}}' >old.yaml
+    echo 'controlPlane: {distro: {k8s: {enabled: true}}}' >new.yaml
+    for row in 0.24.1:1 0.25.0:0; do
+        nines compare old.yaml new.yaml --chart-version "${row%:*}" --fail-on worse "${quick[@]}" -o json
+        jq -e ".differences[0].gate.harms | length == ${row#*:}" <<<"$out"
+    done
+}
+
+@test "an alarm names the changed field, and its table has the difference of line 1" {
+    part web 1 'readinessProbe: {tcpSocket: {port: 80}}' >old.yaml
+    part web 1 'readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 30}' >new.yaml
+    nines audit old.yaml new.yaml --fail-on worse -j 1 -o markdown
+    expect_code 3
+    out_has 'new.yaml:5: readinessProbe.initialDelaySeconds'
+    awk -F' [|] ' 'NR == 1 { sub(/.* has /, ""); more = $0 + 0 }
+        /^[|] web/ { gap = $3 - $2 - more } END { exit !(more > 1 && gap != "" && gap * gap <= 1) }' <<<"$out"
+    part web 1 'readinessProbe: {httpGet: {path: /, port: 80}}' >old.yaml
+    part web 1 >new.yaml
+    nines audit old.yaml new.yaml "${quick[@]}"
+    out_has 'Deployment/web (readinessProbe)'
+}

@@ -99,3 +99,19 @@ for m in 2 1 0; do
 done
 [ "$(ctl 0 member list | grep -c started)" = 3 ]
 echo "ok: remove, add, and a new claim with the state existing keep quorum and data"
+
+stop 1 2
+if ctl 0 put key lost >/dev/null 2>&1; then exit 1; fi
+echo "ok: with fewer replicas alone, the member that stays has no quorum"
+
+start 3 existing 1 2
+for m in 2 1; do
+    soon ctl 0 put key "with-$m"
+    id=$(ctl 0 member list | awk -F', ' -v name="etcd-$m" '$3 == name { print $1 }')
+    soon ctl 0 member remove "$id"
+done
+stop 0 1 2
+start 1 new 0
+soon has_value 0 with-1
+soon ctl 0 put key alone
+echo "ok: after member remove, fewer replicas keep quorum and data"

@@ -14,6 +14,7 @@
 #include "models/design/selector.h"
 #include "models/readers/apps/app_accounts.h"
 #include "models/readers/apps/app_idle.h"
+#include "models/readers/apps/app_keys.h"
 #include "models/readers/apps/operators.h"
 
 #define TEXT(...)    sim_arena_printf(app->in.arena, __VA_ARGS__)
@@ -361,6 +362,25 @@ static void to_object(struct ha_app *app, struct field f)
         TEXT("names the %.40s %.60s, which the input lacks", f.detail_key, link.name));
 }
 
+/* An operator adds volumes of its own, which its resource does not show. */
+static void to_volume(struct ha_app *app, struct field f)
+{
+    struct ha_app_link link = f.link;
+    const char *name = link.name;
+    const struct ha_yaml *spec = ha_yaml_get(link.from, "spec");
+    const bool has_volume =
+        ha_is_made_by_operator(link.from) ||
+        lists(ha_yaml_at(spec, "template.spec.volumes"), "name", name) ||
+        lists(ha_yaml_get(spec, "volumeClaimTemplates"), "metadata.name", name);
+
+    link.name = NULL;
+    link.end = has_volume ? HA_LINK_FOLLOWED : HA_LINK_BROKEN;
+    ha_app_add_link(app, link, name, name,
+                    TEXT("mounts %.60s, which is none of its volumes, so the API "
+                         "server refuses its pods",
+                         name));
+}
+
 /* By default, a listener takes only the routes of its own namespace. */
 static bool takes_route(const struct ha_yaml *listener, struct field f)
 {
@@ -413,56 +433,53 @@ static void to_parent(struct ha_app *app, struct field f)
                    f.detail_key, f.link.name));
 }
 
-static void to_key(struct ha_app *app, struct ha_app_link link,
+static void to_key(struct ha_app *app, struct ha_app_link link, const char *kind,
                    const struct ha_yaml *key)
 {
-    static const char *const maps[] = {"data", "stringData", "binaryData"};
     const char *name = ha_yaml_text(key, "");
 
     link.at = key;
-    link.end = HA_LINK_ABSENT;
-    link.is_fatal = true;
-    for (size_t i = 0; i < sizeof(maps) / sizeof(*maps) && link.end != HA_LINK_FOLLOWED;
-         i++) {
-        const struct ha_yaml *map = ha_yaml_get(link.to, maps[i]);
-
-        link.end = ha_yaml_get(map, name) != NULL ? HA_LINK_FOLLOWED
-                   : map != NULL && map->n > 0    ? HA_LINK_BROKEN
-                                                  : link.end;
-    }
+    link.end = ha_app_key_end(link.to, name);
+    link.is_fatal = ha_app_is(link.to, kind);
     ha_app_add_link(app, link, TEXT("key of %s", link.setting),
-                    TEXT("%s %s", ha_yaml_text_at(link.to, "kind"), name),
+                    TEXT("%s %s", kind, name),
                     TEXT("needs the key %.60s, which the %s %.60s does not have", name,
-                         ha_yaml_text_at(link.to, "kind"), link.name));
+                         ha_yaml_text_at(link.to, "kind"), ha_app_name(link.to)));
 }
 
+/* Follows the link to a ConfigMap or Secret, and one to each key that it names. If
+ * several resources fill one Secret, none of them shows all its keys. */
 static void to_holder(struct ha_app *app, struct field f, const char *kind)
 {
     const bool is_optional = ha_is_true_at(f.map, "optional");
     struct ha_app_link link = f.link;
+    struct ha_hits makers = {.n = 0};
 
+    if (strcmp(kind, "Secret") == 0) {
+        makers = ha_index_find(&app->names, link.space, "makes %s", link.name);
+    }
     link.to = find(app, link.space, kind, link.name);
     link.at = f.map;
     link.holder_kind = kind;
-    link.end =
-        link.to != NULL ||
-                (kind[0] == 'S' &&
-                 ha_index_find(&app->names, link.space, "makes %s", link.name).n > 0)
-            ? HA_LINK_FOLLOWED
-        : is_optional ? HA_LINK_OUTSIDE
-                      : HA_LINK_ABSENT;
+    link.end = is_optional ? HA_LINK_OUTSIDE : HA_LINK_ABSENT;
+    if (link.to != NULL || makers.n > 0) {
+        link.end = HA_LINK_FOLLOWED;
+    }
     ha_app_add_link(app, link, link.setting, kind,
                     TEXT("needs the %s %.60s, which the input lacks", kind, link.name));
+    if (link.to == NULL && makers.n == 1 && ha_hits_next(&makers)) {
+        link.to = app->objects.list->item[makers.at];
+    }
     if (link.to == NULL || is_optional || ha_is_made_by_operator(link.to)) {
         return;
     }
     link.holder_kind = NULL;
     if (ha_yaml_text(f.detail, NULL) != NULL) {
-        to_key(app, link, f.detail);
+        to_key(app, link, kind, f.detail);
     }
     for (uint32_t i = 0; i < ha_yaml_count(f.detail); i++) {
         if (ha_yaml_get(f.detail->item[i], "key") != NULL) {
-            to_key(app, link, ha_yaml_get(f.detail->item[i], "key"));
+            to_key(app, link, kind, ha_yaml_get(f.detail->item[i], "key"));
         }
     }
 }
@@ -475,22 +492,6 @@ static void to_secret(struct ha_app *app, struct field f)
 static void to_config_map(struct ha_app *app, struct field f)
 {
     to_holder(app, f, "ConfigMap");
-}
-
-/* An operator makes a Secret from a resource of its name, or from one that names it:
- * external-secrets, cert-manager and the Vault Secrets Operator. */
-static void index_maker(struct ha_app *app, uint32_t at, const struct ha_yaml *object)
-{
-    static const char *const paths[] = {"spec.target.name", "spec.secretName",
-                                        "spec.destination.name", "metadata.name"};
-    const char *name = "";
-
-    for (size_t i = 0; i < sizeof(paths) / sizeof(*paths) && name[0] == '\0'; i++) {
-        name = ha_yaml_text_at(object, paths[i]);
-    }
-    if (ha_has_any(ha_yaml_text_at(object, "kind"), "Secret|Certificate|Password")) {
-        ha_index_add(&app->names, at, ha_app_space(object), "makes %s", name);
-    }
 }
 
 /* ---- the table ---- */
@@ -570,8 +571,11 @@ void ha_app_follow_links(struct ha_app *app)
     const struct ha_yaml *objects = app->objects.list;
 
     for (uint32_t i = 0; i < objects->n; i++) {
-        if (ha_app_is_custom(objects->item[i])) {
-            index_maker(app, i, objects->item[i]);
+        const char *secret = ha_app_secret_made_by(objects->item[i]);
+
+        if (secret != NULL) {
+            ha_index_add(&app->names, i, ha_app_space(objects->item[i]), "makes %s",
+                         secret);
         }
     }
     for (const struct row *row = rows; row < rows + sizeof(rows) / sizeof(*rows);

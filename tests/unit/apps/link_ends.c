@@ -36,6 +36,12 @@
 #define READS(more)                                                                    \
     CLIENT("{name: A, valueFrom: {secretKeyRef: {name: s, key: k" more "}}}")
 #define SECRET(data) OBJECT("v1", "Secret", "s", "stringData: {" data "}")
+#define EXTERNAL(target, rest)                                                         \
+    READS("")                                                                          \
+    OBJECT("external-secrets.io/v1", "ExternalSecret", "e",                            \
+           "spec: {" rest ", target: {name: s, " target "}}")
+#define SEALED(spec)                                                                   \
+    READS("") OBJECT("bitnami.com/v1alpha1", "SealedSecret", "s", "spec: {" spec "}")
 #define ROW(kind, end, text)                                                           \
     {                                                                                  \
         HA_LINK_##kind, HA_LINK_##end, text                                            \
@@ -84,9 +90,29 @@ static const struct {
     ROW(HOLDER, ABSENT, READS("") SECRET("")),
     ROW(HOLDER, ABSENT, READS("")),
     ROW(HOLDER, OUTSIDE, READS(", optional: true")),
+    ROW(HOLDER, FOLLOWED, EXTERNAL("", "data: [{secretKey: k}]")),
+    ROW(HOLDER, BROKEN, EXTERNAL("", "data: [{secretKey: other}]")),
+    ROW(HOLDER, OUTSIDE, EXTERNAL("", "dataFrom: [{extract: {key: a}}]")),
+    ROW(HOLDER, OUTSIDE, EXTERNAL("creationPolicy: Merge", "data: [{secretKey: a}]")),
     ROW(HOLDER, FOLLOWED,
-        READS("") OBJECT("external-secrets.io/v1", "ExternalSecret", "e",
-                         "spec: {target: {name: s}}")),
+        EXTERNAL("template: {type: Opaque}", "data: [{secretKey: k}]")),
+    ROW(HOLDER, FOLLOWED,
+        EXTERNAL("template: {data: {k: v}}", "data: [{secretKey: a}]")),
+    ROW(HOLDER, BROKEN, EXTERNAL("template: {data: {a: v}}", "data: [{secretKey: k}]")),
+    ROW(HOLDER, BROKEN,
+        EXTERNAL("template: {data: {a: v}}", "dataFrom: [{extract: {key: a}}]")),
+    ROW(HOLDER, FOLLOWED,
+        EXTERNAL("template: {mergePolicy: Merge, data: {a: v}}",
+                 "data: [{secretKey: k}]")),
+    ROW(HOLDER, OUTSIDE,
+        EXTERNAL("template: {templateFrom: [{literal: a}]}", "data: [{secretKey: a}]")),
+    ROW(HOLDER, FOLLOWED, SEALED("encryptedData: {k: AgA}")),
+    ROW(HOLDER, FOLLOWED, SEALED("encryptedData: {a: AgA}, template: {data: {k: v}}")),
+    ROW(HOLDER, BROKEN, SEALED("encryptedData: {a: AgA}")),
+    ROW(HOLDER, OUTSIDE,
+        READS("")
+            OBJECT("cert-manager.io/v1", "Certificate", "c", "spec: {secretName: s}")),
+    ROW(MOUNT, BROKEN, WEB("volumeMounts: [{name: conf, mountPath: /etc/web}]")),
     ROW(HOLDER, FOLLOWED,
         CLIENT("{name: A, valueFrom: {secretKeyRef: {name: q-default-user, key: "
                "username}}}") OBJECT("rabbitmq.com/v1beta1", "RabbitmqCluster", "q",

@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Whether a ConfigMap or Secret has a key. A pod that needs a missing key never starts.
+ *
+ * Few teams keep plain Secrets in Git, so the keys of two other kinds are read as well:
+ *
+ *   SealedSecret     those of encryptedData and of its template
+ *   ExternalSecret   those of its template. Those of `data` count if the template has
+ *                    none, or its mergePolicy is Merge
+ *
+ * A key is only missing if the object lists all its keys. That is not so if dataFrom or
+ * templateFrom fetch further ones, or if the resource adds to a Secret that exists.
+ *
+ * Sources: external-secrets, externalsecret_controller_template.go (ApplyTemplate);
+ * sealed-secrets, sealedsecret_expansion.go (Unseal).
+ */
+#include "models/readers/apps/app_keys.h"
+
+#include <string.h>
+
+#include "models/readers/apps/app_hosts.h"
+#include "models/readers/apps/app_objects.h"
+#include "models/text/shown_values.h"
+
+#define PATCH_ANNOTATION "sealedsecrets.bitnami.com/patch"
+
+/* The operators of external-secrets, sealed-secrets, cert-manager and Vault make a
+ * Secret from a resource that names it, or else from one of its name. */
+const char *ha_app_secret_made_by(const struct ha_yaml *object)
+{
+    static const char *const paths[] = {"spec.target.name", "spec.secretName",
+                                        "spec.destination.name", "metadata.name"};
+    const char *kind = ha_yaml_text_at(object, "kind");
+    const char *name = "";
+
+    if (!ha_app_is_custom(object) || !ha_has_any(kind, "Secret|Certificate|Password") ||
+        ha_has_any(kind, "SecretStore|PushSecret")) {
+        return NULL;
+    }
+    for (size_t i = 0; i < sizeof(paths) / sizeof(*paths) && name[0] == '\0'; i++) {
+        name = ha_yaml_text_at(object, paths[i]);
+    }
+    return name;
+}
+
+/* The end of a link by one map of keys. `so_far` is its end by the maps before. */
+static enum ha_link_end end_in(const struct ha_yaml *map, const char *key,
+                               enum ha_link_end so_far)
+{
+    if (so_far == HA_LINK_FOLLOWED || ha_yaml_get(map, key) != NULL) {
+        return HA_LINK_FOLLOWED;
+    }
+    return map != NULL && map->n > 0 ? HA_LINK_BROKEN : so_far;
+}
+
+static enum ha_link_end end_in_external(const struct ha_yaml *spec, const char *key)
+{
+    const struct ha_yaml *data = ha_yaml_get(spec, "data");
+    const struct ha_yaml *template = ha_yaml_at(spec, "target.template");
+    const enum ha_link_end end =
+        end_in(ha_yaml_get(template, "data"), key, HA_LINK_ABSENT);
+    const bool takes_data =
+        end == HA_LINK_ABSENT ||
+        strcmp(ha_yaml_text_at(template, "mergePolicy"), "Merge") == 0;
+
+    if (end == HA_LINK_FOLLOWED) {
+        return end;
+    }
+    for (uint32_t i = 0; takes_data && i < ha_yaml_count(data); i++) {
+        if (strcmp(ha_yaml_text_at(data->item[i], "secretKey"), key) == 0) {
+            return HA_LINK_FOLLOWED;
+        }
+    }
+    const bool has_further_keys =
+        (takes_data && ha_yaml_count(ha_yaml_get(spec, "dataFrom")) > 0) ||
+        ha_yaml_count(ha_yaml_get(template, "templateFrom")) > 0 ||
+        ha_is_among(ha_yaml_text_at(spec, "target.creationPolicy"), "Merge|None");
+
+    return has_further_keys ? HA_LINK_OUTSIDE : HA_LINK_BROKEN;
+}
+
+enum ha_link_end ha_app_key_end(const struct ha_yaml *holder, const char *key)
+{
+    static const char *const maps[] = {"data", "stringData", "binaryData",
+                                       "spec.encryptedData", "spec.template.data"};
+    const struct ha_yaml *annotations = ha_yaml_at(holder, "metadata.annotations");
+    /* A controller may fill a Secret that is empty in Git. */
+    enum ha_link_end end = HA_LINK_ABSENT;
+
+    if (ha_app_is(holder, "ExternalSecret") &&
+        ha_has_any(ha_yaml_text_at(holder, "apiVersion"), "external-secrets.io/")) {
+        return end_in_external(ha_yaml_get(holder, "spec"), key);
+    }
+    if (!ha_is_among(ha_yaml_text_at(holder, "kind"),
+                     "ConfigMap|Secret|SealedSecret") ||
+        ha_yaml_get(annotations, PATCH_ANNOTATION) != NULL) {
+        return HA_LINK_OUTSIDE;
+    }
+    for (size_t i = 0; i < sizeof(maps) / sizeof(*maps); i++) {
+        end = end_in(ha_yaml_at(holder, maps[i]), key, end);
+    }
+    return end;
+}
