@@ -130,6 +130,7 @@ void ha_obj_read_node(struct ha_reader *r, const struct ha_yaml *tree,
     out->used_now = ha_obj_amounts(r, status, "usedNow");
     out->overhead = ha_obj_amounts(r, status, "overhead");
     out->mobile = ha_obj_amounts(r, status, "mobile");
+    out->large = ha_obj_amounts(r, status, "large");
     read_images(r, status, out);
     if (taints == NULL) {
         return;

@@ -85,6 +85,7 @@ struct ha_kube_node {
     struct ha_amounts used, used_now;
     struct ha_amounts overhead; /* the part of them that never moves: status.overhead */
     struct ha_amounts mobile;   /* the part that may move to untainted nodes */
+    struct ha_amounts large;    /* the part that may fit on no other node */
     uint32_t n_images;
     struct ha_image *image;
 };

@@ -37,6 +37,7 @@
 #include "models/design/fingerprint.h"
 #include "models/design/host.h"
 #include "models/design/label_checks.h"
+#include "models/design/large_pods.h"
 #include "models/design/app_reading.h"
 #include "models/readers/application_input.h"
 #include "models/readers/apps/app_slice.h"
@@ -404,6 +405,7 @@ static int read_existing(struct loader *ld)
 {
     const int code = ha_priorities_read(ld->layers, ld->design, ld->in.err);
 
+    ha_design_note_large_pods(ld->design);
     return code != 0 ? code : ha_bound_volumes_read(ld->layers, ld->design, ld->in.err);
 }
 

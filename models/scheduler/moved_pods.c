@@ -8,6 +8,7 @@
  *
  * As sums: the lost load is compared with the free capacity of the other nodes, both on
  * average. Each node then gives up that share of what it has free at the moment.
+ * Pods that fit on no remaining node take no room (models/design/large_pods.h).
  * Machines of an autoscaler stay free if all pods find room within its limit.
  *
  * The state has three moved amounts for each node, and a flag after the last one.
@@ -251,7 +252,32 @@ void ha_sched_unmove_others(const struct ha_sched *sched, void *state)
 /* Of the nodes of one taint class, by column. */
 struct balance {
     double lost[N_MOVED], mobile[N_MOVED], free[N_MOVED], may_join[N_MOVED];
+    bool has_stranded; /* some of the lost pods fit nowhere, and are not in `lost` */
 };
+
+/* Are the large pods of a lost node too large for every node that remains? They are
+ * taken to be equal, and are held against the room that was free in the dump. */
+static bool is_stranded(const struct ha_sched *s, const struct ha_sched_move *move,
+                        uint32_t lost, const int64_t *large)
+{
+    const int64_t n_pods = large[HA_COL_PODS];
+    const bool is_mobile =
+        s->mobile[(size_t)lost * N_MOVED + HA_COL_CPU] >= large[HA_COL_CPU];
+
+    for (uint32_t n = 0; n_pods > 0 && n < s->n_nodes; n++) {
+        const int64_t *used = ha_sched_others_at(s, n, HA_SCHED_NOW);
+        const int64_t *all = s->allocatable + row_of(s, n);
+
+        if (large[HA_COL_CPU] / n_pods <= all[HA_COL_CPU] - used[HA_COL_CPU] &&
+            large[HA_COL_MEMORY] / n_pods <= all[HA_COL_MEMORY] - used[HA_COL_MEMORY] &&
+            (s->taint_class[n] == s->taint_class[lost] ||
+             (is_mobile && s->is_untainted[s->taint_class[n]])) &&
+            move->weigh(move->context, n).up > 0) {
+            return false;
+        }
+    }
+    return n_pods > 0;
+}
 
 static struct balance find_balance(const struct ha_sched *s, const void *state,
                                    const struct ha_sched_move *move, uint32_t class)
@@ -269,13 +295,17 @@ static struct balance find_balance(const struct ha_sched *s, const void *state,
         const int64_t *now = ha_sched_others_now(s, state, n);
         const int64_t *usual =
             v.level[n] == HA_SCHED_NOW ? now : s->usual + (size_t)n * N_MOVED;
+        const int64_t *large = s->large + (size_t)n * N_MOVED;
+        const bool strands = w.lost > 0 && is_stranded(s, move, n, large);
 
+        b.has_stranded |= strands;
         for (uint32_t k = 0; k < N_MOVED; k++) {
             const int64_t all = s->allocatable[row_of(s, n) + k];
             const int64_t own = v.used[row_of(s, n) + k] - now[k];
             const int64_t stays = s->overhead[(size_t)n * N_MOVED + k];
 
-            b.lost[k] += w.lost * fmax((double)(usual[k] - stays), 0);
+            b.lost[k] +=
+                w.lost * fmax((double)(usual[k] - stays - (strands ? large[k] : 0)), 0);
             b.mobile[k] += w.lost * (double)s->mobile[(size_t)n * N_MOVED + k];
             b.free[k] += up * (double)(all - usual[k]) - fmin(up, 1) * (double)own;
             b.may_join[k] += w.may_join * (double)(all - stays);
@@ -359,7 +389,7 @@ static bool move_class(const struct ha_sched *s, void *state,
         taken[k] /= most; /* when one resource is used up, no further pod comes */
     }
     fill_class(s, state, class, taken, has_room && b.may_join[HA_COL_CPU] > 0);
-    return has_room;
+    return has_room && !b.has_stranded;
 }
 
 bool ha_sched_move_others(const struct ha_sched *sched, void *state,

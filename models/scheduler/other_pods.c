@@ -94,6 +94,8 @@ static void build_node(const struct ha_sched *s, uint32_t node, int64_t *others)
                        &s->overhead[(size_t)node * N_RESOURCES + k]);
         ha_amounts_get(&object->mobile, resource[k],
                        &s->mobile[(size_t)node * N_RESOURCES + k]);
+        ha_amounts_get(&object->large, resource[k],
+                       &s->large[(size_t)node * N_RESOURCES + k]);
         if (used > 0) {
             set_levels(others, k, s->allocatable[(size_t)node * s->n_columns + k],
                        used);
@@ -120,6 +122,8 @@ void ha_sched_build_others(struct ha_sched_build *b)
                                            sizeof(int64_t));
             s->mobile = sim_arena_calloc(b->arena, (size_t)s->n_nodes * N_RESOURCES,
                                          sizeof(int64_t));
+            s->large = sim_arena_calloc(b->arena, (size_t)s->n_nodes * N_RESOURCES,
+                                        sizeof(int64_t));
         }
         build_node(s, n, s->others + (size_t)n * NODE_AMOUNTS);
     }
@@ -130,20 +134,25 @@ bool ha_sched_has_others(const struct ha_sched *sched)
     return sched->others != NULL;
 }
 
+const int64_t *ha_sched_others_at(const struct ha_sched *sched, uint32_t node,
+                                  size_t level)
+{
+    return sched->others + (size_t)node * NODE_AMOUNTS + level * N_RESOURCES;
+}
+
 const int64_t *ha_sched_others_now(const struct ha_sched *sched, const void *state,
                                    uint32_t node)
 {
     const size_t level = ((const uint8_t *)state + sched->off_level)[node];
 
-    return sched->others + (size_t)node * NODE_AMOUNTS + level * N_RESOURCES;
+    return ha_sched_others_at(sched, node, level);
 }
 
 /* Adds the requests of a level to the sums of a node, or subtracts them. */
 static void count(const struct ha_sched *s, struct ha_sched_edit *e, uint32_t node,
                   uint32_t level, int by)
 {
-    const int64_t *amount =
-        s->others + (size_t)node * NODE_AMOUNTS + (size_t)level * N_RESOURCES;
+    const int64_t *amount = ha_sched_others_at(s, node, level);
 
     for (uint32_t k = 0; k < N_RESOURCES; k++) {
         e->used[(size_t)node * s->n_columns + k] += by * amount[k];

@@ -166,6 +166,7 @@ struct ha_sched {
     int64_t *usual;        /* [node][first three columns]: average of `others` */
     int64_t *overhead;     /* likewise: the part of `others` that never moves */
     int64_t *mobile;       /* likewise: the part that may move to untainted nodes */
+    int64_t *large;        /* likewise: the part that may fit on no other node */
     uint32_t *taint_class; /* by node; see moved_pods.h */
     bool *is_untainted;    /* by class */
     uint32_t n_taint_classes;
@@ -231,7 +232,11 @@ struct ha_sched_edit ha_sched_edit(const struct ha_sched *sched, void *state);
 /* Adds the requests of other pods to a state without pods (other_pods.c). */
 void ha_sched_start_others(const struct ha_sched *sched, void *state);
 
-/* What other pods request of a node at its present level: pods, cpu, memory. */
+/* What other pods request of a node at a level: pods, cpu, memory. */
+const int64_t *ha_sched_others_at(const struct ha_sched *sched, uint32_t node,
+                                  size_t level);
+
+/* The same at its present level. */
 const int64_t *ha_sched_others_now(const struct ha_sched *sched, const void *state,
                                    uint32_t node);
 
