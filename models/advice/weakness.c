@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "models/advice/verdict.h"
+#include "models/design/host.h"
 
 _Static_assert((int)HA_LOSS_OF_NODE == HA_SURVIVES_NODE &&
                    (int)HA_LOSS_OF_ZONE == HA_SURVIVES_ZONE,
@@ -38,6 +39,10 @@ const char *ha_weakness_words(struct sim_arena *arena, const struct ha_design *d
 
     if (f->rule == &ha_lint_rules[HA_LINT_even_members] && w->replicas == 2) {
         return ha_step_name(arena, "@ has two members, and needs both", w->title);
+    }
+    if (f->rule == &ha_lint_rules[HA_LINT_single_replica] &&
+        ha_host_has_one_node(&design->host)) {
+        return "the cluster has one node";
     }
     if (f->rule == &ha_lint_rules[HA_LINT_single_replica] && w->node != NULL) {
         return ha_step_name(arena, "@ has one node", w->title);

@@ -96,6 +96,9 @@ static const char *why_full(struct ha_audit *a, const struct ha_lint *lint)
 {
     const char *why = ha_fleet_warning(lint->design);
 
+    if (ha_host_has_one_node(&lint->design->host)) {
+        return "the cluster has one node, so its failure takes every service down";
+    }
     for (uint32_t i = 0; why == NULL && i < lint->n; i++) {
         const struct ha_workload *w = lint->design->workload[lint->finding[i].workload];
         const struct ha_yaml *spec = ha_yaml_get(w->pod_template, "spec");

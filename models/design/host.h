@@ -54,6 +54,9 @@ int ha_host_find_zone(const struct ha_host *host, const char *name);
 /* The nodes of a host, then its spares. */
 struct ha_host_node *ha_host_node_at(const struct ha_host *host, uint32_t n);
 
+/* Is it a host cluster of a single worker, to which no autoscaler adds another? */
+bool ha_host_has_one_node(const struct ha_host *host);
+
 /* The zone label of a v1 Node, or NULL. */
 const struct ha_yaml *ha_node_zone(const struct ha_yaml *node);
 

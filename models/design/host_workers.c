@@ -16,6 +16,11 @@ struct ha_host_node *ha_host_node_at(const struct ha_host *host, uint32_t n)
     return n < host->n_nodes ? &host->node[n] : &host->spare[n - host->n_nodes];
 }
 
+bool ha_host_has_one_node(const struct ha_host *host)
+{
+    return host->n_nodes == 1 && host->workers.most_max == 1 && !host->is_dedicated;
+}
+
 /* Sets is_usable. Returns, for each node, whether a workload is confined to it and to
  * other tainted nodes; or NULL if most workloads are not. */
 static const bool *mark_usable(struct ha_host_reader *r, const bool *is_plain)

@@ -44,7 +44,8 @@ static uint32_t add_nodes(struct ha_lint *lint, const struct ha_workload *w,
         ha_yaml_at(w->pod_template, "spec.affinity.nodeAffinity") == NULL;
     const bool has_objects = ha_lint_has_node_objects(lint);
 
-    if (ha_lint_written(lint, "host.whatIf") != NULL) {
+    if (ha_lint_written(lint, "host.whatIf") != NULL ||
+        ha_lint_grows_by_what_if(lint)) {
         ha_lint_fix(lint, "host.whatIf.nodes=%u", host->workers.most + each);
         return (host->workers.most + each) * host->workers.n_zones - host->workers.n;
     }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "models/lint/lint_nodes.h"
 
+#include "models/lint/lint_pods.h"
+
 uint32_t ha_lint_pool_of(struct ha_lint *lint, uint32_t group)
 {
     uint32_t pool = 0;
@@ -31,12 +33,28 @@ void ha_lint_grow_pool(struct ha_lint *lint, uint32_t group, uint32_t more)
     ha_lint_fix(lint, "%s.count=%u", pool, now->count + more);
 }
 
+/* The list of an assumed host is not the user's, and a dump has no list at all. */
+bool ha_lint_grows_by_what_if(struct ha_lint *lint)
+{
+    const struct ha_host *host = &lint->design->host;
+
+    return host->is_default ? ha_lint_count(lint, "host.nodes") > 0
+                            : host->n_nodes == 1 && ha_lint_has_node_objects(lint);
+}
+
 void ha_lint_add_node(struct ha_lint *lint, const struct ha_host_node *like,
                       uint32_t at)
 {
     static const char *const resources[] = {"cpu", "memory"};
     const struct ha_yaml *capacity = ha_yaml_at(like->object, "status.capacity");
 
+    if (ha_lint_grows_by_what_if(lint)) {
+        if (like->is_worker) {
+            ha_lint_fix(lint, "host.whatIf.nodes=%u",
+                        lint->design->host.workers.most + 1);
+        }
+        return;
+    }
     ha_lint_fix(lint, "host.nodes[%u].name=%s-more", at, like->name);
     ha_lint_fix(lint, "host.nodes[%u].zone=%s", at,
                 lint->design->host.zone[like->zone].name);

@@ -11,7 +11,10 @@ uint32_t ha_lint_pool_of(struct ha_lint *lint, uint32_t group);
 /* Adds `more` nodes to each zone of the pool of a node group. */
 void ha_lint_grow_pool(struct ha_lint *lint, uint32_t group, uint32_t more);
 
-/* Adds a node of that size and zone as item `at` of host.nodes. */
+/* Must further nodes come from host.whatIf.nodes, which adds one to each zone? */
+bool ha_lint_grows_by_what_if(struct ha_lint *lint);
+
+/* Adds a node of that size and zone as item `at` of host.nodes, or by that what-if. */
 void ha_lint_add_node(struct ha_lint *lint, const struct ha_host_node *like,
                       uint32_t at);
 

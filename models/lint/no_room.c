@@ -75,7 +75,7 @@ void ha_lint_no_room(struct ha_lint *lint)
             like[n++] = node;
         }
     }
-    if (n > 0 && !ha_lint_has_node_objects(lint)) {
+    if (n > 0 && (!ha_lint_has_node_objects(lint) || ha_lint_grows_by_what_if(lint))) {
         add_nodes(lint, like, n);
     }
 }

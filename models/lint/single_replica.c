@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "models/design/chart_limits.h"
+#include "models/design/host.h"
 #include "models/design/reading_words.h"
 #include "models/lint/lint_pods.h"
 
@@ -19,6 +20,19 @@ static bool lacks_etcd(const struct ha_design *design)
     return design->user_values != design->keys.document &&
            strcmp(ha_yaml_text(ha_yaml_at(design->user_values, EMBEDDED), ""),
                   "true") != 0;
+}
+
+/* More replicas on the only node of a cluster fail together. There, the fix of the last
+ * finding also has a node for each of its `n` replicas, which the user must add. */
+static void add_nodes(struct ha_lint *lint, const struct ha_lint_pods *pods, uint32_t n)
+{
+    if (ha_host_has_one_node(&lint->design->host) &&
+        pods->workload->why_not_more == NULL) {
+        ha_lint_fix(lint, "host.whatIf.nodes=%u", n);
+        ha_lint_needs(lint, HA_FIX_HOST, NULL);
+        ha_lint_name_fix(lint, HA_LINT_TEXT(lint, "add %s, and run %u replicas of @",
+                                            n == 2 ? "a node" : "two nodes", n));
+    }
 }
 
 static void check_api(struct ha_lint *lint, const struct ha_lint_pods *pods)
@@ -59,6 +73,7 @@ static void check_api(struct ha_lint *lint, const struct ha_lint_pods *pods)
 
         ha_lint_fix_replicas(lint, &store, 3);
     }
+    add_nodes(lint, pods, 3);
 }
 
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
@@ -69,6 +84,8 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         return;
     }
     const struct ha_program *program = ha_main_program(lint->design, w);
+    const uint32_t n_enough =
+        program->voters > 0 || program->copies.group != NULL ? 3 : 2;
 
     if (w->has_peers || program->copies.n_pods > 1 ||
         (program->copies.group == NULL && program->copies.electorate != NULL)) {
@@ -81,8 +98,8 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
                     "single point of failure: %s has one replica, so it is down "
                     "whenever this pod restarts or its node fails%s",
                     pods->title, ha_lint_why_not_more(lint, pods));
-        ha_lint_fix_replicas(
-            lint, pods, program->voters > 0 || program->copies.group != NULL ? 3 : 2);
+        ha_lint_fix_replicas(lint, pods, n_enough);
+        add_nodes(lint, pods, n_enough);
     }
 }
 

@@ -110,8 +110,10 @@ void ha_lint_follow(struct ha_lint *lint, const struct ha_design_request *reques
 
 bool ha_fix_is_setting(const struct ha_lint_finding *f)
 {
-    return f->kind == HA_FIX_SETTINGS || (f->kind == HA_FIX_HOST && f->needs == NULL &&
-                                          f->rule != &ha_lint_rules[HA_LINT_few_nodes]);
+    return f->kind == HA_FIX_SETTINGS ||
+           (f->kind == HA_FIX_HOST && f->needs == NULL &&
+            f->rule != &ha_lint_rules[HA_LINT_few_nodes] &&
+            f->rule != &ha_lint_rules[HA_LINT_single_replica]);
 }
 
 static bool may_fix(const struct ha_lint_finding *f, const struct ha_variant *variant)
