@@ -6,6 +6,7 @@
  *   nodes      in each zone, removes the emptiest workers, or copies the commonest
  *   maxNodes   in each zone, lets an autoscaler add nodes like the commonest
  *   nodeType   sets size, pod limit and price of the workers
+ *   maxPods    sets the pod limit of all nodes, also of those that are no workers
  *   addNodes   in each zone, copies the commonest node of another pool
  *   spot       makes that share of the workers spot nodes, spread over the zones
  *
@@ -262,6 +263,22 @@ static void set_type(struct ha_shaper *s, const struct ha_instance_type *type)
     s->is_changed |= type->has_own_price;
 }
 
+/* A higher limit moves no pod, so the load is spread again only for a lower one. */
+static void set_max_pods(struct ha_shaper *s, int64_t n_pods)
+{
+    for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
+        const int64_t now = ha_host_node_amounts(&row->node, "allocatable").amount[2];
+
+        if (n_pods != now) {
+            ha_node_set_max_pods(s->arena, &row->node, s->r->provider, n_pods);
+            s->is_changed = true;
+        }
+        if (n_pods < now) {
+            ha_shaper_resized(s, row);
+        }
+    }
+}
+
 /* The nodes of a group are alike, so one that changes moves to the group's twin. */
 static void flip(struct ha_shaper *s, struct ha_node_row *row)
 {
@@ -324,6 +341,7 @@ static void reshape(struct ha_shaper *s)
         (uint32_t)ha_read_int(in, s->what_if, "nodes", 0, 1, HA_MOST_NODES);
     const uint32_t max =
         (uint32_t)ha_read_int(in, s->what_if, "maxNodes", 0, 1, HA_MOST_NODES);
+    const int64_t n_pods = ha_read_int(in, s->what_if, "maxPods", 0, 1, INT32_MAX);
     const struct ha_yaml *name = ha_yaml_get(s->what_if, "nodeType");
     const struct ha_yaml *spot = ha_yaml_get(s->what_if, "spot");
     const struct ha_yaml *pools = ha_yaml_get(s->what_if, "addNodes");
@@ -343,6 +361,9 @@ static void reshape(struct ha_shaper *s)
         accepts(s, name,
                 ha_host_read_type(s->r->provider, name->text, &type, in->err))) {
         set_type(s, &type);
+    }
+    if (n_pods > 0) {
+        set_max_pods(s, n_pods);
     }
     for (uint32_t i = 0; !ha_yaml_is_null(pools) && i < pools->n && in->code == 0;
          i++) {

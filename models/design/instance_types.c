@@ -175,6 +175,14 @@ static int64_t reserved(const char *provider, const char *resource, int64_t amou
     return sum;
 }
 
+int64_t ha_real_memory(const char *provider, int64_t advertised_bytes)
+{
+    const int64_t bytes =
+        advertised_bytes - reserved(provider, "kernel", advertised_bytes);
+
+    return bytes - bytes % 1024; /* a kubelet reports whole KiB */
+}
+
 int64_t ha_allocatable(const char *provider, const char *resource, int64_t amount,
                        int64_t pods)
 {

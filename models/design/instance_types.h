@@ -25,6 +25,10 @@ bool ha_instance_type_find(const char *name, struct ha_instance_type *out);
 /* Reads such a name or a size such as 8x32Gi. Either may end with a price: =0.77/h. */
 bool ha_instance_type_read(const char *text, struct ha_instance_type *out);
 
+/* The memory that a Node reports as its capacity, on a machine of this provider that is
+ * sold with `advertised_bytes`. */
+int64_t ha_real_memory(const char *provider, int64_t advertised_bytes);
+
 /* What pods may use of `amount` of a resource (millicores, bytes or pieces), on a node
  * of this provider that holds `pods` pods. */
 int64_t ha_allocatable(const char *provider, const char *resource, int64_t amount,

@@ -9,6 +9,10 @@
 
 #define ZONE_LABEL "topology.kubernetes.io/zone"
 
+/* No kernel leaves less of the advertised memory. A node with less is not of the size
+ * that its label suggests. */
+#define LEAST_REAL_MEMORY 0.85
+
 /* Key, value on a spot node, value on another node. */
 static const char *const spot_labels[][3] = {
     {"eks.amazonaws.com/capacityType", "SPOT", "ON_DEMAND"},
@@ -245,6 +249,65 @@ void ha_node_set_amounts(struct sim_arena *arena, struct ha_host_node *node,
     }
 }
 
+/* A Node that lacks a capacity has at least what is allocatable. */
+static struct ha_node_usage capacity_of(const struct ha_host_node *node)
+{
+    const bool has_capacity = ha_yaml_at(node->object, "status.capacity") != NULL;
+
+    return ha_host_node_amounts(node, has_capacity ? "capacity" : "allocatable");
+}
+
+/* Sets the capacity, and what is allocatable of it. A node that reserves more or less
+ * than its provider's formula says goes on doing so, in the same ratio. */
+static void set_capacity(struct sim_arena *arena, struct ha_host_node *node,
+                         const struct ha_provider *provider, struct ha_node_usage size)
+{
+    const struct ha_node_usage old = capacity_of(node);
+    const struct ha_node_usage old_room = ha_host_node_amounts(node, "allocatable");
+    struct ha_node_usage room = size;
+
+    for (int k = 0; k < 2; k++) {
+        const char *resource = ha_host_resources[k];
+        const int64_t before =
+            ha_allocatable(provider->key, resource, old.amount[k], old_room.amount[2]);
+        const int64_t after =
+            ha_allocatable(provider->key, resource, size.amount[k], size.amount[2]);
+        const double ratio =
+            before > 0 ? (double)old_room.amount[k] / (double)before : 1;
+
+        room.amount[k] = llround(fmin(ratio * (double)after, (double)size.amount[k]));
+    }
+    ha_node_set_amounts(arena, node, "capacity", &size);
+    ha_node_set_amounts(arena, node, "allocatable", &room);
+}
+
+void ha_node_set_max_pods(struct sim_arena *arena, struct ha_host_node *node,
+                          const struct ha_provider *provider, int64_t n_pods)
+{
+    struct ha_node_usage size = capacity_of(node);
+
+    size.amount[2] = n_pods;
+    set_capacity(arena, node, provider, size);
+}
+
+/* The memory that a node would report if it were of `type`. A node of a known type
+ * shows how much of the advertised memory this cluster's nodes get. */
+static int64_t memory_as(const struct ha_host_node *node,
+                         const struct ha_instance_type *type)
+{
+    struct ha_instance_type own;
+
+    if (ha_instance_type_find(ha_node_type(node->object), &own)) {
+        const double ratio = (double)capacity_of(node).amount[1] / (double)own.bytes;
+
+        if (ratio >= LEAST_REAL_MEMORY && ratio <= 1) {
+            return llround(ratio * (double)type->bytes);
+        }
+    }
+    return type->provider != NULL ? ha_real_memory(type->provider, type->bytes)
+                                  : type->bytes;
+}
+
 static void set_size(struct sim_arena *arena, struct ha_host_node *node,
                      const struct ha_provider *provider,
                      const struct ha_instance_type *type)
@@ -254,16 +317,11 @@ static void set_size(struct sim_arena *arena, struct ha_host_node *node,
     /* Large types hold more than the usual limit if no ceiling is configured. */
     const bool is_usual =
         pods == 0 || pods == usual || (pods > usual && usual > provider->pods_per_node);
-    struct ha_node_usage size = {
-        {type->mcpu, type->bytes,
+    const struct ha_node_usage size = {
+        {type->mcpu, memory_as(node, type),
          is_usual ? ha_usual_pods(provider, type->name) : pods}};
 
-    ha_node_set_amounts(arena, node, "capacity", &size);
-    for (int k = 0; k < 2; k++) {
-        size.amount[k] = ha_allocatable(provider->key, ha_host_resources[k],
-                                        size.amount[k], size.amount[2]);
-    }
-    ha_node_set_amounts(arena, node, "allocatable", &size);
+    set_capacity(arena, node, provider, size);
     set_known_label(arena, node, HA_TYPE_LABEL,
                     type->provider != NULL ? type->name : NULL);
     if (type->provider != NULL) {
@@ -276,13 +334,12 @@ bool ha_node_set_type(struct sim_arena *arena, struct ha_host_node *node,
                       const struct ha_provider *provider,
                       const struct ha_instance_type *type)
 {
-    const bool has_capacity = ha_yaml_at(node->object, "status.capacity") != NULL;
-    const struct ha_node_usage old =
-        ha_host_node_amounts(node, has_capacity ? "capacity" : "allocatable");
+    const struct ha_node_usage old = capacity_of(node);
     const bool is_new =
         type->provider != NULL
             ? strcmp(type->name, ha_node_type(node->object)) != 0
-            : type->mcpu != old.amount[0] || type->bytes != old.amount[1];
+            : type->mcpu != old.amount[0] || (type->bytes != old.amount[1] &&
+                                              memory_as(node, type) != old.amount[1]);
 
     if (is_new || type->has_own_price) {
         const bool is_cheaper = !type->has_own_price && ha_kube_is_spot(node->object);

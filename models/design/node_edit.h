@@ -53,6 +53,10 @@ bool ha_node_set_type(struct sim_arena *arena, struct ha_host_node *node,
                       const struct ha_provider *provider,
                       const struct ha_instance_type *type);
 
+/* Sets the pod limit, and the memory that the kubelet reserves for so many pods. */
+void ha_node_set_max_pods(struct sim_arena *arena, struct ha_host_node *node,
+                          const struct ha_provider *provider, int64_t n_pods);
+
 /* These read a value of whatIf.nodeType or whatIf.spot for a host of this provider.
  * Errors: SIM_ERR_INPUT, without a place. */
 int ha_host_read_type(const struct ha_provider *provider, const char *text,

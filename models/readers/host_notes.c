@@ -7,6 +7,8 @@
 #include "models/readers/apps/app_objects.h"
 
 #define ETCD_KEYS "controlPlane.backingStore.etcd.deploy"
+/* Microsoft Learn, "Add an Azure Spot node pool to an AKS cluster" */
+#define AKS_SPOT_TAINT "kubernetes.azure.com/scalesetpriority=spot:NoSchedule"
 
 static void add_spec(struct sim_arena *arena, struct ha_yaml *list,
                      const struct ha_yaml *spec)
@@ -57,6 +59,12 @@ static bool is_consolidated_by_label(const struct ha_host_node *node)
 static bool has_unknown_type(const struct ha_host_node *node)
 {
     return node->is_price_estimate && ha_node_type(node->object)[0] != '\0';
+}
+
+static bool is_untainted_spot(const struct ha_host_node *node)
+{
+    return node->is_usable && ha_kube_is_spot(node->object) &&
+           ha_yaml_count(ha_yaml_at(node->object, "spec.taints")) == 0;
 }
 
 static const struct ha_host_node *find_node(const struct ha_host *host,
@@ -126,6 +134,25 @@ static void note_what_if(struct ha_design *design)
     }
 }
 
+/* The pods of a cluster that has no spot nodes today hardly have the toleration. So a
+ * what-if gets a warning too, which also stands under a recommendation. */
+static void note_spot_taint(struct ha_design *design)
+{
+    if (strcmp(ha_host_provider(design)->key, "azure") != 0 ||
+        find_node(&design->host, is_untainted_spot) == NULL) {
+        return;
+    }
+    ha_design_note_as(design,
+                      ha_assumed(HA_DECISIVE, "all pods tolerate AKS's spot taint"),
+                      "all pods are assumed to tolerate the taint of AKS's spot "
+                      "nodes, " AKS_SPOT_TAINT);
+    if (!ha_yaml_is_null(ha_yaml_at(design->host_values, "whatIf.spot"))) {
+        ha_design_warn(
+            design,
+            "AKS taints its spot nodes, so pods need a toleration for " AKS_SPOT_TAINT);
+    }
+}
+
 static bool is_from_flag(const struct ha_yaml *value)
 {
     return value != NULL && value->place.line == 0 && value->place.file != NULL &&
@@ -165,6 +192,7 @@ int ha_host_add_notes(struct ha_design *design, struct sim_err *err)
             "default (catalog.node.consolidation.rate says how often), "
             "but adds nodes only up to host.whatIf.maxNodes");
     }
+    note_spot_taint(design);
     note_what_if(design);
     warn_of_counts(design);
     return note_fargate(design, err);

@@ -78,6 +78,7 @@ is() {
 @test "a parameter acts or is refused" {
     for wrong in "--vary spot=0%,50% --catalog on-prem" "--vary spot=0%,half" \
         "--vary nodeType=m6i.large,n2-standard-4" "--vary nodeType=m6i.large,huge" \
+        "--vary maxPods=0,30" "--vary maxPods=30,many" "--vary maxPods=30,5001" \
         "--vary maxNodes=1,2" "--vary host.zones={a},{a\,b}"; do
         read -ra flags <<<"$wrong"
         nines compare "$tmp/web.yaml" "${dump[@]}" "${flags[@]}" "${short[@]}"
@@ -201,4 +202,82 @@ is() {
     nines plan "$tmp/web.yaml" -f "$tmp/nodes.yaml" --slo 50 --vary nodes=2,3 --vary replicas=1 "${short[@]}"
     is '.designs | (map(.cluster_usd_per_month) | min) as $least | length > 0 and all(.ranked_usd_per_month -
         .cost_usd_per_month - .cluster_usd_per_month + $least | fabs < 0.02)'
+}
+
+# typed TYPE CLOUD CAPACITY ALLOCATABLE: six listed nodes of a type, with these amounts.
+typed() {
+    for n in a1 a2 b1 b2 c1 c2; do
+        node $n "${n:0:1}" "node.kubernetes.io/instance-type: $1" |
+            sed "s|aws:|$2:|; s|status: .*|status: {capacity: {$3, pods: 58}, allocatable: {$4, pods: 58}}}|"
+    done | file typed.yaml
+}
+
+@test "listed nodes keep their own ratio, so an equal type is never cheaper" {
+    # A zone outage leaves 4 nodes for the load of 6, so 66% is the limit. The second kubelet reserves more than usual.
+    for room in 'cpu: 3920m, memory: 14903168Ki' 'cpu: 3500m, memory: 13Gi'; do
+        typed m5.xlarge aws 'cpu: 4, memory: 15920000Ki' "$room"
+        nines fleet "$tmp/typed.yaml" --set host.usage=67% --vary nodeType=m5.xlarge,m6i.xlarge -o json
+        is '[.sizes[].nodes_needed.zone_loss] == [9, 9]'
+    done
+}
+
+@test "a type has the memory of its real nodes: an m5.xlarge holds two pods of 5Gi, not three" {
+    workload Deployment cache 12 '500m, memory: 5Gi' | file cache.yaml
+    file eks.yaml <<<'{apiVersion: eksctl.io/v1alpha5, kind: ClusterConfig, metadata: {name: c},
+  availabilityZones: [a, b, c], managedNodeGroups: [{name: w, instanceType: m5.xlarge, desiredCapacity: 6}]}'
+    nines place "$tmp/cache.yaml" -f "$tmp/eks.yaml" --replicas 12
+    expect_code 0
+    nines place "$tmp/cache.yaml" -f "$tmp/eks.yaml" --replicas 13
+    expect_code 3
+}
+
+@test "spot nodes on AKS need a toleration, and the answer says so" {
+    typed x azure 'cpu: 4, memory: 16Gi' 'cpu: 4, memory: 15Gi'
+    nines fleet "$tmp/typed.yaml" --set host.usage=30% --vary spot=0%,50%
+    out_has "spot taint"
+    warned='any(.design.warnings[]?; contains("scalesetpriority=spot:NoSchedule"))'
+    nines run "$tmp/web.yaml" -f "$tmp/typed.yaml" --set host.whatIf.spot=50% "${short[@]}"
+    is "$warned"
+    nines run "$tmp/web.yaml" -f "$tmp/nodes.yaml" --set host.whatIf.spot=50% "${short[@]}"
+    is "$warned | not"
+}
+
+@test "maxPods decides the nodes that pod slots need" {
+    # 6 x 40 pods need 4 nodes after a zone outage at a limit of 60, and 8 at one of 30.
+    nines fleet "$tmp/nodes.yaml" --set host.usage.pods=40 --vary maxPods=30,58,60 -o json
+    is '[.sizes[].nodes_needed.zone_loss] == [12, 9, 6]'
+}
+
+@test "a pod that fits on no remaining node takes no room" {
+    workload Deployment shop 1 1 | file shop.yaml
+    # Each node has 1.1 CPUs free. Pods of 2.9 CPUs cannot move, but ten of 290m fill every gap.
+    for n in a1 a2 b1 b2 c1 c2; do pod $n ReplicaSet batch 2900m; done | file large.yaml
+    for n in a1 a2 b1 b2 c1 c2; do for i in {1..10}; do pod $n ReplicaSet "batch$i" 290m; done; done | file small.yaml
+    for size in large small; do
+        files=("$tmp/shop.yaml" -f "$tmp/nodes.yaml" -f "$tmp/$size.yaml")
+        nines place "${files[@]}" --without a -o json
+        is ".without.otherPodsFit == false and (.without.pods[0].node != null) == (\"$size\" == \"large\")"
+    done
+    nines trace "$tmp/shop.yaml" -f "$tmp/nodes.yaml" -f "$tmp/large.yaml" --lose zone=a --repeat 100 -o json
+    # Other pods come and go, so now and then all gaps are too small.
+    is '.measures[0].values_s | map(select(. > 0)) | length > 20 and (map(select(. > 600)) | length) <= 3'
+}
+
+@test "a large pod moves if its own zone has room" {
+    for n in a1 b1 b2 c1 c2; do pod $n ReplicaSet batch 2900m; done | file large.yaml
+    nines place "$tmp/web.yaml" -f "$tmp/nodes.yaml" -f "$tmp/large.yaml" --without a1 -o json
+    is '.without.otherPodsFit'
+    nines place "$tmp/web.yaml" -f "$tmp/nodes.yaml" -f "$tmp/large.yaml" --without a2,b1 -o json
+    is '.without.otherPodsFit == false'
+}
+
+@test "on a cluster of one node, every fix that adds a node or a replica has a node, and runs" {
+    pod box ReplicaSet other 100m | file box-pod.yaml
+    node box a | file box.yaml
+    for host in box-pod.yaml box.yaml; do # an assumed node, and a listed one
+        nines lint "$tmp/web.yaml" -f "$tmp/$host" --no-price -o json
+        is '[.findings[] | select(.rule == "single-replica" or .rule == "no-room") | .set | last] == ["host.whatIf.nodes=2", "host.whatIf.nodes=2"]'
+        nines place "$tmp/web.yaml" -f "$tmp/$host" --set host.whatIf.nodes=2 --without box
+        expect_code 0
+    done
 }

@@ -118,8 +118,8 @@ static void write_forms(void)
 TestSuite(host_what_ifs, .init = write_forms, .fini = design_test_clean);
 
 struct totals {
-    uint32_t n, n_zones, n_spot, max, spot_in_first;
-    double cpu, used_cpu, used_gib, usd_hour;
+    uint32_t n, n_zones, n_spot, max, spot_in_first, pods;
+    double cpu, gib, used_cpu, used_gib, usd_hour;
 };
 
 /* Of the workers. A talconfig has no sizes, so its nodes first get 8 vCPUs. */
@@ -151,6 +151,9 @@ static struct totals load(enum form form, const char *const *what_if, uint32_t n
             t.n_spot += ha_kube_is_spot(node->object);
             t.spot_in_first += ha_kube_is_spot(node->object) && node->zone == 0;
             t.cpu += (double)ha_host_node_amounts(node, "allocatable").amount[0] / 1000;
+            t.gib +=
+                (double)ha_host_node_amounts(node, "allocatable").amount[1] / (1 << 30);
+            t.pods += (uint32_t)ha_host_node_amounts(node, "allocatable").amount[2];
             t.used_cpu += (double)ha_host_node_amounts(node, "used").amount[0] / 1000;
             t.used_gib +=
                 (double)ha_host_node_amounts(node, "used").amount[1] / (1 << 30);
@@ -196,6 +199,71 @@ Test(host_what_ifs, each_key_acts_on_each_form)
                 "form %d, %s: %u nodes, %u zones, %u spot, max %u, %g of %g CPUs, $%g",
                 form, rows[i].setting, t.n, t.n_zones, t.n_spot, t.max, t.used_cpu,
                 t.cpu, t.usd_hour);
+        }
+    }
+}
+
+Test(host_what_ifs, max_pods_acts_on_each_form_and_with_any_type)
+{
+    static const char *const set[] = {"host.whatIf.maxPods=110",
+                                      "host.whatIf.nodeType=m6i.large"};
+
+    for (enum form form = 0; form < N_FORMS; form++) {
+        const struct totals today = load(form, set, 0);
+        const struct totals t = load(form, set, 1);
+
+        cr_expect(t.pods == 12 * 110 && t.cpu == today.cpu &&
+                      t.used_cpu == today.used_cpu,
+                  "form %d", form);
+        /* EKS reserves 11 MiB for each pod. */
+        cr_expect(fabs(today.gib - t.gib - 12 * (110 - 58) * 11 / 1024.0) < 0.01,
+                  "form %d", form);
+        cr_expect_eq(load(form, set, 2).pods, 12 * 110, "form %d", form);
+    }
+}
+
+Test(host_what_ifs, a_type_of_equal_size_has_equal_room)
+{
+    static const char *const set[] = {"host.whatIf.nodeType=m5.2xlarge",
+                                      "host.whatIf.nodeType=8x32Gi"};
+    static const enum form typed[] = {NODES, PODS, EKSCTL, CAPI};
+
+    for (size_t i = 0; i < sizeof(typed) / sizeof(*typed); i++) {
+        const double today = load(typed[i], set, 0).gib;
+
+        cr_expect_eq(load(typed[i], &set[0], 1).gib, today, "form %d", typed[i]);
+        cr_expect_eq(load(typed[i], &set[1], 1).gib, today, "form %d", typed[i]);
+    }
+    /* The kernel takes 5%, whether a file or a what-if names the type. */
+    cr_expect_float_eq(load(EKSCTL, set, 0).gib / 12, 0.95 * 32 - 993 / 1024.0, 1e-4);
+    cr_expect_float_eq(load(POOL, set, 1).gib / 12, 0.95 * 32 - 993 / 1024.0, 1e-4);
+}
+
+/* Capacity and allocatable memory in bytes, as running clusters report them
+ * (2i2c-org/infrastructure, node-capacity-info.json). */
+Test(host_what_ifs, types_have_nearly_the_memory_of_real_nodes_and_hardly_more)
+{
+    static const struct {
+        const char *name;
+        double capacity, allocatable;
+    } rows[] = {{"r5.xlarge", 33163589976, 32122060406},
+                {"r7i.xlarge", 33089273856, 32048037888},
+                {"r7i.4xlarge", 132918992896, 129847705600},
+                {"n2-highmem-4", 33669926912, 29779155746},
+                {"n2-standard-64", 270450806784, 257760940032}};
+    struct ha_instance_type type;
+
+    for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
+        cr_assert(ha_instance_type_find(rows[i].name, &type));
+        const int64_t capacity = ha_real_memory(type.provider, type.bytes);
+        const int64_t room =
+            ha_allocatable(type.provider, "memory", capacity, type.pods);
+        const double ratio[] = {(double)capacity / rows[i].capacity,
+                                (double)room / rows[i].allocatable};
+
+        for (int k = 0; k < 2; k++) {
+            cr_expect(ratio[k] > 0.975 && ratio[k] < 1.001, "%s: %g", rows[i].name,
+                      ratio[k]);
         }
     }
 }

@@ -62,8 +62,8 @@ static bool set_max_nodes(struct ha_change *c, const char *value)
     return set_key(c, "maxNodes", value);
 }
 
-static int check_max_nodes(const struct ha_design *base, const char *name,
-                           const char *value, struct sim_err *err)
+static int check_limit(const struct ha_design *base, const char *name,
+                       const char *value, struct sim_err *err)
 {
     const int rc = check_is_hosted(base, name, value, err);
 
@@ -71,7 +71,15 @@ static int check_max_nodes(const struct ha_design *base, const char *name,
 }
 
 const struct ha_parameter_kind ha_vary_maxNodes = {.set = set_max_nodes,
-                                                   .check = check_max_nodes};
+                                                   .check = check_limit};
+
+static bool set_max_pods(struct ha_change *c, const char *value)
+{
+    return set_key(c, "maxPods", value);
+}
+
+const struct ha_parameter_kind ha_vary_maxPods = {.set = set_max_pods,
+                                                  .check = check_limit};
 
 /* ---- type and spot ---- */
 
