@@ -14,7 +14,9 @@
 #include "cli/formats/outputs.h"
 #include "cli/views/fleet_view.h"
 #include "models/fleet/fleet_load.h"
+#include "models/readers/running_cluster.h"
 #include "models/text/file.h"
+#include "models/text/shown_values.h"
 #include "plots/capacity.h"
 #include "plots/fleet_chart.h"
 
@@ -60,6 +62,8 @@ static int parse(int argc, char **argv, struct asked *a)
 {
     const struct cli_option rows[] = {
         CLI_ROWS_INPUT(&a->designs.input),
+        {0, "service", CLI_OPT_TEXT, &a->designs.input.service, "NAME", NULL,
+         "of an application or a dump: the service to judge"},
         CLI_ROWS_FLEET(&a->fleet),
         {0, "vary", CLI_OPT_LIST, &a->vary, "NAME=VALUES", NULL,
          "a row for each value, as in sweep: zones=3,2, nodes=4,3, maxNodes=4,5, "
@@ -75,11 +79,18 @@ static int parse(int argc, char **argv, struct asked *a)
     return cli_parse(&usage, rows, argc, argv, &a->designs.words);
 }
 
-static bool is_only_host(const struct ha_design *design)
+/* Does --vary change more than the cluster? */
+static bool varies_design(const struct cli_list *vary)
 {
-    return design->has_control_plane && !design->has_old_layout &&
-           design->reading == NULL &&
-           (design->user_values == NULL || design->user_values->n == 0);
+    for (uint32_t i = 0; i < vary->n; i++) {
+        const struct ha_piece name = {vary->item[i], strcspn(vary->item[i], ".=")};
+
+        if (!ha_piece_is(name,
+                         "host|catalog|zones|nodes|maxNodes|nodeType|spot|maxPods")) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Without --tenants, the files say how many there are. */
@@ -90,9 +101,14 @@ static int read_tenants(struct asked *a, const struct ha_comparison *c,
     const uint32_t n_running = ha_host_tenants_in_usage(design);
     uint32_t n = design->host.n_tenants > 1 ? design->host.n_tenants : n_running;
 
+    if (a->designs.input.service != NULL && design->reading == NULL) {
+        sim_err_set(err, SIM_ERR_USAGE, "--service: the input has no application");
+        sim_err_hint(err, "add its workloads: kubectl get nodes,all -A -o json");
+        return -(int)SIM_ERR_USAGE;
+    }
     if (a->fleet.tenants == NULL && c->n_targets == 1) {
-        a->is_plain = is_only_host(design) && design->host.n_tenants < 2 &&
-                      a->fleet.running == NULL && a->fleet.workload == NULL;
+        a->is_plain = ha_design_is_cluster(design) && a->fleet.running == NULL &&
+                      a->fleet.workload == NULL;
         n = n == 0 && !design->host.is_default && a->fleet.growth == NULL ? 1 : n;
         n = a->is_plain ? 100 : n; /* per cent of its load */
         a->fleet.tenants = n > 0 ? sim_arena_printf(&a->arena, "%u", n) : NULL;
@@ -149,7 +165,7 @@ static int load_variant(struct asked *a, const struct ha_comparison *c,
         if (rc == 0 && design->host.n_tenants != c->target[k].design.host.n_tenants) {
             rc = refuse_vary(err, "the number of tenants has a flag of its own",
                              "for example --tenants 5,20,50");
-        } else if (rc == 0 && a->is_plain && !is_only_host(design)) {
+        } else if (rc == 0 && a->is_plain && !ha_design_is_cluster(design)) {
             rc = refuse_vary(
                 err, "it changes a design, but only a host is given",
                 "name the design: nines fleet vcluster.yaml -f HOST --tenants 10");
@@ -206,6 +222,23 @@ static bool needs_simulation(const struct asked *a)
            strcmp(cli_outputs_first(&a->outputs), "table") != 0;
 }
 
+/* No size needs fewer nodes than a smaller one, nor than the growth has found for it.
+ * Sizes of several designs have no order unless they lie on one growth. */
+static void raise_counts(struct cli_fleet_variant *v)
+{
+    for (struct ha_fleet_case *c = v->c; c < v->c + v->n; c++) {
+        for (uint32_t i = 0; v->n_targets == 1 && i < v->n; i++) {
+            if (v->c[i].capacity.n_tenants < c->capacity.n_tenants) {
+                ha_capacity_raise(&c->capacity, &v->c[i].capacity);
+            }
+        }
+        if (v->growth != NULL && v->growth->wish.from < c->capacity.n_tenants &&
+            v->growth->wish.to == c->capacity.n_tenants) {
+            ha_capacity_raise(&c->capacity, &v->growth->point[v->growth->asked]);
+        }
+    }
+}
+
 static int study_variant(struct asked *a, struct cli_fleet_variant *v,
                          struct cli_progress *progress, struct sim_err *err)
 {
@@ -237,6 +270,7 @@ static int study_variant(struct asked *a, struct cli_fleet_variant *v,
         rc = ha_growth_study(growth, &a->arena, &request, wish, err);
         v->growth = cli_is_stopped() ? NULL : growth;
     }
+    raise_counts(v);
     return rc;
 }
 
@@ -287,6 +321,7 @@ static int load_and_study(struct asked *a)
     int code = CLI_EXIT_DONE;
 
     a->designs.prefers_host = a->fleet.tenants == NULL;
+    a->designs.asks_for_design = a->fleet.tenants != NULL || varies_design(&a->vary);
     if (cli_effort_settle(&a->effort, &err) != 0 ||
         cli_fleet_settle(&a->fleet, &a->arena, &a->designs.input.sets, &err) != 0 ||
         cli_outputs_check(&a->outputs, &files, &err) != 0 ||
@@ -322,6 +357,7 @@ int cmd_fleet(int argc, char **argv)
 {
     struct asked a = {.designs.input.is_whole = true,
                       .designs.may_not_fit = true,
+                      .designs.is_about_capacity = true,
                       .effort = cli_effort_default()};
     a.effort.precision = a.effort.usual_precision = PRECISION;
     int code = parse(argc, argv, &a);

@@ -23,6 +23,7 @@ static const struct cli_usage usage = {
         "  nines report prod.yaml -f host.yaml --slo 99.99 -O prod.html\n"
         "  nines report -f vcluster.yaml --replicas 3,5,7 -O replicas.html\n"
         "  nines report vcluster.yaml -f host.yaml --tenants 60..150 -O growth.html\n"
+        "  nines report dump.json --growth 5%/month -O capacity.html\n"
         "  nines report three.yaml five.yaml -f host.yaml -O compared.html",
     .after =
         "Gnuplot must be installed: it draws the charts.\nExit codes: 0 written; 1 "
@@ -100,10 +101,11 @@ static int write_for_needed_host(struct cli_asked_designs *a,
     return code;
 }
 
-static int report(struct cli_asked_designs *a, struct ha_comparison *c,
-                  struct ha_advice *advice)
+static struct cli_report_answer answer_of(struct cli_asked_designs *a,
+                                          struct ha_comparison *c,
+                                          struct ha_advice *advice)
 {
-    struct cli_report_answer answer = {
+    return (struct cli_report_answer){
         .compared = {.comparison = c,
                      .effort = &a->effort,
                      .n_causes = (uint32_t)a->n_causes,
@@ -114,6 +116,32 @@ static int report(struct cli_asked_designs *a, struct ha_comparison *c,
         .charts_dir = a->charts,
         .argc = a->argc,
         .argv = a->argv};
+}
+
+static int report_cluster(struct cli_asked_designs *a, struct ha_comparison *c)
+{
+    struct cli_report_answer answer = answer_of(a, c, NULL);
+    struct sim_err err;
+
+    a->fleet.tenants = "100"; /* per cent of its load */
+    if (cli_fleet_read_tenants(&a->fleet, 1, &err) != 0 ||
+        (a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0) ||
+        cli_write_cluster_report(a->page, c->target, &answer, &err) != 0) {
+        return cli_fail(&err);
+    }
+    if (answer.growth == NULL) {
+        return CLI_EXIT_INTERRUPTED;
+    }
+    if (!a->talk.is_quiet) {
+        printf("%s\n", a->page);
+    }
+    return CLI_EXIT_DONE;
+}
+
+static int report(struct cli_asked_designs *a, struct ha_comparison *c,
+                  struct ha_advice *advice)
+{
+    struct cli_report_answer answer = answer_of(a, c, advice);
     struct sim_err err;
 
     if ((answer.fleet_flags != NULL &&
@@ -130,7 +158,8 @@ int cmd_report(int argc, char **argv)
                                   .n_causes = 8,
                                   .argc = argc,
                                   .argv = argv,
-                                  .answer = report};
+                                  .answer = report,
+                                  .answer_cluster = report_cluster};
     const struct cli_option rows[] = {
         CLI_ROWS_INPUT(&a.designs.input),
         CLI_ROW_MEASURE(&a.designs.input),

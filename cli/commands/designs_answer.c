@@ -7,6 +7,7 @@
 #include "cli/console/signals.h"
 #include "models/advice/decision.h"
 #include "models/readers/folder.h"
+#include "models/readers/running_cluster.h"
 #include "models/text/input_faults.h"
 #include "plots/draw_charts.h"
 #include "plots/gnuplot.h"
@@ -116,14 +117,42 @@ static int check(const struct cli_asked_designs *a, const struct cli_usage *usag
     return cli_outputs_check(&a->outputs, &files, err);
 }
 
+/* Answers for a cluster without a design, if the flags ask for its capacity. The input
+ * is read as `fleet` reads it. Returns CLI_PARSED for all other questions. */
+static int answer_cluster(struct cli_asked_designs *a, struct ha_comparison *c)
+{
+    const struct cli_fleet_flags *flags = &a->fleet;
+    struct sim_err err;
+    int code = CLI_PARSED;
+
+    a->designs.is_about_capacity = cli_fleet_is_asked(flags);
+    a->designs.asks_for_design = flags->tenants != NULL || a->designs.vary.n > 0;
+    if (!a->designs.is_about_capacity || a->designs.asks_for_design ||
+        flags->running != NULL || flags->workload != NULL) {
+        return code;
+    }
+    struct cli_designs designs = a->designs;
+
+    designs.prefers_host = designs.may_not_fit = true;
+    if (cli_designs_load(&designs, 1, c, &err) != 0) {
+        return cli_fail(&err);
+    }
+    if (c->n_targets == 1 && c->target->has_design &&
+        ha_design_is_cluster(&c->target->design)) {
+        code = a->answer_cluster(a, c);
+    }
+    ha_comparison_release(c);
+    return code;
+}
+
 /* The designs are simulated among the largest fleet. */
 static int settle_fleet(struct cli_asked_designs *a, struct sim_arena *arena,
                         struct sim_err *err)
 {
     struct cli_list *sets = &a->designs.input.sets;
-    int rc = cli_fleet_settle(&a->fleet, arena, sets, err);
+    int rc = 0;
 
-    if (rc == 0 && (a->fleet.tenants != NULL || a->fleet.growth != NULL)) {
+    if (a->fleet.tenants != NULL || a->fleet.growth != NULL) {
         rc = cli_fleet_read_tenants(&a->fleet, 1, err);
     }
     if (rc == 0 && a->fleet.tenants != NULL) {
@@ -207,7 +236,11 @@ int cli_designs_command(struct cli_asked_designs *a, const struct cli_usage *usa
     if (code == CLI_PARSED &&
         (cli_fix_settle(&a->fix, &a->outputs, &err) != 0 ||
          cli_effort_settle(&a->effort, &err) != 0 || check(a, usage, &err) != 0 ||
-         settle_fleet(a, &arena, &err) != 0)) {
+         cli_fleet_settle(&a->fleet, &arena, &a->designs.input.sets, &err) != 0)) {
+        code = cli_fail(&err);
+    }
+    code = code == CLI_PARSED ? answer_cluster(a, &c) : code;
+    if (code == CLI_PARSED && settle_fleet(a, &arena, &err) != 0) {
         code = cli_fail(&err);
     }
     code = code == CLI_PARSED ? judge_unlike(a, &c) : code;

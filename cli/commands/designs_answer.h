@@ -56,6 +56,8 @@ struct cli_asked_designs {
     /* Simulates and writes; returns the exit code. */
     int (*answer)(struct cli_asked_designs *a, struct ha_comparison *c,
                   struct ha_advice *advice);
+    /* The same for a cluster without a design, whose capacity is asked for; or NULL. */
+    int (*answer_cluster)(struct cli_asked_designs *a, struct ha_comparison *c);
 };
 
 /* Parses the flags, loads at least `fewest` designs, answers, and releases everything.

@@ -309,3 +309,23 @@ int cli_write_report(const char *path, struct cli_report_answer *report,
     sim_arena_clear(&arena);
     return rc;
 }
+
+int cli_write_cluster_report(const char *path, const struct ha_target *cluster,
+                             struct cli_report_answer *report, struct sim_err *err)
+{
+    static struct ha_fleet_case today; /* large */
+    const struct sim_study study = study_of(report->compared.effort);
+    const struct ha_capacity_request request = {1, cluster, {100}, &study, true, NULL};
+    int rc = ha_fleet_study(&today, &request, NULL, &report->fleet_flags->sizes, err);
+
+    if (rc != 0) {
+        return rc;
+    }
+    report->cluster = &today;
+    rc = find_growth(&today.fleet.arena, report, &request, err);
+    if (rc == 0 && report->growth != NULL) {
+        rc = cli_write_file(path, "html", &cli_cluster_report_view, report, err);
+    }
+    ha_fleet_case_release(&today);
+    return rc;
+}

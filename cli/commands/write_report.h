@@ -18,4 +18,9 @@ struct ha_settings cli_report_grown_host(const struct ha_comparison *c,
 int cli_write_report(const char *path, struct cli_report_answer *report,
                      struct sim_err *err);
 
+/* The same for a cluster without a design. The caller has filled `fleet_flags`, with
+ * today's load as 100 tenants. Errors also: as ha_fleet_study. */
+int cli_write_cluster_report(const char *path, const struct ha_target *cluster,
+                             struct cli_report_answer *report, struct sim_err *err);
+
 #endif

@@ -21,6 +21,7 @@ struct cli_designs {
     const char *baseline;           /* name of a design, or NULL */
     bool may_differ;                /* in their services */
     bool may_not_fit, prefers_host; /* as in struct ha_design_request */
+    bool is_about_capacity, asks_for_design; /* likewise */
 };
 
 /* clang-format off */

@@ -50,6 +50,53 @@ const struct ha_fleet_loss *cli_worst_loss(const struct ha_reserves *r)
     return worst;
 }
 
+/* "3 pods stay Pending (not enough CPU for shop/web)". */
+static const char *pending_words(struct cli_document *doc, const struct ha_fleet *f,
+                                 const struct ha_fleet_pod *pod, uint32_t n,
+                                 const char *short_of)
+{
+    const char *workload = ha_workload_words(&doc->arena, f, pod);
+
+    if (workload == NULL) {
+        return cli_text(doc, "%u pod%s Pending (not enough %s)", n,
+                        n == 1 ? " stays" : "s stay", ha_shortage_words(short_of));
+    }
+    return cli_text(doc,
+                    n == 1 ? "%u pod of %s stays Pending (not enough %s)"
+                           : "%u pods stay Pending, including %s (not enough %s)",
+                    n, workload, ha_shortage_words(short_of));
+}
+
+const char *cli_unplaced_words(struct cli_document *doc, const struct ha_fleet *f)
+{
+    if (f->n_pending == 0) {
+        return NULL;
+    }
+    return cli_text(
+        doc, "Without any failure, %s.",
+        pending_words(doc, f, &f->first_pending, f->n_pending, f->pending_short_of));
+}
+
+const char *cli_stuck_words(struct cli_document *doc, const struct ha_fleet *f,
+                            const struct ha_reserves *r)
+{
+    const struct ha_fleet_loss *l = &r->node;
+
+    for (uint32_t z = 0; z < r->n_zones && r->node.n_others_stay == 0; z++) {
+        if (r->zone[z].is_evicted && r->zone[z].n_others_stay > l->n_others_stay) {
+            l = &r->zone[z];
+        }
+    }
+    if (l->n_others_stay == 0 || !l->is_evicted) {
+        return NULL;
+    }
+    return cli_text(
+        doc, "%u pod%s cannot move if %s %s fails: %s%s %s.", l->n_others_stay,
+        cli_plural(l->n_others_stay), l->is_zone ? "zone" : "node",
+        ha_short(l->name, 60).s, l->n_others_stay > 1 ? "for example, " : "",
+        ha_workload_words(&doc->arena, f, &l->stuck), ha_stuck_words(l->stuck.source));
+}
+
 const char *cli_loss_words(struct cli_document *doc, const struct ha_fleet *f,
                            const struct ha_fleet_loss *l)
 {
@@ -58,12 +105,9 @@ const char *cli_loss_words(struct cli_document *doc, const struct ha_fleet *f,
     const char *who = f->n == 1 ? cli_text(doc, "the %s", nouns->tenant)
                                 : cli_text(doc, "%u of %u %ss", n, f->n, nouns->tenant);
     const char *pods =
-        l->n_no_room > 0
-            ? cli_text(doc, "%u pod%s Pending (not enough %s)", l->n_no_room,
-                       l->n_no_room == 1 ? " stays" : "s stay",
-                       ha_shortage_words(l->short_of))
-        : l->is_evicted ? "every pod that can move finds a node"
-                        : "no node is left";
+        l->n_no_room > 0 ? pending_words(doc, f, &l->pending, l->n_no_room, l->short_of)
+        : l->is_evicted  ? "every pod that can move finds a node"
+                         : "no node is left";
     const char *effect = pods;
 
     if (l->n_down > 0) {
@@ -105,6 +149,9 @@ void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *f,
     const struct ha_fleet_loss *l = cli_worst_loss(r);
     const enum ha_sched_resource scarcest = ha_fleet_scarcest(l);
 
+    if (f->n_pending > 0) {
+        cli_line(doc, "%s", cli_unplaced_words(doc, f));
+    }
     if (!r->fits) {
         return;
     }
@@ -116,6 +163,9 @@ void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *f,
     }
     if (cli_autoscaler_words(doc, l) != NULL) {
         cli_line(doc, "%s", cli_autoscaler_words(doc, l));
+    }
+    if (cli_stuck_words(doc, f, r) != NULL) {
+        cli_line(doc, "%s", cli_stuck_words(doc, f, r));
     }
     if (r->standing.aim != HA_RESERVE_ZONE) {
         cli_line(doc, "All nodes are in one zone, so only node failures are judged.");
@@ -169,8 +219,18 @@ const char *cli_nodes_footnote(const struct ha_capacity *c)
     return NULL;
 }
 
+const char *cli_step_words(const struct ha_capacity *c)
+{
+    return c->today.n_zones > 1 ? "Counts rise by one node in each zone, so that the "
+                                  "zones stay equal."
+                                : NULL;
+}
+
 void cli_add_nodes_footnote(struct cli_document *doc, const struct ha_capacity *c)
 {
+    if (cli_step_words(c) != NULL) {
+        cli_below(doc, "%s", cli_step_words(c));
+    }
     if (cli_nodes_footnote(c) != NULL) {
         cli_below(doc, "%s", cli_nodes_footnote(c));
     }

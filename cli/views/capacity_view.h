@@ -25,6 +25,16 @@ void cli_add_capacity_words(struct cli_document *doc, struct ha_capacity_words w
 const char *cli_loss_words(struct cli_document *doc, const struct ha_fleet *fleet,
                            const struct ha_fleet_loss *loss);
 
+/* The sentence on pods of the usage that find no node without any failure; or NULL. */
+const char *cli_unplaced_words(struct cli_document *doc, const struct ha_fleet *fleet);
+
+/* The sentence on pods of a dump that no new worker would take; or NULL. */
+const char *cli_stuck_words(struct cli_document *doc, const struct ha_fleet *fleet,
+                            const struct ha_reserves *reserves);
+
+/* The sentence on the steps in which counts of nodes rise; NULL in a single zone. */
+const char *cli_step_words(const struct ha_capacity *capacity);
+
 /* The loss after which most stay down, then most pods find no room, then most stop. */
 const struct ha_fleet_loss *cli_worst_loss(const struct ha_reserves *reserves);
 

@@ -147,8 +147,7 @@ static void note_usage(struct ha_notes *notes, struct sim_arena *arena,
         return;
     }
     ha_notes_add(notes, arena, HA_ASSUMED,
-                 "the dump's pods have priority 0; a claim without its "
-                 "PersistentVolume is a zonal disk");
+                 "a claim without its PersistentVolume is a zonal disk");
     if (dump->n_unread > 0) {
         ha_notes_add(
             notes, arena,

@@ -52,26 +52,6 @@ static const char *maximum_words(struct cli_screen *s, const struct ha_fleet_cas
                : NULL;
 }
 
-/* No virtual cluster goes down to show that pods of the usage cannot move. */
-static void say_stuck(struct cli_screen *s, const struct ha_reserves *r)
-{
-    const struct ha_fleet_loss *l = &r->node;
-
-    for (uint32_t z = 0; z < r->n_zones && r->node.n_others_stay == 0; z++) {
-        l = r->zone[z].is_evicted && r->zone[z].n_others_stay > l->n_others_stay
-                ? &r->zone[z]
-                : l;
-    }
-    if (l->n_others_stay > 0 && l->is_evicted) {
-        cli_sayf(s, CLI_MUST,
-                 "%u pod%s cannot move if %s %s fails: volumes or rules forbid all "
-                 "other %ss.",
-                 l->n_others_stay, cli_plural(l->n_others_stay),
-                 l->is_zone ? "zone" : "node", ha_short(l->name, 60).s,
-                 l->is_zone ? "zone" : "node");
-    }
-}
-
 static void say_loss(struct cli_screen *s, const struct ha_fleet_case *c,
                      bool has_cause_only)
 {
@@ -84,6 +64,7 @@ static void say_loss(struct cli_screen *s, const struct ha_fleet_case *c,
                                         : cli_worst_loss(r);
 
     cli_say(s, CLI_MUST, has_cause_only ? NULL : maximum_words(s, c));
+    cli_say(s, CLI_MUST, has_cause_only ? NULL : cli_unplaced_words(s->doc, &c->fleet));
     if (c->n_seeds_down > 0) {
         cli_sayf(s, CLI_MUST,
                  "In %u of %u other placements, a zone outage takes one of them down.",
@@ -96,7 +77,6 @@ static void say_loss(struct cli_screen *s, const struct ha_fleet_case *c,
         (c->reserves.node.n_stopped > 0 || !ha_reserves_lack_zones(&c->reserves))) {
         say_on(s, mistake_words(s, c));
     }
-    say_stuck(s, r);
 }
 
 /* The fleet that line 1 is about. */
@@ -142,7 +122,14 @@ static void say_answer(struct cli_screen *s, const struct cli_fleet_answer *a,
         cli_sayf(s, CLI_MUST, "%s would be enough.",
                  ha_nodes_words(&s->doc->arena, needed));
     }
-    say_loss(s, c, growth != NULL || (words.is_good && a->n_variants > 1));
+    const struct ha_fleet_case *today = growth != NULL ? v->c : c;
+
+    if (today->reserves.standing.lack == HA_LACKS_ROOM) {
+        say_loss(s, today, false);
+    } else {
+        say_loss(s, c, growth != NULL || (words.is_good && a->n_variants > 1));
+    }
+    cli_say(s, CLI_MUST, cli_stuck_words(s->doc, &today->fleet, &today->reserves));
 }
 
 /* ---- the table ---- */
@@ -572,6 +559,11 @@ void cli_fleet_screen(struct cli_document *doc, const struct cli_fleet_answer *a
     }
     s->is_below = true;
     cli_say(s, CLI_MUST, footnote);
+    cli_say(s, CLI_SHOULD, cli_step_words(&c->capacity));
+    if (v->space == NULL && (growth != NULL || v->n == 1)) {
+        cli_note(s, c->n_parts == 0 ? CLI_MUST : CLI_SHOULD, "Requested",
+                 cli_requested_words(doc, v->c));
+    }
     if (c->n_parts == 0 && !v->target->design.host.has_usage) {
         cli_note(
             s, CLI_MUST, "Warning",

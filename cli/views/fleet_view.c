@@ -202,6 +202,15 @@ static void add_part(struct cli_document *doc, const struct ha_fleet_case *c,
     }
 }
 
+const char *cli_requested_words(struct cli_document *doc, const struct ha_fleet_case *c)
+{
+    return cli_text(doc, "%s of the CPU and %s of the memory of your %u node%s%s.",
+                    share_words(doc, &c->share[HA_SCHED_OF_CPU]),
+                    share_words(doc, &c->share[HA_SCHED_OF_MEMORY]), c->fleet.n_nodes,
+                    cli_plural(c->fleet.n_nodes),
+                    c->reserves.fits ? "" : ", by the pods that fit");
+}
+
 static void add_requested(struct cli_document *doc, const struct ha_fleet_case *c)
 {
     (c->n_parts > 0 ? cli_below : cli_paragraph)(
@@ -249,8 +258,8 @@ static void add_one(struct cli_document *doc, const struct ha_fleet_case *c)
     }
 }
 
-static void add_loss(struct cli_document *doc, const char *kind,
-                     const struct ha_fleet_loss *l)
+static void add_loss(struct cli_document *doc, const struct ha_fleet *f,
+                     const char *kind, const struct ha_fleet_loss *l)
 {
     const char *moved = l->is_evicted ? "0" : "0: no eviction";
 
@@ -258,25 +267,38 @@ static void add_loss(struct cli_document *doc, const char *kind,
         moved = cli_text(doc, "%u, the last after %s", l->n_moved,
                          ha_length_of_time(l->last_s).s);
     }
-    cli_row(doc, cli_text(doc, "%s %s", kind, l->name), cli_whole(doc, l->n_hit),
-            cli_whole(doc, l->n_stopped), cli_whole(doc, l->n_down), moved,
-            cli_whole(doc, l->n_no_room), cli_whole(doc, l->n_waiting + l->n_refused));
+    cli_item(doc, "%s %s", kind, l->name);
+    if (f->n > 0) {
+        cli_cell(doc, "%u", l->n_hit);
+        cli_cell(doc, "%u", l->n_stopped);
+        cli_cell(doc, "%u", l->n_down);
+    }
+    cli_cell(doc, "%s", moved);
+    cli_cell(doc, "%u", l->n_no_room);
+    cli_cell(doc, "%u", l->n_waiting + l->n_refused);
 }
 
-static void add_losses(struct cli_document *doc, const struct ha_fleet_case *c)
+void cli_add_losses(struct cli_document *doc, const struct ha_fleet *f,
+                    const struct ha_reserves *r)
 {
-    const struct ha_fleet_loss *full = &c->reserves.node; /* leaves most without room */
+    const struct ha_fleet_loss *full = &r->node; /* leaves most without room */
 
-    cli_table(doc, "FAILURE", "AFFECTED",
-              CLI_HEADING(doc, "%s stops", nouns_of(c)->service), "STAYS DOWN",
-              "PODS PLACED AGAIN", "PENDING", "WAITING");
-    add_loss(doc, "worst node:", &c->reserves.node);
-    for (uint32_t z = 0; z < c->n_zones; z++) {
-        add_loss(doc, "zone", &c->zone[z].loss);
-        full = c->zone[z].loss.n_no_room > full->n_no_room ? &c->zone[z].loss : full;
+    cli_table(doc, "FAILURE");
+    if (f->n > 0) {
+        cli_cell(doc, "AFFECTED");
+        cli_cell(doc, "%s", CLI_HEADING(doc, "%s stops", r->standing.nouns.service));
+        cli_cell(doc, "STAYS DOWN");
     }
-    if (c->reserves.spot.n_nodes > 0) {
-        add_loss(doc, "all on", &c->reserves.spot);
+    cli_cell(doc, "PODS PLACED AGAIN");
+    cli_cell(doc, "PENDING");
+    cli_cell(doc, "WAITING");
+    add_loss(doc, f, "worst node:", &r->node);
+    for (uint32_t z = 0; z < r->n_zones; z++) {
+        add_loss(doc, f, "zone", &r->zone[z]);
+        full = r->zone[z].n_no_room > full->n_no_room ? &r->zone[z] : full;
+    }
+    if (r->spot.n_nodes > 0) {
+        add_loss(doc, f, "all on", &r->spot);
     }
     if (full->message != NULL) {
         cli_paragraph(doc, "Pods stay Pending because the other nodes are short of %s.",
@@ -290,6 +312,11 @@ static void add_losses(struct cli_document *doc, const struct ha_fleet_case *c)
         }
         cli_add(doc, ". Preempted on other nodes: %u.", full->n_preempted);
     }
+}
+
+/* How many virtual clusters are down at some moments after a zone outage. */
+static void add_moments(struct cli_document *doc, const struct ha_fleet_case *c)
+{
     for (uint32_t k = 0; k < c->n_parts; k++) {
         if (c->part[k].n_placed > 0 && !c->part[k].has_result) {
             cli_paragraph(doc, "The host is too full to simulate %s.",
@@ -366,7 +393,8 @@ static void add_variant(struct cli_document *doc, const struct cli_fleet_answer 
         if (c->n_parts > 0) {
             add_one(doc, c);
         }
-        add_losses(doc, c);
+        cli_add_losses(doc, &c->fleet, &c->reserves);
+        add_moments(doc, c);
         doc->indent = 0;
     }
 }

@@ -52,6 +52,14 @@ struct ha_capacity_words cli_fleet_verdict(struct cli_document *doc,
                                            const struct cli_fleet_answer *a,
                                            const struct cli_fleet_variant *v);
 
+/* What pods request: "75% of the CPU and 12% of the memory of your 6 nodes." */
+const char *cli_requested_words(struct cli_document *doc,
+                                const struct ha_fleet_case *c);
+
+/* Adds the table of the worst node's failure and of each zone's outage. */
+void cli_add_losses(struct cli_document *doc, const struct ha_fleet *fleet,
+                    const struct ha_reserves *reserves);
+
 /* Adds the first screen (fleet_screen.c). */
 void cli_fleet_screen(struct cli_document *doc, const struct cli_fleet_answer *a,
                       struct ha_notes notes);

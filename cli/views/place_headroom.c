@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* What `nines place --headroom` has found: sentences, then a table of losses. */
-#include "cli/views/capacity_view.h"
+#include "cli/views/fleet_view.h"
 #include "cli/views/place_view.h"
 #include "cli/views/survival_view.h"
 
@@ -12,6 +12,9 @@ static void add_room(struct cli_document *doc, const struct ha_place *p)
     if (headroom->fleet != NULL) {
         cli_below(doc, "%s", "");
         cli_add_zone_verdict(doc, headroom->fleet, &headroom->reserves);
+    }
+    if (headroom->fleet != NULL && headroom->fleet->n_pending > 0) {
+        return; /* nothing more fits where today's pods do not */
     }
     if (headroom->has_room) {
         cli_below(doc, "%u more %s%s like %s fit%s, without any headroom.", room->n,
@@ -125,19 +128,11 @@ static void add_odds(struct cli_document *doc, const struct ha_survival *s,
     }
 }
 
-void cli_add_headroom(struct cli_document *doc, const struct cli_place_answer *a)
+/* The losses of the search, for an input that makes no fleet. */
+static void add_searched_losses(struct cli_document *doc, const struct ha_place *p)
 {
-    const struct ha_place *p = a->place;
     const struct ha_headroom *headroom = &p->headroom;
 
-    add_room(doc, p);
-    if (headroom->n_losses == 0) {
-        return;
-    }
-    add_verdict(doc, p);
-    if (a->survival != NULL) {
-        add_odds(doc, a->survival, cli_place_subject(p, "the API"));
-    }
     if (p->has_design) {
         cli_table(doc, "LOST", cli_place_subject(p, "API"),
                   headroom->loss[0].at_once.is_quorum ? "MEMBERS LEFT"
@@ -148,6 +143,45 @@ void cli_add_headroom(struct cli_document *doc, const struct cli_place_answer *a
     }
     for (uint32_t i = 0; i < headroom->n_losses; i++) {
         add_loss(doc, p, &headroom->loss[i]);
+    }
+}
+
+/* A fleet does not know quotas. */
+static void add_quota(struct cli_document *doc, const struct ha_headroom *headroom)
+{
+    for (uint32_t i = 0; i < headroom->n_losses; i++) {
+        const struct ha_loss_case *c = &headroom->loss[i];
+
+        if (c->is_over_quota && (c->zone != NULL || c->n_nodes == 1)) {
+            cli_below(doc,
+                      "After a %s, the quota refuses new pods: it still counts the "
+                      "lost ones.",
+                      c->zone != NULL ? "zone outage" : "node failure");
+            return;
+        }
+    }
+}
+
+void cli_add_headroom(struct cli_document *doc, const struct cli_place_answer *a)
+{
+    const struct ha_place *p = a->place;
+    const struct ha_headroom *headroom = &p->headroom;
+
+    add_room(doc, p);
+    if (headroom->n_losses == 0) {
+        return;
+    }
+    if (headroom->fleet == NULL) {
+        add_verdict(doc, p);
+    }
+    if (a->survival != NULL) {
+        add_odds(doc, a->survival, cli_place_subject(p, "the API"));
+    }
+    if (headroom->fleet == NULL) {
+        add_searched_losses(doc, p);
+    } else {
+        add_quota(doc, headroom);
+        cli_add_losses(doc, headroom->fleet, &headroom->reserves);
     }
     if (a->survival != NULL) {
         cli_add_survival(doc, a->survival);

@@ -17,15 +17,17 @@
 #define MOST_INPUTS      5
 #define MOST_DIFFERENCES 12 /* values of one design */
 
-static void add_repeat(struct cli_document *doc, const struct cli_report_answer *a)
+void cli_report_repeat(struct cli_document *doc, const struct cli_report_answer *a)
 {
-    cli_paragraph(
-        doc,
-        "Made with nines %s and seed %" PRIu64
-        ". The same version, seed and files give the same numbers. Values "
-        "that the model does not read are <hidden>. The HTML file of this report also "
-        "has all results, and every failure rate with its source.",
-        HA_VERSION, a->compared.effort->seed);
+    cli_paragraph(doc,
+                  "Made with nines %s and seed %" PRIu64
+                  ". The same version, seed and files give the same numbers. Values "
+                  "that the model does not read are <hidden>.%s",
+                  HA_VERSION, a->compared.effort->seed,
+                  a->cluster != NULL
+                      ? ""
+                      : " The HTML file of this report also has all results, and every "
+                        "failure rate with its source.");
     doc->last->is_quiet = true;
     cli_begin_commands(doc, NULL);
     cli_add_command(doc, "nines");
@@ -254,7 +256,7 @@ void cli_report_appendix(struct cli_document *doc, const struct cli_report_answe
 
     add_assumptions(doc, advice);
     cli_heading(doc, "Appendix");
-    add_repeat(doc, a);
+    cli_report_repeat(doc, a);
     cli_report_more_fixes(doc, a);
     add_results(doc, a);
     if (today->has_design) {

@@ -71,7 +71,7 @@ static void add_names(struct cli_document *doc, const struct cli_report_answer *
     }
 }
 
-static void add_title(struct cli_document *doc, const struct cli_report_answer *a)
+void cli_report_title(struct cli_document *doc, const struct cli_report_answer *a)
 {
     const time_t now = time(NULL);
     struct tm day;
@@ -79,6 +79,8 @@ static void add_title(struct cli_document *doc, const struct cli_report_answer *
 
     if (a->title != NULL && a->title[0] != '\0') {
         cli_title(doc, "%s", a->title);
+    } else if (a->cluster != NULL) {
+        cli_title(doc, "Capacity review: %s", a->growth->design->name);
     } else {
         add_names(doc, a);
     }
@@ -217,7 +219,7 @@ static void (*const sections[])(struct cli_document *,
 
 static void document(struct cli_document *doc, const void *answer)
 {
-    add_title(doc, answer);
+    cli_report_title(doc, answer);
     cli_report_decision(doc, answer);
     for (size_t i = 0; i < sizeof(sections) / sizeof(*sections); i++) {
         sections[i](doc, answer);

@@ -8,6 +8,7 @@
 #include "cli/views/compare_view.h"
 #include "models/advice/what_ifs.h"
 #include "models/drills/avoidable_outage.h"
+#include "models/drills/fleet_study.h"
 #include "models/drills/host_need.h"
 #include "plots/draw_charts.h"
 
@@ -48,9 +49,13 @@ struct cli_report_answer {
     uint32_t n_advised_nodes;       /* needed with the steps; 0: not searched */
     const struct ha_growth *growth; /* of a host with tenants; else NULL */
     struct ha_name lead[2];         /* of cli_report_slide_lead; or "" */
+    /* Of a cluster without a design, with today's load; else NULL. Then `compared` has
+     * no advice. */
+    const struct ha_fleet_case *cluster;
 };
 
 extern const struct cli_view cli_report_view;
+extern const struct cli_view cli_cluster_report_view; /* report_cluster.c */
 
 /* ---- for the sections ---- */
 
@@ -65,6 +70,13 @@ const char *cli_report_row_name(struct cli_document *doc,
 /* Adds a picture, unless it is NULL. */
 void cli_report_add_picture(struct cli_document *doc,
                             const struct plot_picture *picture);
+
+/* Adds the title, with the date and the author. */
+void cli_report_title(struct cli_document *doc, const struct cli_report_answer *answer);
+
+/* Adds the command that repeats the report. */
+void cli_report_repeat(struct cli_document *doc,
+                       const struct cli_report_answer *answer);
 
 /* Adds the first page. A reader who stops there knows what to do, what it costs and
  * what it gives. */

@@ -16,7 +16,7 @@
  * The other virtual clusters of the host (`tenants:`) are added in the same way, after
  * models/fleet has placed them.
  *
- * Finished pods use nothing. Pods whose node is not among the Node objects are an
+ * Finished and terminating pods use nothing. Pods whose node is not among the Node objects are an
  * error, because then a file is missing or out of date.
  */
 #include "models/design/host.h"
@@ -136,10 +136,8 @@ const struct ha_yaml *ha_pod_usage(const struct ha_yaml *pod, struct ha_node_usa
 {
     const struct ha_yaml *spec = ha_yaml_get(pod, "spec");
     const struct ha_yaml *node = ha_yaml_get(spec, "nodeName");
-    const char *phase = ha_yaml_text(ha_yaml_at(pod, "status.phase"), "");
 
-    if (ha_yaml_text(node, "")[0] == '\0' || strcmp(phase, "Succeeded") == 0 ||
-        strcmp(phase, "Failed") == 0) {
+    if (ha_yaml_text(node, "")[0] == '\0' || ha_pod_is_finished(pod)) {
         return NULL;
     }
     *out = (struct ha_node_usage){

@@ -4,7 +4,7 @@
  * the design's pods may use. If at least half of its workloads can run only on tainted
  * nodes, these are the workers. A cordoned node is none. Of pools that the selectors of
  * a dump's pods tell apart, only one has workers: the main one, if the design may use
- * it.
+ * it. Control plane nodes without taints are workers only if no other node is.
  */
 #include <string.h>
 
@@ -66,16 +66,24 @@ void ha_host_mark_workers(struct ha_host_reader *r)
     const bool *is_plain = ha_spec_nodes(r->in.arena, NULL, r->out);
     const bool *holds = mark_usable(r, is_plain);
     bool has_usable = false;
+    bool has_agent =
+        false; /* a usable node without taints, outside the control plane */
     const char *kept = NULL;
 
     for (uint32_t n = 0; n < n_all; n++) {
-        has_usable |= ha_host_node_at(r->out, n)->is_usable;
+        const struct ha_host_node *node = ha_host_node_at(r->out, n);
+
+        has_usable |= node->is_usable;
+        has_agent |=
+            node->is_usable && is_plain[n] && !ha_node_is_control_plane(node->object);
     }
     for (uint32_t n = 0; n < n_all; n++) {
         struct ha_host_node *node = ha_host_node_at(r->out, n);
 
         node->is_usable = has_usable ? node->is_usable : is_plain[n];
         node->is_worker = holds != NULL ? holds[n] : node->is_usable && is_plain[n];
+        node->is_worker &=
+            !has_agent || holds != NULL || !ha_node_is_control_plane(node->object);
         if (node->is_worker && (kept == NULL || selection_of(node)[0] == '\0')) {
             kept = selection_of(node);
         }

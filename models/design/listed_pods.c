@@ -11,6 +11,7 @@
 
 #include "models/design/fingerprint.h"
 #include "models/design/live_pods.h"
+#include "models/design/node_edit.h"
 #include "models/design/pod_resources.h"
 #include "models/design/volume_places.h"
 #include "models/text/shown_values.h"
@@ -25,6 +26,7 @@ struct lister {
     struct ha_intern nodes, reaches, groups, tenants, stores;
     const struct ha_yaml **store; /* claims and volumes, by `stores` */
     struct ha_spec_reach *reach;  /* by `reaches` */
+    bool *needs_control_plane;    /* by `reaches` */
     const int64_t **device;       /* by `groups` */
 };
 
@@ -204,7 +206,8 @@ static bool read_peers(struct lister *l, const struct ha_yaml *pod,
 
     is_unread |= add_terms(l, pod, apart, out);
     is_unread |= add_terms(l, pod, spread, out);
-    out->is_one_per_node |= port > 0;
+    out->has_host_port = port > 0;
+    out->is_one_per_node |= out->has_host_port;
     const bool has_rules = out->is_one_per_node || out->is_one_per_zone ||
                            out->node_skew > 0 || out->zone_skew > 0;
 
@@ -237,23 +240,63 @@ static int32_t former_zone(const struct lister *l, const char *node)
     return -1;
 }
 
+/* Can a pod run only on control plane nodes? In a cluster without other nodes, these are
+ * the workers too. There the pod must ask for their role. */
+static bool needs_control_plane(const struct lister *l, const struct ha_yaml *spec,
+                                const bool *may)
+{
+    bool has_node = false;
+
+    for (uint32_t n = 0; n < l->host->n_nodes; n++) {
+        struct ha_host_node node = l->host->node[n];
+        bool suits_worker = false;
+
+        if (!may[n]) {
+            continue;
+        }
+        if (!ha_node_is_control_plane(node.object)) {
+            return false;
+        }
+        if (node.is_worker) {
+            ha_node_set_label(l->arena, &node, HA_CONTROL_PLANE_LABEL, NULL);
+            ha_node_set_label(l->arena, &node, HA_MASTER_LABEL, NULL);
+            ha_spec_selects(spec, &(struct ha_host){.n_nodes = 1, .node = &node},
+                            &suits_worker);
+        }
+        if (suits_worker) {
+            return false;
+        }
+        has_node = true;
+    }
+    return has_node;
+}
+
 static struct ha_other_pod read_pod(struct lister *l, const struct ha_yaml *pod)
 {
     const struct ha_yaml *spec = ha_yaml_get(pod, "spec");
     const char *node = ha_yaml_text_at(spec, "nodeName");
     const uint64_t rules = ha_spec_reach_id(spec);
     const uint32_t at = ha_intern(&l->reaches, &rules, sizeof(rules));
-    struct ha_other_pod out = {.id = ha_pod_id(pod),
+    struct ha_other_pod out = {.object = pod,
+                               .id = ha_pod_id(pod),
                                .asked = {{ha_pod_request(spec, "cpu", 0),
                                           ha_pod_request(spec, "memory", 0), 1}},
                                .node = ha_intern_find_text(&l->nodes, node),
                                .is_pending = *node == '\0'};
     const char *tenant = ha_pod_tenant(l->arena, pod, &out.is_workload);
+    int64_t priority = 0;
 
     if (l->reach[at].may == NULL) {
         l->reach[at] = ha_spec_reach(l->arena, spec, l->host);
+        l->needs_control_plane[at] =
+            needs_control_plane(l, spec, l->reach[at].may_anywhere);
     }
     out.reach = l->reach[at];
+    out.needs_control_plane = l->needs_control_plane[at];
+    (void)ha_yaml_int(ha_yaml_get(spec, "priority"), &priority);
+    out.priority = (int32_t)priority;
+    out.never_preempts =
+        strcmp(ha_yaml_text_at(spec, "preemptionPolicy"), "Never") == 0;
     out.tie = out.reach.names_nodes ? HA_TIED_TO_NODE : find_tie(l, pod);
     out.zone =
         out.node >= 0 ? (int32_t)l->host->node[out.node].zone : former_zone(l, node);
@@ -276,6 +319,7 @@ const struct ha_other_pods *ha_other_pods_read(struct ha_host_reader *r)
     l.reaches = l.groups = l.stores = l.nodes; /* all are empty */
     l.tenants = ha_pod_tenants(l.arena, pods);
     l.reach = sim_arena_calloc(l.arena, n, sizeof(*l.reach));
+    l.needs_control_plane = sim_arena_calloc(l.arena, n, sizeof(bool));
     l.device = sim_arena_calloc(l.arena, n, sizeof(void *));
     out->pod = sim_arena_calloc(l.arena, n, sizeof(*out->pod));
     index_stores(&l, r->objects->all);

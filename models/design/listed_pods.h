@@ -15,18 +15,23 @@ struct ha_peer_rules {
     uint32_t group;                /* from 1 on; 0: there are none */
     uint32_t node_skew, zone_skew; /* 0: no such constraint */
     bool is_one_per_node, is_one_per_zone;
+    bool has_host_port;    /* one reason for is_one_per_node */
     bool skips_lost_zones; /* nodeTaintsPolicy: Honor */
     int64_t n_devices;     /* that the pod requests */
     const int64_t *device; /* how many each node and spare has; or NULL */
 };
 
 struct ha_other_pod {
+    const struct ha_yaml *object;
     uint64_t id;
     struct ha_node_usage asked;
     int32_t node, zone; /* negative: a what-if removed it, or the pod is Pending */
     uint32_t tenant;    /* its virtual cluster, from 1 on; or 0 */
     bool is_workload;   /* of that virtual cluster, and no part of it */
     bool is_pending;
+    bool needs_control_plane; /* no worker would take it, however many there were */
+    bool never_preempts;
+    int32_t priority;
     enum ha_tie tie;
     struct ha_spec_reach reach;
     struct ha_peer_rules peers;

@@ -8,11 +8,19 @@ static uint32_t n_entries(const struct ha_yaml *map)
     return map != NULL && map->kind == HA_YAML_MAP ? map->n : 0;
 }
 
+bool ha_pod_is_live(const struct ha_yaml *object)
+{
+    return strcmp(ha_yaml_text_at(object, "kind"), "Pod") == 0 &&
+           (ha_yaml_at(object, "spec.nodeName") != NULL ||
+            ha_yaml_get(object, "status") != NULL);
+}
+
 bool ha_pod_is_finished(const struct ha_yaml *pod)
 {
     const char *phase = ha_yaml_text_at(pod, "status.phase");
 
-    return strcmp(phase, "Succeeded") == 0 || strcmp(phase, "Failed") == 0;
+    return strcmp(phase, "Succeeded") == 0 || strcmp(phase, "Failed") == 0 ||
+           !ha_yaml_is_null(ha_yaml_at(pod, "metadata.deletionTimestamp"));
 }
 
 const struct ha_yaml *ha_owner_of(const struct ha_yaml *object)

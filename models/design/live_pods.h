@@ -34,7 +34,11 @@ struct ha_own_pods {
 const struct ha_live_pods *ha_live_pods_index(struct sim_arena *arena,
                                               const struct ha_yaml *list);
 
-/* Has the pod ended for good? */
+/* Is the object a Pod of a real cluster? Such a Pod has a status, also while it is
+ * pending. One without may be the manifest of a control plane. */
+bool ha_pod_is_live(const struct ha_yaml *object);
+
+/* Has the pod ended for good, or is it being deleted? Then it is no load. */
 bool ha_pod_is_finished(const struct ha_yaml *pod);
 
 /* Is it the pod of a DaemonSet, or a static one? */

@@ -61,6 +61,14 @@ const char *ha_node_pool(const struct ha_host_node *node)
     return label != NULL ? ha_node_label(node->object, label) : node->pool;
 }
 
+bool ha_node_is_control_plane(const struct ha_yaml *object)
+{
+    const struct ha_yaml *labels = ha_yaml_at(object, "metadata.labels");
+
+    return ha_yaml_get(labels, HA_CONTROL_PLANE_LABEL) != NULL ||
+           ha_yaml_get(labels, HA_MASTER_LABEL) != NULL;
+}
+
 bool ha_node_is_karpenters(const struct ha_yaml *object)
 {
     return ha_node_label(object, "karpenter.sh/nodepool")[0] != '\0' ||
@@ -171,7 +179,10 @@ static struct ha_yaml *open_part(struct sim_arena *arena, struct ha_host_node *n
 void ha_node_set_label(struct sim_arena *arena, struct ha_host_node *node,
                        const char *key, const char *value)
 {
-    if (strcmp(ha_node_label(node->object, key), value != NULL ? value : "") == 0) {
+    const struct ha_yaml *now =
+        ha_yaml_get(ha_yaml_at(node->object, "metadata.labels"), key);
+
+    if (value != NULL ? strcmp(ha_yaml_text(now, ""), value) == 0 : now == NULL) {
         return;
     }
     struct ha_yaml *labels = open_map(arena, open_part(arena, node, "metadata"),

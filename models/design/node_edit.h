@@ -25,6 +25,13 @@ const char *ha_node_pool_label(const struct ha_yaml *object);
 /* The name of its pool, by the host file or by that label; or "". */
 const char *ha_node_pool(const struct ha_host_node *node);
 
+/* The labels of control plane nodes. The second is the older name. */
+#define HA_CONTROL_PLANE_LABEL "node-role.kubernetes.io/control-plane"
+#define HA_MASTER_LABEL        "node-role.kubernetes.io/master"
+
+/* Has a v1 Node one of these labels? */
+bool ha_node_is_control_plane(const struct ha_yaml *object);
+
 /* Does Karpenter manage it, by its labels? */
 bool ha_node_is_karpenters(const struct ha_yaml *object);
 

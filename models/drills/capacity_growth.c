@@ -112,8 +112,9 @@ static int search_point(const struct grower *w, uint32_t n_tenants, const char *
     return rc;
 }
 
-/* Sets the count of each point. Only months may have equal ones. */
-static void list_points(struct ha_growth *g)
+/* Sets the count of each point. Only months may have equal ones, and none is below
+ * `fewest`. */
+static void list_points(struct ha_growth *g, uint32_t fewest)
 {
     const struct ha_growth_wish *w = &g->wish;
     const bool has_months = w->monthly_frac > 0;
@@ -125,7 +126,8 @@ static void list_points(struct ha_growth *g)
                 ? w->from + (w->to - w->from) * i / (GROWTH_POINTS - 1)
                 : (uint32_t)fmin(ceil(w->to * (i + 2) / 4.0), HA_MOST_TENANTS);
 
-        if (i == 0 || has_months || n > g->point[g->n_points - 1].n_tenants) {
+        if (n >= fewest && (g->n_points == 0 || has_months ||
+                            n > g->point[g->n_points - 1].n_tenants)) {
             g->asked = n == w->to ? g->n_points : g->asked;
             g->point[g->n_points++].n_tenants = n;
         }
@@ -143,6 +145,9 @@ static int search_line(const struct grower *w, const char *type,
             out[i] = out[i - 1];
         } else {
             rc = search_point(w, point[i].n_tenants, type, &out[i]);
+        }
+        if (rc == 0 && i > 0) {
+            ha_capacity_raise(&out[i], &out[i - 1]);
         }
     }
     return rc;
@@ -252,6 +257,7 @@ static int find_steps(const struct grower *w)
             at = *next++;
         } else {
             rc = search_point(w, edge, NULL, &at);
+            ha_capacity_raise(&at, &g->step[g->n_steps - 1]);
         }
     }
     g->n_steps = rc == 0 && g->wish.from < beyond && beyond < g->wish.to;
@@ -265,7 +271,7 @@ int ha_growth_study(struct ha_growth *g, struct sim_arena *arena,
     const struct grower w = {g, arena, request, err};
 
     *g = (struct ha_growth){.wish = wish, .design = &request->target->design};
-    list_points(g);
+    list_points(g, request->is_plain ? wish.from : 0); /* a dump's load cannot shrink */
     int rc = search_line(&w, NULL, g->point);
 
     if (rc != 0) {

@@ -118,6 +118,16 @@ bool ha_capacity_is_short(const struct ha_capacity *c)
             (c->today.lack == HA_LACKS_SPREAD && needed->is_enough));
 }
 
+void ha_capacity_raise(struct ha_capacity *c, const struct ha_capacity *smaller)
+{
+    for (int i = 0; i < HA_N_RESERVES; i++) {
+        if (c->needed[i].n > 0 && c->needed[i].n < smaller->needed[i].n &&
+            c->needed[i].is_enough == smaller->needed[i].is_enough) {
+            c->needed[i] = smaller->needed[i];
+        }
+    }
+}
+
 bool ha_nodes_are_cheaper(const struct ha_nodes_needed *a,
                           const struct ha_nodes_needed *b)
 {

@@ -76,6 +76,11 @@ const struct ha_nodes_needed *ha_capacity_advised(const struct ha_capacity *capa
 /* Would more nodes mend what today's host lacks? */
 bool ha_capacity_is_short(const struct ha_capacity *capacity);
 
+/* Pods pack differently with each load, so a larger load may happen to pass on fewer
+ * nodes. Nobody should plan on that: this raises each count of `c` to that of a smaller
+ * load on the same host. */
+void ha_capacity_raise(struct ha_capacity *c, const struct ha_capacity *smaller);
+
 /* Has `a` a known price, and is it the better buy? `b` has a known price, or is
  * NULL. */
 bool ha_nodes_are_cheaper(const struct ha_nodes_needed *a,

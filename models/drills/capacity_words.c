@@ -4,7 +4,9 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/readers/apps/app_owners.h"
 #include "models/text/estimate_text.h"
+#include "models/text/printable.h"
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
@@ -55,7 +57,11 @@ const char *ha_shortage_words(const char *short_of)
         {"pods per node", "pod slots"},
         {"volumes per node", "volume slots"},
         {"room to spread the replicas", "replica spread"},
-        {"nodes that accept it", "eligible nodes"}};
+        {"nodes (anti-affinity)", "nodes for anti-affinity"},
+        {"zones (spread)", "nodes for topology spread"},
+        {"room beside its volumes", "nodes in a volume's zone"},
+        {"an extended resource", "devices"},
+        {HA_SHORT_OF_MATCHES, "matching nodes"}};
 
     for (size_t i = 0; short_of != NULL && i < sizeof(words) / sizeof(*words); i++) {
         if (strcmp(short_of, words[i][0]) == 0) {
@@ -74,6 +80,40 @@ static const char *carry_words(struct sim_arena *arena, const struct ha_standing
                : TEXT("your %u nodes %s %s with", s->n_nodes,
                       s->has_stops ? "have headroom for" : "tolerate",
                       ha_reserve_failure(arena, s, reserve));
+}
+
+/* ---- pods that find no node ---- */
+
+const char *ha_workload_words(struct sim_arena *arena, const struct ha_fleet *f,
+                              const struct ha_fleet_pod *pod)
+{
+    if (pod->source != NULL) {
+        const struct ha_yaml *object = pod->source->object;
+        const char *space = ha_yaml_text_at(object, "metadata.namespace");
+
+        return TEXT("%s%s%s", ha_short(space, 60).s, *space != '\0' ? "/" : "",
+                    ha_short(ha_app_owner_name(arena, object), 60).s);
+    }
+    if (pod->load == NULL || pod->pod == HA_SCHED_NONE) {
+        return NULL;
+    }
+    return ha_fleet_tenant_of(f, pod)->rendered.pod[pod->pod].workload->name;
+}
+
+const char *ha_stuck_words(const struct ha_other_pod *pod)
+{
+    if (pod->needs_control_plane) {
+        return "runs only on control plane nodes";
+    }
+    if (pod->tie != HA_UNTIED) {
+        return pod->tie == HA_TIED_TO_NODE ? "is tied to its node"
+                                           : "has a zonal volume";
+    }
+    if (pod->peers.is_one_per_zone) {
+        return "allows only one pod in each zone";
+    }
+    return pod->peers.zone_skew > 0 ? "has a strict zone spread constraint"
+                                    : "may use no other node";
 }
 
 /* ---- one fleet ---- */
@@ -149,6 +189,13 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
     if (ha_capacity_is_short(c)) {
         words.lead = TEXT("You need %s", ha_nodes_words(arena, needed));
         words.reason = shortage_reason(arena, s, TEXT("your %u", s->n_nodes));
+        if (s->lack == HA_LACKS_ROOM && s->lacking == HA_RESERVE_NODE &&
+            s->n_nodes > s->n_spare && c->needed[s->lacking].n != needed->n) {
+            words.lead = TEXT("%s for a zone outage", words.lead);
+            words.reason = TEXT("your %u run out of %s even in %s.", s->n_nodes,
+                                ha_shortage_words(s->short_of),
+                                ha_reserve_failure(arena, s, s->lacking));
+        }
     } else if (s->lack == HA_LACKS_ROOM && !c->is_partial) {
         words.lead = needed->n > 0 ? "Another node pool is too small"
                                    : "More workers will not help";

@@ -4,6 +4,7 @@
 #ifndef HA_CAPACITY_WORDS_H
 #define HA_CAPACITY_WORDS_H
 
+#include "models/design/listed_pods.h"
 #include "models/drills/capacity_search.h"
 
 /* One sentence: "Not zone-tolerant" and "the etcd members need three zones." */
@@ -48,6 +49,15 @@ const char *ha_reserve_name(struct sim_arena *arena, const struct ha_standing *s
 /* "36 nodes ($10,098/mo)". */
 const char *ha_nodes_words(struct sim_arena *arena,
                            const struct ha_nodes_needed *needed);
+
+/* The workload of a pod: "shop/web". NULL if the pod is only a part of a sum, or is all
+ * zeros. */
+const char *ha_workload_words(struct sim_arena *arena, const struct ha_fleet *fleet,
+                              const struct ha_fleet_pod *pod);
+
+/* Why no new worker would take this pod. It follows the workload's name: "has a zonal
+ * volume". */
+const char *ha_stuck_words(const struct ha_other_pod *pod);
 
 /* A `short_of` for people: "CPU", "pod slots". "" for NULL. */
 const char *ha_shortage_words(const char *short_of);

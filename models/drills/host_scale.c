@@ -14,7 +14,7 @@
 #include "models/design/object_keys.h"
 #include "models/scheduler/moved_pods.h"
 
-/* ---- which pools grow ---- */
+/* ---- which pools grow: never those of control plane nodes ---- */
 
 struct pool_facts {
     uint32_t first, n_nodes, n_pods;
@@ -50,6 +50,7 @@ static void choose_pools(struct ha_host_scale *s, struct sim_arena *arena,
 
         p->has_workers |= host->node[n].is_worker;
         if ((takes_all || host->node[n].is_usable) &&
+            !ha_node_is_control_plane(host->node[n].object) &&
             !ha_is_true_at(host->node[n].object, "spec.unschedulable")) {
             p->first = n;
             p->n_nodes++;

@@ -275,6 +275,12 @@ static void list_pods(struct ha_fleet *f)
     for (uint32_t k = 0; k < f->n_kinds; k++) {
         list_kind(f, k, next);
     }
+    f->least_priority = INT32_MAX;
+    for (uint32_t i = 0; i < f->first_pod[f->n_nodes]; i++) {
+        if (f->pod[i].priority < f->least_priority) {
+            f->least_priority = f->pod[i].priority;
+        }
+    }
 }
 
 static void *find_growing_state(struct ha_fleet *f, const struct ha_fleet_kind *kind)

@@ -63,6 +63,7 @@ struct ha_fleet {
     uint32_t n_others, n_pending;
     struct ha_fleet_pod *other;
     const char *pending_short_of;
+    struct ha_fleet_pod first_pending; /* if n_pending > 0 */
     uint32_t n_listed;
     struct ha_fleet_pod *listed; /* today's, before they are placed */
     /* Of a dump: Pending pods that are placed too; pods that have left the node or zone
@@ -76,9 +77,10 @@ struct ha_fleet {
     /* The pods of node n are pod[first_pod[n]] to pod[first_pod[n + 1] - 1]. */
     struct ha_fleet_pod *pod;
     uint32_t *first_pod;
-    uint32_t most_pods; /* on one node */
-    uint64_t seed;      /* for the virtual cluster that would come next */
-    double scale_up_s;  /* until the autoscaler has added a node; negative: none */
+    uint32_t most_pods;     /* on one node */
+    int32_t least_priority; /* of all these pods */
+    uint64_t seed;          /* for the virtual cluster that would come next */
+    double scale_up_s;      /* until the autoscaler has added a node; negative: none */
 };
 
 /*
@@ -133,12 +135,22 @@ int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
                            const struct ha_fleet_pod *pod, uint32_t first,
                            struct ha_refusal *why);
 
+/* Lists the nodes that the rules of a dump's pod allow, full or not. Returns their
+ * number. */
+uint32_t ha_fleet_list_allowed(const struct ha_fleet_view *v,
+                               const struct ha_fleet_pod *pod, uint32_t *node);
+
 /* Would a new node take this pod? `is_zone_lost` is by node, or NULL. */
 bool ha_fleet_node_would_help(const struct ha_fleet_view *v,
                               const struct ha_fleet_pod *pod, const bool *is_zone_lost);
 
 /* Is it usage to which no number of workers gives room? */
 bool ha_fleet_is_aside(const struct ha_fleet *f, const struct ha_fleet_pod *pod);
+
+/* Is it usage that can run only on control plane nodes? Nobody buys those for capacity,
+ * so such a pod waits for its node, and its kind does not grow. */
+bool ha_fleet_needs_control_plane(const struct ha_fleet *f,
+                                  const struct ha_fleet_pod *pod);
 
 /* ---- for fleet.c (fleet_usage.c) ---- */
 

@@ -31,6 +31,7 @@
 #include "models/fleet/replay.h"
 #include "models/kube/kube_delays.h"
 #include "models/scheduler/moved_pods.h"
+#include "models/text/shown_values.h"
 
 #define API_PER_S 20.0
 
@@ -50,7 +51,9 @@ static void add_staying(struct ha_fleet_loss *out, const struct ha_fleet_pod *po
 {
     const struct ha_sched_load *load = pod->load;
 
-    out->n_others_stay += pod->source != NULL;
+    if (pod->source != NULL && out->n_others_stay++ == 0) {
+        out->stuck = *pod;
+    }
     out->staying.amount[0] += load->amount[1];
     out->staying.amount[1] += load->amount[2];
     out->staying.amount[2] += load->amount[0];
@@ -257,18 +260,27 @@ static void count_priority(struct ha_fleet_loss *out, int32_t priority)
     }
 }
 
+/* Is this what a full node lacks? Such a cause explains more than a placement rule. */
+static bool is_resource(const char *short_of)
+{
+    return short_of != NULL &&
+           ha_is_among(short_of, "cpu|memory|pods per node|volumes per node");
+}
+
 /* Counts a pod without a node, and adds to `asked` what it would take. */
 static void count_pending(struct loss *l, uint32_t i, int64_t *asked)
 {
     const struct ha_fleet_pod *pod = &l->replay.queue[i].pod;
+    const bool is_explained = is_resource(l->out.short_of);
     struct ha_refusal why;
 
-    if (!ha_replay_lacks_room(&l->replay, i, l->out.n_no_room == 0 ? &why : NULL)) {
+    if (!ha_replay_lacks_room(&l->replay, i, is_explained ? NULL : &why)) {
         l->out.n_refused++;
         add_staying(&l->out, pod);
         return;
     }
-    if (l->out.n_no_room++ == 0) {
+    if (l->out.n_no_room++ == 0 || (!is_explained && is_resource(why.short_of))) {
+        l->out.pending = *pod;
         l->out.short_of = why.short_of;
         l->out.message = why.message;
     }

@@ -31,7 +31,11 @@ struct ha_fleet_loss {
         int32_t priority;
         uint32_t n;
     } no_room_of[HA_MOST_PRIORITIES]; /* n_no_room by priority */
-    const char *short_of, *message;   /* of the first pod without room, or NULL */
+    /* A pod without room, and why: the first that lacks a resource, else the first of
+     * all. The texts are NULL if there is none. */
+    struct ha_fleet_pod pending;
+    const char *short_of, *message;
+    struct ha_fleet_pod stuck; /* the first of n_others_stay */
     /* What the remaining nodes would have to hold, as a share of what they have. */
     double needed_frac[HA_SCHED_N_RESOURCES];
     struct ha_node_usage staying; /* requests of the pods that wait or are refused */

@@ -18,6 +18,7 @@
 #include "models/design/pod_resources.h"
 #include "models/fleet/fleet.h"
 #include "models/scheduler/moved_pods.h"
+#include "sim/check.h"
 #include "sim/memory.h"
 
 #define MOST_OVER_USAGE 1.1       /* people round their usage */
@@ -249,8 +250,14 @@ static void list_pod(struct ha_fleet *f, const struct ha_sched_load *load,
         f->listed =
             sim_realloc(f->listed, 2 * (size_t)f->n_listed + 1, sizeof(*f->listed));
     }
-    f->listed[f->n_listed] = (struct ha_fleet_pod){
-        load, HA_SCHED_NONE, HA_SCHED_NONE, 0, node, f->n_listed, 0, source};
+    f->listed[f->n_listed] =
+        (struct ha_fleet_pod){.load = load,
+                              .member = HA_SCHED_NONE,
+                              .pod = HA_SCHED_NONE,
+                              .priority = source != NULL ? source->priority : 0,
+                              .node = node,
+                              .number = f->n_listed,
+                              .source = source};
     f->n_listed++;
 }
 
@@ -433,7 +440,10 @@ static void place_pod(struct ha_fleet *f, struct ha_fleet_pod pod, bool is_new)
                            f->n_pending == 0 ? &why : NULL);
 
     if (node == HA_SCHED_NONE) {
-        f->pending_short_of = f->n_pending++ == 0 ? why.short_of : f->pending_short_of;
+        if (!ha_fleet_needs_control_plane(f, &pod) && f->n_pending++ == 0) {
+            f->pending_short_of = why.short_of;
+            f->first_pending = pod;
+        }
         return;
     }
     pod.node = (uint32_t)node;
@@ -492,14 +502,17 @@ static bool waits_for_room(const struct ha_host *host, const struct ha_other_pod
     return false;
 }
 
+/* Growth copies pods at even distances in the list, and so pods of all sizes. */
 void ha_fleet_place_more(struct ha_fleet *f, const struct ha_host *host)
 {
     const double more = f->load_frac - 1;
 
+    SIM_CHECK(more >= 0);
     for (uint32_t i = 0; i < f->n_listed; i++) {
         const struct ha_fleet_pod *pod = &f->listed[i];
 
-        if (is_pending(pod) && !waits_for_room(host, pod->source)) {
+        if (ha_fleet_needs_control_plane(f, pod) ||
+            (is_pending(pod) && !waits_for_room(host, pod->source))) {
             continue;
         }
         f->n_new += is_pending(pod);

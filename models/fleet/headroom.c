@@ -14,13 +14,18 @@
  * Nodes of one class without pods of the design are interchangeable, so a few of them
  * stand for all. The search has a limit, and says so when it reaches it.
  *
+ * Where the input makes a fleet, people get the fleet's verdict and losses. The search
+ * then serves the JSON, and finds what a quota refuses.
+ *
  * Lost pods are recreated at once here. `nines run` simulates the delays of a real
  * cluster: eviction, and StatefulSets that wait for a deletion.
  */
 #include <string.h>
 
 #include "models/fleet/place.h"
+#include "models/design/listed_pods.h"
 #include "models/design/quota.h"
+#include "models/text/input_faults.h"
 
 /* The most nodes that the search looks at, pod by pod: one or two seconds. */
 #define MOST_CHECKS UINT64_C(400000000)
@@ -342,6 +347,51 @@ static void find_losses(struct ha_place *p)
     }
 }
 
+/* The search does not place the victims of preemption again, and takes the pods in
+ * another order. So a loss that the fleet has played too gets the fleet's count. */
+static void count_as_fleet(const struct ha_place *p, const struct ha_fleet_loss *loss,
+                           struct ha_loss_case *c)
+{
+    const struct ha_other_pod *pod =
+        loss->n_no_room > 0 ? loss->pending.source : loss->stuck.source;
+
+    c->n_pending = loss->n_no_room + loss->n_refused + loss->n_waiting;
+    c->node[0] = (uint32_t)ha_sched_find_node(p->tenant.sched, loss->name);
+    c->message = loss->message != NULL ? loss->message : "No other node may take it.";
+    c->first_pending =
+        pod != NULL
+            ? ha_place_find_pod(p, ha_yaml_text_at(pod->object, "metadata.name"))
+            : HA_SCHED_NONE;
+}
+
+/* Gives a dump the verdict and the losses of `nines fleet`. Objects that are no dump, or
+ * that only the scheduler can read, keep those of the search. */
+static void judge_cluster(struct ha_place *p)
+{
+    struct ha_headroom *h = &p->headroom;
+    ha_fault_listener *listener = ha_fault_listen(NULL);
+
+    if (h->fleet == NULL) {
+        (void)ha_place_load_cluster(p, &(struct sim_err){0});
+    }
+    ha_fault_listen(listener);
+    if (h->fleet == NULL) {
+        return;
+    }
+    h->reserves = ha_fleet_find_reserves(h->fleet, HA_RESERVE_ZONE, true);
+    for (struct ha_loss_case *c = h->loss; c < h->loss + h->n_losses; c++) {
+        const int zone =
+            c->zone != NULL ? ha_host_find_zone(&p->design.host, c->zone) : -1;
+
+        if (zone >= 0) {
+            count_as_fleet(p, &h->reserves.zone[zone], c);
+        } else if (c->zone == NULL && c->n_nodes == 1 &&
+                   h->reserves.node.n_nodes == 1) {
+            count_as_fleet(p, &h->reserves.node, c);
+        }
+    }
+}
+
 void ha_place_find_headroom(struct ha_place *p)
 {
     p->has_headroom = true;
@@ -354,6 +404,9 @@ void ha_place_find_headroom(struct ha_place *p)
         copy_each_workload(p);
     }
     find_losses(p);
+    if (!p->has_design) {
+        judge_cluster(p);
+    }
 }
 
 /* ---- the number of nodes that may be lost ---- */

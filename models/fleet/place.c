@@ -455,7 +455,7 @@ void ha_place_release(struct ha_place *p)
     if (p->headroom.fleet != NULL) {
         ha_fleet_release(p->headroom.fleet);
     }
-    if (p->has_design) {
+    if (p->has_design || p->headroom.fleet != NULL) {
         ha_design_release(&p->design);
     }
     sim_arena_clear(&p->arena);

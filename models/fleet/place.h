@@ -102,8 +102,8 @@ struct ha_headroom {
     struct ha_safe_losses safe; /* after ha_place_find_safe_losses */
     bool has_room;
     struct ha_room room; /* more virtual clusters, when has_room; else copies */
-    /* NULL, or the host with all its virtual clusters, as `nines fleet` sees
-     * it. */
+    /* NULL, or the host with all its virtual clusters, or a dump with its Pods, as
+     * `nines fleet` sees it. */
     struct ha_fleet *fleet;
     struct ha_reserves reserves;
     uint32_t n_copies;
@@ -116,7 +116,7 @@ struct ha_place {
     struct sim_arena arena;
     struct ha_place_request request;
     bool is_case, has_design;
-    struct ha_design design; /* when has_design */
+    struct ha_design design; /* when has_design, or headroom.fleet is set */
     struct ha_tenant tenant;
     bool may_preempt;
     int32_t pod;           /* index of request.pod, or HA_SCHED_NONE */
@@ -167,6 +167,10 @@ uint32_t ha_place_n_zones(const struct ha_place *p);
 
 /* Reads the files of the request and compiles the scheduler. */
 int ha_place_load(struct ha_place *p, struct sim_err *err);
+
+/* If the files are a dump of a cluster, places its Pods as `nines fleet` does: fills
+ * p->design and p->headroom.fleet. Errors: those of ha_design_load and ha_fleet_place. */
+int ha_place_load_cluster(struct ha_place *p, struct sim_err *err);
 
 /* Loses the nodes of `is_lost` in a copy of p->state, and places their pods again. A
  * search passes its own arena: then the tries keep no lists, and their messages say

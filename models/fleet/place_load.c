@@ -1,20 +1,27 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Reads the input of `nines place`. There are three kinds:
+ * Reads the input of `nines place`. There are four kinds:
  *
  * - A conformance case of tests/data/scheduler: nodes, bound pods, pending pods, other
  *   objects. The cases were recorded with Kubernetes 1.26.
  * - Kubernetes objects: pods with spec.nodeName are bound, the others pending.
+ * - A dump with settings of its host. Its Pods are bound where a fleet places them on
+ *   the changed nodes, so that `place` and `fleet` speak of one cluster.
  * - A design, also an application beside a dump. It is rendered to the objects that
  *   the chart and the controllers make. All pods are pending.
  */
+#include "models/design/listed_pods.h"
 #include "models/fleet/fleet_load.h"
 #include "models/fleet/place.h"
 #include "models/readers/apps/app_objects.h"
+#include "models/readers/running_cluster.h"
+#include "models/scheduler/moved_pods.h"
 #include "models/text/yaml_file.h"
 
 #define DEFAULT_MINOR  34
 #define RECORDED_MINOR 26
+
+enum input { INPUT_OBJECTS, INPUT_WHAT_IF, INPUT_DESIGN };
 
 /* ---- a conformance case ---- */
 
@@ -65,76 +72,154 @@ static int load_case(struct ha_place *p, const struct ha_yaml *root,
 
 /* ---- objects ---- */
 
-static int add_documents(struct ha_place *p, const struct ha_docs *docs, bool *is_plain,
-                         struct sim_err *err)
+/* What the documents of the files are, beside Kubernetes objects. */
+struct input_facts {
+    bool has_host;   /* a kind: Host or Catalog */
+    bool has_values; /* anything else that is no Kubernetes object */
+};
+
+static int add_documents(struct ha_place *p, const struct ha_docs *docs,
+                         struct input_facts *facts, struct sim_err *err)
 {
-    for (uint32_t i = 0; i < docs->n; i++) {
-        int code;
+    int code = 0;
 
-        if (ha_yaml_is_null(docs->doc[i])) {
-            continue;
-        }
-        if (!ha_objects_is_object(docs->doc[i])) {
-            *is_plain = false;
-            return 0;
-        }
-        code = ha_objects_add(&p->tenant.objects, docs->doc[i], err);
-        if (code != 0) {
-            return code;
-        }
-    }
-    return 0;
-}
-
-/* A file of manifests, and not a dump: it has a workload, but no Pod and no Node. */
-static bool is_application(const struct ha_docs *docs)
-{
-    bool has_workload = false;
-
-    for (uint32_t i = 0; i < docs->n; i++) {
+    for (uint32_t i = 0; i < docs->n && code == 0 && !facts->has_values; i++) {
         const struct ha_yaml *doc = docs->doc[i];
 
-        if (ha_app_is(doc, "Pod") || ha_app_is(doc, "Node")) {
-            return false;
+        if (ha_objects_is_object(doc)) {
+            code = ha_objects_add(&p->tenant.objects, doc, err);
+        } else if (ha_app_is(doc, "Host") || ha_app_is(doc, "Catalog")) {
+            facts->has_host = true;
+        } else if (!ha_yaml_is_null(doc)) {
+            facts->has_values = true;
         }
-        has_workload |= ha_app_is_workload(doc) && !ha_app_is(doc, "ReplicaSet");
     }
-    return has_workload;
+    return code;
 }
 
-/* Reads all files as Kubernetes objects or as a case. *is_plain is false when they are
- * a design. */
-static int load_objects(struct ha_place *p, bool *is_plain, struct sim_err *err)
+/* Reads all files, and says which kind of input they are. For a case and for objects, it
+ * also fills p->tenant.objects. */
+static int load_objects(struct ha_place *p, enum input *input, struct sim_err *err)
 {
     const struct ha_design_request *files = &p->request.files;
     const uint32_t n_files = files->n_files;
+    struct ha_docs *docs = sim_arena_calloc(&p->arena, n_files, sizeof(*docs));
+    struct input_facts facts = {.has_host = files->n_sets > 0};
+    int code = 0;
 
-    *is_plain = files->n_sets == 0 && files->service == NULL && files->replicas == 0;
-    for (uint32_t i = 0; i < n_files && (*is_plain || n_files == 1); i++) {
-        struct ha_docs docs;
-        int code = ha_docs_read_one_of(&p->arena, files->file[i], n_files, &docs, err);
-
-        if (code == 0 && n_files == 1 && docs.n == 1 && is_case(docs.doc[0])) {
-            *is_plain = true;
-            return load_case(p, docs.doc[0], err);
-        }
-        *is_plain = *is_plain && (code != 0 || !is_application(&docs));
-        if (code == 0 && *is_plain) {
-            code = add_documents(p, &docs, is_plain, err);
-        }
-        if (code != 0) {
-            return code;
+    *input = INPUT_DESIGN;
+    for (uint32_t i = 0; i < n_files; i++) {
+        if (ha_docs_read_one_of(&p->arena, files->file[i], n_files, &docs[i], err) !=
+            0) {
+            return 0; /* the reader of designs knows more forms, and reports faults */
         }
     }
-    if (*is_plain && p->tenant.objects.n_pods == 0) {
-        *is_plain = false; /* nodes alone may be the host of a design */
+    if (n_files == 1 && docs->n == 1 && is_case(docs->doc[0])) {
+        *input = INPUT_OBJECTS;
+        return load_case(p, docs->doc[0], err);
     }
-    if (*is_plain && p->tenant.objects.n_nodes == 0) {
+    if (ha_input_has_design(&p->arena, files, docs)) {
+        return 0;
+    }
+    for (uint32_t i = 0; i < n_files && code == 0; i++) {
+        code = add_documents(p, &docs[i], &facts, err);
+    }
+    if (code != 0 || facts.has_values || p->tenant.objects.n_pods == 0) {
+        return code; /* nodes alone may be the host of a design */
+    }
+    *input = facts.has_host ? INPUT_WHAT_IF : INPUT_OBJECTS;
+    if (*input == INPUT_OBJECTS && p->tenant.objects.n_nodes == 0) {
         sim_err_set(err, SIM_ERR_INPUT, "there are pods, but no nodes");
         sim_err_hint(err, "add -f nodes.yaml, from: kubectl get nodes -o yaml");
         return -SIM_ERR_INPUT;
     }
     return 0;
+}
+
+/* ---- a cluster ---- */
+
+/* Pods that were written by hand are no part of a fleet. */
+static bool is_dump(const struct ha_design *design)
+{
+    for (uint32_t i = 0; i < design->manifests->n; i++) {
+        if (ha_app_is(design->manifests->item[i], "Pod")) {
+            return false;
+        }
+    }
+    return ha_design_is_cluster(design) && design->host.others != NULL;
+}
+
+int ha_place_load_cluster(struct ha_place *p, struct sim_err *err)
+{
+    struct ha_design_request files = p->request.files;
+    struct ha_fleet *fleet = sim_arena_alloc(&p->arena, sizeof(*fleet));
+
+    files.prefers_host = true;
+    int code = ha_design_load(&files, &p->design, err);
+
+    if (code != 0) {
+        return code;
+    }
+    if (is_dump(&p->design)) {
+        code = ha_fleet_place_plain(fleet, &p->design, 1, err);
+        p->headroom.fleet = code == 0 ? fleet : NULL;
+    }
+    if (p->headroom.fleet == NULL) {
+        ha_design_release(&p->design);
+    }
+    return code;
+}
+
+/* Adds a Pod of the dump as bound to a node, or as pending if `node` is "". */
+static int add_pod(struct ha_place *p, const struct ha_other_pod *pod, const char *node,
+                   struct sim_err *err)
+{
+    struct ha_yaml *object = ha_yaml_share_map(&p->arena, pod->object);
+    struct ha_yaml *spec = ha_yaml_share_map(&p->arena, ha_yaml_get(object, "spec"));
+
+    ha_tree_set_text(&p->arena, spec, "nodeName", node);
+    ha_yaml_set(&p->arena, object, "spec", spec);
+    return ha_objects_add(&p->tenant.objects, object, err);
+}
+
+/* Replaces the objects by the nodes after the what-if, with the Pods where the fleet has
+ * put them. Pods without a place there are pending. The nodes carry the requests of
+ * DaemonSets. */
+static int list_what_if(struct ha_place *p, struct sim_err *err)
+{
+    const struct ha_fleet *f = p->headroom.fleet;
+    const struct ha_host *host = &f->kind[0].tenant.design->host;
+    struct ha_intern placed;
+
+    ha_intern_init(&placed, &p->arena);
+    ha_objects_init(&p->tenant.objects, &p->arena);
+    int code = 0;
+
+    for (uint32_t i = 0; i < p->design.manifests->n && code == 0; i++) {
+        code = ha_objects_add(&p->tenant.objects, p->design.manifests->item[i], err);
+    }
+    for (uint32_t i = 0; i < host->n_classes && code == 0; i++) {
+        code = ha_objects_add(&p->tenant.objects, host->storage_class[i].object, err);
+    }
+    for (uint32_t n = 0; n < host->n_nodes && code == 0; n++) {
+        code = ha_objects_add(&p->tenant.objects, host->node[n].object, err);
+    }
+    for (uint32_t i = 0; i < f->n_others && code == 0; i++) {
+        const struct ha_other_pod *pod = f->other[i].source;
+
+        if (pod != NULL) {
+            (void)ha_intern(&placed, &pod->id, sizeof(pod->id));
+            code = add_pod(p, pod, host->node[f->other[i].node].name, err);
+        }
+    }
+    for (uint32_t i = 0; i < host->others->n && code == 0; i++) {
+        const struct ha_other_pod *pod = &host->others->pod[i];
+
+        if (ha_intern_find(&placed, &pod->id, sizeof(pod->id)) < 0) {
+            code = add_pod(p, pod, "", err);
+        }
+    }
+    return code;
 }
 
 /* ---- the whole input ---- */
@@ -160,16 +245,24 @@ static int load_design(struct ha_place *p, const struct ha_sched_options *option
 int ha_place_load(struct ha_place *p, struct sim_err *err)
 {
     struct ha_sched_options options = {DEFAULT_MINOR, true};
-    bool is_plain;
+    enum input input;
     int code;
 
     ha_objects_init(&p->tenant.objects, &p->arena);
     p->may_preempt = true;
-    code = load_objects(p, &is_plain, err);
+    p->request.files.is_about_capacity = true;
+    code = load_objects(p, &input, err);
+    if (code == 0 && input == INPUT_WHAT_IF) {
+        code = ha_place_load_cluster(p, err);
+    }
+    if (p->headroom.fleet != NULL) {
+        code = list_what_if(p, err);
+        input = INPUT_OBJECTS;
+    }
     if (p->request.k8s_minor != 0) {
         options.k8s_minor = p->request.k8s_minor;
     }
-    if (code == 0 && !is_plain) {
+    if (code == 0 && input != INPUT_OBJECTS) {
         code = load_design(p, &options, err);
     } else if (code == 0) {
         code = ha_objects_finish(&p->tenant.objects, err);
@@ -181,6 +274,14 @@ int ha_place_load(struct ha_place *p, struct sim_err *err)
     if (code == 0) {
         p->state = sim_arena_alloc(&p->arena, ha_sched_state_bytes(p->tenant.sched));
         ha_sched_state_init(p->tenant.sched, p->state);
+    }
+    const struct ha_fleet *f = p->headroom.fleet;
+
+    for (uint32_t i = 0; code == 0 && f != NULL && i < f->n_others; i++) {
+        if (f->other[i].source == NULL) { /* a part of host.usage */
+            ha_sched_add_load(p->tenant.sched, p->state, f->other[i].node,
+                              f->other[i].load, 1);
+        }
     }
     return code;
 }

@@ -6,9 +6,13 @@
  * A lost zone still counts for a spread constraint, as in kube-scheduler. A lost node
  * does not: it is taken to be replaced.
  */
+#include <string.h>
+
 #include "models/design/listed_pods.h"
+#include "models/design/node_edit.h"
 #include "models/fleet/fleet.h"
 #include "models/scheduler/moved_pods.h"
+#include "sim/check.h"
 
 /* A pod, and how many of its peers each place has. Those of nodes are in the fleet. */
 struct asking {
@@ -99,6 +103,21 @@ static uint32_t own_class(const struct ha_sched *sched, const struct ha_fleet_po
                                         : ha_sched_taint_class(sched, pod->node);
 }
 
+/* What a pod is short of if its rules allow it no node at all. */
+static const char *name_rule(const struct ha_other_pod *pod)
+{
+    if (pod->peers.device != NULL) {
+        return "an extended resource";
+    }
+    if (pod->peers.is_one_per_node) {
+        return pod->peers.has_host_port ? "free host ports" : "nodes (anti-affinity)";
+    }
+    if (pod->tie != HA_UNTIED) {
+        return "room beside its volumes";
+    }
+    return pod->peers.zone_skew > 0 ? "zones (spread)" : HA_SHORT_OF_MATCHES;
+}
+
 int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
                            const struct ha_fleet_pod *pod, uint32_t first,
                            struct ha_refusal *why)
@@ -119,6 +138,9 @@ int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
     if (node == HA_SCHED_NONE && why != NULL) {
         *why =
             ha_plain_refusal(v->sched, &v->fleet->arena, v->state, pod->load, &scope);
+        if (pod->source != NULL && strcmp(why->short_of, HA_SHORT_OF_MATCHES) == 0) {
+            why->short_of = name_rule(pod->source);
+        }
     }
     if (pod->source != NULL) {
         count_peers(&a, -1);
@@ -133,6 +155,9 @@ bool ha_fleet_node_would_help(const struct ha_fleet_view *v,
     bool has_pool = false;
     struct asking a;
 
+    if (ha_fleet_needs_control_plane(v->fleet, pod)) {
+        return false;
+    }
     if (pod->source == NULL || pod->source->tie == HA_TIED_TO_NODE) {
         return pod->source == NULL;
     }
@@ -161,4 +186,34 @@ bool ha_fleet_is_aside(const struct ha_fleet *f, const struct ha_fleet_pod *pod)
         }
     }
     return pod->member == HA_SCHED_NONE && !node[pod->node].is_worker;
+}
+
+bool ha_fleet_needs_control_plane(const struct ha_fleet *f,
+                                  const struct ha_fleet_pod *pod)
+{
+    const struct ha_host_node *node = &f->kind[0].growing->design->host.node[pod->node];
+
+    if (pod->source != NULL) {
+        return pod->source->needs_control_plane;
+    }
+    return !node->is_worker && ha_node_is_control_plane(node->object) &&
+           ha_fleet_is_aside(f, pod);
+}
+
+uint32_t ha_fleet_list_allowed(const struct ha_fleet_view *v,
+                               const struct ha_fleet_pod *pod, uint32_t *node)
+{
+    struct asking a;
+    const struct ha_sched_scope scope = {HA_SCHED_ANY_CLASS, allows, &a};
+    uint32_t n_allowed = 0;
+
+    SIM_CHECK(pod->source != NULL);
+    begin(&a, v, pod);
+    for (uint32_t n = 0; n < ha_sched_n_nodes(v->sched); n++) {
+        if (ha_sched_is_in_scope(v->sched, v->state, n, &scope)) {
+            node[n_allowed++] = n;
+        }
+    }
+    count_peers(&a, -1);
+    return n_allowed;
 }

@@ -228,7 +228,8 @@ static uint32_t list_lower(struct ha_replay *r, uint32_t node, int32_t priority,
 static uint32_t find_victims(struct ha_replay *r, const struct ha_fleet_pod *pod,
                              uint32_t node, struct victim *victim)
 {
-    const uint32_t kind = r->fleet->member[pod->member].kind;
+    const uint32_t kind =
+        pod->member != HA_SCHED_NONE ? r->fleet->member[pod->member].kind : 0;
     const struct ha_sched *sched = sched_of(r, kind);
     void *state = r->state[kind];
     const uint32_t n_lower = list_lower(r, node, pod->priority, victim);
@@ -265,10 +266,11 @@ static int32_t preempt(struct ha_replay *r, uint32_t i, const uint32_t *node,
     int32_t best_priority = INT32_MAX;
     uint32_t best_n = 0;
 
-    for (uint32_t k = 0; k < n; k++) {
+    for (uint32_t k = 0, n_compared = 0; k < n && n_compared < MOST_CANDIDATES; k++) {
         const uint32_t n_victims = find_victims(r, &entry.pod, node[k], victim);
         const int32_t top = victim[0].pod.priority;
 
+        n_compared += n_victims > 0;
         if (n_victims > 0 &&
             (top < best_priority || (top == best_priority && n_victims < best_n))) {
             best = (int32_t)node[k];
@@ -303,7 +305,8 @@ static int32_t find_for_design(struct ha_replay *r, uint32_t i, bool may_preempt
     uint32_t n = 0;
 
     if (found == HA_SCHED_NONE && may_preempt && best.has_full_node &&
-        ha_sched_preempts_others(v.tenant->sched, v.pod)) {
+        r->queue[i].pod.priority > r->fleet->least_priority &&
+        !v.tenant->objects.pod[v.pod].never_preempts) {
         node = sim_alloc(r->n_nodes, sizeof(*node));
         n = list_full_nodes(r, &v, node);
     }
@@ -342,27 +345,43 @@ static bool is_as_free(const struct ha_replay *r, const struct ha_fleet_pod *a,
                          ha_sched_taint_class(sched_of(r, 0), b->node);
 }
 
-static int32_t find_for_plain(struct ha_replay *r, const struct ha_fleet_pod *pod)
+/* The priority below which a plain pod may evict others. Only a dump tells it. */
+static int32_t evicts_below(const struct ha_fleet_pod *pod)
+{
+    return pod->source != NULL && !pod->source->never_preempts ? pod->priority
+                                                               : INT32_MIN;
+}
+
+static int32_t find_for_plain(struct ha_replay *r, uint32_t i, bool may_preempt)
 {
     const struct ha_fleet_view v = view_of(r);
+    const struct ha_fleet_pod pod = r->queue[i].pod; /* preemption moves the queue */
+    const bool preempts = may_preempt && evicts_below(&pod) > r->fleet->least_priority;
 
-    if (r->too_large.load != NULL && is_at_least(pod->load, r->too_large.load) &&
-        is_as_free(r, &r->too_large, pod)) {
+    if (r->too_large.load != NULL && is_at_least(pod.load, r->too_large.load) &&
+        is_as_free(r, &r->too_large, &pod) &&
+        (!preempts || evicts_below(&pod) <= evicts_below(&r->too_large))) {
         return HA_SCHED_NONE;
     }
-    const int32_t node =
-        ha_fleet_find_node(&v, pod, ha_tenant_draw(&r->seed, r->n_nodes), NULL);
+    int32_t found =
+        ha_fleet_find_node(&v, &pod, ha_tenant_draw(&r->seed, r->n_nodes), NULL);
 
-    if (node == HA_SCHED_NONE) {
-        r->too_large = *pod;
+    if (found == HA_SCHED_NONE && preempts) {
+        uint32_t *node = sim_alloc(r->n_nodes, sizeof(*node));
+
+        found = preempt(r, i, node, ha_fleet_list_allowed(&v, &pod, node));
+        sim_free(node);
     }
-    return node;
+    if (found == HA_SCHED_NONE) {
+        r->too_large = pod;
+    }
+    return found;
 }
 
 static bool place(struct ha_replay *r, uint32_t i, bool may_preempt)
 {
     const int32_t node = r->queue[i].pod.pod == HA_SCHED_NONE
-                             ? find_for_plain(r, &r->queue[i].pod)
+                             ? find_for_plain(r, i, may_preempt)
                              : find_for_design(r, i, may_preempt);
 
     if (node != HA_SCHED_NONE) {
@@ -414,7 +433,7 @@ bool ha_replay_lacks_room(struct ha_replay *r, uint32_t i, struct ha_refusal *wh
         const struct ha_fleet_view view = view_of(r);
 
         if (why != NULL) { /* it may have become free since the pod's turn */
-            *why = (struct ha_refusal){"nodes that accept it", "", NULL};
+            *why = (struct ha_refusal){HA_SHORT_OF_MATCHES, "", NULL};
             (void)ha_fleet_find_node(&view, pod, 0, why);
         }
         return ha_fleet_node_would_help(&view, pod, r->is_zone ? r->is_lost : NULL);

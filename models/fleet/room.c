@@ -40,7 +40,7 @@ static const char *words_for(const struct ha_sched *sched,
         return row->plugin == HA_SCHED_INTER_POD_AFFINITY    ? "nodes (anti-affinity)"
                : row->plugin == HA_SCHED_POD_TOPOLOGY_SPREAD ? "zones (spread)"
                : row->plugin == HA_SCHED_VOLUME_BINDING      ? "room beside its volumes"
-                                                             : "nodes that accept it";
+                                                             : HA_SHORT_OF_MATCHES;
     }
     for (size_t i = 0; i < sizeof(words) / sizeof(*words); i++) {
         if (strcmp(resource, words[i][0]) == 0) {
@@ -109,7 +109,7 @@ struct ha_refusal ha_plain_refusal(const struct ha_sched *sched,
         most = count[r] > count[most] ? r : most;
     }
     return (struct ha_refusal){
-        count[most] > 0 ? words[most] : "nodes that accept it", "",
+        count[most] > 0 ? words[most] : HA_SHORT_OF_MATCHES, "",
         sim_arena_printf(arena, "No node has room for a pod of %s cpu and %s memory.",
                          ha_cpu(load->amount[1]).s, ha_bytes(load->amount[2]).s)};
 }

@@ -79,6 +79,9 @@ void ha_tenant_enter(const struct ha_tenant *tenant, void *state,
                      const struct ha_seat *seat);
 void ha_tenant_leave(const struct ha_tenant *tenant, void *state, struct ha_seat *seat);
 
+/* What a pod is short of if no resource and no named rule explains it. */
+#define HA_SHORT_OF_MATCHES "nodes that accept it"
+
 /* Why a pod finds no node. */
 struct ha_refusal {
     const char *short_of; /* "cpu", "volumes per node" */

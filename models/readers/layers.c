@@ -363,15 +363,6 @@ static int add_design(struct ha_layers *l, const struct ha_yaml *doc, const char
     return code;
 }
 
-/* A pod of a real cluster has a status, also while it is pending. One without may be
- * the manifest of a control plane. */
-static bool is_live_pod(const struct ha_yaml *object)
-{
-    return strcmp(ha_yaml_text(ha_yaml_get(object, "kind"), ""), "Pod") == 0 &&
-           (ha_yaml_at(object, "spec.nodeName") != NULL ||
-            ha_yaml_get(object, "status") != NULL);
-}
-
 static int add_object(struct ha_layers *l, struct ha_yaml *object, const char *path,
                       struct sim_err *err)
 {
@@ -381,7 +372,7 @@ static int add_object(struct ha_layers *l, struct ha_yaml *object, const char *p
         ha_yaml_append(l->arena, l->nodes, object);
     } else if (strcmp(kind, "StorageClass") == 0) {
         ha_yaml_append(l->arena, l->classes, object);
-    } else if (is_live_pod(object)) {
+    } else if (ha_pod_is_live(object)) {
         ha_yaml_append(l->arena, l->pods, object);
     } else if (kind[0] == '\0') {
         return ha_yaml_error(err, object, "a Kubernetes object needs a kind");

@@ -53,6 +53,7 @@
 #include "models/readers/other_host.h"
 #include "models/readers/priorities.h"
 #include "models/readers/release_name.h"
+#include "models/readers/running_cluster.h"
 #include "models/design/outside.h"
 #include "models/design/quota.h"
 #include "models/design/round_trips.h"
@@ -146,7 +147,8 @@ int ha_layers_read(struct ha_layers *layers, const struct ha_design_request *req
     if (code != 0) {
         return code;
     }
-    given = ha_other_host_docs(layers, n, given != NULL ? given : docs);
+    given = ha_dumps_as_load(layers, n, given != NULL ? given : docs);
+    given = ha_other_host_docs(layers, n, given);
     code = ha_layers_add_files(layers, n, given, request->file, err);
     return code != 0 ? code : ha_layers_choose_chart(layers, err);
 }

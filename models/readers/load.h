@@ -32,7 +32,10 @@ struct ha_design_request {
      * if a design can hold them all. Otherwise they are only load on the host. */
     bool is_whole;
     bool prefers_host; /* an installer's file alone describes a host, not a design */
-    bool is_region;    /* one region of a kind: Regions, which the caller has read */
+    /* The workloads of a dump are only load, unless a design is asked for: by this
+     * request, or by a flag that it does not hold (running_cluster.h). */
+    bool is_about_capacity, asks_for_design;
+    bool is_region; /* one region of a kind: Regions, which the caller has read */
     /* A design from these files and this catalogue, or NULL. It lends its parsed files,
      * and its nodes if the host is unchanged. It must outlive the new design. */
     const struct ha_design *original;

@@ -81,7 +81,7 @@ EOF
     head -1 "$BATS_TEST_TMPDIR/out" | grep -q "^Enough nodes: .* a zone outage"
     sed -n 3p "$BATS_TEST_TMPDIR/out" | grep -Eq "^[1-9][0-9]* more virtual clusters"
     out_has "short of cpu"
-    out_has "The API keeps enough pods when any 1 node is lost, or any zone."
+    grep -Eq "^ *zone c +1 +0 +0 " "$BATS_TEST_TMPDIR/out" # affected, but it neither stops nor stays down
     nines place configs/designs/guide-corrected.yaml --headroom -o json
     jq -e '.headroom | .virtualClusters.more > 0 and .virtualClusters.shortOf == "cpu"
            and ([.losses[] | select(.zone == null) | [.nodesLost, .apiWorksAtOnce, .apiWorksAfterMoves]]

@@ -191,8 +191,9 @@ static struct loads find_loads(struct ha_app *app)
     for (uint32_t i = 0; i < app->n_parts; i++) {
         const struct ha_app_part *part = &app->part[i];
         const struct ha_yaml *spec = spec_of(part);
-        const struct amounts pod = {{(double)ha_pod_request(spec, "cpu", 0),
-                                     (double)ha_pod_request(spec, "memory", 0), 1}};
+        const struct ha_node_usage asked = ha_app_pod_requests(app, part);
+        const struct amounts pod = {
+            {(double)asked.amount[0], (double)asked.amount[1], 1}};
         const double n_pods = part->workload.replicas;
 
         if (part->is_kept) {

@@ -162,7 +162,6 @@ static bool is_lasting(const struct ha_yaml *pod)
 
     return labels != NULL && labels->kind == HA_YAML_MAP && labels->n > 0 &&
            ha_yaml_get(labels, "vcluster.loft.sh/managed-by") == NULL &&
-           ha_yaml_at(pod, "metadata.deletionTimestamp") == NULL &&
            !ha_pod_is_finished(pod) && !ha_app_is(ha_owner_of(pod), "Job");
 }
 
@@ -189,7 +188,7 @@ static const char *revision_of(const struct ha_yaml *pod, const char *owner)
                : NULL;
 }
 
-static const char *name_for(struct sim_arena *arena, const struct ha_yaml *pod)
+const char *ha_app_owner_name(struct sim_arena *arena, const struct ha_yaml *pod)
 {
     const struct ha_yaml *owner = ha_owner_of(pod);
     const char *name = ha_yaml_text_at(owner, "name");
@@ -266,10 +265,10 @@ static uint32_t find_groups(struct sim_arena *arena, const struct ha_yaml *all,
              (owner[0] == '\0' ||
               ha_is_among(ha_yaml_text_at(pod, "spec.restartPolicy"),
                           "Never|OnFailure"))) ||
-            has_workload(&given, pod, name_for(arena, pod))) {
+            has_workload(&given, pod, ha_app_owner_name(arena, pod))) {
             continue;
         }
-        const char *name = name_for(arena, pod);
+        const char *name = ha_app_owner_name(arena, pod);
         const char *id = sim_arena_printf(arena, "%s/%s", ha_app_space(pod), name);
         struct group *g = &group[ha_intern_text(
             &keys, sim_arena_printf(

@@ -18,6 +18,9 @@ struct ha_adoption {
 void ha_app_adopt_pods(struct sim_arena *arena, struct ha_yaml *objects,
                        const struct ha_live_pods *pods, struct ha_adoption wanted);
 
+/* The name of a Pod's workload: that of its owner without a revision, else its own. */
+const char *ha_app_owner_name(struct sim_arena *arena, const struct ha_yaml *pod);
+
 /* Was this workload made from pods? */
 bool ha_app_is_adopted(const struct ha_yaml *object);
 

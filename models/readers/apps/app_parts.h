@@ -244,6 +244,11 @@ void ha_app_read_replicas(struct ha_app *app, struct ha_app_part *part);
 /* Fills the rest of its workload. */
 void ha_app_read_pods(struct ha_app *app, struct ha_app_part *part);
 
+/* What one pod requests: the most of its template and of its running Pods, to which
+ * admission may have added a sidecar or the defaults of a LimitRange. */
+struct ha_node_usage ha_app_pod_requests(const struct ha_app *app,
+                                         const struct ha_app_part *part);
+
 /* The Rollout of Argo that refers to this Deployment, else the object itself. */
 const struct ha_yaml *ha_app_controller_of(const struct ha_app *app,
                                            const struct ha_yaml *object);

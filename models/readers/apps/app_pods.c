@@ -15,6 +15,7 @@
 
 #include "models/design/claim_class.h"
 #include "models/design/host.h"
+#include "models/design/live_pods.h"
 #include "models/design/pod_resources.h"
 #include "models/readers/apps/app_data.h"
 #include "models/design/workload_pods.h"
@@ -237,6 +238,49 @@ static void pin(struct ha_app *app, struct ha_yaml *spec, const char *name)
     ha_tree_set_text(arena, spec, "nodeName", "");
 }
 
+struct ha_node_usage ha_app_pod_requests(const struct ha_app *app,
+                                         const struct ha_app_part *part)
+{
+    struct ha_own_pods own = ha_own_pods_of(app->design->pods, part->object, "", NULL);
+    const struct ha_yaml *spec = ha_yaml_at(part->object, "spec.template.spec");
+    struct ha_node_usage most = {{0, 0, 1}};
+
+    while (spec != NULL) {
+        for (int r = 0; r < 2; r++) {
+            const int64_t asked = ha_pod_request(spec, ha_host_resources[r], 0);
+
+            most.amount[r] = asked > most.amount[r] ? asked : most.amount[r];
+        }
+        spec = ha_own_pods_next(&own) ? ha_yaml_get(own.pod, "spec") : NULL;
+    }
+    return most;
+}
+
+/* What running Pods request beyond their template becomes overhead, so that the
+ * containers stay as they were written. */
+static void request_as_running(struct ha_app *app, const struct ha_app_part *part,
+                               struct ha_yaml *spec)
+{
+    struct sim_arena *arena = app->in.arena;
+    const struct ha_node_usage most = ha_app_pod_requests(app, part);
+
+    if (most.amount[0] > ha_pod_request(spec, "cpu", 0) ||
+        most.amount[1] > ha_pod_request(spec, "memory", 0)) {
+        struct ha_yaml *overhead = ha_tree_set_map(arena, spec, "overhead");
+        const long long mcpu = most.amount[0] - ha_pod_request(spec, "cpu", 0);
+        const long long bytes = most.amount[1] - ha_pod_request(spec, "memory", 0);
+
+        ha_tree_set_plain(arena, overhead, "cpu",
+                          sim_arena_printf(arena, "%lldm", mcpu));
+        ha_tree_set_plain(arena, overhead, "memory",
+                          sim_arena_printf(arena, "%lld", bytes));
+        ha_design_note_as(app->design, HA_ASSUMED,
+                          "the running Pods of %.60s request more than its template, "
+                          "so their requests count",
+                          part->workload.name);
+    }
+}
+
 static void read_template(struct ha_app *app, struct ha_app_part *part)
 {
     struct sim_arena *arena = app->in.arena;
@@ -258,6 +302,7 @@ static void read_template(struct ha_app *app, struct ha_app_part *part)
     }
     ha_app_assume_spread(app, part, pod, spec);
     ha_pod_set_default_resources(arena, spec, NULL);
+    request_as_running(app, part, spec);
     ha_yaml_set(arena, pod, "spec", spec);
     part->workload.pod_template = pod;
     part->workload.selector = selector != NULL && selector->n > 0 ? selector : labels;

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Whether the input of `fleet`, `place` or a report on capacity is a cluster with its
+ * own load, or a design that runs on a cluster. */
+#ifndef HA_RUNNING_CLUSTER_H
+#define HA_RUNNING_CLUSTER_H
+
+#include "models/readers/layers.h"
+
+/* Returns the documents of the n files. If the request is about capacity, the dumps
+ * among them lose the objects that would become a design, so that their Pods are the
+ * load. The given documents are not changed. */
+const struct ha_docs *ha_dumps_as_load(struct ha_layers *layers, uint32_t n,
+                                       const struct ha_docs *docs);
+
+/* Does the request or one of its files ask for workloads to be the design? `docs` has
+ * an item for each file of the request. Beside Pods that were written by hand, a workload is only their owner. */
+bool ha_input_has_design(struct sim_arena *arena,
+                         const struct ha_design_request *request,
+                         const struct ha_docs *docs);
+
+/* Did the input describe only a cluster? The design is then the default one, which
+ * nobody asked for, and only its host means anything. */
+bool ha_design_is_cluster(const struct ha_design *design);
+
+#endif
