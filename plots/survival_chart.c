@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * What survives what: a grid of designs by losses. A cell says whether the judged
- * service goes on, pauses or stops, how often and for how long. Designs with many
+ * service stays up or goes down, how often and for how long. Designs with many
  * zones, or with different ones, share one column for the loss of any zone.
  */
 #include <math.h>
@@ -106,11 +106,7 @@ static void add_regions(const struct plot_designs *d, struct grid *grid)
         for (uint32_t r = 0; r < losses.n; r++) {
             worst_s = fmax(worst_s, losses.loss[r].downtime_s);
         }
-        grid->region[i] =
-            (struct ha_stops){.n = losses.n > 0,
-                              .n_stops = worst_s > HA_STOP_S,
-                              .stop_s = worst_s > HA_STOP_S ? worst_s : 0,
-                              .pause_s = worst_s > HA_STOP_S ? 0 : worst_s};
+        grid->region[i] = ha_stops_count(&worst_s, NULL, losses.n > 0);
     }
     sim_arena_clear(&arena);
 }
@@ -131,21 +127,21 @@ static const struct ha_stops *stops_at(const struct grid *grid,
 
 /* ---- words ---- */
 
-/* "28 % of the time", or "if it is room1" when the name of the zone decides. */
+/* "28 % of the time", or "if that zone is room1" when the name of the zone decides. */
 static struct ha_name zone_words(const struct ha_survival *s)
 {
     const struct ha_stops *any = judged(s, &s->any_zone);
 
-    for (uint32_t k = 0; k < s->n_losses && any->n_stops < any->n; k++) {
+    for (uint32_t k = 0; k < s->n_losses && any->n_down < any->n; k++) {
         const struct ha_stops *stops = judged(s, &s->loss[k]);
 
-        if (s->loss[k].kind == HA_LOSE_ZONES && stops->n_stops == stops->n &&
-            stops->n_stops == any->n_stops) {
-            return plot_words("if it is %s", ha_short(s->loss[k].name, 24).s);
+        if (s->loss[k].kind == HA_LOSE_ZONES && stops->n_down == stops->n &&
+            stops->n_down == any->n_down) {
+            return plot_words("if that zone is %s", ha_short(s->loss[k].name, 24).s);
         }
     }
     return plot_words("%s",
-                      any->n_stops == any->n ? "every time" : ha_stops_words(any).s);
+                      any->n_down == any->n ? "every time" : ha_stops_words(any).s);
 }
 
 static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
@@ -154,7 +150,7 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
     const struct ha_name after = zone_words(advised);
     const struct ha_survival *earlier = &d->before->survival;
     const bool survives_node = advised->loss[0].kind == HA_LOSE_NODE &&
-                               judged(advised, &advised->loss[0])->n_stops == 0;
+                               judged(advised, &advised->loss[0])->n_down == 0;
 
     if (ha_stops_share(judged(earlier, &earlier->any_zone)).low >
         ha_stops_share(judged(advised, &advised->any_zone)).high) {
@@ -163,12 +159,12 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
                       plot_design_against(d->advised, d->before).s, after.s);
     } else if (advised->n_exposed == advised->n_placements &&
                judged(advised, &advised->any_zone)->n == 2 * advised->n_placements &&
-               judged(advised, &advised->any_zone)->n_stops == advised->n_placements) {
+               judged(advised, &advised->any_zone)->n_down == advised->n_placements) {
         plot_headline(
             chart,
             "With %s, the service tolerates an outage of only one of the two zones",
             plot_design_words(d->advised).s);
-    } else if (judged(advised, &advised->any_zone)->n_stops > 0) {
+    } else if (judged(advised, &advised->any_zone)->n_down > 0) {
         plot_headline(chart, "With %s, a zone outage takes the service down %s",
                       plot_design_words(d->advised).s, after.s);
     } else {
@@ -188,24 +184,21 @@ struct cell {
 
 static struct cell cell_of(const struct ha_stops *stops)
 {
-    if (stops->n_stops == 0 && stops->pause_s < BRIEF_S) {
-        return (struct cell){.color = CHART_PALE_GOOD, .what = {"tolerated"}};
-    }
-    if (stops->n_stops == 0) {
-        const struct ha_text pause = ha_about(stops->pause_s, 2);
+    struct cell cell = {.color = CHART_PALE_GOOD,
+                        .what = plot_words("%s", ha_stops_effect(stops).s)};
 
-        return (struct cell){
-            CHART_PALE_PAUSE, {"pause"}, plot_words("%s", pause.s), false};
-    }
-    const bool is_always = stops->n_stops == stops->n;
-    const double percent =
-        is_always ? 100 : fmin(fmax(100.0 * stops->n_stops / stops->n, 1), 99);
+    if (stops->n_down > 0) { /* the length gets a line of its own */
+        char *length = strstr(cell.what.s, "down ") + strlen("down");
 
-    return (struct cell){.color = CHART_PALE_BAD,
-                         .what = is_always ? plot_words("outage")
-                                           : plot_words("%.0f%% risk", percent),
-                         .how_long = plot_words("%s", ha_stops_length(stops).s),
-                         .is_bold = stops->stop_s > LONG_S};
+        cell.how_long = plot_words("%s", length + 1);
+        *length = '\0';
+        cell.color = CHART_PALE_BAD;
+        cell.is_bold = stops->down_s > LONG_S;
+    } else if (stops->pause_s >= BRIEF_S) {
+        cell.how_long = plot_words("(failover %s)", ha_about(stops->pause_s, 2).s);
+        cell.color = CHART_PALE_PAUSE;
+    }
+    return cell;
 }
 
 static void label_cell(struct plot_chart *chart, const struct cell *cell, double x,
@@ -214,9 +207,7 @@ static void label_cell(struct plot_chart *chart, const struct cell *cell, double
     const struct plot_font big = {.align = PLOT_CENTER, .is_bold = cell->is_bold};
     const struct plot_font small = {.size = CHART_SMALL_PX, .align = PLOT_CENTER};
 
-    const struct ha_name both =
-        plot_words("%s%s%s", cell->what.s, cell->how_long.s[0] != '\0' ? ": " : "",
-                   cell->how_long.s);
+    const struct ha_name both = plot_words("%s %s", cell->what.s, cell->how_long.s);
 
     if (height_px < 2 * CHART_LINE_PX) {
         plot_label(chart, x, y, small,
@@ -232,26 +223,28 @@ static void label_cell(struct plot_chart *chart, const struct cell *cell, double
 /* Shares and medians of drills differ by chance. */
 static bool is_alike(const struct ha_stops *a, const struct ha_stops *b)
 {
-    const double a_s = a->n_stops > 0 ? a->stop_s : fmax(a->pause_s, BRIEF_S);
-    const double b_s = b->n_stops > 0 ? b->stop_s : fmax(b->pause_s, BRIEF_S);
-    const struct sim_estimate x = ha_stops_share(a);
-    const struct sim_estimate y = ha_stops_share(b);
+    const double a_s = a->n_down > 0 ? a->down_s : fmax(a->pause_s, BRIEF_S);
+    const double b_s = b->n_down > 0 ? b->down_s : fmax(b->pause_s, BRIEF_S);
+    const struct sim_estimate x =
+        ha_stops_share(&(struct ha_stops){.n = a->n, .n_stops = a->n_down});
+    const struct sim_estimate y =
+        ha_stops_share(&(struct ha_stops){.n = b->n, .n_stops = b->n_down});
     /* The median of few stops is less sure. */
-    const double times = a->n_stops > 0 && a->n_stops < a->n
-                             ? fmax(1 + 2 / sqrt(a->n_stops), ALIKE_TIMES)
+    const double times = a->n_down > 0 && a->n_down < a->n
+                             ? fmax(1 + 2 / sqrt(a->n_down), ALIKE_TIMES)
                              : ALIKE_TIMES;
 
     return cell_of(a).color == cell_of(b).color &&
-           (a->n_stops == a->n) == (b->n_stops == b->n) &&
+           (a->n_down == a->n) == (b->n_down == b->n) &&
            fabs(x.value - y.value) <= hypot(ha_half_width(x), ha_half_width(y)) &&
            (a_s == b_s || fmax(a_s, b_s) < times * fmin(a_s, b_s));
 }
 
 /* A design with fixes keeps the figures that it had as written, where only chance tells
  * them apart. */
-static const struct ha_stops *shown_stops(const struct plot_designs *d,
-                                          const struct grid *grid, uint32_t i,
-                                          uint32_t k)
+static const struct ha_stops *shown_down(const struct plot_designs *d,
+                                         const struct grid *grid, uint32_t i,
+                                         uint32_t k)
 {
     const struct ha_stops *own = stops_at(grid, d->row[i], k);
     const struct ha_stops *written =
@@ -268,12 +261,12 @@ static void put_cells(const struct plot_designs *d, const struct grid *grid,
 
     fprintf(chart->gp, "columns = %u\ngap = %.4f\nhalf = %.4f\nlower = %.4f\n", grid->n,
             GAP_PX / width_px, height_px / 2 / pitch_px, lower_px / pitch_px);
-    plot_block(
-        chart, "cells",
-        "row column colour placements stops median_stop_s median_pause_s design loss");
+    plot_block(chart, "cells",
+               "row column colour placements stops median_stop_s median_pause_s design "
+               "loss down median_down_s");
     for (uint32_t i = 0; i < d->n; i++) {
         for (uint32_t k = 0; k < grid->n; k++) {
-            const struct ha_stops *stops = shown_stops(d, grid, i, k);
+            const struct ha_stops *stops = shown_down(d, grid, i, k);
 
             if (stops == NULL) {
                 continue;
@@ -288,7 +281,7 @@ static void put_cells(const struct plot_designs *d, const struct grid *grid,
                     stops->pause_s);
             plot_field(chart->dat, d->row[i]->name);
             plot_field(chart->dat, grid->title[k]);
-            fputc('\n', chart->dat);
+            fprintf(chart->dat, " %u %.6g\n", stops->n_down, stops->down_s);
         }
     }
 }
@@ -372,8 +365,8 @@ bool plot_chart_survival(const struct plot_designs *d, struct plot_chart *chart)
     say_finding(d, chart);
     plot_designs_subline(
         d, chart,
-        plot_words("Columns are what fails. Outage: %s for over a minute, with its "
-                   "risk in %u placements and its median length.",
+        plot_words("Columns are what fails. Down: %s, with the median length, and the "
+                   "share of %u placements unless it is all.",
                    ha_service_stop(advised->service[advised->request.service]).s,
                    advised->n_placements)
             .s);

@@ -334,7 +334,7 @@ static uint32_t find_risky_zones(const struct ha_survival *s)
 
     for (const struct ha_survived_loss *l = s->loss; l < s->loss + s->n_losses; l++) {
         if (l->kind == HA_LOSE_ZONES) {
-            zones |= (uint32_t)(l->service[s->request.service].n_stops > 0) << z++;
+            zones |= (uint32_t)(l->service[s->request.service].n_down > 0) << z++;
         }
     }
     return zones;

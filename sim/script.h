@@ -60,6 +60,8 @@ typedef void (*sim_script_watch)(void *context, const struct sim_run *run,
 
 /* Makes a script over model (which must outlive it). Nothing is played yet. */
 struct sim_script *sim_script_new(const struct sim_model *model, uint64_t seed);
+/* Makes a script that goes on from where this one stands, exactly as it would. */
+struct sim_script *sim_script_copy(const struct sim_script *script);
 void sim_script_free(struct sim_script *script);
 
 /* To be called before playing. */

@@ -47,7 +47,7 @@ void cli_other_reading_lose(struct cli_other_reading *other,
         const bool is_zone = s.any_zone.service[0].n > 0;
         const struct ha_stops *stops =
             &(is_zone ? &s.any_zone : &s.loss[0])->service[request->service];
-        const bool does_stop = stops->n_stops > 0;
+        const bool does_stop = stops->n_down > 0;
 
         snprintf(other->words, sizeof(other->words), "%s %s%s",
                  ha_service_stop(s.service[request->service]).s,

@@ -195,11 +195,11 @@ static void add_service(struct cli_document *doc, const struct cli_place_answer 
 
         cli_line(doc,
                  "Among equally good nodes kube-scheduler takes any%s: in %u of %u "
-                 "placements %s is down for more than a minute",
+                 "placements %s goes down",
                  ha_sched_has_others(p->tenant.sched) ? ", and other pods come and go"
                                                       : "",
-                 stops->n_stops, stops->n, cli_place_subject(p, "the API"));
-        if (stops->n_stops > 0) {
+                 stops->n_down, stops->n, cli_place_subject(p, "the API"));
+        if (stops->n_down > 0) {
             cli_add(doc, " (median: %s)", ha_stops_length(stops).s);
         }
         cli_add(doc, ".");

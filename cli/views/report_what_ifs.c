@@ -199,15 +199,17 @@ static void add_regions(struct cli_document *doc, const struct cli_scenes *scene
 
 /* ---- the sentences ---- */
 
-static const char *result_words(struct cli_document *doc, double downtime_s)
+static const char *result_words(struct cli_document *doc, double downtime_s,
+                                bool is_down)
 {
     if (isinf(downtime_s)) {
         return "is down until somebody intervenes";
     }
-    return downtime_s > 0 ? cli_text(doc, "%s for %s",
-                                     downtime_s > HA_STOP_S ? "is down" : "pauses",
-                                     ha_about(downtime_s, 2).s)
-                          : "stays up";
+    if (downtime_s <= 0) {
+        return "stays up";
+    }
+    return cli_text(doc, is_down ? "is down for %s" : "stays up, with a failover of %s",
+                    ha_about(downtime_s, 2).s);
 }
 
 static struct cli_scene_words region_outcome(struct cli_document *doc,
@@ -221,7 +223,7 @@ static struct cli_scene_words region_outcome(struct cli_document *doc,
         cli_text(doc, "%s fails: the service %s.",
                  loss->name != NULL ? cli_text(doc, "Region %s", loss->name)
                                     : "The region",
-                 result_words(doc, loss->downtime_s)),
+                 result_words(doc, loss->downtime_s, loss->downtime_s > HA_STOP_S)),
         has_others && loss->downtime_s > 0
             ? cli_text(
                   doc,
@@ -255,18 +257,18 @@ static const char *event_words(struct cli_document *doc,
 static const char *odds_words(struct cli_document *doc, const struct ha_stops *stops,
                               bool stops_here)
 {
-    if (stops->n_stops == 0) {
+    if (stops->n_down == 0) {
         return stops_here ? "That is rare." : "";
     }
-    if (stops->n_stops == stops->n && stops_here) {
+    if (stops->n_down == stops->n && stops_here) {
         return "That happens in every placement.";
     }
-    return stops_here
-               ? cli_text(doc, "That happens in %u of %u placements.", stops->n_stops,
-                          stops->n)
-               : cli_text(doc,
-                          "In %u of %u other placements, the service is down (%s).",
-                          stops->n_stops, stops->n, ha_stops_length(stops).s);
+    return stops_here ? cli_text(doc, "That happens in %u of %u placements.",
+                                 stops->n_down, stops->n)
+                      : cli_text(doc,
+                                 "In %u of %u other placements, each after a drain, "
+                                 "the service is down (%s).",
+                                 stops->n_down, stops->n, ha_stops_length(stops).s);
 }
 
 /* Is it the loss of a region in which another design has its whole host? */
@@ -300,9 +302,10 @@ static struct cli_scene_words outcome_of(struct cli_document *doc,
     }
     const struct ha_shown_loss *shown = &s->shown.loss[k];
     const struct ha_stops *stops = &s->loss[k].service[s->request.service];
-    const bool stops_here = shown->downtime_s > HA_STOP_S;
+    const bool stops_here = shown->is_down;
     const char *result = result_words(
-        doc, stops_here && stops->n_stops > 0 ? stops->stop_s : shown->downtime_s);
+        doc, stops_here && stops->n_down > 0 ? stops->down_s : shown->downtime_s,
+        stops_here);
     const char *why = "";
 
     if (stops_here && shown->at_fault != NULL && shown->n_left == 0) {
@@ -317,9 +320,9 @@ static struct cli_scene_words outcome_of(struct cli_document *doc,
         cli_text(doc, "%s: the service %s.", event_words(doc, &s->loss[k], shown),
                  result),
         cli_text(doc, "%s%s", why, odds_words(doc, stops, stops_here)),
-        stops_here           ? CLI_BAD
-        : stops->n_stops > 0 ? CLI_STRONG
-                             : CLI_GOOD};
+        stops_here          ? CLI_BAD
+        : stops->n_down > 0 ? CLI_STRONG
+                            : CLI_GOOD};
 }
 
 static const char *about(struct cli_document *doc, const struct ha_what_if *w)

@@ -18,16 +18,6 @@ static const char *kind_key(enum ha_loss_kind kind)
 
 /* ---- the document ---- */
 
-static void add_stops(struct cli_document *doc, const struct ha_stops *stops)
-{
-    if (stops->n_stops == 0) {
-        cli_cell(doc, "never");
-    } else {
-        cli_cell(doc, "%.3g%%: %s", 100.0 * stops->n_stops / stops->n,
-                 ha_stops_length(stops).s);
-    }
-}
-
 /* The judged service always has a column; another one only if some loss stops it. */
 static bool has_column(const struct ha_survival *s,
                        const struct ha_region_losses *regions, uint32_t service)
@@ -38,7 +28,7 @@ static bool has_column(const struct ha_survival *s,
         is_stopped |= regions->loss[r].service_s[service] > HA_STOP_S;
     }
     for (uint32_t k = 0; k < s->n_losses; k++) {
-        is_stopped |= s->loss[k].service[service].n_stops > 0;
+        is_stopped |= s->loss[k].service[service].n_down > 0;
     }
     return is_stopped || service == s->request.service;
 }
@@ -58,16 +48,6 @@ static void add_unharmed(struct cli_document *doc, const struct ha_survival *s,
     }
 }
 
-static const char *region_words(struct cli_document *doc, double downtime_s)
-{
-    if (isinf(downtime_s)) {
-        return "down permanently";
-    }
-    return downtime_s > HA_STOP_S
-               ? cli_text(doc, "down for %s", ha_about(downtime_s, 2).s)
-               : "tolerated";
-}
-
 static void add_region_rows(struct cli_document *doc, const struct ha_survival *s,
                             const struct ha_region_losses *regions)
 {
@@ -75,7 +55,10 @@ static void add_region_rows(struct cli_document *doc, const struct ha_survival *
         cli_row(doc, cli_text(doc, "region %s", regions->loss[r].name));
         for (uint32_t i = 0; i < s->n_services; i++) {
             if (has_column(s, regions, i)) {
-                cli_cell(doc, "%s", region_words(doc, regions->loss[r].service_s[i]));
+                double downtime_s = regions->loss[r].service_s[i];
+                const struct ha_stops one = ha_stops_count(&downtime_s, NULL, 1);
+
+                cli_cell(doc, "%s", ha_stops_effect(&one).s);
             }
         }
     }
@@ -87,9 +70,10 @@ static void add_table(struct cli_document *doc, const struct ha_survival *s,
     const int indent = doc->indent;
 
     cli_paragraph(doc,
-                  "Each failure is simulated on %u random placements of the pods. The "
-                  "table shows the risk of an outage of over a minute, and its median "
-                  "length.",
+                  "Each failure is simulated on %u random placements of the pods, "
+                  "after one finished drain. The table shows the median downtime, and "
+                  "the share of placements unless it is all. A service stays up if it "
+                  "only fails over, within a minute.",
                   s->n_placements);
     if ((s->request.losses & (HA_LOSE_NODE | HA_LOSE_NODE_IN_DRAIN)) != 0) {
         cli_add(doc, " The node that fails is the worst one.");
@@ -112,7 +96,7 @@ static void add_table(struct cli_document *doc, const struct ha_survival *s,
         cli_row(doc, s->loss[k].title);
         for (uint32_t i = 0; i < s->n_services; i++) {
             if (has_column(s, regions, i)) {
-                add_stops(doc, &s->loss[k].service[i]);
+                cli_cell(doc, "%s", ha_stops_effect(&s->loss[k].service[i]).s);
             }
         }
     }
@@ -133,12 +117,13 @@ static void add_verdict(struct cli_document *doc, const struct ha_survival *s,
 
     cli_below(doc, "Failure of %s: %s ", loss == &s->any_zone ? "a zone" : loss->title,
               ha_service_stop(s->service[s->request.service]).s);
-    if (stops->n_stops > 0) {
+    if (stops->n_down > 0) {
         cli_add(doc, "%s", ha_stops_words(stops).s)->role = CLI_BAD;
         cli_add(doc, " (median: %s).", ha_stops_length(stops).s);
     } else if (stops->longest_s > 0) {
-        cli_add(doc, "for at most %s.", ha_about(stops->longest_s, 2).s)->role =
-            CLI_GOOD;
+        cli_add(doc, "only in a failover, for at most %s.",
+                ha_about(stops->longest_s, 2).s)
+            ->role = CLI_GOOD;
     } else {
         cli_add(doc, "never.")->role = CLI_GOOD;
     }
@@ -156,24 +141,15 @@ static void propose_longest(struct cli_document *doc,
         worst =
             l->service[judged].longest_s > worst->service[judged].longest_s ? l : worst;
     }
-    if (doc->is_quiet || !s->can_replay ||
-        (worst->kind != HA_LOSE_ZONES && worst->lost_node == NULL)) {
+    if (doc->is_quiet || !s->can_replay || worst->n_steps == 0) {
         return;
-    }
-    const char *lost = worst->kind == HA_LOSE_ZONES
-                           ? cli_text(doc, "zone=%s", worst->name)
-                           : cli_text(doc, "node=%s", worst->lost_node);
-    const char *drained = worst->drained_node;
-
-    if (drained != NULL) {
-        lost = cli_text(doc, "%s@%.0fs", lost, worst->lost_at_s);
     }
     doc->indent = 2;
     cli_begin_commands(doc, NULL);
     cli_add_design_command(doc, "nines trace", a->subject->request);
-    cli_drill_put(doc->more, &(struct cli_drill){.lose = {1, &lost},
-                                                 .drain = {drained != NULL, &drained},
-                                                 .for_s = s->request.for_s});
+    cli_drill_put(doc->more,
+                  &(struct cli_drill){.orders = {worst->n_steps, worst->step},
+                                      .for_s = s->request.for_s});
     cli_add(doc, " --seed %" PRIu64, worst->longest_seed);
     cli_cell(doc, "the longest, step by step");
 }
@@ -237,11 +213,12 @@ json_t *cli_survival_json(const struct ha_survival *s)
 
     for (const struct ha_survived_loss *l = s->loss; l < s->loss + s->n_losses; l++) {
         cli_json_push(
-            losses, json_pack("{s:s, s:o, s:o, s:o}", "loss", kind_key(l->kind), "name",
-                              cli_json_text_or_null(l->name), "longest_seed",
+            losses, json_pack("{s:s, s:o, s:o, s:o, s:o}", "loss", kind_key(l->kind),
+                              "name", cli_json_text_or_null(l->name), "longest_seed",
                               s->can_replay ? json_integer((json_int_t)l->longest_seed)
                                             : json_null(),
-                              "services", services_json(s, l)));
+                              "services", services_json(s, l), "longest_steps",
+                              cli_json_texts(s->can_replay ? l->n_steps : 0, l->step)));
     }
     tree = json_pack("{s:i, s:I, s:f, s:o}", "placements", (int)s->n_placements,
                      "first_seed", (json_int_t)s->request.seed, "stop_s", HA_STOP_S,

@@ -86,7 +86,8 @@ void ha_region_drill_play(const struct ha_target *target,
 }
 
 double ha_region_takeover_s(const struct ha_target *target,
-                            const struct sim_timeline *line, uint32_t service)
+                            const struct sim_timeline *line, uint32_t service,
+                            double from_s)
 {
     const struct ha_regions *regions = ha_regions_of(target->model);
 
@@ -98,7 +99,7 @@ double ha_region_takeover_s(const struct ha_target *target,
     }
     for (const struct sim_outage *o = line->outage; o < line->outage + line->n_outages;
          o++) {
-        const double at_s = fmax(o->began_s, HA_DRILL_QUIET_S) + target->recovery.rto_s;
+        const double at_s = fmax(o->began_s, from_s) + target->recovery.rto_s;
 
         if (o->service == service && o->ended_s > at_s) {
             return at_s;

@@ -22,6 +22,7 @@ void ha_region_drill_play(const struct ha_target *target,
  * an outage of the service that lasts as long as the median failover. Infinity:
  * never. */
 double ha_region_takeover_s(const struct ha_target *target,
-                            const struct sim_timeline *line, uint32_t service);
+                            const struct sim_timeline *line, uint32_t service,
+                            double from_s);
 
 #endif

@@ -2,8 +2,10 @@
 #include "models/drills/region_losses.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "models/design/zone_regions.h"
+#include "models/drills/loss_trial.h"
 #include "models/drills/region_drill.h"
 
 #define WHOLE_HOST "the region"
@@ -42,34 +44,25 @@ static void play_failovers(const struct ha_target *target, const struct ha_survi
     }
 }
 
-/* Appends the loss, with its downtime. */
+/* Appends the loss, with its downtime, if the model has such a failure. */
 static void play(const struct ha_drill *drill, const struct ha_survival *survival,
                  enum ha_fm order, uint32_t entity, struct ha_region_loss loss,
                  struct ha_region_losses *out)
 {
-    const struct ha_drill_step step = {
-        .order = order,
-        .target = {.kind = ha_drill_kind(order), .entity = entity},
-        .for_s = ha_region_outage_s(drill->given)};
-    struct sim_script *script =
-        sim_script_new(drill->target.model, survival->shown.seed);
+    struct ha_survival_request request = survival->request;
+    const struct ha_trial start = ha_trial_begin(drill, &request, survival->shown.seed);
 
-    ha_drill_begin(drill, script, survival->shown.seed);
-    if (out->n < HA_MOST_REGIONS && ha_drill_strike(drill, script, &step)) {
-        ha_drill_follow(drill, script, HA_DRILL_QUIET_S + HA_DRILL_WATCH_S);
+    request.for_s = ha_region_outage_s(drill->given);
+    request.watch_s = HA_DRILL_WATCH_S;
 
-        const struct sim_timeline line = sim_script_timeline(script);
+    const struct ha_loss_outcome o = ha_trial_lose(&start, order, entity);
 
-        for (const struct sim_outage *o = line.outage; o < line.outage + line.n_outages;
-             o++) {
-            if (o->began_s >= HA_DRILL_QUIET_S) {
-                loss.service_s[o->service] += o->ended_s - o->began_s;
-            }
-        }
-        loss.downtime_s = loss.service_s[survival->request.service];
+    if (out->n < HA_MOST_REGIONS && o.steps.n_steps > start.outcome.steps.n_steps) {
+        memcpy(loss.service_s, o.downtime_s, sizeof(loss.service_s));
+        loss.downtime_s = loss.service_s[request.service];
         out->loss[out->n++] = loss;
     }
-    sim_script_free(script);
+    sim_script_free(start.script);
 }
 
 static uint32_t zones_of(const struct ha_host *host, uint32_t first)

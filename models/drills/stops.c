@@ -81,17 +81,17 @@ struct ha_text ha_stops_words(const struct ha_stops *stops)
 {
     struct ha_text text;
 
-    if (stops->n_stops == 0 || stops->n_stops == stops->n) {
-        snprintf(text.s, sizeof(text.s), "%s",
-                 stops->n == 0         ? "-"
-                 : stops->n_stops == 0 ? "never"
-                                       : "always");
-    } else if (stops->is_one_of_two) {
-        snprintf(text.s, sizeof(text.s), "for 1 of 2 zones");
-    } else {
-        snprintf(text.s, sizeof(text.s), "%.0f%% of the time",
-                 percent(stops->n_stops, stops->n));
+    if (stops->n_down == 0) {
+        return stops->n == 0 ? (struct ha_text){"-"} : (struct ha_text){"never"};
     }
+    if (stops->n_down == stops->n) {
+        return (struct ha_text){"always"};
+    }
+    if (stops->is_one_of_two) {
+        return (struct ha_text){"for 1 of 2 zones"};
+    }
+    snprintf(text.s, sizeof(text.s), "%.0f%% of the time",
+             percent(stops->n_down, stops->n));
     return text;
 }
 
@@ -107,11 +107,11 @@ struct ha_name ha_service_stop(const char *service)
 
 struct ha_text ha_stops_length(const struct ha_stops *stops)
 {
-    if (stops->n_stops == 0) {
+    if (stops->n_down == 0) {
         return (struct ha_text){""};
     }
-    return isinf(stops->stop_s) ? (struct ha_text){"never ends"}
-                                : ha_about(stops->stop_s, 2);
+    return isinf(stops->down_s) ? (struct ha_text){"never ends"}
+                                : ha_about(stops->down_s, 2);
 }
 
 struct ha_name ha_node_words(const char *node)

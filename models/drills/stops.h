@@ -40,7 +40,7 @@ struct ha_text ha_stops_effect(const struct ha_stops *stops);
  * interval. */
 struct sim_estimate ha_stops_share(const struct ha_stops *stops);
 
-/* Returns how often it stops: "never", "28 % of the time", "for 1 of 2 zones" or
+/* Returns how often it is down: "never", "28 % of the time", "for 1 of 2 zones" or
  * "always". */
 struct ha_text ha_stops_words(const struct ha_stops *stops);
 
@@ -50,7 +50,7 @@ struct ha_name ha_service_stop(const char *service);
 /* Returns the name of a node without its domain: "ip-10-42-3-17". */
 struct ha_name ha_node_words(const char *node);
 
-/* Returns for how long: "6 h 1 min" or "never ends"; "" if it never stops. */
+/* Returns for how long: "6 h 1 min" or "never ends"; "" if it stays up. */
 struct ha_text ha_stops_length(const struct ha_stops *stops);
 
 #endif

@@ -1,36 +1,23 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Plays each loss on the same placements. A repetition is the drill that `nines trace`
- * plays with the same seed, without the record of its steps.
- *
- * Most nodes of a host run no pod of the design, and people ask whether it survives any
- * of them. "A node" tries the worst node of each service (worst_node.h) and the node of
- * each leader, one at a time, and keeps the longest downtime of each service. For "a
- * node during a drain" the worst node of the judged service is drained, and the worst
- * of the other nodes crashes as soon as the first evicted pod has stopped. If "a node"
- * alone is worse, that counts: the drained node may be an idle one.
+ * Plays each loss on the same placements, and counts how often and for how long each
+ * service is down. loss_trial.c says what happens on one placement.
  *
  * The time of a drill grows with the nodes. So on a large host the idle ones are only
  * counted, as in `nines run`. The seeds of such a model mean nothing to other drills.
- *
- * Leaves out: what drains and failures of earlier months did to the placement. `nines
- * run` has that.
  */
 #include "models/drills/survival.h"
 
 #include <math.h>
 #include <string.h>
 
-#include "models/drills/region_drill.h"
+#include "models/drills/loss_trial.h"
 #include "models/drills/repeats.h"
-#include "models/drills/worst_node.h"
 #include "models/workloads/service_gates.h"
 #include "sim/memory.h"
 
-#define NO_NODE         HA_NO_WORST_NODE
-#define LARGE_HOST      100 /* nodes */
-#define MOST_TRIED      (HA_MOST_SERVICES + HA_MOST_PROGRAMS)
-#define EVICTION_WAIT_S 1800 /* a surge machine joins first; a budget may refuse */
+#define NO_NODE    HA_NO_WORST_NODE
+#define LARGE_HOST 100 /* nodes */
 
 struct study {
     struct ha_drill drill;
@@ -41,15 +28,6 @@ struct study {
     double *down_s;     /* the same, but 0 where the service stays up */
 };
 
-/* One loss on one placement. */
-struct outcome {
-    double downtime_s[HA_MOST_SERVICES];
-    double down_s[HA_MOST_SERVICES]; /* the same, but 0 if the service stays up */
-    uint32_t lacking;       /* services, as bits, that were down for lack of pods */
-    uint32_t lost, drained; /* nodes, or NO_NODE */
-    double lost_at_s;
-};
-
 struct ha_survival_request ha_survival_default(unsigned losses)
 {
     return (struct ha_survival_request){.losses = losses,
@@ -58,189 +36,6 @@ struct ha_survival_request ha_survival_default(unsigned losses)
                                         .for_s = -1,
                                         .watch_s = HA_DRILL_WATCH_S,
                                         .outage_watch_s = HA_DRILL_WATCH_S};
-}
-
-/* ---- one loss on one placement ---- */
-
-static struct ha_kube view_of(const struct study *s, struct sim_script *script)
-{
-    return ha_kube_view_const(&s->drill.plan->kube, sim_script_run(script));
-}
-
-static void strike(const struct study *s, struct sim_script *script, enum ha_fm order,
-                   uint32_t entity)
-{
-    const struct ha_drill_step step = {
-        .order = order,
-        .target = {.kind = ha_drill_kind(order), .entity = entity},
-        .for_s = s->request->for_s};
-
-    (void)ha_drill_strike(&s->drill, script, &step);
-}
-
-/* Drains a node. Returns the whole seconds until one of its pods has stopped. */
-static double drain(const struct study *s, struct sim_script *script, uint32_t node)
-{
-    const struct ha_kube k = view_of(s, script);
-    const uint32_t n_before = ha_count_pods_on(&k, node);
-    uint32_t waited_s = 0;
-
-    strike(s, script, HA_FM_NODE_DRAIN, node);
-    while (waited_s < EVICTION_WAIT_S && ha_count_pods_on(&k, node) >= n_before) {
-        sim_script_play(script, HA_DRILL_QUIET_S + ++waited_s);
-    }
-    return waited_s;
-}
-
-/* With several regions the loss strikes the first one, and a failover ends it. */
-static void sum_outages(const struct study *s, const struct sim_script *script,
-                        struct outcome *o)
-{
-    const struct sim_timeline line = sim_script_timeline(script);
-    const double failover_s =
-        ha_region_takeover_s(s->drill.given, &line, s->request->service);
-
-    for (size_t i = 0; i < line.n_outages; i++) {
-        const struct sim_outage *outage = &line.outage[i];
-
-        o->downtime_s[outage->service] += fmax(
-            fmin(outage->ended_s, failover_s) - fmax(outage->began_s, HA_DRILL_QUIET_S),
-            0);
-    }
-    for (uint32_t i = 0; i < s->out->n_services; i++) {
-        if ((o->lacking >> i & 1) != 0 || o->downtime_s[i] > HA_STOP_S) {
-            o->down_s[i] = o->downtime_s[i];
-        }
-    }
-}
-
-struct lookout {
-    const struct ha_drill *drill;
-    uint32_t *lacking;
-};
-
-/* After each event: which of the services that are down have too few pods? */
-static void look(void *context, const struct sim_run *run, struct sim_event *event)
-{
-    const struct lookout *lookout = context;
-
-    if ((event->down_after & ~*lookout->lacking) != 0) {
-        const struct ha_kube k = ha_kube_view_const(&lookout->drill->plan->kube, run);
-
-        *lookout->lacking |=
-            (uint32_t)event->down_after & ha_lacking_services(&k, NO_NODE, NO_NODE);
-    }
-}
-
-/* Plays on while the judged service is down, in steps that double. */
-static void follow_outage(const struct study *s, struct sim_script *script,
-                          double end_s)
-{
-    const struct sim_model *model = s->drill.target.model;
-    double now_s = sim_script_timeline(script).now_s;
-
-    while (now_s < end_s && !s->request->ends_at_down &&
-           (model->down(model->plan, sim_script_run(script)) >> s->request->service &
-            1) != 0) {
-        now_s = fmin(2 * now_s - HA_DRILL_QUIET_S, end_s);
-        sim_script_play(script, now_s);
-    }
-}
-
-/* `entity` is the zone or node; a drain finds its nodes. */
-static struct outcome play(const struct study *s, enum ha_loss_kind kind,
-                           uint32_t entity, uint64_t seed)
-{
-    struct sim_script *script = sim_script_new(s->drill.target.model, seed);
-    struct outcome o = {.lost = kind == HA_LOSE_NODE ? entity : NO_NODE,
-                        .drained = NO_NODE};
-    struct lookout lookout = {&s->drill, &o.lacking};
-
-    ha_drill_begin(&s->drill, script, seed);
-    sim_script_set_watch(script, look, &lookout);
-    if (kind == HA_LOSE_ZONES) {
-        strike(s, script, HA_FM_ZONE_MAJOR, entity);
-    } else if (kind == HA_LOSE_NODE_IN_DRAIN) {
-        const struct ha_kube k = view_of(s, script);
-
-        o.drained = ha_worst_node(&s->drill, &k, s->request->service, NO_NODE);
-        o.lost_at_s = o.drained != NO_NODE ? drain(s, script, o.drained) : 0;
-        o.lost = ha_worst_node(&s->drill, &k, s->request->service, o.drained);
-    }
-    if (o.lost != NO_NODE) {
-        strike(s, script, HA_FM_HOST_FAIL, o.lost);
-    }
-    ha_drill_follow(&s->drill, script,
-                    HA_DRILL_QUIET_S + o.lost_at_s + s->request->watch_s);
-    follow_outage(s, script,
-                  HA_DRILL_QUIET_S + o.lost_at_s + s->request->outage_watch_s);
-    sum_outages(s, script, &o);
-    sim_script_free(script);
-    return o;
-}
-
-/* Appends a node to a list of n, unless it is there. Returns the new length. */
-static uint32_t add_once(uint32_t *list, uint32_t n, uint32_t node)
-{
-    for (uint32_t i = 0; i < n; i++) {
-        if (list[i] == node) {
-            return n;
-        }
-    }
-    list[n] = node;
-    return node != NO_NODE ? n + 1 : n;
-}
-
-static uint32_t list_needed_nodes(const struct study *s, uint64_t seed,
-                                  uint32_t node[MOST_TRIED])
-{
-    struct sim_script *script = sim_script_new(s->drill.target.model, seed);
-    uint32_t n = 0;
-
-    ha_drill_begin(&s->drill, script, seed);
-    const struct ha_kube k = view_of(s, script);
-    const struct ha_world world = ha_world_view(&k);
-
-    for (uint32_t service = 0; service < s->out->n_services; service++) {
-        n = add_once(node, n, ha_worst_node(&s->drill, &k, service, NO_NODE));
-    }
-    for (uint32_t i = 0; i < s->drill.n_roles && n < MOST_TRIED; i++) {
-        const struct ha_drill_target pod = {.kind = HA_KIND_POD,
-                                            .role = s->drill.role[i].role};
-
-        if (pod.role.task == HA_TASK_LEADER) {
-            n = add_once(node, n, ha_drill_resolve(&world, &pod, HA_KIND_NODE));
-        }
-    }
-    sim_script_free(script);
-    return n;
-}
-
-/* Returns the nodes of the outcome that is worse for the judged service, or else of the
- * first, with the longer downtime of each service. */
-static struct outcome worse_of(const struct study *s, struct outcome a,
-                               struct outcome b)
-{
-    const uint32_t judged = s->request->service;
-    struct outcome worse = b.downtime_s[judged] > a.downtime_s[judged] ? b : a;
-
-    for (uint32_t k = 0; k < s->out->n_services; k++) {
-        worse.downtime_s[k] = fmax(a.downtime_s[k], b.downtime_s[k]);
-        worse.down_s[k] = fmax(a.down_s[k], b.down_s[k]);
-    }
-    return worse;
-}
-
-static struct outcome play_any_node(const struct study *s, uint64_t seed)
-{
-    struct outcome worst = {.lost = NO_NODE, .drained = NO_NODE};
-    uint32_t node[MOST_TRIED];
-    const uint32_t n = list_needed_nodes(s, seed, node);
-
-    for (uint32_t i = 0; i < n; i++) {
-        worst = worse_of(s, play(s, HA_LOSE_NODE, node[i], seed), worst);
-    }
-    return worst;
 }
 
 /* ---- all losses on all placements ---- */
@@ -259,26 +54,64 @@ static size_t index_of(const struct study *s, uint32_t service, uint32_t loss)
     return ((size_t)service * s->out->n_losses + loss) * s->request->n_placements;
 }
 
+/* Plays loss k. any_node holds the outcome of "a node", for the drain that follows it in
+ * the list of losses. */
+static struct ha_loss_outcome play(const struct study *s, const struct ha_trial *start,
+                                   uint32_t k, struct ha_loss_outcome *any_node)
+{
+    const struct ha_survived_loss *loss = &s->out->loss[k];
+
+    if (loss->name != NULL) {
+        return ha_trial_lose(
+            start, loss->kind == HA_LOSE_ZONES ? HA_FM_ZONE_MAJOR : HA_FM_HOST_FAIL,
+            s->entity[k]);
+    }
+    if (k == 0) {
+        *any_node =
+            s->request->skips_node ? start->outcome : ha_trial_lose_any_node(start);
+    }
+    if (loss->kind == HA_LOSE_NODE_IN_DRAIN) {
+        ha_trial_lose_in_drain(start, any_node);
+    }
+    return *any_node;
+}
+
+/* Keeps the steps of the longest outage so far, with the names of their targets. */
+static void note_steps(const struct study *s, const struct ha_drill_plan *steps,
+                       struct ha_survived_loss *loss)
+{
+    const struct ha_infra_plan *infra = &s->drill.plan->kube.infra;
+
+    loss->n_steps = steps->n_steps <= HA_MOST_STEPS ? steps->n_steps : 0;
+    loss->step =
+        sim_arena_calloc(&s->out->arena, loss->n_steps + 1, sizeof(*loss->step));
+    for (uint32_t i = 0; i < loss->n_steps; i++) {
+        const struct ha_drill_step *step = &steps->step[i];
+        const char *const *name = infra->node_name;
+
+        if (step->target.kind != HA_KIND_NODE) {
+            name =
+                step->target.kind == HA_KIND_ZONE ? infra->zone_name : infra->pod_name;
+        }
+        loss->step[i] = sim_arena_printf(&s->out->arena, "%s=%s@%.0fs",
+                                         ha_drill_order_word(step->order).s,
+                                         name[step->target.entity], step->at_s);
+    }
+}
+
 /* Plays all losses on placement i. Returns the zones that stop the judged service. */
 static uint32_t play_placement(const struct study *s, uint32_t i)
 {
     const uint32_t judged = s->request->service;
     const uint64_t seed = s->request->seed + i;
-    const struct outcome any_node =
-        s->out->n_losses > 0 && s->out->loss[0].name == NULL && !s->request->skips_node
-            ? play_any_node(s, seed)
-            : (struct outcome){.lost = NO_NODE};
+    const struct ha_trial start = ha_trial_begin(&s->drill, s->request, seed);
+    struct ha_loss_outcome any_node;
     uint32_t fatal_zones = 0;
 
     for (uint32_t k = 0; k < s->out->n_losses; k++) {
         struct ha_survived_loss *loss = &s->out->loss[k];
-        struct outcome o = any_node;
+        const struct ha_loss_outcome o = play(s, &start, k, &any_node);
 
-        if (loss->kind == HA_LOSE_NODE_IN_DRAIN) {
-            o = worse_of(s, play(s, loss->kind, NO_NODE, seed), any_node);
-        } else if (loss->name != NULL) {
-            o = play(s, loss->kind, s->entity[k], seed);
-        }
         for (uint32_t service = 0; service < s->out->n_services; service++) {
             s->downtime_s[index_of(s, service, k) + i] = o.downtime_s[service];
             s->down_s[index_of(s, service, k) + i] = o.down_s[service];
@@ -287,14 +120,13 @@ static uint32_t play_placement(const struct study *s, uint32_t i)
         if (i == 0 || o.downtime_s[judged] > loss->service[judged].longest_s) {
             loss->service[judged].longest_s = o.downtime_s[judged];
             loss->longest_seed = seed;
-            loss->lost_node = node_name(s, o.lost);
-            loss->drained_node = node_name(s, o.drained);
-            loss->lost_at_s = o.lost_at_s;
+            note_steps(s, &o.steps, loss);
         }
-        if (loss->kind == HA_LOSE_ZONES && o.downtime_s[judged] > HA_STOP_S) {
+        if (loss->kind == HA_LOSE_ZONES && o.down_s[judged] > 0) {
             fatal_zones |= UINT32_C(1) << s->entity[k];
         }
     }
+    sim_script_free(start.script);
     return fatal_zones;
 }
 
@@ -338,19 +170,18 @@ static void sum_up(const struct study *s)
     struct ha_stops *judged = &out->any_zone.service[out->request.service];
 
     judged->is_one_of_two = judged->n == 2 * out->n_placements &&
-                            judged->n_stops == out->n_placements &&
+                            judged->n_down == out->n_placements &&
                             out->n_exposed == out->n_placements;
 }
 
 /* ---- the placement that is shown ---- */
 
-static void note_pods(const struct study *s, struct ha_placement *shown)
+static void note_pods(const struct study *s, const struct ha_trial *start,
+                      struct ha_placement *shown)
 {
     const struct ha_infra_plan *infra = &s->drill.plan->kube.infra;
-    struct sim_script *script = sim_script_new(s->drill.target.model, shown->seed);
-
-    ha_drill_begin(&s->drill, script, shown->seed);
-    const struct ha_kube k = view_of(s, script);
+    const struct ha_kube k =
+        ha_kube_view_const(&s->drill.plan->kube, sim_script_run(start->script));
 
     shown->pod = sim_arena_calloc(&s->out->arena, k.plan->n_pods, sizeof(*shown->pod));
     for (uint32_t pod = 0; pod < k.plan->n_pods; pod++) {
@@ -364,7 +195,6 @@ static void note_pods(const struct study *s, struct ha_placement *shown)
                 .zone = is_bound ? infra->node_zone[k.pod[pod].node] : 0};
         }
     }
-    sim_script_free(script);
 }
 
 static bool is_node(const char *a, const char *b)
@@ -399,24 +229,25 @@ static void find_fault(const struct study *s, const struct ha_placement *p,
     }
 }
 
-static void note_losses(const struct study *s, struct ha_placement *shown)
+static void note_losses(const struct study *s, const struct ha_trial *start,
+                        struct ha_placement *shown)
 {
-    const struct outcome any_node = play_any_node(s, shown->seed);
+    struct ha_loss_outcome any_node;
 
     shown->loss =
         sim_arena_calloc(&s->out->arena, s->out->n_losses, sizeof(*shown->loss));
     for (uint32_t k = 0; k < s->out->n_losses; k++) {
-        const enum ha_loss_kind kind = s->out->loss[k].kind;
-        struct outcome o =
-            kind == HA_LOSE_NODE ? any_node : play(s, kind, s->entity[k], shown->seed);
+        const struct ha_loss_outcome o = play(s, start, k, &any_node);
 
-        o = kind == HA_LOSE_NODE_IN_DRAIN ? worse_of(s, o, any_node) : o;
         shown->loss[k] = (struct ha_shown_loss){
-            .zone = kind == HA_LOSE_ZONES ? s->entity[k] : UINT32_MAX,
+            .zone = s->out->loss[k].kind == HA_LOSE_ZONES ? s->entity[k] : UINT32_MAX,
             .lost_node = node_name(s, o.lost),
             .drained_node = node_name(s, o.drained),
-            .downtime_s = o.downtime_s[s->request->service]};
-        find_fault(s, shown, &shown->loss[k]);
+            .downtime_s = o.downtime_s[s->request->service],
+            .is_down = o.down_s[s->request->service] > 0};
+        if (!o.has_moved_pods) { /* else they are not where they are shown */
+            find_fault(s, shown, &shown->loss[k]);
+        }
     }
 }
 
@@ -424,21 +255,25 @@ static void note_losses(const struct study *s, struct ha_placement *shown)
 static void choose_shown(const struct study *s)
 {
     struct ha_placement typical = {.seed = 0};
+    struct ha_trial start = ha_trial_begin(&s->drill, s->request, 0);
 
     for (uint32_t k = 0; k < s->out->n_losses; k++) {
         if (s->out->loss[k].kind == HA_LOSE_ZONES &&
-            play(s, HA_LOSE_ZONES, s->entity[k], 0).downtime_s[s->request->service] >
-                HA_STOP_S) {
+            play(s, &start, k, NULL).down_s[s->request->service] > 0) {
             typical.fatal_zones |= UINT32_C(1) << s->entity[k];
         }
     }
     if (typical.fatal_zones != 0 || s->out->n_exposed == 0) {
         s->out->shown = typical;
+    } else {
+        sim_script_free(start.script);
+        start = ha_trial_begin(&s->drill, s->request, s->out->shown.seed);
     }
-    note_pods(s, &s->out->shown);
+    note_pods(s, &start, &s->out->shown);
     if (s->request->losses == HA_LOSE_ALL && s->request->only == NULL) {
-        note_losses(s, &s->out->shown);
+        note_losses(s, &start, &s->out->shown);
     }
+    sim_script_free(start.script);
 }
 
 /* ---- the list of losses ---- */
@@ -483,6 +318,7 @@ static int list_losses(struct study *s, struct sim_err *err)
     } else if (ha_drill_find(&s->drill, HA_KIND_NODE, r->only, &named, &near) &&
                named.kind == HA_KIND_NODE) {
         add_loss(s, HA_LOSE_NODE, named.entity);
+        s->out->request.skips_drain = true; /* which could empty or replace that node */
     } else if (ha_drill_find(&s->drill, HA_KIND_ZONE, r->only, &named, &near) &&
                named.kind == HA_KIND_ZONE) {
         add_loss(s, HA_LOSE_ZONES, named.entity);
@@ -551,7 +387,7 @@ int ha_survival_study(const struct ha_target *target,
                       const struct ha_survival_request *request,
                       struct ha_survival *out, struct sim_err *err)
 {
-    struct study s = {.request = request, .out = out};
+    struct study s = {.request = &out->request, .out = out};
     int rc = may_count_nodes(target, request->only)
                  ? ha_drill_open_zones(&s.drill, target, err)
                  : ha_drill_open(&s.drill, target, err);
@@ -596,7 +432,9 @@ struct ha_stops ha_survival_of_drill(const struct ha_drill *drill,
     r.watch_s = r.outage_watch_s = plan->watch_s;
     r.stop = stop;
     if (plan->n_steps == 1 && step->order == HA_FM_ZONE_MAJOR &&
-        step->target.kind == HA_KIND_ZONE && may_count_nodes(drill->given, NULL) &&
+        step->target.kind == HA_KIND_ZONE &&
+        (ha_regions_of(drill->given->model) == NULL ||
+         may_count_nodes(drill->given, NULL)) &&
         ha_survival_study(drill->given, &r, &zones, &ignored) == 0) {
         stops = zones.loss[step->target.entity].service[service];
         ha_survival_release(&zones);

@@ -28,8 +28,8 @@
 
 /* Kinds of losses; a request takes a set of them. */
 enum ha_loss_kind {
-    HA_LOSE_NODE = 1,          /* the node that a service needs most crashes */
-    HA_LOSE_NODE_IN_DRAIN = 2, /* it is drained, and then the next such node crashes */
+    HA_LOSE_NODE = 1,          /* the worst node crashes */
+    HA_LOSE_NODE_IN_DRAIN = 2, /* it is drained, and the next worst node crashes */
     HA_LOSE_ZONES = 4,         /* each zone fails, one at a time */
     HA_LOSE_ALL = 7
 };
@@ -37,9 +37,9 @@ enum ha_loss_kind {
 struct ha_survival_request {
     unsigned losses;  /* enum ha_loss_kind, as bits */
     const char *only; /* instead: the node, or else the zone, of this name; or NULL */
-    uint32_t service; /* the judged one: it chooses nodes and the shown placement */
+    uint32_t service; /* the judged one: it chooses the shown placement */
     uint32_t n_placements;
-    uint64_t seed;  /* placement i (from 0) is that of `nines trace --seed` seed + i */
+    uint64_t seed;  /* placement i (from 0) begins as `nines trace --seed` seed + i */
     double for_s;   /* until a loss is repaired; negative: as the catalogue says */
     double watch_s; /* the longest time to follow a loss */
     /* An outage of the judged service that is still open then is followed up to this
@@ -48,7 +48,8 @@ struct ha_survival_request {
     /* For a yes or no: ends after the first placement in which the judged service does
      * not stay up. Only n_down == 0 or n_down > 0 then has a meaning. */
     bool ends_at_down;
-    bool skips_node; /* no node is lost alone: that is known to be tolerated */
+    bool skips_drain; /* the pods stay where they were installed */
+    bool skips_node;  /* no node is lost alone: that is known to be tolerated */
     const volatile sig_atomic_t *stop; /* or NULL */
 };
 
@@ -59,8 +60,8 @@ struct ha_survived_loss {
     struct ha_stops service[HA_MOST_SERVICES];
     /* The placement with the longest downtime of the judged service. */
     uint64_t longest_seed;
-    const char *lost_node, *drained_node; /* NULL: none */
-    double lost_at_s;                     /* from the beginning of the drain */
+    uint32_t n_steps;  /* 0: there is nothing to repeat, or too much */
+    const char **step; /* as `nines trace --do` takes them: "node-crash=a2@7200s" */
 };
 
 /* A pod before any loss. */
@@ -76,6 +77,7 @@ struct ha_shown_loss {
     uint32_t zone;                        /* index in the host; UINT32_MAX: no zone */
     const char *lost_node, *drained_node; /* NULL: none */
     double downtime_s;
+    bool is_down; /* it does not stay up (stops.h) */
     /* A workload whose lost pods alone stop the service, and its pods left; or NULL. It
      * belongs to the design of the target. */
     const struct ha_workload *at_fault;
@@ -83,7 +85,7 @@ struct ha_shown_loss {
 };
 
 /* One placement, to be shown: that of `nines place`. If that one survives every zone
- * and others do not, it is the first of those instead. */
+ * and others do not, it is the first of those instead, after its drain. */
 struct ha_placement {
     uint64_t seed; /* 0: that of `nines place` */
     uint32_t n_pods;

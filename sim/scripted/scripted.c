@@ -132,6 +132,30 @@ struct sim_script *sim_script_new(const struct sim_model *model, uint64_t seed)
     return script;
 }
 
+/* Returns a copy of n items, with the room that `grow` expects. */
+static void *duplicate(const void *block, size_t n, size_t size)
+{
+    return n == 0 ? NULL : memcpy(sim_realloc(NULL, 2 * n, size), block, n * size);
+}
+
+struct sim_script *sim_script_copy(const struct sim_script *script)
+{
+    const struct sim_model *model = script->run.model;
+    struct sim_script *copy = duplicate(script, 1, sizeof(*script));
+    struct sim_world *world = sim_world_reserve(script->run.world_bytes);
+
+    sim_world_copy(&script->run, world, script->run.world);
+    sim_run_bind(&copy->run, world);
+    copy->run.context = copy;
+    copy->order = duplicate(script->order, script->n_orders, sizeof(*copy->order));
+    copy->event = duplicate(script->event, script->n_events, sizeof(*copy->event));
+    copy->outage = duplicate(script->outage, script->n_outages, sizeof(*copy->outage));
+    copy->delay_s = duplicate(script->delay_s, model->n_slots, sizeof(double));
+    copy->is_slot_off = duplicate(script->is_slot_off, model->n_slots, sizeof(int8_t));
+    copy->outcome = duplicate(script->outcome, model->n_choices, sizeof(int64_t));
+    return copy;
+}
+
 void sim_script_free(struct sim_script *script)
 {
     sim_script_release(script);

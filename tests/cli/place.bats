@@ -68,7 +68,7 @@ EOF
     nines place $guide --without a
     expect_code 3
     grep -Eq "^If zone a is lost now .*: the API (stays up|is down)" "$BATS_TEST_TMPDIR/out"
-    grep -Eq "in [1-9][0-9]? of 100 placements the API is down for more than a minute" "$BATS_TEST_TMPDIR/out"
+    grep -Eq "in [1-9][0-9]? of 100 placements the API goes down" "$BATS_TEST_TMPDIR/out"
     refute grep -q "PLUGIN" "$BATS_TEST_TMPDIR/out" # nodes only with --all
     nines place configs/designs/guide-corrected.yaml --without a -o json
     jq -e '.without | .apiStops == false and .apiStopsInPercentOfPlacements == 0' \

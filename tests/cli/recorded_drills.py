@@ -61,7 +61,7 @@ def objects_of(name, given):
     return found
 
 
-def design_of(case):
+def design_of(case, behaviour="replicas"):
     """The delays are those of the program that played the kubelets."""
     delays = {"node.drain.node_down": 10, "node.provision": 7200, "volume.attach": 2,
               "volume.detach": 2, "image.pull": 1}
@@ -74,7 +74,8 @@ def design_of(case):
                       for name, cpu in case["nodes"].items()],
             "storageClasses": [{"name": "zonal", "provisioner": "ebs.csi.aws.com",
                                 "default": True}],
-            "drain": {"limit": "40s", "forced": False, "surge": False},
+            "drain": {"limit": f"{case.get('drain_limit_s', 40)}s", "forced": False,
+                      "surge": False},
             "overrides": {"oncall.ack": "off", "volume.attach.stuck_prob": 0,
                           **{key: {"value": f"{seconds}s", "distribution": "fixed"}
                              for key, seconds in delays.items()}}}
@@ -83,7 +84,7 @@ def design_of(case):
         docs += objects_of(name, given)
         if given["kind"] == "StatefulSet":
             docs.append({"apiVersion": "nines/v1", "kind": "Workloads",
-                         "workloads": {name: {"behaviour": "replicas"}}})
+                         "workloads": {name: {"behaviour": behaviour}}})
     return "".join(f"---\n{json.dumps(doc)}\n" for doc in docs)
 
 
@@ -129,8 +130,18 @@ class Replay:
                 return
         sys.exit(f"{self.case['id']}: no seed gives the recorded start")
 
+    def loses_majority(self):
+        """What `--lose node` says of the case, with its own choice of nodes."""
+        design = self.folder / "quorum.yaml"
+        design.write_text(design_of(self.case, "quorum"))
+        alone, in_drain = json.loads(subprocess.run(
+            [self.program, "trace", design, "--lose", "node", "--repeat", "10", "-o",
+             "json"], stdout=subprocess.PIPE, check=True).stdout)["losses"]
+        loss = in_drain if self.case["loss"] == "node in a drain" else alone
+        return loss["services"][0]["down"] > 0
+
     def differences(self):
-        """{"pods" | "down" | "drains": what differs}"""
+        """{"pods" | "down" | "drains" | "majority": what differs}"""
         case, found = self.case, {}
         end_s = self.back_s + 60
         pods = self.pods(self.back_s - 1)
@@ -148,6 +159,10 @@ class Replay:
                 pods = self.pods(at_s + (35 if is_blocked else 9))
                 if any(node in on for on in words(pods, 0).values()) != is_blocked:
                     found["drains"] = f"Kubernetes: {node} {how}, nines {dict(pods)}"
+        n_members = len(case["start"].get("web", []))
+        if "fewest_serving" in case and self.loses_majority() != (
+                2 * case["fewest_serving"] <= n_members):
+            found["majority"] = f"Kubernetes kept {case['fewest_serving']} pods"
         return found
 
 

@@ -308,8 +308,8 @@ quorum_is() {
 @test "what survives what has a row for each region" {
     regions "$pair" 'failover: {detect: 1m, decide: 10m, promote: 2m}'
     nines trace "$web" -f "$dr" --lose zone --repeat 2
-    [[ $out =~ region\ east\ +down\ for\ 13\ min ]]
-    [[ $out =~ region\ west\ +tolerated ]]
+    [[ $out =~ region\ east\ +down\ 13\ min ]]
+    [[ $out =~ region\ west\ +stays\ up ]]
     nines trace "$web" -f "$dr" --lose zone --repeat 2 -o json
     is '[.regions[] | [.name, .services[0].downtime_s]] == [["east", 780], ["west", 0]]'
     valid configs/schema/nines-trace-v1.schema.json "$BATS_TEST_TMPDIR/out"

@@ -280,7 +280,7 @@ replays() {
     # The what-ifs of the same page: one zone holds two members, and none does after the fix.
     says o.html '^Zone [abc] fails: the service is down for [0-9]+ [hd].* guide-etcd has (1 of 3 pods|no pod) left'
     [ "$(sed -n '/^after .*Downtime: /,$p' "$BATS_TEST_TMPDIR/text" |
-        grep -cE '^Zone [abc] fails: the service (stays up|pauses)')" = 3 ]
+        grep -cE '^Zone [abc] fails: the service stays up')" = 3 ]
 }
 
 @test "a design that survives each single failure is shown with two" {

@@ -44,6 +44,10 @@ EOF
     tests/cli/recorded_drills.py "$NINES" "$tmp" c04 c10 c23 c55 c68 c79
 }
 
+@test "recorded drills: a node fails after or during a drain, mostly on three nodes" {
+    tests/cli/recorded_drills.py "$NINES" "$tmp" c10{1..9}
+}
+
 @test "recorded drills: all agree, or have their reason" {
     mark_long
     tests/cli/recorded_drills.py "$NINES" "$tmp"

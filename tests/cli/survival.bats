@@ -58,7 +58,75 @@ stops_of() {
     nines trace "$fixed" --lose node --repeat 10
     read -ra again < <(out | sed -n 's/^ *[^ ]*nines \(trace .* --seed [0-9]*\)$/\1/p')
     nines "${again[@]}" -o json
-    out | jq -e --argjson s "$longest" '.measures[0].value_s - $s | fabs < 1e-6'
+    out | jq -e --argjson s "$longest" '[.outages[] | select(.service == "api-read" and .began_s >= 7200).duration_s]
+        | add - $s | fabs < 1e-6'
+}
+
+# down_of LOSS: the placements in which the first service does not stay up.
+down_of() { out | jq --arg loss "$1" '.losses[] | select(.loss == $loss) | .services[0].down'; }
+
+# embedded ZONES NODES: writes $design, an embedded etcd without any rule of placement.
+embedded() {
+    design=$BATS_TEST_TMPDIR/embedded.yaml
+    cat >"$design" <<EOF
+controlPlane:
+  backingStore: {etcd: {embedded: {enabled: true}}}
+  statefulSet: {highAvailability: {replicas: 3}}
+  advanced: {podDisruptionBudget: {enabled: true, maxUnavailable: 1}}
+---
+apiVersion: nines/v1
+kind: Host
+catalog: on-prem
+zones: [$1]
+nodePools: [{count: $2, capacity: {cpu: 16, memory: 64Gi}}]
+EOF
+}
+
+@test "three members lose their majority in every drain, also for less than a minute" {
+    nines trace "$fixed" --lose node --repeat 30 -o json
+    [ "$(down_of node) $(down_of node-during-drain)" = "0 30" ]
+    out | jq -e '.losses[1].services[0] | .stops < 15 and .median_down_s > 20 and .median_down_s < 60'
+    nines trace "$fixed" --replicas 5 --lose node --repeat 30 -o json
+    [ "$(down_of node-during-drain)" = 0 ]
+}
+
+@test "on three nodes a drain leaves the majority on one of them, unless a hard rule forbids it" {
+    embedded a 3
+    for replicas in 3 7; do
+        nines trace "$design" --replicas $replicas --lose node --repeat 10 -o json
+        [ "$(down_of node) $(down_of node-during-drain)" = "10 10" ]
+    done
+    nines run "$design" --survive node --years 200 -o json
+    expect_code 3
+    nines lint "$design" --write --step shared-node
+    nines trace "$design" --lose node --repeat 10 -o json
+    [ "$(down_of node) $(down_of node-during-drain)" = "0 10" ]
+}
+
+@test "the node fails after the first eviction of the drain, or after the last" {
+    embedded a 3
+    for seed in 1 2 3 4 5 6 7 8; do
+        nines trace "$design" --replicas 7 --lose node --repeat 1 --seed $seed -o json
+        out | jq '.losses[1].longest_steps[-1] | capture("@(?<s>[0-9]+)s").s | tonumber - 7200'
+    done | jq -se 'any(. > 0 and . < 10) and any(. > 60)'
+}
+
+@test "a budget that blocks every drain is no protection" {
+    embedded a,b,c 2
+    nines trace "$design" --set controlPlane.advanced.podDisruptionBudget.maxUnavailable=0 \
+        --lose node --repeat 10 -o json
+    [ "$(down_of node-during-drain)" = 10 ]
+    out | jq -e '.losses[1].longest_steps | any(startswith("delete-pod="))'
+}
+
+@test "a single node is down during its drain, and with its crash" {
+    embedded a 1
+    nines trace "$design" --replicas 1 --lose node --repeat 10 -o json
+    [ "$(down_of node) $(down_of node-during-drain)" = "10 10" ]
+}
+
+@test "no service tolerates more than one that it needs, and each drill can be repeated" {
+    tests/cli/drill_laws.py "$NINES" "$BATS_TEST_TMPDIR" 12
 }
 
 @test "CSV has a row for each loss and service" {

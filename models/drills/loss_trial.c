@@ -1,0 +1,285 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Plays the losses of zones and nodes on one placement of the pods.
+ *
+ * A cluster is judged after maintenance, because Kubernetes never moves a pod back: one
+ * drain of three nodes leaves two members on one node for good, unless a hard rule
+ * forbids it. So a trial begins with a finished drain. The seed says whose node is
+ * drained, so that the placements go through all workloads and all their pods in turn.
+ *
+ * "A node" is the worst node of each workload (worst_node.c) and the node of each leader,
+ * one at a time. For "a node during a drain", the worst node of each workload is drained,
+ * and the worst other node crashes at one of two moments: when the first evicted pod has
+ * stopped, and when the last one has. By then, the others have gathered on fewer nodes.
+ *
+ * A PodDisruptionBudget that never allows an eviction is no protection, because nodes
+ * must be patched all the same. People delete its pods, and so does a trial.
+ *
+ * Every order is noted, so that `nines trace` can repeat the trial with the same seed.
+ *
+ * Leaves out: what many drains and the failures of earlier months did to the placement.
+ * `nines run` has that.
+ */
+#include "models/drills/loss_trial.h"
+
+#include <math.h>
+
+#include "models/drills/region_drill.h"
+
+#define NO_NODE         HA_NO_WORST_NODE
+#define MOST_TRIED      (HA_MOST_WORKLOADS + HA_MOST_PROGRAMS)
+#define EVICTION_WAIT_S 1800 /* a surge machine joins first; a budget may refuse */
+#define MAINTENANCE_S   7200 /* from the first drain to the loss */
+
+static struct ha_kube view_of(const struct ha_trial *t)
+{
+    return ha_kube_view_const(&t->drill->plan->kube, sim_script_run(t->script));
+}
+
+static double now_s(const struct ha_trial *t)
+{
+    return sim_script_timeline(t->script).now_s;
+}
+
+/* Returns the services that are down, as bits. */
+static uint64_t find_down(const struct ha_trial *t)
+{
+    return t->drill->target.model->down(t->drill->plan, sim_script_run(t->script));
+}
+
+/* After each event: which of the services that are down have too few pods? The others
+ * are only failing over. */
+static void look(void *context, const struct sim_run *run, struct sim_event *event)
+{
+    struct ha_trial *t = context;
+
+    if ((event->down_after & ~t->lacking) != 0) {
+        const struct ha_kube k = ha_kube_view_const(&t->drill->plan->kube, run);
+
+        t->lacking |=
+            (uint32_t)event->down_after & ha_lacking_services(&k, NO_NODE, NO_NODE);
+    }
+}
+
+/* Makes a trial that goes on from where another stands. It must not be moved. */
+static void branch(struct ha_trial *to, const struct ha_trial *from)
+{
+    *to = *from;
+    to->script = sim_script_copy(from->script);
+    sim_script_set_watch(to->script, look, to);
+}
+
+static void strike(struct ha_trial *t, uint32_t order, uint32_t entity)
+{
+    struct ha_drill_plan *steps = &t->outcome.steps;
+    const struct ha_drill_step step = {
+        .at_s = now_s(t) - HA_DRILL_QUIET_S,
+        .order = order,
+        .target = {.kind = ha_drill_kind(order), .entity = entity},
+        .for_s = t->request->for_s};
+
+    if (ha_drill_strike(t->drill, t->script, &step) &&
+        steps->n_steps++ < HA_MOST_STEPS) {
+        steps->step[steps->n_steps - 1] = step;
+    }
+}
+
+/* ---- drains ---- */
+
+/* Plays a drain on, in whole seconds, until the node runs at most n_left pods. */
+static void await_evictions(struct ha_trial *t, uint32_t node, uint32_t n_left)
+{
+    const struct ha_kube k = view_of(t);
+    const double began_s = now_s(t);
+
+    for (uint32_t s = 1; s <= EVICTION_WAIT_S && ha_count_pods_on(&k, node) > n_left;
+         s++) {
+        for (uint32_t pod = 0; pod < k.plan->n_pods; pod++) {
+            if ((k.pod[pod].flags & (HA_POD_REFUSED | HA_POD_TERMINATING)) ==
+                    HA_POD_REFUSED &&
+                ha_kube_workload_of(&k, pod)->is_locked) {
+                strike(t, HA_DRILL_DELETE_POD, pod);
+            }
+        }
+        sim_script_play(t->script, began_s + s);
+    }
+}
+
+/* A drain that hangs, or that leaves a service down, is no finished maintenance. The
+ * trial then starts without it, and "a node during a drain" shows the harm. */
+struct ha_trial ha_trial_begin(const struct ha_drill *drill,
+                               const struct ha_survival_request *request, uint64_t seed)
+{
+    struct ha_trial fresh = {.drill = drill,
+                             .request = request,
+                             .script = sim_script_new(drill->target.model, seed),
+                             .from_s = HA_DRILL_QUIET_S,
+                             .outcome = {.lost = NO_NODE, .drained = NO_NODE}};
+    const uint32_t n_workloads = drill->plan->design->n_workloads;
+    const struct ha_program_plan *own = drill->plan->main[seed % n_workloads];
+    const uint32_t pod = own->first + (uint32_t)(seed / n_workloads % own->n_pods);
+
+    ha_drill_begin(drill, fresh.script, seed);
+    if (seed == 0 || request->skips_drain) {
+        return fresh;
+    }
+    struct ha_trial maintained = fresh;
+
+    maintained.script = sim_script_copy(fresh.script);
+    maintained.from_s += MAINTENANCE_S + ceil(fmax(request->for_s, 0));
+
+    const struct ha_kube k = view_of(&maintained);
+    const uint32_t node =
+        ha_kube_process_runs(&k, pod)
+            ? k.pod[pod].node
+            : ha_worst_node(&k, own->program->workload->index, NO_NODE);
+
+    if (node != NO_NODE) {
+        strike(&maintained, HA_FM_NODE_DRAIN, node);
+        await_evictions(&maintained, node, 0);
+        sim_script_play(maintained.script, maintained.from_s);
+    }
+    if (node != NO_NODE && k.head->n_drains == 0 && find_down(&maintained) == 0) {
+        sim_script_free(fresh.script);
+        return maintained;
+    }
+    sim_script_free(maintained.script);
+    return fresh;
+}
+
+/* ---- losses ---- */
+
+/* Follows a loss until all is healthy, or the watch is over. After that, only an outage
+ * of the judged service is followed, in steps that double. */
+static void follow(struct ha_trial *t)
+{
+    const struct ha_survival_request *r = t->request;
+    const double lost_s = now_s(t);
+    const double end_s = lost_s + r->outage_watch_s;
+
+    ha_drill_follow(t->drill, t->script, lost_s + r->watch_s);
+    while (!r->ends_at_down && now_s(t) < end_s &&
+           (find_down(t) >> r->service & 1) != 0) {
+        sim_script_play(t->script, fmin(2 * now_s(t) - lost_s + 1, end_s));
+    }
+}
+
+/* With several regions the loss strikes the first one, and a failover ends it. */
+static void sum_outages(struct ha_trial *t)
+{
+    const struct sim_timeline line = sim_script_timeline(t->script);
+    const double failover_s =
+        ha_region_takeover_s(t->drill->given, &line, t->request->service, t->from_s);
+    struct ha_loss_outcome *o = &t->outcome;
+
+    for (size_t i = 0; i < line.n_outages; i++) {
+        const struct sim_outage *outage = &line.outage[i];
+        const uint32_t service = outage->service;
+
+        o->downtime_s[service] += fmax(
+            fmin(outage->ended_s, failover_s) - fmax(outage->began_s, t->from_s), 0);
+        if ((t->lacking >> service & 1) != 0 || o->downtime_s[service] > HA_STOP_S) {
+            o->down_s[service] = o->downtime_s[service];
+        }
+    }
+}
+
+struct ha_loss_outcome ha_trial_lose(const struct ha_trial *start, enum ha_fm order,
+                                     uint32_t entity)
+{
+    struct ha_trial t;
+
+    branch(&t, start);
+    t.outcome.lost = order == HA_FM_HOST_FAIL ? entity : NO_NODE;
+    if (entity != NO_NODE) {
+        strike(&t, order, entity);
+    }
+    follow(&t);
+    sum_outages(&t);
+    sim_script_free(t.script);
+    return t.outcome;
+}
+
+/* Crashes a node, and adds the outcome to the worst one so far. */
+static void try_node(const struct ha_trial *start, uint32_t node,
+                     struct ha_loss_outcome *worst)
+{
+    const uint32_t judged = start->request->service;
+    const struct ha_loss_outcome before = *worst;
+    const struct ha_loss_outcome own = ha_trial_lose(start, HA_FM_HOST_FAIL, node);
+
+    if (own.down_s[judged] > before.down_s[judged] ||
+        (before.down_s[judged] == 0 &&
+         own.downtime_s[judged] >= before.downtime_s[judged])) {
+        *worst = own;
+    }
+    for (uint32_t i = 0; i < HA_MOST_SERVICES; i++) {
+        worst->downtime_s[i] = fmax(own.downtime_s[i], before.downtime_s[i]);
+        worst->down_s[i] = fmax(own.down_s[i], before.down_s[i]);
+    }
+}
+
+/* Appends a node to a list of n, unless it is there. Returns the new length. */
+static uint32_t add_once(uint32_t *list, uint32_t n, uint32_t node)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        if (list[i] == node) {
+            return n;
+        }
+    }
+    list[n] = node;
+    return node != NO_NODE ? n + 1 : n;
+}
+
+struct ha_loss_outcome ha_trial_lose_any_node(const struct ha_trial *start)
+{
+    const struct ha_drill *drill = start->drill;
+    const struct ha_kube k = view_of(start);
+    const struct ha_world world = ha_world_view(&k);
+    struct ha_loss_outcome worst = start->outcome;
+    uint32_t node[MOST_TRIED];
+    uint32_t n = 0;
+
+    for (uint32_t w = 0; w < drill->plan->design->n_workloads; w++) {
+        n = add_once(node, n, ha_worst_node(&k, w, NO_NODE));
+    }
+    for (uint32_t i = 0; i < drill->n_roles && n < MOST_TRIED; i++) {
+        const struct ha_drill_target pod = {.kind = HA_KIND_POD,
+                                            .role = drill->role[i].role};
+
+        if (pod.role.task == HA_TASK_LEADER) {
+            n = add_once(node, n, ha_drill_resolve(&world, &pod, HA_KIND_NODE));
+        }
+    }
+    for (uint32_t i = 0; i < n; i++) {
+        try_node(start, node[i], &worst);
+    }
+    return worst;
+}
+
+void ha_trial_lose_in_drain(const struct ha_trial *start, struct ha_loss_outcome *worst)
+{
+    for (uint32_t w = 0; w < start->drill->plan->design->n_workloads; w++) {
+        struct ha_trial t;
+
+        branch(&t, start);
+
+        const struct ha_kube k = view_of(&t);
+        const uint32_t drained = ha_worst_node(&k, w, NO_NODE);
+
+        if (drained != NO_NODE) {
+            const uint32_t n_pods = ha_count_pods_on(&k, drained);
+
+            t.outcome.drained = drained;
+            strike(&t, HA_FM_NODE_DRAIN, drained);
+            await_evictions(&t, drained, n_pods - 1);
+            try_node(&t, ha_worst_node(&k, w, drained), worst);
+        }
+        if (drained != NO_NODE && ha_count_pods_on(&k, drained) > 0) {
+            await_evictions(&t, drained, 0);
+            t.outcome.has_moved_pods = true;
+            try_node(&t, ha_worst_node(&k, w, drained), worst);
+        }
+        sim_script_free(t.script);
+    }
+}

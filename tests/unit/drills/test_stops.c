@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The figures and words of a loss, and the requests that make its study cheap. */
+#include "models/drills/stops.h"
+
+#include <criterion/criterion.h>
+#include <math.h>
+
+#include "models/drills/survival.h"
+
+Test(stops, a_brief_loss_of_the_majority_is_down_and_a_failover_is_not)
+{
+    double downtime_s[] = {45, 1.5, 38, 700, 41};
+    double down_s[] = {0, 0, 38, 700, 41};
+    const struct ha_stops stops = ha_stops_count(downtime_s, down_s, 5);
+
+    cr_expect_eq(stops.n_stops, 1);
+    cr_expect_eq(stops.stop_s, 700);
+    cr_expect_eq(stops.n_down, 3);
+    cr_expect_eq(stops.down_s, 41);
+    cr_expect_str_eq(ha_stops_effect(&stops).s, "60%: down 41 s");
+}
+
+Test(stops, the_effect_never_rounds_to_a_verdict)
+{
+    static const struct {
+        struct ha_stops stops;
+        const char *words;
+    } cases[] = {
+        {{.n = 0}, "-"},
+        {{.n = 100, .pause_s = 48}, "stays up"},
+        {{.n = 100, .n_down = 100, .down_s = 40.3}, "down 40 s"},
+        {{.n = 300, .n_down = 1, .down_s = 7 * 3600}, "1%: down 7 h"},
+        {{.n = 300, .n_down = 299, .down_s = HUGE_VAL}, "99%: down indefinitely"},
+    };
+
+    for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+        cr_expect_str_eq(ha_stops_effect(&cases[i].stops).s, cases[i].words);
+    }
+}
+
+/* What a zone outage does to the API of the guide. */
+static struct ha_stops study(struct ha_survival_request request)
+{
+    static struct ha_target target; /* large */
+    const char *file = "configs/designs/guide.yaml";
+    const struct ha_design_request design = {.n_files = 1, .file = &file};
+    struct ha_survival survival;
+    struct sim_err err;
+
+    request.n_placements = 20;
+    cr_assert_eq(ha_target_load(&design, &target, &err), 0, "%s", err.message);
+    cr_assert_eq(ha_survival_study(&target, &request, &survival, &err), 0);
+
+    const struct ha_stops stops = survival.any_zone.service[0];
+
+    ha_survival_release(&survival);
+    ha_target_release(&target);
+    return stops;
+}
+
+Test(stops, a_short_watch_finds_the_whole_length)
+{
+    struct ha_survival_request request = ha_survival_default(HA_LOSE_ZONES);
+    const struct ha_stops whole = study(request);
+
+    request.watch_s = HA_ODDS_WATCH_S;
+
+    const struct ha_stops brief = study(request);
+
+    cr_expect(whole.down_s > 3600 && isfinite(whole.down_s));
+    cr_expect_eq(brief.n_down, whole.n_down);
+    cr_expect_float_eq(brief.down_s, whole.down_s, 0.01 * whole.down_s);
+    request.outage_watch_s = 0;
+    cr_expect(isinf(study(request).down_s));
+}
+
+Test(stops, a_question_of_yes_or_no_ends_at_the_first_outage)
+{
+    struct ha_survival_request request = ha_survival_default(HA_LOSE_ZONES);
+
+    request.ends_at_down = true;
+
+    const struct ha_stops first = study(request);
+
+    cr_expect_eq(first.n_down, 1);
+    cr_expect_lt(first.n, 3 * 20);
+}
+
+/* Both must go on alike, and neither may touch the other. */
+Test(stops, a_copy_of_a_script_plays_as_the_original)
+{
+    static struct ha_target target; /* large */
+    const char *file = "configs/designs/guide.yaml";
+    const struct ha_design_request design = {.n_files = 1, .file = &file};
+    struct sim_err err;
+
+    cr_assert_eq(ha_target_load(&design, &target, &err), 0, "%s", err.message);
+
+    struct sim_script *script = sim_script_new(target.model, 7);
+
+    sim_script_set_delays(script, SIM_SCRIPT_DRAWN);
+    sim_script_play(script, 100 * 86400.0);
+
+    struct sim_script *copy = sim_script_copy(script);
+    const size_t n_before = sim_script_timeline(copy).n_events;
+
+    sim_script_play(script, 300 * 86400.0);
+    cr_expect_eq(sim_script_timeline(copy).n_events, n_before);
+    sim_script_play(copy, 300 * 86400.0);
+
+    const struct sim_timeline a = sim_script_timeline(script);
+    const struct sim_timeline b = sim_script_timeline(copy);
+
+    cr_assert(n_before > 1 && a.n_events > n_before && a.n_events == b.n_events);
+    cr_expect_eq(a.n_outages, b.n_outages);
+    for (size_t i = 0; i < a.n_events; i++) {
+        cr_assert(a.event[i].time_s == b.event[i].time_s &&
+                  a.event[i].slot == b.event[i].slot);
+    }
+    sim_script_free(copy);
+    sim_script_free(script);
+    ha_target_release(&target);
+}
