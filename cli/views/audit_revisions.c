@@ -45,10 +45,12 @@ static bool needs_workload(const struct ha_audit_row *row, const char *name)
 }
 
 /* The first finding that the old revision lacks, about a workload of the service
- * itself. */
+ * itself. The workloads of a virtual cluster are named after its file, which may change. */
 static const struct ha_lint_finding *cause_of(const struct cli_audit_answer *v,
-                                              const struct ha_audit_row *row)
+                                              const struct ha_revised_row *c)
 {
+    const struct ha_audit_row *row = c->after;
+
     for (const struct ha_audit_finding *f = v->audit->finding; f != NULL; f = f->next) {
         const char *name = f->row->workload[f->finding.workload].name;
         bool is_cause = needs_workload(row, name);
@@ -58,9 +60,13 @@ static const struct ha_lint_finding *cause_of(const struct cli_audit_answer *v,
         }
         for (const struct ha_audit_finding *old = v->before->finding;
              is_cause && old != NULL; old = old->next) {
-            is_cause =
-                old->finding.rule != f->finding.rule ||
-                strcmp(old->row->workload[old->finding.workload].name, name) != 0;
+            const bool is_same_workload =
+                row->is_guest
+                    ? old->row == c->before &&
+                          old->finding.workload == f->finding.workload
+                    : strcmp(old->row->workload[old->finding.workload].name, name) == 0;
+
+            is_cause = old->finding.rule != f->finding.rule || !is_same_workload;
         }
         if (is_cause) {
             return &f->finding;
@@ -125,17 +131,20 @@ static void add_row(struct cli_document *doc, const struct cli_audit_answer *v,
     const bool is_worse = has_figures && c->kind < HA_REVISION_BETTER;
     const struct ha_revised_row *origin = is_worse ? source_of(all, c) : c;
     const struct ha_audit_row *source = ha_revised_row_of(origin);
-    const struct ha_lint_finding *f = is_worse ? cause_of(v, source) : NULL;
+    const struct ha_lint_finding *f = is_worse ? cause_of(v, origin) : NULL;
 
     cli_row(doc, ha_revised_row_of(c)->title, downtime_words(doc, c->before),
             is_broken ? "unknown" : now_words(doc, c));
-    cli_cell(doc, "%s%s",
-             !has_figures ? "-"
-             : c->kind == HA_REVISION_WEAKER
-                 ? cli_audit_stop_words(&doc->arena, c->after)
-                 : cli_audit_stop_today_words(&doc->arena, c->after),
-             c->kind == HA_REVISION_WEAKER ? " (new)" : "")
-        ->role = c->kind == HA_REVISION_WEAKER ? CLI_BAD : CLI_PLAIN;
+    if (c->kind == HA_REVISION_WEAKER) {
+        cli_cell(doc, "%s (new)",
+                 c->change.lost == HA_SURVIVES_NONE
+                     ? HA_DRAIN_WORDS
+                     : cli_audit_stop_words(&doc->arena, c->after))
+            ->role = CLI_BAD;
+    } else {
+        cli_cell(doc, "%s",
+                 has_figures ? cli_audit_stop_today_words(&doc->arena, c->after) : "-");
+    }
     if (c->change.harm != NULL && c->change.harm->place.line > 0) {
         cli_cell(doc, "%s:%d: it %s", c->change.harm->place.file,
                  c->change.harm->place.line,

@@ -70,6 +70,7 @@ static void add_headline(struct cli_document *doc, const struct cli_compare_answ
     if (change.verdict != HA_SLO_MET &&
         (d->found.verdict != SIM_VERDICT_WORSE ||
          change.kind <= HA_CHANGE_UNREACHABLE ||
+         (change.kind == HA_CHANGE_SURVIVES_LESS && change.lost == HA_SURVIVES_NONE) ||
          ha_review_verdict(cli_review_of(a, 0), change.verdict) == HA_SLO_MET)) {
         cli_paragraph(doc, "%s %s %s", lead, ha_focus(&c->finding[d->b])->name,
                       ha_change_why(&doc->arena, change))

@@ -352,6 +352,9 @@ struct ha_change_verdict ha_judge_difference(struct ha_advice *a,
         after.harm = review->harm;
         after.is_repair = review->is_repair;
     }
+    after.loses_drain =
+        after.own.survives >= before.own.survives &&
+        ha_waypoint_loses_drain(&a->waypoints, old->waypoint, now->waypoint);
     if (!after.has_old_doubts && (from != old->waypoint || to != now->waypoint)) {
         cautious_more_s =
             ha_waypoint_gain(&a->waypoints, to, from, before.downtime_s, false);

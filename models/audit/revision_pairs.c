@@ -79,6 +79,13 @@ static uint64_t key_of(const struct ha_shape *shape)
     return shape != NULL ? shape->key : 0;
 }
 
+static bool are_alike(const struct ha_revisions *all, const struct ha_revised_row *r)
+{
+    (void)all;
+    return r->before != NULL && r->after != NULL && r->after->shape != NULL &&
+           key_of(r->before->shape) == r->after->shape->key;
+}
+
 /* Only a simulation tells that a pod finds no node. A suspect has a row of its own. */
 static bool needs_figures(const struct ha_revised_row *r)
 {
@@ -142,6 +149,9 @@ int ha_revisions_pair(struct ha_revisions *all, struct ha_audit *old,
         if (!is_kept[i] && !old->row[i]->is_objection) {
             all->item[all->n++] = (struct ha_revised_row){.before = old->row[i]};
         }
+    }
+    for (struct ha_revised_row *r = all->item; r < all->item + all->n; r++) {
+        r->is_alike = are_alike(all, r);
     }
     if (spares) {
         spare_equal(all);

@@ -9,11 +9,18 @@
 #include "models/readers/apps/app_idle.h"
 #include "models/text/source_line.h"
 
+/* What is known of two shapes. Several services may have the same two. */
+struct pair {
+    bool knows_more, knows_drain;
+    struct sim_estimate more_s;
+    bool loses_drain;
+};
+
 struct search {
     struct ha_revisions *all;
     struct ha_runner runner;
-    struct ha_intern pairs; /* of shapes that were measured */
-    struct sim_estimate *more_s;
+    struct ha_intern keys; /* of the pairs */
+    struct pair *pair;
 };
 
 /* A new service is compared with one that lacks nothing. If the input lacks its pods,
@@ -236,18 +243,43 @@ static struct sim_estimate measure(const struct search *s,
     return more_s;
 }
 
-static struct sim_estimate paired_more_s(struct search *s,
-                                         const struct ha_audit_row *before,
-                                         const struct ha_audit_row *after)
+static struct pair *pair_of(struct search *s, const struct ha_revised_row *r)
 {
-    const uint64_t pair[] = {before->shape->key, after->shape->key};
-    const uint32_t n = s->pairs.n;
-    struct sim_estimate *more_s = &s->more_s[ha_intern(&s->pairs, pair, sizeof(pair))];
+    const uint64_t key[] = {r->before->shape->key, r->after->shape->key};
 
-    if (s->pairs.n > n) {
-        *more_s = measure(s, before, after, false);
+    return &s->pair[ha_intern(&s->keys, key, sizeof(key))];
+}
+
+static struct sim_estimate paired_more_s(struct search *s,
+                                         const struct ha_revised_row *r)
+{
+    struct pair *pair = pair_of(s, r);
+
+    if (!pair->knows_more) {
+        pair->knows_more = true;
+        pair->more_s = measure(s, r->before, r->after, false);
     }
-    return *more_s;
+    return pair->more_s;
+}
+
+static bool loses_drain(struct search *s, const struct ha_revised_row *r)
+{
+    const struct ha_variant variant[] = {ha_variant_of(&r->before->request),
+                                         ha_variant_of(&r->after->request)};
+    struct ha_waypoints all = {.runner = s->runner};
+    struct pair *pair = pair_of(s, r);
+
+    if (!pair->knows_drain) {
+        sim_arena_init(&all.arena);
+
+        struct ha_waypoint *old = ha_waypoint_of(&all, &variant[0]);
+
+        pair->knows_drain = true;
+        pair->loses_drain =
+            ha_waypoint_loses_drain(&all, old, ha_waypoint_of(&all, &variant[1]));
+        ha_waypoints_release(&all);
+    }
+    return pair->loses_drain;
 }
 
 /* The totals are too rough to show what a new doubt may cost. A suspect is no part of
@@ -313,21 +345,29 @@ static void judge(struct search *s, struct ha_revised_row *r)
         more_s = rough_more_s(r->before->shape, r->after->shape);
         cautious_s = rough_more_s(r->before->other, r->after->other);
     }
-    if (r->before != NULL && r->after->shape != NULL && r->before->shape != NULL &&
-        r->before->shape->key == r->after->shape->key &&
-        !(ha_row_has_figures(r->before) && ha_row_has_figures(r->after))) {
-        after.own = before.own; /* at least one was spared */
+    const bool has_figures = r->before != NULL && ha_row_has_figures(r->before) &&
+                             ha_row_has_figures(r->after);
+
+    if (r->is_alike) {
+        more_s = (struct sim_estimate){0, 0, 0, true};
+        after.own = before.own;
+    }
+    if (r->is_alike &&
+        (!has_figures || r->before->shape->key != r->after->shape->key)) {
+        cautious_s = more_s;
         after.cautious = before.cautious;
+    } else if (!r->is_alike && has_figures && before.own.survives > HA_SURVIVES_NONE &&
+               after.own.survives >= before.own.survives) {
+        after.loses_drain = loses_drain(s, r);
     }
     r->change = ha_judge_change(&before, &after, more_s, cautious_s);
     if (r->before != NULL && r->change.verdict != HA_SLO_MISSED && !after.is_repair &&
         more_s.is_known && more_s.high > 0) {
-        more_s = paired_more_s(s, r->before, r->after);
+        more_s = paired_more_s(s, r);
         r->change = ha_judge_change(&before, &after, more_s, cautious_s);
     }
     if (r->change.kind > HA_CHANGE_IN_DOUBT && has_more_doubts(r) &&
-        !after.has_old_doubts && !after.is_repair && ha_row_has_figures(r->before) &&
-        ha_row_has_figures(r->after)) {
+        !after.has_old_doubts && !after.is_repair && has_figures) {
         r->change = ha_judge_change(&before, &after, more_s, doubtful_more_s(s, r));
     }
     r->kind = kind_of(r, more_s);
@@ -385,10 +425,10 @@ void ha_revisions_judge(struct ha_revisions *all, struct ha_runner runner)
     const uint32_t n = all->n;
     struct search s = {.all = all,
                        .runner = runner,
-                       .more_s = sim_arena_calloc(arena, n + 1, sizeof(*s.more_s))};
+                       .pair = sim_arena_calloc(arena, n + 1, sizeof(*s.pair))};
 
     s.runner.began_s = all->after->began_s;
-    ha_intern_init(&s.pairs, arena);
+    ha_intern_init(&s.keys, arena);
     review_files(all);
     all->n = 0;
     for (uint32_t i = 0; i < n; i++) {

@@ -26,6 +26,7 @@ enum ha_revision_kind {
 struct ha_revised_row {
     enum ha_revision_kind kind;
     const struct ha_audit_row *before, *after; /* one of them may be NULL */
+    bool is_alike; /* they have one model, so their figures are not compared */
     struct ha_change_verdict change;
     const struct ha_changed_object *changed; /* the first of its objects; or NULL */
     double more_s; /* downtime a year; 0 if the figures cannot be compared */

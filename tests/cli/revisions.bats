@@ -313,3 +313,22 @@ paste_lines() {
     nines audit old.yaml new.yaml "${quick[@]}"
     out_has 'Deployment/web (readinessProbe)'
 }
+
+@test "a change that loses the tolerance of a node failure during a drain is worse, and says so" {
+    apart='affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [
+  {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: kv}}}]}}'
+    replicas() {
+        part kv "$1" '' "$apart"
+        echo '--- {kind: Host, zones: [a], nodePools: [{count: 4}]}'
+    }
+    replicas 3 >old.yaml
+    replicas 2 >new.yaml
+    for command in compare audit; do
+        nines $command old.yaml new.yaml --fail-on worse "${quick[@]}" -o markdown
+        expect_code 3
+        head -n 1 <<<"$out" | grep 'no longer tolerates a node failure during a drain'
+    done
+    replicas 4 | sed s/kv/store/g >new.yaml
+    nines audit old.yaml new.yaml --fail-on worse "${quick[@]}" -o json
+    refute grep -q 'no longer tolerates' <<<"$out"
+}

@@ -157,6 +157,11 @@ bool ha_target_survives_drain(const struct ha_target *target,
 /* As ha_target_survives_drain, under both readings; each design is played once. */
 bool ha_waypoint_survives_drain(struct ha_waypoints *all, struct ha_waypoint *w);
 
+/* Does `from` tolerate a node failure during a drain, while `to` does not, beyond what
+ * chance explains? Both are taken under their own reading. */
+bool ha_waypoint_loses_drain(struct ha_waypoints *all, struct ha_waypoint *from,
+                             struct ha_waypoint *to);
+
 /* Does the design tolerate all these failures, under both readings? It plays only the
  * drills that are asked for. */
 bool ha_waypoint_tolerates(struct ha_waypoints *all, struct ha_waypoint *w,

@@ -13,34 +13,49 @@
 #include "models/drills/survival.h"
 #include "sim/check.h"
 
+/* For ha_waypoint_loses_drain. */
+#define SURE_PLACEMENTS 300
+#define SURE_MARGIN     10
+#define SURE_FACTOR     4
+
 /* ---- drills ---- */
 
-static bool always_survives(const struct ha_target *target,
-                            const struct ha_runner *runner, enum ha_loss_kind loss)
+/* Returns the number of placements in which the judged service does not stay up, or
+ * UINT32_MAX if the drills cannot be played. */
+static uint32_t count_down(const struct ha_target *target,
+                           const struct ha_runner *runner,
+                           struct ha_survival_request request)
 {
-    struct ha_survival_request request = ha_survival_default(loss);
     struct ha_survival survival;
     struct sim_study study;
     struct sim_err ignored;
 
     if (ha_runner_study(runner, target->model, &study, &ignored) != 0) {
-        return false;
+        return UINT32_MAX;
     }
     request.service = study.focus;
     request.stop = study.stop;
     request.watch_s = HA_ODDS_WATCH_S;
     request.outage_watch_s = 0;
-    request.ends_at_down = true;
     if (ha_survival_study(target, &request, &survival, &ignored) != 0) {
-        return false;
+        return UINT32_MAX;
     }
-    bool stays_up = survival.n_placements > 0;
+    uint32_t n_down = survival.n_placements > 0 ? 0 : UINT32_MAX;
 
     for (uint32_t i = 0; i < survival.n_losses; i++) {
-        stays_up = stays_up && survival.loss[i].service[request.service].n_down == 0;
+        n_down += survival.loss[i].service[request.service].n_down;
     }
     ha_survival_release(&survival);
-    return stays_up;
+    return n_down;
+}
+
+static bool always_survives(const struct ha_target *target,
+                            const struct ha_runner *runner, enum ha_loss_kind loss)
+{
+    struct ha_survival_request request = ha_survival_default(loss);
+
+    request.ends_at_down = true;
+    return count_down(target, runner, request) == 0;
 }
 
 /* Of a host whose zones lie in several regions. */
@@ -133,6 +148,28 @@ static bool played_drain(struct ha_waypoints *all, struct ha_waypoint *w)
 bool ha_waypoint_survives_drain(struct ha_waypoints *all, struct ha_waypoint *w)
 {
     return played_drain(all, w) && played_drain(all, ha_waypoint_other_reading(all, w));
+}
+
+/* A design that is down on 1 in 100 placements passes or fails the usual drills by
+ * chance, and a new name can tip them. So a suspected loss is played on more
+ * placements, and must show by a margin. Two designs that are equally often down reach
+ * that margin in fewer than 1 in 1,000 changes, whatever their share is. */
+bool ha_waypoint_loses_drain(struct ha_waypoints *all, struct ha_waypoint *from,
+                             struct ha_waypoint *to)
+{
+    struct ha_survival_request request = ha_survival_default(HA_LOSE_NODE_IN_DRAIN);
+
+    if (from->twin == to->twin || to->variant.refusal != NULL ||
+        !to->variant.target->has_design || played_drain(all, to) ||
+        !played_drain(all, from)) {
+        return false;
+    }
+    request.n_placements = SURE_PLACEMENTS;
+
+    const uint64_t n_before = count_down(from->variant.target, &all->runner, request);
+    const uint32_t n_after = count_down(to->variant.target, &all->runner, request);
+
+    return n_after != UINT32_MAX && n_after >= SURE_MARGIN + SURE_FACTOR * n_before;
 }
 
 bool ha_waypoint_tolerates(struct ha_waypoints *all, struct ha_waypoint *w,
