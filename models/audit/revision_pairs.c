@@ -79,11 +79,45 @@ static uint64_t key_of(const struct ha_shape *shape)
     return shape != NULL ? shape->key : 0;
 }
 
+/* Returns a hash of the row's model and its guesses, without the neighbours that only a
+ * soft placement rule ties to it; 0 if that design cannot be read. */
+static uint64_t firm_key_of(struct ha_audit *a, const struct ha_audit_row *row)
+{
+    struct ha_variant variant = ha_variant_of(&row->request);
+    struct ha_waypoints all = {.config = a->wishes.config, .is_unsimulated = true};
+    uint64_t key = 0;
+
+    variant.request.slice =
+        ha_survey_firm_slice(&a->cluster.survey, row->surveyed, a->cluster.host);
+    sim_arena_init(&all.arena);
+
+    const struct ha_waypoint *w = ha_waypoint_of(&all, &variant);
+
+    if (w->variant.refusal == NULL) {
+        key = a->host_key + ha_shape_of(&w->lint) + w->lint.design->n_guesses;
+    }
+    ha_waypoints_release(&all);
+    return key;
+}
+
 static bool are_alike(const struct ha_revisions *all, const struct ha_revised_row *r)
 {
-    (void)all;
-    return r->before != NULL && r->after != NULL && r->after->shape != NULL &&
-           key_of(r->before->shape) == r->after->shape->key;
+    const struct ha_audit_row *old = r->before;
+    const struct ha_audit_row *now = r->after;
+
+    if (old == NULL || now == NULL || old->shape == NULL || now->shape == NULL) {
+        return false;
+    }
+    if (old->shape->key == now->shape->key) {
+        return true;
+    }
+    if (old->service == NULL || now->service == NULL ||
+        old->n_suspects != now->n_suspects || old->is_unbounded != now->is_unbounded) {
+        return false;
+    }
+    const uint64_t key = firm_key_of(all->before, old);
+
+    return key != 0 && key == firm_key_of(all->after, now);
 }
 
 /* Only a simulation tells that a pod finds no node. A suspect has a row of its own. */
@@ -92,9 +126,14 @@ static bool needs_figures(const struct ha_revised_row *r)
     const struct ha_audit_row *a = r->before;
     const struct ha_audit_row *b = r->after;
 
-    return a == NULL || b == NULL || key_of(a->shape) != key_of(b->shape) ||
-           key_of(a->other) != key_of(b->other) || a->n_suspects != b->n_suspects ||
-           a->is_unbounded != b->is_unbounded || b->is_unplaced || ha_row_has_demand(b);
+    if (a == NULL || b == NULL || b->is_unplaced || ha_row_has_demand(b)) {
+        return true;
+    }
+    if (key_of(a->shape) != key_of(b->shape)) {
+        return !r->is_alike;
+    }
+    return key_of(a->other) != key_of(b->other) || a->n_suspects != b->n_suspects ||
+           a->is_unbounded != b->is_unbounded;
 }
 
 static void simulate(const struct ha_audit_row *row)

@@ -8,6 +8,7 @@
 #   gate    four times the unreadable workloads cost at most eight times
 #   target  against 0.3.0: pools.yaml.gz takes 0.1 of its time, and 300 shapes take 0.2
 #   target  25 workloads in long chains take 20 runs of the guide and 200 MB
+#   target  the check of a change takes twice as long if 16 services share a soft spread
 #
 # With RELEASE=PATH, the program of 0.3.0 runs in turn. That takes ten minutes more.
 # pools.yaml.gz is the dump of a real control plane: 70 workloads, each on its own few
@@ -68,4 +69,11 @@ for n in 400 1600; do
 done
 row "audit: 400 workloads, half unreadable" - audit "$work/unread-400.yaml" --years 1 --top 0
 row "  1,600" 8 audit "$work/unread-1600.yaml" --years 1 --top 0
+for spread in 0 1; do
+    for changed in 0 1; do
+        awk -v spread=$spread -v changed=$changed -f tests/bench/spread.awk >"$work/shop-$spread$changed.yaml"
+    done
+done
+row "audit OLD NEW: 16 services, one is changed" - audit "$work"/shop-0[01].yaml -o markdown
+row "  with one soft spread constraint for all" 0 audit "$work"/shop-1[01].yaml -o markdown
 exit $failed

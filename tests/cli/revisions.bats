@@ -332,3 +332,22 @@ paste_lines() {
     nines audit old.yaml new.yaml --fail-on worse "${quick[@]}" -o json
     refute grep -q 'no longer tolerates' <<<"$out"
 }
+
+@test "a changed neighbour counts if a hard rule ties it to a service, and not by a soft one" {
+    echo '{kind: Host, zones: [a], nodePools: [{count: 4}]}' >host.yaml
+    # revision RULE REPLICAS: web keeps away from the pods of batch.
+    revision() {
+        part web 2 '' "affinity: {podAntiAffinity: {$1}}"
+        part batch "$2"
+    }
+    term='{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: batch}}}'
+    for row in "0|preferredDuringSchedulingIgnoredDuringExecution: [{weight: 1, podAffinityTerm: $term}]" \
+        "1|requiredDuringSchedulingIgnoredDuringExecution: [$term]"; do
+        revision "${row#*|}" 1 >old.yaml
+        revision "${row#*|}" 4 >new.yaml
+        for format in markdown json; do
+            nines audit old.yaml new.yaml -f host.yaml --fail-on worse "${quick[@]}" -o $format
+            ((code != 0 == ${row%%|*}))
+        done
+    done
+}

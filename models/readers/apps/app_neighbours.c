@@ -29,6 +29,7 @@
 
 struct tie {
     uint32_t part;
+    bool is_soft; /* by a preference, which the scheduler may override */
     const struct tie *next;
 };
 
@@ -51,13 +52,14 @@ struct ha_app_ties {
     uint32_t n_missed; /* neighbours for which the design has no room */
 };
 
-static void tie(struct ha_app_ties *t, uint32_t from, uint32_t to, bool is_mutual)
+static void tie(struct ha_app_ties *t, uint32_t from, uint32_t to, bool is_mutual,
+                bool is_soft)
 {
     for (int i = 0; from != to && i <= (int)is_mutual; i++) {
         struct pods *own = &t->pods[i == 0 ? from : to];
         struct tie *link = sim_arena_alloc(t->app->in.arena, sizeof(*link));
 
-        *link = (struct tie){i == 0 ? to : from, own->tie};
+        *link = (struct tie){i == 0 ? to : from, is_soft, own->tie};
         own->tie = link;
     }
 }
@@ -135,7 +137,7 @@ static void add_budget(struct ha_app_ties *t, uint32_t at)
         if (is_own) {
             ha_index_add(&t->index, at, "", "own budget %u", t->found[i]);
         }
-        tie(t, t->found[i], t->found[i > 0 ? i - 1 : 0], true);
+        tie(t, t->found[i], t->found[i > 0 ? i - 1 : 0], true, false);
     }
 }
 
@@ -149,6 +151,9 @@ static void add_rules(struct ha_app_ties *t, uint32_t from, const char *path,
     for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
         const struct ha_yaml *inner = ha_yaml_get(list->item[i], "podAffinityTerm");
         const struct ha_yaml *rule = inner != NULL ? inner : list->item[i];
+        const bool is_soft =
+            inner != NULL ||
+            strcmp(ha_yaml_text_at(rule, "whenUnsatisfiable"), "ScheduleAnyway") == 0;
         const bool is_wide = ha_yaml_get(rule, "namespaces") != NULL ||
                              ha_yaml_get(rule, "namespaceSelector") != NULL;
         const uint32_t n = select_parts(
@@ -156,7 +161,7 @@ static void add_rules(struct ha_app_ties *t, uint32_t from, const char *path,
             is_wide ? "" : ha_app_space(t->app->part[from].object), MOST_TIES);
 
         for (uint32_t k = 0; k < n; k++) {
-            tie(t, from, t->found[k], is_mutual);
+            tie(t, from, t->found[k], is_mutual, is_soft);
         }
     }
 }
@@ -166,7 +171,7 @@ static void add_port(struct ha_app_ties *t, uint32_t part, const char *port)
     struct ha_hits hits = ha_index_find(&t->index, "", "port %s", port);
 
     if (ha_hits_next(&hits)) {
-        tie(t, part, hits.at, true);
+        tie(t, part, hits.at, true, false);
     } else if (port[0] != '\0') {
         ha_index_add(&t->index, part, "", "port %s", port);
     }
@@ -317,7 +322,9 @@ static void keep(struct ha_app_ties *t, uint32_t i)
         return;
     }
     for (const struct tie *link = t->pods[i].tie; link != NULL; link = link->next) {
-        keep(t, link->part);
+        if (!link->is_soft || !t->app->request->skips_preferences) {
+            keep(t, link->part);
+        }
     }
 }
 

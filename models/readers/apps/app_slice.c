@@ -486,6 +486,17 @@ struct ha_slice *ha_survey_cautious_slice(struct ha_survey *survey, uint32_t ser
     return slice;
 }
 
+struct ha_slice *ha_survey_firm_slice(struct ha_survey *survey, uint32_t service,
+                                      const struct ha_yaml *host)
+{
+    survey->slicer->request.skips_preferences = true;
+
+    struct ha_slice *slice = ha_survey_slice(survey, service, host, true);
+
+    survey->slicer->request.skips_preferences = false;
+    return slice;
+}
+
 struct ha_surveyed_doubts ha_survey_doubts(struct ha_survey *survey, uint32_t service)
 {
     struct ha_app *app = &survey->slicer->app;

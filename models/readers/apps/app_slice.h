@@ -93,6 +93,11 @@ struct ha_slice *ha_survey_slice(struct ha_survey *survey, uint32_t service,
 struct ha_slice *ha_survey_cautious_slice(struct ha_survey *survey, uint32_t service,
                                           const struct ha_yaml *host);
 
+/* As ha_survey_slice, but the neighbours that only a soft placement rule ties to the
+ * service count as load. */
+struct ha_slice *ha_survey_firm_slice(struct ha_survey *survey, uint32_t service,
+                                      const struct ha_yaml *host);
+
 /* What a service may need beyond its slice (app_accounts.h). */
 struct ha_surveyed_doubts {
     uint32_t n, n_suspects;

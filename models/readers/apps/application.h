@@ -22,6 +22,7 @@ struct ha_app_request {
     uint32_t first_workload; /* > 0: only the objects from here on are workloads */
     bool is_whole;           /* as in struct ha_design_request */
     bool pods_are_load;      /* the usage of the host has the pods of all workloads */
+    bool skips_preferences;  /* a soft placement rule makes no workload a neighbour */
     const struct ha_slice *slice;       /* that the objects are; or NULL */
     const struct ha_app_objects *input; /* as in struct ha_app_reading */
 };
