@@ -115,7 +115,7 @@ static void say_finding(const struct plot_designs *d, const struct picture *p,
                       ha_money(usd_of(d, p, row)).s,
                       plot_downtime_words(row->downtime_s).s, plot_design_words(row).s);
     }
-    plot_subline(chart, d->advice->words.others);
+    plot_subline(chart, d->advice->decision->alternatives);
 }
 
 static unsigned color_of(const struct plot_designs *d, const struct dot *dot)

@@ -8,19 +8,22 @@
 
 #define MOST_NAME 44 /* columns of a name in a headline */
 
-/* The advised row and what the user has are always shown. */
+/* The recommended row and what the user has are always shown. */
 struct plot_designs plot_designs_choose(const struct ha_advice *a, uint32_t most)
 {
-    struct plot_designs d = {
-        .advice = a, .advised = &a->row[a->chosen], .before = &a->row[a->start]};
+    const struct ha_decision *decision = a->decision;
+    struct plot_designs d = {.advice = a,
+                             .advised = decision->recommended->row,
+                             .before = decision->current->row};
     uint32_t room = most - 1 - (d.before != d.advised);
 
-    for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+    for (uint32_t i = 0; i < decision->n && !decision->row[i].is_by_hand; i++) {
+        const struct ha_advice_row *row = decision->row[i].row;
         const bool is_needed = row == d.advised || row == d.before;
 
-        d.n_all += !row->is_aside;
-        d.n_unreliable += !row->is_aside && row->is_unreliable;
-        if (is_needed || (room > 0 && !row->is_aside && !row->is_unreliable)) {
+        d.n_all++;
+        d.n_unreliable += row->is_unreliable;
+        if (is_needed || (room > 0 && !row->is_unreliable)) {
             room -= !is_needed;
             d.row[d.n++] = row;
         }
@@ -41,7 +44,7 @@ void plot_designs_subline(const struct plot_designs *d, struct plot_chart *chart
 
 bool plot_is_recommended(const struct plot_designs *d, const struct ha_advice_row *row)
 {
-    return row == d->advised && d->advice->n > 1 && d->advice->aside.assumption == NULL;
+    return row == d->advised && d->n_all > 1 && ha_advice_recommends(d->advice);
 }
 
 struct plot_row plot_design_row(const struct plot_designs *d,
@@ -97,19 +100,15 @@ struct ha_name plot_with_verdict(const struct plot_designs *d,
                : plot_words("%s", text);
 }
 
-/* A single step and its row are measured apart, and would differ in the last digit. */
 struct sim_estimate plot_saved_s(const struct plot_designs *d,
                                  const struct ha_advice_row *row)
 {
-    const struct ha_step *only = NULL;
-    uint32_t n = 0;
+    const struct ha_decision_row *r = d->advice->decision->row;
 
-    for (const struct ha_step *s = d->advice->path.first; s != NULL; s = s->next) {
-        n += s->state == HA_STEP_ADVISED;
-        only = s->state == HA_STEP_ADVISED ? s : only;
+    while (r->row != row) {
+        r++;
     }
-    return row == d->advised && n == 1 && only->saved_s.is_known ? only->saved_s
-                                                                 : row->saved_s;
+    return r->saved_s;
 }
 
 struct ha_name plot_down_words(const struct ha_finding *finding)
@@ -137,17 +136,18 @@ struct ha_name plot_price_words(double usd_month, bool is_known)
 
 double plot_more_usd(const struct ha_advice *a, const struct ha_advice_row *row)
 {
-    const double cluster_usd = ha_more_for_cluster(a, &a->row[a->start], row);
-
-    return cluster_usd != 0
-               ? cluster_usd
-               : ha_shown_cost(a, row) - ha_shown_cost(a, &a->row[a->start]);
+    return ha_more_cost(a, a->decision->current->row, row).usd_month;
 }
 
 struct ha_name plot_more_words(const struct ha_advice *a,
                                const struct ha_advice_row *row)
 {
-    return plot_words(
-        "%s%s", plot_price_words(plot_more_usd(a, row), true).s,
-        ha_more_for_cluster(a, &a->row[a->start], row) != 0 ? " for the cluster" : "");
+    const struct ha_more_cost more = ha_more_cost(a, a->decision->current->row, row);
+
+    if (more.adds_site && more.usd_month == 0) {
+        return plot_words("needs another site");
+    }
+    return plot_words("%s%s%s", plot_price_words(more.usd_month, true).s,
+                      more.is_for_cluster ? " for the cluster" : "",
+                      more.adds_site ? ", and a site" : "");
 }

@@ -32,8 +32,8 @@ struct plot_designs {
 #include "plots/charts.def"
 #undef PLOT_CHART
 
-/* Chooses at most `most` rows: the advised one and what the user has now, then the
- * other designs as written. The advice must have a row. */
+/* Chooses at most `most` rows: those of the decision, in its order. The advice must
+ * have one. */
 struct plot_designs plot_designs_choose(const struct ha_advice *advice, uint32_t most);
 
 /* Places a subline, and says so if rows of the advice are left out. */

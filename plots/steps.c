@@ -31,16 +31,12 @@ static void add(struct fall *f, struct plot_row row, struct bar bar)
 static struct ha_name gain_words(const struct ha_advice *a, const struct ha_step *step)
 {
     const double saved_s = step->saved_s.value;
-    const bool lacks_price =
-        step->needs != NULL || (step->design != NULL && ha_advice_adds_site(a));
-    const bool moves_host =
-        step->design != NULL &&
-        ha_more_for_cluster(a, &a->row[a->start], &a->row[a->chosen]) != 0;
     const struct ha_name price =
-        moves_host
-            ? plot_more_words(a, &a->row[a->chosen])
+        step->design != NULL
+            ? plot_more_words(a, &a->row[a->today])
             : plot_price_words(step->usd_month,
-                               !lacks_price && (step->has_price || step->is_setting));
+                               step->needs == NULL &&
+                                   (step->has_price || step->is_setting));
 
     if (fabs(saved_s) < HA_SMALL_FRAC * step->level_s) {
         return plot_words("about the same, %s", price.s);
@@ -159,7 +155,8 @@ bool plot_chart_steps(const struct plot_designs *d, struct plot_chart *chart)
     struct fall f = {.n = 0};
     double most_s = 0;
 
-    if (!(a->path.start_s.value > 0) || !d->advised->finding.target->has_design) {
+    if (!(a->path.start_s.value > 0) || !d->advised->finding.target->has_design ||
+        a->aside.question != NULL) {
         return false;
     }
     add_total(&f, a, a->n_designs > 1 ? d->before->title : "current", d->before);

@@ -6,7 +6,8 @@
  * sees how little of the downtime a choice can change.
  *
  * In the report the page has the title and the facts, and the chart only the rows. On
- * a phone the columns of a row stand below its bar.
+ * a phone the columns of a row stand below its bar. No row is ever left out: with more
+ * than about ten, the slide grows taller.
  */
 #include <math.h>
 #include <string.h>
@@ -31,8 +32,6 @@
 #define MOST_ROW_PX   64
 #define PHONE_LINE_PX 20
 #define RULE          0xD0D7DEU
-#define RISK_TITLE    "Outage risk on failure of"
-#define RISK_PX       168 /* of the columns below that title */
 
 static const struct plot_font head_font = {.size = 12, .color = CHART_QUIET};
 static const struct plot_font small_print = {.size = 11, .color = CHART_QUIET};
@@ -58,9 +57,10 @@ static const char *tag_of(const struct ha_decision *d, const struct ha_decision_
     if (is_marked(d, r)) {
         return r->is_current ? "current, recommended" : "recommended";
     }
-    return r->is_current                   ? "current"
-           : r->is_recommended && d->n > 1 ? "until then"
-                                           : "";
+    if (r->is_current) {
+        return "current";
+    }
+    return r->is_recommended && d->n > 1 ? "until then" : "";
 }
 
 static double drawn_s(const struct ha_decision_row *r)
@@ -170,15 +170,10 @@ static void share_width(struct table *t)
 {
     struct plot_columns *c = &t->columns;
     uint32_t last = 0;
-    uint32_t n_risks = 0;
 
-    for (uint32_t k = 0; k < c->n; k++) {
-        n_risks += c->column[k].is_risk;
-    }
     t->bar_px = CHART_WIDTH - 2 * EDGE_PX - 3 * PAD_PX - t->name_px - t->time_px;
     for (uint32_t k = 0; k < c->n; k++) {
-        t->column_px[k] = fmax(column_px(&c->column[k], t->d->n),
-                               c->column[k].is_risk ? RISK_PX / fmax(n_risks, 1) : 0);
+        t->column_px[k] = column_px(&c->column[k], t->d->n);
         t->bar_px -= t->column_px[k];
         last = c->column[k].rank > c->column[last].rank ? k : last;
     }
@@ -204,8 +199,6 @@ static void put_columns(const struct table *t, double x, double y, double row_px
 {
     const struct plot_font font = {
         .size = head_font.size, .color = head_font.color, .align = PLOT_CENTER};
-    double risk_from = HUGE_VAL;
-    double risk_to = 0;
 
     for (uint32_t k = 0; k < t->columns.n; x += t->column_px[k++]) {
         const struct plot_column *column = &t->columns.column[k];
@@ -216,15 +209,6 @@ static void put_columns(const struct table *t, double x, double y, double row_px
         for (uint32_t i = 0; i < t->d->n; i++) {
             put_cell(t, column, i, middle, y + (i + 0.5) * row_px);
         }
-        risk_from = column->is_risk ? fmin(risk_from, x) : risk_from;
-        risk_to = column->is_risk ? x + t->column_px[k] : risk_to;
-    }
-    if (risk_to > 0) {
-        plot_label(t->chart, (risk_from + risk_to) / 2, y - 46, font, RISK_TITLE);
-        plot_box_put(
-            t->chart,
-            (struct plot_box){risk_from + 4, y - 37, risk_to - risk_from - 8, 1}, RULE,
-            "rule", "");
     }
 }
 
@@ -270,9 +254,7 @@ static void put_narrow(struct table *t)
         for (const struct plot_column *c = t->columns.column;
              c < t->columns.column + t->columns.n; c++) {
             y += PHONE_LINE_PX;
-            plot_label(
-                t->chart, x, y, font,
-                plot_words("%s%s", c->is_risk ? "Outage risk: " : "", c->title).s);
+            plot_label(t->chart, x, y, font, c->title);
             put_cell(t, c, i, CHART_PHONE_WIDTH - x - 50, y);
         }
     }
@@ -301,9 +283,6 @@ static void put_key(const struct table *t, const struct ha_advice *a)
     }
     if (has_licence) {
         plot_key(t->chart, 0, "* excludes the vCluster licence");
-    }
-    if (t->d->n_left_out > 0) {
-        plot_key(t->chart, 0, plot_words("%u more not shown", t->d->n_left_out).s);
     }
 }
 
@@ -375,8 +354,12 @@ static void put_slide(struct table *t, const struct ha_advice *a, struct ha_fact
                            put_fact(NULL, 0, last[1], small_print);
     struct plot_chart *chart = t->chart;
     double rows_px = plot_room_px(chart, HEAD_PX + KEY_PX + PAD_PX + last_px + 4);
+    const double first_px = facts.n > 0 ? put_fact(NULL, 0, facts.fact[0], font) : 0;
+    const double lacks_px = fmax(ceil(t->d->n * LEAST_ROW_PX + first_px - rows_px), 0);
     uint32_t n = 0;
 
+    chart->height = CHART_HEIGHT + (int)lacks_px;
+    rows_px += lacks_px;
     for (; n < facts.n; n++) {
         const double px = put_fact(NULL, 0, facts.fact[n], font);
 
@@ -394,14 +377,14 @@ static void put_slide(struct table *t, const struct ha_advice *a, struct ha_fact
     put_key(t, a);
     chart->top += PAD_PX + spare_px / 4;
     if (n < facts.n && facts.fact[n].is_bad) {
-        plot_label(chart, CHART_WIDTH - EDGE_PX, CHART_HEIGHT - 14,
+        plot_label(chart, CHART_WIDTH - EDGE_PX, chart->height - 14,
                    (struct plot_font){11, CHART_BAD_INK, PLOT_RIGHT, true},
                    "The report has more warnings.");
     }
     for (uint32_t i = 0; i < n; i++) {
         chart->top += put_fact(chart, chart->top, facts.fact[i], font);
     }
-    chart->top = CHART_HEIGHT - 22 - last_px;
+    chart->top = chart->height - 22 - last_px;
     chart->top += put_fact(chart, chart->top, last[0], small_print);
     put_fact(chart, chart->top, last[1], small_print);
 }
@@ -435,9 +418,9 @@ bool plot_chart_summary(const struct plot_designs *designs, struct plot_chart *c
             put_wide(&t, d->n > 6 ? USUAL_ROW_PX - 4 : USUAL_ROW_PX + 6);
         }
         put_key(&t, a);
+        chart->height = (int)chart->top + 4;
     }
-    chart->bottom = chart->height =
-        chart->shape == PLOT_SLIDE ? CHART_HEIGHT : (int)chart->top + 4;
+    chart->bottom = chart->height;
     chart->top = 0;
     chart->has_finding = true;
     sim_arena_clear(&arena);

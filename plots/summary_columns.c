@@ -1,4 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The columns of the slide `summary`. Their texts are those of the first screen; this file
+ * adds a tone to each cell, and leaves out the columns that would say nothing.
+ *
+ * Red marks a missed requirement, or an outage from a single failure. A node failure
+ * during a drain is two failures at once, so it is red only if --survive asks for it.
+ */
 #include "plots/summary_columns.h"
 
 #include <math.h>
@@ -16,25 +23,24 @@ static void set(struct plot_column *column, uint32_t i, const char *text,
     column->tone[i] = tone;
 }
 
-static void set_risk(struct plot_column *column, uint32_t i, struct ha_risk risk)
+static void set_risk(struct plot_column *column, uint32_t i, const struct ha_risk *risk,
+                     enum plot_tone if_down)
 {
-    if (risk.share > 0) {
-        set(column, i, risk.text, PLOT_FAULT);
-    } else if (risk.is_known) {
-        set(column, i, "none", PLOT_FINE);
+    if (risk->stops.n > 0) {
+        set(column, i, risk->text, ha_risk_is_none(risk) ? PLOT_FINE : if_down);
     }
 }
 
 static void set_recovery(struct plot_column *column, uint32_t i, double time_s,
                          bool has_limit, bool is_met, struct sim_arena *arena)
 {
-    set(column, i,
-        isinf(time_s) ? "unbounded"
-        : time_s > 0  ? TEXT("%s", ha_about(time_s, 2).s)
-                      : "0",
-        !has_limit ? PLOT_PLAIN
-        : is_met   ? PLOT_FINE
-                   : PLOT_FAULT);
+    const enum plot_tone tone = is_met ? PLOT_FINE : PLOT_FAULT;
+    const char *text = "unbounded";
+
+    if (isfinite(time_s)) {
+        text = time_s > 0 ? TEXT("%s", ha_about(time_s, 2).s) : "0";
+    }
+    set(column, i, text, has_limit ? tone : PLOT_PLAIN);
 }
 
 static void fill_row(struct plot_column *c, const struct ha_advice *a, uint32_t i,
@@ -49,13 +55,14 @@ static void fill_row(struct plot_column *c, const struct ha_advice *a, uint32_t 
 
     set(&c[AVAILABILITY], i, r->availability, PLOT_PLAIN);
     set(&c[WITHIN], i, r->within, tone[r->judgement.slo]);
-    if (a->decision->weakness != NULL) {
-        set_risk(
-            &c[NODE], i,
-            (struct ha_risk){true, r->tolerates == HA_SURVIVES_NONE, "at risk", 0, 0});
+    if (a->decision->weakness != NULL && r->tolerates == HA_SURVIVES_NONE) {
+        set(&c[NODE], i, "at risk", PLOT_FAULT);
+    } else if (a->decision->weakness != NULL) {
+        set(&c[NODE], i, "stays up", PLOT_FINE);
     }
-    set_risk(&c[ZONE], i, r->zone);
-    set_risk(&c[DRAIN], i, r->drain);
+    set_risk(&c[ZONE], i, &r->zone, PLOT_FAULT);
+    set_risk(&c[DRAIN], i, &r->drain,
+             a->wishes.path.survive.has_drain ? PLOT_FAULT : PLOT_PLAIN);
     if (recovery->how != NULL) {
         set_recovery(&c[RTO], i, recovery->rto_p95_s, limit->has_rto,
                      ha_recovery_meets_rto(recovery, limit), arena);
@@ -76,15 +83,14 @@ void plot_columns_fill(struct plot_columns *out, const struct ha_advice *a,
     const struct ha_objectives *limit = &a->wishes.path.objectives;
     const double year_s = a->row->finding.result->year_s;
     struct plot_column c[PLOT_MOST_COLUMNS] = {
-        [AVAILABILITY] = {.title = "Availability", .rank = 1},
+        [AVAILABILITY] = {.title = "Availability", .rank = 2},
         [WITHIN] = {.title = TEXT("%s within error budget",
                                   ha_slo_words(&a->slo, year_s).title)},
-        [NODE] = {.title = "a node", .is_risk = true, .rank = 2},
-        [ZONE] = {.title = "a zone", .is_risk = true},
-        [DRAIN] = {.title = "a node in a\xC2\xA0"
+        [NODE] = {.title = "If a node fails", .rank = 3},
+        [ZONE] = {.title = "If a zone fails"},
+        [DRAIN] = {.title = "If a node fails in a\xC2\xA0"
                             "drain",
-                   .is_risk = true,
-                   .rank = 3},
+                   .rank = 1},
         [RTO] = {.title = "Region outage: RTO"},
         [RPO] = {.title = "Region outage: RPO"},
         [COST] = {.title = d->row->cluster_cost != NULL ? "Design cost/mo" : "Cost/mo"},
@@ -92,6 +98,10 @@ void plot_columns_fill(struct plot_columns *out, const struct ha_advice *a,
     bool has_recovery = limit->has_rto || limit->has_rpo;
     bool has_single_point = false;
 
+    for (enum column k = AVAILABILITY; k <= CLUSTER; k++) {
+        c[k].text = sim_arena_calloc(arena, d->n, sizeof(*c[k].text));
+        c[k].tone = sim_arena_calloc(arena, d->n, sizeof(*c[k].tone));
+    }
     for (uint32_t i = 0; i < d->n; i++) {
         fill_row(c, a, i, arena);
         has_recovery |= d->row[i].row->finding.target->regions != NULL;
@@ -106,7 +116,7 @@ void plot_columns_fill(struct plot_columns *out, const struct ha_advice *a,
             c[k].text[i] = c[k].text[i] != NULL ? c[k].text[i] : "-";
         }
         if (has_text && (k != WITHIN || a->slo.is_asked) &&
-            (k != NODE || has_single_point || !a->slo.is_asked) &&
+            (k != NODE || has_single_point) &&
             ((k != RTO && k != RPO) || has_recovery)) {
             out->column[out->n++] = c[k];
         }

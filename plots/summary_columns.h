@@ -11,10 +11,9 @@ enum plot_tone { PLOT_PLAIN, PLOT_FINE, PLOT_FAULT };
 
 struct plot_column {
     const char *title;
-    bool is_risk; /* the title follows "Outage risk on failure of" */
-    int rank;     /* where room is short, the highest goes first; 0 stays */
-    const char *text[HA_DECISION_ROWS];
-    enum plot_tone tone[HA_DECISION_ROWS];
+    int rank;          /* where room is short, the highest goes first; 0 stays */
+    const char **text; /* of each row */
+    enum plot_tone *tone;
 };
 
 struct plot_columns {

@@ -91,8 +91,7 @@ static unsigned shown_losses(const struct cli_asked_designs *a,
     if (a->page != NULL || a->charts != NULL) {
         return HA_LOSE_ALL;
     }
-    return wants_comment(a, c) ? HA_LOSE_NODE | HA_LOSE_ZONES
-                               : cli_shown_losses(&a->outputs);
+    return wants_comment(a, c) ? HA_LOSE_NODE | HA_LOSE_ZONES : 0;
 }
 
 /* Returns a review for each design but the first or the baseline; NULL for variants of

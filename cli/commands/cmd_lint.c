@@ -13,6 +13,7 @@
 #include "cli/formats/outputs.h"
 #include "cli/views/audit_view.h"
 #include "cli/views/lint_view.h"
+#include "models/advice/decision.h"
 #include "models/advice/steps/lint_fixes.h"
 #include "models/design/app_reading.h"
 #include "models/fleet/fleet_load.h"
@@ -211,6 +212,7 @@ static int find_prices(const struct asked *a, const struct ha_design_request *re
     if (rc == 0 && prices->advice.n > 0) {
         const struct ha_requirements demand = ha_advice_demand(&prices->advice);
 
+        ha_decide(&prices->advice);
         answer->loss = ha_judge_row(&demand, &prices->advice.row[0]).loss;
     }
     ha_lint_prices_sort(prices, lint, &effort.slo);

@@ -111,8 +111,7 @@ static int search(const struct asked *a, struct ha_plan *plan, struct sim_err *e
     int rc;
 
     plan->wishes = cli_effort_wishes(&a->effort, 0);
-    plan->wishes.losses =
-        a->charts != NULL ? HA_LOSE_ALL : cli_shown_losses(&a->outputs);
+    plan->wishes.losses = a->charts != NULL ? HA_LOSE_ALL : 0;
     plan->runner = cli_effort_start(&a->effort, &a->talk, &progress);
     rc = ha_plan_search(plan, err);
     if (rc == 0) {

@@ -27,11 +27,6 @@ int cli_check_results(const struct cli_outputs *outputs, const struct cli_files 
     return cli_outputs_check(outputs, files, err);
 }
 
-unsigned cli_shown_losses(const struct cli_outputs *outputs)
-{
-    return cli_outputs_need(outputs, CLI_FROM_PAGE) ? HA_LOSE_ZONES : 0;
-}
-
 const struct ha_weakness *cli_screen_weakness(const struct cli_outputs *outputs,
                                               struct ha_advice *advice)
 {
@@ -72,6 +67,7 @@ int cli_compare_designs(const struct cli_effort *effort, const struct cli_talk *
         effort, c->n_targets > 1 ? HA_OFFER_ALL & ~HA_OFFER(replicas) : HA_OFFER_ALL);
 
     wishes.losses = losses;
+    wishes.judges_change = effort->fail_on == CLI_FAIL_ON_WORSE;
     wishes.path.may_add_region = c->n_targets == 1;
     rc = rc == 0 ? cli_effort_advise(effort, talk, c, wishes, advice, err) : rc;
     if (rc == 0) {

@@ -15,9 +15,6 @@
 int cli_check_results(const struct cli_outputs *outputs, const struct cli_files *files,
                       const struct cli_effort *effort, struct sim_err *err);
 
-/* Returns the losses whose odds the outputs show: bits of enum ha_loss_kind. */
-unsigned cli_shown_losses(const struct cli_outputs *outputs);
-
 /* Plays the losses that a first screen shows. Returns NULL if the answer has none: it
  * is not a design's downtime, it was interrupted, or no terminal text is asked for. */
 const struct ha_weakness *cli_screen_weakness(const struct cli_outputs *outputs,

@@ -7,6 +7,7 @@
 #include "cli/console/signals.h"
 #include "cli/views/lint_view.h"
 #include "cli/views/view_parts.h"
+#include "models/advice/decision.h"
 #include "models/advice/fix_check.h"
 #include "models/lint/patch.h"
 #include "models/text/file.h"
@@ -447,10 +448,12 @@ int cli_fix_advice(const struct cli_fix_flags *flags, const struct cli_outputs *
     if (!flags->wants_fix || cli_is_stopped()) {
         return 0;
     }
-    if (advice->aside.assumption != NULL) {
-        fputs("nines: note: no patch, because the rows differ in an assumption; give "
-              "it one value with --set\n",
-              stderr);
+    if (!ha_advice_recommends(advice)) {
+        fprintf(
+            stderr, "nines: note: no patch, because %s\n",
+            advice->aside.question != NULL
+                ? "a question is open; the answer without --fix says how to settle it"
+                : "the rows differ in an assumption; give it one value with --set");
         return 0;
     }
     if (advice->path.untried_rules.n > 0) {
@@ -460,7 +463,7 @@ int cli_fix_advice(const struct cli_fix_flags *flags, const struct cli_outputs *
         struct sim_arena arena;
 
         sim_arena_init(&arena);
-        fprintf(stderr, "%s\n", ha_printable(&arena, advice->words.decision));
+        fprintf(stderr, "%s\n", ha_printable(&arena, advice->decision->summary));
         sim_arena_clear(&arena);
     }
     if (patch->lint == NULL || patch->lint->n == 0) {

@@ -50,7 +50,8 @@ static const char *unseen_words(struct cli_advice_screen *s)
 /* Otherwise the doubts stand with the other caveats. */
 static bool do_doubts_lead(const struct cli_advice_screen *s)
 {
-    return s->is_gate || s->advice->decision->best.all == HA_SLO_OPEN;
+    return s->is_gate || s->advice->aside.question != NULL ||
+           s->advice->decision->best.all == HA_SLO_OPEN;
 }
 
 void cli_say_doubts(struct cli_advice_screen *s)
@@ -126,26 +127,25 @@ void cli_add_findings(struct cli_advice_screen *s)
              *help != '\0' ? TEXT("%s.", ha_capital(ARENA, help)) : NULL);
     cli_note(&s->screen, CLI_NEARLY_MUST, "Trade-off", d->alternatives);
     cli_note(&s->screen, CLI_NEARLY_MUST, "Latency", d->latency);
-    if (a->aside.assumption == NULL) {
+    if (ha_advice_recommends(a)) {
         cli_note_steps(s);
     }
+}
+
+static void say_warning(struct cli_screen *s, const char *warning)
+{
+    if (s->n_warnings < CLI_SCREEN_WARNINGS) {
+        cli_note(s, CLI_MUST, "Warning", warning);
+    } else if (s->n_warnings == CLI_SCREEN_WARNINGS) {
+        cli_note(s, CLI_SHOULD, "Warning", "There are more; -v lists them.");
+    }
+    s->n_warnings++;
 }
 
 void cli_say_warnings(struct cli_screen *s, const struct ha_design *design)
 {
     for (uint32_t i = 0; i < design->n_warnings; i++) {
-        const char *warning = ha_brief_warning(design, i);
-        bool is_new = true;
-
-        for (uint32_t k = 0; k < s->n_warnings && k < CLI_SCREEN_WARNINGS; k++) {
-            is_new = is_new && strcmp(s->warning[k], warning) != 0;
-        }
-        if (is_new && s->n_warnings < CLI_SCREEN_WARNINGS) {
-            cli_note(s, CLI_MUST, "Warning", cli_text(s->doc, "%s.", warning));
-            s->warning[s->n_warnings++] = warning;
-        } else if (is_new && s->n_warnings++ == CLI_SCREEN_WARNINGS) {
-            cli_note(s, CLI_SHOULD, "Warning", "There are more; -v lists them.");
-        }
+        say_warning(s, cli_text(s->doc, "%s.", ha_brief_warning(design, i)));
     }
 }
 
@@ -155,7 +155,7 @@ static void note_health(struct cli_advice_screen *s)
     const struct ha_advice_row *flagged = NULL;
     bool is_partial = false;
 
-    for (const struct ha_advice_row *row = a->row + a->n; row-- > a->row;) {
+    for (const struct ha_advice_row *row = a->shown + a->n; row-- > a->shown;) {
         is_partial |= !row->is_fixed && row->finding.result->is_partial;
         flagged = !row->is_aside && ha_focus(&row->finding)->is_flagged ? row : flagged;
     }
@@ -186,10 +186,8 @@ static void note_warnings(struct cli_advice_screen *s)
     cli_note(&s->screen, CLI_NEARLY_MUST, "Warning",
              s->is_gate ? NULL : a->words.caveat);
     note_health(s);
-    for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
-        if (!row->is_aside) {
-            cli_say_warnings(&s->screen, &row->finding.target->design);
-        }
+    for (uint32_t i = 0; i < a->decision->warnings.n; i++) {
+        say_warning(&s->screen, a->decision->warnings.word[i]);
     }
 }
 
@@ -241,7 +239,7 @@ static const char *next_words(struct cli_advice_screen *s)
     if (a->path.wishes.is_untried && a->words.fix_first != NULL && !s->is_gate) {
         return "nines lint simulates the fixes. ";
     }
-    if (s->is_gate || a->aside.assumption != NULL ||
+    if (s->is_gate || !ha_advice_recommends(a) ||
         patch->settings.n == patch->by_hand.n) {
         return "";
     }
@@ -254,17 +252,11 @@ static const char *next_words(struct cli_advice_screen *s)
 
 void cli_advice_screen_end(struct cli_advice_screen *s)
 {
-    const uint32_t n_left_out =
-        s->advice->is_search ? 0 : s->advice->decision->n_left_out;
-
     note_warnings(s);
     note_caveats(s);
-    if (!s->screen.doc->is_quiet || n_left_out > 0) {
+    if (!s->screen.doc->is_quiet) {
         cli_note(&s->screen, CLI_MUST, "Next",
-                 TEXT("%s-v shows %s.", next_words(s),
-                      n_left_out > 0
-                          ? TEXT("%u more design%s", n_left_out, cli_plural(n_left_out))
-                          : "causes and intervals"));
+                 TEXT("%s-v shows causes and intervals.", next_words(s)));
     }
     cli_screen_confine(&s->screen);
     cli_screen_end(&s->screen);

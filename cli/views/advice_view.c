@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Arranges the sentences and rows of an advice. The sentences themselves are those of
- * models/advice/advice_words.c. */
+ * models/advice/decision.h and advice_words.c. */
 #include "cli/views/advice_view.h"
 
 #include <math.h>
@@ -45,12 +45,12 @@ void cli_add_headline(struct cli_document *doc, const struct ha_advice *a,
                       bool is_attached)
 {
     const struct ha_decision *d = a->decision;
-    const bool has_screen = !doc->is_page && d != NULL && d->weakness != NULL;
+    const bool has_screen = d->weakness != NULL;
 
     cli_paragraph(doc, "%s",
                   has_screen
                       ? cli_text(doc, "Recommendation: %s%s.", d->action, d->place)
-                      : a->words.decision)
+                      : d->summary)
         ->role = CLI_STRONG;
     doc->last->is_attached = is_attached;
     doc->last->is_folded = true;
@@ -64,14 +64,21 @@ void cli_add_decision(struct cli_document *doc, const struct ha_advice *a)
     cli_add_sentence(doc, a->aside.other_store);
     cli_add_sentence(doc, a->words.unread);
     cli_add_sentence(doc, a->words.guess);
-    add_pair(doc, a->words.verdict, a->words.others, true);
+    add_pair(doc, a->words.verdict, a->decision->alternatives, true);
     cli_add_survive_verdict(doc, a);
-    cli_add_sentence(doc, a->words.beyond);
     cli_add_caveats(doc, a);
 }
 
 void cli_add_caveats(struct cli_document *doc, const struct ha_advice *a)
 {
+    const struct ha_decision *d = a->decision;
+
+    if (d->option != NULL && (doc->has_detail || !ha_step_adds_region(d->option))) {
+        cli_add_sentence(doc, cli_text(doc, "%s: %s",
+                                       d->option == d->by_hand ? "By hand" : "Option",
+                                       d->option_words));
+    }
+    cli_add_sentence(doc, d->saving);
     cli_add_sentence(doc, a->words.caveat);
     for (uint32_t i = 0; i < a->aside.warnings.n; i++) {
         cli_add_sentence(doc, cli_text(doc, "Warning: in the recommended design, %s.",
@@ -99,11 +106,6 @@ static const char *downtime_cell(struct cli_document *doc,
     return strlen(whole) > DOWNTIME_WIDTH && margin < 99
                ? cli_text(doc, "%s (within %.0f%%)", ha_duration(down).s, ceil(margin))
                : whole;
-}
-
-static const struct ha_stops *zone_loss(const struct ha_advice_row *row)
-{
-    return &row->survival.any_zone.service[row->finding.focus];
 }
 
 static void add_share_cell(struct cli_document *doc, const struct ha_advice *a,
@@ -169,41 +171,40 @@ static void add_scope_of_columns(struct cli_document *doc, const struct ha_advic
     }
 }
 
-static bool has_zone_losses(const struct ha_advice *a)
+/* A terminal has the table of the first screen above this one, with these columns. */
+static bool shows_failures(const struct cli_document *doc, const struct ha_advice *a)
 {
-    bool has = false;
+    return doc->is_page && a->decision->weakness != NULL;
+}
 
-    for (uint32_t i = 0; i < a->n; i++) {
-        has = has || zone_loss(&a->row[i])->n > 0;
-    }
-    return has;
+/* While a question is open, the table itself is the other reading. */
+static bool shows_other_reading(const struct ha_advice *a)
+{
+    return a->words.guess != NULL && a->shown == a->row;
 }
 
 /* Would the table be wider than a terminal, with its intervals? */
-static bool is_too_wide(struct cli_document *doc, const struct ha_advice *a,
-                        bool has_zones)
+static bool is_too_wide(struct cli_document *doc, const struct ha_advice *a)
 {
+    const struct ha_decision *d = a->decision;
     size_t name = 0;
     size_t down = 0;
     size_t rest = strlen(">   99.9%, undecided  a month");
     size_t more = 0;
 
-    for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
-        const size_t own =
-            strlen(ha_short(ha_advice_title(a, &doc->arena, row->name), NAME_WIDTH).s);
-        const size_t time = strlen(downtime_cell(doc, row, false));
+    for (const struct ha_decision_row *r = d->row; r < d->row + d->n; r++) {
+        const size_t own = strlen(ha_short(r->name, NAME_WIDTH).s);
+        const size_t time = strlen(downtime_cell(doc, r->row, false));
 
-        name = own > name && (!row->is_aside || doc->has_detail) ? own : name;
+        name = own > name ? own : name;
         down = time > down ? time : down;
-        more = row->licensed != NULL ? strlen(" + licence") : more;
+        more = r->row->licensed != NULL ? strlen(" + licence") : more;
     }
-    rest += has_zones ? strlen("  Outage if a zone fails") : 0;
-    rest += a->words.guess != NULL ? strlen("  other reading") : 0;
+    rest += shows_other_reading(a) ? strlen("  other reading") : 0;
     return !doc->is_page && name + down + rest + more > TABLE_WIDTH;
 }
 
-static void add_table_head(struct cli_document *doc, const struct ha_advice *a,
-                           bool has_zones)
+static void add_table_head(struct cli_document *doc, const struct ha_advice *a)
 {
     const double year_s = a->row[0].finding.result->year_s;
 
@@ -211,12 +212,13 @@ static void add_table_head(struct cli_document *doc, const struct ha_advice *a,
               a->row[0].finding.target->design.measures_requests ? "Failed/yr"
                                                                  : "Downtime/yr")
         ->may_split = true;
-    if (a->words.guess != NULL) {
+    if (shows_other_reading(a)) {
         cli_cell(doc, "Other reading");
     }
     cli_cell(doc, "%s at %s%%", ha_slo_words(&a->slo, year_s).title, a->slo.text);
-    if (has_zones) {
-        cli_cell(doc, "Outage if a zone fails");
+    if (shows_failures(doc, a)) {
+        cli_cell(doc, "If a zone fails");
+        cli_cell(doc, "If a node fails in a drain");
     }
     if (a->has_prices) {
         cli_cell(doc, "Cost/mo");
@@ -225,30 +227,25 @@ static void add_table_head(struct cli_document *doc, const struct ha_advice *a,
 
 void cli_add_advice_table(struct cli_document *doc, const struct ha_advice *a)
 {
-    const bool has_zones = has_zone_losses(a);
-    const bool is_tight = is_too_wide(doc, a, has_zones);
+    const struct ha_decision *d = a->decision;
+    const bool is_tight = is_too_wide(doc, a);
 
-    add_table_head(doc, a, has_zones);
-    for (uint32_t i = 0; i < a->n; i++) {
-        const struct ha_advice_row *row = &a->row[i];
-        const bool is_chosen = i == a->chosen && a->aside.assumption == NULL;
-
-        if (row->is_aside && !doc->has_detail) {
-            continue;
+    add_table_head(doc, a);
+    for (const struct ha_decision_row *r = d->row; r < d->row + d->n && !r->is_by_hand;
+         r++) {
+        add_name_cell(doc, r->name, r->is_recommended);
+        cli_cell(doc, "%s", downtime_cell(doc, r->row, is_tight));
+        if (shows_other_reading(a)) {
+            add_other_cell(doc, r->row);
         }
-        add_name_cell(doc, ha_advice_title(a, &doc->arena, row->name), is_chosen);
-        cli_cell(doc, "%s", downtime_cell(doc, row, is_tight));
-        if (a->words.guess != NULL) {
-            add_other_cell(doc, row);
-        }
-        add_share_cell(doc, a, row);
-        if (has_zones) {
-            cli_cell(doc, "%s",
-                     zone_loss(row)->n > 0 ? ha_stops_words(zone_loss(row)).s : "-");
+        add_share_cell(doc, a, r->row);
+        if (shows_failures(doc, a)) {
+            cli_cell(doc, "%s", r->zone.text);
+            cli_cell(doc, "%s", r->drain.text);
         }
         if (a->has_prices) {
-            cli_cell(doc, "%s%s", ha_money(ha_shown_cost(a, row)).s,
-                     row->licensed != NULL ? " + licence" : "");
+            cli_cell(doc, "%s%s", r->cost,
+                     r->row->licensed != NULL ? " + licence" : "");
         }
     }
     add_scope_of_columns(doc, a);
@@ -528,7 +525,7 @@ json_t *cli_advice_tree(const struct ha_advice *a)
     }
     cli_json_set(tree, "reason", cli_json_text(a->words.reason));
     cli_json_set(tree, "rule", json_string(ha_advice_reason_key(a->reason)));
-    cli_json_set(tree, "decision", cli_json_text(a->words.decision));
+    cli_json_set(tree, "decision", cli_json_text(a->decision->summary));
     cli_json_set(tree, "set", settings_tree(a));
     cli_json_set(tree, "start", row_tree(a, &a->row[a->start]));
     cli_json_set(tree, "steps", cli_steps_tree(a));

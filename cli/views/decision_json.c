@@ -1,11 +1,37 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The decision for programs: `advice.summary` in the JSON of run, compare, plan and lint.
+ *
+ * The table of a screen begins with the current design. This list has the same rows in
+ * the order of the command line, which scripts rely on.
+ */
 #include "cli/views/decision_json.h"
+
+#include <math.h>
 
 #include "models/advice/decision_words.h"
 
 static json_t *number_if(bool is_known, double value)
 {
     return is_known ? cli_json_number(value) : json_null();
+}
+
+/* The share of placements with an outage of more than a minute. */
+static json_t *share_tree(const struct ha_risk *risk)
+{
+    return number_if(risk->stops.n > 0, ha_stops_share(&risk->stops).value);
+}
+
+static json_t *effect_tree(const struct ha_risk *risk)
+{
+    if (risk->stops.n == 0) {
+        return json_null();
+    }
+    return json_pack("{s:b, s:o, s:o, s:o}", "stays_up", ha_risk_is_none(risk),
+                     "down_share", cli_json_number(ha_risk_share(risk).value), "down_s",
+                     number_if(risk->stops.down_s > 0 && isfinite(risk->stops.down_s),
+                               risk->stops.down_s),
+                     "text", cli_json_text(risk->text));
 }
 
 static json_t *row_tree(const struct ha_advice *a, const struct ha_decision_row *r)
@@ -31,13 +57,14 @@ static json_t *row_tree(const struct ha_advice *a, const struct ha_decision_row 
                  a->decision->weakness != NULL
                      ? json_string(ha_survives_key(r->tolerates))
                      : json_null());
-    cli_json_set(tree, "zone_outage_risk", number_if(r->zone.is_known, r->zone.share));
-    cli_json_set(tree, "drain_outage_risk",
-                 number_if(r->drain.is_known, r->drain.share));
+    cli_json_set(tree, "zone_outage_risk", share_tree(&r->zone));
+    cli_json_set(tree, "drain_outage_risk", share_tree(&r->drain));
     cli_json_set(tree, "cost_usd_per_month",
                  number_if(a->has_prices, ha_shown_cost(a, row)));
     cli_json_set(tree, "cluster_usd_per_month",
                  number_if(a->has_prices, row->finding.target->cost.host));
+    cli_json_set(tree, "if_a_zone_fails", effect_tree(&r->zone));
+    cli_json_set(tree, "if_a_node_fails_in_a_drain", effect_tree(&r->drain));
     return tree;
 }
 
@@ -50,8 +77,15 @@ json_t *cli_decision_tree(const struct ha_advice *a)
     }
     json_t *rows = json_array();
 
-    for (uint32_t i = 0; i < d->n && !d->row[i].is_by_hand; i++) {
-        cli_json_push(rows, row_tree(a, &d->row[i]));
+    /* A design that was added for the files is the last of the advice, and stands first. */
+    const uint32_t first = a->row[a->start].is_added ? a->start : 0;
+
+    for (uint32_t k = 0; k < a->n; k++) {
+        for (const struct ha_decision_row *r = d->row; r < d->row + d->n; r++) {
+            if (r->row == &a->shown[(first + k) % a->n]) {
+                cli_json_push(rows, row_tree(a, r));
+            }
+        }
     }
     return json_pack("{s:o, s:o, s:o}", "headline", cli_json_text(d->headline),
                      "reason", cli_json_text_or_null(d->reason), "rows", rows);

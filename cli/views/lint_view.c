@@ -10,6 +10,7 @@
 
 #include "cli/views/advice_view.h"
 #include "cli/views/steps_view.h"
+#include "models/advice/decision.h"
 #include "models/lint/migration.h"
 #include "models/lint/patch.h"
 #include "models/text/source_line.h"
@@ -200,7 +201,7 @@ static void add_answer(struct cli_document *doc, const struct ha_advice *advice,
     add_sum(doc, count);
     doc->last->is_attached = true;
     if (advice->n > 0) {
-        cli_add_sentence(doc, advice->words.decision);
+        cli_add_sentence(doc, advice->decision->summary);
         doc->last->row->cell->span->role = CLI_STRONG;
         cli_add_sentence(doc, advice->words.unread);
         cli_add_sentence(doc, advice->words.guess);

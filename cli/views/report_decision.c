@@ -239,8 +239,9 @@ static void add_terms(struct cli_document *doc, const struct ha_advice *advice)
     doc->last->is_quiet = true;
     if (advice->decision->weakness != NULL) {
         cli_add(doc,
-                " Outage risk is the share of pod placements in which that failure "
-                "takes %s down for more than a minute.",
+                " \"Stays up\" means that %s loses no majority and no last replica; a "
+                "failover of seconds may happen. A percentage is the share of pod "
+                "placements in which it goes down.",
                 advice->decision->subject);
     }
     if (cli_shows_recovery(advice)) {

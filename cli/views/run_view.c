@@ -469,7 +469,6 @@ static void add_answer(struct cli_document *doc, const struct cli_run_answer *a)
     if (!loss_leads) {
         cli_add_survive_verdict(doc, advice);
     }
-    cli_add_sentence(doc, advice->words.beyond);
     cli_add_caveats(doc, advice);
     cli_add_summary(doc, advice, a->effort);
     cli_add_path(doc, advice);

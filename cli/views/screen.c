@@ -8,8 +8,9 @@
 #include "models/text/printable.h"
 #include "sim/check.h"
 
-#define MOST_LINES 18
-#define GAP        2 /* between columns */
+#define MOST_LINES 14 /* of sentences and notes */
+#define MAY_LINES  11 /* a screen is not filled beyond this with what only may be said */
+#define GAP        2  /* between columns */
 #define LEAST_NAME 16
 #define NEXT       "Next"
 #define LABEL      11 /* least width: "Uncertainty" */
@@ -162,14 +163,10 @@ static uint32_t count_folded(const struct cli_sentence *t, int room)
     return n;
 }
 
-/* Without the blank lines around the table. */
 static uint32_t count_lines(const struct cli_screen *s)
 {
     uint32_t n = 0;
 
-    for (uint32_t i = 0; has_table(s) && i < s->n_rows; i++) {
-        n += fold_of(s, i) > 0 ? 2 : 1;
-    }
     for (const struct cli_sentence *t = s->sentence; t < s->sentence + s->n; t++) {
         n += count_folded(t, room_of(s, t));
     }
@@ -182,16 +179,11 @@ static void take_out(struct cli_screen *s, uint32_t i)
     memmove(&s->sentence[i], &s->sentence[i + 1], (s->n - i) * sizeof(*s->sentence));
 }
 
-static uint32_t count_blanks(const struct cli_screen *s)
-{
-    return has_table(s) ? 2 : 1;
-}
-
 /* The lightest sentences go first, and of equal ones the last. */
 static void give_way(struct cli_screen *s)
 {
     for (enum cli_weight weight = CLI_MAY; weight < CLI_MUST; weight++) {
-        const uint32_t most = MOST_LINES - (weight == CLI_MAY ? count_blanks(s) : 0);
+        const uint32_t most = weight == CLI_MAY ? MAY_LINES : MOST_LINES;
 
         for (uint32_t i = s->n; i-- > 0 && count_lines(s) > most;) {
             if (s->sentence[i].weight == weight) {
@@ -278,12 +270,12 @@ static void put_notes(struct cli_screen *s, bool has_blank)
     }
 }
 
-static void put_table(struct cli_screen *s, bool has_blank)
+static void put_table(struct cli_screen *s)
 {
     struct cli_block *table = cli_block(s->doc, CLI_TABLE);
     const int room = name_room(s);
 
-    table->is_attached = !has_blank;
+    table->is_attached = false;
     table->may_split = true;
     for (uint32_t i = 0; i < s->n_rows; i++) {
         const char *name = s->cell[i][0];
@@ -305,14 +297,11 @@ static void put_table(struct cli_screen *s, bool has_blank)
 void cli_screen_end(struct cli_screen *s)
 {
     give_way(s);
-
-    const bool has_blanks = count_lines(s) + count_blanks(s) <= MOST_LINES;
-
     (void)put_sentences(s, false, false);
     if (has_table(s)) {
-        put_table(s, has_blanks);
+        put_table(s);
     }
-    put_notes(s, put_sentences(s, true, has_blanks));
+    put_notes(s, put_sentences(s, true, true));
 }
 
 /* ---- times ---- */

@@ -2,8 +2,8 @@
 /*
  * The first screen: what a terminal shows without -v. It has sentences above one table,
  * and labelled notes below it. A view says all that it has, and how much each sentence
- * matters. Those that matter least give way until 18 lines of 100 columns hold the
- * rest.
+ * matters. Those that matter least give way until 14 lines of 100 columns hold the
+ * rest. The table does not count, and never loses a row.
  */
 #ifndef CLI_SCREEN_H
 #define CLI_SCREEN_H
@@ -12,7 +12,7 @@
 
 #define CLI_SCREEN_WIDTH     100
 #define CLI_SCREEN_SENTENCES 40
-#define CLI_SCREEN_ROWS      28 /* with the head */
+#define CLI_SCREEN_ROWS      32 /* with the head */
 #define CLI_SCREEN_COLUMNS   10
 #define CLI_SCREEN_WARNINGS  2
 
@@ -32,7 +32,6 @@ struct cli_screen {
     struct cli_document *doc;
     bool is_below; /* set by the view; new sentences take it */
     uint32_t n, n_rows, n_columns, n_warnings;
-    const char *warning[CLI_SCREEN_WARNINGS];
     struct cli_sentence sentence[CLI_SCREEN_SENTENCES];
     const char *cell[CLI_SCREEN_ROWS][CLI_SCREEN_COLUMNS];
     enum cli_role role[CLI_SCREEN_ROWS][CLI_SCREEN_COLUMNS];
@@ -62,7 +61,7 @@ void cli_screen_cell(struct cli_screen *s, const char *text, enum cli_role role)
 /* Does the table fit, with at most so many folded first cells? */
 bool cli_screen_table_fits(const struct cli_screen *s, uint32_t most_folded);
 
-/* Makes 18 lines a hard limit: even what should stay moves to -v, and the last note
+/* Makes 14 lines a hard limit: even what should stay moves to -v, and the last note
  * says so. Call it after the last sentence. */
 void cli_screen_confine(struct cli_screen *s);
 

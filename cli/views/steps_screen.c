@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The notes of a first screen on what to do: steps, options, and work by hand. */
-#include <math.h>
+/*
+ * The notes of a first screen on what to do: the steps of the patch in the order of their
+ * gains, then the work that is left to the user, then what not to do.
+ *
+ * The screen has room for few lines (screen.h), so each note gets a weight. A note weighs
+ * less where the headline or the table already says the same.
+ */
 #include <string.h>
 
 #include "cli/views/advice_screen.h"
@@ -11,46 +16,6 @@
 
 #define TEXT(...) cli_text(s->screen.doc, __VA_ARGS__)
 #define ARENA     (&s->screen.doc->arena)
-
-static const char *gain_words(struct cli_advice_screen *s, const struct ha_step *step)
-{
-    const struct sim_estimate e = step->saved_s;
-    const double most_s = fmax(e.high, HA_SMALL_FRAC * step->level_s);
-
-    if (e.low > 0 && e.value >= HA_SMALL_FRAC * step->level_s) {
-        return TEXT("saves %s%s/yr", step->way != NULL ? "up to " : "",
-                    ha_change_time(e.value, step->level_s).s);
-    }
-    if (most_s > HA_WORTH_FRAC * step->level_s) {
-        return "gain too small to measure";
-    }
-    return TEXT("saves under %s/yr", most_s <= 60 && step->level_s >= 600
-                                         ? "1 min"
-                                         : ha_change_time(most_s, step->level_s).s);
-}
-
-static const char *price_words(struct cli_advice_screen *s, const struct ha_step *step)
-{
-    if (step->way != NULL) {
-        return "by hand";
-    }
-    if (step->needs != NULL || (!step->has_price && !step->is_setting)) {
-        return "cost unknown";
-    }
-    return step->usd_month < HA_LEAST_USD ? "free"
-                                          : TEXT("+%s/mo", ha_money(step->usd_month).s);
-}
-
-/* `best` is the largest failure that is tolerated before the step. */
-static const char *step_words(struct cli_advice_screen *s, const struct ha_step *step,
-                              enum ha_survives best)
-{
-    return TEXT("%s (%s; %s)%s.", ha_capital(ARENA, step->name), gain_words(s, step),
-                price_words(s, step),
-                step->survives > best
-                    ? TEXT(", to tolerate %s", ha_failure_words(step->survives))
-                    : "");
-}
 
 static uint32_t count(const struct ha_path *path, enum ha_step_state state,
                       uint32_t from_rank)
@@ -79,10 +44,10 @@ static void note_ranked(struct cli_advice_screen *s)
             const bool is_only = ++n == 1 && step->way == NULL &&
                                  count(&a->path, HA_STEP_ADVISED, rank + 1) == 0;
 
-            cli_note(&s->screen, a->n_designs > 1 && is_only ? CLI_MAY : CLI_SHOULD,
-                     "Steps",
-                     TEXT("%u. %s", n,
-                          step_words(s, step, is_only ? step->survives : best)));
+            cli_note(
+                &s->screen, a->n_designs > 1 && is_only ? CLI_MAY : CLI_SHOULD, "Steps",
+                TEXT("%u. %s", n,
+                     ha_step_sentence(ARENA, step, is_only ? step->survives : best)));
         }
         best = step->survives > best ? step->survives : best;
     }
@@ -97,11 +62,12 @@ static void note_ranked(struct cli_advice_screen *s)
                 "The patch also has %u more step%s and %u minor fix%s (-v lists them).",
                 n_more, cli_plural(n_more), n_minor, n_minor == 1 ? "" : "es"));
     } else if (n_minor > 0) {
-        cli_note(&s->screen,
-                 n == 0 && a->keeps          ? CLI_NEARLY_MUST
-                 : a->n_designs > 1 && n > 0 ? CLI_MAY
-                                             : CLI_SHOULD,
-                 "Steps",
+        enum cli_weight weight = a->n_designs > 1 && n > 0 ? CLI_MAY : CLI_SHOULD;
+
+        if (n == 0 && a->keeps) {
+            weight = CLI_NEARLY_MUST; /* it explains the row "+ fixes" */
+        }
+        cli_note(&s->screen, weight, "Steps",
                  n_minor == 1
                      ? "1 minor fix is available (-v shows it)."
                      : TEXT("%u minor fixes are available (-v lists them).", n_minor));
@@ -113,26 +79,26 @@ static void note_ranked(struct cli_advice_screen *s)
     }
 }
 
+/* A second region is open to every design, so only -v offers it unasked. */
 static void note_options(struct cli_advice_screen *s)
 {
     const struct ha_advice *a = s->advice;
     const struct ha_step *step = a->decision->option;
+    const char *text = a->decision->option_words;
 
     if (step != NULL && ha_step_is_required(a, step)) {
-        cli_note(&s->screen, CLI_MUST, "Required",
-                 step_words(s, step, a->decision->recommended->tolerates));
-    } else if (step != NULL) {
-        cli_note(
-            &s->screen,
-            !ha_step_adds_region(step) && ha_step_gains(step, HA_WORTH_FRAC)
-                ? CLI_NEARLY_MUST
-            : a->n_designs == 1 ? CLI_SHOULD
-                                : CLI_MAY,
-            step == a->decision->by_hand ? "By hand" : "Option",
-            ha_join(ARENA, step_words(s, step, a->decision->recommended->tolerates),
-                    a->is_search && ha_step_migration(ARENA, &a->path, step) != NULL
-                        ? "It needs a migration."
-                        : NULL));
+        cli_note(&s->screen, CLI_MUST, "Required", text);
+    } else if (step != NULL && !ha_step_adds_region(step)) {
+        enum cli_weight weight = a->n_designs == 1 ? CLI_SHOULD : CLI_MAY;
+
+        if (ha_step_gains(step, HA_WORTH_FRAC)) {
+            weight = CLI_NEARLY_MUST;
+        }
+        if (a->is_search && ha_step_migration(ARENA, &a->path, step) != NULL) {
+            text = ha_join(ARENA, text, "It needs a migration.");
+        }
+        cli_note(&s->screen, weight,
+                 step == a->decision->by_hand ? "By hand" : "Option", text);
     }
     cli_note(&s->screen, CLI_NEARLY_MUST, "Option", a->decision->saving);
     cli_note(&s->screen, CLI_MAY, "Option",

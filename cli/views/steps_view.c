@@ -39,7 +39,7 @@ static const char *design_money(struct cli_document *doc, const struct ha_advice
     const double cluster_usd =
         ha_more_for_cluster(a, &a->row[a->start], &a->row[a->today]);
 
-    if (ha_advice_adds_site(a)) {
+    if (ha_more_cost(a, &a->row[a->start], &a->row[a->chosen]).adds_site) {
         return cli_text(doc, "%s + site", money(doc, step->usd_month));
     }
     return cluster_usd != 0 ? cli_text(doc, "%s (cluster)", money(doc, cluster_usd))
@@ -379,7 +379,7 @@ void cli_add_apply_command(struct cli_document *doc, const struct ha_advice *a,
     const struct ha_advice_patch *patch = &a->patch;
     const char *service = a->waypoints.runner.service;
 
-    if (a->aside.assumption != NULL) {
+    if (!ha_advice_recommends(a)) {
         return;
     }
     add_settings(doc, patch->by_hand);

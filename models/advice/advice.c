@@ -24,6 +24,7 @@ void ha_advice_begin(struct ha_advice *a, struct ha_runner runner,
     sim_arena_init(&a->waypoints.arena);
     sim_arena_init(&a->replay.arena);
     a->row = sim_arena_calloc(&a->arena, 2 * (size_t)most + 1, sizeof(*a->row));
+    a->shown = a->row;
     a->design = sim_arena_calloc(&a->arena, most + 1, sizeof(*a->design));
     a->waypoints.is_direct = wishes.is_direct || ha_runner_is_fixed(&runner);
     runner.policy = HA_POLICY_DECIDE;
@@ -44,7 +45,7 @@ void ha_advice_begin(struct ha_advice *a, struct ha_runner runner,
 void ha_advice_release(struct ha_advice *a)
 {
     for (uint32_t i = 0; i < a->n; i++) {
-        ha_survival_release(&a->row[i].survival);
+        ha_survival_release(&a->shown[i].survival);
     }
     ha_waypoints_release(&a->replay);
     ha_waypoints_release(&a->waypoints);
@@ -241,7 +242,8 @@ static void end_path(struct ha_advice *a)
     }
 }
 
-/* A row whose drills cannot be played has no figures. */
+/* A row whose drills cannot be played has no figures. The comment on a change needs both
+ * of its designs as they are written. */
 static void play_losses(struct ha_advice *a)
 {
     const unsigned losses = a->wishes.losses;
@@ -249,13 +251,13 @@ static void play_losses(struct ha_advice *a)
     struct ha_survival_request request = ha_survival_default(losses);
 
     request.stop = study->stop;
-    request.watch_s = losses == HA_LOSE_ZONES ? HA_ODDS_WATCH_S : request.watch_s;
-    for (struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+    for (struct ha_advice_row *row = a->shown; row < a->shown + a->n; row++) {
+        const bool is_wanted = !row->is_aside || (a->n_designs == 2 && !row->is_fixed);
         struct ha_survival survival;
         struct sim_err ignored;
 
         request.service = row->finding.focus;
-        if (losses != 0 && !row->is_aside && row->finding.target->has_design &&
+        if (losses != 0 && is_wanted && row->finding.target->has_design &&
             !sim_study_is_interrupted(study) &&
             ha_survival_study(row->finding.target, &request, &survival, &ignored) ==
                 0) {
@@ -307,6 +309,7 @@ int ha_advice_find(struct ha_advice *a, uint32_t start, struct sim_err *err)
     ha_advice_compare_rows(a);
     ha_advice_make_patch(a);
     ha_advice_find_aside(a);
+    ha_advice_show_rows(a);
     play_losses(a);
     if (a->waypoints.rc != 0) {
         *err = a->waypoints.err;
@@ -403,6 +406,8 @@ int ha_advise(struct ha_advice *a, struct ha_comparison *c, struct ha_runner run
     }
     const uint32_t start = find_start(a, c);
 
+    a->start_design = start;
+    ha_advice_find_question(a);
     ha_advice_fit(a, c);
     rc = ha_advice_find(a, start, err);
     if (rc != 0) {

@@ -5,7 +5,8 @@
  * docs/choosing.md.
  *
  *     ha_advise(&advice, &comparison, runner, (struct ha_advice_wishes){0}, &err);
- *     puts(advice.words.decision);
+ *     ha_decide(&advice);              decision.h
+ *     puts(advice.decision->headline);
  *     ha_advice_release(&advice);      before the comparison
  */
 #ifndef HA_ADVICE_H
@@ -23,7 +24,7 @@ struct ha_advice_row {
     uint32_t written;   /* row of that design as written */
     bool is_fixed;
     bool is_added;         /* the files' own design, beside those that were asked for */
-    bool is_aside;         /* the fixed row of a design that is not chosen */
+    bool is_aside;         /* it is not among the rows of the decision */
     struct ha_words fixes; /* rules of a fixed row, each once */
     struct ha_waypoint *waypoint;
     double years; /* of plain simulation, if they were set for pairing; else 0 */
@@ -103,6 +104,9 @@ struct ha_advice_doubt {
 struct ha_advice_aside {
     const char *other_store; /* a sentence: replicas were compared on another store */
     const char *assumption;  /* as in struct ha_comparison */
+    /* An open doubt about the workload whose replicas are compared, and its design. */
+    const struct ha_guess *question;
+    const struct ha_design *questioned;
     /* The warnings and errors of lint that the chosen row has, and the start lacks. */
     struct ha_edits warnings;
     /* If the SLO of the chosen row is undecided: the cheapest row that meets it. */
@@ -119,18 +123,15 @@ struct ha_advice_aside {
         *by_hand; /* above the floor: the gravest finding with no fix */
 };
 
-/* Whole sentences in plain text, in the order of reading. Only `decision` is never
- * NULL. */
+/* Whole sentences in plain text that go beside the decision (decision.h), in the order
+ * of reading. Each may be NULL. */
 struct ha_advice_words {
-    const char *decision; /* "Add the missing labelSelector to etcd: 48.9 min of ..." */
-    const char *guess;    /* the figure under the other reading, if that differs */
-    const char *unread;   /* what the service seems to need, and is not simulated */
-    const char *others;   /* what the other designs would give for their price */
-    const char *verdict;  /* on the SLO, and the highest one that holds */
-    const char *holds;    /* that last part of the verdict alone */
-    const char *caveat;   /* a licence, or a guess that the choice rests on */
-    const char *rule;     /* of the SLO: it belongs wherever a verdict stands */
-    const char *beyond;   /* the largest gain that is not advised */
+    const char *guess;     /* the figure under the other reading, if that differs */
+    const char *unread;    /* what the service seems to need, and is not simulated */
+    const char *verdict;   /* on the SLO, and the highest one that holds */
+    const char *holds;     /* that last part of the verdict alone */
+    const char *caveat;    /* a licence, or a guess that the choice rests on */
+    const char *rule;      /* of the SLO: it belongs wherever a verdict stands */
     const char *fix_first; /* the place and the mistake of the first step */
     const char *gap;       /* what no design changes, and what would help */
     const char *range;     /* of the downtime, because failure rates are estimates */
@@ -141,11 +142,10 @@ struct ha_advice_words {
 struct ha_advice_wishes {
     struct ha_path_wishes path;
     const char *rules, *config; /* of lint, as in struct ha_waypoints */
-    /* To play for each row: bits of enum ha_loss_kind. With HA_LOSE_ZONES alone, only
-     * the odds of a stop are found, and not its length. */
-    unsigned losses;
-    bool is_quick;  /* without an SLO, the advised design needs only its downtime */
-    bool is_direct; /* as in struct ha_waypoints; a fixed runner implies it */
+    unsigned losses;            /* to play for each row: bits of enum ha_loss_kind */
+    bool judges_change; /* the designs are revisions, so each is shown as written */
+    bool is_quick;      /* without an SLO, the advised design needs only its downtime */
+    bool is_direct;     /* as in struct ha_waypoints; a fixed runner implies it */
 };
 
 struct ha_advice_design; /* advice_internal.h */
@@ -155,6 +155,9 @@ struct ha_advice {
     struct ha_slo slo;
     uint32_t n;
     struct ha_advice_row *row; /* each design as written, then its fixed row if any */
+    /* The same rows, as tables and charts show them. They differ from `row` only while a
+     * question is open (advice_question.c). */
+    struct ha_advice_row *shown;
     uint32_t n_designs;
     bool has_prices; /* all rows have one */
     /* Designs with a second region are compared, which costs its whole host. So each
@@ -164,6 +167,7 @@ struct ha_advice {
     uint32_t chosen; /* row */
     uint32_t today;  /* row: the chosen design as written */
     uint32_t start;  /* row: the design that the user has, where the path begins */
+    uint32_t asked;  /* row: `start`, or the design of `run --replicas` */
     enum ha_advice_reason reason;
     bool keeps; /* the user's files describe the chosen design, apart from steps */
     struct ha_path path;
@@ -180,6 +184,7 @@ struct ha_advice {
     struct ha_advice_design *design;
     uint32_t start_design, chosen_design;
     uint32_t saving_design; /* of aside.saving; n_designs: none */
+    double *noise_s;        /* of the difference of each pair of designs; 0: not yet */
     bool is_search;         /* the designs are proposals of the program */
     struct ha_waypoints waypoints, replay;
     struct sim_arena arena;
@@ -206,8 +211,9 @@ struct sim_estimate ha_advice_other_s(const struct ha_advice_row *row);
 /* Does the downtime of the row differ from that of the advised one only by noise? */
 bool ha_advice_is_same(const struct ha_advice *advice, const struct ha_advice_row *row);
 
-/* Has the advised design more zones outside a cloud, which no file gives a price? */
-bool ha_advice_adds_site(const struct ha_advice *advice);
+/* False if the rows differ in an assumption, or a question is open. The advice then
+ * names no design, and has no patch. */
+bool ha_advice_recommends(const struct ha_advice *advice);
 
 /* The title of the row or design of that name. */
 const char *ha_advice_title(const struct ha_advice *advice, struct sim_arena *arena,

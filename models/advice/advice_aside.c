@@ -1,5 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What belongs beside a recommendation: its drawbacks, options and limits. */
+/*
+ * What a reader must know beside a recommendation, found once for all views:
+ *
+ * - the warnings of lint that the recommended design has, and the rejected one lacks;
+ * - how much of its downtime any design could avoid, which tells "no change needed" from
+ *   "nines has found no change that helps";
+ * - the design that is known to meet the SLO, if the recommended one only may.
+ */
 #include "models/advice/advice_internal.h"
 #include "models/advice/decision_words.h"
 #include "models/analysis/cause_ranking.h"

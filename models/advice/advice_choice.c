@@ -1,6 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The rule of steps/path.h, applied to whole designs, each with its free fixes.
+ * Which design to recommend. Each design is taken with its free fixes.
+ *
+ * 1. A design is out if it misses a requirement, or gives up a failure that the present
+ *    design tolerates.
+ * 2. Of the others, those are good enough that meet the SLO. If none does, those are
+ *    that come within 5% of the least downtime.
+ * 3. The cheapest good design wins. At an equal price it is the one that tolerates
+ *    more, and then the one with fewer pods.
+ * 4. A change has a cost of its own. So a present design that is good enough stays,
+ *    unless another one is clearly cheaper, or better at the same price.
+ *
+ * Noise is no advice: less downtime counts only if the 95% confidence interval of the
+ * difference excludes 0.
  *
  * For other downtimes, periods that miss the SLO are taken to arrive as a Poisson
  * process whose rate is proportional to the downtime. That is close for the rate of the
@@ -15,7 +27,9 @@
 struct offer {
     const struct ha_advice_row *row;
     double downtime_s;
+    double factor; /* by which that downtime has been scaled, for another input */
     enum ha_verdict verdict;
+    bool gives_up_failure;
     bool is_out;  /* too dear, or it does not survive a loss that it must */
     bool is_good; /* it may meet the SLO; if none does, it is near the least downtime */
     bool may_meet; /* its undecided SLO is no reason to pay for another design */
@@ -43,9 +57,7 @@ const char *ha_advice_reason_key(enum ha_advice_reason reason)
 
 /* ---- the rule ---- */
 
-/* Without prices, the number of pods stands for the price. An estimated price is never
- * lower than a known one. */
-static double price_of(const struct ha_advice *a, const struct offer *offer)
+static double count_pods(const struct offer *offer)
 {
     const struct ha_target *target = offer->row->finding.target;
     double n_pods = 0;
@@ -53,6 +65,14 @@ static double price_of(const struct ha_advice *a, const struct offer *offer)
     for (uint32_t i = 0; target->has_design && i < target->design.n_workloads; i++) {
         n_pods += target->design.workload[i]->replicas;
     }
+    return n_pods;
+}
+
+/* Without prices, the number of pods stands for the price. An estimated price is never
+ * lower than a known one. */
+static double price_of(const struct ha_advice *a, const struct offer *offer)
+{
+    const struct ha_target *target = offer->row->finding.target;
     double usd_month = offer->row->usd_month;
 
     for (uint32_t i = 0; target->cost.is_estimate && i < a->n; i++) {
@@ -60,7 +80,7 @@ static double price_of(const struct ha_advice *a, const struct offer *offer)
             usd_month = fmax(usd_month, a->row[i].usd_month + 2 * HA_LEAST_USD);
         }
     }
-    return a->has_prices ? usd_month : n_pods;
+    return a->has_prices ? usd_month : count_pods(offer);
 }
 
 static bool needs_licence(const struct offer *now, const struct offer *other)
@@ -76,6 +96,56 @@ static bool is_less(double a_s, double b_s)
 static bool are_equal(double a_s, double b_s)
 {
     return !is_less(a_s, b_s) && !is_less(b_s, a_s);
+}
+
+/* By how much chance alone may favour design i over design k, in seconds a year. Both
+ * designs meet the same failures, so this is far less than the error of a total. */
+static double noise_s(struct ha_advice *a, uint32_t i, uint32_t k)
+{
+    const struct ha_advice_design *better = &a->design[i];
+    const struct ha_advice_design *worse = &a->design[k];
+    double *known_s = &a->noise_s[i * a->n_designs + k];
+    struct sim_estimate gain_s;
+
+    if (*known_s > 0) {
+        return *known_s;
+    }
+    if (a->waypoints.is_direct || worse->best->lint.design == NULL) {
+        const struct ha_finding *own = &a->row[better->row].finding;
+        struct sim_comparison found;
+
+        ha_compare(own, &a->row[worse->row].finding, &found);
+        gain_s = ha_downtime_s(own->result, found.difference);
+    } else {
+        gain_s = ha_waypoint_gain(&a->waypoints, worse->best, better->best,
+                                  worse->downtime_s.value, HA_SHARP);
+    }
+    /* The totals may be joined by other pairs, which have their own errors. */
+    const double apart_s =
+        worse->downtime_s.value - better->downtime_s.value - gain_s.value;
+
+    *known_s = gain_s.is_known ? hypot(gain_s.value - gain_s.low, apart_s) : HUGE_VAL;
+    return *known_s;
+}
+
+/* Has design i significantly less downtime than design k, by at least this share? */
+static bool is_surely_less(struct ha_advice *a, const struct offer *offer, uint32_t i,
+                           uint32_t k, double frac)
+{
+    const struct sim_estimate better_s = a->design[i].downtime_s;
+    const struct sim_estimate worse_s = a->design[k].downtime_s;
+
+    if (!(offer[i].downtime_s < (1 - frac) * offer[k].downtime_s)) {
+        return false;
+    }
+    if (!better_s.is_known || !worse_s.is_known || offer[k].row->is_unreliable) {
+        return true; /* such offers stand for a rate or a bound, without an interval */
+    }
+    const double lead_s = (offer[k].downtime_s - offer[i].downtime_s) / offer[k].factor;
+
+    return lead_s >
+               hypot(better_s.high - better_s.value, worse_s.value - worse_s.low) ||
+           lead_s > noise_s(a, i, k);
 }
 
 /* Is an undecided design as good as one that meets the SLO? Then chance has separated
@@ -114,13 +184,34 @@ static bool may_meet(const struct ha_advice *a, const struct offer *offer, uint3
                                      !is_less(d->downtime_s.value, d->choice_s)));
 }
 
+/* Leaves those good designs that are near the least downtime. A lead that may be chance
+ * is no reason to pay more. Nor is a vague figure a reason to move to a design that is
+ * cheaper than the present one, so such a design must be near by its estimate. */
+static void keep_near_least(struct ha_advice *a, struct offer *offer)
+{
+    const double price_now = price_of(a, &offer[a->start_design]);
+    uint32_t least = a->n_designs;
+
+    for (uint32_t i = 0; i < a->n_designs; i++) {
+        if (offer[i].is_good &&
+            (least == a->n_designs || offer[i].downtime_s < offer[least].downtime_s)) {
+            least = i;
+        }
+    }
+    for (uint32_t i = 0; i < a->n_designs; i++) {
+        if (offer[i].is_good &&
+            offer[least].downtime_s < (1 - HA_WORTH_FRAC) * offer[i].downtime_s) {
+            offer[i].is_good = price_of(a, &offer[i]) > price_now - HA_LEAST_USD &&
+                               !is_surely_less(a, offer, least, i, HA_WORTH_FRAC);
+        }
+    }
+}
+
 /* Marks the designs that are good enough. Returns true if that means to meet the SLO,
  * or perhaps to meet it. Unless `migrates_freely`, a design that needs a migration is
  * good only if no other one meets as many requirements. */
-static bool mark_good(const struct ha_advice *a, struct offer *offer,
-                      bool migrates_freely)
+static bool mark_good(struct ha_advice *a, struct offer *offer, bool migrates_freely)
 {
-    double least_s = HUGE_VAL;
     bool is_any_met = false;
     bool stays = false;
 
@@ -137,30 +228,68 @@ static bool mark_good(const struct ha_advice *a, struct offer *offer,
     }
     for (uint32_t i = 0; i < a->n_designs; i++) {
         offer[i].is_good &= !stays || a->design[i].migration == NULL;
-        least_s = offer[i].is_good ? fmin(least_s, offer[i].downtime_s) : least_s;
     }
-    for (uint32_t i = 0; i < a->n_designs && !is_any_met; i++) {
-        offer[i].is_good &= least_s >= (1 - HA_WORTH_FRAC) * offer[i].downtime_s;
+    if (!is_any_met) {
+        keep_near_least(a, offer);
     }
     return is_any_met;
 }
 
-/* Is another design a reason to give up a present one that is good enough? Changing
- * what runs has a cost too. So it must be better and no dearer, or clearly cheaper. A
- * licence has an unknown price. */
-static bool is_worth_a_change(const struct ha_advice *a, const struct offer *now,
-                              const struct offer *other)
+/* Grows with the failures that a design tolerates. A zone outage weighs more than a node
+ * failure during a drain. */
+static int tolerance_of(struct ha_advice *a, const struct offer *offer)
 {
-    const double price = price_of(a, other);
+    return 2 * (int)ha_waypoint_survives(&a->waypoints, offer->row->waypoint) +
+           ha_waypoint_survives_drain(&a->waypoints, offer->row->waypoint);
+}
 
-    return !needs_licence(now, other) &&
+/* Is design i better than design k, which has the same price? A tolerated failure
+ * outweighs a difference of under 5% in downtime. */
+static bool is_better(struct ha_advice *a, const struct offer *offer, uint32_t i,
+                      uint32_t k)
+{
+    if (is_surely_less(a, offer, i, k, HA_WORTH_FRAC)) {
+        return true;
+    }
+    if (is_surely_less(a, offer, k, i, HA_WORTH_FRAC)) {
+        return false;
+    }
+    if (tolerance_of(a, &offer[i]) != tolerance_of(a, &offer[k])) {
+        return tolerance_of(a, &offer[i]) > tolerance_of(a, &offer[k]);
+    }
+    return is_surely_less(a, offer, i, k, HA_SMALL_FRAC);
+}
+
+/* Does good design i come before good design k? */
+static bool is_preferred(struct ha_advice *a, const struct offer *offer, uint32_t i,
+                         uint32_t k)
+{
+    const double more_usd = price_of(a, &offer[i]) - price_of(a, &offer[k]);
+
+    if (fabs(more_usd) >= HA_LEAST_USD) {
+        return more_usd < 0;
+    }
+    return is_better(a, offer, i, k) ||
+           (count_pods(&offer[i]) < count_pods(&offer[k]) &&
+            !is_better(a, offer, k, i));
+}
+
+/* Is design i a reason to give up a present one that is good enough? A licence has an
+ * unknown price. */
+static bool is_worth_a_change(struct ha_advice *a, const struct offer *offer,
+                              uint32_t i)
+{
+    const struct offer *now = &offer[a->start_design];
+    const double price = price_of(a, &offer[i]);
+
+    return !needs_licence(now, &offer[i]) &&
            (price <= (1 - HA_CHEAPER_FRAC) * price_of(a, now) - HA_LEAST_USD ||
             (price <= price_of(a, now) + HA_LEAST_USD &&
-             is_less(other->downtime_s, now->downtime_s)));
+             is_better(a, offer, i, a->start_design)));
 }
 
 /* The cheapest good design; n_designs when there is none. */
-static struct choice find_cheapest(const struct ha_advice *a, struct offer *offer,
+static struct choice find_cheapest(struct ha_advice *a, struct offer *offer,
                                    bool migrates_freely)
 {
     const bool is_met = mark_good(a, offer, migrates_freely);
@@ -169,16 +298,10 @@ static struct choice find_cheapest(const struct ha_advice *a, struct offer *offe
     bool has_cheaper = false;
 
     for (uint32_t i = 0; i < a->n_designs; i++) {
-        const double more = best < a->n_designs
-                                ? price_of(a, &offer[i]) - price_of(a, &offer[best])
-                                : -1;
-
-        if (offer[i].is_good &&
-            (fabs(more) >= HA_LEAST_USD
-                 ? more < 0
-                 : is_less(offer[i].downtime_s, offer[best].downtime_s))) {
+        if (offer[i].is_good && i != best &&
+            (best == a->n_designs || is_preferred(a, offer, i, best))) {
             has_cheaper = true;
-            best = !now->is_good || is_worth_a_change(a, now, &offer[i]) ? i : best;
+            best = !now->is_good || is_worth_a_change(a, offer, i) ? i : best;
         }
     }
     if (best == a->start_design && has_cheaper) {
@@ -208,7 +331,7 @@ static bool is_unproven(const struct ha_advice *a, const struct offer *offer,
     const struct ha_advice_row *now = offer[a->start_design].row;
 
     return i != a->start_design &&
-           (offer[i].row->is_unreliable || a->design[i].is_noise ||
+           (offer[i].row->is_unreliable ||
             (now->is_unreliable && !lacks(now) && !now->is_too_dear &&
              offer[i].row->downtime_s.high >= now->downtime_s.low));
 }
@@ -237,8 +360,7 @@ static struct choice choose(struct ha_advice *a, struct offer *offer,
             ha_path_given_up(&a->path, offer[choice.design].row->waypoint) == NULL) {
             return choice;
         }
-        offer[choice.design].is_out = true;
-        a->design[choice.design].survives_less = true;
+        offer[choice.design].is_out = offer[choice.design].gives_up_failure = true;
     }
 }
 
@@ -249,7 +371,7 @@ static struct offer offer_of(const struct ha_advice *a, uint32_t design)
     const struct ha_advice_design *d = &a->design[design];
     const struct ha_advice_row *row = &a->row[d->row];
     const struct sim_service_result *s = ha_focus(&row->finding);
-    struct offer offer = {.row = row, .verdict = row->verdict};
+    struct offer offer = {.row = row, .factor = 1, .verdict = row->verdict};
 
     if (!d->downtime_s.is_known) {
         offer.downtime_s = s->mttff_s.is_known ? 1 / s->mttff_s.value : HUGE_VAL;
@@ -273,6 +395,7 @@ static struct offer offer_at(const struct ha_advice *a, uint32_t design, double 
         sim_estimate_scale(ha_focus(&offer.row->finding)->unavailability, factor);
 
     offer.downtime_s *= factor;
+    offer.factor = factor;
     if (a->slo.is_asked && fabs(factor - 1) >= HA_SMALL_FRAC) {
         offer.verdict = ha_slo_judge(
             &a->slo,
@@ -307,45 +430,39 @@ uint32_t ha_advice_choice_at(struct ha_advice *a, const double *factor)
     }
     const uint32_t other = choose(a, offer, false).design;
 
-    return are_twins(a, offer, other, a->chosen_design) ? a->chosen_design : other;
-}
+    const uint32_t chosen = a->chosen_design;
+    const bool is_cheaper =
+        price_of(a, &offer[other]) < price_of(a, &offer[chosen]) - HA_LEAST_USD;
 
-/* Would the user pay for a gain whose interval includes 0? */
-static bool buys_noise(struct ha_advice *a, const struct offer *offer,
-                       struct choice choice)
-{
-    const struct ha_advice_design *now = &a->design[a->start_design];
-
-    if (choice.reason != HA_ADVICE_NEAR_BEST || a->waypoints.is_direct ||
-        offer[a->start_design].is_out || now->best->lint.design == NULL ||
-        now->downtime_s.value > FAR_APART * offer[choice.design].downtime_s ||
-        price_of(a, &offer[choice.design]) <
-            price_of(a, &offer[a->start_design]) + HA_LEAST_USD) {
-        return false;
+    if (are_twins(a, offer, other, chosen) ||
+        (!is_cheaper && !is_surely_less(a, offer, other, chosen, HA_SMALL_FRAC))) {
+        return chosen;
     }
-    const struct sim_estimate gain_s =
-        ha_waypoint_gain(&a->waypoints, now->best, a->design[choice.design].best,
-                         now->downtime_s.value, HA_SHARP);
-
-    return gain_s.is_known && gain_s.low <= 0;
+    return other;
 }
 
 void ha_advice_choose(struct ha_advice *a)
 {
     struct offer *offer = sim_arena_calloc(&a->arena, a->n_designs, sizeof(*offer));
 
-    if (a->aside.assumption != NULL) {
+    if (!ha_advice_recommends(a)) {
         a->reason = HA_ADVICE_NONE;
         return;
     }
+    a->noise_s = sim_arena_calloc(&a->arena, (size_t)a->n_designs * a->n_designs,
+                                  sizeof(double));
     for (uint32_t i = 0; i < a->n_designs; i++) {
         offer[i] = offer_of(a, i);
     }
-    struct choice choice = choose(a, offer, false);
-    bool has_noise = false;
+    const struct choice choice = choose(a, offer, false);
+    bool is_vague =
+        false; /* another design may be better, for all that this run shows */
 
-    for (; buys_noise(a, offer, choice); choice = choose(a, offer, false)) {
-        has_noise = a->design[choice.design].is_noise = true;
+    for (uint32_t i = 0; i < a->n_designs; i++) {
+        a->design[i].survives_less = offer[i].gives_up_failure;
+        is_vague |=
+            choice.reason == HA_ADVICE_NEAR_BEST && offer[i].is_good &&
+            offer[i].downtime_s < (1 - HA_WORTH_FRAC) * offer[choice.design].downtime_s;
     }
     const uint32_t cheapest = choose(a, offer, true).design;
 
@@ -354,10 +471,10 @@ void ha_advice_choose(struct ha_advice *a)
     if (price_of(a, &offer[cheapest]) <
             price_of(a, &offer[choice.design]) - HA_LEAST_USD ||
         (offer[choice.design].verdict == HA_SLO_MISSED &&
-         is_less(offer[cheapest].downtime_s, offer[choice.design].downtime_s))) {
+         is_surely_less(a, offer, cheapest, choice.design, HA_SMALL_FRAC))) {
         a->saving_design = cheapest;
         a->reason = a->reason == HA_ADVICE_UNDECIDED ? a->reason : HA_ADVICE_IN_PLACE;
     }
     ha_advice_find_doubt(a);
-    a->doubt.is_checked &= a->doubt.changes || !has_noise;
+    a->doubt.is_checked &= a->doubt.changes || !is_vague;
 }

@@ -4,7 +4,8 @@
  * one that changes the choice.
  *
  * The effect of the rate or the duration of a failure follows from the causes
- * (models/inputs/input_range.c). Probabilities and delays must be simulated. That
+ * (models/inputs/input_range.c). The shares of the causes are noisy, so a simulation
+ * must confirm what they suggest. Probabilities and delays must be simulated. That
  * happens only where the causes that they act on are large enough to change the choice.
  * The delays are moved together, and bisected.
  *
@@ -47,6 +48,7 @@ struct search {
     struct ha_advice *a;
     double *factor;    /* of the downtime of each design */
     bool *is_rival;    /* the design may be chosen in the present trial */
+    uint32_t named;    /* the design that try_rates has noted */
     uint32_t n_trials; /* so far */
     bool is_whole;     /* no trial was left out, and none has failed */
 };
@@ -143,6 +145,7 @@ static bool try_rates(struct search *s, const struct ha_input_range *range)
 
             if (other != a->chosen_design && moved_s > most_s) {
                 note(a, param, end % 2 == 0, other);
+                s->named = other;
                 most_s = moved_s;
             }
         }
@@ -257,6 +260,21 @@ static uint32_t simulate(struct search *s, struct ha_words settings)
     }
     measure(s, settings, false);
     return ha_advice_choice_at(a, s->factor);
+}
+
+/* Keeps the doubt that try_rates has noted only if a simulation has the same result.
+ * A run of fixed length simulates nothing beside its designs. */
+static bool confirm_rate(struct search *s)
+{
+    struct ha_advice *a = s->a;
+
+    s->is_rival[s->named] = true;
+    if (a->waypoints.is_direct ||
+        simulate(s, (struct ha_words){1, &a->doubt.setting}) == s->named) {
+        return true;
+    }
+    a->doubt = (struct ha_advice_doubt){.is_checked = false};
+    return false;
 }
 
 static bool has_end(const struct ha_param_value *value, bool is_high)
@@ -390,7 +408,7 @@ void ha_advice_find_doubt(struct ha_advice *a)
     if (range[a->chosen_design].n == 0) {
         return;
     }
-    const bool is_found = try_rates(&s, range);
+    const bool is_found = try_rates(&s, range) && confirm_rate(&s);
 
     if (!try_chances(&s, is_found) && !is_found && !try_delays(&s, true)) {
         (void)try_delays(&s, false);

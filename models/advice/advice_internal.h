@@ -18,8 +18,7 @@ struct ha_advice_design {
     const struct ha_policy *policy; /* that judges the SLO of these two; or NULL */
     bool is_too_dear;
     bool survives_less; /* than the design that the user has, so it was not chosen */
-    bool is_noise; /* its lead over that design may be chance, so it was not chosen */
-    bool is_added; /* that of the files, which the user has not asked for */
+    bool is_added;      /* that of the files, which the user has not asked for */
 
     struct ha_waypoint *root, *best; /* as written, and with its fixes or steps */
     struct ha_edits edits;           /* that lead from one to the other */
@@ -74,6 +73,15 @@ int ha_advice_find_gap(struct ha_advice *advice, struct ha_runner *runner,
 
 /* Fills the aside, except for the other store. */
 void ha_advice_find_aside(struct ha_advice *advice);
+
+/* Finds an open doubt about the workload whose replicas the designs compare. */
+void ha_advice_find_question(struct ha_advice *advice);
+
+/* Fills `shown`, after the rows. */
+void ha_advice_show_rows(struct ha_advice *advice);
+
+/* The sentences that say how the table answers the question, and how to settle it. */
+const char *ha_advice_question_words(struct ha_advice *advice);
 
 /* Fills the words. */
 void ha_advice_put_in_words(struct ha_advice *advice);

@@ -77,7 +77,8 @@ const char *ha_advice_reason_words(const struct ha_advice *a, struct sim_arena *
     case HA_ADVICE_IN_PLACE:
         return "it needs no migration, and no requirement justifies one";
     case HA_ADVICE_NONE:
-        return "the rows differ in an assumption";
+        return a->aside.question != NULL ? "a doubt about the compared workload is open"
+                                         : "the rows differ in an assumption";
     case HA_ADVICE_ONLY:
         break;
     }
@@ -91,13 +92,17 @@ const char *ha_benefit_words(struct ha_advice *a, const struct ha_decision *d)
     if (a->chosen_design == a->start_design) {
         return NULL;
     }
-    return r->tolerates > d->current->tolerates &&
-                   r->tolerates > ha_tolerance_when_fixed(a, d->current->row)
-               ? sim_arena_printf(&a->arena, "With %s, %s tolerates %s.",
-                                  ha_short(r->name, 48).s, d->subject,
-                                  ha_failure_words(r->tolerates))
-           : a->reason == HA_ADVICE_IN_PLACE
-               ? NULL
-               : sim_arena_printf(&a->arena, "The recommended design is %s.",
-                                  a->words.reason);
+    struct ha_waypoint *kept = a->row[a->design[a->start_design].row].waypoint;
+
+    (void)ha_waypoint_survives(&a->waypoints, kept);
+    if (r->tolerates > d->current->tolerates && r->tolerates > kept->twin->survives) {
+        return sim_arena_printf(&a->arena, "With %s, %s tolerates %s.",
+                                ha_short(r->name, 48).s, d->subject,
+                                ha_failure_words(r->tolerates));
+    }
+    if (a->reason == HA_ADVICE_IN_PLACE) {
+        return NULL;
+    }
+    return sim_arena_printf(&a->arena, "The recommended design is %s.",
+                            a->words.reason);
 }

@@ -82,14 +82,9 @@ bool ha_advice_is_same(const struct ha_advice *a, const struct ha_advice_row *ro
            fmax(more_s.high, -more_s.low) < HA_WORTH_FRAC * chosen->downtime_s.value;
 }
 
-bool ha_advice_adds_site(const struct ha_advice *a)
+bool ha_advice_recommends(const struct ha_advice *a)
 {
-    const struct ha_target *before = a->row[a->start].finding.target;
-    const struct ha_target *after = a->row[a->chosen].finding.target;
-
-    return after->design.host.n_zones > before->design.host.n_zones &&
-           !after->design.host.has_cloud_controller &&
-           after->cost.sites <= before->cost.sites;
+    return a->aside.assumption == NULL && a->aside.question == NULL;
 }
 
 static struct ha_advice_row *add(struct ha_advice *a, const struct ha_advice_design *d,
@@ -194,7 +189,6 @@ static void add_design(struct ha_advice *a, struct ha_advice_design *d, bool is_
         row = add(a, d, d->best, d->answer);
         row->written = first;
         row->is_fixed = d->best != d->root;
-        row->is_aside = has_written && !is_chosen;
         row->name =
             row->is_fixed ? sim_arena_printf(&a->arena, "%s, fixed", d->name) : d->name;
         add_rules(a, &row->fixes, d->edits);
@@ -283,6 +277,25 @@ static void find_difference(struct ha_advice *a, struct ha_advice_row *row)
     }
 }
 
+/* The one list of rows: the current design, and every design with its fixes. No figure
+ * has a say in it, so it is the same for every seed. Revisions and assumptions are
+ * compared as they are written. */
+static bool is_listed(const struct ha_advice *a, uint32_t i)
+{
+    const struct ha_advice_row *row = &a->row[i];
+
+    if (i == a->start || i == a->asked) {
+        return true;
+    }
+    if (a->aside.assumption != NULL) {
+        return !row->is_fixed;
+    }
+    if (a->wishes.judges_change) {
+        return !row->is_fixed || i == a->chosen;
+    }
+    return i + 1 == a->n || row[1].written != row->written;
+}
+
 void ha_advice_list_rows(struct ha_advice *a)
 {
     a->n = 0;
@@ -292,6 +305,10 @@ void ha_advice_list_rows(struct ha_advice *a)
     }
     a->chosen = a->design[a->chosen_design].row;
     a->today = a->row[a->chosen].written;
+    a->asked = a->n_designs == 2 && a->row[a->start].is_added ? 0 : a->start;
+    for (uint32_t i = 0; i < a->n; i++) {
+        a->row[i].is_aside = !is_listed(a, i);
+    }
     fill_prices(a);
     for (const struct ha_advice_design *d = a->design; d < a->design + a->n_designs;
          d++) {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The sentences of an advice. Terminal, Markdown and report print these same ones. */
-#include <ctype.h>
+/* The sentences that go beside a decision under -v and in Markdown: the SLO, the largest
+ * cause, and the caveats. None of them chooses anything; decision.h does. */
 #include <math.h>
 #include <string.h>
 
@@ -15,8 +15,6 @@
 #include "models/advice/decision_words.h"
 #include "models/design/app_reading.h"
 #include "models/design/guess_words.h"
-
-#define VAGUE 0.2 /* half-width of a difference, over the downtime */
 
 #define TEXT(...)    sim_arena_printf(&a->arena, __VA_ARGS__)
 #define TIME(time_s) ha_about(time_s, 2).s
@@ -48,32 +46,7 @@ static const char *if_other(struct ha_advice *a, const struct ha_advice_row *row
                 ha_other_reading_words(&a->arena, &row->finding.target->design));
 }
 
-/* ---- the decision ---- */
-
-/* "49 min of downtime a year" */
-static const char *downtime_words(struct ha_advice *a, const struct ha_advice_row *row)
-{
-    const struct sim_service_result *s = ha_focus(&row->finding);
-    const struct ha_app_reading *reading = row->finding.target->design.reading;
-    const char *service = row->finding.focus > 0 && row->finding.target->has_design
-                              ? TEXT(" (%s)", ha_service_words(s->name))
-                              : "";
-    double years;
-
-    if (reading != NULL && (reading->n_workloads > 1 || a->n_designs > 1)) {
-        service = TEXT(" for %s", NAME(s->name));
-    }
-    if (!row->downtime_s.is_known) {
-        return s->mttff_s.is_known
-                   ? TEXT("%s to the first loss on average", ha_duration(s->mttff_s).s)
-                   : "downtime not known";
-    }
-    if (ha_none_seen(row->finding.result, s, &years)) {
-        return TEXT("no downtime seen%s", service);
-    }
-    return TEXT("%s of %s a year%s", TIME(row->downtime_s.value),
-                ha_loss_words(&row->finding.target->design), service);
-}
+/* ---- steps ---- */
 
 static uint32_t count(const struct ha_advice *a, enum ha_step_state state)
 {
@@ -96,33 +69,6 @@ static const struct ha_step *first_of(const struct ha_advice *a,
     return step;
 }
 
-/* "spread etcd over the zones, and take 2 more steps"; NULL without steps. */
-static const char *steps_words(struct ha_advice *a)
-{
-    const struct ha_step *first = first_of(a, HA_STEP_ADVISED);
-    const uint32_t n_more = count(a, HA_STEP_ADVISED) - 1;
-
-    if (first == NULL) {
-        const uint32_t n = chosen_of(a)->fixes.n;
-
-        return n == 0                                      ? NULL
-               : n == 1 && count(a, HA_STEP_PRACTICE) <= 1 ? "apply the free fix"
-                                                           : "apply the free fixes";
-    }
-    return n_more == 0 ? first->name
-                       : TEXT("%s, and take %u more step%s", first->name, n_more,
-                              n_more == 1 ? "" : "s");
-}
-
-/* ", for $18 a month more" */
-static const char *more_money(struct ha_advice *a, double more_usd)
-{
-    return fabs(more_usd) < HA_LEAST_USD
-               ? ""
-               : TEXT(", for %s a month %s", ha_money(fabs(more_usd)).s,
-                      more_usd > 0 ? "more" : "less");
-}
-
 /* The step by hand, if it gains more than any advised one; else NULL. */
 static const struct ha_step *leading_remedy(const struct ha_advice *a)
 {
@@ -131,199 +77,6 @@ static const struct ha_step *leading_remedy(const struct ha_advice *a)
     return first != NULL && ha_step_is_remedy(first) && !a->row[a->start].is_unreachable
                ? first
                : NULL;
-}
-
-static const char *decision(struct ha_advice *a)
-{
-    const struct ha_advice_row *row = chosen_of(a);
-    const struct ha_advice_row *start = &a->row[a->start];
-    const struct ha_step *remedy = leading_remedy(a);
-    const char *steps = steps_words(a);
-    const char *down = downtime_words(a, row);
-    const char *money =
-        a->has_prices ? TEXT(", %s a month", ha_money(ha_shown_cost(a, row)).s) : "";
-
-    if (a->aside.assumption != NULL) {
-        return "No recommendation: the rows differ in an assumption.";
-    }
-    if (a->n_designs > 1 || a->is_search) {
-        return TEXT("%s %s%s%s: %s%s.", a->keeps ? "Keep" : "Use",
-                    quoted(a, row->design), steps != NULL ? " and " : "",
-                    steps != NULL ? steps : "", down, money);
-    }
-    if (remedy != NULL) {
-        return TEXT("%c%s (set up by hand): that saves up to %s of the %s.",
-                    toupper((unsigned char)*remedy->name), remedy->name + 1,
-                    remedy->saved_s.value <
-                            (1 - HA_WORTH_FRAC) * start->downtime_s.value
-                        ? TIME(remedy->saved_s.value)
-                        : "all",
-                    downtime_words(a, start));
-    }
-    if (steps == NULL) {
-        return TEXT("%s: %s%s.", NAME(row->design), down, money);
-    }
-    steps = TEXT("%c%s", toupper((unsigned char)*steps), steps + 1);
-    if (start->is_unreachable) {
-        return TEXT("%s: %s%s.", steps, down, money);
-    }
-    if (count(a, HA_STEP_ADVISED) == 0) {
-        return TEXT(
-            "Only minor fixes are available, which barely affect the result: %s%s.",
-            down, money);
-    }
-    const char *more = more_money(a, row->usd_month - start->usd_month);
-    const double before_s = start->downtime_s.value;
-    const char *change =
-        fabs(before_s - row->downtime_s.value) < HA_SMALL_FRAC * before_s
-            ? ", about as much as now"
-        : strcmp(TIME(before_s), TIME(row->downtime_s.value)) != 0
-            ? TEXT(" instead of %s", TIME(before_s))
-            : TEXT(", %s %s than now", TIME(fabs(before_s - row->downtime_s.value)),
-                   before_s < row->downtime_s.value ? "more" : "less");
-
-    return TEXT("%s: %s%s%s.", steps, down, change,
-                *more == '\0' && a->has_prices ? ", at no cost" : more);
-}
-
-static uint32_t zones_of(const struct ha_advice_row *row)
-{
-    return row->finding.target->design.host.n_zones;
-}
-
-/* Does the step add zones that one of the compared designs has, with its price? */
-static bool has_row_with_zones(const struct ha_advice *a, const struct ha_step *step)
-{
-    const uint32_t n = step->to->variant.target->design.host.n_zones;
-
-    for (uint32_t i = 0; n > zones_of(chosen_of(a)) && i < a->n; i++) {
-        if (zones_of(&a->row[i]) >= n) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* The largest gain that is left to the user. */
-static const char *beyond(struct ha_advice *a)
-{
-    const struct ha_step *step = first_of(a, HA_STEP_LEFT);
-    const struct ha_step *unneeded = first_of(a, HA_STEP_UNNEEDED);
-    const struct ha_step *remedy = leading_remedy(a);
-
-    if (remedy != NULL && (a->n_designs > 1 || a->is_search)) {
-        return TEXT("To save more, %s, by hand: up to %s a year.", remedy->name,
-                    TIME(remedy->saved_s.value));
-    }
-    if (step == NULL || (unneeded != NULL && unneeded->least_s > step->least_s)) {
-        step = unneeded;
-    }
-    if (step == NULL) {
-        return NULL;
-    }
-    const enum ha_survives advised = ha_waypoint_survives(&a->waypoints, a->path.here);
-
-    if (ha_step_adds_region(step) && advised < HA_SURVIVES_ZONE && step->next != NULL &&
-        step->next->state == HA_STEP_LEFT) {
-        step = step->next; /* a zone comes before a region */
-    }
-    if (!ha_step_gains(step, HA_SMALL_FRAC)) {
-        return step->survives <= advised || has_row_with_zones(a, step)
-                   ? NULL
-                   : TEXT("Optional: %s. The service then tolerates %s, "
-                          "but %s.",
-                          step->name, ha_failure_words(step->survives), step->why_not);
-    }
-    return TEXT("Optional: %s. That saves %s a year%s, but %s.%s", step->name,
-                TIME(step->saved_s.value),
-                step == unneeded ? more_money(a, step->usd_month) : "", step->why_not,
-                step->survives > advised && advised < HA_SURVIVES_ZONE
-                    ? TEXT(" Until then, %s can take the service down.",
-                           ha_failure_words(advised + 1))
-                    : "");
-}
-
-/* Of the other designs, the row that argues best against the choice: the one with the
- * least downtime. Of rows within 1 %, the first. NULL when there is none. */
-static const struct ha_advice_row *find_rival(const struct ha_advice *a)
-{
-    const double equal = 0.01 * ha_focus(&chosen_of(a)->finding)->unavailability.value;
-    const struct ha_advice_row *rival = NULL;
-
-    for (uint32_t i = 0; i < a->n_designs; i++) {
-        const struct ha_advice_row *row = &a->row[a->design[i].row];
-
-        if (row->written != a->today && !row->is_too_dear &&
-            row->against.difference.is_known &&
-            (rival == NULL ||
-             row->against.difference.value < rival->against.difference.value - equal)) {
-            rival = row;
-        }
-    }
-    return rival;
-}
-
-static const char *compare_with(struct ha_advice *a, const struct ha_advice_row *rival)
-{
-    const double more_usd = rival->usd_month - chosen_of(a)->usd_month;
-    const struct sim_estimate more_s =
-        ha_downtime_s(rival->finding.result, rival->against.difference);
-    const char *money = more_money(a, more_usd);
-    const char *name =
-        TEXT("%s%s", NAME(rival->title), rival->is_fixed ? " with fixes" : "");
-    const struct sim_estimate guess_s = ha_advice_other_s(rival);
-    const double own_s =
-        fmax(ha_advice_other_s(chosen_of(a)).value, chosen_of(a)->downtime_s.value);
-
-    if (rival->against.verdict != SIM_VERDICT_WORSE && guess_s.is_known &&
-        guess_s.low > (1 + HA_WORTH_FRAC) * own_s) {
-        return TEXT("The next best (%s) has %s more downtime a year%s.", name,
-                    ha_about(guess_s.value - own_s, 2).s, if_other(a, rival));
-    }
-    if (rival->against.verdict == SIM_VERDICT_WORSE) {
-        return TEXT("The next best (%s) has %s more downtime a year%s.", name,
-                    ha_about(more_s.value, 2).s, money);
-    }
-    if (more_usd < -HA_LEAST_USD && rival->against.verdict == SIM_VERDICT_NONE_SHOWN) {
-        return TEXT("The next best (%s) has about as much downtime%s.", name, money);
-    }
-    if (rival->against.verdict == SIM_VERDICT_BETTER &&
-        -more_s.value >= HA_SMALL_FRAC * chosen_of(a)->downtime_s.value) {
-        return TEXT("The best alternative (%s) saves %s%s a year%s.", name,
-                    -more_s.value < HA_WORTH_FRAC * chosen_of(a)->downtime_s.value
-                        ? "only "
-                        : "",
-                    ha_about(-more_s.value, 2).s, money);
-    }
-    return -more_s.low >= HA_SMALL_FRAC * chosen_of(a)->downtime_s.value &&
-                   isfinite(more_s.low)
-               ? TEXT("The best alternative (%s) saves at most %s a year%s.", name,
-                      ha_about(-more_s.low, 2).s, money)
-               : TEXT("No other design brings a significant improvement.");
-}
-
-const struct ha_advice_row *ha_vague_rival(const struct ha_advice *a)
-{
-    const struct ha_advice_row *rival = find_rival(a);
-
-    return rival != NULL && rival->against.verdict == SIM_VERDICT_NONE_SHOWN &&
-                   ha_half_width(rival->against.difference) >
-                       VAGUE * ha_focus(&chosen_of(a)->finding)->unavailability.value
-               ? rival
-               : NULL;
-}
-
-/* The choice rests on the estimates. That is said where they cannot carry it. */
-static const char *others(struct ha_advice *a)
-{
-    const struct ha_advice_row *rival = find_rival(a);
-
-    if (ha_vague_rival(a) != NULL) {
-        return "The simulation is too short to tell the best designs apart, so this "
-               "choice "
-               "has low confidence.";
-    }
-    return rival != NULL ? compare_with(a, rival) : NULL;
 }
 
 /* ---- the SLO ---- */
@@ -491,8 +244,10 @@ static const char *doubt(struct ha_advice *a)
     const struct ha_advice_doubt *doubt = &a->doubt;
 
     if (!doubt->changes) {
-        return doubt->is_checked ? "The recommendation holds for each input's range."
-                                 : NULL;
+        return doubt->is_checked
+                   ? TEXT("The choice of design holds for each input's range%s.",
+                          a->slo.is_asked ? "; the SLO verdict may not" : "")
+                   : NULL;
     }
     const struct ha_name input = ha_input_words(doubt->param);
 
@@ -531,7 +286,7 @@ static const char *caveat(struct ha_advice *a)
         return "The smaller cluster is enough only if nothing else runs on it: check "
                "with --set host.usage=60%, or with nines fleet.";
     }
-    if (ha_advice_adds_site(a)) {
+    if (ha_more_cost(a, &a->row[a->start], row).adds_site) {
         return "The price of another site is not included: give it under \"sites\".";
     }
     if (a->n_designs > 1 && design->reading != NULL && varied->why_not_more != NULL &&
@@ -565,11 +320,8 @@ static const char *unread(struct ha_advice *a)
 
 void ha_advice_put_in_words(struct ha_advice *a)
 {
-    a->words = (struct ha_advice_words){.decision = decision(a),
-                                        .guess = ha_advice_guess_words(a),
+    a->words = (struct ha_advice_words){.guess = ha_advice_guess_words(a),
                                         .unread = unread(a),
-                                        .others = others(a),
-                                        .beyond = beyond(a),
                                         .verdict = verdict(a),
                                         .caveat = caveat(a),
                                         .fix_first = fix_first(a),
@@ -577,8 +329,12 @@ void ha_advice_put_in_words(struct ha_advice *a)
                                         .range = range(a),
                                         .doubt = doubt(a),
                                         .reason = ha_advice_reason_words(a, &a->arena)};
-    if (a->aside.assumption != NULL) { /* these speak of the chosen design */
-        a->words.others = a->words.beyond = a->words.caveat = a->words.verdict = NULL;
+    if (!ha_advice_recommends(a)) { /* these speak of the chosen design */
+        a->words.caveat = a->words.verdict = NULL;
+    }
+    if (a->aside.question != NULL) { /* the table has another reading than these */
+        a->words.guess = ha_advice_question_words(a);
+        a->words.gap = a->words.range = NULL;
     }
     a->words.holds = a->gap.holds != NULL ? holds(a, "It") + 1 : NULL;
     a->words.rule = a->words.verdict != NULL ? rule(a) : NULL;

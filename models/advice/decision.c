@@ -1,78 +1,26 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The rows of a decision: which designs are shown, and their figures. */
+/*
+ * The rows of a decision, and their figures as they are printed.
+ *
+ * The advice says which rows there are (advice_rows.c). A figure is printed no finer
+ * than it is known: downtimes have two digits, an availability is rounded down, and a
+ * wide interval stands beside its estimate. All rows get the same number of decimals,
+ * so that a reader can compare them down the column.
+ */
 #include <math.h>
 #include <string.h>
 
 #include "models/advice/advice_internal.h"
 #include "models/advice/decision_words.h"
 #include "models/advice/steps/step_migration.h"
+#include "sim/check.h"
 
 #define ROUNDING    1e-9 /* of an interval: what a subtraction leaves of nothing */
-#define PLAN_ROWS   5
-#define MOST_PLACES 7 /* decimals of an availability in per cent */
+#define MOST_PLACES 7    /* decimals of an availability in per cent */
 
 #define TEXT(...) sim_arena_printf(&a->arena, __VA_ARGS__)
 
-/* ---- which rows ---- */
-
-bool ha_fixes_matter(const struct ha_advice *a, const struct ha_advice_row *row)
-{
-    const struct ha_advice_row *written = &a->row[row->written];
-
-    return row->downtime_s.value < (1 - HA_WORTH_FRAC) * written->downtime_s.value ||
-           (row->verdict == HA_SLO_MET && written->verdict != HA_SLO_MET) ||
-           (written->lacks_loss && !row->lacks_loss);
-}
-
-static uint32_t asked_row(const struct ha_advice *a, const struct ha_decision *d)
-{
-    return d->weakness != NULL ? d->weakness->row : a->start;
-}
-
-/* 0: always shown; higher ranks give way first; -1: never shown. Where fixes matter to
- * a design that is not chosen, it is compared with its fixes, as the chosen one is. */
-static int rank_of(const struct ha_advice *a, uint32_t asked, uint32_t i)
-{
-    const struct ha_advice_row *row = &a->row[i];
-    const bool has_fixed = i + 1 < a->n && row[1].written == i;
-
-    if (row->is_fixed && a->aside.assumption != NULL) {
-        return -1;
-    }
-    if (i == a->start || i == a->chosen || i == asked) {
-        return 0;
-    }
-    if (row->is_aside) {
-        return ha_fixes_matter(a, row) && asked == a->start ? 1 : -1;
-    }
-    return has_fixed && (i == a->today || ha_fixes_matter(a, row + 1)) ? 2 : 1;
-}
-
-/* Of equal ranks, the rows with the most downtime give way. */
-static void choose_rows(const struct ha_advice *a, struct ha_decision *d, int *rank)
-{
-    uint32_t n = 0;
-
-    for (uint32_t i = 0; i < a->n; i++) {
-        rank[i] = rank_of(a, asked_row(a, d), i);
-        n += rank[i] >= 0;
-    }
-    for (; n > (a->is_search ? PLAN_ROWS : HA_DECISION_ROWS); n--) {
-        uint32_t last = a->start;
-
-        for (uint32_t i = 0; i < a->n; i++) {
-            if (rank[i] > rank[last] ||
-                (rank[i] == rank[last] &&
-                 a->row[i].downtime_s.value >= a->row[last].downtime_s.value)) {
-                last = i;
-            }
-        }
-        d->n_left_out += rank[last] == 1;
-        rank[last] = -1;
-    }
-}
-
-/* ---- their texts ---- */
+/* ---- figures ---- */
 
 static bool is_known(const struct ha_advice_row *row)
 {
@@ -97,12 +45,16 @@ static const char *downtime_text(struct ha_advice *a, const struct ha_advice_row
     const struct sim_estimate e = row->downtime_s;
     const double margin = sim_estimate_relative_half_width(e);
 
-    if (!is_known(row) || is_bound(e)) {
-        return is_known(row) ? TEXT("under %s", ha_about(e.high, 2).s) : "unknown";
+    if (!is_known(row)) {
+        return "unknown";
     }
-    return e.value > 0 && margin > HA_WIDE_FRAC
-               ? TEXT("%s ±%.0f%%", ha_about(e.value, 2).s, 10 * ceil(10 * margin))
-               : TEXT("%s", ha_about(fmax(e.value, 0), 2).s);
+    if (is_bound(e)) {
+        return TEXT("under %s", ha_about(e.high, 2).s);
+    }
+    if (e.value > 0 && margin > HA_WIDE_FRAC) {
+        return TEXT("%s ±%.0f%%", ha_about(e.value, 2).s, 10 * ceil(10 * margin));
+    }
+    return TEXT("%s", ha_about(fmax(e.value, 0), 2).s);
 }
 
 /* All rows get the decimals that show two digits of the least downtime. */
@@ -120,11 +72,11 @@ static void fill_availability(struct ha_advice *a, struct ha_decision *d)
         const double scale = pow(10, places);
         const double lost = ceil(100 * scale * shown_loss(r->row) * (1 - ROUNDING));
 
-        r->availability =
-            !is_known(r->row)
-                ? "unknown"
-                : TEXT("%s%.*f%%", is_bound(r->row->downtime_s) ? ">" : "", places,
-                       fmax(100 - lost / scale, 0));
+        r->availability = "unknown";
+        if (is_known(r->row)) {
+            r->availability = TEXT("%s%.*f%%", r->is_bound ? ">" : "", places,
+                                   fmax(100 - lost / scale, 0));
+        }
     }
 }
 
@@ -136,10 +88,13 @@ static const char *within_text(struct ha_advice *a, const struct ha_advice_row *
     if (!row->met_share.is_known || row->is_unreliable) {
         return "-";
     }
-    return fabs(within - 100 * a->slo.sure) < 1 || (within > 99 && within < 100)
-               ? TEXT("%.1f%%", floor(10 * within) / 10)
-               : TEXT("%.0f%%", within);
+    if (fabs(within - 100 * a->slo.sure) < 1 || (within > 99 && within < 100)) {
+        return TEXT("%.1f%%", floor(10 * within) / 10);
+    }
+    return TEXT("%.0f%%", within);
 }
+
+/* ---- costs and names ---- */
 
 double ha_shown_cost(const struct ha_advice *a, const struct ha_advice_row *row)
 {
@@ -152,10 +107,33 @@ double ha_more_for_cluster(const struct ha_advice *a, const struct ha_advice_row
     const struct ha_cost *before = &from->finding.target->cost;
     const struct ha_cost *after = &to->finding.target->cost;
 
-    return a->prices_hosts || (before->owns_host && after->owns_host) ||
-                   fabs(after->host - before->host) < HA_LEAST_USD
-               ? 0
-               : after->host - before->host;
+    if (a->prices_hosts || (before->owns_host && after->owns_host) ||
+        fabs(after->host - before->host) < HA_LEAST_USD) {
+        return 0;
+    }
+    return after->host - before->host;
+}
+
+struct ha_more_cost ha_more_cost(const struct ha_advice *a,
+                                 const struct ha_advice_row *from,
+                                 const struct ha_advice_row *to)
+{
+    const struct ha_target *before = from->finding.target;
+    const struct ha_target *after = to->finding.target;
+    struct ha_more_cost more = {.usd_month = ha_more_for_cluster(a, from, to),
+                                .adds_site = after->design.host.n_zones >
+                                                 before->design.host.n_zones &&
+                                             !after->design.host.has_cloud_controller &&
+                                             after->cost.sites <= before->cost.sites};
+
+    more.is_for_cluster = more.usd_month != 0;
+    if (!more.is_for_cluster) {
+        more.usd_month = ha_shown_cost(a, to) - ha_shown_cost(a, from);
+    }
+    if (!a->has_prices || fabs(more.usd_month) < HA_LEAST_USD) {
+        more.usd_month = 0;
+    }
+    return more;
 }
 
 static void fill_costs(struct ha_advice *a, struct ha_decision *d)
@@ -196,102 +174,7 @@ const char *ha_design_words(struct ha_advice *a, const struct ha_advice_row *row
                : row->title;
 }
 
-/* ---- their risks ---- */
-
-static struct ha_risk risk_of(struct ha_advice *a, const struct ha_stops *stops)
-{
-    if (stops == NULL || stops->n == 0) {
-        return (struct ha_risk){.text = "-"};
-    }
-    const double share = (double)stops->n_stops / stops->n;
-    const struct sim_estimate e = ha_stops_share(stops);
-
-    return (struct ha_risk){true, share,
-                            TEXT("%.0f%%", share > 0 && share < 1
-                                               ? fmin(fmax(100 * share, 1), 99)
-                                               : 100 * share),
-                            share - e.low, e.high - share};
-}
-
-bool ha_risks_differ(struct ha_risk a, struct ha_risk b)
-{
-    return a.share - b.share > hypot(a.below, b.above) ||
-           b.share - a.share > hypot(b.below, a.above);
-}
-
-/* A risk that differs from that of an earlier row only by noise takes its figure.
- * "Never" and "always" are verdicts, and stay. */
-static struct ha_risk without_noise(struct ha_risk own, struct ha_risk earlier)
-{
-    return fmin(own.share, earlier.share) > 0 && fmax(own.share, earlier.share) < 1 &&
-                   !ha_risks_differ(own, earlier)
-               ? earlier
-               : own;
-}
-
-static const struct ha_stops *stops_of(const struct ha_survival *s,
-                                       enum ha_loss_kind kind, uint32_t service)
-{
-    for (uint32_t i = 0; i < s->n_losses; i++) {
-        if (s->loss[i].kind == kind) {
-            return &(kind == HA_LOSE_ZONES ? &s->any_zone : &s->loss[i])
-                        ->service[service];
-        }
-    }
-    return NULL;
-}
-
-/* Takes the odds that the advice has found, or else simulates them. */
-static struct ha_risk find_risk(struct ha_advice *a, const struct ha_advice_row *row,
-                                enum ha_loss_kind kind)
-{
-    const struct ha_stops *stops = stops_of(&row->survival, kind, row->finding.focus);
-    struct ha_survival_request request = ha_survival_default(kind);
-    struct ha_survival own;
-    struct sim_err ignored;
-
-    request.service = row->finding.focus;
-    request.stop = a->waypoints.runner.study.stop;
-    request.watch_s = HA_ODDS_WATCH_S;
-    request.skips_node = row->finding.target->regions == NULL &&
-                         row->waypoint->twin->survives >= HA_SURVIVES_NODE;
-    if (stops != NULL || !row->finding.target->has_design ||
-        ha_survival_study(row->finding.target, &request, &own, &ignored) != 0) {
-        return risk_of(a, stops);
-    }
-    const struct ha_risk risk = risk_of(a, stops_of(&own, kind, request.service));
-
-    ha_survival_release(&own);
-    return risk;
-}
-
-static void fill_risks(struct ha_advice *a, const struct ha_decision *d,
-                       struct ha_decision_row *r)
-{
-    const struct ha_advice_row *row = r->row;
-
-    (void)ha_waypoint_survives(&a->waypoints, row->waypoint);
-
-    const enum ha_survives by_rules = row->waypoint->twin->survives;
-
-    r->tolerates = row->is_fixed ? by_rules : d->weakness->survives[row - a->row];
-    r->zone = by_rules >= HA_SURVIVES_ZONE && row->finding.target->regions == NULL
-                  ? (struct ha_risk){true, 0, "0%", 0, 0}
-                  : find_risk(a, row, HA_LOSE_ZONES);
-    r->drain = by_rules == HA_SURVIVES_NONE || r->tolerates > HA_SURVIVES_NONE
-                   ? find_risk(a, row, HA_LOSE_NODE_IN_DRAIN)
-                   : (struct ha_risk){true, 1, "100%", 0, 0};
-    /* The pods of a running cluster may stand worse than its rules place them. */
-    if (r->tolerates < by_rules && r->tolerates < HA_SURVIVES_ZONE &&
-        r->zone.share == 0) {
-        r->zone = (struct ha_risk){.share = 1, .text = "at risk"};
-    }
-    r->tolerates = row->is_unreachable ? HA_SURVIVES_NONE : r->tolerates;
-    for (const struct ha_decision_row *e = d->row; e < r; e++) {
-        r->zone = without_noise(r->zone, e->zone);
-        r->drain = without_noise(r->drain, e->drain);
-    }
-}
+/* ---- rows ---- */
 
 static struct ha_judgement judge(const struct ha_advice *a,
                                  const struct ha_advice_row *row)
@@ -301,50 +184,88 @@ static struct ha_judgement judge(const struct ha_advice *a,
     return ha_judge_row(&demand, row);
 }
 
-/* Does a row with fixes differ from that of its design only by noise? */
-static bool is_twin(const struct ha_advice *a, const struct ha_decision_row *fixed,
-                    const struct ha_decision_row *r)
+/* Do the fixes of a row change nothing that nines simulates or prices? */
+static bool is_twin(const struct ha_advice_row *fixed,
+                    const struct ha_advice_row *written)
 {
-    return !ha_fixes_matter(a, fixed->row) &&
-           (r->row->against.verdict == SIM_VERDICT_NONE_SHOWN ||
-            strcmp(fixed->downtime, r->downtime) == 0) &&
-           fixed->row->is_unreachable == r->row->is_unreachable &&
-           fixed->row->lacks_recovery == r->row->lacks_recovery &&
-           memcmp(&fixed->judgement, &r->judgement, sizeof(r->judgement)) == 0 &&
-           fixed->tolerates == r->tolerates && fixed->zone.share == r->zone.share &&
-           fixed->drain.share == r->drain.share &&
-           fabs(fixed->row->usd_month - r->row->usd_month) < HA_LEAST_USD &&
-           ha_more_for_cluster(a, r->row, fixed->row) == 0;
+    return fixed->waypoint->twin == written->waypoint->twin &&
+           fixed->is_unreachable == written->is_unreachable &&
+           fixed->lacks_recovery == written->lacks_recovery &&
+           fabs(fixed->usd_month - written->usd_month) < HA_LEAST_USD;
+}
+
+/* A single step and its row are measured apart, and would differ in the last digit. So
+ * the row takes the gain of that step. */
+static struct sim_estimate find_saving(const struct ha_advice *a, uint32_t i)
+{
+    const struct ha_step *only = NULL;
+    uint32_t n_steps = 0;
+
+    for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
+        if (step->state == HA_STEP_ADVISED) {
+            only = step;
+            n_steps++;
+        }
+    }
+    if (i == a->chosen && a->shown == a->row && n_steps == 1 &&
+        only->saved_s.is_known) {
+        return only->saved_s;
+    }
+    return a->shown[i].saved_s;
 }
 
 static void add_row(struct ha_advice *a, struct ha_decision *d, uint32_t i)
 {
-    const struct ha_advice_row *row = &a->row[i];
-    struct ha_decision_row *r = &d->row[d->n++];
+    const struct ha_advice_row *row = &a->shown[i];
+    struct ha_decision_row *r = &d->row[d->n];
 
-    *r = (struct ha_decision_row){
-        .row = row,
-        .name = TEXT("%s%s", ha_design_words(a, row), row->is_fixed ? " + fixes" : ""),
-        .is_current = i == a->start && (!row->finding.target->has_design ||
-                                        !ha_advice_differs_from_files(
-                                            &a->design[a->start_design].written)),
-        .is_recommended = i == a->chosen && a->aside.assumption == NULL,
-        .downtime = downtime_text(a, row),
-        .is_bound = is_bound(row->downtime_s),
-        .within = within_text(a, row),
-        .judgement = judge(a, row),
-        .zone = risk_of(a, NULL),
-        .drain = risk_of(a, NULL)};
-    if (d->weakness != NULL) {
-        fill_risks(a, d, r);
+    if (row->is_fixed && d->n > 0 && r[-1].row == &a->shown[row->written] &&
+        is_twin(row, r[-1].row)) {
+        r--; /* no design is shown twice */
+    } else {
+        *r = (struct ha_decision_row){
+            .row = row,
+            .name =
+                TEXT("%s%s", ha_design_words(a, row), row->is_fixed ? " + fixes" : ""),
+            .is_current = i == a->start && (!row->finding.target->has_design ||
+                                            !ha_advice_differs_from_files(
+                                                &a->design[a->start_design].written)),
+            .downtime = downtime_text(a, row),
+            .is_bound = is_bound(row->downtime_s),
+            .within = within_text(a, row),
+            .saved_s = find_saving(a, i),
+            .judgement = judge(a, &a->row[i])};
+        d->n++;
+        ha_decision_fill_risks(a, d, r);
     }
-    if (r > d->row && r[-1].row == &a->row[row->written] && is_twin(a, r, r - 1)) {
-        r[-1].is_recommended = r->is_recommended;
-        r = &d->row[--d->n - 1];
+    r->is_recommended = i == a->chosen && ha_advice_recommends(a);
+    if (i == a->start) {
+        d->current = r;
     }
-    d->current = i == a->start ? r : d->current;
-    d->asked = i == asked_row(a, d) ? r : d->asked;
-    d->recommended = i == a->chosen || i == a->today ? r : d->recommended;
+    if (i == a->asked) {
+        d->asked = r;
+    }
+    if (i == a->chosen || i == a->today) {
+        d->recommended = r;
+    }
+}
+
+/* The current design comes first, before its fixes. The others keep the order of the
+ * command line. */
+static void add_rows(struct ha_advice *a, struct ha_decision *d)
+{
+    d->row = sim_arena_calloc(&a->arena, a->n + 1, sizeof(*d->row));
+    for (uint32_t i = a->start; i < a->n; i++) {
+        if (!a->row[i].is_aside && a->row[i].written == a->start) {
+            add_row(a, d, i);
+        }
+    }
+    for (uint32_t i = 0; i < a->n; i++) {
+        if (!a->row[i].is_aside && a->row[i].written != a->start) {
+            add_row(a, d, i);
+        }
+    }
+    SIM_CHECK(d->current == d->row && d->asked != NULL && d->recommended != NULL);
 }
 
 /* The gain of a failover is that of a pod that never fails, so it is a best case. */
@@ -374,7 +295,7 @@ static void add_by_hand(struct ha_advice *a, struct ha_decision *d)
         .judgement = {HA_SLO_OPEN, HA_SLO_OPEN, HA_SLO_OPEN},
         .cost = a->has_prices ? "unknown" : NULL,
         .cluster_cost = d->row->cluster_cost != NULL ? "unknown" : NULL};
-    fill_risks(a, d, r);
+    ha_decision_fill_risks(a, d, r);
 }
 
 /* ---- the whole ---- */
@@ -429,26 +350,17 @@ void ha_decide(struct ha_advice *a)
         return;
     }
     struct ha_decision *d = sim_arena_calloc(&a->arena, 1, sizeof(*d));
-    int *rank = sim_arena_calloc(&a->arena, a->n, sizeof(*rank));
 
     d->weakness = has_failures(a) ? ha_advice_weakness(a) : NULL;
-    choose_rows(a, d, rank);
-    /* A design that was added for the files is the last row, and is shown first. */
-    for (uint32_t k = 0; k < a->n; k++) {
-        const uint32_t i = a->row[a->start].is_added ? (a->start + k) % a->n : k;
-
-        if (rank[i] >= 0) {
-            add_row(a, d, i);
-        }
-    }
+    add_rows(a, d);
     fill_costs(a, d);
     d->best = judge_best(a);
     ha_decision_put_in_words(a, d);
-    if (a->aside.assumption == NULL) {
+    if (ha_advice_recommends(a)) {
         find_migration(a, d);
     }
-    if (d->by_hand != NULL && d->weakness != NULL && d->n < HA_DECISION_ROWS &&
-        d->by_hand->saved_s.is_known && d->by_hand->level_s > 0) {
+    if (d->by_hand != NULL && d->weakness != NULL && d->by_hand->saved_s.is_known &&
+        d->by_hand->level_s > 0) {
         add_by_hand(a, d);
     }
     fill_availability(a, d);

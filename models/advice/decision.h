@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The decision: an advice as a design review needs it. The first screen, the chart
- * `summary` and page one of the report print these texts, so that they cannot differ.
+ * The decision: the rows of the table, the recommended one, and the sentences on them.
+ *
+ * An advice (advice.h) has the figures and makes the choice. The decision puts them
+ * into words, once. The first screen, -v, Markdown, JSON, the slides and the report all
+ * print these rows and sentences, so they cannot disagree.
  *
  *     ha_decide(&advice);                    after ha_advise or ha_plan_search
  *     puts(advice.decision->headline);
@@ -14,21 +17,23 @@
 #include "models/advice/verdict.h"
 #include "models/advice/weakness.h"
 
-#define HA_DECISION_ROWS 8
-
-/* The share of placements in which a failure takes the judged service down. */
+/* What a failure does to the judged service, over the placements of the drills. */
 struct ha_risk {
-    bool is_known;
-    double share;
-    const char *text;    /* "21%", "0%"; "-" if it is not known */
-    double below, above; /* to the ends of its 95% interval; 0 if it is exact */
+    struct ha_stops stops; /* of no placement if it was not played */
+    const char *text;      /* "stays up", "down 40 s", "21%: down 7 h"; or "-" */
 };
 
-/* Do two risks differ by more than sampling noise, with 95% confidence? */
-bool ha_risks_differ(struct ha_risk a, struct ha_risk b);
+/* Does the service stay up on every placement? False if that is not known. */
+bool ha_risk_is_none(const struct ha_risk *risk);
+
+/* The share of the placements in which it does not stay up, with its 95% interval. */
+struct sim_estimate ha_risk_share(const struct ha_risk *risk);
+
+/* Do two such shares differ by more than sampling noise? */
+bool ha_risks_differ(const struct ha_risk *a, const struct ha_risk *b);
 
 struct ha_decision_row {
-    const struct ha_advice_row *row; /* has the numbers */
+    const struct ha_advice_row *row; /* has the numbers; one of advice->shown */
     const char *name;                /* "3 replicas", "3 replicas + fixes" */
     bool is_current, is_recommended; /* both, if there is nothing to change */
     /* The recommended design after the step `by_hand`. This row is the last, and has
@@ -38,6 +43,7 @@ struct ha_decision_row {
     const char *downtime;     /* a year: "49 min", "49 min ±30%" */
     bool is_bound;      /* that is the upper end of its interval: "under 35 min" */
     const char *within; /* "73%" of periods keep the error budget; or "-" */
+    struct sim_estimate saved_s; /* a year, against the current design */
     struct ha_judgement judgement;
     enum ha_survives tolerates;
     struct ha_risk zone, drain; /* a zone outage; a node failure during a drain */
@@ -58,11 +64,14 @@ struct ha_decision {
     const char *headline;
     const char *action; /* the same, to follow "Recommendation:" */
     const char *place;  /* of the headline's step: " (guide.yaml:60)"; or "" */
-    const struct ha_step *by_hand; /* that step, if no patch can make it; else NULL */
+    /* The headline and the figures of the recommended row, for a text without a table. */
+    const char *summary;
+    const struct ha_step *by_hand; /* the headline's step, if no patch can make it */
 
     /* Whole sentences. Each may be NULL. */
     const char *reason;       /* line 2: the failure that causes an outage, and why */
     const char *alternatives; /* what the other designs give for their price */
+    const char *option_words; /* the option, with its gain and its price */
     const char *saving;       /* a cheaper or better design that needs a migration */
     const char *slo;          /* follows "SLO 99.99%": "Not met. The error ..." */
     const char *benefit;      /* why another design is recommended */
@@ -74,9 +83,11 @@ struct ha_decision {
     const char *migration;  /* of the first recommended step that needs one */
     bool migrates_for_free; /* that step is a free fix */
 
-    /* The current design, the recommended one, and as many others as fit. */
-    uint32_t n, n_left_out;
-    struct ha_decision_row row[HA_DECISION_ROWS];
+    struct ha_words warnings; /* each names its rows, unless it holds for all */
+
+    /* The current design, then every design with its fixes. */
+    uint32_t n;
+    struct ha_decision_row *row;
     const struct ha_decision_row *current, *recommended;
     const struct ha_decision_row *asked; /* `current`, or that of `run --replicas` */
 };

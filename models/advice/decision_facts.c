@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The facts below the table of the slide and of the report, the weightiest first: the
+ * verdicts, the warnings about the recommended design, and then the reasons. A slide
+ * takes as many of them as fit.
+ */
 #include "models/advice/decision_facts.h"
 
 #include "models/advice/decision_words.h"
@@ -57,16 +62,21 @@ void ha_facts_add_requirements(struct ha_facts *f, const struct ha_advice *a,
             own.loss == HA_SLO_MISSED);
     }
     if (limit->has_rto || limit->has_rpo) {
-        add(f, "Requirement",
-            TEXT(
-                "%s%s%s after a disaster: %s.",
-                limit->has_rto ? TEXT("RTO %s", ha_length_of_time(limit->rto_s).s) : "",
-                limit->has_rto && limit->has_rpo ? " and " : "",
-                limit->has_rpo ? TEXT("RPO %s", ha_length_of_time(limit->rpo_s).s) : "",
-                lacks_recovery ? "not met"
-                : d->current->row->lacks_recovery
-                    ? "met only with the recommended changes"
-                    : "met"),
+        const char *rto = TEXT("RTO %s", ha_length_of_time(limit->rto_s).s);
+        const char *rpo = TEXT("RPO %s", ha_length_of_time(limit->rpo_s).s);
+        const char *limits = limit->has_rto ? rto : rpo;
+
+        if (limit->has_rto && limit->has_rpo) {
+            limits = TEXT("%s and %s", rto, rpo);
+        }
+        const char *outcome = "met";
+
+        if (lacks_recovery) {
+            outcome = "not met";
+        } else if (d->current->row->lacks_recovery) {
+            outcome = "met only with the recommended changes";
+        }
+        add(f, "Requirement", TEXT("%s after a disaster: %s.", limits, outcome),
             lacks_recovery);
     }
 }
@@ -75,7 +85,7 @@ static void add_warnings(struct ha_facts *f, const struct ha_advice *a, bool has
                          struct sim_arena *arena)
 {
     const struct sim_err *unseen = ha_row_unseen(a->decision->current->row, false);
-    struct ha_design design = a->row[a->today].finding.target->design;
+    struct ha_design design = a->decision->recommended->row->finding.target->design;
 
     add(f, "Warning", a->words.unread, true);
     if (unseen != NULL) {
@@ -90,7 +100,8 @@ static void add_warnings(struct ha_facts *f, const struct ha_advice *a, bool has
         ha_fleet_drop_warning(&design);
     }
     for (uint32_t i = 0; i < design.n_warnings; i++) {
-        add(f, "Warning", TEXT("%s.", ha_brief_warning(&design, i)), true);
+        add(f, "Warning",
+            ha_warning_words(arena, a->decision, ha_brief_warning(&design, i)), true);
     }
 }
 
@@ -111,7 +122,10 @@ struct ha_facts ha_decision_facts(const struct ha_advice *a, bool has_nodes,
     add(&f, "Note", a->aside.other_store, false);
     add(&f, "Caveat", a->words.caveat, false);
     add(&f, "Why", ha_join(arena, d->benefit, d->why), false);
-    add(&f, "Next step", has_figures ? a->words.beyond : NULL, false);
+    if (has_figures && d->option != NULL &&
+        (!ha_step_adds_region(d->option) || ha_step_is_required(a, d->option))) {
+        add(&f, "Next step", d->option_words, false);
+    }
     add(&f, "Option", d->saving, false);
     return f;
 }

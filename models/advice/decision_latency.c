@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The sentence on write latency. A review that considers 5 or 7 members asks what they
+ * do to writes, so the decision says it where the rows differ in their members. Numbers
+ * of members with equal times are joined: "1.75 ms with 3 to 7 members".
+ */
 /* What the number of members does to the time of a write, as a sentence. */
 #include <string.h>
 
@@ -25,7 +30,12 @@ static const char *milliseconds(struct ha_advice *a, double time_s)
 {
     const double ms = 1e3 * time_s;
 
-    return TEXT("%.*f ms", ms < 9.995 ? 2 : ms < 99.95, ms);
+    int decimals = 0; /* three digits in all */
+
+    if (ms < 99.95) {
+        decimals = ms < 9.995 ? 2 : 1;
+    }
+    return TEXT("%.*f ms", decimals, ms);
 }
 
 /* Zones change the latency too. So of the designs with one number of members, one in
@@ -56,16 +66,20 @@ const char *ha_latency_words(struct ha_advice *a, const struct ha_decision *d)
             n = time[k] != NULL ? k : n;
             n_known += time[k] != NULL;
         }
-        if (time[first] != NULL) {
-            text = TEXT("%s%s with %u%s%s", n_times > 0 ? TEXT("%s, ", text) : "",
-                        time[n], first, n > first ? TEXT(" to %u", n) : "",
-                        n_times > 0 ? ""
-                        : n > 1     ? " members"
-                                    : " member");
-            n_times++;
+        if (time[first] == NULL) {
+            continue;
+        }
+        const char *members = n > first ? TEXT("%u to %u", first, n) : TEXT("%u", n);
+
+        if (n_times++ == 0) {
+            text = TEXT("%s with %s member%s", time[n], members, n > 1 ? "s" : "");
+        } else {
+            text = TEXT("%s, %s with %s", text, time[n], members);
         }
     }
-    return n_known > 1 ? TEXT("A median write takes %s.%s", text,
-                              n_times == 1 ? " Throughput is not simulated." : "")
-                       : NULL;
+    if (n_known < 2) {
+        return NULL;
+    }
+    return TEXT("A median write takes %s.%s", text,
+                n_times == 1 ? " Throughput is not simulated." : "");
 }

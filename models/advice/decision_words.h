@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The sentences of a decision, and the phrases that views share with them. */
+/* The phrases and prices of a decision that views need too, and the functions that
+ * its own files share. */
 #ifndef HA_DECISION_WORDS_H
 #define HA_DECISION_WORDS_H
 
@@ -39,17 +40,27 @@ const char *ha_uncertainty_words(struct sim_arena *arena,
 /* Does --survive need this step, which the advice leaves to the user? */
 bool ha_step_is_required(const struct ha_advice *a, const struct ha_step *step);
 
-/* ---- between the files of an advice ---- */
+/* A step as a sentence, with its gain and its price. `before` is the largest failure that
+ * is tolerated without it. */
+const char *ha_step_sentence(struct sim_arena *arena, const struct ha_step *step,
+                             enum ha_survives before);
 
-/* The chosen design's best rival, if the run is too short to rank them; else NULL. */
-const struct ha_advice_row *ha_vague_rival(const struct ha_advice *a);
+/* A warning of a design as a sentence. It names its rows, unless all rows have it. */
+const char *ha_warning_words(struct sim_arena *arena, const struct ha_decision *d,
+                             const char *warning);
 
-/* Do the fixes of this row change its downtime or a verdict? */
-bool ha_fixes_matter(const struct ha_advice *a, const struct ha_advice_row *row);
+/* ---- prices and names of rows ---- */
 
-/* The largest failure that the design of a row tolerates with its fixes. */
-enum ha_survives ha_tolerance_when_fixed(struct ha_advice *a,
-                                         const struct ha_advice_row *row);
+/* What one row costs more than another. */
+struct ha_more_cost {
+    double usd_month;    /* 0 if the prices are equal, or not known */
+    bool is_for_cluster; /* the nodes differ, so it is the price of those */
+    bool adds_site; /* a further zone outside a cloud, which no file gives a price */
+};
+
+struct ha_more_cost ha_more_cost(const struct ha_advice *a,
+                                 const struct ha_advice_row *from,
+                                 const struct ha_advice_row *to);
 
 /* The monthly cost of a row's design, as the table has it. */
 double ha_shown_cost(const struct ha_advice *a, const struct ha_advice_row *row);
@@ -63,6 +74,22 @@ bool ha_is_resized(const struct ha_advice *a, const struct ha_advice_row *row);
 
 /* The design of a row, without its fixes: "3 replicas". */
 const char *ha_design_words(struct ha_advice *a, const struct ha_advice_row *row);
+
+/* ---- between the files of a decision ---- */
+
+/* Plays the drills of a row, and fills what it tolerates. The earlier rows are filled. */
+void ha_decision_fill_risks(struct ha_advice *a, const struct ha_decision *d,
+                            struct ha_decision_row *r);
+
+/* Fills the option, the headline with its forms, and the reason. */
+void ha_decision_find_headline(struct ha_advice *a, struct ha_decision *d);
+
+/* Fills the sentences on the other designs, and on the option. */
+void ha_decision_find_options(struct ha_advice *a, struct ha_decision *d);
+
+/* Of the other designs that have significantly less downtime, the best; or NULL. */
+const struct ha_decision_row *ha_decision_rival(const struct ha_advice *a,
+                                                const struct ha_decision *d);
 
 /* "A median write takes ..."; NULL unless the rows differ in their members. */
 const char *ha_latency_words(struct ha_advice *a, const struct ha_decision *d);

@@ -187,15 +187,15 @@ const struct ha_weakness *ha_advice_weakness(struct ha_advice *a)
     struct ha_weakness *w = sim_arena_alloc(&a->arena, sizeof(*w));
     const char *today = NULL;
 
-    /* `run --replicas` asks about one design, although the files have another. */
-    w->row = a->n_designs == 2 && a->row[a->start].is_added ? 0 : a->start;
+    w->row = a->asked;
 
     const struct ha_design *design = &a->row[w->row].finding.target->design;
 
     w->survives = sim_arena_calloc(&a->arena, a->n, sizeof(*w->survives));
     w->surely_survives = sim_arena_calloc(&a->arena, a->n, sizeof(*w->survives));
     for (uint32_t i = 0; i < a->n; i++) {
-        const char *why = a->row[i].written == i ? play(a, w, i) : NULL;
+        const char *why =
+            a->row[i].written == i && !a->row[i].is_aside ? play(a, w, i) : NULL;
 
         today = i == w->row ? why : today;
     }

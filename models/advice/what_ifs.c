@@ -29,7 +29,7 @@ static void add(struct ha_what_ifs *all, const struct ha_advice *a, const char *
 
     request.n_placements = N_PLACEMENTS;
     *w = (struct ha_what_if){.name = name, .target = target, .downtime_s = downtime_s};
-    for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+    for (const struct ha_advice_row *row = a->shown; row < a->shown + a->n; row++) {
         if (row->finding.target->fingerprint == target->fingerprint &&
             row->survival.n_placements > 0) {
             w->survival = &row->survival;
@@ -81,7 +81,7 @@ static bool is_alternative(const struct ha_step *step)
 void ha_what_ifs_play(struct ha_what_ifs *out, const struct ha_advice *a,
                       struct sim_arena *arena)
 {
-    const struct ha_advice_row *start = &a->row[a->start];
+    const struct ha_advice_row *start = &a->shown[a->start];
 
     out->n = 0;
     if (start->survival.n_placements == 0) {
@@ -90,14 +90,16 @@ void ha_what_ifs_play(struct ha_what_ifs *out, const struct ha_advice *a,
     add_row(out, a,
             a->n_designs > 1 ? ha_advice_title(a, arena, start->name) : "current",
             start);
-    add_advised(out, a, arena);
-    for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+    if (a->aside.question == NULL) {
+        add_advised(out, a, arena);
+    }
+    for (const struct ha_advice_row *row = a->shown; row < a->shown + a->n; row++) {
         if (!row->is_aside) {
             add_row(out, a, ha_advice_title(a, arena, row->name), row);
         }
     }
     for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
-        if (is_alternative(step)) {
+        if (a->aside.question == NULL && is_alternative(step)) {
             add(out, a,
                 sim_arena_printf(arena, "%s: %s",
                                  step->state < HA_STEP_HARMFUL ? "optional"

@@ -110,7 +110,13 @@ const char *ha_guess_words(struct sim_arena *arena, const struct ha_design *desi
                            const char *other)
 {
     const char *figure = "";
+    const char *limit = "";
 
+    for (uint32_t i = 0; i < design->n_guesses; i++) {
+        if (design->guess[i].limit != NULL) {
+            limit = sim_arena_printf(arena, " %s", design->guess[i].limit);
+        }
+    }
     if (ha_doubts_are_unbounded(design)) {
         figure = " The true downtime is unknown.";
     } else if (other != NULL) {
@@ -118,7 +124,7 @@ const char *ha_guess_words(struct sim_arena *arena, const struct ha_design *desi
                                   ha_other_reading_words(arena, design), other);
     }
     return sim_arena_printf(
-        arena, "It is assumed %s.%s To settle it, add %s to the command.",
+        arena, "It is assumed %s.%s To settle it, add %s to the command.%s",
         reading_words(arena, design->guess, design->n_guesses, false, "that "), figure,
-        ha_settling_words(arena, design->guess, design->n_guesses));
+        ha_settling_words(arena, design->guess, design->n_guesses), limit);
 }

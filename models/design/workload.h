@@ -283,7 +283,8 @@ struct ha_guess {
     const char *taken, *other; /* for --set; each settles the guess for one reading */
     const char *taken_words, *other_words; /* continue "if NAME": "needs a majority" */
     const char *flag;       /* simulates what is in doubt, if `other` cannot; or NULL */
-    const char *majority;   /* a third answer, between "one pod" and "all"; or NULL */
+    const char *majority;   /* the setting for "a majority"; may be `other`, or NULL */
+    const char *limit;      /* a sentence on an answer that no setting gives; or NULL */
     bool is_open_to_budget; /* a PodDisruptionBudget would be taken for the answer */
 };
 

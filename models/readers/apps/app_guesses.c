@@ -101,6 +101,7 @@ static struct ha_guess guess_pods(struct ha_app *app, const struct ha_app_part *
     struct ha_guess guess = {.workload = &part->workload,
                              .taken = setting(app, name, "behaviour=replicas"),
                              .other = setting(app, name, "behaviour=quorum"),
+                             .majority = setting(app, name, "behaviour=quorum"),
                              .taken_words = "needs any one pod",
                              .other_words = "needs a majority",
                              .is_open_to_budget =
@@ -112,7 +113,6 @@ static struct ha_guess guess_pods(struct ha_app *app, const struct ha_app_part *
             TEXT("needs any one pod (although nothing is seen to %s)", missing);
     }
     if (may_need_all && n - spare > n / 2 + 1) {
-        guess.majority = guess.other;
         guess.other = setting(app, name, TEXT("needs=%u", n - spare));
         guess.other_words =
             spare == 0 ? "needs every pod" : TEXT("needs %u pods", n - spare);
@@ -176,6 +176,8 @@ static struct ha_guess guess_shard(struct ha_app *app, const struct ha_app_part 
                              .other_words = "is a shard"};
 
     if (!is_one_list(app, s)) {
+        guess.limit = "A quorum across StatefulSets is not simulated: for these, "
+                      "behaviour=quorum means a shard.";
         return guess;
     }
     guess.workload = part == s->part[0] ? guess.workload : NULL;
