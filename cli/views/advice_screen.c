@@ -210,7 +210,7 @@ static void note_caveats(struct cli_advice_screen *s)
     cli_note(&s->screen, CLI_NEARLY_MUST, "Uncertainty", range);
     if (!s->is_gate) {
         add_to_note(s, "Uncertainty", range != NULL,
-                    a->doubt.changes ? CLI_MUST : CLI_MAY, d->sensitivity);
+                    a->doubt.changes ? CLI_MUST : CLI_SHOULD, d->sensitivity);
     }
     cli_note(&s->screen, CLI_MUST, "Assumptions",
              do_doubts_lead(s) ? NULL : a->words.guess);

@@ -121,5 +121,6 @@ const char *ha_advice_question_words(struct ha_advice *a)
         }
     }
     design.guess = guess;
-    return ha_guess_words(&a->arena, &design, NULL);
+    return sim_arena_printf(&a->arena, "The table depends on the answer. %s",
+                            ha_guess_words(&a->arena, &design, NULL));
 }

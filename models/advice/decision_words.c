@@ -268,7 +268,13 @@ const char *ha_warning_words(struct sim_arena *arena, const struct ha_decision *
     if (n_warned > MOST_NAMED) {
         names = sim_arena_printf(arena, "%s; %u more", names, n_warned - MOST_NAMED);
     }
-    return sim_arena_printf(arena, "%s: %s.", names, warning);
+    /* A name such as "ResourceQuota" or "DNS" keeps its capital. */
+    const bool is_word =
+        strspn(warning + 1, "abcdefghijklmnopqrstuvwxyz") == strcspn(warning + 1, " ");
+
+    return sim_arena_printf(arena, "%s: %c%s.", names,
+                            is_word ? tolower((unsigned char)*warning) : *warning,
+                            warning + 1);
 }
 
 /* Those of the recommended design come first. */

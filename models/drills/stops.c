@@ -44,6 +44,14 @@ static double percent(uint32_t k, uint32_t n)
     return fmin(fmax(100.0 * k / n, 1), 99);
 }
 
+/* Repair times vary far more than that, so from three hours on no minutes are shown. */
+static struct ha_text down_time(double down_s)
+{
+    const double hour_s = 3600;
+
+    return ha_about(down_s < 3 * hour_s ? down_s : hour_s * round(down_s / hour_s), 2);
+}
+
 struct ha_text ha_stops_effect(const struct ha_stops *stops)
 {
     if (stops->n_down == 0) {
@@ -57,7 +65,7 @@ struct ha_text ha_stops_effect(const struct ha_stops *stops)
                       "%.0f%%: ", percent(stops->n_down, stops->n));
     }
     snprintf(text.s + at, sizeof(text.s) - (size_t)at, "down %.40s",
-             isinf(stops->down_s) ? "indefinitely" : ha_about(stops->down_s, 2).s);
+             isinf(stops->down_s) ? "indefinitely" : down_time(stops->down_s).s);
     return text;
 }
 

@@ -39,6 +39,12 @@ out_has() {
     grep -qF -- "$1" "$BATS_TEST_TMPDIR/out" || { echo "stdout: $out"; return 1; }
 }
 
+# lines_beside_table: counts the lines of a first screen, from stdin. Its table is the
+# second of three paragraphs.
+lines_beside_table() {
+    awk -F '\n' -v RS= '{ all += NF } NR == 2 { table = NF } END { print all - (NR > 2 ? table : 0) }'
+}
+
 # golden NAME FILE: FILE equals expected/NAME, or becomes it with ACCEPT=1.
 golden() {
     if [ -n "${ACCEPT:-}" ]; then

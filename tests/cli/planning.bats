@@ -39,7 +39,7 @@ answers() {
 says() {
     nines fleet "${@:2}" "${host[@]}"
     expect_code "$1"
-    [ "$(wc -l <<<"$out")" -le 18 ]
+    [ "$(lines_beside_table <<<"$out")" -le 14 ]
     [ "$(wc -L <<<"$out")" -le 100 ]
     first=$(head -1 <<<"$out")
     nines fleet "${@:2}" "${host[@]}" "${quick[@]}" -v
