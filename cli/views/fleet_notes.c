@@ -164,6 +164,16 @@ static void note_usage(struct ha_notes *notes, struct sim_arena *arena,
                      "the load includes %u Pending pod%s of the dump", f->n_new,
                      cli_plural(f->n_new));
     }
+    if (f->unplaceable != NULL) {
+        const char *name = ha_workload_words(arena, f, f->unplaceable);
+
+        ha_notes_add(
+            notes, arena,
+            ha_left_out(HA_DECISIVE, "Pending pods that no node would take (%s)", name),
+            "Pending pods such as those of %s are no load: their requests or rules "
+            "suit none of these nodes, even when it is empty",
+            name);
+    }
     if (f->n_migrated > 0) {
         ha_notes_add(notes, arena,
                      ha_assumed(HA_DECISIVE,

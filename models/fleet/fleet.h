@@ -69,7 +69,8 @@ struct ha_fleet {
     /* Of a dump: Pending pods that are placed too; pods that have left the node or zone
      * they were tied to; and virtual clusters whose pods are taken out. */
     uint32_t n_new, n_migrated, n_recognised;
-    uint32_t *last_peer; /* by group: as next_peer */
+    const struct ha_fleet_pod *unplaceable; /* Pending, and no empty node takes it */
+    uint32_t *last_peer;                    /* by group: as next_peer */
     /* By node, with those of the autoscaler: its index among the host's nodes and
      * spares; and zeros, for plain_places.c to count in. */
     uint32_t *origin;

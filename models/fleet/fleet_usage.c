@@ -15,6 +15,7 @@
 #include <string.h>
 
 #include "models/design/listed_pods.h"
+#include "models/design/node_edit.h"
 #include "models/design/pod_resources.h"
 #include "models/fleet/fleet.h"
 #include "models/scheduler/moved_pods.h"
@@ -502,6 +503,18 @@ static bool waits_for_room(const struct ha_host *host, const struct ha_other_pod
     return false;
 }
 
+/* Is the pod a part of the control plane's own load? Nodes without taints also run
+ * ordinary pods. */
+static bool is_of_control_plane(const struct ha_fleet *f, const struct ha_host *host,
+                                const struct ha_fleet_pod *pod)
+{
+    return ha_fleet_needs_control_plane(f, pod) ||
+           (!is_pending(pod) &&
+            ha_node_is_control_plane(host->node[pod->node].object) &&
+            !ha_sched_is_in_class(f->kind[0].tenant.sched, pod->node,
+                                  HA_SCHED_UNTAINTED));
+}
+
 /* Growth copies pods at even distances in the list, and so pods of all sizes. */
 void ha_fleet_place_more(struct ha_fleet *f, const struct ha_host *host)
 {
@@ -511,8 +524,11 @@ void ha_fleet_place_more(struct ha_fleet *f, const struct ha_host *host)
     for (uint32_t i = 0; i < f->n_listed; i++) {
         const struct ha_fleet_pod *pod = &f->listed[i];
 
-        if (ha_fleet_needs_control_plane(f, pod) ||
-            (is_pending(pod) && !waits_for_room(host, pod->source))) {
+        if (is_pending(pod) && !waits_for_room(host, pod->source)) {
+            f->unplaceable = pod;
+            continue;
+        }
+        if (is_of_control_plane(f, host, pod)) {
             continue;
         }
         f->n_new += is_pending(pod);

@@ -92,6 +92,19 @@ sized() {
     out_has "shop/auth runs only on control plane nodes"
 }
 
+@test "a pod that runs on a tainted control plane node does not grow, though a worker would take it" {
+    objects dump.json 'workers, (node("a0") | .metadata.labels[role] = "" | .spec.taints = [{key: role, effect: "NoSchedule"}]),
+        (pod("dns"; "a0"; "1") | .spec.tolerations = [{operator: "Exists"}])'
+    answers 0 '[.sizes[].requested_share.cpu] == [1 / 28, 1 / 28]' fleet "$dump" --growth 10%/month
+}
+
+@test "a Pending pod that no empty node would take is named" {
+    objects dump.json 'workers, pod("web"; "a1"; "1"), pod("huge"; null; "5")'
+    nines fleet "$dump"
+    expect_code 0
+    out_has "(shop/huge)"
+}
+
 @test "in a cluster of control plane nodes alone, only the pods that ask for that role wait" {
     objects dump.json servers
     sized 0 '.nodes_needed.zone_loss == 3' "$dump"
