@@ -42,7 +42,7 @@ sanitize: sanitize-build ## address and undefined sanitizers on the samples and 
 	@build/san/test-readers -j$(JOBS)
 	@JOBS=$(JOBS) tests/style/sanitize.sh build/san/nines
 
-outputs: build/nines ## hashes of what some 130 commands print: equal before and after a move
+outputs: build/nines ## hashes of what some 500 commands print: equal before and after a move
 	@tests/style/outputs.sh
 
 layers: build/nines ## direction of includes, prefixes of names
@@ -50,6 +50,7 @@ layers: build/nines ## direction of includes, prefixes of names
 
 shape: ## length of lines, functions and files; checks in the tests that cannot fail
 	@tests/style/shape.sh
+	@tests/style/refutations.py
 
 format: ## rewrite sources in house style
 	@clang-format -i $(FORMAT_FILES)

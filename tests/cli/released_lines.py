@@ -2,9 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs the command lines of the releases, cut short. Each must end with the exit code of
 its release, and fill the JSON keys that the release filled. Run it in the folder that
-released_files.bats prepares:
+released_folder.sh prepares:
 
     released_lines.py NINES [--record]
+    released_lines.py --list      prints the input file and the arguments of each short run
 
 With --record, NINES is a release. Each line gains the keys that it fills, and the lines with
 the code "-" get their codes. Both hold for two seeds, so that they depend less on which
@@ -20,6 +21,7 @@ import sys
 TESTS = pathlib.Path(__file__).resolve().parent.parent
 LINES = TESTS / "data/released/lines.txt"
 FILLED = TESTS / "cli/expected/released/filled.txt"  # key, numbers of the lines
+RESULT = pathlib.Path("result.json")
 SIMULATE = {"run", "compare", "sweep", "report", "lint", "plan", "audit", "fleet"}
 EXPORT = SIMULATE - {"report"} | {"exact", "place", "trace", "show", "calibrate"}
 DATA_MAPS = {"bindings", "values"}  # their keys are not names of the format
@@ -36,12 +38,10 @@ def filled(value, path):
         yield path
 
 
-def run(nines, line, seed):
-    """Returns the exit code, the filled keys and the messages."""
+def shortened(line, seed):
+    """Returns the arguments of a short run of the line, and the file that it reads as input."""
     line, _, source = line.partition(" < ")
     words = shlex.split(line)[1:]
-    result = pathlib.Path("result.json")
-    result.unlink(missing_ok=True)
     if words[0] in SIMULATE and "--method" not in words:
         # A met SLO needs 59 years.
         years = "60" if words[0] == "run" and "--slo" in words else "2"
@@ -49,10 +49,17 @@ def run(nines, line, seed):
     elif "--worst" in words:
         words += ["--years", "2"]
     if words[0] in EXPORT and "--fix" not in words:
-        words += ["--export", f"json={result}"]
-    with open(source or "/dev/null", "rb") as stdin:
+        words += ["--export", f"json={RESULT}"]
+    return words, source or "/dev/null"
+
+
+def run(nines, line, seed):
+    """Returns the exit code, the filled keys and the messages."""
+    words, source = shortened(line, seed)
+    RESULT.unlink(missing_ok=True)
+    with open(source, "rb") as stdin:
         done = subprocess.run([nines, *words], stdin=stdin, capture_output=True, timeout=300)
-    text = result.read_text() if result.exists() else "null"
+    text = RESULT.read_text() if RESULT.exists() else "null"
     tree, _ = json.JSONDecoder().raw_decode(text)  # of several drills, the first
     return str(done.returncode), set(filled(tree, words[0])), done.stderr.decode()
 
@@ -105,6 +112,9 @@ def breaks(nines, rows, keys):
 
 def main():
     rows = [row.split(" ", 2) for row in LINES.read_text().splitlines()]
+    if sys.argv[1] == "--list":
+        runs = [shortened(row[2], 1) for row in rows if row[0] != "#"]
+        return print("\n".join(shlex.join([source, *words]) for words, source in runs))
     if sys.argv[2:] == ["--record"]:
         return record(sys.argv[1], rows, read_filled())
     return "\n".join(breaks(sys.argv[1], rows, read_filled())) or None

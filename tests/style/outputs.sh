@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Prints one line for each of some 130 commands: a hash of all that the command wrote
+# Prints one line for each of some 500 commands: a hash of all that the command wrote
 # (standard output, standard error, files), its exit code, and the command.
 #
 # A change that must not alter any answer (moved files, renamed functions, faster code)
@@ -10,27 +10,39 @@
 # KEEP=DIR also keeps what each command wrote, in DIR/<number>, to see a difference.
 set -u
 cd "$(dirname "$0")/../.." || exit 1
-nines=$(realpath "${NINES:-build/nines}")
-root=$PWD
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
+# The program's name and place stand in its hints, so every build runs as this copy.
+mkdir "$work/bin"
+cp "${NINES:-build/nines}" "$work/bin/nines" || exit 1
+PATH=$work/bin:$PATH
 export LC_ALL=C
 unset COLUMNS NO_COLOR
 number=0
+released=$work/released
+
+# take_written FOLDER: copies the files that were written here since the last call.
+take_written() {
+    find . -type f -newermt 2000-01-02 -exec cp --parents -t "$1" {} + -exec touch -d 2000-01-01 {} +
+}
 
 # check COMMAND ARG...: runs `nines COMMAND ARG...`. The word OUT in an argument is a
-# folder for files that the command writes.
+# folder for files that the command writes. `input` may name its standard input.
 check() {
     number=$((number + 1))
     local out=$work/$number code=0
     mkdir "$out"
-    (cd "$root" && timeout 300 "$nines" "${@//OUT/$out}") \
-        >"$out/stdout" 2>"$out/stderr" </dev/null || code=$?
-    # Names of temporary folders are no part of an answer.
-    find "$out" -type f -exec sed -i "s|$out|OUT|g" {} +
+    timeout 300 nines "${@//OUT/$out}" >"$out/stdout" 2>"$out/stderr" <"${input:-/dev/null}" ||
+        code=$?
+    if [ "$PWD" = "$released" ]; then
+        take_written "$out"
+    fi
+    # Names of temporary folders are no part of an answer. Stores hold a hash of the
+    # program, and pictures may hold the time at which they were drawn.
+    find "$out" -type f -exec sed -i "s|$out|OUT|g; s|$work|WORK|g" {} +
     printf '%s %3d nines %s\n' \
-        "$(cd "$out" && find . -type f ! -name '*.png' | sort | xargs sha256sum |
-            sha256sum | cut -c1-16)" "$code" "$*"
+        "$(cd "$out" && find . -type f ! -name '*.png' ! -name '*.pdf' ! -name '*.db' | sort |
+            xargs -d '\n' sha256sum | sha256sum | cut -c1-16)" "$code" "$*${input:+ < $input}"
     if [ -n "${KEEP:-}" ]; then
         mkdir -p "$KEEP"
         cp -r "$out" "$KEEP/$number"
@@ -76,7 +88,7 @@ check run -f "$guide" "${short[@]}" --method crude --slo 99.9/30d --first-year \
     --keep-years OUT/years.csv --export json=OUT/run.json
 check run -f "$guide" --precision 20% --reproducible --method biased -o json
 check report "$guide" -f "$zones" --years 20 --seed 5 --method crude --slo 99.99 \
-    -O OUT/report.html
+    --reproducible -O OUT/report.html
 check compare -f "$guide" --replicas 3,5 "${short[@]}" --method crude --slo 99.99 \
     --charts OUT/charts --report OUT/report.html
 check compare -f "$guide" --set-for nodns:controlPlane.coredns.enabled=false \
@@ -118,3 +130,36 @@ done
 check run -f missing.yaml
 check run --yeers 5
 check rum
+
+# Findings, plans and capacity of every sample design.
+crude=(--years 5 --seed 5 --method crude)
+for design in configs/designs/*.yaml; do
+    check lint "$design" "${crude[@]}" -o json
+    check fleet "$design" -f "$zones" --tenants 5 "${crude[@]}" -o json
+done
+for format in table json; do
+    check plan "$guide" --slo 99 --years 100 --seed 5 --method crude --vary replicas=1,3 -o "$format"
+done
+
+# Every sample application.
+for application in configs/applications/*.yaml configs/reviews/shop.yaml; do
+    check show "$application"
+    check run "$application" "${crude[@]}" --reproducible -v --export json=OUT/run.json
+    check lint "$application" "${crude[@]}" --export json=OUT/lint.json
+    check lint "$application" --no-price --fix --added OUT/added.yaml
+    check audit "$application" "${crude[@]}" --export json=OUT/audit.json
+    check fleet "$application" -f "$zones" "${crude[@]}" --export json=OUT/fleet.json
+done
+
+# The command lines of the releases, cut short as their test does.
+tests/cli/released_folder.sh "$released" || exit 1
+lines=$(tests/cli/released_lines.py --list) || exit 1
+cd "$released" || exit 1
+find . -type f -exec touch -d 2000-01-01 {} +
+while read -r line; do
+    eval "set -- $line"
+    case $2 in
+    run | compare | report) set -- "$@" --reproducible ;;
+    esac
+    input=${1#/dev/null} check "${@:2}"
+done <<<"$lines"
