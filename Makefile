@@ -6,16 +6,18 @@
 #   make VARIANT=san ...    debug | san | tsan | cov beside it, in build/<variant>/
 #
 # Sources are found by wildcard: a new file needs no line here. CPPFLAGS, CFLAGS and
-# LDFLAGS come after the flags below, so they win.
+# LDFLAGS come after the flags below, so they win. Building and installing must work
+# with what macOS has: make 3.81, bash 3.2 and BSD tools.
 
 SHELL       := /bin/bash
 .SHELLFLAGS := -o pipefail -c
 VARIANT ?= release
+SYSTEM  := $(shell uname -s)
 CC      ?= gcc
 ifeq ($(origin CC),default)
-CC      := gcc
+CC      := $(if $(filter Darwin,$(SYSTEM)),clang,gcc)
 endif
-JOBS    ?= $(shell nproc)
+JOBS    ?= $(shell nproc 2>/dev/null || getconf _NPROCESSORS_ONLN)
 B       := build/$(VARIANT)
 
 STD     := -std=c17 -D_POSIX_C_SOURCE=200809L -D_DEFAULT_SOURCE
@@ -26,7 +28,7 @@ WARN    := -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wdouble-promotion \
 # must not stop a user's build. Two warnings of clang are false alarms: on each use of NAN
 # and INFINITY, which are floats, and on SIM_CHECK(!"what went wrong").
 CLANG_WARN := -Wno-double-promotion -Wno-string-conversion
-WARN    += $(if $(findstring clang,$(CC)),$(CLANG_WARN))
+WARN    += $(if $(findstring clang,$(CC))$(filter Darwin,$(SYSTEM)),$(CLANG_WARN))
 DEFS    := -I. -DHAVE_INLINE -DGSL_RANGE_CHECK_OFF
 OPT_release := -O2 -g
 # Code that runs at each event gains 5 to 15 % from -O3; the rest gains nothing.
@@ -43,6 +45,19 @@ CFLAGS_ALL  = $(STD) $(WARN) $(DEFS) $(OPT) -pthread $(OPT_HOT) $(CPPFLAGS) $(CF
 SIM_LDLIBS := -lgsl -lgslcblas -lamd -lm -pthread
 LDLIBS  := -lyaml -ljansson -lutf8proc -lsqlite3 $(SIM_LDLIBS)
 LDFLAGS_ALL := $(OPT) $(CFLAGS) $(LDFLAGS)
+
+# Homebrew has no formula for Random123, which is only headers: deps-build clones it.
+# Apple's linker has no build id, and Apple's ar has no thin archives.
+ifeq ($(SYSTEM),Darwin)
+BREW_PREFIX ?= $(shell brew --prefix)
+RANDOM123   := build/random123
+STD         += -D_DARWIN_C_SOURCE
+DEFS        += -isystem $(BREW_PREFIX)/include -isystem $(RANDOM123)/include
+LDFLAGS_ALL += -L$(BREW_PREFIX)/lib
+else
+SAME_BYTES  := -s -Wl,--build-id=none
+THIN        := T
+endif
 
 # $(call find,FOLDERS,PATTERN): files of that name, in any folder below.
 find        = $(sort $(shell find $(1) -name '$(2)'))
@@ -67,8 +82,8 @@ DEF_FILES  := $(call find,sim models plots cli,*.def)
 all: build/nines ## build the program: build/nines
 
 help: ## list the targets
-	@grep -hE '^[a-z_.-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | \
-	  awk -F'\t' '{printf "  %-21s %s\n", $$1, $$2}'
+	@grep -hE '^[a-z_.-]+:.*## ' $(MAKEFILE_LIST) | \
+	  awk -F':[^#]*## ' '{printf "  %-21s %s\n", $$1, $$2}'
 
 # ---- dependencies -----------------------------------------------------------
 DEB_BUILD := gcc make libc6-dev libgsl-dev libyaml-dev libjansson-dev librandom123-dev \
@@ -78,6 +93,7 @@ DEB_TEST  := libcriterion-dev bats jq python3-jsonschema python3-yaml shellcheck
              groff-base chromium poppler-utils openmpi-bin iproute2
 DEB_CHECK := clang clang-format clang-tidy cppcheck libclang-rt-14-dev flake8 mypy
 DEB_ALL   := $(DEB_BUILD) $(DEB_RUN) $(DEB_TEST)
+BREW_ALL  := gsl libyaml jansson suite-sparse utf8proc gnuplot
 SUDO      := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
 
 # $(call need,packages): installs those that are missing, and says so. A package that
@@ -99,7 +115,14 @@ deps: ## install what building, running and testing need (Debian packages)
 	$(call need,$(DEB_ALL))
 
 deps-build: ## install only what building and running need
+ifeq ($(SYSTEM),Darwin)
+	@for formula in $(BREW_ALL); do \
+	  [ -d "$(BREW_PREFIX)/opt/$$formula" ] || brew install $$formula || exit 1; done
+	@[ -d $(RANDOM123) ] || git -c advice.detachedHead=false clone -q --depth 1 -b v1.14.0 \
+	  https://github.com/DEShawResearch/random123 $(RANDOM123)
+else
 	$(call need,$(DEB_BUILD) $(DEB_RUN))
+endif
 
 deps-check: deps
 	$(call need,$(DEB_CHECK))
@@ -133,31 +156,36 @@ compile_commands.json: $(ALL_SRC) Makefile ## the flags of each file, for clangd
 	  '$$ARGS.positional | map({directory: $$dir, file: ., command: "\($$cc) -c \(.)"})' \
 	  --args $(ALL_SRC) > $@
 
+# The generated assembly takes its sections and symbols from this header.
+PLATFORM_H := models/text/platform.h
+ASM_HEAD   := '\#include "$(PLATFORM_H)"' HA_ASM_BYTES
+
 # Built-in files: one .incbin each and a table of (name, start, end).
 $(B)/gen/assets.S: $(ASSETS) Makefile
 	@mkdir -p $(@D)
-	@{ echo '.section .rodata'; i=0; for f in $(ASSETS); do \
+	@{ printf '%s\n' $(ASM_HEAD); i=0; for f in $(ASSETS); do \
 	    printf '.L_n%d: .asciz "%s"\n.balign 16\n.L_s%d: .incbin "%s"\n.L_e%d: .byte 0\n' \
 	      $$i $$f $$i $$f $$i; i=$$((i+1)); done; \
-	  echo '.section .data.rel.ro,"aw"'; echo '.balign 16'; \
-	  echo '.globl ha_raw_assets'; \
-	  echo 'ha_raw_assets:'; i=0; for f in $(ASSETS); do \
+	  echo HA_ASM_POINTERS; echo '.balign 16'; \
+	  echo '.globl HA_ASM_SYMBOL(ha_raw_assets)'; \
+	  echo 'HA_ASM_SYMBOL(ha_raw_assets):'; i=0; for f in $(ASSETS); do \
 	    printf '.quad .L_n%d, .L_s%d, .L_e%d\n' $$i $$i $$i; i=$$((i+1)); done; \
-	  echo '.quad 0, 0, 0'; echo '.section .note.GNU-stack,"",@progbits'; } > $@
+	  echo '.quad 0, 0, 0'; } > $@
 
 # Tables of delays, made by a program that has none (models/infra/delay_tables.h).
 # It takes from the archive only what it calls. So most edits give the same program, which
-# then keeps its date, and the tables are not made again.
+# then keeps its date, and the tables are not made again. macOS kills a program whose file
+# was overwritten in place, so the old one is removed first.
 $(B)/gen/make_tables: $(B)/gen/make_tables.new
-	@cmp -s $< $@ || cp $< $@
+	@cmp -s $< $@ || { rm -f $@ && cp $< $@; }
 
 $(B)/gen/make_tables.new: $(B)/cli/make_tables.o $(B)/gen/models.a $(B)/gen/assets.o \
                           $(B)/gen/no_tables.o
-	@$(CC) $(LDFLAGS_ALL) -s -Wl,--build-id=none -o $@ $^ $(LDLIBS)
+	@$(CC) $(LDFLAGS_ALL) $(SAME_BYTES) -o $@ $^ $(LDLIBS)
 
 $(B)/gen/models.a: $(MODEL_OBJ)
 	@mkdir -p $(@D)
-	@rm -f $@ && $(AR) rcsT $@ $^
+	@rm -f $@ && $(AR) rcs$(THIN) $@ $^
 
 $(B)/gen/no_tables.bin:
 	@mkdir -p $(@D)
@@ -165,7 +193,7 @@ $(B)/gen/no_tables.bin:
 
 # The tables are equal in all variants for one processor, and a sanitized program takes
 # minutes to make them.
-ifneq ($(filter release arm64,$(VARIANT)),)
+ifneq ($(filter release arm64 macos,$(VARIANT)),)
 $(B)/gen/tables.bin: $(B)/gen/make_tables $(wildcard configs/designs/*.yaml)
 	@echo "GEN $@"
 	@$(EMULATOR) $^ > $@
@@ -176,12 +204,12 @@ $(B)/gen/tables.bin: $(MODEL_OBJ) $(B)/gen/assets.o
 endif
 
 $(B)/gen/%.S: $(B)/gen/%.bin
-	@printf '%s\n' '.section .rodata' '.balign 16' '.globl ha_raw_delay_tables' \
-	  'ha_raw_delay_tables: .incbin "$<"' '.section .note.GNU-stack,"",@progbits' > $@
+	@printf '%s\n' $(ASM_HEAD) '.balign 16' '.globl HA_ASM_SYMBOL(ha_raw_delay_tables)' \
+	  'HA_ASM_SYMBOL(ha_raw_delay_tables): .incbin "$<"' > $@
 
-$(B)/gen/%.o: $(B)/gen/%.S
+$(B)/gen/%.o: $(B)/gen/%.S $(PLATFORM_H)
 	@echo "AS $<"
-	@$(CC) -c -o $@ $<
+	@$(CC) -I. -c -o $@ $<
 
 # ---- the main job -----------------------------------------------------------
 demo: deps-build ## install what is missing, build, compare 3/5/7 replicas, leave a report and charts
@@ -194,7 +222,8 @@ demo: deps-build ## install what is missing, build, compare 3/5/7 replicas, leav
 	@ls build/demo
 
 # Building and installing work without tests/.
-include configs/package/package.mk $(wildcard tests/tests.mk tests/checks.mk tests/arm64/arm64.mk)
+include configs/package/package.mk \
+        $(wildcard tests/tests.mk tests/checks.mk tests/arm64/arm64.mk tests/macos/macos.mk)
 -include $(ALL_SRC:%.c=$(B)/%.d)
 
 clean: ## remove build/

@@ -1,26 +1,40 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The child writes to a file in memory, not to a pipe. So this process need not read,
- * and sigtimedwait() waits for all three events: the end of the child, a request to
- * stop, the time limit. Signals are blocked meanwhile. After a request to stop, the
- * child is killed and the signal is raised again for the handler of this program. The
- * child leads a process group, so that its children are killed too.
+ * The child writes to a pipe, which this process reads while it waits. Between reads it
+ * looks for three events: the end of the child, a request to stop, the time limit.
+ * Requests to stop are blocked meanwhile. So the child is killed first, and the handler
+ * of this program runs afterwards. The child leads a process group, so that its
+ * children are killed too.
  */
-#define _GNU_SOURCE /* memfd_create */
+#define _GNU_SOURCE /* posix_spawn_file_actions_addchdir_np, which macOS has too */
 #include "plots/gnuplot.h"
 
 #include <errno.h>
 #include <fcntl.h>
-#include <math.h>
+#include <poll.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdbool.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define KEPT 4096 /* bytes of stderr kept for the message */
+#include "sim/clock.h"
+
+#define KEPT    4096 /* bytes of stderr kept for the message */
+#define LOOK_MS 5    /* between two looks at a silent child */
+
+extern char **environ; /* NOLINT(readability-redundant-declaration): not on macOS */
+
+static const int requests[] = {SIGINT, SIGTERM, SIGHUP};
+#define N_REQUESTS (sizeof(requests) / sizeof(requests[0]))
+
+/* The start of what the child has written. */
+struct output {
+    struct pollfd pipe; /* its descriptor is -1 after the end of the text */
+    char *text;
+    size_t length, size;
+};
 
 /* The last non-empty line, in place. */
 static const char *last_line(char *text)
@@ -35,15 +49,13 @@ static const char *last_line(char *text)
     return newline != NULL ? newline + 1 : text;
 }
 
-/* SIGCHLD, and the requests to stop that this program does not ignore. */
+/* The requests to stop that this program does not ignore. */
 static sigset_t awaited_signals(void)
 {
-    static const int requests[] = {SIGINT, SIGTERM, SIGHUP};
     sigset_t set;
 
     sigemptyset(&set);
-    sigaddset(&set, SIGCHLD);
-    for (size_t i = 0; i < sizeof(requests) / sizeof(requests[0]); i++) {
+    for (size_t i = 0; i < N_REQUESTS; i++) {
         struct sigaction action;
 
         sigaction(requests[i], NULL, &action);
@@ -54,9 +66,9 @@ static sigset_t awaited_signals(void)
     return set;
 }
 
-/* Starts argv with the file `memory` as its descriptor `out`; the other two standard
+/* Starts argv with `writer` as its descriptor `out`; the other two standard
  * descriptors are /dev/null. Returns 0 or an errno. */
-static int spawn(pid_t *child, const char *const *argv, const char *dir, int memory,
+static int spawn(pid_t *child, const char *const *argv, const char *dir, int writer,
                  int out)
 {
     union {
@@ -80,7 +92,7 @@ static int spawn(pid_t *child, const char *const *argv, const char *dir, int mem
     posix_spawnattr_setsigmask(&attributes, &none);
     posix_spawnattr_setsigdefault(&attributes, &ignored);
     posix_spawn_file_actions_init(&files);
-    posix_spawn_file_actions_adddup2(&files, memory, out);
+    posix_spawn_file_actions_adddup2(&files, writer, out);
     for (int fd = STDIN_FILENO; fd <= STDERR_FILENO; fd++) {
         if (fd != out) {
             posix_spawn_file_actions_addopen(&files, fd, "/dev/null", O_RDWR, 0);
@@ -95,27 +107,60 @@ static int spawn(pid_t *child, const char *const *argv, const char *dir, int mem
     return number;
 }
 
+/* Waits at most this long for text, and reads one block. What does not fit is dropped,
+ * so that the child never waits for a full pipe. Returns false if no text came. */
+static bool read_block(struct output *output, int most_ms)
+{
+    char block[KEPT];
+
+    if (poll(&output->pipe, 1, most_ms) <= 0) {
+        return false;
+    }
+    const ssize_t n = read(output->pipe.fd, block, sizeof(block));
+
+    if (n <= 0) {
+        output->pipe.fd = -1;
+        return false;
+    }
+    for (ssize_t i = 0; i < n && output->length + 1 < output->size; i++) {
+        output->text[output->length++] = block[i];
+    }
+    return true;
+}
+
+/* Returns the request to stop that has come, SIGALRM after the deadline, or else 0. */
+static int reason_to_stop(const sigset_t *awaited, double deadline_s)
+{
+    sigset_t pending;
+
+    sigpending(&pending);
+    for (size_t i = 0; i < N_REQUESTS; i++) {
+        if (sigismember(awaited, requests[i]) && sigismember(&pending, requests[i])) {
+            return requests[i];
+        }
+    }
+    return sim_clock_s() > deadline_s ? SIGALRM : 0;
+}
+
 /* Waits for the end of the child, and kills it on a request to stop or after the time
  * limit. Returns 0, or the signal that ended the wait: SIGALRM for the limit. */
-static int wait_for(pid_t child, const sigset_t *awaited, double limit_s, int *status)
+static int wait_for(pid_t child, const sigset_t *awaited, double limit_s,
+                    struct output *output, int *status)
 {
-    const struct timespec limit = {
-        .tv_sec = (time_t)limit_s,
-        .tv_nsec = (long)(1e9 * (limit_s - floor(limit_s))),
-    };
+    const double deadline_s = sim_clock_s() + limit_s;
 
     while (waitpid(child, status, WNOHANG) == 0) {
-        const int number = sigtimedwait(awaited, NULL, &limit);
+        const int reason = reason_to_stop(awaited, deadline_s);
 
-        if (number == SIGCHLD || (number < 0 && errno == EINTR)) {
-            continue;
+        if (reason != 0) {
+            kill(-child, SIGKILL);
+            waitpid(child, status, 0);
+            return reason;
         }
-        kill(-child, SIGKILL);
-        waitpid(child, status, 0);
-        if (number > 0) {
-            raise(number); /* still blocked: the handler runs later */
-        }
-        return number > 0 ? number : SIGALRM;
+        read_block(output, LOOK_MS);
+    }
+    while (output->length + 1 < output->size && read_block(output, 0)) {
+        /* The child's last words are still in the pipe. */
     }
     return 0;
 }
@@ -139,7 +184,9 @@ static int refuse_start(const char *name, int number, struct sim_err *err)
                            strerror(number));
     }
     sim_err_set(err, SIM_ERR_TOOL, "%s is not on the PATH", name);
-    sim_err_hint(err, "install it (Debian: apt-get install %s-nox)", name);
+    sim_err_hint(err,
+                 "install it (Debian: apt-get install %s-nox; macOS: brew install %s)",
+                 name, name);
     return -(int)SIM_ERR_TOOL;
 }
 
@@ -148,26 +195,29 @@ static int run(const char *const *argv, const char *dir, double limit_s, int out
                char *said, size_t size, struct sim_err *err)
 {
     const sigset_t awaited = awaited_signals();
-    const int memory = memfd_create("output", MFD_CLOEXEC);
     sigset_t before;
     int status = 0;
     int stopped_by = 0;
     int number;
-    ssize_t length;
+    int ends[2];
     pid_t child;
 
-    if (memory < 0) {
+    if (pipe(ends) != 0) {
         return refuse_start(argv[0], errno, err);
     }
-    sigprocmask(SIG_BLOCK, &awaited, &before);
-    number = spawn(&child, argv, dir, memory, out);
+    struct output output = {{.fd = ends[0], .events = POLLIN}, said, 0, size};
+
+    fcntl(ends[0], F_SETFD, FD_CLOEXEC);
+    fcntl(ends[1], F_SETFD, FD_CLOEXEC);
+    pthread_sigmask(SIG_BLOCK, &awaited, &before);
+    number = spawn(&child, argv, dir, ends[1], out);
+    close(ends[1]);
     if (number == 0) {
-        stopped_by = wait_for(child, &awaited, limit_s, &status);
+        stopped_by = wait_for(child, &awaited, limit_s, &output, &status);
     }
-    sigprocmask(SIG_SETMASK, &before, NULL);
-    length = pread(memory, said, size - 1, 0);
-    said[length > 0 ? length : 0] = '\0';
-    close(memory);
+    pthread_sigmask(SIG_SETMASK, &before, NULL);
+    close(ends[0]);
+    said[output.length] = '\0';
     if (number != 0) {
         return refuse_start(argv[0], number, err);
     }

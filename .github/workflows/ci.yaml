@@ -1,5 +1,5 @@
-# Runs .ci/run on each change. For a tag such as v0.5.0, it then attaches the archives of
-# `make dist` to a release. actionlint accepts this file; it has not yet run on GitHub.
+# Runs .ci/run on each change, and the demo on macOS. For a tag such as v0.5.0, it then attaches
+# the archives of `make dist` to a release. actionlint accepts this file; it has not yet run on GitHub.
 name: ci
 
 on:
@@ -23,6 +23,23 @@ jobs:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
+
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - run: make demo
+      - name: The demo compared three designs, and drew its slide
+        run: |
+          jq -e '.designs | length == 3' build/demo/result.json
+          test -s build/demo/summary.svg
+      - name: An installed program finds its samples
+        run: |
+          make install PREFIX="$RUNNER_TEMP/nines"
+          cd "$RUNNER_TEMP"
+          nines/bin/nines version | grep -F share/nines
+          nines/bin/nines doctor
 
   release:
     if: startsWith(github.ref, 'refs/tags/v')

@@ -10,26 +10,16 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/vfs.h>
 
 #include "cli/console/signals.h"
 #include "cli/formats/document.h"
 #include "models/text/file.h"
+#include "models/text/platform.h"
 #include "models/text/printable.h"
 #include "models/variants/store_file.h"
 
 #define PLACEHOLDER   "{shard}"
 #define MOST_WARNINGS 5 /* about single sources */
-
-/* File systems whose locks may not reach other machines, by the types of statfs(2). */
-static const struct shared_system {
-    uint32_t type;
-    const char *name;
-} shared_systems[] = {
-    {0x6969, "NFS"},      {0xff534d42, "SMB"}, {0xfe534d42, "SMB"},
-    {0x65735546, "FUSE"}, {0x01021997, "9P"},  {0x0bd00bd0, "Lustre"},
-};
-#define N_SHARED_SYSTEMS (sizeof(shared_systems) / sizeof(shared_systems[0]))
 
 /* ---- names of files ---- */
 
@@ -147,22 +137,19 @@ int cli_stores_settle(struct cli_stores *s, const struct cli_list *inputs,
 /* All tasks of a job have one command line, so they may share the file. */
 static void warn_of_shared_file(struct cli_stores *s)
 {
-    struct statfs system;
-
     if (!s->task.is_auto || s->task.shard.count < 2 ||
-        strstr(s->store, PLACEHOLDER) != NULL ||
-        statfs(dirname(sim_arena_strdup(&s->arena, s->path)), &system) != 0) {
+        strstr(s->store, PLACEHOLDER) != NULL) {
         return;
     }
-    for (size_t i = 0; i < N_SHARED_SYSTEMS; i++) {
-        if ((uint32_t)system.f_type == shared_systems[i].type) {
-            fprintf(
-                stderr,
+    const char *system =
+        ha_shared_file_system(dirname(sim_arena_strdup(&s->arena, s->path)));
+
+    if (system != NULL) {
+        fprintf(stderr,
                 "warning: %s is on %s. If its locks do not reach all machines, tasks "
                 "that share the file damage it. Give each task its own: --store "
                 "'shard-" PLACEHOLDER ".db'\n",
-                ha_printable(&s->arena, s->path), shared_systems[i].name);
-        }
+                ha_printable(&s->arena, s->path), system);
     }
 }
 

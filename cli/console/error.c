@@ -5,10 +5,8 @@
  * count characters, as libyaml does, so the marker line walks the excerpt as UTF-8.
  * Very long lines are shown from shortly before the fault.
  */
-#define _GNU_SOURCE /* program_invocation_name */
 #include "cli/console/error.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <stdbool.h>
 #include <string.h>
@@ -118,24 +116,25 @@ static const char *hint_of(const struct sim_err *err)
     }
 }
 
-void cli_put_commands(FILE *out, const char *line)
-{
-    static const char name[] = "nines";
-    const char *at;
-
-    while ((at = strstr(line, "nines ")) != NULL) {
-        ha_put_line(out, line, (size_t)(at - line));
-        ha_put_line(out, program_invocation_name, strlen(program_invocation_name));
-        line = at + strlen(name);
-    }
-    ha_put_line(out, line, strlen(line));
-}
-
 static char **arguments;
 
 void cli_error_arguments(char **argv)
 {
     arguments = argv;
+}
+
+void cli_put_commands(FILE *out, const char *line)
+{
+    static const char name[] = "nines";
+    const char *typed = arguments != NULL && arguments[0] != NULL ? arguments[0] : name;
+    const char *at;
+
+    while ((at = strstr(line, "nines ")) != NULL) {
+        ha_put_line(out, line, (size_t)(at - line));
+        ha_put_line(out, typed, strlen(typed));
+        line = at + strlen(name);
+    }
+    ha_put_line(out, line, strlen(line));
 }
 
 /* Hides logins, and the values in arguments that the text quotes. */

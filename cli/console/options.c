@@ -389,7 +389,7 @@ int cli_parse(const struct cli_usage *usage, const struct cli_option *rows, int 
     }
     make_grammar(&g, rows);
     opterr = 0;
-    optind = 0; /* glibc: start afresh */
+    optind = 0; /* starts afresh, with glibc and on macOS */
     for (;;) {
         int index = -1;
         const int before = optind > 0 ? optind : 1;

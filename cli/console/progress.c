@@ -17,6 +17,7 @@
 
 #include "cli/console/color.h"
 #include "models/text/estimate_text.h"
+#include "models/text/platform.h"
 #include "models/text/printable.h"
 #include "sim/thread_start.h"
 
@@ -160,7 +161,7 @@ static void wait_for_news(struct cli_progress *p, double most_s)
 {
     struct timespec until;
 
-    clock_gettime(CLOCK_MONOTONIC, &until);
+    clock_gettime(p->wait_clock, &until);
     const double end_ns = (double)until.tv_nsec + 1e9 * most_s;
 
     until.tv_sec += (time_t)(end_ns / 1e9);
@@ -191,15 +192,11 @@ static void *draw_until_end(void *context)
 /* Starts the thread. Signals are left to the thread that waits for system calls. */
 static bool start_thread(struct cli_progress *p)
 {
-    pthread_condattr_t monotonic;
     sigset_t all;
     sigset_t before;
 
     pthread_mutex_init(&p->lock, NULL);
-    pthread_condattr_init(&monotonic);
-    pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
-    pthread_cond_init(&p->changed, &monotonic);
-    pthread_condattr_destroy(&monotonic);
+    p->wait_clock = ha_timed_condition_init(&p->changed);
     sigfillset(&all);
     pthread_sigmask(SIG_SETMASK, &all, &before);
     const int failed = sim_thread_start(&p->thread, draw_until_end, p);

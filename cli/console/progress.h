@@ -27,6 +27,7 @@ struct cli_progress {
     pthread_t thread;            /* draws; runs unless the mode is none */
     pthread_mutex_t lock;        /* for everything below */
     pthread_cond_t changed;      /* another design, or the end */
+    clockid_t wait_clock;        /* by which a wait for `changed` ends */
     bool is_over;
     const char *name; /* what is simulated; NULL: nothing yet */
     double year_s;

@@ -98,7 +98,7 @@ static void change_mask(int how)
     sigaddset(&requests, SIGINT);
     sigaddset(&requests, SIGTERM);
     sigaddset(&requests, SIGHUP);
-    sigprocmask(how, &requests, NULL);
+    pthread_sigmask(how, &requests, NULL);
 }
 
 void cli_signals_hold(void)

@@ -34,12 +34,18 @@ each_file() {
         "$1" "$manual/$file" install -m 644 "$file"
     done < <(find README.md CHANGELOG.md COPYING docs -type f ! -name '.*' | sort)
     # With this link, the paths and links of the manual work as in the source tree.
-    "$1" $manual/configs ln -sfT ../../nines
+    "$1" $manual/configs link ../../nines
 }
 
 # generate ARGUMENT... FILE: writes what the program prints.
 generate() {
     "$program" "${@:1:$#-1}" >"${!#}"
+}
+
+# link TARGET FILE: fails if FILE is a folder, in which ln would put the link.
+link() {
+    rm -f -- "$2"
+    ln -s -- "$1" "$2"
 }
 
 # make_folder FOLDER: makes it and its parents, and records those that are new.
@@ -74,8 +80,8 @@ remove() {
             continue
         elif [[ $path != */ ]]; then
             rm -f -- "$root/$path"
-        elif [ ! -L "$root/${path%/}" ]; then
-            rmdir --ignore-fail-on-non-empty -- "$root/$path"
+        elif [ ! -L "$root/${path%/}" ] && [ -z "$(ls -A -- "$root/$path")" ]; then
+            rmdir -- "$root/$path"
         fi
     done < <(grep . | LC_ALL=C sort -ru)
 }

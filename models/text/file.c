@@ -13,15 +13,15 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <linux/limits.h>
+#include <limits.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/xattr.h>
 #include <unistd.h>
 
+#include "models/text/platform.h"
 #include "sim/arena.h"
 #include "sim/check.h"
 
@@ -66,7 +66,7 @@ static int own_descriptor(const char *target)
 {
     char folder[PATH_MAX];
     const size_t length =
-        realpath("/proc/self/fd", folder) != NULL ? strlen(folder) : 0;
+        realpath(ha_descriptor_folder, folder) != NULL ? strlen(folder) : 0;
     int fd;
 
     return length > 0 && strncmp(target, folder, length) == 0 &&
@@ -252,28 +252,6 @@ static int write_directly(const struct ha_file *file)
     return number;
 }
 
-/* Extended attributes also hold the ACL. One that the new file has from its folder
- * must go. Returns 0 or an errno. */
-static int copy_attributes(int fd, const char *target)
-{
-    static char names[XATTR_LIST_MAX + 1];
-    static char value[XATTR_SIZE_MAX];
-    const ssize_t n = listxattr(target, names, XATTR_LIST_MAX);
-
-    if (n < 0) {
-        return errno == ENOTSUP ? 0 : errno;
-    }
-    (void)fremovexattr(fd, "system.posix_acl_access");
-    for (const char *name = names; name < names + n; name += strlen(name) + 1) {
-        const ssize_t size = getxattr(target, name, value, sizeof(value));
-
-        if (size < 0 || fsetxattr(fd, name, value, (size_t)size, 0) != 0) {
-            return errno;
-        }
-    }
-    return 0;
-}
-
 enum rights {
     RIGHTS_USUAL,   /* those of the old file, as far as this user may give them */
     RIGHTS_PRIVATE, /* mode 0600 */
@@ -296,7 +274,7 @@ static int copy_rights(int fd, const char *target, enum rights rights)
         (errno != EPERM || rights == RIGHTS_EXACT)) {
         return errno; /* EPERM: only root may change the owner */
     }
-    const int number = is_private ? 0 : copy_attributes(fd, target);
+    const int number = is_private ? 0 : ha_copy_attributes(fd, target);
 
     if (number != 0 && rights == RIGHTS_EXACT) {
         return number;

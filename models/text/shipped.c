@@ -15,6 +15,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/text/platform.h"
+
 #define SAMPLES "configs"
 
 /* Writes the real path of FOLDER/PATH, seen from the folder of the program. */
@@ -23,7 +25,7 @@ static bool find(const char *folder, const char *path, char found[PATH_MAX])
     char program[PATH_MAX];
     char joined[PATH_MAX];
 
-    if (realpath("/proc/self/exe", program) == NULL) {
+    if (realpath(ha_program_path(), program) == NULL) {
         return false;
     }
     *strrchr(program, '/') = '\0';

@@ -26,10 +26,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/auxv.h>
 
 #include "models/design/fingerprint.h"
 #include "models/text/file.h"
+#include "models/text/platform.h"
 #include "models/variants/store_file.h"
 #include "sim/memory.h"
 
@@ -73,16 +73,11 @@ struct ha_cell_store {
 
 /* ---- opening ---- */
 
-/* Two builds may give different answers, also if their version is equal. Without /proc,
- * the program is found by the name that it was started with. */
+/* Two builds may give different answers, also if their version is equal. */
 static int hash_program(int64_t *hash, struct sim_err *err)
 {
-    const char *started_as = (const char *)getauxval(AT_EXECFN);
-    FILE *in = fopen("/proc/self/exe", "rb");
+    FILE *in = fopen(ha_program_path(), "rb");
     size_t length = 0;
-
-    in = in == NULL && started_as != NULL ? fopen(started_as, "rb") : in;
-
     char *bytes = in != NULL ? ha_stream_read(in, MOST_PROGRAM, &length) : NULL;
 
     *hash = (int64_t)ha_fingerprint_bytes(bytes, bytes != NULL ? length : 0);

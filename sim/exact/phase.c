@@ -158,7 +158,7 @@ struct sim_phase_law sim_phase_of(struct sim_arena *arena, const struct sim_dist
         return make_sum(arena, 1, 1 / dist->mean_s, 0, true);
     }
     if (dist->kind == SIM_DIST_GAMMA && dist->b == floor(dist->b) &&
-        dist->b <= MAX_EXACT) {
+        dist->b <= (double)MAX_EXACT) {
         return make_sum(arena, (uint32_t)dist->b, 1 / dist->a, 0, true);
     }
     if (dist->kind == SIM_DIST_MIXTURE && dist->n <= MAX_EXACT) {

@@ -208,7 +208,8 @@ struct sim_estimate sim_interval_mean(const struct sim_series *s, double none_hi
     if (!(sum > 0.0)) {
         return known(0.0, 0.0, none_high);
     }
-    bool is_rare = 2 * s->n_nonzero < s->n && sum * sum / sum_sq < FEW_CONTRIBUTIONS;
+    bool is_rare =
+        2 * s->n_nonzero < s->n && sum * sum / sum_sq < (double)FEW_CONTRIBUTIONS;
 
     if (is_rare || s->n < FEW_REPLICATIONS) {
         struct sim_estimate e = sim_interval_gamma(sum, sum_sq, s->largest, confidence);

@@ -56,3 +56,27 @@ Test(gnuplot, request_to_stop_kills_the_program_and_is_passed_on, .timeout = 20)
     cr_expect_str_eq(err.message, "interrupted while sh ran");
     cr_expect_eq(n_heard, 1);
 }
+
+/* A pipe holds 64 KiB. A child that wrote more to an unread pipe would never end. */
+Test(gnuplot, program_may_write_more_than_is_kept, .timeout = 20)
+{
+    const char *const argv[] = {"sh", "-c", "echo first; head -c 1000000 /dev/zero",
+                                NULL};
+    char text[6];
+    struct sim_err err = {0};
+
+    cr_assert_eq(plot_process_read(argv, 60, text, sizeof(text), &err), 0, "%s",
+                 err.message);
+    cr_expect_str_eq(text, "first");
+}
+
+Test(gnuplot, program_that_writes_for_ever_is_killed, .timeout = 20)
+{
+    const char *const argv[] = {"yes", NULL};
+    char text[4];
+    struct sim_err err = {0};
+
+    cr_assert_eq(plot_process_read(argv, LIMIT_S, text, sizeof(text), &err),
+                 -SIM_ERR_TOOL);
+    cr_expect_str_eq(err.message, "yes did not end within 0.02 s");
+}
