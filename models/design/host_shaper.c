@@ -1,10 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The load belongs to the cluster. What other pods request of the workers is summed
- * before, and spread by size over the workers after, even if it does not fit. The same
- * holds for each set of other nodes with equal taints and selection; if none of a set
- * remains, its load goes to the workers. The overhead of DaemonSets comes and goes with
- * its node.
+ * Holds the nodes of a host while a what-if changes them, and decides where their load
+ * goes.
+ *
+ * The rule is that load belongs to the cluster, not to a node. Otherwise, removing a
+ * node would remove its pods too, and a smaller cluster would never look fuller. So:
+ *
+ *   open     Each node becomes a row. The rows are sorted into sets: set 0 has the
+ *            workers, and each other pool (host_pools.c) has a set. What other pods
+ *            request is summed for each set.
+ *   change   host_what_if.c adds, removes and resizes rows.
+ *   close    If a set has changed, its sum is spread over its nodes in proportion to
+ *            their size. The load of a set without nodes goes to the workers. Then the
+ *            rows become the host's nodes, groups and spares again.
+ *
+ * Load that does not fit is spread all the same, and host->lacks names the resource, so
+ * that the answer reports it. The pods of DaemonSets are no part of the sums: they come
+ * and go with their node.
  */
 #include "models/design/host_shaper.h"
 
@@ -13,14 +25,19 @@
 
 #include "models/design/fingerprint.h"
 #include "models/design/node_edit.h"
+#include "sim/check.h"
 #include "sim/memory.h"
 
 #define MOST_ROWS (4 * HA_MOST_NODES) /* given, copied to zones, added, and patterns */
 
-/* Of a set of nodes, without their overhead. */
+/* The load of a set of nodes, without their overhead. Arrays are by resource. */
 struct ha_shared_load {
-    double sum[HA_HOST_RESOURCES], room[HA_HOST_RESOURCES], given[HA_HOST_RESOURCES];
-    struct ha_node_usage mobile;
+    double sum[HA_HOST_RESOURCES];   /* requested before the what-if */
+    double room[HA_HOST_RESOURCES];  /* of the nodes after it */
+    double given[HA_HOST_RESOURCES]; /* the part of `sum` that has a node so far */
+    struct ha_node_usage mobile;     /* the part that any untainted node accepts */
+    /* The input gives a load; it is that of a dump's Pods; it must be spread again; the
+     * set has nodes after the what-if. */
     bool is_known, is_snapshot, has_moved, has_nodes;
 };
 
@@ -28,6 +45,7 @@ struct ha_shared_load {
 
 struct ha_node_row *ha_shaper_add(struct ha_shaper *s, const struct ha_node_row *like)
 {
+    SIM_CHECK(s->n_rows < MOST_ROWS + HA_MOST_ZONES);
     struct ha_node_row *row = &s->row[s->n_rows];
 
     *row = *like;
@@ -36,6 +54,7 @@ struct ha_node_row *ha_shaper_add(struct ha_shaper *s, const struct ha_node_row 
     return row;
 }
 
+/* Adds the load of a node to the sum of its set. */
 static void count_load(struct ha_shaper *s, struct ha_node_row *row)
 {
     const struct ha_yaml *status = ha_yaml_get(row->node.object, "status");
@@ -55,12 +74,14 @@ static void count_load(struct ha_shaper *s, struct ha_node_row *row)
     row->mcpu = used.amount[0];
 }
 
+/* Makes a row of each node. A group that has no node yet gets an absent row, from its
+ * first spare, as the pattern for new ones. */
 static void read_rows(struct ha_shaper *s)
 {
     const struct ha_host *host = s->host;
-    struct ha_intern taints;
+    struct ha_intern pools; /* other than that of the workers */
 
-    ha_intern_init(&taints, s->arena);
+    ha_intern_init(&pools, s->arena);
     for (; s->n_groups < host->n_groups; s->n_groups++) {
         const struct ha_node_group *g = &host->group[s->n_groups];
 
@@ -69,11 +90,11 @@ static void read_rows(struct ha_shaper *s)
     }
     for (uint32_t n = 0; n < host->n_nodes + host->n_spares; n++) {
         const bool is_spare = n >= host->n_nodes;
-        const struct ha_host_node *node =
-            is_spare ? &host->spare[n - host->n_nodes] : &host->node[n];
-        const bool is_next = n > 0 && s->row[s->n_rows - 1].node.group == node->group;
+        const struct ha_host_node *node = ha_host_node_at(host, n);
+        const bool continues_group =
+            n > 0 && s->row[s->n_rows - 1].node.group == node->group;
 
-        if (is_spare && (is_next || s->group[node->group].count > 0)) {
+        if (is_spare && (continues_group || s->group[node->group].count > 0)) {
             continue;
         }
         const uint64_t hash[] = {
@@ -84,9 +105,10 @@ static void read_rows(struct ha_shaper *s)
             s,
             &(struct ha_node_row){
                 .node = *node,
-                .rank =
-                    is_next && node->group != 0 ? s->row[s->n_rows - 1].rank + 1 : 0,
-                .set = node->is_worker ? 0 : 1 + ha_intern(&taints, hash, sizeof(hash)),
+                .rank = continues_group && node->group != 0
+                            ? s->row[s->n_rows - 1].rank + 1
+                            : 0,
+                .set = node->is_worker ? 0 : 1 + ha_intern(&pools, hash, sizeof(hash)),
                 .is_absent = is_spare,
                 .is_spot = ha_kube_is_spot(node->object)});
 
@@ -94,7 +116,7 @@ static void read_rows(struct ha_shaper *s)
             count_load(s, row);
         }
     }
-    s->n_sets = taints.n + 1;
+    s->n_sets = pools.n + 1;
 }
 
 void ha_shaper_resized(struct ha_shaper *s, const struct ha_node_row *row)
@@ -107,6 +129,8 @@ void ha_shaper_remove(struct ha_shaper *s, struct ha_node_row *row)
     struct ha_row_group *group = &s->group[row->node.group];
 
     if (!row->is_absent) {
+        SIM_CHECK(s->n_present > 0);
+        /* listed_pods.c finds the zone of a removed node by the second text. */
         (void)ha_intern_text(s->removed, row->node.name);
         (void)ha_intern_text(s->removed,
                              sim_arena_printf(s->arena, "%s in %s", row->node.name,
@@ -146,7 +170,8 @@ bool ha_shaper_copy(struct ha_shaper *s, struct ha_node_row like, uint32_t group
 
 /* ---- the load ---- */
 
-/* Never 0, so that the load has a place. */
+/* What a node has of resource `k`, beside its overhead. It is never 0, so that the load
+ * can be divided even among nodes that are full. */
 static double room_of(const struct ha_node_row *row, int k)
 {
     return fmax((double)(ha_host_node_amounts(&row->node, "allocatable").amount[k] -
@@ -154,7 +179,9 @@ static double room_of(const struct ha_node_row *row, int k)
                 1e-6);
 }
 
-/* The average is equal on equal nodes. The snapshot has exactly the sum. */
+/* Gives a node its share of its set's load. The average load is rounded for each node,
+ * so that equal nodes stay equal. The snapshot is rounded as a running total, so that
+ * the nodes have exactly the sum. */
 static void give_load(struct ha_shaper *s, struct ha_node_row *row)
 {
     struct ha_shared_load *load = &s->load[row->set];
@@ -181,6 +208,8 @@ static void give_load(struct ha_shaper *s, struct ha_node_row *row)
     }
 }
 
+/* Finds the room of each set, hands the load of sets without nodes to the workers, and
+ * spreads the load of the sets that have changed. */
 static void spread_load(struct ha_shaper *s)
 {
     for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
@@ -208,19 +237,25 @@ static void spread_load(struct ha_shaper *s)
 
 /* ---- the new host ---- */
 
-/* Groups, then single nodes; in each, the present ones first. */
+/* Orders the rows by group, with the present ones first in each. Single nodes have
+ * group 0, which wraps around and so comes last. */
 static int by_group(const void *left, const void *right)
 {
     const struct ha_node_row *a = left;
     const struct ha_node_row *b = right;
     const uint32_t group[] = {a->node.group - 1, b->node.group - 1};
 
-    return group[0] != group[1] ? (group[0] > group[1]) - (group[0] < group[1])
-           : a->is_absent != b->is_absent
-               ? a->is_absent - b->is_absent
-               : (a->order > b->order) - (a->order < b->order);
+    if (group[0] != group[1]) {
+        return group[0] < group[1] ? -1 : 1;
+    }
+    if (a->is_absent != b->is_absent) {
+        return a->is_absent - b->is_absent;
+    }
+    return (a->order > b->order) - (a->order < b->order);
 }
 
+/* Appends the group of a row to the host, with the spare machines that its autoscaler
+ * or a surge may add. */
 static void write_group(struct ha_shaper *s, const struct ha_node_row *first)
 {
     struct ha_host *host = s->host;
@@ -228,6 +263,7 @@ static void write_group(struct ha_shaper *s, const struct ha_node_row *first)
     const uint32_t n = group->max - group->count + ha_host_surges(host, group->count);
     struct ha_host_node spare = first->node;
 
+    SIM_CHECK(group->max >= group->count);
     if (host->n_spares + n > HA_MOST_NODES || host->n_groups == HA_MOST_NODES) {
         (void)ha_read_fail(&s->r->in, s->what_if->entry[0].value,
                            "drains and autoscaling could add more than %u nodes",
@@ -251,7 +287,8 @@ static void write_group(struct ha_shaper *s, const struct ha_node_row *first)
     }
 }
 
-/* Equal nodes of a group share their status: see ha_host_repeats_node. */
+/* Appends a node to the host. If its status equals that of the group's last node, both
+ * share one tree: that is how ha_host_repeats_node recognises equal nodes. */
 static void write_node(struct ha_shaper *s, const struct ha_node_row *row)
 {
     struct ha_host_node *node = &s->host->node[s->host->n_nodes++];
@@ -273,6 +310,7 @@ static void write_node(struct ha_shaper *s, const struct ha_node_row *row)
     }
 }
 
+/* Replaces the host's nodes, groups and spares by the rows. */
 static void write_host(struct ha_shaper *s)
 {
     struct ha_host *host = s->host;
@@ -291,6 +329,7 @@ static void write_host(struct ha_shaper *s)
             write_node(s, row);
         }
     }
+    SIM_CHECK(host->n_nodes == s->n_present);
     host->is_reshaped = true;
     host->is_spread = s->load->has_moved;
     host->removed = s->removed;

@@ -5,15 +5,17 @@
 
 #include "models/design/host.h"
 
+/* One node of the host. */
 struct ha_node_row {
     struct ha_host_node node;
-    uint32_t order, rank; /* among all rows; in its group */
-    uint32_t set;         /* index of its load; 0: the workers */
-    int64_t mcpu;         /* that other pods request of it */
-    bool is_absent;       /* at most a pattern for the nodes of an autoscaler */
+    uint32_t order, rank; /* its place among all rows, and in its group */
+    uint32_t set;         /* the nodes that share a load; 0: the workers */
+    int64_t mcpu;         /* what other pods request of it */
+    bool is_absent;       /* removed, or only a pattern for new nodes */
     bool is_spot;
 };
 
+/* The nodes of one pool in one zone, as in struct ha_node_group. */
 struct ha_row_group {
     uint32_t count, max;
     uint32_t twin; /* takes its nodes that change between spot and on demand; or 0 */
@@ -25,11 +27,11 @@ struct ha_shaper {
     struct sim_arena *arena;
     struct ha_host *host;
     const struct ha_yaml *what_if;
-    uint32_t n_rows, n_present, n_groups, n_sets;
+    uint32_t n_rows, n_present, n_groups, n_sets; /* n_present: rows not absent */
     struct ha_node_row *row;
     struct ha_row_group *group;
-    struct ha_shared_load *load;
-    struct ha_intern *removed;
+    struct ha_shared_load *load; /* by set */
+    struct ha_intern *removed;   /* names of nodes and zones */
     bool is_changed;
 };
 
@@ -49,6 +51,7 @@ struct ha_node_row *ha_shaper_add(struct ha_shaper *s, const struct ha_node_row 
 bool ha_shaper_copy(struct ha_shaper *s, struct ha_node_row like, uint32_t group,
                     uint32_t zone, uint32_t *number);
 
+/* Takes a node out of the host. Its row stays, as an absent one. */
 void ha_shaper_remove(struct ha_shaper *s, struct ha_node_row *row);
 
 /* Notes that the size of a row has changed, so that its load is spread again. */

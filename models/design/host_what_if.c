@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * `whatIf:` reshapes the nodes of a host of any form, in this order:
+ * Answers "what if the cluster had other nodes?" by changing the host before anything is
+ * placed or simulated.
+ *
+ * Every form of host has become one list of nodes by then, so the keys of `whatIf:` work
+ * on all forms and in all commands. Most of them change only the workers
+ * (host_workers.c), and none changes the load (host_shaper.c). They apply in this order:
  *
  *   zones      drops the last zones, or copies the first one that has workers
  *   nodes      in each zone, removes the emptiest workers, or copies the commonest
@@ -10,8 +15,9 @@
  *   addNodes   in each zone, copies the commonest node of another pool
  *   spot       makes that share of the workers spot nodes, spread over the zones
  *
- * Nodes that remain keep their names, so comparisons stay paired. Today's values change
- * nothing.
+ * Nodes that remain keep their names. Two designs share the failures of nodes with equal
+ * names, so their difference has little noise. A key that repeats today's value changes
+ * nothing, so that row of a comparison is the current design.
  */
 #include <math.h>
 #include <stdlib.h>
@@ -19,17 +25,19 @@
 
 #include "models/design/host_shaper.h"
 #include "models/design/node_edit.h"
+#include "sim/check.h"
 
 #define REFUSE(s, key, ...)                                                            \
     ha_read_fail(&(s)->r->in, ha_yaml_get((s)->what_if, key), __VA_ARGS__)
 
-static bool is_working(const struct ha_node_row *row)
+static bool is_present_worker(const struct ha_node_row *row)
 {
     return row->node.is_worker && !row->is_absent;
 }
 
 /* ---- zones ---- */
 
+/* Removes all zones after the first `n_zones`, with their nodes and autoscalers. */
 static void drop_zones(struct ha_shaper *s, uint32_t n_zones)
 {
     bool has_workers = false;
@@ -41,7 +49,7 @@ static void drop_zones(struct ha_shaper *s, uint32_t n_zones)
             s->group[row->node.group].max = 0;
             row->node.is_worker = false;
         }
-        has_workers |= is_working(row);
+        has_workers |= is_present_worker(row);
     }
     if (!has_workers) {
         (void)REFUSE(s, "zones",
@@ -54,13 +62,15 @@ static void drop_zones(struct ha_shaper *s, uint32_t n_zones)
     }
 }
 
+/* Appends a zone, with a copy of each usable node and group of the zone `like`. Only the
+ * first `n_given` rows are the user's. */
 static void add_zone(struct ha_shaper *s, uint32_t like, uint32_t n_given)
 {
     struct ha_host *host = s->host;
     const uint32_t zone = host->n_zones;
     const char *name = NULL;
     uint32_t number = 0;
-    uint32_t copied = 0; /* the last group */
+    uint32_t copied = 0; /* the group that was copied last */
 
     for (uint32_t i = zone + 1; name == NULL || ha_host_find_zone(host, name) >= 0;
          i++) {
@@ -88,10 +98,12 @@ static void add_zone(struct ha_shaper *s, uint32_t like, uint32_t n_given)
 static void set_zones(struct ha_shaper *s, uint32_t n_zones)
 {
     const uint32_t n_given = s->n_rows;
-    uint32_t first = UINT32_MAX;
+    uint32_t first = UINT32_MAX; /* of the zones with workers */
 
     for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
-        first = is_working(row) && row->node.zone < first ? row->node.zone : first;
+        if (is_present_worker(row) && row->node.zone < first) {
+            first = row->node.zone;
+        }
     }
     drop_zones(s, n_zones);
     while (s->host->n_zones < n_zones && s->r->in.code == 0) {
@@ -101,13 +113,15 @@ static void set_zones(struct ha_shaper *s, uint32_t n_zones)
 
 /* ---- nodes in a zone ---- */
 
+/* The nodes of one set in one zone. */
 struct zone_workers {
-    uint32_t count, max;
+    uint32_t count, max; /* today, and with all that an autoscaler may add */
     const struct ha_node_row *commonest; /* NULL: the zone has none, and can get none */
     struct ha_node_row **present;
 };
 
-/* Set 0 is the workers. */
+/* Lists the nodes of a set in a zone; set 0 is the workers. For `commonest`, nodes are
+ * alike if they agree in group, spot, CPU and whole GiB of memory. */
 static struct zone_workers find_workers(struct ha_shaper *s, uint32_t zone,
                                         uint32_t set)
 {
@@ -127,34 +141,40 @@ static struct zone_workers find_workers(struct ha_shaper *s, uint32_t zone,
         const struct ha_node_usage room =
             ha_host_node_amounts(&row->node, "allocatable");
         const int64_t key[] = {g, row->is_spot, room.amount[0], room.amount[1] >> 30};
-        uint32_t *n = &n_alike[ha_intern(&kinds, key, sizeof(key))];
+        uint32_t *n_of_kind = &n_alike[ha_intern(&kinds, key, sizeof(key))];
 
         if (!row->is_absent) {
             z.present[z.count++] = row;
             z.max++;
-            ++*n;
+            ++*n_of_kind;
         }
         z.max += is_counted[g] ? 0 : s->group[g].max - s->group[g].count;
         is_counted[g] = true;
-        if (z.commonest == NULL || *n > most) {
+        if (z.commonest == NULL || *n_of_kind > most) {
             z.commonest = row;
-            most = *n;
+            most = *n_of_kind;
         }
     }
     return z;
 }
 
-/* Of equally full nodes the last ones go, from the pools in turn. */
+/* The order in which nodes are removed. Among equally full nodes, the last of each
+ * group comes first, so that the groups shrink in turn. */
 static int emptiest_first(const void *left, const void *right)
 {
     const struct ha_node_row *a = *(struct ha_node_row *const *)left;
     const struct ha_node_row *b = *(struct ha_node_row *const *)right;
 
-    return a->mcpu != b->mcpu   ? (a->mcpu > b->mcpu) - (a->mcpu < b->mcpu)
-           : a->rank != b->rank ? (a->rank < b->rank) - (a->rank > b->rank)
-                                : (a->order < b->order) - (a->order > b->order);
+    if (a->mcpu != b->mcpu) {
+        return a->mcpu < b->mcpu ? -1 : 1;
+    }
+    if (a->rank != b->rank) {
+        return a->rank > b->rank ? -1 : 1;
+    }
+    return (a->order < b->order) - (a->order > b->order);
 }
 
+/* Removes or copies nodes of `z`, until the zone has `count` of them. */
 static void set_nodes(struct ha_shaper *s, uint32_t zone, struct zone_workers z,
                       uint32_t count)
 {
@@ -177,6 +197,7 @@ static void set_nodes(struct ha_shaper *s, uint32_t zone, struct zone_workers z,
     }
 }
 
+/* Replaces the autoscalers of a zone's workers by one that adds the commonest node. */
 static void set_max_nodes(struct ha_shaper *s, uint32_t zone, uint32_t max)
 {
     const struct zone_workers z = find_workers(s, zone, 0);
@@ -208,6 +229,7 @@ static void set_max_nodes(struct ha_shaper *s, uint32_t zone, uint32_t max)
     s->is_changed = true;
 }
 
+/* Applies one entry of addNodes, whose key names a pool or one of its nodes. */
 static void add_nodes(struct ha_shaper *s, const struct ha_yaml *pools,
                       const struct ha_entry *entry)
 {
@@ -279,7 +301,8 @@ static void set_max_pods(struct ha_shaper *s, int64_t n_pods)
     }
 }
 
-/* The nodes of a group are alike, so one that changes moves to the group's twin. */
+/* Turns an on-demand node into a spot node, or the reverse. The nodes of a group must be
+ * alike, so the node moves to the group's twin. The last one takes the autoscaler along. */
 static void flip(struct ha_shaper *s, struct ha_node_row *row)
 {
     struct ha_row_group *from = &s->group[row->node.group];
@@ -300,38 +323,41 @@ static void flip(struct ha_shaper *s, struct ha_node_row *row)
     }
 }
 
+/* Flips workers until `share` of them, rounded down, are spot nodes. Each flip is in the
+ * zone that has the fewest nodes of the new kind. A pattern for the nodes of an
+ * autoscaler flips only for 0% or 100%. */
 static void set_spot(struct ha_shaper *s, double share)
 {
-    uint32_t n_in[2][HA_MOST_ZONES] = {{0}};
-    uint32_t n[2] = {0, 0};
+    uint32_t n_in[2][HA_MOST_ZONES] = {{0}}; /* workers, by is_spot and zone */
+    uint32_t n[2] = {0, 0};                  /* workers, by is_spot */
 
     for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
-        n_in[row->is_spot][row->node.zone] += is_working(row);
-        n[row->is_spot] += is_working(row);
+        n_in[row->is_spot][row->node.zone] += is_present_worker(row);
+        n[row->is_spot] += is_present_worker(row);
         if (row->node.is_worker && row->is_absent && fabs(share - row->is_spot) == 1) {
             flip(s, row);
         }
     }
     const uint32_t wanted = (uint32_t)(share * (n[0] + n[1]) + 1e-9);
-    const bool to = wanted > n[1];
+    const bool to_spot = wanted > n[1];
 
-    for (uint32_t left = to ? wanted - n[1] : n[1] - wanted; left > 0; left--) {
+    for (uint32_t left = to_spot ? wanted - n[1] : n[1] - wanted; left > 0; left--) {
         struct ha_node_row *best = NULL;
 
         for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
-            if (is_working(row) && row->is_spot != to &&
+            if (is_present_worker(row) && row->is_spot != to_spot &&
                 (best == NULL ||
-                 n_in[to][row->node.zone] <= n_in[to][best->node.zone])) {
+                 n_in[to_spot][row->node.zone] <= n_in[to_spot][best->node.zone])) {
                 best = row;
             }
         }
-        if (best != NULL) {
-            n_in[to][best->node.zone]++;
-            flip(s, best);
-        }
+        SIM_CHECK(best != NULL);
+        n_in[to_spot][best->node.zone]++;
+        flip(s, best);
     }
 }
 
+/* Applies the keys in their order. Each one is skipped after an error. */
 static void reshape(struct ha_shaper *s)
 {
     struct ha_reader *in = &s->r->in;

@@ -1,10 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The name of a type gives its family and its vCPUs. On AWS, medium has 1 vCPU, large 2
- * and Nxlarge 4 N; elsewhere the number in the name counts them.
+ * Finds the size, price and pod limit of a cloud's instance type, and how much of a
+ * node is left for pods.
  *
- * Beside what its provider reserves, every kubelet keeps 100 MiB of memory and 10% of
- * the ephemeral storage free (evictionHard).
+ * The clouds sell about a thousand types, and add more each year. But within a family,
+ * memory and price are proportional to the vCPUs, and the name tells both the family and
+ * the vCPUs. So instance_families.def lists families, and only the exceptions by name:
+ *
+ *   m6i.2xlarge      AWS: medium has 1 vCPU, large 2, and Nxlarge 4 N
+ *   n2-standard-8    Google: the last number counts the vCPUs
+ *   Standard_D8s_v5  Azure: the first number does
+ *
+ * Pods get less than is advertised, in two steps. The hypervisor and the kernel take
+ * some memory, and the rest is the Node's capacity. Then the kubelet holds back what
+ * the provider reserves, and the rest is allocatable. Every kubelet also keeps 100 MiB
+ * of memory and 10% of the ephemeral storage free (evictionHard).
  */
 #include "models/design/instance_types.h"
 
@@ -22,7 +32,8 @@
 
 enum table { TYPES, FAMILIES, ARM, PODS, RESERVED, RESERVED_BY_PODS };
 
-/* The meaning of the numbers depends on the table. */
+/* All tables of instance_families.def in one array. The macros below show what the
+ * numbers mean in each. */
 static const struct row {
     enum table table;
     const char *provider, *pattern;
@@ -63,6 +74,7 @@ struct name_parts {
     long vcpus; /* 0: unknown */
 };
 
+/* The vCPUs of a size such as "2xlarge". Returns 0 for others, such as "metal". */
 static long vcpus_at_aws(const char *size)
 {
     char *rest;
@@ -74,6 +86,7 @@ static long vcpus_at_aws(const char *size)
     return strcmp(size, "large") == 0 ? 2 : strcmp(size, "medium") == 0;
 }
 
+/* The form of a name tells its provider, which is "" if it has none of the three. */
 static struct name_parts split_name(const char *name)
 {
     const size_t prefix = strlen(AZURE_PREFIX);
@@ -86,8 +99,9 @@ static struct name_parts split_name(const char *name)
         parts.provider = "azure";
         parts.vcpus = strtol(name + prefix + 1, &rest, 10);
         /* E8-4s_v5 has only 4 of its 8 vCPUs, and B1s is smaller than its family. */
-        parts.vcpus =
-            dash == NULL && (name[prefix] != 'B' || parts.vcpus > 1) ? parts.vcpus : 0;
+        if (dash != NULL || (name[prefix] == 'B' && parts.vcpus <= 1)) {
+            parts.vcpus = 0;
+        }
         snprintf(parts.family, sizeof(parts.family), "%c#%s", name[prefix], rest);
     } else if (dot != NULL) {
         parts.provider = "aws";
@@ -109,7 +123,7 @@ bool ha_instance_type_find(const char *name, struct ha_instance_type *out)
     const struct row *row =
         type != NULL ? type : next_row(NULL, FAMILIES, parts.provider, parts.family);
     const int64_t vcpus = type != NULL ? type->count : parts.vcpus;
-    const int64_t times = type != NULL ? 1 : vcpus;
+    const int64_t times = type != NULL ? 1 : vcpus; /* a family's row is for 1 vCPU */
     const struct row *pods = NULL;
 
     if (row == NULL || vcpus < 1 || vcpus > MOST_VCPUS ||
@@ -131,7 +145,7 @@ bool ha_instance_type_find(const char *name, struct ha_instance_type *out)
     return true;
 }
 
-/* The text is cut into its parts. */
+/* Reads a size such as 8x32Gi. It overwrites the "x" in the text. */
 static bool read_size(char *text, struct ha_instance_type *out)
 {
     const char *cpu = strsep(&text, "x");
@@ -159,6 +173,8 @@ bool ha_instance_type_read(const char *text, struct ha_instance_type *out)
 
 /* ---- reservations ---- */
 
+/* Reservations are tiered like a tax: each row takes its percentage of the next so many
+ * cores or GiB. */
 static int64_t reserved(const char *provider, const char *resource, int64_t amount)
 {
     const int64_t unit = strcmp(resource, "cpu") == 0 ? 1000 : 1024 * MEBI;

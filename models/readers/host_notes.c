@@ -1,4 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Connects the host with the design, before and after the host is read.
+ *
+ * Before: the host's reader must know which nodes the design may use, but the workloads
+ * are read later, because they need the host. So their pod specs are collected here,
+ * straight from the input.
+ *
+ * After: some hosts are simulated only under an assumption, and the answer must name it.
+ * Karpenter is assumed to consolidate, an unknown type gets an estimated price, and pods
+ * are assumed to tolerate AKS's spot taint. A what-if says which nodes it leaves, and
+ * warns if the load does not fit on them. A cluster that has only Fargate is refused,
+ * because its pods share no nodes, and every figure would be wrong.
+ */
 #include "models/readers/host_notes.h"
 
 #include <string.h>
@@ -10,6 +23,7 @@
 /* Microsoft Learn, "Add an Azure Spot node pool to an AKS cluster" */
 #define AKS_SPOT_TAINT "kubernetes.azure.com/scalesetpriority=spot:NoSchedule"
 
+/* Appends a pod spec, or the part of a chart's values that has the same keys. */
 static void add_spec(struct sim_arena *arena, struct ha_yaml *list,
                      const struct ha_yaml *spec)
 {
@@ -67,11 +81,12 @@ static bool is_untainted_spot(const struct ha_host_node *node)
            ha_yaml_count(ha_yaml_at(node->object, "spec.taints")) == 0;
 }
 
+/* The first node that passes a test, or NULL. */
 static const struct ha_host_node *find_node(const struct ha_host *host,
-                                            bool (*is)(const struct ha_host_node *))
+                                            bool (*passes)(const struct ha_host_node *))
 {
     for (uint32_t n = 0; n < host->n_nodes; n++) {
-        if (!ha_host_repeats_node(host, n) && is(&host->node[n])) {
+        if (!ha_host_repeats_node(host, n) && passes(&host->node[n])) {
             return &host->node[n];
         }
     }
@@ -99,17 +114,18 @@ static int note_fargate(struct ha_design *design, struct sim_err *err)
     return 0;
 }
 
+/* Notes an estimated price and the nodes after a what-if. Warns if they are too few. */
 static void note_what_if(struct ha_design *design)
 {
     const struct ha_host *host = &design->host;
     const char *asked = ha_yaml_text_at(design->host_values, "whatIf.nodeType");
     const struct ha_host_node *unknown = find_node(host, has_unknown_type);
     struct ha_instance_type type;
-    const char *estimated = ha_instance_type_read(asked, &type) && type.usd_month < 0
-                                ? asked
-                            : unknown != NULL ? ha_node_type(unknown->object)
-                                              : NULL;
+    const char *estimated = unknown != NULL ? ha_node_type(unknown->object) : NULL;
 
+    if (ha_instance_type_read(asked, &type) && type.usd_month < 0) {
+        estimated = asked;
+    }
     if (estimated != NULL) {
         ha_design_note_as(
             design, ha_assumed(HA_MINOR, "an estimated price for %s", estimated),
@@ -153,13 +169,15 @@ static void note_spot_taint(struct ha_design *design)
     }
 }
 
+/* Does a value come from --set, and not from a file? */
 static bool is_from_flag(const struct ha_yaml *value)
 {
     return value != NULL && value->place.line == 0 && value->place.file != NULL &&
            strncmp(value->place.file, "--set", strlen("--set")) == 0;
 }
 
-/* `usage` is given for each node, so an edit of a count is also one of the load. */
+/* `usage` is given for each node. So whoever sets the count of a pool also changes the
+ * total load, and probably does not mean to. */
 static void warn_of_counts(struct ha_design *design)
 {
     const struct ha_yaml *pools = ha_yaml_get(design->host_values, "nodePools");
