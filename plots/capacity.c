@@ -192,8 +192,8 @@ static void put_words(struct drawing *d)
                        : " The circles are searched; the lines only join them.")
             .s);
     snprintf(d->chart->method, sizeof(d->chart->method),
-             "%sPods are placed by kube-scheduler's rules; no safety margin",
-             workload_words(g).s);
+             "%.240sPods are placed by kube-scheduler's rules; %.28s",
+             workload_words(g).s, ha_margin_words(&g->design->host).s);
     d->chart->has_finding = true;
 }
 

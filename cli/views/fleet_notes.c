@@ -27,9 +27,13 @@ static bool is_bound_by(const struct ha_capacity *capacity, const char *what)
 static void note_limits(struct ha_notes *notes, struct sim_arena *arena,
                         const struct ha_fleet_case *c)
 {
-    static const char *const limit[][2] = {{"ephemeral storage", "ephemeral-storage"},
-                                           {"pods per node", "pods"},
-                                           {"volumes per node", "volumes"}};
+    static const char *const limit[][2] = {
+        {"ephemeral storage", "ephemeral-storage"},
+        {"pods per node", "pods (try --vary maxPods=58,110)"},
+        {"volumes per node", "volumes"}};
+
+    const bool has_max_pods =
+        !ha_yaml_is_null(ha_yaml_at(design_of(c)->host_values, "whatIf.maxPods"));
 
     for (size_t i = 0; i < sizeof(limit) / sizeof(limit[0]); i++) {
         bool binds = is_bound_by(&c->capacity, limit[i][0]);
@@ -37,7 +41,7 @@ static void note_limits(struct ha_notes *notes, struct sim_arena *arena,
         for (uint32_t k = 0; k < HA_MOST_NODE_SIZES; k++) {
             binds = binds || is_bound_by(&c->resized[k], limit[i][0]);
         }
-        if (binds) {
+        if (binds && !(has_max_pods && strcmp(limit[i][0], "pods per node") == 0)) {
             ha_notes_add(notes, arena,
                          ha_assumed(HA_MAJOR, "the default limit of %s", limit[i][0]),
                          "the limit of %s decides a number of nodes: it is a default "
@@ -102,9 +106,12 @@ static void note_host(struct ha_notes *notes, struct sim_arena *arena,
                      "the autoscaler is counted only after a failure: set count to the "
                      "nodes that run before it");
     }
-    ha_notes_add(notes, arena, ha_assumed(HA_MAJOR, "no safety margin"),
-                 "the numbers of nodes have no safety margin: with another seed, a "
-                 "host that only just passes can fail");
+    if (host->margin_frac == 0) {
+        ha_notes_add(
+            notes, arena, ha_assumed(HA_MAJOR, "no safety margin"),
+            "the numbers of nodes have no safety margin: with another seed, a "
+            "host that only just passes can fail; --set host.margin=20%% keeps one");
+    }
     note_limits(notes, arena, c);
 }
 

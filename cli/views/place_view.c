@@ -370,6 +370,9 @@ static void add_counts(struct cli_document *doc, const struct ha_place *p)
     }
     if (p->has_design) {
         cli_add_notes(doc, &p->design);
+    } else if (p->design.host.margin_frac > 0) {
+        cli_line(doc, "The placement of the dump's pods and the headroom keep %s.",
+                 ha_margin_words(&p->design.host).s);
     }
 }
 

@@ -58,8 +58,10 @@ void cli_report_nodes(struct cli_document *doc, const struct cli_report_answer *
         words.is_good ? CLI_STRONG : CLI_BAD;
     doc->last->is_answer = true;
     cli_add(doc, " %s",
-            is_growing(a) ? ha_growth_outlook(&doc->arena, a->growth)
-                          : "The count has no safety margin.");
+            is_growing(a)
+                ? ha_growth_outlook(&doc->arena, a->growth)
+                : cli_text(doc, "The count has %s.",
+                           ha_margin_words(&fleet->kind[0].tenant.design->host).s));
     if (a->on_given_host != NULL) {
         const uint32_t n = a->compared.comparison->target->design.host.n_nodes;
 

@@ -28,6 +28,7 @@
 #include "models/design/disks.h"
 #include "models/design/fields.h"
 #include "models/text/suggest.h"
+#include "models/text/units.h"
 #include "models/text/yaml.h"
 
 static const struct ha_provider providers[] = {
@@ -130,6 +131,31 @@ static int read_version(struct ha_host_reader *r)
     r->out->monitor_grace_s =
         ha_read_duration(&r->in, r->tree, "monitorGracePeriod", minor >= 32 ? 50 : 40);
     return 0;
+}
+
+static void read_margin(struct ha_host_reader *r)
+{
+    const struct ha_yaml *given = ha_yaml_get(r->tree, "margin");
+    const char *text = ha_yaml_text(given, "0");
+    double *share = &r->out->margin_frac;
+
+    if (strcmp(text, "0") != 0 &&
+        (ha_units_read_percent(text, share) != NULL || *share < 0 || *share > 0.9) &&
+        ha_read_fail(&r->in, given,
+                     "margin is \"%.60s\"; expected a share from 0%% to 90%%", text)) {
+        sim_err_hint(r->in.err, "to keep a fifth of each node free, write 20%%");
+    }
+}
+
+struct ha_text ha_margin_words(const struct ha_host *host)
+{
+    struct ha_text text = {"no safety margin"};
+
+    if (host->margin_frac > 0) {
+        snprintf(text.s, sizeof(text.s), "a safety margin of %.3g%%",
+                 100 * host->margin_frac);
+    }
+    return text;
 }
 
 static void read_rules(struct ha_host_reader *r)
@@ -493,6 +519,9 @@ int ha_host_read(struct sim_arena *arena, const struct ha_yaml *tree,
     } else if (code == 0) {
         code = read_and_reshape_nodes(&r);
         code = code != 0 ? code : ha_host_check_workload(&r);
+    }
+    if (code == 0) {
+        read_margin(&r);
     }
     return code != 0 ? code : r.in.code;
 }

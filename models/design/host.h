@@ -5,6 +5,7 @@
 
 #include "models/design/design.h"
 #include "models/text/intern.h"
+#include "models/text/number_text.h"
 #include "models/text/yaml_reader.h"
 
 #define HA_MOST_NODES 5000U
@@ -53,6 +54,9 @@ int ha_host_find_zone(const struct ha_host *host, const char *name);
 
 /* The nodes of a host, then its spares. */
 struct ha_host_node *ha_host_node_at(const struct ha_host *host, uint32_t n);
+
+/* "a safety margin of 20%", or "no safety margin". */
+struct ha_text ha_margin_words(const struct ha_host *host);
 
 /* Is it a host cluster of a single worker, to which no autoscaler adds another? */
 bool ha_host_has_one_node(const struct ha_host *host);

@@ -12,6 +12,9 @@
  *
  * A what-if that spreads the load again leaves no gaps to judge by, and neither does a
  * host's `usage`, which is an average. Then no Pod is noted.
+ *
+ * Leaves out: the loss of several nodes in different zones, one of which is the only
+ * one with room for a Pod. That Pod then moves as a part of the sum.
  */
 #include "models/design/large_pods.h"
 

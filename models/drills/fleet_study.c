@@ -209,10 +209,16 @@ static void note_placement(struct ha_fleet_case *c, const struct ha_target *targ
             part->room = ha_fleet_room(f, k);
         }
     }
+    const struct ha_tenant *tenant = &f->kind[0].tenant;
+    const double margin_frac = tenant->design->host.margin_frac;
+
+    /* No pod requests the margin. */
+    ha_tenant_keep_margin(tenant, f->kind[0].state, margin_frac, -1);
     for (int r = 0; r < HA_SCHED_N_RESOURCES; r++) {
-        c->share[r] = ha_sched_find_share(f->kind[0].tenant.sched, f->kind[0].state,
+        c->share[r] = ha_sched_find_share(tenant->sched, f->kind[0].state,
                                           (enum ha_sched_resource)r);
     }
+    ha_tenant_keep_margin(tenant, f->kind[0].state, margin_frac, 1);
 }
 
 /* A design with a mistake can pass because its few virtual clusters happen to be spread

@@ -114,11 +114,13 @@ static void find_origins(struct ha_fleet *f, const struct ha_host *host)
     }
 }
 
-static void *new_state(struct ha_fleet *f, const struct ha_sched *sched)
+static void *new_state(struct ha_fleet *f, const struct ha_tenant *tenant)
 {
+    const struct ha_sched *sched = tenant->sched;
     void *state = sim_arena_alloc(&f->arena, ha_sched_state_bytes(sched));
 
     ha_sched_state_init(sched, state);
+    ha_tenant_keep_margin(tenant, state, tenant->design->host.margin_frac, 1);
     for (uint32_t n = f->n_nodes; n < ha_sched_n_nodes(sched); n++) {
         ha_sched_node_set(sched, state, n, 0);
     }
@@ -146,7 +148,7 @@ static int open_kind(struct ha_fleet *f, const struct ha_design *design,
     }
     kind->n_wanted = n_wanted;
     kind->queue = ha_tenant_queue(&f->arena, &kind->tenant.objects);
-    kind->state = new_state(f, kind->tenant.sched);
+    kind->state = new_state(f, &kind->tenant);
     return 0;
 }
 
@@ -288,7 +290,7 @@ static void *find_growing_state(struct ha_fleet *f, const struct ha_fleet_kind *
     if (kind->growing == &kind->tenant) {
         return kind->state;
     }
-    void *state = new_state(f, kind->growing->sched);
+    void *state = new_state(f, kind->growing);
 
     for (uint32_t i = 0; i < f->first_pod[f->n_nodes]; i++) {
         ha_sched_add_load(kind->growing->sched, state, f->pod[i].node, f->pod[i].load,

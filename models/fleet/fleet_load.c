@@ -168,13 +168,15 @@ static bool needs_fleet(const struct ha_design *design)
 
 int ha_fleet_load_host(struct ha_design *design, struct sim_err *err)
 {
-    const struct ha_design *const designs[] = {design};
+    struct ha_design whole = *design;
+    const struct ha_design *const designs[] = {&whole};
     const uint32_t n_wanted[] = {design->host.n_tenants};
     struct ha_fleet fleet;
 
     if (!needs_fleet(design)) {
         return 0;
     }
+    whole.host.margin_frac = 0; /* a margin is a rule for planners, not for pods */
     const int code = ha_fleet_place(&fleet, 1, designs, n_wanted, 1, err);
 
     if (code != 0) {

@@ -67,6 +67,7 @@ static struct ha_copies count_copies(struct ha_place *p, uint32_t pod)
     int32_t node;
 
     memcpy(state, p->state, bytes);
+    ha_tenant_keep_margin(&p->tenant, state, p->design.host.margin_frac, 1);
     node = ha_sched_pod_node(sched, state, pod);
     if (node >= 0) {
         ha_sched_unbind(sched, state, pod);

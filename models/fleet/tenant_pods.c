@@ -16,10 +16,11 @@
  */
 #include "models/fleet/tenant_pods.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "models/design/host.h"
+#include "models/design/node_edit.h"
 #include "models/objects/object_reader.h"
 
 #define EBS_VOLUMES     25
@@ -211,6 +212,27 @@ int ha_tenant_open(struct ha_tenant *t, struct sim_arena *arena,
         t->cache = ha_sched_cache_new(arena, t->sched);
     }
     return code;
+}
+
+void ha_tenant_keep_margin(const struct ha_tenant *t, void *state, double margin_frac,
+                           int by)
+{
+    for (uint32_t n = 0; margin_frac > 0 && n < t->objects.n_nodes; n++) {
+        const struct ha_kube_node *node = &t->objects.node[n];
+        struct ha_sched_load load = {0};
+
+        if (node->n_taints > 0 &&
+            (ha_labels_get(&node->meta.labels, HA_CONTROL_PLANE_LABEL) != NULL ||
+             ha_labels_get(&node->meta.labels, HA_MASTER_LABEL) != NULL)) {
+            continue;
+        }
+        for (int k = 1; k <= 2; k++) { /* a load begins with its number of pods */
+            ha_amounts_get(&node->allocatable, ha_host_resources[k - 1],
+                           &load.amount[k]);
+            load.amount[k] = llround(margin_frac * (double)load.amount[k]);
+        }
+        ha_sched_add_load(t->sched, state, n, &load, by);
+    }
 }
 
 /* ---- the queue ---- */

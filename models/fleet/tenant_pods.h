@@ -47,6 +47,12 @@ int ha_tenant_open(struct ha_tenant *tenant, struct sim_arena *arena,
                    const struct ha_design *design,
                    const struct ha_sched_options *options, struct sim_err *err);
 
+/* Fills the share `margin_frac` of each node's CPU and memory (by = 1), so that no pod
+ * can use it, or frees it again (by = -1). Tainted control plane nodes have no margin,
+ * because more of them are never bought. */
+void ha_tenant_keep_margin(const struct ha_tenant *tenant, void *state,
+                           double margin_frac, int by);
+
 /* The pods in queue order: higher priority first, then creation time, then the order of
  * the objects. */
 const uint32_t *ha_tenant_queue(struct sim_arena *arena,

@@ -210,6 +210,14 @@ int ha_host_add_notes(struct ha_design *design, struct sim_err *err)
             "default (catalog.node.consolidation.rate says how often), "
             "but adds nodes only up to host.whatIf.maxNodes");
     }
+    if (design->host.margin_frac > 0) {
+        ha_design_note_as(design,
+                          ha_assumed(HA_DECISIVE, "%s in counts, not in downtime",
+                                     ha_margin_words(&design->host).s),
+                          "fleet, place --headroom and a report's capacity keep %s; "
+                          "simulations and their warnings use the whole of each node",
+                          ha_margin_words(&design->host).s);
+    }
     note_spot_taint(design);
     note_what_if(design);
     warn_of_counts(design);

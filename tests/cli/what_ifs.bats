@@ -267,7 +267,7 @@ typed() {
     for n in a1 b1 b2 c1 c2; do pod $n ReplicaSet batch 2900m; done | file large.yaml
     nines place "$tmp/web.yaml" -f "$tmp/nodes.yaml" -f "$tmp/large.yaml" --without a1 -o json
     is '.without.otherPodsFit'
-    nines place "$tmp/web.yaml" -f "$tmp/nodes.yaml" -f "$tmp/large.yaml" --without a2,b1 -o json
+    nines place "$tmp/web.yaml" -f "$tmp/nodes.yaml" -f "$tmp/large.yaml" --without a -o json
     is '.without.otherPodsFit == false'
 }
 
@@ -279,5 +279,41 @@ typed() {
         is '[.findings[] | select(.rule == "single-replica" or .rule == "no-room") | .set | last] == ["host.whatIf.nodes=2", "host.whatIf.nodes=2"]'
         nines place "$tmp/web.yaml" -f "$tmp/$host" --set host.whatIf.nodes=2 --without box
         expect_code 0
+    done
+}
+
+@test "a margin stays free in every count, on a dump and on a host file" {
+    # After a zone outage, 6 pods of 1 CPU need 3 nodes that have 2.5 CPUs free, and 6 with 1.7.
+    nines fleet "$tmp/nodes.yaml" -f "$tmp/pods.yaml" --vary host.margin=0%,20% -o json
+    expect_code 3
+    is '[.sizes[].nodes_needed.zone_loss] == [6, 9] and [.sizes[].requested_share.cpu] == [0.625, 0.625]'
+    nines place "$tmp/nodes.yaml" -f "$tmp/pods.yaml" --set host.margin=20% --headroom
+    out_has "Too few nodes"
+    out_has "a safety margin of 20%"
+    # Each node has room for 15 pods of 100m, or for 7 beside the margin. One of them is placed already.
+    nines place "$tmp/web.yaml" "${dump[@]}" --set host.margin=20% --headroom
+    out_has "41 more applications"
+    out_has "41 more pods"
+    # 9 nodes at 45% fill the 6 that remain to 68%.
+    echo '{kind: Host, usage: 45%}' | file host.yaml
+    nines fleet "$tmp/host.yaml" --vary host.margin=0%,25%,40% -o json
+    is '[.sizes[].passes] == [true, true, false]'
+}
+
+@test "a margin changes no downtime, and the answer says so" {
+    nines run $guide --set host.tenants=6 "${short[@]}"
+    without=$(jq -c '.services[0].downtime_min_per_year | select(. != null)' <<<"$out")
+    nines run $guide --set host.tenants=6 --set host.margin=80% "${short[@]}"
+    is ".services[0].downtime_min_per_year == $without"
+    is 'any(.. | strings; contains("simulations and their warnings use the whole of each node"))'
+}
+
+@test "a wrong margin is refused with its place" {
+    for wrong in 20 0.2 -5% 95% half; do
+        printf 'kind: Host\nmargin: %s\n' $wrong | file host.yaml
+        nines fleet "$tmp/host.yaml"
+        expect_code 2
+        err_has "host.yaml:2:9"
+        err_has "write 20%"
     done
 }
