@@ -169,6 +169,20 @@ static void add_row(struct cli_document *doc, const struct cli_audit_answer *v,
     }
 }
 
+/* The service that has this change by itself, not through one that it needs. */
+static const struct ha_revised_row *root_of(const struct ha_revisions *all,
+                                            const struct ha_revised_row *c)
+{
+    for (const struct ha_revised_row *k = all->item; k < all->item + all->n; k++) {
+        for (uint32_t i = 0; i < c->after->n_needs; i++) {
+            if (k->after == c->after->need[i] && k->change.kind == c->change.kind) {
+                return root_of(all, k); /* services have no circles */
+            }
+        }
+    }
+    return c;
+}
+
 /* Gives the reason for the verdict, unless more downtime is that reason. Returns the
  * row that it names; or NULL. */
 static const struct ha_revised_row *add_reason(struct cli_document *doc,
@@ -181,6 +195,8 @@ static const struct ha_revised_row *add_reason(struct cli_document *doc,
         worst->change.kind == HA_CHANGE_ADDS_DOWNTIME) {
         return NULL;
     }
+    worst = root_of(all, worst);
+
     struct ha_change_verdict change = worst->change;
 
     change.harm = NULL; /* an item of the list has its words */

@@ -476,6 +476,12 @@ static const char *migration_of(struct ha_review *r, const struct ha_design *bef
     static const char *const fixed[] = {"spec.selector", "spec.serviceName"};
     struct ha_design next = *after;
 
+    /* With another name or namespace, it is a new object that replaces the old one. */
+    if (a->object != NULL && b.object != NULL && before->reading != NULL &&
+        (!ha_app_are_near(a->object, b.object) ||
+         strcmp(ha_app_name(a->object), ha_app_name(b.object)) != 0)) {
+        return NULL;
+    }
     if (b.object != NULL && ha_yaml_at(b.object, "spec.volumeClaimTemplates") == NULL &&
         b.volume_bytes > a->volume_bytes) {
         b.volume_bytes = a->volume_bytes;

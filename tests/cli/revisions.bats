@@ -300,6 +300,20 @@ paste_lines() {
     done
 }
 
+@test "line 1 names the service that needs the migration, and a moved workload needs none" {
+    claims='volumeClaimTemplates: [{metadata: {name: data}, spec: {resources: {requests: {storage: 5Gi}}}}],'
+    part api 2 'env: [{name: DB_HOST, value: db}]' | tee old.yaml >new.yaml
+    store "$claims" >>old.yaml
+    store "$claims" | sed 's/name: data/&, labels: {a: b}/' >>new.yaml
+    nines audit old.yaml new.yaml --fail-on worse "${quick[@]}"
+    expect_code 4
+    head -n 1 <<<"$out" | grep ': db needs a migration'
+    store '' | sed 's/{name: db}/{name: db, namespace: a}/' >old.yaml
+    store "$claims" | sed 's/{name: db}/{name: db, namespace: b}/' >new.yaml
+    nines audit old.yaml new.yaml "${quick[@]}" -o json
+    is '.gate.harms == []'
+}
+
 @test "an alarm names the changed field, and its table has the difference of line 1" {
     part web 1 'readinessProbe: {tcpSocket: {port: 80}}' >old.yaml
     part web 1 'readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 30}' >new.yaml
