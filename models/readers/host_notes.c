@@ -211,12 +211,14 @@ int ha_host_add_notes(struct ha_design *design, struct sim_err *err)
             "but adds nodes only up to host.whatIf.maxNodes");
     }
     if (design->host.margin_frac > 0) {
-        ha_design_note_as(design,
-                          ha_assumed(HA_DECISIVE, "%s in counts, not in downtime",
-                                     ha_margin_words(&design->host).s),
-                          "fleet, place --headroom and a report's capacity keep %s; "
-                          "simulations and their warnings use the whole of each node",
-                          ha_margin_words(&design->host).s);
+        ha_design_note_as(
+            design,
+            ha_assumed(HA_DECISIVE,
+                       "%.3g%% of each node is kept free, except in simulations",
+                       100 * design->host.margin_frac),
+            "fleet, place --headroom and a report's capacity keep %s; "
+            "simulations and their warnings use the whole of each node",
+            ha_margin_words(&design->host).s);
     }
     note_spot_taint(design);
     note_what_if(design);
