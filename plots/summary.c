@@ -48,8 +48,7 @@ struct table {
 
 static bool is_marked(const struct ha_decision *d, const struct ha_decision_row *r)
 {
-    return d->n > 1 &&
-           (d->row[d->n - 1].is_by_hand ? r->is_by_hand : r->is_recommended);
+    return d->n > 1 && r == d->marked;
 }
 
 static const char *tag_of(const struct ha_decision *d, const struct ha_decision_row *r)

@@ -85,6 +85,7 @@ soak-laws: build/nines ## the laws of the gates, on 200 generated inputs and all
 soak-advice: build/nines ## follow the advice for 100 random designs and 30 fleets (16 CPU minutes)
 	@tests/cli/followed_advice.py build/nines 1 100
 	@tests/cli/agreeing_answers.py build/nines 1 20
+	@tests/cli/fair_rows.py build/nines 1 20
 	@mkdir -p $(B)/fleets && tests/cli/random_fleets.py build/nines $(B)/fleets 1 30
 
 validation: $(B)/soak ## the same, written to docs/reference/validation.md

@@ -231,14 +231,17 @@ void cli_add_advice_table(struct cli_document *doc, const struct ha_advice *a)
     const bool is_tight = is_too_wide(doc, a);
 
     add_table_head(doc, a);
-    for (const struct ha_decision_row *r = d->row; r < d->row + d->n && !r->is_by_hand;
-         r++) {
-        add_name_cell(doc, r->name, r->is_recommended);
+    for (const struct ha_decision_row *r = d->row; r < d->row + d->n; r++) {
+        add_name_cell(doc, r->name, r == d->marked);
         cli_cell(doc, "%s", downtime_cell(doc, r->row, is_tight));
         if (shows_other_reading(a)) {
             add_other_cell(doc, r->row);
         }
-        add_share_cell(doc, a, r->row);
+        if (r->is_by_hand) {
+            cli_cell(doc, "-");
+        } else {
+            add_share_cell(doc, a, r->row);
+        }
         if (shows_failures(doc, a)) {
             cli_cell(doc, "%s", r->zone.text);
             cli_cell(doc, "%s", r->drain.text);

@@ -119,7 +119,7 @@ static void put_failures(struct pen p, const struct ha_decision_row *r)
 static void put_line(struct pen p, const struct ha_decision_row *r)
 {
     struct cli_advice_screen *s = p.s;
-    const bool is_marked = r->is_recommended && !s->is_gate;
+    const bool is_marked = r == s->advice->decision->marked && !s->is_gate;
     const bool by_requests = r->row->finding.target->design.measures_requests;
 
     cli_screen_row(&s->screen,

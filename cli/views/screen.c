@@ -8,12 +8,13 @@
 #include "models/text/printable.h"
 #include "sim/check.h"
 
-#define MOST_LINES 14 /* of sentences and notes */
-#define MAY_LINES  11 /* a screen is not filled beyond this with what only may be said */
-#define GAP        2  /* between columns */
-#define LEAST_NAME 16
-#define NEXT       "Next"
-#define LABEL      11 /* least width: "Uncertainty" */
+#define MOST_LINES  14 /* of sentences and notes */
+#define MAY_LINES   11 /* a screen is not filled beyond this with what only may be said */
+#define GAP         2 /* between columns */
+#define LEAST_NAME  16
+#define FOLD_INDENT 3 /* of the second line of a name */
+#define NEXT        "Next"
+#define LABEL       11 /* least width: "Uncertainty" */
 
 void cli_say(struct cli_screen *s, enum cli_weight weight, const char *text)
 {
@@ -138,7 +139,15 @@ bool cli_screen_table_fits(const struct cli_screen *s, uint32_t most_folded)
     uint32_t n_folded = 0;
 
     for (uint32_t i = 0; i < s->n_rows; i++) {
-        n_folded += ha_text_width(s->cell[i][0]) > name_room(s);
+        const char *name = s->cell[i][0];
+
+        if (ha_text_width(name) > name_room(s)) {
+            n_folded++;
+        }
+        if (ha_text_width(name + fold_of(s, i)) >
+            name_room(s) - (fold_of(s, i) > 0 ? FOLD_INDENT : 0)) {
+            return false; /* the name would be cut */
+        }
     }
     return n_folded <= most_folded && name_room(s) > LEAST_NAME;
 }
@@ -288,7 +297,7 @@ static void put_table(struct cli_screen *s)
             cli_cell(s->doc, "%s", s->cell[i][k])->role = s->role[i][k];
         }
         if (at > 0) {
-            cli_item(s->doc, "   %s", ha_short(name + at, room - 3).s)->role =
+            cli_item(s->doc, "   %s", ha_short(name + at, room - FOLD_INDENT).s)->role =
                 s->role[i][0];
         }
     }

@@ -363,6 +363,9 @@ void ha_decide(struct ha_advice *a)
         d->by_hand->level_s > 0) {
         add_by_hand(a, d);
     }
+    for (const struct ha_decision_row *r = d->row; r < d->row + d->n; r++) {
+        d->marked = r->is_recommended ? r : d->marked;
+    }
     fill_availability(a, d);
     a->decision = d;
 }

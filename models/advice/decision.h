@@ -89,6 +89,9 @@ struct ha_decision {
     uint32_t n;
     struct ha_decision_row *row;
     const struct ha_decision_row *current, *recommended;
+    /* The one row that a table marks: the step by hand if it has a row, or else the
+     * recommended design. NULL without a recommendation. */
+    const struct ha_decision_row *marked;
     const struct ha_decision_row *asked; /* `current`, or that of `run --replicas` */
 };
 

@@ -14,6 +14,8 @@
 
 #include "models/advice/decision_words.h"
 
+#define ALIKE_FRAC 0.1 /* the medians of two drills differ by about this much */
+
 bool ha_risk_is_none(const struct ha_risk *risk)
 {
     return risk->stops.n > 0 && risk->stops.n_down == 0;
@@ -90,17 +92,23 @@ static bool is_sometimes(const struct ha_risk *risk)
     return risk->stops.n_down > 0 && risk->stops.n_down < risk->stops.n;
 }
 
-/* A risk that differs from that of an earlier row only by noise takes its share.
- * "Never" and "always" are verdicts, and stay. */
+/* A share or a length that differs from that of an earlier row only by noise takes its
+ * figure. "Never" and "always" are verdicts, and stay. */
 static void drop_noise(struct ha_advice *a, struct ha_risk *own,
                        const struct ha_risk *earlier)
 {
-    if (is_sometimes(own) && is_sometimes(earlier) && !ha_risks_differ(own, earlier)) {
-        struct ha_stops stops = earlier->stops;
+    struct ha_stops stops = own->stops;
 
+    if (is_sometimes(own) && is_sometimes(earlier) && !ha_risks_differ(own, earlier)) {
+        stops = earlier->stops;
         stops.down_s = own->stops.down_s;
-        *own = risk_of(a, stops);
+    } else if (!(stops.down_s > 0) || stops.n_down != earlier->stops.n_down) {
+        return;
     }
+    if (fabs(stops.down_s - earlier->stops.down_s) < ALIKE_FRAC * stops.down_s) {
+        stops = earlier->stops;
+    }
+    *own = risk_of(a, stops);
 }
 
 void ha_decision_fill_risks(struct ha_advice *a, const struct ha_decision *d,

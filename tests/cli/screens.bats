@@ -21,13 +21,23 @@ fits() {
 # line N PATTERN
 line() { sed -n "$1p" <<<"$out" | grep -E -- "$2"; }
 
+# headings: those of the last screen's table, each put together from its three lines.
+headings() {
+    grep -B2 '^  DESIGN ' <<<"$out" | python3 -c '
+import re, sys
+lines = sys.stdin.read().splitlines()
+starts = [cell.start() for cell in re.finditer(r"(?<=  )\S", lines[-1])]
+for start, end in zip(starts, starts[1:] + [None]):
+    print(*" ".join(line[start:end] for line in lines).split())'
+}
+
 # is_explained: nines explain knows each heading and each label of the last screen.
 is_explained() {
     local term
     while read -r term; do
         "$NINES" explain "$term" >/dev/null
     done < <(
-        grep -B1 '^  DESIGN ' <<<"$out" | sed -E 's/  +/\n/g' | grep -vxE 'FAILURE|FAILED|CLUSTER|(YEARS|PERIODS) WITHIN|'
+        headings
         sed -nE 's/^([A-Z][^ ]*( [^ ]+)?)  +[^ ].*/\1/p' <<<"$out"
     )
 }
@@ -40,8 +50,8 @@ is_explained() {
     line 2 '^A zone outage can take the API down: etcd.*\(guide.yaml:60\)'
     line 3 '^SLO 99.9%: met'
     line 4 '^Recommendation: add the missing labelSelector to etcd'
-    grep -E '^  guide \(current\) .* node +2[0-9]% ' <<<"$out"
-    grep -E '^> guide \+ fixes .* zone +0% ' <<<"$out"
+    grep -E '^  guide \(current\) .* node +[0-9]+%: down [0-9] h ' <<<"$out"
+    grep -E '^> guide \+ fixes .* zone +stays up ' <<<"$out"
     grep -E '^Steps +1\. Add the missing labelSelector to etcd \(saves [4-6] min/yr; free\)' <<<"$out"
     grep -E '^Next +--fix prints the patch' <<<"$out"
     is_explained
@@ -56,6 +66,7 @@ is_explained() {
     line 1 '^SLO 99%: met. Expected downtime is'
     line 2 '^Single point of failure: db has one replica.* \(app.yaml:[0-9]+\)'
     grep -E '^> give db a failover' <<<"$out"
+    [ "$(grep -c '^>' <<<"$out")" = 1 ]
     grep -E '^Steps +1\. Give db a failover \(saves up to .*by hand' <<<"$out"
     is_explained
 }
@@ -66,16 +77,16 @@ is_explained() {
     fits
     line 1 '^Recommendation: keep 3 replicas and add the missing labelSelector to etcd'
     refute out_has 'ERROR BUDGET' # nobody asked for an SLO
-    grep -E '^Trade-off +Choose 5 replicas .* node failure during a drain' <<<"$out"
+    grep -E '^Trade-off +Choose 5 replicas .* if a node fails in a drain \(--survive drain\)' <<<"$out"
     grep -E '^Latency +A median write' <<<"$out"
     is_explained
-    diff <(sed -nE 's/^([> ]) (.*[^ ])  +(99[.0-9]+)% +([0-9]+) min +([0-9]+)% +([0-9]+)% +[$]([0-9]+)$/\1|\2|\3|\4|\5|\6|\7/p' <<<"$out") \
+    diff <(sed -nE 's/^([> ]) (.*[^ ])  +(99[.0-9]+)% +([0-9]+) min +([^ ].*[^ ])  +([^ ].*[^ ])  +[$]([0-9]+)$/\1|\2|\3|\4|\5|\6|\7/p' <<<"$out") \
         <(jq -r '.advice.summary.rows[] | [(if .recommended then ">" else " " end),
             .title + (if .current then " (current)" else "" end),
             (.availability * 1e6 | floor | tostring | .[:2] + "." + .[2:]),
-            (.downtime_min_per_year.estimate, .zone_outage_risk * 100, .drain_outage_risk * 100,
-             .cost_usd_per_month | round)] | join("|")' "$BATS_TEST_TMPDIR/all.json")
-    jq -e '.advice.summary.rows | map(.title) == ["3 replicas", "3 replicas + fixes", "5 replicas"]
+            (.downtime_min_per_year.estimate | round), .if_a_zone_fails.text, .if_a_node_fails_in_a_drain.text,
+            (.cost_usd_per_month | round)] | join("|")' "$BATS_TEST_TMPDIR/all.json")
+    jq -e '.advice.summary.rows | map(.title) == ["3 replicas", "3 replicas + fixes", "5 replicas + fixes"]
         and .[0].zone_outage_risk > 0 and .[1].zone_outage_risk == 0
         and .[1].drain_outage_risk > 0 and .[2].drain_outage_risk == 0' "$BATS_TEST_TMPDIR/all.json"
 }
@@ -107,12 +118,12 @@ is_explained() {
     is_explained
 }
 
-@test "compare: different clusters get a second cost, and many designs still fit" {
+@test "compare: different clusters get a second cost, and each of ten designs has a row" {
     nines compare configs/designs/embedded-etcd.yaml --replicas 1,2,3,4,5 --vary zones=2,3 \
         --slo 99.9/30d --years 2 --method crude
     fits
     grep -E '^  DESIGN .* COST/MO +COST/MO$' <<<"$out"
-    grep -E '^Next .* [0-9]+ more design' <<<"$out"
+    [ "$(grep -oE '^[> ] [1-5] replicas?, [23] zones' <<<"$out" | cut -c3- | sort -u | wc -l)" = 10 ]
     is_explained
 }
 

@@ -74,7 +74,7 @@ title() {
     nines report "$t"/*.json --slo 94 --years 20 -j 1 --charts "$t" -O "$t/page.html"
     expect_code 0
     /usr/bin/python3 tests/cli/chart_texts.py "$t/summary.pdf"
-    texts "$t/summary.dat" | grep -x '2 more not shown'
+    [ "$(grep -c ' rule ' "$t/summary.dat")" = 11 ] # above each of ten rows, and below the last
     [ -s "$t/savings.svg" ]
     [ "$(grep -oE 'id="(summary|savings)_' "$t/page.html" | sort -u)" = 'id="summary_' ]
 }
@@ -117,5 +117,6 @@ title() {
     nines compare "$t/one.yaml" --replicas 1,3 --slo 99 --precision 20% -j 1 \
         --charts "$t"
     expect_code 0
-    texts "$t/summary.dat" | head -1 | grep -x 'Keep 1 replica, which meets the SLO'
+    texts "$t/summary.dat" | head -1 | grep -x 'Keep 1 replica'
+    texts "$t/summary.dat" | grep '^Met\. Expected downtime is'
 }

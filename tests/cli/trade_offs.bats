@@ -13,7 +13,7 @@ load application_helpers
 }
 
 @test "a recommended design that raises an outage risk says so" {
-    nines compare "$zk" --set StatefulSet/zk.spec.replicas=5 --replicas 3,5
+    nines compare "$zk" --set StatefulSet/zk.spec.replicas=5 --replicas 3,5 --survive none
     expect_code 0
     tr -s ' \n' ' ' <<<"$out" | grep 'raises the outage risk during a drain from 0% to'
 }
@@ -22,7 +22,7 @@ load application_helpers
     nines compare configs/reviews/vcluster.yaml -f configs/reviews/gke.yaml --vary spot=0%,50%
     expect_code 0
     out_has "Recommendation: keep today's nodes"
-    out_has '  on-demand nodes  '
+    out_has '  on-demand nodes + fixes  '
     out_has 'Choosing 50% spot nodes (-$'
     refute out_has 'More replicas'
 }
@@ -45,11 +45,11 @@ load application_helpers
     cmp "$BATS_TEST_TMPDIR"/{api,old}.yaml
 }
 
-@test "more replicas have a reason, and fixes that change nothing have no row" {
+@test "more replicas have a reason, and one row" {
     pods Deployment api 6 'containers: [{name: a, image: api}]' >"$BATS_TEST_TMPDIR/api.yaml"
     nines compare "$BATS_TEST_TMPDIR/api.yaml" --replicas 6,9 --set workloads.api.needs=5
     expect_code 0
-    grep -E '^Why +With 9 replicas, api tolerates a zone outage' <<<"$out"
+    grep -E '^Why +With 9 replicas \+ fixes, api tolerates a zone outage' <<<"$out"
     [ "$(grep -c '^[> ] 9 replicas' <<<"$out")" = 1 ]
-    grep '^> 9 replicas  ' <<<"$out"
+    grep '^> 9 replicas + fixes  ' <<<"$out"
 }

@@ -1,0 +1,118 @@
+#!/usr/bin/env -S python3 -B
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks the table of a comparison, for random designs on random hosts.
+
+    fair_rows.py PROGRAM FIRST_SEED LAST_SEED
+
+The rows are the current design and then every design once, whatever the seed. The recommended
+row tolerates all that the current one does. Every format has these rows, and one recommendation.
+"""
+import json
+import pathlib
+import random
+import re
+import subprocess
+import sys
+
+from followed_advice import block_yaml, main, random_application, random_host, random_vcluster
+
+FAILURES = ["none", "node", "zone", "region"]
+
+
+def ask(program, *words):
+    done = subprocess.run([program, *words, "-f", "host.yaml", "-j", "1", "--export", "json=answer.json",
+                           "--export", "markdown=answer.md"], capture_output=True, text=True, check=False)
+    assert done.returncode == 0, f"{words}: {done.stderr}"
+    return done.stdout, json.loads(pathlib.Path("answer.json").read_text(encoding="utf-8"))["advice"]
+
+
+def one_line(text):
+    return " ".join(text.replace("\\", "").split())
+
+
+def check_rows(rows, replicas):
+    current = [row for row in rows if row["current"]]
+    assert len(current) == 1, "one row is the current design"
+    others = [row for row in rows if not row["current"]] or current
+    designs = [row["design"] for row in others]
+    assert len(set(designs)) == len(designs), f"a design is shown twice: {designs}"
+    assert {int(row["design"].split()[0]) for row in rows} == replicas, f"a design is left out: {designs}"
+
+
+def check_tolerance(rows):
+    now = next(row for row in rows if row["current"])
+    then = next(row for row in rows if row["recommended"])
+    assert FAILURES.index(then["survives"]) >= FAILURES.index(now["survives"]), f"{then['title']} tolerates less"
+    for failure in ("if_a_zone_fails", "if_a_node_fails_in_a_drain"):
+        assert then[failure]["stays_up"] or not now[failure]["stays_up"], f"{then['title']} gives up {failure}"
+
+
+def check_formats(text, advice):
+    """The text, the Markdown and the JSON of one command."""
+    summary = advice["summary"]
+    markdown = pathlib.Path("answer.md").read_text(encoding="utf-8")
+    action = summary["headline"][0].lower() + summary["headline"][1:]
+    assert advice["decision"].startswith(summary["headline"]), f"JSON says: {advice['decision']}"
+    for where, page in (("the text", text), ("Markdown", markdown)):
+        assert f"Recommendation: {action}" in one_line(page), f"{where} recommends something else"
+    return markdown
+
+
+def check_tables(text, markdown, rows):
+    titles = [row["title"] for row in sorted(rows, key=lambda row: not row["current"])]
+    marked = next(row["title"] for row in rows if row["recommended"])
+    table = re.search(r"^\| Design .*\n.*\n((?:\|.*\n)+)", markdown, re.MULTILINE)[1]
+    names = [one_line(line.split("|")[1].replace("*", "").replace("&gt;", ">")) for line in table.splitlines()]
+    assert sorted(name.removeprefix("> ") for name in names) == sorted(titles), f"Markdown has the rows {names}"
+    assert names[0].removeprefix("> ") == titles[0], "Markdown begins with another row"
+    assert f"> {marked}" in names, "Markdown marks another row"
+    assert re.search(r"^> (.*?)(  | \(current|$)", text, re.MULTILINE)[1] in marked, "the text marks another row"
+
+
+def check_slides(rows):
+    marked = next(row["title"] for row in rows if row["recommended"])
+    for chart in ("causes", "downtime"):
+        data = pathlib.Path(f"charts/{chart}.dat").read_text(encoding="utf-8")
+        script = pathlib.Path(f"charts/{chart}.gp").read_text(encoding="utf-8")
+        assert all(row["title"] in data + script or row["name"] in data for row in rows), f"{chart} lacks a row"
+        assert f"{marked} (recommended)" in one_line(data + script), f"{chart} recommends another row"
+
+
+def check(program, seed):
+    rng = random.Random(seed)
+    design = rng.choice([random_vcluster, random_application])(rng)
+    varied = "zk=" if any(tree.get("metadata") == {"name": "zk"} for tree in design) else ""
+    if "controlPlane" in design[0]:
+        design[0]["controlPlane"]["statefulSet"]["highAvailability"]["replicas"] = now = rng.choice([3, 5])
+        etcd = design[0]["controlPlane"]["backingStore"]["etcd"]
+        if "deploy" in etcd:
+            etcd["deploy"]["statefulSet"]["highAvailability"]["replicas"] = now
+    elif varied:
+        design[2]["spec"]["replicas"] = now = rng.choice([3, 5])
+    else:
+        now = design[0]["spec"]["replicas"]
+    for name, documents in (("design.yaml", design), ("host.yaml", random_host(rng))):
+        pathlib.Path(name).write_text("---\n".join("".join(block_yaml(tree)) for tree in documents), encoding="utf-8")
+    question = ["compare", "design.yaml", "--replicas", f"{varied}3,5"]
+
+    text, advice = ask(program, *question, "--seed", str(seed), "--charts", "charts")
+    rows = advice["summary"]["rows"]
+    print(seed, advice["summary"]["headline"], flush=True)
+    check_rows(rows, {now, 3, 5})
+    check_tolerance(rows)
+    check_tables(text, check_formats(text, advice), rows)
+    check_slides(rows)
+
+    text, advice = ask(program, *question, "--seed", str(seed + 1000), "-v")
+    other_rows = advice["summary"]["rows"]
+    assert [row["title"] for row in other_rows] == [row["title"] for row in rows], "another seed has other rows"
+    check_tolerance(other_rows)
+    check_tables(text, check_formats(text, advice), other_rows)
+
+    text, advice = ask(program, "run", "design.yaml", "--seed", str(seed))
+    check_tolerance(advice["summary"]["rows"])
+    check_formats(text, advice)
+
+
+if __name__ == "__main__":
+    sys.exit(main(check))
