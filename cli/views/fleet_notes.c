@@ -1,5 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What the answer of `nines fleet` assumes, and leaves out. */
+/*
+ * Lists what an answer of `nines fleet` assumes, and what it leaves out.
+ *
+ * A note is made only if its subject occurs in the input, so that the few which reach
+ * the first screen matter. It is decisive if the user could get another number of nodes
+ * by settling it, and then it names the flag that does so, where there is one. Each
+ * note has a brief for the first screen, and a sentence for -v.
+ */
 #include <string.h>
 
 #include "cli/views/fleet_view.h"
@@ -11,6 +18,7 @@ static const struct ha_design *design_of(const struct ha_fleet_case *c)
     return c->fleet.kind[0].tenant.design;
 }
 
+/* Is `what` the bottleneck for any reserve? */
 static bool is_bound_by(const struct ha_capacity *capacity, const char *what)
 {
     for (int i = 0; i < HA_N_RESERVES; i++) {
@@ -36,12 +44,13 @@ static void note_limits(struct ha_notes *notes, struct sim_arena *arena,
         !ha_yaml_is_null(ha_yaml_at(design_of(c)->host_values, "whatIf.maxPods"));
 
     for (size_t i = 0; i < sizeof(limit) / sizeof(limit[0]); i++) {
-        bool binds = is_bound_by(&c->capacity, limit[i][0]);
+        bool is_bottleneck = is_bound_by(&c->capacity, limit[i][0]);
 
         for (uint32_t k = 0; k < HA_MOST_NODE_SIZES; k++) {
-            binds = binds || is_bound_by(&c->resized[k], limit[i][0]);
+            is_bottleneck = is_bottleneck || is_bound_by(&c->resized[k], limit[i][0]);
         }
-        if (binds && !(has_max_pods && strcmp(limit[i][0], "pods per node") == 0)) {
+        if (is_bottleneck &&
+            !(has_max_pods && strcmp(limit[i][0], "pods per node") == 0)) {
             ha_notes_add(notes, arena,
                          ha_assumed(HA_MAJOR, "the default limit of %s", limit[i][0]),
                          "the limit of %s decides a number of nodes: it is a default "
@@ -51,11 +60,12 @@ static void note_limits(struct ha_notes *notes, struct sim_arena *arena,
     }
 }
 
+/* Where pods select pools, a what-if changes only one of them. Names that pool. */
 static void note_workers(struct ha_notes *notes, struct sim_arena *arena,
                          const struct ha_host *host)
 {
     const char *name = NULL;
-    bool has_others = false;
+    bool has_other_pools = false;
 
     for (const struct ha_host_node *n = host->node; n < host->node + host->n_nodes;
          n++) {
@@ -63,10 +73,10 @@ static void note_workers(struct ha_notes *notes, struct sim_arena *arena,
             name = *ha_node_pool(n) != '\0' ? ha_node_pool(n)
                                             : sim_arena_printf(arena, "of %s", n->name);
         }
-        has_others |= n->is_usable && !n->is_worker &&
-                      ha_node_label(n->object, HA_SELECTION_LABEL)[0] != '\0';
+        has_other_pools |= n->is_usable && !n->is_worker &&
+                           ha_node_label(n->object, HA_SELECTION_LABEL)[0] != '\0';
     }
-    if (has_others && name != NULL) {
+    if (has_other_pools && name != NULL) {
         ha_notes_add(notes, arena,
                      ha_assumed(HA_DECISIVE, "what-ifs change only the pool %s",
                                 ha_short(name, 60).s),
@@ -76,6 +86,7 @@ static void note_workers(struct ha_notes *notes, struct sim_arena *arena,
     }
 }
 
+/* Notes what the counts assume about upgrades, spot nodes and the autoscaler. */
 static void note_host(struct ha_notes *notes, struct sim_arena *arena,
                       const struct ha_fleet_case *c)
 {
@@ -115,6 +126,7 @@ static void note_host(struct ha_notes *notes, struct sim_arena *arena,
     note_limits(notes, arena, c);
 }
 
+/* Notes what runs inside each virtual cluster, or that it is not counted. */
 static void note_workload(struct ha_notes *notes, struct sim_arena *arena,
                           const struct ha_design *design)
 {
@@ -136,6 +148,7 @@ static void note_workload(struct ha_notes *notes, struct sim_arena *arena,
     }
 }
 
+/* Notes how the host's own load was read: as a sum, or from the Pods of a dump. */
 static void note_usage(struct ha_notes *notes, struct sim_arena *arena,
                        const struct ha_fleet_case *c)
 {

@@ -1,9 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * A pod keeps its node selector, node affinity and tolerations; required anti-affinity
- * and spread among its own kind, by node or zone; a host port; and one kind of device.
- * A claim ties it to the place that its PersistentVolume names. Without that object, it
- * is taken for a zonal disk, unless the claim can be shared.
+ * Reads from each Pod of a dump what decides where it can go when its node fails.
+ *
+ * Running the whole scheduler for every Pod, failure and number of nodes would take too
+ * long. So only the rules that commonly keep a pod Pending are read, into plain fields:
+ *
+ *   - its node selector, required node affinity and tolerations;
+ *   - its priority, and whether it may preempt;
+ *   - required anti-affinity and spread among its own kind, by node or by zone;
+ *   - a host port, and one kind of device, such as a GPU;
+ *   - its claims. Each ties the pod to the node or zone that its PersistentVolume
+ *     names. Without that object, a claim is taken for a zonal disk unless several
+ *     nodes can mount it.
+ *
+ * Pods with any other required rule are counted, so that the answer can say what it
+ * leaves out. Pods with equal selectors and tolerations share one list of nodes.
  */
 #include "models/design/listed_pods.h"
 
@@ -44,6 +55,7 @@ uint64_t ha_pod_id(const struct ha_yaml *pod)
 
 /* ---- volumes ---- */
 
+/* Indexes the claims and volumes of the input by namespace and name. */
 static void index_stores(struct lister *l, const struct ha_yaml *objects)
 {
     l->store = sim_arena_calloc(l->arena, ha_yaml_count(objects) + 1, sizeof(void *));
@@ -66,6 +78,7 @@ static const struct ha_yaml *find_store(const struct lister *l, const char *spac
     return at >= 0 ? l->store[at] : NULL;
 }
 
+/* What the claim with this name ties its pod to. */
 static enum ha_tie tie_of(const struct lister *l, const char *space, const char *name)
 {
     const struct ha_yaml *claim = find_store(l, space, name);
@@ -75,10 +88,10 @@ static enum ha_tie tie_of(const struct lister *l, const char *space, const char 
     struct ha_node_terms terms = {0, NULL};
 
     if (volume == NULL) {
-        return ha_yaml_count(modes) > 0 &&
-                       strstr(ha_yaml_text(modes->item[0], ""), "Many")
-                   ? HA_UNTIED
-                   : HA_TIED_TO_ZONE;
+        const bool is_shared = ha_yaml_count(modes) > 0 &&
+                               strstr(ha_yaml_text(modes->item[0], ""), "Many") != NULL;
+
+        return is_shared ? HA_UNTIED : HA_TIED_TO_ZONE;
     }
     if (ha_node_terms_read(
             l->arena,
@@ -87,13 +100,15 @@ static enum ha_tie tie_of(const struct lister *l, const char *space, const char 
         terms.n != 1) { /* a regional disk has a term for each zone */
         return HA_UNTIED;
     }
+    if (ha_volume_rule(terms.item, true) != NULL) {
+        return HA_TIED_TO_NODE;
+    }
     const struct ha_requirement *zones = ha_volume_rule(terms.item, false);
 
-    return ha_volume_rule(terms.item, true) != NULL ? HA_TIED_TO_NODE
-           : zones != NULL && zones->n_values == 1  ? HA_TIED_TO_ZONE
-                                                    : HA_UNTIED;
+    return zones != NULL && zones->n_values == 1 ? HA_TIED_TO_ZONE : HA_UNTIED;
 }
 
+/* The tightest tie among a pod's claims. */
 static enum ha_tie find_tie(const struct lister *l, const struct ha_yaml *pod)
 {
     const struct ha_yaml *volumes = ha_yaml_at(pod, "spec.volumes");
@@ -171,27 +186,29 @@ static const char *find_device(const struct ha_yaml *spec, int64_t *port)
     return device;
 }
 
+/* Makes the pod a peer of all users of this device, and notes how many each node has. */
 static void join_users(struct lister *l, const char *device, struct ha_peer_rules *out)
 {
     const uint32_t n_all = l->host->n_nodes + l->host->n_spares;
     const uint32_t at = ha_intern_text(&l->groups, device);
 
     if (l->device[at] == NULL) {
-        int64_t *has = sim_arena_calloc(l->arena, n_all, sizeof(*has));
+        int64_t *n_devices = sim_arena_calloc(l->arena, n_all, sizeof(*n_devices));
 
         for (uint32_t n = 0; n < n_all; n++) {
             const struct ha_yaml *node = ha_host_node_at(l->host, n)->object;
 
             (void)ha_yaml_int(
-                ha_yaml_get(ha_yaml_at(node, "status.allocatable"), device), &has[n]);
+                ha_yaml_get(ha_yaml_at(node, "status.allocatable"), device),
+                &n_devices[n]);
         }
-        l->device[at] = has;
+        l->device[at] = n_devices;
     }
     out->group = at + 1;
     out->device = l->device[at];
 }
 
-/* Returns whether a required rule is left out. */
+/* Reads the rules among a pod and its peers. A pod has one group of peers, so a device takes the place of other rules. Returns whether a required rule is left out. */
 static bool read_peers(struct lister *l, const struct ha_yaml *pod,
                        struct ha_peer_rules *out)
 {
@@ -228,6 +245,7 @@ static bool read_peers(struct lister *l, const struct ha_yaml *pod,
 
 /* ---- the list ---- */
 
+/* The zone of a node that a what-if has removed; -1 if that zone is gone too. */
 static int32_t former_zone(const struct lister *l, const char *node)
 {
     for (uint32_t z = 0; z < l->host->n_zones && l->host->removed != NULL; z++) {

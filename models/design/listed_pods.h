@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The Pods of a dump one by one, with the nodes that each may use after a what-if. A
- * fleet places them; a simulation knows only their sums. DaemonSets are left out. */
+/* The Pods of a dump, one by one, with the nodes that each may use after a what-if. A
+ * fleet places them, while a simulation knows only their sums. The list leaves out
+ * pods that never move (of DaemonSets, and static ones) and pods that are no load
+ * (finished, terminating or gated). */
 #ifndef HA_LISTED_PODS_H
 #define HA_LISTED_PODS_H
 
@@ -21,10 +23,11 @@ struct ha_peer_rules {
     const int64_t *device; /* how many each node and spare has; or NULL */
 };
 
+/* A Pod that belongs to the load of the host. */
 struct ha_other_pod {
     const struct ha_yaml *object;
-    uint64_t id;
-    struct ha_node_usage asked;
+    uint64_t id;                /* ha_pod_id */
+    struct ha_node_usage asked; /* its requests */
     int32_t node, zone; /* negative: a what-if removed it, or the pod is Pending */
     uint32_t tenant;    /* its virtual cluster, from 1 on; or 0 */
     bool is_workload;   /* of that virtual cluster, and no part of it */

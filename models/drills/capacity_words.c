@@ -1,4 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Puts the verdict on capacity into words, for screens, reports and charts alike.
+ *
+ * A verdict is a lead, which is the decision, and one reason. The lead names a number of
+ * nodes only if more nodes would help. Otherwise it says what is wrong instead: too few
+ * zones, another pool, or replicas that do not spread.
+ *
+ * Two verbs are kept apart. A cluster "has headroom for" a failure if every pod that can
+ * move finds a node. It "tolerates" the failure only if, in addition, nothing is down
+ * or waits in the meantime.
+ *
+ * A cluster without a design has no tenants. Its counts are percentages of today's load.
+ */
 #include "models/drills/capacity_words.h"
 
 #include <math.h>
@@ -20,16 +33,19 @@ static const char *count_words(struct sim_arena *arena, uint32_t n, const char *
 const char *ha_tenants_words(struct sim_arena *arena, const struct ha_standing *s,
                              uint32_t n)
 {
-    return s->n_wanted > 0 ? count_words(arena, n, s->nouns.tenant)
-           : n == 100      ? "today's load"
-                           : TEXT("%u%% of today's load", n);
+    if (s->n_wanted > 0) {
+        return count_words(arena, n, s->nouns.tenant);
+    }
+    return n == 100 ? "today's load" : TEXT("%u%% of today's load", n);
 }
 
 const char *ha_reserve_failure(struct sim_arena *arena, const struct ha_standing *s,
                                enum ha_reserve reserve)
 {
-    return reserve == HA_RESERVE_ZONE ? "a zone outage"
-           : s->n_spare == 1
+    if (reserve == HA_RESERVE_ZONE) {
+        return "a zone outage";
+    }
+    return s->n_spare == 1
                ? "a node failure"
                : TEXT("an outage of %u nodes (N+%u)", s->n_spare, s->n_spare);
 }
@@ -37,9 +53,10 @@ const char *ha_reserve_failure(struct sim_arena *arena, const struct ha_standing
 const char *ha_reserve_name(struct sim_arena *arena, const struct ha_standing *s,
                             enum ha_reserve reserve)
 {
-    return reserve == HA_RESERVE_FIT    ? "minimum"
-           : reserve == HA_RESERVE_NODE ? TEXT("N+%u", s->n_spare)
-                                        : "zone-tolerant";
+    if (reserve == HA_RESERVE_FIT) {
+        return "minimum";
+    }
+    return reserve == HA_RESERVE_NODE ? TEXT("N+%u", s->n_spare) : "zone-tolerant";
 }
 
 const char *ha_nodes_words(struct sim_arena *arena,
@@ -71,15 +88,16 @@ const char *ha_shortage_words(const char *short_of)
     return short_of != NULL ? short_of : "";
 }
 
-/* Headroom says nothing about the time until the pods run again. */
+/* Begins a sentence that ends with a load: "your 6 nodes tolerate a zone outage with". */
 static const char *carry_words(struct sim_arena *arena, const struct ha_standing *s,
                                enum ha_reserve reserve)
 {
-    return reserve == HA_RESERVE_FIT
-               ? TEXT("your %s hold", count_words(arena, s->n_nodes, "node"))
-               : TEXT("your %u nodes %s %s with", s->n_nodes,
-                      s->has_stops ? "have headroom for" : "tolerate",
-                      ha_reserve_failure(arena, s, reserve));
+    if (reserve == HA_RESERVE_FIT) {
+        return TEXT("your %s hold", count_words(arena, s->n_nodes, "node"));
+    }
+    return TEXT("your %u nodes %s %s with", s->n_nodes,
+                s->has_stops ? "have headroom for" : "tolerate",
+                ha_reserve_failure(arena, s, reserve));
 }
 
 /* ---- pods that find no node ---- */
@@ -118,13 +136,19 @@ const char *ha_stuck_words(const struct ha_other_pod *pod)
 
 /* ---- one fleet ---- */
 
-/* `nodes` is the subject: "your 12", "12 nodes". */
+/* The load that was judged: "30 virtual clusters", or "today's load". */
+static const char *load_words(struct sim_arena *arena, const struct ha_standing *s)
+{
+    return ha_tenants_words(
+        arena, s, s->n_wanted > 0 ? s->n_wanted : (uint32_t)lround(100 * s->load_frac));
+}
+
+/* Says what the nodes lack, and in which failure. `nodes` names them: "your 12", or "12 nodes". */
 static const char *shortage_reason(struct sim_arena *arena, const struct ha_standing *s,
                                    const char *nodes)
 {
     const char *short_of = ha_shortage_words(s->short_of);
-    const char *load = ha_tenants_words(
-        arena, s, s->n_wanted > 0 ? s->n_wanted : (uint32_t)lround(100 * s->load_frac));
+    const char *load = load_words(arena, s);
 
     if (s->lack == HA_LACKS_SPREAD) {
         return TEXT("%s cannot spread the replicas of %s for %s.", nodes, load,
@@ -137,27 +161,24 @@ static const char *shortage_reason(struct sim_arena *arena, const struct ha_stan
                    : TEXT("with %s, %s run out of %s in %s.", load, nodes, short_of,
                           ha_reserve_failure(arena, s, s->lacking));
     }
-    return s->n_placed > 0 && s->n_placed < s->n_wanted
-               ? TEXT("only %u of %s fit%s on %s (not enough %s).", s->n_placed, load,
-                      s->n_placed == 1 ? "s" : "", nodes, short_of)
-               : TEXT("%s %s not fit on %s (not enough %s).", load,
-                      s->n_wanted > 1 ? "do" : "does", nodes, short_of);
+    if (s->n_placed > 0 && s->n_placed < s->n_wanted) {
+        return TEXT("only %u of %s fit%s on %s (not enough %s).", s->n_placed, load,
+                    s->n_placed == 1 ? "s" : "", nodes, short_of);
+    }
+    return TEXT("%s %s not fit on %s (not enough %s).", load,
+                s->n_wanted > 1 ? "do" : "does", nodes, short_of);
 }
 
 struct ha_capacity_words ha_standing_words(struct sim_arena *arena,
                                            const struct ha_standing *s)
 {
-    const uint32_t n =
-        s->n_wanted > 0 ? s->n_wanted : (uint32_t)lround(100 * s->load_frac);
-
     switch (s->lack) {
     case HA_LACKS_NOTHING:
         return (struct ha_capacity_words){
             true,
             s->n_spare > 1 ? TEXT("Enough nodes, also for N+%u", s->n_spare)
                            : "Enough nodes",
-            TEXT("%s %s.", carry_words(arena, s, s->aim),
-                 ha_tenants_words(arena, s, n))};
+            TEXT("%s %s.", carry_words(arena, s, s->aim), load_words(arena, s))};
     case HA_LACKS_ROOM:
         return (struct ha_capacity_words){
             false, "Too few nodes",
@@ -189,6 +210,7 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
     if (ha_capacity_is_short(c)) {
         words.lead = TEXT("You need %s", ha_nodes_words(arena, needed));
         words.reason = shortage_reason(arena, s, TEXT("your %u", s->n_nodes));
+        /* The count is for a zone outage, while a node failure is what fails first. */
         if (s->lack == HA_LACKS_ROOM && s->lacking == HA_RESERVE_NODE &&
             s->n_nodes > s->n_spare && c->needed[s->lacking].n != needed->n) {
             words.lead = TEXT("%s for a zone outage", words.lead);
@@ -234,6 +256,7 @@ struct ha_capacity_words ha_growth_words(struct sim_arena *arena,
     if (!has_months && g->wish.from == g->wish.to) {
         return ha_capacity_words(arena, &g->point[g->asked]);
     }
+    /* A date is the answer only if today passes, and more nodes mend the first lack. */
     if (first != NULL && (first == g->point || !ha_capacity_is_short(first) ||
                           most >= first->n_tenants)) {
         struct ha_capacity_words words = ha_capacity_words(arena, first);
@@ -263,13 +286,15 @@ const char *ha_growth_outlook(struct sim_arena *arena, const struct ha_growth *g
     const struct ha_capacity *last = &g->point[g->asked];
     const struct ha_nodes_needed *needed = ha_capacity_advised(last);
     const double more_usd = needed->usd_month - last->today_usd_month;
-    const char *nodes = needed->n == 0 ? "other nodes"
-                        : more_usd > 0
-                            ? TEXT("%u nodes (+%s/mo)", needed->n, ha_money(more_usd).s)
-                            : ha_nodes_words(arena, needed);
+    const char *nodes = "other nodes";
     const char *caveat =
         needed->n > 0 && !needed->is_enough ? " for headroom alone" : "";
 
+    if (needed->n > 0) {
+        nodes = more_usd > 0
+                    ? TEXT("%u nodes (+%s/mo)", needed->n, ha_money(more_usd).s)
+                    : ha_nodes_words(arena, needed);
+    }
     if (g->wish.monthly_frac == 0) {
         return TEXT("For %s you need %s%s.",
                     ha_tenants_words(arena, &last->today, last->n_tenants), nodes,

@@ -7,7 +7,7 @@
 #include "models/design/listed_pods.h"
 #include "models/drills/capacity_search.h"
 
-/* One sentence: "Not zone-tolerant" and "the etcd members need three zones." */
+/* One sentence in two parts: "Not zone-tolerant", and "all nodes are in one zone." */
 struct ha_capacity_words {
     bool is_good;
     const char *lead;   /* the decision */

@@ -1,14 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The usage of a host, as pods of a fleet.
+ * Turns what already runs on a host into the pods of a fleet, and places them.
  *
- * The Pods of a dump are taken one by one. Each stays on its node, unless a what-if has
- * changed the workers: then theirs are placed again, the largest first. Other usage is
- * cut into equal pods. The pods of DaemonSets are no part of this: they stay.
+ * The Pods of a dump are taken one by one, because a sum hides that a large pod fits
+ * nowhere. Each stays on its node. If a what-if has changed the workers, their Pods are
+ * placed again, the largest first. Usage that is known only as a sum is cut into equal
+ * pods. The pods of DaemonSets never move, so they remain overhead of their nodes.
  *
- * Virtual clusters that are part of the usage (`tenantsInUsage`) are taken out first.
- * Those that a dump shows lose their Pods. For the others, each pod of the design is
- * taken from the nodes that it may run on, in proportion to their usage.
+ * The fleet places its virtual clusters itself. Those that run today (`tenantsInUsage`)
+ * would then count twice, so they are taken out of the usage first. If the dump shows
+ * their Pods, exactly these go. Otherwise each pod of the design is subtracted from the
+ * nodes that it may run on, in proportion to their usage.
+ *
+ * Pending Pods and growth come last, after the virtual clusters. Growth copies today's
+ * pods, except those of the control plane.
  */
 #include <math.h>
 #include <stdlib.h>
@@ -31,6 +36,7 @@ typedef double amounts[HA_HOST_RESOURCES];
 
 /* ---- virtual clusters that run today ---- */
 
+/* What pods request of a node today, without DaemonSets and without any fleet. */
 static struct ha_node_usage usage_of(struct ha_host_node node)
 {
     node.object = node.bare != NULL ? node.bare : node.object;
@@ -58,12 +64,15 @@ static uint32_t list_allowed(const struct ha_fleet *f, const struct ha_fleet_kin
             node[n++] = i;
         }
     }
-    const uint32_t n_kept =
-        is_plain ? n : ha_sched_keep_allowed(sched, kind->state, seat, node, n, n);
+    if (is_plain) {
+        return n;
+    }
+    const uint32_t n_kept = ha_sched_keep_allowed(sched, kind->state, seat, node, n, n);
 
     return n_kept > 0 ? n_kept : n;
 }
 
+/* What one virtual cluster and its workloads request of resource r. */
 static double requests_of(const struct ha_design *design, int r)
 {
     const struct ha_node_usage workload = ha_host_tenant_workload(design);
@@ -188,13 +197,19 @@ static bool is_replaced(const struct ha_fleet *f, const struct ha_other_pod *p)
 /* Its node; or a worker that stands for it, in its zone if there is one. */
 static uint32_t home_of(const struct ha_host *host, const struct ha_other_pod *p)
 {
-    uint32_t home = p->node >= 0 ? (uint32_t)p->node : 0;
+    uint32_t home = 0;
 
-    for (uint32_t n = 0; p->node < 0 && n < host->n_nodes; n++) {
-        if (host->node[n].is_worker && (int32_t)host->node[n].zone == p->zone) {
+    if (p->node >= 0) {
+        return (uint32_t)p->node;
+    }
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        if (!host->node[n].is_worker) {
+            continue;
+        }
+        if ((int32_t)host->node[n].zone == p->zone) {
             return n;
         }
-        home = host->node[n].is_worker ? n : home;
+        home = n;
     }
     return home;
 }
@@ -215,9 +230,10 @@ static bool take_out_pods(const struct ha_fleet *f, const struct ha_host *host,
         if (!p->is_pending && is_replaced(f, p)) {
             const uint32_t n = home_of(host, p);
             const bool is_spread = host->is_spread && host->node[n].is_worker;
+            double *from = is_spread ? of_workers : rest[n];
 
             for (int r = 0; r < HA_HOST_RESOURCES; r++) {
-                (is_spread ? of_workers : rest[n])[r] -= (double)p->asked.amount[r];
+                from[r] -= (double)p->asked.amount[r];
             }
             has_workloads |= p->is_workload;
         }
@@ -236,6 +252,7 @@ static bool take_out_pods(const struct ha_fleet *f, const struct ha_host *host,
     return has_workloads;
 }
 
+/* A Pod is no load if the fleet places it itself, as a part of a design. */
 static bool is_load(const struct ha_fleet *f, const struct ha_host *host,
                     const struct ha_other_pod *p)
 {
@@ -262,8 +279,7 @@ static void list_pod(struct ha_fleet *f, const struct ha_sched_load *load,
     f->n_listed++;
 }
 
-/* Lists the Pods. They shrink as `before` did to `rest`, and leave in `rest` the usage
- * that is not theirs. */
+/* Lists the Pods of the dump. Taking out virtual clusters has shrunk each node's usage from `before` to `rest`, and its Pods shrink in that ratio. Afterwards `rest` holds only the usage that no Pod explains. */
 static void list_dump(struct ha_fleet *f, const struct ha_host *host, amounts *before,
                       amounts *rest)
 {
@@ -285,10 +301,14 @@ static void list_dump(struct ha_fleet *f, const struct ha_host *host, amounts *b
             const double part = (double)p->asked.amount[r] *
                                 (before[n][r] > 0 ? rest[n][r] / before[n][r] : 1);
 
-            asked[r] = p->is_pending || part == (double)p->asked.amount[r]
-                           ? p->asked.amount[r]
-                           : (int64_t)(round(listed[r] + part) - round(listed[r]));
-            listed[r] += p->is_pending ? 0 : part;
+            asked[r] = p->asked.amount[r];
+            if (p->is_pending) {
+                continue;
+            }
+            if (part != (double)asked[r]) { /* rounded so that the sum stays exact */
+                asked[r] = (int64_t)(round(listed[r] + part) - round(listed[r]));
+            }
+            listed[r] += part;
         }
         *load = (struct ha_sched_load){.amount = {asked[2], asked[0], asked[1]},
                                        .scored = {asked[0], asked[1]}};
@@ -307,6 +327,7 @@ static void list_dump(struct ha_fleet *f, const struct ha_host *host, amounts *b
 
 /* ---- all pods of the usage ---- */
 
+/* Fills f->listed with the usage that is left without the running virtual clusters, and f->taken with what these request of each node. */
 static void list_usage(struct ha_fleet *f, const struct ha_host *host,
                        uint64_t n_wanted)
 {
@@ -363,11 +384,15 @@ static int by_turn(const void *left, const void *right)
         }
         key[i][2] = -(int64_t)pod[i]->number;
     }
-    const int k = key[0][0] != key[1][0] ? 0 : key[0][1] != key[1][1] ? 1 : 2;
+    int k = 0;
 
+    while (k < 2 && key[0][k] == key[1][k]) {
+        k++;
+    }
     return (key[0][k] < key[1][k]) - (key[0][k] > key[1][k]);
 }
 
+/* Puts a pod on its node, in the scheduler of each design, and links it to its peers. */
 static void add_pod(struct ha_fleet *f, struct ha_fleet_pod pod)
 {
     const uint32_t group = pod.source != NULL ? pod.source->peers.group : 0;
@@ -376,6 +401,7 @@ static void add_pod(struct ha_fleet *f, struct ha_fleet_pod pod)
         f->other =
             sim_realloc(f->other, 2 * (size_t)f->n_others + 1, sizeof(*f->other));
     }
+    SIM_CHECK(pod.node < f->n_nodes);
     pod.number = f->n_others;
     pod.next_peer = f->last_peer[group];
     f->other[f->n_others++] = pod;
@@ -391,16 +417,21 @@ static bool is_pending(const struct ha_fleet_pod *pod)
     return pod->source != NULL && pod->source->is_pending;
 }
 
+/* Does a pod stay where it is? A what-if that spreads the workers' load moves all their Pods but those that are tied to a node. */
 static bool keeps_node(const struct ha_fleet *f, const struct ha_host *host,
                        const struct ha_fleet_pod *pod)
 {
     const struct ha_other_pod *p = pod->source;
 
-    return (p == NULL ||
-            (p->node >= 0 && (p->tie == HA_TIED_TO_NODE || !host->is_reshaped ||
-                              !host->node[pod->node].is_worker ||
-                              (!host->is_spread && p->reach.may[pod->node])))) &&
-           ha_sched_load_lacks(f->kind[0].tenant.sched, f->kind[0].state, pod->node,
+    if (p != NULL && p->node < 0) {
+        return false;
+    }
+    if (p != NULL && p->tie != HA_TIED_TO_NODE && host->is_reshaped &&
+        host->node[pod->node].is_worker &&
+        (host->is_spread || !p->reach.may[pod->node])) {
+        return false;
+    }
+    return ha_sched_load_lacks(f->kind[0].tenant.sched, f->kind[0].state, pod->node,
                                pod->load) == HA_SCHED_N_RESOURCES;
 }
 
@@ -424,6 +455,7 @@ static struct ha_other_pod *freed(struct ha_fleet *f, const struct ha_other_pod 
     return copy;
 }
 
+/* Finds a node for a pod, or counts it as Pending. `is_new` says that it does not run today. */
 static void place_pod(struct ha_fleet *f, struct ha_fleet_pod pod, bool is_new)
 {
     if (f->n_pending >= MOST_REFUSED) {

@@ -1,10 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Where a pod without a design may go. One that is only part of a sum keeps to nodes
- * like its own. One of a dump prefers these, and follows its rules (listed_pods.h).
+ * Chooses a node for a plain pod: one that belongs to the load of the host, and not to
+ * a design. The scheduler has no objects for these pods, because a dump can hold tens
+ * of thousands. This file applies their rules, and the scheduler checks the requests
+ * and scores the nodes.
  *
- * A lost zone still counts for a spread constraint, as in kube-scheduler. A lost node
- * does not: it is taken to be replaced.
+ * A pod that is only a part of a sum (`usage`) has no known rules. It stays in its
+ * pool: on nodes with the taints of its own node. A Pod of a dump tries that pool
+ * first, and then every node that its rules allow (listed_pods.h).
+ *
+ * When a pod finds no node, the verdict depends on whether one more worker would take
+ * it. If so, the host lacks room. If not, the pod waits, and no nodes are bought for
+ * it: its volume is in the failed zone, or it runs only on the control plane.
+ *
+ * A failed zone still counts for a spread constraint, as in kube-scheduler. A failed
+ * node does not, because it is assumed to be replaced.
  */
 #include <string.h>
 
@@ -14,7 +24,9 @@
 #include "models/scheduler/moved_pods.h"
 #include "sim/check.h"
 
-/* A pod, and how many of its peers each place has. Those of nodes are in the fleet. */
+/* A Pod of a dump that asks for a node, with the number of its peers in each zone. Its
+ * peers are the pods that its anti-affinity or spread counts, or that use its kind of
+ * device. The numbers by node are in fleet->n_peers_on. */
 struct asking {
     const struct ha_fleet_view *v;
     const struct ha_fleet_pod *pod;
@@ -22,6 +34,7 @@ struct asking {
     int64_t in_zone[HA_MOST_ZONES], least_in_zone, least_on_node;
 };
 
+/* Adds the running peers to the counts (`by` is 1), or takes them away again (-1). Users of a device count by their devices. */
 static void count_peers(struct asking *a, int by)
 {
     const struct ha_fleet *f = a->v->fleet;
@@ -30,16 +43,20 @@ static void count_peers(struct asking *a, int by)
     for (uint32_t i = f->last_peer[group]; i > 0; i = f->other[i - 1].next_peer) {
         const struct ha_fleet_pod *peer = &f->other[i - 1];
         const uint32_t moved = a->v->moved_to != NULL ? a->v->moved_to[i - 1] : 0;
-        const uint32_t node = moved > 0 ? moved - 1 : peer->node;
         const int64_t n_devices = peer->source->peers.n_devices;
 
-        if (moved != HA_FLEET_EVICTED) {
-            f->n_peers_on[node] += by * (n_devices > 0 ? n_devices : 1);
-            a->in_zone[a->node[node].zone] += by;
+        if (moved == HA_FLEET_EVICTED) {
+            continue;
         }
+        const uint32_t node = moved > 0 ? moved - 1 : peer->node;
+
+        f->n_peers_on[node] += by * (n_devices > 0 ? n_devices : 1);
+        a->in_zone[a->node[node].zone] += by;
+        SIM_CHECK(f->n_peers_on[node] >= 0);
     }
 }
 
+/* Counts the peers, and finds the emptiest node and zone, from which a skew is measured. The caller must end with count_peers(a, -1). */
 static void begin(struct asking *a, const struct ha_fleet_view *v,
                   const struct ha_fleet_pod *pod)
 {
@@ -85,6 +102,7 @@ static bool allows_kind(const struct asking *a, uint32_t n)
             a->in_zone[zone] - a->least_in_zone < peers->zone_skew);
 }
 
+/* May the pod run on this very node, beside the peers that it has? */
 static bool allows(const void *context, uint32_t n)
 {
     const struct asking *a = context;
@@ -97,6 +115,7 @@ static bool allows(const void *context, uint32_t n)
             n_on + peers->n_devices <= peers->device[a->v->fleet->origin[n]]);
 }
 
+/* The pool of a pod. The workloads of virtual clusters use all untainted nodes. */
 static uint32_t own_class(const struct ha_sched *sched, const struct ha_fleet_pod *pod)
 {
     return pod->member != HA_SCHED_NONE ? HA_SCHED_UNTAINTED
@@ -151,25 +170,29 @@ int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
 bool ha_fleet_node_would_help(const struct ha_fleet_view *v,
                               const struct ha_fleet_pod *pod, const bool *is_zone_lost)
 {
-    bool would = false;
+    bool is_allowed = false;
     bool has_pool = false;
     struct asking a;
 
     if (ha_fleet_needs_control_plane(v->fleet, pod)) {
         return false;
     }
-    if (pod->source == NULL || pod->source->tie == HA_TIED_TO_NODE) {
-        return pod->source == NULL;
+    if (pod->source == NULL) {
+        return true;
+    }
+    if (pod->source->tie == HA_TIED_TO_NODE) {
+        return false;
     }
     begin(&a, v, pod);
-    for (uint32_t n = 0; n < v->fleet->n_nodes && !would; n++) {
+    for (uint32_t n = 0; n < v->fleet->n_nodes && !is_allowed; n++) {
         if (is_zone_lost == NULL || !is_zone_lost[n]) {
-            would = allows_kind(&a, n);
+            is_allowed = allows_kind(&a, n);
             has_pool |= pod->source->reach.may_anywhere[n];
         }
     }
     count_peers(&a, -1);
-    return would || !has_pool;
+    /* A pool that lies wholly in the failed zone needs nodes in another one. */
+    return is_allowed || !has_pool;
 }
 
 bool ha_fleet_is_aside(const struct ha_fleet *f, const struct ha_fleet_pod *pod)
@@ -177,15 +200,20 @@ bool ha_fleet_is_aside(const struct ha_fleet *f, const struct ha_fleet_pod *pod)
     const struct ha_tenant *t = f->kind[0].growing;
     const struct ha_host_node *node = t->design->host.node;
 
-    for (uint32_t n = 0; n < f->n_nodes && !node[pod->node].is_worker; n++) {
-        if (node[n].is_worker &&
-            (pod->source != NULL
-                 ? pod->source->reach.may[n]
-                 : ha_sched_is_in_class(t->sched, n, own_class(t->sched, pod)))) {
+    if (pod->member != HA_SCHED_NONE || node[pod->node].is_worker) {
+        return false;
+    }
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        const bool may_use =
+            pod->source != NULL
+                ? pod->source->reach.may[n]
+                : ha_sched_is_in_class(t->sched, n, own_class(t->sched, pod));
+
+        if (node[n].is_worker && may_use) {
             return false;
         }
     }
-    return pod->member == HA_SCHED_NONE && !node[pod->node].is_worker;
+    return true;
 }
 
 bool ha_fleet_needs_control_plane(const struct ha_fleet *f,
