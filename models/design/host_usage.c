@@ -16,8 +16,8 @@
  * The other virtual clusters of the host (`tenants:`) are added in the same way, after
  * models/fleet has placed them.
  *
- * Finished and terminating pods use nothing. Pods whose node is not among the Node objects are an
- * error, because then a file is missing or out of date.
+ * Finished and terminating pods use nothing. Pods whose node is not among the Node
+ * objects are an error, because then a file is missing or out of date.
  */
 #include "models/design/host.h"
 

@@ -186,7 +186,8 @@ static const char *find_device(const struct ha_yaml *spec, int64_t *port)
     return device;
 }
 
-/* Makes the pod a peer of all users of this device, and notes how many each node has. */
+/* Makes the pod a peer of all users of this device, and notes how many each node
+ * has. */
 static void join_users(struct lister *l, const char *device, struct ha_peer_rules *out)
 {
     const uint32_t n_all = l->host->n_nodes + l->host->n_spares;
@@ -208,7 +209,8 @@ static void join_users(struct lister *l, const char *device, struct ha_peer_rule
     out->device = l->device[at];
 }
 
-/* Reads the rules among a pod and its peers. A pod has one group of peers, so a device takes the place of other rules. Returns whether a required rule is left out. */
+/* Reads the rules among a pod and its peers. A pod has one group of peers, so a device
+ * takes the place of other rules. Returns whether a required rule is left out. */
 static bool read_peers(struct lister *l, const struct ha_yaml *pod,
                        struct ha_peer_rules *out)
 {
@@ -258,8 +260,8 @@ static int32_t former_zone(const struct lister *l, const char *node)
     return -1;
 }
 
-/* Can a pod run only on control plane nodes? In a cluster without other nodes, these are
- * the workers too. There the pod must ask for their role. */
+/* Can a pod run only on control plane nodes? In a cluster without other nodes, these
+ * are the workers too. There the pod must ask for their role. */
 static bool needs_control_plane(const struct lister *l, const struct ha_yaml *spec,
                                 const bool *may)
 {

@@ -2,15 +2,16 @@
 /*
  * Puts the verdict on capacity into words, for screens, reports and charts alike.
  *
- * A verdict is a lead, which is the decision, and one reason. The lead names a number of
- * nodes only if more nodes would help. Otherwise it says what is wrong instead: too few
- * zones, another pool, or replicas that do not spread.
+ * A verdict is a lead, which is the decision, and one reason. The lead names a number
+ * of nodes only if more nodes would help. Otherwise it says what is wrong instead: too
+ * few zones, another pool, or replicas that do not spread.
  *
- * Two verbs are kept apart. A cluster "has headroom for" a failure if every pod that can
- * move finds a node. It "tolerates" the failure only if, in addition, nothing is down
- * or waits in the meantime.
+ * Two verbs are kept apart. A cluster "has headroom for" a failure if every pod that
+ * can move finds a node. It "tolerates" the failure only if, in addition, nothing is
+ * down or waits in the meantime.
  *
- * A cluster without a design has no tenants. Its counts are percentages of today's load.
+ * A cluster without a design has no tenants. Its counts are percentages of today's
+ * load.
  */
 #include "models/drills/capacity_words.h"
 
@@ -88,7 +89,8 @@ const char *ha_shortage_words(const char *short_of)
     return short_of != NULL ? short_of : "";
 }
 
-/* Begins a sentence that ends with a load: "your 6 nodes tolerate a zone outage with". */
+/* Begins a sentence that ends with a load: "your 6 nodes tolerate a zone outage
+ * with". */
 static const char *carry_words(struct sim_arena *arena, const struct ha_standing *s,
                                enum ha_reserve reserve)
 {
@@ -143,7 +145,8 @@ static const char *load_words(struct sim_arena *arena, const struct ha_standing 
         arena, s, s->n_wanted > 0 ? s->n_wanted : (uint32_t)lround(100 * s->load_frac));
 }
 
-/* Says what the nodes lack, and in which failure. `nodes` names them: "your 12", or "12 nodes". */
+/* Says what the nodes lack, and in which failure. `nodes` names them: "your 12", or "12
+ * nodes". */
 static const char *shortage_reason(struct sim_arena *arena, const struct ha_standing *s,
                                    const char *nodes)
 {

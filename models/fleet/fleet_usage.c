@@ -279,7 +279,9 @@ static void list_pod(struct ha_fleet *f, const struct ha_sched_load *load,
     f->n_listed++;
 }
 
-/* Lists the Pods of the dump. Taking out virtual clusters has shrunk each node's usage from `before` to `rest`, and its Pods shrink in that ratio. Afterwards `rest` holds only the usage that no Pod explains. */
+/* Lists the Pods of the dump. Taking out virtual clusters has shrunk each node's usage
+ * from `before` to `rest`, and its Pods shrink in that ratio. Afterwards `rest` holds
+ * only the usage that no Pod explains. */
 static void list_dump(struct ha_fleet *f, const struct ha_host *host, amounts *before,
                       amounts *rest)
 {
@@ -327,7 +329,8 @@ static void list_dump(struct ha_fleet *f, const struct ha_host *host, amounts *b
 
 /* ---- all pods of the usage ---- */
 
-/* Fills f->listed with the usage that is left without the running virtual clusters, and f->taken with what these request of each node. */
+/* Fills f->listed with the usage that is left without the running virtual clusters, and
+ * f->taken with what these request of each node. */
 static void list_usage(struct ha_fleet *f, const struct ha_host *host,
                        uint64_t n_wanted)
 {
@@ -392,7 +395,8 @@ static int by_turn(const void *left, const void *right)
     return (key[0][k] < key[1][k]) - (key[0][k] > key[1][k]);
 }
 
-/* Puts a pod on its node, in the scheduler of each design, and links it to its peers. */
+/* Puts a pod on its node, in the scheduler of each design, and links it to its
+ * peers. */
 static void add_pod(struct ha_fleet *f, struct ha_fleet_pod pod)
 {
     const uint32_t group = pod.source != NULL ? pod.source->peers.group : 0;
@@ -417,7 +421,8 @@ static bool is_pending(const struct ha_fleet_pod *pod)
     return pod->source != NULL && pod->source->is_pending;
 }
 
-/* Does a pod stay where it is? A what-if that spreads the workers' load moves all their Pods but those that are tied to a node. */
+/* Does a pod stay where it is? A what-if that spreads the workers' load moves all their
+ * Pods but those that are tied to a node. */
 static bool keeps_node(const struct ha_fleet *f, const struct ha_host *host,
                        const struct ha_fleet_pod *pod)
 {
@@ -455,7 +460,8 @@ static struct ha_other_pod *freed(struct ha_fleet *f, const struct ha_other_pod 
     return copy;
 }
 
-/* Finds a node for a pod, or counts it as Pending. `is_new` says that it does not run today. */
+/* Finds a node for a pod, or counts it as Pending. `is_new` says that it does not run
+ * today. */
 static void place_pod(struct ha_fleet *f, struct ha_fleet_pod pod, bool is_new)
 {
     if (f->n_pending >= MOST_REFUSED) {

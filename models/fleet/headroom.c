@@ -365,8 +365,8 @@ static void count_as_fleet(const struct ha_place *p, const struct ha_fleet_loss 
             : HA_SCHED_NONE;
 }
 
-/* Gives a dump the verdict and the losses of `nines fleet`. Objects that are no dump, or
- * that only the scheduler can read, keep those of the search. */
+/* Gives a dump the verdict and the losses of `nines fleet`. Objects that are no dump,
+ * or that only the scheduler can read, keep those of the search. */
 static void judge_cluster(struct ha_place *p)
 {
     struct ha_headroom *h = &p->headroom;

@@ -169,7 +169,8 @@ uint32_t ha_place_n_zones(const struct ha_place *p);
 int ha_place_load(struct ha_place *p, struct sim_err *err);
 
 /* If the files are a dump of a cluster, places its Pods as `nines fleet` does: fills
- * p->design and p->headroom.fleet. Errors: those of ha_design_load and ha_fleet_place. */
+ * p->design and p->headroom.fleet. Errors: those of ha_design_load and
+ * ha_fleet_place. */
 int ha_place_load_cluster(struct ha_place *p, struct sim_err *err);
 
 /* Loses the nodes of `is_lost` in a copy of p->state, and places their pods again. A

@@ -97,8 +97,8 @@ static int add_documents(struct ha_place *p, const struct ha_docs *docs,
     return code;
 }
 
-/* Reads all files, and says which kind of input they are. For a case and for objects, it
- * also fills p->tenant.objects. */
+/* Reads all files, and says which kind of input they are. For a case and for objects,
+ * it also fills p->tenant.objects. */
 static int load_objects(struct ha_place *p, enum input *input, struct sim_err *err)
 {
     const struct ha_design_request *files = &p->request.files;
@@ -182,8 +182,8 @@ static int add_pod(struct ha_place *p, const struct ha_other_pod *pod, const cha
     return ha_objects_add(&p->tenant.objects, object, err);
 }
 
-/* Replaces the objects by the nodes after the what-if, with the Pods where the fleet has
- * put them. Pods without a place there are pending. The nodes carry the requests of
+/* Replaces the objects by the nodes after the what-if, with the Pods where the fleet
+ * has put them. Pods without a place there are pending. The nodes carry the requests of
  * DaemonSets. */
 static int list_what_if(struct ha_place *p, struct sim_err *err)
 {

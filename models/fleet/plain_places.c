@@ -34,7 +34,8 @@ struct asking {
     int64_t in_zone[HA_MOST_ZONES], least_in_zone, least_on_node;
 };
 
-/* Adds the running peers to the counts (`by` is 1), or takes them away again (-1). Users of a device count by their devices. */
+/* Adds the running peers to the counts (`by` is 1), or takes them away again (-1).
+ * Users of a device count by their devices. */
 static void count_peers(struct asking *a, int by)
 {
     const struct ha_fleet *f = a->v->fleet;
@@ -56,7 +57,8 @@ static void count_peers(struct asking *a, int by)
     }
 }
 
-/* Counts the peers, and finds the emptiest node and zone, from which a skew is measured. The caller must end with count_peers(a, -1). */
+/* Counts the peers, and finds the emptiest node and zone, from which a skew is
+ * measured. The caller must end with count_peers(a, -1). */
 static void begin(struct asking *a, const struct ha_fleet_view *v,
                   const struct ha_fleet_pod *pod)
 {

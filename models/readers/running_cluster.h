@@ -13,7 +13,8 @@ const struct ha_docs *ha_dumps_as_load(struct ha_layers *layers, uint32_t n,
                                        const struct ha_docs *docs);
 
 /* Does the request or one of its files ask for workloads to be the design? `docs` has
- * an item for each file of the request. Beside Pods that were written by hand, a workload is only their owner. */
+ * an item for each file of the request. Beside Pods that were written by hand, a
+ * workload is only their owner. */
 bool ha_input_has_design(struct sim_arena *arena,
                          const struct ha_design_request *request,
                          const struct ha_docs *docs);
