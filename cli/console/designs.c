@@ -18,6 +18,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/readers/apps/assumed_host.h"
 #include "models/text/input_faults.h"
 #include "models/text/printable.h"
 #include "models/advice/advice.h"
@@ -37,6 +38,7 @@ struct entry {
 struct entries {
     uint32_t n;
     struct entry entry[HA_MOST_DESIGNS];
+    const char *pods; /* of all designs, if assumed nodes must fit them; else NULL */
 };
 
 static int refuse_number(struct sim_err *err)
@@ -410,6 +412,7 @@ static int load_entry(const struct cli_designs *q, const struct entries *all,
     variant.request.n_files = files.n;
     variant.request.file = files.item;
     variant.request.replicas = entry->replicas;
+    variant.request.other_pods = all->pods;
     variant.request.may_not_fit = q->may_not_fit;
     variant.request.prefers_host = q->prefers_host;
     variant.request.is_about_capacity = q->is_about_capacity;
@@ -426,6 +429,31 @@ static int load_entry(const struct cli_designs *q, const struct entries *all,
                        : add_target(c, all, i, &variant, err);
     cli_list_release(&files);
     cli_list_release(&sets);
+    return rc;
+}
+
+/* If assumed nodes were fitted to one design, all are loaded again on nodes that fit
+ * them all. Otherwise the comparison would be one of hosts as well. */
+static int share_nodes(const struct cli_designs *q, struct entries *all,
+                       struct ha_comparison *c, struct sim_err *err)
+{
+    bool is_any_fitted = false;
+    int rc = 0;
+
+    for (uint32_t i = 0; i < c->n_targets; i++) {
+        is_any_fitted = is_any_fitted || c->target[i].design.host.is_fitted;
+    }
+    if (!is_any_fitted || c->n_targets < 2) {
+        return 0;
+    }
+    for (uint32_t i = 0; i < c->n_targets; i++) {
+        all->pods = ha_host_pods_text(&c->arena, &c->target[i].design, all->pods);
+        ha_target_release(&c->target[i]);
+    }
+    c->n_targets = 0;
+    for (uint32_t i = 0; rc == 0 && i < all->n; i++) {
+        rc = load_entry(q, all, i, c, err);
+    }
     return rc;
 }
 
@@ -460,6 +488,7 @@ int cli_designs_load(struct cli_designs *q, uint32_t fewest, struct ha_compariso
     for (uint32_t i = 0; is_listed && i < all.n; i++) {
         ha_fault_note(&rc, load_entry(q, &all, i, c, err), err);
     }
+    rc = rc == 0 ? share_nodes(q, &all, c, err) : rc;
     if (rc == 0 && c->left_out != NULL && c->n_targets < (fewest > 0 ? fewest : 1)) {
         rc = sim_err_set(err, SIM_ERR_USAGE, "--regions: %s", c->left_out);
         sim_err_hint(err, "write --regions one,cold");

@@ -142,7 +142,9 @@ struct ha_intern;
 struct ha_other_pods; /* models/design/listed_pods.h */
 
 struct ha_host {
-    bool is_default;   /* zones and nodes are assumed; the output says so */
+    bool is_default; /* zones and nodes are assumed; the output says so */
+    bool
+        is_fitted; /* the usual assumed nodes were changed for a control plane's pods */
     bool is_dedicated; /* its nodes run only this design, which pays for them */
     bool has_usage;    /* what pods of other tenants request is known */
     const char *file;  /* or NULL */

@@ -23,6 +23,13 @@ bool ha_syncer_passes_budgets(const struct ha_design *design)
     return !copies_pods(design) || ha_is_true_at(design->values, HA_SYNC_BUDGETS);
 }
 
+const struct ha_yaml *ha_syncer_node_selector(const struct ha_design *design)
+{
+    return copies_pods(design)
+               ? ha_yaml_at(design->values, "sync.fromHost.nodes.selector.labels")
+               : NULL;
+}
+
 /* An item is KEY[=VALUE][:EFFECT], or a star for all taints. */
 static void add_toleration(struct sim_arena *arena, struct ha_yaml *list,
                            const char *text)
@@ -86,8 +93,7 @@ void ha_syncer_take(struct ha_design *design, struct ha_workload *w)
     struct ha_yaml *pod = ha_yaml_new_map(arena);
     struct ha_yaml *change = ha_tree_set_map(arena, pod, "spec");
 
-    ha_tree_set_tree(arena, change, "nodeSelector",
-                     ha_yaml_at(design->values, "sync.fromHost.nodes.selector.labels"));
+    ha_tree_set_tree(arena, change, "nodeSelector", ha_syncer_node_selector(design));
     if (ha_yaml_count(more) > 0) {
         struct ha_yaml *all = ha_tree_set_list(arena, change, "tolerations");
 

@@ -8,6 +8,9 @@
 #define HA_SYNC_BUDGETS    "sync.toHost.podDisruptionBudgets.enabled"
 #define HA_SYNC_PRIORITIES "sync.fromHost.priorityClasses.enabled"
 
+/* The node selector that the syncer adds to its copies of pods; or NULL. */
+const struct ha_yaml *ha_syncer_node_selector(const struct ha_design *design);
+
 /* Marks a workload as one inside the vCluster, and makes its pod template that of the
  * pods on the host. */
 void ha_syncer_take(struct ha_design *design, struct ha_workload *w);

@@ -13,6 +13,7 @@
  *   vCluster      store, workloads, policies                        values.c
  *                 of manifests                                      manifests.c
  *                 of a kind: ControlPlane                           control_plane.c
+ *   assumed nodes made to fit those pods                            apps/assumed_host.c
  *   application   ordinary manifests, in place of a vCluster        apps/
  *   existing      priorities.c, bound_volumes.c
  *   quota         room for the pods of vCluster                     quota.c
@@ -41,6 +42,7 @@
 #include "models/design/app_reading.h"
 #include "models/readers/application_input.h"
 #include "models/readers/apps/app_slice.h"
+#include "models/readers/apps/assumed_host.h"
 #include "models/readers/bound_volumes.h"
 #include "models/readers/budgets_beside.h"
 #include "models/readers/chart_choice.h"
@@ -356,6 +358,47 @@ static int read_tenant(struct loader *ld)
     return code != 0 ? code : ha_vcluster_read(design, ld->release, ld->in.err);
 }
 
+/* Reads the host again if its assumed nodes do not fit the pods of the control plane.
+ * A variant keeps the nodes of its original. The storage classes stay, because the
+ * claims may have added some. */
+static int fit_host(struct loader *ld)
+{
+    const struct ha_layers *l = ld->layers;
+    const struct ha_design *original = ld->request->original;
+    const struct ha_host usual = ld->design->host;
+    const char *others = ld->request->other_pods;
+
+    if (l->nodes->n > 0) {
+        return 0;
+    }
+    if (original != NULL && original->host.is_fitted) {
+        others = ha_host_pods_text(l->arena, original, others);
+    }
+    struct ha_yaml *specs = ha_host_control_plane_pods(l->arena, ld->design, others);
+    const struct ha_yaml *inside = ha_host_tenants(l->arena, l->manifests, NULL);
+
+    for (uint32_t i = 0; ha_application_is_inside(l) && i < inside->n; i++) {
+        ha_yaml_append(l->arena, specs,
+                       ha_yaml_share_map(l->arena, ha_yaml_at(inside->item[i],
+                                                              "spec.template.spec")));
+    }
+    const struct ha_yaml *fitted =
+        ha_assumed_host(ld->design, l->host, (struct ha_host_evidence){.specs = specs});
+
+    if (fitted == l->host) {
+        return 0;
+    }
+    ld->host = ha_host_complete(l->arena, fitted);
+    memset(&ld->design->host, 0, sizeof(usual));
+
+    const int code = read_host(ld);
+
+    ld->design->host.is_fitted = true;
+    ld->design->host.n_classes = usual.n_classes;
+    ld->design->host.storage_class = usual.storage_class;
+    return code;
+}
+
 /* A control plane on its own machines, in place of the values and the host. */
 static int finish_control_plane(struct loader *ld)
 {
@@ -458,6 +501,7 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
     ha_fault_note(&code, read_surroundings(&ld), err);
     if (code == 0) {
         code = read_tenant(&ld);
+        code = code != 0 ? code : fit_host(&ld);
     }
     if (code == 0) {
         code = override_catalog(&ld);

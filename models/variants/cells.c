@@ -41,6 +41,9 @@ void ha_cell_read_target(struct ha_cell *cell, struct ha_target *target)
     const char *quota = ha_quota_raised_note(&target->design, &target->arena);
     const char *room = ha_fleet_warning(&target->design);
 
+    if (room == NULL && target->design.host.is_fitted) {
+        room = "the assumed nodes were changed to fit its pods";
+    }
     snprintf(cell->note, sizeof(cell->note), "%s%s%s", quota != NULL ? quota : "",
              quota != NULL && room != NULL ? "; " : "", room != NULL ? room : "");
     cell->has_cost = target->cost.is_known;

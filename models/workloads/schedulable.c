@@ -43,6 +43,12 @@ static int refuse(struct sim_arena *arena, const struct ha_world_plan *plan,
                      v->n_nodes == 1 ? v->node[0] : v->zone[0]);
         return -SIM_ERR_INPUT;
     }
+    if (design->host.is_default) {
+        sim_err_hint(err, "these nodes are only assumed: add yours with -f (kubectl "
+                          "get nodes -o yaml), or "
+                          "add more with --set host.nodePools[0].count=N");
+        return -SIM_ERR_INPUT;
+    }
     sim_err_hint(
         err, "nines place, with the same flags, shows why each node refuses the pod; "
              "add --headroom to see how many pods fit");

@@ -78,7 +78,7 @@ TABLE
 
 @test "--measure requests judges the SLO and the causes by failed requests" {
     { three; service; ingress alb; } >app.yaml
-    flags=("${quiet[@]}" --slo 99.999 --method crude --years 100 -j 1 -o json)
+    flags=("${quiet[@]}" --slo 99.999 --sure 95% --method crude --years 100 -j 1 -o json)
     nines run app.yaml "${flags[@]}"
     is '.design.measure == "downtime" and .services[0].downtime_min_per_year.estimate < 1'
     nines run app.yaml "${flags[@]}" --measure requests --fail-on never

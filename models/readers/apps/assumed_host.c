@@ -12,16 +12,25 @@
  *
  * DaemonSets ask for nothing, since they may be meant for nodes that do not exist.
  * No pod gets another operating system.
+ *
+ * A hosted control plane is read on the usual nodes first, because its pods come from
+ * the chart. Then only what these pods lack is changed: the size, or the labels.
  */
 #include "models/readers/apps/assumed_host.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "models/design/fields.h"
 #include "models/design/fingerprint.h"
+#include "models/design/host.h"
 #include "models/design/pod_resources.h"
+#include "models/design/syncer.h"
+#include "models/design/workload_pods.h"
 #include "models/readers/apps/app_objects.h"
 #include "models/text/shown_values.h"
+#include "models/text/yaml_write.h"
+#include "sim/check.h"
 
 #define ZONE_LABELS "topology.kubernetes.io/zone|failure-domain.beta.kubernetes.io/zone"
 #define HOSTNAME    "kubernetes.io/hostname"
@@ -362,7 +371,8 @@ static struct ha_yaml *pool_of(struct ha_design *design, const struct wishes *w,
     }
     if (labels != NULL && labels->n > 0 && ha_yaml_get(given, "labels") == NULL) {
         ha_tree_set_tree(w->arena, pool, "labels", labels);
-        ha_design_note_as(design, HA_ASSUMED,
+        ha_design_note_as(design,
+                          ha_assumed(HA_MINOR, "the node labels that pods select"),
                           "the nodes are assumed to have the labels that the pods "
                           "require, such as %.60s",
                           labels->entry[0].key);
@@ -440,6 +450,94 @@ const struct ha_yaml *ha_host_tenants(struct sim_arena *arena,
     return all;
 }
 
+/* ---- a hosted control plane ---- */
+
+/* The pod of a workload on the host. CoreDNS gets there through the syncer. */
+static struct ha_yaml *host_spec_of(struct sim_arena *arena,
+                                    const struct ha_design *design,
+                                    const struct ha_workload *workload)
+{
+    struct ha_yaml *added = ha_yaml_new_map(arena);
+
+    if (workload == design->vcluster.coredns) {
+        ha_tree_set_tree(arena, added, "nodeSelector", ha_syncer_node_selector(design));
+    }
+    return ha_yaml_merge(arena, ha_yaml_get(workload->pod_template, "spec"), added);
+}
+
+struct ha_yaml *ha_host_control_plane_pods(struct sim_arena *arena,
+                                           const struct ha_design *design,
+                                           const char *others)
+{
+    const struct ha_vcluster *vc = &design->vcluster;
+    const struct ha_workload *const own[] = {vc->cp, vc->etcd, vc->coredns};
+    struct ha_yaml *specs = ha_yaml_new_list(arena);
+    struct ha_docs docs = {.n = 0};
+    struct sim_err ignored; /* the text is one that ha_yaml_write has written */
+
+    if (others != NULL) {
+        (void)ha_docs_parse(arena, "other pods", others, strlen(others), &docs,
+                            &ignored);
+    }
+    for (uint32_t i = 0; docs.n > 0 && i < docs.doc[0]->n; i++) {
+        ha_yaml_append(arena, specs, docs.doc[0]->item[i]);
+    }
+    for (size_t i = 0; i < sizeof(own) / sizeof(*own); i++) {
+        if (own[i] != NULL && own[i]->replicas > 0) {
+            ha_yaml_append(arena, specs, host_spec_of(arena, design, own[i]));
+        }
+    }
+    return specs;
+}
+
+const char *ha_host_pods_text(struct sim_arena *arena, const struct ha_design *design,
+                              const char *others)
+{
+    char *text = NULL;
+    size_t length = 0;
+    FILE *out = open_memstream(&text, &length);
+
+    SIM_CHECK(out != NULL);
+    ha_yaml_write(out, ha_host_control_plane_pods(arena, design, others), false);
+    SIM_CHECK(fclose(out) == 0);
+    const char *kept = sim_arena_strndup(arena, text, length);
+
+    free(text);
+    return kept;
+}
+
+/* All assumed nodes have one size, so the first one stands for them. */
+static bool is_too_large(const struct ha_yaml *spec, const struct ha_host *host)
+{
+    const struct ha_node_usage room = ha_host_node_amounts(host->node, "allocatable");
+
+    return ha_pod_request(spec, "cpu", 0) > room.amount[0] ||
+           ha_pod_request(spec, "memory", 0) > room.amount[1];
+}
+
+/* If one pod finds no node with its labels, all pods name theirs: the new zones and pools
+ * must suit the other pods too. */
+static void wish_what_is_lacking(struct wishes *w, const struct ha_yaml *specs,
+                                 const struct ha_host *host)
+{
+    bool lacks_labels = false;
+
+    for (uint32_t i = 0; i < specs->n && host->n_nodes > 0; i++) {
+        const bool *may_use = ha_spec_nodes(w->arena, specs->item[i], host);
+
+        lacks_labels = lacks_labels || memchr(may_use, true, host->n_nodes) == NULL;
+        wish_devices(w, specs->item[i]);
+        if (is_too_large(specs->item[i], host)) {
+            wish_size(w, specs->item[i]);
+        }
+    }
+    for (uint32_t i = 0; i < specs->n && lacks_labels; i++) {
+        wish_labels(w, specs->item[i]);
+    }
+}
+
+/* ---- the host ---- */
+
 static void wish_all(struct wishes *w, struct ha_host_evidence evidence)
 {
     for (uint32_t i = 0; i < evidence.nodes->n; i++) {
@@ -473,9 +571,13 @@ const struct ha_yaml *ha_assumed_host(struct ha_design *design,
         (given != NULL && given->place.line > 0)) {
         return host; /* a list from --set has no line */
     }
-    w.is_seen = given == NULL && !has_zones && evidence.tenants->n > 0 &&
-                !ha_app_is_workload(evidence.tenants->item[0]);
-    wish_all(&w, evidence);
+    if (evidence.specs != NULL) {
+        wish_what_is_lacking(&w, evidence.specs, &design->host);
+    } else {
+        w.is_seen = given == NULL && !has_zones && evidence.tenants->n > 0 &&
+                    !ha_app_is_workload(evidence.tenants->item[0]);
+        wish_all(&w, evidence);
+    }
 
     struct ha_yaml *out = ha_yaml_new_map(arena);
 
