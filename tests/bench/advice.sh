@@ -50,3 +50,8 @@ other=(build/nines run "$guide")
 echo "In runs of the guide"
 row "plan of the shop, 99.95%" 10 \
     plan $reviews/shop.yaml -f $reviews/eks.yaml --slo 99.95
+
+other=(build/nines compare "$guide" --replicas "3,5,7" --slo 99.99)
+echo "In comparisons of the guide"
+row "compare 3, 5 and 7 members that crash-loop" 10 \
+    compare tests/bench/crash-loops.yaml --replicas 3,5,7
