@@ -365,9 +365,8 @@ bool plot_chart_survival(const struct plot_designs *d, struct plot_chart *chart)
     say_finding(d, chart);
     plot_designs_subline(
         d, chart,
-        plot_words("Columns are what fails. Down: %s, with the median length, and the "
-                   "share of %u placements unless it is all.",
-                   ha_service_stop(advised->service[advised->request.service]).s,
+        plot_words("Columns are what fails. Times are medians; a percentage is the "
+                   "share of %u placements with an outage.",
                    advised->n_placements)
             .s);
     chart->top += HEAD_PX;

@@ -49,12 +49,12 @@ void cli_other_reading_lose(struct cli_other_reading *other,
             &(is_zone ? &s.any_zone : &s.loss[0])->service[request->service];
         const bool does_stop = stops->n_down > 0;
 
-        snprintf(other->words, sizeof(other->words), "%s %s%s",
-                 ha_service_stop(s.service[request->service]).s,
-                 does_stop || stops->longest_s <= 0 ? ha_stops_words(stops).s
-                                                    : "for at most ",
-                 does_stop || stops->longest_s <= 0 ? ""
-                                                    : ha_about(stops->longest_s, 2).s);
+        snprintf(
+            other->words, sizeof(other->words), "%s %s%s",
+            ha_service_stop(s.service[request->service]).s,
+            does_stop || stops->longest_s <= 0 ? ha_stops_words(stops).s
+                                               : "only in a failover, for at most ",
+            does_stop || stops->longest_s <= 0 ? "" : ha_about(stops->longest_s, 2).s);
         other->tree = cli_survival_json(&s);
         point_to(other, subject);
         ha_survival_release(&s);

@@ -145,10 +145,9 @@ static void add_survival(struct cli_document *doc, const struct cli_report_answe
     }
     add_zone_loss(doc, chosen_of(a));
     cli_add(doc,
-            "Each failure was simulated on %u placements of the pods. An outage is "
-            "more than %.0f s "
-            "of downtime.",
-            survival->n_placements, HA_STOP_S)
+            "Each failure was simulated on %u placements of the pods, each after a "
+            "drain. A failover within a minute is no outage.",
+            survival->n_placements)
         ->role = CLI_QUIET;
     cli_report_add_picture(doc, cli_report_chart(a, "topology"));
     cli_report_add_picture(doc, cli_report_chart(a, "survival"));

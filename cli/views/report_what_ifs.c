@@ -208,8 +208,9 @@ static const char *result_words(struct cli_document *doc, double downtime_s,
     if (downtime_s <= 0) {
         return "stays up";
     }
-    return cli_text(doc, is_down ? "is down for %s" : "stays up, with a failover of %s",
-                    ha_about(downtime_s, 2).s);
+    return cli_text(
+        doc, is_down ? "is down for %s" : "stays up, with a failover of %s",
+        ha_stops_length(&(struct ha_stops){.n_down = 1, .down_s = downtime_s}).s);
 }
 
 static struct cli_scene_words region_outcome(struct cli_document *doc,

@@ -7,6 +7,7 @@
 #include <math.h>
 
 #define CONFIDENCE 0.95 /* of ha_stops_share */
+#define NAME_WIDTH 60
 
 static const char *kind_key(enum ha_loss_kind kind)
 {
@@ -41,9 +42,10 @@ static void add_unharmed(struct cli_document *doc, const struct ha_survival *s,
     for (uint32_t i = 0; i < s->n_services; i++) {
         if (!has_column(s, regions, i)) {
             if (n++ == 0) {
-                cli_below(doc, "Never:");
+                cli_below(doc, "Always up:");
             }
-            cli_add(doc, "%s %s", n > 1 ? "," : "", ha_service_stop(s->service[i]).s);
+            cli_add(doc, "%s %s", n > 1 ? "," : "",
+                    ha_short(s->service[i], NAME_WIDTH).s);
         }
     }
 }
@@ -69,12 +71,12 @@ static void add_table(struct cli_document *doc, const struct ha_survival *s,
 {
     const int indent = doc->indent;
 
-    cli_paragraph(doc,
-                  "Each failure is simulated on %u random placements of the pods, "
-                  "after one finished drain. The table shows the median downtime, and "
-                  "the share of placements unless it is all. A service stays up if it "
-                  "only fails over, within a minute.",
-                  s->n_placements);
+    cli_paragraph(
+        doc,
+        "Each failure is simulated on %u random placements of the pods, each after a "
+        "drain. Times are medians, and a percentage is the share of placements with an "
+        "outage. A service that fails over within a minute stays up.",
+        s->n_placements);
     if ((s->request.losses & (HA_LOSE_NODE | HA_LOSE_NODE_IN_DRAIN)) != 0) {
         cli_add(doc, " The node that fails is the worst one.");
     }
@@ -89,7 +91,7 @@ static void add_table(struct cli_document *doc, const struct ha_survival *s,
     cli_table(doc, "LOST")->may_split = true;
     for (uint32_t i = 0; i < s->n_services; i++) {
         if (has_column(s, regions, i)) {
-            cli_cell(doc, "%s", ha_service_stop(s->service[i]).s);
+            cli_cell(doc, "%s", ha_short(s->service[i], NAME_WIDTH).s);
         }
     }
     for (uint32_t k = 0; k < s->n_losses; k++) {
@@ -114,18 +116,18 @@ static void add_verdict(struct cli_document *doc, const struct ha_survival *s,
                         const struct ha_survived_loss *loss)
 {
     const struct ha_stops *stops = &loss->service[s->request.service];
+    const char *service = s->service[s->request.service];
 
-    cli_below(doc, "Failure of %s: %s ", loss == &s->any_zone ? "a zone" : loss->title,
-              ha_service_stop(s->service[s->request.service]).s);
+    cli_below(doc, "Failure of %s: ", loss == &s->any_zone ? "a zone" : loss->title);
     if (stops->n_down > 0) {
-        cli_add(doc, "%s", ha_stops_words(stops).s)->role = CLI_BAD;
+        cli_add(doc, "%s %s", ha_service_stop(service).s, ha_stops_words(stops).s)
+            ->role = CLI_BAD;
         cli_add(doc, " (median: %s).", ha_stops_length(stops).s);
-    } else if (stops->longest_s > 0) {
-        cli_add(doc, "only in a failover, for at most %s.",
-                ha_about(stops->longest_s, 2).s)
-            ->role = CLI_GOOD;
-    } else {
-        cli_add(doc, "never.")->role = CLI_GOOD;
+        return;
+    }
+    cli_add(doc, "%s stays up.", ha_short(service, NAME_WIDTH).s)->role = CLI_GOOD;
+    if (stops->longest_s > 0) {
+        cli_add(doc, " A failover takes at most %s.", ha_about(stops->longest_s, 2).s);
     }
 }
 

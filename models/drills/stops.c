@@ -119,7 +119,7 @@ struct ha_text ha_stops_length(const struct ha_stops *stops)
         return (struct ha_text){""};
     }
     return isinf(stops->down_s) ? (struct ha_text){"never ends"}
-                                : ha_about(stops->down_s, 2);
+                                : down_time(stops->down_s);
 }
 
 struct ha_name ha_node_words(const char *node)

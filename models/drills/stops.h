@@ -50,7 +50,7 @@ struct ha_name ha_service_stop(const char *service);
 /* Returns the name of a node without its domain: "ip-10-42-3-17". */
 struct ha_name ha_node_words(const char *node);
 
-/* Returns for how long: "6 h 1 min" or "never ends"; "" if it stays up. */
+/* Returns for how long: "7 h" or "never ends"; "" if it stays up. */
 struct ha_text ha_stops_length(const struct ha_stops *stops);
 
 #endif

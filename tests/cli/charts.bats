@@ -121,7 +121,7 @@ EOF
 }
 
 @test "a stop has a colour of its own, and topology agrees with survival" {
-    block "$guide/survival.dat" cells | awk '($5 > 0) != ($3 == "0xFAD9C0") { exit 1 }'
+    block "$guide/survival.dat" cells | awk '($10 > 0) != ($3 == "0xFAD9C0") { exit 1 }'
     # as written, each zone stops some placement: one is fatal here, and two may be
     [ "$(grep -c '"if it fails: at risk"' "$guide/topology.dat")" = 2 ]
 }
