@@ -5,6 +5,7 @@
 #     awk -v nodes=500 -v pods=15000 -v form=yaml -f tests/bench/dump.awk
 #
 # form: yaml, json, or documents (YAML objects with --- between them).
+# With -v owners=1, it also has a Deployment for every five pods.
 
 # An object is described once, as "depth key [value]" separated by ";". A key "-" is an
 # item of a list; a key that ends in "[" holds a list.
@@ -28,6 +29,16 @@ function pod(    s, i) {
     for (i = 0; i < 5; i++)
         s = s "2 -;3 lastTransitionTime time-of-@POD@;3 reason Done;3 type Step" i ";"
     return s "1 phase Running"
+}
+
+function deployment(    s, n, row, i) {
+    s = "0 apiVersion apps/v1;0 kind Deployment;0 metadata;1 name @APP@;1 namespace ns-@APP@;" \
+        "0 spec;1 replicas 5;1 selector;2 matchLabels;3 app @APP@;1 template;2 metadata;" \
+        "3 labels;4 app @APP@;4 tier web;2 spec;3 containers["
+    n = split(container("web", "250m"), row, ";")
+    for (i = 1; i < n; i++)
+        s = s ";" (substr(row[i], 1, 1) + 2) substr(row[i], 2)
+    return s
 }
 
 function node(    s, i, size) {
@@ -92,6 +103,9 @@ BEGIN {
         put(node_part, n_node, "zone-" k % 3, "", "node-" k)
     for (k = 0; k < pods; k++)
         put(pod_part, n_pod, "app" int(k / 5), "pod-" k, "node-" k % nodes)
+    n_owner = split(form == "json" ? as_json(deployment()) : as_yaml(deployment()), owner_part, "@")
+    for (k = 0; owners && k < pods; k += 5)
+        put(owner_part, n_owner, "app" k / 5, "", "")
     if (form != "documents")
         print form == "json" ? "], \"kind\": \"List\"}" : "kind: List"
 }
