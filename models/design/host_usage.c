@@ -162,30 +162,9 @@ struct node_parts {
     struct ha_node_usage overhead, mobile;
 };
 
-struct mobility {
-    const bool *is_plain; /* by node: it has no taint */
-    bool is_split;        /* selectors tell some of these apart */
-    struct ha_intern rules;
-    bool *is_mobile; /* by rules */
-};
-
-/* A toleration lets a pod run on a tainted node, but does not keep it there. */
-static bool is_mobile(struct ha_host_reader *r, struct mobility *m,
-                      const struct ha_yaml *spec)
-{
-    const uint32_t n_seen = m->rules.n;
-    const uint64_t rules = ha_spec_reach_id(spec);
-    const uint32_t at = ha_intern(&m->rules, &rules, sizeof(rules));
-
-    if (at == n_seen) {
-        m->is_mobile[at] = ha_spec_allows_all(r->in.arena, spec, r->out, m->is_plain);
-    }
-    return m->is_mobile[at];
-}
-
 static int add_pod(struct ha_host_reader *r, const struct ha_yaml *pod,
                    struct ha_node_usage *now, struct node_parts *parts,
-                   struct mobility *m)
+                   struct ha_matcher *matcher, bool is_split)
 {
     const char *owner = ha_yaml_text_at(ha_owner_of(pod), "kind");
     const bool stays = ha_pod_stays_on_node(pod);
@@ -206,8 +185,9 @@ static int add_pod(struct ha_host_reader *r, const struct ha_yaml *pod,
         sim_err_hint(r->in.err, "add the nodes: kubectl get nodes -o yaml");
         return code;
     }
-    const bool may_leave = !stays && (m->is_split || !m->is_plain[found]) &&
-                           is_mobile(r, m, ha_yaml_get(pod, "spec"));
+    const bool may_leave = !stays &&
+                           (is_split || !ha_matcher_nodes(matcher, NULL)[found]) &&
+                           ha_matcher_is_mobile(matcher, ha_yaml_get(pod, "spec"));
 
     for (int k = 0; k < N_RESOURCES; k++) {
         parts[found].mobile.amount[k] +=
@@ -383,16 +363,12 @@ int ha_host_count_pods(struct ha_host_reader *r)
     if (pods == NULL || pods->n == 0) {
         return 0;
     }
-    struct mobility m = {.is_plain = ha_spec_nodes(r->in.arena, NULL, host),
-                         .is_split = is_split,
-                         .is_mobile =
-                             sim_arena_calloc(r->in.arena, pods->n, sizeof(bool))};
+    struct ha_matcher *matcher = ha_matcher_new(r->in.arena, host);
 
-    ha_intern_init(&m.rules, r->in.arena);
     host->has_unlisted_usage = host->has_usage;
     host->has_usage = true;
     for (uint32_t i = 0; i < pods->n && code == 0; i++) {
-        code = add_pod(r, pods->item[i], now, parts, &m);
+        code = add_pod(r, pods->item[i], now, parts, matcher, is_split);
     }
     for (uint32_t n = 0; n < host->n_nodes; n++) {
         note_part(r, n, "overhead", &parts[n].overhead);

@@ -234,18 +234,6 @@ static int read_demands(struct sim_arena *arena, const struct ha_yaml *spec,
     return code;
 }
 
-bool ha_spec_allows_all(struct sim_arena *arena, const struct ha_yaml *spec,
-                        const struct ha_host *host, const bool *is_asked)
-{
-    struct demands d = {.tolerations = ha_yaml_get(spec, "tolerations")};
-    bool does = read_demands(arena, spec, &d, NULL) == 0;
-
-    for (uint32_t i = 0; does && i < host->n_nodes; i++) {
-        does = !is_asked[i] || meets(arena, &host->node[i], &d);
-    }
-    return does;
-}
-
 /* Returns whether a requirement is left. */
 static bool drop_places_of(struct ha_selector *s, bool *names_nodes)
 {
@@ -313,6 +301,56 @@ const bool *ha_spec_nodes(struct sim_arena *arena, const struct ha_yaml *spec,
             !ha_is_true_at(ha_host_node_at(host, i)->object, "spec.unschedulable");
     }
     return may;
+}
+
+struct ha_matcher {
+    const struct ha_host *host;
+    struct ha_intern rules; /* ha_spec_reach_id of the specs so far */
+    const bool **may;       /* by rules; it has room up to the next power of two */
+};
+
+struct ha_matcher *ha_matcher_new(struct sim_arena *arena, const struct ha_host *host)
+{
+    struct ha_matcher *m = sim_arena_calloc(arena, 1, sizeof(*m));
+
+    m->host = host;
+    ha_intern_init(&m->rules, arena);
+    return m;
+}
+
+const bool *ha_matcher_nodes(struct ha_matcher *m, const struct ha_yaml *spec)
+{
+    const uint64_t rules = ha_spec_reach_id(spec);
+    const uint32_t n_known = m->rules.n;
+    const uint32_t at = ha_intern(&m->rules, &rules, sizeof(rules));
+
+    if (at < n_known) {
+        return m->may[at];
+    }
+    if ((at & (at - 1)) == 0) { /* 0 or a power of two */
+        const bool **more =
+            sim_arena_calloc(m->rules.arena, 2 * (size_t)at + 1, sizeof(*more));
+
+        for (uint32_t i = 0; i < at; i++) {
+            more[i] = m->may[i];
+        }
+        m->may = more;
+    }
+    m->may[at] = ha_spec_nodes(m->rules.arena, spec, m->host);
+    return m->may[at];
+}
+
+bool ha_matcher_is_mobile(struct ha_matcher *m, const struct ha_yaml *spec)
+{
+    const bool *may = ha_matcher_nodes(m, spec);
+    const bool *is_plain = ha_matcher_nodes(m, NULL);
+
+    for (uint32_t n = 0; may != is_plain && n < m->host->n_nodes; n++) {
+        if (is_plain[n] && !may[n]) {
+            return false;
+        }
+    }
+    return true;
 }
 
 void ha_spec_selects(const struct ha_yaml *spec, const struct ha_host *host, bool *does)

@@ -54,9 +54,15 @@ const bool *ha_spec_nodes(struct sim_arena *arena, const struct ha_yaml *spec,
 /* The length of that list. */
 uint32_t ha_daemonset_n_nodes(const struct ha_workload *w);
 
-/* Does a pod spec allow each node of the host that is marked in `is_asked`? */
-bool ha_spec_allows_all(struct sim_arena *arena, const struct ha_yaml *spec,
-                        const struct ha_host *host, const bool *is_asked);
+/* Remembers the answers of ha_spec_nodes for a host. A cluster has many pods but few
+ * different rules, and each answer reads the labels of all nodes. */
+struct ha_matcher;
+struct ha_matcher *ha_matcher_new(struct sim_arena *arena, const struct ha_host *host);
+const bool *ha_matcher_nodes(struct ha_matcher *matcher, const struct ha_yaml *spec);
+
+/* Does a pod spec allow every node that has no taint? A toleration lets a pod run on a
+ * tainted node, but does not keep it there. */
+bool ha_matcher_is_mobile(struct ha_matcher *matcher, const struct ha_yaml *spec);
 
 /* For each node and spare: do its labels suit the spec, whatever its zone and name? */
 void ha_spec_selects(const struct ha_yaml *spec, const struct ha_host *host,

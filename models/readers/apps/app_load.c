@@ -43,39 +43,12 @@ struct shares {
     double others, all;
 };
 
-/* The answers of ha_spec_nodes so far. A cluster has many workloads, but few different
- * rules, and each answer reads the labels of all nodes. */
-struct ha_app_reaches {
-    struct ha_intern rules; /* ha_spec_reach_id */
-    const bool **may;       /* by rules; it has room for the next power of two */
-};
-
 const bool *ha_app_usable_nodes(struct ha_app *app, const struct ha_yaml *spec)
 {
-    struct sim_arena *arena = app->in.arena;
-    const uint64_t rules = ha_spec_reach_id(spec);
-
-    if (app->reaches == NULL) {
-        app->reaches = sim_arena_calloc(arena, 1, sizeof(*app->reaches));
-        ha_intern_init(&app->reaches->rules, arena);
+    if (app->matcher == NULL) {
+        app->matcher = ha_matcher_new(app->in.arena, &app->design->host);
     }
-    struct ha_app_reaches *known = app->reaches;
-    const uint32_t n_known = known->rules.n;
-    const uint32_t at = ha_intern(&known->rules, &rules, sizeof(rules));
-
-    if (at == n_known) {
-        if ((at & (at - 1)) == 0) { /* 0 or a power of two */
-            const bool **more =
-                sim_arena_calloc(arena, 2 * (size_t)at + 1, sizeof(*more));
-
-            for (uint32_t i = 0; i < at; i++) {
-                more[i] = known->may[i];
-            }
-            known->may = more;
-        }
-        known->may[at] = ha_spec_nodes(arena, spec, &app->design->host);
-    }
-    return known->may[at];
+    return ha_matcher_nodes(app->matcher, spec);
 }
 
 static const struct ha_yaml *spec_of(const struct ha_app_part *part)
@@ -163,15 +136,8 @@ static void add_others(struct ha_app *app, const struct loads *l,
                        const struct ha_yaml *spec, struct amounts pod, double n,
                        bool stays)
 {
-    const bool *may = ha_app_usable_nodes(app, spec);
-    const bool *is_plain = ha_app_usable_nodes(app, NULL);
-    bool is_mobile = true;
-
-    for (uint32_t i = 0; i < app->design->host.n_nodes; i++) {
-        is_mobile &= may[i] || !is_plain[i];
-    }
     (void)divide(app, l, spec, pod, n, l->others);
-    if (stays || is_mobile) {
+    if (stays || ha_matcher_is_mobile(app->matcher, spec)) {
         (void)divide(app, l, spec, pod, n, stays ? l->staying : l->mobile);
     }
 }

@@ -137,7 +137,7 @@ struct ha_app {
     struct ha_dependency *last_dependency;
     struct ha_app_part *varied; /* named by --replicas; or NULL */
     struct ha_app_ties *ties;   /* of app_neighbours.c; NULL until they are needed */
-    struct ha_app_reaches *reaches; /* of app_load.c; likewise */
+    struct ha_matcher *matcher; /* of app_load.c; likewise */
 };
 
 /* Each step does nothing after an error, which stays in app->in. */
