@@ -1,10 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The workers of a host are the nodes that a what-if changes: those without taints that
- * the design's pods may use. If at least half of its workloads can run only on tainted
- * nodes, these are the workers. A cordoned node is none. Of pools that the selectors of
- * a dump's pods tell apart, only one has workers: the main one, if the design may use
- * it. Control plane nodes without taints are workers only if no other node is.
+ * Decides which nodes are the workers: those that a what-if adds, removes or resizes.
+ *
+ * A real cluster also has control plane nodes, GPU nodes, and pools of other teams. Who
+ * asks for "5 nodes in each zone" means the nodes that run the design. So a node is
+ * usable if a pod of the design may run on it, which rules out cordoned nodes. The
+ * usable nodes are then narrowed down in three steps:
+ *
+ *   taints         The workers are the nodes without taints. But if at least half of
+ *                  the design's workloads can run only on tainted nodes, the design has
+ *                  nodes of its own, and those are the workers.
+ *   control plane  Its nodes are never bought, even if they have no taints. They are
+ *                  workers only if no other node is.
+ *   pools          Only one pool (host_pools.c) has workers, because a what-if spreads
+ *                  the load over all workers. That is the main pool if the design may
+ *                  use it, and otherwise the first that it may use.
+ *
+ * Without a design, or if no node suits it, all nodes without taints count as usable.
  */
 #include <string.h>
 
@@ -21,40 +33,47 @@ bool ha_host_has_one_node(const struct ha_host *host)
     return host->n_nodes == 1 && host->workers.most_max == 1 && !host->is_dedicated;
 }
 
-/* Sets is_usable. Returns, for each node, whether a workload is confined to it and to
- * other tainted nodes; or NULL if most workloads are not. */
+/* The vote of a workload that may use the nodes in `may`: 1 if all of them are tainted,
+ * -1 if one is not, and 0 if there are none. */
+static int vote_of(const bool *may, const bool *is_plain, uint32_t n_all)
+{
+    int vote = 0;
+
+    for (uint32_t n = 0; n < n_all; n++) {
+        if (may[n] && is_plain[n]) {
+            return -1;
+        }
+        vote |= may[n];
+    }
+    return vote;
+}
+
+/* Sets is_usable. If at least half of the workloads can run only on tainted nodes,
+ * returns for each node whether it is one of those; otherwise NULL. */
 static const bool *mark_usable(struct ha_host_reader *r, const bool *is_plain)
 {
     const struct ha_yaml *specs = r->objects->specs;
     const uint32_t n_all = r->out->n_nodes + r->out->n_spares;
-    bool *holds = sim_arena_calloc(r->in.arena, n_all, sizeof(*holds));
-    int *vote = sim_arena_calloc(r->in.arena, ha_yaml_count(specs) + 1, sizeof(*vote));
-    struct ha_intern seen;
-    int lead = 0;
+    bool *is_dedicated = sim_arena_calloc(r->in.arena, n_all, sizeof(bool));
+    struct ha_matcher *matcher = ha_matcher_new(r->in.arena, r->out);
+    int n_votes = 0;
     bool has_confined = false;
 
-    ha_intern_init(&seen, r->in.arena);
     for (uint32_t i = 0; i < ha_yaml_count(specs); i++) {
-        const struct ha_yaml *spec = specs->item[i];
-        const uint64_t rules = ha_spec_reach_id(spec);
-        const uint32_t n_seen = seen.n;
-        const uint32_t at = ha_intern(&seen, &rules, sizeof(rules));
-        const bool *may =
-            at == n_seen ? ha_spec_nodes(r->in.arena, spec, r->out) : NULL;
+        const bool *may = ha_matcher_nodes(matcher, specs->item[i]);
+        const int vote = vote_of(may, is_plain, n_all);
 
-        for (uint32_t n = 0; may != NULL && n < n_all; n++) {
+        for (uint32_t n = 0; n < n_all; n++) {
             ha_host_node_at(r->out, n)->is_usable |= may[n];
-            vote[at] = !may[n] || vote[at] < 0 ? vote[at] : is_plain[n] ? -1 : 1;
+            is_dedicated[n] |= may[n] && vote > 0;
         }
-        for (uint32_t n = 0; may != NULL && vote[at] > 0 && n < n_all; n++) {
-            holds[n] |= may[n];
-        }
-        has_confined |= vote[at] > 0;
-        lead += vote[at];
+        has_confined |= vote > 0;
+        n_votes += vote;
     }
-    return has_confined && lead >= 0 ? holds : NULL;
+    return has_confined && n_votes >= 0 ? is_dedicated : NULL;
 }
 
+/* The name of its pool among those that selectors tell apart; "" for the main one. */
 static const char *selection_of(const struct ha_host_node *node)
 {
     return ha_node_label(node->object, HA_SELECTION_LABEL);
@@ -64,11 +83,11 @@ void ha_host_mark_workers(struct ha_host_reader *r)
 {
     const uint32_t n_all = r->out->n_nodes + r->out->n_spares;
     const bool *is_plain = ha_spec_nodes(r->in.arena, NULL, r->out);
-    const bool *holds = mark_usable(r, is_plain);
+    const bool *is_dedicated = mark_usable(r, is_plain);
     bool has_usable = false;
-    bool has_agent =
-        false; /* a usable node without taints, outside the control plane */
-    const char *kept = NULL;
+    /* An agent is a usable node without taints, outside the control plane. */
+    bool has_agent = false;
+    const char *pool = NULL; /* of the workers */
 
     for (uint32_t n = 0; n < n_all; n++) {
         const struct ha_host_node *node = ha_host_node_at(r->out, n);
@@ -81,22 +100,26 @@ void ha_host_mark_workers(struct ha_host_reader *r)
         struct ha_host_node *node = ha_host_node_at(r->out, n);
 
         node->is_usable = has_usable ? node->is_usable : is_plain[n];
-        node->is_worker = holds != NULL ? holds[n] : node->is_usable && is_plain[n];
-        node->is_worker &=
-            !has_agent || holds != NULL || !ha_node_is_control_plane(node->object);
-        if (node->is_worker && (kept == NULL || selection_of(node)[0] == '\0')) {
-            kept = selection_of(node);
+        if (is_dedicated != NULL) {
+            node->is_worker = is_dedicated[n];
+        } else {
+            node->is_worker = node->is_usable && is_plain[n] &&
+                              !(has_agent && ha_node_is_control_plane(node->object));
+        }
+        if (node->is_worker && (pool == NULL || selection_of(node)[0] == '\0')) {
+            pool = selection_of(node);
         }
     }
-    for (uint32_t n = 0; n < n_all && kept != NULL; n++) {
+    for (uint32_t n = 0; n < n_all && pool != NULL; n++) {
         struct ha_host_node *node = ha_host_node_at(r->out, n);
 
-        node->is_worker &= strcmp(selection_of(node), kept) == 0;
+        node->is_worker &= strcmp(selection_of(node), pool) == 0;
     }
 }
 
 void ha_host_count_workers(struct sim_arena *arena, struct ha_host *host)
 {
+    /* The workers of each zone, today and at the limits of its autoscalers. */
     struct ha_node_group *zone = sim_arena_calloc(arena, host->n_zones, sizeof(*zone));
     struct ha_workers *w = &host->workers;
 
@@ -109,6 +132,7 @@ void ha_host_count_workers(struct sim_arena *arena, struct ha_host *host)
             zone[node->zone].max++;
         } else if (node->is_worker &&
                    (n == host->n_nodes || node[-1].group != node->group)) {
+            /* The first spare of a group stands for all that its autoscaler may add. */
             zone[node->zone].max += group->max - group->count;
         }
     }

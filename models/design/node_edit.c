@@ -1,4 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Reads and changes single nodes of a host: their name, zone, size and price.
+ *
+ * The scheduler sees only a node's v1 Node object. So a change must reach every label
+ * that a pod might select, including deprecated ones and each cloud's label for spot
+ * nodes. The nodes of a pool and the variants of a design share these objects. A change
+ * therefore never writes into one: it copies the maps on the path to the value, and
+ * gives the node the copy.
+ *
+ * A node that gets another size keeps what is particular to its cluster. It keeps its
+ * ratio of real to advertised memory, its ratio of allocatable to the provider's
+ * formula, and a pod limit that was configured. Otherwise a type of equal size would
+ * seem to hold more pods, and every comparison would favour a change.
+ */
 #include "models/design/node_edit.h"
 
 #include <math.h>
@@ -91,10 +105,11 @@ int ha_usual_pods(const struct ha_provider *provider, const char *type)
 {
     struct ha_instance_type known;
 
-    return ha_instance_type_find(type, &known) && known.pods > 0 &&
-                   strcmp(known.provider, provider->key) == 0
-               ? known.pods
-               : provider->pods_per_node;
+    if (ha_instance_type_find(type, &known) && known.pods > 0 &&
+        strcmp(known.provider, provider->key) == 0) {
+        return known.pods;
+    }
+    return provider->pods_per_node;
 }
 
 int ha_host_read_type(const struct ha_provider *provider, const char *text,
@@ -167,6 +182,7 @@ static struct ha_yaml *open_map(struct sim_arena *arena, struct ha_yaml *map,
     return copy;
 }
 
+/* Gives a node its own Node, and returns that Node's own copy of "metadata" or "status". */
 static struct ha_yaml *open_part(struct sim_arena *arena, struct ha_host_node *node,
                                  const char *key)
 {
@@ -193,7 +209,7 @@ void ha_node_set_label(struct sim_arena *arena, struct ha_host_node *node,
     }
 }
 
-/* Also sets its deprecated twin, if the node has one. */
+/* Sets a well-known label, and its deprecated twin if the node has that. */
 static void set_known_label(struct sim_arena *arena, struct ha_host_node *node,
                             const char *key, const char *value)
 {
@@ -319,6 +335,8 @@ static int64_t memory_as(const struct ha_host_node *node,
                                   : type->bytes;
 }
 
+/* Sets the amounts and labels of a type. The pod limit becomes the usual one for the type,
+ * unless the node's own limit was configured. */
 static void set_size(struct sim_arena *arena, struct ha_host_node *node,
                      const struct ha_provider *provider,
                      const struct ha_instance_type *type)
@@ -346,6 +364,7 @@ bool ha_node_set_type(struct sim_arena *arena, struct ha_host_node *node,
                       const struct ha_instance_type *type)
 {
     const struct ha_node_usage old = capacity_of(node);
+    /* A plain size is the present one if it equals the real or the advertised size. */
     const bool is_new =
         type->provider != NULL
             ? strcmp(type->name, ha_node_type(node->object)) != 0
@@ -353,14 +372,18 @@ bool ha_node_set_type(struct sim_arena *arena, struct ha_host_node *node,
                                               memory_as(node, type) != old.amount[1]);
 
     if (is_new || type->has_own_price) {
-        const bool is_cheaper = !type->has_own_price && ha_kube_is_spot(node->object);
+        /* A price that the user gives is final, also for a spot node. */
+        const bool is_discounted =
+            !type->has_own_price && ha_kube_is_spot(node->object);
 
         node->is_price_estimate = type->usd_month < 0;
-        node->price_usd_month =
-            node->is_price_estimate
-                ? node->price_usd_month * (double)type->mcpu /
-                      fmax((double)old.amount[0], 1)
-                : type->usd_month * (is_cheaper ? HA_SPOT_PRICE : 1);
+        if (node->is_price_estimate) {
+            node->price_usd_month = node->price_usd_month * (double)type->mcpu /
+                                    fmax((double)old.amount[0], 1);
+        } else {
+            node->price_usd_month =
+                type->usd_month * (is_discounted ? HA_SPOT_PRICE : 1);
+        }
     }
     if (is_new) {
         set_size(arena, node, provider, type);
