@@ -112,3 +112,13 @@ pools() {
     mark_long
     tests/cli/spelled_selectors.py "$NINES" "$BATS_TEST_TMPDIR" 1 "${SPELLED_SELECTORS:-2}"
 }
+
+@test "neighbours that are only load keep to their pool, unless any node accepts them" {
+    # Forty workloads are too many to simulate. They fill 80% of the pool web, or of the whole cluster.
+    local many=() i
+    for i in {1..40}; do many+=("n$i 1 475m nodeSelector: {pool: web}"); done
+    pools 'front 1 100m nodeSelector: {pool: web}' "${many[@]}"
+    answers 3 '.without.otherPodsFit == false' place "${files[@]}" --service front --without web-a1
+    pools 'front 1 100m nodeSelector: {pool: web}' "${many[@]/475m*/1425m}"
+    answers 0 '.without.otherPodsFit' place "${files[@]}" --service front --without web-a1
+}
