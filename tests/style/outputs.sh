@@ -37,9 +37,10 @@ check() {
     if [ "$PWD" = "$released" ]; then
         take_written "$out"
     fi
-    # Names of temporary folders are no part of an answer. Stores hold a hash of the
-    # program, and pictures may hold the time at which they were drawn.
-    find "$out" -type f -exec sed -i "s|$out|OUT|g; s|$work|WORK|g" {} +
+    # Names of temporary folders and the speed that doctor measures are no part of an answer.
+    # Stores hold a hash of the program, and pictures may hold the time of their drawing.
+    find "$out" -type f -exec sed -i \
+        "s|$out|OUT|g; s|$work|WORK|g; s|[0-9.]* million events per second|SPEED|" {} +
     printf '%s %3d nines %s\n' \
         "$(cd "$out" && find . -type f ! -name '*.png' ! -name '*.pdf' ! -name '*.db' | sort |
             xargs -d '\n' sha256sum | sha256sum | cut -c1-16)" "$code" "$*${input:+ < $input}"
