@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The verdict, what users would feel, the changes that help most, and then the rest. */
+/* The verdict, the changes that help most, what users would feel, and then the rest. */
 #include "cli/views/audit_view.h"
 
 #include <math.h>
@@ -321,14 +321,17 @@ static const char *downtime_words(struct cli_document *doc,
 }
 
 static void add_service(struct cli_document *doc, const struct ha_audit *a,
-                        const struct ha_audit_row *row, struct cli_audit_doubt **doubts)
+                        const struct ha_audit_row *row, bool has_step,
+                        struct cli_audit_doubt **doubts)
 {
     const char *marks = cli_audit_marks(doc, doubts, row);
 
     cli_item(doc, "%s%s%s", row->title, row->is_guest ? " (vCluster)" : "", marks);
     cli_cell(doc, "%s", downtime_words(doc, row));
     cli_cell(doc, "%s", cli_audit_stop_today_words(&doc->arena, row));
-    cli_cell(doc, "%s", step_words(doc, row));
+    if (has_step) {
+        cli_cell(doc, "%s", step_words(doc, row));
+    }
     if (row->today.why != NULL &&
         (doc->has_detail || ha_row_is_skewed(row, a->cluster.design.host.n_zones))) {
         cli_line(doc, "today %s", row->today.why)->role = CLI_BAD;
@@ -347,21 +350,42 @@ static void add_service(struct cli_document *doc, const struct ha_audit *a,
     }
 }
 
-static void add_services(struct cli_document *doc, const struct ha_audit *a,
-                         uint32_t most, struct cli_audit_doubt **doubts)
+/* Would the row only repeat another line: the fix of a service that it needs, or the list
+ * of single pods? The first row always stays, and so does one with a warning or a doubt. */
+static bool is_folded(const struct ha_audit *a, const struct ha_audit_row *row)
 {
-    struct cli_block *table =
-        cli_table(doc, "SERVICE", "DOWNTIME/YR", "TAKEN DOWN BY", "BEST STEP");
-    const struct counts other = count(a, HA_TIER_OTHER);
+    for (const struct ha_audit_change *c = a->change; c < a->change + a->n_changes;
+         c++) {
+        if (c->row == row && !ha_change_is_lone(c)) {
+            return false;
+        }
+    }
+    return row->rank > 1 && row->shape->has_steps && row->guess == NULL &&
+           !ha_row_is_skewed(row, a->cluster.design.host.n_zones);
+}
+
+/* Returns the number of rows. Only the whole table has each row's best step. */
+static uint32_t add_services(struct cli_document *doc, const struct ha_audit *a,
+                             uint32_t most, struct cli_audit_doubt **doubts)
+{
     const bool is_whole = most == UINT32_MAX;
+    struct cli_block *table = cli_table(doc, "SERVICE", "DOWNTIME/YR", "TAKEN DOWN BY",
+                                        is_whole ? "BEST STEP" : NULL);
+    const struct counts other = count(a, HA_TIER_OTHER);
+    uint32_t n = 0;
 
     table->column[1].is_right = true;
     table->has_long_texts = true;
     for (uint32_t i = 0; i < a->n_leading + (is_whole ? other.n : 0) && i < most; i++) {
-        add_service(doc, a, a->ranked[i], doubts);
+        if (is_whole || !is_folded(a, a->ranked[i])) {
+            add_service(doc, a, a->ranked[i], is_whole, doubts);
+            n++;
+        }
     }
-    if (!is_whole && a->n_leading > most) {
-        cli_below(doc, "and %u more (-v)", a->n_leading - most)->role = CLI_QUIET;
+    if (n < a->n_leading) {
+        cli_below(doc, "and %u more%s (-v)", a->n_leading - n,
+                  a->n_leading > most ? "" : " without a step of their own")
+            ->role = CLI_QUIET;
     }
     if (other.n > 0) {
         cli_below(
@@ -372,6 +396,7 @@ static void add_services(struct cli_document *doc, const struct ha_audit *a,
             other.node, is_whole ? "." : " (-v)")
             ->role = CLI_QUIET;
     }
+    return n;
 }
 
 struct fault {
@@ -530,9 +555,11 @@ static void document(struct cli_document *doc, const void *answer)
         cli_title(doc, "Audit of %u service%s", a->n_rows, cli_plural(a->n_rows));
     }
     add_verdict(doc, a);
-    add_picture(doc, &v->ranking);
-    add_services(doc, a, most_of(doc, n_shown), &doubts);
     cli_audit_add_changes(doc, a);
+    add_picture(doc, &v->ranking);
+
+    const uint32_t n_listed = add_services(doc, a, most_of(doc, n_shown), &doubts);
+
     add_faults(doc, a, false, &doubts);
     add_faults(doc, a, true, &doubts);
     cli_audit_add_doubts(doc, doubts);
@@ -540,11 +567,10 @@ static void document(struct cli_document *doc, const void *answer)
     add_notes(doc, a);
     cli_audit_add_next(doc, v);
     if (doc->is_page && !doc->has_detail && v->before == NULL &&
-        a->n_leading + count(a, HA_TIER_OTHER).n >
-            (n_shown < a->n_leading ? n_shown : a->n_leading)) {
+        a->n_leading + count(a, HA_TIER_OTHER).n > n_listed) {
         cli_appendix(doc, "All services");
         doc->last->is_folded = true;
-        add_services(doc, a, UINT32_MAX, &doubts);
+        (void)add_services(doc, a, UINT32_MAX, &doubts);
         cli_audit_add_doubts(doc, doubts);
     }
 }

@@ -73,8 +73,8 @@ ranked() {
         sed "s/web:80/web:8080/; s/^  name: n\(.\)/&\n  uid: u\1/; s/hostname: n\(.\),/& topology.kubernetes.io\/zone: z\1,/" |
         file dump.yaml
     nines audit "$BATS_TEST_TMPDIR/dump.yaml" "${quick[@]}"
-    grep -E '^shop/a-front.* a node today, via web +spread web over the nodes$' <<<"$out"
-    grep -E '^shop/web .* a node today +spread web over the nodes$' <<<"$out"
+    grep -E '^shop/a-front.* a node today, via web$' <<<"$out"
+    grep -E '^shop/web .* a node today$' <<<"$out"
     grep -E '^spread shop/web over the nodes +2 ' <<<"$out"
     grep -E '^ +today both pods of web are on node n1$' <<<"$out"
 }
