@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "models/advice/advice_untried.h"
 
+#include "models/advice/steps/step_migration.h"
 #include "models/analysis/cause_ranking.h"
 #include "models/infra/infra.h"
 
@@ -61,7 +62,7 @@ void ha_advice_list_untried(struct ha_advice *a)
         return;
     }
     const struct ha_free_fixes fixes =
-        ha_variant_fix(&fixed, &a->arena, &design, ha_path_harm(&a->path));
+        ha_variant_fix(&fixed, &a->arena, &design, ha_path_unwanted(&a->path));
     const char *const *set;
 
     ha_design_release(&design);

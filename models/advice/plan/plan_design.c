@@ -12,6 +12,7 @@
 #include "models/design/fingerprint.h"
 #include "models/design/guess_words.h"
 #include "models/design/raised_quota.h"
+#include "models/advice/steps/step_migration.h"
 #include "models/lint/migration.h"
 #include "models/advice/plan/plan_internal.h"
 
@@ -35,7 +36,7 @@ int ha_plan_make(struct ha_plan *plan, const struct ha_design *running,
     out->migration = ha_migration_between(&plan->arena, running, &design);
     if (with_fixes) {
         out->fixes = ha_variant_fix(&out->variant, &plan->arena, &design,
-                                    ha_path_harm(&plan->advice.path));
+                                    ha_path_unwanted(&plan->advice.path));
     }
     if (variant->name[0] == '\0' && out->fixes.n > 0) {
         out->variant.name = "free fixes";

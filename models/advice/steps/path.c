@@ -18,9 +18,6 @@
 #define MOST_TAKEN   64
 #define CLEARLY_MORE 1.2 /* gains that differ by less keep their order */
 
-/* Of the downtime. A wider screening stays vague when it is sharpened. */
-#define NOISY_FRAC 0.1
-
 #define UNJUSTIFIED "it needs a migration, which meets no further requirement"
 
 #define TEXT(...) sim_arena_printf(&p->all->arena, __VA_ARGS__)
@@ -66,10 +63,15 @@ static void screen_step(struct ha_path *p, struct ha_step *step, enum range rang
         (step->level_s == 0 || is_stale(p, step))) {
         ha_step_try(p, step, false);
     }
-    if (step->state == HA_STEP_UNTRIED && step->to != NULL && ha_step_is_free(step) &&
-        ha_step_needs_requirement(p, step)) {
+    if (step->state != HA_STEP_UNTRIED || step->to == NULL || !ha_step_is_free(step)) {
+        return;
+    }
+    if (ha_step_needs_requirement(p, step)) {
         step->state = HA_STEP_UNNEEDED;
         step->why_not = UNJUSTIFIED;
+    } else if (ha_fix_is_minor_migration(p, p->here, step)) {
+        step->state = HA_STEP_UNNEEDED;
+        step->why_not = "it gains too little to justify its migration";
     }
 }
 
@@ -92,14 +94,14 @@ static bool stands_out(const struct ha_step *step, double change_s)
     const double half_s = ha_half_width(step->saved_s);
 
     return step->is_sharp ||
-           change_s > (half_s > NOISY_FRAC * step->level_s ? half_s : half_s / 2);
+           change_s > (half_s > HA_NOISY_FRAC * step->level_s ? half_s : half_s / 2);
 }
 
 /* Among many noisy screenings, some show harm by chance. */
 static bool is_cleared(struct ha_path *p, const struct ha_step *step)
 {
     return !step->is_sharp && step->least_s == step->saved_s.value &&
-           ha_half_width(step->saved_s) > NOISY_FRAC * step->level_s &&
+           ha_half_width(step->saved_s) > HA_NOISY_FRAC * step->level_s &&
            ha_waypoint_gain(p->all, step->from, step->to, step->level_s, HA_SECOND_LOOK)
                    .high > 0;
 }
@@ -327,9 +329,10 @@ static void judge_paid(struct ha_path *p, struct ha_step *step, enum ha_verdict 
         step->why_not = UNJUSTIFIED;
     } else if (is_large) {
         step->why_not = "it costs more than --budget allows";
-    } else if (step->saved_s.value >= HA_WORTH_FRAC * step->level_s &&
-               step->least_s < step->saved_s.value) {
-        step->why_not = "its gain rests on an assumption";
+    } else if (step->saved_s.value >= HA_WORTH_FRAC * step->level_s) {
+        step->why_not = step->least_s < step->saved_s.value
+                            ? "its gain rests on an assumption"
+                            : "its gain is not significant";
     } else {
         step->why_not =
             TEXT("it removes less than %.0f%% of the downtime", 100 * HA_WORTH_FRAC);

@@ -6,6 +6,8 @@
 #include "models/advice/steps/path.h"
 
 #define HA_MOST_OF_GAIN 0.8 /* a part with this share of a gain explains it */
+/* Of the downtime. A wider screening stays vague when it is sharpened. */
+#define HA_NOISY_FRAC 0.1
 
 /* ---- step_groups.c ---- */
 
@@ -63,6 +65,11 @@ void ha_path_take(struct ha_path *path, struct ha_step *step);
 
 /* Is it a migration that only a requirement may ask for? The step must be applied. */
 bool ha_step_needs_requirement(const struct ha_path *path, const struct ha_step *step);
+
+/* Does this free fix of the design `at` need a migration, although it neither saves 1% of
+ * the downtime nor tolerates a further failure? No advice includes such a fix. */
+bool ha_fix_is_minor_migration(struct ha_path *path, struct ha_waypoint *at,
+                               const struct ha_step *fix);
 
 /* ---- small_steps.c ---- */
 

@@ -42,3 +42,54 @@ bool ha_step_needs_requirement(const struct ha_path *path, const struct ha_step 
            !(step->is_setting && ha_step_is_free(step)) &&
            ha_step_migration(&path->all->arena, path, step) != NULL;
 }
+
+/* The fix is measured together with the other free fixes, because two may gain only
+ * together: a zone outage is tolerated only when the API and etcd are both spread. A fix
+ * that it makes needless is left out on both sides, or each would seem to gain nothing. */
+bool ha_fix_is_minor_migration(struct ha_path *path, struct ha_waypoint *at,
+                               const struct ha_step *fix)
+{
+    if (ha_step_migration(&path->all->arena, path, fix) == NULL) {
+        return false;
+    }
+    struct ha_offers offers = {.all = path->all, .at = at, .service = path->service};
+    struct ha_waypoint *from = at;
+    struct ha_waypoint *to = ha_waypoint_after(path->all, at, fix->own_words, NULL);
+
+    ha_offers_list(&offers, HA_OFFER(fixes));
+    for (const struct ha_step *other = offers.first; other != NULL;
+         other = other->next) {
+        struct ha_waypoint *next =
+            other->is_setting ? ha_waypoint_after(path->all, to, other->own_words, NULL)
+                              : to;
+
+        if (next != to && next->variant.refusal == NULL) {
+            from = ha_waypoint_after(path->all, from, other->own_words, NULL);
+            to = next;
+        }
+    }
+    struct ha_step trial = {.level_s = path->level_s.value};
+
+    trial.saved_s = ha_waypoint_gain(path->all, from, to, trial.level_s, HA_SHARP);
+    trial.least_s = trial.saved_s.value;
+    return !ha_step_gains(&trial, HA_SMALL_FRAC) &&
+           ha_waypoint_survives(path->all, to) <=
+               ha_waypoint_survives(path->all, from) &&
+           ha_waypoint_survives_drain(path->all, to) <=
+               ha_waypoint_survives_drain(path->all, from);
+}
+
+static bool is_unwanted(const void *path, const struct ha_lint *lint,
+                        const struct ha_lint_finding *f)
+{
+    const char *id = ha_step_id(lint->arena, lint, f);
+    const struct ha_step *step = ha_path_find(path, id);
+
+    return ha_path_is_harmful(path, id) ||
+           (f->migration != NULL && (step == NULL || !ha_step_is_advised(step)));
+}
+
+struct ha_harm ha_path_unwanted(const struct ha_path *path)
+{
+    return (struct ha_harm){is_unwanted, path};
+}

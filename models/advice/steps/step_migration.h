@@ -10,4 +10,8 @@
 const char *ha_step_migration(struct sim_arena *arena, const struct ha_path *path,
                               const struct ha_step *step);
 
+/* As ha_path_harm, and also the fixes that need a migration and that the path does not
+ * recommend. */
+struct ha_harm ha_path_unwanted(const struct ha_path *path);
+
 #endif

@@ -140,7 +140,8 @@ void ha_step_add_ids(struct ha_path *p, struct ha_step *step, const struct ha_st
     }
 }
 
-/* Returns false if the step cannot run with the fix, or costs more. */
+/* Returns false if the step cannot run with the fix, costs more, or would need a
+ * migration for little gain. */
 static bool add_fix(struct ha_path *p, struct ha_step *step, struct ha_step *fix)
 {
     struct ha_edits edits = step->edits;
@@ -150,7 +151,7 @@ static bool add_fix(struct ha_path *p, struct ha_step *step, struct ha_step *fix
         return fix->to == step->to; /* an earlier fix has corrected it */
     }
     find_price(step->to, fix);
-    if (!ha_step_is_free(fix)) {
+    if (!ha_step_is_free(fix) || ha_fix_is_minor_migration(p, step->to, fix)) {
         return false;
     }
     ha_words_add(&step->words, &p->all->arena, fix->own_words.word[0]);
@@ -332,9 +333,14 @@ void ha_step_try(struct ha_path *p, struct ha_step *step, bool is_sharp)
     }
 }
 
+/* Of many noisy measurements, some just exclude zero by chance. So such a measurement
+ * counts only if its whole interval reaches the share. */
 bool ha_step_gains(const struct ha_step *step, double frac)
 {
-    return step->saved_s.is_known && step->saved_s.low > 0 &&
+    const bool is_noisy = ha_half_width(step->saved_s) > HA_NOISY_FRAC * step->level_s;
+
+    return step->saved_s.is_known &&
+           step->saved_s.low > (is_noisy ? frac * step->level_s : 0) &&
            step->least_s >= frac * step->level_s;
 }
 
