@@ -31,8 +31,8 @@ static const struct cli_usage usage = {
                 "  nines lint vcluster.yaml --strict -o sarif\n"
                 "  nines lint vcluster.yaml --service api-write",
     .after = "Exit codes: 0 no finding as severe as --fail-on; 1 could not finish; 2 "
-             "wrong usage\nor design; 3 such a finding, with --fix one that the diff "
-             "does not correct;\n130 interrupted.",
+             "wrong usage\nor design; 3 such a finding, with --fix one for which nines "
+             "has no patch;\n130 interrupted.",
 };
 
 /* When flags ask for other prices than the usual ones. Good designs reach this
@@ -65,7 +65,8 @@ static int parse(int argc, char **argv, struct asked *a)
         CLI_ROWS_FIX(&a->fix,
                      "print a diff of your files with all fixes that do no harm"),
         {0, "step", CLI_OPT_LIST, &a->steps, "FIXES|PATH=VALUE", NULL,
-         "with --fix: apply only this, untried: RULE[:WORKLOAD],... or a setting"},
+         "with --fix: only this, even if it loses data: RULE[:WORKLOAD],... or a "
+         "setting"},
         {0, "kustomize", CLI_OPT_FLAG, &a->fix.wants_kustomize, NULL, NULL,
          "--fix as a patch for Kustomize; the default for manifests from a pipe"},
         {0, "added", CLI_OPT_TEXT, &a->fix.added, "FILE", NULL,
@@ -153,8 +154,11 @@ static int fix_all(const struct asked *a, const struct cli_lint_answer *answer,
 
     const int rc = cli_fix_design(&a->fix, &a->outputs, &fixes, request, err);
 
-    for (uint32_t i = 0; i < lint->n; i++) { /* for the exit code */
-        lint->finding[i].left_out = fixes.finding[i].left_out;
+    /* For the exit code. A fix that only waits for --step counts as given. */
+    for (uint32_t i = 0; i < lint->n; i++) {
+        if (fixes.finding[i].lossy_step == NULL) {
+            lint->finding[i].left_out = fixes.finding[i].left_out;
+        }
     }
     return rc;
 }
@@ -174,7 +178,10 @@ static int fix_steps(const struct asked *a, const struct ha_design_request *requ
     int rc = ha_steps_replay(&all, &files, (struct ha_words){a->steps.n, a->steps.item},
                              &lint, err);
 
-    rc = rc == 0 ? cli_fix_design(&a->fix, &a->outputs, lint, request, err) : rc;
+    if (rc == 0) {
+        lint->may_lose_data = true;
+        rc = cli_fix_design(&a->fix, &a->outputs, lint, request, err);
+    }
     ha_waypoints_release(&all);
     return rc;
 }

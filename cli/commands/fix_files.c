@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cli/console/command_line.h"
 #include "cli/console/signals.h"
 #include "cli/views/lint_view.h"
 #include "cli/views/view_parts.h"
@@ -94,7 +95,25 @@ static void tell_change(const struct ha_lint *lint, const struct ha_lint_finding
     }
 }
 
-static void list_left_of(const struct ha_lint *lint, const char *state, bool has_result)
+/* Prints the command that gives a fix although it loses data. */
+static void tell_lossy_step(const struct ha_lint_finding *f, bool is_sliced,
+                            struct ha_design_request request)
+{
+    request.service = is_sliced ? f->service : request.service;
+    fputs("    If that is acceptable, as in a new installation, apply this first and "
+          "then "
+          "repeat your command:\n        nines lint --fix",
+          stderr);
+    cli_put_design(stderr, &request);
+    for (uint32_t k = 0; k < (f->lossy_step[0] != '\0' ? 1 : f->n_fixes); k++) {
+        fputs(" --step ", stderr);
+        cli_put_argument(stderr, f->lossy_step[0] != '\0' ? f->lossy_step : f->fix[k]);
+    }
+    fputc('\n', stderr);
+}
+
+static void list_left_of(const struct ha_lint *lint, const char *state, bool has_result,
+                         bool is_sliced, const struct ha_design_request *request)
 {
     struct ha_intern said;
 
@@ -117,6 +136,9 @@ static void list_left_of(const struct ha_lint *lint, const char *state, bool has
                 why != NULL ? ", because " : "",
                 why != NULL ? ha_printable(lint->arena, why) : "");
         tell_change(lint, f);
+        if (f->lossy_step != NULL) {
+            tell_lossy_step(f, is_sliced, *request);
+        }
     }
     if (has_result && lint->n_dropped > 0) {
         fprintf(stderr, "%u more are not %s: apply these, and run the command again\n",
@@ -129,7 +151,7 @@ static void list_left(const struct ha_fixes *fixes, const char *state, bool has_
                       const struct ha_design_request *request)
 {
     for (uint32_t i = 0; i < fixes->n_lints; i++) {
-        list_left_of(fixes->lint[i], state, has_result);
+        list_left_of(fixes->lint[i], state, has_result, fixes->is_sliced, request);
     }
     if (has_result && request->replicas > 0) {
         fprintf(stderr, "nines: note: --replicas %d is not %s: set it in your files\n",
@@ -152,6 +174,10 @@ static void warn_of_migrations(const struct ha_fixes *fixes, bool is_in_output)
              f < lint->finding + lint->n; f++) {
             if (ha_lint_is_patched(f) && is_new(&said, f->remark)) {
                 fprintf(stderr, "nines: note: %s\n", ha_printable(arena, f->remark));
+            }
+            if (ha_lint_is_patched(f) && is_new(&said, f->assumption)) {
+                fprintf(stderr, "nines: note: %s\n",
+                        ha_printable(arena, f->assumption));
             }
             if (!ha_lint_is_patched(f) || !is_new(&said, f->migration)) {
                 continue;

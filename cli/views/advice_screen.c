@@ -243,6 +243,9 @@ static const char *next_words(struct cli_advice_screen *s)
         patch->settings.n == patch->by_hand.n) {
         return "";
     }
+    if (patch->lint->loses_data) {
+        return "--fix gives the command for the step that loses data. ";
+    }
     return TEXT("--fix prints %s%s. ",
                 patch->has_diff || ha_lint_is_rendered(patch->lint)
                     ? "the patch"

@@ -190,7 +190,10 @@ void ha_advice_make_patch(struct ha_advice *a)
         const struct ha_edits edits = replay(a, root, list_words(a, d, differs));
 
         a->patch.lint = ha_edits_as_lint(edits, root->lint.design, &a->arena);
+        /* The printed command names each step, but a plain --fix names none. */
+        a->patch.lint->may_lose_data = true;
         ha_fixes_check(a->patch.lint, &a->patch.files);
+        a->patch.lint->may_lose_data = false;
         a->patch.has_diff =
             ha_lint_diff(a->patch.lint, files.request.n_files, files.request.file,
                          (struct ha_patch_options){.reveals = true}) != NULL;

@@ -11,25 +11,30 @@
 
 #include <string.h>
 
+#include "models/advice/harms.h"
 #include "models/design/app_reading.h"
 #include "models/fleet/fleet_load.h"
+#include "models/lint/fix_assumptions.h"
 #include "models/lint/fixed_texts.h"
 #include "models/lint/migration.h"
 #include "models/lint/misplaced_volumes.h"
+#include "models/lint/seating.h"
 #include "models/readers/application_input.h"
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/app_objects.h"
 #include "models/text/input_faults.h"
 #include "models/text/yaml_file.h"
 
-#define TEXT(...) HA_LINT_TEXT(lint, __VA_ARGS__)
-#define GROWING   "eplicas=|eplicaCount=|instances=|size=|members=|requests.|strategy."
+#define TEXT(...)    HA_LINT_TEXT(lint, __VA_ARGS__)
+#define MOST_AT_PEAK 100 /* pods of one workload that are placed */
+#define GROWING      "eplicas=|eplicaCount=|instances=|size=|members=|requests.|strategy."
 
 static const char untried[] = "it was not checked"; /* left_out, until its turn */
 
 /* What is wrong with a patched design. */
 struct outcome {
-    const char *refusal, *pending; /* reasons, or NULL */
+    const char *refusal, *pending, *data_loss; /* reasons, or NULL */
+    uint32_t n_at_peak; /* pods that find a node when all autoscalers are at maximum */
     bool blocks_drains;
     uint32_t n_not_simulated;
     bool is_found[HA_MOST_FINDINGS]; /* by finding: it is still there, and has a fix */
@@ -123,6 +128,53 @@ static void find_faults(const struct ha_lint *lint, const struct ha_lint *after,
     }
 }
 
+/* Asks the check on pull requests. It looks only at what the judged service needs, so
+ * each service is judged in turn. */
+static const char *find_data_loss(const struct ha_lint *before, struct ha_lint *after)
+{
+    struct ha_review review = {.arena = after->arena};
+
+    for (uint32_t i = 0; i < after->design->n_services; i++) {
+        after->judged = i;
+        (void)ha_review_designs(&review, before, after, 0);
+    }
+    for (const struct ha_change_harm *h = review.harm; h != NULL; h = h->next) {
+        if (h->kind == HA_CHANGE_LOSES_DATA) {
+            return HA_LINT_TEXT(before, "it loses data: %s", h->words);
+        }
+    }
+    return NULL;
+}
+
+/* Raises each autoscaled workload of the design to its maximum, and counts the pods
+ * before the first that finds no node. Returns UINT32_MAX if there is no such pod. */
+static uint32_t count_at_peak(struct ha_design *design)
+{
+    struct ha_seating seating;
+    bool can_grow = false;
+
+    for (uint32_t i = 0; i < design->n_workloads; i++) {
+        const struct ha_workload *w = design->workload[i];
+
+        if (w->most_replicas > w->replicas && w->replicas < MOST_AT_PEAK &&
+            w->bound == NULL) {
+            struct ha_workload *grown = sim_arena_alloc(&design->arena, sizeof(*grown));
+
+            *grown = *w;
+            grown->replicas =
+                w->most_replicas < MOST_AT_PEAK ? w->most_replicas : MOST_AT_PEAK;
+            design->workload[i] = grown;
+            can_grow = true;
+        }
+    }
+    if (!can_grow) {
+        return UINT32_MAX;
+    }
+    ha_seating_open(&seating, design);
+    ha_seating_release(&seating);
+    return seating.pending == HA_SCHED_NONE ? UINT32_MAX : (uint32_t)seating.pending;
+}
+
 static struct outcome try_fixes(const struct ha_lint *lint,
                                 const struct ha_design_request *request)
 {
@@ -140,6 +192,8 @@ static struct outcome try_fixes(const struct ha_lint *lint,
         (void)ha_fleet_load_host(&design, NULL); /* it worked without the fixes */
         ha_lint_run(&own, &design, &scratch, NULL);
         find_faults(lint, &own, &o);
+        o.data_loss = find_data_loss(lint, &own);
+        o.n_at_peak = count_at_peak(&design);
         ha_design_release(&design);
     }
     sim_arena_clear(&scratch);
@@ -153,8 +207,18 @@ static struct outcome try_fixes(const struct ha_lint *lint,
 static const char *objection(const struct ha_lint *lint, const struct outcome *from,
                              const struct outcome *to, uint32_t first, uint32_t end)
 {
-    if (to->refusal != NULL || (to->pending != NULL && from->pending == NULL)) {
-        return to->refusal != NULL ? to->refusal : to->pending;
+    if (to->refusal != NULL) {
+        return to->refusal;
+    }
+    if (to->pending != NULL && from->pending == NULL) {
+        return to->pending;
+    }
+    if (to->data_loss != NULL && from->data_loss == NULL && !lint->may_lose_data) {
+        return to->data_loss;
+    }
+    /* If the maximum never fitted, any further pod displaces a few others. */
+    if (to->n_at_peak < from->n_at_peak / 2) {
+        return "with it, pods would stay Pending at the autoscaler's maximum";
     }
     if (to->blocks_drains && !from->blocks_drains) {
         return "with it, PodDisruptionBudgets would block every drain";
@@ -180,6 +244,19 @@ static void mark(struct ha_lint *lint, uint32_t first, uint32_t end, const char 
             f->left_out = why;
         }
     }
+}
+
+/* The word of `lint --step` that names a fix. A control plane's etcd may exist only
+ * after an earlier fix, and then the rule alone names it. */
+static const char *step_word(const struct ha_lint *lint,
+                             const struct ha_lint_finding *f)
+{
+    if (f->rule == &ha_setting_rule) {
+        return "";
+    }
+    return lint->design->reading != NULL && f->workload < lint->design->n_workloads
+               ? TEXT("%s:%s", f->rule->id, lint->design->workload[f->workload]->name)
+               : f->rule->id;
 }
 
 /* The findings of one rule and workload go together, and so do plain settings. */
@@ -213,6 +290,9 @@ static void add_one_by_one(struct ha_lint *lint,
             const char *why = objection(lint, &now, &next, i, only_start ? i : end);
 
             mark(lint, i, end, NULL, why);
+            for (uint32_t k = i; why != NULL && why == next.data_loss && k < end; k++) {
+                lint->finding[k].lossy_step = step_word(lint, &lint->finding[k]);
+            }
             now = why == NULL ? next : now;
             has_gap = has_gap || why != NULL;
         }
@@ -222,11 +302,13 @@ static void add_one_by_one(struct ha_lint *lint,
 static void check(struct ha_lint *lint, const struct ha_design_request *request,
                   bool only_start)
 {
-    const struct outcome sound = {.n_not_simulated = lint->design->not_simulated.n};
+    const struct outcome sound = {.n_at_peak = UINT32_MAX,
+                                  .n_not_simulated = lint->design->not_simulated.n};
     const uint32_t end = only_start ? 0 : lint->n;
     const struct outcome all = try_fixes(lint, request);
     bool has_gap = false;
 
+    lint->loses_data |= !only_start && all.data_loss != NULL;
     for (uint32_t i = 0; i < end; i++) {
         has_gap = has_gap || lint->finding[i].left_out != NULL;
     }
@@ -297,6 +379,7 @@ void ha_fixes_check(struct ha_lint *lint, const struct ha_design_request *reques
     for (struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n; f++) {
         ha_migration_name(lint->arena, lint->design, f);
         note_quota(lint, f);
+        ha_fix_name_assumption(lint->arena, lint->design, f);
         if (f->left_out == NULL) {
             f->left_out = ha_why_by_hand(lint->arena, lint->design, f);
         }

@@ -95,11 +95,13 @@ const char *ha_settling_words(struct sim_arena *arena, const struct ha_guess *gu
         return sim_arena_printf(arena, "those pods to the input, or %s", taken);
     }
     if (strcmp(majority, other) != 0 && strlen(majority) <= 2 * LONGEST_FLAG) {
-        return sim_arena_printf(arena, "%s (one pod)%s %s (a majority)%s", taken,
-                                strlen(other) <= LONGEST_FLAG ? "," : " or", majority,
-                                strlen(other) <= LONGEST_FLAG
-                                    ? sim_arena_printf(arena, " or %s (more)", other)
-                                    : "");
+        return sim_arena_printf(
+            arena, "%s (one pod)%s %s (a majority)%s", taken,
+            strlen(other) <= LONGEST_FLAG ? "," : " or", majority,
+            strlen(other) <= LONGEST_FLAG
+                ? sim_arena_printf(arena, " or %s (%s)", other,
+                                   n == 1 ? guess->other_words : "more pods")
+                : "");
     }
     return strlen(other) <= 2 * LONGEST_FLAG + strlen(taken)
                ? sim_arena_printf(arena, "%s or %s", taken, other)

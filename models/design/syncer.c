@@ -1,18 +1,28 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The host schedules and evicts the syncer's copy of a pod, not the pod itself. The
- * copy gets the node selector and the tolerations of the values. It loses its priority
- * unless PriorityClasses are synced in one direction. With private nodes, nothing is
- * copied.
+ * Decides what the host cluster sees of a workload that runs inside a vCluster.
+ *
+ * The host cluster schedules and evicts a copy of each pod, which the vCluster's syncer
+ * makes. That copy differs from the pod in three ways:
+ *
+ *   - It gets the node selector and the tolerations of the vCluster's values.
+ *   - It loses its priority, unless PriorityClasses are synced in either direction.
+ *   - Its owner is the vCluster's Service. To evaluate maxUnavailable or a percentage,
+ *     the disruption controller asks the owner for its number of replicas, and a
+ *     Service has none. So such a PodDisruptionBudget allows no eviction, and only a
+ *     whole minAvailable works. tests/oracle/synced_budgets.py shows this on a real
+ *     control plane.
+ *
+ * With private nodes, the pods run on the vCluster's own nodes, and nothing is copied.
  *
  * Sources: loft-sh/vcluster pkg/controllers/resources/pods/syncer.go and
- * translate/translator.go; chart/values.yaml.
+ * translate/translator.go; pkg/util/translate (GetOwnerReference); chart/values.yaml.
  */
 #include "models/design/syncer.h"
 
 #include <string.h>
 
-static bool copies_pods(const struct ha_design *design)
+bool ha_syncer_copies_pods(const struct ha_design *design)
 {
     return design->vcluster.has_syncer &&
            !ha_is_true_at(design->values, "privateNodes.enabled");
@@ -20,12 +30,20 @@ static bool copies_pods(const struct ha_design *design)
 
 bool ha_syncer_passes_budgets(const struct ha_design *design)
 {
-    return !copies_pods(design) || ha_is_true_at(design->values, HA_SYNC_BUDGETS);
+    return !ha_syncer_copies_pods(design) ||
+           ha_is_true_at(design->values, HA_SYNC_BUDGETS);
+}
+
+bool ha_syncer_breaks_budget(const struct ha_design *design, const struct ha_yaml *pdb)
+{
+    return ha_syncer_copies_pods(design) &&
+           (ha_yaml_text_at(pdb, "spec.maxUnavailable")[0] != '\0' ||
+            strchr(ha_yaml_text_at(pdb, "spec.minAvailable"), '%') != NULL);
 }
 
 const struct ha_yaml *ha_syncer_node_selector(const struct ha_design *design)
 {
-    return copies_pods(design)
+    return ha_syncer_copies_pods(design)
                ? ha_yaml_at(design->values, "sync.fromHost.nodes.selector.labels")
                : NULL;
 }
@@ -87,7 +105,7 @@ void ha_syncer_take(struct ha_design *design, struct ha_workload *w)
         ha_yaml_at(design->values, "sync.toHost.pods.enforceTolerations");
 
     w->synced_by = design->vcluster.name;
-    if (!copies_pods(design) || w->pod_template == NULL) {
+    if (!ha_syncer_copies_pods(design) || w->pod_template == NULL) {
         return;
     }
     struct ha_yaml *pod = ha_yaml_new_map(arena);

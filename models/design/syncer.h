@@ -15,6 +15,13 @@ const struct ha_yaml *ha_syncer_node_selector(const struct ha_design *design);
  * pods on the host. */
 void ha_syncer_take(struct ha_design *design, struct ha_workload *w);
 
+/* Do the pods inside the vCluster run as copies on the host cluster? */
+bool ha_syncer_copies_pods(const struct ha_design *design);
+
+/* Would this PodDisruptionBudget of such pods allow no eviction on the host cluster,
+ * whatever its numbers say? */
+bool ha_syncer_breaks_budget(const struct ha_design *design, const struct ha_yaml *pdb);
+
 /* Do drains of the host see the PodDisruptionBudgets inside the vCluster? */
 bool ha_syncer_passes_budgets(const struct ha_design *design);
 

@@ -2,6 +2,7 @@
 /* A budget without values expects no pods, so Kubernetes allows no disruption. A pod
  * with two budgets is never evicted, whatever they allow (models/kube/pdb.c). */
 #include "models/design/object_keys.h"
+#include "models/design/syncer.h"
 #include "models/lint/lint_budgets.h"
 
 /* The budget for fewer workloads stays; of equal ones, the first. */
@@ -49,17 +50,23 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     if (budget.pdb == NULL || !budget.is_first || budget.allowed > 0) {
         return;
     }
-    const bool is_empty =
-        budget.pdb->min_available == NULL && budget.pdb->max_unavailable == NULL;
+    const char *fault = "needs all replicas";
     const double drains =
         budget.n_pods *
         ha_catalog_rate_per_year(&lint->design->catalog, HA_PARAM_NODE_DRAIN_RATE);
 
+    if (pods->workload->synced_by != NULL &&
+        ha_syncer_breaks_budget(lint->design, budget.pdb->object)) {
+        fault = "covers pods that a vCluster syncs, and has no whole minAvailable";
+    } else if (budget.pdb->min_available == NULL &&
+               budget.pdb->max_unavailable == NULL) {
+        fault = "has no values";
+    }
     ha_lint_add(lint, budget.value,
                 "this PodDisruptionBudget %s, so it refuses every eviction: %.0f "
                 "drains of nodes a year hang until somebody deletes the pods",
-                is_empty ? "has no values" : "needs all replicas", drains);
-    ha_lint_fix_budget(lint, budget.path);
+                fault, drains);
+    ha_lint_fix_budget(lint, budget.path, budget.n_pods);
 }
 
 void ha_lint_blocked_drains(struct ha_lint *lint)

@@ -192,8 +192,11 @@ static int apply_all(struct ha_fixed_texts *t, const struct ha_lint *lint,
         const struct ha_lint_finding *f = &lint->finding[i];
 
         for (uint32_t k = 0; rc == 0 && k < f->n_fixes && ha_lint_is_patched(f); k++) {
-            const char *comment = k == f->migration_at ? f->migration : NULL;
+            const char *comment = k == f->assumption_at ? f->assumption : NULL;
 
+            if (k == f->migration_at && f->migration != NULL) {
+                comment = f->migration;
+            }
             for (const char *at = f->fix[k]; rc == 0 && *at != '\0'; comment = NULL) {
                 rc = apply(t, lint, f, &at, comment, err);
             }

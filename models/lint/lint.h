@@ -79,9 +79,9 @@ struct ha_lint_finding {
     /* If it is left out only because it loses data: the word of `lint --step` that
      * writes it all the same; "" for plain settings. Else NULL. */
     const char *lossy_step;
-    const char *
-        *assumes;        /* for each setting, a comment in the patch or NULL; or NULL */
-    const char *ignored; /* the reason in .nines.yaml; else NULL */
+    const char *assumption;        /* by ha_fix_name_assumption; else NULL */
+    uint32_t assumption_at;        /* index of the setting that rests on it */
+    const char *ignored;           /* the reason in .nines.yaml; else NULL */
     const char *risk, *risk_words; /* by ha_lint_risk; else NULL */
 };
 
@@ -95,6 +95,7 @@ struct ha_lint {
     uint32_t n_dropped; /* findings beyond HA_MOST_FINDINGS */
     uint32_t judged; /* index of the service in which all fixes together are priced */
     bool may_lose_data; /* the user has named each fix with --step */
+    bool loses_data;    /* all fixes together would; by ha_fixes_check */
 
     /* Only while the rules run. */
     const struct ha_lint_rule *rule;    /* the one that looks for mistakes now */

@@ -3,6 +3,7 @@
 
 #include "models/kube/kube_plan.h"
 #include "models/design/object_keys.h"
+#include "models/design/syncer.h"
 
 static struct ha_lint_budget describe(struct ha_lint *lint,
                                       const struct ha_budget_spec *spec, uint32_t own)
@@ -48,13 +49,23 @@ struct ha_lint_budget ha_lint_budget_of(struct ha_lint *lint,
     return (struct ha_lint_budget){.pdb = NULL};
 }
 
-void ha_lint_fix_budget(struct ha_lint *lint, const char *path)
+void ha_lint_fix_budget(struct ha_lint *lint, const char *path, uint32_t n_pods)
 {
+    const bool is_synced =
+        lint->workload->synced_by != NULL && ha_syncer_copies_pods(lint->design);
+
     if (path == NULL) {
         return;
     }
-    if (ha_lint_written(lint, HA_LINT_TEXT(lint, "%s.minAvailable", path)) != NULL) {
-        ha_lint_fix(lint, "%s.minAvailable=null", path);
+    const char *other = HA_LINT_TEXT(lint, "%s.%s", path,
+                                     is_synced ? "maxUnavailable" : "minAvailable");
+
+    if (ha_lint_written(lint, other) != NULL) {
+        ha_lint_fix(lint, "%s=null", other);
     }
-    ha_lint_fix(lint, "%s.maxUnavailable=1", path);
+    if (is_synced) {
+        ha_lint_fix(lint, "%s.minAvailable=%u", path, n_pods - 1);
+    } else {
+        ha_lint_fix(lint, "%s.maxUnavailable=1", path);
+    }
 }

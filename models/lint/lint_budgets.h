@@ -20,7 +20,8 @@ struct ha_lint_budget {
 struct ha_lint_budget ha_lint_budget_of(struct ha_lint *lint,
                                         const struct ha_lint_pods *pods);
 
-/* Lets the budget at this path allow one eviction at a time. */
-void ha_lint_fix_budget(struct ha_lint *lint, const char *path);
+/* Lets the budget at this path allow one eviction at a time. It covers `n_pods`, which
+ * matters inside a vCluster, where only a whole minAvailable works (syncer.c). */
+void ha_lint_fix_budget(struct ha_lint *lint, const char *path, uint32_t n_pods);
 
 #endif

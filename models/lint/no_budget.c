@@ -5,6 +5,7 @@
 
 #include "models/lint/lint_budgets.h"
 #include "models/design/app_reading.h"
+#include "models/design/object_keys.h"
 #include "models/design/selector.h"
 #include "models/design/syncer.h"
 #include "models/readers/apps/app_objects.h"
@@ -16,17 +17,41 @@
     "no PodDisruptionBudget protects %s: drains may stop all its pods at the same "    \
     "time"
 
-/* A second budget for the same pods would block every eviction. Only this dump has such
- * a file (kubectl, pkg/cmd/clusterinfo). */
-static bool is_of_cluster_info(struct ha_lint *lint, const char *file)
+/* An item of the API server's own lists, such as a PodList, has no kind. The parser
+ * adds one, whose key therefore has the place of its value (yaml_file.c). */
+static bool is_of_typed_list(const struct ha_yaml *object)
 {
-    const char *slash = file != NULL ? strrchr(file, '/') : NULL;
-    const int n = slash != NULL ? (int)(slash + 1 - file) : 0;
+    for (const struct ha_entry *e = object->entry; e < object->entry + object->n; e++) {
+        if (strcmp(e->key, "kind") == 0) {
+            return e->place.line > 0 && e->place.column == e->value->place.column &&
+                   e->place.line == e->value->place.line;
+        }
+    }
+    return false;
+}
 
-    return file != NULL &&
-           strncmp(file + n, "deployments.", strlen("deployments.")) == 0 &&
-           ha_file_exists(HA_LINT_TEXT(lint, "%.*sreplication-controllers%s", n, file,
-                                       strrchr(file, '.')));
+/* This dump has no budgets, and a second one for the same pods would block every
+ * eviction. It has typed lists; as a folder, it also has a file that no other dump has
+ * (kubectl, pkg/cmd/clusterinfo). The user may have added the budgets. */
+static bool is_of_cluster_info(struct ha_lint *lint, const struct ha_yaml *object)
+{
+    const struct ha_app_reading *reading = lint->design->reading;
+    const char *file = object->place.file;
+
+    if (reading == NULL || reading->input == NULL || file == NULL ||
+        ha_index_find(&reading->input->index, "", "PodDisruptionBudget").n > 0) {
+        return false;
+    }
+    const char *slash = strrchr(file, '/');
+    const int n = slash != NULL ? (int)(slash + 1 - file) : 0;
+    struct ha_hits pods = ha_index_find(&reading->input->index, "", "Pod");
+
+    return is_of_typed_list(object) ||
+           (ha_hits_next(&pods) &&
+            is_of_typed_list(reading->input->list->item[pods.at])) ||
+           (strncmp(file + n, "deployments.", strlen("deployments.")) == 0 &&
+            ha_file_exists(HA_LINT_TEXT(lint, "%.*sreplication-controllers%s", n, file,
+                                        strrchr(file, '.'))));
 }
 
 /* Another object whose pods a budget would select: it would count them too, and those
@@ -101,7 +126,8 @@ static void add_object(struct ha_lint *lint, const struct ha_lint_pods *pods)
     if (space[0] != '\0') {
         ha_lint_fix(lint, "%s.metadata.namespace=%s", key, HA_LINT_STRING(lint, space));
     }
-    ha_lint_fix_budget(lint, HA_LINT_TEXT(lint, "%s.spec", key));
+    ha_lint_fix_budget(lint, HA_LINT_TEXT(lint, "%s.spec", key),
+                       pods->workload->replicas);
     ha_lint_fix_selector(lint, pods, HA_LINT_TEXT(lint, "%s.spec.selector", key));
     if (pods->workload->synced_by != NULL && !ha_syncer_passes_budgets(lint->design)) {
         ha_lint_fix(lint, HA_SYNC_BUDGETS "=true");
@@ -123,15 +149,23 @@ static const struct ha_guess *open_guess(const struct ha_design *design,
 static void check_manifest(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
     const struct ha_guess *guess = open_guess(lint->design, pods->workload);
+    const struct ha_pdb *unsynced = pods->workload->unsynced_budget;
 
-    if (pods->workload->unsynced_budget != NULL) {
+    if (unsynced != NULL) {
         ha_lint_add(
             lint, pods->path,
             "%s's PodDisruptionBudget stays inside the vCluster, so drains of the "
             "host cluster ignore it",
             pods->title);
         ha_lint_fix(lint, HA_SYNC_BUDGETS "=true");
-    } else if (is_of_cluster_info(lint, pods->workload->object->place.file)) {
+        if (ha_syncer_breaks_budget(lint->design, unsynced->object)) {
+            const char *key =
+                ha_object_key(lint->arena, lint->design->manifests, unsynced->object);
+
+            ha_lint_fix_budget(lint, HA_LINT_TEXT(lint, "%s.spec", key),
+                               pods->workload->replicas);
+        }
+    } else if (is_of_cluster_info(lint, pods->workload->object)) {
         ha_lint_add(
             lint, pods->path,
             "kubectl cluster-info dump leaves out PodDisruptionBudgets, so it is "
@@ -162,8 +196,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     }
     if (pods->form == HA_LINT_MANIFEST) {
         check_manifest(lint, pods);
-    } else if (pods->form == HA_LINT_VALUES && !pods->is_api &&
-               lint->design->host.drain_batch > 1) {
+    } else if (pods->form == HA_LINT_VALUES && !pods->is_api) {
         ha_lint_add(lint, pods->replicas,
                     WHY "; the chart has none for them: apply one with maxUnavailable: "
                         "1 and the selector app: vcluster-etcd, and give it with -f",
@@ -178,7 +211,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     } else {
         ha_lint_add(lint, HA_LINT_PDB ".enabled", WHY, pods->title);
         ha_lint_fix(lint, HA_LINT_PDB ".enabled=true");
-        ha_lint_fix_budget(lint, HA_LINT_PDB);
+        ha_lint_fix_budget(lint, HA_LINT_PDB, pods->workload->replicas);
     }
 }
 

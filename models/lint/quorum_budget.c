@@ -11,7 +11,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
                     "this PodDisruptionBudget lets drains stop %u of %u %s members at "
                     "the same time: the quorum is then lost",
                     budget.allowed < n ? budget.allowed : n, n, pods->quorum->name);
-        ha_lint_fix_budget(lint, budget.path);
+        ha_lint_fix_budget(lint, budget.path, budget.n_pods);
     }
 }
 

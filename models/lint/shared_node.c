@@ -5,8 +5,9 @@
  * its own, or if replicas are in three zones.
  *
  * The fix is required anti-affinity. That needs a node for each pod, and one more for
- * the roll-out of a Deployment. With fewer nodes the fix is a spread constraint. Its
- * minDomains makes a pod wait for a drained node, instead of joining another pod.
+ * the roll-out of a Deployment. With fewer nodes, or an autoscaler that may add pods,
+ * the fix is a spread constraint, which allows any number of pods. Its minDomains makes
+ * a pod wait for a drained node, instead of joining another pod.
  * Both need nodes that are known to exist, so assumed nodes get another rule.
  */
 #include "models/lint/lint_pods.h"
@@ -30,8 +31,10 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         ha_seating_count(lint->seating, pods->workload, false);
     const bool is_spread = ha_lint_is_spread(pods, HA_LINT_ZONE_LABEL);
     const bool is_assumed = ha_lint_assumes_nodes(lint);
+    const uint32_t most = pods->workload->most_replicas;
     /* Operators have their own keys for affinity, but all take a spread constraint. */
     const bool has_nodes = ha_yaml_get(pods->workload->object, "nines") == NULL &&
+                           most <= n &&
                            seats.n_even >= n + !pods->workload->is_statefulset;
 
     if (n < 2 || pods->scheduling == NULL || pods->is_dns || seats.n_nodes == 0 ||

@@ -63,6 +63,7 @@ patched() {
 @test "a fix that adds pods names the ResourceQuota of their namespace" {
     web 1 | sed 's/{name: web}/{name: web, namespace: a}/' >in/a.yaml
     object v1 ResourceQuota 'q, namespace: a' 'spec: {hard: {pods: "1"}}' >in/b.yaml
+    object v1 Service 'web, namespace: a' 'spec: {selector: {app: web}, ports: [{port: 80}]}' >in/c.yaml
     for command in 'lint --no-price' 'audit --years 1' 'lint --step Deployment/web.spec.replicas=3'; do
         # shellcheck disable=SC2086 # a command and its flags
         nines $command in --fix

@@ -23,6 +23,7 @@ spec:
     spec:
       containers:
         - {name: app, image: app, readinessProbe: {tcpSocket: {port: 80}}}
+--- {apiVersion: v1, kind: Service, metadata: {name: $name}, spec: {selector: {app: $name}, ports: [{port: 80}]}}
 END
     done
     echo '--- {kind: Workloads, services: {web: {dependsOn: [api]}}}' >in/needs.yaml
@@ -97,8 +98,8 @@ END
 }
 
 @test "values from before chart 0.20 get no command whose diff would be empty" {
-    printf 'syncer:\n  replicas: 3\nembeddedEtcd: {enabled: true}\n' >old.yaml
-    nines lint old.yaml --rules shared-zone --years 2 -j 1
+    printf 'syncer:\n  replicas: 1\nembeddedEtcd: {enabled: true}\n' >old.yaml
+    nines lint old.yaml --rules single-replica --precision 30% -j 1
     refute out_has 'lint --fix'
     [[ ${out//$'\n'/ } == *'No patch: '*'vcluster convert config'* ]]
 }

@@ -6,6 +6,7 @@
 load helpers
 
 guide=configs/designs/guide-complete.yaml
+budget=$PWD/tests/data/etcd-budget.yaml
 quick=(--years 20 --method crude --progress none)
 
 # The rules of the findings, in their order, from JSON.
@@ -59,7 +60,7 @@ rules_found() {
     git apply prod.diff
     diff <(grep '^ *#' "$OLDPWD/$guide") <(grep '^ *#' prod.yaml) | refute grep '^<'
     grep -A3 -F "volumeClaim:             # [1]" prod.yaml | grep "enabled: auto"
-    "$program" lint prod.yaml --strict --no-price >out
+    "$program" lint prod.yaml -f "$budget" --strict --no-price >out
     grep "no findings" out
     [ -z "$("$program" lint prod.yaml --fix --no-price)" ]
 }
@@ -82,6 +83,7 @@ rules_found() {
     cp configs/designs/single-replica.yaml "$BATS_TEST_TMPDIR/one.yaml"
     program=$(realpath "$NINES")
     cd "$BATS_TEST_TMPDIR"
+    "$program" lint one.yaml --write --step controlPlane.backingStore.etcd.embedded.enabled=true
     "$program" lint one.yaml --fix --no-price >one.diff
     git apply one.diff
     "$program" lint one.yaml --strict --no-price >out # three replicas, spread over zones
@@ -114,7 +116,7 @@ rules_found() {
     [ -z "$("$program" lint ../../deploy/vcluster.yaml --fix --no-price)" ]
     "$program" lint ../../deploy/vcluster.yaml -f here.yaml --fix --no-price | git -C ../.. apply
     [ -z "$("$program" lint ../../deploy/vcluster.yaml -f here.yaml --fix --no-price)" ]
-    "$program" lint "$BATS_TEST_TMPDIR/r/deploy/vcluster.yaml" --no-price | grep "no findings"
+    "$program" lint "$BATS_TEST_TMPDIR/r/deploy/vcluster.yaml" -f "$budget" --no-price | grep "no findings"
 }
 
 @test "a fix goes into the file whose value counts" {
@@ -174,10 +176,10 @@ YAML
     expect_code 0
     out_has "ignored  blocked-drains: nodes are never drained"
     nines lint $guide --no-price --config "$BATS_TEST_TMPDIR/keep.yaml" -o json
-    [ "$(rules_found)" = "hidden-limits needless-volume no-selector slow-takeover" ]
+    [ "$(rules_found)" = "hidden-limits needless-volume no-budget no-selector slow-takeover" ]
     nines lint $guide --no-price --config "$BATS_TEST_TMPDIR/keep.yaml" -o sarif
     [ "$(jq -r '[.runs[0].results[].ruleId] | unique | join(" ")' "$BATS_TEST_TMPDIR/out")" = \
-        "hidden-limits needless-volume no-selector slow-takeover" ]
+        "hidden-limits needless-volume no-budget no-selector slow-takeover" ]
     echo 'lint: {ignore: [{rule: no-selector}]}' >"$BATS_TEST_TMPDIR/keep.yaml"
     nines lint $guide --no-price --config "$BATS_TEST_TMPDIR/keep.yaml"
     expect_code 2
@@ -187,7 +189,7 @@ YAML
 @test "SARIF has what GitHub requires, and each result names its rule" {
     nines lint $guide --no-price -o sarif
     is_sarif "$BATS_TEST_TMPDIR/out"
-    jq -e '.runs[0].results | length == 6' "$BATS_TEST_TMPDIR/out"
+    jq -e '.runs[0].results | length == 7' "$BATS_TEST_TMPDIR/out"
     for damage in '.results[0].line = 1' '.results[0].ruleIndex += 1' \
         'del(.tool.driver.rules[0].help)'; do
         jq ".runs[0] |= ($damage)" "$BATS_TEST_TMPDIR/out" >"$BATS_TEST_TMPDIR/bad"
@@ -209,10 +211,10 @@ YAML
 import sys, xml.etree.ElementTree as tree
 suite = tree.parse(sys.argv[1]).getroot()[0]
 assert len(suite) == int(suite.get("tests")) > 10
-assert len(suite.findall("testcase/[failure]")) == int(suite.get("failures")) == 5
+assert len(suite.findall("testcase/[failure]")) == int(suite.get("failures")) == 6
 PY
     nines lint $guide --no-price -o markdown
-    [ "$(grep -c '^- \*\*' "$BATS_TEST_TMPDIR/out")" = 6 ]
+    [ "$(grep -c '^- \*\*' "$BATS_TEST_TMPDIR/out")" = 7 ]
 }
 
 @test "run and compare end with the worst mistakes, a report lists all" {
@@ -227,8 +229,8 @@ PY
         --years 1 --method crude
     grep -q "^ *Findings" <<<"$out"
     nines report $guide --years 1 --method crude -O "$BATS_TEST_TMPDIR/page.html"
-    [ "$(grep -c "class=.quiet.>$guide:" "$BATS_TEST_TMPDIR/page.html")" = 6 ]
-    nines run -v configs/designs/guide-corrected.yaml --years 1 --method crude
+    [ "$(grep -c "class=.quiet.>$guide:" "$BATS_TEST_TMPDIR/page.html")" = 7 ]
+    nines run -v configs/designs/guide-corrected.yaml -f "$budget" --years 1 --method crude
     [ "$(grep -c "^ *Findings" "$BATS_TEST_TMPDIR/out")" = 0 ]
 }
 

@@ -7,6 +7,7 @@ load helpers
 setup() {
     NINES=$(realpath "$NINES")
     sound=$PWD/configs/designs/guide-corrected.yaml
+    budget=$PWD/tests/data/etcd-budget.yaml
     hosts=$PWD/configs/hosts
     cd "$BATS_TEST_TMPDIR" || return
 }
@@ -126,6 +127,7 @@ YAML
     sed -i -e 's/^kind: Deployment/kind: StatefulSet/' \
         -e 's/^  replicas: 2$/&\n  volumeClaimTemplates:\n    - metadata: {name: cache}/' m.yaml
     [[ $(found m.yaml) == needless-volume*temporary-data* ]]
+    "$NINES" lint m.yaml --write --step needless-volume # the check calls it a loss of data
     corrects m.yaml
     [ "$(grep -A1 ' volumes:' m.yaml | grep -o 'name: .*' | xargs)" = "name: cache name: certs" ]
 }
@@ -248,8 +250,8 @@ print(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}, indent=2)
 }
 
 @test "nodes that an autoscaler can add are room" {
-    [ "$(found "$sound" --set 'host.nodePools[0].count=1')" = no-room ]
-    [ "$(found "$sound" --set 'host.nodePools[0].count=1,host.nodePools[0].maxCount=2')" = "" ]
+    [ "$(found "$sound" -f "$budget" --set 'host.nodePools[0].count=1')" = no-room ]
+    [ "$(found "$sound" -f "$budget" --set 'host.nodePools[0].count=1,host.nodePools[0].maxCount=2')" = "" ]
 }
 
 @test "a design that cannot be placed is a finding, with what is short" {

@@ -28,6 +28,10 @@ spec:
 END
 }
 
+# A workload gets a second pod only behind a Service.
+service() { printf -- '---\n{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}\n'; }
+served() { web "$@" && service; }
+
 # values KEYS: of controlPlane.statefulSet.
 values() { echo "controlPlane: {statefulSet: {$1}}"; }
 
@@ -54,10 +58,10 @@ holds() {
 @test "files that another program reads or signs stay as they are" {
     printf ' {\n  "controlPlane": {}\n}\n' >json.yaml
     echo '{}' >values.json
-    { web 1 && echo 'sops: {mac: abc}'; } >signed.yaml
+    { web 1 && echo 'sops: {mac: abc}' && service; } >signed.yaml
     printf 'apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: a}\nspec:\n  chart: {spec: {chart: vcluster}}\n  values:
     controlPlane:\n      coredns:\n        deployment:\n          replicas: ${DNS:=1}\n' >variable.yaml
-    { web '&n 1' && echo '  revisionHistoryLimit: *n'; } >shared.yaml
+    { web '&n 1' && echo '  revisionHistoryLimit: *n' && service; } >shared.yaml
     for file in json.yaml values.json signed.yaml variable.yaml shared.yaml; do
         keeps $file 2
         nines lint $file --no-price --fix
@@ -94,17 +98,18 @@ holds() {
     err_has 'single-replica of the control plane is not written, because the result would not start'
     web 1 >a.yaml
     echo '      affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution:
-        [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}]}}' >>a.yaml
-    keeps a.yaml 3 --rules single-replica --set 'host.zones={a},host.nodePools[0].count=1'
+        [{topologyKey: topology.kubernetes.io/zone, labelSelector: {matchLabels: {app: web}}}]}}' >>a.yaml
+    service >>a.yaml
+    keeps a.yaml 3 --rules single-replica --set 'host.zones={a},host.nodePools[0].count=2'
     err_has 'cannot be placed'
 }
 
 @test "more replicas come with a store that can run, and the file says what that takes" {
     values 'image: {repository: loft-sh/vcluster-oss}' >a.yaml
-    write a.yaml
+    write a.yaml --step single-replica
     holds a.yaml '.[0].controlPlane.backingStore.etcd | keys == ["deploy"] and .deploy.statefulSet.highAvailability.replicas == 3'
     values '' >a.yaml
-    write a.yaml --rules single-replica
+    write a.yaml --step single-replica
     [[ $(grep -B4 'enabled: true' a.yaml | tr -d '#' | xargs) == *'create a new cluster'*'Free tier'* ]]
     values 'persistence: {dataVolume: [{name: data, persistentVolumeClaim: {claimName: c}}]}' >a.yaml
     keeps a.yaml 3 --rules single-replica
@@ -130,7 +135,7 @@ holds() {
     { name=store image=postgres web 1 'matchLabels: {app: web, part: db}' 'app: web, part: db' && echo --- && web 1; } >a.yaml
     nines lint a.yaml --years 2 -j 1
     expect_code 3
-    write a.yaml
+    write a.yaml --set workloads.web.scales=true
     holds a.yaml '[.[].spec.replicas] == [1, 2]' # a budget would select the store too
 }
 
@@ -161,7 +166,7 @@ holds() {
 }
 
 @test "an edit keeps extended attributes, and does not split hard links" {
-    web 1 >a.yaml
+    served 1 >a.yaml
     ln a.yaml b.yaml
     keeps a.yaml 2
     err_has 'by hand' # a diff would split them too
@@ -186,7 +191,7 @@ END
 }
 
 @test "an edit keeps the ACL of a file, and does not take that of its folder" {
-    web 1 | tee with.yaml >without.yaml
+    served 1 | tee with.yaml >without.yaml
     acl with.yaml access 1234 || skip "no ACLs here"
     acl . default 4321
     for file in with.yaml without.yaml; do
@@ -198,13 +203,13 @@ END
 }
 
 @test "an edit keeps another user as the owner, or is refused" {
-    web 1 >a.yaml
+    served 1 >a.yaml
     chown 1234:4321 a.yaml || skip "only root can give a file away"
     chmod 664 a.yaml
     setpriv --bounding-set=-chown true || skip "cannot drop the right to change owners"
     run setpriv --bounding-set=-chown --inh-caps=-chown "$NINES" lint a.yaml --no-price --write
     [ "$status" = 2 ]
-    web 1 | cmp - a.yaml
+    served 1 | cmp - a.yaml
     [ "$(echo a.yaml*)" = a.yaml ]
     write a.yaml
     holds a.yaml '.[0].spec.replicas == 2'
@@ -213,11 +218,15 @@ END
 
 @test "changes that are left to the user come once, and with their migration" {
     echo '{"controlPlane": {}}' >values.json
+    echo '{"controlPlane": {"backingStore": {"etcd": {"embedded": {"enabled": true}}},
+        "statefulSet": {"highAvailability": {"replicas": 3}}}}' >three.json
     for flag in --fix --write; do
         nines lint values.json --no-price $flag
         expect_code 2
         err_has 'create a new cluster'
         err_has licence
+        nines lint three.json --no-price $flag
+        expect_code 2
         [ "$(grep -c 'whenUnsatisfiable=ScheduleAnyway' <<<"$err")" = 1 ]
     done
 }
@@ -234,7 +243,7 @@ END
 
 @test "a diff applies to a name with a space, and through a symbolic link" {
     mkdir real
-    web 1 >'real/my app.yaml'
+    served 1 >'real/my app.yaml'
     ln -s real link
     nines lint 'link/my app.yaml' --no-price --fix --reveal
     git apply --check out
@@ -272,7 +281,99 @@ END
     for row in '1 hostPath: {path: /srv/web}' '1 gcePersistentDisk: {pdName: a}' '2 hostPath: {path: /etc/localtime}'; do
         echo "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 1, selector: {matchLabels: {app: web}},
   template: {metadata: {labels: {app: web}}, spec: {containers: [{name: a, image: example.com/web}], volumes: [{name: v, ${row#* }}]}}}}" >"$file"
+        service >>"$file"
         nines lint "$file" --no-price --write
         grep "replicas: ${row%% *}," "$file"
+    done
+}
+
+@test "after --write of any command, the check is not worse and the autoscaler's maximum fits" {
+    cd "$root"
+    tests/cli/harmless_patches.py "$NINES" 0 3
+}
+
+@test "a step that loses data is written only by the command that names it" {
+    for command in 'lint --no-price' 'run --precision 30% -j 1' 'compare --replicas 1,3 --years 20 -j 1'; do
+        values '' >a.yaml
+        # shellcheck disable=SC2086 # a command and its flags
+        nines $command a.yaml --write
+        expect_code 0
+        holds a.yaml '.[0].controlPlane | .backingStore == null and .statefulSet == {}'
+    done
+    nines lint a.yaml --no-price --write
+    read -ra named < <(grep -o 'lint --fix .* --step .*' err)
+    nines "${named[@]}" --write
+    holds a.yaml '.[0].controlPlane.backingStore.etcd.embedded.enabled'
+}
+
+@test "a minor fix that needs a migration is optional, and only lint writes it" {
+    echo 'controlPlane: {backingStore: {etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: 3}}}}},
+  statefulSet: {highAvailability: {replicas: 3}, persistence: {volumeClaim: {enabled: true}}}}' >a.yaml
+    has_volumes='.[0].controlPlane.statefulSet.persistence.volumeClaim.enabled == true'
+    nines run a.yaml --precision 30% -j 1 --write -o json
+    jq -e '.advice.steps[] | select(.rule == "needless-volume") | .needs_migration and (.advised | not)' out
+    for command in 'run --years 2' 'compare --replicas 3,5 --years 20' 'plan --slo 99.9 --vary replicas=3 --years 20'; do
+        # shellcheck disable=SC2086 # a command and its flags
+        nines $command a.yaml -j 1 --write
+        holds a.yaml "$has_volumes"
+    done
+    write a.yaml
+    holds a.yaml "$has_volumes | not"
+}
+
+@test "only a Service, an autoscaler or the user lets a workload have a second pod" {
+    web 1 >a.yaml
+    keeps a.yaml 3
+    err_has workloads.web.scales=true
+    service | sed 's/port: 80/name: metrics, port: 9090/' >>a.yaml
+    keeps a.yaml 3
+    write a.yaml --set workloads.web.scales=true
+    grep -B2 'replicas: 2' a.yaml | grep '# This assumes'
+    web 1 >a.yaml
+    echo '--- {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web},
+  spec: {scaleTargetRef: {kind: Deployment, name: web}, minReplicas: 1, maxReplicas: 4}}' >>a.yaml
+    write a.yaml
+    holds a.yaml '.[1].spec.minReplicas == 2'
+}
+
+@test "no placement rule caps an autoscaler" {
+    host=(--set 'host.zones={a},host.nodePools[0].count=6')
+    echo '{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web},
+  spec: {scaleTargetRef: {kind: Deployment, name: web}, minReplicas: 2, maxReplicas: 20}}' >scaler.yaml
+    web 2 >a.yaml
+    write a.yaml -f scaler.yaml "${host[@]}"
+    holds a.yaml '.[0].spec.template.spec | .affinity == null and .topologySpreadConstraints[0].minDomains == 2'
+    web 2 >a.yaml
+    echo '      affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname}]}}' >>a.yaml
+    keeps a.yaml 0 -f scaler.yaml "${host[@]}" --rules no-selector
+    err_has "autoscaler's maximum"
+}
+
+@test "budgets inside a vCluster are judged and written as a real host cluster needs them" {
+    "$root/tests/oracle/synced_budgets.py" check "$NINES"
+    { values '' && echo '--- {kind: Workloads, runsIn: vcluster}' && echo --- && web 3; } >a.yaml
+    echo '--- {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web},
+  spec: {maxUnavailable: 1, selector: {matchLabels: {app: web}}}}' >>a.yaml
+    write a.yaml --step no-budget:web
+    holds a.yaml '.[0].sync.toHost.podDisruptionBudgets.enabled and (.[3].spec | .minAvailable == 2 and .maxUnavailable == null)'
+}
+
+@test "a deployed etcd needs a budget, and a dump in one file does not show that one is missing" {
+    nines lint "$root/configs/designs/guide-corrected.yaml" --no-price -o json
+    jq -e '[.findings[].rule] == ["no-budget", "slow-takeover"]' out
+    sed 's/"replicas": 1/"replicas": 3/' "$root"/tests/data/*/cluster-info-dump.txt >dump.txt
+    nines lint dump.txt --no-price --rules no-budget -o json
+    jq -e '.findings[0].set == []' out
+    nines lint dump.txt -f "$root/tests/data/etcd-budget.yaml" --no-price --rules no-budget -o json
+    jq -e '.findings[0].set != []' out
+}
+
+@test "a key that older charts refuse says so, unless the chart's version is known" {
+    for version in '' 0.33.1; do
+        echo 'controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}}}' >a.yaml
+        printf 'controlPlane:\n  statefulSet:\n    highAvailability: {replicas: 3}\n' >b.yaml
+        write a.yaml -f b.yaml --rules no-budget ${version:+--chart-version $version}
+        grep podDisruptionBudget a.yaml b.yaml
+        [ "$(cat a.yaml b.yaml | grep -c '# .*chart 0.31 or later')" = "$([ -z "$version" ] && echo 1 || echo 0)" ]
     done
 }

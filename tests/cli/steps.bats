@@ -148,7 +148,7 @@ END
     adds_up
     is '.advice.start.name == "1 replica (your files)" and .advice.design == "2 replicas"'
     is '[.designs[].design.name] == ["2 replicas", "3 replicas"]'
-    grep -A2 'name: seats' tickets.yaml | grep 'replicas: 2'
+    grep -A4 'name: seats' tickets.yaml | grep 'replicas: 2'
 }
 
 @test "a run of given years lists the free fixes untried, and names the largest cause first" {

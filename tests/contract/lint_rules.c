@@ -55,6 +55,11 @@ static const char *const mistake[HA_N_LINT_RULES] = {
         "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {\n"
         " replicas: 5, template: {metadata: {labels: {app: db}}, spec: {containers:\n"
         "  [{name: db, image: cockroach, args: [start, --join=db-0.db]}]}}}}\n",
+    [HA_LINT_single_copy] =
+        "{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: logs}, spec: {\n"
+        " replicas: 3, template: {metadata: {labels: {app: logs}}, spec: {containers:\n"
+        "  [{name: logs, image: 'grafana/loki:3.5',\n"
+        "    args: [-target=ingester, replication_factor=1]}]}}}}\n",
     [HA_LINT_spot_members] = CP(THREE) EMBEDDED HOST(
         "nodePools: [{name: cheap, count: 2, spot: true}, {name: sure, count: 1}]"),
     [HA_LINT_long_round_trip] =

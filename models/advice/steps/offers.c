@@ -171,8 +171,7 @@ static void name_remedy(struct ha_offers *o, struct ha_step *step)
         step->way = "the replication of the product, or a managed service";
     } else {
         step->pattern = "see whether @ can replicate";
-        step->way = "the program's own replication if it has any, which nines does not "
-                    "know";
+        step->way = "the program's own replication";
     }
     step->title = step->name = ha_step_name(&o->all->arena, step->pattern, w->title);
 }

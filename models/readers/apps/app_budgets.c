@@ -57,6 +57,9 @@ static void add_budget(struct ha_app *app, const struct ha_yaml *object)
         }
     }
     pdb->is_enabled = workloads != 0 && is_seen;
+    if (ha_syncer_breaks_budget(app->design, object)) { /* as one without values */
+        pdb->min_available = pdb->max_unavailable = NULL;
+    }
     if (workloads != 0 && !is_seen) {
         ha_design_warn_as(app->design,
                           ha_brief(HA_NOTE_WARNING, HA_MAJOR,

@@ -385,8 +385,8 @@ static const char *unseen_words(struct walk *w)
     for (uint32_t i = 0; i < w->at->n_parts && is_client(w->at->part[0]); i++) {
         for (const struct ha_app_gap *g = w->at->part[i]->gap; g != NULL; g = g->next) {
             if (leads_nowhere(w, g)) {
-                return sim_arena_printf(arena, "the absent Service that its %s names",
-                                        g->inner);
+                return sim_arena_printf(
+                    arena, "a Service that the input lacks, named in its %s", g->inner);
             }
         }
     }

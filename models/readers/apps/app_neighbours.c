@@ -18,6 +18,7 @@
 
 #include "models/design/fingerprint.h"
 #include "models/design/selector.h"
+#include "models/design/syncer.h"
 #include "models/readers/apps/app_parts.h"
 #include "models/readers/apps/operators.h"
 
@@ -132,7 +133,8 @@ static void add_budget(struct ha_app_ties *t, uint32_t at)
     for (uint32_t i = 0; i < n; i++) {
         struct pods *p = &t->pods[t->found[i]];
 
-        p->blocks_drains = p->n_budgets++ > 0 || allows_no_eviction(object, n_pods);
+        p->blocks_drains = p->n_budgets++ > 0 || allows_no_eviction(object, n_pods) ||
+                           ha_syncer_breaks_budget(t->app->design, object);
         ha_index_add(&t->index, at, "", "budget %u", t->found[i]);
         if (is_own) {
             ha_index_add(&t->index, at, "", "own budget %u", t->found[i]);

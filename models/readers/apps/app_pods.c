@@ -25,6 +25,7 @@
 #include "models/text/units.h"
 
 #define MOST_PODS    1000000
+#define KEDA_MOST    100 /* its default; kedacore/keda, scaledobject_types.go */
 #define HOSTNAME     "kubernetes.io/hostname"
 #define USUAL_VOLUME ((int64_t)1 << 30)
 
@@ -53,6 +54,19 @@ static const char *minimum_path(const struct ha_yaml *scaler)
 {
     return ha_app_is(scaler, "ScaledObject") ? "spec.minReplicaCount"
                                              : "spec.minReplicas";
+}
+
+/* It is not simulated, so a value that is no number is no fault. */
+static uint32_t maximum_of(const struct ha_yaml *scaler)
+{
+    const bool is_keda = ha_app_is(scaler, "ScaledObject");
+    const char *path = is_keda ? "spec.maxReplicaCount" : "spec.maxReplicas";
+    int64_t most = 0;
+
+    if (ha_yaml_int(ha_yaml_at(scaler, path), &most) && most >= 0) {
+        return most < MOST_PODS ? (uint32_t)most : MOST_PODS;
+    }
+    return is_keda ? KEDA_MOST : 0;
 }
 
 /* A DaemonSet has as many pods as it selects nodes. */
@@ -96,6 +110,7 @@ void ha_app_read_replicas(struct ha_app *app, struct ha_app_part *part)
         given = ha_yaml_at(scaler, minimum_path(scaler));
         w->replicas = (uint32_t)ha_read_int(&app->in, scaler, minimum_path(scaler),
                                             is_keda ? 0 : 1, 0, MOST_PODS);
+        w->most_replicas = maximum_of(scaler);
         part->scaler = scaler;
     }
     if (part->scaler != NULL && w->replicas == 0) {

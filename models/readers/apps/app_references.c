@@ -253,7 +253,12 @@ void ha_app_note_address(struct ha_app *app, struct ha_app_part *part,
         return;
     }
     struct ha_app_link *link = ha_app_link_address(app, part, text, space, host, NULL);
+    const char *setting = ha_app_text_words(arena, text);
 
+    if (text->node != NULL && text->node->place.line > 0) {
+        setting =
+            sim_arena_printf(arena, "%s (line %d)", setting, text->node->place.line);
+    }
     if (ha_index_find(&app->names, space, "empty %s", gap.name).n > 0) {
         gap.kind = HA_GAP_PODS;
     } else if (ha_index_find(&app->objects.index, space, "Service/%s", gap.name).n >
@@ -261,9 +266,9 @@ void ha_app_note_address(struct ha_app *app, struct ha_app_part *part,
         if (!is_dead_alias(app, link->to)) {
             return; /* it leads out of the cluster */
         }
-        gap.inner = ha_app_text_words(arena, text);
+        gap.inner = setting;
     } else if (is_inner(app, part, text, &gap, host)) {
-        gap.inner = ha_app_text_words(arena, text);
+        gap.inner = setting;
     }
     link->is_vague = link->to == NULL && gap.inner == NULL;
     gap.words = sim_arena_printf(arena, "its %s names a Service that the input lacks",

@@ -288,6 +288,14 @@ static const char *why_not_more_replicas(const struct ha_app *app,
     return why_not_another(app, part);
 }
 
+/* A single pod that gets no requests finds its own work, as a poller does. Only an
+ * autoscaler shows that several of them can share that work. */
+static bool works_unasked(const struct ha_app_part *part)
+{
+    return part->workload.replicas == 1 && !part->serves &&
+           part->workload.most_replicas < 2;
+}
+
 static const char *why_not_more(const struct ha_app *app,
                                 const struct ha_app_part *part)
 {
@@ -301,7 +309,11 @@ static const char *why_not_more(const struct ha_app *app,
         return "by its name it sends test requests, and more pods would send more";
     }
     if (strcmp(part->behaviour, "replicas") == 0) {
-        return why_not_more_replicas(app, part);
+        const char *why = why_not_more_replicas(app, part);
+
+        return why == NULL && works_unasked(part)
+                   ? "no Service sends it requests, so two pods may do its work twice"
+                   : why;
     }
     if (!ha_app_is(part->object, "StatefulSet") && part->workload.has_volume) {
         return "only one node can mount its volume";

@@ -409,6 +409,13 @@ static void read_operation(struct values_reader *r)
                           OLD_SNAPSHOTS " is assumed to act, as before vCluster 0.32; "
                                         "later releases read snapshots.auto");
     }
+    /* loft-sh/vcluster-docs, src/data/products.yaml: scheduled-snapshots */
+    if (vc->backup_schedule != NULL) {
+        ha_design_note_as(r->design,
+                          ha_assumed(HA_DECISIVE, "a paid licence for snapshots"),
+                          "scheduled snapshots are assumed to run, but they need a "
+                          "paid vCluster Platform licence (Prod tier or above)");
+    }
     vc->has_balancer =
         strcmp(ha_yaml_text(ha_yaml_at(cp, "service.spec.type"), ""), "LoadBalancer") ==
             0 ||

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What a patch takes for granted, as comments above the changed lines. */
+#ifndef HA_FIX_ASSUMPTIONS_H
+#define HA_FIX_ASSUMPTIONS_H
+
+#include "models/lint/lint.h"
+
+/* Sets `assumption` and `assumption_at` of a finding. `design` is the design as the
+ * user's files have it. */
+void ha_fix_name_assumption(struct sim_arena *arena, const struct ha_design *design,
+                            struct ha_lint_finding *f);
+
+#endif
