@@ -7,10 +7,11 @@
  * forbids it. So a trial begins with a finished drain. The seed says whose node is
  * drained, so that the placements go through all workloads and all their pods in turn.
  *
- * "A node" is the worst node of each workload (worst_node.c) and the node of each leader,
- * one at a time. For "a node during a drain", the worst node of each workload is drained,
- * and the worst other node crashes at one of two moments: when the first evicted pod has
- * stopped, and when the last one has. By then, the others have gathered on fewer nodes.
+ * "A node" is the worst node of each workload (worst_node.c) and the node of each
+ * leader, one at a time. For "a node during a drain", the worst node of each workload
+ * is drained, and the worst other node crashes at one of two moments: when the first
+ * evicted pod has stopped, and when the last one has. By then, the others have gathered
+ * on fewer nodes.
  *
  * A PodDisruptionBudget that never allows an eviction is no protection, because nodes
  * must be patched all the same. People delete its pods, and so does a trial.

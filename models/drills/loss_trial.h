@@ -32,12 +32,13 @@ struct ha_trial ha_trial_begin(const struct ha_drill *drill,
                                uint64_t seed);
 
 /* These play on copies of the placement. Where several nodes are tried, the outcome has
- * the longest downtime of each service, and the steps that are worst for the judged one.
- */
+ * the longest downtime of each service, and the steps that are worst for the judged
+ * one. */
 struct ha_loss_outcome ha_trial_lose(const struct ha_trial *start, enum ha_fm order,
                                      uint32_t entity);
 struct ha_loss_outcome ha_trial_lose_any_node(const struct ha_trial *start);
-/* `worst` comes with the outcome of a node alone: the drained node may be an idle one. */
+/* `worst` comes with the outcome of a node alone: the drained node may be an idle
+ * one. */
 void ha_trial_lose_in_drain(const struct ha_trial *start,
                             struct ha_loss_outcome *worst);
 

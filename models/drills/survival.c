@@ -54,8 +54,8 @@ static size_t index_of(const struct study *s, uint32_t service, uint32_t loss)
     return ((size_t)service * s->out->n_losses + loss) * s->request->n_placements;
 }
 
-/* Plays loss k. any_node holds the outcome of "a node", for the drain that follows it in
- * the list of losses. */
+/* Plays loss k. any_node holds the outcome of "a node", for the drain that follows it
+ * in the list of losses. */
 static struct ha_loss_outcome play(const struct study *s, const struct ha_trial *start,
                                    uint32_t k, struct ha_loss_outcome *any_node)
 {

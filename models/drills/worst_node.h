@@ -7,9 +7,9 @@
 
 #define HA_NO_WORST_NODE UINT32_MAX
 
-/* Returns the node whose loss hurts a workload most. `drained` is a node that is already
- * given up, or HA_NO_WORST_NODE. Returns HA_NO_WORST_NODE if no pod runs on another
- * node. */
+/* Returns the node whose loss hurts a workload most. `drained` is a node that is
+ * already given up, or HA_NO_WORST_NODE. Returns HA_NO_WORST_NODE if no pod runs on
+ * another node. */
 uint32_t ha_worst_node(const struct ha_kube *k, uint32_t workload, uint32_t drained);
 
 /* Returns the services, as bits, that have no majority or no replica left without these
