@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Laws that hold for the capacity of every dump, tried on random clusters: dump_laws.py NINES FIRST_SEED COUNT
+"""Laws that hold for the capacity of every dump, tried on random clusters: dump_laws.py NINES
+FIRST_SEED COUNT
 
 1. Adding the owners of a dump's Pods changes no answer.
 2. Nor does writing a node selector as a node affinity.
-3. `fleet` and `place --headroom` give one verdict, and count the same Pending pods, also after a what-if.
+3. `fleet` and `place --headroom` give one verdict and the same counts, also after a what-if.
 4. More load never needs fewer nodes.
 """
+
 import pathlib
 import random
 import sys
@@ -25,11 +27,15 @@ def filled(seed):
     for app in case["apps"]:
         asked, used = [app["cpu"] + app["sidecar"], app["memory"] + 64], set()
         for name in (f"{app['name']}-{i}" for i in range(app["replicas"])):
-            nodes = [n["name"] for n in case["nodes"] if n["pool"] == app["pool"]
-                     and all(a <= b for a, b in zip(asked, free[n["name"]]))
-                     and (app["rule"] != "apart" or n["name"] not in used)
-                     and (app["rule"] != "volume" or n["zone"] == volume_zone(name))]
-            if nodes and (app["pool"] == "plane" or r.random() < .85):
+            nodes = [
+                n["name"]
+                for n in case["nodes"]
+                if n["pool"] == app["pool"]
+                and all(a <= b for a, b in zip(asked, free[n["name"]]))
+                and (app["rule"] != "apart" or n["name"] not in used)
+                and (app["rule"] != "volume" or n["zone"] == volume_zone(name))
+            ]
+            if nodes and (app["pool"] == "plane" or r.random() < 0.85):
                 on = case["placed"][name] = r.choice(nodes)
                 free[on] = [b - a for a, b in zip(asked, free[on])]
                 used.add(on)
@@ -38,9 +44,14 @@ def filled(seed):
 
 def with_affinities(items):
     for spec in (item["spec"] for item in items["items"] if "nodeSelector" in item["spec"]):
-        rules = [{"key": key, "operator": "In", "values": [value]} for key, value in spec.pop("nodeSelector").items()]
+        rules = [
+            {"key": key, "operator": "In", "values": [value]}
+            for key, value in spec.pop("nodeSelector").items()
+        ]
         required = {"nodeSelectorTerms": [{"matchExpressions": rules}]}
-        spec.setdefault("affinity", {})["nodeAffinity"] = {"requiredDuringSchedulingIgnoredDuringExecution": required}
+        spec.setdefault("affinity", {})["nodeAffinity"] = {
+            "requiredDuringSchedulingIgnoredDuringExecution": required
+        }
     return items
 
 
@@ -55,11 +66,17 @@ def check_commands(case, *flags):
     assert fleets[0] == fleets[1], "the owners change the answer of fleet"
     assert fleets[0] == fleets[2], "affinities change the answer of fleet"
     size = fleets[0][0]
-    expected = {None: n_pending(size["worst_node"])} | {zone["name"]: n_pending(zone) for zone in size["zones"]}
+    expected = {None: n_pending(size["worst_node"])} | {
+        zone["name"]: n_pending(zone) for zone in size["zones"]
+    }
     for form in forms:
         headroom = ask(NINES, form, "place", "--headroom", "--max-sets", "1", *flags)["headroom"]
         assert headroom["reserves"] == size["reserves"], "place has another verdict"
-        found = {loss["zone"]: loss["podsPending"] for loss in headroom["losses"] if loss["zone"] or loss["nodesLost"] == 1}
+        found = {
+            loss["zone"]: loss["podsPending"]
+            for loss in headroom["losses"]
+            if loss["zone"] or loss["nodesLost"] == 1
+        }
         assert found == expected, f"place counts {found}, and fleet {expected}"
 
 
@@ -67,7 +84,10 @@ def check_growth(case):
     """Law 4."""
     answer = ask(NINES, dump(case, True), "fleet", "-j", "1", "--growth", "3%/month")
     months = answer["growth"]["months"]
-    assert [size["nodes_needed"] for size in answer["sizes"]] == [months[0]["nodes_needed"], months[-1]["nodes_needed"]]
+    assert [size["nodes_needed"] for size in answer["sizes"]] == [
+        months[0]["nodes_needed"],
+        months[-1]["nodes_needed"],
+    ]
     for reserve in ("fit", "node_loss", "zone_loss"):
         counts = [month["nodes_needed"][reserve] or float("inf") for month in months]
         assert counts == sorted(counts), f"{reserve} needs {counts}"

@@ -5,17 +5,20 @@
     zone_room.py check NINES RECORDING
     zone_room.py record FOLDER PORT FIRST_SEED COUNT > RECORDING
 
-Each seed gives a cluster with pools, priorities, zonal volumes and placement rules, which the scheduler fills. Then each
-zone fails in turn, and the fullest node: the nodes get the taint `unreachable`, and their pods are created again. So
-are the victims of preemption, as their ReplicaSet would do.
+Each seed gives a cluster with pools, priorities, zonal volumes and placement rules, which the
+scheduler fills. Then each zone fails in turn, and the fullest node: the nodes get the taint
+`unreachable`, and their pods are created again. So are the victims of preemption, as their
+ReplicaSet would do.
 
-Recording needs an empty kube-apiserver on 127.0.0.1:PORT without the admission plugin ServiceAccount, and a
-kube-scheduler with podMaxBackoffSeconds: 1. No controller-manager may run. FOLDER holds the files ca.crt and token.
+Recording needs an empty kube-apiserver on 127.0.0.1:PORT without the admission plugin
+ServiceAccount, and a kube-scheduler with podMaxBackoffSeconds: 1. No controller-manager may run.
+FOLDER holds the files ca.crt and token.
 
-The scheduler chooses at random among equal nodes, and so does nines. So the verdicts must be equal wherever no pod or
-more than one lacks room, and the numbers of Pending pods may differ by 3. zone_room.json was recorded with
-Kubernetes 1.34.3, from seed 101 on.
+The scheduler chooses at random among equal nodes, and so does nines. So the verdicts must be equal
+wherever no pod or more than one lacks room, and the numbers of Pending pods may differ by 3.
+zone_room.json was recorded with Kubernetes 1.34.3, from seed 101 on.
 """
+
 import http.client
 import json
 import pathlib
@@ -29,8 +32,12 @@ import time
 ZONE, HOST = "topology.kubernetes.io/zone", "kubernetes.io/hostname"
 PLANE = "node-role.kubernetes.io/control-plane"
 TAINT = {"batch": "batch", "plane": PLANE}
-CLASSES = {"low": (-5, "Never"), "high": (1000, "PreemptLowerPriority"), "top": (100000, "PreemptLowerPriority"),
-           "polite": (5000, "Never")}
+CLASSES = {
+    "low": (-5, "Never"),
+    "high": (1000, "PreemptLowerPriority"),
+    "top": (100000, "PreemptLowerPriority"),
+    "polite": (5000, "Never"),
+}
 
 # ---- a cluster ----
 
@@ -39,25 +46,53 @@ def generate(seed):
     r = random.Random(seed)
     cpu = r.choice([4, 8, 16])
     pools = {"main": r.randint(2, 4)}
-    if r.random() < .3:
+    if r.random() < 0.3:
         pools["batch"] = r.randint(1, 2)
-    nodes = [{"name": f"{pool}-{z}{i}", "zone": z, "pool": pool, "cpu": cpu * 1000 - 100, "memory": cpu * 3600}
-             for pool, n in pools.items() for z in "abc" for i in range(n)]
+    nodes = [
+        {
+            "name": f"{pool}-{z}{i}",
+            "zone": z,
+            "pool": pool,
+            "cpu": cpu * 1000 - 100,
+            "memory": cpu * 3600,
+        }
+        for pool, n in pools.items()
+        for z in "abc"
+        for i in range(n)
+    ]
     apps = []
     for pool, n in pools.items():
-        left = 3 * n * (cpu * 1000 - 300) * r.uniform(.5, .82)
+        left = 3 * n * (cpu * 1000 - 300) * r.uniform(0.5, 0.82)
         while left > 0:
             rule = r.choice(["", "", "", "", "apart", "zones", "volume", "volume"])
-            app = {"name": f"app{len(apps)}", "pool": pool, "rule": rule, "sidecar": r.choice([0, 0, 200]),
-                   "replicas": r.randint(1, 2 * n if rule in ("apart", "volume") else 8),
-                   "cpu": r.choice([250, 250, 500, 500, 1000, 1000, 2000]) * max(1, cpu // 8),
-                   "class": r.choice([None, None, None, *CLASSES])}
+            app = {
+                "name": f"app{len(apps)}",
+                "pool": pool,
+                "rule": rule,
+                "sidecar": r.choice([0, 0, 200]),
+                "replicas": r.randint(1, 2 * n if rule in ("apart", "volume") else 8),
+                "cpu": r.choice([250, 250, 500, 500, 1000, 1000, 2000]) * max(1, cpu // 8),
+                "class": r.choice([None, None, None, *CLASSES]),
+            }
             app["memory"] = app["cpu"] * r.choice([1, 2, 2, 4])
             apps.append(app)
             left -= app["replicas"] * (app["cpu"] + app["sidecar"])
-    if r.random() < .5:
-        nodes += [{"name": f"plane-{z}0", "zone": z, "pool": "plane", "cpu": 1900, "memory": 7200} for z in "abc"]
-        apps.append({"name": "auth", "pool": "plane", "rule": "apart", "replicas": 3, "cpu": 100, "sidecar": 0, "memory": 128})
+    if r.random() < 0.5:
+        nodes += [
+            {"name": f"plane-{z}0", "zone": z, "pool": "plane", "cpu": 1900, "memory": 7200}
+            for z in "abc"
+        ]
+        apps.append(
+            {
+                "name": "auth",
+                "pool": "plane",
+                "rule": "apart",
+                "replicas": 3,
+                "cpu": 100,
+                "sidecar": 0,
+                "memory": 128,
+            }
+        )
     return {"seed": seed, "nodes": nodes, "apps": apps}
 
 
@@ -66,29 +101,63 @@ def app_of(case, pod_name):
 
 
 def node(n):
-    room = {"cpu": f"{n['cpu']}m", "memory": f"{n['memory']}Mi", "pods": "110", "ephemeral-storage": "90Gi"}
-    labels = {HOST: n["name"], ZONE: n["zone"], "pool": n["pool"]} | ({PLANE: ""} if n["pool"] == "plane" else {})
+    room = {
+        "cpu": f"{n['cpu']}m",
+        "memory": f"{n['memory']}Mi",
+        "pods": "110",
+        "ephemeral-storage": "90Gi",
+    }
+    labels = {HOST: n["name"], ZONE: n["zone"], "pool": n["pool"]} | (
+        {PLANE: ""} if n["pool"] == "plane" else {}
+    )
     taints = [{"key": TAINT[n["pool"]], "effect": "NoSchedule"}] if n["pool"] in TAINT else []
-    return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": n["name"], "labels": labels}, "spec": {"taints": taints},
-            "status": {"capacity": room, "allocatable": room, "conditions": [{"type": "Ready", "status": "True"}]}}
+    return {
+        "apiVersion": "v1",
+        "kind": "Node",
+        "metadata": {"name": n["name"], "labels": labels},
+        "spec": {"taints": taints},
+        "status": {
+            "capacity": room,
+            "allocatable": room,
+            "conditions": [{"type": "Ready", "status": "True"}],
+        },
+    }
 
 
 def container(name, mcpu, mib):
-    return {"name": name, "image": f"example/{name}:1", "resources": {"requests": {"cpu": f"{mcpu}m", "memory": f"{mib}Mi"}}}
+    return {
+        "name": name,
+        "image": f"example/{name}:1",
+        "resources": {"requests": {"cpu": f"{mcpu}m", "memory": f"{mib}Mi"}},
+    }
 
 
 def template(app):
-    """The pod spec of the Deployment. It lacks what admission adds: the sidecar and the value of the priority."""
+    """The pod spec of the Deployment. Admission adds the sidecar and the value of the priority."""
     own = {"matchLabels": {"app": app["name"]}}
-    spec = {"terminationGracePeriodSeconds": 0, "containers": [container(app["name"], app["cpu"], app["memory"])]}
+    spec = {
+        "terminationGracePeriodSeconds": 0,
+        "containers": [container(app["name"], app["cpu"], app["memory"])],
+    }
     if app["pool"] in TAINT:
-        spec |= {"nodeSelector": {"pool": app["pool"]}, "tolerations": [{"key": TAINT[app["pool"]], "operator": "Exists"}]}
+        spec |= {
+            "nodeSelector": {"pool": app["pool"]},
+            "tolerations": [{"key": TAINT[app["pool"]], "operator": "Exists"}],
+        }
     if app["rule"] == "apart":
         terms = [{"topologyKey": HOST, "labelSelector": own}]
-        spec["affinity"] = {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}
+        spec["affinity"] = {
+            "podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}
+        }
     if app["rule"] == "zones":
         spec["topologySpreadConstraints"] = [
-            {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": "DoNotSchedule", "labelSelector": own}]
+            {
+                "maxSkew": 1,
+                "topologyKey": ZONE,
+                "whenUnsatisfiable": "DoNotSchedule",
+                "labelSelector": own,
+            }
+        ]
     if app.get("class"):
         spec["priorityClassName"] = app["class"]
     return spec
@@ -102,11 +171,17 @@ def pod(case, name, on):
     if app.get("class"):
         spec["priority"], spec["preemptionPolicy"] = CLASSES[app["class"]]
     if app["rule"] == "volume":
-        spec["volumes"] = [{"name": "data", "persistentVolumeClaim": {"claimName": f"s{case['seed']}-{name}"}}]
+        spec["volumes"] = [
+            {"name": "data", "persistentVolumeClaim": {"claimName": f"s{case['seed']}-{name}"}}
+        ]
     if on:
         spec["nodeName"] = on
-    return {"apiVersion": "v1", "kind": "Pod", "spec": spec,
-            "metadata": {"name": name, "namespace": "default", "labels": {"app": app["name"]}}}
+    return {
+        "apiVersion": "v1",
+        "kind": "Pod",
+        "spec": spec,
+        "metadata": {"name": name, "namespace": "default", "labels": {"app": app["name"]}},
+    }
 
 
 def volume_zone(name):
@@ -119,29 +194,63 @@ def storage(case, name):
     own = f"s{case['seed']}-{name}"
     terms = [{"matchExpressions": [{"key": ZONE, "operator": "In", "values": [volume_zone(name)]}]}]
     modes = {"accessModes": ["ReadWriteOnce"], "storageClassName": ""}
-    return [{"apiVersion": "v1", "kind": "PersistentVolumeClaim",
-             "metadata": {"name": own, "namespace": "default", "annotations": {"pv.kubernetes.io/bind-completed": "yes"}},
-             "spec": modes | {"volumeName": own, "resources": {"requests": {"storage": "1Gi"}}}},
-            {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": own},
-             "spec": modes | {"capacity": {"storage": "1Gi"}, "csi": {"driver": "ebs.csi.aws.com", "volumeHandle": own},
-                              "claimRef": {"namespace": "default", "name": own},
-                              "nodeAffinity": {"required": {"nodeSelectorTerms": terms}}}}]
+    return [
+        {
+            "apiVersion": "v1",
+            "kind": "PersistentVolumeClaim",
+            "metadata": {
+                "name": own,
+                "namespace": "default",
+                "annotations": {"pv.kubernetes.io/bind-completed": "yes"},
+            },
+            "spec": modes | {"volumeName": own, "resources": {"requests": {"storage": "1Gi"}}},
+        },
+        {
+            "apiVersion": "v1",
+            "kind": "PersistentVolume",
+            "metadata": {"name": own},
+            "spec": modes
+            | {
+                "capacity": {"storage": "1Gi"},
+                "csi": {"driver": "ebs.csi.aws.com", "volumeHandle": own},
+                "claimRef": {"namespace": "default", "name": own},
+                "nodeAffinity": {"required": {"nodeSelectorTerms": terms}},
+            },
+        },
+    ]
 
 
 def owned(item, kind, name):
-    item["metadata"]["ownerReferences"] = [{"apiVersion": "apps/v1", "kind": kind, "name": name, "controller": True}]
+    item["metadata"]["ownerReferences"] = [
+        {"apiVersion": "apps/v1", "kind": kind, "name": name, "controller": True}
+    ]
     return item
 
 
 def owners(app, replicas):
     labels = {"app": app["name"]}
-    spec = {"replicas": replicas, "selector": {"matchLabels": labels},
-            "template": {"metadata": {"labels": labels}, "spec": template(app)}}
+    spec = {
+        "replicas": replicas,
+        "selector": {"matchLabels": labels},
+        "template": {"metadata": {"labels": labels}, "spec": template(app)},
+    }
     meta = {"name": app["name"], "namespace": "default"}
-    replica_set = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": meta | {"name": app["name"] + "-5d8f"}, "spec": spec}
-    return [{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": meta, "spec": spec},
-            owned(replica_set, "Deployment", app["name"]),
-            {"apiVersion": "v1", "kind": "Service", "metadata": meta, "spec": {"selector": labels, "ports": [{"port": 80}]}}]
+    replica_set = {
+        "apiVersion": "apps/v1",
+        "kind": "ReplicaSet",
+        "metadata": meta | {"name": app["name"] + "-5d8f"},
+        "spec": spec,
+    }
+    return [
+        {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": meta, "spec": spec},
+        owned(replica_set, "Deployment", app["name"]),
+        {
+            "apiVersion": "v1",
+            "kind": "Service",
+            "metadata": meta,
+            "spec": {"selector": labels, "ports": [{"port": 80}]},
+        },
+    ]
 
 
 def dump(case, with_owners):
@@ -165,15 +274,24 @@ class Server:
 
     def __init__(self, folder, port):
         self.token = (folder / "token").read_text().strip()
-        self.link = http.client.HTTPSConnection("127.0.0.1", port, context=ssl.create_default_context(cafile=folder / "ca.crt"))
+        self.link = http.client.HTTPSConnection(
+            "127.0.0.1", port, context=ssl.create_default_context(cafile=folder / "ca.crt")
+        )
         for name, (value, policy) in CLASSES.items():
-            self.call("POST", "/apis/scheduling.k8s.io/v1/priorityclasses",
-                      {"metadata": {"name": name}, "value": value, "preemptionPolicy": policy})
+            self.call(
+                "POST",
+                "/apis/scheduling.k8s.io/v1/priorityclasses",
+                {"metadata": {"name": name}, "value": value, "preemptionPolicy": policy},
+            )
 
     def call(self, verb, path, body=None):
         kind = "merge-patch+json" if verb == "PATCH" else "json"
-        self.link.request(verb, path, body and json.dumps(body),
-                          {"Authorization": "Bearer " + self.token, "Content-Type": "application/" + kind})
+        self.link.request(
+            verb,
+            path,
+            body and json.dumps(body),
+            {"Authorization": "Bearer " + self.token, "Content-Type": "application/" + kind},
+        )
         answer = self.link.getresponse()
         text = answer.read()
         assert answer.status < 400, text
@@ -181,21 +299,27 @@ class Server:
 
     def taint(self, n, is_down):
         more = [{"key": "node.kubernetes.io/unreachable", "effect": "NoSchedule"}] * is_down
-        self.call("PATCH", "/api/v1/nodes/" + n["name"], {"spec": {"taints": node(n)["spec"]["taints"] + more}})
+        self.call(
+            "PATCH",
+            "/api/v1/nodes/" + n["name"],
+            {"spec": {"taints": node(n)["spec"]["taints"] + more}},
+        )
 
     def settle(self, case, names):
-        """Creates the pods that are missing until nothing has changed for 3 s. Returns each pod's node, or None."""
+        """Creates missing pods until nothing changes for 3 s. Returns each one's node, or None."""
         before, since = None, time.time()
         while time.time() - since < 3:
             items = self.call("GET", self.PODS)["items"]
             now = {p["metadata"]["name"]: p["spec"].get("nodeName") for p in items}
-            is_tried = all(p["spec"].get("nodeName") or p["status"].get("conditions") for p in items)
+            is_tried = all(
+                p["spec"].get("nodeName") or p["status"].get("conditions") for p in items
+            )
             for name in names:
                 if name not in now:
                     self.call("POST", self.PODS, pod(case, name, None))
             if now != before or not is_tried or len(now) < len(names):
                 before, since = now, time.time()
-            time.sleep(.5)
+            time.sleep(0.5)
         return before
 
     def fail(self, case, lost):
@@ -214,15 +338,26 @@ class Server:
         for n in case["nodes"]:
             self.call("POST", "/api/v1/nodes", node(n))
             self.taint(n, False)
-        names = [f"{app['name']}-{i}" for app in sorted(case["apps"], key=lambda a: -a["cpu"]) for i in range(app["replicas"])]
+        names = [
+            f"{app['name']}-{i}"
+            for app in sorted(case["apps"], key=lambda a: -a["cpu"])
+            for i in range(app["replicas"])
+        ]
         for name in names:
             if app_of(case, name)["rule"] == "volume":
                 claim, volume = storage(case, name)
                 self.call("POST", "/api/v1/persistentvolumes", volume)
                 self.call("POST", "/api/v1/namespaces/default/persistentvolumeclaims", claim)
         case["placed"] = {name: on for name, on in self.settle(case, names).items() if on}
-        fullest = max(case["nodes"], key=lambda n: sum(app_of(case, p)["cpu"] for p, on in case["placed"].items() if on == n["name"]))
-        case["pending"] = {z: self.fail(case, {n["name"] for n in case["nodes"] if n["zone"] == z}) for z in "abc"}
+        fullest = max(
+            case["nodes"],
+            key=lambda n: sum(
+                app_of(case, p)["cpu"] for p, on in case["placed"].items() if on == n["name"]
+            ),
+        )
+        case["pending"] = {
+            z: self.fail(case, {n["name"] for n in case["nodes"] if n["zone"] == z}) for z in "abc"
+        }
         case["pending_without_node"] = {fullest["name"]: self.fail(case, {fullest["name"]})}
         self.call("DELETE", self.PODS + "?gracePeriodSeconds=0")
         self.call("DELETE", "/api/v1/nodes")
@@ -233,12 +368,14 @@ class Server:
 
 
 def lack_room(case, pending, zone):
-    """How many of the Pending pods one more worker would take. `zone` is the failed one, or None."""
+    """How many Pending pods one more worker would take. `zone` is the failed one, or None."""
+
     def counts(name):
         app = app_of(case, name)
         if app["rule"] == "volume":
             return volume_zone(name) != zone
         return app["pool"] != "plane" and (app["rule"] != "zones" or zone is None)
+
     return sum(map(counts, pending))
 
 
@@ -246,7 +383,9 @@ def ask(nines, items, *words):
     with tempfile.NamedTemporaryFile("w", suffix=".json") as file:
         json.dump(items, file)
         file.flush()
-        done = subprocess.run([nines, words[0], file.name, *words[1:], "-o", "json"], capture_output=True, text=True)
+        done = subprocess.run(
+            [nines, words[0], file.name, *words[1:], "-o", "json"], capture_output=True, text=True
+        )
     assert done.returncode in (0, 3), done.stderr
     return json.loads(done.stdout)
 
@@ -268,8 +407,12 @@ def disagreements(nines, case, with_owners):
 
 
 def check(nines, path):
-    faults = [f"seed {case['seed']}, owners {with_owners}: {fault}" for case in json.loads(pathlib.Path(path).read_text())
-              for with_owners in (False, True) for fault in disagreements(nines, case, with_owners)]
+    faults = [
+        f"seed {case['seed']}, owners {with_owners}: {fault}"
+        for case in json.loads(pathlib.Path(path).read_text())
+        for with_owners in (False, True)
+        for fault in disagreements(nines, case, with_owners)
+    ]
     sys.exit("\n".join(faults) or None)
 
 
