@@ -5,9 +5,8 @@
  * cheaper option, and the finding that only the user can fix.
  *
  * People read these as notes below the table. A script should not have to parse those
- * sentences, so each has a key. Every key is always present, and is null, false or empty
- * if there is nothing to say. models/advice decides the content (struct
- * ha_advice_aside).
+ * sentences, so each has a key. Every key is always present, and is null, false or
+ * empty if there is nothing to say. models/advice decides the content.
  */
 #include "cli/views/aside_json.h"
 

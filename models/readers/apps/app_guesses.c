@@ -228,7 +228,7 @@ static struct ha_guess guess_separate(struct ha_app *app,
         .other_words = "needs every pod"};
 }
 
-/* Chooses the question about the pods that are needed, unless the user has answered it. */
+/* Chooses the question about the needed pods, unless the user has answered it. */
 static struct ha_guess guess_needs(struct ha_app *app, const struct ha_app_part *part)
 {
     const bool is_unknown_set =

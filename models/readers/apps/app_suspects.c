@@ -4,8 +4,8 @@
  *
  * A workload may refer to something that nines cannot read, such as a Secret that is
  * not in the input. That Secret may hold the address of a database. app_doubts.c then
- * looks for suspects: workloads that fit the reference, and that nothing else is seen to
- * use. This file prepares that search in two ways.
+ * looks for suspects: workloads that fit the reference, and that nothing else is seen
+ * to use. This file prepares that search in two ways.
  *
  * - It marks the workloads whose purpose is known, because users or other services
  *   reach them.
