@@ -1,4 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Finds the values of a vCluster that rule out a change: the open-source image, which
+ * lacks the licensed features, and a data volume that names one existing claim, which
+ * several replicas cannot share.
+ *
+ * The reader refuses a design that breaks these limits, and the fixes must not propose
+ * one. Both ask here, so that they cannot disagree.
+ */
 #include "models/design/chart_limits.h"
 
 #include <string.h>
@@ -15,7 +23,8 @@ const struct ha_yaml *ha_values_own_claim(const struct ha_yaml *values)
 {
     const struct ha_yaml *volumes = ha_yaml_at(values, SET ".persistence.dataVolume");
 
-    return ha_yaml_count(volumes) > 0
-               ? ha_yaml_at(volumes->item[0], "persistentVolumeClaim.claimName")
-               : NULL;
+    if (ha_yaml_count(volumes) == 0) {
+        return NULL;
+    }
+    return ha_yaml_at(volumes->item[0], "persistentVolumeClaim.claimName");
 }

@@ -1,4 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Checks that the fields of a Kubernetes object have the right shape: a list, a map or
+ * a single value. A reader that looks for a list and finds a map would take the field
+ * as absent, and so simulate another design than the user meant.
+ *
+ * The rows HA_TYPES of field_tables.def list the keys of each shape, by kind of object.
+ * A key has its shape at any depth. The check descends into maps, lists of maps and
+ * keys that no row lists, but not into the keys that are listed as unread.
+ *
+ * An empty value fits every shape, because templates leave {}, [] or "" for any field.
+ */
 #include "models/design/field_types.h"
 
 #include <stdio.h>
@@ -37,6 +48,7 @@ static const struct {
     [VALUE] = {HA_YAML_SCALAR, HA_YAML_SCALAR, "a single value",
                "quote it, if it has { or [ in it"}};
 
+/* Returns the shape that the row gives a key, or N_TYPES if it does not list the key. */
 static enum type type_of(const struct row *row, const char *key)
 {
     char word[64];
@@ -50,17 +62,18 @@ static enum type type_of(const struct row *row, const char *key)
     return type;
 }
 
-/* Templates leave {}, [] or "" for a field of any type. */
-static bool is(const struct ha_yaml *node, enum ha_node_kind kind)
+/* Is the node of this kind, or empty? */
+static bool fits_kind(const struct ha_yaml *node, enum ha_node_kind kind)
 {
-    return node->kind == kind || ha_yaml_is_null(node) ||
-           (node->kind == HA_YAML_SCALAR ? node->length : node->n) == 0;
+    const uint32_t size = node->kind == HA_YAML_SCALAR ? node->length : node->n;
+
+    return node->kind == kind || ha_yaml_is_null(node) || size == 0;
 }
 
-/* The value, or its first item, that lacks the type; NULL if it has it. */
+/* Returns the value, or the first of its items, that has the wrong shape; else NULL. */
 static const struct ha_yaml *find_wrong(const struct ha_yaml *value, enum type type)
 {
-    if (!is(value, types[type].outer)) {
+    if (!fits_kind(value, types[type].outer)) {
         return value;
     }
     for (uint32_t i = 0; type != MAP && value->kind != HA_YAML_SCALAR && i < value->n;
@@ -68,14 +81,14 @@ static const struct ha_yaml *find_wrong(const struct ha_yaml *value, enum type t
         const struct ha_yaml *item =
             value->kind == HA_YAML_LIST ? value->item[i] : value->entry[i].value;
 
-        if (!is(item, types[type].inner)) {
+        if (!fits_kind(item, types[type].inner)) {
             return item;
         }
     }
     return NULL;
 }
 
-/* The recursion is bounded, because the reader allows at most 200 levels. */
+/* Reports the first field below the node that has the wrong shape. The recursion is bounded, because the reader allows at most 200 levels. */
 static int check(const struct row *row, const struct ha_yaml *node, struct sim_err *err)
 {
     int code = 0;

@@ -1,5 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The words of root causes. A failure mode without a row is called by its name. */
+/*
+ * The words for root causes in text for people.
+ *
+ * A result names a cause by the title of its failure mode. That title is fixed, because
+ * JSON, CSV and stores keep it. The table below gives each mode the term that an
+ * engineer would use, in the singular and the plural. A mode without a row, and a cause
+ * that is no failure mode (such as a load balancer), is called by its name.
+ */
 #include "models/infra/cause_words.h"
 
 #include <string.h>
@@ -70,14 +77,18 @@ const char *ha_cause_words(const char *name)
     if (mode != HA_N_FMS) {
         return ha_mode_words(mode);
     }
-    return strcmp(name, HA_CAUSE_ALL_NETWORKS) == 0 ? "network incident in all regions"
-                                                    : name;
+    if (strcmp(name, HA_CAUSE_ALL_NETWORKS) == 0) {
+        return "network incident in all regions";
+    }
+    return name;
 }
 
 const char *ha_cause_plural(const char *name)
 {
     const enum ha_fm mode = ha_cause_mode(name);
 
-    return mode != HA_N_FMS && words[mode].many != NULL ? words[mode].many
-                                                        : ha_cause_words(name);
+    if (mode != HA_N_FMS && words[mode].many != NULL) {
+        return words[mode].many;
+    }
+    return ha_cause_words(name);
 }

@@ -1,4 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Reads the list `accept` of .nines.yaml, and applies the doubts that it settles.
+ *
+ * Each entry accepts either a change, which the check on pull requests would otherwise
+ * fail, or one reading of a doubt. It must give a reason, so that a reviewer can check
+ * the decision. The placeholder WHY of the printed line is not a reason.
+ *
+ * A settled doubt is a setting of the application's overlay. These settings lie below
+ * the overlay that the user gives for this run, so files and --set still win.
+ */
 #include "models/readers/config_file.h"
 
 #include <string.h>
@@ -9,6 +19,7 @@
 #include "models/text/file.h"
 #include "models/text/yaml_reader.h"
 
+/* Refuses an entry without a reason, without exactly one of a change and a doubt, or with a doubt that is no setting of the overlay. */
 static void check_entry(struct ha_reader *in, const struct ha_yaml *item)
 {
     static const char *const keys[] = {"change", "doubt", "reason", NULL};
@@ -17,7 +28,6 @@ static void check_entry(struct ha_reader *in, const struct ha_yaml *item)
 
     const char *change = ha_read_text(in, item, "change", NULL);
     const char *doubt = ha_read_text(in, item, "doubt", NULL);
-
     const char *reason = ha_read_need(in, item, "reason");
 
     if (reason != NULL &&
@@ -56,19 +66,21 @@ int ha_config_read_accepted(struct sim_arena *arena, const char *path,
     return in.code;
 }
 
-/* The recursion is bounded by the depth of a setting. */
-static void mark(struct ha_yaml *node)
+/* Makes the configuration file the origin of a tree, for messages. The recursion is bounded by the depth of a setting. */
+static void set_origin(struct ha_yaml *node)
 {
     node->place = (struct ha_origin){HA_CONFIG_FILE, 0, 0};
     for (uint32_t i = 0; node->kind != HA_YAML_SCALAR && i < node->n; i++) {
         if (node->kind == HA_YAML_MAP) {
             node->entry[i].place = node->place;
+            set_origin(node->entry[i].value);
+        } else {
+            set_origin(node->item[i]);
         }
-        mark(node->kind == HA_YAML_MAP ? node->entry[i].value : node->item[i]);
     }
 }
 
-/* A slice has an overlay with all that its survey has read. */
+/* A slice of a cluster is skipped: its overlay has these settings from the survey of the whole cluster. */
 int ha_config_settle_doubts(struct ha_layers *l, struct sim_err *err)
 {
     const struct ha_design_request *request = l->request;
@@ -89,7 +101,7 @@ int ha_config_settle_doubts(struct ha_layers *l, struct sim_err *err)
         code = setting != NULL ? ha_layers_set(l, setting, err) : 0;
     }
     if (l->overlay != NULL) {
-        mark(l->overlay);
+        set_origin(l->overlay);
         given = ha_yaml_merge(l->arena, l->overlay, given);
     }
     l->overlay = given;

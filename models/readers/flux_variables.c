@@ -1,7 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * `substitute` wins over `substituteFrom`, whose later entries win. A variable without
- * a known value and without a default stays: the readers refuse it where it matters.
+ * Fills in the variables, such as ${REPLICAS}, that a Kustomization of Flux sets in the
+ * manifests below its path. Without them, nines would read other values than the
+ * cluster gets.
+ *
+ * Within one Kustomization, `substitute` wins over `substituteFrom`, whose later
+ * entries win over earlier ones. A variable without a known value and without a default
+ * stays as it is, and the readers refuse it where it matters.
+ *
+ * A value is never guessed. It is an error if two Kustomizations give different values,
+ * or if a default would be used although a missing or encrypted source may set the
+ * variable.
  *
  * Source: fluxcd.io, Kustomization, "Post build variable substitution".
  */
@@ -27,7 +36,7 @@ struct search {
     int code;
 };
 
-/* That of a dump has a uid: its work is done. */
+/* A Kustomization with a uid comes from a cluster's dump, whose objects have their values already. */
 static bool sets_variables(const struct ha_yaml *doc)
 {
     return ha_app_is(doc, "Kustomization") &&
@@ -35,7 +44,7 @@ static bool sets_variables(const struct ha_yaml *doc)
            ha_yaml_at(doc, "metadata.uid") == NULL;
 }
 
-/* The root of the repository is not known, so the path may begin in any folder. */
+/* Does the object's file lie below the Kustomization's path? The root of the repository is not known, so the path may begin in any folder. */
 static bool covers(const struct search *s, const struct ha_yaml *setter)
 {
     const char *path = ha_yaml_text_at(setter, "spec.path");
@@ -50,7 +59,7 @@ static bool covers(const struct search *s, const struct ha_yaml *setter)
                                             path[n - 1] == '/' ? "" : "/")) != NULL;
 }
 
-/* NULL if the Kustomization is not seen to set it; *is_hidden if it still may. */
+/* Returns the value that a Kustomization gives a variable, or NULL. Sets *is_hidden if a source that is missing or encrypted may set it. */
 static const char *value_in(const struct search *s, const struct ha_yaml *setter,
                             const char *name, bool *is_hidden)
 {
@@ -73,8 +82,7 @@ static const char *value_in(const struct search *s, const struct ha_yaml *setter
     return value;
 }
 
-/* A Kustomization of another path may include the file, as an overlay does its base. It
- * counts unless one covers the file. */
+/* Returns the value of a variable, on which all Kustomizations that cover the file must agree. If none covers it, all count: one of another path may include the file, as an overlay includes its base. */
 static const char *look_up(void *context, const char *name, bool has_default,
                            const struct ha_yaml *at)
 {
@@ -91,9 +99,11 @@ static const char *look_up(void *context, const char *name, bool has_default,
         if (n_covering == 0 || covers(s, s->setters->item[i])) {
             const char *own = value_in(s, s->setters->item[i], name, &is_hidden);
 
-            differs = differs || (own != NULL && value != NULL
-                                      ? strcmp(own, value) != 0
-                                      : n > 0 && has_default && own != value);
+            if (own != NULL && value != NULL) {
+                differs = differs || strcmp(own, value) != 0;
+            } else if (n > 0 && has_default && own != value) {
+                differs = true; /* one sets it, and the other leaves the default */
+            }
             value = own != NULL ? own : value;
             n++;
         }
@@ -108,6 +118,7 @@ static const char *look_up(void *context, const char *name, bool has_default,
     return differs ? NULL : value;
 }
 
+/* Do the labels or annotations at this path switch the substitution off? */
 static bool is_disabled(const struct ha_yaml *object, const char *path)
 {
     return strcmp(ha_yaml_text(ha_yaml_get(ha_yaml_at(object, path), SWITCH), ""),
@@ -141,22 +152,22 @@ int ha_flux_substitute(struct sim_arena *arena, struct ha_yaml *objects,
     return s.code;
 }
 
-/* Has the file this text, or a file with objects below the folder? */
+/* Does the file contain this text? For a folder: does one of its files with objects? */
 static bool has_text(const char *path, const char *wanted)
 {
     const struct ha_folder *folder = ha_folder_at(path);
     const char *text = "";
     size_t length = 0;
-    bool has = folder == NULL && ha_source_read(path, &text, &length, NULL) == 0 &&
-               strstr(text, wanted) != NULL;
+    bool is_found = folder == NULL && ha_source_read(path, &text, &length, NULL) == 0 &&
+                    strstr(text, wanted) != NULL;
 
-    for (uint32_t i = 0; folder != NULL && !has && i < folder->files->n; i++) {
-        has = has_text(folder->files->item[i]->written, wanted);
+    for (uint32_t i = 0; folder != NULL && !is_found && i < folder->files->n; i++) {
+        is_found = has_text(folder->files->item[i]->written, wanted);
     }
-    return has;
+    return is_found;
 }
 
-/* The recursion is bounded, because the reader allows at most 200 levels. */
+/* Returns the first Kustomization that sets variables, also inside a List; or NULL. The recursion is bounded, because the reader allows at most 200 levels. */
 static const struct ha_yaml *find_setter(uint32_t n, struct ha_yaml *const *doc)
 {
     const struct ha_yaml *setter = NULL;
@@ -164,9 +175,11 @@ static const struct ha_yaml *find_setter(uint32_t n, struct ha_yaml *const *doc)
     for (uint32_t i = 0; setter == NULL && i < n; i++) {
         const struct ha_yaml *items = ha_yaml_get(doc[i], "items");
 
-        setter = sets_variables(doc[i])     ? doc[i]
-                 : ha_yaml_count(items) > 0 ? find_setter(items->n, items->item)
-                                            : NULL;
+        if (sets_variables(doc[i])) {
+            setter = doc[i];
+        } else if (ha_yaml_count(items) > 0) {
+            setter = find_setter(items->n, items->item);
+        }
     }
     return setter;
 }
@@ -188,9 +201,9 @@ const struct ha_folder_fault *ha_flux_unapplied(uint32_t n, const char *const *p
             (void)ha_docs_read(&scratch, path[i], &docs, &fault.err);
         }
         for (uint32_t k = 0; docs.n > 0 && k < n && setter == NULL; k++) {
-            setter = (k != i || folder == NULL) && has_text(path[k], "${")
-                         ? find_setter(docs.n, docs.doc)
-                         : NULL;
+            if ((k != i || folder == NULL) && has_text(path[k], "${")) {
+                setter = find_setter(docs.n, docs.doc);
+            }
         }
     }
     if (setter != NULL) {

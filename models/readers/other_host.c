@@ -1,8 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Only nodes and zones are replaced: usage, storage classes and failure data stay, as
- * under any later file. Pods stay if their node is among the new ones, unless there are
- * new Pods too. A kind: Host without zones is an overlay for an earlier one.
+ * Lets one design of a comparison have a host of its own (--file-for). Files are
+ * normally merged, which would add the new nodes to the old ones. So if the design's
+ * own files describe nodes, the nodes are first taken out of the common files.
+ *
+ * Only nodes and zones are replaced. Usage, storage classes and failure data stay, as
+ * under any later file. The old Pods stay if their node is among the new ones, unless
+ * the new files have Pods too. A kind: Host without zones only changes an earlier kind:
+ * Host, and does not replace it.
  */
 #include "models/readers/other_host.h"
 
@@ -11,6 +16,7 @@
 #include "models/readers/apps/app_objects.h"
 #include "models/readers/forms.h"
 
+/* What the design's own files describe, and how many old Pods have lost their node. */
 struct replacement {
     struct sim_arena *arena;
     struct ha_intern nodes; /* names of the new Node objects */
@@ -32,6 +38,7 @@ static bool is_node(const struct ha_yaml *doc, const struct ha_yaml *list)
     return ha_app_is(doc, "Node") || ha_app_is(list, "NodeList");
 }
 
+/* Notes what one document of the design's own files describes. `list` is the List that holds it, or NULL. */
 static void look_at(struct replacement *r, const struct ha_yaml *doc,
                     const struct ha_yaml *list)
 {
@@ -39,16 +46,17 @@ static void look_at(struct replacement *r, const struct ha_yaml *doc,
         ha_app_is(doc, "Host") && ha_yaml_count(ha_yaml_get(doc, "nodePools")) +
                                           ha_yaml_count(ha_yaml_get(doc, "nodes")) >
                                       0;
-    const bool is_whole = is_node(doc, list) || is_of_installer(doc);
+    const bool is_whole_cluster = is_node(doc, list) || is_of_installer(doc);
 
     if (is_node(doc, list)) {
         (void)ha_intern_text(&r->nodes, ha_yaml_text_at(doc, "metadata.name"));
     }
-    r->has_nodes |= is_whole || is_host;
-    r->has_zones |= is_whole || (is_host && ha_yaml_get(doc, "zones") != NULL);
+    r->has_nodes |= is_whole_cluster || is_host;
+    r->has_zones |= is_whole_cluster || (is_host && ha_yaml_get(doc, "zones") != NULL);
     r->has_pods |= ha_app_is(doc, "Pod");
 }
 
+/* Returns a copy of a host file without its zones, pools and nodes. */
 static struct ha_yaml *without_nodes(struct sim_arena *arena,
                                      const struct ha_yaml *host)
 {
@@ -60,6 +68,7 @@ static struct ha_yaml *without_nodes(struct sim_arena *arena,
     return ha_yaml_merge(arena, host, gone);
 }
 
+/* Do the new files replace this document of a common file? Counts the Pods that are lost. */
 static bool is_replaced(struct replacement *r, const struct ha_yaml *doc,
                         const struct ha_yaml *list)
 {
@@ -74,7 +83,7 @@ static bool is_replaced(struct replacement *r, const struct ha_yaml *doc,
     return is_node(doc, list) || is_of_installer(doc);
 }
 
-/* What stays of a document: at least an empty List. */
+/* Returns what stays of a document of a common file. If nothing does, that is an empty List. */
 static struct ha_yaml *rest_of(struct replacement *r, struct ha_yaml *doc)
 {
     const struct ha_yaml *items = ha_yaml_get(doc, "items");

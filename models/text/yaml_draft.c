@@ -1,5 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* All recursion here is bounded by the depth limits of the reader and of paths. */
+/*
+ * Applies settings to the tree of a file, so that the file can then be patched and the
+ * patch be checked.
+ *
+ * The parsed tree is shared, and must not change. So each node on the path of a setting
+ * is copied into a draft, and all other nodes stay the same pointers. The editor then
+ * rewrites only the text of drafts, and ha_draft_differs tells whether the patched text
+ * reads as the wanted tree.
+ *
+ * A setting is refused if it would replace a variable that another program fills in, or
+ * a value of another kind.
+ *
+ * All recursion here is bounded by the depth limits of the reader and of paths.
+ */
 #include "models/text/yaml_draft.h"
 
 #include <stdlib.h>
@@ -39,7 +52,7 @@ static struct ha_yaml_draft *own(struct sim_arena *arena, struct ha_yaml **slot)
 
 /* ---- comparing ---- */
 
-/* The only document in a text; else NULL. */
+/* Parses the YAML in a scalar. Returns NULL unless it is exactly one document. */
 static struct ha_yaml *parse_block(struct sim_arena *arena, const struct ha_yaml *text)
 {
     struct ha_docs docs;
@@ -52,6 +65,7 @@ static struct ha_yaml *parse_block(struct sim_arena *arena, const struct ha_yaml
                : NULL;
 }
 
+/* Returns the first node of `a` that `b` does not have, or NULL. The order of keys does not matter. */
 static const struct ha_yaml *differs(struct sim_arena *arena, const struct ha_yaml *a,
                                      const struct ha_yaml *b)
 {
@@ -64,13 +78,14 @@ static const struct ha_yaml *differs(struct sim_arena *arena, const struct ha_ya
         return ha_yaml_is_null(a) || strcmp(a->written, b->written) == 0 ? NULL : a;
     }
     for (uint32_t i = 0; found == NULL && i < a->n; i++) {
-        const char *key = a->kind == HA_YAML_MAP ? a->entry[i].key : NULL;
-
-        found = key == NULL ? ha_draft_differs(arena, a->item[i], b->item[i])
-                            : ha_draft_differs(arena, a->entry[i].value,
-                                               strcmp(key, b->entry[i].key) == 0
-                                                   ? b->entry[i].value
-                                                   : ha_yaml_get(b, key));
+        if (a->kind == HA_YAML_LIST) {
+            found = ha_draft_differs(arena, a->item[i], b->item[i]);
+        } else if (strcmp(a->entry[i].key, b->entry[i].key) == 0) {
+            found = ha_draft_differs(arena, a->entry[i].value, b->entry[i].value);
+        } else {
+            found = ha_draft_differs(arena, a->entry[i].value,
+                                     ha_yaml_get(b, a->entry[i].key));
+        }
     }
     return found;
 }
@@ -115,6 +130,7 @@ static struct ha_yaml **slot_at(const struct ha_yaml *node, uint32_t i)
     return node->kind == HA_YAML_MAP ? &node->entry[i].value : &node->item[i];
 }
 
+/* Returns the node at a path, or NULL. */
 static const struct ha_yaml *find(const struct ha_yaml *node,
                                   const struct ha_set_path *path)
 {
@@ -154,6 +170,7 @@ static struct ha_yaml **open_slot(struct sim_arena *arena, struct ha_yaml **slot
     return slot;
 }
 
+/* Replaces the text at the path `block` by a draft of the YAML in it, and returns its slot. Returns NULL if the text is not one document. */
 static struct ha_yaml **open_block(struct sim_arena *arena, struct ha_yaml **tree,
                                    const char *block)
 {
@@ -191,17 +208,18 @@ bool ha_setting_read(struct sim_arena *arena, const char **text, struct ha_setti
     return out->value != NULL;
 }
 
-/* Another program fills it in, and may choose another value for each cluster. */
+/* Would the new value overwrite a variable? Another program fills that in, and may choose another value for each cluster. */
 static bool loses_variable(const struct ha_yaml *old, const struct ha_yaml *value)
 {
     static const char *const marks[] = {"${", "$(", "{{", "<<"};
-    bool does = false;
 
     for (size_t i = 0; old != NULL && i < sizeof(marks) / sizeof(*marks); i++) {
-        does = does || (strstr(ha_yaml_text(old, ""), marks[i]) != NULL &&
-                        strstr(value->text, marks[i]) == NULL);
+        if (strstr(ha_yaml_text(old, ""), marks[i]) != NULL &&
+            strstr(value->text, marks[i]) == NULL) {
+            return true;
+        }
     }
-    return does;
+    return false;
 }
 
 static void remove_at(struct ha_yaml *node, uint32_t i)
@@ -222,12 +240,18 @@ const char *ha_setting_apply(struct sim_arena *arena, struct ha_yaml **tree,
     const bool removes = ha_yaml_is_null(s->value);
     struct ha_yaml **slot = block != NULL ? open_block(arena, tree, block) : tree;
 
-    if (slot == NULL || path.problem != NULL || path.n == 0) {
-        return slot == NULL ? "the block is not one YAML document" : "it has no path";
+    if (slot == NULL) {
+        return "the block is not one YAML document";
+    }
+    if (path.problem != NULL || path.n == 0) {
+        return "it has no path";
     }
     s->old = find(*slot, &path);
-    if (s->old == NULL ? removes
-                       : differs(arena, s->value, s->old) == NULL && !removes) {
+
+    const bool is_gone = removes && s->old == NULL;
+
+    if (is_gone ||
+        (!removes && s->old != NULL && differs(arena, s->value, s->old) == NULL)) {
         s->old = s->value;
         return NULL;
     }

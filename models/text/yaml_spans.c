@@ -1,7 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * libyaml reports where each event begins and ends, in characters. It ends a block at
- * the next token, after comments and blank lines; here it ends with its last value.
+ * Finds the bytes of each node in a YAML text, so that a patch can replace one value
+ * and leave comments, quotes and layout as they are.
+ *
+ * The positions come from libyaml's events, with two corrections. libyaml counts
+ * characters, and a patch needs bytes. And libyaml ends a map or list without brackets
+ * at the next token, after comments and blank lines; here it ends with its last value,
+ * because those comments belong to what follows.
  */
 #include "models/text/yaml_spans.h"
 
@@ -25,7 +30,7 @@ static bool continues_character(char c)
     return ((unsigned char)c & 0xc0) == 0x80;
 }
 
-/* Marks are nearly in order, so the position moves little. */
+/* Converts libyaml's position to a byte offset. Marks come nearly in order, so it walks from the last one. */
 static size_t byte_of(struct spanner *s, yaml_mark_t mark)
 {
     for (; s->character < mark.index && s->text[s->byte] != '\0'; s->character++) {
@@ -66,6 +71,7 @@ static void trim_block(const char *text, struct ha_span *span)
     }
 }
 
+/* Makes a span the last child of the open map or list. Its entry begins at its key, or at the dash before it. */
 static void attach(struct spanner *s, struct ha_span *span)
 {
     struct ha_span *parent = s->open;
@@ -80,10 +86,15 @@ static void attach(struct spanner *s, struct ha_span *span)
         }
     }
     span->parent = parent;
-    *(parent->last != NULL ? &parent->last->next : &parent->first) = span;
+    if (parent->last != NULL) {
+        parent->last->next = span;
+    } else {
+        parent->first = span;
+    }
     parent->last = span;
 }
 
+/* Makes the span of a scalar, an alias, or a map or list that begins. A key is kept until its value comes. */
 static void on_node(struct spanner *s, const yaml_event_t *event)
 {
     const bool is_key = s->open->kind == HA_YAML_MAP && s->key.key == NULL;
@@ -153,9 +164,10 @@ static void hide_marker(char *text)
 struct ha_span *ha_spans_parse(struct sim_arena *arena, const char *text, size_t begin,
                                size_t end)
 {
-    const bool has_mark = strncmp(text + begin, "\xef\xbb\xbf", 3) == 0;
+    const bool has_byte_order_mark = strncmp(text + begin, "\xef\xbb\xbf", 3) == 0;
     struct ha_span *all = sim_arena_alloc(arena, sizeof(*all));
-    struct spanner s = {arena, text, begin + (has_mark ? 3 : 0), .open = all};
+    struct spanner s = {arena, text, begin + (has_byte_order_mark ? 3 : 0),
+                        .open = all};
     char *copy = sim_arena_strndup(arena, text + begin, end - begin);
     yaml_parser_t parser;
     yaml_event_t event;

@@ -1,4 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Names the parameters of --vary and sweep, and their values, for people: "2 zones" in
+ * place of "zones=2".
+ *
+ * A parameter that nines knows has a unit, which follows its value. Any other path is
+ * called by its last key, split into words. If two parameters would get the same words,
+ * their values are shown with the whole paths, so that each row of a table has a name
+ * of its own.
+ */
 #include "models/variants/parameter_words.h"
 
 #include <ctype.h>
@@ -10,7 +19,7 @@
 #define CATALOG    "catalog."
 #define SHORT_WORD 8 /* "enabled", "cpu": such a last key needs the one before it */
 
-/* The key of a path that ends at `end`. */
+/* Returns the start of the key that ends at `end` in a dotted path. */
 static const char *key_before(const char *path, const char *end)
 {
     while (end > path && end[-1] != '.') {
@@ -44,8 +53,10 @@ struct ha_name ha_parameter_words(const struct ha_parameter *parameter)
     if (param >= 0) {
         return ha_input_words((enum ha_param)param);
     }
-    return key_words(
-        from > path && strlen(from) <= SHORT_WORD ? key_before(path, from - 1) : from);
+    if (from > path && strlen(from) <= SHORT_WORD) {
+        from = key_before(path, from - 1);
+    }
+    return key_words(from);
 }
 
 /* Another parameter may have the same words; then only the paths tell them apart. */
@@ -59,6 +70,18 @@ static bool has_namesake(const struct ha_space *space, const struct ha_parameter
         }
     }
     return false;
+}
+
+/* The value is true, false or a share of the nodes. */
+static const char *spot_words(struct sim_arena *arena, const char *value)
+{
+    if (strcmp(value, "true") == 0) {
+        return "spot nodes";
+    }
+    if (strtod(value, NULL) == 0) {
+        return "on-demand nodes";
+    }
+    return sim_arena_printf(arena, "%s spot nodes", value);
 }
 
 const char *ha_parameter_value_words(const struct ha_space *space,
@@ -93,10 +116,7 @@ const char *ha_parameter_value_words(const struct ha_space *space,
         return sim_arena_printf(space->arena, "%s: %s", p->name, value);
     }
     if (strcmp(key_before(p->name, p->name + strlen(p->name)), "spot") == 0) {
-        return strcmp(value, "true") == 0 ? "spot nodes"
-               : strtod(value, NULL) == 0
-                   ? "on-demand nodes"
-                   : sim_arena_printf(space->arena, "%s spot nodes", value);
+        return spot_words(space->arena, value);
     }
     /* The description of a catalogue's entry would leave no room for its value. */
     const char *entry = strstr(p->name, CATALOG);

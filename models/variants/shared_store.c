@@ -1,11 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The reader knows which stores an image or a volume allows, so each one is tried. */
+/*
+ * Chooses the store for variants with several replicas, when the user's design has
+ * SQLite, which replicas cannot share.
+ *
+ * Embedded etcd is preferred, and a deployed etcd comes second. Whether a store is
+ * possible depends on the image and the volumes, and only the reader knows those rules.
+ * So each store is tried on a design with three replicas, and the first one that the
+ * reader accepts is taken.
+ */
 #include "models/variants/shared_store.h"
 
 #include "models/lint/misplaced_volumes.h"
 
 #define SEVERAL 3
 
+/* Adds the settings that choose the shared store to a variant. */
 static void set_store(const struct ha_shared_store *shared, struct ha_variant *variant)
 {
     struct ha_change change = {shared->arena, shared->base, shared->store,
@@ -21,10 +30,11 @@ struct ha_shared_store ha_shared_store_find(struct sim_arena *arena,
 {
     static const int tried[] = {HA_STORE_ETCD_EMBEDDED, HA_STORE_ETCD_DEPLOYED};
     const struct ha_store *own = base->vcluster.store;
-    const bool needs_one = own == &ha_stores[HA_STORE_SQLITE] &&
-                           base->keys.store.path != NULL && request->varied == NULL;
+    const bool needs_other_store = own == &ha_stores[HA_STORE_SQLITE] &&
+                                   base->keys.store.path != NULL &&
+                                   request->varied == NULL;
 
-    for (size_t i = 0; needs_one && i < sizeof(tried) / sizeof(*tried); i++) {
+    for (size_t i = 0; needs_other_store && i < sizeof(tried) / sizeof(*tried); i++) {
         struct ha_shared_store shared = {arena, base, &ha_stores[tried[i]], NULL};
         struct ha_variant trial = ha_variant_of(request);
         struct ha_design design;
@@ -47,13 +57,13 @@ bool ha_shared_store_give(const struct ha_shared_store *shared,
                           struct ha_variant *variant)
 {
     const char *const *set;
-    bool is_given = shared->store != NULL && variant->request.replicas > 1;
+    bool gets_store = shared->store != NULL && variant->request.replicas > 1;
 
-    for (uint32_t i = ha_variant_settings(variant, &set); is_given && i-- > 0;) {
-        is_given = ha_setting_below(set[i], shared->base->keys.store.path) == NULL;
+    for (uint32_t i = ha_variant_settings(variant, &set); gets_store && i-- > 0;) {
+        gets_store = ha_setting_below(set[i], shared->base->keys.store.path) == NULL;
     }
-    if (is_given) {
+    if (gets_store) {
         set_store(shared, variant);
     }
-    return is_given;
+    return gets_store;
 }
