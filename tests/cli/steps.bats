@@ -190,7 +190,9 @@ chain() {
 
 @test "the choice names the guess that moves the difference, not one that hits both designs" {
     mark_statistics
-    ask compare two-rooms.yaml --replicas 3,5 --precision 5%
+    # Five nodes gain only in the outages that take a part of a room, so those are made frequent.
+    ask compare two-rooms.yaml --replicas 3,5 --precision 5% --set catalog.zone.major.rate=2/y \
+        --set 'catalog.zone.major.node_frac.value=0.5,catalog.zone.major.node_frac.range={0.4,1}'
     is '.advice | .design == "5 nodes" and .changes_with == {input: "zone.major.node_frac", end: "high", design: "3 nodes"}'
     [[ $(tr -s ' \n' ' ' <<<"$out") == *"At the high end of its range (catalog.zone.major.node_frac=1), use 3 nodes."* ]]
 }
