@@ -159,7 +159,7 @@ static void add_row(struct cli_document *doc, const struct cli_audit_answer *v,
         cli_cell(doc, "%s: %s", cli_place_words(&doc->arena, f), f->rule->id);
     } else if (c->after != NULL && !has_figures) {
         cli_cell(doc, "%s", cli_audit_refusal_words(&doc->arena, c->after));
-    } else if (origin->changed != NULL && origin->changed->first.path != NULL) {
+    } else if (origin->changed != NULL && origin->changed->first.place.file != NULL) {
         const struct ha_changed_field *field = &origin->changed->first;
 
         cli_cell(doc, "%s:%d: %.60s", field->place.file, field->place.line,
