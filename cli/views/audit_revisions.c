@@ -45,7 +45,8 @@ static bool needs_workload(const struct ha_audit_row *row, const char *name)
 }
 
 /* The first finding that the old revision lacks, about a workload of the service
- * itself. The workloads of a virtual cluster are named after its file, which may change. */
+ * itself. The workloads of a virtual cluster are named after its file, which may
+ * change. */
 static const struct ha_lint_finding *cause_of(const struct cli_audit_answer *v,
                                               const struct ha_revised_row *c)
 {

@@ -249,7 +249,7 @@ static void add_mistakes(struct cli_document *doc, const struct ha_revision *r,
          severity >= (is_folded ? HA_SEVERITY_NOTE : HA_SEVERITY_WARNING); severity--) {
         for (const struct ha_lint_finding *f = after->finding;
              f < after->finding + after->n && room > 0; f++) {
-            const bool is_new = !ha_finding_is_old(before, after, f);
+            const bool is_new = !ha_review_is_old_finding(before, after, f);
 
             if ((int)f->rule->severity == severity && f->ignored == NULL &&
                 (is_new || is_folded)) {

@@ -1,4 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The parts of an answer on two revisions that `compare` and `audit` share, so that
+ * both say them in the same words.
+ *
+ * The harms come first, then what was not compared or not judged: a reader must see the
+ * limits of a pass. A change that does not pass ends with the lines that let it pass.
+ * If only doubts stand in its way, those lines confirm the assumptions, which then hold
+ * for later changes too. Otherwise they accept this one change.
+ */
 #include "cli/views/review_view.h"
 
 #include <string.h>
@@ -6,6 +15,7 @@
 #include "models/design/app_reading.h"
 #include "models/readers/apps/application.h"
 #include "models/text/printable.h"
+#include "sim/check.h"
 
 #define MOST_ITEMS 3
 #define REASON     "reason: WHY"
@@ -36,14 +46,14 @@ const char *cli_unjudged_words(struct cli_document *doc, const struct ha_review 
     uint32_t n = 0;
 
     for (const struct ha_changed_object *c = all->item; c < all->item + all->n; c++) {
-        if (!c->is_judged && n++ < most) {
-            const char *what = c->after == NULL ? "removed" : c->unjudged_path;
+        const char *what = c->after == NULL ? "removed" : c->unjudged_path;
 
-            list = cli_text(doc, "%s%s%s%s", n > 1 ? list : "", n > 1 ? ", " : "",
-                            c->title,
-                            what != NULL ? cli_text(doc, " (%.60s)",
-                                                    ha_printable(&doc->arena, what))
-                                         : "");
+        if (c->is_judged || n++ >= most) {
+            continue;
+        }
+        list = list != NULL ? cli_text(doc, "%s, %s", list, c->title) : c->title;
+        if (what != NULL) {
+            list = cli_text(doc, "%s (%.60s)", list, ha_printable(&doc->arena, what));
         }
     }
     return n > most ? cli_text(doc, "%s and %u more", list, n - most) : list;
@@ -63,6 +73,7 @@ static const char *label_of(const struct ha_change_harm *harm)
                                         [HA_CHANGE_MIGRATION] = "Needs a migration",
                                         [HA_CHANGE_UNSURE_LINK] = "Unconfirmed port"};
 
+    SIM_CHECK(harm->kind < sizeof(label) / sizeof(*label) && label[harm->kind] != NULL);
     return label[harm->kind];
 }
 
@@ -112,7 +123,7 @@ void cli_review_add_scope(struct cli_document *doc, const struct ha_lint *lint)
     }
 }
 
-/* In single quotes, YAML has one special character. */
+/* Returns the text for a YAML string in single quotes, where each quote is doubled. */
 static const char *quoted(struct cli_document *doc, const char *text)
 {
     char *out = sim_arena_alloc(&doc->arena, 2 * strlen(text) + 1);
@@ -126,6 +137,7 @@ static const char *quoted(struct cli_document *doc, const char *text)
     return out;
 }
 
+/* Do the entries confirm doubts, rather than accept the change? */
 static bool settles(const struct ha_review *review, enum ha_verdict verdict)
 {
     return verdict == HA_SLO_OPEN && review->doubts.n > 0;
@@ -135,11 +147,12 @@ static bool settles(const struct ha_review *review, enum ha_verdict verdict)
 static const char *entries_of(struct cli_document *doc, const struct ha_review *review,
                               enum ha_verdict verdict, const char *joint)
 {
-    const char *all = settles(review, verdict)
-                          ? ""
-                          : cli_text(doc, "{change: %s, " REASON "}", review->id);
+    const char *all = "";
 
-    for (uint32_t i = 0; settles(review, verdict) && i < review->doubts.n; i++) {
+    if (!settles(review, verdict)) {
+        return cli_text(doc, "{change: %s, " REASON "}", review->id);
+    }
+    for (uint32_t i = 0; i < review->doubts.n; i++) {
         all = cli_text(doc, "%s%s{doubt: '%s', " REASON "}", all, i > 0 ? joint : "",
                        quoted(doc, review->doubts.word[i]));
     }
@@ -196,6 +209,7 @@ json_t *cli_review_json(const struct ha_review *review, enum ha_verdict verdict)
                      "not_judged", unjudged, "doubts", doubts);
 }
 
+/* Two revisions with one model have no figures to compare, but may still have harms. */
 static void document_of_equal(struct cli_document *doc, const void *answer)
 {
     const struct cli_equal_answer *a = answer;

@@ -34,6 +34,7 @@ void cli_review_add_lines(struct cli_document *doc, const struct ha_review *revi
 const char *cli_review_line(struct cli_document *doc, const struct ha_review *review,
                             enum ha_verdict verdict);
 
+/* Returns the value of the key `gate`. */
 json_t *cli_review_json(const struct ha_review *review, enum ha_verdict verdict);
 
 /* The whole answer for two revisions with equal models. */
@@ -41,7 +42,8 @@ struct cli_equal_answer {
     const struct ha_review *review;
     struct ha_change_verdict change;
     const struct ha_lint *lint; /* of the new one */
-    bool is_gate, is_repair;    /* no request reached the old one */
+    bool is_gate;               /* the verdict decides the exit code */
+    bool is_repair;             /* no request reached the old revision */
 };
 
 extern const struct cli_view cli_equal_view;

@@ -1,4 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Pairs the documents of two revisions, and walks each pair to see how it differs.
+ *
+ * Documents are paired by kind, namespace and name, so moving one to another file
+ * changes nothing. Each value that differs is one of these:
+ *
+ *   ignored    the tag or digest of an image, which most commits change
+ *   cosmetic   metadata and status. They count only for the hash of the change
+ *   judged     the model reads the field, or a link follows it
+ *   unjudged   any other field. The answer names it, so that a pass never seems to
+ *              cover more than was seen
+ *
+ * The walk also notes two faults that the API server refuses: a request above its
+ * limit, and a number or boolean where a string must be.
+ */
 #include "models/advice/changed_objects.h"
 
 #include <stdio.h>
@@ -14,6 +29,7 @@
 #include "models/text/printable.h"
 #include "models/text/shown_values.h"
 #include "models/text/units.h"
+#include "sim/check.h"
 
 #define MOST_KEY      700
 #define MOST_NAMELESS 200 /* documents of one kind and file that are told apart */
@@ -30,6 +46,8 @@
     "name|namespace|port|number|targetPort|containerPort|protocol|sectionName|"        \
     "serviceName|servicePort"
 
+/* What the walk has found in one pair of documents. Without an arena, it only finds out
+ * whether they differ. */
 struct walk {
     struct sim_arena *arena;
     const char *key, *kind; /* of the document */
@@ -37,7 +55,7 @@ struct walk {
     bool differs;
     bool acts;                         /* a field differs that the model reads */
     const char *field;                 /* the first that is not judged */
-    const struct ha_yaml *unquoted[2]; /* in each revision: a string that is none */
+    const struct ha_yaml *unquoted[2]; /* in each revision: a value that lacks quotes */
     const struct ha_yaml *excess[2];   /* in each revision: a request above its limit */
     struct ha_changed_field first, first_unjudged;
 };
@@ -57,6 +75,7 @@ static uint64_t hash_of(const char *text)
     return ha_fingerprint_bytes(text, strlen(text));
 }
 
+/* Returns a scalar as it stands in the file; "" for any other node. */
 static const char *text_of(const struct ha_yaml *node)
 {
     const char *text = ha_yaml_text(node, "");
@@ -78,6 +97,7 @@ size_t ha_image_name_length(const char *image)
     return (size_t)(last - image) + strcspn(last, ":@");
 }
 
+/* Would YAML read this node as something other than a string? */
 static bool is_number_or_boolean(const struct ha_yaml *node)
 {
     char *end = NULL;
@@ -130,14 +150,22 @@ static void note_field(struct ha_changed_field *field, struct step at)
     }
 }
 
+/* A label of a claim template may be called "tag", and must not change. */
+static bool differs_only_in_tag(struct step at, const char *a, const char *b)
+{
+    if (strcmp(at.key, "image") == 0) {
+        return ha_image_name_length(a) == ha_image_name_length(b) &&
+               strncmp(a, b, ha_image_name_length(a)) == 0;
+    }
+    return ha_is_among(at.key, TAG_KEYS) &&
+           strstr(at.path, "volumeClaimTemplates") == NULL;
+}
+
+/* Notes how one value differs. The hash leaves out the values of Secrets, because it is
+ * printed. */
 static void compare_texts(struct walk *w, struct step at, const char *a, const char *b)
 {
-    if (strcmp(a, b) == 0 ||
-        (ha_is_among(at.key, TAG_KEYS) &&
-         strstr(at.path, "volumeClaimTemplates") == NULL) ||
-        (strcmp(at.key, "image") == 0 &&
-         ha_image_name_length(a) == ha_image_name_length(b) &&
-         strncmp(a, b, ha_image_name_length(a)) == 0)) {
+    if (strcmp(a, b) == 0 || differs_only_in_tag(at, a, b)) {
         return;
     }
     w->differs = w->differs || !at.is_cosmetic;
@@ -164,6 +192,7 @@ static void compare_texts(struct walk *w, struct step at, const char *a, const c
 static void compare(struct walk *w, struct step at, const struct ha_yaml *a,
                     const struct ha_yaml *b);
 
+/* Goes one step down, to a key of the maps `a` and `b`. Either may be NULL. */
 static void compare_key(struct walk *w, struct step above, const char *key,
                         const struct ha_yaml *a, const struct ha_yaml *b)
 {
@@ -191,7 +220,17 @@ static void compare_key(struct walk *w, struct step above, const char *key,
     compare(w, at, ha_yaml_get(a, key), now);
 }
 
-/* The recursion is bounded, because the reader allows at most 200 levels. */
+static bool must_be_string(const struct walk *w, struct step at)
+{
+    if (strcmp(w->kind, "ConfigMap") == 0) {
+        return strstr(at.path, "data.") == at.path;
+    }
+    return ha_has_any(at.path,
+                      "spec.containers.env.value$|spec.initContainers.env.value$");
+}
+
+/* Compares a node of the old revision with one of the new; either may be NULL. The
+ * recursion is bounded, because the reader allows at most 200 levels. */
 static void compare(struct walk *w, struct step at, const struct ha_yaml *a,
                     const struct ha_yaml *b)
 {
@@ -200,10 +239,7 @@ static void compare(struct walk *w, struct step at, const struct ha_yaml *a,
         return;
     }
     compare_texts(w, at, text_of(a), text_of(b));
-    if (strcmp(w->kind, "ConfigMap") == 0
-            ? strstr(at.path, "data.") == at.path
-            : ha_has_any(at.path,
-                         "spec.containers.env.value$|spec.initContainers.env.value$")) {
+    if (must_be_string(w, at)) {
         w->unquoted[0] = is_number_or_boolean(a) ? a : w->unquoted[0];
         w->unquoted[1] = is_number_or_boolean(b) ? b : w->unquoted[1];
     }
@@ -211,6 +247,7 @@ static void compare(struct walk *w, struct step at, const struct ha_yaml *a,
         w->excess[0] = w->excess[0] != NULL ? w->excess[0] : excess_in(a);
         w->excess[1] = w->excess[1] != NULL ? w->excess[1] : excess_in(b);
     }
+    /* A value that only loses its quotes has changed, too. */
     if (w->arena != NULL && !at.is_cosmetic && is_number_or_boolean(b) &&
         strcmp(text_of(a), text_of(b)) == 0 && !a->is_plain) {
         compare_texts(w, at, "in quotes", text_of(b));
@@ -238,7 +275,8 @@ bool ha_trees_differ(const struct ha_yaml *a, const struct ha_yaml *b)
 
 /* ---- the documents of a revision ---- */
 
-/* Returns false for a document without a kind or a name, and writes its address. */
+/* Writes the key KIND/NAMESPACE/NAME of a document. If it lacks a kind or a name,
+ * writes its address in memory instead, and returns false. */
 static bool write_key(char key[MOST_KEY], const struct ha_yaml *doc)
 {
     const char *kind = ha_yaml_text_at(doc, "kind");
@@ -259,7 +297,9 @@ struct pairs {
     struct ha_yaml *doc[2]; /* lists; a missing document is NULL */
 };
 
-/* A document without a name is known by its file below `folder`, and by its number. */
+/* Adds a document, or the items of a list, to revision `side`: 0 is the old one. A
+ * document without a name is known by its file below `folder`, and by its number
+ * there. */
 static void add_document(struct pairs *all, int side, struct ha_yaml *doc,
                          const char *folder)
 {
@@ -309,6 +349,8 @@ static void add_file(struct pairs *all, int side, const char *path, uint32_t n_f
 
 /* ---- the list ---- */
 
+/* Adds a pair that differs. A whole object that comes or goes is judged if the model
+ * reads its kind. */
 static void add_change(struct ha_changed_objects *found, struct walk w,
                        const struct ha_yaml *before, const struct ha_yaml *after)
 {
@@ -318,22 +360,24 @@ static void add_change(struct ha_changed_objects *found, struct walk w,
     const bool is_read =
         has_table || ha_app_is_workload(doc) || ha_app_is_autoscaler(doc);
     char key[MOST_KEY];
+    const char *title = doc->place.file;
 
+    SIM_CHECK(before != NULL || after != NULL);
+    if (write_key(key, doc)) {
+        title = sim_arena_printf(w.arena, "%.40s/%.60s", w.kind,
+                                 ha_yaml_text_at(doc, "metadata.name"));
+    }
     found->item[found->n] = (struct ha_changed_object){
-        before,
-        after,
-        ha_printable(w.arena,
-                     write_key(key, doc)
-                         ? sim_arena_printf(w.arena, "%.40s/%.60s", w.kind,
-                                            ha_yaml_text_at(doc, "metadata.name"))
-                         : doc->place.file),
-        w.field == NULL || ha_is_among(w.kind, READ_KINDS) ||
-            (is_read && (before == NULL || after == NULL)),
-        is_read && w.field != NULL ? ha_printable(w.arena, w.field) : NULL,
-        w.unquoted[0] == NULL ? w.unquoted[1] : NULL,
-        w.excess[0] == NULL ? w.excess[1] : NULL,
-        w.first.path != NULL ? w.first : w.first_unjudged,
-        w.first_unjudged.path};
+        .before = before,
+        .after = after,
+        .title = ha_printable(w.arena, title),
+        .is_judged = w.field == NULL || ha_is_among(w.kind, READ_KINDS) ||
+                     (is_read && (before == NULL || after == NULL)),
+        .field = is_read && w.field != NULL ? ha_printable(w.arena, w.field) : NULL,
+        .unquoted = w.unquoted[0] == NULL ? w.unquoted[1] : NULL,
+        .excess = w.excess[0] == NULL ? w.excess[1] : NULL,
+        .first = w.first.path != NULL ? w.first : w.first_unjudged,
+        .unjudged_path = w.first_unjudged.path};
     found->alters_model = found->alters_model ||
                           ha_is_among(w.kind, "Host|Node|Catalog|Workloads") ||
                           (w.acts && before != NULL && !ha_app_is(doc, "Service"));

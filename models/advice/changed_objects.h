@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The documents in which the files of two revisions differ. Image tags, labels,
- * annotations and the status do not count.
+ * annotations and the status do not count, except in a claim template.
  */
 #ifndef HA_CHANGED_OBJECTS_H
 #define HA_CHANGED_OBJECTS_H
@@ -17,12 +17,15 @@ struct ha_changed_field {
 struct ha_changed_object {
     const struct ha_yaml *before, *after; /* one may be NULL */
     const char *title;                    /* "Deployment/web", or a file */
-    bool is_judged;                       /* each of its changes is */
-    const char *field; /* the first that is not, if others of its kind are; or NULL */
-    const struct ha_yaml *unquoted; /* a value that newly is no string, but must be */
-    const struct ha_yaml *excess;   /* a request that newly is above its limit */
-    struct ha_changed_field first; /* best one that the model reads; may have no path */
-    const char *unjudged_path;     /* as in `first`, of a field that is not; or NULL */
+    bool is_judged;                       /* each of its changed fields is judged */
+    /* The first field that is not judged, if the model reads this kind; or NULL. */
+    const char *field;
+    const char *unjudged_path; /* the same for people, and for any kind; or NULL */
+    /* The first changed field that the model reads, or else any; it may be empty. */
+    struct ha_changed_field first;
+    /* Faults that only the new revision has; or NULL. */
+    const struct ha_yaml *unquoted; /* a value that must be a string, and is not */
+    const struct ha_yaml *excess;   /* a request above its limit */
 };
 
 struct ha_changed_objects {

@@ -56,9 +56,23 @@ const struct ha_change_harm *ha_review_designs(struct ha_review *review,
                                                const struct ha_lint *after,
                                                uint32_t own);
 
-/* Has the old revision this finding of the new one? */
-bool ha_finding_is_old(const struct ha_lint *before, const struct ha_lint *after,
-                       const struct ha_lint_finding *f);
+/* Two parts of ha_review_designs. Each adds and returns the harm to the data of a
+ * workload that goes from `a` to `b`, or of a vCluster; NULL if there is none. */
+const struct ha_change_harm *ha_review_claims(struct ha_review *review,
+                                              const struct ha_workload *a,
+                                              const struct ha_workload *b);
+const struct ha_change_harm *ha_review_store(struct ha_review *review,
+                                             const struct ha_design *a,
+                                             const struct ha_design *b);
+
+/* Adds a harm with a copy of these words, and returns it. If the review has that harm
+ * already, it returns the earlier one. */
+struct ha_change_harm *ha_review_add(struct ha_review *review, enum ha_change_kind kind,
+                                     struct ha_origin place, const char *words);
+
+/* Does the old revision have this finding of the new one, too? */
+bool ha_review_is_old_finding(const struct ha_lint *before, const struct ha_lint *after,
+                              const struct ha_lint_finding *f);
 
 /* The worst link of a workload, which is given by its object in each revision (may be
  * NULL); or NULL. */
@@ -67,7 +81,7 @@ const struct ha_change_harm *ha_review_link_of(const struct ha_review *review,
                                                const struct ha_yaml *after);
 
 /* The worse one; either may be NULL. */
-const struct ha_change_harm *ha_harm_worse(const struct ha_change_harm *a,
-                                           const struct ha_change_harm *b);
+const struct ha_change_harm *ha_review_worse(const struct ha_change_harm *a,
+                                             const struct ha_change_harm *b);
 
 #endif

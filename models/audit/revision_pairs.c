@@ -1,5 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Which row of the old revision each new row continues. */
+/*
+ * Decides which row of the old revision each new row continues, and which pairs need a
+ * simulation.
+ *
+ * A new name must never give a better verdict, so a renamed service must not count as
+ * one removed and one added. Rows are therefore paired in four rounds, by the surest
+ * sign first: their title, a Service that leads to both, their name in any namespace,
+ * and their image.
+ *
+ * Most changes touch few services. A pair whose rows have one model is alike, and is
+ * not simulated. A neighbour that only a soft placement rule ties to a service does not
+ * count for this. Many charts give all their workloads one such rule, and any change
+ * would then simulate every service, only to find noise.
+ */
 #include <string.h>
 
 #include "models/audit/revisions.h"
@@ -10,25 +23,24 @@
 /* What two rows may have in common, the surest first. */
 enum sign { TITLE, SERVICE, NAME, PROGRAM, N_SIGNS };
 
+/* Returns the namespace and the image of a row, without its tag; or NULL. All virtual
+ * clusters run one program. */
 static const char *program_of(struct ha_audit *a, const struct ha_audit_row *row)
 {
-    const struct ha_yaml *list =
-        row->service != NULL
-            ? ha_yaml_at(a->cluster.survey.service[row->surveyed].workload,
-                         "spec.template.spec.containers")
-            : NULL;
-    const char *image = list != NULL && ha_yaml_count(list) > 0
-                            ? ha_yaml_text_at(list->item[0], "image")
-                            : NULL;
+    const struct ha_yaml *workload =
+        row->service != NULL ? a->cluster.survey.service[row->surveyed].workload : NULL;
+    const struct ha_yaml *list = ha_yaml_at(workload, "spec.template.spec.containers");
 
-    if (image == NULL) {
+    if (list == NULL || ha_yaml_count(list) == 0) {
         return row->is_guest ? "" : NULL;
     }
+    const char *image = ha_yaml_text_at(list->item[0], "image");
+
     return TEXT("%s %.*s", row->space, (int)ha_image_name_length(image), image);
 }
 
-/* Sign number i of a kind; NULL after the last. A file is known by its path below the
- * revision. */
+/* Returns sign number i of a kind, or NULL after the last. Only Services can be
+ * several. A file is known by its path below the revision. */
 static const char *sign_of(struct ha_audit *a, const struct ha_audit_row *row,
                            enum sign sign, uint32_t i)
 {
@@ -45,8 +57,9 @@ static const char *sign_of(struct ha_audit *a, const struct ha_audit_row *row,
     return sign == NAME ? row->name : program_of(a, row);
 }
 
-/* A new workload behind an old Service continues its service, even if the old workload
- * stays. */
+/* Pairs the rows that have no partner yet by one sign. `is_kept` marks the old rows
+ * that are taken. Only a Service can lead to such a row again: a new workload behind an
+ * old Service continues its service, even if the old workload stays. */
 static void pair_by(struct ha_revisions *all, enum sign sign, bool *is_kept)
 {
     struct ha_audit *old = all->before;
@@ -66,8 +79,9 @@ static void pair_by(struct ha_revisions *all, enum sign sign, bool *is_kept)
             struct ha_hits hits = ha_index_find(&index, "", "%s", word);
 
             while (r->before == NULL && ha_hits_next(&hits)) {
-                r->before =
-                    is_kept[hits.at] && sign != SERVICE ? NULL : old->row[hits.at];
+                if (!is_kept[hits.at] || sign == SERVICE) {
+                    r->before = old->row[hits.at];
+                }
                 is_kept[hits.at] = true;
             }
         }
@@ -120,7 +134,8 @@ static bool are_alike(const struct ha_revisions *all, const struct ha_revised_ro
     return key != 0 && key == firm_key_of(all->after, now);
 }
 
-/* Only a simulation tells that a pod finds no node. A suspect has a row of its own. */
+/* A pair needs figures if its models or doubts differ, or if it has a requirement. So
+ * does a pod that may find no node, because only a simulation tells. */
 static bool needs_figures(const struct ha_revised_row *r)
 {
     const struct ha_audit_row *a = r->before;
@@ -136,6 +151,7 @@ static bool needs_figures(const struct ha_revised_row *r)
            a->is_unbounded != b->is_unbounded;
 }
 
+/* Marks the shapes of a row (may be NULL) and of its suspects for the simulation. */
 static void simulate(const struct ha_audit_row *row)
 {
     for (uint32_t i = 0; row != NULL && i <= row->n_suspects; i++) {
@@ -150,6 +166,7 @@ static void simulate(const struct ha_audit_row *row)
     }
 }
 
+/* Spares every shape that no pair needs. Several rows may share one. */
 static void spare_equal(const struct ha_revisions *all)
 {
     const struct ha_audit *const both[] = {all->before, all->after};

@@ -159,7 +159,7 @@ static void review(struct ha_revisions *all, const struct ha_revised_row *r,
         const struct ha_lint *now = lint_of(&designs, row);
 
         if (now != NULL && (old != NULL || r->before == NULL)) {
-            after->harm = ha_harm_worse(
+            after->harm = ha_review_worse(
                 after->harm, ha_review_designs(&all->review, old, now,
                                                row->refusal == NULL ? row->own : 0));
             is_touched =

@@ -2,6 +2,10 @@
 /*
  * The links between the objects of an application: a route names a Service, a Service a
  * port, a variable a key of a Secret. models/readers/apps/app_links.c follows them.
+ *
+ * A broken link can take a service down although all its pods are healthy, so no
+ * simulation finds it. `lint` reports the links that are broken, and the check on two
+ * revisions those that no longer resolve.
  */
 #ifndef HA_LINKS_H
 #define HA_LINKS_H
@@ -26,7 +30,8 @@ enum ha_link_kind {
     HA_LINK_USERS     /* workload to the route or load balancer that leads to it */
 };
 
-/* The last three are reported, if another revision has the link followed. */
+/* A broken link is always reported. One that is unsure or absent is reported only if
+ * the old revision has it resolved. */
 enum ha_link_end {
     HA_LINK_FOLLOWED,
     HA_LINK_OUTSIDE, /* it leaves the cluster, or its source can do without it */

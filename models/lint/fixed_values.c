@@ -10,9 +10,9 @@
  *
  * vCluster refuses a few changes of its own values when a cluster is upgraded.
  *
- * Sources: Kubernetes, pkg/apis/apps/validation (ValidateStatefulSetUpdate), recorded in
- * tests/data/api_refusals.json; vCluster, config/config.go (ValidateChanges) of 0.20 to
- * 0.33, and chart/templates/_persistence.tpl.
+ * Sources: Kubernetes, pkg/apis/apps/validation (ValidateStatefulSetUpdate), recorded
+ * in tests/data/api_refusals.json; vCluster, config/config.go (ValidateChanges) of 0.20
+ * to 0.33, and chart/templates/_persistence.tpl.
  */
 #include "models/lint/fixed_values.h"
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Values that cannot change once a system runs, although the model does not read them. */
+/* Values that cannot change once a system runs, although the model does not read
+ * them. */
 #ifndef HA_FIXED_VALUES_H
 #define HA_FIXED_VALUES_H
 

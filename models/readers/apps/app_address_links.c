@@ -1,5 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The link from an address in a variable, argument or file to a Service and port. */
+/*
+ * The link from an address in a variable, argument or file to a Service and its port.
+ *
+ * Only a port that stands in the address itself proves that the link is broken. A port
+ * that is inferred, from the scheme http or from a variable such as DB_PORT, may not be
+ * the one that the program uses. A file proves nothing either, because it has many
+ * words that only look like addresses. In those cases the link ends as absent, which
+ * matters only if another revision has it resolved.
+ */
 #include <string.h>
 #include <strings.h>
 
@@ -12,6 +20,7 @@ struct port_search {
     const char *variable, *port;
 };
 
+/* Takes the value of the variable that is searched for, if it is a number. */
 static void find_port(void *context, const struct ha_app_text *text)
 {
     struct port_search *s = context;
@@ -22,7 +31,8 @@ static void find_port(void *context, const struct ha_app_text *text)
     }
 }
 
-/* The port after a host, that of the scheme http, or that in DB_PORT beside DB_HOST. */
+/* Returns the port of an address, or "": the one after its host, 80 for the scheme
+ * http, or the one in DB_PORT beside DB_HOST. Only the first counts as written. */
 static const char *port_of(struct ha_app *app, const struct ha_app_part *part,
                            const struct ha_app_text *text, struct ha_piece host,
                            bool *is_written)
@@ -49,8 +59,7 @@ static const char *port_of(struct ha_app *app, const struct ha_app_part *part,
     return search.port;
 }
 
-/* The words have no part of the value, which may be a secret. A file has many words
- * that only look like addresses, so it proves nothing. */
+/* The words of the link have no part of the value, which may be a secret. */
 struct ha_app_link *ha_app_link_address(struct ha_app *app,
                                         const struct ha_app_part *part,
                                         const struct ha_app_text *text,

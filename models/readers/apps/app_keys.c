@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Whether a ConfigMap or Secret has a key. A pod that needs a missing key never starts.
+ * The links to ConfigMaps and Secrets, and to their keys. A pod that needs a missing
+ * key never starts.
  *
  * Few teams keep plain Secrets in Git, so the keys of two other kinds are read as well:
  *
@@ -18,10 +19,10 @@
 
 #include <string.h>
 
-#include "models/readers/apps/app_hosts.h"
-#include "models/readers/apps/app_objects.h"
+#include "models/readers/apps/operators.h"
 #include "models/text/shown_values.h"
 
+#define TEXT(...)        sim_arena_printf(app->in.arena, __VA_ARGS__)
 #define PATCH_ANNOTATION "sealedsecrets.bitnami.com/patch"
 
 /* The operators of external-secrets, sealed-secrets, cert-manager and Vault make a
@@ -79,7 +80,9 @@ static enum ha_link_end end_in_external(const struct ha_yaml *spec, const char *
     return has_further_keys ? HA_LINK_OUTSIDE : HA_LINK_BROKEN;
 }
 
-enum ha_link_end ha_app_key_end(const struct ha_yaml *holder, const char *key)
+/* Returns where a link to this key ends. `holder` is a ConfigMap, a Secret, or a
+ * resource from which a Secret is made. */
+static enum ha_link_end key_end(const struct ha_yaml *holder, const char *key)
 {
     static const char *const maps[] = {"data", "stringData", "binaryData",
                                        "spec.encryptedData", "spec.template.data"};
@@ -100,4 +103,54 @@ enum ha_link_end ha_app_key_end(const struct ha_yaml *holder, const char *key)
         end = end_in(ha_yaml_at(holder, maps[i]), key, end);
     }
     return end;
+}
+
+/* Follows a link on to one key of its holder. The resource of an operator may lag
+ * behind its Secret, so only a plain holder makes a missing key fatal. */
+static void to_key(struct ha_app *app, struct ha_app_link link, const char *kind,
+                   const struct ha_yaml *key)
+{
+    const char *name = ha_yaml_text(key, "");
+
+    link.at = key;
+    link.end = key_end(link.to, name);
+    link.is_fatal = ha_app_is(link.to, kind);
+    ha_app_add_link(app, link, TEXT("key of %s", link.setting),
+                    TEXT("%s %s", kind, name),
+                    TEXT("needs the key %.60s, which the %s %.60s does not have", name,
+                         ha_yaml_text_at(link.to, "kind"), ha_app_name(link.to)));
+}
+
+/* If several resources fill one Secret, none of them shows all its keys. */
+void ha_app_link_holder(struct ha_app *app, struct ha_app_link link, const char *kind,
+                        const struct ha_yaml *keys)
+{
+    const bool is_optional = ha_is_true_at(link.at, "optional");
+    struct ha_hits makers = {.n = 0};
+
+    if (strcmp(kind, "Secret") == 0) {
+        makers = ha_index_find(&app->names, link.space, "makes %s", link.name);
+    }
+    link.holder_kind = kind;
+    link.end = is_optional ? HA_LINK_OUTSIDE : HA_LINK_ABSENT;
+    if (link.to != NULL || makers.n > 0) {
+        link.end = HA_LINK_FOLLOWED;
+    }
+    ha_app_add_link(app, link, link.setting, kind,
+                    TEXT("needs the %s %.60s, which the input lacks", kind, link.name));
+    if (link.to == NULL && makers.n == 1 && ha_hits_next(&makers)) {
+        link.to = app->objects.list->item[makers.at];
+    }
+    if (link.to == NULL || is_optional || ha_is_made_by_operator(link.to)) {
+        return;
+    }
+    link.holder_kind = NULL;
+    if (ha_yaml_text(keys, NULL) != NULL) {
+        to_key(app, link, kind, keys);
+    }
+    for (uint32_t i = 0; i < ha_yaml_count(keys); i++) {
+        if (ha_yaml_get(keys->item[i], "key") != NULL) {
+            to_key(app, link, kind, ha_yaml_get(keys->item[i], "key"));
+        }
+    }
 }

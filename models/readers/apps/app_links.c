@@ -1,9 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Walks the objects along links.def, and finds where each link ends.
+ * Finds the links between the objects of an application, and where each one ends.
  *
- * A link is broken only if the input proves it. A container may listen on a port that
- * it does not declare, and a controller may fill a Secret that is empty in Git.
+ * Each row of links.def names a field. This file walks the objects to that field, and
+ * the row's function looks for the target. The end of a link says how much the input
+ * knows:
+ *
+ *   followed   the target is there
+ *   outside    the target is not in this cluster, or the source can do without it
+ *   unsure     the target does not say, like a container without `ports`
+ *   absent     the input lacks the target, but the cluster may have it
+ *   broken     the input proves that the link fails
+ *
+ * Only a broken link is an error by itself. A container may listen on a port number
+ * that it does not declare, but the name of a port must be declared. The other ends
+ * matter when two revisions are compared.
  */
 #include "models/readers/apps/app_links.h"
 
@@ -38,17 +49,19 @@ static bool is_number(const char *text)
     return text[strspn(text, "0123456789")] == '\0';
 }
 
-/* Has an item of the list this text under the key? */
+/* Does an item of the list have this text under the key? */
 static bool lists(const struct ha_yaml *list, const char *key, const char *text)
 {
-    bool does = false;
-
     for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
-        does = does || has_text(list->item[i], key, text);
+        if (has_text(list->item[i], key, text)) {
+            return true;
+        }
     }
-    return does;
+    return false;
 }
 
+/* Returns the object of this kind and name, or NULL. Of several, the last one counts,
+ * as with kubectl apply. */
 static const struct ha_yaml *find(const struct ha_app *app, const char *space,
                                   const char *kind, const char *name)
 {
@@ -126,12 +139,13 @@ const char *ha_app_find_service(const struct ha_app *app, struct ha_app_link *li
     }
     const struct ha_yaml *idle =
         s == NULL ? ha_app_idle_behind(&app->objects, link->to) : NULL;
+    const bool leads_outside = has_text(link->to, "spec.type", "ExternalName") ||
+                               ha_yaml_is_null(ha_yaml_at(link->to, "spec.selector"));
 
-    link->end = s != NULL ? HA_LINK_FOLLOWED
-                : has_text(link->to, "spec.type", "ExternalName") ||
-                        ha_yaml_is_null(ha_yaml_at(link->to, "spec.selector"))
-                    ? HA_LINK_OUTSIDE
-                    : HA_LINK_ABSENT;
+    link->end = leads_outside ? HA_LINK_OUTSIDE : HA_LINK_ABSENT;
+    if (s != NULL) {
+        link->end = HA_LINK_FOLLOWED;
+    }
     return idle != NULL ? TEXT("of %.60s, which " HA_IDLE_WORDS, ha_app_name(idle))
                         : "that selects no pod";
 }
@@ -141,20 +155,23 @@ bool ha_app_lacks_port(const struct ha_app *app, const struct ha_app_link *link,
                        const char *port)
 {
     const bool is_alias = has_text(link->to, "spec.type", "ExternalName");
-    const struct ha_yaml *service = !is_alias ? link->to
-                                    : link->service >= 0
-                                        ? app->service[link->service].object
-                                        : NULL;
+    const struct ha_yaml *service = link->to;
+
+    if (is_alias) {
+        service = link->service >= 0 ? app->service[link->service].object : NULL;
+    }
     const struct ha_yaml *ports = ha_yaml_at(service, "spec.ports");
+    const bool allows_any_port = link->kind == HA_LINK_ADDRESS
+                                     ? has_text(service, "spec.clusterIP", "None")
+                                     : is_alias;
 
     return port[0] != '\0' && ha_yaml_count(ports) > 0 &&
-           !ha_is_made_by_operator(service) &&
-           !(link->kind == HA_LINK_ADDRESS ? has_text(service, "spec.clusterIP", "None")
-                                           : is_alias) &&
+           !ha_is_made_by_operator(service) && !allows_any_port &&
            !lists(ports, is_number(port) ? "port" : "name", port);
 }
 
-/* Reads NAME.NAMESPACE.svc. Returns false for any other name with a dot. */
+/* Splits a name of the form NAME.NAMESPACE.svc into the fields of the link. Returns
+ * false for any other name with a dot, which lies outside the cluster. */
 static bool split_host(struct ha_app *app, struct ha_app_link *link)
 {
     const char *dot = strchr(link->name, '.');
@@ -204,6 +221,8 @@ static void to_service(struct ha_app *app, struct field f)
     ha_app_add_link(app, link, "", port, fault);
 }
 
+/* Follows a Service of type ExternalName, also through further aliases. Its name
+ * becomes an address of the service at which it ends. */
 static void to_alias(struct ha_app *app, struct field f)
 {
     struct ha_app_link link = f.link;
@@ -245,8 +264,9 @@ static const char *protocol_of(const struct ha_yaml *port)
     return ha_yaml_text(ha_yaml_get(port, "protocol"), "TCP");
 }
 
-/* `best` is the end of the link by the containers before this one. Without a protocol,
- * any will do. */
+/* Returns where a link to a port ends after one more container. `best` is its end by
+ * the containers before this one. A container that declares other ports turns "unsure"
+ * into "absent". Without a protocol, any will do. */
 static enum ha_link_end end_in(const struct ha_yaml *container, const char *port,
                                const char *protocol, enum ha_link_end best)
 {
@@ -264,7 +284,8 @@ static enum ha_link_end end_in(const struct ha_yaml *container, const char *port
     return best == HA_LINK_UNSURE && ha_yaml_count(ports) > 0 ? HA_LINK_ABSENT : best;
 }
 
-/* A port that only a probe names is in use, too. */
+/* As end_in, for all containers of a workload. A port that only a probe names is in
+ * use, too, and an operator declares the ports of its pods itself. */
 static enum ha_link_end end_in_pod(const struct ha_yaml *workload, const char *port,
                                    const char *protocol, enum ha_link_end best)
 {
@@ -277,17 +298,19 @@ static enum ha_link_end end_in_pod(const struct ha_yaml *workload, const char *p
         for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
             const struct ha_yaml *probe = ha_yaml_get(list->item[i], "readinessProbe");
 
-            best = is_number(port) && protocol[0] == 'T' &&
-                           (has_text(probe, "httpGet.port", port) ||
-                            has_text(probe, "tcpSocket.port", port))
-                       ? HA_LINK_FOLLOWED
-                       : end_in(list->item[i], port, protocol, best);
+            if (is_number(port) && protocol[0] == 'T' &&
+                (has_text(probe, "httpGet.port", port) ||
+                 has_text(probe, "tcpSocket.port", port))) {
+                return HA_LINK_FOLLOWED;
+            }
+            best = end_in(list->item[i], port, protocol, best);
         }
     }
     return spec == NULL || ha_is_made_by_operator(workload) ? HA_LINK_FOLLOWED : best;
 }
 
-/* A workload may still serve on another port, or by another Service. */
+/* Follows a port of a Service to the containers of its pods. A broken one is fatal only
+ * for the single port of the main Service: otherwise the workload may still serve. */
 static void to_target_port(struct ha_app *app, struct field f)
 {
     struct ha_app_link link = f.link;
@@ -332,6 +355,7 @@ static void to_probe_port(struct ha_app *app, struct field f)
 
 /* ---- other objects ---- */
 
+/* Follows the selector of a workload to the labels of its own pods. */
 static void to_template(struct ha_app *app, struct field f)
 {
     const struct ha_yaml *written =
@@ -351,6 +375,7 @@ static void to_template(struct ha_app *app, struct field f)
     }
 }
 
+/* Follows a name to an object of the kind in f.detail_key. */
 static void to_object(struct ha_app *app, struct field f)
 {
     struct ha_app_link link = f.link;
@@ -381,7 +406,8 @@ static void to_volume(struct ha_app *app, struct field f)
                          name));
 }
 
-/* By default, a listener takes only the routes of its own namespace. */
+/* Does a listener accept the route by its host names, port, section and namespace? By
+ * default, it takes only the routes of its own namespace. */
 static bool takes_route(const struct ha_yaml *listener, struct field f)
 {
     const struct ha_yaml *hosts = ha_yaml_at(f.link.from, "spec.hostnames");
@@ -402,6 +428,7 @@ static bool takes_route(const struct ha_yaml *listener, struct field f)
                         "All|Selector"));
 }
 
+/* Adds a link from a route to its Gateway, and one to a listener there. */
 static void to_parent(struct ha_app *app, struct field f)
 {
     const char *section = ha_yaml_text(f.detail, "");
@@ -433,65 +460,18 @@ static void to_parent(struct ha_app *app, struct field f)
                    f.detail_key, f.link.name));
 }
 
-static void to_key(struct ha_app *app, struct ha_app_link link, const char *kind,
-                   const struct ha_yaml *key)
-{
-    const char *name = ha_yaml_text(key, "");
-
-    link.at = key;
-    link.end = ha_app_key_end(link.to, name);
-    link.is_fatal = ha_app_is(link.to, kind);
-    ha_app_add_link(app, link, TEXT("key of %s", link.setting),
-                    TEXT("%s %s", kind, name),
-                    TEXT("needs the key %.60s, which the %s %.60s does not have", name,
-                         ha_yaml_text_at(link.to, "kind"), ha_app_name(link.to)));
-}
-
-/* Follows the link to a ConfigMap or Secret, and one to each key that it names. If
- * several resources fill one Secret, none of them shows all its keys. */
-static void to_holder(struct ha_app *app, struct field f, const char *kind)
-{
-    const bool is_optional = ha_is_true_at(f.map, "optional");
-    struct ha_app_link link = f.link;
-    struct ha_hits makers = {.n = 0};
-
-    if (strcmp(kind, "Secret") == 0) {
-        makers = ha_index_find(&app->names, link.space, "makes %s", link.name);
-    }
-    link.to = find(app, link.space, kind, link.name);
-    link.at = f.map;
-    link.holder_kind = kind;
-    link.end = is_optional ? HA_LINK_OUTSIDE : HA_LINK_ABSENT;
-    if (link.to != NULL || makers.n > 0) {
-        link.end = HA_LINK_FOLLOWED;
-    }
-    ha_app_add_link(app, link, link.setting, kind,
-                    TEXT("needs the %s %.60s, which the input lacks", kind, link.name));
-    if (link.to == NULL && makers.n == 1 && ha_hits_next(&makers)) {
-        link.to = app->objects.list->item[makers.at];
-    }
-    if (link.to == NULL || is_optional || ha_is_made_by_operator(link.to)) {
-        return;
-    }
-    link.holder_kind = NULL;
-    if (ha_yaml_text(f.detail, NULL) != NULL) {
-        to_key(app, link, kind, f.detail);
-    }
-    for (uint32_t i = 0; i < ha_yaml_count(f.detail); i++) {
-        if (ha_yaml_get(f.detail->item[i], "key") != NULL) {
-            to_key(app, link, kind, ha_yaml_get(f.detail->item[i], "key"));
-        }
-    }
-}
-
 static void to_secret(struct ha_app *app, struct field f)
 {
-    to_holder(app, f, "Secret");
+    f.link.to = find(app, f.link.space, "Secret", f.link.name);
+    f.link.at = f.map;
+    ha_app_link_holder(app, f.link, "Secret", f.detail);
 }
 
 static void to_config_map(struct ha_app *app, struct field f)
 {
-    to_holder(app, f, "ConfigMap");
+    f.link.to = find(app, f.link.space, "ConfigMap", f.link.name);
+    f.link.at = f.map;
+    ha_app_link_holder(app, f.link, "ConfigMap", f.detail);
 }
 
 /* ---- the table ---- */
@@ -506,6 +486,8 @@ static const struct row {
 #undef HA_LINK
 };
 
+/* Reads the name and the detail from the map that a row has led to, and calls the
+ * function of the row. */
 static void follow(struct ha_app *app, const struct row *row, struct field f)
 {
     const struct ha_yaml *name = ha_yaml_get(f.map, row->name);
@@ -522,7 +504,9 @@ static void follow(struct ha_app *app, const struct row *row, struct field f)
     }
 }
 
-/* The recursion is bounded, because the reader allows at most 200 levels. */
+/* Goes down what is left of the path of a row, through all items of lists. On the way
+ * it notes the container, and the variable, volume or probe that has the link. The
+ * recursion is bounded, because the reader allows at most 200 levels. */
 static void walk(struct ha_app *app, const struct row *row, struct field f,
                  const char *path, const char *key)
 {

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Fills app->links (models/design/links.h). */
+/*
+ * Fills app->links (models/design/links.h). The links with a fixed field come from
+ * links.def. Other readers add those that they find, such as addresses in variables.
+ */
 #ifndef HA_APP_LINKS_H
 #define HA_APP_LINKS_H
 
