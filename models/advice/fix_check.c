@@ -11,7 +11,7 @@
 
 #include <string.h>
 
-#include "models/advice/harms.h"
+#include "models/advice/review.h"
 #include "models/design/app_reading.h"
 #include "models/fleet/fleet_load.h"
 #include "models/lint/fix_assumptions.h"

@@ -14,7 +14,7 @@
  * switched off. So a fault that the old revision has too is never a harm. A team lets
  * one change pass by naming its hash in .nines.yaml.
  */
-#include "models/advice/harms.h"
+#include "models/advice/review.h"
 
 #include <string.h>
 

@@ -12,7 +12,7 @@
  * A volume that is mounted at another path needs a migration, too. A vCluster loses its
  * data if it gives up its volume or changes its store.
  */
-#include "models/advice/harms.h"
+#include "models/advice/review.h"
 
 #include <string.h>
 

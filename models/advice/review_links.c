@@ -13,7 +13,7 @@
  * A link is known by two hashes, of its source and of its target. If a change edits one
  * end, the other end still leads to the link that it replaces.
  */
-#include "models/advice/harms.h"
+#include "models/advice/review.h"
 
 #include <string.h>
 

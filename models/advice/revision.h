@@ -9,7 +9,7 @@
 
 #include "models/advice/advice.h"
 #include "models/advice/changed_values.h"
-#include "models/advice/harms.h"
+#include "models/advice/review.h"
 
 struct ha_revision_change {
     struct ha_changed_value value;

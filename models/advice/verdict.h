@@ -87,7 +87,7 @@ enum ha_change_kind {
     HA_CHANGE_HARMLESS
 };
 
-/* What a change does that no figure shows (harms.h). */
+/* What a change does that no figure shows (review.h). */
 struct ha_change_harm {
     enum ha_change_kind kind;
     struct ha_origin place;

@@ -7,8 +7,8 @@
  *     ha_review_links(&review, old_links, new_links);
  *     ha_review_designs(&review, old_lint, new_lint, own);      for each service
  */
-#ifndef HA_HARMS_H
-#define HA_HARMS_H
+#ifndef HA_REVIEW_H
+#define HA_REVIEW_H
 
 #include "models/advice/changed_objects.h"
 #include "models/advice/verdict.h"
