@@ -140,20 +140,6 @@ static void set_amount(struct sim_arena *arena, struct ha_yaml *map,
         sim_arena_printf(arena, is_cpu ? "%lldm" : "%lld", (long long)amount));
 }
 
-/* A capacity that repeats the advertised memory of the node's instance type is more
- * than the node has. */
-static void leave_out_kernel(struct sim_arena *arena, const struct ha_yaml *object,
-                             struct ha_yaml *capacity)
-{
-    struct ha_instance_type type;
-    int64_t bytes = 0;
-
-    (void)ha_units_read_bytes(ha_yaml_text_at(capacity, "memory"), &bytes);
-    if (ha_instance_type_find(ha_node_type(object), &type) && bytes == type.bytes) {
-        set_amount(arena, capacity, "memory", ha_real_memory(type.provider, bytes));
-    }
-}
-
 static void make_status(struct ha_host_reader *r, struct ha_yaml *object,
                         const struct ha_yaml *capacity, const struct ha_yaml *given)
 {
@@ -168,7 +154,7 @@ static void make_status(struct ha_host_reader *r, struct ha_yaml *object,
     ha_tree_set_text(arena, full, "pods", sim_arena_printf(arena, "%d", (int)pods));
     ha_tree_add_all(arena, full, capacity);
     if (ha_yaml_get(given, "memory") == NULL) {
-        leave_out_kernel(arena, object, full);
+        ha_node_leave_out_kernel(arena, object, full);
     }
     (void)ha_units_read_bytes(ha_yaml_text_at(full, "pods"), &pods);
     for (uint32_t i = 0; i < full->n; i++) {

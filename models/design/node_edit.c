@@ -276,6 +276,21 @@ void ha_node_set_amounts(struct sim_arena *arena, struct ha_host_node *node,
     }
 }
 
+void ha_node_leave_out_kernel(struct sim_arena *arena, const struct ha_yaml *object,
+                              struct ha_yaml *capacity)
+{
+    struct ha_instance_type type;
+    int64_t bytes = 0;
+
+    (void)ha_units_read_bytes(ha_yaml_text_at(capacity, "memory"), &bytes);
+    if (ha_instance_type_find(ha_node_type(object), &type) && bytes == type.bytes) {
+        ha_tree_set_text(
+            arena, capacity, "memory",
+            sim_arena_printf(arena, "%lld",
+                             (long long)ha_real_memory(type.provider, bytes)));
+    }
+}
+
 /* A Node that lacks a capacity has at least what is allocatable. */
 static struct ha_node_usage capacity_of(const struct ha_host_node *node)
 {

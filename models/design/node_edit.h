@@ -60,6 +60,11 @@ bool ha_node_set_type(struct sim_arena *arena, struct ha_host_node *node,
                       const struct ha_provider *provider,
                       const struct ha_instance_type *type);
 
+/* Corrects the map `capacity` of a new Node, if it repeats the advertised memory of the
+ * Node's instance type. */
+void ha_node_leave_out_kernel(struct sim_arena *arena, const struct ha_yaml *object,
+                              struct ha_yaml *capacity);
+
 /* Sets the pod limit, and the memory that the kubelet reserves for so many pods. */
 void ha_node_set_max_pods(struct sim_arena *arena, struct ha_host_node *node,
                           const struct ha_provider *provider, int64_t n_pods);

@@ -6,11 +6,11 @@
  * are read later, because they need the host. So their pod specs are collected here,
  * straight from the input.
  *
- * After: some hosts are simulated only under an assumption, and the answer must name it.
- * Karpenter is assumed to consolidate, an unknown type gets an estimated price, and pods
- * are assumed to tolerate AKS's spot taint. A what-if says which nodes it leaves, and
- * warns if the load does not fit on them. A cluster that has only Fargate is refused,
- * because its pods share no nodes, and every figure would be wrong.
+ * After: some hosts are simulated only under an assumption, and the answer must name
+ * it. Karpenter is assumed to consolidate, an unknown type gets an estimated price, and
+ * pods are assumed to tolerate AKS's spot taint. A what-if says which nodes it leaves,
+ * and warns if the load does not fit on them. A cluster that has only Fargate is
+ * refused, because its pods share no nodes, and every figure would be wrong.
  */
 #include "models/readers/host_notes.h"
 

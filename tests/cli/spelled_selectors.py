@@ -41,14 +41,16 @@ class Cluster:
     def __init__(self, seed):
         draw = random.Random(seed)
         self.is_dump = seed % 2 == 0
-        self.pools = {name: draw.randint(1, 2) for name in ["web", "batch", "spare"][:draw.randint(2, 3)]}
-        self.nodes = [(f"{pool}-{zone}{i}", pool, zone)
-                      for pool, count in self.pools.items() for zone in ZONES for i in range(count)]
+        names = ["web", "batch", "spare"][:draw.randint(2, 3)]
+        self.pools = {name: draw.randint(1, 2) for name in names}
+        self.nodes = [(f"{pool}-{zone}{i}", pool, zone) for pool, count in self.pools.items()
+                      for zone in ZONES for i in range(count)]
         # Name, pool, replicas, millicores. The first neighbour competes with front for its pool.
         self.workloads = [("front", "web", draw.randint(1, 2), 2000),
                           ("crunch", "web", self.pools["web"] * draw.randint(6, 16), 1000),
                           ("job", draw.choice([None, "batch"]), draw.randint(3, 12), 500)]
-        self.spellings = {name: draw.choice(["selector", "In", "NotIn"]) for name, *_ in self.workloads}
+        self.spellings = {name: draw.choice(["selector", "In", "NotIn"])
+                          for name, *_ in self.workloads}
         self.spellings["crunch"] = draw.choice(["In", "NotIn"])
 
     def host(self):
@@ -57,14 +59,17 @@ class Cluster:
             return [{"apiVersion": "nines/v1", "kind": "Host", "zones": ZONES, "nodePools": [
                 {"name": pool, "count": count, "capacity": size, "labels": {"pool": pool}}
                 for pool, count in self.pools.items()]}]
-        return [{"apiVersion": "v1", "kind": "Node", "status": {"capacity": size, "allocatable": size},
+        return [{"apiVersion": "v1", "kind": "Node",
+                 "status": {"capacity": size, "allocatable": size},
                  "metadata": {"name": name, "labels": {
-                     "kubernetes.io/hostname": name, "topology.kubernetes.io/zone": zone, "pool": pool}}}
+                     "kubernetes.io/hostname": name, "topology.kubernetes.io/zone": zone,
+                     "pool": pool}}}
                 for name, pool, zone in self.nodes]
 
     def pods(self, name, pool, replicas, spec):
         nodes = [node for node, own, _ in self.nodes if own == (pool or "batch")]
-        owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": f"{name}-5d8f", "controller": True}
+        owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": f"{name}-5d8f",
+                 "controller": True}
         return [{"apiVersion": "v1", "kind": "Pod", "status": {"phase": "Running"},
                  "metadata": {"name": f"{name}-5d8f-{i}", "ownerReferences": [owner],
                               "labels": {"app": name, "pod-template-hash": "5d8f"}},
@@ -72,14 +77,17 @@ class Cluster:
 
     def objects(self, spellings):
         found = [{"apiVersion": "v1", "kind": "Service", "metadata": {"name": "front"},
-                  "spec": {"type": "LoadBalancer", "selector": {"app": "front"}, "ports": [{"port": 80}]}}]
+                  "spec": {"type": "LoadBalancer", "selector": {"app": "front"},
+                           "ports": [{"port": 80}]}}]
         for name, pool, replicas, mcpu in self.workloads:
             requests = {"cpu": f"{mcpu}m", "memory": "1Gi"}
-            spec = {"containers": [{"name": "main", "image": f"example/{name}:1", "resources": {"requests": requests}}],
+            spec = {"containers": [{"name": "main", "image": f"example/{name}:1",
+                                    "resources": {"requests": requests}}],
                     **placement(pool, self.pools, spellings.get(name, "selector"))}
-            found.append({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name}, "spec": {
-                "replicas": replicas, "selector": {"matchLabels": {"app": name}},
-                "template": {"metadata": {"labels": {"app": name}}, "spec": spec}}})
+            found.append({
+                "apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name},
+                "spec": {"replicas": replicas, "selector": {"matchLabels": {"app": name}},
+                         "template": {"metadata": {"labels": {"app": name}}, "spec": spec}}})
             found += self.pods(name, pool, replicas, spec) if self.is_dump else []
         return found
 
@@ -106,9 +114,12 @@ def answers(cluster, spellings):
 def differences(one, other, path=""):
     if isinstance(one, dict) and isinstance(other, dict) and one.keys() == other.keys():
         return [line for key in one for line in differences(one[key], other[key], f"{path}.{key}")]
-    if isinstance(one, (list, tuple)) and isinstance(other, (list, tuple)) and len(one) == len(other):
-        return [line for i, pair in enumerate(zip(one, other)) for line in differences(*pair, f"{path}[{i}]")]
-    return [] if one == other else [f"{path}: {one!r:.200} with selectors, {other!r:.200} with affinity"]
+    if isinstance(one, (list, tuple)) and type(one) is type(other) and len(one) == len(other):
+        return [line for i, pair in enumerate(zip(one, other))
+                for line in differences(*pair, f"{path}[{i}]")]
+    if one == other:
+        return []
+    return [f"{path}: {one!r:.200} with selectors, {other!r:.200} with affinity"]
 
 
 def main():
