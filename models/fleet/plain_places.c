@@ -125,8 +125,18 @@ static uint32_t own_class(const struct ha_sched *sched, const struct ha_fleet_po
 }
 
 /* What a pod is short of if its rules allow it no node at all. */
-static const char *name_rule(const struct ha_other_pod *pod)
+static const char *name_rule(const struct ha_fleet_view *v,
+                             const struct ha_other_pod *pod)
 {
+    bool has_match = false;
+
+    for (uint32_t n = 0; n < v->fleet->n_nodes && !has_match; n++) {
+        has_match = pod->reach.may[n] &&
+                    ha_sched_is_open(v->sched, v->state, n, HA_SCHED_ANY_CLASS);
+    }
+    if (!has_match) {
+        return HA_SHORT_OF_MATCHES;
+    }
     if (pod->peers.device != NULL) {
         return "an extended resource";
     }
@@ -160,7 +170,7 @@ int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
         *why =
             ha_plain_refusal(v->sched, &v->fleet->arena, v->state, pod->load, &scope);
         if (pod->source != NULL && strcmp(why->short_of, HA_SHORT_OF_MATCHES) == 0) {
-            why->short_of = name_rule(pod->source);
+            why->short_of = name_rule(v, pod->source);
         }
     }
     if (pod->source != NULL) {

@@ -122,3 +122,9 @@ pools() {
     pools 'front 1 100m nodeSelector: {pool: web}' "${many[@]/475m*/1425m}"
     answers 0 '.without.otherPodsFit' place "${files[@]}" --service front --without web-a1
 }
+
+@test "a pod whose pool has no node left is short of such nodes, and not of nodes beside its volume" {
+    dump "$SMALL" 'select(.metadata.name | test("^(n[03]|p3-0)$")) | .metadata.labels["topology.kubernetes.io/zone"] = "z0" |
+        if .kind == "Pod" then .spec.volumes = [{name: "v", persistentVolumeClaim: {claimName: "c"}}] else . end'
+    answers 3 '.sizes[0].worst_node | .name == "n3" and (.short_of | test("volume") | not)' fleet "$dump" -j 1
+}
