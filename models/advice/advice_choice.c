@@ -165,7 +165,7 @@ static bool matches_a_met_one(const struct ha_advice *a, const struct offer *off
 
 /* An undecided SLO is no reason to pay more. Nor is it a reason to leave a design that
  * is not known to miss the SLO, or to take one whose verdict rests on a guess. */
-static bool may_meet(const struct ha_advice *a, const struct offer *offer, uint32_t i)
+static bool may_meet(struct ha_advice *a, const struct offer *offer, uint32_t i)
 {
     const struct offer *now = &offer[a->start_design];
     const struct ha_advice_design *d = &a->design[i];
@@ -177,11 +177,20 @@ static bool may_meet(const struct ha_advice *a, const struct offer *offer, uint3
             return false; /* certainty is free */
         }
     }
-    return a->slo.is_asked && !offer[i].is_out && offer[i].verdict == HA_SLO_OPEN &&
-           offer[i].row->met_share.is_known && !offer[i].row->is_unreliable &&
-           (i == a->start_design || ((now->is_out || now->verdict == HA_SLO_MISSED) &&
-                                     !offer[i].row->is_decided_by_guess &&
-                                     !is_less(d->downtime_s.value, d->choice_s)));
+    if (!a->slo.is_asked || offer[i].is_out || offer[i].verdict != HA_SLO_OPEN ||
+        !offer[i].row->met_share.is_known || offer[i].row->is_unreliable) {
+        return false;
+    }
+    if (i == a->start_design) {
+        return true;
+    }
+    if (offer[i].row->is_decided_by_guess ||
+        is_less(d->downtime_s.value, d->choice_s)) {
+        return false;
+    }
+    /* A design that is no better than one that misses is undecided only by chance. */
+    return now->is_out || (now->verdict == HA_SLO_MISSED &&
+                           is_surely_less(a, offer, i, a->start_design, HA_SMALL_FRAC));
 }
 
 /* Leaves those good designs that are near the least downtime. A lead that may be chance
@@ -431,11 +440,16 @@ uint32_t ha_advice_choice_at(struct ha_advice *a, const double *factor)
     const uint32_t other = choose(a, offer, false).design;
 
     const uint32_t chosen = a->chosen_design;
-    const bool is_cheaper =
-        price_of(a, &offer[other]) < price_of(a, &offer[chosen]) - HA_LEAST_USD;
+    const double more_usd = price_of(a, &offer[other]) - price_of(a, &offer[chosen]);
+    const bool is_needed =
+        offer[other].verdict == HA_SLO_MET && offer[chosen].verdict == HA_SLO_MISSED;
+    /* These verdicts are extrapolated, so an undecided one is no reason to pay more. */
+    const double least_frac =
+        more_usd >= HA_LEAST_USD && !is_needed ? HA_WORTH_FRAC : HA_SMALL_FRAC;
 
     if (are_twins(a, offer, other, chosen) ||
-        (!is_cheaper && !is_surely_less(a, offer, other, chosen, HA_SMALL_FRAC))) {
+        (more_usd > -HA_LEAST_USD &&
+         !is_surely_less(a, offer, other, chosen, least_frac))) {
         return chosen;
     }
     return other;
