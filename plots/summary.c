@@ -56,10 +56,10 @@ static const char *tag_of(const struct ha_decision *d, const struct ha_decision_
     if (is_marked(d, r)) {
         return r->is_current ? "current, recommended" : "recommended";
     }
-    if (r->is_current) {
-        return "current";
+    if (r->is_recommended && d->n > 1) {
+        return r->is_current ? "current, until then" : "until then";
     }
-    return r->is_recommended && d->n > 1 ? "until then" : "";
+    return r->is_current ? "current" : "";
 }
 
 static double drawn_s(const struct ha_decision_row *r)

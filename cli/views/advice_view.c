@@ -166,7 +166,7 @@ static void add_failed_requests(struct cli_document *doc, const struct ha_advice
 
 static void add_scope_of_columns(struct cli_document *doc, const struct ha_advice *a)
 {
-    if (a->words.guess != NULL) {
+    if (a->words.guess != NULL && a->shown == a->row) {
         cli_below(doc, "The other columns hold only if the assumption is right.");
     }
 }

@@ -344,6 +344,17 @@ static void find_migration(struct ha_advice *a, struct ha_decision *d)
     }
 }
 
+/* Does the second row differ from the current design only by minor fixes, whose gain may
+ * be chance? It then prints the same downtime, and never seems to add any. */
+static bool has_only_noise(const struct ha_advice *a, const struct ha_decision *d)
+{
+    const struct sim_estimate gain_s = ha_path_gain(&a->path);
+
+    return d->recommended == d->row + 1 && a->shown == a->row &&
+           a->path.first != NULL && a->path.first->state == HA_STEP_PRACTICE &&
+           gain_s.is_known && gain_s.low <= 0;
+}
+
 void ha_decide(struct ha_advice *a)
 {
     if (a->n == 0 || a->decision != NULL) {
@@ -353,6 +364,9 @@ void ha_decide(struct ha_advice *a)
 
     d->weakness = has_failures(a) ? ha_advice_weakness(a) : NULL;
     add_rows(a, d);
+    if (has_only_noise(a, d)) {
+        d->row[1].downtime = d->current->downtime;
+    }
     fill_costs(a, d);
     d->best = judge_best(a);
     ha_decision_put_in_words(a, d);
@@ -367,5 +381,8 @@ void ha_decide(struct ha_advice *a)
         d->marked = r->is_recommended ? r : d->marked;
     }
     fill_availability(a, d);
+    if (has_only_noise(a, d)) {
+        d->row[1].availability = d->current->availability;
+    }
     a->decision = d;
 }

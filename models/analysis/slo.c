@@ -109,14 +109,17 @@ static struct condition on_share(const struct ha_slo *slo,
     return (struct condition){met_share, slo->sure, ha_slo_band(slo)};
 }
 
-/* The part of the error budget that the mean leaves must not be negative. */
+/* The part of the error budget that the mean leaves must not be negative. A run that saw
+ * no downtime has no mean to object with: its upper bound allows for an outage that never
+ * ends. The share of good periods decides alone there. */
 static struct condition on_mean(const struct ha_slo *slo, struct sim_estimate down)
 {
     const double budget = slo->target_miss;
     const struct sim_estimate left = {budget - down.value, budget - down.high,
                                       budget - down.low, down.is_known};
+    const bool is_moot = slo->ignores_mean || (down.is_known && down.value == 0);
 
-    return (struct condition){slo->ignores_mean ? sim_estimate_exact(budget) : left, 0,
+    return (struct condition){is_moot ? sim_estimate_exact(budget) : left, 0,
                               SIM_TIE_FRAC * budget};
 }
 

@@ -52,6 +52,9 @@ def check_text(where, text, advice):
     design = advice["design"].removesuffix(" (your files)")
     row = re.search(r"^> (.*)", text, re.MULTILINE)[1]
     assert design in " ".join(text.splitlines()[:2]), f"{where} begins with another design"
+    if "; until then, " in advice["summary"]["headline"]:  # the marked row is a step by hand
+        assert row.split("  ")[0].lower() in advice["summary"]["headline"].lower(), f"{where} recommends {row}"
+        return
     assert row.startswith(design), f"{where} recommends {row}"
     check_verdict(where, row, advice)
     check_cost(where, row, advice)
@@ -70,8 +73,10 @@ def check_report(advice):
     assert rows[at]["design"] == advice["design"], "the summary recommends another design"
     assert rows[at]["name"] == advice["name"] or \
         advice["name"] not in [row["name"] for row in rows], "the summary leaves out the fixes"
-    marked = next(i for i, text in enumerate(slide) if text.endswith("recommended"))
+    tag = "until then" if "; until then, " in advice["summary"]["headline"] else "recommended"
+    marked = next(i for i, text in enumerate(slide) if text.endswith(tag))
     assert slide[marked + 1] == rows[at]["title"], f"the slide recommends {slide[marked + 1]}"
+    at = sorted(rows, key=lambda row: row["design"] != advice["start"]["design"]).index(rows[at])
     check_cost("the slide", [text for text in slide if text.startswith("$")][at], advice)
 
 

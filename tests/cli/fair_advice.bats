@@ -89,8 +89,10 @@ END
 @test "plan does not pass over a cheaper design because it is undecided" {
     mark_statistics
     echo 'controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}}}' >embedded.yaml
-    ask plan embedded.yaml -f two-zones.yaml --vary replicas=3,7 --slo 99.95
-    is '.advice | .design == "3 replicas" and .verdict != "met" and .known_to_meet.design == "7 replicas"'
+    # 92% of the years are within the budget in two zones, and 95% in three.
+    ask plan embedded.yaml -f two-zones.yaml --vary replicas=3 --vary zones=2,3 --slo 99.95 --sure 92% \
+        --set catalog.zone.major.rate=0.1/y
+    is '.advice | .design == "3 replicas" and .verdict != "met" and .known_to_meet.design == "replicas: 3, zones: 3"'
 }
 
 @test "plan leaves a saving that needs a migration as an option" {

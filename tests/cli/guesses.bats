@@ -48,12 +48,13 @@ begins_with() {
     begins_with "$setting"
 }
 
-@test "compare advises no size that is right under one reading only" {
+@test "compare judges both readings, and advises no size while the doubt is open" {
     nines compare "$app" "${crashes[@]}" --replicas 2,3 --slo 99.99 -o json
-    is '.advice.design == "3 replicas" and [.designs[].slo.verdict] == ["open", "met"]'
+    is '.advice.rule == "no-recommendation" and [.designs[].slo.verdict] == ["open", "met"]'
+    # The table is that of a majority: both of two pods are needed, 20 x 200 s a year.
+    is '.advice.summary.rows | first.downtime_min_per_year.estimate > 50 and last.downtime_min_per_year.estimate < 5'
     valid "$schemas/nines-compare-v1.schema.json" "$BATS_TEST_TMPDIR/out"
-    nines compare -v "$app" "${crashes[@]}" --replicas 2,3
-    begins_with "Recommendation: use 3 replicas"
+    nines compare -v "$app" "${crashes[@]}" --vary zones=2,3
     out_has "Other reading"
     out_has "other columns hold only if the assumption is right"
 }
