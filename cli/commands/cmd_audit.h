@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What `compare` takes from `audit`. */
+/* `compare --fail-on worse` hands two revisions that it cannot compare itself to `audit`,
+ * which judges each of their services alone. */
 #ifndef CLI_CMD_AUDIT_H
 #define CLI_CMD_AUDIT_H
 
@@ -7,8 +8,9 @@
 #include "cli/console/effort.h"
 #include "cli/formats/outputs.h"
 
-/* Judges two revisions as `audit --fail-on worse` does. Returns the exit code; or
- * CLI_PARSED, and prints nothing, if it cannot read them either. */
+/* Judges two revisions as `audit --fail-on worse` does. Returns the exit code.
+ * If `audit` cannot read them either, it prints nothing and returns CLI_PARSED, so that
+ * `compare` reports its own error. */
 int cli_audit_for_compare(const struct cli_designs *designs,
                           const struct cli_effort *effort, struct cli_outputs *outputs);
 

@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The assumptions of an audit's rows. Each is printed once, and its rows have its
- * mark. */
+/*
+ * Prints the assumptions of an audit's rows as footnotes.
+ *
+ * Many services rest on the same assumption, so each one is printed once, below the
+ * tables, and its rows carry its number: "[1]". Assumptions with equal words share a
+ * footnote even if they are about different workloads. The footnote names the first of
+ * these workloads, with the setting that settles it, and then a few of the others.
+ */
 #include <string.h>
 
 #include "cli/views/audit_view.h"
@@ -10,12 +16,13 @@
 
 struct cli_audit_doubt {
     struct ha_row_doubt first;
-    struct ha_intern subjects;
-    const char *others;
+    struct ha_intern subjects; /* all workloads that it is about */
+    const char *others;        /* "; likewise db, cache" */
     struct cli_audit_doubt *next;
 };
 
-/* Returns the number of its mark. */
+/* Adds a doubt to the footnote with its words, or to a new one. Returns the number of
+ * that footnote. */
 static uint32_t add(struct cli_document *doc, struct cli_audit_doubt **at,
                     struct ha_row_doubt doubt)
 {
@@ -31,11 +38,12 @@ static uint32_t add(struct cli_document *doc, struct cli_audit_doubt **at,
         ha_intern_init(&(*at)->subjects, &doc->arena);
     }
     struct cli_audit_doubt *d = *at;
-    const uint32_t n = d->subjects.n;
+    const uint32_t n_known = d->subjects.n;
+    const bool is_new_subject = ha_intern_text(&d->subjects, doubt.subject) == n_known;
 
-    if (ha_intern_text(&d->subjects, doubt.subject) == n && n > 0 && n <= MOST_NAMED) {
-        d->others = cli_text(doc, "%s%s %s", d->others, n > 1 ? "," : "; likewise",
-                             doubt.subject);
+    if (is_new_subject && n_known > 0 && n_known <= MOST_NAMED) {
+        d->others = cli_text(doc, "%s%s %s", d->others,
+                             n_known > 1 ? "," : "; likewise", doubt.subject);
     }
     return number;
 }
@@ -43,7 +51,8 @@ static uint32_t add(struct cli_document *doc, struct cli_audit_doubt **at,
 const char *cli_audit_marks(struct cli_document *doc, struct cli_audit_doubt **all,
                             const struct ha_audit_row *row)
 {
-    const struct ha_row_doubt whole = {"", row->guess, NULL}; /* of a virtual cluster */
+    /* A virtual cluster has one assumption, which names no workload. */
+    const struct ha_row_doubt whole = {"", row->guess, NULL};
     const uint32_t n = row->n_assumed > 0 ? row->n_assumed : row->guess != NULL;
     const char *marks = "";
 
@@ -51,9 +60,9 @@ const char *cli_audit_marks(struct cli_document *doc, struct cli_audit_doubt **a
         const char *mark = cli_text(
             doc, "[%u]", add(doc, all, row->n_assumed > 0 ? row->assumed[i] : whole));
 
-        marks = strstr(marks, mark) == NULL
-                    ? cli_text(doc, "%s%s", i > 0 ? marks : " ", mark)
-                    : marks;
+        if (strstr(marks, mark) == NULL) {
+            marks = cli_text(doc, "%s%s", i > 0 ? marks : " ", mark);
+        }
     }
     return marks;
 }

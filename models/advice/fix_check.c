@@ -1,11 +1,25 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * All fixes are tried together, which nearly always settles it with one load. Otherwise
- * they are added one by one, and each is compared with the design before it.
+ * Decides which fixes may go into a patch. A fix can be right by itself and still harm
+ * this design, so the patched design is loaded and compared with the one before it. A
+ * fix is left out if, with it,
  *
- * The design is read from the edited texts, so a value in a place where it does not
- * count is noticed. Where the files are not read whole, or cannot be edited, the fixes
- * are applied as settings.
+ *   - the design does not load, or a pod finds no node;
+ *   - the check on pull requests (harms.h) reports a loss of data, unless the user has
+ *     named the fix with --step;
+ *   - an autoscaler can no longer reach its maximum;
+ *   - PodDisruptionBudgets block every drain;
+ *   - a further field is not simulated; or
+ *   - its own finding is still there.
+ *
+ * A fault that the design had before is no reason to leave a fix out.
+ *
+ * All fixes are first tried together, which nearly always settles the question with one
+ * load. Otherwise they are added one by one, to find those that are to blame.
+ *
+ * The design is read from the edited texts, so that a value in a place where it has no
+ * effect is noticed. If the files are not read whole, or cannot be edited, the fixes are
+ * applied as settings instead.
  */
 #include "models/advice/fix_check.h"
 
@@ -24,12 +38,16 @@
 #include "models/readers/apps/app_objects.h"
 #include "models/text/input_faults.h"
 #include "models/text/yaml_file.h"
+#include "sim/check.h"
 
 #define TEXT(...)    HA_LINT_TEXT(lint, __VA_ARGS__)
 #define MOST_AT_PEAK 100 /* pods of one workload that are placed */
-#define GROWING      "eplicas=|eplicaCount=|instances=|size=|members=|requests.|strategy."
 
-static const char untried[] = "it was not checked"; /* left_out, until its turn */
+/* Parts of the settings that make a workload take more of a quota. */
+#define GROWING "eplicas=|eplicaCount=|instances=|size=|members=|requests.|strategy."
+
+/* The `left_out` of a fix that waits for its turn. It is recognised by its address. */
+static const char untried[] = "it was not checked";
 
 /* What is wrong with a patched design. */
 struct outcome {
@@ -68,7 +86,8 @@ static bool read_texts(const struct ha_lint *lint, struct ha_design_request *r)
     return true;
 }
 
-/* Volumes that contradict a fix are replaced first, as its migration says. */
+/* Loads the design with all fixes that are not left out. Volumes that contradict a fix
+ * count as replaced, because its migration says so. */
 static int load(const struct ha_lint *lint, struct ha_design_request r,
                 struct ha_design *design, struct sim_err *err)
 {
@@ -105,6 +124,7 @@ static int load(const struct ha_lint *lint, struct ha_design_request r,
     return rc;
 }
 
+/* Are both findings of one rule, and about one workload or both about none? */
 static bool is_same(const struct ha_lint_finding *a, const struct ha_lint_finding *b)
 {
     return a->rule == b->rule &&
@@ -112,6 +132,7 @@ static bool is_same(const struct ha_lint_finding *a, const struct ha_lint_findin
                                              : a->key == b->key);
 }
 
+/* Notes in *o what the findings of the patched design, `after`, say of the fixes. */
 static void find_faults(const struct ha_lint *lint, const struct ha_lint *after,
                         struct outcome *o)
 {
@@ -175,6 +196,7 @@ static uint32_t count_at_peak(struct ha_design *design)
     return seating.pending == HA_SCHED_NONE ? UINT32_MAX : (uint32_t)seating.pending;
 }
 
+/* Returns what is wrong with the design after the fixes that are not left out. */
 static struct outcome try_fixes(const struct ha_lint *lint,
                                 const struct ha_design_request *request)
 {
@@ -202,11 +224,12 @@ static struct outcome try_fixes(const struct ha_lint *lint,
 
 /* ---- judging ---- */
 
-/* Why the findings from `first` to `end` must not lead from one outcome to the other;
- * or NULL. */
+/* The fixes of the findings from `first` up to `end` lead from one outcome to the other.
+ * Returns why they must be left out, or NULL. The reason continues "because". */
 static const char *objection(const struct ha_lint *lint, const struct outcome *from,
                              const struct outcome *to, uint32_t first, uint32_t end)
 {
+    SIM_CHECK(first <= end && end <= lint->n);
     if (to->refusal != NULL) {
         return to->refusal;
     }
@@ -234,7 +257,8 @@ static const char *objection(const struct ha_lint *lint, const struct outcome *f
     return NULL;
 }
 
-/* Replaces one reason by another in a run of findings. */
+/* Changes `left_out` from `old` to `why` in the findings from `first` up to `end`. A
+ * finding that has no patch anyway gets no reason. */
 static void mark(struct ha_lint *lint, uint32_t first, uint32_t end, const char *old,
                  const char *why)
 {
@@ -259,13 +283,15 @@ static const char *step_word(const struct ha_lint *lint,
                : f->rule->id;
 }
 
-/* The findings of one rule and workload go together, and so do plain settings. */
+/* Tries the waiting fixes in their order, starting from the outcome without any. The
+ * findings of one rule and workload are tried together, and so are plain settings. A
+ * finding that only a rejected fix would have brought up is dropped. */
 static void add_one_by_one(struct ha_lint *lint,
                            const struct ha_design_request *request,
                            const struct outcome *none, bool only_start)
 {
     struct outcome now = *none;
-    bool has_gap = false;
+    bool is_any_left_out = false;
 
     for (uint32_t i = 0, end = 0; i < lint->n; i = end) {
         const struct ha_lint_finding *f = &lint->finding[i];
@@ -275,8 +301,8 @@ static void add_one_by_one(struct ha_lint *lint,
                           lint->finding[end].left_out == f->left_out;) {
             end++;
         }
-        has_gap = has_gap || (!is_tried && f->left_out != NULL);
-        if (is_tried && has_gap && !only_start && f->title != NULL &&
+        is_any_left_out = is_any_left_out || (!is_tried && f->left_out != NULL);
+        if (is_tried && is_any_left_out && !only_start && f->title != NULL &&
             !none->is_found[i] && !now.is_found[i]) {
             mark(lint, i, end, untried,
                  "it is needed only with a step that is left out");
@@ -294,11 +320,13 @@ static void add_one_by_one(struct ha_lint *lint,
                 lint->finding[k].lossy_step = step_word(lint, &lint->finding[k]);
             }
             now = why == NULL ? next : now;
-            has_gap = has_gap || why != NULL;
+            is_any_left_out = is_any_left_out || why != NULL;
         }
     }
 }
 
+/* Gives each fix that harms its `left_out`. With `only_start`, a fix need not correct its
+ * finding, because the request lacks flags on which that finding may depend. */
 static void check(struct ha_lint *lint, const struct ha_design_request *request,
                   bool only_start)
 {
@@ -306,13 +334,13 @@ static void check(struct ha_lint *lint, const struct ha_design_request *request,
                                   .n_not_simulated = lint->design->not_simulated.n};
     const uint32_t end = only_start ? 0 : lint->n;
     const struct outcome all = try_fixes(lint, request);
-    bool has_gap = false;
+    bool is_any_left_out = false;
 
     lint->loses_data |= !only_start && all.data_loss != NULL;
     for (uint32_t i = 0; i < end; i++) {
-        has_gap = has_gap || lint->finding[i].left_out != NULL;
+        is_any_left_out = is_any_left_out || lint->finding[i].left_out != NULL;
     }
-    if (!has_gap && objection(lint, &sound, &all, 0, end) == NULL) {
+    if (!is_any_left_out && objection(lint, &sound, &all, 0, end) == NULL) {
         return;
     }
     mark(lint, 0, lint->n, NULL, untried);
@@ -322,7 +350,7 @@ static void check(struct ha_lint *lint, const struct ha_design_request *request,
     mark(lint, 0, lint->n, untried, NULL);
     /* Files that cannot run without their flags are never deployed without them. */
     if ((only_start && none.refusal != NULL) ||
-        (!has_gap && objection(lint, &none, &all, 0, end) == NULL)) {
+        (!is_any_left_out && objection(lint, &none, &all, 0, end) == NULL)) {
         return;
     }
     mark(lint, 0, lint->n, NULL, untried);
@@ -353,7 +381,8 @@ static void check_without_flags(struct ha_lint *lint, struct ha_design_request r
     }
 }
 
-/* Only the quota of a vCluster is simulated. */
+/* Warns if a fix adds pods or requests in a namespace with a ResourceQuota, since only
+ * the quota of a vCluster is simulated. */
 static void note_quota(const struct ha_lint *lint, struct ha_lint_finding *f)
 {
     const struct ha_app_reading *r = lint->design->reading;
@@ -374,7 +403,7 @@ static void note_quota(const struct ha_lint *lint, struct ha_lint_finding *f)
 
 void ha_fixes_check(struct ha_lint *lint, const struct ha_design_request *request)
 {
-    bool has_any = false;
+    bool has_patch = false;
 
     for (struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n; f++) {
         ha_migration_name(lint->arena, lint->design, f);
@@ -383,9 +412,9 @@ void ha_fixes_check(struct ha_lint *lint, const struct ha_design_request *reques
         if (f->left_out == NULL) {
             f->left_out = ha_why_by_hand(lint->arena, lint->design, f);
         }
-        has_any = has_any || ha_lint_is_patched(f);
+        has_patch = has_patch || ha_lint_is_patched(f);
     }
-    if (has_any && !lint->design->has_old_layout) { /* which gets no patch */
+    if (has_patch && !lint->design->has_old_layout) { /* which gets no patch */
         check(lint, request, false);
         check_without_flags(lint, *request);
     }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The check that stands before every diff, patch and edit. */
+/* Decides which fixes may go into a diff, a patch or an edit. */
 #ifndef HA_FIX_CHECK_H
 #define HA_FIX_CHECK_H
 
@@ -7,9 +7,9 @@
 #include "models/readers/load.h"
 
 /*
- * Loads the design that the fixes leave behind. It must start, and their findings must
- * be gone. A fix for which that does not hold gets `left_out`, and so is in no patch.
- * The others get the `migration` that the running system needs.
+ * Gives each fix that would harm the design its `left_out`, so that no patch has it;
+ * fix_check.c lists the reasons. Each fix also gets its `migration` and `assumption`,
+ * which a patch writes as comments.
  *
  * `lint->design` is the design of `request`, before all fixes.
  */

@@ -48,7 +48,8 @@ const struct ha_yaml *ha_syncer_node_selector(const struct ha_design *design)
                : NULL;
 }
 
-/* An item is KEY[=VALUE][:EFFECT], or a star for all taints. */
+/* Appends the toleration for one item of enforceTolerations. An item is
+ * KEY[=VALUE][:EFFECT], or a star for all taints. */
 static void add_toleration(struct sim_arena *arena, struct ha_yaml *list,
                            const char *text)
 {
@@ -70,25 +71,28 @@ static void add_toleration(struct sim_arena *arena, struct ha_yaml *list,
     }
 }
 
+/* Writes to `change` the priority of the pod's copy. Unless the pod's own class is synced,
+ * the copy gets the class that the values name for all pods, or none. */
 static void translate_priority(struct ha_design *design, const struct ha_workload *w,
                                struct ha_yaml *change)
 {
     const struct ha_yaml *values = design->values;
-    const char *own = ha_yaml_text_at(w->pod_template, "spec.priorityClassName");
-    const struct ha_yaml *usual =
+    const char *own_class = ha_yaml_text_at(w->pod_template, "spec.priorityClassName");
+    const struct ha_yaml *default_class =
         ha_yaml_at(values, "sync.toHost.pods.priorityClassName");
 
-    if (own[0] != '\0' &&
+    if (own_class[0] != '\0' &&
         (ha_is_true_at(values, HA_SYNC_PRIORITIES) ||
          ha_is_true_at(values, "sync.toHost.priorityClasses.enabled"))) {
         return;
     }
     ha_tree_set_plain(&design->arena, change, "priority", "null");
     ha_tree_set_plain(&design->arena, change, "priorityClassName", "null");
-    if (ha_yaml_text(usual, "")[0] != '\0') {
-        ha_tree_set_tree(&design->arena, change, "priorityClassName", usual);
+    if (ha_yaml_text(default_class, "")[0] != '\0') {
+        ha_tree_set_tree(&design->arena, change, "priorityClassName", default_class);
     }
-    if (own[0] != '\0' && strcmp(own, ha_yaml_text(usual, "")) != 0) {
+    if (own_class[0] != '\0' &&
+        strcmp(own_class, ha_yaml_text(default_class, "")) != 0) {
         ha_design_note_as(
             design, ha_idle(HA_MAJOR, "the priority of %s", w->name),
             "the host cluster does not see the PriorityClass of %.60s unless "
@@ -101,7 +105,7 @@ void ha_syncer_take(struct ha_design *design, struct ha_workload *w)
 {
     struct sim_arena *arena = &design->arena;
     const struct ha_yaml *own = ha_yaml_at(w->pod_template, "spec.tolerations");
-    const struct ha_yaml *more =
+    const struct ha_yaml *enforced =
         ha_yaml_at(design->values, "sync.toHost.pods.enforceTolerations");
 
     w->synced_by = design->vcluster.name;
@@ -112,14 +116,14 @@ void ha_syncer_take(struct ha_design *design, struct ha_workload *w)
     struct ha_yaml *change = ha_tree_set_map(arena, pod, "spec");
 
     ha_tree_set_tree(arena, change, "nodeSelector", ha_syncer_node_selector(design));
-    if (ha_yaml_count(more) > 0) {
+    if (ha_yaml_count(enforced) > 0) {
         struct ha_yaml *all = ha_tree_set_list(arena, change, "tolerations");
 
         for (uint32_t i = 0; i < ha_yaml_count(own); i++) {
             ha_yaml_append(arena, all, own->item[i]);
         }
-        for (uint32_t i = 0; i < more->n; i++) {
-            add_toleration(arena, all, ha_yaml_text(more->item[i], ""));
+        for (uint32_t i = 0; i < enforced->n; i++) {
+            add_toleration(arena, all, ha_yaml_text(enforced->item[i], ""));
         }
     }
     translate_priority(design, w, change);

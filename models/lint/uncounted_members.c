@@ -1,5 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* A chart writes its number of members in several places, so no patch corrects it. */
+/*
+ * Finds a quorum whose settings count fewer members than it has pods, as after somebody
+ * has raised only `replicas`. The further pods do not vote, so they add no safety. The
+ * reader compares the two numbers (app_state.c).
+ *
+ * The finding has no fix, because a chart writes its number of members in several
+ * places, and a patch could miss one.
+ */
 #include "models/lint/lint_pods.h"
 
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
