@@ -45,8 +45,10 @@ static bool is_of_cluster_info(struct ha_lint *lint, const struct ha_yaml *objec
     const char *slash = strrchr(file, '/');
     const int n = slash != NULL ? (int)(slash + 1 - file) : 0;
     struct ha_hits pods = ha_index_find(&reading->input->index, "", "Pod");
+    const bool is_made =
+        ha_yaml_get(object, "nines") != NULL || ha_app_is_adopted(object);
 
-    return is_of_typed_list(object) ||
+    return (!is_made && is_of_typed_list(object)) ||
            (ha_hits_next(&pods) &&
             is_of_typed_list(reading->input->list->item[pods.at])) ||
            (strncmp(file + n, "deployments.", strlen("deployments.")) == 0 &&

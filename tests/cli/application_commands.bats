@@ -58,6 +58,7 @@ quick=(--method crude --years 2 -j 1)
         workload Deployment web 1 '{name: a, image: app}'
         echo '--- {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: h},
           spec: {maxReplicas: 1, scaleTargetRef: {kind: Deployment, name: web}}}'
+        echo '--- {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}'
     } | file app.yaml
     NINES=$(realpath "$NINES")
     cd "$BATS_TEST_TMPDIR"

@@ -264,6 +264,8 @@ Test(lint_rules, each_finds_its_mistake_and_its_fixes_correct_it)
 
 Test(lint_rules, none_finds_a_mistake_where_there_is_none)
 {
+    static const char *const file[] = {"configs/designs/guide-corrected.yaml",
+                                       "tests/data/etcd-budget.yaml"};
     static const char *const set[] = {
         "controlPlane.statefulSet.highAvailability.leaseDuration=15",
         "controlPlane.statefulSet.highAvailability.renewDeadline=10",
@@ -271,8 +273,10 @@ Test(lint_rules, none_finds_a_mistake_where_there_is_none)
 
     sim_arena_init(&arena);
     for (int rule = 0; rule < HA_N_LINT_RULES; rule++) {
-        cr_assert_eq(find("configs/designs/guide-corrected.yaml", set, 3, rule), 0,
-                     "%s: %s", ha_lint_rules[rule].id, lint.finding[0].why);
+        cr_assert_eq(design_test_load(file, 2, set, 3, 0), 0, "%s",
+                     design_test.err.message);
+        ha_lint_run(&lint, &design_test.design, &arena, ha_lint_rules[rule].id);
+        cr_assert_eq(lint.n, 0, "%s: %s", ha_lint_rules[rule].id, lint.finding[0].why);
         ha_design_release(&design_test.design);
     }
     sim_arena_clear(&arena);
