@@ -252,10 +252,12 @@ void ha_lint_prices_sort(struct ha_lint_prices *p, const struct ha_lint *lint,
 {
     for (uint32_t i = 0; i < lint->n; i++) {
         uint32_t at = i;
+        const struct ha_lint_finding *f = &lint->finding[i];
 
-        p->of[i].severity = breaks_slo(slo, &p->of[i])
-                                ? HA_SEVERITY_ERROR
-                                : lint->finding[i].rule->severity;
+        p->of[i].severity = f->is_note ? HA_SEVERITY_NOTE : f->rule->severity;
+        if (breaks_slo(slo, &p->of[i])) {
+            p->of[i].severity = HA_SEVERITY_ERROR;
+        }
         for (; at > 0 && is_dearer(&p->of[i], &p->of[p->order[at - 1]]); at--) {
             p->order[at] = p->order[at - 1];
         }

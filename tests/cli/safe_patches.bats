@@ -359,7 +359,8 @@ END
 }
 
 @test "a deployed etcd needs a budget, and a dump in one file does not show that one is missing" {
-    nines lint "$root/configs/designs/guide-corrected.yaml" --no-price -o json
+    nines lint "$root/configs/designs/guide-corrected.yaml" --no-price --strict -o json
+    expect_code 0
     jq -e '[.findings[].rule] == ["no-budget", "slow-takeover"]' out
     sed 's/"replicas": 1/"replicas": 3/' "$root"/tests/data/*/cluster-info-dump.txt >dump.txt
     nines lint dump.txt --no-price --rules no-budget -o json
