@@ -18,7 +18,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "models/readers/apps/assumed_host.h"
+#include "models/readers/hosted_pods.h"
 #include "models/text/input_faults.h"
 #include "models/text/printable.h"
 #include "models/advice/advice.h"

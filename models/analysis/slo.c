@@ -109,9 +109,9 @@ static struct condition on_share(const struct ha_slo *slo,
     return (struct condition){met_share, slo->sure, ha_slo_band(slo)};
 }
 
-/* The part of the error budget that the mean leaves must not be negative. A run that saw
- * no downtime has no mean to object with: its upper bound allows for an outage that never
- * ends. The share of good periods decides alone there. */
+/* The part of the error budget that the mean leaves must not be negative. A run that
+ * saw no downtime has no mean to object with: its upper bound allows for an outage that
+ * never ends. The share of good periods decides alone there. */
 static struct condition on_mean(const struct ha_slo *slo, struct sim_estimate down)
 {
     const double budget = slo->target_miss;
@@ -199,8 +199,8 @@ double ha_two_digits(double x, double (*round_to)(double))
     return round_to(x / step * (1 + 1e-12)) * step;
 }
 
-/* The part of the present interval that can be expected to decide a condition, or to lie
- * within the band. */
+/* The part of the present interval that can be expected to decide a condition, or to
+ * lie within the band. */
 static double deciding_part(const struct ha_slo *slo, struct condition c)
 {
     const struct sim_estimate e = c.estimate;

@@ -48,8 +48,8 @@ double ha_slo_window(const struct ha_slo *slo, double year_s);
 
 enum ha_verdict { HA_SLO_MET, HA_SLO_MISSED, HA_SLO_OPEN };
 
-/* Judges both conditions. A condition is OPEN (undecided) when its limit lies within the
- * interval, or when the estimate is unknown. One that is missed decides. */
+/* Judges both conditions. A condition is OPEN (undecided) when its limit lies within
+ * the interval, or when the estimate is unknown. One that is missed decides. */
 enum ha_verdict ha_slo_judge(const struct ha_slo *slo, struct sim_estimate met_share,
                              struct sim_estimate unavailability);
 enum ha_verdict ha_slo_judge_service(const struct ha_slo *slo,

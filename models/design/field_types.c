@@ -48,7 +48,8 @@ static const struct {
     [VALUE] = {HA_YAML_SCALAR, HA_YAML_SCALAR, "a single value",
                "quote it, if it has { or [ in it"}};
 
-/* Returns the shape that the row gives a key, or N_TYPES if it does not list the key. */
+/* Returns the shape that the row gives a key, or N_TYPES if it does not list the
+ * key. */
 static enum type type_of(const struct row *row, const char *key)
 {
     char word[64];
@@ -88,7 +89,8 @@ static const struct ha_yaml *find_wrong(const struct ha_yaml *value, enum type t
     return NULL;
 }
 
-/* Reports the first field below the node that has the wrong shape. The recursion is bounded, because the reader allows at most 200 levels. */
+/* Reports the first field below the node that has the wrong shape. The recursion is
+ * bounded, because the reader allows at most 200 levels. */
 static int check(const struct row *row, const struct ha_yaml *node, struct sim_err *err)
 {
     int code = 0;

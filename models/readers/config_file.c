@@ -19,7 +19,8 @@
 #include "models/text/file.h"
 #include "models/text/yaml_reader.h"
 
-/* Refuses an entry without a reason, without exactly one of a change and a doubt, or with a doubt that is no setting of the overlay. */
+/* Refuses an entry without a reason, without exactly one of a change and a doubt, or
+ * with a doubt that is no setting of the overlay. */
 static void check_entry(struct ha_reader *in, const struct ha_yaml *item)
 {
     static const char *const keys[] = {"change", "doubt", "reason", NULL};
@@ -66,7 +67,8 @@ int ha_config_read_accepted(struct sim_arena *arena, const char *path,
     return in.code;
 }
 
-/* Makes the configuration file the origin of a tree, for messages. The recursion is bounded by the depth of a setting. */
+/* Makes the configuration file the origin of a tree, for messages. The recursion is
+ * bounded by the depth of a setting. */
 static void set_origin(struct ha_yaml *node)
 {
     node->place = (struct ha_origin){HA_CONFIG_FILE, 0, 0};
@@ -80,7 +82,8 @@ static void set_origin(struct ha_yaml *node)
     }
 }
 
-/* A slice of a cluster is skipped: its overlay has these settings from the survey of the whole cluster. */
+/* A slice of a cluster is skipped: its overlay has these settings from the survey of
+ * the whole cluster. */
 int ha_config_settle_doubts(struct ha_layers *l, struct sim_err *err)
 {
     const struct ha_design_request *request = l->request;

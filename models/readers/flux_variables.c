@@ -36,7 +36,8 @@ struct search {
     int code;
 };
 
-/* A Kustomization with a uid comes from a cluster's dump, whose objects have their values already. */
+/* A Kustomization with a uid comes from a cluster's dump, whose objects have their
+ * values already. */
 static bool sets_variables(const struct ha_yaml *doc)
 {
     return ha_app_is(doc, "Kustomization") &&
@@ -44,7 +45,8 @@ static bool sets_variables(const struct ha_yaml *doc)
            ha_yaml_at(doc, "metadata.uid") == NULL;
 }
 
-/* Does the object's file lie below the Kustomization's path? The root of the repository is not known, so the path may begin in any folder. */
+/* Does the object's file lie below the Kustomization's path? The root of the repository
+ * is not known, so the path may begin in any folder. */
 static bool covers(const struct search *s, const struct ha_yaml *setter)
 {
     const char *path = ha_yaml_text_at(setter, "spec.path");
@@ -59,7 +61,8 @@ static bool covers(const struct search *s, const struct ha_yaml *setter)
                                             path[n - 1] == '/' ? "" : "/")) != NULL;
 }
 
-/* Returns the value that a Kustomization gives a variable, or NULL. Sets *is_hidden if a source that is missing or encrypted may set it. */
+/* Returns the value that a Kustomization gives a variable, or NULL. Sets *is_hidden if
+ * a source that is missing or encrypted may set it. */
 static const char *value_in(const struct search *s, const struct ha_yaml *setter,
                             const char *name, bool *is_hidden)
 {
@@ -82,7 +85,9 @@ static const char *value_in(const struct search *s, const struct ha_yaml *setter
     return value;
 }
 
-/* Returns the value of a variable, on which all Kustomizations that cover the file must agree. If none covers it, all count: one of another path may include the file, as an overlay includes its base. */
+/* Returns the value of a variable, on which all Kustomizations that cover the file must
+ * agree. If none covers it, all count: one of another path may include the file, as an
+ * overlay includes its base. */
 static const char *look_up(void *context, const char *name, bool has_default,
                            const struct ha_yaml *at)
 {
@@ -167,7 +172,8 @@ static bool has_text(const char *path, const char *wanted)
     return is_found;
 }
 
-/* Returns the first Kustomization that sets variables, also inside a List; or NULL. The recursion is bounded, because the reader allows at most 200 levels. */
+/* Returns the first Kustomization that sets variables, also inside a List; or NULL. The
+ * recursion is bounded, because the reader allows at most 200 levels. */
 static const struct ha_yaml *find_setter(uint32_t n, struct ha_yaml *const *doc)
 {
     const struct ha_yaml *setter = NULL;

@@ -13,7 +13,7 @@
  *   vCluster      store, workloads, policies                        values.c
  *                 of manifests                                      manifests.c
  *                 of a kind: ControlPlane                           control_plane.c
- *   assumed nodes made to fit those pods                            apps/assumed_host.c
+ *   assumed nodes made to fit those pods                            hosted_pods.c
  *   application   ordinary manifests, in place of a vCluster        apps/
  *   existing      priorities.c, bound_volumes.c
  *   quota         room for the pods of vCluster                     quota.c
@@ -42,7 +42,6 @@
 #include "models/design/app_reading.h"
 #include "models/readers/application_input.h"
 #include "models/readers/apps/app_slice.h"
-#include "models/readers/apps/assumed_host.h"
 #include "models/readers/bound_volumes.h"
 #include "models/readers/budgets_beside.h"
 #include "models/readers/chart_choice.h"
@@ -50,6 +49,7 @@
 #include "models/design/field_tables.h"
 #include "models/readers/folder.h"
 #include "models/readers/host_notes.h"
+#include "models/readers/hosted_pods.h"
 #include "models/readers/known_kinds.h"
 #include "models/readers/live_cluster.h"
 #include "models/readers/other_host.h"
@@ -359,31 +359,12 @@ static int read_tenant(struct loader *ld)
 }
 
 /* Reads the host again if its assumed nodes do not fit the pods of the control plane.
- * A variant keeps the nodes of its original. The storage classes stay, because the
- * claims may have added some. */
+ * The storage classes stay, because the claims may have added some. */
 static int fit_host(struct loader *ld)
 {
     const struct ha_layers *l = ld->layers;
-    const struct ha_design *original = ld->request->original;
     const struct ha_host usual = ld->design->host;
-    const char *others = ld->request->other_pods;
-
-    if (l->nodes->n > 0) {
-        return 0;
-    }
-    if (original != NULL && original->host.is_fitted) {
-        others = ha_host_pods_text(l->arena, original, others);
-    }
-    struct ha_yaml *specs = ha_host_control_plane_pods(l->arena, ld->design, others);
-    const struct ha_yaml *inside = ha_host_tenants(l->arena, l->manifests, NULL);
-
-    for (uint32_t i = 0; ha_application_is_inside(l) && i < inside->n; i++) {
-        ha_yaml_append(l->arena, specs,
-                       ha_yaml_share_map(l->arena, ha_yaml_at(inside->item[i],
-                                                              "spec.template.spec")));
-    }
-    const struct ha_yaml *fitted =
-        ha_assumed_host(ld->design, l->host, (struct ha_host_evidence){.specs = specs});
+    const struct ha_yaml *fitted = ha_hosted_pods_host(l, ld->request, ld->design);
 
     if (fitted == l->host) {
         return 0;

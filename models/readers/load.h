@@ -39,8 +39,9 @@ struct ha_design_request {
     /* A design from these files and this catalogue, or NULL. It lends its parsed files,
      * and its nodes if the host is unchanged. It must outlive the new design. */
     const struct ha_design *original;
-    /* The pods of the designs that this one is compared with, from ha_host_pods_text; or
-     * NULL. Assumed nodes fit them too, so that all these designs have equal nodes. */
+    /* The pods of the designs that this one is compared with, from ha_host_pods_text;
+     * or NULL. Assumed nodes fit them too, so that all these designs have equal
+     * nodes. */
     const char *other_pods;
     /* Documents that are read in place of the one file (apps/app_slice.h); or NULL. */
     const struct ha_slice *slice;

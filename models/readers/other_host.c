@@ -38,7 +38,8 @@ static bool is_node(const struct ha_yaml *doc, const struct ha_yaml *list)
     return ha_app_is(doc, "Node") || ha_app_is(list, "NodeList");
 }
 
-/* Notes what one document of the design's own files describes. `list` is the List that holds it, or NULL. */
+/* Notes what one document of the design's own files describes. `list` is the List that
+ * holds it, or NULL. */
 static void look_at(struct replacement *r, const struct ha_yaml *doc,
                     const struct ha_yaml *list)
 {
@@ -68,7 +69,8 @@ static struct ha_yaml *without_nodes(struct sim_arena *arena,
     return ha_yaml_merge(arena, host, gone);
 }
 
-/* Do the new files replace this document of a common file? Counts the Pods that are lost. */
+/* Do the new files replace this document of a common file? Counts the Pods that are
+ * lost. */
 static bool is_replaced(struct replacement *r, const struct ha_yaml *doc,
                         const struct ha_yaml *list)
 {
@@ -83,7 +85,8 @@ static bool is_replaced(struct replacement *r, const struct ha_yaml *doc,
     return is_node(doc, list) || is_of_installer(doc);
 }
 
-/* Returns what stays of a document of a common file. If nothing does, that is an empty List. */
+/* Returns what stays of a document of a common file. If nothing does, that is an empty
+ * List. */
 static struct ha_yaml *rest_of(struct replacement *r, struct ha_yaml *doc)
 {
     const struct ha_yaml *items = ha_yaml_get(doc, "items");

@@ -65,7 +65,8 @@ static struct ha_yaml *parse_block(struct sim_arena *arena, const struct ha_yaml
                : NULL;
 }
 
-/* Returns the first node of `a` that `b` does not have, or NULL. The order of keys does not matter. */
+/* Returns the first node of `a` that `b` does not have, or NULL. The order of keys does
+ * not matter. */
 static const struct ha_yaml *differs(struct sim_arena *arena, const struct ha_yaml *a,
                                      const struct ha_yaml *b)
 {
@@ -170,7 +171,8 @@ static struct ha_yaml **open_slot(struct sim_arena *arena, struct ha_yaml **slot
     return slot;
 }
 
-/* Replaces the text at the path `block` by a draft of the YAML in it, and returns its slot. Returns NULL if the text is not one document. */
+/* Replaces the text at the path `block` by a draft of the YAML in it, and returns its
+ * slot. Returns NULL if the text is not one document. */
 static struct ha_yaml **open_block(struct sim_arena *arena, struct ha_yaml **tree,
                                    const char *block)
 {
@@ -208,7 +210,8 @@ bool ha_setting_read(struct sim_arena *arena, const char **text, struct ha_setti
     return out->value != NULL;
 }
 
-/* Would the new value overwrite a variable? Another program fills that in, and may choose another value for each cluster. */
+/* Would the new value overwrite a variable? Another program fills that in, and may
+ * choose another value for each cluster. */
 static bool loses_variable(const struct ha_yaml *old, const struct ha_yaml *value)
 {
     static const char *const marks[] = {"${", "$(", "{{", "<<"};

@@ -30,7 +30,8 @@ static bool continues_character(char c)
     return ((unsigned char)c & 0xc0) == 0x80;
 }
 
-/* Converts libyaml's position to a byte offset. Marks come nearly in order, so it walks from the last one. */
+/* Converts libyaml's position to a byte offset. Marks come nearly in order, so it walks
+ * from the last one. */
 static size_t byte_of(struct spanner *s, yaml_mark_t mark)
 {
     for (; s->character < mark.index && s->text[s->byte] != '\0'; s->character++) {
@@ -71,7 +72,8 @@ static void trim_block(const char *text, struct ha_span *span)
     }
 }
 
-/* Makes a span the last child of the open map or list. Its entry begins at its key, or at the dash before it. */
+/* Makes a span the last child of the open map or list. Its entry begins at its key, or
+ * at the dash before it. */
 static void attach(struct spanner *s, struct ha_span *span)
 {
     struct ha_span *parent = s->open;
@@ -94,7 +96,8 @@ static void attach(struct spanner *s, struct ha_span *span)
     parent->last = span;
 }
 
-/* Makes the span of a scalar, an alias, or a map or list that begins. A key is kept until its value comes. */
+/* Makes the span of a scalar, an alias, or a map or list that begins. A key is kept
+ * until its value comes. */
 static void on_node(struct spanner *s, const yaml_event_t *event)
 {
     const bool is_key = s->open->kind == HA_YAML_MAP && s->key.key == NULL;

@@ -52,7 +52,7 @@ def check(program, seed):
     case = (f"{catalog}, {n_zones['fewer']} or {n_zones['more']} zones, {order[0]} first: "
             f"{down['fewer']['estimate']:.1f} against {down['more']['estimate']:.1f} min, {chosen}")
     print(f"seed {seed}: {case}", flush=True)
-    assert down["more"]["low"] <= (1 + SMALL) * down["fewer"]["high"], "more zones have more downtime"
+    assert down["more"]["low"] <= (1 + SMALL) * down["fewer"]["high"], "more zones, more downtime"
     if order[0] == "more" or level["more"] > level["fewer"]:
         assert chosen == "more", "fewer zones are recommended"
 

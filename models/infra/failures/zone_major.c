@@ -4,12 +4,12 @@
  * of a zone for hours. Sometimes it spreads to the whole region.
  *
  * The share that fails differs from outage to outage: the public reports name anything
- * from 7.5 % to the whole zone. With f = zone.major.node_frac, an outage takes the whole
- * zone with probability f^2, and otherwise each machine with f / (1 + f). So a machine
- * fails with f^2 + (1 - f^2) f / (1 + f) = f. For f = 0.6, the share has a standard
- * deviation of 0.3, about that of the published figures. If each machine failed alone,
- * some node of a large zone would nearly always survive, and one zone would seem as
- * safe as three.
+ * from 7.5 % to the whole zone. With f = zone.major.node_frac, an outage takes the
+ * whole zone with probability f^2, and otherwise each machine with f / (1 + f). So a
+ * machine fails with f^2 + (1 - f^2) f / (1 + f) = f. For f = 0.6, the share has a
+ * standard deviation of 0.3, about that of the published figures. If each machine
+ * failed alone, some node of a large zone would nearly always survive, and one zone
+ * would seem as safe as three.
  *
  * In the large clouds it happens once in 40 to 70 zone-years, with a heavy-tailed
  * duration (median 7.5 to 14 h). With probability zone.escalate_prob (about 0.1) it

@@ -18,19 +18,15 @@
  */
 #include "models/readers/apps/assumed_host.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "models/design/fields.h"
 #include "models/design/fingerprint.h"
 #include "models/design/host.h"
 #include "models/design/pod_resources.h"
-#include "models/design/syncer.h"
 #include "models/design/workload_pods.h"
 #include "models/readers/apps/app_objects.h"
 #include "models/text/shown_values.h"
-#include "models/text/yaml_write.h"
-#include "sim/check.h"
 
 #define ZONE_LABELS "topology.kubernetes.io/zone|failure-domain.beta.kubernetes.io/zone"
 #define HOSTNAME    "kubernetes.io/hostname"
@@ -452,60 +448,6 @@ const struct ha_yaml *ha_host_tenants(struct sim_arena *arena,
 
 /* ---- a hosted control plane ---- */
 
-/* The pod of a workload on the host. CoreDNS gets there through the syncer. */
-static struct ha_yaml *host_spec_of(struct sim_arena *arena,
-                                    const struct ha_design *design,
-                                    const struct ha_workload *workload)
-{
-    struct ha_yaml *added = ha_yaml_new_map(arena);
-
-    if (workload == design->vcluster.coredns) {
-        ha_tree_set_tree(arena, added, "nodeSelector", ha_syncer_node_selector(design));
-    }
-    return ha_yaml_merge(arena, ha_yaml_get(workload->pod_template, "spec"), added);
-}
-
-struct ha_yaml *ha_host_control_plane_pods(struct sim_arena *arena,
-                                           const struct ha_design *design,
-                                           const char *others)
-{
-    const struct ha_vcluster *vc = &design->vcluster;
-    const struct ha_workload *const own[] = {vc->cp, vc->etcd, vc->coredns};
-    struct ha_yaml *specs = ha_yaml_new_list(arena);
-    struct ha_docs docs = {.n = 0};
-    struct sim_err ignored; /* the text is one that ha_yaml_write has written */
-
-    if (others != NULL) {
-        (void)ha_docs_parse(arena, "other pods", others, strlen(others), &docs,
-                            &ignored);
-    }
-    for (uint32_t i = 0; docs.n > 0 && i < docs.doc[0]->n; i++) {
-        ha_yaml_append(arena, specs, docs.doc[0]->item[i]);
-    }
-    for (size_t i = 0; i < sizeof(own) / sizeof(*own); i++) {
-        if (own[i] != NULL && own[i]->replicas > 0) {
-            ha_yaml_append(arena, specs, host_spec_of(arena, design, own[i]));
-        }
-    }
-    return specs;
-}
-
-const char *ha_host_pods_text(struct sim_arena *arena, const struct ha_design *design,
-                              const char *others)
-{
-    char *text = NULL;
-    size_t length = 0;
-    FILE *out = open_memstream(&text, &length);
-
-    SIM_CHECK(out != NULL);
-    ha_yaml_write(out, ha_host_control_plane_pods(arena, design, others), false);
-    SIM_CHECK(fclose(out) == 0);
-    const char *kept = sim_arena_strndup(arena, text, length);
-
-    free(text);
-    return kept;
-}
-
 /* All assumed nodes have one size, so the first one stands for them. */
 static bool is_too_large(const struct ha_yaml *spec, const struct ha_host *host)
 {
@@ -515,8 +457,8 @@ static bool is_too_large(const struct ha_yaml *spec, const struct ha_host *host)
            ha_pod_request(spec, "memory", 0) > room.amount[1];
 }
 
-/* If one pod finds no node with its labels, all pods name theirs: the new zones and pools
- * must suit the other pods too. */
+/* If one pod finds no node with its labels, all pods name theirs: the new zones and
+ * pools must suit the other pods too. */
 static void wish_what_is_lacking(struct wishes *w, const struct ha_yaml *specs,
                                  const struct ha_host *host)
 {

@@ -16,19 +16,11 @@ struct ha_host_evidence {
     const struct ha_yaml *tenants;   /* from ha_host_tenants */
     const struct ha_yaml *nodes;     /* a list of Nodes without a size */
     const struct ha_live_pods *pods; /* or NULL */
-    /* Of a hosted control plane: in place of the above, a list of pod specs. design->host has been read, and
-     * only what these pods lack on it is changed. NULL for an application. */
+    /* Of a hosted control plane: in place of the above, a list of pod specs.
+     * design->host has been read, and only what these pods lack on it is changed. NULL
+     * for an application. */
     const struct ha_yaml *specs;
 };
-
-/* The pod specs of a hosted control plane, after those in the text `others` (or NULL). */
-struct ha_yaml *ha_host_control_plane_pods(struct sim_arena *arena,
-                                           const struct ha_design *design,
-                                           const char *others);
-
-/* The same list as YAML, which outlives the design. */
-const char *ha_host_pods_text(struct sim_arena *arena, const struct ha_design *design,
-                              const char *others);
 
 /* The host tree, with nodes that have the names, the size and the labels that the input
  * asks for. It notes that in the design. Returns `host` itself if a file describes the
