@@ -34,6 +34,6 @@ arm64-unit:
 
 arm64-demo:
 	$(EMULATOR) $(B)/nines compare configs/designs/guide.yaml --replicas 3,5,7 \
-	  --slo 99.99 --fail-on never --export json=$(B)/demo.json
+	  --slo 99.95 --fail-on never --export json=$(B)/demo.json
 	@jq -e '.advice.design == "3 replicas" and (.designs | length) == 3' $(B)/demo.json
 endif

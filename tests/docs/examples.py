@@ -7,7 +7,8 @@
 An example is an indented line "$ nines ...". The shell runs it, so "| head -4" shows a
 part. It runs in the root of the repository, or where the page's last "$ cd" has led.
 Its --charts go to a temporary folder, and each picture NAME.svg that a page shows must be
-the chart NAME that an example drew. --write replaces the lines and the pictures.
+the chart NAME that the first example drew. A later one with --charts DIR draws the pictures
+DIR/NAME.svg. --write replaces the lines and the pictures.
 
 On x86-64 the text must be equal. Another processor may round differently, and so draw
 another history. There the words must be equal, and numbers may differ by a fifth;
@@ -64,9 +65,11 @@ def output(program: str, folder: pathlib.Path, command: str) -> str:
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                                 encoding="utf-8", check=False)
         for chart in pathlib.Path(charts).glob("*.svg"):
-            if chart.name in drawn:
-                sys.exit(f"{command}\nanother example draws {chart.name} too")
-            drawn[chart.name] = chart.read_text(encoding="utf-8")
+            own_name = f"{command.split('--charts ')[1].split()[0]}/{chart.name}"
+            if own_name in drawn:
+                sys.exit(f"{command}\nanother example draws {own_name} too")
+            drawn[own_name] = chart.read_text(encoding="utf-8")
+            drawn.setdefault(chart.name, drawn[own_name])
     lines = [line.rstrip() for line in answer.stdout.strip("\n").splitlines()]
     if answer.returncode not in ANSWERS or not lines:
         sys.exit(f"{command}\nexit code {answer.returncode}\n{answer.stdout}")
@@ -97,6 +100,10 @@ def compared_part(svg: str) -> str:
     return " ".join(re.findall(r"<desc>([^<]*)", svg))
 
 
+def chart_of(picture: pathlib.Path) -> str:
+    return drawn.get(f"{picture.parent.name}/{picture.name}", drawn[picture.name])
+
+
 def stale_pictures(pages: list[pathlib.Path]) -> list[pathlib.Path]:
     """The pictures of the pages that are missing, or differ from today's charts."""
     stale = []
@@ -105,7 +112,7 @@ def stale_pictures(pages: list[pathlib.Path]) -> list[pathlib.Path]:
         if picture.name not in drawn:
             sys.exit(f"no example draws {picture}")
         shown = picture.read_text(encoding="utf-8") if picture.exists() else ""
-        if not is_like(compared_part(shown), compared_part(drawn[picture.name])):
+        if not is_like(compared_part(shown), compared_part(chart_of(picture))):
             stale.append(picture)
     return stale
 
@@ -125,7 +132,7 @@ def main() -> None:
         sys.exit("no example found")
     for picture in stale_pictures(pages):
         if writes:
-            picture.write_text(drawn[picture.name], encoding="utf-8")
+            picture.write_text(chart_of(picture), encoding="utf-8")
         faults.append(f"{picture} is out of date")
     if faults and not writes:
         sys.exit("\n".join(faults) + "\nmake reference rewrites the examples and pictures")

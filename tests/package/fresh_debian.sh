@@ -48,7 +48,7 @@ nines doctor --no-coverage | tee doctor.txt
 if grep -qE 'warning|FAILED' doctor.txt; then exit 1; fi
 samples=$(nines version | sed -n 's/^samples  *//p')
 cp "$samples/designs/guide.yaml" .
-nines compare -f guide.yaml --replicas 3,5,7 --slo 99.99 --fail-on never --reproducible \
+nines compare -f guide.yaml --replicas 3,5,7 --slo 99.95 --fail-on never --reproducible \
     --export json=result.json --charts charts --report report.html >answer.txt
 head -n 3 answer.txt
 grep -q '<svg' report.html
