@@ -242,7 +242,7 @@ ROWS
         echo '{apiVersion: nines/v1, kind: Workloads, runsIn: vcluster}
 --- {apiVersion: nines/v1, kind: Host, drain: {concurrency: 2}}
 --- {apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web},
-  spec: {maxUnavailable: 1, selector: {matchLabels: {app: web}}}}'
+  spec: {minAvailable: 1, selector: {matchLabels: {app: web}}}}'
         pods Deployment web 2 'containers: [{name: a, image: web, readinessProbe: {tcpSocket: {port: 80}}}]'
     } >"$app"
     down() {

@@ -158,7 +158,7 @@ ROWS
 @test "what is made to scale gets more pods, and a guess names its setting" {
     claim='StatefulSet/a.spec.volumeClaimTemplates[0].metadata.name'
     while IFS='|' read -r container volume fixes; do
-        workload StatefulSet a 1 "{name: a, $container}" | file app.yaml
+        pods StatefulSet a 1 "containers: [{name: a, $container}]" | file app.yaml
         linted "$BATS_TEST_TMPDIR/app.yaml" --rules single-replica --set "$claim=$volume"
         is ".findings[0].set | length == $fixes" || { echo "$container"; return 1; }
     done <<'ROWS'
@@ -353,7 +353,8 @@ ROWS
         echo "---
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: $1}, spec: {template: {
  metadata: {labels: {app.kubernetes.io/component: $1}}, spec: {volumes: [{name: v, emptyDir: {}}],
- containers: [{name: a, image: $2, volumeMounts: [{name: v, mountPath: $3}]}]}}}}"
+ containers: [{name: a, image: $2, volumeMounts: [{name: v, mountPath: $3}]}]}}}}
+--- {apiVersion: v1, kind: Service, metadata: {name: $1}, spec: {selector: {app.kubernetes.io/component: $1}, ports: [{port: 80}]}}"
     }
     { folder a notes /bitnami/notes; folder b traefik /data; folder c flow /data; folder d flow /data; } | file app.yaml
     linted "$BATS_TEST_TMPDIR/app.yaml" --rules single-replica
