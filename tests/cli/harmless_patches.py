@@ -88,13 +88,16 @@ def judge(program, folder, before, command, host):
     old = os.path.join(folder, "old/app.yaml")
     with open(old, "w") as out:
         out.write(before)
-    has_objects = any(doc.get("kind") in ("Deployment", "StatefulSet") for doc in documents(before))
+    kinds = {doc.get("kind") for doc in documents(before)}
+    has_objects = bool(kinds & {"Deployment", "StatefulSet"})
     verdict = nines("new/app.yaml", after, "audit" if has_objects else "compare", *ROUGH,
                     "--fail-on", "worse", old)
     assert verdict.returncode in (0, 4), verdict.stdout + verdict.stderr
-    assert "maxReplicas" not in before or fits(after) or not fits(before), "the maximum does not fit"
-    assert all(doc["spec"]["replicas"] == 1 for doc in documents(after)
-               if doc.get("kind") == "Deployment" and doc["metadata"]["name"] == "poller"), "two pollers"
+    if "maxReplicas" in before:
+        assert fits(after) or not fits(before), "the maximum does not fit"
+    pollers = [doc for doc in documents(after)
+               if doc.get("kind") == "Deployment" and doc["metadata"]["name"] == "poller"]
+    assert all(doc["spec"]["replicas"] == 1 for doc in pollers), "two pollers"
     return "edited"
 
 

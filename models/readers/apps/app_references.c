@@ -255,7 +255,9 @@ void ha_app_note_address(struct ha_app *app, struct ha_app_part *part,
     struct ha_app_link *link = ha_app_link_address(app, part, text, space, host, NULL);
     const char *setting = ha_app_text_words(arena, text);
 
-    if (text->node != NULL && text->node->place.line > 0) {
+    /* A variable is found by its name, and equal ones share a footnote of the audit. */
+    if (text->form == HA_TEXT_FILE && text->node != NULL &&
+        text->node->place.line > 0) {
         setting =
             sim_arena_printf(arena, "%s (line %d)", setting, text->node->place.line);
     }
