@@ -113,7 +113,7 @@ documents() { awk -v n="$1" -v form="$2" -f tests/bench/documents.awk; }
     } | file app.yaml
     cd "$BATS_TEST_TMPDIR"
     NINES=$(cd "$OLDPWD" && realpath "$NINES")
-    nines lint app.yaml --fix --no-price --reveal
+    nines lint app.yaml --fix --no-price --reveal --set workloads.app-6.scales=true
     patch -s -p1 <out
     nines show app.yaml --service app-6 -o json
     jq -e '[.workloads[] | select(.name == "app-6") | .replicas] == [2]' <<<"$out"
