@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* `compare --fail-on worse` hands two revisions that it cannot compare itself to `audit`,
- * which judges each of their services alone. */
+/* `compare --fail-on worse` hands two revisions that it cannot compare itself to
+ * `audit`, which judges each of their services alone. */
 #ifndef CLI_CMD_AUDIT_H
 #define CLI_CMD_AUDIT_H
 

@@ -350,8 +350,9 @@ static void add_service(struct cli_document *doc, const struct ha_audit *a,
     }
 }
 
-/* Would the row only repeat another line: the fix of a service that it needs, or the list
- * of single pods? The first row always stays, and so does one with a warning or a doubt. */
+/* Would the row only repeat another line: the fix of a service that it needs, or the
+ * list of single pods? The first row always stays, and so does one with a warning or a
+ * doubt. */
 static bool is_folded(const struct ha_audit *a, const struct ha_audit_row *row)
 {
     for (const struct ha_audit_change *c = a->change; c < a->change + a->n_changes;

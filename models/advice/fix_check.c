@@ -18,8 +18,8 @@
  * load. Otherwise they are added one by one, to find those that are to blame.
  *
  * The design is read from the edited texts, so that a value in a place where it has no
- * effect is noticed. If the files are not read whole, or cannot be edited, the fixes are
- * applied as settings instead.
+ * effect is noticed. If the files are not read whole, or cannot be edited, the fixes
+ * are applied as settings instead.
  */
 #include "models/advice/fix_check.h"
 
@@ -224,8 +224,8 @@ static struct outcome try_fixes(const struct ha_lint *lint,
 
 /* ---- judging ---- */
 
-/* The fixes of the findings from `first` up to `end` lead from one outcome to the other.
- * Returns why they must be left out, or NULL. The reason continues "because". */
+/* The fixes of the findings from `first` up to `end` lead from one outcome to the
+ * other. Returns why they must be left out, or NULL. The reason continues "because". */
 static const char *objection(const struct ha_lint *lint, const struct outcome *from,
                              const struct outcome *to, uint32_t first, uint32_t end)
 {
@@ -325,8 +325,8 @@ static void add_one_by_one(struct ha_lint *lint,
     }
 }
 
-/* Gives each fix that harms its `left_out`. With `only_start`, a fix need not correct its
- * finding, because the request lacks flags on which that finding may depend. */
+/* Gives each fix that harms its `left_out`. With `only_start`, a fix need not correct
+ * its finding, because the request lacks flags on which that finding may depend. */
 static void check(struct ha_lint *lint, const struct ha_design_request *request,
                   bool only_start)
 {

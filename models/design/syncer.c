@@ -71,8 +71,8 @@ static void add_toleration(struct sim_arena *arena, struct ha_yaml *list,
     }
 }
 
-/* Writes to `change` the priority of the pod's copy. Unless the pod's own class is synced,
- * the copy gets the class that the values name for all pods, or none. */
+/* Writes to `change` the priority of the pod's copy. Unless the pod's own class is
+ * synced, the copy gets the class that the values name for all pods, or none. */
 static void translate_priority(struct ha_design *design, const struct ha_workload *w,
                                struct ha_yaml *change)
 {

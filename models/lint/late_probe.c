@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Finds a readiness probe that begins long after the only pod of a workload has started.
+ * Finds a readiness probe that begins long after the only pod of a workload has
+ * started.
  *
  * Such a workload is down from each restart until its first probe, so a large
  * initialDelaySeconds adds to every outage. The fix sets that delay to 0. This does no

@@ -203,8 +203,8 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
                     WHY "; the chart has none for them: apply one with maxUnavailable: "
                         "1 and the selector app: vcluster-etcd, and give it with -f",
                     pods->title);
-        /* No key of the values can correct it, so it fails --strict only where nodes are
-         * known to be drained in parallel. */
+        /* No key of the values can correct it, so it fails --strict only where nodes
+         * are known to be drained in parallel. */
         lint->finding[lint->n - 1].is_note =
             lint->n_dropped == 0 && lint->design->host.drain_batch <= 1;
     } else if (pods->form != HA_LINT_VALUES || !pods->is_api) {

@@ -66,8 +66,8 @@ void ha_path_take(struct ha_path *path, struct ha_step *step);
 /* Is it a migration that only a requirement may ask for? The step must be applied. */
 bool ha_step_needs_requirement(const struct ha_path *path, const struct ha_step *step);
 
-/* Does this free fix of the design `at` need a migration, although it neither saves 1% of
- * the downtime nor tolerates a further failure? No advice includes such a fix. */
+/* Does this free fix of the design `at` need a migration, although it neither saves 1%
+ * of the downtime nor tolerates a further failure? No advice includes such a fix. */
 bool ha_fix_is_minor_migration(struct ha_path *path, struct ha_waypoint *at,
                                const struct ha_step *fix);
 

@@ -44,8 +44,9 @@ bool ha_step_needs_requirement(const struct ha_path *path, const struct ha_step 
 }
 
 /* The fix is measured together with the other free fixes, because two may gain only
- * together: a zone outage is tolerated only when the API and etcd are both spread. A fix
- * that it makes needless is left out on both sides, or each would seem to gain nothing. */
+ * together: a zone outage is tolerated only when the API and etcd are both spread. A
+ * fix that it makes needless is left out on both sides, or each would seem to gain
+ * nothing. */
 bool ha_fix_is_minor_migration(struct ha_path *path, struct ha_waypoint *at,
                                const struct ha_step *fix)
 {
