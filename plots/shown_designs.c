@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "models/advice/decision_words.h"
+#include "sim/check.h"
 
 #define MOST_NAME 44 /* columns of a name in a headline */
 
@@ -47,13 +48,26 @@ bool plot_is_recommended(const struct plot_designs *d, const struct ha_advice_ro
     return row == d->advised && d->n_all > 1 && ha_advice_recommends(d->advice);
 }
 
+static const struct ha_decision_row *decided(const struct plot_designs *d,
+                                             const struct ha_advice_row *row)
+{
+    const struct ha_decision *decision = d->advice->decision;
+    const struct ha_decision_row *r = decision->row;
+
+    while (r->row != row) {
+        r++;
+        SIM_CHECK(r < decision->row + decision->n);
+    }
+    return r;
+}
+
 struct plot_row plot_design_row(const struct plot_designs *d,
                                 const struct ha_advice_row *row)
 {
     const bool is_advised = plot_is_recommended(d, row);
 
-    return (struct plot_row){.name = plot_words("%s%s%s", ha_short(row->title, 60).s,
-                                                row->is_fixed ? " + fixes" : "",
+    return (struct plot_row){.name = plot_words("%s%s",
+                                                ha_short(decided(d, row)->name, 68).s,
                                                 is_advised ? " (recommended)" : ""),
                              .is_bold = is_advised};
 }
@@ -103,12 +117,7 @@ struct ha_name plot_with_verdict(const struct plot_designs *d,
 struct sim_estimate plot_saved_s(const struct plot_designs *d,
                                  const struct ha_advice_row *row)
 {
-    const struct ha_decision_row *r = d->advice->decision->row;
-
-    while (r->row != row) {
-        r++;
-    }
-    return r->saved_s;
+    return decided(d, row)->saved_s;
 }
 
 struct ha_name plot_down_words(const struct ha_finding *finding)

@@ -233,6 +233,9 @@ void cli_add_advice_table(struct cli_document *doc, const struct ha_advice *a)
     add_table_head(doc, a);
     for (const struct ha_decision_row *r = d->row; r < d->row + d->n; r++) {
         add_name_cell(doc, r->name, r == d->marked);
+        if (doc->is_page && r->is_current && d->n > 1) {
+            cli_add(doc, " (current)");
+        }
         cli_cell(doc, "%s", downtime_cell(doc, r->row, is_tight));
         if (shows_other_reading(a)) {
             add_other_cell(doc, r->row);

@@ -102,7 +102,7 @@ static void drop_noise(struct ha_advice *a, struct ha_risk *own,
     if (is_sometimes(own) && is_sometimes(earlier) && !ha_risks_differ(own, earlier)) {
         stops = earlier->stops;
         stops.down_s = own->stops.down_s;
-    } else if (!(stops.down_s > 0) || stops.n_down != earlier->stops.n_down) {
+    } else if (stops.n_down != stops.n || earlier->stops.n_down != earlier->stops.n) {
         return;
     }
     if (fabs(stops.down_s - earlier->stops.down_s) < ALIKE_FRAC * stops.down_s) {

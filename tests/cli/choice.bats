@@ -119,6 +119,12 @@ holds() {
     out_has 'A DRAIN'
 }
 
+@test "one pod is down in one of three zone outages, and always if there is one zone" {
+    nines compare -f configs/designs/single-replica.yaml --years 2 -o json \
+        --set-for 'one:host.zones={a},host.nodePools[0].count=9'
+    is '[.advice.summary.rows[].if_a_zone_fails.down_share * 3 | round] == [1, 3]'
+}
+
 @test "the rows do not depend on the seed, no tolerated failure is given up, and all formats agree" {
     mark_long
     tests/cli/fair_rows.py "$NINES" 1 2

@@ -62,7 +62,8 @@ def check_tables(text, markdown, rows):
     titles = [row["title"] for row in sorted(rows, key=lambda row: not row["current"])]
     marked = next(row["title"] for row in rows if row["recommended"])
     table = re.search(r"^\| Design .*\n.*\n((?:\|.*\n)+)", markdown, re.MULTILINE)[1]
-    names = [one_line(line.split("|")[1].replace("*", "").replace("&gt;", ">")) for line in table.splitlines()]
+    names = [one_line(line.split("|")[1].replace("*", "").replace("&gt;", ">")).removesuffix(" (current)")
+             for line in table.splitlines()]
     assert sorted(name.removeprefix("> ") for name in names) == sorted(titles), f"Markdown has the rows {names}"
     assert names[0].removeprefix("> ") == titles[0], "Markdown begins with another row"
     assert f"> {marked}" in names, "Markdown marks another row"
