@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The columns of the slide `summary`. Their texts are those of the first screen; this file
- * adds a tone to each cell, and leaves out the columns that would say nothing.
+ * The columns of the slide `summary`. Their texts are those of the first screen; this
+ * file adds a tone to each cell, and leaves out the columns that would say nothing.
  *
  * Red marks a missed requirement, or an outage from a single failure. A node failure
  * during a drain is two failures at once, so it is red only if --survive asks for it.

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The decision for programs: `advice.summary` in the JSON of run, compare, plan and lint.
+ * The decision for programs: `advice.summary` in the JSON of run, compare, plan and
+ * lint.
  *
  * The table of a screen begins with the current design. This list has the same rows in
  * the order of the command line, which scripts rely on.
@@ -77,7 +78,8 @@ json_t *cli_decision_tree(const struct ha_advice *a)
     }
     json_t *rows = json_array();
 
-    /* A design that was added for the files is the last of the advice, and stands first. */
+    /* A design that was added for the files is the last of the advice, and stands
+     * first. */
     const uint32_t first = a->row[a->start].is_added ? a->start : 0;
 
     for (uint32_t k = 0; k < a->n; k++) {

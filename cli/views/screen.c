@@ -9,8 +9,8 @@
 #include "sim/check.h"
 
 #define MOST_LINES  14 /* of sentences and notes */
-#define MAY_LINES   11 /* a screen is not filled beyond this with what only may be said */
-#define GAP         2 /* between columns */
+#define MAY_LINES   11 /* of these, the lightest notes may fill so many */
+#define GAP         2  /* between columns */
 #define LEAST_NAME  16
 #define FOLD_INDENT 3 /* of the second line of a name */
 #define NEXT        "Next"

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The notes of a first screen on what to do: the steps of the patch in the order of their
- * gains, then the work that is left to the user, then what not to do.
+ * The notes of a first screen on what to do: the steps of the patch in the order of
+ * their gains, then the work that is left to the user, then what not to do.
  *
- * The screen has room for few lines (screen.h), so each note gets a weight. A note weighs
- * less where the headline or the table already says the same.
+ * The screen has room for few lines (screen.h), so each note gets a weight. A note
+ * weighs less where the headline or the table already says the same.
  */
 #include <string.h>
 

@@ -242,8 +242,8 @@ static void end_path(struct ha_advice *a)
     }
 }
 
-/* A row whose drills cannot be played has no figures. The comment on a change needs both
- * of its designs as they are written. */
+/* A row whose drills cannot be played has no figures. The comment on a change needs
+ * both of its designs as they are written. */
 static void play_losses(struct ha_advice *a)
 {
     const unsigned losses = a->wishes.losses;

@@ -155,8 +155,8 @@ struct ha_advice {
     struct ha_slo slo;
     uint32_t n;
     struct ha_advice_row *row; /* each design as written, then its fixed row if any */
-    /* The same rows, as tables and charts show them. They differ from `row` only while a
-     * question is open (advice_question.c). */
+    /* The same rows, as tables and charts show them. They differ from `row` only while
+     * a question is open (advice_question.c). */
     struct ha_advice_row *shown;
     uint32_t n_designs;
     bool has_prices; /* all rows have one */

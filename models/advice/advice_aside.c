@@ -3,8 +3,8 @@
  * What a reader must know beside a recommendation, found once for all views:
  *
  * - the warnings of lint that the recommended design has, and the rejected one lacks;
- * - how much of its downtime any design could avoid, which tells "no change needed" from
- *   "nines has found no change that helps";
+ * - how much of its downtime any design could avoid, which tells "no change needed"
+ *   from "nines has found no change that helps";
  * - the design that is known to meet the SLO, if the recommended one only may.
  */
 #include "models/advice/advice_internal.h"

@@ -244,8 +244,8 @@ static bool mark_good(struct ha_advice *a, struct offer *offer, bool migrates_fr
     return is_any_met;
 }
 
-/* Grows with the failures that a design tolerates. A zone outage weighs more than a node
- * failure during a drain. */
+/* Grows with the failures that a design tolerates. A zone outage weighs more than a
+ * node failure during a drain. */
 static int tolerance_of(struct ha_advice *a, const struct offer *offer)
 {
     return 2 * (int)ha_waypoint_survives(&a->waypoints, offer->row->waypoint) +

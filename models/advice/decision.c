@@ -344,8 +344,8 @@ static void find_migration(struct ha_advice *a, struct ha_decision *d)
     }
 }
 
-/* Does the second row differ from the current design only by minor fixes, whose gain may
- * be chance? It then prints the same downtime, and never seems to add any. */
+/* Does the second row differ from the current design only by minor fixes, whose gain
+ * may be chance? It then prints the same downtime, and never seems to add any. */
 static bool has_only_noise(const struct ha_advice *a, const struct ha_decision *d)
 {
     const struct sim_estimate gain_s = ha_path_gain(&a->path);

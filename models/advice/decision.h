@@ -64,7 +64,8 @@ struct ha_decision {
     const char *headline;
     const char *action; /* the same, to follow "Recommendation:" */
     const char *place;  /* of the headline's step: " (guide.yaml:60)"; or "" */
-    /* The headline and the figures of the recommended row, for a text without a table. */
+    /* The headline and the figures of the recommended row, for a text without a
+     * table. */
     const char *summary;
     const struct ha_step *by_hand; /* the headline's step, if no patch can make it */
 

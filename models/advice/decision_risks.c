@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The two columns that say what happens if a zone fails, and if a node fails in a drain.
+ * The two columns that say what happens if a zone fails, and if a node fails in a
+ * drain.
  *
  * Both come from the drills (drills/survival.h), which play the failure on a hundred
  * placements. A column states the effect, such as "down 40 s", because a bare share

@@ -40,8 +40,8 @@ const char *ha_uncertainty_words(struct sim_arena *arena,
 /* Does --survive need this step, which the advice leaves to the user? */
 bool ha_step_is_required(const struct ha_advice *a, const struct ha_step *step);
 
-/* A step as a sentence, with its gain and its price. `before` is the largest failure that
- * is tolerated without it. */
+/* A step as a sentence, with its gain and its price. `before` is the largest failure
+ * that is tolerated without it. */
 const char *ha_step_sentence(struct sim_arena *arena, const struct ha_step *step,
                              enum ha_survives before);
 
@@ -77,7 +77,8 @@ const char *ha_design_words(struct ha_advice *a, const struct ha_advice_row *row
 
 /* ---- between the files of a decision ---- */
 
-/* Plays the drills of a row, and fills what it tolerates. The earlier rows are filled. */
+/* Plays the drills of a row, and fills what it tolerates. The earlier rows are
+ * filled. */
 void ha_decision_fill_risks(struct ha_advice *a, const struct ha_decision *d,
                             struct ha_decision_row *r);
 

@@ -113,7 +113,8 @@ void ha_host_add_usage(struct sim_arena *arena, struct ha_host *host,
                        const struct ha_node_usage *now);
 
 /* Adds a load to each node that is its average over the years; `overhead` is the part
- * that never moves, and `mobile` the part that any untainted node accepts. The host gets new nodes, and keeps the old ones as `unloaded`. */
+ * that never moves, and `mobile` the part that any untainted node accepts. The host
+ * gets new nodes, and keeps the old ones as `unloaded`. */
 void ha_host_add_load(struct sim_arena *arena, struct ha_host *host,
                       const struct ha_node_usage *load,
                       const struct ha_node_usage *overhead,

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Answers "what if the cluster had other nodes?" by changing the host before anything is
- * placed or simulated.
+ * Answers "what if the cluster had other nodes?" by changing the host before anything
+ * is placed or simulated.
  *
- * Every form of host has become one list of nodes by then, so the keys of `whatIf:` work
- * on all forms and in all commands. Most of them change only the workers
- * (host_workers.c), and none changes the load (host_shaper.c). They apply in this order:
+ * Every form of host has become one list of nodes by then, so the keys of `whatIf:`
+ * work on all forms and in all commands. Most of them change only the workers
+ * (host_workers.c), and none changes the load (host_shaper.c). They apply in this
+ * order:
  *
  *   zones      drops the last zones, or copies the first one that has workers
  *   nodes      in each zone, removes the emptiest workers, or copies the commonest
@@ -15,9 +16,9 @@
  *   addNodes   in each zone, copies the commonest node of another pool
  *   spot       makes that share of the workers spot nodes, spread over the zones
  *
- * Nodes that remain keep their names. Two designs share the failures of nodes with equal
- * names, so their difference has little noise. A key that repeats today's value changes
- * nothing, so that row of a comparison is the current design.
+ * Nodes that remain keep their names. Two designs share the failures of nodes with
+ * equal names, so their difference has little noise. A key that repeats today's value
+ * changes nothing, so that row of a comparison is the current design.
  */
 #include <math.h>
 #include <stdlib.h>
@@ -62,8 +63,8 @@ static void drop_zones(struct ha_shaper *s, uint32_t n_zones)
     }
 }
 
-/* Appends a zone, with a copy of each usable node and group of the zone `like`. Only the
- * first `n_given` rows are the user's. */
+/* Appends a zone, with a copy of each usable node and group of the zone `like`. Only
+ * the first `n_given` rows are the user's. */
 static void add_zone(struct ha_shaper *s, uint32_t like, uint32_t n_given)
 {
     struct ha_host *host = s->host;
@@ -301,8 +302,9 @@ static void set_max_pods(struct ha_shaper *s, int64_t n_pods)
     }
 }
 
-/* Turns an on-demand node into a spot node, or the reverse. The nodes of a group must be
- * alike, so the node moves to the group's twin. The last one takes the autoscaler along. */
+/* Turns an on-demand node into a spot node, or the reverse. The nodes of a group must
+ * be alike, so the node moves to the group's twin. The last one takes the autoscaler
+ * along. */
 static void flip(struct ha_shaper *s, struct ha_node_row *row)
 {
     struct ha_row_group *from = &s->group[row->node.group];
@@ -323,8 +325,8 @@ static void flip(struct ha_shaper *s, struct ha_node_row *row)
     }
 }
 
-/* Flips workers until `share` of them, rounded down, are spot nodes. Each flip is in the
- * zone that has the fewest nodes of the new kind. A pattern for the nodes of an
+/* Flips workers until `share` of them, rounded down, are spot nodes. Each flip is in
+ * the zone that has the fewest nodes of the new kind. A pattern for the nodes of an
  * autoscaler flips only for 0% or 100%. */
 static void set_spot(struct ha_shaper *s, double share)
 {

@@ -4,8 +4,9 @@
  * node is left for pods.
  *
  * The clouds sell about a thousand types, and add more each year. But within a family,
- * memory and price are proportional to the vCPUs, and the name tells both the family and
- * the vCPUs. So instance_families.def lists families, and only the exceptions by name:
+ * memory and price are proportional to the vCPUs, and the name tells both the family
+ * and the vCPUs. So instance_families.def lists families, and only the exceptions by
+ * name:
  *
  *   m6i.2xlarge      AWS: medium has 1 vCPU, large 2, and Nxlarge 4 N
  *   n2-standard-8    Google: the last number counts the vCPUs

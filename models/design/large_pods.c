@@ -7,8 +7,8 @@
  * 2.9 CPUs stays Pending, and all gaps remain for smaller pods.
  *
  * So a Pod is noted as large if no node outside its zone has room for it today (with a
- * single zone: no other node), and no autoscaler can add such a node. Whether its own zone has room depends on which nodes
- * are lost, and is decided when they are.
+ * single zone: no other node), and no autoscaler can add such a node. Whether its own
+ * zone has room depends on which nodes are lost, and is decided when they are.
  *
  * A what-if that spreads the load again leaves no gaps to judge by, and neither does a
  * host's `usage`, which is an average. Then no Pod is noted.

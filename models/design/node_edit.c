@@ -182,7 +182,8 @@ static struct ha_yaml *open_map(struct sim_arena *arena, struct ha_yaml *map,
     return copy;
 }
 
-/* Gives a node its own Node, and returns that Node's own copy of "metadata" or "status". */
+/* Gives a node its own Node, and returns that Node's own copy of "metadata" or
+ * "status". */
 static struct ha_yaml *open_part(struct sim_arena *arena, struct ha_host_node *node,
                                  const char *key)
 {
@@ -350,8 +351,8 @@ static int64_t memory_as(const struct ha_host_node *node,
                                   : type->bytes;
 }
 
-/* Sets the amounts and labels of a type. The pod limit becomes the usual one for the type,
- * unless the node's own limit was configured. */
+/* Sets the amounts and labels of a type. The pod limit becomes the usual one for the
+ * type, unless the node's own limit was configured. */
 static void set_size(struct sim_arena *arena, struct ha_host_node *node,
                      const struct ha_provider *provider,
                      const struct ha_instance_type *type)

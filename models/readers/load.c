@@ -47,6 +47,7 @@
 #include "models/readers/chart_choice.h"
 #include "models/readers/extra_systems.h"
 #include "models/design/field_tables.h"
+#include "models/readers/file_names.h"
 #include "models/readers/folder.h"
 #include "models/readers/host_notes.h"
 #include "models/readers/hosted_pods.h"
@@ -65,7 +66,6 @@
 #include "models/readers/chart/rules.h"
 #include "models/readers/chart/values.h"
 #include "models/text/input_faults.h"
-#include "models/text/printable.h"
 #include "models/text/yaml_reader.h"
 
 #define MOST_FILE_WARNINGS 3 /* of one folder; nines audit lists all */
@@ -80,27 +80,6 @@ struct loader {
 };
 
 /* ---- names ---- */
-
-/* bash names a pipe /dev/fd/63. */
-static bool is_pipe(const char *path)
-{
-    return strcmp(path, "-") == 0 || strcmp(path, "<stdin>") == 0 ||
-           strstr(path, "/fd/") != NULL;
-}
-
-/* The name of a file without folder and ending: "three" for
- * "configs/designs/three.yaml". A pipe gives "design". */
-static const char *stem_of(struct sim_arena *arena, const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    const char *base = slash != NULL ? slash + 1 : path;
-    size_t length = strlen(base) - ha_yaml_ending(base);
-
-    if (length == 0 || is_pipe(path)) {
-        return "design";
-    }
-    return ha_printable(arena, sim_arena_strndup(arena, base, length));
-}
 
 static int name_design(struct loader *ld)
 {
@@ -118,7 +97,7 @@ static int name_design(struct loader *ld)
     ld->design->file = sim_arena_strdup(ld->in.arena, first);
     ld->design->name = l->name != NULL ? l->name : l->object_name;
     if (ld->design->name == NULL) {
-        ld->design->name = stem_of(ld->in.arena, file);
+        ld->design->name = ha_path_stem(ld->in.arena, file);
     }
     return ha_release_name(l, ld->request->release, ld->design, &ld->release,
                            ld->in.err);
@@ -451,7 +430,7 @@ static int finish_application(struct loader *ld)
     code = code != 0 ? code : read_existing(ld);
     code = code != 0 ? code : override_catalog(ld);
     ha_application_limit_causes(ld->design);
-    if (code == 0 && is_pipe(ld->design->file) &&
+    if (code == 0 && ha_path_is_pipe(ld->design->file) &&
         strcmp(ld->design->name, "design") == 0 && ld->design->reading != NULL &&
         ld->design->reading->n_workloads == 1 && ld->design->n_workloads == 1) {
         ld->design->name = ld->design->workload[0]->name;

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "models/readers/file_names.h"
+
+#include <string.h>
+
+#include "models/readers/extra_systems.h"
+#include "models/text/printable.h"
+
+bool ha_path_is_pipe(const char *path)
+{
+    return strcmp(path, "-") == 0 || strcmp(path, "<stdin>") == 0 ||
+           strstr(path, "/fd/") != NULL;
+}
+
+const char *ha_path_stem(struct sim_arena *arena, const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    const char *base = slash != NULL ? slash + 1 : path;
+    size_t length = strlen(base) - ha_yaml_ending(base);
+
+    if (length == 0 || ha_path_is_pipe(path)) {
+        return "design";
+    }
+    return ha_printable(arena, sim_arena_strndup(arena, base, length));
+}
