@@ -64,8 +64,10 @@ static void divide_by_pods(struct pools *p, const struct ha_yaml *pods)
 {
     for (uint32_t i = 0; i < ha_yaml_count(pods); i++) {
         const struct ha_yaml *pod = pods->item[i];
+        const uint64_t rules = ha_spec_reach_id(ha_yaml_get(pod, "spec"));
 
-        if (!ha_pod_stays_on_node(pod) &&
+        if (ha_intern_find(&p->seen, &rules, sizeof(rules)) < 0 &&
+            !ha_pod_stays_on_node(pod) &&
             ha_pod_usage(pod, &(struct ha_node_usage){{0}}) != NULL &&
             select_nodes(p, ha_yaml_get(pod, "spec"))) {
             divide(p);

@@ -122,8 +122,9 @@ static size_t row_of(const struct ha_sched *s, uint32_t node)
     return (size_t)node * s->n_columns;
 }
 
-static enum ha_sched_resource lacks(const struct ha_sched *s, const int64_t *used,
-                                    uint32_t node, const struct ha_sched_load *load)
+static inline enum ha_sched_resource lacks(const struct ha_sched *s,
+                                           const int64_t *used, uint32_t node,
+                                           const struct ha_sched_load *load)
 {
     static const enum ha_sched_resource resource[HA_COL_FIRST_SCALAR] = {
         HA_SCHED_OF_PODS, HA_SCHED_OF_CPU, HA_SCHED_OF_MEMORY, HA_SCHED_OF_VOLUMES};
@@ -180,11 +181,13 @@ int32_t ha_sched_place_load(const struct ha_sched *sched, const void *state,
     int64_t best_score = INT64_MIN;
     uint32_t n_fits = 0;
 
-    for (uint32_t i = 0; i < sched->n_nodes && n_fits < ENOUGH_FITS; i++) {
-        const uint32_t node = (first + i) % sched->n_nodes;
-
-        if (!ha_sched_is_in_scope(sched, state, node, scope) ||
-            lacks(sched, v.used, node, load) != HA_SCHED_N_RESOURCES) {
+    /* This loop is most of the time of a large fleet. So it divides once, and tests
+     * the room before the rules, which cost more. */
+    for (uint32_t i = 0, node = first % sched->n_nodes;
+         i < sched->n_nodes && n_fits < ENOUGH_FITS;
+         i++, node = node + 1 < sched->n_nodes ? node + 1 : 0) {
+        if (lacks(sched, v.used, node, load) != HA_SCHED_N_RESOURCES ||
+            !ha_sched_is_in_scope(sched, state, node, scope)) {
             continue;
         }
         const int64_t total = score(sched, &v, node, load);
