@@ -275,7 +275,7 @@ typed() {
     pod box ReplicaSet other 100m | file box-pod.yaml
     node box a | file box.yaml
     for host in box-pod.yaml box.yaml; do # an assumed node, and a listed one
-        nines lint "$tmp/web.yaml" -f "$tmp/$host" --no-price -o json
+        nines lint "$tmp/web.yaml" -f "$tmp/$host" --set workloads.web.scales=true --no-price -o json
         is '[.findings[] | select(.rule == "single-replica" or .rule == "no-room") | .set | last] == ["host.whatIf.nodes=2", "host.whatIf.nodes=2"]'
         nines place "$tmp/web.yaml" -f "$tmp/$host" --set host.whatIf.nodes=2 --without box
         expect_code 0
