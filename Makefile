@@ -216,7 +216,7 @@ demo: deps-build ## install what is missing, build, compare 3/5/7 replicas, leav
 	@$(MAKE) --no-print-directory -j$(JOBS) all
 	@mkdir -p build/demo
 	build/nines compare -f configs/designs/guide.yaml \
-	  --replicas 3,5,7 --slo 99.99 --fail-on never \
+	  --replicas 3,5,7 --slo 99.95 --fail-on never \
 	  --export json=build/demo/result.json --charts build/demo \
 	  --report build/demo/report.html
 	@ls build/demo

@@ -17,8 +17,8 @@ nines:
     DESIGN: manifests # a file or a folder
     HOST: host.yaml
     RENDER: "" # for a chart: helm template; for an overlay: kubectl kustomize
-    NINES_VERSION: 0.5.0
-    NINES_URL: "" # the address of your copy of nines-0.5.0-linux-x86_64.tar.gz
+    NINES_VERSION: 0.6.0
+    NINES_URL: "" # the address of your copy of nines-0.6.0-linux-x86_64.tar.gz
     NINES_SHA256: "" # its checksum
   before_script:
     - tools=$(mktemp -d)
