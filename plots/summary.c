@@ -51,6 +51,8 @@ static bool is_marked(const struct ha_decision *d, const struct ha_decision_row 
     return d->n > 1 && r == d->marked;
 }
 
+/* What stands below a name. "Until then" marks the design to run until a step by hand
+ * is done. */
 static const char *tag_of(const struct ha_decision *d, const struct ha_decision_row *r)
 {
     if (is_marked(d, r)) {
@@ -66,9 +68,10 @@ static double drawn_s(const struct ha_decision_row *r)
 {
     const struct sim_estimate e = r->row->downtime_s;
 
-    return e.is_known && !r->row->is_unreliable
-               ? fmax(r->is_bound ? e.high : e.value, 0)
-               : 0;
+    if (!e.is_known || r->row->is_unreliable) {
+        return 0;
+    }
+    return fmax(r->is_bound ? e.high : e.value, 0);
 }
 
 /* The downtime of causes that no number of replicas prevents. A second region may. */
@@ -231,6 +234,7 @@ static void put_wide(struct table *t, double row_px)
     t->chart->top = top + t->d->n * row_px;
 }
 
+/* The layout for a phone. */
 static void put_narrow(struct table *t)
 {
     const double name_px = 2 * CHART_LINE_PX + 8;
@@ -285,6 +289,7 @@ static void put_key(const struct table *t, const struct ha_advice *a)
     }
 }
 
+/* Finds the widths of names and times, and the scale of the bars. */
 static void measure(struct table *t)
 {
     const struct plot_font bold = {.is_bold = true};
@@ -344,6 +349,8 @@ static void put_titles(struct plot_chart *chart, const char *title,
                    subtitle, 3);
 }
 
+/* Shares the height of a slide. The first fact and the bad ones may squeeze the rows;
+ * the others get only what is spare. */
 static void put_slide(struct table *t, const struct ha_advice *a, struct ha_facts facts)
 {
     const struct plot_font font = {.size = 13};

@@ -23,6 +23,7 @@ static void set(struct plot_column *column, uint32_t i, const char *text,
     column->tone[i] = tone;
 }
 
+/* `if_down` is the tone of a cell in which the service does not stay up. */
 static void set_risk(struct plot_column *column, uint32_t i, const struct ha_risk *risk,
                      enum plot_tone if_down)
 {
@@ -31,6 +32,7 @@ static void set_risk(struct plot_column *column, uint32_t i, const struct ha_ris
     }
 }
 
+/* A time has a tone only if --rto or --rpo sets a limit for it. */
 static void set_recovery(struct plot_column *column, uint32_t i, double time_s,
                          bool has_limit, bool is_met, struct sim_arena *arena)
 {

@@ -11,7 +11,7 @@
 
 /* What a table gives up when it is too wide, in this order. Names are folded before
  * the last two. */
-enum density { ROOMY, FEW_COLUMNS, NO_AVAILABILITY, NO_FIGURES };
+enum density { ROOMY, TALL_HEADING, FEW_COLUMNS, NO_AVAILABILITY, NO_FIGURES };
 
 /* The lines of the table: three for the headings, and then the designs. */
 enum line { TOP, UPPER, LOWER, DESIGN };
@@ -121,6 +121,8 @@ static void put_line(struct pen p, const struct ha_decision_row *r)
     struct cli_advice_screen *s = p.s;
     const bool is_marked = r == s->advice->decision->marked && !s->is_gate;
     const bool by_requests = r->row->finding.target->design.measures_requests;
+    const char *downtime =
+        p.density < TALL_HEADING ? "DOWNTIME/YR" : "DOWNTIME\nPER YEAR";
 
     cli_screen_row(&s->screen,
                    p.line < LOWER    ? ""
@@ -131,7 +133,7 @@ static void put_line(struct pen p, const struct ha_decision_row *r)
     if (p.density < NO_AVAILABILITY) {
         put(p, "AVAILABILITY", r->availability, CLI_PLAIN);
     }
-    put(p, by_requests ? "FAILED\nREQUESTS/YR" : "DOWNTIME/YR", r->downtime, CLI_PLAIN);
+    put(p, by_requests ? "FAILED\nREQUESTS/YR" : downtime, r->downtime, CLI_PLAIN);
     put_requirements(p, r);
     put_failures(p, r);
     if (r->cost != NULL) {

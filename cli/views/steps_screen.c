@@ -17,6 +17,7 @@
 #define TEXT(...) cli_text(s->screen.doc, __VA_ARGS__)
 #define ARENA     (&s->screen.doc->arena)
 
+/* The steps in a state, from a rank on. A group of minor fixes counts as its parts. */
 static uint32_t count(const struct ha_path *path, enum ha_step_state state,
                       uint32_t from_rank)
 {
@@ -121,6 +122,8 @@ static void note_harm(struct cli_advice_screen *s, const struct ha_step *step)
     }
 }
 
+/* The work that no patch does: a failover to set up, an error without a fix, and
+ * settings of the cluster. */
 static void note_by_hand(struct cli_advice_screen *s)
 {
     const struct ha_advice *a = s->advice;

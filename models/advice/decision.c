@@ -33,6 +33,7 @@ static bool is_bound(struct sim_estimate e)
     return e.high > 0 && (!(e.value > ROUNDING * e.high) || e.high > 3 * e.value);
 }
 
+/* The share of the time that the printed downtime stands for. */
 static double shown_loss(const struct ha_advice_row *row)
 {
     const struct sim_estimate e = row->downtime_s;
@@ -40,6 +41,7 @@ static double shown_loss(const struct ha_advice_row *row)
     return fmax(is_bound(e) ? e.high : e.value, 0) / row->finding.result->year_s;
 }
 
+/* "49 min", "49 min ±30%", "under 35 min" or "unknown". */
 static const char *downtime_text(struct ha_advice *a, const struct ha_advice_row *row)
 {
     const struct sim_estimate e = row->downtime_s;
@@ -136,6 +138,7 @@ struct ha_more_cost ha_more_cost(const struct ha_advice *a,
     return more;
 }
 
+/* The cost of the whole cluster gets a column only if the rows differ in it. */
 static void fill_costs(struct ha_advice *a, struct ha_decision *d)
 {
     bool hosts_differ = false;
@@ -214,6 +217,8 @@ static struct sim_estimate find_saving(const struct ha_advice *a, uint32_t i)
     return a->shown[i].saved_s;
 }
 
+/* Appends row i of the advice, and notes whether it is the current or recommended
+ * one. */
 static void add_row(struct ha_advice *a, struct ha_decision *d, uint32_t i)
 {
     const struct ha_advice_row *row = &a->shown[i];
@@ -300,6 +305,7 @@ static void add_by_hand(struct ha_advice *a, struct ha_decision *d)
 
 /* ---- the whole ---- */
 
+/* Met is better than undecided, and undecided is better than missed. */
 static enum ha_verdict better(enum ha_verdict a, enum ha_verdict b)
 {
     return a == HA_SLO_MET || b == HA_SLO_MISSED ? a : b;
@@ -332,6 +338,7 @@ static bool has_failures(const struct ha_advice *a)
            !sim_study_is_interrupted(&a->waypoints.runner.study);
 }
 
+/* Notes the first recommended step that a running system cannot simply take. */
 static void find_migration(struct ha_advice *a, struct ha_decision *d)
 {
     for (const struct ha_step *step = a->path.first;

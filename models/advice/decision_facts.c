@@ -30,6 +30,7 @@ const char *ha_uncertainty_words(struct sim_arena *arena,
         range.beside != NULL ? range.beside : "");
 }
 
+/* A fact without a text is left out. */
 static void add(struct ha_facts *f, const char *label, const char *text, bool is_bad)
 {
     if (text != NULL && f->n < HA_MOST_FACTS) {
@@ -81,6 +82,9 @@ void ha_facts_add_requirements(struct ha_facts *f, const struct ha_advice *a,
     }
 }
 
+/* Only the recommended design has its warnings here; the screen has those of all rows.
+ * With has_nodes the page leads with the nodes to buy, which answers the warning on
+ * headroom. */
 static void add_warnings(struct ha_facts *f, const struct ha_advice *a, bool has_nodes,
                          struct sim_arena *arena)
 {

@@ -19,6 +19,7 @@
 #include "models/advice/decision_words.h"
 #include "models/analysis/cause_ranking.h"
 #include "models/design/reading_words.h"
+#include "sim/check.h"
 
 #define TEXT(...) sim_arena_printf(&a->arena, __VA_ARGS__)
 
@@ -217,6 +218,7 @@ static const char *action_words(struct ha_advice *a, const struct ha_decision *d
     return TEXT("%s: %s", ha_short(row->design, 48).s, figure_words(a, row));
 }
 
+/* Fills the headline of an advice that recommends something. */
 static void recommend(struct ha_advice *a, struct ha_decision *d)
 {
     const struct ha_step *step = find_first_step(a, d);
@@ -242,6 +244,7 @@ static void recommend(struct ha_advice *a, struct ha_decision *d)
     }
 }
 
+/* While a question is open, answering it is the recommendation. */
 static void ask_question(struct ha_advice *a, struct ha_decision *d)
 {
     const struct ha_guess *g = a->aside.question;
@@ -292,6 +295,8 @@ static const char *cause_words(struct ha_advice *a, const struct ha_decision *d)
                 follows_headline && strcmp(place, d->place) == 0 ? "" : place);
 }
 
+/* Names the least failure that takes the asked design down, with its cause. If there is
+ * none up to a zone outage, it says what the design tolerates. */
 static const char *reason_words(struct ha_advice *a, const struct ha_decision *d)
 {
     const struct ha_weakness *w = d->weakness;
@@ -338,6 +343,7 @@ void ha_decision_find_headline(struct ha_advice *a, struct ha_decision *d)
         d->option = find_option(a);
         recommend(a, d);
     }
+    SIM_CHECK(d->action != NULL && d->headline != NULL);
     d->summary = summary_words(a, d);
     if (d->weakness != NULL && !d->asked->row->is_unreachable &&
         a->aside.question == NULL) {

@@ -10,12 +10,14 @@
 
 #include "models/advice/advice_internal.h"
 #include "models/advice/decision_words.h"
+#include "sim/check.h"
 
 #define TEXT(...) sim_arena_printf(&a->arena, __VA_ARGS__)
 #define NAME(r)   ha_short(ha_design_words(a, (r)->row), 48).s
 
 /* ---- steps ---- */
 
+/* A gain whose interval includes 0 is given only as an upper bound. */
 static const char *step_gain_words(struct sim_arena *arena, const struct ha_step *step)
 {
     const struct sim_estimate e = step->saved_s;
@@ -66,6 +68,8 @@ const char *ha_step_sentence(struct sim_arena *arena, const struct ha_step *step
 
 /* ---- designs ---- */
 
+/* The change in cost that the sentences print: that of the cluster, if the nodes
+ * differ. */
 static double more_usd(const struct ha_advice *a, const struct ha_decision_row *from,
                        const struct ha_decision_row *to)
 {
@@ -167,6 +171,7 @@ static const struct ha_decision_row *find_cheaper(const struct ha_advice *a,
     return best;
 }
 
+/* Offers a saving, with what it gives up: downtime, a tolerated failure, or both. */
 static const char *cheaper_words(struct ha_advice *a, const struct ha_decision *d)
 {
     const struct ha_decision_row *r = find_cheaper(a, d);
@@ -214,6 +219,7 @@ const struct ha_decision_row *ha_decision_rival(const struct ha_advice *a,
     return best != d->recommended ? best : NULL;
 }
 
+/* The design with less downtime that the rule has passed over, and its price. */
 static const char *rival_words(struct ha_advice *a, const struct ha_decision *d)
 {
     const struct ha_decision_row *rival = ha_decision_rival(a, d);
@@ -251,6 +257,8 @@ static const char *drain_words(struct ha_advice *a, const struct ha_decision *d)
                 NAME(best), money_words(a, own->row, best->row));
 }
 
+/* A recommendation may be worse in one of the two columns, for example after --survive
+ * none. The answer must not leave that to the table. */
 static const char *rise_words(struct ha_advice *a, const char *failure,
                               const struct ha_risk *now, const struct ha_risk *then)
 {
@@ -264,6 +272,7 @@ static const char *rise_words(struct ha_advice *a, const char *failure,
                 failure, 100 * now_frac, 100 * then_frac);
 }
 
+/* The note "Trade-off": all of these sentences that apply. */
 static const char *alternatives(struct ha_advice *a, const struct ha_decision *d)
 {
     const struct ha_decision_row *now = d->current;
@@ -286,6 +295,7 @@ static const char *alternatives(struct ha_advice *a, const struct ha_decision *d
     return text;
 }
 
+/* The design of a plan that is cheaper or better, but needs a migration. */
 static const char *saving_words(struct ha_advice *a, const struct ha_decision *d)
 {
     const struct ha_advice_row *own = d->recommended->row;
@@ -311,6 +321,7 @@ void ha_decision_find_options(struct ha_advice *a, struct ha_decision *d)
     if (!ha_advice_recommends(a)) {
         return;
     }
+    SIM_CHECK(a->shown == a->row); /* the differences belong to these rows */
     d->alternatives = alternatives(a, d);
     if (d->option != NULL) {
         d->option_words =

@@ -14,6 +14,7 @@
 #include <math.h>
 
 #include "models/advice/decision_words.h"
+#include "sim/check.h"
 
 #define ALIKE_FRAC 0.1 /* the medians of two drills differ by about this much */
 
@@ -38,6 +39,7 @@ bool ha_risks_differ(const struct ha_risk *a, const struct ha_risk *b)
 
 static struct ha_risk risk_of(struct ha_advice *a, struct ha_stops stops)
 {
+    SIM_CHECK(stops.n_stops <= stops.n_down && stops.n_down <= stops.n);
     return (struct ha_risk){stops,
                             sim_arena_strdup(&a->arena, ha_stops_effect(&stops).s)};
 }
@@ -60,6 +62,7 @@ static struct ha_stops stops_of(const struct ha_survival *s, enum ha_loss_kind k
     return (struct ha_stops){.n = 0};
 }
 
+/* Takes what the advice knows about this failure, or else plays its drill. */
 static struct ha_risk find_risk(struct ha_advice *a, const struct ha_advice_row *row,
                                 enum ha_loss_kind kind)
 {
@@ -117,6 +120,7 @@ void ha_decision_fill_risks(struct ha_advice *a, const struct ha_decision *d,
 {
     const struct ha_advice_row *row = r->row;
 
+    SIM_CHECK(r >= d->row && r < d->row + d->n);
     r->zone = r->drain = risk_of(a, (struct ha_stops){.n = 0});
     if (d->weakness == NULL) {
         return;

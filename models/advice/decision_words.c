@@ -137,6 +137,8 @@ const char *ha_slo_evidence(struct sim_arena *arena, const struct ha_advice *a,
         r->within, periods.plural, 100 * a->slo.sure);
 }
 
+/* The note on the SLO: the verdict on the recommended design, its reason, and after a
+ * miss the highest SLO that holds. */
 static const char *slo(struct ha_advice *a, const struct ha_decision *d)
 {
     const struct ha_decision_row *r = d->recommended;
@@ -165,6 +167,8 @@ static const char *slo(struct ha_advice *a, const struct ha_decision *d)
 
 /* ---- what remains ---- */
 
+/* Would a reader ask whether more replicas help? That is so for a single design, and
+ * for designs that differ in their replicas. */
 static bool is_about_replicas(const struct ha_advice *a)
 {
     const struct ha_target *first = a->row->finding.target;
@@ -180,6 +184,9 @@ static bool is_about_replicas(const struct ha_advice *a)
     return a->n_designs == 1;
 }
 
+/* Why the downtime is what it is. If most of it is common to all designs, the note says
+ * so, because no row of the table can remove that part. Otherwise it names the largest
+ * cause. */
 static const char *why(struct ha_advice *a, const struct ha_decision *d)
 {
     const struct ha_advice_gap *gap = &a->gap;
@@ -215,6 +222,7 @@ static const char *why(struct ha_advice *a, const struct ha_decision *d)
                    cut);
 }
 
+/* What the cost column includes, where a reader could take it for the whole bill. */
 static const char *cost_basis(const struct ha_advice *a, const struct ha_decision *d)
 {
     const struct ha_cost *cost = &d->recommended->row->finding.target->cost;

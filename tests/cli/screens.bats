@@ -112,7 +112,7 @@ is_explained() {
     nines compare "$BATS_TEST_TMPDIR/app.yaml" --regions one,cold,pilot,standby,active \
         --rto 15m --rpo 1m --years 20 --method crude
     fits
-    grep -E '^  DESIGN .*DOWNTIME/YR +RTO 15m +RPO 1m' <<<"$out"
+    grep -E '^  DESIGN .*(DOWNTIME/YR|PER YEAR) +RTO 15m +RPO 1m' <<<"$out"
     grep -E '^> two active regions.* under [0-9]' <<<"$out" # no outage was seen
     out_has 'Costs include all nodes of each region'
     is_explained

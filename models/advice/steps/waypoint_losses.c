@@ -73,19 +73,19 @@ static bool survives_each_region(const struct ha_target *target,
         ha_drill_open_zones(&drill, target, &ignored) != 0) {
         return false;
     }
-    bool does = drill.plan->kube.infra.fm[HA_FM_REGION_ALONE].is_on;
+    bool stays_up = drill.plan->kube.infra.fm[HA_FM_REGION_ALONE].is_on;
 
-    for (uint32_t z = 0; does && z < host->n_zones; z++) {
+    for (uint32_t z = 0; stays_up && z < host->n_zones; z++) {
         plan.step[0] =
             (struct ha_drill_step){.order = HA_FM_REGION_ALONE,
                                    .target = {.kind = HA_KIND_ZONE, .entity = z},
                                    .for_s = -1};
-        does =
+        stays_up =
             host->regions->first[z] != z ||
             ha_survival_of_drill(&drill, &plan, study.focus, study.stop).n_stops == 0;
     }
     ha_drill_close(&drill);
-    return does;
+    return stays_up;
 }
 
 /* A zone is lost with all its nodes, so the loss of a node need not be played too. */

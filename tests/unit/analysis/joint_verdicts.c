@@ -7,6 +7,7 @@
 static enum ha_verdict judge(double low, double value, double high)
 {
     struct sim_service_result service = {
+        .unavailability = sim_estimate_exact(1e-9), /* far within the budget */
         .slo_met_share = {.is_known = true, .low = low, .value = value, .high = high}};
     const struct ha_answer answer = {
         .result = {.confidence = 0.95, .service = &service}};

@@ -48,12 +48,15 @@ static struct ha_answer answer(const struct ha_target *target, const struct ha_s
 
     study.budget_s = ha_slo_budget(slo, target->model->year_s);
     cr_assert_eq(ha_answer_improve(&a, target->model, &study, slo,
-                                   &(struct ha_policy){.most_looks = most_looks}, &err),
+                                   &(struct ha_policy){.begins_rough = true,
+                                                       .most_looks = most_looks},
+                                   &err),
                  0);
     return a;
 }
 
-/* Finds an SLO that one look leaves undecided, and not borderline. */
+/* Finds an SLO that one look leaves undecided, and not borderline. That look is rough,
+ * so that the target lies well inside its interval, and a further look has work to do. */
 static struct ha_answer open_answer(const struct ha_target *target, struct ha_slo *slo)
 {
     struct sim_err err = {0};

@@ -9,7 +9,7 @@
 
 static const char long_note[] =
     "This note has more words than one line of a screen can hold after its label, and "
-    "so it takes 2 lines of the 18.";
+    "so it takes 2 lines of the 14.";
 
 /* Ends the screen and its document. The caller frees the text. */
 static char *printed(struct cli_screen *s)
@@ -56,7 +56,7 @@ Test(screen, notes_of_one_label_stand_together_after_the_sentences)
     free(text);
 }
 
-Test(screen, lighter_notes_give_way_until_18_lines_hold_the_rest)
+Test(screen, lighter_notes_give_way_until_14_lines_hold_the_rest)
 {
     struct cli_document doc;
     struct cli_screen s = {.doc = &doc};
@@ -71,14 +71,14 @@ Test(screen, lighter_notes_give_way_until_18_lines_hold_the_rest)
 
     char *text = printed(&s);
 
-    cr_assert_eq(count(text, "\n"), 18, "%s", text);
-    cr_assert_eq(count(text, "This note"), 8);
+    cr_assert_eq(count(text, "\n") - count(text, "\n\n"), 14, "%s", text);
+    cr_assert_eq(count(text, "This note"), 6);
     cr_assert_eq(count(text, "May."), 0);
     cr_assert_eq(count(text, "Stays."), 1);
     free(text);
 }
 
-Test(screen, what_should_stay_moves_to_the_long_answer_when_18_lines_are_full)
+Test(screen, what_should_stay_moves_to_the_long_answer_when_14_lines_are_full)
 {
     struct cli_document doc;
     struct cli_screen s = {.doc = &doc};
@@ -94,13 +94,13 @@ Test(screen, what_should_stay_moves_to_the_long_answer_when_18_lines_are_full)
 
     char *text = printed(&s);
 
-    cr_assert_eq(count(text, "\n"), 18, "%s", text);
-    cr_assert_eq(count(text, "This note"), 7);
+    cr_assert_eq(count(text, "\n") - count(text, "\n\n"), 13, "%s", text); /* of 14 */
+    cr_assert_eq(count(text, "This note"), 5);
     cr_assert_eq(count(text, "Stays."), 1);
     cr_assert_eq(count(text, "Replaced."), 0);
     cr_assert_eq(
         count(text,
-              "-v shows 3 more notes that did not fit here, including a warning."),
+              "-v shows 5 more notes that did not fit here, including a warning."),
         1);
     free(text);
 }
