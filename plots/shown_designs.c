@@ -65,10 +65,13 @@ struct plot_row plot_design_row(const struct plot_designs *d,
                                 const struct ha_advice_row *row)
 {
     const bool is_advised = plot_is_recommended(d, row);
+    const char *tag = d->advice->decision->marked == decided(d, row)
+                          ? " (recommended)"
+                          : " (recommended for now)";
 
     return (struct plot_row){.name = plot_words("%s%s",
                                                 ha_short(decided(d, row)->name, 68).s,
-                                                is_advised ? " (recommended)" : ""),
+                                                is_advised ? tag : ""),
                              .is_bold = is_advised};
 }
 

@@ -266,9 +266,11 @@ static void put_narrow(struct table *t)
 static void put_key(const struct table *t, const struct ha_advice *a)
 {
     bool has_licence = false;
+    bool has_share = false;
 
     for (const struct ha_decision_row *r = t->d->row; r < t->d->row + t->d->n; r++) {
         has_licence |= r->cost != NULL && r->row->licensed != NULL;
+        has_share |= ha_risk_is_partial(&r->zone) || ha_risk_is_partial(&r->drain);
     }
     plot_box_put(
         t->chart,
@@ -283,6 +285,9 @@ static void put_key(const struct table *t, const struct ha_advice *a)
                            .s
                      : "common to all designs");
         plot_key(t->chart, CHART_GOOD, "depends on the design");
+    }
+    if (has_share) {
+        plot_key(t->chart, 0, "N%: in that share of the drills");
     }
     if (has_licence) {
         plot_key(t->chart, 0, "* excludes the vCluster licence");

@@ -111,7 +111,7 @@ void cli_add_findings(struct cli_advice_screen *s)
     if (s->is_gate) {
         return;
     }
-    if (!a->slo.is_asked && a->gap.holds != NULL) {
+    if (!a->slo.is_asked && a->gap.holds != NULL && a->aside.question == NULL) {
         cli_note(&s->screen, CLI_MAY, "SLO",
                  TEXT("%s%% would be met: its error budget holds in at least %.4g%% of "
                       "years.",

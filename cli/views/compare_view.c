@@ -370,6 +370,13 @@ static void document(struct cli_document *doc, const void *answer)
     cli_add_advice_table(doc, a->advice);
     cli_add_slo_rule(doc, a->advice, a->effort);
     cli_add_recovery_table(doc, c, a->advice);
+    if (a->advice->shown != a->advice->row) {
+        cli_paragraph(doc,
+                      "Unlike the table above, the details below assume that %s %s.",
+                      ha_short(a->advice->aside.question->workload->name, 40).s,
+                      a->advice->aside.question->taken_words);
+        doc->last->is_folded = true;
+    }
     cli_add_path(doc, a->advice);
     cli_add_changes(doc, a->advice);
     cli_add_outlook(doc, a->advice);

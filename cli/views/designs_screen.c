@@ -103,9 +103,13 @@ static void put_failures(struct pen p, const struct ha_decision_row *r)
     const struct ha_decision *d = s->advice->decision;
     const struct ha_objectives *limit = &s->advice->wishes.path.objectives;
     const bool is_asked = ha_advice_demand(s->advice).survive.loss > HA_SURVIVES_NONE;
+    const bool has_drain = ha_advice_demand(s->advice).survive.has_drain &&
+                           r->tolerates > HA_SURVIVES_NONE &&
+                           ha_risk_is_none(&r->drain);
 
     if (is_asked || (p.density < FEW_COLUMNS && tolerance_differs(d))) {
-        put(p, "FAILURE\nTOLERATED", ha_survives_key(r->tolerates),
+        put(p, "FAILURE\nTOLERATED",
+            ha_tolerance_key((struct ha_tolerance){r->tolerates, has_drain}),
             !is_asked || r->is_by_hand        ? CLI_PLAIN
             : r->judgement.loss == HA_SLO_MET ? CLI_GOOD
                                               : CLI_BAD);

@@ -118,6 +118,7 @@ const char *ha_advice_question_words(struct ha_advice *a)
         guess[i] = design.guess[i];
         if (&design.guess[i] == a->aside.question && guess[i].majority != NULL) {
             guess[i].taken_words = "needs a majority";
+            guess[i].other = guess[i].majority; /* "needs=5" would not fit 3 replicas */
         }
     }
     design.guess = guess;

@@ -69,7 +69,7 @@ const char *ha_advice_reason_words(const struct ha_advice *a, struct sim_arena *
     case HA_ADVICE_NEAR_BEST:
         return sim_arena_printf(
             arena, "the %s design%s%s within %.0f%% of the lowest downtime", cheapest,
-            among, *among != '\0' ? ", and of those is" : "", 100 * HA_WORTH_FRAC);
+            among, *among != '\0' ? " and comes" : "", 100 * HA_WORTH_FRAC);
     case HA_ADVICE_PRESENT:
         return "the current design is good enough, and another one would save little";
     case HA_ADVICE_UNDECIDED:

@@ -26,6 +26,9 @@ struct ha_risk {
 /* Does the service stay up on every placement? False if that is not known. */
 bool ha_risk_is_none(const struct ha_risk *risk);
 
+/* Does it go down on some placements, but not on all? */
+bool ha_risk_is_partial(const struct ha_risk *risk);
+
 /* The share of the placements in which it does not stay up, with its 95% interval. */
 struct sim_estimate ha_risk_share(const struct ha_risk *risk);
 

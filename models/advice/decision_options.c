@@ -7,6 +7,7 @@
  * takes its figures from the rows of the table, so a reader can check it there.
  */
 #include <math.h>
+#include <string.h>
 
 #include "models/advice/advice_internal.h"
 #include "models/advice/decision_words.h"
@@ -187,7 +188,7 @@ static const char *cheaper_words(struct ha_advice *a, const struct ha_decision *
         ha_downtime_s(own->finding.result, r->row->against.difference);
 
     if (r->row->against.verdict == SIM_VERDICT_WORSE &&
-        more_s.value >= HA_SMALL_FRAC * level_s) {
+        strcmp(r->downtime, d->recommended->downtime) != 0) {
         return TEXT("Choosing %s%s would add %s/yr%s.", NAME(r), money,
                     ha_change_time(more_s.value, level_s).s,
                     lost != NULL ? TEXT(", and not tolerate %s", lost) : "");

@@ -91,7 +91,7 @@ static struct ha_risk find_risk(struct ha_advice *a, const struct ha_advice_row 
     return risk_of(a, stops);
 }
 
-static bool is_sometimes(const struct ha_risk *risk)
+bool ha_risk_is_partial(const struct ha_risk *risk)
 {
     return risk->stops.n_down > 0 && risk->stops.n_down < risk->stops.n;
 }
@@ -103,7 +103,8 @@ static void drop_noise(struct ha_advice *a, struct ha_risk *own,
 {
     struct ha_stops stops = own->stops;
 
-    if (is_sometimes(own) && is_sometimes(earlier) && !ha_risks_differ(own, earlier)) {
+    if (ha_risk_is_partial(own) && ha_risk_is_partial(earlier) &&
+        !ha_risks_differ(own, earlier)) {
         stops = earlier->stops;
         stops.down_s = own->stops.down_s;
     } else if (stops.n_down != stops.n || earlier->stops.n_down != earlier->stops.n) {

@@ -216,7 +216,7 @@ EOF
     pair 1 2 | file new.yaml
     nines audit "$BATS_TEST_TMPDIR/old.yaml" "$BATS_TEST_TMPDIR/new.yaml" -j 1 --top 0 -o markdown
     expect_code 0
-    head -n 1 <<<"$out" | grep -E 'shop/(front|zk) has .* more downtime a year.*cost .?[$][0-9]+ a month less'
+    head -n 1 <<<"$out" | grep -E 'shop/(front|zk) .*has .* more downtime a year.*cost .?[$][0-9]+ a month less'
     grep -m 1 '^| shop/front' <<<"$out" | grep -F even-members
 }
 

@@ -341,3 +341,22 @@ EOF
     echo "# later" | file blank.yaml
     imported '.kind == "ControlPlane"' $data/kubespray.ini "$BATS_TEST_TMPDIR/blank.yaml"
 }
+
+@test "a virtual address that only one of three nodes has does not move" {
+    cluster() {
+        file talconfig.yaml <<END
+clusterName: lab
+endpoint: https://10.0.0.9:6443
+nodes:
+  - {hostname: a, ipAddress: 10.0.0.1, controlPlane: true, networkInterfaces: [{interface: eth0, vip: {ip: 10.0.0.9}}]}
+  - {hostname: b, ipAddress: 10.0.0.2, controlPlane: true$1}
+  - {hostname: c, ipAddress: 10.0.0.3, controlPlane: true$1}
+END
+    }
+    cluster ''
+    nines run "$BATS_TEST_TMPDIR/talconfig.yaml" --survive node --years 1
+    expect_code 3
+    cluster ', networkInterfaces: [{interface: eth0, vip: {ip: 10.0.0.9}}]'
+    nines run "$BATS_TEST_TMPDIR/talconfig.yaml" --survive node --years 1
+    expect_code 0
+}

@@ -12,6 +12,8 @@
 #include "models/readers/forms.h"
 #include "models/readers/installers/talos_patches.h"
 
+#define VIP_ADDRESS 2 /* its index among the addresses of a machine */
+
 /* True if an inline patch of the map contains the text. */
 static bool is_patched(const struct ha_yaml *map, const char *text)
 {
@@ -89,6 +91,23 @@ static void add_machine(struct ha_draft *d, struct ha_machines *all,
     ha_talos_patch(d, machine, doc, "");
     if (is_control && (has_vip(item) || has_vip(role) || has_vip(doc))) {
         all->entrance = HA_ENTRANCE_VIP;
+        machine->address[VIP_ADDRESS] = endpoint;
+    }
+}
+
+/* A virtual address moves only among the nodes that have it. If just one of several
+ * does, it stays an address of that node. */
+static void settle_vip(struct ha_machines *all)
+{
+    uint32_t n_holders = 0;
+
+    for (uint32_t i = 0; i < all->n; i++) {
+        n_holders += all->machine[i].address[VIP_ADDRESS] != NULL;
+    }
+    if (n_holders > 1 || ha_machines_count_control(all) == 1) {
+        for (uint32_t i = 0; i < all->n; i++) {
+            all->machine[i].address[VIP_ADDRESS] = NULL;
+        }
     }
 }
 
@@ -124,6 +143,7 @@ static int read_cluster(struct ha_layers *layers, const struct ha_installed *clu
         add_item(&d, &all, nodes->item[i],
                  sim_arena_printf(layers->arena, "nodes[%u].", i));
     }
+    settle_vip(&all);
     ha_draft_search(&d, NULL, "talconfig", cluster->doc, "");
     ha_draft_set_version(
         &d, ha_yaml_text(ha_yaml_get(cluster->doc, "kubernetesVersion"), ""));
