@@ -17,7 +17,6 @@
 #include "models/readers/running_cluster.h"
 #include "models/text/file.h"
 #include "models/text/shown_values.h"
-#include "plots/capacity.h"
 #include "plots/fleet_chart.h"
 
 #define PRECISION 0.1 /* of one virtual cluster: several may be simulated */
@@ -117,7 +116,16 @@ static int read_tenants(struct asked *a, const struct ha_comparison *c,
         return cli_fleet_read_tenants(&a->fleet, c->n_targets, err);
     }
     sim_err_set(err, SIM_ERR_USAGE, "how many %ss?", design->nouns.tenant);
-    sim_err_hint(err, "--tenants 50, or `tenants: 50` in the host file");
+    if (c->n_targets > 1) {
+        sim_err_hint(err, "each FILE is a design: --tenants 5+20. Join the files of "
+                          "one cluster with -f: nodes.json -f pods.json");
+    } else {
+        sim_err_hint(
+            err, "--tenants 50, or `tenants: 50` in the host file%s",
+            design->host.others != NULL
+                ? "; to grow the cluster's own load, give only its Nodes and Pods"
+                : "");
+    }
     return -(int)SIM_ERR_USAGE;
 }
 
@@ -306,7 +314,7 @@ static int draw(struct asked *a, const struct cli_fleet_answer *view,
     }
     cli_signals_hold(); /* no half-written chart */
     rc = plot_fleet_draw(&fleet, a->charts, err);
-    rc = rc == 0 ? plot_capacity_draw(v->growth, a->charts, err) : rc;
+    rc = rc == 0 ? cli_draw_capacity(v->growth, a->charts, err) : rc;
     cli_signals_release();
     return rc;
 }

@@ -59,7 +59,7 @@ static int find_growth(struct sim_arena *arena, struct cli_report_answer *report
     rc = plot_subject_svg(chart->name, plot_capacity_fill, growth, arena,
                           &chart->picture, err);
     if (rc == 0 && report->charts_dir != NULL) {
-        rc = plot_capacity_draw(growth, report->charts_dir, err);
+        rc = cli_draw_capacity(growth, report->charts_dir, err);
     }
     cli_signals_release();
     return rc;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "cli/console/fleet_flags.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,6 +9,7 @@
 #include "models/text/number_text.h"
 #include "models/text/units.h"
 #include "models/readers/regions_input.h"
+#include "plots/capacity.h"
 
 bool cli_fleet_is_asked(const struct cli_fleet_flags *flags)
 {
@@ -169,7 +171,8 @@ int cli_fleet_read_tenants(struct cli_fleet_flags *flags, uint32_t n_designs,
 
     if (at == NULL) {
         sim_err_set(err, SIM_ERR_USAGE, "--growth needs today's number of tenants");
-        sim_err_hint(err, "for example --tenants 30 --growth 8%%/month");
+        sim_err_hint(err, "for example --tenants 30. To grow a cluster's own load, "
+                          "give only NODES -f PODS; for --vary, use nines fleet");
         return -(int)SIM_ERR_USAGE;
     }
     for (uint32_t k = 0;; k++) {
@@ -215,6 +218,16 @@ struct ha_growth_wish cli_fleet_wish(const struct cli_fleet_flags *flags,
         wish.to = i == 0 || n > wish.to ? n : wish.to;
     }
     return wish;
+}
+
+int cli_draw_capacity(const struct ha_growth *g, const char *dir, struct sim_err *err)
+{
+    if (g->point[g->n_points - 1].needed[g->aim].n == 0) {
+        fputs("nines: note: there is no capacity chart, because no number of these "
+              "workers is enough\n",
+              stderr);
+    }
+    return plot_capacity_draw(g, dir, err);
 }
 
 int cli_fleet_check(uint32_t n, const struct ha_target *target, struct sim_err *err)

@@ -67,13 +67,40 @@ static const char *pending_words(struct cli_document *doc, const struct ha_fleet
                     n, workload, ha_shortage_words(short_of));
 }
 
+const char *cli_down_words(struct cli_document *doc, const struct ha_fleet *f)
+{
+    const char *name = NULL;
+    uint32_t n_down = 0;
+
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        if (ha_fleet_is_down(f, n) && n_down++ == 0) {
+            name =
+                ha_printable(&doc->arena, f->kind[0].tenant.design->host.node[n].name);
+        }
+    }
+    if (n_down > 1) {
+        return cli_text(doc,
+                        "%u nodes, such as %s, are not Ready: the counts include them, "
+                        "but their pods need other nodes.",
+                        n_down, name);
+    }
+    return n_down == 0 ? NULL
+                       : cli_text(doc,
+                                  "Node %s is not Ready: the counts include it, but "
+                                  "its pods need other nodes.",
+                                  name);
+}
+
 const char *cli_unplaced_words(struct cli_document *doc, const struct ha_fleet *f)
 {
     if (f->n_pending == 0) {
         return NULL;
     }
     return cli_text(
-        doc, "Without any failure, %s.",
+        doc, "Without any failure%s, %s.",
+        f->kind[0].tenant.design->host.margin_frac > 0
+            ? ", but with the margin kept free"
+            : "",
         pending_words(doc, f, &f->first_pending, f->n_pending, f->pending_short_of));
 }
 
@@ -149,6 +176,9 @@ void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *f,
     const struct ha_fleet_loss *l = cli_worst_loss(r);
     const enum ha_sched_resource scarcest = ha_fleet_scarcest(l);
 
+    if (cli_down_words(doc, f) != NULL) {
+        cli_line(doc, "%s", cli_down_words(doc, f));
+    }
     if (f->n_pending > 0) {
         cli_line(doc, "%s", cli_unplaced_words(doc, f));
     }

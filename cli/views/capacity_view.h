@@ -25,6 +25,9 @@ void cli_add_capacity_words(struct cli_document *doc, struct ha_capacity_words w
 const char *cli_loss_words(struct cli_document *doc, const struct ha_fleet *fleet,
                            const struct ha_fleet_loss *loss);
 
+/* The sentence on nodes that are not Ready; or NULL. */
+const char *cli_down_words(struct cli_document *doc, const struct ha_fleet *fleet);
+
 /* The sentence on pods of the usage that find no node without any failure; or NULL. */
 const char *cli_unplaced_words(struct cli_document *doc, const struct ha_fleet *fleet);
 

@@ -74,6 +74,7 @@ static void note_workers(struct ha_notes *notes, struct sim_arena *arena,
                                             : sim_arena_printf(arena, "of %s", n->name);
         }
         has_other_pools |= n->is_usable && !n->is_worker &&
+                           !ha_node_is_control_plane(n->object) &&
                            ha_node_label(n->object, HA_SELECTION_LABEL)[0] != '\0';
     }
     if (has_other_pools && name != NULL) {

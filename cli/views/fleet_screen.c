@@ -130,6 +130,7 @@ static void say_answer(struct cli_screen *s, const struct cli_fleet_answer *a,
         say_loss(s, c, growth != NULL || (words.is_good && a->n_variants > 1));
     }
     cli_say(s, CLI_MUST, cli_stuck_words(s->doc, &today->fleet, &today->reserves));
+    cli_say(s, CLI_MUST, cli_down_words(s->doc, &today->fleet));
 }
 
 /* ---- the table ---- */
@@ -485,7 +486,9 @@ static void say_spot(struct cli_screen *s, const struct cli_fleet_answer *a)
 
     for (const struct cli_fleet_variant *v = a->variant;
          v < a->variant + a->n_variants && v->n > 0; v++) {
-        const struct ha_reserves *r = &case_of(a, v)->reserves;
+        const struct ha_fleet_case *c =
+            cli_fleet_growth(a, v) != NULL ? v->c : case_of(a, v);
+        const struct ha_reserves *r = &c->reserves;
         const struct ha_fleet_loss *l = &r->spot;
         const uint32_t n = l->n_no_room + l->n_refused;
         const char *effect = !l->is_evicted ? "no node"

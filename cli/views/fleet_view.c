@@ -204,11 +204,15 @@ static void add_part(struct cli_document *doc, const struct ha_fleet_case *c,
 
 const char *cli_requested_words(struct cli_document *doc, const struct ha_fleet_case *c)
 {
-    return cli_text(doc, "%s of the CPU and %s of the memory of your %u node%s%s.",
-                    share_words(doc, &c->share[HA_SCHED_OF_CPU]),
-                    share_words(doc, &c->share[HA_SCHED_OF_MEMORY]), c->fleet.n_nodes,
-                    cli_plural(c->fleet.n_nodes),
-                    c->reserves.fits ? "" : ", by the pods that fit");
+    const bool is_whole = c->reserves.fits || c->reserves.standing.margin_frac > 0;
+
+    return cli_text(
+        doc, "%s of the CPU and %s of the memory of your %s node%s%s.",
+        share_words(doc, &c->share[HA_SCHED_OF_CPU]),
+        share_words(doc, &c->share[HA_SCHED_OF_MEMORY]),
+        cli_down_words(doc, &c->fleet) != NULL ? "Ready"
+                                               : cli_whole(doc, c->fleet.n_nodes),
+        cli_plural(c->fleet.n_nodes), is_whole ? "" : ", by the pods that fit");
 }
 
 static void add_requested(struct cli_document *doc, const struct ha_fleet_case *c)
@@ -274,7 +278,7 @@ static void add_loss(struct cli_document *doc, const struct ha_fleet *f,
         cli_cell(doc, "%u", l->n_down);
     }
     cli_cell(doc, "%s", moved);
-    cli_cell(doc, "%u", l->n_no_room);
+    cli_cell(doc, "%u", f->n_pending + l->n_no_room);
     cli_cell(doc, "%u", l->n_waiting + l->n_refused);
 }
 
@@ -304,13 +308,17 @@ void cli_add_losses(struct cli_document *doc, const struct ha_fleet *f,
         cli_paragraph(doc, "Pods stay Pending because the other nodes are short of %s.",
                       ha_shortage_words(full->short_of));
         cli_line(doc, "%s", full->message);
-        cli_line(doc, "Without %s %s, Pending:", full->is_zone ? "zone" : "node",
+        cli_line(doc, "Without %s %s, newly Pending:", full->is_zone ? "zone" : "node",
                  full->name);
         for (uint32_t i = 0; i < full->n_priorities; i++) {
             cli_add(doc, "%s %u of priority %d", i > 0 ? "," : "",
                     full->no_room_of[i].n, full->no_room_of[i].priority);
         }
         cli_add(doc, ". Preempted on other nodes: %u.", full->n_preempted);
+    }
+    if (f->n_pending > 0) {
+        cli_below(doc, "PENDING includes the %u without room before the failure.",
+                  f->n_pending);
     }
 }
 

@@ -10,8 +10,9 @@
  *   taints         The workers are the nodes without taints. But if at least half of
  *                  the design's workloads can run only on tainted nodes, the design has
  *                  nodes of its own, and those are the workers.
- *   control plane  Its nodes are never bought, even if they have no taints. They are
- *                  workers only if no other node is.
+ *   control plane  Its nodes are never bought, even if they have no taints or the
+ *                  design keeps to them. They can be workers only if all other nodes
+ *                  have taints.
  *   pools          Only one pool (host_pools.c) has workers, because a what-if spreads
  *                  the load over all workers. That is the main pool if the design may
  *                  use it, and otherwise the first that it may use.
@@ -33,24 +34,40 @@ bool ha_host_has_one_node(const struct ha_host *host)
     return host->n_nodes == 1 && host->workers.most_max == 1 && !host->is_dedicated;
 }
 
+/* For each node: is it of the control plane, while other nodes have no taints? */
+static const bool *find_fixed(struct ha_host_reader *r, const bool *is_plain)
+{
+    const uint32_t n_all = r->out->n_nodes + r->out->n_spares;
+    bool *is_fixed = sim_arena_calloc(r->in.arena, n_all, sizeof(bool));
+    bool has_agent = false;
+
+    for (uint32_t n = 0; n < n_all; n++) {
+        is_fixed[n] = ha_node_is_control_plane(ha_host_node_at(r->out, n)->object);
+        has_agent |= is_plain[n] && !is_fixed[n];
+    }
+    return has_agent ? is_fixed : memset(is_fixed, false, n_all * sizeof(bool));
+}
+
 /* The vote of a workload that may use the nodes in `may`: 1 if all of them are tainted,
- * -1 if one is not, and 0 if there are none. */
-static int vote_of(const bool *may, const bool *is_plain, uint32_t n_all)
+ * -1 if one is not, and 0 if there are none. Fixed nodes do not count. */
+static int vote_of(const bool *may, const bool *is_plain, const bool *is_fixed,
+                   uint32_t n_all)
 {
     int vote = 0;
 
     for (uint32_t n = 0; n < n_all; n++) {
-        if (may[n] && is_plain[n]) {
+        if (may[n] && is_plain[n] && !is_fixed[n]) {
             return -1;
         }
-        vote |= may[n];
+        vote |= may[n] && !is_fixed[n];
     }
     return vote;
 }
 
 /* Sets is_usable. If at least half of the workloads can run only on tainted nodes,
  * returns for each node whether it is one of those; otherwise NULL. */
-static const bool *mark_usable(struct ha_host_reader *r, const bool *is_plain)
+static const bool *mark_usable(struct ha_host_reader *r, const bool *is_plain,
+                               const bool *is_fixed)
 {
     const struct ha_yaml *specs = r->objects->specs;
     const uint32_t n_all = r->out->n_nodes + r->out->n_spares;
@@ -61,7 +78,7 @@ static const bool *mark_usable(struct ha_host_reader *r, const bool *is_plain)
 
     for (uint32_t i = 0; i < ha_yaml_count(specs); i++) {
         const bool *may = ha_matcher_nodes(matcher, specs->item[i]);
-        const int vote = vote_of(may, is_plain, n_all);
+        const int vote = vote_of(may, is_plain, is_fixed, n_all);
 
         for (uint32_t n = 0; n < n_all; n++) {
             ha_host_node_at(r->out, n)->is_usable |= may[n];
@@ -83,29 +100,21 @@ void ha_host_mark_workers(struct ha_host_reader *r)
 {
     const uint32_t n_all = r->out->n_nodes + r->out->n_spares;
     const bool *is_plain = ha_spec_nodes(r->in.arena, NULL, r->out);
-    const bool *is_dedicated = mark_usable(r, is_plain);
+    const bool *is_fixed = find_fixed(r, is_plain);
+    const bool *is_dedicated = mark_usable(r, is_plain, is_fixed);
     bool has_usable = false;
-    /* An agent is a usable node without taints, outside the control plane. */
-    bool has_agent = false;
     const char *pool = NULL; /* of the workers */
 
     for (uint32_t n = 0; n < n_all; n++) {
-        const struct ha_host_node *node = ha_host_node_at(r->out, n);
-
-        has_usable |= node->is_usable;
-        has_agent |=
-            node->is_usable && is_plain[n] && !ha_node_is_control_plane(node->object);
+        has_usable |= ha_host_node_at(r->out, n)->is_usable && !is_fixed[n];
     }
     for (uint32_t n = 0; n < n_all; n++) {
         struct ha_host_node *node = ha_host_node_at(r->out, n);
 
-        node->is_usable = has_usable ? node->is_usable : is_plain[n];
-        if (is_dedicated != NULL) {
-            node->is_worker = is_dedicated[n];
-        } else {
-            node->is_worker = node->is_usable && is_plain[n] &&
-                              !(has_agent && ha_node_is_control_plane(node->object));
-        }
+        node->is_usable |= !has_usable && is_plain[n];
+        node->is_worker =
+            is_dedicated != NULL ? is_dedicated[n] : node->is_usable && is_plain[n];
+        node->is_worker &= !is_fixed[n];
         if (node->is_worker && (pool == NULL || selection_of(node)[0] == '\0')) {
             pool = selection_of(node);
         }

@@ -260,35 +260,29 @@ static int32_t former_zone(const struct lister *l, const char *node)
     return -1;
 }
 
-/* Can a pod run only on control plane nodes? In a cluster without other nodes, these
- * are the workers too. There the pod must ask for their role. */
-static bool needs_control_plane(const struct lister *l, const struct ha_yaml *spec,
-                                const bool *may)
+bool ha_spec_needs_control_plane(const struct ha_yaml *spec, const struct ha_host *host)
 {
+    struct sim_arena arena;
     bool has_node = false;
+    bool suits_worker = false;
 
-    for (uint32_t n = 0; n < l->host->n_nodes; n++) {
-        struct ha_host_node node = l->host->node[n];
-        bool suits_worker = false;
+    sim_arena_init(&arena);
+    const bool *may = ha_spec_reach(&arena, spec, host).may_anywhere;
 
-        if (!may[n]) {
-            continue;
-        }
-        if (!ha_node_is_control_plane(node.object)) {
-            return false;
-        }
-        if (node.is_worker) {
-            ha_node_set_label(l->arena, &node, HA_CONTROL_PLANE_LABEL, NULL);
-            ha_node_set_label(l->arena, &node, HA_MASTER_LABEL, NULL);
+    for (uint32_t n = 0; n < host->n_nodes && !suits_worker; n++) {
+        struct ha_host_node node = host->node[n];
+
+        has_node |= may[n];
+        suits_worker = may[n] && !ha_node_is_control_plane(node.object);
+        if (may[n] && !suits_worker && node.is_worker) {
+            ha_node_set_label(&arena, &node, HA_CONTROL_PLANE_LABEL, NULL);
+            ha_node_set_label(&arena, &node, HA_MASTER_LABEL, NULL);
             ha_spec_selects(spec, &(struct ha_host){.n_nodes = 1, .node = &node},
                             &suits_worker);
         }
-        if (suits_worker) {
-            return false;
-        }
-        has_node = true;
     }
-    return has_node;
+    sim_arena_clear(&arena);
+    return has_node && !suits_worker;
 }
 
 static struct ha_other_pod read_pod(struct lister *l, const struct ha_yaml *pod)
@@ -308,8 +302,7 @@ static struct ha_other_pod read_pod(struct lister *l, const struct ha_yaml *pod)
 
     if (l->reach[at].may == NULL) {
         l->reach[at] = ha_spec_reach(l->arena, spec, l->host);
-        l->needs_control_plane[at] =
-            needs_control_plane(l, spec, l->reach[at].may_anywhere);
+        l->needs_control_plane[at] = ha_spec_needs_control_plane(spec, l->host);
     }
     out.reach = l->reach[at];
     out.needs_control_plane = l->needs_control_plane[at];

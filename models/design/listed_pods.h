@@ -49,6 +49,11 @@ struct ha_other_pods {
 /* Lists the reader's Pods. Returns NULL if there are none. */
 const struct ha_other_pods *ha_other_pods_read(struct ha_host_reader *r);
 
+/* Can a pod run only on control plane nodes? In a cluster without other nodes, these
+ * are the workers too. There the pod must ask for their role. */
+bool ha_spec_needs_control_plane(const struct ha_yaml *spec,
+                                 const struct ha_host *host);
+
 /* Equal for Pods with one namespace and name. */
 uint64_t ha_pod_id(const struct ha_yaml *pod);
 

@@ -21,9 +21,11 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/design/node_edit.h"
 #include "models/drills/capacity_internal.h"
 #include "models/text/input_faults.h"
 #include "models/text/printable.h"
+#include "models/text/shown_values.h"
 #include "sim/memory.h"
 
 /* A search gives up at this multiple of its estimate, and some steps more. */
@@ -460,6 +462,45 @@ static void find_needed(struct search *s, int32_t *least, enum help help,
     describe(s, *least, &needed[s->reserve]);
 }
 
+/* The search adds the commonest workers. If no number of them has the CPU or memory,
+ * the largest pod may be too large for them, although it runs today. */
+static void find_large_node(struct ha_capacity *out, struct sim_arena *arena,
+                            const struct ha_fleet *f)
+{
+    const struct ha_nodes_needed *needed = ha_capacity_advised(out);
+    const struct ha_host_node *node = f->kind[0].tenant.design->host.node;
+    const struct ha_fleet_pod *largest = NULL;
+
+    if (needed->n > 0 || needed->short_of == NULL ||
+        !ha_is_among(needed->short_of, "cpu|memory")) {
+        return;
+    }
+    const int r = strcmp(needed->short_of, "memory") == 0;
+
+    for (const struct ha_fleet_pod *p = f->pod; p < f->pod + f->first_pod[f->n_nodes];
+         p++) {
+        if (node[p->node].is_worker &&
+            (largest == NULL ||
+             p->load->amount[r + 1] > largest->load->amount[r + 1])) {
+            largest = p;
+        }
+    }
+    for (uint32_t n = 0; n < f->n_nodes && largest != NULL; n++) {
+        if (node[n].is_worker &&
+            largest->load->amount[r + 1] >
+                ha_host_node_amounts(&node[n], "allocatable").amount[r] -
+                    ha_host_node_amounts(&node[n], "overhead").amount[r]) {
+            const char *type = ha_node_type(node[largest->node].object);
+            struct ha_instance_type known;
+
+            out->large_node = ha_printable(arena, node[largest->node].name);
+            out->large_type = ha_instance_type_find(type, &known)
+                                  ? ha_printable(arena, type)
+                                  : "CPUxMEMORY";
+        }
+    }
+}
+
 int ha_capacity_search(struct ha_capacity *out, struct sim_arena *arena,
                        const struct ha_capacity_request *request,
                        const struct ha_fleet *fleet, const struct ha_reserves *today,
@@ -495,5 +536,6 @@ int ha_capacity_search(struct ha_capacity *out, struct sim_arena *arena,
         memset(out->needed, 0, sizeof(out->needed));
         out->is_partial = true;
     }
+    find_large_node(out, arena, fleet);
     return 0;
 }

@@ -67,6 +67,9 @@ struct ha_capacity {
     struct ha_nodes_needed needed[HA_N_RESERVES];
     struct ha_standing today; /* of today's nodes with these virtual clusters */
     double today_usd_month;
+    /* If no number of the usual workers is enough: a larger one that holds the largest
+     * pod today, and its type as --node-sizes takes it. Else NULL. */
+    const char *large_node, *large_type;
 };
 
 /* The largest reserve that the host has the zones for, and the nodes that it takes. */

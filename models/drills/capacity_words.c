@@ -21,6 +21,7 @@
 #include "models/readers/apps/app_owners.h"
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
+#include "models/text/shown_values.h"
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
@@ -122,7 +123,7 @@ const char *ha_workload_words(struct sim_arena *arena, const struct ha_fleet *f,
 
 const char *ha_stuck_words(const struct ha_other_pod *pod)
 {
-    if (pod->needs_control_plane) {
+    if (pod == NULL || pod->needs_control_plane) {
         return "runs only on control plane nodes";
     }
     if (pod->tie != HA_UNTIED) {
@@ -153,6 +154,9 @@ static const char *shortage_reason(struct sim_arena *arena, const struct ha_stan
     const char *short_of = ha_shortage_words(s->short_of);
     const char *load = load_words(arena, s);
 
+    if (s->margin_frac > 0 && ha_is_among(short_of, "CPU|memory")) {
+        short_of = TEXT("%s beside the %.3g%% margin", short_of, 100 * s->margin_frac);
+    }
     if (s->lack == HA_LACKS_SPREAD) {
         return TEXT("%s cannot spread the replicas of %s for %s.", nodes, load,
                     ha_reserve_failure(arena, s, s->lacking));
@@ -221,6 +225,11 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
                                 ha_shortage_words(s->short_of),
                                 ha_reserve_failure(arena, s, s->lacking));
         }
+    } else if (s->lack == HA_LACKS_ROOM && c->large_node != NULL) {
+        words.lead = "You need more large nodes";
+        words.reason =
+            TEXT("a pod fits only on nodes like %s; --node-sizes %s counts them.",
+                 c->large_node, c->large_type);
     } else if (s->lack == HA_LACKS_ROOM && !c->is_partial) {
         words.lead = needed->n > 0 ? "Another node pool is too small"
                                    : "More workers will not help";

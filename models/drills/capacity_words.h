@@ -56,7 +56,7 @@ const char *ha_workload_words(struct sim_arena *arena, const struct ha_fleet *fl
                               const struct ha_fleet_pod *pod);
 
 /* Why no new worker would take this pod. It follows the workload's name: "has a zonal
- * volume". */
+ * volume". NULL stands for a design's pod that needs a control plane node. */
 const char *ha_stuck_words(const struct ha_other_pod *pod);
 
 /* A `short_of` for people: "CPU", "pod slots". "" for NULL. */

@@ -193,6 +193,7 @@ static int study_part(struct ha_fleet_case *c, uint32_t k, struct ha_target *tar
 static void note_placement(struct ha_fleet_case *c, const struct ha_target *target)
 {
     struct ha_fleet *f = &c->fleet;
+    struct ha_node_usage unplaced = f->pending_usage;
 
     c->n_placed = f->n;
     for (uint32_t k = 0; k < c->n_parts; k++) {
@@ -205,6 +206,11 @@ static void note_placement(struct ha_fleet_case *c, const struct ha_target *targ
                                        .short_of = kind->short_of,
                                        .message = kind->message};
         c->n_wanted += kind->n_wanted;
+        for (uint32_t s = 0; s < ha_tenant_n_seats(&kind->tenant); s++) {
+            const struct ha_sched_load load = ha_tenant_seat_load(&kind->tenant, s);
+
+            ha_usage_add_load(&unplaced, &load, kind->n_wanted - kind->n_placed);
+        }
         if (kind->short_of == NULL) {
             part->room = ha_fleet_room(f, k);
         }
@@ -219,6 +225,11 @@ static void note_placement(struct ha_fleet_case *c, const struct ha_target *targ
                                           (enum ha_sched_resource)r);
     }
     ha_tenant_keep_margin(tenant, f->kind[0].state, margin_frac, 1);
+    if (margin_frac > 0) { /* the pods that it keeps out have their requests too */
+        c->share[HA_SCHED_OF_CPU].used += unplaced.amount[0];
+        c->share[HA_SCHED_OF_MEMORY].used += unplaced.amount[1];
+        c->share[HA_SCHED_OF_PODS].used += unplaced.amount[2];
+    }
 }
 
 /* A design with a mistake can pass because its few virtual clusters happen to be spread

@@ -49,7 +49,7 @@ static void choose_pools(struct ha_host_scale *s, struct sim_arena *arena,
         struct pool_facts *p = &facts[ha_sched_taint_class(sched, n)];
 
         p->has_workers |= host->node[n].is_worker;
-        if ((takes_all || host->node[n].is_usable) &&
+        if ((takes_all || host->node[n].is_usable) && !ha_fleet_is_down(f, n) &&
             !ha_node_is_control_plane(host->node[n].object) &&
             !ha_is_true_at(host->node[n].object, "spec.unschedulable")) {
             p->first = n;

@@ -386,6 +386,19 @@ struct ha_room ha_fleet_room(struct ha_fleet *f, uint32_t kind)
     return ha_tenant_room(&k->tenant, &f->arena, k->state, f->n, f->seed);
 }
 
+void ha_usage_add_load(struct ha_node_usage *usage, const struct ha_sched_load *load,
+                       int64_t n)
+{
+    usage->amount[0] += n * load->amount[1];
+    usage->amount[1] += n * load->amount[2];
+    usage->amount[2] += n * load->amount[0];
+}
+
+bool ha_fleet_is_down(const struct ha_fleet *f, uint32_t node)
+{
+    return ha_sched_is_down(f->kind[0].tenant.sched, f->kind[0].state, node);
+}
+
 const struct ha_tenant *ha_fleet_tenant_of(const struct ha_fleet *f,
                                            const struct ha_fleet_pod *pod)
 {

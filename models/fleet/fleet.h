@@ -63,7 +63,8 @@ struct ha_fleet {
     uint32_t n_others, n_pending;
     struct ha_fleet_pod *other;
     const char *pending_short_of;
-    struct ha_fleet_pod first_pending; /* if n_pending > 0 */
+    struct ha_fleet_pod first_pending;  /* if n_pending > 0 */
+    struct ha_node_usage pending_usage; /* what these pods request */
     uint32_t n_listed;
     struct ha_fleet_pod *listed; /* today's, before they are placed */
     /* Of a dump: Pending pods that are placed too; pods that have left the node or zone
@@ -114,6 +115,14 @@ bool ha_fleet_fits(const struct ha_fleet *fleet);
  * seed would place. */
 struct ha_room ha_fleet_room(struct ha_fleet *fleet, uint32_t kind);
 
+/* Adds the requests of n pods to a sum. */
+void ha_usage_add_load(struct ha_node_usage *usage, const struct ha_sched_load *load,
+                       int64_t n);
+
+/* Is the node not Ready before any loss? Then it is no capacity, and its pods need a
+ * place elsewhere. */
+bool ha_fleet_is_down(const struct ha_fleet *fleet, uint32_t node);
+
 /* The tenant of a pod that is no part of `usage`, with the nodes of the autoscaler. */
 const struct ha_tenant *ha_fleet_tenant_of(const struct ha_fleet *fleet,
                                            const struct ha_fleet_pod *pod);
@@ -148,7 +157,7 @@ bool ha_fleet_node_would_help(const struct ha_fleet_view *v,
 /* Is it usage to which no number of workers gives room? */
 bool ha_fleet_is_aside(const struct ha_fleet *f, const struct ha_fleet_pod *pod);
 
-/* Is it usage that can run only on control plane nodes? Nobody buys those for capacity,
+/* Can the pod run only on control plane nodes? Nobody buys those for capacity,
  * so such a pod waits for its node, and its kind does not grow. */
 bool ha_fleet_needs_control_plane(const struct ha_fleet *f,
                                   const struct ha_fleet_pod *pod);

@@ -12,13 +12,6 @@
 
 #define MANY_NODES 500 /* above it, arithmetic decides whether losses are played */
 
-static void add_usage(struct ha_node_usage *usage, const struct ha_sched_load *load)
-{
-    usage->amount[0] += load->amount[1];
-    usage->amount[1] += load->amount[2];
-    usage->amount[2] += load->amount[0];
-}
-
 /* What the fleet adds to each node, without the last control plane of a kind. */
 static const struct ha_node_usage *find_usage(struct ha_fleet *f, uint32_t kind)
 {
@@ -34,7 +27,7 @@ static const struct ha_node_usage *find_usage(struct ha_fleet *f, uint32_t kind)
 
         if (pod->member != HA_SCHED_NONE &&
             (pod->member != own || pod->pod == HA_SCHED_NONE)) {
-            add_usage(&usage[pod->node], pod->load);
+            ha_usage_add_load(&usage[pod->node], pod->load, 1);
         }
     }
     for (uint32_t n = 0; n < f->n_nodes; n++) {
@@ -51,7 +44,7 @@ static void set_staying(const struct ha_fleet *f, const struct ha_fleet_loss *zo
     struct ha_node_usage all = {{0}};
 
     for (uint32_t i = 0; i < f->first_pod[f->n_nodes]; i++) {
-        add_usage(&all, f->pod[i].load);
+        ha_usage_add_load(&all, f->pod[i].load, 1);
     }
     for (int r = 0; r < HA_HOST_RESOURCES; r++) {
         for (uint32_t z = 0; z < host->n_zones && all.amount[r] > 0 && f->n > 1; z++) {

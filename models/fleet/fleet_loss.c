@@ -47,16 +47,17 @@ static const struct ha_host *host_of(const struct ha_fleet *f)
     return &f->kind[0].tenant.design->host;
 }
 
-static void add_staying(struct ha_fleet_loss *out, const struct ha_fleet_pod *pod)
+static void add_staying(struct loss *l, const struct ha_fleet_pod *pod)
 {
-    const struct ha_sched_load *load = pod->load;
+    struct ha_fleet_loss *out = &l->out;
+    const bool is_named =
+        pod->source != NULL || (pod->pod != HA_SCHED_NONE &&
+                                ha_fleet_needs_control_plane(l->replay.fleet, pod));
 
-    if (pod->source != NULL && out->n_others_stay++ == 0) {
+    if (is_named && out->n_others_stay++ == 0) {
         out->stuck = *pod;
     }
-    out->staying.amount[0] += load->amount[1];
-    out->staying.amount[1] += load->amount[2];
-    out->staying.amount[2] += load->amount[0];
+    ha_usage_add_load(&out->staying, pod->load, 1);
 }
 
 /* ---- who is down ---- */
@@ -157,7 +158,7 @@ static void evict_node(struct loss *l, uint32_t node, double tainted_s)
             ha_replay_evict(&l->replay, *pod, tainted_s + stays_s);
         } else {
             l->out.n_waiting++;
-            add_staying(&l->out, pod);
+            add_staying(l, pod);
         }
     }
 }
@@ -276,7 +277,7 @@ static void count_pending(struct loss *l, uint32_t i, int64_t *asked)
 
     if (!ha_replay_lacks_room(&l->replay, i, is_explained ? NULL : &why)) {
         l->out.n_refused++;
-        add_staying(&l->out, pod);
+        add_staying(l, pod);
         return;
     }
     if (l->out.n_no_room++ == 0 || (!is_explained && is_resource(why.short_of))) {
@@ -293,7 +294,6 @@ static void count_pending(struct loss *l, uint32_t i, int64_t *asked)
     asked[HA_SCHED_OF_VOLUMES] += pod->load->volumes;
 }
 
-/* Ends the replay: the lost nodes are deleted from its state. */
 static void count_pods(struct loss *l)
 {
     struct ha_replay *r = &l->replay;
@@ -305,11 +305,6 @@ static void count_pods(struct loss *l)
             l->out.n_moved += !r->queue[i].is_replaced;
         } else {
             count_pending(l, i, asked);
-        }
-    }
-    for (uint32_t n = 0; n < r->fleet->n_nodes; n++) {
-        if (r->is_lost[n]) {
-            ha_sched_node_set(sched, r->state[0], n, 0);
         }
     }
     for (int k = 0; k < HA_SCHED_N_RESOURCES; k++) {

@@ -23,7 +23,7 @@ struct ha_fleet_loss {
     uint32_t n_aside_no_room; /* of n_no_room: usage of nodes that are no workers */
     uint32_t n_preempted;     /* evicted from other nodes by pods of higher priority */
     uint32_t n_waiting;       /* pods of StatefulSets: they wait for their node */
-    uint32_t n_others_stay;   /* of n_waiting and n_refused: Pods of a dump */
+    uint32_t n_others_stay;   /* of these two: of a dump, or of control plane nodes */
     uint32_t n_added;         /* nodes that the autoscaler adds */
     bool halts_autoscaler;    /* too many nodes are out for it */
     uint32_t n_priorities;
@@ -86,6 +86,7 @@ struct ha_standing {
     uint32_t n_spare;                    /* nodes that are out in HA_RESERVE_NODE */
     uint32_t n_wanted, n_placed, n_down; /* virtual clusters; none in a plain cluster */
     double load_frac;                    /* as in the fleet */
+    double margin_frac;                  /* as in the host */
     struct ha_nouns nouns;
 };
 

@@ -422,7 +422,7 @@ static bool is_pending(const struct ha_fleet_pod *pod)
 }
 
 /* Does a pod stay where it is? A what-if that spreads the workers' load moves all their
- * Pods but those that are tied to a node. */
+ * Pods but those that are tied to a node. So does a node that is not Ready. */
 static bool keeps_node(const struct ha_fleet *f, const struct ha_host *host,
                        const struct ha_fleet_pod *pod)
 {
@@ -430,6 +430,9 @@ static bool keeps_node(const struct ha_fleet *f, const struct ha_host *host,
 
     if (p != NULL && p->node < 0) {
         return false;
+    }
+    if (ha_fleet_is_down(f, pod->node)) {
+        return p != NULL && p->tie == HA_TIED_TO_NODE;
     }
     if (p != NULL && p->tie != HA_TIED_TO_NODE && host->is_reshaped &&
         host->node[pod->node].is_worker &&
@@ -460,12 +463,22 @@ static struct ha_other_pod *freed(struct ha_fleet *f, const struct ha_other_pod 
     return copy;
 }
 
+static void count_pending(struct ha_fleet *f, const struct ha_fleet_pod *pod,
+                          const char *short_of)
+{
+    if (f->n_pending++ == 0) {
+        f->pending_short_of = short_of;
+        f->first_pending = *pod;
+    }
+    ha_usage_add_load(&f->pending_usage, pod->load, 1);
+}
+
 /* Finds a node for a pod, or counts it as Pending. `is_new` says that it does not run
  * today. */
 static void place_pod(struct ha_fleet *f, struct ha_fleet_pod pod, bool is_new)
 {
     if (f->n_pending >= MOST_REFUSED) {
-        f->n_pending++;
+        count_pending(f, &pod, NULL);
         return;
     }
     const struct ha_fleet_view v = {f, f->kind[0].tenant.sched, f->kind[0].state, NULL};
@@ -479,9 +492,8 @@ static void place_pod(struct ha_fleet *f, struct ha_fleet_pod pod, bool is_new)
                            f->n_pending == 0 ? &why : NULL);
 
     if (node == HA_SCHED_NONE) {
-        if (!ha_fleet_needs_control_plane(f, &pod) && f->n_pending++ == 0) {
-            f->pending_short_of = why.short_of;
-            f->first_pending = pod;
+        if (!ha_fleet_needs_control_plane(f, &pod)) {
+            count_pending(f, &pod, why.short_of);
         }
         return;
     }

@@ -6,7 +6,10 @@
  * then the order in the files. request.order puts named pods first. Each pod is tried
  * once. Among nodes with the best score the first is taken (the real scheduler takes
  * any of them). When a pod finds no node and preemption helps, its victims are deleted
- * at once. They are reported, and not placed again.
+ * at once. They are reported, and after a loss they ask for a node in their turn.
+ *
+ * The pods of a node that is not Ready are placed like pending ones. Terminating pods
+ * hold their room now, but are gone by the time that a loss evicts others.
  *
  * The next call of the scheduler overwrites the lists in a verdict, so lists that will
  * be printed are copied.
@@ -91,13 +94,23 @@ uint32_t ha_place_n_zones(const struct ha_place *p)
 
 /* ---- the queue ---- */
 
+static bool stays_with_node(const struct ha_place *p, uint32_t pod)
+{
+    const char *owner = p->tenant.objects.pod[pod].meta.owner_kind;
+
+    return p->has_design ? p->tenant.rendered.pod[pod].workload->node != NULL
+                         : owner != NULL && (strcmp(owner, "DaemonSet") == 0 ||
+                                             strcmp(owner, "Node") == 0);
+}
+
 /* The gates of a design's pods count as removed, as in a simulation. */
 static bool is_waiting(const struct ha_place *p, uint32_t pod)
 {
     const struct ha_kube_pod *object = &p->tenant.objects.pod[pod];
 
-    return *object->node_name == '\0' && !object->is_finished &&
-           (!object->has_gates || p->has_design) && !object->meta.is_terminating;
+    return ha_sched_pod_node(p->tenant.sched, p->state, pod) == HA_SCHED_NONE &&
+           !object->is_finished && (!object->has_gates || p->has_design) &&
+           !object->meta.is_terminating;
 }
 
 /* Lists the pending pods: those of request.order, then the others in queue order. */
@@ -205,26 +218,20 @@ static void mark_evicted(const struct ha_tries *tries, uint32_t i)
     }
 }
 
-static bool stays_with_node(const struct ha_place *p, uint32_t pod)
-{
-    const char *owner = p->tenant.objects.pod[pod].meta.owner_kind;
-
-    return p->has_design ? p->tenant.rendered.pod[pod].workload->node != NULL
-                         : owner != NULL && (strcmp(owner, "DaemonSet") == 0 ||
-                                             strcmp(owner, "Node") == 0);
-}
-
 /* Places pods one after the other. After a loss, static pods and those of DaemonSets
- * wait for their node. For `scratch`, see ha_place_lose. */
+ * wait for their node. A pod that has a node at its turn is left out. For `scratch`, see ha_place_lose. */
 static struct ha_tries try_all(struct ha_place *p, void *state, const uint32_t *pod,
                                uint32_t n, struct sim_arena *scratch)
 {
     struct sim_arena *arena = scratch != NULL ? scratch : &p->arena;
-    struct ha_tries tries = {n, sim_arena_calloc(arena, n, sizeof(struct ha_try))};
+    struct ha_tries tries = {0, sim_arena_calloc(arena, n, sizeof(struct ha_try))};
     const bool is_loss = state != p->state;
 
     for (uint32_t i = 0; i < n; i++) {
-        struct ha_try *try = &tries.item[i];
+        if (ha_sched_pod_node(p->tenant.sched, state, pod[i]) != HA_SCHED_NONE) {
+            continue;
+        }
+        struct ha_try *try = &tries.item[tries.n++];
         struct ha_sched_attempt *a = &try->attempt;
 
         try->pod = pod[i];
@@ -249,7 +256,7 @@ static struct ha_tries try_all(struct ha_place *p, void *state, const uint32_t *
         if (a->node != HA_SCHED_NONE) {
             ha_tenant_commit(&p->tenant, state, a, HA_PLACE_FIRST_START_S + i);
         }
-        mark_evicted(&tries, i);
+        mark_evicted(&tries, tries.n - 1);
     }
     return tries;
 }
@@ -318,9 +325,17 @@ struct ha_loss ha_place_lose(struct ha_place *p, const bool *is_lost,
     }
     for (uint32_t i = 0; i < p->tenant.objects.n_pods; i++) {
         const int32_t node = ha_sched_pod_node(p->tenant.sched, state, p->queue[i]);
+        const bool is_ending = p->tenant.objects.pod[p->queue[i]].meta.is_terminating;
 
-        if (node != HA_SCHED_NONE && is_lost[node]) {
+        if (node == HA_SCHED_NONE) {
+            continue;
+        }
+        if (is_lost[node] || is_ending) {
             ha_sched_unbind(p->tenant.sched, state, p->queue[i]);
+        }
+        /* The pods of other nodes may become victims. A search leaves them out. */
+        if (!is_ending &&
+            (is_lost[node] || (scratch == NULL && !stays_with_node(p, p->queue[i])))) {
             pod[n++] = p->queue[i];
         }
     }
@@ -411,6 +426,15 @@ static int answer(struct ha_place *p, struct sim_err *err)
     int code;
 
     p->queue = ha_tenant_queue(&p->arena, &p->tenant.objects);
+    for (uint32_t i = 0; i < p->tenant.objects.n_pods && !p->is_case; i++) {
+        const int32_t node = ha_sched_pod_node(p->tenant.sched, p->state, i);
+
+        if (node != HA_SCHED_NONE && !stays_with_node(p, i) &&
+            ha_sched_is_down(p->tenant.sched, p->state, (uint32_t)node)) {
+            ha_sched_unbind(p->tenant.sched, p->state, i);
+            p->n_unbound += is_waiting(p, i);
+        }
+    }
     code = list_waiting(p, pod, &n, err);
     p->pod = HA_SCHED_NONE;
     if (code == 0 && p->request.pod != NULL) {

@@ -57,7 +57,7 @@ struct ha_loss {
     bool is_zone;        /* it is one zone */
     bool strands_others; /* not all other pods of the lost nodes find room */
     uint32_t n_nodes;
-    struct ha_tries tries;            /* the pods of the lost nodes, in queue order */
+    struct ha_tries tries;            /* their pods, and victims, in queue order */
     struct ha_tenant_service at_once; /* of a design: before any pod has moved */
     void *state;                      /* of the scheduler, after the loss */
 };
@@ -122,7 +122,8 @@ struct ha_place {
     int32_t pod;           /* index of request.pod, or HA_SCHED_NONE */
     const uint32_t *queue; /* all pods in queue order */
     struct ha_tries tries;
-    void *state; /* of the scheduler, with all pods placed */
+    uint32_t n_unbound; /* of these: pods of nodes that are not Ready */
+    void *state;        /* of the scheduler, with all pods placed */
     /* With request.without: that loss. Otherwise, with request.pod: the loss of the
      * node of that pod, and of its zone. */
     uint32_t n_losses;

@@ -277,6 +277,9 @@ int ha_place_load(struct ha_place *p, struct sim_err *err)
     }
     const struct ha_fleet *f = p->headroom.fleet;
 
+    if (code == 0 && f != NULL) {
+        ha_tenant_keep_margin(&p->tenant, p->state, p->design.host.margin_frac, 1);
+    }
     for (uint32_t i = 0; code == 0 && f != NULL && i < f->n_others; i++) {
         if (f->other[i].source == NULL) { /* a part of host.usage */
             ha_sched_add_load(p->tenant.sched, p->state, f->other[i].node,

@@ -117,11 +117,15 @@ static bool allows(const void *context, uint32_t n)
             n_on + peers->n_devices <= peers->device[a->v->fleet->origin[n]]);
 }
 
-/* The pool of a pod. The workloads of virtual clusters use all untainted nodes. */
-static uint32_t own_class(const struct ha_sched *sched, const struct ha_fleet_pod *pod)
+/* The pool of a pod. The workloads of virtual clusters use all untainted nodes, and so
+ * do the pods of a node that is not Ready, whose taints say nothing of its pool. */
+static uint32_t own_class(const struct ha_fleet *f, const struct ha_fleet_pod *pod)
 {
-    return pod->member != HA_SCHED_NONE ? HA_SCHED_UNTAINTED
-                                        : ha_sched_taint_class(sched, pod->node);
+    if (pod->member != HA_SCHED_NONE ||
+        (pod->node < f->n_nodes && ha_fleet_is_down(f, pod->node))) {
+        return HA_SCHED_UNTAINTED;
+    }
+    return ha_sched_taint_class(f->kind[0].growing->sched, pod->node);
 }
 
 /* What a pod is short of if its rules allow it no node at all. */
@@ -154,7 +158,7 @@ int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
                            struct ha_refusal *why)
 {
     struct asking a;
-    struct ha_sched_scope scope = {own_class(v->sched, pod),
+    struct ha_sched_scope scope = {own_class(v->fleet, pod),
                                    pod->source != NULL ? allows : NULL, &a};
 
     if (pod->source != NULL) {
@@ -216,10 +220,9 @@ bool ha_fleet_is_aside(const struct ha_fleet *f, const struct ha_fleet_pod *pod)
         return false;
     }
     for (uint32_t n = 0; n < f->n_nodes; n++) {
-        const bool may_use =
-            pod->source != NULL
-                ? pod->source->reach.may[n]
-                : ha_sched_is_in_class(t->sched, n, own_class(t->sched, pod));
+        const bool may_use = pod->source != NULL
+                                 ? pod->source->reach.may[n]
+                                 : ha_sched_is_in_class(t->sched, n, own_class(f, pod));
 
         if (node[n].is_worker && may_use) {
             return false;
@@ -236,8 +239,17 @@ bool ha_fleet_needs_control_plane(const struct ha_fleet *f,
     if (pod->source != NULL) {
         return pod->source->needs_control_plane;
     }
-    return !node->is_worker && ha_node_is_control_plane(node->object) &&
-           ha_fleet_is_aside(f, pod);
+    if (!ha_node_is_control_plane(node->object)) {
+        return false;
+    }
+    if (pod->pod == HA_SCHED_NONE) {
+        return ha_fleet_is_aside(f, pod);
+    }
+    const struct ha_tenant *t = ha_fleet_tenant_of(f, pod);
+
+    return ha_spec_needs_control_plane(
+        ha_yaml_get(t->rendered.pod[pod->pod].workload->pod_template, "spec"),
+        &t->design->host);
 }
 
 uint32_t ha_fleet_list_allowed(const struct ha_fleet_view *v,

@@ -440,6 +440,7 @@ bool ha_replay_lacks_room(struct ha_replay *r, uint32_t i, struct ha_refusal *wh
     }
     const struct visit v = enter(r, pod);
     const bool lacks_room =
+        !ha_fleet_needs_control_plane(r->fleet, pod) &&
         ha_sched_find_best(v.tenant->cache, v.state, v.pod).has_full_node;
 
     if (lacks_room && why != NULL) {

@@ -208,6 +208,7 @@ static struct ha_standing describe(const struct ha_fleet *f)
                             .n_spare = design->host.n_spare_nodes,
                             .n_placed = f->n,
                             .load_frac = f->load_frac,
+                            .margin_frac = design->host.margin_frac,
                             .nouns = design->nouns};
 
     s.aim = s.n_zones > 1 ||

@@ -10,6 +10,7 @@
  */
 #include <string.h>
 
+#include "models/scheduler/moved_pods.h"
 #include "models/scheduler/scheduler_internal.h"
 #include "sim/check.h"
 
@@ -84,7 +85,7 @@ struct ha_sched_share ha_sched_find_share(const struct ha_sched *sched,
     for (uint32_t i = 0; i < sched->n_nodes; i++) {
         const size_t cell = (size_t)i * sched->n_columns + k;
 
-        if (ha_sched_is_present(&v, i)) {
+        if (ha_sched_is_present(&v, i) && !ha_sched_is_down(sched, state, i)) {
             share.used += v.used[cell];
             share.all += sched->allocatable[cell];
         }

@@ -99,6 +99,14 @@ uint32_t ha_sched_keep_allowed(const struct ha_sched *sched, const void *state,
     return n_kept;
 }
 
+bool ha_sched_is_down(const struct ha_sched *sched, const void *state, uint32_t node)
+{
+    return (ha_sched_node_flags(sched, state, node) &
+            (HA_SCHED_TAINT_FLAG(UNREACHABLE) | HA_SCHED_TAINT_FLAG(UNREACHABLE_EXEC) |
+             HA_SCHED_TAINT_FLAG(NOT_READY) | HA_SCHED_TAINT_FLAG(NOT_READY_EXEC))) !=
+           0;
+}
+
 bool ha_sched_is_open(const struct ha_sched *sched, const void *state, uint32_t node,
                       uint32_t taint_class)
 {

@@ -49,6 +49,9 @@ enum ha_sched_resource ha_sched_load_lacks(const struct ha_sched *sched,
                                            const void *state, uint32_t node,
                                            const struct ha_sched_load *load);
 
+/* Has the node a taint that says that it is not Ready, or unreachable? */
+bool ha_sched_is_down(const struct ha_sched *sched, const void *state, uint32_t node);
+
 /* Is the node there, of this taint class, and neither cordoned nor lost? */
 bool ha_sched_is_open(const struct ha_sched *sched, const void *state, uint32_t node,
                       uint32_t taint_class);

@@ -174,3 +174,77 @@ sized() {
     mark_long
     tests/cli/dump_laws.py "$NINES" 1 8
 }
+
+@test "a node that is not Ready is no capacity, and its pods need a place" {
+    # Without zone a, three nodes hold 12 of the 13 pods.
+    local pods='(("a1", "a2", "b1", "b2", "c1") as $n | range(2) | pod("web"; $n; "1")), (range(3) | pod("web"; "c2"; "1"))'
+    for key in unreachable not-ready; do
+        local nodes='(workers | select(.metadata.name == "c2").spec.taints = [{key: "node.kubernetes.io/'$key'", effect: "NoSchedule"}])'
+        objects dump.json "$nodes, $pods"
+        sized 3 '.zones[0].pods_without_room == 1 and .requested_share.cpu == 13 / 20 and .nodes_needed.zone_loss == 7' "$dump"
+        answers 3 '(.pods | length) == 3 and ([.without.pods[] | select(.result == "pending")] | length) == 1' place "$dump" --without a
+    done
+    nines fleet "$dump"
+    out_has "Node c2 is not Ready"
+    objects dump.json "$nodes"
+    sized 3 '.requested_share.cpu == 0.75' "$dump" --set host.usage=62.5%
+}
+
+@test "no control plane nodes are bought for a design that keeps to them" {
+    local auth='(deployment("ccm"; 3; "3") | .spec.template.spec += {nodeSelector: {(role): ""}, tolerations: [{operator: "Exists"}]})'
+    for taints in '[{key: role, effect: "NoSchedule"}]' '[]'; do
+        objects dump.json 'node("a1", "b1", "c1"), (servers | select(.kind == "Node").spec.taints = '"$taints"')'
+        for others in empty 'deployment("web"; 3; "1")'; do
+            objects new.json "$auth, $others"
+            sized 0 '.nodes_needed.zone_loss == 6 and .zones[0].pods_without_room == 0' "$tmp/new.json" -f "$dump"
+            nines place "$tmp/new.json" -f "$dump" --set host.whatIf.nodes=2 --pod ccm-0
+            out_has "9 nodes checked, 3 fit"
+        done
+    done
+}
+
+@test "after a loss, place leaves out terminating pods and places the victims of preemption" {
+    objects dump.json 'node("a1", "b1"), pod("web"; "a1"; "2"),
+        (("a1", "b1") as $n | pod("old"; $n; "2100m") | .metadata.deletionTimestamp = "2026-01-01T00:00:00Z")'
+    answers 0 '[.without.pods[].node] == ["b1"]' place "$dump" --without a
+    # db evicts both pods of web, and c1 takes one of them.
+    objects dump.json 'node("a1", "b1", "c1"), (range(2) | pod("web"; "b1"; "2")),
+        (pod("db"; "a1"; "3"), pod("db"; "c1"; "2") | .spec.priority = 1000)'
+    answers 3 '[.without.pods[].node] == ["b1", "c1", null]' place "$dump" --without a
+}
+
+@test "pods that a margin keeps out are requested, and Pending in fleet and in place" {
+    objects dump.json 'workers, meshed'
+    sized 3 '.requested_share.cpu == 0.75' "$dump" --set host.margin=50%
+    answers 3 '[.pods[].result] == [range(6) | "pending"]' place "$dump" --set host.margin=50%
+    nines place "$dump" --set host.margin=50% --headroom
+    out_has "beside the 50% margin"
+    grep -Eq '^zone a +0 +10 ' <<<"$out"
+    objects dump.json workers
+    objects new.json 'deployment("web"; 18; "1")'
+    sized 3 '.requested_share.cpu == 0.75' "$tmp/new.json" -f "$dump" --set host.margin=50%
+}
+
+@test "a refusal says how to give a cluster in several files" {
+    objects nodes.json workers
+    nines fleet "$tmp/nodes.json" "$tmp/nodes.json"
+    expect_code 2
+    err_has "nodes.json -f pods.json"
+    nines report "$tmp/nodes.json" --growth 5%/month --vary maxPods=29,110 -O "$tmp/page.html"
+    expect_code 2
+    err_has "for --vary, use nines fleet"
+}
+
+@test "a pod that only a large node holds asks for such nodes, and a missing chart is explained" {
+    objects dump.json 'workers, (node("a3") | .status.allocatable.cpu = "16"), pod("big"; "a3"; "10")'
+    nines fleet "$dump" --growth 10%/month --charts "$tmp/charts"
+    expect_code 3
+    out_has "only on nodes like a3"
+    err_has "no capacity chart"
+}
+
+@test "growth keeps the effect of a spot eviction on today's load" {
+    objects dump.json 'workers, meshed'
+    nines fleet "$dump" --set host.whatIf.spot=50% --growth 5%/month
+    out_has "all 3 spot nodes leaves 6 pods Pending"
+}
