@@ -219,7 +219,8 @@ static void mark_evicted(const struct ha_tries *tries, uint32_t i)
 }
 
 /* Places pods one after the other. After a loss, static pods and those of DaemonSets
- * wait for their node. A pod that has a node at its turn is left out. For `scratch`, see ha_place_lose. */
+ * wait for their node. A pod that has a node at its turn is left out. For `scratch`,
+ * see ha_place_lose. */
 static struct ha_tries try_all(struct ha_place *p, void *state, const uint32_t *pod,
                                uint32_t n, struct sim_arena *scratch)
 {
