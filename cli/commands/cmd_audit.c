@@ -219,6 +219,7 @@ static int read_revision(const struct asked *a, uint32_t revision,
         .demand = cli_effort_demand(&a->effort),
         .rough_frac = a->rough_frac,
         .is_revision = a->words.n == 2,
+        .may_be_broken = revision == 1 && a->fail_on == FAIL_ON_WORSE,
         .is_gate = true,
         .n_top = shows_only_changes(a)        ? 0
                  : a->n_top < HA_MOST_AUDITED ? (uint32_t)a->n_top
@@ -359,9 +360,14 @@ static int fix(const struct asked *a, struct ha_audit *audit, struct sim_err *er
     struct cli_fix_flags flags = a->fix;
 
     for (uint32_t i = 0; i < ha_audit_n_first_fixes(audit); i++) {
+        const struct ha_audit_step *step = audit->fix[i]->step;
+
         if (!ha_change_is_patched(audit, audit->fix[i])) {
-            fprintf(stderr, "nines: note: left to you: %s\n",
-                    ha_printable(&audit->arena, audit->fix[i]->step->name));
+            fprintf(stderr, "nines: note: left to you: %s%s%s\n",
+                    ha_printable(&audit->arena, step->name),
+                    step->migration != NULL ? ". " : "",
+                    ha_printable(&audit->arena,
+                                 step->migration != NULL ? step->migration : ""));
         }
     }
     if (patch.n == 0 || patch.is_untried) {

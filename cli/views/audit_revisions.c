@@ -8,6 +8,7 @@
 #include "cli/views/guess_view.h"
 #include "cli/views/review_view.h"
 #include "models/readers/apps/app_idle.h"
+#include "models/readers/folder_values.h"
 #include "models/analysis/fitted_totals.h"
 #include "models/text/printable.h"
 
@@ -163,7 +164,7 @@ static void add_row(struct cli_document *doc, const struct cli_audit_answer *v,
     } else if (origin->changed != NULL && origin->changed->first.place.file != NULL) {
         const struct ha_changed_field *field = &origin->changed->first;
 
-        cli_cell(doc, "%s:%d: %.60s", field->place.file, field->place.line,
+        cli_cell(doc, "%s:%d: %.200s", field->place.file, field->place.line,
                  ha_printable(&doc->arena, field->path));
     } else {
         cli_cell(doc, "%s:%d", source->place.file, source->place.line);
@@ -325,8 +326,10 @@ static uint32_t add_unjudged(struct cli_document *doc, const struct ha_revisions
     cli_row(doc, "Not judged")->role = CLI_STRONG;
     if (n == 0) {
         cli_add(
-            doc,
-            ": the new revision has no workload. Render charts first: helm template");
+            doc, ": the new revision has no workload. %s",
+            ha_folder_values(&doc->arena, &a->given)->n > 0
+                ? "For a vCluster, name its two values files in place of the folders"
+                : "Render charts first: helm template");
     } else {
         cli_add(doc, ": %u of %u service%s", n, a->n_rows, cli_plural(a->n_rows));
     }

@@ -53,7 +53,7 @@ const char *cli_unjudged_words(struct cli_document *doc, const struct ha_review 
         }
         list = list != NULL ? cli_text(doc, "%s, %s", list, c->title) : c->title;
         if (what != NULL) {
-            list = cli_text(doc, "%s (%.60s)", list, ha_printable(&doc->arena, what));
+            list = cli_text(doc, "%s (%.200s)", list, ha_printable(&doc->arena, what));
         }
     }
     return n > most ? cli_text(doc, "%s and %u more", list, n - most) : list;
@@ -71,7 +71,8 @@ static const char *label_of(const struct ha_change_harm *harm)
                                         [HA_CHANGE_LACKS] = "Broken link",
                                         [HA_CHANGE_NEW_ERROR] = "New error",
                                         [HA_CHANGE_MIGRATION] = "Needs a migration",
-                                        [HA_CHANGE_UNSURE_LINK] = "Unconfirmed port"};
+                                        [HA_CHANGE_UNSURE_LINK] = "Unconfirmed port",
+                                        [HA_CHANGE_UNJUDGED] = "Needs its own check"};
 
     SIM_CHECK(harm->kind < sizeof(label) / sizeof(*label) && label[harm->kind] != NULL);
     return label[harm->kind];

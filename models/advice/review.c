@@ -5,6 +5,7 @@
  *
  *   objects   a fixed field is changed, a claim shrinks or is removed, or a value is
  *             one that the API server refuses
+ *   values    those of a vCluster change in a folder, where nothing reads them
  *   links     a link that resolved no longer does (review_links.c)
  *   data      a workload starts without its data (review_data.c)
  *   designs   a running workload needs a migration (lint/migration.h), or has a new
@@ -21,6 +22,9 @@
 #include "models/lint/migration.h"
 #include "models/readers/apps/app_objects.h"
 #include "models/readers/config_file.h"
+#include "models/readers/folder.h"
+#include "models/readers/folder_values.h"
+#include "models/text/printable.h"
 #include "models/text/units.h"
 #include "sim/check.h"
 
@@ -121,6 +125,62 @@ static void review_object(struct ha_review *r, const struct ha_changed_object *c
     }
 }
 
+/* Returns the flags that give a revision its further files, such as the host. */
+static const char *further_files(struct ha_review *r, const char *revision,
+                                 const struct ha_design_request *request)
+{
+    const char *flags = "";
+
+    for (uint32_t i = 0; i < request->n_files; i++) {
+        if (!ha_is_folder(request->file[i])) {
+            flags = TEXT("%s --file-for %s:%s", flags, revision,
+                         ha_shell_word(request->file[i]).s);
+        }
+    }
+    return flags;
+}
+
+/* Returns the sentence with the command that judges a changed file of values. */
+static const char *way_to_judge(struct ha_review *r, const struct ha_changed_object *c,
+                                const char *flags)
+{
+    if (c->after == NULL) {
+        return "This file is gone. If it has moved, give nines audit its two versions";
+    }
+    const struct ha_name file = ha_shell_word(c->after->place.file);
+
+    if (c->before == NULL) {
+        return TEXT("Run nines audit %s to judge the new file", file.s);
+    }
+    return TEXT("Run nines audit %s %s --fail-on worse%s to judge them",
+                ha_shell_word(c->before->place.file).s, file.s, flags);
+}
+
+/* The values of a vCluster can lose its data, so their change must not pass unread. */
+static void review_values(struct ha_review *r, const struct ha_design_request *before,
+                          const struct ha_design_request *after)
+{
+    const struct ha_yaml *const lists[] = {ha_folder_values(r->arena, before),
+                                           ha_folder_values(r->arena, after)};
+    const char *flags =
+        TEXT("%s%s", further_files(r, "old", before), further_files(r, "new", after));
+
+    for (int side = 0; side < 2; side++) {
+        for (uint32_t i = 0; i < lists[side]->n; i++) {
+            const struct ha_changed_object *c =
+                ha_change_of(&r->changed, lists[side]->item[i]);
+
+            if (c != NULL) {
+                (void)ha_review_add(
+                    r, HA_CHANGE_UNJUDGED,
+                    (c->after != NULL ? c->after : c->before)->place,
+                    TEXT("the values of a vCluster are not read from a folder. %s",
+                         way_to_judge(r, c, flags)));
+            }
+        }
+    }
+}
+
 int ha_review_begin(struct ha_review *r, struct sim_arena *arena,
                     const struct ha_design_request *before,
                     const struct ha_design_request *after, struct sim_err *err)
@@ -139,6 +199,7 @@ int ha_review_begin(struct ha_review *r, struct sim_arena *arena,
     for (uint32_t i = 0; i < r->changed.n; i++) {
         review_object(r, &r->changed.item[i]);
     }
+    review_values(r, before, after);
     return code;
 }
 

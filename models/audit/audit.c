@@ -11,7 +11,9 @@
 #include "models/design/fingerprint.h"
 #include "models/design/live_pods.h"
 #include "models/readers/apps/app_idle.h"
+#include "models/readers/folder_values.h"
 #include "models/readers/regions_input.h"
+#include "models/text/printable.h"
 
 #define TEXT(...)  sim_arena_printf(&a->arena, __VA_ARGS__)
 #define COPY(text) sim_arena_strdup(&a->arena, text)
@@ -514,12 +516,19 @@ static void list_rows(struct ha_audit *a)
     a->shape = sim_arena_calloc(&a->arena, 4 * a->n_rows + 1, sizeof(void *));
 }
 
-static int refuse_empty(const struct ha_audit *a, struct sim_err *err)
+static int refuse_empty(struct ha_audit *a, struct sim_err *err)
 {
+    const struct ha_yaml *values = ha_folder_values(&a->arena, &a->given);
+
     if (a->wishes.space != NULL) {
         sim_err_set(err, SIM_ERR_USAGE, "--namespace: no workload is in \"%.60s\"",
                     a->wishes.space);
         sim_err_hint(err, "leave it out to see the namespaces of the input");
+    } else if (values->n > 0) {
+        sim_err_set(err, SIM_ERR_USAGE,
+                    "the values of a vCluster are not read from a folder");
+        sim_err_hint(err, "name the file: nines audit %s",
+                     ha_shell_word(values->item[0]->place.file).s);
     } else {
         sim_err_set(err, SIM_ERR_USAGE, "the input has no workload with a replica%s",
                     a->cluster.n_charts > 0 ? ", only objects that install charts"
@@ -549,7 +558,7 @@ int ha_audit_read(struct ha_audit *a, const struct ha_design_request *request,
     ha_intern_init(&a->found, &a->arena);
     ha_intern_init(&a->priced, &a->arena);
 
-    int rc = ha_cluster_read(&a->cluster, request, err);
+    int rc = ha_cluster_read(&a->cluster, request, wishes.may_be_broken, err);
 
     rc = rc == 0 ? ha_regions_refuse(request, "audit", err) : rc;
     if (rc != 0) {

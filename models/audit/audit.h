@@ -27,8 +27,9 @@ struct ha_audit_wishes {
     double rough_frac;             /* the precision of the screening */
     uint32_t n_top; /* rows that are sharpened, and whose steps are tried */
     bool tries_steps;
-    bool is_revision; /* one of two: it is read even if no service can be judged */
-    bool is_gate;     /* an entry of `config` that matches no service is a row */
+    bool is_revision;   /* one of two: it is read even if no service can be judged */
+    bool may_be_broken; /* the old one of a check: as in ha_cluster_read */
+    bool is_gate;       /* an entry of `config` that matches no service is a row */
 };
 
 #define HA_MOST_WITH 8

@@ -288,7 +288,7 @@ static void make_request(struct ha_cluster *c, const struct ha_design_request *g
 }
 
 int ha_cluster_read(struct ha_cluster *c, const struct ha_design_request *request,
-                    struct sim_err *err)
+                    bool may_be_broken, struct sim_err *err)
 {
     ha_fault_listener *listener = ha_fault_listen(hear);
     int code = check_settings(request, err);
@@ -305,6 +305,10 @@ int ha_cluster_read(struct ha_cluster *c, const struct ha_design_request *reques
     c->input = ha_yaml_new_list(&c->arena);
     for (uint32_t i = 0; i < request->n_files && code == 0; i++) {
         code = ha_cluster_add_path(c, request->file[i], request->n_files, err);
+        if (code == -(int)SIM_ERR_INPUT && may_be_broken && i == 0 && err->line > 0) {
+            ha_cluster_add_unread(c, NULL, err);
+            code = 0;
+        }
     }
     const struct ha_folder_fault *unset =
         code == 0 ? ha_flux_unapplied(request->n_files, request->file) : NULL;

@@ -47,10 +47,11 @@ struct ha_cluster {
 };
 
 /* Reads the files of a request, and all YAML and JSON files below its folders. Only a
- * fault of a named file, of the host or of a setting is an error. Release the cluster
+ * fault of a named file, of the host or of a setting is an error. With `may_be_broken`,
+ * a first file that cannot be parsed is put aside, as in a folder. Release the cluster
  * also after one. Errors: as ha_design_load; SIM_ERR_INPUT beyond HA_MOST_AUDITED. */
 int ha_cluster_read(struct ha_cluster *cluster, const struct ha_design_request *request,
-                    struct sim_err *err);
+                    bool may_be_broken, struct sim_err *err);
 
 void ha_cluster_release(struct ha_cluster *cluster);
 

@@ -31,6 +31,7 @@
 #include "models/design/reading_words.h"
 #include "models/lint/fixed_values.h"
 #include "models/lint/misplaced_volumes.h"
+#include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/operators.h"
 #include "models/text/shown_values.h"
 
@@ -124,7 +125,8 @@ static const char *other_members(struct sim_arena *arena,
                         : "new pods may form a second cluster");
 }
 
-static const char *other_claims(struct sim_arena *arena, const struct ha_workload *w)
+static const char *other_claims(struct sim_arena *arena, const struct ha_workload *w,
+                                bool may_grow)
 {
     if (ha_is_made_by_operator(w->object)) {
         return TEXT("The claims of %s exist already, and a new claim starts empty. The "
@@ -133,9 +135,18 @@ static const char *other_claims(struct sim_arena *arena, const struct ha_workloa
     }
     return TEXT(
         "The API server refuses to change the claim templates of %s, and a new claim "
-        "starts empty. To enlarge one in place, see \"Expanding Persistent "
-        "Volumes Claims\" in the Kubernetes documentation.",
-        title_of(w));
+        "starts empty.%s",
+        title_of(w),
+        may_grow ? " To enlarge one in place, see \"Expanding Persistent Volumes "
+                   "Claims\" in the Kubernetes documentation."
+                 : "");
+}
+
+/* Is it a manifest whose pods only mount claims that exist by themselves? */
+static bool has_plain_claims(const struct ha_workload *w)
+{
+    return w->object != NULL && !ha_is_made_by_operator(w->object) &&
+           ha_yaml_at(w->object, "spec.volumeClaimTemplates") == NULL;
 }
 
 static const char *other_field(struct sim_arena *arena, const struct ha_workload *w,
@@ -265,7 +276,7 @@ static const char *of_field(struct sim_arena *arena, const struct ha_design *des
     if ((claim != NULL && !ha_piece_is(first_key(claim), "retentionPolicy")) ||
         ha_setting_below(rest, "persistence.volumeClaimTemplates") != NULL ||
         (is_kind(w, "StatefulSet") && ha_piece_is(field, "volumeClaimTemplates"))) {
-        return other_claims(arena, w);
+        return other_claims(arena, w, ha_has_any(rest, "size=|storage="));
     }
     if (w->is_statefulset &&
         ha_setting_below(rest, "scheduling.podManagementPolicy") != NULL) {
@@ -345,15 +356,21 @@ const char *ha_migration_of(struct sim_arena *arena, const struct ha_design *run
     return ha_misplaced_by_fix(arena, running, f).words;
 }
 
+const struct ha_store *ha_new_store_of(const struct ha_design *running,
+                                       const struct ha_lint_finding *f)
+{
+    const struct ha_store *store = NULL;
+
+    for (uint32_t k = 0; store == NULL && k < f->n_fixes; k++) {
+        store = store_of(running, f->fix[k]);
+    }
+    return store;
+}
+
 const char *ha_licence_of(const struct ha_design *running,
                           const struct ha_lint_finding *f)
 {
-    const char *words = NULL;
-
-    for (uint32_t k = 0; words == NULL && k < f->n_fixes; k++) {
-        words = ha_store_licence(store_of(running, f->fix[k]));
-    }
-    return words;
+    return ha_store_licence(ha_new_store_of(running, f));
 }
 
 /* The sentence belongs to the first setting with which it comes up. */
@@ -415,7 +432,12 @@ static const char *between_workloads(struct sim_arena *arena,
          (a->has_volume && (a->volume_bytes != b->volume_bytes ||
                             (a->storage_class != NULL && b->storage_class != NULL &&
                              strcmp(a->storage_class, b->storage_class) != 0))))) {
-        return other_claims(arena, a);
+        return has_plain_claims(a) && has_plain_claims(b)
+                   ? TEXT("The claim of %s keeps its class and access modes, and "
+                          "cannot shrink. A new claim starts empty.",
+                          title_of(a))
+                   : other_claims(arena, a,
+                                  a->has_volume && b->volume_bytes > a->volume_bytes);
     }
     if (a->is_statefulset && b->is_statefulset &&
         a->is_ordered_ready != b->is_ordered_ready) {

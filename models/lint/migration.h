@@ -24,6 +24,10 @@ void ha_migration_name(struct sim_arena *arena, const struct ha_design *running,
 const char *ha_why_by_hand(struct sim_arena *arena, const struct ha_design *running,
                            const struct ha_lint_finding *f);
 
+/* The store that a fix changes to; NULL if it keeps the store. */
+const struct ha_store *ha_new_store_of(const struct ha_design *running,
+                                       const struct ha_lint_finding *f);
+
 /* A sentence on the licence that a store needs; NULL if it needs none. */
 const char *ha_store_licence(const struct ha_store *store);
 

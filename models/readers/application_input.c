@@ -163,12 +163,18 @@ static int check_inside(const struct ha_layers *l, struct sim_err *err)
 {
     int code = 0;
 
-    if (l->values_file == NULL || l->control_plane != NULL || l->is_rendered ||
-        l->api != NULL || !has_workloads(l)) {
+    if (l->request->slice != NULL) {
+        code = ha_yaml_error(err, ha_yaml_get(l->overlay, "runsIn"),
+                             "an audit cannot judge an application inside a vCluster");
+        sim_err_hint(err, "give the same files to nines run, lint or compare; or audit "
+                          "them without runsIn");
+    } else if (l->values_file == NULL || l->control_plane != NULL || l->is_rendered ||
+               l->api != NULL || !has_workloads(l)) {
         code = ha_yaml_error(err, ha_yaml_get(l->overlay, "runsIn"),
                              "runsIn: vcluster needs the values of a vCluster and the "
                              "Deployments that run in it");
-        sim_err_hint(err, "nines run vcluster.yaml -f app.yaml -f overlay.yaml");
+        sim_err_hint(err, "name the values, also if they lie in a folder: nines run "
+                          "vcluster.yaml -f app.yaml -f overlay.yaml");
     }
     return code;
 }

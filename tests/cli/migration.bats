@@ -170,3 +170,13 @@ says() {
     command -v etcd && command -v etcdctl || skip "needs etcd and etcdctl"
     "$BATS_TEST_DIRNAME/../oracle/etcd_migrations.sh"
 }
+
+@test "a step names a change of the store, and is left out if it gives up --rpo" {
+    echo 'controlPlane: {statefulSet: {image: {repository: loft-sh/vcluster-oss}}}
+snapshots: {auto: {schedule: "0 * * * *", storage: {type: s3, s3: {url: "s3://example/vc"}}}}' >a.yaml
+    nines run a.yaml -j 1 --precision 30% -o json
+    jq -e '.advice.steps[0] | .advised and (.title | test("move it to deployed etcd"))' out
+    nines run a.yaml --rpo 2h -j 1 --precision 30% -o json
+    expect_code 0
+    jq -e '[.advice.steps[] | select(.title | test("deployed etcd")) | .advised] == [false]' out
+}

@@ -365,3 +365,112 @@ paste_lines() {
         done
     done
 }
+
+# members N: the values of a vCluster with a deployed etcd.
+members() {
+    echo "controlPlane: {backingStore: {etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: $1}}}}}}"
+}
+
+@test "changed values of a vCluster in a folder never pass, and the printed command judges them" {
+    for name in vcluster.yaml 'dev values.yaml'; do
+        rm -rf old new
+        mkdir old new
+        part web 2 | tee old/app.yaml >new/app.yaml
+        members 3 | tee "old/$name" >"new/$name"
+        nines audit old new --fail-on worse "${quick[@]}"
+        expect_code 0
+        echo 'sync: {toHost: {ingresses: {enabled: true}}}' >"new/$name"
+        for command in compare audit; do
+            nines $command old new --fail-on worse "${quick[@]}" -o json
+            expect_code 4
+        done
+        nines audit old new --fail-on worse "${quick[@]}" -o markdown
+        eval "nines $(sed -n 's/.*Run nines \(.*\) to judge them.*/\1/p' <<<"$out") ${quick[*]}"
+        expect_code 3
+        out_has 'loses data'
+        nines audit old new --file-for "old:old/$name" --file-for "new:new/$name" --fail-on worse "${quick[@]}"
+        expect_code 3
+        rm "new/$name"
+        for pair in 'old new' 'new old'; do
+            # shellcheck disable=SC2086
+            nines audit $pair --fail-on worse "${quick[@]}"
+            expect_code 4
+        done
+    done
+}
+
+@test "the values of other charts in a folder raise no alarm" {
+    mkdir old new
+    part web 2 | tee old/app.yaml >new/app.yaml
+    for values in 'replicaCount: N' 'global: {size: N}' 'controlPlane: {replicas: N}' '[N]'; do
+        echo "${values/N/1}" >old/values.yaml
+        echo "${values/N/2}" >new/values.yaml
+        nines audit old new --fail-on worse "${quick[@]}"
+        expect_code 0
+        [ -z "$err" ]
+    done
+}
+
+@test "a folder with only the values of a vCluster is told which file to name" {
+    mkdir old new
+    members 3 >old/vcluster.yaml
+    members 1 >new/vcluster.yaml
+    nines audit old new --fail-on worse "${quick[@]}" -o markdown
+    expect_code 4
+    out_has 'nines audit old/vcluster.yaml new/vcluster.yaml --fail-on worse'
+    out_has 'statefulSet.highAvailability.replicas)'
+    refute out_has 'Render charts'
+    nines audit new
+    expect_code 2
+    err_has 'audit new/vcluster.yaml'
+}
+
+@test "an audit says that it cannot judge an application inside a vCluster" {
+    members 3 >vcluster.yaml
+    part web 2 >app.yaml
+    echo '{apiVersion: nines/v1, kind: Workloads, runsIn: vcluster}' >inside.yaml
+    nines audit vcluster.yaml -f app.yaml -f inside.yaml
+    expect_code 2
+    err_has 'an audit cannot judge an application inside a vCluster'
+}
+
+@test "a step that an audit leaves to the user has its warning" {
+    members 1 >vcluster.yaml
+    nines audit vcluster.yaml --fix -j 1 --precision 30%
+    grep 'left to you: .*A running etcd keeps its members' <<<"$err"
+}
+
+@test "only a claim template is called one, and only a larger one is told how to grow" {
+    # plain SIZE MODE
+    plain() {
+        part web 1 'volumeMounts: [{name: d, mountPath: /d}]' 'volumes: [{name: d, persistentVolumeClaim: {claimName: d}}]'
+        echo "--- {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: d}, spec: {accessModes: [$2], resources: {requests: {storage: $1}}}}"
+    }
+    template() {
+        store "volumeClaimTemplates: [{metadata: {name: d}, spec: {resources: {requests: {storage: $1}}}}],"
+    }
+    plain 5Gi ReadWriteOnce >old.yaml
+    for change in '2Gi ReadWriteOnce' '5Gi ReadWriteMany'; do
+        plain "${change% *}" "${change#* }" >new.yaml
+        nines audit old.yaml new.yaml --fail-on worse "${quick[@]}" -o markdown
+        expect_code 4
+        refute grep -E 'claim templates|To enlarge' <<<"$out"
+    done
+    template 5Gi >old.yaml
+    template 2Gi >new.yaml
+    gate 4 'tostring | test("claim templates") and (test("To enlarge") | not)'
+    template 9Gi >new.yaml
+    gate 4 'tostring | test("To enlarge")'
+}
+
+@test "an old file that cannot be parsed does not block its repair" {
+    echo 'a: [' >old.yaml
+    part web 2 >new.yaml
+    gate 0
+    nines audit new.yaml old.yaml --fail-on worse
+    expect_code 2
+    nines audit old.yaml new.yaml
+    expect_code 2
+    nines audit missing.yaml new.yaml --fail-on worse
+    ((code != 0))
+}

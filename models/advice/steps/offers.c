@@ -6,6 +6,7 @@
 #include "models/drills/host_scale.h"
 #include "models/fleet/fleet_load.h"
 #include "models/advice/steps/path.h"
+#include "models/lint/migration.h"
 #include "models/lint/misplaced_volumes.h"
 
 #define ZONES 3
@@ -119,12 +120,17 @@ static const char *count_pattern(struct ha_offers *o, const struct ha_workload *
     return TEXT("run %s %s%s of @", count, noun, strcmp(count, "1") == 0 ? "" : "s");
 }
 
-/* More replicas of a control plane may come with more members of its etcd. */
+/* More replicas of a control plane may come with another store, or with more members
+ * of its etcd. */
 static const char *members_words(struct ha_offers *o, const struct ha_lint_finding *f)
 {
     const struct ha_design *design = o->at->lint.design;
     const char *path = design->keys.members.path;
+    const struct ha_store *store = ha_new_store_of(design, f);
 
+    if (store != NULL) {
+        return TEXT(" and move it to %s", store->title);
+    }
     for (uint32_t i = 0;
          design->workload[f->workload] != design->vcluster.etcd && i < f->n_fixes;
          i++) {

@@ -401,6 +401,11 @@ bool ha_step_harms(struct ha_path *p, struct ha_step *step, bool plays_losses)
                  step->saved_s.value < -small_s || design->n_guesses == 0
                      ? ""
                      : TEXT(", if %s", ha_other_reading_words(&p->all->arena, design)));
+    } else if (ha_recovery_meets(&p->start->variant.target->recovery,
+                                 &p->wishes.objectives) &&
+               !ha_recovery_meets(&step->to->variant.target->recovery,
+                                  &p->wishes.objectives)) {
+        step->why_not = "a recovery would no longer meet --rto or --rpo";
     } else if (plays_losses && ha_path_given_up(p, step->to) != NULL) {
         step->why_not = TEXT("the service would no longer tolerate %s",
                              ha_path_given_up(p, step->to));
