@@ -23,7 +23,7 @@ static const struct cli_usage usage = {
         "  nines report prod.yaml -f host.yaml --slo 99.99 -O prod.html\n"
         "  nines report -f vcluster.yaml --replicas 3,5,7 -O replicas.html\n"
         "  nines report vcluster.yaml -f host.yaml --tenants 60..150 -O growth.html\n"
-        "  nines report dump.json --growth 5%/month -O capacity.html\n"
+        "  nines report dump.yaml --growth 5%/month -O capacity.html\n"
         "  nines report three.yaml five.yaml -f host.yaml -O compared.html",
     .after =
         "Gnuplot must be installed: it draws the charts.\nExit codes: 0 written; 1 "

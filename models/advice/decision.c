@@ -359,7 +359,8 @@ static bool has_only_noise(const struct ha_advice *a, const struct ha_decision *
 
     return d->recommended == d->row + 1 && a->shown == a->row &&
            a->path.first != NULL && a->path.first->state == HA_STEP_PRACTICE &&
-           gain_s.is_known && gain_s.low <= 0;
+           gain_s.is_known && gain_s.low <= 0 &&
+           fabs(gain_s.value) < HA_WORTH_FRAC * a->path.start_s.value;
 }
 
 void ha_decide(struct ha_advice *a)

@@ -57,6 +57,8 @@ metadata: {name: p}
 spec: {containers: [{name: c, image: i, resources: {requests: {cpu: 1}}}]}
 status: {phase: Pending}
 EOF
+    sed 's/^status:.*/status: {phase: Running}/; s/^spec: {/spec: {nodeName: na, /; 1i ---' "$work/pods.yaml" |
+        cat "$work/nodes.yaml" - >"$work/dump.yaml"
     for name in rendered manifests main branch old new; do
         mkdir -p "$work/$name"
         cp configs/applications/web.yaml "$work/$name"

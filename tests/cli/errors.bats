@@ -94,7 +94,9 @@ EOF
 }
 
 @test "warnings: none for a design without mistakes" {
-    nines run configs/designs/guide-corrected.yaml --years 1 --method crude -o json
+    file pdb.yaml <<<'{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: etcd},
+        spec: {maxUnavailable: 1, selector: {matchLabels: {app: vcluster-etcd}}}}' # the chart has none for etcd
+    nines run configs/designs/guide-corrected.yaml -f "$BATS_TEST_TMPDIR/pdb.yaml" --years 1 --method crude -o json
     [ "$(jq -c .design.warnings <<<"$out")" = "[]" ]
 }
 

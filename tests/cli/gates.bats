@@ -42,12 +42,12 @@ designs=configs/designs
 
 @test "noise is not offered as a gain, and a third room is not called free" {
     nines compare $designs/guide-corrected.yaml --replicas 3,5 -j 1
-    grep -E '^Trade-off +Choose 5 replicas .* only to tolerate' <<<"$out"
+    grep -E '^Trade-off +Choose 5 replicas .* to stay up if a node fails in a drain' <<<"$out"
     refute out_has 'would save'
     printf 'kind: ControlPlane\ncatalog: on-prem\nnodes: 3\nzones: [a, b]\n' | file rooms.yaml
     nines compare -v "$BATS_TEST_TMPDIR/rooms.yaml" --vary zones=2,3 -j 1 --precision 5%
     out_has "The price of another site is not included"
-    grep -E '^  2 zones .* 50% ' <<<"$out"
+    grep -E '^  2 zones .* 50%: down ' <<<"$out"
 }
 
 @test "a missed --survive names the step that is left to the user" {

@@ -101,7 +101,7 @@ setup() {
     mark_long
     echo '{apiVersion: nines/v1, kind: ControlPlane, catalog: on-prem, zones: [a, b],
            loadBalancer: {failover: none}}' | file address.yaml
-    nines report "$tmp/address.yaml" --replicas 3,5 --precision 15% -j 1 -O "$tmp/page.html"
+    nines report "$tmp/address.yaml" --replicas 3,5 --survive drain --precision 15% -j 1 -O "$tmp/page.html"
     grep -q 'Use 5 nodes' "$tmp/page.html"
     refute grep -q 'With 5 nodes + fixes, [A-Za-z ]* tolerates a node' "$tmp/page.html"
 }

@@ -56,7 +56,8 @@ static struct ha_answer answer(const struct ha_target *target, const struct ha_s
 }
 
 /* Finds an SLO that one look leaves undecided, and not borderline. That look is rough,
- * so that the target lies well inside its interval, and a further look has work to do. */
+ * so that the target lies well inside its interval, and a further look has work to
+ * do. */
 static struct ha_answer open_answer(const struct ha_target *target, struct ha_slo *slo)
 {
     struct sim_err err = {0};
