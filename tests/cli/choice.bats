@@ -119,6 +119,16 @@ holds() {
     out_has 'A DRAIN'
 }
 
+@test "the zones that a control plane has are its current design, and a third site is not free" {
+    file rooms.yaml <<<'{kind: ControlPlane, catalog: on-prem, nodes: 3, zones: [room-a, room-b]}'
+    nines compare "$BATS_TEST_TMPDIR/rooms.yaml" --replicas 3,5 --vary zones=2,3 --precision 20% \
+        --charts "$BATS_TEST_TMPDIR" -o json
+    is '[.advice.summary.rows[] | [.title, .current]] == [["3 nodes, 2 zones", true], ["3 nodes, 3 zones", false],
+        ["5 nodes, 2 zones", false], ["5 nodes, 3 zones", false]]'
+    grep -F 'needs another site' "$BATS_TEST_TMPDIR/savings.dat"
+    grep -F 'needs another site' "$BATS_TEST_TMPDIR/steps.dat"
+}
+
 @test "one pod is down in one of three zone outages, and always if there is one zone" {
     nines compare -f configs/designs/single-replica.yaml --years 2 -o json \
         --set-for 'one:host.zones={a},host.nodePools[0].count=9'

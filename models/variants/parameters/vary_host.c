@@ -133,6 +133,9 @@ static bool set_zones(struct ha_change *c, const char *value)
     if (!host->is_dedicated) {
         return set_key(c, "zones", value);
     }
+    if (n == host->n_zones) {
+        return true; /* this is the design of the files, which must not get two rows */
+    }
     for (uint32_t i = 0; i < n; i++) {
         list = i < host->n_zones
                    ? sim_arena_printf(c->arena, "%s,%s", list, host->zone[i].name)
