@@ -279,8 +279,8 @@ replays() {
     replays o.html
     # The what-ifs of the same page: one zone holds two members, and none does after the fix.
     says o.html '^Zone [abc] fails: the service is down for [0-9]+ [hd].* guide-etcd has (1 of 3 pods|no pod) left'
-    [ "$(sed -n '/^after .*Downtime: /,$p' "$BATS_TEST_TMPDIR/text" |
-        grep -cE '^Zone [abc] fails: the service stays up')" = 3 ]
+    [ "$(sed -n '/^after .*Downtime: /,$p' "$BATS_TEST_TMPDIR/text" | grep -m 3 -E '^Zone [abc] fails' |
+        grep -c ': the service stays up')" = 3 ]
 }
 
 @test "a design that survives each single failure is shown with two" {
