@@ -218,7 +218,7 @@ talos() {
     talos https://api.example.com:6443 m1:east:true m2:east:true m3:west:true w1:east:false w2:west:false | file talos.yaml
     placed etcd "m1 m3 m2" "$tmp/talos.yaml"
     placed etcd "m1 m3 m2 w2 w1" "$tmp/talos.yaml" --replicas 5
-    down api-read 0 100 "$tmp/talos.yaml" --set 'zones[2]=north' --lose zone=east --for 1h
+    down api-read 0 100 "$tmp/talos.yaml" --set 'zones.east={m1}' --set 'zones.north={m2}' --lose zone=east --for 1h
     placed etcd "m1 m2 west1" "$tmp/talos.yaml" --set nodes=2,witness=west
     holds '[.pods[] | select(.works | not) | .name] | index("etcd-m2")' trace "$tmp/talos.yaml" --lose node=east2 --at 10s
 }

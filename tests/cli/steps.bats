@@ -49,7 +49,7 @@ adds_up() {
 @test "the largest gain comes first although it costs money, and --write gives it" {
     ask run tickets.yaml --write
     adds_up
-    [[ $err == "Run 2 replicas of seats: "*" a month more."* ]]
+    [[ $err == "Run 2 replicas of seats: "*" a month (now: "* ]]
     is '.advice.steps[0] | .rule == "single-replica" and .advised and .cost_usd_per_month > 5 and
         .saved_min_per_year.low > 5 and .survives == "zone"'
     is '.advice.steps[] | select(.rule == "replicas") | .advised == false'
@@ -118,7 +118,7 @@ adds_up() {
 
 @test "on a full host, the nodes that survive a zone are a step with a price" {
     file full.yaml <<'END'
-{apiVersion: nines/v1, kind: Host, zones: [a, b, c], usage: 90%,
+{apiVersion: nines/v1, kind: Host, zones: [a, b, c], usage: 94%,
  nodePools: [{count: 2, capacity: {cpu: 4, memory: 16Gi}, price: 100/month}]}
 END
     echo 'lint: {ignore: [{rule: no-priority, reason: no classes}, {rule: no-room, reason: rare}]}' >.nines.yaml
@@ -204,7 +204,7 @@ chain() {
     ask run -v chain.yaml "${store[@]}"
     valid "$schemas/nines-result-v1.schema.json" json
     [[ $out == "Recommendation: give s2 a failover"* ]]
-    is '.advice.decision | startswith("Give s2 a failover (set up by hand): that saves up to ")'
+    is '.advice.decision | startswith("Give s2 a failover. Until then: ")'
     adds_up
     is '.advice.steps[] | select(.rank == 1) | .title == "give s2 a failover" and .state == "by-hand" and
         .workloads == ["s2"] and .set == [] and .cost_usd_per_month == null and (.remedy | test("Sentinel"))'

@@ -11,8 +11,8 @@ nodes=(--set 'host.nodePools[0].allocatable.memory=14283282842')
 @test "a year: outages with their causes, quiet time folded, the longest in steps" {
     nines trace -f $design "${nodes[@]}" --year 4
     expect_code 0
-    out_has "Year 4 of seed 1: API unreachable 5 times"
-    out_has "1. API unreachable for 1.2 s"
+    out_has "Year 4 of seed 1: API unreachable 9 times"
+    out_has "1. API unreachable for 1.0 s"
     out_has "volume stall: guide-corrected-etcd-1 → etcd has lost its leader and elects another"
     grep -q "quiet: [0-9]* × planned drain" "$BATS_TEST_TMPDIR/out"
     out_has "✓  over after 2 h 29 min: API unreachable"
@@ -71,7 +71,7 @@ nodes=(--set 'host.nodePools[0].allocatable.memory=14283282842')
 @test "what is not there is refused" {
     nines trace -f $design "${nodes[@]}" --year 4 --around 10
     expect_code 2
-    err_has "year 4 has 5 outages"
+    err_has "year 4 has 9 outages"
     nines trace -f $design --year 0
     expect_code 2
     nines trace
@@ -183,7 +183,7 @@ nodes=(--set 'host.nodePools[0].allocatable.memory=14283282842')
 @test "JSON follows its schema, CSV has a row for each event" {
     nines trace -f $design "${nodes[@]}" --year 4 -o json
     valid $schemas/nines-trace-v1.schema.json "$BATS_TEST_TMPDIR/out"
-    jq -e '[.outages[] | select(.service == "api-read")] | length == 5' "$BATS_TEST_TMPDIR/out"
+    jq -e '[.outages[] | select(.service == "api-read")] | length == 9' "$BATS_TEST_TMPDIR/out"
     n=$(jq '.events | length' "$BATS_TEST_TMPDIR/out")
     nines trace -f $design "${nodes[@]}" --year 4 -o csv
     [ "$(wc -l <"$BATS_TEST_TMPDIR/out")" = $((n + 1)) ]
