@@ -17,8 +17,7 @@
 
 #include "models/design/object_keys.h"
 #include "models/lint/misplaced_volumes.h"
-#include "models/readers/chart/chart_version.h"
-#include "models/readers/chart/table.h"
+#include "models/readers/chart_choice.h"
 
 /* The comment for a setting that takes an application from one pod to several. */
 static const char *of_scaling(struct sim_arena *arena, const struct ha_design *design,
@@ -40,40 +39,13 @@ static const char *of_scaling(struct sim_arena *arena, const struct ha_design *d
     return NULL;
 }
 
-/* The comment for a setting that adds a key which older charts lack. A version without
- * its patch number is an assumed one, or the upper end of a range. */
-static const char *of_chart(struct sim_arena *arena, const struct ha_design *design,
-                            const char *setting)
-{
-    if (design->chart_version % 100 != HA_CHART_LAST_PATCH || design->has_old_layout) {
-        return NULL;
-    }
-    const struct ha_set_path path = ha_set_path_of(arena, setting);
-    const struct ha_chart_key *key = ha_chart_of(HA_CHART_OLDEST).root;
-    const struct ha_yaml *written = design->user_values;
-    int known = HA_CHART_OLDEST; /* the user's own keys need this release */
-
-    for (uint32_t i = 0; i < path.n && key != NULL; i++) {
-        key = ha_chart_below(key, path.step[i].text);
-        written = ha_yaml_get(written, path.step[i].text);
-        if (key != NULL && key->first > known && written == NULL) {
-            return sim_arena_printf(arena,
-                                    "%s needs vCluster chart 0.%d or later; older "
-                                    "charts refuse this key.",
-                                    key->name, key->first);
-        }
-        known = key != NULL ? key->first : known;
-    }
-    return NULL;
-}
-
 void ha_fix_name_assumption(struct sim_arena *arena, const struct ha_design *design,
                             struct ha_lint_finding *f)
 {
     for (uint32_t k = 0; k < f->n_fixes && f->assumption == NULL; k++) {
         f->assumption = ha_is_object_key(f->fix[k])
                             ? of_scaling(arena, design, f->fix[k])
-                            : of_chart(arena, design, f->fix[k]);
+                            : ha_chart_new_key_words(arena, design, f->fix[k]);
         f->assumption_at = k;
     }
 }

@@ -15,6 +15,8 @@
 
 #include <string.h>
 
+#include "models/readers/chart/table.h"
+#include "models/text/set_path.h"
 #include "models/readers/chart/old_layout.h"
 #include "models/readers/chart/chart_version.h"
 #include "models/text/yaml_helm.h"
@@ -208,4 +210,30 @@ int ha_layers_settle_chart(struct ha_layers *l, bool is_verdict,
         l->chart.defaults = ha_yaml_new_map(l->arena);
     }
     return code;
+}
+
+/* A version without its patch number is an assumed one, or the upper end of a range. */
+const char *ha_chart_new_key_words(struct sim_arena *arena,
+                                   const struct ha_design *design, const char *setting)
+{
+    if (design->chart_version % 100 != HA_CHART_LAST_PATCH || design->has_old_layout) {
+        return NULL;
+    }
+    const struct ha_set_path path = ha_set_path_of(arena, setting);
+    const struct ha_chart_key *key = ha_chart_of(HA_CHART_OLDEST).root;
+    const struct ha_yaml *written = design->user_values;
+    int known = HA_CHART_OLDEST; /* the user's own keys need this release */
+
+    for (uint32_t i = 0; i < path.n && key != NULL; i++) {
+        key = ha_chart_below(key, path.step[i].text);
+        written = ha_yaml_get(written, path.step[i].text);
+        if (key != NULL && key->first > known && written == NULL) {
+            return sim_arena_printf(arena,
+                                    "%s needs vCluster chart 0.%d or later; older "
+                                    "charts refuse this key.",
+                                    key->name, key->first);
+        }
+        known = key != NULL ? key->first : known;
+    }
+    return NULL;
 }

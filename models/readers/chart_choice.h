@@ -22,4 +22,9 @@ int ha_layers_choose_chart(struct ha_layers *l, struct sim_err *err);
 int ha_layers_settle_chart(struct ha_layers *l, bool is_verdict,
                            struct ha_design *design, struct sim_err *err);
 
+/* If the chart's version is only assumed, and this setting adds a key that older charts
+ * refuse: a sentence that says so. Else NULL. */
+const char *ha_chart_new_key_words(struct sim_arena *arena,
+                                   const struct ha_design *design, const char *setting);
+
 #endif
