@@ -258,7 +258,7 @@ static void put_narrow(struct table *t)
              c < t->columns.column + t->columns.n; c++) {
             y += PHONE_LINE_PX;
             plot_label(t->chart, x, y, font, c->title);
-            put_cell(t, c, i, CHART_PHONE_WIDTH - x - 50, y);
+            put_cell(t, c, i, CHART_PHONE_WIDTH - x - 66, y);
         }
     }
 }

@@ -168,7 +168,7 @@ static void add_host(struct cli_document *doc, const struct ha_design *design,
 /* What an answer about an application rests on, and its second measure. */
 static void add_application(struct cli_document *doc, const struct ha_advice *advice)
 {
-    const struct ha_finding *f = &advice->row[advice->chosen].finding;
+    const struct ha_finding *f = &advice->shown[advice->chosen].finding;
     const struct ha_design *design = &f->target->design;
     const struct sim_estimate failed = ha_focus(f)->failed_share;
 
@@ -189,7 +189,7 @@ static void add_application(struct cli_document *doc, const struct ha_advice *ad
 static void add_bad_year(struct cli_document *doc, const struct ha_advice *advice)
 {
     const double downtime_s =
-        ha_window_quantile(ha_focus(&advice->row[advice->chosen].finding), 0.95);
+        ha_window_quantile(ha_focus(&advice->shown[advice->chosen].finding), 0.95);
 
     if (!advice->slo.is_asked && downtime_s > 0 && is_reliable(advice)) {
         add_fact(doc, "A bad year",
@@ -201,7 +201,7 @@ static void add_bad_year(struct cli_document *doc, const struct ha_advice *advic
 static void add_facts(struct cli_document *doc, const struct cli_report_answer *a)
 {
     const struct ha_advice *advice = a->compared.advice;
-    const struct ha_finding *f = &advice->row[advice->chosen].finding;
+    const struct ha_finding *f = &advice->shown[advice->chosen].finding;
     const struct ha_facts facts =
         ha_decision_facts(advice, cli_report_leads_with_nodes(a), &doc->arena);
 
@@ -212,10 +212,13 @@ static void add_facts(struct cli_document *doc, const struct cli_report_answer *
     }
     add_fact(doc, "Write latency", advice->decision->latency);
     add_fact(doc, "Left out", a->compared.comparison->left_out);
-    add_worst_mistake(doc, advice);
-    add_by_hand(doc, advice);
-    add_harmful(doc, advice);
-    add_other_gain(doc, a);
+    if (advice->aside.question ==
+        NULL) { /* the steps have another reading than the table */
+        add_worst_mistake(doc, advice);
+        add_by_hand(doc, advice);
+        add_harmful(doc, advice);
+        add_other_gain(doc, a);
+    }
     add_bad_year(doc, advice);
     if (f->target->design.has_reading) {
         add_application(doc, advice);
@@ -233,7 +236,7 @@ static void add_facts(struct cli_document *doc, const struct cli_report_answer *
 
 static void add_terms(struct cli_document *doc, const struct ha_advice *advice)
 {
-    const struct ha_finding *f = &advice->row[advice->chosen].finding;
+    const struct ha_finding *f = &advice->shown[advice->chosen].finding;
 
     cli_paragraph(doc, "Downtime means: %s.", plot_down_words(f).s);
     doc->last->is_quiet = true;
@@ -255,7 +258,7 @@ static void add_cautions(struct cli_document *doc,
 {
     const struct cli_compare_answer *a = &report->compared;
     const struct ha_advice *advice = a->advice;
-    const struct ha_finding *f = &advice->row[advice->chosen].finding;
+    const struct ha_finding *f = &advice->shown[advice->chosen].finding;
 
     if (a->is_stopped || f->result->is_partial) {
         cli_paragraph(doc, "Partial")->role = CLI_BAD;
