@@ -300,9 +300,11 @@ static void measure(struct table *t)
     const struct plot_font bold = {.is_bold = true};
 
     for (const struct ha_decision_row *r = t->d->row; r < t->d->row + t->d->n; r++) {
-        const double name_px =
-            plot_text_px(r->name, bold) + (r->is_current && t->d->n > 6 ? 70 : 0);
+        double name_px = plot_text_px(r->name, bold);
 
+        if (r->is_current && t->d->n > 6) {
+            name_px += plot_text_px(" (current)", bold) + PAD_PX;
+        }
         t->name_px = fmin(
             fmax(fmax(t->name_px, name_px), plot_text_px(tag_of(t->d, r), head_font)),
             MOST_NAME_PX);

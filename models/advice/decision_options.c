@@ -146,8 +146,28 @@ static const char *lost_failure(const struct ha_decision *d,
     return NULL;
 }
 
-/* The saving that gives up least: the row that tolerates most, then the cheapest one,
- * then the one with the least downtime. */
+/* Of two cheaper rows: the one that tolerates more, then the one that saves more, then
+ * the one whose pods request less. Downtime comes last, as it may differ by chance. */
+static bool is_better_saving(const struct ha_advice *a, const struct ha_decision *d,
+                             const struct ha_decision_row *r,
+                             const struct ha_decision_row *than)
+{
+    const double usd = more_usd(a, d->recommended, r);
+    const double than_usd = more_usd(a, d->recommended, than);
+
+    if (r->tolerates != than->tolerates) {
+        return r->tolerates > than->tolerates;
+    }
+    if (usd != than_usd) {
+        return usd < than_usd;
+    }
+    if (r->row->usd_month != than->row->usd_month) {
+        return r->row->usd_month < than->row->usd_month;
+    }
+    return r->row->downtime_s.value < than->row->downtime_s.value;
+}
+
+/* The saving that gives up least; NULL if no row is cheaper. */
 static const struct ha_decision_row *find_cheaper(const struct ha_advice *a,
                                                   const struct ha_decision *d)
 {
@@ -158,15 +178,8 @@ static const struct ha_decision_row *find_cheaper(const struct ha_advice *a,
             more_usd(a, d->recommended, r) >= 0) {
             continue;
         }
-        if (best == NULL || r->tolerates > best->tolerates) {
+        if (best == NULL || is_better_saving(a, d, r, best)) {
             best = r;
-        } else if (r->tolerates == best->tolerates) {
-            const double usd =
-                more_usd(a, d->recommended, r) - more_usd(a, d->recommended, best);
-            const bool has_less =
-                r->row->downtime_s.value < best->row->downtime_s.value;
-
-            best = usd < 0 || (usd == 0 && has_less) ? r : best;
         }
     }
     return best;

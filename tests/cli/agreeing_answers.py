@@ -53,7 +53,8 @@ def check_text(where, text, advice):
     row = re.search(r"^> (.*)", text, re.MULTILINE)[1]
     assert design in " ".join(text.splitlines()[:2]), f"{where} begins with another design"
     if "; until then, " in advice["summary"]["headline"]:  # the marked row is a step by hand
-        assert row.split("  ")[0].lower() in advice["summary"]["headline"].lower(), f"{where} recommends {row}"
+        assert row.split("  ")[0].lower() in advice["summary"]["headline"].lower(), \
+            f"{where} recommends {row}"
         return
     assert row.startswith(design), f"{where} recommends {row}"
     check_verdict(where, row, advice)

@@ -20,10 +20,12 @@ FAILURES = ["none", "node", "zone", "region"]
 
 
 def ask(program, *words):
-    done = subprocess.run([program, *words, "-f", "host.yaml", "-j", "1", "--export", "json=answer.json",
-                           "--export", "markdown=answer.md"], capture_output=True, text=True, check=False)
+    exports = ["--export", "json=answer.json", "--export", "markdown=answer.md"]
+    done = subprocess.run([program, *words, "-f", "host.yaml", "-j", "1", *exports],
+                          capture_output=True, text=True, check=False)
     assert done.returncode == 0, f"{words}: {done.stderr}"
-    return done.stdout, json.loads(pathlib.Path("answer.json").read_text(encoding="utf-8"))["advice"]
+    answer = json.loads(pathlib.Path("answer.json").read_text(encoding="utf-8"))
+    return done.stdout, answer["advice"]
 
 
 def one_line(text):
@@ -36,15 +38,19 @@ def check_rows(rows, replicas):
     others = [row for row in rows if not row["current"]] or current
     designs = [row["design"] for row in others]
     assert len(set(designs)) == len(designs), f"a design is shown twice: {designs}"
-    assert {int(row["design"].split()[0]) for row in rows} == replicas, f"a design is left out: {designs}"
+    shown = {int(row["design"].split()[0]) for row in rows}
+    assert shown == replicas, f"a design is left out: {designs}"
 
 
 def check_tolerance(rows):
     now = next(row for row in rows if row["current"])
     then = next(row for row in rows if row["recommended"])
-    assert FAILURES.index(then["survives"]) >= FAILURES.index(now["survives"]), f"{then['title']} tolerates less"
+    title = then["title"]
+    assert FAILURES.index(then["survives"]) >= FAILURES.index(now["survives"]), \
+        f"{title} tolerates less"
     for failure in ("if_a_zone_fails", "if_a_node_fails_in_a_drain"):
-        assert then[failure]["stays_up"] or not now[failure]["stays_up"], f"{then['title']} gives up {failure}"
+        assert then[failure]["stays_up"] or not now[failure]["stays_up"], \
+            f"{title} gives up {failure}"
 
 
 def check_formats(text, advice):
@@ -62,12 +68,15 @@ def check_tables(text, markdown, rows):
     titles = [row["title"] for row in sorted(rows, key=lambda row: not row["current"])]
     marked = next(row["title"] for row in rows if row["recommended"])
     table = re.search(r"^\| Design .*\n.*\n((?:\|.*\n)+)", markdown, re.MULTILINE)[1]
-    names = [one_line(line.split("|")[1].replace("*", "").replace("&gt;", ">")).removesuffix(" (current)")
+    cells = [line.split("|")[1].replace("*", "").replace("&gt;", ">")
              for line in table.splitlines()]
-    assert sorted(name.removeprefix("> ") for name in names) == sorted(titles), f"Markdown has the rows {names}"
+    names = [one_line(cell).removesuffix(" (current)") for cell in cells]
+    assert sorted(name.removeprefix("> ") for name in names) == sorted(titles), \
+        f"Markdown has the rows {names}"
     assert names[0].removeprefix("> ") == titles[0], "Markdown begins with another row"
     assert f"> {marked}" in names, "Markdown marks another row"
-    assert re.search(r"^> (.*?)(  | \(current|$)", text, re.MULTILINE)[1] in marked, "the text marks another row"
+    assert re.search(r"^> (.*?)(  | \(current|$)", text, re.MULTILINE)[1] in marked, \
+        "the text marks another row"
 
 
 def check_slides(rows):
@@ -75,8 +84,10 @@ def check_slides(rows):
     for chart in ("causes", "downtime"):
         data = pathlib.Path(f"charts/{chart}.dat").read_text(encoding="utf-8")
         script = pathlib.Path(f"charts/{chart}.gp").read_text(encoding="utf-8")
-        assert all(row["title"] in data + script or row["name"] in data for row in rows), f"{chart} lacks a row"
-        assert f"{marked} (recommended)" in one_line(data + script), f"{chart} recommends another row"
+        assert all(row["title"] in data + script or row["name"] in data for row in rows), \
+            f"{chart} lacks a row"
+        assert f"{marked} (recommended)" in one_line(data + script), \
+            f"{chart} recommends another row"
 
 
 def check(program, seed):
@@ -84,7 +95,8 @@ def check(program, seed):
     design = rng.choice([random_vcluster, random_application])(rng)
     varied = "zk=" if any(tree.get("metadata") == {"name": "zk"} for tree in design) else ""
     if "controlPlane" in design[0]:
-        design[0]["controlPlane"]["statefulSet"]["highAvailability"]["replicas"] = now = rng.choice([3, 5])
+        now = rng.choice([3, 5])
+        design[0]["controlPlane"]["statefulSet"]["highAvailability"]["replicas"] = now
         etcd = design[0]["controlPlane"]["backingStore"]["etcd"]
         if "deploy" in etcd:
             etcd["deploy"]["statefulSet"]["highAvailability"]["replicas"] = now
@@ -93,7 +105,8 @@ def check(program, seed):
     else:
         now = design[0]["spec"]["replicas"]
     for name, documents in (("design.yaml", design), ("host.yaml", random_host(rng))):
-        pathlib.Path(name).write_text("---\n".join("".join(block_yaml(tree)) for tree in documents), encoding="utf-8")
+        texts = ("".join(block_yaml(tree)) for tree in documents)
+        pathlib.Path(name).write_text("---\n".join(texts), encoding="utf-8")
     question = ["compare", "design.yaml", "--replicas", f"{varied}3,5"]
 
     text, advice = ask(program, *question, "--seed", str(seed), "--charts", "charts")
@@ -106,7 +119,8 @@ def check(program, seed):
 
     text, advice = ask(program, *question, "--seed", str(seed + 1000), "-v")
     other_rows = advice["summary"]["rows"]
-    assert [row["title"] for row in other_rows] == [row["title"] for row in rows], "another seed has other rows"
+    assert [row["title"] for row in other_rows] == [row["title"] for row in rows], \
+        "another seed has other rows"
     check_tolerance(other_rows)
     check_tables(text, check_formats(text, advice), other_rows)
 
