@@ -301,7 +301,7 @@ static int check_cluster(struct asked *a, struct ha_design_request request)
                  : rc;
     rc = rc == 0 ? cli_outputs_commit(&a->outputs, &err) : rc;
     for (const struct ha_audit_finding *f = audit.finding; f != NULL; f = f->next) {
-        if (f->finding.ignored == NULL && fails(a, f->finding.rule->severity)) {
+        if (f->finding.ignored == NULL && fails(a, ha_severity_of(&f->finding))) {
             code = CLI_EXIT_NO;
         }
     }

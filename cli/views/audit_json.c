@@ -168,7 +168,7 @@ json_t *cli_audit_findings_tree(const struct ha_audit *a)
         cli_json_push(
             list,
             json_pack("{s:s, s:s, s:o, s:i, s:i, s:o, s:o, s:o, s:o}", "rule",
-                      f->rule->id, "severity", ha_severity_name(f->rule->severity),
+                      f->rule->id, "severity", ha_severity_name(ha_severity_of(f)),
                       "file", cli_json_text(f->place.file), "line", f->place.line,
                       "column", f->place.column, "message", cli_json_text(f->why),
                       "set", cli_json_fix(f), "ignored",
@@ -337,7 +337,7 @@ void cli_audit_sarif(FILE *out, const void *answer)
 
         if (f->ignored == NULL) {
             cli_json_push(results,
-                          cli_sarif_result(f, f->rule->severity, f->place.file,
+                          cli_sarif_result(f, ha_severity_of(f), f->place.file,
                                            cli_json_text(message_of(&arena, a, own))));
         }
     }

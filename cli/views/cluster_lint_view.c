@@ -22,9 +22,9 @@ static void document(struct cli_document *doc, const void *answer)
              own = own->next) {
             const struct ha_lint_finding *f = &own->finding;
 
-            if (f->ignored == NULL && (int)f->rule->severity == severity) {
+            if (f->ignored == NULL && (int)ha_severity_of(f) == severity) {
                 cli_item(doc, "%s: %s: %s [%s]", cli_place_words(&doc->arena, f),
-                         ha_severity_name(f->rule->severity), f->why, f->rule->id);
+                         ha_severity_name(ha_severity_of(f)), f->why, f->rule->id);
             }
         }
     }

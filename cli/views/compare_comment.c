@@ -251,7 +251,7 @@ static void add_mistakes(struct cli_document *doc, const struct ha_revision *r,
              f < after->finding + after->n && room > 0; f++) {
             const bool is_new = !ha_review_is_old_finding(before, after, f);
 
-            if ((int)f->rule->severity == severity && f->ignored == NULL &&
+            if ((int)ha_severity_of(f) == severity && f->ignored == NULL &&
                 (is_new || is_folded)) {
                 add_label(doc, is_new ? "New finding" : "Old finding");
                 cli_add(doc, "%s: %s (%s)", cli_place_words(&doc->arena, f), f->why,

@@ -246,7 +246,7 @@ static json_t *warnings(const struct ha_target *target)
         char place[640];
         char text[1200];
 
-        if (f->rule->severity > HA_SEVERITY_NOTE && f->ignored == NULL) {
+        if (ha_severity_of(f) > HA_SEVERITY_NOTE && f->ignored == NULL) {
             snprintf(text, sizeof(text), "%s: %s",
                      ha_lint_place(f, place, sizeof(place)), f->why);
             cli_json_push(list, cli_json_text(text));

@@ -45,7 +45,7 @@ static void find_warnings(struct ha_advice *a)
         const struct ha_lint_finding *f = &after->finding[i];
         const char *id = ha_step_id(&a->arena, after, f);
 
-        if (f->ignored == NULL && f->rule->severity > HA_SEVERITY_NOTE &&
+        if (f->ignored == NULL && ha_severity_of(f) > HA_SEVERITY_NOTE &&
             !ha_words_have(known, id)) {
             ha_words_add(&known, &a->arena, id);
             warnings->finding[warnings->n++] = *f;
@@ -84,8 +84,8 @@ static const struct ha_step *find_by_hand(const struct ha_path *path)
 
     for (const struct ha_step *step = path->first; step != NULL; step = step->next) {
         if (step->finding != NULL && lacks_fix(step) && step->service == NULL &&
-            step->finding->rule->severity > (gravest != NULL
-                                                 ? gravest->finding->rule->severity
+            ha_severity_of(step->finding) > (gravest != NULL
+                                                 ? ha_severity_of(gravest->finding)
                                                  : HA_SEVERITY_NOTE)) {
             gravest = step;
         }

@@ -42,8 +42,8 @@ const struct ha_step *ha_advice_first_untried(const struct ha_advice *a)
     }
     for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
         if (is_untried(step) &&
-            step->finding->rule->severity >
-                (first != NULL ? first->finding->rule->severity : HA_SEVERITY_NOTE)) {
+            ha_severity_of(step->finding) >
+                (first != NULL ? ha_severity_of(first->finding) : HA_SEVERITY_NOTE)) {
             first = step;
         }
     }

@@ -254,7 +254,7 @@ void ha_lint_prices_sort(struct ha_lint_prices *p, const struct ha_lint *lint,
         uint32_t at = i;
         const struct ha_lint_finding *f = &lint->finding[i];
 
-        p->of[i].severity = f->is_note ? HA_SEVERITY_NOTE : f->rule->severity;
+        p->of[i].severity = ha_severity_of(f);
         if (breaks_slo(slo, &p->of[i])) {
             p->of[i].severity = HA_SEVERITY_ERROR;
         }

@@ -38,6 +38,11 @@ const struct ha_lint_rule ha_lint_rules[HA_N_LINT_RULES] = {
 #undef HA_LINT
 };
 
+enum ha_severity ha_severity_of(const struct ha_lint_finding *f)
+{
+    return f->is_note ? HA_SEVERITY_NOTE : f->rule->severity;
+}
+
 const char *ha_severity_name(enum ha_severity severity)
 {
     static const char *const name[] = {"note", "warning", "error"};

@@ -69,7 +69,7 @@ struct ha_lint_finding {
     const char *fix[HA_MOST_FIXES]; /* PATH=VALUE, as --set takes them */
     enum ha_fix_kind kind;
     bool is_fatal;         /* a broken link: the workload serves no request */
-    bool is_note;          /* lint reports it as a note, whatever its rule says */
+    bool is_note;          /* whatever its rule says; see ha_severity_of */
     bool names_quota;      /* `why` says what the fix takes from the quota */
     const char *needs;     /* by ha_lint_needs; else NULL */
     const char *cure;      /* by ha_lint_name_fix; NULL: that of the rule */
@@ -85,6 +85,9 @@ struct ha_lint_finding {
     const char *ignored;           /* the reason in .nines.yaml; else NULL */
     const char *risk, *risk_words; /* by ha_lint_risk; else NULL */
 };
+
+/* That of its rule, unless this finding is only a note. */
+enum ha_severity ha_severity_of(const struct ha_lint_finding *f);
 
 struct ha_seating; /* seating.h */
 

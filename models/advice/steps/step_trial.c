@@ -42,7 +42,7 @@ static bool has_only_side_notes(const struct ha_path *p, const struct ha_lint *l
     for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
          f++) {
         if (f->ignored == NULL &&
-            (f->rule->severity > HA_SEVERITY_NOTE ||
+            (ha_severity_of(f) > HA_SEVERITY_NOTE ||
              (strcmp(f->service, p->service) == 0 && f->n_fixes > 0))) {
             return false;
         }
