@@ -94,7 +94,7 @@ jq() {
     results=$(command jq "${@:2}") || return
     [ -n "$results" ] || { echo "jq has no result: ${*:2}" >&2; return 4; }
     echo "$results"
-    [[ $'\n'$results$'\n' != *$'\n'@(false|null)$'\n'* ]]
+    [ "$(grep -cx -e false -e null <<<"$results")" = 0 ]
 }
 
 # Marks, as the first line of a test. tests/support/marks.h explains them.
