@@ -43,6 +43,27 @@ bool ha_step_needs_requirement(const struct ha_path *path, const struct ha_step 
            ha_step_migration(&path->all->arena, path, step) != NULL;
 }
 
+static bool tolerates_more(struct ha_waypoints *all, struct ha_waypoint *from,
+                           struct ha_waypoint *to)
+{
+    return ha_waypoint_survives(all, to) > ha_waypoint_survives(all, from) ||
+           ha_waypoint_survives_drain(all, to) > ha_waypoint_survives_drain(all, from);
+}
+
+/* Most such fixes gain nothing, and a screening shows that. */
+static bool gains(struct ha_path *path, struct ha_waypoint *from,
+                  struct ha_waypoint *to)
+{
+    struct ha_step trial = {.level_s = path->level_s.value};
+
+    trial.saved_s = ha_waypoint_gain(path->all, from, to, trial.level_s, HA_SCREENING);
+    if (trial.saved_s.high >= HA_SMALL_FRAC * trial.level_s) {
+        trial.saved_s = ha_waypoint_gain(path->all, from, to, trial.level_s, HA_SHARP);
+    }
+    trial.least_s = trial.saved_s.value;
+    return ha_step_gains(&trial, HA_SMALL_FRAC);
+}
+
 /* The fix is measured together with the other free fixes, because two may gain only
  * together: a zone outage is tolerated only when the API and etcd are both spread. A
  * fix that it makes needless is left out on both sides, or each would seem to gain
@@ -69,15 +90,7 @@ bool ha_fix_is_minor_migration(struct ha_path *path, struct ha_waypoint *at,
             to = next;
         }
     }
-    struct ha_step trial = {.level_s = path->level_s.value};
-
-    trial.saved_s = ha_waypoint_gain(path->all, from, to, trial.level_s, HA_SHARP);
-    trial.least_s = trial.saved_s.value;
-    return !ha_step_gains(&trial, HA_SMALL_FRAC) &&
-           ha_waypoint_survives(path->all, to) <=
-               ha_waypoint_survives(path->all, from) &&
-           ha_waypoint_survives_drain(path->all, to) <=
-               ha_waypoint_survives_drain(path->all, from);
+    return !tolerates_more(path->all, from, to) && !gains(path, from, to);
 }
 
 static bool is_unwanted(const void *path, const struct ha_lint *lint,
