@@ -91,6 +91,7 @@ soak-advice: build/nines ## follow the advice for 100 random designs and 30 flee
 	@tests/cli/agreeing_answers.py build/nines 1 20
 	@tests/cli/fair_rows.py build/nines 1 20
 	@mkdir -p $(B)/fleets && tests/cli/random_fleets.py build/nines $(B)/fleets 1 30
+	@mkdir -p $(B)/selectors && tests/cli/spelled_selectors.py build/nines $(B)/selectors 1 10
 
 validation: $(B)/soak ## the same, written to docs/reference/validation.md
 	@{ $(SOAK); } > $(B)/validation.md; held=$$?; \

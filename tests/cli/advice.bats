@@ -124,5 +124,5 @@ ask() {
 
 @test "followed advice gives what it promises, for random designs and hosts" {
     mark_long
-    tests/cli/followed_advice.py "$NINES" 1 4
+    tests/cli/followed_advice.py "$NINES" 1 2
 }

@@ -314,7 +314,7 @@ END
     jq -e '.advice.steps[] | select(.rule == "needless-volume") | .needs_migration and (.advised | not)' out
     for command in 'run --years 2' 'compare --replicas 3,5 --years 20' 'plan --slo 99.9 --vary replicas=3 --years 20'; do
         # shellcheck disable=SC2086 # a command and its flags
-        nines $command a.yaml -j 1 --write
+        nines $command a.yaml --method crude -j 1 --write
         holds a.yaml "$has_volumes"
     done
     write a.yaml

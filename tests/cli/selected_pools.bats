@@ -110,7 +110,7 @@ pools() {
 
 @test "a selector or an affinity gives the same answers of run, audit, fleet and place" {
     mark_long
-    tests/cli/spelled_selectors.py "$NINES" "$BATS_TEST_TMPDIR" 1 "${SPELLED_SELECTORS:-2}"
+    tests/cli/spelled_selectors.py "$NINES" "$BATS_TEST_TMPDIR" 1 1
 }
 
 @test "neighbours that are only load keep to their pool, unless any node accepts them" {
