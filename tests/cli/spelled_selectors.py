@@ -18,7 +18,7 @@ import sys
 NINES, FOLDER = pathlib.Path(sys.argv[1]).resolve(), pathlib.Path(sys.argv[2])
 ZONES = ["a", "b", "c"]
 NODE_MCPU = 8000
-SHORT = ["--years", "20", "-j", "1"]
+SHORT = ["--years", "20", "--method", "crude", "-j", "1"]
 COMMANDS = [["run", "--service", "front", *SHORT], ["audit", *SHORT],
             ["fleet", "-j", "1"], ["place", "--without", "a", "--service", "front"]]
 # These keys hold times, or depend on the text of the input.
