@@ -70,6 +70,11 @@ struct step {
     bool is_cosmetic, is_link;
 };
 
+static bool path_begins(struct step at, const char *prefix)
+{
+    return strncmp(at.path, prefix, strlen(prefix)) == 0;
+}
+
 static uint64_t hash_of(const char *text)
 {
     return ha_fingerprint_bytes(text, strlen(text));
@@ -185,7 +190,7 @@ static void compare_texts(struct walk *w, struct step at, const char *a, const c
         note_field(field != NULL ? &w->first_unjudged : &w->first, at);
         w->field = w->field != NULL ? w->field : field;
         w->acts = w->acts || (field == NULL && !ha_is_among(at.key, "name|key") &&
-                              strstr(at.path, "spec.selector") != at.path);
+                              !path_begins(at, "spec.selector"));
     }
 }
 
@@ -223,7 +228,7 @@ static void compare_key(struct walk *w, struct step above, const char *key,
 static bool must_be_string(const struct walk *w, struct step at)
 {
     if (strcmp(w->kind, "ConfigMap") == 0) {
-        return strstr(at.path, "data.") == at.path;
+        return path_begins(at, "data.");
     }
     return ha_has_any(at.path,
                       "spec.containers.env.value$|spec.initContainers.env.value$");
@@ -243,7 +248,7 @@ static void compare(struct walk *w, struct step at, const struct ha_yaml *a,
         w->unquoted[0] = is_number_or_boolean(a) ? a : w->unquoted[0];
         w->unquoted[1] = is_number_or_boolean(b) ? b : w->unquoted[1];
     }
-    if (strcmp(at.key, "resources") == 0 && strstr(at.path, "spec.") == at.path) {
+    if (strcmp(at.key, "resources") == 0 && path_begins(at, "spec.")) {
         w->excess[0] = w->excess[0] != NULL ? w->excess[0] : excess_in(a);
         w->excess[1] = w->excess[1] != NULL ? w->excess[1] : excess_in(b);
     }
