@@ -185,13 +185,10 @@ struct cell {
 static struct cell cell_of(const struct ha_stops *stops)
 {
     struct cell cell = {.color = CHART_PALE_GOOD,
-                        .what = plot_words("%s", ha_stops_effect(stops).s)};
+                        .what = plot_words("%s", ha_stops_state(stops).s)};
 
     if (stops->n_down > 0) { /* the length gets a line of its own */
-        char *length = strstr(cell.what.s, "down ") + strlen("down");
-
-        cell.how_long = plot_words("%s", length + 1);
-        *length = '\0';
+        cell.how_long = plot_words("%s", ha_stops_down_time(stops).s);
         cell.color = CHART_PALE_BAD;
         cell.is_bold = stops->down_s > LONG_S;
     } else if (stops->pause_s >= BRIEF_S) {

@@ -79,7 +79,8 @@ static bool is_new(struct ha_intern *said, const char *words)
 static void tell_change(const struct ha_lint *lint, const struct ha_lint_finding *f)
 {
     struct sim_arena *arena = lint->arena;
-    const bool is_in_words = lint->design->keys.document != NULL && f->why != NULL;
+    const bool is_in_words =
+        lint->design->keys.document != NULL && f->why != NULL && f->why[0] != '\0';
 
     if (f->n_fixes > 0 && is_in_words) {
         fprintf(stderr, ".\n    To correct by hand: %s.\n    To simulate that, add:",
@@ -95,15 +96,15 @@ static void tell_change(const struct ha_lint *lint, const struct ha_lint_finding
     }
 }
 
-/* Prints the command that gives a fix although it loses data. */
-static void tell_lossy_step(const struct ha_lint_finding *f, bool is_sliced,
-                            struct ha_design_request request)
+/* Prints the command that gives a fix although it loses data or adds downtime. */
+static void tell_lossy_step(const struct ha_lint *lint, const struct ha_lint_finding *f,
+                            bool is_sliced, struct ha_design_request request)
 {
     request.service = is_sliced ? f->service : request.service;
-    fputs("    If that is acceptable, as in a new installation, apply this first and "
-          "then "
-          "repeat your command:\n        nines lint --fix",
-          stderr);
+    fprintf(stderr,
+            "    If that is acceptable%s, apply this first and then "
+            "repeat your command:\n        nines lint --fix",
+            lint->loses_data ? ", as in a new installation" : "");
     cli_put_design(stderr, &request);
     for (uint32_t k = 0; k < (f->lossy_step[0] != '\0' ? 1 : f->n_fixes); k++) {
         fputs(" --step ", stderr);
@@ -137,7 +138,7 @@ static void list_left_of(const struct ha_lint *lint, const char *state, bool has
                 why != NULL ? ha_printable(lint->arena, why) : "");
         tell_change(lint, f);
         if (f->lossy_step != NULL) {
-            tell_lossy_step(f, is_sliced, *request);
+            tell_lossy_step(lint, f, is_sliced, *request);
         }
     }
     if (has_result && lint->n_dropped > 0) {
@@ -499,5 +500,6 @@ int cli_fix_advice(const struct cli_fix_flags *flags, const struct cli_outputs *
                     : "");
         return 0;
     }
+    ha_advice_leave_out_trade(advice);
     return cli_fix_design(flags, outputs, patch->lint, &patch->files, err);
 }

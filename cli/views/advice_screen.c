@@ -246,6 +246,9 @@ static const char *next_words(struct cli_advice_screen *s)
     if (patch->lint->loses_data) {
         return "--fix gives the command for the step that loses data. ";
     }
+    if (patch->trade != NULL) {
+        return "--fix gives the command for the change that adds downtime. ";
+    }
     return TEXT("--fix prints %s%s. ",
                 patch->has_diff || ha_lint_is_rendered(patch->lint)
                     ? "the patch"

@@ -71,6 +71,9 @@ struct ha_advice_patch {
         /* only with --reveal: a changed line has a comment or a hidden value */
         reveals;
     struct ha_lint *lint; /* the words as findings of the files; or NULL */
+    /* The chosen design has more downtime than the files, so the check on pull requests
+     * would stop it. These words continue "because". Else NULL. */
+    const char *trade;
 };
 
 /* What the chosen row achieves when it does not meet the SLO, or none is asked for. */
@@ -200,6 +203,10 @@ int ha_advise(struct ha_advice *advice, struct ha_comparison *comparison,
 /* Returns the diff of the user's files for one step; NULL if there is none. */
 const char *ha_advice_diff(const struct ha_advice *advice, const struct ha_step *step,
                            struct sim_arena *arena);
+
+/* Prepares the patch for a plain --fix, which names no step. If the chosen design is a
+ * trade of downtime for something else, its settings are left out. */
+void ha_advice_leave_out_trade(const struct ha_advice *advice);
 
 /* Returns a downtime a year on the path, as precisely as that of its start is known. */
 struct ha_text ha_advice_time(const struct ha_advice *advice, double downtime_s);

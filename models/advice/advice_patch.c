@@ -3,6 +3,11 @@
  * The advised steps as a change of the user's files. Their words are applied to the
  * files again, exactly as `nines lint --fix --step` does it, so the printed command is
  * known to work.
+ *
+ * The recommended design may have more downtime than the files, for example because it
+ * is cheaper and still good enough. Only the user can make that trade, and the check on
+ * pull requests would stop it. So a plain --fix leaves it out, like a step that loses
+ * data, and prints the command that names it.
  */
 #include <string.h>
 
@@ -10,6 +15,8 @@
 #include "models/lint/patch.h"
 #include "models/advice/advice_internal.h"
 #include "models/advice/advice_untried.h"
+#include "models/advice/decision_words.h"
+#include "models/advice/verdict.h"
 
 /* 0 when the design cannot be read. */
 static uint64_t fingerprint_of(const struct ha_variant *variant)
@@ -150,6 +157,42 @@ static void list_settings(struct ha_advice *a)
     }
 }
 
+/* Returns why the chosen design is a trade, or NULL. */
+static const char *trade_of(struct ha_advice *a)
+{
+    const struct ha_advice_row *start = &a->row[a->start];
+    const double level_s = start->downtime_s.value;
+    const struct sim_estimate more_s = ha_estimate_less(
+        sim_estimate_exact(0),
+        ha_downtime_s(start->finding.result, start->against.difference));
+
+    if (!ha_adds_downtime(more_s, level_s)) {
+        return NULL;
+    }
+    return sim_arena_printf(&a->arena,
+                            "it adds %s of downtime a year, which the check on pull "
+                            "requests would stop",
+                            ha_change_time(more_s.value, level_s).s);
+}
+
+void ha_advice_leave_out_trade(const struct ha_advice *a)
+{
+    struct ha_lint *lint = a->patch.lint;
+    uint32_t n_settings = 0;
+
+    if (a->patch.trade == NULL) {
+        return;
+    }
+    for (struct ha_lint_finding *f = lint->finding;
+         f < lint->finding + lint->n && n_settings < a->patch.n_design_settings; f++) {
+        n_settings += f->n_fixes;
+        if (ha_lint_is_patched(f)) {
+            f->left_out = a->patch.trade;
+            f->lossy_step = "";
+        }
+    }
+}
+
 void ha_advice_make_patch(struct ha_advice *a)
 {
     struct ha_advice_design *d = &a->design[a->chosen_design];
@@ -197,6 +240,7 @@ void ha_advice_make_patch(struct ha_advice *a)
         a->patch.has_diff =
             ha_lint_diff(a->patch.lint, files.request.n_files, files.request.file,
                          (struct ha_patch_options){.reveals = true}) != NULL;
+        a->patch.trade = differs ? trade_of(a) : NULL;
         list_settings(a);
     }
 }

@@ -344,6 +344,9 @@ struct ha_change_verdict ha_judge_difference(struct ha_advice *a,
         more_s = (struct sim_estimate){0, 0, 0, true};
     } else if (d->found.verdict != SIM_VERDICT_WORSE && !d->is_sure) {
         more_s.is_known = false;
+    } else if (d->found.verdict == SIM_VERDICT_WORSE &&
+               !ha_adds_downtime(more_s, before.downtime_s)) {
+        d->found.verdict = SIM_VERDICT_NONE_SHOWN;
     }
     if (review != NULL) {
         after.is_changed = review->changed.n > 0;

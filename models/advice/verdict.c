@@ -118,6 +118,14 @@ struct ha_judgement ha_judge_row(const struct ha_requirements *demand,
 
 /* ---- changes ---- */
 
+bool ha_adds_downtime(struct sim_estimate more_s, double level_s)
+{
+    if (!more_s.is_known || more_s.low <= 0) {
+        return false;
+    }
+    return more_s.value >= HA_SMALL_FRAC * level_s || more_s.low >= more_s.value / 2;
+}
+
 static bool has_figures(const struct ha_revised *r)
 {
     return !r->is_unplaced && !r->is_unread && !r->is_unreachable;
@@ -148,12 +156,12 @@ static enum ha_change_kind kind_of_figures(const struct ha_revised *before,
     if (is_weaker(before->own, after->own) || after->loses_drain) {
         return HA_CHANGE_SURVIVES_LESS;
     }
-    if (more_s.is_known && more_s.low > 0) {
+    if (ha_adds_downtime(more_s, before->downtime_s)) {
         return HA_CHANGE_ADDS_DOWNTIME;
     }
     if (!after->has_old_doubts &&
         (is_weaker(before->cautious, after->cautious) ||
-         (cautious_more_s.is_known && cautious_more_s.low > 0))) {
+         ha_adds_downtime(cautious_more_s, before->downtime_s))) {
         return HA_CHANGE_IN_DOUBT;
     }
     return !more_s.is_known || more_s.high > VAGUE_FRAC * before->downtime_s

@@ -119,6 +119,12 @@ struct ha_change_verdict {
     const struct ha_change_harm *harm; /* if it decides; else NULL */
 };
 
+/* Is `more_s` a real addition to a downtime of `level_s` a year? Its 95% confidence
+ * interval must lie above 0. By chance, that happens to 1 in 40 changes without any
+ * effect, and most of those look tiny. So an addition of under 1% counts only if it is
+ * at least twice its margin of error. */
+bool ha_adds_downtime(struct sim_estimate more_s, double level_s);
+
 /* Missed, undecided or met. */
 enum ha_verdict ha_change_verdict_of(enum ha_change_kind kind);
 

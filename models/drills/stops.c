@@ -52,20 +52,35 @@ static struct ha_text down_time(double down_s)
     return ha_about(down_s < 3 * hour_s ? down_s : hour_s * round(down_s / hour_s), 2);
 }
 
-struct ha_text ha_stops_effect(const struct ha_stops *stops)
+struct ha_text ha_stops_state(const struct ha_stops *stops)
 {
+    struct ha_text text = {"down"};
+
     if (stops->n_down == 0) {
         return stops->n == 0 ? (struct ha_text){"-"} : (struct ha_text){"stays up"};
     }
-    struct ha_text text;
-    int at = 0;
-
     if (stops->n_down < stops->n) {
-        at = snprintf(text.s, sizeof(text.s),
-                      "%.0f%%: ", percent(stops->n_down, stops->n));
+        snprintf(text.s, sizeof(text.s), "%.0f%%: down",
+                 percent(stops->n_down, stops->n));
     }
-    snprintf(text.s + at, sizeof(text.s) - (size_t)at, "down %.40s",
-             isinf(stops->down_s) ? "indefinitely" : down_time(stops->down_s).s);
+    return text;
+}
+
+struct ha_text ha_stops_down_time(const struct ha_stops *stops)
+{
+    return isinf(stops->down_s) ? (struct ha_text){"indefinitely"}
+                                : down_time(stops->down_s);
+}
+
+struct ha_text ha_stops_effect(const struct ha_stops *stops)
+{
+    struct ha_text text;
+
+    if (stops->n_down == 0) {
+        return ha_stops_state(stops);
+    }
+    snprintf(text.s, sizeof(text.s), "%.12s %.30s", ha_stops_state(stops).s,
+             ha_stops_down_time(stops).s);
     return text;
 }
 

@@ -36,6 +36,10 @@ struct ha_stops ha_stops_count(double *downtime_s, double *down_s, uint32_t n);
  * indefinitely" if the outage outlasts the drill; "-" without any placement. */
 struct ha_text ha_stops_effect(const struct ha_stops *stops);
 
+/* The two parts of that effect: "21%: down", and "7 h" if the service is ever down. */
+struct ha_text ha_stops_state(const struct ha_stops *stops);
+struct ha_text ha_stops_down_time(const struct ha_stops *stops);
+
 /* Returns the share of placements in which the service stops, with its 95 %
  * interval. */
 struct sim_estimate ha_stops_share(const struct ha_stops *stops);

@@ -25,6 +25,7 @@
 #include <string.h>
 
 #include "models/objects/object_reader.h"
+#include "models/text/yaml_file.h"
 
 #define DEFAULT_NAMESPACE "default"
 /* k8s pkg/apis/scheduling/types.go: SystemCriticalPriority and one thousand more */
@@ -318,20 +319,10 @@ static int add_one(struct ha_objects *set, const struct ha_yaml *tree,
     return 0;
 }
 
-/* True for "List", "PodList" ...: the kind ends in "List", and there are items. */
-static const struct ha_yaml *items_of(const struct ha_yaml *tree)
-{
-    const char *kind = ha_yaml_text(ha_yaml_get(tree, "kind"), "");
-    const size_t n = strlen(kind);
-    const struct ha_yaml *items = ha_yaml_get(tree, "items");
-
-    return n >= 4 && strcmp(kind + n - 4, "List") == 0 && items != NULL ? items : NULL;
-}
-
 int ha_objects_add(struct ha_objects *set, const struct ha_yaml *tree,
                    struct sim_err *err)
 {
-    const struct ha_yaml *items = items_of(tree);
+    const struct ha_yaml *items = ha_list_items(tree);
 
     if (items == NULL) {
         return add_one(set, tree, err);

@@ -23,6 +23,7 @@
 #include "models/readers/apps/app_objects.h"
 #include "models/readers/forms.h"
 #include "models/text/shown_values.h"
+#include "models/text/yaml_file.h"
 
 /* These kinds decide where pods can go, or hold settings for a design in another
  * file. */
@@ -145,7 +146,7 @@ static struct ha_docs cluster_of(struct ha_layers *l, const struct file_facts *f
         const bool is_ours = strncmp(version, "nines/", strlen("nines/")) == 0 &&
                              !ha_app_is_workload(object);
 
-        if (is_ours || strstr(kind, "List") != NULL ||
+        if (is_ours || ha_list_items(object) != NULL ||
             (ha_is_among(kind, CLUSTER_KINDS) && ha_form_of(object) == NULL)) {
             ha_yaml_append(l->arena, kept, object);
         }

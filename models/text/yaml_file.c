@@ -67,19 +67,30 @@ static void qualify_kinds(struct ha_yaml *doc)
     }
 }
 
+const struct ha_yaml *ha_list_items(const struct ha_yaml *object)
+{
+    const char *kind = ha_yaml_text(ha_yaml_get(object, "kind"), "");
+    const size_t length = strlen(kind);
+    const size_t suffix = strlen("List");
+
+    if (length < suffix || strcmp(kind + length - suffix, "List") != 0) {
+        return NULL;
+    }
+    return ha_yaml_get(object, "items");
+}
+
 /* The API server writes a PodList or NodeList, whose items have no kind. It becomes a
  * List as kubectl writes it, so that readers need to know only one form. */
 static void type_items(struct ha_yaml *doc)
 {
     const struct ha_yaml *kind = ha_yaml_get(doc, "kind");
-    const struct ha_yaml *items = ha_yaml_get(doc, "items");
+    const struct ha_yaml *items = ha_list_items(doc);
     const size_t suffix = strlen("List");
     const size_t length = strlen(ha_yaml_text(kind, ""));
     struct ha_yaml *of_item;
     struct ha_yaml *of_list;
 
-    if (items == NULL || items->kind != HA_YAML_LIST || length <= suffix ||
-        strcmp(kind->text + length - suffix, "List") != 0) {
+    if (items == NULL || items->kind != HA_YAML_LIST || length == suffix) {
         return;
     }
     of_item = ha_yaml_new_scalar(

@@ -13,6 +13,9 @@
 int ha_docs_read_one_of(struct sim_arena *arena, const char *path, uint32_t n_files,
                         struct ha_docs *out, struct sim_err *err);
 
+/* Returns the items of a "List", a "PodList" and the like; NULL for any other object. */
+const struct ha_yaml *ha_list_items(const struct ha_yaml *object);
+
 /* Gives parsed documents the kinds that ha_docs_read would give them. */
 void ha_docs_qualify(const struct ha_docs *docs);
 

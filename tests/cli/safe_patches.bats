@@ -321,6 +321,27 @@ END
     holds a.yaml "$has_volumes | not"
 }
 
+@test "a saving that adds downtime is written only by the command that names it" {
+    cp "$root/configs/designs/kubeadm-7-nodes-1-zone.yaml" a.yaml
+    cp a.yaml kept
+    nines compare a.yaml --replicas 3,5 --precision 20% -j 1 --write
+    expect_code 0
+    cmp a.yaml kept
+    err_has 'of downtime a year, which the check on pull requests would stop. The change is:'
+    err_has 'nines lint --fix -f a.yaml --step nodes=5'
+    nines lint --write -f a.yaml --step nodes=5
+    holds a.yaml '.[0].nodes == 5'
+}
+
+@test "the check passes a shorter lease, although this seed shows seconds more downtime" {
+    cp "$root/configs/designs/embedded-etcd.yaml" old.yaml
+    cp old.yaml new.yaml
+    write new.yaml
+    nines compare old.yaml new.yaml --fail-on worse --precision 20% -j 1 -o markdown
+    expect_code 0
+    out_has '**No difference shown: downtime +'
+}
+
 @test "only a Service, an autoscaler or the user lets a workload have a second pod" {
     web 1 >a.yaml
     keeps a.yaml 3

@@ -109,6 +109,11 @@ static const struct {
     {{SOUND}, {SOUND}, -50, 101, HA_CHANGE_VAGUE, OPEN},
     {{SOUND}, {SOUND}, 1, 0, HA_CHANGE_VAGUE, OPEN},
     {{SOUND}, {SOUND}, 1, 2, HA_CHANGE_ADDS_DOWNTIME, MISSED},
+    /* Under 1% of the downtime, an addition must be twice its margin of error. */
+    {{SOUND}, {SOUND}, 1, 3, HA_CHANGE_ADDS_DOWNTIME, MISSED},
+    {{SOUND}, {SOUND}, 1, 4, HA_CHANGE_HARMLESS, MET},
+    {{SOUND}, {SOUND}, 1, 18, HA_CHANGE_HARMLESS, MET},
+    {{SOUND}, {SOUND}, 1, 20, HA_CHANGE_ADDS_DOWNTIME, MISSED},
     {{SOUND}, {TOLERATES(NODE, NODE)}, -90, -80, HA_CHANGE_SURVIVES_LESS, MISSED},
     {{SOUND}, {SOUND, .loses_drain = true}, -90, -80, HA_CHANGE_SURVIVES_LESS, MISSED},
     {{SOUND}, {TOLERATES(ZONE, NONE)}, 0, 0, HA_CHANGE_IN_DOUBT, OPEN},

@@ -18,6 +18,8 @@ Test(stops, a_brief_loss_of_the_majority_is_down_and_a_failover_is_not)
     cr_expect_eq(stops.n_down, 3);
     cr_expect_eq(stops.down_s, 41);
     cr_expect_str_eq(ha_stops_effect(&stops).s, "60%: down 41 s");
+    cr_expect_str_eq(ha_stops_state(&stops).s, "60%: down");
+    cr_expect_str_eq(ha_stops_down_time(&stops).s, "41 s");
 }
 
 Test(stops, the_effect_never_rounds_to_a_verdict)
