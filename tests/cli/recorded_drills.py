@@ -77,6 +77,7 @@ def design_of(case, behaviour="replicas"):
             "drain": {"limit": f"{case.get('drain_limit_s', 40)}s", "forced": False,
                       "surge": False},
             "overrides": {"oncall.ack": "off", "volume.attach.stuck_prob": 0,
+                          "node.provision.fail_prob": 0,
                           **{key: {"value": f"{seconds}s", "distribution": "fixed"}
                              for key, seconds in delays.items()}}}
     docs = [host, *CLASSES]
