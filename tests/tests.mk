@@ -74,6 +74,7 @@ $(B)/soak: $(patsubst %.c,$(B)/%.o,$(wildcard tests/soak/*.c)) \
 long-tests: $(B)/soak $(B)/bench
 
 soak: $(B)/soak soak-laws ## long statistical tests: coverage over 1,000 seeds (3 CPU hours)
+	@tests/docs/reference_results.py build/nines
 	@$(SOAK)
 
 LAW_SAMPLES := $(wildcard configs/applications/*.yaml tests/data/applications/*.yaml)
