@@ -57,7 +57,7 @@ static const char *why_left(const struct ha_lint *lint, const struct ha_lint_fin
         return f->left_out;
     }
     if (f->n_fixes == 0) {
-        return HA_LINT_TEXT(lint, "no setting corrects it: %s", f->why);
+        return HA_LINT_TEXT(lint, "it has no safe fix: %s", f->why);
     }
     if (f->kind == HA_FIX_HOST) {
         return HA_LINT_TEXT(lint, "it needs %s",

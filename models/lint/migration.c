@@ -94,7 +94,7 @@ static bool is_plain_quorum(const struct ha_design *design, const struct ha_work
            ha_program_is_quorum(ha_main_program(design, w));
 }
 
-/* Operators, installers and embedded etcd add members by themselves. */
+/* Operators, installers and embedded etcd add and remove members by themselves. */
 static const char *other_members(struct sim_arena *arena,
                                  const struct ha_design *design,
                                  const struct ha_workload *w, bool shrinks)

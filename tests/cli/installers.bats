@@ -181,6 +181,7 @@ refused() {
     refused 'releases: [{name: a}]' 'helmfile' 'helmfile template'
     refused '{apiVersion: v2, name: a, version: 1.0.0}' 'Chart.yaml' 'values.yaml'
     refused '{version: v1alpha1, machine: {type: controlplane}}' 'Talos machine' 'talconfig.yaml'
+    refused '{server: "https://lb:9345", token: a, cni: cilium}' 'k3s or RKE2' 'kind: ControlPlane'
     refused 'all: {hosts: {a: }}' 'Ansible inventory' 'kube_control_plane'
     refused 'NAME   STATUS   ROLES    AGE\nn1     Ready    <none>   40d' 'table of nodes' 'add -o yaml'
     refused 'resource "a" "b" {\n  c = 1\n}' 'Terraform' 'kind: Host'
