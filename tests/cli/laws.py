@@ -162,11 +162,12 @@ class Case:
         return self.call("run", path, *self.service, "--survive", loss, "-q").returncode
 
     def audit(self, path, *demand, flags=QUICK):
-        """The verdict on the judged service; None if it has no row."""
+        """The verdict on the judged service; None if it has no row. Services of the same
+        pods share one row."""
         done = self.call("audit", path, *demand, "-o", "json", flags=flags)
         rows = json.loads(done.stdout)["services"] if done.stdout else []
         own = [row["verdict"] for row in rows
-               if row["service"] == (self.judged or "plane")]
+               if (self.judged or "plane") in [row["service"], *row["aliases"]]]
         return own[0] if own else None
 
     def check(self, holds, what, *paths):
