@@ -167,9 +167,31 @@ static const char *find_data_loss(const struct ha_lint *before, struct ha_lint *
     return NULL;
 }
 
+/* Returns a bit for each workload of the design that has a finding. */
+static uint32_t workloads_with_findings(const struct ha_lint *lint,
+                                        const struct ha_design *design)
+{
+    uint32_t bits = 0;
+
+    for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
+         f++) {
+        for (uint32_t i = 0; f->key != NULL && i < design->n_workloads; i++) {
+            const char *key = design->workload[i]->keys.root;
+
+            if (key != NULL && strcmp(f->key, key) == 0) {
+                bits |= 1U << i;
+            }
+        }
+    }
+    return bits;
+}
+
 /* Raises each autoscaled workload of the design to its maximum, and counts the pods
- * before the first that finds no node. Returns UINT32_MAX if there is no such pod. */
-static uint32_t count_at_peak(struct ha_design *design)
+ * before the first that finds no node. Returns UINT32_MAX if there is no such pod.
+ *
+ * Autoscalers grow in any order, and a placement rule is hardest to meet on nodes that
+ * others have filled. So the workloads with a finding are placed last. */
+static uint32_t count_at_peak(const struct ha_lint *lint, struct ha_design *design)
 {
     struct ha_seating seating;
     bool can_grow = false;
@@ -191,9 +213,9 @@ static uint32_t count_at_peak(struct ha_design *design)
     if (!can_grow) {
         return UINT32_MAX;
     }
-    ha_seating_open(&seating, design);
+    ha_seating_open_in_order(&seating, design, workloads_with_findings(lint, design));
     ha_seating_release(&seating);
-    return seating.pending == HA_SCHED_NONE ? UINT32_MAX : (uint32_t)seating.pending;
+    return seating.pending == HA_SCHED_NONE ? UINT32_MAX : seating.n_placed;
 }
 
 /* Returns what is wrong with the design after the fixes that are not left out. */
@@ -215,7 +237,7 @@ static struct outcome try_fixes(const struct ha_lint *lint,
         ha_lint_run(&own, &design, &scratch, NULL);
         find_faults(lint, &own, &o);
         o.data_loss = find_data_loss(lint, &own);
-        o.n_at_peak = count_at_peak(&design);
+        o.n_at_peak = count_at_peak(lint, &design);
         ha_design_release(&design);
     }
     sim_arena_clear(&scratch);
@@ -401,6 +423,24 @@ static void note_quota(const struct ha_lint *lint, struct ha_lint_finding *f)
     }
 }
 
+void ha_fixes_check_among(struct ha_lint *lint, const struct ha_design_request *whole)
+{
+    check(lint, whole, true);
+}
+
+/* Is an autoscaled workload of the application only load in this design? */
+static bool has_growing_load(const struct ha_design *design)
+{
+    const struct ha_app_reading *r = design->reading;
+
+    for (uint32_t i = 0; r != NULL && i < r->n_others; i++) {
+        if (r->other[i]->most_replicas > r->other[i]->replicas) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void ha_fixes_check(struct ha_lint *lint, const struct ha_design_request *request)
 {
     bool has_patch = false;
@@ -414,8 +454,15 @@ void ha_fixes_check(struct ha_lint *lint, const struct ha_design_request *reques
         }
         has_patch = has_patch || ha_lint_is_patched(f);
     }
-    if (has_patch && !lint->design->has_old_layout) { /* which gets no patch */
-        check(lint, request, false);
-        check_without_flags(lint, *request);
+    if (!has_patch || lint->design->has_old_layout) { /* which gets no patch */
+        return;
+    }
+    check(lint, request, false);
+    check_without_flags(lint, *request);
+    if (has_growing_load(lint->design)) {
+        struct ha_design_request whole = *request;
+
+        whole.is_whole = true;
+        ha_fixes_check_among(lint, &whole);
     }
 }

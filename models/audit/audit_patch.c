@@ -166,8 +166,15 @@ static void keep(struct ha_audit *a, const struct patcher *p, struct packer *to)
 {
     struct ha_lint *own =
         ha_edits_as_lint(p->edits, p->at->files->lint.design, &p->all->arena);
+    struct ha_design_request whole = p->row->request;
 
     ha_fixes_check(own, &p->row->request);
+    whole.slice =
+        ha_survey_whole_slice(&a->cluster.survey, p->row->surveyed, a->cluster.host);
+    if (whole.slice != NULL &&
+        whole.slice->n_workloads > p->row->request.slice->n_workloads) {
+        ha_fixes_check_among(own, &whole);
+    }
     if (to->lint == NULL || to->lint->n + own->n > HA_MOST_FINDINGS) {
         struct ha_design *design = sim_arena_alloc(&a->arena, sizeof(*design));
 

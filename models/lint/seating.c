@@ -80,17 +80,26 @@ static const bool *find_nodes(struct ha_seating *s, const struct ha_workload *w)
     return accepts;
 }
 
-static void place_pods(struct ha_seating *s)
+enum turn { WITH_VOLUME, ORDINARY, LAST, N_TURNS };
+
+/* Pods with existing volumes have the least choice, so they come first. */
+static enum turn turn_of(const struct ha_rendered_pod *p, uint32_t last)
+{
+    if (ha_workload_bound_volume(p->workload, p->ordinal) != NULL) {
+        return WITH_VOLUME;
+    }
+    return (last >> p->workload->index & 1) != 0 ? LAST : ORDINARY;
+}
+
+static void place_pods(struct ha_seating *s, uint32_t last)
 {
     const struct ha_sched *sched = s->tenant.sched;
-
     const uint32_t n = s->tenant.rendered.n_pods;
 
-    for (uint32_t i = 0; i < 2 * n; i++) { /* pods with existing volumes first */
-        const uint32_t pod = i < n ? i : i - n;
-        const struct ha_rendered_pod *p = &s->tenant.rendered.pod[pod];
+    for (uint32_t i = 0; i < N_TURNS * n; i++) {
+        const uint32_t pod = i % n;
 
-        if ((ha_workload_bound_volume(p->workload, p->ordinal) != NULL) != (i < n)) {
+        if (turn_of(&s->tenant.rendered.pod[pod], last) != i / n) {
             continue;
         }
         struct ha_sched_attempt attempt = ha_sched_try(sched, s->state, pod, false);
@@ -102,10 +111,17 @@ static void place_pods(struct ha_seating *s)
             return;
         }
         ha_tenant_commit(&s->tenant, s->state, &attempt, 0);
+        s->n_placed++;
     }
 }
 
 void ha_seating_open(struct ha_seating *s, const struct ha_design *design)
+{
+    ha_seating_open_in_order(s, design, 0);
+}
+
+void ha_seating_open_in_order(struct ha_seating *s, const struct ha_design *design,
+                              uint32_t last)
 {
     const struct ha_sched_options options = {.k8s_minor = design->host.k8s_minor};
 
@@ -123,7 +139,7 @@ void ha_seating_open(struct ha_seating *s, const struct ha_design *design)
     for (uint32_t w = 0; w < design->n_workloads; w++) {
         s->accepts[w] = find_nodes(s, design->workload[w]);
     }
-    place_pods(s);
+    place_pods(s, last);
 }
 
 void ha_seating_release(struct ha_seating *s)

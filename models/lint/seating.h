@@ -15,12 +15,17 @@ struct ha_seating {
     bool is_known; /* false: the scheduler refuses the objects; nothing below is set */
     void *state;   /* with all pods that found a node */
     const bool *accepts[HA_MOST_WORKLOADS]; /* by node: may pods run there at all? */
+    uint32_t n_placed;
     int32_t pending;                /* first pod without node, or HA_SCHED_NONE */
     const char *short_of, *message; /* of that pod */
 };
 
 /* Places the pods in the order of the workloads, as a simulation does. */
 void ha_seating_open(struct ha_seating *seating, const struct ha_design *design);
+
+/* As ha_seating_open, but the workloads with these bits come after all others. */
+void ha_seating_open_in_order(struct ha_seating *seating,
+                              const struct ha_design *design, uint32_t last);
 
 /* Frees the scheduler, its states and its messages. */
 void ha_seating_release(struct ha_seating *seating);

@@ -370,6 +370,29 @@ END
     err_has "autoscaler's maximum"
 }
 
+@test "a patch leaves room for the autoscalers of workloads that the service does not need" {
+    scaler() {
+        echo "--- {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: $1},
+  spec: {scaleTargetRef: {kind: Deployment, name: $1}, minReplicas: 2, maxReplicas: $2}}"
+    }
+    sized() { sed 's/image: app/&, resources: {requests: {cpu: 500m}}/'; }
+    flags=(-f "$root/configs/hosts/uneven-zones.yaml" --years 2 -j 1)
+    for command in 'run --service web' audit; do
+        for most in 3 24; do
+            { served 2 && scaler web 30 && echo --- && name=jobs web 2 '' 'app: jobs' |
+                sed 's/app: web/app: jobs/' && scaler jobs $most; } | sized >a.yaml
+            # shellcheck disable=SC2086 # a command and its flags
+            nines $command a.yaml "${flags[@]}" --write
+            if [ $most = 3 ]; then
+                holds a.yaml '.[0].spec.template.spec.topologySpreadConstraints | any(.topologyKey | test("zone"))'
+            else
+                holds a.yaml '.[0].spec.template.spec.topologySpreadConstraints // [] | all(.topologyKey | test("zone") | not)'
+                err_has "autoscaler's maximum"
+            fi
+        done
+    done
+}
+
 @test "budgets inside a vCluster are judged and written as a real host cluster needs them" {
     "$root/tests/oracle/synced_budgets.py" check "$NINES"
     { values '' && echo '--- {kind: Workloads, runsIn: vcluster}' && echo --- && web 3; } >a.yaml

@@ -104,7 +104,7 @@ void ha_app_keep_for_slice(struct ha_app *app, bool has_neighbours, int *is_crow
     if (all_fit || *is_crowded < 0) {
         *is_crowded = ha_app_is_crowded(app);
     }
-    if (all_fit && *is_crowded) {
+    if (all_fit && (*is_crowded || app->request->is_whole)) {
         keep_all(app);
     } else {
         (void)ha_app_keep_neighbours(app, *is_crowded);

@@ -497,6 +497,20 @@ struct ha_slice *ha_survey_firm_slice(struct ha_survey *survey, uint32_t service
     return slice;
 }
 
+struct ha_slice *ha_survey_whole_slice(struct ha_survey *survey, uint32_t service,
+                                       const struct ha_yaml *host)
+{
+    if (survey->n_workloads > HA_MOST_WORKLOADS) {
+        return NULL;
+    }
+    survey->slicer->request.is_whole = true;
+
+    struct ha_slice *slice = ha_survey_slice(survey, service, host, true);
+
+    survey->slicer->request.is_whole = false;
+    return slice;
+}
+
 struct ha_surveyed_doubts ha_survey_doubts(struct ha_survey *survey, uint32_t service)
 {
     struct ha_app *app = &survey->slicer->app;
@@ -529,6 +543,7 @@ int ha_survey_read(struct ha_survey *survey, struct ha_design *design,
 
     *survey = (struct ha_survey){.slicer = s};
     s->request = *request;
+    s->request.is_whole = false; /* only for ha_survey_whole_slice */
     s->is_crowded = -1;
     *app = (struct ha_app){
         .design = design, .request = &s->request, .in = {&design->arena, err, 0}};
