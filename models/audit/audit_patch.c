@@ -122,22 +122,29 @@ static void keep_object(struct ha_audit *a, const struct ha_slice *slice,
 }
 
 /* The files have more objects than the slice, so keys may need their namespace. */
-static struct ha_lint_finding keep_finding(struct ha_audit *a, const struct patcher *p,
-                                           struct ha_lint_finding f,
-                                           struct ha_yaml *objects)
+static void qualify_keys(struct ha_audit *a, const struct patcher *p,
+                         struct ha_lint_finding *f)
 {
     const struct ha_design *design = p->at->files->lint.design;
     /* A plain setting names no workload. */
     const struct ha_workload *w = design->workload[__builtin_ctz(p->row->own)];
 
-    for (uint32_t i = 0; f.key != NULL && i < design->n_workloads; i++) {
-        w = strcmp(design->workload[i]->keys.root, f.key) == 0 ? design->workload[i]
-                                                               : w;
+    for (uint32_t i = 0; f->key != NULL && i < design->n_workloads; i++) {
+        if (strcmp(design->workload[i]->keys.root, f->key) == 0) {
+            w = design->workload[i];
+        }
     }
-    f.key = ha_audit_setting(a, f.key != NULL ? f.key : w->keys.root, w->object);
-    for (uint32_t i = 0; i < f.n_fixes; i++) {
-        f.fix[i] = ha_audit_setting(a, f.fix[i], w->object);
+    f->key = ha_audit_setting(a, f->key != NULL ? f->key : w->keys.root, w->object);
+    for (uint32_t i = 0; i < f->n_fixes; i++) {
+        f->fix[i] = ha_audit_setting(a, f->fix[i], w->object);
     }
+}
+
+/* Returns a finding with qualified keys as one that outlives the design of its row. */
+static struct ha_lint_finding keep_finding(struct ha_audit *a, const struct patcher *p,
+                                           struct ha_lint_finding f,
+                                           struct ha_yaml *objects)
+{
     for (uint32_t i = 0; i <= f.n_fixes; i++) {
         const char *path = i == 0 ? f.key : f.fix[i - 1];
 
@@ -169,6 +176,9 @@ static void keep(struct ha_audit *a, const struct patcher *p, struct packer *to)
     struct ha_design_request whole = p->row->request;
 
     ha_fixes_check(own, &p->row->request);
+    for (uint32_t i = 0; i < own->n; i++) {
+        qualify_keys(a, p, &own->finding[i]);
+    }
     whole.slice =
         ha_survey_whole_slice(&a->cluster.survey, p->row->surveyed, a->cluster.host);
     if (whole.slice != NULL &&
