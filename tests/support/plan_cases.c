@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The spaces have two to eight designs each, so that exhaustive search takes seconds. A
- * design whose true share of years is within ZONE of the limit may be left undecided.
+ * design whose true share of years is within the borderline band (ha_slo_band) may be
+ * left undecided.
  */
 #include "tests/support/plan_cases.h"
 
@@ -9,7 +10,6 @@
 #include <string.h>
 
 #define SLO       "99.99"
-#define ZONE      0.01
 #define PRECISION 0.05
 
 #define EMBEDDED "configs/designs/embedded-etcd.yaml"
@@ -135,6 +135,7 @@ static void judge(const struct ha_plan *plan, const struct plan_truth *truth,
 {
     const uint32_t found = plan->n_found > 0 ? plan->found[0] : plan->n;
     const double usd = found < plan->n ? plan->design[found].usd_month : 1e300;
+    const double band_end = sure + ha_slo_band(&plan->runner.slo);
 
     if (found < plan->n && truth->share[found].high < sure) {
         check->holds = false;
@@ -145,7 +146,7 @@ static void judge(const struct ha_plan *plan, const struct plan_truth *truth,
         const bool is_cheaper = plan->design[i].usd_month < usd - 0.005;
 
         if (is_cheaper && share.low >= sure &&
-            (plan->design[i].state != HA_PLAN_OPEN || share.low >= sure + ZONE)) {
+            (plan->design[i].state != HA_PLAN_OPEN || share.low >= band_end)) {
             check->holds = false;
             snprintf(check->why, sizeof(check->why), "a cheaper one meets it: %.100s",
                      plan->design[i].variant.name);
