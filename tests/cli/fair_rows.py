@@ -64,9 +64,20 @@ def check_formats(text, advice):
     return markdown
 
 
-def check_tables(text, markdown, rows):
+def shown_rows(summary):
+    """The titles in the tables, and the marked one. "Do A; until then, B" has a further row for
+    A, which is done by hand. The rows of the JSON are the designs that settings can make."""
+    rows = summary["rows"]
     titles = [row["title"] for row in sorted(rows, key=lambda row: not row["current"])]
-    marked = next(row["title"] for row in rows if row["recommended"])
+    by_hand, until_then, _ = summary["headline"].partition("; until then")
+    if until_then:
+        marked = by_hand[0].lower() + by_hand[1:]
+        return [*titles, marked], marked
+    return titles, next(row["title"] for row in rows if row["recommended"])
+
+
+def check_tables(text, markdown, summary):
+    titles, marked = shown_rows(summary)
     table = re.search(r"^\| Design .*\n.*\n((?:\|.*\n)+)", markdown, re.MULTILINE)[1]
     cells = [line.split("|")[1].replace("*", "").replace("&gt;", ">")
              for line in table.splitlines()]
@@ -79,14 +90,17 @@ def check_tables(text, markdown, rows):
         "the text marks another row"
 
 
-def check_slides(rows):
+def check_slides(summary):
+    rows = summary["rows"]
     marked = next(row["title"] for row in rows if row["recommended"])
+    mark = "(recommended for now)" if "; until then" in summary["headline"] else "(recommended)"
     for chart in ("causes", "downtime"):
         data = pathlib.Path(f"charts/{chart}.dat").read_text(encoding="utf-8")
         script = pathlib.Path(f"charts/{chart}.gp").read_text(encoding="utf-8")
         assert all(row["title"] in data + script or row["name"] in data for row in rows), \
             f"{chart} lacks a row"
-        assert f"{marked} (recommended)" in one_line(data + script), \
+        labels = " ".join(re.findall(r'"([^"]*)"$', data, re.MULTILINE))  # a long one is wrapped
+        assert f"{marked} {mark}" in one_line(f"{data} {script} {labels}"), \
             f"{chart} recommends another row"
 
 
@@ -114,15 +128,15 @@ def check(program, seed):
     print(seed, advice["summary"]["headline"], flush=True)
     check_rows(rows, {now, 3, 5})
     check_tolerance(rows)
-    check_tables(text, check_formats(text, advice), rows)
-    check_slides(rows)
+    check_tables(text, check_formats(text, advice), advice["summary"])
+    check_slides(advice["summary"])
 
     text, advice = ask(program, *question, "--seed", str(seed + 1000), "-v")
     other_rows = advice["summary"]["rows"]
     assert [row["title"] for row in other_rows] == [row["title"] for row in rows], \
         "another seed has other rows"
     check_tolerance(other_rows)
-    check_tables(text, check_formats(text, advice), other_rows)
+    check_tables(text, check_formats(text, advice), advice["summary"])
 
     text, advice = ask(program, "run", "design.yaml", "--seed", str(seed))
     check_tolerance(advice["summary"]["rows"])
