@@ -16,7 +16,7 @@
 void ha_fixes_check(struct ha_lint *lint, const struct ha_design_request *request);
 
 /* After ha_fixes_check: also leaves out the fixes that harm `whole`, which is the same
- * design with the workloads that it had only as load. Their autoscalers can grow, too. */
+ * design with the workloads that it had only as load. Those can grow, too. */
 void ha_fixes_check_among(struct ha_lint *lint, const struct ha_design_request *whole);
 
 #endif

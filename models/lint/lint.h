@@ -77,8 +77,8 @@ struct ha_lint_finding {
     uint32_t migration_at; /* index of the setting that needs it */
     const char *remark;    /* by ha_lint_remark; else NULL */
     const char *left_out;  /* why no patch may have the fix; else NULL */
-    /* If it is left out only because it loses data or adds downtime: the word of `lint --step` that
-     * writes it all the same; "" for plain settings. Else NULL. */
+    /* If it is left out only because it loses data or adds downtime: the word of
+     * `lint --step` that writes it all the same; "" for plain settings. Else NULL. */
     const char *lossy_step;
     const char *assumption;        /* by ha_fix_name_assumption; else NULL */
     uint32_t assumption_at;        /* index of the setting that rests on it */

@@ -13,7 +13,7 @@
 int ha_docs_read_one_of(struct sim_arena *arena, const char *path, uint32_t n_files,
                         struct ha_docs *out, struct sim_err *err);
 
-/* Returns the items of a "List", a "PodList" and the like; NULL for any other object. */
+/* Returns the items of a "List", a "PodList" and the like; NULL for other objects. */
 const struct ha_yaml *ha_list_items(const struct ha_yaml *object);
 
 /* Gives parsed documents the kinds that ha_docs_read would give them. */

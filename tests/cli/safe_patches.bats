@@ -379,7 +379,7 @@ END
     flags=(-f "$root/configs/hosts/uneven-zones.yaml" --years 2 -j 1)
     for command in 'run --service web' audit; do
         for most in 3 24; do
-            { served 2 && scaler web 30 && echo --- && name=jobs web 2 '' 'app: jobs' |
+            { served 2 && scaler web 30 && echo --- && name='jobs' web 2 '' 'app: jobs' |
                 sed 's/app: web/app: jobs/' && scaler jobs $most; } | sized >a.yaml
             # shellcheck disable=SC2086 # a command and its flags
             nines $command a.yaml "${flags[@]}" --write

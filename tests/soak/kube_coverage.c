@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * Designs of the Kubernetes model, run with many seeds by the method that `run`
- * chooses, against long plain runs (reference_run.c). These take half an hour, so they
+ * chooses, against long plain runs (reference_run.c). These take a CPU hour, so they
  * are recorded. `make references` makes them anew when the model has changed.
  *
  * Nobody knows the exact answer here. So three questions are asked apart:

@@ -98,7 +98,8 @@ struct ha_slice *ha_survey_cautious_slice(struct ha_survey *survey, uint32_t ser
 struct ha_slice *ha_survey_firm_slice(struct ha_survey *survey, uint32_t service,
                                       const struct ha_yaml *host);
 
-/* As ha_survey_slice, with all workloads of the cluster. Returns NULL if they are too many for a design. */
+/* As ha_survey_slice, with all workloads of the cluster. Returns NULL if they are too
+ * many for a design. */
 struct ha_slice *ha_survey_whole_slice(struct ha_survey *survey, uint32_t service,
                                        const struct ha_yaml *host);
 
