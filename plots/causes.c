@@ -11,7 +11,7 @@
  */
 #include <math.h>
 
-#include "models/advice/decision.h"
+#include "models/advice/words/decision.h"
 #include "models/analysis/cause_ranking.h"
 #include "plots/cause_colors.h"
 #include "plots/shown_designs.h"

@@ -10,7 +10,7 @@
  */
 #include <math.h>
 
-#include "models/advice/decision_words.h"
+#include "models/advice/words/decision_words.h"
 #include "plots/shown_designs.h"
 #include "plots/levels.h"
 

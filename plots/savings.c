@@ -6,7 +6,7 @@
  */
 #include <math.h>
 
-#include "models/advice/decision.h"
+#include "models/advice/words/decision.h"
 #include "plots/shown_designs.h"
 
 #define HEAD_PX  22 /* titles of the halves */

@@ -4,7 +4,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "models/advice/decision_words.h"
+#include "models/advice/words/decision_words.h"
 #include "sim/check.h"
 
 #define MOST_NAME 44 /* columns of a name in a headline */

@@ -3,7 +3,7 @@
  * step. Steps that are left to the user hang below it. */
 #include <math.h>
 
-#include "models/advice/decision_words.h"
+#include "models/advice/words/decision_words.h"
 #include "plots/shown_designs.h"
 #include "plots/time_axis.h"
 

@@ -2,7 +2,7 @@
 /*
  * The decision on one slide: the recommendation as its title, a row for each design,
  * and below them the verdicts and as many other facts as fit. All texts are those of
- * the first screen (models/advice/decision.h), without flags and lines of files. A bar
+ * the first screen (models/advice/words/decision.h), without flags and lines of files. A bar
  * has two parts, so that a reader sees how little of the downtime a choice can change.
  *
  * In the report the page has the title and the facts, and the chart only the rows. On
@@ -12,7 +12,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "models/advice/decision_facts.h"
+#include "models/advice/words/decision_facts.h"
 #include "models/analysis/cause_ranking.h"
 #include "models/design/reading_words.h"
 #include "plots/shown_designs.h"

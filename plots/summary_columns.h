@@ -3,7 +3,7 @@
 #ifndef PLOT_SUMMARY_COLUMNS_H
 #define PLOT_SUMMARY_COLUMNS_H
 
-#include "models/advice/decision.h"
+#include "models/advice/words/decision.h"
 
 #define PLOT_MOST_COLUMNS 9
 

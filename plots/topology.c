@@ -9,7 +9,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "models/advice/decision.h"
+#include "models/advice/words/decision.h"
 #include "models/design/reading_words.h"
 #include "models/design/zone_regions.h"
 #include "plots/region_bands.h"

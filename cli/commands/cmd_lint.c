@@ -16,7 +16,7 @@
 #include "cli/views/audit_view.h"
 #include "cli/views/lint_view.h"
 #include "models/lint/fix_risks.h"
-#include "models/advice/decision.h"
+#include "models/advice/words/decision.h"
 #include "models/advice/steps/lint_fixes.h"
 #include "models/design/app_reading.h"
 #include "models/fleet/fleet_load.h"

@@ -12,7 +12,7 @@
 #include "cli/console/signals.h"
 #include "cli/formats/outputs.h"
 #include "cli/views/plan_view.h"
-#include "models/advice/decision.h"
+#include "models/advice/words/decision.h"
 #include "models/text/file.h"
 #include "models/text/units.h"
 #include "plots/draw_charts.h"

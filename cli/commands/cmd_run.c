@@ -12,7 +12,7 @@
 #include "cli/console/progress.h"
 #include "cli/console/signals.h"
 #include "cli/views/run_view.h"
-#include "models/advice/decision.h"
+#include "models/advice/words/decision.h"
 #include "models/text/file.h"
 #include "models/fleet/fleet_load.h"
 

@@ -5,7 +5,7 @@
 #include "cli/commands/cmd_audit.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
-#include "models/advice/decision.h"
+#include "models/advice/words/decision.h"
 #include "models/readers/folder.h"
 #include "models/readers/running_cluster.h"
 #include "models/text/input_faults.h"

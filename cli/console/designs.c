@@ -24,7 +24,7 @@
 #include "models/readers/hosted_pods.h"
 #include "models/text/input_faults.h"
 #include "models/text/printable.h"
-#include "models/advice/decision_words.h"
+#include "models/advice/words/decision_words.h"
 #include "models/variants/shared_store.h"
 #include "models/variants/space.h"
 

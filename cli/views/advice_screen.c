@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "cli/views/advice_view.h"
-#include "models/advice/decision_facts.h"
+#include "models/advice/words/decision_facts.h"
 #include "models/advice/steps/step_migration.h"
 #include "models/analysis/cause_ranking.h"
 #include "models/lint/patch.h"

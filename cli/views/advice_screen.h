@@ -6,7 +6,7 @@
 
 #include "cli/console/effort.h"
 #include "cli/views/screen.h"
-#include "models/advice/decision_words.h"
+#include "models/advice/words/decision_words.h"
 
 struct cli_advice_screen {
     struct cli_screen screen;

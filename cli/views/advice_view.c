@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Arranges the sentences and rows of an advice. The sentences themselves are those of
- * models/advice/decision.h and advice_words.c. */
+ * models/advice/words/decision.h and advice_words.c. */
 #include "cli/views/advice_view.h"
 
 #include <math.h>
@@ -12,7 +12,7 @@
 #include "cli/views/steps_view.h"
 #include "models/text/shown_values.h"
 #include "cli/views/guess_view.h"
-#include "models/advice/decision_words.h"
+#include "models/advice/words/decision_words.h"
 
 #define TABLE_WIDTH    98
 #define NAME_WIDTH     44

@@ -4,7 +4,7 @@
 #define CLI_ADVICE_VIEW_H
 
 #include "cli/views/view_parts.h"
-#include "models/advice/weakness.h"
+#include "models/advice/words/weakness.h"
 #include "models/advice/advice.h"
 
 /* Is this a terminal without -v, where an answer must fit one screen? */

@@ -10,7 +10,7 @@
  */
 #include "cli/views/aside_json.h"
 
-#include "models/advice/decision_words.h"
+#include "models/advice/words/decision_words.h"
 
 static json_t *warnings_json(struct ha_edits warnings)
 {

@@ -4,7 +4,7 @@
 #define CLI_COMPARE_VIEW_H
 
 #include "cli/views/view_parts.h"
-#include "models/advice/revision.h"
+#include "models/advice/changes/revision.h"
 #include "models/advice/verdict.h"
 
 struct cli_compare_answer {

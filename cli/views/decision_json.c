@@ -10,7 +10,7 @@
 
 #include <math.h>
 
-#include "models/advice/decision_words.h"
+#include "models/advice/words/decision_words.h"
 
 static json_t *number_if(bool is_known, double value)
 {

@@ -10,8 +10,8 @@
 
 #include "cli/views/advice_view.h"
 #include "cli/views/steps_view.h"
-#include "models/advice/decision.h"
-#include "models/advice/fix_check.h"
+#include "models/advice/words/decision.h"
+#include "models/advice/patches/fix_check.h"
 #include "models/lint/fix_risks.h"
 #include "models/lint/migration.h"
 #include "models/lint/patch.h"

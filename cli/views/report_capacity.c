@@ -3,7 +3,7 @@
  * section. */
 #include "cli/views/capacity_view.h"
 #include "cli/views/report_view.h"
-#include "models/advice/decision.h"
+#include "models/advice/words/decision.h"
 
 bool cli_report_leads_with_nodes(const struct cli_report_answer *a)
 {

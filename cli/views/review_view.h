@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What `compare` and `audit` both say about two revisions (models/advice/review.h). */
+/* What `compare` and `audit` both say about two revisions (models/advice/changes/review.h). */
 #ifndef CLI_REVIEW_VIEW_H
 #define CLI_REVIEW_VIEW_H
 
 #include "cli/views/view_parts.h"
-#include "models/advice/review.h"
+#include "models/advice/changes/review.h"
 
 /* "Worse:", "Undecided:", "Not worse:" or "Accepted:". */
 const char *cli_review_lead(const struct ha_review *review, enum ha_verdict verdict);

@@ -10,7 +10,7 @@
 
 #include "models/audit/audit.h"
 #include "models/design/object_keys.h"
-#include "models/advice/fix_check.h"
+#include "models/advice/patches/fix_check.h"
 #include "models/readers/apps/app_owners.h"
 
 #define MOST_FIRST 5

@@ -8,7 +8,7 @@
 #ifndef HA_REVISIONS_H
 #define HA_REVISIONS_H
 
-#include "models/advice/review.h"
+#include "models/advice/changes/review.h"
 #include "models/audit/audit.h"
 
 /* In the order in which they are listed. */

@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * What a reader must know beside a recommendation, found once for all views:
+ *
+ * - the warnings of lint that the recommended design has, and the rejected one lacks;
+ * - how much of its downtime any design could avoid, which tells "no change needed"
+ *   from "nines has found no change that helps";
+ * - the design that is known to meet the SLO, if the recommended one only may.
+ */
+#include "models/advice/advice_internal.h"
+#include "models/advice/words/decision_words.h"
+#include "models/analysis/cause_ranking.h"
+
+#define NEAR_FLOOR 0.2 /* of the downtime: less than this can be avoided */
+
+/* The design that the recommendation rejects: the current one, or dearer nodes. */
+static const struct ha_advice_row *find_rejected(const struct ha_advice *a)
+{
+    const struct ha_advice_row *dearest = &a->row[a->start];
+
+    for (uint32_t i = 0; i < a->n_designs && a->today == a->start; i++) {
+        const struct ha_advice_row *row = &a->row[a->design[i].row];
+
+        dearest = ha_more_for_cluster(a, dearest, row) > 0 && row->written != a->start
+                      ? row
+                      : dearest;
+    }
+    return dearest;
+}
+
+static void find_warnings(struct ha_advice *a)
+{
+    const struct ha_lint *before = &find_rejected(a)->waypoint->lint;
+    const struct ha_lint *after = &a->row[a->chosen].waypoint->lint;
+    struct ha_edits *warnings = &a->aside.warnings;
+    struct ha_words known = {0, NULL};
+
+    for (uint32_t i = 0; i < before->n; i++) {
+        ha_words_add(&known, &a->arena,
+                     ha_step_id(&a->arena, before, &before->finding[i]));
+    }
+    warnings->finding =
+        sim_arena_calloc(&a->arena, after->n + 1, sizeof(*warnings->finding));
+    for (uint32_t i = 0; i < after->n; i++) {
+        const struct ha_lint_finding *f = &after->finding[i];
+        const char *id = ha_step_id(&a->arena, after, f);
+
+        if (f->ignored == NULL && ha_severity_of(f) > HA_SEVERITY_NOTE &&
+            !ha_words_have(known, id)) {
+            ha_words_add(&known, &a->arena, id);
+            warnings->finding[warnings->n++] = *f;
+        }
+    }
+}
+
+static const struct ha_advice_row *find_sure(const struct ha_advice *a)
+{
+    const struct ha_requirements demand = ha_advice_demand(a);
+    const struct ha_advice_row *sure = NULL;
+
+    for (uint32_t i = 0; i < a->n_designs; i++) {
+        const struct ha_advice_row *row = &a->row[a->design[i].row];
+
+        if (!row->is_too_dear && ha_judge_row(&demand, row).all == HA_SLO_MET &&
+            (sure == NULL || row->usd_month < sure->usd_month)) {
+            sure = row;
+        }
+    }
+    return sure;
+}
+
+/* A fix that cannot run is no fix. Nor are longer timers that do not make up for a slow
+ * disk. An even number of members is a mistake even if a further one saves little. */
+static bool lacks_fix(const struct ha_step *step)
+{
+    return step->state == HA_STEP_BY_HAND || step->state == HA_STEP_REFUSED ||
+           (step->state == HA_STEP_NOT_WORTH &&
+            step->finding->rule == &ha_lint_rules[HA_LINT_even_members]) ||
+           (step->state == HA_STEP_HARMFUL &&
+            step->finding->rule == &ha_lint_rules[HA_LINT_slow_disk]);
+}
+
+static const struct ha_step *find_by_hand(const struct ha_path *path)
+{
+    const struct ha_step *gravest = NULL;
+
+    for (const struct ha_step *step = path->first; step != NULL; step = step->next) {
+        if (step->finding != NULL && lacks_fix(step) && step->service == NULL &&
+            ha_severity_of(step->finding) > (gravest != NULL
+                                                 ? ha_severity_of(gravest->finding)
+                                                 : HA_SEVERITY_NOTE)) {
+            gravest = step;
+        }
+    }
+    return gravest;
+}
+
+static void find_avoidable(struct ha_advice *a)
+{
+    const struct ha_advice_row *row = &a->row[a->chosen];
+    const struct sim_service_result *s = ha_focus(&row->finding);
+    const struct sim_estimate own_s = ha_changeable_s(row->finding.result, s);
+    struct ha_advice_aside *aside = &a->aside;
+
+    aside->avoidable_s = own_s.is_known ? own_s.value : row->downtime_s.value;
+    aside->is_near_floor = row->downtime_s.is_known && !row->is_unreliable &&
+                           aside->avoidable_s <= NEAR_FLOOR * row->downtime_s.value;
+    for (uint32_t i = s->n_causes; i-- > 0;) {
+        if (s->cause[i].unavailability.value > 0 &&
+            !ha_cause_is_shared(s->cause[i].name)) {
+            aside->cause =
+                s->cause[i].unavailability.low > s->cause[i].unavailability.value / 2
+                    ? s->cause[i].name
+                    : NULL;
+        }
+    }
+    aside->by_hand = aside->is_near_floor ? NULL : find_by_hand(&a->path);
+}
+
+void ha_advice_find_aside(struct ha_advice *a)
+{
+    find_warnings(a);
+    find_avoidable(a);
+    if (a->slo.is_asked && a->row[a->chosen].verdict == HA_SLO_OPEN) {
+        a->aside.sure = find_sure(a);
+    }
+    if (a->saving_design < a->n_designs) {
+        a->aside.saving = &a->row[a->design[a->saving_design].row];
+        a->aside.migration = a->design[a->saving_design].migration;
+    }
+}

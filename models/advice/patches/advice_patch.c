@@ -1,0 +1,246 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The advised steps as a change of the user's files. Their words are applied to the
+ * files again, exactly as `nines lint --fix --step` does it, so the printed command is
+ * known to work.
+ *
+ * The recommended design may have more downtime than the files, for example because it
+ * is cheaper and still good enough. Only the user can make that trade, and the check on
+ * pull requests would stop it. So a plain --fix leaves it out, like a step that loses
+ * data, and prints the command that names it.
+ */
+#include <string.h>
+
+#include "models/advice/patches/fix_check.h"
+#include "models/lint/patch.h"
+#include "models/advice/advice_internal.h"
+#include "models/advice/words/advice_untried.h"
+#include "models/advice/words/decision_words.h"
+#include "models/advice/verdict.h"
+
+/* 0 when the design cannot be read. */
+static uint64_t fingerprint_of(const struct ha_variant *variant)
+{
+    struct ha_variant own = ha_variant_of(&variant->request);
+    const uint64_t fingerprint =
+        ha_variant_begin_load(&own) ? own.target->fingerprint : 0;
+
+    ha_variant_release(&own);
+    return fingerprint;
+}
+
+bool ha_advice_differs_from_files(const struct ha_variant *design)
+{
+    struct ha_variant files = *design;
+
+    files.request.n_sets = design->n_given;
+    files.request.replicas = 0;
+    return (design->request.n_sets > design->n_given || design->request.replicas > 0) &&
+           fingerprint_of(&files) != fingerprint_of(design);
+}
+
+const char *ha_advice_diff(const struct ha_advice *a, const struct ha_step *step,
+                           struct sim_arena *arena)
+{
+    if (a->patch.lint == NULL || step->design != NULL) {
+        return NULL;
+    }
+    struct ha_lint *lint = ha_edits_as_lint(step->edits, a->patch.lint->design, arena);
+
+    ha_fixes_check(lint, &a->patch.files);
+    return ha_lint_diff(lint, a->patch.files.n_files, a->patch.files.file,
+                        (struct ha_patch_options){.reveals = false});
+}
+
+bool ha_has_same_files(const struct ha_design_request *a,
+                       const struct ha_design_request *b)
+{
+    bool is_same = a->n_files == b->n_files;
+
+    for (uint32_t i = 0; is_same && i < a->n_files; i++) {
+        is_same = strcmp(a->file[i], b->file[i]) == 0;
+    }
+    return is_same;
+}
+
+/* The settings that choose the design come first. */
+static struct ha_words list_words(struct ha_advice *a, const struct ha_advice_design *d,
+                                  bool differs)
+{
+    struct ha_variant design = d->written;
+    struct ha_words words = {0, NULL};
+    const char *const *set;
+
+    ha_variant_spell(&design, &a->arena, &a->row[a->today].finding.target->design);
+    for (uint32_t i = 0, n = ha_variant_settings(&design, &set); differs && i < n;
+         i++) {
+        ha_words_add(&words, &a->arena, set[i]);
+    }
+    a->patch.n_design_settings = words.n;
+    for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
+        for (uint32_t i = 0; ha_step_is_advised(step) && i < step->words.n; i++) {
+            ha_words_add(&words, &a->arena, step->words.word[i]);
+        }
+    }
+    return words;
+}
+
+static bool is_only_of_rule(struct ha_words words, uint32_t i)
+{
+    const size_t n = strcspn(words.word[i], ":") + 1;
+    uint32_t n_equal = 0;
+
+    for (uint32_t k = 0; k < words.n; k++) {
+        n_equal += strncmp(words.word[k], words.word[i], n) == 0;
+    }
+    return n_equal == 1;
+}
+
+/* A word for several workloads needs no names if it has all findings of its rule. */
+static const char *shortened(struct ha_advice *a, const struct ha_waypoint *at,
+                             struct ha_words words, uint32_t i, struct ha_edits own)
+{
+    const struct ha_lint_rule *rule = own.finding->rule;
+    uint32_t n_findings = 0;
+
+    if (strchr(words.word[i], '+') == NULL) {
+        return ha_waypoint_word(&a->replay, at, own.finding, is_only_of_rule(words, i));
+    }
+    for (uint32_t k = 0; k < at->lint.n; k++) {
+        n_findings +=
+            at->lint.finding[k].rule == rule && at->lint.finding[k].n_fixes > 0;
+    }
+    return n_findings == own.n && is_only_of_rule(words, i) ? rule->id : words.word[i];
+}
+
+/* Applies the words, and notes each in its shortest form. */
+static struct ha_edits replay(struct ha_advice *a, struct ha_waypoint *at,
+                              struct ha_words words)
+{
+    struct ha_edits edits = {0, NULL};
+
+    for (uint32_t i = 0, n = 0; i < words.n; i += n) {
+        const bool is_setting = strchr(words.word[i], '=') != NULL;
+        const uint32_t first = edits.n;
+        const struct ha_waypoint *before = at;
+
+        n = ha_words_together(words, i);
+        at = ha_waypoint_after(&a->replay, at, (struct ha_words){n, words.word + i},
+                               &edits);
+        for (uint32_t k = 0; k < n && edits.n > first; k++) {
+            ha_words_add(&a->patch.words, &a->arena,
+                         is_setting
+                             ? words.word[i + k]
+                             : shortened(a, before, words, i,
+                                         (struct ha_edits){edits.n - first,
+                                                           edits.finding + first}));
+        }
+    }
+    return edits;
+}
+
+static void list_settings(struct ha_advice *a)
+{
+    struct ha_advice_patch *patch = &a->patch;
+
+    for (uint32_t at = 0; at < patch->lint->n; at++) {
+        const struct ha_lint_finding *f = &patch->lint->finding[at];
+
+        for (uint32_t k = 0; k < f->n_fixes; k++) {
+            ha_words_add(&patch->settings, &a->arena, f->fix[k]);
+            if (!ha_lint_is_patched(f) ||
+                (!patch->has_diff && !ha_lint_is_rendered(patch->lint) &&
+                 f->rule == &ha_setting_rule)) {
+                ha_words_add(&patch->by_hand, &a->arena, f->fix[k]);
+            }
+        }
+    }
+}
+
+/* Returns why the chosen design is a trade, or NULL. */
+static const char *trade_of(struct ha_advice *a)
+{
+    const struct ha_advice_row *start = &a->row[a->start];
+    const double level_s = start->downtime_s.value;
+    const struct sim_estimate more_s = ha_estimate_less(
+        sim_estimate_exact(0),
+        ha_downtime_s(start->finding.result, start->against.difference));
+
+    if (!ha_adds_downtime(more_s, level_s)) {
+        return NULL;
+    }
+    return sim_arena_printf(&a->arena,
+                            "it adds %s of downtime a year, which the check on pull "
+                            "requests would stop",
+                            ha_change_time(more_s.value, level_s).s);
+}
+
+void ha_advice_leave_out_trade(const struct ha_advice *a)
+{
+    struct ha_lint *lint = a->patch.lint;
+    uint32_t n_settings = 0;
+
+    if (a->patch.trade == NULL) {
+        return;
+    }
+    for (struct ha_lint_finding *f = lint->finding;
+         f < lint->finding + lint->n && n_settings < a->patch.n_design_settings; f++) {
+        n_settings += f->n_fixes;
+        if (ha_lint_is_patched(f)) {
+            f->left_out = a->patch.trade;
+            f->lossy_step = "";
+        }
+    }
+}
+
+void ha_advice_make_patch(struct ha_advice *a)
+{
+    struct ha_advice_design *d = &a->design[a->chosen_design];
+    const struct ha_target *today = a->row[a->today].finding.target;
+    struct ha_variant files = ha_variant_of(&d->written.request);
+
+    d->written.request.original = today->has_design ? &today->design : NULL;
+
+    const bool differs = today->has_design && (a->n_designs > 1 || a->is_search) &&
+                         ha_advice_differs_from_files(&d->written);
+
+    a->keeps = !differs;
+    for (uint32_t i = 0; i < a->n_designs; i++) {
+        a->keeps = a->keeps &&
+                   ha_has_same_files(&files.request, &a->design[i].written.request);
+    }
+    if ((a->n_designs > 1 || a->is_search)) {
+        files.request.n_sets = d->written.n_given;
+        files.request.replicas = 0;
+    }
+    a->patch.files = files.request;
+    if (today->has_design && a->path.wishes.is_untried) {
+        ha_advice_list_untried(a);
+    }
+    if (!today->has_design || a->path.wishes.is_untried ||
+        (a->path.first == NULL && !differs)) {
+        return;
+    }
+    a->replay = (struct ha_waypoints){.runner = a->waypoints.runner,
+                                      .rules = a->wishes.rules,
+                                      .config = a->wishes.config,
+                                      .is_unsimulated = true,
+                                      .arena = a->replay.arena};
+
+    struct ha_waypoint *root = ha_waypoint_of(&a->replay, &files);
+
+    if (root->variant.refusal == NULL) {
+        const struct ha_edits edits = replay(a, root, list_words(a, d, differs));
+
+        a->patch.lint = ha_edits_as_lint(edits, root->lint.design, &a->arena);
+        /* The printed command names each step, but a plain --fix names none. */
+        a->patch.lint->may_lose_data = true;
+        ha_fixes_check(a->patch.lint, &a->patch.files);
+        a->patch.lint->may_lose_data = false;
+        a->patch.has_diff =
+            ha_lint_diff(a->patch.lint, files.request.n_files, files.request.file,
+                         (struct ha_patch_options){.reveals = true}) != NULL;
+        a->patch.trade = differs ? trade_of(a) : NULL;
+        list_settings(a);
+    }
+}

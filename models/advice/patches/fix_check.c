@@ -1,0 +1,521 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Decides which fixes may go into a patch. A fix can be right by itself and still harm
+ * this design, so the patched design is loaded and compared with the one before it. A
+ * fix is left out if, with it,
+ *
+ *   - the design does not load, or a pod finds no node;
+ *   - the check on pull requests (harms.h) reports a loss of data, unless the user has
+ *     named the fix with --step;
+ *   - an autoscaler can no longer reach its maximum;
+ *   - PodDisruptionBudgets block every drain;
+ *   - a further field is not simulated; or
+ *   - its own finding is still there.
+ *
+ * A fault that the design had before is no reason to leave a fix out.
+ *
+ * Of the fixes that pass, some wait until --step names them: those that a running
+ * system cannot take as they stand (fix_risks.h), and those that need more of a quota
+ * that the user wrote (fix_quota.h). The others are then checked again without them.
+ *
+ * All fixes are first tried together, which nearly always settles the question with one
+ * load. Otherwise they are added one by one, to find those that are to blame.
+ *
+ * The design is read from the edited texts, so that a value in a place where it has no
+ * effect is noticed. If the files are not read whole, or cannot be edited, the fixes
+ * are applied as settings instead.
+ */
+#include "models/advice/patches/fix_check.h"
+
+#include <string.h>
+
+#include "models/advice/patches/fix_quota.h"
+#include "models/advice/changes/review.h"
+#include "models/design/app_reading.h"
+#include "models/fleet/fleet_load.h"
+#include "models/lint/fix_assumptions.h"
+#include "models/lint/fix_risks.h"
+#include "models/lint/fixed_texts.h"
+#include "models/lint/migration.h"
+#include "models/lint/misplaced_volumes.h"
+#include "models/lint/seating.h"
+#include "models/readers/application_input.h"
+#include "models/readers/apps/app_hosts.h"
+#include "models/readers/apps/app_objects.h"
+#include "models/text/input_faults.h"
+#include "models/text/yaml_file.h"
+#include "sim/check.h"
+
+#define TEXT(...)    HA_LINT_TEXT(lint, __VA_ARGS__)
+#define MOST_AT_PEAK 100 /* pods of one workload that are placed */
+
+/* Parts of the settings that make a workload take more of a quota. */
+#define GROWING "eplicas=|eplicaCount=|instances=|size=|members=|requests.|strategy."
+
+/* The `left_out` of a fix that waits for its turn. It is recognised by its address. */
+static const char untried[] = "it was not checked";
+
+/* What is wrong with a patched design. */
+struct outcome {
+    const char *refusal, *pending, *data_loss; /* reasons, or NULL */
+    uint32_t n_at_peak; /* pods that find a node when all autoscalers are at maximum */
+    bool blocks_drains;
+    uint32_t n_not_simulated;
+    bool is_found[HA_MOST_FINDINGS]; /* by finding: it is still there, and has a fix */
+};
+
+/* ---- loading ---- */
+
+/* Lets the request read the edited texts. Returns false if there are none. */
+static bool read_texts(const struct ha_lint *lint, struct ha_design_request *r)
+{
+    const struct ha_fixes fixes = {1, &lint, r->n_files, r->file, false};
+    struct ha_design *lender = sim_arena_alloc(lint->arena, sizeof(*lender));
+    struct ha_fixed_texts t;
+    struct sim_err ignored;
+
+    if (r->slice != NULL || ha_fixes_apply(&t, &fixes, &ignored) != 0 || t.has_folder) {
+        return false;
+    }
+    for (uint32_t i = 0; i < t.n; i++) {
+        const char *text = t.text[i].after;
+
+        if (t.text[i].n > 0) { /* the editor has parsed it before */
+            (void)ha_docs_parse(lint->arena, t.path[i], text, strlen(text), &t.docs[i],
+                                NULL);
+            ha_docs_qualify(&t.docs[i]);
+        }
+    }
+    *lender = *lint->design;
+    lender->docs = t.docs;
+    r->original = lender;
+    return true;
+}
+
+/* Loads the design with all fixes that are not left out. Volumes that contradict a fix
+ * count as replaced, because its migration says so. */
+static int load(const struct ha_lint *lint, struct ha_design_request r,
+                struct ha_design *design, struct sim_err *err)
+{
+    struct ha_yaml *sets = ha_yaml_new_list(lint->arena);
+    const bool has_texts = read_texts(lint, &r);
+
+    for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
+         f++) {
+        const struct ha_misplaced volumes =
+            ha_misplaced_by_fix(lint->arena, lint->design, f);
+
+        for (uint32_t k = has_texts ? f->n_fixes : 0;
+             ha_lint_is_patched(f) && k < f->n_fixes + volumes.n; k++) {
+            const char *set =
+                k < f->n_fixes ? f->fix[k] : volumes.setting[k - f->n_fixes];
+
+            ha_yaml_append(lint->arena, sets,
+                           ha_yaml_new_scalar(lint->arena, set, false));
+        }
+    }
+    const char **set = sim_arena_calloc(lint->arena, r.n_sets + sets->n, sizeof(*set));
+
+    for (uint32_t i = 0; i < r.n_sets + sets->n; i++) {
+        set[i] = i < r.n_sets ? r.set[i] : sets->item[i - r.n_sets]->written;
+    }
+    r.set = set;
+    r.n_sets += sets->n;
+    r.is_region = true; /* a kind: Regions is not the business of a fix */
+
+    ha_fault_listener *listener = ha_fault_listen(NULL);
+    const int rc = ha_design_load(&r, design, err);
+
+    ha_fault_listen(listener);
+    return rc;
+}
+
+/* Are both findings of one rule, and about one workload or both about none? */
+static bool is_same(const struct ha_lint_finding *a, const struct ha_lint_finding *b)
+{
+    return a->rule == b->rule &&
+           (a->key != NULL && b->key != NULL ? strcmp(a->key, b->key) == 0
+                                             : a->key == b->key);
+}
+
+/* Notes in *o what the findings of the patched design, `after`, say of the fixes. */
+static void find_faults(const struct ha_lint *lint, const struct ha_lint *after,
+                        struct outcome *o)
+{
+    o->n_not_simulated = after->design->not_simulated.n;
+    for (const struct ha_lint_finding *f = after->finding;
+         f < after->finding + after->n; f++) {
+        if (f->rule == &ha_lint_rules[HA_LINT_unplaced]) {
+            o->pending = TEXT("with it, %s", f->why);
+        }
+        o->blocks_drains |= f->rule == &ha_lint_rules[HA_LINT_blocked_drains];
+        for (uint32_t i = 0; i < lint->n; i++) {
+            o->is_found[i] |= ha_lint_is_applied(f) && is_same(f, &lint->finding[i]);
+        }
+    }
+}
+
+/* Asks the check on pull requests. It looks only at what the judged service needs, so
+ * each service is judged in turn. */
+static const char *find_data_loss(const struct ha_lint *before, struct ha_lint *after)
+{
+    struct ha_review review = {.arena = after->arena};
+
+    for (uint32_t i = 0; i < after->design->n_services; i++) {
+        after->judged = i;
+        (void)ha_review_designs(&review, before, after, 0);
+    }
+    for (const struct ha_change_harm *h = review.harm; h != NULL; h = h->next) {
+        if (h->kind == HA_CHANGE_LOSES_DATA) {
+            return HA_LINT_TEXT(before, "it loses data: %s", h->words);
+        }
+    }
+    return NULL;
+}
+
+/* Returns a bit for each workload of the design that has a finding. */
+static uint32_t workloads_with_findings(const struct ha_lint *lint,
+                                        const struct ha_design *design)
+{
+    uint32_t bits = 0;
+
+    for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
+         f++) {
+        for (uint32_t i = 0; f->key != NULL && i < design->n_workloads; i++) {
+            const char *key = design->workload[i]->keys.root;
+
+            if (key != NULL && strcmp(f->key, key) == 0) {
+                bits |= 1U << i;
+            }
+        }
+    }
+    return bits;
+}
+
+/* Raises each autoscaled workload of the design to its maximum, and counts the pods
+ * before the first that finds no node. Returns UINT32_MAX if there is no such pod.
+ *
+ * Autoscalers grow in any order, and a placement rule is hardest to meet on nodes that
+ * others have filled. So the workloads with a finding are placed last. */
+static uint32_t count_at_peak(const struct ha_lint *lint, struct ha_design *design)
+{
+    struct ha_seating seating;
+    bool can_grow = false;
+
+    for (uint32_t i = 0; i < design->n_workloads; i++) {
+        const struct ha_workload *w = design->workload[i];
+
+        if (w->most_replicas > w->replicas && w->replicas < MOST_AT_PEAK &&
+            w->bound == NULL) {
+            struct ha_workload *grown = sim_arena_alloc(&design->arena, sizeof(*grown));
+
+            *grown = *w;
+            grown->replicas =
+                w->most_replicas < MOST_AT_PEAK ? w->most_replicas : MOST_AT_PEAK;
+            design->workload[i] = grown;
+            can_grow = true;
+        }
+    }
+    if (!can_grow) {
+        return UINT32_MAX;
+    }
+    ha_seating_open_in_order(&seating, design, workloads_with_findings(lint, design));
+    ha_seating_release(&seating);
+    return seating.pending == HA_SCHED_NONE ? UINT32_MAX : seating.n_placed;
+}
+
+/* Returns what is wrong with the design after the fixes that are not left out. */
+static struct outcome try_fixes(const struct ha_lint *lint,
+                                const struct ha_design_request *request)
+{
+    struct outcome o = {.refusal = NULL};
+    struct ha_lint own = *lint;
+    struct sim_arena scratch;
+    struct ha_design design;
+    struct sim_err err;
+
+    sim_arena_init(&scratch);
+    own.arena = &scratch;
+    if (load(&own, *request, &design, &err) != 0) {
+        o.refusal = TEXT("the result would not start: %s", err.message);
+    } else {
+        (void)ha_fleet_load_host(&design, NULL); /* it worked without the fixes */
+        ha_lint_run(&own, &design, &scratch, NULL);
+        find_faults(lint, &own, &o);
+        o.data_loss = find_data_loss(lint, &own);
+        o.n_at_peak = count_at_peak(lint, &design);
+        ha_design_release(&design);
+    }
+    sim_arena_clear(&scratch);
+    return o;
+}
+
+/* ---- judging ---- */
+
+/* The fixes of the findings from `first` up to `end` lead from one outcome to the
+ * other. Returns why they must be left out, or NULL. The reason continues "because". */
+static const char *objection(const struct ha_lint *lint, const struct outcome *from,
+                             const struct outcome *to, uint32_t first, uint32_t end)
+{
+    SIM_CHECK(first <= end && end <= lint->n);
+    if (to->refusal != NULL) {
+        return to->refusal;
+    }
+    if (to->pending != NULL && from->pending == NULL) {
+        return to->pending;
+    }
+    if (to->data_loss != NULL && from->data_loss == NULL && !lint->may_lose_data) {
+        return to->data_loss;
+    }
+    /* If the maximum never fitted, any further pod displaces a few others. */
+    if (to->n_at_peak < from->n_at_peak / 2) {
+        return "with it, pods would stay Pending at the autoscaler's maximum";
+    }
+    if (to->blocks_drains && !from->blocks_drains) {
+        return "with it, PodDisruptionBudgets would block every drain";
+    }
+    if (to->n_not_simulated > from->n_not_simulated) {
+        return "it sets a field that is not simulated";
+    }
+    for (uint32_t i = first; i < end; i++) {
+        if (to->is_found[i] && ha_lint_is_patched(&lint->finding[i])) {
+            return "the finding would remain";
+        }
+    }
+    return NULL;
+}
+
+/* Changes `left_out` from `old` to `why` in the findings from `first` up to `end`. A
+ * finding that has no patch anyway gets no reason. */
+static void mark(struct ha_lint *lint, uint32_t first, uint32_t end, const char *old,
+                 const char *why)
+{
+    for (struct ha_lint_finding *f = lint->finding + first; f < lint->finding + end;
+         f++) {
+        if (f->left_out == old && (old != NULL || ha_lint_is_patched(f))) {
+            f->left_out = why;
+        }
+    }
+}
+
+/* A control plane's etcd may exist only after an earlier fix, and then the rule alone
+ * names it. */
+const char *ha_fix_step_word(const struct ha_lint *lint,
+                             const struct ha_lint_finding *f)
+{
+    if (f->rule == &ha_setting_rule) {
+        return "";
+    }
+    return lint->design->reading != NULL && f->workload < lint->design->n_workloads
+               ? TEXT("%s:%s", f->rule->id, lint->design->workload[f->workload]->name)
+               : f->rule->id;
+}
+
+bool ha_fix_is_elsewhere(const struct ha_lint *lint, const struct ha_lint_finding *f)
+{
+    return lint->design->reading != NULL && f->title != NULL &&
+           f->workload < lint->design->n_workloads &&
+           !ha_lint_is_needed(lint, lint->design->workload[f->workload]);
+}
+
+/* Tries the waiting fixes in their order, starting from the outcome without any. The
+ * findings of one rule and workload are tried together, and so are plain settings. A
+ * finding that only a rejected fix would have brought up is dropped. */
+static void add_one_by_one(struct ha_lint *lint,
+                           const struct ha_design_request *request,
+                           const struct outcome *none, bool only_start)
+{
+    struct outcome now = *none;
+    bool is_any_left_out = false;
+
+    for (uint32_t i = 0, end = 0; i < lint->n; i = end) {
+        const struct ha_lint_finding *f = &lint->finding[i];
+        const bool is_tried = f->left_out == untried;
+
+        for (end = i + 1; end < lint->n && is_same(f, &lint->finding[end]) &&
+                          lint->finding[end].left_out == f->left_out;) {
+            end++;
+        }
+        is_any_left_out = is_any_left_out || (!is_tried && f->left_out != NULL);
+        if (is_tried && is_any_left_out && !only_start && f->title != NULL &&
+            !none->is_found[i] && !now.is_found[i]) {
+            mark(lint, i, end, untried,
+                 "it is needed only with a step that is left out");
+            for (uint32_t k = i; k < end; k++) {
+                lint->finding[k].n_fixes = 0; /* not by hand either */
+            }
+        } else if (is_tried) {
+            mark(lint, i, end, untried, NULL);
+
+            const struct outcome next = try_fixes(lint, request);
+            const char *why = objection(lint, &now, &next, i, only_start ? i : end);
+
+            mark(lint, i, end, NULL, why);
+            for (uint32_t k = i; why != NULL && why == next.data_loss && k < end; k++) {
+                lint->finding[k].lossy_step = ha_fix_step_word(lint, &lint->finding[k]);
+            }
+            now = why == NULL ? next : now;
+            is_any_left_out = is_any_left_out || why != NULL;
+        }
+    }
+}
+
+/* Gives each fix that harms its `left_out`. With `only_start`, a fix need not correct
+ * its finding, because the request lacks flags on which that finding may depend. */
+static void check(struct ha_lint *lint, const struct ha_design_request *request,
+                  bool only_start)
+{
+    const struct outcome sound = {.n_at_peak = UINT32_MAX,
+                                  .n_not_simulated = lint->design->not_simulated.n};
+    const uint32_t end = only_start ? 0 : lint->n;
+    const struct outcome all = try_fixes(lint, request);
+    bool is_any_left_out = false;
+
+    lint->loses_data |= !only_start && all.data_loss != NULL;
+    for (uint32_t i = 0; i < end; i++) {
+        is_any_left_out = is_any_left_out || lint->finding[i].left_out != NULL;
+    }
+    if (!is_any_left_out && objection(lint, &sound, &all, 0, end) == NULL) {
+        return;
+    }
+    mark(lint, 0, lint->n, NULL, untried);
+
+    const struct outcome none = try_fixes(lint, request);
+
+    mark(lint, 0, lint->n, untried, NULL);
+    /* Files that cannot run without their flags are never deployed without them. */
+    if ((only_start && none.refusal != NULL) ||
+        (!is_any_left_out && objection(lint, &none, &all, 0, end) == NULL)) {
+        return;
+    }
+    mark(lint, 0, lint->n, NULL, untried);
+    add_one_by_one(lint, request, &none, only_start);
+}
+
+/* The patch does not hold the values of --set and --replicas, so it must not need them.
+ * Settings that describe the surroundings stay. */
+static void check_without_flags(struct ha_lint *lint, struct ha_design_request r)
+{
+    const char **set = sim_arena_calloc(lint->arena, r.n_sets, sizeof(*set));
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < r.n_sets; i++) {
+        const char *root = TEXT("%.*s", (int)strcspn(r.set[i], ".[="), r.set[i]);
+
+        if (ha_is_overlay_key(root) || strcmp(root, "host") == 0 ||
+            strcmp(root, "catalog") == 0) {
+            set[n++] = r.set[i];
+        }
+    }
+    if (n < r.n_sets || r.replicas > 0) {
+        r.n_sets = n;
+        r.set = set;
+        r.replicas = 0;
+        r.varied = NULL;
+        check(lint, &r, true);
+    }
+}
+
+/* Warns if a fix adds pods or requests in a namespace with a ResourceQuota, since only
+ * the quota of a vCluster is simulated. */
+static void note_quota(const struct ha_lint *lint, struct ha_lint_finding *f)
+{
+    const struct ha_app_reading *r = lint->design->reading;
+
+    for (uint32_t i = 0; r != NULL && r->input != NULL && i < f->n_fixes; i++) {
+        const char *end = ha_set_path_of(lint->arena, f->fix[i]).step[0].end;
+        const char *key = TEXT("%.*s", (int)(end - f->fix[i]), f->fix[i]);
+        const char *space = ha_app_space(ha_lint_written(lint, key));
+
+        if (strchr(key, '/') != NULL && ha_has_any(f->fix[i], GROWING) &&
+            ha_index_find(&r->input->index, space, "ResourceQuota").n > 0) {
+            f->remark = TEXT("Check the ResourceQuota first: it is not simulated, and "
+                             "may refuse the new pods of %s.",
+                             key);
+        }
+    }
+}
+
+void ha_fixes_check_among(struct ha_lint *lint, const struct ha_design_request *whole)
+{
+    check(lint, whole, true);
+}
+
+/* Is an autoscaled workload of the application only load in this design? */
+static bool has_growing_load(const struct ha_design *design)
+{
+    const struct ha_app_reading *r = design->reading;
+
+    for (uint32_t i = 0; r != NULL && i < r->n_others; i++) {
+        if (r->other[i]->most_replicas > r->other[i]->replicas) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void check_all_ways(struct ha_lint *lint,
+                           const struct ha_design_request *request)
+{
+    check(lint, request, false);
+    check_without_flags(lint, *request);
+    if (has_growing_load(lint->design)) {
+        struct ha_design_request whole = *request;
+
+        whole.is_whole = true;
+        ha_fixes_check_among(lint, &whole);
+    }
+}
+
+/* Leaves out the fixes that the user must name, and those that depend on them. */
+static void withhold(struct ha_lint *lint, const struct ha_design_request *request)
+{
+    bool was_patched[HA_MOST_FINDINGS];
+
+    for (uint32_t i = 0; i < lint->n; i++) {
+        struct ha_lint_finding *f = &lint->finding[i];
+
+        was_patched[i] = ha_lint_is_patched(f);
+
+        const char *why = NULL;
+
+        if (was_patched[i]) {
+            why = ha_fix_risk(lint->arena, lint->design, f);
+            why = why != NULL ? why : ha_fix_lacks_quota(lint, request, i);
+        }
+        lint->has_risk = lint->has_risk || why != NULL;
+        if (why != NULL && !lint->may_lose_data) {
+            f->left_out = why;
+            f->lossy_step = ha_fix_step_word(lint, f);
+        }
+    }
+    if (lint->has_risk && !lint->may_lose_data) {
+        check_all_ways(lint, request);
+        for (uint32_t i = 0; i < lint->n; i++) {
+            lint->finding[i].waits =
+                was_patched[i] && lint->finding[i].left_out != NULL;
+        }
+    }
+}
+
+void ha_fixes_check(struct ha_lint *lint, const struct ha_design_request *request)
+{
+    bool has_patch = false;
+
+    ha_fixes_forget_quota(lint);
+    for (struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n; f++) {
+        ha_migration_name(lint->arena, lint->design, f);
+        note_quota(lint, f);
+        ha_fix_name_assumption(lint->arena, lint->design, f);
+        if (f->left_out == NULL) {
+            f->left_out = ha_why_by_hand(lint->arena, lint->design, f);
+        }
+        has_patch = has_patch || ha_lint_is_patched(f);
+    }
+    if (!has_patch || lint->design->has_old_layout) { /* which gets no patch */
+        return;
+    }
+    check_all_ways(lint, request);
+    withhold(lint, request);
+    ha_fixes_raise_quota(lint, request);
+}

@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Why a design is chosen. The rule (advice_choice.c) first drops the designs that miss
+ * a requirement, so the reason names these requirements too. */
+#include "models/advice/advice_internal.h"
+#include "models/advice/words/decision_words.h"
+
+#define MOST_LIMITS 3
+
+/* Did a cheaper design drop out because it survives less than the present one? */
+static bool keeps_floor(const struct ha_advice *a)
+{
+    for (uint32_t i = 0; i < a->n_designs; i++) {
+        if (a->design[i].survives_less) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* "meets the RTO and tolerates a zone outage"; "" without such requirements. */
+static const char *demand_words(const struct ha_advice *a, bool has_slo,
+                                struct sim_arena *arena)
+{
+    const struct ha_advice_row *row = &a->row[a->chosen];
+    const struct ha_path_wishes *w = &a->wishes.path;
+    const bool is_met = !row->lacks_loss && !row->lacks_recovery;
+    const bool has_loss =
+        is_met && w->has_survive && w->survive.loss > HA_SURVIVES_NONE;
+    const char *limit[MOST_LIMITS];
+    const char *text = "";
+    uint32_t n = 0;
+
+    limit[n] = "SLO";
+    n += has_slo;
+    limit[n] = "RTO";
+    n += is_met && w->objectives.has_rto;
+    limit[n] = "RPO";
+    n += is_met && w->objectives.has_rpo;
+    for (uint32_t i = 0; i < n; i++) {
+        text = sim_arena_printf(arena, "%s%s the %s", text,
+                                i == 0      ? "meets"
+                                : i + 1 < n ? ","
+                                            : " and",
+                                limit[i]);
+    }
+    if (!has_loss && !keeps_floor(a)) {
+        return text;
+    }
+    return sim_arena_printf(
+        arena, "%s%stolerates %s", text,
+        n > 1   ? ", and "
+        : n > 0 ? " and "
+                : "",
+        ha_tolerance_words(has_loss ? w->survive : ha_path_floor(&a->path)));
+}
+
+const char *ha_advice_reason_words(const struct ha_advice *a, struct sim_arena *arena)
+{
+    const char *cheapest =
+        a->has_prices ? "cheapest of those compared" : "smallest of those compared";
+    const char *demands = demand_words(a, a->reason == HA_ADVICE_MEETS, arena);
+    const char *among =
+        *demands != '\0' ? sim_arena_printf(arena, " that %s", demands) : "";
+
+    switch (a->reason) {
+    case HA_ADVICE_MEETS:
+        return sim_arena_printf(arena, "the %s%s", cheapest, among);
+    case HA_ADVICE_MATCHES:
+        return "as good as a design that meets the SLO, and no more expensive";
+    case HA_ADVICE_NEAR_BEST:
+        return sim_arena_printf(
+            arena, "the %s%s%s within about %.0f%% of the lowest downtime", cheapest,
+            among, *among != '\0' ? " and comes" : "", 100 * HA_WORTH_FRAC);
+    case HA_ADVICE_PRESENT:
+        return "the current design is good enough, and another one would save little";
+    case HA_ADVICE_UNDECIDED:
+        return sim_arena_printf(arena, "the %s that may meet the SLO", cheapest);
+    case HA_ADVICE_IN_PLACE:
+        return "it needs no migration, and no requirement justifies one";
+    case HA_ADVICE_NONE:
+        return a->aside.question != NULL ? "a doubt about the compared workload is open"
+                                         : "the rows differ in an assumption";
+    case HA_ADVICE_ONLY:
+        break;
+    }
+    return "the only design";
+}
+
+const char *ha_benefit_words(struct ha_advice *a, const struct ha_decision *d)
+{
+    const struct ha_decision_row *r = d->recommended;
+
+    if (a->chosen_design == a->start_design) {
+        return NULL;
+    }
+    struct ha_waypoint *kept = a->row[a->design[a->start_design].row].waypoint;
+
+    (void)ha_waypoint_survives(&a->waypoints, kept);
+    if (r->tolerates > d->current->tolerates && r->tolerates > kept->twin->survives) {
+        return sim_arena_printf(&a->arena, "With %s, %s tolerates %s.",
+                                ha_short(r->name, 48).s, d->subject,
+                                ha_failure_words(r->tolerates));
+    }
+    if (a->reason == HA_ADVICE_IN_PLACE ||
+        (d->current->row->is_only_spot && !r->row->is_only_spot)) {
+        return NULL;
+    }
+    return sim_arena_printf(&a->arena, "The recommended design is %s.",
+                            a->words.reason);
+}

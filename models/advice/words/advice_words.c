@@ -1,0 +1,378 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The sentences that go beside a decision under -v and in Markdown: the SLO, the
+ * largest cause, and the caveats. None of them chooses anything; decision.h does. */
+#include <math.h>
+#include <string.h>
+
+#include "models/analysis/cause_ranking.h"
+#include "models/design/host.h"
+#include "models/design/reading_words.h"
+#include "models/inputs/input_range.h"
+#include "models/lint/lint_pods.h"
+#include "models/lint/migration.h"
+#include "models/text/estimate_text.h"
+#include "models/advice/advice_internal.h"
+#include "models/advice/words/advice_untried.h"
+#include "models/advice/words/decision_words.h"
+#include "models/design/app_reading.h"
+#include "models/design/guess_words.h"
+
+#define TEXT(...)    sim_arena_printf(&a->arena, __VA_ARGS__)
+#define TIME(time_s) ha_about(time_s, 2).s
+#define NAME(text)   ha_short(text, 48).s
+
+const char *ha_hint(const struct ha_advice *a, const char *text)
+{
+    return a->is_for_slide ? "" : text;
+}
+
+static const struct ha_advice_row *chosen_of(const struct ha_advice *a)
+{
+    return &a->row[a->chosen];
+}
+
+static struct ha_window_words periods_of(const struct ha_advice *a)
+{
+    return ha_slo_words(&a->slo, chosen_of(a)->finding.result->year_s);
+}
+
+/* A name such as "store: embedded etcd" needs quotes inside a sentence. */
+static const char *quoted(struct ha_advice *a, const char *name)
+{
+    const char *quote = strchr(name, ':') != NULL ? "\"" : "";
+
+    return TEXT("%s%s%s", quote, ha_short(ha_advice_title(a, &a->arena, name), 80).s,
+                quote);
+}
+
+/* " if ledger needs a majority" */
+static const char *if_other(struct ha_advice *a, const struct ha_advice_row *row)
+{
+    return TEXT(" if %s",
+                ha_other_reading_words(&a->arena, &row->finding.target->design));
+}
+
+/* ---- steps ---- */
+
+static uint32_t count(const struct ha_advice *a, enum ha_step_state state)
+{
+    uint32_t n = 0;
+
+    for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
+        n += step->state == state && step->design == NULL;
+    }
+    return n;
+}
+
+static const struct ha_step *first_of(const struct ha_advice *a,
+                                      enum ha_step_state state)
+{
+    const struct ha_step *step = a->path.first;
+
+    while (step != NULL && (step->state != state || step->design != NULL)) {
+        step = step->next;
+    }
+    return step;
+}
+
+/* The step by hand, if it gains more than any advised one; else NULL. */
+static const struct ha_step *leading_remedy(const struct ha_advice *a)
+{
+    const struct ha_step *first = ha_path_ranked(&a->path, 1);
+
+    return first != NULL && ha_step_is_remedy(first) && !a->row[a->start].is_unreachable
+               ? first
+               : NULL;
+}
+
+/* ---- the SLO ---- */
+
+/* "It meets 99.9 %; 99.95 % is too close to call." */
+static const char *holds(struct ha_advice *a, const char *subject)
+{
+    const struct ha_advice_gap *gap = &a->gap;
+
+    if (gap->holds == NULL) {
+        return "";
+    }
+    return TEXT(" %s meets %s%%%s.", subject, gap->holds,
+                gap->perhaps != NULL ? TEXT("; %s%% is too close to call", gap->perhaps)
+                                     : "");
+}
+
+static const char *verdict(struct ha_advice *a)
+{
+    const struct ha_advice_row *row = chosen_of(a);
+    const char *subject =
+        row->is_fixed && a->n_designs == 1 && a->row[a->start].verdict != HA_SLO_MET
+            ? "The recommended design"
+            : "This design";
+    bool is_any_open = false;
+
+    for (uint32_t i = 0; i < a->n; i++) {
+        is_any_open = is_any_open || a->row[i].verdict != HA_SLO_MISSED;
+    }
+    if (!a->slo.is_asked) {
+        return a->gap.holds != NULL ? holds(a, a->gap.is_as_written && row->is_fixed
+                                                   ? "The current design"
+                                                   : "This design") +
+                                          1
+                                    : NULL;
+    }
+    if (row->verdict == HA_SLO_MET) {
+        return TEXT("%s meets %s%%.", subject, a->slo.text);
+    }
+    if (row->verdict == HA_SLO_OPEN) {
+        return TEXT("%s is %s at %s%%.%s", subject, ha_advice_verdict(row), a->slo.text,
+                    holds(a, "It"));
+    }
+    if (a->n_designs > 1 && !is_any_open) {
+        return TEXT("No design meets %s%%.%s", a->slo.text, holds(a, "This one"));
+    }
+    return TEXT("%s does not meet %s%%%s.%s", subject, a->slo.text,
+                row->is_decided_by_guess ? if_other(a, row) : "", holds(a, "It"));
+}
+
+static const char *rule(struct ha_advice *a)
+{
+    const struct ha_window_words periods = periods_of(a);
+    const double budget_s =
+        ha_slo_budget(&a->slo, chosen_of(a)->finding.result->year_s);
+    const double sure = 100 * a->slo.sure;
+    const double band = 100 * ha_slo_band(&a->slo);
+    bool has_borderline = false;
+
+    for (uint32_t i = 0; i < a->n; i++) {
+        has_borderline = has_borderline || a->row[i].is_borderline;
+    }
+    return TEXT("%s is met when %.4g%% of %s%s stay within %s%s.",
+                a->slo.is_asked ? "The SLO" : "An SLO", sure, periods.plural,
+                a->slo.ignores_mean ? "" : ", and their average,",
+                a->slo.is_asked
+                    ? TEXT("the error budget of %s", ha_about(budget_s, 3).s)
+                    : "its error budget",
+                has_borderline
+                    ? TEXT("; %.4g to %.4g%% is borderline", sure - band, sure + band)
+                    : "");
+}
+
+/* "once in 3 years", "once a year", "2 times a year" */
+static const char *rate_words(struct ha_advice *a, double per_year)
+{
+    return per_year < 0.7    ? TEXT("once in %.0f years", fmax(1 / per_year, 2))
+           : per_year < 1.05 ? "once a year"
+                             : TEXT("%.3g times a year", per_year);
+}
+
+/* What a rarer largest cause gives; "" when that was not simulated. */
+static const char *if_rarer(struct ha_advice *a)
+{
+    const struct ha_advice_gap *gap = &a->gap;
+    const struct ha_window_words periods = periods_of(a);
+    const char *never = gap->met_if_never.is_known
+                            ? TEXT("if never, %.0f%%", 100 * gap->met_if_never.value)
+                            : NULL;
+
+    if (gap->met_if_rare.is_known) {
+        return TEXT(
+            " If it came %s instead of %s, %.0f%% of %s would meet the SLO%s%s.",
+            rate_words(a, gap->low_per_year), rate_words(a, gap->rate_per_year),
+            100 * gap->met_if_rare.value, periods.plural, never != NULL ? "; " : "",
+            never != NULL ? never : "");
+    }
+    return never != NULL ? TEXT(" Without it, %.0f%% of %s would meet the SLO.",
+                                100 * gap->met_if_never.value, periods.plural)
+                         : "";
+}
+
+static const char *gap(struct ha_advice *a)
+{
+    const struct ha_advice_gap *gap = &a->gap;
+
+    if (gap->cause == NULL) {
+        return NULL;
+    }
+    const char *help = ha_cause_advice(gap->cause);
+    const double all_s = fmax(chosen_of(a)->downtime_s.value, gap->shared_s);
+    const struct ha_text part = ha_about(gap->shared_s, 2);
+    const char *shared = strcmp(part.s, ha_about(all_s, 2).s) == 0
+                             ? "Nearly all of this downtime is common to all designs. "
+                             : TEXT("About %s of the %s is common to all designs. ",
+                                    part.s, TIME(all_s));
+
+    return TEXT("%sLargest cause: %s, %s%s%s.%s", gap->shared_s > 0 ? shared : "",
+                NAME(ha_cause_words(gap->cause)), ha_about(gap->cause_s, 2).s,
+                *help != '\0' ? "; " : "", help, if_rarer(a));
+}
+
+/* ---- the rest ---- */
+
+static const char *fix_first(struct ha_advice *a)
+{
+    const struct ha_step *step = first_of(a, HA_STEP_ADVISED);
+    char place[640];
+
+    if ((a->path.first != NULL && a->path.first->design != NULL) ||
+        leading_remedy(a) != NULL) {
+        return NULL; /* the first step is another design, or has its own sentence */
+    }
+    step = step != NULL ? step : ha_advice_first_untried(a);
+    if (step == NULL || step->finding == NULL) {
+        return NULL;
+    }
+    const struct ha_lint_finding *f = ha_step_finding(step);
+
+    return TEXT("Fix first: %s, %s (%s).", ha_lint_place(f, place, sizeof(place)),
+                f->why, f->rule->id);
+}
+
+static const char *range(struct ha_advice *a)
+{
+    struct ha_input_range range;
+
+    ha_input_range(&chosen_of(a)->finding, &range);
+    if (!range.downtime_s.is_known) {
+        return range.left_out;
+    }
+    const bool is_after =
+        a->n_designs == 1 && count(a, HA_STEP_ADVISED) > 0 &&
+        chosen_of(a)->finding.result != a->row[a->start].finding.result;
+
+    return TEXT("Uncertainty%s: %s to %s per year (90%% range)%s%s.",
+                is_after ? " after the steps" : "", ha_about(range.downtime_s.low, 2).s,
+                ha_about(range.downtime_s.high, 2).s,
+                range.beside != NULL ? ", including " : "",
+                range.beside != NULL ? range.beside : "");
+}
+
+static const char *doubt(struct ha_advice *a)
+{
+    const struct ha_advice_doubt *doubt = &a->doubt;
+
+    if (a->aside.tied != NULL) {
+        return TEXT(
+            "The choice between this design and %s is undecided: their downtimes "
+            "differ by about the %.0f%% that justify a higher cost.",
+            quoted(a, a->aside.tied), 100 * HA_WORTH_FRAC);
+    }
+    if (!doubt->changes) {
+        return doubt->is_checked
+                   ? TEXT("The choice holds even if one estimate is far off%s.",
+                          a->slo.is_asked ? "; the SLO verdict may not" : "")
+                   : NULL;
+    }
+    const struct ha_name input = ha_input_words(doubt->param);
+
+    return TEXT("The choice depends on an unmeasured input: %s. At the %s end of its "
+                "range%s, use %s.",
+                input.s, doubt->is_high ? "high" : "low",
+                ha_hint(a, TEXT(" (%s)", doubt->setting)), quoted(a, doubt->design));
+}
+
+static int64_t cpu_of(const struct ha_host *host)
+{
+    int64_t sum = 0;
+
+    for (uint32_t i = 0; i < host->n_nodes; i++) {
+        sum += ha_host_node_amounts(&host->node[i], "allocatable").amount[0];
+    }
+    return sum;
+}
+
+/* On assumed nodes, the fix for a lucky placement is no hard rule (shared_zone.c). */
+static const char *soft_spread(struct ha_advice *a)
+{
+    const struct ha_advice_row *row = chosen_of(a);
+
+    if (ha_waypoint_luck(a->row[row->written].waypoint) == NULL ||
+        ha_waypoint_luck(row->waypoint) != NULL ||
+        !ha_lint_assumes_nodes(&row->waypoint->lint)) {
+        return NULL;
+    }
+    return TEXT("The fix only prefers to spread over the zones, which holds while each "
+                "has room%s.",
+                ha_hint(a, ": add your nodes with -f to get a hard rule"));
+}
+
+/* A licence, or an assumption that the differences between the designs rest on. */
+static const char *caveat(struct ha_advice *a)
+{
+    const struct ha_advice_row *row = chosen_of(a);
+    const struct ha_design *design = &row->finding.target->design;
+    const struct ha_workload *varied = ha_design_varied(design);
+    const struct ha_design *start = &a->row[a->start].finding.target->design;
+
+    if (row->is_only_spot) {
+        return "Spot nodes alone are not recommended: the provider can reclaim all of "
+               "them "
+               "for days, which the figures leave out. Add on-demand nodes.";
+    }
+    if (row->licensed != NULL &&
+        (a->n_designs > 1 || a->row[a->start].licensed == NULL)) {
+        return TEXT("%s Costs exclude licences.",
+                    ha_store_licence(design->vcluster.store));
+    }
+    if (!start->host.is_dedicated && !start->host.has_usage &&
+        start->host.unloaded == NULL && start->host.n_tenants < 2 &&
+        cpu_of(&design->host) < cpu_of(&start->host)) {
+        return TEXT(
+            "The smaller cluster is enough only if nothing else runs on it%s.",
+            ha_hint(a, ": check with --set host.usage=60%, or with nines fleet"));
+    }
+    if (ha_more_cost(a, &a->row[a->start], row).adds_site) {
+        return TEXT("The price of another site is not included%s.",
+                    ha_hint(a, ": give it under \"sites\""));
+    }
+    if (a->n_designs > 1 && design->reading != NULL && varied->why_not_more != NULL &&
+        ha_main_program(design, varied)->is_assumed &&
+        varied->replicas > ha_design_varied(start)->replicas) {
+        return TEXT(
+            "More replicas help only if the pods of %s share their data. That is an "
+            "assumption: a plain database does not.",
+            NAME(varied->name));
+    }
+    return NULL;
+}
+
+static const char *unread(struct ha_advice *a)
+{
+    const struct ha_app_reading *reading = chosen_of(a)->finding.target->design.reading;
+    const struct ha_advice_row *written = &a->row[a->today];
+    const struct ha_lint_finding *f = ha_lint_unreachable(
+        &(written->is_unreachable ? written : &a->row[a->start])->waypoint->lint);
+
+    if (f != NULL) {
+        return TEXT("As configured, %s. The figures hold only after that fix.", f->why);
+    }
+    if (reading == NULL) {
+        return NULL;
+    }
+    return ha_join(&a->arena,
+                   reading->unread != NULL
+                       ? TEXT("The downtime is underestimated: %s.", reading->unread)
+                       : NULL,
+                   a->is_for_slide ? NULL : reading->choice);
+}
+
+void ha_advice_put_in_words(struct ha_advice *a)
+{
+    a->words = (struct ha_advice_words){
+        .guess = ha_advice_guess_words(a),
+        .unread = unread(a),
+        .verdict = verdict(a),
+        .caveat = ha_join(&a->arena, soft_spread(a), caveat(a)),
+        .fix_first = fix_first(a),
+        .gap = gap(a),
+        .range = range(a),
+        .doubt = doubt(a),
+        .reason = ha_advice_reason_words(a, &a->arena)};
+    if (!ha_advice_recommends(a)) { /* these speak of the chosen design */
+        a->words.caveat = a->words.verdict = NULL;
+    }
+    if (a->aside.question != NULL) { /* the table has another reading than these */
+        a->words.guess = ha_advice_question_words(a);
+        a->words.gap = a->words.range = NULL;
+    }
+    a->words.holds = a->gap.holds != NULL ? holds(a, "It") + 1 : NULL;
+    a->words.rule = a->words.verdict != NULL ? rule(a) : NULL;
+}

@@ -1,0 +1,161 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The facts below the table of the slide and of the report, the weightiest first: the
+ * verdicts, the warnings about the recommended design, and then the reasons. A slide
+ * takes as many of them as fit.
+ */
+#include "models/advice/words/decision_facts.h"
+
+#include "models/advice/words/decision_words.h"
+#include "models/fleet/fleet_load.h"
+#include "models/inputs/input_range.h"
+
+#define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
+
+const char *ha_uncertainty_words(struct sim_arena *arena,
+                                 const struct ha_advice_row *row)
+{
+    struct ha_input_range range;
+
+    ha_input_range(&row->finding, &range);
+    if (!range.downtime_s.is_known || row->is_unreliable) {
+        return row->finding.target->regions != NULL
+                   ? "Failure rates, failover times and failover odds are estimates."
+                   : NULL;
+    }
+    return sim_arena_printf(
+        arena, "%s to %s/yr (%.0f%% range)%s%s.", ha_about(range.downtime_s.low, 2).s,
+        ha_about(range.downtime_s.high, 2).s, 100 * HA_INPUT_CONFIDENCE,
+        range.beside != NULL ? ", including " : "",
+        range.beside != NULL ? range.beside : "");
+}
+
+/* A fact without a text is left out. */
+static void add(struct ha_facts *f, const char *label, const char *text, bool is_bad)
+{
+    if (text != NULL && f->n < HA_MOST_FACTS) {
+        f->fact[f->n++] = (struct ha_fact){label, text, is_bad};
+    }
+}
+
+void ha_facts_add_requirements(struct ha_facts *f, const struct ha_advice *a,
+                               struct sim_arena *arena)
+{
+    const struct ha_decision *d = a->decision;
+    const struct ha_requirements demand = ha_advice_demand(a);
+    const struct ha_objectives *limit = &a->wishes.path.objectives;
+    const struct ha_judgement own = d->recommended->judgement;
+    const bool lacks_recovery = d->recommended->row->lacks_recovery;
+
+    if (a->slo.is_asked) {
+        add(f, TEXT("SLO %s%%", a->slo.text), d->slo, own.slo == HA_SLO_MISSED);
+    }
+    if (a->aside.sure != NULL) {
+        add(f, "Option",
+            TEXT("The cheapest of those compared that is known to meet the SLO: %s.",
+                 a->aside.sure->title),
+            false);
+    }
+    if (demand.survive.loss > HA_SURVIVES_NONE) {
+        const bool waits = own.loss == HA_SLO_MISSED && d->by_hand != NULL &&
+                           ha_step_is_required(a, d->by_hand);
+
+        add(f, "Requirement",
+            TEXT("Tolerate %s: %s%s.", ha_tolerance_words(demand.survive),
+                 ha_outcome_words(own.loss, d->best.loss),
+                 waits ? " without the recommended step" : ""),
+            own.loss == HA_SLO_MISSED);
+    }
+    if (limit->has_rto || limit->has_rpo) {
+        const char *rto = TEXT("RTO %s", ha_length_of_time(limit->rto_s).s);
+        const char *rpo = TEXT("RPO %s", ha_length_of_time(limit->rpo_s).s);
+        const char *limits = limit->has_rto ? rto : rpo;
+
+        if (limit->has_rto && limit->has_rpo) {
+            limits = TEXT("%s and %s", rto, rpo);
+        }
+        const char *outcome = "met";
+
+        if (lacks_recovery) {
+            outcome = "not met";
+        } else if (d->current->row->lacks_recovery) {
+            outcome = "met only with the recommended changes";
+        }
+        add(f, "Requirement", TEXT("%s after a disaster: %s.", limits, outcome),
+            lacks_recovery);
+    }
+}
+
+/* Only the recommended design has its warnings here; the screen has those of all rows.
+ * With has_nodes the page leads with the nodes to buy, which answers the warning on
+ * headroom. A warning without a brief is about the input, so a slide only counts it. */
+static void add_warnings(struct ha_facts *f, const struct ha_advice *a, bool has_nodes,
+                         bool is_slide, struct sim_arena *arena)
+{
+    const struct sim_err *unseen = ha_row_unseen(a->decision->current->row, false);
+    struct ha_design design = a->decision->recommended->row->finding.target->design;
+    uint32_t n_counted = 0;
+
+    if (unseen != NULL) {
+        add(f, "Warning",
+            is_slide ? "A part of the input could not be read."
+                     : TEXT("%s.", unseen->message),
+            true);
+    }
+    for (uint32_t i = 0; i < a->aside.warnings.n; i++) {
+        const struct ha_lint_finding *found = &a->aside.warnings.finding[i];
+
+        /* Without a fix, `why` may say what to type to get one. */
+        add(f, "Warning",
+            TEXT("In the recommended design, %s.",
+                 is_slide && found->n_fixes == 0 ? found->rule->title : found->why),
+            true);
+    }
+    add(f, "Warning", ha_failed_requests_words(arena, a->decision->recommended->row),
+        true);
+    if (has_nodes) {
+        ha_fleet_drop_warning(&design);
+    }
+    for (uint32_t i = 0; i < design.n_warnings; i++) {
+        if (is_slide && design.warning_tag[i].brief[0] == '\0') {
+            n_counted++;
+        } else {
+            add(f, "Warning",
+                ha_warning_words(arena, a->decision, ha_brief_warning(&design, i)),
+                true);
+        }
+    }
+    if (n_counted > 0) {
+        add(f, "Warning",
+            TEXT("The report has %u warning%s about the input.", n_counted,
+                 n_counted == 1 ? "" : "s"),
+            true);
+    }
+}
+
+struct ha_facts ha_decision_facts(const struct ha_advice *a, bool has_nodes,
+                                  bool is_slide, struct sim_arena *arena)
+{
+    const struct ha_decision *d = a->decision;
+    const struct ha_advice_row *own = d->recommended->row;
+    const struct ha_advice_words *words = is_slide ? &d->slide.words : &a->words;
+    const bool has_figures = !own->is_unreliable && !d->current->row->is_unreliable;
+    struct ha_facts f = {.uncertainty = ha_join(arena, d->uncertainty,
+                                                has_figures ? words->doubt : NULL),
+                         .assumptions = ha_join(arena, d->assumptions, d->cost_basis)};
+
+    ha_facts_add_requirements(&f, a, arena);
+    add(&f, "Left out", a->aside.left_out, false);
+    add(&f, "Warning", has_figures ? words->guess : NULL, true);
+    add(&f, "Warning", words->unread, true);
+    add_warnings(&f, a, has_nodes, is_slide, arena);
+    add(&f, "Migration", d->migrates_for_free ? NULL : d->migration, false);
+    add(&f, "Note", a->aside.other_store, false);
+    add(&f, "Caveat", words->caveat, own->is_only_spot);
+    add(&f, "Why", ha_join(arena, d->benefit, d->why), false);
+    if (has_figures && d->option != NULL && ha_option_matters(a, d->option)) {
+        add(&f, "Next step", d->option_words, false);
+    }
+    add(&f, "Option", d->saving, false);
+    return f;
+}

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What stands below the designs on the slide and on page one: sentences under fixed
+ * labels. The weightiest come first, because a slide has no room for all. */
+#ifndef HA_DECISION_FACTS_H
+#define HA_DECISION_FACTS_H
+
+#include "models/advice/words/decision.h"
+
+#define HA_MOST_FACTS 24
+
+struct ha_fact {
+    const char *label, *text;
+    bool is_bad; /* a requirement that is not met, or a warning */
+};
+
+struct ha_facts {
+    uint32_t n;
+    struct ha_fact fact[HA_MOST_FACTS];
+    const char *uncertainty, *assumptions; /* always shown, and last; may be NULL */
+};
+
+/* The advice must have its decision. `has_nodes`: an answer about the nodes stands
+ * before, so a full host needs no warning. A slide speaks to people who do not run the
+ * program, so it gets no flags, lines of files or keys. The texts lie in the arena or
+ * the advice. */
+struct ha_facts ha_decision_facts(const struct ha_advice *advice, bool has_nodes,
+                                  bool is_slide, struct sim_arena *arena);
+
+/* Adds only the verdicts on the requirements, which a first screen has too. */
+void ha_facts_add_requirements(struct ha_facts *facts, const struct ha_advice *advice,
+                               struct sim_arena *arena);
+
+#endif

@@ -1,0 +1,410 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The first two lines of a decision: what to do, and which failure takes the service
+ * down today.
+ *
+ * The headline has at most two parts. The first keeps or changes the design, if there
+ * are several. The second is the step that --survive needs, or else the one with the
+ * largest gain. A step that only the user can take, such as a third site, comes before
+ * both if it matters more. Where no step is worth naming, the headline says whether
+ * that is because all is well.
+ *
+ * It never states the verdict on an SLO. The choice mostly holds across the range of
+ * the failure rates, and that verdict mostly does not.
+ */
+#include <math.h>
+#include <string.h>
+
+#include "models/advice/advice_internal.h"
+#include "models/advice/words/advice_untried.h"
+#include "models/advice/words/decision_words.h"
+#include "models/analysis/cause_ranking.h"
+#include "models/design/reading_words.h"
+#include "sim/check.h"
+
+#define TEXT(...) sim_arena_printf(&a->arena, __VA_ARGS__)
+
+/* ---- which step ---- */
+
+bool ha_step_is_required(const struct ha_advice *a, const struct ha_step *step)
+{
+    const struct ha_tolerance needed = a->wishes.path.survive;
+
+    return a->row[a->chosen].lacks_loss && step->survives >= needed.loss &&
+           (!needed.has_drain || step->survives_drain) &&
+           (!ha_step_adds_region(step) || needed.loss == HA_SURVIVES_REGION);
+}
+
+const char *ha_option_label(const struct ha_advice *a, const struct ha_step *step)
+{
+    if (ha_step_is_required(a, step)) {
+        return "required: ";
+    }
+    return step == a->decision->by_hand ? "recommended: " : "optional: ";
+}
+
+bool ha_option_matters(const struct ha_advice *a, const struct ha_step *step)
+{
+    const bool ends_luck = step->survives >= HA_SURVIVES_ZONE &&
+                           ha_waypoint_luck(a->row[a->chosen].waypoint) != NULL;
+
+    return ha_step_is_required(a, step) ||
+           (!ha_step_adds_region(step) &&
+            (ends_luck || ha_step_gains(step, HA_WORTH_FRAC)));
+}
+
+/* The step with the largest gain that is left to the user. A zone comes before a
+ * region, and a step that --survive needs before all others. */
+static const struct ha_step *find_option(const struct ha_advice *a)
+{
+    const struct ha_step *best = NULL;
+
+    for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
+        const bool is_left =
+            step->state == HA_STEP_LEFT || step->state == HA_STEP_UNNEEDED;
+        const bool helps = ha_step_gains(step, HA_SMALL_FRAC) ||
+                           step->survives > a->start_survives ||
+                           ha_step_is_required(a, step);
+
+        if (is_left && ha_step_is_required(a, step) &&
+            (best == NULL || !ha_step_is_required(a, best))) {
+            best = step;
+        }
+        if (is_left && helps &&
+            (best == NULL ||
+             ha_step_is_required(a, best) == ha_step_is_required(a, step)) &&
+            (best == NULL || ha_step_adds_region(best) ||
+             (step->least_s > best->least_s && !ha_step_adds_region(step)))) {
+            best = step;
+        }
+    }
+    return best;
+}
+
+/* Does the option lead the headline? A requirement must need it, or it must gain more
+ * than all that is recommended, which no requirement needs. */
+static bool option_leads(const struct ha_advice *a, const struct ha_decision *d)
+{
+    const struct ha_step *step = d->option;
+    const bool meets_loss =
+        d->current->row->lacks_loss && !d->recommended->row->lacks_loss;
+
+    return step != NULL &&
+           (ha_step_is_required(a, step) ||
+            (!meets_loss && step->state == HA_STEP_LEFT && !ha_step_adds_region(step) &&
+             ha_step_gains(step, HA_WORTH_FRAC) &&
+             step->saved_s.value >= ha_path_gain(&a->path).value &&
+             (!a->slo.is_asked || d->recommended->judgement.slo != HA_SLO_MET)));
+}
+
+/* The first step that is worth naming. The order of minor fixes is chance, so one of
+ * them is named only if it removes the outage of line 2. */
+static const struct ha_step *find_first_step(const struct ha_advice *a,
+                                             const struct ha_decision *d)
+{
+    const struct ha_step *step = ha_path_ranked(&a->path, 1);
+
+    if (a->path.wishes.is_untried) {
+        return a->n_designs == 1 ? ha_advice_first_untried(a) : NULL;
+    }
+    step = step != NULL && step->design != NULL ? ha_path_ranked(&a->path, 2) : step;
+    if (step != NULL && step->state != HA_STEP_PRACTICE) {
+        return step;
+    }
+    for (step = a->path.first;
+         step != NULL && d->weakness != NULL && d->weakness->finding != NULL;
+         step = step->next) {
+        if (ha_step_is_advised(step) && step->finding != NULL &&
+            step->finding->rule == d->weakness->finding->rule &&
+            d->recommended->tolerates > d->current->tolerates) {
+            return step;
+        }
+    }
+    return NULL;
+}
+
+/* ---- line 1 ---- */
+
+/* "49 min of downtime a year" */
+static const char *downtime_words(struct ha_advice *a, const struct ha_advice_row *row)
+{
+    const struct ha_target *target = row->finding.target;
+    const struct sim_service_result *s = ha_focus(&row->finding);
+    const struct ha_app_reading *reading = target->design.reading;
+    const char *service = "";
+    double years;
+
+    if (reading != NULL && (reading->n_workloads > 1 || a->n_designs > 1)) {
+        service = TEXT(" for %s", ha_short(s->name, 48).s);
+    } else if (row->finding.focus > 0 && target->has_design) {
+        service = TEXT(" (%s)", ha_service_words(s->name));
+    }
+    if (!row->downtime_s.is_known) {
+        return s->mttff_s.is_known
+                   ? TEXT("%s to the first loss on average", ha_duration(s->mttff_s).s)
+                   : "downtime not known";
+    }
+    if (ha_none_seen(row->finding.result, s, &years)) {
+        return TEXT("no downtime seen%s", service);
+    }
+    return TEXT("%s of %s a year%s", ha_about(row->downtime_s.value, 2).s,
+                ha_loss_words(&target->design), service);
+}
+
+/* "49 min of downtime a year, $78 a month" */
+static const char *figure_words(struct ha_advice *a, const struct ha_advice_row *row)
+{
+    if (!a->has_prices) {
+        return downtime_words(a, row);
+    }
+    return TEXT("%s, %s a month", downtime_words(a, row),
+                ha_money(ha_shown_cost(a, row)).s);
+}
+
+/* Do the free fixes together gain what no single one of them does? */
+static bool fixes_matter(const struct ha_decision *d)
+{
+    const struct ha_decision_row *now = d->current;
+    const struct ha_decision_row *then = d->recommended;
+
+    return then->row->downtime_s.value <
+               (1 - HA_WORTH_FRAC) * now->row->downtime_s.value ||
+           (then->judgement.slo == HA_SLO_MET && now->judgement.slo != HA_SLO_MET) ||
+           (now->row->lacks_loss && !then->row->lacks_loss) ||
+           then->tolerates > now->tolerates || now->row->is_unreachable;
+}
+
+/* With no step to name, the headline says whether all is well. */
+static const char *no_step_words(struct ha_advice *a, const struct ha_decision *d)
+{
+    const struct ha_decision_row *now = d->current;
+    const struct ha_step *untried =
+        a->waypoints.is_direct ? ha_advice_first_untried(a) : NULL;
+
+    if (d->recommended != now && fixes_matter(d)) {
+        return "apply the free fixes";
+    }
+    if (a->path.wishes.is_untried) {
+        return "none, because a run of fixed length tries no changes";
+    }
+    if (d->recommended->zone.is_lucky) {
+        return TEXT(
+            "check that %s's volumes are spread over the zones",
+            ha_short(ha_waypoint_luck(d->recommended->row->waypoint)->title, 40).s);
+    }
+    if (now->row->is_unreliable) {
+        return "simulate longer before you decide";
+    }
+    if (!a->aside.is_near_floor && untried != NULL) {
+        return TEXT("%s (this run does not measure the gain)", untried->name);
+    }
+    if (!a->aside.is_near_floor && a->aside.avoidable_s > 0) {
+        return a->aside.cause == NULL
+                   ? "simulate longer before you decide"
+                   : TEXT("investigate %s, the largest avoidable cause of downtime",
+                          ha_short(ha_cause_plural(a->aside.cause), 48).s);
+    }
+    if (now->judgement.all != HA_SLO_MET || now->tolerates == HA_SURVIVES_NONE) {
+        return "keep the design; none of the simulated changes helps significantly";
+    }
+    return d->recommended == now ? "no change needed"
+                                 : "no change needed beyond minor fixes";
+}
+
+/* "keep 3 replicas and spread etcd over the zones" */
+static const char *design_words(struct ha_advice *a, const struct ha_decision *d,
+                                const struct ha_step *step)
+{
+    const char *text = TEXT("%s %s", a->keeps ? "keep" : "use",
+                            ha_short(ha_design_words(a, d->recommended->row), 80).s);
+
+    if (a->path.first != NULL && a->path.first->design != NULL &&
+        a->path.first->key_fix != NULL && (step == NULL || !step->is_needed)) {
+        return ha_step_and_fix(&a->arena, a->path.first, text);
+    }
+    if (step != NULL) {
+        return TEXT("%s and %s", text, ha_step_and_fix(&a->arena, step, step->name));
+    }
+    if (a->aside.saving != NULL && d->best.slo == HA_SLO_MISSED) {
+        return TEXT("%s, since a migration would not meet the SLO either", text);
+    }
+    return text;
+}
+
+/* The recommended design and its first step; NULL if there is neither to name. A model
+ * without pods has no steps, so its figures are the answer. */
+static const char *action_words(struct ha_advice *a, const struct ha_decision *d,
+                                const struct ha_step *step)
+{
+    const struct ha_advice_row *row = d->recommended->row;
+    const bool is_last_size = a->aside.left_out != NULL && !row->is_sole;
+
+    if ((a->n_designs > 1 || a->is_search || is_last_size) &&
+        !(step != NULL && ha_is_resized(a, row))) {
+        return design_words(a, d, step);
+    }
+    if (step != NULL) {
+        return ha_step_and_fix(&a->arena, step, step->name);
+    }
+    if (d->weakness != NULL) {
+        return NULL;
+    }
+    if (row->is_unreliable) {
+        return "the downtime is not known";
+    }
+    return TEXT("%s: %s", ha_short(row->design, 48).s, figure_words(a, row));
+}
+
+/* A plan may list a design that it does not recommend, such as one on another store. */
+static const char *what_meets(const struct ha_advice *a, const struct ha_decision *d)
+{
+    return a->is_search && d->best.loss == HA_SLO_MET ? "only another design"
+                                                      : "no simulated change";
+}
+
+/* Fills the headline of an advice that recommends something. */
+static void recommend(struct ha_advice *a, struct ha_decision *d)
+{
+    const struct ha_step *step = find_first_step(a, d);
+    const char *text = action_words(a, d, step);
+
+    if (option_leads(a, d)) {
+        step = d->option;
+        const char *first = ha_step_and_fix(&a->arena, step, step->name);
+
+        text = text != NULL ? TEXT("%s; until then, %s", first, text) : first;
+    }
+    /* A failover by hand may meet it, which no row of the advice shows. */
+    const bool falls_short = (step == NULL || step->way == NULL) &&
+                             d->recommended->judgement.loss == HA_SLO_MISSED &&
+                             !a->path.wishes.is_untried &&
+                             (d->option == NULL || !ha_step_is_required(a, d->option));
+
+    if (falls_short) {
+        text = TEXT("%s; %s meets the requirement",
+                    text != NULL ? text : "keep the design", what_meets(a, d));
+    }
+    d->action = TEXT("%s%s", text != NULL ? text : no_step_words(a, d),
+                     a->doubt.changes ? " (low confidence)" : "");
+    d->headline = ha_capital(&a->arena, d->action);
+    if (step == NULL) {
+        return;
+    }
+    if (step == d->option || step->way != NULL) {
+        d->by_hand = step;
+    }
+    /* The place follows the headline, so that must end with the step. */
+    if (step->finding != NULL && !a->doubt.changes && !falls_short &&
+        step->key_fix == NULL && (step != d->option || text == step->name)) {
+        d->place = ha_line_words(&a->arena, ha_step_finding(step)->place);
+    }
+}
+
+/* While a question is open, answering it is the recommendation. */
+static void ask_question(struct ha_advice *a, struct ha_decision *d)
+{
+    const struct ha_guess *g = a->aside.question;
+
+    d->action =
+        TEXT("first settle whether %s %s", ha_short(g->workload->name, 40).s,
+             g->majority != NULL ? "needs a majority of its pods"
+                                 : TEXT("%s or %s", g->taken_words, g->other_words));
+    d->headline = ha_capital(&a->arena, d->action);
+}
+
+/* The figures are those of the recommended row, which lacks a step by hand. */
+static const char *summary_words(struct ha_advice *a, const struct ha_decision *d)
+{
+    const struct ha_decision_row *r = d->recommended;
+    const char *figures = figure_words(a, r->row);
+
+    if (!ha_advice_recommends(a)) {
+        return TEXT("%s.", d->headline);
+    }
+    if (d->weakness == NULL && a->n_designs == 1 && !a->is_search) {
+        return TEXT("%s: %s.", ha_short(r->row->design, 48).s, figures);
+    }
+    if (d->by_hand != NULL) {
+        return TEXT("%s. Until then: %s.", d->headline, figures);
+    }
+    if (strcmp(r->downtime, d->current->downtime) == 0) {
+        return TEXT("%s: %s.", d->headline, figures);
+    }
+    return TEXT("%s: %s (now: %s).", d->headline, figures, d->current->downtime);
+}
+
+/* ---- line 2 ---- */
+
+/* ": redis has one replica (shop.yaml:110)"; the line is left out if line 1 has it. */
+static const char *cause_words(struct ha_advice *a, const struct ha_decision *d)
+{
+    const struct ha_weakness *w = d->weakness;
+    const char *place =
+        w->finding != NULL ? ha_line_words(&a->arena, w->finding->place) : "";
+    const bool follows_headline = a->n_designs > 1 || a->is_search ||
+                                  (!a->slo.is_asked && !a->wishes.path.has_survive);
+
+    if (w->why == NULL) {
+        return "";
+    }
+    return TEXT(": %s%s", w->why,
+                follows_headline && strcmp(place, d->place) == 0 ? ""
+                                                                 : ha_hint(a, place));
+}
+
+/* Names the least failure that takes the asked design down, with its cause. If there is
+ * none up to a zone outage, it says what the design tolerates. */
+static const char *reason_words(struct ha_advice *a, const struct ha_decision *d)
+{
+    const struct ha_weakness *w = d->weakness;
+    const struct ha_decision_row *r = d->asked;
+    const char *when = "As configured";
+
+    if (!r->is_current) {
+        when = TEXT("With %s", ha_short(ha_design_words(a, r->row), 40).s);
+    }
+    if (r->tolerates == HA_SURVIVES_NONE && w->why != NULL && r->is_current) {
+        return TEXT("Single point of failure%s.", cause_words(a, d));
+    }
+    if (a->wishes.path.survive.has_drain &&
+        r->tolerates >= a->wishes.path.survive.loss && !ha_risk_is_none(&r->drain)) {
+        return TEXT("%s, %s can take %s down%s.", when, HA_DRAIN_WORDS, d->subject,
+                    w->drain_why != NULL ? TEXT(": %s", w->drain_why) : "");
+    }
+    if (r->tolerates < HA_SURVIVES_ZONE) {
+        const char *text =
+            TEXT("%s %s take %s down%s.", ha_failure_words(r->tolerates + 1),
+                 r->zone.is_lucky ? "may" : "can", d->subject, cause_words(a, d));
+
+        if (r->is_current && strlen(when) + 2 + strlen(text) > HA_NOTES_COLUMNS) {
+            return ha_capital(&a->arena, text);
+        }
+        return TEXT("%s, %s", when, text);
+    }
+    return TEXT("%s, %s %s%s.", when, d->subject,
+                r->tolerates == HA_SURVIVES_ZONE
+                    ? "tolerates a node failure or a zone outage"
+                    : "recovers from a node failure, a zone outage or a region outage",
+                w->surely_survives[w->row] < r->tolerates ? ", if an assumption holds"
+                                                          : "");
+}
+
+void ha_decision_find_headline(struct ha_advice *a, struct ha_decision *d)
+{
+    d->place = "";
+    if (a->aside.question != NULL) {
+        ask_question(a, d);
+    } else if (a->aside.assumption != NULL) {
+        d->action = "none, because the rows differ in an assumption";
+        d->headline = "No recommendation: the rows differ in an assumption";
+    } else {
+        d->option = find_option(a);
+        recommend(a, d);
+    }
+    SIM_CHECK(d->action != NULL && d->headline != NULL);
+    d->summary = summary_words(a, d);
+    if (d->weakness != NULL && !d->asked->row->is_unreachable &&
+        a->aside.question == NULL) {
+        d->reason = reason_words(a, d);
+    }
+}

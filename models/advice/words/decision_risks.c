@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The two columns that say what happens if a zone fails, and if a node fails in a
+ * drain.
+ *
+ * Both come from the drills (drills/survival.h), which play the failure on a hundred
+ * placements. A column states the effect, such as "down 40 s", because a bare share
+ * would not tell a pause from an outage of hours. The share stands before it where the
+ * placements differ: "21%: down 7 h".
+ *
+ * No drill is played twice. The choice may have found that the design stays up, and
+ * the charts may have played the whole drill already.
+ */
+#include <math.h>
+
+#include "models/advice/words/decision_words.h"
+#include "sim/check.h"
+
+#define ALIKE_FRAC 0.1 /* the medians of two drills differ by about this much */
+
+bool ha_risk_is_none(const struct ha_risk *risk)
+{
+    return risk->stops.n > 0 && risk->stops.n_down == 0 && !risk->is_lucky;
+}
+
+struct sim_estimate ha_risk_share(const struct ha_risk *risk)
+{
+    return ha_stops_share(
+        &(struct ha_stops){.n = risk->stops.n, .n_stops = risk->stops.n_down});
+}
+
+bool ha_risks_differ(const struct ha_risk *a, const struct ha_risk *b)
+{
+    const struct sim_estimate more =
+        ha_estimate_less(ha_risk_share(a), ha_risk_share(b));
+
+    return more.is_known && (more.low > 0 || more.high < 0);
+}
+
+static struct ha_risk risk_of(struct ha_advice *a, struct ha_stops stops)
+{
+    SIM_CHECK(stops.n_stops <= stops.n_down && stops.n_down <= stops.n);
+    return (struct ha_risk){
+        .stops = stops, .text = sim_arena_strdup(&a->arena, ha_stops_effect(&stops).s)};
+}
+
+/* The drills of the rules cannot say how long today's pods would be down. */
+static struct ha_risk risk_of_today(void)
+{
+    return (struct ha_risk){
+        {.n = 1, .n_stops = 1, .n_down = 1}, "at risk", .is_of_today = true};
+}
+
+static struct ha_stops stops_of(const struct ha_survival *s, enum ha_loss_kind kind,
+                                uint32_t service)
+{
+    for (uint32_t i = 0; i < s->n_losses; i++) {
+        if (s->loss[i].kind == kind) {
+            return (kind == HA_LOSE_ZONES ? &s->any_zone : &s->loss[i])
+                ->service[service];
+        }
+    }
+    return (struct ha_stops){.n = 0};
+}
+
+/* Takes what the advice knows about this failure, or else plays its drill. */
+static struct ha_risk find_risk(struct ha_advice *a, const struct ha_advice_row *row,
+                                enum ha_loss_kind kind)
+{
+    const struct ha_waypoint *known = row->waypoint->twin;
+    const bool has_one_region = row->finding.target->regions == NULL;
+    const bool stays_up = kind == HA_LOSE_ZONES
+                              ? has_one_region && known->survives >= HA_SURVIVES_ZONE
+                              : known->survives_drain;
+    struct ha_stops stops = stops_of(&row->survival, kind, row->finding.focus);
+    struct ha_survival_request request = ha_survival_default(kind);
+    struct ha_survival own;
+    struct sim_err ignored;
+
+    if (stays_up) {
+        return risk_of(a, (struct ha_stops){.n = HA_PLACEMENTS});
+    }
+    request.service = row->finding.focus;
+    request.stop = a->waypoints.runner.study.stop;
+    request.watch_s = HA_ODDS_WATCH_S;
+    request.skips_node = has_one_region && known->survives >= HA_SURVIVES_NODE;
+    if (stops.n == 0 && row->finding.target->has_design &&
+        ha_survival_study(row->finding.target, &request, &own, &ignored) == 0) {
+        stops = stops_of(&own, kind, request.service);
+        ha_survival_release(&own);
+    }
+    return risk_of(a, stops);
+}
+
+bool ha_risk_is_partial(const struct ha_risk *risk)
+{
+    return risk->stops.n_down > 0 && risk->stops.n_down < risk->stops.n;
+}
+
+/* A share or a length that differs from that of an earlier row only by noise takes its
+ * figure. "Never" and "always" are verdicts, and stay. */
+static void drop_noise(struct ha_advice *a, struct ha_risk *own,
+                       const struct ha_risk *earlier)
+{
+    struct ha_stops stops = own->stops;
+
+    if (own->is_of_today) { /* no drill has measured it */
+        return;
+    }
+    if (ha_risk_is_partial(own) && ha_risk_is_partial(earlier) &&
+        !ha_risks_differ(own, earlier)) {
+        stops = earlier->stops;
+        stops.down_s = own->stops.down_s;
+    } else if (stops.n_down != stops.n || earlier->stops.n_down != earlier->stops.n) {
+        return;
+    }
+    if (fabs(stops.down_s - earlier->stops.down_s) < ALIKE_FRAC * stops.down_s) {
+        stops = earlier->stops;
+    }
+    *own = risk_of(a, stops);
+}
+
+void ha_decision_fill_risks(struct ha_advice *a, const struct ha_decision *d,
+                            struct ha_decision_row *r)
+{
+    const struct ha_advice_row *row = r->row;
+
+    SIM_CHECK(r >= d->row && r < d->row + d->n);
+    r->zone = r->drain = risk_of(a, (struct ha_stops){.n = 0});
+    if (d->weakness == NULL) {
+        return;
+    }
+    (void)ha_waypoint_survives(&a->waypoints, row->waypoint);
+
+    const enum ha_survives by_rules = row->waypoint->twin->survives;
+
+    r->tolerates = by_rules;
+    r->zone = find_risk(a, row, HA_LOSE_ZONES);
+    r->drain = find_risk(a, row, HA_LOSE_NODE_IN_DRAIN);
+    /* The pods of a running cluster may stand worse than its rules place them. */
+    if (!row->is_fixed && d->weakness->survives[row->written] < by_rules) {
+        r->tolerates = d->weakness->survives[row->written];
+        if (r->tolerates < HA_SURVIVES_ZONE && ha_risk_is_none(&r->zone)) {
+            r->zone = risk_of_today();
+        }
+        if (r->tolerates == HA_SURVIVES_NONE) {
+            r->drain = risk_of_today();
+        }
+    }
+    const enum ha_survives assured =
+        ha_assured(r->tolerates, ha_waypoint_luck(row->waypoint) != NULL);
+
+    if (assured < r->tolerates) {
+        r->tolerates = assured;
+        r->zone = (struct ha_risk){r->zone.stops, "not assured", .is_lucky = true};
+    }
+    if (row->is_unreachable) {
+        r->tolerates = HA_SURVIVES_NONE;
+    }
+    for (const struct ha_decision_row *earlier = d->row; earlier < r; earlier++) {
+        drop_noise(a, &r->zone, &earlier->zone);
+        drop_noise(a, &r->drain, &earlier->drain);
+    }
+}

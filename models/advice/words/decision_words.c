@@ -1,0 +1,372 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The labelled notes of a decision: the SLO, why the downtime is what it is, and the
+ * warnings. A note is left out where its figures are too vague to carry it. The phrases
+ * at the top are shared with the views, so that one thing has one name everywhere.
+ */
+#include "models/advice/words/decision_words.h"
+
+#include <ctype.h>
+#include <math.h>
+#include <string.h>
+
+#include "models/advice/advice_internal.h"
+#include "models/analysis/cause_ranking.h"
+#include "models/design/reading_words.h"
+#include "models/design/releases.h"
+
+#define NOTE_COLUMNS 87 /* of a line, after its label */
+#define MANY_TIMES   3  /* the downtime, from which failed requests are a warning */
+#define MOST_NAMED   2  /* rows in a warning */
+
+#define TEXT(...)    sim_arena_printf(&a->arena, __VA_ARGS__)
+#define TIME(time_s) ha_about(time_s, 2).s
+
+/* ---- phrases ---- */
+
+const char *ha_subject_words(struct sim_arena *arena, const struct ha_finding *f)
+{
+    if (f->focus == 0 && f->target->has_design && f->target->design.reading == NULL) {
+        return sim_arena_printf(arena, "the %s", f->target->design.nouns.service);
+    }
+    return sim_arena_printf(arena, "%s", ha_short(ha_focus(f)->name, 40).s);
+}
+
+const char *ha_line_words(struct sim_arena *arena, struct ha_origin place)
+{
+    if (place.line <= 0) {
+        return "";
+    }
+    const char *slash = strrchr(place.file, '/');
+
+    return sim_arena_printf(arena, " (%s:%d)", slash != NULL ? slash + 1 : place.file,
+                            place.line);
+}
+
+const char *ha_met_words(enum ha_verdict verdict)
+{
+    return verdict == HA_SLO_MISSED ? "not met" : ha_verdict_word(verdict);
+}
+
+const char *ha_outcome_words(enum ha_verdict recommended, enum ha_verdict best)
+{
+    static const char *const instead[] = {
+        [HA_SLO_MET] = "met only with the recommended changes",
+        [HA_SLO_MISSED] = "not met by the recommended design",
+        [HA_SLO_OPEN] = "undecided for the recommended design"};
+
+    if (recommended == best) {
+        return ha_met_words(best);
+    }
+    return instead[recommended];
+}
+
+const char *ha_capital(struct sim_arena *arena, const char *text)
+{
+    char *copy = sim_arena_strdup(arena, text);
+
+    *copy = (char)toupper((unsigned char)*copy);
+    return copy;
+}
+
+struct ha_text ha_change_time(double change_s, double level_s)
+{
+    double unit_s = 0; /* of the first digit of the downtime, in minutes: 10 or 100 */
+
+    if (level_s >= 600) {
+        unit_s = level_s >= 6000 ? 6000 : 600;
+    }
+    return ha_about(fabs(change_s), fabs(change_s) < unit_s ? 1 : 2);
+}
+
+const char *ha_join(struct sim_arena *arena, const char *first, const char *second)
+{
+    if (first != NULL && second != NULL) {
+        return sim_arena_printf(arena, "%s %s", first, second);
+    }
+    return first != NULL ? first : second;
+}
+
+/* ---- the SLO ---- */
+
+/* "52.6 min/yr", "21.6 min in 30 d". */
+static const char *error_budget_words(struct sim_arena *arena,
+                                      const struct ha_advice *a)
+{
+    const double year_s = a->row->finding.result->year_s;
+
+    return sim_arena_printf(
+        arena, "%s%s%s", ha_about(ha_slo_budget(&a->slo, year_s), 3).s,
+        a->slo.window_s > 0 ? " " : "/yr",
+        a->slo.window_s > 0 ? ha_slo_words(&a->slo, year_s).per : "");
+}
+
+const char *ha_slo_evidence(struct sim_arena *arena, const struct ha_advice *a,
+                            const struct ha_decision_row *r)
+{
+    const struct ha_advice_row *row = r->row;
+    const double year_s = row->finding.result->year_s;
+    const struct ha_window_words periods = ha_slo_words(&a->slo, year_s);
+    const double used = 100 * row->downtime_s.value / (a->slo.target_miss * year_s);
+    const struct sim_estimate mean = ha_focus(&row->finding)->unavailability;
+    const char *left_out =
+        r->judgement.slo == HA_SLO_MET && row->finding.target->has_design
+            ? ha_larger_left_out(arena, &row->finding.target->design,
+                                 row->downtime_s.value)
+            : NULL;
+
+    if (row->is_unreachable) {
+        return "No request succeeds.";
+    }
+    if (r->judgement.slo == HA_SLO_MET ||
+        (r->judgement.slo == HA_SLO_MISSED &&
+         ha_slo_mean_decides(&a->slo, row->met_share, mean))) {
+        return sim_arena_printf(
+            arena, "Expected downtime is %s/yr, %s of the error budget.%s", r->downtime,
+            used < 1 ? "under 1%" : sim_arena_printf(arena, "%.0f%%", used),
+            left_out != NULL ? sim_arena_printf(arena, " That leaves out %s.", left_out)
+                             : "");
+    }
+    if (r->judgement.slo == HA_SLO_OPEN &&
+        ha_slo_judge(&a->slo, row->met_share, mean) == HA_SLO_MET) {
+        return "The SLO is met only if an assumption holds.";
+    }
+    if (ha_slo_mean_decides(&a->slo, row->met_share, mean)) {
+        return sim_arena_printf(
+            arena, "Expected downtime is %s/yr, and may exceed the error budget.",
+            r->downtime);
+    }
+    if (!row->met_share.is_known || row->is_unreliable) {
+        return sim_arena_printf(
+            arena, "This run gives no reliable figure for single %s.", periods.plural);
+    }
+    return sim_arena_printf(
+        arena, "The error budget (%s) holds in %s%s of %s; the target is %.4g%%.",
+        error_budget_words(arena, a), r->judgement.slo == HA_SLO_OPEN ? "about " : "",
+        r->within, periods.plural, 100 * a->slo.sure);
+}
+
+/* The note on the SLO: the verdict on the recommended design, its reason, and after a
+ * miss the highest SLO that holds. */
+static const char *slo(struct ha_advice *a, const struct ha_decision *d)
+{
+    const struct ha_decision_row *r = d->recommended;
+    const enum ha_verdict verdict = r->judgement.slo;
+    const char *holds =
+        a->gap.holds != NULL ? TEXT("%s%% is met.", a->gap.holds) : NULL;
+    /* The row of a step by hand has no verdict. */
+    const bool is_before = d->by_hand != NULL && verdict != HA_SLO_MET;
+    const char *lead =
+        TEXT("%s%s.", ha_capital(&a->arena, ha_outcome_words(verdict, d->best.slo)),
+             is_before ? " without the recommended step" : "");
+
+    if (!a->slo.is_asked) {
+        return NULL;
+    }
+    if (ha_slo_judge_share(&a->slo, r->row->met_share) == HA_SLO_MET ||
+        ha_slo_mean_decides(&a->slo, r->row->met_share,
+                            ha_focus(&r->row->finding)->unavailability) ||
+        !r->row->met_share.is_known) {
+        lead = ha_join(&a->arena, lead, ha_slo_evidence(&a->arena, a, r));
+        return ha_join(&a->arena, lead, verdict == HA_SLO_MISSED ? holds : NULL);
+    }
+    return ha_join(&a->arena,
+                   TEXT("%s The error budget (%s) must hold in %.4g%% of %s.", lead,
+                        error_budget_words(&a->arena, a), 100 * a->slo.sure,
+                        a->slo.window_s > 0 ? "periods" : "years"),
+                   holds);
+}
+
+/* ---- what remains ---- */
+
+/* Would a reader ask whether more replicas help? That is so for a single design, and
+ * for designs that differ in their replicas. */
+static bool is_about_replicas(const struct ha_advice *a)
+{
+    const struct ha_target *first = a->row->finding.target;
+
+    for (uint32_t i = 1; i < a->n && first->has_design; i++) {
+        const struct ha_target *other = a->row[i].finding.target;
+
+        if (other->has_design && ha_design_varied(&other->design)->replicas !=
+                                     ha_design_varied(&first->design)->replicas) {
+            return true;
+        }
+    }
+    return a->n_designs == 1;
+}
+
+/* Does the recommended design run more pods of a workload than the current one? */
+static bool adds_replicas(const struct ha_decision *d)
+{
+    const struct ha_design *now = &d->current->row->finding.target->design;
+    const struct ha_design *then = &d->recommended->row->finding.target->design;
+    bool adds = false;
+
+    for (uint32_t i = 0; i < now->n_workloads && i < then->n_workloads; i++) {
+        adds |= then->workload[i]->replicas > now->workload[i]->replicas;
+    }
+    return adds;
+}
+
+/* Why the downtime is what it is. If most of it is common to all designs, the note says
+ * so, because no row of the table can remove that part. Otherwise it names the largest
+ * cause. */
+static const char *why(struct ha_advice *a, const struct ha_decision *d)
+{
+    const struct ha_advice_gap *gap = &a->gap;
+    const struct ha_advice_row *row = d->recommended->row;
+
+    if (gap->cause == NULL || row->is_unreliable || a->aside.question != NULL ||
+        !(sim_estimate_relative_half_width(row->downtime_s) <= HA_WIDE_FRAC)) {
+        return NULL;
+    }
+    const char *cause = TEXT("%s", ha_short(ha_cause_plural(gap->cause), 48).s);
+    const bool is_floor = a->aside.is_near_floor && is_about_replicas(a) &&
+                          ha_advice_recommends(a) && ha_decision_rival(a, d) == NULL &&
+                          !row->lacks_loss && !adds_replicas(d) &&
+                          row->usd_month <= d->current->row->usd_month + HA_LEAST_USD;
+    const char *cut =
+        gap->is_met_if_rare
+            ? TEXT("To meet %s%%, cut those outages by %.0f%%.", a->slo.text,
+                   ceil(100 * (1 - gap->low_per_year / gap->rate_per_year) - 1e-6))
+            : NULL;
+
+    if (!ha_cause_is_shared(gap->cause) || row->finding.target->regions != NULL ||
+        gap->shared_s < row->downtime_s.value / 2) {
+        return ha_join(&a->arena,
+                       TEXT("The largest %scause of downtime is %s (%s/yr).",
+                            row->is_fixed ? "remaining " : "", cause,
+                            TIME(gap->cause_s)),
+                       cut);
+    }
+    return ha_join(&a->arena,
+                   TEXT("%s%s/yr is common to all designs, %s %s.",
+                        is_floor ? "More replicas will not help: " : "",
+                        TIME(fmin(gap->shared_s, row->downtime_s.value)),
+                        gap->cause_s > gap->shared_s / 2 ? "mostly" : "led by", cause),
+                   cut);
+}
+
+/* What the cost column includes, where a reader could take it for the whole bill. */
+static const char *cost_basis(const struct ha_advice *a, const struct ha_decision *d)
+{
+    const struct ha_cost *cost = &d->recommended->row->finding.target->cost;
+
+    if (!a->has_prices) {
+        return NULL;
+    }
+    if (a->prices_hosts) {
+        return "Costs include all nodes of each region.";
+    }
+    if (cost->owns_host || cost->outside > 0 || cost->regions > 0) {
+        return NULL;
+    }
+    return d->row->cluster_cost != NULL ? "Design cost covers pods and volumes."
+                                        : "Cost covers pods and volumes only.";
+}
+
+/* ---- warnings ---- */
+
+static bool has_warning(const struct ha_decision_row *r, const char *warning)
+{
+    const struct ha_design *design = &r->row->finding.target->design;
+
+    for (uint32_t i = 0; i < design->n_warnings; i++) {
+        if (strcmp(ha_brief_warning(design, i), warning) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *ha_warning_words(struct sim_arena *arena, const struct ha_decision *d,
+                             const char *warning)
+{
+    const char *names = NULL;
+    uint32_t n_rows = 0;
+    uint32_t n_warned = 0;
+
+    for (const struct ha_decision_row *r = d->row; r < d->row + d->n && !r->is_by_hand;
+         r++) {
+        n_rows++;
+        if (has_warning(r, warning) && n_warned++ < MOST_NAMED) {
+            names = sim_arena_printf(arena, "%s%s%s%s", names != NULL ? names : "",
+                                     names != NULL ? "; " : "", ha_short(r->name, 40).s,
+                                     r->is_current ? " (current)" : "");
+        }
+    }
+    if (n_warned == n_rows || n_warned == 0) {
+        return sim_arena_printf(arena, "%s.", warning);
+    }
+    if (n_warned > MOST_NAMED) {
+        names = sim_arena_printf(arena, "%s; %u more", names, n_warned - MOST_NAMED);
+    }
+    /* A name such as "ResourceQuota" or "DNS" keeps its capital. */
+    const bool is_word =
+        strspn(warning + 1, "abcdefghijklmnopqrstuvwxyz") == strcspn(warning + 1, " ");
+
+    return sim_arena_printf(arena, "%s: %c%s.", names,
+                            is_word ? tolower((unsigned char)*warning) : *warning,
+                            warning + 1);
+}
+
+const char *ha_failed_requests_words(struct sim_arena *arena,
+                                     const struct ha_advice_row *row)
+{
+    const struct ha_finding *f = &row->finding;
+    const struct sim_estimate failed_s =
+        ha_downtime_s(f->result, ha_focus(f)->failed_share);
+
+    if (!failed_s.is_known || !row->downtime_s.is_known || row->is_unreliable ||
+        failed_s.low <= MANY_TIMES * row->downtime_s.high) {
+        return NULL;
+    }
+    return sim_arena_printf(arena,
+                            "Failed requests add up to roughly %s/yr, as some fail "
+                            "while the service is up.",
+                            TIME(failed_s.value));
+}
+
+/* Those of the recommended design come first. */
+static void list_warnings(struct ha_advice *a, struct ha_decision *d)
+{
+    const char *failed = ha_failed_requests_words(&a->arena, d->asked->row);
+
+    if (failed == NULL) {
+        failed = ha_failed_requests_words(&a->arena, d->recommended->row);
+    }
+    if (failed != NULL) {
+        ha_words_add(&d->warnings, &a->arena, failed);
+    }
+    for (uint32_t k = 0; k <= d->n; k++) {
+        const struct ha_decision_row *r = k == 0 ? d->recommended : &d->row[k - 1];
+        const struct ha_design *design = &r->row->finding.target->design;
+
+        for (uint32_t i = 0; i < design->n_warnings; i++) {
+            const char *text =
+                ha_warning_words(&a->arena, d, ha_brief_warning(design, i));
+
+            if (!ha_words_have(d->warnings, text)) {
+                ha_words_add(&d->warnings, &a->arena, text);
+            }
+        }
+    }
+}
+
+void ha_decision_put_in_words(struct ha_advice *a, struct ha_decision *d)
+{
+    d->subject = ha_subject_words(&a->arena, &d->asked->row->finding);
+    ha_decision_find_headline(a, d);
+    ha_decision_find_options(a, d);
+    list_warnings(a, d);
+    d->benefit = ha_benefit_words(a, d);
+    d->slo = slo(a, d);
+    d->why = why(a, d);
+    d->latency = ha_latency_words(a, d);
+    d->uncertainty = ha_uncertainty_words(&a->arena, d->recommended->row);
+    d->sensitivity = a->words.doubt;
+    d->assumptions =
+        ha_notes_brief(&a->arena, d->asked->row->finding.target->notes, NOTE_COLUMNS);
+    d->cost_basis = cost_basis(a, d);
+}

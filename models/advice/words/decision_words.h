@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The phrases and prices of a decision that views need too, and the functions that
+ * its own files share. */
+#ifndef HA_DECISION_WORDS_H
+#define HA_DECISION_WORDS_H
+
+#include "models/advice/words/decision.h"
+
+#define HA_WIDE_FRAC 0.15 /* an interval with a longer side is printed */
+
+/* "the API", "web". */
+const char *ha_subject_words(struct sim_arena *arena, const struct ha_finding *f);
+
+/* " (shop.yaml:110)"; "" without a line. */
+const char *ha_line_words(struct sim_arena *arena, struct ha_origin place);
+
+/* "met", "not met" or "undecided". */
+const char *ha_met_words(enum ha_verdict verdict);
+
+/* The same for the recommended design, beside the best one that was asked for. */
+const char *ha_outcome_words(enum ha_verdict recommended, enum ha_verdict best);
+
+/* Two sentences as one text; either may be NULL. */
+const char *ha_join(struct sim_arena *arena, const char *first, const char *second);
+
+/* The text with a capital letter first. */
+const char *ha_capital(struct sim_arena *arena, const char *text);
+
+/* A change of a downtime of `level_s`, no finer than that downtime is printed. */
+struct ha_text ha_change_time(double change_s, double level_s);
+
+/* The sentence that explains a row's verdict on the SLO. */
+const char *ha_slo_evidence(struct sim_arena *arena, const struct ha_advice *a,
+                            const struct ha_decision_row *r);
+
+/* "22 min to 4 h 10 min/yr (90% range)."; NULL if the row has no range. */
+const char *ha_uncertainty_words(struct sim_arena *arena,
+                                 const struct ha_advice_row *row);
+
+/* Does --survive need this step, which the advice leaves to the user? */
+bool ha_step_is_required(const struct ha_advice *a, const struct ha_step *step);
+
+/* What stands before a step that is left to the user: "required: ", "optional: ". */
+const char *ha_option_label(const struct ha_advice *a, const struct ha_step *step);
+
+/* Does a step that is left to the user deserve a place on a slide? The first screen
+ * always has room for such a step. */
+bool ha_option_matters(const struct ha_advice *a, const struct ha_step *step);
+
+/* A step as a sentence, with its gain and its price. `before` is the largest failure
+ * that is tolerated without it. */
+const char *ha_step_sentence(struct sim_arena *arena, const struct ha_advice *a,
+                             const struct ha_step *step, enum ha_survives before);
+
+/* A warning of a design as a sentence. It names its rows, unless all rows have it. */
+const char *ha_warning_words(struct sim_arena *arena, const struct ha_decision *d,
+                             const char *warning);
+
+/* ---- prices and names of rows ---- */
+
+/* What one row costs more than another. */
+struct ha_more_cost {
+    double usd_month;    /* 0 if the prices are equal, or not known */
+    bool is_for_cluster; /* the nodes differ, so it is the price of those */
+    bool adds_site; /* a further zone outside a cloud, which no file gives a price */
+};
+
+struct ha_more_cost ha_more_cost(const struct ha_advice *a,
+                                 const struct ha_advice_row *from,
+                                 const struct ha_advice_row *to);
+
+/* The monthly cost of a row's design, as the table has it. */
+double ha_shown_cost(const struct ha_advice *a, const struct ha_advice_row *row);
+
+/* What the cluster of `to` costs more a month; 0 if the designs' costs cover that. */
+double ha_more_for_cluster(const struct ha_advice *a, const struct ha_advice_row *from,
+                           const struct ha_advice_row *to);
+
+/* Has a step changed the replicas by which a plan names the current design? */
+bool ha_is_resized(const struct ha_advice *a, const struct ha_advice_row *row);
+
+/* The design of a row, without its fixes: "3 replicas". */
+const char *ha_design_words(struct ha_advice *a, const struct ha_advice_row *row);
+
+/* ---- between the files of a decision ---- */
+
+/* Plays the drills of a row, and fills what it tolerates. The earlier rows are
+ * filled. */
+void ha_decision_fill_risks(struct ha_advice *a, const struct ha_decision *d,
+                            struct ha_decision_row *r);
+
+/* Fills the option, the headline with its forms, and the reason. */
+void ha_decision_find_headline(struct ha_advice *a, struct ha_decision *d);
+
+/* Fills the sentences on the other designs, and on the option. */
+void ha_decision_find_options(struct ha_advice *a, struct ha_decision *d);
+
+/* Of the other designs that have significantly less downtime, the best; or NULL. */
+const struct ha_decision_row *ha_decision_rival(const struct ha_advice *a,
+                                                const struct ha_decision *d);
+
+/* "A median write takes ..."; NULL unless the rows differ in their members. */
+const char *ha_latency_words(struct ha_advice *a, const struct ha_decision *d);
+
+/* Why another design than the present one is recommended; NULL if none is. */
+const char *ha_benefit_words(struct ha_advice *a, const struct ha_decision *d);
+
+/* Fills the sentences of a decision that has its rows. */
+void ha_decision_put_in_words(struct ha_advice *a, struct ha_decision *d);
+
+/* The warning that a row's failed requests are several times its downtime; or NULL. */
+const char *ha_failed_requests_words(struct sim_arena *arena,
+                                     const struct ha_advice_row *row);
+
+#endif

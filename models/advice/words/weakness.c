@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Drills say which loss stops the service. The suspects are the findings that can cause
+ * that loss. All are fixed, and each fix is then taken back if the drills still pass
+ * without it. What remains are the causes, and the one whose step comes first is named.
+ */
+#include "models/advice/words/weakness.h"
+
+#include <string.h>
+
+#include "models/advice/verdict.h"
+#include "models/design/host.h"
+#include "models/drills/outside_losses.h"
+#include "models/drills/today.h"
+
+_Static_assert((int)HA_LOSS_OF_NODE == HA_SURVIVES_NODE &&
+                   (int)HA_LOSS_OF_ZONE == HA_SURVIVES_ZONE,
+               "a rule's loss is compared with the one that is asked for");
+
+struct suspect {
+    const struct ha_lint_finding *finding;
+    const char *id;
+    uint32_t rank; /* of its step */
+    bool is_fatal;
+    bool is_cleared; /* the loss is survived without its fix */
+};
+
+struct inquiry {
+    struct ha_advice *a;
+    struct ha_waypoint *design;
+    enum ha_survives loss;
+    uint32_t n;
+    struct suspect suspect[HA_MOST_FINDINGS]; /* by rank, then by that of the rule */
+};
+
+const char *ha_weakness_words(struct sim_arena *arena, const struct ha_design *design,
+                              const struct ha_lint_finding *f)
+{
+    const struct ha_workload *w = design->workload[f->workload];
+    const char *words = f->rule->weakness;
+
+    if (f->rule == &ha_lint_rules[HA_LINT_even_members] && w->replicas == 2) {
+        return ha_step_name(arena, "@ has two members, and needs both", w->title);
+    }
+    if (f->rule == &ha_lint_rules[HA_LINT_single_replica] &&
+        ha_host_has_one_node(&design->host)) {
+        return "the cluster has one node";
+    }
+    if (f->rule == &ha_lint_rules[HA_LINT_single_replica] && w->node != NULL) {
+        return ha_step_name(arena, "@ has one node", w->title);
+    }
+    return words != NULL ? ha_step_name(arena, words, w->title) : f->rule->title;
+}
+
+static bool is_suspect(const struct inquiry *q, const struct ha_lint_finding *f)
+{
+    return f->rule->loss != HA_LOSS_OF_NOTHING && (int)f->rule->loss <= (int)q->loss &&
+           strcmp(f->service, q->a->path.service) == 0;
+}
+
+static bool is_listed(const struct inquiry *q, const char *id)
+{
+    for (uint32_t i = 0; i < q->n; i++) {
+        if (strcmp(q->suspect[i].id, id) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add_suspect(struct inquiry *q, const struct ha_lint_finding *f)
+{
+    const char *id = ha_step_id(&q->a->arena, &q->design->lint, f);
+    const struct ha_step *step = ha_path_find(&q->a->path, id);
+    const uint32_t rank = step != NULL && step->rank > 0 ? step->rank : UINT32_MAX;
+
+    if (is_listed(q, id)) {
+        return;
+    }
+    uint32_t at = q->n++;
+
+    for (; at > 0 && (q->suspect[at - 1].rank > rank ||
+                      (q->suspect[at - 1].rank == rank &&
+                       q->suspect[at - 1].finding->rule->rank > f->rule->rank));
+         at--) {
+        q->suspect[at] = q->suspect[at - 1];
+    }
+    q->suspect[at] = (struct suspect){f, id, rank, f->rule->is_fatal, false};
+}
+
+/* Returns `to` with the fix of a finding of `from`; NULL if it has none that runs. */
+static struct ha_waypoint *with_fix(struct inquiry *q, struct ha_waypoint *to,
+                                    const struct ha_waypoint *from,
+                                    const struct ha_lint_finding *f)
+{
+    const char *word = ha_waypoint_word(&q->a->waypoints, from, f, false);
+
+    to = ha_waypoint_after(&q->a->waypoints, to, (struct ha_words){1, &word}, NULL);
+    return f->n_fixes > 0 && f->ignored == NULL && to->variant.refusal == NULL ? to
+                                                                               : NULL;
+}
+
+/* Is the loss survived with the fixes of all suspects that are not cleared? A fix may
+ * call for others: more replicas must be spread. In place of a fix that does not exist,
+ * one workload may be taken never to fail. */
+static bool is_cured(struct inquiry *q)
+{
+    struct ha_waypoint *w = q->design;
+    const char *spared = NULL;
+
+    for (const struct suspect *s = q->suspect; s < q->suspect + q->n; s++) {
+        struct ha_waypoint *fixed =
+            s->is_cleared ? w : with_fix(q, w, q->design, s->finding);
+
+        if (fixed == NULL && spared == NULL && s->is_fatal) {
+            spared = q->design->lint.design->workload[s->finding->workload]->name;
+        }
+        w = fixed != NULL ? fixed : w;
+    }
+    const struct ha_waypoint *first = w;
+
+    for (uint32_t i = 0; i < first->lint.n; i++) {
+        const struct ha_lint_finding *f = &first->lint.finding[i];
+        struct ha_waypoint *fixed =
+            is_suspect(q, f) && !is_listed(q, ha_step_id(&q->a->arena, &first->lint, f))
+                ? with_fix(q, w, first, f)
+                : NULL;
+
+        w = fixed != NULL ? fixed : w;
+    }
+    w = spared != NULL ? ha_waypoint_sparing(&q->a->waypoints, w, spared) : w;
+    (void)ha_waypoint_survives(&q->a->waypoints, w);
+    return w->twin->survives >= q->loss;
+}
+
+/* If no fixes are enough, the suspects that are fatal by themselves are still causes,
+ * but not the only ones. */
+static void find_cause(struct ha_advice *a, struct ha_weakness *w)
+{
+    struct inquiry *q = sim_arena_alloc(&a->arena, sizeof(*q));
+    const struct ha_lint *lint = &a->row[w->row].waypoint->lint;
+    uint32_t n_causes = 0;
+
+    *q = (struct inquiry){a, a->row[w->row].waypoint, w->survives[w->row] + 1, .n = 0};
+    for (uint32_t i = 0; i < lint->n; i++) {
+        if (is_suspect(q, &lint->finding[i])) {
+            add_suspect(q, &lint->finding[i]);
+        }
+    }
+    const bool has_cure = q->n > 0 && is_cured(q);
+
+    for (uint32_t i = q->n; i-- > 0;) {
+        struct suspect *s = &q->suspect[i];
+
+        s->is_cleared = !s->is_fatal;
+        s->is_cleared = s->is_cleared && (!has_cure || is_cured(q));
+        w->finding = s->is_cleared ? w->finding : s->finding;
+        n_causes += !s->is_cleared;
+    }
+    if (w->finding == NULL) {
+        return;
+    }
+    w->why = ha_weakness_words(&a->arena, lint->design, w->finding);
+    if (!has_cure) {
+        w->why = sim_arena_printf(&a->arena, "%s, among other causes", w->why);
+    } else if (n_causes > 1) {
+        w->why = sim_arena_printf(&a->arena, "%s, one of %u causes", w->why, n_causes);
+    }
+}
+
+/* The drills pass, so no fix needs to be tried. */
+static void name_luck(struct ha_advice *a, struct ha_weakness *w,
+                      const struct ha_workload *lucky)
+{
+    const struct ha_lint *lint = &a->row[w->row].waypoint->lint;
+
+    w->why = ha_step_name(&a->arena, HA_LUCK_WORDS, lucky->title);
+    for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
+         f++) {
+        if (f->rule == &ha_lint_rules[HA_LINT_shared_zone] &&
+            f->workload == lucky->index) {
+            w->finding = f;
+        }
+    }
+}
+
+/* No fix of the pods helps against an outside system, so it is named if they have no
+ * fatal fault of their own. */
+static void name_outside(struct ha_advice *a, struct ha_weakness *w)
+{
+    const struct ha_finding *f = &a->row[w->row].finding;
+    const enum ha_survives survives = w->survives[w->row];
+
+    w->drain_why =
+        ha_outside_fault_words(&a->arena, f->target, f->focus, HA_LOSE_NODE_IN_DRAIN);
+    if (w->why == NULL && survives < HA_SURVIVES_ZONE) {
+        w->why = ha_outside_fault_words(&a->arena, f->target, f->focus,
+                                        survives == HA_SURVIVES_NONE ? HA_LOSE_NODE
+                                                                     : HA_LOSE_ZONES);
+    }
+}
+
+/* Today's pods may stand worse than the rules place them. Returns how, or NULL. */
+static const char *play(struct ha_advice *a, struct ha_weakness *w, uint32_t i)
+{
+    const struct ha_advice_row *row = &a->row[i];
+    const char *why = NULL;
+
+    w->surely_survives[i] = ha_waypoint_survives(&a->waypoints, row->waypoint);
+    w->survives[i] = row->waypoint->twin->survives;
+    for (enum ha_survives loss = HA_SURVIVES_NODE;
+         loss <= w->survives[i] && loss <= HA_SURVIVES_ZONE; loss++) {
+        why = ha_row_stop_today(&a->arena, loss, row);
+        w->survives[i] = why != NULL ? loss - 1 : w->survives[i];
+    }
+    return why;
+}
+
+const struct ha_weakness *ha_advice_weakness(struct ha_advice *a)
+{
+    struct ha_weakness *w = sim_arena_alloc(&a->arena, sizeof(*w));
+    const char *today = NULL;
+
+    w->row = a->asked;
+
+    const struct ha_design *design = &a->row[w->row].finding.target->design;
+    const struct ha_workload *lucky = ha_waypoint_luck(a->row[w->row].waypoint);
+
+    w->survives = sim_arena_calloc(&a->arena, a->n, sizeof(*w->survives));
+    w->surely_survives = sim_arena_calloc(&a->arena, a->n, sizeof(*w->survives));
+    for (uint32_t i = 0; i < a->n; i++) {
+        const char *why =
+            a->row[i].written == i && !a->row[i].is_aside ? play(a, w, i) : NULL;
+
+        today = i == w->row ? why : today;
+    }
+    if (today != NULL) {
+        w->why = sim_arena_printf(&a->arena, "today, %s", today);
+    } else if (w->survives[w->row] == HA_SURVIVES_NODE && design->host.n_zones == 1) {
+        /* An installer's file names no zones, so one is only assumed. */
+        w->why = design->host.is_dedicated ? "no second zone is configured"
+                                           : "all nodes are in one zone";
+    } else if (w->survives[w->row] < HA_SURVIVES_ZONE) {
+        find_cause(a, w);
+    } else if (lucky != NULL) {
+        name_luck(a, w, lucky);
+    }
+    name_outside(a, w);
+    return w;
+}
