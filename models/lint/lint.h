@@ -105,6 +105,9 @@ struct ha_lint {
     /* By service: a workload that only luck spreads over the zones, and without which
      * a zone outage could take the service down; or NULL (zone_luck.c). */
     const struct ha_workload *lucky[HA_MOST_SERVICES];
+    /* Likewise for a node failure: only luck keeps the workload's local disks on
+     * separate nodes. */
+    const struct ha_workload *lucky_node[HA_MOST_SERVICES];
 
     /* Only while the rules run. */
     const struct ha_lint_rule *rule;    /* the one that looks for mistakes now */
@@ -146,7 +149,7 @@ int ha_lint_check_ids(const char *rules, struct sim_err *err);
 
 /* ---- for the rules ---- */
 
-/* Fills lint->lucky, whichever rules are chosen. */
+/* Fills lint->lucky and lint->lucky_node, whichever rules are chosen. */
 void ha_lint_find_luck(struct ha_lint *lint);
 
 /* Adds a finding at the value of a path, or at the nearest key above that the user
