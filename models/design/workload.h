@@ -109,6 +109,8 @@ struct ha_workload {
     /* NULL if more replicas are a safe change. Else why no advice may add a pod: "each
      * pod would be a separate database". */
     const char *why_not_more;
+    /* Why a running system cannot take another number of pods as it is; or NULL. */
+    const char *why_fixed_size;
     bool
         is_scaling_assumed; /* nothing vouches that several pods can run side by side */
     bool has_data_in_pod;   /* it is known to keep data that a new pod would lack */
