@@ -148,6 +148,7 @@ static void remove_key(struct ha_yaml *map, const char *key)
     if (entry != NULL) {
         uint32_t i = (uint32_t)(entry - map->entry);
 
+        map->is_edited = true;
         map->n--;
         memmove(entry, entry + 1, (map->n - i) * sizeof(*entry));
     }
@@ -283,6 +284,18 @@ static bool can_have_default(const struct setter *s)
     return can;
 }
 
+/* Marks the scalars of a value that differ from those that it replaces. */
+static void mark_edits(struct ha_yaml *value, const struct ha_yaml *old)
+{
+    if (value->kind == HA_YAML_SCALAR) {
+        value->is_edited = (old != NULL && old->is_edited) ||
+                           strcmp(ha_yaml_text(value, ""), ha_yaml_text(old, "")) != 0;
+    }
+    for (uint32_t i = 0; i < ha_yaml_count(value); i++) {
+        mark_edits(value->item[i], i < ha_yaml_count(old) ? old->item[i] : NULL);
+    }
+}
+
 static int put(struct setter *s, struct ha_yaml *node, const struct ha_set_step *step,
                struct ha_yaml *value)
 {
@@ -290,6 +303,7 @@ static int put(struct setter *s, struct ha_yaml *node, const struct ha_set_step 
     int code;
 
     if (!step->is_item) {
+        mark_edits(value, ha_yaml_get(node, step->text));
         if (ha_yaml_is_null(value) && !can_have_default(s)) {
             remove_key(node, step->text);
         } else {
@@ -302,6 +316,7 @@ static int put(struct setter *s, struct ha_yaml *node, const struct ha_set_step 
     if (code != 0) {
         return code;
     }
+    mark_edits(value, index < node->n ? node->item[index] : NULL);
     if (ha_yaml_is_null(value)) {
         remove_item(node, index);
     } else if (index == node->n) {

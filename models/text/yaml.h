@@ -39,6 +39,9 @@ struct ha_entry {
 struct ha_yaml {
     enum ha_node_kind kind;
     bool is_plain; /* scalar without quotes: null, true and 3 are not strings */
+    /* A setting has changed this scalar, or removed a key of this map. One that only
+     * repeats the value of the files does not count. */
+    bool is_edited;
     struct ha_origin place;
     const char
         *text; /* scalar: one printable line (models/text/printable.h), maybe "" */
