@@ -212,14 +212,14 @@ $(B)/gen/%.o: $(B)/gen/%.S $(PLATFORM_H)
 	@$(CC) -I. -c -o $@ $<
 
 # ---- the main job -----------------------------------------------------------
-demo: deps-build ## install what is missing, build, compare 3/5/7 replicas, leave a report and charts
+demo: deps-build ## install what is missing, build, compare 3/5/7 replicas, leave slides and a report
 	@$(MAKE) --no-print-directory -j$(JOBS) all
 	@mkdir -p build/demo
 	build/nines compare -f configs/designs/guide.yaml \
 	  --replicas 3,5,7 --slo 99.95 --fail-on never \
 	  --export json=build/demo/result.json --charts build/demo \
 	  --report build/demo/report.html
-	@ls build/demo
+	@echo "Report: build/demo/report.html"
 
 # Building and installing work without tests/.
 include configs/package/package.mk \

@@ -63,11 +63,12 @@ int plot_audit_pictures(const struct ha_audit *audit, struct sim_arena *arena,
                                       map, err);
 }
 
-int plot_audit_draw(const struct ha_audit *audit, const char *dir, struct sim_err *err)
+int plot_audit_draw(const struct ha_audit *audit, struct plot_deck *deck,
+                    struct sim_err *err)
 {
     struct plot_chart ranking = {.name = "ranking", .method = "audit"};
     struct plot_chart map = {.name = "dependencies", .method = "audit"};
-    const int rc = plot_chart_draw(&ranking, lay_ranking, audit, dir, err);
+    const int rc = plot_slide_draw(&ranking, lay_ranking, audit, deck, err);
 
-    return rc != 0 ? rc : plot_chart_draw(&map, plot_dependencies, audit, dir, err);
+    return rc != 0 ? rc : plot_slide_draw(&map, plot_dependencies, audit, deck, err);
 }

@@ -11,8 +11,9 @@ int plot_audit_pictures(const struct ha_audit *audit, struct sim_arena *arena,
                         struct plot_picture *ranking, struct plot_picture *map,
                         struct sim_err *err);
 
-/* Writes both as slides into the directory. Errors: as plot_chart_draw. */
-int plot_audit_draw(const struct ha_audit *audit, const char *dir, struct sim_err *err);
+/* Writes both as slides of the deck. Errors: as plot_chart_draw. */
+int plot_audit_draw(const struct ha_audit *audit, struct plot_deck *deck,
+                    struct sim_err *err);
 
 /* Lays out the map for a struct ha_audit. */
 bool plot_dependencies(const void *subject, struct plot_chart *chart);

@@ -402,10 +402,3 @@ bool plot_capacity_fill(const void *growth, struct plot_chart *chart)
     sim_arena_clear(&d.arena);
     return true;
 }
-
-int plot_capacity_draw(const struct ha_growth *growth, const char *dir,
-                       struct sim_err *err)
-{
-    return plot_chart_draw(&(struct plot_chart){.name = "capacity"}, plot_capacity_fill,
-                           growth, dir, err);
-}

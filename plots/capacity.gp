@@ -22,5 +22,5 @@ do for [form in forms] {
     plot for [i = lines:1:-1] dat index (i - 1) using 4:(column(y_column)) with @line \
             linewidth (i == 1 ? 3 : is_compared ? 2 : 1) linecolor rgb word(colors, i), \
         dat index "marks" using 1:2 with points pointtype 7 pointsize 1 linecolor rgb c_ink
-    unset output
+    eval close
 }

@@ -10,9 +10,4 @@
  * number of nodes is known. */
 bool plot_capacity_fill(const void *growth, struct plot_chart *chart);
 
-/* Writes the chart and its sources into an existing directory. Errors: as
- * plot_chart_draw. */
-int plot_capacity_draw(const struct ha_growth *growth, const char *dir,
-                       struct sim_err *err);
-
 #endif

@@ -7,9 +7,10 @@
  * key has all colours.
  *
  * A single design has a bar for each cause instead. Where grey would fill the bars, it
- * is left out.
+ * is left out, unless the title is about it.
  */
 #include <math.h>
+#include <string.h>
 
 #include "models/advice/words/decision.h"
 #include "models/analysis/cause_ranking.h"
@@ -35,7 +36,8 @@ struct stack {
     struct part part[MOST_PARTS]; /* those that a design can avoid, then the shared */
     uint32_t n;
     double longest_s;
-    bool is_zoomed; /* only what a design can avoid is drawn */
+    bool is_about_shared; /* the title names a shared cause */
+    bool is_zoomed;       /* only what a design can avoid is drawn */
 };
 
 /* The downtime that the design can change, or with is_shared that it cannot. */
@@ -64,9 +66,27 @@ static double part_s(const struct stack *stack, const struct part *part,
     return fmax(rest_s, 0);
 }
 
-static void collect_half(struct stack *stack, const struct ha_cause_rows *causes,
-                         bool is_shared, uint32_t most)
+/* The largest cause of one half of a row's bar; NULL if it has none. */
+static const char *largest(const struct ha_advice_row *row, bool is_shared)
 {
+    const struct sim_service_result *s = ha_focus(&row->finding);
+
+    for (uint32_t i = 0; i < s->n_causes; i++) { /* largest first */
+        if (ha_cause_is_shared(s->cause[i].name) == is_shared &&
+            s->cause[i].unavailability.value > 0) {
+            return s->cause[i].name;
+        }
+    }
+    return NULL;
+}
+
+/* The largest cause of the current design always gets a part: the title may name it. */
+static void collect_half(struct stack *stack, const struct ha_cause_rows *causes,
+                         const struct ha_advice_row *current, bool is_shared,
+                         uint32_t most)
+{
+    const char *named = largest(current, is_shared);
+    uint32_t room = most - (named != NULL);
     unsigned used[MOST_EACH];
     uint32_t n = 0;
     bool has_rest = false;
@@ -75,7 +95,10 @@ static void collect_half(struct stack *stack, const struct ha_cause_rows *causes
         if (ha_cause_is_shared(c->name) != is_shared) {
             continue;
         }
-        if (n < most && c->most_s >= LEAST_SHARE * stack->longest_s) {
+        const bool is_named = named != NULL && strcmp(c->name, named) == 0;
+
+        if (is_named || (room > 0 && c->most_s >= LEAST_SHARE * stack->longest_s)) {
+            room -= !is_named;
             stack->part[stack->n++] =
                 (struct part){c->name, ha_cause_words(c->name),
                               plot_cause_color(c->name, used, n), is_shared};
@@ -106,29 +129,19 @@ static void collect(const struct plot_designs *d, struct stack *stack)
         stack->longest_s = fmax(stack->longest_s, d->row[i]->downtime_s.value);
     }
     ha_causes_rank(finding, d->n, &causes);
-    stack->is_zoomed = own_s > 0 && own_s < PLOT_ZOOM_FRAC * stack->longest_s;
+    stack->is_about_shared =
+        largest(d->before, false) == NULL ||
+        half_s(d->before, false) < WORTH_SAYING * d->before->downtime_s.value;
+    stack->is_zoomed = !stack->is_about_shared && own_s > 0 &&
+                       own_s < PLOT_ZOOM_FRAC * stack->longest_s;
     stack->longest_s = stack->is_zoomed ? own_s : stack->longest_s;
-    collect_half(stack, &causes, false, MOST_EACH);
+    collect_half(stack, &causes, d->before, false, MOST_EACH);
     if (!stack->is_zoomed) {
-        collect_half(stack, &causes, true, d->n > 1 ? 1 : MOST_EACH);
+        collect_half(stack, &causes, d->before, true, d->n > 1 ? 1 : MOST_EACH);
     }
 }
 
 /* ---- words ---- */
-
-/* The largest cause of one half of a row's bar; NULL if it has none. */
-static const char *largest(const struct ha_advice_row *row, bool is_shared)
-{
-    const struct sim_service_result *s = ha_focus(&row->finding);
-
-    for (uint32_t i = 0; i < s->n_causes; i++) { /* largest first */
-        if (ha_cause_is_shared(s->cause[i].name) == is_shared &&
-            s->cause[i].unavailability.value > 0) {
-            return s->cause[i].name;
-        }
-    }
-    return NULL;
-}
 
 static bool has_regions(const struct plot_designs *d)
 {
@@ -146,7 +159,8 @@ static const char *shared_words(const struct plot_designs *d)
     return has_regions(d) ? "not reduced by more replicas" : "common to all designs";
 }
 
-static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
+static void say_finding(const struct plot_designs *d, const struct stack *stack,
+                        struct plot_chart *chart)
 {
     const struct ha_advice_row *row = d->before;
     const char *own = largest(row, false);
@@ -154,16 +168,14 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
 
     if (own == NULL && shared == NULL) {
         plot_headline(chart, "No outage was seen with %s", plot_design_words(row).s);
-    } else if (own == NULL ||
-               half_s(row, false) < WORTH_SAYING * row->downtime_s.value) {
+    } else if (stack->is_about_shared) {
         plot_headline(chart, "With %s, %.0f%% of the downtime is %s, led by %s",
                       plot_design_words(row).s,
                       floor(100 * half_s(row, true) / row->downtime_s.value),
                       shared_words(d),
                       ha_short(ha_cause_plural(shared != NULL ? shared : own), 40).s);
     } else {
-        const bool is_apart =
-            row != d->advised && row->against.verdict != SIM_VERDICT_NONE_SHOWN;
+        const bool is_apart = plot_differ(d, row, d->advised);
         const struct ha_text cost = ha_about(ha_cause_s(&row->finding, own), 2);
         const double after_s = ha_cause_s(&d->advised->finding, own);
         const struct ha_name after = plot_words(
@@ -181,12 +193,18 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
 static void put_key(const struct plot_designs *d, const struct stack *stack,
                     struct plot_chart *chart)
 {
+    const char *shared = largest(d->before, true);
     const bool has_shared = stack->part[stack->n - 1].is_shared;
 
     for (uint32_t k = 0; d->n > 1 && k < stack->n && !stack->part[k].is_shared; k++) {
         plot_key(chart, stack->part[k].color, stack->part[k].name);
     }
-    if (has_shared) {
+    if (stack->is_about_shared &&
+        shared != NULL) { /* its part may be too narrow for a name */
+        plot_key(
+            chart, CHART_GREY,
+            plot_words("%s, such as %s", shared_words(d), ha_cause_plural(shared)).s);
+    } else if (has_shared) {
         plot_key(chart, CHART_GREY, shared_words(d));
     }
 }
@@ -274,7 +292,7 @@ bool plot_chart_causes(const struct plot_designs *d, struct plot_chart *chart)
         return false;
     }
     chart->has_finding = !d->advice->decision->current->is_bound; /* else it is noise */
-    say_finding(d, chart);
+    say_finding(d, &stack, chart);
     if (stack.is_zoomed) {
         const char *shared = largest(d->advised, true);
         const double shared_s = d->advice->gap.shared_s; /* as on the first screen */

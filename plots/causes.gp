@@ -10,5 +10,5 @@ do for [form in forms] {
     eval open(form)
     plot dat index "parts" using 2:1:2:(end($2, $3)):($1 - half):($1 + half):4 \
         with boxxyerror linecolor rgb variable
-    unset output
+    eval close
 }

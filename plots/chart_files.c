@@ -4,6 +4,8 @@
  * NAME.gp with the numbers of its layout and a built-in template; run gnuplot; adapt
  * the SVG to dark pages. The files stay in the directory, so that readers can change a
  * chart and draw it again. All paths in them are relative.
+ *
+ * The deck runs the scripts of its charts once more, into a single PDF.
  */
 #include "plots/chart_files.h"
 
@@ -234,4 +236,49 @@ int plot_chart_draw(struct plot_chart *chart, plot_chart_fill fill, const void *
     const int rc = write_sources(chart, fill, subject, dir, err);
 
     return rc == 0 && chart->headline[0] != '\0' ? draw_pictures(chart, dir, err) : rc;
+}
+
+/* ---- the deck ---- */
+
+int plot_slide_draw(struct plot_chart *chart, plot_chart_fill fill, const void *subject,
+                    struct plot_deck *deck, struct sim_err *err)
+{
+    const int rc = plot_chart_draw(chart, fill, subject, deck->dir, err);
+    const bool is_first = deck->n_pages == 0 && chart->headline[0] != '\0';
+
+    if (rc == 0 && (is_first || chart->has_finding) &&
+        deck->n_pages < PLOT_MOST_PAGES) {
+        deck->page[deck->n_pages++] = chart->name;
+    }
+    return rc;
+}
+
+struct ha_name plot_deck_pages(const struct plot_deck *deck, const char *separator)
+{
+    struct ha_name list = {""};
+
+    for (uint32_t i = 0; i < deck->n_pages; i++) {
+        list = plot_words("%s%s%s", list.s, i > 0 ? separator : "", deck->page[i]);
+    }
+    return list;
+}
+
+int plot_deck_write(const struct plot_deck *deck, struct sim_err *err)
+{
+    static const char *const argv[] = {"gnuplot", "-d", "slides.gp", NULL};
+    const struct ha_name pages =
+        plot_words("pages = '%s'\n\n", plot_deck_pages(deck, " ").s);
+    char path[PATH_MAX];
+
+    SIM_CHECK(deck->n_pages > 0);
+    join(path, deck->dir, "slides", ".pdf");
+    unlink(path);
+    int rc = write_script(deck->dir, "slides", "slides", pages.s, err);
+
+    rc = rc == 0 ? plot_process_run(argv, deck->dir, PLOT_PROCESS_LIMIT_S, err) : rc;
+    rc = rc == 0 ? finish(path, "%%EOF", err) : rc;
+    if (rc != 0) {
+        unlink(path);
+    }
+    return rc;
 }

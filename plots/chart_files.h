@@ -19,4 +19,27 @@ typedef bool (*plot_chart_fill)(const void *subject, struct plot_chart *chart);
 int plot_chart_draw(struct plot_chart *chart, plot_chart_fill fill, const void *subject,
                     const char *dir, struct sim_err *err);
 
+/* ---- the deck ---- */
+
+#define PLOT_MOST_PAGES 5
+
+/* A directory of charts, and those of them that make up its slides.pdf. */
+struct plot_deck {
+    const char *dir;
+    uint32_t n_pages;
+    const char *page[PLOT_MOST_PAGES]; /* names of charts */
+};
+
+/* As plot_chart_draw. A chart with a finding also becomes the next page, unless the
+ * deck is full. The first chart is the answer, so it needs no finding. */
+int plot_slide_draw(struct plot_chart *chart, plot_chart_fill fill, const void *subject,
+                    struct plot_deck *deck, struct sim_err *err);
+
+/* Returns the names of the pages as a list. */
+struct ha_name plot_deck_pages(const struct plot_deck *deck, const char *separator);
+
+/* Writes slides.pdf and its script. The deck must have a page. Errors: as
+ * plot_chart_draw; no half-written deck remains. */
+int plot_deck_write(const struct plot_deck *deck, struct sim_err *err);
+
 #endif

@@ -13,5 +13,5 @@ do for [form in forms] {
              linewidth 1 linecolor rgb c_quiet, \
          dat index "arrows" using 1:($5 > 0 ? $2 : NaN):3:4 with vectors \
              head size 7,20 fixed filled linewidth 1 linecolor rgb c_quiet
-    unset output
+    eval close
 }

@@ -13,8 +13,7 @@ static const struct ha_advice_row *find_other(const struct plot_designs *d)
     for (uint32_t i = 0; i < d->n; i++) {
         const struct ha_advice_row *row = d->row[i];
 
-        if (row != d->advised && row->against.verdict != SIM_VERDICT_NONE_SHOWN &&
-            (other == NULL || row == d->before)) {
+        if (plot_differ(d, row, d->advised) && (other == NULL || row == d->before)) {
             other = row;
         }
     }
@@ -26,7 +25,6 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
     const struct ha_advice_row *other = find_other(d);
     const struct ha_text down = plot_downtime_words(d->advised->downtime_s);
 
-    chart->has_finding = other != NULL;
     if (other == NULL) {
         plot_headline(chart, "Downtime per year: %s with %s%s", down.s,
                       plot_design_words(d->advised).s,

@@ -65,37 +65,18 @@ static bool fill(const void *data, struct plot_chart *chart)
     return s->kind->fill(&s->designs, chart);
 }
 
-static int draw(const struct ha_advice *advice, const struct plot_lead *lead,
-                const struct kind *kind, struct plot_chart *chart, const char *dir,
-                struct sim_err *err)
-{
-    const uint32_t most = chart->shape == PLOT_SLIDE ? PLOT_MOST_DESIGNS : PAGE_DESIGNS;
-    struct subject subject = {plot_designs_choose(advice, most), kind};
-
-    subject.designs.lead = lead;
-    chart->name = kind->name;
-    return plot_chart_draw(chart, fill, &subject, dir, err);
-}
-
 int plot_charts_draw(const struct ha_advice *advice, const struct plot_lead *lead,
-                     const char *dir, struct plot_written *written, struct sim_err *err)
+                     struct plot_deck *deck, struct sim_err *err)
 {
     int rc = 0;
 
-    *written = (struct plot_written){{""}, {""}};
     for (size_t i = 0; rc == 0 && i < N_KINDS && advice->n > 0; i++) {
-        struct plot_chart chart = {.shape = PLOT_SLIDE};
+        struct subject subject = {plot_designs_choose(advice, PLOT_MOST_DESIGNS),
+                                  &kinds[i]};
+        struct plot_chart chart = {.name = kinds[i].name, .shape = PLOT_SLIDE};
 
-        rc = draw(advice, lead, &kinds[i], &chart, dir, err);
-
-        struct ha_name *list = i < PLOT_GOOD_CHARTS && chart.has_finding
-                                   ? &written->good
-                                   : &written->others;
-
-        if (chart.headline[0] != '\0') {
-            *list = plot_words("%s%s%s", list->s, list->s[0] != '\0' ? ", " : "",
-                               kinds[i].name);
-        }
+        subject.designs.lead = lead;
+        rc = plot_slide_draw(&chart, fill, &subject, deck, err);
     }
     return rc;
 }
@@ -117,10 +98,8 @@ static int read_svg(const char *path, struct sim_arena *arena, const char **svg,
     return rc;
 }
 
-/* A chart of the advice, or with `fill` one about another subject. */
 struct page_chart {
     const char *name;
-    const struct kind *kind;
     plot_chart_fill fill;
     const void *subject;
 };
@@ -129,9 +108,7 @@ static int draw_shape(const struct page_chart *what, struct plot_chart *chart,
                       const char *dir, struct sim_err *err)
 {
     chart->name = what->name;
-    return what->fill != NULL
-               ? plot_chart_draw(chart, what->fill, what->subject, dir, err)
-               : draw(what->subject, NULL, what->kind, chart, dir, err);
+    return plot_chart_draw(chart, what->fill, what->subject, dir, err);
 }
 
 static int draw_both(const struct page_chart *what, const char *dir,
@@ -187,10 +164,13 @@ int plot_chart_svg(const struct ha_advice *advice, const char *name,
     }
     SIM_CHECK(k < N_KINDS);
     *out = (struct plot_picture){.has_finding = false};
-    return advice->n == 0
-               ? 0
-               : draw_for_page(&(struct page_chart){name, &kinds[k], NULL, advice},
-                               arena, out, err);
+    if (advice->n == 0) {
+        return 0;
+    }
+    const struct subject subject = {plot_designs_choose(advice, PAGE_DESIGNS),
+                                    &kinds[k]};
+
+    return plot_subject_svg(name, fill, &subject, arena, out, err);
 }
 
 int plot_subject_svg(const char *name, plot_chart_fill layout, const void *subject,
@@ -198,6 +178,5 @@ int plot_subject_svg(const char *name, plot_chart_fill layout, const void *subje
                      struct sim_err *err)
 {
     *out = (struct plot_picture){.has_finding = false};
-    return draw_for_page(&(struct page_chart){name, NULL, layout, subject}, arena, out,
-                         err);
+    return draw_for_page(&(struct page_chart){name, layout, subject}, arena, out, err);
 }

@@ -7,18 +7,10 @@
 #include "plots/chart_files.h"
 #include "plots/shown_designs.h"
 
-#define PLOT_GOOD_CHARTS 6
-
-/* The names of the charts that were written: "steps, survival". */
-struct plot_written {
-    struct ha_name good, others; /* for slides, and for backup; either may be "" */
-};
-
-/* Writes each chart that has data into the directory, with or without a finding. The
+/* Writes each chart that has data into the deck's directory (plot_slide_draw). The
  * advice must have its decision; `lead` may be NULL. Errors: as plot_chart_draw. */
 int plot_charts_draw(const struct ha_advice *advice, const struct plot_lead *lead,
-                     const char *dir, struct plot_written *written,
-                     struct sim_err *err);
+                     struct plot_deck *deck, struct sim_err *err);
 
 /* A chart in a page. */
 struct plot_picture {

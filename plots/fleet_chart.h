@@ -1,21 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The chart of `nines fleet`: how many are down after the loss of a zone. */
+/* The chart `fleet`: what happens to the pods when a node or a zone is lost. */
 #ifndef PLOT_FLEET_H
 #define PLOT_FLEET_H
 
-#include "models/drills/fleet_study.h"
-#include "plots/chart_files.h"
+#include "models/fleet/fleet_loss.h"
+#include "plots/layout.h"
 
+/* One load on the current nodes. */
 struct plot_fleet {
-    uint32_t
-        n; /* sizes of the fleet: one has a curve for each zone, more have one each */
-    const struct ha_fleet_case *c;
+    const struct ha_fleet *fleet;
+    struct ha_reserves reserves; /* of a thorough search */
+    const char *load;            /* "46 virtual clusters", "today's load" */
     uint64_t seed;
 };
 
-/* Writes fleet.svg, .png, .pdf and their sources into an existing directory. Errors:
- * SIM_ERR_TOOL, SIM_ERR_IO. */
-int plot_fleet_draw(const struct plot_fleet *fleet, const char *dir,
-                    struct sim_err *err);
+/* Lays out the chart for a struct plot_fleet. */
+bool plot_fleet_fill(const void *subject, struct plot_chart *chart);
 
 #endif

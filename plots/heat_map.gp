@@ -9,5 +9,5 @@ unset grid
 do for [form in forms] {
     eval open(form)
     plot dat index "cells" using 2:1:(half_x):(half_y):3 with boxxyerror linecolor rgb variable
-    unset output
+    eval close
 }

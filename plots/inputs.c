@@ -2,8 +2,7 @@
 /*
  * Which failure rates and durations are worth finding out (a tornado chart): the
  * downtime of the advised design with each of them at either end of its range, the
- * others at their best estimate. A reliability system has no catalogue, and no such
- * chart.
+ * others at their best estimate. A bar above them has the whole uncertainty range. A reliability system has no catalogue, and no such chart.
  */
 #include <math.h>
 #include <string.h>
@@ -40,13 +39,13 @@ static struct ha_name range_words(const struct ha_param_value *value, const char
                       ha_length_of_time(value->hi * unit_s).s);
 }
 
-/* "zone outage: how often" where the input belongs to one failure mode. */
+/* "frequency of zone outages" where the input belongs to one failure mode. */
 static struct ha_name name_of(enum ha_param param)
 {
     for (const struct ha_fm_row *fm = ha_fm_row; fm < ha_fm_row + HA_N_FMS; fm++) {
         if (fm->rate == param || fm->duration == param) {
-            return plot_words("%s: how %s", ha_cause_words(fm->title),
-                              fm->rate == param ? "often" : "long");
+            return plot_words("%s of %s", fm->rate == param ? "frequency" : "duration",
+                              ha_cause_plural(fm->title));
         }
     }
     return ha_input_words(param);
@@ -64,11 +63,40 @@ static uint32_t count_rows(const struct ha_input_range *range)
     return n;
 }
 
+/* Writes bar i, and returns its row. */
+static struct plot_row put_bar(struct plot_chart *chart, uint32_t i, const char *key,
+                               struct ha_name name, double low_s, double high_s)
+{
+    fprintf(chart->dat, "%u %.9g %.9g", i + 1, low_s, high_s);
+    plot_field(chart->dat, key);
+    plot_field(chart->dat, name.s);
+    fputc('\n', chart->dat);
+    return (struct plot_row){
+        .name = name,
+        .text = plot_words("%s to %s", ha_about(low_s, 2).s, ha_about(high_s, 2).s),
+        .is_bold = i == 0};
+}
+
+/* The range also covers outages that are not simulated. They make the range if they add
+ * more to it than any one input, whose bars end at most_s. */
+static void say_finding(const struct ha_input_range *range, double most_s,
+                        struct plot_chart *chart)
+{
+    const struct sim_estimate all_s = range->downtime_s;
+    struct ha_name unknown = name_of(range->input[0].param);
+
+    if (range->beside != NULL && all_s.high - most_s > most_s - all_s.value) {
+        unknown = plot_words("%s", range->beside);
+    }
+    plot_headline(chart, "Real downtime may be %s to %s per year. Largest unknown: %s",
+                  ha_about(all_s.low, 2).s, ha_about(all_s.high, 2).s, unknown.s);
+}
+
 bool plot_chart_inputs(const struct plot_designs *d, struct plot_chart *chart)
 {
     const struct ha_finding *f = &d->advised->finding;
-    const struct ha_text simulated = ha_duration(d->advised->downtime_s);
-    struct plot_row row[MOST_INPUTS];
+    const struct ha_text simulated = plot_downtime_words(d->advised->downtime_s);
+    struct plot_row row[1 + MOST_INPUTS];
     struct ha_input_range range;
     double most_s = 0;
 
@@ -78,42 +106,37 @@ bool plot_chart_inputs(const struct plot_designs *d, struct plot_chart *chart)
     if (!range.downtime_s.is_known || n == 0) {
         return false;
     }
-    plot_block(chart, "inputs", "row least_s most_s key input");
-    for (uint32_t i = 0; i < n; i++) {
-        const struct ha_input *in = &range.input[i];
-        const double low_s = fmin(in->at_low_s, in->at_high_s);
-        const double high_s = fmax(in->at_low_s, in->at_high_s);
+    const struct ha_name all =
+        range.beside != NULL
+            ? plot_words("all inputs, plus %s (not simulated)", range.beside)
+            : plot_words("all inputs together");
 
-        row[i] = (struct plot_row){
-            .name = plot_words("%s (%s)", name_of(in->param).s,
-                               range_words(&f->target->design.catalog.value[in->param],
-                                           ha_param_unit(in->param))
-                                   .s),
-            .text =
-                plot_words("%s to %s", ha_about(low_s, 2).s, ha_about(high_s, 2).s)};
+    plot_block(chart, "inputs", "row least_s most_s key input");
+    row[0] = put_bar(chart, 0, "all", all, range.downtime_s.low, range.downtime_s.high);
+    for (uint32_t i = 1; i <= n; i++) {
+        const struct ha_input *in = &range.input[i - 1];
+        const double high_s = fmax(in->at_low_s, in->at_high_s);
+        const struct ha_name values = range_words(
+            &f->target->design.catalog.value[in->param], ha_param_unit(in->param));
+
+        row[i] = put_bar(chart, i, ha_param_key(in->param),
+                         plot_words("%s (%s)", name_of(in->param).s, values.s),
+                         fmin(in->at_low_s, in->at_high_s), high_s);
         most_s = fmax(most_s, high_s);
-        fprintf(chart->dat, "%u %.9g %.9g", i + 1, low_s, high_s);
-        plot_field(chart->dat, ha_param_key(in->param));
-        plot_field(chart->dat, row[i].name.s);
-        fputc('\n', chart->dat);
     }
-    const struct plot_axis axis = plot_axis_linear(most_s);
+    const struct plot_axis axis = plot_axis_linear(fmax(most_s, range.downtime_s.high));
 
     chart->has_finding = true;
-    plot_headline(
-        chart,
-        "Uncertainty range: %s to %s of downtime per year; the largest unknown is %s",
-        ha_about(range.downtime_s.low, 2).s, ha_about(range.downtime_s.high, 2).s,
-        ha_input_words(range.input[0].param).s);
-    plot_subline(chart, plot_words("That is for %s, with all inputs uncertain. Each "
-                                   "bar varies one input across its range.",
+    say_finding(&range, most_s, chart);
+    plot_subline(chart, plot_words("The first bar is the 90%% uncertainty range for "
+                                   "%s. Each other bar varies one input.",
                                    plot_design_words(d->advised).s)
                             .s);
     plot_subline(chart, d->advice->decision->slide.words.doubt);
     plot_key(chart, CHART_GOOD,
              plot_words("less than the %s simulated", simulated.s).s);
     plot_key(chart, CHART_BAD, "more");
-    plot_rows_lay(chart, row, n, PLOT_AXIS_PX);
+    plot_rows_lay(chart, row, n + 1, PLOT_AXIS_PX);
     plot_axis_put(&axis, chart, 'x');
     fprintf(chart->gp, "base = %.9g\n", range.downtime_s.value);
     return true;

@@ -12,5 +12,5 @@ do for [form in forms] {
              linecolor rgb c_good, \
          "" index "inputs" using 3:1:(base):3:($1 - half):($1 + half) with boxxyerror \
              linecolor rgb c_bad
-    unset output
+    eval close
 }

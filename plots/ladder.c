@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* How many nines has each design on average, and how far is the next? It has something
- * to say only when the designs are at least one nine apart. */
+/* How many nines has each design on average, and how far is the next? */
 #include <string.h>
 
 #include "plots/shown_designs.h"
@@ -39,12 +38,11 @@ bool plot_chart_ladder(const struct plot_designs *d, struct plot_chart *chart)
     const struct ha_name least = nines_words(&level[worst], year_s);
     const struct plot_axis axis = plot_levels_axis(level, d->n, year_s, true);
 
-    chart->has_finding = level[worst].low_s > 10 * level[best].high_s;
     if (d->n == 1 || strcmp(most.s, least.s) == 0) {
         plot_headline(chart, "On average, %s has %s",
                       d->n == 1 ? plot_design_words(d->advised).s : "each design",
                       most.s);
-    } else if (level[worst].low_s > level[best].high_s) {
+    } else if (plot_is_better(d, d->row[best], d->row[worst])) {
         plot_headline(chart, "On average, %s with %s and %s with %s", most.s,
                       plot_design_words(d->row[best]).s, least.s,
                       plot_design_words(d->row[worst]).s);

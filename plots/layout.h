@@ -51,7 +51,7 @@ struct plot_chart {
     enum plot_shape shape;
     char method[320];   /* service, seed, version: the footer of a slide */
     char headline[600]; /* the finding */
-    bool has_finding;   /* false: a report leaves the chart out */
+    bool has_finding;   /* false: the deck and the report leave it out */
     int width, height;
     double left, right, top, bottom; /* edges of the area that gnuplot draws in */
     double most_name_px; /* for rows.h: longer names are folded; 0: its default */

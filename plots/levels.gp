@@ -20,5 +20,5 @@ do for [form in forms] {
              linecolor rgb c_good, \
          "" index "levels" using ($5 > 0 ? $2 : NaN):1 with points pointtype 9 pointsize 1.4 \
              linecolor rgb c_good
-    unset output
+    eval close
 }

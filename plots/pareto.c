@@ -56,7 +56,7 @@ static double usd_of(const struct plot_designs *d, const struct picture *p,
 static void collect(const struct plot_designs *d, struct picture *p)
 {
     struct plot_level level[PLOT_MOST_DESIGNS];
-    const struct ha_finding *last = NULL;
+    const struct ha_advice_row *last = NULL;
 
     for (uint32_t i = 0; i < d->n; i++) {
         p->prices_cluster |= ha_more_for_cluster(d->advice, d->before, d->row[i]) != 0;
@@ -76,13 +76,8 @@ static void collect(const struct plot_designs *d, struct picture *p)
         p->dot[at] = dot;
     }
     for (struct dot *dot = p->dot; dot < p->dot + p->n; dot++) {
-        struct sim_comparison found = {.verdict = SIM_VERDICT_BETTER};
-
-        if (last != NULL) {
-            ha_compare(last, &dot->row->finding, &found);
-        }
-        dot->is_front = found.verdict == SIM_VERDICT_BETTER;
-        last = dot->is_front ? &dot->row->finding : last;
+        dot->is_front = last == NULL || plot_is_better(d, dot->row, last);
+        last = dot->is_front ? dot->row : last;
         p->most_usd = fmax(1.08 * dot->usd_month, 1);
     }
     p->axis = plot_levels_axis(level, d->n, d->advised->finding.result->year_s, false);
@@ -100,11 +95,6 @@ static void say_finding(const struct plot_designs *d, const struct picture *p,
     for (uint32_t i = 0; i < p->n; i++) {
         has_cheaper |= p->dot[i].row->verdict == HA_SLO_MET &&
                        p->dot[i].usd_month < usd_of(d, p, row) - HA_LEAST_USD;
-    }
-    for (uint32_t i = 1; i < p->n; i++) {
-        chart->has_finding |=
-            p->dot[i].is_front && p->dot[i].row->written != p->dot[0].row->written &&
-            p->dot[i].level.value_s < (1 - HA_WORTH_FRAC) * p->dot[0].level.value_s;
     }
     if (row->verdict == HA_SLO_MET && !has_cheaper) {
         plot_headline(chart, "%s/mo is enough for %s%%, with %s",

@@ -13,5 +13,5 @@ do for [form in forms] {
     plot dat index "front" using 1:2 with steps linewidth 1.5 linecolor rgb c_quiet, \
          "" index "dots" using 1:2:3:4:5 with yerrorbars pointtype 7 pointsize 1.1 \
              linewidth 2 linecolor rgb variable
-    unset output
+    eval close
 }

@@ -26,6 +26,13 @@ static bool is_shown(struct sim_estimate e)
     return e.low > 0 || e.high < 0;
 }
 
+static bool has_bar(const struct plot_designs *d, const struct ha_advice_row *row)
+{
+    const struct sim_estimate saved_s = plot_saved_s(d, row);
+
+    return row != d->before && saved_s.is_known && isfinite(ha_half_width(saved_s));
+}
+
 static struct ha_name saved_words(struct sim_estimate saved_s)
 {
     return is_shown(saved_s) ? plot_words("%s %s", saved_s.value > 0 ? "saves" : "adds",
@@ -33,7 +40,8 @@ static struct ha_name saved_words(struct sim_estimate saved_s)
                              : plot_words("no significant change");
 }
 
-/* The title is about the recommended design: a reader takes it for the advice. */
+/* A reader takes a design in the title for the advice. So the title names the
+ * recommended design if that has a bar or is the baseline, and otherwise none. */
 static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
 {
     const struct ha_name before = plot_design_words(d->before);
@@ -42,24 +50,26 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
     double most_s = 0;
 
     for (uint32_t i = 0; i < d->n; i++) {
-        const struct sim_estimate e = d->row[i]->saved_s;
+        const struct sim_estimate e = plot_saved_s(d, d->row[i]);
 
-        most_s = e.is_known && e.low > 0 ? fmax(most_s, e.value) : most_s;
+        most_s = has_bar(d, d->row[i]) && e.low > 0 ? fmax(most_s, e.value) : most_s;
     }
-    if (!plot_is_recommended(d, d->advised) || d->advice->decision->by_hand != NULL) {
-        plot_headline(chart, "%s", d->advice->decision->headline);
-    } else if (d->advised != d->before) {
+    const bool is_named = plot_is_recommended(d, d->advised) &&
+                          d->advice->decision->marked->row == d->advised;
+    const struct ha_name others =
+        most_s > 0
+            ? plot_words("The other designs save at most %s/yr", ha_about(most_s, 2).s)
+            : plot_words("No other design has significantly less downtime");
+
+    if (is_named && d->advised == d->before) {
+        plot_headline(chart, "Recommended: %s. %s", before.s, others.s);
+    } else if (is_named && has_bar(d, d->advised)) {
         plot_headline(chart, "Recommended: %s (%s%s%s%s)",
                       plot_design_words(d->advised).s, saved_words(saved_s).s,
                       is_shown(saved_s) ? "/yr" : "", has_prices ? ", " : "",
                       has_prices ? plot_more_words(d->advice, d->advised).s : "");
-    } else if (most_s > 0) {
-        plot_headline(chart, "Recommended: %s. The other designs save at most %s/yr",
-                      before.s, ha_about(most_s, 2).s);
     } else {
-        plot_headline(
-            chart, "Recommended: %s. No other design has significantly less downtime",
-            before.s);
+        plot_headline(chart, "%s", others.s);
     }
     plot_designs_subline(d, chart,
                          plot_words("Compared with the current design: %s, down %s/yr. "
@@ -119,13 +129,11 @@ bool plot_chart_savings(const struct plot_designs *d, struct plot_chart *chart)
         const struct ha_advice_row *r = d->row[i];
         const double more_usd = plot_more_usd(d->advice, r);
 
-        if (r == d->before || !r->saved_s.is_known ||
-            !isfinite(ha_half_width(r->saved_s))) {
+        if (!has_bar(d, r)) {
             continue;
         }
         time.value[n] = plot_saved_s(d, r);
         time.text[n] = saved_words(time.value[n]);
-        chart->has_finding |= is_shown(time.value[n]);
         time.color[n] = time.value[n].value > 0 ? CHART_GOOD : CHART_BAD;
         money.value[n] =
             sim_estimate_exact(fabs(more_usd) < HA_LEAST_USD ? 0 : more_usd);

@@ -15,5 +15,5 @@ do for [form in forms] {
              with vectors nohead linewidth 1 linecolor rgb c_quiet, \
          "" index "bars" using 4:1:($5 - $4):(0) with vectors nohead linewidth 1.5 \
              linecolor rgb c_ink
-    unset output
+    eval close
 }

@@ -133,13 +133,31 @@ struct ha_name plot_with_verdict(const struct plot_designs *d,
 struct sim_estimate plot_saved_s(const struct plot_designs *d,
                                  const struct ha_advice_row *row)
 {
-    /* Bars that differ only by noise would rank designs that are equal. */
-    const bool is_same =
-        row != d->before && d->advice->shown == d->advice->row &&
-        d->advised != d->before && ha_advice_is_same(d->advice, row) &&
-        strcmp(decided(d, row)->downtime, decided(d, d->advised)->downtime) == 0;
+    return decided(d, row)->saved_s;
+}
 
-    return decided(d, is_same ? d->advised : row)->saved_s;
+/* Two alternatives share the noise of the current design in their savings, so their
+ * totals may tell them apart where their savings do not. */
+bool plot_is_better(const struct plot_designs *d, const struct ha_advice_row *row,
+                    const struct ha_advice_row *other)
+{
+    const struct sim_estimate own_s = plot_saved_s(d, row);
+    const struct sim_estimate other_s = plot_saved_s(d, other);
+
+    if (other == d->before) {
+        return row != other && own_s.is_known && own_s.low > 0;
+    }
+    if (row == d->before) {
+        return other_s.is_known && other_s.high < 0;
+    }
+    return (own_s.is_known && other_s.is_known && own_s.low > other_s.high) ||
+           row->downtime_s.high < other->downtime_s.low;
+}
+
+bool plot_differ(const struct plot_designs *d, const struct ha_advice_row *a,
+                 const struct ha_advice_row *b)
+{
+    return plot_is_better(d, a, b) || plot_is_better(d, b, a);
 }
 
 struct ha_name plot_down_words(const struct ha_finding *finding)

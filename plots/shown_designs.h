@@ -75,6 +75,14 @@ struct ha_name plot_with_verdict(const struct plot_designs *d,
 struct sim_estimate plot_saved_s(const struct plot_designs *d,
                                  const struct ha_advice_row *row);
 
+/* Has a row significantly less downtime than another, by the decision's figures? */
+bool plot_is_better(const struct plot_designs *d, const struct ha_advice_row *row,
+                    const struct ha_advice_row *other);
+
+/* Is either row better than the other? */
+bool plot_differ(const struct plot_designs *d, const struct ha_advice_row *a,
+                 const struct ha_advice_row *b);
+
 /* Returns what downtime means for a design: "API unreachable", "db down". */
 struct ha_name plot_down_words(const struct ha_finding *finding);
 

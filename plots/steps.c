@@ -145,20 +145,24 @@ static void say_finding(const struct fall *f, const struct plot_designs *d,
     const struct ha_text before = plot_downtime_words(d->before->downtime_s);
     const double saved_s = plot_saved_s(d, d->advised).value;
     /* A step that only tolerates a failure may save no time worth naming. */
-    const bool is_felt = fabs(saved_s) >= HA_SMALL_FRAC * d->before->downtime_s.value;
+    const bool is_felt = plot_differ(d, d->advised, d->before) &&
+                         fabs(saved_s) >= HA_SMALL_FRAC * d->before->downtime_s.value;
 
+    chart->has_finding = f->n_steps > 1 && is_felt; /* the summary shows one step */
     if (f->n_steps > 0 && is_felt) {
         plot_headline(chart, "%s steps %s %s %s the %s of downtime per year",
                       d->advice->aside.assumption == NULL ? "The recommended" : "These",
                       saved_s >= 0 ? "save" : "add", ha_about(fabs(saved_s), 2).s,
                       saved_s >= 0 ? "of" : "to", before.s);
-    } else if (f->n_steps > 0 || d->advice->decision->by_hand != NULL) {
-        plot_headline(chart, "%s", d->advice->decision->headline);
     } else if (f->choice_s > 0) {
         plot_headline(
             chart,
             "A step that is left to you saves up to %s of the %s of downtime per year",
             ha_change_time(f->choice_s, d->advice->path.level_s.value).s, before.s);
+    } else if (f->n_steps > 0) {
+        plot_headline(
+            chart, "The steps do not significantly change the %s of downtime per year",
+            before.s);
     } else {
         plot_headline(chart, "Downtime is %s/yr, and no step saves much of it",
                       before.s);
@@ -183,7 +187,6 @@ bool plot_chart_steps(const struct plot_designs *d, struct plot_chart *chart)
                   d->advised);
     }
     add_choices(&f, a);
-    chart->has_finding = f.n_steps > 0 || f.choice_s > 0;
     say_finding(&f, d, chart);
     plot_subline(chart,
                  "Downtime per year. Each step is measured after those above it.");

@@ -10,5 +10,5 @@ do for [form in forms] {
              with boxxyerror linecolor rgb variable, \
          "" index "bars" using ($2 > 0 && $2 == $3 ? $2 : NaN):($1 - half):(0):(2 * half) \
              with vectors nohead linewidth 2 linecolor rgb c_good
-    unset output
+    eval close
 }

@@ -19,7 +19,15 @@ c_grid  = "#D0D7DE"
 c_grey  = "#C3CAD2"
 c_paper = "#FFFFFE"
 
-# `eval open(form)` before each plot. A font size means pixels of the SVG in all forms.
+# In the deck (slides.gp), the first page opens the file, and no page closes it. All pages
+# have one size, so a taller chart is squeezed, and its texts shrink with it.
+in_deck = exists("deck_page")
+if (in_deck) { name = "slides"; forms = "pdf" }
+paper_height = in_deck ? 540 : height
+close = in_deck ? "" : "unset output"
+
+# `eval open(form)` before each plot, and `eval close` after it. A font size means pixels of
+# the SVG in all forms.
 # A file that stands alone has a background; a chart in the report has that of the page.
 font = "noenhanced font 'Arial,13'" . (forms eq "svg" ? "" : " background '" . c_paper . "'")
 open(form) = (form eq "svg" ? \
@@ -28,8 +36,9 @@ open(form) = (form eq "svg" ? \
         sprintf("set terminal pngcairo size %d,%d %s fontscale 1.5 linewidth 2 pointscale 2", \
                 2 * width, 2 * height, font) : \
         sprintf("set terminal pdfcairo size %gin,%gin %s fontscale 0.75 linewidth 2", \
-                (width + 0.1) / 72, (height + 0.1) / 72, font)) \
+                (width + 0.1) / 72, (paper_height + 0.1) / 72, font)) \
     . sprintf("; set output '%s.%s'", name, form)
+if (in_deck && deck_page > 1) { open(form) = "" }
 
 at_x(px) = real(px) / width
 at_y(px) = 1 - real(px) / height
@@ -54,7 +63,8 @@ stats dat index "labels" using (keep(int($0))) nooutput
 do for [i = 1:labels] {
     k = 6 * (i - 1)
     set label i caption[i] at screen at_x(place[k + 1]), at_y(place[k + 2]) front \
-        font sprintf("%s,%d", place[k + 5] > 0 ? "Arial:Bold" : "Arial", int(place[k + 4])) \
+        font sprintf("%s,%d", place[k + 5] > 0 ? "Arial:Bold" : "Arial", \
+                     int(place[k + 4] * paper_height / height)) \
         textcolor rgb int(place[k + 6])
     if (place[k + 3] == 1) { set label i center }
     if (place[k + 3] == 2) { set label i right }

@@ -11,5 +11,5 @@ do for [form in forms] {
     eval open(form)
     plot dat index "boxes" using 1:2:1:($1 + $3):2:($2 + $4):5 with boxxyerror \
         linecolor rgb variable
-    unset output
+    eval close
 }

@@ -12,5 +12,5 @@ do for [form in forms] {
     plot dat index "cells" \
         using 2:1:($2 - 0.5 + gap):($2 + 0.5 - gap):($1 + lower - half):($1 + lower + half):3 \
         with boxxyerror linecolor rgb variable
-    unset output
+    eval close
 }

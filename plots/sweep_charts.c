@@ -31,8 +31,8 @@ int plot_sweep_check(const struct ha_sweep *sweep, struct sim_err *err)
     return -(int)SIM_ERR_USAGE;
 }
 
-static int draw_axes(const struct ha_sweep *sweep, const char *method, const char *dir,
-                     struct sim_err *err)
+static int draw_axes(const struct ha_sweep *sweep, const char *method,
+                     struct plot_deck *deck, struct sim_err *err)
 {
     const struct ha_parameter *p = sweep->space.parameter;
     const bool is_line = sweep->space.n == 1;
@@ -40,14 +40,14 @@ static int draw_axes(const struct ha_sweep *sweep, const char *method, const cha
 
     snprintf(chart.method, sizeof(chart.method), "%.100s%s%.100s  ·  %.100s", p[0].name,
              is_line ? "" : ", ", is_line ? "" : p[1].name, method);
-    return plot_chart_draw(&chart, is_line ? plot_sweep_line : plot_heat_map, sweep,
-                           dir, err);
+    return plot_slide_draw(&chart, is_line ? plot_sweep_line : plot_heat_map, sweep,
+                           deck, err);
 }
 
 /* A parameter with one value does not change the order of the cells, so a copy of the
  * sweep can do without it. The line of the method names it. */
-int plot_sweep_draw(const struct ha_sweep *sweep, const char *method, const char *dir,
-                    struct sim_err *err)
+int plot_sweep_draw(const struct ha_sweep *sweep, const char *method,
+                    struct plot_deck *deck, struct sim_err *err)
 {
     struct ha_sweep axes = *sweep;
     struct ha_name fixed = {""};
@@ -63,7 +63,7 @@ int plot_sweep_draw(const struct ha_sweep *sweep, const char *method, const char
             fixed = plot_words("%s%s=%s  ·  ", fixed.s, p->name, p->shown[0]);
         }
     }
-    return draw_axes(&axes, plot_words("%s%s", fixed.s, method).s, dir, err);
+    return draw_axes(&axes, plot_words("%s%s", fixed.s, method).s, deck, err);
 }
 
 struct plot_level plot_cell_level(const struct ha_cell *cell)

@@ -11,10 +11,10 @@
 /* Checks that at most two parameters have several values. Errors: SIM_ERR_USAGE. */
 int plot_sweep_check(const struct ha_sweep *sweep, struct sim_err *err);
 
-/* Draws the chart into the directory; `method` names service and seed. The sweep must
+/* Draws the chart as a slide; `method` names service and seed. The sweep must
  * pass plot_sweep_check. Errors: as plot_chart_draw. */
-int plot_sweep_draw(const struct ha_sweep *sweep, const char *method, const char *dir,
-                    struct sim_err *err);
+int plot_sweep_draw(const struct ha_sweep *sweep, const char *method,
+                    struct plot_deck *deck, struct sim_err *err);
 
 /* Lay out the charts (plot_chart_fill); the subject is a struct ha_sweep. */
 bool plot_sweep_line(const void *subject, struct plot_chart *chart);

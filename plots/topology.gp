@@ -13,5 +13,5 @@ do for [form in forms] {
              linecolor rgb variable, \
          "" index "boxes" using (strstrt(strcol(6), "node") ? $1 : NaN):2:1:($1 + $3):2:($2 + $4) \
              with boxxyerror fillstyle empty linewidth 1 linecolor rgb c_grey
-    unset output
+    eval close
 }

@@ -5,6 +5,7 @@
  * colours change at the exact share, also inside a cell, so that no rounding moves a
  * bar across the mark.
  */
+#include "models/advice/words/decision.h"
 #include "plots/shown_designs.h"
 
 static void say_finding(const struct plot_designs *d, struct plot_chart *chart,
@@ -13,10 +14,11 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart,
     const struct ha_slo *slo = &d->advice->slo;
     const struct ha_name name = plot_design_words(d->advised);
     const struct ha_text met = ha_of_100(d->advised->met_share);
-    bool do_all_miss = d->advice->n > 1;
+    const struct ha_decision *decision = d->advice->decision;
+    bool do_all_miss = d->n_all > 1;
 
-    for (uint32_t i = 0; i < d->advice->n; i++) {
-        do_all_miss &= d->advice->row[i].verdict == HA_SLO_MISSED;
+    for (uint32_t i = 0; i < d->n_all; i++) {
+        do_all_miss &= decision->row[i].row->verdict == HA_SLO_MISSED;
     }
     if (!slo->is_asked) {
         plot_headline(chart, "With %s, %s of 100 %s reach %s%%", name.s, met.s,
@@ -26,6 +28,12 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart,
                       "No design meets %s%%: with %s, the error budget holds in %s%% "
                       "of %s; the target is %.4g%%",
                       slo->text, name.s, met.s, periods->plural, 100 * slo->sure);
+    } else if (d->before->verdict == HA_SLO_MISSED &&
+               d->advised->verdict != HA_SLO_MISSED) {
+        plot_headline(chart, "SLO %s%% is %s with %s, but %s %s", slo->text,
+                      plot_verdict_words(d->before), plot_design_words(d->before).s,
+                      plot_verdict_words(d->advised),
+                      plot_design_against(d->advised, d->before).s);
     } else {
         plot_headline(chart,
                       "SLO %s%% is %s with %s: the error budget holds in %s%% of %s; "
@@ -72,7 +80,8 @@ bool plot_chart_years(const struct plot_designs *d, struct plot_chart *chart)
                        slo->is_asked ? plot_verdict_words(r) : "");
         row[i].text_color = plot_verdict_color(r);
     }
-    chart->has_finding = slo->is_asked;
+    chart->has_finding = slo->is_asked && (d->advised->verdict != HA_SLO_MET ||
+                                           d->before->verdict == HA_SLO_MISSED);
     say_finding(d, chart, &periods);
     plot_designs_subline(
         d, chart,

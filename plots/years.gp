@@ -21,5 +21,5 @@ do for [form in forms] {
          "" index "shares" using 2:1:2:(100):($1 - half):($1 + half) with boxxyerror \
              linecolor rgb c_bad, \
          "+" using ($0 + 1):(0.5):(0):(rows) with vectors nohead linecolor rgb c_paper
-    unset output
+    eval close
 }

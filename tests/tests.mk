@@ -98,6 +98,7 @@ soak-changes: build/nines ## the check on pull requests passes ten harmless chan
 soak-advice: build/nines ## follow the advice for 100 random designs and 30 fleets (30 CPU minutes)
 	@tests/cli/followed_advice.py build/nines 1 100
 	@tests/cli/agreeing_answers.py build/nines 1 20
+	@tests/cli/honest_slides.py build/nines 1 40
 	@tests/cli/fair_rows.py build/nines 1 20
 	@tests/cli/one_step.py build/nines 1 32
 	@tests/cli/steady_choice.py build/nines 1 20

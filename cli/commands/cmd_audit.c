@@ -7,6 +7,7 @@
 #include "cli/commands/commands.h"
 #include "cli/commands/fix_files.h"
 #include "cli/commands/sweep_stores.h"
+#include "cli/commands/write_slides.h"
 #include "cli/console/gate.h"
 #include "cli/console/signals.h"
 #include "cli/formats/outputs.h"
@@ -337,9 +338,12 @@ static int show(struct asked *a, struct ha_audit *audit, uint32_t n,
     int rc = cli_outputs_write(&a->outputs, &view, err);
 
     if (rc == 0 && a->charts != NULL) {
+        struct plot_deck deck = {.dir = a->charts};
+
         cli_signals_hold(); /* no half-written chart remains after a second one */
-        rc = plot_audit_draw(audit, a->charts, err);
+        rc = plot_audit_draw(audit, &deck, err);
         cli_signals_release();
+        rc = rc == 0 ? cli_write_deck(&deck, &a->talk, err) : rc;
     }
     return rc;
 }

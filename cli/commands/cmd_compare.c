@@ -7,6 +7,7 @@
 #include "cli/commands/commands.h"
 #include "cli/commands/designs_answer.h"
 #include "cli/commands/write_report.h"
+#include "cli/commands/write_slides.h"
 #include "cli/console/gate.h"
 #include "cli/console/signals.h"
 #include "cli/views/review_view.h"
@@ -193,7 +194,8 @@ static int simulate(struct cli_asked_designs *a, struct ha_comparison *c,
     }
     if (cli_outputs_write(&a->outputs, &report.compared, &err) != 0 ||
         (a->charts != NULL &&
-         cli_draw_charts(advice, NULL, a->charts, &a->talk, &err) != 0) ||
+         cli_draw_charts(advice, NULL, &(struct plot_deck){.dir = a->charts}, &a->talk,
+                         &err) != 0) ||
         (a->page != NULL && cli_write_report(a->page, &report, &err) != 0) ||
         cli_fix_advice(&a->fix, &a->outputs, advice, &err) != 0) {
         return cli_fail(&err);

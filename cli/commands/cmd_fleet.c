@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/commands/commands.h"
+#include "cli/commands/write_slides.h"
 #include "cli/console/designs.h"
 #include "cli/console/effort.h"
 #include "cli/console/error.h"
@@ -17,7 +18,6 @@
 #include "models/readers/running_cluster.h"
 #include "models/text/file.h"
 #include "models/text/shown_values.h"
-#include "plots/fleet_chart.h"
 
 #define PRECISION 0.1 /* of one virtual cluster: several may be simulated */
 
@@ -70,8 +70,8 @@ static int parse(int argc, char **argv, struct asked *a)
         CLI_ROWS_SIMULATION(&a->effort),
         CLI_ROWS_OUTPUTS(&a->outputs, &cli_fleet_view, &a->talk),
         {0, "charts", CLI_OPT_TEXT, &a->charts, "DIR", NULL,
-         "draw the nodes needed, and the effect of a zone outage: SVG, PNG, PDF, "
-         "gnuplot files, data"},
+         "write slides.pdf and its charts to DIR: the nodes needed, and the failure "
+         "that decides"},
         CLI_ROWS_TALK(&a->talk),
         CLI_ROWS_END};
 
@@ -227,10 +227,10 @@ static int list_variants(struct asked *a, struct ha_comparison *c,
 
 /* ---- the answer ---- */
 
-/* The first screen has no downtime. */
+/* The first screen and the charts have no downtime. */
 static bool needs_simulation(const struct asked *a)
 {
-    return a->charts != NULL || a->talk.is_verbose || a->outputs.exports.n > 0 ||
+    return a->talk.is_verbose || a->outputs.exports.n > 0 ||
            strcmp(cli_outputs_first(&a->outputs), "table") != 0;
 }
 
@@ -308,15 +308,37 @@ static int study(struct asked *a, struct cli_fleet_answer *view, struct sim_err 
     return rc;
 }
 
+/* Returns the load that the first line of the answer is about. */
+static struct ha_capacity_request find_deciding(const struct asked *a,
+                                                const struct cli_fleet_answer *view,
+                                                const struct sim_study *study)
+{
+    const struct cli_fleet_variant *v = cli_fleet_focus(view);
+    const struct ha_capacity *first = cli_fleet_first_short(view, v);
+    const struct ha_fleet_case *c = cli_fleet_largest(v);
+    struct ha_capacity_request request = {v->n_targets, v->target,   {0},
+                                          study,        a->is_plain, a->unvaried};
+
+    if (view->is_growing) {
+        memcpy(request.n_wanted, a->fleet.n_wanted[0], sizeof(request.n_wanted));
+        return ha_capacity_scaled(&request, cli_deciding_load(v->growth));
+    }
+    for (uint32_t i = 0; i < v->n; i++) {
+        c = &v->c[i].capacity == first ? &v->c[i] : c;
+    }
+    memcpy(request.n_wanted, a->fleet.n_wanted[c - v->c], sizeof(request.n_wanted));
+    return request;
+}
+
 /* The charts are those of the variant that the answer is about. Each variant has a
  * line. */
 static int draw(struct asked *a, const struct cli_fleet_answer *view,
                 struct sim_err *err)
 {
     const struct cli_fleet_variant *v = cli_fleet_focus(view);
-    const struct plot_fleet fleet = {v->n, v->c, a->effort.seed};
+    struct plot_deck deck = {.dir = a->charts};
+    const struct sim_study study = {.seed = a->effort.seed};
     struct ha_capacity_words *verdict = sim_arena_alloc(&a->arena, sizeof(*verdict));
-    int rc;
 
     if (a->charts == NULL || cli_is_stopped()) {
         return 0;
@@ -329,11 +351,11 @@ static int draw(struct asked *a, const struct cli_fleet_answer *view,
     }
     *verdict = cli_fleet_headline(&a->arena, view);
     v->growth->verdict = verdict;
-    cli_signals_hold(); /* no half-written chart */
-    rc = plot_fleet_draw(&fleet, a->charts, err);
-    rc = rc == 0 ? cli_draw_capacity(v->growth, a->charts, err) : rc;
-    cli_signals_release();
-    return rc;
+
+    const struct ha_capacity_request deciding = find_deciding(a, view, &study);
+    const int rc = cli_draw_nodes(v->growth, &deciding, &deck, err);
+
+    return rc == 0 ? cli_write_deck(&deck, &a->talk, err) : rc;
 }
 
 static int load_and_study(struct asked *a)

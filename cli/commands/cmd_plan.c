@@ -7,6 +7,7 @@
 
 #include "cli/commands/commands.h"
 #include "cli/commands/designs_answer.h"
+#include "cli/commands/write_slides.h"
 #include "cli/console/effort.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
@@ -185,7 +186,8 @@ static int report(struct asked *a, struct ha_plan *plan)
         ha_fleet_warning(&plan->design[plan->best].variant.target->design));
     if (cli_outputs_write(&a->outputs, &answer, &err) != 0 ||
         (a->charts != NULL &&
-         cli_draw_charts(&plan->advice, NULL, a->charts, &a->talk, &err) != 0) ||
+         cli_draw_charts(&plan->advice, NULL, &(struct plot_deck){.dir = a->charts},
+                         &a->talk, &err) != 0) ||
         cli_fix_advice(&a->fix, &a->outputs, &plan->advice, &err) != 0) {
         return cli_fail(&err);
     }

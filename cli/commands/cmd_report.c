@@ -8,9 +8,9 @@
 #include "cli/commands/commands.h"
 #include "cli/commands/designs_answer.h"
 #include "cli/commands/write_report.h"
+#include "cli/commands/write_slides.h"
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
-#include "plots/draw_charts.h"
 
 static const struct cli_usage usage = {
     .name = "report",
@@ -45,16 +45,12 @@ static int write_all(struct cli_asked_designs *a, struct ha_comparison *c,
     answer->compared.is_stopped = cli_is_stopped();
     if (cli_write_report(a->page, answer, &err) != 0 ||
         (a->charts != NULL &&
-         cli_draw_charts(advice, *lead.title != '\0' ? &lead : NULL, a->charts,
+         cli_draw_charts(advice, *lead.title != '\0' ? &lead : NULL, &answer->deck,
                          &a->talk, &err) != 0)) {
         return cli_fail(&err);
     }
     if (answer->compared.is_stopped) {
         return CLI_EXIT_INTERRUPTED;
-    }
-    if (a->charts != NULL && !a->talk.is_quiet &&
-        cli_report_chart(answer, "capacity") != NULL) {
-        fputs("Chart of the nodes: capacity.\n", stderr);
     }
     if (a->effort.fail_on != CLI_FAIL_ON_NEVER) {
         fputs("note: --fail-on has no effect on a report; gate with run or compare\n",
@@ -113,7 +109,7 @@ static struct cli_report_answer answer_of(struct cli_asked_designs *a,
         .author = a->author,
         .title = a->title,
         .fleet_flags = cli_fleet_is_asked(&a->fleet) ? &a->fleet : NULL,
-        .charts_dir = a->charts,
+        .deck = {.dir = a->charts},
         .argc = a->argc,
         .argv = a->argv};
 }
@@ -126,7 +122,8 @@ static int report_cluster(struct cli_asked_designs *a, struct ha_comparison *c)
     a->fleet.tenants = "100"; /* per cent of its load */
     if (cli_fleet_read_tenants(&a->fleet, 1, &err) != 0 ||
         (a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0) ||
-        cli_write_cluster_report(a->page, c->target, &answer, &err) != 0) {
+        cli_write_cluster_report(a->page, c->target, &answer, &err) != 0 ||
+        cli_write_deck(&answer.deck, &a->talk, &err) != 0) {
         return cli_fail(&err);
     }
     if (answer.growth == NULL) {

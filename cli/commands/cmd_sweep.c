@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/commands/commands.h"
+#include "cli/commands/write_slides.h"
 #include "cli/console/designs.h"
 #include "cli/commands/sweep_stores.h"
 #include "cli/console/error.h"
@@ -158,18 +159,19 @@ static int exit_code(const struct ha_sweep *sweep, const struct ha_slo *slo)
     return slo->is_asked ? code : CLI_EXIT_DONE;
 }
 
-static int draw(const struct cli_sweep_answer *view, const char *dir,
+static int draw(const struct cli_sweep_answer *view, const struct asked *a,
                 struct sim_err *err)
 {
     const struct ha_name method =
         plot_words("%.80s  ·  seed %llu", ha_service_words(view->service),
                    (unsigned long long)view->effort->seed);
+    struct plot_deck deck = {.dir = a->charts};
     int rc;
 
     cli_signals_hold(); /* no half-written chart remains after a second one */
-    rc = plot_sweep_draw(view->sweep, method.s, dir, err);
+    rc = plot_sweep_draw(view->sweep, method.s, &deck, err);
     cli_signals_release();
-    return rc;
+    return rc == 0 ? cli_write_deck(&deck, &a->talk, err) : rc;
 }
 
 /* A merge says what is missing before it spends time on that. */
@@ -256,7 +258,7 @@ static int run_and_show(struct asked *a, struct ha_sweep *sweep)
     view.is_kept = a->stores.path != NULL;
     warn_of_notes(a, sweep);
     if (cli_outputs_write(&a->outputs, &view, &err) != 0 ||
-        (a->charts != NULL && draw(&view, a->charts, &err) != 0)) {
+        (a->charts != NULL && draw(&view, a, &err) != 0)) {
         return cli_fail(&err);
     }
     return exit_code(sweep, &a->effort.slo);

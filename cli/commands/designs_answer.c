@@ -9,7 +9,6 @@
 #include "models/readers/folder.h"
 #include "models/readers/running_cluster.h"
 #include "models/text/input_faults.h"
-#include "plots/draw_charts.h"
 #include "plots/gnuplot.h"
 
 int cli_check_results(const struct cli_outputs *outputs, const struct cli_files *files,
@@ -72,26 +71,6 @@ int cli_compare_designs(const struct cli_effort *effort, const struct cli_talk *
     rc = rc == 0 ? cli_effort_advise(effort, talk, c, wishes, advice, err) : rc;
     if (rc == 0) {
         ha_decide(advice);
-    }
-    return rc;
-}
-
-/* Signals are held back, so that no half-written chart remains after a second one. */
-int cli_draw_charts(struct ha_advice *advice, const struct plot_lead *lead,
-                    const char *dir, const struct cli_talk *talk, struct sim_err *err)
-{
-    struct plot_written written;
-
-    ha_decide(advice);
-    cli_signals_hold();
-    const int rc = plot_charts_draw(advice, lead, dir, &written, err);
-
-    cli_signals_release();
-    if (rc == 0 && !talk->is_quiet && written.good.s[0] != '\0') {
-        fflush(stdout);
-        fprintf(stderr, "Charts for slides: %s.%s%s%s\n", written.good.s,
-                written.others.s[0] != '\0' ? " For backup: " : "", written.others.s,
-                written.others.s[0] != '\0' ? "." : "");
     }
     return rc;
 }

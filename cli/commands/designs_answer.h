@@ -9,7 +9,6 @@
 #include "cli/formats/outputs.h"
 #include "cli/views/compare_view.h"
 #include "models/variants/side_runs.h"
-#include "plots/shown_designs.h"
 
 /* As cli_outputs_check, and refuses JUnit without a requirement. */
 int cli_check_results(const struct cli_outputs *outputs, const struct cli_files *files,
@@ -31,11 +30,6 @@ int cli_compare_designs(const struct cli_effort *effort, const struct cli_talk *
 int cli_add_side_runs(const struct cli_effort *effort,
                       const struct cli_outputs *outputs, struct ha_comparison *c,
                       struct ha_side_runs *runs, struct sim_err *err);
-
-/* Writes the charts for slides, and lists them on standard error, the good ones first.
- * `lead` may be NULL. Errors: as plot_charts_draw. */
-int cli_draw_charts(struct ha_advice *advice, const struct plot_lead *lead,
-                    const char *dir, const struct cli_talk *talk, struct sim_err *err);
 
 /* The flags of `compare` and `report`. A report has no view in its outputs. */
 struct cli_asked_designs {

@@ -4,13 +4,14 @@
 
 #include <stdlib.h>
 
+#include "cli/commands/write_slides.h"
 #include "cli/console/signals.h"
 #include "cli/formats/outputs.h"
 #include "models/fleet/fleet_load.h"
 #include "plots/capacity.h"
 #include "plots/gantt.h"
 
-static const char *const charts[] = {"summary",  "savings",  "steps", "causes",
+static const char *const charts[] = {"summary",  "years",    "causes", "steps",
                                      "topology", "survival", "inputs"};
 _Static_assert(sizeof(charts) / sizeof(*charts) < CLI_MOST_CHARTS, "too many charts");
 
@@ -58,10 +59,13 @@ static int find_growth(struct sim_arena *arena, struct cli_report_answer *report
     cli_signals_hold();
     rc = plot_subject_svg(chart->name, plot_capacity_fill, growth, arena,
                           &chart->picture, err);
-    if (rc == 0 && report->charts_dir != NULL) {
-        rc = cli_draw_capacity(growth, report->charts_dir, err);
-    }
     cli_signals_release();
+    if (rc == 0 && report->deck.dir != NULL) {
+        const struct ha_capacity_request deciding =
+            ha_capacity_scaled(request, cli_deciding_load(growth));
+
+        rc = cli_draw_nodes(growth, &deciding, &report->deck, err);
+    }
     return rc;
 }
 
@@ -183,7 +187,7 @@ static int find_nodes(struct sim_arena *arena, struct cli_report_answer *report,
     if (cli_report_leads_with_nodes(report)) {
         report->n_advised_nodes = count_advised_nodes(arena, advice, &study);
     }
-    return host->n_tenants > 1 || (flags != NULL && flags->is_range)
+    return host->n_tenants > 1 || flags != NULL
                ? find_growth(arena, report, &request, err)
                : 0;
 }
@@ -301,6 +305,8 @@ int cli_write_report(const char *path, struct cli_report_answer *report,
 
         report->lead[0] = plot_words("%s", lead.title);
         report->lead[1] = plot_words("%s", lead.subtitle);
+    } else {
+        report->deck.n_pages = 0; /* the nodes are not the question */
     }
     rc = rc == 0 ? cli_write_file(path, "html", &cli_report_view, report, err) : rc;
     ha_avoidable_outage_release(&outage->found);

@@ -9,7 +9,6 @@
 #include "models/text/number_text.h"
 #include "models/text/units.h"
 #include "models/readers/regions_input.h"
-#include "plots/capacity.h"
 
 bool cli_fleet_is_asked(const struct cli_fleet_flags *flags)
 {
@@ -219,16 +218,6 @@ struct ha_growth_wish cli_fleet_wish(const struct cli_fleet_flags *flags,
         wish.to = i == 0 || n > wish.to ? n : wish.to;
     }
     return wish;
-}
-
-int cli_draw_capacity(const struct ha_growth *g, const char *dir, struct sim_err *err)
-{
-    if (g->point[g->n_points - 1].needed[g->aim].n == 0) {
-        fputs("nines: note: there is no capacity chart, because no number of these "
-              "workers is enough\n",
-              stderr);
-    }
-    return plot_capacity_draw(g, dir, err);
 }
 
 int cli_fleet_check(uint32_t n, const struct ha_target *target, struct sim_err *err)

@@ -61,9 +61,4 @@ struct ha_growth_wish cli_fleet_wish(const struct cli_fleet_flags *flags,
 /* Refuses targets that share no host. Errors: SIM_ERR_USAGE. */
 int cli_fleet_check(uint32_t n, const struct ha_target *target, struct sim_err *err);
 
-/* Draws the chart of a growth into a folder, or says why there is none. Errors: as
- * plot_capacity_draw. */
-int cli_draw_capacity(const struct ha_growth *growth, const char *dir,
-                      struct sim_err *err);
-
 #endif

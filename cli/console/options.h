@@ -129,7 +129,7 @@ struct cli_input {
 
 #define CLI_ROW_CHARTS(dir)                                                            \
     {0, "charts", CLI_OPT_TEXT, dir, "DIR", NULL,                                      \
-     "write charts to DIR: SVG, PNG, PDF, gnuplot files and data"}
+     "write slides.pdf to DIR, and each chart as SVG, PNG, PDF"}
 
 #define CLI_ROWS_TALK(talk)                                                            \
     {0, NULL, CLI_OPT_HEADING, NULL, NULL, NULL, "Messages"},                          \

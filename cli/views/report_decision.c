@@ -283,6 +283,7 @@ static void add_cautions(struct cli_document *doc,
 void cli_report_decision(struct cli_document *doc, const struct cli_report_answer *a)
 {
     const struct ha_advice *advice = a->compared.advice;
+    const struct plot_picture *years = cli_report_chart(a, "years");
     const struct plot_picture *causes = cli_report_chart(a, "causes");
 
     if (cli_report_leads_with_nodes(a)) {
@@ -294,8 +295,16 @@ void cli_report_decision(struct cli_document *doc, const struct cli_report_answe
     add_cautions(doc, a);
     add_facts(doc, a);
     add_terms(doc, advice);
-    if (causes != NULL &&
-        (cli_report_leads_with_nodes(a) || advice->decision->n > ROWS_WITH_CHART)) {
+
+    /* The next slides of the deck. The first page has room for at most one. */
+    const bool is_full =
+        cli_report_leads_with_nodes(a) || advice->decision->n > ROWS_WITH_CHART;
+
+    if (years != NULL && is_full) {
+        cli_heading(doc, "Error budget");
+    }
+    cli_report_add_picture(doc, years);
+    if (causes != NULL && (is_full || years != NULL)) {
         cli_heading(doc, "Causes of downtime");
     }
     cli_report_add_picture(doc, causes);

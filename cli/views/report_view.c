@@ -99,9 +99,8 @@ void cli_report_title(struct cli_document *doc, const struct cli_report_answer *
 
 static void add_gains(struct cli_document *doc, const struct cli_report_answer *a)
 {
-    const struct plot_picture *chart = cli_report_chart(a, "savings");
+    const struct plot_picture *chart = cli_report_chart(a, "steps");
 
-    chart = chart != NULL ? chart : cli_report_chart(a, "steps");
     if (chart != NULL) {
         cli_heading(doc, "Gains and costs");
         cli_report_add_picture(doc, chart);

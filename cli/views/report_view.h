@@ -42,7 +42,7 @@ struct cli_report_answer {
     /* The designs on the host of the files, if `compared` has them on a larger one that
      * the fleet needs; else NULL. */
     const struct ha_comparison *on_given_host;
-    const char *charts_dir; /* gets the chart `capacity`; may be NULL */
+    struct plot_deck deck; /* gets the charts of the nodes, if it has a directory */
     /* Of the chosen design as written, on the host of the files if that has tenants or
      * is too full; else NULL. */
     const struct ha_host_need *need;

@@ -9,9 +9,13 @@ WORD = re.compile(r'<word xMin="(.*?)" yMin="(.*?)" xMax="(.*?)" yMax="(.*?)">(.
 LEADING = 2  # points above and below the letters that the box of a word includes
 
 
-def faults(path):
-    page = subprocess.run(["pdftotext", "-bbox", path, "-"], check=True,
+def pages(path):
+    text = subprocess.run(["pdftotext", "-bbox", path, "-"], check=True,
                           capture_output=True, text=True).stdout
+    return text.split("</page>")[:-1]
+
+
+def faults(page):
     width, height = map(float, re.search(r'<page width="(.*?)" height="(.*?)"', page).groups())
     words = [(float(left), float(top) + LEADING, float(right), float(bottom) - LEADING, text)
              for left, top, right, bottom, text in WORD.findall(page)]
@@ -25,5 +29,6 @@ def faults(path):
             yield f"{a[4]} overlaps {b[4]}"
 
 
-found = [f"{path}: {fault}" for path in sys.argv[1:] for fault in faults(path)]
+found = [f"{path}: {fault}" for path in sys.argv[1:] for page in pages(path)
+         for fault in faults(page)]
 sys.exit("\n".join(found) or None)

@@ -31,14 +31,14 @@ block() {
         pdfinfo "$guide/$name.pdf" | grep -q "Page size: *960 x 540"
     done
     [ -s "$guide/style.gp" ]
-    grep -E '^Charts for slides: .*survival, topology, causes[.] For backup: .*ladder[.]$' \
+    grep -Fx "Slides: $guide/slides.pdf (summary, years, causes, topology, survival)" \
         "$BATS_FILE_TMPDIR/listed"
 }
 
 @test "no text overlaps another or leaves its chart, and none shows a key" {
     /usr/bin/python3 tests/cli/chart_texts.py "$guide"/*.pdf "$charts"/*.pdf
     refute grep -Eq '>[^<]*[a-z_]+\.[a-z_]+\.[a-z_]+' "$guide"/{inputs,causes}.svg
-    grep -q "how often" "$guide/inputs.svg"
+    grep -q "frequency of" "$guide/inputs.svg"
 }
 
 @test "a reliability system has no charts of pods and prices" {
@@ -84,6 +84,7 @@ EOF
         cmp "$charts/$name.svg" "$BATS_TEST_TMPDIR/again/$name.svg"
         cmp "$charts/$name.pdf" "$BATS_TEST_TMPDIR/again/$name.pdf"
     done
+    cmp "$charts/slides.pdf" "$BATS_TEST_TMPDIR/again/slides.pdf"
 }
 
 @test "no chart contradicts a verdict, also when the average is within the budget" {
@@ -202,7 +203,7 @@ ET.parse(sys.argv[1])' "$BATS_TEST_TMPDIR/odd/downtime.svg"
     base=$(sed -n 's/^base = //p' "$guide/inputs.gp")
     block "$guide/inputs.dat" inputs | awk -v base="$base" '
         $2 > base || $3 < base || (width && $3 - $2 > width) { exit 1 }
-        { width = $3 - $2 } END { if (NR < 2 || NR > 5) exit 1 }'
+        { width = $3 - $2 } END { if (NR < 2 || NR > 6) exit 1 }'
 }
 
 @test "a report or export can go into the folder that --charts creates" {

@@ -178,7 +178,7 @@ objects() {
     [ "$(jq -c '[.growth.points[].virtual_clusters]' <<<"$out")" = '[1]' ]
     objects six
     nines fleet "$dump" --charts "$tmp"
-    grep -q '<desc>If node a0 fails, 1 pod stays Pending<' "$tmp/fleet.svg"
+    grep -q '<desc>With today.*s load, 1 pod stays Pending if node a0 fails<' "$tmp/fleet.svg"
     [ "$(awk '$4 ~ /^0x/ { printf "%s ", $3 }' "$tmp/capacity.dat")" = "6 6 7 " ]
     nines fleet "$tmp/web.yaml" --growth 5%/month
     err_has "--vary replicas"
@@ -252,11 +252,11 @@ two_pools() {
     out_has "You need more agpu nodes:"
 }
 
-@test "the slide counts the pods that are Pending before the failure too" {
-    # 18 pods of 1 CPU: two nodes hold 16, and one holds 8.
+@test "the slide counts the pods that are Pending without a failure" {
+    # 18 pods of 1 CPU: two nodes hold 16.
     objects '(("a1", "a2") as $n | node($n), (range(8) | pod("web"; $n; "1"))),
         (range(2) | pod("new"; "none"; "1") | del(.spec.nodeName) | .status.phase = "Pending")'
     nines fleet "$dump" --charts "$tmp"
-    grep -q '<desc>If node a. fails, 10 pods stay Pending' "$tmp/fleet.svg"
-    grep -q '"10 Pending"\|>10 Pending<' "$tmp/fleet.svg"
+    grep -q '<desc>With today.*s load, 2 pods stay Pending even with no failure' "$tmp/fleet.svg"
+    grep -q '>2 Pending<' "$tmp/fleet.svg"
 }

@@ -79,7 +79,7 @@ EOF
     nines fleet $single --tenants 12 --charts "$BATS_TEST_TMPDIR/charts" -o json
     [ -s "$BATS_TEST_TMPDIR/charts/fleet.png" ]
     most=$(jq '[.sizes[0].zones[].stays_down] | max' "$BATS_TEST_TMPDIR/out")
-    grep -q "$most of 12 virtual clusters stay without API" "$BATS_TEST_TMPDIR/charts/fleet.svg"
+    grep -q "; $most virtual clusters down<" "$BATS_TEST_TMPDIR/charts/fleet.svg"
 }
 
 @test "a design that fails on a host with room is not told to take fewer nodes" {

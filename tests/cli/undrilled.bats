@@ -103,9 +103,7 @@ etcd() {
     says "required: make the load balancer redundant"
     says "cost unknown), to tolerate a node failure."
     grep -F '"required: make the load balancer redundant"' "$t/c/steps.dat"
-    for chart in summary savings steps; do
-        grep -F 'Make the load balancer redundant' "$t/c/$chart.dat"
-    done
+    grep -F 'Make the load balancer redundant' "$t/c/summary.dat"
     grep -F 'For now: ' "$t/c/topology.dat"
 }
 
@@ -444,7 +442,7 @@ ingress() {
         statefulSet: {highAvailability: {replicas: 3}}}"
     nines compare "$t/values.yaml" --replicas 3,5 --survive zone --precision 20% -j 1 --charts "$t/charts"
     says "The fix only prefers to spread over the zones"
-    grep -q 'Keep 3 replicas and spread' "$t/charts/steps.svg" # it saves no time
+    grep -q 'The steps do not significantly change' "$t/charts/steps.svg" # it saves no time
     host nine a,b,c 3
     nines run "$t/values.yaml" -f "$t/nine.yaml" --survive zone --precision 20% -j 1
     says "Spread the control plane over the zones"

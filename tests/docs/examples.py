@@ -70,7 +70,9 @@ def output(program: str, folder: pathlib.Path, command: str) -> str:
                 sys.exit(f"{command}\nanother example draws {own_name} too")
             drawn[own_name] = chart.read_text(encoding="utf-8")
             drawn.setdefault(chart.name, drawn[own_name])
-    lines = [line.rstrip() for line in answer.stdout.strip("\n").splitlines()]
+    named = re.search(r"--charts (\S+)", command)
+    text = answer.stdout.replace(charts, named[1].rstrip("/")) if named else answer.stdout
+    lines = [line.rstrip() for line in text.strip("\n").splitlines()]
     if answer.returncode not in ANSWERS or not lines:
         sys.exit(f"{command}\nexit code {answer.returncode}\n{answer.stdout}")
     return textwrap.indent("\n".join(lines) + "\n", "    ")

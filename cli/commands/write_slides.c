@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A command draws its charts in the order of a talk, and those that add a fact become
+ * the pages of the deck. Signals are held back while gnuplot runs, so that a second
+ * interrupt leaves no half-written file.
+ */
+#include "cli/commands/write_slides.h"
+
+#include <string.h>
+
+#include "cli/console/signals.h"
+#include "models/advice/words/decision.h"
+#include "models/drills/capacity_words.h"
+#include "plots/capacity.h"
+#include "plots/fleet_chart.h"
+
+uint32_t cli_deciding_load(const struct ha_growth *g)
+{
+    const struct ha_capacity *first = ha_growth_first_short(g);
+    const uint32_t beyond = g->most_tenants[g->aim] + 1;
+
+    if (first == NULL || ha_growth_is_around(g)) {
+        return g->point[g->asked].n_tenants;
+    }
+    /* In a range of counts, the limit may lie between two points. */
+    if (g->wish.monthly_frac == 0 && g->wish.from < beyond &&
+        beyond < first->n_tenants) {
+        return beyond;
+    }
+    return first->n_tenants;
+}
+
+/* A growth keeps no placements. The same seed gives the one that was judged. */
+int cli_draw_nodes(const struct ha_growth *growth,
+                   const struct ha_capacity_request *deciding, struct plot_deck *deck,
+                   struct sim_err *err)
+{
+    struct plot_chart capacity = {.name = "capacity"};
+    struct plot_chart pods = {.name = "fleet"};
+    struct ha_fleet fleet;
+    struct plot_fleet placed = {.fleet = &fleet, .seed = deciding->study->seed};
+    int rc = ha_capacity_place(&fleet, deciding, placed.seed, err);
+
+    if (rc != 0) {
+        return rc;
+    }
+    placed.reserves = ha_fleet_find_reserves(&fleet, HA_RESERVE_ZONE, true);
+    placed.load = ha_tenants_words(&fleet.arena, &placed.reserves.standing,
+                                   ha_capacity_wanted(deciding));
+    cli_signals_hold();
+    rc = plot_slide_draw(&capacity, plot_capacity_fill, growth, deck, err);
+    rc = rc == 0 ? plot_slide_draw(&pods, plot_fleet_fill, &placed, deck, err) : rc;
+    cli_signals_release();
+    ha_fleet_release(&fleet);
+    if (rc == 0 && !capacity.has_finding) {
+        fputs("nines: note: there is no capacity chart, because no number of these "
+              "workers is enough\n",
+              stderr);
+    }
+    return rc;
+}
+
+int cli_draw_charts(struct ha_advice *advice, const struct plot_lead *lead,
+                    struct plot_deck *deck, const struct cli_talk *talk,
+                    struct sim_err *err)
+{
+    ha_decide(advice);
+    cli_signals_hold();
+    const int rc = plot_charts_draw(advice, lead, deck, err);
+
+    cli_signals_release();
+    return rc == 0 ? cli_write_deck(deck, talk, err) : rc;
+}
+
+int cli_write_deck(const struct plot_deck *deck, const struct cli_talk *talk,
+                   struct sim_err *err)
+{
+    if (deck->n_pages == 0) {
+        return 0;
+    }
+    cli_signals_hold();
+    const int rc = plot_deck_write(deck, err);
+
+    cli_signals_release();
+    if (rc == 0 && !talk->is_quiet) {
+        const bool has_slash = deck->dir[strlen(deck->dir) - 1] == '/';
+
+        fflush(stdout);
+        fprintf(stderr, "Slides: %s%sslides.pdf (%s)\n", deck->dir,
+                has_slash ? "" : "/", plot_deck_pages(deck, ", ").s);
+    }
+    return rc;
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What --charts writes: the charts of an answer, and then their deck. The errors are
+ * those of plot_chart_draw. */
+#ifndef CLI_WRITE_SLIDES_H
+#define CLI_WRITE_SLIDES_H
+
+#include "cli/console/options.h"
+#include "models/drills/capacity_search.h"
+#include "plots/draw_charts.h"
+
+/* Draws `capacity` for a growth, and `fleet` for the load that decides its verdict. */
+int cli_draw_nodes(const struct ha_growth *growth,
+                   const struct ha_capacity_request *deciding, struct plot_deck *deck,
+                   struct sim_err *err);
+
+/* Draws the charts of an advice, and writes the deck. `lead` may be NULL. */
+int cli_draw_charts(struct ha_advice *advice, const struct plot_lead *lead,
+                    struct plot_deck *deck, const struct cli_talk *talk,
+                    struct sim_err *err);
+
+/* Writes the deck, if it has a page, and names it on standard error. */
+int cli_write_deck(const struct plot_deck *deck, const struct cli_talk *talk,
+                   struct sim_err *err);
+
+/* Returns the load that the verdict on a growth is about: the first that is too much
+ * for the current nodes, or else the one that was asked about. */
+uint32_t cli_deciding_load(const struct ha_growth *growth);
+
+#endif

@@ -1,0 +1,222 @@
+#!/usr/bin/env -S python3 -B
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks each chart's title against its own bars and against the JSON, for random inputs.
+
+    honest_slides.py PROGRAM FIRST_SEED LAST_SEED
+
+An odd seed compares designs, and an even one sizes a fleet. The deck must begin with the
+decision, and each of its pages must have the text of the chart that it is named after.
+"""
+import html
+import json
+import pathlib
+import random
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+
+from followed_advice import block_yaml, main, random_application, random_host, random_vcluster
+
+CHARTS = pathlib.Path("charts")
+SOUND = pathlib.Path(__file__).resolve().parents[2] / "configs/designs/guide-corrected.yaml"
+SECONDS = {"ms": 0.001, "s": 1, "min": 60, "h": 3600, "d": 86400}
+TIME = r"(?:[\d.]+ (?:ms|s|min|h|d)\b ?)+"
+GREY = "0xC3CAD2"
+
+
+def title(chart):
+    svg = (CHARTS / f"{chart}.svg").read_text(encoding="utf-8")
+    return html.unescape(re.search(r"<desc>([^<]*)", svg)[1])
+
+
+def block(chart, name):
+    """The rows of a block of a chart's data, each as a dictionary."""
+    text = (CHARTS / f"{chart}.dat").read_text(encoding="utf-8")
+    head, *lines = text.split(f"# {name}: ")[1].split("\n\n")[0].splitlines()
+    return [dict(zip(head.split(), shlex.split(line))) for line in lines]
+
+
+def labels(chart):
+    """All texts below the title."""
+    return " ".join(label["text"] for label in block(chart, "labels") if int(label["size"]) < 20)
+
+
+def times(text):
+    return [sum(float(n) * SECONDS[unit] for n, unit in re.findall(r"([\d.]+) (\w+)", time))
+            for time in re.findall(TIME, text)]
+
+
+def is_rounded(shown, exact):
+    """Times are shown with two significant digits."""
+    return abs(shown - float(exact)) <= 0.06 * shown
+
+
+def pdf_pages(name):
+    return subprocess.run(["pdftotext", CHARTS / f"{name}.pdf", "-"], check=True,
+                          capture_output=True, text=True).stdout.split("\f")[:-1]
+
+
+def ask(program, *words):
+    """Returns the JSON and the names of the deck's pages."""
+    shutil.rmtree(CHARTS, ignore_errors=True)
+    print(*words, flush=True)
+    done = subprocess.run([program, *words, "-j", "1", "-o", "json", "--charts", CHARTS],
+                          capture_output=True, text=True, check=False)
+    assert done.returncode in (0, 3, 4), done.stderr
+    pages = re.search(r"Slides: charts/slides.pdf \((.*)\)", done.stderr)[1].split(", ")
+    assert len(pages) <= 5 and pdf_pages("slides") == [pdf_pages(page)[0] for page in pages], \
+        f"the deck does not consist of {pages}"
+    return json.loads(done.stdout), pages
+
+
+def check_causes(_):
+    said, parts = title("causes"), block("causes", "parts")
+    cause = re.search(r"led by (.*)|cause is (.*?):", said)
+    assert (cause[1] or cause[2]) in labels("causes"), f"no bar for: {said}"
+    first = [part for part in parts if part["design"] == parts[0]["design"]]
+    if cause[1]:
+        grey = sum(float(part["downtime_s"]) for part in first if part["colour"] == GREY)
+        share = 100 * grey / sum(float(part["downtime_s"]) for part in first)
+        assert abs(share - int(re.search(r"(\d+)% of", said)[1])) <= 2, f"{share}% for: {said}"
+    else:
+        assert any(is_rounded(times(said)[0], part["downtime_s"]) for part in first), said
+
+
+def check_inputs(_):
+    said, bars = title("inputs"), block("inputs", "inputs")
+    low, high = times(said)[:2]
+    assert is_rounded(low, bars[0]["least_s"]) and is_rounded(high, bars[0]["most_s"]), said
+    named = [bar for bar in bars if said.split("unknown: ")[1] in bar["input"]]
+    assert named and float(named[0]["most_s"]) > high / 3, f"no long bar for: {said}"
+
+
+def check_steps(advice):
+    said, bars = title("steps"), block("steps", "bars")
+    assert times(said) and is_rounded(times(said)[-1], bars[0]["to_s"]), said
+    assert is_rounded(times(said)[-1], 60 * advice["start"]["downtime_min_per_year"]["estimate"])
+
+
+def check_savings(advice):
+    said = title("savings")
+    bars = [bar for bar in block("savings", "bars") if bar["kind"] == "saved_s"]
+    rows = {row["title"]: row["downtime_min_per_year"] for row in advice["summary"]["rows"]}
+    now = advice["start"]["downtime_min_per_year"]
+    for bar in bars:
+        own = rows[re.sub(r" \(recommended.*", "", bar["design"])]
+        assert now["low"] - own["high"] <= float(bar["value"]) / 60 <= now["high"] - own["low"], bar
+        assert own["high"] >= now["low"] or bar["text"].startswith("saves"), bar
+        assert own["low"] <= now["high"] or bar["text"].startswith("adds"), bar
+    marked = [bar["text"] for bar in bars if bar["design"].endswith("(recommended)")]
+    saving = [times(bar["text"])[0] for bar in bars if bar["text"].startswith("saves")]
+    if marked:
+        assert marked[0] in said, f"{marked} for: {said}"
+    else:
+        assert times(said) == sorted(saving)[-1:], f"{saving} for: {said}"
+    if "do not differ" in title("downtime"):
+        assert not any(map(times, marked or [bar["text"] for bar in bars])), "downtime disagrees"
+
+
+def check_total(chart, advice):
+    assert is_rounded(times(title(chart))[0], 60 * advice["downtime_min_per_year"]["estimate"]), \
+        title(chart)
+
+
+def check_downtime(advice):
+    check_total("downtime", advice)
+
+
+def check_pareto(advice):
+    if "is enough for" in title("pareto"):
+        assert advice["verdict"] == "met", title("pareto")
+    else:
+        check_total("pareto", advice)
+
+
+def check_ladder(_):
+    assert all(n in labels("ladder") for n in re.findall(r"[\d.]+ nines", title("ladder")))
+
+
+def check_zone_claim(chart, advice, claim):
+    for row in advice["summary"]["rows"]:
+        if row["recommended"] and re.search(claim, title(chart)):
+            assert row["if_a_zone_fails"]["stays_up"], f"{row['title']} for: {title(chart)}"
+
+
+def check_survival(advice):
+    check_zone_claim("survival", advice, r"tolerates.* any zone outage|never$")
+
+
+def check_topology(advice):
+    check_zone_claim("topology", advice, "no zone holds")
+
+
+def check_designs(program, rng, files):
+    answer, pages = ask(program, "compare", *files, "--precision", "10%",
+                        "--replicas", rng.choice(["1,3", "3,5", "3,5,7"]),
+                        *rng.choice([[], ["--slo", "99.9"], ["--slo", "99.999"],
+                                     ["--survive", "zone"]]))
+    advice = answer["advice"]
+    assert pages[0] == "summary" and title("summary") == advice["summary"]["headline"]
+    assert not {"savings", "downtime", "pareto", "ladder"} & set(pages), pages
+    if "steps" in pages:
+        assert sum(step["state"] == "advised" for step in advice["steps"]) > 1, "only one step"
+    if any(row["verdict"] == "missed" and (row["current"] or row["recommended"])
+           for row in advice["summary"]["rows"]):
+        assert pages[1] == "years" and re.search("not met|No design meets", title("years"))
+    for rule in (check_causes, check_inputs, check_steps, check_savings, check_downtime,
+                 check_pareto, check_ladder, check_survival, check_topology):
+        if (CHARTS / f"{rule.__name__.removeprefix('check_')}.svg").exists():
+            rule(advice)
+
+
+def check_pods(size):
+    """Checks the chart `fleet` against the JSON of its load."""
+    said = title("fleet")
+    pending = {bar["name"]: int(bar["pods"]) for bar in block("fleet", "parts")
+               if bar["state"].startswith("Pending")}
+    deciding, n_pending = next(iter(pending.items()))
+    assert said.endswith(deciding), f"no bar for: {said}"
+    if size["placed"] < size["virtual_clusters"]:
+        assert list(pending) == ["no failure"] and f" {n_pending} pod" in said, said
+        assert n_pending >= size["virtual_clusters"] - size["placed"]
+        return
+    losses = {loss["name"]: loss for loss in [size["worst_node"], *size["zones"]]}
+    for name, count in pending.items():
+        assert count == losses[name.split()[1]]["pods_without_room"], name
+    n_down = losses[deciding.split()[1]]["stays_down"]
+    fault = re.search(rf", ({n_pending} pods? stays? Pending|{n_down} stays? down)", said)
+    assert size["passes"] == (fault is None), said
+    assert "run out of" not in title("capacity") or n_pending > 0, said
+
+
+def check_fleet(program, rng, files):
+    """Grows a fleet beyond its nodes, and then asks for the load that the slide shows."""
+    fleet = ["fleet", *files, "--years", "1", "--workload", "cpu=1,memory=2Gi", "--tenants"]
+    load = rng.choice([["1..24"], ["3", "--growth", "15%/month"], [str(rng.randint(1, 20))]])
+    answer, pages = ask(program, *fleet, *load)
+    assert pages == ["capacity", "fleet"], pages
+    said = title("fleet")
+    print(said)
+    drawn = said.split()[1]
+    size = (answer if load == [drawn] else ask(program, *fleet, drawn)[0])["sizes"][0]
+    assert title("fleet") == said, f"{said}, but alone: {title('fleet')}"
+    assert size["passes"] == all(asked["passes"] for asked in answer["sizes"]), said
+    check_pods(size)
+
+
+def check(program, seed):
+    rng = random.Random(seed)
+    design = random_application(rng) if seed % 6 == 5 else random_vcluster(rng)
+    for name, documents in (("design.yaml", design), ("host.yaml", random_host(rng))):
+        with open(name, "w", encoding="utf-8") as file:
+            file.write("---\n".join("".join(block_yaml(tree)) for tree in documents))
+    files = ["design.yaml", "-f", "host.yaml", "--seed", str(seed)]
+    if seed % 4 == 0:  # a sound design in three zones fails only for lack of room
+        files = [str(SOUND), "--set", "host.whatIf.zones=3", *files[1:]]
+    (check_designs if seed % 2 else check_fleet)(program, rng, files)
+
+
+if __name__ == "__main__":
+    sys.exit(main(check))

@@ -1,0 +1,68 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The deck that --charts writes: its pages, their titles, and its failures.
+
+load helpers
+
+setup() {
+    t=$BATS_TEST_TMPDIR
+}
+
+# Two nodes in each of three zones. A node holds three of the pods, and each virtual
+# cluster has one pod and its volume in each zone.
+tight_fleet() {
+    file host.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a, b, c],
+        nodePools: [{name: main, count: 2, capacity: {cpu: 16, memory: 32Gi}}]}'
+    file tenant.yaml <<<'controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}},
+        statefulSet: {highAvailability: {replicas: 3},
+          resources: {requests: {memory: 8Gi}, limits: {memory: 8Gi}},
+          scheduling: {topologySpreadConstraints: [{maxSkew: 1, whenUnsatisfiable: DoNotSchedule,
+            topologyKey: topology.kubernetes.io/zone, labelSelector: {matchLabels: {app: vcluster}}}]}}}'
+    nines "$@" "$t/tenant.yaml" -f "$t/host.yaml" --charts "$t/c/"
+}
+
+@test "for a random design and a random fleet, each title states what its chart shows" {
+    tests/cli/honest_slides.py "$NINES" 3 4
+}
+
+@test "a growing fleet shows the drain at the first load that is too large" {
+    # The other node of the zone holds three pods, so the fourth has no place.
+    tight_fleet fleet --tenants 1..30
+    expect_code 3
+    err_has "Slides: $t/c/slides.pdf (capacity, fleet)"
+    pdftotext -f 2 "$t/c/slides.pdf" - | grep 'With 4 virtual clusters, 1 pod stays Pending if node .* is drained'
+    mv "$t/c/slides.pdf" "$t/first.pdf"
+    tight_fleet fleet --tenants 1..30 -j 1 -q
+    [ -z "$err" ]
+    cmp "$t/c/slides.pdf" "$t/first.pdf"
+}
+
+@test "a report on nodes begins its deck with them" {
+    mark_long
+    tight_fleet report --tenants 4 --years 2 -O "$t/r.html"
+    err_has "slides.pdf (capacity, fleet, summary"
+}
+
+@test "a summary that is taller than a slide still gets a page in 16:9" {
+    mark_long
+    nines compare configs/designs/single-replica.yaml --vary "lease=$(seq -s, 20 34)" --no-fixes \
+        --years 2 --method crude --charts "$t"
+    refute grep -qx 'height = 540' "$t/summary.gp"
+    pdfinfo "$t/slides.pdf" | grep "Page size: *960 x 540"
+    /usr/bin/python3 tests/cli/chart_texts.py "$t/slides.pdf"
+}
+
+@test "a deck that is cut short, as on a full disk, is an error and is removed" {
+    mkdir "$t/bin"
+    file bin/gnuplot <<EOF
+#!/bin/sh
+"$(command -v gnuplot)" "\$@"
+if [ -e slides.pdf ]; then truncate -s 4096 slides.pdf; fi
+EOF
+    chmod +x "$t/bin/gnuplot"
+    PATH="$t/bin:$PATH" tight_fleet fleet --tenants 1
+    expect_code 1
+    err_has "slides.pdf (disk full?)"
+    [ -s "$t/c/fleet.pdf" ]
+    [ ! -e "$t/c/slides.pdf" ]
+}
