@@ -82,7 +82,7 @@ const char *plot_cell_verdict(const struct ha_sweep *sweep, const struct ha_cell
                                           [HA_SLO_OPEN] = "SLO undecided"};
 
     return sweep->slo.is_asked && cell->state >= HA_CELL_DONE
-               ? verdict[ha_cell_judge(&sweep->slo, cell)]
+               ? verdict[ha_cell_judge(&sweep->slo, cell).all]
                : "";
 }
 

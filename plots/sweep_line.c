@@ -28,7 +28,8 @@ bool plot_sweep_line(const void *subject, struct plot_chart *chart)
                 "%s%s%s", plot_level_words(ha_scaled(cell->unavailability, year_s)).s,
                 *verdict != '\0' ? ", " : "", verdict);
             row[i].text_color =
-                *verdict != '\0' && ha_cell_judge(&sweep->slo, cell) == HA_SLO_MISSED
+                *verdict != '\0' &&
+                        ha_cell_judge(&sweep->slo, cell).all == HA_SLO_MISSED
                     ? CHART_BAD_INK
                     : CHART_INK;
         }

@@ -287,7 +287,7 @@ static int exit_code(const struct asked *a, const struct ha_audit *audit)
             : HA_SLO_MET;
 
     for (uint32_t i = 0; i < audit->n_rows; i++) {
-        verdict = ha_verdict_of_all(verdict, ha_row_judge(audit->row[i]));
+        verdict = ha_verdict_of_all(verdict, ha_row_judge(audit->row[i]).all);
     }
     return cli_verdict_exit(verdict);
 }

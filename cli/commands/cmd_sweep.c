@@ -139,17 +139,13 @@ static int exit_code(const struct ha_sweep *sweep, const struct ha_slo *slo)
     if (cli_is_stopped()) {
         return CLI_EXIT_INTERRUPTED;
     }
-    if (slo->is_asked && ha_sweep_unreachable(sweep) != NULL) {
-        return CLI_EXIT_NO;
-    }
     for (uint32_t i = 0; slo->is_asked && i < sweep->cells.n; i++) {
         const struct ha_cell *cell = &sweep->cells.cell[i];
 
         if (cell->state == HA_CELL_REFUSED) {
             continue;
         }
-        const enum ha_verdict verdict =
-            cell->state == HA_CELL_OPEN ? HA_SLO_OPEN : ha_cell_judge(slo, cell);
+        const enum ha_verdict verdict = ha_cell_judge(slo, cell).all;
 
         if (verdict == HA_SLO_MET) {
             return CLI_EXIT_DONE;

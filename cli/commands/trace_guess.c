@@ -15,7 +15,7 @@ static bool load(const struct ha_target *own, struct ha_target *other,
         return false;
     }
     sim_arena_init(arena);
-    ha_variant_read_otherwise(&variant, arena, &own->design);
+    ha_request_read_otherwise(&variant.request, arena, &own->design);
     if (ha_target_load(&variant.request, other, &ignored) != 0) {
         sim_arena_clear(arena);
         return false;

@@ -10,7 +10,8 @@
 /* What --slo and --survive ask for. */
 static inline struct ha_requirements cli_effort_demand(const struct cli_effort *q)
 {
-    return (struct ha_requirements){q->slo, ha_tolerance_of_choice(q->survive)};
+    return (struct ha_requirements){q->slo, ha_tolerance_of_choice(q->survive),
+                                    q->objectives};
 }
 
 /* 0, 3 or 4. */

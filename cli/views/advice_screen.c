@@ -66,8 +66,7 @@ void cli_say_doubts(struct cli_advice_screen *s)
 
 void cli_note_deciding(struct cli_advice_screen *s, const struct ha_decision_row *r)
 {
-    if (r->judgement.slo == HA_SLO_OPEN && r->row->met_share.is_known &&
-        !r->row->is_decided_by_guess) {
+    if (r->judgement.slo_reason == HA_REASON_NOISE && r->row->met_share.is_known) {
         cli_note(&s->screen, CLI_MUST, cli_slo_label(s),
                  TEXT("To decide, simulate longer with %s.",
                       cli_deciding_flag(s->screen.doc, r->row, s->effort)));

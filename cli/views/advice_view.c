@@ -389,10 +389,8 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_advice *a
             : fails_over             ? "only causes a failover"
                                      : "never takes the service down");
 
-    const char *today = ha_row_stop_today(&doc->arena, wishes->survive.loss, start);
-
-    if (today != NULL && !start->lacks_loss) {
-        cli_add(doc, " Today %s.", today);
+    if (verdict == HA_SLO_MISSED && !start->lacks_loss) {
+        cli_add(doc, " Today %s.", ha_waypoint_evidence(start->waypoint).pods.why);
     } else if (verdict == HA_SLO_MISSED && !wishes->is_untried) {
         cli_add(doc, " %s", after_steps_words(doc, a));
     }
@@ -445,6 +443,7 @@ static json_t *requirements_tree(const struct ha_advice *a,
 static json_t *row_tree(const struct ha_advice *a, const struct ha_advice_row *row)
 {
     const struct sim_result *r = row->finding.result;
+    const struct ha_requirements demand = ha_advice_demand(a);
 
     json_t *tree = json_pack(
         "{s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "name", cli_json_text(row->name),
@@ -461,6 +460,9 @@ static json_t *row_tree(const struct ha_advice *a, const struct ha_advice_row *r
                  a->has_prices ? cli_json_number(row->finding.target->cost.host)
                                : json_null());
     cli_json_set(tree, "requirements", requirements_tree(a, row));
+    cli_json_set(
+        tree, "verdict_reason",
+        cli_json_text_or_null(ha_reason_id(ha_judge_row(&demand, row).reason)));
     cli_set_other_reading(tree, &row->finding);
     return tree;
 }

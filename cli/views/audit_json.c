@@ -33,7 +33,7 @@ static const char *verdict_of(const struct ha_audit_row *row)
     static const char *const word[] = {
         [HA_SLO_MET] = "met", [HA_SLO_MISSED] = "missed", [HA_SLO_OPEN] = "undecided"};
 
-    return ha_row_has_demand(row) ? word[ha_row_judge(row)] : NULL;
+    return ha_row_has_demand(row) ? word[ha_row_judge(row).all] : NULL;
 }
 
 static json_t *error_of(struct sim_arena *arena, const struct ha_audit_row *row)
@@ -114,7 +114,7 @@ static json_t *service_tree(struct sim_arena *arena, const struct ha_audit_row *
                  cli_json_text_or_null(has_figures ? row->shape->cell.cause : ""));
     cli_json_set(tree, "flagged",
                  json_boolean(has_figures && row->shape->cell.is_flagged));
-    cli_json_set(tree, "today", today_tree(&row->today));
+    cli_json_set(tree, "today", today_tree(&row->input.pods));
     cli_json_set(tree, "guess", cli_json_text_or_null(row->guess));
     cli_json_set(tree, "settle_with", cli_json_text_or_null(row->settling));
     cli_json_set(tree, "other_reading_min_per_year",
@@ -247,10 +247,10 @@ json_t *cli_audit_rows(const void *answer)
                       cli_json_text(step != NULL ? step->title : ""),
                       step != NULL ? cli_json_number(step->is.saved_s.value * PER_MIN)
                                    : json_null(),
-                      spaced(&arena, row->today.zones),
-                      spaced(&arena, row->today.nodes), cli_json_text(verdict_of(row)),
-                      cli_json_text(row->guess), error_of(&arena, row), (int)row->rank,
-                      reach_of(row),
+                      spaced(&arena, row->input.pods.zones),
+                      spaced(&arena, row->input.pods.nodes),
+                      cli_json_text(verdict_of(row)), cli_json_text(row->guess),
+                      error_of(&arena, row), (int)row->rank, reach_of(row),
                       cli_audit_is_incomplete(answer) ? "true" : "false"));
     }
     sim_arena_clear(&arena);
@@ -270,7 +270,7 @@ json_t *cli_audit_tests(const void *answer)
     for (uint32_t i = 0; i < a->n_rows; i++) {
         const struct ha_audit_row *row = a->row[i];
         json_t *test = cli_test_case(suite, row->title);
-        const enum ha_verdict verdict = ha_row_judge(row);
+        const enum ha_verdict verdict = ha_row_judge(row).all;
 
         if (verdict != HA_SLO_MET) {
             cli_test_outcome(

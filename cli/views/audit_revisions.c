@@ -248,7 +248,7 @@ static void add_unmet(struct cli_document *doc, const struct ha_audit *a)
     uint32_t n[HA_SLO_OPEN + 1] = {0};
 
     for (uint32_t i = 0; i < a->n_rows; i++) {
-        n[ha_row_judge(a->row[i])]++;
+        n[ha_row_judge(a->row[i]).all]++;
     }
     if (n[HA_SLO_MISSED] + n[HA_SLO_OPEN] > 0) {
         cli_add(doc, " ");

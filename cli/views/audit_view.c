@@ -54,7 +54,9 @@ const char *cli_audit_stop_words(struct sim_arena *arena,
     const enum ha_survives survives = ha_row_survives(row);
 
     if (survives == HA_SURVIVES_ZONE) {
-        return row->luck != NULL ? "perhaps a zone" : "no node or zone";
+        return row->input.luck.why != NULL
+                   ? TEXT("perhaps a %s", ha_survives_key(row->input.luck.failure))
+                   : "no node or zone";
     }
     const double frac = stop_frac(row, survives);
     const struct ha_audit_row *need = weakest_need(row);
@@ -67,7 +69,7 @@ const char *cli_audit_stop_words(struct sim_arena *arena,
 const char *cli_audit_stop_today_words(struct sim_arena *arena,
                                        const struct ha_audit_row *row)
 {
-    const struct ha_today *t = &row->today;
+    const struct ha_today *t = &row->input.pods;
     const uint32_t w = t->workload;
     const char *loss =
         t->is_down                                                   ? "down"
@@ -97,11 +99,11 @@ struct ha_text cli_audit_time(struct sim_estimate down_s)
 static const char *fault_words(const struct ha_audit_row *row)
 {
     if (row->is_unplaced) {
-        return row->today.is_known && !row->today.is_down
+        return row->input.pods.is_known && !row->input.pods.is_down
                    ? "it runs, but a new pod would find no node: "
                    : "cannot be placed: ";
     }
-    return row->is_unreachable                     ? "cannot be reached: "
+    return row->input.is_unreachable               ? "cannot be reached: "
            : row->is_objection || row->is_unserved ? ""
                                                    : "cannot be read: ";
 }
@@ -123,17 +125,19 @@ const char *cli_audit_refusal_words(struct sim_arena *arena,
 const char *cli_audit_demand_words(struct sim_arena *arena,
                                    const struct ha_audit_row *row)
 {
+    const struct ha_judgement j = ha_row_judge(row);
+
     if (!ha_row_has_figures(row)) {
         return cli_audit_refusal_words(arena, row);
     }
-    if (ha_row_misses_today(row) && ha_row_survives(row) >= row->demand.survive.loss) {
+    if (j.loss_reason == HA_REASON_TODAY) {
         return TEXT("must tolerate %s, but today %s",
-                    ha_tolerance_words(row->demand.survive), row->today.why);
+                    ha_tolerance_words(row->demand.survive), row->input.pods.why);
     }
-    if (row->is_unsure && ha_row_judge(row) == HA_SLO_OPEN) {
+    if (j.reason == HA_REASON_UNREAD) {
         return "undecided: the folder is not one deployment";
     }
-    if (row->settling != NULL && ha_row_judge(row) == HA_SLO_OPEN) {
+    if (row->settling != NULL && j.reason == HA_REASON_DOUBT) {
         return TEXT(
             "undecided; it is assumed that %s. To settle it, add %s to the command",
             row->guess, row->settling);
@@ -146,11 +150,11 @@ const char *cli_audit_demand_words(struct sim_arena *arena,
     if (row->demand.survive.has_drain && !row->shape->survives_drain) {
         return "must tolerate " HA_DRAIN_WORDS ", which can take it down";
     }
-    if (row->demand.survive.loss >= HA_SURVIVES_ZONE && row->luck != NULL) {
-        return TEXT("undecided: %s. Add a topologySpreadConstraint", row->luck);
+    if (j.reason == HA_REASON_LUCK) {
+        return TEXT("undecided: %s. Add a topologySpreadConstraint", j.why);
     }
     const struct sim_estimate met = row->shape->cell.slo_met_share;
-    const bool is_open = ha_row_judge(row) == HA_SLO_OPEN;
+    const bool is_open = ha_row_judge(row).all == HA_SLO_OPEN;
     const struct sim_estimate mean = row->shape->cell.unavailability;
 
     if (ha_slo_mean_decides(&row->demand.slo, met, mean)) {
@@ -181,10 +185,10 @@ static struct counts count(const struct ha_audit *a, enum ha_tier tier)
             c.n++;
             c.zone += ha_row_survives(row) < HA_SURVIVES_ZONE;
             c.node += ha_row_survives(row) < HA_SURVIVES_NODE;
-            c.n_today += row->today.is_known;
-            c.zone_today += row->today.zones.n + row->today.nodes.n > 0;
-            c.node_today += row->today.nodes.n > 0;
-            c.down_today += row->today.is_down;
+            c.n_today += row->input.pods.is_known;
+            c.zone_today += row->input.pods.zones.n + row->input.pods.nodes.n > 0;
+            c.node_today += row->input.pods.nodes.n > 0;
+            c.down_today += row->input.pods.is_down;
         }
     }
     return c;
@@ -200,11 +204,12 @@ static void add_requirements(struct cli_document *doc, const struct ha_audit *a)
         const struct ha_audit_row *row = a->row[i];
 
         if (left_out == NULL && row->demand.slo.is_asked && row->service != NULL &&
-            ha_row_judge(row) == HA_SLO_MET) {
+            ha_row_judge(row).all == HA_SLO_MET) {
             left_out = ha_larger_left_out(&doc->arena, &a->cluster.design,
                                           ha_row_downtime_s(row).value);
         }
-        *(row->is_input ? &n_faults : &n[ha_row_judge(row)]) += ha_row_has_demand(row);
+        *(row->is_input ? &n_faults : &n[ha_row_judge(row).all]) +=
+            ha_row_has_demand(row);
     }
     const uint32_t n_all = n[HA_SLO_MET] + n[HA_SLO_MISSED] + n[HA_SLO_OPEN];
 
@@ -345,9 +350,9 @@ static void add_service(struct cli_document *doc, const struct ha_audit *a,
     if (has_step) {
         cli_cell(doc, "%s", step_words(doc, row));
     }
-    if (row->today.why != NULL &&
+    if (row->input.pods.why != NULL &&
         (doc->has_detail || ha_row_is_skewed(row, a->cluster.design.host.n_zones))) {
-        cli_line(doc, "today %s", row->today.why)->role = CLI_BAD;
+        cli_line(doc, "today %s", row->input.pods.why)->role = CLI_BAD;
     }
     if (row->unread != NULL && row->n_assumed == 0) {
         cli_line(doc, "%s", row->unread)->role = CLI_QUIET;
@@ -423,8 +428,8 @@ struct fault {
 static const char *why_words(struct cli_document *doc, const struct ha_audit_row *row,
                              struct cli_audit_doubt **doubts)
 {
-    return ha_row_has_figures(row) && row->settling != NULL && !row->is_unsure &&
-                   ha_row_judge(row) == HA_SLO_OPEN
+    return ha_row_has_figures(row) && row->settling != NULL &&
+                   !j.reason == HA_REASON_UNREAD
                ? cli_text(doc, "undecided: it rests on an assumption%s",
                           cli_audit_marks(doc, doubts, row))
                : cli_audit_demand_words(&doc->arena, row);
@@ -463,7 +468,7 @@ static void add_faults(struct cli_document *doc, const struct ha_audit *a,
         const struct ha_audit_row *row = a->ranked[i];
 
         if (ha_row_has_figures(row) != is_unread &&
-            (is_unread || ha_row_judge(row) != HA_SLO_MET)) {
+            (is_unread || ha_row_judge(row).all != HA_SLO_MET)) {
             struct fault *f = &line[ha_intern_text(
                 &words, row->refusal != NULL ? row->refusal->message
                                              : why_words(doc, row, doubts))];

@@ -29,7 +29,7 @@ static void document(struct cli_document *doc, const void *answer)
         }
     }
     for (uint32_t i = 0; i < a->n_rows; i++) {
-        if (a->row[i]->refusal != NULL && !a->row[i]->is_unreachable) {
+        if (a->row[i]->refusal != NULL && !a->row[i]->input.is_unreachable) {
             cli_item(doc, "%s %s", a->row[i]->title,
                      cli_audit_refusal_words(&doc->arena, a->row[i]));
         }

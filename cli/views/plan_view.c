@@ -141,8 +141,7 @@ static void add_certainty(struct cli_document *doc, const struct ha_plan *plan)
     cli_line(doc, "The verdicts on other designs hold together with %.0f%% confidence.",
              100 * plan->runner.study.confidence);
     if (n_open > 0) {
-        cli_line(doc, "%u design%s too close to the SLO to decide.", n_open,
-                 n_open == 1 ? " is" : "s are");
+        cli_line(doc, "%u design%s undecided.", n_open, n_open == 1 ? " is" : "s are");
     }
 }
 

@@ -484,29 +484,20 @@ static struct gate slo_gate(struct sim_arena *arena, const struct ha_finding *f,
     return gate;
 }
 
-static const char *doubt_words(struct sim_arena *arena, const struct ha_advice_row *row)
-{
-    const struct ha_design *design = &row->finding.target->design;
-    const struct ha_workload *lucky = ha_waypoint_luck(row->waypoint);
-
-    if (lucky != NULL && design->n_guesses == 0) {
-        return ha_step_name(arena, HA_LUCK_WORDS, lucky->title);
-    }
-    return ha_guess_words(arena, design, NULL);
-}
-
 static void add_gates(json_t *suite, struct sim_arena *arena,
                       const struct ha_advice_row *row, const struct cli_effort *q)
 {
     const struct ha_finding *f = &row->finding;
     const struct ha_requirements demand = cli_effort_demand(q);
     const struct ha_judgement j = ha_judge_row(&demand, row);
+    const char *doubt = j.loss_reason == HA_REASON_DOUBT
+                            ? ha_guess_words(arena, &f->target->design, NULL)
+                            : j.why;
     const struct gate gate[] = {
         slo_gate(arena, f, &q->slo, j.slo),
         {row->is_unreachable, HA_SLO_MISSED, "its Service selects its pods", "missed"},
         {demand.survive.loss > HA_SURVIVES_NONE, j.loss,
-         "it survives the loss of --survive",
-         j.loss == HA_SLO_OPEN ? doubt_words(arena, row) : "missed"},
+         "it survives the loss of --survive", j.loss == HA_SLO_OPEN ? doubt : "missed"},
         {q->rto_text != NULL || q->rpo_text != NULL,
          row->lacks_recovery ? HA_SLO_MISSED : HA_SLO_MET,
          "it recovers within --rto and --rpo", "missed"}};

@@ -20,7 +20,7 @@ const char *cli_cell_verdict(const struct cli_sweep_answer *v,
         [HA_SLO_MET] = "met", [HA_SLO_MISSED] = "missed", [HA_SLO_OPEN] = "open"};
 
     return v->effort->slo.is_asked && cell->state >= HA_CELL_DONE
-               ? name[ha_cell_judge(&v->effort->slo, cell)]
+               ? name[ha_cell_judge(&v->effort->slo, cell).all]
                : "";
 }
 

@@ -5,6 +5,7 @@
  * is a row with its interval.
  */
 #include "cli/views/sweep_view.h"
+#include "models/readers/folder.h"
 #include "models/design/guess_words.h"
 
 #include <math.h>
@@ -356,7 +357,7 @@ static void add_verdict(struct cli_document *doc, const struct cli_sweep_answer 
         if (cell->state < HA_CELL_DONE) {
             continue;
         }
-        const enum ha_verdict verdict = ha_cell_judge(slo, cell);
+        const enum ha_verdict verdict = ha_cell_judge(slo, cell).all;
 
         n[verdict]++;
         if (!cell->has_estimated_cost &&
@@ -374,6 +375,7 @@ static void add_verdict(struct cli_document *doc, const struct cli_sweep_answer 
                   n[HA_SLO_MISSED], n[HA_SLO_MISSED] == 1 ? "es" : "", n[HA_SLO_OPEN]);
     add_cheapest(doc, sweep, "The cheapest that meets it:", cheapest[HA_SLO_MET]);
     if (cheapest[HA_SLO_MET] != NULL && cheapest[HA_SLO_OPEN] != NULL &&
+        ha_cell_judge(slo, cheapest[HA_SLO_OPEN]).reason == HA_REASON_NOISE &&
         cheapest[HA_SLO_OPEN]->ranked_usd_month <
             cheapest[HA_SLO_MET]->ranked_usd_month - HA_LEAST_USD) {
         add_cheapest(
@@ -434,6 +436,9 @@ static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_sweep_answer *a = answer;
     const struct cli_effort *effort = a->effort;
+    const struct ha_design_request *request = &a->sweep->base.request;
+    const struct ha_folder_fault *unread =
+        ha_folders_fault(request->n_files, request->file, false);
 
     cli_add_name(doc, a->sweep->design->name, a->sweep->about);
 
@@ -441,9 +446,13 @@ static void document(struct cli_document *doc, const void *answer)
 
     cli_add_note_list(doc, a->sweep->notes);
     if (ha_sweep_unreachable(a->sweep) != NULL) {
-        cli_below(doc,
-                  "As configured, %s. Figures and verdicts hold only after that fix.",
+        cli_below(doc, "As configured, %s. The figures hold only after that fix.",
                   ha_sweep_unreachable(a->sweep)->why)
+            ->role = CLI_BAD;
+    }
+    if (unread != NULL) {
+        cli_below(doc, "Not read: %s:%d: %s.", unread->err.file, unread->err.line,
+                  unread->err.message)
             ->role = CLI_BAD;
     }
     add_replicas_note(doc, a->sweep);

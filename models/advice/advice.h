@@ -32,17 +32,18 @@ struct ha_advice_row {
     /* Target and result. Designs whose downtimes differ by less than 1 % may share one
      * result, so that chance does not separate their verdicts. */
     struct ha_finding finding;
-    struct sim_estimate downtime_s; /* a year */
-    struct sim_estimate met_share;  /* of periods within the SLO */
-    enum ha_verdict verdict;        /* HA_SLO_OPEN when no SLO is asked for */
+    struct sim_estimate downtime_s;        /* a year */
+    struct sim_estimate met_share;         /* of periods within the SLO */
+    enum ha_verdict verdict;               /* HA_SLO_OPEN when no SLO is asked for */
+    enum ha_verdict own_slo, cautious_slo; /* of the simulations alone */
     bool is_unreliable;       /* its downtime: it is not drawn, and decides nothing */
     bool is_borderline;       /* see ha_slo_is_borderline */
-    bool is_decided_by_guess; /* the verdict is that under the other reading */
+    bool is_decided_by_guess; /* a doubt or an unread file leaves the SLO open */
     double usd_month;         /* ha_cost_among; 0 without `has_prices` */
     const char *licensed; /* "embedded etcd" needs the commercial vCluster; or NULL */
     bool is_too_dear;     /* for the budget of a plan: it is not chosen */
     bool lacks_recovery;  /* it misses --rto or --rpo */
-    bool lacks_loss;      /* it does not survive the loss of --survive */
+    bool lacks_loss;      /* the design does not suffice for --survive */
     bool is_only_spot;    /* see ha_lint_is_only_spot */
     bool is_unreachable;  /* see ha_lint_unreachable */
     struct ha_survival survival;   /* of the wished losses; zeros when not played */

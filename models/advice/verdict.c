@@ -1,89 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 #include "models/advice/verdict.h"
 
-#include "models/design/guess_words.h"
-#include "models/drills/today.h"
 #include "models/readers/folder.h"
 
 /* ---- requirements ---- */
 
-const char *ha_verdict_word(enum ha_verdict verdict)
-{
-    static const char *const word[] = {
-        [HA_SLO_MET] = "met", [HA_SLO_MISSED] = "missed", [HA_SLO_OPEN] = "undecided"};
-
-    return word[verdict];
-}
-
-static enum ha_verdict judge_loss(struct ha_outcome outcome, struct ha_tolerance needed)
-{
-    if (!outcome.knows_losses) {
-        return HA_SLO_OPEN;
-    }
-    if (outcome.survives < needed.loss ||
-        (needed.has_drain && !outcome.survives_drain)) {
-        return HA_SLO_MISSED;
-    }
-    return HA_SLO_MET;
-}
-
-struct ha_judgement ha_judge(const struct ha_requirements *demand,
-                             const struct ha_evidence *e)
-{
-    const bool has_loss = demand->survive.loss > HA_SURVIVES_NONE;
-    struct ha_judgement j = {HA_SLO_MET, HA_SLO_MET, HA_SLO_MET};
-    struct ha_outcome cautious = e->cautious;
-
-    cautious.survives = ha_assured(cautious.survives, e->is_lucky);
-    if (demand->slo.is_asked) {
-        j.slo = e->is_unreachable ? HA_SLO_MISSED
-                                  : ha_verdict_of_both(e->own.slo, e->cautious.slo);
-    }
-    if (has_loss) {
-        j.loss = e->is_unreachable
-                     ? HA_SLO_MISSED
-                     : ha_verdict_of_both(judge_loss(e->own, demand->survive),
-                                          judge_loss(cautious, demand->survive));
-    }
-    j.all = e->lacks_recovery ? HA_SLO_MISSED : ha_verdict_of_all(j.slo, j.loss);
-    return j;
-}
-
 struct ha_requirements ha_advice_demand(const struct ha_advice *a)
 {
-    return (struct ha_requirements){a->slo, a->wishes.path.survive};
-}
-
-static bool lacks_reading(const struct ha_advice_row *row)
-{
-    const struct ha_target *target = row->finding.target;
-
-    return target->has_design && ha_doubts_are_unbounded(&target->design);
-}
-
-/* The waypoints have played their losses, if the advice was asked for one. */
-static struct ha_outcome cautious_outcome(const struct ha_advice_row *row)
-{
-    const struct ha_waypoint *w = row->waypoint;
-    const struct ha_waypoint *other = w->other_reading != NULL ? w->other_reading : w;
-
-    return (struct ha_outcome){row->verdict,
-                               !lacks_reading(row) && other->variant.refusal == NULL,
-                               other->twin->survives, other->twin->survives_drain};
-}
-
-const char *ha_row_stop_today(struct sim_arena *arena, enum ha_survives loss,
-                              const struct ha_advice_row *row)
-{
-    const struct ha_waypoint *w = row->waypoint;
-
-    if (loss == HA_SURVIVES_NONE || row->finding.target->regions != NULL) {
-        return NULL;
-    }
-    const struct ha_today today =
-        ha_today_of(arena, &w->lint, &w->variant.request, NULL);
-
-    return ha_today_misses(&today, true, loss >= HA_SURVIVES_ZONE) ? today.why : NULL;
+    return (struct ha_requirements){a->slo, a->wishes.path.survive,
+                                    a->wishes.path.objectives};
 }
 
 const struct sim_err *ha_row_unseen(const struct ha_advice_row *row, bool only_unsure)
@@ -95,26 +20,14 @@ const struct sim_err *ha_row_unseen(const struct ha_advice_row *row, bool only_u
     return fault != NULL ? &fault->err : NULL;
 }
 
-/* The SLO of a row is judged under both readings already. */
 struct ha_judgement ha_judge_row(const struct ha_requirements *demand,
                                  const struct ha_advice_row *row)
 {
-    struct ha_evidence evidence = {
-        .own = {row->verdict, true, row->waypoint->twin->survives,
-                row->waypoint->twin->survives_drain},
-        .cautious = ha_row_unseen(row, false) != NULL ? HA_OUTCOME_UNKNOWN
-                                                      : cautious_outcome(row),
-        .is_unreachable = row->is_unreachable,
-        .is_lucky = ha_waypoint_luck(row->waypoint) != NULL,
-        .lacks_recovery = row->lacks_recovery};
-    struct sim_arena scratch;
+    struct ha_case c = ha_waypoint_case(row->waypoint);
 
-    sim_arena_init(&scratch);
-    if (ha_row_stop_today(&scratch, demand->survive.loss, row) != NULL) {
-        evidence.own.survives = evidence.cautious.survives = HA_SURVIVES_NONE;
-    }
-    sim_arena_clear(&scratch);
-    return ha_judge(demand, &evidence);
+    c.own.slo = row->own_slo;
+    c.cautious.slo = row->cautious_slo;
+    return ha_judge_design(&row->waypoint->owner->arena, demand, &c);
 }
 
 /* ---- changes ---- */
@@ -211,6 +124,12 @@ struct ha_change_verdict ha_judge_change(const struct ha_revised *before,
     }
     c.is_left_to_luck =
         c.kind == HA_CHANGE_IN_DOUBT && after->is_lucky && !before->is_lucky;
+    if (c.is_left_to_luck) {
+        c.lost =
+            after->cautious.knows_losses && after->cautious.survives == HA_SURVIVES_NONE
+                ? HA_SURVIVES_NODE
+                : HA_SURVIVES_ZONE;
+    }
     c.verdict = ha_change_verdict_of(c.kind);
     return c;
 }
@@ -270,7 +189,9 @@ const char *ha_change_why(struct sim_arena *arena, struct ha_change_verdict chan
         return sim_arena_printf(arena, "%s: %s", why, change.harm->words);
     }
     if (change.is_left_to_luck) {
-        return "may no longer tolerate a zone outage: no hard rule spreads its pods";
+        return sim_arena_printf(
+            arena, "may no longer tolerate %s: no hard rule spreads its pods",
+            ha_failure_words(change.lost));
     }
     if (change.kind != HA_CHANGE_SURVIVES_LESS) {
         return why;

@@ -1,12 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The verdict on requirements, and on a change. All commands, formats and exit codes
- * take it from here.
- *
- * A design with doubts (guess_words.h) has a second, cautious reading. A requirement is
- * met if it holds under both readings. It is missed if it fails under the first, and is
- * not known to hold under the second. Else it is undecided. So is a zone outage that
- * the drills tolerate only by a lucky placement.
+ * The verdict on the rows of an advice (drills/judgement.h), and on a change.
  */
 #ifndef HA_VERDICT_H
 #define HA_VERDICT_H
@@ -16,56 +10,15 @@
 
 /* ---- requirements ---- */
 
-/* What a service must meet. */
-struct ha_requirements {
-    struct ha_slo slo;
-    struct ha_tolerance survive;
-};
-
-/* What was found under one reading. */
-struct ha_outcome {
-    enum ha_verdict slo;
-    bool knows_losses;
-    enum ha_survives survives;
-    bool survives_drain; /* played only if a requirement asks for it */
-};
-
-/* Of a reading that was not simulated. */
-#define HA_OUTCOME_UNKNOWN ((struct ha_outcome){.slo = HA_SLO_OPEN})
-
-struct ha_evidence {
-    struct ha_outcome own, cautious; /* equal without doubts */
-    bool is_unreachable;             /* a needed Service selects no pod */
-    bool is_lucky;       /* no rule spreads pods with volumes over the zones */
-    bool lacks_recovery; /* it misses --rto or --rpo */
-};
-
-/* A requirement that was not asked for is met. */
-struct ha_judgement {
-    enum ha_verdict slo, loss;
-    enum ha_verdict all; /* decides the exit code */
-};
-
-struct ha_judgement ha_judge(const struct ha_requirements *demand,
-                             const struct ha_evidence *evidence);
-
-/* ha_judge for a row of an advice. The advice was asked for this demand. */
+/* ha_judge_design for a row of an advice. The advice was asked for this SLO. */
 struct ha_judgement ha_judge_row(const struct ha_requirements *demand,
                                  const struct ha_advice_row *row);
-
-/* Why this loss would stop the service with its pods where they are: "both pods of web
- * are on node n1". NULL if it would not, or the input has no Pods. */
-const char *ha_row_stop_today(struct sim_arena *arena, enum ha_survives loss,
-                              const struct ha_advice_row *row);
 
 /* The first fault of the folders of a row, as by ha_folders_fault; or NULL. */
 const struct sim_err *ha_row_unseen(const struct ha_advice_row *row, bool only_unsure);
 
 /* The demand of an advice. */
 struct ha_requirements ha_advice_demand(const struct ha_advice *advice);
-
-/* "met", "missed" or "undecided". */
-const char *ha_verdict_word(enum ha_verdict verdict);
 
 /* ---- changes ---- */
 
@@ -104,7 +57,7 @@ struct ha_change_harm {
 struct ha_revised {
     bool is_unplaced, is_unread, is_unreachable;
     bool is_unsure;                  /* its folder is not one deployment */
-    bool is_lucky;                   /* as in struct ha_evidence */
+    bool is_lucky;                   /* it tolerates a failure only by luck */
     struct ha_outcome own, cautious; /* their `slo` is not used */
     double downtime_s;               /* a year */
     /* Only of the new revision. */

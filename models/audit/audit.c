@@ -218,14 +218,17 @@ static void refuse_unreachable(struct ha_audit *a, struct ha_audit_row *row,
                  f->n_fixes > 0 ? "nines lint --fix corrects the selector"
                                 : "correct either end of the link");
     refuse(a, row, &err);
-    row->is_unreachable = true;
 }
 
 static void read_design(struct ha_audit *a, struct ha_audit_row *row,
-                        const struct ha_lint *lint)
+                        const struct ha_waypoint *at)
 {
+    const struct ha_lint *lint = &at->lint;
     const struct ha_design *design = lint->design;
+    const struct ha_case c = {
+        .own.target = at->variant.target, .lint = lint, .space = row->space};
 
+    row->input = ha_input_evidence_of(&a->arena, &c);
     read_workloads(a, row, lint);
     for (uint32_t i = 0; i < lint->n; i++) {
         if (row->is_guest || row->workload[lint->finding[i].workload].is_needed) {
@@ -247,7 +250,6 @@ static void read_design(struct ha_audit *a, struct ha_audit_row *row,
     if (row->unseen != NULL && row->n_doubts == 0) {
         ha_words_add(&row->warnings, &a->arena, row->unseen);
     }
-    row->today = ha_today_of(&a->arena, lint, &a->given, row->space);
 }
 
 bool ha_audit_strip_row(struct ha_audit *a, struct ha_audit_row *row)
@@ -295,7 +297,7 @@ void ha_audit_load_row(struct ha_audit *a, struct ha_audit_row *row)
         if (fault != NULL) {
             refuse(a, row, fault);
         } else {
-            read_design(a, row, &at->lint);
+            read_design(a, row, at);
         }
         if (row->refusal == NULL) {
             ha_row_offer_steps(a, row, &all, at);

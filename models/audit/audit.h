@@ -113,8 +113,7 @@ struct ha_audit_row {
     struct ha_row_doubt *assumed; /* the parts of `guess` */
     uint32_t n_assumed;
     bool is_unbounded; /* a doubt has no cautious reading */
-    const char *luck;  /* why its zone outage is in doubt, as a clause; or NULL */
-    struct ha_today today;
+    struct ha_input_evidence input;
     struct ha_words warnings; /* of its design, and fields that are not simulated */
     struct ha_audit_workload *workload;
     struct ha_audit_row **need;
@@ -136,7 +135,6 @@ struct ha_audit_row {
     bool is_unplaced; /* the refusal is that a pod finds no node */
     bool is_idle;     /* the refusal is that its workload is scaled to 0 */
     bool is_unserved; /* the refusal is that a route or Service leads to no pod */
-    bool is_unreachable; /* the refusal is that a Service selects no pod */
     /* Private. */
     const struct ha_guess *doubt; /* about what it needs */
     uint32_t n_doubts;
@@ -253,14 +251,11 @@ enum ha_survives ha_row_survives(const struct ha_audit_row *row);
 /* Does the row demand anything? */
 bool ha_row_has_demand(const struct ha_audit_row *row);
 
-/* Would the loss that it must survive stop it, with the pods where they are? */
-bool ha_row_misses_today(const struct ha_audit_row *row);
-
-/* What its shapes and its suspects show, without today's placement. */
+/* What its input, its shapes and its suspects show. */
 struct ha_evidence ha_row_evidence(const struct ha_audit_row *row);
 
 /* The verdict on its SLO and its loss together. It is open without figures. */
-enum ha_verdict ha_row_judge(const struct ha_audit_row *row);
+struct ha_judgement ha_row_judge(const struct ha_audit_row *row);
 
 /* The step that gains most, of those that can be applied; NULL if none was found. */
 const struct ha_audit_step *ha_row_applied_step(const struct ha_audit_row *row);

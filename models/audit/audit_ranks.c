@@ -107,7 +107,7 @@ double ha_row_own_s(const struct ha_audit_row *row)
 /* A workload that is tied to one zone stops with that zone on every placement. */
 bool ha_row_is_skewed(const struct ha_audit_row *row, uint32_t n_zones)
 {
-    const struct ha_today *t = &row->today;
+    const struct ha_today *t = &row->input.pods;
 
     if (t->is_down || !ha_row_has_figures(row) || row->shape->node_frac.value > USUAL) {
         return t->is_down;

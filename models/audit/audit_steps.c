@@ -308,9 +308,9 @@ static struct ha_audit_change *change_for(struct ha_audit *a,
 static const struct ha_audit_step *spreading_step(struct ha_audit *a,
                                                   const struct ha_audit_row *row)
 {
-    const uint32_t w = row->today.workload;
-    const char *rule = ha_lint_rules[row->today.nodes.n > 0 ? HA_LINT_shared_node
-                                                            : HA_LINT_shared_zone]
+    const uint32_t w = row->input.pods.workload;
+    const char *rule = ha_lint_rules[row->input.pods.nodes.n > 0 ? HA_LINT_shared_node
+                                                                 : HA_LINT_shared_zone]
                            .id;
     struct ha_audit_step *own = sim_arena_alloc(&a->arena, sizeof(*own));
 
@@ -336,14 +336,14 @@ static void add_changes(struct ha_audit *a, struct ha_audit_row *row,
             (void)change_for(a, row, s, index);
         }
     }
-    if (row->today.is_crowded &&
+    if (row->input.pods.is_crowded &&
         ha_row_is_skewed(row, a->cluster.design.host.n_zones)) {
         const struct ha_audit_step *step = spreading_step(a, row);
         struct ha_audit_change *c = change_for(a, row, step, index);
 
         row->today_step = step->near_name;
         if (c != NULL) {
-            c->today = row->today.why;
+            c->today = row->input.pods.why;
         }
     }
 }
@@ -360,7 +360,7 @@ static void credit(struct ha_audit *a, struct ha_audit_row *row, uint32_t w,
     c->tier = row->tier < c->tier ? row->tier : c->tier;
     step.near_name =
         strcmp(row->space, c->row->space) == 0 ? step.near_name : step.name;
-    if (c->today != NULL && row->today_step != NULL && row->today.workload == w) {
+    if (c->today != NULL && row->today_step != NULL && row->input.pods.workload == w) {
         row->today_step = step.near_name;
     }
     if (row != c->row && (c->n_tried > 0 || is_remedy(c->row, c->step))) {

@@ -199,8 +199,7 @@ struct ha_evidence ha_row_evidence(const struct ha_audit_row *row)
     struct ha_evidence e = {
         .own = outcome_of(row->shape),
         .cautious = outcome_of(row->other != NULL ? row->other : row->shape),
-        .is_unreachable = row->is_unreachable,
-        .is_lucky = row->luck != NULL};
+        .input = row->input};
 
     for (uint32_t i = 0; i < row->n_suspects; i++) {
         const struct ha_audit_row *suspect = row->suspect[i];
@@ -208,27 +207,18 @@ struct ha_evidence ha_row_evidence(const struct ha_audit_row *row)
         weaken(&e.cautious, suspect->shape);
         weaken(&e.cautious, suspect->other != NULL ? suspect->other : suspect->shape);
     }
-    /* For the verdict on a change. */
-    e.cautious.survives = ha_assured(e.cautious.survives, e.is_lucky);
-    if (row->is_unbounded || row->is_unsure) {
-        e.cautious = HA_OUTCOME_UNKNOWN;
-    }
+    /* A file that was not read has a row of its own, which gate_files has gated. */
+    e.input.is_unread = row->is_unsure || row->is_gated || row->refusal != NULL;
+    e.input.is_unbounded |= row->is_unbounded;
     return e;
 }
 
-bool ha_row_misses_today(const struct ha_audit_row *row)
+/* A gated row may stand for a service with any requirement. */
+struct ha_judgement ha_row_judge(const struct ha_audit_row *row)
 {
-    return ha_today_misses(&row->today, row->demand.survive.loss >= HA_SURVIVES_NODE,
-                           row->demand.survive.loss >= HA_SURVIVES_ZONE);
-}
+    const struct ha_evidence evidence = ha_row_evidence(row);
+    struct ha_requirements demand = row->demand;
 
-enum ha_verdict ha_row_judge(const struct ha_audit_row *row)
-{
-    struct ha_evidence evidence = ha_row_evidence(row);
-
-    if (ha_row_misses_today(row)) {
-        evidence.own.knows_losses = true;
-        evidence.own.survives = evidence.cautious.survives = HA_SURVIVES_NONE;
-    }
-    return row->is_gated ? HA_SLO_OPEN : ha_judge(&row->demand, &evidence).all;
+    demand.slo.is_asked |= row->is_gated;
+    return ha_judge(&demand, &evidence);
 }

@@ -33,13 +33,18 @@ static struct ha_revised revised(const struct ha_audit_row *row,
         return (struct ha_revised){.is_unread = next->service == NULL &&
                                                 !next->is_guest && !next->is_input};
     }
-    const struct ha_evidence evidence = ha_row_evidence(row);
+    struct ha_evidence evidence = ha_row_evidence(row);
 
+    evidence.cautious.survives =
+        ha_assured(evidence.cautious.survives, row->input.luck);
+    if (row->is_unbounded || row->is_unsure) {
+        evidence.cautious = HA_OUTCOME_UNKNOWN;
+    }
     return (struct ha_revised){.is_unplaced = row->is_unplaced && row->refusal != NULL,
                                .is_unread = row->refusal != NULL,
                                .is_unsure = row->is_unsure && !row->is_input,
-                               .is_unreachable = row->is_unreachable,
-                               .is_lucky = evidence.is_lucky,
+                               .is_unreachable = row->input.is_unreachable,
+                               .is_lucky = row->input.luck.why != NULL,
                                .own = evidence.own,
                                .cautious = evidence.cautious,
                                .downtime_s = ha_row_downtime_s(row).value};
@@ -136,7 +141,8 @@ static struct ha_outcome outcome_if_reached(const struct search *s,
 
     (void)ha_waypoint_survives(&all, w);
 
-    const struct ha_outcome own = {.knows_losses = true, .survives = w->twin->survives};
+    const struct ha_outcome own = {.knows_losses = true,
+                                   .survives = w->twin->drilled.survives};
 
     ha_waypoints_release(&all);
     return own;

@@ -70,10 +70,6 @@ void ha_audit_read_doubts(struct ha_audit *a, struct ha_audit_row *row,
     const uint32_t n = row->n_doubts + design->n_guesses;
     struct ha_guess *all = sim_arena_calloc(&a->arena, n + 1, sizeof(*all));
 
-    if (ha_zone_luck(lint, lint->judged, &a->given, row->space) != NULL) {
-        row->luck =
-            ha_step_name(&a->arena, HA_LUCK_WORDS, lint->lucky[lint->judged]->title);
-    }
     if (n == 0) {
         return;
     }

@@ -15,7 +15,7 @@
 #include "models/drills/capacity_drills.h"
 
 #include "models/drills/capacity_internal.h"
-#include "models/drills/survival.h"
+#include "models/drills/judgement.h"
 #include "models/fleet/fleet_load.h"
 
 _Static_assert((int)HA_LOSS_OF_NODE == HA_RESERVE_NODE &&
@@ -24,13 +24,13 @@ _Static_assert((int)HA_LOSS_OF_NODE == HA_RESERVE_NODE &&
 
 /* ---- drills ---- */
 
-/* Loads the one design of a request as `run` does, and plays the failure. */
+/* Loads the one design of a request as `run` does, and asks for its verdict. */
 static bool stays_up(const struct ha_capacity_request *q, struct ha_settings more,
                      enum ha_reserve reserve, struct sim_arena *arena)
 {
-    struct ha_survival_request request =
-        ha_survival_default(reserve == HA_RESERVE_ZONE ? HA_LOSE_ZONES : HA_LOSE_NODE);
-    struct ha_survival survival = {.n_losses = 0};
+    const struct ha_requirements demand = {.survive.loss = reserve == HA_RESERVE_ZONE
+                                                               ? HA_SURVIVES_ZONE
+                                                               : HA_SURVIVES_NODE};
     struct sim_err ignored;
     struct ha_target *target = ha_scaled_load(q, more, arena, &ignored);
 
@@ -39,17 +39,11 @@ static bool stays_up(const struct ha_capacity_request *q, struct ha_settings mor
     }
     target->has_design = true;
     target->design.host.n_tenants = q->n_wanted[0];
-    request.watch_s = HA_ODDS_WATCH_S;
-    request.outage_watch_s = 0;
-    request.ends_at_down = true;
-    request.stop = q->study->stop;
-    bool is_up = ha_fleet_load_host(&target->design, &ignored) == 0 &&
-                 ha_survival_study(target, &request, &survival, &ignored) == 0;
 
-    for (uint32_t i = 0; i < survival.n_losses; i++) {
-        is_up &= survival.loss[i].service[0].n_down == 0;
-    }
-    ha_survival_release(&survival);
+    const struct ha_case c = {.own.target = target, .stop = q->study->stop};
+    const bool is_up = ha_fleet_load_host(&target->design, &ignored) == 0 &&
+                       ha_judge_design(arena, &demand, &c).all == HA_SLO_MET;
+
     ha_scaled_free(target, 1);
     return is_up;
 }

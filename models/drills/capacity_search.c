@@ -267,6 +267,7 @@ struct ha_target *ha_scaled_load(const struct ha_capacity_request *q,
         request.n_sets += more.n;
         request.original = &q->target[k].design;
         request.may_not_fit = true;
+        target[k].request = request;
         if (ha_design_load(&request, &target[k].design, err) != 0) {
             ha_scaled_free(target, k);
             target = NULL;

@@ -49,7 +49,8 @@ const struct ha_extra *ha_outside_fault(const struct ha_target *target,
     for (uint32_t i = 0; target->has_design && i < design->n_extras; i++) {
         if (is_lost(design, &design->extra[i].layout, kind,
                     zones == HA_ANY_ZONES ? FIRST_ZONE : zones) &&
-            (ha_gates_without_system(plan->gates, i) >> service & 1) != 0) {
+            (plan == NULL ||
+             (ha_gates_without_system(plan->gates, i) >> service & 1) != 0)) {
             return &design->extra[i];
         }
     }

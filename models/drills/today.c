@@ -7,24 +7,31 @@
  * A loss stops a service if the pods that remain do not satisfy its gates. Replacements
  * come too late: a lost node keeps its pods for five minutes by default. The time of a
  * failover is ignored. A workload without Pods in the input is taken to be safe here.
+ *
+ * Scaling moves no pod: it removes some, or adds some that the rules place. A setting
+ * that changes those rules replaces all pods. The drills judge such new pods.
  */
 #include "models/drills/today.h"
 
+#include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "models/design/live_pods.h"
-#include "models/design/object_keys.h"
-#include "models/lint/lint_pods.h"
-#include "models/text/set_path.h"
 #include "models/text/shown_values.h"
 #include "models/workloads/service_gates.h"
 
 #define NOWHERE UINT32_MAX
 #define ALL     UINT32_MAX /* workloads */
 
+/* Keys of manifests, of the operators' resources and of the chart's values. */
+#define PLACEMENT_KEYS "affinity|topologySpreadConstraints|nodeSelector|nodeAffinity"
+#define COUNT_KEYS     "replicas|instances|numberOfInstances|size|count|members"
+
 struct seat {
     uint32_t workload, node, zone; /* `node` counts in design->pods */
     bool runs;
+    const struct ha_yaml *pod; /* NULL if the input lacks it */
 };
 
 struct seats {
@@ -35,6 +42,7 @@ struct seats {
     uint32_t *zone_of; /* each node */
     uint32_t n, room;
     struct seat *seat;
+    bool has_new; /* scaling adds a pod that the service needs */
 };
 
 struct loss {
@@ -67,35 +75,82 @@ static bool runs(const struct ha_yaml *pod)
     return does;
 }
 
-static bool is_changed(const struct seats *s, const struct ha_workload *w,
-                       const struct ha_design_request *request)
+/* Has a setting changed a value below one of these keys? NULL stands for any key. */
+static bool has_edit(const struct ha_yaml *node, const char *keys)
 {
-    const struct ha_yaml *resource = ha_yaml_at(w->object, "nines.resource.object");
-    bool is = request->replicas > 0 && w == ha_design_varied(s->design);
+    bool has = node != NULL && keys == NULL && node->is_edited;
 
-    for (uint32_t i = 0; i < request->n_sets && !is; i++) {
-        const char *set = request->set[i];
-        const char *key = ha_set_path_of(s->lint->arena, set).step[0].text;
-
-        if (w->object == NULL) {
-            is = !ha_is_object_key(set) &&
-                 !ha_piece_is((struct ha_piece){key, strlen(key)},
-                              "host|catalog|regions|workloads|services");
+    for (uint32_t i = 0; node != NULL && i < node->n && !has; i++) {
+        if (node->kind == HA_YAML_LIST) {
+            has = has_edit(node->item[i], keys);
         } else {
-            is = ha_object_has_key(resource != NULL ? resource : w->object, key) ||
-                 (w->keys.replicas != NULL &&
-                  strncmp(set, w->keys.replicas, strlen(w->keys.replicas)) == 0);
+            const struct ha_piece key = {node->entry[i].key,
+                                         strlen(node->entry[i].key)};
+
+            has = has_edit(node->entry[i].value,
+                           keys == NULL || ha_piece_is(key, keys) ? NULL : keys);
         }
     }
-    return is;
+    return has;
 }
 
-/* The name of a release alone does not show that the values are those that run. */
-static uint32_t add_pods(struct seats *s, const struct ha_workload *w,
-                         const char *space)
+/* The pod's spec is marked as a whole if a rule was removed from it. */
+static bool is_replaced(const struct ha_workload *w)
+{
+    const struct ha_yaml *spec = ha_yaml_at(w->object, "spec.template.spec");
+
+    return has_edit(w->object != NULL ? w->object : w->pod_template, PLACEMENT_KEYS) ||
+           (spec != NULL && spec->is_edited);
+}
+
+/* Neither --replicas nor an autoscaler's minimum is written into a manifest. */
+static bool is_scaled(const struct seats *s, const struct ha_workload *w,
+                      const struct ha_design_request *request)
+{
+    const bool is_asked = w->place.line == 0 ||
+                          (request->replicas > 0 && w == ha_design_varied(s->design));
+    int64_t written = 1;
+
+    if (w->object == NULL) {
+        return has_edit(s->design->user_values, COUNT_KEYS);
+    }
+    (void)ha_yaml_int(ha_yaml_at(w->object, "spec.replicas"), &written);
+    return has_edit(w->object, COUNT_KEYS) || (is_asked && written != w->replicas);
+}
+
+/* Scaling down removes the pod with the highest rank first. A StatefulSet goes by the
+ * ordinal. A ReplicaSet prefers pods that are not ready, and then those that share a
+ * node; it ignores zones. Its further criteria, such as age, are left out. */
+static long removal_rank(const struct seats *s, const struct seat *seat)
+{
+    const char *ordinal = strrchr(ha_yaml_text_at(seat->pod, "metadata.name"), '-');
+    long n_on_node = 0;
+
+    if (s->design->workload[seat->workload]->is_statefulset && ordinal != NULL) {
+        return strtol(ordinal + 1, NULL, 10);
+    }
+    for (const struct seat *other = s->seat; other < s->seat + s->n; other++) {
+        n_on_node += other->workload == seat->workload && other->node == seat->node;
+    }
+    return seat->runs ? n_on_node : LONG_MAX;
+}
+
+/* Removes one of the pods from `first` on. */
+static void remove_pod(struct seats *s, uint32_t first)
+{
+    struct seat *leaving = &s->seat[first];
+
+    for (struct seat *seat = leaving + 1; seat < s->seat + s->n; seat++) {
+        if (removal_rank(s, seat) >= removal_rank(s, leaving)) {
+            leaving = seat;
+        }
+    }
+    *leaving = s->seat[--s->n];
+}
+
+static void add_pods(struct seats *s, const struct ha_workload *w, const char *space)
 {
     const struct ha_live_pods *all = s->design->pods;
-    const uint32_t first = s->n;
     struct ha_own_pods own = ha_own_pods_of(
         w->synced_by == NULL || space != NULL ? all : NULL, w->object,
         space != NULL ? space : "",
@@ -109,22 +164,33 @@ static uint32_t add_pods(struct seats *s, const struct ha_workload *w,
         if (ha_yaml_at(own.pod, "metadata.deletionTimestamp") == NULL) {
             add_seat(s, (struct seat){w->index, (uint32_t)node,
                                       node >= 0 ? s->zone_of[node] : NOWHERE,
-                                      node >= 0 && runs(own.pod)});
+                                      node >= 0 && runs(own.pod), own.pod});
         }
     }
-    s->n = w->object == NULL && space == NULL && s->n - first != w->replicas ? first
-                                                                             : s->n;
-    return s->n - first;
 }
 
 /* Returns false if the input says nothing about the workload. */
 static bool add_seats(struct seats *s, const struct ha_workload *w,
                       const struct ha_design_request *request, const char *space)
 {
-    const uint32_t n = is_changed(s, w, request) ? 0 : add_pods(s, w, space);
+    const uint32_t first = s->n;
+    const bool scales = is_scaled(s, w, request);
+
+    if (!is_replaced(w)) {
+        add_pods(s, w, space);
+    }
+    /* The name of a release alone does not show that the values are those that run. */
+    if (w->object == NULL && space == NULL && !scales && s->n - first != w->replicas) {
+        s->n = first;
+    }
+    while (scales && w->most_replicas == 0 && s->n - first > w->replicas) {
+        remove_pod(s, first);
+    }
+    const uint32_t n = s->n - first;
 
     for (uint32_t i = n; i < w->replicas; i++) {
-        add_seat(s, (struct seat){w->index, NOWHERE, NOWHERE, n == 0});
+        add_seat(s, (struct seat){w->index, NOWHERE, NOWHERE, n == 0 || scales, NULL});
+        s->has_new |= scales && ha_lint_is_needed(s->lint, w);
     }
     return n > 0;
 }
@@ -289,21 +355,7 @@ struct ha_today ha_today_of(struct sim_arena *arena, const struct ha_lint *lint,
     } else {
         try_losses(&s, &out);
     }
+    out.is_complete = has_all && !s.has_new;
     out.is_known = has_all || out.why != NULL;
     return out;
-}
-
-const struct ha_workload *ha_zone_luck(const struct ha_lint *lint, uint32_t service,
-                                       const struct ha_design_request *request,
-                                       const char *space)
-{
-    if (lint->lucky[service] == NULL) {
-        return NULL;
-    }
-    const struct ha_today today = ha_today_of(lint->arena, lint, request, space);
-
-    if (today.is_known && !ha_lint_assumes_nodes(lint) && today.zones.n == 0) {
-        return NULL;
-    }
-    return lint->lucky[service];
 }

@@ -14,7 +14,8 @@ struct ha_today_names {
 struct ha_today {
     /* The input has pods of all needed workloads, or those that it has show a stop. */
     bool is_known;
-    bool is_down; /* without any loss */
+    bool is_complete; /* it has pods of all of them, and no setting adds one */
+    bool is_down;     /* without any loss */
     struct ha_today_names zones, nodes;
     /* Of a stop: "both pods of web are on node n1"; else NULL. */
     const char *why;
@@ -22,26 +23,19 @@ struct ha_today {
     bool is_crowded;   /* several of its pods share that node or zone */
 };
 
-/* Judges the service lint->judged by the Pods of its design. Those of a workload that
- * a setting of the request changes say nothing, because they will be replaced. `space`
+/* Judges the service lint->judged by the Pods of its design. They say nothing if
+ * a setting changes their placement rules, because they will be replaced. `space`
  * is the namespace of a virtual cluster that is known to run; else NULL. The texts are
  * copied into the arena. */
 struct ha_today ha_today_of(struct sim_arena *arena, const struct ha_lint *lint,
                             const struct ha_design_request *request, const char *space);
 
-/* Returns the workload whose lucky placement a tolerated zone outage would rest on
- * (lint/zone_luck.c). NULL if there is none, or if today's Pods show the zones. */
-const struct ha_workload *ha_zone_luck(const struct ha_lint *lint, uint32_t service,
-                                       const struct ha_design_request *request,
-                                       const char *space);
-
-/* The reason for that doubt; @ stands for the workload. */
-#define HA_LUCK_WORDS "no hard rule spreads @ evenly over the zones"
-
-/* Is the service stopped today, if it must survive a node, or a zone? */
-static inline bool ha_today_misses(const struct ha_today *t, bool of_node, bool of_zone)
+/* The remedy for crowded pods; @ stands for the workload. An evicted pod would return to
+ * its volume. */
+static inline const char *ha_respread_words(bool has_volume)
 {
-    return (of_node && (t->is_down || t->nodes.n > 0)) || (of_zone && t->zones.n > 0);
+    return has_volume ? "spread @ again by moving one pod and its volume"
+                      : "spread @ again by evicting one pod";
 }
 
 #endif

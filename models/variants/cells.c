@@ -53,12 +53,25 @@ void ha_cell_read_target(struct ha_cell *cell, struct ha_target *target)
     cell->ranked_usd_month = ha_cost_among(&target->cost, 0);
 }
 
-enum ha_verdict ha_cell_judge(const struct ha_slo *slo, const struct ha_cell *cell)
+void ha_cell_read_evidence(struct ha_cell *cell, struct ha_target *target,
+                           const char *service)
 {
-    const enum ha_verdict own =
-        cell->state == HA_CELL_HOPELESS
-            ? HA_SLO_MISSED
-            : ha_slo_judge(slo, cell->slo_met_share, cell->unavailability);
+    const struct ha_case c = {.own.target = target, .service = service};
+    const struct ha_input_evidence input = ha_input_evidence_of(&target->arena, &c);
 
-    return cell->has_guess ? ha_verdict_of_both(own, cell->other_verdict) : own;
+    cell->is_unreachable = input.is_unreachable;
+    cell->is_unread = input.is_unread;
+}
+
+struct ha_judgement ha_cell_judge(const struct ha_slo *slo, const struct ha_cell *cell)
+{
+    struct ha_evidence e = {
+        .own.slo = cell->state == HA_CELL_HOPELESS
+                       ? HA_SLO_MISSED
+                       : ha_slo_judge(slo, cell->slo_met_share, cell->unavailability),
+        .input = {.is_unreachable = cell->is_unreachable,
+                  .is_unread = cell->is_unread}};
+
+    e.cautious.slo = cell->has_guess ? cell->other_verdict : e.own.slo;
+    return ha_judge(&(struct ha_requirements){.slo = *slo}, &e);
 }

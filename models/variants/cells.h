@@ -3,6 +3,7 @@
 #ifndef HA_CELLS_H
 #define HA_CELLS_H
 
+#include "models/drills/judgement.h"
 #include "models/analysis/slo_study.h"
 #include "models/analysis/target.h"
 
@@ -34,7 +35,8 @@ struct ha_cell {
     char cause[96]; /* the largest cause that the design can change; "" without one */
     double cause_s; /* its downtime in seconds a year */
     bool has_guess; /* these two are set by a sweep, and are not stored */
-    enum ha_verdict other_verdict; /* under the other reading */
+    enum ha_verdict other_verdict;  /* under the other reading */
+    bool is_unreachable, is_unread; /* as in struct ha_input_evidence; not stored */
     char method[16];
     char why[400];
     char note[512]; /* what was changed so that the design can run; or "" */
@@ -47,7 +49,11 @@ void ha_cell_read_answer(struct ha_cell *cell, const struct ha_answer *answer,
 /* Fills what follows from the design alone: its cost and its note. */
 void ha_cell_read_target(struct ha_cell *cell, struct ha_target *target);
 
-/* The verdict on a finished cell. */
-enum ha_verdict ha_cell_judge(const struct ha_slo *slo, const struct ha_cell *cell);
+/* Notes what the input alone says against an SLO of this service. */
+void ha_cell_read_evidence(struct ha_cell *cell, struct ha_target *target,
+                           const char *service);
+
+/* The verdict on a cell that is not refused. */
+struct ha_judgement ha_cell_judge(const struct ha_slo *slo, const struct ha_cell *cell);
 
 #endif

@@ -326,6 +326,9 @@ static int load(void *context)
     if (w->variant.target != NULL) {
         ha_cell_read_target(w->cell, w->variant.target);
     }
+    if (w->shape == NULL && w->crew->runner->slo.is_asked) {
+        ha_cell_read_evidence(w->cell, w->variant.target, w->crew->runner->service);
+    }
     return 0;
 }
 

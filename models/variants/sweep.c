@@ -154,7 +154,7 @@ static void list_other(struct ha_sweep *sweep, uint32_t i)
     other->request.original = sweep->design;
     cell->has_guess = false;
     if (cell->state >= HA_CELL_DONE && ha_variant_read(other, &design, &ignored) == 0) {
-        ha_variant_read_otherwise(other, &sweep->arena, &design);
+        ha_request_read_otherwise(&other->request, &sweep->arena, &design);
         cell->has_guess = design.n_guesses > 0;
         is_unbounded = ha_doubts_are_unbounded(&design);
         ha_design_release(&design);
@@ -191,7 +191,7 @@ static int fill_others(struct ha_sweep *sweep, struct ha_runner *runner,
         *other = cell->has_guess ? *other : *cell;
         cell->other_verdict = other->state < HA_CELL_DONE
                                   ? HA_SLO_OPEN
-                                  : ha_cell_judge(&runner->slo, other);
+                                  : ha_cell_judge(&runner->slo, other).all;
     }
     return rc;
 }

@@ -39,22 +39,6 @@ struct ha_variant ha_variant_lend(struct ha_target *target)
     return variant;
 }
 
-void ha_variant_read_otherwise(struct ha_variant *variant, struct sim_arena *arena,
-                               const struct ha_design *design)
-{
-    for (uint32_t at = 0; at < design->n_guesses; at++) {
-        const struct ha_guess *g = &design->guess[at];
-
-        if (g->other != NULL) {
-            ha_request_add(&variant->request, arena, sim_arena_strdup(arena, g->other));
-        }
-    }
-    /* Other dependencies could lead to the choice of another service. */
-    if (design->reading != NULL && design->n_guesses > 0) {
-        variant->request.service = sim_arena_strdup(arena, design->service[0].name);
-    }
-}
-
 uint32_t ha_variant_settings(const struct ha_variant *variant, const char *const **set)
 {
     const uint32_t n = variant->request.n_sets - variant->n_given;

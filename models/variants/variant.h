@@ -8,6 +8,7 @@
 
 #include "models/analysis/quantities.h"
 #include "models/analysis/slo_study.h"
+#include "models/drills/judgement.h"
 #include "models/variants/parameters/parameter_kind.h"
 #include "sim/paired.h"
 
@@ -48,11 +49,6 @@ struct ha_variant ha_variant_of(const struct ha_design_request *request);
 
 /* A variant for a target that is loaded, and that outlives it. */
 struct ha_variant ha_variant_lend(struct ha_target *target);
-
-/* Adds the settings for the other reading of the guesses of `design`. They are
- * copied. */
-void ha_variant_read_otherwise(struct ha_variant *variant, struct sim_arena *arena,
-                               const struct ha_design *design);
 
 /* Points *set to the variant's own settings, and returns their number. */
 uint32_t ha_variant_settings(const struct ha_variant *variant, const char *const **set);

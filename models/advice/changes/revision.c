@@ -312,7 +312,8 @@ static struct ha_revised revised(struct ha_advice *a, const struct ha_advice_row
         .is_unsure = ha_row_unseen(row, true) != NULL,
         .is_unreachable = row->is_unreachable,
         .is_lucky = ha_waypoint_luck(row->waypoint) != NULL,
-        .own = {.knows_losses = true, .survives = row->waypoint->twin->survives},
+        .own = {.knows_losses = true,
+                .survives = row->waypoint->twin->drilled.survives},
         .cautious = {.knows_losses = !(target->has_design &&
                                        ha_doubts_are_unbounded(&target->design)),
                      .survives = both},

@@ -40,7 +40,8 @@ static void find_highest(struct ha_advice *a, const struct ha_advice_row *row)
     const double margin = (1 - a->slo.sure) / 2;
 
     /* Too few periods do not show the bad ones. */
-    if (row->finding.target->lacks_other_reading || s->is_flagged ||
+    if (row->is_unreachable || ha_waypoint_evidence(row->waypoint).is_unread ||
+        row->finding.target->lacks_other_reading || s->is_flagged ||
         s->n_windows * margin < 3 ||
         sim_estimate_relative_half_width(s->unavailability) > VAGUE) {
         return;

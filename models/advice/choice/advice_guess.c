@@ -27,7 +27,6 @@ void ha_advice_add_other_reading(struct ha_advice *a, struct ha_advice_row *row,
 {
     struct ha_target *target = row->waypoint->variant.target;
     struct ha_waypoint *other = ha_waypoint_other_reading(&a->waypoints, row->waypoint);
-    enum ha_verdict cautious = HA_SLO_OPEN;
 
     if (other == row->waypoint) {
         return;
@@ -35,22 +34,16 @@ void ha_advice_add_other_reading(struct ha_advice *a, struct ha_advice_row *row,
     const struct ha_variant *answer =
         ha_doubts_are_unbounded(&target->design) ? NULL : simulate(a, other);
 
-    if (row->lacks_loss) { /* plays it, even if the first reading survives nothing */
-        (void)ha_waypoint_tolerates(&a->waypoints, other, a->wishes.path.survive);
-    }
     target->lacks_other_reading = answer == NULL;
     if (answer != NULL) {
         struct ha_finding *f = sim_arena_alloc(&a->arena, sizeof(*f));
 
         *f = ha_variant_finding(answer);
         target->other_reading = f;
-        cautious = policy != NULL
-                       ? ha_answer_judge(&answer->answer, f->focus, &a->slo, policy)
-                       : ha_slo_judge_service(&a->slo, ha_focus(f));
+        row->cautious_slo =
+            policy != NULL ? ha_answer_judge(&answer->answer, f->focus, &a->slo, policy)
+                           : ha_slo_judge_service(&a->slo, ha_focus(f));
     }
-    row->is_decided_by_guess =
-        ha_verdict_of_both(row->verdict, cautious) != row->verdict;
-    row->verdict = ha_verdict_of_both(row->verdict, cautious);
 }
 
 struct sim_estimate ha_advice_other_s(const struct ha_advice_row *row)

@@ -5,6 +5,7 @@
 
 #include "models/text/estimate_text.h"
 #include "models/advice/advice_internal.h"
+#include "models/advice/verdict.h"
 #include "models/analysis/fitted_totals.h"
 #include "models/lint/lint_nodes.h"
 
@@ -57,10 +58,7 @@ const char *ha_advice_title(const struct ha_advice *a, struct sim_arena *arena,
 
 const char *ha_advice_verdict(const struct ha_advice_row *row)
 {
-    static const char *const word[] = {
-        [HA_SLO_MET] = "met", [HA_SLO_MISSED] = "missed", [HA_SLO_OPEN] = "undecided"};
-
-    return row->is_borderline ? "borderline" : word[row->verdict];
+    return row->is_borderline ? "borderline" : ha_verdict_word(row->verdict);
 }
 
 struct ha_text ha_advice_time(const struct ha_advice *a, double downtime_s)
@@ -110,7 +108,7 @@ static struct ha_advice_row *add(struct ha_advice *a, const struct ha_advice_des
         .finding = f,
         .downtime_s = ha_downtime_s(f.result, s->unavailability),
         .met_share = s->slo_met_share,
-        .verdict = HA_SLO_OPEN,
+        .cautious_slo = HA_SLO_OPEN,
         .is_borderline = ha_slo_is_borderline(&a->slo, s),
         .licensed =
             store != NULL && ha_store_needs_license(store) ? store->title : NULL,
@@ -122,19 +120,22 @@ static struct ha_advice_row *add(struct ha_advice *a, const struct ha_advice_des
         .is_unreachable = ha_lint_unreachable(&w->lint) != NULL,
         .is_only_spot = ha_lint_is_only_spot(&w->lint),
         .is_too_dear = d->is_too_dear,
-        .lacks_recovery = !ha_recovery_meets(&f.target->recovery, &wishes->objectives),
-        .lacks_loss = !ha_waypoint_tolerates(&a->waypoints, w, wishes->survive)};
+        .lacks_recovery = !ha_recovery_meets(&f.target->recovery, &wishes->objectives)};
     if (a->slo.is_asked) {
-        row->verdict =
+        row->own_slo =
             d->policy != NULL && (answer == d->fixed || answer == &d->written)
                 ? ha_answer_judge(&answer->answer, f.focus, &a->slo, d->policy)
                 : ha_slo_judge_service(&a->slo, s);
     }
     ha_advice_add_other_reading(a, row, d->policy);
-    if (row->is_unreachable && a->slo.is_asked) {
-        row->verdict = HA_SLO_MISSED;
-        row->is_borderline = row->is_decided_by_guess = false;
-    }
+
+    const struct ha_requirements demand = ha_advice_demand(a);
+    const struct ha_judgement j = ha_judge_row(&demand, row);
+
+    row->verdict = a->slo.is_asked ? j.slo : HA_SLO_OPEN;
+    row->lacks_loss = !j.suffices;
+    row->is_decided_by_guess = j.slo == HA_SLO_OPEN && j.slo_reason != HA_REASON_NOISE;
+    row->is_borderline &= !row->is_unreachable && !row->is_decided_by_guess;
     return row;
 }
 

@@ -35,7 +35,7 @@ static bool cures(struct ha_advice *a, struct ha_waypoint *at,
                step->finding->n_fixes > 0 && needed.loss == HA_SURVIVES_ZONE &&
                !needed.has_drain;
     }
-    return ha_waypoint_tolerates(
+    return ha_waypoint_suffices(
         &a->waypoints, ha_waypoint_after(&a->waypoints, at, step->own_words, NULL),
         needed);
 }

@@ -25,7 +25,7 @@ enum ha_plan_state {
     HA_PLAN_NOT_SIMULATED, /* it can be neither listed nor advised */
     HA_PLAN_MEETS,
     HA_PLAN_MISSES,
-    HA_PLAN_OPEN,      /* too close to the SLO */
+    HA_PLAN_OPEN,      /* undecided */
     HA_PLAN_NO_BETTER, /* than a design that meets the SLO and costs no more */
     HA_PLAN_REFUSED    /* cannot run; the variant has the reason */
 };
@@ -43,10 +43,9 @@ struct ha_plan_design {
     struct ha_cost cost;
     double usd_month; /* ha_cost_among: the cost among the designs of this plan */
     enum ha_plan_state state;
-    bool is_unbounded; /* see ha_doubts_are_unbounded */
-    bool knows_losses, knows_drain;
-    enum ha_survives survives;       /* under both readings */
-    struct ha_outcome own, cautious; /* what the drills found under each reading */
+    bool is_unbounded;               /* see ha_doubts_are_unbounded */
+    enum ha_reason reason;           /* why it is not known to meet the requirements */
+    struct ha_drilled own, cautious; /* what the drills found under each reading */
 };
 
 /* A limit without which the best design would meet the SLO. */

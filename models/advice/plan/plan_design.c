@@ -11,7 +11,6 @@
 #include "models/advice/verdict.h"
 #include "models/design/fingerprint.h"
 #include "models/design/guess_words.h"
-#include "models/drills/today.h"
 #include "models/design/raised_quota.h"
 #include "models/advice/steps/step_migration.h"
 #include "models/lint/migration.h"
@@ -46,7 +45,7 @@ int ha_plan_make(struct ha_plan *plan, const struct ha_design *running,
     if (design.n_guesses > 0) {
         out->is_unbounded = ha_doubts_are_unbounded(&design);
         out->other = out->variant;
-        ha_variant_read_otherwise(&out->other, &plan->arena, &design);
+        ha_request_read_otherwise(&out->other.request, &plan->arena, &design);
     }
     out->note = ha_quota_raised_note(&design, &plan->arena);
     out->cost = ha_cost_of(&design);
@@ -81,75 +80,40 @@ static bool has_other_reading(struct ha_plan_design *design)
            ha_variant_load(&design->other);
 }
 
-/* The verdict under both readings. */
-static enum ha_verdict judge(struct ha_runner *runner, struct ha_plan_design *design)
+static enum ha_verdict slo_of(const struct ha_runner *runner,
+                              const struct ha_variant *v)
 {
-    const struct ha_variant *v = &design->variant;
-    struct ha_variant *other = &design->other;
-    const enum ha_verdict own =
-        ha_answer_judge(&v->answer, v->focus, &runner->slo, &runner->policy);
-    struct sim_err ignored;
-
-    if (design->other.name == NULL) {
-        return own;
-    }
-    if (!has_other_reading(design)) {
-        return ha_verdict_of_both(own, HA_SLO_OPEN);
-    }
-    if (!ha_runner_is_over(runner)) {
-        (void)ha_runner_simulate(runner, other, 1, &ignored);
-    }
-    return ha_verdict_of_both(own,
-                              other->answer.n_looks == 0
-                                  ? HA_SLO_OPEN
-                                  : ha_answer_judge(&other->answer, other->focus,
-                                                    &runner->slo, &runner->policy));
-}
-
-/* The target of the cautious reading; without one, that of the design. */
-static const struct ha_target *cautious_target(struct ha_plan_design *design)
-{
-    return has_other_reading(design) ? design->other.target : design->variant.target;
-}
-
-static bool is_lucky(const struct ha_plan_design *design)
-{
-    const struct ha_variant *v = &design->variant;
-
-    return v->target != NULL && v->target->has_design &&
-           !ha_target_is_routed(v->target) &&
-           ha_zone_luck(&v->target->lint, v->focus, &v->request, NULL) != NULL;
+    return v->answer.n_looks > 0
+               ? ha_answer_judge(&v->answer, v->focus, &runner->slo, &runner->policy)
+               : HA_SLO_OPEN;
 }
 
 bool ha_plan_design_survives(const struct ha_plan *plan, struct ha_plan_design *design,
                              struct ha_tolerance needed)
 {
-    struct ha_outcome *own = &design->own;
-    struct ha_outcome *cautious = &design->cautious;
+    const struct ha_runner *r = &plan->runner;
 
     if (needed.loss == HA_SURVIVES_NONE || !ha_variant_load(&design->variant)) {
         return needed.loss == HA_SURVIVES_NONE;
     }
-    const struct ha_target *target = design->variant.target;
-    const struct ha_target *other = cautious_target(design);
+    ha_tolerance_drill(design->variant.target, r->service, r->study.stop, needed,
+                       &design->own);
+    if (has_other_reading(design)) {
+        ha_tolerance_drill(design->other.target, r->service, r->study.stop, needed,
+                           &design->cautious);
+    } else {
+        design->cautious = design->own;
+    }
+    const struct ha_tolerance found = ha_plan_drilled(design);
 
-    if (!design->knows_losses) {
-        design->knows_losses = true;
-        own->survives = ha_target_survives(target, &plan->runner);
-        cautious->survives =
-            other == target ? own->survives : ha_target_survives(other, &plan->runner);
-        design->survives =
-            cautious->survives < own->survives ? cautious->survives : own->survives;
-    }
-    if (needed.has_drain && !design->knows_drain) {
-        design->knows_drain = true;
-        own->survives_drain = ha_target_survives_drain(target, &plan->runner);
-        cautious->survives_drain = other == target
-                                       ? own->survives_drain
-                                       : ha_target_survives_drain(other, &plan->runner);
-    }
-    return design->survives >= needed.loss &&
-           (!needed.has_drain || (own->survives_drain && cautious->survives_drain));
+    return found.loss >= needed.loss && (found.has_drain || !needed.has_drain);
+}
+
+struct ha_tolerance ha_plan_drilled(const struct ha_plan_design *d)
+{
+    return (struct ha_tolerance){
+        d->own.survives < d->cautious.survives ? d->own.survives : d->cautious.survives,
+        d->own.survives_drain && d->cautious.survives_drain};
 }
 
 struct ha_tolerance ha_plan_floor(struct ha_plan *plan)
@@ -158,31 +122,34 @@ struct ha_tolerance ha_plan_floor(struct ha_plan *plan)
 
     (void)ha_plan_design_survives(plan, base,
                                   (struct ha_tolerance){HA_SURVIVES_NODE, true});
-    return ha_tolerance_to_keep(
-        &plan->wishes.path,
-        (struct ha_tolerance){base->survives, base->own.survives_drain &&
-                                                  base->cautious.survives_drain});
+    return ha_tolerance_to_keep(&plan->wishes.path, ha_plan_drilled(base));
 }
 
-/* Losses are played only for a design that may meet the SLO. */
-static enum ha_verdict judge_all(struct ha_plan *plan, struct ha_plan_design *design)
+/* Failures are drilled only for a design that may meet the SLO. */
+static enum ha_verdict judge(struct ha_plan *plan, struct ha_plan_design *design)
 {
-    const struct ha_requirements demand = {plan->runner.slo, plan->wishes.path.survive};
-    const enum ha_verdict slo = judge(&plan->runner, design);
+    struct ha_runner *runner = &plan->runner;
+    struct ha_requirements demand = {.slo = runner->slo};
+    struct sim_err ignored; /* the cautious reading then stays undecided */
 
-    if (slo == HA_SLO_MISSED) {
-        return slo;
+    if (has_other_reading(design) && !ha_runner_is_over(runner)) {
+        (void)ha_runner_simulate(runner, &design->other, 1, &ignored);
     }
-    (void)ha_plan_design_survives(plan, design, demand.survive);
+    const struct ha_case c = {
+        .own = {design->variant.target, &design->own, slo_of(runner, &design->variant)},
+        .cautious = {design->other.target, &design->cautious,
+                     slo_of(runner, &design->other)},
+        .service = runner->service,
+        .stop = runner->study.stop};
+    struct ha_judgement j = ha_judge_design(&plan->arena, &demand, &c);
 
-    struct ha_evidence evidence = {.own = design->own, .cautious = design->cautious};
-
-    evidence.own.slo = evidence.cautious.slo = slo;
-    evidence.own.knows_losses = true;
-    evidence.is_lucky = is_lucky(design);
-    evidence.cautious.knows_losses =
-        design->other.name == NULL || has_other_reading(design);
-    return ha_verdict_of_all(slo, ha_judge(&demand, &evidence).all);
+    if (j.all != HA_SLO_MISSED) {
+        demand.survive = plan->wishes.path.survive;
+        demand.recovery = plan->wishes.path.objectives;
+        j = ha_judge_design(&plan->arena, &demand, &c);
+    }
+    design->reason = j.reason;
+    return j.all;
 }
 
 static int simulate(struct ha_runner *runner, struct ha_variant *variant,
@@ -228,7 +195,7 @@ int ha_plan_look(struct ha_plan *plan, struct ha_plan_design *design,
         design->state = HA_PLAN_REFUSED;
     } else if (v->answer.n_looks > 0 &&
                (design->state != HA_PLAN_NO_BETTER || goal == HA_PLAN_VERDICT)) {
-        design->state = state[judge_all(plan, design)];
+        design->state = state[judge(plan, design)];
     }
     return rc;
 }

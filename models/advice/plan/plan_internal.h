@@ -43,6 +43,9 @@ int ha_plan_list(struct ha_plan *plan, const struct ha_design *base,
 bool ha_plan_design_survives(const struct ha_plan *plan, struct ha_plan_design *design,
                              struct ha_tolerance needed);
 
+/* What these drills have found so far, under both readings. */
+struct ha_tolerance ha_plan_drilled(const struct ha_plan_design *design);
+
 /* Returns what an advised design must keep tolerating, as ha_path_floor does. */
 struct ha_tolerance ha_plan_floor(struct ha_plan *plan);
 

@@ -241,7 +241,7 @@ static int find_sturdy(struct ha_plan *plan, struct sim_err *err)
         return 0;
     }
     const struct ha_tolerance floor = ha_plan_floor(plan);
-    const struct ha_tolerance today = {base->survives, false};
+    const struct ha_tolerance today = {ha_plan_drilled(base).loss, false};
 
     if (!ha_plan_design_survives(plan, best, today)) {
         plan->gives_up = today;

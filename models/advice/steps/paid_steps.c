@@ -61,26 +61,33 @@ static bool survives(struct ha_path *p, struct ha_waypoint *w)
         !ha_recovery_meets(&w->variant.target->recovery, &p->wishes.objectives)) {
         return false;
     }
-    return ha_waypoint_tolerates(p->all, w, p->wishes.survive);
+    return ha_waypoint_suffices(p->all, w, p->wishes.survive);
 }
 
 /* What is bought must be enough under both readings of a guess. For what the user has,
- * the first one will do. */
+ * the first one will do. The SLO is simulated only if nothing else rules the design out. */
 static enum ha_verdict judge(struct ha_path *p, struct ha_waypoint *w, bool with_slo,
                              bool is_bought)
 {
     struct ha_waypoint *other = ha_waypoint_other_reading(p->all, w);
+    struct ha_requirements demand = {.survive = p->wishes.survive};
 
     if (w->variant.refusal != NULL || other->variant.refusal != NULL ||
         !survives(p, w)) {
         return HA_SLO_MISSED;
     }
-    const enum ha_verdict own = with_slo ? judge_reading(p, w) : HA_SLO_MET;
-    const enum ha_verdict cautious =
-        with_slo && other != w && own != HA_SLO_MISSED ? judge_reading(p, other) : own;
+    struct ha_case c = ha_waypoint_case(w);
 
-    return is_bought && cautious == HA_SLO_MISSED ? cautious
-                                                  : ha_verdict_of_both(own, cautious);
+    if (with_slo) {
+        demand.slo = p->all->runner.slo;
+        c.own.slo = judge_reading(p, w);
+        c.cautious.slo = other != w && c.own.slo != HA_SLO_MISSED
+                             ? judge_reading(p, other)
+                             : c.own.slo;
+    }
+    return is_bought && c.cautious.slo == HA_SLO_MISSED
+               ? HA_SLO_MISSED
+               : ha_judge_design(&p->all->arena, &demand, &c).slo;
 }
 
 static double price_of(const struct basket *b, uint32_t bits)

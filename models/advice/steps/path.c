@@ -398,8 +398,8 @@ static void count_requests(struct ha_path *p, struct ha_step *step)
 static enum ha_verdict take_paid(struct ha_path *p)
 {
     p->lacks_loss = p->wishes.survive.loss > HA_SURVIVES_NONE &&
-                    !ha_waypoint_tolerates(p->all, ha_path_fixed(p, p->here, NULL),
-                                           p->wishes.survive);
+                    !ha_waypoint_suffices(p->all, ha_path_fixed(p, p->here, NULL),
+                                          p->wishes.survive);
     if (p->lacks_loss && p->wishes.offers != 0) {
         p->wishes.offers |= HA_OFFER(replicas);
     }

@@ -28,7 +28,7 @@ static bool tolerates(struct ha_path *p, struct ha_step *const *step, uint32_t n
         }
     }
     return w->variant.refusal == NULL &&
-           ha_waypoint_tolerates(p->all, w, p->wishes.survive);
+           ha_waypoint_suffices(p->all, w, p->wishes.survive);
 }
 
 /* Marks the steps that --survive needs, and takes those of them that are open. */
@@ -38,7 +38,7 @@ static void take_needed(struct ha_path *p)
     uint32_t n = 0;
 
     if (p->wishes.is_one_block ||
-        ha_waypoint_tolerates(p->all, p->start, p->wishes.survive)) {
+        ha_waypoint_suffices(p->all, p->start, p->wishes.survive)) {
         return;
     }
     for (struct ha_step *s = p->first; s != NULL && n < MOST_STEPS; s = s->next) {

@@ -92,6 +92,7 @@ static struct ha_waypoint *load(struct ha_waypoints *all, struct ha_variant vari
     w->variant = variant;
     w->files = files != NULL ? files : w;
     w->twin = w;
+    w->owner = all;
     w->next = all->last;
     all->last = w;
     if (!(all->is_unsimulated ? ha_variant_begin_load : ha_variant_load)(&w->variant)) {
@@ -168,7 +169,7 @@ struct ha_waypoint *ha_waypoint_other_reading(struct ha_waypoints *all,
     if (w->other_reading == NULL) {
         struct ha_variant variant = variant_after(all, w);
 
-        ha_variant_read_otherwise(&variant, &all->arena, &target->design);
+        ha_request_read_otherwise(&variant.request, &all->arena, &target->design);
         w->other_reading = load(all, variant, w->files);
     }
     return w->other_reading;

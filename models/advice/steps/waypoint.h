@@ -15,26 +15,8 @@
 #ifndef HA_WAYPOINT_H
 #define HA_WAYPOINT_H
 
+#include "models/drills/judgement.h"
 #include "models/variants/runner.h"
-
-/* The largest loss that never stops a service. Each includes the ones before it. The
- * loss of a region is survived if another one takes over, however long that takes. */
-enum ha_survives {
-    HA_SURVIVES_NONE,
-    HA_SURVIVES_NODE,
-    HA_SURVIVES_ZONE,
-    HA_SURVIVES_REGION
-};
-
-/* The failures that a service must tolerate. A node failure during a drain stands
- * beside the order above: three members in three zones tolerate a zone outage but not
- * that failure, and five members in one zone do the opposite. */
-struct ha_tolerance {
-    enum ha_survives loss;
-    bool has_drain; /* then `loss` is at least a node */
-};
-#define HA_SURVIVES_CHOICES "none|node|zone|region|drain|zone,drain|region,drain"
-#define HA_DRAIN_WORDS      "a node failure during a drain"
 
 struct ha_waypoint {
     struct ha_variant variant; /* has a refusal if the design cannot run */
@@ -43,11 +25,10 @@ struct ha_waypoint {
     struct ha_waypoint *twin;  /* the first one with an equal model: it is simulated */
     const struct ha_variant *answered; /* of a twin: has its result; or NULL */
     double fitted_s; /* of a twin: its downtime a year in a comparison; or 0 */
+    struct ha_drilled drilled; /* of a twin */
     /* Private. */
+    struct ha_waypoints *owner;
     struct ha_waypoint *next, *other_reading;
-    bool knows_losses, knows_drain;
-    enum ha_survives survives;
-    bool survives_drain;
 };
 
 /* Owns waypoints. Fill the first part; all else begins as zeros. */
@@ -143,21 +124,10 @@ struct sim_estimate ha_waypoint_gain(struct ha_waypoints *all, struct ha_waypoin
 const struct ha_variant *ha_waypoint_answer(struct ha_waypoints *all,
                                             struct ha_waypoint *w);
 
-/* Returns the largest loss that a design survives on every placement. */
-enum ha_survives ha_target_survives(const struct ha_target *target,
-                                    const struct ha_runner *runner);
-
-/* Does another region serve at once, whatever happens in the first one? */
-bool ha_target_is_routed(const struct ha_target *target);
-
-/* As ha_target_survives, under both readings; each design is played once. */
+/* Returns the largest loss that the drills tolerate under both readings. */
 enum ha_survives ha_waypoint_survives(struct ha_waypoints *all, struct ha_waypoint *w);
 
-/* Does a design stay up on every placement if a node fails during a drain? */
-bool ha_target_survives_drain(const struct ha_target *target,
-                              const struct ha_runner *runner);
-
-/* As ha_target_survives_drain, under both readings; each design is played once. */
+/* Do the drills tolerate a node failure during a drain under both readings? */
 bool ha_waypoint_survives_drain(struct ha_waypoints *all, struct ha_waypoint *w);
 
 /* Does `from` tolerate a node failure during a drain, while `to` does not, beyond what
@@ -165,36 +135,26 @@ bool ha_waypoint_survives_drain(struct ha_waypoints *all, struct ha_waypoint *w)
 bool ha_waypoint_loses_drain(struct ha_waypoints *all, struct ha_waypoint *from,
                              struct ha_waypoint *to);
 
-/* Returns the workload whose lucky placement a tolerated zone outage would rest on
- * (lint/zone_luck.c); or NULL. The service then meets no requirement about zones. */
+/* Returns the design as ha_judge_design takes it, with an undecided SLO. */
+struct ha_case ha_waypoint_case(struct ha_waypoint *w);
+
+/* As ha_input_evidence_of. */
+struct ha_input_evidence ha_waypoint_evidence(const struct ha_waypoint *w);
+
+/* Returns the workload whose lucky placement a tolerated failure would rest on
+ * (lint/zone_luck.c); or NULL. */
 const struct ha_workload *ha_waypoint_luck(const struct ha_waypoint *w);
 
-/* What is left of a drilled tolerance if the placement is lucky. */
-enum ha_survives ha_assured(enum ha_survives drilled, bool is_lucky);
-
-/* As ha_waypoint_survives, but without a zone outage that rests on luck. */
+/* As ha_waypoint_survives, but without a failure that is tolerated by luck. */
 enum ha_survives ha_waypoint_assures(struct ha_waypoints *all, struct ha_waypoint *w);
 
-/* Does the design tolerate all these failures, under both readings and without luck? It
- * plays only the drills that are asked for. */
+/* Is the verdict on these failures "met"? */
 bool ha_waypoint_tolerates(struct ha_waypoints *all, struct ha_waypoint *w,
                            struct ha_tolerance needed);
 
-/* Returns the tolerance that has this index in HA_SURVIVES_CHOICES; none if the index
- * is negative. */
-struct ha_tolerance ha_tolerance_of_choice(int index);
-
-/* "a zone outage", "a zone outage and a node failure during a drain". */
-const char *ha_tolerance_words(struct ha_tolerance tolerance);
-
-/* Its word in HA_SURVIVES_CHOICES. */
-const char *ha_tolerance_key(struct ha_tolerance tolerance);
-
-/* "a node failure", "a zone outage" or "a region outage". */
-const char *ha_failure_words(enum ha_survives failure);
-
-/* "none", "node", "zone" or "region". */
-const char *ha_survives_key(enum ha_survives survives);
+/* Is the design enough for these failures? See `suffices` in struct ha_judgement. */
+bool ha_waypoint_suffices(struct ha_waypoints *all, struct ha_waypoint *w,
+                          struct ha_tolerance needed);
 
 /* Frees all waypoints and texts. */
 void ha_waypoints_release(struct ha_waypoints *all);

@@ -96,7 +96,8 @@ const char *ha_benefit_words(struct ha_advice *a, const struct ha_decision *d)
     struct ha_waypoint *kept = a->row[a->design[a->start_design].row].waypoint;
 
     (void)ha_waypoint_survives(&a->waypoints, kept);
-    if (r->tolerates > d->current->tolerates && r->tolerates > kept->twin->survives) {
+    if (r->tolerates > d->current->tolerates &&
+        r->tolerates > kept->twin->drilled.survives) {
         return sim_arena_printf(&a->arena, "With %s, %s tolerates %s.",
                                 ha_short(r->name, 48).s, d->subject,
                                 ha_failure_words(r->tolerates));

@@ -298,7 +298,7 @@ static void add_by_hand(struct ha_advice *a, struct ha_decision *d)
         .downtime = downtime_text(a, row),
         .is_bound = is_bound(row->downtime_s),
         .within = "-",
-        .judgement = {HA_SLO_OPEN, HA_SLO_OPEN, HA_SLO_OPEN},
+        .judgement = {.slo = HA_SLO_OPEN, .loss = HA_SLO_OPEN, .all = HA_SLO_OPEN},
         .cost = a->has_prices ? "unknown" : NULL,
         .cluster_cost = d->row->cluster_cost != NULL ? "unknown" : NULL};
     if (step->is_locked && a->has_prices) { /* another size */
@@ -320,7 +320,8 @@ static enum ha_verdict better(enum ha_verdict a, enum ha_verdict b)
  * leads beyond them. */
 static struct ha_judgement judge_best(const struct ha_advice *a)
 {
-    struct ha_judgement best = {HA_SLO_MISSED, HA_SLO_MISSED, HA_SLO_MISSED};
+    struct ha_judgement best = {
+        .slo = HA_SLO_MISSED, .loss = HA_SLO_MISSED, .all = HA_SLO_MISSED};
     const struct ha_advice_row *beyond = NULL;
 
     for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
@@ -334,9 +335,9 @@ static struct ha_judgement judge_best(const struct ha_advice *a)
                          : !row->is_fixed && !row->is_added) {
             const struct ha_judgement own = judge(a, row);
 
-            best = (struct ha_judgement){better(best.slo, own.slo),
-                                         better(best.loss, own.loss),
-                                         better(best.all, own.all)};
+            best.slo = better(best.slo, own.slo);
+            best.loss = better(best.loss, own.loss);
+            best.all = better(best.all, own.all);
         }
     }
     return best;

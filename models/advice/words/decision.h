@@ -49,6 +49,7 @@ struct ha_decision_row {
     bool is_bound;      /* that is the upper end of its interval: "under 35 min" */
     const char *within; /* "73%" of periods keep the error budget; or "-" */
     struct sim_estimate saved_s; /* a year, against the current design */
+    bool is_lucky; /* the next failure after `tolerates` is tolerated only by luck */
     struct ha_judgement judgement;
     enum ha_survives tolerates;
     struct ha_risk zone, drain; /* a zone outage; a node failure during a drain */

@@ -104,6 +104,16 @@ static const struct ha_step *find_first_step(const struct ha_advice *a,
 {
     const struct ha_step *step = ha_path_ranked(&a->path, 1);
 
+    /* The figures assume that requests arrive, so this repair shows no gain. */
+    const struct ha_lint_finding *broken =
+        ha_lint_unreachable(&d->current->row->waypoint->lint);
+
+    for (const struct ha_step *s = a->path.first; broken != NULL && s != NULL;
+         s = s->next) {
+        if (s->finding != NULL && s->finding->rule == broken->rule) {
+            return s;
+        }
+    }
     if (a->path.wishes.is_untried) {
         return a->n_designs == 1 ? ha_advice_first_untried(a) : NULL;
     }
@@ -187,10 +197,11 @@ static const char *no_step_words(struct ha_advice *a, const struct ha_decision *
     if (a->path.wishes.is_untried) {
         return "none, because a run of fixed length tries no changes";
     }
-    if (d->recommended->zone.is_lucky) {
+    if (d->recommended->is_lucky) {
         return TEXT(
-            "check that %s's volumes are spread over the zones",
-            ha_short(ha_waypoint_luck(d->recommended->row->waypoint)->title, 40).s);
+            "check that %s's volumes are spread over the %ss",
+            ha_short(ha_waypoint_luck(d->recommended->row->waypoint)->title, 40).s,
+            ha_survives_key(d->recommended->tolerates + 1));
     }
     if (now->row->is_unreliable) {
         return "simulate longer before you decide";
@@ -262,12 +273,34 @@ static const char *what_meets(const struct ha_advice *a, const struct ha_decisio
                                                       : "no simulated change";
 }
 
+/* The remedy if the rules tolerate a failure that the running Pods do not; or NULL. */
+static const char *today_words(struct ha_advice *a, const struct ha_decision_row *r)
+{
+    const struct ha_waypoint *w = r->row->waypoint;
+    const struct ha_today pods = ha_waypoint_evidence(w).pods;
+
+    if (!r->judgement.suffices || !(r->zone.is_of_today || r->drain.is_of_today)) {
+        return NULL;
+    }
+    if (!pods.is_crowded) {
+        return "restore the pods that are not ready";
+    }
+    const struct ha_workload *crowded = w->lint.design->workload[pods.workload];
+
+    return ha_step_name(&a->arena, ha_respread_words(crowded->has_volume),
+                        crowded->title);
+}
+
 /* Fills the headline of an advice that recommends something. */
 static void recommend(struct ha_advice *a, struct ha_decision *d)
 {
     const struct ha_step *step = find_first_step(a, d);
     const char *text = action_words(a, d, step);
+    const char *today = today_words(a, d->recommended);
 
+    if (today != NULL) {
+        text = text != NULL ? TEXT("%s, and %s", today, text) : today;
+    }
     if (option_leads(a, d)) {
         step = d->option;
         const char *first = ha_step_and_fix(&a->arena, step, step->name);
@@ -277,7 +310,7 @@ static void recommend(struct ha_advice *a, struct ha_decision *d)
     /* A failover by hand may meet it, which no row of the advice shows. */
     const bool falls_short = (step == NULL || step->way == NULL) &&
                              d->recommended->judgement.loss == HA_SLO_MISSED &&
-                             !a->path.wishes.is_untried &&
+                             today == NULL && !a->path.wishes.is_untried &&
                              (d->option == NULL || !ha_step_is_required(a, d->option));
 
     if (falls_short) {
@@ -363,7 +396,8 @@ static const char *reason_words(struct ha_advice *a, const struct ha_decision *d
     if (!r->is_current) {
         when = TEXT("With %s", ha_short(ha_design_words(a, r->row), 40).s);
     }
-    if (r->tolerates == HA_SURVIVES_NONE && w->why != NULL && r->is_current) {
+    if (r->tolerates == HA_SURVIVES_NONE && w->why != NULL && r->is_current &&
+        !r->is_lucky) {
         return TEXT("Single point of failure%s.", cause_words(a, d));
     }
     if (a->wishes.path.survive.has_drain &&
@@ -374,7 +408,7 @@ static const char *reason_words(struct ha_advice *a, const struct ha_decision *d
     if (r->tolerates < HA_SURVIVES_ZONE) {
         const char *text =
             TEXT("%s %s take %s down%s.", ha_failure_words(r->tolerates + 1),
-                 r->zone.is_lucky ? "may" : "can", d->subject, cause_words(a, d));
+                 r->is_lucky ? "may" : "can", d->subject, cause_words(a, d));
 
         if (r->is_current && strlen(when) + 2 + strlen(text) > HA_NOTES_COLUMNS) {
             return ha_capital(&a->arena, text);

@@ -51,6 +51,13 @@ static struct ha_risk risk_of_today(void)
         {.n = 1, .n_stops = 1, .n_down = 1}, "at risk", .is_of_today = true};
 }
 
+static void leave_to_luck(struct ha_risk *risk)
+{
+    if (ha_risk_is_none(risk)) {
+        *risk = (struct ha_risk){risk->stops, "not assured", .is_lucky = true};
+    }
+}
+
 static struct ha_stops stops_of(const struct ha_survival *s, enum ha_loss_kind kind,
                                 uint32_t service)
 {
@@ -67,7 +74,7 @@ static struct ha_stops stops_of(const struct ha_survival *s, enum ha_loss_kind k
 static struct ha_risk find_risk(struct ha_advice *a, const struct ha_advice_row *row,
                                 enum ha_loss_kind kind)
 {
-    const struct ha_waypoint *known = row->waypoint->twin;
+    const struct ha_drilled *known = &row->waypoint->twin->drilled;
     const bool has_one_region = row->finding.target->regions == NULL;
     const bool stays_up = kind == HA_LOSE_ZONES
                               ? has_one_region && known->survives >= HA_SURVIVES_ZONE
@@ -132,14 +139,14 @@ void ha_decision_fill_risks(struct ha_advice *a, const struct ha_decision *d,
     }
     (void)ha_waypoint_survives(&a->waypoints, row->waypoint);
 
-    const enum ha_survives by_rules = row->waypoint->twin->survives;
+    const enum ha_survives by_rules = row->waypoint->twin->drilled.survives;
+    const struct ha_input_evidence input = ha_waypoint_evidence(row->waypoint);
 
-    r->tolerates = by_rules;
+    r->tolerates = ha_assured(by_rules, input.today);
     r->zone = find_risk(a, row, HA_LOSE_ZONES);
     r->drain = find_risk(a, row, HA_LOSE_NODE_IN_DRAIN);
     /* The pods of a running cluster may stand worse than its rules place them. */
-    if (!row->is_fixed && d->weakness->survives[row->written] < by_rules) {
-        r->tolerates = d->weakness->survives[row->written];
+    if (r->tolerates < by_rules) {
         if (r->tolerates < HA_SURVIVES_ZONE && ha_risk_is_none(&r->zone)) {
             r->zone = risk_of_today();
         }
@@ -147,12 +154,13 @@ void ha_decision_fill_risks(struct ha_advice *a, const struct ha_decision *d,
             r->drain = risk_of_today();
         }
     }
-    const enum ha_survives assured =
-        ha_assured(r->tolerates, ha_waypoint_luck(row->waypoint) != NULL);
-
-    if (assured < r->tolerates) {
-        r->tolerates = assured;
-        r->zone = (struct ha_risk){r->zone.stops, "not assured", .is_lucky = true};
+    if (ha_assured(r->tolerates, input.luck) < r->tolerates) {
+        r->tolerates = ha_assured(r->tolerates, input.luck);
+        r->is_lucky = true;
+        leave_to_luck(&r->zone);
+        if (r->tolerates == HA_SURVIVES_NONE) {
+            leave_to_luck(&r->drain);
+        }
     }
     if (row->is_unreachable) {
         r->tolerates = HA_SURVIVES_NONE;

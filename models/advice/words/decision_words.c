@@ -118,6 +118,9 @@ const char *ha_slo_evidence(struct sim_arena *arena, const struct ha_advice *a,
     if (row->is_unreachable) {
         return "No request succeeds.";
     }
+    if (r->judgement.slo_reason == HA_REASON_UNREAD) {
+        return "A part of the input could not be read.";
+    }
     if (r->judgement.slo == HA_SLO_MET ||
         (r->judgement.slo == HA_SLO_MISSED &&
          ha_slo_mean_decides(&a->slo, row->met_share, mean))) {

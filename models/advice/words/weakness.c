@@ -130,7 +130,7 @@ static bool is_cured(struct inquiry *q)
     }
     w = spared != NULL ? ha_waypoint_sparing(&q->a->waypoints, w, spared) : w;
     (void)ha_waypoint_survives(&q->a->waypoints, w);
-    return w->twin->survives >= q->loss;
+    return w->twin->drilled.survives >= q->loss;
 }
 
 /* If no fixes are enough, the suspects that are fatal by themselves are still causes,
@@ -170,15 +170,17 @@ static void find_cause(struct ha_advice *a, struct ha_weakness *w)
 
 /* The drills pass, so no fix needs to be tried. */
 static void name_luck(struct ha_advice *a, struct ha_weakness *w,
-                      const struct ha_workload *lucky)
+                      struct ha_objection luck)
 {
+    const int rule =
+        luck.failure == HA_SURVIVES_NODE ? HA_LINT_shared_node : HA_LINT_shared_zone;
     const struct ha_lint *lint = &a->row[w->row].waypoint->lint;
 
-    w->why = ha_step_name(&a->arena, HA_LUCK_WORDS, lucky->title);
+    w->why = luck.why;
     for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
          f++) {
-        if (f->rule == &ha_lint_rules[HA_LINT_shared_zone] &&
-            f->workload == lucky->index) {
+        if (f->rule == &ha_lint_rules[rule] &&
+            f->workload == ha_lucky_workload(lint, luck.failure)->index) {
             w->finding = f;
         }
     }
@@ -204,16 +206,11 @@ static void name_outside(struct ha_advice *a, struct ha_weakness *w)
 static const char *play(struct ha_advice *a, struct ha_weakness *w, uint32_t i)
 {
     const struct ha_advice_row *row = &a->row[i];
-    const char *why = NULL;
+    const struct ha_objection today = ha_waypoint_evidence(row->waypoint).today;
 
     w->surely_survives[i] = ha_waypoint_survives(&a->waypoints, row->waypoint);
-    w->survives[i] = row->waypoint->twin->survives;
-    for (enum ha_survives loss = HA_SURVIVES_NODE;
-         loss <= w->survives[i] && loss <= HA_SURVIVES_ZONE; loss++) {
-        why = ha_row_stop_today(&a->arena, loss, row);
-        w->survives[i] = why != NULL ? loss - 1 : w->survives[i];
-    }
-    return why;
+    w->survives[i] = ha_assured(row->waypoint->twin->drilled.survives, today);
+    return w->survives[i] < row->waypoint->twin->drilled.survives ? today.why : NULL;
 }
 
 const struct ha_weakness *ha_advice_weakness(struct ha_advice *a)
@@ -224,7 +221,7 @@ const struct ha_weakness *ha_advice_weakness(struct ha_advice *a)
     w->row = a->asked;
 
     const struct ha_design *design = &a->row[w->row].finding.target->design;
-    const struct ha_workload *lucky = ha_waypoint_luck(a->row[w->row].waypoint);
+    const struct ha_objection luck = ha_waypoint_evidence(a->row[w->row].waypoint).luck;
 
     w->survives = sim_arena_calloc(&a->arena, a->n, sizeof(*w->survives));
     w->surely_survives = sim_arena_calloc(&a->arena, a->n, sizeof(*w->survives));
@@ -234,16 +231,16 @@ const struct ha_weakness *ha_advice_weakness(struct ha_advice *a)
 
         today = i == w->row ? why : today;
     }
-    if (today != NULL) {
-        w->why = sim_arena_printf(&a->arena, "today, %s", today);
+    if (ha_assured(w->survives[w->row], luck) < w->survives[w->row]) {
+        name_luck(a, w, luck);
+    } else if (today != NULL) {
+        w->why = today;
     } else if (w->survives[w->row] == HA_SURVIVES_NODE && design->host.n_zones == 1) {
         /* An installer's file names no zones, so one is only assumed. */
         w->why = design->host.is_dedicated ? "no second zone is configured"
                                            : "all nodes are in one zone";
     } else if (w->survives[w->row] < HA_SURVIVES_ZONE) {
         find_cause(a, w);
-    } else if (lucky != NULL) {
-        name_luck(a, w, lucky);
     }
     name_outside(a, w);
     return w;

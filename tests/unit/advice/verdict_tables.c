@@ -21,7 +21,7 @@ Test(verdict_tables, a_requirement_is_met_only_under_both_readings)
         struct ha_evidence evidence;
         enum ha_verdict all;
     } rows[] = {
-        {"no demand", false, NONE, {.is_unreachable = true}, MET},
+        {"no demand", false, NONE, {.input.is_unreachable = true}, MET},
         {"SLO, both", true, NONE, {.own.slo = MET, .cautious.slo = MET}, MET},
         {"SLO, first", true, NONE, {.own.slo = MET, .cautious.slo = MISSED}, OPEN},
         {"SLO, second", true, NONE, {.own.slo = MISSED, .cautious.slo = MET}, OPEN},
@@ -50,12 +50,12 @@ Test(verdict_tables, a_requirement_is_met_only_under_both_readings)
          ZONE,
          {.own = {OPEN, true, NODE}, .cautious = {OPEN, true, NODE}},
          MISSED},
-        {"unreachable", true, NONE, {.is_unreachable = true}, MISSED},
+        {"unreachable", true, NONE, {.input.is_unreachable = true}, MISSED},
         {"recovery", false, NONE, {.lacks_recovery = true}, MISSED}};
 
     for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
-        const struct ha_requirements demand = {{.is_asked = rows[i].has_slo},
-                                               {rows[i].survive, false}};
+        const struct ha_requirements demand = {.slo.is_asked = rows[i].has_slo,
+                                               .survive.loss = rows[i].survive};
 
         cr_expect_eq(ha_judge(&demand, &rows[i].evidence).all, rows[i].all, "%s",
                      rows[i].what);

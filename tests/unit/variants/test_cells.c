@@ -133,6 +133,6 @@ Test(cells, that_miss_the_slo_by_far_get_a_rough_answer)
     runner.slo.sure = 0.95;
     cr_assert_eq(ha_runner_run_cells(&runner, &cells, &err), 0);
     cr_assert_eq(cell[0].state, HA_CELL_HOPELESS);
-    cr_assert_eq(ha_cell_judge(&runner.slo, &cell[0]), HA_SLO_MISSED);
+    cr_assert_eq(ha_cell_judge(&runner.slo, &cell[0]).all, HA_SLO_MISSED);
     cr_assert_gt(sim_estimate_relative_half_width(cell[0].unavailability), 0.02);
 }

@@ -1,0 +1,322 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A pass is given only for what was seen. Each requirement gets the first reason that
+ * speaks against it, and the verdict follows from that reason alone.
+ *
+ * A design with doubts has a second, cautious reading. A requirement is met if it holds
+ * under both readings. It is missed if it fails under the first, and is not known to
+ * hold under the second. Otherwise it is undecided. A file that could not be read may
+ * hold anything, so it leaves the cautious reading unknown.
+ */
+#include "models/drills/judgement.h"
+
+#include "models/design/guess_words.h"
+#include "models/drills/outside_losses.h"
+#include "models/lint/ignore.h"
+#include "models/lint/lint_pods.h"
+#include "models/readers/folder.h"
+#include "models/text/file.h"
+#include "models/text/input_faults.h"
+#include "sim/check.h"
+#include "sim/memory.h"
+
+static const struct {
+    const char *id, *why;
+} reasons[HA_N_REASONS] = {
+    [HA_REASON_UNREACHABLE] = {"unreachable", "no request reaches the service"},
+    [HA_REASON_DOWNTIME] = {"downtime", NULL},
+    [HA_REASON_OUTSIDE] = {"outside-system", "a system outside the cluster fails too"},
+    [HA_REASON_DRILL] = {"drill", "too few pods remain"},
+    [HA_REASON_TODAY] = {"today", NULL},
+    [HA_REASON_RECOVERY] = {"recovery", NULL},
+    [HA_REASON_UNREAD] = {"unread-file", "a part of the input could not be read"},
+    [HA_REASON_DOUBT] = {"doubt", "the answer rests on an assumption"},
+    [HA_REASON_LUCK] = {"luck", NULL},
+    [HA_REASON_NOISE] = {"noise", NULL}};
+
+const char *ha_reason_id(enum ha_reason reason)
+{
+    return reasons[reason].id;
+}
+
+const char *ha_verdict_word(enum ha_verdict verdict)
+{
+    static const char *const word[] = {
+        [HA_SLO_MET] = "met", [HA_SLO_MISSED] = "missed", [HA_SLO_OPEN] = "undecided"};
+
+    return word[verdict];
+}
+
+/* ---- weighing the evidence ---- */
+
+enum ha_survives ha_assured(enum ha_survives drilled, struct ha_objection objection)
+{
+    const bool applies =
+        objection.failure > HA_SURVIVES_NONE && objection.failure <= drilled;
+
+    return applies ? objection.failure - 1 : drilled;
+}
+
+static enum ha_verdict judge_loss(struct ha_outcome outcome, struct ha_tolerance needed)
+{
+    if (!outcome.knows_losses) {
+        return HA_SLO_OPEN;
+    }
+    if (outcome.survives < needed.loss ||
+        (needed.has_drain && !outcome.survives_drain)) {
+        return HA_SLO_MISSED;
+    }
+    return HA_SLO_MET;
+}
+
+/* Joins the verdicts under both readings. `if_missed` is the reason for a miss. */
+static enum ha_reason join_readings(const struct ha_input_evidence *input,
+                                    enum ha_verdict own, enum ha_verdict cautious,
+                                    enum ha_reason if_missed)
+{
+    const bool is_blind = input->is_unread || input->is_unbounded;
+
+    if (input->is_unreachable) {
+        return HA_REASON_UNREACHABLE;
+    }
+    if (ha_verdict_of_both(own, is_blind ? HA_SLO_OPEN : cautious) == HA_SLO_MISSED) {
+        return if_missed;
+    }
+    if (is_blind || own != cautious) {
+        return input->is_unread ? HA_REASON_UNREAD : HA_REASON_DOUBT;
+    }
+    return own == HA_SLO_OPEN ? HA_REASON_NOISE : HA_REASON_NONE;
+}
+
+static enum ha_reason first_of(enum ha_reason a, enum ha_reason b)
+{
+    return b == HA_REASON_NONE || (a != HA_REASON_NONE && a < b) ? a : b;
+}
+
+static enum ha_verdict verdict_for(enum ha_reason reason)
+{
+    if (reason == HA_REASON_NONE) {
+        return HA_SLO_MET;
+    }
+    return reason < HA_REASON_UNREAD ? HA_SLO_MISSED : HA_SLO_OPEN;
+}
+
+static void judge_failures(struct ha_tolerance needed, const struct ha_evidence *e,
+                           struct ha_judgement *j)
+{
+    const struct ha_input_evidence *input = &e->input;
+    const enum ha_verdict own = judge_loss(e->own, needed);
+    const enum ha_verdict cautious = judge_loss(e->cautious, needed);
+    const bool is_lucky = ha_assured(needed.loss, input->luck) < needed.loss;
+    const unsigned losses =
+        (needed.loss >= HA_SURVIVES_ZONE ? HA_LOSE_ZONES : HA_LOSE_NODE) |
+        (needed.has_drain ? HA_LOSE_NODE_IN_DRAIN : 0);
+
+    j->loss_reason = join_readings(
+        input, own, cautious,
+        (input->outside_losses & losses) != 0 ? HA_REASON_OUTSIDE : HA_REASON_DRILL);
+    j->why = reasons[j->loss_reason].why;
+    if (verdict_for(j->loss_reason) != HA_SLO_MISSED &&
+        ha_assured(needed.loss, input->today) < needed.loss) {
+        j->loss_reason = HA_REASON_TODAY;
+        j->why = input->today.why;
+    } else if (j->loss_reason == HA_REASON_NONE && is_lucky) {
+        j->loss_reason = HA_REASON_LUCK;
+        j->why = input->luck.why;
+    }
+    j->suffices = own == HA_SLO_MET && cautious == HA_SLO_MET && !is_lucky &&
+                  !input->is_unreachable;
+}
+
+struct ha_judgement ha_judge(const struct ha_requirements *demand,
+                             const struct ha_evidence *e)
+{
+    struct ha_judgement j = {.suffices = true};
+
+    if (demand->slo.is_asked) {
+        j.slo_reason =
+            join_readings(&e->input, e->own.slo, e->cautious.slo, HA_REASON_DOWNTIME);
+    }
+    if (demand->survive.loss > HA_SURVIVES_NONE) {
+        judge_failures(demand->survive, e, &j);
+    }
+    j.reason = first_of(first_of(j.slo_reason, j.loss_reason),
+                        e->lacks_recovery ? HA_REASON_RECOVERY : HA_REASON_NONE);
+    j.slo = verdict_for(j.slo_reason);
+    j.loss = verdict_for(j.loss_reason);
+    j.all = verdict_for(j.reason);
+    SIM_CHECK(j.suffices || j.loss != HA_SLO_MET);
+    return j;
+}
+
+/* ---- what the input shows ---- */
+
+const struct ha_workload *ha_lucky_workload(const struct ha_lint *lint,
+                                            enum ha_survives failure)
+{
+    if (failure == HA_SURVIVES_NONE) {
+        return NULL;
+    }
+    return (failure == HA_SURVIVES_NODE ? lint->lucky_node : lint->lucky)[lint->judged];
+}
+
+/* Running Pods show where the volumes are, so a safe placement is no longer luck. Their
+ * zones are known only if the input has the nodes too. */
+static struct ha_objection find_luck(struct sim_arena *arena,
+                                     const struct ha_lint *lint,
+                                     const struct ha_today *pods)
+{
+    const struct ha_workload *on_nodes = ha_lucky_workload(lint, HA_SURVIVES_NODE);
+    const struct ha_workload *in_zones = ha_lucky_workload(lint, HA_SURVIVES_ZONE);
+
+    if (on_nodes != NULL && (!pods->is_complete || pods->nodes.n > 0)) {
+        return (struct ha_objection){
+            HA_SURVIVES_NODE,
+            sim_arena_printf(arena, "no hard rule spreads %s evenly over the nodes",
+                             on_nodes->title)};
+    }
+    if (in_zones != NULL &&
+        (!pods->is_complete || pods->zones.n > 0 || ha_lint_assumes_nodes(lint))) {
+        return (struct ha_objection){
+            HA_SURVIVES_ZONE,
+            sim_arena_printf(arena, "no hard rule spreads %s evenly over the zones",
+                             in_zones->title)};
+    }
+    return (struct ha_objection){HA_SURVIVES_NONE, NULL};
+}
+
+/* Returns the findings about the judged service. A target without a model has none yet. */
+static const struct ha_lint *find_lint(const struct ha_case *c,
+                                       struct sim_arena *scratch)
+{
+    struct ha_lint *lint = sim_arena_alloc(scratch, sizeof(*lint));
+    struct sim_err ignored; /* the command has reported it for the user's design */
+
+    *lint = c->lint != NULL ? *c->lint : c->own.target->lint;
+    lint->arena = scratch;
+    if (lint->design == NULL) {
+        ha_lint_run(lint, &c->own.target->design, scratch, NULL);
+        if (ha_file_exists(HA_LINT_CONFIG)) {
+            (void)ha_lint_ignore(lint, HA_LINT_CONFIG, &ignored);
+        }
+    }
+    if (c->service != NULL) {
+        (void)ha_lint_judge(lint, c->service, &ignored);
+    }
+    return lint;
+}
+
+struct ha_input_evidence ha_input_evidence_of(struct sim_arena *arena,
+                                              const struct ha_case *c)
+{
+    const struct ha_target *target = c->own.target;
+    const struct ha_design_request *request = &target->request;
+    struct ha_input_evidence e = {
+        .is_unread = ha_folders_fault(request->n_files, request->file, false) != NULL};
+    struct sim_arena scratch;
+
+    if (!target->has_design) {
+        return e;
+    }
+    sim_arena_init(&scratch);
+
+    const struct ha_lint *lint = find_lint(c, &scratch);
+
+    e.is_unreachable = ha_lint_unreachable(lint) != NULL;
+    e.is_unbounded = ha_doubts_are_unbounded(&target->design);
+    for (unsigned kind = HA_LOSE_NODE; kind <= HA_LOSE_ZONES; kind *= 2) {
+        if (ha_outside_fault(target, lint->judged, kind, HA_ANY_ZONES) != NULL) {
+            e.outside_losses |= kind;
+        }
+    }
+    if (!ha_target_is_routed(target)) { /* else another region serves meanwhile */
+        e.pods = ha_today_of(arena, lint, request, c->space);
+        e.luck = find_luck(arena, lint, &e.pods);
+    }
+    if (e.pods.why != NULL) {
+        e.today.failure =
+            e.pods.is_down || e.pods.nodes.n > 0 ? HA_SURVIVES_NODE : HA_SURVIVES_ZONE;
+        e.today.why = sim_arena_printf(arena, "today, %s", e.pods.why);
+    }
+    sim_arena_clear(&scratch);
+    return e;
+}
+
+/* ---- the drills under both readings ---- */
+
+void ha_request_read_otherwise(struct ha_design_request *request,
+                               struct sim_arena *arena, const struct ha_design *design)
+{
+    const char **set =
+        sim_arena_calloc(arena, request->n_sets + design->n_guesses + 1, sizeof(*set));
+
+    for (uint32_t i = 0; i < request->n_sets; i++) {
+        set[i] = request->set[i];
+    }
+    request->set = set;
+    for (uint32_t i = 0; i < design->n_guesses; i++) {
+        if (design->guess[i].other != NULL) {
+            set[request->n_sets++] = sim_arena_strdup(arena, design->guess[i].other);
+            request->is_variant = true;
+        }
+    }
+    /* Other dependencies could lead to the choice of another service. */
+    if (design->reading != NULL && design->n_guesses > 0) {
+        request->service = sim_arena_strdup(arena, design->service[0].name);
+    }
+}
+
+static struct ha_outcome drill(const struct ha_case *c, struct ha_case_reading reading,
+                               struct ha_tolerance needed)
+{
+    struct ha_drilled fresh = {.knows_zones = false};
+    struct ha_drilled *known = reading.drilled != NULL ? reading.drilled : &fresh;
+
+    ha_tolerance_drill(reading.target, c->service, c->stop, needed, known);
+    return (struct ha_outcome){reading.slo, true, known->survives,
+                               known->survives_drain};
+}
+
+/* The user has not written the cautious reading, so its faults are not printed. */
+static struct ha_outcome load_and_drill(struct sim_arena *arena,
+                                        const struct ha_case *c,
+                                        struct ha_tolerance needed)
+{
+    struct ha_design_request request = c->own.target->request;
+    struct ha_target *other = sim_alloc(1, sizeof(*other));
+    struct ha_outcome outcome = {.slo = c->cautious.slo};
+    ha_fault_listener *listener = ha_fault_listen(NULL);
+    struct sim_err ignored;
+
+    ha_request_read_otherwise(&request, arena, &c->own.target->design);
+    if (needed.loss > HA_SURVIVES_NONE &&
+        ha_target_load(&request, other, &ignored) == 0) {
+        outcome =
+            drill(c, (struct ha_case_reading){other, c->cautious.drilled, outcome.slo},
+                  needed);
+        ha_target_release(other);
+    }
+    ha_fault_listen(listener);
+    sim_free(other);
+    return outcome;
+}
+
+struct ha_judgement ha_judge_design(struct sim_arena *arena,
+                                    const struct ha_requirements *demand,
+                                    const struct ha_case *c)
+{
+    const struct ha_target *target = c->own.target;
+    struct ha_evidence e = {
+        .own = drill(c, c->own, demand->survive),
+        .input = ha_input_evidence_of(arena, c),
+        .lacks_recovery = !ha_recovery_meets(&target->recovery, &demand->recovery)};
+
+    if (target->design.n_guesses == 0) {
+        e.cautious = e.own;
+    } else if (c->cautious.target != NULL) {
+        e.cautious = drill(c, c->cautious, demand->survive);
+    } else {
+        e.cautious = load_and_drill(arena, c, demand->survive);
+    }
+    return ha_judge(demand, &e);
+}

@@ -1,0 +1,191 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Which failures a design tolerates, according to the drills (survival.h).
+ *
+ * A failure counts as tolerated only if the service stays up on every placement. One
+ * placement with an outage therefore settles the question, and the drills end there.
+ * Their seeds are fixed, so these answers never depend on --seed.
+ */
+#include "models/drills/tolerance.h"
+
+#include <string.h>
+
+#include "models/design/zone_regions.h"
+#include "models/drills/outside_losses.h"
+#include "sim/check.h"
+
+/* ---- drills ---- */
+
+/* The commands have checked the name. */
+static uint32_t index_of(const struct ha_target *target, const char *service)
+{
+    const struct sim_model *model = &target->own_model;
+
+    for (uint32_t i = 0; service != NULL && i < model->n_services; i++) {
+        if (strcmp(model->service[i], service) == 0) {
+            return i;
+        }
+    }
+    return 0;
+}
+
+uint32_t ha_placements_down(const struct ha_target *target, const char *service,
+                            struct ha_survival_request request)
+{
+    struct ha_survival survival;
+    struct sim_err ignored;
+
+    request.service = index_of(target, service);
+    request.watch_s = HA_ODDS_WATCH_S;
+    request.outage_watch_s = 0;
+    if (ha_survival_study(target, &request, &survival, &ignored) != 0) {
+        return UINT32_MAX;
+    }
+    uint32_t n_down = survival.n_placements > 0 ? 0 : UINT32_MAX;
+
+    for (uint32_t i = 0; i < survival.n_losses; i++) {
+        n_down += survival.loss[i].service[request.service].n_down;
+    }
+    ha_survival_release(&survival);
+    return n_down;
+}
+
+static bool always_survives(const struct ha_target *target, const char *service,
+                            const volatile sig_atomic_t *stop, enum ha_loss_kind loss)
+{
+    struct ha_survival_request request = ha_survival_default(loss);
+
+    request.ends_at_down = true;
+    request.stop = stop;
+    return target->has_design && ha_placements_down(target, service, request) == 0;
+}
+
+/* Returns the zones, as bits, of the region that begins with this zone. */
+static uint32_t zones_of_region(const struct ha_host *host, uint32_t first)
+{
+    uint32_t zones = 0;
+
+    for (uint32_t z = 0; z < host->n_zones; z++) {
+        zones |= (uint32_t)(host->regions->first[z] == first) << z;
+    }
+    return zones;
+}
+
+/* Of a host whose zones lie in several regions. */
+static bool survives_each_region(const struct ha_target *target, const char *service,
+                                 const volatile sig_atomic_t *stop)
+{
+    const struct ha_host *host = &target->design.host;
+    struct ha_drill_plan plan = {.n_steps = 1, .watch_s = HA_ODDS_WATCH_S};
+    const uint32_t judged = index_of(target, service);
+    struct ha_drill drill;
+    struct sim_err ignored;
+
+    if (host->regions == NULL ||
+
+        ha_drill_open_zones(&drill, target, &ignored) != 0) {
+        return false;
+    }
+    bool stays_up = drill.plan->kube.infra.fm[HA_FM_REGION_ALONE].is_on;
+
+    for (uint32_t z = 0; stays_up && z < host->n_zones; z++) {
+        plan.step[0] =
+            (struct ha_drill_step){.order = HA_FM_REGION_ALONE,
+                                   .target = {.kind = HA_KIND_ZONE, .entity = z},
+                                   .for_s = -1};
+        stays_up = host->regions->first[z] != z ||
+                   (ha_outside_fault(&drill.target, judged, HA_LOSE_ZONES,
+                                     zones_of_region(host, z)) == NULL &&
+                    ha_survival_of_drill(&drill, &plan, judged, stop).n_stops == 0);
+    }
+    ha_drill_close(&drill);
+    return stays_up;
+}
+
+bool ha_target_is_routed(const struct ha_target *target)
+{
+    const struct ha_regions *regions = target->regions;
+
+    return regions != NULL && regions->n > 1 &&
+           (!target->has_design || ha_regions_are_routed(regions));
+}
+
+/* A zone is lost with all its nodes, so the loss of a node need not be played too. */
+void ha_tolerance_drill(const struct ha_target *target, const char *service,
+                        const volatile sig_atomic_t *stop, struct ha_tolerance needed,
+                        struct ha_drilled *known)
+{
+    const bool has_other = target->regions != NULL && target->regions->n > 1;
+
+    if (needed.loss > HA_SURVIVES_NONE && !known->knows_zones) {
+        known->knows_zones = true;
+        if (ha_target_is_routed(target)) {
+            known->survives = HA_SURVIVES_REGION;
+        } else if (always_survives(target, service, stop, HA_LOSE_ZONES)) {
+            known->survives = has_other || survives_each_region(target, service, stop)
+                                  ? HA_SURVIVES_REGION
+                                  : HA_SURVIVES_ZONE;
+        }
+    }
+    if (needed.loss == HA_SURVIVES_NODE && known->survives == HA_SURVIVES_NONE &&
+        !known->knows_node) {
+        known->knows_node = true;
+        if (always_survives(target, service, stop, HA_LOSE_NODE)) {
+            known->survives = HA_SURVIVES_NODE;
+        }
+    }
+    if (needed.has_drain && known->survives >= needed.loss && !known->knows_drain) {
+        known->knows_drain = true;
+        known->survives_drain =
+            always_survives(target, service, stop, HA_LOSE_NODE_IN_DRAIN);
+    }
+}
+
+/* ---- words ---- */
+
+/* In the order of HA_SURVIVES_CHOICES, which begins with enum ha_survives. */
+static const struct choice {
+    struct ha_tolerance tolerance;
+    const char *key, *words;
+} choices[] = {
+    {{HA_SURVIVES_NONE, false}, "none", "no failure"},
+    {{HA_SURVIVES_NODE, false}, "node", "a node failure"},
+    {{HA_SURVIVES_ZONE, false}, "zone", "a zone outage"},
+    {{HA_SURVIVES_REGION, false}, "region", "a region outage"},
+    {{HA_SURVIVES_NODE, true}, "drain", HA_DRAIN_WORDS},
+    {{HA_SURVIVES_ZONE, true}, "zone,drain", "a zone outage and " HA_DRAIN_WORDS},
+    {{HA_SURVIVES_REGION, true},
+     "region,drain",
+     "a region outage and " HA_DRAIN_WORDS}};
+
+static const struct choice *choice_of(struct ha_tolerance tolerance)
+{
+    SIM_CHECK(!tolerance.has_drain || tolerance.loss > HA_SURVIVES_NONE);
+    return &choices[tolerance.loss + (tolerance.has_drain ? HA_SURVIVES_REGION : 0)];
+}
+
+struct ha_tolerance ha_tolerance_of_choice(int index)
+{
+    SIM_CHECK(index < (int)(sizeof(choices) / sizeof(*choices)));
+    return choices[index > 0 ? index : 0].tolerance;
+}
+
+const char *ha_tolerance_words(struct ha_tolerance tolerance)
+{
+    return choice_of(tolerance)->words;
+}
+
+const char *ha_tolerance_key(struct ha_tolerance tolerance)
+{
+    return choice_of(tolerance)->key;
+}
+
+const char *ha_failure_words(enum ha_survives failure)
+{
+    return choices[failure].words;
+}
+
+const char *ha_survives_key(enum ha_survives loss)
+{
+    return choices[loss].key;
+}

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The failures that a service can be required to tolerate, and their drills. */
+#ifndef HA_TOLERANCE_H
+#define HA_TOLERANCE_H
+
+#include "models/drills/survival.h"
+
+/* The largest loss that never stops a service. Each includes the ones before it. The
+ * loss of a region is survived if another one takes over, however long that takes. */
+enum ha_survives {
+    HA_SURVIVES_NONE,
+    HA_SURVIVES_NODE,
+    HA_SURVIVES_ZONE,
+    HA_SURVIVES_REGION
+};
+
+/* The failures that a service must tolerate. A node failure during a drain stands
+ * beside the order above: three members in three zones tolerate a zone outage but not
+ * that failure, and five members in one zone do the opposite. */
+struct ha_tolerance {
+    enum ha_survives loss;
+    bool has_drain; /* then `loss` is at least a node */
+};
+#define HA_SURVIVES_CHOICES "none|node|zone|region|drain|zone,drain|region,drain"
+#define HA_DRAIN_WORDS      "a node failure during a drain"
+
+/* What the drills of a design have found so far. It begins as zeros. */
+struct ha_drilled {
+    bool knows_zones, knows_node, knows_drain;
+    enum ha_survives survives;
+    bool survives_drain;
+};
+
+/* Plays the drills that decide on these failures, unless `known` has their result.
+ * Asking for a node failure finds the largest loss that is tolerated. `service` is a
+ * name, or NULL for the first one; `stop` may be NULL. */
+void ha_tolerance_drill(const struct ha_target *target, const char *service,
+                        const volatile sig_atomic_t *stop, struct ha_tolerance needed,
+                        struct ha_drilled *known);
+
+/* Returns the number of placements in which the service does not stay up, or UINT32_MAX
+ * if the drills cannot be played. */
+uint32_t ha_placements_down(const struct ha_target *target, const char *service,
+                            struct ha_survival_request request);
+
+/* Does another region serve at once, whatever happens in the first one? */
+bool ha_target_is_routed(const struct ha_target *target);
+
+/* Returns the tolerance that has this index in HA_SURVIVES_CHOICES; none if the index
+ * is negative. */
+struct ha_tolerance ha_tolerance_of_choice(int index);
+
+/* "a zone outage", "a zone outage and a node failure during a drain". */
+const char *ha_tolerance_words(struct ha_tolerance tolerance);
+
+/* Its word in HA_SURVIVES_CHOICES. */
+const char *ha_tolerance_key(struct ha_tolerance tolerance);
+
+/* "a node failure", "a zone outage" or "a region outage". */
+const char *ha_failure_words(enum ha_survives failure);
+
+/* "none", "node", "zone" or "region". */
+const char *ha_survives_key(enum ha_survives survives);
+
+#endif
