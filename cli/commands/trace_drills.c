@@ -159,6 +159,25 @@ static int play_often(struct cli_trace_flags *a, const struct drill *d,
                               : CLI_EXIT_NO;
 }
 
+/* The verdict goes by the drills that were played, with their seed and duration. */
+static struct ha_judgement judge_loss(struct sim_arena *arena,
+                                      const struct ha_target *target,
+                                      const struct ha_survival *s,
+                                      const struct ha_survived_loss *loss)
+{
+    const bool stays_up = loss->service[s->request.service].n_down == 0;
+    const struct ha_requirements demand = {
+        .survive = {loss->kind == HA_LOSE_ZONES ? HA_SURVIVES_ZONE : HA_SURVIVES_NODE,
+                    loss->kind == HA_LOSE_NODE_IN_DRAIN}};
+    struct ha_drilled played = {
+        true, true, true, stays_up ? demand.survive.loss : HA_SURVIVES_NONE, stays_up};
+    const struct ha_case c = {.own = {target, &played, HA_SLO_OPEN},
+                              .service = s->service[s->request.service],
+                              .stop = s->request.stop};
+
+    return ha_judge_design(arena, &demand, &c);
+}
+
 /* `--lose zone` or `--lose node` without a name. */
 static int play_losses(struct cli_trace_flags *a, const struct ha_target *target)
 {
@@ -186,6 +205,15 @@ static int play_losses(struct cli_trace_flags *a, const struct ha_target *target
     if (ha_has_several_regions(target) && (request.losses & HA_LOSE_ZONES) != 0 &&
         survival.n_placements > 0) {
         answer.regions = ha_region_losses_worst(target, &survival, &arena);
+    }
+    for (uint32_t k = 0; k < survival.n_losses; k++) {
+        const enum ha_loss_kind kind = survival.loss[k].kind;
+
+        if (k == 0 || kind != survival.loss[k - 1].kind) {
+            answer.judgement[kind] = judge_loss(
+                &arena, target, &survival,
+                kind == HA_LOSE_ZONES ? &survival.any_zone : &survival.loss[k]);
+        }
     }
     cli_other_reading_lose(&other, &subject, &request);
 

@@ -30,10 +30,7 @@ static const char *reach_of(const struct ha_audit_row *row)
 
 static const char *verdict_of(const struct ha_audit_row *row)
 {
-    static const char *const word[] = {
-        [HA_SLO_MET] = "met", [HA_SLO_MISSED] = "missed", [HA_SLO_OPEN] = "undecided"};
-
-    return ha_row_has_demand(row) ? word[ha_row_judge(row).all] : NULL;
+    return ha_row_has_demand(row) ? ha_verdict_word(ha_row_judge(row).all) : NULL;
 }
 
 static json_t *error_of(struct sim_arena *arena, const struct ha_audit_row *row)
@@ -81,6 +78,8 @@ static void add_demand(json_t *tree, const struct ha_audit_row *row, double conf
     cli_json_set(tree, "must_survive",
                  json_string(ha_tolerance_key(row->demand.survive)));
     cli_json_set(tree, "verdict", cli_json_text_or_null(verdict_of(row)));
+    cli_json_set(tree, "verdict_reason",
+                 cli_json_text_or_null(ha_reason_id(ha_row_judge(row).reason)));
 }
 
 static json_t *service_tree(struct sim_arena *arena, const struct ha_audit_row *row,

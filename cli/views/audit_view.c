@@ -429,7 +429,7 @@ static const char *why_words(struct cli_document *doc, const struct ha_audit_row
                              struct cli_audit_doubt **doubts)
 {
     return ha_row_has_figures(row) && row->settling != NULL &&
-                   !j.reason == HA_REASON_UNREAD
+                   !ha_row_judge(row).reason == HA_REASON_UNREAD
                ? cli_text(doc, "undecided: it rests on an assumption%s",
                           cli_audit_marks(doc, doubts, row))
                : cli_audit_demand_words(&doc->arena, row);

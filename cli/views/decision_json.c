@@ -54,6 +54,8 @@ static json_t *row_tree(const struct ha_advice *a, const struct ha_decision_row 
     cli_json_set(tree, "verdict",
                  a->slo.is_asked ? json_string(ha_verdict_word(r->judgement.slo))
                                  : json_null());
+    cli_json_set(tree, "verdict_reason",
+                 cli_json_text_or_null(ha_reason_id(r->judgement.reason)));
     cli_json_set(tree, "survives",
                  a->decision->weakness != NULL
                      ? json_string(ha_survives_key(r->tolerates))

@@ -308,6 +308,25 @@ static json_t *design(const struct ha_target *target)
     return object;
 }
 
+/* The key "slo" also judges the default SLO, which nobody has asked for. */
+static enum ha_verdict slo_verdict(const struct ha_finding *f, const struct ha_slo *slo)
+{
+    const struct ha_finding *other = f->target->other_reading;
+    const struct ha_requirements demand = {.slo.is_asked = true};
+    const struct ha_case c = {
+        .own = {f->target, NULL, ha_slo_judge_service(slo, ha_focus(f))},
+        .cautious.slo =
+            other != NULL ? ha_slo_judge_service(slo, ha_focus(other)) : HA_SLO_OPEN,
+        .service = ha_focus(f)->name};
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+    const enum ha_verdict verdict = ha_judge_design(&arena, &demand, &c).slo;
+
+    sim_arena_clear(&arena);
+    return verdict;
+}
+
 static json_t *slo_json(const struct ha_finding *finding, const struct cli_effort *q)
 {
     static const char *const verdict[] = {"met", "missed", "open"};
@@ -321,7 +340,7 @@ static json_t *slo_json(const struct ha_finding *finding, const struct cli_effor
     cli_json_set(object, "budget_s", cli_json_number(r->budget_s));
     cli_json_set(object, "sure", cli_json_number(q->slo.sure));
     cli_json_set(object, "verdict",
-                 cli_json_text(verdict[ha_finding_judge(&q->slo, finding)]));
+                 cli_json_text(verdict[slo_verdict(finding, &q->slo)]));
     return object;
 }
 
@@ -461,13 +480,13 @@ struct gate {
 };
 
 static struct gate slo_gate(struct sim_arena *arena, const struct ha_finding *f,
-                            const struct ha_slo *slo, enum ha_verdict verdict)
+                            const struct ha_slo *slo, struct ha_judgement j)
 {
     const struct sim_estimate met = ha_focus(f)->slo_met_share;
     const struct sim_estimate mean = ha_focus(f)->unavailability;
     const struct ha_window_words words = ha_slo_words(slo, f->result->year_s);
     struct gate gate = {
-        slo->is_asked, verdict,
+        slo->is_asked, j.slo,
         sim_arena_printf(arena, "%s meets %s %% in %.4g %% of %s", ha_focus(f)->name,
                          slo->text, 100 * slo->sure, words.plural),
         met.is_known ? sim_arena_printf(arena, "%s%% of %s meet the SLO (%s%%)",
@@ -476,8 +495,10 @@ static struct gate slo_gate(struct sim_arena *arena, const struct ha_finding *f,
                      : sim_arena_printf(arena, "method %s does not give single %s",
                                         f->result->method, words.plural)};
 
-    if (slo->is_asked && verdict != ha_slo_judge(slo, met, mean)) {
+    if (j.slo_reason == HA_REASON_DOUBT) {
         gate.message = ha_guess_words(arena, &f->target->design, NULL);
+    } else if (ha_reason_words(j.slo_reason) != NULL) {
+        gate.message = ha_reason_words(j.slo_reason);
     } else if (ha_slo_mean_decides(slo, met, mean)) {
         gate.message = sim_arena_strdup(arena, ha_slo_mean_words(slo, mean).s);
     }
@@ -494,7 +515,7 @@ static void add_gates(json_t *suite, struct sim_arena *arena,
                             ? ha_guess_words(arena, &f->target->design, NULL)
                             : j.why;
     const struct gate gate[] = {
-        slo_gate(arena, f, &q->slo, j.slo),
+        slo_gate(arena, f, &q->slo, j),
         {row->is_unreachable, HA_SLO_MISSED, "its Service selects its pods", "missed"},
         {demand.survive.loss > HA_SURVIVES_NONE, j.loss,
          "it survives the loss of --survive", j.loss == HA_SLO_OPEN ? doubt : "missed"},

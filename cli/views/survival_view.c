@@ -66,9 +66,25 @@ static void add_region_rows(struct cli_document *doc, const struct ha_survival *
     }
 }
 
-static void add_table(struct cli_document *doc, const struct ha_survival *s,
-                      const struct ha_region_losses *regions)
+/* What stands in place of "stays up" if the drills pass and the verdict does not; or NULL. */
+static const char *objection_words(const struct cli_survival_answer *a,
+                                   const struct ha_survived_loss *loss)
 {
+    const struct ha_survival *s = a->survival;
+    const struct ha_survived_loss *all =
+        loss->kind == HA_LOSE_ZONES ? &s->any_zone : loss;
+    const struct ha_judgement *j = &a->judgement[loss->kind];
+
+    if (j->why == NULL || all->service[s->request.service].n_down > 0) {
+        return NULL;
+    }
+    return j->loss == HA_SLO_MISSED ? "at risk" : "not assured";
+}
+
+static void add_table(struct cli_document *doc, const struct cli_survival_answer *a)
+{
+    const struct ha_survival *s = a->survival;
+    const struct ha_region_losses *regions = &a->regions;
     const int indent = doc->indent;
 
     cli_paragraph(
@@ -97,7 +113,9 @@ static void add_table(struct cli_document *doc, const struct ha_survival *s,
     for (uint32_t k = 0; k < s->n_losses; k++) {
         cli_row(doc, s->loss[k].title);
         for (uint32_t i = 0; i < s->n_services; i++) {
-            if (has_column(s, regions, i)) {
+            if (i == s->request.service && objection_words(a, &s->loss[k]) != NULL) {
+                cli_cell(doc, "%s", objection_words(a, &s->loss[k]));
+            } else if (has_column(s, regions, i)) {
                 cli_cell(doc, "%s", ha_stops_effect(&s->loss[k].service[i]).s);
             }
         }
@@ -109,12 +127,13 @@ static void add_table(struct cli_document *doc, const struct ha_survival *s,
 
 void cli_add_survival(struct cli_document *doc, const struct ha_survival *s)
 {
-    add_table(doc, s, &(struct ha_region_losses){.n = 0});
+    add_table(doc, &(struct cli_survival_answer){.survival = s});
 }
 
-static void add_verdict(struct cli_document *doc, const struct ha_survival *s,
+static void add_verdict(struct cli_document *doc, const struct cli_survival_answer *a,
                         const struct ha_survived_loss *loss)
 {
+    const struct ha_survival *s = a->survival;
     const struct ha_stops *stops = &loss->service[s->request.service];
     const char *service = s->service[s->request.service];
 
@@ -123,6 +142,11 @@ static void add_verdict(struct cli_document *doc, const struct ha_survival *s,
         cli_add(doc, "%s %s", ha_service_stop(service).s, ha_stops_words(stops).s)
             ->role = CLI_BAD;
         cli_add(doc, " (median: %s).", ha_stops_length(stops).s);
+        return;
+    }
+    if (objection_words(a, loss) != NULL) {
+        cli_add(doc, "%s.", objection_words(a, loss))->role = CLI_BAD;
+        cli_add(doc, " The drills pass, but %s.", a->judgement[loss->kind].why);
         return;
     }
     cli_add(doc, "%s stays up.", ha_short(service, NAME_WIDTH).s)->role = CLI_GOOD;
@@ -163,15 +187,15 @@ static void document(struct cli_document *doc, const void *answer)
 
     for (uint32_t k = 0; k < s->n_losses && s->n_placements > 0; k++) {
         if (s->loss[k].kind != HA_LOSE_ZONES) {
-            add_verdict(doc, s, &s->loss[k]);
+            add_verdict(doc, a, &s->loss[k]);
         }
     }
     if (s->any_zone.service[0].n > 0) {
-        add_verdict(doc, s, &s->any_zone);
+        add_verdict(doc, a, &s->any_zone);
     }
     cli_add_subject(doc, a->subject);
     if (s->n_placements > 0) {
-        add_table(doc, s, &a->regions);
+        add_table(doc, a);
         cli_add_region_loss(doc, a->subject->target);
         propose_longest(doc, a);
     }
@@ -255,9 +279,16 @@ static json_t *tree(const void *answer)
 {
     const struct cli_survival_answer *a = answer;
     json_t *root = cli_json_root("nines.survival/v1");
+    json_t *reasons = json_object();
 
     cli_json_set(root, "design", cli_json_text(a->subject->target->name));
     json_object_update_new(root, cli_survival_json(a->survival));
+    cli_json_set(root, "verdict_reasons", reasons);
+    for (uint32_t k = 0; k < a->survival->n_losses; k++) {
+        cli_json_set(reasons, kind_key(a->survival->loss[k].kind),
+                     cli_json_text_or_null(
+                         ha_reason_id(a->judgement[a->survival->loss[k].kind].reason)));
+    }
     if (a->regions.n > 0) {
         cli_json_set(root, "regions", regions_json(a));
     }

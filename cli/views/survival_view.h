@@ -5,12 +5,15 @@
 #define CLI_SURVIVAL_VIEW_H
 
 #include "cli/views/trace_view.h"
+#include "models/drills/judgement.h"
 #include "models/drills/region_losses.h"
 
 struct cli_survival_answer {
     const struct cli_drill_subject *subject;
     const struct ha_survival *survival;
     struct ha_region_losses regions; /* none, for a design in one region */
+    /* By ha_loss_kind: the verdict on each failure that was played. */
+    struct ha_judgement judgement[HA_LOSE_ZONES + 1];
 };
 
 extern const struct cli_view cli_survival_view;

@@ -44,7 +44,7 @@ static json_t *cell_json(const struct cli_sweep_answer *a, uint32_t cell)
     const struct ha_cell *c = &a->sweep->cells.cell[cell];
 
     return json_pack(
-        "{s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:b, s:o}",
+        "{s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:b, s:o, s:o}",
         "values", values_json(a->sweep, cell), "state", state_name[c->state], "why",
         cli_json_text_or_null(c->why), "downtime_min_per_year",
         cli_json_estimate(c->unavailability, c->year_s / 60, CONFIDENCE),
@@ -56,7 +56,12 @@ static json_t *cell_json(const struct cli_sweep_answer *a, uint32_t cell)
         cost_json(c), "largest_changeable_cause", cli_json_text_or_null(c->cause),
         "method", cli_json_text_or_null(c->method), "simulated_years",
         c->state >= HA_CELL_DONE ? cli_json_number(c->simulated_years) : json_null(),
-        "partial", c->is_partial, "note", cli_json_text_or_null(c->note));
+        "partial", c->is_partial, "note", cli_json_text_or_null(c->note),
+        "verdict_reason",
+        cli_json_text_or_null(
+            c->state >= HA_CELL_DONE
+                ? ha_reason_id(ha_cell_judge(&a->effort->slo, c).reason)
+                : NULL));
 }
 
 static json_t *other_json(const struct ha_cell *c)

@@ -85,18 +85,6 @@ const struct sim_service_result *ha_focus(const struct ha_finding *finding)
     return &finding->result->service[finding->focus];
 }
 
-enum ha_verdict ha_finding_judge(const struct ha_slo *slo,
-                                 const struct ha_finding *finding)
-{
-    const struct ha_finding *other = finding->target->other_reading;
-
-    return ha_verdict_of_both(
-        ha_slo_judge_service(slo, ha_focus(finding)),
-        finding->target->lacks_other_reading
-            ? HA_SLO_OPEN
-            : ha_slo_judge_service(slo, ha_focus(other != NULL ? other : finding)));
-}
-
 struct sim_estimate ha_other_downtime_s(const struct ha_finding *finding)
 {
     const struct ha_finding *other = finding->target->other_reading;

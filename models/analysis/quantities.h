@@ -23,10 +23,6 @@ struct ha_finding {
 /* The judged service of a finding. */
 const struct sim_service_result *ha_focus(const struct ha_finding *finding);
 
-/* The verdict on the SLO under both readings of a design's guesses. */
-enum ha_verdict ha_finding_judge(const struct ha_slo *slo,
-                                 const struct ha_finding *finding);
-
 /* The downtime a year under the other reading of a design's guesses. It is not known
  * without guesses, or if it is far less precise than that of the finding. */
 struct sim_estimate ha_other_downtime_s(const struct ha_finding *finding);

@@ -323,8 +323,8 @@ static const struct ha_audit_step *spreading_step(struct ha_audit *a,
     *own = (struct ha_audit_step){
         .rule = "today",
         .is = {.workload = w, .state = HA_STEP_BY_HAND, .has_price = true}};
-    own->title = own->name = own->near_name = ha_step_name(
-        &a->arena, "spread @ again by evicting one pod", row->workload[w].name);
+    own->title = own->name = own->near_name =
+        ha_step_name(&a->arena, row->input.pods.remedy, row->workload[w].name);
     return own;
 }
 

@@ -10,6 +10,10 @@
  */
 #include "models/drills/judgement.h"
 
+#include <pthread.h>
+#include <string.h>
+
+#include "models/design/fingerprint.h"
 #include "models/design/guess_words.h"
 #include "models/drills/outside_losses.h"
 #include "models/lint/ignore.h"
@@ -37,6 +41,11 @@ static const struct {
 const char *ha_reason_id(enum ha_reason reason)
 {
     return reasons[reason].id;
+}
+
+const char *ha_reason_words(enum ha_reason reason)
+{
+    return reasons[reason].why;
 }
 
 const char *ha_verdict_word(enum ha_verdict verdict)
@@ -185,6 +194,29 @@ static struct ha_objection find_luck(struct sim_arena *arena,
     return (struct ha_objection){HA_SURVIVES_NONE, NULL};
 }
 
+/* Finding out reads the files again, and a sweep asks from many threads about the same
+ * ones. So the last answer is kept, as the parsed files are. */
+static bool has_unread(const struct ha_design_request *request)
+{
+    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+    static uint64_t last_files;
+    static bool last_answer;
+    uint64_t files = 0;
+
+    for (uint32_t i = 0; i < request->n_files; i++) {
+        files += ha_fingerprint_bytes(request->file[i], strlen(request->file[i]));
+    }
+    pthread_mutex_lock(&lock);
+    if (files != last_files) {
+        last_files = files;
+        last_answer = ha_folders_fault(request->n_files, request->file, false) != NULL;
+    }
+    const bool answer = last_answer;
+
+    pthread_mutex_unlock(&lock);
+    return answer;
+}
+
 /* Returns the findings about the judged service. A target without a model has none yet. */
 static const struct ha_lint *find_lint(const struct ha_case *c,
                                        struct sim_arena *scratch)
@@ -211,8 +243,7 @@ struct ha_input_evidence ha_input_evidence_of(struct sim_arena *arena,
 {
     const struct ha_target *target = c->own.target;
     const struct ha_design_request *request = &target->request;
-    struct ha_input_evidence e = {
-        .is_unread = ha_folders_fault(request->n_files, request->file, false) != NULL};
+    struct ha_input_evidence e = {.is_unread = has_unread(request)};
     struct sim_arena scratch;
 
     if (!target->has_design) {

@@ -84,6 +84,9 @@ const char *ha_verdict_word(enum ha_verdict verdict);
 /* A name for programs: "unread-file". NULL for HA_REASON_NONE. */
 const char *ha_reason_id(enum ha_reason reason);
 
+/* The reason as a clause; NULL if it needs a figure or a name. */
+const char *ha_reason_words(enum ha_reason reason);
+
 /* Adds the settings for the cautious reading of a design's doubts. They are copied. */
 void ha_request_read_otherwise(struct ha_design_request *request,
                                struct sim_arena *arena, const struct ha_design *design);

@@ -262,6 +262,10 @@ static void explain(const struct seats *s, struct loss loss, const char *where,
             out->why = words_of(s, s->design->workload[w], where, count);
             out->workload = w;
             out->is_crowded = is_crowded;
+            /* An evicted pod would return to the zone of its volume. */
+            out->remedy = s->design->workload[w]->has_volume && loss.zone != NOWHERE
+                              ? "spread @ again by moving one pod and its volume"
+                              : "spread @ again by evicting one pod";
         }
     }
     if (out->why == NULL) {

@@ -19,8 +19,9 @@ struct ha_today {
     struct ha_today_names zones, nodes;
     /* Of a stop: "both pods of web are on node n1"; else NULL. */
     const char *why;
-    uint32_t workload; /* the one that `why` names */
-    bool is_crowded;   /* several of its pods share that node or zone */
+    uint32_t workload;  /* the one that `why` names */
+    const char *remedy; /* of crowded pods; @ stands for the workload */
+    bool is_crowded;    /* several of its pods share that node or zone */
 };
 
 /* Judges the service lint->judged by the Pods of its design. They say nothing if
@@ -29,13 +30,5 @@ struct ha_today {
  * copied into the arena. */
 struct ha_today ha_today_of(struct sim_arena *arena, const struct ha_lint *lint,
                             const struct ha_design_request *request, const char *space);
-
-/* The remedy for crowded pods; @ stands for the workload. An evicted pod would return to
- * its volume. */
-static inline const char *ha_respread_words(bool has_volume)
-{
-    return has_volume ? "spread @ again by moving one pod and its volume"
-                      : "spread @ again by evicting one pod";
-}
 
 #endif

@@ -285,10 +285,8 @@ static const char *today_words(struct ha_advice *a, const struct ha_decision_row
     if (!pods.is_crowded) {
         return "restore the pods that are not ready";
     }
-    const struct ha_workload *crowded = w->lint.design->workload[pods.workload];
-
-    return ha_step_name(&a->arena, ha_respread_words(crowded->has_volume),
-                        crowded->title);
+    return ha_step_name(&a->arena, pods.remedy,
+                        w->lint.design->workload[pods.workload]->title);
 }
 
 /* Fills the headline of an advice that recommends something. */
