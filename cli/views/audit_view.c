@@ -428,8 +428,8 @@ struct fault {
 static const char *why_words(struct cli_document *doc, const struct ha_audit_row *row,
                              struct cli_audit_doubt **doubts)
 {
-    return ha_row_has_figures(row) && row->settling != NULL &&
-                   !ha_row_judge(row).reason == HA_REASON_UNREAD
+    return ha_row_has_figures(row) && row->settling != NULL && !row->is_unsure &&
+                   ha_row_judge(row).all == HA_SLO_OPEN
                ? cli_text(doc, "undecided: it rests on an assumption%s",
                           cli_audit_marks(doc, doubts, row))
                : cli_audit_demand_words(&doc->arena, row);

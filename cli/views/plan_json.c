@@ -80,10 +80,11 @@ static json_t *design_json(const struct ha_plan *plan, uint32_t i, uint32_t rank
     const double confidence = f.result->confidence;
 
     return json_pack(
-        "{s:o, s:s, s:b, s:b, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "rank",
-        rank > 0 ? json_integer(rank) : json_null(), "slo", cli_plan_state(d->state),
-        "is_base", i == plan->base, "needs_commercial_vcluster", d->is_commercial,
-        "change", cli_json_text(d->variant.name), "set", settings(d), "free_fixes",
+        "{s:o, s:s, s:b, s:b, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:o}",
+        "rank", rank > 0 ? json_integer(rank) : json_null(), "slo",
+        cli_plan_state(d->state), "is_base", i == plan->base,
+        "needs_commercial_vcluster", d->is_commercial, "change",
+        cli_json_text(d->variant.name), "set", settings(d), "free_fixes",
         cli_json_texts(d->fixes.n, d->fixes.rule), "cost_usd_per_month",
         cli_json_number(own_usd_month(d)), "downtime_min_per_year",
         cli_json_estimate(s->unavailability, f.result->year_s / 60, confidence),
@@ -91,7 +92,8 @@ static json_t *design_json(const struct ha_plan *plan, uint32_t i, uint32_t rank
         cli_json_estimate(ha_changeable_s(f.result, s), 1.0 / 60, confidence),
         "slo_met_share", cli_json_estimate(s->slo_met_share, 1, confidence),
         "ranked_usd_per_month", cli_json_number(d->usd_month), "cluster_usd_per_month",
-        cli_json_number(d->cost.host));
+        cli_json_number(d->cost.host), "verdict_reason",
+        cli_json_text_or_null(ha_reason_id(d->reason)));
 }
 
 static json_t *limits_json(const struct ha_plan *plan)

@@ -545,6 +545,12 @@ void ha_path_take(struct ha_path *p, struct ha_step *step)
     *at = step;
     step->next = NULL;
     step->why_not = NULL;
+    /* The figures assume that requests arrive, so such a repair shows no gain. */
+    if (ha_lint_unreachable(&p->here->lint) != NULL &&
+        ha_lint_unreachable(&step->to->lint) == NULL) {
+        step->is_needed = true;
+        step->state = HA_STEP_ADVISED;
+    }
     step->state = step->state == HA_STEP_PRACTICE ? step->state : HA_STEP_ADVISED;
     p->here = step->to;
     release_tried(p);
