@@ -104,16 +104,6 @@ static const struct ha_step *find_first_step(const struct ha_advice *a,
 {
     const struct ha_step *step = ha_path_ranked(&a->path, 1);
 
-    /* The figures assume that requests arrive, so this repair shows no gain. */
-    const struct ha_lint_finding *broken =
-        ha_lint_unreachable(&d->current->row->waypoint->lint);
-
-    for (const struct ha_step *s = a->path.first; broken != NULL && s != NULL;
-         s = s->next) {
-        if (s->finding != NULL && s->finding->rule == broken->rule) {
-            return s;
-        }
-    }
     if (a->path.wishes.is_untried) {
         return a->n_designs == 1 ? ha_advice_first_untried(a) : NULL;
     }
@@ -273,12 +263,16 @@ static const char *what_meets(const struct ha_advice *a, const struct ha_decisio
                                                       : "no simulated change";
 }
 
-/* The remedy if the rules tolerate a failure that the running Pods do not; or NULL. */
-static const char *today_words(struct ha_advice *a, const struct ha_decision_row *r)
+/* The remedy for a verdict that no other design would settle: an unread file, or running
+ * Pods that stand worse than their rules place them. NULL if there is none. */
+static const char *remedy_words(struct ha_advice *a, const struct ha_decision_row *r)
 {
     const struct ha_waypoint *w = r->row->waypoint;
     const struct ha_today pods = ha_waypoint_evidence(w).pods;
 
+    if (r->judgement.reason == HA_REASON_UNREAD) {
+        return "correct the input that could not be read";
+    }
     if (!r->judgement.suffices || !(r->zone.is_of_today || r->drain.is_of_today)) {
         return NULL;
     }
@@ -294,10 +288,10 @@ static void recommend(struct ha_advice *a, struct ha_decision *d)
 {
     const struct ha_step *step = find_first_step(a, d);
     const char *text = action_words(a, d, step);
-    const char *today = today_words(a, d->recommended);
+    const char *remedy = remedy_words(a, d->recommended);
 
-    if (today != NULL) {
-        text = text != NULL ? TEXT("%s, and %s", today, text) : today;
+    if (remedy != NULL) {
+        text = text != NULL ? TEXT("%s, and %s", remedy, text) : remedy;
     }
     if (option_leads(a, d)) {
         step = d->option;
@@ -308,7 +302,7 @@ static void recommend(struct ha_advice *a, struct ha_decision *d)
     /* A failover by hand may meet it, which no row of the advice shows. */
     const bool falls_short = (step == NULL || step->way == NULL) &&
                              d->recommended->judgement.loss == HA_SLO_MISSED &&
-                             today == NULL && !a->path.wishes.is_untried &&
+                             remedy == NULL && !a->path.wishes.is_untried &&
                              (d->option == NULL || !ha_step_is_required(a, d->option));
 
     if (falls_short) {
@@ -394,6 +388,9 @@ static const char *reason_words(struct ha_advice *a, const struct ha_decision *d
     if (!r->is_current) {
         when = TEXT("With %s", ha_short(ha_design_words(a, r->row), 40).s);
     }
+    if (ha_waypoint_evidence(r->row->waypoint).is_unread && r->is_current) {
+        when = "In the files that were read";
+    }
     if (r->tolerates == HA_SURVIVES_NONE && w->why != NULL && r->is_current &&
         !r->is_lucky) {
         return TEXT("Single point of failure%s.", cause_words(a, d));
@@ -417,8 +414,10 @@ static const char *reason_words(struct ha_advice *a, const struct ha_decision *d
                 r->tolerates == HA_SURVIVES_ZONE
                     ? "tolerates a node failure or a zone outage"
                     : "recovers from a node failure, a zone outage or a region outage",
-                w->surely_survives[w->row] < r->tolerates ? ", if an assumption holds"
-                                                          : "");
+                w->surely_survives[w->row] < r->tolerates ||
+                        r->judgement.loss_reason == HA_REASON_DOUBT
+                    ? ", if an assumption holds"
+                    : "");
 }
 
 void ha_decision_find_headline(struct ha_advice *a, struct ha_decision *d)
