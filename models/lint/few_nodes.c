@@ -4,7 +4,6 @@
  * adds the fewest nodes that do. All workloads are one finding, because one change of
  * the host corrects them. Nodes that an autoscaler can add count.
  */
-#include "models/design/reading_words.h"
 #include "models/lint/lint_nodes.h"
 #include "models/lint/lint_pods.h"
 #include "models/lint/seating.h"
@@ -12,10 +11,8 @@
 /* How many more nodes the pods need, so that enough of them outlive each node. */
 static uint32_t n_lacking(struct ha_lint *lint, const struct ha_workload *w)
 {
-    const struct ha_program *quorum = ha_lint_look_at(lint, w).quorum;
-    const uint32_t needed =
-        ha_program_needs(quorum != NULL ? quorum : ha_main_program(lint->design, w));
-    const uint32_t spare = w->replicas > needed ? w->replicas - needed : 0;
+    const struct ha_lint_pods pods = ha_lint_look_at(lint, w);
+    const uint32_t spare = ha_lint_spare_pods(&pods);
     const uint32_t n_nodes = ha_seating_count(lint->seating, w, false).n_nodes;
     const uint32_t enough = spare > 0 ? (w->replicas + spare - 1) / spare : 0;
 

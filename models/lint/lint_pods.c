@@ -8,7 +8,10 @@
 #include "models/design/host.h"
 #include "models/design/object_keys.h"
 #include "models/design/reading_words.h"
+#include "models/design/selector.h"
 #include "models/lint/lint_rollouts.h"
+#include "models/lint/worst_placement.h"
+#include "models/readers/apps/app_objects.h"
 
 /* Above two thirds, two zones cannot hold the pods of three. */
 #define FULL_FRAC 0.70
@@ -30,7 +33,8 @@ struct ha_lint_pods ha_lint_look_at(struct ha_lint *lint, const struct ha_worklo
 {
     const struct ha_design *design = lint->design;
     const struct ha_vcluster *vc = &design->vcluster;
-    struct ha_lint_pods pods = {.workload = w,
+    struct ha_lint_pods pods = {.lint = lint,
+                                .workload = w,
                                 .title = w->title != NULL ? w->title : w->name,
                                 .is_api = w == vc->cp,
                                 .is_store = w == vc->etcd,
@@ -73,7 +77,75 @@ void ha_lint_each(struct ha_lint *lint,
     }
 }
 
+uint32_t ha_lint_spare_pods(const struct ha_lint_pods *pods)
+{
+    const struct ha_workload *w = pods->workload;
+    const uint32_t needed = ha_program_needs(
+        pods->quorum != NULL ? pods->quorum : ha_main_program(pods->lint->design, w));
+
+    return w->replicas > needed ? w->replicas - needed : 0;
+}
+
 /* ---- scheduling rules ---- */
+
+static const struct ha_yaml *labels_of(const struct ha_workload *w)
+{
+    return ha_yaml_at(w->pod_template, "metadata.labels");
+}
+
+static const char *label_of(const struct ha_workload *w, const char *key)
+{
+    return ha_yaml_text(ha_yaml_get(labels_of(w), key), "");
+}
+
+static bool matches(struct sim_arena *arena, const struct ha_yaml *tree,
+                    const struct ha_workload *w)
+{
+    struct ha_selector selector;
+    struct ha_labels labels;
+
+    return ha_selector_read(arena, tree, &selector, NULL) == 0 &&
+           ha_labels_read(arena, labels_of(w), &labels, NULL) == 0 &&
+           ha_selector_matches(&selector, &labels);
+}
+
+/* Controllers label each pod with a hash of its revision, which no other workload has. */
+bool ha_lint_selects(const struct ha_lint_pods *pods, const struct ha_yaml *rule,
+                     const struct ha_workload *workload)
+{
+    const struct ha_yaml *keys = ha_yaml_get(rule, "matchLabelKeys");
+    const char *hash = pods->workload->is_statefulset ? "controller-revision-hash"
+                                                      : "pod-template-hash";
+
+    for (uint32_t i = 0; workload != pods->workload && i < ha_yaml_count(keys); i++) {
+        const char *key = ha_yaml_text(keys->item[i], "");
+        const char *own = label_of(pods->workload, key);
+
+        if (strstr(key, hash) != NULL ||
+            (own[0] != '\0' && strcmp(own, label_of(workload, key)) != 0)) {
+            return false;
+        }
+    }
+    return matches(pods->lint->arena, ha_yaml_get(rule, "labelSelector"), workload);
+}
+
+/* Two pools of brokers hold the same copies, so one constraint should count both. */
+bool ha_lint_is_stranger(const struct ha_lint_pods *pods,
+                         const struct ha_workload *other)
+{
+    const struct ha_workload *w = pods->workload;
+    const struct ha_copy_spec *a = &ha_main_program(pods->lint->design, w)->copies;
+    const struct ha_copy_spec *b = &ha_main_program(pods->lint->design, other)->copies;
+
+    if (other == w || other->replicas == 0 ||
+        !ha_app_are_near(w->object, other->object)) {
+        return false;
+    }
+    if (a->group != NULL || a->electorate != NULL) {
+        return a->group != b->group || a->electorate != b->electorate;
+    }
+    return w->has_volume || !w->has_peers || !other->has_peers;
+}
 
 static void visit_list(struct ha_lint *lint, const struct ha_lint_pods *pods,
                        const char *list, const char *inner, const char *what,
@@ -106,16 +178,17 @@ void ha_lint_each_rule(struct ha_lint *lint, ha_lint_visitor *visit)
     }
 }
 
+bool ha_lint_has_key(const struct ha_yaml *rule, const char *key)
+{
+    return strcmp(ha_label_today(ha_yaml_text_at(rule, "topologyKey")), key) == 0;
+}
+
 /* The index of the first such rule in a list; -1 without one. */
 static int32_t find_key(const struct ha_yaml *list, const char *key, const char *when)
 {
-    for (uint32_t i = 0; list != NULL && list->kind == HA_YAML_LIST && i < list->n;
-         i++) {
-        const struct ha_yaml *item = list->item[i];
-
-        if (strcmp(ha_label_today(ha_yaml_text_at(item, "topologyKey")), key) == 0 &&
-            strcmp(ha_yaml_text(ha_yaml_get(item, "whenUnsatisfiable"), ""), when) ==
-                0) {
+    for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
+        if (ha_lint_has_key(list->item[i], key) &&
+            strcmp(ha_yaml_text_at(list->item[i], "whenUnsatisfiable"), when) == 0) {
             return (int32_t)i;
         }
     }
@@ -124,7 +197,17 @@ static int32_t find_key(const struct ha_yaml *list, const char *key, const char 
 
 bool ha_lint_is_apart(const struct ha_lint_pods *pods, const char *key)
 {
-    return find_key(ha_yaml_at(pods->spec, HA_LINT_APART), key, "") >= 0;
+    const struct ha_yaml *terms = ha_yaml_at(pods->spec, HA_LINT_APART);
+
+    for (uint32_t i = 0; i < ha_yaml_count(terms); i++) {
+        if (ha_lint_has_key(terms->item[i], key) &&
+            (pods->lint == NULL ||
+             ha_lint_selects(pods, terms->item[i], pods->workload) ||
+             ha_labels_is_unused(pods->lint->design, terms->item[i]))) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool ha_lint_is_spread(const struct ha_lint_pods *pods, const char *key)
@@ -133,18 +216,17 @@ bool ha_lint_is_spread(const struct ha_lint_pods *pods, const char *key)
            find_key(ha_yaml_get(pods->spec, HA_LINT_SPREAD), key, HARD) >= 0;
 }
 
-int32_t ha_lint_loose_zones(const struct ha_lint_pods *pods, uint32_t *skew)
+int32_t ha_lint_find_spread(const struct ha_lint_pods *pods, const char *key)
 {
     const struct ha_yaml *list = ha_yaml_get(pods->spec, HA_LINT_SPREAD);
-    const int32_t at = find_key(list, HA_LINT_ZONE_LABEL, HARD);
-    int64_t given = 0;
+    const int32_t hard = find_key(list, key, HARD);
 
-    if (at < 0 || ha_lint_is_apart(pods, HA_LINT_ZONE_LABEL) ||
-        !ha_yaml_int(ha_yaml_get(list->item[at], "maxSkew"), &given) || given < 2) {
-        return -1;
+    if (hard < 0 && strcmp(key, HA_LINT_ZONE_LABEL) == 0 &&
+        ha_lint_assumes_nodes(pods->lint) &&
+        ha_lint_is_spread(pods, HA_LINT_NODE_LABEL)) {
+        return find_key(list, key, SOFT);
     }
-    *skew = (uint32_t)given;
-    return at;
+    return hard;
 }
 
 bool ha_lint_prefers_zones(const struct ha_lint_pods *pods)
@@ -255,6 +337,36 @@ static void fix_expressions(struct ha_lint *lint, const struct ha_yaml *list,
     }
 }
 
+/* A workload's own selector may also match other pods, such as those of its exporter.
+ * A spread constraint must not count them, so a label of theirs is excluded. The new
+ * expressions follow the `n_own` of the workload's selector. */
+static void exclude_strangers(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                              const char *selector, uint32_t n_own)
+{
+    const struct ha_yaml *own = ha_yaml_at(pods->workload->object, "spec.selector");
+    const char *path = HA_LINT_TEXT(lint, "%s.matchExpressions", selector);
+    uint32_t at = ha_lint_count(lint, path) + n_own;
+
+    for (uint32_t w = 0; w < lint->design->n_workloads; w++) {
+        const struct ha_workload *other = lint->design->workload[w];
+        const struct ha_yaml *labels = labels_of(other);
+        const bool is_counted = labels != NULL && ha_lint_is_stranger(pods, other) &&
+                                matches(lint->arena, own, other);
+
+        for (uint32_t i = 0; is_counted && i < labels->n; i++) {
+            const char *key = labels->entry[i].key;
+
+            if (strcmp(label_of(other, key), label_of(pods->workload, key)) != 0) {
+                ha_lint_fix(lint, "%s[%u].key=%s", path, at, HA_LINT_STRING(lint, key));
+                ha_lint_fix(lint, "%s[%u].operator=NotIn", path, at);
+                ha_lint_fix(lint, "%s[%u].values[0]=%s", path, at++,
+                            HA_LINT_STRING(lint, label_of(other, key)));
+                break;
+            }
+        }
+    }
+}
+
 /* One label is enough in the namespace of a vCluster. A manifest has its selector. */
 void ha_lint_fix_selector(struct ha_lint *lint, const struct ha_lint_pods *pods,
                           const char *path)
@@ -277,6 +389,9 @@ void ha_lint_fix_selector(struct ha_lint *lint, const struct ha_lint_pods *pods,
                     HA_LINT_STRING(lint, ha_yaml_text(labels->entry[i].value, "")));
     }
     fix_expressions(lint, terms, path);
+    if (strstr(path, HA_LINT_SPREAD) != NULL) {
+        exclude_strangers(lint, pods, path, ha_yaml_count(terms));
+    }
 }
 
 /* A preferred constraint is made required, rather than doubled. A new one becomes item
@@ -305,6 +420,8 @@ static const char *fix_spread(struct ha_lint *lint, const struct ha_lint_pods *p
     ha_lint_fix(lint, "%s.whenUnsatisfiable=%s", path, when);
     if (old == NULL) { /* else no-selector and wrong-selector see to it */
         ha_lint_fix_selector(lint, pods, HA_LINT_TEXT(lint, "%s.labelSelector", path));
+    } else if (ha_lint_miscounts(pods, old)) {
+        ha_lint_correct_selector(lint, pods, old, path);
     }
     /* A lost node or zone must not count as an empty one, which pods would wait for.
      * Members of a StatefulSet should wait for their zone, to stay spread. */

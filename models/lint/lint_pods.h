@@ -21,6 +21,7 @@ enum ha_lint_form {
 };
 
 struct ha_lint_pods {
+    const struct ha_lint *lint; /* may be NULL for ha_lint_is_apart and _is_spread */
     const struct ha_workload *workload;
     const char *title;               /* "the control plane" */
     const struct ha_program *quorum; /* whose members run in these pods; or NULL */
@@ -52,8 +53,23 @@ typedef void ha_lint_visitor(struct ha_lint *lint, const struct ha_lint_pods *po
                              const char *what);
 void ha_lint_each_rule(struct ha_lint *lint, ha_lint_visitor *visit);
 
+/* Returns how many of the pods can be lost without an outage. */
+uint32_t ha_lint_spare_pods(const struct ha_lint_pods *pods);
+
+/* Has a spread constraint or anti-affinity term this topologyKey, or its old name? */
+bool ha_lint_has_key(const struct ha_yaml *rule, const char *key);
+
+/* Does such a rule of these pods select the pods of a workload? */
+bool ha_lint_selects(const struct ha_lint_pods *pods, const struct ha_yaml *rule,
+                     const struct ha_workload *workload);
+
+/* Is it another workload of their namespace, whose pods cannot stand in for them? */
+bool ha_lint_is_stranger(const struct ha_lint_pods *pods,
+                         const struct ha_workload *other);
+
 /* Has the pod a required anti-affinity rule with this topologyKey? A rule that has no
- * effect counts: it is a finding of no-selector or wrong-selector. */
+ * effect counts: it is a finding of no-selector or wrong-selector. A rule against another
+ * workload does not. */
 bool ha_lint_is_apart(const struct ha_lint_pods *pods, const char *key);
 
 /* Has it such a rule, or a spread constraint with DoNotSchedule? */
@@ -62,16 +78,17 @@ bool ha_lint_is_spread(const struct ha_lint_pods *pods, const char *key);
 /* Has it a spread constraint over the zones with ScheduleAnyway? */
 bool ha_lint_prefers_zones(const struct ha_lint_pods *pods);
 
-/* Has it all the rules that a patch could give it against sharing a zone? On assumed
- * nodes, that is a hard rule about nodes and a written preference about zones. */
-bool ha_lint_has_zone_rule(const struct ha_lint *lint, const struct ha_lint_pods *pods);
+/* Does only such a preference spread pods with volumes that the judged service needs,
+ * and does it count as a rule because the nodes are assumed? (zone_luck.c) */
+bool ha_lint_trusts_preference(const struct ha_lint *lint);
 
 /* Are the nodes or their zones assumed? No patch may rest on them then. */
 bool ha_lint_assumes_nodes(const struct ha_lint *lint);
 
-/* The position of the hard spread constraint over zones, if its maxSkew allows an
- * uneven spread; that goes to *skew. Else -1. */
-int32_t ha_lint_loose_zones(const struct ha_lint_pods *pods, uint32_t *skew);
+/* Returns the position of the hard spread constraint with this key, or -1. On assumed
+ * nodes, a preference about zones counts beside a hard rule about nodes, because no
+ * patch could write more. */
+int32_t ha_lint_find_spread(const struct ha_lint_pods *pods, const char *key);
 
 /* The share of the host that other pods request, if that is a full host; else 0. */
 double ha_lint_fullness(const struct ha_lint *lint);
@@ -91,6 +108,11 @@ void ha_lint_fix_replicas(struct ha_lint *lint, const struct ha_lint_pods *pods,
 /* Makes the label selector at `path` select these pods. */
 void ha_lint_fix_selector(struct ha_lint *lint, const struct ha_lint_pods *pods,
                           const char *path);
+
+/* Likewise for the selector of the written rule at `path`, which loses whatever these
+ * pods do not match (wrong_selector.c). */
+void ha_lint_correct_selector(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                              const struct ha_yaml *rule, const char *path);
 
 /* Makes a spread over the values of this label required. Returns the path of the
  * constraint. */

@@ -31,6 +31,7 @@ static void choose_nodes(struct ha_seating *s, const struct ha_host *from)
             host->node[host->n_nodes++] = from->node[n];
         }
     }
+    s->n_now = host->n_nodes;
     for (uint32_t n = 0; n < from->n_spares; n++) {
         const uint32_t g = from->spare[n].group;
 
@@ -157,10 +158,12 @@ struct ha_seats ha_seating_count(const struct ha_seating *s,
 
     for (uint32_t z = 0; s->is_known && z < host->n_zones; z++) {
         uint32_t count = 0;
+        uint32_t count_now = 0;
 
         for (uint32_t n = 0; n < host->n_nodes; n++) {
             count += host->node[n].zone == z && s->accepts[workload->index][n] &&
                      !(skips_spot && ha_kube_is_spot(host->node[n].object));
+            count_now = n < s->n_now ? count : count_now;
         }
         if (count == 0) {
             continue;
@@ -170,6 +173,8 @@ struct ha_seats ha_seating_count(const struct ha_seating *s,
         seats.n_most = count > seats.n_most ? count : seats.n_most;
         seats.n_nodes += count;
         seats.n_zones++;
+        seats.n_nodes_now += count_now;
+        seats.n_zones_now += count_now > 0;
     }
     seats.n_even = seats.n_zones > 0 ? least * seats.n_zones + n_larger : 0;
     return seats;

@@ -15,6 +15,7 @@ struct ha_seating {
     bool is_known; /* false: the scheduler refuses the objects; nothing below is set */
     void *state;   /* with all pods that found a node */
     const bool *accepts[HA_MOST_WORKLOADS]; /* by node: may pods run there at all? */
+    uint32_t n_now; /* the first nodes of `design` exist; an autoscaler adds the rest */
     uint32_t n_placed;
     int32_t pending;                /* first pod without node, or HA_SCHED_NONE */
     const char *short_of, *message; /* of that pod */
@@ -33,7 +34,8 @@ void ha_seating_release(struct ha_seating *seating);
 /* The nodes that accept the pods of a workload. */
 struct ha_seats {
     uint32_t n_nodes, n_zones;
-    uint32_t n_most; /* in one zone */
+    uint32_t n_nodes_now, n_zones_now; /* without those that an autoscaler can add */
+    uint32_t n_most;                   /* in one zone */
     uint32_t n_even; /* pods that fit with one a node, and evenly over these zones */
 };
 

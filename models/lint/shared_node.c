@@ -12,6 +12,7 @@
  */
 #include "models/lint/lint_pods.h"
 #include "models/lint/seating.h"
+#include "models/lint/worst_placement.h"
 
 #define ENOUGH_ZONES 3
 
@@ -37,11 +38,14 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
                            most <= n &&
                            seats.n_even >= n + !pods->workload->is_statefulset;
 
+    ha_lint_tighten(lint, pods, HA_LINT_NODE_LABEL);
     if (n < 2 || pods->scheduling == NULL || pods->is_dns || seats.n_nodes == 0 ||
         ha_lint_is_spread(pods, HA_LINT_NODE_LABEL) ||
         ha_lint_is_apart(pods, HA_LINT_ZONE_LABEL) ||
         (is_spread && (seats.n_zones >= n ||
-                       (pods->quorum == NULL && seats.n_zones >= ENOUGH_ZONES)))) {
+                       (pods->quorum == NULL && seats.n_zones >= ENOUGH_ZONES &&
+                        !(pods->workload->has_volume &&
+                          ha_lint_is_crowded(pods, HA_LINT_NODE_LABEL)))))) {
         return;
     }
     if (!has_nodes && !is_assumed && !is_spread && seats.n_zones > 1) {

@@ -4,48 +4,14 @@
  * On assumed nodes, only the user can know whether such a rule can be met. */
 #include "models/lint/lint_pods.h"
 #include "models/lint/seating.h"
-
-bool ha_lint_has_zone_rule(const struct ha_lint *lint, const struct ha_lint_pods *pods)
-{
-    return ha_lint_is_spread(pods, HA_LINT_ZONE_LABEL) ||
-           (ha_lint_assumes_nodes(lint) && ha_lint_prefers_zones(pods) &&
-            ha_lint_is_spread(pods, HA_LINT_NODE_LABEL));
-}
-
-static bool is_lucky(const struct ha_lint *lint, const struct ha_workload *w)
-{
-    for (uint32_t s = 0; s < lint->design->n_services; s++) {
-        if (lint->lucky[s] == w) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Volumes keep an uneven spread for good. */
-static void check_skew(struct ha_lint *lint, const struct ha_lint_pods *pods)
-{
-    uint32_t skew = 0;
-    const int32_t at = ha_lint_loose_zones(pods, &skew);
-
-    if (at < 0 || pods->scheduling == NULL || !is_lucky(lint, pods->workload)) {
-        return;
-    }
-    const char *path = HA_LINT_TEXT(lint, "%s." HA_LINT_SPREAD "[%d].maxSkew",
-                                    pods->scheduling, (int)at);
-
-    ha_lint_add(lint, path,
-                "maxSkew: %u lets too many pods of %s share a zone, and their volumes "
-                "keep them there",
-                skew, pods->title);
-    ha_lint_fix(lint, "%s=1", path);
-}
+#include "models/lint/worst_placement.h"
 
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
-    check_skew(lint, pods);
+    ha_lint_tighten(lint, pods, HA_LINT_ZONE_LABEL);
     if (pods->workload->replicas < 2 || pods->scheduling == NULL || pods->is_dns ||
-        ha_lint_has_zone_rule(lint, pods) ||
+        ha_lint_is_apart(pods, HA_LINT_ZONE_LABEL) ||
+        ha_lint_find_spread(pods, HA_LINT_ZONE_LABEL) >= 0 ||
         ha_seating_count(lint->seating, pods->workload, false).n_zones < 2) {
         return;
     }
@@ -59,7 +25,12 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
     if (is_assumed && !is_preferred) {
         ha_lint_fix_safe_spread(lint, pods);
     } else {
-        ha_lint_fix_spread(lint, pods, HA_LINT_ZONE_LABEL);
+        const char *path = ha_lint_fix_spread(lint, pods, HA_LINT_ZONE_LABEL);
+        const uint32_t n_domains = ha_lint_min_domains(pods, HA_LINT_ZONE_LABEL);
+
+        if (n_domains > 0) {
+            ha_lint_fix(lint, "%s.minDomains=%u", path, n_domains);
+        }
         ha_lint_needs_real_nodes(lint);
     }
 }

@@ -7,30 +7,21 @@
 #include "models/lint/lint_pods.h"
 #include "models/design/object_keys.h"
 
-static void check(struct ha_lint *lint, const struct ha_lint_pods *pods,
-                  const struct ha_yaml *item, const char *path, const char *what)
+void ha_lint_correct_selector(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                              const struct ha_yaml *rule, const char *path)
 {
-    const struct ha_yaml *selector = ha_yaml_get(item, "labelSelector");
-    const struct ha_yaml *labels = ha_yaml_get(selector, "matchLabels");
+    const struct ha_yaml *labels = ha_yaml_at(rule, "labelSelector.matchLabels");
     const struct ha_yaml *own =
         ha_yaml_at(pods->workload->pod_template, "metadata.labels");
-
-    if (ha_yaml_is_null(selector) || !ha_labels_is_unused(lint->design, item)) {
-        return;
-    }
     const char *at = HA_LINT_TEXT(lint, "%s.labelSelector.matchLabels", path);
-
-    ha_lint_add(lint, at,
-                "this %s of %s has no effect: no pod has the labels of its "
-                "labelSelector",
-                what, pods->title);
     const struct ha_lint_finding *f = &lint->finding[lint->n - 1];
 
     ha_lint_fix_selector(lint, pods, HA_LINT_TEXT(lint, "%s.labelSelector", path));
-    if (strstr(path, HA_LINT_APART) != NULL) {
-        ha_lint_needs_real_nodes(lint);
+    if (ha_yaml_at(rule, "labelSelector.matchExpressions") != NULL &&
+        !ha_lint_selects(pods, rule, pods->workload)) {
+        ha_lint_fix(lint, "%s.labelSelector.matchExpressions=null", path);
     }
-    for (uint32_t i = 0; i < labels->n; i++) {
+    for (uint32_t i = 0; labels != NULL && i < labels->n; i++) {
         const char *key = labels->entry[i].key;
         const char *start =
             HA_LINT_TEXT(lint, "%s.%s=", at, ha_escaped_key(lint->arena, key));
@@ -43,6 +34,23 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods,
         if (!stays) {
             ha_lint_fix(lint, "%snull", start);
         }
+    }
+}
+
+static void check(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                  const struct ha_yaml *item, const char *path, const char *what)
+{
+    if (ha_yaml_is_null(ha_yaml_get(item, "labelSelector")) ||
+        !ha_labels_is_unused(lint->design, item)) {
+        return;
+    }
+    ha_lint_add(lint, HA_LINT_TEXT(lint, "%s.labelSelector.matchLabels", path),
+                "this %s of %s has no effect: no pod has the labels of its "
+                "labelSelector",
+                what, pods->title);
+    ha_lint_correct_selector(lint, pods, item, path);
+    if (strstr(path, HA_LINT_APART) != NULL) {
+        ha_lint_needs_real_nodes(lint);
     }
 }
 

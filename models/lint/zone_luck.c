@@ -1,25 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Which services pass the drill of a zone outage only by luck.
+ * Which services pass the drill of a zone outage or a node failure only by luck.
  *
  * Without a rule, kube-scheduler prefers to spread a workload over the zones, and on
  * equally loaded nodes it always does. So the drills pass. But that preference is one
  * score among others: two nearly empty nodes in one zone outweigh it. A pod without a
  * volume gets a new chance with each rollout. One with a volume stays in its zone for
- * good. So for such pods, a drill that passes proves nothing.
+ * good, and one with a local disk on its node. So for such pods, a drill that passes
+ * proves nothing.
  *
- * This file counts the worst placement that the hard rules allow, and asks the gates
- * which services it takes down. No luck is needed
- *
- *   - if the volumes exist, because their zones are then known;
- *   - if each zone has one node, because the drill of a node then decides;
- *   - if anti-affinity and few nodes keep too many pods from sharing a zone.
- *
- * The last two hold only for nodes that the user has given.
+ * This file takes the worst placement that the hard rules allow (worst_placement.c),
+ * and asks the gates which services it takes down. No luck is needed if the volumes
+ * exist, because their places are then known.
  */
-#include "models/design/label_checks.h"
-#include "models/lint/lint_pods.h"
-#include "models/lint/seating.h"
+#include "models/lint/worst_placement.h"
 #include "models/workloads/service_gates.h"
 
 static bool has_all_volumes(const struct ha_workload *w)
@@ -32,46 +26,21 @@ static bool has_all_volumes(const struct ha_workload *w)
     return n == w->replicas;
 }
 
-/* Anti-affinity that selects no pod leaves the default preference in force. A spread
- * constraint replaces that preference, so the drills show when it has no effect. */
-static bool has_idle_term(const struct ha_lint *lint, const struct ha_lint_pods *pods)
+/* Returns the most pods that one node or zone may hold for good; 0 if no luck is
+ * involved. */
+static uint32_t count_exposed(struct ha_lint *lint, const struct ha_workload *w,
+                              bool is_node)
 {
-    const struct ha_yaml *terms = ha_yaml_at(pods->spec, HA_LINT_APART);
-    bool has = false;
+    const struct ha_storage_class *class =
+        ha_host_class(&lint->design->host, w->storage_class);
+    const bool is_local = class != NULL && class->provisioner == HA_STORAGE_LOCAL;
 
-    for (uint32_t i = 0; i < ha_yaml_count(terms); i++) {
-        has = has || ha_labels_is_unused(lint->design, terms->item[i]);
-    }
-    return has && ha_yaml_count(ha_yaml_get(pods->spec, HA_LINT_SPREAD)) == 0;
-}
-
-/* Returns the most pods that one zone may hold for good; 0 if no luck is involved. */
-static uint32_t count_exposed(struct ha_lint *lint, const struct ha_workload *w)
-{
-    if (!w->has_volume || w->replicas < 2 || w->node != NULL || has_all_volumes(w)) {
+    if (!w->has_volume || has_all_volumes(w) || (is_node && !is_local)) {
         return 0;
     }
     const struct ha_lint_pods pods = ha_lint_look_at(lint, w);
-    const struct ha_seats seats = ha_seating_count(lint->seating, w, false);
-    const bool is_idle = has_idle_term(lint, &pods);
-    const bool knows_nodes = !ha_lint_assumes_nodes(lint);
-    uint32_t skew = 0;
 
-    if (seats.n_zones < 2 || (knows_nodes && seats.n_most == 1)) {
-        return 0;
-    }
-    if (ha_lint_loose_zones(&pods, &skew) >= 0 && skew < w->replicas) {
-        /* Each other zone has `skew` pods fewer, and the rest is divided evenly. */
-        return skew + (w->replicas - skew) / seats.n_zones;
-    }
-    if (skew == 0 && ha_lint_has_zone_rule(lint, &pods) && !is_idle) {
-        return 0;
-    }
-    if (knows_nodes && !is_idle && ha_lint_is_apart(&pods, HA_LINT_NODE_LABEL) &&
-        seats.n_most < w->replicas) {
-        return seats.n_most;
-    }
-    return w->replicas;
+    return ha_lint_crowding(&pods, is_node ? HA_LINT_NODE_LABEL : HA_LINT_ZONE_LABEL);
 }
 
 /* Returns the services that are down without the exposed pods of the first n
@@ -89,15 +58,16 @@ static uint32_t find_down(const struct ha_design *design, const struct ha_gates 
     return ha_gates_count(gates, design, 0, &census).all_down;
 }
 
-void ha_lint_find_luck(struct ha_lint *lint)
+static void find_luck(struct ha_lint *lint, bool is_node)
 {
+    const struct ha_workload **lucky = is_node ? lint->lucky_node : lint->lucky;
     const struct ha_design *design = lint->design;
     const struct ha_gates *gates = NULL;
     uint32_t exposed[HA_MOST_WORKLOADS];
     struct sim_err ignored;
 
     for (uint32_t w = 0; w < design->n_workloads; w++) {
-        exposed[w] = count_exposed(lint, design->workload[w]);
+        exposed[w] = count_exposed(lint, design->workload[w], is_node);
         if (exposed[w] == 0) {
             continue;
         }
@@ -110,8 +80,31 @@ void ha_lint_find_luck(struct ha_lint *lint)
 
         for (uint32_t s = 0; s < design->n_services; s++) {
             if ((newly_down >> s & 1) != 0) {
-                lint->lucky[s] = design->workload[w];
+                lucky[s] = design->workload[w];
             }
         }
     }
+}
+
+void ha_lint_find_luck(struct ha_lint *lint)
+{
+    find_luck(lint, false);
+    find_luck(lint, true);
+}
+
+bool ha_lint_trusts_preference(const struct ha_lint *lint)
+{
+    for (uint32_t i = 0; i < lint->design->n_workloads; i++) {
+        const struct ha_workload *w = lint->design->workload[i];
+        const struct ha_lint_pods pods = {
+            .lint = lint, .workload = w, .spec = ha_yaml_get(w->pod_template, "spec")};
+
+        if (w->has_volume && w->replicas > 1 && !has_all_volumes(w) &&
+            ha_lint_is_needed(lint, w) &&
+            !ha_lint_is_spread(&pods, HA_LINT_ZONE_LABEL) &&
+            ha_lint_find_spread(&pods, HA_LINT_ZONE_LABEL) >= 0) {
+            return lint->lucky[lint->judged] == NULL;
+        }
+    }
+    return false;
 }

@@ -283,14 +283,15 @@ static int64_t cpu_of(const struct ha_host *host)
 static const char *soft_spread(struct ha_advice *a)
 {
     const struct ha_advice_row *row = chosen_of(a);
+    const struct ha_waypoint *written = a->row[row->written].waypoint;
 
-    if (ha_waypoint_luck(a->row[row->written].waypoint) == NULL ||
-        ha_waypoint_luck(row->waypoint) != NULL ||
-        !ha_lint_assumes_nodes(&row->waypoint->lint)) {
+    if (row->waypoint->lint.design == NULL ||
+        !ha_lint_trusts_preference(&row->waypoint->lint)) {
         return NULL;
     }
-    return TEXT("The fix only prefers to spread over the zones, which holds while each "
+    return TEXT("The %s only prefers to spread over the zones, which holds while each "
                 "has room%s.",
+                ha_lint_trusts_preference(&written->lint) ? "design" : "fix",
                 ha_hint(a, ": add your nodes with -f to get a hard rule"));
 }
 

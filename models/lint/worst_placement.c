@@ -1,0 +1,215 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The worst placement that the hard rules of a workload allow.
+ *
+ * Required anti-affinity allows one pod in a domain (a zone or a node). A spread
+ * constraint lets the fullest of d domains have maxSkew pods more than each other one:
+ *
+ *     maxSkew + (pods - maxSkew) / d
+ *
+ * Three things make a constraint weaker than it looks:
+ *
+ *   - a maxSkew above 1;
+ *   - a selector that also counts another workload. Three API pods and three members
+ *     of etcd are balanced even if two members share a zone;
+ *   - domains without a node. The scheduler does not count them, so no pod waits, and
+ *     the autoscaler adds no node. minDomains makes it count them.
+ *
+ * The two kinds of domain limit each other: a node has no more pods than its zone, and
+ * a zone no more than its nodes can take, if those are not just assumed.
+ *
+ * Source: Kubernetes documentation, "Pod Topology Spread Constraints".
+ */
+#include "models/lint/worst_placement.h"
+
+#include <string.h>
+
+#include "models/design/label_checks.h"
+#include "models/lint/seating.h"
+#include "sim/check.h"
+
+/* The zones or nodes that accept the pods. */
+struct domains {
+    uint32_t n;     /* with those that an autoscaler can add */
+    uint32_t n_now; /* without them */
+};
+
+static uint32_t least(uint32_t a, uint32_t b)
+{
+    return a < b ? a : b;
+}
+
+static bool is_zone(const char *key)
+{
+    return strcmp(key, HA_LINT_ZONE_LABEL) == 0;
+}
+
+static struct domains domains_of(const struct ha_lint_pods *pods, const char *key)
+{
+    const struct ha_seats seats =
+        ha_seating_count(pods->lint->seating, pods->workload, false);
+
+    return is_zone(key) ? (struct domains){seats.n_zones, seats.n_zones_now}
+                        : (struct domains){seats.n_nodes, seats.n_nodes_now};
+}
+
+/* Reads maxSkew or minDomains, which are at least 1. */
+static uint32_t number_of(const struct ha_yaml *constraint, const char *field)
+{
+    int64_t n = 1;
+
+    return ha_yaml_int(ha_yaml_get(constraint, field), &n) && n > 1 && n <= INT32_MAX
+               ? (uint32_t)n
+               : 1;
+}
+
+/* Does the constraint count these pods, and no others? */
+static bool counts_own(const struct ha_lint_pods *pods,
+                       const struct ha_yaml *constraint)
+{
+    const struct ha_design *design = pods->lint->design;
+    bool does = ha_lint_selects(pods, constraint, pods->workload);
+
+    for (uint32_t i = 0; does && i < design->n_workloads; i++) {
+        does = !ha_lint_is_stranger(pods, design->workload[i]) ||
+               !ha_lint_selects(pods, constraint, design->workload[i]);
+    }
+    return does;
+}
+
+bool ha_lint_miscounts(const struct ha_lint_pods *pods,
+                       const struct ha_yaml *constraint)
+{
+    return ha_yaml_get(constraint, "labelSelector") != NULL &&
+           !counts_own(pods, constraint) &&
+           !ha_labels_is_unused(pods->lint->design, constraint);
+}
+
+/* Returns the most pods in one domain, by the rules with this key alone. */
+static uint32_t most_by_rules(const struct ha_lint_pods *pods, const char *key)
+{
+    const struct ha_tenant *tenant = &pods->lint->seating->tenant;
+    const struct ha_yaml *terms = ha_yaml_at(pods->spec, HA_LINT_APART);
+    const int32_t at = ha_lint_find_spread(pods, key);
+    const uint32_t n = pods->workload->replicas;
+
+    if (!is_zone(key) &&
+        tenant->objects.pod[tenant->rendered.first[pods->workload->index]].n_ports >
+            0) {
+        return 1; /* two pods cannot have one hostPort */
+    }
+    for (uint32_t i = 0; i < ha_yaml_count(terms); i++) {
+        /* Pods in different racks, or whatever else the nodes are labelled with, are
+         * also on different nodes. */
+        if ((ha_lint_has_key(terms->item[i], key) ||
+             (!is_zone(key) &&
+              ha_labels_wrong_key(pods->lint->design, terms->item[i]) == NULL)) &&
+            ha_lint_selects(pods, terms->item[i], pods->workload)) {
+            return 1;
+        }
+    }
+    const struct ha_yaml *constraint =
+        at >= 0 ? ha_yaml_get(pods->spec, HA_LINT_SPREAD)->item[at] : NULL;
+
+    if (constraint == NULL || !counts_own(pods, constraint)) {
+        return n;
+    }
+    const uint32_t skew = least(number_of(constraint, "maxSkew"), n);
+    const uint32_t n_wanted = number_of(constraint, "minDomains");
+    const uint32_t n_now = domains_of(pods, key).n_now;
+
+    return skew + (n - skew) / (n_now > n_wanted ? n_now : n_wanted);
+}
+
+uint32_t ha_lint_crowding(const struct ha_lint_pods *pods, const char *key)
+{
+    const struct ha_workload *w = pods->workload;
+    struct ha_seating *seating = pods->lint->seating;
+    const uint32_t n_domains = domains_of(pods, key).n;
+    const bool knows_nodes = !ha_lint_assumes_nodes(pods->lint);
+
+    if (n_domains < 2 || w->replicas < 2 || w->node != NULL) {
+        return 0;
+    }
+    const uint32_t even = (w->replicas + n_domains - 1) / n_domains;
+    uint32_t most = most_by_rules(pods, HA_LINT_ZONE_LABEL);
+
+    if (most > even && (knows_nodes || !is_zone(key))) {
+        const uint32_t n_nodes =
+            is_zone(key) ? ha_seating_count(seating, w, false).n_most : 1;
+
+        most = least(most, n_nodes * most_by_rules(pods, HA_LINT_NODE_LABEL));
+    }
+    SIM_CHECK(most <= w->replicas);
+    return most > even ? most : 0;
+}
+
+bool ha_lint_is_crowded(const struct ha_lint_pods *pods, const char *key)
+{
+    const struct ha_lint *lint = pods->lint;
+
+    /* Workloads that vote together may be at risk although none is by itself. */
+    for (uint32_t s = 0; s < lint->design->n_services; s++) {
+        if ((is_zone(key) ? lint->lucky : lint->lucky_node)[s] == pods->workload) {
+            return true;
+        }
+    }
+    return ha_lint_crowding(pods, key) > ha_lint_spare_pods(pods);
+}
+
+uint32_t ha_lint_min_domains(const struct ha_lint_pods *pods, const char *key)
+{
+    const struct domains domains = domains_of(pods, key);
+    const uint32_t n = pods->workload->replicas;
+    const uint32_t spare = ha_lint_spare_pods(pods);
+    const uint32_t enough = spare > 0 ? least((n + spare - 1) / spare, domains.n) : 0;
+
+    return enough > domains.n_now ? enough : 0;
+}
+
+void ha_lint_tighten(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                     const char *key)
+{
+    const int32_t at = ha_lint_find_spread(pods, key);
+
+    if (at < 0 || pods->scheduling == NULL || pods->is_dns ||
+        !ha_lint_is_crowded(pods, key)) {
+        return;
+    }
+    const char *path =
+        HA_LINT_TEXT(lint, "%s." HA_LINT_SPREAD "[%d]", pods->scheduling, (int)at);
+    const struct ha_yaml *constraint =
+        ha_yaml_get(pods->spec, HA_LINT_SPREAD)->item[at];
+    const char *domain = is_zone(key) ? "zone" : "node";
+    const uint32_t skew = number_of(constraint, "maxSkew");
+    const uint32_t n_domains = ha_lint_min_domains(pods, key);
+    const bool lacks_domains =
+        n_domains > number_of(constraint, "minDomains") && !ha_lint_assumes_nodes(lint);
+
+    if (ha_lint_miscounts(pods, constraint)) {
+        ha_lint_add(
+            lint, HA_LINT_TEXT(lint, "%s.labelSelector", path),
+            "this labelSelector counts other pods than those of %s, so too many of "
+            "its own can share a %s",
+            pods->title, domain);
+        ha_lint_correct_selector(lint, pods, constraint, path);
+    } else if (skew > 1) {
+        ha_lint_add(lint, HA_LINT_TEXT(lint, "%s.maxSkew", path),
+                    "maxSkew: %u lets too many pods of %s share a %s", skew,
+                    pods->title, domain);
+    } else if (lacks_domains) {
+        ha_lint_add(
+            lint, path,
+            "this constraint counts no %s that the autoscaler has yet to add, so too "
+            "many pods of %s can share one",
+            domain, pods->title);
+    } else {
+        return;
+    }
+    if (skew > 1) {
+        ha_lint_fix(lint, "%s.maxSkew=1", path);
+    }
+    if (lacks_domains) {
+        ha_lint_fix(lint, "%s.minDomains=%u", path, n_domains);
+    }
+}

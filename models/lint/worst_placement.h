@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* What the hard placement rules of a workload assure, and how to tighten them. A `key`
+ * is HA_LINT_ZONE_LABEL or HA_LINT_NODE_LABEL. */
+#ifndef HA_WORST_PLACEMENT_H
+#define HA_WORST_PLACEMENT_H
+
+#include "models/lint/lint_pods.h"
+
+/* Does a spread constraint count other pods than exactly these? A selector whose labels
+ * match nothing is left to no-selector and wrong-selector. */
+bool ha_lint_miscounts(const struct ha_lint_pods *pods,
+                       const struct ha_yaml *constraint);
+
+/* Returns the most pods that the rules let share one zone or node; or 0 if that is no
+ * more than in an even spread. */
+uint32_t ha_lint_crowding(const struct ha_lint_pods *pods, const char *key);
+
+/* Can the rules let so many pods share a zone or node that its loss is an outage, which
+ * an even spread would avoid or reduce? */
+bool ha_lint_is_crowded(const struct ha_lint_pods *pods, const char *key);
+
+/* Adds a finding if the pods have a spread constraint with this key, and are crowded
+ * all the same. Its fix corrects that constraint. */
+void ha_lint_tighten(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                     const char *key);
+
+/* Returns the minDomains that a constraint needs so that it also counts the zones or
+ * nodes that an autoscaler has yet to add; 0 if it needs none. */
+uint32_t ha_lint_min_domains(const struct ha_lint_pods *pods, const char *key);
+
+#endif
