@@ -72,6 +72,26 @@ static const struct ha_yaml *machine_ref(const struct ha_yaml *spec)
 
 /* ---- zones ---- */
 
+/* On AWS, the failure domains are the zones of the private subnets (cluster-api-provider-aws,
+ * AWSClusterReconciler). Returns the number of those subnets that name no zone. */
+static uint32_t add_subnets(struct capi *c, struct ha_yaml *zones,
+                            const struct ha_yaml *subnets)
+{
+    uint32_t n_unknown = 0;
+
+    for (uint32_t i = 0; i < ha_yaml_count(subnets); i++) {
+        const char *zone =
+            ha_yaml_text(ha_yaml_get(subnets->item[i], "availabilityZone"), NULL);
+        const bool is_private = !ha_is_true_at(subnets->item[i], "isPublic");
+
+        if (is_private && zone != NULL) {
+            ha_draft_add_name(&c->d, zones, zone);
+        }
+        n_unknown += is_private && zone == NULL;
+    }
+    return n_unknown;
+}
+
 static struct ha_yaml *find_zones(struct capi *c)
 {
     static const char *const paths[] = {"status.failureDomains", "spec.failureDomains",
@@ -83,14 +103,22 @@ static struct ha_yaml *find_zones(struct capi *c)
         ha_yaml_text_at(infra, "spec.network.vpc.availabilityZoneUsageLimit"));
     struct ha_yaml *zones = ha_yaml_new_list(c->d.in.arena);
     int64_t n = c->catalog != NULL ? 3 : 1;
+    uint32_t n_unknown = 0;
 
     for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]) && zones->n == 0; i++) {
         ha_capi_add_domains(&c->d, zones, ha_yaml_at(infra, paths[i]));
     }
-    if (zones->n > 0) {
+    if (zones->n == 0 && ha_is_object_of(infra, "infrastructure." CAPI, "AWSCluster")) {
+        n_unknown =
+            add_subnets(c, zones, ha_yaml_at(infra, "spec.network.subnets")) +
+            add_subnets(c, zones, ha_yaml_at(infra, "spec.networkSpec.subnets"));
+    }
+    if (zones->n > 0 && n_unknown == 0) {
         return zones;
     }
-    if (limit > 0 && limit <= 26) {
+    if (n_unknown > 0 && zones->n + n_unknown < n) {
+        n = zones->n + n_unknown; /* a subnet lies in one zone */
+    } else if (limit > 0 && limit <= 26) {
         n = limit;
     } else if (!c->d.cluster->is_host) {
         ha_draft_assume_as(&c->d,
@@ -98,7 +126,7 @@ static struct ha_yaml *find_zones(struct capi *c)
                            n == 1 ? "one zone (--set 'zones={a,b,c}')"
                                   : "three zones (--set 'zones={a}')");
     }
-    for (int z = 0; z < n; z++) {
+    for (int z = 0; zones->n < n; z++) {
         ha_draft_add_name(&c->d, zones, sim_arena_printf(c->d.in.arena, "%c", 'a' + z));
     }
     return zones;
