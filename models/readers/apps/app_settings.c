@@ -366,7 +366,8 @@ static void put_container(struct sim_arena *arena, struct text *t,
     put_config_maps(t, ha_yaml_get(container, "envFrom"), "configMapRef.name");
 }
 
-/* With Strimzi, a topic is an object that has the label of its cluster's pods. */
+/* With Strimzi, a topic is an object that has the label of its cluster's pods. One with
+ * its own min.insync.replicas is listed as NEEDED,COPIES (app_stores.c). */
 static void put_topics(struct text *t, const struct ha_yaml *labels)
 {
     static const char key[] = "strimzi.io/cluster";
@@ -378,10 +379,19 @@ static void put_topics(struct text *t, const struct ha_yaml *labels)
         const struct ha_yaml *topic = t->objects->list->item[hits.at];
         const struct ha_yaml *own =
             ha_yaml_get(ha_yaml_at(topic, "metadata.labels"), key);
+        const char *copies = ha_yaml_text(ha_yaml_at(topic, "spec.replicas"), "0");
+        const char *needed = written(
+            ha_yaml_get(ha_yaml_at(topic, "spec.config"), "min.insync.replicas"));
 
-        if (strcmp(ha_yaml_text(own, ""), cluster) == 0) {
-            put_pair(t, "topic.replication.factor",
-                     ha_yaml_text_at(topic, "spec.replicas"));
+        if (strcmp(ha_yaml_text(own, ""), cluster) != 0) {
+            continue;
+        }
+        if (needed[0] == '\0' || strcmp(copies, "1") == 0) {
+            put_pair(t, "topic.replication.factor", copies);
+        } else {
+            put_pair(t, "topic.needs", needed);
+            put_char(t, ',');
+            put(t, copies);
         }
     }
 }

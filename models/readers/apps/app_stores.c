@@ -11,6 +11,7 @@
  * Erasure sets: minio/minio docs/distributed/SIZING.md, DefaultParityBlocks and
  * defaultWQuorum.
  */
+#include <stdlib.h>
 #include <string.h>
 
 #include "models/design/object_keys.h"
@@ -20,6 +21,8 @@
 
 #define RELEASE_MARKS "kubernetesio/instance=| release="
 #define CHART_MARKS   "appkubernetesio/name=| chart="
+#define TOPIC_MARK    " topicneeds="
+#define TIER_MARK     "noderoles=*data"
 #define MOST_PARTS    (HA_MOST_WORKLOADS + 1) /* a larger store is refused later */
 #define USUAL_COPIES  3
 #define LEAST_MASTERS 3
@@ -298,6 +301,29 @@ static void count_by_product(const struct ha_app_part *first, uint32_t given,
     }
 }
 
+/* A topic may have its own numbers. The weakest one can spare the fewest copies; of two
+ * such topics, the larger one has more copies in a zone. */
+static void take_weakest_topic(const char *settings, struct ha_copy_spec *c)
+{
+    const uint32_t usual = c->count;
+
+    for (const char *at = strstr(settings, TOPIC_MARK); at != NULL;
+         at = strstr(at + 1, TOPIC_MARK)) {
+        char *end = NULL;
+        const uint32_t wanted = (uint32_t)strtoul(at + strlen(TOPIC_MARK), &end, 10);
+        const uint32_t given = (uint32_t)strtoul(end + (*end == ','), NULL, 10);
+        const uint32_t count = given > 0 ? least(given, c->n_pods) : usual;
+        const uint32_t spare = count - least(wanted, count);
+
+        if (wanted > 0 &&
+            (spare < c->count - c->needed ||
+             (spare == c->count - c->needed && spare > 0 && count > c->count))) {
+            c->count = count;
+            c->needed = count - spare;
+        }
+    }
+}
+
 /* `first` is the first workload of the group, so that all get the same numbers. */
 static void count_copies(struct ha_app *app, const struct ha_app_part *first,
                          struct ha_copy_spec *c)
@@ -318,6 +344,8 @@ static void count_copies(struct ha_app *app, const struct ha_app_part *first,
     }
     if (c->needed > c->count) {
         refuse_too_many(app, first, c, needs != NULL ? needs : count);
+    } else if (needs == NULL) {
+        take_weakest_topic(first->settings, c);
     }
     c->has_masters = c->has_masters && c->needed == 1;
     if (c->membership == HA_MEMBERS_SHRINK && (needs != NULL || count != NULL)) {
@@ -408,11 +436,41 @@ void ha_app_describe_copies(struct ha_app *app, struct ha_app_part *part,
     program->needed = n - spare;
 }
 
+/* The nodes of Elasticsearch are simulated as one group, even if only some of them have
+ * the role of a data tier. A tier of one pod then keeps fewer copies than the group. A
+ * node that names no tier is in all of them (Elastic, "Data tiers"). */
+static bool is_alone_in_tier(const struct ha_app_part *part)
+{
+    static const char *const tiers[] = {TIER_MARK "content", TIER_MARK "hot",
+                                        TIER_MARK "warm", TIER_MARK "cold"};
+
+    for (size_t t = 0; t < sizeof(tiers) / sizeof(tiers[0]); t++) {
+        uint32_t n_pods = 0;
+        bool is_in_tier = false;
+
+        for (uint32_t i = 0; i < part->store->n; i++) {
+            const struct ha_app_part *p = part->store->part[i];
+            const bool has_all = !ha_settings_have(p->settings, TIER_MARK) ||
+                                 ha_settings_have(p->settings, TIER_MARK " ");
+
+            if (holds_copies(p) &&
+                (has_all || ha_settings_have(p->settings, tiers[t]))) {
+                n_pods += p->workload.replicas;
+                /* Only the first two tiers are always in use. */
+                is_in_tier = is_in_tier || (p == part && (t < 2 || !has_all));
+            }
+        }
+        if (is_in_tier && n_pods == 1) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool ha_app_guess_copies(struct ha_app *app, const struct ha_app_part *part,
                          struct ha_guess *guess)
 {
     if (part->store == NULL || !holds_copies(part) ||
-        !ha_product_holds(part->product->copies.is_guessed, part->settings) ||
         correction_of(app, part, "copies") != NULL ||
         correction_of(app, part, "needs") != NULL) {
         return false;
@@ -421,9 +479,12 @@ bool ha_app_guess_copies(struct ha_app *app, const struct ha_app_part *part,
     const struct ha_product_copies *p = &part->product->copies;
     const struct ha_copy_spec *c =
         &ha_main_program(app->design, &part->workload)->copies;
-    const bool is_count = p->other_count > 0;
+    const bool is_alone = c->count > 1 && is_alone_in_tier(part);
+    const bool is_count = is_alone || p->other_count > 0;
     const uint32_t other_count =
-        (uint32_t)ha_settings_least(part->settings, p->count.limits, p->other_count);
+        is_alone ? 1
+                 : (uint32_t)ha_settings_least(part->settings, p->count.limits,
+                                               p->other_count);
     const uint32_t most = is_count ? c->n_pods : c->count;
     const uint32_t number[2] = {is_count ? c->count : c->needed,
                                 is_count ? other_count : p->other_needs};
@@ -437,8 +498,13 @@ bool ha_app_guess_copies(struct ha_app *app, const struct ha_app_part *part,
         words[i] = sim_arena_printf(arena, "%s %u cop%s", is_count ? "keeps" : "needs",
                                     number[i], number[i] == 1 ? "y" : "ies");
     }
-    if (c->group != part->workload.name || number[0] == number[1] ||
-        (is_count ? number[0] == most || number[1] < c->needed : number[1] > most)) {
+    if (is_alone) {
+        words[0] = sim_arena_printf(
+            arena, "%s (although no other pod is in its data tier)", words[0]);
+    } else if (!ha_product_holds(p->is_guessed, part->settings) ||
+               c->group != part->workload.name || number[0] == number[1] ||
+               (is_count ? number[0] == most || number[1] < c->needed
+                         : number[1] > most)) {
         return false;
     }
     *guess = (struct ha_guess){.workload = &part->workload,
