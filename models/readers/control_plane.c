@@ -209,6 +209,11 @@ static void add_own_machines(struct ha_layers *l, struct ha_yaml *nodes,
                                                .n = count_of(tree, "etcd.members"),
                                                .infix = "-etcd"});
     }
+    /* A machine with both roles is simulated as two, and paid for once. */
+    for (uint32_t i = l->n_unshared;
+         l->shares_machines && i < wish.n && wish.n + i < nodes->n; i++) {
+        ha_tree_set_text(l->arena, nodes->item[wish.n + i], "price", "0/h");
+    }
 }
 
 /* The witness is the last machine, so that its member follows the others. */

@@ -62,7 +62,12 @@ struct ha_layers {
     const struct ha_yaml *chart_version;
     const char *chart_flag; /* --chart-version, or NULL; it wins over chart_version */
     bool is_rendered;       /* the values come from the Secret that the chart renders */
-    bool has_old_layout;    /* a file has values from before 0.20 */
+    const struct ha_yaml *store_endpoints; /* list, of Kamaji's DataStore; or NULL */
+    /* Does an installer's etcd share machines with its API servers? Then the smaller of
+     * the two groups has `n_unshared` machines to itself. */
+    bool shares_machines;
+    uint32_t n_unshared;
+    bool has_old_layout; /* a file has values from before 0.20 */
 };
 
 /* Adds a note for the design: a sentence without full stop. */

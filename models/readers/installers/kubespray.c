@@ -244,9 +244,12 @@ static void assign_roles(struct inventory *inv)
         inv->all.machine[i].is_etcd = (inv->role[i] & ETCD) != 0;
     }
     if (inv->all.n_external_etcd > 0 && n_both > 0) {
+        const uint32_t n_control = ha_machines_count_control(&inv->all);
+
+        inv->d.layers->shares_machines = true;
+        inv->d.layers->n_unshared = (n_etcd < n_control ? n_etcd : n_control) - n_both;
         ha_draft_assume_as(
-            &inv->d,
-            ha_assumed(HA_MAJOR, "etcd on its own machines, which the cost includes"),
+            &inv->d, ha_assumed(HA_MAJOR, "etcd fails apart from the API servers"),
             "etcd on machines of its own, although it shares %u with API "
             "servers",
             n_both);
