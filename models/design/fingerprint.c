@@ -342,6 +342,9 @@ uint64_t ha_fingerprint_design(const struct ha_design *d)
         hash = hash_bytes(hash, &existing, sizeof(existing));
     }
     hash = hash_tree(hash, ha_yaml_get(d->host_values, "roundTrips"));
+    if (ha_yaml_get(d->host_values, "nfsServer") != NULL) {
+        hash = hash_tree(hash, ha_yaml_get(d->host_values, "nfsServer"));
+    }
     hash = hash_host(hash, &d->host);
     for (int i = 0; i < HA_N_PARAMS; i++) {
         const struct ha_param_value *v = &d->catalog.value[i];

@@ -8,6 +8,18 @@
 #define MOST_NAMED   3
 #define LONGEST_FLAG 100 /* a longer second flag is left to JSON */
 
+void ha_design_add_guess(struct ha_design *design, struct ha_guess guess)
+{
+    struct ha_guess *all =
+        sim_arena_calloc(&design->arena, design->n_guesses + 1, sizeof(*all));
+
+    for (uint32_t i = 0; i < design->n_guesses; i++) {
+        all[i] = design->guess[i];
+    }
+    all[design->n_guesses++] = guess;
+    design->guess = all;
+}
+
 bool ha_doubts_are_unbounded(const struct ha_design *design)
 {
     bool are = false;
@@ -119,7 +131,7 @@ const char *ha_assumption_words(struct sim_arena *arena, const struct ha_design 
         figure = sim_arena_printf(arena, " If %s: %s.",
                                   ha_other_reading_words(arena, design), other);
     }
-    if (design->guess->command != NULL) {
+    if (design->guess->command != NULL && design->n_guesses == 1) {
         return sim_arena_printf(arena, "It is assumed that the control plane %s.",
                                 design->guess->taken_words);
     }
@@ -140,7 +152,7 @@ const char *ha_guess_words(struct sim_arena *arena, const struct ha_design *desi
         }
     }
     if (design->guess->command != NULL) {
-        return sim_arena_printf(arena, "%s Add --set %s once that store passes: %s",
+        return sim_arena_printf(arena, "%s Add --set %s once this command passes: %s",
                                 assumption, design->guess->taken,
                                 design->guess->command);
     }

@@ -10,6 +10,9 @@
 
 #include "models/design/design.h"
 
+/* Appends a doubt to those of the design. */
+void ha_design_add_guess(struct ha_design *design, struct ha_guess guess);
+
 /* Has a doubt no cautious reading? Then the design meets no requirement for sure. */
 bool ha_doubts_are_unbounded(const struct ha_design *design);
 

@@ -17,11 +17,18 @@
 #include "models/drills/outside_losses.h"
 
 #include <math.h>
+#include <string.h>
 
+#include "models/design/service_needs.h"
 #include "models/workloads/service_gates.h"
 #include "sim/check.h"
 
 #define FIRST_ZONE 1U /* as a set of zones */
+
+/* Its outages are a failure mode of the volumes, so it is no dependency of a design. */
+static const struct ha_extra nfs_server = {
+    .name = "NFS server",
+    .layout = {true, 1, 1, .words = "an NFS server on one machine"}};
 
 static bool is_lost(const struct ha_design *design, const struct ha_layout *layout,
                     enum ha_loss_kind kind, uint32_t zones)
@@ -46,9 +53,15 @@ const struct ha_extra *ha_outside_fault(const struct ha_target *target,
     const struct ha_design *design = &target->design;
     const struct ha_world_plan *plan = target->own_model.plan;
 
+    zones = zones == HA_ANY_ZONES ? FIRST_ZONE : zones;
+    if (target->has_design &&
+        strcmp(ha_yaml_text_at(design->host_values, "nfsServer"), "single") == 0 &&
+        is_lost(design, &nfs_server.layout, kind, zones) &&
+        ha_service_on_nfs(design, service) != NULL) {
+        return &nfs_server;
+    }
     for (uint32_t i = 0; target->has_design && i < design->n_extras; i++) {
-        if (is_lost(design, &design->extra[i].layout, kind,
-                    zones == HA_ANY_ZONES ? FIRST_ZONE : zones) &&
+        if (is_lost(design, &design->extra[i].layout, kind, zones) &&
             (plan == NULL ||
              (ha_gates_without_system(plan->gates, i) >> service & 1) != 0)) {
             return &design->extra[i];

@@ -16,6 +16,7 @@
 #include "models/lint/seating.h"
 #include "models/text/credential_signs.h"
 #include "models/design/object_keys.h"
+#include "models/design/service_needs.h"
 #include "models/text/set_path.h"
 #include "models/text/suggest.h"
 
@@ -126,46 +127,9 @@ uint32_t ha_lint_count(const struct ha_lint *lint, const char *path)
 
 /* ---- services ---- */
 
-static bool depends_on(const struct ha_design *design, const struct ha_service *service,
-                       const struct ha_workload *workload)
-{
-    for (uint32_t i = 0; i < service->n_needs; i++) {
-        for (uint32_t k = 0; k < design->n_programs; k++) {
-            if (service->need[i].kind == HA_NEED_PROGRAM &&
-                design->program[k].workload == workload &&
-                strcmp(design->program[k].name, service->need[i].name) == 0) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-/* Does the service need the workload, directly or through other services? `seen` has a
- * bit for each service that was visited, which bounds the recursion. */
-static bool reaches(const struct ha_design *design, uint32_t service,
-                    const struct ha_workload *workload, uint32_t *seen)
-{
-    const struct ha_service *s = &design->service[service];
-    bool does = depends_on(design, s, workload);
-
-    *seen |= UINT32_C(1) << service;
-    for (uint32_t i = 0; i < s->n_needs && !does; i++) {
-        for (uint32_t k = 0;
-             s->need[i].kind == HA_NEED_SERVICE && k < design->n_services; k++) {
-            does = does || ((*seen >> k & 1) == 0 &&
-                            strcmp(design->service[k].name, s->need[i].name) == 0 &&
-                            reaches(design, k, workload, seen));
-        }
-    }
-    return does;
-}
-
 bool ha_lint_is_needed(const struct ha_lint *lint, const struct ha_workload *workload)
 {
-    uint32_t seen = 0;
-
-    return reaches(lint->design, lint->judged, workload, &seen);
+    return ha_service_needs(lint->design, lint->judged, workload);
 }
 
 /* Makes the downtime of a service the price of each finding that can stop it. */
@@ -175,9 +139,7 @@ static void judge(struct ha_lint *lint, uint32_t service)
 
     lint->judged = service;
     for (struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n; f++) {
-        uint32_t seen = 0;
-
-        if (reaches(design, service, design->workload[f->workload], &seen)) {
+        if (ha_service_needs(design, service, design->workload[f->workload])) {
             f->service = sim_arena_strdup(lint->arena, design->service[service].name);
         }
     }
@@ -212,7 +174,7 @@ static const char *service_of(const struct ha_lint *lint)
         const struct ha_service *service = &design->service[i];
 
         if ((name == NULL || strcmp(service->name, lint->rule->service) == 0) &&
-            depends_on(design, service, lint->workload)) {
+            ha_service_names(design, service, lint->workload)) {
             name = service->name;
         }
     }

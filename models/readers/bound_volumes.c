@@ -16,6 +16,8 @@
 
 #include <string.h>
 
+#include "models/design/guess_words.h"
+#include "models/design/service_needs.h"
 #include "models/design/volume_places.h"
 #include "models/readers/apps/app_objects.h"
 
@@ -261,6 +263,22 @@ static void read_workload(struct finder *f, struct ha_design *design,
     }
 }
 
+/* An NFS server is usually one machine, but its address may be that of an appliance. */
+static void doubt_nfs(struct ha_design *design)
+{
+    const struct ha_guess guess = {.workload = ha_service_on_nfs(design, 0),
+                                   .taken = "host.nfsServer=redundant",
+                                   .other = "host.nfsServer=single",
+                                   .taken_words =
+                                       "has its volumes on a redundant NFS server",
+                                   .other_words = "has its volumes on one machine"};
+
+    if (guess.workload != NULL &&
+        ha_yaml_is_null(ha_yaml_get(design->host_values, "nfsServer"))) {
+        ha_design_add_guess(design, guess);
+    }
+}
+
 int ha_bound_volumes_read(struct ha_layers *l, struct ha_design *design,
                           struct sim_err *err)
 {
@@ -285,5 +303,6 @@ int ha_bound_volumes_read(struct ha_layers *l, struct ha_design *design,
                           "what-if removes",
                           count);
     }
+    doubt_nfs(design);
     return f.places.code;
 }

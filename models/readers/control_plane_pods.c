@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/design/guess_words.h"
 #include "models/design/claim_class.h"
 #include "models/readers/apps/app_data.h"
 #include "models/readers/apps/app_hosts.h"
@@ -434,9 +435,7 @@ static void doubt_store(struct ha_layers *l, struct ha_design *design)
     const char *why = is_assumed ? why_inside(l, is_database) : NULL;
 
     if (why != NULL) {
-        struct ha_guess *guess = sim_arena_alloc(l->arena, sizeof(*guess));
-
-        *guess = (struct ha_guess){
+        const struct ha_guess guess = {
             .workload = design->vcluster.cp,
             .taken = is_database ? "host.externalDatabase.standby=true"
                                  : "host.externalEtcd.members=3",
@@ -449,8 +448,8 @@ static void doubt_store(struct ha_layers *l, struct ha_design *design)
                               l->arena, "--service %s",
                               ha_shell_word(ha_yaml_text_at(l->api, "metadata.name")).s)
                         : NULL};
-        design->guess = guess;
-        design->n_guesses = 1;
+
+        ha_design_add_guess(design, guess);
     }
 }
 

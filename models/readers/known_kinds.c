@@ -3,6 +3,7 @@
 #include "models/readers/known_kinds.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "models/readers/forms.h"
 
@@ -72,6 +73,39 @@ int ha_refuse_known_kind(const struct ha_yaml *objects, struct sim_err *err)
             if (is_of_kind(objects->item[i], &kinds[k])) {
                 return refuse(&kinds[k], ha_yaml_get(objects->item[i], "kind"), err);
             }
+        }
+    }
+    return 0;
+}
+
+int ha_refuse_miscased_kind(const struct ha_yaml *object, struct sim_err *err)
+{
+    static const char *const names[] = {"Deployment",
+                                        "StatefulSet",
+                                        "Service",
+                                        "PodDisruptionBudget",
+                                        "PersistentVolumeClaim",
+                                        "HorizontalPodAutoscaler",
+                                        "List",
+                                        "NodeList",
+                                        "PodList",
+                                        "Node",
+                                        "Pod",
+                                        "StorageClass",
+                                        "StorageClassList"};
+    const char *kind = ha_yaml_text_at(object, "kind");
+    const char *version = ha_yaml_text_at(object, "apiVersion");
+
+    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+        if (strncasecmp(kind, names[i], strlen(names[i])) == 0 &&
+            strcmp(kind, names[i]) != 0 && strlen(kind) <= strlen(names[i]) + 1 &&
+            (strchr(version, '.') == NULL ||
+             strstr(version, "storage.k8s.io/") == version)) {
+            const int code = ha_yaml_error(err, ha_yaml_get(object, "kind"),
+                                           "Kubernetes has no kind \"%s\"", kind);
+
+            sim_err_hint(err, "write kind: %s", names[i]);
+            return code;
         }
     }
     return 0;

@@ -32,4 +32,8 @@ int ha_input_read(struct sim_arena *arena, const char *path, uint32_t n_files,
 int ha_input_parse(struct sim_arena *arena, const char *name, const char *text,
                    struct ha_docs *out, struct sim_err *err);
 
+/* Kubernetes refuses "kind: service" or "kind: list". Skipping such an object would
+ * change the answer. Returns 0 for any other. */
+int ha_refuse_miscased_kind(const struct ha_yaml *object, struct sim_err *err);
+
 #endif

@@ -33,6 +33,7 @@
 #include "models/design/fields.h"
 #include "models/readers/forms.h"
 #include "models/readers/installed.h"
+#include "models/readers/known_kinds.h"
 #include "models/readers/manifests.h"
 #include "models/readers/set_object.h"
 #include "models/readers/value_sources.h"
@@ -378,7 +379,7 @@ static int add_object(struct ha_layers *l, struct ha_yaml *object, const char *p
         return ha_yaml_error(err, object, "a Kubernetes object needs a kind");
     } else {
         ha_yaml_append(l->arena, l->manifests, object);
-        return 0;
+        return ha_refuse_miscased_kind(object, err);
     }
     note_file(&l->host_file, path);
     return 0;

@@ -396,10 +396,10 @@ static int list_tenant(struct loader *ld)
 {
     int code = ha_control_plane_list(ld->design, ld->in.err);
 
+    ha_store_address_doubt(ld->layers, ld->design);
     if (code == 0 && ld->layers->api != NULL) {
         return ha_control_plane_finish_pods(ld->layers, ld->design);
     }
-    ha_store_address_doubt(ld->layers, ld->design);
     code =
         code != 0 ? code : ha_budgets_beside_read(ld->layers, ld->design, ld->in.err);
     return code == 0 && ha_application_is_inside(ld->layers)

@@ -11,6 +11,10 @@
  * input has the Service: with --set, any text may stand in for a secret address. The
  * address of a database may also be in the Secret of a connector.
  *
+ * Nearly every DataStore of Kamaji is a Service. It is in doubt only if the input shows
+ * that it needs one pod: it has no other, or its only endpoint names that pod. Likewise,
+ * an Ingress is taken as redundant, unless the input has its controller with one pod.
+ *
  * Source of the forms: Kubernetes documentation, "DNS for Services and Pods".
  */
 #include "models/readers/store_address.h"
@@ -18,9 +22,12 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "models/design/guess_words.h"
 #include "models/readers/application_input.h"
+#include "models/readers/apps/app_accounts.h"
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/app_objects.h"
+#include "models/readers/apps/operators.h"
 #include "models/text/printable.h"
 
 #define LABEL_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789-"
@@ -62,11 +69,17 @@ struct ha_store_address ha_store_address_of(struct sim_arena *arena, const char 
     const char *ordinal = strrchr(label[0], '-');
     const bool is_pod = ordinal != NULL && isdigit((unsigned char)ordinal[1]);
     const char *last = label[n - 1];
+    const struct ha_piece ending = {last, strlen(last)};
+    /* db-1.example.fr, but not db-1.db.qa or pg-0.postgres.db */
+    const bool has_country = n == 3 && ending.length == 2 &&
+                             !ha_piece_is(ending, "db|pg|kv|ns") &&
+                             strncmp(label[0], label[1], strcspn(label[0], "-")) != 0;
 
+    address.is_pod = is_pod && n > 1 && address.service != label[0];
     /* SERVICE.NAMESPACE, POD.SERVICE or POD.SERVICE.NAMESPACE */
     if ((n == 2 || (n == 3 && is_pod && address.service == NULL)) && *last != '\0' &&
-        !ha_piece_is((struct ha_piece){last, strlen(last)},
-                     HA_HOST_ENDINGS "|lan|home|corp")) {
+        !has_country &&
+        !ha_piece_is(ending, HA_HOST_ENDINGS "|lan|home|corp|info|biz|xyz|edu|gov")) {
         address.name = label[is_pod];
         address.space = is_pod && n == 2 ? NULL : last;
         address.is_short = true;
@@ -107,7 +120,8 @@ static const char *command_for(struct ha_design *design, const char *name,
 {
     const char *host = design->host.file;
 
-    if (service == NULL || strcmp(service->place.file, design->file) == 0) {
+    if (service == NULL || ha_is_made_by_operator(service) ||
+        strcmp(service->place.file, design->file) == 0) {
         return TEXT("kubectl get nodes,all,pdb,pvc%s%s -o yaml | nines run -f - "
                     "--service %s",
                     space != NULL ? " -n " : "", space != NULL ? space : "", name);
@@ -135,41 +149,114 @@ static const struct ha_yaml *find_address(const struct ha_layers *layers,
     return ha_yaml_get(keys, store->is_etcd ? "endpoint" : "dataSource");
 }
 
-void ha_store_address_doubt(const struct ha_layers *layers, struct ha_design *design)
+/* Counts the pods that a Service selects, in whatever role. */
+static int64_t count_pods(const struct ha_yaml *objects, const struct ha_yaml *service)
 {
-    const struct ha_store *store = design->vcluster.store;
-    const struct ha_yaml *written = find_address(layers, design);
-    const struct ha_store_address address =
-        ha_store_address_of(&design->arena, ha_yaml_text(written, ""), !store->is_etcd);
-    const struct ha_yaml *service = find_service(layers->manifests, &address);
-    const char *name = address.service != NULL ? address.service : address.name;
-    struct ha_extra *assumed = NULL;
+    const struct ha_yaml *selector = ha_yaml_at(service, "spec.selector");
+    int64_t n_pods = 0;
 
+    for (uint32_t i = 0;
+         selector != NULL && selector->kind == HA_YAML_MAP && i < objects->n; i++) {
+        const struct ha_yaml *object = objects->item[i];
+        const struct ha_yaml *labels =
+            ha_yaml_at(object, "spec.template.metadata.labels");
+        bool is_selected =
+            ha_app_is_workload(object) && ha_app_are_near(object, service);
+        int64_t n = 1;
+
+        for (uint32_t k = 0; is_selected && k < selector->n; k++) {
+            const struct ha_entry *e = &selector->entry[k];
+
+            is_selected = ha_app_is_role(e->key) ||
+                          strcmp(ha_yaml_text(ha_yaml_get(labels, e->key), ""),
+                                 ha_yaml_text(e->value, "")) == 0;
+        }
+        (void)ha_yaml_int(ha_yaml_at(object, "spec.replicas"), &n);
+        n_pods += is_selected ? (int32_t)n : 0;
+    }
+    return n_pods;
+}
+
+/* Returns the outside system of this name, unless the user has described it. */
+static struct ha_extra *find_assumed(struct ha_design *design, const char *name)
+{
     for (uint32_t i = 0; i < design->n_extras; i++) {
-        struct ha_extra *x = &design->extra[i];
-
-        if (x->is_assumed && strcmp(x->name, store->title) == 0) {
-            assumed = x;
+        if (design->extra[i].is_assumed && strcmp(design->extra[i].name, name) == 0) {
+            return &design->extra[i];
         }
     }
-    if (assumed == NULL || ha_application_is_inside(layers) ||
+    return NULL;
+}
+
+static void add_doubt(struct ha_design *design, const char *words, const char *command)
+{
+    const struct ha_guess guess = {.workload = design->vcluster.cp,
+                                   .taken = "host.outside=perfect",
+                                   .taken_words = words,
+                                   .other_words = "needs other pods",
+                                   .command = command};
+
+    ha_design_add_guess(design, guess);
+}
+
+static void doubt_store(const struct ha_layers *layers, struct ha_design *design,
+                        struct ha_extra *assumed)
+{
+    const bool is_etcd = design->vcluster.store->is_etcd;
+    const uint32_t n_endpoints = ha_yaml_count(layers->store_endpoints);
+    const struct ha_yaml *written = n_endpoints > 0 ? layers->store_endpoints->item[0]
+                                                    : find_address(layers, design);
+    const struct ha_store_address address = ha_store_address_of(
+        &design->arena, ha_yaml_text(written, ""), !is_etcd && n_endpoints == 0);
+    struct ha_yaml *objects = layers->manifests;
+    struct sim_err ignored; /* a resource that cannot be read shows no pods */
+
+    if (n_endpoints > 0) {
+        objects = ha_yaml_merge(&design->arena, NULL, objects);
+        (void)ha_operators_expand(&design->arena, objects, &ignored);
+    }
+    const struct ha_yaml *service = find_service(objects, &address);
+    const char *name = address.service != NULL ? address.service : address.name;
+    const int64_t n_pods = count_pods(objects, service);
+    const bool needs_one_pod = (n_endpoints == 1 && (address.is_pod || n_pods == 1)) ||
+                               (n_endpoints > 0 && is_etcd && n_pods == 2);
+
+    if ((layers->api != NULL && !needs_one_pod) ||
         strcmp(ha_yaml_text_at(service, "spec.type"), "ExternalName") == 0 ||
         (address.service == NULL && service == NULL &&
          !(address.is_short && written->place.line > 0))) {
         return;
     }
-    struct ha_guess *guess = sim_arena_alloc(&design->arena, sizeof(*guess));
-
-    *guess = (struct ha_guess){
-        .workload = design->vcluster.cp,
-        .taken = "host.outside=perfect",
-        .taken_words = TEXT(
-            "has its %s outside the cluster, although its address is the Service %.63s",
-            store->is_etcd ? "etcd" : "database", name),
-        .other_words = "has its store in pods",
-        .command = command_for(design, name, address.space, service)};
+    add_doubt(design,
+              TEXT("has its %s outside the cluster, although %s the Service %.63s",
+                   is_etcd ? "etcd" : "database",
+                   needs_one_pod ? "it depends on one pod of" : "its address is", name),
+              command_for(design, name, address.space, service));
     /* The assumed machines must not decide a drill either way. */
     assumed->layout = (struct ha_layout){true, .words = "a store that was not drilled"};
-    design->guess = guess;
-    design->n_guesses = 1;
+}
+
+void ha_store_address_doubt(const struct ha_layers *layers, struct ha_design *design)
+{
+    struct ha_extra *store = find_assumed(design, design->vcluster.store->title);
+    const struct ha_yaml *ingress = ha_yaml_at(design->values, "controlPlane.ingress");
+    const struct ha_yaml *proxy = NULL;
+
+    if (ha_application_is_inside(layers)) {
+        return; /* the manifests are not those of the host */
+    }
+    if (store != NULL) {
+        doubt_store(layers, design, store);
+    }
+    if (ha_is_true_at(ingress, "enabled") &&
+        find_assumed(design, "load balancer") != NULL) {
+        proxy = ha_app_single_proxy(design, ingress);
+    }
+    if (proxy != NULL) {
+        add_doubt(
+            design,
+            TEXT("has a redundant ingress controller, although %.63s has one pod",
+                 ha_app_name(proxy)),
+            command_for(design, ha_shell_word(ha_app_name(proxy)).s, NULL, proxy));
+    }
 }

@@ -10,6 +10,7 @@ struct ha_store_address {
     const char *name; /* the first label of the host, or the second after a pod's */
     const char *service, *space; /* of [POD.]SERVICE.NAMESPACE.svc; else NULL */
     bool is_short; /* it is bare, or looks like SERVICE.NAMESPACE or POD.SERVICE */
+    bool is_pod;   /* its first label is like the name of a StatefulSet's pod */
     bool is_bare;  /* a name without a domain, which a pod looks up as a Service */
 };
 
@@ -17,7 +18,8 @@ struct ha_store_address {
 struct ha_store_address ha_store_address_of(struct sim_arena *arena, const char *text,
                                             bool is_database);
 
-/* Gives a design of vCluster values a doubt, if its external store is a Service. */
+/* Gives a hosted control plane a doubt if its external store is a Service, and another
+ * one if its ingress controller has one pod. */
 void ha_store_address_doubt(const struct ha_layers *layers, struct ha_design *design);
 
 #endif

@@ -5,70 +5,7 @@
 # shellcheck disable=SC2154 # helpers.bash sets code and out
 
 load helpers
-
-quick=(--years 0.1 --method crude -j 1)
-
-setup() {
-    t=$BATS_TEST_TMPDIR
-}
-
-# ends CODE ARGUMENTS...: a run without steps has this exit code.
-ends() {
-    nines run "${@:2}" "${quick[@]}"
-    expect_code "$1"
-}
-
-# says TEXT: the last run printed it, wherever its lines broke.
-says() {
-    tr -s ' \n' ' ' <<<"$out" | grep -qF -- "$1" || { echo "$out"; return 1; }
-}
-
-# host NAME ZONES NODES_IN_EACH [MORE_KEYS]
-host() {
-    file "$1.yaml" <<<"{apiVersion: nines/v1, kind: Host, zones: [$2],
-        nodePools: [{count: $3, capacity: {cpu: 8, memory: 32Gi}}], ${4:-}}"
-}
-
-# rules APP [zone]: one pod a node, and perhaps an even spread over the zones.
-rules() {
-    local selector="labelSelector: {matchLabels: {app: $1}}"
-
-    echo "affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution:
-        [{topologyKey: kubernetes.io/hostname, $selector}]}}"
-    [ -z "${2:-}" ] || echo ", topologySpreadConstraints: [{maxSkew: 1, $selector,
-        topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule}]"
-}
-
-# values STORE: three spread replicas on an external store.
-values() {
-    file values.yaml <<<"controlPlane: {backingStore: $1,
-        statefulSet: {highAvailability: {replicas: 3}, scheduling: {$(rules vcluster zone)}}}"
-}
-
-database() {
-    values "{database: {external: {enabled: true, dataSource: '$1'}}}"
-}
-
-# store NAME IMAGE REPLICAS POD_SPEC [CONTAINER_KEYS]: a StatefulSet with a claim.
-store() {
-    echo "--- {apiVersion: v1, kind: Service, metadata: {name: $1, namespace: data},
-        spec: {selector: {app: $1}, ports: [{port: 2379}]}}"
-    echo "--- {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: $1, namespace: data},
-        spec: {replicas: $3, selector: {matchLabels: {app: $1}},
-        template: {metadata: {labels: {app: $1}},
-                   spec: {containers: [{name: main, image: '$2', ${5:-}}], $4}},
-        volumeClaimTemplates: [{metadata: {name: disk},
-            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]}}"
-}
-
-pdb() {
-    file pdb.yaml <<<"{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: $1,
-        namespace: data}, spec: {maxUnavailable: 1, selector: {matchLabels: {app: $1}}}}"
-}
-
-etcd() {
-    store kv quay.io/coreos/etcd:v3.5.17 "$@"
-}
+load small_designs
 
 @test "a sample of all designs agrees with an oracle that counts majorities" {
     tests/oracle/majorities.py "$NINES" 30 1
@@ -479,7 +416,8 @@ ingress() {
 }
 
 @test "the address of one pod with its namespace is inside the cluster" {
-    for row in etcd-0.etcd-headless.etcd:4 etcd-0.example.com:0; do
+    for row in etcd-0.etcd-headless.etcd:4 etcd-0.example.com:0 db-1.example.fr:0 \
+        kv-2.example.info:0 etcd-0.etcd.qa:4 kv-0.members.db:4; do
         values "{etcd: {external: {enabled: true, endpoint: '${row%:*}:2379'}}}"
         ends "${row#*:}" "$t/values.yaml" --survive node
     done

@@ -3,12 +3,13 @@
 """Holds `nines run --survive` to an oracle that only counts majorities.
 
     majorities.py PROGRAM             all combinations (15 CPU minutes)
-    majorities.py PROGRAM N SEED      a sample of N
+    majorities.py PROGRAM N SEED      a sample of N, and half as many with other volumes
 
 A design is a list of groups of machines, of which the API needs a number each. The oracle
-takes from each group the most that a failure can take. nines may be undecided where no rule
-spreads the pods. It fails the test if it passes where the oracle misses, and also if it
-misses where the oracle passes: otherwise "not met" for everything would do.
+takes from each group the most that a failure can take. Where that is only the worst case, because
+no rule spreads the pods or because an NFS server may be redundant, nines may be undecided in
+place of a miss. It fails the test if it passes where the oracle misses, and also if it does not
+pass where the oracle does: otherwise "not met" for everything would do.
 """
 import collections
 import itertools
@@ -19,8 +20,10 @@ import sys
 import tempfile
 
 # `at_once`: the members that maintenance stops together. `spread`: a rule keeps zones even.
-Group = collections.namedtuple("Group", "members needed at_once spread", defaults=(1, True))
-Case = collections.namedtuple("Case", "document host groups zones")
+# `on_node`: the most members that may share a node for good.
+Group = collections.namedtuple("Group", "members needed at_once spread on_node",
+                               defaults=(1, True, 1))
+Case = collections.namedtuple("Case", "document host groups zones is_open", defaults=(False,))
 
 DISTRIBUTIONS = ["kubeadm", "k3s", "rke2", "k0s", "talos", "vcluster"]
 MEMBERS = range(1, 8)
@@ -36,10 +39,10 @@ def majority(members):
 
 def most_lost(group, failure, zones):
     if failure == "node":
-        return 1
+        return group.on_node
     if failure == "drain":
-        return group.at_once + 1
-    return -(-group.members // zones) if group.spread else NODES // zones
+        return (group.at_once + 1) * group.on_node
+    return -(-group.members // zones) if group.spread else NODES // zones * group.on_node
 
 
 def oracle(case, failure):
@@ -109,7 +112,40 @@ def in_pods():
             host = {"zones": list("abc"[:zones]), "drain": {"concurrency": drains}, **keys,
                     "nodePools": [{"count": NODES // zones,
                                    "capacity": {"cpu": 8, "memory": "32Gi"}}]}
-            yield Case({"controlPlane": values}, host, groups, zones)
+            yield Case({"controlPlane": values}, host, groups, zones, not spread)
+
+
+def on_volumes():
+    """A deployed etcd on each kind of volume. The label `release` is also on the API's pods, so
+    a constraint that selects it assures nothing. Only a local disk keeps a pod on its node."""
+    drivers = {"zonal": "ebs.csi.aws.com", "local": "openebs.io/local", "nfs": "nfs.csi.k8s.io"}
+    selectors = {"own": {"app": "vcluster-etcd"}, "wide": {"release": "design"}}
+    for (disk, server), members, zones, by_node, by_zone in itertools.product(
+            (("zonal", None), ("local", None), ("nfs", None), ("nfs", "single"),
+             ("nfs", "redundant")), (3, 5, 7), ZONES, ("apart", "own", "wide", None),
+            ("own", "wide", None)):
+        if disk != "local" and by_node != "apart":
+            continue
+        etcd = pods(members, "vcluster-etcd", False)
+        if by_node != "apart":
+            del etcd["scheduling"]["affinity"]
+        etcd["scheduling"]["topologySpreadConstraints"] = [
+            {"maxSkew": 1, "topologyKey": key, "whenUnsatisfiable": "DoNotSchedule",
+             "labelSelector": {"matchLabels": selectors[rule]}}
+            for key, rule in (("kubernetes.io/hostname", by_node),
+                              ("topology.kubernetes.io/zone", by_zone)) if rule in selectors]
+        in_zone = -(-members // zones) if by_zone == "own" else members
+        on_node = 1 if by_node in ("apart", "own") else in_zone
+        groups = [Group(members, majority(members), 1, by_zone == "own", on_node), Group(3, 1)]
+        if disk == "nfs" and server != "redundant":
+            groups.append(Group(1, 1))
+        host = {"zones": list("abc"[:zones]), **({"nfsServer": server} if server else {}),
+                "nodePools": [{"count": NODES // zones, "capacity": {"cpu": 8, "memory": "32Gi"}}],
+                "storageClasses": [{"name": "disk", "provisioner": drivers[disk]}]}
+        values = {"backingStore": {"etcd": {"deploy": {"enabled": True, "statefulSet": etcd}}},
+                  "statefulSet": pods(3, "vcluster", True)}
+        yield Case({"controlPlane": values}, host, groups, zones,
+                   on_node > 1 or by_zone != "own" or (disk, server) == ("nfs", None))
 
 
 def ask(program, case, failure):
@@ -127,7 +163,7 @@ def ask(program, case, failure):
 
 def judge(case, failure, verdict):
     """Returns what is wrong with the verdict, or None."""
-    if verdict == "undecided" and not all(group.spread for group in case.groups):
+    if verdict == "undecided" and case.is_open and not oracle(case, failure):
         return None
     if verdict == ("met" if oracle(case, failure) else "missed"):
         return None
@@ -135,9 +171,12 @@ def judge(case, failure, verdict):
 
 
 def main():
-    cases = list(on_machines()) + list(in_pods())
+    cases, with_volumes = list(on_machines()) + list(in_pods()), list(on_volumes())
     if len(sys.argv) > 2:
-        cases = random.Random(int(sys.argv[3])).sample(cases, int(sys.argv[2]))
+        chance, n = random.Random(int(sys.argv[3])), int(sys.argv[2])
+        cases = chance.sample(cases, n)
+        with_volumes = chance.sample(with_volumes, min(n // 2, len(with_volumes)))
+    cases += with_volumes
     tally = collections.Counter()
     n_wrong = 0
     for case in cases:
@@ -156,4 +195,5 @@ def main():
     return 1 if n_wrong > 0 or not tally["met"] or not tally["missed"] else 0
 
 
-sys.exit(main())
+if __name__ == "__main__":
+    sys.exit(main())

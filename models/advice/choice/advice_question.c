@@ -20,7 +20,7 @@ static const struct ha_guess *varied_guess(const struct ha_design *design)
 {
     for (uint32_t i = 0; i < design->n_guesses; i++) {
         if (design->guess[i].workload == ha_design_varied(design) &&
-            design->guess[i].command == NULL) {
+            strncmp(design->guess[i].taken, "host.", strlen("host.")) != 0) {
             return &design->guess[i];
         }
     }

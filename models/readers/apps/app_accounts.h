@@ -58,6 +58,11 @@ void ha_app_note_holders(struct ha_app *app, struct ha_app_part *part);
 /* The names of the ConfigMaps and Secrets that have its settings, ended by NULL. */
 const char **ha_app_holders_of(struct ha_app *app, const struct ha_app_part *part);
 
+/* Returns the workload among the design's manifests that serves the Ingress of these
+ * vCluster values, if it is the only one and has one pod; else NULL. */
+const struct ha_yaml *ha_app_single_proxy(struct ha_design *design,
+                                          const struct ha_yaml *ingress);
+
 /* Sets way_in of all services, and adds DNS to the needs of those that use names. */
 void ha_app_find_ways_in(struct ha_app *app);
 /* A Service without a workload that seems to be the way in of a routed service, or else

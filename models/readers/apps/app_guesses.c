@@ -23,7 +23,10 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/design/copies_rule.h"
+#include "models/design/guess_words.h"
 #include "models/design/object_keys.h"
+#include "models/design/reading_words.h"
 #include "models/readers/apps/app_accounts.h"
 #include "models/readers/apps/app_settings.h"
 #include "sim/check.h"
@@ -359,6 +362,40 @@ static struct ha_guess guess_voters(struct ha_app *app, const struct ha_app_part
         .other_words = "may share a node or zone with an arbiter"};
 }
 
+/* ---- a client that knows only one pod ---- */
+
+/* Such a client is down while that pod is, whatever the others do. Any node may have
+ * the pod, so the cautious reading needs every pod. */
+static void doubt_named_pods(struct ha_app *app, const struct ha_app_part *client)
+{
+    const bool discovers =
+        ha_read_bool(&app->in, client->correction, "discovers", false);
+
+    for (const struct ha_app_mention *m = client->mention; m != NULL && !discovers;
+         m = m->next) {
+        const struct ha_app_part *part = m->service->part[0];
+        const struct ha_workload *w = &part->workload;
+
+        if (m->pod == NULL || m->pod[0] == '\0' || !part->is_needed ||
+            w->replicas < 2 || (part->store != NULL && part->store == client->store)) {
+            continue;
+        }
+        const struct ha_program *p = ha_main_program(app->design, w);
+        const uint32_t all = ha_program_has_copies(p) ? p->copies.count : w->replicas;
+        const struct ha_guess guess = {
+            .workload = &client->workload,
+            .taken = setting(app, client->workload.name, "discovers=true"),
+            .other = all > 0 ? setting(app, w->name, TEXT("needs=%u", all)) : NULL,
+            .taken_words = TEXT(
+                "finds all pods of %s (although its settings name only one)", w->name),
+            .other_words = TEXT("needs every pod of %s", w->name)};
+
+        if (ha_program_needs(p) < w->replicas) {
+            ha_design_add_guess(app->design, guess);
+        }
+    }
+}
+
 /* ---- the list ---- */
 
 /* A workload has at most one guess. The one about its needed pods comes first: while
@@ -405,4 +442,9 @@ void ha_app_list_guesses(struct ha_app *app)
         design->n_guesses += ha_app_list_doubts(app, &all[design->n_guesses]);
     }
     SIM_CHECK(design->n_guesses <= MOST_GUESSES);
+    for (uint32_t i = 0; i < app->n_parts && app->in.code == 0; i++) {
+        if (app->part[i].is_needed) {
+            doubt_named_pods(app, &app->part[i]);
+        }
+    }
 }

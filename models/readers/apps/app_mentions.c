@@ -30,6 +30,8 @@
 #define PEER_KEYS   "seed|peer|*join|member|gossip|discovery|cluster|replica"
 #define PROXY_KEYS  "upstream|proxy-pass|backend"
 #define LEADER_KEYS "master|primary"
+/* Products whose clients ask any one member for the addresses of the others. */
+#define DISCOVERED "kafka|mongodb|cassandra|redis-cluster|nats"
 
 static const char optional[] =
     "known products for caches, logs, metrics and mail are taken as optional";
@@ -176,6 +178,31 @@ static void add_mention(const struct search *s, struct ha_app_service *service,
         .next = (*at)->next};
 }
 
+/* Notes which pod an address names, by itself or by its Service's selector. A variable
+ * or a range stands for several. So does a seed, from which the client learns the rest. */
+static void note_pod(const struct search *s, const struct ha_app_service *service,
+                     const struct ha_host_name *host)
+{
+    const struct ha_product *product = service->part[0]->known;
+    const char *pod = ha_yaml_text(
+        ha_yaml_get(ha_yaml_at(service->object, "spec.selector"),
+                    "statefulset.kubernetes.io/pod-name"),
+        sim_arena_strndup(s->app->in.arena, host->pod.text, host->pod.length));
+    const bool is_seed = ha_has_word(host->key, "seed|*join|gossip|sentinel") ||
+                         strstr(s->text->text, ":26379") != NULL ||
+                         (product != NULL && ha_has_any(product->key, DISCOVERED) &&
+                          strstr(s->text->text, "directConnection=true") == NULL);
+    bool is_one = !is_seed && strpbrk(pod, "${") == NULL;
+
+    for (struct ha_app_mention *m = s->part->mention; m != NULL && *pod != '\0';
+         m = m->next) {
+        if (m->service->part[0] == service->part[0]) {
+            is_one = is_one && (m->pod == NULL || strcmp(m->pod, pod) == 0);
+            m->pod = is_one ? pod : "";
+        }
+    }
+}
+
 /* Operators name their Services after the resource: NAME, NAME-rw. */
 static void look_for_resource(const struct search *s, const char *space,
                               const struct ha_host_name *host)
@@ -248,6 +275,9 @@ static bool visit_host(void *context, const struct ha_host_name *host)
         service->is_optional =
             service->is_optional || why_not == optional || why_not == doubtful;
         add_mention(s, service, why_not);
+        if (why_not == NULL) {
+            note_pod(s, service, host);
+        }
         if (why_not == NULL || why_not == doubtful) {
             (void)ha_app_link_address(s->app, s->part, s->text, space, host->service,
                                       service);

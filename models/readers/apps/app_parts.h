@@ -54,6 +54,8 @@ struct ha_app_mention {
     const char *evidence, *why_not; /* as in struct ha_dependency */
     bool is_doubt;  /* only the name of the setting says that it is not needed */
     bool is_listed; /* by that name it is a list of names, but it has a URL */
+    /* The one pod that a client names and depends on; "" for several; else NULL. */
+    const char *pod;
     struct ha_origin place;
     struct ha_app_mention *next;
 };

@@ -4,7 +4,6 @@
  * equal replicas of which one is enough.
  */
 #include <string.h>
-#include <strings.h>
 
 #include "models/readers/apps/app_parts.h"
 #include "models/readers/apps/app_settings.h"
@@ -122,9 +121,9 @@ static bool correct_resource(struct ha_app *app, const struct ha_entry *e)
 
 static void read_corrections(struct ha_app *app)
 {
-    static const char *const keys[] = {"product",  "behaviour", "needs",  "failover",
-                                       "releases", "start",     "scales", "own",
-                                       "copies",   "zoneAware", "spread", NULL};
+    static const char *const keys[] = {
+        "product", "behaviour", "needs",     "failover", "releases",  "start", "scales",
+        "own",     "copies",    "zoneAware", "spread",   "discovers", NULL};
     const struct ha_yaml *all =
         ha_read_map(&app->in, app->request->overlay, "workloads");
 
@@ -259,25 +258,6 @@ static void recognise(struct ha_app *app, struct ha_app_part *part)
     }
 }
 
-/* Kubernetes refuses "kind: service". Skipping it would change the answer. */
-static void check_kind(struct ha_app *app, const struct ha_yaml *object)
-{
-    static const char *const kinds[] = {
-        "Deployment",          "StatefulSet",           "Service",
-        "PodDisruptionBudget", "PersistentVolumeClaim", "HorizontalPodAutoscaler"};
-    const char *kind = ha_yaml_text_at(object, "kind");
-
-    for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
-        if (strcmp(kind, kinds[i]) != 0 && strlen(kind) <= strlen(kinds[i]) + 1 &&
-            strncasecmp(kind, kinds[i], strlen(kinds[i])) == 0 &&
-            strchr(ha_yaml_text_at(object, "apiVersion"), '.') == NULL &&
-            ha_read_fail(&app->in, ha_yaml_get(object, "kind"),
-                         "Kubernetes has no kind \"%s\"", kind)) {
-            sim_err_hint(app->in.err, "write kind: %s", kinds[i]);
-        }
-    }
-}
-
 /* Starts the index again, because parts have moved. */
 static void index_parts(struct ha_app *app)
 {
@@ -317,7 +297,6 @@ void ha_app_list_parts(struct ha_app *app)
     ha_index_init(&app->names, app->in.arena);
     app->part = sim_arena_calloc(app->in.arena, objects->n, sizeof(*app->part));
     for (uint32_t i = 0; i < objects->n; i++) {
-        check_kind(app, objects->item[i]);
         if (app->request->first_workload > 0 ? i >= app->request->first_workload
                                              : ha_app_is_workload(objects->item[i])) {
             first = first != NULL ? first : objects->item[i];

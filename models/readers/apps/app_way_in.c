@@ -334,6 +334,39 @@ static void find_way_in(const struct ha_app *app, struct ha_app_service *s)
     }
 }
 
+const struct ha_yaml *ha_app_single_proxy(struct ha_design *design,
+                                          const struct ha_yaml *ingress)
+{
+    struct sim_arena *arena = &design->arena;
+    struct sim_err ignored; /* these workloads are not simulated */
+    struct ha_app app = {.design = design, .in = {arena, &ignored, 0}};
+    struct ha_yaml *entry = ha_yaml_share_map(arena, ingress);
+    const struct ha_yaml *found = NULL;
+    uint32_t n_pods = 0;
+
+    ha_tree_set_text(arena, entry, "kind", "Ingress");
+    ha_tree_set_tree(arena, entry, "metadata", ingress); /* for its annotations */
+    ha_app_index(&app.objects, arena, design->manifests);
+
+    const struct route r = read_route(&app, entry);
+
+    for (uint32_t i = 0; !r.is_outside && i < design->manifests->n; i++) {
+        struct ha_app_part part = {.object = design->manifests->item[i]};
+
+        part.workload.name = ha_app_name(part.object);
+        if (!ha_app_is_workload(part.object) || proxy_of(&part) == NULL) {
+            continue;
+        }
+        part.settings = ha_settings_of(arena, &app.objects, part.object);
+        if (fit_of(&app, &part, &r) != NO_FIT) {
+            ha_app_read_replicas(&app, &part);
+            n_pods += part.workload.replicas;
+            found = part.workload.replicas > 0 ? part.object : found;
+        }
+    }
+    return n_pods == 1 ? found : NULL;
+}
+
 /* A proxy that is tied to another class or gateway, or serves another route, is
  * explained. */
 bool ha_app_may_carry(const struct ha_app *app, const struct ha_app_service *s,

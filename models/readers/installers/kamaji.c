@@ -93,8 +93,8 @@ static void complete_spread(struct ha_draft *d, const struct ha_yaml *deployment
     }
 }
 
-/* The driver of the DataStore, if that is among the objects. */
-static const char *find_driver(const struct ha_installed *tenant)
+/* The spec of the DataStore, if that is among the objects. */
+static const struct ha_yaml *find_store(const struct ha_installed *tenant)
 {
     const char *name =
         ha_yaml_text(ha_yaml_at(tenant->doc, "spec.dataStore"), "default");
@@ -104,7 +104,7 @@ static const char *find_driver(const struct ha_installed *tenant)
 
         if (ha_is_object_of(object, GROUP, "DataStore") &&
             strcmp(ha_yaml_text(ha_yaml_at(object, "metadata.name"), ""), name) == 0) {
-            return ha_yaml_text(ha_yaml_at(object, "spec.driver"), NULL);
+            return ha_yaml_get(object, "spec");
         }
     }
     return NULL;
@@ -112,13 +112,15 @@ static const char *find_driver(const struct ha_installed *tenant)
 
 static void set_store(struct ha_draft *d, struct ha_yaml *values)
 {
-    const char *driver = find_driver(d->cluster);
+    const struct ha_yaml *spec = find_store(d->cluster);
+    const char *driver = ha_yaml_text(ha_yaml_get(spec, "driver"), NULL);
     const bool is_etcd = driver == NULL || strcmp(driver, "etcd") == 0;
     struct ha_yaml *store =
         map_at(d, values,
                is_etcd ? "controlPlane.backingStore.etcd.external."
                        : "controlPlane.backingStore.database.external.");
 
+    d->layers->store_endpoints = ha_yaml_get(spec, "endpoints");
     ha_tree_set_plain(d->in.arena, store, "enabled", "true");
     ha_draft_set(d, store, is_etcd ? "endpoint" : "dataSource", "datastore", NULL);
     ha_draft_assume_as(

@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "models/design/service_needs.h"
+
+#include <string.h>
+
+#include "models/design/copies_rule.h"
+#include "models/design/reading_words.h"
+
+bool ha_service_names(const struct ha_design *design, const struct ha_service *service,
+                      const struct ha_workload *workload)
+{
+    for (uint32_t i = 0; i < service->n_needs; i++) {
+        for (uint32_t k = 0; k < design->n_programs; k++) {
+            if (service->need[i].kind == HA_NEED_PROGRAM &&
+                design->program[k].workload == workload &&
+                strcmp(design->program[k].name, service->need[i].name) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* Does the service need the workload, directly or through other services? `seen` has a
+ * bit for each service that was visited, which bounds the recursion. */
+static bool reaches(const struct ha_design *design, uint32_t service,
+                    const struct ha_workload *workload, uint32_t *seen)
+{
+    const struct ha_service *s = &design->service[service];
+    bool does = ha_service_names(design, s, workload);
+
+    *seen |= UINT32_C(1) << service;
+    for (uint32_t i = 0; i < s->n_needs && !does; i++) {
+        for (uint32_t k = 0;
+             s->need[i].kind == HA_NEED_SERVICE && k < design->n_services; k++) {
+            does = does || ((*seen >> k & 1) == 0 &&
+                            strcmp(design->service[k].name, s->need[i].name) == 0 &&
+                            reaches(design, k, workload, seen));
+        }
+    }
+    return does;
+}
+
+bool ha_service_needs(const struct ha_design *design, uint32_t service,
+                      const struct ha_workload *workload)
+{
+    uint32_t seen = 0;
+
+    return reaches(design, service, workload, &seen);
+}
+
+/* NFS has many provisioners, which all have the word in their names; the file services
+ * of the clouds do not. Volumes that exist without a provisioner say it themselves. The
+ * class networkVolume stands for any kind of them (host.c). */
+static bool is_nfs(const struct ha_design *design, const struct ha_storage_class *class)
+{
+    const bool is_static = strcmp(class->name, "networkVolume") == 0;
+
+    for (uint32_t i = 0; i < ha_yaml_count(design->manifests); i++) {
+        const struct ha_yaml *spec = ha_yaml_get(design->manifests->item[i], "spec");
+
+        if (ha_yaml_at(spec, "nfs.server") != NULL &&
+            (is_static ||
+             strcmp(ha_yaml_text_at(spec, "storageClassName"), class->name) == 0)) {
+            return true;
+        }
+    }
+    return !is_static && class->provisioner != HA_STORAGE_REGIONAL &&
+           strstr(ha_yaml_text_at(class->object, "provisioner"), "nfs") != NULL;
+}
+
+const struct ha_workload *ha_service_on_nfs(const struct ha_design *design,
+                                            uint32_t service)
+{
+    for (uint32_t i = 0; service < design->n_services && i < design->n_workloads; i++) {
+        const struct ha_workload *w = design->workload[i];
+        const struct ha_storage_class *class =
+            ha_host_class(&design->host, w->storage_class);
+
+        if (w->has_volume && class != NULL &&
+            (w->replicas > 1 || w->has_peers ||
+             ha_program_has_copies(ha_main_program(design, w))) &&
+            is_nfs(design, class) && ha_service_needs(design, service, w)) {
+            return w;
+        }
+    }
+    return NULL;
+}

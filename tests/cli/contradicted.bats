@@ -1,0 +1,248 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Redundancy that the input contradicts, and placement rules that assure less than they seem to.
+# Each unsafe design stands beside a sound one, which must pass.
+# shellcheck disable=SC2154 # the helpers set code, out, t and quick
+
+load helpers
+load small_designs
+
+zone=topology.kubernetes.io/zone
+node=kubernetes.io/hostname
+
+# spread KEY SELECTOR [MORE_KEYS]
+spread() {
+    echo "topologySpreadConstraints: [{maxSkew: 1, topologyKey: $1, labelSelector: {$2},
+        whenUnsatisfiable: DoNotSchedule, ${3:-}}]"
+}
+
+# deployment NAME IMAGE REPLICAS [CONTAINER_KEYS] [LABELS], with its Service.
+deployment() {
+    echo "--- {apiVersion: v1, kind: Service, metadata: {name: $1, namespace: data},
+        spec: {selector: {name: $1}, ports: [{port: 80}]}}"
+    echo "--- {apiVersion: apps/v1, kind: Deployment, metadata: {name: $1, namespace: data},
+        spec: {replicas: $3, selector: {matchLabels: {name: $1}},
+        template: {metadata: {labels: {name: $1, ${5:-app: $1}}},
+        spec: {containers: [{name: main, image: '$2', ${4:-}}]}}}}"
+}
+
+# cured FAILURE RULE ARGUMENTS...: the design does not pass, but with the fix of this rule it does.
+cured() {
+    nines run "${@:3}" --survive "$1" "${quick[@]}"
+    [[ $code == [34] ]]
+    nines lint "${@:3}" --no-price --rules "$2" -o json
+    ends 0 "${@:3}" --survive "$1" --set "$(jq -r '[.findings[].set[]] | join(",")' <<<"$out")"
+}
+
+@test "only a rule keeps local disks on separate nodes" {
+    host local a 4 'storageClasses: [{name: lvm, provisioner: topolvm.io}]'
+    etcd 3 "" | file kv.yaml
+    ends 4 "$t/kv.yaml" -f "$t/local.yaml" --survive node
+    cured node shared-node "$t/kv.yaml" -f "$t/local.yaml"
+    etcd 3 "" 'ports: [{containerPort: 2379, hostPort: 2379}]' | file kv.yaml
+    ends 0 "$t/kv.yaml" -f "$t/local.yaml" --survive node
+    { etcd 3 "$(rules web)"; deployment web example/web:1 1; } | file kv.yaml
+    cured node shared-node "$t/kv.yaml" -f "$t/local.yaml" --service kv
+}
+
+@test "a spread constraint that counts another workload assures nothing until it is fixed" {
+    host six a,b,c 2
+    design=("$t/kv.yaml" -f "$t/six.yaml" --service kv)
+    both='matchExpressions: [{key: app, operator: Exists}]'
+    for selector in "$both" 'matchLabels: {name: web}' \
+        'matchExpressions: [{key: app, operator: In, values: [web]}]'; do
+        { etcd 3 "$(spread $zone "$selector")"; deployment web example/web:1 3; } | file kv.yaml
+        cured zone shared-zone "${design[@]}"
+    done
+    { etcd 3 "$(spread $zone "$both" 'matchLabelKeys: [app]')"; deployment web example/web:1 3; } |
+        file kv.yaml
+    ends 0 "${design[@]}" --survive zone
+}
+
+@test "a fix leaves out the other pods that a workload's own selector matches" {
+    host six a,b,c 2
+    for rules in "" "$(spread $zone 'matchLabels: {app: kv}')"; do
+        { etcd 3 "$rules" | sed '1,2s/app: kv/role: member/; s/{labels: {/&role: member, /'
+          deployment backup example/backup:1 1 "" "app: kv"; } | file kv.yaml
+        cured zone shared-zone "$t/kv.yaml" -f "$t/six.yaml" --service kv
+    done
+}
+
+@test "minDomains makes the autoscaler add the zone or node that a constraint does not count" {
+    file zones.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a, b, c], nodePools: [
+        {name: old, zones: [a], count: 5}, {name: new, zones: [b, c], count: 0, maxCount: 3}]}'
+    for rules in "" "$(rules kv zone)"; do
+        etcd 5 "$rules" | file kv.yaml
+        cured zone shared-zone "$t/kv.yaml" -f "$t/zones.yaml"
+    done
+    file nodes.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a],
+        nodePools: [{count: 2, maxCount: 6}]}'
+    etcd 3 "$(spread $node 'matchLabels: {app: kv}')" | file kv.yaml
+    cured node shared-node "$t/kv.yaml" -f "$t/nodes.yaml"
+}
+
+@test "a PDB is tightened only if parallel drains can use up all spare members" {
+    etcd 5 "$(rules kv zone)" 'readinessProbe: {tcpSocket: {port: 2379}}' | file kv.yaml
+    pdb kv
+    sed -i 's/maxUnavailable: 1/minAvailable: 3/' "$t/pdb.yaml"
+    cured drain quorum-budget "$t/kv.yaml" -f "$t/pdb.yaml" --set host.drain.concurrency=2
+    nines lint "$t/kv.yaml" -f "$t/pdb.yaml" --no-price --rules quorum-budget -o json
+    jq -e '.findings == []' <<<"$out"
+}
+
+@test "a pass on a preference and assumed nodes has a warning" {
+    etcd 3 "$(rules kv zone)" | file kv.yaml
+    ends 0 "$t/kv.yaml" --survive zone
+    refute says "only prefers"
+    sed -i s/DoNotSchedule/ScheduleAnyway/ "$t/kv.yaml"
+    ends 0 "$t/kv.yaml" --survive zone
+    says "only prefers to spread over the zones"
+}
+
+@test "an NFS server may be one machine, but a cloud's file service is not" {
+    etcd 3 "$(rules kv zone)" | file kv.yaml
+    design=("$t/kv.yaml" -f "$t/host.yaml" --survive zone)
+    host host a,b,c 1 'storageClasses: [{name: files, provisioner: efs.csi.aws.com}]'
+    ends 0 "${design[@]}"
+    file volume.yaml <<<'{apiVersion: v1, kind: PersistentVolume, metadata: {name: one},
+        spec: {storageClassName: files, nfs: {server: 192.0.2.4, path: /kv}}}'
+    ends 4 "${design[@]}" -f "$t/volume.yaml"
+    sed -i 's,efs.csi.aws.com,k8s-sigs.io/nfs-subdir-external-provisioner,' "$t/host.yaml"
+    ends 4 "${design[@]}"
+    says host.nfsServer=redundant
+    ends 0 "${design[@]}" --set host.nfsServer=redundant
+    ends 3 "${design[@]}" --set host.nfsServer=single
+    says "it needs an NFS server on one machine"
+    nines audit "${design[@]}" "${quick[@]}"
+    expect_code 4
+}
+
+@test "Kamaji's DataStore is in doubt only if it depends on one pod" {
+    # tenant CODE DRIVER ENDPOINTS, with the store on the standard input.
+    tenant() {
+        { cat; echo "--- {apiVersion: kamaji.clastix.io/v1alpha1, kind: TenantControlPlane,
+            metadata: {name: one}, spec: {controlPlane: {deployment: {replicas: 3}}}}"
+          echo "--- {apiVersion: kamaji.clastix.io/v1alpha1, kind: DataStore,
+            metadata: {name: default}, spec: {driver: $2, endpoints: [$3]}}"; } | file all.yaml
+        ends "$1" "$t/all.yaml" --survive node
+    }
+    store db mysql:8 1 "" | tenant 4 MySQL '"db:3306"'
+    ends 0 "$t/all.yaml" --survive node --set host.outside=perfect
+    echo | tenant 0 MySQL '"db.data.svc:3306"'
+    etcd 3 "" | tenant 0 etcd '"kv.data.svc:2379"'
+    etcd 2 "" | tenant 4 etcd '"kv-0.kv.data.svc:2379", "kv-1.kv.data.svc:2379"'
+    etcd 3 "" | tenant 4 etcd '"kv-0.kv.data.svc:2379"'
+    for row in 1:4 3:0; do
+        tenant "${row#*:}" PostgreSQL '"pg-rw.data.svc:5432"' <<<"{apiVersion: postgresql.cnpg.io/v1,
+            kind: Cluster, metadata: {name: pg, namespace: data}, spec: {instances: ${row%:*}}}"
+    done
+}
+
+@test "an ingress controller of one pod is a doubt if it serves the API's Ingress" {
+    values '{etcd: {embedded: {enabled: true}}}, ingress: {enabled: true, host: api.example.org}'
+    design=("$t/values.yaml" -f "$t/proxy.yaml" --survive node)
+    deployment edge traefik:v3.3 2 | file proxy.yaml
+    ends 0 "${design[@]}"
+    deployment edge traefik:v3.3 1 | file proxy.yaml
+    ends 4 "${design[@]}"
+    says "although edge has one pod"
+    ends 0 "${design[@]}" --set controlPlane.ingress.spec.ingressClassName=nginx
+    ends 0 "${design[@]}" --set host.outside=perfect
+    echo "--- {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler,
+        metadata: {name: edge, namespace: data}, spec: {minReplicas: 2, maxReplicas: 4,
+        scaleTargetRef: {kind: Deployment, name: edge}}}" >>"$t/proxy.yaml"
+    ends 0 "${design[@]}"
+}
+
+@test "a client that names one pod is in doubt, unless it discovers the others" {
+    # client CODE IMAGE ADDRESS [CONTAINER_KEYS]
+    client() {
+        { store db "$2" 3 "$(rules db)" "${4:-}"
+          deployment web example/web:1 3 "env: [{name: DB_URL, value: '$3'}]"; } | file app.yaml
+        ends "$1" "$t/app.yaml" --service web --survive node
+    }
+    client 0 zookeeper:3.9 db-0.db:2379,db-1.db:2379,db-0.db:2379
+    client 0 mongo:8 mongodb://db-0.db:2379/shop 'args: [--replSet, rs]'
+    client 4 mongo:8 'mongodb://db-0.db:2379/?directConnection=true' 'args: [--replSet, rs]'
+    client 4 zookeeper:3.9 db-2.db.data.svc.cluster.local:2379
+    says workloads.web.discovers=true
+    ends 0 "$t/app.yaml" --service web --survive node --set workloads.web.discovers=true
+    ends 3 "$t/app.yaml" --service web --survive node --set workloads.db.needs=3
+    ends 0 "$t/app.yaml" --service db --survive node
+    nines audit "$t/app.yaml" --survive node "${quick[@]}"
+    expect_code 4
+}
+
+@test "a KafkaTopic's own min.insync.replicas counts" {
+    for row in "replicas: 3;3;3 of 3" "partitions: 1;'3';3 of 3" "replicas: 2;1;2 of 3" \
+        "replicas: 5;4;4 of 5"; do
+        IFS=';' read -r keys needed weakest <<<"$row"
+        file topic.yaml <<<"{apiVersion: kafka.strimzi.io/v1beta2, kind: KafkaTopic,
+            metadata: {name: orders, labels: {strimzi.io/cluster: events}},
+            spec: {$keys, config: {min.insync.replicas: $needed}}}"
+        nines show tests/data/operators/strimzi.yaml -f "$t/topic.yaml"
+        out_has "$weakest copies"
+    done
+}
+
+@test "a data tier of one pod is a doubt" {
+    for row in "4 data_hot,data_content data_content" "4 data data_hot" "0 data_content data"; do
+        read -r expected one two <<<"$row"
+        file es.yaml <<<"{apiVersion: elasticsearch.k8s.elastic.co/v1, kind: Elasticsearch,
+            metadata: {name: logs}, spec: {nodeSets: [
+            {name: master, count: 3, config: {node.roles: [master]}},
+            {name: a, count: 1, config: {node.roles: [$one]}},
+            {name: b, count: 2, config: {node.roles: [$two]}}]}}"
+        ends "$expected" "$t/es.yaml" --survive node
+    done
+}
+
+@test "the private subnets of an AWSCluster give the zones of its control plane" {
+    subnets() {
+        file capi.yaml <<END
+--- {apiVersion: cluster.x-k8s.io/v1beta1, kind: Cluster, metadata: {name: c},
+     spec: {controlPlaneRef: {name: c}, infrastructureRef: {kind: AWSCluster, name: c}}}
+--- {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: AWSCluster, metadata: {name: c},
+     spec: {network: {subnets: [${2//zone/availabilityZone}]}}}
+--- {apiVersion: controlplane.cluster.x-k8s.io/v1beta1, kind: KubeadmControlPlane,
+     metadata: {name: c},
+     spec: {replicas: 3, machineTemplate: {infrastructureRef: {kind: AWSMachineTemplate}}}}
+END
+        ends "$1" "$t/capi.yaml" --survive zone
+    }
+    subnets 0 "{zone: '\${REGION}a'}, {zone: '\${REGION}b'}, {zone: '\${REGION}c'}"
+    subnets 3 '{zone: r1a}, {zone: r1b}, {zone: r1b}, {zone: r1c, isPublic: true}'
+    subnets 3 '{id: one}, {id: two}'
+    subnets 0 '{zone: r1a}, {id: two}, {id: three}'
+}
+
+@test "kubespray's machines with both roles are paid for once" {
+    # cost API_SERVERS MEMBERS [FLAGS]
+    cost() {
+        printf '[kube_control_plane]\nm[%s]\n[etcd]\nm[%s]\n[kube_node]\nw1\n' "$1" "$2" | file hosts.ini
+        nines run "$t/hosts.ini" "${quick[@]}" --set machine.price=100/month "${@:3}"
+        grep -o '[$][0-9]*$' <<<"$out"
+    }
+    # Each member's disk costs 17 cents.
+    [ "$(cost 1:1 1:3)" = "\$301" ]
+    [ "$(cost 1:4 1:3)" = "\$401" ]
+    [ "$(cost 1:3 3:5)" = "\$501" ]
+    [ "$(cost 1:3 4:6)" = "\$601" ]
+    [ "$(cost 1:2 1:3 --replicas 5 --set etcd.members=5)" = "\$501" ]
+}
+
+@test "a List with a miscased kind is refused" {
+    mkdir "$t/all"
+    etcd 3 "$(rules kv)" | file all/kv.yaml
+    for kind in list LIST Nodelist; do
+        file all/nodes.yaml <<<"{apiVersion: v1, kind: $kind, items: [{apiVersion: v1, kind: Node,
+            metadata: {name: n1}, status: {allocatable: {cpu: 4, memory: 8Gi, pods: 110}}}]}"
+        for design in configs/designs/embedded-etcd.yaml "$t/all/kv.yaml"; do
+            ends 2 "$design" -f "$t/all/nodes.yaml"
+            err_has "nodes.yaml:1:24: error: Kubernetes has no kind \"$kind\""
+        done
+        ends 2 "$t/all"
+        nines audit "$t/all" --survive node "${quick[@]}"
+        expect_code 4 # as for any file that an audit cannot read
+    done
+}
