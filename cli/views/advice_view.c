@@ -368,7 +368,9 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_advice *a
         return;
     }
     const struct ha_advice_row *start = judged_row(a);
-    const enum ha_verdict verdict = loss_verdict(a, start);
+    const struct ha_requirements demand = ha_advice_demand(a);
+    const struct ha_judgement j = ha_judge_row(&demand, start);
+    const enum ha_verdict verdict = j.loss;
     const bool fails_over = wishes->survive.loss == HA_SURVIVES_REGION &&
                             start->finding.target->regions != NULL;
 
@@ -389,8 +391,8 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_advice *a
             : fails_over             ? "only causes a failover"
                                      : "never takes the service down");
 
-    if (verdict == HA_SLO_MISSED && !start->lacks_loss) {
-        cli_add(doc, " Today %s.", ha_waypoint_evidence(start->waypoint).pods.why);
+    if (verdict == HA_SLO_OPEN || j.loss_reason == HA_REASON_TODAY) {
+        cli_add(doc, " %s.", ha_capital(&doc->arena, j.why));
     } else if (verdict == HA_SLO_MISSED && !wishes->is_untried) {
         cli_add(doc, " %s", after_steps_words(doc, a));
     }

@@ -114,7 +114,7 @@ static void read_sum(struct ha_lint_prices *prices, const struct ha_path *path)
         .service = path->service, .saved_s = ha_path_gain(path), .has_cost = true};
     for (const struct ha_step *step = path->first; step != NULL; step = step->next) {
         if (!step->saved_s.is_known || step->state == HA_STEP_HARMFUL ||
-            !ha_lint_is_applied(step->finding)) {
+            step->finding == NULL || !ha_lint_is_applied(step->finding)) {
             continue;
         }
         if (!ha_step_is_advised(step)) {

@@ -540,11 +540,17 @@ static int refuse_empty(struct ha_audit *a, struct sim_err *err)
     return -(int)SIM_ERR_USAGE;
 }
 
-/* An input of which nothing can be read is no audit. */
+/* An input of which nothing can be read is no audit. An unreachable service was read,
+ * and misses its requirements. */
 static int check_rows(const struct ha_audit *a, struct sim_err *err)
 {
     if (a->n_shapes > 0 || a->wishes.is_revision) {
         return 0;
+    }
+    for (uint32_t i = 0; i < a->n_rows; i++) {
+        if (ha_row_judge(a->row[i]).reason == HA_REASON_UNREACHABLE) {
+            return 0;
+        }
     }
     *err = *a->row[0]->refusal;
     return -err->code;

@@ -271,3 +271,21 @@ setting() {
     refute out_has "New finding"
     refute out_has "New error"
 }
+
+@test "every command gives the same verdict and reason, for each kind of evidence" {
+    tests/cli/verdicts.py "$NINES" "$BATS_TEST_TMPDIR" table
+}
+
+@test "the report gives that verdict too, and the recommendation follows its reason" {
+    mark_long
+    tests/cli/verdicts.py "$NINES" "$BATS_TEST_TMPDIR" table report
+    tests/cli/verdicts.py "$NINES" "$BATS_TEST_TMPDIR" advice
+}
+
+@test "scaling moves no running Pod" {
+    tests/cli/verdicts.py "$NINES" "$BATS_TEST_TMPDIR" scaled
+}
+
+@test "law: repeating a value of the design changes no verdict" {
+    tests/cli/verdicts.py "$NINES" "$BATS_TEST_TMPDIR" restated 6 1
+}

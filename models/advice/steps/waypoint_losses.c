@@ -76,6 +76,7 @@ bool ha_waypoint_loses_drain(struct ha_waypoints *all, struct ha_waypoint *from,
 
 /* ---- the verdict ---- */
 
+/* With --rules, the waypoint's own findings may lack the one that decides. */
 struct ha_case ha_waypoint_case(struct ha_waypoint *w)
 {
     struct ha_waypoint *other = ha_waypoint_other_reading(w->owner, w);
@@ -84,7 +85,7 @@ struct ha_case ha_waypoint_case(struct ha_waypoint *w)
     return (struct ha_case){
         .own = {w->variant.target, &w->twin->drilled, HA_SLO_OPEN},
         .cautious = {other->variant.target, &other->twin->drilled, HA_SLO_OPEN},
-        .lint = &w->lint,
+        .lint = w->owner->rules == NULL ? &w->lint : NULL,
         .service = w->owner->runner.service,
         .stop = w->owner->runner.study.stop};
 }

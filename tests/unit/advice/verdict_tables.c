@@ -89,6 +89,47 @@ Test(verdict_tables, a_failure_during_a_drain_is_required_beside_the_others)
     }
 }
 
+Test(verdict_tables, the_reason_tells_whether_another_design_would_help)
+{
+    static const struct {
+        enum ha_survives needed, drilled;
+        struct ha_input_evidence input;
+        enum ha_reason reason;
+        bool suffices;
+    } rows[] = {
+        {NODE,
+         ZONE,
+         {.today.failure = ZONE, .luck.failure = ZONE},
+         HA_REASON_NONE,
+         true},
+        {ZONE, ZONE, {.luck.failure = NODE}, HA_REASON_LUCK, false},
+        {ZONE, ZONE, {.today.failure = NODE, .is_unread = true}, HA_REASON_TODAY, true},
+        {ZONE,
+         NODE,
+         {.today.failure = ZONE, .is_unread = true},
+         HA_REASON_DRILL,
+         false},
+        {ZONE, NODE, {.outside_losses = HA_LOSE_ZONES}, HA_REASON_OUTSIDE, false},
+        {NODE, NONE, {.outside_losses = HA_LOSE_ZONES}, HA_REASON_DRILL, false},
+        {ZONE, ZONE, {.is_unbounded = true}, HA_REASON_DOUBT, true},
+        {ZONE, ZONE, {.is_unread = true}, HA_REASON_UNREAD, true},
+        {ZONE,
+         ZONE,
+         {.is_unread = true, .luck.failure = ZONE},
+         HA_REASON_UNREAD,
+         false}};
+
+    for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
+        const struct ha_requirements demand = {.survive.loss = rows[i].needed};
+        const struct ha_outcome found = {MET, true, rows[i].drilled, false};
+        const struct ha_evidence evidence = {found, found, rows[i].input, false};
+        const struct ha_judgement j = ha_judge(&demand, &evidence);
+
+        cr_expect_eq(j.reason, rows[i].reason, "row %zu", i);
+        cr_expect_eq(j.suffices, rows[i].suffices, "row %zu", i);
+    }
+}
+
 #define TOLERATES(first, second)                                                       \
     .own = {MET, true, first}, .cautious = {MET, true, second}, .downtime_s = 1000
 #define SOUND TOLERATES(ZONE, ZONE)
