@@ -80,7 +80,7 @@ begins_with() {
 
 @test "trace plays both readings" {
     nines trace "$app" --lose zone --repeat 10
-    begins_with "ledger stays up. It is assumed"
+    begins_with "not assured. The drills pass, but the answer rests on an assumption. It is assumed"
     begins_with "If ledger needs a majority: ledger down 67% of the time"
     nines trace "$app" --lose zone --repeat 10 -o json
     is '.any_zone[0].stops == 0 and .other_reading.any_zone[0].stops == 20'
