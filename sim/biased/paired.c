@@ -6,7 +6,9 @@
  * histories in each model, and their weighted mean. History i is alike in both models
  * and all its strata share its placement, so the variance comes from the sum of all
  * that it adds. While the interval is too wide, the strata with the largest variances
- * get more histories; but not in a model in which they hardly vary.
+ * get more histories; in a model in which they hardly vary, only half as many. They get
+ * no fewer, because a short sample that has missed a rare wave of drains also seems not
+ * to vary, and the other model's drains would then count as a difference.
  *
  * Differences are mostly 0, and now and then large. Such samples look too narrow when
  * they lack a large one. So the interval has room for one more like the largest, and is
@@ -200,6 +202,11 @@ static bool want_more(struct pair *p)
                 s->n[side] < SIM_SAMPLE_HISTORIES) {
                 s->wanted[side] = next_number(s->n[side]);
                 is_more = true;
+            }
+        }
+        for (int side = 0; side < 2; side++) {
+            if (s->wanted[side] < s->wanted[1 - side] / 2) {
+                s->wanted[side] = s->wanted[1 - side] / 2;
             }
         }
     }
