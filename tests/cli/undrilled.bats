@@ -1,7 +1,7 @@
 #!/usr/bin/env bats
 # SPDX-License-Identifier: GPL-3.0-or-later
 # No pass for what no drill has struck: outside systems, lucky placements, parallel drains,
-# and data in the wrong volume. The right answers are counted by hand.
+# and data in the wrong volume. The right answers are counted without the program.
 # shellcheck disable=SC2154 # helpers.bash sets code and out
 
 load helpers
@@ -302,6 +302,10 @@ ingress() {
     echo "--- {apiVersion: traefik.io/v1alpha1, kind: Middleware, metadata: {name: sso},
         spec: {forwardAuth: {address: 'http://login:80'}}}" >>"$t/app.yaml"
     gated 4 "traefik.ingress.kubernetes.io/router.middlewares: default-sso@kubernetescrd"
+    gated 0 "traefik.ingress.kubernetes.io/router.middlewares: default-secured@kubernetescrd"
+    echo "--- {apiVersion: traefik.io/v1alpha1, kind: Middleware, metadata: {name: secured},
+        spec: {chain: {middlewares: [{name: secured}, {name: sso}]}}}" >>"$t/app.yaml"
+    gated 4 "traefik.ingress.kubernetes.io/router.middlewares: default-secured@kubernetescrd"
     gated 0 ""
     sed -i s/login.example/shop.example/ "$t/app.yaml"
     gated 4 "$key: 'https://\$host/login/auth'"

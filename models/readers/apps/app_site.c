@@ -14,6 +14,8 @@
 
 #include "models/readers/apps/app_accounts.h"
 
+#define MOST_CHAINS 3 /* Middlewares of the kind `chain` inside each other */
+
 /* The recursion is bounded, because the reader allows at most 200 levels. */
 static bool contains(const struct ha_yaml *node, const struct ha_yaml *inner)
 {
@@ -44,29 +46,56 @@ static const char *host_of(const struct ha_app_link *link)
     return host;
 }
 
-/* The URL that is asked about each request of a route; "" if there is none. */
-static const char *gate_url(const struct ha_app *app, const struct ha_yaml *route)
+/* Do the `middlewares` of an IngressRoute's rule, or of a chain, name this one? */
+static bool lists(const struct ha_yaml *map, const char *name, const char *long_name)
+{
+    const struct ha_yaml *list = ha_yaml_get(map, "middlewares");
+    bool does = false;
+
+    for (uint32_t i = 0; !does && i < ha_yaml_count(list); i++) {
+        const char *named = ha_yaml_text_at(list->item[i], "name");
+
+        does = strcmp(named, name) == 0 || strstr(named, long_name) != NULL;
+    }
+    return does;
+}
+
+/* An annotation of a route, with any controller's prefix; "" if it has none. */
+static const char *annotation(const struct ha_yaml *route, const char *ending)
 {
     const struct ha_yaml *notes = ha_yaml_at(route, "metadata.annotations");
-    const char *url = "";
-    bool has_middleware = ha_app_is(route, "IngressRoute");
 
     for (uint32_t i = 0; notes != NULL && notes->kind == HA_YAML_MAP && i < notes->n;
          i++) {
-        /* Each controller has its own prefix. */
-        const char *name = notes->entry[i].key + strcspn(notes->entry[i].key, "/");
-
-        if (strcmp(name, "/auth-url") == 0) {
-            url = ha_yaml_text(notes->entry[i].value, "");
+        if (strcmp(notes->entry[i].key + strcspn(notes->entry[i].key, "/"), ending) ==
+            0) {
+            return ha_yaml_text(notes->entry[i].value, "");
         }
-        has_middleware |= strcmp(name, "/router.middlewares") == 0;
+    }
+    return "";
+}
+
+/* Does a route name a Middleware, itself or through up to `depth` chains? An annotation
+ * calls it NAMESPACE-NAME@kubernetescrd. */
+static bool uses(const struct ha_app *app, const struct ha_app_link *own,
+                 const struct ha_yaml *middleware, int depth)
+{
+    const char *name = ha_app_name(middleware);
+    const char *long_name = sim_arena_printf(app->in.arena, "-%s@", name);
+    const struct ha_yaml *rules = ha_yaml_at(own->from, "spec.routes");
+    bool does = strstr(annotation(own->from, "/router.middlewares"), long_name) != NULL;
+
+    for (uint32_t i = 0; !does && i < ha_yaml_count(rules); i++) {
+        does = lists(rules->item[i], name, long_name);
     }
     for (struct ha_hits hits = ha_index_find(&app->objects.index, "", "Middleware");
-         has_middleware && url[0] == '\0' && ha_hits_next(&hits);) {
-        url = ha_yaml_text_at(app->objects.list->item[hits.at],
-                              "spec.forwardAuth.address");
+         !does && depth > 0 && ha_hits_next(&hits);) {
+        const struct ha_yaml *chain = app->objects.list->item[hits.at];
+
+        does = lists(ha_yaml_at(chain, "spec.chain"), name, long_name) &&
+               uses(app, own, chain, depth - 1);
     }
-    return url;
+    return does;
 }
 
 static void visit_host(struct ha_app *app, const struct ha_app_link *own,
@@ -86,10 +115,9 @@ static void visit_host(struct ha_app *app, const struct ha_app_link *own,
 
 /* The URL has the name of a Service, the host of another route, or $host. */
 static void visit_gate(struct ha_app *app, const struct ha_app_link *own,
-                       ha_site_visitor *visit, void *context)
+                       const char *url, ha_site_visitor *visit, void *context)
 {
     static const char why[] = "though its route asks that service about each request";
-    const char *url = gate_url(app, own->from);
     const char *colon = strchr(url, ':');
 
     if (colon == NULL) {
@@ -118,7 +146,16 @@ void ha_app_each_on_site(struct ha_app *app, const struct ha_app_service *s,
         if (own->kind != HA_LINK_ROUTE || own->service != s - app->service) {
             continue;
         }
-        visit_gate(app, own, visit, context);
+        visit_gate(app, own, annotation(own->from, "/auth-url"), visit, context);
+        for (struct ha_hits all = ha_index_find(&app->objects.index, "", "Middleware");
+             ha_hits_next(&all);) {
+            const struct ha_yaml *middleware = app->objects.list->item[all.at];
+            const char *url = ha_yaml_text_at(middleware, "spec.forwardAuth.address");
+
+            if (url[0] != '\0' && uses(app, own, middleware, MOST_CHAINS)) {
+                visit_gate(app, own, url, visit, context);
+            }
+        }
         if (has_siblings) {
             visit_host(app, own, host_of(own), "though they serve the same host", visit,
                        context);
