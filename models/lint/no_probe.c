@@ -8,41 +8,69 @@
 
 #include "models/design/reading_words.h"
 #include "models/lint/lint_rollouts.h"
+#include "models/readers/apps/app_objects.h"
 
 #define PERIOD_S 5 /* of the new probe: it delays each start by half of this */
 
-/* The first TCP port in a list, by the first of two keys that it has; or NULL. */
-static const char *first_port(const struct ha_yaml *ports, const char *key,
-                              const char *other)
+static bool is_tcp(const struct ha_yaml *port)
 {
-    for (uint32_t i = 0; i < ha_yaml_count(ports); i++) {
-        const struct ha_yaml *port = ports->item[i];
+    return strcmp(ha_yaml_text(ha_yaml_get(port, "protocol"), "TCP"), "TCP") == 0;
+}
 
-        if (strcmp(ha_yaml_text(ha_yaml_get(port, "protocol"), "TCP"), "TCP") == 0) {
-            return ha_yaml_text(ha_yaml_get(port, key),
-                                ha_yaml_text(ha_yaml_get(port, other), NULL));
+/* The number of the pod's first TCP port that has this name or number; with NULL, of its
+ * first one. Returns NULL if no container declares such a port. */
+static const char *declared_port(const struct ha_lint_pods *pods, const char *wanted)
+{
+    const struct ha_yaml *containers = ha_yaml_get(pods->spec, "containers");
+
+    for (uint32_t c = 0; c < ha_yaml_count(containers); c++) {
+        const struct ha_yaml *ports = ha_yaml_get(containers->item[c], "ports");
+
+        for (uint32_t i = 0; i < ha_yaml_count(ports); i++) {
+            const char *number = ha_yaml_text_at(ports->item[i], "containerPort");
+
+            if (is_tcp(ports->item[i]) && number[0] != '\0' &&
+                (wanted == NULL || strcmp(number, wanted) == 0 ||
+                 strcmp(ha_yaml_text_at(ports->item[i], "name"), wanted) == 0)) {
+                return number;
+            }
         }
     }
     return NULL;
 }
 
-static const char *find_port(struct ha_lint *lint, const struct ha_workload *w,
-                             const char *container)
+/* A Service's target port must be open, whereas containerPort only informs and may be out
+ * of date. Of several targets, one that the pod declares comes first. Clients of a
+ * headless Service choose their own port, so there the pod's word counts for more. */
+static const char *find_port(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
+    const struct ha_workload *w = pods->workload;
     const struct ha_yaml *objects = lint->design->manifests;
     const char *name = w->service != NULL ? w->service : w->headless_service;
-    const char *port =
-        first_port(ha_lint_written(lint, HA_LINT_TEXT(lint, "%s.ports", container)),
-                   "containerPort", "name");
+    const struct ha_yaml *ports = NULL;
+    const char *port = w->service != NULL ? NULL : declared_port(pods, NULL);
 
     for (uint32_t i = 0; port == NULL && name != NULL && i < objects->n; i++) {
-        if (strcmp(ha_yaml_text_at(objects->item[i], "kind"), "Service") == 0 &&
-            strcmp(ha_yaml_text_at(objects->item[i], "metadata.name"), name) == 0) {
-            port = first_port(ha_yaml_at(objects->item[i], "spec.ports"), "targetPort",
-                              "port");
+        const struct ha_yaml *object = objects->item[i];
+
+        if (ha_app_is(object, "Service") && ha_app_are_near(object, w->object) &&
+            strcmp(ha_app_name(object), name) == 0) {
+            ports = ha_yaml_at(object, "spec.ports");
         }
     }
-    return port;
+    for (uint32_t i = 0; i < ha_yaml_count(ports); i++) {
+        const char *target = ha_yaml_text(ha_yaml_get(ports->item[i], "targetPort"),
+                                          ha_yaml_text_at(ports->item[i], "port"));
+
+        if (is_tcp(ports->item[i]) && declared_port(pods, target) != NULL) {
+            return declared_port(pods, target);
+        }
+        if (is_tcp(ports->item[i]) && port == NULL && target[0] != '\0' &&
+            target[strspn(target, "0123456789")] == '\0') {
+            port = target;
+        }
+    }
+    return port != NULL ? port : declared_port(pods, NULL);
 }
 
 static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
@@ -57,7 +85,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         return;
     }
     const char *container = ha_lint_container(lint, pods, ha_lint_server(pods));
-    const char *port = find_port(lint, w, container);
+    const char *port = find_port(lint, pods);
     /* With a probe, the rule ordered-quorum would apply. */
     const bool would_hang = w->probes.needs_peers && w->is_ordered_ready;
 
