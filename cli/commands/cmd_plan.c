@@ -14,7 +14,10 @@
 #include "cli/formats/outputs.h"
 #include "cli/views/plan_view.h"
 #include "models/advice/words/decision.h"
+#include "models/lint/fix_risks.h"
+#include "models/lint/migration.h"
 #include "models/text/file.h"
+#include "models/text/shown_values.h"
 #include "models/text/units.h"
 #include "plots/draw_charts.h"
 #include "models/fleet/fleet_load.h"
@@ -123,8 +126,38 @@ static int search(const struct asked *a, struct ha_plan *plan, struct sim_err *e
     return rc;
 }
 
-static int write_patch(const char *path, const struct ha_overlay *overlay,
-                       struct sim_err *err)
+/* The file describes a whole design, so it also has the changes that --fix leaves out.
+ * Its reviewer has not seen the screen. */
+static void write_risks(FILE *out, struct ha_plan *plan)
+{
+    const struct ha_plan_design *best = &plan->design[plan->best];
+    const struct ha_design_request *r = &best->variant.request;
+    const struct ha_target *base = plan->design[plan->base].variant.target;
+    struct sim_arena *arena = &plan->arena;
+    const char *said = "";
+
+    if (best->migration != NULL) {
+        said = sim_arena_printf(arena, "# Needs migration: %s\n",
+                                ha_printable(arena, best->migration));
+    }
+    for (uint32_t i = plan->request.n_sets; base != NULL && i < r->n_sets; i++) {
+        const struct ha_lint_finding f = {
+            .rule = &ha_setting_rule, .n_fixes = 1, .fix = {r->set[i]}};
+        const char *migration = ha_migration_of(arena, &base->design, &f);
+        const char *words =
+            migration != NULL ? migration : ha_fix_risk(arena, &base->design, &f);
+
+        if (words != NULL && strstr(said, words) == NULL) {
+            said = sim_arena_printf(arena, "%s# %s: %s\n", said,
+                                    migration != NULL ? "Needs migration" : "Risk",
+                                    ha_printable(arena, words));
+        }
+    }
+    fputs(said, out);
+}
+
+static int write_patch(const char *path, struct ha_plan *plan,
+                       const struct ha_overlay *overlay, struct sim_err *err)
 {
     static const char secrets[] =
         "has values of your files that nines does not read. They may be passwords";
@@ -135,6 +168,7 @@ static int write_patch(const char *path, const struct ha_overlay *overlay,
     if (rc != 0) {
         return rc;
     }
+    write_risks(file.stream, plan);
     file.is_private = strcmp(yaml, overlay->yaml) != 0;
     if (file.is_private) {
         fprintf(file.stream, "# This file %s.\n", secrets);
@@ -178,7 +212,7 @@ static int report(struct asked *a, struct ha_plan *plan)
 
     if (ha_variant_overlay(&plan->design[plan->best].variant, &plan->arena, &overlay,
                            &err) != 0 ||
-        (writes_patch && write_patch(a->patch, &overlay, &err) != 0)) {
+        (writes_patch && write_patch(a->patch, plan, &overlay, &err) != 0)) {
         return cli_fail(&err);
     }
     cli_outputs_warn(
