@@ -124,16 +124,24 @@ static void tell_lossy_step(const struct ha_lint *lint, const struct ha_lint_fin
     fputc('\n', stderr);
 }
 
-static void list_left_of(const struct ha_lint *lint, struct form form, bool has_result,
-                         bool is_sliced, const struct ha_design_request *request)
+/* Returns the number of findings that only a fix which is left out would bring up. Their
+ * check has removed their settings, and they are not listed. */
+static uint32_t list_left_of(const struct ha_lint *lint, struct form form,
+                             bool has_result, bool is_sliced,
+                             const struct ha_design_request *request)
 {
     struct ha_intern said;
+    uint32_t n_later = 0;
 
     ha_intern_init(&said, lint->arena);
     for (uint32_t i = 0; i < lint->n; i++) {
         const struct ha_lint_finding *f = &lint->finding[i];
 
         if (f->ignored != NULL || (has_result && ha_lint_is_patched(f))) {
+            continue;
+        }
+        if (f->left_out != NULL && f->n_fixes == 0) {
+            n_later++;
             continue;
         }
         const char *why = why_left(lint, f, has_result);
@@ -156,14 +164,22 @@ static void list_left_of(const struct ha_lint *lint, struct form form, bool has_
         fprintf(stderr, "%u more are not %s: apply these, and run the command again\n",
                 lint->n_dropped, form.state);
     }
+    return n_later;
 }
 
 /* Lists the findings that the result does not correct, or all if there is no result. */
 static void list_left(const struct ha_fixes *fixes, struct form form, bool has_result,
                       const struct ha_design_request *request)
 {
+    uint32_t n_later = 0;
+
     for (uint32_t i = 0; i < fixes->n_lints; i++) {
-        list_left_of(fixes->lint[i], form, has_result, fixes->is_sliced, request);
+        n_later +=
+            list_left_of(fixes->lint[i], form, has_result, fixes->is_sliced, request);
+    }
+    if (n_later > 0) {
+        fprintf(stderr, "%u more %s needed only with a step that is left out\n",
+                n_later, n_later == 1 ? "fix is" : "fixes are");
     }
     if (has_result && request->replicas > 0) {
         fprintf(stderr, "nines: note: --replicas %d is not %s: set it in your files\n",
