@@ -14,6 +14,7 @@ needs:
   setting: [synchronous.number=]
   plus: 1
 failover: {range: [40s, 55s], resume: [1s, 5s]}
+scaling: {safe: true, source: 'CloudNativePG, "Scale up and down of replicas"'}
 source: until the pod is not Ready; cloudnative-pg docs/src/failover.md
 # cloudnative-pg pkg/specs. The operator switches over before a drain evicts the primary,
 # so its two budgets act as one that lets one pod go.

@@ -18,4 +18,5 @@ copies:
   knowsZones: {marks: ["--locality=*zone", "--locality=*az=", "--locality=*$", --locality-file]}
   zoneSetting: start each node with --locality=zone=ZONE, the zone of its node
 failover: {range: [3s, 6s], guess: true}
+scaling: {safe: true, source: 'Cockroach Labs, "Cluster Scaling"'}
 source: an estimate, for "a few seconds" in cockroachdb/docs architecture/replication-layer.md

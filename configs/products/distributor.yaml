@@ -8,7 +8,8 @@ recognise:
   images: [loki, grafana-loki, tempo, grafana-tempo, mimir, grafana-mimir, cortex]
   marks: ["component=distributor ", "-target=distributor "]
 behaviour: replicas
-traits: [mayBeDeployment]
+traits: [mayBeDeployment, disposableData]
 store: ingesters
 cluster: [mainImage=]
+scaling: {safe: true, source: 'Grafana, "Scaling out Grafana Mimir"'}
 source: grafana/dskit ring/ring.go

@@ -10,6 +10,7 @@ behaviour: leader
 traits: [holdsState]
 releases: true
 failover: {range: [40s, 55s], resume: [1s, 5s], guess: true}
+scaling: {safe: true, source: 'dragonflydb/dragonfly-operator README.md'}
 source: until the pod is not Ready; dragonflydb/dragonfly-operator internal/controller
 # dragonflydb/dragonfly-operator internal/resources/resources.go
 operator:
@@ -32,6 +33,7 @@ operator:
             replicas: $key(spec.replicas)
             scheduling: $key(spec)
             resources: $key(spec.resources)
+          recent: {$unless: spec.pdb, key: $key(spec.pdb), since: "1.5"} # api/v1alpha1
         spec:
           replicas: $(spec.replicas|=1)
           selector:

@@ -28,6 +28,7 @@ operator:
             storageClass:
               $if: item.volumeClaimTemplates.0
               $value: $key(item.volumeClaimTemplates.0.spec.storageClassName)
+          recent: {$unless: item.resources, key: $key(item.resources), since: "3.5"} # elasticsearch_types.go
         spec:
           replicas: $(item.count|=0)
           podManagementPolicy: Parallel

@@ -10,7 +10,8 @@ recognise:
   marks: [node.roles=, node.data=false]
   unless: ["node.roles=*data", "node.roles=*master", "node.roles=*cluster_manager"]
 behaviour: replicas
-traits: [mayBeDeployment]
+traits: [mayBeDeployment, disposableData]
 store: elasticsearch
 cluster: [k8s.elastic.co/cluster-name=, " cluster.name=", SEARCH_CLUSTER_NAME=]
+scaling: {safe: true, source: 'Elastic, "Adding nodes to your cluster"'}
 source: elastic.co/guide/en/elasticsearch/reference/8.14/modules-node.html

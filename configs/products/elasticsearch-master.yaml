@@ -15,4 +15,7 @@ traits: [holdsState, seesExit, opensAlone]
 store: elasticsearch
 cluster: [k8s.elastic.co/cluster-name=, " cluster.name=", SEARCH_CLUSTER_NAME=]
 failover: {range: [32s, 33s], resume: [0.1s, 1s]}
+scaling:
+  safe: {marks: [k8s.elastic.co/cluster-name=, seed_hosts, unicast.hosts, CLUSTER_HOSTS=]}
+  source: Elastic, "Adding nodes to your cluster" and "Nodes orchestration"
 source: three checks of 10 s; elastic/elasticsearch discovery-cluster-formation-settings.md

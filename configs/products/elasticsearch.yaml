@@ -27,4 +27,7 @@ copies:
   zoneSetting: set cluster.routing.allocation.awareness.attributes to zone, and node.attr.zone
     to the zone of each node (with ECK, zoneAwareness in each node set)
 failover: {range: [32s, 33s]}
+scaling:
+  safe: {marks: [k8s.elastic.co/cluster-name=, seed_hosts, unicast.hosts, CLUSTER_HOSTS=]}
+  source: Elastic, "Adding nodes to your cluster" and "Nodes orchestration"
 source: three checks of 10 s; elastic/elasticsearch discovery-cluster-formation-settings.md

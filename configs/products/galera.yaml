@@ -14,4 +14,5 @@ store: galera
 releases: true
 copies: {count: all, needs: majority, membership: shrinks}
 failover: {range: [5.5s, 6s]}
+scaling: {safe: {marks: [name=percona-xtradb-cluster]}, source: 'percona/k8spxc-docs docs/scaling.md'}
 source: evs.suspect_timeout of 5 s; codership/galera gcomm/src/defaults.cpp

@@ -20,4 +20,5 @@ copies:
   knowsZones: {marks: [zone_awareness_enabled=true]}
   zoneIsWorkload: true
   zoneSetting: set zone_awareness_enabled, and keep the ingesters of each zone in that zone
+scaling: {safe: {unless: ["component=single-binary "]}, source: 'Grafana, "Scaling out Grafana Mimir"'}
 source: grafana/dskit ring/ring.go, replication_strategy.go

@@ -30,5 +30,10 @@ failover:
   range: [7s, 9s]
   timeout: 9s
   timeoutSettings: [{setting: [broker.session.timeout.ms=], default: 9000}]
+scaling:
+  safe: {marks: [strimzi.io/cluster=]} # Strimzi, "Scaling clusters by adding or removing brokers"
+  fixed: {marks: [strimzi.io/controller-role=true]}
+  because: Strimzi does not support changing the number of controllers
+  source: Strimzi, "Limitations with static controller quorums"
 source: broker.session.timeout.ms; apache/kafka KRaftConfigs.java, ReplicationConfigs.java
 note: is judged by its smallest replication factor and min.insync.replicas; topics may have others

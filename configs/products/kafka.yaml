@@ -13,4 +13,8 @@ traits: [holdsState]
 store: kafka
 cluster: [strimzi.io/cluster=]
 failover: {range: [2s, 5s], mean: 2.5s, guess: true}
+scaling:
+  fixed: {marks: [strimzi.io/cluster=]}
+  because: Strimzi does not support changing the number of controllers
+  source: Strimzi, "Limitations with static controller quorums"
 source: 2 s, and 1 to 3 s for a failed round, whose share is an estimate; apache/kafka QuorumConfig.java

@@ -14,4 +14,8 @@ copies:
   count: all
   needs: {setting: ["STORAGE_CLASS_STANDARD=EC:"], default: erasure}
   shard: [min.io/pool=]
+scaling:
+  fixed: true
+  because: a pool keeps its drives, and MinIO grows by further pools
+  source: MinIO, "Expanding existing distributed setup"
 source: minio/minio docs/distributed/SIZING.md

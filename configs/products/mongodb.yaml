@@ -21,4 +21,7 @@ failover:
   crash: [10s, 11s]
   timeout: 10s
   timeoutSettings: [{setting: [electionTimeoutMillis=], default: 10000}]
+scaling:
+  safe: {marks: [automation-mongod, image=mongodb-agent]}
+  source: mongodb/mongodb-kubernetes-operator docs/deploy-configure.md, "Scale a Replica Set"
 source: 22 failovers of MongoDB 8.3.7, measured; by electionTimeoutMillis

@@ -10,6 +10,7 @@ recognise:
            mongodb-enterprise-server, percona-server-mongodb]
   marks: [--configdb, SHARDING_MODE=mongos, " configDB="]
 behaviour: replicas
-traits: [mayBeDeployment]
+traits: [mayBeDeployment, disposableData]
 store: mongodb-shards
+scaling: {safe: true, source: 'MongoDB, "Number of mongos and Distribution"'}
 source: mongodb.com/docs/manual/core/sharded-cluster-query-router

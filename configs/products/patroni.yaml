@@ -24,4 +24,5 @@ failover:
   resume: [1s, 3s]
   timeout: 30s
   timeoutSettings: [{setting: [" ttl=", patroni.ttl=], default: 30}]
+scaling: {safe: true, source: 'patroni docs/README.rst, "Running and Configuring"'}
 source: ttl, less up to loop_wait; patroni docs/dynamic_configuration.rst

@@ -5,7 +5,9 @@ kind: Product
 name: percona-xtradb
 title: the proxy of Percona XtraDB Cluster
 behaviour: replicas
+traits: [disposableData]
 store: galera
+scaling: {safe: true, source: 'percona/k8spxc-docs docs/scaling.md'}
 source: percona/percona-xtradb-cluster-operator pxc_types.go, pkg/pxc
 note: may need 10 to 30 s to turn to another node; only the pause of Galera is simulated
 operator:

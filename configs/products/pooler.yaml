@@ -5,5 +5,6 @@ kind: Product
 name: pooler
 title: PgBouncer
 behaviour: replicas
-traits: [mayBeDeployment]
+traits: [mayBeDeployment, disposableData]
+scaling: {safe: true, source: 'cloudnative-pg docs/src/connection_pooling.md'}
 source: its pods share no state; pgbouncer.org

@@ -7,7 +7,8 @@ title: a shard of Prometheus
 priority: 1
 recognise: {mainImages: [prometheus], marks: [" shards="], unless: [" shards=1 "]}
 behaviour: copies
-traits: [optional]
+traits: [optional, ownData]
 store: prometheus
 copies: {count: all, needs: 1, shard: [operator.prometheus.io/shard=]}
+scaling: {safe: true, source: 'Prometheus Operator, "High Availability"'}
 source: prometheus-operator/prometheus-operator pkg/prometheus/server/statefulset.go

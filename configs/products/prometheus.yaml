@@ -6,5 +6,6 @@ name: prometheus
 title: Prometheus
 recognise: {mainImages: [prometheus]}
 behaviour: replicas
-traits: [optional, mayBeDeployment]
+traits: [optional, mayBeDeployment, ownData]
+scaling: {safe: true, source: 'Prometheus FAQ, "Can Prometheus be made highly available?"'}
 source: prometheus.io/docs/introduction/faq

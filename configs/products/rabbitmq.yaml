@@ -8,4 +8,8 @@ recognise: {images: [rabbitmq]}
 behaviour: quorum
 traits: [holdsState, seesExit]
 failover: {range: [6.4s, 10s], mean: 7.5s, resume: [0.1s, 0.5s]}
+scaling:
+  fixed: true
+  because: existing queues keep their members, and the operator refuses to remove nodes
+  source: RabbitMQ, "Quorum Queues"
 source: 15 failovers of RabbitMQ 4.2.5, measured; it polls its peers every 5 s

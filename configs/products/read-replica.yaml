@@ -6,6 +6,7 @@ title: read replicas
 priority: -2
 recognise: {marks: [REPLICATION_MODE=slave, REPLICATION_MODE=replica]}
 behaviour: replicas
-traits: [standsAlone]
+traits: [standsAlone, disposableData]
 store: replication
+scaling: {safe: true, source: 'bitnami/charts mysql README.md, secondary.replicaCount'}
 source: bitnami/charts mysql, mariadb, postgresql and redis

@@ -18,4 +18,8 @@ failover:
   range: [17s, 21.5s]
   timeout: 15s
   timeoutSettings: [{setting: [cluster-node-timeout], default: 15000}]
+scaling:
+  fixed: true
+  because: nodes must be added to the cluster, or removed from it, in a step of their own
+  source: bitnami/charts redis-cluster README.md
 source: 10 failovers of Redis 8.8.0, measured; by cluster-node-timeout

@@ -25,4 +25,5 @@ failover:
   timeout: 30s
   timeoutSettings:
     - {setting: [down-after-milliseconds, "down-after-milliseconds * "], default: 30000}
+scaling: {safe: true, source: 'Redis, "Adding or removing Sentinels"'}
 source: down-after-milliseconds; redis/redis src/sentinel.c

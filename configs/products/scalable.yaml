@@ -13,5 +13,6 @@ recognise:
     marks: ["-target=index-gateway ", "-target=querier ", "-target=read ",
             "-target=store-gateway "]
 behaviour: replicas
-traits: [mayBeDeployment]
+traits: [mayBeDeployment, disposableData]
+scaling: {safe: true, source: 'Airflow, "Celery Executor"; Grafana, "Scaling out Grafana Mimir"'}
 source: the charts of Apache Airflow, Thanos and Grafana, which scale them by replicas

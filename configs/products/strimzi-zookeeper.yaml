@@ -8,3 +8,4 @@ priority: 2
 recognise: {images: [kafka], marks: ["strimzi.io/name=*zookeeper "]}
 store: kafka
 cluster: [strimzi.io/cluster=]
+scaling: {safe: true, source: 'strimzi/strimzi-kafka-operator 0.45.0 ZookeeperScaler.java'}

@@ -32,6 +32,8 @@ operator:
             scheduling: $key(spec)
             resources: $key(spec.resources)
             storageClass: $key(spec.volume.storageClass)
+            failsafe: $key(spec.patroni.failsafe_mode) # manifests/postgresql.crd.yaml, from 1.9
+          recent: {$unless: spec.topologySpreadConstraints, key: $key(spec.topologySpreadConstraints), since: "2.0"}
         spec:
           replicas: $(spec.numberOfInstances)
           selector: {matchLabels: &labels {application: spilo, cluster-name: $(metadata.name)}}

@@ -8,6 +8,8 @@
  *   - A values file does not name its chart's version, and an older chart refuses a key
  *     that it does not know.
  *
+ * Any other risk for which a fix waits until the user names it also gets a comment.
+ *
  * A fix is judged by its settings, so a setting that the user types gets the comment
  * too.
  */
@@ -15,6 +17,7 @@
 
 #include "models/design/object_keys.h"
 #include "models/lint/fix_risks.h"
+#include "models/lint/migration.h"
 #include "models/readers/chart_choice.h"
 
 /* The comment for a setting that takes an application from one pod to several. */
@@ -40,5 +43,12 @@ void ha_fix_name_assumption(struct sim_arena *arena, const struct ha_design *des
                             ? of_scaling(arena, design, f->fix[k])
                             : ha_chart_new_key_words(arena, design, f->fix[k]);
         f->assumption_at = k;
+    }
+    const char *risk = ha_fix_risk(arena, design, f);
+
+    if (risk != NULL && f->assumption == NULL &&
+        !ha_migration_can_harm(arena, design, f)) {
+        f->assumption = sim_arena_printf(arena, "Risk: %s.", risk);
+        f->assumption_at = 0;
     }
 }

@@ -5,12 +5,14 @@
  * cannot take
  *
  *   - a migration that puts data or the service at risk (migration.h);
- *   - a second pod that nothing vouches for. The reader withholds that fix where it
- *     sees a sign against it (app_state.c), but no list of signs is complete;
+ *   - a second pod, or a further member of a store, that nothing vouches for. The
+ *     reader withholds that fix where it sees a sign against it (app_state.c), but no
+ *     list of signs is complete;
+ *   - a key that only recent versions of an operator have;
  *   - fewer pods of a store, unless an operator moves their data first;
  *   - a first readiness probe for members that start or find each other only if they
  *     are Ready. Kafka opens its port only with a quorum, so it would never start; or
- *   - a rollout of pods that hold the only copy of their data.
+ *   - a rollout of pods that keep their data on no volume.
  *
  * Any other rollout is no risk, even that of a single pod: each release does the same.
  * A fix is judged by its settings, so a new rule and a compared design are covered too.
@@ -37,36 +39,44 @@ static long replicas_after(const struct ha_workload *w, const char *setting)
                                         : w->replicas;
 }
 
+/* Do its pods vote, elect a leader or share out data? */
+static bool has_members(const struct ha_design *design, const struct ha_workload *w)
+{
+    return strcmp(ha_main_program(design, w)->behaviour, "replicas") != 0;
+}
+
 const struct ha_workload *ha_blindly_scaled(const struct ha_design *running,
                                             const char *setting)
 {
     for (uint32_t i = 0; i < running->n_workloads; i++) {
         const struct ha_workload *w = running->workload[i];
 
-        if (w->is_scaling_assumed && w->replicas == 1 &&
-            replicas_after(w, setting) > 1) {
+        if (w->is_scaling_assumed && replicas_after(w, setting) > w->replicas &&
+            (w->replicas == 1 || has_members(running, w))) {
             return w;
         }
     }
     return NULL;
 }
 
-/* A member that returns empty gets its data from the others, if they let it in. */
 static bool forgets_data(const struct ha_design *design, const struct ha_workload *w)
 {
-    const struct ha_program *program = ha_main_program(design, w);
-
     if (w == design->vcluster.cp && design->vcluster.store->is_in_replica) {
-        return !w->has_volume && w->replicas == 1;
+        return !w->has_volume;
     }
-    return w->has_data_in_pod || (ha_program_is_quorum(program) && !w->has_volume &&
-                                  (w->replicas == 1 || !program->rejoins_alone));
+    return w->has_data_in_pod ||
+           (ha_program_is_quorum(ha_main_program(design, w)) && !w->has_volume);
 }
 
-/* The pods of a vCluster's control plane carry a hash of all its values. */
+/* The pods of a vCluster's control plane carry a hash of all its values. An operator may
+ * restart the members of a store to tell them of a new one. */
 static bool rolls_out(const struct ha_design *design, const struct ha_workload *w,
                       const char *setting)
 {
+    if (ha_is_made_by_operator(w->object) &&
+        replicas_after(w, setting) != w->replicas) {
+        return has_members(design, w);
+    }
     return ha_setting_below(setting, w->keys.scheduling) != NULL ||
            ha_setting_below(setting, w->keys.resources) != NULL ||
            (w == design->vcluster.cp && !ha_is_object_key(setting));
@@ -82,7 +92,7 @@ static bool may_lock_out(const struct ha_design *design, const struct ha_workloa
            (w->is_ordered_ready || w->hides_unready) && w->is_statefulset &&
            w->replicas > 1 && of_container != NULL &&
            ha_setting_below(of_container, "].readinessProbe") != NULL &&
-           strcmp(ha_main_program(design, w)->behaviour, "replicas") != 0;
+           has_members(design, w);
 }
 
 static const char *of_workload(struct sim_arena *arena, const struct ha_design *design,
@@ -97,6 +107,13 @@ static const char *of_workload(struct sim_arena *arena, const struct ha_design *
         forgets_data(design, w)) {
         return TEXT("it replaces the pods of %s, which keep their data on no volume",
                     w->title);
+    }
+    const struct ha_yaml *recent = ha_yaml_at(w->object, "nines.recent");
+
+    if (ha_setting_below(setting, ha_yaml_text(ha_yaml_get(recent, "key"), NULL)) !=
+        NULL) {
+        return TEXT("the operator of %s refuses or drops this key before version %s",
+                    w->title, ha_yaml_text_at(recent, "since"));
     }
     if (may_lock_out(design, w, setting)) {
         return TEXT("if the port of %s opens only with its peers, no pod would become "
@@ -120,9 +137,10 @@ const char *ha_fix_risk(struct sim_arena *arena, const struct ha_design *running
         const struct ha_workload *w = ha_blindly_scaled(running, f->fix[k]);
 
         if (w != NULL) {
-            return TEXT("two pods of %s may split its data or do a job twice. If they "
+            return TEXT("%s pods of %s may split its data or do a job twice. If they "
                         "can run side by side, add --set workloads.%s.scales=true",
-                        w->title, ha_escaped_key(arena, w->name));
+                        w->replicas == 1 ? "two" : "more", w->title,
+                        ha_escaped_key(arena, w->name));
         }
         for (uint32_t i = 0; why == NULL && i < running->n_workloads; i++) {
             why = of_workload(arena, running, running->workload[i], f->fix[k]);

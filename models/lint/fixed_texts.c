@@ -195,7 +195,9 @@ static int apply_all(struct ha_fixed_texts *t, const struct ha_lint *lint,
             const char *comment = k == f->assumption_at ? f->assumption : NULL;
 
             if (k == f->migration_at && f->migration != NULL) {
-                comment = f->migration;
+                comment = comment != NULL
+                              ? HA_LINT_TEXT(lint, "%s %s", comment, f->migration)
+                              : f->migration;
             }
             for (const char *at = f->fix[k]; rc == 0 && *at != '\0'; comment = NULL) {
                 rc = apply(t, lint, f, &at, comment, err);

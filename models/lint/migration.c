@@ -6,8 +6,8 @@
  * A sentence says what a running system refuses, what is at risk, and which page of the
  * maker describes the way. It gives steps only if a test runs them against the real
  * program, because steps that are right for three members can delete the only copy of
- * one. tests/oracle/etcd_migrations.sh runs those for etcd, and api_refusals.py the one
- * for Recreate.
+ * one. tests/oracle/etcd_migrations.sh reads those for etcd from the program's answer,
+ * and runs them clause by clause. api_refusals.py has the one for Recreate.
  *
  * Sources, by the function that has the sentence:
  *   other_store     vCluster documentation: manage/migrate-etcd-backing-store.mdx and
@@ -34,12 +34,16 @@
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/operators.h"
 #include "models/text/shown_values.h"
+#include "sim/check.h"
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
 #define MUTABLE_IN_SET                                                                 \
     "replicas|ordinals|template|updateStrategy|revisionHistoryLimit|"                  \
     "persistentVolumeClaimRetentionPolicy|minReadySeconds"
+
+/* The chart starts each member with the state "new", and a later flag overrides that. */
+#define AS_EXISTING "add --initial-cluster-state=existing to etcd's extraArgs"
 
 static const char *title_of(const struct ha_workload *w)
 {
@@ -64,8 +68,8 @@ static const char *other_store(struct sim_arena *arena, const struct ha_store *f
                "migrateFromDeployedEtcd: true, and the old etcd runs as long as that "
                "key is set. See vCluster's guide \"Migrate etcd backing store\".";
     }
-    return TEXT("The change to %s does not move the data of an existing cluster, which "
-                "would start empty: use it only when you create a new cluster.",
+    return TEXT("The change to %s is unsupported for an existing cluster, and may lose "
+                "its data: use it only when you create a new cluster.",
                 to->title);
 }
 
@@ -94,7 +98,30 @@ static bool is_plain_quorum(const struct ha_design *design, const struct ha_work
            ha_program_is_quorum(ha_main_program(design, w));
 }
 
-/* Operators, installers and embedded etcd add and remove members by themselves. */
+/* The pods that vote with those of a workload, in all workloads; 0 if it has no vote. */
+static uint32_t count_voters(const struct ha_design *design,
+                             const struct ha_workload *w)
+{
+    const struct ha_program *own = design->program;
+    uint32_t n = 0;
+
+    while (own->workload->index != w->index || own->is_guest) { /* w may be a copy */
+        own++;
+        SIM_CHECK(own < design->program + design->n_programs);
+    }
+    if (own->copies.electorate == NULL) {
+        return ha_program_is_quorum(own) ? w->replicas : 0;
+    }
+    for (uint32_t i = 0; i < design->n_programs; i++) {
+        const struct ha_program *p = &design->program[i];
+
+        n += p->copies.electorate == own->copies.electorate ? p->workload->replicas : 0;
+    }
+    return n;
+}
+
+/* Installers and embedded etcd add and remove members by themselves. An operator does so
+ * only if the product file says it. */
 static const char *other_members(struct sim_arena *arena,
                                  const struct ha_design *design,
                                  const struct ha_workload *w, bool shrinks)
@@ -103,25 +130,36 @@ static const char *other_members(struct sim_arena *arena,
 
     if (is_deployed_etcd(design, w) && shrinks) {
         return "A running etcd keeps its members, and loses its quorum without a "
-               "majority of them: first run etcdctl member remove for each member that "
-               "goes, one at a time.";
+               "majority of them: for each member that goes, run etcdctl member remove "
+               "on the last one, and lower the replicas by one.";
     }
-    /* With a quorum to spare, the old members serve while a new one starts. */
+    /* The old members serve while a new one starts. It exits if --initial-cluster, which
+     * the chart makes from the replicas, lists a member that has not been added. */
     if (is_deployed_etcd(design, w) && w->replicas >= 3) {
-        return "A running etcd keeps its members, so new pods do not join it: for each "
-               "in turn, run etcdctl member add, and start it with "
-               "--initial-cluster-state=existing.";
+        return "A running etcd takes one new member at a time: " AS_EXISTING
+               "; for each "
+               "new member, run etcdctl member add, raise the replicas by one, and "
+               "wait "
+               "for the rollout.";
     }
     if (is_deployed_etcd(design, w)) {
         return "A running etcd keeps its members, and new ones form a second, empty "
                "cluster: save a snapshot with etcdctl, stop etcd, and restore the "
-               "snapshot onto the volume of each member, old and new.";
+               "snapshot onto the volume of each old and new member.";
     }
     if (design->host.is_dedicated && vc->store->is_in_replica && !vc->store->is_etcd) {
         return "The only node keeps its data in SQLite, which further nodes cannot "
                "share. For K3s, see its page \"High Availability Embedded etcd\".";
     }
-    if (w == vc->etcd ? vc->store->is_beside : !is_plain_quorum(design, w)) {
+    if (w->why_fixed_size != NULL && !is_plain_quorum(design, w)) {
+        return TEXT("A running %s cannot simply be resized: %s.", title_of(w),
+                    w->why_fixed_size);
+    }
+    const bool keeps_list =
+        is_plain_quorum(design, w) ||
+        (w != vc->cp && w->is_scaling_assumed && count_voters(design, w) > 0);
+
+    if (w == vc->etcd ? vc->store->is_beside : !keeps_list) {
         return NULL;
     }
     return TEXT("A running %s keeps its own list of members, so %s. Its manual says "
@@ -178,13 +216,14 @@ static const char *other_zones(struct sim_arena *arena, const struct ha_design *
         const struct ha_workload *w = design->workload[i];
 
         if (w->replicas > 1 && ha_volumes_hold_pods(design, w, false)) {
-            return TEXT(
-                "The volumes of %s stay in their zones%s.", title_of(w),
-                is_deployed_etcd(design, w) && w->replicas > 2
-                    ? ". To use a new zone, for one member at a time: etcdctl member "
-                      "remove, etcdctl member add, and replace its pod and claim. Each "
-                      "new pod needs the initial-cluster-state \"existing\""
-                    : ", and a new volume in another zone starts empty");
+            return TEXT("The volumes of %s stay in their zones%s.", title_of(w),
+                        is_deployed_etcd(design, w) && w->replicas > 2
+                            ? ". To use a new zone: " AS_EXISTING
+                              "; for each member that moves, "
+                              "run etcdctl member remove, run etcdctl member add, and "
+                              "replace its "
+                              "pod and claim"
+                            : ", and a new volume in another zone starts empty");
         }
     }
     return NULL;
@@ -449,6 +488,22 @@ const char *ha_why_by_hand(struct sim_arena *arena, const struct ha_design *runn
 
 /* ---- designs ---- */
 
+/* A further pool of voters, or another role, resizes a quorum too. Pods without a vote
+ * may be joined by the same change that adds them. */
+static bool is_resized(const struct ha_design *running, const struct ha_design *next,
+                       const struct ha_workload *a, const struct ha_workload *b)
+{
+    const uint32_t n_voters = count_voters(running, a);
+
+    if (a->why_fixed_size == NULL) {
+        return a->replicas != b->replicas;
+    }
+    if (n_voters == 0) {
+        return a->replicas != b->replicas && b->why_fixed_size != NULL;
+    }
+    return a->replicas != b->replicas || n_voters != count_voters(next, b);
+}
+
 static const char *between_workloads(struct sim_arena *arena,
                                      const struct ha_design *running,
                                      const struct ha_design *next,
@@ -456,7 +511,7 @@ static const char *between_workloads(struct sim_arena *arena,
                                      const struct ha_workload *b)
 {
     const char *members =
-        a->replicas != b->replicas
+        is_resized(running, next, a, b)
             ? other_members(arena, running, a, b->replicas < a->replicas)
             : NULL;
 

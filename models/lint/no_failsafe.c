@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Patroni demotes its leader when it cannot renew its lock on the Kubernetes API,
  * unless failsafe_mode is on (patroni docs/dcs_failsafe_mode.rst). That is a dynamic
- * setting, which lives in the cluster: the fix prices it, and changes no manifest. */
+ * setting, which lives in the cluster: unless an operator has a key for it, the fix
+ * only prices it. */
 #include <string.h>
 
 #include "models/design/object_keys.h"
@@ -21,6 +22,13 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         "Patroni in %s has no failsafe_mode, so it stops all writes whenever the "
         "Kubernetes API is down",
         pods->title);
+
+    const char *key = ha_yaml_text_at(pods->workload->object, "nines.keys.failsafe");
+
+    if (key[0] != '\0') {
+        ha_lint_fix(lint, "%s=true", key);
+        return;
+    }
     ha_lint_fix(lint, "workloads.%s.product=patroni-failsafe",
                 ha_escaped_key(lint->arena, pods->workload->name));
     ha_lint_needs(lint, HA_FIX_HOST, "patronictl edit-config -s failsafe_mode=true");

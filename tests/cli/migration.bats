@@ -74,7 +74,7 @@ says() {
     err_has 'needs migration: A running etcd'
     git apply out
     vcluster '' 1 >a.yaml
-    says single-replica 'embedded etcd does not move the data'
+    says single-replica 'embedded etcd is unsupported'
     vcluster 'etcd: {embedded: {enabled: true}}' 1 >a.yaml
     says single-replica -
     nines lint a.yaml --write --step controlPlane.statefulSet.scheduling.podManagementPolicy=OrderedReady
@@ -176,7 +176,7 @@ says() {
 
 @test "the printed steps for etcd work on a real etcd" {
     command -v etcd && command -v etcdctl || skip "needs etcd and etcdctl"
-    "$BATS_TEST_DIRNAME/../oracle/etcd_migrations.sh"
+    "$BATS_TEST_DIRNAME/../oracle/etcd_migrations.sh" "$NINES"
 }
 
 @test "a step names a change of the store, and is left out if it gives up --rpo" {

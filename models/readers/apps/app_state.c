@@ -6,6 +6,9 @@
  * a plain database is a second database behind the same Service, so no advice may add
  * it. A missing claim proves nothing: many charts keep their data in an emptyDir.
  * The evidence is the same for one pod and for several.
+ *
+ * Recognising a product vouches for nothing. Only its file can say that more pods are
+ * safe, or that its folders are disposable.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -137,8 +140,9 @@ static const char of_folder[] =
 
 static bool keeps_folder(const struct ha_app *app, const struct ha_app_part *part)
 {
-    return part->product == NULL && !ha_app_runs(part, PROXY_NAMES) &&
-           writes_own_folder(part) && !has_other_roles(app, part);
+    return (part->traits & HA_PRODUCT_DISPOSABLE) == 0 &&
+           !ha_app_runs(part, PROXY_NAMES) && writes_own_folder(part) &&
+           !has_other_roles(app, part);
 }
 
 /* Its name and labels, which stand before its containers, are no evidence. Nor is the
@@ -309,17 +313,36 @@ static const char *why_not_more(const struct ha_app *app,
                : NULL;
 }
 
-/* The members of a known store copy their data to a new one. But a store with
- * partitions may have one copy of some, and a rollout does not wait for the others. */
+/* The members of a store may copy their data to a new one, but a rollout does not wait
+ * for that. Only a leader that keeps its data in memory is made to hand them over. */
 static bool has_data_in_pod(const struct ha_app *app, const struct ha_app_part *part)
 {
     const struct ha_workload *w = &part->workload;
+    const bool has_empty_dir =
+        ha_yaml_get(ha_app_data_volume(part->object), "emptyDir") != NULL;
 
-    return !w->has_volume && !writes_node_folder(part) &&
-           (w->replicas == 1 || part->product == NULL ||
-            strcmp(part->behaviour, "copies") == 0) &&
-           !ha_is_true_at(part->correction, "scales") &&
-           why_maybe_separate(app, part) != NULL;
+    if ((part->traits & HA_PRODUCT_DISPOSABLE) != 0 ||
+        (!has_empty_dir && (w->has_volume || writes_node_folder(part)))) {
+        return false;
+    }
+    if (part->product != NULL &&
+        (part->traits & (HA_PRODUCT_HOLDS_STATE | HA_PRODUCT_OWN_DATA)) != 0) {
+        return has_empty_dir || w->replicas == 1 ||
+               strcmp(part->behaviour, "leader") != 0;
+    }
+    return !ha_is_true_at(part->correction, "scales") &&
+           (why_maybe_separate(app, part) != NULL ||
+            (w->is_statefulset && keeps_folder(app, part)));
+}
+
+/* Does an autoscaler, a product file or the user's `behaviour: leader` say that further
+ * pods can join? */
+static bool is_made_to_scale(const struct ha_app_part *part)
+{
+    return part->workload.most_replicas > 1 ||
+           strcmp(ha_yaml_text_at(part->correction, "behaviour"), "leader") == 0 ||
+           (part->product != NULL &&
+            ha_product_holds(part->product->scaling.safe, part->settings));
 }
 
 void ha_app_read_scaling(struct ha_app *app, struct ha_app_part *part)
@@ -327,9 +350,12 @@ void ha_app_read_scaling(struct ha_app *app, struct ha_app_part *part)
     const char *why = why_not_more(app, part);
 
     part->workload.has_data_in_pod = has_data_in_pod(app, part);
-    part->workload.is_scaling_assumed =
-        !ha_is_true_at(part->correction, "scales") &&
-        (why != NULL || (part->product == NULL && part->workload.most_replicas < 2));
+    part->workload.is_scaling_assumed = !ha_is_true_at(part->correction, "scales") &&
+                                        (why != NULL || !is_made_to_scale(part));
+    if (part->known != NULL &&
+        ha_product_holds(part->known->scaling.fixed, part->settings)) {
+        part->workload.why_fixed_size = part->known->scaling.why_fixed;
+    }
     if (!ha_read_bool(&app->in, part->correction, "scales", why == NULL)) {
         part->workload.why_not_more = why != NULL ? why : "the overlay says so";
     }

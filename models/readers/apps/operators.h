@@ -8,6 +8,7 @@
  *
  *     resource, parent   what it is made from, and the `fields` of their kinds
  *     keys               paths of the resource's own settings
+ *     recent             a `key` that the operator has only `since` a recent version
  *     product, settings  what runs in its pods, and more settings of that product
  *     addresses          of a Service: further names that lead to its pods
  *     guessed            no product file describes its resource

@@ -177,7 +177,7 @@ static uint32_t read_traits(struct ha_reader *in, const struct ha_yaml *file)
         WORDS("holdsState", "singleton", "optional", "readinessNeedsPeers", "seesExit",
               "noRejoin", "needsApi", "anyPodServes", "mayBeDeployment", "standsAlone",
               "ownQuorum", "apiServer", "ownStore", "syncer", "etcdStore", "sqlStore",
-              "clusterDns", "opensAlone");
+              "clusterDns", "opensAlone", "ownData", "disposableData");
     const struct ha_yaml *list = ha_read_list(in, file, "traits");
     uint32_t flags = 0;
 
@@ -342,6 +342,24 @@ static const struct ha_yaml *inherit(struct ha_reader *in, const struct ha_yaml 
     return whole;
 }
 
+/* A patch rests on these claims, so they need a source. */
+static void read_scaling(struct ha_reader *in, const struct ha_yaml *file,
+                         struct ha_product_scaling *out)
+{
+    const struct ha_yaml *map = ha_read_map(in, file, "scaling");
+
+    ha_read_keys(in, map, "scaling", WORDS("safe", "fixed", "because", "source"));
+    out->safe = read_test(in, map, "safe");
+    out->fixed = read_test(in, map, "fixed");
+    if (map != NULL) {
+        const char *source = ha_read_need(in, map, "source");
+
+        out->why_fixed = sim_arena_printf(
+            in->arena, "%s (%s)",
+            ha_read_text(in, map, "because", "its product file says so"), source);
+    }
+}
+
 /* A text, or a list of {if, way}. */
 static const struct ha_product_remedy *read_remedies(struct ha_reader *in,
                                                      const struct ha_yaml *file)
@@ -385,7 +403,7 @@ static const struct ha_product *read_product(struct ha_reader *in,
                        "priority", "recognise", "onlyVotes", "refuse", "because",
                        "behaviour", "traits", "store", "cluster", "releases", "needs",
                        "voters", "failover", "copies", "start", "source", "note",
-                       "operator", "restarts", "remedy", "members"));
+                       "operator", "restarts", "remedy", "members", "scaling"));
     (void)ha_read_word(in, own, "apiVersion", WORDS("nines/v1"), 0);
     *p = (struct ha_product){.file = file, .is_given = is_given};
     p->key = ha_read_need(in, own, "name");
@@ -410,6 +428,7 @@ static const struct ha_product *read_product(struct ha_reader *in,
     ha_read_range(in, file, "start", &p->start);
     read_failover(in, file, &p->failover);
     read_copies(in, file, &p->copies);
+    read_scaling(in, file, &p->scaling);
     refuse_idle(in, p);
     if ((p->copies.membership == HA_MEMBERS_SHRINK || p->copies.has_masters) &&
         !p->failover.range.is_set &&

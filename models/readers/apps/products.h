@@ -28,7 +28,9 @@ enum ha_product_flag {
     HA_PRODUCT_ETCD = 1 << 14,
     HA_PRODUCT_SQL = 1 << 15,
     HA_PRODUCT_DNS = 1 << 16,
-    HA_PRODUCT_OPENS_ALONE = 1 << 17 /* a member opens its port without its peers */
+    HA_PRODUCT_OPENS_ALONE = 1 << 17, /* a member opens its port without its peers */
+    HA_PRODUCT_OWN_DATA = 1 << 18,    /* each pod collects data, even without a mount */
+    HA_PRODUCT_DISPOSABLE = 1 << 19   /* a new pod needs nothing from the old one */
 };
 
 /* A question about the settings of a workload. The texts are marks (app_settings.h);
@@ -93,6 +95,13 @@ struct ha_product_remedy {
     const struct ha_product_remedy *next;
 };
 
+/* What its maker says about changing the number of pods of a running system. */
+struct ha_product_scaling {
+    const struct ha_product_test *safe;  /* new pods need no further step */
+    const struct ha_product_test *fixed; /* any other number needs a migration, */
+    const char *why_fixed;               /* for this reason, with its source */
+};
+
 struct ha_product {
     const char *key, *title;
     const struct ha_yaml *file; /* with the keys that it inherits */
@@ -111,6 +120,7 @@ struct ha_product {
     struct ha_product_amount needs, voters;
     struct ha_product_failover failover;
     struct ha_product_copies copies;
+    struct ha_product_scaling scaling;
     struct ha_delay_range start; /* of a process, if people must act; always a guess */
     const struct ha_product_remedy *remedy;
     const char *source;
