@@ -148,7 +148,7 @@ static void make_status(struct ha_host_reader *r, struct ha_yaml *object,
     struct ha_yaml *full = ha_tree_set_map(arena, status, "capacity");
     struct ha_yaml *usable = ha_tree_set_map(arena, status, "allocatable");
     struct ha_yaml *ready;
-    int64_t pods = ha_usual_pods(r->provider, ha_node_type(object));
+    int64_t pods = ha_usual_pods(r->provider, object);
 
     ha_tree_set_text(arena, full, "ephemeral-storage", DEFAULT_EPHEMERAL);
     ha_tree_set_text(arena, full, "pods", sim_arena_printf(arena, "%d", (int)pods));

@@ -35,6 +35,9 @@
  * that its label suggests. */
 #define LEAST_REAL_MEMORY 0.85
 
+#define MOST_BY_PREFIXES 250
+#define BEFORE_NITRO     "t2|m3|m4|c3|c4|r3|r4|i2|i3|d2|h1|x1|x1e|g3|p2|p3|f1"
+
 /* Key, value on a spot node, value on another node. */
 static const char *const spot_labels[][3] = {
     {"eks.amazonaws.com/capacityType", "SPOT", "ON_DEMAND"},
@@ -109,15 +112,31 @@ bool ha_kube_is_spot(const struct ha_yaml *node)
     return is_spot;
 }
 
-int ha_usual_pods(const struct ha_provider *provider, const char *type)
+/* With prefix delegation, the VPC CNI has 16 addresses in place of each one, but only on
+ * Nitro machines. EKS then raises the pod limit of a managed group, up to 110, or 250
+ * above 30 vCPUs. Sources: EKS user guide, "Increase the available IP addresses for your
+ * Amazon EKS node"; awslabs/amazon-eks-ami, max-pods-calculator.sh. */
+static int pods_of(const struct ha_provider *provider, struct ha_instance_type type,
+                   const char *rule)
 {
-    struct ha_instance_type known;
+    const bool is_listed = type.pods > 0 && strcmp(type.provider, provider->key) == 0;
+    const int pods = is_listed ? type.pods : provider->pods_per_node;
 
-    if (ha_instance_type_find(type, &known) && known.pods > 0 &&
-        strcmp(known.provider, provider->key) == 0) {
-        return known.pods;
+    type.name[strcspn(type.name, ".")] = '\0'; /* its family */
+    if (strcmp(rule, HA_BY_PREFIXES) != 0 || ha_is_among(type.name, BEFORE_NITRO)) {
+        return pods;
     }
-    return provider->pods_per_node;
+    /* Two pods use the node's own address. */
+    return (int)fmin(16 * (pods - 2) + 2, type.mcpu > 30000 ? MOST_BY_PREFIXES : 110);
+}
+
+int ha_usual_pods(const struct ha_provider *provider, const struct ha_yaml *object)
+{
+    struct ha_instance_type type;
+
+    return ha_instance_type_find(ha_node_type(object), &type)
+               ? pods_of(provider, type, ha_node_label(object, HA_POD_LIMIT_LABEL))
+               : provider->pods_per_node;
 }
 
 int ha_host_read_type(const struct ha_provider *provider, const char *text,
@@ -379,20 +398,34 @@ static int64_t memory_as(const struct ha_host_node *node,
                                   : type->bytes;
 }
 
-/* Sets the amounts and labels of a type. The pod limit becomes the usual one for the
- * type, unless the node's own limit was configured. */
+/* The pod limit that a node would have if it were of `type`. A limit that differs from
+ * its own type's was configured, and stays. */
+static int64_t pods_as(const struct ha_host_node *node,
+                       const struct ha_provider *provider,
+                       const struct ha_instance_type *type)
+{
+    const int64_t pods = ha_host_node_amounts(node, "allocatable").amount[2];
+    const char *rule = ha_node_label(node->object, HA_POD_LIMIT_LABEL);
+    const int usual = ha_usual_pods(provider, node->object);
+    /* Large types hold more than the usual limit if no ceiling is configured. */
+    const bool is_uncapped =
+        *rule == '\0' && pods > usual && usual > provider->pods_per_node;
+
+    if (strcmp(rule, "fixed") != 0 && (pods == 0 || pods == usual || is_uncapped)) {
+        /* A dump does not name its CNI's settings, but this limit shows them. */
+        return pods_of(provider, *type,
+                       is_uncapped && pods == MOST_BY_PREFIXES ? HA_BY_PREFIXES : rule);
+    }
+    return pods;
+}
+
+/* Sets the amounts and labels of a type. */
 static void set_size(struct sim_arena *arena, struct ha_host_node *node,
                      const struct ha_provider *provider,
                      const struct ha_instance_type *type)
 {
-    const int64_t pods = ha_host_node_amounts(node, "allocatable").amount[2];
-    const int usual = ha_usual_pods(provider, ha_node_type(node->object));
-    /* Large types hold more than the usual limit if no ceiling is configured. */
-    const bool is_usual =
-        pods == 0 || pods == usual || (pods > usual && usual > provider->pods_per_node);
     const struct ha_node_usage size = {
-        {type->mcpu, memory_as(node, type),
-         is_usual ? ha_usual_pods(provider, type->name) : pods}};
+        {type->mcpu, memory_as(node, type), pods_as(node, provider, type)}};
 
     set_capacity(arena, node, provider, size);
     set_known_label(arena, node, HA_TYPE_LABEL,

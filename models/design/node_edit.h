@@ -80,7 +80,12 @@ int ha_host_read_type(const struct ha_provider *provider, const char *text,
 int ha_host_read_spot(const struct ha_provider *provider, const char *text,
                       double *share, struct sim_err *err);
 
-/* The pod limit that a node of this type (or "") has unless it is configured. */
-int ha_usual_pods(const struct ha_provider *provider, const char *type);
+/* A reader that knows where a node's pod limit comes from says so with this label. Its
+ * value is HA_BY_PREFIXES, or "fixed" for a limit that every type keeps. */
+#define HA_POD_LIMIT_LABEL "nines/pod-limit"
+#define HA_BY_PREFIXES     "prefix-delegation"
+
+/* The pod limit that a v1 Node has by its labels, unless one is configured. */
+int ha_usual_pods(const struct ha_provider *provider, const struct ha_yaml *object);
 
 #endif

@@ -9,15 +9,12 @@
  * "Config file schema", "Auto scaling" and "Spot instances";
  * pkg/apis/eksctl.io/v1alpha5/validation.go; pkg/az/az.go.
  *
- * With prefix delegation, which IPv6 implies, the VPC CNI has 16 addresses in place of
- * each one, but only on Nitro machines. EKS then raises the pod limit of a managed
- * group, up to 110, or 250 above 30 vCPUs. Sources: EKS user guide, "Increase the
- * available IP addresses for your Amazon EKS node"; awslabs/amazon-eks-ami,
- * max-pods-calculator.sh.
+ * Prefix delegation, which IPv6 implies, raises the pod limit of a managed group
+ * (node_edit.c).
  */
 #include <string.h>
 
-#include "models/design/instance_types.h"
+#include "models/design/node_edit.h"
 #include "models/readers/forms.h"
 #include "models/readers/installers/draft.h"
 #include "models/readers/known_kinds.h"
@@ -27,7 +24,6 @@
 #define DEFAULT_TYPE  "m5.large"
 #define DEFAULT_COUNT 2
 #define MOST_BATCH    100 /* the quota of EKS */
-#define BEFORE_NITRO  "t2|m3|m4|c3|c4|r3|r4|i2|i3|d2|h1|x1|x1e|g3|p2|p3|f1"
 
 struct eks {
     struct ha_draft d;
@@ -224,28 +220,26 @@ static void read_cni(struct eks *e)
                      "true");
 }
 
-/* The pod limit of a group. Not positive if it is the usual one of its type. */
-static int64_t pods_of(struct eks *e, const struct ha_yaml *group, bool is_managed)
+/* Says where the pod limit of a group comes from, unless it is its type's usual one. */
+static void set_pod_limit(struct eks *e, struct ha_yaml *pool,
+                          const struct ha_yaml *group, bool is_managed)
 {
     const int64_t given = ha_count_in(ha_yaml_text_at(group, "maxPodsPerNode"));
-    const char *name = type_of(e, group);
     struct ha_instance_type type;
 
-    if (given > 0 || e->has_usual_cni) {
-        return given;
+    if (given > 0) {
+        ha_draft_set_count(&e->d, ha_draft_part(&e->d, pool, "capacity", HA_YAML_MAP),
+                           "pods", given, group);
+        ha_draft_add_label(&e->d, pool, HA_POD_LIMIT_LABEL, "fixed");
+    } else if (e->has_prefixes && is_managed && ha_yaml_get(group, "ami") == NULL &&
+               ha_instance_type_find(type_of(e, group), &type)) {
+        ha_draft_add_label(&e->d, pool, HA_POD_LIMIT_LABEL, HA_BY_PREFIXES);
+    } else if (!e->has_usual_cni) {
+        ha_draft_assume_as(
+            &e->d, ha_assumed(HA_MAJOR, "the VPC CNI's default pod limit"),
+            "the VPC CNI's default pod limit for %.40s (set maxPodsPerNode)",
+            ha_yaml_text_at(group, "name"));
     }
-    if (e->has_prefixes && is_managed && ha_yaml_get(group, "ami") == NULL &&
-        ha_instance_type_find(name, &type) &&
-        !ha_is_among(strtok_r(type.name, ".", &(char *){NULL}), BEFORE_NITRO)) {
-        const int64_t most = type.mcpu > 30000 ? 250 : 110;
-        const int64_t pods = 16 * (type.pods - 2) + 2; /* two use the node's address */
-
-        return pods < most ? pods : most;
-    }
-    ha_draft_assume_as(&e->d, ha_assumed(HA_MAJOR, "the VPC CNI's default pod limit"),
-                       "the VPC CNI's default pod limit for %.40s (set maxPodsPerNode)",
-                       ha_yaml_text_at(group, "name"));
-    return 0;
 }
 
 static bool has_autoscaler(struct eks *e, const struct ha_yaml *group)
@@ -284,7 +278,6 @@ static struct ha_yaml *make_pool(struct eks *e, const struct ha_yaml *group,
 {
     struct ha_yaml *pool = ha_yaml_new_map(e->d.in.arena);
     const char *name = ha_read_need(&e->d.in, group, "name");
-    const int64_t most_pods = pods_of(e, group, is_managed);
 
     name = name != NULL ? name : "";
     pool->place = group->place;
@@ -296,10 +289,7 @@ static struct ha_yaml *make_pool(struct eks *e, const struct ha_yaml *group,
         ha_draft_add_label(&e->d, pool, "eks.amazonaws.com/capacityType",
                            ha_is_true_at(group, "spot") ? "SPOT" : "ON_DEMAND");
     }
-    if (most_pods > 0) {
-        ha_draft_set_count(&e->d, ha_draft_part(&e->d, pool, "capacity", HA_YAML_MAP),
-                           "pods", most_pods, group);
-    }
+    set_pod_limit(e, pool, group, is_managed);
     if (strstr(ha_yaml_text(ha_yaml_get(group, "amiFamily"), ""), "Windows") != NULL) {
         ha_draft_add_label(&e->d, pool, "kubernetes.io/os", "windows");
     }
