@@ -187,12 +187,11 @@ static const char *find_device(const struct ha_yaml *spec, int64_t *port)
     return device;
 }
 
-/* Makes the pod a peer of all users of this device, and notes how many each node
- * has. */
-static void join_users(struct lister *l, const char *device, struct ha_peer_rules *out)
+/* Notes how many of a pod's kind of device each node has. */
+static void count_devices(struct lister *l, struct ha_peer_rules *out)
 {
     const uint32_t n_all = l->host->n_nodes + l->host->n_spares;
-    const uint32_t at = ha_intern_text(&l->groups, device);
+    const uint32_t at = out->group - 1;
 
     if (l->device[at] == NULL) {
         int64_t *n_devices = sim_arena_calloc(l->arena, n_all, sizeof(*n_devices));
@@ -201,12 +200,11 @@ static void join_users(struct lister *l, const char *device, struct ha_peer_rule
             const struct ha_yaml *node = ha_host_node_at(l->host, n)->object;
 
             (void)ha_yaml_int(
-                ha_yaml_get(ha_yaml_at(node, "status.allocatable"), device),
+                ha_yaml_get(ha_yaml_at(node, "status.allocatable"), out->device_name),
                 &n_devices[n]);
         }
         l->device[at] = n_devices;
     }
-    out->group = at + 1;
     out->device = l->device[at];
 }
 
@@ -232,8 +230,9 @@ static bool read_peers(struct lister *l, const struct ha_yaml *pod,
                            out->node_skew > 0 || out->zone_skew > 0;
 
     if (device != NULL && ha_pod_limit(spec, device) > 0) {
-        *out = (struct ha_peer_rules){.n_devices = ha_pod_limit(spec, device)};
-        join_users(l, device, out);
+        *out = (struct ha_peer_rules){.n_devices = ha_pod_limit(spec, device),
+                                      .device_name = device,
+                                      .group = 1 + ha_intern_text(&l->groups, device)};
         return is_unread || has_rules;
     }
     if (has_rules) {
@@ -286,35 +285,70 @@ bool ha_spec_needs_control_plane(const struct ha_yaml *spec, const struct ha_hos
     return has_node && !suits_worker;
 }
 
+static void locate(struct lister *l, struct ha_other_pod *p)
+{
+    if (l->reach[p->rules].may == NULL) {
+        const struct ha_yaml *spec = ha_yaml_get(p->object, "spec");
+
+        l->reach[p->rules] = ha_spec_reach(l->arena, spec, l->host);
+        l->needs_control_plane[p->rules] = ha_spec_needs_control_plane(spec, l->host);
+    }
+    p->reach = l->reach[p->rules];
+    p->needs_control_plane = l->needs_control_plane[p->rules];
+    p->tie = p->reach.names_nodes ? HA_TIED_TO_NODE : p->tie;
+    p->node = ha_intern_find_text(&l->nodes, p->node_name);
+    p->zone = p->node >= 0 ? (int32_t)l->host->node[p->node].zone
+                           : former_zone(l, p->node_name);
+    p->is_displaced = p->node >= 0 && l->is_resized[p->node];
+    if (p->peers.device_name != NULL) {
+        count_devices(l, &p->peers);
+    }
+}
+
+void ha_other_pods_locate(struct ha_other_pods *pods, struct sim_arena *arena,
+                          const struct ha_host *host)
+{
+    struct lister l = {.arena = arena, .host = host};
+
+    ha_intern_init(&l.nodes, arena);
+    l.reach = sim_arena_calloc(arena, pods->n + 1, sizeof(*l.reach));
+    l.needs_control_plane = sim_arena_calloc(arena, pods->n + 1, sizeof(bool));
+    l.device = sim_arena_calloc(arena, pods->n_groups + 1, sizeof(void *));
+    l.is_resized = sim_arena_calloc(arena, host->n_nodes, sizeof(bool));
+    for (uint32_t i = 0; i < host->n_nodes; i++) {
+        const char *name = host->node[i].name;
+
+        (void)ha_intern_text(&l.nodes, name);
+        l.is_resized[i] =
+            host->removed != NULL &&
+            ha_intern_find_text(host->removed,
+                                sim_arena_printf(arena, "%s resized", name)) >= 0;
+    }
+    for (uint32_t i = 0; i < pods->n; i++) {
+        locate(&l, &pods->pod[i]);
+    }
+}
+
 static struct ha_other_pod read_pod(struct lister *l, const struct ha_yaml *pod)
 {
     const struct ha_yaml *spec = ha_yaml_get(pod, "spec");
     const char *node = ha_yaml_text_at(spec, "nodeName");
     const uint64_t rules = ha_spec_reach_id(spec);
-    const uint32_t at = ha_intern(&l->reaches, &rules, sizeof(rules));
     struct ha_other_pod out = {.object = pod,
                                .id = ha_pod_id(pod),
+                               .rules = ha_intern(&l->reaches, &rules, sizeof(rules)),
                                .asked = {{ha_pod_request(spec, "cpu", 0),
                                           ha_pod_request(spec, "memory", 0), 1}},
-                               .node = ha_intern_find_text(&l->nodes, node),
+                               .node_name = node,
                                .is_pending = *node == '\0'};
     const char *tenant = ha_pod_tenant(l->arena, pod, &out.is_workload);
     int64_t priority = 0;
 
-    if (l->reach[at].may == NULL) {
-        l->reach[at] = ha_spec_reach(l->arena, spec, l->host);
-        l->needs_control_plane[at] = ha_spec_needs_control_plane(spec, l->host);
-    }
-    out.reach = l->reach[at];
-    out.needs_control_plane = l->needs_control_plane[at];
     (void)ha_yaml_int(ha_yaml_get(spec, "priority"), &priority);
     out.priority = (int32_t)priority;
     out.never_preempts =
         strcmp(ha_yaml_text_at(spec, "preemptionPolicy"), "Never") == 0;
-    out.tie = out.reach.names_nodes ? HA_TIED_TO_NODE : find_tie(l, pod);
-    out.zone =
-        out.node >= 0 ? (int32_t)l->host->node[out.node].zone : former_zone(l, node);
-    out.is_displaced = out.node >= 0 && l->is_resized[out.node];
+    out.tie = find_tie(l, pod);
     out.tenant = (uint32_t)(1 + ha_intern_find_text(&l->tenants, tenant));
     return out;
 }
@@ -330,24 +364,11 @@ const struct ha_other_pods *ha_other_pods_read(struct ha_host_reader *r)
     }
     struct ha_other_pods *out = sim_arena_calloc(l.arena, 1, sizeof(*out));
 
-    ha_intern_init(&l.nodes, l.arena);
-    l.reaches = l.groups = l.stores = l.nodes; /* all are empty */
+    ha_intern_init(&l.stores, l.arena);
+    l.reaches = l.groups = l.stores; /* all are empty */
     l.tenants = ha_pod_tenants(l.arena, pods);
-    l.reach = sim_arena_calloc(l.arena, n, sizeof(*l.reach));
-    l.needs_control_plane = sim_arena_calloc(l.arena, n, sizeof(bool));
-    l.device = sim_arena_calloc(l.arena, n, sizeof(void *));
     out->pod = sim_arena_calloc(l.arena, n, sizeof(*out->pod));
-    l.is_resized = sim_arena_calloc(l.arena, l.host->n_nodes, sizeof(bool));
     index_stores(&l, r->objects->all);
-    for (uint32_t i = 0; i < l.host->n_nodes; i++) {
-        const char *name = l.host->node[i].name;
-
-        (void)ha_intern_text(&l.nodes, name);
-        l.is_resized[i] =
-            l.host->removed != NULL &&
-            ha_intern_find_text(l.host->removed,
-                                sim_arena_printf(l.arena, "%s resized", name)) >= 0;
-    }
     for (uint32_t i = 0; i < n; i++) {
         const struct ha_yaml *pod = pods->item[i];
 
@@ -360,5 +381,6 @@ const struct ha_other_pods *ha_other_pods_read(struct ha_host_reader *r)
     }
     out->n_groups = l.groups.n;
     out->n_tenants = l.tenants.n;
+    ha_other_pods_locate(out, l.arena, l.host);
     return out;
 }

@@ -20,13 +20,16 @@ struct ha_peer_rules {
     bool has_host_port;    /* one reason for is_one_per_node */
     bool skips_lost_zones; /* nodeTaintsPolicy: Honor */
     int64_t n_devices;     /* that the pod requests */
+    const char *device_name;
     const int64_t *device; /* how many each node and spare has; or NULL */
 };
 
 /* A Pod that belongs to the load of the host. */
 struct ha_other_pod {
     const struct ha_yaml *object;
-    uint64_t id;                /* ha_pod_id */
+    uint64_t id;    /* ha_pod_id */
+    uint32_t rules; /* equal for pods with equal selectors and tolerations */
+    const char *node_name;
     struct ha_node_usage asked; /* its requests */
     int32_t node, zone; /* negative: a what-if removed it, or the pod is Pending */
     uint32_t tenant;    /* its virtual cluster, from 1 on; or 0 */
@@ -49,6 +52,11 @@ struct ha_other_pods {
 
 /* Lists the reader's Pods. Returns NULL if there are none. */
 const struct ha_other_pods *ha_other_pods_read(struct ha_host_reader *r);
+
+/* Sets all that depends on the nodes of the host. So a copy of a list can serve for another
+ * what-if, without reading the Pods again. */
+void ha_other_pods_locate(struct ha_other_pods *pods, struct sim_arena *arena,
+                          const struct ha_host *host);
 
 /* Can a pod run only on control plane nodes? In a cluster without other nodes, these
  * are the workers too. There the pod must ask for their role. */

@@ -10,9 +10,12 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/design/listed_pods.h"
 #include "models/design/node_edit.h"
 #include "models/design/object_keys.h"
 #include "models/scheduler/moved_pods.h"
+#include "models/text/yaml_draft.h"
+#include "sim/check.h"
 
 /* ---- which pools grow: never those of control plane nodes ---- */
 
@@ -137,4 +140,53 @@ struct ha_settings ha_host_scale_settings(struct sim_arena *arena,
         }
     }
     return settings;
+}
+
+/* ---- without reading the input again ---- */
+
+static void *copy_of(struct sim_arena *arena, const void *items, size_t n, size_t most,
+                     size_t size)
+{
+    return memcpy(sim_arena_calloc(arena, most, size), items, n * size);
+}
+
+int ha_host_scale_apply(struct ha_design *d, const struct ha_design *today,
+                        struct ha_settings settings, struct sim_err *err)
+{
+    struct sim_arena *a = &d->arena;
+    struct ha_host *h = &d->host;
+
+    SIM_CHECK(!today->host.is_reshaped && today->host.others != NULL);
+    *d = *today;
+    sim_arena_init(a);
+    struct ha_yaml *tree = ha_yaml_share_map(a, today->host_values);
+    struct ha_other_pods *pods = copy_of(a, h->others, 1, 1, sizeof(*pods));
+
+    for (uint32_t i = 0; i < settings.n; i++) {
+        const char *text = settings.item[i] + strlen("host.");
+        struct ha_setting setting;
+        const bool is_set = ha_setting_read(a, &text, &setting) &&
+                            !ha_setting_apply(a, &tree, NULL, &setting);
+
+        SIM_CHECK(is_set);
+    }
+    struct ha_host_reader r = {
+        .in = {a, err, 0}, .tree = tree, .provider = ha_host_provider(d), .out = h};
+
+    d->host_values = tree;
+    h->node = copy_of(a, h->node, h->n_nodes, HA_MOST_NODES, sizeof(*h->node));
+    h->spare = copy_of(a, h->spare, h->n_spares, HA_MOST_NODES, sizeof(*h->spare));
+    h->group = copy_of(a, h->group, h->n_groups, HA_MOST_NODES, sizeof(*h->group));
+    h->others = pods;
+    pods->pod = copy_of(a, pods->pod, pods->n, pods->n + 1, sizeof(*pods->pod));
+    ha_intern_init(&r.node_name, a);
+    for (uint32_t n = 0; n < h->n_nodes; n++) {
+        (void)ha_intern_text(&r.node_name, h->node[n].name);
+    }
+    if (ha_host_apply_what_if(&r) != 0) {
+        ha_design_release(d);
+        return -(int)err->code;
+    }
+    ha_other_pods_locate(pods, a, h);
+    return 0;
 }
