@@ -162,6 +162,7 @@ static void put_words(struct drawing *d)
         g->verdict != NULL ? *g->verdict : ha_growth_words(&d->arena, g);
     const struct ha_capacity *asked = &g->point[g->asked];
     const char *about = ha_growth_outlook(&d->arena, g);
+    const char *size = ha_guessed_size_words(&d->arena, g->design);
 
     if (d->chart->shape != PLOT_SLIDE) { /* the page has the verdict above it */
         plot_headline(d->chart, "%s",
@@ -177,19 +178,22 @@ static void put_words(struct drawing *d)
         plot_headline(d->chart, "%s: %.*s", words.lead, (int)strlen(words.reason) - 1,
                       words.reason);
     }
+    if (size != NULL) {
+        plot_subline(d->chart, plot_words("Assumed: %s.", size).s);
+    }
     if (d->has_bars) {
         about = sim_arena_printf(
             &d->arena, "Nodes needed for %s, with headroom for %s.",
             ha_tenants_words(&d->arena, &asked->today, asked->n_tenants),
             ha_reserve_failure(&d->arena, &asked->today, ha_capacity_top(asked)));
     }
-    plot_subline(
-        d->chart,
-        plot_words("%s%s", about,
-                   d->has_star
-                       ? " * Headroom only: more nodes do not prevent the outage."
-                       : "")
-            .s);
+    plot_subline(d->chart,
+                 sim_arena_printf(
+                     &d->arena, "%s%s%s", about,
+                     asked->today.n_zones > 1 ? " Counts keep the zones equal." : "",
+                     d->has_star
+                         ? " * Headroom only: the failure may still cause an outage."
+                         : ""));
     if (d->compared.words != NULL && d->chart->shape == PLOT_SLIDE) {
         plot_subline(d->chart, d->compared.words);
     }

@@ -14,6 +14,7 @@
 #include "cli/console/options.h"
 #include "cli/formats/outputs.h"
 #include "cli/views/place_view.h"
+#include "models/drills/capacity_drills.h"
 #include "models/drills/outside_losses.h"
 #include "models/fleet/fleet_load.h"
 
@@ -105,7 +106,20 @@ static const struct ha_survival *find_odds(const struct ha_place *p, const char 
     return out;
 }
 
-static int write_answer(struct asked *a, const struct ha_place *p, struct sim_err *err)
+/* Headroom is called tolerance by the same verdict as in `nines fleet`. */
+static void judge_headroom(struct ha_place *p)
+{
+    const struct ha_target target = {.request = p->request.files, .design = p->design};
+    const struct ha_capacity_request q = {
+        1, &target, {p->design.host.n_tenants}, .study = &(struct sim_study){0}};
+    struct ha_standing *s = &p->headroom.reserves.standing;
+
+    s->has_stops |= p->headroom.fleet != NULL && s->lack == HA_LACKS_NOTHING &&
+                    !ha_capacity_tolerates(&q, (struct ha_settings){0}, s->aim,
+                                           &p->headroom.fleet->arena);
+}
+
+static int write_answer(struct asked *a, struct ha_place *p, struct sim_err *err)
 {
     struct cli_place_answer answer = {.place = p, .shows_all = a->wants_all};
     struct ha_survival without = {.n_losses = 0};
@@ -118,6 +132,7 @@ static int write_answer(struct asked *a, const struct ha_place *p, struct sim_er
     }
     if (p->has_design && p->has_headroom) {
         answer.survival = find_odds(p, NULL, &all, NULL);
+        judge_headroom(p);
     }
     cli_outputs_warn(&a->outputs, p->has_design ? ha_fleet_warning(&p->design) : NULL);
     rc = cli_outputs_add(&a->outputs, p->is_case ? &cli_case_view : &cli_place_view,

@@ -175,8 +175,8 @@ static int find_nodes(struct sim_arena *arena, struct cli_report_answer *report,
     if (!asks_for_nodes(target, flags)) {
         return 0;
     }
-    const struct ha_capacity_request request = {1,      target, {host->n_tenants},
-                                                &study, false,  NULL};
+    const struct ha_capacity_request request = {
+        1, target, {host->n_tenants}, &study, false, NULL, NULL};
     const int rc = ha_host_need_find(need, target, flags != NULL ? &flags->sizes : NULL,
                                      &study, err);
 
@@ -321,7 +321,8 @@ int cli_write_cluster_report(const char *path, const struct ha_target *cluster,
 {
     static struct ha_fleet_case today; /* large */
     const struct sim_study study = study_of(report->compared.effort);
-    const struct ha_capacity_request request = {1, cluster, {100}, &study, true, NULL};
+    const struct ha_capacity_request request = {1,    cluster, {100}, &study,
+                                                true, NULL,    NULL};
     int rc = ha_fleet_study(&today, &request, NULL, &report->fleet_flags->sizes, err);
 
     if (rc != 0) {

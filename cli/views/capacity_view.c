@@ -115,7 +115,7 @@ const char *cli_stuck_words(struct cli_document *doc, const struct ha_fleet *f,
             l = &r->zone[z];
         }
     }
-    if (l->n_others_stay == 0 || !l->is_evicted) {
+    if (l->n_others_stay == 0 || !l->is_evicted || !r->fits) {
         return NULL;
     }
     return cli_text(
@@ -227,7 +227,12 @@ void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *f,
 void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *f,
                           const struct ha_reserves *r)
 {
+    const char *size = ha_guessed_size_words(&doc->arena, f->kind[0].tenant.design);
+
     cli_add_capacity_words(doc, ha_standing_words(&doc->arena, &r->standing));
+    if (size != NULL) {
+        cli_line(doc, "That assumes %s.", size);
+    }
     cli_add_worst_loss(doc, f, r);
 }
 
@@ -263,9 +268,8 @@ const char *cli_nodes_footnote(const struct ha_capacity *c)
 {
     for (int i = 0; i < HA_N_RESERVES; i++) {
         if (c->needed[i].n > 0 && !c->needed[i].is_tolerant) {
-            return "* The workers have headroom, but this failure is not tolerated "
-                   "with "
-                   "any number of them.";
+            return "* These nodes have headroom for the failure, "
+                   "but it may still cause an outage.";
         }
     }
     return NULL;

@@ -167,25 +167,21 @@ static void note_host(struct ha_notes *notes, struct sim_arena *arena,
     note_limits(notes, arena, c);
 }
 
-/* N+1 gives room to the pods that a drain moves, and a zonal volume may allow no
- * move. */
+/* N+1 gives room to the pods that a drain moves, but buys no node for a pod whose volume or
+ * rules allow no move. */
 static void note_drains(struct ha_notes *notes, struct sim_arena *arena,
                         const struct ha_fleet_case *c)
 {
-    const struct ha_design *design = design_of(c);
-    const struct ha_workers *w = &design->host.workers;
-    const uint32_t n = c->capacity.needed[HA_RESERVE_NODE].n;
-    bool has_sets = false;
+    const struct ha_nodes_needed *needed = &c->capacity.needed[HA_RESERVE_NODE];
 
-    for (uint32_t i = 0; i < design->n_workloads; i++) {
-        has_sets |= design->workload[i]->is_statefulset;
-    }
-    if (has_sets && n > 0 && n + w->n == c->fleet.n_nodes + w->n_zones) {
+    if (needed->waiting != NULL) {
         ha_notes_add(
             notes, arena,
-            ha_assumed(HA_DECISIVE, "pods wait in a drain of a zone's only node"),
-            "N+1 has one worker in each zone, so a pod with a zonal volume stays "
-            "Pending during a drain; it can move with two");
+            ha_assumed(HA_DECISIVE, "on %u nodes, %s may wait in a drain", needed->n,
+                       ha_short(needed->waiting, 36).s),
+            "on %u nodes, a pod of %s stays Pending while its node is drained or down: "
+            "its volume or rules allow no other node, and none is added for it",
+            needed->n, ha_short(needed->waiting, 120).s);
     }
 }
 
@@ -231,9 +227,10 @@ static void note_usage(struct ha_notes *notes, struct sim_arena *arena,
     }
     ha_notes_add(notes, arena, HA_ASSUMED,
                  "a claim without its PersistentVolume is a zonal disk");
-    ha_notes_add(notes, arena, ha_assumed(HA_MINOR, "pods stay in place"),
-                 "the dump's pods stay on their nodes, and new nodes are empty; "
-                 "growth, and pods that a what-if displaces, fill the fewest nodes");
+    ha_notes_add(
+        notes, arena, ha_assumed(HA_MINOR, "pods stay in place"),
+        "the dump's pods stay on their nodes, and new nodes are empty; "
+        "pods that a what-if displaces are spread, and growth fills the fewest nodes");
     if (dump->n_unread > 0) {
         ha_notes_add(
             notes, arena,
@@ -275,11 +272,19 @@ struct ha_notes cli_fleet_notes(struct sim_arena *arena, const struct ha_fleet_c
     const struct ha_fleet *f = &c->fleet;
     struct ha_notes notes = {0, NULL};
     const bool has_usage = f->n_pending + f->n_others > 0;
+    const char *size = ha_guessed_size_words(arena, design_of(c));
 
+    if (size != NULL) { /* every count depends on it, so it comes first */
+        ha_notes_add(
+            &notes, arena, ha_assumed(HA_DECISIVE, "%s", size),
+            "the counts assume %s; set the size with --set host.whatIf.nodeType=8x32Gi",
+            size);
+    }
     note_cordons(&notes, arena, &design_of(c)->host);
     if (has_usage) {
         note_usage(&notes, arena, c);
     }
+    note_drains(&notes, arena, c);
     if (c->n_parts == 0) {
         note_host(&notes, arena, c);
         ha_notes_add_all(&notes, arena, design_of(c)->notes);
@@ -301,7 +306,7 @@ struct ha_notes cli_fleet_notes(struct sim_arena *arena, const struct ha_fleet_c
                      design_of(c)->nouns.tenant);
     }
     note_workload(&notes, arena, design_of(c));
-    note_drains(&notes, arena, c);
+
     note_host(&notes, arena, c);
     for (uint32_t k = 0; k < c->n_parts; k++) {
         ha_notes_add_all(&notes, arena, c->part[k].target->notes);

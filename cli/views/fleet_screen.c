@@ -33,8 +33,8 @@ static const char *cause_words(struct cli_screen *s, const struct ha_fleet_case 
         if (p->cause.too_small != NULL) {
             return cli_replicas_words(s->doc, c, &p->cause);
         }
-        if (outside != NULL) {
-            return TEXT("Cause: %s.", outside);
+        if (outside != NULL || p->cause.why != NULL) {
+            return TEXT("Cause: %s.", outside != NULL ? outside : p->cause.why);
         }
     }
     return NULL;
@@ -80,14 +80,18 @@ static void say_loss(struct cli_screen *s, const struct ha_fleet_case *c,
                  c->n_seeds_down, c->n_other_seeds);
     } else if (is_by_drills) {
         cli_say(s, CLI_MUST, cli_drills_words(s->doc, c));
-    } else if (!has_cause_only && (c->reserves.fits || l->n_down > 0)) {
+    } else if (!has_cause_only && r->fits) {
         cli_say(s, CLI_MUST, cli_loss_words(s->doc, &c->fleet, l));
         say_on(s, cli_autoscaler_words(s->doc, l));
     }
-    if (l->n_down + l->n_stopped + c->n_seeds_down > 0 || is_by_drills) {
+    if (r->fits && (l->n_down + l->n_stopped + c->n_seeds_down > 0 || is_by_drills)) {
         say_on(s, cause_words(s, c));
     } else if (cli_nodes_footnote(&c->capacity) != NULL && cause_words(s, c) != NULL) {
-        cli_say(s, CLI_MUST, "Even with enough nodes, a failure can cause an outage.");
+        cli_say(s, CLI_MUST,
+                r->standing.lack != HA_LACKS_NOTHING &&
+                        !ha_capacity_advised(&c->capacity)->is_tolerant
+                    ? "Even with enough nodes, a failure can cause an outage."
+                    : "On a count with a *, a failure may cause an outage.");
         say_on(s, cause_words(s, c));
     }
     cli_say(s, CLI_MUST, has_cause_only ? NULL : cli_node_only_words(r));
@@ -123,9 +127,10 @@ static void say_answer(struct cli_screen *s, const struct cli_fleet_answer *a,
     if (growth != NULL) {
         cli_say(s, CLI_MUST, ha_growth_outlook(&s->doc->arena, growth));
     } else if (v->space == NULL && words.is_good && needed->is_enough &&
-               needed->n < c->fleet.n_nodes && c->n_seeds_down == 0) {
-        cli_sayf(s, CLI_MUST, "%s would be enough.",
-                 ha_nodes_words(&s->doc->arena, needed));
+               needed->n < c->fleet.n_nodes && c->n_seeds_down == 0 &&
+               cli_fleet_types(&s->doc->arena, a).winner == NULL) {
+        cli_sayf(s, CLI_MUST, "%s would %s.", ha_nodes_words(&s->doc->arena, needed),
+                 needed->is_tolerant ? "be enough" : "have the headroom too");
     }
     const struct ha_fleet_case *today = growth != NULL ? v->c : c;
 
@@ -190,7 +195,7 @@ static void end_row(struct cli_screen *s, const struct ha_capacity *c,
 static void add_node_sizes(struct cli_screen *s, const struct ha_fleet_case *c,
                            struct ha_type_choice types, bool has_one_size)
 {
-    cli_say(s, CLI_MUST, types.words);
+    cli_say(s, CLI_MUST, types.winner == NULL || types.has_caveat ? types.words : NULL);
     begin_row(s,
               has_one_size
                   ? "NODE TYPE"
@@ -416,11 +421,13 @@ static void say_capacity(struct cli_screen *s, const struct ha_fleet_case *c)
 
     if (c->n_parts == 1 && c->part->short_of == NULL && room->n > 0 &&
         *room->pod != '\0') {
-        cli_note(s, CLI_SHOULD, "Capacity",
-                 TEXT("Today's nodes hold %s without any headroom (limit: %s).",
-                      ha_tenants_words(&s->doc->arena, &c->reserves.standing,
-                                       c->n_placed + room->n),
-                      ha_shortage_words(room->short_of)));
+        cli_note(
+            s, CLI_SHOULD, "Capacity",
+            TEXT("%s nodes hold %s without any headroom (limit: %s).",
+                 c->part->target->design.host.is_default ? "The assumed" : "Today's",
+                 ha_tenants_words(&s->doc->arena, &c->reserves.standing,
+                                  c->n_placed + room->n),
+                 ha_shortage_words(room->short_of)));
     }
 }
 

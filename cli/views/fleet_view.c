@@ -98,6 +98,17 @@ const struct cli_fleet_variant *cli_fleet_focus(const struct cli_fleet_answer *a
     return a->variant;
 }
 
+/* Nodes that pass today are given up only for cheaper ones that tolerate as much. */
+static bool is_worth_switching(const struct ha_capacity *c,
+                               const struct ha_nodes_needed *other)
+{
+    if (c->today.lack != HA_LACKS_NOTHING) {
+        return ha_capacity_is_short(c);
+    }
+    return other->usd_month < c->today_usd_month &&
+           (other->is_tolerant || c->today.has_stops);
+}
+
 struct ha_type_choice cli_fleet_types(struct sim_arena *arena,
                                       const struct cli_fleet_answer *a)
 {
@@ -110,7 +121,11 @@ struct ha_type_choice cli_fleet_types(struct sim_arena *arena,
     struct ha_type_choice types =
         ha_choose_type(arena, &c->fleet.kind[0].tenant.design->host, a->sizes, line, 0);
 
-    types.winner = a->variant->n == 1 && !a->is_growing ? types.winner : NULL;
+    if (types.winner != NULL &&
+        (a->variant->n > 1 || a->is_growing ||
+         !is_worth_switching(&c->capacity, ha_capacity_advised(types.cheapest)))) {
+        types.winner = NULL;
+    }
     return types;
 }
 
@@ -127,11 +142,15 @@ struct ha_capacity_words cli_fleet_verdict(struct sim_arena *arena,
                                        : ha_capacity_words(arena, c);
     const struct ha_type_choice types = cli_fleet_types(arena, a);
 
-    if (types.winner != NULL && (words.is_good || ha_capacity_is_short(c))) {
+    if (types.winner != NULL) {
         words.lead = sim_arena_printf(
-            arena, "%s %s, %s in all",
-            words.is_good ? "Enough nodes, but cheaper with" : "Switch to",
-            types.winner, ha_nodes_words(arena, ha_capacity_advised(types.cheapest)));
+            arena, "Switch to %s, %s in all", types.winner,
+            ha_nodes_words(arena, ha_capacity_advised(types.cheapest)));
+        if (words.is_good) {
+            words.reason = sim_arena_printf(
+                arena, "%s %u cost %s/mo for the same load.", c->today.whose,
+                c->today.n_nodes, ha_money(c->today_usd_month).s);
+        }
     } else if (v->space != NULL) {
         words.lead = sim_arena_printf(arena, "%s (%s)", words.lead,
                                       cli_fleet_variant_name(arena, v));
@@ -161,16 +180,15 @@ struct ha_capacity_words cli_fleet_headline(struct sim_arena *arena,
 const char *cli_drills_words(struct cli_document *doc, const struct ha_fleet_case *c)
 {
     const struct ha_standing *s = &c->reserves.standing;
-    const struct ha_nodes_needed *node = &c->capacity.needed[HA_RESERVE_NODE];
-    const bool is_zone = node->is_tolerant && node->n <= s->n_nodes;
+    const struct ha_capacity_cause *cause = &c->part->cause;
 
-    return c->capacity.today.has_stops && !s->has_stops
-               ? cli_text(
-                     doc, "In the drills of nines run, %s can still take %s %s down.",
-                     ha_reserve_failure(&doc->arena, s,
-                                        is_zone ? HA_RESERVE_ZONE : HA_RESERVE_NODE),
-                     c->n_placed == 1 ? "the" : "one", s->nouns.tenant)
-               : NULL;
+    if (!c->capacity.today.has_stops || s->has_stops) {
+        return NULL;
+    }
+    return cli_text(doc, "%s %s can take %s %s down.",
+                    cause->is_undecided ? "It is undecided whether" : "Even so,",
+                    ha_reserve_failure(&doc->arena, s, cause->failure),
+                    c->n_placed == 1 ? "the" : "one", s->nouns.tenant);
 }
 
 const char *cli_replicas_words(struct cli_document *doc, const struct ha_fleet_case *c,
@@ -206,6 +224,8 @@ static void add_mistakes(struct cli_document *doc, const struct ha_fleet_case *c
                      cli_place_words(&doc->arena, f), f->why, f->rule->id);
         } else if (p->cause.too_small != NULL) {
             cli_line(doc, "%s", cli_replicas_words(doc, c, &p->cause));
+        } else if (p->cause.why != NULL) {
+            cli_line(doc, "Cause: %s.", p->cause.why);
         }
     }
 }
@@ -274,9 +294,9 @@ const char *cli_requested_words(struct cli_document *doc, const struct ha_fleet_
     const bool is_whole = c->reserves.fits || c->reserves.standing.margin_frac > 0;
 
     return cli_text(
-        doc, "%s of the CPU and %s of the memory of your %s node%s%s.",
+        doc, "%s of the CPU and %s of the memory of %s %s node%s%s.",
         share_words(doc, &c->share[HA_SCHED_OF_CPU]),
-        share_words(doc, &c->share[HA_SCHED_OF_MEMORY]),
+        share_words(doc, &c->share[HA_SCHED_OF_MEMORY]), c->reserves.standing.whose,
         cli_down_words(doc, &c->fleet) != NULL ? "Ready"
                                                : cli_whole(doc, c->fleet.n_nodes),
         cli_plural(c->fleet.n_nodes), is_whole ? "" : ", by the pods that fit");

@@ -16,8 +16,7 @@ static void add_cluster(struct cli_document *doc, const struct ha_place *p)
                                 : "a default virtual cluster on them");
 }
 
-static void add_room(struct cli_document *doc, const struct ha_place *p,
-                     const struct ha_survival *drills)
+static void add_room(struct cli_document *doc, const struct ha_place *p)
 {
     const struct ha_headroom *headroom = &p->headroom;
     const struct ha_room *room = &headroom->room;
@@ -26,13 +25,8 @@ static void add_room(struct cli_document *doc, const struct ha_place *p,
         add_cluster(doc, p);
     }
     if (headroom->fleet != NULL) {
-        struct ha_reserves r = headroom->reserves;
-
-        r.standing.has_stops |=
-            drills != NULL && (drills->loss[0].service[0].n_down > 0 ||
-                               (r.standing.n_zones > 1 && drills->n_exposed > 0));
         cli_below(doc, "%s", "");
-        cli_add_zone_verdict(doc, headroom->fleet, &r);
+        cli_add_zone_verdict(doc, headroom->fleet, &headroom->reserves);
     }
     if (headroom->fleet != NULL && headroom->fleet->n_pending > 0) {
         return; /* nothing more fits where today's pods do not */
@@ -188,7 +182,7 @@ void cli_add_headroom(struct cli_document *doc, const struct cli_place_answer *a
     const struct ha_place *p = a->place;
     const struct ha_headroom *headroom = &p->headroom;
 
-    add_room(doc, p, a->survival);
+    add_room(doc, p);
     if (headroom->n_losses == 0) {
         return;
     }

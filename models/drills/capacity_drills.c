@@ -6,14 +6,16 @@
  * placement cannot show that a failure is tolerated: a preference may have spread the
  * replicas by luck, and the next drain undoes it. So a count is called tolerant only
  * if one virtual cluster of each design, with the others of that design as load, also
- * stays up in the drills.
+ * gets a pass from judgement.h.
  *
  * A cause is tested in the same way. The findings of lint about the pods are all fixed,
  * and each fix is taken back if the drills pass without it. If they fail even with all
- * fixes, the design may have too few replicas for any spread.
+ * fixes, the design may have too few replicas for any spread. Where neither is the
+ * cause, as with a doubt or an unread file, the verdict's own reason is given.
  */
 #include "models/drills/capacity_drills.h"
 
+#include "models/design/guess_words.h"
 #include "models/drills/capacity_internal.h"
 #include "models/drills/judgement.h"
 #include "models/fleet/fleet_load.h"
@@ -25,27 +27,30 @@ _Static_assert((int)HA_LOSS_OF_NODE == HA_RESERVE_NODE &&
 /* ---- drills ---- */
 
 /* Loads the one design of a request as `run` does, and asks for its verdict. */
-static bool stays_up(const struct ha_capacity_request *q, struct ha_settings more,
-                     enum ha_reserve reserve, struct sim_arena *arena)
+static struct ha_judgement judge(const struct ha_capacity_request *q,
+                                 struct ha_settings more, enum ha_reserve reserve,
+                                 struct sim_arena *arena)
 {
     const struct ha_requirements demand = {.survive.loss = reserve == HA_RESERVE_ZONE
                                                                ? HA_SURVIVES_ZONE
                                                                : HA_SURVIVES_NODE};
+    struct ha_judgement j = {.all = HA_SLO_MISSED};
     struct sim_err ignored;
     struct ha_target *target = ha_scaled_load(q, more, arena, &ignored);
 
     if (target == NULL) {
-        return false;
+        return j;
     }
     target->has_design = true;
     target->design.host.n_tenants = q->n_wanted[0];
 
     const struct ha_case c = {.own.target = target, .stop = q->study->stop};
-    const bool is_up = ha_fleet_load_host(&target->design, &ignored) == 0 &&
-                       ha_judge_design(arena, &demand, &c).all == HA_SLO_MET;
 
+    if (ha_fleet_load_host(&target->design, &ignored) == 0) {
+        j = ha_judge_design(arena, &demand, &c);
+    }
     ha_scaled_free(target, 1);
-    return is_up;
+    return j;
 }
 
 bool ha_capacity_tolerates(const struct ha_capacity_request *q, struct ha_settings more,
@@ -55,10 +60,10 @@ bool ha_capacity_tolerates(const struct ha_capacity_request *q, struct ha_settin
 
     for (uint32_t k = 0; k < q->n_targets && does; k++) {
         const struct ha_capacity_request one = {
-            1, &q->target[k], {q->n_wanted[k]}, q->study, false, NULL};
+            1, &q->target[k], {q->n_wanted[k]}, q->study, false, NULL, NULL};
 
-        does =
-            q->is_plain || q->n_wanted[k] == 0 || stays_up(&one, more, reserve, arena);
+        does = q->is_plain || q->n_wanted[k] == 0 ||
+               judge(&one, more, reserve, arena).all == HA_SLO_MET;
     }
     return does;
 }
@@ -102,7 +107,9 @@ static bool is_cured(const struct inquiry *q, struct sim_arena *arena)
             all.item[all.n++] = lint->finding[i].fix[k];
         }
     }
-    return ha_capacity_tolerates(&q->one, all, q->failure, arena);
+    const struct ha_judgement j = judge(&q->one, all, q->failure, arena);
+
+    return j.suffices || j.reason == HA_REASON_DOUBT; /* no fix settles a doubt */
 }
 
 /* The pods that are left of n, in the best case. A node failure takes one. */
@@ -147,19 +154,50 @@ static bool is_quorum(const struct ha_design *design, const struct ha_workload *
     return false;
 }
 
+/* The host on which a failure has headroom and is not tolerated: today's if possible. */
+static struct ha_settings find_host(const struct ha_capacity *c)
+{
+    const struct ha_nodes_needed *needed = ha_capacity_advised(c);
+
+    if (c->today.lack == HA_LACKS_NOTHING ? c->today.has_stops
+                                          : needed->n <= c->today.n_nodes) {
+        return (struct ha_settings){0};
+    }
+    return needed->is_tolerant ? c->needed[HA_RESERVE_NODE].settings : needed->settings;
+}
+
+/* Gives the verdict's reason. Drills that pass on twice the nodes have lacked room. */
+static const char *find_why(const struct inquiry *q, struct ha_judgement j,
+                            const struct ha_capacity *c, struct sim_arena *arena)
+{
+    const char *twice =
+        sim_arena_printf(arena, "host.whatIf.nodes=%u",
+                         2 * ha_capacity_advised(c)->n / c->today.n_zones);
+
+    if (j.reason == HA_REASON_DOUBT && q->one.target->design.n_guesses > 0) {
+        const struct ha_design *d = &q->one.target->design;
+
+        return sim_arena_printf(arena, "it is only assumed that %s",
+                                ha_taken_words(arena, d->guess, d->n_guesses));
+    }
+    if (j.reason != HA_REASON_DRILL) {
+        return j.why;
+    }
+    return judge(&q->one, (struct ha_settings){1, &twice}, q->failure, arena).suffices
+               ? "on nodes this full, a replica may find no room (try --set "
+                 "host.margin=20%)"
+               : NULL;
+}
+
 struct ha_capacity_cause ha_capacity_find_cause(const struct ha_target *target,
                                                 struct ha_fleet *fleet, uint32_t k,
                                                 const struct ha_capacity *c,
                                                 const struct sim_study *study)
 {
     const struct ha_lint *lint = &target->lint;
-    struct inquiry q = {.one = {1, target, {1}, study, false, NULL}};
-    struct ha_capacity_cause cause = {.failure = HA_RESERVE_NODE};
-
-    if (c->today.lack != HA_LACKS_NOTHING &&
-        ha_capacity_advised(c)->n > c->today.n_nodes) {
-        q.nodes = ha_capacity_advised(c)->settings;
-    }
+    struct inquiry q = {.one = {1, target, {1}, study, false, NULL, NULL},
+                        .nodes = find_host(c),
+                        .failure = HA_RESERVE_NODE};
     /* One virtual cluster leaves most room for the fixes. But on empty nodes, it may
      * spread as it does not among the others. */
     const bool passes_alone =
@@ -168,10 +206,15 @@ struct ha_capacity_cause ha_capacity_find_cause(const struct ha_target *target,
     if (passes_alone && ha_capacity_advised(c)->n > 0) {
         q.one.n_wanted[0] = fleet->kind[k].n_wanted;
     }
-    if (ha_capacity_tolerates(&q.one, q.nodes, HA_RESERVE_NODE, &fleet->arena)) {
-        cause.failure = ha_capacity_top(c);
+    struct ha_judgement j = judge(&q.one, q.nodes, q.failure, &fleet->arena);
+
+    if (j.all != HA_SLO_MISSED) {
+        q.failure = ha_capacity_top(c);
+        j = judge(&q.one, q.nodes, q.failure, &fleet->arena);
     }
-    q.failure = cause.failure;
+    struct ha_capacity_cause cause = {.failure = q.failure,
+                                      .is_undecided = j.all == HA_SLO_OPEN};
+
     find_too_small(&cause, &fleet->kind[k].tenant, c->today.n_zones);
     for (uint32_t i = 0; i < lint->n; i++) {
         const struct ha_lint_rule *rule = lint->finding[i].rule;
@@ -203,6 +246,9 @@ struct ha_capacity_cause ha_capacity_find_cause(const struct ha_target *target,
     }
     if (cause.finding != NULL || is_quorum(&target->design, cause.too_small)) {
         cause.too_small = NULL;
+    }
+    if (cause.finding == NULL && cause.too_small == NULL) {
+        cause.why = find_why(&q, j, c, &fleet->arena);
     }
     return cause;
 }

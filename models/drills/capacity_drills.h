@@ -16,14 +16,16 @@ bool ha_capacity_tolerates(const struct ha_capacity_request *request,
  * is the cause is not tested: see ha_capacity_find_cause. */
 const struct ha_lint_finding *ha_capacity_mistake(const struct ha_target *target);
 
-/* Why a design goes down although its pods have room. At most one of the two pointers
- * is set; both point into the target. */
+/* Why a design goes down although its pods have room. At most one of the pointers
+ * is set. */
 struct ha_capacity_cause {
     const struct ha_lint_finding *finding;
     /* No spread leaves this workload the pods that it needs, in `failure`. */
     const struct ha_workload *too_small;
     uint32_t n_needed, n_replicas; /* those pods, and the replicas that leave them */
+    const char *why; /* any other cause, as a clause in the fleet's arena */
     enum ha_reserve failure;
+    bool is_undecided; /* the verdict on that failure is open, and no miss */
 };
 
 /* Finds the cause for design `k` of a fleet on today's host. `capacity` is the result

@@ -152,13 +152,16 @@ static int search_line(const struct grower *w, const char *type,
                        struct ha_capacity *out)
 {
     const struct ha_capacity *point = w->g->point;
+    struct ha_capacity_request q = *w->request;
+    const struct grower guided = {w->g, w->arena, &q, w->err};
     int rc = 0;
 
     for (uint32_t i = 0; i < w->g->n_points && rc == 0; i++) {
         if (i > 0 && point[i].n_tenants == point[i - 1].n_tenants) {
             out[i] = out[i - 1];
         } else {
-            rc = search_point(w, point[i].n_tenants, type, &out[i]);
+            q.before = q.is_plain && i > 0 && i != w->g->asked ? &out[i - 1] : NULL;
+            rc = search_point(&guided, point[i].n_tenants, type, &out[i]);
         }
         /* A single load gets the count that it has without any growth. */
         if (rc == 0 && i > 0 && !(ha_growth_is_around(w->g) && i == w->g->asked)) {

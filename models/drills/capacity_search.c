@@ -17,8 +17,8 @@
  * as small as it can be; only the workers may become fewer than today. If no number
  * gives the pods of those other nodes room, the workers alone are sized.
  *
- * Drills cost more than a trial, so they are played only on the result
- * (capacity_drills.c). If they fail there, somewhat larger hosts are tried.
+ * Nodes are bought for room, never in place of a placement rule. So drills change no
+ * count: they only say whether the result tolerates its failure (capacity_drills.c).
  */
 #include "models/drills/capacity_search.h"
 
@@ -42,10 +42,7 @@
  * host, one step less than today is taken to pass. */
 #define FAR_STEPS 20
 
-/* Drills that still fail with this share more nodes than headroom takes, and these
- * steps, are held to fail on any number. */
-#define DRILLED_FRAC  0.25
-#define DRILLED_STEPS 2
+#define MANY_WORKERS 150 /* see find_guess */
 
 double ha_nodes_usd_month(const struct ha_host *host)
 {
@@ -176,6 +173,7 @@ struct trial {
         stays_up[HA_N_RESERVES];
     const char *short_of[HA_N_RESERVES]; /* literals */
     const char *pending;                 /* see ha_pending_words */
+    const char *waiting;                 /* as in ha_nodes_needed */
     bool is_drilled[HA_N_RESERVES], is_tolerant[HA_N_RESERVES];
     uint32_t n_nodes, n_workers;
     double usd_month;
@@ -187,10 +185,11 @@ struct search {
     struct sim_arena *arena;
     struct ha_host_scale scale;
     const char *type;
+    const struct ha_capacity *before; /* of a smaller load; or NULL */
     struct trial *trials;
     /* What is tested. */
     enum ha_reserve reserve;
-    bool needs_up, needs_drills, is_for_workers;
+    bool needs_up, is_for_workers;
     int32_t steps[HA_MOST_SCALED_CLASSES];
     int32_t class; /* the one that varies; negative: all */
 };
@@ -222,6 +221,10 @@ static void note_result(struct search *s, struct trial *t, const struct ha_fleet
     t->n_nodes = f->n_nodes;
     t->n_workers = host->workers.n;
     t->pending = ha_pending_words(s->arena, f, r);
+    if (r->refused.load != NULL) { /* the name must outlive the design */
+        t->waiting =
+            sim_arena_strdup(s->arena, ha_workload_words(s->arena, f, &r->refused));
+    }
     t->usd_month = ha_nodes_usd_month(host);
     for (uint32_t n = 0; n < f->n_nodes; n++) {
         t->is_price_estimate |=
@@ -252,6 +255,13 @@ struct ha_target *ha_scaled_load(const struct ha_capacity_request *q,
                                  struct sim_err *err)
 {
     struct ha_target *target = sim_alloc(q->n_targets, sizeof(*target));
+    const struct ha_design *today = &q->target->design;
+
+    /* Reading a dump's Pods again would take longer than placing them. */
+    if (q->is_plain && today->host.others != NULL && !today->host.is_reshaped &&
+        ha_host_scale_apply(&target->design, today, more, err) == 0) {
+        return target;
+    }
     ha_fault_listener *listener = ha_fault_listen(NULL);
 
     for (uint32_t k = 0; target != NULL && k < q->n_targets; k++) {
@@ -296,6 +306,7 @@ static bool run_trial(struct search *s, struct trial *t, struct sim_err *err)
             ha_fleet_find_reserves(&fleet, HA_RESERVE_ZONE, false);
 
         note_result(s, t, &fleet, &r);
+
         ha_fleet_release(&fleet);
     }
     ha_scaled_free(target, q.n_targets);
@@ -352,11 +363,10 @@ static bool is_tolerant(struct search *s, struct trial *t, enum ha_reserve reser
 static bool passes(void *context, int32_t x)
 {
     struct search *s = context;
-    struct trial *t = trial_at(s, x);
+    const struct trial *t = trial_at(s, x);
 
     return (s->is_for_workers ? t->has_worker_room : t->has_room)[s->reserve] &&
-           (t->stays_up[s->reserve] || !s->needs_up) &&
-           (!s->needs_drills || is_tolerant(s, t, s->reserve));
+           (t->stays_up[s->reserve] || !s->needs_up);
 }
 
 /* ---- the number of nodes ---- */
@@ -369,6 +379,28 @@ static double guess_from(struct search *s, int32_t x)
     const double more = (t->needed_frac[s->reserve] - 1) * fmax(n_growing, 1);
 
     return x + ceil(more / s->scale.step_nodes);
+}
+
+/* Where the search begins. The sum of the requests does not show what packing and
+ * DaemonSets waste. On a large host that is many steps, so a smaller load is the better guide. */
+static double find_guess(struct search *s, int32_t least)
+{
+    const bool is_first = s->reserve == HA_RESERVE_FIT;
+    const struct ha_capacity *c = s->before;
+
+    if (c != NULL && c->needed[s->reserve].n_workers > MANY_WORKERS) {
+        const struct ha_workers *today = &s->scale.design->host.workers;
+        const double times = (double)ha_capacity_wanted(s->request) / c->n_tenants;
+
+        return round((times * c->needed[s->reserve].n_workers - today->n) /
+                     today->n_zones);
+    }
+    const double guess = guess_from(s, is_first ? 0 : least);
+
+    if (is_first || guess > least + FAR_STEPS) {
+        return guess_from(s, (int32_t)fmax(least, fmin(guess, s->scale.most_steps)));
+    }
+    return guess;
 }
 
 /* The fewest equal steps from `least` on; false: there are none. */
@@ -397,7 +429,7 @@ static void describe(struct search *s, int32_t x, struct ha_nodes_needed *out)
         out->short_of = less->has_room[s->reserve] ? "room to spread the replicas"
                                                    : less->short_of[s->reserve];
     }
-    const struct trial *t = trial_at(s, x);
+    struct trial *t = trial_at(s, x);
 
     for (uint32_t c = s->scale.n_classes; s->scale.n_classes > 1 && c > 0; c--) {
         s->class = (int32_t)c - 1;
@@ -422,7 +454,8 @@ static void describe(struct search *s, int32_t x, struct ha_nodes_needed *out)
     out->n = t->n_nodes;
     out->n_workers = t->n_workers;
     out->is_enough = s->needs_up;
-    out->is_tolerant = s->needs_drills;
+    out->is_tolerant = s->needs_up && is_tolerant(s, t, s->reserve);
+    out->waiting = t->waiting;
     out->is_price_estimate = t->is_price_estimate;
     out->usd_month = t->usd_month;
     out->settings = ha_host_scale_settings(s->arena, &s->scale, t->steps, s->type);
@@ -445,38 +478,17 @@ static enum help find_help(const struct search *s, const struct ha_reserves *tod
                                                                        : HELP_ROOM;
 }
 
-/* Raises *x until the drills pass too. Returns false, and leaves *x, if they do not. A
- * host smaller than today's counts only if today's passes. */
-static bool find_tolerant(struct search *s, int32_t *x)
-{
-    s->needs_drills = true;
-    const int32_t least = *x <= 0 && !passes(s, 0) ? 1 : *x;
-    const double n_each = (double)s->scale.n_growing / s->scale.step_nodes + least;
-    const int32_t most = least + DRILLED_STEPS + (int32_t)(DRILLED_FRAC * n_each);
-
-    if (!passes(s, least) && !passes(s, most)) {
-        return false;
-    }
-    *x = ha_find_first(passes, s, least, most, least);
-    return true;
-}
-
 /* Searches one reserve from *least on, and raises *least to the result: first the steps
  * that give all pods room, then those that also keep all virtual clusters up. */
 static void find_needed(struct search *s, int32_t *least, enum help help,
                         struct ha_nodes_needed needed[HA_N_RESERVES])
 {
-    const bool is_first = s->reserve == HA_RESERVE_FIT;
+
     int32_t x = 0;
     int32_t more = 0;
 
-    s->needs_up = s->needs_drills = false;
-    double guess = guess_from(s, is_first ? 0 : *least);
-
-    /* The sum of the requests does not show what packing and DaemonSets waste. */
-    if (is_first || guess > *least + FAR_STEPS) {
-        guess = guess_from(s, (int32_t)fmax(*least, fmin(guess, s->scale.most_steps)));
-    }
+    s->needs_up = false;
+    const double guess = find_guess(s, *least);
     bool is_found = find_steps(s, *least, guess, &x);
 
     if (!is_found && !s->is_for_workers &&
@@ -500,8 +512,6 @@ static void find_needed(struct search *s, int32_t *least, enum help help,
 
     s->needs_up = may_stay_up && find_steps(s, x, x, &more);
     *least = s->needs_up ? more : x;
-    s->needs_drills = s->needs_up && (is_first || needed[s->reserve - 1].is_tolerant) &&
-                      find_tolerant(s, least);
     describe(s, *least, &needed[s->reserve]);
 }
 
@@ -554,6 +564,7 @@ int ha_capacity_search(struct ha_capacity *out, struct sim_arena *arena,
         .arena = arena,
         .scale = ha_host_scale_of(arena, &request->target->design, fleet, true),
         .type = type,
+        .before = request->before,
         .class = -1};
     int32_t least = s.scale.least_steps;
 

@@ -23,6 +23,8 @@ struct ha_capacity_request {
      * follows from it, is its load in per cent of today's. */
     bool is_plain;
     const struct ha_target *running; /* the designs before --vary; or NULL */
+    const struct ha_capacity
+        *before; /* of this plain cluster with less load; or NULL */
 };
 
 /* The request for n virtual clusters in all, in the ratio of the given one. */
@@ -61,6 +63,7 @@ struct ha_nodes_needed {
     const char *short_of;
     const char *pools; /* other pools that grow, and why: "3 in gpu, or ..."; or NULL */
     const char *pool;  /* the name of the first of them */
+    const char *waiting; /* a workload that no other node takes in a drain; or NULL */
     struct ha_settings settings; /* that give the host these nodes */
 };
 

@@ -18,6 +18,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/design/fields.h"
 #include "models/design/node_edit.h"
 #include "models/readers/apps/app_owners.h"
 #include "models/text/estimate_text.h"
@@ -97,9 +98,9 @@ static const char *carry_words(struct sim_arena *arena, const struct ha_standing
                                enum ha_reserve reserve)
 {
     if (reserve == HA_RESERVE_FIT) {
-        return TEXT("your %s hold", count_words(arena, s->n_nodes, "node"));
+        return TEXT("%s %s hold", s->whose, count_words(arena, s->n_nodes, "node"));
     }
-    return TEXT("your %u nodes %s %s with", s->n_nodes,
+    return TEXT("%s %u nodes %s %s with", s->whose, s->n_nodes,
                 s->has_stops ? "have headroom for" : "tolerate",
                 ha_reserve_failure(arena, s, reserve));
 }
@@ -130,6 +131,10 @@ const char *ha_stuck_words(const struct ha_other_pod *pod)
     if (pod->tie != HA_UNTIED) {
         return pod->tie == HA_TIED_TO_NODE ? "is tied to its node"
                                            : "has a zonal volume";
+    }
+    if (pod->peers.is_one_per_node && !pod->peers.is_one_per_zone &&
+        pod->peers.zone_skew == 0) {
+        return "allows only one pod on each node";
     }
     if (pod->peers.is_one_per_zone) {
         return "allows only one pod in each zone";
@@ -247,13 +252,13 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
         words.lead = needed->n > s->n_nodes
                          ? TEXT("You need %s", ha_nodes_words(arena, needed))
                          : TEXT("You need more %s nodes", ha_short(needed->pool, 60).s);
-        words.reason = shortage_reason(arena, s, TEXT("your %u", s->n_nodes));
+        words.reason = shortage_reason(arena, s, TEXT("%s %u", s->whose, s->n_nodes));
         /* The count is for a zone outage, while a node failure is what fails first. */
         if (s->lack == HA_LACKS_ROOM && s->lacking == HA_RESERVE_NODE &&
             s->n_nodes > s->n_spare && c->needed[s->lacking].n != needed->n) {
             words.lead = TEXT("%s for a zone outage", words.lead);
             words.reason =
-                TEXT("your %u run out of %s even in %s.", s->n_nodes,
+                TEXT("%s %u run out of %s even in %s.", s->whose, s->n_nodes,
                      ha_shortage_words(s->short_of), lacking_words(arena, s));
         }
     } else if (s->lack == HA_LACKS_ROOM && c->large_node != NULL) {
@@ -275,6 +280,48 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
 }
 
 /* ---- node types ---- */
+
+/* Does a pool or a node of the host's settings leave a resource to the default? */
+static bool omits(const struct ha_yaml *item, const struct ha_yaml *usual,
+                  const char *resource)
+{
+    const struct ha_yaml *amount = ha_yaml_get(ha_yaml_get(item, "capacity"), resource);
+
+    return amount != NULL && amount->place.file != NULL &&
+           strcmp(amount->place.file, usual->place.file) == 0 &&
+           ha_yaml_get(ha_yaml_get(item, "allocatable"), resource) == NULL;
+}
+
+const char *ha_guessed_size_words(struct sim_arena *arena, const struct ha_design *d)
+{
+    const struct ha_yaml *usual = ha_host_default(arena, "nodePools[].capacity");
+    const struct ha_yaml *pools = ha_yaml_get(d->host_values, "nodePools");
+    const struct ha_yaml *nodes = ha_yaml_get(d->host_values, "nodes");
+    const uint32_t n_pools = ha_yaml_count(pools);
+    const uint32_t n = n_pools + ha_yaml_count(nodes);
+    /* A Node that nines has made has no line in any file. */
+    const struct ha_yaml *size =
+        n == 0 && ha_yaml_get(d->host.node->object, "metadata")->place.line == 0 ? usual
+                                                                                 : NULL;
+    const char *where = "per node";
+
+    for (uint32_t i = 0; i < n; i++) {
+        const struct ha_yaml *item =
+            i < n_pools ? pools->item[i] : nodes->item[i - n_pools];
+
+        if (d->host.is_default || omits(item, usual, "cpu") ||
+            omits(item, usual, "memory")) {
+            size = ha_yaml_get(item, "capacity");
+        } else {
+            where = "on some nodes";
+        }
+    }
+    if (size == NULL || *ha_yaml_text_at(d->host_values, "whatIf.nodeType") != '\0') {
+        return NULL;
+    }
+    return TEXT("%s CPUs and %s %s", ha_yaml_text_at(size, "cpu"),
+                ha_yaml_text_at(size, "memory"), where);
+}
 
 /* The type of all workers; "" if they have none, or several. */
 static const char *worker_type(const struct ha_host *host)
@@ -334,15 +381,16 @@ struct ha_type_choice ha_choose_type(struct sim_arena *arena,
         const uint32_t n = best->n_workers;
 
         out.winner = is_cheaper(best, current) ? best_name : NULL;
+        const bool may_lose = current->is_price_estimate && current->n > 0 &&
+                              current->usd_month < best->usd_month;
+
         out.words =
             TEXT("The cheapest type%s is %s: %s%s.%s%s",
                  out.has_estimate ? " with a known price" : "", best_name,
                  n < best->n ? TEXT("%u of ", n) : "", ha_nodes_words(arena, best),
                  is_arm ? " Its images must be built for ARM." : "",
-                 current->is_price_estimate && current->n > 0 &&
-                         current->usd_month < best->usd_month
-                     ? " Your current type is estimated to cost less."
-                     : "");
+                 may_lose ? " Your current type is estimated to cost less." : "");
+        out.has_caveat = n < best->n || is_arm || may_lose;
     }
     return out;
 }

@@ -37,6 +37,10 @@ const char *ha_growth_ends_words(struct sim_arena *arena,
 const char *ha_pending_words(struct sim_arena *arena, const struct ha_fleet *fleet,
                              const struct ha_reserves *reserves);
 
+/* "4 CPUs and 16Gi per node", if the input does not give the size of all; else NULL. */
+const char *ha_guessed_size_words(struct sim_arena *arena,
+                                  const struct ha_design *design);
+
 /* Node types, as screens and charts compare them. */
 struct ha_type_choice {
     uint32_t n; /* the current type has one line, also if it was asked for */
@@ -45,6 +49,7 @@ struct ha_type_choice {
     const char *words;                  /* sentences that name it; or NULL */
     const char *winner;                 /* its name, if it beats the current type */
     bool has_estimate;
+    bool has_caveat; /* `words` say more than its name, count and cost */
 };
 
 /* Compares point `at` of the lines: the current type, and then each size. */

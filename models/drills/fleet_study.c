@@ -293,8 +293,10 @@ int ha_fleet_study(struct ha_fleet_case *c, const struct ha_capacity_request *re
     }
     const struct ha_nodes_needed *advised = ha_capacity_advised(&c->capacity);
     const bool goes_down =
-        rc == 0 && (c->capacity.today.has_stops || c->n_seeds_down > 0 ||
-                    (advised->n > 0 && !advised->is_tolerant));
+        rc == 0 &&
+        (c->capacity.today.has_stops || c->n_seeds_down > 0 ||
+         (advised->n > 0 &&
+          !(advised->is_tolerant && c->capacity.needed[HA_RESERVE_NODE].is_tolerant)));
 
     for (uint32_t k = 0; k < c->n_parts && goes_down; k++) {
         c->part[k].cause = ha_capacity_find_cause(&request->target[k], &c->fleet, k,

@@ -6,7 +6,7 @@ int ha_host_need_find(struct ha_host_need *need, const struct ha_target *target,
                       struct sim_err *err)
 {
     const struct ha_capacity_request request = {
-        1, target, {target->design.host.n_tenants}, study, false, NULL};
+        1, target, {target->design.host.n_tenants}, study, false, NULL, NULL};
     struct ha_fleet *fleet = &need->fleet;
     int rc = ha_capacity_place(fleet, &request, study->seed, err);
 

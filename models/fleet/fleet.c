@@ -7,6 +7,11 @@
  * the states of the others. The designs take turns in the ratio of their numbers, as if
  * the fleet had grown evenly.
  *
+ * The pods that a what-if displaces are spread, as kube-scheduler does. Then small pods
+ * may dot every new node, and leave none for a large pod, before or after a failure.
+ * Nobody should buy nodes for that, so the fleet is placed again with these pods packed,
+ * and that placement is kept if it has room for more.
+ *
  * Leaves out: preemption and the autoscaler before a loss; extended resources such as
  * GPUs; affinity to pods of other namespaces.
  */
@@ -14,6 +19,7 @@
 
 #include <string.h>
 
+#include "models/fleet/fleet_loss.h"
 #include "models/kube/kube_delays.h"
 #include "models/scheduler/moved_pods.h"
 #include "sim/memory.h"
@@ -301,13 +307,21 @@ static void *find_growing_state(struct ha_fleet *f, const struct ha_fleet_kind *
 
 /* ---- the fleet ---- */
 
-static int place(struct ha_fleet *f, uint32_t n_designs,
-                 const struct ha_design *const *design,
-                 const struct ha_design *const *running, const uint32_t *n_wanted,
-                 double load_frac, uint64_t seed, struct sim_err *err)
+/* What is placed. The arrays are by design. */
+struct order {
+    uint32_t n_designs;
+    const struct ha_design *const *design, *const *running;
+    const uint32_t *n_wanted;
+    double load_frac;
+    uint64_t seed;
+};
+
+static int place_once(struct ha_fleet *f, struct order o, bool is_packed,
+                      struct sim_err *err)
 {
+    const struct ha_design *const *design = o.design;
     uint64_t n = 0;
-    int code = check_hosts(n_designs, design, err);
+    int code = check_hosts(o.n_designs, design, err);
 
     memset(f, 0, sizeof(*f));
     if (code != 0) {
@@ -315,13 +329,14 @@ static int place(struct ha_fleet *f, uint32_t n_designs,
     }
     sim_arena_init(&f->arena);
     f->n_nodes = design[0]->host.n_nodes;
-    f->load_frac = load_frac;
+    f->load_frac = o.load_frac;
+    f->is_packed = is_packed;
     f->scale_up_s =
         has_autoscaler(&design[0]->host) ? ha_kube_scale_up_s(&design[0]->catalog) : -1;
-    for (uint32_t i = 0; i < n_designs && code == 0; i++) {
-        code = open_kind(f, design[i], n_wanted[i], err);
-        f->kind[i].running = running[i];
-        n += n_wanted[i];
+    for (uint32_t i = 0; i < o.n_designs && code == 0; i++) {
+        code = open_kind(f, design[i], o.n_wanted[i], err);
+        f->kind[i].running = o.running[i];
+        n += o.n_wanted[i];
     }
     if (code != 0) {
         ha_fleet_release(f);
@@ -330,7 +345,7 @@ static int place(struct ha_fleet *f, uint32_t n_designs,
     f->member = sim_arena_calloc(&f->arena, n + 1, sizeof(*f->member));
     find_origins(f, &design[0]->host);
     ha_fleet_place_usage(f, design[0], n);
-    fill(f, seed);
+    fill(f, o.seed);
     ha_fleet_place_more(f, &design[0]->host);
     f->contradiction = ha_fleet_find_contradiction(f, &design[0]->host, n);
     list_pods(f);
@@ -340,11 +355,36 @@ static int place(struct ha_fleet *f, uint32_t n_designs,
     return 0;
 }
 
+/* The number of reserves for which the workers lack room. */
+static int count_lacks(struct ha_fleet *f)
+{
+    const struct ha_reserves r = ha_fleet_find_reserves(f, HA_RESERVE_ZONE, false);
+    const bool *has = r.has_worker_room;
+
+    return !has[HA_RESERVE_FIT] + !has[HA_RESERVE_NODE] + !has[HA_RESERVE_ZONE];
+}
+
+static int place(struct ha_fleet *f, struct order o, struct sim_err *err)
+{
+    int code = place_once(f, o, false, err);
+    const int n_lacks = code == 0 && f->may_pack ? count_lacks(f) : 0;
+
+    if (n_lacks > 0) {
+        ha_fleet_release(f);
+        code = place_once(f, o, true, err);
+    }
+    if (n_lacks > 0 && code == 0 && count_lacks(f) >= n_lacks) {
+        ha_fleet_release(f); /* a fleet cannot be moved, so the first was not kept */
+        code = place_once(f, o, false, err);
+    }
+    return code;
+}
+
 int ha_fleet_place(struct ha_fleet *f, uint32_t n_designs,
                    const struct ha_design *const *design, const uint32_t *n_wanted,
                    uint64_t seed, struct sim_err *err)
 {
-    return place(f, n_designs, design, design, n_wanted, 1, seed, err);
+    return place(f, (struct order){n_designs, design, design, n_wanted, 1, seed}, err);
 }
 
 int ha_fleet_place_changed(struct ha_fleet *f, uint32_t n_designs,
@@ -352,13 +392,14 @@ int ha_fleet_place_changed(struct ha_fleet *f, uint32_t n_designs,
                            const struct ha_design *const *running,
                            const uint32_t *n_wanted, uint64_t seed, struct sim_err *err)
 {
-    return place(f, n_designs, design, running, n_wanted, 1, seed, err);
+    return place(f, (struct order){n_designs, design, running, n_wanted, 1, seed}, err);
 }
 
 int ha_fleet_place_plain(struct ha_fleet *f, const struct ha_design *design,
                          double load_frac, struct sim_err *err)
 {
-    return place(f, 1, &design, &design, &(uint32_t){0}, load_frac, 1, err);
+    return place(f, (struct order){1, &design, &design, &(uint32_t){0}, load_frac, 1},
+                 err);
 }
 
 void ha_fleet_release(struct ha_fleet *f)

@@ -79,6 +79,8 @@ struct ha_fleet {
     /* For ha_fleet_pack: by node, its turn to be taken into use; and the last turn that
      * has come. */
     uint32_t *turn, last_turn;
+    /* Displaced pods go on the fewest nodes; or they are spread, and one of them has taken an empty node. */
+    bool is_packed, may_pack;
     /* The pods of node n are pod[first_pod[n]] to pod[first_pod[n + 1] - 1]. */
     struct ha_fleet_pod *pod;
     uint32_t *first_pod;
@@ -151,6 +153,9 @@ int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
 /* Gives each node its turn for ha_fleet_pack, by the pods that have a node so far. */
 void ha_fleet_begin_packing(struct ha_fleet *fleet);
 
+/* Ends the turns of the nodes that displaced pods have taken, and sets `may_pack`. */
+void ha_fleet_end_displacing(struct ha_fleet *fleet);
+
 /* As ha_fleet_find_node for a dump's pod, but takes an empty node only if no other one
  * in the pod's pool has room. */
 int32_t ha_fleet_pack(const struct ha_fleet_view *v, const struct ha_fleet_pod *pod,
@@ -161,9 +166,10 @@ int32_t ha_fleet_pack(const struct ha_fleet_view *v, const struct ha_fleet_pod *
 uint32_t ha_fleet_list_allowed(const struct ha_fleet_view *v,
                                const struct ha_fleet_pod *pod, uint32_t *node);
 
-/* Would a new node take this pod? `is_zone_lost` is by node, or NULL. */
-bool ha_fleet_node_would_help(const struct ha_fleet_view *v,
-                              const struct ha_fleet_pod *pod, const bool *is_zone_lost);
+/* Does a pod that finds no node after the loss of a zone, or of a node, lack room? If
+ * not, it waits. */
+bool ha_fleet_lacks_room(const struct ha_fleet_view *v, const struct ha_fleet_pod *pod,
+                         bool is_zone);
 
 /* Is it usage to which no number of workers gives room? */
 bool ha_fleet_is_aside(const struct ha_fleet *f, const struct ha_fleet_pod *pod);

@@ -269,6 +269,15 @@ static bool is_resource(const char *short_of)
            ha_is_among(short_of, "cpu|memory|pods per node|volumes per node");
 }
 
+/* The pods that could not move on any host are named as `stuck` instead. */
+static void note_refused(struct loss *l, const struct ha_fleet_pod *pod)
+{
+    if (!ha_fleet_needs_control_plane(l->replay.fleet, pod) &&
+        (pod->source == NULL || pod->source->tie != HA_TIED_TO_NODE)) {
+        l->out.refused = *pod;
+    }
+}
+
 /* Counts a pod without a node, and adds to `asked` what it would take. */
 static void count_pending(struct loss *l, uint32_t i, int64_t *asked)
 {
@@ -278,6 +287,7 @@ static void count_pending(struct loss *l, uint32_t i, int64_t *asked)
 
     if (!ha_replay_lacks_room(&l->replay, i, is_explained ? NULL : &why)) {
         l->out.n_refused++;
+        note_refused(l, pod);
         add_staying(l, pod);
         return;
     }
@@ -338,9 +348,13 @@ static void try_drain(struct loss *l)
     const uint32_t end = r->n; /* victims of preemption follow */
 
     for (uint32_t i = first; i < r->n; i++) {
-        if (!ha_replay_place(r, i) &&
-            (f->scale_up_s < 0 || !ha_replay_grow(r, i, find_groups_out(l))) &&
-            ha_replay_lacks_room(r, i, NULL)) {
+        if (ha_replay_place(r, i) ||
+            (f->scale_up_s >= 0 && ha_replay_grow(r, i, find_groups_out(l)))) {
+            continue;
+        }
+        if (!ha_replay_lacks_room(r, i, NULL)) {
+            note_refused(l, &r->queue[i].pod);
+        } else {
             l->out.n_waiting -= i < end;
             l->out.n_drain_no_room++;
             count_pending(l, i, asked);

@@ -37,6 +37,8 @@ struct ha_fleet_loss {
     struct ha_fleet_pod pending;
     const char *short_of, *message;
     struct ha_fleet_pod stuck; /* the first of n_others_stay */
+    /* A pod whose volume or rules allow no other node; else its load is NULL. */
+    struct ha_fleet_pod refused;
     /* What the remaining nodes would have to hold, as a share of what they have. */
     double needed_frac[HA_SCHED_N_RESOURCES];
     struct ha_node_usage staying; /* requests of the pods that wait or are refused */
@@ -90,11 +92,13 @@ struct ha_standing {
     double load_frac;                    /* as in the fleet */
     double margin_frac;                  /* as in the host */
     struct ha_nouns nouns;
+    const char *whose; /* stands before today's nodes: "your", or "the assumed" */
 };
 
 struct ha_reserves {
     struct ha_standing standing;
-    struct ha_fleet_loss node; /* the worst one */
+    struct ha_fleet_loss node;   /* the worst one */
+    struct ha_fleet_pod refused; /* as in a loss, of any node */
     struct ha_fleet_loss
         spot; /* of all spot nodes, if thorough; no part of the verdict */
     struct ha_fleet_loss *zone;          /* of each zone of the host */

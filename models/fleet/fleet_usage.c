@@ -5,8 +5,7 @@
  * The Pods of a dump are taken one by one, because a sum hides that a large pod fits
  * nowhere. Each stays on its node, unless a what-if has removed or resized that node.
  * Those are placed again, the largest first. Usage that is known only as a sum is cut
- * into equal pods. The pods of DaemonSets never move, so they remain overhead of their
- * nodes.
+ * into equal pods. DaemonSet pods never move, so they remain their nodes' overhead.
  *
  * The fleet places its virtual clusters itself. Those that run today (`tenantsInUsage`)
  * would then count twice, so they are taken out of the usage first. If the dump shows
@@ -537,9 +536,10 @@ void ha_fleet_place_usage(struct ha_fleet *f, const struct ha_design *design,
 
         /* The pods of a node that is down today go where kube-scheduler puts them. */
         if (!is_kept[i] && !is_pending(pod)) {
-            place_pod(f, *pod, false, !ha_fleet_is_down(f, pod->node));
+            place_pod(f, *pod, false, f->is_packed && !ha_fleet_is_down(f, pod->node));
         }
     }
+    ha_fleet_end_displacing(f);
 }
 
 /* A Pending pod that no empty node would take does not wait for room. */

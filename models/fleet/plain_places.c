@@ -9,14 +9,14 @@
  * pool: on nodes with the taints of its own node. A Pod of a dump tries that pool
  * first, and then every node that its rules allow (listed_pods.h).
  *
- * kube-scheduler prefers the emptiest node. But a planner buys a node only when the
- * others are full, so pods that exist only in a plan are packed: growth, and those that
- * a what-if or a margin displaces. Otherwise small pods would dot every new node,
- * and leave none for a large pod. Empty nodes come into use one in each zone at a time.
+ * kube-scheduler prefers the emptiest node, and so do the pods that a what-if
+ * displaces. But a planner buys a node only when the others are full, so growth is
+ * packed: empty nodes come into use one in each zone at a time. Displaced pods are
+ * packed too if spreading them leaves a pod without room (fleet.c).
  *
- * When a pod finds no node, the verdict depends on whether one more worker would take
- * it. If so, the host lacks room. If not, the pod waits, and no nodes are bought for
- * it: its volume is in the failed zone, or it runs only on the control plane.
+ * A pod that finds no node after a failure lacks room if a node that it may use is
+ * full, as a design's pod does. If its volume or its rules allow no other node, it waits,
+ * and no nodes are bought for it. A pool that has no node left is too small.
  *
  * A failed zone still counts for a spread constraint, as in kube-scheduler. A failed
  * node does not, because it is assumed to be replaced.
@@ -74,13 +74,16 @@ static void begin(struct asking *a, const struct ha_fleet_view *v,
                          {0}, INT32_MAX, INT32_MAX};
     count_peers(a, 1);
     for (uint32_t n = 0; (peers->node_skew | peers->zone_skew) && n < f->n_nodes; n++) {
-        const bool is_open =
-            ha_sched_is_open(v->sched, v->state, n, HA_SCHED_ANY_CLASS);
+
         const int64_t in_zone = a->in_zone[a->node[n].zone];
 
-        if (!pod->source->reach.may[n]) {
+        if (!pod->source->reach.may[n] ||
+            (in_zone >= a->least_in_zone && f->n_peers_on[n] >= a->least_on_node)) {
             continue;
         }
+        const bool is_open =
+            ha_sched_is_open(v->sched, v->state, n, HA_SCHED_ANY_CLASS);
+
         if (is_open && f->n_peers_on[n] < a->least_on_node) {
             a->least_on_node = f->n_peers_on[n];
         }
@@ -216,6 +219,14 @@ void ha_fleet_begin_packing(struct ha_fleet *f)
     }
 }
 
+void ha_fleet_end_displacing(struct ha_fleet *f)
+{
+    for (uint32_t i = 0; i < f->n_others && !f->is_packed; i++) {
+        f->may_pack |= f->other[i].source != NULL && f->turn[f->other[i].node] > 0;
+        f->turn[f->other[i].node] = 0;
+    }
+}
+
 static bool allows_in_turn(const void *context, uint32_t n)
 {
     const struct asking *a = context;
@@ -248,8 +259,8 @@ int32_t ha_fleet_pack(const struct ha_fleet_view *v, const struct ha_fleet_pod *
 
 /* ---- a pod without a node ---- */
 
-bool ha_fleet_node_would_help(const struct ha_fleet_view *v,
-                              const struct ha_fleet_pod *pod, const bool *is_zone_lost)
+bool ha_fleet_lacks_room(const struct ha_fleet_view *v, const struct ha_fleet_pod *pod,
+                         bool is_zone)
 {
     bool is_allowed = false;
     bool has_pool = false;
@@ -264,16 +275,20 @@ bool ha_fleet_node_would_help(const struct ha_fleet_view *v,
     if (pod->source->tie == HA_TIED_TO_NODE) {
         return false;
     }
+    const struct ha_peer_rules *peers = &pod->source->peers;
+
     begin(&a, v, pod);
     for (uint32_t n = 0; n < v->fleet->n_nodes && !is_allowed; n++) {
-        if (is_zone_lost == NULL || !is_zone_lost[n]) {
-            is_allowed = allows_kind(&a, n);
-            has_pool |= pod->source->reach.may_anywhere[n];
+        if (ha_sched_is_open(v->sched, v->state, n, HA_SCHED_ANY_CLASS)) {
+            is_allowed = allows_kind(&a, n) &&
+                         (!peers->is_one_per_node || v->fleet->n_peers_on[n] == 0);
+            has_pool |= pod->source->reach.may_anywhere[n] &&
+                        (is_zone || peers->device == NULL ||
+                         peers->device[n] >= peers->n_devices);
         }
     }
     count_peers(&a, -1);
-    /* A pool that lies wholly in the failed zone needs nodes in another one. */
-    return is_allowed || !has_pool;
+    return is_allowed || (!has_pool && pod->source->tie == HA_UNTIED);
 }
 
 bool ha_fleet_is_aside(const struct ha_fleet *f, const struct ha_fleet_pod *pod)

@@ -431,12 +431,14 @@ bool ha_replay_lacks_room(struct ha_replay *r, uint32_t i, struct ha_refusal *wh
 
     if (pod->pod == HA_SCHED_NONE) {
         const struct ha_fleet_view view = view_of(r);
+        const bool lacks_room = ha_fleet_lacks_room(&view, pod, r->is_zone);
 
-        if (why != NULL) { /* it may have become free since the pod's turn */
+        if (lacks_room &&
+            why != NULL) { /* it may have become free since the pod's turn */
             *why = (struct ha_refusal){HA_SHORT_OF_MATCHES, "", NULL};
             (void)ha_fleet_find_node(&view, pod, 0, why);
         }
-        return ha_fleet_node_would_help(&view, pod, r->is_zone ? r->is_lost : NULL);
+        return lacks_room;
     }
     const struct visit v = enter(r, pod);
     const bool lacks_room =

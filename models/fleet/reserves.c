@@ -133,6 +133,7 @@ static void lose_nodes(struct ha_fleet *f, struct ha_reserves *r, bool is_thorou
         const struct ha_fleet_loss loss = ha_fleet_lose_in_drain(f, is_lost, node);
 
         judge(r, HA_RESERVE_NODE, &loss);
+        r->refused = r->refused.load != NULL ? r->refused : loss.refused;
         if (i == 0 || is_worse(&loss, &r->node)) {
             r->node = loss;
         }
@@ -209,7 +210,8 @@ static struct ha_standing describe(const struct ha_fleet *f)
                             .n_placed = f->n,
                             .load_frac = f->load_frac,
                             .margin_frac = design->host.margin_frac,
-                            .nouns = design->nouns};
+                            .nouns = design->nouns,
+                            .whose = design->host.is_default ? "the assumed" : "your"};
 
     s.aim = s.n_zones > 1 ||
                     !ha_yaml_is_null(ha_yaml_at(design->host_values, "whatIf.zones"))

@@ -170,7 +170,7 @@ nodes: [{name: x, zone: a}, {name: y, zone: b}, {name: z, zone: c}]'
     fleet $guide --set host.usage=20% --tenants 4..20 --charts "$BATS_TEST_TMPDIR/charts"
     valid $schemas/nines-fleet-v1.schema.json "$BATS_TEST_TMPDIR/out"
     grep -q 'zone-tolerant: ' "$BATS_TEST_TMPDIR/charts/capacity.svg"
-    grep -Eq '<desc>Add nodes before you reach [0-9]+: your 9 nodes .* up to [0-9]+ virtual clusters<' \
+    grep -Eq '<desc>Add nodes before you reach [0-9]+: the assumed 9 nodes .* up to [0-9]+ virtual clusters<' \
         "$BATS_TEST_TMPDIR/charts/capacity.svg"
     grep -Eq '<desc>With [0-9]+ virtual clusters, [0-9]+ pods? stays? Pending if' "$BATS_TEST_TMPDIR/charts/fleet.svg"
     jq -r '.growth.most_virtual_clusters | to_entries[] | "\(.key) \(.value)"' "$BATS_TEST_TMPDIR/out" | file ends
@@ -322,9 +322,9 @@ eks() {
     eks=$BATS_TEST_TMPDIR/eks.yaml
 }
 
-# holds_pods N: a node of that file has N pod slots.
+# holds_pods N [FLAGS]: a node of that file has N pod slots.
 holds_pods() {
-    nines fleet "$eks" --set host.usage.pods=1 -o json
+    nines fleet "$eks" --set host.usage.pods=1 "${@:2}" -o json
     holds "1 / .requested_share.pods | round == $1"
 }
 
@@ -351,10 +351,22 @@ holds_pods() {
     done
 }
 
+@test "another type keeps prefix delegation, and a configured pod limit" {
+    local prefixes='kubernetesNetworkConfig: {ipFamily: IPv6}' from to
+    for from in m5.large m5.4xlarge m5.8xlarge t2.large; do
+        eks "$prefixes" "instanceType: $from"
+        for to in c5.large:110 c5.9xlarge:250 t3.micro:34 t2.xlarge:44 64x128Gi:250; do
+            holds_pods "${to#*:}" --set "host.whatIf.nodeType=${to%:*}"
+        done
+    done
+    eks 'addons: []' 'instanceType: m5.xlarge, maxPodsPerNode: 58' # which is its usual limit
+    holds_pods 58 --set host.whatIf.nodeType=m5.4xlarge
+}
+
 @test "the slide names the cheapest type, and has one bar for the current one" {
     eks 'addons: []' 'instanceType: m5.xlarge'
     nines fleet "$eks" --set host.usage.cpu=50% --node-sizes m5.xlarge,c5.xlarge --charts "$BATS_TEST_TMPDIR"
-    out_has "The cheapest type is c5.xlarge: 3 nodes"
+    out_has "Switch to c5.xlarge, 3 nodes"
     grep -q 'The cheapest type is c5.xlarge: 3 nodes' "$BATS_TEST_TMPDIR/capacity.svg"
     [ "$(grep -c 'm5.xlarge' "$BATS_TEST_TMPDIR/capacity.svg")" = 1 ]
 }
@@ -368,7 +380,7 @@ nodePools: [{count: 8, capacity: {cpu: 8, memory: 32Gi}}]'
   scheduling: {topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone,
     whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {app: vcluster}}}]}}}'
     nines fleet "$BATS_TEST_TMPDIR/ha.yaml" "${host[@]}" --tenants 25 --workload cpu=2,memory=6Gi
-    out_has "not tolerated with any number"
+    out_has "it may still cause an outage"
     grep -Eq 'Cause: .*share a node' <<<"$out"
 }
 

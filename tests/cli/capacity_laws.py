@@ -4,6 +4,9 @@
 
 added      A what-if that adds nodes equals the dump with those Nodes added.
 tolerated  On a count that `fleet` calls tolerant, `run --survive` does not miss.
+resized    If an HA tenant passes on N evenly loaded nodes of one size, then a what-if to that
+           size, from the same load on another, asks for at most N.
+enough     If today's nodes pass, no count is above theirs, and a count with a `*` has a cause.
 slide      The capacity slide has the screen's headline, and only numbers that the JSON has.
 least      An independent packing gives a count that suffices if each pod goes to the best node.
            kube-scheduler spreads small pods over the gaps that large ones need, so it takes more:
@@ -219,6 +222,72 @@ def check_tolerated(seed, folder):
     print(len(claims), "claims")
 
 
+# ---- an HA tenant on a dump ----
+
+
+def tenant(r, folder, when):
+    """Writes three members with a zone rule of this strictness, or none. Returns the words."""
+    pods = {"highAvailability": {"replicas": 3}}
+    pods["resources"] = {"requests": {"cpu": r.choice(["200m", "400m", "700m"]), "memory": "512Mi"}}
+    rule = {"maxSkew": 1, "topologyKey": ZONE, "whenUnsatisfiable": when}
+    rule["labelSelector"] = {"matchLabels": {"app": "vcluster"}}
+    pods["scheduling"] = {"topologySpreadConstraints": [rule] if when else []}
+    plane = {"backingStore": {"etcd": {"embedded": {"enabled": True}}}, "statefulSet": pods}
+    (folder / "tenant.yaml").write_text(json.dumps({"controlPlane": plane}))
+    return [str(folder / "tenant.yaml"), "--tenants", str(r.randint(1, 4))]
+
+
+def with_tenant(words, case, folder, *flags):
+    (folder / "dump.json").write_text(json.dumps(dump(case, False)))
+    flags += ("-f", str(folder / "dump.json"), "--export", f"json={folder}/fleet.json")
+    screen = nines("fleet", *words, *flags).stdout
+    return json.loads((folder / "fleet.json").read_text())["sizes"][0] | {"screen": screen}
+
+
+def evenly(apps, n_each, mcpu):
+    """Each pod, in the order of `apps`, is on the node that was emptiest."""
+    size = {"cpu": mcpu, "memory": 4 * mcpu}
+    nodes = [worker(f"n-{z}{i}", z) | size for i in range(n_each) for z in "abc"]
+    used, placed = {n["name"]: 0 for n in nodes}, {}
+    for app in apps:
+        for i in range(app["replicas"]):
+            on = placed[f"{app['name']}-{i}"] = min(used, key=used.get)
+            used[on] += app["cpu"]
+    return {"seed": 0, "nodes": nodes, "apps": apps, "placed": placed}
+
+
+def check_resized(seed, folder):
+    r = random.Random(seed)
+    words, (old, new) = tenant(r, folder, "DoNotSchedule"), r.sample([4, 8, 16], 2)
+    apps = [
+        {"name": f"app{i}", "pool": "main", "rule": "", "sidecar": 0, "memory": 200}
+        | {"cpu": r.choice([100, 250, 250, 500, 1000]), "replicas": r.randint(2, 12)}
+        for i in range(r.randint(8, 20))
+    ]
+    load = sum(app["cpu"] * app["replicas"] for app in apps)
+    case, size = evenly(apps, 1 + load // (1700 * old), 1000 * old), f"{new}x{4 * new}Gi"
+    asked = with_tenant(words, case, folder, "--node-sizes", size)["node_sizes"][0]["capacity"]
+    # The dump must have nodes with the room that the what-if gives them.
+    settings = f"host.whatIf.nodeType={size},host.whatIf.nodes=12"
+    mcpu = round(load / 36 / fleet(case, "--set", settings)["sizes"][0]["requested_share"]["cpu"])
+    for reserve in ("node_loss", "zone_loss"):
+        n_each = asked[reserve]["nodes"] // 3 - 1
+        if 3 * n_each * mcpu > load:
+            fewer = with_tenant(words, evenly(apps, n_each, mcpu), folder)
+            assert not fewer["reserves"][reserve], (reserve, 3 * n_each, fewer["requested_share"])
+
+
+def check_enough(seed, folder):
+    r = random.Random(seed)
+    words = tenant(r, folder, [None, "ScheduleAnyway", "DoNotSchedule"][seed % 3])
+    case = cluster(seed)
+    case["placed"] = {name: on for name, on in case["placed"].items() if r.random() < 0.6}
+    size = with_tenant(words, case, folder)
+    counts = [needed["nodes"] for needed in size["capacity"].values()]
+    assert not size["screen"].startswith("Enough") or max(counts) <= size["nodes"], size["screen"]
+    assert all(size["nodes_needed"].values()) or "Cause:" in size["screen"], size["screen"]
+
+
 def numbers_of(tree):
     if isinstance(tree, dict):
         tree = list(tree.values())
@@ -263,5 +332,4 @@ for SEED in SEEDS:
         check_added(SEED)
         continue
     with tempfile.TemporaryDirectory() as FOLDER:
-        CHECK = {"tolerated": check_tolerated, "slide": check_slide}[sys.argv[2]]
-        CHECK(SEED, pathlib.Path(FOLDER))
+        globals()["check_" + sys.argv[2]](SEED, pathlib.Path(FOLDER))

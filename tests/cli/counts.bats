@@ -39,7 +39,7 @@ objects() {
         {apiVersion: "v1", kind: "List", items: ['"$1"']}' | file dump.json
 }
 
-@test "an added node is empty, and a plan fills the fewest nodes" {
+@test "an added node is empty, and displaced pods are packed if that saves a node" {
     objects six # each of six nodes has 7 CPUs requested, so one empty node is N+1
     sized 3 '.nodes_needed.node_loss == 7' "$dump"
     sized 0 .passes "$dump" --set host.whatIf.nodes=7
@@ -74,19 +74,28 @@ objects() {
         --set 'host.storageClasses[0].name=local' --set 'host.storageClasses[0].provisioner=rancher.io/local-path'
     nines fleet "$tmp/tenant.yaml" -f "$tmp/host.yaml" --tenants 2 --set host.whatIf.nodes=1
     expect_code 0
-    tr -s ' \n' ' ' <<<"$out" | grep -i "pods wait in a drain of a zone's only node"
+    tr -s ' \n' ' ' <<<"$out" | grep -i "on 3 nodes, tenant may wait in a drain"
 }
 
-@test "a running pod with a zonal volume needs a second node in its zone, so that its own can be drained" {
+@test "a running pod whose volume or rules allow no other node waits, and is named" {
     local db='def db($n): (node($n) | .spec.taints = [{key: "db", effect: "NoSchedule"}] | .metadata.labels.pool = "db"),
         (0 | pod("db"; $n; "5") | claim($n) | .spec += {nodeSelector: {pool: "db"}, tolerations: [{operator: "Exists"}]});'
     objects "$db"'node("a1", "b1", "c1"), db("a2", "b2", "c2")'
-    sized 3 '.nodes_needed.node_loss == 9' "$dump"
-    # A second node in the zone must have the room, and a pool of one node needs a second.
+    sized 0 '.nodes_needed.node_loss == 6' "$dump"
+    nines fleet "$dump"
+    out_has "shop/db-a2-0 has a zonal volume"
+    objects '("a1", "b1", "c1") | node(.), (pod("web"; .; "1") | .spec.affinity.podAntiAffinity
+        .requiredDuringSchedulingIgnoredDuringExecution = [{topologyKey: "kubernetes.io/hostname", labelSelector: {}}])'
+    sized 0 '.nodes_needed.zone_loss == 3 and .worst_node.pods_refused_by_rules == 1' "$dump"
+    # The pod can move today, but not on the smaller count.
+    objects 'node("a1", "a2", "b1", "b2"), (0 | pod("db"; "a1"; "1") | claim("db"))'
+    nines fleet "$dump"
+    out_has "On 2 nodes, shop/db-a1-0 may wait in a drain"
+    # A second node in the zone must have the room.
     objects "$db"'node("a1"), db("a2", "a3")'
     sized 3 '.worst_node.pods_without_room == 1' "$dump"
     objects "$db"'node("a1", "a3"), db("a2")' # one of the two empty workers can go
-    sized 3 '.nodes_needed.node_loss == 3' "$dump"
+    sized 0 '.nodes_needed.node_loss == 2' "$dump"
 }
 
 @test "the nodes that are removed are the emptiest in the scarcest resource" {
@@ -112,12 +121,67 @@ objects() {
     done
 }
 
-@test "a count rises until the drills pass on it" {
+@test "a count on which the drills fail gets a star and its cause, and does not rise" {
     # A node holds one member. Ten tenants fill ten in each zone, and a drain takes one more.
     local files=("$tmp/tenant.yaml" -f "$tmp/host.yaml" --set host.tenants=10 --set 'host.nodePools[0].capacity.memory=4Gi')
-    sized 3 '.nodes_needed | .fit == 30 and .zone_loss >= 33' "${files[@]}"
-    nines run "${files[@]}" --set "$(jq -r '.sizes[0].capacity.zone_loss.set[0]' <<<"$out")" --survive zone --years 1
-    expect_code 0
+    sized 3 '.nodes_needed.zone_loss == null and [.capacity[].nodes] == [30, 33, 33]' "${files[@]}"
+    nines fleet "${files[@]}"
+    out_has "Cause: on nodes this full"
+}
+
+@test "an undecided verdict gets a star, with its own cause" {
+    mkdir "$tmp/app"
+    sed '/scheduling:/,$d' "$tmp/tenant.yaml" | file lucky.yaml
+    nines fleet "$tmp/lucky.yaml" -f "$tmp/host.yaml" --tenants 3
+    out_has "your 9 nodes have headroom for a zone outage"
+    out_has "can share a zone"
+    nines place "$tmp/lucky.yaml" -f "$tmp/host.yaml" --headroom
+    out_has "your 9 nodes have headroom for a zone outage"
+    nines place "$tmp/tenant.yaml" -f "$tmp/host.yaml" --headroom
+    out_has "your 9 nodes tolerate a zone outage"
+    sed 's/replicas: 24/replicas: 12/' "$tmp/web.yaml" >"$tmp/app/web.yaml"
+    printf 'apiVersion: v1\nkind: Service\nspec: [\n' >"$tmp/app/broken.yaml"
+    nines fleet "$tmp/app" -f "$tmp/host.yaml"
+    out_has "It is undecided whether"
+    out_has "could not be read"
+}
+
+@test "the pods of resized nodes spread, so that a drained member finds room" {
+    # Six nodes of 16 CPUs get 9 each. Packed, one in each zone would be full.
+    objects '("a", "b", "c") as $z | range(4) | "\($z)\(.)" as $n | node($n), (range(9) | pod("web"; $n; "500m"))'
+    sized 0 '.node_sizes[0].capacity.node_loss.nodes == 6' "$tmp/tenant.yaml" -f "$dump" --node-sizes m5.4xlarge
+}
+
+@test "a guessed node size leads the assumptions, and assumed nodes are not yours" {
+    nines fleet "$tmp/tenant.yaml" --tenants 2
+    out_has "the assumed 9 nodes"
+    [[ $out != *your* ]]
+    sed 's/, memory: 32Gi//' "$tmp/host.yaml" | file half.yaml
+    nines fleet "$tmp/half.yaml" --set host.usage=50% --charts "$tmp"
+    out_has "Assumptions  8 CPUs and 16Gi per node"
+    grep -q 'Assumed: 8 CPUs and 16Gi per node' "$tmp/capacity.svg"
+    grep -q 'Counts keep the zones equal' "$tmp/capacity.svg"
+    nines fleet tests/data/readers/installers/talconfig.yaml
+    out_has "Assumptions  4 CPUs and 16Gi per node"
+    objects six
+    for input in "$tmp/host.yaml" "$dump"; do
+        nines fleet "$input" --set host.whatIf.nodes=7
+        [[ $out != *"Gi per node"* ]]
+    done
+}
+
+@test "no failure is described if the load does not fit" {
+    sed -i 's/replicas: 3/replicas: 1/' "$tmp/tenant.yaml"
+    nines fleet "$tmp/tenant.yaml" -f "$tmp/host.yaml" --tenants 50 --set host.whatIf.nodes=1
+    out_has "Even with enough nodes"
+    [[ $out != *" fails"* ]]
+}
+
+@test "each month of a large dump gets the count that its requests take" {
+    # 160 nodes hold 320 pods of 4 CPUs. So a load of 1% takes 1.6 nodes.
+    objects 'range(160) | "a\(.)" as $n | node($n), (range(2) | pod("web"; $n; "4"))'
+    answers 3 '.growth.months | length == 13 and all((320 * .load_factor | round / 2 | ceil) as $n |
+        .nodes_needed | .fit == $n and .node_loss == $n + 1)' fleet "$dump" --growth 3%/month
 }
 
 @test "a cause is named only if its fix works" {
@@ -192,6 +256,16 @@ objects() {
     tests/cli/capacity_laws.py "$NINES" tolerated 1 6
 }
 
+@test "law: a change of type asks for no more nodes than an even dump of that type needs" {
+    mark_long
+    tests/cli/capacity_laws.py "$NINES" resized 1 12
+}
+
+@test "law: an answer that says enough asks for no more nodes, and a star has a cause" {
+    mark_long
+    tests/cli/capacity_laws.py "$NINES" enough 1 12
+}
+
 @test "law: a capacity slide has the screen's headline and the JSON's numbers" {
     mark_long
     tests/cli/capacity_laws.py "$NINES" slide 1 5
@@ -247,7 +321,8 @@ two_pools() {
     out_has "--set host.whatIf.nodeType=c5.2xlarge"
     grep -q '<desc>Switch to c5.2xlarge, 4 nodes' "$tmp/capacity.svg"
     nines fleet "$dump" --node-sizes c5.2xlarge --set host.whatIf.addNodes.agpu=1
-    out_has "Enough nodes, but cheaper with c5.2xlarge, 4 nodes"
+    out_has 'Switch to c5.2xlarge, 4 nodes ($1,058/mo) in all: your 6 cost $1,683/mo'
+    [[ $out != *nough* ]]
     nines fleet "$dump" --node-sizes r5.2xlarge
     out_has "You need more agpu nodes:"
 }

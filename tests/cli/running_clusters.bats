@@ -100,11 +100,11 @@ setup() {
     sized 3 '.nodes_needed.zone_loss == 6' "$dump"
 }
 
-@test "a pod that one more worker would take counts, and the screen names its rule" {
+@test "anti-affinity takes a node for each pod, but none to replace a failed one" {
     objects dump.json 'workers, (six as $n | pod("web"; $n; "100m") | apart)'
-    sized 3 '.nodes_needed.node_loss == 9 and .worst_node.short_of == "nodes (anti-affinity)"' "$dump"
+    sized 0 '.nodes_needed.node_loss == 6 and .capacity.fit.short_of == "nodes (anti-affinity)"' "$dump"
     nines fleet "$dump"
-    out_has "shop/web stays Pending (not enough nodes for anti-affinity)"
+    out_has "shop/web allows only one pod on each node"
 }
 
 @test "terminating Pods are no load, and leave their place to those that wait for it" {

@@ -57,15 +57,15 @@ STATEFUL='if .metadata.name == "p3-0" then .spec.volumes = [{name: "v", persiste
     answers 0 '.sizes[0].nodes == 9' fleet "$dump" --vary nodes=3 -j 1
 }
 
-@test "a pod with a volume needs a new node if its pool has no other node in the zone" {
+@test "a pod with a volume waits if its pool has no other node in the zone" {
     dump '{}' "$STATEFUL"
     answers 0 '.sizes[0].worst_node.pods_refused_by_rules == 0' fleet "$dump" -j 1
     dump "$SMALL" "$STATEFUL"
     answers 3 '.sizes[0].zones[0].pods_waiting == 1' fleet "$dump" -j 1
     dump '{}' "$STATEFUL"' | if .metadata.name == "p3-0" then .spec.nodeSelector.pool = "small" else . end'
-    answers 3 '.sizes[0] | .worst_node.name == "n3" and .nodes_needed.node_loss == 9' fleet "$dump" -j 1
+    answers 0 '.sizes[0] | .worst_node.name == "n3" and .nodes_needed.node_loss == 6' fleet "$dump" -j 1
     nines fleet "$dump" -j 1
-    [[ $(tr -s ' \n' ' ' <<<"$out") == *"3 in n3, or else db, which has a zonal volume, stays Pending in a node failure."* ]]
+    out_has "1 pod cannot move if node n3 fails: db has a zonal volume."
 }
 
 @test "the pods of a cordoned node move within their pool" {

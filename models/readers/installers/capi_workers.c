@@ -93,7 +93,7 @@ static void set_machine(struct ha_draft *d, struct ha_yaml *pool,
         ha_draft_set_capacity(d, pool, vcpu, mib);
     } else if (ha_draft_set_machine_type(d, pool, type) == 0) {
         ha_draft_assume_as(
-            d, ha_assumed(HA_MINOR, "nodes of 4 CPUs"),
+            d, ha_assumed(HA_MINOR, "4 CPUs and 16Gi per node"),
             "4 vCPU and 16 GiB a node (nines import --host writes a file "
             "to edit)");
     }

@@ -74,7 +74,7 @@ static void fill_host(struct ha_draft *d, const struct ha_machines *all)
             ha_yaml_append(d->in.arena, nodes, machine->node);
         }
     }
-    ha_draft_assume_as(d, ha_assumed(HA_MINOR, "nodes of 4 CPUs"),
+    ha_draft_assume_as(d, ha_assumed(HA_MINOR, "4 CPUs and 16Gi per node"),
                        "4 vCPU and 16 GiB a node (nines import --host writes a file to "
                        "edit)");
 }
