@@ -76,9 +76,8 @@ static struct ha_name name_of(const struct ha_advice *a, const struct ha_step *s
     if (step->design == NULL) {
         return plot_words("%u. %s", step->rank, step->title);
     }
-    return plot_words("%u. move to %s%s%s", step->rank, a->row[a->chosen].title,
-                      step->key_fix != NULL ? " and " : "",
-                      step->key_fix != NULL ? step->key_fix->name : "");
+    return plot_words("%u. move to %s%s", step->rank, a->row[a->chosen].title,
+                      step->with.n > 0 ? " + fixes" : "");
 }
 
 /* Good practice, and the steps for which there is no room, share the last bar. */
@@ -123,12 +122,10 @@ static void add_choices(struct fall *f, const struct ha_advice *a)
              ha_option_matters(a, step)) ||
             ha_step_is_remedy(step)) {
             add(f,
-                (struct plot_row){
-                    .name =
-                        ha_step_is_remedy(step)
-                            ? plot_words("manual: %s", step->name)
-                            : plot_words("%s%s", ha_option_label(a, step), step->name),
-                    .text = gain_words(a, step)},
+                (struct plot_row){.name = ha_step_is_remedy(step)
+                                              ? plot_words("manual: %s", step->name)
+                                              : plot_words("optional: %s", step->name),
+                                  .text = gain_words(a, step)},
                 (struct bar){fmax(end_s - step->saved_s.value, 0), end_s,
                              CHOICE_COLOR});
             f->n_choices++;

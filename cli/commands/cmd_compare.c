@@ -61,7 +61,8 @@ static int exit_code(const struct cli_asked_designs *a, const struct ha_advice *
         return cli_verdict_exit(of_changes);
     }
     for (uint32_t i = 0; i < advice->n; i++) {
-        const int one = advice->row[i].is_fixed || advice->row[i].is_added
+        const int one = advice->row[i].is_fixed || advice->row[i].is_added ||
+                                advice->row[i].is_proposed
                             ? CLI_EXIT_NO
                             : cli_effort_row_exit(&a->effort, &advice->row[i]);
 

@@ -156,8 +156,7 @@ static int fix_all(const struct asked *a, const struct cli_lint_answer *answer,
         fputs("nines: note: the fixes were not tried, and one may add downtime\n",
               stderr);
     }
-    ha_lint_follow(&fixes, request, a->rules, config,
-                   ha_path_harm(&prices->advice.path));
+    ha_lint_follow(&fixes, request, a->rules, config, ha_path_harm(&prices->path));
     ha_lint_fit_quota(&fixes, request);
 
     const int rc = cli_fix_design(&a->fix, &a->outputs, &fixes, request, err);

@@ -45,11 +45,14 @@ int cli_fix_settle(struct cli_fix_flags *flags, struct cli_outputs *outputs,
 /* What becomes of a fix, and the flag of `lint` that does the same. */
 struct form {
     const char *state, *flag;
+    bool has_one_command; /* for all that is left out, at the end */
 };
 
-static const struct form as_patch = {"in the patch", "--fix"};
-static const struct form as_diff = {"in the diff", "--fix"};
-static const struct form as_written = {"written", "--write"};
+static struct form form_of(const struct cli_fix_flags *flags, const char *state)
+{
+    return (struct form){state, flags->wants_write ? "--write" : "--fix",
+                         flags->is_of_advice};
+}
 
 static const char *name_of(struct sim_arena *arena, const struct ha_lint_finding *f)
 {
@@ -156,7 +159,7 @@ static uint32_t list_left_of(const struct ha_lint *lint, struct form form,
                 why != NULL ? ", because " : "",
                 why != NULL ? ha_printable(lint->arena, why) : "");
         tell_change(lint, f);
-        if (f->lossy_step != NULL) {
+        if (f->lossy_step != NULL && !form.has_one_command) {
             tell_lossy_step(lint, f, form.flag, is_sliced, *request);
         }
     }
@@ -265,7 +268,7 @@ static int print_patch(const struct cli_fix_flags *flags, const struct ha_fixes 
             ha_yaml_append(arena, patch.added, one.added->item[k]);
         }
     }
-    list_left(fixes, as_patch, rc == 0, request);
+    list_left(fixes, form_of(flags, "in the patch"), rc == 0, request);
     rc = rc == 0 ? write_added(patch.added, flags->added, err) : rc;
     if (rc == 0 && patch.changes->n > 0) {
         puts("# A patch for Kustomize. List this file under patches: [{path: FILE}]");
@@ -330,7 +333,7 @@ static int print_diff(const struct cli_fix_flags *flags, const struct ha_fixes *
     const char *diff =
         apply(&texts, fixes, err) == 0 ? ha_fixed_diff(&texts, &options, err) : NULL;
 
-    list_left(fixes, as_diff, diff != NULL, request);
+    list_left(fixes, form_of(flags, "in the diff"), diff != NULL, request);
     if (diff == NULL) {
         return -(int)err->code;
     }
@@ -423,8 +426,9 @@ static void name_changes(FILE *out, const struct ha_fixed_texts *t)
     }
 }
 
-static int edit_files(FILE *out, const struct ha_fixes *fixes, bool is_rendered,
-                      const struct ha_design_request *request, struct sim_err *err)
+static int edit_files(FILE *out, struct form form, const struct ha_fixes *fixes,
+                      bool is_rendered, const struct ha_design_request *request,
+                      struct sim_err *err)
 {
     struct ha_fixed_texts texts;
     int rc =
@@ -448,7 +452,7 @@ static int edit_files(FILE *out, const struct ha_fixes *fixes, bool is_rendered,
         name_changes(out, &texts);
         fflush(out);
     }
-    list_left(fixes, as_written, rc == 0, request);
+    list_left(fixes, form, rc == 0, request);
     if (rc != 0) {
         fputs("No file was changed.\n", stderr);
     }
@@ -477,8 +481,8 @@ int cli_fix_files(const struct cli_fix_flags *flags, const struct cli_outputs *o
                 ha_printable(arena, homes.dump), ha_printable(arena, homes.object));
     }
     if (flags->wants_write) {
-        return edit_files(outputs->has_no_stdout ? stdout : stderr, fixes, is_rendered,
-                          request, err);
+        return edit_files(outputs->has_no_stdout ? stdout : stderr,
+                          form_of(flags, "written"), fixes, is_rendered, request, err);
     }
     is_rendered =
         is_rendered || flags->wants_kustomize || (flags->is_of_dump && !has_files);
@@ -517,10 +521,46 @@ static int fix_untried(const struct cli_fix_flags *flags,
     return rc;
 }
 
+/* Prints the one command for what the patch lacks. Where no file is left to change, it simulates the recommended design. */
+static void tell_rest(const struct ha_advice *a, const char *flag)
+{
+    const struct ha_lint *lint = a->patch.lint;
+    struct ha_design_request request = a->patch.files;
+    struct ha_words rest = ha_advice_rest(a, lint->arena);
+    const bool only_runs =
+        a->interim != NULL && (rest.n == 0 || lint->design->host.is_dedicated);
+    const struct ha_words sets = only_runs ? a->patch.settings : a->patch.by_hand;
+
+    if (a->interim != NULL) {
+        fprintf(stderr, "Today's cluster cannot run the recommended design. %s:\n",
+                only_runs
+                    ? "No patch can change that; this command simulates the design"
+                    : "Once you have changed the cluster, this command gives the rest");
+    } else if (rest.n > 0) {
+        fprintf(stderr, "    If that is acceptable%s, this command gives the rest:\n",
+                lint->loses_data ? ", as in a new installation" : "");
+    } else {
+        return;
+    }
+    for (uint32_t i = 0; a->interim != NULL && i < sets.n; i++) {
+        ha_request_add(&request, lint->arena, sets.word[i]);
+    }
+    fprintf(stderr, "        nines %s%s", only_runs ? "run" : "lint ",
+            only_runs ? "" : flag);
+    cli_put_design(stderr, &request);
+    for (uint32_t i = 0; !only_runs && i < rest.n; i++) {
+        fputs(" --step ", stderr);
+        cli_put_argument(stderr, rest.word[i]);
+    }
+    fputc('\n', stderr);
+}
+
 int cli_fix_advice(const struct cli_fix_flags *flags, const struct cli_outputs *outputs,
                    const struct ha_advice *advice, struct sim_err *err)
 {
     const struct ha_advice_patch *patch = &advice->patch;
+    struct cli_fix_flags own = *flags;
+    int rc = 0;
 
     if (!flags->wants_fix || cli_is_stopped()) {
         return 0;
@@ -548,8 +588,13 @@ int cli_fix_advice(const struct cli_fix_flags *flags, const struct cli_outputs *
                 advice->path.wishes.is_untried
                     ? "; a run of fixed length patches only free fixes"
                     : "");
-        return 0;
+    } else {
+        own.is_of_advice = true;
+        ha_advice_leave_out_trade(advice);
+        rc = cli_fix_design(&own, outputs, patch->lint, &patch->files, err);
     }
-    ha_advice_leave_out_trade(advice);
-    return cli_fix_design(flags, outputs, patch->lint, &patch->files, err);
+    if (patch->lint != NULL && (rc == 0 || advice->interim != NULL)) {
+        tell_rest(advice, form_of(flags, NULL).flag);
+    }
+    return rc;
 }

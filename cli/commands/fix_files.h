@@ -12,6 +12,7 @@ struct cli_fix_flags {
     bool wants_fix, wants_write, wants_kustomize, reveals;
     bool
         is_of_dump; /* the patch is for Kustomize, unless the input has the manifests */
+    bool is_of_advice; /* the fixes lead to one recommended design */
     const char *added;
 };
 

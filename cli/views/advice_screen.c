@@ -107,6 +107,7 @@ void cli_add_findings(struct cli_advice_screen *s)
     const char *help = d->why != NULL ? ha_cause_advice(a->gap.cause) : "";
 
     cli_screen_designs(s);
+    cli_note(&s->screen, CLI_MUST, "Until then", d->until_then);
     cli_note(&s->screen, CLI_MUST, "Left out", a->aside.left_out);
     if (s->is_gate) {
         return;
@@ -240,9 +241,11 @@ static const char *next_words(struct cli_advice_screen *s)
     if (a->path.wishes.is_untried && a->words.fix_first != NULL && !s->is_gate) {
         return "nines lint simulates the fixes. ";
     }
-    if (s->is_gate || !ha_advice_recommends(a) ||
-        patch->settings.n == patch->by_hand.n) {
+    if (s->is_gate || !ha_advice_recommends(a) || !patch->has_changes) {
         return "";
+    }
+    if (a->interim != NULL) {
+        return "--fix prints today's patch and the next command. ";
     }
     if (patch->lint->loses_data) {
         return "--fix gives the command for the step that loses data. ";

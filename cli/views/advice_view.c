@@ -73,10 +73,11 @@ void cli_add_caveats(struct cli_document *doc, const struct ha_advice *a)
 {
     const struct ha_decision *d = a->decision;
 
-    if (d->option != NULL && (doc->has_detail || !ha_step_adds_region(d->option))) {
-        cli_add_sentence(doc, cli_text(doc, "%s: %s",
-                                       d->option == d->by_hand ? "By hand" : "Option",
-                                       d->option_words));
+    if (d->until_then != NULL) {
+        cli_add_sentence(doc, cli_text(doc, "Until then: %s", d->until_then));
+    }
+    if (d->option_words != NULL) {
+        cli_add_sentence(doc, cli_text(doc, "Option: %s", d->option_words));
     }
     cli_add_sentence(doc, d->saving);
     cli_add_sentence(doc, a->words.caveat);
@@ -294,32 +295,6 @@ void cli_add_slo_rule(struct cli_document *doc, const struct ha_advice *a,
              true);
 }
 
-static const char *remedy_words(struct cli_document *doc, const struct ha_advice *a)
-{
-    for (const struct ha_step *s = a->path.first; s != NULL; s = s->next) {
-        if (s->state == HA_STEP_LEFT && ha_step_is_required(a, s)) {
-            return cli_text(
-                doc, "To tolerate it, %s%s.", s->name,
-                s->finding != NULL
-                    ? cli_text(doc, " (%s)",
-                               cli_place_words(&doc->arena, ha_step_finding(s)))
-                    : "");
-        }
-    }
-    return NULL;
-}
-
-static const char *after_steps_words(struct cli_document *doc,
-                                     const struct ha_advice *a)
-{
-    const char *remedy = remedy_words(doc, a);
-
-    if (!a->row[a->chosen].lacks_loss) {
-        return "The recommended design tolerates it.";
-    }
-    return remedy != NULL ? remedy : "No recommended step changes that.";
-}
-
 static enum ha_verdict loss_verdict(const struct ha_advice *a,
                                     const struct ha_advice_row *row)
 {
@@ -335,12 +310,15 @@ static const struct ha_advice_row *judged_row(const struct ha_advice *a)
         [HA_SLO_MET] = 0, [HA_SLO_OPEN] = 1, [HA_SLO_MISSED] = 2};
     const struct ha_advice_row *best = &a->row[a->start];
 
-    if (a->is_search) {
+    if (a->is_search && !a->row[a->chosen].is_proposed) {
         return &a->row[a->chosen]; /* a plan answers for what it proposes */
     }
-    best = loss_verdict(a, &a->row[a->today]) == HA_SLO_MET ? &a->row[a->today] : best;
+    if (!a->row[a->today].is_proposed &&
+        loss_verdict(a, &a->row[a->today]) == HA_SLO_MET) {
+        best = &a->row[a->today];
+    }
     for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
-        if (!row->is_fixed &&
+        if (!row->is_fixed && !row->is_proposed &&
             order[loss_verdict(a, row)] < order[loss_verdict(a, best)]) {
             best = row;
         }
@@ -382,7 +360,7 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_advice *a
         return;
     }
     cli_add(doc, " %s, it %s.",
-            a->n_designs > 1 || start->is_fixed
+            a->n_compared > 1 || start->is_fixed
                 ? cli_text(doc, "With %s%s", ha_short(start->title, NAME_WIDTH).s,
                            start->is_fixed ? " and the fixes" : "")
                 : "As configured",
@@ -394,7 +372,9 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_advice *a
     if (verdict == HA_SLO_OPEN || j.loss_reason == HA_REASON_TODAY) {
         cli_add(doc, " %s.", ha_capital(&doc->arena, j.why));
     } else if (verdict == HA_SLO_MISSED && !wishes->is_untried) {
-        cli_add(doc, " %s", after_steps_words(doc, a));
+        cli_add(doc, " %s",
+                a->row[a->chosen].lacks_loss ? "No recommended step changes that."
+                                             : "The recommended design tolerates it.");
     }
     doc->last->is_folded = true;
 }

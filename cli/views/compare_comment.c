@@ -110,7 +110,7 @@ static void add_side(struct cli_document *doc, const char *label,
     cli_row(doc, label)->role = CLI_STRONG;
     cli_add(doc, " (%s): ",
             strcmp(advice->row[0].finding.target->file,
-                   advice->row[advice->n - 1].finding.target->file) != 0
+                   ha_advice_written(advice, 1)->finding.target->file) != 0
                 ? f->target->file
                 : f->target->name);
     if (ha_none_seen(f->result, ha_focus(f), &years)) {

@@ -68,6 +68,7 @@ static json_t *row_tree(const struct ha_advice *a, const struct ha_decision_row 
                  number_if(a->has_prices, row->finding.target->cost.host));
     cli_json_set(tree, "if_a_zone_fails", effect_tree(&r->zone));
     cli_json_set(tree, "if_a_node_fails_in_a_drain", effect_tree(&r->drain));
+    cli_json_set(tree, "proposed", json_boolean(row->is_proposed));
     return tree;
 }
 
@@ -80,18 +81,19 @@ json_t *cli_decision_tree(const struct ha_advice *a)
     }
     json_t *rows = json_array();
 
-    /* A design that was added for the files is the last of the advice, and stands
-     * first. */
+    /* A design that was added for the files is the last compared one of the advice, and stands first. Proposals stay last. */
     const uint32_t first = a->row[a->start].is_added ? a->start : 0;
+    const uint32_t n_own = a->n - (a->n_designs - a->n_compared);
 
     for (uint32_t k = 0; k < a->n; k++) {
         for (const struct ha_decision_row *r = d->listed; r < d->listed + d->n_listed;
              r++) {
-            if (r->row == &a->shown[(first + k) % a->n]) {
+            if (r->row == &a->shown[k < n_own ? (first + k) % n_own : k]) {
                 cli_json_push(rows, row_tree(a, r));
             }
         }
     }
-    return json_pack("{s:o, s:o, s:o}", "headline", cli_json_text(d->headline),
-                     "reason", cli_json_text_or_null(d->reason), "rows", rows);
+    return json_pack("{s:o, s:o, s:o, s:o}", "headline", cli_json_text(d->headline),
+                     "reason", cli_json_text_or_null(d->reason), "rows", rows,
+                     "until_then", cli_json_text_or_null(d->until_then));
 }

@@ -127,9 +127,9 @@ void cli_add_recovery_verdict(struct cli_document *doc, const struct ha_advice *
 {
     const struct ha_objectives *limit = &advice->wishes.path.objectives;
     const struct ha_advice_row *row =
-        &advice->row[advice->n_designs > 1 ? advice->chosen : advice->start];
+        &advice->row[advice->n_compared > 1 ? advice->chosen : advice->start];
     const struct ha_recovery *r = &row->finding.target->recovery;
-    const char *how = advice->n_designs > 1
+    const char *how = advice->n_compared > 1
                           ? cli_text(doc, "%s: %s", ha_short(row->name, NAME_WIDTH).s,
                                      r->how != NULL ? r->how : "")
                           : r->how;

@@ -104,8 +104,8 @@ static void say_answer(struct cli_advice_screen *s)
 
 static const char *after_words(enum ha_verdict verdict)
 {
-    return verdict == HA_SLO_MISSED ? "Even with the recommended fixes"
-                                    : "With the recommended fixes";
+    return verdict == HA_SLO_MISSED ? "Even with the recommended changes"
+                                    : "With the recommended changes";
 }
 
 /* What the recommendation does about a requirement that is not met. */
@@ -126,7 +126,11 @@ static void note_outcome(struct cli_advice_screen *s)
                            : holds);
     }
     cli_note_deciding(s, a->decision->asked);
-    if (now.loss != HA_SLO_MET && has_fixes) {
+    if (now.loss != HA_SLO_MET && after.loss == HA_SLO_MET &&
+        a->decision->recommended->row->is_proposed) {
+        cli_note(&s->screen, CLI_NEARLY_MUST, "Requirement",
+                 "The recommended design meets it.");
+    } else if (now.loss != HA_SLO_MET && has_fixes) {
         cli_note(&s->screen, CLI_NEARLY_MUST, "Requirement",
                  TEXT("%s, %s %s %s.", after_words(after.loss), a->decision->subject,
                       after.loss == HA_SLO_MET      ? "tolerates"

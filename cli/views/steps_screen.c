@@ -36,7 +36,7 @@ static enum cli_weight weight_of(const struct ha_advice *a, bool is_only)
     if (!is_only) {
         return CLI_NEARLY_MUST;
     }
-    return a->n_designs > 1 ? CLI_MAY : CLI_SHOULD;
+    return a->n_compared > 1 ? CLI_MAY : CLI_SHOULD;
 }
 
 static void note_ranked(struct cli_advice_screen *s)
@@ -72,7 +72,7 @@ static void note_ranked(struct cli_advice_screen *s)
                 "The patch also has %u more step%s and %u minor fix%s (-v lists them).",
                 n_more, cli_plural(n_more), n_minor, n_minor == 1 ? "" : "es"));
     } else if (n_minor > 0) {
-        enum cli_weight weight = a->n_designs > 1 && n > 0 ? CLI_MAY : CLI_SHOULD;
+        enum cli_weight weight = a->n_compared > 1 && n > 0 ? CLI_MAY : CLI_SHOULD;
 
         if (n == 0 && a->keeps) {
             weight = CLI_NEARLY_MUST; /* it explains the row "+ fixes" */
@@ -89,30 +89,33 @@ static void note_ranked(struct cli_advice_screen *s)
     }
 }
 
-/* A second region is open to every design, so only -v offers it unasked. */
 static void note_options(struct cli_advice_screen *s)
 {
     const struct ha_advice *a = s->advice;
-    const struct ha_step *step = a->decision->option;
     const char *text = a->decision->option_words;
 
-    if (step != NULL && ha_step_is_required(a, step)) {
-        cli_note(&s->screen, CLI_MUST, "Required", text);
-    } else if (step != NULL && !ha_step_adds_region(step)) {
-        enum cli_weight weight = a->n_designs == 1 ? CLI_SHOULD : CLI_MAY;
-
-        if (ha_option_matters(a, step)) {
-            weight = CLI_NEARLY_MUST;
-        }
-        if (a->is_search && ha_step_migration(ARENA, &a->path, step) != NULL) {
-            text = ha_join(ARENA, text, "It needs a migration.");
-        }
-        cli_note(&s->screen, weight,
-                 step == a->decision->by_hand ? "By hand" : "Option", text);
+    if (text != NULL && a->is_search &&
+        ha_step_migration(ARENA, &a->path, ha_first_option(a)) != NULL) {
+        text = ha_join(ARENA, text, "It needs a migration.");
     }
+    cli_note(&s->screen, a->row[a->chosen].lacks_loss ? CLI_MUST : CLI_NEARLY_MUST,
+             "Option", text);
     cli_note(&s->screen, CLI_NEARLY_MUST, "Option", a->decision->saving);
     cli_note(&s->screen, CLI_MAY, "Option",
              a->decision->saving != NULL ? a->aside.migration : NULL);
+}
+
+/* The name of the step that has a setting which no patch can make. */
+static const char *change_words(struct cli_advice_screen *s, const char *setting)
+{
+    for (const struct ha_step *step = s->advice->path.first; step != NULL;
+         step = step->next) {
+        if (ha_step_is_advised(step) &&
+            ha_step_changes(step, (struct ha_words){1, &setting})) {
+            return ha_capital(ARENA, step->name);
+        }
+    }
+    return TEXT("Change to %s", s->advice->decision->recommended->name);
 }
 
 /* An error stays one, also if its fix adds downtime. */
@@ -150,17 +153,15 @@ static void note_by_hand(struct cli_advice_screen *s)
     }
     if (unfixed != NULL && unfixed->way == NULL) {
         cli_note(
-            &s->screen, a->n_designs == 1 ? CLI_NEARLY_MUST : CLI_SHOULD, "By hand",
+            &s->screen, a->n_compared == 1 ? CLI_NEARLY_MUST : CLI_SHOULD, "By hand",
             TEXT("To correct%s: %s.", ha_line_words(ARENA, unfixed->finding->place),
                  unfixed->finding->why));
     }
-    if (settings.n > 0 && !s->screen.doc->is_quiet) {
+    if (settings.n > 0 && a->interim == NULL && !s->screen.doc->is_quiet) {
         cli_note(
             &s->screen, CLI_SHOULD, "By hand",
             TEXT("%s; to simulate that, add --set %s%s",
-                 strstr(settings.word[0], "host.whatIf.") != NULL
-                     ? "Change the cluster's nodes"
-                     : "Make the change yourself",
+                 change_words(s, settings.word[0]),
                  ha_shown_setting(ARENA, settings.word[0]),
                  settings.n > 1 ? TEXT(", and %u more (-v)", settings.n - 1) : ""));
     }
@@ -176,7 +177,7 @@ void cli_note_steps(struct cli_advice_screen *s)
     note_options(s);
     /* That of a free fix may give way, because the patch begins with it. */
     cli_note(&s->screen,
-             s->advice->n_designs > 1 && d->migrates_for_free ? CLI_MAY : CLI_MUST,
+             s->advice->n_compared > 1 && d->migrates_for_free ? CLI_MAY : CLI_MUST,
              "Migration", d->migration);
     while (harmful != NULL && harmful->state != HA_STEP_HARMFUL) {
         harmful = harmful->next;

@@ -167,7 +167,7 @@ static void add_others(struct cli_document *doc, const struct ha_advice *a)
             const bool is_choice = step->state < HA_STEP_HARMFUL;
 
             add_row(doc, "",
-                    is_choice ? title_of(doc, ha_option_label(a, step), step)
+                    is_choice ? title_of(doc, "optional: ", step)
                               : cli_text(doc, "not recommended: %s", step->name),
                     saves(doc, step), "",
                     step->to->variant.refusal == NULL ? step_money(doc, step) : "",
@@ -279,7 +279,7 @@ void cli_add_path(struct cli_document *doc, const struct ha_advice *a)
         for (uint32_t i = 1; i <= 3; i++) {
             table->column[i].is_right = true;
         }
-        add_row(doc, "", a->n_designs > 1 ? start->title : "current", "",
+        add_row(doc, "", a->n_compared > 1 ? start->title : "current", "",
                 ha_advice_time(a, start->downtime_s.value).s,
                 a->has_prices ? cli_text(doc, "%s", ha_money(ha_shown_cost(a, start)).s)
                               : "",
@@ -383,7 +383,7 @@ void cli_add_apply_command(struct cli_document *doc, const struct ha_advice *a,
         return;
     }
     add_settings(doc, patch->by_hand);
-    if (patch->settings.n == patch->by_hand.n) {
+    if (!patch->has_changes) {
         return;
     }
     if (!patch->has_diff && !ha_lint_is_rendered(patch->lint)) {

@@ -24,6 +24,7 @@ struct ha_advice_row {
     uint32_t written;   /* row of that design as written */
     bool is_fixed;
     bool is_added;         /* the files' own design, beside those that were asked for */
+    bool is_proposed;      /* by nines, with zones, nodes or members that it lacked */
     bool is_sole;          /* nothing is compared, so its title is only a file's name */
     bool is_aside;         /* it is not among the rows of the decision */
     struct ha_words fixes; /* rules of a fixed row, each once */
@@ -65,11 +66,14 @@ enum ha_advice_reason {
 /* How the user's files become the advised design. */
 struct ha_advice_patch {
     struct ha_design_request files; /* with the settings that all designs have */
-    struct ha_words words;          /* for `nines lint --fix --step` */
-    struct ha_words settings;       /* what these words set, as for --set */
+    struct ha_words settings;       /* all that lead there, as for --set */
     uint32_t n_design_settings;     /* the first of these choose the design */
-    struct ha_words by_hand;        /* those that the diff does not have */
-    bool has_diff;                  /* that command prints one */
+    struct ha_words by_hand;        /* those that no diff has */
+    struct ha_words words; /* for `nines lint --fix --step`, on today's cluster */
+    struct ha_words later; /* likewise, once the cluster has changed */
+    uint32_t *end_of_word; /* for each of `words`, where its findings end in `lint` */
+    bool has_changes;      /* the words change a file */
+    bool has_diff;         /* that command prints one */
     bool
         /* only with --reveal: a changed line has a comment or a hidden value */
         reveals;
@@ -168,7 +172,8 @@ struct ha_advice {
      * a question is open (advice_question.c). */
     struct ha_advice_row *shown;
     uint32_t n_designs;
-    bool has_prices; /* all rows have one */
+    uint32_t n_compared; /* the first of the designs; the others are proposals */
+    bool has_prices;     /* all rows have one */
     /* Designs with a second region are compared, which costs its whole host. So each
      * row also counts the rest of the first host. */
     bool prices_hosts;
@@ -191,10 +196,16 @@ struct ha_advice {
     /* Private. */
     struct ha_advice_wishes wishes;
     struct ha_advice_design *design;
+    struct ha_advice_design
+        *interim; /* to run until the cluster has changed; or NULL */
+    uint32_t n_seeds;
+    struct ha_variant *seed;    /* from which proposals start */
+    struct ha_words varied;     /* settings whose paths no proposal changes */
+    struct ha_contest *contest; /* choice/choice_rule.h */
     uint32_t start_design, chosen_design;
     uint32_t saving_design; /* of aside.saving; n_designs: none */
     double *noise_s;        /* of the difference of each pair of designs; 0: not yet */
-    bool is_search;         /* the designs are proposals of the program */
+    bool is_search;         /* the designs are those of a plan */
     bool is_for_slide;      /* while its sentences are written for one; see ha_hint */
     struct ha_waypoints waypoints, replay;
     struct sim_arena arena;
@@ -206,6 +217,12 @@ struct ha_advice {
 int ha_advise(struct ha_advice *advice, struct ha_comparison *comparison,
               struct ha_runner runner, struct ha_advice_wishes wishes,
               struct sim_err *err);
+
+/* Advises again on a design that was offered only its fixes, if `run` would propose another one. A copy of the first path stays valid. Errors: SIM_ERR_MEMORY. */
+int ha_advise_further(struct ha_advice *advice, struct sim_err *err);
+
+/* Returns the words that a checked patch leaves to a second command; none if it is whole. */
+struct ha_words ha_advice_rest(const struct ha_advice *advice, struct sim_arena *arena);
 
 /* Returns the diff of the user's files for one step; NULL if there is none. */
 const char *ha_advice_diff(const struct ha_advice *advice, const struct ha_step *step,

@@ -21,19 +21,27 @@ struct ha_advice_design {
     bool is_added;      /* that of the files, which the user has not asked for */
 
     struct ha_waypoint *root, *best; /* as written, and with its fixes or steps */
-    struct ha_edits edits;           /* that lead from one to the other */
+    struct ha_step fixes;            /* that lead from one to the other */
     const struct ha_variant *answer; /* of `best`, or of a design as good */
     struct sim_estimate downtime_s;  /* of `best` */
     double choice_s; /* that downtime under the worse reading of a guess; 0: not yet */
     uint32_t row;    /* of `best` */
-    const char *migration; /* that a running system needs for a proposal; or NULL */
+    const char *migration; /* that a running system needs for it in a plan; or NULL */
+
+    /* Only of a proposal (choice/proposals.h). */
+    const char *action;      /* "run 5 replicas on 6 nodes in 3 zones" */
+    struct ha_words by_hand; /* settings with the paths that no patch can change */
 };
 
 /* Starts an advice with room for `most` designs. The runner is the user's. */
 void ha_advice_begin(struct ha_advice *advice, struct ha_runner runner,
                      struct ha_advice_wishes wishes, uint32_t most);
 
-/* Chooses among advice->design, and finds the path from design `start`, which must have
+/* Adds a design from which proposals may start. With a NULL title, their names begin with their replicas. */
+void ha_advice_add_seed(struct ha_advice *advice, struct ha_variant seed,
+                        const char *title);
+
+/* Chooses among advice->design and its proposals, and finds the path from design `start`, which must have
  * an answer. Fills the rows and the patch. Errors: SIM_ERR_MEMORY. */
 int ha_advice_find(struct ha_advice *advice, uint32_t start, struct sim_err *err);
 

@@ -221,8 +221,7 @@ int ha_lint_prices_find(struct ha_lint_prices *prices, const struct ha_lint *lin
                         struct ha_runner runner, struct ha_advice_wishes wishes,
                         struct sim_err *err)
 {
-    const int rc =
-        advise(&prices->advice, &prices->design, *request, runner, wishes, err);
+    int rc = advise(&prices->advice, &prices->design, *request, runner, wishes, err);
 
     if (rc != 0) {
         return rc;
@@ -231,7 +230,13 @@ int ha_lint_prices_find(struct ha_lint_prices *prices, const struct ha_lint *lin
     read_sum(prices, &prices->advice.path);
     prices->is_simulated = true;
     prices->confidence = runner.study.confidence;
-    return ha_lint_prices_of_others(prices, lint, request, runner, wishes, err);
+    prices->path = prices->advice.path;
+    if (wishes.rules == NULL) {
+        rc = ha_advise_further(&prices->advice, err);
+    }
+    return rc == 0
+               ? ha_lint_prices_of_others(prices, lint, request, runner, wishes, err)
+               : rc;
 }
 
 void ha_lint_prices_release(struct ha_lint_prices *prices)

@@ -34,7 +34,8 @@ struct ha_lint_prices {
     struct ha_lint_price all;
     uint32_t order[HA_MOST_FINDINGS]; /* findings, the most downtime first */
     struct ha_advice advice;          /* for the judged service; no rows without one */
-    struct ha_comparison design;      /* private */
+    struct ha_path path; /* of the fixes on today's cluster, which gives the prices */
+    struct ha_comparison design; /* private */
 };
 
 /* Fills the advice, the prices of all findings, and their sum. Texts land in the arena

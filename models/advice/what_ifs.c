@@ -88,7 +88,7 @@ void ha_what_ifs_play(struct ha_what_ifs *out, const struct ha_advice *a,
         return;
     }
     add_row(out, a,
-            a->n_designs > 1 ? ha_advice_title(a, arena, start->name) : "current",
+            a->n_compared > 1 ? ha_advice_title(a, arena, start->name) : "current",
             start);
     if (a->aside.question == NULL) {
         add_advised(out, a, arena);

@@ -47,6 +47,48 @@ static bool has_nodes(const struct ha_host *host, const char *zone)
     return false;
 }
 
+static bool is_site(const struct ha_design *design, const char *zone)
+{
+    for (uint32_t i = 0; i < count_sites(design); i++) {
+        if (strcmp(zone_of(site_at(design, i)), zone) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const char *ha_zone_name(struct sim_arena *arena, const struct ha_design *design,
+                         uint32_t z)
+{
+    const struct ha_host *host = &design->host;
+    const uint32_t n_sites = count_sites(design);
+    const char *name = z < host->n_zones ? host->zone[z].name : NULL;
+
+    for (uint32_t i = 0, n_named = host->n_zones; n_named <= z; i++) {
+        name = i < n_sites ? zone_of(site_at(design, i))
+                           : sim_arena_printf(arena, "zone-%u",
+                                              host->n_zones + i - n_sites + 1);
+        n_named += ha_host_find_zone(host, name) < 0 &&
+                   (i < n_sites || !is_site(design, name));
+    }
+    return name;
+}
+
+/* Own machines are spread over the first zones, and new ones if there are fewer. */
+const char *ha_zones_setting(struct sim_arena *arena, const struct ha_design *design,
+                             uint32_t n)
+{
+    const char *list = "";
+
+    if (!design->host.is_dedicated) {
+        return sim_arena_printf(arena, "host.whatIf.zones=%u", n);
+    }
+    for (uint32_t z = 0; z < n; z++) {
+        list = sim_arena_printf(arena, "%s,%s", list, ha_zone_name(arena, design, z));
+    }
+    return sim_arena_printf(arena, "%s={%s}", design->keys.zones, list + 1);
+}
+
 double ha_sites_usd_month(const struct ha_design *design)
 {
     struct ha_reader checked = {NULL, NULL, 0};

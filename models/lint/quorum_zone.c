@@ -5,93 +5,26 @@
  *
  * Reports of this mistake: rancher/rancher 30352 (3 + 2 members in two sites).
  */
-#include <ctype.h>
 #include <string.h>
 
 #include "models/design/host.h"
 #include "models/design/object_keys.h"
 #include "models/lint/lint_pods.h"
 #include "models/lint/seating.h"
+#include "models/design/sites.h"
 
-#define ZONES     3
-#define NEW_NODES 2 /* one for a member, one for its replacement */
-
-/* A name for the new zone number z: "c" after "b", "room3" after "room2", else
- * "zone-3". */
-static const char *name_of(struct ha_lint *lint, uint32_t z)
-{
-    const struct ha_host *host = &lint->design->host;
-    char *name = sim_arena_strdup(lint->arena, host->zone[host->n_zones - 1].name);
-    const size_t n = strlen(name);
-
-    if (n > 0 && (isdigit((unsigned char)name[n - 1]) || n == 1 ||
-                  !isalpha((unsigned char)name[n - 2]))) {
-        name[n - 1] = (char)(name[n - 1] + (int)(z + 1 - host->n_zones));
-        if (isalnum((unsigned char)name[n - 1]) && ha_host_find_zone(host, name) < 0) {
-            return name;
-        }
-    }
-    return HA_LINT_TEXT(lint, "zone-%u", z + 1);
-}
-
-static bool has_pool_in_all_zones(const struct ha_lint *lint)
-{
-    const struct ha_yaml *pools = ha_lint_written(lint, "host.nodePools");
-    bool has = pools == NULL && ha_lint_written(lint, "host.nodes") == NULL;
-
-    for (uint32_t i = 0; pools != NULL && i < pools->n; i++) {
-        has = has || ha_yaml_is_null(ha_yaml_get(pools->item[i], "zones"));
-    }
-    return has;
-}
-
-static void add_host_zones(struct ha_lint *lint)
-{
-    const uint32_t first = lint->design->host.n_zones;
-    const uint32_t pool = ha_lint_count(lint, "host.nodePools");
-    const bool is_listed = ha_lint_written(lint, "host.zones") != NULL;
-
-    if (ha_lint_written(lint, "host.whatIf") != NULL) {
-        ha_lint_fix(lint, "host.whatIf.zones=%d", ZONES);
-        return;
-    }
-    for (uint32_t z = first; is_listed && z < ZONES; z++) {
-        ha_lint_fix(lint, "host.zones[%u]=%s", z, name_of(lint, z));
-    }
-    if (is_listed && has_pool_in_all_zones(lint)) {
-        return;
-    }
-    ha_lint_fix(lint, "host.nodePools[%u].count=%d", pool, NEW_NODES);
-    for (uint32_t z = first; z < ZONES; z++) {
-        ha_lint_fix(lint, "host.nodePools[%u].zones[%u]=%s", pool, z - first,
-                    name_of(lint, z));
-    }
-}
+#define ZONES 3
 
 static void add_zones(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
-    const struct ha_host *host = &lint->design->host;
     const struct ha_vcluster *vc = &lint->design->vcluster;
-    const char *needs = host->n_zones == 1 ? "two more zones" : "a third zone";
+    const bool has_machines = pods->form == HA_LINT_MACHINES;
 
-    if (pods->form == HA_LINT_MACHINES) {
-        const struct ha_yaml *zones = ha_yaml_get(lint->design->values, "zones");
-
-        for (uint32_t z = ha_lint_count(lint, "zones"); z < zones->n; z++) {
-            ha_lint_fix(lint, "zones[%u]=%s", z,
-                        zones->item[z]->text); /* the default */
-        }
-        for (uint32_t z = host->n_zones; z < ZONES; z++) {
-            ha_lint_fix(lint, "zones[%u]=%s", zones->n + z - host->n_zones,
-                        name_of(lint, z));
-        }
-        ha_lint_needs(lint, HA_FIX_MACHINES, needs);
-        if (pods->workload != vc->cp && !vc->store->is_beside) { /* the zones of both */
-            ha_lint_name_fix(lint, "run @ and the API servers in three zones");
-        }
-    } else if (!ha_lint_has_node_objects(lint)) {
-        add_host_zones(lint);
-        ha_lint_needs(lint, HA_FIX_HOST, needs);
+    ha_lint_fix(lint, "%s", ha_zones_setting(lint->arena, lint->design, ZONES));
+    ha_lint_needs(lint, has_machines ? HA_FIX_MACHINES : HA_FIX_HOST,
+                  lint->design->host.n_zones == 1 ? "two more zones" : "a third zone");
+    if (has_machines && pods->workload != vc->cp && !vc->store->is_beside) {
+        ha_lint_name_fix(lint, "run @ and the API servers in three zones");
     }
 }
 
@@ -125,7 +58,7 @@ static void spread_machines(struct ha_lint *lint, const struct ha_workload *w,
     for (uint32_t z = 0; z < n_zones; z++) {
         const uint32_t wanted = n / n_zones + (z < n % n_zones);
         const char *zone =
-            z < n_own ? host->zone[z].name : name_of(lint, z + n_witnesses);
+            ha_zone_name(lint->arena, lint->design, z < n_own ? z : z + n_witnesses);
 
         if (z >= n_own || wanted != count_in(host, w, z)) {
             ha_lint_fix(lint, "%s.%s=%u", key, ha_escaped_key(lint->arena, zone),

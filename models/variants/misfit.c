@@ -71,6 +71,10 @@ struct ha_misfit ha_misfit_of(const struct ha_target *target, struct sim_arena *
     struct ha_seating seating;
 
     SIM_CHECK(target->has_design && target->request.may_not_fit);
+    misfit.title =
+        sim_arena_strdup(arena, target->title != NULL ? target->title : target->name);
+    misfit.request = target->request;
+    misfit.request.may_not_fit = false;
     search(target, arena, &misfit);
     ha_seating_open(&seating, &target->design);
     if (seating.is_known && seating.pending != HA_SCHED_NONE) {

@@ -6,7 +6,8 @@
 #include "models/analysis/target.h"
 
 struct ha_misfit {
-    const char *name;    /* of the design */
+    const char *name, *title; /* of the design */
+    struct ha_design_request request;
     uint32_t n_needed;   /* workers; 0: more of them do not help */
     const char *why;     /* "the pods need 7 nodes, and the cluster has 6" */
     const char *setting; /* for --set, with which it fits; or NULL */

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The order of an advice. The designs as written are simulated first, and their totals
- * are fitted to their differences. The path then tries the free fixes on the design
- * that the user has. All designs get those that do no harm, and one design is chosen.
- * The path leads there, and on by the steps that this design allows.
+ * are fitted to their differences. Proposals join them, if they lack something (proposals.c). The path then tries the free fixes on the design that the user has. All designs get their key fixes and those that do no harm, and one design is chosen. The path leads there. It buys further steps only for an application, for a missed SLO, or if no failure was required.
  */
 #include <math.h>
 #include <string.h>
 
 #include "models/advice/advice_internal.h"
 #include "models/lint/misplaced_volumes.h"
+#include "models/advice/choice/proposals.h"
 
 /* Designs that the user has not written are not simulated more precisely. */
 #define FINEST_FIXED 0.02
+#define SHARPER      1.5 /* the ratio of two margins of error that counts */
 #define BUDGET_FRAC                                                                    \
     0.02 /* of the downtime that the SLO allows: it changes no verdict */
 
@@ -23,9 +23,12 @@ void ha_advice_begin(struct ha_advice *a, struct ha_runner runner,
     sim_arena_init(&a->arena);
     sim_arena_init(&a->waypoints.arena);
     sim_arena_init(&a->replay.arena);
-    a->row = sim_arena_calloc(&a->arena, 2 * (size_t)most + 1, sizeof(*a->row));
+    a->row = sim_arena_calloc(&a->arena, 2 * (size_t)most + HA_MOST_PROPOSALS + 1,
+                              sizeof(*a->row));
     a->shown = a->row;
-    a->design = sim_arena_calloc(&a->arena, most + 1, sizeof(*a->design));
+    a->design =
+        sim_arena_calloc(&a->arena, most + HA_MOST_PROPOSALS + 1, sizeof(*a->design));
+    a->seed = sim_arena_calloc(&a->arena, HA_MOST_DESIGNS, sizeof(*a->seed));
     a->waypoints.is_direct = wishes.is_direct || ha_runner_is_fixed(&runner);
     runner.policy = HA_POLICY_DECIDE;
     runner.study.precision =
@@ -40,6 +43,14 @@ void ha_advice_begin(struct ha_advice *a, struct ha_runner runner,
     a->waypoints.runner = runner;
     a->waypoints.rules = wishes.rules;
     a->waypoints.config = wishes.config;
+}
+
+void ha_advice_add_seed(struct ha_advice *a, struct ha_variant seed, const char *title)
+{
+    seed.title = title;
+    if (a->n_seeds < HA_MOST_DESIGNS) {
+        a->seed[a->n_seeds++] = seed;
+    }
 }
 
 void ha_advice_release(struct ha_advice *a)
@@ -89,8 +100,8 @@ static bool keeps_verdict(const struct ha_advice *a, const struct ha_advice_desi
 
     mean.low *= 1 - gain.high / level_s;
     mean.high *= 1 - gain.low / level_s;
-    return a->n_designs == 1 && a->wishes.is_quick && a->slo.is_asked &&
-           !a->waypoints.is_direct && a->path.first != NULL &&
+    return a->n_compared == 1 && d->action == NULL && a->wishes.is_quick &&
+           a->slo.is_asked && !a->waypoints.is_direct && a->path.first != NULL &&
            a->path.first->state == HA_STEP_PRACTICE && d->best == a->path.here &&
            gain.is_known && gain.high < level_s &&
            ha_slo_judge(&a->slo,
@@ -161,6 +172,40 @@ static double guess_s(struct ha_advice *a, const struct ha_advice_design *d)
     return fmax(start->downtime_s.value - gain.value - d->downtime_s.value, 0);
 }
 
+/* Is an estimate clearly more precise than another? Rows that are joined by pairs have errors in common, which is worth a somewhat wider interval. */
+static bool is_sharper(struct sim_estimate e, struct sim_estimate than)
+{
+    return e.is_known &&
+           (!than.is_known || SHARPER * ha_half_width(e) < ha_half_width(than));
+}
+
+/* A pair may be far vaguer than the study of a design, or of that design without its fixes. */
+static void keep_sharpest(struct ha_advice *a, struct ha_advice_design *d)
+{
+    struct ha_waypoint *const studied[] = {d->best, d->root};
+
+    for (size_t i = 0; i < 2; i++) {
+        const struct ha_variant *v = studied[i]->twin->answered;
+
+        if (v == NULL || v->answer.result.service[v->focus].is_flagged ||
+            !is_sharper(total_s(v), d->downtime_s)) {
+            continue;
+        }
+        struct sim_estimate own_s = ha_estimate_less(
+            total_s(v), ha_waypoint_gain(&a->waypoints, studied[i], d->best,
+                                         total_s(v).value, HA_SHARP));
+
+        if (is_sharper(total_s(v), own_s) && !a->wishes.is_quick &&
+            ha_waypoint_answer(&a->waypoints, d->best) != NULL &&
+            is_sharper(total_s(d->best->twin->answered), own_s)) {
+            own_s = total_s(d->best->twin->answered);
+        }
+        if (is_sharper(own_s, d->downtime_s)) {
+            d->downtime_s = own_s;
+        }
+    }
+}
+
 /* The difference to a similar design is surer than a total, unless its pair has run out
  * of events. */
 static void find_downtime(struct ha_advice *a, struct ha_advice_design *d)
@@ -173,6 +218,7 @@ static void find_downtime(struct ha_advice *a, struct ha_advice_design *d)
         d->downtime_s = ha_estimate_less(
             near->downtime_s, ha_waypoint_gain(&a->waypoints, near->best, d->best,
                                                near->downtime_s.value, HA_SHARP));
+        keep_sharpest(a, d);
     }
     if (near != NULL && d->downtime_s.is_known && d->downtime_s.low > 0 &&
         d->downtime_s.value > near->downtime_s.value / FAR_APART) {
@@ -190,11 +236,10 @@ static void fix_designs(struct ha_advice *a)
     struct ha_advice_design *start = &a->design[a->start_design];
 
     for (struct ha_advice_design *d = a->design; d < a->design + a->n_designs; d++) {
-        d->root =
-            d == start ? a->path.start : ha_waypoint_of(&a->waypoints, &d->written);
-        d->best = ha_path_fixed(&a->path, d->root, &d->edits);
-        if (d->fixed != NULL && (d->best->variant.refusal != NULL || d->edits.n > 0 ||
-                                 d->root->twin->answered == NULL)) {
+        d->best = ha_path_fixed(&a->path, d->root, &d->fixes);
+        if (d->fixed != NULL && d->action == NULL &&
+            (d->best->variant.refusal != NULL || d->fixes.edits.n > 0 ||
+             d->root->twin->answered == NULL)) {
             struct ha_waypoint *fixed = ha_waypoint_of(&a->waypoints, d->fixed);
 
             d->best = d->best->variant.refusal != NULL ? fixed : d->best;
@@ -205,6 +250,7 @@ static void fix_designs(struct ha_advice *a)
         ha_waypoint_answer(&a->waypoints, start->best) != NULL) {
         start->downtime_s = total_s(start->best->twin->answered);
     }
+    keep_sharpest(a, start);
     start->choice_s = start->downtime_s.value;
     find_answer(a, start);
     for (struct ha_advice_design *d = a->design; d < a->design + a->n_designs; d++) {
@@ -216,15 +262,25 @@ static void fix_designs(struct ha_advice *a)
 
 /* ---- the path ---- */
 
-/* Makes the end of the path the best form of the chosen design. */
+/* Makes the end of the path the best form of the chosen design. The path reaches its downtime by subtraction, with all the noise of its start, so the row may know better. */
 static void end_path(struct ha_advice *a)
 {
     struct ha_advice_design *d = &a->design[a->chosen_design];
     const bool has_moved = d->best == NULL || d->best->twin != a->path.here->twin;
 
-    d->root = d->root != NULL ? d->root : a->path.start;
+    if (d->best != NULL &&
+        ha_half_width(d->downtime_s) < ha_half_width(a->path.level_s)) {
+        const struct sim_estimate own_s = ha_estimate_less(
+            d->downtime_s, ha_waypoint_gain(&a->waypoints, d->best, a->path.here,
+                                            d->downtime_s.value, HA_SHARP));
+
+        if (own_s.is_known && own_s.low > 0 &&
+            ha_half_width(own_s) < ha_half_width(a->path.level_s)) {
+            ha_path_settle(&a->path, own_s);
+        }
+    }
     d->best = a->path.here;
-    d->edits.n = 0;
+    d->fixes.edits.n = 0;
     d->downtime_s = a->path.level_s;
     if (has_moved) {
         find_answer(a, d);
@@ -253,7 +309,7 @@ static void play_losses(struct ha_advice *a)
 
     request.stop = study->stop;
     for (struct ha_advice_row *row = a->shown; row < a->shown + a->n; row++) {
-        const bool is_wanted = !row->is_aside || (a->n_designs == 2 && !row->is_fixed);
+        const bool is_wanted = !row->is_aside || (a->n_compared == 2 && !row->is_fixed);
         struct ha_survival survival;
         struct sim_err ignored;
 
@@ -270,7 +326,8 @@ static void play_losses(struct ha_advice *a)
 /* No step may undo what tells the designs apart. */
 static void lock_settings(struct ha_advice *a)
 {
-    for (uint32_t i = 0; i < a->n_designs && a->n_designs > 1; i++) {
+    for (uint32_t i = 0; i < a->n_designs && (a->n_designs > 1 || a->n_seeds > 1);
+         i++) {
         struct ha_variant spelled = a->design[i].written;
         const struct ha_target *target = simulated(&a->design[i])->target;
         const char *const *set;
@@ -286,12 +343,35 @@ static void lock_settings(struct ha_advice *a)
     }
 }
 
-int ha_advice_find(struct ha_advice *a, uint32_t start, struct sim_err *err)
+/* Begins the path, and adds the proposals. */
+static void begin_path(struct ha_advice *a)
 {
-    a->start_design = a->chosen_design = start;
+    struct ha_advice_design *start = &a->design[a->start_design];
+
+    ha_path_begin(&a->path, &a->waypoints, &start->written, a->wishes.path);
+    for (struct ha_advice_design *d = a->design; d < a->design + a->n_designs; d++) {
+        d->root =
+            d == start ? a->path.start : ha_waypoint_of(&a->waypoints, &d->written);
+    }
+    ha_advice_propose(a);
     a->saving_design = a->n_designs;
-    lock_settings(a);
-    ha_path_begin(&a->path, &a->waypoints, &a->design[start].written, a->wishes.path);
+}
+
+/* Is the chosen design a control plane that tolerates what it was chosen for? */
+static bool is_complete(struct ha_advice *a)
+{
+    const struct ha_advice_design *d = &a->design[a->chosen_design];
+    const struct ha_path_wishes *w = &a->wishes.path;
+
+    return d->root->lint.design != NULL && d->root->lint.design->has_control_plane &&
+           !a->slo.is_asked && !w->objectives.has_rto && !w->objectives.has_rpo &&
+           (d->action != NULL || w->survive.loss > HA_SURVIVES_NONE) &&
+           ha_waypoint_suffices(&a->waypoints, ha_path_key_fixes(&a->path, d->root).to,
+                                w->survive);
+}
+
+static int choose_and_walk(struct ha_advice *a, struct sim_err *err)
+{
     if (a->n_designs > 1) {
         ha_path_take_free(&a->path);
         fix_designs(a);
@@ -302,9 +382,11 @@ int ha_advice_find(struct ha_advice *a, uint32_t start, struct sim_err *err)
             a->path.wishes.offers |= HA_OFFER(replicas); /* of the other workloads */
         }
     }
-    if (a->chosen_design != start) {
+    a->path.wishes.is_complete = is_complete(a);
+    if (a->chosen_design != a->start_design) {
         const struct ha_advice_design *d = &a->design[a->chosen_design];
 
+        ha_advice_find_interim(a);
         ha_path_turn(&a->path, d->name,
                      d->root->variant.refusal == NULL ? d->root : d->best);
     }
@@ -320,6 +402,47 @@ int ha_advice_find(struct ha_advice *a, uint32_t start, struct sim_err *err)
         *err = a->waypoints.err;
     }
     return a->waypoints.rc;
+}
+
+int ha_advice_find(struct ha_advice *a, uint32_t start, struct sim_err *err)
+{
+    a->start_design = a->chosen_design = start;
+    a->n_compared = a->n_designs;
+    lock_settings(a);
+    if (!a->is_search) {
+        a->varied = a->wishes.path.locked;
+    }
+    begin_path(a);
+    return choose_and_walk(a, err);
+}
+
+static int find_words(struct ha_advice *a, struct sim_err *err)
+{
+    const int rc = ha_advice_find_gap(
+        a, a->waypoints.is_direct ? NULL : &a->waypoints.runner, err);
+
+    ha_advice_put_in_words(a);
+    return rc;
+}
+
+int ha_advise_further(struct ha_advice *a, struct sim_err *err)
+{
+    const struct ha_path first = a->path;
+
+    a->path.wishes.offers |= HA_OFFER(zones);
+    ha_advice_propose(a);
+    if (a->n_designs == a->n_compared) {
+        return 0;
+    }
+    ha_path_begin(&a->path, &a->waypoints, &a->design->written, first.wishes);
+    a->design->root = a->path.start;
+    a->saving_design = a->n_designs;
+    a->aside = (struct ha_advice_aside){.tied = NULL};
+    a->gap = (struct ha_advice_gap){.cause = NULL};
+
+    const int rc = choose_and_walk(a, err);
+
+    return rc == 0 ? find_words(a, err) : rc;
 }
 
 /* ---- a comparison ---- */
@@ -400,6 +523,22 @@ static uint32_t find_start(struct ha_advice *a, const struct ha_comparison *c,
     return a->n_designs > c->n ? c->n : 0;
 }
 
+/* A size that does not fit may be the right one, once it has its nodes. */
+static void add_seeds(struct ha_advice *a, const struct ha_comparison *c)
+{
+    for (const struct ha_advice_design *d = a->design; d < a->design + c->n; d++) {
+        const char *title = d->title != NULL ? d->title : d->name;
+
+        ha_advice_add_seed(a, d->written, c->n + c->n_misfits > 1 ? title : NULL);
+    }
+    for (uint32_t i = 0; i < c->n_misfits; i++) {
+        struct ha_variant seed = ha_variant_of(&c->misfit[i].request);
+
+        seed.n_given = c->n_common;
+        ha_advice_add_seed(a, seed, c->misfit[i].title);
+    }
+}
+
 int ha_advise(struct ha_advice *a, struct ha_comparison *c, struct ha_runner runner,
               struct ha_advice_wishes wishes, struct sim_err *err)
 {
@@ -433,6 +572,7 @@ int ha_advise(struct ha_advice *a, struct ha_comparison *c, struct ha_runner run
     const uint32_t start = find_start(a, c, current);
 
     a->start_design = start;
+    add_seeds(a, c);
     ha_advice_find_question(a);
     ha_advice_fit(a, c);
     rc = ha_advice_find(a, start, err);
@@ -440,8 +580,5 @@ int ha_advise(struct ha_advice *a, struct ha_comparison *c, struct ha_runner run
         return rc;
     }
     ha_advice_pair_savings(a, c);
-    rc = ha_advice_find_gap(a, a->waypoints.is_direct ? NULL : &a->waypoints.runner,
-                            err);
-    ha_advice_put_in_words(a);
-    return rc;
+    return find_words(a, err);
 }

@@ -1,48 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Which design to recommend. Each design is taken with its free fixes.
- *
- * 1. A design is out if it misses a requirement, or gives up a failure that the present
- *    design tolerates. So is one on spot machines alone, unless all designs are.
- * 2. Of the others, those are good enough that meet the SLO. If none does, those are
- *    that come within 5% of the least downtime, or of the cheapest one that does.
- * 3. The cheapest good design wins. At an equal price it is the one that tolerates
- *    more, and then the one with fewer pods.
- * 4. A change has a cost of its own. So a present design that is good enough stays,
- *    unless another one is clearly cheaper, or better at the same price.
- *
- * Noise is no advice: less downtime counts only if the 95% confidence interval of the
- * difference excludes 0.
+ * Fills the table from which the rule chooses (choice_rule.h), and measures the pairs
+ * that the rule asks for.
  *
  * For other downtimes, periods that miss the SLO are taken to arrive as a Poisson
  * process whose rate is proportional to the downtime. That is close for the rate of the
  * largest cause, and rough for durations.
  */
-#include <limits.h>
+#include <float.h>
 #include <math.h>
 
 #include "models/advice/choice/advice_doubt.h"
 #include "models/advice/advice_internal.h"
-#include "models/advice/choice/advice_upheaval.h"
-
-/* What the rule knows about a design. */
-struct offer {
-    const struct ha_advice_row *row;
-    double downtime_s;
-    double factor; /* by which that downtime has been scaled, for another input */
-    enum ha_verdict verdict;
-    int shortfall;
-    bool gives_up_failure;
-    bool is_out;    /* by the first rule, or too dear */
-    bool is_beaten; /* by one with less downtime, and only therefore not good */
-    bool is_good; /* it may meet the SLO; if none does, it is near the least downtime */
-    bool may_meet; /* its undecided SLO is no reason to pay for another design */
-};
-
-struct choice {
-    uint32_t design;
-    enum ha_advice_reason reason;
-};
+#include "models/advice/choice/choice_rule.h"
+#include "models/advice/choice/proposals.h"
+#include "models/advice/words/decision_words.h"
 
 const char *ha_advice_reason_key(enum ha_advice_reason reason)
 {
@@ -59,48 +31,7 @@ const char *ha_advice_reason_key(enum ha_advice_reason reason)
     return key[reason];
 }
 
-/* ---- the rule ---- */
-
-static double count_pods(const struct offer *offer)
-{
-    const struct ha_target *target = offer->row->finding.target;
-    double n_pods = 0;
-
-    for (uint32_t i = 0; target->has_design && i < target->design.n_workloads; i++) {
-        n_pods += target->design.workload[i]->replicas;
-    }
-    return n_pods;
-}
-
-/* Without prices, the number of pods stands for the price. An estimated price is never
- * lower than a known one. */
-static double price_of(const struct ha_advice *a, const struct offer *offer)
-{
-    const struct ha_target *target = offer->row->finding.target;
-    double usd_month = offer->row->usd_month;
-
-    for (uint32_t i = 0; target->cost.is_estimate && i < a->n; i++) {
-        if (!a->row[i].finding.target->cost.is_estimate) {
-            usd_month = fmax(usd_month, a->row[i].usd_month + 2 * HA_LEAST_USD);
-        }
-    }
-    return a->has_prices ? usd_month : count_pods(offer);
-}
-
-static bool needs_licence(const struct offer *now, const struct offer *other)
-{
-    return other->row->licensed != NULL && now->row->licensed == NULL;
-}
-
-static bool is_less(double a_s, double b_s)
-{
-    return a_s < (1 - HA_SMALL_FRAC) * b_s;
-}
-
-static bool are_equal(double a_s, double b_s)
-{
-    return !is_less(a_s, b_s) && !is_less(b_s, a_s);
-}
+/* ---- asking the rule ---- */
 
 /* By how much chance alone may favour design i over design k, in seconds a year. Both
  * designs meet the same failures, so this is far less than the error of a total. */
@@ -128,260 +59,75 @@ static double noise_s(struct ha_advice *a, uint32_t i, uint32_t k)
     const double apart_s =
         worse->downtime_s.value - better->downtime_s.value - gain_s.value;
 
-    *known_s = gain_s.is_known ? hypot(gain_s.value - gain_s.low, apart_s) : HUGE_VAL;
+    *known_s = gain_s.is_known
+                   ? fmax(hypot(gain_s.value - gain_s.low, apart_s), DBL_MIN)
+                   : HUGE_VAL;
     return *known_s;
 }
 
-/* Has design i significantly less downtime than design k, by at least this share? */
-static bool is_surely_less(struct ha_advice *a, const struct offer *offer, uint32_t i,
+/* Measures the pair that the rule has asked for. Returns false if there is none. */
+static bool measure_wanted(struct ha_advice *a, struct ha_contest *c)
+{
+    if (c->wanted == 0) {
+        return false;
+    }
+    (void)noise_s(a, c->wanted / c->n, c->wanted % c->n);
+    c->wanted = 0;
+    return true;
+}
+
+static struct ha_choice choose(struct ha_advice *a, struct ha_contest *c,
+                               bool migrates_freely)
+{
+    struct ha_choice choice;
+
+    do {
+        choice = ha_contest_choose(c, migrates_freely);
+    } while (measure_wanted(a, c));
+    return choice;
+}
+
+static bool is_surely_less(struct ha_advice *a, struct ha_contest *c, uint32_t i,
                            uint32_t k, double frac)
 {
-    const struct sim_estimate better_s = a->design[i].downtime_s;
-    const struct sim_estimate worse_s = a->design[k].downtime_s;
-
-    if (!(offer[i].downtime_s < (1 - frac) * offer[k].downtime_s)) {
-        return false;
-    }
-    if (!better_s.is_known || !worse_s.is_known || offer[k].row->is_unreliable) {
-        return true; /* such offers stand for a rate or a bound, without an interval */
-    }
-    const double lead_s = (offer[k].downtime_s - offer[i].downtime_s) / offer[k].factor;
-
-    return lead_s >
-               hypot(better_s.high - better_s.value, worse_s.value - worse_s.low) ||
-           lead_s > noise_s(a, i, k);
+    return ha_surely_less(c, i, k, frac) ||
+           (measure_wanted(a, c) && ha_surely_less(c, i, k, frac));
 }
 
-/* Is an undecided design as good as one that meets the SLO? Then chance has separated
- * their verdicts, and that is no reason to pay more. */
-static bool matches_a_met_one(const struct ha_advice *a, const struct offer *offer,
-                              uint32_t i)
+/* ---- the table ---- */
+
+#define UNKNOWN_USD 1e9 /* stands for the price of a site or of nodes that have none */
+
+/* Without prices, the number of pods stands for the price. An estimated price is never
+ * lower than a known one, and a proposal without one is dearer than all others. */
+static double price_of(const struct ha_advice *a, const struct ha_advice_row *row,
+                       uint32_t n_pods)
 {
-    for (uint32_t k = 0; offer[i].verdict == HA_SLO_OPEN && k < a->n_designs; k++) {
-        if (offer[k].verdict == HA_SLO_MET &&
-            !is_less(offer[k].downtime_s, offer[i].downtime_s) &&
-            offer[i].row->met_share.high >= offer[k].row->met_share.value) {
-            return true;
+    double usd_month = row->usd_month;
+
+    if (!a->has_prices) {
+        return n_pods + (row->is_proposed ? UNKNOWN_USD : 0);
+    }
+    for (uint32_t i = 0; row->finding.target->cost.is_estimate && i < a->n; i++) {
+        if (!a->row[i].finding.target->cost.is_estimate) {
+            usd_month = fmax(usd_month, a->row[i].usd_month + 2 * HA_LEAST_USD);
         }
     }
-    return false;
-}
-
-/* An undecided SLO is no reason to pay more. Nor is it a reason to leave a design that
- * is not known to miss the SLO, or to take one whose verdict rests on a guess. */
-static bool may_meet(struct ha_advice *a, const struct offer *offer, uint32_t i)
-{
-    const struct offer *now = &offer[a->start_design];
-    const struct ha_advice_design *d = &a->design[i];
-
-    for (uint32_t k = 0; k < a->n_designs; k++) {
-        if (!offer[k].is_out && offer[k].verdict == HA_SLO_MET &&
-            price_of(a, &offer[k]) < price_of(a, &offer[i]) + HA_LEAST_USD &&
-            a->design[k].migration == NULL && !needs_licence(&offer[i], &offer[k])) {
-            return false; /* certainty is free */
-        }
+    if (row->is_proposed && ha_more_cost(a, &a->row[a->start], row).adds_site) {
+        usd_month += UNKNOWN_USD;
     }
-    if (!a->slo.is_asked || offer[i].is_out || offer[i].verdict != HA_SLO_OPEN ||
-        !offer[i].row->met_share.is_known || offer[i].row->is_unreliable) {
-        return false;
-    }
-    if (i == a->start_design) {
-        return true;
-    }
-    if (offer[i].row->is_decided_by_guess ||
-        is_less(d->downtime_s.value, d->choice_s)) {
-        return false;
-    }
-    /* A design that is no better than one that misses is undecided only by chance. */
-    return now->is_out || (now->verdict == HA_SLO_MISSED &&
-                           is_surely_less(a, offer, i, a->start_design, HA_SMALL_FRAC));
-}
-
-/* Makes those beaten designs good again that are cheaper than all good ones, unless the
- * cheapest good one surely has this share less downtime. Returns true if it does. */
-static bool restore_cheaper(struct ha_advice *a, struct offer *offer, double frac)
-{
-    uint32_t winner = a->n_designs;
-    bool is_any = false;
-
-    for (uint32_t i = 0; i < a->n_designs; i++) {
-        if (offer[i].is_good &&
-            (winner == a->n_designs ||
-             price_of(a, &offer[i]) < price_of(a, &offer[winner]))) {
-            winner = i;
-        }
-    }
-    for (uint32_t i = 0; i < a->n_designs; i++) {
-        if (offer[i].is_beaten && !offer[i].is_good &&
-            price_of(a, &offer[i]) <= price_of(a, &offer[winner]) - HA_LEAST_USD &&
-            !is_surely_less(a, offer, winner, i, frac)) {
-            offer[i].is_good = is_any = true;
-        }
-    }
-    return is_any;
-}
-
-/* Leaves those good designs that are near the least downtime. A lead that may be chance
- * is no reason to pay more. Nor is a vague figure a reason to move to a design that is
- * cheaper than the present one, so such a design must be near by its estimate.
- *
- * The least of several estimates is a lucky one. It may put out three replicas and not
- * five, although five are no better than three. So the winner has to earn its price
- * against each cheaper design itself. A design that wins in its place need only be
- * significantly better, or a row of small differences would all count as none. */
-static void keep_near_least(struct ha_advice *a, struct offer *offer)
-{
-    const double price_now = price_of(a, &offer[a->start_design]);
-    uint32_t least = a->n_designs;
-
-    for (uint32_t i = 0; i < a->n_designs; i++) {
-        if (offer[i].is_good &&
-            (least == a->n_designs || offer[i].downtime_s < offer[least].downtime_s)) {
-            least = i;
-        }
-    }
-    for (uint32_t i = 0; i < a->n_designs; i++) {
-        offer[i].is_beaten = false;
-        if (offer[i].is_good &&
-            offer[least].downtime_s < (1 - HA_WORTH_FRAC) * offer[i].downtime_s) {
-            const bool is_saving = price_of(a, &offer[i]) <= price_now - HA_LEAST_USD;
-
-            offer[i].is_beaten =
-                !is_saving && is_surely_less(a, offer, least, i, HA_WORTH_FRAC);
-            offer[i].is_good = !is_saving && !offer[i].is_beaten;
-        }
-    }
-    for (double frac = HA_WORTH_FRAC; restore_cheaper(a, offer, frac);) {
-        frac = HA_SMALL_FRAC;
-    }
-}
-
-/* Marks the designs that are good enough. Returns true if that means to meet the SLO,
- * or perhaps to meet it. Unless `migrates_freely`, a design that needs a migration is
- * good only if none with a smaller one meets as many requirements. */
-static bool mark_good(struct ha_advice *a, struct offer *offer, bool migrates_freely)
-{
-    bool is_any_met = false;
-    enum ha_upheaval least = HA_MOVES_STORE;
-
-    for (uint32_t i = 0; i < a->n_designs; i++) {
-        offer[i].may_meet = may_meet(a, offer, i);
-        is_any_met |=
-            offer[i].may_meet || (!offer[i].is_out && offer[i].verdict == HA_SLO_MET);
-    }
-    for (uint32_t i = 0; i < a->n_designs; i++) {
-        offer[i].is_good =
-            !offer[i].is_out && (!is_any_met || offer[i].verdict == HA_SLO_MET ||
-                                 offer[i].may_meet || matches_a_met_one(a, offer, i));
-        if (!migrates_freely && offer[i].is_good && ha_advice_upheaval(a, i) < least) {
-            least = ha_advice_upheaval(a, i);
-        }
-    }
-    for (uint32_t i = 0; i < a->n_designs; i++) {
-        offer[i].is_good &= ha_advice_upheaval(a, i) <= least;
-    }
-    if (!is_any_met) {
-        keep_near_least(a, offer);
-    }
-    return is_any_met;
-}
-
-/* Grows with the failures that a design tolerates. A zone outage weighs more than a
- * node failure during a drain. */
-static int tolerance_of(struct ha_advice *a, const struct offer *offer)
-{
-    return 2 * (int)ha_waypoint_survives(&a->waypoints, offer->row->waypoint) +
-           ha_waypoint_survives_drain(&a->waypoints, offer->row->waypoint);
-}
-
-/* Is design i better than design k, which has the same price? A tolerated failure
- * outweighs a difference of under 5% in downtime. */
-static bool is_better(struct ha_advice *a, const struct offer *offer, uint32_t i,
-                      uint32_t k)
-{
-    if (is_surely_less(a, offer, i, k, HA_WORTH_FRAC)) {
-        return true;
-    }
-    if (is_surely_less(a, offer, k, i, HA_WORTH_FRAC)) {
-        return false;
-    }
-    if (tolerance_of(a, &offer[i]) != tolerance_of(a, &offer[k])) {
-        return tolerance_of(a, &offer[i]) > tolerance_of(a, &offer[k]);
-    }
-    return is_surely_less(a, offer, i, k, HA_SMALL_FRAC);
-}
-
-/* Does good design i come before good design k? */
-static bool is_preferred(struct ha_advice *a, const struct offer *offer, uint32_t i,
-                         uint32_t k)
-{
-    const double more_usd = price_of(a, &offer[i]) - price_of(a, &offer[k]);
-
-    if (fabs(more_usd) >= HA_LEAST_USD) {
-        return more_usd < 0;
-    }
-    return is_better(a, offer, i, k) ||
-           (count_pods(&offer[i]) < count_pods(&offer[k]) &&
-            !is_better(a, offer, k, i));
-}
-
-/* Is design i a reason to give up a present one that is good enough? A licence has an
- * unknown price. */
-static bool is_worth_a_change(struct ha_advice *a, const struct offer *offer,
-                              uint32_t i)
-{
-    const struct offer *now = &offer[a->start_design];
-    const double price = price_of(a, &offer[i]);
-
-    return !needs_licence(now, &offer[i]) &&
-           (price <= (1 - HA_CHEAPER_FRAC) * price_of(a, now) - HA_LEAST_USD ||
-            (price <= price_of(a, now) + HA_LEAST_USD &&
-             is_better(a, offer, i, a->start_design)));
-}
-
-/* The cheapest good design; n_designs when there is none. */
-static struct choice find_cheapest(struct ha_advice *a, struct offer *offer,
-                                   bool migrates_freely)
-{
-    const bool is_met = mark_good(a, offer, migrates_freely);
-    const struct offer *now = &offer[a->start_design];
-    uint32_t best = now->is_good ? a->start_design : a->n_designs;
-    bool has_cheaper = false;
-
-    for (uint32_t i = 0; i < a->n_designs; i++) {
-        if (offer[i].is_good && i != best &&
-            (best == a->n_designs || is_preferred(a, offer, i, best))) {
-            has_cheaper = true;
-            best = !now->is_good || is_worth_a_change(a, offer, i) ? i : best;
-        }
-    }
-    if (best == a->start_design && has_cheaper) {
-        return (struct choice){best, HA_ADVICE_PRESENT};
-    }
-    if (!is_met || best == a->n_designs) {
-        return (struct choice){best, HA_ADVICE_NEAR_BEST};
-    }
-    if (offer[best].verdict == HA_SLO_MET) {
-        return (struct choice){best, HA_ADVICE_MEETS};
-    }
-    return (struct choice){best, matches_a_met_one(a, offer, best)
-                                     ? HA_ADVICE_MATCHES
-                                     : HA_ADVICE_UNDECIDED};
-}
-
-static bool lacks(const struct ha_advice_row *row)
-{
-    return row->lacks_loss || row->lacks_recovery;
+    return usd_month;
 }
 
 /* How far a design is from the requirements. If none meets them all, further steps
  * begin at one that meets most. */
-static int shortfall(struct ha_advice *a, const struct ha_advice_row *row)
+static int shortfall(struct ha_advice *a, const struct ha_advice_design *d)
 {
     const struct ha_tolerance needed = a->wishes.path.survive;
+    const struct ha_advice_row *row = &a->row[d->row];
 
     if (!row->lacks_loss) {
-        return lacks(row) ? 1 : 0;
+        return row->lacks_recovery || ha_advice_crowds(a, d) ? 1 : 0;
     }
     const int n_losses =
         (int)needed.loss - (int)ha_waypoint_assures(&a->waypoints, row->waypoint);
@@ -391,83 +137,61 @@ static int shortfall(struct ha_advice *a, const struct ha_advice_row *row)
             !ha_waypoint_survives_drain(&a->waypoints, row->waypoint));
 }
 
-/* An unreliable figure decides nothing: such a design is not chosen, and if it is the
- * present one, only a design that is surely better replaces it. */
-static bool is_unproven(const struct ha_advice *a, const struct offer *offer,
-                        uint32_t i)
-{
-    const struct ha_advice_row *now = offer[a->start_design].row;
-
-    return i != a->start_design &&
-           (offer[i].row->is_unreliable ||
-            (now->is_unreliable && !lacks(now) && !now->is_too_dear &&
-             offer[i].row->downtime_s.high >= now->downtime_s.low));
-}
-
-/* Losses are played only for a design that would be chosen. */
-static struct choice choose(struct ha_advice *a, struct offer *offer,
-                            bool migrates_freely)
-{
-    const bool stays = !migrates_freely && ha_advice_has_cure(a);
-    bool has_on_demand = false;
-    int least = INT_MAX;
-
-    for (uint32_t i = 0; i < a->n_designs; i++) {
-        has_on_demand |= !offer[i].row->is_only_spot;
-    }
-    for (uint32_t i = 0; i < a->n_designs; i++) {
-        offer[i].is_out = offer[i].row->is_too_dear ||
-                          (has_on_demand && offer[i].row->is_only_spot) ||
-                          (stays && a->design[i].migration != NULL);
-        offer[i].shortfall = offer[i].is_out ? INT_MAX : shortfall(a, offer[i].row);
-        least = offer[i].shortfall < least ? offer[i].shortfall : least;
-    }
-    for (uint32_t i = 0; i < a->n_designs; i++) {
-        offer[i].is_out |= offer[i].shortfall > least || is_unproven(a, offer, i);
-    }
-    for (;;) {
-        const struct choice choice = find_cheapest(a, offer, migrates_freely);
-
-        if (choice.design == a->n_designs) {
-            return (struct choice){a->start_design, HA_ADVICE_PRESENT};
-        }
-        if (choice.design == a->start_design ||
-            ha_path_given_up(&a->path, offer[choice.design].row->waypoint) == NULL) {
-            return choice;
-        }
-        offer[choice.design].is_out = offer[choice.design].gives_up_failure = true;
-    }
-}
-
 /* An estimate that cannot be trusted counts with the upper end of its interval. A model
- * that ends with its first loss counts with the rate of that loss. */
-static struct offer offer_of(const struct ha_advice *a, uint32_t design)
+ * that ends with its first loss counts with the rate of that loss. A zone outage weighs more than a node failure during a drain. */
+static struct ha_contender offer_of(struct ha_advice *a,
+                                    const struct ha_advice_design *d)
 {
-    const struct ha_advice_design *d = &a->design[design];
     const struct ha_advice_row *row = &a->row[d->row];
     const struct sim_service_result *s = ha_focus(&row->finding);
-    struct offer offer = {.row = row, .factor = 1, .verdict = row->verdict};
+    const struct ha_design *design = &row->finding.target->design;
+    const bool is_favoured = ha_is_less(d->downtime_s.value, d->choice_s);
+    struct ha_contender offer = {
+        .estimate_s = d->downtime_s,
+        .downtime_s = s->is_flagged ? d->downtime_s.high : d->choice_s,
+        .factor = 1,
+        .verdict =
+            is_favoured && row->verdict == HA_SLO_MET ? HA_SLO_OPEN : row->verdict,
+        .met_share = row->met_share,
+        .shortfall = shortfall(a, d),
+        .tolerance = 2 * (int)ha_waypoint_survives(&a->waypoints, row->waypoint) +
+                     ha_waypoint_survives_drain(&a->waypoints, row->waypoint),
+        .is_licensed = row->licensed != NULL,
+        .is_too_dear = row->is_too_dear,
+        .is_only_spot = row->is_only_spot,
+        .is_unreliable = row->is_unreliable,
+        .rests_on_guess = is_favoured || row->is_decided_by_guess,
+        .gives_up_failure = ha_path_given_up(&a->path, row->waypoint) != NULL};
 
     if (!d->downtime_s.is_known) {
         offer.downtime_s = s->mttff_s.is_known ? 1 / s->mttff_s.value : HUGE_VAL;
-    } else {
-        offer.downtime_s = s->is_flagged ? d->downtime_s.high : d->choice_s;
     }
-    /* Its verdict is about the reading that favours it. */
-    if (is_less(d->downtime_s.value, d->choice_s) && offer.verdict == HA_SLO_MET) {
-        offer.verdict = HA_SLO_OPEN;
+    if (d->migration != NULL) {
+        offer.upheaval =
+            ha_advice_moves_store(a, d) ? HA_MOVES_STORE : HA_MIGRATES_IN_STORE;
     }
+    for (uint32_t i = 0; row->finding.target->has_design && i < design->n_workloads;
+         i++) {
+        offer.n_pods += design->workload[i]->replicas;
+        if (a->wishes.path.survive.loss > HA_SURVIVES_NONE &&
+            ha_workload_votes(design, design->workload[i])) {
+            offer.n_members += design->workload[i]->replicas;
+        }
+    }
+    offer.price = price_of(a, row, offer.n_pods);
     return offer;
 }
 
 /* ---- other downtimes ---- */
 
-static struct offer offer_at(const struct ha_advice *a, uint32_t design, double factor)
+static struct ha_contender offer_at(const struct ha_advice *a, uint32_t design,
+                                    double factor)
 {
-    struct offer offer = offer_of(a, design);
-    const struct sim_estimate met = offer.row->met_share;
+    const struct ha_advice_row *row = &a->row[a->design[design].row];
+    struct ha_contender offer = a->contest->offer[design];
+    const struct sim_estimate met = row->met_share;
     const struct sim_estimate mean =
-        sim_estimate_scale(ha_focus(&offer.row->finding)->unavailability, factor);
+        sim_estimate_scale(ha_focus(&row->finding)->unavailability, factor);
 
     offer.downtime_s *= factor;
     offer.factor = factor;
@@ -478,7 +202,7 @@ static struct offer offer_at(const struct ha_advice *a, uint32_t design, double 
                                   pow(met.high, factor), met.is_known},
             mean);
         /* A clear miss was simulated only roughly. Its wide interval is no doubt. */
-        if (offer.row->verdict == HA_SLO_MISSED &&
+        if (row->verdict == HA_SLO_MISSED &&
             ha_slo_judge(&a->slo, sim_estimate_exact(pow(met.value, factor)),
                          sim_estimate_exact(mean.value)) == HA_SLO_MISSED) {
             offer.verdict = HA_SLO_MISSED;
@@ -487,10 +211,15 @@ static struct offer offer_at(const struct ha_advice *a, uint32_t design, double 
     return offer;
 }
 
+static bool are_equal(double a_s, double b_s)
+{
+    return !ha_is_less(a_s, b_s) && !ha_is_less(b_s, a_s);
+}
+
 /* Designs with equal downtimes, here and at the best estimates, differ in their
  * verdicts only by chance. */
-static bool are_twins(const struct ha_advice *a, const struct offer *offer, uint32_t i,
-                      uint32_t k)
+static bool are_twins(const struct ha_advice *a, const struct ha_contender *offer,
+                      uint32_t i, uint32_t k)
 {
     return are_equal(offer[i].downtime_s, offer[k].downtime_s) &&
            are_equal(a->design[i].choice_s, a->design[k].choice_s);
@@ -498,15 +227,18 @@ static bool are_twins(const struct ha_advice *a, const struct offer *offer, uint
 
 uint32_t ha_advice_choice_at(struct ha_advice *a, const double *factor)
 {
-    struct offer *offer = sim_arena_calloc(&a->arena, a->n_designs, sizeof(*offer));
+    struct ha_contender *offer =
+        sim_arena_calloc(&a->arena, a->n_designs, sizeof(*offer));
+    struct ha_contest c = *a->contest;
 
+    c.offer = offer;
     for (uint32_t i = 0; i < a->n_designs; i++) {
         offer[i] = offer_at(a, i, factor[i]);
     }
-    const uint32_t other = choose(a, offer, false).design;
+    const uint32_t other = choose(a, &c, false).design;
 
     const uint32_t chosen = a->chosen_design;
-    const double more_usd = price_of(a, &offer[other]) - price_of(a, &offer[chosen]);
+    const double more_usd = offer[other].price - offer[chosen].price;
     const bool is_needed =
         offer[other].verdict == HA_SLO_MET && offer[chosen].verdict == HA_SLO_MISSED;
     /* These verdicts are extrapolated, so an undecided one is no reason to pay more. */
@@ -515,7 +247,7 @@ uint32_t ha_advice_choice_at(struct ha_advice *a, const double *factor)
 
     if (are_twins(a, offer, other, chosen) ||
         (more_usd > -HA_LEAST_USD &&
-         !is_surely_less(a, offer, other, chosen, least_frac))) {
+         !is_surely_less(a, &c, other, chosen, least_frac))) {
         return chosen;
     }
     return other;
@@ -523,17 +255,18 @@ uint32_t ha_advice_choice_at(struct ha_advice *a, const double *factor)
 
 /* Returns a design of another price that other random numbers could have made the
  * choice: the gain of the dearer one is within its noise of 5%. Else NULL. */
-static const char *find_tied(struct ha_advice *a, const struct offer *offer)
+static const char *find_tied(struct ha_advice *a, const struct ha_contender *offer)
 {
     const uint32_t chosen = a->chosen_design;
 
     for (uint32_t i = 0; i < a->n_designs; i++) {
-        const double more_usd = price_of(a, &offer[i]) - price_of(a, &offer[chosen]);
+        const double more_usd = offer[i].price - offer[chosen].price;
         const uint32_t dear = more_usd > 0 ? i : chosen;
         const uint32_t cheap = more_usd > 0 ? chosen : i;
         const double lead_s = offer[cheap].downtime_s - offer[dear].downtime_s;
 
         if (!offer[i].is_out && a->design[i].migration == NULL &&
+            offer[i].n_members == offer[chosen].n_members &&
             fabs(more_usd) >= HA_LEAST_USD &&
             lead_s > HA_SMALL_FRAC * offer[cheap].downtime_s &&
             offer[cheap].downtime_s < FAR_APART * offer[dear].downtime_s &&
@@ -547,7 +280,8 @@ static const char *find_tied(struct ha_advice *a, const struct offer *offer)
 
 void ha_advice_choose(struct ha_advice *a)
 {
-    struct offer *offer = sim_arena_calloc(&a->arena, a->n_designs, sizeof(*offer));
+    struct ha_contender *offer =
+        sim_arena_calloc(&a->arena, a->n_designs, sizeof(*offer));
 
     if (!ha_advice_recommends(a)) {
         a->reason = HA_ADVICE_NONE;
@@ -556,27 +290,30 @@ void ha_advice_choose(struct ha_advice *a)
     a->noise_s = sim_arena_calloc(&a->arena, (size_t)a->n_designs * a->n_designs,
                                   sizeof(double));
     for (uint32_t i = 0; i < a->n_designs; i++) {
-        offer[i] = offer_of(a, i);
+        offer[i] = offer_of(a, &a->design[i]);
     }
-    const struct choice choice = choose(a, offer, false);
+    a->contest = sim_arena_alloc(&a->arena, sizeof(*a->contest));
+    *a->contest = (struct ha_contest){a->n_designs,    a->start_design, offer,
+                                      a->slo.is_asked, a->noise_s,      0};
+
+    const struct ha_choice choice = choose(a, a->contest, false);
     bool is_vague =
         false; /* another design may be better, for all that this run shows */
 
     for (uint32_t i = 0; i < a->n_designs; i++) {
-        a->design[i].survives_less = offer[i].gives_up_failure;
+        a->design[i].survives_less = offer[i].is_passed_over;
         is_vague |=
             choice.reason == HA_ADVICE_NEAR_BEST && offer[i].is_good &&
             offer[i].downtime_s < (1 - HA_WORTH_FRAC) * offer[choice.design].downtime_s;
     }
-    const uint32_t cheapest = choose(a, offer, true).design;
+    const uint32_t cheapest = choose(a, a->contest, true).design;
 
     a->chosen_design = choice.design;
     a->reason = choice.reason;
     a->aside.tied = choice.reason == HA_ADVICE_NEAR_BEST ? find_tied(a, offer) : NULL;
-    if (price_of(a, &offer[cheapest]) <
-            price_of(a, &offer[choice.design]) - HA_LEAST_USD ||
+    if (offer[cheapest].price < offer[choice.design].price - HA_LEAST_USD ||
         (offer[choice.design].verdict == HA_SLO_MISSED &&
-         is_surely_less(a, offer, cheapest, choice.design, HA_SMALL_FRAC))) {
+         is_surely_less(a, a->contest, cheapest, choice.design, HA_SMALL_FRAC))) {
         a->saving_design = cheapest;
         a->reason = a->reason == HA_ADVICE_UNDECIDED ? a->reason : HA_ADVICE_IN_PLACE;
     }

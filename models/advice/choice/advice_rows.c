@@ -113,8 +113,9 @@ static struct ha_advice_row *add(struct ha_advice *a, const struct ha_advice_des
         .licensed =
             store != NULL && ha_store_needs_license(store) ? store->title : NULL,
         .is_added = d->is_added,
-        .is_sole =
-            a->n_designs == 1 && !a->is_search && d->written.request.replicas == 0,
+        .is_proposed = d->action != NULL,
+        .is_sole = a->n_compared == 1 && d->action == NULL && !a->is_search &&
+                   d->written.request.replicas == 0,
         .is_unreliable =
             s->is_flagged && s->unavailability.value > 0 && !(w->twin->fitted_s > 0),
         .is_unreachable = ha_lint_unreachable(&w->lint) != NULL,
@@ -196,7 +197,7 @@ static void add_design(struct ha_advice *a, struct ha_advice_design *d, bool is_
         row->is_fixed = d->best != d->root;
         row->name =
             row->is_fixed ? sim_arena_printf(&a->arena, "%s, fixed", d->name) : d->name;
-        add_rules(a, &row->fixes, d->edits);
+        add_rules(a, &row->fixes, d->fixes.edits);
     }
     for (const struct ha_step *step = a->path.first; is_chosen && step != NULL;
          step = step->next) {
@@ -209,7 +210,8 @@ static void add_design(struct ha_advice *a, struct ha_advice_design *d, bool is_
         d->downtime_s.value < (1 - HA_SMALL_FRAC) * row->downtime_s.value) {
         row->met_share = (struct sim_estimate){.is_known = false};
     }
-    if (row->is_fixed || (is_chosen && !(row->waypoint->twin->fitted_s > 0))) {
+    if (row->is_fixed || row->is_proposed ||
+        (is_chosen && !(row->waypoint->twin->fitted_s > 0))) {
         set_downtime(a, row, d->downtime_s);
     }
     d->row = a->n - 1;
@@ -263,12 +265,17 @@ static void find_difference(struct ha_advice *a, struct ha_advice_row *row)
     const struct ha_advice_row *chosen = &a->row[a->chosen];
     const double year_s = row->finding.result->year_s;
     const bool is_start = row == &a->row[a->start];
+    /* No pair is spent on a design that a proposal has replaced. */
+    const bool is_out = chosen->is_proposed && row->lacks_loss;
+    const struct sim_estimate of_totals =
+        ha_estimate_less(row->downtime_s, chosen->downtime_s);
     struct sim_estimate more = {.is_known = false};
 
     ha_compare(&chosen->finding, &row->finding, &row->against);
     if (is_start) {
         more = ha_path_gain(&a->path);
     } else if (!a->waypoints.is_direct && row->waypoint->lint.design != NULL &&
+               !is_out &&
                row->downtime_s.value < FAR_APART * chosen->downtime_s.value) {
         /* The lead over the design that is given up has decided the choice. */
         more = ha_waypoint_gain(&a->waypoints, row->waypoint, chosen->waypoint,
@@ -276,7 +283,13 @@ static void find_difference(struct ha_advice *a, struct ha_advice_row *row)
                                 row->written == a->start ? HA_SHARP : HA_SCREENING);
     }
     if (more.is_known) {
-        more = span(more, row->downtime_s.value - chosen->downtime_s.value);
+        more = span(more, of_totals.value);
+    }
+    if (of_totals.is_known &&
+        (more.is_known ? ha_half_width(of_totals) < ha_half_width(more) : is_out)) {
+        more = of_totals;
+    }
+    if (more.is_known) {
         row->against.difference = ha_scaled(more, 1 / year_s);
         row->against.verdict = ha_verdict_of(more);
     }
@@ -310,7 +323,7 @@ void ha_advice_list_rows(struct ha_advice *a)
     }
     a->chosen = a->design[a->chosen_design].row;
     a->today = a->row[a->chosen].written;
-    a->asked = a->n_designs == 2 && a->row[a->start].is_added ? 0 : a->start;
+    a->asked = a->n_compared == 2 && a->row[a->start].is_added ? 0 : a->start;
     for (uint32_t i = 0; i < a->n; i++) {
         a->row[i].is_aside = !is_listed(a, i);
     }
@@ -370,7 +383,7 @@ void ha_advice_pair_savings(struct ha_advice *a, const struct ha_comparison *c)
     struct sim_estimate paired_s[HA_MOST_DESIGNS + 1] = {{.is_known = false}};
 
     follow_differences(a, c, paired_s);
-    for (uint32_t i = 0; i < a->n_designs; i++) {
+    for (uint32_t i = 0; i < a->n_compared; i++) {
         struct ha_advice_row *row = &a->row[a->row[a->design[i].row].written];
 
         if (paired_s[i].is_known &&

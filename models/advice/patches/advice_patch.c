@@ -8,6 +8,9 @@
  * is cheaper and still good enough. Only the user can make that trade, and the check on
  * pull requests would stop it. So a plain --fix leaves it out, like a step that loses
  * data, and prints the command that names it.
+ *
+ * If that design needs other zones, nodes or outside systems, the patch leads only to
+ * the interim design, which today's cluster can run. The remaining words are for later.
  */
 #include <string.h>
 
@@ -63,23 +66,40 @@ bool ha_has_same_files(const struct ha_design_request *a,
     return is_same;
 }
 
+/* The settings that choose a design. */
+static struct ha_words design_words(struct ha_advice *a, struct ha_variant variant,
+                                    const struct ha_design *design)
+{
+    struct ha_words words = {0, NULL};
+    const char *const *set;
+
+    ha_variant_spell(&variant, &a->arena, design);
+    for (uint32_t i = 0, n = ha_variant_settings(&variant, &set); i < n; i++) {
+        ha_words_add(&words, &a->arena, set[i]);
+    }
+    return words;
+}
+
+static void add_words(struct ha_advice *a, struct ha_words *words, struct ha_words more)
+{
+    for (uint32_t i = 0; i < more.n; i++) {
+        ha_words_add(words, &a->arena, more.word[i]);
+    }
+}
+
 /* The settings that choose the design come first. */
 static struct ha_words list_words(struct ha_advice *a, const struct ha_advice_design *d,
                                   bool differs)
 {
-    struct ha_variant design = d->written;
     struct ha_words words = {0, NULL};
-    const char *const *set;
 
-    ha_variant_spell(&design, &a->arena, &a->row[a->today].finding.target->design);
-    for (uint32_t i = 0, n = ha_variant_settings(&design, &set); differs && i < n;
-         i++) {
-        ha_words_add(&words, &a->arena, set[i]);
+    if (differs) {
+        words = design_words(a, d->written, &a->row[a->today].finding.target->design);
     }
     a->patch.n_design_settings = words.n;
     for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
-        for (uint32_t i = 0; ha_step_is_advised(step) && i < step->words.n; i++) {
-            ha_words_add(&words, &a->arena, step->words.word[i]);
+        if (ha_step_is_advised(step)) {
+            add_words(a, &words, step->words);
         }
     }
     return words;
@@ -113,12 +133,14 @@ static const char *shortened(struct ha_advice *a, const struct ha_waypoint *at,
     return n_findings == own.n && is_only_of_rule(words, i) ? rule->id : words.word[i];
 }
 
-/* Applies the words, and notes each in its shortest form. */
-static struct ha_edits replay(struct ha_advice *a, struct ha_waypoint *at,
-                              struct ha_words words)
+/* Makes these words the patch of the design `at`, each in its shortest form. */
+static void replay(struct ha_advice *a, struct ha_waypoint *at, struct ha_words words)
 {
+    struct ha_advice_patch *patch = &a->patch;
     struct ha_edits edits = {0, NULL};
 
+    patch->words.n = 0;
+    patch->end_of_word = sim_arena_calloc(&a->arena, words.n + 1, sizeof(uint32_t));
     for (uint32_t i = 0, n = 0; i < words.n; i += n) {
         const bool is_setting = strchr(words.word[i], '=') != NULL;
         const uint32_t first = edits.n;
@@ -128,7 +150,8 @@ static struct ha_edits replay(struct ha_advice *a, struct ha_waypoint *at,
         at = ha_waypoint_after(&a->replay, at, (struct ha_words){n, words.word + i},
                                &edits);
         for (uint32_t k = 0; k < n && edits.n > first; k++) {
-            ha_words_add(&a->patch.words, &a->arena,
+            patch->end_of_word[patch->words.n] = edits.n;
+            ha_words_add(&patch->words, &a->arena,
                          is_setting
                              ? words.word[i + k]
                              : shortened(a, before, words, i,
@@ -136,7 +159,17 @@ static struct ha_edits replay(struct ha_advice *a, struct ha_waypoint *at,
                                                            edits.finding + first}));
         }
     }
-    return edits;
+    patch->lint = ha_edits_as_lint(edits, at->files->lint.design, &a->arena);
+}
+
+static void check(struct ha_advice_patch *patch)
+{
+    /* The printed command names each step, but a plain --fix names none. */
+    patch->lint->may_lose_data = true;
+    ha_fixes_check(patch->lint, &patch->files);
+    patch->lint->may_lose_data = false;
+    patch->has_diff = ha_lint_diff(patch->lint, patch->files.n_files, patch->files.file,
+                                   (struct ha_patch_options){.reveals = true}) != NULL;
 }
 
 static void list_settings(struct ha_advice *a)
@@ -149,12 +182,68 @@ static void list_settings(struct ha_advice *a)
         for (uint32_t k = 0; k < f->n_fixes; k++) {
             ha_words_add(&patch->settings, &a->arena, f->fix[k]);
             if (!ha_lint_is_patched(f) ||
-                (!patch->has_diff && !ha_lint_is_rendered(patch->lint) &&
-                 f->rule == &ha_setting_rule)) {
+                ha_words_set(a->design[a->chosen_design].by_hand, f->fix[k]) ||
+                (a->interim == NULL && !patch->has_diff &&
+                 !ha_lint_is_rendered(patch->lint) && f->rule == &ha_setting_rule)) {
                 ha_words_add(&patch->by_hand, &a->arena, f->fix[k]);
             }
         }
     }
+    patch->has_changes = patch->settings.n > patch->by_hand.n;
+}
+
+/* Divides the words into those for today and those for later. A fix for today's nodes may keep the final design from its own, and is then left out. */
+static void divide(struct ha_advice *a, struct ha_waypoint *root, struct ha_words all)
+{
+    struct ha_advice_patch *patch = &a->patch;
+    struct ha_advice_design *interim = a->interim;
+    struct ha_words now = {0, NULL};
+
+    if (interim->root->variant.refusal == NULL) {
+        now = design_words(a, interim->written, interim->root->lint.design);
+    }
+    if (ha_waypoint_tolerates_more(
+            &a->waypoints, a->path.here,
+            ha_waypoint_after(&a->waypoints, interim->best, all, NULL))) {
+        interim->fixes = (struct ha_step){.to = interim->root};
+    }
+    add_words(a, &now, interim->fixes.words);
+    replay(a, ha_waypoint_after(&a->replay, root, now, NULL), all);
+    for (uint32_t i = 0; i < patch->words.n; i++) {
+        const char *word = patch->words.word[i];
+
+        if (strchr(word, '=') == NULL ||
+            (!ha_words_have(now, word) && !ha_words_have(patch->by_hand, word))) {
+            ha_words_add(&patch->later, &a->arena, word);
+        }
+    }
+    replay(a, root, now);
+    check(patch);
+    patch->has_changes = patch->words.n > 0;
+}
+
+struct ha_words ha_advice_rest(const struct ha_advice *a, struct sim_arena *arena)
+{
+    const struct ha_advice_patch *patch = &a->patch;
+    struct ha_words rest = {0, NULL};
+    bool must_be_named = false;
+    bool is_left = false;
+
+    for (uint32_t i = 0, at = 0; i < patch->words.n; i++) {
+        is_left = is_left && at == patch->end_of_word[i]; /* settings share findings */
+        for (; at < patch->end_of_word[i] && at < patch->lint->n; at++) {
+            is_left |= patch->lint->finding[at].left_out != NULL;
+            must_be_named |= patch->lint->finding[at].lossy_step != NULL;
+        }
+        if (is_left) {
+            ha_words_add(&rest, arena, patch->words.word[i]);
+        }
+    }
+    rest.n = must_be_named ? rest.n : 0;
+    for (uint32_t i = 0; i < patch->later.n; i++) {
+        ha_words_add(&rest, arena, patch->later.word[i]);
+    }
+    return rest;
 }
 
 /* Returns why the chosen design is a trade, or NULL. */
@@ -213,7 +302,7 @@ void ha_advice_make_patch(struct ha_advice *a)
         files.request.n_sets = d->written.n_given;
         files.request.replicas = 0;
     }
-    a->patch.files = files.request;
+    a->patch = (struct ha_advice_patch){.files = files.request};
     if (today->has_design && a->path.wishes.is_untried) {
         ha_advice_list_untried(a);
     }
@@ -225,22 +314,23 @@ void ha_advice_make_patch(struct ha_advice *a)
                                       .rules = a->wishes.rules,
                                       .config = a->wishes.config,
                                       .is_unsimulated = true,
-                                      .arena = a->replay.arena};
+                                      .arena = a->replay.arena,
+                                      .last = a->replay.last};
 
     struct ha_waypoint *root = ha_waypoint_of(&a->replay, &files);
 
-    if (root->variant.refusal == NULL) {
-        const struct ha_edits edits = replay(a, root, list_words(a, d, differs));
-
-        a->patch.lint = ha_edits_as_lint(edits, root->lint.design, &a->arena);
-        /* The printed command names each step, but a plain --fix names none. */
-        a->patch.lint->may_lose_data = true;
-        ha_fixes_check(a->patch.lint, &a->patch.files);
-        a->patch.lint->may_lose_data = false;
-        a->patch.has_diff =
-            ha_lint_diff(a->patch.lint, files.request.n_files, files.request.file,
-                         (struct ha_patch_options){.reveals = true}) != NULL;
-        a->patch.trade = differs ? trade_of(a) : NULL;
-        list_settings(a);
+    if (root->variant.refusal != NULL) {
+        return;
     }
+    const struct ha_words words = list_words(a, d, differs);
+
+    replay(a, root, words);
+    if (a->interim != NULL) {
+        list_settings(a);
+        divide(a, root, words);
+        return;
+    }
+    check(&a->patch);
+    a->patch.trade = differs ? trade_of(a) : NULL;
+    list_settings(a);
 }

@@ -98,6 +98,20 @@ static void sort_by_cost(struct ha_plan *plan)
     }
 }
 
+/* A search does not set a present value, but the user has varied that one too. */
+static void lock_varied(struct ha_plan *plan, struct ha_space space)
+{
+    struct ha_variant first = ha_variant_of(&plan->request);
+    const char *const *set;
+
+    space.is_search = false;
+    (void)ha_space_apply(&space, 0, &first);
+    ha_request_spell_replicas(&first.request, &plan->arena, space.base);
+    for (uint32_t i = ha_variant_settings(&first, &set); plan->n_vary > 0 && i-- > 0;) {
+        ha_words_add(&plan->locked, &plan->arena, set[i]);
+    }
+}
+
 int ha_plan_list(struct ha_plan *plan, const struct ha_design *base,
                  struct sim_err *err)
 {
@@ -111,6 +125,7 @@ int ha_plan_list(struct ha_plan *plan, const struct ha_design *base,
     }
     const uint32_t n = (uint32_t)ha_space_size(&space);
 
+    lock_varied(plan, space);
     plan->n = plan->n_refused = 0;
     plan->design = sim_arena_calloc(&plan->arena, n + 2, sizeof(*plan->design));
     rc = add_design(plan, base, &as_it_is, false, err);

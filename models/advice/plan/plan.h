@@ -75,7 +75,8 @@ struct ha_plan {
     uint32_t base;                 /* index of the design as it is */
     uint32_t fixed; /* of that design with its free fixes; `base` when it has none */
     uint32_t n_refused;
-    const char *varied; /* "store, replicas, members" */
+    const char *varied;     /* "store, replicas, members" */
+    struct ha_words locked; /* a setting for each path of --vary */
 
     /* Filled by ha_plan_search. */
     uint32_t n_found;

@@ -129,7 +129,7 @@ static uint32_t find_undecided(const struct ha_plan *plan)
     return plan->n;
 }
 
-static void add_proposals(struct ha_plan *plan, uint32_t *index)
+static void add_found(struct ha_plan *plan, uint32_t *index)
 {
     uint32_t least = 0;
     uint32_t in_place = plan->base;
@@ -157,6 +157,21 @@ static void add_proposals(struct ha_plan *plan, uint32_t *index)
     add(plan, find_undecided(plan), index);
 }
 
+/* Proposals start from the present design, and from each one that --vary names. */
+static void add_seeds(struct ha_plan *plan)
+{
+    plan->advice.varied = plan->locked;
+    ha_advice_add_seed(&plan->advice, ha_variant_of(&plan->request), NULL);
+    for (uint32_t i = 0; plan->n_vary > 0 && i < plan->n; i++) {
+        struct ha_variant seed = ha_variant_of(&plan->design[i].bare);
+
+        seed.n_given = plan->request.n_sets;
+        if (i != plan->base && i != plan->fixed) {
+            ha_advice_add_seed(&plan->advice, seed, plan->design[i].variant.title);
+        }
+    }
+}
+
 int ha_plan_advise(struct ha_plan *plan, struct sim_err *err)
 {
     struct ha_advice *a = &plan->advice;
@@ -171,22 +186,24 @@ int ha_plan_advise(struct ha_plan *plan, struct sim_err *err)
     if (has_present) {
         add_present(plan, index);
     }
-    add_proposals(plan, index);
+    add_found(plan, index);
     if (a->n_designs == 0) {
         return 0;
     }
     a->waypoints.runner.experience = plan->runner.experience;
     a->is_search = true;
+    add_seeds(plan);
 
     int rc = ha_advice_find(a, 0, err);
 
     a->keeps = a->keeps && has_present;
-    plan->advised = index[a->chosen_design];
+    /* The list of a plan lacks the proposals of its advice. */
+    plan->advised = index[a->chosen_design < a->n_compared ? a->chosen_design : 0];
     if (has_present && a->chosen_design == 0 && a->design[0].fixed != NULL) {
         plan->advised = plan->fixed;
     }
-    plan->best = plan->n_found > 0                 ? plan->found[0]
-                 : a->saving_design < a->n_designs ? index[a->saving_design]
-                                                   : plan->advised;
+    plan->best = plan->n_found > 0                  ? plan->found[0]
+                 : a->saving_design < a->n_compared ? index[a->saving_design]
+                                                    : plan->advised;
     return rc == 0 ? ha_advice_find_gap(a, NULL, err) : rc;
 }

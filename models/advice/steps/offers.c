@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "models/design/reading_words.h"
+#include "models/design/sites.h"
 #include "models/drills/host_scale.h"
 #include "models/drills/outside_losses.h"
 #include "models/fleet/fleet_load.h"
@@ -233,6 +234,13 @@ static bool is_found(const struct ha_lint *lint, const struct ha_workload *w,
     return false;
 }
 
+bool ha_workload_votes(const struct ha_design *design, const struct ha_workload *w)
+{
+    return ha_program_is_quorum(ha_main_program(design, w)) ||
+           w->store_part != HA_STORE_PART_NONE ||
+           (w == design->main && w->node != NULL && design->vcluster.store->is_beside);
+}
+
 void ha_offer_replicas(struct ha_offers *o)
 {
     const struct ha_lint *lint = &o->at->lint;
@@ -245,10 +253,7 @@ void ha_offer_replicas(struct ha_offers *o)
             is_found(lint, w, HA_FIX_COUNT) || !ha_lint_is_needed(lint, w)) {
             continue;
         }
-        const bool votes =
-            ha_program_is_quorum(ha_main_program(design, w)) ||
-            w->store_part != HA_STORE_PART_NONE ||
-            (w == design->main && w->node != NULL && design->vcluster.store->is_beside);
+        const bool votes = ha_workload_votes(design, w);
         const uint32_t n = w->replicas + (votes ? 2 : 1);
 
         if (n <= (votes ? MOST_MEMBERS : MOST_REPLICAS)) {
@@ -291,7 +296,6 @@ void ha_offer_zones(struct ha_offers *o)
 {
     const struct ha_lint *lint = &o->at->lint;
     const struct ha_design *design = lint->design;
-    struct ha_change change = {.arena = &o->all->arena, .base = design};
 
     for (uint32_t i = 0; i < lint->n; i++) {
         if (lint->finding[i].rule == &ha_lint_rules[HA_LINT_quorum_zone]) {
@@ -310,11 +314,7 @@ void ha_offer_zones(struct ha_offers *o)
     struct ha_step *step = add(o, "zones", "zones", TEXT("run in %d zones", ZONES));
 
     step->needs = lacks_third ? "a third zone" : "two more zones";
-    ha_vary_zones.set(&change, TEXT("%d", ZONES));
-    step->own_words = (struct ha_words){0, NULL};
-    for (uint32_t i = 0; i < change.request.n_sets; i++) {
-        add_word(o, step, change.request.set[i]);
-    }
+    add_word(o, step, ha_zones_setting(&o->all->arena, design, ZONES));
 }
 
 /* Returns the host with `more` nodes in each zone, if the service then survives a zone.

@@ -24,7 +24,7 @@ bool ha_path_can_buy(const struct ha_path *p, const struct ha_step *step)
 
     return step->state == HA_STEP_UNTRIED && step->to != NULL && step->has_price &&
            step->needs == NULL && step->service == NULL && !step->is_locked &&
-           !ha_step_is_free(step) &&
+           !ha_step_is_free(step) && !p->wishes.is_complete &&
            (budget <= 0 ||
             ha_cost_own(&p->here->variant.target->cost) + step->usd_month <=
                 budget + HA_LEAST_USD);

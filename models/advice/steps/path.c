@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The order of a path. Free steps are decided first, so that nobody pays for a gain
+ * The order of a path. The key fixes come first (free_fixes.c). The other free steps are decided next, so that nobody pays for a gain
  * that a free step has too. Then come paid steps, then good practice. At the end the
  * large steps are put in order (step_order.c).
  *
@@ -14,6 +14,7 @@
 #include "models/design/releases.h"
 #include "models/text/estimate_text.h"
 #include "models/advice/steps/path_internal.h"
+#include "models/analysis/fitted_totals.h"
 
 #define UNJUSTIFIED "it needs a migration, which meets no further requirement"
 
@@ -200,6 +201,7 @@ static void take_large(struct ha_path *p, enum range range)
 
 void ha_path_take_free(struct ha_path *p)
 {
+    ha_path_take_key(p);
     take_large(p, FREE);
 }
 
@@ -259,6 +261,9 @@ static void judge_paid(struct ha_path *p, struct ha_step *step, enum ha_verdict 
     } else if (is_large && ha_step_needs_requirement(p, step)) {
         step->state = HA_STEP_UNNEEDED;
         step->why_not = UNJUSTIFIED;
+    } else if (is_large && p->wishes.is_complete) {
+        step->state = HA_STEP_UNNEEDED;
+        step->why_not = "the requirements are met without it";
     } else if (is_large) {
         step->why_not = "it costs more than --budget allows";
     } else if (step->saved_s.value >= HA_WORTH_FRAC * step->level_s) {
@@ -419,6 +424,7 @@ void ha_path_finish(struct ha_path *p)
     if (p->wishes.is_untried) {
         ha_path_list(p, HA_OFFER(fixes));
     }
+    ha_path_take_key(p);
     take_large(p, has_paid && !p->all->runner.slo.is_asked ? URGENT : FREE);
     if (has_paid && !is_over(p)) {
         const struct ha_waypoint *before = p->here;
@@ -428,6 +434,7 @@ void ha_path_finish(struct ha_path *p)
         if (p->lacks_loss && p->here != before) {
             slo = take_paid(p);
         }
+        ha_path_take_key(p);
         screen(p, ALL);
     }
     if (!is_over(p)) {
@@ -443,6 +450,25 @@ void ha_path_finish(struct ha_path *p)
     measure_remedies(p);
     append_open(p);
     give_ranks(p);
+}
+
+void ha_path_settle(struct ha_path *p, struct sim_estimate level_s)
+{
+    struct ha_step *vaguest = NULL;
+
+    for (struct ha_step *step = p->first; step != NULL; step = step->next) {
+        if (step->state == HA_STEP_ADVISED && step->saved_s.is_known &&
+            (vaguest == NULL ||
+             ha_half_width(step->saved_s) > ha_half_width(vaguest->saved_s))) {
+            vaguest = step;
+        }
+    }
+    if (vaguest != NULL) {
+        vaguest->saved_s =
+            ha_estimate_moved(vaguest->saved_s, vaguest->saved_s.value +
+                                                    p->level_s.value - level_s.value);
+        p->level_s = level_s;
+    }
 }
 
 void ha_path_try_each(struct ha_path *p, struct ha_waypoints *all,

@@ -29,6 +29,7 @@ struct ha_path_wishes {
     struct ha_tolerance survive;
     struct ha_objectives objectives; /* --rto and --rpo */
     bool may_add_region;
+    bool is_complete; /* the chosen design meets the requirements: nothing is bought */
     bool stays_in_place;     /* only a requirement justifies a migration */
     double budget_usd_month; /* 0: no limit */
     struct ha_words locked;  /* settings whose paths no step may change */
@@ -78,10 +79,15 @@ void ha_path_try_each(struct ha_path *path, struct ha_waypoints *all,
                       const struct ha_variant *written, uint32_t workloads,
                       struct sim_estimate downtime_s, struct sim_estimate changeable_s);
 
-/* Returns a design with all its free fixes but the harmful ones, and appends the fixes
- * to `edits` (may be NULL). */
+/* Returns the step from a design to that design with its key fixes (free_fixes.c). Its gain is not measured. */
+struct ha_step ha_path_key_fixes(struct ha_path *path, struct ha_waypoint *design);
+
+/* Returns a design with its key fixes and its other harmless free fixes. `fixes` (may be NULL) gets them as one step. */
 struct ha_waypoint *ha_path_fixed(struct ha_path *path, struct ha_waypoint *design,
-                                  struct ha_edits *edits);
+                                  struct ha_step *fixes);
+
+/* Ends a finished path at this downtime, which is known more precisely. The step with the widest interval takes the difference, so that the gains still add up. */
+void ha_path_settle(struct ha_path *path, struct sim_estimate level_s);
 
 /* Returns what the advised steps gain together. */
 struct sim_estimate ha_path_gain(const struct ha_path *path);

@@ -39,6 +39,20 @@ bool ha_step_doubles_pods(const struct ha_step *step);
 
 /* ---- step_trial.c ---- */
 
+/* Returns the steps of these kinds that a design allows. */
+struct ha_step *ha_path_offered(struct ha_path *path, struct ha_waypoint *at,
+                                unsigned kinds);
+
+/* Does the step change what is compared, or another service than the wished one? */
+bool ha_step_is_locked(const struct ha_path *path, const struct ha_step *step);
+
+/* Sets the price of the way from a design to step->to. */
+void ha_step_find_price(const struct ha_waypoint *from, struct ha_step *step);
+
+/* Does `from` suffice for --survive, while `to` does not? */
+bool ha_path_gives_up_requirement(const struct ha_path *path, struct ha_waypoint *from,
+                                  struct ha_waypoint *to);
+
 /* Makes path->open the steps of these kinds that path->here allows. Those that were
  * offered before keep what is known about them. */
 void ha_path_list(struct ha_path *path, unsigned kinds);
@@ -68,13 +82,21 @@ bool ha_step_harms(struct ha_path *path, struct ha_step *step, bool plays_losses
  * the path. */
 void ha_path_take(struct ha_path *path, struct ha_step *step);
 
+/* ---- free_fixes.c ---- */
+
+/* Takes the key fixes of path->here. */
+void ha_path_take_key(struct ha_path *path);
+
+/* Extends an applied step by the free fixes that it calls for. */
+void ha_step_add_fixes(struct ha_path *path, struct ha_step *step);
+
 /* ---- step_migration.c ---- */
 
 /* Is it a migration that only a requirement may ask for? The step must be applied. */
 bool ha_step_needs_requirement(const struct ha_path *path, const struct ha_step *step);
 
-/* Does this free fix of the design `at` need a migration, although it neither saves 1%
- * of the downtime nor tolerates a further failure? No advice includes such a fix. */
+/* Does this free fix of the design `at` need a migration, although it does not save 1%
+ * of the downtime? No advice includes such a fix, unless it is a key fix. */
 bool ha_fix_is_minor_migration(struct ha_path *path, struct ha_waypoint *at,
                                const struct ha_step *fix);
 
@@ -93,7 +115,7 @@ void ha_path_take_small(struct ha_path *path);
 
 /* ---- step_order.c ---- */
 
-/* Takes the open free steps that --survive needs, and orders all that are taken. */
+/* Marks the taken steps that --survive needs, and orders all that are taken. */
 void ha_path_put_in_order(struct ha_path *path);
 
 /* ---- paid_steps.c ---- */

@@ -32,6 +32,11 @@ enum ha_step_state {
     HA_STEP_UNTRIED    /* it was not simulated */
 };
 
+struct ha_steps_list {
+    uint32_t n;
+    struct ha_step **step;
+};
+
 struct ha_step {
     /* As it is offered. */
     const char *id;      /* equal in all designs that allow it: "no-budget etcd" */
@@ -70,12 +75,13 @@ struct ha_step {
     bool is_sharp; /* more than a screening */
     bool has_price;
     double usd_month;
-    struct ha_words with;          /* ids of these fixes */
-    const struct ha_step *key_fix; /* one of them, without which it gains little */
+    struct ha_words with;           /* ids of these fixes */
+    struct ha_steps_list key_fixes; /* those of them that a tolerated failure needs */
     struct ha_words dropped; /* ids of fixes that it calls for, but that do harm */
 
     enum ha_step_state state;
     bool is_minor;       /* by ha_fix_is_minor_migration */
+    bool is_key;         /* a free fix that a tolerated failure needs (free_fixes.c) */
     bool is_needed;      /* without it, the advised design would miss --survive */
     bool is_settled;     /* it does harm among other steps, and is not tried again */
     bool is_whole;       /* no half of its parts explains its effect */
@@ -105,7 +111,21 @@ const char *ha_step_id(struct sim_arena *arena, const struct ha_lint *lint,
 const char *ha_step_name(struct sim_arena *arena, const char *pattern,
                          const char *title);
 
-/* Returns `what`, which names the step, and its key fix: "run 3 nodes and give the API
+/* Appends a step. Other copies of the list stay as they are. */
+void ha_steps_add(struct ha_steps_list *list, struct sim_arena *arena,
+                  struct ha_step *step);
+
+/* Returns `first` (may be NULL) and the names of the steps as one clause: "keep 3 replicas and spread the control plane and etcd over the zones". NULL if there is neither. */
+const char *ha_steps_words(struct sim_arena *arena, const char *first,
+                           struct ha_steps_list steps);
+
+/* Does the step set one of the paths that these settings have? */
+bool ha_step_changes(const struct ha_step *step, struct ha_words settings);
+
+/* Does each pod of the workload hold a member of a quorum? */
+bool ha_workload_votes(const struct ha_design *design, const struct ha_workload *w);
+
+/* Returns `what`, which names the step, and its key fixes: "run 3 nodes and give the API
  * a virtual IP". */
 const char *ha_step_and_fix(struct sim_arena *arena, const struct ha_step *step,
                             const char *what);

@@ -14,6 +14,8 @@
 
 #define LEAST_GROUP 3 /* fewer fixes are judged one by one, except single pods */
 
+#define SHORT_CLAUSE 32 /* characters; a longer clause ends with a comma */
+
 #define TEXT(...) sim_arena_printf(&p->all->arena, __VA_ARGS__)
 
 bool ha_step_has(const struct ha_step *step, const char *id)
@@ -162,4 +164,60 @@ void ha_step_split(struct ha_step *group, const struct ha_step *first,
     second->next = group->next;
     *group = *first;
     group->next = second;
+}
+
+/* ---- several steps in one sentence ---- */
+
+void ha_steps_add(struct ha_steps_list *list, struct sim_arena *arena,
+                  struct ha_step *step)
+{
+    struct ha_step **longer =
+        sim_arena_calloc(arena, list->n + 1, sizeof(struct ha_step *));
+
+    for (uint32_t i = 0; i < list->n; i++) {
+        longer[i] = list->step[i];
+    }
+    longer[list->n++] = step;
+    list->step = longer;
+}
+
+/* Do two steps make the same change to one workload each? */
+static bool share_words(const struct ha_step *a, const struct ha_step *b)
+{
+    return a->pattern != NULL && b->pattern != NULL && a->n_parts + b->n_parts == 0 &&
+           strcmp(a->pattern, b->pattern) == 0;
+}
+
+const char *ha_steps_words(struct sim_arena *arena, const char *first,
+                           struct ha_steps_list steps)
+{
+    const char *text = first;
+
+    for (uint32_t i = 0; i < steps.n; i++) {
+        const struct ha_step *step = steps.step[i];
+        const char *name = step->name;
+
+        if (i + 1 < steps.n && share_words(step, steps.step[i + 1])) {
+            i++;
+            name =
+                ha_step_name(arena, step->pattern,
+                             sim_arena_printf(arena, "%s and %s", step->workload_title,
+                                              steps.step[i]->workload_title));
+        }
+        if (text == NULL) {
+            text = name;
+        } else if (i + 1 < steps.n) {
+            text = sim_arena_printf(arena, "%s, %s", text, name);
+        } else {
+            text = sim_arena_printf(arena, "%s%s and %s", text,
+                                    strlen(text) > SHORT_CLAUSE ? "," : "", name);
+        }
+    }
+    return text;
+}
+
+const char *ha_step_and_fix(struct sim_arena *arena, const struct ha_step *step,
+                            const char *what)
+{
+    return ha_steps_words(arena, what, step->key_fixes);
 }

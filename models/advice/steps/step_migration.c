@@ -45,26 +45,6 @@ bool ha_step_needs_requirement(const struct ha_path *path, const struct ha_step 
            ha_step_migration(&path->all->arena, path, step) != NULL;
 }
 
-/* A rule in place of luck is worth a migration only if a requirement asks for it. */
-static bool tolerates_more(const struct ha_path *path, struct ha_waypoint *from,
-                           struct ha_waypoint *to)
-{
-    struct ha_waypoints *all = path->all;
-
-    if (path->wishes.survive.loss >= HA_SURVIVES_ZONE &&
-        ha_waypoint_luck(from) != NULL && ha_waypoint_luck(to) == NULL) {
-        return true;
-    }
-    const enum ha_survives most = from->variant.target->design.host.regions != NULL
-                                      ? HA_SURVIVES_REGION
-                                      : HA_SURVIVES_ZONE;
-    const enum ha_survives before = ha_waypoint_survives(all, from);
-
-    return (before < most && ha_waypoint_survives(all, to) > before) ||
-           (!ha_waypoint_survives_drain(all, from) &&
-            ha_waypoint_survives_drain(all, to));
-}
-
 /* Has the path found that this fix gains too little for the user's design? It is not
  * measured again for other sizes of that design. */
 static bool is_known_minor(const struct ha_path *path, const struct ha_waypoint *at,
@@ -90,16 +70,6 @@ static bool gains(struct ha_path *path, struct ha_waypoint *from,
     return ha_step_gains(&trial, HA_SMALL_FRAC);
 }
 
-/* Is it the fix for the lucky placement on which a required zone outage rests? The
- * volumes could also be removed, so that each of the two would seem needless. */
-static bool ends_luck(const struct ha_path *path, const struct ha_waypoint *at,
-                      const struct ha_step *fix)
-{
-    return path->wishes.survive.loss >= HA_SURVIVES_ZONE && fix->finding != NULL &&
-           fix->finding->rule == &ha_lint_rules[HA_LINT_shared_zone] &&
-           ha_waypoint_luck(at) != NULL;
-}
-
 /* The fix is measured together with the other free fixes, because two may gain only
  * together: a zone outage is tolerated only when the API and etcd are both spread. A
  * fix that it makes needless is left out on both sides, or each would seem to gain
@@ -107,9 +77,11 @@ static bool ends_luck(const struct ha_path *path, const struct ha_waypoint *at,
 bool ha_fix_is_minor_migration(struct ha_path *path, struct ha_waypoint *at,
                                const struct ha_step *fix)
 {
-    if (ha_step_migration(&path->all->arena, path, fix) == NULL ||
-        ends_luck(path, at, fix)) {
+    if (ha_step_migration(&path->all->arena, path, fix) == NULL) {
         return false;
+    }
+    if (is_known_minor(path, at, fix)) {
+        return true;
     }
     struct ha_offers offers = {.all = path->all, .at = at, .service = path->service};
     struct ha_waypoint *from = at;
@@ -127,8 +99,7 @@ bool ha_fix_is_minor_migration(struct ha_path *path, struct ha_waypoint *at,
             to = next;
         }
     }
-    return !tolerates_more(path, from, to) &&
-           (is_known_minor(path, at, fix) || !gains(path, from, to));
+    return !gains(path, from, to);
 }
 
 static bool is_unwanted(const void *path, const struct ha_lint *lint,

@@ -31,8 +31,8 @@ static bool tolerates(struct ha_path *p, struct ha_step *const *step, uint32_t n
            ha_waypoint_suffices(p->all, w, p->wishes.survive);
 }
 
-/* Marks the steps that --survive needs, and takes those of them that are open. */
-static void take_needed(struct ha_path *p)
+/* Marks the steps that --survive needs. */
+static void mark_needed(struct ha_path *p)
 {
     struct ha_step *step[MOST_STEPS] = {NULL};
     uint32_t n = 0;
@@ -45,28 +45,11 @@ static void take_needed(struct ha_path *p)
         s->is_needed = true;
         step[n++] = s;
     }
-    const uint32_t n_taken = n;
-    const bool is_short = !tolerates(p, step, n);
-
-    for (struct ha_step *s = p->open; is_short && s != NULL && n < MOST_STEPS;
-         s = s->next) {
-        if (s->state == HA_STEP_UNTRIED && s->to != NULL && s->service == NULL &&
-            ha_step_is_free(s)) {
-            s->is_needed = true;
-            step[n++] = s;
-        }
-    }
     const bool is_met = tolerates(p, step, n);
 
     for (uint32_t i = n; i-- > 0;) {
         step[i]->is_needed = false;
         step[i]->is_needed = is_met && !tolerates(p, step, n);
-    }
-    for (uint32_t i = n_taken; i < n; i++) {
-        if (step[i]->is_needed && ha_step_apply(p, step[i])) {
-            ha_step_measure(p, step[i], true);
-            ha_path_take(p, step[i]);
-        }
     }
 }
 
@@ -121,7 +104,7 @@ static bool is_new_way(struct ha_path *p, struct ha_step *const *taken, uint32_t
 
 void ha_path_put_in_order(struct ha_path *p)
 {
-    take_needed(p);
+    mark_needed(p);
 
     struct ha_step *taken[HA_MOST_TAKEN];
     const uint32_t n = list_taken(p, taken);
@@ -139,7 +122,7 @@ void ha_path_put_in_order(struct ha_path *p)
                               step->words, &step->edits);
         ha_step_measure(p, step, true);
         if (ha_step_is_free(step) && !ha_step_gains(step, HA_SMALL_FRAC) &&
-            step->words.n == 1 && !step->is_needed) {
+            step->words.n == 1 && !step->is_needed && !step->is_key) {
             step->state = HA_STEP_PRACTICE;
         }
         ha_path_take(p, step);

@@ -9,8 +9,7 @@
 #include "models/text/estimate_text.h"
 #include "models/advice/steps/path_internal.h"
 
-#define MOST_KEPT   16 /* designs with samples */
-#define MOST_ROUNDS 3  /* of fixes that other fixes call for */
+#define MOST_KEPT 16 /* designs with samples */
 /* A downtime that subtraction gives less precisely than this is simulated. */
 #define VAGUE_LEVEL 0.08
 
@@ -18,22 +17,23 @@
 
 /* ---- what is offered ---- */
 
-static bool is_locked(const struct ha_path *p, const struct ha_step *step)
+bool ha_step_changes(const struct ha_step *step, struct ha_words settings)
 {
     const struct ha_lint_finding *f = step->finding;
     const uint32_t n = f != NULL ? f->n_fixes : step->own_words.n;
 
     for (uint32_t i = 0; i < n; i++) {
-        const char *setting = f != NULL ? f->fix[i] : step->own_words.word[i];
-
-        for (uint32_t k = 0; k < p->wishes.locked.n; k++) {
-            if (strncmp(setting, p->wishes.locked.word[k], strcspn(setting, "=") + 1) ==
-                0) {
-                return true;
-            }
+        if (ha_words_set(settings, f != NULL ? f->fix[i] : step->own_words.word[i])) {
+            return true;
         }
     }
-    return p->wishes.is_own_service && step->service != NULL;
+    return false;
+}
+
+bool ha_step_is_locked(const struct ha_path *p, const struct ha_step *step)
+{
+    return ha_step_changes(step, p->wishes.locked) ||
+           (p->wishes.is_own_service && step->service != NULL);
 }
 
 /* A note about another service is no reason to change a design that has no mistake. */
@@ -61,8 +61,8 @@ static bool wants_region(const struct ha_path *p)
             !ha_recovery_meets(&p->start->variant.target->recovery, &w->objectives));
 }
 
-static struct ha_step *offered(struct ha_path *p, struct ha_waypoint *at,
-                               unsigned kinds)
+struct ha_step *ha_path_offered(struct ha_path *p, struct ha_waypoint *at,
+                                unsigned kinds)
 {
     struct ha_offers offers = {.all = p->all,
                                .at = at,
@@ -84,7 +84,7 @@ static bool is_wanted(const struct ha_path *p, struct ha_step *step)
 {
     const bool is_size = step->finding == NULL && step->workload != HA_NO_WORKLOAD;
 
-    step->is_locked = is_locked(p, step);
+    step->is_locked = ha_step_is_locked(p, step);
     return (!step->is_locked || (is_size && p->lacks_loss)) &&
            ha_steps_find(p->first, step->id) == NULL &&
            (p->wishes.rules.n == 0 || ha_words_have(p->wishes.rules, step->rule)) &&
@@ -96,7 +96,7 @@ void ha_path_list(struct ha_path *p, unsigned kinds)
 {
     struct ha_step *known = p->open;
 
-    p->open = offered(p, p->here, kinds);
+    p->open = ha_path_offered(p, p->here, kinds);
     for (struct ha_step **at = &p->open; *at != NULL;) {
         if (is_wanted(p, *at)) {
             at = &(*at)->next;
@@ -123,7 +123,7 @@ void ha_path_list(struct ha_path *p, unsigned kinds)
 
 /* ---- applying ---- */
 
-static void find_price(const struct ha_waypoint *from, struct ha_step *step)
+void ha_step_find_price(const struct ha_waypoint *from, struct ha_step *step)
 {
     const struct ha_cost *before = &from->variant.target->cost;
     const struct ha_cost *after = &step->to->variant.target->cost;
@@ -147,93 +147,13 @@ void ha_step_add_ids(struct ha_path *p, struct ha_step *step, const struct ha_st
     }
 }
 
-/* Returns false if the step cannot run with the fix, costs more, or would need a
- * migration for little gain. */
-static bool add_fix(struct ha_path *p, struct ha_step *step, struct ha_step *fix)
-{
-    struct ha_edits edits = step->edits;
-
-    fix->to = ha_waypoint_after(p->all, step->to, fix->own_words, &edits);
-    if (fix->to == step->to || fix->to->variant.refusal != NULL) {
-        return fix->to == step->to; /* an earlier fix has corrected it */
-    }
-    find_price(step->to, fix);
-    if (!ha_step_is_free(fix) || ha_fix_is_minor_migration(p, step->to, fix)) {
-        return false;
-    }
-    ha_words_add(&step->words, &p->all->arena, fix->own_words.word[0]);
-    ha_step_add_ids(p, step, fix);
-    step->edits = edits;
-    step->to = fix->to;
-    if (step->key_fix == NULL && fix->finding->rule->is_fatal) {
-        step->key_fix = fix;
-    }
-    return true;
-}
-
-/* Returns the fixes of step->to that are neither `seen` nor `done`, and adds them to
- * the latter. A further zone may end the harm of a fix, so it gets harmful ones too. */
-static struct ha_step *list_new_fixes(struct ha_path *p, const struct ha_step *step,
-                                      struct ha_step *seen, struct ha_words *done)
-{
-    struct ha_step *first = offered(p, step->to, HA_OFFER(fixes));
-
-    for (struct ha_step **at = &first; *at != NULL;) {
-        const struct ha_step *fix = *at;
-
-        if (!fix->is_setting || fix->own_words.n == 0 || is_locked(p, fix) ||
-            ha_words_have(*done, fix->id) ||
-            (ha_path_is_harmful(p, fix->id) ? step->needs == NULL
-                                            : ha_steps_find(seen, fix->id) != NULL)) {
-            *at = fix->next;
-        } else {
-            ha_words_add(done, &p->all->arena, fix->id);
-            at = &(*at)->next;
-        }
-    }
-    return ha_steps_group(p, step->to, first, NULL);
-}
-
-/* Appends the free fixes of step->to. With `only_new`, those that path->here lacks. */
-static void add_free_fixes(struct ha_path *p, struct ha_step *step, bool only_new)
-{
-    struct ha_step *seen = only_new ? offered(p, p->here, HA_OFFER(fixes)) : NULL;
-    struct ha_words done = {0, NULL};
-    uint32_t n_before = UINT32_MAX;
-
-    for (int round = 0; round < MOST_ROUNDS && n_before != step->words.n; round++) {
-        n_before = step->words.n;
-        for (struct ha_step *fix = list_new_fixes(p, step, seen, &done); fix != NULL;
-             fix = fix->next) {
-            while (!add_fix(p, step, fix) && fix->n_parts > 0) {
-                ha_step_split(fix, ha_step_half(p, fix, false),
-                              ha_step_half(p, fix, true));
-            }
-        }
-    }
-}
-
-struct ha_waypoint *ha_path_fixed(struct ha_path *p, struct ha_waypoint *design,
-                                  struct ha_edits *edits)
-{
-    struct ha_step all = {.to = design};
-
-    if (design->variant.refusal == NULL && !p->wishes.is_untried) {
-        add_free_fixes(p, &all, false);
-    }
-    if (edits != NULL) {
-        *edits = all.edits;
-    }
-    return all.to;
-}
-
 static bool apply_alone(struct ha_path *p, struct ha_step *step)
 {
     step->from = p->here;
     step->title = step->name;
     step->words = step->own_words;
     step->with = (struct ha_words){0, NULL};
-    step->key_fix = NULL;
+    step->key_fixes.n = 0;
     step->edits = (struct ha_edits){0, NULL};
     step->to = ha_waypoint_after(p->all, step->design != NULL ? step->design : p->here,
                                  step->words, &step->edits);
@@ -242,26 +162,23 @@ static bool apply_alone(struct ha_path *p, struct ha_step *step)
         step->why_not = TEXT("it cannot run: %s", step->to->variant.refusal->message);
         return false;
     }
-    find_price(p->here, step);
+    ha_step_find_price(p->here, step);
     return true;
-}
-
-const char *ha_step_and_fix(struct sim_arena *arena, const struct ha_step *step,
-                            const char *what)
-{
-    return step->key_fix != NULL
-               ? sim_arena_printf(arena, "%s and %s", what, step->key_fix->name)
-               : what;
 }
 
 static void give_title(struct ha_path *p, struct ha_step *step)
 {
-    const uint32_t n = step->with.n - (step->key_fix != NULL);
+    uint32_t n = step->with.n;
+
+    for (uint32_t i = 0; i < step->key_fixes.n; i++) {
+        n -=
+            step->key_fixes.step[i]->n_parts > 0 ? step->key_fixes.step[i]->n_parts : 1;
+    }
 
     step->title = ha_step_and_fix(&p->all->arena, step, step->name);
     if (n > 0) {
         step->title = TEXT("%s, with %u %sfree fix%s", step->title, n,
-                           step->key_fix != NULL ? "more " : "", n == 1 ? "" : "es");
+                           step->key_fixes.n > 0 ? "more " : "", n == 1 ? "" : "es");
     }
 }
 
@@ -275,9 +192,9 @@ bool ha_step_apply(struct ha_path *p, struct ha_step *step)
     if (!apply_alone(p, step)) {
         return false;
     }
-    if (!step->is_setting && step->dropped.n == 0) {
-        add_free_fixes(p, step, true);
-        find_price(p->here, step);
+    if (!step->is_setting) {
+        ha_step_add_fixes(p, step);
+        ha_step_find_price(p->here, step);
     }
     give_title(p, step);
     return true;
@@ -326,7 +243,8 @@ static void try_without_fixes(struct ha_path *p, struct ha_step *step)
 {
     struct ha_step alone = *step;
 
-    if (!apply_alone(p, &alone)) {
+    alone.dropped = step->with; /* so that it gets only its key fixes */
+    if (!ha_step_apply(p, &alone) || alone.to == step->to) {
         return;
     }
     ha_step_measure(p, &alone, true);
@@ -334,7 +252,8 @@ static void try_without_fixes(struct ha_path *p, struct ha_step *step)
         ha_waypoint_gain(p->all, alone.to, step->to,
                          step->level_s - fmax(alone.saved_s.value, 0), HA_SHARP)
                 .value < -HA_SMALL_FRAC * (step->level_s - alone.saved_s.value)) {
-        alone.dropped = step->with;
+        alone.dropped.word += alone.with.n;
+        alone.dropped.n -= alone.with.n;
         *step = alone;
     }
 }
@@ -407,6 +326,13 @@ const char *ha_path_given_up(const struct ha_path *p, struct ha_waypoint *w)
     return NULL;
 }
 
+bool ha_path_gives_up_requirement(const struct ha_path *p, struct ha_waypoint *from,
+                                  struct ha_waypoint *to)
+{
+    return !ha_waypoint_suffices(p->all, to, p->wishes.survive) &&
+           ha_waypoint_suffices(p->all, from, p->wishes.survive);
+}
+
 bool ha_step_harms(struct ha_path *p, struct ha_step *step, bool plays_losses)
 {
     const double small_s = HA_SMALL_FRAC * step->level_s;
@@ -435,6 +361,9 @@ bool ha_step_harms(struct ha_path *p, struct ha_step *step, bool plays_losses)
     } else if (plays_losses && ha_path_given_up(p, step->to) != NULL) {
         step->why_not = TEXT("the service would no longer tolerate %s",
                              ha_path_given_up(p, step->to));
+    } else if (plays_losses && ha_path_gives_up_requirement(p, p->here, step->to)) {
+        step->why_not = TEXT("the service would no longer tolerate %s",
+                             ha_tolerance_words(p->wishes.survive));
     } else {
         return false;
     }

@@ -34,6 +34,16 @@ bool ha_words_have(struct ha_words words, const char *word)
     return false;
 }
 
+bool ha_words_set(struct ha_words words, const char *setting)
+{
+    for (uint32_t i = 0; i < words.n; i++) {
+        if (strncmp(words.word[i], setting, strcspn(setting, "=") + 1) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void add_edit(struct ha_edits *edits, struct sim_arena *arena,
                      const struct ha_lint_finding *f)
 {

@@ -62,6 +62,9 @@ void ha_words_add(struct ha_words *words, struct sim_arena *arena, const char *w
 /* Is this one of the words? */
 bool ha_words_have(struct ha_words words, const char *word);
 
+/* Does one of the words set the path of this setting? */
+bool ha_words_set(struct ha_words words, const char *setting);
+
 /* Returns the number of words from `first` on that are applied together: one fix, or
  * all settings that follow each other. */
 uint32_t ha_words_together(struct ha_words words, uint32_t first);
@@ -155,6 +158,10 @@ bool ha_waypoint_tolerates(struct ha_waypoints *all, struct ha_waypoint *w,
 /* Is the design enough for these failures? See `suffices` in struct ha_judgement. */
 bool ha_waypoint_suffices(struct ha_waypoints *all, struct ha_waypoint *w,
                           struct ha_tolerance needed);
+
+/* Does `w` tolerate a failure that the other design does not, or only by luck? */
+bool ha_waypoint_tolerates_more(struct ha_waypoints *all, struct ha_waypoint *w,
+                                struct ha_waypoint *than);
 
 /* Frees all waypoints and texts. */
 void ha_waypoints_release(struct ha_waypoints *all);

@@ -90,7 +90,7 @@ const char *ha_benefit_words(struct ha_advice *a, const struct ha_decision *d)
 {
     const struct ha_decision_row *r = d->recommended;
 
-    if (a->chosen_design == a->start_design) {
+    if (a->chosen_design == a->start_design || r->row->is_proposed) {
         return NULL;
     }
     struct ha_waypoint *kept = a->row[a->design[a->start_design].row].waypoint;

@@ -251,8 +251,8 @@ static const char *doubt(struct ha_advice *a)
 
     if (a->aside.tied != NULL) {
         return TEXT(
-            "The choice between this design and %s is undecided: their downtimes "
-            "differ by about the %.0f%% that justify a higher cost.",
+            "The choice between this design and %s is undecided: this run is too short "
+            "to show whether the higher cost saves %.0f%% of the downtime.",
             quoted(a, a->aside.tied), 100 * HA_WORTH_FRAC);
     }
     if (!doubt->changes) {
@@ -309,7 +309,7 @@ static const char *caveat(struct ha_advice *a)
                "for days, which the figures leave out. Add on-demand nodes.";
     }
     if (row->licensed != NULL &&
-        (a->n_designs > 1 || a->row[a->start].licensed == NULL)) {
+        (a->n_compared > 1 || a->row[a->start].licensed == NULL)) {
         return TEXT("%s Costs exclude licences.",
                     ha_store_licence(design->vcluster.store));
     }
@@ -320,10 +320,6 @@ static const char *caveat(struct ha_advice *a)
             "The smaller cluster is enough only if nothing else runs on it%s.",
             ha_hint(a, ": check with --set host.usage=60%, or with nines fleet"));
     }
-    if (ha_more_cost(a, &a->row[a->start], row).adds_site) {
-        return TEXT("The price of another site is not included%s.",
-                    ha_hint(a, ": give it under \"sites\""));
-    }
     if (a->n_designs > 1 && design->reading != NULL && varied->why_not_more != NULL &&
         ha_main_program(design, varied)->is_assumed &&
         varied->replicas > ha_design_varied(start)->replicas) {
@@ -331,6 +327,18 @@ static const char *caveat(struct ha_advice *a)
             "More replicas help only if the pods of %s share their data. That is an "
             "assumption: a plain database does not.",
             NAME(varied->name));
+    }
+    return NULL;
+}
+
+static const char *unpriced_site(struct ha_advice *a)
+{
+    for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+        if ((row == chosen_of(a) || row->is_proposed) &&
+            ha_more_cost(a, &a->row[a->start], row).adds_site) {
+            return TEXT("The price of another site is not included%s.",
+                        ha_hint(a, ": give it under \"sites\""));
+        }
     }
     return NULL;
 }
@@ -367,6 +375,7 @@ void ha_advice_put_in_words(struct ha_advice *a)
         .range = range(a),
         .doubt = doubt(a),
         .reason = ha_advice_reason_words(a, &a->arena)};
+    a->words.caveat = ha_join(&a->arena, unpriced_site(a), a->words.caveat);
     if (!ha_advice_recommends(a)) { /* these speak of the chosen design */
         a->words.caveat = a->words.verdict = NULL;
     }

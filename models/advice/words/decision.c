@@ -152,6 +152,11 @@ static void fill_costs(struct ha_advice *a, struct ha_decision *d)
         r->cluster_cost =
             hosts_differ ? TEXT("%s", ha_money(r->row->finding.target->cost.host).s)
                          : NULL;
+        if (r->row->is_proposed && ha_more_cost(a, d->row->row, r->row).adds_site) {
+            const char **last = hosts_differ ? &r->cluster_cost : &r->cost;
+
+            *last = TEXT("%s + site", *last);
+        }
     }
 }
 
@@ -170,7 +175,7 @@ const char *ha_design_words(struct ha_advice *a, const struct ha_advice_row *row
     /* `run --replicas` sets a number of replicas against that of the files. */
     const bool is_counted = a->row[a->start].is_added &&
                             a->design->written.request.replicas > 0 &&
-                            (row->is_added || a->n_designs == 2);
+                            !row->is_proposed && (row->is_added || a->n_compared == 2);
 
     return is_resized || is_counted
                ? ha_replicas_title(&a->arena, design,
@@ -292,7 +297,7 @@ static void add_by_hand(struct ha_advice *a, struct ha_decision *d)
     row->survival = (struct ha_survival){.n_losses = 0};
     *r = (struct ha_decision_row){
         .row = row,
-        .name = TEXT("%s%s", step->name, step->way != NULL ? " (best case)" : ""),
+        .name = TEXT("%s (best case)", step->name),
         .is_recommended = true,
         .is_by_hand = true,
         .downtime = downtime_text(a, row),
@@ -301,10 +306,6 @@ static void add_by_hand(struct ha_advice *a, struct ha_decision *d)
         .judgement = {.slo = HA_SLO_OPEN, .loss = HA_SLO_OPEN, .all = HA_SLO_OPEN},
         .cost = a->has_prices ? "unknown" : NULL,
         .cluster_cost = d->row->cluster_cost != NULL ? "unknown" : NULL};
-    if (step->is_locked && a->has_prices) { /* another size */
-        r->cost = TEXT("%s", ha_money(ha_shown_cost(a, row)).s);
-        r->cluster_cost = d->recommended->cluster_cost;
-    }
     ha_decision_fill_risks(a, d, r);
 }
 
@@ -331,6 +332,9 @@ static struct ha_judgement judge_best(const struct ha_advice *a)
         }
     }
     for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
+        if (row->is_proposed) {
+            continue;
+        }
         if (a->is_search ? !row->is_too_dear && row != beyond
                          : !row->is_fixed && !row->is_added) {
             const struct ha_judgement own = judge(a, row);
@@ -361,7 +365,7 @@ static void find_migration(struct ha_advice *a, struct ha_decision *d)
         if (step->state == HA_STEP_ADVISED) {
             d->migration = ha_step_migration(&a->arena, &a->path, step);
             d->migrates_for_free =
-                step->design == NULL && step->usd_month < HA_LEAST_USD;
+                step->design == NULL && !step->is_key && step->usd_month < HA_LEAST_USD;
         }
     }
 }

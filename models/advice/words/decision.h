@@ -70,7 +70,6 @@ struct ha_decision {
     const char *subject; /* "the API", "web" */
     /* The best verdicts of the designs that were asked for, as they are written. */
     struct ha_judgement best;
-    const struct ha_step *option; /* the best step that is left to the user; or NULL */
 
     /* "Keep 3 replicas and add the missing labelSelector to etcd"; no full stop. */
     const char *headline;
@@ -79,12 +78,13 @@ struct ha_decision {
     /* The headline and the figures of the recommended row, for a text without a
      * table. */
     const char *summary;
-    const struct ha_step *by_hand; /* the headline's step, if no patch can make it */
+    const struct ha_step *by_hand; /* the headline's step, if it is a manual failover */
 
     /* Whole sentences. Each may be NULL. */
     const char *reason;       /* line 2: the failure that causes an outage, and why */
+    const char *until_then;   /* what to run until the cluster has changed */
     const char *alternatives; /* what the other designs give for their price */
-    const char *option_words; /* the option, with its gain and its price */
+    const char *option_words; /* ha_first_option, with its gain and its price */
     const char *saving;       /* a cheaper or better design that needs a migration */
     const char *slo;          /* follows "SLO 99.99%": "Not met. The error ..." */
     const char *benefit;      /* why another design is recommended */
@@ -94,7 +94,7 @@ struct ha_decision {
     const char *sensitivity;  /* whether the recommendation holds in that range */
     const char *assumptions, *cost_basis;
     const char *migration;  /* of the first recommended step that needs one */
-    bool migrates_for_free; /* that step is a free fix */
+    bool migrates_for_free; /* that step is a free fix, and no key fix */
 
     struct ha_slide_words slide;
     struct ha_words warnings; /* each names its rows, unless it holds for all */

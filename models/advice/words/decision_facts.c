@@ -57,13 +57,9 @@ void ha_facts_add_requirements(struct ha_facts *f, const struct ha_advice *a,
             false);
     }
     if (demand.survive.loss > HA_SURVIVES_NONE) {
-        const bool waits = own.loss == HA_SLO_MISSED && d->by_hand != NULL &&
-                           ha_step_is_required(a, d->by_hand);
-
         add(f, "Requirement",
-            TEXT("Tolerate %s: %s%s.", ha_tolerance_words(demand.survive),
-                 ha_outcome_words(own.loss, d->best.loss),
-                 waits ? " without the recommended step" : ""),
+            TEXT("Tolerate %s: %s.", ha_tolerance_words(demand.survive),
+                 ha_outcome_words(own.loss, d->best.loss)),
             own.loss == HA_SLO_MISSED);
     }
     if (limit->has_rto || limit->has_rpo) {
@@ -145,6 +141,7 @@ struct ha_facts ha_decision_facts(const struct ha_advice *a, bool has_nodes,
                          .assumptions = ha_join(arena, d->assumptions, d->cost_basis)};
 
     ha_facts_add_requirements(&f, a, arena);
+    add(&f, "Until then", d->until_then, false);
     add(&f, "Left out", a->aside.left_out, false);
     add(&f, "Warning", has_figures ? words->guess : NULL, true);
     add(&f, "Warning", words->unread, true);
@@ -153,9 +150,7 @@ struct ha_facts ha_decision_facts(const struct ha_advice *a, bool has_nodes,
     add(&f, "Note", a->aside.other_store, false);
     add(&f, "Caveat", words->caveat, own->is_only_spot);
     add(&f, "Why", ha_join(arena, d->benefit, d->why), false);
-    if (has_figures && d->option != NULL && ha_option_matters(a, d->option)) {
-        add(&f, "Next step", d->option_words, false);
-    }
+    add(&f, "Option", has_figures ? d->option_words : NULL, false);
     add(&f, "Option", d->saving, false);
     return f;
 }

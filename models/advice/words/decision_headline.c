@@ -3,11 +3,9 @@
  * The first two lines of a decision: what to do, and which failure takes the service
  * down today.
  *
- * The headline has at most two parts. The first keeps or changes the design, if there
- * are several. The second is the step that --survive needs, or else the one with the
- * largest gain. A step that only the user can take, such as a third site, comes before
- * both if it matters more. Where no step is worth naming, the headline says whether
- * that is because all is well.
+ * The headline is one sentence. It names the recommended design, if there are several,
+ * then the first step, and each fix that changes a tolerated failure. It chooses
+ * nothing. Where no step is worth naming, it says whether that is because all is well.
  *
  * It never states the verdict on an SLO. The choice mostly holds across the range of
  * the failure rates, and that verdict mostly does not.
@@ -25,77 +23,6 @@
 #define TEXT(...) sim_arena_printf(&a->arena, __VA_ARGS__)
 
 /* ---- which step ---- */
-
-bool ha_step_is_required(const struct ha_advice *a, const struct ha_step *step)
-{
-    const struct ha_tolerance needed = a->wishes.path.survive;
-
-    return a->row[a->chosen].lacks_loss && step->survives >= needed.loss &&
-           (!needed.has_drain || step->survives_drain) &&
-           (!ha_step_adds_region(step) || needed.loss == HA_SURVIVES_REGION);
-}
-
-const char *ha_option_label(const struct ha_advice *a, const struct ha_step *step)
-{
-    if (ha_step_is_required(a, step)) {
-        return "required: ";
-    }
-    return step == a->decision->by_hand ? "recommended: " : "optional: ";
-}
-
-bool ha_option_matters(const struct ha_advice *a, const struct ha_step *step)
-{
-    const bool ends_luck = step->survives >= HA_SURVIVES_ZONE &&
-                           ha_waypoint_luck(a->row[a->chosen].waypoint) != NULL;
-
-    return ha_step_is_required(a, step) ||
-           (!ha_step_adds_region(step) &&
-            (ends_luck || ha_step_gains(step, HA_WORTH_FRAC)));
-}
-
-/* The step with the largest gain that is left to the user. A zone comes before a
- * region, and a step that --survive needs before all others. */
-static const struct ha_step *find_option(const struct ha_advice *a)
-{
-    const struct ha_step *best = NULL;
-
-    for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
-        const bool is_left =
-            step->state == HA_STEP_LEFT || step->state == HA_STEP_UNNEEDED;
-        const bool helps = ha_step_gains(step, HA_SMALL_FRAC) ||
-                           step->survives > a->start_survives ||
-                           ha_step_is_required(a, step);
-
-        if (is_left && ha_step_is_required(a, step) &&
-            (best == NULL || !ha_step_is_required(a, best))) {
-            best = step;
-        }
-        if (is_left && helps &&
-            (best == NULL ||
-             ha_step_is_required(a, best) == ha_step_is_required(a, step)) &&
-            (best == NULL || ha_step_adds_region(best) ||
-             (step->least_s > best->least_s && !ha_step_adds_region(step)))) {
-            best = step;
-        }
-    }
-    return best;
-}
-
-/* Does the option lead the headline? A requirement must need it, or it must gain more
- * than all that is recommended, which no requirement needs. */
-static bool option_leads(const struct ha_advice *a, const struct ha_decision *d)
-{
-    const struct ha_step *step = d->option;
-    const bool meets_loss =
-        d->current->row->lacks_loss && !d->recommended->row->lacks_loss;
-
-    return step != NULL &&
-           (ha_step_is_required(a, step) ||
-            (!meets_loss && step->state == HA_STEP_LEFT && !ha_step_adds_region(step) &&
-             ha_step_gains(step, HA_WORTH_FRAC) &&
-             step->saved_s.value >= ha_path_gain(&a->path).value &&
-             (!a->slo.is_asked || d->recommended->judgement.slo != HA_SLO_MET)));
-}
 
 /* The first step that is worth naming. The order of minor fixes is chance, so one of
  * them is named only if it removes the outage of line 2. */
@@ -121,6 +48,35 @@ static const struct ha_step *find_first_step(const struct ha_advice *a,
         }
     }
     return NULL;
+}
+
+/* The steps that the headline names. Beside a key fix or a proposal, a free step that gains little gives way. */
+static struct ha_steps_list list_named(struct ha_advice *a, const struct ha_decision *d)
+{
+    const struct ha_step *first = find_first_step(a, d);
+    struct ha_steps_list named = {0, NULL};
+    bool has_key = d->recommended->row->is_proposed;
+
+    for (const struct ha_step *s = a->path.first; s != NULL; s = s->next) {
+        has_key |= ha_step_is_advised(s) && (s->is_key || s->key_fixes.n > 0);
+    }
+    if (first != NULL && has_key && first->is_setting &&
+        !ha_step_gains(first, HA_WORTH_FRAC) && !d->current->row->is_unreachable) {
+        first = NULL;
+    }
+    for (struct ha_step *s = a->path.first; s != NULL; s = s->next) {
+        if (s != first && !ha_step_is_advised(s)) {
+            continue;
+        }
+        if (s->design == NULL &&
+            (s == first || s->is_key || s->is_needed || s->key_fixes.n > 0)) {
+            ha_steps_add(&named, &a->arena, s);
+        }
+        for (uint32_t i = 0; i < s->key_fixes.n; i++) {
+            ha_steps_add(&named, &a->arena, s->key_fixes.step[i]);
+        }
+    }
+    return named;
 }
 
 /* ---- line 1 ---- */
@@ -199,6 +155,9 @@ static const char *no_step_words(struct ha_advice *a, const struct ha_decision *
     if (!a->aside.is_near_floor && untried != NULL) {
         return TEXT("%s (this run does not measure the gain)", untried->name);
     }
+    if (ha_first_option(a) != NULL) {
+        return "keep the design";
+    }
     if (!a->aside.is_near_floor && a->aside.avoidable_s > 0) {
         return a->aside.cause == NULL
                    ? "simulate longer before you decide"
@@ -206,48 +165,34 @@ static const char *no_step_words(struct ha_advice *a, const struct ha_decision *
                           ha_short(ha_cause_plural(a->aside.cause), 48).s);
     }
     if (now->judgement.all != HA_SLO_MET || now->tolerates == HA_SURVIVES_NONE) {
-        return "keep the design; none of the simulated changes helps significantly";
+        return "keep the design; none of the simulated "
+               "changes helps significantly";
     }
     return d->recommended == now ? "no change needed"
                                  : "no change needed beyond minor fixes";
 }
 
-/* "keep 3 replicas and spread etcd over the zones" */
-static const char *design_words(struct ha_advice *a, const struct ha_decision *d,
-                                const struct ha_step *step)
-{
-    const char *text = TEXT("%s %s", a->keeps ? "keep" : "use",
-                            ha_short(ha_design_words(a, d->recommended->row), 80).s);
-
-    if (a->path.first != NULL && a->path.first->design != NULL &&
-        a->path.first->key_fix != NULL && (step == NULL || !step->is_needed)) {
-        return ha_step_and_fix(&a->arena, a->path.first, text);
-    }
-    if (step != NULL) {
-        return TEXT("%s and %s", text, ha_step_and_fix(&a->arena, step, step->name));
-    }
-    if (a->aside.saving != NULL && d->best.slo == HA_SLO_MISSED) {
-        return TEXT("%s, since a migration would not meet the SLO either", text);
-    }
-    return text;
-}
-
-/* The recommended design and its first step; NULL if there is neither to name. A model
+/* The recommended design: "keep 3 replicas"; NULL if it is the only one. A model
  * without pods has no steps, so its figures are the answer. */
-static const char *action_words(struct ha_advice *a, const struct ha_decision *d,
-                                const struct ha_step *step)
+static const char *design_words(struct ha_advice *a, const struct ha_decision *d,
+                                bool has_step)
 {
     const struct ha_advice_row *row = d->recommended->row;
     const bool is_last_size = a->aside.left_out != NULL && !row->is_sole;
+    const bool is_futile =
+        !has_step && a->aside.saving != NULL && d->best.slo == HA_SLO_MISSED;
 
-    if ((a->n_designs > 1 || a->is_search || is_last_size) &&
-        !(step != NULL && ha_is_resized(a, row))) {
-        return design_words(a, d, step);
+    if (row->is_proposed) {
+        return a->design[a->chosen_design].action;
     }
-    if (step != NULL) {
-        return ha_step_and_fix(&a->arena, step, step->name);
+    if ((a->n_compared > 1 || a->is_search || is_last_size) &&
+        !(has_step && ha_is_resized(a, row))) {
+        return TEXT("%s %s%s", a->keeps ? "keep" : "use",
+                    ha_short(ha_design_words(a, row), 80).s,
+                    is_futile ? ", since a migration would not meet the SLO either"
+                              : "");
     }
-    if (d->weakness != NULL) {
+    if (has_step || d->weakness != NULL) {
         return NULL;
     }
     if (row->is_unreliable) {
@@ -256,11 +201,23 @@ static const char *action_words(struct ha_advice *a, const struct ha_decision *d
     return TEXT("%s: %s", ha_short(row->design, 48).s, figure_words(a, row));
 }
 
-/* A plan may list a design that it does not recommend, such as one on another store. */
-static const char *what_meets(const struct ha_advice *a, const struct ha_decision *d)
+/* What to run until the cluster has changed: "Keep 3 replicas and spread etcd over the nodes." */
+static const char *interim_words(struct ha_advice *a)
 {
-    return a->is_search && d->best.loss == HA_SLO_MET ? "only another design"
-                                                      : "no simulated change";
+    const struct ha_waypoint *root = a->interim->root;
+    const struct ha_design *design = root->lint.design;
+
+    if (design == NULL) {
+        return NULL;
+    }
+    const char *size =
+        ha_replicas_title(&a->arena, design, ha_design_varied(design)->replicas);
+    const char *text = root->twin == a->path.start->twin
+                           ? TEXT("keep %s", size)
+                           : TEXT("%s on today's cluster", a->interim->action);
+
+    return TEXT("%s.", ha_capital(&a->arena, ha_step_and_fix(
+                                                 &a->arena, &a->interim->fixes, text)));
 }
 
 /* The remedy for a verdict that no other design would settle: an unread file, or running
@@ -286,42 +243,36 @@ static const char *remedy_words(struct ha_advice *a, const struct ha_decision_ro
 /* Fills the headline of an advice that recommends something. */
 static void recommend(struct ha_advice *a, struct ha_decision *d)
 {
-    const struct ha_step *step = find_first_step(a, d);
-    const char *text = action_words(a, d, step);
+    const struct ha_steps_list named = list_named(a, d);
+    const struct ha_step *last = named.n > 0 ? named.step[named.n - 1] : NULL;
+    const char *text =
+        ha_steps_words(&a->arena, design_words(a, d, last != NULL), named);
     const char *remedy = remedy_words(a, d->recommended);
 
     if (remedy != NULL) {
         text = text != NULL ? TEXT("%s, and %s", remedy, text) : remedy;
     }
-    if (option_leads(a, d)) {
-        step = d->option;
-        const char *first = ha_step_and_fix(&a->arena, step, step->name);
-
-        text = text != NULL ? TEXT("%s; until then, %s", first, text) : first;
+    if (last != NULL && last->way != NULL) {
+        d->by_hand = last;
     }
     /* A failover by hand may meet it, which no row of the advice shows. */
-    const bool falls_short = (step == NULL || step->way == NULL) &&
+    const bool falls_short = d->by_hand == NULL && remedy == NULL &&
                              d->recommended->judgement.loss == HA_SLO_MISSED &&
-                             remedy == NULL && !a->path.wishes.is_untried &&
-                             (d->option == NULL || !ha_step_is_required(a, d->option));
+                             !a->path.wishes.is_untried;
 
     if (falls_short) {
-        text = TEXT("%s; %s meets the requirement",
-                    text != NULL ? text : "keep the design", what_meets(a, d));
+        text =
+            TEXT("%s; %s the requirement", text != NULL ? text : "keep the design",
+                 a->n_designs > 1 ? "that does not meet" : "no simulated change meets");
     }
     d->action = TEXT("%s%s", text != NULL ? text : no_step_words(a, d),
                      a->doubt.changes ? " (low confidence)" : "");
     d->headline = ha_capital(&a->arena, d->action);
-    if (step == NULL) {
-        return;
-    }
-    if (step == d->option || step->way != NULL) {
-        d->by_hand = step;
-    }
+    d->until_then = a->interim != NULL ? interim_words(a) : NULL;
     /* The place follows the headline, so that must end with the step. */
-    if (step->finding != NULL && !a->doubt.changes && !falls_short &&
-        step->key_fix == NULL && (step != d->option || text == step->name)) {
-        d->place = ha_line_words(&a->arena, ha_step_finding(step)->place);
+    if (named.n == 1 && last->finding != NULL &&
+        (last->from != NULL || last->to == NULL) && !a->doubt.changes && !falls_short) {
+        d->place = ha_line_words(&a->arena, ha_step_finding(last)->place);
     }
 }
 
@@ -366,7 +317,7 @@ static const char *cause_words(struct ha_advice *a, const struct ha_decision *d)
     const struct ha_weakness *w = d->weakness;
     const char *place =
         w->finding != NULL ? ha_line_words(&a->arena, w->finding->place) : "";
-    const bool follows_headline = a->n_designs > 1 || a->is_search ||
+    const bool follows_headline = a->n_compared > 1 || a->is_search ||
                                   (!a->slo.is_asked && !a->wishes.path.has_survive);
 
     if (w->why == NULL) {
@@ -429,7 +380,7 @@ void ha_decision_find_headline(struct ha_advice *a, struct ha_decision *d)
         d->action = "none, because the rows differ in an assumption";
         d->headline = "No recommendation: the rows differ in an assumption";
     } else {
-        d->option = find_option(a);
+
         recommend(a, d);
     }
     SIM_CHECK(d->action != NULL && d->headline != NULL);

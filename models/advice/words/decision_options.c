@@ -14,7 +14,7 @@
 #include "sim/check.h"
 
 #define TEXT(...) sim_arena_printf(&a->arena, __VA_ARGS__)
-#define NAME(r)   ha_short(ha_design_words(a, (r)->row), 48).s
+#define NAME(r)   ha_short(ha_design_words(a, (r)->row), 80).s
 
 /* ---- steps ---- */
 
@@ -53,6 +53,47 @@ static const char *step_price_words(struct sim_arena *arena, const struct ha_ste
     return sim_arena_printf(arena, "+%s/mo", ha_money(step->usd_month).s);
 }
 
+/* A size that the user has not compared may meet what the compared ones miss. */
+static bool meets_requirement(const struct ha_advice *a, const struct ha_step *step)
+{
+    const struct ha_tolerance needed = a->wishes.path.survive;
+
+    return a->row[a->chosen].lacks_loss && step->survives >= needed.loss &&
+           (!needed.has_drain || step->survives_drain) &&
+           (!ha_step_adds_region(step) || needed.loss == HA_SURVIVES_REGION);
+}
+
+/* A second region is open to every design, so only -v offers it unasked. */
+bool ha_option_matters(const struct ha_advice *a, const struct ha_step *step)
+{
+    struct ha_waypoint *own = a->row[a->chosen].waypoint;
+
+    if (step->state != HA_STEP_LEFT && step->state != HA_STEP_UNNEEDED) {
+        return false;
+    }
+    if (step->needs != NULL && a->n_designs > a->n_compared &&
+        !a->wishes.path.has_survive) {
+        return false; /* it has a row */
+    }
+    return meets_requirement(a, step) ||
+           (!ha_step_adds_region(step) &&
+            (ha_step_gains(step, HA_WORTH_FRAC) ||
+             step->survives > ha_waypoint_assures(own->owner, own)));
+}
+
+const struct ha_step *ha_first_option(const struct ha_advice *a)
+{
+    const struct ha_step *first = NULL;
+
+    for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
+        if (ha_option_matters(a, step) &&
+            (first == NULL || meets_requirement(a, step))) {
+            first = step;
+        }
+    }
+    return first;
+}
+
 /* A step that meets --survive is taken for that, whatever else it tolerates. */
 const char *ha_step_sentence(struct sim_arena *arena, const struct ha_advice *a,
                              const struct ha_step *step, enum ha_survives before)
@@ -60,7 +101,7 @@ const char *ha_step_sentence(struct sim_arena *arena, const struct ha_advice *a,
     const struct ha_tolerance needed = a->wishes.path.survive;
     const char *purpose = "";
 
-    if (ha_step_is_required(a, step)) {
+    if (meets_requirement(a, step)) {
         purpose =
             sim_arena_printf(arena, ", to tolerate %s", ha_tolerance_words(needed));
     } else if (step->survives > before) {
@@ -99,7 +140,10 @@ static const char *money_words(struct ha_advice *a, const struct ha_advice_row *
         beside = "a licence";
     }
     if (more.usd_month == 0) {
-        return more.adds_site ? " (for the price of another site)" : "";
+        if (more.adds_site) {
+            return " (for the price of another site)";
+        }
+        return to->is_proposed && a->has_prices ? " (at the same cost)" : "";
     }
     return TEXT(" (%s%s/mo%s%s%s)", more.usd_month > 0 ? "+" : "-",
                 ha_money(fabs(more.usd_month)).s,
@@ -122,7 +166,8 @@ static bool is_other(const struct ha_advice *a, const struct ha_decision *d,
         r + 1 < d->row + d->n && r[1].row->written == r->row->written;
     /* It costs more than today's design, and still misses what is asked for. */
     const bool is_useless = r->row->lacks_loss && !d->recommended->row->lacks_loss &&
-                            r->row->usd_month > d->current->row->usd_month;
+                            (r->row->usd_month > d->current->row->usd_month ||
+                             d->recommended->row->is_proposed);
 
     return r->row->written != d->recommended->row->written && !is_fixed_below &&
            !is_useless && !r->row->is_too_dear && !r->row->is_unreliable &&
@@ -155,7 +200,8 @@ static const char *gain_words(struct ha_advice *a, const struct ha_decision *d)
                       ha_change_time(saved_s.value, now->downtime_s.value).s,
                       saved_s.value > 0 ? "less" : "more");
     }
-    return TEXT("Compared with %s: %s%s.", ha_short(d->current->name, 40).s, effect,
+    return TEXT("Compared with %s: %s%s.",
+                now->is_sole ? "today" : ha_short(d->current->name, 40).s, effect,
                 money_words(a, now, d->recommended->row));
 }
 
@@ -365,9 +411,9 @@ void ha_decision_find_options(struct ha_advice *a, struct ha_decision *d)
     }
     SIM_CHECK(a->shown == a->row); /* the differences belong to these rows */
     d->alternatives = alternatives(a, d);
-    if (d->option != NULL) {
-        d->option_words =
-            ha_step_sentence(&a->arena, a, d->option, d->recommended->tolerates);
+    if (ha_first_option(a) != NULL) {
+        d->option_words = ha_step_sentence(&a->arena, a, ha_first_option(a),
+                                           d->recommended->tolerates);
     }
     if (a->aside.saving != NULL) {
         d->saving = saving_words(a, d);

@@ -37,15 +37,11 @@ const char *ha_slo_evidence(struct sim_arena *arena, const struct ha_advice *a,
 const char *ha_uncertainty_words(struct sim_arena *arena,
                                  const struct ha_advice_row *row);
 
-/* Does --survive need this step, which the advice leaves to the user? */
-bool ha_step_is_required(const struct ha_advice *a, const struct ha_step *step);
-
-/* What stands before a step that is left to the user: "required: ", "optional: ". */
-const char *ha_option_label(const struct ha_advice *a, const struct ha_step *step);
-
-/* Does a step that is left to the user deserve a place on a slide? The first screen
- * always has room for such a step. */
+/* Is a step that is left to the user worth a line on the screen, and a bar on a slide? */
 bool ha_option_matters(const struct ha_advice *a, const struct ha_step *step);
+
+/* The first such step of the path; or NULL. */
+const struct ha_step *ha_first_option(const struct ha_advice *a);
 
 /* A step as a sentence, with its gain and its price. `before` is the largest failure
  * that is tolerated without it. */
@@ -89,7 +85,7 @@ const char *ha_design_words(struct ha_advice *a, const struct ha_advice_row *row
 void ha_decision_fill_risks(struct ha_advice *a, const struct ha_decision *d,
                             struct ha_decision_row *r);
 
-/* Fills the option, the headline with its forms, and the reason. */
+/* Fills the headline with its forms, and the reason. */
 void ha_decision_find_headline(struct ha_advice *a, struct ha_decision *d);
 
 /* Fills the sentences on the other designs, and on the option. */

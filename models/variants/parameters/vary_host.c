@@ -7,6 +7,7 @@
 
 #include "models/design/node_edit.h"
 #include "models/variants/parameters/parameter_kind.h"
+#include "models/design/sites.h"
 
 static bool set_key(struct ha_change *c, const char *key, const char *value)
 {
@@ -123,25 +124,14 @@ static const char *now_zones(struct sim_arena *arena, const struct ha_design *ba
     return sim_arena_printf(arena, "%u", base->host.n_zones);
 }
 
-/* Own machines are spread over the first zones, and new ones if there are fewer. */
+/* Own machines in today's zones are the design of the files, which must not get two rows. */
 static bool set_zones(struct ha_change *c, const char *value)
 {
-    const struct ha_host *host = &c->base->host;
     const uint32_t n = (uint32_t)strtoul(value, NULL, 10);
-    const char *list = "";
 
-    if (!host->is_dedicated) {
-        return set_key(c, "zones", value);
+    if (!c->base->host.is_dedicated || n != c->base->host.n_zones) {
+        ha_request_add(&c->request, c->arena, ha_zones_setting(c->arena, c->base, n));
     }
-    if (n == host->n_zones) {
-        return true; /* this is the design of the files, which must not get two rows */
-    }
-    for (uint32_t i = 0; i < n; i++) {
-        list = i < host->n_zones
-                   ? sim_arena_printf(c->arena, "%s,%s", list, host->zone[i].name)
-                   : sim_arena_printf(c->arena, "%s,zone-%u", list, i + 1);
-    }
-    HA_CHANGE_SET(c, "%s={%s}", c->base->keys.zones, list + 1);
     return true;
 }
 

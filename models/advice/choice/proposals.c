@@ -1,0 +1,276 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * When nines proposes designs of its own, and what it calls them.
+ *
+ * If no compared design tolerates the required failures, even with its free fixes, each
+ * is completed (completion.h). Without such a requirement, each is proposed in
+ * three zones, and with a cure for a single outside machine. A proposal is then
+ * simulated, priced and judged like the user's designs, and the same rule chooses.
+ *
+ * An application has too many workloads for that, and the path finds its replicas step by
+ * step. It gets a proposal only for what steps cannot do: zones, outside systems, and
+ * members together with their nodes.
+ */
+#include "models/advice/choice/proposals.h"
+
+#include <string.h>
+
+#include "models/advice/choice/completion.h"
+#include "models/drills/outside_losses.h"
+#include "models/lint/migration.h"
+
+#define MOST_NAMED 2 /* workloads that grow */
+
+#define TEXT(...) sim_arena_printf(&a->arena, __VA_ARGS__)
+
+bool ha_advice_crowds(const struct ha_advice *a, const struct ha_advice_design *d)
+{
+    return a->wishes.path.survive.loss > HA_SURVIVES_NONE && d->root != a->path.start &&
+           ha_is_crowded(d->root);
+}
+
+bool ha_advice_moves_store(const struct ha_advice *a, const struct ha_advice_design *d)
+{
+    const struct ha_target *own =
+        d->fixed != NULL ? d->fixed->target : d->written.target;
+
+    return own->design.vcluster.store != a->path.start->lint.design->vcluster.store;
+}
+
+/* ---- names ---- */
+
+/* Lists the workloads that have grown, except for the one that the name counts. */
+static struct ha_words list_grown(struct ha_advice *a, const struct ha_design *from,
+                                  const struct ha_design *to,
+                                  const struct ha_workload *counted)
+{
+    struct ha_words grown = {0, NULL};
+
+    for (uint32_t i = 0; i < to->n_workloads && from->n_workloads == to->n_workloads;
+         i++) {
+        const struct ha_workload *w = to->workload[i];
+
+        if (w != counted && w->replicas > from->workload[i]->replicas &&
+            !(w == to->vcluster.etcd && to->vcluster.store->is_beside)) {
+            ha_words_add(&grown, &a->arena,
+                         ha_workload_votes(to, w) && w != to->vcluster.cp
+                             ? TEXT("%u %s members", w->replicas, w->title)
+                             : TEXT("%s of %s",
+                                    ha_replicas_name(&a->arena, to, w->replicas),
+                                    w->title));
+        }
+    }
+    if (grown.n > MOST_NAMED) {
+        grown.word[0] = TEXT("more pods of %u workloads", grown.n);
+        grown.n = 1;
+    }
+    return grown;
+}
+
+/* "3 replicas on 6 nodes in 3 zones with 5 etcd members" */
+static void give_name(struct ha_advice *a, struct ha_advice_design *d,
+                      const struct ha_completion *c)
+{
+    const struct ha_design *design = c->root->lint.design;
+    const struct ha_host *host = &design->host;
+    const struct ha_workload *varied = ha_design_varied(design);
+    const char *size = ha_replicas_title(&a->arena, design, varied->replicas);
+    struct ha_words with =
+        list_grown(a, c->before, design, c->seed.title == NULL ? varied : NULL);
+    const char *name = c->seed.title != NULL ? c->seed.title : size;
+    const char *verb = strcmp(name, size) == 0 ? "run" : "use";
+
+    if (design->vcluster.store != c->before->vcluster.store && !host->is_dedicated) {
+        ha_words_add(&with, &a->arena, design->vcluster.store->title);
+    }
+    if (c->outside != NULL) {
+        ha_words_add(&with, &a->arena, c->outside);
+    }
+    if (c->changes_nodes) {
+        name = TEXT("%s on %u %s", name, host->workers.n,
+                    host->workers.n < host->n_nodes ? "workers" : "nodes");
+    }
+    if (c->changes_zones) {
+        name = TEXT("%s %s %u zones", name,
+                    host->n_zones > c->before->host.n_zones ? "in" : "evenly in",
+                    host->n_zones);
+    }
+    for (uint32_t i = 0; i < with.n; i++) {
+        name = TEXT("%s %s %s", name, i == 0 ? "with" : "and", with.word[i]);
+    }
+    d->name = name;
+    d->action = TEXT("%s %s", verb, name);
+}
+
+/* ---- proposing ---- */
+
+static bool is_new(const struct ha_advice *a, const struct ha_completion *c)
+{
+    const struct ha_design *design = c->root->lint.design;
+
+    for (uint32_t i = 0; i < a->n_designs; i++) {
+        if (a->design[i].root->twin == c->root->twin) {
+            return false;
+        }
+    }
+    return design->has_control_plane || c->changes_zones || c->outside != NULL ||
+           (c->changes_nodes && ha_workload_votes(design, ha_design_varied(design)));
+}
+
+/* Returns false if the seed cannot be completed. Only a plan weighs migrations, and of a proposal only that to another store. */
+static bool propose(struct ha_advice *a, struct ha_completion c)
+{
+    const struct ha_target *start = a->path.start->variant.target;
+    const double budget = a->wishes.path.budget_usd_month;
+    struct ha_advice_design *d = &a->design[a->n_designs];
+
+    if (a->n_designs == a->n_compared + HA_MOST_PROPOSALS || !ha_complete(&c)) {
+        return false;
+    }
+    if (!is_new(a, &c)) {
+        return true;
+    }
+    *d = (struct ha_advice_design){
+        .written = c.variant,
+        .root = c.root,
+        .by_hand = c.by_hand,
+        .fixed =
+            ha_waypoint_answer(&a->waypoints, ha_path_fixed(&a->path, c.root, NULL))};
+    if (d->fixed != NULL) {
+        d->is_too_dear =
+            budget > 0 && ha_cost_among(&d->fixed->target->cost, start->cost.host) >
+                              budget + HA_LEAST_USD;
+        if (a->is_search && ha_advice_moves_store(a, d)) {
+            d->migration =
+                ha_migration_between(&a->arena, &start->design, c.root->lint.design);
+        }
+        give_name(a, d, &c);
+        a->n_designs++;
+    }
+    return true;
+}
+
+/* Does a design tolerate the failures with its free fixes, and keep today's? A plan also tries other stores, but those are its last resort. */
+static bool is_any_enough(struct ha_advice *a, struct ha_tolerance needed)
+{
+    for (const struct ha_advice_design *d = a->design; d < a->design + a->n_designs;
+         d++) {
+        struct ha_waypoint *fixed = ha_path_key_fixes(&a->path, d->root).to;
+
+        if (ha_waypoint_suffices(&a->waypoints, fixed, needed) &&
+            ha_path_given_up(&a->path, fixed) == NULL && !ha_advice_crowds(a, d) &&
+            !(a->is_search && ha_advice_moves_store(a, d))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Completes each seed, unless a design is enough as it is. Two zones may do for a requirement. Without one, the sizes stay as they are. */
+static void complete_each(struct ha_advice *a, struct ha_tolerance needed,
+                          bool is_required)
+{
+    if (is_any_enough(a, needed)) {
+        return;
+    }
+    struct ha_completion c = {.path = &a->path,
+                              .needed = ha_path_floor(&a->path),
+                              .varied = a->varied,
+                              .keeps_size = !is_required};
+    const bool tries_two = is_required && needed.loss == HA_SURVIVES_ZONE &&
+                           a->path.start->lint.design->host.n_zones < HA_QUORUM_ZONES;
+
+    c.needed.has_drain |= needed.has_drain;
+    if (c.needed.loss < needed.loss) {
+        c.needed.loss = needed.loss;
+    }
+    for (uint32_t i = 0; i < a->n_seeds; i++) {
+        c.seed = a->seed[i];
+        c.least_zones = 2;
+        if (!tries_two || !propose(a, c)) {
+            c.least_zones = needed.loss == HA_SURVIVES_ZONE ? HA_QUORUM_ZONES : 0;
+            (void)propose(a, c);
+        }
+    }
+}
+
+/* Nobody needs another zone for an SLO that a design may meet as it is. */
+static bool may_meet_slo(const struct ha_advice *a)
+{
+    for (const struct ha_advice_design *d = a->design;
+         a->slo.is_asked && d < a->design + a->n_designs; d++) {
+        const struct ha_finding f =
+            ha_variant_finding(d->fixed != NULL ? d->fixed : &d->written);
+
+        if (ha_slo_judge_service(&a->slo, ha_focus(&f)) != HA_SLO_MISSED) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void ha_advice_propose(struct ha_advice *a)
+{
+    const struct ha_path_wishes *wishes = &a->path.wishes;
+    const struct ha_waypoint *start = a->path.start;
+    const struct ha_tolerance node = {HA_SURVIVES_NODE, false};
+
+    for (uint32_t i = 0; i < a->n_designs; i++) {
+        const struct ha_target *target = a->design[i].root->variant.target;
+
+        if (target != NULL && (!target->has_design || target->regions != NULL)) {
+            return;
+        }
+    }
+    if ((wishes->offers & HA_OFFER(zones)) == 0 || wishes->is_untried ||
+        a->wishes.judges_change || !ha_advice_recommends(a) ||
+        wishes->survive.loss == HA_SURVIVES_REGION) {
+        return;
+    }
+    if (wishes->survive.loss > HA_SURVIVES_NONE) {
+        complete_each(a, wishes->survive, true);
+    }
+    if (wishes->has_survive || wishes->is_one_block || may_meet_slo(a)) {
+        return;
+    }
+    if (ha_outside_fault(start->variant.target, start->lint.judged, HA_LOSE_NODE,
+                         HA_ANY_ZONES) != NULL) {
+        complete_each(a, node, false);
+    }
+    if ((start->lint.design->host.n_zones < HA_QUORUM_ZONES ||
+         start->lint.design->host.is_dedicated) &&
+        is_any_enough(a, node)) {
+        complete_each(a, (struct ha_tolerance){HA_SURVIVES_ZONE, false}, false);
+    }
+}
+
+/* ---- until then ---- */
+
+/* The chosen size is taken at once if it tolerates more on today's cluster too. */
+void ha_advice_find_interim(struct ha_advice *a)
+{
+    const struct ha_advice_design *d = &a->design[a->chosen_design];
+    const struct ha_advice_design *now = &a->design[a->start_design];
+
+    if (d->by_hand.n == 0) {
+        return;
+    }
+    struct ha_advice_design *sooner = sim_arena_calloc(&a->arena, 1, sizeof(*sooner));
+
+    sooner->written = ha_variant_without(&a->arena, &d->written, d->by_hand);
+    sooner->root = ha_waypoint_of(&a->waypoints, &sooner->written);
+    if (sooner->root->variant.refusal != NULL || ha_is_crowded(sooner->root) ||
+        !ha_waypoint_tolerates_more(
+            &a->waypoints, ha_path_key_fixes(&a->path, sooner->root).to, now->best)) {
+        sooner->written.request.n_sets = sooner->written.n_given;
+        sooner->written.request.replicas = 0;
+        sooner->root = ha_waypoint_of(&a->waypoints, &sooner->written);
+    }
+    sooner->best = ha_path_fixed(&a->path, sooner->root, &sooner->fixes);
+    a->interim = sooner;
+    if (sooner->root->variant.refusal == NULL) {
+        give_name(a, sooner,
+                  &(struct ha_completion){.before = now->root->lint.design,
+                                          .root = sooner->root});
+    }
+}

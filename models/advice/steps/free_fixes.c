@@ -1,0 +1,205 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The free fixes of a design.
+ *
+ * A key fix is one without which the design would tolerate fewer failures. Only the
+ * drills can tell: a spread rule may save under a minute a year, and still be all that
+ * stands between a zone outage and a lost quorum. So all free fixes are applied, and
+ * those are taken back that the drills do not need. The rest is recommended whatever
+ * it does to the downtime, and even if it needs a migration.
+ *
+ * Each design has its own key fixes. Anti-affinity that only delays three members may
+ * be what five need to stay up in a drain.
+ *
+ * The other free fixes follow, unless the path has found that they do harm, or they
+ * need a migration for little gain.
+ */
+#include "models/advice/steps/path_internal.h"
+
+#define MOST_ROUNDS 3 /* of fixes that other fixes call for */
+
+/* ---- adding fixes to a step ---- */
+
+/* Returns false if the step cannot run with the fix, or costs more. With `is_picky` also if it would need a
+ * migration for little gain. */
+static bool add_fix(struct ha_path *p, struct ha_step *step, struct ha_step *fix,
+                    bool is_picky)
+{
+    struct ha_edits edits = step->edits;
+
+    fix->to = ha_waypoint_after(p->all, step->to, fix->own_words, &edits);
+    if (fix->to == step->to || fix->to->variant.refusal != NULL) {
+        return fix->to == step->to; /* an earlier fix has corrected it */
+    }
+    ha_step_find_price(step->to, fix);
+    if (!ha_step_is_free(fix) ||
+        (is_picky && ha_fix_is_minor_migration(p, step->to, fix))) {
+        return false;
+    }
+    ha_words_add(&step->words, &p->all->arena, fix->own_words.word[0]);
+    ha_step_add_ids(p, step, fix);
+    step->edits = edits;
+    step->to = fix->to;
+    if (!is_picky) {
+        ha_steps_add(&step->key_fixes, &p->all->arena, fix);
+    }
+    return true;
+}
+
+/* Returns the fixes of a design that are not `done`, and adds them to that list. */
+static struct ha_step *list_fixes(struct ha_path *p, struct ha_waypoint *at,
+                                  struct ha_words *done, bool is_picky)
+{
+    struct ha_step *first = ha_path_offered(p, at, HA_OFFER(fixes));
+
+    for (struct ha_step **link = &first; *link != NULL;) {
+        const struct ha_step *fix = *link;
+
+        if (!fix->is_setting || fix->own_words.n == 0 || ha_step_is_locked(p, fix) ||
+            ha_words_have(*done, fix->id) ||
+            (is_picky && ha_path_is_harmful(p, fix->id))) {
+            *link = fix->next;
+        } else {
+            ha_words_add(done, &p->all->arena, fix->id);
+            link = &(*link)->next;
+        }
+    }
+    return ha_steps_group(p, at, first, NULL);
+}
+
+/* Appends the free fixes of step->to, except those with the ids in `done`. */
+static void add_fixes(struct ha_path *p, struct ha_step *step, struct ha_words done,
+                      bool is_picky)
+{
+    uint32_t n_before = UINT32_MAX;
+
+    for (int round = 0; round < MOST_ROUNDS && n_before != step->words.n; round++) {
+        n_before = step->words.n;
+        for (struct ha_step *fix = list_fixes(p, step->to, &done, is_picky);
+             fix != NULL; fix = fix->next) {
+            while (!add_fix(p, step, fix, is_picky) && fix->n_parts > 0) {
+                ha_step_split(fix, ha_step_half(p, fix, false),
+                              ha_step_half(p, fix, true));
+            }
+        }
+    }
+}
+
+/* ---- key fixes ---- */
+
+/* Returns a step from a design with these fixes, except for `left`. */
+static struct ha_step with_fixes(struct ha_path *p, struct ha_waypoint *design,
+                                 struct ha_steps_list fixes, const struct ha_step *left)
+{
+    struct ha_step step = {.to = design};
+
+    for (uint32_t i = 0; i < fixes.n; i++) {
+        if (fixes.step[i] != left) {
+            (void)add_fix(p, &step, fixes.step[i], false);
+        }
+    }
+    return step;
+}
+
+/* Takes one fix out of a step from `design`, if the rest tolerates as much. */
+static void try_without(struct ha_path *p, struct ha_waypoint *design,
+                        struct ha_step *step, const struct ha_step *fix)
+{
+    const struct ha_step rest = with_fixes(p, design, step->key_fixes, fix);
+
+    if (!ha_waypoint_tolerates_more(p->all, step->to, rest.to)) {
+        *step = rest;
+    }
+}
+
+/* A drill that fails ends at its first outage, so the search begins with too few fixes. */
+struct ha_step ha_path_key_fixes(struct ha_path *p, struct ha_waypoint *design)
+{
+    const struct ha_step none = {.to = design};
+    struct ha_step all = none;
+    struct ha_step key = none;
+
+    if (design->variant.refusal != NULL || p->wishes.is_untried ||
+        p->wishes.ignores_losses) {
+        return none;
+    }
+    add_fixes(p, &all, (struct ha_words){0, NULL}, false);
+    for (uint32_t i = 0;
+         i < all.key_fixes.n && ha_waypoint_tolerates_more(p->all, all.to, key.to);
+         i++) {
+        (void)add_fix(p, &key, all.key_fixes.step[i], false);
+    }
+    const struct ha_steps_list enough = key.key_fixes;
+
+    for (uint32_t i = 0; i + 1 < enough.n; i++) {
+        try_without(p, design, &key, enough.step[i]);
+    }
+    if (key.to != design && ha_waypoint_tolerates_more(p->all, design, key.to) &&
+        !ha_path_gives_up_requirement(p, key.to, design)) {
+        return none; /* they would trade one failure for another */
+    }
+    return key;
+}
+
+void ha_path_take_key(struct ha_path *p)
+{
+    const struct ha_steps_list key = ha_path_key_fixes(p, p->here).key_fixes;
+
+    for (uint32_t i = 0; i < key.n; i++) {
+        key.step[i]->is_key = true;
+        ha_step_try(p, key.step[i], true);
+        ha_path_take(p, key.step[i]);
+    }
+}
+
+/* ---- all fixes ---- */
+
+/* Adds the fixes that are no key fixes, unless they cost a required failure. */
+static void add_others(struct ha_path *p, struct ha_step *step, struct ha_words done)
+{
+    struct ha_step more = *step;
+
+    add_fixes(p, &more, done, true);
+    if (more.to != step->to && !ha_path_gives_up_requirement(p, step->to, more.to)) {
+        *step = more;
+    }
+}
+
+struct ha_waypoint *ha_path_fixed(struct ha_path *p, struct ha_waypoint *design,
+                                  struct ha_step *fixes)
+{
+    struct ha_step all = ha_path_key_fixes(p, design);
+
+    if (design->variant.refusal == NULL && !p->wishes.is_untried) {
+        add_others(p, &all, (struct ha_words){0, NULL});
+    }
+    if (fixes != NULL) {
+        *fixes = all;
+    }
+    return all.to;
+}
+
+/* A fix that path->here needs as well is a step of its own. But no step follows one that
+ * is left to the user, so that gets all its key fixes. */
+void ha_step_add_fixes(struct ha_path *p, struct ha_step *step)
+{
+    struct ha_words seen = {0, NULL};
+
+    (void)list_fixes(p, p->here, &seen, false);
+
+    struct ha_words listed = seen;
+
+    if (list_fixes(p, step->to, &listed, false) == NULL && step->needs == NULL) {
+        return;
+    }
+    const struct ha_steps_list key = ha_path_key_fixes(p, step->to).key_fixes;
+
+    for (uint32_t i = 0; i < key.n; i++) {
+        if (step->needs != NULL || !ha_words_have(seen, key.step[i]->id)) {
+            (void)add_fix(p, step, key.step[i], false);
+        }
+    }
+    if (step->dropped.n == 0) {
+        add_others(p, step, seen);
+    }
+}
