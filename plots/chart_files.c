@@ -205,19 +205,28 @@ static int finish(const char *path, const char *mark, struct sim_err *err)
                                   "gnuplot did not finish %s (disk full?)", path);
 }
 
+/* Since version 1.18, cairo compresses the date of a PDF, where `finish` cannot find it.
+ * The variable turns compression off. No other thread runs while charts are drawn. */
+static int run_script(const char *name, const char *dir, struct sim_err *err)
+{
+    const struct ha_name script = plot_words("%s.gp", name);
+    const char *const argv[] = {"gnuplot", "-d", script.s, NULL};
+
+    setenv("CAIRO_DEBUG_PDF", "1", 0);
+    return plot_process_run(argv, dir, PLOT_PROCESS_LIMIT_S, err);
+}
+
 static int draw_pictures(const struct plot_chart *chart, const char *dir,
                          struct sim_err *err)
 {
     static const char *const end[] = {".svg", ".png", ".pdf"};
-    const struct ha_name script = plot_words("%s.gp", chart->name);
-    const char *const argv[] = {"gnuplot", "-d", script.s, NULL};
     char path[3][PATH_MAX];
 
     for (int i = 0; i < 3; i++) {
         join(path[i], dir, chart->name, end[i]);
         unlink(path[i]);
     }
-    int rc = plot_process_run(argv, dir, PLOT_PROCESS_LIMIT_S, err);
+    int rc = run_script(chart->name, dir, err);
 
     if (chart->shape == PLOT_SLIDE) {
         rc = rc == 0 ? finish(path[1], "IEND", err) : rc;
@@ -265,7 +274,6 @@ struct ha_name plot_deck_pages(const struct plot_deck *deck, const char *separat
 
 int plot_deck_write(const struct plot_deck *deck, struct sim_err *err)
 {
-    static const char *const argv[] = {"gnuplot", "-d", "slides.gp", NULL};
     const struct ha_name pages =
         plot_words("pages = '%s'\n\n", plot_deck_pages(deck, " ").s);
     char path[PATH_MAX];
@@ -275,7 +283,7 @@ int plot_deck_write(const struct plot_deck *deck, struct sim_err *err)
     unlink(path);
     int rc = write_script(deck->dir, "slides", "slides", pages.s, err);
 
-    rc = rc == 0 ? plot_process_run(argv, deck->dir, PLOT_PROCESS_LIMIT_S, err) : rc;
+    rc = rc == 0 ? run_script("slides", deck->dir, err) : rc;
     rc = rc == 0 ? finish(path, "%%EOF", err) : rc;
     if (rc != 0) {
         unlink(path);

@@ -54,7 +54,8 @@ static void list_overload(const struct plot_fleet *f, struct bars *bars,
         .key = {"Pending: no headroom", NULL, "running"}};
     plot_headline(chart, "With %s, %s even with no failure", f->load,
                   pending_words(n_pending).s);
-    plot_subline(chart, "All pods, on the current nodes.");
+    plot_subline(chart, "Pods on the current nodes. If a tenant does not fit, all of "
+                        "its pods count as Pending.");
 }
 
 /* ---- failures ---- */

@@ -126,7 +126,8 @@ bool plot_chart_inputs(const struct plot_designs *d, struct plot_chart *chart)
     }
     const struct plot_axis axis = plot_axis_linear(fmax(most_s, range.downtime_s.high));
 
-    chart->has_finding = true;
+    chart->has_finding =
+        !d->advice->decision->recommended->is_bound; /* else it is noise */
     say_finding(&range, most_s, chart);
     plot_subline(chart, plot_words("The first bar is the 90%% uncertainty range for "
                                    "%s. Each other bar varies one input.",

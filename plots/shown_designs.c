@@ -118,14 +118,19 @@ const char *plot_verdict_words(const struct ha_advice_row *row)
                : ha_advice_verdict(row);
 }
 
+const char *plot_within(const struct plot_designs *d, const struct ha_advice_row *row)
+{
+    return decided(d, row)->within;
+}
+
 struct ha_name plot_with_verdict(const struct plot_designs *d,
                                  const struct ha_advice_row *row, const char *text)
 {
     const struct ha_slo *slo = &d->advice->slo;
 
     return slo->is_asked && row->met_share.is_known
-               ? plot_words("%s; SLO %s: within the error budget in %s%% of %s", text,
-                            plot_verdict_words(row), ha_of_100(row->met_share).s,
+               ? plot_words("%s; SLO %s: within the error budget in %s of %s", text,
+                            plot_verdict_words(row), plot_within(d, row),
                             ha_slo_words(slo, row->finding.result->year_s).plural)
                : plot_words("%s", text);
 }

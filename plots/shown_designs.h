@@ -66,6 +66,9 @@ unsigned plot_verdict_color(const struct ha_advice_row *row);
 /* Returns "met", "not met", "borderline" or "undecided". */
 const char *plot_verdict_words(const struct ha_advice_row *row);
 
+/* Returns the share of periods within the error budget, as in the table: "73%". */
+const char *plot_within(const struct plot_designs *d, const struct ha_advice_row *row);
+
 /* Returns a text about a row, followed by its verdict on an SLO and the figure that
  * explains it. An average within the error budget may still miss the SLO. */
 struct ha_name plot_with_verdict(const struct plot_designs *d,

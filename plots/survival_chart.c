@@ -177,7 +177,7 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
     } else {
         plot_headline(chart, "With %s, the service tolerates %sany zone outage",
                       plot_design_words(d->advised).s,
-                      survives_node ? "any node failure and " : "");
+                      survives_node ? "a single node failure and " : "");
     }
 }
 

@@ -182,7 +182,18 @@ static void say_finding(const struct panel *panel, uint32_t n, struct plot_chart
     const char *before = exposed_words(&panel[0]);
     const char *after = exposed_words(&panel[n - 1]);
 
-    if (strcmp(before, after) != 0) {
+    if (first->survival.n_exposed == 0 && panel[0].placement.risky_zones != 0 &&
+        advised->survival.n_exposed ==
+            0) { /* no panel shows a zone with too many pods */
+        const struct ha_name then =
+            plot_words("; %s, it is", plot_design_against(advised, first).s);
+
+        plot_headline(
+            chart,
+            "With %s, the spread over the zones that is shown here is not assured%s",
+            plot_design_words(first).s,
+            panel[n - 1].placement.risky_zones == 0 ? then.s : "");
+    } else if (strcmp(before, after) != 0) {
         plot_headline(chart,
                       "With %s, %s enough pods to cause an outage; %s, %s that many",
                       plot_design_words(first).s, before,

@@ -13,7 +13,7 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart,
 {
     const struct ha_slo *slo = &d->advice->slo;
     const struct ha_name name = plot_design_words(d->advised);
-    const struct ha_text met = ha_of_100(d->advised->met_share);
+    const char *met = plot_within(d, d->advised);
     const struct ha_decision *decision = d->advice->decision;
     bool do_all_miss = d->n_all > 1;
 
@@ -21,13 +21,13 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart,
         do_all_miss &= decision->row[i].row->verdict == HA_SLO_MISSED;
     }
     if (!slo->is_asked) {
-        plot_headline(chart, "With %s, %s of 100 %s reach %s%%", name.s, met.s,
+        plot_headline(chart, "With %s, %s of %s reach %s%%", name.s, met,
                       periods->plural, slo->text);
     } else if (do_all_miss) {
         plot_headline(chart,
-                      "No design meets %s%%: with %s, the error budget holds in %s%% "
+                      "No design meets %s%%: with %s, the error budget holds in %s "
                       "of %s; the target is %.4g%%",
-                      slo->text, name.s, met.s, periods->plural, 100 * slo->sure);
+                      slo->text, name.s, met, periods->plural, 100 * slo->sure);
     } else if (d->before->verdict == HA_SLO_MISSED &&
                d->advised->verdict != HA_SLO_MISSED) {
         plot_headline(chart, "SLO %s%% is %s with %s, but %s %s", slo->text,
@@ -36,9 +36,9 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart,
                       plot_design_against(d->advised, d->before).s);
     } else {
         plot_headline(chart,
-                      "SLO %s%% is %s with %s: the error budget holds in %s%% of %s; "
+                      "SLO %s%% is %s with %s: the error budget holds in %s of %s; "
                       "the target is %.4g%%",
-                      slo->text, plot_verdict_words(d->advised), name.s, met.s,
+                      slo->text, plot_verdict_words(d->advised), name.s, met,
                       periods->plural, 100 * slo->sure);
     }
 }
@@ -75,9 +75,8 @@ bool plot_chart_years(const struct plot_designs *d, struct plot_chart *chart)
         const struct ha_advice_row *r = d->row[i];
 
         row[i] = plot_design_row(d, r);
-        row[i].text =
-            plot_words("%s%%%s%s", ha_of_100(r->met_share).s, slo->is_asked ? ": " : "",
-                       slo->is_asked ? plot_verdict_words(r) : "");
+        row[i].text = plot_words("%s%s%s", plot_within(d, r), slo->is_asked ? ": " : "",
+                                 slo->is_asked ? plot_verdict_words(r) : "");
         row[i].text_color = plot_verdict_color(r);
     }
     chart->has_finding = slo->is_asked && (d->advised->verdict != HA_SLO_MET ||

@@ -149,7 +149,7 @@ def check_survival(advice):
 
 
 def check_topology(advice):
-    check_zone_claim("topology", advice, "no zone holds")
+    check_zone_claim("topology", advice, "no zone holds|, it is$")
 
 
 def check_designs(program, rng, files):

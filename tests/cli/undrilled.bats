@@ -152,7 +152,7 @@ load small_designs
     nines compare "$t/kv.yaml" -f "$t/six.yaml" --replicas 1,3 "${quick[@]}" --charts "$t/c"
     [ "$(grep -c '"not assured"' "$t/c/survival.dat")" = 3 ]
     grep -F 'a zone outage may take the service down' "$t/c/survival.dat"
-    grep -F 'one zone may hold enough pods' "$t/c/topology.dat"
+    grep -F 'is not assured</desc>' "$t/c/topology.svg"
     [ "$(grep -c '"if it fails: at risk"' "$t/c/topology.dat")" = 3 ]
 }
 
