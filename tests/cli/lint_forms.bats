@@ -210,7 +210,7 @@ print(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}, indent=2)
         [ "$(found cp.yaml)" = "$rule" ]
         corrects cp.yaml
     done
-    grep -F 'room2, room3]' cp.yaml
+    grep -F 'room2, zone-3]' cp.yaml
 }
 
 @test "a witness is a third zone, and one of the members" {

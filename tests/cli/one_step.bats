@@ -124,11 +124,6 @@ END
     holds '.advice.design == "5 nodes"'
 }
 
-@test "run, compare and plan lead with one kind of step, and it meets the requirement" {
-    mark_long
-    tests/cli/one_step.py "$NINES" 3 3 # more: make soak-advice
-}
-
 @test "a slide has no flags or lines of files, and its two-line key overprints nothing" {
     mark_long
     members

@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The rule that chooses a design, on given figures. The first design is the present one. */
+#include <criterion/criterion.h>
+
+#include "models/advice/choice/choice_rule.h"
+
+#define N 3
+
+/* Minutes of downtime a year and dollars a month, then the verdict on the SLO. */
+#define IS(minutes, usd, slo)                                                          \
+    .downtime_s = 60.0 * (minutes), .price = (usd), .verdict = HA_SLO_##slo
+#define HAS(minutes, usd) IS(minutes, usd, OPEN)
+
+struct row {
+    const char *what;
+    uint32_t winner;
+    struct ha_contender offer[N];
+};
+
+static struct ha_contest contest_of(struct row *row, double margin_s,
+                                    const double *noise_s)
+{
+    for (struct ha_contender *o = row->offer; o < row->offer + N; o++) {
+        o->factor = 1;
+        o->met_share = (struct sim_estimate){0.95, 0.94, 0.96, true};
+        o->estimate_s = (struct sim_estimate){o->downtime_s, o->downtime_s - margin_s,
+                                              o->downtime_s + margin_s, true};
+    }
+    return (struct ha_contest){.n = N, .offer = row->offer, .noise_s = noise_s};
+}
+
+static void check(struct row *rows, size_t n, bool has_slo)
+{
+    static const double unmeasured[N * N];
+
+    for (struct row *row = rows; row < rows + n; row++) {
+        struct ha_contest c = contest_of(row, 1, unmeasured);
+
+        c.has_slo = has_slo;
+        cr_expect_eq(ha_contest_choose(&c, false).design, row->winner, "%s", row->what);
+        cr_expect_eq(c.wanted, 0, "%s", row->what);
+    }
+}
+
+Test(choice_tables, money_must_buy_a_twentieth_of_the_downtime)
+{
+    struct row rows[] = {
+        {"4% is too little", 0, {{HAS(50, 30)}, {HAS(49, 50)}, {HAS(48, 70)}}},
+        {"10% is enough", 1, {{HAS(50, 30)}, {HAS(45, 50)}, {HAS(44, 70)}}},
+        {"a small saving", 0, {{HAS(50, 30)}, {HAS(50, 25)}, {HAS(50, 70)}}},
+        {"a large saving", 1, {{HAS(50, 30)}, {HAS(51, 20)}, {HAS(50, 70)}}},
+        {"a licence",
+         0,
+         {{HAS(50, 30)}, {HAS(50, 9), .is_licensed = true}, {HAS(50, 70)}}},
+        {"free tolerance",
+         2,
+         {{HAS(50, 30)}, {HAS(50, 30)}, {HAS(51, 30), .tolerance = 4}}},
+        {"only spot",
+         0,
+         {{HAS(50, 30)}, {HAS(40, 9), .is_only_spot = true}, {HAS(50, 70)}}},
+        {"unreliable",
+         0,
+         {{HAS(50, 30)}, {HAS(9, 30), .is_unreliable = true}, {HAS(50, 70)}}},
+        {"a failure is given up",
+         2,
+         {{HAS(50, 70)}, {HAS(50, 30), .gives_up_failure = true}, {HAS(50, 50)}}}};
+
+    check(rows, sizeof(rows) / sizeof(*rows), false);
+}
+
+Test(choice_tables, a_required_failure_comes_before_downtime_and_price)
+{
+    struct row rows[] = {{"the only one",
+                          2,
+                          {{HAS(50, 30), .shortfall = 2},
+                           {HAS(40, 50), .shortfall = 1},
+                           {HAS(60, 900)}}},
+                         {"the nearest",
+                          1,
+                          {{HAS(50, 30), .shortfall = 3},
+                           {HAS(50, 50), .shortfall = 2},
+                           {HAS(50, 70), .shortfall = 2}}},
+                         {"the fewest members",
+                          1,
+                          {{HAS(50, 30), .shortfall = 2, .n_members = 3},
+                           {HAS(50, 50), .n_members = 5},
+                           {HAS(40, 70), .n_members = 7}}},
+                         {"the budget",
+                          0,
+                          {{HAS(50, 30), .shortfall = 2},
+                           {HAS(50, 50), .shortfall = 2},
+                           {HAS(50, 70), .is_too_dear = true}}},
+                         {"the present store",
+                          2,
+                          {{HAS(50, 30), .shortfall = 2},
+                           {HAS(50, 20), .upheaval = HA_MOVES_STORE},
+                           {HAS(50, 70), .upheaval = HA_MIGRATES_IN_STORE}}}};
+
+    check(rows, sizeof(rows) / sizeof(*rows), false);
+}
+
+Test(choice_tables, the_cheapest_design_that_may_meet_the_slo_wins)
+{
+    struct row rows[] = {
+        {"met today", 0, {{IS(50, 30, MET)}, {IS(20, 50, MET)}, {IS(9, 70, MET)}}},
+        {"missed today",
+         1,
+         {{IS(50, 30, MISSED)}, {IS(20, 50, MET)}, {IS(9, 70, MET)}}},
+        {"undecided today",
+         0,
+         {{IS(50, 30, OPEN)}, {IS(20, 50, MET)}, {IS(9, 70, MET)}}},
+        {"certainty is free",
+         1,
+         {{IS(50, 30, OPEN)}, {IS(20, 30, MET)}, {IS(9, 70, MET)}}},
+        {"missed by all",
+         2,
+         {{IS(50, 30, MISSED)}, {IS(49, 50, MISSED)}, {IS(30, 70, MISSED)}}},
+        {"an assumption",
+         2,
+         {{IS(50, 30, MISSED)},
+          {IS(20, 50, OPEN), .rests_on_guess = true},
+          {IS(9, 70, MET)}}}};
+
+    check(rows, sizeof(rows) / sizeof(*rows), true);
+}
+
+Test(choice_tables, a_lead_within_the_margins_counts_only_if_its_pair_shows_it)
+{
+    struct row row = {.offer = {{HAS(50, 30)}, {HAS(45, 50)}, {HAS(46, 70)}}};
+    double noise_s[N * N] = {0};
+    struct ha_contest c = contest_of(&row, 600, noise_s);
+
+    cr_expect_eq(ha_contest_choose(&c, false).design, 0);
+    cr_assert_eq(c.wanted, N); /* design 1 against design 0 */
+    noise_s[N] = 301;
+    cr_expect_eq(ha_contest_choose(&c, false).design, 0);
+    noise_s[N] = 299;
+    cr_expect_eq(ha_contest_choose(&c, false).design, 1);
+}
