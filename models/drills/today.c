@@ -26,7 +26,6 @@
 
 /* Keys of manifests, of the operators' resources and of the chart's values. */
 #define PLACEMENT_KEYS "affinity|topologySpreadConstraints|nodeSelector|nodeAffinity"
-#define COUNT_KEYS     "replicas|instances|numberOfInstances|size|count|members"
 
 struct seat {
     uint32_t workload, node, zone; /* `node` counts in design->pods */
@@ -109,13 +108,15 @@ static bool is_scaled(const struct seats *s, const struct ha_workload *w,
 {
     const bool is_asked = w->place.line == 0 ||
                           (request->replicas > 0 && w == ha_design_varied(s->design));
+    const struct ha_yaml *count = ha_yaml_at(w->object, "spec.replicas");
     int64_t written = 1;
 
     if (w->object == NULL) {
-        return has_edit(s->design->user_values, COUNT_KEYS);
+        return w->keys.replicas != NULL &&
+               has_edit(ha_yaml_at(s->design->values, w->keys.replicas), NULL);
     }
-    (void)ha_yaml_int(ha_yaml_at(w->object, "spec.replicas"), &written);
-    return has_edit(w->object, COUNT_KEYS) || (is_asked && written != w->replicas);
+    (void)ha_yaml_int(count, &written);
+    return has_edit(count, NULL) || (is_asked && written != w->replicas);
 }
 
 /* Scaling down removes the pod with the highest rank first. A StatefulSet goes by the

@@ -288,4 +288,5 @@ setting() {
 
 @test "law: repeating a value of the design changes no verdict" {
     tests/cli/verdicts.py "$NINES" "$BATS_TEST_TMPDIR" restated 6 1
+    [ -z "${LONG_TESTS:-}" ] || tests/cli/verdicts.py "$NINES" "$BATS_TEST_TMPDIR" restated 24 2
 }

@@ -232,15 +232,19 @@ def verdict_of(line):
     return code, listed[-1 if line.startswith("run") else 0]["verdict_reason"]
 
 
+def running_vcluster(places):
+    running = pods(places, "prod", {"app": "vcluster", "release": "prod"})
+    return (f"{write('prod', vcluster({'etcd': {'embedded': {'enabled': True}}}))} "
+            f"-f {write('cluster', nodes() + running)}")
+
+
 def random_design(rng, kind):
     """Returns the files, and flags that repeat one of their values each."""
     n = 3 if kind == "vCluster" else rng.choice((2, 3, 5))
     seats = [z + i for z in rng.choice(("b", "ab", "abc")) for i in "123"]
     places = " ".join(rng.choices(seats, k=n + rng.choice((0, 0, 0, -1, 1))))
     if kind == "vCluster":
-        running = pods(places, "prod", {"app": "vcluster", "release": "prod"})
-        files = (f"{write('prod', vcluster({'etcd': {'embedded': {'enabled': True}}}))} "
-                 f"-f {write('cluster', nodes() + running)}")
+        files = running_vcluster(places)
         root, count, pod = "controlPlane.statefulSet", "highAvailability.replicas", "scheduling"
         default = "persistence.volumeClaim.size=5Gi"
     else:
@@ -284,6 +288,20 @@ def scaled():
         line = f"run {files} --survive {failure} {flags}"
         found = verdict_of(line)
         expect(found == (3 if reason else 0, reason), line, f"on {places}: {found}")
+    rabbit = {"apiVersion": "rabbitmq.com/v1beta1", "kind": "RabbitmqCluster",
+              "metadata": {"name": "mq"}, "spec": {"replicas": 5}}
+    brokers = pods("a1 a2 b1 b2 c1", "mq-server", {"app.kubernetes.io/name": "mq"})
+    queue = write("queue", [rabbit] + nodes() + brokers)
+    plane = running_vcluster("b1 b2 b3")
+    for flags, reason in [
+            (queue, None),
+            (f"{queue} --set RabbitmqCluster/mq.spec.replicas=3", "today"),
+            (f"{plane} --replicas 5", "today"),
+            (f"{plane} --set controlPlane.statefulSet.scheduling"
+             ".topologySpreadConstraints[0].minDomains=3", None)]:
+        line = f"run {flags} --survive zone"
+        found = verdict_of(line)
+        expect(found == (3 if reason else 0, reason), line, found)
 
 
 def advice():
