@@ -126,13 +126,13 @@ const char *cli_audit_demand_words(struct sim_arena *arena,
                                    const struct ha_audit_row *row)
 {
     const struct ha_judgement j = ha_row_judge(row);
+    const char *needed = ha_tolerance_words(row->demand.survive);
 
     if (!ha_row_has_figures(row)) {
         return cli_audit_refusal_words(arena, row);
     }
     if (j.loss_reason == HA_REASON_TODAY) {
-        return TEXT("must tolerate %s, but today %s",
-                    ha_tolerance_words(row->demand.survive), row->input.pods.why);
+        return TEXT("must tolerate %s, but today %s", needed, row->input.pods.why);
     }
     if (j.reason == HA_REASON_UNREAD) {
         return "undecided: the folder is not one deployment";
@@ -143,8 +143,7 @@ const char *cli_audit_demand_words(struct sim_arena *arena,
             row->guess, row->settling);
     }
     if (ha_row_survives(row) < row->demand.survive.loss) {
-        return TEXT("must tolerate %s; taken down by %s",
-                    ha_tolerance_words(row->demand.survive),
+        return TEXT("must tolerate %s; taken down by %s", needed,
                     cli_audit_stop_words(arena, row));
     }
     if (row->demand.survive.has_drain && !row->shape->survives_drain) {
@@ -154,7 +153,7 @@ const char *cli_audit_demand_words(struct sim_arena *arena,
         return TEXT("undecided: %s. Add a topologySpreadConstraint", j.why);
     }
     const struct sim_estimate met = row->shape->cell.slo_met_share;
-    const bool is_open = ha_row_judge(row).all == HA_SLO_OPEN;
+    const bool is_open = j.all == HA_SLO_OPEN;
     const struct sim_estimate mean = row->shape->cell.unavailability;
 
     if (ha_slo_mean_decides(&row->demand.slo, met, mean)) {

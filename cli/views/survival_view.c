@@ -66,7 +66,7 @@ static void add_region_rows(struct cli_document *doc, const struct ha_survival *
     }
 }
 
-/* What stands in place of "stays up" if the drills pass and the verdict does not; or NULL. */
+/* Replaces "stays up" if the drills pass and the verdict does not; else NULL. */
 static const char *objection_words(const struct cli_survival_answer *a,
                                    const struct ha_survived_loss *loss)
 {

@@ -217,7 +217,7 @@ static bool has_unread(const struct ha_design_request *request)
     return answer;
 }
 
-/* Returns the findings about the judged service. A target without a model has none yet. */
+/* Returns the findings about the judged service. A target may have none yet. */
 static const struct ha_lint *find_lint(const struct ha_case *c,
                                        struct sim_arena *scratch)
 {

@@ -96,7 +96,7 @@ void ha_request_read_otherwise(struct ha_design_request *request,
 /* A sweep or an audit has too many designs to keep, and may take their figures from a
  * store. It reads each design's evidence first, and judges when the figures are in. */
 
-/* The least failure against which something speaks; HA_SURVIVES_NONE if there is none. */
+/* The least failure against which something speaks; or HA_SURVIVES_NONE. */
 struct ha_objection {
     enum ha_survives failure;
     const char *why;

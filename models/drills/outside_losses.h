@@ -8,8 +8,8 @@
 #define HA_ANY_ZONES 0 /* in place of a set of zones: the worst one alone */
 
 /* Returns the first system that this loss takes down and that the service needs; or
- * NULL. `zones` has the lost zones as bits, and matters only for HA_LOSE_ZONES. Until the
- * target has a model, every system counts as needed. */
+ * NULL. `zones` has the lost zones as bits, and matters only for HA_LOSE_ZONES.
+ * Until the target has a model, every system counts as needed. */
 const struct ha_extra *ha_outside_fault(const struct ha_target *target,
                                         uint32_t service, enum ha_loss_kind kind,
                                         uint32_t zones);

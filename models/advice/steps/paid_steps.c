@@ -65,7 +65,7 @@ static bool survives(struct ha_path *p, struct ha_waypoint *w)
 }
 
 /* What is bought must be enough under both readings of a guess. For what the user has,
- * the first one will do. The SLO is simulated only if nothing else rules the design out. */
+ * the first one will do. The SLO is simulated only if the drills pass. */
 static enum ha_verdict judge(struct ha_path *p, struct ha_waypoint *w, bool with_slo,
                              bool is_bought)
 {

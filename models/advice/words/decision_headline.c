@@ -220,8 +220,8 @@ static const char *interim_words(struct ha_advice *a)
                                                  &a->arena, &a->interim->fixes, text)));
 }
 
-/* The remedy for a verdict that no other design would settle: an unread file, or running
- * Pods that stand worse than their rules place them. NULL if there is none. */
+/* The remedy for a verdict that no other design would settle: an unread file, or
+ * running Pods that stand worse than their rules place them. Otherwise NULL. */
 static const char *remedy_words(struct ha_advice *a, const struct ha_decision_row *r)
 {
     const struct ha_waypoint *w = r->row->waypoint;
