@@ -349,7 +349,8 @@ static void put_bars(struct drawing *d)
 
     d->chart->template = "fleet_pods";
     plot_block(d->chart, "parts", "row from nodes colour name");
-    row[0] = put_bar(d, 0, "today", &today, CHART_GREY);
+    row[0] = put_bar(d, 0, g->design->host.is_default ? "assumed" : "today", &today,
+                     CHART_GREY);
     for (; n <= d->compared.n; n++) {
         const struct ha_growth_line *l = &d->compared.line[n - 1];
         const bool is_cheapest = l->point == d->compared.cheapest;

@@ -98,14 +98,14 @@ const struct cli_fleet_variant *cli_fleet_focus(const struct cli_fleet_answer *a
     return a->variant;
 }
 
-/* Nodes that pass today are given up only for cheaper ones that tolerate as much. */
+/* Nodes that pass today are given up only for others that tolerate as much, and save at least 1%. */
 static bool is_worth_switching(const struct ha_capacity *c,
                                const struct ha_nodes_needed *other)
 {
     if (c->today.lack != HA_LACKS_NOTHING) {
         return ha_capacity_is_short(c);
     }
-    return other->usd_month < c->today_usd_month &&
+    return other->usd_month < 0.99 * c->today_usd_month &&
            (other->is_tolerant || c->today.has_stops);
 }
 

@@ -259,7 +259,7 @@ struct ha_target *ha_scaled_load(const struct ha_capacity_request *q,
 
     /* Reading a dump's Pods again would take longer than placing them. */
     if (q->is_plain && today->host.others != NULL && !today->host.is_reshaped &&
-        ha_host_scale_apply(&target->design, today, more, err) == 0) {
+        ha_host_scale_apply(&target->design, today, more)) {
         return target;
     }
     ha_fault_listener *listener = ha_fault_listen(NULL);

@@ -381,16 +381,16 @@ struct ha_type_choice ha_choose_type(struct sim_arena *arena,
         const uint32_t n = best->n_workers;
 
         out.winner = is_cheaper(best, current) ? best_name : NULL;
-        const bool may_lose = current->is_price_estimate && current->n > 0 &&
-                              current->usd_month < best->usd_month;
-
         out.words =
             TEXT("The cheapest type%s is %s: %s%s.%s%s",
                  out.has_estimate ? " with a known price" : "", best_name,
                  n < best->n ? TEXT("%u of ", n) : "", ha_nodes_words(arena, best),
                  is_arm ? " Its images must be built for ARM." : "",
-                 may_lose ? " Your current type is estimated to cost less." : "");
-        out.has_caveat = n < best->n || is_arm || may_lose;
+                 current->is_price_estimate && current->n > 0 &&
+                         current->usd_month < best->usd_month
+                     ? " The current type is estimated to cost less."
+                     : "");
+        out.has_caveat = n < best->n || is_arm || out.has_estimate;
     }
     return out;
 }

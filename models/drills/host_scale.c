@@ -150,8 +150,8 @@ static void *copy_of(struct sim_arena *arena, const void *items, size_t n, size_
     return memcpy(sim_arena_calloc(arena, most, size), items, n * size);
 }
 
-int ha_host_scale_apply(struct ha_design *d, const struct ha_design *today,
-                        struct ha_settings settings, struct sim_err *err)
+bool ha_host_scale_apply(struct ha_design *d, const struct ha_design *today,
+                         struct ha_settings settings)
 {
     struct sim_arena *a = &d->arena;
     struct ha_host *h = &d->host;
@@ -161,17 +161,19 @@ int ha_host_scale_apply(struct ha_design *d, const struct ha_design *today,
     sim_arena_init(a);
     struct ha_yaml *tree = ha_yaml_share_map(a, today->host_values);
     struct ha_other_pods *pods = copy_of(a, h->others, 1, 1, sizeof(*pods));
+    bool is_set = true;
 
-    for (uint32_t i = 0; i < settings.n; i++) {
+    for (uint32_t i = 0; i < settings.n && is_set; i++) {
         const char *text = settings.item[i] + strlen("host.");
         struct ha_setting setting;
-        const bool is_set = ha_setting_read(a, &text, &setting) &&
-                            !ha_setting_apply(a, &tree, NULL, &setting);
 
-        SIM_CHECK(is_set);
+        is_set = ha_setting_read(a, &text, &setting) &&
+                 !ha_setting_apply(a, &tree, NULL, &setting);
     }
-    struct ha_host_reader r = {
-        .in = {a, err, 0}, .tree = tree, .provider = ha_host_provider(d), .out = h};
+    struct ha_host_reader r = {.in = {a, &(struct sim_err){0}, 0},
+                               .tree = tree,
+                               .provider = ha_host_provider(d),
+                               .out = h};
 
     d->host_values = tree;
     h->node = copy_of(a, h->node, h->n_nodes, HA_MOST_NODES, sizeof(*h->node));
@@ -183,10 +185,10 @@ int ha_host_scale_apply(struct ha_design *d, const struct ha_design *today,
     for (uint32_t n = 0; n < h->n_nodes; n++) {
         (void)ha_intern_text(&r.node_name, h->node[n].name);
     }
-    if (ha_host_apply_what_if(&r) != 0) {
+    if (!is_set || ha_host_apply_what_if(&r) != 0) {
         ha_design_release(d);
-        return -(int)err->code;
+        return false;
     }
     ha_other_pods_locate(pods, a, h);
-    return 0;
+    return true;
 }

@@ -44,8 +44,8 @@ struct ha_settings ha_host_scale_settings(struct sim_arena *arena,
 
 /* Fills *design with `today` on the host that such settings give. Only the host changes, so
  * this serves for a dump without a design, and without a what-if of its own. `today`
- * must outlive the result. Errors: those of a what-if; nothing is left to release. */
-int ha_host_scale_apply(struct ha_design *design, const struct ha_design *today,
-                        struct ha_settings settings, struct sim_err *err);
+ * must outlive the result. Returns false, with nothing to release, if a setting is refused. */
+bool ha_host_scale_apply(struct ha_design *design, const struct ha_design *today,
+                         struct ha_settings settings);
 
 #endif
