@@ -54,7 +54,8 @@ quick=(--method crude --years 2 -j 1)
         workload StatefulSet mongo 3 '{name: a, image: mongo, ports: [{containerPort: 27017}], args: [--replSet, rs], volumeMounts: [{name: v, mountPath: /data/db}]}' |
             sed 's/containers:/volumes: [{name: tmp, emptyDir: {}}, {name: v, emptyDir: {}}], &/'
         workload StatefulSet mongo-arb 1 '{name: a, image: mongo, args: [--replSet, rs]}'
-        workload StatefulSet pg 1 '{name: a, image: patroni, ports: [{containerPort: 5432}], env: [{name: PATRONI_ETCD_HOST, value: etcd}]}'
+        workload StatefulSet pg 1 '{name: a, image: patroni, ports: [{containerPort: 5432}], env: [{name: PATRONI_ETCD_HOST, value: etcd}]}' |
+            sed 's/template:/volumeClaimTemplates: [{metadata: {name: data}}], &/'
         workload Deployment web 1 '{name: a, image: app}'
         echo '--- {apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: h},
           spec: {maxReplicas: 1, scaleTargetRef: {kind: Deployment, name: web}}}'

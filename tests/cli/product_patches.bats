@@ -69,6 +69,8 @@ ROWS
     pods Deployment alerts 1 'containers: [{name: a, image: prom/alertmanager}]' >a.yaml
     refute patches $more
     err_has 'without --cluster.peer'
+    refute patches $more,shared-node
+    refute err_has 'shared-node' # one pod needs no spread
 }
 
 @test "a user's product file vouches only with the key scaling, and that needs a source" {
@@ -184,4 +186,14 @@ ROWS
     pods Deployment site 1 'containers: [{name: a, image: app}]' >a.yaml
     nines plan a.yaml --vary replicas=1,2 "${flags[@]}"
     head -1 plan.yaml | grep '^# Risk: two pods of site'
+}
+
+@test "repeating the number of pods makes no members of those that the settings leave out" {
+    pods StatefulSet kv 5 'containers: [{name: a, image: consul, args: [-bootstrap-expect=2]}]' >a.yaml
+    for flag in --replicas=5 --set=StatefulSet/kv.spec.replicas=5; do
+        nines run a.yaml "$flag" --survive node --years 1 --method crude -j 1
+        expect_code 3
+    done
+    nines run a.yaml --replicas 7 --survive node --years 1 --method crude -j 1
+    [ "$code" != 3 ] && [ "$code" != 2 ]
 }

@@ -336,12 +336,12 @@ static void add_one_by_one(struct ha_lint *lint,
                           lint->finding[end].left_out == f->left_out;) {
             end++;
         }
-        is_any_left_out = is_any_left_out || (!is_tried && f->left_out != NULL);
-        if (is_tried && is_any_left_out && !only_start && f->title != NULL &&
-            !none->is_found[i] && !now.is_found[i]) {
-            mark(lint, i, end, untried,
-                 "it is needed only with a step that is left out");
+        if ((is_tried || f->lossy_step != NULL) && is_any_left_out && !only_start &&
+            f->title != NULL && !none->is_found[i] && !now.is_found[i]) {
             for (uint32_t k = i; k < end; k++) {
+                lint->finding[k].left_out =
+                    "it is needed only with a step that is left out";
+                lint->finding[k].lossy_step = NULL;
                 lint->finding[k].n_fixes = 0; /* not by hand either */
             }
         } else if (is_tried) {
@@ -355,8 +355,8 @@ static void add_one_by_one(struct ha_lint *lint,
                 lint->finding[k].lossy_step = ha_fix_step_word(lint, &lint->finding[k]);
             }
             now = why == NULL ? next : now;
-            is_any_left_out = is_any_left_out || why != NULL;
         }
+        is_any_left_out = is_any_left_out || f->left_out != NULL;
     }
 }
 

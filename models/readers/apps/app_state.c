@@ -399,7 +399,11 @@ void ha_app_count_members(struct ha_app *app, struct ha_app_part *part,
                                ha_yaml_get(part->correction, "scales") == NULL
                            ? counted_members(app->in.arena, part)
                            : 0;
-    const bool is_asked = app->request->replicas > 0 || w->place.line == 0;
+    const struct ha_yaml *written = ha_yaml_at(part->object, "spec.replicas");
+    const bool is_asked =
+        (written != NULL && written->is_edited) ||
+        (app->request->replicas > 0 &&
+         w->replicas != strtoul(ha_yaml_text(written, "1"), NULL, 10));
 
     if (n == 1 && w->why_not_more == NULL) {
         w->why_not_more = "its settings count one member, so set the number of members "
