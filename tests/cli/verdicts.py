@@ -176,8 +176,8 @@ def shown_verdict(command, screen):
         "sweep": ("1 misses it", "1 undecided"),
         "trace": (r"^Failure of a \w+: (at risk|[^.]*median)", r"^Failure of a \w+: not assured"),
     }.get(command, (r": not met\.|% Not met\.", r": undecided\.|% Undecided\."))
-    if "met only with the recommended" in screen:  # the current design's row then tells
-        return "undecided" if "not assured" in screen else "missed"
+    if "met only with the recommended" in screen:  # line 2 then has the current design
+        return "undecided" if " may take " in screen else "missed"
     if re.search(missed, screen):
         return "missed"
     return "undecided" if re.search(undecided, screen) else "met"
