@@ -18,7 +18,8 @@ releases: true
 copies:
   count: {setting: [number_of_replicas=], default: 1, plus: 1}
   needs: 1
-  # The rest of the word tells warm, cold and frozen apart. All other nodes are one tier.
+  # The rest of the word tells warm, cold and frozen apart. All other nodes are one group,
+  # in which a tier of one pod is a doubt.
   shard: ["node.roles=*data_w", "node.roles=*data_col", "node.roles=*data_f", mainImage=]
   votes:
     - marks: ["node.roles=*master", "node.roles=*cluster_manager"]
