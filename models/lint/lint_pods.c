@@ -338,7 +338,7 @@ static void fix_expressions(struct ha_lint *lint, const struct ha_yaml *list,
 }
 
 /* A workload's own selector may also match other pods, such as those of its exporter.
- * A spread constraint must not count them, so a label of theirs is excluded. The new
+ * A constraint that spreads volumes must not count them, so a label of theirs is excluded. The new
  * expressions follow the `n_own` of the workload's selector. */
 static void exclude_strangers(struct ha_lint *lint, const struct ha_lint_pods *pods,
                               const char *selector, uint32_t n_own)
@@ -356,13 +356,22 @@ static void exclude_strangers(struct ha_lint *lint, const struct ha_lint_pods *p
         for (uint32_t i = 0; is_counted && i < labels->n; i++) {
             const char *key = labels->entry[i].key;
 
-            if (strcmp(label_of(other, key), label_of(pods->workload, key)) != 0) {
-                ha_lint_fix(lint, "%s[%u].key=%s", path, at, HA_LINT_STRING(lint, key));
-                ha_lint_fix(lint, "%s[%u].operator=NotIn", path, at);
-                ha_lint_fix(lint, "%s[%u].values[0]=%s", path, at++,
-                            HA_LINT_STRING(lint, label_of(other, key)));
-                break;
+            if (strcmp(label_of(other, key), label_of(pods->workload, key)) == 0) {
+                continue;
             }
+            if (other->keys.scheduling != NULL &&
+                strcmp(other->keys.scheduling, pods->scheduling) == 0) {
+                /* The shards of a resource share the constraint, so each counts by its own label. */
+                ha_lint_fix(lint, "%.*s.matchLabelKeys[0]=%s",
+                            (int)(strrchr(selector, '.') - selector), selector,
+                            HA_LINT_STRING(lint, key));
+                return;
+            }
+            ha_lint_fix(lint, "%s[%u].key=%s", path, at, HA_LINT_STRING(lint, key));
+            ha_lint_fix(lint, "%s[%u].operator=NotIn", path, at);
+            ha_lint_fix(lint, "%s[%u].values[0]=%s", path, at++,
+                        HA_LINT_STRING(lint, label_of(other, key)));
+            break;
         }
     }
 }
@@ -389,7 +398,7 @@ void ha_lint_fix_selector(struct ha_lint *lint, const struct ha_lint_pods *pods,
                     HA_LINT_STRING(lint, ha_yaml_text(labels->entry[i].value, "")));
     }
     fix_expressions(lint, terms, path);
-    if (strstr(path, HA_LINT_SPREAD) != NULL) {
+    if (w->has_volume && strstr(path, HA_LINT_SPREAD) != NULL) {
         exclude_strangers(lint, pods, path, ha_yaml_count(terms));
     }
 }

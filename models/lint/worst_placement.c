@@ -210,6 +210,10 @@ void ha_lint_tighten(struct ha_lint *lint, const struct ha_lint_pods *pods,
         ha_lint_fix(lint, "%s.maxSkew=1", path);
     }
     if (lacks_domains) {
+        /* An operator's own constraint is in no file, so it is written out first. */
+        if (ha_lint_written(lint, path) == NULL) {
+            path = ha_lint_fix_spread(lint, pods, key);
+        }
         ha_lint_fix(lint, "%s.minDomains=%u", path, n_domains);
     }
 }

@@ -68,6 +68,14 @@ cured() {
     done
 }
 
+@test "the shards of one resource are each spread by their own label" {
+    host six a,b,c 2
+    file shards.yaml <<<'{apiVersion: monitoring.coreos.com/v1, kind: Prometheus,
+        metadata: {name: main}, spec: {shards: 2, replicas: 2,
+        storage: {volumeClaimTemplate: {spec: {resources: {requests: {storage: 1Gi}}}}}}}'
+    cured zone shared-zone "$t/shards.yaml" -f "$t/six.yaml"
+}
+
 @test "minDomains makes the autoscaler add the zone or node that a constraint does not count" {
     file zones.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a, b, c], nodePools: [
         {name: old, zones: [a], count: 5}, {name: new, zones: [b, c], count: 0, maxCount: 3}]}'
