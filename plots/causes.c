@@ -96,8 +96,10 @@ static void collect_half(struct stack *stack, const struct ha_cause_rows *causes
             continue;
         }
         const bool is_named = named != NULL && strcmp(c->name, named) == 0;
+        const bool is_known = strcmp(c->name, "other") != 0;
 
-        if (is_named || (room > 0 && c->most_s >= LEAST_SHARE * stack->longest_s)) {
+        if (is_named ||
+            (room > 0 && is_known && c->most_s >= LEAST_SHARE * stack->longest_s)) {
             room -= !is_named;
             stack->part[stack->n++] =
                 (struct part){c->name, ha_cause_words(c->name),
@@ -167,10 +169,10 @@ static void say_finding(const struct plot_designs *d, const struct stack *stack,
     const char *shared = largest(row, true);
 
     if (own == NULL && shared == NULL) {
-        plot_headline(chart, "No outage was seen with %s", plot_design_words(row).s);
+        plot_headline(chart, "No outage was seen with %s", plot_design_words(d, row).s);
     } else if (stack->is_about_shared) {
         plot_headline(chart, "With %s, %.0f%% of the downtime is %s, led by %s",
-                      plot_design_words(row).s,
+                      plot_design_words(d, row).s,
                       floor(100 * half_s(row, true) / row->downtime_s.value),
                       shared_words(d),
                       ha_short(ha_cause_plural(shared != NULL ? shared : own), 40).s);
@@ -180,12 +182,12 @@ static void say_finding(const struct plot_designs *d, const struct stack *stack,
         const double after_s = ha_cause_s(&d->advised->finding, own);
         const struct ha_name after = plot_words(
             ", %s %s", after_s >= 1 ? ha_about(after_s, 2).s : "below a second",
-            plot_design_against(d->advised, row).s);
+            plot_design_against(d, d->advised, row).s);
 
         plot_headline(chart, "The largest %scause is %s: %s/yr %s%s",
                       shared != NULL ? "avoidable " : "",
                       ha_short(ha_cause_words(own), 40).s, cost.s,
-                      plot_design_against(row, is_apart ? d->advised : row).s,
+                      plot_design_against(d, row, is_apart ? d->advised : row).s,
                       is_apart ? after.s : "");
     }
 }

@@ -205,7 +205,7 @@ static int finish(const char *path, const char *mark, struct sim_err *err)
                                   "gnuplot did not finish %s (disk full?)", path);
 }
 
-/* Since version 1.18, cairo compresses the date of a PDF, where `finish` cannot find it.
+/* Since version 1.18, cairo compresses a PDF's date, so that `finish` cannot find it.
  * The variable turns compression off. No other thread runs while charts are drawn. */
 static int run_script(const char *name, const char *dir, struct sim_err *err)
 {

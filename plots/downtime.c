@@ -27,14 +27,14 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
 
     if (other == NULL) {
         plot_headline(chart, "Downtime per year: %s with %s%s", down.s,
-                      plot_design_words(d->advised).s,
+                      plot_design_words(d, d->advised).s,
                       d->n > 1 ? "; the others do not differ significantly" : "");
         return;
     }
     plot_headline(chart, "Downtime per year: %s with %s, %s %s", down.s,
-                  plot_design_words(d->advised).s,
+                  plot_design_words(d, d->advised).s,
                   plot_downtime_words(other->downtime_s).s,
-                  plot_design_against(other, d->advised).s);
+                  plot_design_against(d, other, d->advised).s);
 }
 
 bool plot_chart_downtime(const struct plot_designs *d, struct plot_chart *chart)

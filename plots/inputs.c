@@ -2,7 +2,8 @@
 /*
  * Which failure rates and durations are worth finding out (a tornado chart): the
  * downtime of the advised design with each of them at either end of its range, the
- * others at their best estimate. A bar above them has the whole uncertainty range. A reliability system has no catalogue, and no such chart.
+ * others at their best estimate. A bar above them has the whole uncertainty range. A
+ * reliability system has no catalogue, and no such chart.
  */
 #include <math.h>
 #include <string.h>
@@ -131,9 +132,8 @@ bool plot_chart_inputs(const struct plot_designs *d, struct plot_chart *chart)
     say_finding(&range, most_s, chart);
     plot_subline(chart, plot_words("The first bar is the 90%% uncertainty range for "
                                    "%s. Each other bar varies one input.",
-                                   plot_design_words(d->advised).s)
+                                   plot_design_words(d, d->advised).s)
                             .s);
-    plot_subline(chart, d->advice->decision->slide.words.doubt);
     plot_key(chart, CHART_GOOD,
              plot_words("less than the %s simulated", simulated.s).s);
     plot_key(chart, CHART_BAD, "more");

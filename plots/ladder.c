@@ -40,12 +40,12 @@ bool plot_chart_ladder(const struct plot_designs *d, struct plot_chart *chart)
 
     if (d->n == 1 || strcmp(most.s, least.s) == 0) {
         plot_headline(chart, "On average, %s has %s",
-                      d->n == 1 ? plot_design_words(d->advised).s : "each design",
+                      d->n == 1 ? plot_design_words(d, d->advised).s : "each design",
                       most.s);
     } else if (plot_is_better(d, d->row[best], d->row[worst])) {
         plot_headline(chart, "On average, %s with %s and %s with %s", most.s,
-                      plot_design_words(d->row[best]).s, least.s,
-                      plot_design_words(d->row[worst]).s);
+                      plot_design_words(d, d->row[best]).s, least.s,
+                      plot_design_words(d, d->row[worst]).s);
     } else {
         plot_headline(chart, "On average, the designs have %s to %s", least.s, most.s);
     }

@@ -9,6 +9,7 @@
 
 #define HEAD_PX       20 /* font sizes of the headline */
 #define SMALL_HEAD_PX 16
+#define LEAST_TEXT_PX 11
 #define FOOTER_PX     26
 #define KEY_ROW_PX    20
 #define BOLD_FACTOR   1.14
@@ -144,6 +145,17 @@ struct plot_lines plot_wrap(const char *text, struct plot_font font, double widt
     return lines;
 }
 
+struct plot_font plot_fit(const char *text, struct plot_font font, double width_px,
+                          uint32_t most)
+{
+    font.size = size_of(font);
+    while (font.size > LEAST_TEXT_PX &&
+           plot_wrap(text, font, width_px, most + 1).n > most) {
+        font.size--;
+    }
+    return font;
+}
+
 void plot_label(struct plot_chart *chart, double x, double y, struct plot_font font,
                 const char *text)
 {
@@ -176,6 +188,8 @@ void plot_label_lines(struct plot_chart *chart, double x, double y,
 void plot_paragraph(struct plot_chart *chart, struct plot_font font, const char *text,
                     uint32_t most)
 {
+    font = plot_fit(text, font, chart->width - 2 * CHART_MARGIN_PX, most);
+
     const struct plot_lines lines =
         plot_wrap(text, font, chart->width - 2 * CHART_MARGIN_PX, most);
     const double height_px = line_px(font) * lines.n;

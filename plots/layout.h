@@ -95,6 +95,10 @@ double plot_text_px(const char *text, struct plot_font font);
 struct plot_lines plot_wrap(const char *text, struct plot_font font, double width_px,
                             uint32_t most);
 
+/* Returns the font, made smaller if plot_wrap would otherwise cut the text. */
+struct plot_font plot_fit(const char *text, struct plot_font font, double width_px,
+                          uint32_t most);
+
 /* Places a line of text; y is its middle. */
 void plot_label(struct plot_chart *chart, double x, double y, struct plot_font font,
                 const char *text);

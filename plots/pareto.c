@@ -99,11 +99,12 @@ static void say_finding(const struct plot_designs *d, const struct picture *p,
     if (row->verdict == HA_SLO_MET && !has_cheaper) {
         plot_headline(chart, "%s/mo is enough for %s%%, with %s",
                       ha_money(usd_of(d, p, row)).s, d->advice->slo.text,
-                      plot_design_words(row).s);
+                      plot_design_words(d, row).s);
     } else {
         plot_headline(chart, "For %s/mo, downtime is %s/yr with %s",
                       ha_money(usd_of(d, p, row)).s,
-                      plot_downtime_words(row->downtime_s).s, plot_design_words(row).s);
+                      plot_downtime_words(row->downtime_s).s,
+                      plot_design_words(d, row).s);
     }
     plot_subline(chart, d->advice->decision->alternatives);
 }

@@ -44,7 +44,7 @@ static struct ha_name saved_words(struct sim_estimate saved_s)
  * recommended design if that has a bar or is the baseline, and otherwise none. */
 static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
 {
-    const struct ha_name before = plot_design_words(d->before);
+    const struct ha_name before = plot_design_words(d, d->before);
     const struct sim_estimate saved_s = plot_saved_s(d, d->advised);
     const bool has_prices = d->advice->has_prices;
     double most_s = 0;
@@ -65,7 +65,7 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
         plot_headline(chart, "Recommended: %s. %s", before.s, others.s);
     } else if (is_named && has_bar(d, d->advised)) {
         plot_headline(chart, "Recommended: %s (%s%s%s%s)",
-                      plot_design_words(d->advised).s, saved_words(saved_s).s,
+                      plot_decided(d, d->advised)->name, saved_words(saved_s).s,
                       is_shown(saved_s) ? "/yr" : "", has_prices ? ", " : "",
                       has_prices ? plot_more_words(d->advice, d->advised).s : "");
     } else {
@@ -74,7 +74,7 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
     plot_designs_subline(d, chart,
                          plot_words("Compared with the current design: %s, down %s/yr. "
                                     "Lines are %.0f%% confidence intervals.",
-                                    before.s,
+                                    plot_decided(d, d->before)->name,
                                     plot_downtime_words(d->before->downtime_s).s,
                                     100 * d->before->finding.result->confidence)
                              .s);

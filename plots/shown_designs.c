@@ -7,7 +7,7 @@
 #include "models/advice/words/decision_words.h"
 #include "sim/check.h"
 
-#define MOST_NAME 44 /* columns of a name in a headline */
+#define MOST_NAME 52 /* columns of a name in a headline */
 
 /* The recommended row and what the user has are always shown. */
 struct plot_designs plot_designs_choose(const struct ha_advice *a, uint32_t most)
@@ -48,8 +48,8 @@ bool plot_is_recommended(const struct plot_designs *d, const struct ha_advice_ro
     return row == d->advised && d->n_all > 1 && ha_advice_recommends(d->advice);
 }
 
-static const struct ha_decision_row *decided(const struct plot_designs *d,
-                                             const struct ha_advice_row *row)
+const struct ha_decision_row *plot_decided(const struct plot_designs *d,
+                                           const struct ha_advice_row *row)
 {
     const struct ha_decision *decision = d->advice->decision;
     const struct ha_decision_row *r = decision->row;
@@ -65,7 +65,7 @@ static const struct ha_decision_row *decided(const struct plot_designs *d,
 const char *plot_doubt(const struct plot_designs *d, const struct ha_advice_row *row,
                        enum ha_loss_kind loss)
 {
-    const struct ha_decision_row *r = decided(d, row);
+    const struct ha_decision_row *r = plot_decided(d, row);
     const struct ha_risk *risk = loss == HA_LOSE_ZONES ? &r->zone : &r->drain;
 
     return risk->is_lucky || risk->is_of_today ? risk->text : NULL;
@@ -75,35 +75,46 @@ struct plot_row plot_design_row(const struct plot_designs *d,
                                 const struct ha_advice_row *row)
 {
     const bool is_advised = plot_is_recommended(d, row);
-    const char *tag = d->advice->decision->marked == decided(d, row)
-                          ? " (recommended)"
-                          : " (recommended for now)";
+    const struct ha_decision_row *r = plot_decided(d, row);
+    const char *tag = "";
 
-    return (struct plot_row){.name = plot_words("%s%s",
-                                                ha_short(decided(d, row)->name, 68).s,
-                                                is_advised ? tag : ""),
+    if (is_advised) {
+        tag = r == d->advice->decision->marked ? " (recommended)"
+                                               : " (recommended for now)";
+    } else if (r->is_current && d->advised->is_proposed) { /* as the titles call it */
+        tag = " (current)";
+    }
+    return (struct plot_row){.name = plot_words("%s%s", ha_short(r->name, 68).s, tag),
                              .is_bold = is_advised};
 }
 
-struct ha_name plot_design_words(const struct ha_advice_row *row)
+struct ha_name plot_design_words(const struct plot_designs *d,
+                                 const struct ha_advice_row *row)
 {
     if (row->is_sole) {
         return plot_words("the %s design", row->is_fixed ? "recommended" : "current");
     }
-    const bool is_list =
-        strpbrk(row->title, ",:") != NULL; /* "replicas: 1, zones: 3" */
+    /* A proposal's name is long, and begins like that of the design that it completes. */
+    if (d->advised->is_proposed && plot_is_recommended(d, row)) {
+        return plot_words("the recommended design");
+    }
+    if (d->advised->is_proposed && plot_decided(d, row)->is_current) {
+        return plot_words("the current design");
+    }
+    const struct ha_name name = ha_short(plot_decided(d, row)->name, MOST_NAME);
+    const bool is_list = strpbrk(name.s, ",:") != NULL; /* "replicas: 1, zones: 3" */
 
-    return plot_words("%s%s%s%s", is_list ? "“" : "", ha_short(row->title, MOST_NAME).s,
-                      is_list ? "”" : "", row->is_fixed ? " and the fixes" : "");
+    return is_list ? plot_words("“%s”", name.s) : name;
 }
 
-struct ha_name plot_design_against(const struct ha_advice_row *row,
+struct ha_name plot_design_against(const struct plot_designs *d,
+                                   const struct ha_advice_row *row,
                                    const struct ha_advice_row *other)
 {
     if (row != other && row->written == other->written) {
         return plot_words("%s", row->is_fixed ? "with the fixes" : "without the fixes");
     }
-    return plot_words("with %s", plot_design_words(row).s);
+    return plot_words("with %s", plot_design_words(d, row).s);
 }
 
 unsigned plot_verdict_color(const struct ha_advice_row *row)
@@ -118,11 +129,6 @@ const char *plot_verdict_words(const struct ha_advice_row *row)
                : ha_advice_verdict(row);
 }
 
-const char *plot_within(const struct plot_designs *d, const struct ha_advice_row *row)
-{
-    return decided(d, row)->within;
-}
-
 struct ha_name plot_with_verdict(const struct plot_designs *d,
                                  const struct ha_advice_row *row, const char *text)
 {
@@ -130,7 +136,7 @@ struct ha_name plot_with_verdict(const struct plot_designs *d,
 
     return slo->is_asked && row->met_share.is_known
                ? plot_words("%s; SLO %s: within the error budget in %s of %s", text,
-                            plot_verdict_words(row), plot_within(d, row),
+                            plot_verdict_words(row), plot_decided(d, row)->within,
                             ha_slo_words(slo, row->finding.result->year_s).plural)
                : plot_words("%s", text);
 }
@@ -138,7 +144,7 @@ struct ha_name plot_with_verdict(const struct plot_designs *d,
 struct sim_estimate plot_saved_s(const struct plot_designs *d,
                                  const struct ha_advice_row *row)
 {
-    return decided(d, row)->saved_s;
+    return plot_decided(d, row)->saved_s;
 }
 
 /* Two alternatives share the noise of the current design in their savings, so their

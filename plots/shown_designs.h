@@ -40,6 +40,10 @@ struct plot_designs plot_designs_choose(const struct ha_advice *advice, uint32_t
 void plot_designs_subline(const struct plot_designs *d, struct plot_chart *chart,
                           const char *text);
 
+/* Returns the row of the decision, which has the name and the figures to show. */
+const struct ha_decision_row *plot_decided(const struct plot_designs *d,
+                                           const struct ha_advice_row *row);
+
 /* Is the row marked as the recommended one of several? */
 bool plot_is_recommended(const struct plot_designs *d, const struct ha_advice_row *row);
 
@@ -52,12 +56,14 @@ const char *plot_doubt(const struct plot_designs *d, const struct ha_advice_row 
 struct plot_row plot_design_row(const struct plot_designs *d,
                                 const struct ha_advice_row *row);
 
-/* Returns a row as a part of a headline: "3 replicas", "3 replicas and the fixes". */
-struct ha_name plot_design_words(const struct ha_advice_row *row);
+/* Returns a row as a part of a headline: its name, or "the current design". */
+struct ha_name plot_design_words(const struct plot_designs *d,
+                                 const struct ha_advice_row *row);
 
 /* Returns a row in contrast to another one: "with" or "without the fixes" for two
  * forms of one design, else "with 3 replicas". */
-struct ha_name plot_design_against(const struct ha_advice_row *row,
+struct ha_name plot_design_against(const struct plot_designs *d,
+                                   const struct ha_advice_row *row,
                                    const struct ha_advice_row *other);
 
 /* Returns the colour for a text about a row: it shows whether the SLO is missed. */
@@ -65,9 +71,6 @@ unsigned plot_verdict_color(const struct ha_advice_row *row);
 
 /* Returns "met", "not met", "borderline" or "undecided". */
 const char *plot_verdict_words(const struct ha_advice_row *row);
-
-/* Returns the share of periods within the error budget, as in the table: "73%". */
-const char *plot_within(const struct plot_designs *d, const struct ha_advice_row *row);
 
 /* Returns a text about a row, followed by its verdict on an SLO and the figure that
  * explains it. An average within the error budget may still miss the SLO. */

@@ -176,7 +176,8 @@ bool plot_chart_steps(const struct plot_designs *d, struct plot_chart *chart)
         a->aside.question != NULL) {
         return false;
     }
-    add_total(&f, a, a->n_designs > 1 ? d->before->title : "current", d->before);
+    add_total(&f, a, a->n_designs > 1 ? plot_decided(d, d->before)->name : "current",
+              d->before);
     add_steps(&f, a);
     if (f.n_steps > 0) { /* else the two totals differ by chance */
         add_total(&f, a,

@@ -2,7 +2,7 @@
 /*
  * The decision on one slide: the recommendation as its title, a row for each design,
  * and below them the verdicts and as many other facts as fit. All texts are those of
- * the first screen (models/advice/words/decision.h), without flags and lines of files. A bar
+ * the first screen (decision.h), without flags and lines of files. A bar
  * has two parts, so that a reader sees how little of the downtime a choice can change.
  *
  * In the report the page has the title and the facts, and the chart only the rows. On
@@ -28,6 +28,7 @@
 #define MOST_BAR_PX   210
 #define MOST_NAME_PX  280
 #define LEAST_ROW_PX  24
+#define FOLDED_ROW_PX (2 * CHART_LINE_PX + 4)
 #define USUAL_ROW_PX  42 /* facts that are no verdicts get what such rows leave */
 #define MOST_ROW_PX   64
 #define PHONE_LINE_PX 20
@@ -41,6 +42,7 @@ struct table {
     const struct ha_decision *d;
     struct plot_columns columns;
     double name_px, bar_px, time_px, column_px[PLOT_MOST_COLUMNS];
+    double least_row_px;        /* more if a name takes two lines */
     double longest_s, common_s; /* of the bars; the part that all of them have */
 };
 
@@ -98,11 +100,12 @@ static void put_band(const struct table *t, const struct ha_decision_row *r, dou
 static void put_name(const struct table *t, const struct ha_decision_row *r, double y,
                      double height)
 {
-    const struct plot_font font = {.is_bold = is_marked(t->d, r)};
+    const uint32_t most = (uint32_t)fmax((height - 4) / CHART_LINE_PX, 1);
+    const struct plot_font font = plot_fit(
+        r->name, (struct plot_font){.is_bold = is_marked(t->d, r)}, t->name_px, most);
     const struct plot_font tag_font = {
         .size = 12, .color = font.is_bold ? CHART_GOOD : CHART_QUIET};
     const char *tag = tag_of(t->d, r);
-    const uint32_t most = (uint32_t)fmax((height - 4) / CHART_LINE_PX, 1);
     struct plot_lines name = plot_wrap(r->name, font, t->name_px, most);
 
     if (*tag != '\0' && name.n < most) {
@@ -333,6 +336,13 @@ static void measure(struct table *t)
     if (t->chart->shape != PLOT_PHONE) {
         share_width(t);
     }
+    t->least_row_px = LEAST_ROW_PX;
+    for (const struct ha_decision_row *r = t->d->row; r < t->d->row + t->d->n; r++) {
+        if (plot_wrap(r->name, plot_fit(r->name, bold, t->name_px, 1), t->name_px, 2)
+                .n > 1) {
+            t->least_row_px = FOLDED_ROW_PX;
+        }
+    }
 }
 
 /* ---- around the table ---- */
@@ -384,7 +394,8 @@ static void put_slide(struct table *t, const struct ha_advice *a, struct ha_fact
     struct plot_chart *chart = t->chart;
     double rows_px = plot_room_px(chart, HEAD_PX + key_px(t, a) + PAD_PX + last_px + 4);
     const double first_px = facts.n > 0 ? put_fact(NULL, 0, facts.fact[0], font) : 0;
-    const double lacks_px = fmax(ceil(t->d->n * LEAST_ROW_PX + first_px - rows_px), 0);
+    const double lacks_px =
+        fmax(ceil(t->d->n * t->least_row_px + first_px - rows_px), 0);
     uint32_t n = 0;
 
     chart->height = CHART_HEIGHT + (int)lacks_px;
@@ -392,8 +403,8 @@ static void put_slide(struct table *t, const struct ha_advice *a, struct ha_fact
     for (; n < facts.n; n++) {
         const double px = put_fact(NULL, 0, facts.fact[n], font);
 
-        if (rows_px - px <
-            t->d->n * (n == 0 || facts.fact[n].is_bad ? LEAST_ROW_PX : USUAL_ROW_PX)) {
+        if (rows_px - px < t->d->n * (n == 0 || facts.fact[n].is_bad ? t->least_row_px
+                                                                     : USUAL_ROW_PX)) {
             break;
         }
         rows_px -= px;

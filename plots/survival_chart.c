@@ -7,6 +7,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/advice/words/decision.h"
 #include "models/drills/region_losses.h"
 #include "plots/shown_designs.h"
 
@@ -17,6 +18,7 @@
 #define HEAD_PX      38    /* of the titles of the columns */
 #define ALIKE_TIMES  1.15
 #define NAME_PX      200 /* leaves room for the names of zones */
+#define FEW_COLUMNS  3   /* leave room for long names */
 #define FOLDED_ROWS  8   /* on a slide, more rows have only one line each */
 #define GAP_PX       2
 
@@ -49,7 +51,7 @@ static const struct ha_stops *find_stops(const struct ha_survival *s, const char
 
 static bool has_zones_of(const struct ha_survival *s, const struct ha_survival *all)
 {
-    bool has_all = true;
+    bool has_all = s->n_losses == 0 || s->n_losses == all->n_losses;
 
     for (uint32_t k = 0; k < s->n_losses; k++) {
         has_all &= find_stops(all, s->loss[k].title) != NULL;
@@ -158,25 +160,25 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
 
     if (plot_doubt(d, d->advised, HA_LOSE_ZONES) != NULL) {
         plot_headline(chart, "With %s, a zone outage may take the service down",
-                      plot_design_words(d->advised).s);
+                      plot_design_words(d, d->advised).s);
     } else if (ha_stops_share(judged(earlier, &earlier->any_zone)).low >
                ha_stops_share(judged(advised, &advised->any_zone)).high) {
         plot_headline(chart, "With %s, a zone outage takes the service down %s; %s, %s",
-                      plot_design_words(d->before).s, zone_words(earlier).s,
-                      plot_design_against(d->advised, d->before).s, after.s);
+                      plot_design_words(d, d->before).s, zone_words(earlier).s,
+                      plot_design_against(d, d->advised, d->before).s, after.s);
     } else if (advised->n_exposed == advised->n_placements &&
                judged(advised, &advised->any_zone)->n == 2 * advised->n_placements &&
                judged(advised, &advised->any_zone)->n_down == advised->n_placements) {
         plot_headline(
             chart,
             "With %s, the service tolerates an outage of only one of the two zones",
-            plot_design_words(d->advised).s);
+            plot_design_words(d, d->advised).s);
     } else if (judged(advised, &advised->any_zone)->n_down > 0) {
         plot_headline(chart, "With %s, a zone outage takes the service down %s",
-                      plot_design_words(d->advised).s, after.s);
+                      plot_design_words(d, d->advised).s, after.s);
     } else {
         plot_headline(chart, "With %s, the service tolerates %sany zone outage",
-                      plot_design_words(d->advised).s,
+                      plot_design_words(d, d->advised).s,
                       survives_node ? "a single node failure and " : "");
     }
 }
@@ -248,8 +250,8 @@ static bool is_alike(const struct ha_stops *a, const struct ha_stops *b)
            (a_s == b_s || fmax(a_s, b_s) < times * fmin(a_s, b_s));
 }
 
-/* A design with fixes keeps the figures that it had as written, where only chance tells
- * them apart. */
+/* A cell that the summary also has shows its figures. In the others, a design with
+ * fixes keeps the figures that it had as written, where they differ only by chance. */
 static const struct ha_stops *shown_down(const struct plot_designs *d,
                                          const struct grid *grid, uint32_t i,
                                          uint32_t k)
@@ -258,6 +260,15 @@ static const struct ha_stops *shown_down(const struct plot_designs *d,
     const struct ha_stops *written =
         stops_at(grid, &d->advice->row[d->row[i]->written], k);
 
+    const struct ha_decision_row *r = plot_decided(d, d->row[i]);
+    const struct ha_survival *s = &d->row[i]->survival;
+
+    if (grid->kind[k] == HA_LOSE_NODE_IN_DRAIN && r->drain.stops.n_down > 0) {
+        return &r->drain.stops;
+    }
+    if (own == judged(s, &s->any_zone) && r->zone.stops.n_down > 0) {
+        return &r->zone.stops;
+    }
     return own != NULL && written != NULL && is_alike(own, written) ? written : own;
 }
 
@@ -382,7 +393,7 @@ bool plot_chart_survival(const struct plot_designs *d, struct plot_chart *chart)
                    advised->n_placements)
             .s);
     chart->top += HEAD_PX;
-    chart->most_name_px = merged.n <= FOLDED_ROWS ? NAME_PX : 0;
+    chart->most_name_px = merged.n <= FOLDED_ROWS && grid.n > FEW_COLUMNS ? NAME_PX : 0;
     chart->least_row_px = 2 * (CHART_LINE_PX + GAP_PX);
     const double bar_px = plot_rows_lay(chart, row, merged.n, 10);
     const double pitch_px = (chart->bottom - chart->top) / merged.n;

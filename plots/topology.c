@@ -175,7 +175,8 @@ static const char *exposed_words(const struct panel *panel)
                                              : "one zone may hold";
 }
 
-static void say_finding(const struct panel *panel, uint32_t n, struct plot_chart *chart)
+static void say_finding(const struct plot_designs *d, const struct panel *panel,
+                        uint32_t n, struct plot_chart *chart)
 {
     const struct ha_advice_row *first = panel[0].row;
     const struct ha_advice_row *advised = panel[n - 1].row;
@@ -186,21 +187,21 @@ static void say_finding(const struct panel *panel, uint32_t n, struct plot_chart
         advised->survival.n_exposed ==
             0) { /* no panel shows a zone with too many pods */
         const struct ha_name then =
-            plot_words("; %s, it is", plot_design_against(advised, first).s);
+            plot_words("; %s, it is", plot_design_against(d, advised, first).s);
 
         plot_headline(
             chart,
             "With %s, the spread over the zones that is shown here is not assured%s",
-            plot_design_words(first).s,
+            plot_design_words(d, first).s,
             panel[n - 1].placement.risky_zones == 0 ? then.s : "");
     } else if (strcmp(before, after) != 0) {
         plot_headline(chart,
                       "With %s, %s enough pods to cause an outage; %s, %s that many",
-                      plot_design_words(first).s, before,
-                      plot_design_against(advised, first).s, after);
+                      plot_design_words(d, first).s, before,
+                      plot_design_against(d, advised, first).s, after);
     } else {
         plot_headline(chart, "With %s, %s enough pods to cause an outage",
-                      plot_design_words(advised).s, after);
+                      plot_design_words(d, advised).s, after);
     }
 }
 
@@ -250,22 +251,21 @@ static void put_regions(const struct panel *panel, struct plot_chart *chart,
 static void put_title(const struct plot_designs *d, const struct panel *panel,
                       struct plot_chart *chart, struct plot_box box)
 {
-    const struct plot_font bold = {.size = 15, .is_bold = true};
     const struct plot_font quiet = {.size = CHART_SMALL_PX, .color = CHART_QUIET};
     const struct plot_placement *p = &panel->placement;
     const struct ha_workload *w = p->counted->workload;
     const uint32_t n_nodes = p->design->host.n_nodes;
-    const char *when = d->advice->keeps ? "Current: " : "";
+    const char *when = plot_decided(d, panel->row)->is_current ? "Current: " : "";
 
     if (panel->row == d->advised) {
         when = d->advice->decision->by_hand != NULL ? "For now: " : "Recommended: ";
         when = plot_is_recommended(d, panel->row) ? when : "";
     }
-    const struct plot_lines name =
-        plot_wrap(plot_words("%s%s%s", when, panel->row->title,
-                             panel->row->is_fixed ? " + fixes" : "")
-                      .s,
-                  bold, box.width, 1);
+    const struct ha_name title =
+        plot_words("%s%s", when, plot_decided(d, panel->row)->name);
+    const struct plot_font bold = plot_fit(
+        title.s, (struct plot_font){.size = 15, .is_bold = true}, box.width, 1);
+    const struct plot_lines name = plot_wrap(title.s, bold, box.width, 1);
     const struct ha_name quorum =
         plot_words("; %s needs %u of its %u members", ha_short(p->counted->name, 12).s,
                    w->replicas / 2 + 1, w->replicas);
@@ -400,7 +400,7 @@ bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
         return false;
     }
     chart->has_finding = true;
-    say_finding(panel, n, chart);
+    say_finding(d, panel, n, chart);
     for (uint32_t i = 0; i < roles.n; i++) {
         has_quorum |= roles.role[i]->quorum != NULL;
     }

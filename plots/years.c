@@ -12,8 +12,8 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart,
                         const struct ha_window_words *periods)
 {
     const struct ha_slo *slo = &d->advice->slo;
-    const struct ha_name name = plot_design_words(d->advised);
-    const char *met = plot_within(d, d->advised);
+    const struct ha_name name = plot_design_words(d, d->advised);
+    const char *met = plot_decided(d, d->advised)->within;
     const struct ha_decision *decision = d->advice->decision;
     bool do_all_miss = d->n_all > 1;
 
@@ -31,9 +31,9 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart,
     } else if (d->before->verdict == HA_SLO_MISSED &&
                d->advised->verdict != HA_SLO_MISSED) {
         plot_headline(chart, "SLO %s%% is %s with %s, but %s %s", slo->text,
-                      plot_verdict_words(d->before), plot_design_words(d->before).s,
+                      plot_verdict_words(d->before), plot_design_words(d, d->before).s,
                       plot_verdict_words(d->advised),
-                      plot_design_against(d->advised, d->before).s);
+                      plot_design_against(d, d->advised, d->before).s);
     } else {
         plot_headline(chart,
                       "SLO %s%% is %s with %s: the error budget holds in %s of %s; "
@@ -75,8 +75,9 @@ bool plot_chart_years(const struct plot_designs *d, struct plot_chart *chart)
         const struct ha_advice_row *r = d->row[i];
 
         row[i] = plot_design_row(d, r);
-        row[i].text = plot_words("%s%s%s", plot_within(d, r), slo->is_asked ? ": " : "",
-                                 slo->is_asked ? plot_verdict_words(r) : "");
+        row[i].text =
+            plot_words("%s%s%s", plot_decided(d, r)->within, slo->is_asked ? ": " : "",
+                       slo->is_asked ? plot_verdict_words(r) : "");
         row[i].text_color = plot_verdict_color(r);
     }
     chart->has_finding = slo->is_asked && (d->advised->verdict != HA_SLO_MET ||

@@ -300,10 +300,12 @@ void plot_zone_draw(struct plot_chart *chart, const struct plot_placement *p,
            n_shown * pitch_px + (n_nodes > n_shown ? IDLE_PX : 0) > room_px) {
         n_shown--;
     }
+    const char *noun = strncmp(host->zone[zone].name, "zone", 4) == 0 ? "" : "zone ";
+
     plot_box_put(chart, box, is_fatal ? CHART_PALE_BAD : CHART_PANEL,
                  is_fatal ? "fatal-zone" : "zone", host->zone[zone].name);
     put_line(chart, inner.x, box.y + HEAD_PX / 2.0, inner.width, head,
-             fitting(plot_words("zone %s", host->zone[zone].name).s,
+             fitting(plot_words("%s%s", noun, host->zone[zone].name).s,
                      host->zone[zone].name, head, inner.width));
     for (uint32_t i = 0; i < n_shown; i++) {
         put_node(chart, p, busy.name[i],

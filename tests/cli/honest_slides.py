@@ -68,6 +68,9 @@ def ask(program, *words):
     pages = re.search(r"Slides: charts/slides.pdf \((.*)\)", done.stderr)[1].split(", ")
     assert len(pages) <= 5 and pdf_pages("slides") == [pdf_pages(page)[0] for page in pages], \
         f"the deck does not consist of {pages}"
+    for page in pages:
+        assert not re.search(r"…|your files|zone zone", title(page) + labels(page)), \
+            f"{page} has a name that is cut or garbled: {labels(page)}"
     return json.loads(done.stdout), pages
 
 

@@ -22,7 +22,7 @@ tight_fleet() {
 }
 
 @test "for a random design and a random fleet, each title states what its chart shows" {
-    tests/cli/honest_slides.py "$NINES" 3 4
+    tests/cli/honest_slides.py "$NINES" 5 6
 }
 
 @test "a growing fleet shows the drain at the first load that is too large" {
@@ -35,6 +35,18 @@ tight_fleet() {
     tight_fleet fleet --tenants 1..30 -j 1 -q
     [ -z "$err" ]
     cmp "$t/c/slides.pdf" "$t/first.pdf"
+}
+
+@test "the long name of a proposed design is whole on each page" {
+    mark_long
+    file host.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a, b],
+        nodePools: [{name: main, count: 4, price: 0.2/h, capacity: {cpu: 8, memory: 32Gi}}]}'
+    nines compare configs/reviews/vcluster.yaml -f "$t/host.yaml" \
+        --replicas 3,5,7 --survive zone --precision 20% --charts "$t"
+    pdftotext "$t/slides.pdf"
+    grep 'Recommended: 3 replicas.* in 3 zones' "$t/slides.txt"
+    refute grep '…\|zone zone' "$t/slides.txt"
+    /usr/bin/python3 tests/cli/chart_texts.py "$t/slides.pdf"
 }
 
 @test "a report on nodes begins its deck with them" {
