@@ -532,10 +532,9 @@ static void tell_rest(const struct ha_advice *a, const char *flag)
     const struct ha_words sets = only_runs ? a->patch.settings : a->patch.by_hand;
 
     if (a->interim != NULL) {
-        fprintf(stderr, "Today's cluster cannot run the recommended design. %s:\n",
-                only_runs
-                    ? "No patch can change that; this command simulates the design"
-                    : "Once you have changed the cluster, this command gives the rest");
+        fprintf(stderr, "The recommended design needs more than a patch. %s:\n",
+                only_runs ? "This command simulates it"
+                          : "After those changes (--set), this command gives the rest");
     } else if (rest.n > 0) {
         fprintf(stderr, "    If that is acceptable%s, this command gives the rest:\n",
                 lint->loses_data ? ", as in a new installation" : "");

@@ -30,6 +30,7 @@ struct ha_advice_design {
 
     /* Only of a proposal (choice/proposals.h). */
     const char *action;      /* "run 5 replicas on 6 nodes in 3 zones" */
+    const char *rule;        /* of the step that leads there; or NULL */
     struct ha_words by_hand; /* settings with the paths that no patch can change */
 };
 

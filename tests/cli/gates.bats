@@ -57,7 +57,7 @@ designs=configs/designs
     expect_code 3
     grep -E '^Recommendation: let web run in all zones' <<<"$out"
     grep -E 'app.yaml:[0-9]+' <<<"$out"
-    grep -E '^Required +Let web run in all zones .*to tolerate a zone outage' <<<"$out"
+    grep -E '^> 3 replicas with a manual fix .* zone +stays up' <<<"$out"
     refute grep -F 'Run in a second region' <<<"$out"
 }
 

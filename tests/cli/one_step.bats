@@ -115,13 +115,14 @@ END
 @test "a comparison whose sizes all miss the requirement names the size that meets it" {
     nines compare configs/designs/kubeadm-3-nodes-3-zones.yaml --replicas 1,3 --survive drain -j 1
     expect_code 3
-    out_has 'Recommendation: run 5 nodes of the control plane; until then, keep 3 nodes.'
+    out_has 'Recommendation: keep 3 nodes; no compared design meets the requirement.'
+    grep -E '^Option +Run 5 nodes of the control plane' <<<"$out"
 }
 
 @test "if no size meets both failures, the one that meets one of them goes on" {
     nines compare configs/designs/kubeadm-3-nodes-1-zone.yaml --replicas 3,5 --survive zone,drain \
         "${short[@]}" -o json
-    holds '.advice.design == "5 nodes"'
+    holds '.advice.design == "5 nodes in 3 zones"'
 }
 
 @test "a slide has no flags or lines of files, and its two-line key overprints nothing" {
@@ -155,5 +156,5 @@ END
     jq -e '.advice.set | any(test("etcd.deploy.*replicas=5")) and (any(test("embedded")) | not)' <<<"$out"
     nines plan configs/designs/guide-corrected.yaml --set 'host.zones={a,b}' --survive zone --slo 99 \
         --precision 20% -j 1 -o json
-    jq -e '.advice.summary.headline | startswith("Run etcd in three zones")' <<<"$out"
+    jq -e '.advice.set | index("host.whatIf.zones=3") and (any(test("embedded|external")) | not)' <<<"$out"
 }

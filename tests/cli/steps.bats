@@ -92,11 +92,11 @@ adds_up() {
     mark_statistics
     ask compare -v servers.yaml --replicas 3,5 --slo 99.9 --precision 5%
     adds_up
-    out_has "Optional: run etcd in three zones."
-    is '.advice.steps[] | select(.rule == "quorum-zone") | .state == "price-unknown" and .saved_min_per_year.low > 10'
+    out_has "Recommendation: run 3 nodes in 3 zones"
+    is '.advice.steps[] | select(.rule == "quorum-zone") | .cost_usd_per_month == null and .saved_min_per_year.low > 10'
     design=$(jq .advice.design json)
     ask plan -v servers.yaml --vary replicas=3,5 --slo 99.9 --precision 5%
-    out_has "Optional: run etcd in three zones."
+    out_has "Recommendation: run 3 nodes in 3 zones"
     is ".advice.design == $design"
 }
 
@@ -196,7 +196,8 @@ chain() {
     mark_long
     mark_statistics
     # Five nodes gain only in the outages that take a part of a room, so those are made frequent.
-    ask compare two-rooms.yaml --replicas 3,5 --precision 5% --set catalog.zone.major.rate=2/y \
+    # With --survive none, no third room is proposed.
+    ask compare two-rooms.yaml --replicas 3,5 --survive none --precision 5% --set catalog.zone.major.rate=2/y \
         --set 'catalog.zone.major.node_frac.value=0.5,catalog.zone.major.node_frac.range={0.4,1}'
     is '.advice | .design == "5 nodes" and .changes_with == {input: "zone.major.node_frac", end: "high", design: "3 nodes"}'
     [[ $(tr -s ' \n' ' ' <<<"$out") == *"At the high end of its range (catalog.zone.major.node_frac=1), use 3 nodes."* ]]

@@ -9,6 +9,7 @@
 #include "models/advice/advice_internal.h"
 #include "models/lint/misplaced_volumes.h"
 #include "models/advice/choice/proposals.h"
+#include "models/advice/words/decision_words.h"
 
 /* Designs that the user has not written are not simulated more precisely. */
 #define FINEST_FIXED 0.02
@@ -389,10 +390,15 @@ static int choose_and_walk(struct ha_advice *a, struct sim_err *err)
         ha_advice_find_interim(a);
         ha_path_turn(&a->path, d->name,
                      d->root->variant.refusal == NULL ? d->root : d->best);
+        a->path.first->rule = d->rule != NULL ? d->rule : a->path.first->rule;
     }
     ha_path_finish(&a->path);
     end_path(a);
     ha_advice_list_rows(a);
+    if (a->row[a->chosen].is_proposed &&
+        ha_more_cost(a, &a->row[a->start], &a->row[a->chosen]).adds_site) {
+        a->path.first->needs = "another site";
+    }
     ha_advice_compare_rows(a);
     ha_advice_make_patch(a);
     ha_advice_find_aside(a);

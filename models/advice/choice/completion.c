@@ -88,6 +88,17 @@ static bool adds_pods(const struct ha_step *step)
     return step->finding == NULL || step->finding->kind == HA_FIX_COUNT;
 }
 
+static bool gives_zones(const struct ha_step *step)
+{
+    return step != NULL && step->finding != NULL &&
+           step->finding->rule == &ha_lint_rules[HA_LINT_quorum_zone];
+}
+
+static void note_rule(struct ha_completion *c, const char *rule)
+{
+    c->rule = c->rule != NULL ? c->rule : rule;
+}
+
 /* Returns a step that is no free fix, and without which the design must fail; or NULL. */
 static const struct ha_step *find_lacking(struct ha_completion *c,
                                           struct ha_waypoint *w)
@@ -126,12 +137,16 @@ static struct ha_waypoint *grow(struct ha_completion *c, struct ha_waypoint *w)
 {
     const struct ha_design *design = w->lint.design;
     const struct ha_extra *system = outside_fault(c, w);
+    const struct ha_step *step = find_lacking(c, w);
 
-    if (c->needed.loss == HA_SURVIVES_ZONE && design->host.n_zones < c->least_zones) {
+    if (c->needed.loss == HA_SURVIVES_ZONE && design->host.n_zones < c->least_zones &&
+        !gives_zones(step)) {
+        note_rule(c, "zones");
         c->changes_zones = true;
         return set_by_hand(c, w, ha_zones_setting(ARENA, design, c->least_zones));
     }
     if (system != NULL) {
+        note_rule(c, "outside");
         w = system->layout.setting != NULL ? set_by_hand(c, w, system->layout.setting)
                                            : NULL;
         if (w != NULL && w->variant.refusal == NULL) {
@@ -140,17 +155,20 @@ static struct ha_waypoint *grow(struct ha_completion *c, struct ha_waypoint *w)
         }
         return w;
     }
-    const struct ha_step *step = find_lacking(c, w);
-
     if (step == NULL) {
         return w;
     }
     if (ha_step_changes(step, c->varied) || (adds_pods(step) && c->keeps_size)) {
         return NULL;
     }
+    note_rule(c, step->rule);
     for (uint32_t i = 0; !adds_pods(step) && i < step->finding->n_fixes; i++) {
         ha_words_add(&c->by_hand, ARENA, step->finding->fix[i]);
-        c->changes_zones |= step->finding->rule->loss == HA_LOSS_OF_ZONE;
+    }
+    if (gives_zones(step)) {
+        c->changes_zones = true;
+    } else if (!adds_pods(step)) {
+        c->manual = step->name;
     }
     return ha_waypoint_after(c->path->all, w, step->own_words, NULL);
 }
@@ -226,6 +244,7 @@ static bool find_nodes(struct ha_completion *c, struct ha_variant variant,
         *(is_enough(c, variant, middle) ? &enough : &few) = middle;
     }
     ha_words_add(&c->by_hand, ARENA, nodes_setting(c, enough));
+    note_rule(c, "nodes");
     return true;
 }
 

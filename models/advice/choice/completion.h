@@ -22,6 +22,8 @@ struct ha_completion {
     struct ha_waypoint *root;       /* of that variant, without its free fixes */
     struct ha_words by_hand; /* the settings for zones, nodes and outside systems */
     bool changes_zones, changes_nodes;
+    const char *rule;    /* of its first step, as in struct ha_step */
+    const char *manual;  /* another fix by hand: "let web run in all zones"; or NULL */
     const char *outside; /* "a redundant load balancer", if that is new; or NULL */
 };
 

@@ -18,6 +18,7 @@
 #include "models/advice/choice/completion.h"
 #include "models/drills/outside_losses.h"
 #include "models/lint/migration.h"
+#include "models/design/host.h"
 
 #define MOST_NAMED 2 /* workloads that grow */
 
@@ -100,6 +101,10 @@ static void give_name(struct ha_advice *a, struct ha_advice_design *d,
     }
     d->name = name;
     d->action = TEXT("%s %s", verb, name);
+    if (c->manual != NULL) {
+        d->name = TEXT("%s with a manual fix", name);
+        d->action = TEXT("%s, and %s", c->manual, d->action);
+    }
 }
 
 /* ---- proposing ---- */
@@ -114,6 +119,7 @@ static bool is_new(const struct ha_advice *a, const struct ha_completion *c)
         }
     }
     return design->has_control_plane || c->changes_zones || c->outside != NULL ||
+           c->manual != NULL ||
            (c->changes_nodes && ha_workload_votes(design, ha_design_varied(design)));
 }
 
@@ -134,6 +140,7 @@ static bool propose(struct ha_advice *a, struct ha_completion c)
         .written = c.variant,
         .root = c.root,
         .by_hand = c.by_hand,
+        .rule = c.rule,
         .fixed =
             ha_waypoint_answer(&a->waypoints, ha_path_fixed(&a->path, c.root, NULL))};
     if (d->fixed != NULL) {
@@ -166,7 +173,16 @@ static bool is_any_enough(struct ha_advice *a, struct ha_tolerance needed)
     return false;
 }
 
-/* Completes each seed, unless a design is enough as it is. Two zones may do for a requirement. Without one, the sizes stay as they are. */
+/* Is it a control plane whose further zones have a price? Such a design may get its members and its zones at once. Elsewhere a site is proposed unasked only after the single points of failure are gone, or it would take the credit for their gain. */
+static bool is_cloud_plane(const struct ha_advice *a)
+{
+    const struct ha_design *design = a->path.start->lint.design;
+
+    return design->has_control_plane && design->host.n_zones < HA_QUORUM_ZONES &&
+           ha_host_provider(design)->has_cloud_controller;
+}
+
+/* Completes each seed, unless a design is enough as it is. Two zones may do for a requirement. */
 static void complete_each(struct ha_advice *a, struct ha_tolerance needed,
                           bool is_required)
 {
@@ -176,7 +192,7 @@ static void complete_each(struct ha_advice *a, struct ha_tolerance needed,
     struct ha_completion c = {.path = &a->path,
                               .needed = ha_path_floor(&a->path),
                               .varied = a->varied,
-                              .keeps_size = !is_required};
+                              .keeps_size = !is_required && !is_cloud_plane(a)};
     const bool tries_two = is_required && needed.loss == HA_SURVIVES_ZONE &&
                            a->path.start->lint.design->host.n_zones < HA_QUORUM_ZONES;
 
@@ -239,7 +255,9 @@ void ha_advice_propose(struct ha_advice *a)
     }
     if ((start->lint.design->host.n_zones < HA_QUORUM_ZONES ||
          start->lint.design->host.is_dedicated) &&
-        is_any_enough(a, node)) {
+        (is_cloud_plane(a) ||
+         ha_waypoint_suffices(&a->waypoints,
+                              ha_path_key_fixes(&a->path, a->path.start).to, node))) {
         complete_each(a, (struct ha_tolerance){HA_SURVIVES_ZONE, false}, false);
     }
 }

@@ -262,11 +262,14 @@ static const char *doubt(struct ha_advice *a)
                    : NULL;
     }
     const struct ha_name input = ha_input_words(doubt->param);
+    const bool is_today =
+        chosen_of(a)->is_proposed && doubt->design == a->row[a->start].design;
 
     return TEXT("The choice depends on an unmeasured input: %s. At the %s end of its "
-                "range%s, use %s.",
+                "range%s, use %s%s.",
                 input.s, doubt->is_high ? "high" : "low",
-                ha_hint(a, TEXT(" (%s)", doubt->setting)), quoted(a, doubt->design));
+                ha_hint(a, TEXT(" (%s)", doubt->setting)), quoted(a, doubt->design),
+                is_today ? " as today" : "");
 }
 
 static int64_t cpu_of(const struct ha_host *host)
@@ -334,9 +337,10 @@ static const char *caveat(struct ha_advice *a)
 static const char *unpriced_site(struct ha_advice *a)
 {
     for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
-        if ((row == chosen_of(a) || row->is_proposed) &&
-            ha_more_cost(a, &a->row[a->start], row).adds_site) {
-            return TEXT("The price of another site is not included%s.",
+        const struct ha_more_cost more = ha_more_cost(a, &a->row[a->start], row);
+
+        if ((row == chosen_of(a) || row->is_proposed) && more.adds_site) {
+            return TEXT("The price of %s is not included%s.", more.sites,
                         ha_hint(a, ": give it under \"sites\""));
         }
     }

@@ -129,6 +129,9 @@ struct ha_more_cost ha_more_cost(const struct ha_advice *a,
                      !ha_host_provider(&after->design)->has_cloud_controller &&
                      after->cost.sites <= before->cost.sites};
 
+    more.sites = after->design.host.n_zones > before->design.host.n_zones + 1
+                     ? "further sites"
+                     : "another site";
     more.is_for_cluster = more.usd_month != 0;
     if (!more.is_for_cluster) {
         more.usd_month = ha_shown_cost(a, to) - ha_shown_cost(a, from);
@@ -148,14 +151,16 @@ static void fill_costs(struct ha_advice *a, struct ha_decision *d)
         hosts_differ |= ha_more_for_cluster(a, d->row->row, d->row[i].row) != 0;
     }
     for (struct ha_decision_row *r = d->row; a->has_prices && r < d->row + d->n; r++) {
+        const struct ha_more_cost more = ha_more_cost(a, d->row->row, r->row);
+
         r->cost = TEXT("%s", ha_money(ha_shown_cost(a, r->row)).s);
         r->cluster_cost =
             hosts_differ ? TEXT("%s", ha_money(r->row->finding.target->cost.host).s)
                          : NULL;
-        if (r->row->is_proposed && ha_more_cost(a, d->row->row, r->row).adds_site) {
+        if (r->row->is_proposed && more.adds_site) {
             const char **last = hosts_differ ? &r->cluster_cost : &r->cost;
 
-            *last = TEXT("%s + site", *last);
+            *last = TEXT("%s +%s", *last, strchr(more.sites, ' '));
         }
     }
 }
@@ -236,8 +241,8 @@ static void add_row(struct ha_advice *a, struct ha_decision *d, uint32_t i)
     } else {
         *r = (struct ha_decision_row){
             .row = row,
-            .name =
-                TEXT("%s%s", ha_design_words(a, row), row->is_fixed ? " + fixes" : ""),
+            .name = TEXT("%s%s", ha_design_words(a, row),
+                         row->is_fixed && !row->is_proposed ? " + fixes" : ""),
             .is_current = i == a->start && (!row->finding.target->has_design ||
                                             !ha_advice_differs_from_files(
                                                 &a->design[a->start_design].written)),

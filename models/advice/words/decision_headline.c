@@ -214,7 +214,9 @@ static const char *interim_words(struct ha_advice *a)
         ha_replicas_title(&a->arena, design, ha_design_varied(design)->replicas);
     const char *text = root->twin == a->path.start->twin
                            ? TEXT("keep %s", size)
-                           : TEXT("%s on today's cluster", a->interim->action);
+                           : TEXT("%s %s", a->interim->action,
+                                  design->host.is_dedicated ? "in today's setup"
+                                                            : "on today's cluster");
 
     return TEXT("%s.", ha_capital(&a->arena, ha_step_and_fix(
                                                  &a->arena, &a->interim->fixes, text)));
@@ -240,6 +242,17 @@ static const char *remedy_words(struct ha_advice *a, const struct ha_decision_ro
                         w->lint.design->workload[pods.workload]->title);
 }
 
+/* A row that meets it may be too expensive, or give up another failure. */
+static const char *what_meets(const struct ha_advice *a, const struct ha_decision *d)
+{
+    for (const struct ha_decision_row *r = d->row; r < d->row + d->n; r++) {
+        if (r->judgement.loss == HA_SLO_MET) {
+            return "only another design";
+        }
+    }
+    return a->n_compared > 1 ? "no compared design" : "no simulated change";
+}
+
 /* Fills the headline of an advice that recommends something. */
 static void recommend(struct ha_advice *a, struct ha_decision *d)
 {
@@ -261,9 +274,8 @@ static void recommend(struct ha_advice *a, struct ha_decision *d)
                              !a->path.wishes.is_untried;
 
     if (falls_short) {
-        text =
-            TEXT("%s; %s the requirement", text != NULL ? text : "keep the design",
-                 a->n_designs > 1 ? "that does not meet" : "no simulated change meets");
+        text = TEXT("%s; %s meets the requirement",
+                    text != NULL ? text : "keep the design", what_meets(a, d));
     }
     d->action = TEXT("%s%s", text != NULL ? text : no_step_words(a, d),
                      a->doubt.changes ? " (low confidence)" : "");

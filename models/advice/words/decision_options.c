@@ -135,13 +135,13 @@ static const char *money_words(struct ha_advice *a, const struct ha_advice_row *
     const char *beside = "";
 
     if (more.adds_site) {
-        beside = "another site";
+        beside = more.sites;
     } else if (to->licensed != NULL && from->licensed == NULL) {
         beside = "a licence";
     }
     if (more.usd_month == 0) {
         if (more.adds_site) {
-            return " (for the price of another site)";
+            return TEXT(" (for the price of %s)", more.sites);
         }
         return to->is_proposed && a->has_prices ? " (at the same cost)" : "";
     }
@@ -166,11 +166,12 @@ static bool is_other(const struct ha_advice *a, const struct ha_decision *d,
         r + 1 < d->row + d->n && r[1].row->written == r->row->written;
     /* It costs more than today's design, and still misses what is asked for. */
     const bool is_useless = r->row->lacks_loss && !d->recommended->row->lacks_loss &&
-                            (r->row->usd_month > d->current->row->usd_month ||
-                             d->recommended->row->is_proposed);
+                            r->row->usd_month > d->current->row->usd_month;
+    const bool is_replaced = d->recommended->row->is_proposed && !r->row->is_proposed;
 
     return r->row->written != d->recommended->row->written && !is_fixed_below &&
-           !is_useless && !r->row->is_too_dear && !r->row->is_unreliable &&
+           !is_useless && !is_replaced && !r->row->is_too_dear &&
+           !r->row->is_unreliable &&
            (!r->row->is_only_spot || d->recommended->row->is_only_spot);
 }
 
@@ -201,8 +202,10 @@ static const char *gain_words(struct ha_advice *a, const struct ha_decision *d)
                       saved_s.value > 0 ? "less" : "more");
     }
     return TEXT("Compared with %s: %s%s.",
-                now->is_sole ? "today" : ha_short(d->current->name, 40).s, effect,
-                money_words(a, now, d->recommended->row));
+                d->recommended->row->is_proposed && d->current->is_current
+                    ? "today"
+                    : ha_short(d->current->name, 40).s,
+                effect, money_words(a, now, d->recommended->row));
 }
 
 /* The failure that the recommended row tolerates, and this one does not; or NULL. */

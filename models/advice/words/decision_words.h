@@ -58,7 +58,8 @@ const char *ha_warning_words(struct sim_arena *arena, const struct ha_decision *
 struct ha_more_cost {
     double usd_month;    /* 0 if the prices are equal, or not known */
     bool is_for_cluster; /* the nodes differ, so it is the price of those */
-    bool adds_site; /* a further zone outside a cloud, which no file gives a price */
+    bool adds_site;    /* a further zone outside a cloud, which no file gives a price */
+    const char *sites; /* "another site" or "further sites" */
 };
 
 struct ha_more_cost ha_more_cost(const struct ha_advice *a,
