@@ -116,7 +116,9 @@ static void judge_failures(struct ha_tolerance needed, const struct ha_evidence 
     const struct ha_input_evidence *input = &e->input;
     const enum ha_verdict own = judge_loss(e->own, needed);
     const enum ha_verdict cautious = judge_loss(e->cautious, needed);
-    const bool is_lucky = ha_assured(needed.loss, input->luck) < needed.loss;
+    const bool is_lucky_drain = needed.has_drain && input->drain_luck != NULL;
+    const bool is_lucky =
+        is_lucky_drain || ha_assured(needed.loss, input->luck) < needed.loss;
     const unsigned losses =
         (needed.loss >= HA_SURVIVES_ZONE ? HA_LOSE_ZONES : HA_LOSE_NODE) |
         (needed.has_drain ? HA_LOSE_NODE_IN_DRAIN : 0);
@@ -131,7 +133,7 @@ static void judge_failures(struct ha_tolerance needed, const struct ha_evidence 
         j->why = input->today.why;
     } else if (j->loss_reason == HA_REASON_NONE && is_lucky) {
         j->loss_reason = HA_REASON_LUCK;
-        j->why = input->luck.why;
+        j->why = is_lucky_drain ? input->drain_luck : input->luck.why;
     }
     j->suffices = own == HA_SLO_MET && cautious == HA_SLO_MET && !is_lucky &&
                   !input->is_unreachable;
@@ -160,6 +162,8 @@ struct ha_judgement ha_judge(const struct ha_requirements *demand,
 
 /* ---- what the input shows ---- */
 
+#define NODE_LUCK "no hard rule spreads %s evenly over the nodes"
+
 const struct ha_workload *ha_lucky_workload(const struct ha_lint *lint,
                                             enum ha_survives failure)
 {
@@ -180,9 +184,7 @@ static struct ha_objection find_luck(struct sim_arena *arena,
 
     if (on_nodes != NULL && (!pods->is_complete || pods->nodes.n > 0)) {
         return (struct ha_objection){
-            HA_SURVIVES_NODE,
-            sim_arena_printf(arena, "no hard rule spreads %s evenly over the nodes",
-                             on_nodes->title)};
+            HA_SURVIVES_NODE, sim_arena_printf(arena, NODE_LUCK, on_nodes->title)};
     }
     if (in_zones != NULL &&
         (!pods->is_complete || pods->zones.n > 0 || ha_lint_assumes_nodes(lint))) {
@@ -263,6 +265,10 @@ struct ha_input_evidence ha_input_evidence_of(struct sim_arena *arena,
     if (!ha_target_is_routed(target)) { /* else another region serves meanwhile */
         e.pods = ha_today_of(arena, lint, request, c->space);
         e.luck = find_luck(arena, lint, &e.pods);
+        if (lint->lucky_drain[lint->judged] != NULL && !e.pods.is_complete) {
+            e.drain_luck = sim_arena_printf(arena, NODE_LUCK,
+                                            lint->lucky_drain[lint->judged]->title);
+        }
     }
     if (e.pods.why != NULL) {
         e.today.failure =

@@ -110,6 +110,7 @@ struct ha_input_evidence {
     unsigned outside_losses; /* the ha_loss_kinds that take down an outside system */
     struct ha_today pods;
     struct ha_objection today, luck;
+    const char *drain_luck; /* as luck.why, for a node failure during a drain */
 };
 
 /* What the simulation and the drills found under one reading. */

@@ -108,6 +108,8 @@ struct ha_lint {
     /* Likewise for a node failure: only luck keeps the workload's local disks on
      * separate nodes. */
     const struct ha_workload *lucky_node[HA_MOST_SERVICES];
+    /* And for a node failure during a drain, which takes two nodes. */
+    const struct ha_workload *lucky_drain[HA_MOST_SERVICES];
 
     /* Only while the rules run. */
     const struct ha_lint_rule *rule;    /* the one that looks for mistakes now */
@@ -149,7 +151,7 @@ int ha_lint_check_ids(const char *rules, struct sim_err *err);
 
 /* ---- for the rules ---- */
 
-/* Fills lint->lucky and lint->lucky_node, whichever rules are chosen. */
+/* Fills lint->lucky, lucky_node and lucky_drain, whichever rules are chosen. */
 void ha_lint_find_luck(struct ha_lint *lint);
 
 /* Adds a finding at the value of a path, or at the nearest key above that the user

@@ -109,7 +109,7 @@ static bool matches(struct sim_arena *arena, const struct ha_yaml *tree,
            ha_selector_matches(&selector, &labels);
 }
 
-/* Controllers label each pod with a hash of its revision, which no other workload has. */
+/* Each pod has the hash of its revision as a label, which no other workload has. */
 bool ha_lint_selects(const struct ha_lint_pods *pods, const struct ha_yaml *rule,
                      const struct ha_workload *workload)
 {
@@ -338,8 +338,8 @@ static void fix_expressions(struct ha_lint *lint, const struct ha_yaml *list,
 }
 
 /* A workload's own selector may also match other pods, such as those of its exporter.
- * A constraint that spreads volumes must not count them, so a label of theirs is excluded. The new
- * expressions follow the `n_own` of the workload's selector. */
+ * A constraint that spreads volumes must not count them, so a label of theirs is
+ * excluded. The new expressions follow the `n_own` of the workload's selector. */
 static void exclude_strangers(struct ha_lint *lint, const struct ha_lint_pods *pods,
                               const char *selector, uint32_t n_own)
 {
@@ -361,7 +361,7 @@ static void exclude_strangers(struct ha_lint *lint, const struct ha_lint_pods *p
             }
             if (other->keys.scheduling != NULL &&
                 strcmp(other->keys.scheduling, pods->scheduling) == 0) {
-                /* The shards of a resource share the constraint, so each counts by its own label. */
+                /* Shards share their constraint, so each counts by its own label. */
                 ha_lint_fix(lint, "%.*s.matchLabelKeys[0]=%s",
                             (int)(strrchr(selector, '.') - selector), selector,
                             HA_LINT_STRING(lint, key));

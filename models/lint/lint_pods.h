@@ -68,8 +68,8 @@ bool ha_lint_is_stranger(const struct ha_lint_pods *pods,
                          const struct ha_workload *other);
 
 /* Has the pod a required anti-affinity rule with this topologyKey? A rule that has no
- * effect counts: it is a finding of no-selector or wrong-selector. A rule against another
- * workload does not. */
+ * effect counts: it is a finding of no-selector or wrong-selector. A rule against
+ * another workload does not. */
 bool ha_lint_is_apart(const struct ha_lint_pods *pods, const char *key);
 
 /* Has it such a rule, or a spread constraint with DoNotSchedule? */

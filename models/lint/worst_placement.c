@@ -148,9 +148,10 @@ bool ha_lint_is_crowded(const struct ha_lint_pods *pods, const char *key)
 {
     const struct ha_lint *lint = pods->lint;
 
-    /* Workloads that vote together may be at risk although none is by itself. */
+    /* Workloads that vote together may be at risk although none is by itself. Luck
+     * with one node is also luck during a drain. */
     for (uint32_t s = 0; s < lint->design->n_services; s++) {
-        if ((is_zone(key) ? lint->lucky : lint->lucky_node)[s] == pods->workload) {
+        if ((is_zone(key) ? lint->lucky : lint->lucky_drain)[s] == pods->workload) {
             return true;
         }
     }

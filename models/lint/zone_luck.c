@@ -58,16 +58,17 @@ static uint32_t find_down(const struct ha_design *design, const struct ha_gates 
     return ha_gates_count(gates, design, 0, &census).all_down;
 }
 
-static void find_luck(struct ha_lint *lint, bool is_node)
+/* Fills `lucky` for the loss of `n_lost` nodes or zones. */
+static void find_luck(struct ha_lint *lint, bool is_node, uint32_t n_lost,
+                      const struct ha_workload **lucky)
 {
-    const struct ha_workload **lucky = is_node ? lint->lucky_node : lint->lucky;
     const struct ha_design *design = lint->design;
     const struct ha_gates *gates = NULL;
     uint32_t exposed[HA_MOST_WORKLOADS];
     struct sim_err ignored;
 
     for (uint32_t w = 0; w < design->n_workloads; w++) {
-        exposed[w] = count_exposed(lint, design->workload[w], is_node);
+        exposed[w] = n_lost * count_exposed(lint, design->workload[w], is_node);
         if (exposed[w] == 0) {
             continue;
         }
@@ -88,8 +89,9 @@ static void find_luck(struct ha_lint *lint, bool is_node)
 
 void ha_lint_find_luck(struct ha_lint *lint)
 {
-    find_luck(lint, false);
-    find_luck(lint, true);
+    find_luck(lint, false, 1, lint->lucky);
+    find_luck(lint, true, 1, lint->lucky_node);
+    find_luck(lint, true, 2, lint->lucky_drain);
 }
 
 bool ha_lint_trusts_preference(const struct ha_lint *lint)

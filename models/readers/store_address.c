@@ -12,8 +12,8 @@
  * address of a database may also be in the Secret of a connector.
  *
  * Nearly every DataStore of Kamaji is a Service. It is in doubt only if the input shows
- * that it needs one pod: it has no other, or its only endpoint names that pod. Likewise,
- * an Ingress is taken as redundant, unless the input has its controller with one pod.
+ * that it needs one pod: it has no other, or its only endpoint names that pod.
+ * An Ingress is taken as redundant, unless the input has its controller with one pod.
  *
  * Source of the forms: Kubernetes documentation, "DNS for Services and Pods".
  */

@@ -45,6 +45,15 @@ cured() {
     cured node shared-node "$t/kv.yaml" -f "$t/local.yaml" --service kv
 }
 
+@test "two of five local disks on one node leave no room for a drain" {
+    host local a,b,c 3 'storageClasses: [{name: lvm, provisioner: topolvm.io}]'
+    etcd 5 "$(spread $zone 'matchLabels: {app: kv}')" | file kv.yaml
+    ends 0 "$t/kv.yaml" -f "$t/local.yaml" --survive zone
+    ends 4 "$t/kv.yaml" -f "$t/local.yaml" --survive drain
+    says "during a drain may take kv down: no hard rule spreads kv evenly over the nodes"
+    cured drain shared-node "$t/kv.yaml" -f "$t/local.yaml"
+}
+
 @test "a spread constraint that counts another workload assures nothing until it is fixed" {
     host six a,b,c 2
     design=("$t/kv.yaml" -f "$t/six.yaml" --service kv)

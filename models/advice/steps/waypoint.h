@@ -130,7 +130,7 @@ const struct ha_variant *ha_waypoint_answer(struct ha_waypoints *all,
 /* Returns the largest loss that the drills tolerate under both readings. */
 enum ha_survives ha_waypoint_survives(struct ha_waypoints *all, struct ha_waypoint *w);
 
-/* Do the drills tolerate a node failure during a drain under both readings? */
+/* Is a node failure during a drain tolerated under both readings, without luck? */
 bool ha_waypoint_survives_drain(struct ha_waypoints *all, struct ha_waypoint *w);
 
 /* Does `from` tolerate a node failure during a drain, while `to` does not, beyond what

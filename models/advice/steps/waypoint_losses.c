@@ -46,7 +46,9 @@ static bool played_drain(struct ha_waypoints *all, struct ha_waypoint *w)
 
 bool ha_waypoint_survives_drain(struct ha_waypoints *all, struct ha_waypoint *w)
 {
-    return played_drain(all, w) && played_drain(all, ha_waypoint_other_reading(all, w));
+    return played_drain(all, w) &&
+           played_drain(all, ha_waypoint_other_reading(all, w)) &&
+           (w->lint.design == NULL || ha_waypoint_evidence(w).drain_luck == NULL);
 }
 
 /* A design that is down on 1 in 100 placements passes or fails the usual drills by

@@ -360,8 +360,13 @@ static const char *reason_words(struct ha_advice *a, const struct ha_decision *d
     }
     if (a->wishes.path.survive.has_drain &&
         r->tolerates >= a->wishes.path.survive.loss && !ha_risk_is_none(&r->drain)) {
-        return TEXT("%s, %s can take %s down%s.", when, HA_DRAIN_WORDS, d->subject,
-                    w->drain_why != NULL ? TEXT(": %s", w->drain_why) : "");
+        const char *why = r->drain.is_lucky
+                              ? ha_waypoint_evidence(r->row->waypoint).drain_luck
+                              : w->drain_why;
+
+        return TEXT("%s, %s %s take %s down%s.", when, HA_DRAIN_WORDS,
+                    r->drain.is_lucky ? "may" : "can", d->subject,
+                    why != NULL ? TEXT(": %s", why) : "");
     }
     if (r->tolerates < HA_SURVIVES_ZONE) {
         const char *text =

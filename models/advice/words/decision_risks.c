@@ -158,9 +158,9 @@ void ha_decision_fill_risks(struct ha_advice *a, const struct ha_decision *d,
         r->tolerates = ha_assured(r->tolerates, input.luck);
         r->is_lucky = true;
         leave_to_luck(&r->zone);
-        if (r->tolerates == HA_SURVIVES_NONE) {
-            leave_to_luck(&r->drain);
-        }
+    }
+    if (input.drain_luck != NULL || input.luck.failure == HA_SURVIVES_NODE) {
+        leave_to_luck(&r->drain);
     }
     if (row->is_unreachable) {
         r->tolerates = HA_SURVIVES_NONE;

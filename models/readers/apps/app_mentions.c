@@ -179,7 +179,7 @@ static void add_mention(const struct search *s, struct ha_app_service *service,
 }
 
 /* Notes which pod an address names, by itself or by its Service's selector. A variable
- * or a range stands for several. So does a seed, from which the client learns the rest. */
+ * or a range stands for several. So does a seed, which leads a client to the rest. */
 static void note_pod(const struct search *s, const struct ha_app_service *service,
                      const struct ha_host_name *host)
 {

@@ -8,6 +8,7 @@
 #include "models/readers/apps/app_parts.h"
 #include "models/readers/apps/app_settings.h"
 #include "models/text/input_faults.h"
+#include "sim/check.h"
 
 /* What the overlay means by a behaviour without a product. */
 static const struct ha_product plain_quorum = {
@@ -89,6 +90,7 @@ static void add_part(struct ha_app *app, const struct ha_yaml *object)
                                     ? ha_yaml_text_at(object, "metadata.namespace")
                                     : "2");
     }
+    SIM_CHECK(part != NULL);
     *part = (struct ha_app_part){
         .object = object, .behaviour = "replicas", .workload.object = object};
     part->workload.name = name;

@@ -72,8 +72,9 @@ static const struct ha_yaml *machine_ref(const struct ha_yaml *spec)
 
 /* ---- zones ---- */
 
-/* On AWS, the failure domains are the zones of the private subnets (cluster-api-provider-aws,
- * AWSClusterReconciler). Returns the number of those subnets that name no zone. */
+/* On AWS, the failure domains are the zones of the private subnets
+ * (cluster-api-provider-aws, AWSClusterReconciler). Returns the number of those
+ * subnets that name no zone. */
 static uint32_t add_subnets(struct capi *c, struct ha_yaml *zones,
                             const struct ha_yaml *subnets)
 {
