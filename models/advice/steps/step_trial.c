@@ -11,7 +11,8 @@
 
 #define MOST_KEPT 16 /* designs with samples */
 /* A downtime that subtraction gives less precisely than this is simulated. */
-#define VAGUE_LEVEL 0.08
+#define VAGUE_LEVEL   0.08
+#define LEAST_WORTH_S 0.01 /* a year: less is worth no money, whatever its share */
 
 #define TEXT(...) sim_arena_printf(&p->all->arena, __VA_ARGS__)
 
@@ -287,7 +288,8 @@ bool ha_step_gains(const struct ha_step *step, double frac)
 
     return step->saved_s.is_known &&
            step->saved_s.low > (is_noisy ? frac * step->level_s : 0) &&
-           step->least_s >= frac * step->level_s;
+           step->least_s >= frac * step->level_s &&
+           (frac < HA_WORTH_FRAC || step->least_s >= LEAST_WORTH_S);
 }
 
 struct ha_tolerance ha_tolerance_to_keep(const struct ha_path_wishes *wishes,
