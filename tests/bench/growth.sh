@@ -4,8 +4,7 @@
 # instance types. The target is 10 runs of the guide, and 200 MB. Fails above 30 runs.
 #
 # The same for the load of a dump with 1,000 nodes, 20,000 pods and their Deployments. The target
-# is 10 runs, 500 MB, and ten times the time of a tenth of it. It takes about 25 runs, half of them
-# to read the Pods again for each number of nodes. Fails above 60 runs.
+# is 10 runs, 500 MB, and ten times the time of a tenth of it. Fails above 60 runs.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
