@@ -127,7 +127,7 @@ static void tell_lossy_step(const struct ha_lint *lint, const struct ha_lint_fin
     fputc('\n', stderr);
 }
 
-/* Returns the number of findings that only a fix which is left out would bring up. Their
+/* Returns how many findings only a fix that is left out would bring up. Their
  * check has removed their settings, and they are not listed. */
 static uint32_t list_left_of(const struct ha_lint *lint, struct form form,
                              bool has_result, bool is_sliced,

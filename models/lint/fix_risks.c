@@ -68,8 +68,8 @@ static bool forgets_data(const struct ha_design *design, const struct ha_workloa
            (ha_program_is_quorum(ha_main_program(design, w)) && !w->has_volume);
 }
 
-/* The pods of a vCluster's control plane carry a hash of all its values. An operator may
- * restart the members of a store to tell them of a new one. */
+/* The pods of a vCluster's control plane carry a hash of all its values. An operator
+ * may restart the members of a store to tell them of a new one. */
 static bool rolls_out(const struct ha_design *design, const struct ha_workload *w,
                       const char *setting)
 {

@@ -10,8 +10,8 @@
 const char *ha_fix_risk(struct sim_arena *arena, const struct ha_design *running,
                         const struct ha_lint_finding *f);
 
-/* The workload that a setting gives a second pod or a further member, if nothing vouches
- * that this is safe; else NULL. */
+/* The workload that a setting gives a second pod or a further member, if nothing
+ * vouches that this is safe; else NULL. */
 const struct ha_workload *ha_blindly_scaled(const struct ha_design *running,
                                             const char *setting);
 

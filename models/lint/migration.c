@@ -42,7 +42,8 @@
     "replicas|ordinals|template|updateStrategy|revisionHistoryLimit|"                  \
     "persistentVolumeClaimRetentionPolicy|minReadySeconds"
 
-/* The chart starts each member with the state "new", and a later flag overrides that. */
+/* The chart starts each member with the state "new", and a later flag overrides
+ * that. */
 #define AS_EXISTING "add --initial-cluster-state=existing to etcd's extraArgs"
 
 static const char *title_of(const struct ha_workload *w)
@@ -98,7 +99,8 @@ static bool is_plain_quorum(const struct ha_design *design, const struct ha_work
            ha_program_is_quorum(ha_main_program(design, w));
 }
 
-/* The pods that vote with those of a workload, in all workloads; 0 if it has no vote. */
+/* The pods that vote with those of a workload, in all workloads; 0 if it has no
+ * vote. */
 static uint32_t count_voters(const struct ha_design *design,
                              const struct ha_workload *w)
 {
@@ -120,8 +122,8 @@ static uint32_t count_voters(const struct ha_design *design,
     return n;
 }
 
-/* Installers and embedded etcd add and remove members by themselves. An operator does so
- * only if the product file says it. */
+/* Installers and embedded etcd add and remove members by themselves. An operator does
+ * so only if the product file says it. */
 static const char *other_members(struct sim_arena *arena,
                                  const struct ha_design *design,
                                  const struct ha_workload *w, bool shrinks)
@@ -133,8 +135,9 @@ static const char *other_members(struct sim_arena *arena,
                "majority of them: for each member that goes, run etcdctl member remove "
                "on the last one, and lower the replicas by one.";
     }
-    /* The old members serve while a new one starts. It exits if --initial-cluster, which
-     * the chart makes from the replicas, lists a member that has not been added. */
+    /* The old members serve while a new one starts. It exits if --initial-cluster,
+     * which the chart makes from the replicas, lists a member that has not been
+     * added. */
     if (is_deployed_etcd(design, w) && w->replicas >= 3) {
         return "A running etcd takes one new member at a time: " AS_EXISTING
                "; for each "

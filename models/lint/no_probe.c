@@ -17,8 +17,8 @@ static bool is_tcp(const struct ha_yaml *port)
     return strcmp(ha_yaml_text(ha_yaml_get(port, "protocol"), "TCP"), "TCP") == 0;
 }
 
-/* The number of the pod's first TCP port that has this name or number; with NULL, of its
- * first one. Returns NULL if no container declares such a port. */
+/* The number of the pod's first TCP port that has this name or number; with NULL, of
+ * its first one. Returns NULL if no container declares such a port. */
 static const char *declared_port(const struct ha_lint_pods *pods, const char *wanted)
 {
     const struct ha_yaml *containers = ha_yaml_get(pods->spec, "containers");
@@ -39,8 +39,8 @@ static const char *declared_port(const struct ha_lint_pods *pods, const char *wa
     return NULL;
 }
 
-/* A Service's target port must be open, whereas containerPort only informs and may be out
- * of date. Of several targets, one that the pod declares comes first. Clients of a
+/* A Service's target port must be open, whereas containerPort only informs and may be
+ * out of date. Of several targets, one that the pod declares comes first. Clients of a
  * headless Service choose their own port, so there the pod's word counts for more. */
 static const char *find_port(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
@@ -58,7 +58,7 @@ static const char *find_port(struct ha_lint *lint, const struct ha_lint_pods *po
             ports = ha_yaml_at(object, "spec.ports");
         }
     }
-    for (uint32_t i = 0; i < ha_yaml_count(ports); i++) {
+    for (uint32_t i = 0; ports != NULL && i < ha_yaml_count(ports); i++) {
         const char *target = ha_yaml_text(ha_yaml_get(ports->item[i], "targetPort"),
                                           ha_yaml_text_at(ports->item[i], "port"));
 

@@ -33,7 +33,7 @@ kafka() {
 # patches RULES [FLAG]...: does their fix change a.yaml? Without a finding, the test ends.
 patches() {
     nines lint a.yaml --fix --no-price --reveal --fail-on never --rules "$@"
-    [ "$code" = 0 ] && [[ -n $out || $err == *"is not in the diff"* ]] || { cat a.yaml err; exit 1; }
+    [[ $code == 0 && (-n $out || $err == *"is not in the diff"*) ]] || { cat a.yaml err; exit 1; }
     [ -n "$out" ]
 }
 
