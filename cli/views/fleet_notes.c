@@ -167,8 +167,8 @@ static void note_host(struct ha_notes *notes, struct sim_arena *arena,
     note_limits(notes, arena, c);
 }
 
-/* N+1 gives room to the pods that a drain moves, but buys no node for a pod whose volume or
- * rules allow no move. */
+/* N+1 gives room to the pods that a drain moves, but buys no node for a pod whose
+ * volume or rules allow no move. */
 static void note_drains(struct ha_notes *notes, struct sim_arena *arena,
                         const struct ha_fleet_case *c)
 {

@@ -98,7 +98,8 @@ const struct cli_fleet_variant *cli_fleet_focus(const struct cli_fleet_answer *a
     return a->variant;
 }
 
-/* Nodes that pass today are given up only for others that tolerate as much, and save at least 1%. */
+/* Nodes that pass today are given up only for others that tolerate as much, and save at
+ * least 1%. */
 static bool is_worth_switching(const struct ha_capacity *c,
                                const struct ha_nodes_needed *other)
 {

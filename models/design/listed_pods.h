@@ -53,8 +53,8 @@ struct ha_other_pods {
 /* Lists the reader's Pods. Returns NULL if there are none. */
 const struct ha_other_pods *ha_other_pods_read(struct ha_host_reader *r);
 
-/* Sets all that depends on the nodes of the host. So a copy of a list can serve for another
- * what-if, without reading the Pods again. */
+/* Sets all that depends on the nodes of the host. So a copy of a list can serve for
+ * another what-if, without reading the Pods again. */
 void ha_other_pods_locate(struct ha_other_pods *pods, struct sim_arena *arena,
                           const struct ha_host *host);
 

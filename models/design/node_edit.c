@@ -112,10 +112,10 @@ bool ha_kube_is_spot(const struct ha_yaml *node)
     return is_spot;
 }
 
-/* With prefix delegation, the VPC CNI has 16 addresses in place of each one, but only on
- * Nitro machines. EKS then raises the pod limit of a managed group, up to 110, or 250
- * above 30 vCPUs. Sources: EKS user guide, "Increase the available IP addresses for your
- * Amazon EKS node"; awslabs/amazon-eks-ami, max-pods-calculator.sh. */
+/* With prefix delegation, the VPC CNI has 16 addresses in place of each one, but only
+ * on Nitro machines. EKS then raises the pod limit of a managed group, up to 110, or
+ * 250 above 30 vCPUs. Sources: EKS user guide, "Increase the available IP addresses for
+ * your Amazon EKS node"; awslabs/amazon-eks-ami, max-pods-calculator.sh. */
 static int pods_of(const struct ha_provider *provider, struct ha_instance_type type,
                    const char *rule)
 {

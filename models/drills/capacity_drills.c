@@ -154,7 +154,8 @@ static bool is_quorum(const struct ha_design *design, const struct ha_workload *
     return false;
 }
 
-/* The host on which a failure has headroom and is not tolerated: today's if possible. */
+/* The host on which a failure has headroom and is not tolerated: today's if
+ * possible. */
 static struct ha_settings find_host(const struct ha_capacity *c)
 {
     const struct ha_nodes_needed *needed = ha_capacity_advised(c);

@@ -382,7 +382,8 @@ static double guess_from(struct search *s, int32_t x)
 }
 
 /* Where the search begins. The sum of the requests does not show what packing and
- * DaemonSets waste. On a large host that is many steps, so a smaller load is the better guide. */
+ * DaemonSets waste. On a large host that is many steps, so a smaller load is the better
+ * guide. */
 static double find_guess(struct search *s, int32_t least)
 {
     const bool is_first = s->reserve == HA_RESERVE_FIT;

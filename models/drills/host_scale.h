@@ -42,9 +42,10 @@ struct ha_settings ha_host_scale_settings(struct sim_arena *arena,
                                           const struct ha_host_scale *scale,
                                           const int32_t *steps, const char *type);
 
-/* Fills *design with `today` on the host that such settings give. Only the host changes, so
- * this serves for a dump without a design, and without a what-if of its own. `today`
- * must outlive the result. Returns false, with nothing to release, if a setting is refused. */
+/* Fills *design with `today` on the host that such settings give. Only the host
+ * changes, so this serves for a dump without a design, and without a what-if of its
+ * own. `today` must outlive the result. Returns false, with nothing to release, if a
+ * setting is refused. */
 bool ha_host_scale_apply(struct ha_design *design, const struct ha_design *today,
                          struct ha_settings settings);
 

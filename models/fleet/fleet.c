@@ -9,8 +9,8 @@
  *
  * The pods that a what-if displaces are spread, as kube-scheduler does. Then small pods
  * may dot every new node, and leave none for a large pod, before or after a failure.
- * Nobody should buy nodes for that, so the fleet is placed again with these pods packed,
- * and that placement is kept if it has room for more.
+ * Nobody should buy nodes for that, so the fleet is placed again with these pods
+ * packed, and that placement is kept if it has room for more.
  *
  * Leaves out: preemption and the autoscaler before a loss; extended resources such as
  * GPUs; affinity to pods of other namespaces.

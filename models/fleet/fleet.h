@@ -79,7 +79,8 @@ struct ha_fleet {
     /* For ha_fleet_pack: by node, its turn to be taken into use; and the last turn that
      * has come. */
     uint32_t *turn, last_turn;
-    /* Displaced pods go on the fewest nodes; or they are spread, and one of them has taken an empty node. */
+    /* Displaced pods go on the fewest nodes; or they are spread, and one of them has
+     * taken an empty node. */
     bool is_packed, may_pack;
     /* The pods of node n are pod[first_pod[n]] to pod[first_pod[n + 1] - 1]. */
     struct ha_fleet_pod *pod;

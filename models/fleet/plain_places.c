@@ -15,8 +15,8 @@
  * packed too if spreading them leaves a pod without room (fleet.c).
  *
  * A pod that finds no node after a failure lacks room if a node that it may use is
- * full, as a design's pod does. If its volume or its rules allow no other node, it waits,
- * and no nodes are bought for it. A pool that has no node left is too small.
+ * full, as a design's pod does. If its volume or its rules allow no other node, it
+ * waits, and no nodes are bought for it. A pool that has no node left is too small.
  *
  * A failed zone still counts for a spread constraint, as in kube-scheduler. A failed
  * node does not, because it is assumed to be replaced.
