@@ -238,7 +238,7 @@ nodePools: [{count: 1, capacity: {cpu: 8, memory: 32Gi}}]'
     holds '.nodes == 9 and .nodes_needed == {fit: 3, node_loss: 3, zone_loss: null}'
     holds '.capacity.zone_loss.is_enough == false and .node_sizes[0].nodes_needed.zone_loss == null'
     fleet configs/designs/guide.yaml --tenants 2 --set 'host.nodePools[0].count=1'
-    holds '.nodes_needed.zone_loss == 3 and .other_placements.with_one_down == 0'
+    holds '.capacity.zone_loss.nodes == 3 and .nodes_needed.zone_loss == null and .other_placements.with_one_down == 0'
 }
 
 @test "a mistake that one placement happens to survive is named" {
