@@ -94,7 +94,8 @@ struct ha_name plot_design_words(const struct plot_designs *d,
     if (row->is_sole) {
         return plot_words("the %s design", row->is_fixed ? "recommended" : "current");
     }
-    /* A proposal's name is long, and begins like that of the design that it completes. */
+    /* A proposal's name is long, and begins like that of the design that it
+     * completes. */
     if (d->advised->is_proposed && plot_is_recommended(d, row)) {
         return plot_words("the recommended design");
     }

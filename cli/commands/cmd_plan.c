@@ -115,7 +115,6 @@ static int search(const struct asked *a, struct ha_plan *plan, struct sim_err *e
     struct cli_progress progress;
     int rc;
 
-    plan->wishes = cli_effort_wishes(&a->effort, 0);
     plan->wishes.losses = a->charts != NULL ? HA_LOSE_ALL : 0;
     plan->runner = cli_effort_start(&a->effort, &a->talk, &progress);
     rc = ha_plan_search(plan, err);
@@ -242,6 +241,7 @@ static int plan_design(struct asked *a)
         (a->charts != NULL && plot_charts_prepare(a->charts, &err) != 0)) {
         return cli_fail(&err);
     }
+    plan.wishes = cli_effort_wishes(&a->effort, 0);
     if (ha_plan_load(&plan, &err) != 0) {
         return cli_fail(&err);
     }

@@ -521,7 +521,8 @@ static int fix_untried(const struct cli_fix_flags *flags,
     return rc;
 }
 
-/* Prints the one command for what the patch lacks. Where no file is left to change, it simulates the recommended design. */
+/* Prints the one command for what the patch lacks. Where no file is left to change, it
+ * simulates the recommended design. */
 static void tell_rest(const struct ha_advice *a, const char *flag)
 {
     const struct ha_lint *lint = a->patch.lint;

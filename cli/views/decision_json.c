@@ -81,7 +81,8 @@ json_t *cli_decision_tree(const struct ha_advice *a)
     }
     json_t *rows = json_array();
 
-    /* A design that was added for the files is the last compared one of the advice, and stands first. Proposals stay last. */
+    /* A design that was added for the files is the last compared one of the advice, and
+     * stands first. Proposals stay last. */
     const uint32_t first = a->row[a->start].is_added ? a->start : 0;
     const uint32_t n_own = a->n - (a->n_designs - a->n_compared);
 

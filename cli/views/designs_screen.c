@@ -9,9 +9,10 @@
 
 #define TEXT(...) cli_text(s->screen.doc, __VA_ARGS__)
 
-/* What a table gives up when it is too wide, in this order. Names are folded before
- * the last two. */
-enum density { ROOMY, TALL_HEADING, FEW_COLUMNS, NO_AVAILABILITY, NO_FIGURES };
+/* What a table gives up when it is too wide, in this order. Names are folded before the
+ * last three. A bare table has one cost, and no column that repeats the two IF
+ * columns. */
+enum density { ROOMY, TALL_HEADING, FEW_COLUMNS, NO_AVAILABILITY, NO_FIGURES, BARE };
 
 /* The lines of the table: three for the headings, and then the designs. */
 enum line { TOP, UPPER, LOWER, DESIGN };
@@ -106,8 +107,12 @@ static void put_failures(struct pen p, const struct ha_decision_row *r)
     const bool has_drain = ha_advice_demand(s->advice).survive.has_drain &&
                            r->tolerates > HA_SURVIVES_NONE &&
                            ha_risk_is_none(&r->drain);
+    const bool is_repeated = p.density == BARE && !limit->has_rto && !limit->has_rpo &&
+                             (s->advice->wishes.path.survive.loss == HA_SURVIVES_ZONE ||
+                              s->advice->wishes.path.survive.has_drain);
 
-    if (is_asked || (p.density < FEW_COLUMNS && tolerance_differs(d))) {
+    if ((is_asked && !is_repeated) ||
+        (p.density < FEW_COLUMNS && tolerance_differs(d))) {
         put(p, "FAILURE\nTOLERATED",
             ha_tolerance_key((struct ha_tolerance){r->tolerates, has_drain}),
             !is_asked || r->is_by_hand        ? CLI_PLAIN
@@ -140,7 +145,7 @@ static void put_line(struct pen p, const struct ha_decision_row *r)
     put(p, by_requests ? "FAILED\nREQUESTS/YR" : downtime, r->downtime, CLI_PLAIN);
     put_requirements(p, r);
     put_failures(p, r);
-    if (r->cost != NULL) {
+    if (r->cost != NULL && (p.density < BARE || r->cluster_cost == NULL)) {
         put(p, r->cluster_cost != NULL ? "DESIGN\nCOST/MO" : "COST/MO", r->cost,
             CLI_PLAIN);
     }
@@ -152,6 +157,7 @@ static void put_line(struct pen p, const struct ha_decision_row *r)
 void cli_screen_designs(struct cli_advice_screen *s)
 {
     const struct ha_decision *d = s->advice->decision;
+    const uint32_t n_proposals = s->advice->n_designs - s->advice->n_compared;
     enum density density = ROOMY;
 
     do {
@@ -164,7 +170,7 @@ void cli_screen_designs(struct cli_advice_screen *s)
                 put_line((struct pen){s, density, DESIGN}, r);
             }
         }
-    } while (
-        !cli_screen_table_fits(&s->screen, density >= FEW_COLUMNS ? MOST_FOLDED : 0) &&
-        density++ < NO_FIGURES);
+    } while (!cli_screen_table_fits(
+                 &s->screen, density >= FEW_COLUMNS ? MOST_FOLDED + n_proposals : 0) &&
+             density++ < (n_proposals > 0 ? BARE : NO_FIGURES));
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* What `compare` and `audit` both say about two revisions (models/advice/changes/review.h). */
+/* What `compare` and `audit` both say about two revisions
+ * (models/advice/changes/review.h). */
 #ifndef CLI_REVIEW_VIEW_H
 #define CLI_REVIEW_VIEW_H
 

@@ -206,7 +206,9 @@ struct ha_advice {
     uint32_t saving_design; /* of aside.saving; n_designs: none */
     double *noise_s;        /* of the difference of each pair of designs; 0: not yet */
     bool is_search;         /* the designs are those of a plan */
-    bool is_for_slide;      /* while its sentences are written for one; see ha_hint */
+    bool finds_none; /* that plan has found no design that meets the requirements */
+    bool has_fewest_members; /* larger designs were passed over, whatever they save */
+    bool is_for_slide;       /* while its sentences are written for one; see ha_hint */
     struct ha_waypoints waypoints, replay;
     struct sim_arena arena;
 };
@@ -218,10 +220,12 @@ int ha_advise(struct ha_advice *advice, struct ha_comparison *comparison,
               struct ha_runner runner, struct ha_advice_wishes wishes,
               struct sim_err *err);
 
-/* Advises again on a design that was offered only its fixes, if `run` would propose another one. A copy of the first path stays valid. Errors: SIM_ERR_MEMORY. */
+/* Advises again on a design that was offered only its fixes, if `run` would propose
+ * another one. A copy of the first path stays valid. Errors: SIM_ERR_MEMORY. */
 int ha_advise_further(struct ha_advice *advice, struct sim_err *err);
 
-/* Returns the words that a checked patch leaves to a second command; none if it is whole. */
+/* Returns the words that a checked patch leaves to a second command; none if it is
+ * whole. */
 struct ha_words ha_advice_rest(const struct ha_advice *advice, struct sim_arena *arena);
 
 /* Returns the diff of the user's files for one step; NULL if there is none. */

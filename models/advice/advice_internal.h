@@ -38,12 +38,14 @@ struct ha_advice_design {
 void ha_advice_begin(struct ha_advice *advice, struct ha_runner runner,
                      struct ha_advice_wishes wishes, uint32_t most);
 
-/* Adds a design from which proposals may start. With a NULL title, their names begin with their replicas. */
+/* Adds a design from which proposals may start. With a NULL title, their names begin
+ * with their replicas. */
 void ha_advice_add_seed(struct ha_advice *advice, struct ha_variant seed,
                         const char *title);
 
-/* Chooses among advice->design and its proposals, and finds the path from design `start`, which must have
- * an answer. Fills the rows and the patch. Errors: SIM_ERR_MEMORY. */
+/* Chooses among advice->design and its proposals, and finds the path from design
+ * `start`, which must have an answer. Fills the rows and the patch. Errors:
+ * SIM_ERR_MEMORY. */
 int ha_advice_find(struct ha_advice *advice, uint32_t start, struct sim_err *err);
 
 /* Fits the totals of the designs as written to their differences, and changes their

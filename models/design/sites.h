@@ -19,7 +19,9 @@ double ha_sites_usd_month(const struct ha_design *design);
 /* Returns how many of the sites in which the host has nodes are independent. */
 uint32_t ha_sites_count_independent(const struct ha_design *design);
 
-/* Returns the name of zone z (from 0) of a control plane's own machines. A zone that it does not have yet is one of its unused `sites`, or else has a name such as "zone-3". */
+/* Returns the name of zone z (from 0) of a control plane's own machines. A zone that it
+ * does not have yet is one of its unused `sites`, or else has a name such as
+ * "zone-3". */
 const char *ha_zone_name(struct sim_arena *arena, const struct ha_design *design,
                          uint32_t z);
 

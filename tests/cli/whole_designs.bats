@@ -125,3 +125,15 @@ follow() {
         jq -e '[.advice.summary.rows[-2:][].downtime_min_per_year.estimate] | .[0] - .[1] | fabs < 1' out
     done
 }
+
+@test "a plan passes with the spread rule that it recommends, and not with a third zone" {
+    question=(plan values.yaml -f host.yaml --slo 90 --survive zone --vary replicas=3 -j 1 --years 100 --method crude)
+    host aws a,b,c 1
+    nines "${question[@]}"
+    expect_code 0
+    out_has 'Tolerate a zone outage: met.'
+    host aws a,b 2
+    nines "${question[@]}"
+    expect_code 3
+    out_has 'Tolerate a zone outage: met only with the recommended changes.'
+}

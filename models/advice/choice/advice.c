@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The order of an advice. The designs as written are simulated first, and their totals
- * are fitted to their differences. Proposals join them, if they lack something (proposals.c). The path then tries the free fixes on the design that the user has. All designs get their key fixes and those that do no harm, and one design is chosen. The path leads there. It buys further steps only for an application, for a missed SLO, or if no failure was required.
+ * are fitted to their differences. Proposals join them, if they lack something
+ * (proposals.c). The path then tries the free fixes on the design that the user has.
+ * All designs get their key fixes and those that do no harm, and one design is chosen.
+ * The path leads there. It buys further steps only for an application, for a missed
+ * SLO, or if no failure was required.
  */
 #include <math.h>
 #include <string.h>
@@ -173,14 +177,16 @@ static double guess_s(struct ha_advice *a, const struct ha_advice_design *d)
     return fmax(start->downtime_s.value - gain.value - d->downtime_s.value, 0);
 }
 
-/* Is an estimate clearly more precise than another? Rows that are joined by pairs have errors in common, which is worth a somewhat wider interval. */
+/* Is an estimate clearly more precise than another? Rows that are joined by pairs have
+ * errors in common, which is worth a somewhat wider interval. */
 static bool is_sharper(struct sim_estimate e, struct sim_estimate than)
 {
     return e.is_known &&
            (!than.is_known || SHARPER * ha_half_width(e) < ha_half_width(than));
 }
 
-/* A pair may be far vaguer than the study of a design, or of that design without its fixes. */
+/* A pair may be far vaguer than the study of a design, or of that design without its
+ * fixes. */
 static void keep_sharpest(struct ha_advice *a, struct ha_advice_design *d)
 {
     struct ha_waypoint *const studied[] = {d->best, d->root};
@@ -263,7 +269,9 @@ static void fix_designs(struct ha_advice *a)
 
 /* ---- the path ---- */
 
-/* Makes the end of the path the best form of the chosen design. The path reaches its downtime by subtraction, with all the noise of its start, so the row may know better. */
+/* Makes the end of the path the best form of the chosen design. The path reaches its
+ * downtime by subtraction, with all the noise of its start, so the row may know
+ * better. */
 static void end_path(struct ha_advice *a)
 {
     struct ha_advice_design *d = &a->design[a->chosen_design];

@@ -138,7 +138,8 @@ static int shortfall(struct ha_advice *a, const struct ha_advice_design *d)
 }
 
 /* An estimate that cannot be trusted counts with the upper end of its interval. A model
- * that ends with its first loss counts with the rate of that loss. A zone outage weighs more than a node failure during a drain. */
+ * that ends with its first loss counts with the rate of that loss. A zone outage weighs
+ * more than a node failure during a drain. */
 static struct ha_contender offer_of(struct ha_advice *a,
                                     const struct ha_advice_design *d)
 {
@@ -302,6 +303,9 @@ void ha_advice_choose(struct ha_advice *a)
 
     for (uint32_t i = 0; i < a->n_designs; i++) {
         a->design[i].survives_less = offer[i].is_passed_over;
+        a->has_fewest_members |= !offer[i].is_out &&
+                                 offer[choice.design].n_members > 0 &&
+                                 offer[i].n_members > offer[choice.design].n_members;
         is_vague |=
             choice.reason == HA_ADVICE_NEAR_BEST && offer[i].is_good &&
             offer[i].downtime_s < (1 - HA_WORTH_FRAC) * offer[choice.design].downtime_s;

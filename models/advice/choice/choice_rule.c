@@ -3,8 +3,8 @@
  * Which design to recommend. Each design is taken with its free fixes.
  *
  * 1. A design is out if it misses a requirement that another one meets, or gives up a
- *    failure that the present design tolerates. So is one on spot machines alone, unless
- *    all designs are.
+ *    failure that the present design tolerates. So is one on spot machines alone,
+ *    unless all designs are.
  * 2. Of the others, those are good enough that meet the SLO. If none does, those are
  *    that come within 5% of the least downtime, or of the cheapest one that does. But
  *    whoever names the failures to tolerate gets no more members than those take.
@@ -271,8 +271,10 @@ static struct ha_choice find_cheapest(struct ha_contest *c, bool migrates_freely
                                                                : HA_ADVICE_UNDECIDED};
 }
 
-/* An unreliable figure decides nothing: such a design is not chosen for its downtime, and
- * if it is the present one, only a design that is surely better replaces it. The drills need no figure, so a design that comes closer to the requirements is exempt. */
+/* An unreliable figure decides nothing: such a design is not chosen for its downtime,
+ * and if it is the present one, only a design that is surely better replaces it. The
+ * drills need no figure, so a design that comes closer to the requirements is
+ * exempt. */
 static bool is_unproven(const struct ha_contest *c, uint32_t i)
 {
     const struct ha_contender *now = &c->offer[c->present];

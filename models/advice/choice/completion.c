@@ -7,8 +7,9 @@
  * 1. On ample nodes, the design takes each step that the failures call for: zones, a
  *    cure for an outside system, and more pods where too few would be left.
  * 2. It gets the fewest nodes on which it passes the drills with its key fixes. Each
- *    member of a quorum has a node of its own. The cluster never shrinks, since its load
- *    may be unknown. But new zones share today's number of nodes, and do not multiply it.
+ *    member of a quorum has a node of its own. The cluster never shrinks, since its
+ *    load may be unknown. But new zones share today's number of nodes, and do not
+ *    multiply it.
  *
  * The counting only proposes. A wrong count costs a candidate, and cannot give a pass.
  */
@@ -67,7 +68,8 @@ static bool is_too_small(const struct ha_completion *c, const struct ha_design *
     return w->replicas < n_needed + n_lost;
 }
 
-/* The outside system that the failures take down, and that more zones would not save. */
+/* The outside system that the failures take down, and that more zones would not
+ * save. */
 static const struct ha_extra *outside_fault(const struct ha_completion *c,
                                             const struct ha_waypoint *w)
 {
@@ -99,7 +101,8 @@ static void note_rule(struct ha_completion *c, const char *rule)
     c->rule = c->rule != NULL ? c->rule : rule;
 }
 
-/* Returns a step that is no free fix, and without which the design must fail; or NULL. */
+/* Returns a step that is no free fix, and without which the design must fail; or
+ * NULL. */
 static const struct ha_step *find_lacking(struct ha_completion *c,
                                           struct ha_waypoint *w)
 {
@@ -132,7 +135,8 @@ static struct ha_waypoint *set_by_hand(struct ha_completion *c, struct ha_waypoi
     return ha_waypoint_after(c->path->all, w, (struct ha_words){1, &setting}, NULL);
 }
 
-/* Returns the design after the next thing that it lacks: `w` if it lacks nothing, and NULL if it may not have that. */
+/* Returns the design after the next thing that it lacks: `w` if it lacks nothing, and
+ * NULL if it may not have that. */
 static struct ha_waypoint *grow(struct ha_completion *c, struct ha_waypoint *w)
 {
     const struct ha_design *design = w->lint.design;
@@ -201,7 +205,8 @@ static const char *nodes_setting(struct ha_completion *c, uint32_t each)
                             each);
 }
 
-/* Is the design enough with so many workers in each zone, or with its own for 0? If so, it becomes the result. */
+/* Is the design enough with so many workers in each zone, or with its own for 0? If so,
+ * it becomes the result. */
 static bool is_enough(struct ha_completion *c, struct ha_variant variant, uint32_t each)
 {
     if (each > 0) {
@@ -220,7 +225,8 @@ static bool is_enough(struct ha_completion *c, struct ha_variant variant, uint32
     return true;
 }
 
-/* The answer is mostly near today's number, so the search goes up in growing strides, and then bisects. */
+/* The answer is mostly near today's number, so the search goes up in growing strides,
+ * and then bisects. */
 static bool find_nodes(struct ha_completion *c, struct ha_variant variant,
                        struct ha_workers today, uint32_t n_zones)
 {

@@ -33,7 +33,8 @@ bool ha_complete(struct ha_completion *c);
 /* Has a quorum of the design more members than there are nodes for them? */
 bool ha_is_crowded(const struct ha_waypoint *w);
 
-/* Returns a variant without those of its own settings whose paths are in `left`, or are set again later. */
+/* Returns a variant without those of its own settings whose paths are in `left`, or are
+ * set again later. */
 struct ha_variant ha_variant_without(struct sim_arena *arena,
                                      const struct ha_variant *variant,
                                      struct ha_words left);

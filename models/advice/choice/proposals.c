@@ -7,9 +7,9 @@
  * three zones, and with a cure for a single outside machine. A proposal is then
  * simulated, priced and judged like the user's designs, and the same rule chooses.
  *
- * An application has too many workloads for that, and the path finds its replicas step by
- * step. It gets a proposal only for what steps cannot do: zones, outside systems, and
- * members together with their nodes.
+ * An application has too many workloads for that, and the path finds its replicas step
+ * by step. It gets a proposal only for what steps cannot do: zones, outside systems,
+ * and members together with their nodes.
  */
 #include "models/advice/choice/proposals.h"
 
@@ -123,7 +123,8 @@ static bool is_new(const struct ha_advice *a, const struct ha_completion *c)
            (c->changes_nodes && ha_workload_votes(design, ha_design_varied(design)));
 }
 
-/* Returns false if the seed cannot be completed. Only a plan weighs migrations, and of a proposal only that to another store. */
+/* Returns false if the seed cannot be completed. Only a plan weighs migrations, and of
+ * a proposal only that to another store. */
 static bool propose(struct ha_advice *a, struct ha_completion c)
 {
     const struct ha_target *start = a->path.start->variant.target;
@@ -157,7 +158,8 @@ static bool propose(struct ha_advice *a, struct ha_completion c)
     return true;
 }
 
-/* Does a design tolerate the failures with its free fixes, and keep today's? A plan also tries other stores, but those are its last resort. */
+/* Does a design tolerate the failures with its free fixes, and keep today's? A plan
+ * also tries other stores, but those are its last resort. */
 static bool is_any_enough(struct ha_advice *a, struct ha_tolerance needed)
 {
     for (const struct ha_advice_design *d = a->design; d < a->design + a->n_designs;
@@ -173,7 +175,9 @@ static bool is_any_enough(struct ha_advice *a, struct ha_tolerance needed)
     return false;
 }
 
-/* Is it a control plane whose further zones have a price? Such a design may get its members and its zones at once. Elsewhere a site is proposed unasked only after the single points of failure are gone, or it would take the credit for their gain. */
+/* Is it a control plane whose further zones have a price? Such a design may get its
+ * members and its zones at once. Elsewhere a site is proposed unasked only after the
+ * single points of failure are gone, or it would take the credit for their gain. */
 static bool is_cloud_plane(const struct ha_advice *a)
 {
     const struct ha_design *design = a->path.start->lint.design;
@@ -182,7 +186,8 @@ static bool is_cloud_plane(const struct ha_advice *a)
            ha_host_provider(design)->has_cloud_controller;
 }
 
-/* Completes each seed, unless a design is enough as it is. Two zones may do for a requirement. */
+/* Completes each seed, unless a design is enough as it is. Two zones may do for a
+ * requirement. */
 static void complete_each(struct ha_advice *a, struct ha_tolerance needed,
                           bool is_required)
 {

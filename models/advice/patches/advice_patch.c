@@ -192,7 +192,8 @@ static void list_settings(struct ha_advice *a)
     patch->has_changes = patch->settings.n > patch->by_hand.n;
 }
 
-/* Divides the words into those for today and those for later. A fix for today's nodes may keep the final design from its own, and is then left out. */
+/* Divides the words into those for today and those for later. A fix for today's nodes
+ * may keep the final design from its own, and is then left out. */
 static void divide(struct ha_advice *a, struct ha_waypoint *root, struct ha_words all)
 {
     struct ha_advice_patch *patch = &a->patch;

@@ -192,6 +192,7 @@ int ha_plan_advise(struct ha_plan *plan, struct sim_err *err)
     }
     a->waypoints.runner.experience = plan->runner.experience;
     a->is_search = true;
+    a->finds_none = plan->n_found == 0;
     add_seeds(plan);
 
     int rc = ha_advice_find(a, 0, err);

@@ -20,8 +20,8 @@
 
 /* ---- adding fixes to a step ---- */
 
-/* Returns false if the step cannot run with the fix, or costs more. With `is_picky` also if it would need a
- * migration for little gain. */
+/* Returns false if the step cannot run with the fix, or costs more. With `is_picky`
+ * also if it would need a migration for little gain. */
 static bool add_fix(struct ha_path *p, struct ha_step *step, struct ha_step *fix,
                     bool is_picky)
 {
@@ -112,7 +112,8 @@ static void try_without(struct ha_path *p, struct ha_waypoint *design,
     }
 }
 
-/* A drill that fails ends at its first outage, so the search begins with too few fixes. */
+/* A drill that fails ends at its first outage, so the search begins with too few
+ * fixes. */
 struct ha_step ha_path_key_fixes(struct ha_path *p, struct ha_waypoint *design)
 {
     const struct ha_step none = {.to = design};
@@ -179,8 +180,8 @@ struct ha_waypoint *ha_path_fixed(struct ha_path *p, struct ha_waypoint *design,
     return all.to;
 }
 
-/* A fix that path->here needs as well is a step of its own. But no step follows one that
- * is left to the user, so that gets all its key fixes. */
+/* A fix that path->here needs as well is a step of its own. But no step follows one
+ * that is left to the user, so that gets all its key fixes. */
 void ha_step_add_fixes(struct ha_path *p, struct ha_step *step)
 {
     struct ha_words seen = {0, NULL};

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The order of a path. The key fixes come first (free_fixes.c). The other free steps are decided next, so that nobody pays for a gain
- * that a free step has too. Then come paid steps, then good practice. At the end the
- * large steps are put in order (step_order.c).
+ * The order of a path. The key fixes come first (free_fixes.c). The other free steps
+ * are decided next, so that nobody pays for a gain that a free step has too. Then come
+ * paid steps, then good practice. At the end the large steps are put in order
+ * (step_order.c).
  *
  * The search is greedy and lazy. All steps are screened once. Only the best one is
  * measured sharply, and after it is taken, only those steps are screened again that had

@@ -79,14 +79,17 @@ void ha_path_try_each(struct ha_path *path, struct ha_waypoints *all,
                       const struct ha_variant *written, uint32_t workloads,
                       struct sim_estimate downtime_s, struct sim_estimate changeable_s);
 
-/* Returns the step from a design to that design with its key fixes (free_fixes.c). Its gain is not measured. */
+/* Returns the step from a design to that design with its key fixes (free_fixes.c). Its
+ * gain is not measured. */
 struct ha_step ha_path_key_fixes(struct ha_path *path, struct ha_waypoint *design);
 
-/* Returns a design with its key fixes and its other harmless free fixes. `fixes` (may be NULL) gets them as one step. */
+/* Returns a design with its key fixes and its other harmless free fixes. `fixes` (may
+ * be NULL) gets them as one step. */
 struct ha_waypoint *ha_path_fixed(struct ha_path *path, struct ha_waypoint *design,
                                   struct ha_step *fixes);
 
-/* Ends a finished path at this downtime, which is known more precisely. The step with the widest interval takes the difference, so that the gains still add up. */
+/* Ends a finished path at this downtime, which is known more precisely. The step with
+ * the widest interval takes the difference, so that the gains still add up. */
 void ha_path_settle(struct ha_path *path, struct sim_estimate level_s);
 
 /* Returns what the advised steps gain together. */

@@ -115,7 +115,9 @@ const char *ha_step_name(struct sim_arena *arena, const char *pattern,
 void ha_steps_add(struct ha_steps_list *list, struct sim_arena *arena,
                   struct ha_step *step);
 
-/* Returns `first` (may be NULL) and the names of the steps as one clause: "keep 3 replicas and spread the control plane and etcd over the zones". NULL if there is neither. */
+/* Returns `first` (may be NULL) and the names of the steps as one clause: "keep 3
+ * replicas and spread the control plane and etcd over the zones". NULL if there is
+ * neither. */
 const char *ha_steps_words(struct sim_arena *arena, const char *first,
                            struct ha_steps_list steps);
 
@@ -125,8 +127,8 @@ bool ha_step_changes(const struct ha_step *step, struct ha_words settings);
 /* Does each pod of the workload hold a member of a quorum? */
 bool ha_workload_votes(const struct ha_design *design, const struct ha_workload *w);
 
-/* Returns `what`, which names the step, and its key fixes: "run 3 nodes and give the API
- * a virtual IP". */
+/* Returns `what`, which names the step, and its key fixes: "run 3 nodes and give the
+ * API a virtual IP". */
 const char *ha_step_and_fix(struct sim_arena *arena, const struct ha_step *step,
                             const char *what);
 

@@ -107,9 +107,14 @@ static bool is_unwanted(const void *path, const struct ha_lint *lint,
 {
     const char *id = ha_step_id(lint->arena, lint, f);
     const struct ha_step *step = ha_path_find(path, id);
+    const struct ha_tolerance needed = ((const struct ha_path *)path)->wishes.survive;
+    /* A plan has too many designs to find the key fixes of each. */
+    const bool may_be_key =
+        f->rule->loss != HA_LOSS_OF_NOTHING && (int)f->rule->loss <= (int)needed.loss;
 
     return ha_path_is_harmful(path, id) ||
-           (f->migration != NULL && (step == NULL || !ha_step_is_advised(step)));
+           (f->migration != NULL && !may_be_key &&
+            (step == NULL || !ha_step_is_advised(step)));
 }
 
 struct ha_harm ha_path_unwanted(const struct ha_path *path)

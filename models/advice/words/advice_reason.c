@@ -68,6 +68,9 @@ const char *ha_advice_reason_words(const struct ha_advice *a, struct sim_arena *
     case HA_ADVICE_MATCHES:
         return "as good as a design that meets the SLO, and no more expensive";
     case HA_ADVICE_NEAR_BEST:
+        if (a->has_fewest_members) {
+            return sim_arena_printf(arena, "the smallest of those compared%s", among);
+        }
         return sim_arena_printf(
             arena, "the %s%s%s within about %.0f%% of the lowest downtime", cheapest,
             among, *among != '\0' ? " and comes" : "", 100 * HA_WORTH_FRAC);
@@ -96,7 +99,7 @@ const char *ha_benefit_words(struct ha_advice *a, const struct ha_decision *d)
     struct ha_waypoint *kept = a->row[a->design[a->start_design].row].waypoint;
 
     (void)ha_waypoint_survives(&a->waypoints, kept);
-    if (r->tolerates > d->current->tolerates &&
+    if (!a->wishes.path.survive.has_drain && r->tolerates > d->current->tolerates &&
         r->tolerates > kept->twin->drilled.survives) {
         return sim_arena_printf(&a->arena, "With %s, %s tolerates %s.",
                                 ha_short(r->name, 48).s, d->subject,

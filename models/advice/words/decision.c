@@ -322,25 +322,19 @@ static enum ha_verdict better(enum ha_verdict a, enum ha_verdict b)
     return a == HA_SLO_MET || b == HA_SLO_MISSED ? a : b;
 }
 
-/* A plan answers for the designs that it proposes, with their free fixes. A paid step
- * leads beyond them. */
+/* A plan answers for the designs that it has searched, with their free fixes. If none
+ * of them passes, a row that does has gone beyond them. */
 static struct ha_judgement judge_best(const struct ha_advice *a)
 {
     struct ha_judgement best = {
         .slo = HA_SLO_MISSED, .loss = HA_SLO_MISSED, .all = HA_SLO_MISSED};
-    const struct ha_advice_row *beyond = NULL;
 
-    for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
-        if (step->is_needed && step->design == NULL &&
-            step->usd_month >= HA_LEAST_USD) {
-            beyond = &a->row[a->chosen];
-        }
-    }
     for (const struct ha_advice_row *row = a->row; row < a->row + a->n; row++) {
         if (row->is_proposed) {
             continue;
         }
-        if (a->is_search ? !row->is_too_dear && row != beyond
+        if (a->is_search ? !row->is_too_dear && !(a->finds_none && row->is_fixed &&
+                                                  judge(a, row).all == HA_SLO_MET)
                          : !row->is_fixed && !row->is_added) {
             const struct ha_judgement own = judge(a, row);
 

@@ -50,7 +50,8 @@ static const struct ha_step *find_first_step(const struct ha_advice *a,
     return NULL;
 }
 
-/* The steps that the headline names. Beside a key fix or a proposal, a free step that gains little gives way. */
+/* The steps that the headline names. Beside a key fix or a proposal, a free step that
+ * gains little gives way. */
 static struct ha_steps_list list_named(struct ha_advice *a, const struct ha_decision *d)
 {
     const struct ha_step *first = find_first_step(a, d);
@@ -201,7 +202,8 @@ static const char *design_words(struct ha_advice *a, const struct ha_decision *d
     return TEXT("%s: %s", ha_short(row->design, 48).s, figure_words(a, row));
 }
 
-/* What to run until the cluster has changed: "Keep 3 replicas and spread etcd over the nodes." */
+/* What to run until the cluster has changed: "Keep 3 replicas and spread etcd over the
+ * nodes." */
 static const char *interim_words(struct ha_advice *a)
 {
     const struct ha_waypoint *root = a->interim->root;
@@ -212,7 +214,7 @@ static const char *interim_words(struct ha_advice *a)
     }
     const char *size =
         ha_replicas_title(&a->arena, design, ha_design_varied(design)->replicas);
-    const char *text = root->twin == a->path.start->twin
+    const char *text = !ha_advice_differs_from_files(&a->interim->written)
                            ? TEXT("keep %s", size)
                            : TEXT("%s %s", a->interim->action,
                                   design->host.is_dedicated ? "in today's setup"

@@ -37,7 +37,8 @@ const char *ha_slo_evidence(struct sim_arena *arena, const struct ha_advice *a,
 const char *ha_uncertainty_words(struct sim_arena *arena,
                                  const struct ha_advice_row *row);
 
-/* Is a step that is left to the user worth a line on the screen, and a bar on a slide? */
+/* Is a step that is left to the user worth a line on the screen, and a bar on a
+ * slide? */
 bool ha_option_matters(const struct ha_advice *a, const struct ha_step *step);
 
 /* The first such step of the path; or NULL. */
@@ -58,8 +59,8 @@ const char *ha_warning_words(struct sim_arena *arena, const struct ha_decision *
 struct ha_more_cost {
     double usd_month;    /* 0 if the prices are equal, or not known */
     bool is_for_cluster; /* the nodes differ, so it is the price of those */
-    bool adds_site;    /* a further zone outside a cloud, which no file gives a price */
-    const char *sites; /* "another site" or "further sites" */
+    bool adds_site;      /* a further zone outside a cloud, without a price */
+    const char *sites;   /* "another site" or "further sites" */
 };
 
 struct ha_more_cost ha_more_cost(const struct ha_advice *a,

@@ -124,7 +124,8 @@ static const char *now_zones(struct sim_arena *arena, const struct ha_design *ba
     return sim_arena_printf(arena, "%u", base->host.n_zones);
 }
 
-/* Own machines in today's zones are the design of the files, which must not get two rows. */
+/* Own machines in today's zones are the design of the files, which must not get two
+ * rows. */
 static bool set_zones(struct ha_change *c, const char *value)
 {
     const uint32_t n = (uint32_t)strtoul(value, NULL, 10);

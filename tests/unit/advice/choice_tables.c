@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* The rule that chooses a design, on given figures. The first design is the present one. */
+/* The rule that chooses a design, on given figures. The first design is the present
+ * one. */
 #include <criterion/criterion.h>
 
 #include "models/advice/choice/choice_rule.h"
