@@ -41,8 +41,9 @@ tight_fleet() {
     mark_long
     file host.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a, b],
         nodePools: [{name: main, count: 4, price: 0.2/h, capacity: {cpu: 8, memory: 32Gi}}]}'
-    nines compare configs/reviews/vcluster.yaml -f "$t/host.yaml" \
+    nines compare configs/designs/single-replica.yaml -f "$t/host.yaml" \
         --replicas 3,5,7 --survive zone --precision 20% --charts "$t"
+    expect_code 3
     pdftotext "$t/slides.pdf"
     grep 'Recommended: 3 replicas.* in 3 zones' "$t/slides.txt"
     refute grep '…\|zone zone' "$t/slides.txt"
