@@ -58,7 +58,7 @@ tight_fleet() {
 
 @test "a summary that is taller than a slide still gets a page in 16:9" {
     mark_long
-    nines compare configs/designs/single-replica.yaml --vary "lease=$(seq -s, 20 34)" --no-fix \
+    nines compare configs/designs/single-replica.yaml --vary "lease=$(seq -s, 20 34)" \
         --years 2 --method crude --charts "$t"
     refute grep -qx 'height = 540' "$t/summary.gp"
     pdfinfo "$t/slides.pdf" | grep "Page size: *960 x 540"

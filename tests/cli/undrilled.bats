@@ -37,11 +37,12 @@ load small_designs
     file lb.yaml <<<'{apiVersion: nines/v1, kind: ControlPlane, nodes: 3, zones: [a, b, c],
         loadBalancer: {kind: machine}}'
     nines compare "$t/lb.yaml" --replicas 3,5 --survive node --precision 30% -v --charts "$t/c"
-    says "required: make the load balancer redundant"
-    says "cost unknown), to tolerate a node failure."
-    grep -F '"required: make the load balancer redundant"' "$t/c/steps.dat"
-    grep -F 'Make the load balancer redundant' "$t/c/summary.dat"
-    grep -F 'For now: ' "$t/c/topology.dat"
+    says "Recommendation: run 3 nodes with a redundant load balancer"
+    says "Requirement to tolerate a node failure: not met."
+    for chart in summary savings steps; do
+        grep -F 'with a redundant load balancer' "$t/c/$chart.dat"
+    done
+    grep -F 'Recommended: 3 nodes with a redundant load balancer' "$t/c/topology.dat"
 }
 
 @test "the address of Talos moves within a minute, also if its holder reboots" {
@@ -151,8 +152,8 @@ load small_designs
     host six a,b,c 2
     nines compare "$t/kv.yaml" -f "$t/six.yaml" --replicas 1,3 "${quick[@]}" --charts "$t/c"
     [ "$(grep -c '"not assured"' "$t/c/survival.dat")" = 3 ]
-    grep -F 'a zone outage may take the service down' "$t/c/survival.dat"
-    grep -F 'is not assured</desc>' "$t/c/topology.svg"
+    grep -F 'With 3 replicas + fixes, the service tolerates' "$t/c/survival.svg"
+    grep -F 'is not assured; with the fixes, it is</desc>' "$t/c/topology.svg"
     [ "$(grep -c '"if it fails: at risk"' "$t/c/topology.dat")" = 3 ]
 }
 
