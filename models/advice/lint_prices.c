@@ -20,6 +20,14 @@ static void read_step(struct sim_arena *arena, const struct ha_step *step,
     price->is_known = step->saved_s.is_known;
     price->saved_s = step->saved_s;
     price->is_harmful = step->state == HA_STEP_HARMFUL;
+    if (step->is_key && step->saved_s.is_known && step->saved_s.high < 0 &&
+        step->saved_s.value < -HA_SMALL_FRAC * step->level_s) {
+        price->is_harmful = true;
+        price->why_not = sim_arena_printf(
+            arena,
+            "it adds %s of downtime a year, although a further failure is tolerated",
+            ha_step_time(-step->saved_s.value).s);
+    }
     price->is_vague = step->saved_s.high > VAGUE_FRAC * step->level_s;
     price->is_shared = step->with.n > 0 || step->n_parts > 0;
     price->remedy = step->way != NULL

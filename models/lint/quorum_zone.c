@@ -15,12 +15,31 @@
 
 #define ZONES 3
 
+/* A patch appends to the list of a file, so that its comments stay. */
+static void extend_list(struct ha_lint *lint)
+{
+    const struct ha_design *design = lint->design;
+    const struct ha_yaml *zones = ha_yaml_get(design->values, "zones");
+
+    for (uint32_t i = ha_lint_count(lint, "zones");
+         i < zones->n + ZONES - design->host.n_zones; i++) {
+        ha_lint_fix(lint, "zones[%u]=%s", i,
+                    i < zones->n ? zones->item[i]->text
+                                 : ha_zone_name(lint->arena, design,
+                                                design->host.n_zones + i - zones->n));
+    }
+}
+
 static void add_zones(struct ha_lint *lint, const struct ha_lint_pods *pods)
 {
     const struct ha_vcluster *vc = &lint->design->vcluster;
     const bool has_machines = pods->form == HA_LINT_MACHINES;
 
-    ha_lint_fix(lint, "%s", ha_zones_setting(lint->arena, lint->design, ZONES));
+    if (has_machines) {
+        extend_list(lint);
+    } else {
+        ha_lint_fix(lint, "%s", ha_zones_setting(lint->arena, lint->design, ZONES));
+    }
     ha_lint_needs(lint, has_machines ? HA_FIX_MACHINES : HA_FIX_HOST,
                   lint->design->host.n_zones == 1 ? "two more zones" : "a third zone");
     if (has_machines && pods->workload != vc->cp && !vc->store->is_beside) {

@@ -211,6 +211,9 @@ print(json.dumps({"apiVersion": "v1", "kind": "List", "items": items}, indent=2)
         corrects cp.yaml
     done
     grep -F 'room2, zone-3]' cp.yaml
+    printf 'kind: ControlPlane\nzones:\n  - a # the old room\n' >cp.yaml
+    corrects cp.yaml
+    grep -F 'a # the old room' cp.yaml
 }
 
 @test "a witness is a third zone, and one of the members" {

@@ -327,7 +327,7 @@ END
 @test "a saving that adds downtime is written only by the command that names it" {
     cp "$root/configs/designs/kubeadm-7-nodes-1-zone.yaml" a.yaml
     cp a.yaml kept
-    nines compare a.yaml --replicas 3,5 --precision 20% -j 1 --write
+    nines compare a.yaml --replicas 3,5 --survive drain --precision 20% -j 1 --write
     expect_code 0
     cmp a.yaml kept
     err_has 'of downtime a year, which the check on pull requests would stop. The change is:'

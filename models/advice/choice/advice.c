@@ -277,7 +277,7 @@ static void end_path(struct ha_advice *a)
     struct ha_advice_design *d = &a->design[a->chosen_design];
     const bool has_moved = d->best == NULL || d->best->twin != a->path.here->twin;
 
-    if (d->best != NULL &&
+    if (a->chosen_design != a->start_design &&
         ha_half_width(d->downtime_s) < ha_half_width(a->path.level_s)) {
         const struct sim_estimate own_s = ha_estimate_less(
             d->downtime_s, ha_waypoint_gain(&a->waypoints, d->best, a->path.here,
@@ -293,6 +293,10 @@ static void end_path(struct ha_advice *a)
     d->downtime_s = a->path.level_s;
     if (has_moved) {
         find_answer(a, d);
+    }
+    keep_sharpest(a, d);
+    if (d->downtime_s.value != a->path.level_s.value) {
+        ha_path_settle(&a->path, d->downtime_s);
     }
     for (struct ha_step *step = a->path.first;
          step != NULL && !a->wishes.path.ignores_losses; step = step->next) {

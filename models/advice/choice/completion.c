@@ -142,12 +142,12 @@ static struct ha_waypoint *grow(struct ha_completion *c, struct ha_waypoint *w)
     const struct ha_design *design = w->lint.design;
     const struct ha_extra *system = outside_fault(c, w);
     const struct ha_step *step = find_lacking(c, w);
+    const uint32_t n_zones = gives_zones(step) ? HA_QUORUM_ZONES : c->least_zones;
 
-    if (c->needed.loss == HA_SURVIVES_ZONE && design->host.n_zones < c->least_zones &&
-        !gives_zones(step)) {
-        note_rule(c, "zones");
+    if (c->needed.loss == HA_SURVIVES_ZONE && design->host.n_zones < n_zones) {
+        note_rule(c, gives_zones(step) ? step->rule : "zones");
         c->changes_zones = true;
-        return set_by_hand(c, w, ha_zones_setting(ARENA, design, c->least_zones));
+        return set_by_hand(c, w, ha_zones_setting(ARENA, design, n_zones));
     }
     if (system != NULL) {
         note_rule(c, "outside");

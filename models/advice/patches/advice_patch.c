@@ -247,6 +247,16 @@ struct ha_words ha_advice_rest(const struct ha_advice *a, struct sim_arena *aren
     return rest;
 }
 
+static bool has_key_fix(const struct ha_path *path)
+{
+    const struct ha_step *step = path->first;
+
+    while (step != NULL && !step->is_key) {
+        step = step->next;
+    }
+    return step != NULL;
+}
+
 /* Returns why the chosen design is a trade, or NULL. */
 static const char *trade_of(struct ha_advice *a)
 {
@@ -274,7 +284,9 @@ void ha_advice_leave_out_trade(const struct ha_advice *a)
         return;
     }
     for (struct ha_lint_finding *f = lint->finding;
-         f < lint->finding + lint->n && n_settings < a->patch.n_design_settings; f++) {
+         f < lint->finding + lint->n &&
+         (n_settings < a->patch.n_design_settings || has_key_fix(&a->path));
+         f++) {
         n_settings += f->n_fixes;
         if (ha_lint_is_patched(f)) {
             f->left_out = a->patch.trade;
@@ -332,6 +344,6 @@ void ha_advice_make_patch(struct ha_advice *a)
         return;
     }
     check(&a->patch);
-    a->patch.trade = differs ? trade_of(a) : NULL;
+    a->patch.trade = differs || has_key_fix(&a->path) ? trade_of(a) : NULL;
     list_settings(a);
 }

@@ -458,7 +458,7 @@ void ha_path_settle(struct ha_path *p, struct sim_estimate level_s)
     struct ha_step *vaguest = NULL;
 
     for (struct ha_step *step = p->first; step != NULL; step = step->next) {
-        if (step->state == HA_STEP_ADVISED && step->saved_s.is_known &&
+        if (ha_step_is_advised(step) && step->saved_s.is_known &&
             (vaguest == NULL ||
              ha_half_width(step->saved_s) > ha_half_width(vaguest->saved_s))) {
             vaguest = step;
