@@ -68,7 +68,7 @@ ask() {
 
 @test "the exit code is about the design as written, also when its fixes meet the SLO" {
     mark_long
-    ask run -v $guide -f $host --set catalog.zone.major.rate=5/y \
+    ask run -v $guide -f $host --set catalog.zone.major.rate=2/y \
         --set catalog.zone.escalate_prob=0 --slo 99.9 --precision 20%
     expect_code 3
     [[ $out == "SLO not met: "* ]]

@@ -6,8 +6,6 @@
 #include "models/advice/steps/path_internal.h"
 #include "models/lint/migration.h"
 
-#define LARGE_FRAC 0.25 /* of the downtime */
-
 const char *ha_step_migration(struct sim_arena *arena, const struct ha_path *path,
                               const struct ha_step *step)
 {
@@ -67,10 +65,6 @@ static bool gains(struct ha_path *path, struct ha_waypoint *from,
     trial.saved_s = ha_waypoint_gain(path->all, from, to, trial.level_s, HA_SCREENING);
     if (trial.saved_s.high >= HA_SMALL_FRAC * trial.level_s) {
         trial.saved_s = ha_waypoint_gain(path->all, from, to, trial.level_s, HA_SHARP);
-    }
-    /* A large gain that its pair leaves vague shows in the two totals. */
-    if (trial.saved_s.low <= 0 && trial.saved_s.value > LARGE_FRAC * trial.level_s) {
-        trial.saved_s = ha_waypoint_direct_gain(path->all, from, to);
     }
     trial.least_s = trial.saved_s.value;
     return ha_step_gains(&trial, HA_SMALL_FRAC);

@@ -122,11 +122,6 @@ struct sim_estimate ha_waypoint_gain(struct ha_waypoints *all, struct ha_waypoin
                                      struct ha_waypoint *to, double level_s,
                                      enum ha_sharpness sharpness);
 
-/* The same gain, from whole simulations of both designs. */
-struct sim_estimate ha_waypoint_direct_gain(struct ha_waypoints *all,
-                                            struct ha_waypoint *from,
-                                            struct ha_waypoint *to);
-
 /* Simulates the design as a whole, unless that has happened. Returns the variant with
  * the answer; NULL if there is none. */
 const struct ha_variant *ha_waypoint_answer(struct ha_waypoints *all,

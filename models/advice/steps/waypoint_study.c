@@ -50,9 +50,8 @@ static double unseen_s(const struct ha_finding *f)
            fmax(ha_duration_quantile(ha_focus(f), 0.99), 0);
 }
 
-struct sim_estimate ha_waypoint_direct_gain(struct ha_waypoints *all,
-                                            struct ha_waypoint *from,
-                                            struct ha_waypoint *to)
+static struct sim_estimate direct_gain(struct ha_waypoints *all,
+                                       struct ha_waypoint *from, struct ha_waypoint *to)
 {
     const struct ha_variant *before = ha_waypoint_answer(all, from);
     const struct ha_variant *after = ha_waypoint_answer(all, to);
@@ -98,7 +97,7 @@ static struct sim_estimate measure(struct ha_waypoints *all, struct ha_waypoint 
         return (struct sim_estimate){0, 0, 0, true};
     }
     if (all->is_direct) {
-        return ha_waypoint_direct_gain(all, from, to);
+        return direct_gain(all, from, to);
     }
     note(all, ha_difference_measure(&all->runner, &from->twin->variant,
                                     &to->twin->variant, wish, &found, &all->err));

@@ -209,7 +209,7 @@ static bool is_twin(const struct ha_advice_row *fixed,
 }
 
 /* A single step and its row are measured apart, and would differ in the last digit. So
- * the row takes the gain of that step. */
+ * the row takes the gain of that step, unless the minor fixes add to it. */
 static struct sim_estimate find_saving(const struct ha_advice *a, uint32_t i)
 {
     const struct ha_step *only = NULL;
@@ -222,7 +222,9 @@ static struct sim_estimate find_saving(const struct ha_advice *a, uint32_t i)
         }
     }
     if (i == a->chosen && a->shown == a->row && n_steps == 1 &&
-        only->saved_s.is_known) {
+        only->saved_s.is_known &&
+        fabs(only->saved_s.value - a->shown[i].saved_s.value) <
+            HA_WORTH_FRAC * fabs(only->saved_s.value)) {
         return only->saved_s;
     }
     return a->shown[i].saved_s;
