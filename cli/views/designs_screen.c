@@ -107,6 +107,8 @@ static void put_failures(struct pen p, const struct ha_decision_row *r)
     const bool has_drain = ha_advice_demand(s->advice).survive.has_drain &&
                            r->tolerates > HA_SURVIVES_NONE &&
                            ha_risk_is_none(&r->drain);
+    const bool is_in_doubt = r->judgement.loss_reason == HA_REASON_DOUBT ||
+                             r->judgement.loss_reason == HA_REASON_UNREAD;
     const bool is_repeated = p.density == BARE && !limit->has_rto && !limit->has_rpo &&
                              (s->advice->wishes.path.survive.loss == HA_SURVIVES_ZONE ||
                               s->advice->wishes.path.survive.has_drain);
@@ -114,7 +116,9 @@ static void put_failures(struct pen p, const struct ha_decision_row *r)
     if ((is_asked && !is_repeated) ||
         (p.density < FEW_COLUMNS && tolerance_differs(d))) {
         put(p, "FAILURE\nTOLERATED",
-            ha_tolerance_key((struct ha_tolerance){r->tolerates, has_drain}),
+            is_in_doubt
+                ? "undecided"
+                : ha_tolerance_key((struct ha_tolerance){r->tolerates, has_drain}),
             !is_asked || r->is_by_hand        ? CLI_PLAIN
             : r->judgement.loss == HA_SLO_MET ? CLI_GOOD
                                               : CLI_BAD);

@@ -310,7 +310,7 @@ END
     err_has "They may be passwords, so its mode is 0600"
     refute grep CANARY out err
     [ "$(stat -c %a change.yaml)" = 600 ]
-    head -1 change.yaml | grep -q '^# .*passwords'
+    sed '/^[^#]/q' change.yaml | grep -q '^# .*passwords' # below the risks
     grep -q CANARY change.yaml
 }
 

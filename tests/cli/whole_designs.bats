@@ -123,6 +123,7 @@ follow() {
         nines compare values.yaml -f host.yaml --replicas 3,5 --survive zone --seed $seed -j 1 -o json
         # Five members save under a minute in three zones.
         jq -e '[.advice.summary.rows[-2:][].downtime_min_per_year.estimate] | .[0] - .[1] | fabs < 1' out
+        jq -e '.advice.summary.rows[0].title == "1 replica, 3-member etcd"' out
     done
 }
 

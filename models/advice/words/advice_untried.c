@@ -45,7 +45,7 @@ const struct ha_step *ha_advice_first_untried(const struct ha_advice *a)
         return first;
     }
     for (const struct ha_step *step = a->path.first; step != NULL; step = step->next) {
-        if (is_untried(step) &&
+        if (is_untried(step) && (step->service == NULL || !start->lacks_loss) &&
             ha_severity_of(step->finding) >
                 (first != NULL ? ha_severity_of(first->finding) : HA_SEVERITY_NOTE)) {
             first = step;

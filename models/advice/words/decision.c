@@ -182,10 +182,19 @@ const char *ha_design_words(struct ha_advice *a, const struct ha_advice_row *row
                             a->design->written.request.replicas > 0 &&
                             !row->is_proposed && (row->is_added || a->n_compared == 2);
 
-    return is_resized || is_counted
-               ? ha_replicas_title(&a->arena, design,
-                                   ha_design_varied(design)->replicas)
-               : row->title;
+    if (!is_resized && !is_counted) {
+        return row->title;
+    }
+    const uint32_t n = ha_design_varied(design)->replicas;
+    const char *size = ha_replicas_title(&a->arena, design, n);
+
+    /* --replicas sets both numbers, so a compared design may have the same first
+     * one. */
+    if (row->is_added && design->vcluster.store == &ha_stores[HA_STORE_ETCD_DEPLOYED] &&
+        design->vcluster.etcd->replicas != n) {
+        return TEXT("%s, %u-member etcd", size, design->vcluster.etcd->replicas);
+    }
+    return size;
 }
 
 /* ---- rows ---- */
