@@ -206,9 +206,9 @@ struct ha_name plot_more_words(const struct ha_advice *a,
     const struct ha_more_cost more = ha_more_cost(a, a->decision->current->row, row);
 
     if (more.adds_site && more.usd_month == 0) {
-        return plot_words("needs another site");
+        return plot_words("needs %s", more.sites);
     }
     return plot_words("%s%s%s", plot_price_words(more.usd_month, true).s,
                       more.is_for_cluster ? " for the cluster" : "",
-                      more.adds_site ? ", and a site" : "");
+                      more.adds_site ? plot_words(", and %s", more.sites).s : "");
 }

@@ -389,7 +389,7 @@ bool plot_chart_survival(const struct plot_designs *d, struct plot_chart *chart)
     plot_designs_subline(
         d, chart,
         plot_words("Columns are what fails. Times are medians; a percentage is the "
-                   "share of %u placements with an outage.",
+                   "share of drills (%u placements) with an outage.",
                    advised->n_placements)
             .s);
     chart->top += HEAD_PX;

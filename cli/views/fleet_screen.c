@@ -52,11 +52,13 @@ static const char *maximum_words(struct cli_screen *s, const struct ha_fleet_cas
 {
     const uint32_t most = c->fleet.kind[0].growing->design->host.n_nodes;
     const uint32_t least = c->capacity.needed[HA_RESERVE_FIT].n;
+    const uint32_t advised = ha_capacity_advised(&c->capacity)->n;
 
     return !c->reserves.fits && most > c->fleet.n_nodes && least > 0
                ? TEXT("The autoscaler's maximum is %u nodes; this load needs at least "
-                      "%u.",
-                      most, least)
+                      "%u%s.",
+                      most, least,
+                      advised > least ? TEXT(", and %u with headroom", advised) : "")
                : NULL;
 }
 

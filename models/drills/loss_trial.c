@@ -11,7 +11,8 @@
  * leader, one at a time. For "a node during a drain", the worst node of each workload
  * is drained, and the worst other node crashes at one of two moments: when the first
  * evicted pod has stopped, and when the last one has. By then, the others have gathered
- * on fewer nodes.
+ * on fewer nodes. If the worst node has several pods, the two nodes also swap roles: a
+ * PDB lets a drain stop those pods one at a time, but a crash takes all.
  *
  * If the host drains several nodes at once (drain.concurrency), so does a trial, with
  * the worst ones. A PodDisruptionBudget decides how many pods stop together. These
@@ -284,12 +285,12 @@ struct ha_loss_outcome ha_trial_lose_any_node(const struct ha_trial *start)
     return worst;
 }
 
-/* Drains the worst nodes of a workload, as many as the host does at once. */
-static struct batch drain_worst(struct ha_trial *t, uint32_t workload)
+/* Drains this node and the worst others of a workload, as many as the host does at
+ * once. */
+static struct batch drain_worst(struct ha_trial *t, uint32_t workload, uint32_t node)
 {
     const struct ha_kube k = view_of(t);
     struct batch b = {.n = 0};
-    uint32_t node = ha_worst_node(&k, workload, NO_NODE);
 
     SIM_CHECK(k.plan->drain_batch <= MOST_DRAINED);
     t->outcome.drained = node;
@@ -318,9 +319,10 @@ static void crash_other(const struct ha_trial *t, const struct batch *b,
     try_node(t, ha_worst_node(&k, workload, emptiest), worst);
 }
 
-static void lose_in_batch(struct ha_trial *t, uint32_t w, struct ha_loss_outcome *worst)
+static void lose_in_batch(struct ha_trial *t, uint32_t w, uint32_t first,
+                          struct ha_loss_outcome *worst)
 {
-    const struct batch b = drain_worst(t, w);
+    const struct batch b = drain_worst(t, w, first);
     const uint32_t n_own = count_left(t, &b, w);
 
     if (b.n == 0) {
@@ -344,11 +346,19 @@ static void lose_in_batch(struct ha_trial *t, uint32_t w, struct ha_loss_outcome
 
 void ha_trial_lose_in_drain(const struct ha_trial *start, struct ha_loss_outcome *worst)
 {
-    for (uint32_t w = 0; w < start->drill->plan->design->n_workloads; w++) {
-        struct ha_trial t;
+    const struct ha_kube k = view_of(start);
 
-        branch(&t, start);
-        lose_in_batch(&t, w, worst);
-        sim_script_free(t.script);
+    for (uint32_t w = 0; w < start->drill->plan->design->n_workloads; w++) {
+        const uint32_t fullest = ha_worst_node(&k, w, NO_NODE);
+        const bool swaps = fullest != NO_NODE && ha_count_pods_on(&k, fullest, w) > 1;
+
+        for (int turn = 0; turn < (swaps ? 2 : 1); turn++) {
+            struct ha_trial t;
+
+            branch(&t, start);
+            lose_in_batch(&t, w, turn == 0 ? fullest : ha_worst_node(&k, w, fullest),
+                          worst);
+            sim_script_free(t.script);
+        }
     }
 }

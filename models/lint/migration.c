@@ -169,7 +169,7 @@ static const char *other_members(struct sim_arena *arena,
                 "how to change that list.",
                 title_of(w),
                 shrinks ? "removed pods count as failed"
-                        : "new pods may form a second cluster");
+                        : "new ones may form a second cluster");
 }
 
 static const char *other_claims(struct sim_arena *arena, const struct ha_workload *w,

@@ -138,3 +138,38 @@ follow() {
     expect_code 3
     out_has 'Tolerate a zone outage: met only with the recommended changes.'
 }
+
+@test "five members on four nodes go down if the shared node crashes in another's drain" {
+    file etcd.yaml <<END
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: etcd}
+spec:
+  replicas: 5
+  podManagementPolicy: Parallel
+  selector: &pods {matchLabels: {app: etcd}}
+  template:
+    metadata: {labels: {app: etcd}}
+    spec:
+      containers: [{name: etcd, image: etcd, readinessProbe: {httpGet: {path: /readyz, port: 2379}}}]
+      topologySpreadConstraints:
+        - {topologyKey: kubernetes.io/hostname, maxSkew: 1, minDomains: 4, whenUnsatisfiable: DoNotSchedule, labelSelector: *pods}
+  volumeClaimTemplates: [{metadata: {name: data}, spec: {resources: {requests: {storage: 1Gi}}}}]
+---
+{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: etcd},
+ spec: {maxUnavailable: 1, selector: {matchLabels: {app: etcd}}}}
+END
+    for row in '2 3' '4 0'; do
+        host aws a,b "${row% *}"
+        nines run etcd.yaml -f host.yaml --survive drain "${short[@]}"
+        expect_code "${row#* }"
+    done
+}
+
+@test "the latency of members is compared in equal zones, and zones come with their fixes" {
+    printf 'kind: ControlPlane\nloadBalancer: {kind: vip, failover: none}\n' >plane.yaml
+    nines compare plane.yaml --replicas 3,5,7 --survive zone,drain "${short[@]}" --export json=json
+    grep '^Latency .* with 5' out
+    refute grep '^Latency .* with 3' out
+    jq -e '[.advice.steps[] | select(.advised) | .title] == ["take 5 nodes in 3 zones and give the API a virtual IP"]' json
+}

@@ -401,7 +401,8 @@ static int choose_and_walk(struct ha_advice *a, struct sim_err *err)
 
         ha_advice_find_interim(a);
         ha_path_turn(&a->path, d->name,
-                     d->root->variant.refusal == NULL ? d->root : d->best);
+                     d->root->variant.refusal == NULL ? d->root : d->best,
+                     d->by_hand.n > 0);
         a->path.first->rule = d->rule != NULL ? d->rule : a->path.first->rule;
     }
     ha_path_finish(&a->path);

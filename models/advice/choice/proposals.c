@@ -91,6 +91,10 @@ static void give_name(struct ha_advice *a, struct ha_advice_design *d,
         name = TEXT("%s on %u %s", name, host->workers.n,
                     host->workers.n < host->n_nodes ? "workers" : "nodes");
     }
+    if (c->changes_zones && design->vcluster.store == &ha_stores[HA_STORE_ETCD_NODES] &&
+        design->vcluster.etcd->replicas == c->before->vcluster.etcd->replicas) {
+        name = TEXT("%s and etcd", name);
+    }
     if (c->changes_zones) {
         name = TEXT("%s %s %u zones", name,
                     host->n_zones > c->before->host.n_zones ? "in" : "evenly in",

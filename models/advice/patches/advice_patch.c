@@ -20,6 +20,7 @@
 #include "models/advice/words/advice_untried.h"
 #include "models/advice/words/decision_words.h"
 #include "models/advice/verdict.h"
+#include "models/lint/migration.h"
 
 /* 0 when the design cannot be read. */
 static uint64_t fingerprint_of(const struct ha_variant *variant)
@@ -182,6 +183,7 @@ static void list_settings(struct ha_advice *a)
         for (uint32_t k = 0; k < f->n_fixes; k++) {
             ha_words_add(&patch->settings, &a->arena, f->fix[k]);
             if (!ha_lint_is_patched(f) ||
+                ha_why_by_hand(&a->arena, patch->lint->design, f) != NULL ||
                 ha_words_set(a->design[a->chosen_design].by_hand, f->fix[k]) ||
                 (a->interim == NULL && !patch->has_diff &&
                  !ha_lint_is_rendered(patch->lint) && f->rule == &ha_setting_rule)) {

@@ -181,22 +181,24 @@ struct ha_waypoint *ha_path_fixed(struct ha_path *p, struct ha_waypoint *design,
 }
 
 /* A fix that path->here needs as well is a step of its own. But no step follows one
- * that is left to the user, so that gets all its key fixes. */
+ * that is left to the user, so that gets all its key fixes, as a whole design does. */
 void ha_step_add_fixes(struct ha_path *p, struct ha_step *step)
 {
+    const bool takes_all =
+        step->needs != NULL || (step->design != NULL && step->is_whole);
     struct ha_words seen = {0, NULL};
 
     (void)list_fixes(p, p->here, &seen, false);
 
     struct ha_words listed = seen;
 
-    if (list_fixes(p, step->to, &listed, false) == NULL && step->needs == NULL) {
+    if (list_fixes(p, step->to, &listed, false) == NULL && !takes_all) {
         return;
     }
     const struct ha_steps_list key = ha_path_key_fixes(p, step->to).key_fixes;
 
     for (uint32_t i = 0; i < key.n; i++) {
-        if (step->needs != NULL || !ha_words_have(seen, key.step[i]->id)) {
+        if (takes_all || !ha_words_have(seen, key.step[i]->id)) {
             (void)add_fix(p, step, key.step[i], false);
         }
     }

@@ -214,7 +214,8 @@ void ha_path_go_back(struct ha_path *p)
     p->shared_s = p->start_shared_s;
 }
 
-void ha_path_turn(struct ha_path *p, const char *name, struct ha_waypoint *design)
+void ha_path_turn(struct ha_path *p, const char *name, struct ha_waypoint *design,
+                  bool is_whole)
 {
     struct ha_step *step = sim_arena_alloc(&p->all->arena, sizeof(*step));
     const char *title = TEXT("take %s", name);
@@ -224,6 +225,7 @@ void ha_path_turn(struct ha_path *p, const char *name, struct ha_waypoint *desig
                              .rule = "design",
                              .name = title,
                              .workload = HA_NO_WORKLOAD,
+                             .is_whole = is_whole,
                              .design = design};
     ha_step_try(p, step, true);
     p->open = NULL;

@@ -6,7 +6,7 @@
  *
  *     ha_path_begin(&path, &all, &simulated_variant, wishes);
  *     ha_path_take_free(&path);                      to choose among designs
- *     ha_path_turn(&path, "5 replicas", other);      if another design is chosen
+ *     ha_path_turn(&path, "5 replicas", other, false);  if another design is chosen
  *     ha_path_finish(&path);
  *
  * Everything lives in the arena of the waypoints, which also keep the first error.
@@ -66,8 +66,10 @@ void ha_path_begin(struct ha_path *path, struct ha_waypoints *all,
 /* Takes the free steps that gain 1 % or more, and finds those that do harm. */
 void ha_path_take_free(struct ha_path *path);
 
-/* Begins again at the start, with a step to another design. */
-void ha_path_turn(struct ha_path *path, const char *name, struct ha_waypoint *design);
+/* Begins again at the start, with a step to another design. A whole design comes with
+ * all its key fixes: without them, further zones may even add downtime. */
+void ha_path_turn(struct ha_path *path, const char *name, struct ha_waypoint *design,
+                  bool is_whole);
 
 /* Takes the steps that the rule allows, then good practice, and orders all. */
 void ha_path_finish(struct ha_path *path);

@@ -84,7 +84,7 @@ struct ha_step {
     bool is_key;         /* a free fix that a tolerated failure needs (free_fixes.c) */
     bool is_needed;      /* without it, the advised design would miss --survive */
     bool is_settled;     /* it does harm among other steps, and is not tried again */
-    bool is_whole;       /* no half of its parts explains its effect */
+    bool is_whole;       /* no part of it explains its effect alone */
     const char *why_not; /* it is not advised; a clause without full stop */
     uint32_t rank;       /* its number among the advised steps and the remedies; or 0 */
     enum ha_survives survives; /* of `to`; the advice fills it for large steps */

@@ -219,9 +219,11 @@ static const char *interim_words(struct ha_advice *a)
                            : TEXT("%s %s", a->interim->action,
                                   design->host.is_dedicated ? "in today's setup"
                                                             : "on today's cluster");
+    const struct ha_step *fixes = &a->interim->fixes;
 
-    return TEXT("%s.", ha_capital(&a->arena, ha_step_and_fix(
-                                                 &a->arena, &a->interim->fixes, text)));
+    return TEXT("%s%s.", ha_capital(&a->arena, ha_step_and_fix(&a->arena, fixes, text)),
+                fixes->words.n > 0 && fixes->key_fixes.n == 0 ? ", with the free fixes"
+                                                              : "");
 }
 
 /* The remedy for a verdict that no other design would settle: an unread file, or

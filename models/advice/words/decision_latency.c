@@ -38,8 +38,8 @@ static const char *milliseconds(struct ha_advice *a, double time_s)
     return TEXT("%.*f ms", decimals, ms);
 }
 
-/* Zones change the latency too. So of the designs with one number of members, one in
- * as many zones as the recommended design stands for all. */
+/* Zones change the latency too. So only designs in as many zones as the recommended one
+ * are compared; a single member has no round trip. */
 const char *ha_latency_words(struct ha_advice *a, const struct ha_decision *d)
 {
     const uint32_t n_zones = d->recommended->row->finding.target->design.host.n_zones;
@@ -53,7 +53,7 @@ const char *ha_latency_words(struct ha_advice *a, const struct ha_decision *d)
         const struct ha_write_time t = write_time(design);
 
         if (t.is_known && t.n_members <= MOST_MEMBERS &&
-            (time[t.n_members] == NULL || design->host.n_zones == n_zones)) {
+            (design->host.n_zones == n_zones || t.n_members == 1)) {
             time[t.n_members] = milliseconds(a, t.typical_s);
         }
     }
