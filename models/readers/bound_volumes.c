@@ -19,6 +19,7 @@
 #include "models/design/guess_words.h"
 #include "models/design/service_needs.h"
 #include "models/design/volume_places.h"
+#include "models/readers/apps/app_data.h"
 #include "models/readers/apps/app_objects.h"
 
 #define SELECTED_NODE "volume.kubernetes.io/selected-node"
@@ -126,8 +127,11 @@ static const char *claim_name(const struct finder *f, const struct ha_workload *
                                 (uint32_t)start + ordinal);
     }
     for (uint32_t i = 0; ordinal == 0 && i < ha_yaml_count(volumes); i++) {
-        if (ha_yaml_get(volumes->item[i], "persistentVolumeClaim") != NULL) {
-            return ha_yaml_text_at(volumes->item[i], "persistentVolumeClaim.claimName");
+        const char *name = ha_app_claim_name(w->object, volumes->item[i]);
+
+        if (*name != '\0' &&
+            !ha_app_is_shared_claim(find(f, ha_app_space(w->object), "claim", name))) {
+            return name;
         }
     }
     return "";

@@ -138,3 +138,28 @@ const struct ha_yaml *ha_app_data_volume(const struct ha_yaml *workload)
     sim_arena_clear(&arena);
     return best;
 }
+
+bool ha_app_is_shared_claim(const struct ha_yaml *claim)
+{
+    const struct ha_yaml *modes = ha_yaml_at(claim, "spec.accessModes");
+    bool has_many = false;
+
+    for (uint32_t i = 0; i < ha_yaml_count(modes); i++) {
+        has_many = has_many || strstr(ha_yaml_text(modes->item[i], ""), "Many") != NULL;
+    }
+    return has_many;
+}
+
+const char *ha_app_claim_name(const struct ha_yaml *workload,
+                              const struct ha_yaml *volume)
+{
+    const struct ha_yaml *templates = ha_yaml_at(workload, "spec.volumeClaimTemplates");
+
+    for (uint32_t i = 0; i < ha_yaml_count(templates); i++) {
+        if (strcmp(ha_yaml_text_at(templates->item[i], "metadata.name"),
+                   ha_yaml_text_at(volume, "name")) == 0) {
+            return "";
+        }
+    }
+    return ha_yaml_text_at(volume, "persistentVolumeClaim.claimName");
+}

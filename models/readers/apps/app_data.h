@@ -15,4 +15,12 @@ const char *ha_app_own_settings(struct sim_arena *arena,
  * if no mount seems to. */
 const struct ha_yaml *ha_app_data_volume(const struct ha_yaml *workload);
 
+/* Can several nodes mount this claim? False for NULL. */
+bool ha_app_is_shared_claim(const struct ha_yaml *claim);
+
+/* The claim that one of the workload's volumes names. Returns "" if it names none, or
+ * if a claim template with the volume's name replaces it. */
+const char *ha_app_claim_name(const struct ha_yaml *workload,
+                              const struct ha_yaml *volume);
+
 #endif

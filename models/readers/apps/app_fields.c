@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/design/claim_class.h"
+#include "models/readers/apps/app_data.h"
 #include "models/readers/apps/app_parts.h"
 #include "models/readers/apps/operators.h"
 
@@ -26,19 +27,7 @@ static void search_object(const struct ha_app *app, const struct ha_yaml *object
                      "metadata.annotations");
 }
 
-/* A claim template replaces the volume with its name. */
-static bool is_replaced(const struct ha_yaml *volume, const struct ha_yaml *templates)
-{
-    for (uint32_t i = 0; i < ha_yaml_count(templates); i++) {
-        if (strcmp(ha_yaml_text_at(templates->item[i], "metadata.name"),
-                   ha_yaml_text_at(volume, "name")) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* A pod has one volume in the model: that of its first claim. */
+/* A pod has one volume in the model: that of its first claim that is not shared. */
 static void search_claims(const struct ha_app *app, const struct ha_yaml *workload)
 {
     const struct ha_field_search search = search_of(app, workload);
@@ -56,13 +45,12 @@ static void search_claims(const struct ha_app *app, const struct ha_yaml *worklo
             "a second volume", templates->item[i]->place);
     }
     for (uint32_t i = 0; i < ha_yaml_count(volumes); i++) {
-        const char *name =
-            ha_yaml_text_at(volumes->item[i], "persistentVolumeClaim.claimName");
+        const char *name = ha_app_claim_name(workload, volumes->item[i]);
 
-        if (name[0] == '\0' || is_replaced(volumes->item[i], templates)) {
+        if (name[0] == '\0') {
             continue;
         }
-        if (n_claims++ > 0) {
+        if (n_claims > 0) {
             ha_fields_add(
                 &search,
                 sim_arena_printf(search.arena, "spec.template.spec.volumes[%u]", i),
@@ -72,6 +60,7 @@ static void search_claims(const struct ha_app *app, const struct ha_yaml *worklo
                 search_of(app, ha_app_find(&app->objects, workload,
                                            "PersistentVolumeClaim", name));
 
+            n_claims += !ha_app_is_shared_claim(of_claim.object);
             search_object(app, of_claim.object);
             ha_claim_list_empty_class(&of_claim, of_claim.object, "");
         }

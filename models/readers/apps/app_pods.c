@@ -2,9 +2,10 @@
 /*
  * The pods of a workload, by its manifest and the defaults of Kubernetes.
  *
- * A pod has at most one volume in the model: that of its first claim. Other volumes are
- * dropped. Only the pods of a StatefulSet keep a volume or a vote, so a Deployment with
- * either is simulated as a StatefulSet, and the note says so.
+ * A pod has at most one volume in the model: that of its first claim that is not
+ * shared. Other volumes are dropped. Only the pods of a StatefulSet keep a volume or a
+ * vote, so a Deployment with either is simulated as a StatefulSet, and the note says
+ * so.
  *
  * Sources: kubernetes/api apps/v1/types.go, core/v1/types.go and autoscaling/v2;
  * ResolveFenceposts of the Deployment controller.
@@ -124,31 +125,6 @@ void ha_app_read_replicas(struct ha_app *app, struct ha_app_part *part)
 
 /* ---- volumes ---- */
 
-static const struct ha_yaml *find_volume(const struct ha_app_part *part,
-                                         const char *type)
-{
-    const struct ha_yaml *volumes =
-        ha_yaml_at(part->object, "spec.template.spec.volumes");
-
-    for (uint32_t i = 0; i < ha_yaml_count(volumes); i++) {
-        if (ha_yaml_get(volumes->item[i], type) != NULL) {
-            return volumes->item[i];
-        }
-    }
-    return NULL;
-}
-
-static bool is_shared(const struct ha_yaml *claim)
-{
-    const struct ha_yaml *modes = ha_yaml_at(claim, "spec.accessModes");
-    bool has_many = false;
-
-    for (uint32_t i = 0; i < ha_yaml_count(modes); i++) {
-        has_many = has_many || strstr(ha_yaml_text(modes->item[i], ""), "Many") != NULL;
-    }
-    return has_many;
-}
-
 /* A volume without a size must not make the store of a control plane run full. */
 static int64_t usual_bytes(const struct ha_app_part *part)
 {
@@ -172,25 +148,28 @@ static void use_claim(struct ha_app *app, struct ha_app_part *part,
 }
 
 /* All pods of a workload mount a claim that its template names. Each pod that an
- * operator makes has its own: these sets have no apiVersion. */
+ * operator makes has its own: these sets have no apiVersion. Every claim is checked,
+ * since any of them can keep a second pod from starting. */
 static void use_named_claim(struct ha_app *app, struct ha_app_part *part,
-                            const struct ha_yaml *volume)
+                            const struct ha_yaml *volume, bool may_hold_data)
 {
-    const char *name = ha_yaml_text_at(volume, "persistentVolumeClaim.claimName");
+    const char *name = ha_app_claim_name(part->object, volume);
     const struct ha_yaml *claim =
         ha_app_find(&app->objects, part->object, "PersistentVolumeClaim", name);
     const struct ha_workload *w = &part->workload;
     const bool has_own =
         w->replicas == 1 || ha_yaml_get(part->object, "apiVersion") == NULL;
 
-    if (is_shared(claim) || w->is_daemonset || (claim == NULL && !has_own)) {
+    if (ha_app_is_shared_claim(claim) || w->is_daemonset ||
+        (claim == NULL && !has_own)) {
         ha_design_note_as(
             app->design,
             ha_assumed(HA_MAJOR, "the shared volume of %s never fails", w->name),
             "the shared volume of %.60s is assumed never to fail", w->name);
-    } else if (has_own) {
+    } else if (has_own && may_hold_data && !w->has_volume) {
         use_claim(app, part, claim);
-    } else if (ha_read_fail(
+    } else if (!has_own &&
+               ha_read_fail(
                    &app->in, volume,
                    "the %u pods of %.60s share a claim that only one node can mount",
                    w->replicas, w->name)) {
@@ -203,20 +182,26 @@ static void read_volume(struct ha_app *app, struct ha_app_part *part)
 {
     const struct ha_yaml *templates =
         ha_read_list(&app->in, part->object, "spec.volumeClaimTemplates");
-    const struct ha_yaml *named = find_volume(part, "persistentVolumeClaim");
+    const struct ha_yaml *volumes =
+        ha_yaml_at(part->object, "spec.template.spec.volumes");
     const struct ha_yaml *data = ha_app_data_volume(part->object);
     const bool is_quorum = strcmp(part->behaviour, "quorum") == 0;
     struct ha_workload *w = &part->workload;
+    /* A claim for something else, such as backups, saves no member. */
+    const bool may_hold_data = !is_quorum || ha_yaml_get(data, "emptyDir") == NULL;
+    bool has_claim = w->is_statefulset && ha_yaml_count(templates) > 0;
 
-    if (is_quorum && ha_yaml_get(data, "emptyDir") != NULL) {
-        return; /* a claim for something else, such as backups, saves no member */
-    }
-    if (w->is_statefulset && ha_yaml_count(templates) > 0) {
+    if (has_claim && may_hold_data) {
         use_claim(app, part, templates->item[0]);
-    } else if (named != NULL) {
-        use_named_claim(app, part, named);
-    } else if ((w->is_statefulset || part->has_store || is_quorum) &&
-               ha_yaml_get(data, "hostPath") != NULL) {
+    }
+    for (uint32_t i = 0; i < ha_yaml_count(volumes); i++) {
+        if (*ha_app_claim_name(part->object, volumes->item[i]) != '\0') {
+            use_named_claim(app, part, volumes->item[i], may_hold_data);
+            has_claim = true;
+        }
+    }
+    if (!has_claim && (w->is_statefulset || part->has_store || is_quorum) &&
+        ha_yaml_get(data, "hostPath") != NULL) {
         w->has_volume = true;
         w->storage_class =
             ha_host_static_class(app->in.arena, &app->design->host, true);
