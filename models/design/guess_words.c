@@ -67,6 +67,25 @@ const char *ha_taken_words(struct sim_arena *arena, const struct ha_guess *guess
 
 enum answer { TAKEN, MAJORITY, OTHER };
 
+/* The setting that gives this answer to the doubt g. A client's cautious reading,
+ * "every pod of the store", would overrule the answer "a majority" for that store. */
+static const char *setting_for(const struct ha_guess *all, uint32_t n,
+                               const struct ha_guess *g, enum answer answer)
+{
+    if (answer == MAJORITY && g->majority != NULL) {
+        return g->majority;
+    }
+    for (uint32_t i = 0; answer == MAJORITY && g->other != NULL && i < n; i++) {
+        const char *set = all[i].majority; /* workloads.NAME.behaviour=quorum */
+
+        if (set != NULL &&
+            strncmp(set, g->other, (size_t)(strrchr(set, '.') + 1 - set)) == 0) {
+            return g->taken;
+        }
+    }
+    return answer != TAKEN && g->other != NULL ? g->other : g->taken;
+}
+
 /* All doubts in one flag. One without a cautious reading is confirmed in each. */
 static const char *flag_words(struct sim_arena *arena, const struct ha_guess *guess,
                               uint32_t n, enum answer answer)
@@ -74,11 +93,12 @@ static const char *flag_words(struct sim_arena *arena, const struct ha_guess *gu
     const char *value = "";
 
     for (const struct ha_guess *g = guess; g < guess + n; g++) {
-        const char *own = answer == MAJORITY && g->majority != NULL ? g->majority
-                          : answer != TAKEN && g->other != NULL     ? g->other
-                                                                    : g->taken;
+        const char *own = setting_for(guess, n, g, answer);
 
-        value = sim_arena_printf(arena, "%s%s%s", value, g > guess ? "," : "", own);
+        if (strstr(sim_arena_printf(arena, ",%s,", value),
+                   sim_arena_printf(arena, ",%s,", own)) == NULL) {
+            value = sim_arena_printf(arena, "%s%s%s", value, g > guess ? "," : "", own);
+        }
     }
     if (value[strspn(value, HA_SHELL_HARMLESS)] == '\0') {
         return sim_arena_printf(arena, "--set %s", value);
