@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "models/readers/apps/app_hosts.h"
 #include "models/readers/apps/app_objects.h"
 #include "models/readers/apps/app_owners.h"
 #include "models/readers/apps/app_slice.h"
@@ -179,6 +180,26 @@ static int check_inside(const struct ha_layers *l, struct sim_err *err)
     return code;
 }
 
+/* A control plane in pods takes only the corrections that concern etcd's members. */
+static bool corrects_members(const struct ha_layers *l)
+{
+    const struct ha_yaml *all = ha_yaml_get(l->overlay, "workloads");
+    bool does = l->etcd != NULL && all != NULL && all->kind == HA_YAML_MAP &&
+                ha_yaml_get(l->overlay, "services") == NULL;
+
+    for (uint32_t i = 0; does && i < all->n; i++) {
+        const struct ha_yaml *own = all->entry[i].value;
+        const bool is_api = strcmp(all->entry[i].key, ha_app_name(l->api)) == 0;
+
+        does = own->kind == HA_YAML_MAP &&
+               strcmp(all->entry[i].key, ha_app_name(l->dns)) != 0;
+        for (uint32_t k = 0; does && k < own->n; k++) {
+            does = ha_has_any(own->entry[k].key, is_api ? "discovers" : "needs|scales");
+        }
+    }
+    return does;
+}
+
 int ha_application_check(const struct ha_layers *layers, struct sim_err *err)
 {
     int code = 0;
@@ -192,7 +213,8 @@ int ha_application_check(const struct ha_layers *layers, struct sim_err *err)
                            "no application",
                            layers->request->varied);
         sim_err_hint(err, "give the number alone: --replicas 3");
-    } else if (layers->overlay != NULL && !layers->has_application) {
+    } else if (layers->overlay != NULL && !layers->has_application &&
+               !corrects_members(layers)) {
         code = ha_yaml_error(err, layers->overlay,
                              "workloads and services correct how an application is "
                              "read, and the input is none");

@@ -24,6 +24,7 @@
 #include "models/readers/manifest_parts.h"
 #include "models/readers/store_address.h"
 #include "models/text/printable.h"
+#include "sim/check.h"
 
 #define POD    "spec.template.spec"
 #define CLAIM  "persistence.volumeClaim"
@@ -216,7 +217,7 @@ static const struct ha_yaml *make_overlay(const struct ha_layers *l,
         ha_tree_set_text(l->arena, ha_tree_set_map(l->arena, all, store), "product",
                          "etcd");
     }
-    return overlay;
+    return ha_yaml_merge(l->arena, l->overlay, overlay);
 }
 
 static void read_part(struct ha_layers *l, struct ha_app_part *part,
@@ -453,6 +454,56 @@ static void doubt_store(struct ha_layers *l, struct ha_design *design)
     }
 }
 
+/* ---- the members of etcd that count ---- */
+
+struct member_search {
+    struct ha_layers *l;
+    const char *pod; /* as in struct ha_app_mention */
+};
+
+static bool visit_endpoint(void *context, const struct ha_host_name *host)
+{
+    struct member_search *s = context;
+    const struct ha_yaml *service = ha_app_find(
+        &s->l->app->objects, s->l->etcd, "Service",
+        sim_arena_strndup(s->l->arena, host->service.text, host->service.length));
+    const char *pod = ha_app_selected_pod(
+        service, sim_arena_strndup(s->l->arena, host->pod.text, host->pod.length));
+
+    if (!ha_has_word(host->key, "etcd-servers|datastore-endpoint") ||
+        ha_has_word(host->key, "overrides")) {
+        return false;
+    }
+    s->pod = strpbrk(pod, "${") == NULL && (s->pod == NULL || strcmp(s->pod, pod) == 0)
+                 ? pod
+                 : "";
+    return true;
+}
+
+static void look_for_endpoints(void *context, const struct ha_app_text *text)
+{
+    ha_hosts_find(text->name, text->text, visit_endpoint, context);
+}
+
+/* As in an application, a pod of etcd adds safety only if it is a member, and if the
+ * API server can reach it. */
+static void check_members(struct ha_layers *l, struct ha_design *design)
+{
+    struct ha_app_part *etcd = &l->app->part[1];
+    struct ha_program *all =
+        sim_arena_calloc(l->arena, design->n_programs, sizeof(*all));
+    struct member_search search = {l, NULL};
+
+    design->program = memcpy(all, design->program, design->n_programs * sizeof(*all));
+    SIM_CHECK(all[0].workload == &etcd->workload);
+    all[0].needed =
+        (uint32_t)ha_read_int(&l->app->in, etcd->correction, "needs", 0,
+                              etcd->workload.replicas / 2 + 1, etcd->workload.replicas);
+    ha_app_count_members(l->app, etcd, &all[0]);
+    ha_app_each_text(l->arena, &l->app->objects, l->api, look_for_endpoints, &search);
+    ha_app_doubt_named_pod(l->app, &l->app->part[0], etcd, search.pod);
+}
+
 int ha_control_plane_finish_pods(struct ha_layers *l, struct ha_design *design)
 {
     struct ha_app *app = l->app;
@@ -479,5 +530,8 @@ int ha_control_plane_finish_pods(struct ha_layers *l, struct ha_design *design)
     app->service = app->judged = NULL;
     settle_budget(design, ha_yaml_at(l->values, BUDGET));
     doubt_store(l, design);
+    if (vc->etcd->object != NULL) {
+        check_members(l, design);
+    }
     return app->in.code;
 }

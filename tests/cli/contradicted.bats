@@ -145,6 +145,10 @@ cured() {
     }
     store db mysql:8 1 "" | tenant 4 MySQL '"db:3306"'
     ends 0 "$t/all.yaml" --survive node --set host.outside=perfect
+    refute says "is not in the input"
+    sed -i 's/name: default/name: other/' "$t/all.yaml"
+    ends 0 "$t/all.yaml" --survive node
+    says "DataStore is not in the input"
     echo | tenant 0 MySQL '"db.data.svc:3306"'
     etcd 3 "" | tenant 0 etcd '"kv.data.svc:2379"'
     etcd 2 "" | tenant 4 etcd '"kv-0.kv.data.svc:2379", "kv-1.kv.data.svc:2379"'
@@ -262,4 +266,62 @@ END
         nines audit "$t/all" --survive node "${quick[@]}"
         expect_code 4 # as for any file that an audit cannot read
     done
+}
+
+# plane CODE ETCD_SERVERS [ETCD_FLAG] [SERVICE_SELECTOR]: a control plane in pods.
+plane() {
+    { etcd 3 "$(rules kv)" "args: ['${3:-}']" | sed "2s,app: kv,${4:-app: kv},"
+      deployment front kube-apiserver:v1.31.0 3 "args: ['--etcd-servers=$2'],
+          env: [{name: FIRST, value: 'http://kv-0.kv:2379'}]"; } | file plane.yaml
+    ends "$1" "$t/plane.yaml" --survive node
+}
+
+@test "an API server that reaches only one pod of etcd is in doubt" {
+    plane 0 http://kv:2379
+    plane 0 http://kv-0.kv:2379,http://kv-1.kv:2379
+    plane 0 http://kv-0.kv:2379,http://kv:2379
+    plane 4 http://kv:2379 "" "statefulset.kubernetes.io/pod-name: kv-0"
+    plane 4 http://kv:2379 "" "apps.kubernetes.io/pod-index: '1'"
+    plane 4 "\$(FIRST)"
+    plane 4 https://kv-2.kv.data.svc.cluster.local:2379
+    says "--set workloads.front.discovers=true or --set workloads.kv.needs=3"
+    ends 0 "$t/plane.yaml" --survive node --set workloads.front.discovers=true
+    ends 3 "$t/plane.yaml" --survive node --set workloads.kv.needs=3
+    ends 2 "$t/plane.yaml" --set workloads.front.needs=3
+}
+
+@test "only the listed members of a control plane's etcd count" {
+    first=--initial-cluster=a=http://kv-0.kv:2380
+    plane 0 http://kv:2379 "$first,b=http://kv-1.kv:2380,c=http://kv-2.kv:2380"
+    plane 3 http://kv:2379 "$first"
+    says "count too few members"
+    ends 0 "$t/plane.yaml" --survive node --set workloads.kv.scales=true
+}
+
+@test "a ReadWriteOnce claim counts wherever it stands among the volumes" {
+    for mode in Many Once; do
+        echo "--- {apiVersion: v1, kind: PersistentVolumeClaim, spec: {accessModes: [ReadWrite$mode]},
+            metadata: {name: ${mode,}, namespace: data}}"
+    done | file claims.yaml
+    design=("$t/app.yaml" -f "$t/claims.yaml")
+    volumes='volumes: [{name: a, persistentVolumeClaim: {claimName: many}},'
+    volumes+=' {name: b, persistentVolumeClaim: {claimName: once}}]'
+    deployment web example/web:1 3 | sed "s/containers:/$volumes, &/" | file app.yaml
+    ends 2 "${design[@]}"
+    err_has "share a claim that only one node can mount"
+    ends 0 "${design[@]}" --replicas 1 -v
+    says "has a volume and is simulated as a StatefulSet"
+    etcd 3 "$volumes" | file app.yaml
+    ends 2 "${design[@]}"
+    # A claim template replaces the volume with its name.
+    etcd 3 "${volumes/name: b/name: disk}" | file app.yaml
+    ends 0 "${design[@]}"
+}
+
+@test "two doubts about one store give settings that neither conflict nor repeat" {
+    { store db redis:7 3 "$(rules db)"
+      deployment web example/web:1 3 "env: [{name: DB_URL, value: 'db-0.db:2379'}]"; } | file app.yaml
+    ends 4 "$t/app.yaml" --service web --survive node
+    says "--set workloads.db.behaviour=quorum,workloads.web.discovers=true (a majority)"
+    says "--set workloads.db.needs=3 (more pods)"
 }

@@ -366,33 +366,28 @@ static struct ha_guess guess_voters(struct ha_app *app, const struct ha_app_part
 
 /* Such a client is down while that pod is, whatever the others do. Any node may have
  * the pod, so the cautious reading needs every pod. */
-static void doubt_named_pods(struct ha_app *app, const struct ha_app_part *client)
+void ha_app_doubt_named_pod(struct ha_app *app, const struct ha_app_part *client,
+                            const struct ha_app_part *part, const char *pod)
 {
-    const bool discovers =
-        ha_read_bool(&app->in, client->correction, "discovers", false);
+    const struct ha_workload *w = &part->workload;
 
-    for (const struct ha_app_mention *m = client->mention; m != NULL && !discovers;
-         m = m->next) {
-        const struct ha_app_part *part = m->service->part[0];
-        const struct ha_workload *w = &part->workload;
+    if (ha_read_bool(&app->in, client->correction, "discovers", false) || pod == NULL ||
+        pod[0] == '\0' || w->replicas < 2 ||
+        (part->store != NULL && part->store == client->store)) {
+        return;
+    }
+    const struct ha_program *p = ha_main_program(app->design, w);
+    const uint32_t all = ha_program_has_copies(p) ? p->copies.count : w->replicas;
+    const struct ha_guess guess = {
+        .workload = &client->workload,
+        .taken = setting(app, client->workload.name, "discovers=true"),
+        .other = all > 0 ? setting(app, w->name, TEXT("needs=%u", all)) : NULL,
+        .taken_words =
+            TEXT("finds all pods of %s (although its settings name only one)", w->name),
+        .other_words = TEXT("needs every pod of %s", w->name)};
 
-        if (m->pod == NULL || m->pod[0] == '\0' || !part->is_needed ||
-            w->replicas < 2 || (part->store != NULL && part->store == client->store)) {
-            continue;
-        }
-        const struct ha_program *p = ha_main_program(app->design, w);
-        const uint32_t all = ha_program_has_copies(p) ? p->copies.count : w->replicas;
-        const struct ha_guess guess = {
-            .workload = &client->workload,
-            .taken = setting(app, client->workload.name, "discovers=true"),
-            .other = all > 0 ? setting(app, w->name, TEXT("needs=%u", all)) : NULL,
-            .taken_words = TEXT(
-                "finds all pods of %s (although its settings name only one)", w->name),
-            .other_words = TEXT("needs every pod of %s", w->name)};
-
-        if (ha_program_needs(p) < w->replicas) {
-            ha_design_add_guess(app->design, guess);
-        }
+    if (ha_program_needs(p) < w->replicas) {
+        ha_design_add_guess(app->design, guess);
     }
 }
 
@@ -443,8 +438,11 @@ void ha_app_list_guesses(struct ha_app *app)
     }
     SIM_CHECK(design->n_guesses <= MOST_GUESSES);
     for (uint32_t i = 0; i < app->n_parts && app->in.code == 0; i++) {
-        if (app->part[i].is_needed) {
-            doubt_named_pods(app, &app->part[i]);
+        for (const struct ha_app_mention *m = app->part[i].mention; m != NULL;
+             m = m->next) {
+            if (app->part[i].is_needed && m->service->part[0]->is_needed) {
+                ha_app_doubt_named_pod(app, &app->part[i], m->service->part[0], m->pod);
+            }
         }
     }
 }

@@ -178,15 +178,23 @@ static void add_mention(const struct search *s, struct ha_app_service *service,
         .next = (*at)->next};
 }
 
+const char *ha_app_selected_pod(const struct ha_yaml *service, const char *otherwise)
+{
+    const struct ha_yaml *labels = ha_yaml_at(service, "spec.selector");
+    const struct ha_yaml *index = ha_yaml_get(labels, "apps.kubernetes.io/pod-index");
+
+    return ha_yaml_text(ha_yaml_get(labels, "statefulset.kubernetes.io/pod-name"),
+                        ha_yaml_text(index, otherwise));
+}
+
 /* Notes which pod an address names, by itself or by its Service's selector. A variable
  * or a range stands for several. So does a seed, which leads a client to the rest. */
 static void note_pod(const struct search *s, const struct ha_app_service *service,
                      const struct ha_host_name *host)
 {
     const struct ha_product *product = service->part[0]->known;
-    const char *pod = ha_yaml_text(
-        ha_yaml_get(ha_yaml_at(service->object, "spec.selector"),
-                    "statefulset.kubernetes.io/pod-name"),
+    const char *pod = ha_app_selected_pod(
+        service->object,
         sim_arena_strndup(s->app->in.arena, host->pod.text, host->pod.length));
     const bool is_seed = ha_has_word(host->key, "seed|*join|gossip|sentinel") ||
                          strstr(s->text->text, ":26379") != NULL ||

@@ -180,6 +180,8 @@ bool ha_app_guess_copies(struct ha_app *app, const struct ha_app_part *part,
 void ha_app_list_services(struct ha_app *app);
 /* Fills `mention` and `unread` of all parts, and the index "address NAME". */
 void ha_app_find_mentions(struct ha_app *app);
+/* The name or index of the one pod that a Service selects; else `otherwise`. */
+const char *ha_app_selected_pod(const struct ha_yaml *service, const char *otherwise);
 /* The image of its first container, or "". */
 const char *ha_app_image(const struct ha_app_part *part);
 /* Fills app->ranked. */
@@ -292,6 +294,10 @@ bool ha_app_lacks_peers(const struct ha_app *app, const struct ha_app_part *part
 bool ha_app_lacks_failover(const struct ha_app *app, const struct ha_app_part *part);
 /* Has it claims for more than logs or a cache? */
 bool ha_app_has_disks(const struct ha_app_part *part);
+/* Adds a doubt if the client names only one pod of the part, whose program must be in
+ * the design. `pod` is as in struct ha_app_mention. */
+void ha_app_doubt_named_pod(struct ha_app *app, const struct ha_app_part *client,
+                            const struct ha_app_part *part, const char *pod);
 /* Lists the guesses about needed parts in the design. */
 void ha_app_list_guesses(struct ha_app *app);
 /* Adds to a pod and its spec the spread that an unknown operator is assumed to add. */

@@ -125,8 +125,9 @@ static void set_store(struct ha_draft *d, struct ha_yaml *values)
     ha_draft_set(d, store, is_etcd ? "endpoint" : "dataSource", "datastore", NULL);
     ha_draft_assume_as(
         d,
-        ha_assumed(HA_DECISIVE, "%s",
-                   is_etcd ? "an external etcd of 3" : "a database with a standby"),
+        ha_assumed(HA_DECISIVE, "%s%s",
+                   is_etcd ? "an external etcd of 3" : "a database with a standby",
+                   spec == NULL ? " (the tenant's DataStore is not in the input)" : ""),
         is_etcd ? "the DataStore is an etcd of 3 members outside the host "
                   "(--set host.externalEtcd.members=N)"
                 : "the DataStore is a database with a standby outside the "
