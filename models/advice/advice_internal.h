@@ -52,6 +52,15 @@ int ha_advice_find(struct ha_advice *advice, uint32_t start, struct sim_err *err
  * results and the differences of the comparison to match. */
 void ha_advice_fit(struct ha_advice *advice, struct ha_comparison *comparison);
 
+/* The run of a design with its free fixes if there is one, else as it is written. */
+const struct ha_variant *ha_advice_simulated(const struct ha_advice_design *d);
+
+/* Gives each design its free fixes, and their downtime. */
+void ha_advice_fix_designs(struct ha_advice *advice);
+
+/* Makes the end of the finished path the best form of the chosen design. */
+void ha_advice_end_path(struct ha_advice *advice);
+
 /* Fills the rows from the designs. */
 void ha_advice_list_rows(struct ha_advice *advice);
 

@@ -195,5 +195,6 @@ ROWS
         expect_code 3
     done
     nines run a.yaml --replicas 7 --survive node --years 1 --method crude -j 1
-    [ "$code" != 3 ] && [ "$code" != 2 ]
+    [ "$code" != 3 ]
+    [ "$code" != 2 ]
 }

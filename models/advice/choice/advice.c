@@ -17,9 +17,6 @@
 
 /* Designs that the user has not written are not simulated more precisely. */
 #define FINEST_FIXED 0.02
-#define SHARPER      1.5 /* the ratio of two margins of error that counts */
-#define BUDGET_FRAC                                                                    \
-    0.02 /* of the downtime that the SLO allows: it changes no verdict */
 
 void ha_advice_begin(struct ha_advice *a, struct ha_runner runner,
                      struct ha_advice_wishes wishes, uint32_t most)
@@ -69,240 +66,16 @@ void ha_advice_release(struct ha_advice *a)
     *a = (struct ha_advice){.n = 0};
 }
 
-/* ---- each design with its free fixes ---- */
-
-static struct sim_estimate total_s(const struct ha_variant *variant)
-{
-    const struct ha_finding f = ha_variant_finding(variant);
-
-    return ha_downtime_s(f.result, ha_focus(&f)->unavailability);
-}
-
-static const struct ha_variant *simulated(const struct ha_advice_design *d)
-{
-    return d->fixed != NULL ? d->fixed : &d->written;
-}
-
-static bool is_as_good(const struct ha_advice *a, double a_s, double b_s)
-{
-    const double allowed_s = a->slo.target_miss * SIM_YEAR_S;
-
-    return !a->waypoints.is_direct && fabs(a_s - b_s) < HA_SMALL_FRAC * a_s &&
-           (!a->slo.is_asked || fabs(a_s - b_s) < BUDGET_FRAC * allowed_s);
-}
-
-/* Do only small fixes lie between the start and `d`, which change no verdict even at
- * the ends of their interval? Periods that miss the SLO are taken to be proportional to
- * the downtime, as in advice_choice.c. */
-static bool keeps_verdict(const struct ha_advice *a, const struct ha_advice_design *d)
-{
-    const struct ha_finding start =
-        ha_variant_finding(&a->design[a->start_design].written);
-    const struct sim_estimate met = ha_focus(&start)->slo_met_share;
-    const struct sim_estimate gain = ha_path_gain(&a->path);
-    const double level_s = a->path.start_s.value;
-    struct sim_estimate mean = ha_focus(&start)->unavailability;
-
-    mean.low *= 1 - gain.high / level_s;
-    mean.high *= 1 - gain.low / level_s;
-    return a->n_compared == 1 && d->action == NULL && a->wishes.is_quick &&
-           a->slo.is_asked && !a->waypoints.is_direct && a->path.first != NULL &&
-           a->path.first->state == HA_STEP_PRACTICE && d->best == a->path.here &&
-           gain.is_known && gain.high < level_s &&
-           ha_slo_judge(&a->slo,
-                        (struct sim_estimate){
-                            met.value, pow(met.low, 1 - gain.low / level_s),
-                            pow(met.high, 1 - gain.high / level_s), met.is_known},
-                        mean) != HA_SLO_OPEN;
-}
-
-/* Finds a result for d->best: its own, or that of a design with its downtime. */
-static void find_answer(struct ha_advice *a, struct ha_advice_design *d)
-{
-    const struct ha_advice_design *start = &a->design[a->start_design];
-
-    d->answer = d->best->twin->answered;
-    if (d->answer == NULL &&
-        (is_as_good(a, d->downtime_s.value, a->path.start_s.value) ||
-         keeps_verdict(a, d))) {
-        d->answer = &start->written;
-    }
-    for (const struct ha_advice_design *other = a->design;
-         d->answer == NULL && other < a->design + a->n_designs; other++) {
-        if (is_as_good(a, d->downtime_s.value, other->downtime_s.value)) {
-            d->answer = other->answer;
-        }
-    }
-    if (d->answer == NULL && (!a->wishes.is_quick || a->slo.is_asked)) {
-        d->answer = ha_waypoint_answer(&a->waypoints, d->best);
-    }
-    d->answer = d->answer != NULL ? d->answer : simulated(d);
-}
-
-/* Returns the design with a known downtime whose total is nearest to that of `d`. */
-static const struct ha_advice_design *find_nearest(const struct ha_advice *a,
-                                                   const struct ha_advice_design *d)
-{
-    const struct ha_advice_design *nearest = NULL;
-    double least = log(FAR_APART);
-
-    for (const struct ha_advice_design *other = a->design;
-         other < a->design + a->n_designs; other++) {
-        const double own_s = total_s(simulated(d)).value;
-        const double distance = fmin(fabs(log(own_s / total_s(simulated(other)).value)),
-                                     fabs(log(own_s / other->downtime_s.value)));
-
-        if (other->choice_s > 0 && distance <= least) {
-            nearest = other;
-            least = distance;
-        }
-    }
-    return nearest;
-}
-
-/* What the other reading of a guess adds to the downtime of `d`, beyond what it adds to
- * that of the design that the user has. */
-static double guess_s(struct ha_advice *a, const struct ha_advice_design *d)
-{
-    const struct ha_advice_design *start = &a->design[a->start_design];
-    struct ha_waypoint *from = ha_waypoint_other_reading(&a->waypoints, start->best);
-    struct ha_waypoint *to = ha_waypoint_other_reading(&a->waypoints, d->best);
-
-    if (from == start->best && to == d->best) {
-        return 0;
-    }
-    const struct sim_estimate gain =
-        ha_waypoint_gain(&a->waypoints, from, to, start->downtime_s.value, HA_SHARP);
-
-    return fmax(start->downtime_s.value - gain.value - d->downtime_s.value, 0);
-}
-
-/* Is an estimate clearly more precise than another? Rows that are joined by pairs have
- * errors in common, which is worth a somewhat wider interval. */
-static bool is_sharper(struct sim_estimate e, struct sim_estimate than)
-{
-    return e.is_known &&
-           (!than.is_known || SHARPER * ha_half_width(e) < ha_half_width(than));
-}
-
-/* A pair may be far vaguer than the study of a design, or of that design without its
- * fixes. */
-static void keep_sharpest(struct ha_advice *a, struct ha_advice_design *d)
-{
-    struct ha_waypoint *const studied[] = {d->best, d->root};
-
-    for (size_t i = 0; i < 2; i++) {
-        const struct ha_variant *v = studied[i]->twin->answered;
-
-        if (v == NULL || v->answer.result.service[v->focus].is_flagged ||
-            !is_sharper(total_s(v), d->downtime_s)) {
-            continue;
-        }
-        struct sim_estimate own_s = ha_estimate_less(
-            total_s(v), ha_waypoint_gain(&a->waypoints, studied[i], d->best,
-                                         total_s(v).value, HA_SHARP));
-
-        if (is_sharper(total_s(v), own_s) && !a->wishes.is_quick &&
-            ha_waypoint_answer(&a->waypoints, d->best) != NULL &&
-            is_sharper(total_s(d->best->twin->answered), own_s)) {
-            own_s = total_s(d->best->twin->answered);
-        }
-        if (is_sharper(own_s, d->downtime_s)) {
-            d->downtime_s = own_s;
-        }
-    }
-}
-
-/* The difference to a similar design is surer than a total, unless its pair has run out
- * of events. */
-static void find_downtime(struct ha_advice *a, struct ha_advice_design *d)
-{
-    const struct ha_advice_design *near =
-        d->best->lint.design != NULL && !a->waypoints.is_direct ? find_nearest(a, d)
-                                                                : NULL;
-
-    if (near != NULL) {
-        d->downtime_s = ha_estimate_less(
-            near->downtime_s, ha_waypoint_gain(&a->waypoints, near->best, d->best,
-                                               near->downtime_s.value, HA_SHARP));
-        keep_sharpest(a, d);
-    }
-    if (near != NULL && d->downtime_s.is_known && d->downtime_s.low > 0 &&
-        d->downtime_s.value > near->downtime_s.value / FAR_APART) {
-        find_answer(a, d);
-    } else {
-        d->answer = ha_waypoint_answer(&a->waypoints, d->best);
-        d->answer = d->answer != NULL ? d->answer : simulated(d);
-        d->downtime_s = total_s(d->answer);
-    }
-    d->choice_s = d->downtime_s.value + guess_s(a, d);
-}
-
-static void fix_designs(struct ha_advice *a)
-{
-    struct ha_advice_design *start = &a->design[a->start_design];
-
-    for (struct ha_advice_design *d = a->design; d < a->design + a->n_designs; d++) {
-        d->best = ha_path_fixed(&a->path, d->root, &d->fixes);
-        if (d->fixed != NULL && d->action == NULL &&
-            (d->best->variant.refusal != NULL || d->fixes.edits.n > 0 ||
-             d->root->twin->answered == NULL)) {
-            struct ha_waypoint *fixed = ha_waypoint_of(&a->waypoints, d->fixed);
-
-            d->best = d->best->variant.refusal != NULL ? fixed : d->best;
-        }
-    }
-    start->downtime_s = a->path.level_s;
-    if (a->waypoints.is_direct &&
-        ha_waypoint_answer(&a->waypoints, start->best) != NULL) {
-        start->downtime_s = total_s(start->best->twin->answered);
-    }
-    keep_sharpest(a, start);
-    start->choice_s = start->downtime_s.value;
-    find_answer(a, start);
-    for (struct ha_advice_design *d = a->design; d < a->design + a->n_designs; d++) {
-        if (d != start) {
-            find_downtime(a, d);
-        }
-    }
-}
-
 /* ---- the path ---- */
 
-/* Makes the end of the path the best form of the chosen design. The path reaches its
- * downtime by subtraction, with all the noise of its start, so the row may know
- * better. */
-static void end_path(struct ha_advice *a)
+/* Notes what the design tolerates after each step. */
+static void drill_steps(struct ha_advice *a)
 {
-    struct ha_advice_design *d = &a->design[a->chosen_design];
-    const bool has_moved = d->best == NULL || d->best->twin != a->path.here->twin;
-
-    if (a->chosen_design != a->start_design &&
-        ha_half_width(d->downtime_s) < ha_half_width(a->path.level_s)) {
-        const struct sim_estimate own_s = ha_estimate_less(
-            d->downtime_s, ha_waypoint_gain(&a->waypoints, d->best, a->path.here,
-                                            d->downtime_s.value, HA_SHARP));
-
-        if (own_s.is_known && own_s.low > 0 &&
-            ha_half_width(own_s) < ha_half_width(a->path.level_s)) {
-            ha_path_settle(&a->path, own_s);
-        }
-    }
-    d->best = a->path.here;
-    d->fixes.edits.n = 0;
-    d->downtime_s = a->path.level_s;
-    if (has_moved) {
-        find_answer(a, d);
-    }
-    keep_sharpest(a, d);
-    if (d->downtime_s.value != a->path.level_s.value) {
-        ha_path_settle(&a->path, d->downtime_s);
-    }
     for (struct ha_step *step = a->path.first;
          step != NULL && !a->wishes.path.ignores_losses; step = step->next) {
         if (step->state < HA_STEP_HARMFUL) {
             struct ha_waypoint *to =
-                step->state == HA_STEP_PRACTICE ? d->best : step->to;
+                step->state == HA_STEP_PRACTICE ? a->path.here : step->to;
 
             a->start_survives = ha_waypoint_assures(&a->waypoints, a->path.start);
             step->survives = ha_waypoint_assures(&a->waypoints, to);
@@ -342,7 +115,7 @@ static void lock_settings(struct ha_advice *a)
     for (uint32_t i = 0; i < a->n_designs && (a->n_designs > 1 || a->n_seeds > 1);
          i++) {
         struct ha_variant spelled = a->design[i].written;
-        const struct ha_target *target = simulated(&a->design[i])->target;
+        const struct ha_target *target = ha_advice_simulated(&a->design[i])->target;
         const char *const *set;
 
         if (target->has_design) {
@@ -387,7 +160,7 @@ static int choose_and_walk(struct ha_advice *a, struct sim_err *err)
 {
     if (a->n_designs > 1) {
         ha_path_take_free(&a->path);
-        fix_designs(a);
+        ha_advice_fix_designs(a);
         ha_advice_list_rows(a);
         ha_advice_choose(a);
         if (!a->is_search &&
@@ -406,7 +179,8 @@ static int choose_and_walk(struct ha_advice *a, struct sim_err *err)
         a->path.first->rule = d->rule != NULL ? d->rule : a->path.first->rule;
     }
     ha_path_finish(&a->path);
-    end_path(a);
+    ha_advice_end_path(a);
+    drill_steps(a);
     ha_advice_list_rows(a);
     if (a->row[a->chosen].is_proposed &&
         ha_more_cost(a, &a->row[a->start], &a->row[a->chosen]).adds_site) {

@@ -32,8 +32,7 @@ bool ha_advice_crowds(const struct ha_advice *a, const struct ha_advice_design *
 
 bool ha_advice_moves_store(const struct ha_advice *a, const struct ha_advice_design *d)
 {
-    const struct ha_target *own =
-        d->fixed != NULL ? d->fixed->target : d->written.target;
+    const struct ha_target *own = ha_advice_simulated(d)->target;
 
     return own->design.vcluster.store != a->path.start->lint.design->vcluster.store;
 }
@@ -224,8 +223,7 @@ static bool may_meet_slo(const struct ha_advice *a)
 {
     for (const struct ha_advice_design *d = a->design;
          a->slo.is_asked && d < a->design + a->n_designs; d++) {
-        const struct ha_finding f =
-            ha_variant_finding(d->fixed != NULL ? d->fixed : &d->written);
+        const struct ha_finding f = ha_variant_finding(ha_advice_simulated(d));
 
         if (ha_slo_judge_service(&a->slo, ha_focus(&f)) != HA_SLO_MISSED) {
             return true;

@@ -264,12 +264,13 @@ static const char *doubt(struct ha_advice *a)
     const struct ha_name input = ha_input_words(doubt->param);
     const bool is_today =
         chosen_of(a)->is_proposed && doubt->design == a->row[a->start].design;
+    const char *instead =
+        is_today ? "keep the current design" : TEXT("use %s", quoted(a, doubt->design));
 
     return TEXT("The choice depends on an unmeasured input: %s. At the %s end of its "
-                "range%s, use %s%s.",
+                "range%s, %s.",
                 input.s, doubt->is_high ? "high" : "low",
-                ha_hint(a, TEXT(" (%s)", doubt->setting)), quoted(a, doubt->design),
-                is_today ? " as today" : "");
+                ha_hint(a, TEXT(" (%s)", doubt->setting)), instead);
 }
 
 static int64_t cpu_of(const struct ha_host *host)
