@@ -298,6 +298,9 @@ def agree_on(case, path, loss):
         text = re.sub("<[^>]*>", "", stream.read())
     said = re.search(f"Tolerate a {loss} [a-z]+: (met|not met|undecided)", text)
     found["report"] = said and said[1].replace("not met", "missed")
+    if "met only with the recommended" in text:  # line 2 then has the current design
+        is_sure = re.search("Single point of failure|can take .* down", text)
+        found["report"] = "missed" if is_sure else "undecided"
     case.check(len(set(found.values())) == 1, f"--survive {loss}: {found}", path)
     print(f"{case.name}: {found['run']}")
 
