@@ -64,6 +64,18 @@ static void search(const struct ha_target *target, struct sim_arena *arena,
     }
 }
 
+/* A misfit outlives its target, which owns the lists of the request. */
+static const char **copy_all(struct sim_arena *arena, const char *const *text,
+                             uint32_t n)
+{
+    const char **copy = sim_arena_calloc(arena, n + 1, sizeof(*copy));
+
+    for (uint32_t i = 0; i < n; i++) {
+        copy[i] = sim_arena_strdup(arena, text[i]);
+    }
+    return copy;
+}
+
 struct ha_misfit ha_misfit_of(const struct ha_target *target, struct sim_arena *arena)
 {
     const struct ha_workers *workers = &target->design.host.workers;
@@ -74,6 +86,9 @@ struct ha_misfit ha_misfit_of(const struct ha_target *target, struct sim_arena *
     misfit.title =
         sim_arena_strdup(arena, target->title != NULL ? target->title : target->name);
     misfit.request = target->request;
+    misfit.request.file =
+        copy_all(arena, target->request.file, target->request.n_files);
+    misfit.request.set = copy_all(arena, target->request.set, target->request.n_sets);
     misfit.request.may_not_fit = false;
     search(target, arena, &misfit);
     ha_seating_open(&seating, &target->design);

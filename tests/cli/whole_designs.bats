@@ -30,7 +30,7 @@ END
 # Runs the one command that the last run has printed.
 follow() {
     [ "$(grep -c '^ *nines ' <<<"$err")" = 1 ] || { echo "$err"; return 1; }
-    eval "$(grep '^ *nines ' <<<"$err")" "$@"
+    eval "$(grep '^ *nines ' <<<"$err") $*"
     expect_code 0
 }
 
@@ -125,6 +125,21 @@ follow() {
         jq -e '[.advice.summary.rows[-2:][].downtime_min_per_year.estimate] | .[0] - .[1] | fabs < 1' out
         jq -e '.advice.summary.rows[0].title == "1 replica, 3-member etcd"' out
     done
+}
+
+@test "a size that does not fit today is proposed with the nodes that it needs" {
+    host aws a 4
+    cat >>values.yaml <<END
+    scheduling:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: vcluster}}}
+END
+    # With this variable, glibc overwrites freed memory.
+    MALLOC_PERTURB_=165 nines compare values.yaml -f host.yaml --replicas 3,5 --survive zone,drain "${short[@]}"
+    expect_code 3
+    out_has 'Recommendation: run 5 replicas on 6 nodes in 3 zones'
 }
 
 @test "a plan passes with the spread rule that it recommends, and not with a third zone" {

@@ -73,16 +73,20 @@ def in_pods(rng, kind, zones):
         "deploy": ({"etcd": {"deploy": deployed}}, DEPLOYED, {}),
         "external": ({"etcd": {"external": {"enabled": True, "endpoint": "etcd.example.org:2379"}}},
                      "host.externalEtcd.members", {"externalEtcd": {"members": members}}),
-        "database": ({"database": {"external": {"enabled": True, "dataSource": "mysql://example.org/a"}}},
+        "database": ({"database": {"external": {"enabled": True,
+                                                "dataSource": "mysql://example.org/a"}}},
                      None, {"externalDatabase": {"standby": members > 1}})}[kind]
     values = {"backingStore": store, "statefulSet": with_rules(replicas, "vcluster", rules)}
     host = {"apiVersion": "nines/v1", "kind": "Host", **keys}
     if rng.random() < 0.5:
-        cluster = [{"apiVersion": "v1", "kind": "List", "items": list(node_list(zones, nodes))}, host]
+        cluster = [{"apiVersion": "v1", "kind": "List", "items": list(node_list(zones, nodes))},
+                   host]
     else:
         nodes += -nodes % zones
-        cluster = [{**host, "zones": list("abc"[:zones]), "catalog": rng.choice(["aws", "gcp", "on-prem"]),
-                    "nodePools": [{"count": nodes // zones, "capacity": {"cpu": 8, "memory": "32Gi"}}]}]
+        cluster = [{**host, "zones": list("abc"[:zones]),
+                    "catalog": rng.choice(["aws", "gcp", "on-prem"]),
+                    "nodePools": [{"count": nodes // zones,
+                                   "capacity": {"cpu": 8, "memory": "32Gi"}}]}]
     return Design([{"controlPlane": values}, *cluster], path, members, zones, nodes)
 
 
@@ -112,7 +116,8 @@ def ask(program, *words):
     done = subprocess.run([program, *words, "-j", "1", "--export", "json=answer.json"],
                           capture_output=True, text=True, check=False)
     assert done.returncode in (0, 3, 4), f"exit code {done.returncode}: {done.stderr}"
-    return done.returncode, json.loads(pathlib.Path("answer.json").read_bytes())["advice"], done.stdout
+    answer = json.loads(pathlib.Path("answer.json").read_bytes())
+    return done.returncode, answer["advice"], done.stdout
 
 
 def check_size(design, settings, most_zones, most_members):
@@ -120,7 +125,7 @@ def check_size(design, settings, most_zones, most_members):
     zones = int(given.get("host.whatIf.zones", design.zones))
     zones = given["zones"].count(",") + 1 if "zones" in given else zones
     members = int(given.get(DEPLOYED, given.get(design.path, design.members)))
-    nodes = zones * int(given["host.whatIf.nodes"]) if "host.whatIf.nodes" in given else design.nodes
+    nodes = zones * int(given.get("host.whatIf.nodes", 0)) or design.nodes
     assert zones <= most_zones, f"{zones} zones, but {most_zones} are enough"
     assert members <= most_members, f"{members} members, but {most_members} are enough"
     assert design.path not in (REPLICAS, DEPLOYED) or members <= nodes, "members share a node"
@@ -144,7 +149,8 @@ def check(program, seed, flags):
         try:
             code, advice, screen = ask(program, command, *question, *own, *(flags if own else []))
             if "SCREENS" in os.environ:
-                pathlib.Path(os.environ["SCREENS"], f"{seed}-{command}").write_text(screen, encoding="utf-8")
+                path = pathlib.Path(os.environ["SCREENS"], f"{seed}-{command}")
+                path.write_text(screen, encoding="utf-8")
             rows = [row for row in advice["summary"]["rows"] if row["recommended"]]
             assert [row["design"] for row in rows] == [advice["design"]], "it has no single row"
             assert advice["survive"]["met_after_steps"], "the row misses the requirement"

@@ -234,6 +234,15 @@ void ha_path_turn(struct ha_path *p, const char *name, struct ha_waypoint *desig
 
 /* ---- the steps that are not taken ---- */
 
+static const char *why_too_small(struct ha_path *p, const struct ha_step *step)
+{
+    if (step->saved_s.value < HA_WORTH_FRAC * step->level_s) {
+        return TEXT("it removes less than %.0f%% of the downtime", 100 * HA_WORTH_FRAC);
+    }
+    return step->least_s < step->saved_s.value ? "its gain rests on an assumption"
+                                               : "its gain is not significant";
+}
+
 static void judge_paid(struct ha_path *p, struct ha_step *step, enum ha_verdict slo)
 {
     const bool is_large = ha_step_gains(step, HA_WORTH_FRAC);
@@ -269,13 +278,8 @@ static void judge_paid(struct ha_path *p, struct ha_step *step, enum ha_verdict 
         step->why_not = "the requirements are met without it";
     } else if (is_large) {
         step->why_not = "it costs more than --budget allows";
-    } else if (step->saved_s.value >= HA_WORTH_FRAC * step->level_s) {
-        step->why_not = step->least_s < step->saved_s.value
-                            ? "its gain rests on an assumption"
-                            : "its gain is not significant";
     } else {
-        step->why_not =
-            TEXT("it removes less than %.0f%% of the downtime", 100 * HA_WORTH_FRAC);
+        step->why_not = why_too_small(p, step);
     }
 }
 

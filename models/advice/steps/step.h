@@ -45,6 +45,8 @@ struct ha_step {
     const char *service; /* the one that it helps, if that is not the judged one */
     const char *needs;   /* what no price list covers: "a third zone"; or NULL */
     const struct ha_lint_finding *finding; /* that it corrects; or NULL */
+    bool is_setting;                       /* it adds no pods and no machines */
+    bool is_locked;    /* it changes what is compared, so it is left to the user */
     uint32_t workload; /* index of the one that it changes; or HA_NO_WORKLOAD */
     const char *workload_title;
     /* Of a single pod to which no setting adds another: the usual way to a failover.
@@ -56,8 +58,6 @@ struct ha_step {
     uint32_t n_parts;
     struct ha_step *const *part;
     struct ha_words own_words;
-    bool is_setting; /* it adds no pods and no machines */
-    bool is_locked;  /* it changes what is compared, so it is left to the user */
     /* Of a step to another design: that design, from which the words lead on. */
     struct ha_waypoint *design;
 
@@ -79,14 +79,14 @@ struct ha_step {
     struct ha_steps_list key_fixes; /* those of them that a tolerated failure needs */
     struct ha_words dropped; /* ids of fixes that it calls for, but that do harm */
 
-    enum ha_step_state state;
-    bool is_minor;       /* by ha_fix_is_minor_migration */
-    bool is_key;         /* a free fix that a tolerated failure needs (free_fixes.c) */
-    bool is_needed;      /* without it, the advised design would miss --survive */
-    bool is_settled;     /* it does harm among other steps, and is not tried again */
-    bool is_whole;       /* no part of it explains its effect alone */
     const char *why_not; /* it is not advised; a clause without full stop */
-    uint32_t rank;       /* its number among the advised steps and the remedies; or 0 */
+    enum ha_step_state state;
+    bool is_minor;   /* by ha_fix_is_minor_migration */
+    bool is_key;     /* a free fix that a tolerated failure needs (free_fixes.c) */
+    bool is_needed;  /* without it, the advised design would miss --survive */
+    bool is_settled; /* it does harm among other steps, and is not tried again */
+    bool is_whole;   /* no part of it explains its effect alone */
+    uint32_t rank;   /* its number among the advised steps and the remedies; or 0 */
     enum ha_survives survives; /* of `to`; the advice fills it for large steps */
     bool survives_drain;       /* likewise, but only if --survive asks for it */
     struct ha_step *next;

@@ -77,7 +77,8 @@ const char *ha_advice_reason_words(const struct ha_advice *a, struct sim_arena *
     case HA_ADVICE_PRESENT:
         return "the current design is good enough, and another one would save little";
     case HA_ADVICE_UNDECIDED:
-        return sim_arena_printf(arena, "the %s that may meet the SLO", cheapest);
+        return sim_arena_printf(arena, "the %s that may meet the SLO%s", cheapest,
+                                a->aside.saving != NULL ? " without a migration" : "");
     case HA_ADVICE_IN_PLACE:
         return "it needs no migration, and no requirement justifies one";
     case HA_ADVICE_NONE:
