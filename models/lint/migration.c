@@ -377,6 +377,7 @@ static const char *of_zones(struct sim_arena *arena, const struct ha_design *des
     const char *pool = ha_setting_below(setting, "host.nodePools");
 
     return ha_setting_below(setting, design->keys.zones) != NULL ||
+                   ha_setting_below(setting, "host.whatIf.zones") != NULL ||
                    (pool != NULL && strstr(pool, "].zones") != NULL)
                ? other_zones(arena, design)
                : NULL;

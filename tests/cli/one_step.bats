@@ -152,6 +152,7 @@ END
 }
 
 @test "a plan keeps the store if more of its members, or a third zone, will do" {
+    mark_long
     nines plan configs/designs/guide.yaml --survive drain --slo 99.5 --precision 20% -j 1 -o json
     jq -e '.advice.set | any(test("etcd.deploy.*replicas=5")) and (any(test("embedded")) | not)' <<<"$out"
     nines plan configs/designs/guide-corrected.yaml --set 'host.zones={a,b}' --survive zone --slo 99 \

@@ -142,6 +142,17 @@ END
     out_has 'Recommendation: run 5 replicas on 6 nodes in 3 zones'
 }
 
+@test "a plan with an undecided SLO takes the smallest size that needs no migration" {
+    mark_long
+    "$root/tests/oracle/advised_designs.py" "$NINES" 144 144 "${short[@]}"
+}
+
+@test "more zones need a migration, also where they are only an untried step" {
+    host aws a 6
+    nines run values.yaml -f host.yaml "${short[@]}" -o json
+    jq -e '.advice.steps[] | select(.set == ["host.whatIf.zones=3"]) | .needs_migration' out
+}
+
 @test "a plan passes with the spread rule that it recommends, and not with a third zone" {
     question=(plan values.yaml -f host.yaml --slo 90 --survive zone --vary replicas=3 -j 1 --years 100 --method crude)
     host aws a,b,c 1

@@ -9,8 +9,8 @@
 #include "models/advice/plan/plan_internal.h"
 
 #define MOST_UNFOUND 4
-/* The present design, the list, and four that are chosen on other terms. */
-#define MOST_DESIGNS (1 + HA_PLAN_MOST_TOP + 4)
+/* The present design, the list, and five that are chosen on other terms. */
+#define MOST_DESIGNS (1 + HA_PLAN_MOST_TOP + 5)
 /* Rough totals: a design with this much more than the least may still be as good. */
 #define NEAR_FRAC 0.15
 
@@ -116,13 +116,14 @@ static double downtime_of(const struct ha_plan *plan, uint32_t i)
 
 /* The cheapest design that may meet the SLO, if none as cheap is known to; else n. An
  * undecided verdict is no reason to pay more. */
-static uint32_t find_undecided(const struct ha_plan *plan)
+static uint32_t find_undecided(const struct ha_plan *plan, bool may_migrate)
 {
     const uint32_t end = plan->n_found > 0 ? plan->found[0] : plan->n;
 
     for (uint32_t i = 0; i < end && plan->design[plan->fixed].state == HA_PLAN_MISSES;
          i++) {
-        if (plan->design[i].state == HA_PLAN_OPEN && ha_plan_is_affordable(plan, i)) {
+        if (plan->design[i].state == HA_PLAN_OPEN && ha_plan_is_affordable(plan, i) &&
+            (may_migrate || plan->design[i].migration == NULL)) {
             return i;
         }
     }
@@ -154,7 +155,8 @@ static void add_found(struct ha_plan *plan, uint32_t *index)
             add(plan, i, index);
         }
     }
-    add(plan, find_undecided(plan), index);
+    add(plan, find_undecided(plan, true), index);
+    add(plan, find_undecided(plan, false), index);
 }
 
 /* Proposals start from the present design, and from each one that --vary names. */
