@@ -154,6 +154,11 @@ int32_t ha_fleet_find_node(const struct ha_fleet_view *v,
 /* Gives each node its turn for ha_fleet_pack, by the pods that have a node so far. */
 void ha_fleet_begin_packing(struct ha_fleet *fleet);
 
+/* As ha_fleet_find_node for a dump's pod. Of equally good empty nodes it takes the one
+ * whose turn is next, so that the order of the node list favours no zone. */
+int32_t ha_fleet_spread(const struct ha_fleet_view *v, const struct ha_fleet_pod *pod,
+                        uint32_t first, struct ha_refusal *why);
+
 /* Ends the turns of the nodes that displaced pods have taken, and sets `may_pack`. */
 void ha_fleet_end_displacing(struct ha_fleet *fleet);
 

@@ -488,10 +488,10 @@ static void place_pod(struct ha_fleet *f, struct ha_fleet_pod pod, bool is_new,
     struct ha_refusal why = {NULL, NULL, NULL};
 
     pod.source = copy;
-    const int32_t node =
-        (is_packed && copy != NULL ? ha_fleet_pack : ha_fleet_find_node)(
-            &v, &pod, copy != NULL ? f->n_others : pod.node,
-            f->n_pending == 0 ? &why : NULL);
+    struct ha_refusal *wanted = f->n_pending == 0 ? &why : NULL;
+    const int32_t node = copy == NULL ? ha_fleet_find_node(&v, &pod, pod.node, wanted)
+                                      : (is_packed ? ha_fleet_pack : ha_fleet_spread)(
+                                            &v, &pod, f->n_others, wanted);
 
     if (node == HA_SCHED_NONE) {
         if (!ha_fleet_needs_control_plane(f, &pod)) {

@@ -219,6 +219,29 @@ void ha_fleet_begin_packing(struct ha_fleet *f)
     }
 }
 
+int32_t ha_fleet_spread(const struct ha_fleet_view *v, const struct ha_fleet_pod *pod,
+                        uint32_t first, struct ha_refusal *why)
+{
+    struct ha_fleet *f = v->fleet;
+    const uint32_t pool = own_class(f, pod);
+    uint32_t turn = UINT32_MAX;
+
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        if (f->turn[n] > 0 && f->turn[n] < turn &&
+            ha_sched_taint_class(v->sched, n) == pool) {
+            turn = f->turn[n];
+            first = n;
+        }
+    }
+    const int32_t node = ha_fleet_find_node(v, pod, first, why);
+
+    if (node != HA_SCHED_NONE && !f->is_packed) {
+        f->may_pack |= f->turn[node] > 0;
+        f->turn[node] = 0;
+    }
+    return node;
+}
+
 void ha_fleet_end_displacing(struct ha_fleet *f)
 {
     for (uint32_t i = 0; i < f->n_others && !f->is_packed; i++) {
