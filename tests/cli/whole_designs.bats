@@ -79,7 +79,8 @@ follow() {
 @test "a site without a price says so, and one with a price is paid for" {
     printf 'kind: ControlPlane\ncatalog: on-prem\nzones: [a, b]\n' >plane.yaml
     nines compare plane.yaml --replicas 3,5 --survive zone "${short[@]}"
-    grep -E '^> 3 nodes in 3 zones .* \+ site$' out
+    grep -Fx 'Recommendation: run 3 nodes in 3 zones.' out
+    grep -E '^> 3 nodes in 3 .* \+ site$' out
     nines compare plane.yaml --replicas 3,5 --survive zone "${short[@]}" --write
     grep -Fx 'zones: [a, b]' plane.yaml
     follow --survive zone "${short[@]}"
@@ -125,6 +126,14 @@ follow() {
         jq -e '[.advice.summary.rows[-2:][].downtime_min_per_year.estimate] | .[0] - .[1] | fabs < 1' out
         jq -e '.advice.summary.rows[0].title == "1 replica, 3-member etcd"' out
     done
+}
+
+@test "a fix's gain does not take the noise of the current design's total" {
+    mark_statistics
+    nines lint "$root/configs/designs/guide.yaml" -j 1 -o json
+    gain=$(jq -e '.findings[] | select(.rule == "no-selector") | .price.saved_min_per_year.estimate' out)
+    nines run "$root/configs/designs/guide.yaml" --slo 99.9 --survive zone -j 1 -o json
+    jq -e ".advice.steps[0].saved_min_per_year | .low < $gain and $gain < .high" out
 }
 
 @test "a size that does not fit today is proposed with the nodes that it needs" {

@@ -211,8 +211,17 @@ void ha_advice_fix_designs(struct ha_advice *a)
     }
 }
 
+/* Is the end of the path clearly less precise than its start, for its size? */
+static bool magnifies_noise(const struct ha_path *p)
+{
+    return is_sharper(ha_scaled(p->start_s, p->level_s.value / p->start_s.value),
+                      p->level_s) ||
+           !(p->level_s.low > 0);
+}
+
 /* The path reaches its downtime by subtraction, with all the noise of its start, so the
- * row may know better. */
+ * row may know better. A gain must then take that noise. For a single design, the gains
+ * are the answer, so they stay as measured while the row is as precise as a run. */
 void ha_advice_end_path(struct ha_advice *a)
 {
     struct ha_advice_design *d = &a->design[a->chosen_design];
@@ -235,7 +244,9 @@ void ha_advice_end_path(struct ha_advice *a)
     if (has_moved) {
         find_answer(a, d);
     }
-    keep_sharpest(a, d);
+    if (a->n_designs > 1 || magnifies_noise(&a->path)) {
+        keep_sharpest(a, d);
+    }
     if (d->downtime_s.value != a->path.level_s.value) {
         ha_path_settle(&a->path, d->downtime_s);
     }

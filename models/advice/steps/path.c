@@ -15,7 +15,6 @@
 #include "models/design/releases.h"
 #include "models/text/estimate_text.h"
 #include "models/advice/steps/path_internal.h"
-#include "models/analysis/fitted_totals.h"
 
 #define UNJUSTIFIED "it needs a migration, which meets no further requirement"
 
@@ -471,9 +470,11 @@ void ha_path_settle(struct ha_path *p, struct sim_estimate level_s)
         }
     }
     if (vaguest != NULL) {
-        vaguest->saved_s =
-            ha_estimate_moved(vaguest->saved_s, vaguest->saved_s.value +
-                                                    p->level_s.value - level_s.value);
+        const double shift_s = p->level_s.value - level_s.value;
+
+        vaguest->saved_s.value += shift_s;
+        vaguest->saved_s.low += fmin(shift_s, 0);
+        vaguest->saved_s.high += fmax(shift_s, 0);
         p->level_s = level_s;
     }
 }

@@ -91,7 +91,8 @@ struct ha_waypoint *ha_path_fixed(struct ha_path *path, struct ha_waypoint *desi
                                   struct ha_step *fixes);
 
 /* Ends a finished path at this downtime, which is known more precisely. The step with
- * the widest interval takes the difference, so that the gains still add up. */
+ * the widest interval takes the difference, so that the gains still add up. That
+ * difference is noise, so the step's interval widens to include the measured one. */
 void ha_path_settle(struct ha_path *path, struct sim_estimate level_s);
 
 /* Returns what the advised steps gain together. */
