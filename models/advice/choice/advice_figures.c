@@ -129,13 +129,23 @@ static bool is_sharper(struct sim_estimate e, struct sim_estimate than)
            (!than.is_known || SHARPER * ha_half_width(e) < ha_half_width(than));
 }
 
+/* Is a figure clearly less precise, for its size, than that of the current design? */
+static bool is_vague(const struct ha_advice *a, struct sim_estimate downtime_s)
+{
+    const struct sim_estimate start_s = a->path.start_s;
+
+    return !(downtime_s.low > 0) || !(start_s.value > 0) ||
+           is_sharper(ha_scaled(start_s, downtime_s.value / start_s.value), downtime_s);
+}
+
 /* A pair may be far vaguer than the study of a design, or of that design without its
- * fixes. */
+ * fixes. A figure that is not vague stays: the gains must add up to it, so a step would
+ * have to take the noise of the current design's total. */
 static void keep_sharpest(struct ha_advice *a, struct ha_advice_design *d)
 {
     struct ha_waypoint *const studied[] = {d->best, d->root};
 
-    for (size_t i = 0; i < 2; i++) {
+    for (size_t i = 0; i < 2 && is_vague(a, d->downtime_s); i++) {
         const struct ha_variant *v = studied[i]->twin->answered;
 
         if (v == NULL || v->answer.result.service[v->focus].is_flagged ||
@@ -211,17 +221,8 @@ void ha_advice_fix_designs(struct ha_advice *a)
     }
 }
 
-/* Is the end of the path clearly less precise than its start, for its size? */
-static bool magnifies_noise(const struct ha_path *p)
-{
-    return is_sharper(ha_scaled(p->start_s, p->level_s.value / p->start_s.value),
-                      p->level_s) ||
-           !(p->level_s.low > 0);
-}
-
 /* The path reaches its downtime by subtraction, with all the noise of its start, so the
- * row may know better. A gain must then take that noise. For a single design, the gains
- * are the answer, so they stay as measured while the row is as precise as a run. */
+ * row may know better. */
 void ha_advice_end_path(struct ha_advice *a)
 {
     struct ha_advice_design *d = &a->design[a->chosen_design];
@@ -244,9 +245,7 @@ void ha_advice_end_path(struct ha_advice *a)
     if (has_moved) {
         find_answer(a, d);
     }
-    if (a->n_designs > 1 || magnifies_noise(&a->path)) {
-        keep_sharpest(a, d);
-    }
+    keep_sharpest(a, d);
     if (d->downtime_s.value != a->path.level_s.value) {
         ha_path_settle(&a->path, d->downtime_s);
     }
