@@ -61,6 +61,17 @@ follow() {
     expect_code 0
 }
 
+@test "the command for the rest begins at what was written, also if members were left out" {
+    host aws a,b 3
+    file values.yaml <<<'controlPlane:
+  backingStore: {etcd: {deploy: {enabled: true, statefulSet: {highAvailability: {replicas: 3}}}}}'
+    nines compare values.yaml -f host.yaml --replicas 3,5 --survive zone,drain "${short[@]}" --write
+    follow
+    host aws a,b,c 2
+    nines run values.yaml -f host.yaml --survive zone,drain "${short[@]}"
+    expect_code 0
+}
+
 @test "the command that leaves SQLite also has the spread rule" {
     host aws a,b,c 2
     echo 'controlPlane: {coredns: {enabled: true}}' >values.yaml

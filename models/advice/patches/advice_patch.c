@@ -194,8 +194,29 @@ static void list_settings(struct ha_advice *a)
     patch->has_changes = patch->settings.n > patch->by_hand.n;
 }
 
+/* Returns the words that a plain --fix leaves out, or those that it writes. The patch
+ * has been checked for that. */
+static struct ha_words list_checked(const struct ha_advice_patch *patch,
+                                    struct sim_arena *arena, bool wants_left)
+{
+    struct ha_words words = {0, NULL};
+    bool is_left = false;
+
+    for (uint32_t i = 0, at = 0; i < patch->words.n; i++) {
+        is_left = is_left && at == patch->end_of_word[i]; /* settings share findings */
+        for (; at < patch->end_of_word[i] && at < patch->lint->n; at++) {
+            is_left |= patch->lint->finding[at].left_out != NULL;
+        }
+        if (is_left == wants_left) {
+            ha_words_add(&words, arena, patch->words.word[i]);
+        }
+    }
+    return words;
+}
+
 /* Divides the words into those for today and those for later. A fix for today's nodes
- * may keep the final design from its own, and is then left out. */
+ * may keep the final design from its own, and is then left out. The later words begin
+ * at what a plain --fix writes: a fix that today's nodes need may not exist later. */
 static void divide(struct ha_advice *a, struct ha_waypoint *root, struct ha_words all)
 {
     struct ha_advice_patch *patch = &a->patch;
@@ -211,12 +232,17 @@ static void divide(struct ha_advice *a, struct ha_waypoint *root, struct ha_word
         interim->fixes = (struct ha_step){.to = interim->root};
     }
     add_words(a, &now, interim->fixes.words);
-    replay(a, ha_waypoint_after(&a->replay, root, now, NULL), all);
+    replay(a, root, now);
+    ha_fixes_check(patch->lint, &patch->files);
+
+    const struct ha_words written = list_checked(patch, &a->arena, false);
+
+    replay(a, ha_waypoint_after(&a->replay, root, written, NULL), all);
     for (uint32_t i = 0; i < patch->words.n; i++) {
         const char *word = patch->words.word[i];
 
         if (strchr(word, '=') == NULL ||
-            (!ha_words_have(now, word) && !ha_words_have(patch->by_hand, word))) {
+            (!ha_words_have(written, word) && !ha_words_have(patch->by_hand, word))) {
             ha_words_add(&patch->later, &a->arena, word);
         }
     }
@@ -228,25 +254,16 @@ static void divide(struct ha_advice *a, struct ha_waypoint *root, struct ha_word
 struct ha_words ha_advice_rest(const struct ha_advice *a, struct sim_arena *arena)
 {
     const struct ha_advice_patch *patch = &a->patch;
-    struct ha_words rest = {0, NULL};
-    bool must_be_named = false;
-    bool is_left = false;
 
-    for (uint32_t i = 0, at = 0; i < patch->words.n; i++) {
-        is_left = is_left && at == patch->end_of_word[i]; /* settings share findings */
-        for (; at < patch->end_of_word[i] && at < patch->lint->n; at++) {
-            is_left |= patch->lint->finding[at].left_out != NULL;
-            must_be_named |= patch->lint->finding[at].lossy_step != NULL;
-        }
-        if (is_left) {
-            ha_words_add(&rest, arena, patch->words.word[i]);
+    if (a->interim != NULL) {
+        return patch->later;
+    }
+    for (uint32_t i = 0; i < patch->lint->n; i++) {
+        if (patch->lint->finding[i].lossy_step != NULL) {
+            return list_checked(patch, arena, true);
         }
     }
-    rest.n = must_be_named ? rest.n : 0;
-    for (uint32_t i = 0; i < patch->later.n; i++) {
-        ha_words_add(&rest, arena, patch->later.word[i]);
-    }
-    return rest;
+    return (struct ha_words){0, NULL};
 }
 
 static bool has_key_fix(const struct ha_path *path)
