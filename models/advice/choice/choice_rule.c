@@ -7,7 +7,8 @@
  *    unless all designs are.
  * 2. Of the others, those are good enough that meet the SLO. If none does, those are
  *    that come within 5% of the least downtime, or of the cheapest one that does. But
- *    whoever names the failures to tolerate gets no more members than those take.
+ *    whoever names the failures to tolerate gets no more members than those take, even
+ *    free ones, unless the SLO needs them.
  * 3. The cheapest good design wins. At an equal price it is the one that tolerates
  *    more, and then the one with fewer pods.
  * 4. A change has a cost of its own. So a present design that is good enough stays,
@@ -160,12 +161,14 @@ static void keep_near_least(struct ha_contest *c)
     }
 }
 
-/* Leaves no good design that has more members than another, but the present one. */
-static void keep_fewest_members(struct ha_contest *c)
+/* Leaves no good design that has more members than another, but the present one. Among
+ * designs that meet the SLO, one with more members stays if it is cheaper. */
+static void keep_fewest_members(struct ha_contest *c, bool is_met)
 {
     for (const struct ha_contender *few = c->offer; few < c->offer + c->n; few++) {
         for (uint32_t i = 0; few->is_good && few->n_members > 0 && i < c->n; i++) {
-            if (i != c->present && c->offer[i].n_members > few->n_members) {
+            if (i != c->present && c->offer[i].n_members > few->n_members &&
+                (!is_met || c->offer[i].price > few->price - HA_LEAST_USD)) {
                 c->offer[i].is_good = false;
             }
         }
@@ -196,8 +199,8 @@ static bool mark_good(struct ha_contest *c, bool migrates_freely)
     for (uint32_t i = 0; i < c->n; i++) {
         c->offer[i].is_good &= c->offer[i].upheaval <= least;
     }
+    keep_fewest_members(c, is_any_met);
     if (!is_any_met) {
-        keep_fewest_members(c);
         keep_near_least(c);
     }
     return is_any_met;
