@@ -21,13 +21,13 @@ load small_designs
     nines run "$t/lb.yaml" --survive zone,drain --precision 20%
     expect_code 3
     says "Single point of failure: it needs a load balancer on one machine."
-    says "Recommendation: make the load balancer redundant"
-    says "to tolerate a zone outage and a node failure during a drain."
+    says "Recommendation: run 5 nodes with a redundant load balancer."
+    says "The recommended design meets it."
     ends 0 "$t/lb.yaml" --survive zone,drain --set loadBalancer.kind=vip
     ends 0 "$t/lb.yaml" --survive zone,drain --set loadBalancer.kind=cloud
     nines compare "$t/lb.yaml" --replicas 3,5 --survive node "${quick[@]}" -o json
     expect_code 3
-    jq -e '[.. | .survives? // empty] | length > 1 and unique == ["none"]' <<<"$out"
+    jq -e '[.advice.summary.rows[] | [.proposed, .survives]] | unique == [[false, "none"], [true, "zone"]]' <<<"$out"
     nines trace "$t/lb.yaml" --lose node --lose zone --repeat 4 -o json
     [ "$(jq -c '[.losses[].services[0].down]' <<<"$out")" = "[4,4,4,0,0]" ]
     jq -e '.losses[0].longest_steps == []' <<<"$out"
