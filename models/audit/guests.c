@@ -90,8 +90,13 @@ static void add_wrapper(struct ha_cluster *c, struct ha_yaml *doc)
                            ? sim_arena_strdup(&c->arena, layers.release)
                            : ha_yaml_text(ha_yaml_at(doc, "metadata.name"), path);
 
-    if (layers.offers == NULL && ha_yaml_get(doc, "kind") != NULL &&
-        ha_form_of(doc) != NULL) {
+    if (ha_form_kamaji_matches(doc) &&
+        ha_app_find(&c->all, doc, "Deployment", name) == NULL) {
+        (void)ha_yaml_error(&err, doc, "the input has no pods of this control plane");
+        sim_err_hint(&err, "judge it with nines run");
+        ha_cluster_add_unread(c, doc, &err);
+    } else if (layers.offers == NULL && ha_yaml_get(doc, "kind") != NULL &&
+               ha_form_of(doc) != NULL) {
         c->n_charts++;
     } else if (!has_guest(c, name, ha_app_space(doc))) {
         (void)add_guest(c, name, doc, doc);

@@ -159,6 +159,14 @@ cured() {
     done
 }
 
+@test "an audit does not pass over a Kamaji control plane whose pods it lacks" {
+    { etcd 3 "$(rules kv zone)"; echo "--- {apiVersion: kamaji.clastix.io/v1alpha1, kind: TenantControlPlane,
+        metadata: {name: one}, spec: {controlPlane: {deployment: {replicas: 1}}}}"; } | file all.yaml
+    nines audit "$t/all.yaml" --survive node -j 1
+    expect_code 4
+    says "the input has no pods of this control plane"
+}
+
 @test "an ingress controller of one pod is a doubt if it serves the API's Ingress" {
     values '{etcd: {embedded: {enabled: true}}}, ingress: {enabled: true, host: api.example.org}'
     design=("$t/values.yaml" -f "$t/proxy.yaml" --survive node)
@@ -235,6 +243,28 @@ END
     subnets 3 '{zone: r1a}, {zone: r1b}, {zone: r1b}, {zone: r1c, isPublic: true}'
     subnets 3 '{id: one}, {id: two}'
     subnets 0 '{zone: r1a}, {id: two}, {id: three}'
+}
+
+@test "a region that has fewer than three zones is not assumed to have three" {
+    # region CODE PROVIDER SPEC [FLAGS]
+    region() {
+        file capi.yaml <<END
+--- {apiVersion: cluster.x-k8s.io/v1beta1, kind: Cluster, metadata: {name: c},
+     spec: {controlPlaneRef: {name: c}, infrastructureRef: {kind: $2Cluster, name: c}}}
+--- {apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: $2Cluster, metadata: {name: c}, spec: {$3}}
+--- {apiVersion: controlplane.cluster.x-k8s.io/v1beta1, kind: KubeadmControlPlane, metadata: {name: c},
+     spec: {replicas: 3, machineTemplate: {infrastructureRef: {kind: $2MachineTemplate}}}}
+END
+        ends "$1" "$t/capi.yaml" --survive zone "${@:4}"
+    }
+    region 0 Azure 'location: westus2'
+    region 3 Azure 'location: westus'
+    says "a region with one zone"
+    region 0 Azure 'location: westus' --set 'zones={a,b,c}'
+    refute says "one zone"
+    region 0 AWS 'region: us-west-2'
+    region 3 AWS 'region: us-west-1'
+    says "a region with two zones"
 }
 
 @test "kubespray's machines with both roles are paid for once" {

@@ -36,6 +36,18 @@ void ha_draft_search(struct ha_draft *d, const struct ha_yaml *object,
         table, node, path);
 }
 
+bool ha_draft_is_overridden(const struct ha_draft *d, const char *path)
+{
+    const struct ha_design_request *request = d->layers->request;
+    const size_t n = strlen(path);
+    bool is_set = ha_yaml_at(d->layers->control_plane, path) != NULL;
+
+    for (uint32_t i = 0; request != NULL && i < request->n_sets; i++) {
+        is_set |= strncmp(request->set[i], path, n) == 0 && request->set[i][n] == '=';
+    }
+    return is_set;
+}
+
 /* ---- single values ---- */
 
 static struct ha_yaml *scalar(struct ha_draft *d, const char *text, bool is_plain,

@@ -29,6 +29,9 @@ struct ha_draft ha_draft_begin(struct ha_layers *layers,
     ha_notes_add(&(d)->assumed, (d)->in.arena, __VA_ARGS__)
 #define ha_draft_assume(d, ...) ha_draft_assume_as(d, HA_ASSUMED, __VA_ARGS__)
 
+/* Does the user give this key of the ControlPlane? Then nothing is assumed for it. */
+bool ha_draft_is_overridden(const struct ha_draft *d, const char *path);
+
 /* Sets map[key] to a text or a number. Messages about it will point to `at`; NULL
  * stands for the start of the document. */
 void ha_draft_set(struct ha_draft *d, struct ha_yaml *map, const char *key,

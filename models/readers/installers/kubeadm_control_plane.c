@@ -16,6 +16,8 @@
 #include "models/readers/installers/capi_workers.h"
 #include "models/readers/installers/component_flags.h"
 #include "models/readers/known_kinds.h"
+#include "models/text/shown_values.h"
+#include "sim/check.h"
 
 #define CAPI "cluster.x-k8s.io"
 
@@ -93,6 +95,36 @@ static uint32_t add_subnets(struct capi *c, struct ha_yaml *zones,
     return n_unknown;
 }
 
+/* The zones of the region that the file names, up to three. Sources: Microsoft, "List
+ * of Azure regions" (September 2025); for us-west-1, eksctl's pkg/az/az.go. */
+static int64_t count_region_zones(const struct ha_yaml *infra)
+{
+    static const char without_zones[] =
+        "australiacentral|australiacentral2|australiasoutheast|brazilsoutheast|"
+        "canadaeast|francesouth|germanynorth|koreasouth|northcentralus|norwaywest|"
+        "southafricawest|southindia|switzerlandwest|uaecentral|ukwest|westcentralus|"
+        "westindia|westus";
+
+    if (ha_is_among(ha_yaml_text_at(infra, "spec.location"), without_zones)) {
+        return 1;
+    }
+    return strcmp(ha_yaml_text_at(infra, "spec.region"), "us-west-1") == 0 ? 2 : 3;
+}
+
+static void assume_zones(struct capi *c, int64_t n)
+{
+    static const char *const words[] = {"one zone", "two zones", "three zones"};
+
+    SIM_CHECK(n >= 1 && n <= 3);
+    if (!c->d.cluster->is_host && !ha_draft_is_overridden(&c->d, "zones")) {
+        const char *region = c->catalog != NULL && n < 3 ? "a region with " : "";
+
+        ha_draft_assume_as(&c->d, ha_assumed(HA_DECISIVE, "%s%s", region, words[n - 1]),
+                           "%s%s (--set 'zones={%s}')", region, words[n - 1],
+                           n < 3 ? "a,b,c" : "a");
+    }
+}
+
 static struct ha_yaml *find_zones(struct capi *c)
 {
     static const char *const paths[] = {"status.failureDomains", "spec.failureDomains",
@@ -103,7 +135,7 @@ static struct ha_yaml *find_zones(struct capi *c)
     const int64_t limit = ha_count_in(
         ha_yaml_text_at(infra, "spec.network.vpc.availabilityZoneUsageLimit"));
     struct ha_yaml *zones = ha_yaml_new_list(c->d.in.arena);
-    int64_t n = c->catalog != NULL ? 3 : 1;
+    int64_t n = c->catalog != NULL ? count_region_zones(infra) : 1;
     uint32_t n_unknown = 0;
 
     for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]) && zones->n == 0; i++) {
@@ -119,13 +151,11 @@ static struct ha_yaml *find_zones(struct capi *c)
     }
     if (n_unknown > 0 && zones->n + n_unknown < n) {
         n = zones->n + n_unknown; /* a subnet lies in one zone */
-    } else if (limit > 0 && limit <= 26) {
+    } else if (limit > 0 && limit <= 26 &&
+               (n != 2 || limit < n)) { /* a region of two has no more */
         n = limit;
-    } else if (!c->d.cluster->is_host) {
-        ha_draft_assume_as(&c->d,
-                           ha_assumed(HA_DECISIVE, n == 1 ? "one zone" : "three zones"),
-                           n == 1 ? "one zone (--set 'zones={a,b,c}')"
-                                  : "three zones (--set 'zones={a}')");
+    } else {
+        assume_zones(c, n);
     }
     for (int z = 0; zones->n < n; z++) {
         ha_draft_add_name(&c->d, zones, sim_arena_printf(c->d.in.arena, "%c", 'a' + z));

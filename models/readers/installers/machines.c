@@ -171,7 +171,8 @@ static void fill_zones(struct ha_draft *d, const struct ha_machines *all)
     }
     const char *unlabelled = n_labelled[0] > 0 ? "default" : "a";
 
-    if (n_labelled[0] < ha_machines_count_control(all)) {
+    if (n_labelled[0] < ha_machines_count_control(all) &&
+        !ha_draft_is_overridden(d, "zones")) {
         ha_draft_assume_as(
             d,
             ha_assumed(HA_DECISIVE, n_labelled[0] == 0
@@ -272,11 +273,13 @@ static void fill_entrance(struct ha_draft *d, const struct ha_machines *all,
         if (holder->is_control && d->cluster->machines->n > 0) {
             ha_draft_set(d, out, "node", name_of(holder), holder->node);
         }
-        ha_draft_assume_as(
-            d, ha_assumed(HA_DECISIVE, "clients use the address of one node"),
-            "clients get the address of one node, %.60s, and it never "
-            "moves (--set loadBalancer.kind=vip)",
-            name_of(holder));
+        if (!ha_draft_is_overridden(d, "loadBalancer.failover")) {
+            ha_draft_assume_as(
+                d, ha_assumed(HA_DECISIVE, "clients use the address of one node"),
+                "clients get the address of one node, %.60s, and it never "
+                "moves (--set loadBalancer.kind=vip)",
+                name_of(holder));
+        }
     } else if (all->entrance != HA_ENTRANCE_VIP && has_several) {
         ha_draft_assume_as(d, ha_assumed(HA_MAJOR, "a virtual address"),
                            "a virtual address (--set "
