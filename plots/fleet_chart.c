@@ -52,8 +52,8 @@ static void list_overload(const struct plot_fleet *f, struct bars *bars,
         .row = {{.name = {"no failure"}, .text = plot_words("%u Pending", n_pending)}},
         .n_pods = {{n_pending, 0, fleet->first_pod[fleet->n_nodes]}},
         .key = {"Pending: no headroom", NULL, "running"}};
-    plot_headline(chart, "With %s, %s even with no failure", f->load,
-                  pending_words(n_pending).s);
+    plot_headline(chart, "With %s, %s even with no failure%s", f->load,
+                  pending_words(n_pending).s, f->margin);
     plot_subline(chart, "Pods on the current nodes. If a tenant does not fit, all of "
                         "its pods count as Pending.");
 }
@@ -78,6 +78,11 @@ static const struct ha_fleet_loss *find_deciding(const struct ha_reserves *r)
     return worst;
 }
 
+static bool is_drain(const struct ha_fleet_loss *loss)
+{
+    return loss->n_nodes == 1 && loss->n_drain_no_room > 0;
+}
+
 /* "zone a fails", "node a1 is drained" */
 static struct ha_name event_words(const struct ha_fleet_loss *loss)
 {
@@ -89,25 +94,25 @@ static struct ha_name event_words(const struct ha_fleet_loss *loss)
     if (loss->n_nodes > 1) {
         return plot_words("node %s fails during a drain", name.s);
     }
-    return plot_words("node %s %s", name.s,
-                      loss->n_drain_no_room > 0 ? "is drained" : "fails");
+    return plot_words("node %s %s", name.s, is_drain(loss) ? "is drained" : "fails");
 }
 
 static void add_loss(struct bars *bars, const struct ha_fleet_loss *loss,
                      const struct ha_standing *s)
 {
     const uint32_t i = bars->n++;
+    const uint32_t n_drained = is_drain(loss) ? loss->n_drain_moved : 0;
     const struct ha_name down = plot_words(
         "; %u %s%s down", loss->n_down, s->nouns.tenant, loss->n_down == 1 ? "" : "s");
 
-    SIM_CHECK(i < MOST_BARS);
+    SIM_CHECK(i < MOST_BARS && n_drained <= loss->n_waiting);
     bars->row[i] = (struct plot_row){.name = event_words(loss),
                                      .text = plot_words("%u Pending%s", loss->n_no_room,
                                                         loss->n_down > 0 ? down.s : ""),
                                      .is_bold = i == 0};
     bars->n_pods[i][PENDING] = loss->n_no_room;
-    bars->n_pods[i][WAITING] = loss->n_waiting + loss->n_refused;
-    bars->n_pods[i][RUNNING] = loss->n_moved;
+    bars->n_pods[i][WAITING] = loss->n_waiting - n_drained + loss->n_refused;
+    bars->n_pods[i][RUNNING] = loss->n_moved + n_drained;
 }
 
 static struct ha_name effect_words(const struct ha_fleet_loss *loss,
@@ -142,10 +147,11 @@ static void list_failures(const struct plot_fleet *f, struct bars *bars,
     if (deciding != &r->node) {
         add_loss(bars, &r->node, s);
     }
-    plot_headline(chart, "With %s, %s if %s", f->load, effect_words(deciding, s).s,
-                  event_words(deciding).s);
+    plot_headline(chart, "With %s, %s if %s%s", f->load, effect_words(deciding, s).s,
+                  event_words(deciding).s, f->margin);
     plot_subline(chart, "Affected pods in the current cluster. Of the nodes, only the "
                         "worst case is shown.");
+    plot_subline(chart, f->caveat);
 }
 
 /* ---- the chart ---- */

@@ -11,6 +11,8 @@ struct plot_fleet {
     const struct ha_fleet *fleet;
     struct ha_reserves reserves; /* of a thorough search */
     const char *load;            /* "46 virtual clusters", "today's load" */
+    const char *margin;          /* of ha_kept_free_words */
+    const char *caveat;          /* or NULL */
     uint64_t seed;
 };
 

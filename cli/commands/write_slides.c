@@ -47,6 +47,9 @@ int cli_draw_nodes(const struct ha_growth *growth,
     placed.reserves = ha_fleet_find_reserves(&fleet, HA_RESERVE_ZONE, true);
     placed.load = ha_tenants_words(&fleet.arena, &placed.reserves.standing,
                                    ha_capacity_wanted(deciding));
+    placed.margin =
+        ha_kept_free_words(&fleet.arena, placed.reserves.standing.margin_frac);
+    placed.caveat = ha_control_loss_words(&fleet.arena, &placed.reserves.standing);
     cli_signals_hold();
     rc = plot_slide_draw(&capacity, plot_capacity_fill, growth, deck, err);
     rc = rc == 0 ? plot_slide_draw(&pods, plot_fleet_fill, &placed, deck, err) : rc;

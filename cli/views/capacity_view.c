@@ -57,15 +57,18 @@ static const char *pending_words(struct cli_document *doc, const struct ha_fleet
                                  const char *short_of)
 {
     const char *workload = ha_workload_words(&doc->arena, f, pod);
+    const char *margin =
+        ha_kept_free_words(&doc->arena, f->kind[0].tenant.design->host.margin_frac);
 
     if (workload == NULL) {
-        return cli_text(doc, "%u pod%s Pending (not enough %s)", n,
-                        n == 1 ? " stays" : "s stay", ha_shortage_words(short_of));
+        return cli_text(doc, "%u pod%s Pending (not enough %s)%s", n,
+                        n == 1 ? " stays" : "s stay", ha_shortage_words(short_of),
+                        margin);
     }
     return cli_text(doc,
-                    n == 1 ? "%u pod of %s stays Pending (not enough %s)"
-                           : "%u pods stay Pending, including %s (not enough %s)",
-                    n, workload, ha_shortage_words(short_of));
+                    n == 1 ? "%u pod of %s stays Pending (not enough %s)%s"
+                           : "%u pods stay Pending, including %s (not enough %s)%s",
+                    n, workload, ha_shortage_words(short_of), margin);
 }
 
 const char *cli_down_words(struct cli_document *doc, const struct ha_fleet *f)
@@ -98,10 +101,7 @@ const char *cli_unplaced_words(struct cli_document *doc, const struct ha_fleet *
         return NULL;
     }
     return cli_text(
-        doc, "Without any failure%s, %s.",
-        f->kind[0].tenant.design->host.margin_frac > 0
-            ? ", but with the margin kept free"
-            : "",
+        doc, "Without any failure, %s.",
         pending_words(doc, f, &f->first_pending, f->n_pending, f->pending_short_of));
 }
 
@@ -212,6 +212,9 @@ void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *f,
     }
     if (cli_autoscaler_words(doc, l) != NULL) {
         cli_line(doc, "%s", cli_autoscaler_words(doc, l));
+    }
+    if (r->standing.control_loss != HA_RESERVE_FIT) {
+        cli_line(doc, "%s", ha_control_loss_words(&doc->arena, &r->standing));
     }
     if (cli_node_only_words(r) != NULL) {
         cli_line(doc, "%s", cli_node_only_words(r));

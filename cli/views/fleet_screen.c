@@ -143,6 +143,8 @@ static void say_answer(struct cli_screen *s, const struct cli_fleet_answer *a,
     }
     cli_say(s, CLI_MUST, cli_stuck_words(s->doc, &today->fleet, &today->reserves));
     cli_say(s, CLI_MUST, cli_down_words(s->doc, &today->fleet));
+    cli_say(s, CLI_MUST,
+            ha_control_loss_words(&s->doc->arena, &today->reserves.standing));
 }
 
 /* ---- the table ---- */

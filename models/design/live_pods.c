@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "models/text/shown_values.h"
+
 static uint32_t n_entries(const struct ha_yaml *map)
 {
     return map != NULL && map->kind == HA_YAML_MAP ? map->n : 0;
@@ -44,11 +46,14 @@ const struct ha_yaml *ha_owner_of(const struct ha_yaml *object)
     return ha_yaml_count(owners) > 0 ? owners->item[0] : NULL;
 }
 
+bool ha_owner_keeps_node(const char *kind)
+{
+    return kind != NULL && ha_is_among(kind, "DaemonSet|Node|InstanceManager");
+}
+
 bool ha_pod_stays_on_node(const struct ha_yaml *pod)
 {
-    const char *owner = ha_yaml_text_at(ha_owner_of(pod), "kind");
-
-    return strcmp(owner, "DaemonSet") == 0 || strcmp(owner, "Node") == 0;
+    return ha_owner_keeps_node(ha_yaml_text_at(ha_owner_of(pod), "kind"));
 }
 
 static const char *label_of(const struct ha_yaml *pod, const char *key)

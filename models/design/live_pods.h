@@ -47,7 +47,9 @@ bool ha_pod_is_finished(const struct ha_yaml *pod);
  * So it is no load either. */
 bool ha_pod_is_placeholder(const struct ha_yaml *pod);
 
-/* Is it the pod of a DaemonSet, or a static one? */
+/* Does a pod belong to its node? Those of a DaemonSet do, static ones, and Longhorn's
+ * instance managers. `kind` is that of the pod's owner, and may be NULL. */
+bool ha_owner_keeps_node(const char *kind);
 bool ha_pod_stays_on_node(const struct ha_yaml *pod);
 
 /* The release of the vCluster that the pod is a part of, or "". */

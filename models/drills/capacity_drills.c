@@ -167,7 +167,7 @@ static struct ha_settings find_host(const struct ha_capacity *c)
     return needed->is_tolerant ? c->needed[HA_RESERVE_NODE].settings : needed->settings;
 }
 
-/* Gives the verdict's reason. Drills that pass on twice the nodes have lacked room. */
+/* Gives the verdict's reason. Drills that pass on twice the nodes have lacked nodes. */
 static const char *find_why(const struct inquiry *q, struct ha_judgement j,
                             const struct ha_capacity *c, struct sim_arena *arena)
 {
@@ -185,8 +185,7 @@ static const char *find_why(const struct inquiry *q, struct ha_judgement j,
         return j.why;
     }
     return judge(&q->one, (struct ha_settings){1, &twice}, q->failure, arena).suffices
-               ? "on nodes this full, a replica may find no room (try --set "
-                 "host.margin=20%)"
+               ? "on so few nodes, replicas may share a node or find no room"
                : NULL;
 }
 

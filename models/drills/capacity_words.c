@@ -95,14 +95,30 @@ const char *ha_shortage_words(const char *short_of)
 /* Begins a sentence that ends with a load: "your 6 nodes tolerate a zone outage
  * with". */
 static const char *carry_words(struct sim_arena *arena, const struct ha_standing *s,
-                               enum ha_reserve reserve)
+                               enum ha_reserve reserve, const char *event)
 {
     if (reserve == HA_RESERVE_FIT) {
         return TEXT("%s %s hold", s->whose, count_words(arena, s->n_nodes, "node"));
     }
     return TEXT("%s %u nodes %s %s with", s->whose, s->n_nodes,
-                s->has_stops ? "have headroom for" : "tolerate",
-                ha_reserve_failure(arena, s, reserve));
+                s->has_stops ? "have headroom for" : "tolerate", event);
+}
+
+const char *ha_control_loss_words(struct sim_arena *arena, const struct ha_standing *s)
+{
+    if (s->control_loss == HA_RESERVE_FIT) {
+        return NULL;
+    }
+    return TEXT(
+        "A %s can take down the cluster's own control plane. No pod is replaced then.",
+        s->control_loss == HA_RESERVE_NODE ? "node failure" : "zone outage");
+}
+
+const char *ha_kept_free_words(struct sim_arena *arena, double margin_frac)
+{
+    return margin_frac > 0
+               ? TEXT(" while the %.3g%% margin is kept free", 100 * margin_frac)
+               : "";
 }
 
 /* ---- pods that find no node ---- */
@@ -218,7 +234,9 @@ struct ha_capacity_words ha_standing_words(struct sim_arena *arena,
             true,
             s->n_spare > 1 ? TEXT("Enough nodes, also for N+%u", s->n_spare)
                            : "Enough nodes",
-            TEXT("%s %s.", carry_words(arena, s, s->aim), load_words(arena, s))};
+            TEXT("%s %s.",
+                 carry_words(arena, s, s->aim, ha_reserve_failure(arena, s, s->aim)),
+                 load_words(arena, s))};
     case HA_LACKS_ROOM:
         return (struct ha_capacity_words){
             false, "Too few nodes",
@@ -408,6 +426,18 @@ static enum ha_reserve first_limit(const struct ha_growth *g, enum ha_reserve to
     return (enum ha_reserve)i;
 }
 
+/* The event in which that reserve ends. A drain may need more room than a failure. */
+static const char *limit_words(struct sim_arena *arena, const struct ha_growth *g,
+                               enum ha_reserve top)
+{
+    const struct ha_capacity *first = ha_growth_first_short(g);
+    const enum ha_reserve limit = first_limit(g, top);
+
+    return first != NULL && first->today.lacking == limit
+               ? lacking_words(arena, &first->today)
+               : ha_reserve_failure(arena, &g->point->today, limit);
+}
+
 struct ha_capacity_words ha_growth_words(struct sim_arena *arena,
                                          const struct ha_growth *g)
 {
@@ -431,9 +461,11 @@ struct ha_capacity_words ha_growth_words(struct sim_arena *arena,
         }
         return words;
     }
-    const char *reason = TEXT("%s %s %s.", carry_words(arena, s, first_limit(g, top)),
-                              most == HA_MOST_TENANTS ? "at least" : "up to",
-                              ha_tenants_words(arena, s, most));
+    const char *reason =
+        TEXT("%s %s %s.",
+             carry_words(arena, s, first_limit(g, top), limit_words(arena, g, top)),
+             most == HA_MOST_TENANTS ? "at least" : "up to",
+             ha_tenants_words(arena, s, most));
 
     if (first == NULL) {
         return (struct ha_capacity_words){
@@ -488,8 +520,9 @@ const char *ha_growth_ends_words(struct sim_arena *arena, const struct ha_growth
     }
     if (limit != HA_RESERVE_FIT && g->most_tenants[limit] > 0) {
         loss = TEXT("Above %u%s, %s leaves pods Pending. ", g->most_tenants[limit],
-                    unit, ha_reserve_failure(arena, s, limit));
+                    unit, limit_words(arena, g, ha_capacity_top(g->point)));
     }
-    return TEXT("%sAbove %u%s, new %s do not fit.", loss, most, unit,
-                s->n_wanted > 0 ? "tenants" : "pods");
+    return TEXT("%sAbove %u%s, new %s do not fit%s.", loss, most, unit,
+                s->n_wanted > 0 ? "tenants" : "pods",
+                ha_kept_free_words(arena, s->margin_frac));
 }

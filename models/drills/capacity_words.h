@@ -87,4 +87,10 @@ const char *ha_stuck_words(const struct ha_other_pod *pod);
 /* A `short_of` for people: "CPU", "pod slots". "" for NULL. */
 const char *ha_shortage_words(const char *short_of);
 
+/* The sentences for a host whose own control plane a failure can take down; or NULL. */
+const char *ha_control_loss_words(struct sim_arena *arena, const struct ha_standing *s);
+
+/* Ends a sentence on Pending pods: " while the 20% margin is kept free", or "". */
+const char *ha_kept_free_words(struct sim_arena *arena, double margin_frac);
+
 #endif

@@ -22,6 +22,7 @@ struct ha_fleet_loss {
     uint32_t n_plain_no_room; /* of n_no_room: no pods of a control plane */
     uint32_t n_aside_no_room; /* of n_no_room: usage of nodes that are no workers */
     uint32_t n_drain_no_room; /* of n_no_room: they wait, but a drain would move them */
+    uint32_t n_drain_moved;   /* of n_waiting: a drain would move them, and has room */
     uint32_t n_preempted;     /* evicted from other nodes by pods of higher priority */
     uint32_t n_waiting;       /* pods of StatefulSets: they wait for their node */
     uint32_t n_others_stay;   /* of these two: of a dump, or of control plane nodes */
@@ -85,6 +86,9 @@ struct ha_standing {
     /* A loss stops virtual clusters until their pods run again, here or in a drill; or
      * in a plain cluster, it leaves pods that cannot move. */
     bool has_stops;
+    /* The least failure that takes half of the host's own control plane nodes; or
+     * HA_RESERVE_FIT. All counts assume that pods are still replaced then. */
+    enum ha_reserve control_loss;
     bool is_for_drain; /* only a drain lacks the room, and a failure of that node not */
     uint32_t n_nodes, n_zones;           /* zones that have nodes */
     uint32_t n_spare;                    /* nodes that are out in HA_RESERVE_NODE */

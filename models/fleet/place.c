@@ -20,6 +20,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/design/live_pods.h"
 #include "models/scheduler/moved_pods.h"
 #include "models/text/intern.h"
 
@@ -99,8 +100,7 @@ static bool stays_with_node(const struct ha_place *p, uint32_t pod)
     const char *owner = p->tenant.objects.pod[pod].meta.owner_kind;
 
     return p->has_design ? p->tenant.rendered.pod[pod].workload->node != NULL
-                         : owner != NULL && (strcmp(owner, "DaemonSet") == 0 ||
-                                             strcmp(owner, "Node") == 0);
+                         : ha_owner_keeps_node(owner);
 }
 
 /* The gates of a design's pods count as removed, as in a simulation. */

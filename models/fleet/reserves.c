@@ -12,10 +12,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/design/node_edit.h"
 #include "models/fleet/fleet_loss.h"
 #include "models/scheduler/moved_pods.h"
 
-#define ALL_TRIED 500
+#define ALL_TRIED  500
+#define MOST_ZONES 64 /* of a host */
 
 /* Worse: more stay down, more pods find no room, more stop, more are hit, more of the
  * usage has no node to go to. */
@@ -178,7 +180,7 @@ static void lose_zones(struct ha_fleet *f, struct ha_reserves *r, bool is_thorou
 
 static uint32_t count_used_zones(const struct ha_host *host)
 {
-    uint64_t seen = 0; /* a host has at most 64 zones */
+    uint64_t seen = 0; /* a bit for each of MOST_ZONES */
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < host->n_nodes; i++) {
@@ -200,6 +202,28 @@ static void inherit(struct ha_reserves *r, enum ha_reserve which)
     r->short_of[which] = r->short_of[which - 1];
 }
 
+/* A managed cluster lists no control plane nodes. */
+static enum ha_reserve find_control_loss(const struct ha_host *host,
+                                         enum ha_reserve aim)
+{
+    uint32_t in_zone[MOST_ZONES] = {0};
+    uint32_t n = 0;
+    uint32_t most = 0;
+
+    for (uint32_t i = 0; i < host->n_nodes; i++) {
+        if (ha_node_is_control_plane(host->node[i].object)) {
+            const uint32_t n_there = ++in_zone[host->node[i].zone];
+
+            most = n_there > most ? n_there : most;
+            n++;
+        }
+    }
+    if (n > 0 && n < 3) {
+        return HA_RESERVE_NODE;
+    }
+    return n > 0 && 2 * most >= n && aim == HA_RESERVE_ZONE ? aim : HA_RESERVE_FIT;
+}
+
 /* What is known of a fleet before any loss. */
 static struct ha_standing describe(const struct ha_fleet *f)
 {
@@ -217,6 +241,7 @@ static struct ha_standing describe(const struct ha_fleet *f)
                     !ha_yaml_is_null(ha_yaml_at(design->host_values, "whatIf.zones"))
                 ? HA_RESERVE_ZONE
                 : HA_RESERVE_NODE;
+    s.control_loss = find_control_loss(&design->host, s.aim);
     for (uint32_t k = 0; k < f->n_kinds; k++) {
         s.n_wanted += f->kind[k].n_wanted;
     }
@@ -230,6 +255,7 @@ static void conclude(struct ha_reserves *r)
     const bool is_plain = s->n_wanted == 0;
 
     s->has_stops = (is_plain ? r->node.n_others_stay : r->node.n_stopped) > 0;
+    s->has_stops |= is_plain && s->control_loss != HA_RESERVE_FIT;
     for (uint32_t z = 0; z < r->n_zones && s->n_zones > 1; z++) {
         s->has_stops |=
             (is_plain ? r->zone[z].n_others_stay : r->zone[z].n_stopped) > 0;

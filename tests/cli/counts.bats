@@ -52,6 +52,38 @@ objects() {
     sized 3 '.nodes_needed | .fit == 8 and .node_loss == 9' "$dump" --set host.whatIf.maxPods=4
 }
 
+@test "a cluster whose own control plane can fail has headroom, and does not tolerate" {
+    local control='.metadata.labels["node-role.kubernetes.io/control-plane"] = ""'
+    local workers='node("a1", "b1", "c1"), pod("web"; "a1"; "1")'
+
+    objects "$workers, (node(\"a9\", \"b9\", \"c9\") | $control)"
+    nines fleet "$dump"
+    out_has "tolerate a zone outage"
+    objects "$workers, (node(\"a8\", \"a9\", \"b9\") | $control)"
+    nines fleet "$dump"
+    out_has "have headroom for a zone outage"
+    out_has "A zone outage can take down the cluster's own control plane."
+    objects "$workers, (node(\"a9\") | $control)"
+    nines fleet "$dump"
+    expect_code 0
+    out_has "A node failure can take down the cluster's own control plane."
+}
+
+@test "Longhorn's instance managers stay with their nodes, and need no room elsewhere" {
+    for row in InstanceManager:0 ReplicaSet:3; do
+        objects '("a1", "a2") as $n | node($n), (pod("disks"; $n; "5")
+            | .metadata.ownerReferences = [{kind: "'"${row%:*}"'", name: "m", controller: true}])'
+        sized "${row#*:}" '.capacity != null' "$dump"
+    done
+}
+
+@test "pods that are Pending only beside a margin say so" {
+    objects six
+    nines fleet "$dump" --set host.margin=20% --set host.whatIf.nodes=7
+    expect_code 3
+    tr '\n' ' ' <<<"$out" | grep -F "while the 20% margin is kept free"
+}
+
 @test "a zone whose only worker is not Ready grows with the others" {
     objects '(node("a1") | down), node("b1", "c1"), (range(6) | pod("web"; "b1", "c1"; "1"))'
     sized 3 '.nodes_needed.zone_loss == 6' "$dump"
@@ -126,7 +158,7 @@ objects() {
     local files=("$tmp/tenant.yaml" -f "$tmp/host.yaml" --set host.tenants=10 --set 'host.nodePools[0].capacity.memory=4Gi')
     sized 3 '.nodes_needed.zone_loss == null and [.capacity[].nodes] == [30, 33, 33]' "${files[@]}"
     nines fleet "${files[@]}"
-    out_has "Cause: on nodes this full"
+    out_has "Cause: on so few nodes, replicas may share a node or find no room"
 }
 
 @test "an undecided verdict gets a star, with its own cause" {
