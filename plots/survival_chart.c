@@ -13,7 +13,6 @@
 
 #define MOST_ZONES   4 /* with a column each */
 #define MOST_COLUMNS (2 + MOST_ZONES)
-#define BRIEF_S      5.0   /* an election: clients retry and go on */
 #define LONG_S       600.0 /* a longer stop lasts until a repair, and is bold */
 #define HEAD_PX      38    /* of the titles of the columns */
 #define ALIKE_TIMES  1.15
@@ -204,8 +203,8 @@ static struct cell cell_of(const struct ha_stops *stops, const char *doubt)
     } else if (doubt != NULL) {
         cell.what = plot_words("%s", doubt);
         cell.color = CHART_PALE_BAD;
-    } else if (stops->pause_s >= BRIEF_S) {
-        cell.how_long = plot_words("(failover %s)", ha_about(stops->pause_s, 2).s);
+    } else if (stops->failover_s > 0) {
+        cell.how_long = plot_words("(failover %s)", ha_about(stops->failover_s, 2).s);
         cell.color = CHART_PALE_PAUSE;
     }
     return cell;
@@ -233,8 +232,8 @@ static void label_cell(struct plot_chart *chart, const struct cell *cell, double
 /* Shares and medians of drills differ by chance. */
 static bool is_alike(const struct ha_stops *a, const struct ha_stops *b)
 {
-    const double a_s = a->n_down > 0 ? a->down_s : fmax(a->pause_s, BRIEF_S);
-    const double b_s = b->n_down > 0 ? b->down_s : fmax(b->pause_s, BRIEF_S);
+    const double a_s = a->n_down > 0 ? a->down_s : a->failover_s;
+    const double b_s = b->n_down > 0 ? b->down_s : b->failover_s;
     const struct sim_estimate x =
         ha_stops_share(&(struct ha_stops){.n = a->n, .n_stops = a->n_down});
     const struct sim_estimate y =
@@ -324,6 +323,10 @@ static bool has_equal_cells(const struct plot_designs *d, const struct grid *gri
                             const struct ha_advice_row *a,
                             const struct ha_advice_row *b)
 {
+    if (strcmp(plot_decided(d, a)->zone.text, plot_decided(d, b)->zone.text) != 0 ||
+        strcmp(plot_decided(d, a)->drain.text, plot_decided(d, b)->drain.text) != 0) {
+        return false; /* the summary tells them apart */
+    }
     for (uint32_t k = 0; k < grid->n; k++) {
         const struct ha_stops *own = stops_at(grid, a, k);
         const struct ha_stops *other = stops_at(grid, b, k);

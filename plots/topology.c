@@ -399,6 +399,13 @@ bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
     if (n == 0) {
         return false;
     }
+    if (n == 2) { /* a machine cannot move to a new zone */
+        const struct ha_host *host = &panel[1].placement.design->host;
+
+        panel[1].placement.is_unnamed =
+            host->is_dedicated &&
+            host->n_zones > panel[0].placement.design->host.n_zones;
+    }
     chart->has_finding = true;
     say_finding(d, panel, n, chart);
     for (uint32_t i = 0; i < roles.n; i++) {

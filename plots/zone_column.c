@@ -206,7 +206,8 @@ static void put_node(struct plot_chart *chart, const struct plot_placement *p,
     plot_box_put(chart, box, CHART_PAPER, mark_px > 0 ? "spot-node" : "node", name);
     plot_label(chart, line.x + line.width, y, mark, mark_px > 0 ? "spot" : "");
     if (box.height > FLAT_PX) {
-        put_line(chart, line.x, y, line.width - mark_px, small, ha_node_words(name).s);
+        put_line(chart, line.x, y, line.width - mark_px, small,
+                 p->is_unnamed ? "machine" : ha_node_words(name).s);
     } else {
         line.width -= mark_px;
     }

@@ -21,6 +21,7 @@ struct plot_placement {
     uint32_t n_losses;    /* of pods->loss */
     struct plot_role role[HA_MOST_WORKLOADS]; /* of each workload */
     const struct ha_program *counted; /* each zone says how many of its pods it has */
+    bool is_unnamed;                  /* its machines are not yet those of the user */
     bool is_roomy;                    /* a slide has room for high nodes */
 };
 

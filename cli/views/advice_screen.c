@@ -245,7 +245,8 @@ static const char *next_words(struct cli_advice_screen *s)
         return "";
     }
     if (a->interim != NULL) {
-        return "--fix prints today's patch and the next command. ";
+        return TEXT("--fix prints today's %s and the next command. ",
+                    patch->has_diff ? "patch" : "changes");
     }
     if (patch->lint->loses_data) {
         return "--fix gives the command for the step that loses data. ";

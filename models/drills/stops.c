@@ -10,7 +10,20 @@
 #include "models/analysis/quantities.h"
 #include "models/text/estimate_text.h"
 
-#define TAIL 0.025 /* on each side of a 95 % interval */
+#define TAIL      0.025 /* on each side of a 95 % interval */
+#define BRIEF_S   5.0   /* an election: clients retry and go on */
+#define RARE_FRAC 0.1
+
+/* The times are sorted, and none is a stop. */
+static double median_failover(const double *pause_s, uint32_t n)
+{
+    uint32_t n_brief = 0;
+
+    while (n_brief < n && pause_s[n_brief] < BRIEF_S) {
+        n_brief++;
+    }
+    return n - n_brief > RARE_FRAC * n ? pause_s[(n_brief + n) / 2] : 0;
+}
 
 struct ha_stops ha_stops_count(double *downtime_s, double *down_s, uint32_t n)
 {
@@ -25,6 +38,7 @@ struct ha_stops ha_stops_count(double *downtime_s, double *down_s, uint32_t n)
     }
     stops.stop_s = stops.n_stops > 0 ? downtime_s[n - 1 - stops.n_stops / 2] : 0;
     stops.pause_s = stops.n_stops < n ? downtime_s[(n - stops.n_stops) / 2] : 0;
+    stops.failover_s = median_failover(downtime_s, n - stops.n_stops);
     stops.longest_s = downtime_s[n - 1];
     stops.n_down = stops.n_stops;
     stops.down_s = stops.stop_s;

@@ -22,6 +22,9 @@ struct ha_stops {
     uint32_t n_stops; /* those with more than HA_STOP_S of downtime */
     double stop_s;    /* their median downtime; infinity: it never ended; 0: none */
     double pause_s;   /* median downtime of the others: elections and takeovers */
+    /* The median of those others that clients notice, if they are not rare; else 0. A
+     * leader is in only some of the zones, so pause_s may miss its failover. */
+    double failover_s;
     double longest_s;
     uint32_t n_down; /* placements in which it does not stay up; all stops are such */
     double down_s;   /* their median downtime; infinity: it never ended; 0: none */

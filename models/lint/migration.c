@@ -392,9 +392,9 @@ static const char *of_address(struct sim_arena *arena, const struct ha_design *d
     return (vc->has_address ? !vc->address_moves.is_set
                             : design->host.is_dedicated && vc->cp->replicas == 1) &&
                    ha_setting_below(setting, "loadBalancer") != NULL
-               ? "The certificates of the API servers lack the new address, and each "
-                 "kubelet and kubeconfig has the old one. See \"PKI certificates and "
-                 "requirements\" in the Kubernetes documentation."
+               ? "The certificates of the API servers lack the new address, and a "
+                 "kubelet or kubeconfig may have the old one. See \"PKI certificates "
+                 "and requirements\" in the Kubernetes documentation."
                : NULL;
 }
 

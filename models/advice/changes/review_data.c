@@ -152,9 +152,8 @@ const struct ha_change_harm *ha_review_store(struct ha_review *r,
     if (old->store == now->store || is_migrated) {
         return NULL;
     }
-    return ha_review_add(
-        r, HA_CHANGE_LOSES_DATA, file,
-        TEXT("the vCluster changes its store from %s to %s, and starts "
-             "without its data",
-             old->store->title, now->store->title));
+    return ha_review_add(r, HA_CHANGE_LOSES_DATA, file,
+                         TEXT("the vCluster changes its store from %s to %s, which is "
+                              "unsupported and may lose its data",
+                              old->store->title, now->store->title));
 }

@@ -22,6 +22,18 @@ Test(stops, a_brief_loss_of_the_majority_is_down_and_a_failover_is_not)
     cr_expect_str_eq(ha_stops_down_time(&stops).s, "41 s");
 }
 
+Test(stops, a_failover_counts_although_most_losses_miss_the_leader)
+{
+    double third_s[] = {0, 0, 1, 0, 40, 44};
+    double rare_s[] = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 40};
+    double down_s[12] = {0};
+    const struct ha_stops third = ha_stops_count(third_s, down_s, 6);
+
+    cr_expect_eq(third.pause_s, 1);
+    cr_expect_eq(third.failover_s, 44);
+    cr_expect_eq(ha_stops_count(rare_s, down_s, 12).failover_s, 0);
+}
+
 Test(stops, the_effect_never_rounds_to_a_verdict)
 {
     static const struct {
