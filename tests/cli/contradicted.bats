@@ -265,6 +265,8 @@ END
     region 0 AWS 'region: us-west-2'
     region 3 AWS 'region: us-west-1'
     says "a region with two zones"
+    sed -i 1,2d "$t/capi.yaml" # the Cluster that refers to the region's object
+    ends 3 "$t/capi.yaml" --survive zone
 }
 
 @test "kubespray's machines with both roles are paid for once" {

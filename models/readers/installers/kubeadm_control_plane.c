@@ -72,6 +72,31 @@ static const struct ha_yaml *machine_ref(const struct ha_yaml *spec)
     return ref;
 }
 
+/* The provider's object for the cluster, or NULL. If the input lacks the Cluster that
+ * refers to it, the machines tell its kind: an AWSMachineTemplate has an AWSCluster. */
+static const struct ha_yaml *find_infrastructure(struct capi *c)
+{
+    const struct ha_yaml *others = c->d.cluster->others;
+    const char *machine = ha_yaml_text_at(machine_ref(c->spec), "kind");
+    const char *suffix = strstr(machine, "MachineTemplate");
+    const struct ha_yaml *found = NULL;
+    uint32_t n = 0;
+
+    if (c->cluster != NULL || suffix == NULL) {
+        return ha_capi_follow(&c->d, ha_yaml_at(c->cluster, "spec.infrastructureRef"));
+    }
+    const char *kind = sim_arena_printf(c->d.in.arena, "%.*sCluster",
+                                        (int)(suffix - machine), machine);
+
+    for (uint32_t i = 0; i < others->n; i++) {
+        if (ha_is_object_of(others->item[i], "infrastructure." CAPI, kind)) {
+            found = others->item[i];
+            n++;
+        }
+    }
+    return n == 1 ? found : NULL;
+}
+
 /* ---- zones ---- */
 
 /* On AWS, the failure domains are the zones of the private subnets
@@ -130,8 +155,7 @@ static struct ha_yaml *find_zones(struct capi *c)
     static const char *const paths[] = {"status.failureDomains", "spec.failureDomains",
                                         "spec.controlPlaneAvailabilityZones",
                                         "spec.controlPlaneRegions"};
-    const struct ha_yaml *infra =
-        ha_capi_follow(&c->d, ha_yaml_at(c->cluster, "spec.infrastructureRef"));
+    const struct ha_yaml *infra = find_infrastructure(c);
     const int64_t limit = ha_count_in(
         ha_yaml_text_at(infra, "spec.network.vpc.availabilityZoneUsageLimit"));
     struct ha_yaml *zones = ha_yaml_new_list(c->d.in.arena);
@@ -217,8 +241,7 @@ static bool has_balancer(struct capi *c)
                                         "spec.apiServerLoadBalancer",
                                         "spec.networkSpec.apiServerLoadBalancer",
                                         "spec.network.apiServerLoadBalancers"};
-    const struct ha_yaml *infra =
-        ha_capi_follow(&c->d, ha_yaml_at(c->cluster, "spec.infrastructureRef"));
+    const struct ha_yaml *infra = find_infrastructure(c);
 
     for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]); i++) {
         const struct ha_yaml *balancer = ha_yaml_at(infra, paths[i]);
