@@ -104,7 +104,7 @@ soak-advice: build/nines ## follow the advice for 100 random designs and 30 flee
 	@tests/oracle/advised_designs.py build/nines 301 326
 	@tests/cli/steady_choice.py build/nines 1 20
 	@mkdir -p $(B)/fleets && tests/cli/random_fleets.py build/nines $(B)/fleets 1 30
-	@for law in added tolerated slide; do tests/cli/capacity_laws.py build/nines $$law 100 40 || exit 1; done
+	@for law in added tolerated resized enough slide; do tests/cli/capacity_laws.py build/nines $$law 100 40 || exit 1; done
 	@mkdir -p $(B)/selectors && tests/cli/spelled_selectors.py build/nines $(B)/selectors 1 10
 
 validation: $(B)/soak ## the same, written to docs/reference/validation.md
