@@ -5,7 +5,8 @@
 added      A what-if that adds nodes equals the dump with those Nodes added.
 tolerated  On a count that `fleet` calls tolerant, `run --survive` does not miss.
 resized    If an HA tenant passes on N evenly loaded nodes of one size, then a what-if to that
-           size, from the same load on another, asks for at most N.
+           size, from the same load on another, asks for at most N. Above 90% on the nodes that
+           remain, the gaps of one placement decide; such exceptions are printed.
 enough     If today's nodes pass, no count is above theirs, and a count with a `*` has a cause.
 slide      The capacity slide has the screen's headline, and only numbers that the JSON has.
 least      An independent packing gives a count that suffices if each pod goes to the best node.
@@ -274,7 +275,11 @@ def check_resized(seed, folder):
         n_each = asked[reserve]["nodes"] // 3 - 1
         if 3 * n_each * mcpu > load:
             fewer = with_tenant(words, evenly(apps, n_each, mcpu), folder)
-            assert not fewer["reserves"][reserve], (reserve, 3 * n_each, fewer["requested_share"])
+            n_left = 3 * n_each - (1 if reserve == "node_loss" else n_each)
+            share_left = fewer["requested_share"]["cpu"] * 3 * n_each / n_left
+            if fewer["reserves"][reserve]:
+                print(f"exception: {3 * n_each} nodes pass {reserve}, {share_left:.0%} full after it")
+                assert share_left > 0.9
 
 
 def check_enough(seed, folder):
