@@ -11,6 +11,7 @@
 
 #include <math.h>
 
+#include "models/drills/stops.h"
 #include "plots/rows.h"
 #include "sim/check.h"
 
@@ -89,7 +90,7 @@ static struct ha_name event_words(const struct ha_fleet_loss *loss)
     const struct ha_name name = ha_short(loss->name, 44);
 
     if (loss->is_zone) {
-        return plot_words("zone %s fails", name.s);
+        return plot_words("%s%s fails", ha_zone_noun(name.s), name.s);
     }
     if (loss->n_nodes > 1) {
         return plot_words("node %s fails during a drain", name.s);

@@ -311,8 +311,11 @@ static void put_titles(const struct grid *grid, struct plot_chart *chart)
     const double width_px = (chart->right - chart->left) / grid->n;
 
     for (uint32_t k = 0; k < grid->n; k++) {
+        const char *title = grid->title[k];
+        const char *name = strncmp(title, "zone ", 5) == 0 ? title + 5 : title;
         const struct plot_lines lines =
-            plot_wrap(grid->title[k], font, width_px - 2 * GAP_PX, 2);
+            plot_wrap(ha_zone_noun(name)[0] == '\0' ? name : title, font,
+                      width_px - 2 * GAP_PX, 2);
 
         plot_label_lines(chart, chart->left + (k + 0.5) * width_px,
                          chart->top - 4 - lines.n * 8.0, font, &lines);

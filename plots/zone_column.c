@@ -301,7 +301,7 @@ void plot_zone_draw(struct plot_chart *chart, const struct plot_placement *p,
            n_shown * pitch_px + (n_nodes > n_shown ? IDLE_PX : 0) > room_px) {
         n_shown--;
     }
-    const char *noun = strncmp(host->zone[zone].name, "zone", 4) == 0 ? "" : "zone ";
+    const char *noun = ha_zone_noun(host->zone[zone].name);
 
     plot_box_put(chart, box, is_fatal ? CHART_PALE_BAD : CHART_PANEL,
                  is_fatal ? "fatal-zone" : "zone", host->zone[zone].name);

@@ -151,6 +151,11 @@ struct ha_text ha_stops_length(const struct ha_stops *stops)
                                 : down_time(stops->down_s);
 }
 
+const char *ha_zone_noun(const char *zone)
+{
+    return strncmp(zone, "zone", 4) == 0 ? "" : "zone ";
+}
+
 struct ha_name ha_node_words(const char *node)
 {
     const int most = 63; /* of a DNS label */

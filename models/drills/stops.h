@@ -57,6 +57,9 @@ struct ha_name ha_service_stop(const char *service);
 /* Returns the name of a node without its domain: "ip-10-42-3-17". */
 struct ha_name ha_node_words(const char *node);
 
+/* Returns what stands before a zone's name: "zone ", but nothing before "zone-3". */
+const char *ha_zone_noun(const char *zone);
+
 /* Returns for how long: "7 h" or "never ends"; "" if it stays up. */
 struct ha_text ha_stops_length(const struct ha_stops *stops);
 

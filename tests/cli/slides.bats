@@ -25,6 +25,18 @@ tight_fleet() {
     tests/cli/honest_slides.py "$NINES" 5 6
 }
 
+@test "a zone that is called zone-a is not called zone zone-a" {
+    file host.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [zone-a, zone-b, zone-c],
+        nodePools: [{count: 2, capacity: {cpu: 8, memory: 32Gi}}]}'
+    files=(configs/designs/embedded-etcd.yaml -f "$t/host.yaml" --years 1 --method crude --charts "$t/c")
+    nines compare "${files[@]}" --replicas 3,5
+    nines fleet "${files[@]}" --tenants 5
+    for chart in survival topology fleet; do
+        grep -q '>zone-a' "$t/c/$chart.svg"
+        refute grep '>zone zone' "$t/c/$chart.svg"
+    done
+}
+
 @test "a growing fleet shows the drain at the first load that is too large" {
     # The other node of the zone holds three pods, so the fourth has no place.
     tight_fleet fleet --tenants 1..30
