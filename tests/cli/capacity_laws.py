@@ -278,7 +278,7 @@ def check_resized(seed, folder):
             n_left = 3 * n_each - (1 if reserve == "node_loss" else n_each)
             share_left = fewer["requested_share"]["cpu"] * 3 * n_each / n_left
             if fewer["reserves"][reserve]:
-                print(f"exception: {3 * n_each} nodes pass {reserve}, {share_left:.0%} full after it")
+                print(f"exception: {3 * n_each} nodes pass {reserve}, then {share_left:.0%} full")
                 assert share_left > 0.9
 
 
