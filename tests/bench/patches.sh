@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# What a patch of a whole cluster costs, on one thread: single-replica Deployments with
+# What a patch of a whole cluster costs, on one thread: Deployments of two pods with
 # Services, in one file.
 #
 #   target  for 1,500 workloads, --fix takes 3 times the CPU time of the audit, and 200 MB
@@ -18,7 +18,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web-$i}
 spec:
-  replicas: 1
+  replicas: 2
   selector: {matchLabels: {app: web-$i}}
   template:
     metadata: {labels: {app: web-$i}}
