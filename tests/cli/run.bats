@@ -232,7 +232,7 @@ EOF
 
 @test "a terminal shows what is simulated, in one line of its width" {
     for columns in 60 100; do
-        script -qec "stty cols $columns; $NINES run -f $rare --method crude --years 3e5" \
+        script -qec "stty cols $columns; TERM=xterm $NINES run -f $rare --method crude --years 3e5" \
             /dev/null </dev/null | tr '\r' '\n' | sed 's/\x1b\[[0-9;]*[mK]//g' |
             grep "^  simulating\| left$" >"$BATS_TEST_TMPDIR/seen"
         head -1 "$BATS_TEST_TMPDIR/seen" | grep -q "^  simulating rare  "
