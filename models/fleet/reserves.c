@@ -16,8 +16,7 @@
 #include "models/fleet/fleet_loss.h"
 #include "models/scheduler/moved_pods.h"
 
-#define ALL_TRIED  500
-#define MOST_ZONES 64 /* of a host */
+#define ALL_TRIED 500
 
 /* Worse: more stay down, more pods find no room, more stop, more are hit, more of the
  * usage has no node to go to. */
@@ -180,7 +179,7 @@ static void lose_zones(struct ha_fleet *f, struct ha_reserves *r, bool is_thorou
 
 static uint32_t count_used_zones(const struct ha_host *host)
 {
-    uint64_t seen = 0; /* a bit for each of MOST_ZONES */
+    uint64_t seen = 0; /* a bit for each of HA_MOST_ZONES */
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < host->n_nodes; i++) {
@@ -206,7 +205,7 @@ static void inherit(struct ha_reserves *r, enum ha_reserve which)
 static enum ha_reserve find_control_loss(const struct ha_host *host,
                                          enum ha_reserve aim)
 {
-    uint32_t in_zone[MOST_ZONES] = {0};
+    uint32_t in_zone[HA_MOST_ZONES] = {0};
     uint32_t n = 0;
     uint32_t most = 0;
 
