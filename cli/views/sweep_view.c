@@ -23,7 +23,7 @@ enum measure {
     CHANGEABLE,
     SLO_SHARE,
     OUTCOME, /* the first row of outcomes.def; the others follow */
-    COST = OUTCOME + HA_N_OUTCOMES,
+    COST = OUTCOME + (int)HA_N_OUTCOMES,
     CLUSTER,
     OUTAGES,
     CAUSE,
