@@ -18,7 +18,7 @@ check: deps-check ## everything before a release: style, analysers, sanitizers, 
 
 CODE_DIRS   = .ci $(filter-out build/,$(wildcard */))
 # Steps that the analyser takes in one function. `make check` takes clang's own limit.
-TIDY_NODES ?= 5000
+TIDY_NODES ?= 20000
 TIDY_DEPTH  = -Xclang -analyzer-config -Xclang max-nodes=$(TIDY_NODES)
 CHECK_FILES = TIDY_FLAGS='$(STD) $(DEFS) $(TIDY_DEPTH)' JOBS=$(JOBS) tests/style/check_files.sh
 

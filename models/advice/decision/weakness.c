@@ -109,8 +109,10 @@ static bool is_cured(struct inquiry *q)
     const char *spared = NULL;
 
     for (const struct suspect *s = q->suspect; s < q->suspect + q->n; s++) {
-        struct ha_waypoint *fixed =
-            s->is_cleared ? w : with_fix(q, w, q->design, s->finding);
+        if (s->is_cleared) {
+            continue;
+        }
+        struct ha_waypoint *fixed = with_fix(q, w, q->design, s->finding);
 
         if (fixed == NULL && spared == NULL && s->is_fatal) {
             spared = q->design->lint.design->workload[s->finding->workload]->name;
