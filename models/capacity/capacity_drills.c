@@ -190,6 +190,39 @@ static const char *find_why(const struct inquiry *q, struct ha_judgement j,
                : NULL;
 }
 
+/* Clears each suspect whose fix is not needed to tolerate the failure. */
+static void clear_suspects(struct inquiry *q, struct sim_arena *arena)
+{
+    for (uint32_t i = q->one.target->lint.n; i-- > 0;) {
+        if (q->is_suspect[i]) {
+            q->is_suspect[i] = false;
+            q->is_suspect[i] = !is_cured(q, arena);
+        }
+    }
+}
+
+/* Returns the suspect whose rule ranks first, or NULL. If no fixes are enough, only a
+ * fatal finding counts as a cause, or one that says that `too_small` lacks replicas. */
+static const struct ha_lint_finding *chief_suspect(const struct inquiry *q,
+                                                   bool has_cure,
+                                                   const struct ha_workload *too_small)
+{
+    const struct ha_target *target = q->one.target;
+    const struct ha_lint_finding *chief = NULL;
+
+    for (uint32_t i = 0; i < target->lint.n; i++) {
+        const struct ha_lint_finding *f = &target->lint.finding[i];
+        const bool lacks_replicas = f->kind == HA_FIX_COUNT &&
+                                    target->design.workload[f->workload] == too_small;
+
+        if (q->is_suspect[i] && (has_cure || f->rule->is_fatal || lacks_replicas) &&
+            (chief == NULL || f->rule->rank < chief->rule->rank)) {
+            chief = f;
+        }
+    }
+    return chief;
+}
+
 struct ha_capacity_cause ha_capacity_find_cause(const struct ha_target *target,
                                                 struct ha_fleet *fleet, uint32_t k,
                                                 const struct ha_capacity *c,
@@ -224,22 +257,10 @@ struct ha_capacity_cause ha_capacity_find_cause(const struct ha_target *target,
     }
     const bool has_cure = is_cured(&q, &fleet->arena);
 
-    for (uint32_t i = lint->n; i-- > 0;) {
-        const struct ha_lint_finding *f = &lint->finding[i];
-
-        if (q.is_suspect[i] && has_cure) {
-            q.is_suspect[i] = false;
-            q.is_suspect[i] = !is_cured(&q, &fleet->arena);
-        }
-        /* Without a cure, too few replicas or members are a cause all the same. */
-        if (q.is_suspect[i] &&
-            (has_cure || f->rule->is_fatal ||
-             (f->kind == HA_FIX_COUNT &&
-              target->design.workload[f->workload] == cause.too_small)) &&
-            (cause.finding == NULL || f->rule->rank <= cause.finding->rule->rank)) {
-            cause.finding = f;
-        }
+    if (has_cure) {
+        clear_suspects(&q, &fleet->arena);
     }
+    cause.finding = chief_suspect(&q, has_cure, cause.too_small);
     /* One virtual cluster can pass by luck where some of many stay down. */
     if ((has_cure || passes_alone) && cause.finding == NULL &&
         c->today.lack == HA_LACKS_SPREAD) {
