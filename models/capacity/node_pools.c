@@ -247,17 +247,13 @@ struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
         leader[n] = i < pools->n ? pools->pool[i].leader : i;
         sample[leader[n]] = n;
         use[i].n_nodes += n < f->n_nodes;
-        use[i].is_stranded |=
-            (r->stranded_classes & HA_BIT_OF(ha_sched_taint_class(all->sched, n))) != 0;
+        use[i].is_stranded |= f->has_stranded[n];
         for (int k = 0; k < HA_N_RESERVES; k++) {
             use[i].is_autoscaled[k] |=
                 (r->grown_groups[k] & HA_BIT_OF(host->node[n].group)) != 0;
         }
     }
     for (uint32_t i = 0; i < pools->n; i++) {
-        const struct ha_node_usage size =
-            ha_host_node_amounts(&host->node[sample[i]], "allocatable");
-
         for (int k = 0; k < HA_SCHED_N_RESOURCES; k++) {
             use[i].of[k] =
                 add_up(f, leader, pools->pool[i].leader, (enum ha_sched_resource)k);
@@ -266,10 +262,8 @@ struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
              k++) {
             const uint32_t own = leader[f->pod[k].node];
 
-            use[own].is_shared |= own != i &&
-                                  f->pod[k].load->amount[1] <= size.amount[0] &&
-                                  f->pod[k].load->amount[2] <= size.amount[1] &&
-                                  ha_fleet_may_use(f, &f->pod[k], sample[i]);
+            use[own].is_shared |=
+                own != i && ha_fleet_may_use(f, &f->pod[k], sample[i]);
         }
     }
     return use;

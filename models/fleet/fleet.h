@@ -80,6 +80,8 @@ struct ha_fleet {
      * spares; and zeros, for plain_places.c to count in. */
     uint32_t *origin;
     int64_t *n_peers_on;
+    /* For the same nodes: a zone outage that was played has stranded one of its pods. */
+    bool *has_stranded;
     /* For ha_fleet_pack: by node, its turn to be taken into use; and the last turn that
      * has come. */
     uint32_t *turn, last_turn;
@@ -182,11 +184,11 @@ bool ha_fleet_lacks_room(const struct ha_fleet_view *v, const struct ha_fleet_po
                          bool is_zone);
 
 /* Do the pod's selectors and tolerations allow a node like this one, whatever its zone
- * and name? The node may be one that the autoscaler adds. */
+ * and name, and is it large enough? The node may be one that the autoscaler adds. */
 bool ha_fleet_may_use(struct ha_fleet *f, const struct ha_fleet_pod *pod,
                       uint32_t node);
 
-/* Has a failure left the pod no such node that is large enough, although its volumes
+/* Has a failure left the pod no such node, although its volumes
  * would let it move? Then its pool is too small, or has too few zones. */
 bool ha_fleet_is_stranded(const struct ha_fleet_view *v, const struct ha_fleet_pod *pod,
                           bool is_zone);

@@ -300,7 +300,7 @@ static void count_pending(struct loss *l, uint32_t i, int64_t *asked)
     l->out.n_plain_no_room += pod->pod == HA_SCHED_NONE;
     if (l->out.is_zone && ha_fleet_is_stranded(&v, pod, true)) {
         l->out.n_stranded++;
-        l->out.stranded_classes |= HA_BIT_OF(ha_sched_taint_class(v.sched, pod->node));
+        v.fleet->has_stranded[pod->node] = true;
     }
     count_priority(&l->out, pod->priority);
     asked[HA_SCHED_OF_PODS] += pod->load->amount[0];

@@ -284,6 +284,13 @@ int32_t ha_fleet_pack(const struct ha_fleet_view *v, const struct ha_fleet_pod *
 
 bool ha_fleet_may_use(struct ha_fleet *f, const struct ha_fleet_pod *pod, uint32_t node)
 {
+    /* Only the scheduler of the pod's own design knows its devices. */
+    const struct ha_tenant *t =
+        pod->pod != HA_SCHED_NONE ? ha_fleet_tenant_of(f, pod) : f->kind[0].growing;
+
+    if (!ha_sched_could_hold(t->sched, node, pod->load)) {
+        return false;
+    }
     if (pod->source != NULL) {
         const struct ha_peer_rules *peers = &pod->source->peers;
 
@@ -292,9 +299,8 @@ bool ha_fleet_may_use(struct ha_fleet *f, const struct ha_fleet_pod *pod, uint32
                 peers->device[f->origin[node]] >= peers->n_devices);
     }
     if (pod->pod == HA_SCHED_NONE) {
-        return ha_sched_is_in_class(f->kind[0].growing->sched, node, own_class(f, pod));
+        return ha_sched_is_in_class(t->sched, node, own_class(f, pod));
     }
-    const struct ha_tenant *t = ha_fleet_tenant_of(f, pod);
     const struct ha_workload *w = t->rendered.pod[pod->pod].workload;
     const bool **may = &f->kind[f->member[pod->member].kind].may_use[w->index];
 
@@ -327,14 +333,9 @@ static enum ha_tie tie_of(const struct ha_fleet *f, const struct ha_fleet_pod *p
 bool ha_fleet_is_stranded(const struct ha_fleet_view *v, const struct ha_fleet_pod *pod,
                           bool is_zone)
 {
-    /* Only the scheduler of the pod's own design knows its devices. */
-    const struct ha_sched *own =
-        pod->pod != HA_SCHED_NONE ? ha_fleet_tenant_of(v->fleet, pod)->sched : v->sched;
-
     for (uint32_t n = 0; n < ha_sched_n_nodes(v->sched); n++) {
         if (ha_sched_is_open(v->sched, v->state, n, HA_SCHED_ANY_CLASS) &&
-            ha_fleet_may_use(v->fleet, pod, n) &&
-            ha_sched_could_hold(own, n, pod->load)) {
+            ha_fleet_may_use(v->fleet, pod, n)) {
             return false;
         }
     }

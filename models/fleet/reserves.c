@@ -48,7 +48,6 @@ static void judge(struct ha_reserves *r, enum ha_reserve which,
     }
     r->has_pool_room[which] &= loss->n_no_room == loss->n_stranded && !leaves_none;
     r->grown_groups[which] |= loss->grown_groups;
-    r->stranded_classes |= loss->stranded_classes;
     r->stays_up[which] = r->stays_up[which] && loss->n_down == 0;
 }
 

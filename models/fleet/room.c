@@ -50,10 +50,22 @@ static const char *words_for(const struct ha_sched *sched,
     return "an extended resource";
 }
 
+/* Says how well a node's refusal explains a Pending pod, from 0 to 3. A full node is the
+ * best reason. A node that is too small even when it is empty matters only if no larger
+ * node has refused the pod. The filters after that of resources see only larger nodes. */
+static uint32_t weight_of(const struct ha_sched_node_verdict *row, bool is_large_enough)
+{
+    if (row->plugin == HA_SCHED_NODE_RESOURCES_FIT) {
+        return is_large_enough ? 3 : 1;
+    }
+    return row->plugin > HA_SCHED_NODE_RESOURCES_FIT ? 2 : 0;
+}
+
 const char *ha_tenant_short_of(const struct ha_sched *sched,
                                const struct ha_sched_verdict *refused)
 {
-    uint32_t count[HA_SCHED_N_PLUGINS][MOST_REASONS] = {{0}};
+    const struct ha_sched_load load = ha_sched_pod_load(sched, refused->pod);
+    uint32_t count[4][HA_SCHED_N_PLUGINS][MOST_REASONS] = {{{0}}}; /* by weight */
     const struct ha_sched_node_verdict *best = NULL;
     uint32_t most = 0;
 
@@ -66,10 +78,9 @@ const char *ha_tenant_short_of(const struct ha_sched *sched,
         if (row->is_absent || row->plugin == HA_SCHED_NONE) {
             continue;
         }
-        /* a full node comes before a rule */
-        const uint32_t n =
-            ++count[row->plugin][row->reasons % MOST_REASONS] +
-            (row->plugin == HA_SCHED_NODE_RESOURCES_FIT ? refused->n_nodes : 0);
+        const uint32_t weight = weight_of(row, ha_sched_could_hold(sched, i, &load));
+        const uint32_t n = ++count[weight][row->plugin][row->reasons % MOST_REASONS] +
+                           weight * refused->n_nodes;
 
         if (n > most) {
             most = n;
@@ -102,7 +113,9 @@ struct ha_refusal ha_plain_refusal(const struct ha_sched *sched,
 
     for (uint32_t n = 0; n < ha_sched_n_nodes(sched); n++) {
         if (ha_sched_is_in_scope(sched, state, n, scope)) {
-            count[ha_sched_load_lacks(sched, state, n, load)]++;
+            /* One full node outweighs all those that are too small. */
+            count[ha_sched_load_lacks(sched, state, n, load)] +=
+                ha_sched_could_hold(sched, n, load) ? ha_sched_n_nodes(sched) : 1;
         }
     }
     for (int r = 1; r < HA_SCHED_N_RESOURCES; r++) {

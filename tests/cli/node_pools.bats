@@ -199,3 +199,15 @@ strays() {
     nines fleet "${files[@]}" -f "$BATS_TEST_TMPDIR/other.yaml"
     says 'Enough nodes'
 }
+
+@test "a pool whose nodes are too small for a pod neither explains its shortage nor shares it" {
+    local small='{name: small, instanceType: m5.large, desiredCapacity: 6}'
+
+    eks "$small, {$BATCH, desiredCapacity: 3}" 3 '3, memory: 20Gi'
+    says 'runs out of memory in a node failure'
+    eks "$small, {name: gpu, instanceType: g5.xlarge, desiredCapacity: 3, availabilityZones: [eu-west-1a]}" \
+        3 '1}, limits: {nvidia.com/gpu: 1'
+    says 'Add 1 node to the pool gpu'
+    says 'the pods in gpu have no node in a second zone'
+    refute says 'several pools'
+}
