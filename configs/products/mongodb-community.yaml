@@ -22,15 +22,20 @@ operator:
         metadata: {name: $(metadata.name)}
         nines:
           product: mongodb
-          # Only one member can become the primary, or only two of three or more vote.
+          # A simulated member always votes and can lead. That is too hopeful if a member has
+          # no vote, or if only one member, or two of four or more, can become the primary.
           settings:
-            candidates:
-              $total: {$each: spec.memberConfig, add: =1, $unless: item.priority is 0}
+            oneCandidate:
+              $total: &candidates {$each: spec.memberConfig, add: =1, $unless: item.priority is 0}
               $if: [total is 1, spec.memberConfig.1]
               $value: too-few-for-failover
-            voters:
-              $total: {$each: spec.memberConfig, add: item.votes|=1}
-              $if: [total is 2, spec.memberConfig.2, spec.arbiters|=0 is 0]
+            twoCandidates:
+              $total: *candidates
+              $if: [total is 2, spec.memberConfig.3]
+              $value: too-few-for-failover
+            withoutVote:
+              $total: {$each: spec.memberConfig, add: =1, $if: item.votes is 0}
+              $unless: total is 0
               $value: too-few-for-failover
           keys:
             replicas: $key(spec.members)

@@ -14,7 +14,9 @@ onlyVotes:
           "nameEnd=arbiter ",
           "component=hidden ", "nameEnd=hidden "]
 refuse: {marks: [too-few-for-failover]}  # from mongodb-community.yaml
-because: its memberConfig leaves too few members that vote or can become the primary
+because: >-
+  its memberConfig leaves too few members that vote or can become the primary, and nines
+  simulates only equal members
 behaviour: quorum
 traits: [holdsState, opensAlone]
 failover:

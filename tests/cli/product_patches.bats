@@ -210,3 +210,14 @@ ROWS
         [ "$code" = 0 ] || err_has 'its memberConfig leaves too few'
     done
 }
+
+@test "five members of MongoDB do not pass a drain if three vote, or two can lead" {
+    local mute='{votes: 0, priority: "0"}' passive='{priority: "0"}'
+
+    for row in "2 {votes: 1}, $mute, $mute" "2 $passive, $passive, $passive" "0 {votes: 1}, $passive, $passive"; do
+        resource mongodbcommunity.mongodb.com MongoDBCommunity \
+            "members: 5, memberConfig: [{votes: 1}, {votes: 1}, ${row#* }]" >a.yaml
+        nines show a.yaml
+        expect_code "${row%% *}"
+    done
+}
