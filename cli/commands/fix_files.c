@@ -149,6 +149,10 @@ static uint32_t list_left_of(const struct ha_lint *lint, struct form form,
                     "%s is %s only as a preference, because " HA_LABEL_RISK ".\n",
                     name_of(lint->arena, f), form.state);
             tell_lossy_step(lint, f, form, is_sliced, *request);
+            fputs(
+                "    A spread over nodes stays hard, and can leave pods Pending if "
+                "some nodes are too small or full. Add your nodes with -f to check.\n",
+                stderr);
         }
         if (f->ignored != NULL || (has_result && ha_lint_is_patched(f))) {
             continue;

@@ -26,6 +26,7 @@ write() { nines lint "$@" --no-price --write --fail-on never && expect_code 0; }
         # shellcheck disable=SC2086 # a command and its flags
         nines $command "$t/a.yaml" --write
         err_has "written only as a preference"
+        err_has "can leave pods Pending"
         refute grep Risk "$t/a.yaml"
         cp "$t/a.yaml" "$t/soft.yaml"
         follow
