@@ -99,6 +99,7 @@ int ha_refuse_miscased_kind(const struct ha_yaml *object, struct sim_err *err)
     static const char *const names[] = {"Deployment",
                                         "StatefulSet",
                                         "Service",
+                                        "ConfigMap",
                                         "PodDisruptionBudget",
                                         "PersistentVolumeClaim",
                                         "HorizontalPodAutoscaler",

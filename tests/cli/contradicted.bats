@@ -359,3 +359,10 @@ plane() {
     says "--set workloads.db.behaviour=quorum,workloads.web.discovers=true (a majority)"
     says "--set workloads.db.needs=3 (more pods)"
 }
+
+@test "a ConfigMap with a miscased kind is refused, as its settings may decide the verdict" {
+    etcd 3 "$(rules kv)" | file kv.yaml
+    file settings.yaml <<<'{apiVersion: v1, kind: Configmap, metadata: {name: kv}}'
+    ends 2 "$t/kv.yaml" -f "$t/settings.yaml"
+    err_has 'write kind: ConfigMap'
+}
