@@ -80,7 +80,7 @@ struct ha_fleet {
      * spares; and zeros, for plain_places.c to count in. */
     uint32_t *origin;
     int64_t *n_peers_on;
-    /* For the same nodes: a zone outage that was played has stranded one of its pods. */
+    /* For the same nodes: a played zone outage has stranded one of its pods. */
     bool *has_stranded;
     /* For ha_fleet_pack: by node, its turn to be taken into use; and the last turn that
      * has come. */

@@ -50,9 +50,10 @@ static const char *words_for(const struct ha_sched *sched,
     return "an extended resource";
 }
 
-/* Says how well a node's refusal explains a Pending pod, from 0 to 3. A full node is the
- * best reason. A node that is too small even when it is empty matters only if no larger
- * node has refused the pod. The filters after that of resources see only larger nodes. */
+/* Says how well a node's refusal explains a Pending pod, from 0 to 3. A full node is
+ * the best reason. A node that is too small even when it is empty matters only if no
+ * larger node has refused the pod. The filters that follow the one for resources see
+ * only larger nodes. */
 static uint32_t weight_of(const struct ha_sched_node_verdict *row, bool is_large_enough)
 {
     if (row->plugin == HA_SCHED_NODE_RESOURCES_FIT) {
