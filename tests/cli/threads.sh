@@ -13,5 +13,5 @@ store=$(mktemp -u)
     --method crude -j 4 --store "$store" >/dev/null
 rm -f "$store"
 echo "threads: sweep clean"
-"$NINES" audit configs/reviews/shop.yaml --years 1 --method crude -j 4 --fail-on never >/dev/null
+"$NINES" audit configs/reviews/shop.yaml --years 1 --method crude -j 4 >/dev/null
 echo "threads: audit clean"
