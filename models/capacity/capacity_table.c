@@ -79,7 +79,7 @@ static void fill_pool(const char **cell, struct sim_arena *arena,
         frac > 0 ? TEXT("%.0f%% %s", 100 * frac, ha_resource_words[r]) : "-";
     cell[TODAY] = TEXT("%u", p->n_nodes);
     for (enum ha_reserve k = HA_RESERVE_NODE; k <= c->today.aim; k++) {
-        cell[MINIMUM + k] = pool_count(arena, c, k, i);
+        cell[MINIMUM + (int)k] = pool_count(arena, c, k, i);
     }
     if (row->months != NULL) {
         cell[RUNS_OUT] = full == c ? "now" : "-";
@@ -114,7 +114,7 @@ static void fill_cluster(const char **cell, struct sim_arena *arena,
         return;
     }
     for (enum ha_reserve k = HA_RESERVE_FIT; k <= c->today.aim; k++) {
-        cell[MINIMUM + k] = ha_count_cell(arena, &c->needed[k]);
+        cell[MINIMUM + (int)k] = ha_count_cell(arena, &c->needed[k]);
     }
     cell[BOTTLENECK] = ha_shortage_words(size->short_of);
 }
