@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The behaviour `leader`: one pod holds a Lease on the host's API and does the work.
- * The syncer of a vCluster is such a program. With one replica there is no lease.
+ * The syncer of a vCluster is such a program. With one replica it has no lease.
  *
  * lease_phases.c has the phases of the lease and its candidates. A holder that gives up
  * exits, and with it the container, with all its programs.
@@ -10,6 +10,10 @@
  * happens after container restarts, and when a StatefulSet creates a pod again under
  * its old name. The replacement of a Deployment's pod has another name and waits. A
  * graceful stop releases the lease only if the program says so.
+ *
+ * An ordinary controller differs from the syncer in two ways. It takes a lease even
+ * when it runs alone. And each of its processes has a new identity, so that a restarted
+ * holder waits for its own old lease like any other candidate.
  *
  * The primary of a database is such a holder, too. Its program has a failover time in
  * place of the times of a Lease, and may keep its lock elsewhere. An application inside
@@ -21,7 +25,8 @@
  * controllers do nothing until people restart the container.
  *
  * Sources: loft-sh/vcluster pkg/leaderelection/leaderelection.go,
- * cmd/vcluster/cmd/start.go; client-go tools/leaderelection.
+ * cmd/vcluster/cmd/start.go; client-go tools/leaderelection; controller-runtime
+ * pkg/leaderelection/leader_election.go (the identity ends in a new UUID).
  */
 #include "models/workloads/leader.h"
 
@@ -49,6 +54,16 @@ static const struct lease_plan *plan_of(const struct ha_world *v)
 static bool has_lease(const struct ha_world *v)
 {
     return v->p->constants != NULL;
+}
+
+/* Is the program an ordinary controller? The syncer is a guest of the API's container.
+ * A database has a failover time, and either its own lock or data. */
+static bool is_controller(const struct ha_program *program)
+{
+    const bool is_database =
+        program->failover.is_set && (program->has_own_lock || program->holds_state);
+
+    return !program->is_guest && !is_database;
 }
 
 /* The system that keeps the lease answers. */
@@ -94,7 +109,8 @@ static void make_plan(const struct ha_world_plan *plan, struct ha_program_plan *
 {
     const struct ha_program *program = p->program;
 
-    if (program->workload->replicas < 2 || !plan->has_leases) {
+    if ((program->workload->replicas < 2 && !is_controller(program)) ||
+        !plan->has_leases) {
         return;
     }
     struct lease_plan *out = sim_arena_calloc(b->arena, 1, sizeof(*out));
@@ -167,11 +183,14 @@ static void stopped(struct ha_world *v, uint32_t pod, enum ha_stop how)
 /* A new process with the name that is in the lease takes it back at its first try. */
 static void reconcile_holder(struct ha_world *v)
 {
-    const struct ha_lease_row *row = ha_lease_row(v);
+    struct ha_lease_row *row = ha_lease_row(v);
 
     if (row->holder == HA_NO_POD || !ha_process_is_up(v, row->holder)) {
         if (row->phase != HA_LEASE_OPEN) {
             lose_controllers(v);
+        }
+        if (is_controller(v->p->program)) { /* no later process has this identity */
+            row->holder = HA_NO_POD;
         }
     } else if (row->phase != HA_LEASE_HELD && !row->has_controllers &&
                can_try(v, row->holder)) {
@@ -336,6 +355,7 @@ static int explain(const struct ha_world *v, uint32_t timer, uint32_t pod, char 
     }
     /* A holder whose container has restarted meanwhile has nothing left to give up. */
     if (timer == HA_LEASE_NEXT_PHASE && ha_lease_row(v)->phase == HA_LEASE_EXPIRING &&
+        !is_controller(v->p->program) &&
         (holder == HA_NO_POD || v->k->pod[holder].stage != HA_POD_CRASHED)) {
         return snprintf(
             text, size, "nobody renews the %s: its holder %s", v->p->leader_title,

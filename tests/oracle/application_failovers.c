@@ -362,6 +362,39 @@ Test(application_failovers, a_lease_is_taken_over_in_17_seconds)
     expect_mean(down, 17.4, 0.45);
 }
 
+/* Kills the leader's process. Its container restarts within seconds. */
+static struct sample crash_leaders(const char *name)
+{
+    struct sample down = {0};
+
+    for (uint64_t seed = 1; seed <= N_SEEDS; seed++) {
+        begin(seed);
+        begin_planned(HA_FM_POD_CRASH, leader_of(name));
+        add(&down, downtime_until(DAY_S));
+    }
+    return down;
+}
+
+/* The restarted process has a new identity, so this takes as long as a lost node. */
+Test(application_failovers, a_crashed_controller_does_not_take_its_lease_back)
+{
+    LOAD(APPS "controller.yaml", NULL, NULL);
+    const struct sample down = crash_leaders("manager");
+
+    cr_expect_geq(down.least, 13);
+    expect_mean(down, 17.4, 0.45);
+}
+
+/* The new process counts the whole lease of 15 s from its first look at it. */
+Test(application_failovers, a_single_controller_waits_for_its_own_lease)
+{
+    LOAD(APPS "controller.yaml", NULL, "Deployment/manager.spec.replicas=1");
+    const struct sample down = crash_leaders("manager");
+
+    cr_expect_geq(down.least, 15);
+    cr_expect_lt(down.sum / down.n, 40);
+}
+
 Test(application_failovers, a_released_lease_is_taken_over_in_2_seconds)
 {
     struct sample down = {0};
