@@ -14,7 +14,7 @@
  *
  * Deployed etcd: a StatefulSet beside the control plane. Every API server can use
  * every member through the Service, so a replica needs the cluster, not a particular
- * member. Connections to a node that fell silent hang for up to 40 s; they count as
+ * member. Connections to a node that fell silent hang for about 11 s; they count as
  * failing requests (HA_DATA_STICKY). So do those to a member that hears no leader
  * (links.c). No PodDisruptionBudget of the chart covers these
  * pods.

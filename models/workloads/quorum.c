@@ -6,10 +6,11 @@
  *
  * Clients that connect to all M members lose the requests on connections that hang:
  *
- *   - 1/M for each member whose node has fallen silent, until keepalive ends the
- *     connections (at most 40 s);
+ *   - 1/M for each member whose node has fallen silent, until the connections time out
+ *     after about 11 s (quorum_plan.c);
  *   - after that, until the member leaves the Service's endpoints: the new connections
- *     that are sent to this member again;
+ *     that are sent to this member again. A client that lists the members' addresses
+ *     has no such phase, because it uses only those that it is connected to;
  *   - while the host's DNS is down: 1/M for each member that has ended, since nobody
  *     can connect again.
  *
@@ -17,9 +18,6 @@
  * simulated, it reports the share of endpoints that do not serve.
  *
  * Not modelled: clients of a member whose process alone restarts need about a second.
- *
- * Source: k8s.io/apiserver pkg/storage/storagebackend/factory/etcd3.go (keepalive 30
- * + 10 s).
  */
 #include "models/workloads/quorum.h"
 
@@ -101,7 +99,7 @@ double ha_quorum_hanging_share(const struct ha_world *v)
         n_endpoints += is_endpoint;
         n_moved += is_endpoint && !hangs && is_silent(v, pod);
     }
-    if (n_moved == 0) {
+    if (n_moved == 0 || v->p->program->workload->service == NULL) {
         return (double)n_hanging / n;
     }
     return (n_hanging + (double)n_moved * n_moved / n_endpoints) / n;

@@ -11,10 +11,15 @@
 #include "models/workloads/quorum.h"
 #include "models/workloads/slow_fsync.h"
 
-/* kube-apiserver's etcd client: keepalive every 30 s, 10 s to answer. The time since
- * the last ping is unknown (factory/etcd3.go). */
+/* A busy connection to a silent member hangs for this long. kube-apiserver gives its
+ * etcd client a keepalive timeout of 10 s (factory/etcd3.go). gRPC also sets that as
+ * the socket's TCP_USER_TIMEOUT (grpc-go v1.72.1,
+ * internal/transport/http2_client.go:270). So Linux closes the connection 10 s after
+ * the first request that is not acknowledged, and does not wait for the next keepalive
+ * ping. Real connections ended after about 11 s
+ * (tests/data/timing/apiserver_member_loss.csv). */
 #define STICKY_MIN_S 10.0
-#define STICKY_MAX_S 40.0
+#define STICKY_MAX_S 12.0
 /* One to three container restarts of about 30 s, then a learner's catch-up of about
  * a minute (vCluster documentation, embedded etcd). */
 #define REFILL_MIN_S (30.0 + 60.0)
