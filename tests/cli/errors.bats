@@ -104,7 +104,7 @@ EOF
     volumes=controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim
     nines run -v configs/designs/guide-corrected.yaml --years 1 --method crude \
         --set $volumes.retentionPolicy=Delete --set 'snapshots.auto.schedule=0 * * * *'
-    out_has "retentionPolicy has no effect here: it matters only when a cluster is deleted"
+    out_has "retentionPolicy has no effect here: the retention policy matters only when a cluster is deleted"
     out_has "snapshots has no effect here: vCluster takes no snapshots of this store"
     nines run -v configs/designs/guide-corrected.yaml --years 1 --method crude
     refute grep "no effect" <<<"$out"
