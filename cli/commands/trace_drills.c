@@ -12,6 +12,7 @@
 #include "cli/console/error.h"
 #include "cli/console/signals.h"
 #include "cli/views/survival_view.h"
+#include "models/drills/outcome_drills.h"
 #include "models/drills/region_drill.h"
 #include "models/drills/scenario.h"
 #include "models/text/input_faults.h"
@@ -214,6 +215,13 @@ static int play_losses(struct cli_trace_flags *a, const struct ha_target *target
                 &arena, target, &survival,
                 kind == HA_LOSE_ZONES ? &survival.any_zone : &survival.loss[k]);
         }
+    }
+    /* With --for, the node may be back sooner than in the drills of the outcomes. */
+    if ((request.losses & HA_LOSE_NODE) != 0 && request.for_s < 0) {
+        const struct ha_outcomes all = ha_outcomes_measure(target, request.service);
+
+        answer.partial_failures =
+            ha_partial_failures_words(&arena, &all, &target->design);
     }
     cli_other_reading_lose(&other, &subject, &request);
 

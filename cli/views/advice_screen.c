@@ -107,6 +107,7 @@ void cli_add_findings(struct cli_advice_screen *s)
     const struct ha_summary *summary = d->summary;
     const char *help = summary->why != NULL ? ha_cause_advice(d->gap.cause) : "";
     const uint32_t n_columns = cli_screen_designs(s);
+    const char *failover = ha_failover_line(d, n_columns);
 
     cli_note(&s->screen, CLI_MUST, "Until then", summary->until_then);
     cli_note(&s->screen, CLI_MUST, "Left out", d->premises.left_out);
@@ -128,7 +129,9 @@ void cli_add_findings(struct cli_advice_screen *s)
              "Why", summary->why);
     cli_note(&s->screen, CLI_MAY, "Why",
              *help != '\0' ? TEXT("%s.", ha_capital(ARENA, help)) : NULL);
-    cli_note(&s->screen, CLI_NEARLY_MUST, "Failover", ha_failover_line(d, n_columns));
+    /* The two parts of a failover take two lines, which must not displace the steps. */
+    s->screen.n_extra_lines = failover != NULL;
+    cli_note(&s->screen, CLI_NEARLY_MUST, "Failover", failover);
     cli_note(&s->screen, CLI_NEARLY_MUST, "Failover", summary->timeout_price);
     cli_note(&s->screen, d->row[d->chosen].lacks_loss ? CLI_MUST : CLI_NEARLY_MUST,
              "Option", summary->option.text);

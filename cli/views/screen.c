@@ -193,7 +193,8 @@ static void take_out(struct cli_screen *s, uint32_t i)
 static void give_way(struct cli_screen *s)
 {
     for (enum cli_weight weight = CLI_MAY; weight < CLI_MUST; weight++) {
-        const uint32_t most = weight == CLI_MAY ? MAY_LINES : MOST_LINES;
+        const uint32_t most =
+            (weight == CLI_MAY ? MAY_LINES : MOST_LINES) + s->n_extra_lines;
         bool is_in_list = false;
 
         for (uint32_t i = s->n; i-- > 0 && (is_in_list || count_lines(s) > most);) {
@@ -224,10 +225,10 @@ void cli_screen_confine(struct cli_screen *s)
     bool has_warning = false;
 
     give_way(s);
-    if (count_lines(s) <= MOST_LINES) {
+    if (count_lines(s) <= MOST_LINES + s->n_extra_lines) {
         return;
     }
-    while (s->n > 1 && count_lines(s) >= MOST_LINES) {
+    while (s->n > 1 && count_lines(s) >= MOST_LINES + s->n_extra_lines) {
         uint32_t at = 1;
 
         for (uint32_t i = 1; i < s->n; i++) {

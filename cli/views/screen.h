@@ -31,7 +31,8 @@ struct cli_sentence {
 /* Begins as zeros, with its document. */
 struct cli_screen {
     struct cli_document *doc;
-    bool is_below; /* set by the view; new sentences take it */
+    bool is_below;          /* set by the view; new sentences take it */
+    uint32_t n_extra_lines; /* that the view allows beyond the usual limit */
     uint32_t n, n_rows, n_columns, n_warnings;
     struct cli_sentence sentence[CLI_SCREEN_SENTENCES];
     const char *cell[CLI_SCREEN_ROWS][CLI_SCREEN_COLUMNS];

@@ -151,7 +151,7 @@ static void add_verdict(struct cli_document *doc, const struct cli_survival_answ
     }
     cli_add(doc, "%s stays up.", ha_short(service, NAME_WIDTH).s)->role = CLI_GOOD;
     if (stops->longest_s > 0) {
-        cli_add(doc, " A failover takes at most %s.", ha_about(stops->longest_s, 2).s);
+        cli_add(doc, " It pauses for at most %s.", ha_about(stops->longest_s, 2).s);
     }
 }
 
@@ -192,6 +192,10 @@ static void document(struct cli_document *doc, const void *answer)
     }
     if (s->any_zone.service[0].n > 0) {
         add_verdict(doc, a, &s->any_zone);
+    }
+    if (a->partial_failures != NULL) {
+        cli_below(doc, "If the worst node fails, %s.", a->partial_failures);
+        doc->last->is_folded = true;
     }
     cli_add_subject(doc, a->subject);
     if (s->n_placements > 0) {

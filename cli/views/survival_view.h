@@ -14,6 +14,8 @@ struct cli_survival_answer {
     struct ha_region_losses regions; /* none, for a design in one region */
     /* By ha_loss_kind: the verdict on each failure that was played. */
     struct ha_judgement judgement[HA_LOSE_ZONES + 1];
+    /* The requests that still fail after a node failure, as a clause; or NULL. */
+    const char *partial_failures;
 };
 
 extern const struct cli_view cli_survival_view;

@@ -74,6 +74,10 @@ static json_t *measures_of(const struct ha_measuring *m)
                             "value_s", cli_json_number(m->value_s[i]), "expected",
                             range_of(&m->measure[i]), "met",
                             ha_measure_is_met(&m->measure[i], m->value_s[i])));
+        if (m->measure[i].kind == HA_MEASURE_FAILING) {
+            cli_json_set(json_array_get(list, i), "largest_share",
+                         cli_json_number(m->largest_share[i]));
+        }
     }
     return list;
 }

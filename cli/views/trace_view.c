@@ -247,12 +247,18 @@ static const char *value_words(const struct ha_measure *measure, double value_s,
 }
 
 static void add_measured(struct cli_document *doc, const struct ha_measure *measure,
-                         double value_s)
+                         double value_s, double largest_share)
 {
     const bool is_met = ha_measure_is_met(measure, value_s);
     struct ha_text text;
 
     cli_row(doc, ha_measure_words(measure), value_words(measure, value_s, &text));
+    if (measure->kind == HA_MEASURE_FAILING && largest_share > 0) {
+        cli_add(doc, " (up to %.0f%% while the service is up)",
+                fmax(100 * largest_share, 1));
+    } else if (measure->kind == HA_MEASURE_FAILED && value_s > 0 && isfinite(value_s)) {
+        cli_add(doc, " (as time of a full outage)");
+    }
     if (measure->has_range) {
         cli_add(doc, "   %s", is_met ? "✓" : "✗")->role = is_met ? CLI_GOOD : CLI_BAD;
         cli_add(doc, " expected %s", cli_expected(doc, measure));
@@ -292,7 +298,8 @@ static void add_drill(struct cli_document *doc, const struct cli_trace_answer *a
     }
     cli_block(doc, CLI_VALUES)->column[0].least = 30;
     for (uint32_t i = 0; i < a->measured->n; i++) {
-        add_measured(doc, &a->measured->measure[i], a->measured->value_s[i]);
+        add_measured(doc, &a->measured->measure[i], a->measured->value_s[i],
+                     a->measured->largest_share[i]);
     }
     if (t->target->design.has_control_plane && ha_trace_count(t, HA_SERVICE_DATA) > 0) {
         add_lost_writes(doc, &t->target->backup);

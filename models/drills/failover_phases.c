@@ -140,7 +140,7 @@ static enum ha_phase phase_of_program(const struct stopwatch *w,
             return HA_PHASE_TAKEOVER;
         }
         /* An application's "lease" may stand for an operator's health check. */
-        return v.plan->design->has_control_plane ? HA_PHASE_LEASE : HA_PHASE_DETECTION;
+        return p->program->failover.is_set ? HA_PHASE_DETECTION : HA_PHASE_LEASE;
     }
     if (!w->pause->is_failover) { /* the pod is ready, but not yet in use */
         return HA_PHASE_POD_START;
@@ -176,8 +176,10 @@ static void look(void *context, const struct sim_run *run, struct sim_event *eve
     const struct ha_world v = ha_world_view(&k);
 
     count_time(w, event->time_s);
-    w->needs_node |=
-        w->phase == HA_PHASE_REROUTING && ha_infra_node_faults(&k.infra, w->node) == 0;
+    if (w->phase != NO_WAIT && ha_infra_node_faults(&k.infra, w->node) == 0) {
+        w->needs_node |= w->phase == HA_PHASE_REROUTING;
+        w->found.has_restart = true;
+    }
     w->phase = NO_WAIT;
     if (w->follows_pod) {
         const struct ha_world own =

@@ -40,6 +40,7 @@ extern const struct ha_phase_name ha_phase_names[HA_N_PHASES];
 struct ha_phases {
     double total_s;
     double phase_s[HA_N_PHASES];
+    bool has_restart; /* The failed node restarted before the wait was over. */
 };
 
 #define HA_POD_RETURN HA_N_OUTCOMES

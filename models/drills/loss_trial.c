@@ -62,6 +62,9 @@ static void look(void *context, const struct sim_run *run, struct sim_event *eve
 {
     struct ha_trial *t = context;
 
+    if (t->measuring != NULL) {
+        ha_measuring_look(t->measuring, run, event->time_s);
+    }
     if ((event->down_after & ~t->lacking) != 0) {
         const struct ha_kube k = ha_kube_view_const(&t->drill->plan->kube, run);
 
@@ -178,7 +181,8 @@ struct ha_trial ha_trial_begin(const struct ha_drill *drill,
 /* ---- losses ---- */
 
 /* Follows a loss until all is healthy, or the watch is over. After that, only an outage
- * of the judged service is followed, in steps that double. */
+ * of the judged service or a measured partial failure is followed, in steps that
+ * double. */
 static void follow(struct ha_trial *t)
 {
     const struct ha_survival_request *r = t->request;
@@ -187,7 +191,8 @@ static void follow(struct ha_trial *t)
 
     ha_drill_follow(t->drill, t->script, lost_s + r->watch_s);
     while (!r->ends_at_down && now_s(t) < end_s &&
-           (find_down(t) >> r->service & 1) != 0) {
+           ((find_down(t) >> r->service & 1) != 0 ||
+            (t->measuring != NULL && ha_measuring_is_partial(t->measuring)))) {
         sim_script_play(t->script, fmin(2 * now_s(t) - lost_s + 1, end_s));
     }
 }

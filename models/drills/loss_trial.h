@@ -9,6 +9,7 @@
 #ifndef HA_LOSS_TRIAL_H
 #define HA_LOSS_TRIAL_H
 
+#include "models/drills/measure.h"
 #include "models/drills/survival.h"
 #include "models/drills/worst_node.h"
 
@@ -37,6 +38,9 @@ struct ha_trial {
     /* Bit i is set if service i has been down because it had too few pods. */
     uint32_t lacking;
     struct ha_loss_outcome outcome;
+    /* If this is not NULL, it sees each event of the trial. The caller begins and ends
+     * it. */
+    struct ha_measuring *measuring;
 };
 
 /* Installs the pods with this seed, drains one node, and returns the resulting state.

@@ -12,7 +12,6 @@
 #include "models/analysis/quantities.h"
 #include "models/workloads/leader.h"
 #include "models/workloads/quorum.h"
-#include "models/workloads/services.h"
 
 /* ---- conditions ---- */
 
@@ -104,9 +103,11 @@ const struct ha_condition ha_conditions[] = {
      endpoint_is_gone},
     {"replicas-running", "as many pods of this kind run as are wanted", true, false,
      replicas_run},
-    {"etcd-leader", "etcd has a leader that works", false, false, etcd_has_leader},
-    {"etcd-quorum", "a majority of the etcd members is up and connected", false, false,
-     etcd_has_quorum},
+    [HA_UNTIL_ETCD_LEADER] = {"etcd-leader", "etcd has a leader that works", false,
+                              false, etcd_has_leader},
+    [HA_UNTIL_ETCD_QUORUM] = {"etcd-quorum",
+                              "a majority of the etcd members is up and connected",
+                              false, false, etcd_has_quorum},
     {"syncer-leader", "a syncer holds its lease", false, false, syncer_leads},
     {"controller-manager-leader", "a controller-manager holds its lease", false, false,
      kcm_leads},
@@ -114,6 +115,11 @@ const struct ha_condition ha_conditions[] = {
 
 uint32_t ha_measures_default(const struct ha_target *target, struct ha_measure *measure)
 {
+    static const struct ha_measure requests[] = {
+        {"failed requests", .kind = HA_MEASURE_FAILED},
+        {"some requests fail", .kind = HA_MEASURE_FAILING},
+        {"some DNS queries fail", HA_MEASURE_FAILING, .service = HA_SERVICE_DNS}};
+    const uint32_t n_requests = target->design.has_control_plane ? 3 : 2;
     const struct sim_model *model = target->model;
     uint32_t n =
         model->n_services < HA_MOST_MEASURES ? model->n_services : HA_MOST_MEASURES;
@@ -122,9 +128,8 @@ uint32_t ha_measures_default(const struct ha_target *target, struct ha_measure *
         measure[s] = (struct ha_measure){
             .name = model->service[s], .kind = HA_MEASURE_SERVICE, .service = s};
     }
-    if (target->design.counts_failed_requests && n < HA_MOST_MEASURES) {
-        measure[n++] =
-            (struct ha_measure){.name = "failed requests", .kind = HA_MEASURE_FAILED};
+    for (uint32_t i = 0; i < n_requests && n < HA_MOST_MEASURES; i++) {
+        measure[n++] = requests[i];
     }
     return n;
 }
@@ -176,15 +181,17 @@ static void look_at_pod(struct ha_measuring *m, uint32_t i, const struct ha_worl
     }
 }
 
-static void look_at_requests(struct ha_measuring *m, uint32_t i,
-                             const struct ha_world *v, double now_s)
+static void look_at_requests(struct ha_measuring *m, uint32_t i, const double *bad,
+                             double now_s)
 {
-    double bad[HA_MOST_SERVICES];
+    const double weight = m->measure[i].kind == HA_MEASURE_FAILED ? m->share[i] : 1;
 
     if (m->since_s[i] >= 0) {
-        m->value_s[i] += m->share[i] * (now_s - m->since_s[i]);
+        m->value_s[i] += weight * (now_s - m->since_s[i]);
     }
-    (void)ha_services_down(v, bad);
+    if (m->share[i] < 1 && now_s > m->since_s[i]) {
+        m->largest_share[i] = fmax(m->largest_share[i], m->share[i]);
+    }
     m->share[i] = bad[m->measure[i].service];
     m->since_s[i] = m->share[i] > 0 ? now_s : -1;
 }
@@ -210,18 +217,31 @@ void ha_measuring_look(struct ha_measuring *m, const struct sim_run *run, double
     }
     const struct ha_kube k = ha_kube_view_const(&m->drill->plan->kube, run);
     const struct ha_world v = ha_world_view(&k);
+    double bad[HA_MOST_SERVICES];
 
+    m->drill->target.model->degraded(m->drill->plan, run, bad);
     for (uint32_t i = 0; i < m->n; i++) {
         if (m->pod[i] == UINT32_MAX) {
             m->value_s[i] = HUGE_VAL;
         } else if (m->measure[i].kind == HA_MEASURE_POD) {
             look_at_pod(m, i, &v, now_s);
-        } else if (m->measure[i].kind == HA_MEASURE_FAILED) {
-            look_at_requests(m, i, &v, now_s);
+        } else if (m->measure[i].kind == HA_MEASURE_FAILED ||
+                   m->measure[i].kind == HA_MEASURE_FAILING) {
+            look_at_requests(m, i, bad, now_s);
         } else if (m->measure[i].kind == HA_MEASURE_UNTIL) {
             look_at_condition(m, i, &v, now_s);
         }
     }
+}
+
+bool ha_measuring_is_partial(const struct ha_measuring *m)
+{
+    bool is_partial = false;
+
+    for (uint32_t i = 0; i < m->n; i++) {
+        is_partial |= m->share[i] > 0 && m->share[i] < 1;
+    }
+    return is_partial;
 }
 
 /* Recovery point: the writes since the last backup are lost with the data. */

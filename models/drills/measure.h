@@ -11,6 +11,7 @@
 enum ha_measure_kind {
     HA_MEASURE_SERVICE, /* total downtime of a service */
     HA_MEASURE_FAILED,  /* its failed requests: time, weighted by their share */
+    HA_MEASURE_FAILING, /* total time in which some or all of its requests fail */
     HA_MEASURE_POD,     /* total time during which a pod does not run */
     HA_MEASURE_UNTIL,   /* how long a condition did not hold */
     HA_MEASURE_LOST     /* writes lost with the data: the greatest age of a backup */
@@ -27,6 +28,8 @@ struct ha_condition {
 };
 /* Ends with a row without a word. */
 extern const struct ha_condition ha_conditions[];
+/* The indexes of the conditions that nines measures by itself. */
+enum { HA_UNTIL_ETCD_LEADER = 5, HA_UNTIL_ETCD_QUORUM };
 
 struct ha_measure {
     const char *name;
@@ -38,7 +41,7 @@ struct ha_measure {
     double at_least_s, at_most_s; /* both infinite: it is expected never to happen */
 };
 
-/* The downtime of each service, and the failed requests of an application's judged one,
+/* The downtime of each service, and the failed requests of the judged one and of DNS,
  * for drills that measure nothing else. Returns their number. */
 uint32_t ha_measures_default(const struct ha_target *target,
                              struct ha_measure *measure);
@@ -52,7 +55,9 @@ struct ha_measuring {
     double value_s[HA_MOST_MEASURES]; /* infinity: it never happened */
     double since_s[HA_MOST_MEASURES]; /* down, or not true, since; negative: it is */
     double share[HA_MOST_MEASURES];   /* of the requests that fail since then */
-    uint32_t pod[HA_MOST_MEASURES];   /* whoever had the role at the first step */
+    /* The largest share of requests that has failed while the service was up. */
+    double largest_share[HA_MOST_MEASURES];
+    uint32_t pod[HA_MOST_MEASURES]; /* whoever had the role at the first step */
 };
 
 /* The first step comes now: finds the pods that are measured. */
@@ -60,7 +65,9 @@ void ha_measuring_begin(struct ha_measuring *m, const struct sim_run *run,
                         double now_s);
 /* To be called after each event. */
 void ha_measuring_look(struct ha_measuring *m, const struct sim_run *run, double now_s);
-/* The drill is over: fills value_s. */
+/* Do some requests to a measured service fail now, although it is up? */
+bool ha_measuring_is_partial(const struct ha_measuring *m);
+/* The drill is over: fills value_s. Only the kinds SERVICE and LOST need a trace. */
 void ha_measuring_end(struct ha_measuring *m, const struct ha_trace *trace);
 
 /* Is the value in the expected range? True without one. */

@@ -10,11 +10,15 @@
  *
  *     nines trace FILE --do "node-crash=etcd leader" --repeat 100
  *
+ * The same drills time etcd's election, and the partial failure: the service is up, but
+ * the requests that still go to the dead node fail. That needs no leader to be lost, so
+ * its time and its share are each the largest median of any suspect.
+ *
  * A system outside the cluster has no pods to drill. If the loss of one of its machines
  * stops the service for longer, the pause is that of the system.
  *
- * Leaves out: what drains do to the placement (survival.h has that), and the requests
- * that fail while a dead pod is still among the endpoints of a service that works.
+ * Leaves out: what drains do to the placement (survival.h has that), and the
+ * connections that hang on a lost machine of an outside system.
  */
 #include "models/drills/outcome_drills.h"
 
@@ -38,13 +42,24 @@
 #define ELECTION_S     1.2
 #define ELECTION_P95_S 1.7
 
-/* A node that may be the worst one, and what its crash did on each placement. */
+/* What a drill measures beside the downtime. An application has only the first. */
+enum { REQUESTS, DNS_QUERIES, ETCD_LEADER, ETCD_QUORUM, N_MEASURES };
+
+/* What the crash of one node did on one placement. The arrays are indexed by
+ * outcome. */
+struct crash {
+    uint32_t node;
+    uint32_t lacking; /* the services, as bits, that have too few pods without it */
+    bool loses_quorum;
+    double time_s[HA_N_OUTCOMES]; /* of a pause, or of the election */
+    double failing_s[HA_N_OUTCOMES], largest_share[HA_N_OUTCOMES];
+};
+
+/* A node that may be the worst one. */
 struct suspect {
     uint32_t program;
     bool is_leader;
-    uint32_t node[N];
-    uint32_t lacking[N]; /* the services, as bits, that have too few pods without it */
-    double pause_s[HA_N_OUTCOMES][N];
+    struct crash crash[N];
 };
 
 struct study {
@@ -52,6 +67,7 @@ struct study {
     uint32_t judged;
     struct ha_drill drill;
     struct ha_survival_request request;
+    struct ha_measure measure[N_MEASURES];
     uint32_t n_suspects;
     struct suspect *suspect;
 };
@@ -115,25 +131,53 @@ uint32_t ha_suspect_node(const struct ha_kube *k, uint32_t index, bool is_leader
     return ha_worst_node(k, program->workload->index, HA_NO_WORST_NODE);
 }
 
-/* Crashes the suspect's node on placement i. A trial follows only one service to the
- * end of its outage, so it is played again for another one that is down for longer. */
-static void crash(struct study *s, const struct ha_trial *start, struct suspect *own,
-                  uint32_t i)
+/* Plays one trial, and writes its measures to *m. */
+static struct ha_loss_outcome lose(const struct study *s, const struct ha_trial *start,
+                                   uint32_t node, struct ha_measuring *m)
 {
-    struct ha_loss_outcome loss = ha_trial_lose(start, HA_FM_HOST_FAIL, own->node[i]);
+    struct ha_trial trial = *start;
+
+    *m =
+        (struct ha_measuring){.drill = &s->drill,
+                              .n = s->target->design.has_control_plane ? N_MEASURES : 1,
+                              .measure = s->measure};
+    trial.measuring = m;
+    ha_measuring_begin(m, sim_script_run(start->script), start->from_s);
+
+    const struct ha_loss_outcome loss = ha_trial_lose(&trial, HA_FM_HOST_FAIL, node);
+
+    ha_measuring_end(m, NULL);
+    return loss;
+}
+
+/* Crashes own->node. A trial follows only one service to the end of its outage, so it
+ * is played again for another one that is down for longer. */
+static void crash(struct study *s, const struct ha_trial *start, struct crash *own)
+{
+    struct ha_measuring m;
+    struct ha_loss_outcome loss = lose(s, start, own->node, &m);
 
     for (enum ha_outcome_kind kind = 0; kind < HA_N_OUTCOMES; kind++) {
         const uint32_t service = service_of(s, kind);
+        const int clients = kind == HA_OUTCOME_DNS_PAUSE ? DNS_QUERIES : REQUESTS;
 
         if (service == HA_NO_PAUSE) {
             continue;
         }
         if (isinf(loss.downtime_s[service]) && service != s->request.service) {
             s->request.service = service;
-            loss = ha_trial_lose(start, HA_FM_HOST_FAIL, own->node[i]);
+            loss = lose(s, start, own->node, &m);
         }
-        own->pause_s[kind][i] = loss.downtime_s[service];
+        own->time_s[kind] = loss.downtime_s[service];
+        if (kind != HA_OUTCOME_CONTROL_PAUSE) { /* controllers have no clients */
+            own->failing_s[kind] = m.value_s[clients];
+            /* Without enough pods there is an outage, and no failover. */
+            own->largest_share[kind] =
+                (own->lacking >> service & 1) == 0 ? m.largest_share[clients] : 0;
+        }
     }
+    own->time_s[HA_OUTCOME_ELECTION] = m.value_s[ETCD_LEADER];
+    own->loses_quorum = m.value_s[ETCD_QUORUM] > 0;
 }
 
 /* Suspects that share a node share its drill. */
@@ -146,17 +190,17 @@ static void play_placement(struct study *s, uint32_t i)
 
     for (struct suspect *own = s->suspect; own < s->suspect + s->n_suspects; own++) {
         const struct suspect *first = s->suspect;
+        const uint32_t node = ha_suspect_node(&k, own->program, own->is_leader);
 
-        own->node[i] = ha_suspect_node(&k, own->program, own->is_leader);
-        own->lacking[i] = ha_lacking_services(&k, own->node[i], HA_NO_WORST_NODE);
-        while (first->node[i] != own->node[i]) {
+        own->crash[i].node = node;
+        while (first->crash[i].node != node) {
             first++;
         }
         if (first == own) {
-            crash(s, &start, own, i);
-        }
-        for (int kind = 0; kind < HA_N_OUTCOMES; kind++) {
-            own->pause_s[kind][i] = first->pause_s[kind][i];
+            own->crash[i].lacking = ha_lacking_services(&k, node, HA_NO_WORST_NODE);
+            crash(s, &start, &own->crash[i]);
+        } else {
+            own->crash[i] = first->crash[i];
         }
     }
     sim_script_free(start.script);
@@ -170,27 +214,59 @@ static struct ha_figure exactly(double typical_s, double tail_s)
     return (struct ha_figure){true, typical_s, tail_s, typical_s, .high_s = typical_s};
 }
 
-static struct ha_figure pause_of(const struct study *s, const struct suspect *suspect,
-                                 enum ha_outcome_kind kind)
+/* Returns the pause, or the election, that follows the crash of this suspect. */
+static struct ha_figure figure_of(const struct study *s, const struct suspect *suspect,
+                                  enum ha_outcome_kind kind)
 {
-    const double *pause_s = suspect->pause_s[kind];
+    double time_s[N];
     size_t rank[N];
 
-    gsl_sort_index(rank, pause_s, 1, N);
+    for (uint32_t i = 0; i < N; i++) {
+        time_s[i] = suspect->crash[i].time_s[kind];
+    }
+    gsl_sort_index(rank, time_s, 1, N);
 
-    const size_t median = rank[N / 2];
+    const struct crash *median = &suspect->crash[rank[N / 2]];
 
     return (struct ha_figure){
-        .is_known = suspect->node[median] != HA_NO_WORST_NODE,
-        .typical_s = pause_s[median],
-        .tail_s = pause_s[rank[N * 95 / 100]],
-        .low_s = pause_s[rank[N / 2 - MEDIAN_RANKS]],
-        .high_s = pause_s[rank[N / 2 + MEDIAN_RANKS]],
-        .is_failover = (suspect->lacking[median] >> service_of(s, kind) & 1) == 0,
+        .is_known = median->node != HA_NO_WORST_NODE,
+        .typical_s = median->time_s[kind],
+        .tail_s = time_s[rank[N * 95 / 100]],
+        .low_s = time_s[rank[N / 2 - MEDIAN_RANKS]],
+        .high_s = time_s[rank[N / 2 + MEDIAN_RANKS]],
+        .is_failover = kind == HA_OUTCOME_ELECTION
+                           ? !median->loses_quorum
+                           : (median->lacking >> service_of(s, kind) & 1) == 0,
         .is_leader = suspect->is_leader,
         .program = suspect->program,
-        .node = suspect->node[median],
-        .seed = s->request.seed + median};
+        .node = median->node,
+        .seed = s->request.seed + rank[N / 2]};
+}
+
+static struct ha_partial_failure worst_partial_failure(const struct study *s,
+                                                       enum ha_outcome_kind kind)
+{
+    struct ha_partial_failure worst = {0};
+
+    for (const struct suspect *own = s->suspect; own < s->suspect + s->n_suspects;
+         own++) {
+        double time_s[N];
+        double share[N];
+
+        for (uint32_t i = 0; i < N; i++) {
+            time_s[i] = own->crash[i].failing_s[kind];
+            share[i] = own->crash[i].largest_share[kind];
+        }
+        gsl_sort(time_s, 1, N);
+        gsl_sort(share, 1, N);
+        if (share[N / 2] > 0 && time_s[N / 2] > worst.median_s) {
+            worst.median_s = time_s[N / 2];
+            worst.p95_s = time_s[N * 95 / 100];
+        }
+        worst.largest_share = fmax(worst.largest_share, share[N / 2]);
+    }
+    SIM_CHECK(worst.largest_share < 1 && worst.median_s <= worst.p95_s);
+    return worst;
 }
 
 /* Returns the store if it is an outside system; NULL if its pods are simulated. */
@@ -235,7 +311,7 @@ static struct ha_figure measure_pause(const struct study *s, enum ha_outcome_kin
     struct ha_figure worst = outside_pause(s, service_of(s, kind));
 
     for (uint32_t i = 0; i < s->n_suspects; i++) {
-        const struct ha_figure own = pause_of(s, &s->suspect[i], kind);
+        const struct ha_figure own = figure_of(s, &s->suspect[i], kind);
 
         if (own.is_known && (!worst.is_known || own.typical_s > worst.typical_s ||
                              (worst.typical_s == 0 && own.tail_s > worst.tail_s))) {
@@ -243,9 +319,30 @@ static struct ha_figure measure_pause(const struct study *s, enum ha_outcome_kin
         }
     }
     worst.service = service_of(s, kind);
+    worst.partial = worst_partial_failure(s, kind);
     worst.is_failover &= worst.typical_s > 0;
     SIM_CHECK(worst.low_s <= worst.typical_s && worst.typical_s <= worst.tail_s);
     return worst;
+}
+
+/* There is an election only if etcd keeps its quorum without the leader's node. */
+static struct ha_figure measure_election(const struct study *s,
+                                         enum ha_outcome_kind kind)
+{
+    const struct ha_design *design = &s->target->design;
+    struct ha_figure election = {.is_known = false};
+
+    if (outside_store(design) == &ha_stores[HA_STORE_ETCD_EXTERNAL]) {
+        election = outside_pause(s, HA_SERVICE_API_READ);
+    }
+    for (const struct suspect *own = s->suspect; own < s->suspect + s->n_suspects;
+         own++) {
+        if (design->has_control_plane && own->is_leader &&
+            strcmp(design->program[own->program].name, HA_PROGRAM_STORE) == 0) {
+            election = figure_of(s, own, kind);
+        }
+    }
+    return election.is_known && election.is_failover ? election : (struct ha_figure){0};
 }
 
 static struct ha_figure measure_restore(const struct study *s,
@@ -281,7 +378,14 @@ static struct ha_figure measure_write(const struct study *s, enum ha_outcome_kin
 
 struct ha_outcomes ha_outcomes_measure(const struct ha_target *target, uint32_t judged)
 {
-    struct study s = {target, judged, .request = ha_survival_default(HA_LOSE_NODE)};
+    struct study s = {target, judged, .request = ha_survival_default(HA_LOSE_NODE),
+                      .measure = {[REQUESTS] = {.kind = HA_MEASURE_FAILING},
+                                  [DNS_QUERIES] = {.kind = HA_MEASURE_FAILING,
+                                                   .service = HA_SERVICE_DNS},
+                                  [ETCD_LEADER] = {.kind = HA_MEASURE_UNTIL,
+                                                   .condition = HA_UNTIL_ETCD_LEADER},
+                                  [ETCD_QUORUM] = {.kind = HA_MEASURE_UNTIL,
+                                                   .condition = HA_UNTIL_ETCD_QUORUM}}};
     struct ha_outcomes outcomes = {0};
 
     if (!ha_outcome_open_drill(&s.drill, target)) {
@@ -290,6 +394,7 @@ struct ha_outcomes ha_outcomes_measure(const struct ha_target *target, uint32_t 
     s.drill.target.own_model.explain = NULL; /* nobody reads the steps */
     s.request.skips_drain = true;
     s.request.watch_s = HA_STOP_S; /* by then, each pause has begun */
+    s.measure[REQUESTS].service = service_of(&s, HA_OUTCOME_SERVICE_PAUSE);
     list_suspects(&s);
     for (uint32_t i = 0; i < N; i++) {
         play_placement(&s, i);

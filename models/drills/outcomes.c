@@ -6,10 +6,8 @@
  */
 #include "models/drills/outcomes.h"
 
-#include <ctype.h>
 #include <math.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
@@ -59,8 +57,25 @@ void ha_outcome_span_add(struct ha_outcome_span *span, const struct ha_outcomes 
     }
 }
 
+bool ha_has_partial_failure(const struct ha_figure *pause)
+{
+    return pause->partial.median_s > pause->typical_s;
+}
+
+bool ha_has_own_election(const struct ha_outcomes *outcomes)
+{
+    const struct ha_figure *election = &outcomes->of[HA_OUTCOME_ELECTION];
+
+    return election->is_known &&
+           election->high_s < outcomes->of[HA_OUTCOME_SERVICE_PAUSE].low_s;
+}
+
 bool ha_outcome_varies(const struct ha_outcome_span *span, enum ha_outcome_kind kind)
 {
+    if (kind == HA_OUTCOME_ELECTION && !ha_has_own_election(&span->best) &&
+        !ha_has_own_election(&span->worst)) {
+        return false;
+    }
     return ha_outcome_is_better(&span->best.of[kind], &span->worst.of[kind]);
 }
 
@@ -69,7 +84,8 @@ bool ha_outcome_varies(const struct ha_outcome_span *span, enum ha_outcome_kind 
 /* Timeouts are set in seconds, so "77 s" says more than "1.3 min". */
 struct ha_text ha_pause_text(double time_s)
 {
-    struct ha_text text = ha_about(time_s, 2);
+    struct ha_text text =
+        isinf(time_s) ? (struct ha_text){"over 30 d"} : ha_about(time_s, 2);
 
     if (time_s >= 10 && time_s < 99.5) {
         snprintf(text.s, sizeof(text.s), "%.0f s", time_s);
@@ -97,20 +113,50 @@ struct ha_outcome_name ha_outcome_name(enum ha_outcome_kind kind,
 {
     const bool is_own = kind == HA_OUTCOME_SERVICE_PAUSE && !design->has_control_plane;
     const char *subject = is_own ? service : ha_outcome_rows[kind].subject;
+    const char *title = is_own ? service : ha_outcome_rows[kind].title;
     const char *verb = ha_outcome_rows[kind].verb;
     const size_t size = sizeof(struct ha_text);
     struct ha_outcome_name name;
 
     if (kind == HA_OUTCOME_CONTROL_PAUSE && !design->vcluster.has_syncer) {
         subject = "the controllers";
+        title = "Controllers";
         verb = "pause for";
     }
     snprintf(name.subject.s, size, "%.60s", ha_short(subject, 24).s);
     snprintf(name.clause.s, size, "%.60s %s", name.subject.s, verb);
-    snprintf(name.heading.s, size, "%s",
-             name.clause.s + (strncmp(subject, "the ", 4) == 0 ? 4 : 0));
-    if (!is_own) {
-        name.heading.s[0] = (char)toupper(name.heading.s[0]);
-    }
+    snprintf(name.heading.s, size, "%.60s %s", ha_short(title, 24).s, verb);
     return name;
+}
+
+struct ha_text ha_partial_failure_text(const struct ha_outcomes *outcomes,
+                                       enum ha_outcome_kind kind,
+                                       const struct ha_design *design)
+{
+    const struct ha_partial_failure *partial = &outcomes->of[kind].partial;
+    const char *requests = design->has_control_plane ? "API requests" : "requests";
+    struct ha_text text;
+
+    snprintf(text.s, sizeof(text.s), "up to %.0f%% of %s fail for %.20s",
+             fmax(100 * partial->largest_share, 1),
+             kind == HA_OUTCOME_DNS_PAUSE ? "DNS queries" : requests,
+             ha_pause_text(partial->median_s).s);
+    return text;
+}
+
+const char *ha_partial_failures_words(struct sim_arena *arena,
+                                      const struct ha_outcomes *outcomes,
+                                      const struct ha_design *design)
+{
+    const char *text = NULL;
+
+    for (enum ha_outcome_kind k = 0; k < HA_N_OUTCOMES; k++) {
+        if (ha_has_partial_failure(&outcomes->of[k])) {
+            const struct ha_text own = ha_partial_failure_text(outcomes, k, design);
+
+            text = text == NULL ? sim_arena_strdup(arena, own.s)
+                                : sim_arena_printf(arena, "%s, and %s", text, own.s);
+        }
+    }
+    return text;
 }

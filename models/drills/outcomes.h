@@ -29,9 +29,19 @@ enum ha_outcome_kind {
 struct ha_outcome_row {
     const char *key, *typical, *tail;
     uint32_t service;
-    const char *subject, *verb, *endless;
+    const char *subject, *title, *verb, *endless;
 };
 extern const struct ha_outcome_row ha_outcome_rows[HA_N_OUTCOMES];
+
+/* Describes the second part of a failover: the service is up, but some requests still
+ * go to the lost node and fail. All fields are 0 if that does not happen. This is no
+ * outcome of its own, so it never decides between designs. */
+struct ha_partial_failure {
+    /* The median and the 95th percentile of the time until all requests succeed. The
+     * time counts from the node's failure, and so includes a pause. */
+    double median_s, p95_s;
+    double largest_share; /* of the requests that fail at one time, outside a pause */
+};
 
 /* Holds one outcome of one design. It has no pointers, so it can be cached on disk. */
 struct ha_figure {
@@ -40,7 +50,7 @@ struct ha_figure {
     double typical_s, tail_s;
     double low_s, high_s; /* the 95% confidence interval of typical_s */
 
-    /* For a pause, the remaining fields describe the drill that gave the median. */
+    /* For a pause, the next fields describe the drill that gave the median. */
     /* True if other pods take over, and false if the service waits for a lost pod. */
     bool is_failover;
     /* True if the failed node ran the program's leader, and false if it was chosen for
@@ -52,6 +62,9 @@ struct ha_figure {
     /* The drill's seed. It is 0 if there is no drill, because a system outside the
      * cluster determines the pause. */
     uint64_t seed;
+
+    /* For a service with clients. Its worst node may differ from that of the pause. */
+    struct ha_partial_failure partial;
 };
 
 struct ha_outcomes {
@@ -75,7 +88,14 @@ void ha_outcome_span_add(struct ha_outcome_span *span, const struct ha_outcomes 
  * should have a column for it. */
 bool ha_outcome_varies(const struct ha_outcome_span *span, enum ha_outcome_kind kind);
 
-/* Formats a finite duration in the style that all outcomes use. */
+/* Do some requests fail for longer than this pause lasts? */
+bool ha_has_partial_failure(const struct ha_figure *pause);
+
+/* Does etcd's election take another time than the API's pause? Otherwise the pause is
+ * the election, and one figure stands for both. */
+bool ha_has_own_election(const struct ha_outcomes *outcomes);
+
+/* Formats a duration in the style that all outcomes use. */
 struct ha_text ha_pause_text(double time_s);
 
 /* Returns the typical figure: "76 s"; "-" if it is not known. */
@@ -94,5 +114,16 @@ struct ha_outcome_name {
 struct ha_outcome_name ha_outcome_name(enum ha_outcome_kind kind,
                                        const struct ha_design *design,
                                        const char *service);
+
+/* Returns a clause such as "up to 33% of API requests fail for 48 s". `kind` is a pause
+ * that has a partial failure. */
+struct ha_text ha_partial_failure_text(const struct ha_outcomes *outcomes,
+                                       enum ha_outcome_kind kind,
+                                       const struct ha_design *design);
+
+/* Joins these clauses for all services. Returns NULL if there is none. */
+const char *ha_partial_failures_words(struct sim_arena *arena,
+                                      const struct ha_outcomes *outcomes,
+                                      const struct ha_design *design);
 
 #endif

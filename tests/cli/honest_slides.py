@@ -89,26 +89,36 @@ def check_causes(_):
 
 
 def check_failover(advice):
-    """Each bar has the JSON's phases, which add up to the pause that its label states."""
+    """Each bar has the JSON's phases and partial failure, and all bars have one scale."""
     rows = [row for row in advice["summary"]["rows"] if row["failover_phases"] is not None]
+    boxes = [box for box in block("failover", "boxes") if float(box["time_s"]) > 0]
+    shown = [time for label in block("failover", "labels") for time in times(label["text"])]
     bars = {}
-    for box in block("failover", "boxes"):
+    for box in boxes:
         role = "current" if box["is_current"] == "1" else "recommended"
         bars.setdefault((box["wait"], role), {})[box["phase"]] = float(box["time_s"])
+        widest = max(boxes, key=lambda other: float(other["width"]))
+        px_per_s = float(widest["width"]) / float(widest["time_s"])
+        assert abs(float(box["width"]) - px_per_s * float(box["time_s"])) < 0.2, box
     titled = []
     for (wait, role), drawn in bars.items():
         row = next((row for row in rows if row[role]), rows[0])
+        outcome, partial = row["outcomes"][wait], drawn.pop("partial-failure", 0)
         listed = {p["phase"]: p["time_s"] for p in row["failover_phases"] if p["of"] == wait}
+        if wait == "etcd_election":
+            listed = {"election": outcome["median_s"]}
         assert list(drawn) == list(listed), f"{wait}: {drawn}, but {listed}"
         assert all(math.isclose(drawn[p], listed[p], rel_tol=1e-4) for p in drawn), wait
         total = sum(drawn.values())
-        if wait != "pod_return":
-            assert math.isclose(total, row["outcomes"][wait]["median_s"], rel_tol=1e-4), wait
-        shown = [time for label in block("failover", "labels") for time in times(label["text"])]
-        for exact in (total, *drawn.values()):
+        end = max(total, outcome.get("partial_failure", outcome)["median_s"])
+        assert math.isclose(total, outcome["median_s"], rel_tol=1e-4), wait
+        assert math.isclose(total + partial, end, rel_tol=1e-4), wait
+        for exact in (total, end, *drawn.values()):
             assert exact < 0.05 or any(is_rounded(time, exact) for time in shown), (wait, exact)
-        if wait in ("service_pause", "control_loop_pause"):
+        if total and wait in ("service_pause", "control_loop_pause"):
             titled.append(total)
+        if partial and (wait, role) == ("service_pause", "recommended"):
+            titled.append(end)
     said = sorted(filter(None, times(title("failover"))))
     assert len(said) == len(titled) and all(map(is_rounded, said, sorted(titled))), \
         f"{titled} for: {title('failover')}"

@@ -9,16 +9,36 @@ short=(--years 2 --method crude -j 1)
 
 @test "the Failover line has what fails over, and nothing else" {
     nines run $guide "${short[@]}"
-    grep -E "^Failover +If a leader's node fails, the API pauses for 1\.. s and syncing for 7. s\.$" <<<"$out"
+    grep -E "^Failover +If a leader's node fails, the API pauses for 1\.. s and syncing for 7. s\. " <<<"$out"
+    tr -s ' \n' ' ' <<<"$out" |
+        grep -E "Up to 33% of API requests fail for [45]. s, and up to 50% of DNS queries fail for [45]. s\."
     nines run configs/designs/kubeadm-3-nodes-3-zones.yaml "${short[@]}"
     out_has "and the controllers for 1"
     nines run configs/applications/zookeeper.yaml "${short[@]}"
     out_has "zk pauses for 10 s."
-    for design in designs/single-replica applications/web; do
-        nines run "configs/$design.yaml" "${short[@]}"
-        expect_code 0
-        refute grep ^Failover <<<"$out"
-    done
+    nines run configs/applications/web.yaml "${short[@]}"
+    grep -E "^Failover +If the worst node fails, up to 33% of requests fail for [45]. s\.$" <<<"$out"
+    nines run configs/designs/single-replica.yaml --set controlPlane.coredns.deployment.replicas=2 "${short[@]}"
+    expect_code 0
+    refute grep ^Failover <<<"$out"
+}
+
+@test "trace gives the requests that fail without a pause" {
+    nines trace $guide --do "node-crash=etcd follower" -o json
+    jq -e 'INDEX(.measures[]; .name) | .["api-read"].value_s == 0 and
+        (.["some requests fail"] | .value_s > 40 and .value_s < 57 and (.largest_share * 300 | round) == 100)' <<<"$out"
+    nines trace $guide --lose node --repeat 2
+    out_has "up to 33% of API requests fail for"
+}
+
+@test "etcd's election gets a column only where the API's pause hides it" {
+    nines compare configs/designs/kubeadm-3-nodes-3-zones.yaml --vary etcd.electionTimeout=8s,1s "${short[@]}"
+    out_has ELECTION
+    grep -E "^> .* 1\.. s " <<<"$out"
+    nines compare configs/designs/kubeadm-3-nodes-3-zones.yaml --vary etcd.electionTimeout=8s,1s "${short[@]}" \
+        --set loadBalancer.kind=cloud
+    out_has PAUSES
+    refute grep ELECTION <<<"$out"
 }
 
 @test "a shorter lease gets a column, wins the tie, and names its price" {
@@ -27,7 +47,7 @@ short=(--years 2 --method crude -j 1)
         --export "csv=$saved.csv" --export "markdown=$saved.md"
     out_has "Recommendation: use 15 s lease."
     grep -E "^> 15 s lease .* 2. s +.78$" <<<"$out"
-    grep -E "^Failover .* the API pauses for 1\.. s\.$" <<<"$out"
+    grep -E "^Failover .* the API pauses for 1\.. s\. " <<<"$out"
     out_has "a slow API or disk costs a leader its role sooner"
     valid $schemas/nines-compare-v1.schema.json "$saved.json"
     jq -e '[.advice.summary.rows[].outcomes.control_loop_pause] | .[0].median_s > 2 * .[1].p95_s' "$saved.json"
@@ -49,7 +69,7 @@ short=(--years 2 --method crude -j 1)
 
 @test "the headline says why values do not differ, and the JSON names a row" {
     nines compare $guide --vary controlPlane.statefulSet.resources.limits.cpu=3,2 "${short[@]}" -o json
-    jq -e '.advice.summary | (.headline | endswith("do not differ (throttling is not simulated)"))
+    jq -e '.advice.summary | (.headline | contains("do not differ (throttling is not simulated;"))
         and ([.rows[].recommended] == [false, true])' <<<"$out"
 }
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # SPDX-License-Identifier: GPL-3.0-or-later
 # First screens: the answer and the reason for the exit code first, in 14 lines of 100 columns beside the table.
+# The Failover note has one more.
 # shellcheck disable=SC2154 # helpers sets the variables
 
 load helpers
@@ -13,7 +14,7 @@ fits() {
     local all
     all=$(cat "$BATS_TEST_TMPDIR"/{out,err})
     echo "$all"
-    [ "$(lines_beside_table <<<"$all")" -le 14 ]
+    [ "$(lines_beside_table <<<"$all")" -le $((14 + $(grep -c ^Failover <<<"$all"))) ]
     [ "$(LC_ALL=C.UTF-8 wc -L <<<"$all")" -le 100 ]
     [ "$(grep -oE '[0-9]+([., ][0-9]+)*' <(grep -v '^[> ] [^ ]' <<<"$all") | wc -l)" -le 45 ] # outside the table
 }

@@ -53,7 +53,8 @@ title() {
 import json, sys, honest_slides
 honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
     [ "$(grep -c ' control_loop_pause . lease-expiry' "$demo/failover.dat")" = 2 ]
-    [ "$(grep -c ' service_pause ' "$demo/failover.dat")" = 1 ]
+    [ "$(awk '$6 == "service_pause" { print $8 }' "$demo/failover.dat" | xargs)" = "election partial-failure" ]
+    texts "$demo/failover.dat" | grep -E '^The lost etcd pod is back after .* if its node restarts'
     texts "$demo/summary.dat" | grep -x Syncing
 }
 

@@ -82,8 +82,8 @@ const char *ha_warning_words(struct sim_arena *arena, const struct ha_summary *s
 
 /* Returns a sentence on failover times, such as "If a leader's node fails, the API
  * pauses for 1.2 s and syncing for 77 s." A pause is left out if the table already
- * shows it in one of the first `n_columns` outcome columns. Returns NULL if no pause
- * remains. */
+ * shows it in one of the first `n_columns` outcome columns. A second sentence gives the
+ * requests that still fail. Returns NULL if there is nothing to say. */
 const char *ha_failover_line(const struct ha_decision *d, uint32_t n_columns);
 
 /* ---- prices and names of rows ---- */

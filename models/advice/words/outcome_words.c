@@ -3,8 +3,9 @@
  * The outcomes of the rows (drills/outcomes.h), in columns and in sentences.
  *
  * An outcome in which the rows clearly differ gets a column. The Failover line has the
- * pauses that no column shows. If the winner has no less downtime than another design,
- * a sentence says what has decided, or the headline says that nothing has.
+ * pauses that no column shows, and the requests that still fail after them. If the
+ * winner has no less downtime than another design, a sentence says what has decided, or
+ * the headline says that nothing has.
  */
 #include <string.h>
 
@@ -85,6 +86,8 @@ const char *ha_failover_line(const struct ha_decision *d, uint32_t n_columns)
     const struct ha_advice_row *row = &d->shown[d->recommends ? d->chosen : d->start];
     const struct ha_outcomes *now = &s->current->row->outcomes;
     struct ha_outcomes left = row->outcomes;
+    const char *partial =
+        ha_partial_failures_words(d->arena, &left, &row->finding.target->design);
     const char *text = NULL;
     bool is_leader = true;
 
@@ -93,7 +96,7 @@ const char *ha_failover_line(const struct ha_decision *d, uint32_t n_columns)
         left.of[s->column[i].kind].is_failover = false;
     }
     for (enum ha_outcome_kind k = 0; k < HA_N_OUTCOMES; k++) {
-        if (!left.of[k].is_failover) {
+        if (!left.of[k].is_failover || ha_outcome_rows[k].service == HA_NO_PAUSE) {
             continue;
         }
         text =
@@ -108,7 +111,17 @@ const char *ha_failover_line(const struct ha_decision *d, uint32_t n_columns)
         }
         is_leader &= left.of[k].is_leader;
     }
-    return text != NULL ? TEXT("%s, %s.", if_it_fails(is_leader), text) : NULL;
+    if (text == NULL) {
+        /* Beside an outage of the service, a partial failure would play it down. */
+        const struct ha_figure *pause = &row->outcomes.of[HA_OUTCOME_SERVICE_PAUSE];
+        const bool stays_up = pause->is_failover || pause->typical_s == 0;
+
+        return partial != NULL && stays_up
+                   ? TEXT("%s, %s.", if_it_fails(false), partial)
+                   : NULL;
+    }
+    text = TEXT("%s, %s.", if_it_fails(is_leader), text);
+    return partial != NULL ? TEXT("%s %s.", text, ha_capital(d->arena, partial)) : text;
 }
 
 /* ---- ties ---- */
@@ -136,14 +149,14 @@ const char *ha_tiebreak_words(const struct ha_decision *d)
                             ha_outcome_text(&lost->outcomes, k).s,
                             is_clear ? "" : TEXT(" (%s)", other.s));
 
-    if (ha_outcome_rows[k].service == HA_NO_PAUSE) {
+    if (ha_outcome_rows[k].service == HA_NO_PAUSE && k != HA_OUTCOME_ELECTION) {
         return ha_capital(d->arena, text);
     }
     return TEXT("%s, %s", if_it_fails(lost->outcomes.of[k].is_leader), text);
 }
 
-/* Returns " (throttling is not simulated)" if a varied setting is known to have no
- * effect; else "". A reason that begins with "it" gets the key in its place. */
+/* Returns the reason in parentheses if a varied setting is known to have no
+ * effect; else "". */
 static const char *idle_words(const struct ha_decision *d)
 {
     for (const struct ha_candidate *c = d->design; c < d->design + d->n_compared; c++) {
@@ -152,14 +165,10 @@ static const char *idle_words(const struct ha_decision *d)
         const bool is_single = ha_variant_settings(&c->written, &set) == 1;
 
         for (uint32_t i = 0; is_single && i < design->n_idle; i++) {
-            const char *path = design->idle[i].path;
-            const char *why = design->idle[i].why;
+            const struct ha_idle_setting *idle = &design->idle[i];
 
-            if (strncmp(why, "it ", 3) == 0 && strchr(path, '.') != NULL) {
-                why = TEXT("%s%s", strrchr(path, '.') + 1, strchr(why, ' '));
-            }
-            if (strncmp(set[0], path, strlen(path)) == 0) {
-                return TEXT(" (%.*s)", (int)strcspn(why, ";"), why);
+            if (strncmp(set[0], idle->path, strlen(idle->path)) == 0) {
+                return TEXT(" (%s)", idle->why);
             }
         }
     }

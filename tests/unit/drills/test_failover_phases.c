@@ -62,6 +62,7 @@ Test(failover_phases, the_api_waits_for_an_election_and_syncing_for_the_lease)
     cr_expect_gt(syncing_s[HA_PHASE_TAKEOVER], 0);
     cr_expect_gt(syncing_s[HA_PHASE_LEADER_START], 0);
     cr_expect_eq(f.wait[DNS].total_s, 0);
+    cr_expect(f.wait[HA_POD_RETURN].has_restart && !f.wait[API].has_restart);
 }
 
 /* A node is NotReady after 40 to 55 s, and pods tolerate that for 300 s. */

@@ -17,7 +17,7 @@
     ETCD "extraArgs={--heartbeat-interval=" #heartbeat                                 \
          ",--election-timeout=" #election ",--pre-vote=false}"
 
-enum { API, CONTROL, DNS, RESTORE, WRITE };
+enum { API, CONTROL, DNS, RESTORE, WRITE, ELECTION };
 
 static struct ha_target target;
 
@@ -156,6 +156,121 @@ Test(outcomes, syncing_pauses_as_long_as_client_go_takes_over)
     }
 }
 
+/* In the recordings, the API server survives. So it does here: the guide's pods have
+ * nodes of their own, and kubeadm's virtual address is not on the node of etcd's
+ * leader. The recorded client wrote five times a second. */
+Test(outcomes, a_client_sees_what_that_of_a_real_api_server_saw)
+{
+    static const struct {
+        const char *file, *set, *role, *rows[3];
+    } cases[] = {{KUBEADM, NULL, "etcd leader", {"route=local", "lost=leader"}},
+                 {KUBEADM,
+                  "etcd.placement=external",
+                  "etcd leader",
+                  {"route=list", "lost=leader"}},
+                 {GUIDE, NULL, "etcd leader", {"route=service", "lost=leader"}},
+                 {KUBEADM,
+                  "etcd.placement=external",
+                  "etcd follower",
+                  {"route=list", "lost=follower"}},
+                 {GUIDE, NULL, "etcd follower", {"route=service", "lost=follower"}}};
+    const struct ha_measure measures[] = {
+        {.kind = HA_MEASURE_SERVICE, .service = HA_SERVICE_API_WRITE},
+        {.kind = HA_MEASURE_FAILED, .service = HA_SERVICE_API_WRITE}};
+    const char *file = "tests/data/timing/apiserver_member_loss.csv";
+    const sig_atomic_t stop = 0;
+
+    for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+        struct ha_drill_plan plan = {
+            1, {{.order = HA_FM_HOST_FAIL, .for_s = -1}}, HA_DRILL_WATCH_S};
+        struct ha_drill drill;
+        struct ha_repeats r;
+        struct ha_suggest near;
+
+        (void)measure(cases[i].file, cases[i].set);
+        cr_assert(ha_outcome_open_drill(&drill, &target));
+        cr_assert(ha_drill_find(&drill, HA_KIND_NODE, cases[i].role,
+                                &plan.step[0].target, &near));
+        ha_repeats_play(&drill, &plan, 2, measures, 1, 100, &stop, &r);
+
+        const double answer = ha_repeats_quantile(&r, 0, 0.5) /
+                              recorded(file, "first_answer_s", cases[i].rows, 0.5);
+        const double failed = 5 * ha_repeats_quantile(&r, 1, 0.5) /
+                              recorded(file, "failed_writes", cases[i].rows, 0.5);
+
+        if (plan.step[0].target.role.task == HA_TASK_LEADER) {
+            cr_expect(answer > 0.5 && answer < 2, "case %zu: factor %g", i, answer);
+        } else { /* the very next write was answered */
+            cr_expect_eq(answer, 0, "case %zu", i);
+        }
+        cr_expect(failed > 0.5 && failed < 2, "case %zu: factor %g", i, failed);
+        ha_repeats_release(&r);
+        ha_drill_close(&drill);
+    }
+}
+
+/* One of n endpoints is dead until its node is NotReady, after 40 to 55 s, or until a
+ * health check or a connection's timeout notices it. */
+Test(outcomes, requests_fail_until_nothing_leads_to_the_dead_node)
+{
+    static const struct {
+        const char *file, *set;
+        int kind;
+        double share, least_s, most_s;
+    } cases[] = {
+        {GUIDE, NULL, API, 1.0 / 3, 45, 52},
+        {GUIDE, NULL, DNS, 1.0 / 2, 45, 52},
+        {GUIDE, NULL, CONTROL, 0, 0, 0},
+        {DESIGNS "embedded-etcd.yaml", HA "replicas=5", API, 1.0 / 5, 45, 52},
+        {DESIGNS "single-replica.yaml", NULL, API, 0, 0, 0},
+        {KUBEADM, NULL, API, 0, 0, 0}, /* a virtual address leads to one server */
+        {KUBEADM, "etcd.placement=external,etcd.members=5", API, 1.0 / 5, 10, 12},
+        {KUBEADM, "loadBalancer.kind=cloud,loadBalancer.healthCheck=130s", API, 1.0 / 3,
+         65, 135},
+        {"configs/applications/web.yaml", NULL, API, 1.0 / 3, 45, 52}};
+
+    for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+        const struct ha_partial_failure p =
+            measure(cases[i].file, cases[i].set).of[cases[i].kind].partial;
+
+        cr_expect_float_eq(p.largest_share, cases[i].share, 1e-9, "case %zu: %g", i,
+                           p.largest_share);
+        cr_expect(cases[i].least_s <= p.median_s && p.median_s <= cases[i].most_s,
+                  "case %zu: %g s", i, p.median_s);
+    }
+}
+
+Test(outcomes, a_partial_failure_breaks_no_tie)
+{
+    const struct ha_outcomes three = measure(DESIGNS "embedded-etcd.yaml", NULL);
+    const struct ha_outcomes seven =
+        measure(DESIGNS "embedded-etcd.yaml", HA "replicas=7");
+
+    cr_expect_gt(three.of[API].partial.largest_share,
+                 2 * seven.of[API].partial.largest_share);
+    cr_expect_eq(ha_outcomes_first_difference(&three, &seven), HA_N_OUTCOMES);
+}
+
+/* Each survivor waits for one to two timeouts, so the first of two for about 1.3. */
+Test(outcomes, the_election_shows_behind_a_slower_address)
+{
+    const struct ha_outcomes fast = measure(KUBEADM, NULL);
+    const struct ha_outcomes slow = measure(KUBEADM, "etcd.electionTimeout=4s");
+
+    cr_expect_float_eq(slow.of[ELECTION].typical_s, 1.3 * 4, 0.5);
+    cr_expect_eq(ha_outcomes_first_difference(&fast, &slow), HA_OUTCOME_ELECTION);
+    cr_expect(ha_has_own_election(&fast));
+}
+
+Test(outcomes, nobody_is_elected_without_a_quorum)
+{
+    cr_expect(!measure(KUBEADM, "nodes=2").of[ELECTION].is_known);
+    cr_expect(!measure(DESIGNS "single-replica.yaml", NULL).of[ELECTION].is_known);
+    cr_expect(!measure(DESIGNS "external-etcd.yaml", "host.externalEtcd.members=1")
+                   .of[ELECTION]
+                   .is_known);
+}
+
 Test(outcomes, an_outside_system_has_its_own_pause)
 {
     const struct ha_figure three = measure(DESIGNS "external-etcd.yaml", NULL).of[API];
@@ -179,7 +294,7 @@ Test(outcomes, stateless_replicas_have_no_failover_and_nothing_of_a_control_plan
     const struct ha_outcomes o = measure("configs/applications/web.yaml", NULL);
 
     cr_expect(o.of[API].is_known && !o.of[API].is_failover);
-    for (int kind = CONTROL; kind <= WRITE; kind++) {
+    for (int kind = CONTROL; kind <= ELECTION; kind++) {
         cr_expect(!o.of[kind].is_known);
     }
 }
