@@ -133,16 +133,15 @@ $(B)/bench: $(patsubst %.c,$(B)/%.o,$(wildcard tests/bench/*.c) tests/support/ko
 	@echo "LD $@"
 	@$(CC) $(LDFLAGS_ALL) -o $@ $^ $(LDLIBS)
 
-bench: $(B)/bench build/nines ## speed of the engine and of answers, as ratios
+bench: $(B)/bench build/nines ## speed of the engine and of answers, against the last release
 	@./$<
 	@tests/bench/answers.sh
-	@tests/bench/advice.sh
+	@tests/bench/comparisons.py
 	@tests/bench/dumps.sh
 	@tests/bench/documents.sh
 	@tests/bench/capacity.sh
 	@tests/bench/growth.sh
 	@tests/bench/patches.sh
 	@tests/bench/applications.sh
-	@tests/bench/regions.sh
 	@tests/bench/audit.sh
 	@tests/bench/shards.sh

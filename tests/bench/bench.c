@@ -86,24 +86,27 @@ static void bench_close(struct bench_run *b)
     sim_arena_clear(&b->arena);
 }
 
+#define LEAST_RATIO 0.15
+
 static int n_wrong;
 
 /* Prints one line: million events/s of both, the ratio, the number against exact. */
 static void report(const char *name, double engine, double reference, double by_engine,
-                   double by_reference, double exact, const char *targets)
+                   double by_reference, double exact)
 {
     double tolerance = 0.05;
     bool is_right = fabs(by_engine / exact - 1.0) < tolerance &&
                     fabs(by_reference / exact - 1.0) < tolerance;
+    bool is_slow = engine < LEAST_RATIO * reference;
 
-    n_wrong += !is_right;
+    n_wrong += !is_right || is_slow;
     printf("%-14s %8.1f %10.1f %8.2f   %-10.6g %-10.6g %-10.6g %s  %s\n", name, engine,
            reference, engine / reference, by_engine, by_reference, exact,
-           is_right ? "ok   " : "WRONG", targets);
+           is_right ? "ok   " : "WRONG", is_slow ? "TOO SLOW" : "");
 }
 
 static void bench_kofn(const char *work, uint32_t n, double mttf_s, double mttr_s,
-                       bool is_general, const char *targets)
+                       bool is_general)
 {
     static struct kofn kofn;
     const uint64_t n_events = 4000000;
@@ -139,11 +142,11 @@ static void bench_kofn(const char *work, uint32_t n, double mttf_s, double mttr_
     report(name, events / median(engine, ROUNDS) * 1e-6,
            (double)n_events / median(reference, ROUNDS) * 1e-6,
            sim_sum_value(&b.record.service[0].down_s) / b.plan.to_s, u_reference,
-           kofn_exact(&kofn), targets);
+           kofn_exact(&kofn));
     bench_close(&b);
 }
 
-static void bench_hold(uint32_t n, const char *targets)
+static void bench_hold(uint32_t n)
 {
     struct sim_model model = bench_hold_model(n);
     const uint64_t n_events = 3000000;
@@ -168,7 +171,7 @@ static void bench_hold(uint32_t n, const char *targets)
     snprintf(name, sizeof(name), "HOLD n=%u", n);
     report(name, events / median(engine, ROUNDS) * 1e-6,
            (double)n_events / median(reference, ROUNDS) * 1e-6, events / b.plan.to_s,
-           (double)n_events / end_s, n, targets);
+           (double)n_events / end_s, n);
     bench_close(&b);
 }
 
@@ -196,7 +199,7 @@ static void bench_queue(void)
     report("MM1 customers", customers / median(engine, ROUNDS) * 1e-6,
            (double)n_customers / median(reference, ROUNDS) * 1e-6,
            sim_sum_value(&b.record.service[0].down_s) / b.plan.to_s, share,
-           pow(0.9, 20.0), "7.6 / 15 / 50");
+           pow(0.9, 20.0));
     bench_close(&b);
 }
 
@@ -383,19 +386,19 @@ int main(void)
 {
     setvbuf(stdout, NULL, _IOLBF, 0); /* each line as it is found, in files too */
     printf("million events per second, one core, and the number both must find\n\n");
-    printf("%-14s %8s %10s %8s   %-10s %-10s %-10s       %s\n", "work", "engine",
-           "reference", "ratio", "engine", "reference", "exact", "must / good / great");
-    bench_kofn("W1", 3, 1000.0, 100.0, false, "26 / 30 / 55-75");
-    bench_kofn("W1", 5, 1000.0, 100.0, false, "26 / 30 / 55-75");
-    bench_kofn("W1", 7, 1000.0, 100.0, false, "26 / 30 / 55-75");
-    bench_kofn("W1", 100, 1000.0, 1000.0, false, "11.5 / 20 / 40");
-    bench_kofn("W2", 3, 1000.0, 100.0, true, "20 / 25 / 45-80");
-    bench_kofn("W2", 7, 1000.0, 100.0, true, "20 / 25 / 45-80");
-    bench_hold(10, "");
-    bench_hold(100, "");
-    bench_hold(1000, "");
-    bench_hold(10000, "8 / 20 / 50");
-    bench_hold(100000, "");
+    printf("%-14s %8s %10s %8s   %-10s %-10s %-10s least ratio: %g\n", "work", "engine",
+           "reference", "ratio", "engine", "reference", "exact", LEAST_RATIO);
+    bench_kofn("W1", 3, 1000.0, 100.0, false);
+    bench_kofn("W1", 5, 1000.0, 100.0, false);
+    bench_kofn("W1", 7, 1000.0, 100.0, false);
+    bench_kofn("W1", 100, 1000.0, 1000.0, false);
+    bench_kofn("W2", 3, 1000.0, 100.0, true);
+    bench_kofn("W2", 7, 1000.0, 100.0, true);
+    bench_hold(10);
+    bench_hold(100);
+    bench_hold(1000);
+    bench_hold(10000);
+    bench_hold(100000);
     bench_queue();
     bench_draws();
     printf("\n");

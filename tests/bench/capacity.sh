@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# What the search for the number of nodes costs. The target is 1,000 virtual clusters on up
-# to 500 nodes in 10 CPU seconds and 300 MB. Fails when ten times the tenants take more than
-# 15 times the time.
+# What the search for the number of nodes costs. Fails when ten times the tenants take more
+# than 15 times the time.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What reading many documents costs. Fails if 10,000 take more than 15 times the time of
-# 1,000. The target for 10,000 is 5 CPU seconds and 300 MB.
+# 1,000.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 file=$(mktemp)

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What reading a large cluster costs: 30 pods a node, from a pipe. The time must grow
-# like the input, so the last column should be near 1; memory must stay below 1024 MiB.
+# like the input, so the last column should be near 1. Fails if it is above 2.
 #
 #     NODES=5000 tests/bench/dumps.sh
 set -euo pipefail
@@ -25,7 +25,7 @@ row() {
     small=$(cost $((nodes / 10)) "$@")
     large=$(cost "$nodes" "$@")
     echo "$small $large" | awk -v title="$2, $1" \
-        '{ printf "%-30s %8.1f %8d %22.2f\n", title, $3, $4, $3 / (10 * $1) }'
+        '{ printf "%-30s %8.1f %8d %22.2f\n", title, $3, $4, $3 / (10 * $1); exit $3 > 20 * $1 }'
 }
 
 printf '%-30s %8s %8s %22s\n' "$nodes nodes with their pods" "CPU s" MiB "against 10 x a tenth"

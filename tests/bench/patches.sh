@@ -3,8 +3,8 @@
 # What a patch of a whole cluster costs, on one thread: Deployments of two pods with
 # Services, in one file.
 #
-#   target  for 1,500 workloads, --fix takes 3 times the CPU time of the audit, and 200 MB
-#   gate    five times the workloads cost at most eight times
+# Fails if --fix takes over 5 times as long as the audit alone, or if five times the workloads
+# take over 8 times as long.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 work=$(mktemp -d)
@@ -44,8 +44,8 @@ echo "$alone $few $many" | awk '{
     row = "%-50s %8.2f %6d %6.2f%s\n"
     printf "%-50s %8s %6s %6s\n", "a patch, one thread", "CPU s", "MB", "ratio"
     printf row, "audit: 1,500 workloads", $1, $2, 1, ""
-    printf row, "  with --fix", $5, $6, $5 / $1, ""
+    printf row, "  with --fix", $5, $6, $5 / $1, ($5 > 5 * $1 ? "  TOO DEAR" : "")
     printf row, "audit --fix: 300 workloads", $3, $4, 1, ""
     printf row, "  1,500", $5, $6, $5 / $3, ($5 > 8 * $3 ? "  TOO DEAR" : "")
-    exit $5 > 8 * $3
+    exit $5 > 5 * $1 || $5 > 8 * $3
 }'

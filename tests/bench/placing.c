@@ -6,8 +6,7 @@
  * Four kinds of pods: plain; with a hard zone spread and a soft host spread; with
  * required host anti-affinity (its running mates have it too, so symmetry works); with
  * both. Members of the group run on every tenth node, so the number of feasible nodes
- * is known and checked. The targets are microseconds on 50 nodes and less than 1 ms on
- * 5,000.
+ * is known and checked. A placement may take 1 microsecond a node, and 10 more.
  */
 #include "tests/bench/placing.h"
 
@@ -140,6 +139,10 @@ int bench_placing(void)
             make(&c, n, kind);
             each_s = time_placing(&c, (kind & 2) != 0 ? n - n / 10 : n, &n_wrong);
             printf(" %9.0f (%6.1f)", 1.0 / each_s, 1e6 * each_s);
+            if (1e6 * each_s > n + 10) {
+                printf(" TOO SLOW");
+                n_wrong++;
+            }
             fflush(stdout);
             sim_arena_clear(&c.arena);
         }

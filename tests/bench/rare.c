@@ -14,7 +14,7 @@
 #include "sim/study.h"
 #include "tests/support/problem.h"
 
-static int show(const char *id, double target_s)
+static int show(const char *id, double limit_s)
 {
     struct test_problem problem;
     struct sim_study study = sim_study_default();
@@ -35,13 +35,14 @@ static int show(const char *id, double target_s)
     double events_per_year = (double)r.n_events / fmax(r.simulated_years, 1e-300);
     bool is_right = u.low <= exact && exact <= u.high;
     double half = 100.0 * (u.high - u.low) / (2.0 * u.value);
+    const bool is_slow = r.cpu_s > limit_s;
 
     printf("  %-40s %7.2f %6.1f %%  %10.4g %10.4g %-4s %9.0e   %g s\n", id, r.cpu_s,
            half, u.value, exact, is_right ? "in" : "out",
-           1536.0 / outages * events_per_year, target_s);
+           1536.0 / outages * events_per_year, limit_s);
     sim_result_release(&r);
     test_problem_release(&problem);
-    return 0;
+    return is_slow;
 }
 
 int bench_rare(void)
@@ -50,7 +51,7 @@ int bench_rare(void)
 
     printf("\nrare outages by importance sampling, one core, to +-5 %% at 95 %%\n");
     printf("  %-40s %7s %8s  %10s %10s %-4s %9s   %s\n", "problem", "CPU s", "half",
-           "estimate", "exact", "", "crude ev.", "target");
+           "estimate", "exact", "", "crude ev.", "limit");
     n_failed += show("kofn-indep-4of7", 1.0);
     n_failed += show("zones-5-as-1-1-1-1-1-rare", 1.0);
     n_failed += show("twolevel-3of5-rare", 1.0);

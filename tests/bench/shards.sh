@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What dividing a sweep costs. 1,000 designs run in 4 shards; one is killed half way and
-# started again. The merge must print the bytes of one run. Target: all of that together
-# takes at most 1.2 times the CPU time of one run. Arguments replace the flags of effort.
+# started again. The merge must print the bytes of one run. Fails if all of that together
+# takes more than 1.2 times the CPU time of one run. Arguments replace the flags of effort.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 work=$(mktemp -d)
@@ -57,4 +57,5 @@ assert read("merge.out") == read("one.out"), "the merge differs from one run"
 print(f"1,000 designs: one run {one_s:.1f} CPU s; shards",
       ", ".join(f"{s:.1f}" for s in shard_s), f"s; merge {merge_s:.1f} s, equal bytes")
 print(f"4 shards, one killed, and merge: {(sum(shard_s) + merge_s) / one_s:.2f} times one run")
+sys.exit(sum(shard_s) + merge_s > 1.2 * one_s)
 PY

@@ -1,0 +1,70 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What a first comparison costs on one thread, in turn with the last release.
+
+    tests/bench/comparisons.py [NUMBER...]
+
+Without numbers, it runs all comparisons of first_comparisons.py. It fails if the demo or the
+median is slower than in the release, if the worst takes too many times as long as the demo,
+or if memory has grown. It marks each answer that differs from the release's. A correction
+can cause that too, so check such a row with a finer --precision.
+"""
+import collections
+import json
+import os
+import pathlib
+import statistics
+import subprocess
+import sys
+import tempfile
+
+import first_comparisons
+
+DEMO = ["compare", "configs/designs/guide.yaml", "--replicas", "3,5,7", "--slo", "99.95"]
+NOISE = 1.3  # as in rows.sh
+Cost = collections.namedtuple("Cost", "cpu_s mb answer")
+
+
+def measure(program, arguments):
+    command = [program, *arguments, "-j", "1", "-q", "-o", "json"]
+    child = subprocess.Popen(command, stdout=subprocess.PIPE)
+    advice = json.load(child.stdout)["advice"]
+    _, status, used = os.wait4(child.pid, 0)
+    answer = advice["design"], sorted(advice["fixes"]), os.waitstatus_to_exitcode(status)
+    return Cost(used.ru_utime + used.ru_stime, used.ru_maxrss // 1024, answer)
+
+
+def compare(release, title, arguments):
+    own = measure(os.environ.get("NINES", "build/nines"), arguments)
+    old = measure(release, arguments)
+    note = "" if own.answer == old.answer else f"  DIFFERS: {own.answer}, was {old.answer}"
+    print(f"{title:60} {own.cpu_s:8.1f} {old.cpu_s:8.1f} {own.mb:6}{note}", flush=True)
+    return own, old
+
+
+def median_s(costs):
+    return statistics.median(cost.cpu_s for cost in costs)
+
+
+def main():
+    os.chdir(pathlib.Path(__file__).parents[2])
+    release = subprocess.check_output("tests/bench/release.sh", text=True).strip()
+    numbers = [int(word) for word in sys.argv[1:]] or range(first_comparisons.COUNT)
+    print(f"{'First comparisons':60} {'CPU s':>8} {'release':>8} {'MB':>6}")
+    demo, old_demo = compare(release, "the demo", DEMO)
+    with tempfile.TemporaryDirectory() as folder:
+        cases = [first_comparisons.generate(n, pathlib.Path(folder)) for n in numbers]
+        own, old = zip(*(compare(release, *case) for case in cases))
+    rows = [
+        ("the demo, against the release", demo.cpu_s / old_demo.cpu_s, NOISE),
+        ("the median, against the release", median_s(own) / median_s(old), NOISE),
+        ("the worst, against the demo", max(c.cpu_s for c in own) / demo.cpu_s, 5),
+        ("memory, against the release", max(c.mb for c in own) / max(c.mb for c in old), 1.1),
+    ]
+    for title, ratio, limit in rows:
+        print(f"{title:60} {ratio:8.2f}  limit {limit}{'  OVER' if ratio > limit else ''}")
+    return any(ratio > limit for _, ratio, limit in rows)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
