@@ -295,11 +295,15 @@ void sim_bias_survey(struct sim_bias_player *player, double window_s)
 
     clocks->window_s = fmin(isfinite(window_s) ? window_s : NO_WINDOW_S,
                             patient_s > 0.0 ? patient_s : HUGE_VAL);
+    const bool aims_at_event =
+        path->odds[SIM_BIAS_NEXT_EVENT] > 0.0 && isfinite(window_s);
+
     path->intensity[SIM_BIAS_NEXT_EVENT] =
-        isfinite(window_s) ? player->plan->mass / window_s : 0.0;
+        aims_at_event ? player->plan->mass / window_s : 0.0;
     if (is_current) {
         clocks->raised[SIM_BIAS_NEXT_EVENT] =
-            sum_raised(clocks, path, SIM_BIAS_NEXT_EVENT);
+            aims_at_event ? sum_raised(clocks, path, SIM_BIAS_NEXT_EVENT)
+                          : clocks->raised[SIM_BIAS_PLAIN];
         return;
     }
     do {

@@ -85,8 +85,12 @@ void sim_bias_score_time(struct sim_bias_player *player, double delay_s)
         double share[SIM_BATCH_CAUSES];
 
         path->downtime_s[s] += delay_s;
-        sim_meter_blame(&path->meter, &player->run, s, share);
-        sim_bias_score_down(player, s, share, weighted_s);
+        if (player->plan->is_paired) { /* a difference has no root causes */
+            path->score[s] += weighted_s;
+        } else {
+            sim_meter_blame(&path->meter, &player->run, s, share);
+            sim_bias_score_down(player, s, share, weighted_s);
+        }
     }
     for (uint32_t s = 0; is_degraded && s < model->n_services; s++) {
         player->tally->service[s].sums.failed_s += weighted_s * bad[s];

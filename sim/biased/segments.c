@@ -33,6 +33,16 @@
 #define MOST_GROWTH 10.0 /* of a weight by segments, since it was lowest */
 #define STALLED     0.9  /* least odds of the plain strategy after a stall */
 
+/* The part of strategy k in the mixture. This runs at most events, and the ratio is
+ * exactly 1 for the plain strategy and for those that raise no hazard. */
+static double part_of(const struct sim_bias_path *path, int k)
+{
+    if (path->odds[k] == 0.0 || path->log_ratio[k] == 0.0) {
+        return path->odds[k];
+    }
+    return path->odds[k] * exp(path->log_ratio[k]);
+}
+
 double sim_bias_weight(const struct sim_bias_path *path)
 {
     if (!path->is_biased) {
@@ -41,7 +51,7 @@ double sim_bias_weight(const struct sim_bias_path *path)
     double mixture = 0.0;
 
     for (int k = 0; k < SIM_BIAS_STRATEGIES; k++) {
-        mixture += path->odds[k] * exp(path->log_ratio[k]);
+        mixture += part_of(path, k);
     }
     return path->weight / mixture;
 }
@@ -57,7 +67,7 @@ static void keep_credit(struct sim_bias_path *path)
     }
     double *credit = path->step[path->n_steps - 1].credit;
     for (int k = 0; k < SIM_BIAS_STRATEGIES; k++) {
-        credit[k] = path->odds[k] * exp(path->log_ratio[k]);
+        credit[k] = part_of(path, k);
         mixture += credit[k];
     }
     for (int k = 0; k < SIM_BIAS_STRATEGIES; k++) {

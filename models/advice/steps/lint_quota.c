@@ -83,8 +83,12 @@ void ha_lint_fit_quota(struct ha_lint *lint, const struct ha_design_request *req
         struct ha_lint_finding *f = &lint->finding[i];
         struct ha_quota_use without[HA_QUOTA_USES];
 
-        if (ha_lint_is_applied(f) &&
-            ha_lint_quota_uses(lint, request, f, without) == n) {
+        if (!ha_lint_is_applied(f)) {
+            continue;
+        }
+        if (lint->n == 1) { /* the design without its only fix is loaded already */
+            take(lint, f, n, now, with, now);
+        } else if (ha_lint_quota_uses(lint, request, f, without) == n) {
             take(lint, f, n, now, with, without);
         }
     }
