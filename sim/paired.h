@@ -12,7 +12,8 @@
 #include "sim/compare.h"
 #include "sim/study.h"
 
-/* What has been simulated of one model. It saves work and never changes a result. */
+/* What has been simulated of one model. It saves work, and changes a result only if the
+ * granted events would not suffice without it. */
 struct sim_samples;
 
 struct sim_paired_side {
@@ -30,12 +31,13 @@ struct sim_paired_goal {
     double negligible;  /* it also ends when the whole interval is within this of 0 */
 };
 
-/* Fills other minus base. Of the study, only seed, jobs, confidence and the ways to
- * stop count. The difference is not known when it was stopped, or for absorbing models.
+/* Fills other minus base, and returns the events that this call has simulated. Of the
+ * study, only seed, jobs, confidence, granted_events and the ways to stop count. The
+ * difference is not known when it was stopped, or for absorbing models.
  * Memory is taken without a guard (sim/memory.h). */
-void sim_paired_compare(const struct sim_study *study, struct sim_paired_side base,
-                        struct sim_paired_side other, struct sim_paired_goal goal,
-                        struct sim_comparison *comparison);
+double sim_paired_compare(const struct sim_study *study, struct sim_paired_side base,
+                          struct sim_paired_side other, struct sim_paired_goal goal,
+                          struct sim_comparison *comparison);
 
 /* `samples` may be NULL. */
 void sim_samples_release(struct sim_samples *samples);

@@ -86,6 +86,12 @@ struct sim_study {
     /* biased: true if no start of a history is much worse for the service than another.
      * Fewer histories may then do. May be NULL. */
     bool (*starts_are_alike)(const struct sim_model *model, uint32_t service);
+    /* Without `years`: no round begins after this many events, pilots included, and the
+     * result is then partial. Unlike max_events, it never cuts a round short, so it may
+     * be as small as 1. An unreliable estimate may overdraw it. 0: no limit. */
+    double granted_events;
+    /* biased: half of the usual histories will do, and the grant is not overdrawn. */
+    bool is_glance;
 };
 
 /* Returns a study with the defaults named above. */

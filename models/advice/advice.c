@@ -65,6 +65,13 @@ int ha_advise(struct ha_advice *a, struct ha_comparison *c, struct ha_runner run
               struct ha_advice_wishes wishes, struct sim_err *err)
 {
     ha_advice_begin(a, runner, wishes, c->n_targets + 1);
+    /* Options such as --years say how long to simulate, and the check of a change asks
+     * for the difference itself. */
+    if (!a->waypoints.is_direct && !wishes.judges_change) {
+        a->waypoints.budget = ha_event_budget_for(runner.study.precision, c->n_targets);
+        a->waypoints.runner.policy.budget = &a->waypoints.budget;
+        a->waypoints.runner.policy.stake = HA_STAKE_CHOICE;
+    }
 
     const int rc = ha_estimates_ask(&a->asked, c, runner, err);
 

@@ -19,7 +19,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "models/analysis/cause_ranking.h"
 #include "models/analysis/design_study.h"
 #include "sim/clock.h"
 
@@ -28,11 +27,8 @@
 #define LEAST_STEP  0.3  /* with limited work, a look takes up to 11 times as long */
 #define LEAST_GAIN  0.75 /* a look that is hardly more precise is not worth its time */
 
-#define VERDICT_EVENTS 300000  /* of a look with policy.only_verdict */
-#define POOR_WIDTH     0.5     /* with a wider interval, it gets one larger budget */
-#define MOST_POOR      3000000 /* events; a longer look would depend on threads */
-#define POOR_EVENTS    150000  /* of the first look at a poor design */
-#define SHARE_EVENTS   600000  /* of the look for the share alone */
+#define VERDICT_EVENTS 300000 /* of a look with policy.only_verdict */
+#define SHARE_EVENTS   600000 /* of the look for the share alone */
 
 /* ---- verdicts ---- */
 
@@ -176,11 +172,11 @@ static double next_precision(const struct ha_answer *a, const struct sim_study *
     if (is_rough && policy->reaches_precision) {
         return policy->begins_rough && misses_by_far(slo, s) ? 0 : study->precision;
     }
-    if (is_spent || a->is_spared || !is_undecided(a, study, slo, policy)) {
+    if (is_spent || !is_undecided(a, study, slo, policy)) {
         return 0;
     }
     if (s->is_flagged) {
-        return a->precision > study->precision ? study->precision : 0;
+        return a->is_spared || a->precision > study->precision ? study->precision : 0;
     }
     if ((takes_share_alone(a, slo) && !wants_mean(a, study->focus, slo, policy)) ||
         (!slo->goes_on && ha_slo_is_borderline(slo, s))) {
@@ -191,11 +187,42 @@ static double next_precision(const struct ha_answer *a, const struct sim_study *
 
 /* ---- looking ---- */
 
-/* A look after the first one. Returns 1 when it has replaced the result, and 0 when the
- * earlier one stays: the look was stopped, or it ran out of events while it was more
- * precise than the user asked for. */
+static void charge(const struct ha_policy *policy, enum ha_stake stake,
+                   const struct sim_result *result)
+{
+    ha_event_charge(policy->budget, stake,
+                    (double)(result->n_events + result->n_pilot_events));
+}
+
+/* Further looks are for the verdict, which matters more than the design's figure. */
+static enum ha_stake further_stake(const struct ha_policy *policy)
+{
+    if (policy->stake == HA_STAKE_FIGURE) {
+        return HA_STAKE_CHOICE;
+    }
+    return policy->stake == HA_STAKE_CHOICE ? HA_STAKE_VERDICT : policy->stake;
+}
+
+/* A look that has used up its grant has done all that was asked of it. But if it is
+ * unreliable, it must not show that the SLO is met. */
+static void accept_spared(struct ha_answer *a, const struct sim_study *look)
+{
+    struct sim_service_result *s = &a->result.service[look->focus];
+
+    a->is_spared = look->granted_events > 0 && a->result.is_repeatable &&
+                   (a->result.is_partial || s->is_flagged);
+    if (a->is_spared) {
+        a->result.is_partial = false;
+        s->slo_met_share.low = s->is_flagged ? 0 : s->slo_met_share.low;
+    }
+}
+
+/* A look after the first one. Returns 1 if another one may follow, and else 0. The
+ * earlier result stays if the look was stopped, or if it ran out of events while it
+ * was more precise than the user asked for. */
 static int look_again(struct ha_answer *a, const struct sim_model *model,
-                      const struct sim_study *look, double asked, struct sim_err *err)
+                      const struct sim_study *look, double asked,
+                      const struct ha_policy *policy, struct sim_err *err)
 {
     struct sim_result result;
     const int rc = sim_study_run(model, look, &result, err);
@@ -205,6 +232,7 @@ static int look_again(struct ha_answer *a, const struct sim_model *model,
         return a->is_stopped ? 0 : rc;
     }
     a->is_stopped = !result.is_repeatable;
+    charge(policy, further_stake(policy), &result);
     if (a->is_stopped || (result.is_partial && look->precision < asked)) {
         sim_result_release(&result);
         return 0;
@@ -212,7 +240,8 @@ static int look_again(struct ha_answer *a, const struct sim_model *model,
     sim_result_release(&a->result);
     *a = (struct ha_answer){
         .n_looks = a->n_looks + 1, .precision = look->precision, .result = result};
-    return 1;
+    accept_spared(a, look);
+    return !a->is_spared;
 }
 
 static bool wants_share(const struct ha_answer *a, const struct sim_study *study,
@@ -273,7 +302,9 @@ static int look_for_share(struct ha_answer *a, const struct sim_model *model,
     look.method = SIM_METHOD_BIASED;
     look.only_verdict = true;
     look.verdict_widen = widening(&a->result, look.focus, policy);
-    look.max_events = a->is_spared ? MOST_POOR : SHARE_EVENTS; /* it gets no other */
+    if (!a->is_spared) {
+        look.max_events = SHARE_EVENTS;
+    }
     look.all_causes = look.first_year = look.sensitivity = false;
 
     const int rc = sim_study_run(model, &look, &result, err);
@@ -287,6 +318,7 @@ static int look_for_share(struct ha_answer *a, const struct sim_model *model,
 
     a->is_stopped = !result.is_repeatable;
     a->has_share_look = true;
+    charge(policy, further_stake(policy), &result);
     a->result.n_events += result.n_events;
     a->result.cpu_s += result.cpu_s;
     a->result.wall_s += result.wall_s;
@@ -298,49 +330,37 @@ static int look_for_share(struct ha_answer *a, const struct sim_model *model,
     return 0;
 }
 
-/* Would a better design have less than half of the downtime? */
-static bool is_poor(const struct sim_result *r, const struct sim_service_result *s)
+/* Plain simulation of a design whose pods restart all day takes minutes, even for one
+ * round. So it is sampled like the design that was simulated first, if that works. */
+static int look_first(struct ha_answer *a, const struct sim_model *model,
+                      struct sim_study look, const struct ha_slo *slo,
+                      const struct ha_policy *policy, struct sim_err *err)
 {
-    const struct sim_estimate own_s = ha_changeable_s(r, s);
+    int rc = -(int)SIM_ERR_USAGE;
 
-    return !own_s.is_known ||
-           own_s.value > ha_downtime_s(r, s->unavailability).value / 2;
-}
+    look.precision =
+        fmax(look.precision, policy->begins_rough || policy->only_verdict ? ROUGH : 0);
+    look.is_thrifty = look.precision >= sim_study_default().precision;
+    look.granted_events = ha_event_grant(policy->budget, policy->stake);
+    look.is_glance = look.granted_events > 0 && policy->stake == HA_STAKE_NONE;
+    if (policy->is_faulty && look.granted_events > 0 && look.experience != NULL &&
+        look.experience->memory != NULL) {
+        struct sim_study biased = look;
 
-/* Looks within a small budget, which grows only until a poor design's downtime is
- * roughly known. Returns false, without a result, if the design needs a whole look.
- *
- * Plain simulation of a design whose pods restart all day takes minutes. So a design is
- * sampled like the one that was simulated first, if that works. */
-static bool look_briefly(struct ha_answer *a, const struct sim_model *model,
-                         struct sim_study look)
-{
-    struct sim_err ignored; /* the whole look reports it */
-    struct sim_result *r = &a->result;
-    bool goes_on = true;
-
-    if (look.experience != NULL && look.experience->memory != NULL) {
-        look.method = SIM_METHOD_BIASED;
+        biased.method = SIM_METHOD_BIASED;
+        rc = ha_study_run(model, &biased, slo->is_asked, &a->result, err);
     }
-    look.max_events = POOR_EVENTS;
-    while (goes_on && ha_study_run(model, &look, true, r, &ignored) == 0) {
-        const struct sim_service_result *s = &r->service[look.focus];
-
-        if ((!r->is_partial && !s->is_flagged) || sim_study_is_interrupted(&look)) {
-            return true;
-        }
-        goes_on = r->is_repeatable && r->n_events < MOST_POOR && is_poor(r, s);
-        if (goes_on &&
-            (look.max_events > POOR_EVENTS ||
-             sim_estimate_relative_half_width(s->unavailability) < POOR_WIDTH)) {
-            r->is_partial = false;
-            a->is_spared = true;
-            return true;
-        }
-        look.max_events *= 4;
-        sim_result_release(r);
+    if (rc == -(int)SIM_ERR_USAGE) {
+        rc = ha_study_run(model, &look, slo->is_asked, &a->result, err);
     }
-    return false;
+    if (rc == 0) {
+        a->n_looks = 1;
+        a->precision = look.precision;
+        a->is_stopped = !a->result.is_repeatable;
+        charge(policy, policy->stake, &a->result);
+        accept_spared(a, &look);
+    }
+    return rc;
 }
 
 static int take_looks(struct ha_answer *a, const struct sim_model *model,
@@ -361,21 +381,18 @@ static int take_looks(struct ha_answer *a, const struct sim_model *model,
         look.max_events = VERDICT_EVENTS;
     }
     if (a->n_looks == 0) {
-        look.precision = fmax(study->precision,
-                              policy->begins_rough || policy->only_verdict ? ROUGH : 0);
-        look.is_thrifty = look.precision >= sim_study_default().precision;
-        if (!policy->spares_poor || !look.is_thrifty || !look_briefly(a, model, look)) {
-            rc = ha_study_run(model, &look, slo->is_asked, &a->result, err);
-        }
-        look.is_thrifty = false;
+        rc = look_first(a, model, look, slo, policy, err);
         if (rc != 0) {
             return rc;
         }
-        a->n_looks = 1;
-        a->precision = look.precision;
-        a->is_stopped = !a->result.is_repeatable;
     }
     do {
+        /* A look starts anew, so it needs more events than the last one had. */
+        look.granted_events = ha_event_grant(policy->budget, further_stake(policy));
+        if (look.granted_events > 0 &&
+            look.granted_events < (double)a->result.n_events) {
+            return 0;
+        }
         look.precision = next_precision(a, study, slo, policy);
         look.max_time_s = study->max_time_s > 0 ? ends_s - sim_clock_s() : 0;
         if (look.precision <= 0 && !wants_share(a, study, slo, policy)) {
@@ -386,7 +403,7 @@ static int take_looks(struct ha_answer *a, const struct sim_model *model,
         if (a->is_stopped) {
             rc = 0;
         } else if (look.precision > 0) {
-            rc = look_again(a, model, &look, study->precision, err);
+            rc = look_again(a, model, &look, study->precision, policy, err);
         } else {
             look.precision = study->precision;
             rc = look_for_share(a, model, look, policy, err);
@@ -413,8 +430,12 @@ int ha_answer_improve(struct ha_answer *a, const struct sim_model *model,
         !wants_mean(a, study->focus, slo, policy)) {
         return rc;
     }
+    struct ha_policy whole = *policy;
+
+    whole.only_verdict = false;
+    whole.most_looks = HA_POLICY_DECIDE.most_looks;
     ha_answer_release(a);
-    return take_looks(a, model, study, slo, &HA_POLICY_DECIDE, err);
+    return take_looks(a, model, study, slo, &whole, err);
 }
 
 void ha_answer_release(struct ha_answer *answer)

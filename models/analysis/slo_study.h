@@ -6,6 +6,7 @@
 #ifndef HA_SLO_STUDY_H
 #define HA_SLO_STUDY_H
 
+#include "models/analysis/event_budget.h"
 #include "models/analysis/slo.h"
 #include "sim/study.h"
 
@@ -24,10 +25,12 @@ struct ha_policy {
     /* One look within a small budget of events, which ends when the SLO is decided.
      * Only its verdict and its share of periods that meet the SLO may be used. */
     bool only_verdict;
-    /* A poor design, most of whose downtime a better one avoids, gets only a small
-     * budget of events. Its interval is then wider, and its result is still
-     * complete. */
-    bool spares_poor;
+    /* The budget that the looks draw on, or NULL, and what is at stake in the first
+     * one. If its grant runs out, the result is complete, with a wider interval. */
+    struct ha_event_budget *budget;
+    enum ha_stake stake;
+    /* The design has a mistake that may make its pods restart all day. */
+    bool is_faulty;
 };
 
 /* The policy of `run` and `compare`: further looks decide the SLO, or show that it is
@@ -35,7 +38,8 @@ struct ha_policy {
 #define HA_POLICY_DECIDE ((struct ha_policy){.most_looks = 4})
 
 /* The policy for "what if this cause were rarer?" */
-#define HA_POLICY_WHAT_IF ((struct ha_policy){.only_verdict = true})
+#define HA_POLICY_WHAT_IF                                                              \
+    ((struct ha_policy){.only_verdict = true, .stake = HA_STAKE_VERDICT})
 
 /* The best result of a design so far. It begins with all fields zero. */
 struct ha_answer {
@@ -43,7 +47,7 @@ struct ha_answer {
     double precision;    /* that the last look was asked for */
     bool is_stopped;     /* a signal or the time limit came before the policy's goal */
     bool has_share_look; /* a look was taken for the share of periods alone */
-    bool is_spared;      /* see `spares_poor` */
+    bool is_spared;      /* the budget ended the last look before it was precise */
     struct sim_result result;
 };
 

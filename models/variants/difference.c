@@ -299,6 +299,8 @@ int ha_difference_measure(struct ha_runner *runner, struct ha_variant *before,
     };
 
     study.began_s = runner->began_s > 0 ? runner->began_s : sim_clock_s();
-    sim_paired_compare(&study, a, b, goal, found);
+    study.granted_events = ha_event_grant(runner->policy.budget, wish.stake);
+    ha_event_charge(runner->policy.budget, wish.stake,
+                    sim_paired_compare(&study, a, b, goal, found));
     return 0;
 }

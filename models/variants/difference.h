@@ -19,13 +19,14 @@ struct ha_difference_wish {
     bool is_short;       /* one round, twice as long as that */
     int length;          /* times the usual events, for a sharper goal; 0 is 1 */
     double enough_s; /* a smaller difference decides nothing, and need not be sharp */
+    enum ha_stake stake; /* for the budget of the runner's policy */
 };
 
 /* Measures the unavailability of `after` minus that of `before`, from paired rough
- * simulations within a fixed budget of events. Both are loaded, and keep their samples
- * for later calls. The result depends only on the designs, the wish and the seed. If a
- * variant is refused or the runner is over, found->difference is not known; that is no
- * error. Errors: as ha_runner_simulate. */
+ * simulations of a limited length. Both are loaded, and keep their samples
+ * for later calls. Until the budget runs out, the result depends only on the designs,
+ * the wish and the seed. If a variant is refused or the runner is over,
+ * found->difference is not known; that is no error. Errors: as ha_runner_simulate. */
 int ha_difference_measure(struct ha_runner *runner, struct ha_variant *before,
                           struct ha_variant *after, struct ha_difference_wish wish,
                           struct sim_comparison *found, struct sim_err *err);

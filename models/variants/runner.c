@@ -111,8 +111,7 @@ static void report_turn(const struct sim_progress *latest, void *context)
                         latest);
 }
 
-/* Only such a design may be spared, because its row with the fixes will beat it. */
-static bool has_grave_fix(const struct ha_lint *lint)
+bool ha_has_grave_fix(const struct ha_lint *lint)
 {
     for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
          f++) {
@@ -144,7 +143,12 @@ int ha_runner_simulate(struct ha_runner *r, struct ha_variant *v, uint32_t n_lef
     }
     study.progress = r->progress != NULL ? report_turn : NULL;
     study.progress_context = &turn;
-    policy.spares_poor &= has_grave_fix(&v->target->lint);
+    policy.is_faulty = ha_has_grave_fix(&v->target->lint);
+    if (policy.stake == HA_STAKE_ASKED && policy.is_faulty) {
+        const bool is_first = r->experience == &v->target->experience;
+
+        policy.stake = is_first ? HA_STAKE_CHOICE : HA_STAKE_FIGURE;
+    }
     return rc != 0 ? rc
                    : ha_answer_improve(&v->answer, v->target->model, &study, &r->slo,
                                        &policy, err);

@@ -46,6 +46,12 @@ bool ha_runner_is_fixed(const struct ha_runner *runner);
 /* True after a request to stop, and when the time is used up. */
 bool ha_runner_is_over(const struct ha_runner *runner);
 
+/* Returns true if a setting fixes one of the design's warnings or errors. Its row with
+ * the fixes then stands for it in a comparison. So if the policy has a budget, such a
+ * design draws on it even if the user asked for it. The first design gets a larger
+ * grant, because the gains are measured against it. */
+bool ha_has_grave_fix(const struct ha_lint *lint);
+
 /* Loads a variant and improves its answer until the policy is satisfied. It may use one
  * of `n_left` parts of the remaining time. A variant that cannot be loaded is refused;
  * that is no error. Errors: as ha_runner_study and sim_study_run. */

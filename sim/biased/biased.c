@@ -399,6 +399,15 @@ static void play_to_time(struct study_run *run, double time_s)
     } while (run->n_visits < n && !is_stuck(run) && !is_over(run, 1.0));
 }
 
+/* Returns the events that the rounds may take. The pilot has used part of the grant. */
+static double allowed_events(const struct study_run *run)
+{
+    const double granted =
+        sim_bias_grant(&run->plan, run->study, run->batch, run->n_batches);
+
+    return fmin(run->most_events, granted - (double)run->n_pilot_events);
+}
+
 /* The factor k of the visits that this half-width asks for, within the limit of events.
  * The spread shrinks with the root of k, and the allowances beyond it with k. */
 static double growth_needed(const struct study_run *run, double half_width)
@@ -407,7 +416,7 @@ static double growth_needed(const struct study_run *run, double half_width)
     const double spread = fmin(run->plan.spread, half_width) / goal;
     const double rest = half_width / goal - spread;
     const double root = 0.5 * (spread + sqrt(spread * spread + 4.0 * rest));
-    const double most = run->most_events / (double)count_events(run);
+    const double most = allowed_events(run) / (double)count_events(run);
 
     return fmax(MARGIN * fmin(root * root, most), LEAST_GROWTH);
 }
@@ -448,7 +457,7 @@ static void play_to_precision(struct study_run *run, double share)
         if (is_good || is_over(run, share)) {
             return;
         }
-        if (n_events > run->most_events) {
+        if (n_events > allowed_events(run)) {
             run->is_spent |= !run->is_new && !(half_width <= run->study->precision);
             return;
         }

@@ -47,6 +47,7 @@
 /* A run with this part of the precision would stop at any spread. Its length is as
  * good as fixed, which the correction of the lower end for skew assumes. */
 #define FAR_BELOW (1.0 / 3.0)
+#define OVERDRAFT 6e5 /* events that an unreliable estimate may always take */
 
 /* The sums of service s over all batches. */
 static struct sim_batches view_of(const struct sim_bias_plan *plan,
@@ -451,6 +452,20 @@ double sim_bias_usual_growth(const struct sim_bias_plan *plan,
     const double over = fmax(half_width / sim_precision_goal(study->precision), 1.0);
 
     return belief.is_flagged || !(over < FORESEEN) ? HUGE_VAL : over * over;
+}
+
+double sim_bias_grant(const struct sim_bias_plan *plan, const struct sim_study *study,
+                      const struct sim_bias_batch *batch, uint32_t n)
+{
+    const struct sim_batches view =
+        view_of(plan, batch, n, study->focus, study->confidence);
+
+    if (study->granted_events == 0.0) {
+        return HUGE_VAL;
+    }
+    const bool overdraws = !study->is_glance && judge(&view, plan, batch).is_flagged;
+
+    return fmax(study->granted_events, overdraws ? OVERDRAFT : 0.0);
 }
 
 bool sim_bias_is_precise(const struct sim_bias_plan *plan,

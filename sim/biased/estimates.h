@@ -46,4 +46,9 @@ bool sim_bias_is_precise(const struct sim_bias_plan *plan,
                          const struct sim_bias_batch *batch, uint32_t n,
                          double *half_width);
 
+/* Returns the events that the study is granted, or infinity. An unreliable estimate is
+ * of no use to the caller, so it gets more. */
+double sim_bias_grant(const struct sim_bias_plan *plan, const struct sim_study *study,
+                      const struct sim_bias_batch *batch, uint32_t n);
+
 #endif

@@ -50,6 +50,7 @@ struct pair {
     uint32_t n_strata;
     struct stratum stratum[MOST_STRATA];
     double n_events; /* as if nothing had been simulated before */
+    double n_paid;   /* events that this comparison has simulated, pilots included */
     double base;     /* unavailability of the first model */
     double difference;
     double half_width;
@@ -145,6 +146,14 @@ static void estimate(struct pair *p)
         hypot(BY_LOOKING * t * sqrt(variance + largest * largest), UNSEEN * unseen / n);
 }
 
+static void pay(struct pair *p, struct sim_sample *sample)
+{
+    if (sample != NULL) {
+        p->n_paid += (double)sample->n_unpaid;
+        sample->n_unpaid = 0;
+    }
+}
+
 /* Gives one side the histories that are wanted. False: the study was stopped. */
 static bool extend(struct pair *p, int side)
 {
@@ -160,6 +169,7 @@ static bool extend(struct pair *p, int side)
     if (!sim_sample_extend(sample, p->study, wanted)) {
         return false;
     }
+    pay(p, sample);
     for (struct stratum *s = p->stratum; s < p->stratum + p->n_strata; s++) {
         for (; s->of[side] != NULL && s->n[side] < s->wanted[side]; s->n[side]++) {
             const uint32_t i = s->n[side];
@@ -219,13 +229,29 @@ static bool is_sharp(const struct pair *p, struct sim_paired_goal goal)
            fabs(p->difference) + p->half_width < goal.negligible;
 }
 
+/* A round that the samples hold already is free. So a comparison that is repeated with
+ * a smaller grant is as sharp as before. */
+static bool can_afford_round(const struct pair *p)
+{
+    const double granted = p->study->granted_events;
+    bool is_free = true;
+
+    for (const struct stratum *s = p->stratum; s < p->stratum + p->n_strata; s++) {
+        for (int i = 0; i < 2; i++) {
+            is_free &= s->of[i] == NULL || s->wanted[i] <= s->of[i]->n;
+        }
+    }
+    return is_free || granted == 0.0 || p->n_paid < granted;
+}
+
 /* False: the study was stopped. The difference is NaN when this kind does not fit. */
 static bool measure(struct pair *p, const struct sim_paired_side *side,
                     struct sim_sample_kind kind, struct sim_paired_goal goal)
 {
-    *p = (struct pair){.study = p->study, .difference = NAN};
+    *p = (struct pair){.study = p->study, .n_paid = p->n_paid, .difference = NAN};
     for (int i = 0; i < 2; i++) {
         p->sample[i] = sim_sample_open(p->study, side[i], kind);
+        pay(p, p->sample[i]);
         if (p->sample[i] == NULL || p->sample[i]->is_unfit) {
             return p->sample[i] != NULL;
         }
@@ -239,7 +265,8 @@ static bool measure(struct pair *p, const struct sim_paired_side *side,
 
     p->n_events = 0.0;
     while (goes_on && !goal.is_first_look && !isnan(p->difference) &&
-           !is_sharp(p, goal) && p->n_events < goal.most_events && want_more(p)) {
+           !is_sharp(p, goal) && p->n_events < goal.most_events && want_more(p) &&
+           can_afford_round(p)) {
         goes_on = play_round(p);
     }
     return goes_on;
@@ -266,9 +293,9 @@ static void fill(const struct pair *p, struct sim_paired_goal goal,
              (unsigned long long)p->study->seed);
 }
 
-void sim_paired_compare(const struct sim_study *study, struct sim_paired_side base,
-                        struct sim_paired_side other, struct sim_paired_goal goal,
-                        struct sim_comparison *comparison)
+double sim_paired_compare(const struct sim_study *study, struct sim_paired_side base,
+                          struct sim_paired_side other, struct sim_paired_goal goal,
+                          struct sim_comparison *comparison)
 {
     const struct sim_paired_side side[2] = {base, other};
     struct pair pair = {.study = study};
@@ -276,16 +303,17 @@ void sim_paired_compare(const struct sim_study *study, struct sim_paired_side ba
     *comparison =
         (struct sim_comparison){.is_paired = true, .confidence = study->confidence};
     if (base.model->is_absorbing || other.model->is_absorbing) {
-        return;
+        return 0.0;
     }
     struct sim_sample_kind kind = {.warmup_s = sim_sample_warmup_s(study, base)};
 
     kind.warmup_s = fmin(kind.warmup_s, sim_sample_warmup_s(study, other));
     if (!(kind.warmup_s > 0.0) || !measure(&pair, side, kind, goal)) {
-        return;
+        return pair.n_paid;
     }
     kind.is_plain = true;
     if (!isnan(pair.difference) || measure(&pair, side, kind, goal)) {
         fill(&pair, goal, comparison);
     }
+    return pair.n_paid;
 }

@@ -56,6 +56,7 @@ struct lane {
     struct sim_bias_player player;
     struct sim_bias_tally *tally;
     struct sim_bias_learned learned;
+    uint64_t n_events;
 };
 
 struct crew {
@@ -182,6 +183,7 @@ static bool tune(struct sim_sample *sample, const struct sim_study *study)
     struct sim_bias_batch batch = batch_of(crew.lane, sample->seed, PILOT_STREAM);
 
     sim_bias_batch_play(&crew.lane->player, &batch, PILOT_HISTORIES);
+    sample->n_unpaid += batch.tally->n_events;
     sample->is_unfit = batch.is_stuck || batch.tally->n_endless > 0 ||
                        batch.tally->healthy_s < LEAST_HEALTHY * batch.tally->time_s;
     for (uint32_t g = 0; g <= plan->n_groups; g++) {
@@ -218,6 +220,7 @@ static void play_excursions(const struct crew *crew, struct lane *lane, uint64_t
         return;
     }
     sim_bias_batch_play(&lane->player, &batch, 1);
+    lane->n_events += batch.tally->n_events;
     sample->n_main_events[i] = lane->learned.total->n_main_events;
     sample->was_healthy[i] = batch.tally->healthy_s > 0.0;
     for (uint32_t s = 0; s < sample->n_strata; s++) {
@@ -259,6 +262,7 @@ static void play_plainly(struct sim_sample *sample, struct lane *lane, uint64_t 
     }
     sample->stratum[0].value[i] = down_s / length_s;
     sample->n_main_events[i] = (double)run->world->serial;
+    lane->n_events += run->world->serial;
     if (i == 0) {
         sample->unseen = fmin(sim_unseen_try(run, lane->player.before) / length_s, 1.0);
     }
@@ -319,6 +323,9 @@ bool sim_sample_extend(struct sim_sample *sample, const struct sim_study *study,
         }
         set_effort(sample, effort);
         sim_threads_run(&work, crew.jobs, from, to);
+    }
+    for (unsigned i = 0; i < crew.jobs; i++) {
+        sample->n_unpaid += crew.lane[i].n_events;
     }
     if (!close_crew(&crew)) {
         return false;

@@ -37,9 +37,10 @@ struct sim_sample {
     struct sim_arena arena;
     struct sim_bias_plan plan;
     bool is_tuned;
-    bool is_unfit;    /* the pilot showed that excursions do not fit */
-    double hit_score; /* plan.hit_score at effort 1 */
-    double unseen;    /* plain: what one unseen outage would add to a history */
+    bool is_unfit;     /* the pilot showed that excursions do not fit */
+    double hit_score;  /* plan.hit_score at effort 1 */
+    double unseen;     /* plain: what one unseen outage would add to a history */
+    uint64_t n_unpaid; /* events that no comparison has counted as its own yet */
     uint32_t n_strata;
     struct sim_sample_stratum *stratum;
     double n_main_events[SIM_SAMPLE_HISTORIES];

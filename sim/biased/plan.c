@@ -228,7 +228,8 @@ void sim_bias_plan_init(struct sim_bias_plan *plan, struct sim_arena *arena,
         .may_miss = study->needed_share > 0.0 ? 1.0 - study->needed_share : 0.0,
         .sharper =
             fmin(VERDICT_PART * (1.0 - study->needed_share) / study->precision, 1.0),
-        .n_batches = study->is_rough ? SIM_BIAS_BATCHES / 2 : SIM_BIAS_BATCHES,
+        .n_batches = study->is_rough || study->is_glance ? SIM_BIAS_BATCHES / 2
+                                                         : SIM_BIAS_BATCHES,
         .precision = study->precision,
         .window_s = study->window_s,
         .mass = -log1p(-FAIL_P),

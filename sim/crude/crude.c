@@ -465,7 +465,9 @@ static uint64_t next_checkpoint(const struct crude *crude, double n_most)
 static void play_by_precision(struct crude *crude)
 {
     const double before = (double)crude->tally.n_events;
-    const double most = (double)crude->study->max_events;
+    const double granted = crude->study->granted_events;
+    const double most =
+        fmin((double)crude->study->max_events, granted > 0.0 ? granted : HUGE_VAL);
     double n_most = HUGE_VAL;
 
     do {

@@ -105,6 +105,7 @@ static int try_rarer(struct ha_decision *d, struct ha_runner runner, enum ha_par
     int rc = 0;
 
     runner.policy = HA_POLICY_WHAT_IF;
+    runner.policy.budget = d->path.all->runner.policy.budget;
     if (value->lo > 0 && value->lo < value->mid) {
         gap->rate_per_year = ha_catalog_rate_per_year(catalog, rate);
         gap->low_per_year = gap->rate_per_year * value->lo / value->mid;

@@ -4,17 +4,6 @@
 
 #include "models/advice/decision/decision_internal.h"
 
-/* Two totals may be joined by other pairs than the one that was measured. Then their
- * difference counts, and the interval grows by the disagreement. */
-static struct sim_estimate span(struct sim_estimate measured, double of_totals)
-{
-    const double apart = of_totals - measured.value;
-
-    return (struct sim_estimate){
-        of_totals, of_totals - hypot(measured.value - measured.low, apart),
-        of_totals + hypot(measured.high - measured.value, apart), true};
-}
-
 /* The difference that the advice went by, where two rows have one. */
 static void find_difference(const struct ha_decision *d, struct ha_advice_row *row)
 {
@@ -30,6 +19,11 @@ static void find_difference(const struct ha_decision *d, struct ha_advice_row *r
     ha_compare(&chosen->finding, &row->finding, &row->against);
     if (is_start) {
         more = ha_path_gain(&d->path);
+    } else if (d->path.all->runner.policy.budget != NULL && !d->wishes.is_quick &&
+               row->written != d->start && (row->is_aside || row->is_proposed)) {
+        /* It has lost, and has a study of its own, so a pair would add little. */
+        more = ha_gain_between(row->run, chosen->run);
+        more = more.is_known ? more : of_totals;
     } else if (!d->is_direct && row->waypoint->lint.design != NULL && !is_out &&
                row->downtime_s.value < FAR_APART * chosen->downtime_s.value) {
         /* The lead over the design that is given up has decided the choice. */
@@ -38,7 +32,7 @@ static void find_difference(const struct ha_decision *d, struct ha_advice_row *r
                                 row->written == d->start ? HA_SHARP : HA_SCREENING);
     }
     if (more.is_known) {
-        more = span(more, of_totals.value);
+        more = ha_estimate_spanning(more, of_totals.value);
     }
     if (of_totals.is_known &&
         (more.is_known ? ha_half_width(of_totals) < ha_half_width(more) : is_out)) {
@@ -92,8 +86,8 @@ static void pair_savings(const struct ha_decision *d, struct ha_advice_row *rows
         if (paired_s[i].is_known &&
             (!row->saved_s.is_known ||
              ha_half_width(paired_s[i]) <= ha_half_width(row->saved_s))) {
-            row->saved_s =
-                span(paired_s[i], start->downtime_s.value - row->downtime_s.value);
+            row->saved_s = ha_estimate_spanning(paired_s[i], start->downtime_s.value -
+                                                                 row->downtime_s.value);
         }
     }
 }
@@ -110,8 +104,9 @@ void ha_compare_rows(const struct ha_decision *d, struct ha_advice_row *rows,
         row->saved_s = ha_estimate_less(above_chosen_s(d, &d->row[d->start]),
                                         above_chosen_s(d, row));
         if (row->saved_s.is_known && row->downtime_s.is_known) {
-            row->saved_s = span(row->saved_s, d->row[d->start].downtime_s.value -
-                                                  row->downtime_s.value);
+            row->saved_s =
+                ha_estimate_spanning(row->saved_s, d->row[d->start].downtime_s.value -
+                                                       row->downtime_s.value);
         }
     }
     if (c != NULL) {

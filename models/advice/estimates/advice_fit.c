@@ -18,6 +18,17 @@ static struct sim_service_result *service_of(const struct ha_candidate *d)
     return &d->written.answer.result.service[d->written.focus];
 }
 
+/* Returns true if the table is going to show a variant of the user's design only with
+ * its fixes. Its figure without them then decides nothing. */
+static bool is_outdone(const struct ha_estimates *e, const struct ha_candidate *d)
+{
+    const struct ha_candidate *start = &e->design[e->start_design];
+
+    return e->recommends && e->all->runner.policy.budget != NULL && d != start &&
+           ha_has_same_files(&d->written.request, &start->written.request) &&
+           ha_has_grave_fix(&d->root->lint);
+}
+
 /* Where two totals leave a difference vague, it is measured like a step. */
 static void sharpen(struct ha_estimates *e, struct ha_difference *d)
 {
@@ -26,20 +37,18 @@ static void sharpen(struct ha_estimates *e, struct ha_difference *d)
     const double year_s = before->written.answer.result.year_s;
     const double level_s = service_of(before)->unavailability.value * year_s;
     const struct sim_estimate rough_s = ha_scaled(d->found.difference, year_s);
+    const bool is_aside = is_outdone(e, before) && is_outdone(e, after);
+    const double frac = is_aside ? e->all->runner.study.precision : HA_SMALL_FRAC;
 
     if (e->all->is_direct || !(level_s > 0) || before->root->lint.design == NULL ||
-        (d->is_sure &&
-         ha_half_width(rough_s) <=
-             fmax(HA_SMALL_FRAC * level_s, SHARP_FRAC * fabs(rough_s.value)))) {
+        (d->is_sure && ha_half_width(rough_s) <=
+                           fmax(frac * level_s, SHARP_FRAC * fabs(rough_s.value)))) {
         return;
     }
-    /* A poor design needs no precision here either. */
-    const bool is_poor =
-        before->written.answer.is_spared || after->written.answer.is_spared;
     const struct sim_estimate more_s =
         ha_estimate_less(sim_estimate_exact(0),
                          ha_waypoint_gain(e->all, before->root, after->root, level_s,
-                                          is_poor ? HA_SECOND_LOOK : HA_SHARP));
+                                          is_aside ? HA_FOR_FIGURE : HA_SHARP));
 
     if (more_s.is_known &&
         (!d->is_sure || ha_half_width(more_s) < ha_half_width(rough_s))) {

@@ -164,10 +164,10 @@ int ha_estimates_ask(struct ha_estimates *e, struct ha_comparison *c,
         runner.study.max_time_s -=
             c->target[i].lint.n > 0 ? e->all->runner.study.max_time_s : 0;
     }
-    /* The check of a change needs both of its figures. */
-    runner.policy.spares_poor = c->n_targets > 1 && c->target->has_design &&
-                                !e->all->is_direct && !e->wishes.judges_change;
-    e->all->runner.policy.spares_poor = runner.policy.spares_poor;
+    /* The user may have asked for one design, or for the precision of each. */
+    if (c->n_targets > 1 && runner.study.precision >= sim_study_default().precision) {
+        runner.policy.budget = e->all->runner.policy.budget;
+    }
 
     int rc = ha_comparison_play(c, runner, err);
 

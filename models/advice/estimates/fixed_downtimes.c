@@ -59,12 +59,33 @@ static bool keeps_verdict(const struct ha_estimates *e, const struct ha_candidat
                         mean) != HA_SLO_OPEN;
 }
 
+/* Is an estimate clearly more precise than another? Rows that are joined by pairs have
+ * errors in common, which is worth a somewhat wider interval. */
+static bool is_sharper(struct sim_estimate e, struct sim_estimate than)
+{
+    return e.is_known &&
+           (!than.is_known || SHARPER * ha_half_width(e) < ha_half_width(than));
+}
+
+/* Is a figure clearly less precise, for its size, than that of the current design? */
+static bool is_vague(const struct ha_estimates *e, struct sim_estimate downtime_s)
+{
+    const struct sim_estimate start_s = e->path.start_s;
+
+    return !(downtime_s.low > 0) || !(start_s.value > 0) ||
+           is_sharper(ha_scaled(start_s, downtime_s.value / start_s.value), downtime_s);
+}
+
 /* Finds a result for d->best: its own, or that of a design with its downtime. */
 static void find_answer(struct ha_estimates *e, struct ha_candidate *d)
 {
     const struct ha_candidate *start = &e->design[e->start_design];
 
     d->answer = d->best->twin->answered;
+    /* A vague figure may equal another by chance, so it borrows no verdict. */
+    if (e->slo.is_asked && is_vague(e, d->downtime_s)) {
+        d->answer = ha_waypoint_answer(e->all, d->best);
+    }
     if (d->answer == NULL &&
         (is_as_good(e, d->downtime_s.value, e->path.start_s.value) ||
          keeps_verdict(e, d))) {
@@ -121,23 +142,6 @@ static double guess_s(struct ha_estimates *e, const struct ha_candidate *d)
     return fmax(start->downtime_s.value - gain.value - d->downtime_s.value, 0);
 }
 
-/* Is an estimate clearly more precise than another? Rows that are joined by pairs have
- * errors in common, which is worth a somewhat wider interval. */
-static bool is_sharper(struct sim_estimate e, struct sim_estimate than)
-{
-    return e.is_known &&
-           (!than.is_known || SHARPER * ha_half_width(e) < ha_half_width(than));
-}
-
-/* Is a figure clearly less precise, for its size, than that of the current design? */
-static bool is_vague(const struct ha_estimates *e, struct sim_estimate downtime_s)
-{
-    const struct sim_estimate start_s = e->path.start_s;
-
-    return !(downtime_s.low > 0) || !(start_s.value > 0) ||
-           is_sharper(ha_scaled(start_s, downtime_s.value / start_s.value), downtime_s);
-}
-
 /* A pair may be far vaguer than the study of a design, or of that design without its
  * fixes. A figure that is not vague stays: the gains must add up to it, so a step would
  * have to take the noise of the current design's total. */
@@ -167,6 +171,61 @@ static void keep_sharpest(struct ha_estimates *e, struct ha_candidate *d)
     }
 }
 
+/* Returns what further members save. Only a requirement buys them, so their gain is not
+ * worth a long pair. If the design has a study already, or a short pair is too vague to
+ * lend it the verdict of its neighbour, their two studies are compared. */
+static struct sim_estimate gain_of_members(struct ha_estimates *e,
+                                           const struct ha_candidate *near,
+                                           const struct ha_candidate *d)
+{
+    const double level_s = near->downtime_s.value;
+    struct sim_estimate gain_s = {.is_known = false};
+
+    if (d->fixed == NULL) {
+        gain_s = ha_waypoint_gain(e->all, near->best, d->best, level_s, HA_FOR_FIGURE);
+    }
+    if (!gain_s.is_known || ha_half_width(gain_s) > HA_WORTH_FRAC * level_s) {
+        gain_s = ha_gain_between(near->answer, ha_waypoint_answer(e->all, d->best));
+    }
+    /* Rows that differ only by noise show one figure. */
+    if (ha_verdict_of(gain_s) == SIM_VERDICT_NONE_SHOWN) {
+        gain_s.value = 0;
+    }
+    return gain_s;
+}
+
+/* Returns what `d` saves against a similar design. */
+static struct sim_estimate gain_over(struct ha_estimates *e,
+                                     const struct ha_candidate *near,
+                                     const struct ha_candidate *d)
+{
+    const uint32_t n_near = ha_quorum_size(near->best->lint.design);
+
+    if (e->all->runner.policy.budget != NULL && !e->wishes.is_quick &&
+        d->best->twin->fitted_s == 0 && n_near > 0 &&
+        ha_quorum_size(d->best->lint.design) > n_near) {
+        return gain_of_members(e, near, d);
+    }
+    return ha_waypoint_gain(e->all, near->best, d->best, near->downtime_s.value,
+                            HA_SHARP);
+}
+
+/* A size with too few nodes cannot win, and is in no table. Its fixes may well block
+ * every drain, which takes millions of events to simulate precisely. */
+static const struct ha_variant *study_alone(struct ha_estimates *e,
+                                            const struct ha_candidate *d)
+{
+    struct ha_policy *policy = &e->all->runner.policy;
+    const enum ha_stake usual = policy->stake;
+
+    policy->stake = d->is_replaced ? HA_STAKE_NONE : usual;
+
+    const struct ha_variant *answer = ha_waypoint_answer(e->all, d->best);
+
+    policy->stake = usual;
+    return answer != NULL ? answer : ha_candidate_run(d);
+}
+
 /* The difference to a similar design is surer than a total, unless its pair has run out
  * of events. */
 static void find_downtime(struct ha_estimates *e, struct ha_candidate *d)
@@ -177,17 +236,14 @@ static void find_downtime(struct ha_estimates *e, struct ha_candidate *d)
             : NULL;
 
     if (near != NULL) {
-        d->downtime_s = ha_estimate_less(
-            near->downtime_s, ha_waypoint_gain(e->all, near->best, d->best,
-                                               near->downtime_s.value, HA_SHARP));
+        d->downtime_s = ha_estimate_less(near->downtime_s, gain_over(e, near, d));
         keep_sharpest(e, d);
     }
     if (near != NULL && d->downtime_s.is_known && d->downtime_s.low > 0 &&
         d->downtime_s.value > near->downtime_s.value / FAR_APART) {
         find_answer(e, d);
     } else {
-        d->answer = ha_waypoint_answer(e->all, d->best);
-        d->answer = d->answer != NULL ? d->answer : ha_candidate_run(d);
+        d->answer = study_alone(e, d);
         d->downtime_s = total_s(d->answer);
     }
     d->choice_s = d->downtime_s.value + guess_s(e, d);

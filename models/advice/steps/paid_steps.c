@@ -40,6 +40,7 @@ static enum ha_verdict judge_reading(struct ha_path *p, struct ha_waypoint *w)
 
     if (judged == NULL) {
         runner.policy = HA_POLICY_WHAT_IF;
+        runner.policy.budget = p->all->runner.policy.budget;
         (void)ha_runner_simulate(&runner, &trial, 1, &ignored);
         judged = &trial;
     }

@@ -279,11 +279,12 @@ static void try_without_fixes(struct ha_path *p, struct ha_step *step)
     if (!ha_step_apply(p, &alone) || alone.to == step->to) {
         return;
     }
-    ha_step_measure(p, &alone, true);
-    if (alone.saved_s.is_known &&
-        ha_waypoint_gain(p->all, alone.to, step->to,
-                         step->level_s - fmax(alone.saved_s.value, 0), HA_SHARP)
-                .value < -HA_SMALL_FRAC * (step->level_s - alone.saved_s.value)) {
+    const double left_s = step->level_s - fmax(step->saved_s.value, 0);
+    const struct sim_estimate of_fixes_s =
+        ha_waypoint_gain(p->all, alone.to, step->to, left_s, HA_SHARP);
+
+    if (of_fixes_s.value < -HA_SMALL_FRAC * left_s) {
+        ha_step_measure(p, &alone, true);
         alone.dropped.word += alone.with.n;
         alone.dropped.n -= alone.with.n;
         *step = alone;

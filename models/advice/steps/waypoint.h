@@ -49,6 +49,8 @@ struct ha_waypoint {
  * to zero, and initializes the arena. */
 struct ha_waypoints {
     struct ha_runner runner;
+    /* The command's budget. It applies if the runner's policy points to it. */
+    struct ha_event_budget budget;
     const char *rules; /* Selects the lint rules to check, as in ha_lint_run. */
     /* The file that lists accepted findings. If this is NULL, the file HA_LINT_CONFIG
      * is used, provided that it exists. */
@@ -146,8 +148,15 @@ enum ha_sharpness {
     HA_SECOND_LOOK,
     /* This run is precise, but may stop once the gain is clearly too small for a paid
      * step. */
-    HA_SHARP_IF_LARGE
+    HA_SHARP_IF_LARGE,
+    /* This run only gives a figure to a row that is not going to win. It stops like the
+     * one above, and gets a smaller part of the budget. */
+    HA_FOR_FIGURE
 };
+
+/* Gives a measured difference another value, such as the difference of two totals that
+ * other pairs have joined. Its interval grows by the disagreement. */
+struct sim_estimate ha_estimate_spanning(struct sim_estimate measured, double value);
 
 /* Returns the yearly downtime, in seconds, that `to` saves compared with `from`.
  * `level_s` is the downtime of `from`, and `sharpness` sets the precision. The result
@@ -155,6 +164,11 @@ enum ha_sharpness {
 struct sim_estimate ha_waypoint_gain(struct ha_waypoints *all, struct ha_waypoint *from,
                                      struct ha_waypoint *to, double level_s,
                                      enum ha_sharpness sharpness);
+
+/* Returns the yearly downtime, in seconds, that one simulated design saves compared
+ * with another. The result is unknown if either is NULL or unreliable. */
+struct sim_estimate ha_gain_between(const struct ha_variant *before,
+                                    const struct ha_variant *after);
 
 /* Runs a full simulation of the design, unless its result is cached. Returns the
  * variant that holds the result, or NULL if the design could not be simulated. */

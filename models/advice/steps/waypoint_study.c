@@ -3,7 +3,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "models/analysis/fitted_totals.h"
 #include "models/variants/difference.h"
 #include "models/advice/steps/waypoint.h"
 
@@ -50,11 +49,9 @@ static double unseen_s(const struct ha_finding *f)
            fmax(ha_duration_quantile(ha_focus(f), 0.99), 0);
 }
 
-static struct sim_estimate direct_gain(struct ha_waypoints *all,
-                                       struct ha_waypoint *from, struct ha_waypoint *to)
+struct sim_estimate ha_gain_between(const struct ha_variant *before,
+                                    const struct ha_variant *after)
 {
-    const struct ha_variant *before = ha_waypoint_answer(all, from);
-    const struct ha_variant *after = ha_waypoint_answer(all, to);
     struct sim_comparison found;
 
     if (before == NULL || after == NULL) {
@@ -83,11 +80,14 @@ static struct sim_estimate measure(struct ha_waypoints *all, struct ha_waypoint 
     /* Commands know the downtime with different precision. Rounded, it is equal in all
      * of them, and so is the gain. */
     const double total_s = exp2(round(log2(fmax(level_s, 1e-3))));
+    const bool may_be_small =
+        sharpness == HA_SHARP_IF_LARGE || sharpness == HA_FOR_FIGURE;
     const struct ha_difference_wish wish = {
         .total_s = total_s,
         .is_screening = sharpness == HA_SCREENING,
         .is_short = sharpness == HA_SECOND_LOOK,
-        .enough_s = sharpness == HA_SHARP_IF_LARGE ? NOT_LARGE * total_s : 0};
+        .enough_s = may_be_small ? NOT_LARGE * total_s : 0,
+        .stake = sharpness == HA_FOR_FIGURE ? HA_STAKE_FIGURE : HA_STAKE_CHOICE};
     struct sim_comparison found = {.is_paired = false};
 
     if (!can_simulate(all, from) || !can_simulate(all, to)) {
@@ -97,7 +97,9 @@ static struct sim_estimate measure(struct ha_waypoints *all, struct ha_waypoint 
         return (struct sim_estimate){0, 0, 0, true};
     }
     if (all->is_direct) {
-        return direct_gain(all, from, to);
+        const struct ha_variant *before = ha_waypoint_answer(all, from);
+
+        return ha_gain_between(before, ha_waypoint_answer(all, to));
     }
     note(all, ha_difference_measure(&all->runner, &from->twin->variant,
                                     &to->twin->variant, wish, &found, &all->err));
@@ -109,6 +111,15 @@ static struct sim_estimate measure(struct ha_waypoints *all, struct ha_waypoint 
                                  -more.low * year_s, more.is_known};
 }
 
+struct sim_estimate ha_estimate_spanning(struct sim_estimate measured, double value)
+{
+    const double apart = value - measured.value;
+
+    return (struct sim_estimate){
+        value, value - hypot(measured.value - measured.low, apart),
+        value + hypot(measured.high - measured.value, apart), measured.is_known};
+}
+
 struct sim_estimate ha_waypoint_gain(struct ha_waypoints *all, struct ha_waypoint *from,
                                      struct ha_waypoint *to, double level_s,
                                      enum ha_sharpness sharpness)
@@ -116,6 +127,6 @@ struct sim_estimate ha_waypoint_gain(struct ha_waypoints *all, struct ha_waypoin
     const struct sim_estimate gain_s = measure(all, from, to, level_s, sharpness);
 
     return from->twin->fitted_s > 0 && to->twin->fitted_s > 0
-               ? ha_estimate_moved(gain_s, from->twin->fitted_s - to->twin->fitted_s)
+               ? ha_estimate_spanning(gain_s, from->twin->fitted_s - to->twin->fitted_s)
                : gain_s;
 }

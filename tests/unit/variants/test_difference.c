@@ -64,6 +64,36 @@ Test(difference, a_gain_is_sharp_and_agrees_with_two_runs)
     ha_variant_release(&two);
 }
 
+static double width_within(struct ha_event_budget *budget, enum ha_stake stake,
+                           struct ha_variant *pair)
+{
+    const struct ha_difference_wish wish = {.total_s = 1200, .stake = stake};
+    struct ha_runner runner = ha_runner_default();
+    struct sim_comparison found;
+    struct sim_err err;
+
+    runner.policy.budget = budget;
+    cr_assert_eq(ha_difference_measure(&runner, pair, pair + 1, wish, &found, &err), 0);
+    return found.difference.high - found.difference.low;
+}
+
+Test(difference, a_small_grant_widens_it_and_nothing_is_paid_twice)
+{
+    struct ha_variant pair[] = {variant_of(one_pod, NULL),
+                                variant_of(one_pod, &two_pods)};
+    struct ha_event_budget budget = ha_event_budget_for(0.05, 1);
+    const double rough = width_within(&budget, HA_STAKE_NONE, pair);
+    const double n_rough = budget.n_spent;
+    const double sharp = width_within(&budget, HA_STAKE_CHOICE, pair);
+    const double n_sharp = budget.n_spent;
+
+    cr_expect(0 < n_rough && n_rough < n_sharp && sharp < rough);
+    cr_expect_eq(width_within(&budget, HA_STAKE_NONE, pair), sharp);
+    cr_expect_eq(budget.n_spent, n_sharp);
+    ha_variant_release(&pair[0]);
+    ha_variant_release(&pair[1]);
+}
+
 Test(difference, neither_threads_nor_earlier_work_change_it)
 {
     static const char *const three_pods = "Deployment/web.spec.replicas=3";

@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The events that a command may spend on studies that the user did not ask for.
+ *
+ * A comparison of three designs runs some thirty further studies: of proposals, of rows
+ * with fixes, and of the gain of each step. All of them draw on one budget, so a design
+ * that is hard to simulate gets wider intervals, and does not take minutes.
+ *
+ * A study asks for a grant before it begins, and pays afterwards for what it has
+ * simulated, including pilots and warm-ups. It always gets its first round, because
+ * without that it has no interval. Studies run in a fixed order, and count events
+ * instead of seconds, so the answer is the same for any number of threads.
+ */
+#ifndef HA_EVENT_BUDGET_H
+#define HA_EVENT_BUDGET_H
+
+#include <stdint.h>
+
+/* What the result of a study can still change, from the most important to the least. */
+enum ha_stake {
+    HA_STAKE_ASKED,   /* The user asked for this study, so it is outside the budget. */
+    HA_STAKE_VERDICT, /* It decides whether the SLO is met. */
+    HA_STAKE_CHOICE,  /* It decides which design or step is recommended. */
+    HA_STAKE_FIGURE,  /* It gives the figure of a row that is not going to win. */
+    HA_STAKE_NONE     /* Its result is only listed. */
+};
+
+struct ha_event_budget {
+    double scale; /* The size of this budget, as a multiple of the usual one. */
+    double n_spent;
+};
+
+/* Returns the budget for a command with this precision and number of designs. */
+struct ha_event_budget ha_event_budget_for(double precision, uint32_t n_designs);
+
+/* Returns the events that the next study may take, for sim_study.granted_events. That
+ * is at least 1, or 0 for no limit if the study was asked for or `budget` is NULL. */
+double ha_event_grant(const struct ha_event_budget *budget, enum ha_stake stake);
+
+/* Charges the events of a finished study. `budget` may be NULL. */
+void ha_event_charge(struct ha_event_budget *budget, enum ha_stake stake,
+                     double n_events);
+
+#endif
