@@ -166,7 +166,11 @@ static void note_health(struct cli_advice_screen *s)
 
     for (const struct ha_advice_row *row = d->shown + d->n; row-- > d->shown;) {
         is_partial |= !row->is_fixed && row->finding.result->is_partial;
-        flagged = !row->is_aside && ha_focus(&row->finding)->is_flagged ? row : flagged;
+        /* A size on too few nodes is in no table, unless the user has it. */
+        if (!row->is_aside && (!row->is_replaced || row->written == d->start) &&
+            ha_focus(&row->finding)->is_flagged) {
+            flagged = row;
+        }
     }
     if (flagged != NULL) {
         cli_note(&s->screen, CLI_MUST, "Warning",

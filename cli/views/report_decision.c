@@ -264,7 +264,8 @@ static void add_cautions(struct cli_document *doc,
     }
     for (const struct ha_advice_row *row = decision->row;
          row < decision->row + decision->n; row++) {
-        if (row->is_unreliable && !row->is_aside) {
+        if (row->is_unreliable && !row->is_aside &&
+            (!row->is_replaced || row->written == decision->start)) {
             cli_paragraph(doc, "Unreliable estimate")->role = CLI_BAD;
             cli_add(doc,
                     " for %s, so this page gives no figure for it. The appendix says "

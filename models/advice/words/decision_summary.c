@@ -53,7 +53,8 @@ static const char *downtime_text(const struct ha_decision *d,
     if (is_bound(e)) {
         return TEXT("under %s", ha_about(e.high, 2).s);
     }
-    if (e.value > 0 && margin > HA_WIDE_FRAC) {
+    /* Nothing else tells the user that the budget of events has ended a study. */
+    if (e.value > 0 && margin > HA_WIDE_FRAC / (row->run->answer.is_spared ? 2 : 1)) {
         return TEXT("%s ±%.0f%%", ha_downtime_figure(row).s, 10 * ceil(10 * margin));
     }
     return TEXT("%s", ha_downtime_figure(row).s);
