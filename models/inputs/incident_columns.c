@@ -250,7 +250,9 @@ static struct likeness try_separators(const struct ha_columns *columns,
         if (trial.end - trial.at > MAX_HEADER_BYTES) {
             trial.end = trial.at + MAX_HEADER_BYTES;
         }
-        if (ha_csv_read_row(&trial, columns->header, NULL) == 0) {
+        /* A row with too many columns may be the header. It is refused later. */
+        if (ha_csv_read_row(&trial, columns->header, NULL) == 0 ||
+            columns->header->n == HA_CSV_MAX_COLUMNS) {
             const struct likeness like = likeness_of(columns, columns->header);
 
             if (like.n_known > best.n_known ||

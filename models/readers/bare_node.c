@@ -13,8 +13,12 @@ bool ha_form_bare_node_matches(const struct ha_yaml *doc)
 int ha_form_bare_node_read(struct ha_layers *layers, const struct ha_yaml *doc,
                            const char *path, struct sim_err *err)
 {
+    struct ha_yaml *node = ha_yaml_share_map(layers->arena, doc);
+
     (void)err;
-    ha_yaml_append(layers->arena, layers->nodes, ha_yaml_share_map(layers->arena, doc));
+    ha_tree_set_text(layers->arena, node, "kind",
+                     "Node"); /* it may be there, and empty */
+    ha_yaml_append(layers->arena, layers->nodes, node);
     if (layers->host_file == NULL) {
         layers->host_file = path;
     }

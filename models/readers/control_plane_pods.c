@@ -295,6 +295,10 @@ int ha_control_plane_read_pods(struct ha_layers *l, struct ha_design *design,
     if (object[1] != NULL && l->app->in.code == 0) {
         read_etcd(l, vc, &l->app->part[1]);
     }
+    if (l->api_root != NULL) {
+        vc->cp->keys.root = l->api_root;
+        vc->cp->keys.scheduling = l->api_scheduling;
+    }
     design->main = vc->cp;
     vc->has_syncer = (l->api_traits & HA_PRODUCT_SYNCER) != 0;
     return l->app->in.code;

@@ -21,6 +21,8 @@ struct ha_layers {
     struct ha_yaml *manifests;     /* list: other Kubernetes objects */
     const struct ha_yaml *api, *etcd, *dns; /* workloads among them that run a control
                                                plane, or NULL */
+    /* If `api` was made from a resource, the paths that change that resource. */
+    const char *api_root, *api_scheduling;
     uint32_t api_traits; /* enum ha_product_flag, of the programs in `api` */
     struct ha_app *app; /* these workloads while they are read (control_plane_pods.h) */
     struct ha_yaml *overlay;   /* the files of kind: Workloads, merged; or NULL */

@@ -485,6 +485,10 @@ static int syntax_error(struct reader *r, const yaml_parser_t *parser)
     if (code != 0) {
         return code;
     }
+    if (parser->error == YAML_MEMORY_ERROR) {
+        return sim_err_set(r->err, SIM_ERR_LIMIT, "out of memory while reading %s",
+                           r->file);
+    }
     code = fail(r, &mark, "not valid YAML: %s%s%s",
                 parser->problem != NULL ? parser->problem : "unreadable text",
                 parser->context != NULL ? " " : "",

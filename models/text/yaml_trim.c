@@ -90,7 +90,7 @@ static const char *kind_of(const struct ha_yaml *object)
 {
     const char *kind = ha_yaml_text(ha_yaml_get(object, "kind"), NULL);
 
-    if (kind != NULL) {
+    if (kind != NULL && kind[0] != '\0') {
         return kind;
     }
     if (ha_yaml_at(object, "spec.containers") != NULL) {

@@ -323,6 +323,7 @@ Test(host_what_ifs, instance_types_have_their_size_price_and_pod_limit)
                 {"g5.2xlarge", 8, 32768, 1.212, 58},
                 {"x2idn.16xlarge", 64, 1048576, 6.669, 250},
                 {"m99z.xlarge", 4, 16384, -1, 58},
+                {"g7e.2xlarge", 8, 65536, -1, 58},
                 {"n4-highcpu-8", 8, 16384, 0.3062, 0},
                 {"Standard_E8s_v5", 8, 65536, 0.504, 0}};
     struct ha_instance_type type;
@@ -336,6 +337,8 @@ Test(host_what_ifs, instance_types_have_their_size_price_and_pod_limit)
                            : fabs(type.usd_month / HOURS - rows[i].usd_hour) < 1e-3),
                   "%s", rows[i].name);
     }
+    cr_expect(ha_instance_type_find("g7e.2xlarge", &type) && type.gpus == 1);
+    cr_expect(ha_instance_type_find("g7e.12xlarge", &type) && type.gpus == 2);
     cr_expect_not(ha_instance_type_read("m6i.metal", &type));
     cr_expect_not(ha_instance_type_read("8x32Gi=cheap", &type));
 }

@@ -13,10 +13,13 @@
  */
 #include <string.h>
 
+#include "models/design/object_keys.h"
 #include "models/readers/forms.h"
 #include "models/readers/installers/component_flags.h"
+#include "models/readers/set_object.h"
 
 #define GROUP "kamaji.clastix.io"
+#define PODS  "spec.controlPlane.deployment"
 
 /* The map at a path of keys, each with a dot after it. It is made where it is
  * missing. */
@@ -49,6 +52,8 @@ static const struct ha_yaml *make_deployment(struct ha_draft *d,
 
     ha_draft_set(d, object, "kind", "Deployment", NULL);
     ha_draft_set(d, map_at(d, object, "metadata."), "name", name, NULL);
+    ha_tree_set_tree(arena, map_at(d, object, "metadata."), "namespace",
+                     ha_yaml_at(d->cluster->doc, "metadata.namespace"));
     ha_tree_add_all(arena, labels, ha_yaml_at(from, "podAdditionalMetadata.labels"));
     ha_draft_set(d, labels, GROUP "/name", name, NULL);
     ha_draft_set(d, labels, GROUP "/component", "deployment", NULL);
@@ -78,11 +83,11 @@ static const struct ha_yaml *make_deployment(struct ha_draft *d,
 }
 
 /* Kamaji gives a spread constraint without a selector that of its pods. */
-static void complete_spread(struct ha_draft *d, const struct ha_yaml *deployment)
+static void complete_spread(struct ha_draft *d, const struct ha_yaml *from)
 {
-    const struct ha_yaml *pod = ha_yaml_at(deployment, "spec.template");
+    const struct ha_yaml *pod = ha_yaml_at(make_deployment(d, from), "spec.template");
     const struct ha_yaml *rules =
-        ha_read_list(&d->in, pod, "spec.topologySpreadConstraints");
+        ha_read_list(&d->in, from, "topologySpreadConstraints");
 
     for (uint32_t i = 0; rules != NULL && i < rules->n; i++) {
         if (rules->item[i]->kind == HA_YAML_MAP &&
@@ -91,6 +96,25 @@ static void complete_spread(struct ha_draft *d, const struct ha_yaml *deployment
                              "matchLabels", ha_yaml_at(pod, "metadata.labels"));
         }
     }
+}
+
+/* Makes the tenant a manifest, so that lint sees its placement rules, and a fix or
+ * --set can change them. Returns it with those settings. They are applied to a copy of
+ * the manifests here; their faults are reported later, for the originals. */
+static const struct ha_yaml *add_manifest(struct ha_draft *d)
+{
+    struct ha_layers *l = d->layers;
+    struct ha_yaml *doc = ha_yaml_merge(l->arena, NULL, d->cluster->doc);
+    struct ha_layers copy = *l;
+    struct sim_err ignored;
+
+    complete_spread(d, ha_read_map(&d->in, doc, PODS));
+    ha_yaml_append(l->arena, l->manifests, doc);
+    l->api_root = ha_object_key(l->arena, l->manifests, doc);
+    l->api_scheduling = sim_arena_printf(l->arena, "%s." PODS, l->api_root);
+    copy.manifests = ha_yaml_merge(l->arena, NULL, l->manifests);
+    (void)ha_layers_set_objects(&copy, &ignored);
+    return copy.manifests->item[l->manifests->n - 1];
 }
 
 /* The spec of the DataStore, if that is among the objects. */
@@ -144,13 +168,17 @@ static void list_fields(struct ha_draft *d)
     ha_draft_search(d, doc, "Flags", ha_flags_of(d, ha_yaml_at(doc, flags)), flags);
 }
 
-static int read_tenant(struct ha_layers *layers, const struct ha_installed *tenant,
+static int read_tenant(struct ha_layers *layers, const struct ha_installed *given,
                        struct sim_err *err)
 {
+    struct ha_installed changed = *given;
+    const struct ha_installed *tenant = &changed;
     struct ha_draft d = ha_draft_begin(layers, tenant, err);
+
+    changed.doc = add_manifest(&d);
+
     struct ha_yaml *values = ha_yaml_new_map(layers->arena);
-    const struct ha_yaml *from =
-        ha_read_map(&d.in, tenant->doc, "spec.controlPlane.deployment");
+    const struct ha_yaml *from = ha_read_map(&d.in, tenant->doc, PODS);
     const char *service =
         ha_read_text(&d.in, tenant->doc, "spec.controlPlane.service.serviceType", "");
 
@@ -170,8 +198,8 @@ static int read_tenant(struct ha_layers *layers, const struct ha_installed *tena
                  NULL);
     set_store(&d, values);
     list_fields(&d);
+    complete_spread(&d, from);
     layers->api = make_deployment(&d, from);
-    complete_spread(&d, layers->api);
     if (d.in.code != 0) {
         return d.in.code;
     }

@@ -151,6 +151,17 @@ Test(incidents, utf_16_without_a_mark_and_with_old_line_ends)
     cr_assert_str_eq(reading.encoding, "UTF-16BE");
 }
 
+Test(incidents, a_header_with_too_many_columns_is_refused_for_that)
+{
+    static char text[2 * 17000 + 32] = "date,cause";
+
+    for (size_t at = strlen(text); at + 2 < sizeof(text); at += 2) {
+        text[at] = ',';
+        text[at + 1] = 'x';
+    }
+    refuse_text(text, 1, "more than 16384 columns");
+}
+
 Test(incidents, other_files_are_called_by_their_name)
 {
     refuse_text("PK\x03\x04", 0, "workbook");
