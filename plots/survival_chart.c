@@ -179,6 +179,9 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart)
     if (plot_doubt(d, d->advised, HA_LOSE_ZONES) != NULL) {
         plot_headline(chart, "With %s, a zone outage may take the service down",
                       plot_design_words(d, d->advised).s);
+    } else if (judged(advised, &advised->any_zone)->stops_syncing) {
+        plot_headline(chart, "With %s, a zone outage can stop syncing",
+                      plot_design_words(d, d->advised).s);
     } else if (ha_stops_share(judged(earlier, &earlier->any_zone)).low >
                ha_stops_share(judged(advised, &advised->any_zone)).high) {
         plot_headline(
@@ -219,7 +222,8 @@ static struct cell cell_of(const struct ha_stops *stops, const char *doubt)
     struct cell cell = {.color = CHART_PALE_GOOD,
                         .what = plot_words("%s", ha_stops_state(stops).s)};
 
-    if (stops->n_down > 0) { /* the risk gets a line of its own */
+    if (stops->n_down > 0 ||
+        stops->stops_syncing) { /* the risk gets a line of its own */
         cell.detail = plot_words("%s", ha_stops_risk(stops).s);
         cell.color = CHART_PALE_BAD;
         cell.is_bold = stops->down_s > LONG_S;

@@ -328,6 +328,24 @@ static const struct ha_advice_row *judged_row(const struct ha_decision *d)
     return best;
 }
 
+/* What the required failure does to this design. */
+static const char *effect_words(const struct ha_path_wishes *wishes,
+                                const struct ha_advice_row *row)
+{
+    if (row->judgement.loss_reason == HA_REASON_OUTSIDE &&
+        row->zone.stops.stops_syncing) {
+        return "can stop syncing";
+    }
+    if (row->judgement.loss != HA_SLO_MET) {
+        return row->judgement.loss == HA_SLO_MISSED ? "can take the service down"
+                                                    : "may take the service down";
+    }
+    return wishes->survive.loss == HA_SURVIVES_REGION &&
+                   row->finding.target->regions != NULL
+               ? "only causes a failover"
+               : "never takes the service down";
+}
+
 void cli_add_survive_verdict(struct cli_document *doc, const struct ha_decision *d)
 {
     const struct ha_path_wishes *wishes = &d->wishes.path;
@@ -350,8 +368,6 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_decision 
     const struct ha_advice_row *start = judged_row(d);
     const struct ha_judgement j = start->judgement;
     const enum ha_verdict verdict = j.loss;
-    const bool fails_over = wishes->survive.loss == HA_SURVIVES_REGION &&
-                            start->finding.target->regions != NULL;
 
     cli_below(doc, "Requirement to tolerate %s: %s.",
               ha_tolerance_words(wishes->survive), ha_met_words(verdict))
@@ -365,10 +381,7 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_decision 
                 ? cli_text(doc, "With %s%s", ha_short(start->title, NAME_WIDTH).s,
                            start->is_fixed ? " and the fixes" : "")
                 : "As configured",
-            verdict == HA_SLO_MISSED ? "can take the service down"
-            : verdict == HA_SLO_OPEN ? "may take the service down"
-            : fails_over             ? "only causes a failover"
-                                     : "never takes the service down");
+            effect_words(wishes, start));
 
     if (verdict == HA_SLO_OPEN || j.loss_reason == HA_REASON_TODAY) {
         cli_add(doc, " %s.", ha_capital(&doc->arena, j.why));

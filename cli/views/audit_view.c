@@ -5,8 +5,10 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/advice/words/decision_words.h"
 #include "models/design/releases.h"
 #include "models/drills/stops.h"
+#include "models/readers/unread_cluster.h"
 
 #define MOST_LISTED 3    /* faults on the first screen */
 #define ALWAYS      0.95 /* a few failures end before they count as an outage */
@@ -122,50 +124,6 @@ const char *cli_audit_refusal_words(struct sim_arena *arena,
                 err->message);
 }
 
-const char *cli_audit_demand_words(struct sim_arena *arena,
-                                   const struct ha_audit_row *row)
-{
-    const struct ha_judgement j = ha_row_judge(row);
-    const char *needed = ha_tolerance_words(row->demand.survive);
-
-    if (!ha_row_has_figures(row)) {
-        return cli_audit_refusal_words(arena, row);
-    }
-    if (j.loss_reason == HA_REASON_TODAY) {
-        return TEXT("must tolerate %s, but today %s", needed, row->input.pods.why);
-    }
-    if (j.reason == HA_REASON_UNREAD) {
-        return "undecided: the folder is not one deployment";
-    }
-    if (row->settling != NULL && j.reason == HA_REASON_DOUBT) {
-        return TEXT(
-            "undecided; it is assumed that %s. To settle it, add %s to the command",
-            row->guess, row->settling);
-    }
-    if (ha_row_survives(row) < row->demand.survive.loss) {
-        return TEXT("must tolerate %s; taken down by %s", needed,
-                    cli_audit_stop_words(arena, row));
-    }
-    if (row->demand.survive.has_drain && !row->shape->survives_drain) {
-        return "must tolerate " HA_DRAIN_WORDS ", which can take it down";
-    }
-    if (j.reason == HA_REASON_LUCK) {
-        return TEXT("undecided: %s. Add a topologySpreadConstraint", j.why);
-    }
-    const struct sim_estimate met = row->shape->cell.slo_met_share;
-    const bool is_open = j.all == HA_SLO_OPEN;
-    const struct sim_estimate mean = row->shape->cell.unavailability;
-
-    if (ha_slo_mean_decides(&row->demand.slo, met, mean)) {
-        return TEXT("%s%s for %s%%", is_open ? "undecided: " : "",
-                    ha_slo_mean_words(&row->demand.slo, mean).s, row->demand.slo.text);
-    }
-    return TEXT("%s%s%% of the periods meet %s%% (target %.0f%%)",
-                is_open ? "undecided: " : "",
-                (is_open ? ha_of_100_interval(met) : ha_of_100(met)).s,
-                row->demand.slo.text, 100 * row->demand.slo.sure);
-}
-
 /* ---- the verdict ---- */
 
 struct counts {
@@ -268,6 +226,11 @@ static void add_verdict(struct cli_document *doc, const struct ha_audit *a)
             c.down_today > 0 ? cli_text(doc, "; %u down now", c.down_today) : "");
     }
     add_requirements(doc, a);
+    if (ha_unread_cluster(&a->cluster.design) != NULL) {
+        cli_below(doc, "%s.",
+                  ha_capital(&doc->arena, ha_unread_cluster(&a->cluster.design)));
+        doc->last->is_folded = true;
+    }
     if (a->host_warning != NULL) {
         cli_below(doc, "Add nodes first: %s.", a->host_warning)->role = CLI_BAD;
         doc->last->is_folded = true;
@@ -428,7 +391,7 @@ static const char *why_words(struct cli_document *doc, const struct ha_audit_row
                              struct cli_audit_doubt **doubts)
 {
     return ha_row_has_figures(row) && row->settling != NULL && !row->is_unsure &&
-                   ha_row_judge(row).all == HA_SLO_OPEN
+                   !row->lacks_nodes && ha_row_judge(row).all == HA_SLO_OPEN
                ? cli_text(doc, "undecided: it rests on an assumption%s",
                           cli_audit_marks(doc, doubts, row))
                : cli_audit_demand_words(&doc->arena, row);

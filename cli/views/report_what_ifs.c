@@ -307,7 +307,7 @@ static struct cli_scene_words outcome_of(struct cli_document *doc,
     const char *result = result_words(
         doc, stops_here && stops->n_down > 0 ? stops->down_s : shown->downtime_s,
         stops_here);
-    const char *why = "";
+    const char *why = stops->stops_syncing ? "Syncing can stop. " : "";
 
     if (stops_here && shown->at_fault != NULL && shown->n_left == 0) {
         why = cli_text(doc, "%s has no pod left. ",
@@ -321,9 +321,9 @@ static struct cli_scene_words outcome_of(struct cli_document *doc,
         cli_text(doc, "%s: the service %s.", event_words(doc, &s->loss[k], shown),
                  result),
         cli_text(doc, "%s%s", why, odds_words(doc, stops, stops_here)),
-        stops_here          ? CLI_BAD
-        : stops->n_down > 0 ? CLI_STRONG
-                            : CLI_GOOD};
+        stops_here                                  ? CLI_BAD
+        : stops->n_down > 0 || stops->stops_syncing ? CLI_STRONG
+                                                    : CLI_GOOD};
 }
 
 static const char *about(struct cli_document *doc, const struct ha_what_if *w)

@@ -395,7 +395,7 @@ static void add_verdict(struct cli_document *doc, const struct cli_run_answer *a
     if (row->is_unreachable) {
         cli_paragraph(doc, "SLO not met:")->role = CLI_BAD;
         cli_add(doc, " No request succeeds.");
-    } else if (row->verdict == HA_SLO_OPEN && ha_row_unseen(row, false) != NULL) {
+    } else if (row->judgement.slo_reason == HA_REASON_UNREAD) {
         cli_paragraph(doc, "SLO undecided: %s.", ha_reason_words(HA_REASON_UNREAD));
     } else if (verdict != row->verdict) {
         cli_paragraph(doc, "SLO undecided: it is met only if an assumption holds.");

@@ -13,6 +13,7 @@
 #include "models/readers/apps/app_idle.h"
 #include "models/readers/folder_values.h"
 #include "models/readers/regions_input.h"
+#include "models/readers/unread_cluster.h"
 #include "models/text/printable.h"
 
 #define TEXT(...)  sim_arena_printf(&a->arena, __VA_ARGS__)
@@ -91,6 +92,7 @@ static void keep_finding(struct ha_audit *a, const struct ha_audit_row *row,
                       : row->place;
     copy->place.file = COPY(copy->place.file);
     copy->why = COPY(f->why);
+    copy->title = COPY(f->title);
     copy->service = row->name;
     copy->needs = copy->risk = copy->risk_words = copy->cure = NULL;
     copy->migration = f->migration != NULL ? COPY(f->migration) : NULL;
@@ -323,6 +325,7 @@ static struct ha_audit_row *add_row(struct ha_audit *a, const char *name,
         .name = name != NULL ? name : ha_yaml_text_at(object, "metadata.name"),
         .space = space,
         .is_unsure = a->cluster.is_unsure,
+        .lacks_nodes = ha_unread_cluster(&a->cluster.design) != NULL,
         .request = a->cluster.request};
     row->title = title_of(a, row);
     row->place = object != NULL ? object->place : (struct ha_origin){name, 1, 1};

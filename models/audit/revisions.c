@@ -35,6 +35,9 @@ static struct ha_revised revised(const struct ha_audit_row *row,
     }
     struct ha_evidence evidence = ha_row_evidence(row);
 
+    evidence.own.survives = ha_assured(evidence.own.survives, row->input.syncing);
+    evidence.cautious.survives =
+        ha_assured(evidence.cautious.survives, row->input.syncing);
     evidence.cautious.survives =
         ha_assured(evidence.cautious.survives, row->input.luck);
     if (row->is_unbounded || row->is_unsure) {

@@ -11,6 +11,7 @@
 #include "models/design/object_keys.h"
 #include "models/readers/apps/app_objects.h"
 #include "models/readers/flux_variables.h"
+#include "models/readers/unread_cluster.h"
 #include "models/text/input_faults.h"
 #include "models/text/shown_values.h"
 
@@ -321,6 +322,9 @@ int ha_cluster_read(struct ha_cluster *c, const struct ha_design_request *reques
     code = code != 0 ? code : survey(c, request, err);
     if (code == 0) {
         c->survey.input = ha_app_index_input(&c->arena, c->input);
+        ha_note_unread_cluster(&c->design.notes, &c->arena,
+                               c->design.host.is_default ? ha_find_cluster(c->input)
+                                                         : NULL);
         settle_nodes(c);
         make_request(c, request);
         ha_app_index(&c->all, &c->arena, c->design.manifests);

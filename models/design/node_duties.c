@@ -7,17 +7,56 @@
  * k3s, RKE and RKE2 label the nodes that run etcd. If no node has that label, each
  * control plane node is taken to run a member, as kubeadm and Talos do by default.
  *
+ * A server that is not Ready still counts as a member, but it is lost already. If the
+ * workers use one machine's address, the other API servers are of no use to them.
+ *
  * The model (infra/faults.c) and the counted losses (drills/outside_losses.c) both
  * follow the rules of this file.
  */
 #include "models/design/node_duties.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "models/design/node_edit.h"
+#include "models/design/host.h"
 #include "sim/check.h"
 
 #define RKE_LABEL "node-role.kubernetes.io/controlplane"
+
+/* A Node shows that in its taints and in its conditions. A file may have only one. */
+static bool is_down(struct sim_arena *arena, struct ha_host_node node)
+{
+    const struct ha_yaml *list = ha_yaml_at(node.object, "status.conditions");
+
+    for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
+        if (strcmp(ha_yaml_text_at(list->item[i], "type"), "Ready") == 0 &&
+            strcasecmp(ha_yaml_text_at(list->item[i], "status"), "True") != 0) {
+            return true;
+        }
+    }
+    return ha_node_make_ready(arena, &node);
+}
+
+/* Leaves the API to the node whose address the workers use, and marks lost nodes. */
+static void narrow(struct sim_arena *arena, const struct ha_host *host, uint8_t *duties)
+{
+    uint32_t holder = 0;
+
+    while (holder < host->n_nodes &&
+           *ha_node_label(host->node[holder].object, HA_API_ADDRESS_LABEL) == '\0') {
+        holder++;
+    }
+    for (uint32_t n = 0; n < host->n_nodes + host->n_spares; n++) {
+        if (holder < host->n_nodes) {
+            duties[n] &= (uint8_t)~HA_DUTY_API;
+            duties[n] |= n == holder ? HA_DUTY_API : 0;
+        }
+        if (duties[n] != 0 && is_down(arena, *ha_host_node_at(host, n))) {
+            duties[n] |= HA_DUTY_UNMET;
+        }
+    }
+}
 
 const uint8_t *ha_node_duties(struct sim_arena *arena, const struct ha_host *host)
 {
@@ -44,6 +83,7 @@ const uint8_t *ha_node_duties(struct sim_arena *arena, const struct ha_host *hos
     for (uint32_t n = 0; is_stacked && n < n_all; n++) {
         duties[n] |= (duties[n] & HA_DUTY_API) != 0 ? HA_DUTY_ETCD : 0;
     }
+    narrow(arena, host, duties);
     /* A what-if may remove the entrance's node. The address then belongs to another. */
     if (host->entrance != NULL && (seen & HA_DUTY_ENTRANCE) == 0) {
         duties[0] |= HA_DUTY_ENTRANCE;
@@ -56,4 +96,68 @@ bool ha_duty_fails(unsigned duty, uint32_t n, uint32_t n_lost)
 {
     SIM_DEBUG_CHECK(duty != HA_DUTY_SERVER);
     return n > 0 && (duty == HA_DUTY_ETCD ? 2 * n_lost : n_lost) >= n;
+}
+
+unsigned ha_duties_lost(const struct ha_host *host, uint32_t n_nodes, uint32_t zones)
+{
+    struct sim_arena scratch;
+    unsigned lost = 0;
+
+    sim_arena_init(&scratch);
+
+    const uint8_t *duties = ha_node_duties(&scratch, host);
+
+    for (unsigned duty = 1; duties != NULL && duty <= HA_DUTY_ENTRANCE; duty *= 2) {
+        uint32_t n_in[HA_MOST_ZONES] = {0};
+        uint32_t n = 0;
+        uint32_t n_down = 0;
+        uint32_t n_lost = n_nodes;
+
+        for (uint32_t i = 0; i < host->n_nodes; i++) {
+            const uint32_t zone = host->node[i].zone;
+
+            if ((duties[i] & duty) == 0) {
+                continue;
+            }
+            n++;
+            if ((duties[i] & HA_DUTY_UNMET) != 0) {
+                n_down++;
+            } else if (n_nodes == 0) {
+                /* The worst zone is the one with most of the working nodes. */
+                n_lost +=
+                    zones == HA_ANY_ZONES ? ++n_in[zone] > n_lost : zones >> zone & 1;
+            }
+        }
+        lost |= ha_duty_fails(duty, n, n_down + n_lost) ? duty : 0;
+    }
+    sim_arena_clear(&scratch);
+    return lost;
+}
+
+void ha_duties_add_notes(struct ha_design *design)
+{
+    const struct ha_host *host = &design->host;
+    const uint8_t *duties = ha_node_duties(&design->arena, host);
+
+    for (uint32_t n = 0; duties != NULL && n < host->n_nodes; n++) {
+        if ((duties[n] & HA_DUTY_UNMET) != 0) {
+            ha_design_note_as(design,
+                              ha_assumed(HA_DECISIVE, "the node %.40s stays NotReady",
+                                         host->node[n].name),
+                              "the node %.60s is not Ready, and counts as lost for the "
+                              "whole simulation",
+                              host->node[n].name);
+        }
+    }
+    if (duties != NULL && design->vcluster.has_syncer &&
+        (ha_duties_lost(host, 1, 0) & HA_DUTY_SERVER) == 0 &&
+        (ha_duties_lost(host, 2, 0) & HA_DUTY_SERVER) != 0) {
+        ha_design_note_as(
+            design,
+            ha_remark(
+                HA_DECISIVE,
+                "syncing stops while two of the host's control plane nodes are down"),
+            "if one of the host's control plane nodes fails while another is drained, "
+            "syncing stops; five such nodes would prevent that");
+    }
 }

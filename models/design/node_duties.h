@@ -6,12 +6,15 @@
 #include "models/design/design.h"
 
 #define HA_ETCD_LABEL "node-role.kubernetes.io/etcd"
+/* The workers reach the API only at the address of the machine with this label. */
+#define HA_API_ADDRESS_LABEL "nines/api-address"
 
 enum ha_duty {
-    HA_DUTY_API = 1,     /* it runs an API server of the host */
-    HA_DUTY_ETCD = 2,    /* it runs a member of the host's etcd */
-    HA_DUTY_SERVER = 3,  /* either of these two */
-    HA_DUTY_ENTRANCE = 4 /* clients reach the design at its address */
+    HA_DUTY_API = 1,      /* it runs an API server of the host */
+    HA_DUTY_ETCD = 2,     /* it runs a member of the host's etcd */
+    HA_DUTY_SERVER = 3,   /* either of these two */
+    HA_DUTY_ENTRANCE = 4, /* clients reach the design at its address */
+    HA_DUTY_UNMET = 8 /* it is not Ready in the input, so it does none of its duties */
 };
 
 /* Returns the duties, as bits, of each node and then of each spare. Returns NULL if no
@@ -20,5 +23,15 @@ const uint8_t *ha_node_duties(struct sim_arena *arena, const struct ha_host *hos
 
 /* Does a duty fail if `n_lost` of its `n` nodes are lost? */
 bool ha_duty_fails(unsigned duty, uint32_t n, uint32_t n_lost);
+
+/* Pass this as `zones` to ask about the outage of whichever single zone is worst. */
+#define HA_ANY_ZONES 0
+
+/* Returns the duties, as bits, that can fail if `n_nodes` further nodes are lost. If
+ * `n_nodes` is 0, the zones whose bits are set in `zones` are lost instead. */
+unsigned ha_duties_lost(const struct ha_host *host, uint32_t n_nodes, uint32_t zones);
+
+/* Adds notes on the servers that are lost already, and on a vCluster's syncing. */
+void ha_duties_add_notes(struct ha_design *design);
 
 #endif

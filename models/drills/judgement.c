@@ -19,6 +19,7 @@
 #include "models/lint/ignore.h"
 #include "models/lint/lint_pods.h"
 #include "models/readers/folder.h"
+#include "models/readers/unread_cluster.h"
 #include "models/text/file.h"
 #include "models/text/input_faults.h"
 #include "sim/check.h"
@@ -123,6 +124,13 @@ static void judge_failures(struct ha_tolerance needed, const struct ha_evidence 
         (needed.loss >= HA_SURVIVES_ZONE ? HA_LOSE_ZONES : HA_LOSE_NODE) |
         (needed.has_drain ? HA_LOSE_NODE_IN_DRAIN : 0);
 
+    /* A trace and an audit bring their own drills, which show only outages. */
+    if (ha_assured(needed.loss, input->syncing) < needed.loss && own == HA_SLO_MET) {
+        j->loss_reason = HA_REASON_OUTSIDE;
+        j->why = input->syncing.why;
+        j->suffices = false;
+        return;
+    }
     j->loss_reason = join_readings(
         input, own, cautious,
         (input->outside_losses & losses) != 0 ? HA_REASON_OUTSIDE : HA_REASON_DRILL);
@@ -255,16 +263,24 @@ struct ha_input_evidence ha_input_evidence_of(struct sim_arena *arena,
 
     const struct ha_lint *lint = find_lint(c, &scratch);
 
+    e.is_unread |= ha_unread_cluster(&target->design) != NULL;
     e.is_unreachable = ha_lint_unreachable(lint) != NULL;
     e.is_unbounded = ha_doubts_are_unbounded(&target->design);
     for (unsigned kind = HA_LOSE_NODE; kind <= HA_LOSE_ZONES; kind *= 2) {
-        if (ha_outside_fault(target, lint->judged, kind, HA_ANY_ZONES) != NULL) {
+        if (ha_outside_limit(target, lint->judged, kind) != NULL) {
             e.outside_losses |= kind;
         }
     }
     if (!ha_target_is_routed(target)) { /* else another region serves meanwhile */
         e.pods = ha_today_of(arena, lint, request, c->space);
         e.luck = find_luck(arena, lint, &e.pods);
+        if (ha_stops_syncing(target, lint->judged, HA_LOSE_ZONES, HA_ANY_ZONES)) {
+            const bool is_by_node =
+                ha_stops_syncing(target, lint->judged, HA_LOSE_NODE, 0);
+
+            e.syncing = (struct ha_objection){
+                is_by_node ? HA_SURVIVES_NODE : HA_SURVIVES_ZONE, HA_SYNCING_WORDS};
+        }
         if (lint->lucky_drain[lint->judged] != NULL && !e.pods.is_complete) {
             e.drain_luck = sim_arena_printf(arena, NODE_LUCK,
                                             lint->lucky_drain[lint->judged]->title);

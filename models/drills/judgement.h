@@ -132,7 +132,8 @@ struct ha_input_evidence {
      * ha_loss_kind. */
     unsigned outside_losses;
     struct ha_today pods;
-    struct ha_objection today, luck;
+    /* `syncing` is the smallest failure that stops a vCluster's syncing. */
+    struct ha_objection today, luck, syncing;
     /* Says why a node failure during a drain is tolerated only if the pods happen to be
      * placed well, or is NULL. */
     const char *drain_luck;

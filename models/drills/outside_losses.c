@@ -12,9 +12,12 @@
  * spread, and the one that outside.c simulates. The first zone has the most machines.
  *
  * The nodes with a duty (node_duties.h) are counted likewise, in their own zones. The
- * model knows them too, but a drill crashes only nodes that have pods. A vCluster
- * counts as down without the host's API, even while some of its API servers answer: it
- * syncs nothing, and its leader exits, cannot start again, and stays in the endpoints.
+ * model knows them too, but a drill crashes only nodes that have pods.
+ *
+ * Without the host's API a vCluster syncs nothing, but its own API may still answer.
+ * So the counted outage is that of the syncer alone. Even so, a vCluster does not
+ * tolerate a node failure or a zone outage that stops its syncing. A node failure
+ * during a drain is left to the drills, or no vCluster on three servers would pass.
  *
  * Leaves out: the pause of a failover, and a user's own kind: System, whose components
  * need not be machines. The notes of the target say that it was not drilled.
@@ -60,32 +63,10 @@ static bool is_lost(const struct ha_design *design, const struct ha_layout *layo
 static unsigned lost_duties(const struct ha_target *target, enum ha_loss_kind kind,
                             uint32_t zones)
 {
-    const struct ha_world_plan *plan = target->own_model.plan;
-    const struct ha_infra_plan *infra = plan != NULL ? &plan->kube.infra : NULL;
-    const uint8_t *duties = infra != NULL ? infra->node_duties : NULL;
-    unsigned lost = 0;
+    const uint32_t n_nodes = kind == HA_LOSE_NODE ? 1 : 2;
 
-    for (unsigned duty = 1; duties != NULL && duty <= HA_DUTY_ENTRANCE; duty *= 2) {
-        uint32_t n_in[HA_MAX_ZONES] = {0};
-        uint32_t n = 0;
-        uint32_t n_lost = 0;
-
-        for (uint32_t i = 0; i < plan->kube.n_own_nodes; i++) {
-            const uint32_t zone = infra->node_zone[i];
-
-            if ((duties[i] & duty) != 0) {
-                n++;
-                /* The worst zone is the one with most of these nodes. */
-                n_lost +=
-                    zones == HA_ANY_ZONES ? ++n_in[zone] > n_lost : zones >> zone & 1;
-            }
-        }
-        if (kind != HA_LOSE_ZONES) {
-            n_lost = kind == HA_LOSE_NODE ? 1 : 2;
-        }
-        lost |= ha_duty_fails(duty, n, n_lost) ? duty : 0;
-    }
-    return lost;
+    return ha_duties_lost(&target->design.host, kind == HA_LOSE_ZONES ? 0 : n_nodes,
+                          zones);
 }
 
 /* Is the service down without these inputs of its gates? See ha_gates_without. */
@@ -108,11 +89,24 @@ static bool needs_host_api(const struct ha_target *target, uint32_t service,
         const struct ha_program *p = &target->design.program[i];
         const bool has_lease = strcmp(p->behaviour, "leader") == 0 &&
                                !p->has_own_lock && !p->workload->needs_api;
-        const bool stops = p->workload == vc->cp ? vc->has_syncer : has_lease;
+        const bool stops =
+            p->workload == vc->cp ? strcmp(p->name, HA_PROGRAM_SYNCER) == 0 : has_lease;
 
         programs |= (uint64_t)(stops || (to_fail_over && p->has_api_failover)) << i;
     }
-    return needs(target, service, HA_NEED_PROGRAM, programs);
+    return target->own_model.plan != NULL &&
+           needs(target, service, HA_NEED_PROGRAM, programs);
+}
+
+bool ha_stops_syncing(const struct ha_target *target, uint32_t service,
+                      enum ha_loss_kind kind, uint32_t zones)
+{
+    const struct ha_design *design = &target->design;
+
+    return target->has_design && design->vcluster.has_syncer &&
+           ha_service_needs(design, service, design->vcluster.cp) &&
+           (lost_duties(target, kind == HA_LOSE_ZONES ? kind : HA_LOSE_NODE, zones) &
+            HA_DUTY_SERVER) != 0;
 }
 
 const struct ha_extra *ha_outside_fault(const struct ha_target *target,
@@ -120,22 +114,25 @@ const struct ha_extra *ha_outside_fault(const struct ha_target *target,
                                         uint32_t zones)
 {
     const struct ha_design *design = &target->design;
-    const unsigned lost = target->has_design ? lost_duties(target, kind, zones) : 0;
 
-    if ((lost & HA_DUTY_SERVER) != 0 && needs_host_api(target, service, false)) {
+    if (!target->has_design) {
+        return NULL;
+    }
+    if (needs_host_api(target, service, false) &&
+        (lost_duties(target, kind, zones) & HA_DUTY_SERVER) != 0) {
         return &host_api;
     }
-    if ((lost & HA_DUTY_ENTRANCE) != 0 && needs(target, service, HA_NEED_ENTRANCE, 1)) {
+    if (design->host.entrance != NULL && needs(target, service, HA_NEED_ENTRANCE, 1) &&
+        (lost_duties(target, kind, zones) & HA_DUTY_ENTRANCE) != 0) {
         return &entrance;
     }
     zones = zones == HA_ANY_ZONES ? FIRST_ZONE : zones;
-    if (target->has_design &&
-        strcmp(ha_yaml_text_at(design->host_values, "nfsServer"), "single") == 0 &&
+    if (strcmp(ha_yaml_text_at(design->host_values, "nfsServer"), "single") == 0 &&
         is_lost(design, &nfs_server.layout, kind, zones) &&
         ha_service_on_nfs(design, service) != NULL) {
         return &nfs_server;
     }
-    for (uint32_t i = 0; target->has_design && i < design->n_extras; i++) {
+    for (uint32_t i = 0; i < design->n_extras; i++) {
         /* No drain takes a machine of a managed database. */
         const bool is_undrained =
             kind == HA_LOSE_NODE_IN_DRAIN &&
@@ -149,6 +146,15 @@ const struct ha_extra *ha_outside_fault(const struct ha_target *target,
         }
     }
     return NULL;
+}
+
+const struct ha_extra *ha_outside_limit(const struct ha_target *target,
+                                        uint32_t service, enum ha_loss_kind kind)
+{
+    if (ha_stops_syncing(target, service, kind, HA_ANY_ZONES)) {
+        return &host_api;
+    }
+    return ha_outside_fault(target, service, kind, HA_ANY_ZONES);
 }
 
 /* A catalogue without the entry knows no repair. */
@@ -188,7 +194,8 @@ const char *ha_outside_fault_words(struct sim_arena *arena,
                                 host_api.layout.words);
     }
     if (system == NULL) {
-        return NULL;
+        return ha_stops_syncing(target, service, kind, HA_ANY_ZONES) ? HA_SYNCING_WORDS
+                                                                     : NULL;
     }
     if (system == &entrance) {
         const struct ha_yaml *nodes = target->design.host.entrance;

@@ -7,10 +7,11 @@
 #ifndef HA_OUTSIDE_LOSSES_H
 #define HA_OUTSIDE_LOSSES_H
 
+#include "models/design/node_duties.h"
 #include "models/drills/survival.h"
 
-/* Pass this as `zones` to ask about the outage of whichever single zone is worst. */
-#define HA_ANY_ZONES 0
+#define HA_SYNCING_WORDS                                                               \
+    "syncing needs the host cluster's API, which fails with its control plane nodes"
 
 /* Returns the first system that the service needs and that this failure takes down, or
  * NULL. `zones` has a bit for each failed zone, and matters only for HA_LOSE_ZONES. If
@@ -20,11 +21,21 @@ const struct ha_extra *ha_outside_fault(const struct ha_target *target,
                                         uint32_t service, enum ha_loss_kind kind,
                                         uint32_t zones);
 
+/* Returns true if the service is a vCluster's, and does not tolerate this failure
+ * because syncing stops. Only the drills say whether the service is down then. */
+bool ha_stops_syncing(const struct ha_target *target, uint32_t service,
+                      enum ha_loss_kind kind, uint32_t zones);
+
+/* Returns the system that keeps the service from tolerating this kind of failure, for
+ * either of the two reasons above; or NULL. */
+const struct ha_extra *ha_outside_limit(const struct ha_target *target,
+                                        uint32_t service, enum ha_loss_kind kind);
+
 /* Returns how long this kind of failure keeps an outside system down. The time is the
  * median from the failure catalogue. */
 double ha_outside_down_s(const struct ha_design *design, enum ha_loss_kind kind);
 
-/* Describes the system that ha_outside_fault finds, as a clause that explains an
+/* Describes the system that ha_outside_limit finds, as a clause that explains an
  * outage. Returns NULL if the failure takes down no system that the service needs. */
 const char *ha_outside_fault_words(struct sim_arena *arena,
                                    const struct ha_target *target, uint32_t service,

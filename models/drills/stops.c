@@ -70,6 +70,9 @@ struct ha_text ha_stops_state(const struct ha_stops *stops)
 {
     struct ha_text text;
 
+    if (stops->n_down == 0 && stops->stops_syncing) {
+        return (struct ha_text){"syncing stops"};
+    }
     if (stops->n_down == 0) {
         return stops->n == 0 ? (struct ha_text){"-"} : (struct ha_text){"stays up"};
     }

@@ -43,6 +43,9 @@ struct ha_stops {
     /* True if there are two zones and, in every placement, the outage of exactly one of
      * them takes the service down. */
     bool is_one_of_two;
+    /* True if the failure is not tolerated because it stops a vCluster's syncing, even
+     * where the service stays up (outside_losses.h). */
+    bool stops_syncing;
 };
 
 /* Summarises the downtimes of n placements, and sorts the arrays. down_s has the same

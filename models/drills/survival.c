@@ -21,6 +21,12 @@
 #define NO_NODE    HA_NO_WORST_NODE
 #define LARGE_HOST 100 /* nodes */
 
+/* What a loss does to a service through systems without pods, in every placement. */
+struct counted {
+    bool is_down, stops_syncing;
+    double down_s;
+};
+
 struct study {
     struct ha_drill drill;
     const struct ha_survival_request *request;
@@ -28,6 +34,7 @@ struct study {
     uint32_t *entity;   /* [loss] its zone or node; NO_NODE: the worst node */
     double *downtime_s; /* [service][loss][placement] */
     double *down_s;     /* the same, but 0 where the service stays up */
+    struct counted (*counted)[HA_MOST_SERVICES]; /* [loss][service] */
 };
 
 struct ha_survival_request ha_survival_default(unsigned losses)
@@ -79,37 +86,45 @@ static struct ha_loss_outcome play_pods(const struct study *s,
     return *any_node;
 }
 
-/* Plays loss k, and applies it to the outside systems too. This is the one place where
- * they limit what a service tolerates. A node that is named holds none of them. */
-static struct ha_loss_outcome play(const struct study *s, const struct ha_trial *start,
-                                   uint32_t k, struct ha_loss_outcome *any_node)
+/* Applies loss k to the outside systems. A node that is named holds none of them. */
+static struct counted count_outside(const struct study *s, uint32_t k, uint32_t service)
 {
+    const struct ha_target *target = &s->drill.target;
     const enum ha_loss_kind kind = s->out->loss[k].kind;
     const uint32_t zones = kind == HA_LOSE_ZONES ? UINT32_C(1) << s->entity[k] : 0;
-    struct ha_loss_outcome o = play_pods(s, start, k, any_node);
 
     if (s->request->skips_outside ||
         (kind != HA_LOSE_ZONES && s->entity[k] != NO_NODE)) {
-        return o;
+        return (struct counted){.is_down = false};
     }
+    /* If the node alone is enough, the end of the drain does not end the outage. */
+    const bool is_node_alone =
+        kind == HA_LOSE_NODE_IN_DRAIN &&
+        ha_outside_fault(target, service, HA_LOSE_NODE, 0) != NULL;
+
+    return (struct counted){
+        .is_down = ha_outside_fault(target, service, kind, zones) != NULL,
+        .stops_syncing = ha_stops_syncing(target, service, kind, zones),
+        .down_s = s->request->for_s >= 0
+                      ? s->request->for_s
+                      : ha_outside_down_s(&s->drill.given->design,
+                                          is_node_alone ? HA_LOSE_NODE : kind)};
+}
+
+/* Plays loss k, and adds the outages of the outside systems. */
+static struct ha_loss_outcome play(const struct study *s, const struct ha_trial *start,
+                                   uint32_t k, struct ha_loss_outcome *any_node)
+{
+    struct ha_loss_outcome o = play_pods(s, start, k, any_node);
+
     for (uint32_t i = 0; i < s->out->n_services; i++) {
-        if (ha_outside_fault(&s->drill.target, i, kind, zones) == NULL) {
+        if (!s->counted[k][i].is_down) {
             continue;
         }
-        /* If the node alone is enough, the end of the drain does not end the outage. */
-        const bool is_node_alone =
-            kind == HA_LOSE_NODE_IN_DRAIN &&
-            ha_outside_fault(&s->drill.target, i, HA_LOSE_NODE, 0) != NULL;
-
         if (i == s->request->service && o.down_s[i] == 0) {
             o.steps.n_steps = 0; /* no trace can repeat this outage */
         }
-        o.downtime_s[i] = o.down_s[i] =
-            fmax(o.downtime_s[i],
-                 s->request->for_s >= 0
-                     ? s->request->for_s
-                     : ha_outside_down_s(&s->drill.given->design,
-                                         is_node_alone ? HA_LOSE_NODE : kind));
+        o.downtime_s[i] = o.down_s[i] = fmax(o.downtime_s[i], s->counted[k][i].down_s);
     }
     return o;
 }
@@ -182,8 +197,11 @@ static struct ha_stops count_stops(const struct study *s, uint32_t service,
         memcpy(to, s->downtime_s + index_of(s, service, k), each * sizeof(double));
         memcpy(to + n, s->down_s + index_of(s, service, k), each * sizeof(double));
     }
-    const struct ha_stops stops = ha_stops_count(all_s, all_s + n, n);
+    struct ha_stops stops = ha_stops_count(all_s, all_s + n, n);
 
+    for (uint32_t k = first; k < end; k++) {
+        stops.stops_syncing |= s->counted[k][service].stops_syncing;
+    }
     sim_free(all_s);
     return stops;
 }
@@ -386,8 +404,12 @@ static void play_all(struct study *s)
     struct ha_survival *out = s->out;
 
     out->n_services = model->n_services;
+    s->counted = sim_arena_calloc(&s->drill.arena, out->n_losses, sizeof(*s->counted));
     for (uint32_t i = 0; i < model->n_services; i++) {
         out->service[i] = sim_arena_strdup(&out->arena, model->service[i]);
+        for (uint32_t k = 0; k < out->n_losses; k++) {
+            s->counted[k][i] = count_outside(s, k, i);
+        }
     }
     const size_t n = index_of(s, out->n_services, 0);
 

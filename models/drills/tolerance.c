@@ -57,7 +57,9 @@ static bool always_survives(const struct ha_target *target, const char *service,
 
     request.ends_at_down = true;
     request.stop = stop;
-    return target->has_design && ha_placements_down(target, service, request) == 0;
+    return target->has_design &&
+           !ha_stops_syncing(target, index_of(target, service), loss, HA_ANY_ZONES) &&
+           ha_placements_down(target, service, request) == 0;
 }
 
 /* Returns the zones, as bits, of the region that begins with this zone. */
@@ -96,6 +98,8 @@ static bool survives_each_region(const struct ha_target *target, const char *ser
         stays_up = host->regions->first[z] != z ||
                    (ha_outside_fault(&drill.target, judged, HA_LOSE_ZONES,
                                      zones_of_region(host, z)) == NULL &&
+                    !ha_stops_syncing(target, judged, HA_LOSE_ZONES,
+                                      zones_of_region(host, z)) &&
                     ha_survival_of_drill(&drill, &plan, judged, stop).n_stops == 0);
     }
     ha_drill_close(&drill);

@@ -67,11 +67,17 @@ void ha_infra_count_duties(struct ha_infra *w)
 {
     for (unsigned duty = HA_DUTY_API; duty <= HA_DUTY_ENTRANCE; duty *= 2) {
         uint32_t n[2] = {0, 0}; /* its nodes that are lost, and those that are not */
+        uint32_t n_unmet = 0;   /* and those that the input shows as lost */
         for (uint32_t node = 0; node < w->plan->n_of[HA_KIND_NODE]; node++) {
-            n[ha_infra_is_reachable(w, node)] += (ha_infra_duties(w, node) & duty) != 0;
+            const unsigned own = ha_infra_duties(w, node) & (duty | HA_DUTY_UNMET);
+            n[ha_infra_is_reachable(w, node)] += own == duty;
+            n_unmet += own == (duty | HA_DUTY_UNMET);
         }
         const bool had_failed = (w->common->failed_duties & duty) != 0;
-        if (ha_duty_fails(duty, n[0] + n[1], n[0]) != had_failed) {
+        /* A run must start healthy, so a duty fails only with a simulated failure. */
+        const bool fails =
+            n[0] > 0 && ha_duty_fails(duty, n[0] + n[1] + n_unmet, n[0] + n_unmet);
+        if (fails != had_failed) {
             w->common->failed_duties ^= (uint16_t)duty;
             ha_mark_all(w, HA_DIRTY_COMMON);
         }

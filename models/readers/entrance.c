@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "models/design/guess_words.h"
+#include "models/design/node_duties.h"
 
 const char *ha_endpoint_host(struct sim_arena *arena, const char *endpoint)
 {
@@ -69,6 +70,7 @@ void ha_entrance_read(struct ha_layers *l, struct ha_design *design)
     struct ha_yaml *nodes = ha_yaml_new_map(l->arena);
 
     design->host.entrance = NULL;
+    ha_duties_add_notes(design);
     if (l->doubts_address && design->vcluster.has_address &&
         !design->vcluster.address_moves.is_set) {
         const struct ha_guess guess = {

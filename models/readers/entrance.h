@@ -14,7 +14,8 @@ void ha_address_add(struct ha_layers *l, const char *machine, const char *addres
 /* Returns the name of the noted machine that an endpoint leads to, or NULL. */
 const char *ha_address_owner(const struct ha_layers *l, const char *endpoint);
 
-/* Sets design->host.entrance from design->addresses, or adds an installer's doubt. */
+/* Sets design->host.entrance from design->addresses, or adds an installer's doubt. Also
+ * adds the notes on the host's servers. */
 void ha_entrance_read(struct ha_layers *l, struct ha_design *design);
 
 #endif

@@ -32,7 +32,7 @@ struct known {
 static const struct known kinds[] = {
 #define HA_KNOWN_KIND(group, kind, what, advice) {group, kind, what, advice, false},
 #define HA_KNOWN_HOST(group, kind, what, advice) {group, kind, what, advice, true},
-#define HA_KNOWN_KEYS(key, other, what, advice)
+#define HA_KNOWN_KEYS(...)
 #include "models/readers/known_kinds.def"
 #undef HA_KNOWN_KIND
 #undef HA_KNOWN_HOST
@@ -42,7 +42,7 @@ static const struct known kinds[] = {
 static const struct known kindless[] = {
 #define HA_KNOWN_KIND(group, kind, what, advice)
 #define HA_KNOWN_HOST(group, kind, what, advice)
-#define HA_KNOWN_KEYS(key, other, what, advice) {key, other, what, advice, false},
+#define HA_KNOWN_KEYS(key, other, ...) {key, other, .what = __VA_ARGS__},
 #include "models/readers/known_kinds.def"
 #undef HA_KNOWN_KIND
 #undef HA_KNOWN_HOST
@@ -114,8 +114,12 @@ int ha_refuse_miscased_kind(const struct ha_yaml *object, struct sim_err *err)
     const char *version = ha_yaml_text_at(object, "apiVersion");
 
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-        if (strncasecmp(kind, names[i], strlen(names[i])) == 0 &&
-            strcmp(kind, names[i]) != 0 && strlen(kind) <= strlen(names[i]) + 1 &&
+        const bool is_like = strncasecmp(kind, names[i], strlen(names[i])) == 0 &&
+                             strlen(kind) <= strlen(names[i]) + 1;
+        const bool is_node = strcmp(names[i], "Node") == 0 &&
+                             ha_yaml_at(object, "status.allocatable") != NULL;
+
+        if ((is_like || is_node) && strcmp(kind, names[i]) != 0 &&
             (strchr(version, '.') == NULL ||
              strstr(version, "storage.k8s.io/") == version)) {
             const int code = ha_yaml_error(err, ha_yaml_get(object, "kind"),
@@ -153,6 +157,18 @@ static const struct known *find_kindless(const struct ha_yaml *doc)
         }
     }
     return NULL;
+}
+
+bool ha_is_known_host(const struct ha_yaml *doc)
+{
+    const struct known *row = find_kindless(doc);
+
+    for (size_t k = 0; k < sizeof(kinds) / sizeof(kinds[0]); k++) {
+        if (kinds[k].is_host && is_of_kind(doc, &kinds[k])) {
+            return true;
+        }
+    }
+    return row != NULL && row->is_host;
 }
 
 bool ha_form_known_keys_matches(const struct ha_yaml *doc)

@@ -23,6 +23,9 @@ int ha_refuse_known_kind(const struct ha_yaml *objects, struct sim_err *err);
 /* Does the same, but only for the objects that describe a cluster's nodes. */
 int ha_refuse_known_host(const struct ha_yaml *objects, struct sim_err *err);
 
+/* Is this document, with or without a kind, one that describes a cluster's nodes? */
+bool ha_is_known_host(const struct ha_yaml *doc);
+
 /*
  * Reads an input file as ha_docs_read_one_of does. An Ansible inventory in INI format
  * becomes the document that its YAML format would give. Other known texts that are no

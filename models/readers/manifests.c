@@ -12,6 +12,7 @@
 #include "models/readers/known_kinds.h"
 #include "models/readers/manifest_parts.h"
 #include "models/readers/store_address.h"
+#include "models/readers/unread_cluster.h"
 #include "models/readers/value_sources.h"
 
 /* Names the kinds of objects that could matter, but are not read. */
@@ -20,7 +21,8 @@ static void note_unread(struct ha_layers *l)
     static const char plumbing[] =
         " Namespace Secret ConfigMap ServiceAccount Role RoleBinding ClusterRole "
         "ClusterRoleBinding Service Ingress HelmRepository OCIRepository Cluster "
-        "PodDisruptionBudget PriorityClass PersistentVolume PersistentVolumeClaim ";
+        "PodDisruptionBudget PriorityClass PersistentVolume PersistentVolumeClaim "
+        "TenantControlPlane ";
     const char *kinds = "";
 
     for (uint32_t i = 0; i < l->manifests->n && strlen(kinds) < 80; i++) {
@@ -37,6 +39,11 @@ static void note_unread(struct ha_layers *l)
     }
 }
 
+static bool is_about_capacity(const struct ha_layers *l)
+{
+    return l->request != NULL && l->request->is_about_capacity;
+}
+
 /* With values, the manifests follow from them or belong to a dump of the host. */
 static int check_beside(struct ha_layers *l, struct sim_err *err)
 {
@@ -51,7 +58,8 @@ static int check_beside(struct ha_layers *l, struct sim_err *err)
                              "the control plane is given twice: by %s and by manifests",
                              l->values_file);
         sim_err_hint(err, "keep one of the two");
-    } else if (l->host_file == NULL && l->installed == NULL && l->object_name == NULL) {
+    } else if (l->host_file == NULL && l->installed == NULL && l->object_name == NULL &&
+               (is_about_capacity(l) || ha_find_cluster(l->manifests) == NULL)) {
         code = ha_refuse_known_kind(l->manifests, err); /* meant as the host */
     }
     ha_store_locate(l);
@@ -61,23 +69,14 @@ static int check_beside(struct ha_layers *l, struct sim_err *err)
     return code;
 }
 
-/* Assumed nodes take the place of a cluster that nines cannot read. No count of nodes
- * may rest on that. Other answers say so, as such a file may lie in any repository. */
+/* No count of nodes may rest on nodes that are assumed in place of the input's. For
+ * other questions, see unread_cluster.c. */
 static int check_unread_host(struct ha_layers *l, struct sim_err *err)
 {
-    struct sim_err why = {0};
-
-    if (l->host_file != NULL || l->installed != NULL || l->nodes->n > 0) {
+    if (l->host_file != NULL || l->installed != NULL || !is_about_capacity(l)) {
         return 0;
     }
-    if (l->request != NULL && l->request->is_about_capacity) {
-        return ha_refuse_known_host(l->manifests, err);
-    }
-    if (ha_refuse_known_host(l->manifests, &why) != 0) {
-        ha_layers_note_as(l, ha_left_out(HA_MAJOR, "the cluster in the input"),
-                          "%s, so the nodes are assumed", why.message);
-    }
-    return 0;
+    return ha_refuse_known_host(l->manifests, err);
 }
 
 /* Says what the input is, if it holds no control plane. */
@@ -113,6 +112,7 @@ int ha_manifests_adopt(struct ha_layers *l, struct sim_err *err)
         l->has_application = true;
         return 0;
     }
+    ha_layers_find_unread_cluster(l);
     if (l->values_file != NULL) {
         if (l->skipped != NULL && l->object_name == NULL) {
             ha_layers_note_as(l, ha_left_out(HA_MAJOR, "a part of the input"),

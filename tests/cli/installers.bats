@@ -175,6 +175,8 @@ refused() {
 @test "other files are called by their name, with what to give" {
     refused '{apiVersion: karpenter.sh/v1, kind: NodePool}' 'Karpenter NodePool' 'kubectl get nodes -o yaml'
     nines show $small -f "$BATS_TEST_TMPDIR/input"
+    err_has 'did not read the cluster'
+    nines fleet $small -f "$BATS_TEST_TMPDIR/input"
     expect_code 2
     err_has 'Karpenter NodePool'
     refused '{apiVersion: kops.k8s.io/v1alpha2, kind: Cluster}' 'kOps' 'kind: ControlPlane'

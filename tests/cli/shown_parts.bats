@@ -65,6 +65,47 @@ inventory() {
     says "db cannot reach the host API"
 }
 
+@test "a server that is not Ready is lost already, in the count and in a trace" {
+    patroni
+    for edit in 's/key: server/key: node.kubernetes.io\/not-ready/' \
+        's/status: {/&conditions: [{type: Ready, status: Unknown}], /'; do
+        nodes master master master worker worker worker
+        sed -i "1,5$edit" "$t/nodes.yaml"
+        ends 3 "$t/db.yaml" -f "$t/nodes.yaml" --survive node
+        says "n0 stays NotReady"
+    done
+    nines trace "$t/db.yaml" -f "$t/nodes.yaml" --lose node=n1 --for 1h
+    says "db cannot reach the host API"
+    nines trace "$t/db.yaml" -f "$t/nodes.yaml" --lose node=n0 --for 1h
+    says "db down never"
+}
+
+@test "without the host's API a vCluster stops syncing, and only its drills show an outage" {
+    values '{etcd: {embedded: {enabled: true}}}'
+    design=("$t/values.yaml" -f "$t/nodes.yaml" --replicas 5)
+    nodes master master master worker worker worker worker worker worker
+    ends 0 "${design[@]}" --survive drain
+    says "syncing stops"
+    nodes master worker worker worker worker worker worker
+    for failure in node zone drain; do
+        ends 3 "${design[@]}" --survive $failure
+        says "syncing needs the host cluster's API"
+    done
+    answers 0 '.verdict_reasons.node == "outside-system" and
+        (.losses[0].services | map({(.name): .down}) | add | .["api-read"] == 0 and .["control-loop"] == 5)' \
+        trace "${design[@]}" --lose node --repeat 5
+}
+
+@test "a Node with an empty kind is read, and one with a wrong kind is refused" {
+    patroni
+    nodes master worker worker worker
+    for row in '3:""' 3: 2:Noed; do
+        sed "1s/kind: Node/kind: ${row#*:} /" "$t/nodes.yaml" | file edited.yaml
+        ends "${row%:*}" "$t/db.yaml" -f "$t/edited.yaml" --survive node
+    done
+    err_has "write kind: Node"
+}
+
 @test "simulated years count the outages of a server, also among many idle nodes" {
     patroni
     # Four crashes a year of ten hours each take 0.45% of the time.
@@ -164,6 +205,10 @@ inventory() {
     ends 0 "$t/hosts.ini" --survive node --set loadBalancer.kind=vip
     verdict 0 '[all:vars]' 'kube_vip_enabled = True' 'kube_vip_controlplane_enabled="yes"'
     verdict 4 '[all:vars]' '# kube_vip_controlplane_enabled=true'
+    verdict 4 '[all:vars]' kube_vip_controlplane_enabled=true # kube-vip itself is off by default
+    inventory
+    file network.yml <<<'kube_network_plugin: calico'
+    ends 4 "$t/hosts.ini" -f "$t/network.yml" --survive node
     balancer=('[all:vars]' "loadbalancer_apiserver={'address': '192.0.2.5', 'port': 6443}")
     verdict 0 "${balancer[@]}"
     verdict 3 "${balancer[@]}" '[haproxy]' 'lb1 note="one machine" ip=192.0.2.5 # the balancer'
@@ -204,7 +249,8 @@ k0s() {
     for zone in a b c; do
         hosts+="{role: $1}, {role: worker, installFlags: [--labels=topology.kubernetes.io/zone=$zone]},"
     done
-    file k0s.yaml <<<"{apiVersion: k0sctl.k0sproject.io/v1beta1, kind: Cluster, spec: {hosts: [$hosts]}}"
+    file k0s.yaml <<<"{apiVersion: k0sctl.k0sproject.io/v1beta1, kind: Cluster, spec: {hosts: [$hosts],
+        k0s: {config: {spec: {network: {nodeLocalLoadBalancing: {enabled: true}}}}}}}"
 }
 
 @test "a spread constraint counts only the servers that are nodes and have its keys" {
@@ -250,7 +296,7 @@ k0s() {
     store db patroni 2 "" | file db.yaml
     nines plan "$t/db.yaml" --slo 99 --survive zone --vary replicas=2,3 --years 20 \
         --method crude --patch "$t/plan.yaml"
-    grep '^# Risk: a hard rule over zones' "$t/plan.yaml"
+    grep '^# Risk: a hard spread' "$t/plan.yaml"
     nodes worker worker worker worker worker worker
     nines lint "$t/db.yaml" -f "$t/nodes.yaml" --no-price --write
     err_has "first check that its volumes"

@@ -23,9 +23,9 @@ import tempfile
 
 # `at_once`: the members that maintenance stops together. `spread`: a rule keeps zones even.
 # `on_node`: the most members that may share a node for good. `zones`: those that it uses, if
-# not all.
-Group = collections.namedtuple("Group", "members needed at_once spread on_node zones",
-                               defaults=(1, True, 1, None))
+# not all. `down`: the first members, which are lost already.
+Group = collections.namedtuple("Group", "members needed at_once spread on_node zones down",
+                               defaults=(1, True, 1, None, 0))
 Case = collections.namedtuple("Case", "document host groups zones is_open objects",
                               defaults=(False, ()))
 
@@ -49,11 +49,12 @@ def most_lost(group, failure, zones):
     if failure == "drain":
         return (group.at_once + 1) * group.on_node
     zones = group.zones or zones
-    return -(-group.members // zones) if group.spread else NODES // zones * group.on_node
+    working = group.members - group.down
+    return -(-working // zones) if group.spread else NODES // zones * group.on_node
 
 
 def oracle(case, failure):
-    return all(group.members - most_lost(group, failure, case.zones) >= group.needed
+    return all(group.members - group.down - most_lost(group, failure, case.zones) >= group.needed
                for group in case.groups)
 
 
@@ -159,8 +160,9 @@ def resource(version, kind, name, **keys):
     return {"apiVersion": version, "kind": kind, "metadata": {"name": name}, **keys}
 
 
-def node_objects(count, zones, is_server=False, is_tainted=False):
-    """Node objects that take the zones in turn. Worker i has the address 192.0.2.i."""
+def node_objects(count, zones, is_server=False, is_tainted=False, down=0):
+    """Node objects that take the zones in turn. Worker i has the address 192.0.2.i.
+    The first `down` of them are not Ready."""
     for i in range(count):
         name = f"{'server' if is_server else 'worker'}{i}"
         role = "node-role.kubernetes.io/" + ("control-plane" if is_server else "worker")
@@ -172,6 +174,10 @@ def node_objects(count, zones, is_server=False, is_tainted=False):
                                     "ephemeral-storage": "200Gi"}})
         node["metadata"]["labels"] = {role: "", "kubernetes.io/hostname": name,
                                       "topology.kubernetes.io/zone": "abc"[i % zones]}
+        node["status"]["conditions"] = [{"type": "Ready",
+                                         "status": "Unknown" if i < down else "True"}]
+        node["spec"]["taints"] += [{"key": "node.kubernetes.io/unreachable",
+                                    "effect": "NoSchedule"}] * (i < down)
         yield node
 
 
@@ -203,13 +209,15 @@ def kamaji(**keys):
 
 
 def with_servers():
-    """A vCluster and Patroni need a majority of the host's servers. etcd and nginx do not."""
+    """A vCluster and Patroni need a majority of the host's servers. etcd and nginx do not.
+    In a drain, a vCluster may lose them. Its own five members then decide."""
     patroni = {"env": [{"name": "PATRONI_SCOPE", "value": "db"}]}
-    for count, zones, is_tainted in itertools.product((1, 2, 3, 5), ZONES, (False, True)):
-        servers = Group(count, majority(count), zones=zones)
-        host = [*node_objects(count, zones, True, is_tainted), *node_objects(6, 3)]
+    sizes = (1, 0), (2, 0), (3, 0), (5, 0), (3, 1), (3, 2), (4, 1), (5, 1), (5, 2), (7, 1)
+    for (count, down), zones, is_tainted in itertools.product(sizes, ZONES, (False, True)):
+        servers = Group(count, majority(count), zones=zones, down=down)
+        host = [*node_objects(count, zones, True, is_tainted, down), *node_objects(6, 3)]
         for document, groups in (
-                (vcluster(EMBEDDED, 5), [Group(5, 3), servers]),
+                (vcluster(EMBEDDED, 5), [Group(5, 3), servers._replace(at_once=0)]),
                 (application("db", "patroni", 3, patroni), [Group(3, 1), servers]),
                 (application("kv", ETCD, 5), [Group(5, 3)]),
                 (application("web", "nginx", 3), [Group(3, 1)])):

@@ -21,7 +21,8 @@
 
 bool ha_risk_is_none(const struct ha_risk *risk)
 {
-    return risk->stops.n > 0 && risk->stops.n_down == 0 && !risk->is_lucky;
+    return risk->stops.n > 0 && risk->stops.n_down == 0 && !risk->is_lucky &&
+           !risk->stops.stops_syncing;
 }
 
 struct sim_estimate ha_risk_share(const struct ha_risk *risk)

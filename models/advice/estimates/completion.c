@@ -73,14 +73,13 @@ static bool is_too_small(const struct ha_completion *c, const struct ha_design *
 static const struct ha_extra *outside_fault(const struct ha_completion *c,
                                             const struct ha_waypoint *w)
 {
-    const struct ha_extra *system = ha_outside_fault(
-        w->variant.target, w->lint.judged,
-        c->needed.has_drain ? HA_LOSE_NODE_IN_DRAIN : HA_LOSE_NODE, HA_ANY_ZONES);
+    const struct ha_extra *system =
+        ha_outside_limit(w->variant.target, w->lint.judged,
+                         c->needed.has_drain ? HA_LOSE_NODE_IN_DRAIN : HA_LOSE_NODE);
 
     if (system == NULL && c->needed.loss == HA_SURVIVES_ZONE &&
         w->lint.design->host.n_zones >= HA_QUORUM_ZONES) {
-        return ha_outside_fault(w->variant.target, w->lint.judged, HA_LOSE_ZONES,
-                                HA_ANY_ZONES);
+        return ha_outside_limit(w->variant.target, w->lint.judged, HA_LOSE_ZONES);
     }
     return system;
 }
@@ -286,8 +285,7 @@ bool ha_complete(struct ha_completion *c)
     variant =
         ha_variant_without(ARENA, &variant, (struct ha_words){may_add_nodes, &ample});
     if (c->needed.loss == HA_SURVIVES_ZONE &&
-        ha_outside_fault(w->variant.target, w->lint.judged, HA_LOSE_ZONES,
-                         HA_ANY_ZONES) != NULL) {
+        ha_outside_limit(w->variant.target, w->lint.judged, HA_LOSE_ZONES) != NULL) {
         return false;
     }
     return may_add_nodes

@@ -268,8 +268,8 @@ static void propose_unasked(struct ha_estimates *e)
     const struct ha_waypoint *start = e->path.start;
     const struct ha_tolerance node = {HA_SURVIVES_NODE, false};
 
-    if (ha_outside_fault(start->variant.target, start->lint.judged, HA_LOSE_NODE,
-                         HA_ANY_ZONES) != NULL) {
+    if (ha_outside_limit(start->variant.target, start->lint.judged, HA_LOSE_NODE) !=
+        NULL) {
         complete_each(e, node, false);
     }
     if ((start->lint.design->host.n_zones < HA_QUORUM_ZONES ||

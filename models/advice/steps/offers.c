@@ -285,8 +285,7 @@ void ha_offer_replicas(struct ha_offers *o)
 static const struct ha_extra *outside_fault(const struct ha_offers *o,
                                             enum ha_loss_kind kind)
 {
-    return ha_outside_fault(o->at->variant.target, o->at->lint.judged, kind,
-                            HA_ANY_ZONES);
+    return ha_outside_limit(o->at->variant.target, o->at->lint.judged, kind);
 }
 
 /* The user's files only describe such a system, so its step is in no patch. */

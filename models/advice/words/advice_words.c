@@ -10,6 +10,7 @@
 #include "models/inputs/input_range.h"
 #include "models/lint/lint_pods.h"
 #include "models/lint/migration.h"
+#include "models/readers/unread_cluster.h"
 #include "models/text/estimate_text.h"
 #include "models/advice/words/decision_words.h"
 #include "models/design/app_reading.h"
@@ -339,8 +340,14 @@ static struct ha_hinted join(const struct ha_decision *d, struct ha_hinted x,
 
 void ha_summary_add_details(const struct ha_decision *d, struct ha_summary *s)
 {
+    const char *cluster = ha_unread_cluster(&chosen_of(d)->finding.target->design);
+
     s->guess = ha_doubt_sentence(d);
     s->unread = unread(d);
+    if (cluster != NULL) {
+        s->unread.text = ha_join(d->arena, TEXT("%s.", ha_capital(d->arena, cluster)),
+                                 s->unread.text);
+    }
     s->fix_first = fix_first(d);
     s->sensitivity = sensitivity(d);
     s->chosen_for = ha_choice_words(d, d->arena);

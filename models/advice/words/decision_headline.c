@@ -16,6 +16,7 @@
 #include "models/advice/words/decision_words.h"
 #include "models/analysis/cause_ranking.h"
 #include "models/design/reading_words.h"
+#include "models/readers/unread_cluster.h"
 #include "sim/check.h"
 
 #define TEXT(...) sim_arena_printf(d->arena, __VA_ARGS__)
@@ -75,8 +76,7 @@ static bool fixes_matter(const struct ha_summary *s)
 }
 
 /* With no step to name, the headline says whether all is well. */
-static const char *no_step_words(const struct ha_decision *d,
-                                 const struct ha_summary *s)
+static const char *no_step_words(const struct ha_decision *d, struct ha_summary *s)
 {
     const struct ha_table_row *now = s->current;
     const struct ha_step *untried = d->is_direct ? ha_first_untried(d) : NULL;
@@ -113,6 +113,19 @@ static const char *no_step_words(const struct ha_decision *d,
         return "keep the design; none of the simulated "
                "changes helps significantly";
     }
+    const struct ha_lint *lint = &now->row->waypoint->lint;
+
+    for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
+         f++) {
+        if (f->ignored == NULL && ha_severity_of(f) == HA_SEVERITY_ERROR) {
+            return TEXT("correct the error %s%s", f->rule->id,
+                        ha_line_words(d->arena, f->place));
+        }
+    }
+    if (d->patch.lint != NULL && d->patch.lint->has_risk) {
+        return "keep the design; the fixes gain little, and one of them is risky";
+    }
+    s->needs_no_change = true;
     return s->recommended == now ? "no change needed"
                                  : "no change needed beyond minor fixes";
 }
@@ -179,7 +192,9 @@ static const char *remedy_words(const struct ha_decision *d,
     const struct ha_today pods = ha_waypoint_evidence(w).pods;
 
     if (r->row->judgement.reason == HA_REASON_UNREAD) {
-        return "correct the input that could not be read";
+        return ha_unread_cluster(&w->variant.target->design) != NULL
+                   ? "add your cluster's Nodes to the input"
+                   : "correct the input that could not be read";
     }
     if (!r->row->judgement.suffices ||
         !(r->row->zone.is_of_today || r->row->drain.is_of_today)) {
@@ -318,6 +333,11 @@ static struct ha_hinted reason_words(const struct ha_decision *d,
         return ha_unhinted(TEXT("%s, %s %s take %s down%s.", when, HA_DRAIN_WORDS,
                                 r->row->drain.is_lucky ? "may" : "can", s->subject,
                                 why != NULL ? TEXT(": %s", why) : ""));
+    }
+    if (r->row->zone.stops.stops_syncing && r->row->zone.stops.n_down == 0) {
+        return ha_unhinted(
+            TEXT("%s, %s can stop syncing, because the host cluster's API fails.", when,
+                 ha_failure_words(r->row->tolerates + 1)));
     }
     if (r->row->tolerates < HA_SURVIVES_ZONE) {
         const char *text =

@@ -5,8 +5,9 @@
  * A controller+worker is tainted unless it has noTaints. A host with reset: true is
  * being removed. The configuration of k0s stands in spec.k0s.config, or as a
  * ClusterConfig in the same file. Without a load balancer in it, clients get the
- * address of the first controller. Sources: README of k0sctl; k0s documentation,
- * "Configuration options" and "Control plane high availability".
+ * address of the first controller. So do the workers, unless they balance by
+ * themselves. Sources: README of k0sctl; k0s documentation, "Configuration options",
+ * "Control plane high availability" and "Node-local load balancing".
  */
 #include <string.h>
 
@@ -106,8 +107,8 @@ static const struct ha_yaml *find_config(const struct ha_installed *cluster,
     return cluster->doc;
 }
 
-static void read_config(struct ha_draft *d, struct ha_machines *all,
-                        const struct ha_yaml *config)
+static void read_store(struct ha_draft *d, struct ha_machines *all,
+                       const struct ha_yaml *config)
 {
     const struct ha_yaml *type = ha_yaml_at(config, "storage.type");
     const struct ha_yaml *members =
@@ -115,13 +116,7 @@ static void read_config(struct ha_draft *d, struct ha_machines *all,
     const char *source =
         ha_yaml_text(ha_yaml_at(config, "storage.kine.dataSource"), "");
 
-    all->endpoint = ha_yaml_text_at(config, "api.externalAddress");
     all->n_external_etcd = members != NULL ? members->n : 0;
-    if (ha_is_true_at(config, "network.controlPlaneLoadBalancing.enabled")) {
-        all->entrance = HA_ENTRANCE_VIP;
-    } else if (ha_yaml_is_null(ha_yaml_at(config, "api.externalAddress"))) {
-        all->entrance = HA_ENTRANCE_ONE_NODE;
-    }
     if (strcmp(ha_yaml_text(type, ""), "kine") != 0) {
         return;
     }
@@ -144,8 +139,18 @@ static void read_fields(struct ha_draft *d, struct ha_machines *all)
     const struct ha_yaml *object = find_config(d->cluster, &path);
     const struct ha_yaml *config = ha_yaml_at(object, path);
 
+    all->endpoint = ha_yaml_text_at(config, "api.externalAddress");
+    if (ha_is_true_at(config, "network.controlPlaneLoadBalancing.enabled")) {
+        all->entrance = HA_ENTRANCE_VIP;
+    } else if (ha_yaml_is_null(ha_yaml_at(config, "api.externalAddress"))) {
+        all->entrance = HA_ENTRANCE_ONE_NODE;
+    }
+    for (uint32_t i = 0; i < all->n; i++) {
+        all->machine[i].has_api_proxy =
+            ha_is_true_at(config, "network.nodeLocalLoadBalancing.enabled");
+    }
     if (!d->cluster->is_host) {
-        read_config(d, all, config);
+        read_store(d, all, config);
     }
     for (size_t i = 0; i < sizeof(flags) / sizeof(flags[0]); i++) {
         ha_flags_apply(d, NULL, object,

@@ -11,8 +11,9 @@
  * etcd_defaults/defaults/main.yml). Without a load balancer, clients outside get the
  * address of the first API server (docs/operations/ha-mode.md).
  *
- * Most installations set their load balancer in group_vars. So unless the user gives
- * such a file, or the inventory has the variable, that address is only a doubt.
+ * Most installations set their load balancer in one of many files in group_vars. So
+ * that address is only a doubt, unless the input turns kube-vip off. Workers have a
+ * local proxy by default, but not beside an external load balancer (the same page).
  *
  * Leaves out: Jinja templates, and files that the user does not name.
  */
@@ -116,7 +117,6 @@ static void add_files(struct inventory *inv)
                         docs->item[i]);
         } else {
             ha_yaml_set(arena, body, "vars", docs->item[i]);
-            inv->all.lacks_variables = false;
         }
         inv->group[inv->n_groups++] = (struct group){name, body, false};
     }
@@ -333,12 +333,21 @@ static void read_settings(struct inventory *inv)
     ha_draft_set_version(d, ha_yaml_text_at(vars, "kube_version"));
     inv->all.endpoint = ha_yaml_text_at(vars, "loadbalancer_apiserver.address");
     if (ha_is_among(ha_yaml_text_at(vars, "kube_vip_controlplane_enabled"), yes) &&
-        ha_is_among(ha_yaml_text(ha_yaml_get(vars, "kube_vip_enabled"), "yes"), yes)) {
+        ha_is_among(ha_yaml_text_at(vars, "kube_vip_enabled"), yes)) {
         inv->all.entrance = HA_ENTRANCE_VIP;
     } else if (ha_yaml_get(vars, "loadbalancer_apiserver") != NULL) {
         inv->all.entrance = HA_ENTRANCE_UNKNOWN;
     }
-    inv->all.lacks_variables &= inv->all.entrance == HA_ENTRANCE_ONE_NODE;
+    const char *vip = ha_yaml_text(ha_yaml_get(vars, "kube_vip_enabled"), "yes");
+    const char *proxy = ha_yaml_text(
+        ha_yaml_get(vars, "loadbalancer_apiserver_localhost"),
+        ha_yaml_get(vars, "loadbalancer_apiserver") == NULL ? "yes" : "no");
+
+    inv->all.lacks_variables =
+        inv->all.entrance == HA_ENTRANCE_ONE_NODE && ha_is_among(vip, yes);
+    for (uint32_t i = 0; i < inv->all.n; i++) {
+        inv->all.machine[i].has_api_proxy = ha_is_among(proxy, yes);
+    }
     ha_draft_assume_as(
         d, ha_assumed(HA_MAJOR, "kubespray's defaults"),
         "kubespray's defaults for the variables that are not in the input");
@@ -350,9 +359,7 @@ static int read_cluster(struct ha_layers *layers, const struct ha_installed *clu
     struct sim_arena *arena = layers->arena;
     struct inventory inv = {
         .d = ha_draft_begin(layers, cluster, err),
-        .all = {.tool = "a kubespray cluster",
-                .distribution = "kubeadm",
-                .lacks_variables = true},
+        .all = {.tool = "a kubespray cluster", .distribution = "kubeadm"},
         .role = sim_arena_calloc(arena, HA_DRAFT_MOST_NODES, sizeof(uint32_t)),
         .group = sim_arena_calloc(arena, MOST_GROUPS, sizeof(struct group))};
     uint32_t known = 0;

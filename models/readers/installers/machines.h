@@ -7,11 +7,12 @@
 #include "models/readers/installers/draft.h"
 
 struct ha_machine {
-    struct ha_yaml *node;   /* an item of nodes: in a kind: Host */
-    bool is_control;        /* runs an API server */
-    bool is_worker;         /* runs ordinary pods */
-    bool is_etcd;           /* runs a member of an external etcd */
-    bool lacks_kubelet;     /* its API server runs outside Kubernetes, as in k0s */
+    struct ha_yaml *node; /* an item of nodes: in a kind: Host */
+    bool is_control;      /* runs an API server */
+    bool is_worker;       /* runs ordinary pods */
+    bool is_etcd;         /* runs a member of an external etcd */
+    bool lacks_kubelet;   /* its API server runs outside Kubernetes, as in k0s */
+    bool has_api_proxy; /* its kubelet reaches all API servers through a local proxy */
     const char *address[3]; /* each may be NULL */
 };
 

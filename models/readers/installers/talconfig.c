@@ -7,6 +7,7 @@
  * always runs etcd on the control-plane nodes. Source: talhelper documentation,
  * "Configuration".
  */
+#include <fnmatch.h>
 #include <string.h>
 
 #include "models/readers/forms.h"
@@ -74,6 +75,9 @@ static void add_machine(struct ha_draft *d, struct ha_machines *all,
 
     machine->is_control = is_control;
     machine->address[0] = address;
+    /* KubePrism is on by default from Talos 1.6 (Talos documentation, "KubePrism"). */
+    machine->has_api_proxy =
+        fnmatch("v1.[0-5].*", ha_yaml_text_at(doc, "talosVersion"), 0) != 0;
     if (!has_vip(item) && is_assigned(item, endpoint)) {
         machine->address[1] = endpoint;
     }

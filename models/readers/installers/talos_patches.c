@@ -11,7 +11,8 @@
 #include "models/readers/installers/component_flags.h"
 #include "models/text/yaml_embedded.h"
 
-#define MOST_KEYS 16 /* of a JSON pointer */
+#define MOST_KEYS  16 /* of a JSON pointer */
+#define KUBE_PRISM "machine.features.kubePrism.enabled"
 
 /* The key at the start of a JSON pointer, with ~1 as "/" and ~0 as "~". */
 static const char *key_of(struct sim_arena *arena, const char *pointer)
@@ -64,6 +65,9 @@ static void apply(struct ha_draft *d, struct ha_machine *machine,
     if (ha_is_true_at(patch, "cluster.allowSchedulingOnControlPlanes") ||
         ha_is_true_at(patch, "cluster.allowSchedulingOnMasters")) {
         machine->is_worker = true;
+    }
+    if (ha_yaml_at(patch, KUBE_PRISM) != NULL) {
+        machine->has_api_proxy = ha_is_true_at(patch, KUBE_PRISM);
     }
     for (size_t i = 0; i < sizeof(flags) / sizeof(flags[0]); i++) {
         ha_flags_apply(d, machine->node, NULL,
