@@ -5,6 +5,7 @@
  * the steps of the advice.
  */
 #include <math.h>
+#include <string.h>
 
 #include "cli/commands/commands.h"
 #include "cli/console/designs.h"
@@ -15,6 +16,7 @@
 #include "cli/formats/outputs.h"
 #include "cli/views/audit_view.h"
 #include "cli/views/lint_view.h"
+#include "models/advice/patches/fix_check.h"
 #include "models/lint/fix_risks.h"
 #include "models/advice/words/decision_summary.h"
 #include "models/advice/steps/lint_fixes.h"
@@ -34,8 +36,8 @@ static const struct cli_usage usage = {
                 "  nines lint vcluster.yaml --strict -o sarif\n"
                 "  nines lint vcluster.yaml --service api-write",
     .after = "Exit codes: 0 no finding as severe as --fail-on; 1 could not finish; 2 "
-             "wrong usage\nor design; 3 such a finding, with --fix one for which nines "
-             "has no patch;\n130 interrupted.",
+             "wrong usage\nor design; 3 such a finding, with --fix one that the patch "
+             "does not correct;\n130 interrupted.",
 };
 
 /* When flags ask for other prices than the usual ones. Good designs reach this
@@ -118,56 +120,88 @@ static int exit_code(const struct asked *a, const struct cli_lint_answer *view)
     }
     for (uint32_t i = 0; i < view->lint->n; i++) {
         const struct ha_lint_finding *f = &view->lint->finding[i];
+        const struct ha_lint_finding *fix = &view->patch->finding[i];
 
         if (f->ignored == NULL && fails(a, view->prices->of[i].severity) &&
-            !(a->fix.wants_fix && ha_lint_is_patched(f) &&
-              !view->prices->of[i].is_harmful)) {
+            !(a->fix.wants_fix && ha_lint_is_patched(fix) &&
+              fix->withheld.kind == HA_WITHHELD_NOT)) {
             return CLI_EXIT_NO;
         }
     }
     return fails(a, HA_SEVERITY_ERROR) ? cli_verdict_exit(view->loss) : CLI_EXIT_DONE;
 }
 
-/* All fixes but the harmful ones, and those that they call for. */
-static int fix_all(const struct asked *a, const struct cli_lint_answer *answer,
-                   struct ha_lint *lint, const struct ha_design_request *request,
-                   const char *config, struct sim_err *err)
+/* A fix may bring up a finding that the patch does not correct. The next lint would
+ * fail on that finding, so this one does too. */
+static bool fails_after(const struct asked *a, const struct ha_lint *patch,
+                        const struct ha_design_request *request, const char *config)
+{
+    struct ha_lint next = {.n = 0};
+    struct ha_design design;
+    struct sim_err ignored;
+
+    if (ha_fixes_load(patch, *request, &design, &ignored) == 0) {
+        (void)ha_fleet_load_host(&design, NULL); /* it worked without the fixes */
+        ha_lint_run(&next, &design, patch->arena, a->rules);
+        if (config != NULL) {
+            (void)ha_lint_ignore(&next, config, &ignored);
+        }
+        ha_design_release(&design);
+    }
+    for (const struct ha_lint_finding *f = next.finding; f < next.finding + next.n;
+         f++) {
+        if (f->ignored == NULL && fails(a, ha_severity_of(f))) {
+            fprintf(stderr, "nines: note: after the fixes, %s\n",
+                    ha_printable(patch->arena, f->why));
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Makes *patch all fixes but the harmful ones, and those that they call for. */
+static void make_patch(struct ha_lint *patch, const struct cli_lint_answer *answer,
+                       const struct ha_design_request *request, const char *config)
 {
     const struct ha_lint_prices *prices = answer->prices;
-    struct ha_lint fixes = *lint;
 
-    for (uint32_t i = 0; i < fixes.n; i++) {
+    for (uint32_t i = 0; i < patch->n; i++) {
+        if (prices->of[i].is_harmful) {
+            patch->finding[i].ignored = prices->of[i].why_not;
+        }
+    }
+    ha_lint_follow(patch, request, answer->rules, config, ha_path_harm(&prices->path));
+    ha_lint_fit_quota(patch, request);
+    ha_fixes_check(patch, request);
+}
+
+static int fix_all(const struct asked *a, const struct cli_lint_answer *answer,
+                   const struct ha_design_request *request, struct sim_err *err)
+{
+    const struct ha_lint_prices *prices = answer->prices;
+    const struct ha_lint *lint = answer->lint;
+    const struct ha_fixes fixes = {1, &answer->patch, request->n_files, request->file,
+                                   false};
+
+    for (uint32_t i = 0; i < lint->n; i++) {
+        const struct ha_lint_finding *f = &lint->finding[i];
+
         if (prices->of[i].is_harmful) {
             /* A risk to the data matters more than seconds of downtime. */
-            const char *risk =
-                ha_fix_risk(fixes.arena, fixes.design, &fixes.finding[i]);
+            const char *risk = ha_fix_risk(lint->arena, lint->design, f);
 
-            fixes.finding[i].ignored = prices->of[i].why_not;
             fprintf(stderr, "nines: note: %s: %s is not %s, because %s\n",
-                    ha_printable(fixes.arena,
-                                 cli_place_words(fixes.arena, &fixes.finding[i])),
-                    fixes.finding[i].rule->id,
-                    a->fix.wants_write ? "written" : "in the diff",
-                    risk != NULL ? ha_printable(fixes.arena, risk)
+                    ha_printable(lint->arena, cli_place_words(lint->arena, f)),
+                    f->rule->id, a->fix.wants_write ? "written" : "in the diff",
+                    risk != NULL ? ha_printable(lint->arena, risk)
                                  : prices->of[i].why_not);
         }
     }
-    if (!prices->is_simulated && fixes.n > 0) {
+    if (!prices->is_simulated && lint->n > 0) {
         fputs("nines: note: the fixes were not tried, and one may add downtime\n",
               stderr);
     }
-    ha_lint_follow(&fixes, request, a->rules, config, ha_path_harm(&prices->path));
-    ha_lint_fit_quota(&fixes, request);
-
-    const int rc = cli_fix_design(&a->fix, &a->outputs, &fixes, request, err);
-
-    /* For the exit code. A fix that only waits for --step counts as given. */
-    for (uint32_t i = 0; i < lint->n; i++) {
-        if (fixes.finding[i].lossy_step == NULL && !fixes.finding[i].waits) {
-            lint->finding[i].left_out = fixes.finding[i].left_out;
-        }
-    }
-    return rc;
+    return cli_fix_files(&a->fix, &a->outputs, &fixes, request, err);
 }
 
 /* The steps that another command has advised, in their order. */
@@ -240,8 +274,11 @@ static int check(struct asked *a, const struct ha_design_request *request,
     static struct ha_lint_prices prices; /* large; a process checks once */
     const char *config = a->config != NULL ? a->config : HA_LINT_CONFIG;
     struct ha_lint lint;
-    struct cli_lint_answer answer = {
-        .lint = &lint, .prices = &prices, .input = &a->input};
+    struct cli_lint_answer answer = {.lint = &lint,
+                                     .prices = &prices,
+                                     .input = &a->input,
+                                     .rules = a->rules,
+                                     .config = a->config};
     struct sim_err err;
 
     if (a->config == NULL && !ha_file_exists(config)) {
@@ -257,15 +294,26 @@ static int check(struct asked *a, const struct ha_design_request *request,
         return fix_steps(a, request, &err) != 0 ? cli_fail(&err) : CLI_EXIT_DONE;
     }
     int rc = find_prices(a, request, &answer, &prices, &err);
+    struct ha_lint patch = lint;
 
+    answer.patch = &patch;
+    /* The check loads the design many times, and JSON shows nothing of its result. */
+    if (rc == 0 && (a->fix.wants_fix || a->outputs.exports.n > 0 ||
+                    !cli_outputs_use(&a->outputs, "json"))) {
+        make_patch(&patch, &answer, request, config);
+    }
     if (rc == 0 && a->fix.wants_fix && !cli_is_stopped()) {
-        rc = fix_all(a, &answer, &lint, request, config, &err);
+        rc = fix_all(a, &answer, request, &err);
     }
     ha_lint_fit_quota(&lint, request);
     rc = rc == 0 ? cli_outputs_write(&a->outputs, &answer, &err) : rc;
 
-    const int code = rc != 0 ? cli_fail(&err) : exit_code(a, &answer);
+    int code = rc != 0 ? cli_fail(&err) : exit_code(a, &answer);
 
+    if (code == CLI_EXIT_DONE && a->fix.wants_fix &&
+        fails_after(a, &patch, request, config)) {
+        code = CLI_EXIT_NO;
+    }
     ha_lint_prices_release(&prices);
     return code;
 }
@@ -282,7 +330,21 @@ static bool is_cluster(const struct ha_design *design)
            design->reading->n_workloads > design->n_workloads;
 }
 
-static int check_cluster(struct asked *a, struct ha_design_request request)
+/* Is the finding about a workload of this design? */
+static bool is_of(const struct ha_design *design, const struct ha_lint_finding *f)
+{
+    for (uint32_t i = 0; design != NULL && i < design->n_workloads; i++) {
+        if (strcmp(design->workload[i]->name, f->title) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Lists the findings of all workloads. After --fix for the design `fixed`, it prints
+ * nothing, and only returns the exit code for the other workloads. */
+static int check_cluster(struct asked *a, struct ha_design_request request,
+                         const struct ha_design *fixed)
 {
     static struct ha_audit audit; /* large */
     const struct ha_audit_wishes wishes = {.config = a->config, .rules = a->rules};
@@ -290,7 +352,8 @@ static int check_cluster(struct asked *a, struct ha_design_request request)
     struct sim_err err;
     int code = CLI_EXIT_DONE;
 
-    if (a->effort.slo.is_asked || a->effort.survive > HA_SURVIVES_NONE) {
+    if (fixed == NULL &&
+        (a->effort.slo.is_asked || a->effort.survive > HA_SURVIVES_NONE)) {
         sim_err_set(&err, SIM_ERR_USAGE,
                     "lint judges --slo and --survive for one service");
         sim_err_hint(&err, "add --service NAME; nines audit judges all");
@@ -300,11 +363,13 @@ static int check_cluster(struct asked *a, struct ha_design_request request)
 
     int rc = ha_audit_read(&audit, &request, wishes, &err);
 
-    rc = rc == 0 ? cli_outputs_add(&a->outputs, &cli_cluster_lint_view, &answer, &err)
-                 : rc;
-    rc = rc == 0 ? cli_outputs_commit(&a->outputs, &err) : rc;
+    if (rc == 0 && fixed == NULL) {
+        rc = cli_outputs_add(&a->outputs, &cli_cluster_lint_view, &answer, &err);
+        rc = rc == 0 ? cli_outputs_commit(&a->outputs, &err) : rc;
+    }
     for (const struct ha_audit_finding *f = audit.finding; f != NULL; f = f->next) {
-        if (f->finding.ignored == NULL && fails(a, ha_severity_of(&f->finding))) {
+        if (f->finding.ignored == NULL && fails(a, ha_severity_of(&f->finding)) &&
+            !is_of(fixed, &f->finding)) {
             code = CLI_EXIT_NO;
         }
     }
@@ -354,9 +419,12 @@ static int load_and_check(struct asked *a)
     }
     if (is_cluster(&design) && asks_about_all(a) && !a->fix.wants_fix) {
         ha_design_release(&design);
-        return check_cluster(a, request);
+        return check_cluster(a, request, NULL);
     }
+    int of_others = CLI_EXIT_DONE;
+
     if (is_cluster(&design) && asks_about_all(a) && a->steps.n == 0) {
+        of_others = check_cluster(a, request, &design);
         fprintf(
             stderr,
             "nines: note: the diff covers %u of the %u workloads, for the service %s; "
@@ -371,7 +439,7 @@ static int load_and_check(struct asked *a)
                                                   : check(a, &request, &design, &arena);
     sim_arena_clear(&arena);
     ha_design_release(&design);
-    return code;
+    return code == CLI_EXIT_DONE ? of_others : code;
 }
 
 int cmd_lint(int argc, char **argv)

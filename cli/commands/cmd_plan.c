@@ -137,11 +137,8 @@ static void write_risks(FILE *out, struct ha_plan *plan)
                                 ha_printable(arena, best->migration));
     }
     for (uint32_t i = plan->request.n_sets; base != NULL && i < r->n_sets; i++) {
-        /* The risk of a new spread constraint depends on its key, which precedes it. */
-        const bool has_key = i > 0 && strstr(r->set[i - 1], ".topologyKey=") != NULL;
-        const struct ha_lint_finding f = {.rule = &ha_setting_rule,
-                                          .n_fixes = has_key ? 2 : 1,
-                                          .fix = {r->set[i], r->set[i - has_key]}};
+        const struct ha_lint_finding f = {
+            .rule = &ha_setting_rule, .n_fixes = 1, .fix = {r->set[i]}};
         const char *words[] = {ha_migration_of(arena, &base->design, &f),
                                ha_fix_risk(arena, &base->design, &f)};
 

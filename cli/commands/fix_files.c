@@ -9,7 +9,6 @@
 #include "cli/views/lint_view.h"
 #include "cli/views/view_parts.h"
 #include "models/advice/patches/fix_check.h"
-#include "models/lint/fix_risks.h"
 #include "models/lint/patch.h"
 #include "models/text/file.h"
 #include "models/text/shown_values.h"
@@ -88,12 +87,16 @@ static bool is_new(struct ha_intern *said, const char *words)
 
 /* Whoever makes a change by hand needs its migration as much as a reviewer does. An
  * installer's file lacks the keys of the kind: ControlPlane that it is read as. */
-static void tell_change(const struct ha_lint *lint, const struct ha_lint_finding *f)
+static void tell_change(const struct ha_lint *lint, const struct ha_lint_finding *f,
+                        struct form form, const char *why)
 {
     struct sim_arena *arena = lint->arena;
     const bool is_in_words =
         lint->design->keys.document != NULL && f->why != NULL && f->why[0] != '\0';
 
+    fprintf(stderr, "%s is not %s%s%s", name_of(arena, f), form.state,
+            why != NULL ? ", because " : "",
+            why != NULL ? ha_printable(arena, why) : "");
     if (f->n_fixes > 0 && is_in_words) {
         fprintf(stderr, ".\n    To correct by hand: %s.\n    To simulate that, add:",
                 ha_printable(arena, f->why));
@@ -109,24 +112,28 @@ static void tell_change(const struct ha_lint *lint, const struct ha_lint_finding
 }
 
 /* Prints the command that gives a fix although it is risky or adds downtime. */
-static void tell_lossy_step(const struct ha_lint *lint, const struct ha_lint_finding *f,
-                            struct form form, bool is_sliced,
-                            struct ha_design_request request)
+static void tell_withheld(const struct ha_lint *lint, const struct ha_lint_finding *f,
+                          struct form form, bool is_sliced,
+                          struct ha_design_request request)
 {
-    if (f->lossy_step == NULL || form.has_one_command) {
+    const char *step = f->withheld.step;
+
+    if (f->withheld.kind == HA_WITHHELD_NOT || form.has_one_command) {
         return;
     }
     request.service =
         is_sliced || ha_fix_is_elsewhere(lint, f) ? f->service : request.service;
     fprintf(stderr, "    If that is acceptable%s, %s:\n        nines lint %s",
-            lint->loses_data && !f->is_softened ? ", as in a new installation" : "",
+            lint->loses_data && f->withheld.kind != HA_WITHHELD_RULE
+                ? ", as in a new installation"
+                : "",
             ha_lint_is_patched(f) ? "run this on the patched files"
                                   : "apply this first and then repeat your command",
             form.flag);
     cli_put_design(stderr, &request);
-    for (uint32_t k = 0; k < (f->lossy_step[0] != '\0' ? 1 : f->n_fixes); k++) {
+    for (uint32_t k = 0; k < (step[0] != '\0' ? 1 : f->n_fixes); k++) {
         fputs(" --step ", stderr);
-        cli_put_argument(stderr, f->lossy_step[0] != '\0' ? f->lossy_step : f->fix[k]);
+        cli_put_argument(stderr, step[0] != '\0' ? step : f->fix[k]);
     }
     fputc('\n', stderr);
 }
@@ -144,15 +151,15 @@ static uint32_t list_left_of(const struct ha_lint *lint, struct form form,
     for (uint32_t i = 0; i < lint->n; i++) {
         const struct ha_lint_finding *f = &lint->finding[i];
 
-        if (has_result && ha_lint_is_patched(f) && f->is_softened) {
-            fprintf(stderr,
-                    "%s is %s only as a preference, because " HA_LABEL_RISK ".\n",
-                    name_of(lint->arena, f), form.state);
-            tell_lossy_step(lint, f, form, is_sliced, *request);
-            fputs(
-                "    A spread over nodes stays hard, and can leave pods Pending if "
-                "some nodes are too small or full. Add your nodes with -f to check.\n",
-                stderr);
+        /* Two rules may share a spread, and the first command hardens it for both. */
+        if (f->withheld.kind != HA_WITHHELD_NOT && !is_new(&said, f->fix[0])) {
+            continue;
+        }
+        if (has_result && ha_lint_is_patched(f) &&
+            f->withheld.kind == HA_WITHHELD_RULE) {
+            fprintf(stderr, "%s is %s only as a preference, because %s.\n",
+                    name_of(lint->arena, f), form.state, f->withheld.why);
+            tell_withheld(lint, f, form, is_sliced, *request);
         }
         if (f->ignored != NULL || (has_result && ha_lint_is_patched(f))) {
             continue;
@@ -169,16 +176,15 @@ static uint32_t list_left_of(const struct ha_lint *lint, struct form form,
                                         cli_fix_words(lint->arena, f)))) {
             continue;
         }
-        fprintf(stderr, "%s is not %s%s%s", name_of(lint->arena, f), form.state,
-                why != NULL ? ", because " : "",
-                why != NULL ? ha_printable(lint->arena, why) : "");
-        tell_change(lint, f);
-        if (f->is_softened && why == NULL) { /* no command can edit the file either */
-            fputs("    If your nodes have zone labels, write DoNotSchedule in place of "
+        tell_change(lint, f, form, why);
+        if (f->withheld.kind == HA_WITHHELD_RULE &&
+            why == NULL) { /* no command can edit the file either */
+            fputs("    If your nodes have zone labels and enough capacity, write "
+                  "DoNotSchedule in place of "
                   "ScheduleAnyway.\n",
                   stderr);
         } else {
-            tell_lossy_step(lint, f, form, is_sliced, *request);
+            tell_withheld(lint, f, form, is_sliced, *request);
         }
     }
     if (has_result && lint->n_dropped > 0) {
@@ -312,8 +318,8 @@ static int apply(struct ha_fixed_texts *texts, const struct ha_fixes *fixes,
 
         for (struct ha_lint_finding *f = named.finding; f < named.finding + named.n;
              f++) {
-            f->left_out = f->waits && f->lossy_step != NULL ? NULL : f->left_out;
-            waits = waits || f->waits;
+            f->left_out = f->withheld.kind == HA_WITHHELD_RISK ? NULL : f->left_out;
+            waits = waits || f->withheld.kind == HA_WITHHELD_RISK;
         }
         if (waits && ha_fixes_apply(texts, &all, err) != 0) {
             return -(int)err->code;

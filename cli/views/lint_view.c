@@ -12,10 +12,8 @@
 #include "cli/views/steps_view.h"
 #include "models/advice/words/decision_summary.h"
 #include "models/advice/patches/fix_check.h"
-#include "models/lint/fix_risks.h"
 #include "models/lint/migration.h"
 #include "models/lint/patch.h"
-#include "models/text/source_line.h"
 
 /* The last steps of a path: three keys, or those behind the last item of a list. */
 static const char *last_steps(const char *setting, const char *equals)
@@ -138,18 +136,18 @@ static bool is_repeated(struct cli_document *doc, const struct cli_lint_answer *
     return false;
 }
 
-/* A migration has said what the risk is. */
 static void add_risk(struct cli_document *doc, const struct ha_lint *lint,
                      const struct ha_lint_finding *f)
 {
-    const char *risk = ha_fix_risk(&doc->arena, lint->design, f);
-
-    if (risk != NULL && ha_lint_is_patched(f)) {
-        cli_line(
-            doc, "--fix writes this only with --step %s%s%s", ha_fix_step_word(lint, f),
-            ha_fix_is_elsewhere(lint, f) ? cli_text(doc, " --service %s", f->service)
-                                         : "",
-            f->migration == NULL ? cli_text(doc, ", because %s", risk) : "");
+    if (f->withheld.kind != HA_WITHHELD_NOT) {
+        cli_line(doc, "--fix writes %s only with --step %s%s, because %s",
+                 f->withheld.kind == HA_WITHHELD_RULE ? "a preference, and this rule"
+                                                      : "this",
+                 f->withheld.step,
+                 ha_fix_is_elsewhere(lint, f)
+                     ? cli_text(doc, " --service %s", f->service)
+                     : "",
+                 f->withheld.why);
     }
 }
 
@@ -180,8 +178,8 @@ static void add_finding(struct cli_document *doc, const struct cli_lint_answer *
         if (f->migration != NULL) {
             cli_line(doc, "migration: %s", f->migration);
         }
-        add_risk(doc, a->lint, f);
     }
+    add_risk(doc, a->lint, &a->patch->finding[i]);
 }
 
 /* `count` has the number of findings of each severity. */
@@ -201,12 +199,14 @@ static void add_sum(struct cli_document *doc, const uint32_t *count)
     cli_add(doc, ".");
 }
 
-static void propose_fix(struct cli_document *doc, const struct ha_lint *lint,
-                        const struct cli_input *input)
+/* The command has no --step, because that flag stands for the user's consent. */
+static void propose_fix(struct cli_document *doc, const struct cli_lint_answer *a)
 {
-    cli_begin_commands(doc, "All fixes:")->is_attached = true;
-    cli_add_design_command(doc, "nines lint --fix", cli_input_request(input));
-    cli_add_git_apply(doc, lint, input->files.n, input->files.item);
+    cli_begin_apply(doc, cli_input_request(a->input), a->config);
+    if (a->rules != NULL) {
+        cli_add(doc, " --rules %s", a->rules);
+    }
+    cli_add_git_apply(doc, a->patch, a->input->files.n, a->input->files.item);
 }
 
 /* What decides the exit code comes first, then what to do. */
@@ -219,8 +219,11 @@ static void add_answer(struct cli_document *doc, const struct ha_decision *decis
     add_sum(doc, count);
     doc->last->is_attached = true;
     if (decision->n > 0) {
-        cli_add_sentence(doc, decision->summary->one_line);
-        doc->last->row->cell->span->role = CLI_STRONG;
+        /* The headline knows only the findings of the judged service. */
+        if (!decision->summary->needs_no_change || count[HA_SEVERITY_ERROR] == 0) {
+            cli_add_sentence(doc, decision->summary->one_line);
+            doc->last->row->cell->span->role = CLI_STRONG;
+        }
         cli_add_sentence(doc, decision->summary->unread.text);
         cli_add_sentence(doc, decision->summary->guess.text);
     }
@@ -229,27 +232,14 @@ static void add_answer(struct cli_document *doc, const struct ha_decision *decis
 static void add_advice(struct cli_document *doc, const struct ha_decision *decision)
 {
     cli_add_path(doc, decision);
-    if (!doc->is_quiet) {
-        cli_add_apply_command(doc, decision, false);
+    if (doc->is_quiet || !decision->recommends) {
+        return;
     }
-}
-
-/* Do the advised steps have all that `lint --fix` would write? */
-static bool is_all_advised(const struct cli_lint_answer *a)
-{
-    const struct ha_lint *lint = a->lint;
-    bool is_all = a->prices->advice.decision.n > 0;
-
-    for (uint32_t i = 0; is_all && i < lint->n; i++) {
-        const struct ha_step *step =
-            ha_path_find(&a->prices->advice.decision.path,
-                         ha_step_id(lint->arena, lint, &lint->finding[i]));
-
-        is_all = !ha_lint_is_patched(&lint->finding[i]) ||
-                 a->prices->of[i].is_harmful ||
-                 (step != NULL && ha_step_is_advised(step));
+    cli_add_by_hand(doc, decision->patch.by_hand);
+    if (decision->patch.n_design_settings > 0) {
+        cli_add_sentence(doc, "The recommended design needs more than fixes; nines run "
+                              "--fix prints its patch.");
     }
-    return is_all;
 }
 
 static void document(struct cli_document *doc, const void *answer)
@@ -276,12 +266,7 @@ static void document(struct cli_document *doc, const void *answer)
 
         if (lint->finding[at].ignored == NULL) {
             add_finding(doc, a, at);
-            is_patched |=
-                ha_lint_is_patched(&lint->finding[at]) &&
-                !a->prices->of[at].is_harmful &&
-                ha_fix_risk(&doc->arena, lint->design, &lint->finding[at]) == NULL &&
-                (strcmp(lint->finding[at].place.file, HA_STDIN_NAME) != 0 ||
-                 ha_lint_is_rendered(lint));
+            is_patched |= ha_lint_is_patched(&a->patch->finding[at]);
         }
     }
     cli_block(doc, CLI_LIST);
@@ -305,9 +290,9 @@ static void document(struct cli_document *doc, const void *answer)
     if (decision->n > 0) {
         add_advice(doc, decision);
     }
-    if (!doc->is_quiet && is_patched && !lint->design->has_old_layout &&
-        !is_all_advised(a)) {
-        propose_fix(doc, lint, a->input);
+    if (!doc->is_quiet && is_patched &&
+        !cli_add_obstacle(doc, a->patch, cli_input_request(a->input))) {
+        propose_fix(doc, a);
     }
 }
 

@@ -8,6 +8,9 @@
 struct cli_lint_answer {
     const struct ha_lint *lint;
     const struct ha_lint_prices *prices;
+    /* The fixes as --fix writes them. They begin with the findings of `lint`. */
+    const struct ha_lint *patch;
+    const char *rules, *config;    /* as the user has given them, or NULL */
     const struct cli_input *input; /* for the commands that are proposed */
     enum ha_verdict loss;          /* on --survive */
 };

@@ -7,7 +7,6 @@
 
 #include "cli/views/report_view.h"
 #include "cli/views/steps_view.h"
-#include "models/lint/fix_risks.h"
 
 #define MOST_LINES 40 /* on a page of A4, below the table */
 #define LINE_WIDTH 100
@@ -17,10 +16,10 @@
  * out, unless it changes several files. NULL: the step has no diff. */
 static const char *hunks_of(struct cli_document *doc,
                             const struct ha_decision *decision,
-                            const struct ha_step *step)
+                            const struct ha_step *step, const char **risk)
 {
     const char *diff = step->state != HA_STEP_HARMFUL
-                           ? ha_advice_diff(decision, step, &doc->arena)
+                           ? ha_advice_diff(decision, step, &doc->arena, risk)
                            : NULL;
     const char *hunk = diff != NULL ? strstr(diff, "\n@@ ") : NULL;
 
@@ -45,7 +44,7 @@ static const struct ha_step *find_rest(struct cli_document *doc,
         if (!is_described(step)) {
             continue;
         }
-        const char *hunks = hunks_of(doc, decision, step);
+        const char *hunks = hunks_of(doc, decision, step, &(const char *){NULL});
         const bool is_first = n_lines == 0;
 
         n_lines += TEXT_LINES + (step->finding != NULL
@@ -124,25 +123,11 @@ static void add_money(struct cli_document *doc, const struct ha_step *step)
     }
 }
 
-static void add_risk(struct cli_document *doc, const struct ha_decision *decision,
-                     const struct ha_step *step)
-{
-    const char *risk = NULL;
-
-    for (uint32_t i = 0;
-         risk == NULL && decision->patch.lint != NULL && i < step->edits.n; i++) {
-        risk = ha_fix_risk(&doc->arena, decision->patch.lint->design,
-                           &step->edits.finding[i]);
-    }
-    if (risk != NULL) {
-        cli_add(doc, "Written only with --step, because %s. ", risk);
-    }
-}
-
 static void add_step(struct cli_document *doc, const struct cli_report_answer *a,
                      const struct ha_step *step)
 {
-    const char *hunks = hunks_of(doc, a->compared.decision, step);
+    const char *risk = NULL;
+    const char *hunks = hunks_of(doc, a->compared.decision, step, &risk);
 
     cli_paragraph(doc, "%c%s", toupper((unsigned char)*step->title), step->title + 1)
         ->role = CLI_STRONG;
@@ -150,7 +135,9 @@ static void add_step(struct cli_document *doc, const struct cli_report_answer *a
             step->finding != NULL ? ha_step_finding(step)->why : "");
     add_minutes(doc, a, step);
     add_money(doc, step);
-    add_risk(doc, a->compared.decision, step);
+    if (risk != NULL) {
+        cli_add(doc, "Written only with --step, because %s. ", risk);
+    }
     if (step->finding != NULL) {
         cli_add(doc, "%s, %s", cli_place_words(&doc->arena, ha_step_finding(step)),
                 step->rule)

@@ -342,7 +342,7 @@ static void put_steps(struct cli_document *doc, struct ha_words words)
     }
 }
 
-static void add_settings(struct cli_document *doc, struct ha_words settings)
+void cli_add_by_hand(struct cli_document *doc, struct ha_words settings)
 {
     for (uint32_t i = 0; i < settings.n; i++) {
         const char *setting = ha_shown_setting(&doc->arena, settings.word[i]);
@@ -356,20 +356,32 @@ static void add_settings(struct cli_document *doc, struct ha_words settings)
     }
 }
 
-static void add_obstacle(struct cli_document *doc, const struct ha_advice_patch *patch)
+bool cli_add_obstacle(struct cli_document *doc, const struct ha_lint *lint,
+                      struct ha_design_request files)
 {
-    const struct ha_lint *lint = patch->lint;
-    const struct ha_fixes fixes = {1, &lint, patch->files.n_files, patch->files.file,
-                                   false};
+    const struct ha_fixes fixes = {1, &lint, files.n_files, files.file, false};
     struct ha_fixed_texts texts;
     struct sim_err err;
 
-    if (ha_fixes_apply(&texts, &fixes, &err) != 0) {
+    if (!ha_lint_is_rendered(lint) && ha_fixes_apply(&texts, &fixes, &err) != 0) {
         cli_add_sentence(doc,
                          cli_text(doc, "No patch: %s; %s.", err.message,
                                   lint->design->has_old_layout
                                       ? err.hint
                                       : "--fix lists the changes to make by hand"));
+        return true;
+    }
+    return false;
+}
+
+void cli_begin_apply(struct cli_document *doc, struct ha_design_request files,
+                     const char *config)
+{
+    cli_begin_commands(doc, "Apply:")->is_attached = true;
+    cli_add_design_command(doc, "nines lint --fix", files);
+    if (config != NULL) {
+        fputs(" --config ", doc->more);
+        cli_put_word(doc->more, config);
     }
 }
 
@@ -377,17 +389,16 @@ void cli_add_apply_command(struct cli_document *doc, const struct ha_decision *d
                            bool has_flag)
 {
     const struct ha_advice_patch *patch = &d->patch;
-    const char *service = d->service;
 
     if (!d->recommends) {
         return;
     }
-    add_settings(doc, patch->by_hand);
+    cli_add_by_hand(doc, patch->by_hand);
     if (!patch->has_changes) {
         return;
     }
     if (!patch->has_diff && !ha_lint_is_rendered(patch->lint)) {
-        add_obstacle(doc, patch);
+        (void)cli_add_obstacle(doc, patch->lint, patch->files);
         return;
     }
     if (has_flag) {
@@ -397,18 +408,24 @@ void cli_add_apply_command(struct cli_document *doc, const struct ha_decision *d
                                   : "Run again with --fix to print the patch.");
         return;
     }
-    cli_begin_commands(doc, "Apply:")->is_attached = true;
-    cli_add_design_command(doc, "nines lint --fix", patch->files);
-    if (service != NULL && patch->files.service == NULL) {
-        fputs(" --service ", doc->more);
-        cli_put_word(doc->more, service);
+    struct ha_lint left = {.n = 0};
+    struct ha_advice_patch safe = ha_advice_unasked(d, &left);
+
+    if (safe.has_changes) {
+        safe.files.service =
+            safe.files.service != NULL ? safe.files.service : d->service;
+        cli_begin_apply(doc, safe.files, d->wishes.config);
+        put_steps(doc, safe.words);
+        cli_add_git_apply(doc, safe.lint, safe.files.n_files, safe.files.file);
     }
-    if (d->wishes.config != NULL) {
-        fputs(" --config ", doc->more);
-        cli_put_word(doc->more, d->wishes.config);
+    for (struct ha_lint_finding *f = left.finding; f < left.finding + left.n; f++) {
+        cli_below(doc,
+                  "Withheld, because %s. To accept that, use nines lint --fix with",
+                  f->withheld.why);
+        put_steps(doc, f->rule == &ha_setting_rule
+                           ? (struct ha_words){f->n_fixes, f->fix}
+                           : (struct ha_words){1, &f->withheld.step});
     }
-    put_steps(doc, patch->words);
-    cli_add_git_apply(doc, patch->lint, patch->files.n_files, patch->files.file);
 }
 
 /* ---- for programs ---- */

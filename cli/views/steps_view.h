@@ -15,6 +15,17 @@ void cli_add_path(struct cli_document *doc, const struct ha_decision *decision);
 void cli_add_apply_command(struct cli_document *doc, const struct ha_decision *decision,
                            bool has_flag);
 
+/* Begins the command "Apply: nines lint --fix FILES". `config` may be NULL. */
+void cli_begin_apply(struct cli_document *doc, struct ha_design_request files,
+                     const char *config);
+
+/* If the files cannot take these fixes, says why and returns true. */
+bool cli_add_obstacle(struct cli_document *doc, const struct ha_lint *lint,
+                      struct ha_design_request files);
+
+/* Lists the settings that no patch can hold. */
+void cli_add_by_hand(struct cli_document *doc, struct ha_words settings);
+
 /* Adds the place and the mistake behind each step. */
 void cli_add_step_details(struct cli_document *doc, const struct ha_decision *decision);
 

@@ -46,6 +46,7 @@ struct ha_advice_patch {
     const char *trade;
     /* This private member owns the designs that `lint` points to. */
     struct ha_waypoints *replay;
+    struct ha_waypoint *root; /* The design of `files` among them. */
 };
 
 /* Describes which SLO the recommended design can meet, and what limits it. The struct
@@ -214,9 +215,15 @@ void ha_decision_release(struct ha_decision *d);
 struct ha_words ha_advice_rest(const struct ha_decision *d, struct sim_arena *arena);
 
 /* Returns the diff that one step makes to the user's files, or NULL if there is
- * none. */
+ * none. If a part of the step is withheld, *risk is set to the reason. */
 const char *ha_advice_diff(const struct ha_decision *d, const struct ha_step *step,
-                           struct sim_arena *arena);
+                           struct sim_arena *arena, const char **risk);
+
+/* Returns the part of the patch whose words nines may put after --step by itself: a
+ * plain --fix writes the same. The findings that it leaves to the user are added to
+ * *left. */
+struct ha_advice_patch ha_advice_unasked(const struct ha_decision *d,
+                                         struct ha_lint *left);
 
 /* Prepares the patch for --fix without --step. If the recommendation adds downtime (see
  * `trade`), the changes that cause the increase are left out of the patch. */

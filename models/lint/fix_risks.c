@@ -8,8 +8,9 @@
  *   - a second pod, or a further member of a store, that nothing vouches for. The
  *     reader withholds that fix where it sees a sign against it (app_state.c), but no
  *     list of signs is complete;
- *   - a hard spread over zones that are only assumed. No pod starts on a node without
- *     the label, so until the user names the fix, a preference is written instead;
+ *   - a hard spread over nodes that are only assumed. No pod starts on a node without a
+ *     zone label, and one small or full node limits the pods on all others. So until
+ *     the user names the fix, a preference is written instead;
  *   - another selector of a Service. The old one may match labels that pods get while
  *     they run, such as a database's role, or pods that are not in the input;
  *   - a key that only recent versions of an operator have;
@@ -35,6 +36,10 @@
 #include "models/readers/apps/operators.h"
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
+
+const char ha_spread_risk[] =
+    "a hard spread (DoNotSchedule) can leave pods Pending if nodes are small, full or "
+    "without zone labels, and the input does not show your nodes";
 
 /* The number of pods of a workload after a setting. */
 static long replicas_after(const struct ha_workload *w, const char *setting)
@@ -133,26 +138,17 @@ static const char *of_workload(struct sim_arena *arena, const struct ha_design *
     return NULL;
 }
 
-/* If setting k makes a spread constraint hard, and that constraint needs labels which
- * the nodes are only assumed to have, returns its path. Every node has a host name. */
-static const char *needs_labels(struct sim_arena *arena,
-                                const struct ha_design *running,
-                                const struct ha_lint_finding *f, uint32_t k)
+/* If a setting makes a spread constraint hard on assumed nodes, returns its path. */
+static const char *blind_spread(struct sim_arena *arena,
+                                const struct ha_design *running, const char *setting)
 {
-    const char *end = strstr(f->fix[k], ".whenUnsatisfiable=DoNotSchedule");
+    const char *end = strstr(setting, ".whenUnsatisfiable=DoNotSchedule");
 
-    if (end == NULL) {
+    if (end == NULL ||
+        !ha_lint_assumes_nodes(&(struct ha_lint){.design = running, .arena = arena})) {
         return NULL;
     }
-    const struct ha_lint files = {.design = running, .arena = arena};
-    const char *path = TEXT("%.*s", (int)(end - f->fix[k]), f->fix[k]);
-    const char *over_nodes = TEXT("%s.topologyKey=" HA_LINT_NODE_LABEL, path);
-    bool has_label = ha_lint_has_key(ha_lint_written(&files, path), HA_LINT_NODE_LABEL);
-
-    for (uint32_t i = 0; i < f->n_fixes; i++) {
-        has_label = has_label || strcmp(f->fix[i], over_nodes) == 0;
-    }
-    return ha_lint_assumes_nodes(&files) && !has_label ? path : NULL;
+    return TEXT("%.*s", (int)(end - setting), setting);
 }
 
 const char *ha_fix_risk(struct sim_arena *arena, const struct ha_design *running,
@@ -182,25 +178,30 @@ const char *ha_fix_risk(struct sim_arena *arena, const struct ha_design *running
         }
     }
     for (uint32_t k = 0; why == NULL && k < f->n_fixes; k++) {
-        why = needs_labels(arena, running, f, k) != NULL ? HA_LABEL_RISK : NULL;
+        why = blind_spread(arena, running, f->fix[k]) != NULL ? ha_spread_risk : NULL;
     }
     return why;
 }
 
-void ha_fix_soften(struct sim_arena *arena, const struct ha_design *running,
+bool ha_fix_soften(struct sim_arena *arena, const struct ha_design *running,
                    struct ha_lint_finding *f)
 {
-    for (uint32_t k = 1; f->title != NULL && k < f->n_fixes; k++) {
-        const char *path = needs_labels(arena, running, f, k);
+    const struct ha_lint files = {.design = running, .arena = arena};
+    struct ha_lint_finding soft = *f;
+    bool is_new = false; /* an old constraint is a preference already */
 
-        /* Only a new constraint gets its key. An old one is a preference already. */
-        if (path != NULL && strstr(f->fix[k - 1], ".topologyKey=") != NULL) {
-            struct ha_lint_finding soft = *f;
+    for (uint32_t k = 0; f->title != NULL && k < f->n_fixes; k++) {
+        const char *path = blind_spread(arena, running, f->fix[k]);
 
+        if (path != NULL) {
             soft.fix[k] = TEXT("%s.whenUnsatisfiable=ScheduleAnyway", path);
-            soft.is_softened = true;
-            soft.assumption = NULL;
-            *f = ha_fix_risk(arena, running, &soft) == NULL ? soft : *f;
+            is_new = is_new || ha_lint_written(&files, path) == NULL;
         }
     }
+    if (!is_new || ha_fix_risk(arena, running, &soft) != NULL) {
+        return false;
+    }
+    *f = soft;
+    f->assumption = NULL;
+    return true;
 }

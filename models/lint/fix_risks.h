@@ -5,18 +5,17 @@
 
 #include "models/lint/lint.h"
 
-#define HA_LABEL_RISK                                                                  \
-    "a hard rule over zones (DoNotSchedule) starts no pod on nodes without zone "      \
-    "labels, and the input does not show that yours have them"
+/* The risk of a hard spread over assumed nodes. It is recognised by its address. */
+extern const char ha_spread_risk[];
 
 /* Why applying a fix as it stands can lose or split data, or stop the service; NULL if
  * it cannot. It continues "because". `running` is the design of the user's files. */
 const char *ha_fix_risk(struct sim_arena *arena, const struct ha_design *running,
                         const struct ha_lint_finding *f);
 
-/* If a fix adds a hard spread over assumed zones, and has no other risk, turns that
- * rule into a preference. */
-void ha_fix_soften(struct sim_arena *arena, const struct ha_design *running,
+/* If a fix adds a hard spread over assumed nodes, and has no other risk, turns its
+ * rules into preferences and returns true. */
+bool ha_fix_soften(struct sim_arena *arena, const struct ha_design *running,
                    struct ha_lint_finding *f);
 
 /* The workload that a setting gives a second pod or a further member, if nothing

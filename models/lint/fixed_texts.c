@@ -168,8 +168,12 @@ static void offer_others(const struct ha_fixed_texts *t, const struct ha_lint *l
     for (const struct ha_lint_finding *f = lint->finding; f < end; f++) {
         bool is_new = f->rule != refused->rule && ha_lint_is_patched(f);
 
-        for (const struct ha_lint_finding *g = lint->finding; g < f; g++) {
-            is_new = is_new && !(g->rule == f->rule && ha_lint_is_patched(g));
+        /* --step would also write what is withheld of that rule. */
+        for (const struct ha_lint_finding *g = lint->finding; g < end; g++) {
+            if (g->rule == f->rule && (g->withheld.kind != HA_WITHHELD_NOT ||
+                                       (g < f && ha_lint_is_patched(g)))) {
+                is_new = false;
+            }
         }
         if (is_new && can_write(t, lint, f)) {
             steps = sim_arena_printf(lint->arena, "%s,%s", steps, f->rule->id);

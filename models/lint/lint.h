@@ -56,6 +56,20 @@ enum ha_fix_kind {
     HA_FIX_HOST
 };
 
+/* What a patch lacks of a fix, until the user names that fix with `lint --step`. */
+enum ha_withheld_kind {
+    HA_WITHHELD_NOT,
+    HA_WITHHELD_RULE, /* its hard spread, which is written as a preference instead */
+    HA_WITHHELD_RISK, /* all of it, because it may harm a running system */
+    HA_WITHHELD_HARM  /* all of it, because it is known to lose data or add downtime */
+};
+
+struct ha_withheld {
+    enum ha_withheld_kind kind;
+    const char *why;  /* continues "because" */
+    const char *step; /* the argument of --step; "" if the settings are the arguments */
+};
+
 struct ha_lint_finding {
     const struct ha_lint_rule *rule;
     struct ha_origin place; /* in a file of the user, or "--set ..." */
@@ -68,20 +82,16 @@ struct ha_lint_finding {
     uint32_t n_fixes;
     const char *fix[HA_MOST_FIXES]; /* PATH=VALUE, as --set takes them */
     enum ha_fix_kind kind;
-    bool is_fatal;    /* a broken link: the workload serves no request */
-    bool is_note;     /* whatever its rule says; see ha_severity_of */
-    bool names_quota; /* `why` says what the fix takes from the quota */
-    bool waits; /* it is sound, and left out only until --step names a risky step */
-    bool is_softened;      /* by ha_fix_soften: its hard rule waits for --step */
-    const char *needs;     /* by ha_lint_needs; else NULL */
-    const char *cure;      /* by ha_lint_name_fix; NULL: that of the rule */
-    const char *migration; /* by ha_migration_of, for this design */
-    uint32_t migration_at; /* index of the setting that needs it */
-    const char *remark;    /* by ha_lint_remark; else NULL */
-    const char *left_out;  /* why no patch may have the fix; else NULL */
-    /* If it is left out only because it loses data or adds downtime: the word of
-     * `lint --step` that writes it all the same; "" for plain settings. Else NULL. */
-    const char *lossy_step;
+    bool is_fatal;                 /* a broken link: the workload serves no request */
+    bool is_note;                  /* whatever its rule says; see ha_severity_of */
+    bool names_quota;              /* `why` says what the fix takes from the quota */
+    const char *needs;             /* by ha_lint_needs; else NULL */
+    const char *cure;              /* by ha_lint_name_fix; NULL: that of the rule */
+    const char *migration;         /* by ha_migration_of, for this design */
+    uint32_t migration_at;         /* index of the setting that needs it */
+    const char *remark;            /* by ha_lint_remark; else NULL */
+    const char *left_out;          /* why no patch may have the fix; else NULL */
+    struct ha_withheld withheld;   /* by ha_fixes_check */
     const char *assumption;        /* by ha_fix_name_assumption; else NULL */
     uint32_t assumption_at;        /* index of the setting that rests on it */
     const char *ignored;           /* the reason in .nines.yaml; else NULL */

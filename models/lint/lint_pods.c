@@ -221,10 +221,9 @@ int32_t ha_lint_find_spread(const struct ha_lint_pods *pods, const char *key)
     return find_key(ha_yaml_get(pods->spec, HA_LINT_SPREAD), key, HARD);
 }
 
-bool ha_lint_prefers_zones(const struct ha_lint_pods *pods)
+bool ha_lint_prefers(const struct ha_lint_pods *pods, const char *key)
 {
-    return find_key(ha_yaml_get(pods->spec, HA_LINT_SPREAD), HA_LINT_ZONE_LABEL,
-                    SOFT) >= 0;
+    return find_key(ha_yaml_get(pods->spec, HA_LINT_SPREAD), key, SOFT) >= 0;
 }
 
 /* A host file with node pools may still leave the zones to the default. */
@@ -461,7 +460,7 @@ void ha_lint_fix_both_spreads(struct ha_lint *lint, const struct ha_lint_pods *p
     }
     /* A written list also replaces the one that an operator gives its pods. */
     if (!ha_lint_is_spread(pods, HA_LINT_ZONE_LABEL) &&
-        (is_new || !ha_lint_prefers_zones(pods))) {
+        (is_new || requires_zones || !ha_lint_prefers(pods, HA_LINT_ZONE_LABEL))) {
         (void)fix_spread(lint, pods, HA_LINT_ZONE_LABEL, requires_zones ? HARD : SOFT,
                          &n_items);
     }

@@ -75,8 +75,8 @@ bool ha_lint_is_apart(const struct ha_lint_pods *pods, const char *key);
 /* Has it such a rule, or a spread constraint with DoNotSchedule? */
 bool ha_lint_is_spread(const struct ha_lint_pods *pods, const char *key);
 
-/* Has it a spread constraint over the zones with ScheduleAnyway? */
-bool ha_lint_prefers_zones(const struct ha_lint_pods *pods);
+/* Has it a spread constraint over this key with ScheduleAnyway? */
+bool ha_lint_prefers(const struct ha_lint_pods *pods, const char *key);
 
 /* Are the nodes or their zones assumed? No patch may rest on them then. */
 bool ha_lint_assumes_nodes(const struct ha_lint *lint);

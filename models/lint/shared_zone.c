@@ -16,13 +16,15 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         return;
     }
     const bool is_assumed = ha_lint_assumes_nodes(lint);
-    const bool is_preferred = ha_lint_prefers_zones(pods);
+    /* A patch leaves both spreads as preferences, and --step must harden both. */
+    const bool needs_both = !ha_lint_prefers(pods, HA_LINT_ZONE_LABEL) ||
+                            ha_lint_prefers(pods, HA_LINT_NODE_LABEL);
 
     ha_lint_add(lint, HA_LINT_TEXT(lint, "%s." HA_LINT_SPREAD, pods->scheduling),
                 "no required rule spreads the pods of %s over the zones: a zone outage "
                 "may take down most of them",
                 pods->title);
-    if (is_assumed && !is_preferred) {
+    if (is_assumed && needs_both) {
         ha_lint_fix_both_spreads(lint, pods, true);
     } else {
         const char *path = ha_lint_fix_spread(lint, pods, HA_LINT_ZONE_LABEL);

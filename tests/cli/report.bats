@@ -104,7 +104,7 @@ no_leftovers() {
         --survive none --report "$BATS_TEST_TMPDIR/e.html"
     expect_code 0
     says e.html "^Use $(jq -r .advice.design <<<"$out")"
-    says e.html '^nines lint --fix .* --step controlPlane.*replicas=1'
+    says e.html 'Withheld, because .* --step controlPlane.*replicas=1'
     says e.html '^Cluster .* They carry 4 virtual clusters'
     is_plain e.html
     # The slide comes first, with the cost of the recommended design.

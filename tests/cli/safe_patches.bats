@@ -79,12 +79,12 @@ holds() {
     keeps a.yaml 0
 }
 
-@test "only nodes that are described get a hard rule over zones" {
+@test "only nodes that are described get a hard spread" {
     hard='[.[0].spec.template.spec.topologySpreadConstraints[] | select(.whenUnsatisfiable == "DoNotSchedule").topologyKey]'
     for host in '' 'nodePools: [{count: 3}]'; do
         web 3 >a.yaml
         write a.yaml -f - <<<"{kind: Host, $host}"
-        holds a.yaml "$hard"' == ["kubernetes.io/hostname"]'
+        holds a.yaml "$hard"' == []'
         err_has DoNotSchedule
     done
     web 3 >a.yaml
@@ -227,7 +227,7 @@ END
         err_has licence
         nines lint three.json --no-price $flag
         expect_code 2
-        [ "$(grep -c 'whenUnsatisfiable=ScheduleAnyway' <<<"$err")" = 1 ]
+        [ "$(grep -c 'whenUnsatisfiable=ScheduleAnyway' <<<"$err")" = 2 ] # nodes and zones
         err_has 'write DoNotSchedule in place of'
     done
 }
@@ -300,7 +300,7 @@ END
         values '' >a.yaml
         # shellcheck disable=SC2086 # a command and its flags
         nines $command a.yaml --write
-        expect_code 0
+        if [[ $command == lint* ]]; then expect_code 3; else expect_code 0; fi
         holds a.yaml '.[0].controlPlane | .backingStore == null and .statefulSet == {}'
     done
     nines lint a.yaml --no-price --write
@@ -357,11 +357,11 @@ END
     grep 'replicas: 2' a.yaml
     refute grep '# This assumes' a.yaml
     { web 1 && service; } >a.yaml
-    keeps a.yaml 0
+    keeps a.yaml 3
     write a.yaml --step single-replica
     grep -B2 'replicas: 2' a.yaml | grep '# This assumes'
     { image='app, args: [--leader-elect]' web 1 && service; } >a.yaml
-    keeps a.yaml 0
+    keeps a.yaml 3
     echo '--- {apiVersion: nines/v1, kind: Product, name: app, title: App, recognise: {images: [app]},
   behaviour: replicas, traits: [mayBeDeployment], scaling: {safe: true, source: a test}, source: a test}' >product.yaml
     write a.yaml -f product.yaml
@@ -441,7 +441,7 @@ END
 
 # waits FILE STEP [FLAG]...: --write leaves the step out, and prints the command that writes it.
 waits() {
-    keeps "$1" 0 --rules "${2%:*}" "${@:3}"
+    keeps "$1" 3 --fail-on note --rules "${2%:*}" "${@:3}"
     eval "nines $(grep -m1 -o "lint --write .* --step $2\$" err)"
     expect_code 0
     refute cmp -s "$1" kept
@@ -461,7 +461,7 @@ waits() {
     done
 }
 
-@test "a step that a running system cannot take waits for its name, and leaves the exit code alone" {
+@test "a step that a running system cannot take waits for its name, and counts as unpatched" {
     set_of() { name=kv image=$1 web "$2" | sed "s/Deployment/StatefulSet/; s/^  replicas/  ${3:-minReadySeconds: 0}\n&/"; }
     claims='volumeClaimTemplates: [{metadata: {name: data}}]'
     { set_of 'etcd, volumeMounts: [{name: data, mountPath: /var/lib/etcd}]' 3 &&
@@ -520,7 +520,7 @@ policies: {resourceQuota: {enabled: true$1}}" >a.yaml
 
 @test "a Service's selector changes only with --step, and never to a less similar workload" {
     { web 2; service | sed 's/{app: web}/{app: web, state: leading}/'; } >a.yaml
-    keeps a.yaml 0 --rules empty-service
+    keeps a.yaml 3 --rules empty-service
     err_has 'it redirects the Service'
     write a.yaml --step empty-service
     holds a.yaml '.[1].spec.selector == {app: "web"}'

@@ -30,7 +30,7 @@ write() { nines lint "$@" --no-price --write --fail-on never && expect_code 0; }
         refute grep Risk "$t/a.yaml"
         cp "$t/a.yaml" "$t/soft.yaml"
         follow
-        grep -F 'Risk: a hard rule over zones' "$t/a.yaml"
+        grep -F 'Risk: a hard spread' "$t/a.yaml"
         ends 4 "$t/soft.yaml" --survive zone
         ends 0 "$t/a.yaml" --survive zone
     done

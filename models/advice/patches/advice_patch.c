@@ -42,7 +42,7 @@ bool ha_advice_differs_from_files(const struct ha_variant *design)
 }
 
 const char *ha_advice_diff(const struct ha_decision *d, const struct ha_step *step,
-                           struct sim_arena *arena)
+                           struct sim_arena *arena, const char **risk)
 {
     if (d->patch.lint == NULL || step->design != NULL) {
         return NULL;
@@ -50,6 +50,9 @@ const char *ha_advice_diff(const struct ha_decision *d, const struct ha_step *st
     struct ha_lint *lint = ha_edits_as_lint(step->edits, d->patch.lint->design, arena);
 
     ha_fixes_check(lint, &d->patch.files);
+    for (uint32_t i = 0; *risk == NULL && i < lint->n; i++) {
+        *risk = lint->finding[i].withheld.why;
+    }
     return ha_lint_diff(lint, d->patch.files.n_files, d->patch.files.file,
                         (struct ha_patch_options){.reveals = false});
 }
@@ -141,7 +144,7 @@ static void replay(struct ha_decision *d, struct ha_waypoint *at, struct ha_word
     struct ha_advice_patch *patch = &d->patch;
     struct ha_edits edits = {0, NULL};
 
-    patch->words.n = 0;
+    patch->words = (struct ha_words){0, NULL};
     patch->end_of_word = sim_arena_calloc(d->arena, words.n + 1, sizeof(uint32_t));
     for (uint32_t i = 0, n = 0; i < words.n; i += n) {
         const bool is_setting = strchr(words.word[i], '=') != NULL;
@@ -207,7 +210,7 @@ static struct ha_words list_checked(const struct ha_advice_patch *patch,
         is_left = is_left && at == patch->end_of_word[i]; /* settings share findings */
         for (; at < patch->end_of_word[i] && at < patch->lint->n; at++) {
             is_left |= patch->lint->finding[at].left_out != NULL ||
-                       patch->lint->finding[at].is_softened;
+                       patch->lint->finding[at].withheld.kind != HA_WITHHELD_NOT;
         }
         if (is_left == wants_left) {
             ha_words_add(&words, arena, patch->words.word[i]);
@@ -261,7 +264,7 @@ struct ha_words ha_advice_rest(const struct ha_decision *d, struct sim_arena *ar
         return patch->later;
     }
     for (uint32_t i = 0; i < patch->lint->n; i++) {
-        if (patch->lint->finding[i].lossy_step != NULL) {
+        if (patch->lint->finding[i].withheld.kind != HA_WITHHELD_NOT) {
             return list_checked(patch, arena, true);
         }
     }
@@ -310,10 +313,36 @@ void ha_advice_leave_out_trade(const struct ha_decision *d)
          f++) {
         n_settings += f->n_fixes;
         if (ha_lint_is_patched(f)) {
-            f->left_out = d->patch.trade;
-            f->lossy_step = "";
+            ha_fix_withhold(lint, f, HA_WITHHELD_HARM, d->patch.trade);
         }
     }
+}
+
+/* Without the words before it, a word may stand for another fix. So the remaining words
+ * are checked again, until none of them is left out. */
+struct ha_advice_patch ha_advice_unasked(const struct ha_decision *d,
+                                         struct ha_lint *left)
+{
+    struct ha_decision own = *d;
+    struct ha_words words = d->patch.words;
+
+    do {
+        replay(&own, d->patch.root, words);
+        ha_advice_leave_out_trade(&own);
+        own.patch.trade = NULL;
+        ha_fixes_check(own.patch.lint, &own.patch.files);
+        own.patch.has_changes = false;
+        for (uint32_t i = 0; i < own.patch.lint->n; i++) {
+            const struct ha_lint_finding *f = &own.patch.lint->finding[i];
+
+            own.patch.has_changes |= ha_lint_is_patched(f);
+            if (f->withheld.kind != HA_WITHHELD_NOT && left->n < HA_MOST_FINDINGS) {
+                left->finding[left->n++] = *f;
+            }
+        }
+        words = list_checked(&own.patch, d->arena, false);
+    } while (words.n < own.patch.words.n);
+    return own.patch;
 }
 
 void ha_advice_make_patch(struct ha_decision *d)
@@ -355,6 +384,7 @@ void ha_advice_make_patch(struct ha_decision *d)
     }
     const struct ha_words words = list_words(d, &winner, differs);
 
+    d->patch.root = root;
     replay(d, root, words);
     if (d->interim != NULL) {
         list_settings(d);

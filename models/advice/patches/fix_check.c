@@ -93,10 +93,9 @@ static bool read_texts(const struct ha_lint *lint, struct ha_design_request *r)
     return true;
 }
 
-/* Loads the design with all fixes that are not left out. Volumes that contradict a fix
- * count as replaced, because its migration says so. */
-static int load(const struct ha_lint *lint, struct ha_design_request r,
-                struct ha_design *design, struct sim_err *err)
+/* Volumes that contradict a fix count as replaced, because its migration says so. */
+int ha_fixes_load(const struct ha_lint *lint, struct ha_design_request r,
+                  struct ha_design *design, struct sim_err *err)
 {
     struct ha_yaml *sets = ha_yaml_new_list(lint->arena);
     const bool has_texts = read_texts(lint, &r);
@@ -237,7 +236,7 @@ static struct outcome try_fixes(const struct ha_lint *lint,
 
     sim_arena_init(&scratch);
     own.arena = &scratch;
-    if (load(&own, *request, &design, &err) != 0) {
+    if (ha_fixes_load(&own, *request, &design, &err) != 0) {
         o.refusal = TEXT("the result would not start: %s", err.message);
     } else {
         (void)ha_fleet_load_host(&design, NULL); /* it worked without the fixes */
@@ -287,7 +286,7 @@ static const char *objection(const struct ha_lint *lint, const struct outcome *f
     }
     for (uint32_t i = first; i < end; i++) {
         if (to->is_found[i] && ha_lint_is_patched(&lint->finding[i]) &&
-            !lint->finding[i].is_softened) {
+            lint->finding[i].withheld.kind != HA_WITHHELD_RULE) {
             return "the finding would remain";
         }
     }
@@ -309,7 +308,7 @@ static void mark(struct ha_lint *lint, uint32_t first, uint32_t end, const char 
 
 /* A control plane's etcd may exist only after an earlier fix, and then the rule alone
  * names it. */
-const char *ha_fix_step_word(const struct ha_lint *lint,
+static const char *step_word(const struct ha_lint *lint,
                              const struct ha_lint_finding *f)
 {
     if (f->rule == &ha_setting_rule) {
@@ -327,16 +326,23 @@ bool ha_fix_is_elsewhere(const struct ha_lint *lint, const struct ha_lint_findin
            !ha_lint_is_needed(lint, lint->design->workload[f->workload]);
 }
 
-/* The word of --step that writes a fix which was left out for this outcome; or NULL if
- * nothing overrules that reason. */
-static const char *step_despite(const struct ha_lint *lint,
-                                const struct ha_lint_finding *f,
-                                const struct outcome *o)
+void ha_fix_withhold(const struct ha_lint *lint, struct ha_lint_finding *f,
+                     enum ha_withheld_kind kind, const char *why)
 {
-    SIM_CHECK(f->left_out != NULL);
-    return f->left_out == o->data_loss || f->left_out == o->growth
-               ? ha_fix_step_word(lint, f)
-               : NULL;
+    SIM_CHECK(kind != HA_WITHHELD_NOT && why != NULL);
+    f->withheld = (struct ha_withheld){kind, why, step_word(lint, f)};
+    f->left_out = kind != HA_WITHHELD_RULE ? why : NULL;
+}
+
+/* Leaves out a fix for its outcome. --step overrules only two of the reasons. */
+static void reject(const struct ha_lint *lint, struct ha_lint_finding *f,
+                   const char *why, const struct outcome *o)
+{
+    f->left_out = why;
+    f->withheld = (struct ha_withheld){.kind = HA_WITHHELD_NOT};
+    if (why == o->data_loss || why == o->growth) {
+        ha_fix_withhold(lint, f, HA_WITHHELD_HARM, why);
+    }
 }
 
 /* Tries the waiting fixes in their order, starting from the outcome without any. The
@@ -357,12 +363,11 @@ static void add_one_by_one(struct ha_lint *lint,
                           lint->finding[end].left_out == f->left_out;) {
             end++;
         }
-        if ((is_tried || f->lossy_step != NULL) && is_any_left_out && !only_start &&
-            f->title != NULL && !none->is_found[i] && !now.is_found[i]) {
+        if ((is_tried || f->withheld.kind != HA_WITHHELD_NOT) && is_any_left_out &&
+            !only_start && f->title != NULL && !none->is_found[i] && !now.is_found[i]) {
             for (uint32_t k = i; k < end; k++) {
-                lint->finding[k].left_out =
-                    "it is needed only with a step that is left out";
-                lint->finding[k].lossy_step = NULL;
+                reject(lint, &lint->finding[k],
+                       "it is needed only with a step that is left out", none);
                 lint->finding[k].n_fixes = 0; /* not by hand either */
             }
         } else if (is_tried) {
@@ -371,9 +376,8 @@ static void add_one_by_one(struct ha_lint *lint,
             const struct outcome next = try_fixes(lint, request);
             const char *why = objection(lint, &now, &next, i, only_start ? i : end);
 
-            mark(lint, i, end, NULL, why);
             for (uint32_t k = i; why != NULL && k < end; k++) {
-                lint->finding[k].lossy_step = step_despite(lint, f, &next);
+                reject(lint, &lint->finding[k], why, &next);
             }
             now = why == NULL ? next : now;
         }
@@ -491,34 +495,25 @@ static void check_all_ways(struct ha_lint *lint,
 /* Leaves out the fixes that the user must name, and those that depend on them. */
 static void withhold(struct ha_lint *lint, const struct ha_design_request *request)
 {
-    bool was_patched[HA_MOST_FINDINGS];
     bool is_any_risky = false;
 
     for (uint32_t i = 0; i < lint->n; i++) {
         struct ha_lint_finding *f = &lint->finding[i];
-
-        was_patched[i] = ha_lint_is_patched(f);
-
         const char *why = NULL;
 
-        if (was_patched[i]) {
+        if (ha_lint_is_patched(f)) {
             why = ha_fix_risk(lint->arena, lint->design, f);
             why = why != NULL ? why : ha_fix_lacks_quota(lint, request, i);
         }
-        /* A rule that needs zone labels puts no data at risk; the patch tells of it. */
-        lint->has_risk |= why != NULL && strcmp(why, HA_LABEL_RISK) != 0;
+        /* A hard spread puts no data at risk; the patch tells of it. */
+        lint->has_risk |= why != NULL && why != ha_spread_risk;
         is_any_risky = is_any_risky || why != NULL;
         if (why != NULL && !lint->may_lose_data) {
-            f->left_out = why;
-            f->lossy_step = ha_fix_step_word(lint, f);
+            ha_fix_withhold(lint, f, HA_WITHHELD_RISK, why);
         }
     }
     if (is_any_risky && !lint->may_lose_data) {
         check_all_ways(lint, request);
-        for (uint32_t i = 0; i < lint->n; i++) {
-            lint->finding[i].waits =
-                was_patched[i] && lint->finding[i].left_out != NULL;
-        }
     }
 }
 
@@ -528,9 +523,9 @@ void ha_fixes_check(struct ha_lint *lint, const struct ha_design_request *reques
 
     ha_fixes_forget_quota(lint);
     for (struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n; f++) {
-        if (!lint->may_lose_data && ha_lint_is_patched(f)) {
-            ha_fix_soften(lint->arena, lint->design, f);
-            f->lossy_step = f->is_softened ? ha_fix_step_word(lint, f) : f->lossy_step;
+        if (!lint->may_lose_data && ha_lint_is_patched(f) &&
+            ha_fix_soften(lint->arena, lint->design, f)) {
+            ha_fix_withhold(lint, f, HA_WITHHELD_RULE, ha_spread_risk);
         }
         ha_migration_name(lint->arena, lint->design, f);
         note_quota(lint, f);

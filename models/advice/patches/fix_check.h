@@ -13,18 +13,22 @@
 
 /*
  * Sets `left_out` in each finding whose fix would harm the design, so that no patch
- * contains that fix; fix_check.c lists the reasons. It also sets each finding's
- * `migration` and `assumption`, which a patch writes as comments. If the patch needs
- * more of a vCluster's quota, it appends a finding that raises the quota.
+ * contains that fix; fix_check.c lists the reasons. If --step can overrule the reason,
+ * `withheld` says so. It also sets each finding's `migration` and `assumption`, which a
+ * patch writes as comments. If the patch needs more of a vCluster's quota, it appends a
+ * finding that raises the quota.
  *
  * `lint->design` must be the design of `request`, without any fixes.
  */
 void ha_fixes_check(struct ha_lint *lint, const struct ha_design_request *request);
 
-/* Returns the argument of `lint --step` that selects a finding's fix, or "" if the
- * finding only stands for plain settings. */
-const char *ha_fix_step_word(const struct ha_lint *lint,
-                             const struct ha_lint_finding *f);
+/* Loads the design with all fixes that are not left out. Errors: as ha_design_load. */
+int ha_fixes_load(const struct ha_lint *lint, struct ha_design_request r,
+                  struct ha_design *design, struct sim_err *err);
+
+/* Keeps a fix, or its hard rule, out of every patch until --step names it. */
+void ha_fix_withhold(const struct ha_lint *lint, struct ha_lint_finding *f,
+                     enum ha_withheld_kind kind, const char *why);
 
 /* Returns true if the fix changes a workload that the judged service does not need.
  * --step then finds the fix only together with --service. */
