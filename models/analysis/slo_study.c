@@ -22,7 +22,8 @@
 #include "models/analysis/design_study.h"
 #include "sim/clock.h"
 
-#define ROUGH       0.1  /* precision of a rough look */
+#define ROUGH       0.1 /* precision of a rough look */
+#define VAGUE       0.15 /* a wider interval of a look that was cut short is not trusted */
 #define BIASED_WORK 3    /* an event of importance sampling */
 #define LEAST_STEP  0.3  /* with limited work, a look takes up to 11 times as long */
 #define LEAST_GAIN  0.75 /* a look that is hardly more precise is not worth its time */
@@ -194,26 +195,30 @@ static void charge(const struct ha_policy *policy, enum ha_stake stake,
                     (double)(result->n_events + result->n_pilot_events));
 }
 
-/* Further looks are for the verdict, which matters more than the design's figure. */
+/* Further looks are for the verdict. Even a losing row's may set the exit code. */
 static enum ha_stake further_stake(const struct ha_policy *policy)
 {
-    if (policy->stake == HA_STAKE_FIGURE) {
-        return HA_STAKE_CHOICE;
-    }
-    return policy->stake == HA_STAKE_CHOICE ? HA_STAKE_VERDICT : policy->stake;
+    const enum ha_stake first = policy->stake;
+
+    return first == HA_STAKE_ASKED || first == HA_STAKE_NONE ? first : HA_STAKE_VERDICT;
 }
 
 /* A look that has used up its grant has done all that was asked of it. But if it is
- * unreliable, it must not show that the SLO is met. */
+ * still vague, its downtime comes from rare long outages, and it has probably met too
+ * few of them. So it cannot show that the SLO is met, and a mere glance gives only a
+ * lower bound. */
 static void accept_spared(struct ha_answer *a, const struct sim_study *look)
 {
     struct sim_service_result *s = &a->result.service[look->focus];
+    const bool is_vague =
+        s->is_flagged || sim_estimate_relative_half_width(s->unavailability) > VAGUE;
 
     a->is_spared = look->granted_events > 0 && a->result.is_repeatable &&
                    (a->result.is_partial || s->is_flagged);
-    if (a->is_spared) {
-        a->result.is_partial = false;
-        s->slo_met_share.low = s->is_flagged ? 0 : s->slo_met_share.low;
+    a->result.is_partial &= !a->is_spared;
+    if (a->is_spared && is_vague && !look->only_verdict) {
+        s->slo_met_share.low = 0;
+        s->unavailability.high = look->is_glance ? 1 : s->unavailability.high;
     }
 }
 

@@ -172,16 +172,20 @@ static void keep_sharpest(struct ha_estimates *e, struct ha_candidate *d)
 }
 
 /* Returns what further members save. Only a requirement buys them, so their gain is not
- * worth a long pair. If the design has a study already, or a short pair is too vague to
- * lend it the verdict of its neighbour, their two studies are compared. */
+ * worth a long pair. The studies of both designs are compared instead if this one has
+ * a study already, if it may meet an SLO that its neighbour leaves undecided, or if a
+ * short pair is too vague to lend it the neighbour's verdict. */
 static struct sim_estimate gain_of_members(struct ha_estimates *e,
                                            const struct ha_candidate *near,
                                            const struct ha_candidate *d)
 {
     const double level_s = near->downtime_s.value;
+    const struct ha_finding f = ha_variant_finding(near->answer);
+    const bool is_undecided =
+        e->slo.is_asked && ha_slo_judge_service(&e->slo, ha_focus(&f)) == HA_SLO_OPEN;
     struct sim_estimate gain_s = {.is_known = false};
 
-    if (d->fixed == NULL) {
+    if (d->fixed == NULL && !is_undecided) {
         gain_s = ha_waypoint_gain(e->all, near->best, d->best, level_s, HA_FOR_FIGURE);
     }
     if (!gain_s.is_known || ha_half_width(gain_s) > HA_WORTH_FRAC * level_s) {

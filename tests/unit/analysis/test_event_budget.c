@@ -85,6 +85,25 @@ Test(event_budget, a_study_ends_at_its_grant_with_any_threads_and_pays_for_its_p
     }
 }
 
+/* One round of plain simulation sees hardly any outage of these reliable parts. */
+Test(event_budget, a_vague_glance_meets_no_slo_and_gives_no_upper_bound)
+{
+    struct ha_event_budget budget = ha_event_budget_for(0.05, 1);
+    const struct ha_policy policy = {.budget = &budget, .stake = HA_STAKE_NONE};
+    const struct ha_slo slo = ha_slo_default();
+    struct sim_study study = sim_study_default();
+    struct ha_answer a = {.n_looks = 0};
+    struct sim_err err;
+
+    kofn_init(&kofn, 3, 2, sim_dist_exponential(1e8), sim_dist_exponential(1e2));
+    study.method = SIM_METHOD_CRUDE;
+    study.budget_s = ha_slo_budget(&slo, kofn.model.year_s);
+    cr_assert_eq(ha_answer_improve(&a, &kofn.model, &study, &slo, &policy, &err), 0);
+    cr_expect_eq(ha_slo_judge_service(&slo, a.result.service), HA_SLO_OPEN);
+    cr_expect_eq(a.result.service[0].unavailability.high, 1);
+    ha_answer_release(&a);
+}
+
 /* With a true coverage of 95%, fewer than 34 of 40 has a chance of 0.3%. */
 Test(event_budget, the_interval_of_a_first_round_alone_contains_the_exact_answer)
 {
