@@ -22,8 +22,8 @@
 #include "models/analysis/design_study.h"
 #include "sim/clock.h"
 
-#define ROUGH       0.1 /* precision of a rough look */
-#define VAGUE       0.15 /* a wider interval of a look that was cut short is not trusted */
+#define ROUGH       0.1  /* precision of a rough look */
+#define VAGUE       0.15 /* a wider interval of a spared look is not trusted */
 #define BIASED_WORK 3    /* an event of importance sampling */
 #define LEAST_STEP  0.3  /* with limited work, a look takes up to 11 times as long */
 #define LEAST_GAIN  0.75 /* a look that is hardly more precise is not worth its time */

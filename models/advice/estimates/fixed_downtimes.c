@@ -12,6 +12,7 @@
 #include "models/advice/estimates/estimates_internal.h"
 
 #define SHARPER     1.5  /* the ratio of two margins of error that counts */
+#define LENT_FRAC   0.1  /* the widest margin of a figure that borrows a verdict */
 #define BUDGET_FRAC 0.02 /* of the error budget: so little changes no verdict */
 
 static struct sim_estimate total_s(const struct ha_variant *variant)
@@ -83,7 +84,8 @@ static void find_answer(struct ha_estimates *e, struct ha_candidate *d)
 
     d->answer = d->best->twin->answered;
     /* A vague figure may equal another by chance, so it borrows no verdict. */
-    if (e->slo.is_asked && is_vague(e, d->downtime_s)) {
+    if (e->slo.is_asked && !keeps_verdict(e, d) &&
+        ha_half_width(d->downtime_s) > LENT_FRAC * d->downtime_s.value) {
         d->answer = ha_waypoint_answer(e->all, d->best);
     }
     if (d->answer == NULL &&
