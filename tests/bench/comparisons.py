@@ -18,7 +18,8 @@ import subprocess
 import sys
 import tempfile
 
-import first_comparisons
+sys.dont_write_bytecode = True
+import first_comparisons  # noqa: E402
 
 DEMO = ["compare", "configs/designs/guide.yaml", "--replicas", "3,5,7", "--slo", "99.95"]
 NOISE = 1.3  # as in rows.sh
