@@ -1,26 +1,27 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * How many nodes does the fleet need as it grows? One line for the highest reserve, and
- * today's nodes as a level. The area in which these are too few is shaded. Node types
- * or variants get a line each, and are compared by their cost.
+ * Draws a decision on capacity: its headline, one picture, and its assumptions at the foot.
  *
- * If a single load was asked about, the slide is the screen's table instead: a bar for
- * each count. Only a page, which has that table too, shows the loads around it.
- * Several pools always get a bar each, because their total would hide the full one.
+ * A growing load gets a line for each alternative, or else for each pool, because a
+ * total would hide the pool that is full. Today's nodes are dashed levels, and the area
+ * in which they are too few is shaded. Node types are compared by their cost.
+ *
+ * For a single load, the slide is the screen's table instead, with a bar for each count.
+ * Only a page, which has that table too, shows the loads around it.
  */
 #include "plots/capacity.h"
 
-#include <ctype.h>
 #include <math.h>
-#include <string.h>
 
-#include "models/capacity/capacity_table.h"
 #include "plots/rows.h"
 
 #define AXIS_PX     50
 #define PAGE_PX     210 /* height of the area, except on a slide */
 #define NOTE_WIDTH  154 /* of the assumptions, as on the screen */
-#define MOST_LABELS (HA_MOST_NODE_SIZES + 2)
+#define FOOT_PX     14  /* from one line of the foot to the next */
+#define MOST_LINES  (HA_MOST_NODE_SIZES + 1)
+#define MOST_POOLS  5 /* that get a line and a level */
+#define MOST_LABELS (2 * MOST_POOLS + 1)
 
 /* What stands at the right end of a line. */
 struct label {
@@ -30,13 +31,15 @@ struct label {
 };
 
 struct drawing {
-    const struct ha_growth *g;
+    const struct ha_capacity_decision *decision;
     struct plot_chart *chart;
+    const struct ha_growth *g; /* NULL: the chart has bars */
     struct sim_arena arena;
-    struct ha_type_choice compared; /* variants have only its lines */
-    bool has_months, has_costs;     /* on the axes, in place of tenants and nodes */
-    bool has_pools, has_bars, has_star;
+    bool has_months, has_costs; /* on the axes, in place of tenants and nodes */
+    bool has_pools, has_steps;
+    double foot_px;
     double x_min, x_max, y_max, y_step;
+    double level; /* the height of today's nodes */
     uint32_t n_lines, n_labels;
     struct label label[MOST_LABELS];
 };
@@ -69,141 +72,177 @@ static void add_label(struct drawing *d, const char *name, uint32_t n_nodes, dou
 }
 
 static void put_point(struct drawing *d, double x, uint32_t n_tenants,
-                      const struct ha_nodes_needed *needed)
+                      struct ha_nodes_needed needed)
 {
-    if (needed->n > 0) {
-        fprintf(d->chart->dat, "%u %u %.0f %g\n", n_tenants, needed->n,
-                needed->usd_month, x);
-        d->y_max = fmax(d->y_max, d->has_costs ? needed->usd_month : needed->n);
+    if (needed.n > 0) {
+        fprintf(d->chart->dat, "%u %u %.0f %g\n", n_tenants, needed.n, needed.usd_month,
+                x);
+        d->y_max = fmax(d->y_max, d->has_costs ? needed.usd_month : needed.n);
     }
 }
 
+/* What a line shows of each load: one pool, or else all nodes for a reserve. */
+struct series {
+    const char *name;
+    const struct ha_capacity *point;
+    unsigned color;
+    enum ha_reserve reserve;
+    uint32_t pool;
+};
+
+static struct ha_nodes_needed size_at(const struct drawing *d, struct series s,
+                                      const struct ha_capacity *c)
+{
+    struct ha_nodes_needed size =
+        d->decision->n > 1 ? *ha_capacity_least(c) : c->needed[s.reserve];
+
+    if (d->has_pools && size.n > 0) {
+        size.n = size.pool[s.pool].n_nodes;
+        size.usd_month = 0;
+    }
+    return size;
+}
+
 /* With all steps, each has its first and its last count. */
-static void put_line(struct drawing *d, const char *name,
-                     const struct ha_capacity *point, enum ha_reserve reserve,
-                     unsigned color)
+static void put_line(struct drawing *d, struct series s)
 {
     const struct ha_growth *g = d->g;
-    const struct ha_capacity *last = &point[g->n_points - 1];
-    const struct ha_nodes_needed *end = &last->needed[reserve];
-    const uint32_t n_steps = g->has_all_steps && g->n_lines == 0 ? g->n_steps : 0;
+    const struct ha_capacity *last = &s.point[g->n_points - 1];
+    const struct ha_nodes_needed end = size_at(d, s, last);
 
-    if (end->n == 0) {
+    if (end.n == 0) {
         return;
     }
     plot_block(d->chart, d->n_lines++ == 0 ? "line" : "other",
                "virtual_clusters nodes usd_per_month x");
-    fprintf(d->chart->gp, "colors = colors . \" #%06X\"\n", color);
-    for (const struct ha_capacity *s = g->step; s < g->step + n_steps; s++) {
+    fprintf(d->chart->gp, "colors = colors . \" #%06X\"\n", s.color);
+    for (const struct ha_capacity *c = g->step;
+         d->has_steps && c < g->step + g->n_steps; c++) {
         const uint32_t to =
-            s + 1 < g->step + n_steps ? s[1].n_tenants - 1 : last->n_tenants;
+            c + 1 < g->step + g->n_steps ? c[1].n_tenants - 1 : last->n_tenants;
 
-        put_point(d, s->n_tenants, s->n_tenants, &s->needed[reserve]);
-        put_point(d, to, to, &s->needed[reserve]);
+        put_point(d, c->n_tenants, c->n_tenants, size_at(d, s, c));
+        put_point(d, to, to, size_at(d, s, c));
     }
-    for (uint32_t i = 0; n_steps == 0 && i < g->n_points; i++) {
-        put_point(d, d->has_months ? i : point[i].n_tenants, point[i].n_tenants,
-                  &point[i].needed[reserve]);
+    for (uint32_t i = 0; !d->has_steps && i < g->n_points; i++) {
+        put_point(d, d->has_months ? i : s.point[i].n_tenants, s.point[i].n_tenants,
+                  size_at(d, s, &s.point[i]));
     }
     if (d->has_months) {
         put_point(d, d->x_max, last->n_tenants, end);
     }
     add_label(d,
-              plot_words("%s%s%s", name, end->is_tolerant ? "" : "*",
-                         d->has_costs && end->is_price_estimate ? " (est.)" : "")
+              plot_words("%s%s%s", s.name, end.is_tolerant ? "" : "*",
+                         d->has_costs && end.is_price_estimate ? " (est.)" : "")
                   .s,
-              end->n,
-              reserve == HA_RESERVE_FIT && g->aim != reserve ? 0 : end->usd_month,
-              color);
+              end.n, s.reserve == g->aim ? end.usd_month : 0, s.color);
+}
+
+static void put_level(struct drawing *d, const char *name, uint32_t n_nodes, double usd,
+                      unsigned color)
+{
+    d->level = d->has_costs ? usd : n_nodes;
+    fprintf(d->chart->gp,
+            "levels = levels . \" %g\"\nlevel_colors = level_colors . \" #%06X\"\n",
+            d->level, color);
+    add_label(d, name, n_nodes, usd, color);
+}
+
+/* The pools that must grow have the first turn. */
+static void put_pool_lines(struct drawing *d)
+{
+    const struct ha_capacity *last = &d->g->point[d->g->n_points - 1];
+    const uint32_t n = last->pools->n;
+
+    for (uint32_t k = 0; k < 2 * n && d->n_lines < MOST_POOLS; k++) {
+        const uint32_t i = k < n ? k : k - n;
+        const struct ha_pool *p = &last->pools->pool[i];
+        const struct series s = {ha_pool_name(&d->arena, p), d->g->point,
+                                 plot_line_color(d->n_lines), d->g->aim, i};
+
+        if ((ha_capacity_added(last, i) > 0) == (k < n) && size_at(d, s, last).n > 0) {
+            put_line(d, s);
+            put_level(d, plot_words("%s today", s.name).s, p->n_nodes, 0, s.color);
+        }
+    }
 }
 
 static void put_lines(struct drawing *d)
 {
+    const struct ha_capacity_decision *all = d->decision;
     const struct ha_growth *g = d->g;
     const struct ha_standing *today = &g->today.today;
 
-    fputs("colors = \"\"\n", d->chart->gp);
-    for (uint32_t i = 0; i < d->compared.n; i++) {
-        const struct ha_growth_line *l = &d->compared.line[i];
-
-        put_line(d, l->name, l->point, ha_capacity_top(l->point), plot_line_color(i));
+    fputs("colors = levels = level_colors = \"\"\n", d->chart->gp);
+    if (d->has_pools) {
+        put_pool_lines(d);
+        return;
     }
-    if (g->n_lines == 0) {
-        put_line(d, ha_reserve_name(&d->arena, today, g->aim), g->point, g->aim,
-                 CHART_GOOD);
+    for (uint32_t i = 0; all->n > 1 && i < all->n; i++) {
+        if (all->row[i].size.n > 0) {
+            put_line(d, (struct series){all->row[i].name, all->row[i].point,
+                                        plot_line_color(i), g->aim, 0});
+        }
     }
-    if (g->n_lines == 0 && d->has_months && g->aim != HA_RESERVE_FIT) {
-        put_line(d, "minimum", g->point, HA_RESERVE_FIT, CHART_QUIET);
+    if (all->n == 1) {
+        put_line(d, (struct series){ha_reserve_name(&d->arena, today, g->aim), g->point,
+                                    CHART_GOOD, g->aim, 0});
     }
-    add_label(d, "today", today->n_nodes, g->today.today_usd_month, CHART_INK);
+    if (all->n == 1 && d->has_months && g->aim != HA_RESERVE_FIT) {
+        put_line(d,
+                 (struct series){"minimum", g->point, CHART_QUIET, HA_RESERVE_FIT, 0});
+    }
+    put_level(d, "today", today->n_nodes, g->today.today_usd_month, CHART_INK);
 }
 
 /* ---- texts ---- */
 
-/* The screen's notes. A page has them in its text. */
-static void put_notes(struct drawing *d)
+/* The foot has the footnote, the notes of the decision, and the assumptions. */
+static void put_foot(struct drawing *d, struct ha_notes assumed)
 {
-    const struct ha_growth *g = d->g;
-    const struct ha_capacity *point =
-        d->compared.winner != NULL ? d->compared.cheapest : g->point;
-    const struct ha_pool_notes notes = ha_pool_notes(
-        &d->arena, &point[g->asked], ha_growth_is_around(g) ? NULL : g, d->has_pools);
-    const char *brief = ha_notes_brief(&d->arena, g->notes, NOTE_WIDTH);
+    const struct ha_capacity_decision *all = d->decision;
+    const struct plot_font font = {.size = 11, .color = CHART_QUIET};
+    const char *brief = ha_notes_brief(&d->arena, assumed, NOTE_WIDTH);
+    const char *text =
+        brief != NULL ? sim_arena_printf(&d->arena, "Assumptions: %s", brief) : "";
 
-    plot_subline(d->chart, d->compared.words);
-    for (uint32_t i = 0; i < notes.n; i++) {
-        plot_subline(d->chart,
-                     sim_arena_printf(&d->arena, "%s: %s", notes.note[i].label,
-                                      notes.note[i].text));
+    for (uint32_t i = all->notes.n; i-- > 0;) {
+        text = sim_arena_printf(&d->arena, "%s: %s %s", all->notes.note[i].label,
+                                all->notes.note[i].text, text);
     }
-    plot_subline(d->chart,
-                 brief != NULL ? plot_words("Assumptions: %s", brief).s : NULL);
+    if (all->starred != NULL) {
+        text = sim_arena_printf(
+            &d->arena, "* Headroom only: the failure may still cause an outage. %s",
+            text);
+    }
+    const struct plot_lines lines =
+        plot_wrap(text, font, CHART_WIDTH - 2 * CHART_MARGIN_PX, 5);
+
+    d->foot_px = FOOT_PX * lines.n;
+    plot_label_lines(d->chart, CHART_MARGIN_PX,
+                     CHART_HEIGHT - 1.6 * FOOT_PX - d->foot_px / 2, font, &lines);
 }
 
-static void put_words(struct drawing *d)
+static void put_words(struct drawing *d, struct ha_notes assumed)
 {
-    const struct ha_growth *g = d->g;
-    const struct ha_capacity_words words =
-        g->verdict != NULL ? *g->verdict : ha_growth_words(&d->arena, g);
-    const struct ha_capacity *asked = &g->point[g->asked];
-    const char *about = ha_growth_outlook(&d->arena, g);
+    const struct ha_capacity_words words = d->decision->headline;
 
     if (d->chart->shape != PLOT_SLIDE) { /* the page has the verdict above it */
         plot_headline(d->chart, "%s",
                       d->has_costs ? "Cost of the nodes needed" : "Nodes needed");
-        about = d->has_bars ? about : "The dashed line is today's cluster.";
-    } else if ((d->has_months || (d->has_pools && ha_capacity_is_short(asked))) &&
-               !words.is_good) {
-        /* The date or the order is the headline. */
-        plot_headline(d->chart, "%s", words.lead);
-        plot_subline(d->chart,
-                     plot_words("%c%s", toupper((unsigned char)words.reason[0]),
-                                words.reason + 1)
-                         .s);
+    } else if (d->decision->n > 1 && d->decision->question.ask == HA_ASK_COUNTS) {
+        plot_headline(d->chart, "%s", words.lead); /* the reason only lists the rows */
     } else {
-        plot_headline(d->chart, "%s: %.*s", words.lead, (int)strlen(words.reason) - 1,
-                      words.reason);
+        plot_headline(d->chart, "%s: %s", words.lead, words.reason);
     }
-    if (d->has_bars && ha_growth_is_around(g)) {
-        about = sim_arena_printf(
-            &d->arena, "%s needed for %s, with headroom for %s.",
-            d->has_costs ? "Cost of the nodes" : "Nodes",
-            ha_tenants_words(&d->arena, &asked->today, asked->n_tenants),
-            ha_reserve_failure(&d->arena, &asked->today, ha_capacity_top(asked)));
-    }
-    plot_subline(d->chart,
-                 sim_arena_printf(
-                     &d->arena, "%s%s%s", about,
-                     asked->today.n_zones > 1 ? " Counts keep the zones equal." : "",
-                     d->has_star
-                         ? " * Headroom only: the failure may still cause an outage."
-                         : ""));
     if (d->chart->shape == PLOT_SLIDE) {
-        put_notes(d);
+        put_foot(d, assumed);
     }
     snprintf(d->chart->method, sizeof(d->chart->method),
-             "Pods are placed by kube-scheduler's rules; %.28s",
-             ha_margin_words(&g->design->host).s);
+             "Pods are placed by kube-scheduler's rules; %.28s%s",
+             ha_margin_words(&d->decision->focus->variant->target->design.host).s,
+             d->decision->aim == HA_RESERVE_ZONE ? ". Counts keep the zones equal"
+                                                 : "");
     d->chart->has_finding = true;
 }
 
@@ -211,7 +250,8 @@ static void put_labels(struct drawing *d)
 {
     struct plot_chart *chart = d->chart;
     const double height_px = chart->bottom - chart->top;
-    const bool has_two_lines = d->n_labels * 2.2 * CHART_LINE_PX < height_px;
+    const bool has_two_lines =
+        !d->has_pools && d->n_labels * 2.2 * CHART_LINE_PX < height_px;
     double y[MOST_LABELS];
 
     for (uint32_t i = 0; i < d->n_labels; i++) {
@@ -241,7 +281,7 @@ static void put_axes(struct drawing *d)
     struct plot_font quiet = {.size = 13, .color = CHART_QUIET};
 
     plot_label(chart, CHART_MARGIN_PX, chart->top - 20, quiet,
-               d->has_costs ? "Cost/mo" : "Nodes");
+               d->has_costs ? "Cost/mo" : "Nodes needed");
     quiet.align = PLOT_RIGHT;
     for (int i = 0; i * d->y_step <= d->y_max; i++) {
         const double y = i * d->y_step;
@@ -268,14 +308,12 @@ static void put_marks(struct drawing *d)
 {
     const struct ha_growth *g = d->g;
     const struct ha_capacity *first = ha_growth_first_short(g);
-    const double level =
-        d->has_costs ? g->today.today_usd_month : g->today.today.n_nodes;
     const double now = d->has_months ? 0 : g->today.n_tenants;
     const struct plot_font font = {
         .color = CHART_BAD_INK, .align = PLOT_CENTER, .is_bold = true};
     double from = d->x_max;
 
-    if (first != NULL && ha_capacity_is_short(first)) {
+    if (d->decision->n == 1 && first != NULL && ha_capacity_is_short(first)) {
         from = d->has_months ? (double)(first - g->point)
                              : fmax(g->most_tenants[g->aim] + 1, d->x_min);
         const struct ha_name text = plot_words("%s", d->chart->shape == PLOT_PHONE
@@ -287,10 +325,9 @@ static void put_marks(struct drawing *d)
                         d->chart->right - plot_text_px(text.s, font) / 2),
                    d->chart->bottom - 14, font, text.s);
     }
-    fprintf(d->chart->gp, "short_x = %g\ntoday_y = %g\nc_short = \"#%06X\"\n", from,
-            level, CHART_PALE_BAD);
+    fprintf(d->chart->gp, "short_x = %g\nc_short = \"#%06X\"\n", from, CHART_PALE_BAD);
     plot_block(d->chart, "marks", "x y text");
-    fprintf(d->chart->dat, "%g %g", now, level);
+    fprintf(d->chart->dat, "%g %g", now, d->level);
     plot_field(d->chart->dat, "today");
     fputc('\n', d->chart->dat);
 }
@@ -298,7 +335,6 @@ static void put_marks(struct drawing *d)
 static void lay_out(struct drawing *d)
 {
     struct plot_chart *chart = d->chart;
-    const bool has_steps = d->g->has_all_steps && d->g->n_lines == 0;
     const double step = plot_round_step(fmax(d->y_max / 6, 1));
     double labels_px = d->has_months ? 110 : 0;
 
@@ -312,12 +348,13 @@ static void lay_out(struct drawing *d)
     chart->right = chart->width - CHART_MARGIN_PX - 10 - labels_px;
     chart->top += 30;
     plot_area(chart,
-              chart->shape == PLOT_SLIDE ? plot_room_px(chart, AXIS_PX) : PAGE_PX,
-              AXIS_PX);
+              chart->shape == PLOT_SLIDE ? plot_room_px(chart, AXIS_PX + d->foot_px)
+                                         : PAGE_PX,
+              AXIS_PX + d->foot_px);
     fprintf(chart->gp,
             "lines = %u\nhas_months = %d\nhas_steps = %d\nis_compared = %d\ny_column = "
             "%d\ny_max = %g\ny_step = %g\nx_min = %g\nx_max = %g\nx_step = %g\n",
-            d->n_lines, d->has_months, has_steps, d->g->n_lines > 0,
+            d->n_lines, d->has_months, d->has_steps, d->decision->n > 1 || d->has_pools,
             d->has_costs ? 3 : 2, d->y_max, step, d->x_min, d->x_max,
             plot_round_step(
                 fmax((d->x_max - d->x_min) / (chart->shape == PLOT_PHONE ? 4 : 8), 1)));
@@ -341,125 +378,145 @@ static struct plot_row put_bar(struct drawing *d, uint32_t i, const char *name,
                            d->has_costs && needed->is_price_estimate ? " (est.)" : "")};
 }
 
-/* Today's nodes; then each type or variant, or else each reserve. */
-static void put_bars(struct drawing *d)
+/* Appends the cells of row i of the table to a bar's text. */
+static void add_cells(struct plot_row *row, const struct ha_capacity_table *t,
+                      uint32_t i)
 {
-    const struct ha_growth *g = d->g;
-    const struct ha_capacity *c = &g->point[g->asked];
-    const struct ha_nodes_needed today = {
-        .n = c->today.n_nodes, .is_tolerant = true, .usd_month = c->today_usd_month};
-    struct plot_row row[MOST_LABELS];
-    const bool has_types = g->wish.sizes != NULL && g->wish.sizes->n > 0;
-    uint32_t n = 1;
+    for (const struct ha_nodes_column *k = t->column; k < t->column + t->n_columns;
+         k++) {
+        if (k->is_on_slide && *k->cell[i] != '\0' && *k->cell[i] != '-') {
+            row->text =
+                plot_words("%s%s%s:\u00A0%s", row->text.s,
+                           *row->text.s != '\0' ? "; " : "", k->heading, k->cell[i]);
+        }
+    }
+}
 
+static void end_bars(struct drawing *d, const struct plot_row *row, uint32_t n)
+{
     d->chart->template = "fleet_pods";
-    plot_block(d->chart, "parts",
-               d->has_costs ? "row from usd_per_month colour name"
-                            : "row from nodes colour name");
-    row[0] = put_bar(d, 0, g->design->host.is_default ? "assumed" : "today", &today,
-                     CHART_GREY);
-    for (; n <= d->compared.n; n++) {
-        const struct ha_growth_line *l = &d->compared.line[n - 1];
-        const bool is_cheapest = l->point == d->compared.cheapest;
-
-        row[n] = put_bar(
-            d, n, l->name,
-            (has_types ? ha_capacity_advised : ha_capacity_order)(&l->point[g->asked]),
-            is_cheapest ? CHART_GOOD_INK : CHART_GOOD);
-        row[n].is_bold = is_cheapest;
-    }
-    for (enum ha_reserve i = 0; g->n_lines == 0 && i <= ha_capacity_top(c); i++, n++) {
-        row[n] = put_bar(d, n, ha_reserve_name(&d->arena, &c->today, i), &c->needed[i],
-                         CHART_GOOD);
-    }
-    plot_rows_lay(d->chart, row, n, PLOT_AXIS_PX);
+    d->chart->least_row_px = 2 * CHART_LINE_PX + 6;
+    plot_rows_lay(d->chart, row, n, PLOT_AXIS_PX + d->foot_px);
     fprintf(d->chart->gp, "x_max = %g\nx_step = %.0f\n", d->y_max,
             d->has_costs ? 0 : plot_round_step(fmax(d->y_max / 6, 1)));
 }
 
-/* A bar for each row of the screen's table of pools, with its cells as the text. */
-static void put_pools(struct drawing *d)
+/* Today's nodes; then each alternative, or else each reserve. */
+static void put_bars(struct drawing *d)
 {
-    const struct ha_capacity *c = &d->g->point[d->g->asked];
-    struct ha_capacity_table t = ha_pool_rows(&d->arena, c, d->g);
-    const struct ha_capacity *first = ha_growth_deciding(d->g);
-    struct plot_row row[HA_MOST_POOLS];
+    const struct ha_capacity_decision *all = d->decision;
+    const struct ha_capacity *c = all->focus->c;
+    const struct ha_capacity_request *request = &all->focus->variant->request;
+    const struct ha_host *host =
+        &(request->running != NULL && all->n > 1 ? request->running : request->target)
+             ->design.host;
+    const struct ha_nodes_needed today = {.n = c->today.n_nodes + host->n_nodes -
+                                               request->target->design.host.n_nodes,
+                                          .is_tolerant = true,
+                                          .usd_month = ha_nodes_usd_month(host)};
+    const bool is_given = all->question.ask == HA_ASK_ENOUGH;
+    struct plot_row row[HA_MOST_NODES_ROWS + 1];
+    uint32_t n = 0;
 
-    ha_nodes_table_fill(&t, &d->arena);
-    plot_key(d->chart, CHART_GOOD, "nodes to keep");
-    plot_key(d->chart, CHART_BAD, "to add");
-    if (first != c) {
-        plot_key(d->chart, CHART_PALE_BAD, "to add later");
+    plot_block(d->chart, "parts",
+               d->has_costs ? "row from usd_per_month colour name"
+                            : "row from nodes colour name");
+    if (!is_given) {
+        row[n++] = put_bar(d, 0, host->is_default ? "assumed nodes" : "today's nodes",
+                           &today, CHART_GREY);
     }
-    plot_key(d->chart, CHART_GREY, "spare");
-    d->chart->template = "fleet_pods";
-    plot_block(d->chart, "parts", "row from nodes colour name");
-    for (uint32_t i = 0; i < t.n_rows; i++) {
-        const double today = t.row[i].pool->n_nodes;
-        const double needed = c->needed[d->g->aim].pool[i].n_nodes;
-        const double ordered = today + ha_capacity_added(first, i);
+    for (uint32_t i = 0; all->n > 1 && i < all->n; i++, n++) {
+        const struct ha_alternative *a = &all->row[i];
+        const unsigned color = is_given && a->lacking != NULL ? CHART_BAD : CHART_GOOD;
 
-        row[i] =
-            (struct plot_row){plot_words("%s (%s)", t.row[i].name, t.column->cell[i]),
-                              .is_bold = t.row[i].is_chosen};
-        for (const struct ha_nodes_column *k = t.column; k < t.column + t.n_columns;
-             k++) {
-            if (k->is_on_slide && *k->cell[i] != '\0' && *k->cell[i] != '-') {
-                row[i].text = plot_words("%s%s%s:\u00A0%s", row[i].text.s,
-                                         *row[i].text.s != '\0' ? "; " : "", k->heading,
-                                         k->cell[i]);
-            }
-        }
-        plot_row_part(d->chart, i, 0, fmin(today, needed), CHART_GOOD, t.row[i].name);
-        plot_row_part(d->chart, i, today, ordered, CHART_BAD, t.row[i].name);
-        plot_row_part(d->chart, i, ordered, needed, CHART_PALE_BAD, t.row[i].name);
-        plot_row_part(d->chart, i, needed, today, CHART_GREY, t.row[i].name);
-        d->y_max = fmax(d->y_max, fmax(today, needed));
+        row[n] = put_bar(d, n, all->table.row[i].name, &a->size,
+                         a == all->chosen ? CHART_GOOD_INK : color);
+        row[n].is_bold = a == all->chosen;
+        add_cells(&row[n], &all->table, i);
     }
-    d->chart->least_row_px = 2 * CHART_LINE_PX + 6;
-    plot_rows_lay(d->chart, row, t.n_rows, PLOT_AXIS_PX);
-    fprintf(d->chart->gp, "x_max = %g\nx_step = %.0f\n", d->y_max,
-            plot_round_step(fmax(d->y_max / 6, 1)));
+    for (enum ha_reserve i = 0; all->n == 1 && i <= ha_capacity_top(c); i++, n++) {
+        row[n] = put_bar(d, n, ha_reserve_name(&d->arena, &c->today, i), &c->needed[i],
+                         CHART_GOOD);
+    }
+    end_bars(d, row, n);
 }
 
-bool plot_capacity_fill(const void *growth, struct plot_chart *chart)
+/* A bar for each row of the table of pools. Only what the decision saves is spare. */
+static void put_pools(struct drawing *d)
 {
-    const struct ha_growth *g = growth;
+    const struct ha_capacity_decision *all = d->decision;
+    const struct ha_capacity_table *t = &all->table;
+    struct plot_row row[HA_MOST_POOLS];
+
+    plot_key(d->chart, CHART_GOOD, "nodes to keep");
+    plot_key(d->chart, CHART_BAD, "to add");
+    plot_key(d->chart, CHART_GREY, "spare");
+    plot_block(d->chart, "parts", "row from nodes colour name");
+    for (uint32_t i = 0; i < t->n_rows; i++) {
+        const char *name = t->row[i].name;
+        const double today = t->row[i].pool->n_nodes;
+        const double kept = all->saving != NULL ? all->saving->pool[i].n_nodes : today;
+        const double ordered = today + ha_capacity_added(all->deciding, i);
+
+        row[i] = (struct plot_row){plot_words("%s (%s)", name, t->column->cell[i]),
+                                   .is_bold = t->row[i].is_chosen};
+        add_cells(&row[i], t, i);
+        plot_row_part(d->chart, i, 0, fmin(today, kept), CHART_GOOD, name);
+        plot_row_part(d->chart, i, today, ordered, CHART_BAD, name);
+        plot_row_part(d->chart, i, kept, today, CHART_GREY, name);
+        d->y_max = fmax(d->y_max, ordered);
+    }
+    end_bars(d, row, t->n_rows);
+}
+
+static void put_growth(struct drawing *d)
+{
+    const struct ha_growth *g = d->g;
     const double from = fmin(g->point[0].n_tenants, g->today.n_tenants);
     const double to = fmax(g->point[g->n_points - 1].n_tenants, g->today.n_tenants);
-    struct drawing d = {g, chart, .has_months = g->wish.monthly_frac > 0,
-                        .has_costs = g->n_lines > 0 && g->today.today_usd_month > 0};
 
-    if (g->point[g->n_points - 1].needed[g->aim].n == 0) {
+    d->has_months = g->wish.monthly_frac > 0;
+    d->has_steps = g->has_all_steps && d->decision->n == 1;
+    d->x_min = d->has_months ? 0 : from;
+    d->x_max = d->has_months ? HA_GROWTH_MONTHS + 0.5 : fmax(to, from + 1);
+    put_lines(d);
+    lay_out(d);
+    put_marks(d);
+    put_labels(d);
+    put_axes(d);
+}
+
+bool plot_capacity_fill(const void *subject, struct plot_chart *chart)
+{
+    const struct plot_capacity *given = subject;
+    const struct ha_capacity_decision *all = given->decision;
+    const struct ha_growth *around = all->focus->variant->growth;
+    struct drawing d = {all, chart,
+                        .has_pools = all->n == 1 && all->row->c->pools->n > 1};
+    bool has_count = all->n == 1 && all->row->c->needed->n > 0;
+
+    for (uint32_t i = 0; i < all->n; i++) {
+        has_count |= all->row[i].size.n > 0;
+    }
+    if (!has_count) {
         return false;
     }
-    d.x_min = d.has_months ? 0 : from;
-    d.x_max = d.has_months ? HA_GROWTH_MONTHS + 0.5 : fmax(to, from + 1);
+    if (all->growth != NULL && all->n <= MOST_LINES &&
+        all->question.ask != HA_ASK_ENOUGH) {
+        d.g = all->growth;
+    } else if (chart->shape != PLOT_SLIDE && all->n == 1 && !d.has_pools &&
+               around != NULL && around->n_points > 1 &&
+               around->point[around->n_points - 1].needed[around->aim].n > 0) {
+        d.g = around;
+    }
+    d.has_costs = all->n > 1 && all->focus->c->today_usd_month > 0 &&
+                  (d.g == NULL || all->question.varies_type);
     sim_arena_init(&d.arena);
-    d.compared.n = g->n_lines;
-    memcpy(d.compared.line, g->line, sizeof(g->line));
-    if (g->n_lines > 0 && g->wish.sizes != NULL && g->wish.sizes->n > 0) {
-        d.compared = ha_choose_type(&d.arena, &g->design->host, g->wish.sizes, g->line,
-                                    g->asked);
-    }
-    d.has_pools = g->point->pools->n > 1 && g->n_lines == 0;
-    d.has_bars = d.has_pools || (ha_growth_is_around(g) &&
-                                 (chart->shape == PLOT_SLIDE || g->n_points == 1));
-    d.has_star = !g->point[g->asked].needed[g->aim].is_tolerant;
-    for (const struct ha_growth_line *l = g->line; l < g->line + g->n_lines; l++) {
-        d.has_star |= !ha_capacity_advised(&l->point[g->asked])->is_tolerant;
-    }
-    put_words(&d);
-    if (d.has_pools) {
-        put_pools(&d);
-    } else if (d.has_bars) {
-        put_bars(&d);
+    put_words(&d, given->notes);
+    if (d.g != NULL) {
+        put_growth(&d);
     } else {
-        put_lines(&d);
-        lay_out(&d);
-        put_marks(&d);
-        put_labels(&d);
-        put_axes(&d);
+        (d.has_pools ? put_pools : put_bars)(&d);
     }
     sim_arena_clear(&d.arena);
     return true;

@@ -13,14 +13,16 @@ if (short_x < x_max) {
     set object 1 rectangle from first short_x, graph 0 to graph 1, graph 1 behind \
         fillcolor rgb c_short fillstyle solid 0.5 noborder
 }
-set arrow from graph 0, first today_y to graph 1, first today_y nohead front dashtype 2 \
-    linewidth 1.2 linecolor rgb c_ink
+do for [i = 1:words(levels)] {
+    set arrow from graph 0, first real(word(levels, i)) to graph 1, first real(word(levels, i)) \
+        nohead front dashtype 2 linewidth 1.2 linecolor rgb word(level_colors, i)
+}
 line = has_months || has_steps ? "steps" : "linespoints pointtype 6"
 
 do for [form in forms] {
     eval open(form)
     plot for [i = lines:1:-1] dat index (i - 1) using 4:(column(y_column)) with @line \
-            linewidth (i == 1 ? 3 : is_compared ? 2 : 1) linecolor rgb word(colors, i), \
+            linewidth (i == 1 || is_compared ? 3 : 1) linecolor rgb word(colors, i), \
         dat index "marks" using 1:2 with points pointtype 7 pointsize 1 linecolor rgb c_ink
     eval close
 }

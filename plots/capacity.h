@@ -3,11 +3,15 @@
 #ifndef PLOT_CAPACITY_H
 #define PLOT_CAPACITY_H
 
-#include "models/capacity/capacity_search.h"
+#include "models/capacity/capacity_decision.h"
 #include "plots/chart_files.h"
 
-/* Lays out the chart for a struct ha_growth; false when no
- * number of nodes is known. */
-bool plot_capacity_fill(const void *growth, struct plot_chart *chart);
+struct plot_capacity {
+    const struct ha_capacity_decision *decision;
+    struct ha_notes notes; /* the assumptions, for the foot of a slide */
+};
+
+/* Lays out the chart for a struct plot_capacity; false when no number of nodes is known. */
+bool plot_capacity_fill(const void *subject, struct plot_chart *chart);
 
 #endif

@@ -13,7 +13,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "models/capacity/capacity_table.h"
+#include "models/capacity/capacity_decision.h"
 #include "plots/rows.h"
 
 #define MOST_POOLS 5
@@ -22,11 +22,10 @@
  * of. */
 static enum ha_sched_resource resource_of(const struct ha_capacity *c, uint32_t i)
 {
-    const char *lack =
-        ha_shortage_words(c->pools->n > 1 ? c->pool_short_of[i] : c->today.short_of);
+    const char *lack = c->limit[ha_capacity_setting(c, i)][i].short_of;
 
     for (enum ha_sched_resource r = 0; r < HA_SCHED_N_RESOURCES; r++) {
-        if (strcmp(lack, ha_resource_words[r]) == 0) {
+        if (lack != NULL && strcmp(lack, ha_short_of_resource[r]) == 0) {
             return r;
         }
     }
@@ -35,8 +34,9 @@ static enum ha_sched_resource resource_of(const struct ha_capacity *c, uint32_t 
 
 static struct ha_name amount_words(double amount, enum ha_sched_resource r)
 {
-    static const char *const unit[] = {"CPUs", "GiB", "pod slots", "volume slots"};
-    static const double size[] = {1000, 1 << 30, 1, 1};
+    static const char *const unit[] = {"CPUs", "GiB", "pod slots", "volume slots",
+                                       "GPUs"};
+    static const double size[] = {1000, 1 << 30, 1, 1, 1};
 
     return plot_words("%g %s", round(10 * amount / size[r]) / 10, unit[r]);
 }
@@ -201,9 +201,10 @@ static void put_bar(struct bars *b, const char *name, double requested, double l
     plot_row_part(b->chart, b->n++, left, requested, CHART_BAD, "missing");
 }
 
-bool plot_headroom_fill(const void *capacity, struct plot_chart *chart)
+bool plot_headroom_fill(const void *decision, struct plot_chart *chart)
 {
-    const struct ha_capacity *c = capacity;
+    const struct ha_capacity_decision *d = decision;
+    const struct ha_capacity *c = d->deciding;
     struct bars b = {.chart = chart};
     struct sim_arena arena;
     uint64_t shown = 0;
@@ -213,6 +214,13 @@ bool plot_headroom_fill(const void *capacity, struct plot_chart *chart)
     }
     sim_arena_init(&arena);
     put_title(c, (uint32_t)next_pool(c, 0), &arena, chart);
+    if (d->question.n_variants > 1 || d->question.varies_type) {
+        plot_subline(chart,
+                     plot_words("This is the cluster of %s with %s, before any order.",
+                                ha_counted(&arena, c->today.n_nodes, "node"),
+                                d->focus->name)
+                         .s);
+    }
     put_words(c, &arena, chart);
     plot_block(chart, "parts", "row from share colour name");
     for (int turn = 0; turn < MOST_POOLS && next_pool(c, shown) >= 0; turn++) {

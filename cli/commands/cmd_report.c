@@ -109,6 +109,7 @@ static struct cli_report_answer answer_of(struct cli_asked_designs *a,
         .author = a->author,
         .title = a->title,
         .fleet_flags = cli_fleet_is_asked(&a->fleet) ? &a->fleet : NULL,
+        .designs = &a->designs,
         .deck = {.dir = a->charts},
         .argc = a->argc,
         .argv = a->argv};
@@ -126,7 +127,7 @@ static int report_cluster(struct cli_asked_designs *a, struct ha_comparison *c)
         cli_write_deck(&answer.deck, &a->talk, &err) != 0) {
         return cli_fail(&err);
     }
-    if (answer.growth == NULL) {
+    if (answer.nodes == NULL) {
         return CLI_EXIT_INTERRUPTED;
     }
     if (!a->talk.is_quiet) {

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/commands/capacity_question.h"
 #include "cli/commands/write_slides.h"
 #include "cli/console/signals.h"
 #include "cli/formats/outputs.h"
@@ -40,40 +41,32 @@ static int draw_charts(struct sim_arena *arena, struct cli_report_answer *report
 
 /* ---- the nodes ---- */
 
-/* Over the sizes of --tenants; around a single one, from half to twice. */
-static int find_growth(struct sim_arena *arena, struct cli_report_answer *report,
-                       const struct ha_capacity_request *request, struct sim_err *err)
+/* Decides on the nodes as `fleet` does, and draws their charts. */
+static int decide_nodes(struct cli_capacity *q, struct cli_report_answer *report,
+                        struct sim_err *err)
 {
-    struct ha_growth *growth = sim_arena_alloc(arena, sizeof(*growth));
-    struct cli_report_chart *chart = &report->chart[report->n_charts];
-    const uint32_t n = ha_capacity_wanted(request);
-    struct ha_growth_wish wish = {.from = n, .to = n};
+    int rc = cli_capacity_load(q, err);
 
-    if (report->fleet_flags != NULL) {
-        wish = cli_fleet_wish(report->fleet_flags, n);
-        wish.sizes = &report->fleet_flags->sizes;
-    }
-    int rc = ha_growth_study(growth, arena, request, wish, err);
-
+    q->wants_growth &= q->answer.question.n_variants == 1;
+    rc = rc == 0 ? cli_capacity_decide(q, err) : rc;
     if (rc != 0 || cli_is_stopped()) {
         return rc;
     }
-    growth->notes =
-        cli_fleet_notes(arena, report->need != NULL ? report->need : report->cluster);
-    report->growth = growth;
-    report->n_charts++;
+    report->nodes = q->answer.decision;
+    if (report->fleet_flags == NULL && q->target->design.host.n_tenants < 2) {
+        return 0;
+    }
+    struct cli_report_chart *chart = &report->chart[report->n_charts++];
+
     chart->name = "capacity";
     cli_signals_hold();
-    rc = plot_subject_svg(chart->name, plot_capacity_fill, growth, arena,
+    rc = plot_subject_svg(chart->name, plot_capacity_fill,
+                          &(struct plot_capacity){.decision = report->nodes}, q->arena,
                           &chart->picture, err);
     cli_signals_release();
-    if (rc == 0 && report->deck.dir != NULL) {
-        const struct ha_capacity_request deciding =
-            ha_capacity_scaled(request, cli_deciding_load(growth));
-
-        rc = cli_draw_nodes(growth, &deciding, &report->deck, err);
-    }
-    return rc;
+    return rc == 0 && report->deck.dir != NULL
+               ? cli_draw_nodes(&q->answer, &report->deck, err)
+               : rc;
 }
 
 /* Returns the nodes that the tenants of one design need; NULL if that is not known. */
@@ -90,20 +83,24 @@ static const struct ha_capacity *count_nodes(struct sim_arena *arena,
 }
 
 /* Steps may add pods, and so nodes beyond the order for the design as it is `written`.
- * Returns 0 if the number is not known. */
+ * Returns 0 if they add none, or if the number is not known. */
 static uint32_t count_advised_nodes(struct sim_arena *arena,
                                     const struct ha_decision *d,
-                                    const struct ha_capacity *written,
+                                    const struct ha_target *written,
                                     const struct sim_study *study)
 {
-    const struct ha_capacity *c =
-        d->chosen != d->today
-            ? count_nodes(arena, d->row[d->chosen].finding.target, study)
-            : NULL;
-    const uint32_t n_spare =
-        ha_capacity_order(written)->n - ha_capacity_advised(written)->n;
+    const struct ha_capacity *before =
+        d->chosen != d->today ? count_nodes(arena, written, study) : NULL;
+    const struct ha_capacity *after =
+        before != NULL ? count_nodes(arena, d->row[d->chosen].finding.target, study)
+                       : NULL;
 
-    return c != NULL ? ha_capacity_advised(c)->n + n_spare : 0;
+    if (after == NULL ||
+        ha_capacity_advised(after)->n <= ha_capacity_advised(before)->n) {
+        return 0;
+    }
+    return ha_capacity_order(before)->n + ha_capacity_advised(after)->n -
+           ha_capacity_advised(before)->n;
 }
 
 static bool has_shared_host(const struct ha_target *target)
@@ -135,18 +132,18 @@ static struct sim_study study_of(const struct cli_effort *effort)
 }
 
 struct ha_settings cli_report_grown_host(const struct ha_comparison *c,
-                                         struct cli_report_answer *report,
+                                         const struct cli_report_answer *report,
                                          struct sim_arena *arena)
 {
     const struct sim_study study = study_of(report->compared.effort);
     const struct ha_target *end = c->target + c->n_targets;
     struct ha_settings found = {.n = 0};
-    uint32_t most = c->target->design.host.n_nodes;
-    const char *list = NULL;
+    uint32_t most = 0;
 
     for (const struct ha_target *t = c->target; t < end; t++) {
         if (!is_fleet(t, report->fleet_flags) || t->regions != NULL ||
-            t->design.host.n_nodes != most || t->cost.host != c->target->cost.host) {
+            t->design.host.n_nodes != c->target->design.host.n_nodes ||
+            t->cost.host != c->target->cost.host) {
             return found;
         }
     }
@@ -158,19 +155,11 @@ struct ha_settings cli_report_grown_host(const struct ha_comparison *c,
         }
         const struct ha_nodes_needed *needed = ha_capacity_order(own);
 
-        if (needed->n > most) {
+        if (needed->n > most && needed->n > own->today.n_nodes) {
             most = needed->n;
             found = needed->settings;
         }
-        list = sim_arena_printf(
-            arena, "%s%s %s with %s",
-            list != NULL ? list : ha_tenants_words(arena, &own->today, own->n_tenants),
-            list != NULL          ? ","
-            : own->n_tenants == 1 ? " needs"
-                                  : " need",
-            ha_nodes_words(arena, needed), ha_short(t->name, 40).s);
     }
-    report->nodes_by_design = c->n_targets > 1 ? list : NULL;
     return found;
 }
 
@@ -189,36 +178,68 @@ static const struct ha_target *find_given(const struct cli_report_answer *report
     return i < given->n_targets ? &given->target[i] : row->finding.target;
 }
 
-static int find_nodes(struct sim_arena *arena, struct cli_report_answer *report,
-                      struct ha_fleet_case *need, struct sim_err *err)
+/* Loads the designs whose nodes are counted, as `fleet` would. Several are alternatives,
+ * unless node types are compared: that is done for the `given` design alone. */
+static int load_fleet(struct cli_capacity *q, const struct cli_report_answer *report,
+                      const struct ha_target *given, struct ha_comparison *files,
+                      struct sim_err *err)
 {
-    const struct ha_decision *decision = report->compared.decision;
-    const struct cli_fleet_flags *flags = report->fleet_flags;
-    const struct ha_target *target = find_given(report);
-    const struct ha_host *host = &target->design.host;
-    const struct sim_study study = study_of(report->compared.effort);
+    struct ha_design_request request = given->request;
+    int rc;
 
-    if (!asks_for_nodes(target, flags)) {
+    if (report->fleet_flags == NULL || q->flags->sizes.n > 0) {
+        request.may_not_fit = request.counts_nodes = true;
+        rc = ha_target_load(&request, files->target, err);
+        files->n_targets = rc == 0;
+    } else {
+        /* The loaded designs point into it. */
+        struct cli_designs *designs = sim_arena_alloc(q->arena, sizeof(*designs));
+
+        *designs = *report->designs;
+        if (designs->words.n < 2 && designs->sets_for.n + designs->files_for.n == 0) {
+            q->vary = designs->vary;
+            q->replicas = designs->replicas != NULL
+                              ? cli_replicas_read_name(&designs->input.replicas,
+                                                       designs->replicas)
+                              : NULL;
+            designs->vary.n = 0;
+            designs->replicas = designs->baseline = NULL;
+        }
+        designs->may_not_fit = designs->input.is_whole = true;
+        rc = cli_designs_load(designs, 1, files, err);
+    }
+    q->target = files->target;
+    q->n_targets = files->n_targets;
+    q->are_rivals = files->n_targets > 1;
+    return rc;
+}
+
+static int find_nodes(struct cli_capacity *q, struct cli_report_answer *report,
+                      struct ha_comparison *files, struct sim_err *err)
+{
+    const struct ha_target *target = find_given(report);
+    struct cli_fleet_flags *flags = sim_arena_calloc(q->arena, 1, sizeof(*flags));
+
+    if (!asks_for_nodes(target, report->fleet_flags)) {
         return 0;
     }
-    const struct ha_capacity_request request = {
-        1, target, {host->n_tenants}, .study = &study};
-    const int rc =
-        ha_fleet_study(need, &request, NULL,
-                       flags != NULL ? &flags->sizes : &(struct ha_node_sizes){0}, err);
-
-    if (rc != 0 || cli_is_stopped()) {
-        return rc;
+    if (report->fleet_flags != NULL) {
+        *flags = *report->fleet_flags;
     }
-    need->reserves.standing = need->capacity.today; /* it knows the drills */
-    report->need = need;
+    if (flags->n_sizes == 0) {
+        flags->n_wanted[flags->n_sizes++][0] = target->design.host.n_tenants;
+    }
+    q->flags = flags;
+    q->wants_growth = is_fleet(target, report->fleet_flags);
+
+    int rc = load_fleet(q, report, target, files, err);
+
+    rc = rc == 0 ? decide_nodes(q, report, err) : rc;
     if (cli_report_leads_with_nodes(report)) {
         report->n_advised_nodes =
-            count_advised_nodes(arena, decision, &need->capacity, &study);
+            count_advised_nodes(q->arena, report->compared.decision, target, &q->study);
     }
-    return host->n_tenants > 1 || flags != NULL
-               ? find_growth(arena, report, &request, err)
-               : 0;
+    return rc;
 }
 
 /* ---- the outage ---- */
@@ -315,7 +336,8 @@ int cli_write_report(const char *path, struct cli_report_answer *report,
 
     sim_arena_init(&arena);
     struct cli_report_outage *outage = sim_arena_alloc(&arena, sizeof(*outage));
-    struct ha_fleet_case *need = sim_arena_alloc(&arena, sizeof(*need));
+    struct ha_comparison *files = sim_arena_calloc(&arena, 1, sizeof(*files));
+    struct cli_capacity nodes = {&arena, .study = study_of(report->compared.effort)};
     struct ha_what_ifs *what_ifs = sim_arena_alloc(&arena, sizeof(*what_ifs));
     int rc = draw_charts(&arena, report, err);
 
@@ -326,7 +348,7 @@ int cli_write_report(const char *path, struct cli_report_answer *report,
     if (rc == 0 && !report->compared.is_stopped) {
         find_outage(&arena, report, outage);
         ha_what_ifs_play(what_ifs, decision, &arena);
-        rc = find_nodes(&arena, report, need, err);
+        rc = find_nodes(&nodes, report, files, err);
         rc = rc == 0 ? price_others(&arena, report, err) : rc;
     }
     if (cli_report_leads_with_nodes(report)) {
@@ -339,29 +361,28 @@ int cli_write_report(const char *path, struct cli_report_answer *report,
     }
     rc = rc == 0 ? cli_write_file(path, "html", &cli_report_view, report, err) : rc;
     ha_avoidable_outage_release(&outage->found);
-    ha_fleet_case_release(need);
+    cli_capacity_release(&nodes);
+    ha_comparison_release(files);
     ha_what_ifs_release(what_ifs);
     sim_arena_clear(&arena);
     return rc;
 }
 
-int cli_write_cluster_report(const char *path, const struct ha_target *cluster,
+int cli_write_cluster_report(const char *path, struct ha_target *cluster,
                              struct cli_report_answer *report, struct sim_err *err)
 {
-    static struct ha_fleet_case today; /* large */
-    const struct sim_study study = study_of(report->compared.effort);
-    const struct ha_capacity_request request = {
-        1, cluster, {100}, &study, .is_plain = true};
-    int rc = ha_fleet_study(&today, &request, NULL, &report->fleet_flags->sizes, err);
+    struct cli_capacity q = {&cluster->arena,
+                             report->fleet_flags,
+                             1,
+                             cluster,
+                             .is_plain = true,
+                             .study = study_of(report->compared.effort)};
+    int rc = decide_nodes(&q, report, err);
 
-    if (rc != 0) {
-        return rc;
-    }
-    report->cluster = &today;
-    rc = find_growth(&today.fleet.arena, report, &request, err);
-    if (rc == 0 && report->growth != NULL) {
+    report->is_cluster = true;
+    if (rc == 0 && report->nodes != NULL) {
         rc = cli_write_file(path, "html", &cli_cluster_report_view, report, err);
     }
-    ha_fleet_case_release(&today);
+    cli_capacity_release(&q);
     return rc;
 }

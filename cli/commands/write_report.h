@@ -7,9 +7,9 @@
 
 /* Returns the settings that give the loaded designs the nodes which the largest of
  * their fleets needs. None if they have these nodes, or different hosts. The caller has
- * filled `fleet_flags` and the effort; this fills `nodes_by_design`. */
+ * filled `fleet_flags` and the effort. */
 struct ha_settings cli_report_grown_host(const struct ha_comparison *c,
-                                         struct cli_report_answer *report,
+                                         const struct cli_report_answer *report,
                                          struct sim_arena *arena);
 
 /* Draws the charts of a report, finds its outage, and writes the page as a whole or not
@@ -20,7 +20,7 @@ int cli_write_report(const char *path, struct cli_report_answer *report,
 
 /* The same for a cluster without a design. The caller has filled `fleet_flags`, with
  * today's load as 100 tenants. Errors also: as ha_fleet_study. */
-int cli_write_cluster_report(const char *path, const struct ha_target *cluster,
+int cli_write_cluster_report(const char *path, struct ha_target *cluster,
                              struct cli_report_answer *report, struct sim_err *err);
 
 #endif

@@ -9,57 +9,46 @@
 #include <string.h>
 
 #include "cli/console/signals.h"
+#include "cli/views/fleet_view.h"
 #include "models/advice/words/decision_summary.h"
 #include "models/capacity/capacity_words.h"
 #include "plots/capacity.h"
 #include "plots/fleet_chart.h"
 #include "plots/headroom_chart.h"
 
-uint32_t cli_deciding_load(const struct ha_growth *g)
-{
-    const struct ha_capacity *first = ha_growth_first_short(g);
-    const uint32_t beyond = g->most_tenants[g->aim] + 1;
-
-    if (first == NULL || ha_growth_is_around(g)) {
-        return g->point[g->asked].n_tenants;
-    }
-    /* In a range of counts, the limit may lie between two points. */
-    if (g->wish.monthly_frac == 0 && g->wish.from < beyond &&
-        beyond < first->n_tenants) {
-        return beyond;
-    }
-    return first->n_tenants;
-}
-
 /* A growth keeps no placements. The same seed gives the one that was judged. */
-int cli_draw_nodes(const struct ha_growth *growth,
-                   const struct ha_capacity_request *deciding, struct plot_deck *deck,
+int cli_draw_nodes(const struct cli_fleet_answer *answer, struct plot_deck *deck,
                    struct sim_err *err)
 {
+    const struct ha_capacity_decision *d = answer->decision;
+    struct ha_capacity_request deciding =
+        ha_capacity_scaled(&d->focus->variant->request, d->deciding->n_tenants);
     struct plot_chart capacity = {.name = "capacity"};
     struct plot_chart pods = {.name = "fleet"};
     struct plot_chart headroom = {.name = "headroom"};
-    struct ha_capacity sized;
     struct ha_fleet fleet;
-    struct plot_fleet placed = {.fleet = &fleet, .seed = deciding->study->seed};
-    int rc = ha_capacity_place(&fleet, deciding, placed.seed, err);
+    struct plot_fleet placed = {.fleet = &fleet, .seed = deciding.study->seed};
+
+    for (uint32_t k = 0; d->growth == NULL && k < d->focus->fleet->n_parts; k++) {
+        deciding.n_wanted[k] = d->focus->fleet->part[k].n_wanted;
+    }
+    int rc = ha_capacity_place(&fleet, &deciding, placed.seed, err);
 
     if (rc != 0) {
         return rc;
     }
     placed.reserves = ha_fleet_find_reserves(&fleet, HA_RESERVE_ZONE, true);
     placed.load = ha_tenants_words(&fleet.arena, &placed.reserves.standing,
-                                   ha_capacity_wanted(deciding));
+                                   d->deciding->n_tenants);
     placed.margin =
         ha_kept_free_words(&fleet.arena, placed.reserves.standing.margin_frac);
     placed.caveat = ha_control_loss_words(&fleet.arena, &placed.reserves.standing);
-    rc = ha_capacity_search(&sized, &fleet.arena, deciding, &fleet, &placed.reserves,
-                            NULL, err);
+
+    const struct plot_capacity subject = {d, cli_fleet_all_notes(&fleet.arena, answer)};
+
     cli_signals_hold();
-    rc = rc == 0 ? plot_slide_draw(&capacity, plot_capacity_fill, growth, deck, err)
-                 : rc;
-    rc = rc == 0 ? plot_slide_draw(&headroom, plot_headroom_fill, &sized, deck, err)
-                 : rc;
+    rc = plot_slide_draw(&capacity, plot_capacity_fill, &subject, deck, err);
+    rc = rc == 0 ? plot_slide_draw(&headroom, plot_headroom_fill, d, deck, err) : rc;
     /* The pods are backup, unless there is no count to explain. */
     if (rc == 0 && headroom.has_finding) {
         rc = plot_chart_draw(&pods, plot_fleet_fill, &placed, deck->dir, err);

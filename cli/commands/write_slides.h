@@ -5,13 +5,13 @@
 #define CLI_WRITE_SLIDES_H
 
 #include "cli/console/options.h"
-#include "models/capacity/capacity_search.h"
 #include "plots/draw_charts.h"
 
-/* Draws `capacity` for a growth, and `headroom` and `fleet` for the load that decides
- * its verdict. */
-int cli_draw_nodes(const struct ha_growth *growth,
-                   const struct ha_capacity_request *deciding, struct plot_deck *deck,
+struct cli_fleet_answer;
+
+/* Draws `capacity` for the decision of an answer, and `headroom` and `fleet` for the load
+ * that its verdict is about. */
+int cli_draw_nodes(const struct cli_fleet_answer *answer, struct plot_deck *deck,
                    struct sim_err *err);
 
 /* Draws the charts of an advice, and writes the deck. `lead` may be NULL. */
@@ -22,9 +22,5 @@ int cli_draw_charts(const struct ha_decision *decision, const struct plot_lead *
 /* Writes the deck, if it has a page, and names it on standard error. */
 int cli_write_deck(const struct plot_deck *deck, const struct cli_talk *talk,
                    struct sim_err *err);
-
-/* Returns the load that the verdict on a growth is about: the first that is too much
- * for the current nodes, or else the one that was asked about. */
-uint32_t cli_deciding_load(const struct ha_growth *growth);
 
 #endif

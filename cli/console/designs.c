@@ -476,6 +476,7 @@ static int load_entry(const struct cli_designs *q, struct entries *all, uint32_t
     variant.request.may_not_fit = q->may_not_fit;
     variant.request.prefers_host = q->prefers_host;
     variant.request.is_about_capacity = q->is_about_capacity;
+    variant.request.counts_nodes = q->is_about_capacity;
     variant.request.asks_for_design = q->asks_for_design;
     for (uint32_t k = 0; k < sets.n; k++) {
         ha_request_add(&variant.request, &c->arena, sets.item[k]);

@@ -80,7 +80,7 @@ static int read_sizes(struct cli_fleet_flags *flags, struct sim_arena *arena,
                 ? sim_arena_strdup(arena, type.name)
                 : sim_arena_printf(arena, "%s CPU, %s", ha_cpu(type.mcpu).s,
                                    ha_bytes(type.bytes).s),
-            type.mcpu, type.bytes, type.is_arm};
+            type.mcpu, type.bytes};
     }
     return 0;
 }

@@ -8,7 +8,8 @@ const char *const cli_resource_name[HA_SCHED_N_RESOURCES] = {
     [HA_SCHED_OF_CPU] = "cpu",
     [HA_SCHED_OF_MEMORY] = "memory",
     [HA_SCHED_OF_PODS] = "pods",
-    [HA_SCHED_OF_VOLUMES] = "volumes"};
+    [HA_SCHED_OF_VOLUMES] = "volumes",
+    [HA_SCHED_OF_DEVICES] = "gpus"};
 
 /* ---- the verdict ---- */
 
@@ -207,8 +208,7 @@ void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *f,
     cli_line(doc, "%s", cli_loss_words(doc, f, l));
     if (l->n_no_room > 0 && l->needed_frac[scarcest] > 1.005) {
         cli_line(doc, "The other nodes would need %.0f%% of their %s.",
-                 100 * l->needed_frac[scarcest],
-                 ha_shortage_words(cli_resource_name[scarcest]));
+                 100 * l->needed_frac[scarcest], ha_resource_words[scarcest]);
     }
     if (cli_autoscaler_words(doc, l) != NULL) {
         cli_line(doc, "%s", cli_autoscaler_words(doc, l));
@@ -241,12 +241,8 @@ void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *f,
 
 /* ---- nodes ---- */
 
-void cli_add_nodes_table(struct cli_document *doc, struct ha_capacity_table *t)
+static void add_table(struct cli_document *doc, const struct ha_capacity_table *t)
 {
-    if (t->n_rows == 0 || t->row->c->is_partial) {
-        return;
-    }
-    ha_nodes_table_fill(t, &doc->arena);
     cli_table(doc, cli_capitals(doc, t->heading));
     for (uint32_t k = 0; k < t->n_columns; k++) {
         cli_cell(doc, "%s", cli_capitals(doc, t->column[k].heading));
@@ -259,17 +255,6 @@ void cli_add_nodes_table(struct cli_document *doc, struct ha_capacity_table *t)
     }
 }
 
-const char *cli_nodes_footnote(const struct ha_capacity *c)
-{
-    for (int i = 0; i < HA_N_RESERVES; i++) {
-        if (c->needed[i].n > 0 && !c->needed[i].is_tolerant) {
-            return "* These nodes have headroom for the failure, "
-                   "but it may still cause an outage.";
-        }
-    }
-    return NULL;
-}
-
 const char *cli_step_words(const struct ha_capacity *c)
 {
     return c->today.n_zones > 1 ? "Counts rise by one node in each zone, so that the "
@@ -277,57 +262,38 @@ const char *cli_step_words(const struct ha_capacity *c)
                                 : NULL;
 }
 
-void cli_add_pools(struct cli_document *doc, const struct ha_capacity *c,
-                   const struct ha_growth *g)
+void cli_add_nodes(struct cli_document *doc, const struct ha_capacity_decision *d)
 {
-    struct ha_capacity_table t = ha_pool_rows(&doc->arena, c, g);
-    const struct ha_pool_notes notes = ha_pool_notes(&doc->arena, c, g, true);
+    struct ha_capacity_table loads = {0};
 
-    if (t.n_rows > 1) {
-        cli_add_nodes_table(doc, &t);
+    if (d->table.n_rows == 0) {
+        return;
     }
-    if (cli_step_words(c) != NULL) {
-        cli_below(doc, "%s", cli_step_words(c));
+    for (uint32_t i = 0; d->n == 1 && d->growth != NULL && i < d->growth->n_points;
+         i++) {
+        ha_nodes_table_add_load(&loads, &doc->arena, &d->growth->point[i], d->growth);
     }
-    if (cli_nodes_footnote(c) != NULL) {
-        cli_below(doc, "%s", cli_nodes_footnote(c));
+    if (loads.n_rows == 0 || d->table.row->pool != NULL) {
+        add_table(doc, &d->table);
     }
-    for (uint32_t i = 0; i < notes.n; i++) {
-        cli_below(doc, "%s: %s", notes.note[i].label, notes.note[i].text);
+    if (loads.n_rows > 0) {
+        ha_nodes_table_fill(&loads, &doc->arena);
+        add_table(doc, &loads);
     }
-}
-
-void cli_add_node_sizes(struct cli_document *doc, const struct ha_capacity *today,
-                        const struct ha_capacity *resized,
-                        const struct ha_node_sizes *sizes)
-{
-    struct ha_capacity_table t = {
-        .heading = cli_text(doc, "node type, for %s", cli_tenants_cell(doc, today))};
-    bool has_estimate = false;
-
-    for (uint32_t k = 0; sizes->n > 0 && k <= sizes->n; k++) {
-        const struct ha_capacity *c = k > 0 ? &resized[k - 1] : today;
-
-        t.row[t.n_rows++] = (struct ha_nodes_row){
-            k > 0 ? sizes->size[k - 1].name : "current", c, .is_type = true};
-        has_estimate |= c->needed[HA_RESERVE_FIT].is_price_estimate;
+    if (cli_step_words(d->focus->c) != NULL) {
+        cli_below(doc, "%s", cli_step_words(d->focus->c));
     }
-    cli_add_nodes_table(doc, &t);
-    if (has_estimate) {
-        cli_below(
-            doc,
-            "An estimate is priced by its cores. Give its price as in 16x64Gi=0.77/h.");
+    if (d->starred != NULL) {
+        cli_below(doc, "%s", ha_nodes_footnote(d->starred->c));
     }
-}
-
-void cli_add_nodes_settings(struct cli_document *doc,
-                            const struct ha_nodes_needed *needed, uint32_t n_today)
-{
-    if (needed->settings.n > 0 && needed->n > n_today) {
-        cli_paragraph(doc, "For %u nodes, add:", needed->n);
-        for (uint32_t i = 0; i < needed->settings.n; i++) {
+    for (uint32_t i = 0; i < d->notes.n; i++) {
+        cli_below(doc, "%s: %s", d->notes.note[i].label, d->notes.note[i].text);
+    }
+    if (d->order != NULL && !doc->is_quiet) {
+        cli_paragraph(doc, "For %u nodes, add:", d->order->n);
+        for (uint32_t i = 0; i < d->order->settings.n; i++) {
             cli_add(doc, " --set ");
-            cli_put_word(doc->more, needed->settings.item[i]);
+            cli_put_word(doc->more, d->order->settings.item[i]);
         }
     }
 }
@@ -340,19 +306,6 @@ const char *cli_capitals(struct cli_document *doc, const char *words)
         *c = (char)toupper((unsigned char)*c);
     }
     return text;
-}
-
-/* ---- growth ---- */
-
-void cli_add_growth_table(struct cli_document *doc, const struct ha_growth *g)
-{
-    struct ha_capacity_table t = {0};
-
-    for (uint32_t i = 0; i < g->n_points; i++) {
-        ha_nodes_table_add_load(&t, &doc->arena, &g->point[i], g);
-    }
-    cli_add_nodes_table(doc, &t);
-    cli_add_pools(doc, &g->point[g->asked], ha_growth_is_around(g) ? NULL : g);
 }
 
 /* ---- JSON ---- */
@@ -380,7 +333,7 @@ static json_t *needed_json(const struct ha_nodes_needed *needed)
     return json_pack("{s:i, s:b, s:f, s:b, s:s?, s:o}", "nodes", (int)needed->n,
                      "is_enough", needed->is_tolerant, "usd_per_month",
                      needed->usd_month, "is_price_estimate", needed->is_price_estimate,
-                     "short_of", needed->short_of, "set", settings);
+                     "short_of", ha_short_of_key(needed->short_of), "set", settings);
 }
 
 static json_t *pool_json(const struct ha_capacity *c, uint32_t i)
@@ -444,6 +397,42 @@ void cli_capacity_json(json_t *object, const struct ha_capacity *capacity)
     cli_json_set(object, "pools", pools);
     cli_json_set(object, "order",
                  order->n > capacity->today.n_nodes ? needed_json(order) : json_null());
+}
+
+/* Returns a size of a row's cluster with the count of each pool, or null. */
+static json_t *size_json(const struct ha_alternative *row,
+                         const struct ha_nodes_needed *size)
+{
+    if (size == NULL || size->n == 0) {
+        return json_null();
+    }
+    json_t *out = needed_json(size);
+    json_t *pools = json_array();
+
+    for (uint32_t i = 0; i < row->c->pools->n; i++) {
+        cli_json_push(pools, json_pack("{s:o, s:i}", "name",
+                                       cli_json_text(row->c->pools->pool[i].name),
+                                       "nodes", (int)size->pool[i].n_nodes));
+    }
+    cli_json_set(out, "pools", pools);
+    return out;
+}
+
+json_t *cli_nodes_decision_json(const struct ha_capacity_decision *d)
+{
+    json_t *rows = json_array();
+
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        cli_json_push(rows, json_pack("{s:o, s:b, s:b, s:o}", "name",
+                                      cli_json_text(row->name), "current",
+                                      row->is_current, "chosen", row == d->chosen,
+                                      "cluster", size_json(row, &row->size)));
+    }
+    return json_pack("{s:o, s:o, s:o, s:o, s:o}", "headline",
+                     cli_json_text(d->headline.lead), "reason",
+                     cli_json_text(d->headline.reason), "alternatives", rows, "order",
+                     size_json(d->chosen != NULL ? d->chosen : d->focus, d->order),
+                     "saving", size_json(d->focus, d->saving));
 }
 
 static json_t *point_json(const struct ha_capacity *c)

@@ -5,8 +5,7 @@
 #define CLI_CAPACITY_VIEW_H
 
 #include "cli/views/view_parts.h"
-#include "models/capacity/capacity_table.h"
-#include "models/capacity/fleet_study.h"
+#include "models/capacity/capacity_decision.h"
 
 /* "cpu", "memory" and so on. */
 extern const char *const cli_resource_name[HA_SCHED_N_RESOURCES];
@@ -57,30 +56,14 @@ void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *fleet,
 void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *fleet,
                           const struct ha_reserves *reserves);
 
-/* Fills the columns of a table that has its rows, and adds it. */
-void cli_add_nodes_table(struct cli_document *doc, struct ha_capacity_table *table);
-
-/* Returns the footnote of a number of nodes with "*"; NULL if the capacity has none. */
-const char *cli_nodes_footnote(const struct ha_capacity *capacity);
-
-/* Adds what follows a table of loads: the table of pools if there are several, the
- * footnotes, and the notes on pools. `growth` may be NULL. */
-void cli_add_pools(struct cli_document *doc, const struct ha_capacity *capacity,
-                   const struct ha_growth *growth);
-
 #define cli_tenants_cell(doc, capacity) ha_load_cell(&(doc)->arena, capacity)
 
-/* Adds the table of the nodes needed in today's size, and in each of `sizes`. */
-void cli_add_node_sizes(struct cli_document *doc, const struct ha_capacity *today,
-                        const struct ha_capacity *resized,
-                        const struct ha_node_sizes *sizes);
+/* Adds the table of a decision with its footnotes and notes, and the settings that give
+ * the ordered nodes. Unlike the first screen, it lists every load of a growth. */
+void cli_add_nodes(struct cli_document *doc, const struct ha_capacity_decision *d);
 
-/* Adds the settings that give the host the needed nodes, if it has fewer today. */
-void cli_add_nodes_settings(struct cli_document *doc,
-                            const struct ha_nodes_needed *needed, uint32_t n_today);
-
-/* Adds the table of nodes against virtual clusters. */
-void cli_add_growth_table(struct cli_document *doc, const struct ha_growth *growth);
+/* Returns the key `decision` of the JSON. */
+json_t *cli_nodes_decision_json(const struct ha_capacity_decision *d);
 
 /* Returns {fit, node_loss, zone_loss}: whether the host has each reserve. */
 json_t *cli_reserves_json(const struct ha_reserves *reserves);

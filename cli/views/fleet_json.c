@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* A fleet as JSON (configs/schema/nines-fleet-v1.schema.json) and as CSV. */
+#include <string.h>
+
 #include "cli/views/fleet_view.h"
 
 /* The first release of the schema called the estimate `value`. */
@@ -45,7 +47,7 @@ static json_t *loss_json(const struct ha_fleet_loss *l)
         cli_json_set(out, "placed_after_return_s", json_real(l->return_s));
     }
     if (l->message != NULL) {
-        cli_json_set(out, "short_of", cli_json_text(l->short_of));
+        cli_json_set(out, "short_of", cli_json_text(ha_short_of_key(l->short_of)));
         cli_json_set(out, "message", cli_json_text(l->message));
     }
     return out;
@@ -69,8 +71,9 @@ static json_t *part_json(const struct ha_fleet_part *part)
                                                 : cause->finding;
 
     cli_json_set(out, "more_fit", json_integer(is_full ? 0 : part->room.n));
-    cli_json_set(out, "short_of",
-                 cli_json_text(is_full ? part->short_of : part->room.short_of));
+    cli_json_set(
+        out, "short_of",
+        cli_json_text(ha_short_of_key(is_full ? part->short_of : part->room.short_of)));
     cli_json_set(out, "message",
                  cli_json_text(is_full ? part->message : part->room.message));
     if (mistake != NULL) {
@@ -129,16 +132,25 @@ static json_t *node_sizes_json(const struct ha_fleet_case *c,
     return out;
 }
 
-static json_t *case_json(const struct ha_fleet_case *c,
-                         const struct ha_node_sizes *sizes)
+/* The zones are listed as the input's Nodes name them, and then the others. */
+static json_t *zones_json(const struct ha_fleet_case *c)
 {
-    json_t *parts = json_array();
+    const struct ha_host *host = &c->fleet.kind->tenant.design->host;
+    const uint32_t n_listed = ha_yaml_count(host->listed_nodes);
+    bool is_listed[HA_MOST_ZONES] = {false};
     json_t *zones = json_array();
 
-    for (uint32_t k = 0; k < c->n_parts; k++) {
-        cli_json_push(parts, part_json(&c->part[k]));
-    }
-    for (uint32_t z = 0; z < c->n_zones; z++) {
+    for (uint32_t k = 0; k < n_listed + c->n_zones; k++) {
+        const int z =
+            k >= n_listed
+                ? (int)(k - n_listed)
+                : ha_host_find_zone(
+                      host, ha_yaml_text(ha_node_zone(host->listed_nodes->item[k]),
+                                         "default"));
+
+        if (z < 0 || is_listed[z]) {
+            continue;
+        }
         json_t *zone = loss_json(&c->zone[z].loss);
         json_t *down = json_array();
 
@@ -149,13 +161,25 @@ static json_t *case_json(const struct ha_fleet_case *c,
         }
         cli_json_set(zone, "api_down", down);
         cli_json_push(zones, zone);
+        is_listed[z] = true;
     }
-    json_t *out =
-        json_pack("{s:i, s:i, s:b, s:o, s:i, s:f}", "virtual_clusters",
-                  (int)c->n_wanted, "placed", (int)c->n_placed, "passes",
-                  c->reserves.standing.lack == HA_LACKS_NOTHING, "reserves",
-                  cli_reserves_json(&c->reserves), "nodes", (int)c->fleet.n_nodes,
-                  "usd_per_month", c->capacity.today_usd_month);
+    return zones;
+}
+
+static json_t *case_json(const struct ha_fleet_case *c,
+                         const struct ha_node_sizes *sizes)
+{
+    json_t *parts = json_array();
+
+    for (uint32_t k = 0; k < c->n_parts; k++) {
+        cli_json_push(parts, part_json(&c->part[k]));
+    }
+    json_t *out = json_pack("{s:i, s:i, s:b, s:o, s:i, s:f}", "virtual_clusters",
+                            (int)c->n_wanted, "placed", (int)c->n_placed, "passes",
+                            c->reserves.standing.lack == HA_LACKS_NOTHING, "reserves",
+                            cli_reserves_json(&c->reserves), "nodes",
+                            (int)c->capacity.today.n_nodes, "usd_per_month",
+                            c->capacity.today_usd_month);
 
     cli_capacity_json(out, &c->capacity);
     if (c->n_parts == 0) {
@@ -172,26 +196,27 @@ static json_t *case_json(const struct ha_fleet_case *c,
     if (sizes->n > 0) {
         cli_json_set(out, "node_sizes", node_sizes_json(c, sizes));
     }
-    json_object_update_new(out,
-                           json_pack("{s:o, s:o, s:o, s:o}", "requested_share",
-                                     shares_json(c), "designs", parts, "worst_node",
-                                     loss_json(&c->reserves.node), "zones", zones));
+    json_object_update_new(out, json_pack("{s:o, s:o, s:o, s:o}", "requested_share",
+                                          shares_json(c), "designs", parts,
+                                          "worst_node", loss_json(&c->reserves.node),
+                                          "zones", zones_json(c)));
     if (c->reserves.spot.n_nodes > 0) {
         cli_json_set(out, "spot_eviction", loss_json(&c->reserves.spot));
     }
     return out;
 }
 
-static json_t *values_json(const struct cli_fleet_variant *v)
+static json_t *values_json(const struct cli_fleet_answer *a,
+                           const struct ha_fleet_variant *v)
 {
     json_t *out = json_object();
 
-    for (uint32_t i = 0; i < v->space->n; i++) {
-        const struct ha_parameter *p = &v->space->parameter[i];
+    for (uint32_t i = 0; i < a->space->n; i++) {
+        const struct ha_parameter *p = &a->space->parameter[i];
 
         cli_json_set(
             out, p->name,
-            cli_json_text(p->shown[ha_space_index(v->space, v->combination, i)]));
+            cli_json_text(p->shown[ha_space_index(a->space, v->combination, i)]));
     }
     return out;
 }
@@ -202,25 +227,46 @@ json_t *cli_fleet_json(const void *answer)
     json_t *root = cli_json_root("nines.fleet/v1");
     json_t *sizes = json_array();
 
-    for (const struct cli_fleet_variant *v = a->variant; v < a->variant + a->n_variants;
-         v++) {
-        for (uint32_t i = 0; i < v->n; i++) {
-            json_t *size = case_json(&v->c[i], a->sizes);
+    for (const struct ha_fleet_variant *v = a->question.variant;
+         v < a->question.variant + a->question.n_variants; v++) {
+        for (uint32_t i = 0; i < v->n && !v->is_implied; i++) {
+            json_t *size = case_json(&v->c[i], a->question.sizes);
 
-            if (v->space != NULL) {
-                cli_json_set(size, "values", values_json(v));
+            if (a->space != NULL) {
+                cli_json_set(size, "values", values_json(a, v));
             }
-            if (v->space != NULL && v->growth != NULL && i == 0) {
+            if (a->space != NULL && v->growth != NULL && i == 0) {
                 cli_json_set(size, "growth", cli_growth_json(v->growth));
             }
             cli_json_push(sizes, size);
         }
     }
     cli_json_set(root, "sizes", sizes);
-    if (a->variant->growth != NULL) {
-        cli_json_set(root, "growth", cli_growth_json(a->variant->growth));
+    if (a->question.variant->growth != NULL) {
+        cli_json_set(root, "growth", cli_growth_json(a->question.variant->growth));
+    }
+    if (a->decision != NULL) {
+        cli_json_set(root, "decision", cli_nodes_decision_json(a->decision));
     }
     return root;
+}
+
+/* "zones=2, nodes=4". Of a path it has the last key. */
+static const char *values_cell(struct sim_arena *arena,
+                               const struct cli_fleet_answer *a,
+                               const struct ha_fleet_variant *v)
+{
+    const char *name = "";
+
+    for (uint32_t i = 0; i < a->space->n; i++) {
+        const struct ha_parameter *p = &a->space->parameter[i];
+        const char *dot = strrchr(p->name, '.');
+
+        name = sim_arena_printf(arena, "%s%s%s=%s", name, i > 0 ? ", " : "",
+                                dot != NULL ? dot + 1 : p->name,
+                                p->shown[ha_space_index(a->space, v->combination, i)]);
+    }
+    return name;
 }
 
 static json_t *nodes_cell(const struct ha_fleet_case *c, enum ha_reserve which)
@@ -271,15 +317,15 @@ static void add_rows(json_t *rows, const struct ha_fleet_case *c, const char *va
 json_t *cli_fleet_rows(const void *answer)
 {
     const struct cli_fleet_answer *a = answer;
-    json_t *rows = cli_rows(a->variant->space != NULL ? COLUMNS ",values" : COLUMNS);
+    json_t *rows = cli_rows(a->space != NULL ? COLUMNS ",values" : COLUMNS);
     struct sim_arena arena;
 
     sim_arena_init(&arena);
-    for (const struct cli_fleet_variant *v = a->variant; v < a->variant + a->n_variants;
-         v++) {
-        for (uint32_t i = 0; i < v->n; i++) {
+    for (const struct ha_fleet_variant *v = a->question.variant;
+         v < a->question.variant + a->question.n_variants; v++) {
+        for (uint32_t i = 0; i < v->n && !v->is_implied; i++) {
             add_rows(rows, &v->c[i],
-                     v->space != NULL ? cli_fleet_variant_name(&arena, v) : NULL);
+                     a->space != NULL ? values_cell(&arena, a, v) : NULL);
         }
     }
     sim_arena_clear(&arena);

@@ -78,14 +78,17 @@ static void note_limits(struct ha_notes *notes, struct sim_arena *arena,
     }
 }
 
-/* A what-if or another node type changes only the workers. Names their pool. */
+/* A what-if changes only the workers, unless it is on zones. Names their pool. */
 static void note_workers(struct ha_notes *notes, struct sim_arena *arena,
                          const struct ha_fleet_case *c)
 {
     const struct ha_pools *all = c->capacity.pools;
+    const struct ha_yaml *what_if = ha_yaml_get(design_of(c)->host_values, "whatIf");
+    const uint32_t n_keys = design_of(c)->host.is_reshaped ? what_if->n : 0;
+    const bool has_zones = ha_yaml_get(what_if, "zones") != NULL;
 
     if (all->n > 1 && all->pool[0].node->is_worker && !all->pool[1].node->is_worker &&
-        (design_of(c)->host.is_reshaped || c->resized->pools != NULL)) {
+        (n_keys > has_zones || c->resized->pools != NULL)) {
         const char *name = ha_pool_name(arena, all->pool);
 
         ha_notes_add(

@@ -6,8 +6,6 @@
  */
 #include "cli/views/fleet_view.h"
 
-#include <string.h>
-
 const double cli_fleet_moment_s[] = {1, 10, 60, 600, 1800, 0};
 
 static const char *share_words(struct cli_document *doc,
@@ -35,147 +33,6 @@ static const char *downtime_words(struct cli_document *doc,
 static const struct ha_nouns *nouns_of(const struct ha_fleet_case *c)
 {
     return &c->fleet.kind[0].tenant.design->nouns;
-}
-
-const char *cli_fleet_variant_name(struct sim_arena *arena,
-                                   const struct cli_fleet_variant *v)
-{
-    const char *name = "";
-
-    for (uint32_t i = 0; i < v->space->n; i++) {
-        const struct ha_parameter *p = &v->space->parameter[i];
-        const char *dot = strrchr(p->name, '.');
-
-        name = sim_arena_printf(arena, "%s%s%s=%s", name, i > 0 ? ", " : "",
-                                dot != NULL ? dot + 1 : p->name,
-                                p->shown[ha_space_index(v->space, v->combination, i)]);
-    }
-    return name;
-}
-
-const struct ha_growth *cli_fleet_growth(const struct cli_fleet_answer *a,
-                                         const struct cli_fleet_variant *v)
-{
-    return a->is_growing ? v->growth : NULL;
-}
-
-const struct ha_capacity *cli_fleet_first_short(const struct cli_fleet_answer *a,
-                                                const struct cli_fleet_variant *v)
-{
-    const struct ha_capacity *first = NULL;
-
-    if (cli_fleet_growth(a, v) != NULL) {
-        return ha_growth_first_short(v->growth);
-    }
-    for (uint32_t i = 0; i < v->n; i++) {
-        const struct ha_capacity *c = &v->c[i].capacity;
-
-        if (c->today.lack != HA_LACKS_NOTHING &&
-            (first == NULL || c->n_tenants < first->n_tenants)) {
-            first = c;
-        }
-    }
-    return first;
-}
-
-const struct ha_fleet_case *cli_fleet_largest(const struct cli_fleet_variant *v)
-{
-    const struct ha_fleet_case *c = v->c;
-
-    for (uint32_t i = 1; i < v->n; i++) {
-        c = v->c[i].capacity.n_tenants > c->capacity.n_tenants ? &v->c[i] : c;
-    }
-    return c;
-}
-
-const struct cli_fleet_variant *cli_fleet_focus(const struct cli_fleet_answer *a)
-{
-    for (uint32_t i = 0; i < a->n_variants; i++) {
-        if (cli_fleet_first_short(a, &a->variant[i]) != NULL) {
-            return &a->variant[i];
-        }
-    }
-    return a->variant;
-}
-
-/* Nodes that pass today are given up only for others that tolerate as much, and save at
- * least 1%. */
-static bool is_worth_switching(const struct ha_capacity *c,
-                               const struct ha_nodes_needed *other)
-{
-    if (c->today.lack != HA_LACKS_NOTHING) {
-        return ha_capacity_is_short(c);
-    }
-    return other->usd_month < 0.99 * c->today_usd_month &&
-           (other->is_tolerant || c->today.has_stops);
-}
-
-struct ha_type_choice cli_fleet_types(struct sim_arena *arena,
-                                      const struct cli_fleet_answer *a)
-{
-    const struct ha_fleet_case *c = cli_fleet_largest(a->variant);
-    struct ha_growth_line line[HA_MOST_NODE_SIZES + 1] = {{NULL, &c->capacity}};
-
-    for (uint32_t k = 0; k < a->sizes->n; k++) {
-        line[k + 1] = (struct ha_growth_line){a->sizes->size[k].name, &c->resized[k]};
-    }
-    struct ha_type_choice types =
-        ha_choose_type(arena, &c->fleet.kind[0].tenant.design->host, a->sizes, line, 0);
-
-    if (types.winner != NULL &&
-        (a->variant->n > 1 || a->is_growing ||
-         !is_worth_switching(&c->capacity, ha_capacity_advised(types.cheapest)))) {
-        types.winner = NULL;
-    }
-    return types;
-}
-
-struct ha_capacity_words cli_fleet_verdict(struct sim_arena *arena,
-                                           const struct cli_fleet_answer *a,
-                                           const struct cli_fleet_variant *v)
-{
-    const struct ha_capacity *first = cli_fleet_first_short(a, v);
-    const struct ha_capacity *c =
-        first != NULL ? first : &cli_fleet_largest(v)->capacity;
-    struct ha_capacity_words words =
-        cli_fleet_growth(a, v) != NULL ? ha_growth_words(arena, v->growth)
-        : v->space != NULL             ? ha_standing_words(arena, &c->today)
-                                       : ha_capacity_words(arena, c);
-    const struct ha_type_choice types = cli_fleet_types(arena, a);
-
-    if (types.winner != NULL) {
-        words.lead = sim_arena_printf(
-            arena, "Switch to %s, %s in all", types.winner,
-            ha_nodes_words(arena, ha_capacity_advised(types.cheapest)));
-        if (words.is_good) {
-            words.reason = sim_arena_printf(
-                arena, "%s %u cost %s/mo for the same load.", c->today.whose,
-                c->today.n_nodes, ha_money(c->today_usd_month).s);
-        }
-    } else if (v->space != NULL) {
-        words.lead = sim_arena_printf(arena, "%s (%s)", words.lead,
-                                      cli_fleet_variant_name(arena, v));
-    }
-    return words;
-}
-
-struct ha_capacity_words cli_fleet_headline(struct sim_arena *arena,
-                                            const struct cli_fleet_answer *a)
-{
-    const struct ha_capacity *c = &cli_fleet_largest(cli_fleet_focus(a))->capacity;
-    struct ha_capacity_words words = cli_fleet_verdict(arena, a, cli_fleet_focus(a));
-
-    if (words.is_good && a->n_variants > 1) {
-        words.lead =
-            a->n_variants == 2
-                ? "Both variants pass"
-                : sim_arena_printf(arena, "All %u variants pass", a->n_variants);
-        words.reason =
-            sim_arena_printf(arena, "each has headroom for %s with %s.",
-                             ha_reserve_failure(arena, &c->today, c->today.aim),
-                             ha_tenants_words(arena, &c->today, c->n_tenants));
-    }
-    return words;
 }
 
 const char *cli_drills_words(struct cli_document *doc, const struct ha_fleet_case *c)
@@ -231,7 +88,7 @@ static void add_mistakes(struct cli_document *doc, const struct ha_fleet_case *c
     }
 }
 
-/* The command that checks the advised host, and lint for a mistake. */
+/* Names the command of lint for a design with a mistake. */
 static void add_next(struct cli_document *doc, const struct ha_fleet_case *c)
 {
     const struct ha_nodes_needed *needed = ha_capacity_order(&c->capacity);
@@ -239,7 +96,6 @@ static void add_next(struct cli_document *doc, const struct ha_fleet_case *c)
     if (doc->is_quiet || c->reserves.standing.lack == HA_LACKS_NOTHING) {
         return;
     }
-    cli_add_nodes_settings(doc, needed, c->fleet.n_nodes);
     cli_begin_commands(doc, "Next:");
     for (uint32_t k = 0; k < c->n_parts && !needed->is_enough; k++) {
         if (c->part[k].cause.finding != NULL) {
@@ -250,7 +106,7 @@ static void add_next(struct cli_document *doc, const struct ha_fleet_case *c)
 
 /* ---- several sizes ---- */
 
-static void add_sizes(struct cli_document *doc, const struct cli_fleet_variant *v)
+static void add_sizes(struct cli_document *doc, const struct ha_fleet_variant *v)
 {
     cli_table(doc, CLI_HEADING(doc, "%ss", nouns_of(v->c)->tenant), "PLACED", "CPU",
               "MEMORY", "DOWNTIME/YR OF ONE (95% CI)", "DOWN", "PENDING PODS",
@@ -294,14 +150,17 @@ static void add_part(struct cli_document *doc, const struct ha_fleet_case *c,
 const char *cli_requested_words(struct cli_document *doc, const struct ha_fleet_case *c)
 {
     const bool is_whole = c->reserves.fits || c->reserves.standing.margin_frac > 0;
+    const struct ha_sched_share *gpus = &c->share[HA_SCHED_OF_DEVICES];
 
     return cli_text(
-        doc, "%s of the CPU and %s of the memory of %s %s node%s%s.",
+        doc, "%s%s of the CPU and %s of the memory of %s %s node%s%s.",
+        gpus->used > 0 ? cli_text(doc, "%s of the GPUs, ", share_words(doc, gpus)) : "",
         share_words(doc, &c->share[HA_SCHED_OF_CPU]),
         share_words(doc, &c->share[HA_SCHED_OF_MEMORY]), c->reserves.standing.whose,
-        cli_down_words(doc, &c->fleet) != NULL ? "Ready"
-                                               : cli_whole(doc, c->fleet.n_nodes),
-        cli_plural(c->fleet.n_nodes),
+        cli_down_words(doc, &c->fleet) != NULL
+            ? "Ready"
+            : cli_whole(doc, c->capacity.today.n_nodes),
+        cli_plural(c->capacity.today.n_nodes),
         is_whole
             ? ""
             : cli_text(doc, ", without the %ss that do not fit",
@@ -311,13 +170,12 @@ const char *cli_requested_words(struct cli_document *doc, const struct ha_fleet_
 static void add_requested(struct cli_document *doc, const struct ha_fleet_case *c)
 {
     (c->n_parts > 0 ? cli_below : cli_paragraph)(
-        doc, "Requested on %u node%s in %u zone%s:", c->fleet.n_nodes,
-        cli_plural(c->fleet.n_nodes), c->n_zones, cli_plural(c->n_zones));
+        doc, "Requested on %u node%s in %u zone%s:", c->capacity.today.n_nodes,
+        cli_plural(c->capacity.today.n_nodes), c->n_zones, cli_plural(c->n_zones));
     for (int r = 0; r < HA_SCHED_N_RESOURCES; r++) {
         if (c->share[r].all > 0) {
             cli_add(doc, "%s %s of %s", r == 0 ? "" : ",",
-                    share_words(doc, &c->share[r]),
-                    ha_shortage_words(cli_resource_name[r]));
+                    share_words(doc, &c->share[r]), ha_resource_words[r]);
         }
     }
     cli_add(doc, ".");
@@ -445,49 +303,38 @@ static void add_fleet(struct cli_document *doc, const struct ha_fleet_case *c)
     add_requested(doc, c);
 }
 
-static void add_variant(struct cli_document *doc, const struct cli_fleet_answer *a,
-                        const struct cli_fleet_variant *v)
+/* Adds what happens on a variant's own nodes. Without a what-if, that continues the
+ * headline, and the table follows it. */
+static void add_variant(struct cli_document *doc, const struct ha_capacity_decision *d,
+                        const struct ha_fleet_variant *v)
 {
-    const struct ha_fleet_case *c = cli_fleet_largest(v);
-    const struct ha_growth *growth = cli_fleet_growth(a, v);
+    const struct ha_fleet_case *c = ha_fleet_largest(v);
 
-    cli_add_contradiction(doc, &c->fleet);
-    cli_paragraph(doc, "%s", "");
-    doc->last->is_answer = true;
-    cli_add_capacity_words(doc, cli_fleet_verdict(&doc->arena, a, v));
-    if (growth != NULL) {
-        cli_line(doc, "%s", ha_growth_outlook(&doc->arena, growth));
-    }
-    if (v->n > 1 && cli_fleet_first_short(a, v) != &c->capacity) {
+    if (d->n > 1) {
+        cli_heading(doc, "%s", v->title != NULL ? v->title : "Today's nodes");
+        cli_paragraph(doc, "%s", "");
+    } else if (v->n > 1) {
         cli_line(doc, "%s", "");
-        cli_add_capacity_words(doc,
-                               ha_standing_words(&doc->arena, &c->reserves.standing));
+    }
+    if (d->n > 1 || v->n > 1) {
+        cli_add_capacity_words(doc, ha_standing_words(&doc->arena, &c->capacity.today));
     }
     cli_add_worst_loss(doc, &c->fleet, &c->reserves);
     add_mistakes(doc, c);
     doc->indent = 2;
-    if (growth != NULL) {
-        cli_add_growth_table(doc, growth);
-    } else {
-        struct ha_capacity_table t = {0};
-
-        for (uint32_t i = 0; i < v->n; i++) {
-            ha_nodes_table_add_load(&t, &doc->arena, &v->c[i].capacity, NULL);
-        }
-        cli_add_nodes_table(doc, &t);
-        cli_add_pools(doc, &c->capacity, NULL);
+    if (d->n == 1) {
+        cli_add_nodes(doc, d);
     }
     if (v->n > 1 && c->n_parts > 0) {
         add_sizes(doc, v);
     }
-    cli_add_node_sizes(doc, &c->capacity, c->resized, a->sizes);
     doc->indent = 0;
     add_next(doc, c);
     if (v->n == 1) {
         add_fleet(doc, c);
     }
     cli_add_note_list(doc, cli_fleet_notes(&doc->arena, c));
-    for (uint32_t k = 0; k < v->n_targets; k++) {
+    for (uint32_t k = 0; k < v->request.n_targets; k++) {
         cli_add_warnings(doc, &v->target[k].design);
     }
     if (v->n == 1 && (c->n_placed > 0 || c->n_parts == 0)) {
@@ -506,9 +353,19 @@ struct ha_notes cli_fleet_all_notes(struct sim_arena *arena,
 {
     struct ha_notes notes = {0, NULL};
 
-    for (uint32_t i = 0; i < a->n_variants && a->variant[i].n > 0; i++) {
+    if (a->other_store != NULL) {
+        ha_notes_add(&notes, arena,
+                     ha_assumed(HA_DECISIVE, "several replicas use etcd, not SQLite"),
+                     "%s", a->other_store);
+    }
+    for (uint32_t i = 0; i < a->decision->n; i++) {
+        ha_notes_add_all(
+            &notes, arena,
+            cli_fleet_notes(arena, ha_fleet_largest(a->decision->row[i].variant)));
+    }
+    if (a->space != NULL) { /* some notes are made only when the files are parsed */
         ha_notes_add_all(&notes, arena,
-                         cli_fleet_notes(arena, cli_fleet_largest(&a->variant[i])));
+                         a->question.variant->request.running->design.notes);
     }
     return notes;
 }
@@ -516,22 +373,31 @@ struct ha_notes cli_fleet_all_notes(struct sim_arena *arena,
 static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_fleet_answer *a = answer;
-    const struct cli_fleet_variant *focus = cli_fleet_focus(a);
+    const struct ha_capacity_decision *d = a->decision;
 
-    if (focus->n == 0) {
+    if (d == NULL) {
         return;
     }
     if (!doc->has_detail && !doc->is_page) {
-        cli_fleet_screen(doc, a, cli_fleet_all_notes(&doc->arena, a));
+        cli_fleet_screen(doc, d, cli_fleet_all_notes(&doc->arena, a));
         return;
     }
-    add_variant(doc, a, focus);
-    for (const struct cli_fleet_variant *v = a->variant; v < a->variant + a->n_variants;
-         v++) {
-        if (v != focus && v->n > 0) {
-            cli_heading(doc, "%s", cli_fleet_variant_name(&doc->arena, v));
-            add_variant(doc, a, v);
-        }
+    cli_add_contradiction(doc, &ha_fleet_largest(d->focus->variant)->fleet);
+    cli_paragraph(doc, "%s", "");
+    doc->last->is_answer = true;
+    cli_add_capacity_words(doc, d->headline);
+    if (d->outlook != NULL) {
+        cli_line(doc, "%s", d->outlook);
+    }
+    if (a->other_store != NULL) {
+        cli_line(doc, "%s", a->other_store);
+    }
+    if (d->n > 1) {
+        cli_add_nodes(doc, d);
+    }
+    for (uint32_t i = 0; i < a->question.n_variants && a->question.variant[i].n > 0;
+         i++) {
+        add_variant(doc, d, &a->question.variant[i]);
     }
 }
 

@@ -374,7 +374,8 @@ static void put_bindings(const struct ha_place *p, json_t *out)
 static json_t *room_json(const struct ha_room *room)
 {
     return json_pack("{s:i, s:s, s:s, s:s}", "more", (int)room->n, "shortOf",
-                     room->short_of, "pod", room->pod, "message", room->message);
+                     ha_short_of_key(room->short_of), "pod", room->pod, "message",
+                     room->message);
 }
 
 static json_t *loss_case_json(const struct ha_place *p, const struct ha_loss_case *c)

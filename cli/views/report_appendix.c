@@ -24,7 +24,7 @@ void cli_report_repeat(struct cli_document *doc, const struct cli_report_answer 
                   ". The same version, seed and files give the same numbers. Values "
                   "that the model does not read are <hidden>.%s",
                   HA_VERSION, a->compared.effort->seed,
-                  a->cluster != NULL
+                  a->is_cluster
                       ? ""
                       : " The HTML file of this report also has all results, and every "
                         "failure rate with its source.");

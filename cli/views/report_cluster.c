@@ -6,40 +6,33 @@
 
 static void add_first_page(struct cli_document *doc, const struct cli_report_answer *a)
 {
-    const struct ha_fleet_case *c = a->cluster;
-    const struct ha_growth *growth = a->growth;
-    const struct ha_capacity_words words = ha_growth_words(&doc->arena, growth);
-    const char *ends = ha_growth_ends_words(&doc->arena, growth);
+    const struct ha_capacity_decision *d = a->nodes;
+    const struct ha_fleet_case *c = d->focus->variant->c;
+    const char *ends =
+        d->growth != NULL ? ha_growth_ends_words(&doc->arena, d->growth) : NULL;
 
-    cli_paragraph(doc, "%s: %s", words.lead, words.reason)->role =
-        words.is_good ? CLI_STRONG : CLI_BAD;
-    doc->last->is_answer = true;
-    if (growth->wish.monthly_frac > 0) {
-        cli_add(doc, " %s", ha_growth_outlook(&doc->arena, growth));
-        cli_report_add_picture(doc, cli_report_chart(a, "capacity"));
-    }
-    cli_add_node_sizes(doc, &c->capacity, c->resized, &a->fleet_flags->sizes);
+    cli_report_nodes(doc, a);
+    cli_report_add_picture(doc, cli_report_chart(a, "capacity"));
     cli_paragraph(doc, "Today. ")->role = CLI_STRONG;
     cli_add(doc, "Pods request %s", cli_requested_words(doc, c));
     cli_add_worst_loss(doc, &c->fleet, &c->reserves);
-    cli_line(doc, "%s", ends != NULL && growth->wish.monthly_frac > 0 ? ends : "");
+    cli_line(doc, "%s", ends != NULL ? ends : "");
     cli_add_losses(doc, &c->fleet, &c->reserves);
 }
 
 static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_report_answer *a = answer;
-    const struct ha_fleet_case *c = a->cluster;
+    const struct ha_fleet_variant *v = a->nodes->focus->variant;
 
     cli_report_title(doc, a);
     add_first_page(doc, a);
     cli_heading(doc, "Nodes needed");
-    cli_add_growth_table(doc, a->growth);
-    cli_add_nodes_settings(doc, ha_capacity_order(&c->capacity), c->fleet.n_nodes);
-    cli_add_note_list(doc, cli_fleet_notes(&doc->arena, c));
+    cli_add_nodes(doc, a->nodes);
+    cli_add_note_list(doc, cli_fleet_notes(&doc->arena, v->c));
     cli_paragraph(doc,
                   "This report has no design, so it judges no downtime and no SLO.");
-    cli_add_warnings(doc, a->growth->design);
+    cli_add_warnings(doc, &v->target->design);
     cli_report_repeat(doc, a);
 }
 

@@ -79,8 +79,9 @@ void cli_report_title(struct cli_document *doc, const struct cli_report_answer *
 
     if (a->title != NULL && a->title[0] != '\0') {
         cli_title(doc, "%s", a->title);
-    } else if (a->cluster != NULL) {
-        cli_title(doc, "Capacity review: %s", a->growth->design->name);
+    } else if (a->is_cluster) {
+        cli_title(doc, "Capacity review: %s",
+                  a->nodes->focus->variant->target->design.name);
     } else {
         add_names(doc, a);
     }

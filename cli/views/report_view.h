@@ -4,11 +4,12 @@
 #ifndef CLI_REPORT_VIEW_H
 #define CLI_REPORT_VIEW_H
 
+#include "cli/console/designs.h"
 #include "cli/console/fleet_flags.h"
 #include "cli/views/compare_view.h"
 #include "models/advice/what_ifs.h"
 #include "models/drills/avoidable_outage.h"
-#include "models/capacity/fleet_study.h"
+#include "models/capacity/capacity_decision.h"
 #include "plots/draw_charts.h"
 
 #define CLI_MOST_CHARTS 16
@@ -42,17 +43,13 @@ struct cli_report_answer {
      * the fleet needs; else NULL. */
     const struct ha_comparison *on_given_host;
     struct plot_deck deck; /* gets the charts of the nodes, if it has a directory */
-    /* Of the chosen design as written, on the host of the files if that has tenants or
-     * is too full; else NULL. */
-    const struct ha_fleet_case *need;
-    /* The nodes that each compared design needs, as a sentence; or NULL. */
-    const char *nodes_by_design;
-    uint32_t n_advised_nodes;       /* needed with the steps; 0: not searched */
-    const struct ha_growth *growth; /* of a host with tenants; else NULL */
-    struct ha_name lead[2];         /* of cli_report_slide_lead; or "" */
-    /* Of a cluster without a design, with today's load; else NULL. Then `compared` has
-     * no advice. */
-    const struct ha_fleet_case *cluster;
+    const struct cli_designs *designs; /* as they were typed; set with `fleet_flags` */
+    /* The nodes that the host of the files needs, if it has tenants or is too full; else
+     * NULL. For a cluster without a design, `compared` has no advice. */
+    const struct ha_capacity_decision *nodes;
+    uint32_t n_advised_nodes; /* needed with the steps; 0 if these add none */
+    struct ha_name lead[2];   /* of cli_report_slide_lead; or "" */
+    bool is_cluster;          /* True if there is no design. */
 };
 
 extern const struct cli_view cli_report_view;

@@ -10,6 +10,7 @@
 #include <strings.h>
 
 #include "models/analysis/target_regions.h"
+#include "models/design/host.h"
 #include "models/problems/exact_problem.h"
 #include "models/readers/regions_input.h"
 #include "models/readers/chart/no_effect.h"
@@ -163,7 +164,11 @@ static void note_host(struct ha_target *target)
              host->file == NULL ? "no host file given" : "the host file names no nodes",
              host->n_zones, host->n_nodes, empty, d->catalog.name);
     } else if (is_empty && !host->is_dedicated) {
-        NOTE(ha_assumed(HA_MAJOR, "empty nodes"),
+        NOTE(ha_assumed(HA_MAJOR, "%sempty nodes",
+                        ha_yaml_at(host->node->object, "status." HA_HELD_BY_DAEMONS) !=
+                                NULL
+                            ? "otherwise "
+                            : ""),
              "the host's nodes are taken as empty: add --set host.usage=60%% if other "
              "pods use them");
     }

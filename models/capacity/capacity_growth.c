@@ -161,7 +161,6 @@ static int search_line(const struct grower *w, const char *type,
     const struct grower guided = {w->g, w->arena, &q, w->err};
     int rc = 0;
 
-    q.compares_types = w->g->wish.sizes != NULL && w->g->wish.sizes->n > 0;
     for (uint32_t i = 0; i < w->g->n_points && rc == 0; i++) {
         if (i > 0 && point[i].n_tenants == point[i - 1].n_tenants) {
             out[i] = out[i - 1];
@@ -182,12 +181,11 @@ static int search_sizes(const struct grower *w, const struct ha_node_sizes *size
     struct ha_growth *g = w->g;
     int rc = 0;
 
-    g->line[g->n_lines++] = (struct ha_growth_line){"current type", g->point};
     for (uint32_t k = 0; k < sizes->n && rc == 0; k++) {
         struct ha_capacity *point =
             sim_arena_calloc(w->arena, g->n_points, sizeof(*point));
 
-        g->line[g->n_lines++] = (struct ha_growth_line){sizes->size[k].name, point};
+        g->resized[k] = point;
         rc = search_line(w, sizes->size[k].text, point);
     }
     return rc;
@@ -324,7 +322,5 @@ int ha_growth_study(struct ha_growth *g, struct sim_arena *arena,
     }
     rc = search_today(&w);
     rc = rc == 0 && wish.monthly_frac == 0 ? find_steps(&w) : rc;
-    return rc == 0 && wish.sizes != NULL && wish.sizes->n > 0
-               ? search_sizes(&w, wish.sizes)
-               : rc;
+    return rc == 0 && wish.sizes != NULL ? search_sizes(&w, wish.sizes) : rc;
 }

@@ -16,7 +16,7 @@ double ha_nodes_usd_month(const struct ha_host *host)
     double usd = 0;
 
     for (uint32_t n = 0; n < host->n_nodes; n++) {
-        usd += host->node[n].price_usd_month;
+        usd += ha_node_is_dedicated(&host->node[n]) ? 0 : host->node[n].price_usd_month;
     }
     return usd;
 }
@@ -99,6 +99,23 @@ const struct ha_nodes_needed *ha_capacity_order(const struct ha_capacity *c)
                                                             : ha_capacity_advised(c);
 }
 
+const struct ha_nodes_needed *ha_capacity_least(const struct ha_capacity *c)
+{
+    return c->least.n > 0 && !c->is_partial ? &c->least : ha_capacity_advised(c);
+}
+
+enum ha_reserve ha_capacity_setting(const struct ha_capacity *c, uint32_t pool)
+{
+    const uint32_t leader = c->pools->pool[pool].leader;
+    enum ha_reserve r = ha_capacity_top(c);
+
+    while (r > HA_RESERVE_FIT &&
+           c->needed[r - 1].steps[leader] == c->needed[r].steps[leader]) {
+        r--;
+    }
+    return r;
+}
+
 uint32_t ha_capacity_added(const struct ha_capacity *c, uint32_t pool)
 {
     const struct ha_nodes_needed *order = ha_capacity_order(c);
@@ -130,6 +147,7 @@ void ha_capacity_raise(struct ha_capacity *c, const struct ha_capacity *smaller)
             c->needed[i].is_tolerant &= is_tolerant;
             if (i == (int)ha_capacity_top(c)) {
                 c->order = smaller->order;
+                c->least = smaller->least;
                 c->order.is_tolerant &= is_tolerant;
             }
         }

@@ -40,9 +40,8 @@ struct ha_capacity_request {
     const struct ha_target *running;
     /* The answer for a smaller load, from which the search starts; or NULL. */
     const struct ha_capacity *before;
-    /* True if instance types for the workers are being compared. Only pools of workers
-     * may then shrink. */
-    bool compares_types;
+    /* True if the cluster is one of several alternatives, and need not exist yet. */
+    bool is_alternative;
 };
 
 /* Returns a copy of the request with a total of n tenants, which are divided among the
@@ -65,8 +64,13 @@ struct ha_node_sizes {
         const char *text; /* The type, in the syntax of whatIf.nodeType. */
         const char *name; /* The same, without a price such as "=0.77/h". */
         int64_t mcpu, bytes;
-        bool is_arm;
     } size[HA_MOST_NODE_SIZES];
+};
+
+/* What happens if all spot nodes are evicted at once. */
+struct ha_eviction {
+    uint32_t n_nodes;   /* 0 if there are no spot nodes, or if the load does not fit */
+    uint32_t n_pending; /* the pods that find no node; UINT32_MAX if no node is left */
 };
 
 /* Describes the size that the cluster needs for one reserve, such as N+1. */
@@ -80,7 +84,10 @@ struct ha_nodes_needed {
     /* True if `is_enough` is set, and the designs also pass the drills of `nines
      * run`. */
     bool is_tolerant;
+    bool lacks_zones; /* True if a quorum needs more zones than the cluster has. */
+    struct ha_eviction eviction;
     bool is_price_estimate;
+    bool is_arm;      /* True if the workers have ARM processors. */
     double usd_month; /* the price of all these nodes */
     /* Names what the next smaller size runs out of, such as "cpu", or is NULL if there
      * is no smaller size. If n is 0, it names what even the largest size lacks. */
@@ -107,15 +114,20 @@ struct ha_capacity {
     struct ha_nodes_needed needed[HA_N_RESERVES];
     /* The size to plan for. Read it through ha_capacity_order. */
     struct ha_nodes_needed order;
-    struct ha_standing today; /* the verdict on today's nodes with this load */
+    struct ha_nodes_needed least; /* Read it through ha_capacity_least. */
+    struct ha_eviction eviction;  /* on today's nodes */
+    struct ha_standing today;     /* the verdict on today's nodes with this load */
     double today_usd_month;
     const struct ha_pools *pools;
     /* The usage of each of today's pools under this load. The resource requests include
      * those of pods that do not fit. */
     const struct ha_pool_use *use;
-    /* For each pool that must grow, this names what the pool runs out of. Other entries
-     * are NULL. */
-    const char *pool_short_of[HA_MOST_POOLS];
+    /* For each reserve and pool, what the pool runs out of if it is one step smaller.
+     * `short_of` is NULL if the reserve adds nothing to the one before it. */
+    struct ha_pool_limit {
+        const char *short_of;
+        bool is_drain; /* True if only a drain needs that step, and no node failure. */
+    } limit[HA_N_RESERVES][HA_MOST_POOLS];
     /* Names a workload whose pods find no node at any size of the cluster, or is
      * NULL. */
     const char *misfit;
@@ -136,6 +148,15 @@ const struct ha_nodes_needed *ha_capacity_advised(const struct ha_capacity *capa
  * nodes that must be added, so no pool shrinks. With a single pool, it is the result of
  * ha_capacity_advised. */
 const struct ha_nodes_needed *ha_capacity_order(const struct ha_capacity *capacity);
+
+/* Returns the smallest size to which it is safe to shrink. It is that of
+ * ha_capacity_advised, unless that takes a pool below its declared minimum, or makes
+ * an eviction of the spot nodes worse. */
+const struct ha_nodes_needed *ha_capacity_least(const struct ha_capacity *capacity);
+
+/* Returns the reserve that sets a pool's count: the first that needs as many nodes as
+ * the largest reserve does. */
+enum ha_reserve ha_capacity_setting(const struct ha_capacity *capacity, uint32_t pool);
 
 /* Returns how many nodes a pool must gain to reach the size of ha_capacity_order. */
 uint32_t ha_capacity_added(const struct ha_capacity *capacity, uint32_t pool);
@@ -177,13 +198,6 @@ struct ha_growth_wish {
     const struct ha_capacity *known[2]; /* answers that need no new search; or NULL */
 };
 
-/* Holds the results for one node type or one variant of the design. `point` has one
- * result for each load in struct ha_growth. */
-struct ha_growth_line {
-    const char *name;
-    const struct ha_capacity *point;
-};
-
 /* The answers for a series of rising loads, which are called points. */
 struct ha_growth {
     struct ha_growth_wish wish;
@@ -210,13 +224,8 @@ struct ha_growth {
     uint32_t n_steps;
     struct ha_capacity step[HA_MOST_GROWTH_STEPS];
     bool has_all_steps;
-    /* The number of node types or variants that are compared, or 0. */
-    uint32_t n_lines;
-    struct ha_growth_line line[HA_MOST_NODE_SIZES + 1];
-    /* The slide repeats these two from the terminal output: the first line, and the
-     * assumptions. If `verdict` is NULL, the slide uses ha_growth_words. */
-    const struct ha_capacity_words *verdict;
-    struct ha_notes notes;
+    /* For each node type in the wish, its result at each point. */
+    const struct ha_capacity *resized[HA_MOST_NODE_SIZES];
 };
 
 /* Returns the value that n reaches after `months` of compound growth, rounded to a

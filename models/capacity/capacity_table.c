@@ -1,16 +1,21 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The columns of the table of nodes. To add one, give it an entry in `enum column` and
- * a heading in ha_nodes_table_fill, and set its text in fill_pool or fill_cluster.
+ * a heading in ha_nodes_table_fill, and set its text in fill_pool, fill_load or
+ * fill_alternative.
  *
  * With several pools, a row for a load shows the order and not the smallest totals: in
  * these, a pool that shrinks would hide one that grows.
  */
 #include "models/capacity/capacity_table.h"
 
+#include "models/design/node_edit.h"
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
 #include "sim/check.h"
+
+#define MOST_ROWS   8 /* of a growth */
+#define MOST_LISTED 4 /* pools in one cell */
 
 #define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
 
@@ -18,15 +23,21 @@
 enum column {
     LOAD,
     TYPE,
+    GIVEN,
+    GIVEN_COST,
     REQUESTED,
+    HEADROOM,
     TODAY,
     MINIMUM,
     NODE,
     ZONE,
+    KEPT,
+    NOW,
     ORDER,
     RUNS_OUT,
     LATER,
     MAXIMUM,
+    BY_POOL,
     COST,
     GROWN,
     BOTTLENECK,
@@ -34,7 +45,8 @@ enum column {
 };
 _Static_assert(N_COLUMNS <= HA_MOST_NODES_COLUMNS, "too many columns");
 
-const char *const ha_resource_words[] = {"CPU", "memory", "pod slots", "volume slots"};
+const char *const ha_resource_words[] = {"CPU", "memory", "pod slots", "volume slots",
+                                         "GPUs"};
 
 const char *ha_load_cell(struct sim_arena *arena, const struct ha_capacity *c)
 {
@@ -44,6 +56,44 @@ const char *ha_load_cell(struct sim_arena *arena, const struct ha_capacity *c)
 const char *ha_count_cell(struct sim_arena *arena, const struct ha_nodes_needed *size)
 {
     return size->n > 0 ? TEXT("%u%s", size->n, size->is_tolerant ? "" : "*") : "never";
+}
+
+const char *ha_nodes_footnote(const struct ha_capacity *c)
+{
+    for (int i = 0; i < HA_N_RESERVES; i++) {
+        if (c->needed[i].n > 0 && !c->needed[i].is_tolerant) {
+            return "* These nodes have headroom for the failure, "
+                   "but it may still cause an outage.";
+        }
+    }
+    return NULL;
+}
+
+/* Says which failure a cluster has headroom for. */
+static const char *headroom_cell(struct sim_arena *arena, const struct ha_standing *s)
+{
+    if (s->holds[HA_RESERVE_ZONE]) {
+        return "zone outage";
+    }
+    if (s->holds[HA_RESERVE_NODE]) {
+        return s->n_spare > 1 ? TEXT("%u nodes out", s->n_spare) : "node failure";
+    }
+    return s->holds[HA_RESERVE_FIT] ? "no failure" : "does not fit";
+}
+
+static const char *cost_cell(struct sim_arena *arena, double usd, bool is_estimate)
+{
+    return usd > 0 ? TEXT("%s%s", ha_money(usd).s, is_estimate ? " (est.)" : "") : "-";
+}
+
+/* Says when the loads from `first` on reach the load `full`, which may be NULL. */
+static const char *date_cell(struct sim_arena *arena, const struct ha_capacity *first,
+                             const struct ha_capacity *full)
+{
+    if (full == NULL) {
+        return "-";
+    }
+    return full == first ? "now" : TEXT("month %u", (uint32_t)(full - first));
 }
 
 static const char *pool_count(struct sim_arena *arena, const struct ha_capacity *c,
@@ -69,7 +119,7 @@ static void fill_pool(const char **cell, struct sim_arena *arena,
     const uint32_t n = row->months != NULL ? row->months->n_points : 1;
     const enum ha_sched_resource r = ha_pool_scarcest(&c->use[i]);
     const double frac = ha_pool_requested_frac(&c->use[i], r);
-    const struct ha_node_usage size = ha_host_node_amounts(p->node, "capacity");
+    const struct ha_node_usage size = ha_node_capacity(p->node);
     const struct ha_capacity *full = ha_pool_outgrows(c, n, i, p->n_nodes);
 
     cell[TYPE] = *p->type != '\0' ? TEXT("%s", ha_short(p->type, 24).s)
@@ -82,11 +132,12 @@ static void fill_pool(const char **cell, struct sim_arena *arena,
         cell[MINIMUM + (int)k] = pool_count(arena, c, k, i);
     }
     if (row->months != NULL) {
-        cell[RUNS_OUT] = full == c ? "now" : "-";
+        cell[RUNS_OUT] = date_cell(arena, c, full);
         cell[LATER] = pool_count(arena, &c[n - 1], ha_capacity_top(c), i);
     }
-    if (full != NULL && full != c) {
-        cell[RUNS_OUT] = TEXT("month %u", (uint32_t)(full - c));
+    if (ha_capacity_advised(c)->n > 0 &&
+        ha_capacity_advised(c)->pool[i].n_nodes < p->n_least) {
+        cell[KEPT] = TEXT("%u", p->n_least);
     }
     if (p->has_autoscaler) {
         cell[MAXIMUM] =
@@ -95,28 +146,76 @@ static void fill_pool(const char **cell, struct sim_arena *arena,
     }
 }
 
-static void fill_cluster(const char **cell, struct sim_arena *arena,
-                         const struct ha_nodes_row *row)
+static void fill_counts(const char **cell, struct sim_arena *arena,
+                        const struct ha_capacity *c, enum ha_reserve first)
 {
-    const struct ha_capacity *c = row->c;
-    const bool shows_order = c->pools->n > 1 && !row->is_type;
-    const struct ha_nodes_needed *size =
-        shows_order ? ha_capacity_order(c) : ha_capacity_advised(c);
-
-    cell[LOAD] = row->months != NULL ? ha_load_cell(arena, c) : NULL;
-    cell[COST] = size->usd_month > 0
-                     ? TEXT("%s%s", ha_money(size->usd_month).s,
-                            row->is_type && size->is_price_estimate ? " (est.)" : "")
-                     : "-";
-    if (shows_order) {
-        cell[ORDER] = ha_count_cell(arena, size);
-        cell[GROWN] = ha_resized_words(arena, c, size, 1);
-        return;
-    }
-    for (enum ha_reserve k = HA_RESERVE_FIT; k <= c->today.aim; k++) {
+    for (enum ha_reserve k = first; k <= c->today.aim; k++) {
         cell[MINIMUM + (int)k] = ha_count_cell(arena, &c->needed[k]);
     }
-    cell[BOTTLENECK] = ha_shortage_words(size->short_of);
+    cell[BOTTLENECK] = ha_shortage_words(ha_capacity_advised(c)->short_of);
+}
+
+static void fill_load(const char **cell, struct sim_arena *arena,
+                      const struct ha_nodes_row *row)
+{
+    const struct ha_capacity *c = row->c;
+    const struct ha_nodes_needed *size = ha_capacity_order(c);
+
+    cell[LOAD] = row->months != NULL ? ha_load_cell(arena, c) : NULL;
+    cell[COST] = cost_cell(arena, size->usd_month, false);
+    if (c->pools->n > 1) {
+        cell[ORDER] = ha_count_cell(arena, size);
+        cell[GROWN] = ha_resized_words(arena, c->pools, c, size, 1);
+    } else {
+        fill_counts(cell, arena, c, HA_RESERVE_FIT);
+    }
+}
+
+/* Returns "apps 9, search 9"; or NULL if that would only repeat the total. */
+static const char *by_pool_cell(struct sim_arena *arena, const struct ha_alternative *a)
+{
+    const struct ha_pools *all = a->c->pools;
+    uint32_t n_left = a->size.n;
+    const char *list = "";
+
+    if (n_left == 0 || all->n == 0 || a->size.pool->n_nodes == n_left) {
+        return NULL;
+    }
+    for (uint32_t i = 0; i < all->n && i < MOST_LISTED; i++) {
+        list = TEXT("%s%s%s %u", list, i > 0 ? ", " : "",
+                    ha_pool_name(arena, &all->pool[i]), a->size.pool[i].n_nodes);
+        n_left -= a->size.pool[i].n_nodes;
+    }
+    return n_left > 0 ? TEXT("%s, others %u", list, n_left) : list;
+}
+
+static void fill_alternative(const char **cell, struct sim_arena *arena,
+                             const struct ha_nodes_row *row, enum ha_capacity_ask ask)
+{
+    const struct ha_alternative *a = row->alternative;
+    const struct ha_capacity *now = row->months != NULL ? a->point : a->c;
+    const char *count = ha_count_cell(arena, &a->size);
+    const char *cost = cost_cell(arena, a->size.usd_month, a->size.is_price_estimate);
+
+    fill_counts(cell, arena, a->c,
+                row->months != NULL ? HA_N_RESERVES : HA_RESERVE_NODE);
+    if (row->months != NULL && ask != HA_ASK_CHEAPEST) {
+        cell[RUNS_OUT] = date_cell(arena, now, a->lacking);
+    }
+    if (ask == HA_ASK_ENOUGH) {
+        cell[GIVEN] = count;
+        cell[GIVEN_COST] = cost;
+        cell[HEADROOM] = headroom_cell(arena, &now->today);
+        return;
+    }
+    if (row->months != NULL) {
+        cell[NOW] = a->size.n > 0 ? ha_count_cell(arena, ha_capacity_least(now)) : "-";
+        cell[LATER] = count;
+    } else if (a->size.n > ha_capacity_advised(a->c)->n) {
+        cell[KEPT] = count;
+    }
+    cell[BY_POOL] = by_pool_cell(arena, a);
+    cell[COST] = cost;
 }
 
 static const char *load_heading(struct sim_arena *arena, const struct ha_standing *s)
@@ -128,18 +227,24 @@ void ha_nodes_table_fill(struct ha_capacity_table *t, struct sim_arena *arena)
 {
     SIM_CHECK(t->n_rows > 0 && t->n_columns == 0);
     const struct ha_standing *s = &t->row->c->today;
-    const bool is_now = t->row->months == NULL;
+    const bool has_pools = t->row->pool != NULL;
     struct ha_nodes_column all[N_COLUMNS] = {
         [LOAD] = {.heading = load_heading(arena, s)},
         [TYPE] = {.heading = "type"},
+        [GIVEN] = {.heading = "nodes"},
+        [GIVEN_COST] = {.heading = "cost/mo"},
+        [HEADROOM] = {"headroom for", .is_on_slide = true},
+        [KEPT] = {has_pools ? "min size" : "with min sizes", .is_on_slide = has_pools},
+        [NOW] = {.heading = "nodes now"},
+        [BY_POOL] = {"by pool", .is_on_slide = true},
         [REQUESTED] = {.heading = "requested"},
         [TODAY] = {"today", .is_on_slide = true},
         [MINIMUM] = {.heading = "minimum nodes"},
-        [NODE] = {ha_reserve_name(arena, s, HA_RESERVE_NODE), .is_on_slide = is_now},
-        [ZONE] = {ha_reserve_name(arena, s, HA_RESERVE_ZONE), .is_on_slide = is_now},
+        [NODE] = {ha_reserve_name(arena, s, HA_RESERVE_NODE), .is_on_slide = has_pools},
+        [ZONE] = {ha_reserve_name(arena, s, HA_RESERVE_ZONE), .is_on_slide = has_pools},
         [ORDER] = {.heading = "nodes"},
         [RUNS_OUT] = {"runs out", .is_on_slide = true},
-        [LATER] = {"in a year", .is_on_slide = true},
+        [LATER] = {.heading = "in a year"},
         [MAXIMUM] = {"autoscaler max", .is_on_slide = true},
         [COST] = {.heading = "cost/mo"},
         [GROWN] = {.heading = "pools that grow"},
@@ -149,7 +254,11 @@ void ha_nodes_table_fill(struct ha_capacity_table *t, struct sim_arena *arena)
     for (uint32_t i = 0; i < t->n_rows; i++) {
         const char *cell[N_COLUMNS] = {NULL};
 
-        (t->row[i].pool != NULL ? fill_pool : fill_cluster)(cell, arena, &t->row[i]);
+        if (t->row[i].alternative != NULL) {
+            fill_alternative(cell, arena, &t->row[i], t->ask);
+        } else {
+            (t->row[i].pool != NULL ? fill_pool : fill_load)(cell, arena, &t->row[i]);
+        }
         for (int k = 0; k < N_COLUMNS; k++) {
             has_text[k] |= cell[k] != NULL;
             all[k].cell[i] = cell[k] != NULL ? cell[k] : "";
@@ -200,5 +309,51 @@ void ha_nodes_table_add_load(struct ha_capacity_table *t, struct sim_arena *aren
     t->heading = g != NULL ? "month" : load_heading(arena, &c->today);
     if (!c->is_partial) {
         t->row[t->n_rows++] = (struct ha_nodes_row){name, c, .months = g};
+    }
+}
+
+/* Of many rows, shows the first two, the last and some between. */
+static uint32_t thin(uint32_t k, uint32_t n)
+{
+    return n <= MOST_ROWS || k < 2 ? k : 1 + (k - 1) * (n - 2) / (MOST_ROWS - 2);
+}
+
+/* Lists the first point, those at which nodes must be added, and the last one. */
+static uint32_t list_rows(const struct ha_growth *g, const struct ha_capacity **row)
+{
+    const struct ha_capacity *last = &g->point[g->n_points - 1];
+    const uint32_t n_points = g->has_all_steps ? 0 : g->n_points;
+    uint32_t n_nodes = last->today.n_nodes;
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i <= g->n_steps + n_points; i++) {
+        const struct ha_capacity *c = i == 0            ? g->point
+                                      : i <= g->n_steps ? &g->step[i - 1]
+                                                        : &g->point[i - 1 - g->n_steps];
+        const uint32_t n_needed = ha_capacity_order(c)->n;
+
+        if (n == 0 || (n_needed > n_nodes && c->n_tenants > row[n - 1]->n_tenants)) {
+            row[n++] = c;
+            n_nodes = n_needed > n_nodes ? n_needed : n_nodes;
+        }
+    }
+    if (row[n - 1] != last &&
+        (g->wish.monthly_frac > 0 || row[n - 1]->n_tenants < last->n_tenants)) {
+        row[n++] = last;
+    }
+    return n;
+}
+
+void ha_nodes_table_add_growth(struct ha_capacity_table *t, struct sim_arena *arena,
+                               const struct ha_growth *g)
+{
+    const struct ha_capacity *row[HA_MOST_GROWTH_STEPS + HA_MOST_GROWTH_POINTS + 2];
+    const uint32_t n = list_rows(g, row);
+
+    for (uint32_t k = 0; k < n && k < MOST_ROWS; k++) {
+        ha_nodes_table_add_load(t, arena, row[thin(k, n)], g);
+        t->row[k].is_chosen =
+            row[thin(k, n)]->n_tenants == ha_growth_deciding(g)->n_tenants &&
+            ha_growth_first_short(g) != NULL;
     }
 }

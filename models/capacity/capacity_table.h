@@ -3,7 +3,7 @@
  * The table of the nodes needed, as plain texts. The screen, the report and the slide
  * all show this one table.
  *
- * A row is a pool, a load or a node type. The caller adds the rows, and the columns
+ * A row is a pool, a load or an alternative. The caller adds the rows, and the columns
  * follow from them: a column is shown if some row has a text for it.
  */
 #ifndef HA_CAPACITY_TABLE_H
@@ -11,8 +11,30 @@
 
 #include "models/capacity/pool_words.h"
 
-#define HA_MOST_NODES_ROWS    32
-#define HA_MOST_NODES_COLUMNS 16
+#define HA_MOST_NODES_ROWS    31
+#define HA_MOST_NODES_COLUMNS 20
+
+/* What a what-if asks. */
+enum ha_capacity_ask {
+    HA_ASK_COUNTS,   /* How many nodes does each value need? Replicas are an example. */
+    HA_ASK_CHEAPEST, /* Which zones or node types cost least? */
+    HA_ASK_ENOUGH    /* Which of these numbers of nodes is enough? */
+};
+
+/* One row of a what-if: a variant, a node type or a number of tenants. */
+struct ha_alternative {
+    const char *name;
+    const struct ha_fleet_variant *variant;
+    const struct ha_fleet_case *fleet; /* as it is placed on the variant's own nodes */
+    const struct ha_capacity *c;       /* With growth, this is for the last load. */
+    const struct ha_capacity *point;   /* for each load of the growth; or NULL */
+    /* The first load for which the variant's own nodes are not enough; or NULL. */
+    const struct ha_capacity *lacking;
+    /* The cluster by which the rows are compared: the least that is safe or, for
+     * HA_ASK_ENOUGH, the one that was asked about. Its settings include the variant's. */
+    struct ha_nodes_needed size;
+    bool is_current;
+};
 
 struct ha_nodes_row {
     const char *name;
@@ -21,7 +43,7 @@ struct ha_nodes_row {
     const struct ha_pool *pool;
     /* The month-by-month growth study that `c` belongs to, or NULL. */
     const struct ha_growth *months;
-    bool is_type;   /* True if the row stands for a node type. */
+    const struct ha_alternative *alternative; /* or NULL */
     bool is_chosen; /* True if the first line of the output is about this row. */
 };
 
@@ -29,12 +51,13 @@ struct ha_nodes_column {
     const char *heading; /* The heading is in lower case, except for "N+1". */
     /* The text for each row, or "" if it has none. */
     const char *cell[HA_MOST_NODES_ROWS];
-    /* True if the slide also shows this column, beside each pool's bar. */
+    /* True if the slide also shows this column, beside each row's bar. */
     bool is_on_slide;
 };
 
 struct ha_capacity_table {
     const char *heading; /* The heading of the column that holds the rows' names. */
+    enum ha_capacity_ask ask; /* if the rows are alternatives */
     uint32_t n_rows, n_columns;
     struct ha_nodes_row row[HA_MOST_NODES_ROWS];
     struct ha_nodes_column column[HA_MOST_NODES_COLUMNS];
@@ -55,6 +78,11 @@ void ha_nodes_table_add_load(struct ha_capacity_table *table, struct sim_arena *
                              const struct ha_capacity *capacity,
                              const struct ha_growth *growth);
 
+/* Adds the rows of a growth that fit on a screen: its first and last load, and those at
+ * which nodes must be added. */
+void ha_nodes_table_add_growth(struct ha_capacity_table *table, struct sim_arena *arena,
+                               const struct ha_growth *growth);
+
 /* Formats a load for a cell: "30" for 30 tenants, or "130%" for a share of today's
  * load. */
 const char *ha_load_cell(struct sim_arena *arena, const struct ha_capacity *capacity);
@@ -63,7 +91,10 @@ const char *ha_load_cell(struct sim_arena *arena, const struct ha_capacity *capa
  * an outage even with these nodes, and "never" if no number of nodes is enough. */
 const char *ha_count_cell(struct sim_arena *arena, const struct ha_nodes_needed *size);
 
-/* The printed names of resources: "CPU", "memory", "pod slots" and "volume slots". */
+/* Returns the footnote of a count with "*"; NULL if the capacity has no such count. */
+const char *ha_nodes_footnote(const struct ha_capacity *capacity);
+
+/* The printed names of resources: "CPU", "memory", "pod slots" and so on. */
 extern const char *const ha_resource_words[HA_SCHED_N_RESOURCES];
 
 #endif

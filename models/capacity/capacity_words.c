@@ -20,7 +20,6 @@
 
 #include "models/capacity/pool_words.h"
 #include "models/design/fields.h"
-#include "models/design/node_edit.h"
 #include "models/readers/apps/app_owners.h"
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
@@ -55,6 +54,15 @@ const char *ha_reserve_failure(struct sim_arena *arena, const struct ha_standing
                : TEXT("an outage of %u nodes (N+%u)", s->n_spare, s->n_spare);
 }
 
+const char *ha_limit_failure(struct sim_arena *arena, const struct ha_capacity *c,
+                             enum ha_reserve reserve, uint32_t pool)
+{
+    const bool is_drain = reserve == HA_RESERVE_NODE && c->today.n_spare == 1 &&
+                          c->limit[reserve][c->pools->pool[pool].leader].is_drain;
+
+    return is_drain ? "a node drain" : ha_reserve_failure(arena, &c->today, reserve);
+}
+
 const char *ha_reserve_name(struct sim_arena *arena, const struct ha_standing *s,
                             enum ha_reserve reserve)
 {
@@ -82,7 +90,7 @@ const char *ha_shortage_words(const char *short_of)
         {"nodes (anti-affinity)", "nodes for anti-affinity"},
         {"zones (spread)", "nodes for topology spread"},
         {"room beside its volumes", "nodes in the zone of a volume"},
-        {"an extended resource", "devices"},
+        {HA_SHORT_OF_DEVICES, "devices"},
         {HA_SHORT_OF_MATCHES, "matching nodes"}};
 
     for (size_t i = 0; short_of != NULL && i < sizeof(words) / sizeof(*words); i++) {
@@ -255,21 +263,27 @@ struct ha_capacity_words ha_standing_words(struct sim_arena *arena,
 }
 
 struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
-                                           const struct ha_capacity *c)
+                                           const struct ha_capacity *c,
+                                           const char *when)
 {
     const struct ha_standing *s = &c->today;
     const struct ha_nodes_needed *needed = ha_capacity_advised(c);
     struct ha_capacity_words words = ha_standing_words(arena, s);
 
     if (ha_capacity_is_short(c) && c->pools->n > 1) {
-        words = ha_order_words(arena, c, "");
+        words = ha_order_words(arena, c, when);
     } else if (ha_capacity_is_short(c)) {
-        words.lead = TEXT("You need %s", ha_nodes_words(arena, needed));
+        const enum ha_reserve setting = ha_capacity_setting(c, 0);
+
+        words.lead = TEXT("You need %s%s", ha_nodes_words(arena, needed), when);
         words.reason = shortage_reason(arena, s, TEXT("%s %u", s->whose, s->n_nodes));
-        /* The count is for a zone outage, while a node failure is what fails first. */
-        if (s->lack == HA_LACKS_ROOM && s->lacking == HA_RESERVE_NODE &&
-            s->n_nodes > s->n_spare && c->needed[s->lacking].n != needed->n) {
-            words.lead = TEXT("%s for a zone outage", words.lead);
+        /* Today's nodes may fail in a smaller event than the one that sets the count. */
+        if (setting > s->lacking) {
+            words.lead = TEXT("%s to cover %s", words.lead,
+                              ha_limit_failure(arena, c, setting, 0));
+        }
+        if (setting > s->lacking && s->lack == HA_LACKS_ROOM &&
+            s->lacking == HA_RESERVE_NODE && s->n_nodes > s->n_spare) {
             words.reason =
                 TEXT("%s %u run out of %s even in %s.", s->whose, s->n_nodes,
                      ha_shortage_words(s->short_of), lacking_words(arena, s));
@@ -293,7 +307,7 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
     return words;
 }
 
-/* ---- node types ---- */
+/* ---- assumed nodes ---- */
 
 /* Does a pool or a node of the host's settings leave a resource to the default? */
 static bool omits(const struct ha_yaml *item, const struct ha_yaml *usual,
@@ -337,78 +351,6 @@ const char *ha_guessed_size_words(struct sim_arena *arena, const struct ha_desig
                 ha_yaml_text_at(size, "memory"), where);
 }
 
-/* The type of all workers; "" if they have none, or several. */
-static const char *worker_type(const struct ha_host *host)
-{
-    const char *type = NULL;
-
-    for (const struct ha_host_node *n = host->node; n < host->node + host->n_nodes;
-         n++) {
-        const char *own = ha_node_type(n->object);
-
-        type = !n->is_worker ? type : type == NULL || strcmp(type, own) == 0 ? own : "";
-    }
-    return type != NULL ? type : "";
-}
-
-/* Has `a` a known price, and is it the better buy? `b` has one, or is NULL. */
-static bool is_cheaper(const struct ha_nodes_needed *a, const struct ha_nodes_needed *b)
-{
-    return a->usd_month > 0 && !a->is_price_estimate &&
-           (b == NULL ||
-            (a->is_enough != b->is_enough       ? a->is_enough
-             : a->is_tolerant != b->is_tolerant ? a->is_tolerant
-                                                : a->usd_month < b->usd_month));
-}
-
-struct ha_type_choice ha_choose_type(struct sim_arena *arena,
-                                     const struct ha_host *host,
-                                     const struct ha_node_sizes *sizes,
-                                     const struct ha_growth_line *line, uint32_t at)
-{
-    const char *type = ha_printable(arena, worker_type(host));
-    const struct ha_nodes_needed *current = ha_capacity_advised(&line->point[at]);
-    const struct ha_nodes_needed *best = NULL;
-    const char *best_name = NULL;
-    struct ha_type_choice out = {0};
-    bool is_arm = false;
-
-    for (uint32_t k = 0; k <= sizes->n; k++) {
-        const struct ha_nodes_needed *needed = ha_capacity_advised(&line[k].point[at]);
-        const char *name = k > 0           ? line[k].name
-                           : *type != '\0' ? TEXT("%s (current)", type)
-                                           : "current";
-
-        if (strcmp(name, type) == 0 && needed->usd_month == current->usd_month) {
-            continue;
-        }
-        out.line[out.n++] = (struct ha_growth_line){name, line[k].point};
-        out.has_estimate |= needed->is_price_estimate;
-        if (is_cheaper(needed, best)) {
-            best = needed;
-            best_name = name;
-            is_arm = k > 0 && sizes->size[k - 1].is_arm;
-            out.cheapest = line[k].point;
-        }
-    }
-    if (best != NULL) {
-        const uint32_t n = best->n_workers;
-
-        out.winner = is_cheaper(best, current) ? best_name : NULL;
-        out.words =
-            TEXT("The cheapest type%s is %s: %s%s.%s%s",
-                 out.has_estimate ? " with a known price" : "", best_name,
-                 n < best->n ? TEXT("%u of ", n) : "", ha_nodes_words(arena, best),
-                 is_arm ? " Its images must be built for ARM." : "",
-                 current->is_price_estimate && current->n > 0 &&
-                         current->usd_month < best->usd_month
-                     ? " The current type is estimated to cost less."
-                     : "");
-        out.has_caveat = n < best->n || is_arm || out.has_estimate;
-    }
-    return out;
-}
-
 /* ---- growth ---- */
 
 /* The smallest reserve that ends no later than the largest one. */
@@ -443,23 +385,16 @@ struct ha_capacity_words ha_growth_words(struct sim_arena *arena,
     const uint32_t most = g->most_tenants[top];
     const bool has_months = g->wish.monthly_frac > 0;
 
-    if (ha_growth_is_around(g)) {
-        return ha_capacity_words(arena, &g->point[g->asked]);
-    }
     /* A date is the answer only if today passes, and more nodes mend the first lack. */
     if (first != NULL && (first == g->point || !ha_capacity_is_short(first) ||
                           most >= first->n_tenants)) {
-        struct ha_capacity_words words = ha_capacity_words(arena, first);
-
-        if (has_months && first == g->point && ha_capacity_is_short(first) &&
-            first->pools->n < 2) {
-            words.lead = TEXT("You need %u nodes now", ha_capacity_advised(first)->n);
-        }
-        return words;
+        return ha_capacity_words(arena, first,
+                                 has_months && first == g->point ? " now" : "");
     }
-    const char *when = first != NULL && has_months
-                           ? TEXT(" before month %u", (uint32_t)(first - g->point))
-                           : TEXT(" before you reach %u", most + 1);
+    const char *when =
+        first != NULL && has_months
+            ? TEXT(" before month %u", (uint32_t)(first - g->point))
+            : TEXT(" before you reach %s", ha_tenants_words(arena, s, most + 1));
 
     if (first != NULL && first->pools->n > 1) {
         return ha_order_words(arena, ha_growth_deciding(g), when);
@@ -506,10 +441,11 @@ const char *ha_growth_outlook(struct sim_arena *arena, const struct ha_growth *g
                ? TEXT("At %g%% growth a month the load reaches %u%% in a year, and "
                       "needs %s%s.",
                       100 * g->wish.monthly_frac, last->n_tenants, nodes, caveat)
-               : TEXT("You run %u. At %g%% growth a month you will run %u in a year, "
-                      "and need %s%s.",
-                      g->wish.from, 100 * g->wish.monthly_frac, last->n_tenants, nodes,
-                      caveat);
+               : TEXT(
+                     "At %g%% growth a month you will run %s in a year, and need %s%s.",
+                     100 * g->wish.monthly_frac,
+                     ha_tenants_words(arena, &last->today, last->n_tenants), nodes,
+                     caveat);
 }
 
 const char *ha_growth_ends_words(struct sim_arena *arena, const struct ha_growth *g)
@@ -517,17 +453,17 @@ const char *ha_growth_ends_words(struct sim_arena *arena, const struct ha_growth
     const struct ha_standing *s = &g->point[0].today;
     const enum ha_reserve limit = first_limit(g, ha_capacity_top(g->point));
     const uint32_t most = g->most_tenants[HA_RESERVE_FIT];
-    const char *unit = s->n_wanted > 0 ? "" : "%";
     const char *loss = "";
 
     if (most == 0 || most == HA_MOST_TENANTS) {
         return NULL;
     }
     if (limit != HA_RESERVE_FIT && g->most_tenants[limit] > 0) {
-        loss = TEXT("Above %u%s, %s leaves pods Pending. ", g->most_tenants[limit],
-                    unit, limit_words(arena, g, ha_capacity_top(g->point)));
+        loss = TEXT("Above %s, %s leaves pods Pending. ",
+                    ha_tenants_words(arena, s, g->most_tenants[limit]),
+                    limit_words(arena, g, ha_capacity_top(g->point)));
     }
-    return TEXT("%sAbove %u%s, new %s do not fit%s.", loss, most, unit,
-                s->n_wanted > 0 ? "tenants" : "pods",
+    return TEXT("%sAbove %s, new %s do not fit%s.", loss,
+                ha_tenants_words(arena, s, most), s->n_wanted > 0 ? "ones" : "pods",
                 ha_kept_free_words(arena, s->margin_frac));
 }

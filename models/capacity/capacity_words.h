@@ -25,21 +25,22 @@ struct ha_capacity_words {
 struct ha_capacity_words ha_standing_words(struct sim_arena *arena,
                                            const struct ha_standing *standing);
 
-/* Works like ha_standing_words, but if more nodes would help, `lead` says how many. */
+/* Works like ha_standing_words, but if more nodes would help, `lead` says how many,
+ * and includes `when`, such as " now". */
 struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
-                                           const struct ha_capacity *capacity);
+                                           const struct ha_capacity *capacity,
+                                           const char *when);
 
 /* Says which limit a growing fleet reaches first, and when. */
 struct ha_capacity_words ha_growth_words(struct sim_arena *arena,
                                          const struct ha_growth *growth);
 
-/* Returns a forecast, such as "You run 30. At 8% growth a month you will run 76 in a
- * year, and need 36 nodes." */
+/* Returns a forecast, such as "At 8% growth a month you will run 76 virtual clusters
+ * in a year, and need 36 nodes." */
 const char *ha_growth_outlook(struct sim_arena *arena, const struct ha_growth *growth);
 
-/* Describes the limits of today's nodes, as in "Above 94, a zone outage leaves pods
- * Pending. Above 125, new tenants do not fit." Returns NULL if no load fits at all, or
- * if even HA_MOST_TENANTS tenants fit. */
+/* Says above which loads a failure leaves pods Pending on today's nodes, and new pods
+ * do not fit. Returns NULL if no load fits at all, or if even HA_MOST_TENANTS do. */
 const char *ha_growth_ends_words(struct sim_arena *arena,
                                  const struct ha_growth *growth);
 
@@ -56,29 +57,6 @@ const char *ha_counted(struct sim_arena *arena, uint32_t n, const char *noun);
 const char *ha_guessed_size_words(struct sim_arena *arena,
                                   const struct ha_design *design);
 
-/* Holds a comparison of node types, for the terminal output and for charts. */
-struct ha_type_choice {
-    /* The number of entries in `line`. The current type appears only once, even if the
-     * user has also listed it. */
-    uint32_t n;
-    struct ha_growth_line line[HA_MOST_NODE_SIZES + 1];
-    /* The `point` array of the cheapest type's line, or NULL if there are no prices. */
-    const struct ha_capacity *cheapest;
-    const char *words; /* Sentences that name the cheapest type, or NULL. */
-    /* The cheapest type's name if it costs less than the current type, or else NULL. */
-    const char *winner;
-    bool has_estimate; /* True if the price of some type is only an estimate. */
-    /* True if `words` add a caveat to the type's name, node count and cost. */
-    bool has_caveat;
-};
-
-/* Finds the cheapest node type for the load with index `at`. line[0] has the answers
- * for the current type, and line[k + 1] those for sizes->size[k]. */
-struct ha_type_choice ha_choose_type(struct sim_arena *arena,
-                                     const struct ha_host *host,
-                                     const struct ha_node_sizes *sizes,
-                                     const struct ha_growth_line *line, uint32_t at);
-
 /* Describes a load of n, such as "30 virtual clusters". For a cluster without tenants,
  * n is a percentage, as in "130% of today's load". */
 const char *ha_tenants_words(struct sim_arena *arena,
@@ -89,6 +67,11 @@ const char *ha_tenants_words(struct sim_arena *arena,
 const char *ha_reserve_failure(struct sim_arena *arena,
                                const struct ha_standing *standing,
                                enum ha_reserve reserve);
+
+/* Works like ha_reserve_failure, but names a drain if only that needs the pool's count. */
+const char *ha_limit_failure(struct sim_arena *arena,
+                             const struct ha_capacity *capacity,
+                             enum ha_reserve reserve, uint32_t pool);
 
 /* A reserve as a label: "minimum", "N+1", "zone-tolerant". */
 const char *ha_reserve_name(struct sim_arena *arena, const struct ha_standing *standing,

@@ -21,9 +21,11 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/design/node_edit.h"
 #include "models/drills/drill.h"
 #include "models/fleet/fleet_load.h"
 #include "models/infra/cause_words.h"
+#include "models/scheduler/moved_pods.h"
 #include "sim/memory.h"
 
 #define MOST_PLAYED 200
@@ -220,9 +222,16 @@ static void note_placement(struct ha_fleet_case *c, const struct ha_target *targ
 
     /* No pod requests the margin. */
     ha_tenant_keep_margin(tenant, f->kind[0].state, margin_frac, -1);
-    for (int r = 0; r < HA_SCHED_N_RESOURCES; r++) {
-        c->share[r] = ha_sched_find_share(tenant->sched, f->kind[0].state,
-                                          (enum ha_sched_resource)r);
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        const uint32_t n_counted = !ha_node_is_dedicated(&tenant->design->host.node[n]);
+
+        for (enum ha_sched_resource r = 0; r < HA_SCHED_N_RESOURCES; r++) {
+            const struct ha_sched_share own =
+                ha_sched_share_of(tenant->sched, f->kind[0].state, r, n, n_counted);
+
+            c->share[r].used += own.used;
+            c->share[r].all += own.all;
+        }
     }
     ha_tenant_keep_margin(tenant, f->kind[0].state, margin_frac, 1);
     if (margin_frac > 0) { /* the pods that it keeps out have their requests too */
@@ -270,7 +279,6 @@ int ha_fleet_study(struct ha_fleet_case *c, const struct ha_capacity_request *re
                    struct sim_err *err)
 {
     const struct ha_host *host = &request->target->design.host;
-    struct ha_capacity_request typed = *request;
 
     memset(c, 0, sizeof(*c));
     int rc = ha_capacity_place(&c->fleet, request, request->study->seed, err);
@@ -287,10 +295,9 @@ int ha_fleet_study(struct ha_fleet_case *c, const struct ha_capacity_request *re
         c->zone[z].loss = c->reserves.zone[z];
     }
     try_other_seeds(c, request);
-    typed.compares_types = sizes->n > 0;
     for (uint32_t i = 0; i <= sizes->n && rc == 0; i++) {
         rc = ha_capacity_search(i < sizes->n ? &c->resized[i] : &c->capacity,
-                                &c->fleet.arena, &typed, &c->fleet, &c->reserves,
+                                &c->fleet.arena, request, &c->fleet, &c->reserves,
                                 i < sizes->n ? sizes->size[i].text : NULL, err);
     }
     const struct ha_nodes_needed *advised = ha_capacity_advised(&c->capacity);

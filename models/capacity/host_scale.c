@@ -28,18 +28,6 @@ static int32_t in_zone(const struct ha_pool *p, double (*pick)(double, double))
     return (int32_t)n;
 }
 
-/* The steps that leave pool i one node in each zone. It may lose these too if an
- * earlier pool takes the same pods. */
-static int32_t count_least_steps(const struct ha_pools *all, uint32_t i)
-{
-    int32_t n_kept = in_zone(&all->pool[i], fmax) > 0;
-
-    for (uint32_t k = 0; k < i; k++) {
-        n_kept &= all->pool[k].kind != all->pool[i].kind;
-    }
-    return n_kept - in_zone(&all->pool[i], fmax);
-}
-
 /* whatIf.nodes gives all zones equally many workers. That suits unless the workers are
  * several pools, or an order by pool would then take nodes out of the largest zone.
  * Nor does it suit if addNodes or minNodes names the workers, as these act after it. */
@@ -72,20 +60,28 @@ struct ha_host_scale ha_host_scale_of(struct sim_arena *arena,
         design, all, .sets_workers = !takes_all || can_set_workers(all, design)};
     bool has_pods[HA_MOST_POOLS + 1] = {false};
     bool has_local_data[HA_MOST_POOLS + 1] = {false};
+    uint64_t empty_zones = all->pool->zones;
 
     for (uint32_t n = 0; n < f->n_nodes; n++) {
         const uint32_t i = ha_pools_find(all, &host->node[n]);
 
+        empty_zones &= ~HA_BIT_OF(host->node[n].zone);
         for (uint32_t k = f->first_pod[n]; k < f->first_pod[n + 1]; k++) {
             has_pods[i] = true;
             has_local_data[i] |=
                 f->pod[k].source != NULL && f->pod[k].source->tie == HA_TIED_TO_NODE;
         }
     }
+    s.has_empty_zone = takes_all && empty_zones != 0 &&
+                       ha_yaml_at(design->host_values, "whatIf.zones") == NULL;
     if (s.sets_workers) {
         s.can_grow[0] = true;
         s.n_growing = host->workers.n;
         s.step_nodes = host->workers.n_zones > 0 ? host->workers.n_zones : 1;
+        if (all->n == 1) { /* it also grows into the zones where it has no node yet */
+            s.step_nodes = (uint32_t)__builtin_popcountll(all->pool->zones);
+        }
+        s.n_worker_zones = s.step_nodes;
         s.least_steps[0] =
             s.n_growing > 0 ? -(int32_t)((s.n_growing - 1) / s.step_nodes) : 0;
     }
@@ -99,10 +95,11 @@ struct ha_host_scale ha_host_scale_of(struct sim_arena *arena,
             s.step_nodes += (uint32_t)__builtin_popcountll(p->zones);
             s.n_growing += p->n_nodes;
         }
-        /* A pool of whose load the input says nothing has no known spare nodes. */
+        /* A pool of whose load the input says nothing has no known spare nodes.
+         * Any other keeps a node in each zone. */
         if (s.can_grow[i] && !has_local_data[i] &&
             (host->has_usage || p->node->is_usable)) {
-            s.least_steps[i] = count_least_steps(all, i);
+            s.least_steps[i] = in_zone(p, fmax) > 0 ? 1 - in_zone(p, fmax) : 0;
         }
     }
     SIM_CHECK(s.step_nodes > 0);
@@ -119,13 +116,17 @@ struct ha_settings ha_host_scale_settings(struct sim_arena *arena,
                                           const int32_t *steps, const char *type)
 {
     const struct ha_host *host = &s->design->host;
-    const double each = host->workers.n / fmax(host->workers.n_zones, 1);
+    const double each = host->workers.n / fmax(s->n_worker_zones, 1);
     struct ha_settings settings = {
-        0, sim_arena_calloc(arena, s->pools->n + 3, sizeof(char *))};
+        0, sim_arena_calloc(arena, s->pools->n + 4, sizeof(char *))};
 
     /* Zones that differ today become equal. */
     const double n_nodes = steps[0] + (steps[0] > 0 ? floor(each) : ceil(each));
 
+    /* Other commands know only the zones that have nodes today. */
+    if (steps[0] > 0 && s->has_empty_zone) {
+        SET("host.whatIf.zones=%u", host->n_zones);
+    }
     if (s->sets_workers && steps[0] != 0) {
         SET("host.whatIf.nodes=%.0f", n_nodes);
     }

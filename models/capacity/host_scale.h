@@ -28,6 +28,9 @@ struct ha_host_scale {
     /* True if the first pool is resized with whatIf.nodes instead of
      * whatIf.addNodes. */
     bool sets_workers;
+    bool
+        has_empty_zone; /* True if the first pool can grow into a zone without nodes. */
+    uint32_t n_worker_zones; /* The zones in which whatIf.nodes sets the workers. */
 };
 
 /* Returns how far the pools can be resized in the cluster that runs `fleet`. If

@@ -41,7 +41,8 @@ static uint64_t kind_of(const struct ha_host_node *node)
 
 static bool is_for_sale(const struct ha_host_node *node)
 {
-    return node->is_worker || !ha_node_is_control_plane(node->object);
+    return node->is_worker ||
+           !(ha_node_is_control_plane(node->object) || ha_node_is_dedicated(node));
 }
 
 uint32_t ha_pools_find(const struct ha_pools *pools, const struct ha_host_node *node)
@@ -62,6 +63,7 @@ static void count_node(struct ha_pool *p, const struct ha_host *host, uint32_t n
 {
     const struct ha_host_node *node = ha_host_node_at(host, n);
 
+    p->is_spot = (p->is_spot || p->zones == 0) && ha_kube_is_spot(node->object);
     p->zones |= HA_BIT_OF(node->zone);
     if (strcmp(p->type, ha_node_type(node->object)) != 0) {
         p->type = "mixed";
@@ -164,6 +166,8 @@ const struct ha_pools *ha_pools_of(struct sim_arena *arena,
     qsort(all->pool, all->n, sizeof(*all->pool), by_preference);
     for (struct ha_pool *p = all->pool; p < all->pool + all->n; p++) {
         relate(all, (uint32_t)(p - all->pool));
+        p->n_least = (uint32_t)strtoul(
+            ha_node_label(p->node->object, HA_MIN_SIZE_LABEL), NULL, 10);
         p->has_autoscaler = p->n_most > p->n_nodes || states_maximum(design, p);
     }
     return all;
@@ -197,10 +201,7 @@ static struct ha_pool_amounts add_up(const struct ha_fleet *f, const uint32_t *l
 
         for (uint32_t i = f->first_pod[n]; i < f->first_pod[n + 1] && share.all > 0;
              i++) {
-            const struct ha_sched_load *l = f->pod[i].load;
-
-            room += (double)(int64_t[]){l->amount[1], l->amount[2], l->amount[0],
-                                        l->volumes}[r];
+            room += (double)ha_sched_load_amount(f->pod[i].load, r);
         }
         sum.allocatable += (double)share.all;
         sum.requested += room;

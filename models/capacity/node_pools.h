@@ -33,6 +33,8 @@ struct ha_pool {
     /* The number of today's nodes plus all that an autoscaler may add. */
     uint32_t n_most;
     bool has_autoscaler;
+    uint32_t n_least; /* The minimum that the input declares for the pool, or 0. */
+    bool is_spot;     /* True if all of its nodes are spot nodes. */
     /* Some clusters have an identical pool in each zone. Such pools are sized together,
      * and this is the index of the first one, their "leader". Any other pool has its
      * own index here. */
@@ -53,7 +55,7 @@ const struct ha_pools *ha_pools_of(struct sim_arena *arena,
  * that a whatIf setting has added. */
 uint32_t ha_pools_find(const struct ha_pools *pools, const struct ha_host_node *node);
 
-/* One resource of a pool, in millicores, bytes, pods or volumes. */
+/* One resource of a pool, in millicores, bytes, pods, volumes or GPUs. */
 struct ha_pool_amounts {
     double allocatable;
     /* The amount requested by pods that never move, such as those of DaemonSets. */

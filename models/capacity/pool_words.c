@@ -12,6 +12,7 @@
 #include "models/design/node_edit.h"
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
+#include "sim/check.h"
 
 #define MOST_ORDERED 3 /* pools that the first line names; the table has all */
 
@@ -61,7 +62,7 @@ static const char *lack_words(struct sim_arena *arena, const struct ha_capacity 
                               uint32_t i)
 {
     const enum ha_reserve r = first_lack(c, i);
-    const char *short_of = c->pool_short_of[c->pools->pool[i].leader];
+    const char *short_of = c->limit[r][c->pools->pool[i].leader].short_of;
 
     if (c->pools->pool[i].n_nodes == 0) {
         return "has no node for its pods";
@@ -69,9 +70,7 @@ static const char *lack_words(struct sim_arena *arena, const struct ha_capacity 
     if (short_of == NULL || strcmp(short_of, HA_SHORT_OF_MATCHES) == 0) {
         short_of = "nodes";
     }
-    const char *failure = r == HA_RESERVE_NODE && c->today.is_for_drain
-                              ? "a node drain"
-                              : ha_reserve_failure(arena, &c->today, r);
+    const char *failure = ha_limit_failure(arena, c, r, i);
 
     return TEXT("runs out of %s %s%s", ha_shortage_words(short_of),
                 r == HA_RESERVE_FIT ? "even without a failure" : TEXT("in %s", failure),
@@ -85,13 +84,18 @@ struct ha_capacity_words ha_order_words(struct sim_arena *arena,
     const char *list = NULL;
     uint32_t n_left = c->order.n - c->today.n_nodes;
     uint32_t n_pools = 0;
-    uint32_t worst = 0;
+    uint32_t worst = 0;  /* the pool that runs out in the smallest event */
+    uint32_t setter = 0; /* the pool whose count is set by the largest event */
 
     for (uint32_t i = 0; i < c->pools->n; i++) {
         const uint32_t n = ha_capacity_added(c, i);
 
         if (n == 0) {
             continue;
+        }
+        if (n_pools == 0 ||
+            ha_capacity_setting(c, i) > ha_capacity_setting(c, setter)) {
+            setter = i;
         }
         if (n_pools++ == 0 || first_lack(c, i) < first_lack(c, worst)) {
             worst = i;
@@ -105,13 +109,9 @@ struct ha_capacity_words ha_order_words(struct sim_arena *arena,
     if (n_pools > MOST_ORDERED || list == NULL) {
         list = TEXT("%u nodes to %u pools", c->order.n - c->today.n_nodes, n_pools);
     }
-    /* The order is for the largest reserve, although a smaller one may fail first. */
-    if (*when == '\0' &&
-        c->needed[first_lack(c, worst)].n < ha_capacity_advised(c)->n &&
-        (n_pools > 1 ||
-         c->needed[first_lack(c, worst)].steps[worst] < c->order.steps[worst])) {
-        when =
-            TEXT(" for %s", ha_reserve_failure(arena, &c->today, ha_capacity_top(c)));
+    if (ha_capacity_setting(c, setter) > first_lack(c, worst)) {
+        when = TEXT("%s to cover %s", when,
+                    ha_limit_failure(arena, c, ha_capacity_setting(c, setter), setter));
     }
     return (struct ha_capacity_words){
         false,
@@ -121,17 +121,20 @@ struct ha_capacity_words ha_order_words(struct sim_arena *arena,
              n_pools > 1 ? NAME(c, worst) : "it", lack_words(arena, c, worst))};
 }
 
-const char *ha_resized_words(struct sim_arena *arena, const struct ha_capacity *c,
+const char *ha_resized_words(struct sim_arena *arena, const struct ha_pools *today,
+                             const struct ha_capacity *c,
                              const struct ha_nodes_needed *size, int sign)
 {
     const char *list = NULL;
 
-    for (uint32_t i = 0; i < c->pools->n && size->n > 0 && c->pools->n > 1; i++) {
-        const uint32_t from = c->pools->pool[i].n_nodes;
-        const uint32_t to = size->pool[i].n_nodes;
+    for (const struct ha_pool *p = today->pool;
+         p < today->pool + today->n && size->n > 0; p++) {
+        const uint32_t i = ha_pools_find(c->pools, p->node);
+        const uint32_t to = i < c->pools->n ? size->pool[i].n_nodes : 0;
 
-        if ((to > from && sign >= 0) || (to < from && sign <= 0)) {
-            append(arena, &list, ", ", TEXT("%s from %u to %u", NAME(c, i), from, to));
+        if ((to > p->n_nodes && sign >= 0) || (to < p->n_nodes && sign <= 0)) {
+            append(arena, &list, ", ",
+                   TEXT("%s from %u to %u", ha_pool_name(arena, p), p->n_nodes, to));
         }
     }
     return list;
@@ -197,23 +200,27 @@ static bool is_autoscaled(const struct ha_capacity *c, uint32_t pool, enum ha_re
     return c->needed[r].n > 0 && c->needed[r].pool[pool].is_autoscaled[r];
 }
 
+void ha_pool_note(struct ha_pool_notes *notes, const char *label, const char *text)
+{
+    SIM_CHECK(notes->n < sizeof(notes->note) / sizeof(*notes->note));
+    notes->note[notes->n].label = label;
+    notes->note[notes->n].text = text;
+    notes->n += text != NULL;
+}
+
 static void add_note(struct ha_pool_notes *notes, struct sim_arena *arena,
                      const char *label, const char *before, const char *text,
                      const char *after)
 {
-    if (text != NULL) {
-        notes->note[notes->n].label = label;
-        notes->note[notes->n++].text = TEXT("%s%s%s", before, text, after);
-    }
+    ha_pool_note(notes, label,
+                 text != NULL ? TEXT("%s%s%s", before, text, after) : NULL);
 }
 
 struct ha_pool_notes ha_pool_notes(struct sim_arena *arena, const struct ha_capacity *c,
-                                   const struct ha_growth *g, bool has_saving)
+                                   const struct ha_growth *g)
 {
     const struct ha_capacity *load = g != NULL ? g->point : c;
     const uint32_t n = g != NULL ? g->n_points : 1;
-    const struct ha_nodes_needed *least = ha_capacity_advised(c);
-    const double saved_usd = c->order.usd_month - least->usd_month;
     const char *autoscaled = NULL;
     const char *chosen = NULL;
     bool is_node_only = true;
@@ -247,11 +254,6 @@ struct ha_pool_notes ha_pool_notes(struct sim_arena *arena, const struct ha_capa
     if (ha_capacity_is_short(load)) { /* otherwise this is the first line */
         add_note(&out, arena, "Zones", "Even with more nodes, ",
                  ha_stranded_words(arena, c), "");
-    }
-    if (has_saving && g == NULL && least->is_tolerant == c->order.is_tolerant) {
-        add_note(&out, arena, "Saving", "For this load, you could shrink ",
-                 ha_resized_words(arena, c, least, -1),
-                 saved_usd > 0 ? TEXT(" (-%s/mo).", ha_money(saved_usd).s) : ".");
     }
     return out;
 }

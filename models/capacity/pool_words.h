@@ -16,10 +16,11 @@ struct ha_capacity_words ha_order_words(struct sim_arena *arena,
                                         const struct ha_capacity *capacity,
                                         const char *when);
 
-/* Lists the pools whose node counts in `size` differ from today's, as in "apps from 6
- * to 3, search from 3 to 6". A `sign` of 1 lists only the pools that grow, and -1 only
- * those that shrink. Returns NULL if there are none. */
-const char *ha_resized_words(struct sim_arena *arena,
+/* Lists the pools whose node counts in `size`, which belongs to `capacity`, differ from
+ * those in `today`, as in "apps from 6 to 3, search from 3 to 6". A `sign` of 1 lists
+ * only the pools that grow, and -1 only those that shrink. Returns NULL if there are
+ * none. */
+const char *ha_resized_words(struct sim_arena *arena, const struct ha_pools *today,
                              const struct ha_capacity *capacity,
                              const struct ha_nodes_needed *size, int sign);
 
@@ -37,15 +38,17 @@ struct ha_pool_notes {
     uint32_t n;
     struct {
         const char *label, *text;
-    } note[5];
+    } note[12];
 };
+
+/* Appends a note, unless its text is NULL. */
+void ha_pool_note(struct ha_pool_notes *notes, const char *label, const char *text);
 
 /* Returns the notes for one load or, if `growth` is not NULL, for all its loads. The
  * notes name autoscaler maxima that are too low, node counts that rely on the
- * autoscaler, the pool that nines chose to grow, and pools in a single zone. If
- * `has_saving` is set, they also name spare nodes. */
+ * autoscaler, the pool that nines chose to grow, and pools in a single zone. */
 struct ha_pool_notes ha_pool_notes(struct sim_arena *arena,
                                    const struct ha_capacity *capacity,
-                                   const struct ha_growth *growth, bool has_saving);
+                                   const struct ha_growth *growth);
 
 #endif

@@ -165,6 +165,7 @@ struct ha_host {
     /* A map whose keys name the nodes at whose addresses clients reach the design; or
      * NULL (readers/entrance.c). */
     const struct ha_yaml *entrance;
+    const struct ha_yaml *listed_nodes; /* the Node objects in the order of the input */
     bool is_reshaped; /* by a what-if: then groups are not the pools of the file */
     const struct ha_intern
         *removed; /* then the names of the nodes and zones that went */

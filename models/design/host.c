@@ -27,6 +27,7 @@
 #include "models/design/listed_pods.h"
 #include "models/design/disks.h"
 #include "models/design/fields.h"
+#include "models/design/object_order.h"
 #include "models/text/suggest.h"
 #include "models/text/units.h"
 #include "models/text/yaml.h"
@@ -506,10 +507,16 @@ int ha_host_read(struct sim_arena *arena, const struct ha_yaml *tree,
                  const struct ha_cluster_objects *objects, const char *catalog_name,
                  struct ha_host *out, struct sim_err *err)
 {
+    struct ha_cluster_objects ordered = *objects;
     struct ha_host_reader r = {
-        .in = {arena, err, 0}, .tree = tree, .objects = objects, .out = out};
+        .in = {arena, err, 0}, .tree = tree, .objects = &ordered, .out = out};
     int code;
 
+    out->listed_nodes = objects->nodes;
+    if (objects->is_by_name && objects->equal == NULL) {
+        ordered.nodes = ha_objects_by_name(arena, objects->nodes);
+        ordered.pods = ha_objects_by_name(arena, objects->pods);
+    }
     r.provider = provider_of(tree, catalog_name);
     code = read_version(&r);
     if (code != 0) {

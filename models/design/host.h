@@ -21,6 +21,7 @@ struct ha_cluster_objects {
     const struct ha_host *equal; /* a host with equal nodes, read before; or NULL */
     const struct ha_yaml *all;   /* list: every object of the input; or NULL */
     bool has_manifests;          /* `specs` has all workloads of the input */
+    bool is_by_name; /* Nodes and Pods are read in the order of their names. */
 };
 
 struct ha_provider {
@@ -124,6 +125,15 @@ void ha_host_add_load(struct sim_arena *arena, struct ha_host *host,
  * "overhead": the part of these two that never moves, such as pods of DaemonSets. */
 struct ha_node_usage ha_host_node_amounts(const struct ha_host_node *node,
                                           const char *key);
+
+/* What pods request of a node today, without DaemonSets and without any fleet. */
+struct ha_node_usage ha_host_node_load(struct ha_host_node node);
+
+/* Two more maps in a Node's status. The scheduler takes their amounts from what is
+ * allocatable: the devices of other running Pods, and the requests of the DaemonSets
+ * that nines assumes. */
+#define HA_HELD_DEVICES    "heldDevices"
+#define HA_HELD_BY_DAEMONS "assumedDaemonSets"
 
 /* The requests of the workloads of one virtual cluster; pods: 0 when not given. */
 struct ha_node_usage ha_host_tenant_workload(const struct ha_design *design);

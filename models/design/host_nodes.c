@@ -499,6 +499,7 @@ static int read_object(struct ha_host_reader *r, const struct ha_yaml *object)
         return code;
     }
     node.zone = (uint32_t)ha_host_find_zone(r->out, zone_name);
+    ha_node_cordon_if_leaving(r->in.arena, &node);
     finish_node(r, NULL, &node);
     return add_node(r, &node, object);
 }

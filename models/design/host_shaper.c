@@ -307,7 +307,10 @@ static void write_group(struct ha_shaper *s, const struct ha_node_row *first)
 {
     struct ha_host *host = s->host;
     const struct ha_row_group *group = &s->group[first->node.group];
-    const uint32_t n = group->max - group->count + ha_host_surges(host, group->count);
+    /* An empty group keeps one spare, as the pattern for new nodes. */
+    const uint32_t n = group->max == 0 ? 1
+                                       : group->max - group->count +
+                                             ha_host_surges(host, group->count);
     struct ha_host_node spare = first->node;
 
     SIM_CHECK(group->max >= group->count);
@@ -368,7 +371,7 @@ static void write_host(struct ha_shaper *s)
     for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
         const uint32_t group = row->node.group;
 
-        if (group != 0 && s->group[group].max > 0 &&
+        if (group != 0 && row->node.zone < host->n_zones &&
             (row == s->row || row[-1].node.group != group)) {
             write_group(s, row);
         }

@@ -55,6 +55,11 @@ static const struct ha_yaml *with_amounts(struct sim_arena *arena,
     return node.object;
 }
 
+/* EKS runs two DaemonSets on each node. aws-node has two containers that request 25m
+ * each (aws/amazon-vpc-cni-k8s, aws-k8s-cni.yaml), and the add-on kube-proxy requests
+ * 100m. Neither requests memory. */
+static const struct ha_node_usage eks_daemonsets = {{150, 0, 2}};
+
 /* ---- usage: ---- */
 
 /* One share stands for CPU and memory. */
@@ -79,6 +84,10 @@ const struct ha_yaml *ha_host_with_usage(struct ha_host_reader *r,
     struct ha_node_usage used = {{0}};
     bool is_empty = true;
 
+    if (ha_yaml_is_null(usage) && ha_yaml_count(r->objects->pods) == 0 &&
+        strcmp(ha_node_label(object, HA_DAEMONSETS_LABEL), "eks") == 0) {
+        return with_amounts(r->in.arena, object, HA_HELD_BY_DAEMONS, &eks_daemonsets);
+    }
     r->out->has_usage = r->out->has_usage || !ha_yaml_is_null(usage);
     for (int k = 0; k < N_RESOURCES && !ha_yaml_is_null(usage); k++) {
         const struct ha_yaml *amount = amount_in(usage, resources[k]);
@@ -257,6 +266,19 @@ struct ha_node_usage ha_host_node_amounts(const struct ha_host_node *node,
                                           const char *key)
 {
     return read_all(ha_yaml_get(ha_yaml_get(node->object, "status"), key));
+}
+
+struct ha_node_usage ha_host_node_load(struct ha_host_node node)
+{
+    node.object = node.bare != NULL ? node.bare : node.object;
+    const struct ha_node_usage overhead = ha_host_node_amounts(&node, "overhead");
+    struct ha_node_usage usage = ha_host_node_amounts(
+        &node, ha_yaml_at(node.object, "status.usedNow") != NULL ? "usedNow" : "used");
+
+    for (int r = 0; r < HA_HOST_RESOURCES; r++) {
+        usage.amount[r] -= overhead.amount[r];
+    }
+    return usage;
 }
 
 void ha_host_add_usage(struct sim_arena *arena, struct ha_host *host,

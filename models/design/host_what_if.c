@@ -8,7 +8,8 @@
  * (host_workers.c), and none changes the load (host_shaper.c). They apply in this
  * order:
  *
- *   zones      drops the last zones, or copies the first one that has workers
+ *   zones      drops the last zones, or copies the first one that has workers, with
+ *              each pool that spans the workers' zones
  *   nodes      in each zone, removes the emptiest workers, or adds empty ones like the
  *              commonest
  *   maxNodes   in each zone, lets an autoscaler add nodes like the commonest
@@ -66,9 +67,11 @@ static void drop_zones(struct ha_shaper *s, uint32_t n_zones)
     }
 }
 
-/* Appends a zone, with a copy of each usable node and group of the zone `like`. Only
- * the first `n_given` rows are the user's. */
-static void add_zone(struct ha_shaper *s, uint32_t like, uint32_t n_given)
+/* Appends a zone, with a copy of the nodes and groups of the zone `like` that the design
+ * can use, or whose set has all the workers' zones. `zones_of` has a bit for each zone
+ * of each set. Only the first `n_given` rows are the user's. */
+static void add_zone(struct ha_shaper *s, uint32_t like, uint32_t n_given,
+                     const uint64_t *zones_of)
 {
     struct ha_host *host = s->host;
     const uint32_t zone = host->n_zones;
@@ -85,9 +88,12 @@ static void add_zone(struct ha_shaper *s, uint32_t like, uint32_t n_given)
     for (struct ha_node_row *row = s->row; row < s->row + n_given && s->r->in.code == 0;
          row++) {
         const uint32_t group = row->node.group;
+        const bool spans_zones = (zones_of[0] & ~zones_of[row->set]) == 0 &&
+                                 !ha_is_true_at(row->node.object, "spec.unschedulable");
 
         /* A new zone brings no server, unless the servers are the workers. */
-        if (row->node.zone != like || !row->node.is_usable ||
+        if (row->node.zone != like || !(row->node.is_usable || spans_zones) ||
+            ha_node_is_dedicated(&row->node) ||
             (!row->node.is_worker && ha_node_is_control_plane(row->node.object))) {
             continue;
         }
@@ -105,15 +111,17 @@ static void set_zones(struct ha_shaper *s, uint32_t n_zones)
 {
     const uint32_t n_given = s->n_rows;
     uint32_t first = UINT32_MAX; /* of the zones with workers */
+    uint64_t *zones_of = sim_arena_calloc(s->arena, s->n_sets, sizeof(*zones_of));
 
     for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
+        zones_of[row->set] |= UINT64_C(1) << row->node.zone;
         if (is_present_worker(row) && row->node.zone < first) {
             first = row->node.zone;
         }
     }
     drop_zones(s, n_zones);
     while (s->host->n_zones < n_zones && s->r->in.code == 0) {
-        add_zone(s, first, n_given);
+        add_zone(s, first, n_given, zones_of);
     }
 }
 

@@ -218,3 +218,10 @@ int64_t ha_allocatable(const char *provider, const char *resource, int64_t amoun
     kept += strcmp(resource, "ephemeral-storage") == 0 ? amount / 10 : 0;
     return amount > kept ? amount - kept : 0;
 }
+
+bool ha_is_gpu(const char *resource)
+{
+    return resource != NULL && (fnmatch("*/gpu", resource, 0) == 0 ||
+                                fnmatch("*/gpu.shared", resource, 0) == 0 ||
+                                fnmatch("nvidia.com/mig-*", resource, 0) == 0);
+}

@@ -36,4 +36,8 @@ int64_t ha_real_memory(const char *provider, int64_t advertised_bytes);
 int64_t ha_allocatable(const char *provider, const char *resource, int64_t amount,
                        int64_t pods);
 
+/* Returns true if an extended resource, such as amd.com/gpu, counts GPUs or slices of
+ * one. `resource` may be NULL. */
+bool ha_is_gpu(const char *resource);
+
 #endif

@@ -39,7 +39,6 @@ struct lister {
     struct ha_spec_reach *reach;  /* by `reaches` */
     bool *needs_control_plane;    /* by `reaches` */
     bool *is_resized;             /* by node */
-    const int64_t **device;       /* by `groups` */
 };
 
 static uint64_t id_of(const char *space, const char *name)
@@ -181,38 +180,21 @@ static const char *find_device(const struct ha_yaml *spec, int64_t *port)
         }
         for (uint32_t i = 0;
              asked != NULL && asked->kind == HA_YAML_MAP && i < asked->n; i++) {
-            device = strchr(asked->entry[i].key, '/') ? asked->entry[i].key : device;
+            const char *key = asked->entry[i].key;
+
+            if (strchr(key, '/') != NULL && !ha_is_gpu(device)) {
+                device = key;
+            }
         }
     }
     return device;
 }
 
-/* Notes how many of a pod's kind of device each node has. */
-static void count_devices(struct lister *l, struct ha_peer_rules *out)
-{
-    const uint32_t n_all = l->host->n_nodes + l->host->n_spares;
-    const uint32_t at = out->group - 1;
-
-    if (l->device[at] == NULL) {
-        int64_t *n_devices = sim_arena_calloc(l->arena, n_all, sizeof(*n_devices));
-
-        for (uint32_t n = 0; n < n_all; n++) {
-            const struct ha_yaml *node = ha_host_node_at(l->host, n)->object;
-
-            (void)ha_yaml_int(
-                ha_yaml_get(ha_yaml_at(node, "status.allocatable"), out->device_name),
-                &n_devices[n]);
-        }
-        l->device[at] = n_devices;
-    }
-    out->device = l->device[at];
-}
-
-/* Reads the rules among a pod and its peers. A pod has one group of peers, so a device
- * takes the place of other rules. Returns whether a required rule is left out. */
+/* Reads a pod's device, and the rules among the pod and its peers. Returns whether a required rule is left out. */
 static bool read_peers(struct lister *l, const struct ha_yaml *pod,
-                       struct ha_peer_rules *out)
+                       struct ha_other_pod *p)
 {
+    struct ha_peer_rules *out = &p->peers;
     const struct ha_yaml *spec = ha_yaml_get(pod, "spec");
     const struct ha_yaml *apart =
         ha_yaml_at(spec, "affinity.podAntiAffinity." REQUIRED);
@@ -230,10 +212,8 @@ static bool read_peers(struct lister *l, const struct ha_yaml *pod,
                            out->node_skew > 0 || out->zone_skew > 0;
 
     if (device != NULL && ha_pod_limit(spec, device) > 0) {
-        *out = (struct ha_peer_rules){.n_devices = ha_pod_limit(spec, device),
-                                      .device_name = device,
-                                      .group = 1 + ha_intern_text(&l->groups, device)};
-        return is_unread || has_rules;
+        p->device = device;
+        p->n_devices = ha_pod_limit(spec, device);
     }
     if (has_rules) {
         const uint64_t key[] = {id_of(ha_yaml_text_at(pod, "metadata.namespace"), ""),
@@ -300,9 +280,6 @@ static void locate(struct lister *l, struct ha_other_pod *p)
     p->zone = p->node >= 0 ? (int32_t)l->host->node[p->node].zone
                            : former_zone(l, p->node_name);
     p->is_displaced = p->node >= 0 && l->is_resized[p->node];
-    if (p->peers.device_name != NULL) {
-        count_devices(l, &p->peers);
-    }
 }
 
 void ha_other_pods_locate(struct ha_other_pods *pods, struct sim_arena *arena,
@@ -313,7 +290,6 @@ void ha_other_pods_locate(struct ha_other_pods *pods, struct sim_arena *arena,
     ha_intern_init(&l.nodes, arena);
     l.reach = sim_arena_calloc(arena, pods->n + 1, sizeof(*l.reach));
     l.needs_control_plane = sim_arena_calloc(arena, pods->n + 1, sizeof(bool));
-    l.device = sim_arena_calloc(arena, pods->n_groups + 1, sizeof(void *));
     l.is_resized = sim_arena_calloc(arena, host->n_nodes, sizeof(bool));
     for (uint32_t i = 0; i < host->n_nodes; i++) {
         const char *name = host->node[i].name;
@@ -381,7 +357,7 @@ const struct ha_other_pods *ha_other_pods_read(struct ha_host_reader *r)
                 out->pod[out->n].is_pending = true;
                 out->n_strays++;
             }
-            out->n_unread += read_peers(&l, pod, &out->pod[out->n++].peers);
+            out->n_unread += read_peers(&l, pod, &out->pod[out->n++]);
         }
     }
     out->n_groups = l.groups.n;

@@ -12,16 +12,13 @@
 /* What a volume or a selector of nodes ties a pod to. */
 enum ha_tie { HA_UNTIED, HA_TIED_TO_ZONE, HA_TIED_TO_NODE };
 
-/* Required rules among the pods of one workload, or among the users of one device. */
+/* Required rules among the pods of one workload. */
 struct ha_peer_rules {
     uint32_t group;                /* from 1 on; 0: there are none */
     uint32_t node_skew, zone_skew; /* 0: no such constraint */
     bool is_one_per_node, is_one_per_zone;
     bool has_host_port;    /* one reason for is_one_per_node */
     bool skips_lost_zones; /* nodeTaintsPolicy: Honor */
-    int64_t n_devices;     /* that the pod requests */
-    const char *device_name;
-    const int64_t *device; /* how many each node and spare has; or NULL */
 };
 
 /* A Pod that belongs to the load of the host. */
@@ -31,6 +28,8 @@ struct ha_other_pod {
     uint32_t rules; /* equal for pods with equal selectors and tolerations */
     const char *node_name;
     struct ha_node_usage asked; /* its requests */
+    const char *device; /* its GPUs, or else another extended resource; or NULL */
+    int64_t n_devices;
     int32_t node, zone; /* negative: a what-if removed it, or the pod is Pending */
     uint32_t tenant;    /* its virtual cluster, from 1 on; or 0 */
     bool is_workload;   /* of that virtual cluster, and no part of it */

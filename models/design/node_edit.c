@@ -70,7 +70,8 @@ const char *ha_node_pool_label(const struct ha_yaml *object)
     static const char *const labels[] = {
         "eks.amazonaws.com/nodegroup",    "cloud.google.com/gke-nodepool",
         "kubernetes.azure.com/agentpool", "agentpool",
-        "karpenter.sh/nodepool",          "kops.k8s.io/instancegroup"};
+        "karpenter.sh/nodepool",          "kops.k8s.io/instancegroup",
+        "alpha.eksctl.io/nodegroup-name"};
 
     for (size_t i = 0; i < sizeof(labels) / sizeof(labels[0]); i++) {
         if (*ha_node_label(object, labels[i]) != '\0') {
@@ -93,6 +94,11 @@ bool ha_node_is_control_plane(const struct ha_yaml *object)
 
     return ha_yaml_get(labels, HA_CONTROL_PLANE_LABEL) != NULL ||
            ha_yaml_get(labels, HA_MASTER_LABEL) != NULL;
+}
+
+bool ha_node_is_dedicated(const struct ha_host_node *node)
+{
+    return !node->is_worker && *ha_node_label(node->object, HA_DEDICATED_LABEL) != '\0';
 }
 
 bool ha_node_is_karpenters(const struct ha_yaml *object)
@@ -251,24 +257,66 @@ static void set_known_label(struct sim_arena *arena, struct ha_host_node *node,
     }
 }
 
-bool ha_node_make_ready(struct sim_arena *arena, struct ha_host_node *node)
+/* If a node has one of the taints in `signs`, removes all those in `dropped`, and
+ * returns true. */
+static bool drop_taints(struct sim_arena *arena, struct ha_host_node *node,
+                        const char *signs, const char *dropped)
 {
     const struct ha_yaml *taints = ha_yaml_at(node->object, "spec.taints");
     struct ha_yaml *kept = ha_yaml_new_list(arena);
-    bool is_down = false;
+    bool has_sign = false;
 
     for (uint32_t i = 0; i < ha_yaml_count(taints); i++) {
         const char *key = ha_yaml_text_at(taints->item[i], "key");
 
-        is_down |= ha_is_among(key, DOWN_TAINTS);
-        if (!ha_is_among(key, DOWN_TAINTS "|" SYMPTOM_TAINTS)) {
+        has_sign |= ha_is_among(key, signs);
+        if (!ha_is_among(key, dropped)) {
             ha_yaml_append(arena, kept, taints->item[i]);
         }
     }
-    if (is_down) {
+    if (has_sign) {
         ha_yaml_set(arena, open_part(arena, node, "spec"), "taints", kept);
     }
-    return is_down;
+    return has_sign;
+}
+
+bool ha_node_make_ready(struct sim_arena *arena, struct ha_host_node *node)
+{
+    return drop_taints(arena, node, DOWN_TAINTS, DOWN_TAINTS "|" SYMPTOM_TAINTS);
+}
+
+void ha_node_cordon_if_leaving(struct sim_arena *arena, struct ha_host_node *node)
+{
+    if (drop_taints(arena, node, HA_REMOVAL_TAINTS, HA_REMOVAL_TAINTS)) {
+        ha_tree_set_plain(arena, open_part(arena, node, "spec"), "unschedulable",
+                          "true");
+    }
+}
+
+int64_t ha_node_devices(const struct ha_host_node *node, const char *key,
+                        const char *device)
+{
+    const struct ha_yaml *map = ha_yaml_get(ha_yaml_get(node->object, "status"), key);
+    int64_t n = 0;
+
+    if (device != NULL) {
+        (void)ha_units_read_bytes(ha_yaml_text(ha_yaml_get(map, device), "0"), &n);
+    }
+    return n;
+}
+
+bool ha_node_hold_devices(struct sim_arena *arena, struct ha_host_node *node,
+                          const char *device, int64_t n)
+{
+    const int64_t held = ha_node_devices(node, HA_HELD_DEVICES, device);
+
+    if (n > ha_node_devices(node, "allocatable", device) - held) {
+        return false;
+    }
+    ha_tree_set_text(
+        arena, open_map(arena, open_part(arena, node, "status"), HA_HELD_DEVICES, ""),
+        device, sim_arena_printf(arena, "%lld", (long long)held + n));
+    return true;
 }
 
 void ha_node_set_name(struct sim_arena *arena, struct ha_host_node *node,
@@ -340,8 +388,7 @@ void ha_node_leave_out_kernel(struct sim_arena *arena, const struct ha_yaml *obj
     }
 }
 
-/* A Node that lacks a capacity has at least what is allocatable. */
-static struct ha_node_usage capacity_of(const struct ha_host_node *node)
+struct ha_node_usage ha_node_capacity(const struct ha_host_node *node)
 {
     const bool has_capacity = ha_yaml_at(node->object, "status.capacity") != NULL;
 
@@ -353,7 +400,7 @@ static struct ha_node_usage capacity_of(const struct ha_host_node *node)
 static void set_capacity(struct sim_arena *arena, struct ha_host_node *node,
                          const struct ha_provider *provider, struct ha_node_usage size)
 {
-    const struct ha_node_usage old = capacity_of(node);
+    const struct ha_node_usage old = ha_node_capacity(node);
     const struct ha_node_usage old_room = ha_host_node_amounts(node, "allocatable");
     struct ha_node_usage room = size;
 
@@ -375,7 +422,7 @@ static void set_capacity(struct sim_arena *arena, struct ha_host_node *node,
 void ha_node_set_max_pods(struct sim_arena *arena, struct ha_host_node *node,
                           const struct ha_provider *provider, int64_t n_pods)
 {
-    struct ha_node_usage size = capacity_of(node);
+    struct ha_node_usage size = ha_node_capacity(node);
 
     size.amount[2] = n_pods;
     set_capacity(arena, node, provider, size);
@@ -389,7 +436,8 @@ static int64_t memory_as(const struct ha_host_node *node,
     struct ha_instance_type own;
 
     if (ha_instance_type_find(ha_node_type(node->object), &own)) {
-        const double ratio = (double)capacity_of(node).amount[1] / (double)own.bytes;
+        const double ratio =
+            (double)ha_node_capacity(node).amount[1] / (double)own.bytes;
 
         if (ratio >= LEAST_REAL_MEMORY && ratio <= 1) {
             return llround(ratio * (double)type->bytes);
@@ -464,7 +512,7 @@ bool ha_node_set_type(struct sim_arena *arena, struct ha_host_node *node,
                       const struct ha_provider *provider,
                       const struct ha_instance_type *type)
 {
-    const struct ha_node_usage old = capacity_of(node);
+    const struct ha_node_usage old = ha_node_capacity(node);
     /* A plain size is the present one if it equals the real or the advertised size. */
     const bool is_new =
         type->provider != NULL

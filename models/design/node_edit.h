@@ -39,6 +39,27 @@ bool ha_node_is_karpenters(const struct ha_yaml *object);
  * false, and changes nothing, if the node is Ready. */
 bool ha_node_make_ready(struct sim_arena *arena, struct ha_host_node *node);
 
+/* An autoscaler puts one of these taints on a node that it is about to remove. Sources:
+ * Cluster Autoscaler, utils/taints; Karpenter's documentation, "Disruption". */
+#define HA_REMOVAL_TAINTS                                                              \
+    "ToBeDeletedByClusterAutoscaler|karpenter.sh/disrupted|karpenter.sh/disruption"
+
+/* Replaces such a taint by a cordon, so that it does not set the node apart from its
+ * pool. */
+void ha_node_cordon_if_leaving(struct sim_arena *arena, struct ha_host_node *node);
+
+/* Returns a node's capacity, or what is allocatable if the Node states no capacity. */
+struct ha_node_usage ha_node_capacity(const struct ha_host_node *node);
+
+/* Returns the number of a device in the map status.KEY; 0 if `device` is NULL. */
+int64_t ha_node_devices(const struct ha_host_node *node, const char *key,
+                        const char *device);
+
+/* Notes that other pods hold n more of a node's devices. Returns false, and changes
+ * nothing, if fewer are free. */
+bool ha_node_hold_devices(struct sim_arena *arena, struct ha_host_node *node,
+                          const char *device, int64_t n);
+
 /* Sets a label; a `value` of NULL removes it. */
 void ha_node_set_label(struct sim_arena *arena, struct ha_host_node *node,
                        const char *key, const char *value);
@@ -84,6 +105,17 @@ int ha_host_read_spot(const struct ha_provider *provider, const char *text,
  * value is HA_BY_PREFIXES, or "fixed" for a limit that every type keeps. */
 #define HA_POD_LIMIT_LABEL "nines/pod-limit"
 #define HA_BY_PREFIXES     "prefix-delegation"
+
+/* This label has the fewest nodes that the node's pool may have, in all zones together. */
+#define HA_MIN_SIZE_LABEL "nines/min-size"
+
+/* With the value "eks", this label says that a node runs EKS's default DaemonSets. */
+#define HA_DAEMONSETS_LABEL "nines/daemonsets"
+
+/* An installer's server that is no worker has this label. It fails in drills, but no
+ * count or price of nodes includes it. */
+#define HA_DEDICATED_LABEL "nines/dedicated-server"
+bool ha_node_is_dedicated(const struct ha_host_node *node);
 
 /* The pod limit that a v1 Node has by its labels, unless one is configured. */
 int ha_usual_pods(const struct ha_provider *provider, const struct ha_yaml *object);

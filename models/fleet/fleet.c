@@ -12,8 +12,8 @@
  * Nobody should buy nodes for that, so the fleet is placed again with these pods
  * packed, and that placement is kept if it has room for more.
  *
- * Leaves out: preemption and the autoscaler before a loss; the GPUs that a dump's pods
- * take from a design; affinity to pods of other namespaces.
+ * Leaves out: preemption and the autoscaler before a loss; affinity to pods of
+ * other namespaces.
  */
 #include "models/fleet/fleet.h"
 
@@ -74,6 +74,7 @@ static struct ha_host_node emptied(struct sim_arena *arena, struct ha_host_node 
 
         ha_yaml_set(arena, status, "used", used);
         ha_yaml_set(arena, status, "usedNow", used);
+        ha_tree_set_map(arena, status, HA_HELD_DEVICES);
         ha_yaml_set(arena, object, "status", status);
         node.object = object;
     }

@@ -303,10 +303,9 @@ static void count_pending(struct loss *l, uint32_t i, int64_t *asked)
         v.fleet->has_stranded[pod->node] = true;
     }
     count_priority(&l->out, pod->priority);
-    asked[HA_SCHED_OF_PODS] += pod->load->amount[0];
-    asked[HA_SCHED_OF_CPU] += pod->load->amount[1];
-    asked[HA_SCHED_OF_MEMORY] += pod->load->amount[2];
-    asked[HA_SCHED_OF_VOLUMES] += pod->load->volumes;
+    for (enum ha_sched_resource k = 0; k < HA_SCHED_N_RESOURCES; k++) {
+        asked[k] += ha_sched_load_amount(pod->load, k);
+    }
 }
 
 static void count_pods(struct loss *l)

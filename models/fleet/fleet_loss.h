@@ -91,8 +91,9 @@ struct ha_standing {
      * HA_RESERVE_FIT. All counts assume that pods are still replaced then. */
     enum ha_reserve control_loss;
     bool is_for_drain; /* only a drain lacks the room, and a failure of that node not */
-    uint32_t n_nodes, n_zones;           /* zones that have nodes */
-    uint32_t n_spare;                    /* nodes that are out in HA_RESERVE_NODE */
+    uint32_t n_nodes;  /* without an installer's dedicated servers */
+    uint32_t n_zones;  /* that have nodes, or into which a pool can grow */
+    uint32_t n_spare;  /* nodes that are out in HA_RESERVE_NODE */
     uint32_t n_wanted, n_placed, n_down; /* virtual clusters; none in a plain cluster */
     double load_frac;                    /* as in the fleet */
     double margin_frac;                  /* as in the host */
@@ -102,10 +103,9 @@ struct ha_standing {
 
 struct ha_reserves {
     struct ha_standing standing;
-    struct ha_fleet_loss node;   /* the worst one */
-    struct ha_fleet_pod refused; /* as in a loss, of any node */
-    struct ha_fleet_loss
-        spot; /* of all spot nodes, if thorough; no part of the verdict */
+    struct ha_fleet_loss node;           /* the worst one */
+    struct ha_fleet_pod refused;         /* as in a loss, of any node */
+    struct ha_fleet_loss spot;           /* of all spot nodes; no part of the verdict */
     struct ha_fleet_loss *zone;          /* of each zone of the host */
     const struct ha_fleet_loss *worst;   /* of these; NULL if only one zone has nodes */
     const char *short_of[HA_N_RESERVES]; /* what the host lacks, without room */

@@ -36,20 +36,6 @@ typedef double amounts[HA_HOST_RESOURCES];
 
 /* ---- virtual clusters that run today ---- */
 
-/* What pods request of a node today, without DaemonSets and without any fleet. */
-static struct ha_node_usage usage_of(struct ha_host_node node)
-{
-    node.object = node.bare != NULL ? node.bare : node.object;
-    const struct ha_node_usage overhead = ha_host_node_amounts(&node, "overhead");
-    struct ha_node_usage usage = ha_host_node_amounts(
-        &node, ha_yaml_at(node.object, "status.usedNow") != NULL ? "usedNow" : "used");
-
-    for (int r = 0; r < HA_HOST_RESOURCES; r++) {
-        usage.amount[r] -= overhead.amount[r];
-    }
-    return usage;
-}
-
 /* Lists the nodes that the pod on a seat may run on, and returns their number. A pod
  * whose volumes do not exist yet has none: then all are listed. */
 static uint32_t list_allowed(const struct ha_fleet *f, const struct ha_fleet_kind *kind,
@@ -135,7 +121,7 @@ static double running_over_usage(const struct ha_fleet *f, const struct ha_host 
     double used = 0;
 
     for (uint32_t n = 0; n < f->n_nodes; n++) {
-        used += (double)usage_of(host->node[n]).amount[r];
+        used += (double)ha_host_node_load(host->node[n]).amount[r];
     }
     for (const struct ha_fleet_kind *k = f->kind; k < f->kind + f->n_kinds; k++) {
         for (uint32_t s = 0; s < ha_tenant_n_seats(&k->tenant); s++) {
@@ -310,8 +296,11 @@ static void list_dump(struct ha_fleet *f, const struct ha_host *host, amounts *b
             }
             listed[r] += part;
         }
-        *load = (struct ha_sched_load){.amount = {asked[2], asked[0], asked[1]},
-                                       .scored = {asked[0], asked[1]}};
+        *load = (struct ha_sched_load){{asked[2], asked[0], asked[1]},
+                                       0,
+                                       {asked[0], asked[1]},
+                                       p->device,
+                                       p->n_devices};
         list_pod(f, load, n, p);
     }
     for (int r = 0; r < HA_HOST_RESOURCES && host->others != NULL; r++) {
@@ -338,7 +327,7 @@ static void list_usage(struct ha_fleet *f, const struct ha_host *host,
 
     f->taken = sim_arena_calloc(&f->arena, f->n_nodes, sizeof(*f->taken));
     for (uint32_t n = 0; n < f->n_nodes; n++) {
-        f->taken[n] = usage_of(host->node[n]);
+        f->taken[n] = ha_host_node_load(host->node[n]);
         for (int r = 0; r < HA_HOST_RESOURCES; r++) {
             before[n][r] = (double)f->taken[n].amount[r];
         }
@@ -420,7 +409,7 @@ static bool is_pending(const struct ha_fleet_pod *pod)
 }
 
 /* Does a pod stay where it is? A resized node loses all its Pods but those that are
- * tied to it. So does a node that is not Ready. */
+ * tied to it. So does a node that is not Ready. A running Pod has its devices. */
 static bool keeps_node(const struct ha_fleet *f, const struct ha_host *host,
                        const struct ha_fleet_pod *pod)
 {
@@ -438,7 +427,7 @@ static bool keeps_node(const struct ha_fleet *f, const struct ha_host *host,
         return false;
     }
     return ha_sched_load_lacks(f->kind[0].tenant.sched, f->kind[0].state, pod->node,
-                               pod->load) == HA_SCHED_N_RESOURCES;
+                               pod->load) >= HA_SCHED_OF_DEVICES;
 }
 
 /* A pod that has lost the node or zone that it was tied to is free of it. A new pod is
@@ -551,7 +540,7 @@ static bool waits_for_room(const struct ha_host *host, const struct ha_other_pod
 
         if (p->reach.may[n] && p->asked.amount[0] <= room.amount[0] - used.amount[0] &&
             p->asked.amount[1] <= room.amount[1] - used.amount[1] &&
-            (p->peers.device == NULL || p->peers.device[n] >= p->peers.n_devices)) {
+            ha_node_devices(node, "allocatable", p->device) >= p->n_devices) {
             return true;
         }
     }

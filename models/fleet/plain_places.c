@@ -30,8 +30,8 @@
 #include "sim/check.h"
 
 /* A Pod of a dump that asks for a node, with the number of its peers in each zone. Its
- * peers are the pods that its anti-affinity or spread counts, or that use its kind of
- * device. The numbers by node are in fleet->n_peers_on. */
+ * peers are the pods that its anti-affinity or spread counts.
+ * The numbers by node are in fleet->n_peers_on. */
 struct asking {
     const struct ha_fleet_view *v;
     const struct ha_fleet_pod *pod;
@@ -39,8 +39,7 @@ struct asking {
     int64_t in_zone[HA_MOST_ZONES], least_in_zone, least_on_node;
 };
 
-/* Adds the running peers to the counts (`by` is 1), or takes them away again (-1).
- * Users of a device count by their devices. */
+/* Adds the running peers to the counts (`by` is 1), or takes them away again (-1). */
 static void count_peers(struct asking *a, int by)
 {
     const struct ha_fleet *f = a->v->fleet;
@@ -49,14 +48,13 @@ static void count_peers(struct asking *a, int by)
     for (uint32_t i = f->last_peer[group]; i > 0; i = f->other[i - 1].next_peer) {
         const struct ha_fleet_pod *peer = &f->other[i - 1];
         const uint32_t moved = a->v->moved_to != NULL ? a->v->moved_to[i - 1] : 0;
-        const int64_t n_devices = peer->source->peers.n_devices;
 
         if (moved == HA_FLEET_EVICTED) {
             continue;
         }
         const uint32_t node = moved > 0 ? moved - 1 : peer->node;
 
-        f->n_peers_on[node] += by * (n_devices > 0 ? n_devices : 1);
+        f->n_peers_on[node] += by;
         a->in_zone[a->node[node].zone] += by;
         SIM_CHECK(f->n_peers_on[node] >= 0);
     }
@@ -106,7 +104,6 @@ static bool allows_kind(const struct asking *a, uint32_t n)
             zone == (uint32_t)source->zone) &&
            (source->tie != HA_TIED_TO_NODE || source->node < 0 ||
             n == (uint32_t)source->node) &&
-           (peers->device == NULL || peers->device[origin] >= peers->n_devices) &&
            (!peers->is_one_per_zone || a->in_zone[zone] == 0) &&
            (peers->zone_skew == 0 ||
             a->in_zone[zone] - a->least_in_zone < peers->zone_skew);
@@ -120,9 +117,7 @@ static bool allows(const void *context, uint32_t n)
     const int64_t n_on = a->v->fleet->n_peers_on[n];
 
     return allows_kind(a, n) && (!peers->is_one_per_node || n_on == 0) &&
-           (peers->node_skew == 0 || n_on - a->least_on_node < peers->node_skew) &&
-           (peers->device == NULL ||
-            n_on + peers->n_devices <= peers->device[a->v->fleet->origin[n]]);
+           (peers->node_skew == 0 || n_on - a->least_on_node < peers->node_skew);
 }
 
 /* The pool of a pod. The workloads of virtual clusters use all untainted nodes, and so
@@ -148,9 +143,6 @@ static const char *name_rule(const struct ha_fleet_view *v,
     }
     if (!has_match) {
         return HA_SHORT_OF_MATCHES;
-    }
-    if (pod->peers.device != NULL) {
-        return "an extended resource";
     }
     if (pod->peers.is_one_per_node) {
         return pod->peers.has_host_port ? "free host ports" : "nodes (anti-affinity)";
@@ -292,11 +284,7 @@ bool ha_fleet_may_use(struct ha_fleet *f, const struct ha_fleet_pod *pod, uint32
         return false;
     }
     if (pod->source != NULL) {
-        const struct ha_peer_rules *peers = &pod->source->peers;
-
-        return pod->source->reach.may_anywhere[f->origin[node]] &&
-               (peers->device == NULL ||
-                peers->device[f->origin[node]] >= peers->n_devices);
+        return pod->source->reach.may_anywhere[f->origin[node]];
     }
     if (pod->pod == HA_SCHED_NONE) {
         return ha_sched_is_in_class(t->sched, node, own_class(f, pod));

@@ -40,7 +40,8 @@ static bool is_worse(const struct ha_fleet_loss *a, const struct ha_fleet_loss *
 static void judge(struct ha_reserves *r, enum ha_reserve which,
                   const struct ha_fleet_loss *loss)
 {
-    const bool leaves_none = !loss->is_zone && !loss->is_evicted;
+    const bool leaves_none =
+        !loss->is_evicted && (!loss->is_zone || r->standing.n_zones > 1);
 
     if ((loss->n_no_room > 0 || leaves_none) && r->has_room[which]) {
         r->has_room[which] = false;
@@ -178,18 +179,19 @@ static void lose_zones(struct ha_fleet *f, struct ha_reserves *r, bool is_thorou
     }
 }
 
-static uint32_t count_used_zones(const struct ha_host *host)
+/* A pool with few nodes may have none yet in some of its zones. But several nodes that
+ * share one zone were put there on purpose. */
+static uint32_t count_zones(const struct ha_host *host)
 {
-    uint64_t seen = 0; /* a bit for each of HA_MOST_ZONES */
-    uint32_t n = 0;
+    uint64_t used = 0; /* a bit for each of HA_MOST_ZONES */
 
-    for (uint32_t i = 0; i < host->n_nodes; i++) {
-        const uint64_t bit = UINT64_C(1) << host->node[i].zone;
-
-        n += (seen & bit) == 0;
-        seen |= bit;
+    for (uint32_t n = 0; n < host->n_nodes + host->n_spares; n++) {
+        if (n == host->n_nodes && n > 1 && __builtin_popcountll(used) == 1) {
+            break;
+        }
+        used |= HA_BIT_OF(ha_host_node_at(host, n)->zone);
     }
-    return n;
+    return (uint32_t)__builtin_popcountll(used);
 }
 
 /* ---- the verdict ---- */
@@ -240,8 +242,7 @@ static enum ha_reserve find_control_loss(const struct ha_host *host,
 static struct ha_standing describe(const struct ha_fleet *f)
 {
     const struct ha_design *design = f->kind[0].tenant.design;
-    struct ha_standing s = {.n_nodes = f->n_nodes,
-                            .n_zones = count_used_zones(&design->host),
+    struct ha_standing s = {.n_zones = count_zones(&design->host),
                             .n_spare = design->host.n_spare_nodes,
                             .n_placed = f->n,
                             .load_frac = f->load_frac,
@@ -253,6 +254,9 @@ static struct ha_standing describe(const struct ha_fleet *f)
                     !ha_yaml_is_null(ha_yaml_at(design->host_values, "whatIf.zones"))
                 ? HA_RESERVE_ZONE
                 : HA_RESERVE_NODE;
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        s.n_nodes += !ha_node_is_dedicated(&design->host.node[n]);
+    }
     s.control_loss = find_control_loss(&design->host, s.aim);
     for (uint32_t k = 0; k < f->n_kinds; k++) {
         s.n_wanted += f->kind[k].n_wanted;
@@ -313,7 +317,7 @@ struct ha_reserves ha_fleet_find_reserves(struct ha_fleet *f, enum ha_reserve la
         lose_zones(f, &r, is_thorough);
         r.stays_up[HA_RESERVE_ZONE] &= r.standing.n_zones > 1;
     }
-    if (is_thorough) {
+    if (is_thorough || r.has_pool_room[HA_RESERVE_NODE]) {
         lose_spot_nodes(f, &r);
     }
     conclude(&r);

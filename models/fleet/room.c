@@ -13,6 +13,7 @@
  */
 #include <string.h>
 
+#include "models/design/instance_types.h"
 #include "models/fleet/tenant_pods.h"
 #include "models/scheduler/moved_pods.h"
 #include "models/text/number_text.h"
@@ -24,6 +25,21 @@
 #define MOST_REASONS 64
 
 /* ---- why not? ---- */
+
+const char *const ha_short_of_resource[] = {"cpu", "memory", "pods per node",
+                                            "volumes per node", "GPUs"};
+
+const char *ha_short_of_key(const char *short_of)
+{
+    return short_of == ha_short_of_resource[HA_SCHED_OF_DEVICES] ? HA_SHORT_OF_DEVICES
+                                                                 : short_of;
+}
+
+static const char *device_words(const char *device)
+{
+    return ha_is_gpu(device) ? ha_short_of_resource[HA_SCHED_OF_DEVICES]
+                             : HA_SHORT_OF_DEVICES;
+}
 
 /* The words for a rejection: a resource, or the rule of a plugin. */
 static const char *words_for(const struct ha_sched *sched,
@@ -47,7 +63,7 @@ static const char *words_for(const struct ha_sched *sched,
             return words[i][1];
         }
     }
-    return "an extended resource";
+    return device_words(resource);
 }
 
 /* Says how well a node's refusal explains a Pending pod, from 0 to 3. A full node is
@@ -104,11 +120,6 @@ struct ha_refusal ha_plain_refusal(const struct ha_sched *sched,
                                    const struct ha_sched_load *load,
                                    const struct ha_sched_scope *scope)
 {
-    static const char *const words[HA_SCHED_N_RESOURCES] = {
-        [HA_SCHED_OF_CPU] = "cpu",
-        [HA_SCHED_OF_MEMORY] = "memory",
-        [HA_SCHED_OF_PODS] = "pods per node",
-        [HA_SCHED_OF_VOLUMES] = "volumes per node"};
     uint32_t count[HA_SCHED_N_RESOURCES + 1] = {0};
     int most = 0;
 
@@ -122,8 +133,11 @@ struct ha_refusal ha_plain_refusal(const struct ha_sched *sched,
     for (int r = 1; r < HA_SCHED_N_RESOURCES; r++) {
         most = count[r] > count[most] ? r : most;
     }
+    const char *resource = most == HA_SCHED_OF_DEVICES ? device_words(load->device)
+                                                       : ha_short_of_resource[most];
+
     return (struct ha_refusal){
-        count[most] > 0 ? words[most] : HA_SHORT_OF_MATCHES, "",
+        count[most] > 0 ? resource : HA_SHORT_OF_MATCHES, "",
         sim_arena_printf(arena, "No node has room for a pod of %s cpu and %s memory.",
                          ha_cpu(load->amount[1]).s, ha_bytes(load->amount[2]).s)};
 }

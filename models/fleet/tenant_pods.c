@@ -20,6 +20,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/design/listed_pods.h"
 #include "models/design/node_edit.h"
 #include "models/objects/object_reader.h"
 
@@ -112,14 +113,14 @@ static int64_t most_volumes(const char *driver, int64_t mcpu)
 }
 
 static void add_amount(struct sim_arena *arena, struct ha_amounts *amounts,
-                       int64_t value)
+                       const char *resource, int64_t value)
 {
     struct ha_amount *item = sim_arena_calloc(arena, amounts->n + 1, sizeof(*item));
 
     if (amounts->n > 0) {
         memcpy(item, amounts->item, amounts->n * sizeof(*item));
     }
-    item[amounts->n] = (struct ha_amount){HA_SCHED_VOLUMES, value};
+    item[amounts->n] = (struct ha_amount){resource, value};
     *amounts = (struct ha_amounts){amounts->n + 1, item};
 }
 
@@ -144,7 +145,7 @@ static bool limit_volumes(struct sim_arena *arena, struct ha_tenant *t)
         if (given == 0) {
             return false;
         }
-        add_amount(arena, room, given);
+        add_amount(arena, room, HA_SCHED_VOLUMES, given);
     }
     return true;
 }
@@ -176,6 +177,22 @@ static const struct ha_yaml *with_volume(struct sim_arena *arena,
 
 /* ---- a virtual cluster ---- */
 
+/* The scheduler counts only the resources that its objects name, and a dump's Pods are
+ * not among these. So the first node names their devices, with an amount of 0. */
+static void name_devices(struct sim_arena *arena, struct ha_tenant *t)
+{
+    const struct ha_other_pods *dump = t->design->host.others;
+    struct ha_amounts *named = &t->objects.node[0].overhead;
+
+    for (uint32_t i = 0; dump != NULL && i < dump->n; i++) {
+        const char *device = dump->pod[i].device;
+
+        if (device != NULL && !ha_amounts_get(named, device, &(int64_t){0})) {
+            add_amount(arena, named, device, 0);
+        }
+    }
+}
+
 int ha_tenant_open(struct ha_tenant *t, struct sim_arena *arena,
                    const struct ha_design *design,
                    const struct ha_sched_options *options, struct sim_err *err)
@@ -194,6 +211,7 @@ int ha_tenant_open(struct ha_tenant *t, struct sim_arena *arena,
     }
     if (code == 0) {
         is_limited = limit_volumes(arena, t);
+        name_devices(arena, t);
     }
     for (uint32_t i = 0; i < r->n_pods && code == 0; i++) { /* the last objects */
         const struct ha_rendered_pod *pod = &r->pod[i];

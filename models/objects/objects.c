@@ -24,6 +24,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/design/host.h"
 #include "models/objects/object_reader.h"
 #include "models/text/yaml_file.h"
 
@@ -113,6 +114,17 @@ static void read_images(struct ha_reader *r, const struct ha_yaml *status,
     }
 }
 
+static void hold_back(struct ha_amounts *room, struct ha_amounts held)
+{
+    for (uint32_t i = 0; held.n > 0 && i < room->n; i++) {
+        int64_t amount = 0;
+
+        ha_amounts_get(&held, room->item[i].resource, &amount);
+        room->item[i].value -=
+            amount < room->item[i].value ? amount : room->item[i].value;
+    }
+}
+
 void ha_obj_read_node(struct ha_reader *r, const struct ha_yaml *tree,
                       struct ha_kube_node *out)
 {
@@ -127,6 +139,8 @@ void ha_obj_read_node(struct ha_reader *r, const struct ha_yaml *tree,
     if (out->allocatable.n == 0) {
         out->allocatable = ha_obj_amounts(r, status, "capacity"); /* API default */
     }
+    hold_back(&out->allocatable, ha_obj_amounts(r, status, HA_HELD_DEVICES));
+    hold_back(&out->allocatable, ha_obj_amounts(r, status, HA_HELD_BY_DAEMONS));
     out->used = ha_obj_amounts(r, status, "used");
     out->used_now = ha_obj_amounts(r, status, "usedNow");
     out->overhead = ha_obj_amounts(r, status, "overhead");

@@ -216,6 +216,11 @@ static void warn_of_counts(struct ha_design *design)
     }
 }
 
+static bool has_assumed_daemonsets(const struct ha_host_node *node)
+{
+    return ha_yaml_at(node->object, "status." HA_HELD_BY_DAEMONS) != NULL;
+}
+
 int ha_host_add_notes(struct ha_design *design, struct sim_err *err)
 {
     if (find_node(&design->host, is_consolidated_by_label) != NULL) {
@@ -240,6 +245,11 @@ int ha_host_add_notes(struct ha_design *design, struct sim_err *err)
         ha_design_note_as(design, HA_ASSUMED,
                           "the host cluster's etcd is assumed to run on its control "
                           "plane nodes, unless nodes have the label " HA_ETCD_LABEL);
+    }
+    if (find_node(&design->host, has_assumed_daemonsets) != NULL) {
+        ha_design_note_as(design, ha_assumed(HA_DECISIVE, "EKS's default DaemonSets"),
+                          "aws-node and kube-proxy are assumed to take 2 pod slots and "
+                          "150m CPU of each node, unless you set host.usage");
     }
     note_spot_taint(design);
     if (design->pods != NULL && design->pods->has_placeholders) {

@@ -22,6 +22,7 @@
 
 #include "models/design/node_edit.h"
 #include "models/readers/live_cluster.h"
+#include "models/text/shown_values.h"
 #include "models/text/units.h"
 #include "sim/check.h"
 
@@ -178,7 +179,7 @@ static void put_taints(struct importer *im, FILE *out, const struct ha_yaml *nod
         const struct ha_yaml *taint = taints->item[i];
         const char *key = ha_yaml_text(ha_yaml_get(taint, "key"), "");
 
-        if (key[0] == '\0' ||
+        if (key[0] == '\0' || ha_is_among(key, HA_REMOVAL_TAINTS) ||
             strncmp(key, "node.kubernetes.io/", strlen("node.kubernetes.io/")) == 0) {
             continue; /* of the present state, such as not-ready */
         }

@@ -285,9 +285,14 @@ static const struct ha_host *equal_host(const struct loader *ld)
 static int read_host(struct loader *ld)
 {
     const struct ha_layers *l = ld->layers;
-    struct ha_cluster_objects objects = {
-        l->nodes,       l->classes, l->pods,           ha_host_pod_specs(l, ld->design),
-        equal_host(ld), l->objects, l->has_application};
+    struct ha_cluster_objects objects = {l->nodes,
+                                         l->classes,
+                                         l->pods,
+                                         ha_host_pod_specs(l, ld->design),
+                                         equal_host(ld),
+                                         l->objects,
+                                         l->has_application,
+                                         ld->request->counts_nodes};
     struct ha_host *host = &ld->design->host;
     int code = ha_host_read(ld->in.arena, ld->host, &objects, ld->design->catalog.name,
                             host, ld->in.err);

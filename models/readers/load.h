@@ -35,6 +35,9 @@ struct ha_design_request {
     /* The workloads of a dump are only load, unless a design is asked for: by this
      * request, or by a flag that it does not hold (running_cluster.h). */
     bool is_about_capacity, asks_for_design;
+    /* Nodes will be counted. A dump is then sorted, and an eksctl file keeps the zones
+     * that have no node yet. */
+    bool counts_nodes;
     bool is_region; /* one region of a kind: Regions, which the caller has read */
     /* A design from these files and this catalogue, or NULL. It lends its parsed files,
      * and its nodes if the host is unchanged. It must outlive the new design. */

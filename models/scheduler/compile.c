@@ -80,6 +80,9 @@ static int build_columns(struct ha_sched_build *b)
         }
         add_columns(b, &o->pod[i].overhead);
     }
+    for (uint32_t i = 0; i < o->n_nodes; i++) {
+        add_columns(b, &o->node[i].overhead);
+    }
     s->n_columns = HA_COL_FIRST_SCALAR + b->columns.n;
     if (s->n_columns > HA_SCHED_MAX_COLUMNS) {
         return sim_err_set(

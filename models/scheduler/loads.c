@@ -10,6 +10,7 @@
  */
 #include <string.h>
 
+#include "models/design/instance_types.h"
 #include "models/scheduler/moved_pods.h"
 #include "models/scheduler/scheduler_internal.h"
 #include "sim/check.h"
@@ -40,7 +41,8 @@ struct ha_sched_load ha_sched_pod_load(const struct ha_sched *sched, uint32_t po
     memcpy(load.scored, shape->scored_request, sizeof(load.scored));
     load.volumes = volumes > 0 ? shape->request[volumes] : 0;
     for (uint32_t k = HA_COL_FIRST_SCALAR; k < sched->n_columns; k++) {
-        if (k != volumes && shape->request[k] > 0 && load.device == NULL) {
+        if (k != volumes && shape->request[k] > 0 &&
+            (load.device == NULL || ha_is_gpu(sched->column[k]))) {
             load.device = sched->column[k];
             load.n_devices = shape->request[k];
         }
@@ -94,30 +96,47 @@ void ha_sched_copy_load(const struct ha_sched *sched, void *state, uint32_t from
            2 * sizeof(*e.scored));
 }
 
+static bool is_column_of(const struct ha_sched *sched, uint32_t k,
+                         enum ha_sched_resource resource)
+{
+    static const char *const name[] = {"cpu", "memory", "pods", HA_SCHED_VOLUMES};
+
+    return resource == HA_SCHED_OF_DEVICES
+               ? k >= HA_COL_FIRST_SCALAR && ha_is_gpu(sched->column[k])
+               : strcmp(sched->column[k], name[resource]) == 0;
+}
+
 struct ha_sched_share ha_sched_share_of(const struct ha_sched *sched, const void *state,
                                         enum ha_sched_resource resource, uint32_t first,
                                         uint32_t n)
 {
-    static const uint32_t column[] = {[HA_SCHED_OF_PODS] = HA_COL_PODS,
-                                      [HA_SCHED_OF_CPU] = HA_COL_CPU,
-                                      [HA_SCHED_OF_MEMORY] = HA_COL_MEMORY};
     const struct ha_sched_view v = ha_sched_view(sched, state);
-    const uint32_t k =
-        resource == HA_SCHED_OF_VOLUMES ? volume_column(sched) : column[resource];
     struct ha_sched_share share = {0, 0};
 
-    if (resource == HA_SCHED_OF_VOLUMES && k == 0) {
-        return share;
-    }
-    for (uint32_t i = first; i < first + n; i++) {
-        const size_t cell = (size_t)i * sched->n_columns + k;
+    for (uint32_t k = 0; k < sched->n_columns; k++) {
+        const uint32_t end = is_column_of(sched, k, resource) ? first + n : first;
 
-        if (ha_sched_is_present(&v, i) && !ha_sched_is_down(sched, state, i)) {
-            share.used += v.used[cell];
-            share.all += sched->allocatable[cell];
+        for (uint32_t i = first; i < end; i++) {
+            const size_t cell = (size_t)i * sched->n_columns + k;
+
+            if (ha_sched_is_present(&v, i) && !ha_sched_is_down(sched, state, i)) {
+                share.used += v.used[cell];
+                share.all += sched->allocatable[cell];
+            }
         }
     }
     return share;
+}
+
+int64_t ha_sched_load_amount(const struct ha_sched_load *load,
+                             enum ha_sched_resource resource)
+{
+    const int64_t amount[HA_SCHED_N_RESOURCES] = {
+        load->amount[HA_COL_CPU], load->amount[HA_COL_MEMORY],
+        load->amount[HA_COL_PODS], load->volumes, load->n_devices};
+
+    return resource != HA_SCHED_OF_DEVICES || ha_is_gpu(load->device) ? amount[resource]
+                                                                      : 0;
 }
 
 struct ha_sched_share ha_sched_find_share(const struct ha_sched *sched,

@@ -150,6 +150,13 @@ static inline enum ha_sched_resource lacks(const struct ha_sched *s,
             return HA_SCHED_OF_VOLUMES;
         }
     }
+    for (uint32_t k = HA_COL_FIRST_SCALAR; load->n_devices > 0 && k < s->n_columns;
+         k++) {
+        if (load->n_devices > s->allocatable[row + k] - used[row + k] &&
+            strcmp(s->column[k], load->device) == 0) {
+            return HA_SCHED_OF_DEVICES;
+        }
+    }
     return HA_SCHED_N_RESOURCES;
 }
 

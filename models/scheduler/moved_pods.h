@@ -55,6 +55,10 @@ enum ha_sched_resource ha_sched_load_lacks(const struct ha_sched *sched,
                                            const void *state, uint32_t node,
                                            const struct ha_sched_load *load);
 
+/* Returns how much of a resource the load requests. */
+int64_t ha_sched_load_amount(const struct ha_sched_load *load,
+                             enum ha_sched_resource resource);
+
 /* As ha_sched_find_share, but only for n nodes, beginning with node `first`. */
 struct ha_sched_share ha_sched_share_of(const struct ha_sched *sched, const void *state,
                                         enum ha_sched_resource resource, uint32_t first,

@@ -152,7 +152,7 @@ struct ha_sched_load {
     int64_t amount[4]; /* pods, cpu, memory, ephemeral storage */
     int64_t volumes;
     int64_t scored[2]; /* cpu and memory as scores count them */
-    /* The first extended resource that the pod requests, such as GPUs; or NULL. */
+    /* The pod's GPUs, or else the first extended resource that it requests; or NULL. */
     const char *device;
     int64_t n_devices;
 };
@@ -179,6 +179,7 @@ enum ha_sched_resource {
     HA_SCHED_OF_MEMORY,
     HA_SCHED_OF_PODS,
     HA_SCHED_OF_VOLUMES,
+    HA_SCHED_OF_DEVICES, /* Any device can be lacking, but a share counts only GPUs. */
     HA_SCHED_N_RESOURCES
 };
 struct ha_sched_share {

@@ -350,15 +350,15 @@ two_pools() {
 @test "a cheaper type leads the screen and the slide, and is counted without other pools" {
     two_pools
     nines fleet "$dump" --node-sizes c5.2xlarge --charts "$tmp"
-    out_has "Switch to c5.2xlarge, 4 nodes"
-    out_has "c5.2xlarge: 2 of 4 nodes"
+    out_has "Switch to c5.2xlarge: you need 4 nodes"
+    out_has "workers 2, agpu 2"
     out_has "--set host.whatIf.nodeType=c5.2xlarge"
-    grep -q '<desc>Switch to c5.2xlarge, 4 nodes' "$tmp/capacity.svg"
+    grep -q '<desc>Switch to c5.2xlarge: you need 4 nodes' "$tmp/capacity.svg"
     nines fleet "$dump" --node-sizes c5.2xlarge --set host.whatIf.addNodes.agpu=1
-    out_has 'Switch to c5.2xlarge, 4 nodes ($1,058/mo) in all: your 6 cost $1,683/mo'
+    out_has 'Move from your 6 nodes to 4 nodes with c5.2xlarge (-$625/mo)'
     [[ $out != *nough* ]]
     nines fleet "$dump" --node-sizes r5.2xlarge
-    out_has "Add 1 node to the pool agpu"
+    out_has "Keep m5.2xlarge, and add nodes now"
 }
 
 @test "the slide counts the pods that are Pending without a failure" {

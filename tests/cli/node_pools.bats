@@ -182,7 +182,7 @@ strays() {
     refute says Requested
     eks "{$BATCH, desiredCapacity: 3}" 4 3
     nines fleet "${files[@]}" --tenants 2
-    says '51% of the CPU'
+    says '52% of the CPU'
     says 'without the applications that do not fit'
 }
 

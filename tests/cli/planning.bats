@@ -118,7 +118,8 @@ says() {
         and (.[0].capacity.zone_loss.usd_per_month / 12 / 730.5 - 0.34 | fabs) < 0.001' \
         --node-sizes c6i.2xlarge,m6i.4xlarge,27x64Gi
     nines fleet "${host[@]}" --node-sizes m6i.4xlarge,27x64Gi
-    out_has "with a known price is m6i.4xlarge"
+    out_has "Keep today's type"
+    out_has "have only an estimated price"
 }
 
 @test "stateful pods of a dump wait for their zone, and each pod must fit on a node" {

@@ -140,7 +140,7 @@ setup() {
     objects dump.json 'workers, meshed, deployment("web"; 18; "500m")'
     nines report "$dump" --growth 5%/month -O "$tmp/page.html" --charts "$tmp/charts"
     expect_code 0
-    grep -q "You need 9 nodes now" "$tmp/page.html"
+    grep -q "You need 9 nodes (.*) now" "$tmp/page.html"
     grep -q "<svg" "$tmp/page.html"
     [ -s "$tmp/charts/capacity.svg" ]
     nines report configs/designs/guide.yaml -f "$dump" --growth 5%/month -O "$tmp/page.html"

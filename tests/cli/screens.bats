@@ -166,10 +166,9 @@ is_explained() {
     nines fleet $guide --tenants 20 -o json
     n=$(jq '.. | .capacity? // empty | .zone_loss.nodes' <<<"$out" | head -1)
     nines fleet $guide --tenants 20 --node-sizes 8x32Gi=9000/mo
-    line 1 "^You need $n nodes .* of 20 virtual clusters"
+    line 1 "^Keep today's type, and add nodes now: 20 virtual clusters need $n nodes"
     nines fleet $guide --tenants 20 --node-sizes 8x32Gi=10/mo
     expect_code 3
     fits
-    line 1 "^Switch to 8 CPU, 32Gi, 9 nodes .* of 20 virtual clusters"
-    out_has 'is 8 CPU, 32Gi'
+    line 1 "^Switch to 8 CPU, 32Gi: 20 virtual clusters need 9 nodes"
 }

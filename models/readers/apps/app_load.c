@@ -475,6 +475,33 @@ static bool set_load(struct ha_app *app, struct ha_host_node *node,
     return set_amounts(app->in.arena, node, "used", load) || is_new;
 }
 
+/* Devices are too few to be averaged: each running Pod of another workload holds its
+ * own. If a what-if has removed its node, it takes the first that has some free.
+ * Returns true if a node has changed. */
+static bool hold_devices(const struct ha_app *app, struct ha_host_node *node)
+{
+    const struct ha_host *host = &app->design->host;
+    bool is_new = false;
+
+    for (uint32_t i = 0; host->others != NULL && i < host->others->n; i++) {
+        const struct ha_other_pod *p = &host->others->pod[i];
+        bool is_due = p->device != NULL && !p->is_pending &&
+                      ha_intern_find(host->own_pods, &p->id, sizeof(p->id)) < 0;
+
+        is_new |= is_due;
+        for (uint32_t k = 0; is_due && k < host->n_nodes; k++) {
+            const uint32_t n =
+                (k + (p->node > 0 ? (uint32_t)p->node : 0)) % host->n_nodes;
+
+            if ((int32_t)n == p->node || p->reach.may_anywhere[n]) {
+                is_due = !ha_node_hold_devices(app->in.arena, &node[n], p->device,
+                                               p->n_devices);
+            }
+        }
+    }
+    return is_new;
+}
+
 void ha_app_fit_load(struct ha_app *app)
 {
     struct ha_host *host = &app->design->host;
@@ -500,6 +527,7 @@ void ha_app_fit_load(struct ha_app *app)
     for (uint32_t n = 0; n < host->n_nodes; n++) {
         is_new |= fit[n].kind != NULL && set_load(app, &node[n], &fit[n], is_of_pods);
     }
+    is_new |= hold_devices(app, node);
     host->unloaded = is_new && host->unloaded == NULL ? host->node : host->unloaded;
     host->node = is_new ? node : host->node;
 }

@@ -187,6 +187,7 @@ int64_t ha_capi_add_workers(struct ha_draft *d, const struct ha_yaml *object)
     set_machine(d, pool, infra);
     add_machine_labels(d, pool, ha_yaml_at(object, "spec.template.metadata.labels"));
     register_nodes(d, pool, ha_capi_follow(d, ha_yaml_at(spec, "bootstrap.configRef")));
+    ha_draft_set_minimum(d, pool, least < count ? least : count);
     ha_draft_add_pool(d, pool, zones_of(d, object, infra), count, most);
     ha_draft_search(d, object, "MachineDeployment", ha_yaml_get(object, "spec"),
                     "spec");

@@ -9,6 +9,7 @@
 
 #include "models/design/field_tables.h"
 #include "models/design/host.h"
+#include "models/design/node_edit.h"
 #include "models/readers/machine_order.h"
 
 #define MOST_ZONES 64 /* of a host */
@@ -278,6 +279,14 @@ struct ha_yaml *ha_draft_emptiest_first(struct ha_draft *d, const struct ha_yaml
 static int64_t share_of(int64_t total, uint32_t zone, uint32_t n_zones)
 {
     return total / n_zones + (zone < total % n_zones);
+}
+
+void ha_draft_set_minimum(struct ha_draft *d, struct ha_yaml *pool, int64_t least)
+{
+    if (least > 1) {
+        ha_draft_add_label(d, pool, HA_MIN_SIZE_LABEL,
+                           sim_arena_printf(d->in.arena, "%lld", (long long)least));
+    }
 }
 
 void ha_draft_add_pool(struct ha_draft *d, const struct ha_yaml *pool,

@@ -80,6 +80,9 @@ void ha_draft_add_label(struct ha_draft *d, struct ha_yaml *item, const char *ke
 void ha_draft_add_labels(struct ha_draft *d, struct ha_yaml *item,
                          const struct ha_yaml *labels);
 
+/* Labels a pool with the fewest nodes that it may have, unless that is at most one. */
+void ha_draft_set_minimum(struct ha_draft *d, struct ha_yaml *pool, int64_t least);
+
 /* A copy of a list of zones, ordered by the nodes that nodePools has in them. */
 struct ha_yaml *ha_draft_emptiest_first(struct ha_draft *d,
                                         const struct ha_yaml *zones);

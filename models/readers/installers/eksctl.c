@@ -293,6 +293,8 @@ static struct ha_yaml *make_pool(struct eks *e, const struct ha_yaml *group,
     set_pod_limit(e, pool, group, is_managed);
     if (strstr(ha_yaml_text(ha_yaml_get(group, "amiFamily"), ""), "Windows") != NULL) {
         ha_draft_add_label(&e->d, pool, "kubernetes.io/os", "windows");
+    } else {
+        ha_draft_add_label(&e->d, pool, HA_DAEMONSETS_LABEL, "eks");
     }
     ha_draft_add_labels(&e->d, pool, ha_read_map(&e->d.in, group, "labels"));
     ha_draft_add_taints(&e->d, pool, ha_yaml_get(group, "taints"));
@@ -323,7 +325,7 @@ static const struct ha_yaml *zones_after(struct eks *e, const struct ha_yaml *zo
 }
 
 /* A group with fewer nodes than zones can still grow into the zones from `first` on.
- * Each gets a pool without nodes, which is kept if another group uses that zone. */
+ * Each gets a pool without nodes. */
 static void add_empty_pools(struct eks *e, const struct ha_yaml *pool,
                             const struct ha_yaml *zones, int64_t first, bool is_spot)
 {
@@ -340,14 +342,21 @@ static void add_empty_pools(struct eks *e, const struct ha_yaml *pool,
     }
 }
 
+/* A zone without any node is kept only for a count of nodes. Advice on a design would
+ * take it for a zone that its pods can use today. */
 static void keep_empty_pools(struct eks *e)
 {
+    const struct ha_design_request *request = e->d.layers->request;
+
     for (uint32_t i = 0; i < e->empty_pools->n; i++) {
         struct ha_yaml *item = e->empty_pools->item[i];
+        const char *zone = ha_yaml_get(item, "zones")->item[0]->text;
 
+        if (request != NULL && request->counts_nodes) {
+            ha_draft_add_name(&e->d, e->zones, zone);
+        }
         for (uint32_t z = 0; z < e->zones->n; z++) {
-            if (strcmp(e->zones->item[z]->text,
-                       ha_yaml_get(item, "zones")->item[0]->text) == 0) {
+            if (strcmp(e->zones->item[z]->text, zone) == 0) {
                 ha_yaml_append(
                     e->d.in.arena,
                     ha_draft_part(&e->d, e->d.tree, "nodePools", HA_YAML_LIST), item);
@@ -369,6 +378,8 @@ static void add_group(struct eks *e, const struct ha_yaml *group, bool is_manage
         can_grow ? ha_draft_read_count(d, group, "maxSize", count) : count;
     const int64_t spot[2] = {count_spot(e, group, count), count_spot(e, group, most)};
     const int64_t batch = batch_of(e, group, count);
+    const int64_t declared = ha_count_in(ha_yaml_text_at(group, "minSize"));
+    const int64_t least = declared < count ? declared : count;
 
     if (ha_count_in(ha_yaml_text(ha_yaml_get(group, "maxSize"), "")) > count) {
         ha_draft_assume_as(
@@ -383,9 +394,12 @@ static void add_group(struct eks *e, const struct ha_yaml *group, bool is_manage
     const struct ha_yaml *pools = ha_draft_part(d, d->tree, "nodePools", HA_YAML_LIST);
     const uint32_t first = pools->n;
 
+    ha_draft_set_minimum(d, pool, least - count_spot(e, group, least));
     add_empty_pools(e, pool, zones, most > count ? most : count,
                     count_spot(e, group, 1) > 0);
     ha_draft_add_pool(d, pool, zones, count - spot[0], most - spot[1]);
+    pool = make_pool(e, group, is_managed); /* for the spot nodes */
+    ha_draft_set_minimum(d, pool, count_spot(e, group, least));
     if (spot[0] < count && spot[1] > 0) {
         ha_draft_set(
             d, pool, "name",

@@ -323,6 +323,7 @@ static void add_servers(struct capi *c)
     if (ha_yaml_at(c->spec, "kubeadmConfigSpec.clusterConfiguration.etcd.external")) {
         ha_draft_add_label(d, pool, HA_ETCD_LABEL, "false");
     }
+    ha_draft_add_label(d, pool, HA_DEDICATED_LABEL, "true");
     ha_draft_add_taint(d, pool, HA_CONTROL_PLANE_LABEL ":NoSchedule");
     ha_draft_add_pool(d, pool, zones, n, n);
 }

@@ -85,6 +85,7 @@ static void add_server(struct ha_draft *d, const struct ha_machines *all,
     if (!is_node) {
         ha_draft_add_label(d, m->node, HA_NO_KUBELET_LABEL, "true");
     }
+    ha_draft_add_label(d, m->node, HA_DEDICATED_LABEL, "true");
     ha_draft_add_name(d, zones, zone);
     ha_draft_set(d, m->node, "zone", zone, m->node);
     ha_draft_add_taint(d, m->node,

@@ -1,0 +1,304 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * `fleet` and `report` must give one answer on nodes, so both ask through this file. It
+ * turns --vary and --replicas into variants, sizes each for every load, and hands the
+ * results to the decision (capacity_decision.h).
+ */
+#include "cli/commands/capacity_question.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "cli/console/signals.h"
+#include "models/fleet/fleet_load.h"
+#include "models/readers/running_cluster.h"
+#include "models/text/shown_values.h"
+#include "models/variants/same_design.h"
+#include "models/variants/shared_store.h"
+
+/* ---- variants ---- */
+
+static int refuse_vary(struct sim_err *err, const char *why, const char *hint)
+{
+    sim_err_set(err, SIM_ERR_USAGE, "--vary: %s", why);
+    sim_err_hint(err, "%s", hint);
+    return -(int)SIM_ERR_USAGE;
+}
+
+static struct ha_fleet_variant *
+add_variant(struct cli_capacity *q, struct ha_target *target, uint32_t n_targets)
+{
+    struct ha_capacity_question *all = &q->answer.question;
+    struct ha_fleet_variant *v = &all->variant[all->n_variants++];
+
+    *v = (struct ha_fleet_variant){
+        .target = target,
+        .request = {n_targets, target, {0}, &q->study, .is_plain = q->is_plain}};
+    return v;
+}
+
+/* Loads design k of a variant. */
+static int load_design(struct cli_capacity *q, struct ha_fleet_variant *v, uint32_t k,
+                       struct ha_variant *variant, struct sim_err *err)
+{
+    const struct ha_target *files = &q->target[k];
+    const struct ha_design *design = &v->target[k].design;
+    const struct ha_shared_store shared =
+        ha_shared_store_find(q->arena, &variant->request, &files->design);
+    const char *const *set;
+
+    if (ha_shared_store_give(&shared, variant)) {
+        q->answer.other_store = shared.note;
+    }
+    const int rc = ha_target_load(&variant->request, &v->target[k], err);
+
+    if (rc != 0) {
+        return rc;
+    }
+    v->request.n_targets++;
+    v->target[k].name = files->name;
+    v->is_current &= ha_is_same_design(files, &v->target[k]);
+    v->title = variant->title != NULL ? variant->title : v->title;
+    ha_variant_spell(variant, q->arena, design);
+    v->settings.n = ha_variant_settings(variant, &set);
+    v->settings.item = sim_arena_calloc(q->arena, v->settings.n + 1, sizeof(*set));
+    for (uint32_t i = 0; i < v->settings.n; i++) {
+        v->settings.item[i] = set[i];
+    }
+    if (design->host.n_tenants != files->design.host.n_tenants) {
+        return refuse_vary(err, "the number of tenants has a flag of its own",
+                           "for example --tenants 5,20,50");
+    }
+    if (q->is_plain && !ha_design_is_cluster(design)) {
+        return refuse_vary(
+            err, "it changes a design, but only a host is given",
+            "name the design: nines fleet vcluster.yaml -f HOST --tenants 10");
+    }
+    return cli_fleet_check(1, &v->target[k], err);
+}
+
+/* Adds the variant with the values of a combination, unless these have no effect. */
+static int load_variant(struct cli_capacity *q, struct ha_space *space,
+                        uint32_t combination, struct sim_err *err)
+{
+    struct ha_variant variant[HA_MOST_FLEET_DESIGNS];
+    const uint32_t n = q->n_targets;
+    bool has_effect = false;
+    int rc = 0;
+
+    for (uint32_t k = 0; k < n; k++) {
+        space->base = &q->target[k].design;
+        variant[k] = ha_variant_of(&q->target[k].request);
+        has_effect |= ha_space_apply(space, combination, &variant[k]) == NULL;
+        /* The original lends its parsed files. It also lends its nodes, although a
+ * varied selector could make other nodes the workers. */
+        variant[k].request.original =
+            q->is_plain || q->answer.question.ask != HA_ASK_COUNTS || q->vary.n == 0
+                ? space->base
+                : NULL;
+    }
+    if (!has_effect) {
+        return 0;
+    }
+    struct ha_fleet_variant *v =
+        add_variant(q, sim_arena_calloc(q->arena, n, sizeof(*v->target)), 0);
+
+    v->combination = combination;
+    v->request.running = q->target;
+    v->is_current = true;
+    for (uint32_t k = 0; rc == 0 && k < n; k++) {
+        rc = load_design(q, v, k, &variant[k], err);
+    }
+    return rc;
+}
+
+/* Finds what the varied parameters ask. One with a single value is only a setting. */
+static void find_ask(struct ha_capacity_question *all, const struct ha_space *space)
+{
+    all->ask = HA_ASK_CHEAPEST;
+    for (const struct ha_parameter *p = space->parameter;
+         p < space->parameter + space->n; p++) {
+        const bool is_type = ha_is_among(p->name, "nodeType|host.whatIf.nodeType");
+
+        all->varies_type |= is_type;
+        if (p->values.n > 1 &&
+            ha_is_among(p->name,
+                        "nodes|maxNodes|host.whatIf.nodes|host.whatIf.maxNodes")) {
+            all->ask = HA_ASK_ENOUGH;
+        } else if (all->ask == HA_ASK_CHEAPEST && !is_type &&
+                   !ha_is_among(p->name, "zones|host.whatIf.zones")) {
+            all->ask = HA_ASK_COUNTS;
+        }
+    }
+}
+
+/* The cheapest alternative must beat today's cluster, so that gets a row in any case. */
+static void add_current(struct cli_capacity *q)
+{
+    const struct ha_capacity_question *all = &q->answer.question;
+    bool is_listed = false;
+
+    for (uint32_t i = 0; i < all->n_variants; i++) {
+        is_listed |= all->variant[i].is_current;
+    }
+    if (!is_listed && all->ask == HA_ASK_CHEAPEST) {
+        struct ha_fleet_variant *v = add_variant(q, q->target, q->n_targets);
+
+        v->is_current = v->is_implied = true;
+        v->title = all->varies_type
+                       ? "today's type"
+                       : ha_counted(q->arena, q->target->design.host.n_zones, "zone");
+    }
+}
+
+static int load_space(struct cli_capacity *q, struct sim_err *err)
+{
+    struct ha_space *space = sim_arena_alloc(q->arena, sizeof(*space));
+    int rc = 0;
+
+    *space = (struct ha_space){.arena = q->arena, .base = &q->target->design};
+    q->answer.space = space;
+    if (q->replicas != NULL) {
+        rc = ha_space_add(space, sim_arena_printf(q->arena, "replicas=%s", q->replicas),
+                          err);
+    }
+    for (uint32_t i = 0; rc == 0 && i < q->vary.n; i++) {
+        rc = ha_space_add(space, q->vary.item[i], err);
+    }
+    if (rc == 0 && ha_space_size(space) > HA_MOST_DESIGNS) {
+        rc = refuse_vary(
+            err, sim_arena_printf(q->arena, "at most %d combinations", HA_MOST_DESIGNS),
+            "give fewer values");
+    }
+    find_ask(&q->answer.question, space);
+    for (uint32_t i = 0; rc == 0 && i < ha_space_size(space); i++) {
+        rc = load_variant(q, space, i, err);
+    }
+    if (rc == 0 && q->answer.question.n_variants < fmin(2, ha_space_size(space))) {
+        rc = refuse_vary(err, "it has no effect with this backing store",
+                         "nines help sweep lists the parameters");
+    }
+    add_current(q);
+    return rc;
+}
+
+int cli_capacity_load(struct cli_capacity *q, struct sim_err *err)
+{
+    const bool has_types = q->flags->sizes.n > 0;
+
+    q->answer.question = (struct ha_capacity_question){
+        has_types ? HA_ASK_CHEAPEST : HA_ASK_COUNTS,
+        has_types,
+        q->flags->is_range,
+        &q->flags->sizes,
+        0,
+        sim_arena_calloc(q->arena, HA_MOST_DESIGNS + 1,
+                         sizeof(struct ha_fleet_variant))};
+    if (q->vary.n > 0 || q->replicas != NULL) {
+        return has_types
+                   ? refuse_vary(
+                         err,
+                         "it cannot be combined with --node-sizes, nor can --replicas",
+                         "add the types as --vary nodeType=m6i.2xlarge,m6i.4xlarge")
+                   : load_space(q, err);
+    }
+    for (struct ha_target *t = q->target; q->are_rivals && t < q->target + q->n_targets;
+         t++) {
+        add_variant(q, t, 1)->title = t->title != NULL ? t->title : t->name;
+    }
+    if (!q->are_rivals) {
+        add_variant(q, q->target, q->n_targets)->is_current = true;
+    }
+    return 0;
+}
+
+/* ---- their nodes ---- */
+
+/* No size needs fewer nodes than a smaller one, nor than the growth has found for it.
+ * Sizes of several designs have no order unless they lie on one growth. */
+static void raise_counts(struct ha_fleet_variant *v)
+{
+    for (struct ha_fleet_case *c = v->c; c < v->c + v->n; c++) {
+        for (uint32_t i = 0; v->request.n_targets == 1 && i < v->n; i++) {
+            if (v->c[i].capacity.n_tenants < c->capacity.n_tenants) {
+                ha_capacity_raise(&c->capacity, &v->c[i].capacity);
+            }
+        }
+        if (v->growth != NULL && v->growth->wish.from < c->capacity.n_tenants &&
+            v->growth->wish.to == c->capacity.n_tenants) {
+            const struct ha_growth *g = v->growth;
+
+            ha_capacity_raise(&c->capacity, &g->point[g->asked]);
+            for (uint32_t k = 0; k < HA_MOST_NODE_SIZES && g->resized[k] != NULL; k++) {
+                ha_capacity_raise(&c->resized[k], &g->resized[k][g->asked]);
+            }
+        }
+    }
+}
+
+static int study_variant(struct cli_capacity *q, struct ha_fleet_variant *v,
+                         struct sim_err *err)
+{
+    const struct cli_fleet_flags *flags = q->flags;
+    struct ha_growth_wish wish = cli_fleet_wish(flags, 0);
+    struct ha_capacity_request *request = &v->request;
+    const bool simulates = q->simulates && !v->is_implied;
+    int rc = 0;
+
+    request->is_alternative = q->answer.question.n_variants > 1 || flags->sizes.n > 0;
+    v->c = sim_arena_calloc(q->arena, flags->n_sizes, sizeof(*v->c));
+    while (rc == 0 && v->n < flags->n_sizes && !cli_is_stopped()) {
+        for (uint32_t k = 0; k < request->n_targets; k++) {
+            ha_fleet_unload(&v->target[k].design);
+        }
+        memcpy(request->n_wanted, flags->n_wanted[v->n], sizeof(request->n_wanted));
+        rc = ha_fleet_study(&v->c[v->n], request, simulates ? v->target : NULL,
+                            &flags->sizes, err);
+        v->n += rc == 0;
+    }
+    memcpy(request->n_wanted, flags->n_wanted[0], sizeof(request->n_wanted));
+    if (rc == 0 && (flags->is_range || q->wants_growth) && !cli_is_stopped()) {
+        struct ha_growth *growth = sim_arena_alloc(q->arena, sizeof(*growth));
+
+        wish.known[0] = &v->c->capacity;
+        /* Several designs may have another ratio in their last size. */
+        wish.known[1] = request->n_targets == 1 ? &v->c[v->n - 1].capacity : NULL;
+        wish.sizes = flags->is_range ? &flags->sizes : NULL;
+        rc = ha_growth_study(growth, q->arena, request, wish, err);
+        v->growth = rc != 0 || cli_is_stopped() ? NULL : growth;
+    }
+    raise_counts(v);
+    return rc;
+}
+
+int cli_capacity_decide(struct cli_capacity *q, struct sim_err *err)
+{
+    struct ha_capacity_question all = q->answer.question;
+    int rc = 0;
+
+    for (uint32_t i = 0; rc == 0 && i < all.n_variants; i++) {
+        rc = study_variant(q, &all.variant[i], err);
+    }
+    if (cli_is_stopped()) { /* the best alternative may be missing */
+        all.ask = HA_ASK_COUNTS;
+        all.is_growing = false;
+    }
+    if (rc == 0 && all.variant->n > 0) {
+        q->answer.decision = ha_capacity_decide(q->arena, all);
+    }
+    return rc;
+}
+
+void cli_capacity_release(struct cli_capacity *q)
+{
+    for (uint32_t i = 0; i < q->answer.question.n_variants; i++) {
+        struct ha_fleet_variant *v = &q->answer.question.variant[i];
+
+        while (v->n > 0) {
+            ha_fleet_case_release(&v->c[--v->n]);
+        }
+        while (v->request.running != NULL && v->request.n_targets > 0) {
+            ha_target_release(&v->target[--v->request.n_targets]);
+        }
+    }
+}

@@ -1,0 +1,354 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Turns the searches for nodes into one answer.
+ *
+ * Each variant, node type and number of tenants is an alternative. Alternatives are
+ * compared by the least cluster that each needs for the same failure, and never by the
+ * nodes that they happen to start with. Who chooses depends on what was varied:
+ *
+ *   zones, node types   They change only the bill, so the cheapest wins. Today's stays
+ *                       unless another saves clearly, or tolerates what today's cannot.
+ *   numbers of nodes    The user has named the clusters. The cheapest that is enough
+ *                       wins.
+ *   all other values    Replicas, spot shares and tenants change what the user gets, so
+ *                       the answer gives their counts, and chooses none.
+ *
+ * A growing load is compared at its end.
+ */
+#include "models/capacity/capacity_decision.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "models/design/node_edit.h"
+#include "models/text/printable.h"
+#include "sim/check.h"
+
+/* Replacing all nodes is work, which a smaller saving than this does not repay. */
+#define CLEAR_SAVING 0.02
+
+#define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
+
+/* ---- the alternatives ---- */
+
+const struct ha_fleet_case *ha_fleet_largest(const struct ha_fleet_variant *v)
+{
+    const struct ha_fleet_case *c = v->c;
+
+    for (uint32_t i = 1; i < v->n; i++) {
+        c = v->c[i].capacity.n_tenants > c->capacity.n_tenants ? &v->c[i] : c;
+    }
+    return c;
+}
+
+/* Adds the row for one case of a variant. */
+static void add_row(struct ha_capacity_decision *d, const char *name,
+                    const struct ha_fleet_variant *v, const struct ha_fleet_case *c)
+{
+    SIM_CHECK(d->n < HA_MOST_NODES_ROWS);
+    struct ha_alternative *row = &d->row[d->n++];
+
+    *row =
+        (struct ha_alternative){name, v, c, &c->capacity, .is_current = v->is_current};
+    if (d->question.is_growing && v->growth != NULL) {
+        row->point = v->growth->point;
+        row->lacking = ha_growth_first_short(v->growth);
+    } else if (c->capacity.today.lack != HA_LACKS_NOTHING) {
+        row->lacking = row->c;
+    }
+    d->aim = row->c->today.aim > d->aim ? row->c->today.aim : d->aim;
+}
+
+/* The type of all workers; "" if they have none, or several. */
+static const char *worker_type(const struct ha_host *host)
+{
+    const char *type = NULL;
+
+    for (const struct ha_host_node *n = host->node; n < host->node + host->n_nodes;
+         n++) {
+        const char *own = ha_node_type(n->object);
+
+        type = !n->is_worker ? type : type == NULL || strcmp(type, own) == 0 ? own : "";
+    }
+    return type != NULL ? type : "";
+}
+
+/* Adds a row for each of --node-sizes beside the current one, unless it repeats that. */
+static void add_types(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    struct ha_alternative *own = d->row;
+    const char *type = worker_type(&own->variant->target->design.host);
+
+    own->name = *type != '\0' ? ha_printable(arena, type) : "today's type";
+    for (uint32_t k = 0; k < d->question.sizes->n; k++) {
+        struct ha_alternative row = {d->question.sizes->size[k].name, own->variant,
+                                     own->fleet, .c = &own->fleet->resized[k]};
+
+        row.point = own->point != NULL ? own->variant->growth->resized[k] : NULL;
+        if (strcmp(row.name, type) != 0 || ha_capacity_least(row.c)->usd_month !=
+                                               ha_capacity_least(own->c)->usd_month) {
+            d->row[d->n++] = row;
+        }
+    }
+}
+
+/* Each load of a list has a row too, unless the rows must share one load for a choice,
+ * or would be too many. */
+static void list_rows(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    const struct ha_capacity_question *q = &d->question;
+    const bool has_loads = q->ask == HA_ASK_COUNTS && !q->is_growing &&
+                           q->variant->n > 1 &&
+                           q->variant->n * q->n_variants <= HA_MOST_NODES_ROWS;
+
+    for (const struct ha_fleet_variant *v = q->variant; v < q->variant + q->n_variants;
+         v++) {
+        for (const struct ha_fleet_case *c = v->c; c < v->c + v->n; c++) {
+            const char *load =
+                ha_tenants_words(arena, &c->capacity.today, c->capacity.n_tenants);
+
+            d->passes &= v->is_implied || c->capacity.today.lack == HA_LACKS_NOTHING;
+            if (c->capacity.is_partial && d->n > 0) {
+                return;
+            }
+            if (has_loads) {
+                add_row(d, v->title != NULL ? TEXT("%s, %s", load, v->title) : load, v,
+                        c);
+                d->row[d->n - 1].is_current = false;
+            } else if (c == ha_fleet_largest(v)) {
+                add_row(d, v->title != NULL ? v->title : load, v, c);
+                d->passes &= v->is_implied || d->row[d->n - 1].lacking == NULL;
+            }
+        }
+    }
+    if (q->sizes->n > 0 && d->n == 1 && !d->row->c->is_partial) {
+        add_types(d, arena);
+    }
+}
+
+/* Returns the size with the settings of a row's variant before its own. */
+static struct ha_nodes_needed with_variant(struct sim_arena *arena,
+                                           const struct ha_alternative *row,
+                                           struct ha_nodes_needed size)
+{
+    const struct ha_settings first = row->variant->settings;
+    const struct ha_settings own = size.settings;
+
+    size.settings.n += first.n;
+    size.settings.item = sim_arena_calloc(arena, size.settings.n + 1, sizeof(char *));
+    for (uint32_t i = 0; i < size.settings.n; i++) {
+        size.settings.item[i] = i < first.n ? first.item[i] : own.item[i - first.n];
+    }
+    return size;
+}
+
+static void set_size(const struct ha_capacity_decision *d, struct sim_arena *arena,
+                     struct ha_alternative *row)
+{
+    const struct ha_capacity *c = row->c;
+
+    if (d->question.ask == HA_ASK_ENOUGH) {
+        row->size = (struct ha_nodes_needed){c->today.n_nodes, .is_tolerant = true,
+                                             .usd_month = c->today_usd_month,
+                                             .pool = c->use, .eviction = c->eviction};
+    } else if (ha_capacity_top(c) == d->aim) {
+        row->size = *ha_capacity_least(c);
+    }
+    /* An estimated price that all rows share does not bias their comparison. */
+    row->size.is_price_estimate &= d->question.varies_type;
+    row->size = with_variant(arena, row, row->size);
+}
+
+/* Orders names as people would: "5 replicas" before "10 replicas", and m6i.xlarge before
+ * m6i.2xlarge. */
+static int by_name(const void *left, const void *right)
+{
+    const struct ha_alternative *a = left;
+    const struct ha_alternative *b = right;
+    const double gap[] = {strtod(a->name, NULL) - strtod(b->name, NULL),
+                          (double)strlen(a->name) - (double)strlen(b->name),
+                          strcmp(a->name, b->name),
+                          a->size.usd_month - b->size.usd_month};
+    int k = 0;
+
+    while (k < 3 && gap[k] == 0) {
+        k++;
+    }
+    return (gap[k] > 0) - (gap[k] < 0);
+}
+
+/* ---- the choice ---- */
+
+bool ha_alternative_is_cheaper(const struct ha_alternative *a,
+                               const struct ha_alternative *b)
+{
+    if (a->size.n == 0 || b->size.n == 0) {
+        return a->size.n > 0;
+    }
+    return a->size.usd_month != b->size.usd_month
+               ? a->size.usd_month < b->size.usd_month
+               : a->size.n < b->size.n;
+}
+
+/* Grades what a row's count achieves, from 0 (no count holds the load) to 3. */
+static int grade_of(const struct ha_alternative *row)
+{
+    return row->size.n == 0 ? 0 : 1 + !row->size.lacks_zones + row->size.is_tolerant;
+}
+
+const char *ha_capacity_objection(const struct ha_capacity_decision *d,
+                                  const struct ha_alternative *row)
+{
+    const struct ha_capacity *today = d->focus->c;
+
+    if (grade_of(row) < grade_of(d->chosen) ||
+        (row->c->today.control_loss != HA_RESERVE_FIT &&
+         today->today.control_loss == HA_RESERVE_FIT &&
+         row->c->today.n_zones < today->today.n_zones)) {
+        return "would not prevent an outage";
+    }
+    for (const struct ha_pool *p = today->pools->pool;
+         p < today->pools->pool + today->pools->n; p++) {
+        if (p->n_nodes > 0 &&
+            ha_pools_find(row->c->pools, p->node) == row->c->pools->n) {
+            return "would leave a pool without nodes";
+        }
+    }
+    return row->size.is_price_estimate && !row->is_current && d->focus->size.n > 0
+               ? "have only an estimated price"
+               : NULL;
+}
+
+/* Only more zones buy tolerance. If a design tolerates a failure on one node type and
+ * not on another, its pods were spread by luck. */
+static void choose_cheapest(struct ha_capacity_decision *d)
+{
+    const struct ha_alternative *current = d->focus;
+
+    d->chosen = current;
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        const bool gains =
+            grade_of(row) > grade_of(current) &&
+            (current->size.n == 0 || row->c->today.n_zones > current->c->today.n_zones);
+        const bool saves =
+            row->size.usd_month <= (1 - CLEAR_SAVING) * current->size.usd_month;
+
+        if (ha_capacity_objection(d, row) == NULL &&
+            ((gains && grade_of(row) > grade_of(d->chosen)) ||
+             ((gains || saves) && ha_alternative_is_cheaper(row, d->chosen)))) {
+            d->chosen = row;
+        }
+    }
+}
+
+static void choose(struct ha_capacity_decision *d)
+{
+    d->focus = &d->row[d->n - 1];
+    for (uint32_t i = d->n; i-- > 0;) {
+        const struct ha_alternative *row = &d->row[i];
+
+        if (row->is_current || (row->lacking != NULL && !d->focus->is_current)) {
+            d->focus = row;
+        }
+        if (d->question.ask == HA_ASK_ENOUGH && row->lacking == NULL &&
+            (d->chosen == NULL || !ha_alternative_is_cheaper(d->chosen, row))) {
+            d->chosen = row;
+        }
+        d->starred = ha_nodes_footnote(row->c) != NULL ? row : d->starred;
+    }
+    if (d->question.ask == HA_ASK_CHEAPEST) {
+        choose_cheapest(d);
+    }
+    if (d->n == 1 || (d->chosen != NULL && d->chosen->size.n == 0)) {
+        d->chosen = NULL;
+    }
+}
+
+/* ---- the order ---- */
+
+/* A saving must rest on a known load, and keep all that the answer says of today. */
+static bool may_save(const struct ha_alternative *row)
+{
+    const struct ha_capacity *c = row->c;
+    const bool is_short = ha_capacity_is_short(c);
+    const bool is_tolerant =
+        is_short ? ha_capacity_order(c)->is_tolerant : !c->today.has_stops;
+
+    return row->size.n > 0 &&
+           row->size.n < (is_short ? ha_capacity_order(c)->n : c->today.n_nodes) &&
+           (is_short || (row->lacking == NULL && row->size.is_enough)) &&
+           (row->size.is_tolerant || !is_tolerant) && row->fleet->n_seeds_down == 0 &&
+           (row->fleet->n_parts > 0 || row->variant->target->design.host.has_usage);
+}
+
+static void find_order(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    const struct ha_alternative *row = d->chosen != NULL ? d->chosen : d->focus;
+    const struct ha_capacity *now = row->point != NULL ? row->point : row->c;
+    struct ha_nodes_needed *order = sim_arena_alloc(arena, sizeof(*order));
+
+    if (d->n > 1 && d->question.ask != HA_ASK_CHEAPEST) {
+        return;
+    }
+    if (row != d->focus || ha_capacity_is_short(now)) {
+        *order = with_variant(
+            arena, row, d->n > 1 ? *ha_capacity_least(now) : *ha_capacity_order(now));
+        d->order = order;
+    }
+    if ((d->n == 1 || d->order == NULL) && row->point == NULL && may_save(row)) {
+        d->saving = &row->size;
+    }
+}
+
+/* ---- the table ---- */
+
+/* Its rows are the alternatives, or else the pools, or else the loads. */
+static void fill_table(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    const bool has_months = d->growth != NULL && d->growth->wish.monthly_frac > 0;
+    struct ha_capacity_table *t = &d->table;
+
+    if (d->n > 1) {
+        *t = (struct ha_capacity_table){"alternative", .ask = d->question.ask};
+        for (const struct ha_alternative *a = d->row; a < d->row + d->n; a++) {
+            t->row[t->n_rows++] = (struct ha_nodes_row){
+                a->is_current ? TEXT("%s (current)", a->name) : a->name, a->c,
+                .months = has_months ? a->variant->growth : NULL, .alternative = a,
+                .is_chosen = a == d->chosen};
+        }
+    } else if (d->row->c->pools->n > 1 && (has_months || d->growth == NULL)) {
+        *t = ha_pool_rows(arena, d->row->c, d->growth);
+    } else if (d->growth != NULL) {
+        ha_nodes_table_add_growth(t, arena, d->growth);
+    } else {
+        ha_nodes_table_add_load(t, arena, d->row->c, NULL);
+    }
+    ha_nodes_table_fill(t, arena);
+}
+
+const struct ha_capacity_decision *
+ha_capacity_decide(struct sim_arena *arena, struct ha_capacity_question question)
+{
+    struct ha_capacity_decision *d = sim_arena_calloc(arena, 1, sizeof(*d));
+
+    d->question = question;
+    d->passes = true;
+    list_rows(d, arena);
+    if (d->n == 1) {
+        d->question.ask = HA_ASK_COUNTS;
+    }
+    SIM_CHECK(d->n > 0);
+    for (uint32_t i = 0; i < d->n; i++) {
+        set_size(d, arena, &d->row[i]);
+    }
+    qsort(d->row, d->n, sizeof(*d->row), by_name);
+    choose(d);
+    d->growth = d->focus->point != NULL ? d->focus->variant->growth : NULL;
+    d->deciding = d->growth != NULL ? ha_growth_deciding(d->growth) : d->focus->c;
+    find_order(d, arena);
+    if (!d->focus->c->is_partial) {
+        fill_table(d, arena);
+    }
+    ha_capacity_word(d, arena);
+    return d;
+}

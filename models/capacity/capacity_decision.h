@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The answer to a question on capacity, as one read-only value. The screen, the JSON,
+ * the report and the slides show it, and none of them chooses again.
+ *
+ *     alternatives -> the least nodes of each -> choice -> order -> table and words
+ */
+#ifndef HA_CAPACITY_DECISION_H
+#define HA_CAPACITY_DECISION_H
+
+#include "models/capacity/capacity_table.h"
+#include "models/capacity/fleet_study.h"
+
+/* The designs with one combination of --vary, or as they are. */
+struct ha_fleet_variant {
+    const char *title; /* such as "3 zones"; NULL if nothing is varied */
+    uint32_t combination;
+    struct ha_settings settings; /* that turn the user's files into this variant */
+    bool is_current;             /* True if it is what the user's files describe. */
+    bool is_implied; /* True if nines has added it, so that it sets no exit code. */
+    struct ha_target *target;
+    struct ha_capacity_request request; /* for the first load */
+    /* One case for each load; fewer after a request to stop. */
+    uint32_t n;
+    struct ha_fleet_case *c;
+    struct ha_growth *growth; /* or NULL */
+};
+
+/* What the user has asked, with the nodes that each variant needs. */
+struct ha_capacity_question {
+    enum ha_capacity_ask ask;
+    bool varies_type;
+    bool is_growing; /* True if the user asked for the growth, and not only a chart. */
+    const struct ha_node_sizes *sizes;
+    uint32_t n_variants;
+    struct ha_fleet_variant *variant;
+};
+
+struct ha_capacity_decision {
+    struct ha_capacity_question question;
+    /* The alternatives, in an order that does not depend on how they were typed. A
+     * question without a what-if has one. */
+    uint32_t n;
+    struct ha_alternative row[HA_MOST_NODES_ROWS];
+    const struct ha_alternative *chosen; /* NULL if the choice is left to the user */
+    /* The row whose nodes the rest of the answer describes: the current one if there is
+     * one, or else the first that lacks headroom. */
+    const struct ha_alternative *focus;
+    const struct ha_growth *growth; /* of that row, if the user asked for it; or NULL */
+    const struct ha_capacity
+        *deciding; /* the load of that row that its verdict is about */
+    /* A row whose count has a "*", because a failure may cause an outage; or NULL. */
+    const struct ha_alternative *starred;
+    enum ha_reserve aim; /* All rows are sized for this reserve. */
+    bool passes; /* False if a variant lacks headroom on its own nodes: exit code 3. */
+    /* The cluster to plan for, if it differs from today's; and the one to which a
+     * cluster without a what-if could shrink. Either may be NULL. */
+    const struct ha_nodes_needed *order, *saving;
+    struct ha_capacity_words headline;
+    const char *outlook; /* What a growing load needs in the end; or NULL. */
+    struct ha_capacity_table table;
+    struct ha_pool_notes notes;
+};
+
+/* Decides a question whose variants are studied; the first must have a case. The result
+ * lives in the arena, and points into the variants. It places and drills nothing. */
+const struct ha_capacity_decision *
+ha_capacity_decide(struct sim_arena *arena, struct ha_capacity_question question);
+
+/* Returns the case with the largest load. */
+const struct ha_fleet_case *ha_fleet_largest(const struct ha_fleet_variant *variant);
+
+/* Says why a row cannot replace the current one even if it is cheaper, as the end of a
+ * sentence about its nodes.
+ * Returns NULL if it can. */
+const char *ha_capacity_objection(const struct ha_capacity_decision *d,
+                                  const struct ha_alternative *row);
+
+/* Is `a` cheaper than `b`? A row without a count is the dearest. */
+bool ha_alternative_is_cheaper(const struct ha_alternative *a,
+                               const struct ha_alternative *b);
+
+/* Fills the headline, the outlook and the notes (what_if_words.c). */
+void ha_capacity_word(struct ha_capacity_decision *d, struct sim_arena *arena);
+
+#endif

@@ -1,0 +1,145 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# A capacity what-if is one decision: its rows, its choice, and a saving that is safe.
+# shellcheck disable=SC2154 # helpers sets the variables
+
+load helpers
+
+REVIEWS=configs/reviews
+
+setup() {
+    tmp=$BATS_TEST_TMPDIR
+}
+
+# decides CODE FILTER ARGUMENTS...: the filter holds for the decision of fleet.
+decides() {
+    answers "$1" "def counts: [.pools[].nodes]; def sizes: [.alternatives[].cluster.nodes];
+        def chosen: [.alternatives[] | select(.chosen).name]; .decision | $2" \
+        fleet "${@:3}" -j 1 --method crude --years 0.1
+}
+
+host() {
+    file host.yaml <<<"{apiVersion: nines/v1, kind: Host, $1}"
+}
+
+eks() {
+    file eks.yaml <<<"{apiVersion: eksctl.io/v1alpha5, kind: ClusterConfig,
+  metadata: {name: c}, availabilityZones: [a, b, c], managedNodeGroups: [$1]}"
+}
+
+# app REPLICAS LIMITS
+app() {
+    file app.yaml <<<"{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: $1,
+  selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}},
+  spec: {containers: [{name: c, image: web, resources: {limits: {$2}}}]}}}}"
+}
+
+# node NAME ZONE [TAINT]: a Node with four GPUs, and a Pod that holds three of them.
+node() {
+    echo "--- {apiVersion: v1, kind: Node, spec: {taints: [${3:+{key: $3, effect: NoSchedule\}}]},
+  metadata: {name: $1, labels: {topology.kubernetes.io/zone: $2, alpha.eksctl.io/nodegroup-name: ml}},
+  status: {allocatable: {cpu: 8, memory: 32Gi, pods: 50, nvidia.com/gpu: 4}}}
+--- {apiVersion: v1, kind: Pod, metadata: {name: on-$1},
+  spec: {nodeName: $1, containers: [{name: c, image: chat, resources: {limits: {nvidia.com/gpu: 3}}}]}}"
+}
+
+@test "what-ifs and savings have the counts of plain arithmetic, and keep their laws" {
+    tests/cli/pool_what_ifs.py "$NINES" 45 48
+}
+
+@test "a third zone reaches the tainted pool, and wins against today's zones even if unlisted" {
+    # Each pool's load fills 5.6 nodes.
+    host 'zones: [a, b], usage: 70%, nodePools: [{name: apps, count: 4}, {name: jobs, count: 4, taints: [{key: j}]}]'
+    decides 3 'sizes == [24, 18] and chosen == ["3 zones"] and (.order | counts) == [9, 9]' "$tmp/host.yaml" --vary zones=3,2
+    valid configs/schema/nines-fleet-v1.schema.json "$tmp/out"
+    decides 0 'sizes == [24, 18] and chosen == ["3 zones"]' "$tmp/host.yaml" --vary zones=3
+    jq -e '.sizes | length == 1' <<<"$out"
+}
+
+@test "fewer zones do not win by losing a quorum, a pool or the tolerance of a zone outage" {
+    decides 3 'chosen == ["3 zones"]' configs/designs/guide-corrected.yaml --tenants 2 --vary zones=1,2,3
+    host 'zones: [a, b, c], usage: 10%, nodePools: [{name: apps, count: 1}, {name: system, count: 1, zones: [c]}]'
+    decides 0 'sizes == [2, 4] and chosen == ["3 zones"]' "$tmp/host.yaml" --vary zones=2,3
+}
+
+@test "another type must save 2%, by a price that is known" {
+    host 'usage: 50%, nodePools: [{count: 2, price: 100/month}]'
+    decides 0 '.order == null' "$tmp/host.yaml" --node-sizes 4x17Gi=99/mo,7x64Gi
+    decides 0 '.order.usd_per_month == 6 * 97' "$tmp/host.yaml" --node-sizes 4x17Gi=97/mo,7x64Gi
+}
+
+@test "of given numbers of nodes, the fewest that are enough win" {
+    decides 3 'sizes == [3, 6, 9] and chosen == ["2 nodes per zone"]' $REVIEWS/eks.yaml --vary nodes=3,1,2
+}
+
+@test "replicas and tenants get counts and no winner, also from SQLite" {
+    file sqlite.yaml <<<'controlPlane: {statefulSet: {resources: {requests: {cpu: 3}}}}'
+    decides 3 'chosen == [] and [.alternatives[].current] == [true, false]' "$tmp/sqlite.yaml" --tenants 3 --replicas 1,3
+    jq -e '[.sizes[].capacity.fit.nodes] == [3, 9]' <<<"$out"
+    app 2 'cpu: 3'
+    decides 3 'chosen == [] and sizes == [6, 12]' "$tmp/app.yaml" -f $REVIEWS/eks.yaml --set host.usage=0% --tenants 4,2
+}
+
+@test "fleet and report have one headline for the replicas of a named workload" {
+    eks '{name: main, instanceType: m5.xlarge, desiredCapacity: 9}'
+    app 2 'cpu: 3'
+    local asked=("$tmp/app.yaml" -f "$tmp/eks.yaml" --tenants 1 --replicas 'web=2,4')
+
+    decides 0 'sizes == [3, 6]' "${asked[@]}"
+    said=$(jq -r '.decision | "\(.headline): \(.reason)"' <<<"$out")
+    nines report "${asked[@]}" -O "$tmp/page.html" --method crude --years 0.1
+    grep -qF "$said" "$tmp/page.html"
+}
+
+@test "a saving keeps each pool, its minimum, and the room for a spot eviction" {
+    host 'usage: 10%, nodePools: [{name: user, count: 3}, {name: system, count: 1}]'
+    decides 0 '(.saving | counts) == [3, 3]' "$tmp/host.yaml"
+    eks '{name: main, desiredCapacity: 9, minSize: 5}'
+    decides 0 '.saving.nodes == 6' "$tmp/eks.yaml" --set host.usage=10%
+    decides 0 '.saving == null' "$tmp/eks.yaml" # its load is unknown
+    # The load fills 3.6 nodes, so three on-demand nodes would not hold it.
+    eks '{name: base, desiredCapacity: 6}, {name: spot, desiredCapacity: 6, spot: true}'
+    decides 0 '.saving.pools == [{name: "spot", nodes: 3}, {name: "base", nodes: 6}]' "$tmp/eks.yaml" --set host.usage=30%
+}
+
+@test "new pods get on-demand nodes, although the spot pool is larger" {
+    eks '{name: base, desiredCapacity: 3}, {name: spot, desiredCapacity: 6, spot: true}'
+    app 12 'cpu: 1'
+    decides 3 '.order.pools == [{name: "spot", nodes: 6}, {name: "base", nodes: 12}]' "$tmp/app.yaml" -f "$tmp/eks.yaml"
+}
+
+@test "an eksctl group grows into all its zones, beside the DaemonSets of EKS" {
+    # A t3.medium has 17 pod slots, of which 15 are free: 99 pods need 7 nodes, or else 6.
+    app 99 'cpu: 10m'
+    for n in 1 2; do
+        eks "{name: main, instanceType: t3.medium, desiredCapacity: $n}"
+        decides 3 '.order | .nodes == 12 and .set == ["host.whatIf.zones=3", "host.whatIf.nodes=4"]' "$tmp/app.yaml" -f "$tmp/eks.yaml"
+    done
+    decides 3 '.order.nodes == 9' "$tmp/app.yaml" -f "$tmp/eks.yaml" --set host.usage=0%
+}
+
+@test "the GPUs of running Pods are taken, in fleet and in place" {
+    { node n1 a; node n2 b; node n3 c; } | file dump.yaml
+    sized 3 '.requested_share.gpus == 0.75 and .nodes_needed.zone_loss == 6' "$tmp/dump.yaml"
+    app 4 'nvidia.com/gpu: 1'
+    sized 3 '.placed == 0 and .designs[0].short_of == "an extended resource"' "$tmp/app.yaml" -f "$tmp/dump.yaml"
+    nines place "$tmp/app.yaml" -f "$tmp/dump.yaml"
+    expect_code 3
+    nines place "$tmp/app.yaml" -f "$tmp/dump.yaml" --replicas 3
+    expect_code 0
+}
+
+@test "a node that an autoscaler removes stays in its pool, and zones keep the order of the dump" {
+    for taint in karpenter.sh/disrupted ToBeDeletedByClusterAutoscaler; do
+        { node n3 c; node n1 a $taint; node n2 a; } | file dump.yaml
+        sized 3 '[.pools[] | [.name, .nodes]] == [["ml", 3]] and [.zones[].name] == ["c", "a"]' "$tmp/dump.yaml"
+    done
+}
+
+@test "the slide of a growth has a line for each pool, with the months of the JSON" {
+    nines fleet $REVIEWS/pools-host.yaml --growth 8%/month --charts "$tmp" -o json
+    diff <(jq '.growth.months[].pools[1].nodes_needed.zone_loss' <<<"$out") \
+        <(awk '/^# line:/ { n = 13; next } n-- > 0 { print $2 }' "$tmp/capacity.dat")
+    grep -q 'search today: 3' "$tmp/capacity.svg"
+    grep -q 'apps today: 6' "$tmp/capacity.svg"
+}
