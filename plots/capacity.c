@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Draws a decision on capacity: its headline, one picture, and its assumptions at the foot.
+ * Draws a decision on capacity: its headline, one picture, and its assumptions at the
+ * foot.
  *
  * A growing load gets a line for each alternative, or else for each pool, because a
  * total would hide the pool that is full. Today's nodes are dashed levels, and the area
  * in which they are too few is shaded. Node types are compared by their cost.
  *
- * For a single load, the slide is the screen's table instead, with a bar for each count.
- * Only a page, which has that table too, shows the loads around it.
+ * For a single load, the slide is the screen's table instead, with a bar for each
+ * count. Only a page, which has that table too, shows the loads around it.
  */
 #include "plots/capacity.h"
 
@@ -58,7 +59,7 @@ static void add_label(struct drawing *d, const char *name, uint32_t n_nodes, dou
     const bool is_phone = d->chart->shape == PLOT_PHONE;
     const struct label label = {
         d->has_costs ? usd : n_nodes,
-        plot_words("%s: %u%s", ha_short(name, is_phone ? 13 : 28).s, n_nodes,
+        plot_words("%s: %u%s", ha_short(name, is_phone ? 13 : 34).s, n_nodes,
                    d->has_costs && !is_phone ? " nodes" : ""),
         plot_words("%s%s", usd > 0 ? ha_money(usd).s : "", usd > 0 ? "/mo" : ""),
         color};
@@ -90,6 +91,18 @@ struct series {
     uint32_t pool;
 };
 
+/* Equal pools in different zones share the line of their leader. */
+static uint32_t count_group(const struct ha_pools *all, const struct ha_pool_use *use,
+                            uint32_t leader)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < all->n; i++) {
+        n += all->pool[i].leader == leader ? use[i].n_nodes : 0;
+    }
+    return n;
+}
+
 static struct ha_nodes_needed size_at(const struct drawing *d, struct series s,
                                       const struct ha_capacity *c)
 {
@@ -97,7 +110,7 @@ static struct ha_nodes_needed size_at(const struct drawing *d, struct series s,
         d->decision->n > 1 ? *ha_capacity_least(c) : c->needed[s.reserve];
 
     if (d->has_pools && size.n > 0) {
-        size.n = size.pool[s.pool].n_nodes;
+        size.n = count_group(c->pools, size.pool, s.pool);
         size.usd_month = 0;
     }
     return size;
@@ -156,13 +169,14 @@ static void put_pool_lines(struct drawing *d)
 
     for (uint32_t k = 0; k < 2 * n && d->n_lines < MOST_POOLS; k++) {
         const uint32_t i = k < n ? k : k - n;
-        const struct ha_pool *p = &last->pools->pool[i];
-        const struct series s = {ha_pool_name(&d->arena, p), d->g->point,
-                                 plot_line_color(d->n_lines), d->g->aim, i};
+        const uint32_t today = count_group(last->pools, last->use, i);
+        const struct series s = {ha_pool_group_name(&d->arena, last->pools, i),
+                                 d->g->point, plot_line_color(d->n_lines), d->g->aim,
+                                 i};
 
-        if ((ha_capacity_added(last, i) > 0) == (k < n) && size_at(d, s, last).n > 0) {
+        if ((size_at(d, s, last).n > today) == (k < n) && size_at(d, s, last).n > 0) {
             put_line(d, s);
-            put_level(d, plot_words("%s today", s.name).s, p->n_nodes, 0, s.color);
+            put_level(d, plot_words("%s today", s.name).s, today, 0, s.color);
         }
     }
 }
@@ -421,6 +435,9 @@ static void put_bars(struct drawing *d)
     plot_block(d->chart, "parts",
                d->has_costs ? "row from usd_per_month colour name"
                             : "row from nodes colour name");
+    if (d->has_costs) {
+        plot_key(d->chart, 0, "Cost per month");
+    }
     if (!is_given) {
         row[n++] = put_bar(d, 0, host->is_default ? "assumed nodes" : "today's nodes",
                            &today, CHART_GREY);

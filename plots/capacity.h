@@ -11,7 +11,8 @@ struct plot_capacity {
     struct ha_notes notes; /* the assumptions, for the foot of a slide */
 };
 
-/* Lays out the chart for a struct plot_capacity; false when no number of nodes is known. */
+/* Lays out the chart for a struct plot_capacity; false when no number of nodes is
+ * known. */
 bool plot_capacity_fill(const void *subject, struct plot_chart *chart);
 
 #endif

@@ -63,21 +63,6 @@ static int32_t next_pool(const struct ha_capacity *c, uint64_t shown)
     return next;
 }
 
-/* Equal pools in different zones share their bars. */
-static const char *name_of(struct sim_arena *arena, const struct ha_pools *all,
-                           uint32_t i)
-{
-    const char *name = ha_pool_name(arena, &all->pool[i]);
-
-    for (uint32_t k = i + 1; k < all->n; k++) {
-        if (all->pool[k].leader == i) {
-            name = sim_arena_printf(arena, "%s + %s", name,
-                                    ha_pool_name(arena, &all->pool[k]));
-        }
-    }
-    return name;
-}
-
 /* Does the pool need more nodes for this reserve? */
 static bool lacks(const struct ha_capacity *c, uint32_t i, enum ha_reserve k)
 {
@@ -102,7 +87,7 @@ static void put_title(const struct ha_capacity *c, uint32_t i, struct sim_arena 
     const struct ha_name pods = plot_words(
         "With %s, pods%s%s", ha_tenants_words(arena, &c->today, c->n_tenants),
         c->pools->n > 1 ? " in " : "",
-        c->pools->n > 1 ? name_of(arena, c->pools, i) : "");
+        c->pools->n > 1 ? ha_pool_group_name(arena, c->pools, i) : "");
     enum ha_reserve k = ha_capacity_top(c);
 
     while (k > HA_RESERVE_FIT && lacks(c, i, k) && a->requested > a->left[k - 1] &&
@@ -153,7 +138,8 @@ static void put_words(const struct ha_capacity *c, struct sim_arena *arena,
                 chart,
                 plot_words(
                     "What %s lacks after %s %s.",
-                    c->pools->n > 1 ? name_of(arena, c->pools, k) : "the cluster",
+                    c->pools->n > 1 ? ha_pool_group_name(arena, c->pools, k)
+                                    : "the cluster",
                     ha_reserve_failure(arena, &c->today, r),
                     r == HA_RESERVE_ZONE && use->is_stranded
                         ? "can come only from nodes in a second zone"
@@ -229,7 +215,8 @@ bool plot_headroom_fill(const void *decision, struct plot_chart *chart)
 
         b.resource = resource_of(c, i);
         b.whole = fmax(a->requested, a->left[HA_RESERVE_FIT]);
-        put_bar(&b, c->pools->n > 1 ? name_of(&arena, c->pools, i) : "all nodes",
+        put_bar(&b,
+                c->pools->n > 1 ? ha_pool_group_name(&arena, c->pools, i) : "all nodes",
                 a->requested, a->left[HA_RESERVE_FIT], true);
         b.row[b.n - 1].is_bold = true;
         for (enum ha_reserve k = HA_RESERVE_NODE; k <= ha_capacity_top(c); k++) {

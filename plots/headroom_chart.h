@@ -6,8 +6,8 @@
 
 #include "plots/layout.h"
 
-/* Lays out the chart for a struct ha_capacity_decision. Returns false if no pod requests
- * anything, or if no number of nodes is enough. */
+/* Lays out the chart for a struct ha_capacity_decision. Returns false if no pod
+ * requests anything, or if no number of nodes is enough. */
 bool plot_headroom_fill(const void *decision, struct plot_chart *chart);
 
 #endif

@@ -110,6 +110,7 @@ soak-advice: build/nines ## follow the advice for 100 random designs and 30 flee
 	@mkdir -p $(B)/fleets && tests/cli/random_fleets.py build/nines $(B)/fleets 1 30
 	@for law in added tolerated resized enough slide; do tests/cli/capacity_laws.py build/nines $$law 100 40 || exit 1; done
 	@tests/cli/pool_counts.py build/nines 1 300
+	@tests/cli/pool_what_ifs.py build/nines 1 120
 	@mkdir -p $(B)/selectors && tests/cli/spelled_selectors.py build/nines $(B)/selectors 1 10
 
 validation: $(B)/soak ## the same, written to docs/reference/validation.md

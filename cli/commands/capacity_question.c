@@ -37,6 +37,18 @@ add_variant(struct cli_capacity *q, struct ha_target *target, uint32_t n_targets
     return v;
 }
 
+/* Some settings change only a count of nodes, so ha_is_same_design ignores them. */
+static bool counts_alike(const struct ha_design *a, const struct ha_design *b)
+{
+    const struct ha_node_usage load[] = {ha_host_tenant_workload(a),
+                                         ha_host_tenant_workload(b)};
+
+    return a->host.margin_frac == b->host.margin_frac &&
+           a->host.n_spare_nodes == b->host.n_spare_nodes &&
+           ha_host_tenants_in_usage(a) == ha_host_tenants_in_usage(b) &&
+           memcmp(&load[0], &load[1], sizeof(*load)) == 0;
+}
+
 /* Loads design k of a variant. */
 static int load_design(struct cli_capacity *q, struct ha_fleet_variant *v, uint32_t k,
                        struct ha_variant *variant, struct sim_err *err)
@@ -57,7 +69,8 @@ static int load_design(struct cli_capacity *q, struct ha_fleet_variant *v, uint3
     }
     v->request.n_targets++;
     v->target[k].name = files->name;
-    v->is_current &= ha_is_same_design(files, &v->target[k]);
+    v->is_current &=
+        ha_is_same_design(files, &v->target[k]) && counts_alike(&files->design, design);
     v->title = variant->title != NULL ? variant->title : v->title;
     ha_variant_spell(variant, q->arena, design);
     v->settings.n = ha_variant_settings(variant, &set);
@@ -70,9 +83,12 @@ static int load_design(struct cli_capacity *q, struct ha_fleet_variant *v, uint3
                            "for example --tenants 5,20,50");
     }
     if (q->is_plain && !ha_design_is_cluster(design)) {
-        return refuse_vary(
-            err, "it changes a design, but only a host is given",
-            "name the design: nines fleet vcluster.yaml -f HOST --tenants 10");
+        sim_err_set(err, SIM_ERR_USAGE,
+                    "%s: it changes a design, but only a host is given",
+                    q->replicas != NULL ? "--replicas" : "--vary");
+        sim_err_hint(err,
+                     "name the design: nines fleet vcluster.yaml -f HOST --tenants 10");
+        return -(int)SIM_ERR_USAGE;
     }
     return cli_fleet_check(1, &v->target[k], err);
 }
@@ -132,7 +148,8 @@ static void find_ask(struct ha_capacity_question *all, const struct ha_space *sp
     }
 }
 
-/* The cheapest alternative must beat today's cluster, so that gets a row in any case. */
+/* The cheapest alternative must beat today's cluster, so that gets a row in any
+ * case. */
 static void add_current(struct cli_capacity *q)
 {
     const struct ha_capacity_question *all = &q->answer.question;

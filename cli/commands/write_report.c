@@ -178,8 +178,9 @@ static const struct ha_target *find_given(const struct cli_report_answer *report
     return i < given->n_targets ? &given->target[i] : row->finding.target;
 }
 
-/* Loads the designs whose nodes are counted, as `fleet` would. Several are alternatives,
- * unless node types are compared: that is done for the `given` design alone. */
+/* Loads the designs whose nodes are counted, as `fleet` would. Several are
+ * alternatives, unless node types are compared: that is done for the `given` design
+ * alone. */
 static int load_fleet(struct cli_capacity *q, const struct cli_report_answer *report,
                       const struct ha_target *given, struct ha_comparison *files,
                       struct sim_err *err)

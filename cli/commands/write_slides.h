@@ -9,8 +9,8 @@
 
 struct cli_fleet_answer;
 
-/* Draws `capacity` for the decision of an answer, and `headroom` and `fleet` for the load
- * that its verdict is about. */
+/* Draws `capacity` for the decision of an answer, and `headroom` and `fleet` for the
+ * load that its verdict is about. */
 int cli_draw_nodes(const struct cli_fleet_answer *answer, struct plot_deck *deck,
                    struct sim_err *err);
 

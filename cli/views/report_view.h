@@ -44,8 +44,8 @@ struct cli_report_answer {
     const struct ha_comparison *on_given_host;
     struct plot_deck deck; /* gets the charts of the nodes, if it has a directory */
     const struct cli_designs *designs; /* as they were typed; set with `fleet_flags` */
-    /* The nodes that the host of the files needs, if it has tenants or is too full; else
-     * NULL. For a cluster without a design, `compared` has no advice. */
+    /* The nodes that the host of the files needs, if it has tenants or is too full;
+     * else NULL. For a cluster without a design, `compared` has no advice. */
     const struct ha_capacity_decision *nodes;
     uint32_t n_advised_nodes; /* needed with the steps; 0 if these add none */
     struct ha_name lead[2];   /* of cli_report_slide_lead; or "" */

@@ -73,7 +73,8 @@ static const char *worker_type(const struct ha_host *host)
     return type != NULL ? type : "";
 }
 
-/* Adds a row for each of --node-sizes beside the current one, unless it repeats that. */
+/* Adds a row for each of --node-sizes beside the current one, unless it repeats
+ * that. */
 static void add_types(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
     struct ha_alternative *own = d->row;
@@ -159,15 +160,15 @@ static void set_size(const struct ha_capacity_decision *d, struct sim_arena *are
     row->size = with_variant(arena, row, row->size);
 }
 
-/* Orders names as people would: "5 replicas" before "10 replicas", and m6i.xlarge before
- * m6i.2xlarge. */
+/* Orders names as people would: "5 replicas" before "10 replicas", and m6i.xlarge
+ * before m6i.2xlarge. */
 static int by_name(const void *left, const void *right)
 {
     const struct ha_alternative *a = left;
     const struct ha_alternative *b = right;
+    const int letters = strcmp(a->name, b->name);
     const double gap[] = {strtod(a->name, NULL) - strtod(b->name, NULL),
-                          (double)strlen(a->name) - (double)strlen(b->name),
-                          strcmp(a->name, b->name),
+                          (double)strlen(a->name) - (double)strlen(b->name), letters,
                           a->size.usd_month - b->size.usd_month};
     int k = 0;
 

@@ -226,6 +226,16 @@ static void size_pools(struct ha_size_search *s, int32_t x)
     order = shrink_pools(s, order, false, &short_of);
     struct ha_size_trial *least = shrink_pools(s, order, true, &short_of);
 
+    /* Pools that share pods can divide them in many ways. The needed counts must not
+     * exceed those of a saving, so the pools first shrink only as far as is safe. */
+    s->shrunk = order;
+    if (!ha_trial_is_safe(s, least) && ha_trial_is_safe(s, order)) {
+        least = shrink_pools(s, order, true, &(const char *){NULL});
+        s->shrunk = NULL;
+        least = shrink_pools(s, least, true, &short_of);
+    }
+    s->shrunk = NULL;
+
     if (short_of == NULL && s->before != NULL) {
         short_of = s->before->needed[s->reserve].short_of;
     }
@@ -251,7 +261,7 @@ static void find_least(struct ha_size_search *s)
 
     for (uint32_t i = 0; i < s->scale.pools->n; i++) {
         s->base[i] = s->base[i] > 0 ? s->base[i] : 0;
-        s->floor[i] = s->scale.least_steps[i];
+        s->floor[i] = needed->steps[i];
     }
     s->shrunk = ha_trial_at(s, 0);
     if (ha_trial_is_safe(s, smallest)) {

@@ -125,8 +125,9 @@ static void fill_pool(const char **cell, struct sim_arena *arena,
     cell[TYPE] = *p->type != '\0' ? TEXT("%s", ha_short(p->type, 24).s)
                                   : TEXT("%gx%.0fGi", (double)size.amount[0] / 1000,
                                          (double)size.amount[1] / (1 << 30));
-    cell[REQUESTED] =
-        frac > 0 ? TEXT("%.0f%% %s", 100 * frac, ha_resource_words[r]) : "-";
+    cell[REQUESTED] = frac > 0 && p->n_nodes > 0
+                          ? TEXT("%.0f%% %s", 100 * frac, ha_resource_words[r])
+                          : "-";
     cell[TODAY] = TEXT("%u", p->n_nodes);
     for (enum ha_reserve k = HA_RESERVE_NODE; k <= c->today.aim; k++) {
         cell[MINIMUM + (int)k] = pool_count(arena, c, k, i);
@@ -135,8 +136,7 @@ static void fill_pool(const char **cell, struct sim_arena *arena,
         cell[RUNS_OUT] = date_cell(arena, c, full);
         cell[LATER] = pool_count(arena, &c[n - 1], ha_capacity_top(c), i);
     }
-    if (ha_capacity_advised(c)->n > 0 &&
-        ha_capacity_advised(c)->pool[i].n_nodes < p->n_least) {
+    if (p->n_least > 0 && ha_capacity_least(c) != ha_capacity_advised(c)) {
         cell[KEPT] = TEXT("%u", p->n_least);
     }
     if (p->has_autoscaler) {
@@ -254,6 +254,9 @@ void ha_nodes_table_fill(struct ha_capacity_table *t, struct sim_arena *arena)
     for (uint32_t i = 0; i < t->n_rows; i++) {
         const char *cell[N_COLUMNS] = {NULL};
 
+        if (t->row[i].c->today.n_spare != s->n_spare) {
+            all[NODE].heading = "N+spares";
+        }
         if (t->row[i].alternative != NULL) {
             fill_alternative(cell, arena, &t->row[i], t->ask);
         } else {

@@ -31,7 +31,8 @@ struct ha_alternative {
     /* The first load for which the variant's own nodes are not enough; or NULL. */
     const struct ha_capacity *lacking;
     /* The cluster by which the rows are compared: the least that is safe or, for
-     * HA_ASK_ENOUGH, the one that was asked about. Its settings include the variant's. */
+     * HA_ASK_ENOUGH, the one that was asked about. Its settings include the
+     * variant's. */
     struct ha_nodes_needed size;
     bool is_current;
 };

@@ -277,7 +277,8 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
 
         words.lead = TEXT("You need %s%s", ha_nodes_words(arena, needed), when);
         words.reason = shortage_reason(arena, s, TEXT("%s %u", s->whose, s->n_nodes));
-        /* Today's nodes may fail in a smaller event than the one that sets the count. */
+        /* Today's nodes may fail in a smaller event than the one that sets the
+         * count. */
         if (setting > s->lacking) {
             words.lead = TEXT("%s to cover %s", words.lead,
                               ha_limit_failure(arena, c, setting, 0));

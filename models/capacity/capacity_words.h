@@ -68,7 +68,8 @@ const char *ha_reserve_failure(struct sim_arena *arena,
                                const struct ha_standing *standing,
                                enum ha_reserve reserve);
 
-/* Works like ha_reserve_failure, but names a drain if only that needs the pool's count. */
+/* Works like ha_reserve_failure, but names a drain if only that needs the pool's
+ * count. */
 const char *ha_limit_failure(struct sim_arena *arena,
                              const struct ha_capacity *capacity,
                              enum ha_reserve reserve, uint32_t pool);

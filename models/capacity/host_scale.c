@@ -50,6 +50,22 @@ static bool can_set_workers(const struct ha_pools *all, const struct ha_design *
     return can;
 }
 
+/* Lets the first pool change by whatIf.nodes. */
+static void scale_workers(struct ha_host_scale *s)
+{
+    const struct ha_workers *workers = &s->design->host.workers;
+
+    s->can_grow[0] = true;
+    s->n_growing = workers->n;
+    s->step_nodes = workers->n_zones > 0 ? workers->n_zones : 1;
+    if (s->pools->n == 1) { /* it also grows into the zones where it has no node yet */
+        s->step_nodes = (uint32_t)__builtin_popcountll(s->pools->pool->zones);
+    }
+    s->n_worker_zones = s->step_nodes;
+    s->least_steps[0] =
+        s->n_growing > 0 ? -(int32_t)((s->n_growing - 1) / s->step_nodes) : 0;
+}
+
 struct ha_host_scale ha_host_scale_of(struct sim_arena *arena,
                                       const struct ha_design *design,
                                       const struct ha_fleet *f, bool takes_all)
@@ -75,15 +91,7 @@ struct ha_host_scale ha_host_scale_of(struct sim_arena *arena,
     s.has_empty_zone = takes_all && empty_zones != 0 &&
                        ha_yaml_at(design->host_values, "whatIf.zones") == NULL;
     if (s.sets_workers) {
-        s.can_grow[0] = true;
-        s.n_growing = host->workers.n;
-        s.step_nodes = host->workers.n_zones > 0 ? host->workers.n_zones : 1;
-        if (all->n == 1) { /* it also grows into the zones where it has no node yet */
-            s.step_nodes = (uint32_t)__builtin_popcountll(all->pool->zones);
-        }
-        s.n_worker_zones = s.step_nodes;
-        s.least_steps[0] =
-            s.n_growing > 0 ? -(int32_t)((s.n_growing - 1) / s.step_nodes) : 0;
+        scale_workers(&s);
     }
     for (uint32_t i = s.sets_workers; i < all->n; i++) {
         const struct ha_pool *p = &all->pool[i];

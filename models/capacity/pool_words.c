@@ -33,6 +33,20 @@ const char *ha_pool_name(struct sim_arena *arena, const struct ha_pool *p)
     return is_main ? "workers" : TEXT("%s", ha_short(p->name, 40).s);
 }
 
+const char *ha_pool_group_name(struct sim_arena *arena, const struct ha_pools *all,
+                               uint32_t i)
+{
+    const char *name = ha_pool_name(arena, &all->pool[i]);
+
+    for (uint32_t k = i + 1; k < all->n; k++) {
+        if (all->pool[k].leader == i) {
+            name = sim_arena_printf(arena, "%s + %s", name,
+                                    ha_pool_name(arena, &all->pool[k]));
+        }
+    }
+    return name;
+}
+
 /* "today", or "with 30 virtual clusters" and then `comma`. */
 static const char *load_words(struct sim_arena *arena, const struct ha_capacity *c,
                               const char *comma)
@@ -64,7 +78,7 @@ static const char *lack_words(struct sim_arena *arena, const struct ha_capacity 
     const enum ha_reserve r = first_lack(c, i);
     const char *short_of = c->limit[r][c->pools->pool[i].leader].short_of;
 
-    if (c->pools->pool[i].n_nodes == 0) {
+    if (c->pools->pool[c->pools->pool[i].leader].n_nodes == 0) {
         return "has no node for its pods";
     }
     if (short_of == NULL || strcmp(short_of, HA_SHORT_OF_MATCHES) == 0) {
@@ -113,12 +127,17 @@ struct ha_capacity_words ha_order_words(struct sim_arena *arena,
         when = TEXT("%s to cover %s", when,
                     ha_limit_failure(arena, c, ha_capacity_setting(c, setter), setter));
     }
+    /* An empty pool grows for the sake of its twins in the other zones. */
+    const uint32_t full =
+        c->pools->pool[worst].n_nodes > 0 ? worst : c->pools->pool[worst].leader;
+
     return (struct ha_capacity_words){
         false,
         TEXT("Add %s%s%s", list, usd > 0 ? TEXT(" (+%s/mo)", ha_money(usd).s) : "",
              when),
         TEXT("%s %s %s.", load_words(arena, c, ","),
-             n_pools > 1 ? NAME(c, worst) : "it", lack_words(arena, c, worst))};
+             n_pools > 1 || full != worst ? NAME(c, full) : "it",
+             lack_words(arena, c, worst))};
 }
 
 const char *ha_resized_words(struct sim_arena *arena, const struct ha_pools *today,

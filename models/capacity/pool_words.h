@@ -9,6 +9,10 @@
 /* Returns the name to print for a pool. */
 const char *ha_pool_name(struct sim_arena *arena, const struct ha_pool *pool);
 
+/* Joins the names of the pools that leader i is sized with, as in "web-a + web-b". */
+const char *ha_pool_group_name(struct sim_arena *arena, const struct ha_pools *all,
+                               uint32_t i);
+
 /* Returns the first line of the output if the cluster has several pools and some must
  * grow. An example is "Add 3 nodes to the pool search (+$420/mo)", with a reason.
  * `when` is a deadline to include, such as " before month 6". */

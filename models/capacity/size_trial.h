@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* One size of the cluster that the search for nodes tries, and the state of that search. */
+/* One size of the cluster that the search for nodes tries, and the state of that
+ * search. */
 #ifndef HA_SIZE_TRIAL_H
 #define HA_SIZE_TRIAL_H
 
@@ -61,8 +62,8 @@ struct ha_size_trial *ha_trial_at(struct ha_size_search *s, int32_t x);
 bool ha_trial_is_tolerant(struct ha_size_search *s, struct ha_size_trial *t,
                           enum ha_reserve reserve);
 
-/* Does a trial keep each pool's declared minimum, and lose no more pods to an eviction of
- * the spot nodes than s->shrunk does? */
+/* Does a trial keep each pool's declared minimum, and lose no more pods to an eviction
+ * of the spot nodes than s->shrunk does? */
 bool ha_trial_is_safe(const struct ha_size_search *s, const struct ha_size_trial *t);
 
 /* Does the host with x steps pass what the search tests? `context` is the search. */

@@ -159,7 +159,8 @@ static struct ha_capacity_words counts_words(struct sim_arena *arena,
     return (struct ha_capacity_words){d->passes, lead, TEXT("%s.", list)};
 }
 
-/* Names the cheapest row that is enough, and says why the largest of the others is not. */
+/* Names the cheapest row that is enough, and says why the largest of the others is
+ * not. */
 static struct ha_capacity_words enough_words(struct sim_arena *arena,
                                              const struct ha_capacity_decision *d)
 {
@@ -232,7 +233,9 @@ static const char *lacking_words(struct sim_arena *arena,
         when = TEXT(" from month %u", (uint32_t)(row->lacking - row->point));
     }
     return TEXT("%s%s%s: %s", words.lead,
-                row->variant->is_current ? "" : TEXT(" with %s", row->variant->title),
+                row->variant->is_current
+                    ? ""
+                    : TEXT(" with %s and no order", row->variant->title),
                 when, words.reason);
 }
 
@@ -269,7 +272,8 @@ static void note_rows(struct ha_capacity_decision *d, struct sim_arena *arena)
 
     for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
         lacking = lacking->lacking == NULL && row->lacking != NULL ? row : lacking;
-        if (d->chosen == NULL && evicted->size.eviction.n_pending == 0 &&
+        if (d->chosen == NULL &&
+            row->size.eviction.n_pending >= evicted->size.eviction.n_pending &&
             row->size.eviction.n_nodes > 0) {
             evicted = row;
         }

@@ -67,9 +67,9 @@ static void drop_zones(struct ha_shaper *s, uint32_t n_zones)
     }
 }
 
-/* Appends a zone, with a copy of the nodes and groups of the zone `like` that the design
- * can use, or whose set has all the workers' zones. `zones_of` has a bit for each zone
- * of each set. Only the first `n_given` rows are the user's. */
+/* Appends a zone, with a copy of the nodes and groups of the zone `like` that the
+ * design can use, or whose set has all the workers' zones. `zones_of` has a bit for
+ * each zone of each set. Only the first `n_given` rows are the user's. */
 static void add_zone(struct ha_shaper *s, uint32_t like, uint32_t n_given,
                      const uint64_t *zones_of)
 {

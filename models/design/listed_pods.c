@@ -190,7 +190,8 @@ static const char *find_device(const struct ha_yaml *spec, int64_t *port)
     return device;
 }
 
-/* Reads a pod's device, and the rules among the pod and its peers. Returns whether a required rule is left out. */
+/* Reads a pod's device, and the rules among the pod and its peers. Returns whether a
+ * required rule is left out. */
 static bool read_peers(struct lister *l, const struct ha_yaml *pod,
                        struct ha_other_pod *p)
 {

@@ -106,7 +106,8 @@ int ha_host_read_spot(const struct ha_provider *provider, const char *text,
 #define HA_POD_LIMIT_LABEL "nines/pod-limit"
 #define HA_BY_PREFIXES     "prefix-delegation"
 
-/* This label has the fewest nodes that the node's pool may have, in all zones together. */
+/* This label has the fewest nodes that the node's pool may have, in all zones
+ * together. */
 #define HA_MIN_SIZE_LABEL "nines/min-size"
 
 /* With the value "eks", this label says that a node runs EKS's default DaemonSets. */

@@ -92,7 +92,8 @@ void ha_tenant_leave(const struct ha_tenant *tenant, void *state, struct ha_seat
 /* What a pod is short of if it lacks this resource. Of the devices, it names GPUs. */
 extern const char *const ha_short_of_resource[HA_SCHED_N_RESOURCES];
 
-/* Returns a shortage as the JSON has it, which does not tell GPUs from other devices. */
+/* Returns a shortage as the JSON has it, which does not tell GPUs from other
+ * devices. */
 const char *ha_short_of_key(const char *short_of);
 
 /* Why a pod finds no node. */

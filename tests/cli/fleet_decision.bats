@@ -72,6 +72,12 @@ node() {
     decides 3 'sizes == [3, 6, 9] and chosen == ["2 nodes per zone"]' $REVIEWS/eks.yaml --vary nodes=3,1,2
 }
 
+@test "only one row is the current one, also if a value changes no simulation" {
+    for values in host.margin=0%,10% host.spareNodes=1,2; do
+        decides 0 '[.alternatives[].current] == [true, false]' $REVIEWS/eks.yaml --vary $values
+    done
+}
+
 @test "replicas and tenants get counts and no winner, also from SQLite" {
     file sqlite.yaml <<<'controlPlane: {statefulSet: {resources: {requests: {cpu: 3}}}}'
     decides 3 'chosen == [] and [.alternatives[].current] == [true, false]' "$tmp/sqlite.yaml" --tenants 3 --replicas 1,3
@@ -100,6 +106,26 @@ node() {
     # The load fills 3.6 nodes, so three on-demand nodes would not hold it.
     eks '{name: base, desiredCapacity: 6}, {name: spot, desiredCapacity: 6, spot: true}'
     decides 0 '.saving.pools == [{name: "spot", nodes: 3}, {name: "base", nodes: 6}]' "$tmp/eks.yaml" --set host.usage=30%
+}
+
+@test "no saving goes below a count of the table, and pools that share the usage say so" {
+    eks '{name: web, instanceType: m5.xlarge, desiredCapacity: 9, minSize: 6},
+  {name: api, instanceType: m5.2xlarge, desiredCapacity: 9, minSize: 6},
+  {name: data, instanceType: r5.2xlarge, desiredCapacity: 6}'
+    decides 0 '(.saving | counts) == [6, 6, 3]' "$tmp/eks.yaml" --set host.usage=30%
+    jq -e 'all(.sizes[0].pools[]; .nodes_needed.zone_loss <= 6)' <<<"$out"
+    nines fleet "$tmp/eks.yaml" --set host.usage=60% --vary spot=33%,67%
+    out_has "can move between pools"
+    out_has "With 67% spot nodes: An eviction"
+}
+
+@test "equal groups in different zones share one line of a growth" {
+    eks '{name: a, desiredCapacity: 1, availabilityZones: [a]}, {name: b, desiredCapacity: 1, availabilityZones: [b]},
+  {name: c, desiredCapacity: 0, availabilityZones: [c]}'
+    nines fleet "$tmp/eks.yaml" --set host.usage=40% --growth 3%/month --charts "$tmp"
+    out_has "Add 1 node to the pool c"
+    grep -qF 'a + b + c today: 2' "$tmp/capacity.svg"
+    grep -qF 'a + b + c: 3' "$tmp/capacity.svg"
 }
 
 @test "new pods get on-demand nodes, although the spot pool is larger" {
