@@ -252,8 +252,11 @@ static void add_measured(struct cli_document *doc, const struct ha_measure *meas
     const bool is_met = ha_measure_is_met(measure, value_s);
     struct ha_text text;
 
+    if (measure->kind == HA_MEASURE_FAILING && largest_share == 0) {
+        return; /* all requests failed or none did, which the downtime shows */
+    }
     cli_row(doc, ha_measure_words(measure), value_words(measure, value_s, &text));
-    if (measure->kind == HA_MEASURE_FAILING && largest_share > 0) {
+    if (measure->kind == HA_MEASURE_FAILING) {
         cli_add(doc, " (up to %.0f%% while the service is up)",
                 fmax(100 * largest_share, 1));
     } else if (measure->kind == HA_MEASURE_FAILED && value_s > 0 && isfinite(value_s)) {
