@@ -133,7 +133,7 @@ no_leftovers() {
     says n.html "^For $nodes nodes, add: --set "
     grep -A1 '^Availability review' "$BATS_TEST_TMPDIR/text" |
         grep "For 7 virtual clusters you need $nodes nodes"
-    says n.html " Above $last, "
+    says n.html " Above $last virtual clusters, "
     refute grep -q contradict "$BATS_TEST_TMPDIR/text"
     nines report configs/designs/kubeadm-3-nodes-3-zones.yaml --tenants 3 -O "$BATS_TEST_TMPDIR/n.html"
     expect_code 2
@@ -299,8 +299,8 @@ replays() {
         --years 1 -O "$BATS_TEST_TMPDIR/n.html" --charts "$BATS_TEST_TMPDIR/charts"
     expect_code 0
     grep -q "nodes, which the largest compared design needs" "$BATS_TEST_TMPDIR/n.html"
-    pdftotext "$BATS_TEST_TMPDIR/charts/summary.pdf" - | tr '\n' ' ' |
-        grep -E 'need [0-9]+ nodes \(.*/mo\) with 3 replicas, [0-9]+ nodes \(.*/mo\) with 7 replicas'
+    pdftotext "$BATS_TEST_TMPDIR/charts/capacity.pdf" - | tr '\n' ' ' |
+        grep -E 'need [0-9]+ to [0-9]+ nodes .*3 replicas.*7 replicas.*/mo'
     [[ $err != *topology* ]]
-    grep -q "request 1 CPU and no memory" "$BATS_TEST_TMPDIR/charts/capacity.svg"
+    pdftotext "$BATS_TEST_TMPDIR/charts/capacity.pdf" - | tr '\n' ' ' | grep "request 1 CPU and no memory"
 }
