@@ -91,6 +91,7 @@ soak-laws: build/nines ## the laws of the gates, on 200 generated inputs and all
 
 soak-patches: build/nines ## --write of each command harms none of 200 generated applications and no sample
 	@tests/cli/harmless_patches.py build/nines 1 200
+	@tests/cli/withheld_fixes.py build/nines 1 100
 	@tests/cli/harmless_patches.py build/nines $(LAW_SAMPLES) $(wildcard configs/designs/*.yaml tests/data/operators/*.yaml)
 
 soak-changes: build/nines ## the check on pull requests passes ten harmless changes with 40 seeds each

@@ -152,6 +152,29 @@ inventory() {
     ends 3 "$t/values.yaml" -f "$t/host.yaml" --survive node
 }
 
+@test "workers that use one machine's address depend on it, unless they have a local proxy" {
+    # with CODE TEXT: the verdict on the cluster of this installer's file.
+    with() {
+        file cluster.yaml <<<"$2"
+        ends "$1" "$t/db.yaml" -f "$t/cluster.yaml" --survive node
+    }
+    patroni
+    k0s="{apiVersion: k0sctl.k0sproject.io/v1beta1, kind: Cluster, spec: {hosts: [
+        $(printf '{role: controller, hostname: m%s}, {role: worker},' 1 2 3)], k0s: {config: {spec:"
+    with 3 "$k0s {}}}}}"
+    with 3 "$k0s {api: {externalAddress: m2}}}}}}"
+    says "reach the API only at m2"
+    with 0 "$k0s {api: {externalAddress: 192.0.2.99}}}}}}"
+    with 0 "$k0s {network: {nodeLocalLoadBalancing: {enabled: true}}}}}}}"
+    talos="{clusterName: c, endpoint: 'https://m1:6443', nodes: [
+        $(printf '{hostname: m%s, controlPlane: true}, {hostname: w%s},' 1 1 2 2 3 3)]"
+    with 0 "$talos}"
+    with 3 "$talos, talosVersion: v1.5.5}"
+    with 3 "$talos, patches: ['machine: {features: {kubePrism: {enabled: false}}}']}"
+    inventory '[all:vars]' loadbalancer_apiserver_localhost=false
+    ends 3 "$t/db.yaml" -f "$t/hosts.ini" --survive node
+}
+
 @test "an entrance goes down with its node, and no what-if removes it" {
     values '{etcd: {embedded: {enabled: true}}}, service: {spec: {externalIPs: [192.0.2.5]}}'
     nodes worker worker worker worker worker worker

@@ -48,6 +48,26 @@ static const char *zone_of(const struct ha_machine *machine)
     return zone[0] != '\0' ? zone : "default";
 }
 
+static const char *name_of(const struct ha_machine *machine)
+{
+    return ha_yaml_text_at(machine->node, "name");
+}
+
+/* Returns the one machine that has the API's address, or NULL. */
+static const struct ha_machine *find_holder(const struct ha_draft *d,
+                                            const struct ha_machines *all)
+{
+    const char *owner = ha_address_owner(d->layers, all->endpoint);
+
+    for (const struct ha_machine *m = all->machine; m < all->machine + all->n; m++) {
+        if (owner != NULL ? strcmp(name_of(m), owner) == 0
+                          : m->is_control && all->entrance == HA_ENTRANCE_ONE_NODE) {
+            return m;
+        }
+    }
+    return NULL;
+}
+
 /* ---- the host ---- */
 
 static void assume_one_zone(struct ha_draft *d)
@@ -95,6 +115,34 @@ static void add_server(struct ha_draft *d, const struct ha_machines *all,
                    m->node);
 }
 
+/* A kubelet on a server uses the API server beside it. Any other kubelet uses the API's
+ * address, unless it has a local proxy. */
+static void add_servers(struct ha_draft *d, const struct ha_machines *all)
+{
+    const struct ha_machine *const end = all->machine + all->n;
+    const struct ha_machine *holder = NULL;
+
+    for (const struct ha_machine *m = all->machine; m < end; m++) {
+        if (m->is_worker && !m->is_control && !m->has_api_proxy) {
+            holder = find_holder(d, all);
+            break;
+        }
+    }
+    for (const struct ha_machine *m = all->machine; m < end; m++) {
+        if (m->is_control || m->is_etcd || m == holder) {
+            add_server(d, all, m);
+        }
+    }
+    if (holder != NULL && (ha_machines_count_control(all) > 1 || !holder->is_control)) {
+        ha_draft_add_label(d, holder->node, HA_API_ADDRESS_LABEL, "true");
+        ha_draft_assume_as(
+            d,
+            ha_assumed(HA_DECISIVE, "workers reach the API only at %.40s",
+                       name_of(holder)),
+            "the workers reach the API only at the address of %.60s", name_of(holder));
+    }
+}
+
 static void fill_host(struct ha_draft *d, const struct ha_machines *all)
 {
     struct ha_yaml *zones = ha_tree_set_list(d->in.arena, d->tree, "zones");
@@ -120,10 +168,8 @@ static void fill_host(struct ha_draft *d, const struct ha_machines *all)
             ha_yaml_append(d->in.arena, nodes, machine->node);
         }
     }
-    for (uint32_t i = 0; !d->cluster->is_alone && i < all->n; i++) {
-        if (all->machine[i].is_control || all->machine[i].is_etcd) {
-            add_server(d, all, &all->machine[i]);
-        }
+    if (!d->cluster->is_alone) {
+        add_servers(d, all);
     }
     ha_draft_assume_as(d, ha_assumed(HA_MINOR, "4 CPUs and 16Gi per node"),
                        "4 vCPU and 16 GiB a node (nines import --host writes a file to "
@@ -131,11 +177,6 @@ static void fill_host(struct ha_draft *d, const struct ha_machines *all)
 }
 
 /* ---- the control plane ---- */
-
-static const char *name_of(const struct ha_machine *machine)
-{
-    return ha_yaml_text_at(machine->node, "name");
-}
 
 static bool has_zone(const struct ha_machine *machine)
 {
@@ -254,20 +295,6 @@ static void fill_zones(struct ha_draft *d, const struct ha_machines *all)
     }
 }
 
-/* The machine whose name or address is the host of the endpoint, or NULL. */
-static const struct ha_machine *find_endpoint(const struct ha_draft *d,
-                                              const struct ha_machines *all)
-{
-    const char *owner = ha_address_owner(d->layers, all->endpoint);
-
-    for (uint32_t i = 0; owner != NULL && i < all->n; i++) {
-        if (strcmp(name_of(&all->machine[i]), owner) == 0) {
-            return &all->machine[i];
-        }
-    }
-    return NULL;
-}
-
 /* Has the user said what leads clients to the API servers? */
 static bool is_entrance_set(const struct ha_layers *l)
 {
@@ -281,10 +308,9 @@ static bool is_entrance_set(const struct ha_layers *l)
     return is_set;
 }
 
-static void fill_entrance(struct ha_draft *d, const struct ha_machines *all,
-                          const struct ha_machine *first)
+static void fill_entrance(struct ha_draft *d, const struct ha_machines *all)
 {
-    const struct ha_machine *holder = find_endpoint(d, all);
+    const struct ha_machine *holder = find_holder(d, all);
     /* Nodes that --replicas or a step adds do not change the address. */
     const struct ha_design_request *request = d->layers->request;
     const bool has_several =
@@ -293,9 +319,6 @@ static void fill_entrance(struct ha_draft *d, const struct ha_machines *all,
 
     if (is_entrance_set(d->layers)) {
         return;
-    }
-    if (holder == NULL && all->entrance == HA_ENTRANCE_ONE_NODE) {
-        holder = first;
     }
     if (holder != NULL && has_several) {
         struct ha_yaml *out = ha_draft_part(d, d->tree, "loadBalancer", HA_YAML_MAP);
@@ -337,7 +360,7 @@ static void fill_control_plane(struct ha_draft *d, const struct ha_machines *all
         ha_draft_set(d, etcd, "placement", "external", NULL);
         ha_draft_set_count(d, etcd, "members", all->n_external_etcd, NULL);
     }
-    fill_entrance(d, all, first);
+    fill_entrance(d, all);
 }
 
 int ha_machines_finish(struct ha_draft *d, const struct ha_machines *all)

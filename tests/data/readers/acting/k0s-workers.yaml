@@ -5,6 +5,7 @@ metadata: {name: shop}
 spec:
   hosts:
     - {role: controller+worker, hostname: head}
+    - {role: controller, hostname: second}
     - {role: worker, hostname: one}
     - {role: worker, hostname: two, dataDir: /k0s}
   k0s: {version: v1.33.0+k0s.0}
@@ -18,3 +19,4 @@ controlPlane: {}
 #> k0sctl hosts.os: dataDir: /k0s => os: windows
 #> k0sctl hosts.winRM: dataDir: /k0s => winRM: {address: 192.0.2.9}
 #> k0sctl k0s.version: v1.33.0 => v1.31.0
+#> k0s network.nodeLocalLoadBalancing: k0s.0} => k0s.0, config: {spec: {network: {nodeLocalLoadBalancing: {enabled: true}}}}}
