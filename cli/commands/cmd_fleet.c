@@ -39,9 +39,8 @@ static const struct cli_usage usage = {
         "Exit codes: 0 enough headroom; 1 could not finish; 2 wrong usage or design;\n"
         "3 in any row or month, pods do not fit, or a node failure or zone outage "
         "leaves\n"
-        "a pod Pending or a virtual cluster down; 130 interrupted. A host cluster in "
-        "one\n"
-        "zone is judged by node failures.",
+        "a pod Pending or a virtual cluster down; 4 the cluster's file was not read;\n"
+        "130 interrupted. A host cluster in one zone is judged by node failures.",
 };
 
 struct asked {
@@ -220,6 +219,8 @@ static int load_and_study(struct asked *a)
         code = CLI_EXIT_INTERRUPTED;
     } else if (!q.answer.decision->passes) {
         code = CLI_EXIT_NO;
+    } else if (q.answer.decision->unread != NULL) {
+        code = CLI_EXIT_UNKNOWN;
     }
     cli_capacity_release(&q);
     ha_comparison_release(&c);

@@ -43,6 +43,10 @@ const char *cli_drills_words(struct cli_document *doc, const struct ha_fleet_cas
     if (!c->capacity.today.has_stops || s->has_stops) {
         return NULL;
     }
+    if (cause->stops_syncing) {
+        return cli_text(doc, "Even so, %s can stop syncing.",
+                        ha_reserve_failure(&doc->arena, s, cause->failure));
+    }
     return cli_text(doc, "%s %s can take %s %s down.",
                     cause->is_undecided ? "It is undecided whether" : "Even so,",
                     ha_reserve_failure(&doc->arena, s, cause->failure),

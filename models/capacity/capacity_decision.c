@@ -23,6 +23,7 @@
 #include "models/design/node_edit.h"
 #include "models/text/printable.h"
 #include "sim/check.h"
+#include "models/readers/unread_cluster.h"
 
 /* Replacing all nodes is work, which a smaller saving than this does not repay. */
 #define CLEAR_SAVING 0.02
@@ -334,6 +335,7 @@ ha_capacity_decide(struct sim_arena *arena, struct ha_capacity_question question
 
     d->question = question;
     d->passes = true;
+    d->unread = ha_unread_cluster(&question.variant->target->design);
     list_rows(d, arena);
     if (d->n == 1) {
         d->question.ask = HA_ASK_COUNTS;

@@ -53,6 +53,9 @@ struct ha_capacity_decision {
     const struct ha_alternative *starred;
     enum ha_reserve aim; /* All rows are sized for this reserve. */
     bool passes; /* False if a variant lacks headroom on its own nodes: exit code 3. */
+    /* If assumed nodes stand in for a cluster that the input describes, this names its
+     * file, and nothing passes: exit code 4. Otherwise it is NULL. */
+    const char *unread;
     /* The cluster to plan for, if it differs from today's; and the one to which a
      * cluster without a what-if could shrink. Either may be NULL. */
     const struct ha_nodes_needed *order, *saving;

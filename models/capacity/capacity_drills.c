@@ -19,6 +19,7 @@
 #include "models/capacity/capacity_internal.h"
 #include "models/drills/judgement.h"
 #include "models/fleet/fleet_load.h"
+#include "models/drills/outside_losses.h"
 
 _Static_assert((int)HA_LOSS_OF_NODE == HA_RESERVE_NODE &&
                    (int)HA_LOSS_OF_ZONE == HA_RESERVE_ZONE,
@@ -249,6 +250,9 @@ struct ha_capacity_cause ha_capacity_find_cause(const struct ha_target *target,
     struct ha_capacity_cause cause = {.failure = q.failure,
                                       .is_undecided = j.all == HA_SLO_OPEN};
 
+    cause.stops_syncing = ha_stops_syncing(
+        target, 0, q.failure == HA_RESERVE_NODE ? HA_LOSE_NODE : HA_LOSE_ZONES,
+        HA_ANY_ZONES);
     find_too_small(&cause, &fleet->kind[k].tenant, c->today.n_zones);
     for (uint32_t i = 0; i < lint->n; i++) {
         const struct ha_lint_rule *rule = lint->finding[i].rule;

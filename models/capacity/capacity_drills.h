@@ -40,6 +40,7 @@ struct ha_capacity_cause {
     const char *why;
     enum ha_reserve failure; /* the smallest failure that takes the design down */
     bool is_undecided; /* True if the input leaves open whether the design goes down. */
+    bool stops_syncing; /* True if the failure takes the host cluster's API away. */
 };
 
 /* Finds why design `k` of a fleet goes down on today's cluster. `capacity` is the

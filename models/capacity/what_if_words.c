@@ -312,7 +312,10 @@ void ha_capacity_word(struct ha_capacity_decision *d, struct sim_arena *arena)
     const struct ha_pool_notes pools =
         ha_pool_notes(arena, row->c, has_growth ? row->variant->growth : NULL);
 
-    if (d->n == 1 || extreme_of(d, true, NULL)->size.n == 0) {
+    if (d->unread != NULL) {
+        d->headline =
+            (struct ha_capacity_words){false, "Undecided", TEXT("%s.", d->unread)};
+    } else if (d->n == 1 || extreme_of(d, true, NULL)->size.n == 0) {
         d->headline = verdict_of(arena, d->focus);
     } else if (d->question.ask == HA_ASK_ENOUGH) {
         d->headline = enough_words(arena, d);

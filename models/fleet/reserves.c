@@ -209,32 +209,12 @@ static void inherit(struct ha_reserves *r, enum ha_reserve which)
 static enum ha_reserve find_control_loss(const struct ha_host *host,
                                          enum ha_reserve aim)
 {
-    bool fails_by_node = false;
-    bool fails_by_zone = false;
-    struct sim_arena scratch;
-
-    sim_arena_init(&scratch);
-    const uint8_t *duties = ha_node_duties(&scratch, host);
-
-    for (unsigned duty = HA_DUTY_API; duties != NULL && duty <= HA_DUTY_ETCD;
-         duty *= 2) {
-        uint32_t in_zone[HA_MOST_ZONES] = {0};
-        uint32_t n = 0;
-        uint32_t most = 0;
-
-        for (uint32_t i = 0; i < host->n_nodes; i++) {
-            if ((duties[i] & duty) != 0) {
-                most += ++in_zone[host->node[i].zone] > most;
-                n++;
-            }
-        }
-        fails_by_node |= ha_duty_fails(duty, n, 1);
-        fails_by_zone |= ha_duty_fails(duty, n, most);
-    }
-    sim_arena_clear(&scratch);
-    if (fails_by_node) {
+    if ((ha_duties_lost(host, 1, 0) & HA_DUTY_SERVER) != 0) {
         return HA_RESERVE_NODE;
     }
+    const bool fails_by_zone =
+        (ha_duties_lost(host, 0, HA_ANY_ZONES) & HA_DUTY_SERVER) != 0;
+
     return fails_by_zone && aim == HA_RESERVE_ZONE ? aim : HA_RESERVE_FIT;
 }
 

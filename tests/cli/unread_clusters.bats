@@ -29,6 +29,14 @@ names_it() {
     done
 }
 
+@test "fleet does not call assumed nodes enough beside an unread cluster" {
+    cluster karpenter.sh:NodePool
+    nines fleet "$t/app.yaml" -f "$t/cluster.yaml" --tenants 1
+    expect_code 4
+    says "Undecided"
+    names_it
+}
+
 @test "only nodes settle an unread cluster, and a miss stays a miss" {
     cluster karpenter.sh:NodePool
     design=("$t/app.yaml" -f "$t/cluster.yaml")
