@@ -30,11 +30,15 @@ WARN    := -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wdouble-promotion \
 CLANG_WARN := -Wno-double-promotion -Wno-string-conversion
 WARN    += $(if $(findstring clang,$(CC))$(filter Darwin,$(SYSTEM)),$(CLANG_WARN))
 DEFS    := -I. -DHAVE_INLINE -DGSL_RANGE_CHECK_OFF
-OPT_release := -O2 -g
+# -g1 is enough for stack traces. For a debugger, use VARIANT=debug or CFLAGS=-g.
+OPT_release := -O2 -g1
 # Code that runs at each event gains 5 to 15 % from -O3; the rest gains nothing.
 HOT_DIRS    := sim models/infra models/kube models/workloads models/vcluster \
                models/regions
 OPT_HOT_release := -O3
+# Code that only words, prints or asserts runs briefly, so it is compiled quickly instead.
+COLD_DIRS   := cli/commands cli/views plots models/advice/words tests/unit tests/contract
+OPT_COLD_release := -Og
 OPT_debug   := -O0 -g3 -DSIM_DEBUG
 # With sanitizers, -Og compiles in half the time of -O1.
 OPT_HOT_san := -O1
@@ -84,7 +88,7 @@ DEF_FILES  := $(call find,sim models plots cli,*.def)
 all: build/nines ## build the program: build/nines
 
 help: ## list the targets
-	@grep -hE '^[a-z_.-]+:.*## ' $(MAKEFILE_LIST) | \
+	@grep -hE '^[a-z0-9_.-]+:.*## ' $(MAKEFILE_LIST) | \
 	  awk -F':[^#]*## ' '{printf "  %-21s %s\n", $$1, $$2}'
 
 # ---- dependencies -----------------------------------------------------------
@@ -148,6 +152,7 @@ $(B)/libsim.a: $(SIM_OBJ)
 	@rm -f $@ && $(AR) rcs $@ $^
 
 $(foreach d,$(HOT_DIRS),$(B)/$(d)/%.o): OPT_HOT = $(OPT_HOT_$(VARIANT))
+$(foreach d,$(COLD_DIRS),$(B)/$(d)/%.o): OPT_HOT = $(OPT_COLD_$(VARIANT))
 $(B)/%.o: %.c Makefile
 	@mkdir -p $(@D)
 	@echo "CC $<"
