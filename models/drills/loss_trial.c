@@ -31,6 +31,7 @@
 
 #include <math.h>
 
+#include "models/drills/outside_losses.h"
 #include "models/drills/region_drill.h"
 #include "sim/check.h"
 
@@ -217,8 +218,8 @@ static void sum_outages(struct ha_trial *t)
     }
 }
 
-struct ha_loss_outcome ha_trial_lose(const struct ha_trial *start, enum ha_fm order,
-                                     uint32_t entity)
+static struct ha_loss_outcome lose(const struct ha_trial *start, enum ha_fm order,
+                                   uint32_t entity)
 {
     struct ha_trial t;
 
@@ -231,6 +232,34 @@ struct ha_loss_outcome ha_trial_lose(const struct ha_trial *start, enum ha_fm or
     sum_outages(&t);
     sim_script_free(t.script);
     return t.outcome;
+}
+
+/* Zone outages last from minutes to days, so even the median of a hundred would depend
+ * on the random numbers, and thereby on the zone's name. How long a service is down is
+ * therefore measured in a second outage, which has the catalogue's median length. */
+struct ha_loss_outcome ha_trial_lose(const struct ha_trial *start, enum ha_fm order,
+                                     uint32_t entity)
+{
+    struct ha_loss_outcome drawn = lose(start, order, entity);
+    struct ha_survival_request request = *start->request;
+    struct ha_trial again = *start;
+
+    if (order != HA_FM_ZONE_MAJOR || request.for_s >= 0 || request.ends_at_down ||
+        drawn.down_s[request.service] == 0) {
+        return drawn;
+    }
+    request.for_s = ha_outside_down_s(&start->drill->given->design, HA_LOSE_ZONES);
+    again.request = &request;
+
+    const struct ha_loss_outcome typical =
+        isfinite(request.for_s) ? lose(&again, order, entity) : drawn;
+
+    for (uint32_t i = 0; i < HA_MOST_SERVICES; i++) {
+        if (drawn.down_s[i] > 0 && typical.down_s[i] > 0) {
+            drawn.down_s[i] = typical.down_s[i];
+        }
+    }
+    return drawn;
 }
 
 /* Crashes a node, and adds the outcome to the worst one so far. */

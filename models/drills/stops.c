@@ -52,10 +52,9 @@ struct ha_stops ha_stops_count(double *downtime_s, double *down_s, uint32_t n)
     return stops;
 }
 
-/* A share that is neither none nor all is never rounded to 0% or 100%. */
-static double percent(uint32_t k, uint32_t n)
+double ha_stops_percent(const struct ha_stops *stops)
 {
-    return fmin(fmax(100.0 * k / n, 1), 99);
+    return fmin(fmax(100.0 * stops->n_down / stops->n, 1), 99);
 }
 
 /* Repair times vary far more than that, so from three hours on no minutes are shown. */
@@ -86,8 +85,7 @@ struct ha_text ha_stops_risk(const struct ha_stops *stops)
     struct ha_text text = {""};
 
     if (stops->n_down > 0 && stops->n_down < stops->n) {
-        snprintf(text.s, sizeof(text.s), "(%.0f%% risk)",
-                 percent(stops->n_down, stops->n));
+        snprintf(text.s, sizeof(text.s), "(%.0f%% risk)", ha_stops_percent(stops));
     }
     return text;
 }
@@ -131,8 +129,7 @@ struct ha_text ha_stops_words(const struct ha_stops *stops)
     if (stops->is_one_of_two) {
         return (struct ha_text){"for 1 of 2 zones"};
     }
-    snprintf(text.s, sizeof(text.s), "%.0f%% of the time",
-             percent(stops->n_down, stops->n));
+    snprintf(text.s, sizeof(text.s), "%.0f%% of the time", ha_stops_percent(stops));
     return text;
 }
 

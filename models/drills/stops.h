@@ -64,6 +64,9 @@ struct ha_text ha_stops_effect(const struct ha_stops *stops);
 struct ha_text ha_stops_state(const struct ha_stops *stops);
 struct ha_text ha_stops_risk(const struct ha_stops *stops);
 
+/* Returns the percentage in ha_stops_risk, which is never rounded to 0 or 100. */
+double ha_stops_percent(const struct ha_stops *stops);
+
 /* Returns the share of placements in which the service stops, with its 95 %
  * interval. */
 struct sim_estimate ha_stops_share(const struct ha_stops *stops);

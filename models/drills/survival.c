@@ -124,7 +124,8 @@ static struct ha_loss_outcome play(const struct study *s, const struct ha_trial 
         if (i == s->request->service && o.down_s[i] == 0) {
             o.steps.n_steps = 0; /* no trace can repeat this outage */
         }
-        o.downtime_s[i] = o.down_s[i] = fmax(o.downtime_s[i], s->counted[k][i].down_s);
+        o.down_s[i] = fmax(o.down_s[i], s->counted[k][i].down_s);
+        o.downtime_s[i] = fmax(o.downtime_s[i], s->counted[k][i].down_s);
     }
     return o;
 }
