@@ -36,7 +36,7 @@ static const struct {
     [HA_FM_VOLUME_LOSS] = {"volume loss", "lost volumes"},
     [HA_FM_VOLUME_STALL] = REGULAR("volume stall"),
     [HA_FM_STORAGE_OUTAGE] = REGULAR("storage outage"),
-    [HA_FM_STORE_FULL] = {"etcd quota exceeded", "exceeded etcd quotas"},
+    [HA_FM_STORE_FULL] = {"database full", "full databases"},
     [HA_FM_HOSTCP_OUTAGE] = REGULAR("host control plane outage"),
     [HA_FM_HOSTCP_UPGRADE] = REGULAR("host control plane upgrade"),
     [HA_FM_HOST_DNS] = REGULAR("host DNS outage"),

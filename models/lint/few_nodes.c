@@ -2,8 +2,11 @@
 /*
  * No rule spreads three members over two nodes so that each node may be lost. The fix
  * adds the fewest nodes that do. All workloads are one finding, because one change of
- * the host corrects them. Nodes that an autoscaler can add count.
+ * the host corrects them. Nodes that an autoscaler can add count. No further node helps
+ * pods whose nodeSelector names one node, so that selector must go instead. Only the
+ * user knows why it is there, so no patch removes it.
  */
+#include "models/design/object_keys.h"
 #include "models/lint/lint_nodes.h"
 #include "models/lint/lint_pods.h"
 #include "models/lint/seating.h"
@@ -81,6 +84,20 @@ void ha_lint_few_nodes(struct ha_lint *lint)
     const struct ha_lint_pods pods = ha_lint_look_at(lint, w);
     const uint32_t n_nodes = ha_seating_count(lint->seating, w, false).n_nodes;
 
+    if (pods.scheduling != NULL && ha_yaml_get(ha_yaml_get(pods.spec, "nodeSelector"),
+                                               HA_LINT_NODE_LABEL) != NULL) {
+        const char *path = HA_LINT_TEXT(lint, "%s.nodeSelector", pods.scheduling);
+
+        ha_lint_add(lint, path,
+                    "a nodeSelector keeps all %u pods of %s on one node, whose failure "
+                    "takes them down",
+                    w->replicas, pods.title);
+        ha_lint_fix(lint, "%s.%s=null", path,
+                    ha_escaped_key(lint->arena, HA_LINT_NODE_LABEL));
+        ha_lint_needs(lint, HA_FIX_HOST, NULL);
+        ha_lint_name_fix(lint, "remove the hostname from @'s nodeSelector");
+        return;
+    }
     ha_lint_add(lint, pods.replicas,
                 "the %u pods of %s have only %u node%s, so one node failure takes down "
                 "too many of them: %u nodes are enough",

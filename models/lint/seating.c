@@ -92,6 +92,23 @@ static enum turn turn_of(const struct ha_rendered_pod *p, uint32_t last)
     return (last >> p->workload->index & 1) != 0 ? LAST : ORDINARY;
 }
 
+/* A spread constraint may count nodes, zones or anything else. If it refuses a node
+ * that has the capacity, the pod lacks nodes that it allows, and not always zones. */
+static const char *short_of(const struct ha_sched *sched,
+                            const struct ha_sched_verdict *refused)
+{
+    bool is_spread = false;
+    bool is_full = false;
+
+    for (uint32_t i = 0; refused->pre_filter == HA_SCHED_NONE && i < refused->n_nodes;
+         i++) {
+        is_spread |= refused->node[i].plugin == HA_SCHED_POD_TOPOLOGY_SPREAD;
+        is_full |= refused->node[i].plugin == HA_SCHED_NODE_RESOURCES_FIT;
+    }
+    return is_spread && !is_full ? "nodes that its placement rules allow"
+                                 : ha_tenant_short_of(sched, refused);
+}
+
 static void place_pods(struct ha_seating *s, uint32_t last)
 {
     const struct ha_sched *sched = s->tenant.sched;
@@ -107,7 +124,7 @@ static void place_pods(struct ha_seating *s, uint32_t last)
 
         if (attempt.node == HA_SCHED_NONE) {
             s->pending = (int32_t)pod;
-            s->short_of = ha_tenant_short_of(sched, &attempt.verdict);
+            s->short_of = short_of(sched, &attempt.verdict);
             s->message = ha_sched_message(&s->arena, sched, &attempt.verdict, NULL);
             return;
         }
@@ -239,6 +256,5 @@ const char *ha_seating_lose(struct ha_seating *s, uint32_t pod)
                       ha_sched_node_flags(sched, state, node) | HA_SCHED_CORDON);
     const struct ha_sched_attempt attempt = ha_sched_try(sched, state, pod, false);
 
-    return attempt.node == HA_SCHED_NONE ? ha_tenant_short_of(sched, &attempt.verdict)
-                                         : NULL;
+    return attempt.node == HA_SCHED_NONE ? short_of(sched, &attempt.verdict) : NULL;
 }

@@ -55,13 +55,17 @@ static bool is_same_value(const char *key, const char *a, const char *b)
  * because the reader allows at most 200 levels. */
 static bool is_within(const char *key, const struct ha_yaml *a, const struct ha_yaml *b)
 {
+    /* vCluster's default store is SQLite, and the typed design shows which one runs. */
+    const struct ha_yaml *sqlite =
+        strcmp(key, "database") == 0 ? ha_yaml_get(a, "embedded") : NULL;
     bool is = ha_yaml_count(a) == ha_yaml_count(b) &&
               is_same_value(key, ha_yaml_text(a, ""), ha_yaml_text(b, ""));
 
     for (uint32_t i = 0; is && a != NULL && a != b && i < a->n; i++) {
         is = a->kind == HA_YAML_LIST ? is_within(key, a->item[i], b->item[i])
-                                     : is_within(a->entry[i].key, a->entry[i].value,
-                                                 ha_yaml_get(b, a->entry[i].key));
+                                     : a->entry[i].value == sqlite ||
+                                           is_within(a->entry[i].key, a->entry[i].value,
+                                                     ha_yaml_get(b, a->entry[i].key));
     }
     return is;
 }

@@ -10,7 +10,7 @@ Test(cause_words, released_names_give_the_words_of_the_field)
     cr_expect_eq(ha_cause_mode("change-induced outage"), HA_FM_CHANGE_OUTAGE);
     cr_expect_str_eq(ha_cause_words("change-induced outage"), "failed change");
     cr_expect_str_eq(ha_cause_plural("change-induced outage"), "failed changes");
-    cr_expect_str_eq(ha_cause_words("store full"), "etcd quota exceeded");
+    cr_expect_str_eq(ha_cause_words("store full"), "database full");
     cr_expect_str_eq(ha_cause_plural("memory pressure"), "memory pressure");
 }
 
