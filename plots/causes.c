@@ -347,12 +347,36 @@ static void put_single(const struct plot_designs *d, const struct stack *stack,
     fputs("gap = 0\n", chart->gp);
 }
 
+/* Similar rows may share one simulation, whose causes are those of only one of them. It
+ * gets one bar, named after the current design, the recommended one, or its first
+ * row. */
+static struct plot_designs without_copies(const struct plot_designs *all)
+{
+    struct plot_designs few = *all;
+
+    few.n = 0;
+    for (uint32_t i = 0; i < all->n; i++) {
+        const struct ha_advice_row *row = all->row[i];
+        bool is_copy =
+            row != all->advised && row->run->target == all->advised->run->target;
+
+        for (uint32_t k = 0; k < few.n; k++) {
+            is_copy |= row->run->target == few.row[k]->run->target;
+        }
+        if (row == all->before || !is_copy) {
+            few.row[few.n++] = row;
+        }
+    }
+    few.n_all -= all->n - few.n;
+    return few;
+}
+
 /* Returns the designs if they clearly differ in a cause, and else the current one. */
 static struct plot_designs choose_designs(const struct plot_designs *all)
 {
     struct plot_designs one = *all;
 
-    for (uint32_t i = 0; i < all->n; i++) {
+    for (uint32_t i = 0; i < all->n && all->n > 1; i++) {
         one.before = all->row[i];
         if (largest(&one, false) != NULL &&
             half_s(all, all->row[i], false) >
@@ -367,7 +391,8 @@ static struct plot_designs choose_designs(const struct plot_designs *all)
 
 bool plot_chart_causes(const struct plot_designs *all, struct plot_chart *chart)
 {
-    const struct plot_designs shown = choose_designs(all);
+    const struct plot_designs simulated = without_copies(all);
+    const struct plot_designs shown = choose_designs(&simulated);
     const struct plot_designs *d = &shown;
     struct stack stack = {.n = 0};
 
@@ -389,6 +414,9 @@ bool plot_chart_causes(const struct plot_designs *all, struct plot_chart *chart)
         plot_designs_subline(d, chart, "Downtime per year, by root cause.");
     }
     put_key(d, &stack, chart);
+    if (d->n > 1 && d->n < all->n) {
+        plot_key(chart, 0, "designs that share a simulation have one bar");
+    }
     plot_block(chart, "parts", "row from_s downtime_s colour design cause");
     if (d->n == 1) {
         put_single(d, &stack, chart);

@@ -101,7 +101,8 @@ def check_slides(summary):
         if chart == "causes" and "\ngap = 0\n" in script:
             continue  # no cause differs, so it has the causes of one design
         shown = [row for row in rows
-                 if chart == "downtime" or row["recommended"] or not row["proposed"]]
+                 if chart == "downtime" or row["recommended"] or
+                 not (row["proposed"] or "share a simulation" in data)]
         assert all(row["title"] in data + script or row["name"] in data for row in shown), \
             f"{chart} lacks a row"
         labels = " ".join(re.findall(r'"([^"]*)"$', data, re.MULTILINE))  # a long one is wrapped
