@@ -2,9 +2,7 @@
 /*
  * The decision on one slide, to be read in ten seconds: the recommendation as its
  * title, one sentence with the reason, a row for each design, and a few facts. All
- * texts are those of the first screen (decision.h), without flags and lines of files. A
- * bar has two parts, so that a reader sees how little of the downtime a choice can
- * change.
+ * texts are those of the first screen (decision.h), without flags and lines of files. 
  *
  * No design that the user has compared is ever left out, and no fact that the decision
  * depends on. If they do not fit, the slide grows taller.
@@ -17,9 +15,7 @@
 
 #include "models/advice/words/decision_facts.h"
 #include "models/analysis/cause_ranking.h"
-#include "models/design/reading_words.h"
 #include "plots/shown_designs.h"
-#include "plots/summary_columns.h"
 #include "plots/zone_column.h"
 
 #define EDGE_PX       CHART_MARGIN_PX
@@ -35,8 +31,8 @@
 #define USUAL_ROW_PX  42 /* in a page */
 #define MOST_ROW_PX   64
 #define PHONE_LINE_PX 20
-#define USUAL_COLUMNS 5 /* more cannot be read at a glance */
-#define USUAL_FACTS   4
+#define WRAPPED_PX    180 /* A longer name wraps before a column gives way. */
+#define USUAL_FACTS   6   /* more cannot be read at a glance */
 #define RULE          0xD0D7DEU
 
 static const struct plot_font head_font = {.size = 12, .color = CHART_QUIET};
@@ -45,8 +41,9 @@ static const struct plot_font small_print = {.size = 11, .color = CHART_QUIET};
 struct table {
     struct plot_chart *chart;
     const struct ha_summary *s;
-    struct plot_columns columns;
-    double name_px, bar_px, time_px, column_px[PLOT_MOST_COLUMNS];
+    struct ha_table_layout layout;
+    uint32_t n_columns;
+    double name_px, bar_px, time_px, column_px[HA_N_COLUMNS];
     double least_row_px;        /* more if a name takes two lines */
     double longest_s, common_s; /* of the bars; the part that all of them have */
 };
@@ -141,85 +138,111 @@ static void put_bar(const struct table *t, const struct ha_table_row *r, double 
                (struct plot_font){.is_bold = is_marked(t->s, r)}, r->downtime);
 }
 
-/* A fault is also marked by a box, for grey print and colour-blind readers. */
-static void put_cell(const struct table *t, const struct plot_column *column,
-                     uint32_t i, double x, double y)
+static const char *heading_of(const struct table *t, enum ha_column_kind k)
 {
-    static const unsigned ink[] = {[PLOT_PLAIN] = CHART_INK,
-                                   [PLOT_FINE] = CHART_GOOD_INK,
-                                   [PLOT_FAULT] = CHART_BAD_INK};
-    const bool is_fault = column->tone[i] == PLOT_FAULT;
-    const struct plot_font font = {.color = ink[column->tone[i]],
+    return t->s->column[k].heading.text[t->layout.form[k]];
+}
+
+/* The key explains the star on a cost that has no space for the word "licence". */
+static bool has_star(const struct table *t, const struct ha_table_row *r)
+{
+    return r->row->licensed != NULL && t->layout.form[HA_COLUMN_COST] == HA_FORM_SHORT;
+}
+
+/* A fault is also marked by a box, for grey print and colour-blind readers. */
+static void put_cell(const struct table *t, const struct ha_table_row *r,
+                     enum ha_column_kind k, double x, double y)
+{
+    static const unsigned ink[] = {[HA_TONE_PLAIN] = CHART_INK,
+                                   [HA_TONE_FINE] = CHART_GOOD_INK,
+                                   [HA_TONE_FAULT] = CHART_BAD_INK};
+    static const char *const box_name[HA_N_COLUMNS] = {
+        [HA_COLUMN_RTO] = "Region outage: RTO", [HA_COLUMN_RPO] = "Region outage: RPO"};
+    const bool is_fault = r->cell[k].tone == HA_TONE_FAULT;
+    const struct plot_font font = {.color = ink[r->cell[k].tone],
                                    .align = PLOT_CENTER,
-                                   .is_bold =
-                                       is_fault || is_marked(t->s, &t->s->row[i])};
-    const double width = plot_text_px(column->text[i], font) + 6;
+                                   .is_bold = is_fault || is_marked(t->s, r)};
+    const struct ha_name text =
+        plot_words("%s%s", r->cell[k].text[t->layout.form[k]],
+                   k == HA_COLUMN_COST && has_star(t, r) ? "*" : "");
+    const double width = plot_text_px(text.s, font) + 6;
 
     if (is_fault) {
         plot_box_put(t->chart, (struct plot_box){x - width / 2, y - 9, width, 19},
-                     CHART_PALE_BAD, "fault", column->title);
+                     CHART_PALE_BAD, "fault",
+                     box_name[k] != NULL ? box_name[k] : heading_of(t, k));
     }
-    plot_label(t->chart, x, y, font, column->text[i]);
+    plot_label(t->chart, x, y, font, text.s);
 }
 
 /* ---- the table ---- */
 
-static double column_px(const struct plot_column *column, uint32_t n)
+static double column_px(const struct table *t, enum ha_column_kind k,
+                        enum ha_cell_form form)
 {
-    double px = plot_wrap(column->title, head_font, 80, 3).width_px;
+    if (k == HA_COLUMN_DOWNTIME) {
+        return PAD_PX + LEAST_BAR_PX + t->time_px;
+    }
+    double px =
+        plot_wrap(t->s->column[k].heading.text[form], head_font, 80, 3).width_px;
 
-    for (uint32_t i = 0; i < n; i++) {
-        px = fmax(px,
-                  plot_text_px(column->text[i], (struct plot_font){.is_bold = true}));
+    for (const struct ha_table_row *r = t->s->row; r < t->s->row + t->s->n; r++) {
+        px = fmax(px, plot_text_px(r->cell[k].text[form],
+                                   (struct plot_font){.is_bold = true}));
     }
     return px + PAD_PX;
 }
 
-/* The bars get what is left. If that is too little, a column goes, or names fold. */
+/* The bars get the width that the columns leave. If there is none, the names wrap. */
 static void share_width(struct table *t)
 {
-    struct plot_columns *c = &t->columns;
-    uint32_t last = 0;
+    const double all_px = CHART_WIDTH - 2 * EDGE_PX - 2 * PAD_PX;
+    struct ha_table_space space = {.usual = all_px - t->name_px,
+                                   .most = all_px - fmin(t->name_px, WRAPPED_PX)};
+    double spare_px = space.usual;
 
-    t->bar_px = CHART_WIDTH - 2 * EDGE_PX - 3 * PAD_PX - t->name_px - t->time_px;
-    for (uint32_t k = 0; k < c->n; k++) {
-        t->column_px[k] = column_px(&c->column[k], t->s->n);
-        t->bar_px -= t->column_px[k];
-        last = c->column[k].rank >= c->column[last].rank ? k : last;
+    for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
+        if (t->s->column[k].rank > HA_RANK_ABSENT) {
+            space.width[k][HA_FORM_SHORT] = column_px(t, k, HA_FORM_SHORT);
+            space.width[k][HA_FORM_LONG] = column_px(t, k, HA_FORM_LONG);
+        }
     }
-    const double lacks_px = fmax(LEAST_BAR_PX - t->bar_px, 0);
+    t->layout = ha_fit_table(t->s, &space);
+    for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
+        t->column_px[k] = space.width[k][t->layout.form[k]];
+        t->n_columns += t->layout.form[k] != HA_FORM_NONE;
+        spare_px -= t->column_px[k];
+    }
+    const double more_px = fmin(fmax(spare_px, 0), MOST_BAR_PX - LEAST_BAR_PX);
 
-    if (((t->chart->shape == PLOT_SLIDE && c->n > USUAL_COLUMNS &&
-          c->column[last].rank > 1) ||
-         lacks_px > fmax(t->name_px - 0.65 * MOST_NAME_PX, 0)) &&
-        c->column[last].rank > 0) {
-        memmove(&c->column[last], &c->column[last + 1],
-                (--c->n - last) * sizeof(*c->column));
-        share_width(t);
-        return;
+    t->name_px += fmin(spare_px, 0);
+    t->bar_px = LEAST_BAR_PX + more_px;
+    t->column_px[HA_COLUMN_DOWNTIME] += more_px;
+    for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
+        t->column_px[k] += fdim(spare_px, more_px) / t->n_columns;
     }
-    t->name_px -= lacks_px;
-    t->bar_px += lacks_px;
-    for (uint32_t k = 0; k < c->n && t->bar_px > MOST_BAR_PX; k++) {
-        t->column_px[k] += (t->bar_px - MOST_BAR_PX) / c->n;
-    }
-    t->bar_px = fmin(t->bar_px, MOST_BAR_PX);
 }
 
-/* `y` is the top of the first row. */
-static void put_columns(const struct table *t, double x, double y, double row_px)
+/* `x` is the column's left edge, and `top` is the top of the first row. */
+static void put_column(const struct table *t, enum ha_column_kind k, double x,
+                       double top, double row_px)
 {
-    const struct plot_font font = {
-        .size = head_font.size, .color = head_font.color, .align = PLOT_CENTER};
+    const bool has_bars = k == HA_COLUMN_DOWNTIME;
+    const struct plot_font font = {.size = head_font.size,
+                                   .color = head_font.color,
+                                   .align = has_bars ? PLOT_LEFT : PLOT_CENTER};
+    const struct plot_lines title =
+        plot_wrap(heading_of(t, k), font, has_bars ? t->column_px[k] - PAD_PX : 80, 3);
 
-    for (uint32_t k = 0; k < t->columns.n; x += t->column_px[k++]) {
-        const struct plot_column *column = &t->columns.column[k];
-        const struct plot_lines title = plot_wrap(column->title, font, 80, 3);
-        const double middle = x + t->column_px[k] / 2;
+    x += has_bars ? PAD_PX : t->column_px[k] / 2;
+    plot_label_lines(t->chart, x, top - 4 - 7.5 * title.n, font, &title);
+    for (uint32_t i = 0; i < t->s->n; i++) {
+        const double y = top + (i + 0.5) * row_px;
 
-        plot_label_lines(t->chart, middle, y - 4 - 7.5 * title.n, font, &title);
-        for (uint32_t i = 0; i < t->s->n; i++) {
-            put_cell(t, column, i, middle, y + (i + 0.5) * row_px);
+        if (has_bars) {
+            put_bar(t, &t->s->row[i], x, y, fmin(0.55 * row_px, 24));
+        } else {
+            put_cell(t, &t->s->row[i], k, x, y);
         }
     }
 }
@@ -227,20 +250,19 @@ static void put_columns(const struct table *t, double x, double y, double row_px
 static void put_wide(struct table *t, double row_px)
 {
     const double top = t->chart->top + HEAD_PX;
-    const double bar_x = EDGE_PX + 2 * PAD_PX + t->name_px;
-    const struct ha_design *design = &t->s->row->row->finding.target->design;
+    double x = EDGE_PX + PAD_PX + t->name_px;
 
     plot_label(t->chart, EDGE_PX + PAD_PX, top - 11.5, head_font, "Design");
-    plot_label(t->chart, bar_x, top - 11.5, head_font,
-               plot_words("%s/yr", ha_loss_title(design)).s);
     for (uint32_t i = 0; i < t->s->n; i++) {
-        const double y = top + (i + 0.5) * row_px;
-
-        put_band(t, &t->s->row[i], y - row_px / 2, row_px);
-        put_name(t, &t->s->row[i], y, row_px);
-        put_bar(t, &t->s->row[i], bar_x, y, fmin(0.55 * row_px, 24));
+        put_band(t, &t->s->row[i], top + i * row_px, row_px);
+        put_name(t, &t->s->row[i], top + (i + 0.5) * row_px, row_px);
     }
-    put_columns(t, bar_x + t->bar_px + t->time_px, top, row_px);
+    for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
+        if (t->layout.form[k] != HA_FORM_NONE) {
+            put_column(t, k, x, top, row_px);
+            x += t->column_px[k];
+        }
+    }
     t->chart->top = top + t->s->n * row_px;
 }
 
@@ -248,7 +270,7 @@ static void put_wide(struct table *t, double row_px)
 static void put_narrow(struct table *t)
 {
     const double name_px = 2 * CHART_LINE_PX + 8;
-    const double row_px = name_px + (t->columns.n + 2) * PHONE_LINE_PX + PAD_PX;
+    const double row_px = name_px + (t->n_columns + 1) * PHONE_LINE_PX + PAD_PX;
     const struct plot_font font = {.size = 13, .color = CHART_QUIET};
     const double x = EDGE_PX + PAD_PX;
 
@@ -259,69 +281,69 @@ static void put_narrow(struct table *t)
 
         put_band(t, &t->s->row[i], t->chart->top, row_px);
         put_name(t, &t->s->row[i], t->chart->top + name_px / 2, name_px);
-        plot_label(
-            t->chart, x, y, font,
-            plot_words("%s/yr", ha_loss_title(&t->s->row->row->finding.target->design))
-                .s);
+        plot_label(t->chart, x, y, font, heading_of(t, HA_COLUMN_DOWNTIME));
         put_bar(t, &t->s->row[i], x, y += PHONE_LINE_PX, 14);
-        for (const struct plot_column *c = t->columns.column;
-             c < t->columns.column + t->columns.n; c++) {
-            y += PHONE_LINE_PX;
-            const double cell_px =
-                plot_text_px(c->text[i], (struct plot_font){.is_bold = true});
+        for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
+            const char *text = t->s->row[i].cell[k].text[t->layout.form[k]];
 
+            if (text == NULL || k == HA_COLUMN_DOWNTIME) {
+                continue;
+            }
+            const double cell_px =
+                plot_text_px(text, (struct plot_font){.is_bold = true});
+
+            y += PHONE_LINE_PX;
             plot_label(t->chart, x, y,
-                       plot_fit(c->title, font, t->name_px - cell_px, 1), c->title);
-            put_cell(t, c, i, CHART_PHONE_WIDTH - EDGE_PX - fmax(cell_px / 2 + 3, 76),
-                     y);
+                       plot_fit(heading_of(t, k), font, t->name_px - cell_px, 1),
+                       heading_of(t, k));
+            put_cell(t, &t->s->row[i], k,
+                     CHART_PHONE_WIDTH - EDGE_PX - fmax(cell_px / 2 + 3, 76), y);
         }
     }
 }
 
 /* The key may take more than one line. */
-static void put_key(const struct table *t, const struct ha_decision *d,
-                    struct plot_chart *chart)
+static void put_key(const struct table *t, struct plot_chart *chart)
 {
     bool has_licence = false;
+    bool has_pause = false;
 
     for (const struct ha_table_row *r = t->s->row; r < t->s->row + t->s->n; r++) {
-        has_licence |= r->cost != NULL && r->row->licensed != NULL;
+        has_licence |= has_star(t, r);
+    }
+    for (enum ha_outcome_kind k = 0; k < HA_N_OUTCOMES; k++) {
+        has_pause |= t->layout.form[HA_COLUMN_OUTCOME + k] != HA_FORM_NONE &&
+                     ha_outcome_rows[k].service != HA_NO_PAUSE;
     }
     chart->top += KEY_GAP_PX;
     if (t->common_s > 0) {
-        plot_key(chart, CHART_GREY,
-                 d->gap.cause != NULL && ha_cause_is_shared(d->gap.cause)
-                     ? plot_words("common to all designs, such as %s",
-                                  ha_cause_plural(d->gap.cause))
-                           .s
-                     : "common to all designs");
+        plot_key(chart, CHART_GREY, "common to all designs");
         plot_key(chart, CHART_GOOD, "depends on the design");
     }
-    if (t->s->n_columns > 0 &&
-        ha_outcome_rows[t->s->column[0].kind].service != HA_NO_PAUSE) {
-        plot_key(chart, 0, "pauses: if the worst node fails");
+    if (has_pause) {
+        plot_key(chart, 0, "Pauses are for a failure of the worst node.");
     }
     if (has_licence) {
         plot_key(chart, 0, "* excludes the vCluster licence");
     }
 }
 
-static double key_px(const struct table *t, const struct ha_decision *d)
+static double key_px(const struct table *t)
 {
     struct plot_chart trial = *t->chart;
 
     trial.labels = NULL;
-    put_key(t, d, &trial);
+    put_key(t, &trial);
     return trial.top - t->chart->top;
 }
 
-static void end_table(const struct table *t, const struct ha_decision *d)
+static void end_table(const struct table *t)
 {
     plot_box_put(
         t->chart,
         (struct plot_box){EDGE_PX, t->chart->top, t->chart->width - 2 * EDGE_PX, 1},
         RULE, "rule", "");
-    put_key(t, d, t->chart);
+    put_key(t, t->chart);
 }
 
 /* Finds the widths of names and times, and the scale of the bars. */
@@ -332,8 +354,8 @@ static void measure(struct table *t)
     for (const struct ha_table_row *r = t->s->row; r < t->s->row + t->s->n; r++) {
         double name_px = plot_text_px(r->name, bold);
 
-        if (r->is_current && t->s->n > 6) {
-            name_px += plot_text_px(" (current)", bold) + PAD_PX;
+        if (r->is_current) {
+            name_px += plot_text_px(" (current)", head_font);
         }
         t->name_px = fmin(
             fmax(fmax(t->name_px, name_px), plot_text_px(tag_of(t->s, r), head_font)),
@@ -344,15 +366,16 @@ static void measure(struct table *t)
             t->common_s = r == t->s->row ? common_s(r) : fmin(t->common_s, common_s(r));
         }
     }
-    if (t->chart->shape != PLOT_PHONE) {
-        share_width(t);
-    }
+    share_width(t);
     t->least_row_px = LEAST_ROW_PX;
     for (const struct ha_table_row *r = t->s->row; r < t->s->row + t->s->n; r++) {
-        if (plot_wrap(r->name, plot_fit(r->name, bold, t->name_px, 1), t->name_px, 2)
-                .n > 1) {
-            t->least_row_px = FOLDED_ROW_PX;
-        }
+        const struct ha_name name =
+            plot_words("%.200s%s", r->name, r->is_current ? " (current)" : "");
+        const struct plot_font font = {.is_bold = is_marked(t->s, r)};
+
+        t->least_row_px =
+            fmax(t->least_row_px,
+                 plot_wrap(name.s, font, t->name_px, 3).n * CHART_LINE_PX + 4);
     }
 }
 
@@ -365,9 +388,8 @@ static double put_fact(struct plot_chart *chart, double y, struct ha_fact fact,
     const struct plot_font label = {font.size, fact.is_bad ? CHART_BAD_INK : font.color,
                                     PLOT_LEFT, true};
     const double label_px = fmax(LABEL_PX, plot_text_px(fact.label, label) + 4);
-    const struct plot_lines lines =
-        plot_wrap(fact.text != NULL ? fact.text : "", font,
-                  CHART_WIDTH - 2 * EDGE_PX - label_px, PLOT_MOST_LINES);
+    const struct plot_lines lines = plot_wrap(
+        fact.text, font, CHART_WIDTH - 2 * EDGE_PX - label_px, PLOT_MOST_LINES);
     const double line_px = ceil(1.2 * font.size);
 
     if (chart != NULL && lines.n > 0) {
@@ -376,6 +398,20 @@ static double put_fact(struct plot_chart *chart, double y, struct ha_fact fact,
                          &lines);
     }
     return lines.n > 0 ? lines.n * line_px + 3 : 0;
+}
+
+static double put_facts(struct plot_chart *chart, double y,
+                        const struct ha_facts *facts, struct plot_font font)
+{
+    double px = 0;
+
+    for (uint32_t i = 0; i < facts->n; i++) {
+        struct ha_fact fact = facts->fact[i];
+
+        fact.label = ha_fact_label(facts, i);
+        px += put_fact(chart, y + px, fact, font);
+    }
+    return px;
 }
 
 static void put_titles(struct plot_chart *chart, const char *title,
@@ -389,7 +425,7 @@ static void put_titles(struct plot_chart *chart, const char *title,
         font.size--;
     }
     chart->top += 4;
-    plot_paragraph(chart, font, title, 2);
+    plot_paragraph(chart, font, title, 3);
     plot_paragraph(chart, (struct plot_font){.size = 15, .color = CHART_QUIET},
                    subtitle, 3);
 }
@@ -399,24 +435,29 @@ static void put_titles(struct plot_chart *chart, const char *title,
 static void put_slide(struct table *t, const struct ha_decision *d,
                       struct ha_facts facts)
 {
-    const struct plot_font font = {.size = 13};
-    const struct ha_fact last[] = {{"Uncertainty", facts.uncertainty, false},
-                                   {"Assumptions", facts.assumptions, false}};
-    const double last_px = put_fact(NULL, 0, last[0], small_print) +
-                           put_fact(NULL, 0, last[1], small_print);
+    struct plot_font font = {.size = 13};
+    struct ha_facts last = {.arena = facts.arena, .medium = HA_ON_SLIDE};
     struct plot_chart *chart = t->chart;
-    double rows_px = plot_room_px(chart, HEAD_PX + key_px(t, d) + PAD_PX + last_px + 4);
-    uint32_t n = 0;
 
-    for (uint32_t i = 0; i < facts.n; i++) {
-        const double px = put_fact(NULL, 0, facts.fact[i], font);
+    ha_facts_add_caveats(&last, d);
 
-        if (i < facts.n_needed ||
-            (n < USUAL_FACTS && rows_px - px >= t->s->n * FOLDED_ROW_PX)) {
-            facts.fact[n++] = facts.fact[i];
-            rows_px -= px;
+    const double last_px = put_facts(NULL, 0, &last, small_print);
+    double rows_px = plot_room_px(chart, HEAD_PX + key_px(t) + PAD_PX + last_px + 4);
+
+    for (uint32_t i = facts.n; i-- > 0;) {
+        if (facts.fact[i].weight < HA_FACT_NEEDED &&
+            (facts.n > USUAL_FACTS ||
+             rows_px - put_facts(NULL, 0, &facts, font) < t->s->n * FOLDED_ROW_PX)) {
+            memmove(&facts.fact[i], &facts.fact[i + 1],
+                    (--facts.n - i) * sizeof(*facts.fact));
         }
     }
+    while (font.size > small_print.size &&
+           rows_px - put_facts(NULL, 0, &facts, font) < t->s->n * t->least_row_px) {
+        font.size--;
+    }
+    rows_px -= put_facts(NULL, 0, &facts, font);
+
     const double lacks_px = fmax(ceil(t->s->n * t->least_row_px - rows_px), 0);
 
     chart->height = CHART_HEIGHT + (int)lacks_px;
@@ -427,14 +468,10 @@ static void put_slide(struct table *t, const struct ha_decision *d,
 
     chart->top += spare_px / 4;
     put_wide(t, row_px);
-    end_table(t, d);
+    end_table(t);
     chart->top += PAD_PX + spare_px / 4;
-    for (uint32_t i = 0; i < n; i++) {
-        chart->top += put_fact(chart, chart->top, facts.fact[i], font);
-    }
-    chart->top = chart->height - 22 - last_px;
-    chart->top += put_fact(chart, chart->top, last[0], small_print);
-    put_fact(chart, chart->top, last[1], small_print);
+    put_facts(chart, chart->top, &facts, font);
+    put_facts(chart, chart->height - 22 - last_px, &last, small_print);
 }
 
 /* Returns the decision without the designs that nines has proposed and passed over. */
@@ -465,16 +502,21 @@ bool plot_chart_summary(const struct plot_designs *designs, struct plot_chart *c
     struct sim_arena arena;
 
     sim_arena_init(&arena);
-    const struct ha_summary few = without_proposals(s, &arena);
+    struct ha_summary few = without_proposals(s, &arena);
     struct table t = {.chart = chart, .s = chart->shape == PLOT_SLIDE ? &few : s};
 
-    plot_columns_fill(&t.columns, d, t.s, &arena);
+    ha_summary_add_columns(d, &few); /* Fewer rows may differ in fewer columns. */
     measure(&t);
     snprintf(chart->headline, sizeof(chart->headline), "%s",
              lead != NULL ? lead->title : s->headline);
     plot_block(chart, "boxes", "x y width height colour kind name");
     if (chart->shape == PLOT_SLIDE) {
-        const struct ha_facts facts = ha_decision_facts(d, lead != NULL, true, &arena);
+        struct ha_facts facts = {
+            .arena = &arena, .medium = HA_ON_SLIDE, .has_nodes = lead != NULL};
+
+        ha_facts_add_requirements(&facts, d);
+        ha_facts_add_findings(&facts, d);
+
         const char *reason = lead != NULL ? lead->subtitle : facts.reason;
 
         put_titles(chart, chart->headline, reason != NULL ? reason : "");
@@ -483,9 +525,10 @@ bool plot_chart_summary(const struct plot_designs *designs, struct plot_chart *c
         if (chart->shape == PLOT_PHONE) {
             put_narrow(&t);
         } else {
-            put_wide(&t, s->n > 6 ? USUAL_ROW_PX - 4 : USUAL_ROW_PX + 6);
+            put_wide(&t, fmax(s->n > 6 ? USUAL_ROW_PX - 4 : USUAL_ROW_PX + 6,
+                              t.least_row_px));
         }
-        end_table(&t, d);
+        end_table(&t);
         chart->height = (int)chart->top + 4;
     }
     chart->bottom = chart->height;

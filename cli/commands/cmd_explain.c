@@ -218,13 +218,14 @@ static bool explain_word(const char *word)
         strchr(second + 1, ' ') != NULL) { /* "web pauses for" */
         return explain_word(second + 1);
     }
-    const char *last = strrchr(word, ' ');
+    const char *figure = strpbrk(word, "0123456789");
     char bare[40];
 
-    if (last == NULL || !isdigit((unsigned char)last[1])) {
+    if (figure == NULL || figure[-1] != ' ') {
         return false;
     }
-    snprintf(bare, sizeof(bare), "%.*s", (int)(last - word), word); /* "SLO 99.9%" */
+    snprintf(bare, sizeof(bare), "%.*s", (int)(figure - 1 - word),
+             word); /* "RTO 15 min" */
     return explain_word(bare);
 }
 

@@ -3,13 +3,12 @@
  * common. */
 #include "cli/views/advice_screen.h"
 
-#include <string.h>
-
 #include "cli/views/advice_view.h"
 #include "models/advice/words/decision_facts.h"
 #include "models/advice/steps/step_migration.h"
-#include "models/analysis/cause_ranking.h"
 #include "models/lint/patch.h"
+
+#define EXTRA_LINES 2 /* An advice may have 16 lines beside its table. */
 
 #define TEXT(...) cli_text(s->screen.doc, __VA_ARGS__)
 #define ARENA     (&s->screen.doc->arena)
@@ -73,15 +72,23 @@ void cli_note_deciding(struct cli_advice_screen *s, const struct ha_table_row *r
     }
 }
 
-static void note_requirements(struct cli_advice_screen *s)
+/* Notes one part of the decision's facts. `layout` has the columns of the table. */
+static void note_facts(struct cli_advice_screen *s, struct ha_table_layout layout,
+                       void (*add_part)(struct ha_facts *, const struct ha_decision *))
 {
-    struct ha_facts facts = {.n = 0};
+    static const enum cli_weight weight[] = {[HA_FACT_EXTRA] = CLI_MAY,
+                                             [HA_FACT_USEFUL] = CLI_SHOULD,
+                                             [HA_FACT_IMPORTANT] = CLI_NEARLY_MUST,
+                                             [HA_FACT_NEEDED] = CLI_MUST,
+                                             [HA_FACT_ANSWER] = CLI_ALWAYS};
+    struct ha_facts facts = {.arena = ARENA,
+                             .medium = s->is_gate ? HA_ON_GATE : HA_ON_SCREEN,
+                             .layout = layout};
 
-    ha_facts_add_requirements(&facts, s->decision, ARENA);
-    for (uint32_t i = 0; i < facts.n; i++) {
-        cli_note(&s->screen, CLI_MUST, facts.fact[i].label, facts.fact[i].text);
+    add_part(&facts, s->decision);
+    for (const struct ha_fact *f = facts.fact; f < facts.fact + facts.n; f++) {
+        cli_note(&s->screen, weight[f->weight], f->label, f->text);
     }
-    cli_note_deciding(s, s->decision->summary->recommended);
 }
 
 void cli_say_choice(struct cli_advice_screen *s)
@@ -93,7 +100,8 @@ void cli_say_choice(struct cli_advice_screen *s)
                                                 : NULL);
     if (!s->is_gate) {
         cli_say_recommendation(s);
-        note_requirements(s);
+        note_facts(s, (struct ha_table_layout){0}, ha_facts_add_requirements);
+        cli_note_deciding(s, summary->recommended);
     }
     cli_say_reason(s);
     cli_say_doubts(s);
@@ -103,42 +111,8 @@ void cli_say_choice(struct cli_advice_screen *s)
 
 void cli_add_findings(struct cli_advice_screen *s)
 {
-    const struct ha_decision *d = s->decision;
-    const struct ha_summary *summary = d->summary;
-    const char *help = summary->why != NULL ? ha_cause_advice(d->gap.cause) : "";
-    const uint32_t n_columns = cli_screen_designs(s);
-    const char *failover = ha_failover_line(d, n_columns);
-
-    cli_note(&s->screen, CLI_MUST, "Until then", summary->until_then);
-    cli_note(&s->screen, CLI_MUST, "Left out", d->premises.left_out);
-    if (s->is_gate) {
-        return;
-    }
-    if (!d->slo.is_asked && d->gap.holds != NULL && d->premises.question == NULL) {
-        cli_note(&s->screen, CLI_MAY, "SLO",
-                 TEXT("%s%% would be met: its error budget holds in at least %.4g%% of "
-                      "years.",
-                      d->gap.holds, 100 * d->slo.sure));
-    }
-    cli_note(&s->screen, CLI_SHOULD, "Why", summary->benefit);
-    cli_note(&s->screen,
-             summary->benefit != NULL &&
-                     summary->recommended->row->judgement.slo == HA_SLO_MET
-                 ? CLI_MAY
-                 : CLI_SHOULD,
-             "Why", summary->why);
-    cli_note(&s->screen, CLI_MAY, "Why",
-             *help != '\0' ? TEXT("%s.", ha_capital(ARENA, help)) : NULL);
-    /* The two parts of a failover take two lines, which must not displace the steps. */
-    s->screen.n_extra_lines = failover != NULL;
-    cli_note(&s->screen, CLI_NEARLY_MUST, "Failover", failover);
-    cli_note(&s->screen, CLI_NEARLY_MUST, "Failover", summary->timeout_price);
-    cli_note(&s->screen, d->row[d->chosen].lacks_loss ? CLI_MUST : CLI_NEARLY_MUST,
-             "Option", summary->option.text);
-    cli_note(&s->screen, CLI_MUST, "Warning", summary->drawback);
-    if (d->recommends) {
-        cli_note_steps(s);
-    }
+    s->screen.n_extra_lines = EXTRA_LINES;
+    note_facts(s, cli_screen_designs(s), ha_facts_add_findings);
 }
 
 static void say_warning(struct cli_screen *s, const char *warning)
@@ -167,68 +141,22 @@ static void note_health(struct cli_advice_screen *s)
     for (const struct ha_advice_row *row = d->shown + d->n; row-- > d->shown;) {
         is_partial |= !row->is_fixed && row->finding.result->is_partial;
         /* A size on too few nodes is in no table, unless the user has it. */
-        if (!row->is_aside && (!row->is_replaced || row->written == d->start) &&
+        if (!row->is_aside && !row->is_unasked &&
+            (!row->is_replaced || row->written == d->start) &&
             ha_focus(&row->finding)->is_flagged) {
             flagged = row;
         }
     }
     if (flagged != NULL) {
-        cli_note(&s->screen, CLI_MUST, "Warning",
+        cli_note(&s->screen, CLI_ALWAYS, "Warning",
                  TEXT("Unreliable estimate for %s: %s.",
                       ha_row_title(d, ARENA, flagged->name),
                       ha_focus(&flagged->finding)->why));
     }
     if (is_partial) {
         cli_note(
-            &s->screen, CLI_MUST, "Warning",
+            &s->screen, CLI_ALWAYS, "Warning",
             TEXT("Partial result: %s.", cli_why_partial(s->effort, s->is_stopped)));
-    }
-}
-
-static void note_warnings(struct cli_advice_screen *s)
-{
-    const struct ha_decision *d = s->decision;
-    const struct ha_edits added = d->aside.warnings;
-
-    cli_note(&s->screen, CLI_MUST, "Warning",
-             do_doubts_lead(s) ? NULL : unseen_words(s));
-    for (uint32_t i = 0; i < added.n && !s->is_gate; i++) {
-        cli_note(&s->screen, CLI_MUST, "Warning",
-                 TEXT("In the recommended design, %s.", added.finding[i].why));
-    }
-    cli_note(&s->screen, d->n_compared > 1 ? CLI_MUST : CLI_NEARLY_MUST, "Warning",
-             s->is_gate ? NULL : d->summary->caveat.text);
-    note_health(s);
-    for (uint32_t i = 0; i < d->summary->warnings.n; i++) {
-        say_warning(&s->screen, d->summary->warnings.word[i]);
-    }
-}
-
-static void note_caveats(struct cli_advice_screen *s)
-{
-    const struct ha_decision *d = s->decision;
-    const struct ha_summary *summary = d->summary;
-    const char *range = s->is_gate ? ha_uncertainty_words(ARENA, summary->current->row)
-                                   : summary->uncertainty;
-
-    /* On a full screen, an input that changes the choice matters more than the
-     * range. */
-    cli_note(&s->screen, d->choice.sensitivity.changes ? CLI_NEARLY_MUST : CLI_MUST,
-             "Uncertainty", range);
-    cli_note(&s->screen, CLI_MUST, "Uncertainty",
-             s->is_gate ? NULL : d->summary->sensitivity.text);
-    cli_note(&s->screen, CLI_MUST, "Assumptions",
-             do_doubts_lead(s) ? NULL : d->summary->guess.text);
-    cli_note(&s->screen, CLI_MUST, "Assumptions", summary->assumptions);
-    if (summary->assumptions == NULL ||
-        !cli_say_more(&s->screen, summary->cost_basis)) {
-        const bool would_mislead =
-            d->prices_hosts ||
-            (d->n_compared > 1 &&
-             summary->recommended->row->finding.target->cost.has_free_pods);
-
-        cli_note(&s->screen, would_mislead ? CLI_NEARLY_MUST : CLI_MAY, "Assumptions",
-                 summary->cost_basis);
     }
 }
 
@@ -277,24 +205,20 @@ static const char *next_words(struct cli_advice_screen *s)
 
 void cli_advice_screen_end(struct cli_advice_screen *s)
 {
-    note_warnings(s);
-    note_caveats(s);
+    const struct ha_lint *patch = s->decision->patch.lint;
+    const bool is_risky = patch != NULL && (patch->loses_data || patch->has_risk ||
+                                            s->decision->patch.trade != NULL);
+
+    note_health(s);
+    cli_note(&s->screen, CLI_ALWAYS, "Warning",
+             do_doubts_lead(s) ? NULL : unseen_words(s));
+    note_facts(s, (struct ha_table_layout){0}, ha_facts_add_caveats);
+    cli_note(&s->screen, CLI_ALWAYS, "Assumptions",
+             do_doubts_lead(s) ? NULL : s->decision->summary->guess.text);
     if (!s->screen.doc->is_quiet) {
-        cli_note(&s->screen, CLI_MUST, "Next",
+        cli_note(&s->screen, is_risky ? CLI_MUST : CLI_SHOULD, "Next",
                  TEXT("%s-v shows causes and intervals.", next_words(s)));
     }
     cli_screen_confine(&s->screen);
     cli_screen_end(&s->screen);
-}
-
-void cli_add_summary(struct cli_document *doc, const struct ha_decision *decision,
-                     const struct cli_effort *effort)
-{
-    struct cli_advice_screen s = {
-        {.doc = doc}, decision, effort, false, effort->fail_on == CLI_FAIL_ON_WORSE};
-
-    if (!doc->is_page && decision->summary != NULL && decision->weakness != NULL) {
-        (void)cli_screen_designs(&s);
-        cli_screen_end(&s.screen);
-    }
 }

@@ -19,12 +19,9 @@ struct cli_advice_screen {
 /* The whole screen of `run` (run_screen.c). */
 void cli_run_screen(struct cli_advice_screen *s);
 
-/* Adds the table of the decision's rows (designs_screen.c). Returns how many of the
- * summary's columns of outcomes it has room for. */
-uint32_t cli_screen_designs(struct cli_advice_screen *s);
-
-/* Adds the notes on steps, options and work by hand (steps_screen.c). */
-void cli_note_steps(struct cli_advice_screen *s);
+/* Adds the table of the decision's rows (designs_screen.c). Returns the columns that
+ * fit. */
+struct ha_table_layout cli_screen_designs(struct cli_advice_screen *s);
 
 /* Says the recommendation. */
 void cli_say_recommendation(struct cli_advice_screen *s);
@@ -47,7 +44,7 @@ void cli_add_findings(struct cli_advice_screen *s);
 /* Adds the caveats, and writes the screen. */
 void cli_advice_screen_end(struct cli_advice_screen *s);
 
-/* Adds the table of the screen to a long answer in a terminal. */
+/* Adds the table with all its columns to a long answer (designs_screen.c). */
 void cli_add_summary(struct cli_document *doc, const struct ha_decision *decision,
                      const struct cli_effort *effort);
 

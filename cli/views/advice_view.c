@@ -3,20 +3,16 @@
  * models/advice/words/decision_summary.h. */
 #include "cli/views/advice_view.h"
 
-#include <math.h>
-#include <string.h>
-
 #include "cli/views/aside_json.h"
 #include "cli/views/decision_json.h"
 #include "cli/views/recovery_view.h"
 #include "cli/views/steps_view.h"
 #include "models/text/shown_values.h"
 #include "cli/views/guess_view.h"
+#include "models/advice/words/decision_facts.h"
 #include "models/advice/words/decision_words.h"
 
-#define TABLE_WIDTH    98
-#define NAME_WIDTH     44
-#define DOWNTIME_WIDTH 26 /* a longer interval is given in per cent */
+#define NAME_WIDTH 44
 
 bool cli_is_brief(const struct cli_document *doc)
 {
@@ -71,82 +67,24 @@ void cli_add_decision(struct cli_document *doc, const struct ha_decision *d)
 
 void cli_add_caveats(struct cli_document *doc, const struct ha_decision *d)
 {
-    const struct ha_summary *s = d->summary;
+    struct ha_facts facts = {.arena = &doc->arena,
+                             .medium = HA_ON_DETAIL,
+                             .layout = ha_whole_table(d->summary)};
 
-    if (s->until_then != NULL) {
-        cli_add_sentence(doc, cli_text(doc, "Until then: %s", s->until_then));
-    }
-    if (s->options != NULL) {
-        cli_add_sentence(doc, cli_text(doc, "Option: %s", s->options));
-    }
-    cli_add_sentence(doc, s->drawback);
-    cli_add_sentence(doc, ha_failover_line(d, s->n_columns));
-    cli_add_sentence(doc, s->timeout_price);
-    cli_add_sentence(doc, s->latency);
-    cli_add_sentence(doc, d->summary->caveat.text);
-    for (uint32_t i = 0; i < d->aside.warnings.n; i++) {
-        cli_add_sentence(doc, cli_text(doc, "Warning: in the recommended design, %s.",
-                                       d->aside.warnings.finding[i].why));
+    ha_facts_add_findings(&facts, d);
+    for (uint32_t i = 0; i < facts.n; i++) {
+        const char *label = ha_fact_label(&facts, i);
+
+        if (*label != '\0') {
+            cli_add_sentence(doc, cli_text(doc, "%s:", label));
+        }
+        cli_add(doc, " %s", facts.fact[i].text);
     }
 }
 
-/* ---- the table ---- */
+/* ---- below the table ---- */
 
-static const char *downtime_cell(struct cli_document *doc,
-                                 const struct ha_advice_row *row, bool is_tight)
-{
-    double years;
-
-    if (ha_none_seen(row->finding.result, ha_focus(&row->finding), &years)) {
-        return cli_text(doc, "below %s", ha_about(row->downtime_s.high, 2).s);
-    }
-    const struct sim_estimate down = row->downtime_s;
-    const double margin = 100 * sim_estimate_relative_half_width(down);
-    const char *whole = cli_duration_words(doc, down);
-
-    if (down.is_known && (is_tight || !(down.low < down.high))) {
-        return cli_text(doc, "%s", ha_duration(down).s);
-    }
-    return strlen(whole) > DOWNTIME_WIDTH && margin < 99
-               ? cli_text(doc, "%s (within %.0f%%)", ha_duration(down).s, ceil(margin))
-               : whole;
-}
-
-static void add_share_cell(struct cli_document *doc, const struct ha_decision *d,
-                           const struct ha_advice_row *row)
-{
-    static const enum cli_role role[] = {
-        [HA_SLO_MET] = CLI_GOOD, [HA_SLO_MISSED] = CLI_BAD, [HA_SLO_OPEN] = CLI_PLAIN};
-
-    const struct sim_estimate met = row->met_share;
-
-    cli_cell(doc, "%s", met.is_known ? cli_text(doc, "%s%%", ha_of_100(met).s) : "-");
-    if (d->slo.is_asked) {
-        cli_add(doc, ", ");
-        cli_add(doc, "%s",
-                row->is_borderline ? "borderline" : ha_met_words(row->verdict))
-            ->role = role[row->verdict];
-    }
-}
-
-static void add_other_cell(struct cli_document *doc, const struct ha_advice_row *row)
-{
-    const struct sim_estimate other_s = ha_other_downtime_s(&row->finding);
-    const char *word = row->finding.target->design.n_guesses > 0 ? "unknown" : "same";
-
-    cli_cell(doc, "%s", other_s.is_known ? ha_duration(other_s).s : word);
-}
-
-static void add_name_cell(struct cli_document *doc, const char *name, bool is_chosen)
-{
-    const char *indent = doc->is_page ? "" : "  ";
-
-    cli_item(doc, "%s%s", is_chosen ? "> " : indent, ha_short(name, NAME_WIDTH).s)
-        ->role = is_chosen ? CLI_STRONG : CLI_PLAIN;
-}
-
-/* The second measure of an application, for the designs as written. */
-static void add_failed_requests(struct cli_document *doc, const struct ha_decision *d)
+void cli_add_failed_requests(struct cli_document *doc, const struct ha_decision *d)
 {
     const char *text = NULL;
 
@@ -167,109 +105,6 @@ static void add_failed_requests(struct cli_document *doc, const struct ha_decisi
         cli_add_sentence(doc, cli_text(doc, "%s.", text));
     }
 }
-
-static void add_scope_of_columns(struct cli_document *doc, const struct ha_decision *d)
-{
-    if (d->summary->guess.text != NULL && d->shown == d->row) {
-        cli_below(doc, "The other columns hold only if the assumption is right.");
-    }
-}
-
-/* A terminal has the table of the first screen above this one, with these columns. */
-static bool shows_failures(const struct cli_document *doc, const struct ha_decision *d)
-{
-    return doc->is_page && d->weakness != NULL;
-}
-
-/* While a question is open, the table itself is the other reading. */
-static bool shows_other_reading(const struct ha_decision *d)
-{
-    return d->summary->guess.text != NULL && d->shown == d->row;
-}
-
-/* Would the table be wider than a terminal, with its intervals? */
-static bool is_too_wide(struct cli_document *doc, const struct ha_decision *d)
-{
-    const struct ha_summary *s = d->summary;
-    size_t name = 0;
-    size_t down = 0;
-    size_t rest = strlen(">   99.9%, undecided  a month");
-    size_t more = 0;
-
-    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
-        const size_t own = strlen(ha_short(r->name, NAME_WIDTH).s);
-        const size_t time = strlen(downtime_cell(doc, r->row, false));
-
-        name = own > name ? own : name;
-        down = time > down ? time : down;
-        more = r->row->licensed != NULL ? strlen(" + licence") : more;
-    }
-    rest += shows_other_reading(d) ? strlen("  other reading") : 0;
-    return !doc->is_page && name + down + rest + more > TABLE_WIDTH;
-}
-
-static void add_table_head(struct cli_document *doc, const struct ha_decision *d)
-{
-    const double year_s = d->row[0].finding.result->year_s;
-
-    cli_table(doc, "Design",
-              d->row[0].finding.target->design.measures_requests ? "Failed/yr"
-                                                                 : "Downtime/yr")
-        ->may_split = true;
-    if (shows_other_reading(d)) {
-        cli_cell(doc, "Other reading");
-    }
-    cli_cell(doc, "%s at %s%%", ha_slo_words(&d->slo, year_s).title, d->slo.text);
-    if (shows_failures(doc, d)) {
-        cli_cell(doc, "If a zone fails");
-        cli_cell(doc, "If a node fails in a drain");
-    }
-    for (uint32_t i = 0; i < d->summary->n_columns; i++) {
-        cli_cell(doc, "%s", d->summary->column[i].heading);
-    }
-    if (d->has_prices) {
-        cli_cell(doc, "Cost/mo");
-    }
-}
-
-void cli_add_advice_table(struct cli_document *doc, const struct ha_decision *d)
-{
-    const struct ha_summary *s = d->summary;
-    const bool is_tight = is_too_wide(doc, d);
-
-    add_table_head(doc, d);
-    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
-        add_name_cell(doc, r->name, r == s->marked);
-        if (doc->is_page && r->is_current && s->n > 1) {
-            cli_add(doc, " (current)");
-        }
-        cli_cell(doc, "%s", downtime_cell(doc, r->row, is_tight));
-        if (shows_other_reading(d)) {
-            add_other_cell(doc, r->row);
-        }
-        if (r->is_by_hand) {
-            cli_cell(doc, "-");
-        } else {
-            add_share_cell(doc, d, r->row);
-        }
-        if (shows_failures(doc, d)) {
-            cli_cell(doc, "%s", r->row->zone.text);
-            cli_cell(doc, "%s", r->row->drain.text);
-        }
-        for (uint32_t i = 0; i < s->n_columns; i++) {
-            cli_cell(doc, "%s",
-                     ha_outcome_text(&r->row->outcomes, s->column[i].kind).s);
-        }
-        if (d->has_prices) {
-            cli_cell(doc, "%s%s", r->cost,
-                     r->row->licensed != NULL ? " + licence" : "");
-        }
-    }
-    add_scope_of_columns(doc, d);
-    add_failed_requests(doc, d);
-}
-
-/* ---- below the table ---- */
 
 const char *cli_deciding_flag(struct cli_document *doc, const struct ha_advice_row *row,
                               const struct cli_effort *effort)

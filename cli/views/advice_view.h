@@ -20,11 +20,12 @@ void cli_add_headline(struct cli_document *doc, const struct ha_decision *decisi
 /* Adds what to do, what the other designs would give, and the verdict on the SLO. */
 void cli_add_decision(struct cli_document *doc, const struct ha_decision *decision);
 
-/* Adds what the recommended design needs, and its new warnings. */
+/* Adds the steps, reasons and warnings (decision_facts.h). */
 void cli_add_caveats(struct cli_document *doc, const struct ha_decision *decision);
 
-/* Adds a table of the rows, with their intervals. */
-void cli_add_advice_table(struct cli_document *doc, const struct ha_decision *decision);
+/* Adds an application's second measure, for the designs as configured. */
+void cli_add_failed_requests(struct cli_document *doc,
+                             const struct ha_decision *decision);
 
 /* Returns the flag that goes on with an undecided verdict: "--precision 1%". */
 const char *cli_deciding_flag(struct cli_document *doc, const struct ha_advice_row *row,

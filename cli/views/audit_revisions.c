@@ -266,7 +266,7 @@ static void add_headline(struct cli_document *doc, const struct cli_audit_answer
                              all->n_of[HA_REVISION_WORSE];
     uint32_t n_removed = all->n_of[HA_REVISION_REMOVED];
 
-    cli_paragraph(doc, "%s", cli_review_lead(&all->review, all->verdict))->role =
+    cli_paragraph(doc, "%s:", cli_review_lead(&all->review, all->verdict))->role =
         ha_review_verdict(&all->review, all->verdict) != HA_SLO_MET ? CLI_BAD
                                                                     : CLI_GOOD;
     if (all->n_judged == 0 && n_worse == 0) {

@@ -57,7 +57,8 @@ static void add_headline(struct cli_document *doc, const struct cli_compare_answ
         a->revision->after->usd_month - a->revision->before->usd_month;
     const char *verdict = sim_verdict_text(d->found.verdict);
     const struct ha_change_verdict change = a->change[0];
-    const char *lead = cli_review_lead(cli_review_of(a, 0), change.verdict);
+    const char *lead =
+        cli_text(doc, "%s:", cli_review_lead(cli_review_of(a, 0), change.verdict));
 
     /* With a broken link or without its data, the figure of a service says nothing. */
     if (change.harm != NULL &&

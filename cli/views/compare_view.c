@@ -261,7 +261,7 @@ static const char *change_words(struct sim_arena *arena,
     const bool is_repair = a->change[i].verdict == HA_SLO_MET && a->review != NULL &&
                            cli_review_of(a, i)->is_repair;
 
-    return sim_arena_printf(arena, "from %s to %s, %s %s",
+    return sim_arena_printf(arena, "%s to %s, %s %s",
                             ha_short(c->target[d->a].name, 36).s,
                             ha_short(c->target[d->b].name, 36).s,
                             ha_subject_words(arena, &c->finding[d->b]),
@@ -283,11 +283,10 @@ static struct cli_sentence change_verdict(struct cli_document *doc,
     const char *words = change_words(&doc->arena, a, worst);
 
     return (struct cli_sentence){
-        .lead = unmet[0] != '\0' ? cli_text(doc, "%.*s.", (int)strlen(lead) - 1, lead)
-                                 : lead,
+        .lead = cli_text(doc, "%s%s", lead, unmet[0] != '\0' ? "." : ":"),
         .role = a->change[worst].verdict == HA_SLO_MET ? CLI_GOOD : CLI_BAD,
         .text = cli_text(
-            doc, "%s %c%s.%s", unmet, unmet[0] != '\0' ? 'F' : 'f', words + 1,
+            doc, "%s %s %s.%s", unmet, unmet[0] != '\0' ? "From" : "from", words,
             a->change[worst].kind == HA_CHANGE_VAGUE ? cli_vague_hint(a->effort) : "")};
 }
 
@@ -371,7 +370,7 @@ static void document(struct cli_document *doc, const void *answer)
     cli_add_decision(doc, a->decision);
     add_health(doc, a);
     cli_add_summary(doc, a->decision, a->effort);
-    cli_add_advice_table(doc, a->decision);
+    cli_add_failed_requests(doc, a->decision);
     cli_add_slo_rule(doc, a->decision, a->effort);
     if (c->left_out != NULL) {
         cli_paragraph(doc, "%s%s", c->n_misfits > 0 ? "Left out: " : "", c->left_out);

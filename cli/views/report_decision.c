@@ -12,7 +12,6 @@
 #include "models/design/sites.h"
 
 #define ROWS_WITH_CHART 5 /* more leave no room for the causes */
-#define MOST_HARMFUL    2
 #define MOST_ZONE_NAMES 5
 
 static bool is_reliable(const struct ha_decision *decision)
@@ -44,59 +43,6 @@ static void add_fact(struct cli_document *doc, const char *label, const char *se
     if (sentence != NULL) {
         cli_row(doc, label)->role = CLI_STRONG;
         cli_cell(doc, "%s", sentence);
-    }
-}
-
-static void add_finding(struct cli_document *doc, const char *label,
-                        const struct ha_lint_finding *f)
-{
-    add_fact(doc, label,
-             cli_text(doc, "%s%s.", f->why, ha_line_words(&doc->arena, f->place)));
-}
-
-/* The finding whose step saves most, also if that step is left to the user. */
-static void add_worst_mistake(struct cli_document *doc,
-                              const struct ha_decision *decision)
-{
-    const struct ha_step *worst = NULL;
-
-    for (const struct ha_step *s = decision->path.first; s != NULL; s = s->next) {
-        if (s->finding != NULL && s->service == NULL &&
-            (s->state == HA_STEP_ADVISED ||
-             (s->state <= HA_STEP_UNNEEDED && ha_step_gains(s, HA_WORTH_FRAC))) &&
-            (worst == NULL || s->saved_s.value > worst->saved_s.value)) {
-            worst = s;
-        }
-    }
-    if (worst != NULL) {
-        add_finding(doc, "Main finding", ha_step_finding(worst));
-    }
-}
-
-static void add_by_hand(struct cli_document *doc, const struct ha_decision *decision)
-{
-    for (const struct ha_step *s = decision->path.first; s != NULL; s = s->next) {
-        if (ha_step_is_error_by_hand(s)) {
-            add_finding(doc, "Manual fix", s->finding);
-            if (s->way != NULL) {
-                cli_add(doc, " Use %s.", s->way);
-            }
-            return;
-        }
-    }
-}
-
-static void add_harmful(struct cli_document *doc, const struct ha_decision *decision)
-{
-    uint32_t n = 0;
-
-    for (const struct ha_step *step = decision->path.first;
-         step != NULL && n < MOST_HARMFUL; step = step->next) {
-        if (step->state == HA_STEP_HARMFUL) {
-            cli_row(doc, "Do not")->role = CLI_BAD;
-            cli_cell(doc, "%s: %s.", step->name, step->why_not);
-            n++;
-        }
     }
 }
 
@@ -197,24 +143,31 @@ static void add_bad_year(struct cli_document *doc, const struct ha_decision *dec
     }
 }
 
+/* Moves the facts from the list to the page. */
+static void put_facts(struct cli_document *doc, struct ha_facts *facts)
+{
+    for (uint32_t i = 0; i < facts->n; i++) {
+        cli_row(doc, ha_fact_label(facts, i))->role =
+            facts->fact[i].is_bad ? CLI_BAD : CLI_STRONG;
+        cli_cell(doc, "%s", facts->fact[i].text);
+    }
+    facts->n = 0;
+}
+
 static void add_facts(struct cli_document *doc, const struct cli_report_answer *a)
 {
     const struct ha_decision *decision = a->compared.decision;
     const struct ha_finding *f = &decision->shown[decision->chosen].finding;
-    const struct ha_facts facts =
-        ha_decision_facts(decision, cli_report_leads_with_nodes(a), false, &doc->arena);
+    struct ha_facts facts = {.arena = &doc->arena,
+                             .medium = HA_ON_REPORT,
+                             .has_nodes = cli_report_leads_with_nodes(a)};
 
     cli_block(doc, CLI_VALUES);
-    for (const struct ha_fact *fact = facts.fact; fact < facts.fact + facts.n; fact++) {
-        cli_row(doc, fact->label)->role = fact->is_bad ? CLI_BAD : CLI_STRONG;
-        cli_cell(doc, "%s", fact->text);
-    }
-    add_fact(doc, "Write latency", decision->summary->latency);
+    ha_facts_add_requirements(&facts, decision);
+    ha_facts_add_findings(&facts, decision);
+    put_facts(doc, &facts);
     if (decision->premises.question ==
         NULL) { /* the steps have another reading than the table */
-        add_worst_mistake(doc, decision);
-        add_by_hand(doc, decision);
-        add_harmful(doc, decision);
         add_other_gain(doc, a);
     }
     add_bad_year(doc, decision);
@@ -226,8 +179,8 @@ static void add_facts(struct cli_document *doc, const struct cli_report_answer *
     } else if (f->target->about[0] != '\0') {
         add_fact(doc, "System", f->target->about);
     }
-    add_fact(doc, "Uncertainty", facts.uncertainty);
-    add_fact(doc, "Assumptions", facts.assumptions);
+    ha_facts_add_caveats(&facts, decision);
+    put_facts(doc, &facts);
 }
 
 /* ---- what limits the answer ---- */
@@ -264,7 +217,7 @@ static void add_cautions(struct cli_document *doc,
     }
     for (const struct ha_advice_row *row = decision->row;
          row < decision->row + decision->n; row++) {
-        if (row->is_unreliable && !row->is_aside &&
+        if (row->is_unreliable && !row->is_aside && !row->is_unasked &&
             (!row->is_replaced || row->written == decision->start)) {
             cli_paragraph(doc, "Unreliable estimate")->role = CLI_BAD;
             cli_add(doc,

@@ -22,12 +22,12 @@
 
 const char *cli_review_lead(const struct ha_review *review, enum ha_verdict verdict)
 {
-    static const char *const word[] = {[HA_SLO_MET] = "Not worse:",
-                                       [HA_SLO_MISSED] = "Worse:",
-                                       [HA_SLO_OPEN] = "Undecided:"};
+    static const char *const word[] = {[HA_SLO_MET] = "Not worse",
+                                       [HA_SLO_MISSED] = "Worse",
+                                       [HA_SLO_OPEN] = "Undecided"};
 
     return review != NULL && review->accepted != NULL && verdict != HA_SLO_MET
-               ? "Accepted:"
+               ? "Accepted"
                : word[verdict];
 }
 
@@ -223,7 +223,7 @@ static void document_of_equal(struct cli_document *doc, const void *answer)
         cli_paragraph(doc, "No change in downtime:")->role = CLI_GOOD;
         cli_add(doc, " both revisions have the same model.");
     } else {
-        cli_paragraph(doc, "%s", cli_review_lead(a->review, a->change.verdict))->role =
+        cli_paragraph(doc, "%s:", cli_review_lead(a->review, a->change.verdict))->role =
             CLI_BAD;
         cli_add(doc, " %s.",
                 a->change.harm != NULL

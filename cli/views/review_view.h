@@ -7,7 +7,7 @@
 #include "cli/views/view_parts.h"
 #include "models/advice/changes/review.h"
 
-/* "Worse:", "Undecided:", "Not worse:" or "Accepted:". */
+/* "Worse", "Undecided", "Not worse" or "Accepted". */
 const char *cli_review_lead(const struct ha_review *review, enum ha_verdict verdict);
 
 /* "new.yaml:7: the Service web sends to port ..." */

@@ -10,9 +10,7 @@
 
 #define MOST_LINES  14 /* of sentences and notes */
 #define MAY_LINES   11 /* of these, the lightest notes may fill so many */
-#define GAP         2  /* between columns */
-#define LEAST_NAME  16
-#define FOLD_INDENT 3 /* of the second line of a name */
+#define FOLD_INDENT 3  /* of the further lines of a name */
 #define NEXT        "Next"
 #define LABEL       11 /* least width: "Uncertainty" */
 
@@ -61,7 +59,7 @@ static int room_of(const struct cli_screen *s, const struct cli_sentence *senten
             label = ha_text_width(t->label);
         }
     }
-    return CLI_SCREEN_WIDTH - (sentence->label != NULL ? label + GAP : 0);
+    return CLI_SCREEN_WIDTH - (sentence->label != NULL ? label + CLI_SCREEN_GAP : 0);
 }
 
 static int width_of(const struct cli_sentence *sentence)
@@ -117,39 +115,22 @@ static int name_room(const struct cli_screen *s)
             most = ha_text_width(s->cell[i][k]) > most ? ha_text_width(s->cell[i][k])
                                                        : most;
         }
-        room -= most + GAP;
+        room -= most + CLI_SCREEN_GAP;
     }
-    return room > LEAST_NAME ? room : LEAST_NAME;
+    return room > CLI_SCREEN_NAME ? room : CLI_SCREEN_NAME;
 }
 
-/* The bytes of a row's name that stay on its first line, if it needs two; else 0. */
-static int fold_of(const struct cli_screen *s, uint32_t row)
+/* The bytes of a name that stay on this line. A word that is too long is not broken. */
+static int fold_of(const char *name, int room)
 {
-    const char *name = s->cell[row][0];
-    int at = ha_text_width(name) > name_room(s) ? name_room(s) : 0;
+    int at = ha_text_width(name) > room ? room : 0;
 
-    while (at > GAP && (name[at] != ' ' || name[at - 1] == '+')) {
+    while (at > CLI_SCREEN_GAP && (name[at] != ' ' || name[at - 1] == '+' ||
+                                   (isdigit((unsigned char)name[at - 1]) &&
+                                    !isalpha((unsigned char)name[at - 2])))) {
         at--;
     }
-    return at > GAP ? at : 0;
-}
-
-bool cli_screen_table_fits(const struct cli_screen *s, uint32_t most_folded)
-{
-    uint32_t n_folded = 0;
-
-    for (uint32_t i = 0; i < s->n_rows; i++) {
-        const char *name = s->cell[i][0];
-
-        if (ha_text_width(name) > name_room(s)) {
-            n_folded++;
-        }
-        if (ha_text_width(name + fold_of(s, i)) >
-            name_room(s) - (fold_of(s, i) > 0 ? FOLD_INDENT : 0)) {
-            return false; /* the name would be cut */
-        }
-    }
-    return n_folded <= most_folded && name_room(s) > LEAST_NAME;
+    return at > CLI_SCREEN_GAP ? at : (int)strlen(name);
 }
 
 /* Folds at words. A number keeps the word after it, which may be its unit. */
@@ -188,18 +169,15 @@ static void take_out(struct cli_screen *s, uint32_t i)
     memmove(&s->sentence[i], &s->sentence[i + 1], (s->n - i) * sizeof(*s->sentence));
 }
 
-/* The lightest sentences go first, and of equal ones the last. A numbered list goes as
- * a whole, because its beginning would seem to be complete. */
+/* The lightest sentences go first, and of equal ones the last. */
 static void give_way(struct cli_screen *s)
 {
     for (enum cli_weight weight = CLI_MAY; weight < CLI_MUST; weight++) {
         const uint32_t most =
             (weight == CLI_MAY ? MAY_LINES : MOST_LINES) + s->n_extra_lines;
-        bool is_in_list = false;
 
-        for (uint32_t i = s->n; i-- > 0 && (is_in_list || count_lines(s) > most);) {
+        for (uint32_t i = s->n; i-- > 0 && count_lines(s) > most;) {
             if (s->sentence[i].weight == weight) {
-                is_in_list = s->sentence[i].continues_list;
                 take_out(s, i);
             }
         }
@@ -207,13 +185,13 @@ static void give_way(struct cli_screen *s)
 }
 
 /* The highest goes first: 3 for the hint on -v, which is replaced; 2 for a further note
- * under one label; 1 for another note; 0 for a sentence. */
+ * under one label; 1 for another note; 0 for what always stays. */
 static int rank_of(const struct cli_screen *s, uint32_t i)
 {
     const char *label = s->sentence[i].label;
     const char *before = s->sentence[i - 1].label;
 
-    return label == NULL ? 0
+    return label == NULL || s->sentence[i].weight == CLI_ALWAYS ? 0
            : strcmp(label, NEXT) == 0
                ? 3
                : 1 + (before != NULL && strcmp(before, label) == 0);
@@ -233,6 +211,9 @@ void cli_screen_confine(struct cli_screen *s)
 
         for (uint32_t i = 1; i < s->n; i++) {
             at = rank_of(s, i) >= rank_of(s, at) ? i : at;
+        }
+        if (s->sentence[at].weight == CLI_ALWAYS) {
+            break;
         }
         const char *label = s->sentence[at].label != NULL ? s->sentence[at].label : "";
 
@@ -286,23 +267,24 @@ static void put_notes(struct cli_screen *s, bool has_blank)
 static void put_table(struct cli_screen *s)
 {
     struct cli_block *table = cli_block(s->doc, CLI_TABLE);
-    const int room = name_room(s);
+    const int room = s->name_width > 0 ? s->name_width : name_room(s);
 
     table->is_attached = false;
     table->may_split = true;
     for (uint32_t i = 0; i < s->n_rows; i++) {
         const char *name = s->cell[i][0];
-        const int at = fold_of(s, i);
+        int at = fold_of(name, room);
 
-        cli_item(s->doc, "%s",
-                 ha_short(at > 0 ? cli_text(s->doc, "%.*s", at, name) : name, room).s)
+        cli_item(s->doc, "%s", ha_short(cli_text(s->doc, "%.*s", at, name), room).s)
             ->role = s->role[i][0];
         for (uint32_t k = 1; k < s->n_columns; k++) {
             cli_cell(s->doc, "%s", s->cell[i][k])->role = s->role[i][k];
         }
-        if (at > 0) {
-            cli_item(s->doc, "   %s", ha_short(name + at, room - FOLD_INDENT).s)->role =
-                s->role[i][0];
+        for (name += at; *name != '\0'; name += at) {
+            at = fold_of(name, room - FOLD_INDENT);
+            cli_item(s->doc, "   %s",
+                     ha_short(cli_text(s->doc, "%.*s", at, name), room - FOLD_INDENT).s)
+                ->role = s->role[i][0];
         }
     }
 }

@@ -11,12 +11,15 @@
 #include "cli/formats/document.h"
 
 #define CLI_SCREEN_WIDTH     100
-#define CLI_SCREEN_SENTENCES 40
+#define CLI_SCREEN_SENTENCES 64
 #define CLI_SCREEN_ROWS      32 /* with the head */
 #define CLI_SCREEN_COLUMNS   20
 #define CLI_SCREEN_WARNINGS  2
+#define CLI_SCREEN_GAP       2  /* between columns */
+#define CLI_SCREEN_NAME      16 /* the least width of the first column */
 
-enum cli_weight { CLI_MAY, CLI_SHOULD, CLI_NEARLY_MUST, CLI_MUST };
+/* CLI_ALWAYS stays even after cli_screen_confine. */
+enum cli_weight { CLI_MAY, CLI_SHOULD, CLI_NEARLY_MUST, CLI_MUST, CLI_ALWAYS };
 
 struct cli_sentence {
     const char *lead; /* its first words, which have the role; or NULL */
@@ -24,8 +27,7 @@ struct cli_sentence {
     const char *text;
     enum cli_weight weight;
     bool is_below;
-    bool continues_list; /* it gives way only together with the one before it */
-    const char *label;   /* of a note; else NULL */
+    const char *label; /* of a note; else NULL */
 };
 
 /* Begins as zeros, with its document. */
@@ -33,6 +35,7 @@ struct cli_screen {
     struct cli_document *doc;
     bool is_below;          /* set by the view; new sentences take it */
     uint32_t n_extra_lines; /* that the view allows beyond the usual limit */
+    int name_width;         /* of the first column; 0 gives it what the others leave */
     uint32_t n, n_rows, n_columns, n_warnings;
     struct cli_sentence sentence[CLI_SCREEN_SENTENCES];
     const char *cell[CLI_SCREEN_ROWS][CLI_SCREEN_COLUMNS];
@@ -59,9 +62,6 @@ bool cli_say_more(struct cli_screen *s, const char *text);
  * table would be too wide. */
 void cli_screen_row(struct cli_screen *s, const char *first, enum cli_role role);
 void cli_screen_cell(struct cli_screen *s, const char *text, enum cli_role role);
-
-/* Does the table fit, with at most so many folded first cells? */
-bool cli_screen_table_fits(const struct cli_screen *s, uint32_t most_folded);
 
 /* Makes 14 lines a hard limit: even what should stay moves to -v, and the last note
  * says so. Call it after the last sentence. */

@@ -58,6 +58,9 @@ struct ha_advice_row {
     bool is_added;
     /* True if nines has proposed the design, by adding zones, nodes or members. */
     bool is_proposed;
+    /* True if it proposes further zones in a what-if that is about something else. It
+     * cannot win, and only the JSON lists it. */
+    bool is_unasked;
     /* True if nothing is compared, so that the title is only a file name. */
     bool is_sole;
     /* True if the design has too few nodes, and a proposal with enough nodes replaces
@@ -170,6 +173,7 @@ struct ha_candidate {
     /* Says what to do, such as "run 5 replicas on 6 nodes in 3 zones". */
     const char *action;
     const char *rule; /* The `rule` of the step that leads to the proposal, or NULL. */
+    bool is_unasked;  /* See struct ha_advice_row. */
     /* The settings that no patch can apply, such as those for zones and nodes. */
     struct ha_words by_hand;
 };

@@ -24,11 +24,13 @@ ask() {
     mark_statistics
     ask compare -v $guide -f $host --replicas 3,5,7 --slo 99.99
     expect_code 3
-    [[ $out == "Recommendation: keep 3 replicas and add the missing labelSelector to etcd "* ]]
+    [[ $out == "Recommendation: keep 3 replicas, add the missing labelSelector to etcd, and make 2 more fixes."* ]]
     out_has "No design meets 99.99%. This one meets 99.9%"
     out_has "The SLO is met when 95% of years, and their average, stay within the error budget of 52.6 min"
-    grep -E '^  3 replicas \(current\) .*not met +down [^(]*\([1-9][0-9]?% risk\) ' <<<"$out"
-    grep -E '^> 3 replicas \+ fixes .*not met +stays up ' <<<"$out"
+    grep -E '^  3 replicas \(current\) .*not met' <<<"$out"
+    grep -E '^  3 replicas \(current\) .* down [^(]*\([1-9][0-9]?% risk\) ' <<<"$out"
+    grep -E '^> 3 replicas \+ fixes .*not met' <<<"$out"
+    grep -E '^> 3 replicas \+ fixes .* stays up ' <<<"$out"
     grep -E '^  7 replicas - 5 replicas +-[0-9.]+ min/yr +\(-.*\) +better' <<<"$out"
     valid "$schemas/nines-compare-v1.schema.json" "$BATS_TEST_TMPDIR/json"
     is '.advice | .design == "3 replicas" and (.fixes | index("no-selector"))'
@@ -37,14 +39,14 @@ ask() {
     price=$(grep -oE '^1  add the missing labelSelector to etcd +[0-9.]+ min' <<<"$out" | grep -oE '[0-9.]+ min')
 
     ask run -v $guide -f $host
-    [[ $out == "Recommendation: add the missing labelSelector to etcd "* ]]
+    [[ $out == "Recommendation: add the missing labelSelector to etcd, and make 2 more fixes."* ]]
     grep -E "^1  add the missing labelSelector to etcd +$price" <<<"$out"
     valid "$schemas/nines-result-v1.schema.json" "$BATS_TEST_TMPDIR/json"
     is '.fixed[0].downtime_min_per_year == .advice.downtime_min_per_year'
 
     ask plan -v $guide -f $host --slo 99.95 --vary replicas=2,3,5
     expect_code 0
-    [[ $out == "Recommendation: keep 3 replicas and add the missing labelSelector to etcd "* ]]
+    [[ $out == "Recommendation: keep 3 replicas, add the missing labelSelector to etcd, and make 2 more fixes."* ]]
     grep -E "^1  add the missing labelSelector to etcd +$price" <<<"$out"
     valid "$schemas/nines-plan-v1.schema.json" "$BATS_TEST_TMPDIR/json"
     is '.advice | .design == "3 replicas" and (.fixes | index("no-selector"))'

@@ -50,7 +50,7 @@ def check_verdict(where, text, advice):
 def check_text(where, text, advice):
     """The first lines and the marked row are about the recommended design."""
     design = advice["design"].removesuffix(" (your files)")
-    row = re.search(r"^> (.*)", text, re.MULTILINE)[1]
+    row = "  ".join(re.findall(r"^> (.*)", text, re.MULTILINE))  # -v may split a wide table
     assert design in " ".join(text.splitlines()[:2]), f"{where} begins with another design"
     if "; until then, " in advice["summary"]["headline"]:  # the marked row is a step by hand
         assert row.split("  ")[0].lower() in advice["summary"]["headline"].lower(), \

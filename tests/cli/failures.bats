@@ -205,7 +205,7 @@ expect_nothing_left() {
         >"$BATS_TEST_TMPDIR/out" 2>"$BATS_TEST_TMPDIR/err" && code=0 || code=$?
     expect_code 1
     err_has "gnuplot is not on the PATH"
-    out_has "Downtime/yr"
+    out_has "DOWNTIME/YR"
 }
 
 @test "a gnuplot that fails is reported with its last words" {

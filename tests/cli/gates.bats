@@ -57,7 +57,7 @@ designs=configs/designs
     expect_code 3
     grep -E '^Recommendation: let web run in all zones' <<<"$out"
     grep -E 'app.yaml:[0-9]+' <<<"$out"
-    grep -E '^> 3 replicas with a .* zone +stays up' <<<"$out"
+    grep -E '^> 3 replicas with a .* stays up +stays up' <<<"$out"
     refute grep -F 'Run in a second region' <<<"$out"
 }
 

@@ -1,7 +1,6 @@
 #!/usr/bin/env bats
 # SPDX-License-Identifier: GPL-3.0-or-later
-# First screens: the answer and the reason for the exit code first, in 14 lines of 100 columns beside the table.
-# The Failover note has one more.
+# First screens: the answer and the reason for the exit code first, in 16 lines of 100 columns beside the table.
 # shellcheck disable=SC2154 # helpers sets the variables
 
 load helpers
@@ -14,7 +13,7 @@ fits() {
     local all
     all=$(cat "$BATS_TEST_TMPDIR"/{out,err})
     echo "$all"
-    [ "$(lines_beside_table <<<"$all")" -le $((14 + $(grep -c ^Failover <<<"$all"))) ]
+    [ "$(lines_beside_table <<<"$all")" -le 16 ]
     [ "$(LC_ALL=C.UTF-8 wc -L <<<"$all")" -le 100 ]
     [ "$(grep -oE '[0-9]+([., ][0-9]+)*' <(grep -v '^[> ] [^ ]' <<<"$all") | wc -l)" -le 45 ] # outside the table
 }
@@ -52,10 +51,9 @@ is_explained() {
     line 3 '^SLO 99.9%: met'
     line 4 'uncertainty range' # the verdict goes on with its caveat
     line 5 '^Recommendation: add the missing labelSelector to etcd'
-    grep -E '^  guide \(current\) .* node +down [0-9] h \([0-9]+% risk\) ' <<<"$out"
-    grep -E '^> guide \+ fixes .* zone +stays up ' <<<"$out"
-    grep -E '^Steps +1\. Add the missing labelSelector to etcd \(saves [4-6] min/yr; free\)' <<<"$out"
-    grep -E '^Next +--fix prints the patch' <<<"$out"
+    grep -E '^  guide \(current\) .* down [0-9] h \([0-9]+% risk\) ' <<<"$out"
+    grep -E '^> guide \+ fixes .* stays up ' <<<"$out"
+    grep -E '^Steps +1\. Add the missing labelSelector to etcd \(guide.yaml:60\), to tolerate a zone outage' <<<"$out"
     is_explained
 }
 
@@ -70,7 +68,7 @@ is_explained() {
     line 3 '^Single point of failure: db has one replica.* \(app.yaml:[0-9]+\)'
     grep -E '^> give db a failover' <<<"$out"
     [ "$(grep -c '^>' <<<"$out")" = 1 ]
-    grep -E '^Steps +1\. Give db a failover \(saves up to .*by hand' <<<"$out"
+    grep -E '^Steps +1\. Give db a failover \(app.yaml:[0-9]+\).*: saves up to .*by hand' <<<"$out"
     is_explained
 }
 
@@ -78,9 +76,10 @@ is_explained() {
     nines compare $guide --replicas 3,5 --export json="$BATS_TEST_TMPDIR/all.json"
     expect_code 0
     fits
-    line 1 '^Recommendation: keep 3 replicas and add the missing labelSelector to etcd'
-    refute out_has 'ERROR BUDGET' # nobody asked for an SLO
+    line 1 '^Recommendation: keep 3 replicas, add the missing labelSelector to etcd, and make 2 more fixes'
+    refute grep -Ei 'within|  SLO [0-9]' <<<"$out" # nobody asked for an SLO
     grep -E '^Option +5 replicas .* if a node fails in a drain \(--survive drain\)' <<<"$out"
+    grep -E '^Next +--fix prints the patch' <<<"$out"
     refute out_has 'A median write' # it is under -v
     is_explained
     diff <(sed -nE 's/^([> ]) (.*[^ ])  +(99[.0-9]+)% +([0-9]+) min +([^ ].*[^ ])  +([^ ].*[^ ])  +[0-9]+ s  +[$]([0-9]+)$/\1|\2|\3|\4|\5|\6|\7/p' <<<"$out") \
@@ -115,7 +114,7 @@ is_explained() {
     nines compare "$BATS_TEST_TMPDIR/app.yaml" --regions one,cold,pilot,standby,active \
         --rto 15m --rpo 1m --years 20 --method crude
     fits
-    grep -E '^  DESIGN .*(DOWNTIME/YR|PER YEAR) +RTO 15m +RPO 1m' <<<"$out"
+    grep -E '^  DESIGN .*(DOWNTIME/YR|PER YEAR) +(RTO )?15 MIN +RPO 1 MIN' <<<"$out"
     grep -E '^> two active regions.* under [0-9]' <<<"$out" # no outage was seen
     out_has 'Costs include all nodes of each region'
     is_explained

@@ -212,7 +212,7 @@ chain() {
     ask run -v chain.yaml "${store[@]}"
     valid "$schemas/nines-result-v1.schema.json" json
     [[ $out == "Recommendation: give s2 a failover"* ]]
-    is '.advice.decision | startswith("Give s2 a failover. Until then: ")'
+    is '.advice.decision | test("^Give s2 a failover and make [0-9] more fixes. Until then: ")'
     adds_up
     is '.advice.steps[] | select(.rank == 1) | .title == "give s2 a failover" and .state == "by-hand" and
         .workloads == ["s2"] and .set == [] and .cost_usd_per_month == null and (.remedy | test("Sentinel"))'

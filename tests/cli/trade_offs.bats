@@ -25,7 +25,7 @@ load application_helpers
     out_has "Recommendation: keep today's nodes"
     out_has '  on-demand nodes + fixes  '
     tr -s ' \n' ' ' <<<"$out" | grep -F 'Choosing 50% spot nodes (-$'
-    refute out_has 'More replicas will not'
+    refute out_has 'hardly cut'
 }
 
 @test "the pods that the load needs are an assumption, and are not recommended" {

@@ -398,7 +398,7 @@ ingress() {
     file hosts.yaml <<<"{all: {children: {kube_control_plane: {hosts: {m1: }},
         etcd: {hosts: {m1: }}, kube_node: {hosts: {w1: }}}}}"
     nines compare "$t/hosts.yaml" --replicas 1,3 --catalog homelab --precision 20% -j 1 -v
-    [ "$(grep -c '^. 1 node .*%.* down ' <<<"$out")" = 1 ]
+    [ "$(grep -c '^. 1 node .* down ' <<<"$out")" = 1 ]
     out_has "1 node (current)"
     refute says "the failure data on-prem"
 }

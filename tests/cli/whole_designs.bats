@@ -42,7 +42,7 @@ follow() {
 @test "five members get three zones, six nodes and a spread rule, in rows that come last" {
     host aws a,b 2
     answers 3 '(.designs | length) == 2 and (.advice.summary |
-        .headline == "Run 5 replicas on 6 nodes in 3 zones, and spread the control plane over the zones"
+        (.headline | startswith("Run 5 replicas on 6 nodes in 3 zones, spread the control plane over the zones, and make "))
         and [.rows[].proposed] == [false, false, false, true] and .rows[-1].recommended
         and (.rows[-1].cluster_usd_per_month - .rows[0].cluster_usd_per_month | . > 550 and . < 570)
         and (.until_then | startswith("Keep 3 replicas")))' \
@@ -113,7 +113,7 @@ follow() {
 @test "a free fix that makes a failure tolerated is recommended unasked, with its migration" {
     host gcp a,b,c 2
     nines compare values.yaml -f host.yaml --replicas 3,5 "${short[@]}"
-    out_has 'Recommendation: keep 3 replicas and spread the control plane over the zones'
+    out_has 'Recommendation: keep 3 replicas, spread the control plane over the zones'
     grep '^Migration ' out
     [ "$(grep -c 'not assured' out)" = 1 ]
 }
@@ -216,7 +216,7 @@ END
 @test "the latency of members is compared in equal zones, and zones come with their fixes" {
     printf 'kind: ControlPlane\nloadBalancer: {kind: vip, failover: none}\n' >plane.yaml
     nines compare plane.yaml --replicas 3,5,7 --survive zone,drain "${short[@]}" -v --export json=json
-    grep '^A median write .* with 5' out
+    grep '^Write latency: A median write .* with 5' out
     refute grep '^A median write .* with 3' out
     jq -e '[.advice.steps[] | select(.advised) | .title] == ["take 5 nodes in 3 zones and give the API a virtual IP"]' json
 }

@@ -82,6 +82,7 @@ static struct ha_advice_row *add(struct ha_estimates *e, const struct ha_candida
         .is_unreachable = ha_lint_unreachable(&w->lint) != NULL,
         .is_only_spot = ha_lint_is_only_spot(&w->lint),
         .is_too_dear = d->is_too_dear,
+        .is_unasked = d->is_unasked,
         .lacks_recovery = !ha_recovery_meets(&f.target->recovery, &wishes->objectives)};
 
     struct ha_case c = ha_waypoint_case(w);

@@ -127,6 +127,22 @@ static bool is_new(const struct ha_estimates *e, const struct ha_completion *c)
            (c->changes_nodes && ha_workload_votes(design, ha_design_varied(design)));
 }
 
+/* Is the question only what a setting does, at one size and without a requirement? */
+static bool is_what_if(const struct ha_estimates *e)
+{
+    const struct ha_design *own = e->path.start->lint.design;
+    bool is = e->n_compared > 1 && e->n_seeds <= e->n_compared && e->varied.n > 0 &&
+              !e->is_search && !e->slo.is_asked && !e->wishes.path.has_survive;
+
+    for (uint32_t i = 0; is && i < e->n_compared; i++) {
+        const struct ha_design *other = e->design[i].root->lint.design;
+
+        is = other != NULL &&
+             ha_design_varied(other)->replicas == ha_design_varied(own)->replicas;
+    }
+    return is;
+}
+
 /* Returns false if the seed cannot be completed. Only a plan weighs migrations, and of
  * a proposal only that to another store. */
 static bool propose(struct ha_estimates *e, struct ha_completion c, uint32_t seed)
@@ -150,6 +166,7 @@ static bool propose(struct ha_estimates *e, struct ha_completion c, uint32_t see
         .root = c.root,
         .by_hand = c.by_hand,
         .rule = c.rule,
+        .is_unasked = c.changes_zones && is_what_if(e),
         .fixed = ha_waypoint_answer(e->all,
                                     ha_path_with_paid(&e->path, c.root, e->paid).to)};
     if (d->fixed != NULL) {
@@ -163,7 +180,7 @@ static bool propose(struct ha_estimates *e, struct ha_completion c, uint32_t see
         give_name(e, d, &c);
         e->n_designs++;
         if (e->wishes.path.has_survive ||
-            !ha_adds_site(c.before, c.root->lint.design)) {
+            (!d->is_unasked && !ha_adds_site(c.before, c.root->lint.design))) {
             e->completed |= 1U << seed;
         }
     }
@@ -325,7 +342,8 @@ void ha_propose(struct ha_estimates *e)
 
 /* ---- until then ---- */
 
-/* The chosen size is taken at once if it tolerates more on today's cluster too. */
+/* The chosen size is taken at once if it tolerates more on today's cluster too. Another
+ * store is never taken at once, because it may need a new virtual cluster. */
 void ha_find_interim(struct ha_estimates *e, const struct ha_candidate *d)
 {
     const struct ha_candidate *now = &e->design[e->start_design];
@@ -338,6 +356,9 @@ void ha_find_interim(struct ha_estimates *e, const struct ha_candidate *d)
     sooner->written = ha_variant_without(e->arena, &d->written, d->by_hand);
     sooner->root = ha_waypoint_of(e->all, &sooner->written);
     if (sooner->root->variant.refusal != NULL || ha_is_crowded(sooner->root) ||
+        (!now->root->lint.design->host.is_dedicated &&
+         sooner->root->lint.design->vcluster.store !=
+             e->path.start->files->lint.design->vcluster.store) ||
         !ha_waypoint_tolerates_more(
             e->all, ha_path_key_fixes(&e->path, sooner->root).to, now->best)) {
         sooner->written.request.n_sets = sooner->written.n_given;

@@ -300,7 +300,7 @@ static struct ha_hinted unpriced_site(const struct ha_decision *d)
     for (const struct ha_advice_row *row = d->row; row < d->row + d->n; row++) {
         const struct ha_more_cost more = ha_more_cost(d, &d->row[d->start], row);
 
-        if (more.adds_site) {
+        if (more.adds_site && !row->is_unasked) {
             return ha_with_hint(d->arena,
                                 TEXT("The price of %s is not included", more.sites),
                                 ": give it under \"sites\"");

@@ -4,8 +4,9 @@
  * down today.
  *
  * The headline is one sentence. It names the recommended design, if there are several,
- * then the first step, and each fix that changes a tolerated failure. It chooses
- * nothing. Where no step is worth naming, it says whether that is because all is well.
+ * then the first step, and each fix that changes a tolerated failure. It counts the
+ * other changes, which Steps names. It chooses nothing. Where no step is worth naming,
+ * it says whether that is because all is well.
  *
  * It never states the verdict on an SLO. The choice mostly holds across the range of
  * the failure rates, and that verdict mostly does not.
@@ -75,15 +76,19 @@ static bool fixes_matter(const struct ha_summary *s)
            then->row->tolerates > now->row->tolerates || now->row->is_unreachable;
 }
 
+/* Counts the changes that the headline does not name: "2 more fixes". */
+static const char *count_words(const struct ha_decision *d, const struct ha_summary *s,
+                               const char *kind)
+{
+    return TEXT("%u %sfix%s", s->n_unnamed, kind, s->n_unnamed == 1 ? "" : "es");
+}
+
 /* With no step to name, the headline says whether all is well. */
 static const char *no_step_words(const struct ha_decision *d, struct ha_summary *s)
 {
     const struct ha_table_row *now = s->current;
     const struct ha_step *untried = d->is_direct ? ha_first_untried(d) : NULL;
 
-    if (s->recommended != now && fixes_matter(s)) {
-        return "apply the free fixes";
-    }
     if (d->path.wishes.is_untried) {
         return "none, because a run of fixed length tries no changes";
     }
@@ -126,8 +131,9 @@ static const char *no_step_words(const struct ha_decision *d, struct ha_summary 
         return "keep the design; the fixes gain little, and one of them is risky";
     }
     s->needs_no_change = true;
-    return s->recommended == now ? "no change needed"
-                                 : "no change needed beyond minor fixes";
+    return s->n_unnamed == 0
+               ? "no change needed"
+               : TEXT("no change needed beyond %s", count_words(d, s, "minor "));
 }
 
 /* The recommended design: "keep 3 replicas"; NULL if it is the only one. A model
@@ -221,11 +227,19 @@ static const char *what_meets(const struct ha_decision *d, const struct ha_summa
 /* Fills the headline of an advice that recommends something. */
 static void recommend(const struct ha_decision *d, struct ha_summary *s)
 {
-    const struct ha_steps_list named = d->named;
+    struct ha_steps_list named = d->named;
     const struct ha_step *last = named.n > 0 ? named.step[named.n - 1] : NULL;
-    const char *text =
-        ha_steps_words(d->arena, design_words(d, s, last != NULL), named);
+    const char *design = design_words(d, s, last != NULL);
     const char *remedy = remedy_words(d, s->recommended);
+    struct ha_step rest = {
+        .name = TEXT("make %s", count_words(d, s, last != NULL ? "more " : ""))};
+    const bool counts = s->n_unnamed > 0 && (last != NULL || design != NULL ||
+                                             remedy != NULL || fixes_matter(s));
+
+    if (counts) {
+        ha_steps_add(&named, d->arena, &rest);
+    }
+    const char *text = ha_steps_words(d->arena, design, named);
 
     if (remedy != NULL) {
         text = text != NULL ? TEXT("%s, and %s", remedy, text) : remedy;
@@ -239,13 +253,16 @@ static void recommend(const struct ha_decision *d, struct ha_summary *s)
         text = TEXT("%s; %s meets the requirement",
                     text != NULL ? text : "keep the design", what_meets(d, s));
     }
-    s->action =
-        TEXT("%s%s%s", text != NULL ? text : no_step_words(d, s), ha_tie_words(d),
-             d->choice.sensitivity.changes ? " (low confidence)" : "");
+    text = text != NULL ? text : no_step_words(d, s);
+    if (s->n_unnamed > 0 && !counts && !s->needs_no_change) {
+        text = TEXT("%s (with %s)", text, count_words(d, s, "minor "));
+    }
+    s->action = TEXT("%s%s%s", text, ha_tie_words(d),
+                     d->choice.sensitivity.changes ? " (low confidence)" : "");
     s->headline = ha_capital(d->arena, s->action);
     s->until_then = d->interim != NULL ? interim_words(d) : NULL;
     /* The place follows the headline, so that must end with the step. */
-    if (named.n == 1 && last->finding != NULL &&
+    if (d->named.n == 1 && !counts && last->finding != NULL &&
         (last->from != NULL || last->to == NULL) && !d->choice.sensitivity.changes &&
         !falls_short && *ha_tie_words(d) == '\0') {
         s->place = ha_line_words(d->arena, ha_step_finding(last)->place);
@@ -289,9 +306,8 @@ static const char *summary_words(const struct ha_decision *d,
 /* ---- line 2 ---- */
 
 /* Ends a sentence with its cause: ": redis has one replica (shop.yaml:110)." The line
- * is left out if line 1 has it. */
-static struct ha_hinted with_cause(const struct ha_decision *d,
-                                   const struct ha_summary *s, const char *text)
+ * is left out if the headline has just named the fix, whose step has that line. */
+static struct ha_hinted with_cause(const struct ha_decision *d, const char *text)
 {
     const struct ha_weakness *w = d->weakness;
     const char *place =
@@ -299,8 +315,14 @@ static struct ha_hinted with_cause(const struct ha_decision *d,
     const bool follows_headline = d->n_compared > 1 || d->is_search ||
                                   (!d->slo.is_asked && !d->wishes.path.has_survive);
 
+    const struct ha_step *first = d->named.n > 0 ? d->named.step[0] : NULL;
+    const bool is_named = w->finding != NULL && first != NULL &&
+                          first->finding != NULL &&
+                          first->finding->rule == w->finding->rule &&
+                          first->workload == w->finding->workload;
+
     return ha_with_hint(d->arena, w->why != NULL ? TEXT("%s: %s", text, w->why) : text,
-                        follows_headline && strcmp(place, s->place) == 0 ? "" : place);
+                        follows_headline && is_named ? "" : place);
 }
 
 /* Names the least failure that takes the asked design down, with its cause. If there is
@@ -321,7 +343,7 @@ static struct ha_hinted reason_words(const struct ha_decision *d,
     }
     if (r->row->tolerates == HA_SURVIVES_NONE && w->why != NULL && r->is_current &&
         !r->row->is_lucky) {
-        return with_cause(d, s, "Single point of failure");
+        return with_cause(d, "Single point of failure");
     }
     if (d->wishes.path.survive.has_drain &&
         r->row->tolerates >= d->wishes.path.survive.loss &&
@@ -343,10 +365,10 @@ static struct ha_hinted reason_words(const struct ha_decision *d,
         const char *text =
             TEXT("%s %s take %s down", ha_failure_words(r->row->tolerates + 1),
                  r->row->is_lucky ? "may" : "can", s->subject);
-        const struct ha_hinted whole = with_cause(d, s, TEXT("%s, %s", when, text));
+        const struct ha_hinted whole = with_cause(d, TEXT("%s, %s", when, text));
 
         if (r->is_current && strlen(whole.text) > HA_NOTES_COLUMNS) {
-            return with_cause(d, s, ha_capital(d->arena, text));
+            return with_cause(d, ha_capital(d->arena, text));
         }
         return whole;
     }

@@ -43,15 +43,15 @@ static const char *step_gain_words(struct sim_arena *arena, const struct ha_step
 static const char *step_price_words(struct sim_arena *arena, const struct ha_step *step)
 {
     if (step->way != NULL) {
-        return "by hand";
+        return ", by hand";
     }
     if (step->needs != NULL || (!step->has_price && !step->is_setting)) {
-        return "cost unknown";
+        return ", cost unknown";
     }
     if (step->usd_month < HA_LEAST_USD) {
-        return "free";
+        return "";
     }
-    return sim_arena_printf(arena, "+%s/mo", ha_money(step->usd_month).s);
+    return sim_arena_printf(arena, ", +%s/mo", ha_money(step->usd_month).s);
 }
 
 /* A size that the user has not compared may meet what the compared ones miss. */
@@ -108,9 +108,10 @@ const struct ha_step *ha_first_option(const struct ha_decision *d)
     return first;
 }
 
-/* A step that meets --survive is taken for that, whatever else it tolerates. */
-const char *ha_step_sentence(struct sim_arena *arena, const struct ha_decision *d,
-                             const struct ha_step *step, enum ha_survives before)
+/* A step that meets --survive is taken for that, whatever else it tolerates. A free fix
+ * that tolerates a further failure needs no other reason. */
+const char *ha_step_effect(struct sim_arena *arena, const struct ha_decision *d,
+                           const struct ha_step *step, enum ha_survives before)
 {
     const struct ha_tolerance needed = d->wishes.path.survive;
     const char *purpose = "";
@@ -125,10 +126,11 @@ const char *ha_step_sentence(struct sim_arena *arena, const struct ha_decision *
             sim_arena_printf(arena, ", to tolerate %s",
                              ha_failure_words(reaches ? needed.loss : step->survives));
     }
-    return sim_arena_printf(arena, "%s (%s; %s)%s.",
-                            ha_capital(arena, ha_step_and_fix(arena, step, step->name)),
-                            step_gain_words(arena, step), step_price_words(arena, step),
-                            purpose);
+    if (step->is_key) {
+        return *purpose != '\0' ? purpose : ", to tolerate more failures";
+    }
+    return sim_arena_printf(arena, "%s: %s%s", purpose, step_gain_words(arena, step),
+                            step_price_words(arena, step));
 }
 
 /* ---- designs ---- */
@@ -384,9 +386,10 @@ static const char *step_words(const struct ha_decision *d, const struct ha_summa
     const bool migrates =
         d->is_search && ha_step_migration(d->arena, &d->path, step) != NULL;
 
-    return ha_join(d->arena,
-                   ha_step_sentence(d->arena, d, step, s->recommended->row->tolerates),
-                   migrates ? "It needs a migration." : NULL);
+    return TEXT("%s%s.%s",
+                ha_capital(d->arena, ha_step_and_fix(d->arena, step, step->name)),
+                ha_step_effect(d->arena, d, step, s->recommended->row->tolerates),
+                migrates ? " It needs a migration." : "");
 }
 
 static const char *tied_words(const struct ha_decision *d)

@@ -11,7 +11,6 @@
 #include <string.h>
 
 #include "models/advice/words/decision_words.h"
-#include "models/advice/steps/step_migration.h"
 #include "sim/check.h"
 
 #define ROUNDING    1e-9 /* of an interval: what a subtraction leaves of nothing */
@@ -128,9 +127,8 @@ struct ha_more_cost ha_more_cost(const struct ha_decision *d,
     struct ha_more_cost more = {.usd_month = ha_more_for_cluster(d, from, to),
                                 .adds_site = ha_adds_unpriced_site(from, to)};
 
-    more.sites = after->design.host.n_zones > before->design.host.n_zones + 1
-                     ? "further sites"
-                     : "another site";
+    more.adds_several = after->design.host.n_zones > before->design.host.n_zones + 1;
+    more.sites = more.adds_several ? "further sites" : "another site";
     more.is_for_cluster = more.usd_month != 0;
     if (!more.is_for_cluster) {
         more.usd_month = ha_shown_cost(d, to) - ha_shown_cost(d, from);
@@ -159,7 +157,7 @@ static void fill_costs(const struct ha_decision *d, struct ha_summary *s)
         if (more.adds_site) {
             const char **last = hosts_differ ? &r->cluster_cost : &r->cost;
 
-            *last = TEXT("%s +%s", *last, strchr(more.sites, ' '));
+            *last = TEXT("%s + %s", *last, more.adds_several ? "sites" : "site");
         }
     }
 }
@@ -333,19 +331,6 @@ static struct ha_judgement judge_best(const struct ha_decision *d)
     return best;
 }
 
-/* Notes the first recommended step that a running system cannot simply take. */
-static void find_migration(const struct ha_decision *d, struct ha_summary *s)
-{
-    for (const struct ha_step *step = d->path.first;
-         step != NULL && s->migration == NULL; step = step->next) {
-        if (step->state == HA_STEP_ADVISED) {
-            s->migration = ha_step_migration(d->arena, &d->path, step);
-            s->migrates_for_free =
-                step->design == NULL && !step->is_key && step->usd_month < HA_LEAST_USD;
-        }
-    }
-}
-
 /* Does the second row differ from the current design only by minor fixes, whose gain
  * may be chance? Its downtime is then no reason for a row of its own. */
 static bool has_only_noise(const struct ha_decision *d, const struct ha_summary *s)
@@ -400,11 +385,8 @@ static void drop_row(struct ha_summary *s, struct ha_table_row *r)
 /* Takes the row "+ fixes" of the current design out, if it only repeats the first. */
 static void merge_fixes(const struct ha_decision *d, struct ha_summary *s)
 {
-    const size_t bytes = s->n * sizeof(*s->row);
     struct ha_table_row *fixed = &s->row[1];
 
-    s->listed = memcpy(sim_arena_alloc(d->arena, bytes), s->row, bytes);
-    s->n_listed = s->n;
     if (s->n < 2 || fixed->is_by_hand || fixed->row->written != d->start ||
         ha_is_resized(d, fixed->row) || !look_alike(d, s)) {
         return;
@@ -424,25 +406,38 @@ static void drop_replaced(const struct ha_decision *d, struct ha_summary *s)
     }
 }
 
+/* Only the JSON lists the further zones that a what-if has not asked about. */
+static void drop_unasked(const struct ha_decision *d, struct ha_summary *s)
+{
+    const size_t bytes = s->n * sizeof(*s->row);
+
+    s->listed = memcpy(sim_arena_alloc(d->arena, bytes), s->row, bytes);
+    s->n_listed = s->n;
+    for (struct ha_table_row *r = s->row + s->n - 1; r > s->row; r--) {
+        if (r->row->is_unasked && r != s->recommended) {
+            drop_row(s, r);
+        }
+    }
+}
+
 const struct ha_summary *ha_summarize(const struct ha_decision *d)
 {
     struct ha_summary *s = sim_arena_calloc(d->arena, 1, sizeof(*s));
 
     add_rows(d, s);
+    drop_unasked(d, s);
     fill_costs(d, s);
     s->best = judge_best(d);
     ha_summary_add_details(d, s);
     ha_summary_add_notes(d, s);
-    if (d->recommends) {
-        find_migration(d, s);
-    }
     if (d->best_case != NULL) {
         add_by_hand(d, s);
     }
     fill_availability(d, s);
     merge_fixes(d, s);
     drop_replaced(d, s);
-    ha_summary_add_outcomes(d, s);
+    ha_summary_add_timeout_price(d, s);
+    ha_summary_add_columns(d, s);
     for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
         s->marked = r->is_recommended ? r : s->marked;
     }

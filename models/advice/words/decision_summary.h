@@ -12,6 +12,7 @@
 #define HA_DECISION_SUMMARY_H
 
 #include "models/advice/verdict.h"
+#include "models/advice/words/decision_columns.h"
 
 /* Holds a text in two forms. `text` includes hints for the user, such as flags, keys
  * and lines of files. `plain` omits them, and is meant for slides, whose audience does
@@ -45,14 +46,7 @@ struct ha_table_row {
     const char *cost;
     /* The whole cluster's monthly cost, or NULL if the rows do not differ in it. */
     const char *cluster_cost;
-};
-
-/* Describes the column for an "outcome", such as the failover time (drills/outcomes.h).
- * An outcome gets a column if the rows clearly differ in it. ha_outcome_text formats
- * the cells. */
-struct ha_outcome_column {
-    enum ha_outcome_kind kind;
-    const char *heading; /* The column's heading, such as "Syncing pauses for". */
+    struct ha_table_cell cell[HA_N_COLUMNS];
 };
 
 struct ha_summary {
@@ -87,20 +81,18 @@ struct ha_summary {
     /* Gives the verdict and its evidence, to follow a label such as "SLO 99.99%". */
     const char *slo;
     const char *benefit; /* Names the recommended design's advantage over the others. */
-    /* Explains the downtime by its largest cause, or by the part that is common to all
-     * designs. */
+    /* Explains the downtime. With `compares_sizes`, it first says how many members each
+     * size may lose. */
     const char *why;
+    bool compares_sizes;
     /* Compares write latencies, if the rows differ in their numbers of members. */
     const char *latency;
     /* Gives the downtime's uncertainty range, as in "22 min to 4 h 10 min/yr (90%
      * range)." */
     const char *uncertainty;
     const char *assumptions, *cost_basis;
-    /* Describes the migration for the first recommended step that needs one. */
-    const char *migration;
-    /* True if the step in `migration` is a fix that costs nothing, and the design
-     * tolerates the same failures without it. */
-    bool migrates_for_free;
+    /* Names the worst finding that the recommended design still has. */
+    struct ha_hinted remaining;
 
     /* If the input leaves something open, this gives the downtime under the more
      * pessimistic assumption, provided that it differs. */
@@ -129,17 +121,16 @@ struct ha_summary {
      * design that meets the SLO". */
     const char *chosen_for;
 
-    /* Each warning names the rows that it applies to, unless it applies to all. */
-    struct ha_words warnings;
+    /* These numbered lines name every change in the recommended row. `n_unnamed` counts
+     * the changes that the headline does not name. */
+    uint32_t n_steps, n_unnamed;
+    struct ha_hinted *step;
 
     /* The table lists the current design, and then every design with its fixes. The
      * current design's fixes get no row if they would change no column. */
     uint32_t n;
     struct ha_table_row *row;
-    /* The number of outcome columns. A table that is too narrow leaves out the last
-     * ones. */
-    uint32_t n_columns;
-    struct ha_outcome_column column[HA_N_OUTCOMES];
+    struct ha_table_column column[HA_N_COLUMNS];
     /* The rows for the JSON. Scripts need a list that does not depend on the figures,
      * so it keeps the rows that the table drops as redundant. */
     uint32_t n_listed;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The labelled notes of a summary: the SLO, why the downtime is what it is, and the
+ * The labelled notes of a summary: the SLO, the basis of the costs, and the
  * warnings. A note is left out where its figures are too vague to carry it. The phrases
  * at the top are shared with the views, so that one thing has one name everywhere.
  */
@@ -10,7 +10,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "models/analysis/cause_ranking.h"
 #include "models/design/reading_words.h"
 #include "models/design/releases.h"
 #include "models/inputs/input_range.h"
@@ -222,6 +221,10 @@ static const char *slo(const struct ha_decision *d, const struct ha_summary *s)
     if (!d->slo.is_asked) {
         return NULL;
     }
+    if (verdict == HA_SLO_MET && r->row->finding.target->design.has_control_plane &&
+        ha_slo_caveat(d, r) != NULL) {
+        return lead; /* The caveat follows, and the table has the downtime. */
+    }
     if (ha_slo_judge_share(&d->slo, r->row->met_share) == HA_SLO_MET ||
         ha_slo_mean_decides(&d->slo, r->row->met_share,
                             ha_focus(&r->row->finding)->unavailability) ||
@@ -236,78 +239,7 @@ static const char *slo(const struct ha_decision *d, const struct ha_summary *s)
                    holds);
 }
 
-/* ---- what remains ---- */
-
-/* Would a reader ask whether more replicas help? That is so for a single design, and
- * for designs that differ in their replicas. */
-static bool is_about_replicas(const struct ha_decision *d)
-{
-    const struct ha_target *first = d->row->finding.target;
-
-    for (uint32_t i = 1; i < d->n && first->has_design; i++) {
-        const struct ha_target *other = d->row[i].finding.target;
-
-        if (other->has_design && ha_design_varied(&other->design)->replicas !=
-                                     ha_design_varied(&first->design)->replicas) {
-            return true;
-        }
-    }
-    return d->n_designs == 1;
-}
-
-/* Does the recommended design run more pods of a workload than the current one? */
-static bool adds_replicas(const struct ha_summary *s)
-{
-    const struct ha_design *now = &s->current->row->finding.target->design;
-    const struct ha_design *then = &s->recommended->row->finding.target->design;
-    bool adds = false;
-
-    for (uint32_t i = 0; i < now->n_workloads && i < then->n_workloads; i++) {
-        adds |= then->workload[i]->replicas > now->workload[i]->replicas;
-    }
-    return adds;
-}
-
-/* Why the downtime is what it is. If most of it is common to all designs, the note says
- * so, because no row of the table can remove that part. Otherwise it names the largest
- * cause. */
-static const char *why(const struct ha_decision *d, const struct ha_summary *s)
-{
-    const struct ha_slo_gap *gap = &d->gap;
-    const struct ha_advice_row *row = s->recommended->row;
-
-    if (gap->cause == NULL || row->is_unreliable || d->premises.question != NULL ||
-        !(sim_estimate_relative_half_width(row->downtime_s) <= HA_WIDE_FRAC)) {
-        return NULL;
-    }
-    const char *cause = TEXT("%s", ha_short(ha_cause_plural(gap->cause), 48).s);
-    const bool is_floor = d->aside.is_near_floor && is_about_replicas(d) &&
-                          d->recommends && ha_rival_row(d, s) == NULL &&
-                          !row->lacks_loss && !adds_replicas(s) &&
-                          row->usd_month <= s->current->row->usd_month + HA_LEAST_USD;
-    const char *cut =
-        gap->is_met_if_rare
-            ? TEXT("To meet %s%%, cut those outages by %.0f%%.", d->slo.text,
-                   ceil(100 * (1 - gap->low_per_year / gap->rate_per_year) - 1e-6))
-            : NULL;
-
-    if (!ha_cause_is_shared(gap->cause) || row->finding.target->regions != NULL ||
-        gap->shared_s < row->downtime_s.value / 2) {
-        return ha_join(d->arena,
-                       TEXT("The largest %scause of downtime is %s (%s/yr).",
-                            row->is_fixed && d->best_case == NULL ? "remaining " : "",
-                            cause, TIME(gap->cause_s)),
-                       cut);
-    }
-    return ha_join(d->arena,
-                   TEXT("%s%s/yr is common to all designs, %s %s.",
-                        is_floor ? "More replicas will not help: " : "",
-                        ha_about(fmin(gap->shared_s, row->downtime_s.value),
-                                 row->needs_third_digit ? 3 : 2)
-                            .s,
-                        gap->cause_s > gap->shared_s / 2 ? "mostly" : "led by", cause),
-                   cut);
-}
+/* ---- costs ---- */
 
 /* What the cost column includes, where a reader could take it for the whole bill. */
 static const char *cost_basis(const struct ha_decision *d, const struct ha_summary *s)
@@ -392,42 +324,18 @@ const char *ha_failed_requests_words(struct sim_arena *arena,
                             TIME(failed_s.value));
 }
 
-/* Those of the recommended design come first. */
-static void list_warnings(const struct ha_decision *d, struct ha_summary *s)
-{
-    const char *failed = ha_failed_requests_words(d->arena, s->asked->row);
-
-    if (failed == NULL) {
-        failed = ha_failed_requests_words(d->arena, s->recommended->row);
-    }
-    if (failed != NULL) {
-        ha_words_add(&s->warnings, d->arena, failed);
-    }
-    for (uint32_t k = 0; k <= s->n; k++) {
-        const struct ha_table_row *r = k == 0 ? s->recommended : &s->row[k - 1];
-        const struct ha_design *design = &r->row->finding.target->design;
-
-        for (uint32_t i = 0; i < design->n_warnings && (k < 2 || !r->row->is_replaced);
-             i++) {
-            const char *text =
-                ha_warning_words(d->arena, s, ha_brief_warning(design, i));
-
-            if (!ha_words_have(s->warnings, text)) {
-                ha_words_add(&s->warnings, d->arena, text);
-            }
-        }
-    }
-}
-
 void ha_summary_add_notes(const struct ha_decision *d, struct ha_summary *s)
 {
     s->subject = ha_subject_words(d->arena, &s->asked->row->finding);
+    if (d->recommends) {
+        ha_summary_add_changes(d, s);
+        s->remaining = ha_remaining_weakness(d);
+    }
     ha_summary_add_headline(d, s);
     ha_summary_add_options(d, s);
-    list_warnings(d, s);
+    ha_summary_add_why(d, s);
     s->benefit = ha_benefit_words(d, s);
     s->slo = ha_join(d->arena, slo(d, s), ha_slo_caveat(d, s->recommended));
-    s->why = why(d, s);
     s->latency = ha_latency_words(d, s);
     s->uncertainty = ha_uncertainty_words(d->arena, s->recommended->row);
     s->assumptions =

@@ -70,10 +70,10 @@ bool ha_option_matters(const struct ha_decision *d, const struct ha_step *step);
 /* Returns the first step in d->path for which ha_option_matters holds, or NULL. */
 const struct ha_step *ha_first_option(const struct ha_decision *d);
 
-/* Returns a sentence that describes a step, with its gain and its price. `before` is
- * the largest failure that is tolerated without the step. */
-const char *ha_step_sentence(struct sim_arena *arena, const struct ha_decision *d,
-                             const struct ha_step *step, enum ha_survives before);
+/* Returns the words that follow a step's name: its purpose, its gain and its price.
+ * `before` is the largest failure that is tolerated without the step. */
+const char *ha_step_effect(struct sim_arena *arena, const struct ha_decision *d,
+                           const struct ha_step *step, enum ha_survives before);
 
 /* Returns a design's warning as a sentence. The sentence names the rows that have this
  * warning, unless all rows have it. */
@@ -82,9 +82,10 @@ const char *ha_warning_words(struct sim_arena *arena, const struct ha_summary *s
 
 /* Returns a sentence on failover times, such as "If a leader's node fails, the API
  * pauses for 1.2 s and syncing for 77 s." A pause is left out if the table already
- * shows it in one of the first `n_columns` outcome columns. A second sentence gives the
+ * shows it in a column of `layout`. A second sentence gives the
  * requests that still fail. Returns NULL if there is nothing to say. */
-const char *ha_failover_line(const struct ha_decision *d, uint32_t n_columns);
+const char *ha_failover_line(const struct ha_decision *d,
+                             const struct ha_table_layout *layout);
 
 /* ---- prices and names of rows ---- */
 
@@ -97,6 +98,7 @@ struct ha_more_cost {
     bool is_for_cluster;
     /* True if the row also adds a zone outside a cloud, whose price is unknown. */
     bool adds_site;
+    bool adds_several; /* True if it adds more than one such zone. */
     /* The words for those zones, either "another site" or "further sites". */
     const char *sites;
 };
@@ -141,8 +143,21 @@ const char *ha_quoted_design(const struct ha_decision *d, const char *name);
  * assumption makes no difference. */
 struct ha_hinted ha_doubt_sentence(const struct ha_decision *d);
 
-/* Fills the summary's outcome columns, and its `timeout_price`. */
-void ha_summary_add_outcomes(const struct ha_decision *d, struct ha_summary *s);
+/* Fills the summary's `timeout_price`. */
+void ha_summary_add_timeout_price(const struct ha_decision *d, struct ha_summary *s);
+
+/* Fills the summary's steps, and counts those that the headline does not name. */
+void ha_summary_add_changes(const struct ha_decision *d, struct ha_summary *s);
+
+/* Fills the summary's `why` and `compares_sizes`. */
+void ha_summary_add_why(const struct ha_decision *d, struct ha_summary *s);
+
+/* Returns true if the designs differ in their numbers of members or replicas. */
+bool ha_sizes_differ(const struct ha_decision *d);
+
+/* Returns the warning about the recommended design's worst finding. Both forms are NULL
+ * if it has none that the answer does not show already. */
+struct ha_hinted ha_remaining_weakness(const struct ha_decision *d);
 
 /* Returns a text that names the outcome or the lint warning that made the runner-up
  * lose, or NULL. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The outcomes of the rows (drills/outcomes.h), in columns and in sentences.
+ * The outcomes of the rows (drills/outcomes.h), in sentences.
  *
  * An outcome in which the rows clearly differ gets a column. The Failover line has the
  * pauses that no column shows, and the requests that still fail after them. If the
@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "models/advice/words/decision_words.h"
-#include "sim/check.h"
 
 #define ETCD_ELECTION_S 1.0 /* the default of --election-timeout */
 
@@ -28,7 +27,7 @@ static const char *if_it_fails(bool is_leader)
     return is_leader ? "If a leader's node fails" : "If the worst node fails";
 }
 
-/* ---- columns, and the Failover line ---- */
+/* ---- the Failover line ---- */
 
 /* Returns "lease" or "timeout" if a program has a shorter one than in the other design;
  * else NULL. */
@@ -54,16 +53,14 @@ static const char *find_shortened(const struct ha_design *own,
     return NULL;
 }
 
-void ha_summary_add_outcomes(const struct ha_decision *d, struct ha_summary *s)
+void ha_summary_add_timeout_price(const struct ha_decision *d, struct ha_summary *s)
 {
     const struct ha_design *chosen = &d->shown[d->chosen].finding.target->design;
     const struct ha_design *written = &d->row[d->today].finding.target->design;
-    struct ha_outcome_span span = {0};
 
     for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
         const char *timer = find_shortened(chosen, &r->row->finding.target->design);
 
-        ha_outcome_span_add(&span, &r->row->outcomes);
         if (timer != NULL && d->recommends && (r->is_current || !s->row->is_current)) {
             s->timeout_price =
                 TEXT("%s the %s, so a slow API or disk costs a leader its role sooner.",
@@ -72,44 +69,36 @@ void ha_summary_add_outcomes(const struct ha_decision *d, struct ha_summary *s)
                      timer);
         }
     }
-    for (enum ha_outcome_kind k = 0; k < HA_N_OUTCOMES; k++) {
-        if (ha_outcome_varies(&span, k)) {
-            s->column[s->n_columns++] = (struct ha_outcome_column){
-                k, TEXT("%s", name_of(s->row->row, k).heading.s)};
-        }
-    }
 }
 
-const char *ha_failover_line(const struct ha_decision *d, uint32_t n_columns)
+const char *ha_failover_line(const struct ha_decision *d,
+                             const struct ha_table_layout *layout)
 {
     const struct ha_summary *s = d->summary;
     const struct ha_advice_row *row = &d->shown[d->recommends ? d->chosen : d->start];
     const struct ha_outcomes *now = &s->current->row->outcomes;
-    struct ha_outcomes left = row->outcomes;
+    const struct ha_outcomes own = row->outcomes;
     const char *partial =
-        ha_partial_failures_words(d->arena, &left, &row->finding.target->design);
+        ha_partial_failures_words(d->arena, &own, &row->finding.target->design);
     const char *text = NULL;
     bool is_leader = true;
 
-    SIM_CHECK(n_columns <= s->n_columns);
-    for (uint32_t i = 0; i < n_columns; i++) {
-        left.of[s->column[i].kind].is_failover = false;
-    }
     for (enum ha_outcome_kind k = 0; k < HA_N_OUTCOMES; k++) {
-        if (!left.of[k].is_failover || ha_outcome_rows[k].service == HA_NO_PAUSE) {
+        if (!own.of[k].is_failover ||
+            layout->form[HA_COLUMN_OUTCOME + k] != HA_FORM_NONE ||
+            ha_outcome_rows[k].service == HA_NO_PAUSE) {
             continue;
         }
         text =
             TEXT("%s %s",
                  text == NULL ? name_of(row, k).clause.s
                               : TEXT("%s and %s for", text, name_of(row, k).subject.s),
-                 ha_outcome_text(&left, k).s);
-        if (s->current->is_current &&
-            (ha_outcome_is_better(&left.of[k], &now->of[k]) ||
-             ha_outcome_is_better(&now->of[k], &left.of[k]))) {
+                 ha_outcome_text(&own, k).s);
+        if (s->current->is_current && (ha_outcome_is_better(&own.of[k], &now->of[k]) ||
+                                       ha_outcome_is_better(&now->of[k], &own.of[k]))) {
             text = TEXT("%s (now %s)", text, ha_outcome_text(now, k).s);
         }
-        is_leader &= left.of[k].is_leader;
+        is_leader &= own.of[k].is_leader;
     }
     if (text == NULL) {
         /* Beside an outage of the service, a partial failure would play it down. */

@@ -115,12 +115,50 @@ Test(screen, a_name_that_is_too_wide_is_folded_and_keeps_its_end)
     cli_screen_cell(&s, cli_text(&doc, "%75s", "WIDE"), CLI_PLAIN);
     cli_screen_row(&s, "> 3 replicas, 3 zones + fixes", CLI_PLAIN);
     cli_screen_cell(&s, "cell", CLI_PLAIN);
-    cr_assert_not(cli_screen_table_fits(&s, 0));
-    cr_assert(cli_screen_table_fits(&s, 1));
 
     char *text = printed(&s);
 
     cr_assert_not_null(strstr(text, "> 3 replicas, 3 zones  cell\n    + fixes\n"), "%s",
                        text);
+    free(text);
+}
+
+Test(screen, a_long_name_takes_as_many_lines_as_it_needs)
+{
+    struct cli_document doc;
+    struct cli_screen s = {.doc = &doc, .name_width = 18};
+
+    cli_document_init(&doc);
+    cli_screen_row(&s, "DESIGN", CLI_PLAIN);
+    cli_screen_row(&s, "> 5 replicas on 6 nodes in 3 zones with embedded etcd",
+                   CLI_PLAIN);
+
+    char *text = printed(&s);
+
+    cr_assert_not_null(
+        strstr(
+            text,
+            "> 5 replicas on\n    6 nodes in\n    3 zones with\n    embedded etcd\n"),
+        "%s", text);
+    free(text);
+}
+
+Test(screen, a_part_of_the_answer_stays_on_a_full_screen)
+{
+    struct cli_document doc;
+    struct cli_screen s = {.doc = &doc};
+
+    cli_document_init(&doc);
+    cli_say(&s, CLI_MUST, "Headline.");
+    cli_note(&s, CLI_MUST, "Uncertainty", "Moves.");
+    for (int i = 0; i < 7; i++) {
+        cli_note(&s, CLI_ALWAYS, "Steps", long_note);
+    }
+    cli_screen_confine(&s);
+
+    char *text = printed(&s);
+
+    cr_assert_eq(count(text, "This note"), 7);
+    cr_assert_eq(count(text, "Moves."), 0);
     free(text);
 }

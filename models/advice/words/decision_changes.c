@@ -1,0 +1,301 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Names every change that the recommended row contains, with its place and what it
+ * brings.
+ *
+ * The changes are the recommended steps, the free fixes that come with them, and a
+ * quota that they need. The switch to another design is not among them, because the
+ * headline always begins with it. One minor fix to several workloads is one change. If
+ * there are many changes, the last ones share a line.
+ */
+#include <string.h>
+
+#include "models/advice/words/decision_words.h"
+#include "models/lint/misplaced_volumes.h"
+#include "sim/check.h"
+
+#define MOST_LINES  4
+#define FEW_CHANGES 3 /* Up to this number, even a minor change has its own line. */
+#define QUOTA_KEY   "policies.resourceQuota"
+
+#define TEXT(...) sim_arena_printf(d->arena, __VA_ARGS__)
+
+/* What a fix is good for, if neither the downtime nor a drill shows it. */
+static const char *const purpose_of[HA_N_LINT_RULES] = {
+    [HA_LINT_low_memory_limit] = "to avoid OOM kills",
+    [HA_LINT_shared_zone] = "so that a zone outage stops fewer pods",
+    [HA_LINT_shared_node] = "so that a node failure stops fewer pods",
+    [HA_LINT_stuck_rollout] = "so that rollouts finish",
+    [HA_LINT_rollout_skew] = "so that rollouts keep the spread",
+    [HA_LINT_no_probe] = "so that fewer requests fail",
+    [HA_LINT_short_pre_stop] = "so that fewer requests fail",
+    [HA_LINT_ordered_quorum] = "so that it can restart from zero pods",
+    [HA_LINT_empty_service] = "so that requests arrive",
+    [HA_LINT_broken_link] = "so that requests arrive",
+    [HA_LINT_blocked_drains] = "so that node upgrades finish",
+    [HA_LINT_no_budget] = "to make drains safe",
+    [HA_LINT_quorum_budget] = "so that drains keep the quorum",
+    [HA_LINT_slow_takeover] = "for a faster failover"};
+
+struct change {
+    /* `pattern` has an @ for `workloads`, as in "give @ a priority". */
+    const char *pattern, *workloads;
+    uint32_t n_workloads;
+    const struct ha_lint_finding
+        *finding;               /* This is NULL if no lint rule is behind it. */
+    const struct ha_step *step; /* This is NULL for a minor change. */
+    enum ha_survives
+        before; /* The largest failure that is tolerated without the step. */
+    bool is_in_headline;
+    uint32_t n_joined; /* The number of further fixes that its words name. */
+};
+
+struct changes {
+    uint32_t n;
+    struct change change[HA_MOST_FINDINGS];
+    struct ha_words ids; /* The fixes that are listed already. */
+};
+
+/* ---- the list ---- */
+
+static bool is_in_headline(const struct ha_decision *d, const char *id)
+{
+    for (uint32_t i = 0; i < d->named.n; i++) {
+        if (ha_step_has(d->named.step[i], id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add(const struct ha_decision *d, struct changes *all, struct change own)
+{
+    for (struct change *c = all->change; c < all->change + all->n; c++) {
+        if (c->step == NULL && own.step == NULL &&
+            c->is_in_headline == own.is_in_headline &&
+            strcmp(c->pattern, own.pattern) == 0) {
+            c->n_workloads++;
+            c->workloads = c->n_workloads == 2
+                               ? TEXT("%s and %s", c->workloads, own.workloads)
+                               : TEXT("%u workloads", c->n_workloads);
+            return;
+        }
+    }
+    if (all->n < HA_MOST_FINDINGS) {
+        all->change[all->n++] = own;
+    }
+}
+
+/* Adds the fixes that a step makes as minor changes, except those of the rule `own`. */
+static void add_fixes(const struct ha_decision *d, struct changes *all,
+                      const struct ha_step *step, const struct ha_lint_rule *own,
+                      enum ha_survives before)
+{
+    for (uint32_t i = 0; i < step->edits.n; i++) {
+        const struct ha_lint_finding *f = &step->edits.finding[i];
+        const struct ha_lint *lint =
+            f->rule == own && step->from != NULL ? &step->from->lint : &step->to->lint;
+        const char *id = ha_step_id(d->arena, lint, f);
+
+        if (f->rule != own && f->rule->cure != NULL && !ha_words_have(all->ids, id)) {
+            add(d, all,
+                (struct change){.pattern = f->cure != NULL ? f->cure : f->rule->cure,
+                                .workloads = lint->design->workload[f->workload]->title,
+                                .n_workloads = 1,
+                                .finding = f,
+                                .before = before,
+                                .is_in_headline = is_in_headline(d, id)});
+        }
+        ha_words_add(&all->ids, d->arena, id);
+    }
+}
+
+/* A step that gains much, or changes more than settings, is a change of its own. If it
+ * joins fixes that gain only together (small_steps.c), it names each of them. */
+static void add_step(const struct ha_decision *d, struct changes *all,
+                     const struct ha_step *step, enum ha_survives before)
+{
+    if (step->design != NULL || (step->state == HA_STEP_PRACTICE && step->is_setting)) {
+        add_fixes(d, all, step, NULL, before);
+        return;
+    }
+    const struct ha_lint_finding *f =
+        step->finding != NULL ? ha_step_finding(step) : NULL;
+    struct change own = {
+        "@", step->name, 1, f, step, before, is_in_headline(d, step->id), 0};
+    struct changes parts = {.ids = all->ids};
+
+    if (f != NULL && step->workload_title == NULL) {
+        add_fixes(d, &parts, step, NULL, before);
+        all->ids = parts.ids;
+    }
+    for (uint32_t i = 0; i < parts.n; i++) {
+        const char *name =
+            ha_step_name(d->arena, parts.change[i].pattern, parts.change[i].workloads);
+
+        own.workloads = i > 0 ? TEXT("%s; %s", name, own.workloads) : name;
+        own.n_joined = i;
+    }
+    add(d, all, own);
+    add_fixes(d, all, step, f != NULL ? f->rule : NULL, before);
+}
+
+static void list_changes(const struct ha_decision *d, const struct ha_summary *s,
+                         struct changes *all)
+{
+    enum ha_survives best = s->current->row->tolerates;
+
+    for (uint32_t rank = 1; ha_path_ranked(&d->path, rank) != NULL; rank++) {
+        for (const struct ha_step *step = d->path.first; step != NULL;
+             step = step->next) {
+            if (step->rank == rank) {
+                add_step(d, all, step, best);
+                best = step->survives > best ? step->survives : best;
+            }
+        }
+    }
+    for (uint32_t i = 0; i < d->patch.settings.n; i++) {
+        if (ha_setting_below(d->patch.settings.word[i], QUOTA_KEY) != NULL) {
+            add(d, all,
+                (struct change){.pattern = "raise the ResourceQuota to fit the pods",
+                                .workloads = ""});
+        }
+    }
+}
+
+/* ---- words ---- */
+
+/* Returns the words that follow a change and its place. Only the lease changes the
+ * controllers' pause, so that fix gets the difference between the rows. */
+static const char *gain_words(const struct ha_decision *d, const struct ha_summary *s,
+                              const struct change *c)
+{
+    const enum ha_outcome_kind k = HA_OUTCOME_CONTROL_PAUSE;
+    const struct ha_advice_row *now = &d->shown[d->today];
+    const struct ha_outcomes *then = &s->recommended->row->outcomes;
+
+    if (c->step != NULL) {
+        return ha_step_effect(d->arena, d, c->step, c->before);
+    }
+    if (c->finding == NULL) {
+        return "";
+    }
+    const ptrdiff_t rule = c->finding->rule - ha_lint_rules;
+
+    SIM_CHECK(rule >= 0 && rule < HA_N_LINT_RULES);
+    if (rule == HA_LINT_slow_takeover && d->today == d->start &&
+        now->outcomes.of[k].is_failover &&
+        ha_outcome_is_better(&then->of[k], &now->outcomes.of[k])) {
+        return TEXT(": %s %s, not %s",
+                    ha_outcome_name(k, &now->finding.target->design, "").clause.s,
+                    ha_outcome_text(then, k).s, ha_outcome_text(&now->outcomes, k).s);
+    }
+    if (c->is_in_headline && s->recommended->row->tolerates > c->before) {
+        return TEXT(", to tolerate %s",
+                    ha_failure_words(s->recommended->row->tolerates));
+    }
+    if (purpose_of[rule] != NULL) {
+        return TEXT(", %s", purpose_of[rule]);
+    }
+    return c->is_in_headline ? ", to tolerate more failures" : ", as a precaution";
+}
+
+/* A file is named once, and its further places are only lines. */
+static const char *place_words(const struct ha_decision *d, const struct change *c,
+                               const char **file)
+{
+    struct ha_origin place = {.line = 0};
+
+    if (c->finding != NULL) {
+        place = c->finding->place;
+    } else if (c->step != NULL && c->step->workload != HA_NO_WORKLOAD) {
+        place = c->step->from->lint.design->workload[c->step->workload]->place;
+    }
+    if (place.line <= 0 || strcmp(place.file, HA_CHART_DEFAULTS) == 0) {
+        return c->finding != NULL && c->finding->kind == HA_FIX_SETTINGS
+                   ? " (a new key)"
+                   : "";
+    }
+    if (strcmp(place.file, *file) == 0) {
+        return TEXT(" (line %d)", place.line);
+    }
+    *file = place.file;
+    return ha_line_words(d->arena, place);
+}
+
+/* Returns one sentence for the changes from `first` to before `end`. Several of them
+ * get no gains, but a step keeps its price. */
+static struct ha_hinted sentence(const struct ha_decision *d,
+                                 const struct ha_summary *s, const struct change *first,
+                                 const struct change *end, const char **file)
+{
+    struct ha_hinted line = {"", ""};
+
+    for (const struct change *c = first; c < end; c++) {
+        const char *name = ha_step_name(d->arena, c->pattern, c->workloads);
+        const char *gain =
+            end - first == 1 || c->step != NULL ? gain_words(d, s, c) : "";
+        const char *mark = c + 1 < end ? "; " : ".";
+
+        line.text =
+            TEXT("%s%s%s%s%s", line.text, name, place_words(d, c, file), gain, mark);
+        line.plain = TEXT("%s%s%s%s", line.plain, name, gain, mark);
+    }
+    return line;
+}
+
+static void add_line(const struct ha_decision *d, struct ha_summary *s,
+                     const char *lead, struct ha_hinted line)
+{
+    const uint32_t number = s->n_steps + 1;
+
+    s->step[s->n_steps++] = (struct ha_hinted){
+        TEXT("%u. %s", number,
+             ha_capital(d->arena, ha_join(d->arena, lead, line.text))),
+        TEXT("%u. %s", number,
+             ha_capital(d->arena, ha_join(d->arena, lead, line.plain)))};
+}
+
+void ha_summary_add_changes(const struct ha_decision *d, struct ha_summary *s)
+{
+    struct changes all = {.n = 0};
+    const char *file = "";
+    uint32_t n_major = 0;
+
+    list_changes(d, s, &all);
+    /* The major changes move to the front, and keep their order. */
+    for (uint32_t i = 0; i < all.n; i++) {
+        const struct change own = all.change[i];
+
+        if (own.step != NULL || own.is_in_headline) {
+            memmove(&all.change[n_major + 1], &all.change[n_major],
+                    (i - n_major) * sizeof(own));
+            all.change[n_major++] = own;
+        }
+        s->n_unnamed += own.is_in_headline ? 0 : 1 + own.n_joined;
+    }
+    const struct change *end = all.change + all.n;
+
+    s->step = sim_arena_calloc(d->arena, MOST_LINES + 1, sizeof(*s->step));
+    for (uint32_t i = 0; i < all.n; i++) {
+        const struct change *c = &all.change[i];
+
+        if (all.n > FEW_CHANGES && c + 1 < end &&
+            (i >= n_major || i + 1 == MOST_LINES)) {
+            add_line(d, s, i >= n_major ? "Minor fixes:" : NULL,
+                     sentence(d, s, c, end, &file));
+            break;
+        }
+        add_line(d, s, NULL, sentence(d, s, c, c + 1, &file));
+    }
+    /* Today's patch may have a fix that the recommended design does not need. */
+    struct changes today = {.ids = all.ids};
+
+    if (d->interim != NULL) {
+        add_fixes(d, &today, &d->interim->fixes, NULL, HA_SURVIVES_NONE);
+    }
+    if (today.n > 0) {
+        add_line(d, s, "On today's cluster,",
+                 sentence(d, s, today.change, today.change + today.n, &file));
+    }
+}

@@ -1,0 +1,333 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Builds the one table of designs: first the cells of each row, then the heading and
+ * the rank of each column.
+ *
+ * A cell is a fault if it misses a requirement, or if a single failure causes an outage
+ * that another row avoids. A node failure during a drain is two failures at once, so it
+ * is a fault only if --survive asks for it.
+ */
+#include "models/advice/words/decision_columns.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/advice/words/decision_words.h"
+#include "models/design/reading_words.h"
+#include "sim/check.h"
+
+#define TEXT(...) sim_arena_printf(d->arena, __VA_ARGS__)
+
+/* ---- cells ---- */
+
+static struct ha_table_cell two_forms(const char *brief, const char *whole,
+                                      enum ha_tone tone)
+{
+    return (struct ha_table_cell){{NULL, brief, whole}, tone};
+}
+
+static struct ha_table_cell toned(const char *text, enum ha_tone tone)
+{
+    return two_forms(text, text, tone);
+}
+
+static struct ha_table_cell plain(const char *text)
+{
+    return toned(text != NULL ? text : "-", HA_TONE_PLAIN);
+}
+
+/* The long form has the figure before the verdict: "96%, met". */
+static struct ha_table_cell judged(const struct ha_decision *d, const char *figure,
+                                   enum ha_verdict verdict)
+{
+    static const enum ha_tone tone[] = {[HA_SLO_MET] = HA_TONE_FINE,
+                                        [HA_SLO_MISSED] = HA_TONE_FAULT,
+                                        [HA_SLO_OPEN] = HA_TONE_PLAIN};
+    const char *word = ha_met_words(verdict);
+
+    return two_forms(word, figure != NULL ? TEXT("%s, %s", figure, word) : word,
+                     tone[verdict]);
+}
+
+static struct ha_table_cell recovery_cell(const struct ha_decision *d,
+                                          const struct ha_recovery *r, bool is_rto)
+{
+    const struct ha_objectives *limit = &d->wishes.path.objectives;
+    const double time_s = is_rto ? r->rto_p95_s : r->rpo_most_s;
+    const bool is_met =
+        is_rto ? ha_recovery_meets_rto(r, limit) : ha_recovery_meets_rpo(r, limit);
+    const char *time = NULL;
+
+    if (r->how != NULL) {
+        time = isinf(time_s) ? "unbounded" : TEXT("%s", ha_about(time_s, 2).s);
+    }
+    if (is_rto ? limit->has_rto : limit->has_rpo) {
+        return judged(d, time, is_met ? HA_SLO_MET : HA_SLO_MISSED);
+    }
+    return plain(time);
+}
+
+/* The short form of "down 7 h (21% risk)" is "down 7 h (21%)". */
+static struct ha_table_cell risk_cell(const struct ha_decision *d,
+                                      const struct ha_risk *risk)
+{
+    if (ha_risk_is_partial(risk)) {
+        return two_forms(TEXT("%s (%.0f%%)", ha_stops_state(&risk->stops).s,
+                              ha_stops_percent(&risk->stops)),
+                         risk->text, HA_TONE_FAULT);
+    }
+    if (risk->stops.n == 0) {
+        return plain(NULL);
+    }
+    return toned(risk->text, ha_risk_is_none(risk) ? HA_TONE_FINE : HA_TONE_FAULT);
+}
+
+static void fill_row(const struct ha_decision *d, struct ha_table_row *r)
+{
+    const struct ha_advice_row *row = r->row;
+    const struct ha_target *target = row->finding.target;
+    const struct sim_estimate other_s = ha_other_downtime_s(&row->finding);
+    const char *no_other = target->design.n_guesses > 0 ? "unknown" : "same";
+    const bool has_interval =
+        row->downtime_s.is_known && row->downtime_s.low < row->downtime_s.high;
+    struct ha_table_cell *cell = r->cell;
+
+    cell[HA_COLUMN_AVAILABILITY] = plain(r->availability);
+    cell[HA_COLUMN_DOWNTIME] = plain(r->downtime);
+    cell[HA_COLUMN_INTERVAL] = plain(
+        has_interval ? TEXT("%s", ha_duration_interval(row->downtime_s).s) : NULL);
+    cell[HA_COLUMN_OTHER_READING] =
+        plain(other_s.is_known ? TEXT("%s", ha_about(other_s.value, 2).s) : no_other);
+    cell[HA_COLUMN_SLO] = plain(r->within);
+    if (d->slo.is_asked && !r->is_by_hand) {
+        cell[HA_COLUMN_SLO] =
+            judged(d, row->met_share.is_known && !row->is_unreliable ? r->within : NULL,
+                   row->judgement.slo);
+    }
+    cell[HA_COLUMN_RTO] = recovery_cell(d, &target->recovery, true);
+    cell[HA_COLUMN_RPO] = recovery_cell(d, &target->recovery, false);
+    cell[HA_COLUMN_NODE] = toned("stays up", HA_TONE_FINE);
+    if (row->tolerates == HA_SURVIVES_NONE) {
+        cell[HA_COLUMN_NODE] =
+            toned(row->is_lucky ? "not assured" : "at risk", HA_TONE_FAULT);
+    }
+    cell[HA_COLUMN_ZONE] = risk_cell(d, &row->zone);
+    cell[HA_COLUMN_DRAIN] = risk_cell(d, &row->drain);
+    cell[HA_COLUMN_REGION] = row->tolerates == HA_SURVIVES_REGION
+                                 ? toned("fails over", HA_TONE_FINE)
+                                 : toned("at risk", HA_TONE_FAULT);
+    for (enum ha_outcome_kind k = 0; k < HA_N_OUTCOMES; k++) {
+        cell[HA_COLUMN_OUTCOME + k] =
+            plain(TEXT("%s", ha_outcome_text(&row->outcomes, k).s));
+    }
+    cell[HA_COLUMN_COST] = plain(r->cost);
+    if (r->cost != NULL && row->licensed != NULL) {
+        cell[HA_COLUMN_COST].text[HA_FORM_LONG] = TEXT("%s + licence", r->cost);
+    }
+    cell[HA_COLUMN_CLUSTER_COST] = plain(r->cluster_cost);
+}
+
+/* ---- headings and ranks ---- */
+
+static void add(struct ha_summary *s, enum ha_column_kind k, enum ha_column_rank rank,
+                const char *heading)
+{
+    s->column[k] = (struct ha_table_column){plain(heading), rank};
+}
+
+static void add_figures(const struct ha_decision *d, struct ha_summary *s)
+{
+    const struct ha_finding *f = &s->row->row->finding;
+    const char *loss = ha_loss_title(&f->target->design);
+
+    add(s, HA_COLUMN_AVAILABILITY, HA_RANK_ALWAYS, "Availability");
+    add(s, HA_COLUMN_DOWNTIME, HA_RANK_ALWAYS, TEXT("%s/yr", loss));
+    s->column[HA_COLUMN_DOWNTIME].heading.text[HA_FORM_SHORT] =
+        TEXT("%s per year", loss);
+    add(s, HA_COLUMN_INTERVAL, HA_RANK_DETAIL,
+        TEXT("%.4g%% confidence interval", 100 * f->result->confidence));
+    /* While a question is open, the table itself has the other reading. */
+    if (s->guess.text != NULL && d->shown == d->row) {
+        add(s, HA_COLUMN_OTHER_READING, HA_RANK_DETAIL, "Other reading");
+    }
+    if (s->row->cluster_cost != NULL) {
+        add(s, HA_COLUMN_COST, HA_RANK_ALWAYS, "Design cost/mo");
+        add(s, HA_COLUMN_CLUSTER_COST, HA_RANK_ALWAYS, "Cluster cost/mo");
+    } else if (d->has_prices) {
+        add(s, HA_COLUMN_COST, HA_RANK_ALWAYS, "Cost/mo");
+    }
+}
+
+static void add_objectives(const struct ha_decision *d, struct ha_summary *s)
+{
+    const struct ha_objectives *limit = &d->wishes.path.objectives;
+    const struct ha_window_words periods =
+        ha_slo_words(&d->slo, d->row->finding.result->year_s);
+
+    add(s, HA_COLUMN_SLO, HA_RANK_DETAIL,
+        TEXT("%s at %s%%", periods.title, d->slo.text));
+    if (d->slo.is_asked) {
+        add(s, HA_COLUMN_SLO, HA_RANK_ALWAYS,
+            TEXT("%s within error budget", d->slo.window_s > 0 ? "Periods" : "Years"));
+        s->column[HA_COLUMN_SLO].heading.text[HA_FORM_SHORT] =
+            TEXT("SLO %s%%", d->slo.text);
+    }
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        if (r->row->finding.target->regions != NULL) {
+            add(s, HA_COLUMN_RTO, HA_RANK_VARIED, "RTO");
+            add(s, HA_COLUMN_RPO, HA_RANK_VARIED, "RPO");
+        }
+    }
+    if (limit->has_rto) {
+        add(s, HA_COLUMN_RTO, HA_RANK_ALWAYS,
+            TEXT("RTO %s", ha_length_of_time(limit->rto_s).s));
+    }
+    if (limit->has_rpo) {
+        add(s, HA_COLUMN_RPO, HA_RANK_ALWAYS,
+            TEXT("RPO %s", ha_length_of_time(limit->rpo_s).s));
+    }
+}
+
+/* A column that nobody has asked for is left out if it only shows the obvious: that
+ * every row tolerates a node failure, or that none tolerates a region outage. A single
+ * point of failure also shows in the downtime, so its column may give way sooner. */
+static void add_failure(struct ha_summary *s, enum ha_column_kind k, bool is_required,
+                        const char *heading)
+{
+    const struct ha_table_cell first = s->row->cell[k];
+    bool differs = false;
+    bool is_varied = false;
+    bool is_tolerated = false;
+
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        differs |= strcmp(r->cell[k].text[HA_FORM_LONG], first.text[HA_FORM_LONG]) != 0;
+        is_tolerated |= r->cell[k].tone == HA_TONE_FINE;
+        is_varied |= r->cell[k].tone != first.tone && k != HA_COLUMN_NODE;
+    }
+    if (is_required) {
+        add(s, k, HA_RANK_ALWAYS, heading);
+    } else if (differs) {
+        add(s, k, is_varied ? HA_RANK_VARIED : HA_RANK_FAILURE, heading);
+    } else if (k != (is_tolerated ? HA_COLUMN_NODE : HA_COLUMN_REGION)) {
+        add(s, k, HA_RANK_SAME, heading);
+    }
+    for (struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        const enum ha_reason why = r->row->judgement.loss_reason;
+        const bool is_fine = r->cell[k].tone == HA_TONE_FINE;
+
+        if (is_required && is_fine &&
+            (why == HA_REASON_DOUBT || why == HA_REASON_UNREAD)) {
+            r->cell[k] = plain("undecided");
+        } else if (!is_required && !is_fine &&
+                   (!is_tolerated || k == HA_COLUMN_DRAIN)) {
+            r->cell[k].tone = HA_TONE_PLAIN;
+        }
+    }
+}
+
+/* An outcome gets a column if the rows clearly differ in it. If they do so even with
+ * their fixes, and have one size, the varied setting is the cause. For a single design,
+ * the Failover line gives the outcomes. */
+static void add_outcomes(const struct ha_decision *d, struct ha_summary *s)
+{
+    const struct ha_finding *f = &s->row->row->finding;
+    const bool compares =
+        (d->n_compared > 1 || d->is_search) && !d->wishes.judges_change;
+    const bool has_one_size = !ha_sizes_differ(d);
+    struct ha_outcome_span all = {0};
+    struct ha_outcome_span fixed = {0};
+
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        ha_outcome_span_add(&all, &r->row->outcomes);
+    }
+    for (uint32_t i = 0; i < d->n_compared && has_one_size; i++) {
+        ha_outcome_span_add(&fixed, &d->shown[d->design[i].row].outcomes);
+    }
+    for (enum ha_outcome_kind k = 0; k < HA_N_OUTCOMES; k++) {
+        const enum ha_column_rank rank =
+            ha_outcome_varies(&fixed, k) ? HA_RANK_VARIED : HA_RANK_OUTCOME;
+
+        if (ha_outcome_varies(&all, k)) {
+            add(s, HA_COLUMN_OUTCOME + k, compares ? rank : HA_RANK_DETAIL,
+                TEXT("%s", ha_outcome_name(k, &f->target->design, ha_focus(f)->name)
+                               .heading.s));
+        }
+    }
+}
+
+void ha_summary_add_columns(const struct ha_decision *d, struct ha_summary *s)
+{
+    const struct ha_tolerance needed = d->demand.survive;
+
+    SIM_CHECK(s->n > 0);
+    memset(s->column, 0, sizeof(s->column));
+    for (struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        fill_row(d, r);
+    }
+    add_figures(d, s);
+    add_objectives(d, s);
+    add_outcomes(d, s);
+    if (d->weakness != NULL) {
+        add_failure(s, HA_COLUMN_NODE,
+                    needed.loss == HA_SURVIVES_NODE && !needed.has_drain,
+                    "If a node fails");
+        add_failure(s, HA_COLUMN_ZONE, needed.loss == HA_SURVIVES_ZONE,
+                    "If a zone fails");
+        add_failure(s, HA_COLUMN_DRAIN, needed.has_drain, "If a node fails in a drain");
+        add_failure(s, HA_COLUMN_REGION, needed.loss == HA_SURVIVES_REGION,
+                    "If a region fails");
+    }
+}
+
+/* ---- fitting ---- */
+
+struct ha_table_layout ha_whole_table(const struct ha_summary *s)
+{
+    struct ha_table_layout layout;
+
+    for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
+        layout.form[k] =
+            s->column[k].rank > HA_RANK_ABSENT ? HA_FORM_LONG : HA_FORM_NONE;
+    }
+    return layout;
+}
+
+/* The columns are taken by rank in their short forms, until one does not fit. The space
+ * that is left goes to the long forms, first to those that explain a risk or a
+ * verdict. */
+struct ha_table_layout ha_fit_table(const struct ha_summary *s,
+                                    const struct ha_table_space *space)
+{
+    static const enum ha_column_kind has_long_form[] = {
+        HA_COLUMN_ZONE, HA_COLUMN_DRAIN, HA_COLUMN_RTO,     HA_COLUMN_RPO,
+        HA_COLUMN_SLO,  HA_COLUMN_COST,  HA_COLUMN_DOWNTIME};
+    struct ha_table_layout layout = {{HA_FORM_NONE}};
+    double used = 0;
+    double wanted = 0;
+
+    SIM_CHECK(space->usual <= space->most);
+    for (enum ha_column_rank rank = HA_RANK_ALWAYS; rank > HA_RANK_DETAIL; rank--) {
+        for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
+            if (s->column[k].rank != rank) {
+                continue;
+            }
+            wanted += space->width[k][HA_FORM_SHORT];
+            if (rank == HA_RANK_ALWAYS ||
+                wanted <= (rank > HA_RANK_SAME ? space->most : space->usual)) {
+                layout.form[k] = HA_FORM_SHORT;
+                used = wanted;
+            }
+        }
+    }
+    for (size_t i = 0; i < sizeof(has_long_form) / sizeof(*has_long_form); i++) {
+        const enum ha_column_kind k = has_long_form[i];
+        const double more =
+            space->width[k][HA_FORM_LONG] - space->width[k][HA_FORM_SHORT];
+
+        if (layout.form[k] == HA_FORM_SHORT && used + more <= space->usual) {
+            layout.form[k] = HA_FORM_LONG;
+            used += more;
+        }
+    }
+    return layout;
+}

@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Names the worst lint finding that the recommended design still has, whether or not
+ * the current design has it too.
+ *
+ * Some findings say that a node failure or a zone outage may take the service down. The
+ * drills have judged that, and the table shows their result. So such a finding is named
+ * only as the cause of an outage that remains, and that line 2 does not explain.
+ */
+#include "models/advice/words/decision_words.h"
+
+#define N_GRADES 4
+
+#define TEXT(...) sim_arena_printf(d->arena, __VA_ARGS__)
+
+/* Orders the findings of one severity: an outage without an end or a loss of data, then
+ * frequent outages, then a single point of failure beside the service, then the
+ * rest. */
+static const int grade_of[HA_N_LINT_RULES] = {
+    [HA_LINT_ordered_quorum] = 3, [HA_LINT_node_local_data] = 3,
+    [HA_LINT_few_nodes] = 3,      [HA_LINT_slow_disk] = 2,
+    [HA_LINT_spot_members] = 2,   [HA_LINT_low_memory_limit] = 2,
+    [HA_LINT_single_dns] = 1};
+
+/* The findings that remain most often have a wording of one line, with their remedy. */
+static const char *const brief_of[HA_N_LINT_RULES] = {
+    [HA_LINT_ordered_quorum] =
+        "@ cannot restart from zero pods; start them in parallel",
+    [HA_LINT_single_dns] = "@ is a single point of failure; run 2 replicas",
+    [HA_LINT_no_room] = "no spare node can take over a pod of @"};
+
+static bool is_news(const struct ha_decision *d, const struct ha_lint_finding *f)
+{
+    const struct ha_advice_row *row = &d->shown[d->chosen];
+    const struct ha_lint *lint = &row->waypoint->lint;
+    const struct ha_lint_finding *said =
+        d->weakness != NULL ? d->weakness->finding : NULL;
+    const struct ha_step *step = ha_path_find(&d->path, ha_step_id(d->arena, lint, f));
+
+    /* Steps names a failover to set up, and the caveat names spot nodes. */
+    if ((step != NULL && step->way != NULL && step->rank > 0) ||
+        (d->named.n > 0 && step == d->named.step[0] && d->path.wishes.is_untried) ||
+        f->rule == &ha_lint_rules[HA_LINT_only_spot]) {
+        return false;
+    }
+    if (step != NULL && step->is_minor && grade_of[f->rule - ha_lint_rules] == 0 &&
+        ha_severity_of(f) < HA_SEVERITY_ERROR) {
+        return false; /* The simulation has shown that it hardly matters. */
+    }
+    if (!lint->design->has_control_plane &&
+        !ha_lint_is_needed(lint, lint->design->workload[f->workload])) {
+        return false;
+    }
+    if (f->rule->loss == HA_LOSS_OF_NOTHING ||
+        f->rule == &ha_lint_rules[HA_LINT_even_members]) {
+        return true;
+    }
+    return f->rule->loss == HA_LOSS_OF_NODE && row->tolerates == HA_SURVIVES_NONE &&
+           (f->n_fixes == 0 || said == NULL || said->rule != f->rule ||
+            said->workload != f->workload);
+}
+
+struct ha_hinted ha_remaining_weakness(const struct ha_decision *d)
+{
+    const struct ha_lint *lint = &d->row[d->chosen].waypoint->lint;
+    const struct ha_lint_finding *worst = NULL;
+    int least = N_GRADES * HA_SEVERITY_WARNING;
+
+    for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
+         f++) {
+        const int gravity =
+            N_GRADES * (int)ha_severity_of(f) + grade_of[f->rule - ha_lint_rules];
+
+        if (f->ignored == NULL && gravity >= least && is_news(d, f)) {
+            worst = f;
+            least = gravity + 1;
+        }
+    }
+    if (worst == NULL) {
+        return ha_unhinted(NULL);
+    }
+    const struct ha_step *step =
+        ha_path_find(&d->path, ha_step_id(d->arena, lint, worst));
+    const char *brief = brief_of[worst->rule - ha_lint_rules];
+    const char *place = ha_line_words(d->arena, worst->place);
+    const char *fix = "";
+
+    if (brief != NULL) {
+        const char *title = lint->design->workload[worst->workload]->title;
+
+        return ha_with_hint(
+            d->arena, TEXT("Unresolved: %s", ha_step_name(d->arena, brief, title)),
+            place);
+    }
+    if (step != NULL && step->state == HA_STEP_HARMFUL) {
+        fix = TEXT(" The fix has a drawback: %s.", step->why_not);
+    } else if (step != NULL && step->state != HA_STEP_REFUSED && worst->n_fixes > 0) {
+        fix = TEXT(" To fix that, %s.", step->name);
+    }
+    /* Without a fix, `why` may say what to type to get one. */
+    return (struct ha_hinted){TEXT("Unresolved%s: %s.%s", place, worst->why, fix),
+                              TEXT("Unresolved: %s.%s",
+                                   worst->n_fixes > 0 ? worst->why : worst->rule->title,
+                                   fix)};
+}

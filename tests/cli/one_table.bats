@@ -1,0 +1,83 @@
+#!/usr/bin/env bats
+# SPDX-License-Identifier: GPL-3.0-or-later
+# One table of designs in all formats, and an answer that names all its changes.
+# shellcheck disable=SC2154 # the helpers set the variables
+
+load helpers
+load small_designs
+
+brief=(--years 2 --method biased -j 1)
+
+room() {
+    file room.yaml <<<'{apiVersion: nines/v1, kind: ControlPlane, catalog: on-prem, zones: [a]}'
+}
+
+@test "all formats have one table and name every change, in one, two and three zones" {
+    mark_long
+    tests/cli/one_table.py "$NINES" 6 8
+}
+
+@test "the guide: three changes with their places, and what each size can lose" {
+    nines compare configs/designs/guide.yaml --replicas 3,4,7 --slo 99.95 "${brief[@]}"
+    says 'labelSelector to etcd, and make 2 more fixes'
+    says '1. Add the missing labelSelector to etcd (guide.yaml:60), to tolerate a zone outage.'
+    says 'PDB allow drains (line '
+    says "lease (line "
+    says 'With 3, 4 and 7 members, the quorum can lose 1, 1 and 3.'
+    out_has AVAILABILITY
+}
+
+@test "replicas without a quorum can lose all but one" {
+    nines compare configs/applications/web.yaml --replicas 2,3 "${quick[@]}"
+    says 'With 2 and 3 replicas, web can lose 1 and 2.'
+}
+
+@test "the warning names an old weakness that remains, and none that the drills refute" {
+    nines compare configs/designs/guide-corrected.yaml --replicas 3,5 "${quick[@]}" \
+        --set controlPlane.coredns.deployment.replicas=1
+    says 'CoreDNS is a single point of failure'
+    store kv etcd:v3.5.21 3 '' 'readinessProbe: {httpGet: {path: /health, port: 2379}}' | file kv.yaml
+    nines compare "$t/kv.yaml" --replicas 3,5 "${quick[@]}"
+    says "kv cannot restart from zero pods"
+    refute says 'may take down most'
+}
+
+@test "a what-if shows no further zones, which the JSON still lists" {
+    room
+    nines compare "$t/room.yaml" --vary etcd.electionTimeout=1s,5s --precision 20% -j 1 --export "json=$t/a.json"
+    expect_code 0
+    refute grep -E '3 zones|site' <<<"$out"
+    jq -e '.advice.summary.rows | map(select(.proposed).recommended) == [false]' "$t/a.json"
+}
+
+@test "a zone outage lasts for the catalogue's median, whatever the zone is called" {
+    room
+    for zone in dc1 room1; do
+        ends 0 "$t/room.yaml" --set "zones={$zone}"
+        says 'down 3 h '
+    done
+}
+
+@test "pods that are pinned to a node need another selector, and no further nodes" {
+    host three a 3
+    etcd 3 'nodeSelector: {kubernetes.io/hostname: a2}' | file kv.yaml
+    nines lint "$t/kv.yaml" -f "$t/three.yaml" --no-price --rules few-nodes
+    says 'a nodeSelector keeps all 3 pods of kv on one node'
+    refute says 'nodes are enough'
+}
+
+@test "a spread over the nodes of one zone is short of nodes, and not of zones" {
+    host three a 3
+    etcd 4 'topologySpreadConstraints: [{maxSkew: 1, minDomains: 4, topologyKey: kubernetes.io/hostname,
+        whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: kv}}}]' | file kv.yaml
+    nines lint "$t/kv.yaml" -f "$t/three.yaml" --no-price --rules unplaced
+    says 'short of nodes'
+}
+
+@test "the default store is the current one, and no interim design moves it" {
+    file plain.yaml <<<'{sync: {toHost: {ingresses: {enabled: true}}}}'
+    answers 0 '.advice.summary.rows[0].current' compare "$t/plain.yaml" \
+        --vary store=database.embedded,etcd.deploy "${quick[@]}"
+    answers 3 '.advice.summary.until_then | startswith("Keep 1 replica")' compare "$t/plain.yaml" \
+        --set 'host.zones={a,b}' --replicas 1,3 --survive zone "${brief[@]}"
+}
