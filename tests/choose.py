@@ -6,7 +6,8 @@
     choose.py FOLDER        a pattern for Criterion's --filter
 
 It prints nothing if no test is chosen. With ONLY=PART, it takes all tests of the files whose
-path has PART. Else it leaves out those of slow.txt, unless SLOW_TESTS or LONG_TESTS is set.
+path has PART, and the command-line tests that have PART as a word, such as a command's name.
+Else it leaves out those of slow.txt, unless SLOW_TESTS or LONG_TESTS is set.
 
     choose.py --slow LOG.tap...     prints slow.txt, from the logs of `make test-all`"""
 import os
@@ -23,6 +24,14 @@ def names_in(path):
     if path.suffix == ".bats":
         return re.findall(r'^@test "(.*)" \{$', text, re.M)
     return ["/".join(pair) for pair in re.findall(r"\bTest\(\s*(\w+),\s*(\w+)", text)]
+
+
+def names_about(path, part):
+    if part in str(path):
+        return names_in(path)
+    tests = re.findall(r'^@test "([^\n]*)" \{$(.*?)^\}$', path.read_text(encoding="utf-8"),
+                       re.M | re.S)
+    return [name for name, body in tests if part in re.findall(r"[\w./-]+", body)]
 
 
 def print_slow(logs):
@@ -43,7 +52,7 @@ def main():
     path = pathlib.Path(sys.argv[1])
     only = os.environ.get("ONLY", "")
     files = sorted(path.rglob("*.c")) if path.is_dir() else [path]
-    names = [name for file in files if only in str(file) for name in names_in(file)]
+    names = [name for file in files for name in names_about(file, only)]
     takes_all = only or os.environ.get("SLOW_TESTS") or os.environ.get("LONG_TESTS")
     slow = set() if takes_all else {
         name for place, _, name in (line.partition(" ") for line in SLOW.open(encoding="utf-8"))
@@ -53,7 +62,7 @@ def main():
         return
     if not path.is_dir():
         chosen = (re.sub(r"[][\\.*+?(){}|^$]", r"\\\g<0>", n) for n in names if n not in left_out)
-        print(f"^({'|'.join(chosen)})$" if left_out else ".")
+        print(f"^({'|'.join(chosen)})$" if left_out or only else ".")
     elif only:
         print(f"@({'|'.join(sorted({name.partition('/')[0] for name in names}))})/*")
     else:

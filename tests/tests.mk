@@ -21,7 +21,7 @@ READER_TESTS := $(wildcard $(addprefix tests/unit/,text readers design objects i
 $(eval $(call test_program,readers,$(READER_TESTS)))
 
 export ONLY
-test: deps ## the quick tests; ONLY=lint runs all tests of the files with "lint" in their path
+test: deps ## the quick tests; ONLY=lint runs all tests of that command, or with "lint" in their path
 	@$(MAKE) --no-print-directory -j$(JOBS) all $(TEST_BINS)
 	@$(MAKE) --no-print-directory test-unit test-oracle
 	@$(MAKE) --no-print-directory test-library

@@ -332,17 +332,20 @@ Test(engine_crude, a_cut_study_can_be_repeated)
     study.max_time_s = 0.1;
     struct sim_result cut = run(&study);
 
-    cr_assert(cut.is_partial && !cut.is_repeatable);
-    if (cut.n_replications >= 40) {
-        study.max_time_s = 0.0;
-        study.years = cut.years_to_repeat;
-        struct sim_result again = run(&study);
-
-        cr_assert(again.n_replications == cut.n_replications);
-        cr_assert(again.service[0].unavailability.value ==
-                  cut.service[0].unavailability.value);
-        sim_result_release(&again);
+    while (cut.n_replications < 40) { /* A slow machine needs more time. */
+        sim_result_release(&cut);
+        study.max_time_s *= 2.0;
+        cut = run(&study);
     }
+    cr_assert(cut.is_partial && !cut.is_repeatable);
+    study.max_time_s = 0.0;
+    study.years = cut.years_to_repeat;
+    struct sim_result again = run(&study);
+
+    cr_assert(again.n_replications == cut.n_replications);
+    cr_assert(again.service[0].unavailability.value ==
+              cut.service[0].unavailability.value);
+    sim_result_release(&again);
     sim_result_release(&cut);
 }
 
