@@ -78,7 +78,9 @@ static void tell_rest(const struct ha_decision *d, const char *flag)
 int cli_fix_advice(const struct cli_fix_flags *flags, const struct cli_outputs *outputs,
                    const struct ha_decision *decision, struct sim_err *err)
 {
-    const struct ha_advice_patch *patch = &decision->patch;
+    struct ha_decision written =
+        *decision; /* Writing marks the findings of this copy. */
+    struct ha_advice_patch *patch = &written.patch;
     struct cli_fix_flags own = *flags;
     int rc = 0;
 
@@ -110,13 +112,15 @@ int cli_fix_advice(const struct cli_fix_flags *flags, const struct cli_outputs *
                     : "");
     } else {
         own.is_of_advice = true;
-        ha_advice_leave_out_trade(decision);
+        patch->lint = sim_arena_calloc(patch->lint->arena, 1, sizeof(*patch->lint));
+        *patch->lint = *decision->patch.lint;
+        ha_advice_leave_out_trade(&written);
         rc = cli_fix_design(&own, outputs, patch->lint, &patch->files, err);
         /* The changes have been listed, which is all that --fix can do for it. */
         rc = is_of_installer(patch) && !flags->wants_write ? 0 : rc;
     }
     if (patch->lint != NULL && (rc == 0 || decision->interim != NULL)) {
-        tell_rest(decision, flags->wants_write ? "--write" : "--fix");
+        tell_rest(&written, flags->wants_write ? "--write" : "--fix");
     }
     return rc;
 }

@@ -227,7 +227,7 @@ struct ha_advice_patch ha_advice_unasked(const struct ha_decision *d,
 
 /* Prepares the patch for --fix without --step. If the recommendation adds downtime (see
  * `trade`), the changes that cause the increase are left out of the patch. */
-void ha_advice_leave_out_trade(const struct ha_decision *d);
+void ha_advice_leave_out_trade(struct ha_decision *d);
 
 /* Formats the yearly downtime of a design that the steps in d->path lead to. To round
  * the figure, it assumes the same relative error as in the downtime before the first

@@ -299,7 +299,7 @@ static const char *trade_of(struct ha_decision *d)
                             ha_change_time(more_s.value, level_s).s);
 }
 
-void ha_advice_leave_out_trade(const struct ha_decision *d)
+void ha_advice_leave_out_trade(struct ha_decision *d)
 {
     struct ha_lint *lint = d->patch.lint;
     uint32_t n_settings = 0;
