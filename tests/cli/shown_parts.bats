@@ -73,6 +73,7 @@ inventory() {
         sed -i "1,5$edit" "$t/nodes.yaml"
         ends 3 "$t/db.yaml" -f "$t/nodes.yaml" --survive node
         says "n0 stays NotReady"
+        says "repair the node n0"
     done
     nines trace "$t/db.yaml" -f "$t/nodes.yaml" --lose node=n1 --for 1h
     says "db cannot reach the host API"

@@ -19,6 +19,7 @@
 #include "models/design/reading_words.h"
 #include "models/readers/unread_cluster.h"
 #include "sim/check.h"
+#include "models/design/node_duties.h"
 
 #define TEXT(...) sim_arena_printf(d->arena, __VA_ARGS__)
 
@@ -189,8 +190,25 @@ static const char *interim_words(const struct ha_decision *d)
                                                               : "");
 }
 
-/* The remedy for a verdict that no other design would settle: an unread file, or
- * running Pods that stand worse than their rules place them. Otherwise NULL. */
+/* Returns the name of a server of the host that is not Ready, if the next node failure
+ * can then take the host's API down; or NULL. */
+static const char *lost_server(struct sim_arena *arena, const struct ha_host *host)
+{
+    if ((ha_duties_lost(host, 1, 0) & HA_DUTY_SERVER) == 0) {
+        return NULL;
+    }
+    const uint8_t *duties = ha_node_duties(arena, host);
+
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        if ((duties[n] & HA_DUTY_UNMET) != 0 && (duties[n] & HA_DUTY_SERVER) != 0) {
+            return host->node[n].name;
+        }
+    }
+    return NULL;
+}
+
+/* The remedy for a verdict that no other design would settle: an unread file, a lost
+ * server, or running Pods that stand worse than their rules place them. Or NULL. */
 static const char *remedy_words(const struct ha_decision *d,
                                 const struct ha_table_row *r)
 {
@@ -201,6 +219,13 @@ static const char *remedy_words(const struct ha_decision *d,
         return ha_unread_cluster(&w->variant.target->design) != NULL
                    ? "add your cluster's Nodes to the input"
                    : "correct the input that could not be read";
+    }
+    if (r->row->judgement.reason == HA_REASON_OUTSIDE) {
+        const char *server = lost_server(d->arena, &w->variant.target->design.host);
+
+        if (server != NULL) {
+            return TEXT("first repair the node %s", server);
+        }
     }
     if (!r->row->judgement.suffices ||
         !(r->row->zone.is_of_today || r->row->drain.is_of_today)) {
