@@ -14,7 +14,6 @@
 #include <string.h>
 
 #include "models/advice/words/decision_facts.h"
-#include "models/analysis/cause_ranking.h"
 #include "plots/shown_designs.h"
 #include "plots/zone_column.h"
 
@@ -44,8 +43,8 @@ struct table {
     struct ha_table_layout layout;
     uint32_t n_columns;
     double name_px, bar_px, time_px, column_px[HA_N_COLUMNS];
-    double least_row_px;        /* more if a name takes two lines */
-    double longest_s, common_s; /* of the bars; the part that all of them have */
+    double least_row_px; /* more if a name takes two lines */
+    double longest_s;    /* of the bars */
 };
 
 /* ---- the parts of a row ---- */
@@ -76,15 +75,6 @@ static double drawn_s(const struct ha_table_row *r)
         return 0;
     }
     return fmax(r->is_bound ? e.high : e.value, 0);
-}
-
-/* The downtime of causes that no number of replicas prevents. A second region may. */
-static double common_s(const struct ha_table_row *r)
-{
-    const struct sim_estimate own =
-        ha_changeable_s(r->row->finding.result, ha_focus(&r->row->finding));
-
-    return own.is_known && !r->is_bound ? fmax(drawn_s(r) - own.value, 0) : 0;
 }
 
 static void put_band(const struct table *t, const struct ha_table_row *r, double y,
@@ -126,14 +116,9 @@ static void put_bar(const struct table *t, const struct ha_table_row *r, double 
 {
     const double px_per_s = t->longest_s > 0 ? t->bar_px / t->longest_s : 0;
     const double all_px = drawn_s(r) * px_per_s;
-    const double common_px = fmin(t->common_s * px_per_s, all_px);
 
-    plot_box_put(t->chart, (struct plot_box){x, y - height / 2, common_px, height},
-                 CHART_GREY, "common", r->name);
-    plot_box_put(
-        t->chart,
-        (struct plot_box){x + common_px, y - height / 2, all_px - common_px, height},
-        r->is_bound ? RULE : CHART_GOOD, "avoidable", r->name);
+    plot_box_put(t->chart, (struct plot_box){x, y - height / 2, all_px, height},
+                 r->is_bound ? RULE : CHART_GOOD, "downtime", r->name);
     plot_label(t->chart, x + all_px + 6, y,
                (struct plot_font){.is_bold = is_marked(t->s, r)}, r->downtime);
 }
@@ -156,8 +141,6 @@ static void put_cell(const struct table *t, const struct ha_table_row *r,
     static const unsigned ink[] = {[HA_TONE_PLAIN] = CHART_INK,
                                    [HA_TONE_FINE] = CHART_GOOD_INK,
                                    [HA_TONE_FAULT] = CHART_BAD_INK};
-    static const char *const box_name[HA_N_COLUMNS] = {
-        [HA_COLUMN_RTO] = "Region outage: RTO", [HA_COLUMN_RPO] = "Region outage: RPO"};
     const bool is_fault = r->cell[k].tone == HA_TONE_FAULT;
     const struct plot_font font = {.color = ink[r->cell[k].tone],
                                    .align = PLOT_CENTER,
@@ -169,8 +152,7 @@ static void put_cell(const struct table *t, const struct ha_table_row *r,
 
     if (is_fault) {
         plot_box_put(t->chart, (struct plot_box){x - width / 2, y - 9, width, 19},
-                     CHART_PALE_BAD, "fault",
-                     box_name[k] != NULL ? box_name[k] : heading_of(t, k));
+                     CHART_PALE_BAD, "fault", heading_of(t, k));
     }
     plot_label(t->chart, x, y, font, text.s);
 }
@@ -316,10 +298,6 @@ static void put_key(const struct table *t, struct plot_chart *chart)
                      ha_outcome_rows[k].service != HA_NO_PAUSE;
     }
     chart->top += KEY_GAP_PX;
-    if (t->common_s > 0) {
-        plot_key(chart, CHART_GREY, "common to all designs");
-        plot_key(chart, CHART_GOOD, "depends on the design");
-    }
     if (has_pause) {
         plot_key(chart, 0, "Pauses are for a failure of the worst node.");
     }
@@ -362,9 +340,6 @@ static void measure(struct table *t)
             MOST_NAME_PX);
         t->time_px = fmax(t->time_px, plot_text_px(r->downtime, bold) + PAD_PX);
         t->longest_s = fmax(t->longest_s, drawn_s(r));
-        if (!r->is_by_hand) { /* it has no causes of its own */
-            t->common_s = r == t->s->row ? common_s(r) : fmin(t->common_s, common_s(r));
-        }
     }
     share_width(t);
     t->least_row_px = LEAST_ROW_PX;

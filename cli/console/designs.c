@@ -436,6 +436,7 @@ static int add_combinations(const struct cli_designs *q, struct entries *all,
         if (row < c->target + c->n_targets && row->title != NULL &&
             row->design.host.is_reshaped &&
             row->design.host.n_nodes != base.host.n_nodes) {
+            c->bare_title[row - c->target] = row->title;
             row->title = sim_arena_printf(&row->arena, "%s (%u node%s)", row->title,
                                           row->design.host.n_nodes,
                                           row->design.host.n_nodes == 1 ? "" : "s");

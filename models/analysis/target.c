@@ -206,8 +206,8 @@ static void note_memory_limits(struct ha_target *target)
                                    at->line)
                 : "";
 
-        NOTE(ha_assumed(HA_DECISIVE, "a memory peak of %.0f MiB for %s", w->memory_mib,
-                        w->title),
+        NOTE(ha_assumed(HA_DECISIVE, "memory peaks that vary around %.0f MiB for %s",
+                        w->memory_mib, w->title),
              "the figure rests on an assumed peak of %.0f MiB for %s, so that its "
              "memory limit of %.20s%s kills each pod %.0f times a year",
              w->memory_mib, w->title, low.limit->text, line, low.kills_per_year);

@@ -32,6 +32,9 @@ struct ha_comparison {
     /* Filled by the caller. */
     uint32_t n_targets;
     struct ha_target target[HA_MOST_DESIGNS];
+    /* If a target's title ends with its number of nodes, this is the title without it.
+     * Otherwise it is NULL. */
+    const char *bare_title[HA_MOST_DESIGNS];
     uint32_t n_common; /* settings with which all requests begin: those of --set */
     uint32_t teacher;  /* index of the design that is simulated first, as if alone */
     uint32_t baseline; /* index; n_targets: each design against the one before */

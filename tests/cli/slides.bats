@@ -41,7 +41,7 @@ tight_fleet() {
     nines compare configs/designs/embedded-etcd.yaml --set host.whatIf.zones=2 --replicas 3,7 \
         --precision 20% --charts "$t" -o json
     jq -e 'any(.advice.summary.rows[]; .proposed and (.title | startswith("7")))' <<<"$out"
-    [ "$(grep -c ' common "7 replicas' "$t/summary.dat")" = 1 ]
+    [ "$(grep -c ' downtime "7 replicas' "$t/summary.dat")" = 1 ]
 }
 
 @test "shared machines have no placement slide, and nothing reroutes a fixed address" {

@@ -33,12 +33,12 @@ title() {
     texts "$demo/summary.dat" | grep '^Not met'
 }
 
-@test "bars have one scale, and the part that is common to all designs has one length" {
+@test "bars have one scale, and only the slide of causes calls a part common" {
     ratio=$(jq '.advice | .start.downtime_min_per_year.estimate /
         .downtime_min_per_year.estimate' "$demo.json")
-    awk -v ratio="$ratio" '$6 == "common" { n += !seen[$3]++; px[++rows] = $3 }
-        $6 == "avoidable" { px[rows] += $3 }
-        END { exit !(n == 1 && rows >= 3 && (px[1] / px[2] - ratio)^2 < 1e-4) }' "$demo/summary.dat"
+    awk -v ratio="$ratio" '$6 == "downtime" { px[++rows] = $3 }
+        END { exit !(rows >= 3 && (px[1] / px[2] - ratio)^2 < 1e-4) }' "$demo/summary.dat"
+    refute grep common "$demo/summary.dat"
 }
 
 @test "a cause that no design changes is not drawn as a difference" {
@@ -106,7 +106,7 @@ honest_slides.check_failover(json.load(sys.stdin)["advice"])' <"$demo.json"
 @test "labels name designs, not flags" {
     nines compare configs/designs/guide.yaml --vary zones=2,3 --years 1 --method crude -j 1 \
         --vary controlPlane.statefulSet.resources.requests.cpu=600m --charts "$BATS_TEST_TMPDIR"
-    grep -q ' common "2 zones, requests.cpu: 600m' "$BATS_TEST_TMPDIR/summary.dat"
+    grep -q ' downtime "2 zones, requests.cpu: 600m' "$BATS_TEST_TMPDIR/summary.dat"
     refute grep -q 'controlPlane[.]\|zones: ' "$BATS_TEST_TMPDIR/summary.svg"
 }
 

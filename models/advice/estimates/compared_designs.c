@@ -95,6 +95,10 @@ static void add_seeds(struct ha_estimates *e, const struct ha_comparison *c)
     for (const struct ha_candidate *d = e->design; d < e->design + c->n; d++) {
         const char *title = d->title != NULL ? d->title : d->name;
 
+        if (c->bare_title[d - e->design] !=
+            NULL) { /* A proposal names its own nodes. */
+            title = c->bare_title[d - e->design];
+        }
         ha_estimates_add_seed(e, d->written, c->n + c->n_misfits > 1 ? title : NULL);
     }
     for (uint32_t i = 0; i < c->n_misfits; i++) {
