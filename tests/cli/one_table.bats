@@ -27,6 +27,15 @@ room() {
     out_has AVAILABILITY
 }
 
+@test "a change of size is a step beside the fixes, and its migration stays on the screen" {
+    room
+    nines compare "$t/room.yaml" --set nodes=1 --set loadBalancer.failover=none --replicas 1,3 \
+        --survive node "${brief[@]}"
+    says '1. Switch to 3 nodes.'
+    says '2. Give the API a virtual IP'
+    out_has Migration
+}
+
 @test "replicas without a quorum can lose all but one" {
     nines compare configs/applications/web.yaml --replicas 2,3 "${quick[@]}"
     says 'With 2 and 3 replicas, web can lose 1 and 2.'

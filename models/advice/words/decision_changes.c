@@ -4,9 +4,9 @@
  * brings.
  *
  * The changes are the recommended steps, the free fixes that come with them, and a
- * quota that they need. The switch to another design is not among them, because the
- * headline always begins with it. One minor fix to several workloads is one change. If
- * there are many changes, the last ones share a line.
+ * quota that they need. The switch to another design is one of them, unless it is the
+ * only one, which the headline names. One minor fix to several workloads is one change.
+ * If there are many changes, the last ones share a line.
  */
 #include <string.h>
 
@@ -115,6 +115,14 @@ static void add_fixes(const struct ha_decision *d, struct changes *all,
 static void add_step(const struct ha_decision *d, struct changes *all,
                      const struct ha_step *step, enum ha_survives before)
 {
+    if (step->design != NULL && !d->keeps) {
+        add(d, all,
+            (struct change){.pattern = "switch to @",
+                            .workloads =
+                                TEXT("%s", ha_design_words(d, &d->shown[d->chosen])),
+                            .step = step,
+                            .is_in_headline = true});
+    }
     if (step->design != NULL || (step->state == HA_STEP_PRACTICE && step->is_setting)) {
         add_fixes(d, all, step, NULL, before);
         return;
@@ -174,7 +182,8 @@ static const char *gain_words(const struct ha_decision *d, const struct ha_summa
     const struct ha_advice_row *now = &d->shown[d->today];
     const struct ha_outcomes *then = &s->recommended->row->outcomes;
 
-    if (c->step != NULL) {
+    /* The table has the gain and the price of another design. */
+    if (c->step != NULL && c->step->design == NULL) {
         return ha_step_effect(d->arena, d, c->step, c->before);
     }
     if (c->finding == NULL) {
@@ -208,7 +217,8 @@ static const char *place_words(const struct ha_decision *d, const struct change 
 
     if (c->finding != NULL) {
         place = c->finding->place;
-    } else if (c->step != NULL && c->step->workload != HA_NO_WORKLOAD) {
+    } else if (c->step != NULL && c->step->design == NULL &&
+               c->step->workload != HA_NO_WORKLOAD) {
         place = c->step->from->lint.design->workload[c->step->workload]->place;
     }
     if (place.line <= 0 || strcmp(place.file, HA_CHART_DEFAULTS) == 0) {
@@ -263,6 +273,9 @@ void ha_summary_add_changes(const struct ha_decision *d, struct ha_summary *s)
     uint32_t n_major = 0;
 
     list_changes(d, s, &all);
+    if (all.n == 1 && all.change->step != NULL && all.change->step->design != NULL) {
+        all.n = 0;
+    }
     /* The major changes move to the front, and keep their order. */
     for (uint32_t i = 0; i < all.n; i++) {
         const struct change own = all.change[i];

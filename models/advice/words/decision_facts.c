@@ -165,7 +165,7 @@ static void add_steps(struct ha_facts *f, const struct ha_decision *d)
     }
     add(f, HA_ON_SCREEN, HA_FACT_USEFUL, "By hand", settings_words(f, d));
     for (uint32_t i = 0; i < migrations.n; i++) {
-        add(f, i == 0 ? HA_ON_SCREEN | REVIEWS : REVIEWS, HA_FACT_NEEDED, "Migration",
+        add(f, i == 0 ? HA_ON_SCREEN | REVIEWS : REVIEWS, HA_FACT_ANSWER, "Migration",
             migrations.word[i]);
     }
     add(f, ADVICE, HA_FACT_NEEDED, "Until then", s->until_then);

@@ -92,14 +92,15 @@ static const char *spares_words(const struct ha_decision *d, const struct ha_sum
 }
 
 /* Does the table show a larger size with noticeably less downtime than the recommended
- * one? */
+ * one, in as many zones? */
 static bool does_size_help(const struct ha_summary *s)
 {
     const struct ha_advice_row *own = s->recommended->row;
 
     for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
         if (size_of(r->row) > size_of(own) &&
-
+            r->row->finding.target->design.host.n_zones ==
+                own->finding.target->design.host.n_zones &&
             r->row->downtime_s.value < (1 - HA_WORTH_FRAC) * own->downtime_s.value) {
             return true;
         }
@@ -132,9 +133,12 @@ static const char *cause_words(const struct ha_decision *d, const struct ha_summ
     }
     const bool is_enough =
         s->compares_sizes && next_size(s, size_of(row)) != NULL && !does_size_help(s);
+    const char *them = row->finding.target->design.host.n_zones == 1
+                           ? "them all in one zone"
+                           : "them all";
     const char *text = TEXT("%s/yr comes from causes that stop %s, %s %s.",
                             ha_about(all_s, row->needs_third_digit ? 3 : 2).s,
-                            s->compares_sizes ? "them all" : "all replicas at once",
+                            s->compares_sizes ? them : "all replicas at once",
                             largest_s > all_s / 2 ? "mostly" : "led by", cause);
 
     if (!stops_all(row->finding.target, largest) || all_s < row->downtime_s.value / 2) {

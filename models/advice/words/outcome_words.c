@@ -65,7 +65,7 @@ void ha_summary_add_timeout_price(const struct ha_decision *d, struct ha_summary
             s->timeout_price =
                 TEXT("%s the %s, so a slow API or disk costs a leader its role sooner.",
                      find_shortened(chosen, written) != NULL ? "The fixes shorten"
-                                                             : "This shortens",
+                                                             : "The change shortens",
                      timer);
         }
     }
