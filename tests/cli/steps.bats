@@ -188,7 +188,9 @@ chain() {
     ask lint chain.yaml -f two-halls.yaml --set workloads.s3.needs=2 --set Deployment/s3.spec.replicas=3 \
         --set catalog.release.rate=off --rules shared-zone
     out_has "not recommended: spread s3 over the zones"
-    [[ $out == *" --step shared-zone:front,shared-zone:s2 "* ]]
+    nines lint chain.yaml -f two-halls.yaml --set workloads.s3.needs=2 --set Deployment/s3.spec.replicas=3 \
+        --set catalog.release.rate=off --rules shared-zone --fix
+    [ "$(sed -n 's/^+ *app: //p' <<<"$out" | xargs)" = "front s2" ]
     ask run chain.yaml -f "$OLDPWD/configs/hosts/only-node-crashes.yaml" --set workloads.s3.needs=2
     is '[.advice.steps[] | select(.rule == "replicas" and .advised) | .title] == ["run 3 replicas of s3"]'
 }
