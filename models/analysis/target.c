@@ -164,13 +164,13 @@ static void note_host(struct ha_target *target)
              host->file == NULL ? "no host file given" : "the host file names no nodes",
              host->n_zones, host->n_nodes, empty, d->catalog.name);
     } else if (is_empty && !host->is_dedicated) {
-        NOTE(ha_assumed(HA_MAJOR, "%sempty nodes",
-                        ha_yaml_at(host->node->object, "status." HA_HELD_BY_DAEMONS) !=
-                                NULL
-                            ? "otherwise "
-                            : ""),
-             "the host's nodes are taken as empty: add --set host.usage=60%% if other "
-             "pods use them");
+        const bool has_daemons =
+            ha_yaml_at(host->node->object, "status." HA_HELD_BY_DAEMONS) != NULL;
+
+        NOTE(
+            ha_assumed(HA_MAJOR, has_daemons ? "otherwise empty nodes" : "empty nodes"),
+            "the host's nodes are taken as empty: add --set host.usage=60%% if other "
+            "pods use them");
     }
 }
 
