@@ -194,7 +194,7 @@ static const char *next_words(struct cli_advice_screen *s)
         return "One step is risky; --fix shows how to apply it. ";
     }
     if (patch->trade != NULL) {
-        return "One change adds downtime; --fix shows how to apply it. ";
+        return "One change may add downtime; --fix shows how to apply it. ";
     }
     return TEXT("--fix prints %s%s. ",
                 patch->has_diff || ha_lint_is_rendered(patch->lint)

@@ -49,7 +49,7 @@ hangs() {
     "$NINES" lint web.yaml -f host.yaml --fix --no-price --rules stuck-rollout | git apply --unidiff-zero
     refute hangs web.yaml
     nines trace web.yaml -f host.yaml --do planned-roll-out
-    [ "$(grep -c 'is up' "$BATS_TEST_TMPDIR/out")" -eq 3 ]
+    [ "$(grep -c 'web-. is up' "$BATS_TEST_TMPDIR/out")" -eq 3 ]
 }
 
 @test "a spare node, another strategy or a rule that spares new pods is no finding" {

@@ -49,7 +49,7 @@ adds_up() {
 @test "the largest gain comes first although it costs money, and --write gives it" {
     ask run tickets.yaml --write --set workloads.seats.scales=true
     adds_up
-    [[ $err == "Run 2 replicas of seats: "*" a month (now: "* ]]
+    [[ $err == "Run 2 replicas of seats and make 2 more fixes: "*" a month (now: "* ]]
     is '.advice.steps[0] | .rule == "single-replica" and .advised and .cost_usd_per_month > 5 and
         .saved_min_per_year.low > 5 and .survives == "zone"'
     is '.advice.steps[] | select(.rule == "replicas") | .advised == false'

@@ -95,7 +95,7 @@ TABLE
     out_has "Failed requests by cause"
     nines compare app.yaml --replicas 3,4 "${flags[@]}" -v
     out_has "Failed requests per year"
-    out_has "Failed/yr"
+    out_has "REQUESTS/YR"
 }
 
 @test "piped manifests of one workload have its name" {

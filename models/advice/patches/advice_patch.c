@@ -281,7 +281,8 @@ static bool has_key_fix(const struct ha_path *path)
     return step != NULL;
 }
 
-/* Returns why the chosen design is a trade, or NULL. */
+/* Returns why the chosen design is a trade, or NULL. A cheaper design does not get the
+ * benefit of the doubt, or a short study would let it pass. */
 static const char *trade_of(struct ha_decision *d)
 {
     const struct ha_advice_row *start = &d->row[d->start];
@@ -290,12 +291,16 @@ static const char *trade_of(struct ha_decision *d)
         sim_estimate_exact(0),
         ha_downtime_s(start->finding.result, start->against.difference));
 
-    if (!ha_adds_downtime(more_s, level_s)) {
+    const bool is_sure = ha_adds_downtime(more_s, level_s);
+    const bool is_likely = more_s.is_known && more_s.value > HA_SMALL_FRAC * level_s;
+
+    if (!is_sure && !(is_likely && d->row[d->chosen].usd_month < start->usd_month)) {
         return NULL;
     }
     return sim_arena_printf(d->arena,
-                            "it adds %s of downtime a year, which the check on pull "
+                            "it %s %s of downtime a year, which the check on pull "
                             "requests would stop",
+                            is_sure ? "adds" : "may add",
                             ha_change_time(more_s.value, level_s).s);
 }
 
