@@ -140,10 +140,7 @@ static void note_health(struct cli_advice_screen *s)
 
     for (const struct ha_advice_row *row = d->shown + d->n; row-- > d->shown;) {
         is_partial |= !row->is_fixed && row->finding.result->is_partial;
-        /* A size on too few nodes is in no table, unless the user has it. */
-        if (!row->is_aside && !row->is_unasked &&
-            (!row->is_replaced || row->written == d->start) &&
-            ha_focus(&row->finding)->is_flagged) {
+        if (cli_row_may_warn(d, row) && ha_focus(&row->finding)->is_flagged) {
             flagged = row;
         }
     }

@@ -84,6 +84,12 @@ void cli_add_caveats(struct cli_document *doc, const struct ha_decision *d)
 
 /* ---- below the table ---- */
 
+bool cli_row_may_warn(const struct ha_decision *d, const struct ha_advice_row *row)
+{
+    return !row->is_aside && !row->is_unasked &&
+           (!row->is_replaced || row->written == d->start);
+}
+
 void cli_add_failed_requests(struct cli_document *doc, const struct ha_decision *d)
 {
     const char *text = NULL;

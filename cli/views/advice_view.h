@@ -23,6 +23,10 @@ void cli_add_decision(struct cli_document *doc, const struct ha_decision *decisi
 /* Adds the steps, reasons and warnings (decision_facts.h). */
 void cli_add_caveats(struct cli_document *doc, const struct ha_decision *decision);
 
+/* Returns true if a weak estimate of this row deserves a warning. A size on too few
+ * nodes is in no table, unless the user has it. */
+bool cli_row_may_warn(const struct ha_decision *d, const struct ha_advice_row *row);
+
 /* Adds an application's second measure, for the designs as configured. */
 void cli_add_failed_requests(struct cli_document *doc,
                              const struct ha_decision *decision);

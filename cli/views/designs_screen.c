@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* Prints the summary's table of designs (decision_columns.h) as text. A terminal gets
  * headings of up to three lines, and a page gets an ordinary table. */
-#include <ctype.h>
 #include <math.h>
 #include <string.h>
 
 #include "cli/views/advice_screen.h"
+#include "cli/views/capacity_view.h"
 
 #define HEAD_LINES   3
 #define LEAST_HEAD   9  /* A heading of this width needs no second line. */
@@ -24,12 +24,9 @@ struct heading {
  * filled from the bottom, so that an article stays with its noun. */
 static struct heading wrap(struct cli_document *doc, const char *text, int width)
 {
-    char *rest = sim_arena_strdup(&doc->arena, text);
+    char *rest = sim_arena_strdup(&doc->arena, cli_capitals(doc, text));
     struct heading h = {.width = 0};
 
-    for (char *c = rest; *c != '\0'; c++) {
-        *c = (char)toupper((unsigned char)*c);
-    }
     for (int i = HEAD_LINES; i-- > 0;) {
         char *from = rest;
 

@@ -200,25 +200,31 @@ static void note_workload(struct ha_notes *notes, struct sim_arena *arena,
     }
 }
 
+static bool has_shared_pool(const struct ha_capacity *c)
+{
+    for (uint32_t i = 0; i < c->pools->n; i++) {
+        if (c->use[i].is_shared) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Notes how the host's own load was read: as a sum, or from the Pods of a dump. */
 static void note_usage(struct ha_notes *notes, struct sim_arena *arena,
                        const struct ha_fleet_case *c)
 {
     const struct ha_fleet *f = &c->fleet;
     const struct ha_other_pods *dump = design_of(c)->host.others;
-    bool is_shared = false;
 
-    for (uint32_t i = 0; i < c->capacity.pools->n; i++) {
-        is_shared |= c->capacity.use[i].is_shared;
-    }
     if (dump == NULL) {
         ha_notes_add(
             notes, arena,
-            c->n_parts > 0
-                ? HA_ASSUMED
-                : ha_assumed(HA_DECISIVE, "pods are small, and %s",
-                             is_shared ? "can move between pools with equal taints"
-                                       : "have no rules but their pool"),
+            c->n_parts > 0 ? HA_ASSUMED
+                           : ha_assumed(HA_DECISIVE, "pods are small, and %s",
+                                        has_shared_pool(&c->capacity)
+                                            ? "can move between pools with equal taints"
+                                            : "have no rules but their pool"),
             "the host's usage is taken as small pods of priority 0 that can run on any "
             "node with the taints of their own");
         return;

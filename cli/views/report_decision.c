@@ -217,8 +217,7 @@ static void add_cautions(struct cli_document *doc,
     }
     for (const struct ha_advice_row *row = decision->row;
          row < decision->row + decision->n; row++) {
-        if (row->is_unreliable && !row->is_aside && !row->is_unasked &&
-            (!row->is_replaced || row->written == decision->start)) {
+        if (row->is_unreliable && cli_row_may_warn(decision, row)) {
             cli_paragraph(doc, "Unreliable estimate")->role = CLI_BAD;
             cli_add(doc,
                     " for %s, so this page gives no figure for it. The appendix says "

@@ -69,7 +69,13 @@ static const char *worker_type(const struct ha_host *host)
          n++) {
         const char *own = ha_node_type(n->object);
 
-        type = !n->is_worker ? type : type == NULL || strcmp(type, own) == 0 ? own : "";
+        if (!n->is_worker) {
+            continue;
+        }
+        if (type != NULL && strcmp(type, own) != 0) {
+            return "";
+        }
+        type = own;
     }
     return type != NULL ? type : "";
 }
