@@ -63,6 +63,14 @@ static const struct ha_yaml *of_kind(struct ha_reader *r, const struct ha_yaml *
     return node;
 }
 
+static bool is_among(const char *word, const char *const *words)
+{
+    while (*words != NULL && strcmp(*words, word) != 0) {
+        words++;
+    }
+    return *words != NULL;
+}
+
 void ha_read_keys(struct ha_reader *r, const struct ha_yaml *map, const char *what,
                   const char *const *known)
 {
@@ -77,15 +85,16 @@ void ha_read_keys(struct ha_reader *r, const struct ha_yaml *map, const char *wh
         const char *key = map->entry[i].key;
         struct ha_suggest nearest;
 
+        if (is_among(key, known)) {
+            continue;
+        }
         ha_suggest_init(&nearest, key);
         for (const char *const *k = known; *k != NULL; k++) {
             ha_suggest_offer(&nearest, *k);
         }
-        if (nearest.best == NULL || strcmp(nearest.best, key) != 0) {
-            r->code = ha_origin_error(r->err, &map->entry[i].place,
-                                      "unknown key \"%.80s\" in %s", key, what);
-            ha_suggest_hint(r->err, &nearest, NULL);
-        }
+        r->code = ha_origin_error(r->err, &map->entry[i].place,
+                                  "unknown key \"%.80s\" in %s", key, what);
+        ha_suggest_hint(r->err, &nearest, NULL);
     }
 }
 
