@@ -196,6 +196,19 @@ static void limit_repairs(gsl_vector *beta, double history_s)
     }
 }
 
+/* A cause that never struck has a column that is nearly constant. The fit would take it
+ * for the constant, and a part of the mean itself would be subtracted. */
+static void drop_unseen_causes(gsl_matrix *rows)
+{
+    for (size_t c = FAILURES; c < REPAIRS_UP; c++) {
+        gsl_vector_view column = gsl_matrix_column(rows, c);
+
+        if (gsl_vector_max(&column.vector) <= 0) {
+            gsl_vector_set_zero(&column.vector);
+        }
+    }
+}
+
 /* Fits the half of the rows that begins at `fitted`, and fills `rest` for the other
  * half: the unavailability less what the sums explain. */
 static void subtract(const struct sample *sample, size_t fitted, double *rest)
@@ -211,7 +224,7 @@ static void subtract(const struct sample *sample, size_t fitted, double *rest)
     double squares;
     size_t rank;
 
-    /* Truncated: a cause that never struck has a column that is nearly constant. */
+    /* Truncated, because a cause may have struck only in the other half. */
     gsl_multifit_linear_tsvd(&x.matrix, &y.vector, 0.02, beta, covariance, &squares,
                              &rank, work);
     limit_repairs(beta, SOAK_REFERENCE_YEARS * sample->model->year_s);
@@ -241,6 +254,7 @@ struct soak_reference soak_reference_run(const struct sim_model *model,
     double *rest = sim_alloc(n, sizeof *rest);
 
     soak_on_all_cores(play_history, &sample, n);
+    drop_unseen_causes(sample.rows);
     subtract(&sample, 0, rest);
     subtract(&sample, n / 2, rest);
     const struct soak_reference with = mean_of(rest, 1, n);
