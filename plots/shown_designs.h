@@ -94,7 +94,7 @@ bool plot_is_better(const struct plot_designs *own, const struct ha_advice_row *
                     const struct ha_advice_row *other);
 
 /* Is either row better than the other? */
-bool plot_differ(const struct plot_designs *own, const struct ha_advice_row *d,
+bool plot_differ(const struct plot_designs *d, const struct ha_advice_row *a,
                  const struct ha_advice_row *b);
 
 /* Returns what downtime means for a design: "API unreachable", "db down". */

@@ -87,7 +87,7 @@ shellcheck: ## shellcheck over scripts and command-line tests
 cppcheck:
 	@cppcheck --quiet --std=c11 --enable=warning,performance,portability \
 	  --inline-suppr --suppressions-list=tests/style/cppcheck.txt --error-exitcode=1 \
-	  -I. sim models plots cli && echo "cppcheck: clean"
+	  -U__ASSEMBLER__ -I. sim models plots cli && echo "cppcheck: clean"
 
 # Tests with a mark (tests/support/marks.h) are left out. A sanitizer exits with 99, since
 # some tests expect its default, 1. The command line is tested also after a failure.
