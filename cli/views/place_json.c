@@ -373,7 +373,8 @@ static void put_bindings(const struct ha_place *p, json_t *out)
 
 static json_t *room_json(const struct ha_room *room)
 {
-    return json_pack("{s:i, s:s, s:s, s:s}", "more", (int)room->n, "shortOf",
+    return json_pack("{s:o, s:s, s:s, s:s}", "more",
+                     room->is_unknown ? json_null() : json_integer(room->n), "shortOf",
                      ha_short_of_key(room->short_of), "pod", room->pod, "message",
                      room->message);
 }
@@ -424,7 +425,7 @@ static json_t *headroom_json(const struct ha_place *p)
     json_t *losses = json_array();
     json_t *out = json_object();
 
-    if (headroom->has_room && !headroom->room.is_unknown) {
+    if (headroom->has_room) {
         json_object_set_new(out, "virtualClusters", room_json(&headroom->room));
     }
     if (headroom->fleet != NULL) {

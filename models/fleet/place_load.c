@@ -173,10 +173,10 @@ int ha_place_load_cluster(struct ha_place *p, struct sim_err *err)
 }
 
 /* Adds a Pod of the dump as bound to a node, or as pending if `node` is "". */
-static int add_pod(struct ha_place *p, const struct ha_other_pod *pod, const char *node,
+static int add_pod(struct ha_place *p, const struct ha_yaml *pod, const char *node,
                    struct sim_err *err)
 {
-    struct ha_yaml *object = ha_yaml_share_map(&p->arena, pod->object);
+    struct ha_yaml *object = ha_yaml_share_map(&p->arena, pod);
     struct ha_yaml *spec = ha_yaml_share_map(&p->arena, ha_yaml_get(object, "spec"));
 
     ha_tree_set_text(&p->arena, spec, "nodeName", node);
@@ -211,15 +211,16 @@ static int add_nodes(struct ha_place *p, const struct ha_host *host,
 }
 
 /* Replaces the objects by the nodes after the what-if, with the Pods where the fleet
- * has put them. Pods without a place there are pending. The nodes carry the requests of
- * DaemonSets. */
+ * has put them. Pods without a place there are pending, in the order of the input. The
+ * nodes carry the requests of DaemonSets. */
 static int list_what_if(struct ha_place *p, struct sim_err *err)
 {
     const struct ha_fleet *f = p->headroom.fleet;
     const struct ha_host *host = &f->kind[0].tenant.design->host;
-    struct ha_intern placed;
+    const struct ha_objects input = p->tenant.objects;
+    struct ha_intern ids; /* of the placed Pods, and then of the others */
 
-    ha_intern_init(&placed, &p->arena);
+    ha_intern_init(&ids, &p->arena);
     ha_objects_init(&p->tenant.objects, &p->arena);
     int code = 0;
 
@@ -236,15 +237,20 @@ static int list_what_if(struct ha_place *p, struct sim_err *err)
         const struct ha_other_pod *pod = f->other[i].source;
 
         if (pod != NULL) {
-            (void)ha_intern(&placed, &pod->id, sizeof(pod->id));
-            code = add_pod(p, pod, host->node[f->other[i].node].name, err);
+            (void)ha_intern(&ids, &pod->id, sizeof(pod->id));
+            code = add_pod(p, pod->object, host->node[f->other[i].node].name, err);
         }
     }
-    for (uint32_t i = 0; i < host->others->n && code == 0; i++) {
-        const struct ha_other_pod *pod = &host->others->pod[i];
+    const int32_t n_placed = (int32_t)ids.n;
 
-        if (ha_intern_find(&placed, &pod->id, sizeof(pod->id)) < 0) {
-            code = add_pod(p, pod, "", err);
+    for (uint32_t i = 0; i < host->others->n; i++) {
+        (void)ha_intern(&ids, &host->others->pod[i].id, sizeof(uint64_t));
+    }
+    for (uint32_t i = 0; i < input.n_pods && code == 0; i++) {
+        const uint64_t id = ha_pod_id(input.pod[i].tree);
+
+        if (ha_intern_find(&ids, &id, sizeof(id)) >= n_placed) {
+            code = add_pod(p, input.pod[i].tree, "", err);
         }
     }
     return code;

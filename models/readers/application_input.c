@@ -343,6 +343,8 @@ int ha_application_finish(struct ha_layers *layers,
                                  .input = input_of(layers, request),
                                  .pods_are_load = keeps_pods(layers)};
 
+    app.is_about_capacity =
+        request->is_whole && (request->is_about_capacity || request->counts_nodes);
     if (!layers->has_application) { /* the flags are those of the vCluster */
         app.measured = app.service;
         app.service = NULL;

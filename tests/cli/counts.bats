@@ -397,3 +397,19 @@ requesting() {
     nines fleet "$tmp/sets.yaml" -f "$dump" --service db
     tr -s ' \n' ' ' <<<"$out" | grep 'is drained, 1 pod of .* stays Pending'
 }
+
+@test "large pods keep their size among more workloads than a design can hold" {
+    objects 'node("a1", "a2", "b1", "b2", "c1", "c2")'
+    for i in $(seq 40); do requesting Deployment "w$i" $((i > 34 ? 5000 : 10))m; done | file many.yaml
+    # A node holds one of the six large pods, so two zones must have six nodes.
+    sized 3 '[.zones[].pods_without_room] == [2, 2, 2]' "$tmp/many.yaml" -f "$dump"
+    nines fleet "$tmp/many.yaml" -f "$dump"
+    out_has "You need 9 nodes"
+    answers 0 '.headroom | ([.losses[] | select(.zone).podsPending] == [2, 2, 2]) and
+        (.virtualClusters | has("more") and .more == null)' place "$tmp/many.yaml" -f "$dump" --headroom
+}
+
+@test "a what-if lists the Pending pods in the order of the input" {
+    objects '(("a2", "a1") as $n | node($n), (1 | pod("z", "a"; $n; "3")))'
+    answers 3 '[.pods[].pod[:6]] == ["shop/z", "shop/a"]' place "$dump" --set host.whatIf.nodes=1 --headroom
+}

@@ -23,6 +23,7 @@
 #define N_RESOURCES HA_HOST_RESOURCES
 /* Below this share of the nodes, the load changes no placement enough to be seen. */
 #define LIGHT_SHARE 0.2
+#define SMALL_PARTS 16  /* a pod is small if a node holds this many */
 #define USAGE_PARTS 50  /* the load of a node is rounded to these parts of it */
 #define USABLE      0.9 /* of the room; pods of several sizes leave gaps */
 
@@ -228,6 +229,26 @@ bool ha_app_is_crowded(struct ha_app *app)
             s.others + l.largest_pod > USABLE);
 }
 
+/* Load is a sum, and a sum fills gaps that a large pod cannot. The pods that take over
+ * half of a node come first, then those that take over a quarter, and so on. */
+void ha_app_keep_large(struct ha_app *app)
+{
+    const struct loads l = find_loads(app);
+
+    for (int per_node = 2; per_node <= SMALL_PARTS; per_node *= 2) {
+        for (struct ha_app_part *p = app->part; p < app->part + app->n_parts; p++) {
+            const struct ha_node_usage asked = ha_app_pod_requests(app, p);
+            const struct amounts pod = {
+                {(double)asked.amount[0], (double)asked.amount[1], 0}};
+
+            if (!p->is_kept && !p->workload.is_daemonset &&
+                per_node * divide(app, &l, spec_of(p), pod, 0, l.kept) > 1) {
+                (void)ha_app_keep_if_room(app, p);
+            }
+        }
+    }
+}
+
 void ha_app_load_host(struct ha_app *app)
 {
     struct ha_host *host = &app->design->host;
@@ -241,8 +262,8 @@ void ha_app_load_host(struct ha_app *app)
     const double factor = host->is_default && s.others > most ? most / s.others : 1;
 
     /* Even a light load counts in a question about capacity. */
-    if (s.others == 0 ||
-        (s.others < LIGHT_SHARE && !host->has_usage && !app->request->is_whole)) {
+    if (s.others == 0 || (s.others < LIGHT_SHARE && !host->has_usage &&
+                          !app->request->is_about_capacity)) {
         return;
     }
     struct ha_node_usage *load =

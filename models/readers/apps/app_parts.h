@@ -307,6 +307,8 @@ const bool *ha_app_usable_nodes(struct ha_app *app, const struct ha_yaml *spec);
 /* Is the cluster so full that, after a failure, the parts that are not simulated could
  * take the capacity that the simulated ones need? */
 bool ha_app_is_crowded(struct ha_app *app);
+/* Keeps the parts with large pods, as far as a design can hold them. */
+void ha_app_keep_large(struct ha_app *app);
 /* Does the part use capacity? It does not if its pods would not even fit on the empty
  * cluster, because they stay Pending. */
 bool ha_app_is_load(struct ha_app *app, const struct ha_app_part *part);

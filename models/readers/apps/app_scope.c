@@ -5,7 +5,7 @@
  * The cost of a simulation grows faster than its number of pods. So a design holds what
  * the judged service needs, and its neighbours (app_neighbours.c). The rest is load
  * (app_load.c). On a crowded host each pod competes for room, so all are kept if a
- * design can hold them.
+ * design can hold them. A question about capacity keeps at least the large pods.
  *
  * Beside the judged service, a design measures those whose workloads it holds anyway.
  */
@@ -138,6 +138,10 @@ static void keep_parts(struct ha_app *app)
         return;
     }
     const uint32_t n_missed = ha_app_keep_neighbours(app, is_crowded);
+
+    if (app->request->is_about_capacity && !app->request->pods_are_load) {
+        ha_app_keep_large(app);
+    }
     const uint32_t n_left = app->n_parts - size_of(app, true).n_parts;
 
     for (struct ha_app_part *p = app->part; p < app->part + app->n_parts; p++) {

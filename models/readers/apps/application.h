@@ -30,6 +30,7 @@ struct ha_app_request {
     /* If true, workloads that the judged service does not need are simulated too,
      * provided that a design can hold them all. */
     bool is_whole;
+    bool is_about_capacity; /* True if the size of every pod matters. */
     bool pods_are_load; /* True if the nodes' usage already includes all workloads. */
     /* If true, soft placement rules are ignored in the search for workloads that can
      * affect the simulated ones. */
