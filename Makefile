@@ -40,9 +40,10 @@ OPT_HOT_release := -O3
 COLD_DIRS   := cli/commands cli/views plots models/advice/words tests/unit tests/contract
 OPT_COLD_release := -Og
 OPT_debug   := -O0 -g3 -DSIM_DEBUG
-# With sanitizers, -Og compiles in half the time of -O1.
+# With sanitizers, -Og compiles in half the time of -O1. For a few short runs, -O0 pays.
+SAN_LEVEL   ?= -Og
 OPT_HOT_san := -O1
-OPT_san     := -Og -g -DSIM_DEBUG -fno-omit-frame-pointer \
+OPT_san     := $(SAN_LEVEL) -g -DSIM_DEBUG -fno-omit-frame-pointer \
                -fsanitize=address,undefined -fno-sanitize-recover=undefined
 OPT_tsan    := -O1 -g -DSIM_DEBUG -fsanitize=thread
 OPT_cov     := -O0 -g --coverage -DSIM_DEBUG

@@ -17,8 +17,8 @@ unset NO_COLOR COLUMNS
 # Runs the program as "nines"; stdout, stderr and the exit code are kept apart.
 nines() {
     (exec -a nines "$NINES" "$@") >"$BATS_TEST_TMPDIR/out" 2>"$BATS_TEST_TMPDIR/err" && code=0 || code=$?
-    out=$(cat "$BATS_TEST_TMPDIR/out")
-    err=$(cat "$BATS_TEST_TMPDIR/err")
+    out=$(<"$BATS_TEST_TMPDIR/out")
+    err=$(<"$BATS_TEST_TMPDIR/err")
 }
 
 # expect_code N: the last run ended so; otherwise shows what it said.

@@ -52,9 +52,21 @@ fi
 # printed for an exempt header that a new file includes.
 # shellcheck disable=SC2317 # called through check
 tidy() {
-    for file; do
-        echo "${is_analysed[$file]:+--checks=-clang-analyzer-*} $file -- -x c ${tidy_flags[*]}"
-    done | xargs -P "${JOBS:-1}" -L 1 clang-tidy --quiet --header-filter='^$' 2>&1 |
+    local analysed=()
+
+    {
+        for file; do
+            if [ -n "${is_analysed[$file]:-}" ]; then
+                analysed+=("$file")
+            else
+                echo "$file -- -x c ${tidy_flags[*]}"
+            fi
+        done
+        # Without the analyser, a third of the time would go into starting the program.
+        for ((i = 0; i < ${#analysed[@]}; i += 20)); do
+            echo "--checks=-clang-analyzer-* ${analysed[*]:i:20} -- -x c ${tidy_flags[*]}"
+        done
+    } | xargs -P "${JOBS:-1}" -L 1 clang-tidy --quiet --header-filter='^$' 2>&1 |
         grep -vE '^[0-9]+ warnings? generated'
     return "${PIPESTATUS[1]}"
 }

@@ -6,6 +6,7 @@
 #
 # Samples of configs/ are simulated, and must be accepted. All other files are only
 # read, and may be refused. A report of a sanitizer, a failed check or a hang fails.
+# EFFORT may hold another flag for the length of the simulations, such as --years=2.
 set -u
 cd "$(dirname "$0")/../.." || exit 1
 export PROGRAM=${1:?name the program}
@@ -26,7 +27,7 @@ try() {
 try_file() {
     local answer=034 any=01234
     local design=configs/designs/guide-corrected.yaml
-    local quick=(-j 1 --precision 10%)
+    local quick=(-j 1 "${EFFORT:---precision=10%}")
 
     case $1 in
     configs/designs/*.yaml)
