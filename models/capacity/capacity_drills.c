@@ -203,7 +203,8 @@ static void clear_suspects(struct inquiry *q, struct sim_arena *arena)
 }
 
 /* Returns the suspect whose rule ranks first, or NULL. If no fixes are enough, only a
- * fatal finding counts as a cause, or one that says that `too_small` lacks replicas. */
+ * fatal finding in a needed workload counts as a cause, or one that says that
+ * `too_small` lacks replicas. */
 static const struct ha_lint_finding *chief_suspect(const struct inquiry *q,
                                                    bool has_cure,
                                                    const struct ha_workload *too_small)
@@ -213,10 +214,11 @@ static const struct ha_lint_finding *chief_suspect(const struct inquiry *q,
 
     for (uint32_t i = 0; i < target->lint.n; i++) {
         const struct ha_lint_finding *f = &target->lint.finding[i];
-        const bool lacks_replicas = f->kind == HA_FIX_COUNT &&
-                                    target->design.workload[f->workload] == too_small;
+        const struct ha_workload *w = target->design.workload[f->workload];
+        const bool lacks_replicas = f->kind == HA_FIX_COUNT && w == too_small;
+        const bool is_fatal = f->rule->is_fatal && ha_lint_is_needed(&target->lint, w);
 
-        if (q->is_suspect[i] && (has_cure || f->rule->is_fatal || lacks_replicas) &&
+        if (q->is_suspect[i] && (has_cure || is_fatal || lacks_replicas) &&
             (chief == NULL || f->rule->rank < chief->rule->rank)) {
             chief = f;
         }

@@ -413,3 +413,19 @@ requesting() {
     objects '(("a2", "a1") as $n | node($n), (1 | pod("z", "a"; $n; "3")))'
     answers 3 '[.pods[].pod[:6]] == ["shop/z", "shop/a"]' place "$dump" --set host.whatIf.nodes=1 --headroom
 }
+
+@test "more large pods than a design can hold get no count of nodes" {
+    objects 'node("a1", "b1", "c1")'
+    for i in $(seq 40); do requesting Deployment "w$i" 5; done | file many.yaml
+    nines fleet "$tmp/many.yaml" -f "$dump"
+    expect_code 2
+    err_has "many.yaml:118:"
+    err_has "those of w40 would be left out"
+}
+
+@test "the cause of an outage is in a workload that the service needs" {
+    objects 'node("a1", "b1", "c1")'
+    { requesting Deployment other 100m; requesting StatefulSet db 100m | sed s,example/db,postgres:16,; } | file two.yaml
+    nines fleet "$tmp/two.yaml" -f "$dump" --service db
+    out_has "Cause: db has one replica"
+}

@@ -24,6 +24,7 @@
 /* Below this share of the nodes, the load changes no placement enough to be seen. */
 #define LIGHT_SHARE 0.2
 #define SMALL_PARTS 16  /* a pod is small if a node holds this many */
+#define LARGE_PARTS 4   /* if a node holds fewer, a sum is far too hopeful */
 #define USAGE_PARTS 50  /* the load of a node is rounded to these parts of it */
 #define USABLE      0.9 /* of the room; pods of several sizes leave gaps */
 
@@ -242,8 +243,9 @@ void ha_app_keep_large(struct ha_app *app)
                 {(double)asked.amount[0], (double)asked.amount[1], 0}};
 
             if (!p->is_kept && !p->workload.is_daemonset &&
-                per_node * divide(app, &l, spec_of(p), pod, 0, l.kept) > 1) {
-                (void)ha_app_keep_if_room(app, p);
+                per_node * divide(app, &l, spec_of(p), pod, 0, l.kept) > 1 &&
+                !ha_app_keep_if_room(app, p) && per_node <= LARGE_PARTS) {
+                app->reading->too_large = &p->workload;
             }
         }
     }
