@@ -11,7 +11,7 @@ recognise:
   - {images: [elasticsearch, elasticsearch-oss, opensearch], marks: [node.data=false],
      unless: [node.master=false]}
 behaviour: quorum
-traits: [holdsState, seesExit, opensAlone]
+traits: [holdsState, seesExit, opensAlone, mayBeDeployment]
 store: elasticsearch
 cluster: [k8s.elastic.co/cluster-name=, " cluster.name=", SEARCH_CLUSTER_NAME=]
 failover: {range: [32s, 33s], resume: [0.1s, 1s]}

@@ -200,3 +200,18 @@ app() { echo "$BATS_TEST_TMPDIR/app.yaml"; }
         done
     done
 }
+
+@test "masters of Elasticsearch vote also in a Deployment, and clients do not" {
+    file two.yaml <<<'{apiVersion: nines/v1, kind: Host, zones: [a, b], nodePools: [{count: 2}]}'
+    # One of two zones holds two of the three pods.
+    for row in 'true 3' 'false 0'; do
+        file es.yaml <<<"{apiVersion: apps/v1, kind: Deployment, metadata: {name: es}, spec: {replicas: 3,
+            selector: {matchLabels: {app: es}}, template: {metadata: {labels: {app: es}}, spec: {
+            topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone,
+                whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: es}}}],
+            containers: [{name: c, image: 'elasticsearch:7.17.0',
+                env: [{name: node.master, value: '${row% *}'}, {name: node.data, value: 'false'}]}]}}}}"
+        nines run "$BATS_TEST_TMPDIR/es.yaml" -f "$BATS_TEST_TMPDIR/two.yaml" --survive zone --years 1 -j 1
+        expect_code "${row#* }"
+    done
+}
