@@ -66,7 +66,9 @@ void ha_audit_rank(struct ha_audit *a)
     const uint32_t search = a->cluster.survey.n_services + ++a->n_rankings;
 
     a->n_leading = 0;
-    qsort(a->row, a->n_rows, sizeof(void *), worst_first);
+    if (a->n_rows > 0) { /* else there is no array */
+        qsort(a->row, a->n_rows, sizeof(void *), worst_first);
+    }
     a->ranked = sim_arena_calloc(&a->arena, a->n_rows, sizeof(void *));
     for (uint32_t i = 0; i < a->n_rows; i++) {
         a->has_entry |=
