@@ -24,6 +24,7 @@ export QEMU_LD_PREFIX := $(SYSROOT)
 export EMULATOR       := $(shell command -v qemu-aarch64)
 OPT           := -O2 --sysroot=$(SYSROOT)
 OPT_HOT_arm64 := $(OPT_HOT_release)
+OPT_COLD_arm64 := $(OPT_COLD_release)
 LDFLAGS_ALL   += $(OPT)
 
 $(B)/tests/%.o: OPT_HOT = -O0
