@@ -55,7 +55,8 @@ def is_rounded(shown, exact):
 
 
 def pdf_pages(name):
-    return subprocess.run(["pdftotext", CHARTS / f"{name}.pdf", "-"], check=True,
+    """The texts in the order of drawing. The guessed order of reading differs between files."""
+    return subprocess.run(["pdftotext", "-raw", CHARTS / f"{name}.pdf", "-"], check=True,
                           capture_output=True, text=True).stdout.split("\f")[:-1]
 
 
