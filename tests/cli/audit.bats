@@ -36,7 +36,7 @@ of() {
     valid "$schemas/nines-audit-v1.schema.json" "$answer"
     [ "$(jq -r '[.services[:6][] | .namespace + "/" + .name] | sort | join(" ")' "$answer")" = \
         "team-1/docs team-2/worker team-3/api team-3/web team-3/worker team-3/zk" ]
-    [ "$(of team-3/web '[.node_loss_stop_share.estimate, .needs]' "$answer")" = '[1,["team-3/api"]]' ]
+    [ "$(of team-3/web '[.node_loss_stop_share.estimate * 1, .needs]' "$answer")" = '[1,["team-3/api"]]' ]
     [ "$(of team-2/worker '.node_loss_stop_share.estimate < 0.5 and
         (.zone_loss_stop_share.estimate * 3 | round) == 1' "$answer")" = true ]
     again -v

@@ -42,7 +42,7 @@ like_plain() {
         file host.yaml
     nines run configs/designs/guide.yaml -f "$BATS_TEST_TMPDIR/host.yaml" --precision 20% -o json
     expect_code 0
-    jq -e '.services[0].inputs[] | select(.name == "change.outage.rate") | .value == 0.639' \
+    jq -e '.services[0].inputs[] | select(.name == "change.outage.rate") | .value * 1 == 0.639' \
         "$BATS_TEST_TMPDIR/out"
 }
 

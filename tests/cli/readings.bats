@@ -217,7 +217,7 @@ ROWS
     gate() {
         nines trace $data/gate-disabled.yaml --do planned-roll-out -o json \
             --set "Namespace/shop.metadata.labels.elbv2\\.k8s\\.aws/pod-readiness-gate-inject=$1"
-        jq '.measures[0].value_s' <<<"$out"
+        jq '.measures[0].value_s * 1' <<<"$out" # newer versions of jq would print 0.0
     }
     [ "$(gate disabled)" = "$(gate null)" ]
     [ "$(gate disabled)" != 0 ]

@@ -161,7 +161,7 @@ agrees() {
 @test "the break-even is where the gain is 5 %" {
     regions "$pair" 'failover: {detect: 0s, decide: 0s, failProb: 0.2}'
     nines compare "$site" --file-for "dr:$dr" --method exact -o json
-    is '.break_even[0] | .assumed == 0.2 and (.pays_below - 0.95 | fabs) < 0.002'
+    is '.break_even[0] | .assumed * 1 == 0.2 and (.pays_below - 0.95 | fabs) < 0.002'
 }
 
 @test "trace plays a failover" {

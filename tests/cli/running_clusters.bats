@@ -48,7 +48,7 @@ setup() {
     sized 3 '.virtual_clusters == 1 and .requested_share.cpu == 0.75' "$dump" --service web
     sized 0 '.requested_share.cpu == 0.25' "$dump" --vary replicas=6,12
     objects dump.json 'workers, meshed, deployment("web"; 18; "1200m")'
-    sized 3 '.requested_share.cpu == 0.9' "$dump" --tenants 1
+    sized 3 '.requested_share.cpu * 1 == 0.9' "$dump" --tenants 1
     objects dump.json 'workers, meshed'
     nines fleet "$dump" --service web
     expect_code 2
