@@ -69,7 +69,7 @@ of() {
 }
 
 @test "the pods of today show a skew that the manifests do not" {
-    [ "$(of team-0/docs '[.zone_loss_stop_share.estimate, .today.stops_with_zones,
+    [ "$(of team-0/docs '[.zone_loss_stop_share.estimate * 1, .today.stops_with_zones,
         .today.stops_with_nodes]' "$answer")" = '[0,["zone-0"],[]]' ]
     [ "$(of team-3/web '.today.stops_with_nodes | length' "$answer")" = 1 ]
     [ "$(of team-0/web .today.stops_with_zones "$answer")" = '[]' ]
@@ -132,7 +132,7 @@ of() {
     nines audit "$BATS_TEST_TMPDIR/all" "${quick[@]}" -o json
     expect_code 0
     [ "$(jq '.services | length' <<<"$out")" = 4 ]
-    [ "$(of shop/good '[.error, .zone_loss_stop_share.estimate]')" = '[null,0]' ]
+    [ "$(of shop/good '[.error, .zone_loss_stop_share.estimate * 1]')" = '[null,0]' ]
     of shop/count .error | grep -q 'cannot be read: .*count.yml:8:13'
     of shop/huge .error | grep -q 'cannot be placed'
     nines audit "$BATS_TEST_TMPDIR/all" "${quick[@]}" --survive node
@@ -152,7 +152,7 @@ of() {
     nines audit "$BATS_TEST_TMPDIR/host.yaml" "${quick[@]}" -o json
     expect_code 0
     [ "$(jq '.services | length' <<<"$out")" = 2 ]
-    [ "$(of a/prod '[.kind, .node_loss_stop_share.estimate, .guess]')" = '["vcluster",0,null]' ]
+    [ "$(of a/prod '[.kind, .node_loss_stop_share.estimate * 1, .guess]')" = '["vcluster",0,null]' ]
     [ "$(of b/dev '.node_loss_stop_share.estimate > 0.9')" = true ]
     of b/dev .guess | grep -q 'SQLite.*vc-config-dev'
 }

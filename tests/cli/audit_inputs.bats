@@ -43,7 +43,7 @@ rows() {
 @test "a loss that stops a service where its pods are today misses --survive" {
     nines audit $data/all-on-one-node.yaml "${quick[@]}" --survive node -o json
     expect_code 3
-    [ "$(rows '[.name, .verdict, .node_loss_stop_share.estimate]')" = \
+    [ "$(rows '[.name, .verdict, .node_loss_stop_share.estimate * 1]')" = \
         '[["etcd","missed",1],["kube-apiserver","missed",1],["web","missed",0]]' ]
     sed '0,/nodeName: n1/s//nodeName: n2/' $data/all-on-one-node.yaml | file spread.yaml
     nines audit "$BATS_TEST_TMPDIR/spread.yaml" -n shop "${quick[@]}" --survive node

@@ -32,7 +32,7 @@ like_plain() {
     command=$(tail -1 "$BATS_TEST_TMPDIR/ours" | sed 's/^# *//')
     eval "$command --years 20 --method crude -o json" >"$BATS_TEST_TMPDIR/out"
     jq -e '[.designs[] | .services[0].inputs[] | select(.name == "change.outage.rate") |
-        .value] == [0.5, 0.639]' "$BATS_TEST_TMPDIR/out"
+        .value * 1] == [0.5, 0.639]' "$BATS_TEST_TMPDIR/out"
 }
 
 @test "the overrides can be pasted into a host file" {
