@@ -29,6 +29,11 @@ END
     tests/cli/withheld_fixes.py "$NINES" 10 16
 }
 
+@test "Apply keeps a step for several workloads whole, so that the later steps apply" {
+    run tests/cli/withheld_fixes.py "$NINES" 18 18
+    [[ $output == "{'applied"*"': 1}" ]]
+}
+
 @test "on assumed nodes both spreads are preferences, until one --step hardens them" {
     app web | file app.yaml
     nines lint "$t/app.yaml" --no-price --write --strict

@@ -127,6 +127,9 @@ static const char *shortened(struct ha_decision *d, const struct ha_waypoint *at
     const struct ha_lint_rule *rule = own.finding->rule;
     uint32_t n_findings = 0;
 
+    if (strchr(words.word[i], ':') == NULL) {
+        return words.word[i]; /* already short; it may stand for several workloads */
+    }
     if (strchr(words.word[i], '+') == NULL) {
         return ha_waypoint_word(d->patch.replay, at, own.finding,
                                 is_only_of_rule(words, i));
