@@ -31,7 +31,7 @@ struct ha_app_reading {
     /* True if all manifests were asked for, but one design cannot hold them. A copy of
      * the design is then no copy of the application. */
     bool is_partial;
-    /* A workload that is left out although its pods are too large for a sum; or NULL. */
+    /* A left-out workload whose pods are too large to count as a sum; or NULL. */
     const struct ha_workload *too_large;
     /* Those that are only load, and count in the cost. None of a larger input than a
      * design can hold. */
