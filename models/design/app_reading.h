@@ -31,8 +31,8 @@ struct ha_app_reading {
     /* True if all manifests were asked for, but one design cannot hold them. A copy of
      * the design is then no copy of the application. */
     bool is_partial;
-    /* A left-out workload whose pods are too large to count as a sum; or NULL. */
-    const struct ha_workload *too_large;
+    /* A left-out workload whose pods cannot count as a sum; or NULL. */
+    const struct ha_workload *uncounted;
     /* Those that are only load, and count in the cost. None of a larger input than a
      * design can hold. */
     uint32_t n_others;

@@ -226,6 +226,38 @@ static bool read_peers(struct lister *l, const struct ha_yaml *pod,
     return is_unread;
 }
 
+enum ha_sum_quality ha_sum_quality(struct sim_arena *arena, const struct ha_yaml *pod,
+                                   uint32_t n_pods, const struct ha_host *host)
+{
+    const struct ha_yaml *spec = ha_yaml_get(pod, "spec");
+    struct lister l = {.arena = arena, .host = host};
+    struct ha_other_pod p = {.reach = ha_spec_reach(arena, spec, host)};
+    uint32_t n_nodes = 0;
+    uint64_t zones = 0;
+
+    ha_intern_init(&l.groups, arena);
+    const bool is_unread = read_peers(&l, pod, &p);
+
+    for (uint32_t n = 0; n < host->n_nodes; n++) {
+        if (p.reach.may[n]) {
+            n_nodes++;
+            zones |= UINT64_C(1) << host->node[n].zone;
+        } else if (p.reach.may_anywhere[n]) {
+            return HA_SUM_WRONG; /* a sum would move to this node */
+        }
+    }
+    if (n_nodes < (p.peers.is_one_per_node ? n_pods : 1) ||
+        (p.peers.is_one_per_zone && (uint32_t)__builtin_popcountll(zones) < n_pods)) {
+        return HA_SUM_WRONG;
+    }
+    if (p.device != NULL || p.peers.has_host_port ||
+        strcmp(ha_yaml_text_at(spec, "hostNetwork"), "true") == 0 ||
+        ha_yaml_count(ha_yaml_at(spec, "affinity.podAffinity." REQUIRED)) > 0) {
+        return HA_SUM_WRONG;
+    }
+    return is_unread || p.peers.group > 0 ? HA_SUM_ROUGH : HA_SUM_GOOD;
+}
+
 /* ---- the list ---- */
 
 /* The zone of a node that a what-if has removed; -1 if that zone is gone too. */

@@ -63,6 +63,16 @@ void ha_other_pods_locate(struct ha_other_pods *pods, struct sim_arena *arena,
 bool ha_spec_needs_control_plane(const struct ha_yaml *spec,
                                  const struct ha_host *host);
 
+/* How well the sum of their requests can stand for some pods, given their rules. */
+enum ha_sum_quality {
+    HA_SUM_GOOD,
+    HA_SUM_ROUGH, /* they have rules, which an empty host can probably meet */
+    HA_SUM_WRONG  /* their rules or devices can decide the number of nodes */
+};
+
+enum ha_sum_quality ha_sum_quality(struct sim_arena *arena, const struct ha_yaml *pod,
+                                   uint32_t n_pods, const struct ha_host *host);
+
 /* Equal for Pods with one namespace and name. */
 uint64_t ha_pod_id(const struct ha_yaml *pod);
 

@@ -158,12 +158,12 @@ static int refuse_copies(const struct ha_design *design, struct sim_err *err)
     return code;
 }
 
-static int refuse_large(const struct ha_workload *w, struct sim_err *err)
+static int refuse_uncounted(const struct ha_workload *w, struct sim_err *err)
 {
     const int code =
         ha_origin_error(err, &w->place,
-                        "this application has too many large pods to count its nodes; "
-                        "those of %.60s would be left out",
+                        "this application has too many large or constrained pods to "
+                        "count its nodes; those of %.60s would be left out",
                         w->name);
 
     sim_err_hint(err, "give a dump instead, from: kubectl get nodes,pods -A -o json");
@@ -176,8 +176,8 @@ static int open_kind(struct ha_fleet *f, const struct ha_design *design,
     if (n_wanted > 1 && is_partial(design)) {
         return refuse_copies(design, err);
     }
-    if (is_partial(design) && design->reading->too_large != NULL) {
-        return refuse_large(design->reading->too_large, err);
+    if (is_partial(design) && design->reading->uncounted != NULL) {
+        return refuse_uncounted(design->reading->uncounted, err);
     }
     const struct ha_sched_options options = {design->host.k8s_minor, false};
     struct ha_fleet_kind *kind = &f->kind[f->n_kinds++];

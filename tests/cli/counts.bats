@@ -409,6 +409,53 @@ requesting() {
         (.virtualClusters | has("more") and .more == null)' place "$tmp/many.yaml" -f "$dump" --headroom
 }
 
+# among_many ITEMS: writes many.yaml, with 40 tiny workloads before these.
+among_many() {
+    jq -n 'def app($name; $n; $cpu): {apiVersion: "apps/v1", kind: "Deployment", metadata: {name: $name},
+            spec: {replicas: $n, selector: {matchLabels: {app: $name}}, template: {metadata: {labels: {app: $name}},
+                spec: {containers: [{name: "c", image: "example/web", resources: {requests: {cpu: $cpu}}}]}}}};
+        def pod: .spec.template.spec;
+        def rule($app; $key): {requiredDuringSchedulingIgnoredDuringExecution:
+            [{labelSelector: {matchLabels: {app: $app}}, topologyKey: $key}]};
+        {apiVersion: "v1", kind: "List", items: [app("w\(range(40))"; 1; "1m"), ('"$1"')]}' | file many.yaml
+}
+
+# fits_on CODE N ITEMS: among many workloads, these need N nodes. Each zone gets as many.
+fits_on() {
+    among_many "$3"
+    sized "$1" ".nodes_needed.fit == $2" "$tmp/many.yaml" -f "$dump" --service w0
+}
+
+@test "rules and devices count among more workloads than a design can hold" {
+    local node='"kubernetes.io/hostname"' zone='"topology.kubernetes.io/zone"' five='app("x"; 5; "1m")'
+
+    objects 'node("a1", "b1", "c1") | .status.allocatable["nvidia.com/gpu"] = "1"'
+    fits_on 0 3 "$five"
+    fits_on 3 6 "$five | pod.affinity.podAntiAffinity = rule(\"x\"; $node)"
+    fits_on 3 6 "$five | pod.containers[0].ports = [{containerPort: 80, hostPort: 80}]"
+    fits_on 3 6 "$five | pod.containers[0].ports = [{containerPort: 80}] | pod.hostNetwork = true"
+    fits_on 3 6 "$five | pod.containers[0].resources.limits[\"nvidia.com/gpu\"] = 1"
+    fits_on 3 null "$five | pod.affinity.podAntiAffinity = rule(\"x\"; $zone)"
+    fits_on 3 null "$five | pod.nodeSelector.disk = \"ssd\""
+    # 12 CPUs need two nodes in zone b.
+    fits_on 3 6 "app(\"x\", \"y\"; 15; \"400m\") | pod.nodeSelector[$zone] = \"b\""
+    # The pod of w39 must be placed too, or x would stay Pending.
+    fits_on 0 3 "app(\"x\"; 1; \"5\") | pod.affinity.podAffinity = rule(\"w39\"; $node)"
+
+    among_many 'range(40) as $i | app("x\($i)"; 1; "1m") | pod.containers[0].resources.limits["nvidia.com/gpu"] = 1'
+    nines fleet "$tmp/many.yaml" -f "$dump"
+    expect_code 2
+    err_has "too many large or constrained pods"
+}
+
+@test "a load that exceeds today's nodes counts among more workloads than a design can hold" {
+    objects 'node("a1", "b1", "c1")'
+    fits_on 3 6 'app("x"; 100; "400m")' # 40 CPUs
+    # 28 CPUs fit on the nine assumed nodes of 4, but not on the six of two zones.
+    among_many 'app("x"; 140; "200m")'
+    sized 3 '.nodes_needed.fit == 9 and (.reserves.zone_loss | not)' "$tmp/many.yaml" --service w0 --tenants 1
+}
+
 @test "a what-if lists the Pending pods in the order of the input" {
     objects '(("a2", "a1") as $n | node($n), (1 | pod("z", "a"; $n; "3")))'
     answers 3 '[.pods[].pod[:6]] == ["shop/z", "shop/a"]' place "$dump" --set host.whatIf.nodes=1 --headroom

@@ -5,7 +5,8 @@
  *
  * The default host is only an assumption, and the user's cluster surely holds the
  * user's pods. So their load fills at most half of the room on the default host. On a
- * real host, a workload that does not fit even alone is no load.
+ * real host, a workload that does not fit even alone is no load. Neither rule holds in
+ * a question about capacity, where every pod counts.
  *
  * With Pods in the input, a node has the average load of the nodes that are alike for
  * the kept parts, without the pods of these. It keeps room for those that run on it
@@ -129,7 +130,7 @@ bool ha_app_is_load(struct ha_app *app, const struct ha_app_part *part)
             n_left -= floor(fmin(room.of[0] / cpu, room.of[1] / memory));
         }
     }
-    return n_left <= 0;
+    return n_left <= 0 || app->request->is_about_capacity;
 }
 
 /* Adds pods that are not simulated to the load. Those of DaemonSets stay on their node.
@@ -230,22 +231,60 @@ bool ha_app_is_crowded(struct ha_app *app)
             s.others + l.largest_pod > USABLE);
 }
 
-/* Load is a sum, and a sum fills gaps that a large pod cannot. The pods that take over
- * half of a node come first, then those that take over a quarter, and so on. */
-void ha_app_keep_large(struct ha_app *app)
+/* Does the load exceed a node that the part may use? The excess would be lost. */
+static bool overflows(struct ha_app *app, const struct loads *l,
+                      const struct ha_app_part *part)
+{
+    const bool *may = ha_app_usable_nodes(app, spec_of(part));
+
+    for (uint32_t i = 0; i < app->design->host.n_nodes; i++) {
+        for (int k = 0; k < N_RESOURCES && may[i]; k++) {
+            if (l->others[i].of[k] > l->room[i].of[k]) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* The share of a node that one of the part's pods takes. Its rules count as a size. */
+static double demand_of(struct ha_app *app, const struct loads *l,
+                        const struct ha_app_part *part)
+{
+    if (part->is_kept || part->workload.is_daemonset || part->workload.replicas == 0) {
+        return 0;
+    }
+    const struct ha_node_usage asked = ha_app_pod_requests(app, part);
+    const struct amounts pod = {{(double)asked.amount[0], (double)asked.amount[1], 0}};
+    const double share = divide(app, l, spec_of(part), pod, 0, l->kept);
+    const enum ha_sum_quality quality =
+        ha_sum_quality(app->in.arena, ha_yaml_at(part->object, "spec.template"),
+                       part->workload.replicas, &app->design->host);
+
+    if (quality == HA_SUM_WRONG) {
+        return 1;
+    }
+    if (quality == HA_SUM_ROUGH || overflows(app, l, part)) {
+        return fmax(share, 2.0 / SMALL_PARTS);
+    }
+    return share;
+}
+
+/* Load is a sum. It obeys no rule, and it fills gaps that a large pod cannot. The pods
+ * that take over half of a node come first, then those over a quarter, and so on. */
+void ha_app_keep_demanding(struct ha_app *app)
 {
     const struct loads l = find_loads(app);
+    double *demand = sim_arena_calloc(app->in.arena, app->n_parts, sizeof(*demand));
 
+    for (uint32_t i = 0; i < app->n_parts; i++) {
+        demand[i] = demand_of(app, &l, &app->part[i]);
+    }
     for (int per_node = 2; per_node <= SMALL_PARTS; per_node *= 2) {
         for (struct ha_app_part *p = app->part; p < app->part + app->n_parts; p++) {
-            const struct ha_node_usage asked = ha_app_pod_requests(app, p);
-            const struct amounts pod = {
-                {(double)asked.amount[0], (double)asked.amount[1], 0}};
-
-            if (!p->is_kept && !p->workload.is_daemonset &&
-                per_node * divide(app, &l, spec_of(p), pod, 0, l.kept) > 1 &&
-                !ha_app_keep_if_room(app, p) && per_node <= LARGE_PARTS) {
-                app->reading->too_large = &p->workload;
+            if (!p->is_kept && per_node * demand[p - app->part] > 1 &&
+                !ha_app_keep_with_partners(app, p) && per_node <= LARGE_PARTS) {
+                app->reading->uncounted = &p->workload;
             }
         }
     }
@@ -261,7 +300,8 @@ void ha_app_load_host(struct ha_app *app)
     const struct loads l = find_loads(app);
     const struct shares s = find_shares(host, &l);
     const double most = fmax(0, 1 - fmax(s.all - s.others, l.largest_pod)) / 2;
-    const double factor = host->is_default && s.others > most ? most / s.others : 1;
+    const bool may_shrink = host->is_default && !app->request->is_about_capacity;
+    const double factor = may_shrink && s.others > most ? most / s.others : 1;
 
     /* Even a light load counts in a question about capacity. */
     if (s.others == 0 || (s.others < LIGHT_SHARE && !host->has_usage &&

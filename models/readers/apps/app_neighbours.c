@@ -330,6 +330,20 @@ static void keep(struct ha_app_ties *t, uint32_t i)
     }
 }
 
+bool ha_app_keep_with_partners(struct ha_app *app, struct ha_app_part *part)
+{
+    struct ha_app_ties *t = ties_of(app);
+    const uint32_t i = (uint32_t)(part - app->part);
+
+    if (ha_yaml_at(t->pods[i].spec, "affinity.podAffinity" REQUIRED) == NULL) {
+        return ha_app_keep_if_room(app, part);
+    }
+    t->search++;
+    t->n_missed = 0;
+    keep(t, i);
+    return t->n_missed == 0;
+}
+
 static const char *priority_of(const struct pods *p)
 {
     return ha_yaml_text_at(p->spec, "priorityClassName");

@@ -281,6 +281,8 @@ void ha_app_choose_scope(struct ha_app *app);
 void ha_app_read_others(struct ha_app *app);
 /* Marks a part for simulation. Returns false if the design would become too large. */
 bool ha_app_keep_if_room(struct ha_app *app, struct ha_app_part *part);
+/* Likewise, but a part that must run beside other pods brings its neighbours. */
+bool ha_app_keep_with_partners(struct ha_app *app, struct ha_app_part *part);
 /* Marks the "neighbours" for simulation, which are the parts that can affect the
  * simulated ones. Returns how many neighbours had to be left out. */
 uint32_t ha_app_keep_neighbours(struct ha_app *app, bool is_crowded);
@@ -307,10 +309,10 @@ const bool *ha_app_usable_nodes(struct ha_app *app, const struct ha_yaml *spec);
 /* Is the cluster so full that, after a failure, the parts that are not simulated could
  * take the capacity that the simulated ones need? */
 bool ha_app_is_crowded(struct ha_app *app);
-/* Keeps the parts with large pods, as far as a design can hold them. */
-void ha_app_keep_large(struct ha_app *app);
+/* Keeps the parts that a sum stands for worst, as far as a design can hold them. */
+void ha_app_keep_demanding(struct ha_app *app);
 /* Does the part use capacity? It does not if its pods would not even fit on the empty
- * cluster, because they stay Pending. */
+ * cluster, because they stay Pending. A question about capacity counts them too. */
 bool ha_app_is_load(struct ha_app *app, const struct ha_app_part *part);
 /* Adds the resource requests of the parts that are not simulated to the nodes'
  * usage. */

@@ -140,7 +140,7 @@ static void keep_parts(struct ha_app *app)
     const uint32_t n_missed = ha_app_keep_neighbours(app, is_crowded);
 
     if (app->request->is_about_capacity && !app->request->pods_are_load) {
-        ha_app_keep_large(app);
+        ha_app_keep_demanding(app);
     }
     const uint32_t n_left = app->n_parts - size_of(app, true).n_parts;
 
