@@ -447,6 +447,21 @@ static int64_t memory_as(const struct ha_host_node *node,
                                   : type->bytes;
 }
 
+/* The provider whose limits and reserves a node has. Without a providerID, the pod
+ * limit of its type still shows it. */
+static const struct ha_provider *maker_of(const struct ha_host_node *node,
+                                          const struct ha_provider *provider)
+{
+    struct ha_instance_type own;
+
+    if (provider->id_scheme[0] == '\0' &&
+        ha_instance_type_find(ha_node_type(node->object), &own) && own.pods > 0 &&
+        own.pods == ha_host_node_amounts(node, "allocatable").amount[2]) {
+        return ha_provider_find(own.provider);
+    }
+    return provider;
+}
+
 /* The pod limit that a node would have if it were of `type`. A limit that differs from
  * its own type's was configured, and stays. */
 static int64_t pods_as(const struct ha_host_node *node,
@@ -493,10 +508,11 @@ static void set_size(struct sim_arena *arena, struct ha_host_node *node,
                      const struct ha_provider *provider,
                      const struct ha_instance_type *type)
 {
+    const struct ha_provider *maker = maker_of(node, provider);
     const struct ha_node_usage size = {
-        {type->mcpu, memory_as(node, type), pods_as(node, provider, type)}};
+        {type->mcpu, memory_as(node, type), pods_as(node, maker, type)}};
 
-    set_capacity(arena, node, provider, size);
+    set_capacity(arena, node, maker, size);
     if (type->provider != NULL) {
         set_gpus(arena, node, type->gpus);
     }

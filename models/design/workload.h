@@ -55,11 +55,12 @@ struct ha_workload_keys {
 
 /* What the probes of a pod decide, beyond the delays of its Ready condition. */
 struct ha_probes {
-    bool is_absent;   /* no readiness or startup probe: it runs, it is Ready */
-    bool knows_start; /* the user has given the start time of the program */
-    bool opens_alone; /* its port is known to open without its peers */
-    bool needs_peers; /* any readiness probe, even of a port, would need a quorum */
-    double first_s;   /* container start -> first probe */
+    bool is_absent;       /* no readiness or startup probe: it runs, it is Ready */
+    bool knows_start;     /* the user has given the start time of the program */
+    bool opens_alone;     /* its port is known to open without its peers */
+    bool may_stay_closed; /* a healthy pod may not open its port at all */
+    bool needs_peers;     /* any readiness probe, even of a port, would need a quorum */
+    double first_s;       /* container start -> first probe */
     struct ha_delay_range kill; /* container start -> killed, unless it has started */
     uint32_t container;         /* index of the container that is killed first */
 };

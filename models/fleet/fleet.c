@@ -158,8 +158,10 @@ static int refuse_copies(const struct ha_design *design, struct sim_err *err)
     return code;
 }
 
-static int refuse_uncounted(const struct ha_workload *w, struct sim_err *err)
+static int refuse_uncounted(const struct ha_design *design, struct sim_err *err)
 {
+    const struct ha_workload *w = design->reading->uncounted;
+    const char *type = ha_yaml_text_at(design->host_values, "whatIf.nodeType");
     const int code =
         ha_origin_error(err, &w->place,
                         "this application has too many large or constrained pods to "
@@ -167,6 +169,12 @@ static int refuse_uncounted(const struct ha_workload *w, struct sim_err *err)
                         w->name);
 
     sim_err_hint(err, "give a dump instead, from: kubectl get nodes,pods -A -o json");
+    if (type[0] != '\0') {
+        sim_err_hint(err,
+                     "leave out the node type %.40s, or give a dump: kubectl get "
+                     "nodes,pods -A -o json",
+                     type);
+    }
     return code;
 }
 
@@ -177,7 +185,7 @@ static int open_kind(struct ha_fleet *f, const struct ha_design *design,
         return refuse_copies(design, err);
     }
     if (is_partial(design) && design->reading->uncounted != NULL) {
-        return refuse_uncounted(design->reading->uncounted, err);
+        return refuse_uncounted(design, err);
     }
     const struct ha_sched_options options = {design->host.k8s_minor, false};
     struct ha_fleet_kind *kind = &f->kind[f->n_kinds++];

@@ -16,7 +16,8 @@
  *   - a key that only recent versions of an operator have;
  *   - fewer pods of a store, unless an operator moves their data first;
  *   - a first readiness probe for members that start or find each other only if they
- *     are Ready. Kafka opens its port only with a quorum, so it would never start; or
+ *     are Ready. Kafka opens its port only with a quorum, so it would never start;
+ *   - such a probe for a product that may keep its port closed while it is unused; or
  *   - a rollout of pods that keep their data on no volume.
  *
  * Any other rollout is no risk, even that of a single pod: each release does the same.
@@ -95,17 +96,19 @@ static bool rolls_out(const struct ha_design *design, const struct ha_workload *
            (w == design->vcluster.cp && !ha_is_object_key(setting));
 }
 
-static bool may_lock_out(const struct ha_design *design, const struct ha_workload *w,
-                         const char *setting)
+static bool adds_first_probe(const struct ha_workload *w, const char *setting)
 {
     const char *rest = ha_setting_below(setting, w->keys.scheduling);
     const char *of_container = rest != NULL ? strchr(rest, ']') : NULL;
 
-    return w->probes.is_absent && !w->probes.opens_alone &&
-           (w->is_ordered_ready || w->hides_unready) && w->is_statefulset &&
-           w->replicas > 1 && of_container != NULL &&
-           ha_setting_below(of_container, "].readinessProbe") != NULL &&
-           has_members(design, w);
+    return w->probes.is_absent && of_container != NULL &&
+           ha_setting_below(of_container, "].readinessProbe") != NULL;
+}
+
+static bool may_lock_out(const struct ha_design *design, const struct ha_workload *w)
+{
+    return !w->probes.opens_alone && (w->is_ordered_ready || w->hides_unready) &&
+           w->is_statefulset && w->replicas > 1 && has_members(design, w);
 }
 
 static const char *of_workload(struct sim_arena *arena, const struct ha_design *design,
@@ -129,7 +132,12 @@ static const char *of_workload(struct sim_arena *arena, const struct ha_design *
         return TEXT("the operator of %s refuses or drops this key before version %s",
                     w->title, ha_yaml_text_at(recent, "since"));
     }
-    if (may_lock_out(design, w, setting)) {
+    if (adds_first_probe(w, setting) && w->probes.may_stay_closed) {
+        return TEXT("%s may open its port only once it is configured, and until then "
+                    "no pod would become Ready",
+                    w->title);
+    }
+    if (adds_first_probe(w, setting) && may_lock_out(design, w)) {
         return TEXT("if the port of %s opens only with its peers, no pod would become "
                     "Ready after all have stopped. First set podManagementPolicy: "
                     "Parallel, and publishNotReadyAddresses in its headless Service",

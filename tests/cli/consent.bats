@@ -34,6 +34,15 @@ END
     [[ $output == "{'applied"*"': 1}" ]]
 }
 
+@test "a first probe for Dex, which Argo CD may not start, waits for --step" {
+    { app web; app dex | sed 's,nginx,dexidp/dex,; s/replicas: 6/replicas: 1/'; } |
+        sed 's/readinessProbe: {tcpSocket: {port: 80}}, //' | file app.yaml
+    nines lint "$t/app.yaml" --no-price --rules no-readiness-probe --write
+    [ "$(grep -c readinessProbe "$t/app.yaml")" = 1 ]
+    nines lint "$t/app.yaml" --service dex --write --step no-readiness-probe:dex
+    [ "$(grep -c readinessProbe "$t/app.yaml")" = 2 ]
+}
+
 @test "on assumed nodes both spreads are preferences, until one --step hardens them" {
     app web | file app.yaml
     nines lint "$t/app.yaml" --no-price --write --strict

@@ -456,6 +456,47 @@ fits_on() {
     sized 3 '.nodes_needed.fit == 9 and (.reserves.zone_loss | not)' "$tmp/many.yaml" --service w0 --tenants 1
 }
 
+@test "the refusal of a small node type names it" {
+    objects 'node("a1", "b1", "c1")'
+    among_many 'app("x\(range(40))"; 1; "600m")'
+    nines fleet "$tmp/many.yaml" -f "$dump" --node-sizes m5.4xlarge,m5.large
+    expect_code 2
+    err_has "leave out the node type m5.large"
+}
+
+@test "a LimitRange gives its default requests to the containers of its namespace that have none" {
+    local row
+
+    objects 'node("a1", "b1", "c1")'
+    { requesting Deployment bare 1 | sed 's/requests: {cpu: 1}//'; requesting Deployment own 1; } |
+        sed 's/metadata: {name:/metadata: {namespace: shop, name:/' | file two.yaml
+    for row in '3 shop Container defaultRequest: {cpu: 2}, default: {cpu: 3}' \
+        '4 shop Container default: {cpu: 3}, max: {cpu: 4}' '5 shop Container max: {cpu: 4}, min: {cpu: 1}' \
+        '2 shop Container min: {cpu: 1}' '1 shop Pod max: {cpu: 4}' '1 other Container max: {cpu: 4}'; do
+        read -r cpus space type amounts <<<"$row"
+        file range.yaml <<<"{apiVersion: v1, kind: LimitRange, metadata: {name: r, namespace: $space},
+            spec: {limits: [{type: $type, $amounts}]}}"
+        sized 0 ".pools[0].resources.cpu.requested == $cpus" "$tmp/two.yaml" -f "$tmp/range.yaml" -f "$dump"
+    done
+    # Such pods are large among many workloads too.
+    fits_on 3 6 '(app("x"; 5; "1") | del(pod.containers[0].resources)), {apiVersion: "v1", kind: "LimitRange",
+        metadata: {name: "r"}, spec: {limits: [{type: "Container", default: {cpu: 5}}]}}'
+}
+
+@test "the first screen says that an application's ResourceQuota is not checked" {
+    file quota.yaml <<<'{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: shop}, spec: {hard: {pods: 5}}}'
+    nines fleet "$tmp/web.yaml" -f "$tmp/quota.yaml" -f "$tmp/host.yaml" --tenants 1
+    out_has "ResourceQuota is not checked"
+}
+
+@test "another node type brings its pod limit also to Nodes without a providerID" {
+    objects 'node("a1", "b1", "c1") | del(.spec.providerID) | .status.allocatable.pods = "58"'
+    requesting Deployment tiny 1m | sed 's/spec: {selector/spec: {replicas: 100, selector/' | file tiny.yaml
+    # An m5.large holds 29 pods, so three do not hold 100.
+    nines fleet "$tmp/tiny.yaml" -f "$dump" --node-sizes m5.large -o json
+    jq -e '.sizes[0].node_sizes[0].nodes_needed.fit == 6' "$tmp/out"
+}
+
 @test "a what-if lists the Pending pods in the order of the input" {
     objects '(("a2", "a1") as $n | node($n), (1 | pod("z", "a"; $n; "3")))'
     answers 3 '[.pods[].pod[:6]] == ["shop/z", "shop/a"]' place "$dump" --set host.whatIf.nodes=1 --headroom

@@ -247,11 +247,50 @@ static void pin(struct ha_app *app, struct ha_yaml *spec, const char *name)
     ha_tree_set_text(arena, spec, "nodeName", "");
 }
 
+/* The part's pod spec with the default requests of its namespace's LimitRanges. The API
+ * server takes each from the first of these keys that has it (k8s
+ * pkg/apis/core/v1/defaults.go, SetDefaults_LimitRangeItem). */
+static const struct ha_yaml *admitted_spec(const struct ha_app *app,
+                                           const struct ha_app_part *part)
+{
+    static const char *const keys[] = {"defaultRequest", "default", "max", "min"};
+    struct sim_arena *arena = app->in.arena;
+    const struct ha_yaml *written = ha_yaml_at(part->object, "spec.template.spec");
+    struct ha_hits hits =
+        ha_index_find(&app->objects.index, ha_app_space(part->object), "LimitRange");
+
+    /* Assumed nodes are sized for the written requests, unless nines counts them. */
+    if (hits.n == 0 || written == NULL || written->kind != HA_YAML_MAP ||
+        (app->design->host.is_default && !app->request->is_about_capacity)) {
+        return written;
+    }
+    struct ha_yaml *spec = ha_yaml_share_map(arena, written);
+
+    while (ha_hits_next(&hits)) {
+        const struct ha_yaml *limits =
+            ha_yaml_at(app->objects.list->item[hits.at], "spec.limits");
+
+        for (uint32_t i = 0; i < ha_yaml_count(limits); i++) {
+            if (strcmp(ha_yaml_text_at(limits->item[i], "type"), "Container") != 0) {
+                continue;
+            }
+            for (size_t k = 0; k < sizeof(keys) / sizeof(*keys); k++) {
+                struct ha_yaml *range = ha_yaml_new_map(arena);
+
+                ha_tree_set_tree(arena, range, "defaultRequest",
+                                 ha_yaml_get(limits->item[i], keys[k]));
+                ha_pod_set_default_resources(arena, spec, range);
+            }
+        }
+    }
+    return spec;
+}
+
 struct ha_node_usage ha_app_pod_requests(const struct ha_app *app,
                                          const struct ha_app_part *part)
 {
     struct ha_own_pods own = ha_own_pods_of(app->design->pods, part->object, "", NULL);
-    const struct ha_yaml *spec = ha_yaml_at(part->object, "spec.template.spec");
+    const struct ha_yaml *spec = admitted_spec(app, part);
     struct ha_node_usage most = {{0, 0, 1}};
 
     while (spec != NULL) {
@@ -265,7 +304,7 @@ struct ha_node_usage ha_app_pod_requests(const struct ha_app *app,
     return most;
 }
 
-/* What running Pods request beyond their template becomes overhead, so that the
+/* What admitted pods request beyond their template becomes overhead, so that the
  * containers stay as they were written. */
 static void request_as_running(struct ha_app *app, const struct ha_app_part *part,
                                struct ha_yaml *spec)
@@ -284,8 +323,8 @@ static void request_as_running(struct ha_app *app, const struct ha_app_part *par
         ha_tree_set_plain(arena, overhead, "memory",
                           sim_arena_printf(arena, "%lld", bytes));
         ha_design_note_as(app->design, HA_ASSUMED,
-                          "the running Pods of %.60s request more than its template, "
-                          "so their requests count",
+                          "the pods of %.60s request more than its template, as its "
+                          "running Pods or a LimitRange show",
                           part->workload.name);
     }
 }

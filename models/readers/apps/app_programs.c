@@ -484,6 +484,8 @@ void ha_app_add_programs(struct ha_app *app, struct ha_app_part *part)
         ha_app_describe_copies(app, part, &program);
     }
     part->workload.probes.opens_alone = (part->traits & HA_PRODUCT_OPENS_ALONE) != 0;
+    part->workload.probes.may_stay_closed =
+        (part->traits & HA_PRODUCT_MAY_STAY_CLOSED) != 0;
     /* etcd opens its port without a quorum. Others, such as Galera, may not. */
     part->workload.probes.needs_peers = program.probe == HA_PROBE_QUORUM &&
                                         (part->product->flags & HA_PRODUCT_ETCD) == 0;

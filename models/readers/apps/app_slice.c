@@ -16,7 +16,6 @@
 #include <string.h>
 
 #include "models/design/fingerprint.h"
-#include "models/design/pod_resources.h"
 #include "models/readers/apps/app_accounts.h"
 #include "models/readers/apps/app_idle.h"
 #include "models/readers/apps/operators.h"
@@ -27,7 +26,7 @@
     "Product|PriorityClass|IngressClass|GatewayClass|Namespace|BGPAdvertisement|"      \
     "L2Advertisement|MutatingWebhookConfiguration|ValidatingWebhookConfiguration"
 /* Those of the namespace are taken. */
-#define NEAR_KINDS "BackendConfig|Gateway|KafkaTopic"
+#define NEAR_KINDS "BackendConfig|Gateway|KafkaTopic|LimitRange"
 #define NAMING_KEYS                                                                    \
     "name|secretName|claimName|volumeName|serviceName|host|service|deployment"
 #define NODE_PARTS 4    /* small loads are rounded to this part of a node */
@@ -233,12 +232,10 @@ static void sum_loads(struct ha_slicer *s)
                                                      host->n_nodes + host->n_spares)};
         const double n =
             ha_app_is_load(app, &app->part[i]) ? app->part[i].workload.replicas : 0;
+        const struct ha_node_usage pod = ha_app_pod_requests(app, &app->part[i]);
 
-        s->own[i] =
-            (struct ha_slice_load){spec,
-                                   {n * (double)ha_pod_request(spec, "cpu", 0),
-                                    n * (double)ha_pod_request(spec, "memory", 0), n},
-                                   stays};
+        s->own[i] = (struct ha_slice_load){
+            spec, {n * (double)pod.amount[0], n * (double)pod.amount[1], n}, stays};
         s->load_of[i] = ha_intern(&kinds, key, sizeof(key));
         s->load[s->load_of[i]].spec = spec;
         s->load[s->load_of[i]].stays = stays;

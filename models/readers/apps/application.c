@@ -156,6 +156,11 @@ static void note_reading(struct ha_app *app)
         return;
     }
     ha_app_note_skipped(design, &app->objects);
+    if (app->request->is_about_capacity &&
+        ha_index_find(&app->objects.index, "", "ResourceQuota").n > 0) {
+        ha_design_warn(design, "the ResourceQuota is not checked, and may refuse pods "
+                               "that fit on the nodes");
+    }
     if (app->is_inside) {
         ha_design_note_as(design, HA_LEFT_OUT,
                           "the application runs inside the vCluster (--service %.60s "

@@ -177,7 +177,7 @@ static uint32_t read_traits(struct ha_reader *in, const struct ha_yaml *file)
         WORDS("holdsState", "singleton", "optional", "readinessNeedsPeers", "seesExit",
               "noRejoin", "needsApi", "anyPodServes", "mayBeDeployment", "standsAlone",
               "ownQuorum", "apiServer", "ownStore", "syncer", "etcdStore", "sqlStore",
-              "clusterDns", "opensAlone", "ownData", "disposableData");
+              "clusterDns", "opensAlone", "ownData", "disposableData", "mayStayClosed");
     const struct ha_yaml *list = ha_read_list(in, file, "traits");
     uint32_t flags = 0;
 

@@ -45,8 +45,9 @@ enum ha_product_flag {
     HA_PRODUCT_DNS = 1 << 16,
     /* A member opens its port even while the other members are unreachable. */
     HA_PRODUCT_OPENS_ALONE = 1 << 17,
-    HA_PRODUCT_OWN_DATA = 1 << 18,  /* each pod collects data, even without a mount */
-    HA_PRODUCT_DISPOSABLE = 1 << 19 /* a new pod needs nothing from the old one */
+    HA_PRODUCT_OWN_DATA = 1 << 18,   /* each pod collects data, even without a mount */
+    HA_PRODUCT_DISPOSABLE = 1 << 19, /* a new pod needs nothing from the old one */
+    HA_PRODUCT_MAY_STAY_CLOSED = 1 << 20 /* it opens no port until it is configured */
 };
 
 /* A condition on a workload's settings. The texts are marks (app_settings.h), and a
