@@ -281,6 +281,7 @@ static int study_variant(struct cli_capacity *q, struct ha_fleet_variant *v,
         /* Several designs may have another ratio in their last size. */
         wish.known[1] = request->n_targets == 1 ? &v->c[v->n - 1].capacity : NULL;
         wish.sizes = flags->is_range ? &flags->sizes : NULL;
+        wish.has_no_chart = q->has_no_chart;
         rc = ha_growth_study(growth, q->arena, request, wish, err);
         v->growth = rc != 0 || cli_is_stopped() ? NULL : growth;
     }

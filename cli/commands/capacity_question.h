@@ -18,6 +18,7 @@ struct cli_capacity {
     struct cli_list vary;
     const char *replicas; /* "3,5,7", or NULL */
     bool wants_growth;    /* The loads around a single one are studied too. */
+    bool has_no_chart;    /* Nothing will be drawn of the answer. */
     bool simulates;       /* One tenant of each design is simulated among the others. */
     struct sim_study study;
 

@@ -162,6 +162,7 @@ static int study(struct asked *a, struct ha_comparison *c, struct cli_capacity *
     q->is_plain = a->is_plain;
     q->simulates = needs_simulation(a);
     q->wants_growth = q->simulates && a->charts != NULL; /* the JSON then has it */
+    q->has_no_chart = a->charts == NULL;
 
     int rc = cli_capacity_load(q, err);
 

@@ -7,6 +7,10 @@
 
 #define GROWTH_POINTS 7
 
+/* By an unlucky placement, a load this close to a larger one may need more nodes. */
+#define CLOSE_FRAC    0.05
+#define CLOSE_TENANTS 10
+
 double ha_growth_after(uint32_t n, double monthly_frac, uint32_t months)
 {
     return round(n * pow(1 + monthly_frac, months));
@@ -153,6 +157,17 @@ static void list_points(struct ha_growth *g, uint32_t fewest)
     }
 }
 
+/* Of another node type, an answer without charts shows only the first load and the
+ * last, which the caller has studied. A load between them matters if it may raise the
+ * last count. With several pools each load may, because no pool shrinks again. */
+static bool is_unused(const struct ha_growth *g, uint32_t i)
+{
+    const double gap = (double)g->wish.to - g->point[i].n_tenants;
+
+    return g->wish.has_no_chart && g->point->pools->n == 1 &&
+           (gap == 0 || gap > fmax(CLOSE_FRAC * g->wish.to, CLOSE_TENANTS));
+}
+
 static int search_line(const struct grower *w, const char *type,
                        struct ha_capacity *out)
 {
@@ -162,7 +177,8 @@ static int search_line(const struct grower *w, const char *type,
     int rc = 0;
 
     for (uint32_t i = 0; i < w->g->n_points && rc == 0; i++) {
-        if (i > 0 && point[i].n_tenants == point[i - 1].n_tenants) {
+        if (i > 0 && (point[i].n_tenants == point[i - 1].n_tenants ||
+                      (type != NULL && is_unused(w->g, i)))) {
             out[i] = out[i - 1];
         } else {
             q.before = i > 0 && i != w->g->asked ? &out[i - 1] : NULL;

@@ -196,6 +196,7 @@ struct ha_growth_wish {
     double monthly_frac; /* the growth in each month, such as 0.08; or 0 */
     const struct ha_node_sizes *sizes;  /* node types to compare; or NULL */
     const struct ha_capacity *known[2]; /* answers that need no new search; or NULL */
+    bool has_no_chart; /* A point of another type may then repeat the one before. */
 };
 
 /* The answers for a series of rising loads, which are called points. */

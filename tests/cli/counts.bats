@@ -456,6 +456,15 @@ fits_on() {
     sized 3 '.nodes_needed.fit == 9 and (.reserves.zone_loss | not)' "$tmp/many.yaml" --service w0 --tenants 1
 }
 
+@test "node types for a growing fleet get the same counts with and without charts" {
+    local asked=(fleet "$tmp/tenant.yaml" -f "$tmp/host.yaml" --tenants 10 --growth 10%/month --node-sizes m5.xlarge)
+
+    nines "${asked[@]}"
+    rows=$(grep -A2 'NODES NOW' <<<"$out")
+    nines "${asked[@]}" --charts "$tmp/charts"
+    [ "$(grep -A2 'NODES NOW' <<<"$out")" = "$rows" ]
+}
+
 @test "the refusal of a small node type names it" {
     objects 'node("a1", "b1", "c1")'
     among_many 'app("x\(range(40))"; 1; "600m")'
