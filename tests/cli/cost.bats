@@ -84,7 +84,7 @@ EOF
     mark_long
     rooms '[{zone: colo, price: 900/month}]'
     nines compare -f "$rooms" --vary zones=2,3 --years 2 -o json
-    [ "$(jq -c '[.designs[].design.cost_usd_per_month | .sites, .host]' \
+    [ "$(jq -c '[.designs[].design.cost_usd_per_month | .sites, .host | . * 1]' \
         "$BATS_TEST_TMPDIR/out")" = "[0,750,900,1650]" ]
     out_has 'the site \"colo\" has no effect'
     nines run -f "$rooms" --years 2 -v
