@@ -168,8 +168,10 @@ static int refuse_uncounted(const struct ha_design *design, struct sim_err *err)
                         "count its nodes; those of %.60s would be left out",
                         w->name);
 
-    sim_err_hint(err, "give a dump instead, from: kubectl get nodes,pods -A -o json");
-    if (type[0] != '\0') {
+    if (type[0] == '\0') {
+        sim_err_hint(err,
+                     "give a dump instead, from: kubectl get nodes,pods -A -o json");
+    } else {
         sim_err_hint(err,
                      "leave out the node type %.40s, or give a dump: kubectl get "
                      "nodes,pods -A -o json",

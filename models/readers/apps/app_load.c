@@ -120,7 +120,8 @@ bool ha_app_is_load(struct ha_app *app, const struct ha_app_part *part)
     const struct ha_yaml *spec = spec_of(part);
     const double cpu = fmax((double)ha_pod_request(spec, "cpu", 0), 1);
     const double memory = fmax((double)ha_pod_request(spec, "memory", 0), 1);
-    double n_left = host->is_default ? 0 : part->workload.replicas;
+    const bool all_count = host->is_default || app->request->is_about_capacity;
+    double n_left = all_count ? 0 : part->workload.replicas;
     const bool *may = ha_app_usable_nodes(app, spec);
 
     for (uint32_t i = 0; i < host->n_nodes && n_left > 0; i++) {
@@ -130,7 +131,7 @@ bool ha_app_is_load(struct ha_app *app, const struct ha_app_part *part)
             n_left -= floor(fmin(room.of[0] / cpu, room.of[1] / memory));
         }
     }
-    return n_left <= 0 || app->request->is_about_capacity;
+    return n_left <= 0;
 }
 
 /* Adds pods that are not simulated to the load. Those of DaemonSets stay on their node.

@@ -328,8 +328,8 @@ void ha_app_read_replicas(struct ha_app *app, struct ha_app_part *part);
 /* Fills the rest of part->workload, such as its pod template and its volume. */
 void ha_app_read_pods(struct ha_app *app, struct ha_app_part *part);
 
-/* Returns what one pod requests: the larger of the template's requests and those of the
- * running Pods. Admission may have added a sidecar or a LimitRange's defaults. */
+/* Returns what one pod requests: the larger of the template's requests, with the
+ * defaults of a LimitRange, and those of the running Pods, which may have a sidecar. */
 struct ha_node_usage ha_app_pod_requests(const struct ha_app *app,
                                          const struct ha_app_part *part);
 

@@ -247,13 +247,29 @@ static void pin(struct ha_app *app, struct ha_yaml *spec, const char *name)
     ha_tree_set_text(arena, spec, "nodeName", "");
 }
 
-/* The part's pod spec with the default requests of its namespace's LimitRanges. The API
- * server takes each from the first of these keys that has it (k8s
- * pkg/apis/core/v1/defaults.go, SetDefaults_LimitRangeItem). */
+/* The API server takes each default request from the first of these keys that has it
+ * (k8s pkg/apis/core/v1/defaults.go, SetDefaults_LimitRangeItem). */
+static void add_default_requests(struct sim_arena *arena, struct ha_yaml *spec,
+                                 const struct ha_yaml *limit)
+{
+    static const char *const keys[] = {"defaultRequest", "default", "max", "min"};
+
+    for (size_t k = 0; k < sizeof(keys) / sizeof(*keys); k++) {
+        const struct ha_yaml *amounts = ha_yaml_get(limit, keys[k]);
+
+        if (amounts != NULL) {
+            struct ha_yaml *range = ha_yaml_new_map(arena);
+
+            ha_tree_set_tree(arena, range, "defaultRequest", amounts);
+            ha_pod_set_default_resources(arena, spec, range);
+        }
+    }
+}
+
+/* The part's pod spec with the default requests of its namespace's LimitRanges. */
 static const struct ha_yaml *admitted_spec(const struct ha_app *app,
                                            const struct ha_app_part *part)
 {
-    static const char *const keys[] = {"defaultRequest", "default", "max", "min"};
     struct sim_arena *arena = app->in.arena;
     const struct ha_yaml *written = ha_yaml_at(part->object, "spec.template.spec");
     struct ha_hits hits =
@@ -271,15 +287,8 @@ static const struct ha_yaml *admitted_spec(const struct ha_app *app,
             ha_yaml_at(app->objects.list->item[hits.at], "spec.limits");
 
         for (uint32_t i = 0; i < ha_yaml_count(limits); i++) {
-            if (strcmp(ha_yaml_text_at(limits->item[i], "type"), "Container") != 0) {
-                continue;
-            }
-            for (size_t k = 0; k < sizeof(keys) / sizeof(*keys); k++) {
-                struct ha_yaml *range = ha_yaml_new_map(arena);
-
-                ha_tree_set_tree(arena, range, "defaultRequest",
-                                 ha_yaml_get(limits->item[i], keys[k]));
-                ha_pod_set_default_resources(arena, spec, range);
+            if (strcmp(ha_yaml_text_at(limits->item[i], "type"), "Container") == 0) {
+                add_default_requests(arena, spec, limits->item[i]);
             }
         }
     }

@@ -111,6 +111,24 @@ void ha_app_keep_for_slice(struct ha_app *app, bool has_neighbours, int *is_crow
     }
 }
 
+static void note_left_out(struct ha_app *app, uint32_t n_left)
+{
+    const char *text = sim_arena_printf(
+        app->in.arena,
+        "%.60s does not need %u of the %u workloads, which count only as load on "
+        "the nodes",
+        app->judged->name, n_left, app->n_parts);
+
+    if (app->request->is_whole) {
+        app->reading->is_partial = app->design->pods == NULL;
+        ha_design_warn(
+            app->design,
+            "%s, as if their pods were small; --service chooses another service", text);
+    } else {
+        ha_design_note_as(app->design, HA_LEFT_OUT, "%s", text);
+    }
+}
+
 static void keep_parts(struct ha_app *app)
 {
     const bool all_fit = fits(size_of(app, false));
@@ -148,21 +166,7 @@ static void keep_parts(struct ha_app *app)
         p->workload.is_unpriced = !all_fit && !p->is_needed && p != app->varied;
     }
     if (n_left > 0) {
-        const char *text = sim_arena_printf(
-            app->in.arena,
-            "%.60s does not need %u of the %u workloads, which count only as load on "
-            "the nodes",
-            app->judged->name, n_left, app->n_parts);
-
-        if (app->request->is_whole) {
-            app->reading->is_partial = app->design->pods == NULL;
-            ha_design_warn(
-                app->design,
-                "%s, as if their pods were small; --service chooses another service",
-                text);
-        } else {
-            ha_design_note_as(app->design, HA_LEFT_OUT, "%s", text);
-        }
+        note_left_out(app, n_left);
         ha_app_load_host(app);
     }
     if (n_missed > 0) {
