@@ -251,7 +251,7 @@ enum ha_sum_quality ha_sum_quality(struct sim_arena *arena, const struct ha_yaml
         return HA_SUM_WRONG;
     }
     if (p.device != NULL || p.peers.has_host_port ||
-        strcmp(ha_yaml_text_at(spec, "hostNetwork"), "true") == 0 ||
+        ha_is_true_at(spec, "hostNetwork") ||
         ha_yaml_count(ha_yaml_at(spec, "affinity.podAffinity." REQUIRED)) > 0) {
         return HA_SUM_WRONG;
     }

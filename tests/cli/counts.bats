@@ -434,6 +434,8 @@ fits_on() {
     fits_on 3 6 "$five | pod.affinity.podAntiAffinity = rule(\"x\"; $node)"
     fits_on 3 6 "$five | pod.containers[0].ports = [{containerPort: 80, hostPort: 80}]"
     fits_on 3 6 "$five | pod.containers[0].ports = [{containerPort: 80}] | pod.hostNetwork = true"
+    sed -i 's/: true/: True/' "$tmp/many.yaml"
+    sized 3 '.nodes_needed.fit == 6' "$tmp/many.yaml" -f "$dump" --service w0
     fits_on 3 6 "$five | pod.containers[0].resources.limits[\"nvidia.com/gpu\"] = 1"
     fits_on 3 null "$five | pod.affinity.podAntiAffinity = rule(\"x\"; $zone)"
     fits_on 3 null "$five | pod.nodeSelector.disk = \"ssd\""

@@ -184,7 +184,7 @@ static void add_placement(struct ha_app_ties *t, uint32_t part)
 {
     const struct ha_yaml *spec = t->pods[part].spec;
     const struct ha_yaml *containers = ha_yaml_get(spec, "containers");
-    const bool is_on_host = strcmp(ha_yaml_text_at(spec, "hostNetwork"), "true") == 0;
+    const bool is_on_host = ha_is_true_at(spec, "hostNetwork");
 
     add_rules(t, part, "affinity.podAntiAffinity" REQUIRED, true);
     add_rules(t, part, "affinity.podAntiAffinity" PREFERRED, true);
