@@ -95,7 +95,7 @@ help: ## list the targets
 # ---- dependencies -----------------------------------------------------------
 DEB_BUILD := gcc make libc6-dev libgsl-dev libyaml-dev libjansson-dev librandom123-dev \
              libsuitesparse-dev libsqlite3-dev libutf8proc-dev
-DEB_RUN   := gnuplot-nox fonts-dejavu-core
+DEB_RUN   := gnuplot-nox fonts-dejavu-core fonts-liberation
 DEB_TEST  := libcriterion-dev bats jq python3-jsonschema python3-yaml shellcheck git \
              groff-base chromium poppler-utils openmpi-bin iproute2
 DEB_CHECK := clang clang-format clang-tidy cppcheck libclang-rt-14-dev flake8 mypy
