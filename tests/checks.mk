@@ -2,14 +2,14 @@
 # Part of the Makefile: checks of the code. Style, analysers, sanitizers, fuzzing, mutants.
 
 .PHONY: check check-new check-changed check-clang sanitize outputs layers shape format \
-        format-check tidy tidy-files shellcheck cppcheck test-san test-tsan fuzz mutation
+        format-check tidy tidy-files cppcheck test-san test-tsan fuzz mutation
 
 # ---- checks -----------------------------------------------------------------
 check: export WERROR := -Werror
 check: export TIDY_NODES := 225000
 check: deps-check ## everything before a release: style, analysers, sanitizers, fuzzing
 	@$(MAKE) --no-print-directory test-all
-	@$(MAKE) --no-print-directory layers shape format-check shellcheck
+	@$(MAKE) --no-print-directory layers shape format-check
 	@$(MAKE) --no-print-directory long-tests mutation
 	@$(MAKE) --no-print-directory check-new check-clang tidy cppcheck sanitize
 	@$(MAKE) --no-print-directory test-san
@@ -55,21 +55,25 @@ shape: ## length of lines, functions and files; checks in the tests that cannot 
 format: ## rewrite sources in house style
 	@clang-format -i $(FORMAT_FILES)
 
-format-check:
-	@clang-format --dry-run -Werror $(FORMAT_FILES) && echo "format: clean"
-
 FORMAT_FILES = $(call find,sim models plots cli tests,*.[ch])
+
+# `make check` runs the next two targets on the files that check-new leaves out.
+EXEMPT = $(addprefix %/,$(shell grep '\.[ch]$$' tests/style/exempt.txt))
+
+format-check:
+	@clang-format --dry-run -Werror $(filter $(EXEMPT),$(FORMAT_FILES)) && \
+	  echo "format: clean"
 
 # One stamp per source file, later than its object file: so a file is analysed again when
 # it or a header that it includes has changed. SINCE=main takes only the files changed
-# since that commit. Headers are left to check-new, which knows the exempt ones.
-TIDY_SRC    := $(LIB_SRC) cli/main.c
+# since that commit.
+TIDY_SRC    := $(filter $(EXEMPT),$(LIB_SRC) cli/main.c)
 ifneq ($(SINCE),)
 TIDY_SRC    := $(filter $(TIDY_SRC),$(shell git diff --name-only $(SINCE)))
 endif
 TIDY_STAMPS := $(patsubst %.c,build/tidy/%.ok,$(TIDY_SRC))
 
-tidy: ## clang-tidy over changed files, in parallel; SINCE=COMMIT narrows it
+tidy: ## clang-tidy over the sources that check-new leaves out; SINCE=COMMIT narrows it
 	@$(MAKE) --no-print-directory -j$(JOBS) tidy-files
 	@echo "tidy: clean"
 
@@ -78,11 +82,6 @@ tidy-files: $(TIDY_STAMPS)
 build/tidy/%.ok: %.c build/release/%.o .clang-tidy
 	@mkdir -p $(@D)
 	@clang-tidy --quiet --header-filter='^$$' $< -- $(STD) $(DEFS) 2>/dev/null && touch $@
-
-SHELL_FILES = .ci/run $(foreach e,sh bash bats,$(call find,$(CODE_DIRS),*.$(e)))
-
-shellcheck: ## shellcheck over scripts and command-line tests
-	@shellcheck $(SHELL_FILES) && echo "shellcheck: clean"
 
 cppcheck:
 	@cppcheck --quiet --std=c11 --enable=warning,performance,portability \

@@ -9,9 +9,6 @@
 #
 # C and Python files that exempt.txt names are left out. The rule needs no Git history:
 # names of C files are unique in the tree (layers.sh).
-#
-# The static analyser takes nine tenths of clang-tidy's time. ANALYSED may name a commit that
-# has passed it; a file that is unchanged since then gets only clang-tidy's other checks.
 set -u
 cd "$(dirname "$0")/../.." || exit 1
 read -ra tidy_flags <<<"${TIDY_FLAGS:?call it through make check-changed}"
@@ -39,34 +36,13 @@ for file in "$@"; do
     esac
 done
 
-# Without that commit in the history, no file counts as analysed.
-declare -A is_analysed
-if git cat-file -e "${ANALYSED:-}^{commit}" 2>/dev/null; then
-    while read -r file; do
-        is_analysed[$file]=1
-    done < <({ git ls-tree -r --name-only "$ANALYSED"
-               git diff --name-only --no-renames --diff-filter=a "$ANALYSED"; } | sort | uniq -u)
-fi
-
 # Each header is analysed as a file of its own. So a finding is printed once, and none is
 # printed for an exempt header that a new file includes.
 # shellcheck disable=SC2317 # called through check
 tidy() {
-    local analysed=()
-
-    {
-        for file; do
-            if [ -n "${is_analysed[$file]:-}" ]; then
-                analysed+=("$file")
-            else
-                echo "$file -- -x c ${tidy_flags[*]}"
-            fi
-        done
-        # Without the analyser, a third of the time would go into starting the program.
-        for ((i = 0; i < ${#analysed[@]}; i += 20)); do
-            echo "--checks=-clang-analyzer-* ${analysed[*]:i:20} -- -x c ${tidy_flags[*]}"
-        done
-    } | xargs -P "${JOBS:-1}" -L 1 clang-tidy --quiet --header-filter='^$' 2>&1 |
+    printf '%s\n' "$@" |
+        xargs -P "${JOBS:-1}" -I {} clang-tidy --quiet --header-filter='^$' {} \
+            -- -x c "${tidy_flags[@]}" 2>&1 |
         grep -vE '^[0-9]+ warnings? generated'
     return "${PIPESTATUS[1]}"
 }
