@@ -154,6 +154,26 @@ static void assume_zones(struct capi *c, int64_t n)
     }
 }
 
+/* Azure's spec.failureDomains does not list the zones. It only closes some of the
+ * region's to the control plane (cluster-api-provider-azure, AzureClusterClassSpec). */
+static void add_open_zones(struct capi *c, struct ha_yaml *zones,
+                           const struct ha_yaml *listed)
+{
+    static const char *const names[] = {"1", "2", "3"};
+
+    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+        const struct ha_yaml *zone = ha_yaml_get(listed, names[i]);
+
+        if (zone == NULL || ha_is_true_at(zone, "controlPlane")) {
+            ha_draft_add_name(&c->d, zones, names[i]);
+        }
+    }
+    if (zones->n == 0 &&
+        ha_read_fail(&c->d.in, listed, "all zones are closed to the control plane")) {
+        sim_err_hint(c->d.in.err, "write controlPlane: true for at least one");
+    }
+}
+
 /* For a host, it returns NULL unless the input names the zones. */
 static struct ha_yaml *find_zones(struct capi *c)
 {
@@ -165,10 +185,18 @@ static struct ha_yaml *find_zones(struct capi *c)
         ha_yaml_text_at(infra, "spec.network.vpc.availabilityZoneUsageLimit"));
     struct ha_yaml *zones = ha_yaml_new_list(c->d.in.arena);
     int64_t n = c->catalog != NULL ? count_region_zones(infra) : 1;
+    const bool is_azure =
+        ha_is_object_of(infra, "infrastructure." CAPI, "AzureCluster");
     uint32_t n_unknown = 0;
 
     for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]) && zones->n == 0; i++) {
-        ha_capi_add_domains(&c->d, zones, ha_yaml_at(infra, paths[i]));
+        const struct ha_yaml *listed = ha_yaml_at(infra, paths[i]);
+
+        if (!is_azure || i == 0) {
+            ha_capi_add_domains(&c->d, zones, listed);
+        } else if (!ha_yaml_is_null(listed) && n > 1) {
+            add_open_zones(c, zones, listed);
+        }
     }
     if (zones->n == 0 && ha_is_object_of(infra, "infrastructure." CAPI, "AWSCluster")) {
         n_unknown =
