@@ -184,6 +184,13 @@ static void note_workload(struct ha_notes *notes, struct sim_arena *arena,
 {
     const struct ha_node_usage asked = ha_host_tenant_workload(design);
 
+    if (design->vcluster.has_limit_range && asked.amount[2] == 0 &&
+        asked.amount[0] + asked.amount[1] > 0) { /* each pod gets its defaults */
+        ha_notes_put(notes, arena,
+                     (struct ha_note){
+                         .tag = ha_assumed(HA_DECISIVE, "%u workload pods per tenant",
+                                           ha_plain_pods_of(&asked, true).n)});
+    }
     if (asked.amount[0] + asked.amount[1] > 0) {
         ha_notes_put(
             notes, arena,

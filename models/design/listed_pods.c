@@ -212,6 +212,7 @@ static bool read_peers(struct lister *l, const struct ha_yaml *pod,
     const bool has_rules = out->is_one_per_node || out->is_one_per_zone ||
                            out->node_skew > 0 || out->zone_skew > 0;
 
+    p->storage_bytes = ha_pod_request(spec, "ephemeral-storage", 0);
     if (device != NULL && ha_pod_limit(spec, device) > 0) {
         p->device = device;
         p->n_devices = ha_pod_limit(spec, device);

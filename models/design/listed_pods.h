@@ -28,6 +28,7 @@ struct ha_other_pod {
     uint32_t rules; /* equal for pods with equal selectors and tolerations */
     const char *node_name;
     struct ha_node_usage asked; /* its requests */
+    int64_t storage_bytes;      /* its request of ephemeral storage */
     const char *device; /* its GPUs, or else another extended resource; or NULL */
     int64_t n_devices;
     int32_t node, zone; /* negative: a what-if removed it, or the pod is Pending */

@@ -270,6 +270,9 @@ static void list_dump(struct ha_fleet *f, const struct ha_host *host, amounts *b
                       amounts *rest)
 {
     const struct ha_other_pods *dump = dump_of(host);
+    /* Pods run on these nodes, so a dump that lists no disks was only shortened. */
+    const bool has_disks =
+        ha_yaml_at(host->node->object, "status.allocatable.ephemeral-storage") != NULL;
     amounts listed = {0};
     amounts all = {0};
 
@@ -296,7 +299,9 @@ static void list_dump(struct ha_fleet *f, const struct ha_host *host, amounts *b
             }
             listed[r] += part;
         }
-        *load = (struct ha_sched_load){{asked[2], asked[0], asked[1]},
+        const int64_t storage = has_disks ? asked[2] * p->storage_bytes : 0;
+
+        *load = (struct ha_sched_load){{asked[2], asked[0], asked[1], storage},
                                        0,
                                        {asked[0], asked[1]},
                                        p->device,

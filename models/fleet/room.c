@@ -136,6 +136,9 @@ struct ha_refusal ha_plain_refusal(const struct ha_sched *sched,
     const char *resource = most == HA_SCHED_OF_DEVICES ? device_words(load->device)
                                                        : ha_short_of_resource[most];
 
+    if (most == HA_SCHED_OF_VOLUMES && load->volumes == 0) {
+        resource = "ephemeral storage"; /* see ha_sched_load_lacks */
+    }
     return (struct ha_refusal){
         count[most] > 0 ? resource : HA_SHORT_OF_MATCHES, "",
         sim_arena_printf(arena, "No node has room for a pod of %s cpu and %s memory.",

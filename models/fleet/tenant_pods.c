@@ -23,6 +23,7 @@
 #include "models/design/listed_pods.h"
 #include "models/design/node_edit.h"
 #include "models/objects/object_reader.h"
+#include "models/text/units.h"
 
 #define EBS_VOLUMES     25
 #define GCE_VOLUMES     127
@@ -193,6 +194,20 @@ static void name_devices(struct sim_arena *arena, struct ha_tenant *t)
     }
 }
 
+/* The pods of a tenant's workload run in its namespace, and state no ephemeral storage.
+ * So each gets the default of the chart's LimitRange, for one container. */
+static int64_t default_storage(const struct ha_design *design)
+{
+    const struct ha_yaml *range = ha_yaml_at(design->values, "policies.limitRange");
+    const char *text =
+        ha_yaml_text(ha_yaml_at(range, "defaultRequest.ephemeral-storage"),
+                     ha_yaml_text_at(range, "default.ephemeral-storage"));
+    int64_t bytes = 0;
+
+    (void)ha_units_read_bytes(text, &bytes);
+    return design->vcluster.has_limit_range ? bytes : 0;
+}
+
 int ha_tenant_open(struct ha_tenant *t, struct sim_arena *arena,
                    const struct ha_design *design,
                    const struct ha_sched_options *options, struct sim_err *err)
@@ -204,6 +219,7 @@ int ha_tenant_open(struct ha_tenant *t, struct sim_arena *arena,
 
     t->design = design;
     t->workload = ha_plain_pods_of(&workload, true);
+    t->workload.each.amount[3] = t->workload.last.amount[3] = default_storage(design);
     ha_objects_init(&t->objects, arena);
     ha_render(arena, design, NULL, &t->rendered);
     for (uint32_t i = 0; i < r->n_objects - r->n_pods && code == 0; i++) {

@@ -4,10 +4,10 @@
 
     pool_counts.py PROGRAM FIRST_SEED LAST_SEED
 
-Each pool runs equal pods that select it, so a node holds a known number of them, and the
-least count follows by division. An odd seed gives a dump of running Pods. An even seed
-gives Deployments and a host file, whose pools may be empty or have an autoscaler. Every
-fifth seed also checks the slides.
+Each pool runs equal pods that select it, so a node's CPUs and its disk hold a known number
+of them, and the least count follows by division. An odd seed gives a dump of running Pods.
+An even seed gives Deployments and a host file, whose pools may be empty or have an
+autoscaler. Every fifth seed also checks the slides.
 """
 import itertools
 import json
@@ -22,6 +22,7 @@ from followed_advice import main
 from honest_slides import block, check_headroom, title
 
 RESERVES = ("fit", "node_loss", "zone_loss")
+POD_DISK = 7  # GiB
 ORANGE = "0xD55E00"
 
 
@@ -34,20 +35,23 @@ class Pool:
     pod_cpu: int
     pods: int
     is_tainted: bool
+    disk: int = 500  # GiB
 
     def taints(self):
         return [{"key": "pool", "value": self.name, "effect": "NoSchedule"}] * self.is_tainted
 
     def size(self):
-        return {"cpu": self.cpu, "memory": "256Gi", "pods": 110}
+        return {"cpu": self.cpu, "memory": "256Gi", "pods": 110,
+                "ephemeral-storage": f"{self.disk}Gi"}
 
     def spec(self):
         return {"nodeSelector": {"agentpool": self.name}, "tolerations": self.taints(),
                 "containers": [{"name": "main", "image": "app",
-                                "resources": {"requests": {"cpu": self.pod_cpu}}}]}
+                                "resources": {"requests": {"cpu": self.pod_cpu,
+                                                           "ephemeral-storage": f"{POD_DISK}Gi"}}}]}
 
     def holds(self, nodes):
-        return nodes * (self.cpu // self.pod_cpu) >= self.pods
+        return nodes * min(self.cpu // self.pod_cpu, self.disk // POD_DISK) >= self.pods
 
 
 def left(per_zone, zones, reserve):
@@ -75,6 +79,9 @@ def random_pools(rng, zones, is_dump):
         cpu, pod_cpu = rng.choice([4, 8, 16]), rng.choice([2, 3, 4])
         pods = rng.randint(1, count * zones * (cpu // pod_cpu) if is_dump else 14)
         pools.append(Pool(name, count, most, cpu, pod_cpu, pods, rng.random() < 0.5))
+    for pool in pools:  # In some pools, the disk holds fewer pods than the CPUs do.
+        needed = -(-pool.pods // (pool.count * zones)) if is_dump else 1
+        pool.disk = rng.choice([pool.disk, POD_DISK * (needed + rng.randint(0, 1)) + 3])
     return pools
 
 
