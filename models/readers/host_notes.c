@@ -247,9 +247,10 @@ int ha_host_add_notes(struct ha_design *design, struct sim_err *err)
                           "plane nodes, unless nodes have the label " HA_ETCD_LABEL);
     }
     if (find_node(&design->host, has_assumed_daemonsets) != NULL) {
-        ha_design_note_as(design, ha_assumed(HA_DECISIVE, "EKS's default DaemonSets"),
-                          "aws-node and kube-proxy are assumed to take 2 pod slots and "
-                          "150m CPU of each node, unless you set host.usage");
+        ha_design_note_as(
+            design, ha_assumed(HA_DECISIVE, "no add-ons but aws-node and kube-proxy"),
+            "aws-node and kube-proxy are assumed to take 2 pod slots and 150m CPU of "
+            "each node; CoreDNS and other add-ons count only if you set host.usage");
     }
     note_spot_taint(design);
     if (design->pods != NULL && design->pods->has_placeholders) {

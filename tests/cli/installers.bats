@@ -324,6 +324,77 @@ EOF
     out_has "nodes: 5"
 }
 
+@test "Cluster API: a machine's disk is read, and what else changes its node is named" {
+    local capi=$BATS_TEST_TMPDIR/capi.yaml disk='.nodePools[0].capacity["ephemeral-storage"]'
+
+    workers AWSMachinePool '{awsLaunchTemplate: {instanceType: r6i.xlarge, rootVolume: {size: 37}}}'
+    imported "$disk == \"37Gi\"" "$capi" --host
+    workers AzureMachineTemplate '{template: {spec: {osDisk: {diskSizeGB: 128}, failureDomain: "2"}}}'
+    imported "$disk == \"128Gi\"" "$capi" --host
+    tr -d '#\n' <<<"$out" | grep -q "not simulated: *failureDomain"
+}
+
+# azure DOMAINS: writes azure.yaml, a control plane of three with these spec.failureDomains.
+azure() {
+    file azure.yaml <<EOF
+{apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: AzureCluster, metadata: {name: c},
+ spec: {location: westeurope, failureDomains: $1}}
+---
+{apiVersion: controlplane.cluster.x-k8s.io/v1beta1, kind: KubeadmControlPlane, metadata: {name: c},
+ spec: {replicas: 3, machineTemplate: {infrastructureRef: {kind: AzureMachineTemplate, name: c}}}}
+EOF
+}
+
+@test "Cluster API: Azure's failure domains only close zones of the region" {
+    local capi=$BATS_TEST_TMPDIR/azure.yaml
+
+    azure '{"3": {controlPlane: false}}'
+    imported '.zones == ["1", "2"]' "$capi"
+    nines run "$capi" --survive zone -j 1 --method crude --years 1
+    expect_code 3
+    azure '{"1": {controlPlane: true}}'
+    imported '.zones == ["1", "2", "3"]' "$capi"
+    azure '{"1": {}, "2": {controlPlane: false}, "3": {controlPlane: false}}'
+    refused "$(cat "$capi")" 'all zones are closed' 'controlPlane: true'
+}
+
+@test "eksctl: the disk is volumeSize, or 80 GiB unless a launch template sets it" {
+    cluster eu-north-1 '{name: a, minSize: 3, volumeSize: 23}, {name: b, minSize: 3},
+        {name: c, minSize: 3, launchTemplate: {id: lt-1}}, {name: d, minSize: 3, volumeSize: "${GB:-31}"}'
+    imported '[.nodePools[].capacity["ephemeral-storage"]] == ["23Gi", "80Gi", null, "31Gi"]' \
+        "$BATS_TEST_TMPDIR/eks.yaml"
+    cluster eu-north-1 '{name: a, volumeSize: 20GB}'
+    refused "$(cat "$BATS_TEST_TMPDIR/eks.yaml")" volumeSize "a whole number"
+}
+
+@test "eksctl: a field that may change the nodes is named, also an unknown one" {
+    for field in 'volumeCount: 2' 'efaEnabled: true' 'instanceSelector: {gpus: 1}' \
+        'kubeletExtraConfig: {evictionHard: {memory.available: 1Gi}}' \
+        'bottlerocket: {settings: {kubernetes: {max-pods: 9}}}' 'preBootstrapCommands: [true]'; do
+        cluster eu-north-1 "{name: a, $field}"
+        nines import "$BATS_TEST_TMPDIR/eks.yaml"
+        tr -d '#\n' <<<"$out" | grep -q "not *simulated"
+    done
+    cluster eu-north-1 '{name: a, volumeType: gp3, efaEnabled: false, bottlerocket: {settings: {motd: hi}}}'
+    nines import "$BATS_TEST_TMPDIR/eks.yaml"
+    [[ $out != *simulated* ]]
+}
+
+# With a quota, the chart's LimitRange gives each container 3Gi. A disk of 20 GiB holds six.
+@test "eksctl: small disks limit the tenants, and the pods of their workloads" {
+    local ask=(fleet "$BATS_TEST_TMPDIR/values.yaml" -f "$BATS_TEST_TMPDIR/eks.yaml" -j 1 --method crude --years 0.1 -o json)
+
+    file values.yaml <<<'{policies: {resourceQuota: {enabled: true}}, controlPlane: {statefulSet:
+        {resources: {requests: {ephemeral-storage: 3Gi}}}}}'
+    cluster eu-north-1 '{name: a, instanceType: m6i.4xlarge, minSize: 3, volumeSize: 20}'
+    nines "${ask[@]}" --tenants 12
+    expect_code 3
+    jq -e '.sizes[0].placed == 9' <<<"$out" # a control plane and CoreDNS each
+    nines "${ask[@]}" --tenants 12 --workload cpu=1,pods=4
+    jq -e '.sizes[0] | .placed == 3 and .capacity.fit.nodes == 12
+        and .capacity.fit.short_of == "ephemeral storage"' <<<"$out"
+}
+
 @test "Kamaji: Recreate stops the API in a roll-out, and the default does not" {
     local tenant='apiVersion: kamaji.clastix.io/v1alpha1, kind: TenantControlPlane, metadata: {name: t}'
 

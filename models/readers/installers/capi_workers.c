@@ -47,17 +47,18 @@ void ha_capi_add_domains(struct ha_draft *d, struct ha_yaml *zones,
     }
 }
 
-/* The map that describes one machine, in a template or in the object of a pool. */
-static const struct ha_yaml *machine_of(const struct ha_yaml *object)
+/* Where a template, or the object of a pool, describes one machine. */
+static const char *machine_path(const struct ha_yaml *object)
 {
     static const char *const paths[] = {"spec.template.spec", "spec.awsLaunchTemplate",
-                                        "spec.template", "spec"};
-    const struct ha_yaml *machine = NULL;
+                                        "spec.template"};
 
-    for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]) && machine == NULL; i++) {
-        machine = ha_yaml_at(object, paths[i]);
+    for (size_t i = 0; i < sizeof(paths) / sizeof(paths[0]); i++) {
+        if (ha_yaml_at(object, paths[i]) != NULL) {
+            return paths[i];
+        }
     }
-    return machine;
+    return "spec";
 }
 
 static const char *type_of(const struct ha_yaml *machine)
@@ -70,7 +71,7 @@ void ha_capi_price_control_plane(struct ha_draft *d, const struct ha_yaml *infra
 {
     struct ha_instance_type type;
 
-    if (ha_instance_type_find(type_of(machine_of(infra)), &type) &&
+    if (ha_instance_type_find(type_of(ha_yaml_at(infra, machine_path(infra))), &type) &&
         type.usd_month > 0) {
         ha_draft_set(d, ha_draft_part(d, d->tree, "machine", HA_YAML_MAP), "price",
                      sim_arena_printf(d->in.arena, "%.2f/month", type.usd_month),
@@ -84,7 +85,9 @@ void ha_capi_price_control_plane(struct ha_draft *d, const struct ha_yaml *infra
 static void set_machine(struct ha_draft *d, struct ha_yaml *pool,
                         const struct ha_yaml *infra)
 {
-    const struct ha_yaml *machine = machine_of(infra);
+    static const char *const disks[] = {"rootVolume.size", "osDisk.diskSizeGB",
+                                        "rootDeviceSize", "diskGiB"};
+    const struct ha_yaml *machine = ha_yaml_at(infra, machine_path(infra));
     const int64_t vcpu = ha_count_in(ha_yaml_text_at(machine, "numCPUs"));
     const int64_t mib = ha_count_in(ha_yaml_text_at(machine, "memoryMiB"));
     const char *type = type_of(machine);
@@ -97,6 +100,9 @@ static void set_machine(struct ha_draft *d, struct ha_yaml *pool,
             "4 vCPU and 16 GiB a node (nines import --host writes a file "
             "to edit)");
     }
+    for (size_t i = 0; i < sizeof(disks) / sizeof(disks[0]); i++) {
+        ha_draft_set_disk(d, pool, machine, disks[i], 0);
+    }
     if (ha_yaml_get(machine, "spotMarketOptions") != NULL ||
         ha_yaml_get(machine, "spotVMOptions") != NULL ||
         strcmp(ha_yaml_text_at(machine, "provisioningModel"), "Spot") == 0 ||
@@ -107,6 +113,7 @@ static void set_machine(struct ha_draft *d, struct ha_yaml *pool,
         strcmp(ha_yaml_text_at(machine, "os"), "Windows") == 0) {
         ha_draft_add_label(d, pool, "kubernetes.io/os", "windows");
     }
+    ha_draft_search(d, infra, "ProviderMachine", machine, machine_path(infra));
     ha_draft_search(d, infra, "AWSMachinePool", ha_yaml_get(infra, "spec"), "spec");
 }
 
@@ -145,6 +152,7 @@ static void register_nodes(struct ha_draft *d, struct ha_yaml *pool,
     ha_flags_apply(d, pool, config,
                    sim_arena_printf(d->in.arena, "%s.kubeletExtraArgs", path),
                    ha_yaml_get(node, "kubeletExtraArgs"));
+    ha_draft_search(d, config, "KubeadmConfig", ha_yaml_get(config, "spec"), "spec");
 }
 
 static const struct ha_yaml *zones_of(struct ha_draft *d, const struct ha_yaml *object,

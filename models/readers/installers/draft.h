@@ -96,6 +96,11 @@ void ha_draft_add_pool(struct ha_draft *d, const struct ha_yaml *pool,
 void ha_draft_set_capacity(struct ha_draft *d, struct ha_yaml *item, int64_t vcpu,
                            int64_t mib);
 
+/* Sets the ephemeral storage of a pool to the GiB at a path, or to `usual_gib` if the
+ * path is absent. The host's assumed disk stays if that is 0, or an open variable. */
+void ha_draft_set_disk(struct ha_draft *d, struct ha_yaml *pool,
+                       const struct ha_yaml *map, const char *path, int64_t usual_gib);
+
 /* Sets capacity and labels from the name of a machine type of AWS, Azure or GCP.
  * Returns its memory in MiB, or 0 if the type is unknown. `item` may be NULL. */
 int64_t ha_draft_set_machine_type(struct ha_draft *d, struct ha_yaml *item,

@@ -4,10 +4,11 @@
  *
  * The size of a node group is for all its zones together; its autoscaling group spreads
  * the nodes evenly. Defaults of eksctl: three zones (two in us-east-1, and us-west-1
- * offers no more), m5.large, minSize nodes or else 2. eksctl installs no autoscaler, so
- * maxSize acts only if the file prepares for one. Sources: eksctl documentation,
- * "Config file schema", "Auto scaling" and "Spot instances";
- * pkg/apis/eksctl.io/v1alpha5/validation.go; pkg/az/az.go.
+ * offers no more), m5.large, minSize nodes or else 2, and a disk of 80 GiB unless a
+ * launch template sets it. eksctl installs no autoscaler, so maxSize acts only if the
+ * file prepares for one. Sources: eksctl documentation, "Config file schema", "Auto
+ * scaling" and "Spot instances"; defaults.go and validation.go in
+ * pkg/apis/eksctl.io/v1alpha5; pkg/az/az.go.
  *
  * Prefix delegation, which IPv6 implies, raises the pod limit of a managed group
  * (node_edit.c).
@@ -23,6 +24,7 @@
 
 #define DEFAULT_TYPE  "m5.large"
 #define DEFAULT_COUNT 2
+#define DEFAULT_GIB   80
 #define MOST_BATCH    100 /* the quota of EKS */
 
 struct eks {
@@ -284,6 +286,8 @@ static struct ha_yaml *make_pool(struct eks *e, const struct ha_yaml *group,
     pool->place = group->place;
     ha_draft_set(&e->d, pool, "name", name, group);
     set_size(e, pool, group);
+    ha_draft_set_disk(&e->d, pool, group, "volumeSize",
+                      ha_yaml_get(group, "launchTemplate") == NULL ? DEFAULT_GIB : 0);
     ha_draft_add_label(&e->d, pool, "alpha.eksctl.io/nodegroup-name", name);
     if (is_managed) {
         ha_draft_add_label(&e->d, pool, "eks.amazonaws.com/nodegroup", name);

@@ -249,6 +249,7 @@ static void read_groups(struct inventory *inv)
         for (uint32_t i = 0; hosts != NULL && i < hosts->n; i++) {
             const struct heritage own = {0, hosts->entry[i].value};
 
+            ha_draft_search(&inv->d, NULL, "kubespray", own.vars, "hosts");
             /* A machine without a role may be the load balancer. */
             if (has_node_vars(own.vars) ||
                 strpbrk(hosts->entry[i].key, "[{$<") == NULL ||

@@ -3,6 +3,8 @@
 #include "models/design/instance_types.h"
 #include "models/readers/installers/draft.h"
 
+#define MOST_DISK_GIB 65536 /* the largest volume of EBS and of Compute Engine */
+
 void ha_draft_set_capacity(struct ha_draft *d, struct ha_yaml *item, int64_t vcpu,
                            int64_t mib)
 {
@@ -14,6 +16,23 @@ void ha_draft_set_capacity(struct ha_draft *d, struct ha_yaml *item, int64_t vcp
                  sim_arena_printf(d->in.arena, is_whole ? "%lldGi" : "%lldMi",
                                   (long long)(is_whole ? mib / 1024 : mib)),
                  item);
+}
+
+void ha_draft_set_disk(struct ha_draft *d, struct ha_yaml *pool,
+                       const struct ha_yaml *map, const char *path, int64_t usual_gib)
+{
+    const char *text = ha_yaml_text_at(map, path);
+    const int64_t gib = ha_is_variable(text) ? ha_count_in(text)
+                                             : ha_read_int(&d->in, map, path, usual_gib,
+                                                           0, MOST_DISK_GIB);
+
+    if (gib > 0) {
+        ha_draft_set(d, ha_draft_part(d, pool, "capacity", HA_YAML_MAP),
+                     "ephemeral-storage",
+                     sim_arena_printf(d->in.arena, "%lldGi", (long long)gib), pool);
+    } else if (text[0] != '\0') {
+        ha_draft_assume(d, "disks of 100 GiB, as %s gives no size", path);
+    }
 }
 
 int64_t ha_draft_set_machine_type(struct ha_draft *d, struct ha_yaml *item,

@@ -5,7 +5,8 @@ metadata: {name: shop, region: eu-west-1, version: "1.33"}
 addons: []
 managedNodeGroups:
   - {name: work, minSize: 3, maxSize: 6, ssh: {}}
-  - {name: more, minSize: 1, maxSize: 2, tags: {k8s.io/cluster-autoscaler/enabled: "true"}}
+  - {name: more, minSize: 1, maxSize: 2, instanceSelector: {vCPUs: 4, memory: "16"},
+     tags: {k8s.io/cluster-autoscaler/enabled: "true"}}
 #> eksctl metadata.region: eu-west-1 => us-east-1
 #> eksctl metadata.version: 1.33 => 1.31
 #> eksctl availabilityZones: addons: [] => availabilityZones: [eu-west-1a, eu-west-1b]
@@ -21,7 +22,9 @@ managedNodeGroups:
 #> NodeGroup subnets: ssh: {} => subnets: [subnet-1]
 #> NodeGroup instanceType: ssh: {} => instanceType: m6i.4xlarge
 #> NodeGroup instanceTypes: ssh: {} => instanceTypes: [m6i.4xlarge]
-#> NodeGroup instanceSelector: ssh: {} => instanceSelector: {vCPUs: 8, memory: "32"}
+#> NodeGroup instanceSelector.vCPUs: vCPUs: 4 => vCPUs: 8
+#> NodeGroup instanceSelector.memory: memory: "16" => memory: "32"
+#> NodeGroup volumeSize: ssh: {} => volumeSize: 20
 #> NodeGroup instancesDistribution: ssh: {} => instancesDistribution: {onDemandPercentageAboveBaseCapacity: 0}
 #> NodeGroup spot: ssh: {} => spot: true
 #> NodeGroup amiFamily: ssh: {} => amiFamily: WindowsServer2022CoreContainer
