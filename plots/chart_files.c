@@ -10,6 +10,7 @@
 #include "plots/chart_files.h"
 
 #include <errno.h>
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -22,7 +23,8 @@
 #include "plots/svg.h"
 #include "sim/check.h"
 
-#define TAIL_BYTES 8192 /* hold the date and the table of objects of a PDF */
+#define TAIL_BYTES      8192 /* hold the date and the table of objects of a PDF */
+#define WIDE_FONT_SCALE 0.84
 
 int plot_charts_prepare(const char *dir, struct sim_err *err)
 {
@@ -79,20 +81,37 @@ static int write_script(const char *dir, const char *name, const char *template,
 
 /* ---- data and script ---- */
 
-static void put_footer(struct plot_chart *chart)
+/* Charts are laid out for Arial. A host without a font of its metrics usually has
+ * DejaVu Sans, which is a sixth wider, so its texts are scaled down. A host without
+ * fontconfig's tools is taken to have Arial. */
+static double find_font_scale(void)
 {
-    const struct plot_font font = {.size = 11, .color = CHART_QUIET};
-    char text[sizeof(chart->method) + 64];
+    static const char *const alike[] = {"Arial", "Liberation Sans", "Arimo",
+                                        "Helvetica", "Nimbus Sans"};
+    const char *const argv[] = {"fc-match", "-f", "%{family}", "Arial", NULL};
+    char family[64];
 
-    snprintf(text, sizeof(text), "%s  ·  nines %s", chart->method, HA_VERSION);
-    const struct plot_lines line =
-        plot_wrap(text, font, chart->width - 2 * CHART_MARGIN_PX, 1);
-
-    plot_label_lines(chart, CHART_MARGIN_PX, chart->height - 14, font, &line);
+    if (plot_process_read(argv, PLOT_PROCESS_LIMIT_S, family, sizeof(family),
+                          &(struct sim_err){0}) != 0) {
+        return 1;
+    }
+    for (size_t i = 0; i < sizeof(alike) / sizeof(*alike); i++) {
+        if (strncmp(family, alike[i], strlen(alike[i])) == 0) {
+            return 1;
+        }
+    }
+    return WIDE_FONT_SCALE;
 }
 
 static void put_layout(const struct plot_chart *chart)
 {
+    static double font_scale; /* No other thread runs while charts are drawn. */
+
+    if (font_scale == 0) {
+        font_scale = find_font_scale();
+    }
+    fprintf(chart->gp, "font_scale = %g\ntic_size = %.0f\n", font_scale,
+            fmax(chart->small_px, 13));
     fprintf(chart->gp, "name = '%s'\ndat = '%s.dat'\nforms = '%s'\n", chart->name,
             chart->name, chart->shape == PLOT_SLIDE ? "svg png pdf" : "svg");
     fprintf(chart->gp, "width = %d\nheight = %d\nnarrow = %d\nlabels = %u\n",
@@ -116,14 +135,19 @@ static char *lay_out(struct plot_chart *chart, plot_chart_fill fill,
     chart->template = chart->name;
     chart->right = chart->width =
         chart->shape == PLOT_PHONE ? CHART_PHONE_WIDTH : CHART_WIDTH;
+    chart->margin = CHART_MARGIN_PX;
+    chart->text_px = CHART_TEXT_PX;
+    chart->small_px = CHART_SMALL_PX;
     chart->top = chart->shape == PLOT_SLIDE ? 16 : 4;
     fprintf(chart->gp, "# Drawn by nines %s. To draw it again: gnuplot %s.gp\n\n",
             HA_VERSION, chart->name);
     const bool is_filled = fill(subject, chart);
 
-    if (is_filled && chart->shape == PLOT_SLIDE) {
-        put_footer(chart);
+    if (chart->foot.n == 0 && chart->method[0] != '\0') {
+        plot_foot(chart,
+                  plot_words("%.220s  ·  nines %s", chart->method, HA_VERSION).s);
     }
+    plot_place_foot(chart);
     put_layout(chart);
     fclose(chart->gp);
     fclose(chart->labels);
@@ -255,8 +279,8 @@ int plot_slide_draw(struct plot_chart *chart, plot_chart_fill fill, const void *
     const int rc = plot_chart_draw(chart, fill, subject, deck->dir, err);
     const bool is_first = deck->n_pages == 0 && chart->headline[0] != '\0';
 
-    if (rc == 0 && (is_first || chart->has_finding) &&
-        deck->n_pages < PLOT_MOST_PAGES) {
+    if (rc == 0 && (is_first || chart->has_finding)) {
+        SIM_CHECK(deck->n_pages < PLOT_MOST_PAGES);
         deck->page[deck->n_pages++] = chart->name;
     }
     return rc;

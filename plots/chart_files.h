@@ -21,7 +21,7 @@ int plot_chart_draw(struct plot_chart *chart, plot_chart_fill fill, const void *
 
 /* ---- the deck ---- */
 
-#define PLOT_MOST_PAGES 6 /* two on the nodes, and four on the design */
+#define PLOT_MOST_PAGES 16 /* six with pictures, and the pages of `changes` */
 
 /* A directory of charts, and those of them that make up its slides.pdf. */
 struct plot_deck {
@@ -30,8 +30,7 @@ struct plot_deck {
     const char *page[PLOT_MOST_PAGES]; /* names of charts */
 };
 
-/* As plot_chart_draw. A chart with a finding also becomes the next page, unless the
- * deck is full. The first chart is the answer, so it needs no finding. */
+/* As plot_chart_draw. A chart with a finding also becomes the next page. The first chart is the answer, so it needs no finding. */
 int plot_slide_draw(struct plot_chart *chart, plot_chart_fill fill, const void *subject,
                     struct plot_deck *deck, struct sim_err *err);
 

@@ -25,6 +25,7 @@
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
 #include "plots/layout.h"
+#include "plots/svg.h"
 #include "sim/memory.h"
 
 #define RIGHT_PX   14
@@ -43,7 +44,8 @@
 
 static const char style[] =
     "<style>\n"
-    ".gantt text{font:11px Inter,Helvetica,Arial,sans-serif;fill:#24292f}\n"
+    ".gantt text{font:11px Arial,Helvetica,sans-serif;fill:#24292f;" PLOT_ARIAL_WIDTH
+    "}\n"
     ".gantt .h{font-size:16px;font-weight:bold}.gantt .q{fill:#5b6470}\n"
     ".gantt .z{font-weight:bold}\n"
     ".gantt .works{fill:#c6def0}.gantt .starting{fill:#f3d58a}\n"

@@ -7,12 +7,16 @@
 
 #include "models/text/amounts.h"
 
-#define HEAD_PX       20 /* font sizes of the headline */
-#define SMALL_HEAD_PX 16
-#define LEAST_TEXT_PX 11
-#define FOOTER_PX     26
-#define KEY_ROW_PX    20
-#define BOLD_FACTOR   1.14
+#define TITLE_PX       26 /* the font sizes of a page of the deck */
+#define LARGE_TEXT_PX  18
+#define LARGE_SMALL_PX 16
+#define FOOT_PX        12
+#define HEAD_PX        20 /* those of the other headlines */
+#define SMALL_HEAD_PX  16
+#define LEAST_TEXT_PX  11
+#define WIDE_MARGIN_PX 36
+#define CORNER_PX      6
+#define BOLD_FACTOR    1.1
 
 /* ---- texts ---- */
 
@@ -32,23 +36,27 @@ static int size_of(struct plot_font font)
     return font.size > 0 ? font.size : CHART_TEXT_PX;
 }
 
-/* In units of the font size, rounded up from DejaVu Sans. Arial is a tenth narrower. */
+/* The widths of Arial in units of the font size, rounded up. */
 static double char_width(uint32_t code)
 {
+    static const struct {
+        const char *chars;
+        double width;
+    } classes[] = {{"'ijl", 0.23},    {" !,./:;I[\\]ft|", 0.28},
+                   {"()-r`{}", 0.34}, {"Jcksvxyz", 0.5},
+                   {"+<=>~", 0.59},   {"w&", 0.73},
+                   {"GMOQm", 0.84},   {"W%@", 1}};
+
     code = code == 0xA0 ? ' ' : code; /* a space without a line break */
     if (code == 0 || code > '~') {
         return code >= 0x2000 ? 1.05 : 0.66 * ha_char_columns(code);
     }
-    if (strchr(" .,:;'|ijlI", (int)code) != NULL) {
-        return 0.32;
+    for (size_t i = 0; i < sizeof(classes) / sizeof(*classes); i++) {
+        if (strchr(classes[i].chars, (int)code) != NULL) {
+            return classes[i].width;
+        }
     }
-    if (strchr("-()[]/!frt", (int)code) != NULL) {
-        return 0.41;
-    }
-    if (strchr("mwMW%@#+=<>&~^", (int)code) != NULL) {
-        return 0.98;
-    }
-    return code >= 'A' && code <= 'Z' ? 0.76 : 0.635;
+    return code >= 'A' && code <= 'Z' ? 0.73 : 0.56;
 }
 
 /* The width of the first `length` bytes. */
@@ -67,6 +75,21 @@ static double part_px(const char *text, size_t length, struct plot_font font)
 double plot_text_px(const char *text, struct plot_font font)
 {
     return part_px(text, strlen(text), font);
+}
+
+double plot_line_px(struct plot_font font)
+{
+    return ceil(1.2 * size_of(font));
+}
+
+uint32_t plot_count_words(const char *text)
+{
+    uint32_t n = 0;
+
+    for (; text != NULL && *text != '\0'; text++) {
+        n += text[0] != ' ' && (text[1] == ' ' || text[1] == '\0');
+    }
+    return n;
 }
 
 /* The bytes of the whole characters that fit into a width and into `most` bytes. */
@@ -169,33 +192,104 @@ void plot_label(struct plot_chart *chart, double x, double y, struct plot_font f
     chart->n_labels++;
 }
 
-static double line_px(struct plot_font font)
-{
-    return ceil(1.2 * size_of(font));
-}
-
 void plot_label_lines(struct plot_chart *chart, double x, double y,
                       struct plot_font font, const struct plot_lines *lines)
 {
     for (uint32_t i = 0; i < lines->n; i++) {
-        plot_label(chart, x, y + line_px(font) * (i - (lines->n - 1) / 2.0), font,
+        plot_label(chart, x, y + plot_line_px(font) * (i - (lines->n - 1) / 2.0), font,
                    lines->line[i].s);
     }
 }
 
 /* ---- a chart, from top to bottom ---- */
 
+static void put_lines(struct plot_chart *chart, struct plot_font font,
+                      const struct plot_lines *lines)
+{
+    const double height_px = plot_line_px(font) * lines->n;
+
+    plot_label_lines(chart, chart->margin, chart->top + height_px / 2, font, lines);
+    chart->top += height_px + 6;
+}
+
 void plot_paragraph(struct plot_chart *chart, struct plot_font font, const char *text,
                     uint32_t most)
 {
-    font = plot_fit(text, font, chart->width - 2 * CHART_MARGIN_PX, most);
+    const double width_px = chart->width - 2 * chart->margin;
 
-    const struct plot_lines lines =
-        plot_wrap(text, font, chart->width - 2 * CHART_MARGIN_PX, most);
-    const double height_px = line_px(font) * lines.n;
+    font = plot_fit(text, font, width_px, most);
 
-    plot_label_lines(chart, CHART_MARGIN_PX, chart->top + height_px / 2, font, &lines);
-    chart->top += height_px + 6;
+    const struct plot_lines lines = plot_wrap(text, font, width_px, most);
+
+    put_lines(chart, font, &lines);
+}
+
+/* A title of two lines reads best if it breaks after a comma or a colon. A very long
+ * one gets a smaller font. */
+static void put_slide_title(struct plot_chart *chart, const char *title)
+{
+    const double width_px = chart->width - 2 * chart->margin;
+    struct plot_font font = {.size = TITLE_PX, .is_bold = true};
+
+    while (font.size > HEAD_PX && plot_wrap(title, font, width_px, 3).n > 2) {
+        font.size--;
+    }
+    struct plot_lines lines = plot_wrap(title, font, width_px, 2);
+
+    for (size_t i = strlen(lines.line[0].s); lines.n == 2 && i > 0; i--) {
+        if (title[i] == ' ' && strchr(",:;", title[i - 1]) != NULL &&
+            plot_text_px(title + i + 1, font) <= width_px) {
+            lines.line[0].s[i] = '\0';
+            lines.line[1] = plot_words("%s", title + i + 1);
+            break;
+        }
+    }
+    put_lines(chart, font, &lines);
+}
+
+void plot_title(struct plot_chart *chart, const char *title, const char *subtitle)
+{
+    if (chart->shape != PLOT_SLIDE) {
+        plot_headline(chart, "%s", title);
+        plot_subline(chart, subtitle);
+        return;
+    }
+    snprintf(chart->headline, sizeof(chart->headline), "%s", title);
+    chart->margin = WIDE_MARGIN_PX;
+    chart->text_px = LARGE_TEXT_PX;
+    chart->small_px = LARGE_SMALL_PX;
+    chart->top += 10;
+    put_slide_title(chart, title);
+    if (subtitle != NULL) {
+        const struct plot_font font = {.size = LARGE_TEXT_PX, .color = CHART_QUIET};
+        const struct plot_lines lines =
+            plot_wrap(subtitle, font, chart->width - 2 * chart->margin, 3);
+
+        put_lines(chart, font, &lines);
+    }
+}
+
+static const struct plot_font foot_font = {.size = FOOT_PX, .color = CHART_QUIET};
+
+void plot_foot(struct plot_chart *chart, const char *text)
+{
+    if (chart->shape == PLOT_SLIDE && text != NULL) {
+        chart->foot = plot_wrap(text, foot_font, chart->width - 2 * chart->margin,
+                                PLOT_MOST_LINES);
+    }
+}
+
+/* A slide keeps room for one line, even if it has no foot yet. */
+static double foot_px(const struct plot_chart *chart)
+{
+    return fmax(chart->foot.n, 1) * plot_line_px(foot_font);
+}
+
+void plot_place_foot(struct plot_chart *chart)
+{
+    plot_label_lines(chart, chart->margin,
+                     chart->height - 0.4 * chart->margin - foot_px(chart) / 2,
+                     foot_font, &chart->foot);
 }
 
 void plot_headline(struct plot_chart *chart, const char *fmt, ...)
@@ -220,19 +314,21 @@ void plot_subline(struct plot_chart *chart, const char *text)
 
 void plot_key(struct plot_chart *chart, unsigned color, const char *text)
 {
-    const struct plot_font font = {.size = 13};
-    const double square_px = color != 0 ? 18 : 0;
+    const struct plot_font font = {.size = (int)fmax(chart->small_px, 13)};
+    const double row_px = plot_line_px(font) + 4;
+    const double square_px = color != 0 ? chart->text_px + 4 : 0;
     const struct plot_lines line =
-        plot_wrap(text, font, chart->width - 2 * CHART_MARGIN_PX - square_px, 1);
+        plot_wrap(text, font, chart->width - 2 * chart->margin - square_px, 1);
 
     if (!(chart->key_x > 0) ||
-        chart->key_x + square_px + line.width_px > chart->width - CHART_MARGIN_PX) {
-        chart->key_x = CHART_MARGIN_PX + chart->key_indent_px;
-        chart->top += KEY_ROW_PX;
+        chart->key_x + square_px + line.width_px > chart->width - chart->margin) {
+        chart->key_x = chart->margin + chart->key_indent_px;
+        chart->top += row_px;
     }
-    const double y = chart->top - KEY_ROW_PX / 2.0;
+    const double y = chart->top - row_px / 2;
 
-    plot_label(chart, chart->key_x, y, (struct plot_font){.color = color},
+    plot_label(chart, chart->key_x, y,
+               (struct plot_font){.size = chart->text_px, .color = color},
                color != 0 ? "■" : "");
     plot_label_lines(chart, chart->key_x + square_px, y, font, &line);
     chart->key_x += square_px + line.width_px + 16;
@@ -240,7 +336,7 @@ void plot_key(struct plot_chart *chart, unsigned color, const char *text)
 
 double plot_room_px(const struct plot_chart *chart, double below_px)
 {
-    return CHART_HEIGHT - FOOTER_PX - below_px - chart->top;
+    return CHART_HEIGHT - 0.6 * chart->margin - foot_px(chart) - below_px - chart->top;
 }
 
 void plot_area(struct plot_chart *chart, double height_px, double below_px)
@@ -276,6 +372,28 @@ void plot_field(FILE *dat, const char *text)
         }
     }
     fputc('"', dat);
+}
+
+static void put_box(struct plot_chart *chart, struct plot_box box, unsigned color,
+                    const char *kind, const char *name)
+{
+    fprintf(chart->dat, "%.1f %.1f %.1f %.1f 0x%06X %s", box.x, box.y, box.width,
+            box.height, color, kind);
+    plot_field(chart->dat, name);
+}
+
+void plot_box_put(struct plot_chart *chart, struct plot_box box, unsigned color,
+                  const char *kind, const char *name)
+{
+    put_box(chart, box, color, kind, name);
+    fputs(" 0\n", chart->dat);
+}
+
+void plot_round_box_put(struct plot_chart *chart, struct plot_box box, unsigned color,
+                        const char *kind, const char *name)
+{
+    put_box(chart, box, color, kind, name);
+    fprintf(chart->dat, " %.1f\n", fmin(box.height / 2, CORNER_PX));
 }
 
 /* ---- colours and places ---- */

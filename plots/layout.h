@@ -5,6 +5,9 @@
  * tics, because gnuplot does not fit its layout to labels. Places are in pixels, from
  * the upper left corner.
  *
+ * A chart that can be a page of the deck begins with plot_title. On a slide, its texts
+ * are then large enough for a room. The other charts begin with plot_headline.
+ *
  * Texts are written to the data file only. Gnuplot would execute backticks in a script,
  * so variables in scripts are numbers.
  */
@@ -19,7 +22,7 @@
 #define CHART_WIDTH       960
 #define CHART_HEIGHT      540 /* of a slide: 16:9 */
 #define CHART_PHONE_WIDTH 400
-#define CHART_MARGIN_PX   20
+#define CHART_MARGIN_PX   20 /* The pages of the deck have a wider one. */
 #define CHART_TEXT_PX     14 /* font sizes */
 #define CHART_SMALL_PX    12
 #define CHART_LINE_PX     17 /* from one line of text to the next */
@@ -32,6 +35,7 @@
 #define CHART_BAD        0xD55E00U
 #define CHART_BAD_INK    0xB34A00U /* dark enough for text */
 #define CHART_GREY       0xC3CAD2U /* what no design changes */
+#define CHART_RULE       0xD0D7DEU /* thin lines */
 #define CHART_PANEL      0xEFF2F5U
 #define CHART_PAPER      0xFFFFFEU
 #define CHART_PALE_GOOD  0xDCECF7U
@@ -45,14 +49,25 @@ enum plot_shape {
     PLOT_PHONE  /* names above the bars, and texts below them */
 };
 
+#define PLOT_MOST_LINES 8
+
+/* A text that is broken into lines. */
+struct plot_lines {
+    uint32_t n;
+    struct ha_name line[PLOT_MOST_LINES];
+    double width_px; /* of the widest */
+};
+
 struct plot_chart {
     const char *name;     /* "causes": causes.svg, causes.gp ... */
     const char *template; /* plots/TEMPLATE.gp; the name, unless a chart changes it */
     enum plot_shape shape;
-    char method[320];   /* service, seed, version: the footer of a slide */
+    char method[320];   /* The foot of a slide that does not call plot_foot. */
     char headline[600]; /* the finding */
     bool has_finding;   /* false: the deck and the report leave it out */
     int width, height;
+    double margin;         /* to the left and the right of all texts */
+    int text_px, small_px; /* the font sizes of names and figures, and of notes */
     double left, right, top, bottom; /* edges of the area that gnuplot draws in */
     double most_name_px;  /* for rows.h: longer names are folded; 0: its default */
     double least_row_px;  /* for rows.h: a page gives each row at least this */
@@ -62,6 +77,7 @@ struct plot_chart {
     FILE *labels;
     uint32_t n_labels, n_blocks;
     double key_x;
+    struct plot_lines foot;
 };
 
 enum plot_align { PLOT_LEFT, PLOT_CENTER, PLOT_RIGHT };
@@ -74,13 +90,8 @@ struct plot_font {
     bool is_bold;
 };
 
-#define PLOT_MOST_LINES 8
-
-/* A text that is broken into lines. */
-struct plot_lines {
-    uint32_t n;
-    struct ha_name line[PLOT_MOST_LINES];
-    double width_px; /* of the widest */
+struct plot_box {
+    double x, y, width, height;
 };
 
 /* ---- texts ---- */
@@ -88,8 +99,14 @@ struct plot_lines {
 /* Returns a formatted text of at most 255 bytes. */
 struct ha_name plot_words(const char *fmt, ...) __attribute__((format(printf, 1, 2)));
 
-/* Returns the width of a text in a wide font. The reader's machine chooses the font. */
+/* Returns the width of a text in Arial. A wider font is scaled down to it. */
 double plot_text_px(const char *text, struct plot_font font);
+
+/* Returns the distance from one line of text to the next. */
+double plot_line_px(struct plot_font font);
+
+/* Returns the number of words in a text, which may be NULL. */
+uint32_t plot_count_words(const char *text);
 
 /* Breaks a text into at most `most` lines of a width. What does not fit is cut out of
  * the middle of the last line: names often begin alike. */
@@ -109,6 +126,18 @@ void plot_label_lines(struct plot_chart *chart, double x, double y,
                       struct plot_font font, const struct plot_lines *lines);
 
 /* ---- a chart, from top to bottom; each part moves chart->top down ---- */
+
+/* Begins a page of the deck with its claim, in at most two lines, and a subtitle that
+ * may be NULL. On a slide, it sets the chart's margin and its font sizes of 18 and 16
+ * points. */
+void plot_title(struct plot_chart *chart, const char *title, const char *subtitle);
+
+/* Sets the small print at the foot of a slide. Call it after plot_title, and before
+ * asking for the room that is left. Other shapes have no foot. */
+void plot_foot(struct plot_chart *chart, const char *text);
+
+/* Places the foot, once the chart has its height. Only chart_files.c calls this. */
+void plot_place_foot(struct plot_chart *chart);
 
 /* Places a text of at most `most` lines. */
 void plot_paragraph(struct plot_chart *chart, struct plot_font font, const char *text,
@@ -139,6 +168,15 @@ void plot_block(struct plot_chart *chart, const char *name, const char *columns)
 /* Writes a space and a text as a quoted field of a data file. Gnuplot neither executes
  * nor formats text from data files. */
 void plot_field(FILE *dat, const char *text);
+
+/* Writes a row of the block "boxes". `kind` is one word. */
+void plot_box_put(struct plot_chart *chart, struct plot_box box, unsigned color,
+                  const char *kind, const char *name);
+
+/* As plot_box_put, with round corners; a small square becomes a dot. The template
+ * boxes.gp draws these on top of the plain boxes. */
+void plot_round_box_put(struct plot_chart *chart, struct plot_box box, unsigned color,
+                        const char *kind, const char *name);
 
 /* ---- colours and places ---- */
 

@@ -15,6 +15,11 @@ struct plot_row {
     struct ha_name name, text;
     unsigned text_color; /* 0: CHART_INK */
     bool is_bold;
+    /* A note below the name, such as "current", or NULL. It is blue in a bold row. */
+    const char *tag;
+    /* If it is above 0, the text follows the bar, which ends at this part of the axis.
+     * Otherwise the texts of all rows stand in one column. */
+    double end_frac;
 };
 
 /* Sets the area for n rows, places their names and texts, and writes the gnuplot

@@ -10,6 +10,8 @@
 # Palette: Okabe and Ito, safe for colour-blind readers. plots/svg.c adds the colours for
 # dark pages. No box, one axis, a thin grid behind the data, labels at the data where they
 # fit, no text smaller than 11 px.
+#
+# The layout is made for Arial. Where a wider font replaces it, font_scale is below 1.
 
 c_ink   = "#24292F"
 c_quiet = "#5B6470"
@@ -33,10 +35,10 @@ font = "noenhanced font 'Arial,13'" . (forms eq "svg" ? "" : " background '" . c
 open(form) = (form eq "svg" ? \
         sprintf("set terminal svg size %d,%d dynamic %s name '%s'", width, height, font, name) : \
     form eq "png" ? \
-        sprintf("set terminal pngcairo size %d,%d %s fontscale 1.5 linewidth 2 pointscale 2", \
-                2 * width, 2 * height, font) : \
-        sprintf("set terminal pdfcairo size %gin,%gin %s fontscale 0.75 linewidth 2", \
-                (width + 0.1) / 72, (paper_height + 0.1) / 72, font)) \
+        sprintf("set terminal pngcairo size %d,%d %s fontscale %g linewidth 2 pointscale 2", \
+                2 * width, 2 * height, font, 1.5 * font_scale) : \
+        sprintf("set terminal pdfcairo size %gin,%gin %s fontscale %g linewidth 2", \
+                (width + 0.1) / 72, (paper_height + 0.1) / 72, font, 0.75 * font_scale)) \
     . sprintf("; set output '%s.%s'", name, form)
 if (in_deck && deck_page > 1) { open(form) = "" }
 
@@ -50,7 +52,7 @@ set lmargin at screen at_x(left)
 set rmargin at screen at_x(right)
 set tmargin at screen at_y(top)
 set bmargin at screen at_y(bottom)
-set tics nomirror scale 0 textcolor rgb c_quiet
+set tics nomirror scale 0 textcolor rgb c_quiet font sprintf("Arial,%d", tic_size)
 set errorbars 0
 set style fill solid 1.0 noborder
 set style line 1 linewidth 1 linecolor rgb c_grid

@@ -15,7 +15,7 @@
 
 #include "models/advice/words/decision_facts.h"
 #include "plots/shown_designs.h"
-#include "plots/zone_column.h"
+#include "plots/slide_table.h"
 
 #define EDGE_PX       CHART_MARGIN_PX
 #define PAD_PX        10  /* inside a row, and between its parts */
@@ -484,7 +484,7 @@ bool plot_chart_summary(const struct plot_designs *designs, struct plot_chart *c
     measure(&t);
     snprintf(chart->headline, sizeof(chart->headline), "%s",
              lead != NULL ? lead->title : s->headline);
-    plot_block(chart, "boxes", "x y width height colour kind name");
+    plot_table_begin(chart);
     if (chart->shape == PLOT_SLIDE) {
         struct ha_facts facts = {
             .arena = &arena, .medium = HA_ON_SLIDE, .has_nodes = lead != NULL};

@@ -35,7 +35,7 @@ static const struct {
     {"#dcecf7", "#12344d"}, {"#fbf0ce", "#463a12"}, {"#fad9c0", "#5a2a0c"},
 };
 
-#define FONTS "Inter, Helvetica, Arial, sans-serif"
+#define FONTS "Arial, Helvetica, sans-serif"
 
 /* Reads a colour such as "rgb( 91, 100, 112)". Returns its length, or 0. */
 static size_t read_rgb(const char *at, unsigned *rgb)
@@ -110,7 +110,9 @@ static void put_style(FILE *out, const char *description)
 {
     fputs("\n<desc>", out);
     ha_xml_text(out, description);
-    fputs("</desc>\n<style>\n@media screen and (prefers-color-scheme: dark) {\n", out);
+    fputs("</desc>\n<style>\n[font-family^=Arial]{" PLOT_ARIAL_WIDTH "}\n"
+          "@media screen and (prefers-color-scheme: dark) {\n",
+          out);
     for (size_t i = 0; i < sizeof(palette) / sizeof(palette[0]); i++) {
         const char *light = palette[i].light;
         const char *dark = palette[i].dark;

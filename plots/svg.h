@@ -5,6 +5,9 @@
 
 #include "sim/err.h"
 
+/* This CSS scales any font so that its digits are as wide as those of Arial. */
+#define PLOT_ARIAL_WIDTH "font-size-adjust:ch-width 0.556"
+
 /*
  * Rewrites the SVG at `path`: colours as #rrggbb, a style element with the palette for
  * dark pages, role="img", a description for screen readers, and common sans-serif

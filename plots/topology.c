@@ -320,7 +320,7 @@ static void put_panels(const struct plot_designs *d, struct panel *panel, uint32
 
     zones_px = regions_px + (is_roomy ? roomy_px : fmin(zones_px, room_px));
     plot_area(chart, (zones_px + around_px) * n / n_across, 0);
-    plot_block(chart, "boxes", "x y width height colour kind name");
+    plot_block(chart, "boxes", "x y width height colour kind name radius");
     for (uint32_t i = 0; i < n; i++) {
         const uint32_t line = i / n_across;
 

@@ -31,15 +31,6 @@ struct busy_nodes {
     const char *name[MOST_NODES];
 };
 
-void plot_box_put(struct plot_chart *chart, struct plot_box box, unsigned color,
-                  const char *kind, const char *name)
-{
-    fprintf(chart->dat, "%.1f %.1f %.1f %.1f 0x%06X %s", box.x, box.y, box.width,
-            box.height, color, kind);
-    plot_field(chart->dat, name);
-    fputc('\n', chart->dat);
-}
-
 static void put_line(struct plot_chart *chart, double x, double y, double width_px,
                      struct plot_font font, const char *text)
 {

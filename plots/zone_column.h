@@ -24,14 +24,6 @@ struct plot_placement {
     bool is_roomy;                    /* a slide has room for high nodes */
 };
 
-struct plot_box {
-    double x, y, width, height;
-};
-
-/* Writes a row of the block "boxes". */
-void plot_box_put(struct plot_chart *chart, struct plot_box box, unsigned color,
-                  const char *kind, const char *name);
-
 /* Returns the height that a zone needs to show the names of its nodes. */
 double plot_zone_px(const struct plot_placement *p, uint32_t zone, bool is_roomy);
 

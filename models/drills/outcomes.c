@@ -125,7 +125,8 @@ struct ha_outcome_name ha_outcome_name(enum ha_outcome_kind kind,
     }
     snprintf(name.subject.s, size, "%.60s", ha_short(subject, 24).s);
     snprintf(name.clause.s, size, "%.60s %s", name.subject.s, verb);
-    snprintf(name.heading.s, size, "%.60s %s", ha_short(title, 24).s, verb);
+    snprintf(name.title.s, size, "%.60s", ha_short(title, 24).s);
+    snprintf(name.heading.s, size, "%.60s %s", name.title.s, verb);
     return name;
 }
 

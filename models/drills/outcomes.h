@@ -105,6 +105,7 @@ struct ha_text ha_outcome_text(const struct ha_outcomes *outcomes,
 /* Holds the words that introduce an outcome's figure in a sentence or a table. */
 struct ha_outcome_name {
     struct ha_text subject; /* The subject, such as "the API" or "db". */
+    struct ha_text title;   /* The subject as a label, such as "API". */
     struct ha_text clause;  /* The start of a sentence, such as "the API pauses for". */
     struct ha_text heading; /* A column heading, such as "API pauses for". */
 };

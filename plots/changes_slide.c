@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The text of this slide never shrinks. A page takes the items that fit its height and
+ * its number of words, and leaves the others to the next page. The spare height is then
+ * shared among its items. Only the first page has the foot.
+ */
+#include "plots/changes_slide.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "plots/slide_table.h"
+#include "sim/check.h"
+
+#define MOST_WORDS   140 /* of a page */
+#define NUMBER_PX    44  /* the width of the column of numbers */
+#define LABEL_PX     130
+#define HEADING_PX   44
+#define PANEL_PX     36 /* above the panel, and inside its edges */
+#define LEAST_GAP_PX 10 /* between two items */
+#define MOST_GAP_PX  40
+
+static const char *const page_names[] = {
+    "changes",   "changes_2", "changes_3", "changes_4", "changes_5",
+    "changes_6", "changes_7", "changes_8", "changes_9", "changes_10"};
+#define N_PAGES (sizeof(page_names) / sizeof(*page_names))
+
+struct page {
+    const struct plot_changes *all;
+    uint32_t first;
+    uint32_t *end; /* The layout writes the index of the first item that it leaves. */
+};
+
+void plot_changes_add(struct plot_changes *changes, struct plot_change item)
+{
+    SIM_CHECK(item.label != NULL || changes->n == 0 ||
+              changes->item[changes->n - 1].label == NULL);
+    if (item.text != NULL && changes->n < PLOT_MOST_CHANGES) {
+        changes->item[changes->n++] = item;
+    }
+}
+
+/* Returns where the second cells begin: after the longest first cell, but neither far
+ * left nor far right of the middle. */
+static double second_x(const struct plot_chart *chart, const struct plot_changes *all)
+{
+    double text_px = 0;
+
+    for (const struct plot_change *c = all->item; c < all->item + all->n; c++) {
+        if (c->second != NULL) {
+            text_px =
+                fmax(text_px,
+                     plot_text_px(c->text, (struct plot_font){.size = chart->text_px}));
+        }
+    }
+    return chart->margin + NUMBER_PX + fmin(fmax(text_px, 340), 460) + 3 * PLOT_PAD_PX;
+}
+
+/* Places the texts of an item around the height y, and returns their height. A chart
+ * without labels only measures. */
+static double put_texts(struct plot_chart *chart, const struct plot_changes *all,
+                        const struct plot_change *c, double y)
+{
+    const struct plot_font font = {.size = chart->text_px};
+    const double x = chart->margin + (c->label != NULL ? LABEL_PX : NUMBER_PX);
+    const double middle = second_x(chart, all);
+    const double right = chart->width - chart->margin - PLOT_PAD_PX;
+    const double end = c->second != NULL ? middle - 3 * PLOT_PAD_PX : right;
+    const struct plot_lines text = plot_wrap(c->text, font, end - x, PLOT_MOST_LINES);
+    const struct plot_lines second = plot_wrap(c->second != NULL ? c->second : "", font,
+                                               right - middle, PLOT_MOST_LINES);
+    const struct plot_font bold = {
+        font.size, c->label != NULL ? CHART_BAD_INK : CHART_GOOD, PLOT_LEFT, true};
+
+    plot_label(chart, chart->margin + PLOT_PAD_PX,
+               y - (text.n - 1.0) * plot_line_px(font) / 2, bold,
+               c->label != NULL ? c->label : plot_words("%td", c - all->item + 1).s);
+    plot_label_lines(chart, x, y, font, &text);
+    plot_label_lines(chart, middle, y, font, &second);
+    return fmax(text.n, second.n) * plot_line_px(font);
+}
+
+static double texts_px(const struct plot_chart *chart, const struct plot_changes *all,
+                       const struct plot_change *c)
+{
+    struct plot_chart trial = *chart;
+
+    trial.labels = NULL;
+    return put_texts(&trial, all, c, 0);
+}
+
+/* Chooses the items of a page, which has at least one. Returns the gap between them. */
+static double choose_items(const struct plot_chart *chart, const struct page *page,
+                           uint32_t n_words)
+{
+    const struct plot_changes *all = page->all;
+    double spare_px =
+        plot_room_px(chart, all->item[page->first].label == NULL ? HEADING_PX : 0);
+    uint32_t n = 0;
+
+    for (const struct plot_change *c = all->item + page->first; c < all->item + all->n;
+         c++, n++) {
+        const bool opens_panel = c->label != NULL && (n == 0 || c[-1].label == NULL);
+        const double own_px = texts_px(chart, all, c) + (opens_panel ? PANEL_PX : 0);
+
+        n_words += 1 + plot_count_words(c->text) + plot_count_words(c->second);
+        if (n > 0 &&
+            (n_words > MOST_WORDS || spare_px - own_px < (n + 1) * LEAST_GAP_PX)) {
+            break;
+        }
+        spare_px -= own_px;
+    }
+    *page->end = page->first + n;
+    return fmin(fmax(spare_px / n, 0), MOST_GAP_PX);
+}
+
+/* Places the rows from c on, and returns the first item that is no row. */
+static const struct plot_change *put_rows(struct plot_chart *chart,
+                                          const struct page *page, double gap_px)
+{
+    const struct plot_changes *all = page->all;
+    const struct plot_change *first = all->item + page->first;
+    const struct plot_change *c = first;
+    bool has_second = false;
+
+    for (; c < all->item + *page->end && c->label == NULL; c++) {
+        has_second |= c->second != NULL;
+    }
+    if (c > first) {
+        chart->top += HEADING_PX;
+        plot_table_heading(chart, chart->margin + NUMBER_PX, PLOT_LEFT, chart->width,
+                           all->heading[0]);
+        plot_table_heading(chart, second_x(chart, all), PLOT_LEFT, chart->width,
+                           has_second ? all->heading[1] : "");
+    }
+    for (const struct plot_change *row = first; row < c; row++) {
+        const double height_px = texts_px(chart, all, row) + gap_px;
+
+        put_texts(chart, all, row, plot_table_row(chart, height_px, false, ""));
+    }
+    return c;
+}
+
+static void put_panel(struct plot_chart *chart, const struct page *page,
+                      const struct plot_change *c, double gap_px)
+{
+    const double top = chart->top + PANEL_PX / 2.0;
+
+    chart->top = top + PANEL_PX / 4.0;
+    for (; c < page->all->item + *page->end; c++) {
+        const double height_px = texts_px(chart, page->all, c) + gap_px;
+
+        put_texts(chart, page->all, c, chart->top + height_px / 2);
+        chart->top += height_px;
+    }
+    chart->top += PANEL_PX / 4.0;
+    plot_round_box_put(chart,
+                       (struct plot_box){chart->margin, top,
+                                         chart->width - 2 * chart->margin,
+                                         chart->top - top},
+                       CHART_PALE_BAD, "panel", "");
+}
+
+static bool fill(const void *subject, struct plot_chart *chart)
+{
+    const struct page *page = subject;
+    const struct plot_changes *all = page->all;
+    const char *foot = page->first == 0 ? all->foot : NULL;
+
+    plot_title(chart,
+               plot_words("%s%s", all->title, page->first > 0 ? " (continued)" : "").s,
+               NULL);
+    plot_foot(chart, foot);
+    plot_table_begin(chart);
+
+    const double gap_px = choose_items(
+        chart, page,
+        plot_count_words(chart->headline) + plot_count_words(foot) +
+            plot_count_words(all->heading[0]) + plot_count_words(all->heading[1]));
+    const struct plot_change *line = put_rows(chart, page, gap_px);
+
+    if (line < all->item + *page->end) {
+        put_panel(chart, page, line, fmin(gap_px, MOST_GAP_PX / 2.0));
+    }
+    plot_table_end(chart);
+    chart->has_finding = true;
+    return true;
+}
+
+/* A report on capacity has the changes to the nodes, and then those to the design. */
+int plot_changes_draw(const struct plot_changes *changes, struct plot_deck *deck,
+                      struct sim_err *err)
+{
+    uint32_t end = 0;
+    size_t k = 0;
+    int rc = 0;
+
+    for (uint32_t i = 0; i < deck->n_pages; i++) {
+        k += k < N_PAGES && strcmp(deck->page[i], page_names[k]) == 0;
+    }
+    for (; rc == 0 && end < changes->n && k < N_PAGES; k++) {
+        rc = plot_slide_draw(&(struct plot_chart){.name = page_names[k]}, fill,
+                             &(struct page){changes, end, &end}, deck, err);
+    }
+    return rc;
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The slide `changes` closes a deck, and is the only one with text. It has a numbered
+ * table of what to do, a panel of labelled caveats, and the assumptions at its foot. */
+#ifndef PLOT_CHANGES_SLIDE_H
+#define PLOT_CHANGES_SLIDE_H
+
+#include "plots/chart_files.h"
+
+#define PLOT_MOST_CHANGES 128
+
+/* Is a row of the table if it has no label, and otherwise a line of the panel. */
+struct plot_change {
+    const char *label; /* such as "Warning", or NULL */
+    const char *text;
+    const char *second; /* the second cell of a row, or NULL */
+};
+
+struct plot_changes {
+    const char *title;
+    const char *heading[2]; /* The second is shown only if a row has a second cell. */
+    const char *foot;       /* may be NULL */
+    uint32_t n;
+    struct plot_change item[PLOT_MOST_CHANGES]; /* All rows come before all lines. */
+};
+
+/* Appends an item, unless its text is NULL. The texts are not copied. */
+void plot_changes_add(struct plot_changes *changes, struct plot_change item);
+
+/* Adds as many pages to the deck as the items need, and none if there is no item. The
+ * deck's first such page is the chart `changes`, the next `changes_2`, and so on.
+ * Errors: as plot_chart_draw. */
+int plot_changes_draw(const struct plot_changes *changes, struct plot_deck *deck,
+                      struct sim_err *err);
+
+#endif
