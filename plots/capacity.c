@@ -216,7 +216,7 @@ static void put_foot(struct drawing *d, struct ha_notes assumed)
 {
     const struct ha_capacity_decision *all = d->decision;
     const struct plot_font font = {.size = 11, .color = CHART_QUIET};
-    const char *brief = ha_notes_brief(&d->arena, assumed, NOTE_WIDTH);
+    const char *brief = ha_notes_brief(&d->arena, assumed);
     const char *text =
         brief != NULL ? sim_arena_printf(&d->arena, "Assumptions: %s", brief) : "";
 

@@ -106,7 +106,8 @@ static void say_finding(const struct plot_designs *d, const struct picture *p,
                       ha_money(usd_of(d, p, row)).s, plot_downtime_words(row).s,
                       plot_design_words(d, row).s);
     }
-    plot_subline(chart, d->decision->summary->option.plain);
+    plot_subline(chart,
+                 ha_option_words(d->decision, &(struct ha_table_layout){0}).plain);
 }
 
 static unsigned color_of(const struct plot_designs *d, const struct dot *dot)

@@ -357,18 +357,20 @@ static void measure(struct table *t)
 /* ---- around the table ---- */
 
 /* Returns the height of a text under its label. Without a chart it only measures. */
-static double put_fact(struct plot_chart *chart, double y, struct ha_fact fact,
-                       struct plot_font font)
+static double put_fact(struct plot_chart *chart, double y, const char *name,
+                       struct ha_fact fact, struct plot_font font)
 {
-    const struct plot_font label = {font.size, fact.is_bad ? CHART_BAD_INK : font.color,
-                                    PLOT_LEFT, true};
-    const double label_px = fmax(LABEL_PX, plot_text_px(fact.label, label) + 4);
-    const struct plot_lines lines = plot_wrap(
-        fact.text, font, CHART_WIDTH - 2 * EDGE_PX - label_px, PLOT_MOST_LINES);
+    const struct plot_font label = {
+        font.size, fact.label == HA_LABEL_WARNING ? CHART_BAD_INK : font.color,
+        PLOT_LEFT, true};
+    const double label_px = fmax(LABEL_PX, plot_text_px(name, label) + 4);
+    const struct plot_lines lines =
+        plot_wrap(fact.plain != NULL ? fact.plain : "", font,
+                  CHART_WIDTH - 2 * EDGE_PX - label_px, PLOT_MOST_LINES);
     const double line_px = ceil(1.2 * font.size);
 
     if (chart != NULL && lines.n > 0) {
-        plot_label(chart, EDGE_PX, y + line_px / 2, label, fact.label);
+        plot_label(chart, EDGE_PX, y + line_px / 2, label, name);
         plot_label_lines(chart, EDGE_PX + label_px, y + lines.n * line_px / 2, font,
                          &lines);
     }
@@ -381,10 +383,7 @@ static double put_facts(struct plot_chart *chart, double y,
     double px = 0;
 
     for (uint32_t i = 0; i < facts->n; i++) {
-        struct ha_fact fact = facts->fact[i];
-
-        fact.label = ha_fact_label(facts, i);
-        px += put_fact(chart, y + px, fact, font);
+        px += put_fact(chart, y + px, ha_fact_label(facts, i), facts->fact[i], font);
     }
     return px;
 }
@@ -407,26 +406,12 @@ static void put_titles(struct plot_chart *chart, const char *title,
 
 /* Shares the height of a slide. The facts that are needed may squeeze the rows; the
  * others get only what is spare. */
-static void put_slide(struct table *t, const struct ha_decision *d,
-                      struct ha_facts facts)
+static void put_slide(struct table *t, struct ha_facts facts)
 {
     struct plot_font font = {.size = 13};
-    struct ha_facts last = {.arena = facts.arena, .medium = HA_ON_SLIDE};
     struct plot_chart *chart = t->chart;
+    double rows_px = plot_room_px(chart, HEAD_PX + key_px(t) + PAD_PX + 4);
 
-    ha_facts_add_caveats(&last, d);
-
-    const double last_px = put_facts(NULL, 0, &last, small_print);
-    double rows_px = plot_room_px(chart, HEAD_PX + key_px(t) + PAD_PX + last_px + 4);
-
-    for (uint32_t i = facts.n; i-- > 0;) {
-        if (facts.fact[i].weight < HA_FACT_NEEDED &&
-            (facts.n > USUAL_FACTS ||
-             rows_px - put_facts(NULL, 0, &facts, font) < t->s->n * FOLDED_ROW_PX)) {
-            memmove(&facts.fact[i], &facts.fact[i + 1],
-                    (--facts.n - i) * sizeof(*facts.fact));
-        }
-    }
     while (font.size > small_print.size &&
            rows_px - put_facts(NULL, 0, &facts, font) < t->s->n * t->least_row_px) {
         font.size--;
@@ -446,7 +431,6 @@ static void put_slide(struct table *t, const struct ha_decision *d,
     end_table(t);
     chart->top += PAD_PX + spare_px / 4;
     put_facts(chart, chart->top, &facts, font);
-    put_facts(chart, chart->height - 22 - last_px, &last, small_print);
 }
 
 /* Returns the decision without the designs that nines has proposed and passed over. */
@@ -486,16 +470,14 @@ bool plot_chart_summary(const struct plot_designs *designs, struct plot_chart *c
              lead != NULL ? lead->title : s->headline);
     plot_table_begin(chart);
     if (chart->shape == PLOT_SLIDE) {
-        struct ha_facts facts = {
-            .arena = &arena, .medium = HA_ON_SLIDE, .has_nodes = lead != NULL};
+        const struct ha_facts facts =
+            ha_facts_of(&arena, d, (struct ha_facts_wishes){.has_nodes = lead != NULL});
+        const char *reason =
+            lead != NULL ? lead->subtitle : ha_verdict_words(&arena, d);
 
-        ha_facts_add_requirements(&facts, d);
-        ha_facts_add_findings(&facts, d);
-
-        const char *reason = lead != NULL ? lead->subtitle : facts.reason;
-
+        reason = reason != NULL ? reason : s->reason.plain;
         put_titles(chart, chart->headline, reason != NULL ? reason : "");
-        put_slide(&t, d, facts);
+        put_slide(&t, facts);
     } else {
         if (chart->shape == PLOT_PHONE) {
             put_narrow(&t);

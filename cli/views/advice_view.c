@@ -67,11 +67,9 @@ void cli_add_decision(struct cli_document *doc, const struct ha_decision *d)
 
 void cli_add_caveats(struct cli_document *doc, const struct ha_decision *d)
 {
-    struct ha_facts facts = {.arena = &doc->arena,
-                             .medium = HA_ON_DETAIL,
-                             .layout = ha_whole_table(d->summary)};
+    const struct ha_facts facts = ha_facts_of(
+        &doc->arena, d, (struct ha_facts_wishes){.layout = ha_whole_table(d->summary)});
 
-    ha_facts_add_findings(&facts, d);
     for (uint32_t i = 0; i < facts.n; i++) {
         const char *label = ha_fact_label(&facts, i);
 

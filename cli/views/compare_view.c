@@ -269,8 +269,14 @@ static const char *change_words(struct sim_arena *arena,
                                       : ha_change_why(arena, a->change[i]));
 }
 
-static struct cli_sentence change_verdict(struct cli_document *doc,
-                                          const struct cli_compare_answer *a)
+struct change_sentence {
+    const char *lead; /* Its first words, which have the role. */
+    enum cli_role role;
+    const char *text;
+};
+
+static struct change_sentence change_verdict(struct cli_document *doc,
+                                             const struct cli_compare_answer *a)
 {
     uint32_t worst = 0;
 
@@ -282,7 +288,7 @@ static struct cli_sentence change_verdict(struct cli_document *doc,
     const char *unmet = cli_unmet_words(doc, a, worst);
     const char *words = change_words(&doc->arena, a, worst);
 
-    return (struct cli_sentence){
+    return (struct change_sentence){
         .lead = cli_text(doc, "%s%s", lead, unmet[0] != '\0' ? "." : ":"),
         .role = a->change[worst].verdict == HA_SLO_MET ? CLI_GOOD : CLI_BAD,
         .text = cli_text(
@@ -298,44 +304,43 @@ static void say_change(struct cli_screen *s, const struct cli_compare_answer *a)
         review != NULL ? cli_unjudged_words(s->doc, review, 3) : NULL;
 
     if (a->change[0].harm != NULL && a->change[0].harm->place.line > 0) {
-        cli_sayf(s, CLI_MUST, "See %s:%d.", a->change[0].harm->place.file,
+        cli_sayf(s, "See %s:%d.", a->change[0].harm->place.file,
                  a->change[0].harm->place.line);
         r = NULL;
     }
     if (unjudged != NULL) {
-        cli_sayf(s, CLI_MUST, "Changed, not judged: %s.", unjudged);
-    }
-    if (review != NULL &&
-        ha_review_verdict(review, a->change[0].verdict) != HA_SLO_MET) {
-        cli_note(s, CLI_MUST, "To accept",
-                 cli_review_line(s->doc, review, a->change[0].verdict));
+        cli_sayf(s, "Changed, not judged: %s.", unjudged);
     }
     if (r != NULL && r->n > 0) {
-        cli_sayf(s, CLI_MUST, "%s: %s.", r->n_causes > 0 ? "Cause" : "Changed",
+        cli_sayf(s, "%s: %s.", r->n_causes > 0 ? "Cause" : "Changed",
                  cli_change_words(s->doc, r, r->change));
     }
     if (r != NULL && r->n > 1) {
-        cli_sayf(s, CLI_SHOULD, "All %u changes: -o markdown", r->n);
+        cli_sayf(s, "All %u changes: -o markdown", r->n);
+    }
+    if (review != NULL &&
+        ha_review_verdict(review, a->change[0].verdict) != HA_SLO_MET) {
+        cli_sayf(s, "To accept, %s",
+                 cli_review_line(s->doc, review, a->change[0].verdict));
     }
 }
 
 static void add_screen(struct cli_document *doc, const struct cli_compare_answer *a)
 {
+    const bool is_gate = a->change != NULL && a->effort->fail_on == CLI_FAIL_ON_WORSE;
     struct cli_advice_screen s = {{.doc = doc},
                                   a->decision,
                                   a->effort,
                                   a->is_stopped,
-                                  a->change != NULL &&
-                                      a->effort->fail_on == CLI_FAIL_ON_WORSE};
+                                  is_gate ? HA_FOR_GATE : HA_FOR_CHOICE};
 
-    if (s.is_gate) {
-        const struct cli_sentence verdict = change_verdict(doc, a);
+    if (is_gate) {
+        const struct change_sentence verdict = change_verdict(doc, a);
 
         cli_lead(&s.screen, verdict.role, verdict.lead, verdict.text);
         say_change(&s.screen, a);
     }
-    cli_say_choice(&s);
-    cli_add_findings(&s);
+    cli_say_head(&s);
     cli_advice_screen_end(&s);
 }
 
@@ -361,7 +366,7 @@ static void document(struct cli_document *doc, const void *answer)
     }
     if (a->change != NULL && !(doc->is_page && a->revision != NULL) &&
         a->effort->fail_on == CLI_FAIL_ON_WORSE) {
-        const struct cli_sentence verdict = change_verdict(doc, a);
+        const struct change_sentence verdict = change_verdict(doc, a);
 
         cli_paragraph(doc, "%s", verdict.lead)->role = verdict.role;
         cli_add(doc, "%s", verdict.text);

@@ -42,7 +42,7 @@ static struct heading wrap(struct cli_document *doc, const char *text, int width
 
 static bool is_marked(const struct cli_advice_screen *s, const struct ha_table_row *r)
 {
-    return r == s->decision->summary->marked && !s->is_gate;
+    return r == s->decision->summary->marked && s->occasion != HA_FOR_GATE;
 }
 
 static const char *name_of(const struct cli_advice_screen *s,
@@ -102,7 +102,7 @@ static void put_table(struct cli_advice_screen *s, struct ha_table_layout layout
     }
     for (const struct ha_table_row *r = summary->row; r < summary->row + summary->n;
          r++) {
-        if (s->is_gate && r->row->is_fixed) {
+        if (s->occasion == HA_FOR_GATE && r->row->is_fixed) {
             continue;
         }
         cli_screen_row(&s->screen, name_of(s, r),
@@ -114,14 +114,6 @@ static void put_table(struct cli_advice_screen *s, struct ha_table_layout layout
             }
         }
     }
-}
-
-struct ha_table_layout cli_screen_designs(struct cli_advice_screen *s)
-{
-    const struct ha_table_layout layout = fit(s);
-
-    put_table(s, layout);
-    return layout;
 }
 
 static void put_page(const struct cli_advice_screen *s)
@@ -149,6 +141,21 @@ static void put_page(const struct cli_advice_screen *s)
     }
 }
 
+struct ha_table_layout cli_screen_designs(struct cli_advice_screen *s)
+{
+    const struct ha_table_layout layout = fit(s);
+
+    if (s->decision->weakness == NULL && s->decision->n_compared == 1) {
+        return (struct ha_table_layout){0}; /* A model without pods has no table. */
+    }
+    if (s->screen.doc->is_page) {
+        put_page(s);
+    } else {
+        put_table(s, layout);
+    }
+    return layout;
+}
+
 void cli_add_summary(struct cli_document *doc, const struct ha_decision *d,
                      const struct cli_effort *effort)
 {
@@ -156,7 +163,8 @@ void cli_add_summary(struct cli_document *doc, const struct ha_decision *d,
                                   d,
                                   effort,
                                   false,
-                                  effort->fail_on == CLI_FAIL_ON_WORSE};
+                                  effort->fail_on == CLI_FAIL_ON_WORSE ? HA_FOR_GATE
+                                                                       : HA_FOR_CHOICE};
 
     if (d->weakness == NULL && d->n_compared == 1) {
         return; /* A single model without pods has no table. */
@@ -165,7 +173,7 @@ void cli_add_summary(struct cli_document *doc, const struct ha_decision *d,
         put_page(&s);
     } else {
         put_table(&s, ha_whole_table(d->summary));
-        cli_screen_end(&s.screen);
+        cli_screen_table(&s.screen);
     }
     if (d->summary->column[HA_COLUMN_OTHER_READING].rank > HA_RANK_ABSENT) {
         cli_below(doc, "The other columns hold only if the assumption is right.");

@@ -280,67 +280,33 @@ static void add_partial(struct cli_document *doc, const struct cli_plan_answer *
     }
 }
 
-/* Why the cheapest design is passed over, after its title. */
-static const char *catch_words(struct cli_document *doc, const struct ha_plan *plan)
+/* Says which limit of the search keeps every design from meeting the SLO. */
+static void say_limits(struct cli_screen *s, const struct ha_plan *plan)
 {
-    const struct ha_plan_design *best = &plan->design[plan->best];
-    const double now_usd = plan->design[plan->advised].usd_month;
-
-    if (plan->gives_up.loss != HA_SURVIVES_NONE) {
-        return cli_text(doc, "; it does not tolerate %s",
-                        ha_tolerance_words(plan->gives_up));
+    if (plan->above_budget < plan->n) {
+        cli_sayf(s, "The cost limit is too low: %s would meet the SLO (%s).",
+                 cost_words(s->doc, &plan->design[plan->above_budget], "/mo"),
+                 title_of(&plan->design[plan->above_budget]));
     }
-    if (best->is_commercial) {
-        return "; it needs a licence";
-    }
-    return now_usd - best->usd_month < HA_CHEAPER_FRAC * now_usd
-               ? cli_text(doc, "; %s a month less is not worth a change",
-                          ha_money(now_usd - best->usd_month).s)
-               : cli_text(doc, ", for %s", cost_words(doc, best, " a month"));
-}
-
-/* Why no design meets the SLO, or what the cheapest one would give up. */
-static void note_limit(struct cli_advice_screen *screen, const struct ha_plan *plan)
-{
-    struct cli_screen *s = &screen->screen;
-    const struct ha_plan_design *best = &plan->design[plan->best];
-
-    if (plan->n_found == 0 && plan->above_budget < plan->n) {
-        cli_note(s, CLI_MUST, cli_slo_label(screen),
-                 cli_text(s->doc,
-                          "The cost limit is too low: %s would meet the SLO (%s).",
-                          cost_words(s->doc, &plan->design[plan->above_budget], "/mo"),
-                          title_of(&plan->design[plan->above_budget])));
-    }
-    for (uint32_t i = 0; plan->n_found == 0 && i < plan->n_limits; i++) {
+    for (uint32_t i = 0; i < plan->n_limits; i++) {
         if (plan->limit[i].is_binding) {
-            cli_note(
-                s, CLI_SHOULD, cli_slo_label(screen),
-                cli_text(s->doc, "%s, the SLO would be met.", plan->limit[i].lifted));
+            cli_sayf(s, "%s, the SLO would be met.", plan->limit[i].lifted);
         }
-    }
-    if (is_passed_over(plan) && plan->advice.decision.aside.saving == NULL) {
-        cli_note(s, CLI_SHOULD, "Option",
-                 cli_text(s->doc, "Cheaper, but not recommended: %s%s.", title_of(best),
-                          catch_words(s->doc, plan)));
-    }
-    if (plan->design[plan->advised].is_commercial && plan->n_found > 0 &&
-        plan->open_source < plan->n) {
-        cli_note(s, CLI_SHOULD, "Option",
-                 cli_text(s->doc, "The cheapest without a licence: %s, %s.",
-                          title_of(&plan->design[plan->open_source]),
-                          cost_words(s->doc, &plan->design[plan->open_source], "/mo")));
     }
 }
 
 static void add_screen(struct cli_document *doc, const struct cli_plan_answer *a)
 {
-    struct cli_advice_screen s = {
-        {.doc = doc}, &a->plan->advice.decision, a->effort, a->is_stopped, false};
+    struct cli_advice_screen s = {{.doc = doc},
+                                  &a->plan->advice.decision,
+                                  a->effort,
+                                  a->is_stopped,
+                                  HA_FOR_CHOICE};
 
-    cli_say_choice(&s);
-    cli_add_findings(&s);
-    note_limit(&s, a->plan);
+    cli_say_head(&s);
+    if (a->plan->n_found == 0) {
+        say_limits(&s.screen, a->plan);
+    }
     cli_advice_screen_end(&s);
 }
 

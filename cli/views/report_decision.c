@@ -148,7 +148,7 @@ static void put_facts(struct cli_document *doc, struct ha_facts *facts)
 {
     for (uint32_t i = 0; i < facts->n; i++) {
         cli_row(doc, ha_fact_label(facts, i))->role =
-            facts->fact[i].is_bad ? CLI_BAD : CLI_STRONG;
+            facts->fact[i].label == HA_LABEL_WARNING ? CLI_BAD : CLI_STRONG;
         cli_cell(doc, "%s", facts->fact[i].text);
     }
     facts->n = 0;
@@ -158,13 +158,11 @@ static void add_facts(struct cli_document *doc, const struct cli_report_answer *
 {
     const struct ha_decision *decision = a->compared.decision;
     const struct ha_finding *f = &decision->shown[decision->chosen].finding;
-    struct ha_facts facts = {.arena = &doc->arena,
-                             .medium = HA_ON_REPORT,
-                             .has_nodes = cli_report_leads_with_nodes(a)};
+    struct ha_facts facts = ha_facts_of(
+        &doc->arena, decision,
+        (struct ha_facts_wishes){.has_nodes = cli_report_leads_with_nodes(a)});
 
     cli_block(doc, CLI_VALUES);
-    ha_facts_add_requirements(&facts, decision);
-    ha_facts_add_findings(&facts, decision);
     put_facts(doc, &facts);
     if (decision->premises.question ==
         NULL) { /* the steps have another reading than the table */
@@ -179,8 +177,6 @@ static void add_facts(struct cli_document *doc, const struct cli_report_answer *
     } else if (f->target->about[0] != '\0') {
         add_fact(doc, "System", f->target->about);
     }
-    ha_facts_add_caveats(&facts, decision);
-    put_facts(doc, &facts);
 }
 
 /* ---- what limits the answer ---- */

@@ -482,8 +482,11 @@ static void document(struct cli_document *doc, const void *answer)
     const struct cli_run_answer *a = answer;
 
     if (a->weakness != NULL && cli_is_brief(doc)) {
-        cli_run_screen(&(struct cli_advice_screen){
-            {.doc = doc}, a->decision, a->effort, a->is_stopped, false});
+        struct cli_advice_screen s = {
+            {.doc = doc}, a->decision, a->effort, a->is_stopped, HA_FOR_DESIGN};
+
+        cli_say_head(&s);
+        cli_advice_screen_end(&s);
         return;
     }
     add_answer(doc, a);

@@ -117,12 +117,13 @@ const char *ha_notes_text(struct sim_arena *arena, struct ha_notes notes)
     return all;
 }
 
-/* Lists the different briefs, the heaviest first. Returns their number. */
+/* Lists the different briefs that matter, the decisive ones first.
+ * Returns their number. */
 static uint32_t rank(struct ha_notes notes, const struct ha_note_tag **ranked)
 {
     uint32_t n = 0;
 
-    for (unsigned weight = HA_DECISIVE; weight <= HA_MINOR; weight++) {
+    for (unsigned weight = HA_DECISIVE; weight < HA_MINOR; weight++) {
         for (uint32_t i = 0; i < notes.n; i++) {
             const struct ha_note_tag *tag = &notes.note[i].tag;
             bool is_new = tag->weight == weight && tag->brief[0] != '\0';
@@ -138,9 +139,11 @@ static uint32_t rank(struct ha_notes notes, const struct ha_note_tag **ranked)
     return n;
 }
 
-static const char *line_of(struct sim_arena *arena, const struct ha_note_tag **ranked,
-                           uint32_t n_shown, uint32_t n)
+const char *ha_notes_brief(struct sim_arena *arena, struct ha_notes notes)
 {
+    const struct ha_note_tag **ranked =
+        sim_arena_calloc(arena, notes.n + 1, sizeof(*ranked));
+    const uint32_t n = rank(notes, ranked);
     const char *line = "";
 
     for (unsigned kind = 0; kind < HA_N_NOTE_KINDS; kind++) {
@@ -148,7 +151,7 @@ static const char *line_of(struct sim_arena *arena, const struct ha_note_tag **r
             arena, "%s%s: ", line[0] != '\0' ? ". " : "", titles[kind].of_briefs);
 
         before = kind == HA_NOTE_ASSUMED ? "" : before;
-        for (uint32_t i = 0; i < n_shown; i++) {
+        for (uint32_t i = 0; i < n; i++) {
             if (ranked[i]->kind == kind) {
                 char *longer =
                     sim_arena_printf(arena, "%s%s%s", line, before, ranked[i]->brief);
@@ -161,21 +164,5 @@ static const char *line_of(struct sim_arena *arena, const struct ha_note_tag **r
             }
         }
     }
-    return n_shown < n ? sim_arena_printf(arena, "%s; and %u more.", line, n - n_shown)
-                       : sim_arena_printf(arena, "%s.", line);
-}
-
-const char *ha_notes_brief(struct sim_arena *arena, struct ha_notes notes,
-                           size_t columns)
-{
-    const struct ha_note_tag **ranked =
-        sim_arena_calloc(arena, notes.n + 1, sizeof(*ranked));
-    const uint32_t n = rank(notes, ranked);
-    const char *line = NULL;
-
-    for (uint32_t shown = n; shown > 0 && (line == NULL || strlen(line) > columns);
-         shown--) {
-        line = line_of(arena, ranked, shown, n);
-    }
-    return line;
+    return n > 0 ? sim_arena_printf(arena, "%s.", line) : NULL;
 }

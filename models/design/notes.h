@@ -6,7 +6,8 @@
  *     ha_design_note_as(design, HA_ASSUMED, "%s is assumed to be empty", name);
  *     ha_design_note_as(design, ha_assumed(HA_MAJOR, "an empty %s", name), ...);
  *
- * The second form also has a brief, which stands on the first screen.
+ * The second form also has a brief, which stands on the first screen unless its weight
+ * is minor.
  */
 #ifndef HA_NOTES_H
 #define HA_NOTES_H
@@ -16,8 +17,6 @@
 #include <stdint.h>
 
 #include "sim/arena.h"
-
-#define HA_NOTES_COLUMNS 100 /* of the line on the first screen */
 
 enum ha_note_kind {
     HA_NOTE_ASSUMED,
@@ -29,7 +28,7 @@ enum ha_note_kind {
     HA_NOTE_NO_ROOM                    /* a warning: the host is too small */
 };
 
-/* Which briefs stay when the line is full. */
+/* A decisive brief stands first, and a minor note appears only in the details. */
 enum ha_note_weight { HA_DECISIVE, HA_MAJOR, HA_MINOR };
 
 struct ha_note_tag {
@@ -80,10 +79,9 @@ bool ha_notes_have(struct ha_notes notes, const struct ha_note *note);
 /* All texts, joined by "; ", as the JSON key "note" has them. NULL if there is none. */
 const char *ha_notes_text(struct sim_arena *arena, struct ha_notes notes);
 
-/* "empty nodes; AWS failure rates. Not simulated: hostAliases." The lightest briefs
- * give way to "and 2 more" until the line fits. NULL if there is no brief. */
-const char *ha_notes_brief(struct sim_arena *arena, struct ha_notes notes,
-                           size_t columns);
+/* "empty nodes; AWS failure rates. Not simulated: hostAliases." It has all briefs that
+ * are not minor, and is NULL if there is none. */
+const char *ha_notes_brief(struct sim_arena *arena, struct ha_notes notes);
 
 /* The heading above the texts of one kind: "Assumed", "Left out". */
 const char *ha_note_title(enum ha_note_kind kind);

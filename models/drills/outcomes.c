@@ -142,7 +142,7 @@ struct ha_text ha_partial_failure_text(const struct ha_outcomes *outcomes,
         kind == HA_OUTCOME_DNS_PAUSE && design->host.is_dedicated;
     struct ha_text text;
 
-    snprintf(text.s, sizeof(text.s), "up to %.0f%% of %s fail for %.12s%s",
+    snprintf(text.s, sizeof(text.s), "at most %.0f%% of %s fail for up to %.12s%s",
              fmax(100 * partial->largest_share, 1),
              kind == HA_OUTCOME_DNS_PAUSE ? "DNS queries" : requests,
              ha_pause_text(partial->median_s).s,

@@ -98,26 +98,9 @@ const char *ha_benefit_words(const struct ha_decision *d, const struct ha_summar
     }
     const char *tiebreak = ha_tiebreak_words(d);
 
-    if (tiebreak != NULL) { /* line 2 has it, unless that names an outage */
-        return s->reason.text == NULL || strcmp(s->reason.text, tiebreak) != 0
-                   ? tiebreak
-                   : NULL;
-    }
-    if (d->choice.design == d->start_design || r->row->is_proposed ||
-        d->choice.equals.n + 1 == d->n_designs) {
-        return NULL;
-    }
-    struct ha_waypoint *kept = d->row[d->design[d->start_design].row].waypoint;
-
-    if (!d->wishes.path.survive.has_drain &&
-        r->row->tolerates > s->current->row->tolerates &&
-        r->row->tolerates > kept->twin->drilled.survives) {
-        return sim_arena_printf(d->arena, "With %s, %s tolerates %s.",
-                                ha_short(r->name, 48).s, s->subject,
-                                ha_failure_words(r->row->tolerates));
-    }
-    if (d->choice.reason == HA_ADVICE_IN_PLACE) {
-        return NULL;
-    }
-    return sim_arena_printf(d->arena, "The recommended design is %s.", s->chosen_for);
+    /* Line 2 has it, unless that names an outage. */
+    return tiebreak != NULL && s->reason.text != NULL &&
+                   strcmp(s->reason.text, tiebreak) == 0
+               ? NULL
+               : tiebreak;
 }

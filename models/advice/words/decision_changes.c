@@ -20,22 +20,23 @@
 
 #define TEXT(...) sim_arena_printf(d->arena, __VA_ARGS__)
 
-/* What a fix is good for, if neither the downtime nor a drill shows it. */
+/* What a fix is good for, if neither the downtime nor a drill shows it. Each
+ * clause follows "so that". */
 static const char *const purpose_of[HA_N_LINT_RULES] = {
-    [HA_LINT_low_memory_limit] = "to avoid OOM kills",
-    [HA_LINT_shared_zone] = "so that a zone outage stops fewer pods",
-    [HA_LINT_shared_node] = "so that a node failure stops fewer pods",
-    [HA_LINT_stuck_rollout] = "so that rollouts finish",
-    [HA_LINT_rollout_skew] = "so that rollouts keep the spread",
-    [HA_LINT_no_probe] = "so that fewer requests fail",
-    [HA_LINT_short_pre_stop] = "so that fewer requests fail",
-    [HA_LINT_ordered_quorum] = "so that it can restart from zero pods",
-    [HA_LINT_empty_service] = "so that requests arrive",
-    [HA_LINT_broken_link] = "so that requests arrive",
-    [HA_LINT_blocked_drains] = "so that node upgrades finish",
-    [HA_LINT_no_budget] = "to make drains safe",
-    [HA_LINT_quorum_budget] = "so that drains keep the quorum",
-    [HA_LINT_slow_takeover] = "for a faster failover"};
+    [HA_LINT_low_memory_limit] = "OOM kills are avoided",
+    [HA_LINT_shared_zone] = "a zone outage stops fewer pods",
+    [HA_LINT_shared_node] = "a node failure stops fewer pods",
+    [HA_LINT_stuck_rollout] = "rollouts finish",
+    [HA_LINT_rollout_skew] = "rollouts keep the spread",
+    [HA_LINT_no_probe] = "fewer requests fail",
+    [HA_LINT_short_pre_stop] = "fewer requests fail",
+    [HA_LINT_ordered_quorum] = "it can restart from zero pods",
+    [HA_LINT_empty_service] = "requests arrive",
+    [HA_LINT_broken_link] = "requests arrive",
+    [HA_LINT_blocked_drains] = "node upgrades finish",
+    [HA_LINT_no_budget] = "drains are safe",
+    [HA_LINT_quorum_budget] = "drains keep the quorum",
+    [HA_LINT_slow_takeover] = "failovers are faster"};
 
 struct change {
     /* `pattern` has an @ for `workloads`, as in "give @ a priority". */
@@ -173,10 +174,11 @@ static void list_changes(const struct ha_decision *d, const struct ha_summary *s
 
 /* ---- words ---- */
 
-/* Returns the words that follow a change and its place. Only the lease changes the
- * controllers' pause, so that fix gets the difference between the rows. */
-static const char *gain_words(const struct ha_decision *d, const struct ha_summary *s,
-                              const struct change *c)
+/* Returns the words that follow a change and its place; the plain form stands alone.
+ * Only the lease changes the controllers' pause, so that fix gets the difference between
+ * the rows. */
+static struct ha_hinted gain_words(const struct ha_decision *d,
+                                   const struct ha_summary *s, const struct change *c)
 {
     const enum ha_outcome_kind k = HA_OUTCOME_CONTROL_PAUSE;
     const struct ha_advice_row *now = &d->shown[d->today];
@@ -187,7 +189,7 @@ static const char *gain_words(const struct ha_decision *d, const struct ha_summa
         return ha_step_effect(d->arena, d, c->step, c->before);
     }
     if (c->finding == NULL) {
-        return "";
+        return ha_unhinted("");
     }
     const ptrdiff_t rule = c->finding->rule - ha_lint_rules;
 
@@ -195,18 +197,38 @@ static const char *gain_words(const struct ha_decision *d, const struct ha_summa
     if (rule == HA_LINT_slow_takeover && d->today == d->start &&
         now->outcomes.of[k].is_failover &&
         ha_outcome_is_better(&then->of[k], &now->outcomes.of[k])) {
-        return TEXT(": %s %s, not %s",
-                    ha_outcome_name(k, &now->finding.target->design, "").clause.s,
-                    ha_outcome_text(then, k).s, ha_outcome_text(&now->outcomes, k).s);
+        const char *pause =
+            TEXT("%s %s, not %s",
+                 ha_outcome_name(k, &now->finding.target->design, "").clause.s,
+                 ha_outcome_text(then, k).s, ha_outcome_text(&now->outcomes, k).s);
+
+        return (struct ha_hinted){TEXT(": %s", pause), ha_capital(d->arena, pause)};
     }
-    if (c->is_in_headline && s->recommended->row->tolerates > c->before) {
-        return TEXT(", to tolerate %s",
-                    ha_failure_words(s->recommended->row->tolerates));
+    const enum ha_survives tolerates = s->recommended->row->tolerates;
+    const bool tolerates_more = c->is_in_headline && tolerates > c->before;
+
+    if (purpose_of[rule] != NULL && !tolerates_more) {
+        return (struct ha_hinted){TEXT(", so that %s", purpose_of[rule]),
+                                  ha_capital(d->arena, purpose_of[rule])};
     }
-    if (purpose_of[rule] != NULL) {
-        return TEXT(", %s", purpose_of[rule]);
+    if (!c->is_in_headline) {
+        return (struct ha_hinted){", as a precaution", "A precaution"};
     }
-    return c->is_in_headline ? ", to tolerate more failures" : ", as a precaution";
+    const char *failure =
+        tolerates_more ? ha_failure_words(tolerates) : "more failures";
+
+    return (struct ha_hinted){TEXT(", to tolerate %s", failure),
+                              TEXT("Tolerates %s", failure)};
+}
+
+/* A failover that the user must set up is named with the way to do that. */
+static const char *name_words(const struct ha_decision *d, const struct change *c)
+{
+    const char *name = ha_step_name(d->arena, c->pattern, c->workloads);
+
+    return c->step != NULL && c->step->way != NULL
+               ? TEXT("%s (use %s)", name, c->step->way)
+               : name;
 }
 
 /* A file is named once, and its further places are only lines. */
@@ -234,22 +256,24 @@ static const char *place_words(const struct ha_decision *d, const struct change 
 }
 
 /* Returns one sentence for the changes from `first` to before `end`. Several of them
- * get no gains, but a step keeps its price. */
-static struct ha_hinted sentence(const struct ha_decision *d,
-                                 const struct ha_summary *s, const struct change *first,
-                                 const struct change *end, const char **file)
+ * get no gains, but a step keeps its price. Each also joins the summary's changes. */
+static struct ha_hinted sentence(const struct ha_decision *d, struct ha_summary *s,
+                                 const struct change *first, const struct change *end,
+                                 const char **file)
 {
     struct ha_hinted line = {"", ""};
 
     for (const struct change *c = first; c < end; c++) {
-        const char *name = ha_step_name(d->arena, c->pattern, c->workloads);
-        const char *gain =
-            end - first == 1 || c->step != NULL ? gain_words(d, s, c) : "";
+        const char *name = name_words(d, c);
+        const struct ha_hinted brings = gain_words(d, s, c);
+        const char *gain = end - first == 1 || c->step != NULL ? brings.text : "";
         const char *mark = c + 1 < end ? "; " : ".";
 
         line.text =
             TEXT("%s%s%s%s%s", line.text, name, place_words(d, c, file), gain, mark);
         line.plain = TEXT("%s%s%s%s", line.plain, name, gain, mark);
+        s->change[s->n_changes++] =
+            (struct ha_change_words){ha_capital(d->arena, name), brings.plain};
     }
     return line;
 }
@@ -290,6 +314,8 @@ void ha_summary_add_changes(const struct ha_decision *d, struct ha_summary *s)
     const struct change *end = all.change + all.n;
 
     s->step = sim_arena_calloc(d->arena, MOST_LINES + 1, sizeof(*s->step));
+    s->change =
+        sim_arena_calloc(d->arena, all.n + HA_MOST_FINDINGS, sizeof(*s->change));
     for (uint32_t i = 0; i < all.n; i++) {
         const struct change *c = &all.change[i];
 

@@ -1,62 +1,71 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * A fact is a sentence with a label, such as "Warning". Facts stand below the table of
- * designs. Every medium prints them from this one list, in its order. Where space is
- * short, the facts of the least weight give way.
+ * All that the first screen says about a decision, beside its table. The "head" is the
+ * sentences above the table, and the "facts" are the labelled sentences below it.
+ *
+ * Every format prints these two lists whole. Each sentence also has a plain form for
+ * slides, whose audience does not run nines: it names no flags and no lines of files.
+ * The texts belong to the given arena or to the decision, which must have its summary.
  */
 #ifndef HA_DECISION_FACTS_H
 #define HA_DECISION_FACTS_H
 
 #include "models/advice/words/decision_summary.h"
+#include "models/text/labels.h"
 
-#define HA_MOST_FACTS 48
-
-enum ha_medium {
-    HA_ON_SCREEN = 1,
-    /* The first screen of a check on a change, which recommends nothing. */
-    HA_ON_GATE = 2,
-    /* -v and Markdown. They have sections for the verdicts and the input. */
-    HA_ON_DETAIL = 4,
-    HA_ON_REPORT = 8,
-    /* Its audience does not run nines, so it names no flags or lines. */
-    HA_ON_SLIDE = 16
+/* Says what the exit code is about, which decides how the head begins. */
+enum ha_occasion {
+    HA_FOR_CHOICE, /* The best of several designs: `compare`, `plan` and `report`. */
+    HA_FOR_DESIGN, /* One design as it is: `run`. */
+    HA_FOR_GATE    /* A change. The view has the verdict, and nothing is recommended. */
 };
 
-enum ha_fact_weight {
-    HA_FACT_EXTRA, /* It appears only where there is plenty of space. */
-    HA_FACT_USEFUL,
-    HA_FACT_IMPORTANT,
-    HA_FACT_NEEDED, /* A slide grows for it. A full screen says that -v has it. */
-    HA_FACT_ANSWER  /* It is a part of the answer, and never gives way. */
+struct ha_claim {
+    const char *lead;  /* The first words, if they stand out; or else "". */
+    const char *text;  /* The rest of the sentence. */
+    enum ha_tone tone; /* of the lead */
+    /* If the sentence puts the figures or the choice in doubt, this is its plain form.
+     * Otherwise it is NULL. */
+    const char *doubt;
+};
+
+struct ha_head {
+    uint32_t n;
+    struct ha_claim *claim;
 };
 
 struct ha_fact {
-    const char *label, *text;
-    enum ha_fact_weight weight;
-    bool is_bad; /* True for a warning, or for a requirement that is not met. */
+    enum ha_screen_label label;
+    const char *text;
+    const char *plain; /* NULL if the fact is of use only to those who run nines. */
 };
 
+/* The facts stand in the order of their labels. */
 struct ha_facts {
-    /* The caller sets these. The texts belong to the arena or to the decision. */
-    struct sim_arena *arena;
-    enum ha_medium medium;
+    uint32_t n;
+    struct ha_fact *fact;
+};
+
+/* Begins as zeros. */
+struct ha_facts_wishes {
+    enum ha_occasion occasion;
     struct ha_table_layout layout; /* No fact repeats one of these columns. */
     /* True if the page already says how many nodes are needed. The warning about a full
      * host cluster is then left out. */
     bool has_nodes;
-
-    const char *reason; /* The sentence under a slide's title, or NULL. */
-    uint32_t n;
-    struct ha_fact fact[HA_MOST_FACTS];
 };
 
-/* These three append the parts of the list: the verdicts on the requirements; the
- * steps, reasons and warnings; and the uncertainty and assumptions. A view may put its
- * own facts between them. The decision must have its summary. */
-void ha_facts_add_requirements(struct ha_facts *facts,
-                               const struct ha_decision *decision);
-void ha_facts_add_findings(struct ha_facts *facts, const struct ha_decision *decision);
-void ha_facts_add_caveats(struct ha_facts *facts, const struct ha_decision *decision);
+/* Returns the recommendation, its reason, each requirement that is missed or undecided,
+ * and each doubt (decision_head.c). */
+struct ha_head ha_head_of(struct sim_arena *arena, const struct ha_decision *d,
+                          enum ha_occasion occasion);
+
+/* Returns the recommended design's verdict on every requirement, in the plain form. It
+ * is NULL if there is no requirement. */
+const char *ha_verdict_words(struct sim_arena *arena, const struct ha_decision *d);
+
+struct ha_facts ha_facts_of(struct sim_arena *arena, const struct ha_decision *d,
+                            struct ha_facts_wishes wishes);
 
 /* Returns the label to print for fact i, which is "" if the fact before it has the same
  * one. */

@@ -21,6 +21,8 @@
 #include "sim/check.h"
 #include "models/design/node_duties.h"
 
+#define LINE_COLUMNS 100 /* of the first screen */
+
 #define TEXT(...) sim_arena_printf(d->arena, __VA_ARGS__)
 
 /* ---- line 1 ---- */
@@ -392,7 +394,7 @@ static struct ha_hinted reason_words(const struct ha_decision *d,
                  r->row->is_lucky ? "may" : "can", s->subject);
         const struct ha_hinted whole = with_cause(d, TEXT("%s, %s", when, text));
 
-        if (r->is_current && strlen(whole.text) > HA_NOTES_COLUMNS) {
+        if (r->is_current && strlen(whole.text) > LINE_COLUMNS) {
             return with_cause(d, ha_capital(d->arena, text));
         }
         return whole;

@@ -2,13 +2,11 @@
 /*
  * What the user could do instead of the recommendation, and what that would cost.
  *
- * Another design is named for one of three reasons only: it is cheaper, it has
- * significantly less downtime, or it tolerates a further failure. Each sentence
- * takes its figures from the rows of the table, so a reader can check it there. The
- * first screen has one such option, and -v has all.
+ * One alternative is named: a design or a step that would meet a requirement, or
+ * tolerate a further failure. A row that is only cheaper, or has a little less downtime,
+ * needs no sentence, since the table shows both.
  */
 #include <math.h>
-#include <string.h>
 
 #include "models/advice/words/decision_words.h"
 #include "models/advice/steps/step_migration.h"
@@ -110,38 +108,33 @@ const struct ha_step *ha_first_option(const struct ha_decision *d)
 
 /* A step that meets --survive is taken for that, whatever else it tolerates. A free fix
  * that tolerates a further failure needs no other reason. */
-const char *ha_step_effect(struct sim_arena *arena, const struct ha_decision *d,
-                           const struct ha_step *step, enum ha_survives before)
+struct ha_hinted ha_step_effect(struct sim_arena *arena, const struct ha_decision *d,
+                                const struct ha_step *step, enum ha_survives before)
 {
     const struct ha_tolerance needed = d->wishes.path.survive;
-    const char *purpose = "";
+    const char *failure = step->is_key ? "more failures" : NULL;
 
     if (meets_requirement(d, step)) {
-        purpose =
-            sim_arena_printf(arena, ", to tolerate %s", ha_tolerance_words(needed));
+        failure = ha_tolerance_words(needed);
     } else if (step->survives > before) {
         const bool reaches = before < needed.loss && needed.loss < step->survives;
 
-        purpose =
-            sim_arena_printf(arena, ", to tolerate %s",
-                             ha_failure_words(reaches ? needed.loss : step->survives));
+        failure = ha_failure_words(reaches ? needed.loss : step->survives);
     }
-    if (step->is_key) {
-        return *purpose != '\0' ? purpose : ", to tolerate more failures";
+    const char *gain = sim_arena_printf(arena, "%s%s", step_gain_words(arena, step),
+                                        step_price_words(arena, step));
+
+    if (failure == NULL) {
+        return (struct ha_hinted){sim_arena_printf(arena, ": %s", gain),
+                                  ha_capital(arena, gain)};
     }
-    return sim_arena_printf(arena, "%s: %s%s", purpose, step_gain_words(arena, step),
-                            step_price_words(arena, step));
+    gain = step->is_key ? "" : sim_arena_printf(arena, ": %s", gain);
+    return (struct ha_hinted){
+        sim_arena_printf(arena, ", to tolerate %s%s", failure, gain),
+        sim_arena_printf(arena, "Tolerates %s%s", failure, gain)};
 }
 
 /* ---- designs ---- */
-
-/* The change in cost that the sentences print: that of the cluster, if the nodes
- * differ. */
-static double more_usd(const struct ha_decision *d, const struct ha_table_row *from,
-                       const struct ha_table_row *to)
-{
-    return ha_more_cost(d, from->row, to->row).usd_month;
-}
 
 /* " (+$53/mo)"; "" for an equal price. */
 static const char *money_words(const struct ha_decision *d,
@@ -191,129 +184,6 @@ static bool is_other(const struct ha_decision *d, const struct ha_summary *s,
            !is_useless && !is_replaced && !r->row->is_too_dear &&
            !r->row->is_unreliable &&
            (!r->row->is_only_spot || s->recommended->row->is_only_spot);
-}
-
-/* The failure that the recommended row tolerates, and this one does not; or NULL. */
-static const char *lost_failure(const struct ha_summary *s,
-                                const struct ha_table_row *r)
-{
-    if (r->row->tolerates < s->recommended->row->tolerates) {
-        return ha_failure_words(r->row->tolerates + 1);
-    }
-    if (ha_risk_is_none(&s->recommended->row->drain) &&
-        !ha_risk_is_none(&r->row->drain)) {
-        return HA_DRAIN_WORDS;
-    }
-    return NULL;
-}
-
-/* Of two cheaper rows: the one that tolerates more, then the one that saves more, then
- * the one whose pods request less. Downtime comes last, as it may differ by chance. */
-static bool is_better_saving(const struct ha_decision *d, const struct ha_summary *s,
-                             const struct ha_table_row *r,
-                             const struct ha_table_row *than)
-{
-    const double usd = more_usd(d, s->recommended, r);
-    const double than_usd = more_usd(d, s->recommended, than);
-
-    if (r->row->tolerates != than->row->tolerates) {
-        return r->row->tolerates > than->row->tolerates;
-    }
-    if (usd != than_usd) {
-        return usd < than_usd;
-    }
-    if (r->row->usd_month != than->row->usd_month) {
-        return r->row->usd_month < than->row->usd_month;
-    }
-    return r->row->downtime_s.value < than->row->downtime_s.value;
-}
-
-/* The saving that gives up least; NULL if no row is cheaper. */
-static const struct ha_table_row *find_cheaper(const struct ha_decision *d,
-                                               const struct ha_summary *s)
-{
-    const struct ha_table_row *best = NULL;
-
-    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
-        if (!is_other(d, s, r) || r->row->written == d->start ||
-            more_usd(d, s->recommended, r) >= 0) {
-            continue;
-        }
-        if (best == NULL || is_better_saving(d, s, r, best)) {
-            best = r;
-        }
-    }
-    return best;
-}
-
-/* Offers a saving, with what it gives up: downtime, a tolerated failure, or both. */
-static const char *cheaper_words(const struct ha_decision *d,
-                                 const struct ha_summary *s)
-{
-    const struct ha_table_row *r = find_cheaper(d, s);
-
-    if (r == NULL) {
-        return NULL;
-    }
-    const struct ha_advice_row *own = s->recommended->row;
-    const char *lost = lost_failure(s, r);
-    const char *money = money_words(d, own, r->row);
-    const double level_s = own->downtime_s.value;
-    const struct sim_estimate more_s =
-        ha_downtime_s(own->finding.result, r->row->against.difference);
-
-    if (r->row->against.verdict == SIM_VERDICT_WORSE &&
-        strcmp(r->downtime, s->recommended->downtime) != 0) {
-        return TEXT("Choosing %s%s would add %s/yr%s.", NAME(r), money,
-                    ha_change_time(more_s.value, level_s).s,
-                    lost != NULL ? TEXT(", and not tolerate %s", lost) : "");
-    }
-    if (lost != NULL) {
-        return TEXT("Choosing %s would save %s/mo, but not tolerate %s.", NAME(r),
-                    ha_money(-more_usd(d, s->recommended, r)).s, lost);
-    }
-    if (more_s.high > 0 && isfinite(more_s.high)) {
-        return TEXT("Choosing %s%s would add up to %s/yr.", NAME(r), money,
-                    ha_change_time(more_s.high, level_s).s);
-    }
-    if (more_s.is_known && more_s.high <= 0 && r != ha_rival_row(d, s)) {
-        return TEXT("Choosing %s%s would add no downtime.", NAME(r), money);
-    }
-    return NULL;
-}
-
-const struct ha_table_row *ha_rival_row(const struct ha_decision *d,
-                                        const struct ha_summary *s)
-{
-    const double level_s = s->recommended->row->downtime_s.value;
-    const struct ha_table_row *best = s->recommended;
-
-    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
-        if (is_other(d, s, r) && r->row->against.verdict == SIM_VERDICT_BETTER &&
-            r->row->downtime_s.value <
-                best->row->downtime_s.value - HA_SMALL_FRAC * level_s) {
-            best = r;
-        }
-    }
-    return best != s->recommended ? best : NULL;
-}
-
-/* The design with less downtime that the rule has passed over, and its price. */
-static const char *rival_words(const struct ha_decision *d, const struct ha_summary *s)
-{
-    const struct ha_table_row *rival = ha_rival_row(d, s);
-
-    if (rival == NULL) {
-        return NULL;
-    }
-    const struct ha_advice_row *own = s->recommended->row;
-    const double level_s = own->downtime_s.value;
-    const double saved_s = level_s - rival->row->downtime_s.value;
-
-    return TEXT("Choosing %s%s would save %s%s/yr.", NAME(rival),
-                money_words(d, own, rival->row),
-                saved_s < HA_WORTH_FRAC * level_s ? "only " : "",
-                ha_change_time(saved_s, level_s).s);
 }
 
 enum failure { NODE, ZONE, DRAIN };
@@ -402,48 +272,66 @@ static const char *step_words(const struct ha_decision *d, const struct ha_summa
 
     return TEXT("%s%s.%s",
                 ha_capital(d->arena, ha_step_and_fix(d->arena, step, step->name)),
-                ha_step_effect(d->arena, d, step, s->recommended->row->tolerates),
+                ha_step_effect(d->arena, d, step, s->recommended->row->tolerates).text,
                 migrates ? " It needs a migration." : "");
 }
 
-static const char *tied_words(const struct ha_decision *d)
+/* Each of these would meet a requirement or tolerate more, except for the saving of a
+ * plan. A node failure in a drain is two failures at once, so it is left to the table
+ * if that has its column, and no requirement is missed. */
+struct ha_hinted ha_option_words(const struct ha_decision *d,
+                                 const struct ha_table_layout *layout)
 {
-    return TEXT("The choice between this design and %s is undecided: this run is too "
-                "short to show whether the higher cost saves %.0f%% of the downtime.",
-                ha_quoted_design(d, d->choice.tied), 100 * HA_WORTH_FRAC);
-}
-
-void ha_summary_add_options(const struct ha_decision *d, struct ha_summary *s)
-{
-    const struct ha_table_row *now = s->current;
-    const struct ha_table_row *then = s->recommended;
+    const struct ha_summary *s = d->summary;
+    const struct ha_advice_row *own = s->recommended->row;
 
     if (d->premises.assumption != NULL) {
-        s->options = s->option.text =
+        return (struct ha_hinted){
             TEXT("To choose a design, give one value: --set %s=VALUE.",
-                 d->premises.assumption);
+                 d->premises.assumption),
+            NULL};
     }
+    if (!d->recommends) {
+        return ha_unhinted(NULL);
+    }
+    SIM_CHECK(d->shown == d->row); /* the differences belong to these rows */
+    if (d->aside.sure != NULL) {
+        return ha_unhinted(TEXT("Choosing %s%s would surely meet the SLO.",
+                                d->aside.sure->title,
+                                money_words(d, own, d->aside.sure)));
+    }
+    if (d->aside.saving != NULL) {
+        return ha_unhinted(saving_words(d, s));
+    }
+    struct ha_hinted option = sturdier_words(d, s, ZONE);
+
+    if (option.text == NULL) {
+        option = ha_unhinted(step_words(d, s));
+    }
+    if (option.text == NULL && !stays_up(own, NODE)) {
+        option = sturdier_words(d, s, NODE);
+    } else if (option.text == NULL &&
+               (own->lacks_loss || layout->form[HA_COLUMN_DRAIN] == HA_FORM_NONE)) {
+        option = sturdier_words(d, s, DRAIN);
+    }
+    return option;
+}
+
+void ha_summary_add_drawbacks(const struct ha_decision *d, struct ha_summary *s)
+{
+    const struct ha_advice_row *now = s->current->row;
+    const struct ha_advice_row *then = s->recommended->row;
+
     if (!d->recommends) {
         return;
     }
-    SIM_CHECK(d->shown == d->row); /* the differences belong to these rows */
-
-    /* What the table does not show comes first. */
-    const struct ha_hinted option[] = {
-        ha_unhinted(d->aside.saving != NULL ? saving_words(d, s) : NULL),
-        sturdier_words(d, s, ZONE),
-        ha_unhinted(step_words(d, s)),
-        ha_unhinted(d->choice.tied != NULL ? tied_words(d) : NULL),
-        sturdier_words(d, s, stays_up(s->recommended->row, NODE) ? DRAIN : NODE),
-        ha_unhinted(rival_words(d, s)),
-        ha_unhinted(cheaper_words(d, s))};
-
-    for (size_t i = 0; i < sizeof(option) / sizeof(*option); i++) {
-        s->option = s->options == NULL ? option[i] : s->option;
-        s->options = ha_join(d->arena, s->options, option[i].text);
+    if (d->choice.tied != NULL) {
+        s->tie = TEXT("The choice between this design and %s is undecided: this run is "
+                      "too short to show whether the higher cost saves %.0f%% of the "
+                      "downtime.",
+                      ha_quoted_design(d, d->choice.tied), 100 * HA_WORTH_FRAC);
     }
     s->drawback =
-        ha_join(d->arena,
-                rise_words(d, "for a zone failure", &now->row->zone, &then->row->zone),
-                rise_words(d, "during a drain", &now->row->drain, &then->row->drain));
+        ha_join(d->arena, rise_words(d, "for a zone failure", &now->zone, &then->zone),
+                rise_words(d, "during a drain", &now->drain, &then->drain));
 }

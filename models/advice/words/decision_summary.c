@@ -436,6 +436,7 @@ const struct ha_summary *ha_summarize(const struct ha_decision *d)
     fill_availability(d, s);
     merge_fixes(d, s);
     drop_replaced(d, s);
+    s->why = ha_why_words(d, s);
     ha_summary_add_timeout_price(d, s);
     ha_summary_add_columns(d, s);
     for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {

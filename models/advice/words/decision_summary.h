@@ -21,6 +21,13 @@ struct ha_hinted {
     const char *text, *plain;
 };
 
+/* Holds one change of the recommended row in the plain form, as the two cells of a
+ * slide. Both begin with a capital, and have no full stop. */
+struct ha_change_words {
+    const char *what;   /* such as "Add the missing labelSelector to etcd" */
+    const char *brings; /* such as "Tolerates a zone outage"; or "" */
+};
+
 struct ha_table_row {
     /* The figures behind the texts. This is one of decision->shown, or
      * decision->best_case. */
@@ -72,26 +79,21 @@ struct ha_summary {
     /* ---- sentences, each of which may be NULL ---- */
     /* Says which failure takes the service down, and why. It follows the headline. */
     struct ha_hinted reason;
-    const char *until_then;  /* Says what to run until the cluster has changed. */
-    struct ha_hinted option; /* Names the most useful alternative, and its price. */
-    const char *options;     /* Names all alternatives, for -v and for pages. */
-    const char *drawback;    /* Names a risk that the recommendation increases. */
+    /* Says what to run until the cluster has changed. */
+    const char *until_then;
+    const char *tie; /* Says that the run is too short to choose between two designs. */
+    const char *drawback; /* Names a risk that the recommendation increases. */
     /* If the recommendation shortens a lease or a timeout, this names the drawback. */
     const char *timeout_price;
-    /* Gives the verdict and its evidence, to follow a label such as "SLO 99.99%". */
-    const char *slo;
-    const char *benefit; /* Names the recommended design's advantage over the others. */
-    /* Explains the downtime. With `compares_sizes`, it first says how many members each
-     * size may lose. */
+    /* Says what has decided, if the table's figures favour another row or none. */
+    const char *benefit;
+    /* Says how many members each size may lose, and what limits the downtime. */
     const char *why;
-    bool compares_sizes;
     /* Compares write latencies, if the rows differ in their numbers of members. */
     const char *latency;
-    /* Gives the downtime's uncertainty range, as in "22 min to 4 h 10 min/yr (90%
-     * range)." */
-    const char *uncertainty;
-    const char *assumptions, *cost_basis;
-    /* Names the worst finding that the recommended design still has. */
+    const char *cost_basis; /* Says what the costs cover. */
+    /* Names the worst finding that the recommended design still has, and each one
+     * that loses data. */
     struct ha_hinted remaining;
 
     /* If the input leaves something open, this gives the downtime under the more
@@ -125,6 +127,9 @@ struct ha_summary {
      * the changes that the headline does not name. */
     uint32_t n_steps, n_unnamed;
     struct ha_hinted *step;
+    /* The same changes one by one, since several may share a line above. */
+    uint32_t n_changes;
+    struct ha_change_words *change;
 
     /* The table lists the current design, and then every design with its fixes. The
      * current design's fixes get no row if they would change no column. */

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Explains the downtime of the recommended design.
+ * Explains a comparison of sizes, and a missed SLO.
  *
  * A comparison of sizes first says how many members each size may lose. More members
  * help only against failures that stop some of them. So the explanation then gives the
- * downtime from causes that stop all members at once, if that is most of it, and
- * otherwise the largest cause.
+ * downtime from causes that stop all members at once, if that is most of it. That
+ * figure counts only what every row of the table has, so no row can contradict it.
+ * Otherwise the largest cause is named, without a figure.
  */
 #include <math.h>
 
@@ -91,21 +92,25 @@ static const char *spares_words(const struct ha_decision *d, const struct ha_sum
                 is_quorum ? "the quorum" : p->workload->title, spares);
 }
 
-/* Does the table show a larger size with noticeably less downtime than the recommended
- * one, in as many zones? */
-static bool does_size_help(const struct ha_summary *s)
+/* Does the table show larger sizes in as many zones as the recommended one, and has none
+ * of them noticeably less downtime? */
+static bool is_large_enough(const struct ha_summary *s)
 {
     const struct ha_advice_row *own = s->recommended->row;
+    bool has_larger = false;
 
     for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
         if (size_of(r->row) > size_of(own) &&
             r->row->finding.target->design.host.n_zones ==
-                own->finding.target->design.host.n_zones &&
-            r->row->downtime_s.value < (1 - HA_WORTH_FRAC) * own->downtime_s.value) {
-            return true;
+                own->finding.target->design.host.n_zones) {
+            if (r->row->downtime_s.value <
+                (1 - HA_WORTH_FRAC) * own->downtime_s.value) {
+                return false;
+            }
+            has_larger = true;
         }
     }
-    return false;
+    return has_larger;
 }
 
 /* In a single zone, that zone's outage stops all replicas too. */
@@ -116,66 +121,70 @@ static bool stops_all(const struct ha_target *target, const char *cause)
                                           ha_cause_mode(cause) == HA_FM_ZONE_MAJOR));
 }
 
-static const char *cause_words(const struct ha_decision *d, const struct ha_summary *s)
+/* Returns the downtime that every row has from a cause that stops all its members. */
+static double common_s(const struct ha_summary *s, const char *cause)
+{
+    double least_s = INFINITY;
+
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        const struct ha_finding *f = &r->row->finding;
+
+        least_s = fmin(least_s, stops_all(f->target, cause) ? ha_cause_s(f, cause) : 0);
+    }
+    return least_s;
+}
+
+/* Returns the clause on the common causes, or NULL if they are not most of the
+ * recommended row's downtime. */
+static const char *common_words(const struct ha_decision *d, const struct ha_summary *s)
 {
     const struct ha_advice_row *row = s->recommended->row;
     const struct sim_service_result *own = ha_focus(&row->finding);
-    const char *largest = own->cause[0].name;
-    const double largest_s = ha_cause_s(&row->finding, largest);
-    const char *cause = TEXT("%s", ha_short(ha_cause_plural(largest), 48).s);
+    const double largest_s = common_s(s, own->cause[0].name);
     double all_s = 0;
 
     for (uint32_t i = 0; i < own->n_causes; i++) {
-        if (stops_all(row->finding.target, own->cause[i].name)) {
-            all_s = fmin(all_s + ha_cause_s(&row->finding, own->cause[i].name),
-                         row->downtime_s.value);
-        }
+        all_s += common_s(s, own->cause[i].name);
     }
-    const bool is_enough =
-        s->compares_sizes && next_size(s, size_of(row)) != NULL && !does_size_help(s);
-    const char *them = row->finding.target->design.host.n_zones == 1
-                           ? "them all in one zone"
-                           : "them all";
-    const char *text = TEXT("%s/yr comes from causes that stop %s, %s %s.",
-                            ha_about(all_s, row->needs_third_digit ? 3 : 2).s,
-                            s->compares_sizes ? them : "all replicas at once",
-                            largest_s > all_s / 2 ? "mostly" : "led by", cause);
-
-    if (!stops_all(row->finding.target, largest) || all_s < row->downtime_s.value / 2) {
-        text = TEXT("the largest %scause of downtime is %s (%s/yr).",
-                    row->is_fixed && d->best_case == NULL ? "remaining " : "", cause,
-                    ha_about(largest_s, 2).s);
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        all_s = fmin(all_s, r->row->downtime_s.value);
     }
-    if (is_enough) {
-        return TEXT("More than %u hardly cut the downtime: %s", size_of(row), text);
+    if (!(largest_s > 0) || all_s < row->downtime_s.value / 2) {
+        return NULL;
     }
-    if (s->compares_sizes) {
-        return TEXT("Spare ones turn outages into failovers, but %s", text);
-    }
-    return ha_capital(d->arena, text);
+    return TEXT("%s/yr comes from causes that stop them all, %s",
+                ha_about(all_s, row->needs_third_digit ? 3 : 2).s,
+                largest_s > all_s / 2 ? "mostly" : "led by");
 }
 
-void ha_summary_add_why(const struct ha_decision *d, struct ha_summary *s)
+const char *ha_why_words(const struct ha_decision *d, const struct ha_summary *s)
 {
-    const struct ha_slo_gap *gap = &d->gap;
     const struct ha_advice_row *row = s->recommended->row;
+    const struct sim_service_result *own = ha_focus(&row->finding);
 
-    if (d->premises.question != NULL) {
-        return;
+    if (!d->recommends) {
+        return NULL;
     }
-    s->why = d->recommends && ha_sizes_differ(d) ? spares_words(d, s) : NULL;
-    s->compares_sizes = s->why != NULL;
-    /* An SLO that is met needs no explanation, but a choice of size does. */
-    if ((gap->cause == NULL && !s->compares_sizes) ||
-        ha_focus(&row->finding)->n_causes == 0 || !(row->downtime_s.value > 0) ||
+    const char *spares = ha_sizes_differ(d) ? spares_words(d, s) : NULL;
+    const bool is_enough = spares != NULL && is_large_enough(s);
+    const bool misses = d->slo.is_asked && row->judgement.slo == HA_SLO_MISSED;
+
+    /* The causes of a vague estimate may be in the wrong order. */
+    if ((!is_enough && !misses) || own->n_causes == 0 || !(row->downtime_s.value > 0) ||
         row->is_unreliable ||
         !(sim_estimate_relative_half_width(row->downtime_s) <= HA_WIDE_FRAC)) {
-        return;
+        return spares;
     }
-    s->why = ha_join(d->arena, s->why, cause_words(d, s));
-    if (gap->is_met_if_rare) {
-        s->why =
-            TEXT("%s To meet %s%%, cut those outages by %.0f%%.", s->why, d->slo.text,
-                 ceil(100 * (1 - gap->low_per_year / gap->rate_per_year) - 1e-6));
+    const struct ha_name cause = ha_short(ha_cause_plural(own->cause[0].name), 48);
+
+    if (!is_enough) {
+        return ha_join(d->arena, spares,
+                       TEXT("The largest %scause of downtime is %s.",
+                            row->is_fixed && d->best_case == NULL ? "remaining " : "",
+                            cause.s));
     }
+    const char *common = common_words(d, s);
+
+    return TEXT("%s More than %u hardly cut the downtime: %s %s.", spares, size_of(row),
+                common != NULL ? common : "its largest cause is", cause.s);
 }

@@ -15,9 +15,8 @@
 #include "models/inputs/input_range.h"
 #include "sim/check.h"
 
-#define NOTE_COLUMNS 87 /* of a line, after its label */
-#define MANY_TIMES   3  /* the downtime, from which failed requests are a warning */
-#define MOST_NAMED   2  /* rows in a warning */
+#define MANY_TIMES 3 /* the downtime, from which failed requests are a warning */
+#define MOST_NAMED 2 /* rows in a warning */
 
 #define TEXT(...)    sim_arena_printf(d->arena, __VA_ARGS__)
 #define TIME(time_s) ha_about(time_s, 2).s
@@ -163,11 +162,6 @@ const char *ha_slo_evidence(struct sim_arena *arena, const struct ha_decision *d
     const struct ha_window_words periods = ha_slo_words(&d->slo, year_s);
     const double used = 100 * row->downtime_s.value / (d->slo.target_miss * year_s);
     const struct sim_estimate mean = ha_focus(&row->finding)->unavailability;
-    const char *left_out =
-        r->row->judgement.slo == HA_SLO_MET && row->finding.target->has_design
-            ? ha_larger_left_out(arena, &row->finding.target->design,
-                                 row->downtime_s.value)
-            : NULL;
 
     if (row->is_unreachable) {
         return "No request succeeds.";
@@ -179,10 +173,8 @@ const char *ha_slo_evidence(struct sim_arena *arena, const struct ha_decision *d
         (r->row->judgement.slo == HA_SLO_MISSED &&
          ha_slo_mean_decides(&d->slo, row->met_share, mean))) {
         return sim_arena_printf(
-            arena, "Expected downtime is %s/yr, %s of the error budget.%s", r->downtime,
-            used < 1 ? "under 1%" : sim_arena_printf(arena, "%.0f%%", used),
-            left_out != NULL ? sim_arena_printf(arena, " That leaves out %s.", left_out)
-                             : "");
+            arena, "Expected downtime is %s/yr, %s of the error budget.", r->downtime,
+            used < 1 ? "under 1%" : sim_arena_printf(arena, "%.0f%%", used));
     }
     if (r->row->judgement.slo == HA_SLO_OPEN &&
         ha_slo_judge(&d->slo, row->met_share, mean) == HA_SLO_MET) {
@@ -204,39 +196,15 @@ const char *ha_slo_evidence(struct sim_arena *arena, const struct ha_decision *d
         100 * d->slo.sure);
 }
 
-/* The note on the SLO: the verdict on the recommended design, its reason, and after a
- * miss the highest SLO that holds. */
-static const char *slo(const struct ha_decision *d, const struct ha_summary *s)
+const char *ha_slo_left_out(struct sim_arena *arena, const struct ha_advice_row *row)
 {
-    const struct ha_table_row *r = s->recommended;
-    const enum ha_verdict verdict = r->row->judgement.slo;
-    const char *holds =
-        d->gap.holds != NULL ? TEXT("%s%% is met.", d->gap.holds) : NULL;
-    /* The row of a step by hand has no verdict. */
-    const bool is_before = d->by_hand != NULL && verdict != HA_SLO_MET;
-    const char *lead =
-        TEXT("%s%s.", ha_capital(d->arena, ha_outcome_words(verdict, s->best.slo)),
-             is_before ? " without the recommended step" : "");
+    const struct ha_target *target = row->finding.target;
+    const char *words =
+        row->judgement.slo == HA_SLO_MET && target->has_design
+            ? ha_larger_left_out(arena, &target->design, row->downtime_s.value)
+            : NULL;
 
-    if (!d->slo.is_asked) {
-        return NULL;
-    }
-    if (verdict == HA_SLO_MET && r->row->finding.target->design.has_control_plane &&
-        ha_slo_caveat(d, r) != NULL) {
-        return lead; /* The caveat follows, and the table has the downtime. */
-    }
-    if (ha_slo_judge_share(&d->slo, r->row->met_share) == HA_SLO_MET ||
-        ha_slo_mean_decides(&d->slo, r->row->met_share,
-                            ha_focus(&r->row->finding)->unavailability) ||
-        !r->row->met_share.is_known) {
-        lead = ha_join(d->arena, lead, ha_slo_evidence(d->arena, d, r));
-        return ha_join(d->arena, lead, verdict == HA_SLO_MISSED ? holds : NULL);
-    }
-    return ha_join(d->arena,
-                   TEXT("%s The error budget (%s) must hold in %.4g%% of %s.", lead,
-                        error_budget_words(d->arena, d), 100 * d->slo.sure,
-                        d->slo.window_s > 0 ? "periods" : "years"),
-                   holds);
+    return words != NULL ? sim_arena_printf(arena, "That leaves out %s.", words) : NULL;
 }
 
 /* ---- costs ---- */
@@ -332,13 +300,8 @@ void ha_summary_add_notes(const struct ha_decision *d, struct ha_summary *s)
         s->remaining = ha_remaining_weakness(d);
     }
     ha_summary_add_headline(d, s);
-    ha_summary_add_options(d, s);
-    ha_summary_add_why(d, s);
+    ha_summary_add_drawbacks(d, s);
     s->benefit = ha_benefit_words(d, s);
-    s->slo = ha_join(d->arena, slo(d, s), ha_slo_caveat(d, s->recommended));
     s->latency = ha_latency_words(d, s);
-    s->uncertainty = ha_uncertainty_words(d->arena, s->recommended->row);
-    s->assumptions =
-        ha_notes_brief(d->arena, s->asked->row->finding.target->notes, NOTE_COLUMNS);
     s->cost_basis = cost_basis(d, s);
 }

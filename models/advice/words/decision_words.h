@@ -57,11 +57,14 @@ const char *ha_slo_evidence(struct sim_arena *arena, const struct ha_decision *d
  * range of the failure rates. Otherwise it returns NULL. */
 const char *ha_slo_caveat(const struct ha_decision *d, const struct ha_table_row *r);
 
-/* Returns the row's uncertainty range, as in "22 min to 4 h 10 min/yr (90% range)."
- * Without a range, it returns a general caveat for a design with regions, and NULL for
- * any other. */
-const char *ha_uncertainty_words(struct sim_arena *arena,
-                                 const struct ha_advice_row *row);
+/* If the row meets the SLO, returns a sentence that names any larger source of downtime
+ * that the figures leave out. Otherwise it returns NULL. */
+const char *ha_slo_left_out(struct sim_arena *arena, const struct ha_advice_row *row);
+
+/* Returns the one alternative to the recommendation that is worth naming, with its
+ * price. Both forms are NULL if there is none. `layout` has the table's columns. */
+struct ha_hinted ha_option_words(const struct ha_decision *d,
+                                 const struct ha_table_layout *layout);
 
 /* Returns true if a step is optional, and helps enough to get a line on the screen and
  * a bar on a slide. */
@@ -70,20 +73,20 @@ bool ha_option_matters(const struct ha_decision *d, const struct ha_step *step);
 /* Returns the first step in d->path for which ha_option_matters holds, or NULL. */
 const struct ha_step *ha_first_option(const struct ha_decision *d);
 
-/* Returns the words that follow a step's name: its purpose, its gain and its price.
- * `before` is the largest failure that is tolerated without the step. */
-const char *ha_step_effect(struct sim_arena *arena, const struct ha_decision *d,
-                           const struct ha_step *step, enum ha_survives before);
+/* Returns the words that follow a step's name: its purpose, its gain and its price. The
+ * plain form stands alone. `before` is the largest failure that is tolerated without
+ * the step. */
+struct ha_hinted ha_step_effect(struct sim_arena *arena, const struct ha_decision *d,
+                                const struct ha_step *step, enum ha_survives before);
 
 /* Returns a design's warning as a sentence. The sentence names the rows that have this
  * warning, unless all rows have it. */
 const char *ha_warning_words(struct sim_arena *arena, const struct ha_summary *s,
                              const char *warning);
 
-/* Returns a sentence on failover times, such as "If a leader's node fails, the API
- * pauses for 1.2 s and syncing for 77 s." A pause is left out if the table already
- * shows it in a column of `layout`. A second sentence gives the
- * requests that still fail. Returns NULL if there is nothing to say. */
+/* Returns a sentence such as "If a leader's node fails, the API pauses for 1.2 s; some
+ * requests fail for up to 50 s." The pause is left out if the table shows it in a
+ * column of `layout`. Returns NULL if there is nothing to say. */
 const char *ha_failover_line(const struct ha_decision *d,
                              const struct ha_table_layout *layout);
 
@@ -149,14 +152,15 @@ void ha_summary_add_timeout_price(const struct ha_decision *d, struct ha_summary
 /* Fills the summary's steps, and counts those that the headline does not name. */
 void ha_summary_add_changes(const struct ha_decision *d, struct ha_summary *s);
 
-/* Fills the summary's `why` and `compares_sizes`. */
-void ha_summary_add_why(const struct ha_decision *d, struct ha_summary *s);
+/* Returns the text for the label Why, or NULL. The summary must have its final rows. */
+const char *ha_why_words(const struct ha_decision *d, const struct ha_summary *s);
 
 /* Returns true if the designs differ in their numbers of members or replicas. */
 bool ha_sizes_differ(const struct ha_decision *d);
 
-/* Returns the warning about the recommended design's worst finding. Both forms are NULL
- * if it has none that the answer does not show already. */
+/* Returns the warning about the recommended design's worst finding, and about those
+ * that lose data. Both forms are NULL if it has none that the answer does not show
+ * already. */
 struct ha_hinted ha_remaining_weakness(const struct ha_decision *d);
 
 /* Returns a text that names the outcome or the lint warning that made the runner-up
@@ -170,23 +174,18 @@ const char *ha_tie_words(const struct ha_decision *d);
 /* Fills the summary's headline in all its forms, and its `reason`. */
 void ha_summary_add_headline(const struct ha_decision *d, struct ha_summary *s);
 
-/* Fills the summary's sentences on the alternatives to the recommendation. */
-void ha_summary_add_options(const struct ha_decision *d, struct ha_summary *s);
-
-/* Returns the best of the rows that have significantly less downtime than the
- * recommended one, or NULL if there is none. */
-const struct ha_table_row *ha_rival_row(const struct ha_decision *d,
-                                        const struct ha_summary *s);
+/* Fills the summary's `drawback` and `tie`. */
+void ha_summary_add_drawbacks(const struct ha_decision *d, struct ha_summary *s);
 
 /* Returns the sentence that compares write latencies, or NULL if the rows do not differ
  * in their numbers of members. */
 const char *ha_latency_words(const struct ha_decision *d, const struct ha_summary *s);
 
-/* Returns a sentence that names the recommended design's advantage over the others, or
- * NULL if there is nothing to add to the headline and its reason. */
+/* Returns a sentence that says why a row with figures as good was passed over, or
+ * NULL. */
 const char *ha_benefit_words(const struct ha_decision *d, const struct ha_summary *s);
 
-/* Fills the headline, the options, the warnings and the other sentences of the first
+/* Fills the headline, the steps, the warnings and the other sentences of the first
  * screen. The summary must already have its rows. */
 void ha_summary_add_notes(const struct ha_decision *d, struct ha_summary *s);
 

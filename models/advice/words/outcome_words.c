@@ -3,7 +3,7 @@
  * The outcomes of the rows (drills/outcomes.h), in sentences.
  *
  * An outcome in which the rows clearly differ gets a column. The Failover line has the
- * pauses that no column shows, and the requests that still fail after them. If the
+ * service's pause unless a column shows it, and the requests that still fail. If the
  * winner has no less downtime than another design, a sentence says what has decided, or
  * the headline says that nothing has.
  */
@@ -74,43 +74,24 @@ void ha_summary_add_timeout_price(const struct ha_decision *d, struct ha_summary
 const char *ha_failover_line(const struct ha_decision *d,
                              const struct ha_table_layout *layout)
 {
-    const struct ha_summary *s = d->summary;
+    const enum ha_outcome_kind k = HA_OUTCOME_SERVICE_PAUSE;
     const struct ha_advice_row *row = &d->shown[d->recommends ? d->chosen : d->start];
-    const struct ha_outcomes *now = &s->current->row->outcomes;
-    const struct ha_outcomes own = row->outcomes;
-    const char *partial =
-        ha_partial_failures_words(d->arena, &own, &row->finding.target->design);
-    const char *text = NULL;
-    bool is_leader = true;
+    const struct ha_figure *pause = &row->outcomes.of[k];
+    const char *partial = NULL;
 
-    for (enum ha_outcome_kind k = 0; k < HA_N_OUTCOMES; k++) {
-        if (!own.of[k].is_failover ||
-            layout->form[HA_COLUMN_OUTCOME + (unsigned)k] != HA_FORM_NONE ||
-            ha_outcome_rows[k].service == HA_NO_PAUSE) {
-            continue;
-        }
-        text =
-            TEXT("%s %s",
-                 text == NULL ? name_of(row, k).clause.s
-                              : TEXT("%s and %s for", text, name_of(row, k).subject.s),
-                 ha_outcome_text(&own, k).s);
-        if (s->current->is_current && (ha_outcome_is_better(&own.of[k], &now->of[k]) ||
-                                       ha_outcome_is_better(&now->of[k], &own.of[k]))) {
-            text = TEXT("%s (now %s)", text, ha_outcome_text(now, k).s);
-        }
-        is_leader &= own.of[k].is_leader;
+    /* Beside an outage of the service, a partial failure would play it down. */
+    if (ha_has_partial_failure(pause) &&
+        (pause->is_failover || pause->typical_s == 0)) {
+        partial = TEXT("some requests fail for up to %s",
+                       ha_pause_text(pause->partial.median_s).s);
     }
-    if (text == NULL) {
-        /* Beside an outage of the service, a partial failure would play it down. */
-        const struct ha_figure *pause = &row->outcomes.of[HA_OUTCOME_SERVICE_PAUSE];
-        const bool stays_up = pause->is_failover || pause->typical_s == 0;
-
-        return partial != NULL && stays_up
-                   ? TEXT("%s, %s.", if_it_fails(false), partial)
-                   : NULL;
+    if (!pause->is_failover ||
+        layout->form[HA_COLUMN_OUTCOME + (unsigned)k] != HA_FORM_NONE) {
+        return partial != NULL ? TEXT("%s, %s.", if_it_fails(false), partial) : NULL;
     }
-    text = TEXT("%s, %s.", if_it_fails(is_leader), text);
-    return partial != NULL ? TEXT("%s %s.", text, ha_capital(d->arena, partial)) : text;
+    return TEXT("%s, %s %s%s%s.", if_it_fails(pause->is_leader),
+                name_of(row, k).clause.s, ha_outcome_text(&row->outcomes, k).s,
+                partial != NULL ? "; " : "", partial != NULL ? partial : "");
 }
 
 /* ---- ties ---- */

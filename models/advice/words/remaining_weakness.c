@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * Names the worst lint finding that the recommended design still has, whether or not
- * the current design has it too.
+ * the current design has it too. A finding that loses data is named even if another is
+ * worse.
  *
  * Some findings say that a node failure or a zone outage may take the service down. The
  * drills have judged that, and the table shows their result. So such a finding is named
@@ -60,6 +61,39 @@ static bool is_news(const struct ha_decision *d, const struct ha_lint_finding *f
             said->workload != f->workload);
 }
 
+static struct ha_hinted finding_words(const struct ha_decision *d,
+                                      const struct ha_lint *lint,
+                                      const struct ha_lint_finding *f)
+{
+    const struct ha_step *step = ha_path_find(&d->path, ha_step_id(d->arena, lint, f));
+    const char *brief = brief_of[f->rule - ha_lint_rules];
+    const char *place = ha_line_words(d->arena, f->place);
+    const char *fix = "";
+
+    if (brief != NULL) {
+        const char *title = lint->design->workload[f->workload]->title;
+
+        return ha_with_hint(
+            d->arena, TEXT("Unresolved: %s", ha_step_name(d->arena, brief, title)),
+            place);
+    }
+    if (step != NULL && step->state == HA_STEP_HARMFUL) {
+        fix = TEXT(" The fix has a drawback: %s.", step->why_not);
+    } else if (step != NULL && step->state != HA_STEP_REFUSED && f->n_fixes > 0) {
+        fix = TEXT(" To fix that, %s.", step->name);
+    }
+    /* Without a fix, `why` may say what to type to get one. */
+    return (struct ha_hinted){
+        TEXT("Unresolved%s: %s.%s", place, f->why, fix),
+        TEXT("Unresolved: %s.%s", f->n_fixes > 0 ? f->why : f->rule->title, fix)};
+}
+
+static bool loses_data(const struct ha_lint_finding *f)
+{
+    return f->rule == &ha_lint_rules[HA_LINT_temporary_data] ||
+           f->rule == &ha_lint_rules[HA_LINT_node_local_data];
+}
+
 struct ha_hinted ha_remaining_weakness(const struct ha_decision *d)
 {
     const struct ha_lint *lint = &d->row[d->chosen].waypoint->lint;
@@ -76,30 +110,16 @@ struct ha_hinted ha_remaining_weakness(const struct ha_decision *d)
             least = gravity + 1;
         }
     }
-    if (worst == NULL) {
-        return ha_unhinted(NULL);
-    }
-    const struct ha_step *step =
-        ha_path_find(&d->path, ha_step_id(d->arena, lint, worst));
-    const char *brief = brief_of[worst->rule - ha_lint_rules];
-    const char *place = ha_line_words(d->arena, worst->place);
-    const char *fix = "";
+    struct ha_hinted all = ha_unhinted(NULL);
 
-    if (brief != NULL) {
-        const char *title = lint->design->workload[worst->workload]->title;
+    for (const struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n;
+         f++) {
+        if (f == worst || (loses_data(f) && f->ignored == NULL && is_news(d, f))) {
+            const struct ha_hinted own = finding_words(d, lint, f);
 
-        return ha_with_hint(
-            d->arena, TEXT("Unresolved: %s", ha_step_name(d->arena, brief, title)),
-            place);
+            all.text = ha_join(d->arena, all.text, own.text);
+            all.plain = ha_join(d->arena, all.plain, own.plain);
+        }
     }
-    if (step != NULL && step->state == HA_STEP_HARMFUL) {
-        fix = TEXT(" The fix has a drawback: %s.", step->why_not);
-    } else if (step != NULL && step->state != HA_STEP_REFUSED && worst->n_fixes > 0) {
-        fix = TEXT(" To fix that, %s.", step->name);
-    }
-    /* Without a fix, `why` may say what to type to get one. */
-    return (struct ha_hinted){TEXT("Unresolved%s: %s.%s", place, worst->why, fix),
-                              TEXT("Unresolved: %s.%s",
-                                   worst->n_fixes > 0 ? worst->why : worst->rule->title,
-                                   fix)};
+    return all;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* How a first screen fits its sentences and its table. */
+/* How a first screen orders its sentences, and fits its table. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,7 +9,7 @@
 
 static const char long_note[] =
     "This note has more words than one line of a screen can hold after its label, and "
-    "so it takes 2 lines of the 14.";
+    "so it takes 2 lines.";
 
 /* Ends the screen and its document. The caller frees the text. */
 static char *printed(struct cli_screen *s)
@@ -35,74 +35,60 @@ static uint32_t count(const char *text, const char *part)
     return n;
 }
 
-Test(screen, notes_of_one_label_stand_together_after_the_sentences)
+Test(screen, notes_stand_in_the_order_of_their_labels_after_the_head)
 {
     struct cli_document doc;
     struct cli_screen s = {.doc = &doc};
 
     cli_document_init(&doc);
-    cli_note(&s, CLI_MUST, "Why", "One.");
-    cli_note(&s, CLI_MUST, "Next", "Last.");
-    cli_note(&s, CLI_MUST, "Why", "Two.");
-    cli_note(&s, CLI_MUST, "Warning", NULL);
-    cli_say(&s, CLI_MUST, "Headline.");
+    cli_note(&s, HA_LABEL_ASSUMPTIONS, "Last.");
+    cli_note(&s, HA_LABEL_WHY, "One.");
+    cli_note(&s, HA_LABEL_WARNING, NULL);
+    cli_note(&s, HA_LABEL_WHY, "Two.");
+    cli_say(&s, "Headline.");
 
     char *text = printed(&s);
 
     cr_assert_str_eq(text, "Headline.\n\n"
                            "Why          One.\n"
                            "             Two.\n"
-                           "Next         Last.\n");
+                           "Assumptions  Last.\n"
+                           "-v gives the details.\n");
     free(text);
 }
 
-Test(screen, lighter_notes_give_way_until_14_lines_hold_the_rest)
+Test(screen, no_note_is_cut_however_many_there_are)
 {
     struct cli_document doc;
     struct cli_screen s = {.doc = &doc};
 
     cli_document_init(&doc);
-    cli_say(&s, CLI_MUST, "Headline.");
-    cli_note(&s, CLI_MAY, "Light", "May.");
-    for (int i = 0; i < 10; i++) {
-        cli_note(&s, CLI_SHOULD, "Long", long_note);
+    for (int i = 0; i < 100; i++) {
+        cli_note(&s, HA_LABEL_WARNING, long_note);
     }
-    cli_note(&s, CLI_NEARLY_MUST, "Heavy", "Stays.");
-
     char *text = printed(&s);
 
-    cr_assert_eq(count(text, "\n") - count(text, "\n\n"), 14, "%s", text);
-    cr_assert_eq(count(text, "This note"), 6);
-    cr_assert_eq(count(text, "May."), 0);
-    cr_assert_eq(count(text, "Stays."), 1);
+    cr_assert_eq(count(text, "This note"), 100);
     free(text);
 }
 
-Test(screen, what_should_stay_moves_to_the_long_answer_when_14_lines_are_full)
+Test(screen, the_last_line_names_a_patch_and_is_left_out_of_quiet_answers_and_pages)
 {
-    struct cli_document doc;
-    struct cli_screen s = {.doc = &doc};
+    for (int i = 0; i < 3; i++) {
+        struct cli_document doc;
+        struct cli_screen s = {.doc = &doc, .has_patch = true};
 
-    cli_document_init(&doc);
-    cli_say(&s, CLI_MUST, "Headline.");
-    for (int i = 0; i < 10; i++) {
-        cli_note(&s, CLI_MUST, "Warning", long_note);
+        cli_document_init(&doc);
+        doc.is_quiet = i == 1;
+        doc.is_page = i == 2;
+        cli_say(&s, "Headline.");
+
+        char *text = printed(&s);
+
+        cr_assert_eq(count(text, "-v gives the details, and --fix the patch.\n"),
+                     i == 0);
+        free(text);
     }
-    cli_note(&s, CLI_MUST, "Assumptions", "Stays.");
-    cli_note(&s, CLI_MUST, "Next", "Replaced.");
-    cli_screen_confine(&s);
-
-    char *text = printed(&s);
-
-    cr_assert_eq(count(text, "\n") - count(text, "\n\n"), 13, "%s", text); /* of 14 */
-    cr_assert_eq(count(text, "This note"), 5);
-    cr_assert_eq(count(text, "Stays."), 1);
-    cr_assert_eq(count(text, "Replaced."), 0);
-    cr_assert_eq(
-        count(text,
-              "-v shows 5 more notes that did not fit here, including a warning."),
-        1);
-    free(text);
 }
 
 Test(screen, a_name_that_is_too_wide_is_folded_and_keeps_its_end)
@@ -140,25 +126,5 @@ Test(screen, a_long_name_takes_as_many_lines_as_it_needs)
             text,
             "> 5 replicas on\n    6 nodes in\n    3 zones with\n    embedded etcd\n"),
         "%s", text);
-    free(text);
-}
-
-Test(screen, a_part_of_the_answer_stays_on_a_full_screen)
-{
-    struct cli_document doc;
-    struct cli_screen s = {.doc = &doc};
-
-    cli_document_init(&doc);
-    cli_say(&s, CLI_MUST, "Headline.");
-    cli_note(&s, CLI_MUST, "Uncertainty", "Moves.");
-    for (int i = 0; i < 7; i++) {
-        cli_note(&s, CLI_ALWAYS, "Steps", long_note);
-    }
-    cli_screen_confine(&s);
-
-    char *text = printed(&s);
-
-    cr_assert_eq(count(text, "This note"), 7);
-    cr_assert_eq(count(text, "Moves."), 0);
     free(text);
 }

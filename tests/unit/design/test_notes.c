@@ -28,7 +28,7 @@ Test(notes, the_kind_does_not_depend_on_the_words)
     cr_assert_eq(notes.n, 2);
     cr_expect_eq(notes.note[0].tag.kind, HA_NOTE_LEFT_OUT);
     cr_expect_str_eq(ha_notes_text(&arena, notes), "a is assumed; b is a guess; c");
-    cr_expect_null(ha_notes_brief(&arena, notes, HA_NOTES_COLUMNS));
+    cr_expect_null(ha_notes_brief(&arena, notes));
 }
 
 Test(notes, copies_grow_apart)
@@ -43,24 +43,26 @@ Test(notes, copies_grow_apart)
     cr_expect_str_eq(ha_notes_text(&arena, notes), "a; c");
 }
 
-Test(notes, the_lightest_briefs_give_way)
+Test(notes, a_minor_brief_is_left_to_the_details_and_no_other_is_cut)
 {
     ha_notes_add(&notes, &arena, ha_assumed(HA_MINOR, "a usual load balancer"), "1");
     ha_notes_add(&notes, &arena, ha_left_out(HA_DECISIVE, "hostAliases"), "2");
     ha_notes_add(&notes, &arena, ha_assumed(HA_MAJOR, "empty nodes"), "3");
     ha_notes_add(&notes, &arena, ha_assumed(HA_MAJOR, "empty nodes"), "4");
-    cr_expect_str_eq(ha_notes_brief(&arena, notes, 63),
-                     "Empty nodes; a usual load balancer. Not simulated: hostAliases.");
-    cr_expect_str_eq(ha_notes_brief(&arena, notes, 62),
-                     "Empty nodes. Not simulated: hostAliases; and 1 more.");
-    cr_expect_str_eq(ha_notes_brief(&arena, notes, 10),
-                     "Not simulated: hostAliases; and 2 more.");
+    cr_expect_str_eq(ha_notes_brief(&arena, notes),
+                     "Empty nodes. Not simulated: hostAliases.");
+    for (int i = 0; i < 30; i++) {
+        ha_notes_add(&notes, &arena, ha_assumed(HA_MAJOR, "zone %d is far", i), "z%d",
+                     i);
+    }
+    cr_expect_not_null(strstr(ha_notes_brief(&arena, notes),
+                              "zone 29 is far. Not simulated: hostAliases."));
 }
 
 Test(notes, a_name_keeps_its_case)
 {
     ha_notes_add(&notes, &arena, ha_assumed(HA_MAJOR, "%s needs 2 pods", "api"), "1");
-    cr_expect_str_eq(ha_notes_brief(&arena, notes, 80), "api needs 2 pods.");
+    cr_expect_str_eq(ha_notes_brief(&arena, notes), "api needs 2 pods.");
 }
 
 Test(notes, a_long_brief_is_cut_between_characters)
@@ -73,10 +75,6 @@ Test(notes, a_long_brief_is_cut_between_characters)
     const struct ha_note_tag tag = ha_left_out(HA_MAJOR, "%s", name);
 
     cr_expect_str_eq(tag.brief + strlen(tag.brief) - 5, "\u00e4...");
-    ha_notes_add(&notes, &arena, tag, "1");
-    ha_notes_add(&notes, &arena, ha_idle(HA_MINOR, "a setting with a long name"), "2");
-    cr_expect_leq(strlen(ha_notes_brief(&arena, notes, HA_NOTES_COLUMNS)),
-                  HA_NOTES_COLUMNS);
 }
 
 Test(notes, a_design_without_a_host_says_so_first)
@@ -87,7 +85,7 @@ Test(notes, a_design_without_a_host_says_so_first)
     struct sim_err err = {0};
 
     cr_assert_eq(ha_target_load(&request, &target, &err), 0, "%s", err.message);
-    cr_expect_str_eq(ha_notes_brief(&arena, target.notes, HA_NOTES_COLUMNS),
+    cr_expect_str_eq(ha_notes_brief(&arena, target.notes),
                      "9 empty nodes in 3 zones; AWS failure rates.");
     ha_target_release(&target);
 }

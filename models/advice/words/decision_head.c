@@ -1,0 +1,255 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The sentences above the table of designs: the recommendation and its reason, the
+ * verdicts on the requirements, and the doubts.
+ *
+ * The head always explains the exit code. That of `run` is about the design as it is,
+ * so the verdicts on that design come first. A choice among designs begins with the
+ * recommendation, and leaves a requirement that is simply met to the table.
+ */
+#include <math.h>
+
+#include "models/advice/words/decision_facts.h"
+#include "models/advice/words/decision_words.h"
+#include "sim/check.h"
+
+#define MOST_REQUIREMENTS 4 /* the SLO, a failure, the RTO and the RPO */
+#define MOST_CLAIMS       (MOST_REQUIREMENTS + 12)
+
+#define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
+
+/* ---- requirements ---- */
+
+struct requirement {
+    const char *name; /* such as "SLO 99.9%" */
+    enum ha_verdict verdict;
+    enum ha_verdict best; /* among the designs that the user has asked for */
+    const char *evidence; /* a sentence, or NULL */
+    bool has_caveat;      /* True if the evidence matters even after "met". */
+};
+
+struct requirements {
+    uint32_t n;
+    struct requirement of[MOST_REQUIREMENTS];
+};
+
+static struct requirement slo_of(struct sim_arena *arena, const struct ha_decision *d,
+                                 const struct ha_table_row *r)
+{
+    const struct ha_summary *s = d->summary;
+    const char *left_out = ha_slo_left_out(arena, r->row);
+    const char *evidence = ha_join(arena, ha_slo_evidence(arena, d, r), left_out);
+
+    if (r->row->judgement.slo != HA_SLO_MET && d->gap.holds != NULL) {
+        evidence = TEXT("%s %s%s%% is met.", evidence,
+                        r != s->recommended ? "With the recommended changes, " : "",
+                        d->gap.holds);
+    }
+    return (struct requirement){TEXT("SLO %s%%", d->slo.text), r->row->judgement.slo,
+                                s->best.slo, evidence, left_out != NULL};
+}
+
+static struct requirement recovery_of(struct sim_arena *arena,
+                                      const struct ha_objectives *limit,
+                                      const struct ha_recovery *r, bool is_rto)
+{
+    const bool is_met =
+        is_rto ? ha_recovery_meets_rto(r, limit) : ha_recovery_meets_rpo(r, limit);
+    const enum ha_verdict verdict = is_met ? HA_SLO_MET : HA_SLO_MISSED;
+    const char *evidence = "A recovery loses no writes.";
+
+    if (r->how == NULL) {
+        evidence = "No input says how it recovers; add a kind: Regions.";
+    } else if (is_rto) {
+        evidence = TEXT("%s takes up to %s.", ha_capital(arena, r->how),
+                        ha_about(r->rto_p95_s, 2).s);
+    } else if (isinf(r->rpo_most_s)) {
+        evidence = "A recovery loses all writes.";
+    } else if (r->rpo_most_s > 0) {
+        evidence =
+            TEXT("A recovery loses up to %s of writes.", ha_about(r->rpo_most_s, 2).s);
+    }
+    return (struct requirement){
+        TEXT("%s %s", is_rto ? "RTO" : "RPO",
+             ha_length_of_time(is_rto ? limit->rto_s : limit->rpo_s).s),
+        verdict, verdict, evidence, false};
+}
+
+/* Every row has the same requirements, in the same order. */
+static struct requirements requirements_of(struct sim_arena *arena,
+                                           const struct ha_decision *d,
+                                           const struct ha_table_row *r)
+{
+    const struct ha_objectives *limit = &d->wishes.path.objectives;
+    const struct ha_recovery *recovery = &r->row->finding.target->recovery;
+    struct requirements all = {.n = 0};
+
+    if (d->slo.is_asked) {
+        all.of[all.n++] = slo_of(arena, d, r);
+    }
+    if (d->demand.survive.loss > HA_SURVIVES_NONE) {
+        all.of[all.n++] = (struct requirement){
+            TEXT("Requirement to tolerate %s", ha_tolerance_words(d->demand.survive)),
+            r->row->judgement.loss, d->summary->best.loss, NULL, false};
+    }
+    if (limit->has_rto) {
+        all.of[all.n++] = recovery_of(arena, limit, recovery, true);
+    }
+    if (limit->has_rpo) {
+        all.of[all.n++] = recovery_of(arena, limit, recovery, false);
+    }
+    return all;
+}
+
+/* Judges the recommended row. The compared designs may each meet some requirement while
+ * none meets all; what the current design lacks then explains the exit code. */
+static struct requirements judge_choice(struct sim_arena *arena,
+                                        const struct ha_decision *d)
+{
+    const struct ha_summary *s = d->summary;
+    const struct requirements now = requirements_of(arena, d, s->current);
+    struct requirements all = requirements_of(arena, d, s->recommended);
+    bool is_explained = s->best.all == HA_SLO_MET;
+
+    for (uint32_t i = 0; i < all.n; i++) {
+        is_explained |= all.of[i].best != HA_SLO_MET;
+    }
+    for (uint32_t i = 0; i < all.n && !is_explained; i++) {
+        all.of[i].best = now.of[i].verdict;
+    }
+    return all;
+}
+
+/* The row of a failover that the user must set up has no verdict. */
+static const char *choice_words(struct sim_arena *arena, const struct ha_decision *d,
+                                const struct requirement *q)
+{
+    return TEXT("%s: %s%s.", q->name, ha_outcome_words(q->verdict, q->best),
+                d->by_hand != NULL && q->verdict != HA_SLO_MET
+                    ? " without the recommended step"
+                    : "");
+}
+
+const char *ha_verdict_words(struct sim_arena *arena, const struct ha_decision *d)
+{
+    const struct requirements all = judge_choice(arena, d);
+    const char *text = NULL;
+
+    for (const struct requirement *q = all.of; q < all.of + all.n; q++) {
+        text = ha_join(arena, text, choice_words(arena, d, q));
+    }
+    return text;
+}
+
+/* ---- the list ---- */
+
+static void add(struct ha_head *head, struct ha_claim claim)
+{
+    SIM_CHECK(head->n < MOST_CLAIMS);
+    if (claim.text != NULL) {
+        head->claim[head->n++] = claim;
+    }
+}
+
+static void add_doubt(struct ha_head *head, struct ha_hinted words)
+{
+    add(head, (struct ha_claim){"", words.text, HA_TONE_PLAIN, words.plain});
+}
+
+static void add_verdict(struct ha_head *head, struct sim_arena *arena, const char *lead,
+                        enum ha_verdict verdict, const char *evidence)
+{
+    add(head,
+        (struct ha_claim){lead, evidence != NULL ? TEXT(" %s", evidence) : "",
+                          verdict == HA_SLO_MET ? HA_TONE_FINE : HA_TONE_FAULT, NULL});
+}
+
+/* A design without drills, such as a `kind: System`, has its figures as the answer. */
+static void add_recommendation(struct ha_head *head, struct sim_arena *arena,
+                               const struct ha_decision *d)
+{
+    const struct ha_summary *s = d->summary;
+
+    if (d->weakness == NULL) {
+        add(head, (struct ha_claim){.lead = s->one_line, .text = ""});
+    } else {
+        add(head, (struct ha_claim){.lead = TEXT("Recommendation: %s", s->action),
+                                    .text = TEXT("%s.", s->place)});
+    }
+}
+
+static void add_choice(struct ha_head *head, struct sim_arena *arena,
+                       const struct ha_decision *d)
+{
+    const struct requirements all = judge_choice(arena, d);
+
+    add_recommendation(head, arena, d);
+    add(head, (struct ha_claim){.lead = "", .text = d->summary->reason.text});
+    add(head, (struct ha_claim){.lead = "", .text = d->summary->benefit});
+    for (const struct requirement *q = all.of; q < all.of + all.n; q++) {
+        const bool has_evidence = q->verdict != HA_SLO_MET || q->has_caveat;
+
+        if (has_evidence || q->best != HA_SLO_MET) {
+            add_verdict(head, arena, choice_words(arena, d, q), q->verdict,
+                        has_evidence ? q->evidence : NULL);
+        }
+    }
+}
+
+/* The requirements that gave the exit code come first. */
+static void add_design(struct ha_head *head, struct sim_arena *arena,
+                       const struct ha_decision *d)
+{
+    static const enum ha_verdict order[] = {HA_SLO_MISSED, HA_SLO_OPEN, HA_SLO_MET};
+    const struct requirements all = requirements_of(arena, d, d->summary->asked);
+
+    for (size_t k = 0; k < sizeof(order) / sizeof(*order); k++) {
+        for (const struct requirement *q = all.of; q < all.of + all.n; q++) {
+            if (q->verdict == order[k]) {
+                add_verdict(head, arena,
+                            TEXT("%s: %s.", q->name, ha_met_words(q->verdict)),
+                            q->verdict, q->evidence);
+            }
+        }
+    }
+    if (all.n == 0) {
+        add_recommendation(head, arena, d);
+    }
+    add(head, (struct ha_claim){.lead = "", .text = d->summary->reason.text});
+    if (all.n > 0) {
+        add_recommendation(head, arena, d);
+    }
+}
+
+struct ha_head ha_head_of(struct sim_arena *arena, const struct ha_decision *d,
+                          enum ha_occasion occasion)
+{
+    const struct ha_summary *s = d->summary;
+    const struct sim_err *unseen = ha_row_unseen(s->asked->row, false);
+    struct ha_head head = {
+        .claim = sim_arena_calloc(arena, MOST_CLAIMS, sizeof(*head.claim))};
+
+    /* If no request reaches the service, nothing else matters yet. */
+    if (s->asked->row->is_unreachable) {
+        add_doubt(&head, s->unread);
+    }
+    if (occasion == HA_FOR_CHOICE) {
+        add_choice(&head, arena, d);
+    } else if (occasion == HA_FOR_DESIGN) {
+        add_design(&head, arena, d);
+    }
+    add_doubt(&head, s->guess);
+    if (unseen != NULL) {
+        add_doubt(&head, (struct ha_hinted){TEXT("Not read: %s.", unseen->message),
+                                            "A part of the input could not be read."});
+    }
+    if (!s->asked->row->is_unreachable) {
+        add_doubt(&head, s->unread);
+    }
+    add_doubt(&head, ha_unhinted(d->premises.other_store));
+    if (occasion != HA_FOR_GATE) {
+        add_doubt(&head, s->sensitivity);
+        add_doubt(&head, ha_unhinted(s->tie));
+    }
+    return head;
+}

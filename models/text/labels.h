@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The labels of the sentences below the table of a first screen. There are no others.
+ * A label appears if it has something to say, and always in this order.
+ */
+#ifndef HA_LABELS_H
+#define HA_LABELS_H
+
+enum ha_screen_label {
+    HA_LABEL_STEPS,     /* Every change in the recommended row. */
+    HA_LABEL_MIGRATION, /* What to do first on a running system. */
+    HA_LABEL_WHY,       /* Why more members do or do not help. */
+    HA_LABEL_FAILOVER,  /* The pause, and how long some requests still fail. */
+    HA_LABEL_OPTION,    /* One other design, with its price. */
+    HA_LABEL_ORDER,     /* The nodes to add, by pool. */
+    HA_LABEL_SAVING,    /* The nodes that can go, by pool. */
+    /* What remains wrong with the recommended row, or why a row is missing. */
+    HA_LABEL_WARNING,
+    /* The host, the failure rates, and the range of the real downtime. */
+    HA_LABEL_ASSUMPTIONS,
+    HA_N_LABELS
+};
+
+/* Returns the label as it is printed, such as "Steps". */
+const char *ha_label_text(enum ha_screen_label label);
+
+#endif
