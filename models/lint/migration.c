@@ -368,9 +368,10 @@ static const char *of_strategy(struct sim_arena *arena, const struct ha_design *
 
         if (rest != NULL && strcmp(rest, "spec.strategy.type=Recreate") == 0 &&
             !w->is_recreated) {
-            return TEXT("With server-side apply, the API server refuses Recreate while "
-                        "the live %s has a rollingUpdate: apply it once without "
-                        "--server-side.",
+            return TEXT("With Recreate, each rollout stops the service until the new "
+                        "pod is Ready. With server-side apply, the API server refuses "
+                        "Recreate while the live %s has a rollingUpdate: apply it once "
+                        "without --server-side.",
                         title_of(w));
         }
     }

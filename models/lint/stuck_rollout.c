@@ -31,8 +31,6 @@ static void fix(struct ha_lint *lint, const struct ha_lint_pods *pods, const cha
         }
     } else if (pods->workload->volume_surge == HA_SURGE_WAITS) {
         ha_lint_fix(lint, "%s.type=Recreate", path);
-        ha_lint_remark(lint, "With Recreate, each rollout stops the service until the "
-                             "new pod is Ready.");
         if (ha_lint_written(lint, rolling) != NULL) { /* the API refuses both */
             ha_lint_fix(lint, "%s=null", rolling);
         }

@@ -470,7 +470,7 @@ static void list_fields(struct ha_design *design)
     if (ha_yaml_at(changed, "experimental.docker") != NULL) {
         ha_design_warn_as(
             design,
-            ha_brief(HA_NOTE_WARNING, HA_MAJOR, "experimental.docker has no effect"),
+            (struct ha_note_tag){.kind = HA_NOTE_WARNING, .is_unread_cluster = true},
             "experimental.docker is for the Docker driver, which runs "
             "everything on one machine. This answer is for a "
             "Kubernetes host");
