@@ -109,8 +109,7 @@ static int64_t larger(int64_t a, int64_t b)
     return a > b ? a : b;
 }
 
-static int64_t amount_in(const struct ha_yaml *map, const char *resource,
-                         int64_t fallback)
+int64_t ha_amount_in(const struct ha_yaml *map, const char *resource, int64_t fallback)
 {
     const char *text = ha_yaml_text(ha_yaml_get(map, resource), NULL);
     int64_t amount = 0;
@@ -129,11 +128,11 @@ static int64_t amount_of(const struct ha_yaml *owner, const struct asked *asked,
 {
     const struct ha_yaml *resources = ha_yaml_get(owner, "resources");
     int64_t limit =
-        amount_in(ha_yaml_get(resources, "limits"), asked->resource, fallback);
+        ha_amount_in(ha_yaml_get(resources, "limits"), asked->resource, fallback);
 
-    return asked->is_limit
-               ? limit
-               : amount_in(ha_yaml_get(resources, "requests"), asked->resource, limit);
+    return asked->is_limit ? limit
+                           : ha_amount_in(ha_yaml_get(resources, "requests"),
+                                          asked->resource, limit);
 }
 
 static int64_t sum(const struct ha_yaml *spec, const struct asked *asked)
@@ -162,7 +161,8 @@ static int64_t sum(const struct ha_yaml *spec, const struct asked *asked)
     if (strcmp(asked->resource, "cpu") == 0 || strcmp(asked->resource, "memory") == 0) {
         running = amount_of(spec, asked, running);
     }
-    return add(running, amount_in(ha_yaml_get(spec, "overhead"), asked->resource, 0));
+    return add(running,
+               ha_amount_in(ha_yaml_get(spec, "overhead"), asked->resource, 0));
 }
 
 int64_t ha_pod_request(const struct ha_yaml *spec, const char *resource,

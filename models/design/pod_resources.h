@@ -23,4 +23,7 @@ int64_t ha_pod_request(const struct ha_yaml *spec, const char *resource,
                        int64_t unstated);
 int64_t ha_pod_limit(const struct ha_yaml *spec, const char *resource);
 
+/* The amount of a resource in a map such as `limits`, in those units; or `fallback`. */
+int64_t ha_amount_in(const struct ha_yaml *map, const char *resource, int64_t fallback);
+
 #endif

@@ -43,6 +43,7 @@
 #include "models/readers/application_input.h"
 #include "models/readers/apps/app_slice.h"
 #include "models/readers/bound_volumes.h"
+#include "models/readers/limit_ranges.h"
 #include "models/readers/budgets_beside.h"
 #include "models/readers/chart_choice.h"
 #include "models/readers/entrance.h"
@@ -449,6 +450,7 @@ static int finish_application(struct loader *ld)
         ld->design->name = ld->design->workload[0]->name;
     }
     code = code != 0 ? code : ld->in.code;
+    code = code != 0 ? code : ha_limit_ranges_check(ld->design, ld->in.err);
     return code != 0 ? code : ha_labels_check(ld->design, ld->in.err);
 }
 
@@ -493,6 +495,7 @@ int ha_design_finish(struct ha_layers *layers, const struct ha_design_request *r
         }
         code = code != 0 ? code : read_existing(&ld);
         ha_fault_note(&code, ha_labels_check(design, err), err);
+        ha_fault_note(&code, ha_limit_ranges_check(design, err), err);
         if (request->is_variant || request->replicas > 0) {
             ha_quota_raise(design, ha_chart_of(layers->chart.minor).defaults);
         }
