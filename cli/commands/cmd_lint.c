@@ -123,8 +123,7 @@ static int exit_code(const struct asked *a, const struct cli_lint_answer *view)
         const struct ha_lint_finding *fix = &view->patch->finding[i];
 
         if (f->ignored == NULL && fails(a, view->prices->of[i].severity) &&
-            !(a->fix.wants_fix && ha_lint_is_patched(fix) &&
-              fix->withheld.kind == HA_WITHHELD_NOT)) {
+            !(a->fix.wants_fix && ha_lint_is_patched(fix))) {
             return CLI_EXIT_NO;
         }
     }

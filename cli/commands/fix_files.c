@@ -9,6 +9,7 @@
 #include "cli/views/lint_view.h"
 #include "cli/views/view_parts.h"
 #include "models/advice/patches/fix_check.h"
+#include "models/lint/fix_risks.h"
 #include "models/lint/patch.h"
 #include "models/text/file.h"
 #include "models/text/shown_values.h"
@@ -123,12 +124,12 @@ static void tell_withheld(const struct ha_lint *lint, const struct ha_lint_findi
     }
     request.service =
         is_sliced || ha_fix_is_elsewhere(lint, f) ? f->service : request.service;
-    fprintf(stderr, "    If that is acceptable%s, %s:\n        nines lint %s",
-            lint->loses_data && f->withheld.kind != HA_WITHHELD_RULE
+    fprintf(stderr,
+            "    If that is acceptable%s, apply this first and then repeat your "
+            "command:\n        nines lint %s",
+            lint->loses_data && f->withheld.why != ha_spread_risk
                 ? ", as in a new installation"
                 : "",
-            ha_lint_is_patched(f) ? "run this on the patched files"
-                                  : "apply this first and then repeat your command",
             form.flag);
     cli_put_design(stderr, &request);
     for (uint32_t k = 0; k < (step[0] != '\0' ? 1 : f->n_fixes); k++) {
@@ -151,15 +152,9 @@ static uint32_t list_left_of(const struct ha_lint *lint, struct form form,
     for (uint32_t i = 0; i < lint->n; i++) {
         const struct ha_lint_finding *f = &lint->finding[i];
 
-        /* Two rules may share a spread, and the first command hardens it for both. */
+        /* Two rules may share a spread, and the first command writes it for both. */
         if (f->withheld.kind != HA_WITHHELD_NOT && !is_new(&said, f->fix[0])) {
             continue;
-        }
-        if (has_result && ha_lint_is_patched(f) &&
-            f->withheld.kind == HA_WITHHELD_RULE) {
-            fprintf(stderr, "%s is %s only as a preference, because %s.\n",
-                    name_of(lint->arena, f), form.state, f->withheld.why);
-            tell_withheld(lint, f, form, is_sliced, *request);
         }
         if (f->ignored != NULL || (has_result && ha_lint_is_patched(f))) {
             continue;
@@ -177,15 +172,7 @@ static uint32_t list_left_of(const struct ha_lint *lint, struct form form,
             continue;
         }
         tell_change(lint, f, form, why);
-        if (f->withheld.kind == HA_WITHHELD_RULE &&
-            why == NULL) { /* no command can edit the file either */
-            fputs("    If your nodes have zone labels and enough capacity, write "
-                  "DoNotSchedule in place of "
-                  "ScheduleAnyway.\n",
-                  stderr);
-        } else {
-            tell_withheld(lint, f, form, is_sliced, *request);
-        }
+        tell_withheld(lint, f, form, is_sliced, *request);
     }
     if (has_result && lint->n_dropped > 0) {
         fprintf(stderr, "%u more are not %s: apply these, and run the command again\n",

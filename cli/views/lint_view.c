@@ -140,14 +140,14 @@ static void add_risk(struct cli_document *doc, const struct ha_lint *lint,
                      const struct ha_lint_finding *f)
 {
     if (f->withheld.kind != HA_WITHHELD_NOT) {
-        cli_line(doc, "--fix writes %s only with --step %s%s, because %s",
-                 f->withheld.kind == HA_WITHHELD_RULE ? "a preference, and this rule"
-                                                      : "this",
+        cli_line(doc, "--fix writes this only with --step %s%s, because %s",
                  f->withheld.step,
                  ha_fix_is_elsewhere(lint, f)
                      ? cli_text(doc, " --service %s", f->service)
                      : "",
                  f->withheld.why);
+    } else if (f->left_out != NULL && f->n_fixes > 0 && f->needs == NULL) {
+        cli_line(doc, "--fix leaves this out, because %s", f->left_out);
     }
 }
 

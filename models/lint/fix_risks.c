@@ -9,8 +9,9 @@
  *     reader withholds that fix where it sees a sign against it (app_state.c), but no
  *     list of signs is complete;
  *   - a hard spread over nodes that are only assumed. No pod starts on a node without a
- *     zone label, and one small or full node limits the pods on all others. So until
- *     the user names the fix, a preference is written instead;
+ *     zone label, and one small or full node limits the pods on all others. A
+ *     preference is no substitute: it replaces the scheduler's default spread, and on
+ *     nodes without zone labels nothing spreads the pods then;
  *   - another selector of a Service. The old one may match labels that pods get while
  *     they run, such as a database's role, or pods that are not in the input;
  *   - a key that only recent versions of an operator have;
@@ -146,17 +147,12 @@ static const char *of_workload(struct sim_arena *arena, const struct ha_design *
     return NULL;
 }
 
-/* If a setting makes a spread constraint hard on assumed nodes, returns its path. */
-static const char *blind_spread(struct sim_arena *arena,
-                                const struct ha_design *running, const char *setting)
+/* Does a setting make a spread constraint hard on assumed nodes? */
+static bool spreads_blindly(struct sim_arena *arena, const struct ha_design *running,
+                            const char *setting)
 {
-    const char *end = strstr(setting, ".whenUnsatisfiable=DoNotSchedule");
-
-    if (end == NULL ||
-        !ha_lint_assumes_nodes(&(struct ha_lint){.design = running, .arena = arena})) {
-        return NULL;
-    }
-    return TEXT("%.*s", (int)(end - setting), setting);
+    return strstr(setting, ".whenUnsatisfiable=DoNotSchedule") != NULL &&
+           ha_lint_assumes_nodes(&(struct ha_lint){.design = running, .arena = arena});
 }
 
 const char *ha_fix_risk(struct sim_arena *arena, const struct ha_design *running,
@@ -186,30 +182,7 @@ const char *ha_fix_risk(struct sim_arena *arena, const struct ha_design *running
         }
     }
     for (uint32_t k = 0; why == NULL && k < f->n_fixes; k++) {
-        why = blind_spread(arena, running, f->fix[k]) != NULL ? ha_spread_risk : NULL;
+        why = spreads_blindly(arena, running, f->fix[k]) ? ha_spread_risk : NULL;
     }
     return why;
-}
-
-bool ha_fix_soften(struct sim_arena *arena, const struct ha_design *running,
-                   struct ha_lint_finding *f)
-{
-    const struct ha_lint files = {.design = running, .arena = arena};
-    struct ha_lint_finding soft = *f;
-    bool is_new = false; /* an old constraint is a preference already */
-
-    for (uint32_t k = 0; f->title != NULL && k < f->n_fixes; k++) {
-        const char *path = blind_spread(arena, running, f->fix[k]);
-
-        if (path != NULL) {
-            soft.fix[k] = TEXT("%s.whenUnsatisfiable=ScheduleAnyway", path);
-            is_new = is_new || ha_lint_written(&files, path) == NULL;
-        }
-    }
-    if (!is_new || ha_fix_risk(arena, running, &soft) != NULL) {
-        return false;
-    }
-    *f = soft;
-    f->assumption = NULL;
-    return true;
 }

@@ -13,11 +13,6 @@ extern const char ha_spread_risk[];
 const char *ha_fix_risk(struct sim_arena *arena, const struct ha_design *running,
                         const struct ha_lint_finding *f);
 
-/* If a fix adds a hard spread over assumed nodes, and has no other risk, turns its
- * rules into preferences and returns true. */
-bool ha_fix_soften(struct sim_arena *arena, const struct ha_design *running,
-                   struct ha_lint_finding *f);
-
 /* The workload that a setting gives a second pod or a further member, if nothing
  * vouches that this is safe; else NULL. */
 const struct ha_workload *ha_blindly_scaled(const struct ha_design *running,

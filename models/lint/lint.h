@@ -56,12 +56,11 @@ enum ha_fix_kind {
     HA_FIX_HOST
 };
 
-/* What a patch lacks of a fix, until the user names that fix with `lint --step`. */
+/* Why a patch lacks a fix, until the user names that fix with `lint --step`. */
 enum ha_withheld_kind {
     HA_WITHHELD_NOT,
-    HA_WITHHELD_RULE, /* its hard spread, which is written as a preference instead */
-    HA_WITHHELD_RISK, /* all of it, because it may harm a running system */
-    HA_WITHHELD_HARM  /* all of it, because it is known to lose data or add downtime */
+    HA_WITHHELD_RISK, /* it may harm a running system */
+    HA_WITHHELD_HARM  /* it is known to lose data or add downtime */
 };
 
 struct ha_withheld {

@@ -16,7 +16,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods)
         return;
     }
     const bool is_assumed = ha_lint_assumes_nodes(lint);
-    /* A patch leaves both spreads as preferences, and --step must harden both. */
+    /* If both spreads are preferences, one step makes both hard. */
     const bool needs_both = !ha_lint_prefers(pods, HA_LINT_ZONE_LABEL) ||
                             ha_lint_prefers(pods, HA_LINT_NODE_LABEL);
 

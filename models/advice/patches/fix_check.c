@@ -285,8 +285,7 @@ static const char *objection(const struct ha_lint *lint, const struct outcome *f
         return "it sets a field that is not simulated";
     }
     for (uint32_t i = first; i < end; i++) {
-        if (to->is_found[i] && ha_lint_is_patched(&lint->finding[i]) &&
-            lint->finding[i].withheld.kind != HA_WITHHELD_RULE) {
+        if (to->is_found[i] && ha_lint_is_patched(&lint->finding[i])) {
             return "the finding would remain";
         }
     }
@@ -331,7 +330,7 @@ void ha_fix_withhold(const struct ha_lint *lint, struct ha_lint_finding *f,
 {
     SIM_CHECK(kind != HA_WITHHELD_NOT && why != NULL);
     f->withheld = (struct ha_withheld){kind, why, step_word(lint, f)};
-    f->left_out = kind != HA_WITHHELD_RULE ? why : NULL;
+    f->left_out = why;
 }
 
 /* Leaves out a fix for its outcome. --step overrules only two of the reasons. */
@@ -523,10 +522,6 @@ void ha_fixes_check(struct ha_lint *lint, const struct ha_design_request *reques
 
     ha_fixes_forget_quota(lint);
     for (struct ha_lint_finding *f = lint->finding; f < lint->finding + lint->n; f++) {
-        if (!lint->may_lose_data && ha_lint_is_patched(f) &&
-            ha_fix_soften(lint->arena, lint->design, f)) {
-            ha_fix_withhold(lint, f, HA_WITHHELD_RULE, ha_spread_risk);
-        }
         ha_migration_name(lint->arena, lint->design, f);
         note_quota(lint, f);
         ha_fix_name_assumption(lint->arena, lint->design, f);

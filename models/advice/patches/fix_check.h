@@ -26,7 +26,7 @@ void ha_fixes_check(struct ha_lint *lint, const struct ha_design_request *reques
 int ha_fixes_load(const struct ha_lint *lint, struct ha_design_request r,
                   struct ha_design *design, struct sim_err *err);
 
-/* Keeps a fix, or its hard rule, out of every patch until --step names it. */
+/* Keeps a fix out of every patch until --step names it. */
 void ha_fix_withhold(const struct ha_lint *lint, struct ha_lint_finding *f,
                      enum ha_withheld_kind kind, const char *why);
 
