@@ -9,6 +9,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "models/design/selector.h"
 #include "models/text/input_faults.h"
 #include "models/text/suggest.h"
 
@@ -62,12 +63,34 @@ static bool means_zone(const char *key)
            strstr(name, "zone") != NULL || strstr(name, "Zone") != NULL;
 }
 
-static int check_key(const struct ha_host *host, const struct ha_yaml *item,
-                     struct sim_err *err)
+bool ha_spread_would_repeat(const struct ha_yaml *list, const struct ha_yaml *item,
+                            const char *key)
+{
+    const char *when = ha_yaml_text_at(item, "whenUnsatisfiable");
+
+    for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
+        const struct ha_yaml *other = list->item[i];
+
+        if (other != item && strcmp(ha_yaml_text_at(other, "topologyKey"), key) == 0 &&
+            strcmp(ha_yaml_text_at(other, "whenUnsatisfiable"), when) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static int check_key(const struct ha_host *host, const struct ha_yaml *list,
+                     const struct ha_yaml *item, struct sim_err *err)
 {
     const struct ha_yaml *key = ha_yaml_get(item, "topologyKey");
     const char *when = ha_yaml_text(ha_yaml_get(item, "whenUnsatisfiable"), "");
 
+    /* k8s pkg/apis/core/validation: ValidateSpreadConstraintNotRepeat */
+    if (is_written(key) && ha_spread_would_repeat(list, item, ha_yaml_text(key, ""))) {
+        return ha_yaml_error(err, key,
+                             "the API server rejects two spread constraints with the "
+                             "same topologyKey and whenUnsatisfiable: remove one");
+    }
     if (strcmp(when, "DoNotSchedule") != 0 || host->n_nodes == 0 || !is_written(key) ||
         has_key(host, ha_yaml_text(key, ""))) {
         return 0;
@@ -124,22 +147,20 @@ const char *ha_labels_wrong_key(const struct ha_design *design,
 
 /* ---- selectors ---- */
 
-static bool matches(const struct ha_yaml *selector, const struct ha_workload *w)
+bool ha_labels_match(struct sim_arena *arena, const struct ha_yaml *tree,
+                     const struct ha_workload *w)
 {
-    const struct ha_yaml *labels = ha_yaml_get(selector, "matchLabels");
+    struct ha_selector selector;
+    struct ha_labels labels;
 
-    for (uint32_t i = 0; labels != NULL && labels->kind == HA_YAML_MAP && i < labels->n;
-         i++) {
-        const char *own = label_of(w->pod_template, labels->entry[i].key);
-
-        if (own == NULL || strcmp(own, ha_yaml_text(labels->entry[i].value, "")) != 0) {
-            return false;
-        }
-    }
-    return true;
+    return ha_selector_read(arena, tree, &selector, NULL) == 0 &&
+           ha_labels_read(arena, ha_yaml_at(w->pod_template, "metadata.labels"),
+                          &labels, NULL) == 0 &&
+           ha_selector_matches(&selector, &labels);
 }
 
-bool ha_labels_is_unused(const struct ha_design *design, const struct ha_yaml *rule)
+bool ha_labels_is_unused(struct sim_arena *arena, const struct ha_design *design,
+                         const struct ha_yaml *rule)
 {
     const struct ha_workload *const *all = design->workload;
     const struct ha_yaml *selector = ha_yaml_get(rule, "labelSelector");
@@ -149,8 +170,8 @@ bool ha_labels_is_unused(const struct ha_design *design, const struct ha_yaml *r
         ha_yaml_get(selector, "matchExpressions") != NULL) {
         return false;
     }
-    for (size_t i = 0; i < design->n_workloads && !ha_yaml_is_null(selector); i++) {
-        is_used = is_used || matches(selector, all[i]);
+    for (size_t i = 0; i < design->n_workloads; i++) {
+        is_used = is_used || ha_labels_match(arena, selector, all[i]);
     }
     return !is_used;
 }
@@ -164,9 +185,9 @@ int ha_labels_check(const struct ha_design *design, struct sim_err *err)
         const struct ha_yaml *spec = ha_yaml_get(all[w]->pod_template, "spec");
         const struct ha_yaml *spread = ha_yaml_get(spec, "topologySpreadConstraints");
 
-        for (uint32_t i = 0;
-             spread != NULL && spread->kind == HA_YAML_LIST && i < spread->n; i++) {
-            ha_fault_note(&code, check_key(&design->host, spread->item[i], err), err);
+        for (uint32_t i = 0; i < ha_yaml_count(spread); i++) {
+            ha_fault_note(&code, check_key(&design->host, spread, spread->item[i], err),
+                          err);
         }
     }
     return code;

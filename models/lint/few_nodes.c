@@ -3,9 +3,11 @@
  * No rule spreads three members over two nodes so that each node may be lost. The fix
  * adds the fewest nodes that do. All workloads are one finding, because one change of
  * the host corrects them. Nodes that an autoscaler can add count. No further node helps
- * pods whose nodeSelector names one node, so that selector must go instead. Only the
- * user knows why it is there, so no patch removes it.
+ * pods whose nodeSelector or nodeAffinity names their nodes, so that pin must go
+ * instead. Only the user knows why it is there, so no patch removes it.
  */
+#include <string.h>
+
 #include "models/design/object_keys.h"
 #include "models/lint/lint_nodes.h"
 #include "models/lint/lint_pods.h"
@@ -66,6 +68,57 @@ static uint32_t add_nodes(struct ha_lint *lint, const struct ha_workload *w,
     return 0;
 }
 
+static bool lists_values(const struct ha_selector *selector, const char *key)
+{
+    for (uint32_t i = 0; i < selector->n; i++) {
+        if (selector->item[i].op == HA_OP_IN &&
+            strcmp(selector->item[i].key, key) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Adds a finding and returns true if the pods accept only nodes that they name. */
+static bool add_pin(struct ha_lint *lint, const struct ha_lint_pods *pods,
+                    uint32_t n_nodes)
+{
+    const struct ha_kube_pod *pod = ha_seating_pod(lint->seating, pods->workload);
+    const bool is_selector =
+        ha_labels_get(&pod->node_selector, HA_LINT_NODE_LABEL) != NULL;
+    bool is_affinity = pod->has_required_nodes;
+
+    for (uint32_t i = 0; is_affinity && i < pod->required_nodes.n; i++) {
+        const struct ha_node_term *term = &pod->required_nodes.item[i];
+
+        is_affinity = lists_values(&term->labels, HA_LINT_NODE_LABEL) ||
+                      lists_values(&term->fields, "metadata.name");
+    }
+    if (!is_selector && !is_affinity) {
+        return false;
+    }
+    const char *path =
+        HA_LINT_TEXT(lint, "%s.%s", pods->scheduling,
+                     is_selector ? "nodeSelector" : "affinity.nodeAffinity");
+
+    ha_lint_add(
+        lint, path, "a %s keeps all %u pods of %s on %s",
+        is_selector ? "nodeSelector" : "nodeAffinity", pods->workload->replicas,
+        pods->title,
+        n_nodes == 1
+            ? "one node, whose failure takes them down"
+            : HA_LINT_TEXT(lint,
+                           "%u nodes, so one node failure takes down too many of them",
+                           n_nodes));
+    ha_lint_fix(lint, "%s.%s=null", path,
+                is_selector ? ha_escaped_key(lint->arena, HA_LINT_NODE_LABEL)
+                            : "requiredDuringSchedulingIgnoredDuringExecution");
+    ha_lint_needs(lint, HA_FIX_HOST, NULL);
+    ha_lint_name_fix(lint, is_selector ? "remove the hostname from @'s nodeSelector"
+                                       : "remove @'s required nodeAffinity");
+    return true;
+}
+
 void ha_lint_few_nodes(struct ha_lint *lint)
 {
     const struct ha_design *design = lint->design;
@@ -84,18 +137,7 @@ void ha_lint_few_nodes(struct ha_lint *lint)
     const struct ha_lint_pods pods = ha_lint_look_at(lint, w);
     const uint32_t n_nodes = ha_seating_count(lint->seating, w, false).n_nodes;
 
-    if (pods.scheduling != NULL && ha_yaml_get(ha_yaml_get(pods.spec, "nodeSelector"),
-                                               HA_LINT_NODE_LABEL) != NULL) {
-        const char *path = HA_LINT_TEXT(lint, "%s.nodeSelector", pods.scheduling);
-
-        ha_lint_add(lint, path,
-                    "a nodeSelector keeps all %u pods of %s on one node, whose failure "
-                    "takes them down",
-                    w->replicas, pods.title);
-        ha_lint_fix(lint, "%s.%s=null", path,
-                    ha_escaped_key(lint->arena, HA_LINT_NODE_LABEL));
-        ha_lint_needs(lint, HA_FIX_HOST, NULL);
-        ha_lint_name_fix(lint, "remove the hostname from @'s nodeSelector");
+    if (pods.scheduling != NULL && add_pin(lint, &pods, n_nodes)) {
         return;
     }
     ha_lint_add(lint, pods.replicas,

@@ -8,8 +8,8 @@
 #include "models/design/host.h"
 #include "models/design/object_keys.h"
 #include "models/design/reading_words.h"
-#include "models/design/selector.h"
 #include "models/lint/lint_rollouts.h"
+#include "models/lint/seating.h"
 #include "models/lint/worst_placement.h"
 #include "models/readers/apps/app_objects.h"
 
@@ -98,37 +98,6 @@ static const char *label_of(const struct ha_workload *w, const char *key)
     return ha_yaml_text(ha_yaml_get(labels_of(w), key), "");
 }
 
-static bool matches(struct sim_arena *arena, const struct ha_yaml *tree,
-                    const struct ha_workload *w)
-{
-    struct ha_selector selector;
-    struct ha_labels labels;
-
-    return ha_selector_read(arena, tree, &selector, NULL) == 0 &&
-           ha_labels_read(arena, labels_of(w), &labels, NULL) == 0 &&
-           ha_selector_matches(&selector, &labels);
-}
-
-/* Each pod has the hash of its revision as a label, which no other workload has. */
-bool ha_lint_selects(const struct ha_lint_pods *pods, const struct ha_yaml *rule,
-                     const struct ha_workload *workload)
-{
-    const struct ha_yaml *keys = ha_yaml_get(rule, "matchLabelKeys");
-    const char *hash = pods->workload->is_statefulset ? "controller-revision-hash"
-                                                      : "pod-template-hash";
-
-    for (uint32_t i = 0; workload != pods->workload && i < ha_yaml_count(keys); i++) {
-        const char *key = ha_yaml_text(keys->item[i], "");
-        const char *own = label_of(pods->workload, key);
-
-        if (strstr(key, hash) != NULL ||
-            (own[0] != '\0' && strcmp(own, label_of(workload, key)) != 0)) {
-            return false;
-        }
-    }
-    return matches(pods->lint->arena, ha_yaml_get(rule, "labelSelector"), workload);
-}
-
 /* Two pools of brokers hold the same copies, so one constraint should count both. */
 bool ha_lint_is_stranger(const struct ha_lint_pods *pods,
                          const struct ha_workload *other)
@@ -178,7 +147,7 @@ void ha_lint_each_rule(struct ha_lint *lint, ha_lint_visitor *visit)
     }
 }
 
-bool ha_lint_has_key(const struct ha_yaml *rule, const char *key)
+static bool has_key(const struct ha_yaml *rule, const char *key)
 {
     return strcmp(ha_label_today(ha_yaml_text_at(rule, "topologyKey")), key) == 0;
 }
@@ -187,7 +156,7 @@ bool ha_lint_has_key(const struct ha_yaml *rule, const char *key)
 static int32_t find_key(const struct ha_yaml *list, const char *key, const char *when)
 {
     for (uint32_t i = 0; i < ha_yaml_count(list); i++) {
-        if (ha_lint_has_key(list->item[i], key) &&
+        if (has_key(list->item[i], key) &&
             strcmp(ha_yaml_text_at(list->item[i], "whenUnsatisfiable"), when) == 0) {
             return (int32_t)i;
         }
@@ -195,15 +164,29 @@ static int32_t find_key(const struct ha_yaml *list, const char *key, const char 
     return -1;
 }
 
+/* Does this required term keep the pods apart, or has it a finding of its own? */
+static bool is_meant_apart(const struct ha_lint_pods *pods,
+                           const struct ha_yaml *written, uint32_t at)
+{
+    const struct ha_lint *lint = pods->lint;
+    const struct ha_workload *w = pods->workload;
+    const struct ha_affinity_terms terms =
+        ha_seating_pod(lint->seating, w)->anti_affinity;
+
+    return (at < terms.n &&
+            ha_seating_keeps_apart(lint->seating, w, &terms.item[at])) ||
+           ha_labels_is_unused(lint->arena, lint->design, written) ||
+           (ha_labels_wrong_key(lint->design, written) != NULL &&
+            ha_labels_match(lint->arena, ha_yaml_get(written, "labelSelector"), w));
+}
+
 bool ha_lint_is_apart(const struct ha_lint_pods *pods, const char *key)
 {
     const struct ha_yaml *terms = ha_yaml_at(pods->spec, HA_LINT_APART);
 
     for (uint32_t i = 0; i < ha_yaml_count(terms); i++) {
-        if (ha_lint_has_key(terms->item[i], key) &&
-            (pods->lint == NULL ||
-             ha_lint_selects(pods, terms->item[i], pods->workload) ||
-             ha_labels_is_unused(pods->lint->design, terms->item[i]))) {
+        if (has_key(terms->item[i], key) &&
+            (pods->lint == NULL || is_meant_apart(pods, terms->item[i], i))) {
             return true;
         }
     }
@@ -342,7 +325,7 @@ static void exclude_strangers(struct ha_lint *lint, const struct ha_lint_pods *p
         const struct ha_workload *other = lint->design->workload[w];
         const struct ha_yaml *labels = labels_of(other);
         const bool is_counted = labels != NULL && ha_lint_is_stranger(pods, other) &&
-                                matches(lint->arena, own, other);
+                                ha_labels_match(lint->arena, own, other);
 
         for (uint32_t i = 0; is_counted && i < labels->n; i++) {
             const char *key = labels->entry[i].key;
@@ -420,7 +403,7 @@ static const char *fix_spread(struct ha_lint *lint, const struct ha_lint_pods *p
     ha_lint_fix(lint, "%s.whenUnsatisfiable=%s", path, when);
     if (old == NULL) { /* else no-selector and wrong-selector see to it */
         ha_lint_fix_selector(lint, pods, HA_LINT_TEXT(lint, "%s.labelSelector", path));
-    } else if (ha_lint_miscounts(pods, old)) {
+    } else if (ha_lint_miscounts(pods, (uint32_t)soft)) {
         ha_lint_correct_selector(lint, pods, old, path);
     }
     /* A lost node or zone must not count as an empty one, which pods would wait for.

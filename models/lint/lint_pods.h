@@ -56,20 +56,13 @@ void ha_lint_each_rule(struct ha_lint *lint, ha_lint_visitor *visit);
 /* Returns how many of the pods can be lost without an outage. */
 uint32_t ha_lint_spare_pods(const struct ha_lint_pods *pods);
 
-/* Has a spread constraint or anti-affinity term this topologyKey, or its old name? */
-bool ha_lint_has_key(const struct ha_yaml *rule, const char *key);
-
-/* Does such a rule of these pods select the pods of a workload? */
-bool ha_lint_selects(const struct ha_lint_pods *pods, const struct ha_yaml *rule,
-                     const struct ha_workload *workload);
-
 /* Is it another workload of their namespace, whose pods cannot stand in for them? */
 bool ha_lint_is_stranger(const struct ha_lint_pods *pods,
                          const struct ha_workload *other);
 
-/* Has the pod a required anti-affinity rule with this topologyKey? A rule that has no
- * effect counts: it is a finding of no-selector or wrong-selector. A rule against
- * another workload does not. */
+/* Has the pod a required anti-affinity rule with this topologyKey, or its old name? A
+ * rule without effect counts if no-selector, wrong-selector or wrong-key repairs it. So
+ * these functions choose findings; worst_placement.h says what the rules assure. */
 bool ha_lint_is_apart(const struct ha_lint_pods *pods, const char *key);
 
 /* Has it such a rule, or a spread constraint with DoNotSchedule? */

@@ -10,7 +10,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods,
                   const struct ha_yaml *item, const char *path, const char *what)
 {
     if (ha_yaml_is_null(ha_yaml_get(item, "labelSelector")) &&
-        ha_labels_is_unused(lint->design, item)) {
+        ha_labels_is_unused(lint->arena, lint->design, item)) {
         ha_lint_add(lint, path,
                     "this %s of %s has no effect: without labelSelector it matches no "
                     "pod",

@@ -9,6 +9,7 @@
 
 #include "models/design/workload_pods.h"
 #include "models/kube/kube_plan.h"
+#include "models/scheduler/matches.h"
 
 /* The nodes of the host, then those that an autoscaler can add. */
 static void choose_nodes(struct ha_seating *s, const struct ha_host *from)
@@ -43,14 +44,15 @@ static void choose_nodes(struct ha_seating *s, const struct ha_host *from)
     }
 }
 
-/* A node that is only full now, or that waits for other pods, accepts the pod later. */
+/* A node that is only full now, or that waits for other pods, accepts the pod later. One
+ * that lacks the label of a spread constraint never does. */
 static bool is_accepted(const struct ha_seating *s,
                         const struct ha_sched_node_verdict *row)
 {
     const struct ha_host *host = &s->design.host;
 
     return row->plugin == HA_SCHED_NONE || row->plugin == HA_SCHED_INTER_POD_AFFINITY ||
-           row->plugin == HA_SCHED_POD_TOPOLOGY_SPREAD ||
+           (row->plugin == HA_SCHED_POD_TOPOLOGY_SPREAD && !row->is_unresolvable) ||
            (row->plugin == HA_SCHED_NODE_RESOURCES_FIT &&
             (host->has_usage || host->n_tenants > 1));
 }
@@ -174,6 +176,35 @@ bool ha_seating_fits_today(const struct ha_design *design)
     ha_seating_open(&s, &today);
     ha_seating_release(&s);
     return s.pending == HA_SCHED_NONE;
+}
+
+const struct ha_kube_pod *ha_seating_pod(const struct ha_seating *s,
+                                         const struct ha_workload *w)
+{
+    static const struct ha_kube_pod without_rules;
+
+    return s->is_known && w->replicas > 0
+               ? &s->tenant.objects.pod[s->tenant.rendered.first[w->index]]
+               : &without_rules;
+}
+
+bool ha_seating_keeps_apart(const struct ha_seating *s, const struct ha_workload *w,
+                            const struct ha_affinity_term *term)
+{
+    const struct ha_tenant *t = &s->tenant;
+
+    for (uint32_t n = 0; n < s->design.host.n_nodes; n++) {
+        if (s->accepts[w->index][n] && ha_labels_get(&t->objects.node[n].meta.labels,
+                                                     term->topology_key) == NULL) {
+            return false;
+        }
+    }
+    for (uint32_t i = 0; i < w->replicas; i++) {
+        if (!ha_sched_term_selects(t->sched, term, t->rendered.first[w->index] + i)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 struct ha_seats ha_seating_count(const struct ha_seating *s,

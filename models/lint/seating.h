@@ -34,6 +34,17 @@ void ha_seating_release(struct ha_seating *seating);
 /* Do all pods find a node without the help of an autoscaler? */
 bool ha_seating_fits_today(const struct ha_design *design);
 
+/* The first pod of a workload, with its rules as the scheduler has parsed them. A
+ * workload without pods, or one that the scheduler refuses, has a pod without rules. */
+const struct ha_kube_pod *ha_seating_pod(const struct ha_seating *seating,
+                                         const struct ha_workload *workload);
+
+/* Does this anti-affinity term of the workload's pod keep all its pods apart? It must
+ * select each of them, and each node that accepts them must have its topologyKey. */
+bool ha_seating_keeps_apart(const struct ha_seating *seating,
+                            const struct ha_workload *workload,
+                            const struct ha_affinity_term *term);
+
 /* The nodes that accept the pods of a workload. */
 struct ha_seats {
     uint32_t n_nodes, n_zones;

@@ -18,6 +18,9 @@
  * The two kinds of domain limit each other: a node has no more pods than its zone, and
  * a zone no more than its nodes can take, if those are not just assumed.
  *
+ * The rules are taken as the scheduler has parsed them. So a rule that has no effect on
+ * the placement, by its key, its namespaces or its selector, has none here either.
+ *
  * Source: Kubernetes documentation, "Pod Topology Spread Constraints".
  */
 #include "models/lint/worst_placement.h"
@@ -53,72 +56,74 @@ static struct domains domains_of(const struct ha_lint_pods *pods, const char *ke
                         : (struct domains){seats.n_nodes, seats.n_nodes_now};
 }
 
-/* Reads maxSkew or minDomains, which are at least 1. */
-static uint32_t number_of(const struct ha_yaml *constraint, const char *field)
+static const struct ha_kube_pod *pod_of(const struct ha_lint_pods *pods)
 {
-    int64_t n = 1;
-
-    return ha_yaml_int(ha_yaml_get(constraint, field), &n) && n > 1 && n <= INT32_MAX
-               ? (uint32_t)n
-               : 1;
+    return ha_seating_pod(pods->lint->seating, pods->workload);
 }
 
-/* Does the constraint count these pods, and no others? */
-static bool counts_own(const struct ha_lint_pods *pods,
-                       const struct ha_yaml *constraint)
+/* Does the constraint count all these pods, and no others? An empty selector counts
+ * none (models/scheduler/spreads.c). */
+static bool counts_own(const struct ha_lint_pods *pods, const struct ha_spread *spread)
 {
-    const struct ha_design *design = pods->lint->design;
-    bool does = ha_lint_selects(pods, constraint, pods->workload);
+    const struct ha_tenant *tenant = &pods->lint->seating->tenant;
+    bool does = !ha_selector_is_empty(&spread->selector);
 
-    for (uint32_t i = 0; does && i < design->n_workloads; i++) {
-        does = !ha_lint_is_stranger(pods, design->workload[i]) ||
-               !ha_lint_selects(pods, constraint, design->workload[i]);
+    for (uint32_t i = 0; does && i < tenant->rendered.n_pods; i++) {
+        const struct ha_workload *w = tenant->rendered.pod[i].workload;
+
+        does =
+            ha_selector_matches(&spread->selector, &tenant->objects.pod[i].meta.labels)
+                ? !ha_lint_is_stranger(pods, w)
+                : w != pods->workload;
     }
     return does;
 }
 
-bool ha_lint_miscounts(const struct ha_lint_pods *pods,
-                       const struct ha_yaml *constraint)
+bool ha_lint_miscounts(const struct ha_lint_pods *pods, uint32_t at)
 {
-    return ha_yaml_get(constraint, "labelSelector") != NULL &&
-           !counts_own(pods, constraint) &&
-           !ha_labels_is_unused(pods->lint->design, constraint);
+    if (at >= pod_of(pods)->n_spreads) {
+        return false;
+    }
+    const struct ha_yaml *written = ha_yaml_get(pods->spec, HA_LINT_SPREAD)->item[at];
+
+    return ha_yaml_get(written, "labelSelector") != NULL &&
+           !counts_own(pods, &pod_of(pods)->spread[at]) &&
+           !ha_labels_is_unused(pods->lint->arena, pods->lint->design, written);
 }
 
 /* Returns the most pods in one domain, by the rules with this key alone. */
 static uint32_t most_by_rules(const struct ha_lint_pods *pods, const char *key)
 {
-    const struct ha_tenant *tenant = &pods->lint->seating->tenant;
-    const struct ha_yaml *terms = ha_yaml_at(pods->spec, HA_LINT_APART);
-    const int32_t at = ha_lint_find_spread(pods, key);
+    const struct ha_kube_pod *pod = pod_of(pods);
     const uint32_t n = pods->workload->replicas;
+    const uint32_t n_now = domains_of(pods, key).n_now;
+    uint32_t most = n;
 
-    if (!is_zone(key) &&
-        tenant->objects.pod[tenant->rendered.first[pods->workload->index]].n_ports >
-            0) {
+    if (!is_zone(key) && pod->n_ports > 0) {
         return 1; /* two pods cannot have one hostPort */
     }
-    for (uint32_t i = 0; i < ha_yaml_count(terms); i++) {
+    for (uint32_t i = 0; i < pod->anti_affinity.n; i++) {
+        const struct ha_affinity_term *term = &pod->anti_affinity.item[i];
+
         /* Pods in different racks, or whatever else the nodes are labelled with, are
          * also on different nodes. */
-        if ((ha_lint_has_key(terms->item[i], key) ||
-             (!is_zone(key) &&
-              ha_labels_wrong_key(pods->lint->design, terms->item[i]) == NULL)) &&
-            ha_lint_selects(pods, terms->item[i], pods->workload)) {
+        if ((!is_zone(key) || is_zone(ha_label_today(term->topology_key))) &&
+            ha_seating_keeps_apart(pods->lint->seating, pods->workload, term)) {
             return 1;
         }
     }
-    const struct ha_yaml *constraint =
-        at >= 0 ? ha_yaml_get(pods->spec, HA_LINT_SPREAD)->item[at] : NULL;
+    for (uint32_t i = 0; i < pod->n_spreads; i++) {
+        const struct ha_spread *spread = &pod->spread[i];
+        const uint32_t skew = least((uint32_t)spread->max_skew, n);
+        const uint32_t n_wanted = (uint32_t)spread->min_domains;
 
-    if (constraint == NULL || !counts_own(pods, constraint)) {
-        return n;
+        if (spread->is_hard && strcmp(ha_label_today(spread->topology_key), key) == 0 &&
+            counts_own(pods, spread)) {
+            most =
+                least(most, skew + (n - skew) / (n_now > n_wanted ? n_now : n_wanted));
+        }
     }
-    const uint32_t skew = least(number_of(constraint, "maxSkew"), n);
-    const uint32_t n_wanted = number_of(constraint, "minDomains");
-    const uint32_t n_now = domains_of(pods, key).n_now;
-
-    return skew + (n - skew) / (n_now > n_wanted ? n_now : n_wanted);
+    return most;
 }
 
 uint32_t ha_lint_crowding(const struct ha_lint_pods *pods, const char *key)
@@ -173,27 +178,27 @@ void ha_lint_tighten(struct ha_lint *lint, const struct ha_lint_pods *pods,
 {
     const int32_t at = ha_lint_find_spread(pods, key);
 
-    if (at < 0 || pods->scheduling == NULL || pods->is_dns ||
-        !ha_lint_is_crowded(pods, key)) {
+    if (at < 0 || pod_of(pods)->n_spreads == 0 || pods->scheduling == NULL ||
+        pods->is_dns || !ha_lint_is_crowded(pods, key)) {
         return;
     }
     const char *path =
         HA_LINT_TEXT(lint, "%s." HA_LINT_SPREAD "[%d]", pods->scheduling, (int)at);
-    const struct ha_yaml *constraint =
-        ha_yaml_get(pods->spec, HA_LINT_SPREAD)->item[at];
+    const struct ha_spread *spread = &pod_of(pods)->spread[at];
     const char *domain = is_zone(key) ? "zone" : "node";
-    const uint32_t skew = number_of(constraint, "maxSkew");
+    const uint32_t skew = (uint32_t)spread->max_skew;
     const uint32_t n_domains = ha_lint_min_domains(pods, key);
     const bool lacks_domains =
-        n_domains > number_of(constraint, "minDomains") && !ha_lint_assumes_nodes(lint);
+        n_domains > (uint32_t)spread->min_domains && !ha_lint_assumes_nodes(lint);
 
-    if (ha_lint_miscounts(pods, constraint)) {
+    if (ha_lint_miscounts(pods, (uint32_t)at)) {
         ha_lint_add(
             lint, HA_LINT_TEXT(lint, "%s.labelSelector", path),
             "this labelSelector counts other pods than those of %s, so too many of "
             "its own can share a %s",
             pods->title, domain);
-        ha_lint_correct_selector(lint, pods, constraint, path);
+        ha_lint_correct_selector(
+            lint, pods, ha_yaml_get(pods->spec, HA_LINT_SPREAD)->item[at], path);
     } else if (skew > 1) {
         ha_lint_add(lint, HA_LINT_TEXT(lint, "%s.maxSkew", path),
                     "maxSkew: %u lets too many pods of %s share a %s", skew,

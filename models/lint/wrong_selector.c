@@ -18,7 +18,8 @@ void ha_lint_correct_selector(struct ha_lint *lint, const struct ha_lint_pods *p
 
     ha_lint_fix_selector(lint, pods, HA_LINT_TEXT(lint, "%s.labelSelector", path));
     if (ha_yaml_at(rule, "labelSelector.matchExpressions") != NULL &&
-        !ha_lint_selects(pods, rule, pods->workload)) {
+        !ha_labels_match(lint->arena, ha_yaml_get(rule, "labelSelector"),
+                         pods->workload)) {
         ha_lint_fix(lint, "%s.labelSelector.matchExpressions=null", path);
     }
     for (uint32_t i = 0; labels != NULL && i < labels->n; i++) {
@@ -41,7 +42,7 @@ static void check(struct ha_lint *lint, const struct ha_lint_pods *pods,
                   const struct ha_yaml *item, const char *path, const char *what)
 {
     if (ha_yaml_is_null(ha_yaml_get(item, "labelSelector")) ||
-        !ha_labels_is_unused(lint->design, item)) {
+        !ha_labels_is_unused(lint->arena, lint->design, item)) {
         return;
     }
     ha_lint_add(lint, HA_LINT_TEXT(lint, "%s.labelSelector.matchLabels", path),

@@ -22,7 +22,7 @@
 static void emit_service(struct ha_renderer *r, const struct ha_workload *w,
                          const char *name, bool is_headless)
 {
-    struct ha_yaml *service = ha_render_new(r, "v1", "Service", name, true, NULL);
+    struct ha_yaml *service = ha_render_new(r, "v1", "Service", name, w, NULL);
     struct ha_yaml *spec = ha_tree_set_map(r->arena, service, "spec");
 
     if (is_headless) {
@@ -50,7 +50,7 @@ static void emit_services(struct ha_renderer *r)
 static void emit_controller(struct ha_renderer *r, const struct ha_workload *w,
                             const char *kind, const char *name)
 {
-    struct ha_yaml *object = ha_render_new(r, "apps/v1", kind, name, true, NULL);
+    struct ha_yaml *object = ha_render_new(r, "apps/v1", kind, name, w, NULL);
     struct ha_yaml *spec = ha_tree_set_map(r->arena, object, "spec");
     struct ha_yaml *selector = ha_tree_set_map(r->arena, spec, "selector");
 
@@ -89,7 +89,7 @@ static void emit_pdb(struct ha_renderer *r, const struct ha_budget_spec *budget)
     const struct ha_pdb *pdb = budget->pdb;
     const struct ha_workload *w = r->design->workload[__builtin_ctz(budget->workloads)];
     struct ha_yaml *object =
-        ha_render_new(r, "policy/v1", "PodDisruptionBudget", w->name, true, NULL);
+        ha_render_new(r, "policy/v1", "PodDisruptionBudget", w->name, w, NULL);
     struct ha_yaml *spec;
 
     object->place = pdb->place;
@@ -116,26 +116,26 @@ static void emit_policies(struct ha_renderer *r)
     if (vc->has_quota && vc->quota != NULL) {
         struct ha_yaml *quota =
             ha_render_new(r, "v1", "ResourceQuota",
-                          sim_arena_printf(arena, "vc-%s", vc->name), true, NULL);
+                          sim_arena_printf(arena, "vc-%s", vc->name), vc->cp, NULL);
 
         ha_yaml_set(arena, ha_tree_set_map(arena, quota, "spec"), "hard",
                     ha_render_copy(arena, vc->quota));
         ha_render_emit(r, quota);
     }
     if (vc->has_limit_range) {
+        static const char *const keys[] = {"default", "defaultRequest", "min", "max"};
         const struct ha_yaml *range =
             ha_yaml_at(r->design->values, "policies.limitRange");
         struct ha_yaml *object =
             ha_render_new(r, "v1", "LimitRange",
-                          sim_arena_printf(arena, "vc-%s", vc->name), true, NULL);
+                          sim_arena_printf(arena, "vc-%s", vc->name), vc->cp, NULL);
         struct ha_yaml *limits = ha_yaml_new_list(arena);
         struct ha_yaml *item = ha_yaml_new_map(arena);
 
         ha_tree_set_text(arena, item, "type", "Container");
-        ha_yaml_set(arena, item, "default",
-                    ha_render_copy(arena, ha_yaml_get(range, "default")));
-        ha_yaml_set(arena, item, "defaultRequest",
-                    ha_render_copy(arena, ha_yaml_get(range, "defaultRequest")));
+        for (size_t i = 0; i < sizeof(keys) / sizeof(*keys); i++) {
+            ha_tree_set_tree(arena, item, keys[i], ha_yaml_get(range, keys[i]));
+        }
         ha_yaml_append(arena, limits, item);
         ha_yaml_set(arena, ha_tree_set_map(arena, object, "spec"), "limits", limits);
         ha_render_emit(r, object);
@@ -146,7 +146,7 @@ static struct ha_yaml *emit_priority_class(struct ha_renderer *r, const char *na
                                            int32_t value)
 {
     struct ha_yaml *object =
-        ha_render_new(r, "scheduling.k8s.io/v1", "PriorityClass", name, false, NULL);
+        ha_render_new(r, "scheduling.k8s.io/v1", "PriorityClass", name, NULL, NULL);
 
     ha_tree_set_plain(r->arena, object, "value",
                       sim_arena_printf(r->arena, "%d", (int)value));

@@ -105,7 +105,7 @@ void ha_render_early_volume(struct ha_renderer *r, const struct ha_workload *w,
     }
     const char *name = sim_arena_printf(r->arena, "pv-%s-%u", w->name, ordinal);
 
-    volume = ha_render_new(r, "v1", "PersistentVolume", name, false, NULL);
+    volume = ha_render_new(r, "v1", "PersistentVolume", name, NULL, NULL);
     spec = ha_tree_set_map(r->arena, volume, "spec");
     ha_tree_set_text(r->arena, spec, "storageClassName", class->name);
     set_affinity(r, w, ordinal, spec);

@@ -29,8 +29,25 @@ void ha_render_emit(struct ha_renderer *r, const struct ha_yaml *object)
     r->out->object[r->out->n_objects++] = object;
 }
 
+/* A manifest that names no namespace may be applied to any, and is taken to stand with
+ * the others: with the main workload, if that names one. */
+static const char *namespace_of(const struct ha_design *design,
+                                const struct ha_workload *w)
+{
+    const char *name = ha_yaml_text_at(w->object, "metadata.namespace");
+
+    for (uint32_t i = 0; w->object != NULL && *name == '\0' && i <= design->n_workloads;
+         i++) {
+        const struct ha_workload *other =
+            i == 0 ? design->main : design->workload[i - 1];
+
+        name = ha_yaml_text_at(other->object, "metadata.namespace");
+    }
+    return *name != '\0' ? name : design->namespace_name;
+}
+
 struct ha_yaml *ha_render_new(struct ha_renderer *r, const char *api, const char *kind,
-                              const char *name, bool is_namespaced,
+                              const char *name, const struct ha_workload *beside,
                               struct ha_yaml **metadata)
 {
     struct ha_yaml *object = ha_yaml_new_map(r->arena);
@@ -40,8 +57,8 @@ struct ha_yaml *ha_render_new(struct ha_renderer *r, const char *api, const char
     ha_tree_set_text(r->arena, object, "kind", kind);
     meta = ha_tree_set_map(r->arena, object, "metadata");
     ha_tree_set_text(r->arena, meta, "name", name);
-    if (is_namespaced) {
-        ha_tree_set_text(r->arena, meta, "namespace", r->out->namespace_name);
+    if (beside != NULL) {
+        ha_tree_set_text(r->arena, meta, "namespace", namespace_of(r->design, beside));
     }
     if (metadata != NULL) {
         *metadata = meta;

@@ -143,7 +143,7 @@ static const struct ha_yaml *render_claim(struct ha_renderer *r,
 {
     struct sim_arena *arena = r->arena;
     struct ha_yaml *claim = ha_render_new(r, "v1", "PersistentVolumeClaim",
-                                          claim_name(arena, w, ordinal), true, NULL);
+                                          claim_name(arena, w, ordinal), w, NULL);
     struct ha_yaml *spec = ha_tree_set_map(arena, claim, "spec");
     struct ha_yaml *modes = ha_yaml_new_list(arena);
     char *bytes = sim_arena_printf(arena, "%lld", (long long)w->volume_bytes);
@@ -200,14 +200,16 @@ static const struct ha_yaml *render_pod(struct ha_renderer *r,
     const struct ha_yaml *template = w->pod_template;
     const char *revision = ha_workload_revision_key(w);
     struct ha_yaml *meta;
-    struct ha_yaml *pod = ha_render_new(r, "v1", "Pod", name, true, &meta);
+    struct ha_yaml *pod = ha_render_new(r, "v1", "Pod", name, w, &meta);
     struct ha_yaml *labels =
         ha_render_copy(arena, ha_yaml_at(template, "metadata.labels"));
     struct ha_yaml *spec = ha_render_copy(arena, ha_yaml_get(template, "spec"));
 
     if (revision != NULL) { /* see models/kube/deployment.c */
         ha_tree_set_text(arena, labels, revision,
-                         ordinal < 2 * w->replicas ? "a" : "b");
+                         sim_arena_printf(arena, "%s%u",
+                                          ordinal < 2 * w->replicas ? "a" : "b",
+                                          w->index));
     }
     if (w->node != NULL && w->is_daemonset) {
         tie_daemon(arena, spec, w, ha_workload_pod_node(w, ordinal));
@@ -215,6 +217,7 @@ static const struct ha_yaml *render_pod(struct ha_renderer *r,
     } else if (w->node != NULL) {
         tie_to_node(arena, meta, spec, w->node[ordinal]);
     } else if (w->is_statefulset) {
+        ha_tree_set_text(arena, labels, "controller-revision-hash", w->name);
         ha_tree_set_text(arena, labels, "statefulset.kubernetes.io/pod-name", name);
         ha_tree_set_text(arena, labels, "apps.kubernetes.io/pod-index",
                          sim_arena_printf(arena, "%u", ordinal));
@@ -282,7 +285,6 @@ void ha_render(struct sim_arena *arena, const struct ha_design *design,
      * policies and a default class. */
     r.capacity = host->n_nodes + host->n_spares + host->n_classes + 3 * out->n_pods +
                  5 * design->n_workloads + design->n_budgets + 3;
-    out->namespace_name = design->namespace_name;
     out->pod = sim_arena_calloc(arena, out->n_pods, sizeof(*out->pod));
     out->object = sim_arena_calloc(arena, r.capacity, sizeof(*out->object));
     emit_nodes(&r, host->node, host->n_nodes);

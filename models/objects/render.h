@@ -21,7 +21,6 @@ struct ha_rendered_pod {
 };
 
 struct ha_rendered {
-    const char *namespace_name; /* the host namespace of all namespaced objects */
     uint32_t n_pods;
     struct ha_rendered_pod *pod;       /* workload after workload */
     uint32_t first[HA_MOST_WORKLOADS]; /* index of the first pod of each workload */

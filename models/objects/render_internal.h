@@ -15,9 +15,10 @@ struct ha_renderer {
 /* Appends an object to the list. */
 void ha_render_emit(struct ha_renderer *r, const struct ha_yaml *object);
 
-/* Makes an object with apiVersion, kind, metadata.name and, if given, namespace. */
+/* Makes an object with apiVersion, kind and metadata.name, in the namespace of the workload
+ * `beside`. Without one, the object is cluster-wide. */
 struct ha_yaml *ha_render_new(struct ha_renderer *r, const char *api, const char *kind,
-                              const char *name, bool is_namespaced,
+                              const char *name, const struct ha_workload *beside,
                               struct ha_yaml **metadata);
 
 /* Copies a map, so that entries can be changed without changing the original. */

@@ -15,6 +15,8 @@
  *   spread                  matching pods of the namespace that are not terminating
  *   host ports, disks       pods that would conflict
  */
+#include "models/scheduler/matches.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -78,6 +80,12 @@ static bool selects(const struct ha_affinity_term *term,
         is_ns = ha_selector_matches(&term->ns_selector, shape->ns_labels);
     }
     return is_ns && ha_selector_matches(&term->selector, &shape->pod->meta.labels);
+}
+
+bool ha_sched_term_selects(const struct ha_sched *sched,
+                           const struct ha_affinity_term *term, uint32_t pod)
+{
+    return selects(term, &sched->shape[sched->pod[pod].shape]);
 }
 
 uint32_t ha_sched_build_predicate(struct ha_sched_build *b,
