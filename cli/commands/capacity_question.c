@@ -7,6 +7,7 @@
 #include "cli/commands/capacity_question.h"
 
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "cli/console/signals.h"
@@ -119,6 +120,13 @@ static int load_variant(struct cli_capacity *q, struct ha_space *space,
     struct ha_fleet_variant *v =
         add_variant(q, sim_arena_calloc(q->arena, n, sizeof(*v->target)), 0);
 
+    const struct ha_parameter *first = space->parameter;
+
+    /* The values of any other path may have different units. */
+    if (first->kind != NULL || ha_is_among(first->name, "replicas|host.whatIf.spot")) {
+        v->number =
+            strtod(first->values.item[ha_space_index(space, combination, 0)], NULL);
+    }
     v->combination = combination;
     v->request.running = q->target;
     v->is_current = true;
@@ -162,6 +170,7 @@ static void add_current(struct cli_capacity *q)
         struct ha_fleet_variant *v = add_variant(q, q->target, q->n_targets);
 
         v->is_current = v->is_implied = true;
+        v->number = all->varies_type ? 0 : q->target->design.host.n_zones;
         v->title = all->varies_type
                        ? "today's type"
                        : ha_counted(q->arena, q->target->design.host.n_zones, "zone");

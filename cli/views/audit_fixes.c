@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/views/audit_view.h"
+#include "models/lint/finding_words.h"
 
 #define MOST_LONE 5 /* named in their line */
 

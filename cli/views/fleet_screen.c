@@ -8,6 +8,7 @@
 #include "models/advice/words/decision_words.h"
 #include "models/advice/decision.h"
 #include "models/drills/outside_losses.h"
+#include "models/lint/finding_words.h"
 
 #define TEXT(...) cli_text(s->doc, __VA_ARGS__)
 

@@ -271,8 +271,4 @@ struct sim_estimate ha_risk_share(const struct ha_risk *risk);
  * sampling noise. */
 bool ha_risks_differ(const struct ha_risk *a, const struct ha_risk *b);
 
-/* Returns a short description of a finding, such as "redis has one replica". */
-const char *ha_weakness_words(struct sim_arena *arena, const struct ha_design *design,
-                              const struct ha_lint_finding *f);
-
 #endif

@@ -12,6 +12,7 @@
 
 #include "models/audit/audit.h"
 #include "models/fleet/fleet_load.h"
+#include "models/lint/finding_words.h"
 
 #define MOST_STEPS 64
 #define N_GROUPS   5 /* of changes in one tier */

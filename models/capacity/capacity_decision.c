@@ -43,7 +43,7 @@ const struct ha_fleet_case *ha_fleet_largest(const struct ha_fleet_variant *v)
 }
 
 /* Adds the row for one case of a variant. */
-static void add_row(struct ha_capacity_decision *d, const char *name,
+static void add_row(struct ha_capacity_decision *d, const char *name, double number,
                     const struct ha_fleet_variant *v, const struct ha_fleet_case *c)
 {
     SIM_CHECK(d->n < HA_MOST_NODES_ROWS);
@@ -51,6 +51,7 @@ static void add_row(struct ha_capacity_decision *d, const char *name,
 
     *row =
         (struct ha_alternative){name, v, c, &c->capacity, .is_current = v->is_current};
+    row->number = number;
     if (d->question.is_growing && v->growth != NULL) {
         row->point = v->growth->point;
         row->lacking = ha_growth_first_short(v->growth);
@@ -88,10 +89,12 @@ static void add_types(struct ha_capacity_decision *d, struct sim_arena *arena)
     const char *type = worker_type(&own->variant->target->design.host);
 
     own->name = *type != '\0' ? ha_printable(arena, type) : "today's type";
+    own->number = 0;
     for (uint32_t k = 0; k < d->question.sizes->n; k++) {
         struct ha_alternative row = {d->question.sizes->size[k].name, own->variant,
                                      own->fleet, .c = &own->fleet->resized[k]};
 
+        row.number = strtod(d->question.sizes->size[k].text, NULL);
         row.point = own->point != NULL ? own->variant->growth->resized[k] : NULL;
         if (strcmp(row.name, type) != 0 || ha_capacity_least(row.c)->usd_month !=
                                                ha_capacity_least(own->c)->usd_month) {
@@ -120,11 +123,11 @@ static void list_rows(struct ha_capacity_decision *d, struct sim_arena *arena)
                 return;
             }
             if (has_loads) {
-                add_row(d, v->title != NULL ? TEXT("%s, %s", load, v->title) : load, v,
-                        c);
+                add_row(d, v->title != NULL ? TEXT("%s, %s", load, v->title) : load,
+                        c->capacity.n_tenants, v, c);
                 d->row[d->n - 1].is_current = false;
             } else if (c == ha_fleet_largest(v)) {
-                add_row(d, v->title != NULL ? v->title : load, v, c);
+                add_row(d, v->title != NULL ? v->title : load, v->number, v, c);
                 d->passes &= v->is_implied || d->row[d->n - 1].lacking == NULL;
             }
         }
@@ -139,14 +142,7 @@ static struct ha_nodes_needed with_variant(struct sim_arena *arena,
                                            const struct ha_alternative *row,
                                            struct ha_nodes_needed size)
 {
-    const struct ha_settings first = row->variant->settings;
-    const struct ha_settings own = size.settings;
-
-    size.settings.n += first.n;
-    size.settings.item = sim_arena_calloc(arena, size.settings.n + 1, sizeof(char *));
-    for (uint32_t i = 0; i < size.settings.n; i++) {
-        size.settings.item[i] = i < first.n ? first.item[i] : own.item[i - first.n];
-    }
+    size.settings = ha_settings_join(arena, row->variant->settings, size.settings);
     return size;
 }
 
@@ -174,7 +170,7 @@ static int by_name(const void *left, const void *right)
     const struct ha_alternative *a = left;
     const struct ha_alternative *b = right;
     const int letters = strcmp(a->name, b->name);
-    const double gap[] = {strtod(a->name, NULL) - strtod(b->name, NULL),
+    const double gap[] = {a->number - b->number,
                           (double)strlen(a->name) - (double)strlen(b->name), letters,
                           a->size.usd_month - b->size.usd_month};
     int k = 0;

@@ -14,6 +14,7 @@
 /* The designs with one combination of --vary, or as they are. */
 struct ha_fleet_variant {
     const char *title; /* such as "3 zones"; NULL if nothing is varied */
+    double number;     /* the first varied value, if that is a plain number; or 0 */
     uint32_t combination;
     struct ha_settings settings; /* that turn the user's files into this variant */
     bool is_current;             /* True if it is what the user's files describe. */

@@ -18,6 +18,9 @@
  * pool ends smaller than it was for a smaller reserve or load. A spot pool grows only
  * if its pods run there today, or can run nowhere else.
  *
+ * A pool keeps a node in each of today's zones. But a zone that a what-if adds needs only
+ * one of the pools that its pods can use, so the last stage takes the others out of it.
+ *
  * No size helps a pool that loses all its nodes in a zone outage. The others are then
  * sized without regard to its stranded pods.
  *
@@ -211,6 +214,38 @@ static struct ha_size_trial *prefer_on_demand(struct ha_size_search *s,
     return t;
 }
 
+/* Takes back the single nodes that a pool has only because a zone was added. A pool with
+ * fewer nodes than zones may give up one of today's instead, which moves that node. */
+static struct ha_size_trial *thin_pool(struct ha_size_search *s,
+                                       struct ha_size_trial *t, uint32_t i)
+{
+    const struct ha_host *host = &s->scale.design->host;
+    const uint32_t *n_in_zone = t->pool[i].n_in_zone;
+    const bool is_sparse =
+        (int)t->pool[i].n_nodes < __builtin_popcountll(s->scale.pools->pool[i].zones);
+    uint32_t n_kept = t->n_nodes;
+
+    for (uint32_t z = host->n_zones; z-- > 0;) { /* added zones are the last ones */
+        const bool is_added = host->zone[z].is_added;
+
+        n_kept -= is_added && n_in_zone[z] == 1;
+        if (n_in_zone[z] == 1 && t->n_nodes > n_kept && (is_added || is_sparse)) {
+            t = ha_trial_without(s, t, i, z);
+        }
+    }
+    return t;
+}
+
+/* Describes the smallest cluster that the steps of a trial allow. */
+static struct ha_nodes_needed
+describe_least(struct ha_size_search *s, struct ha_size_trial *t, const char *short_of)
+{
+    for (uint32_t i = s->scale.pools->n; i-- > 0;) {
+        t = thin_pool(s, t, i);
+    }
+    return ha_trial_describe(s, t, short_of);
+}
+
 /* Finds the order and the smallest size, from the host with x steps, which passes. */
 static void size_pools(struct ha_size_search *s, int32_t x)
 {
@@ -242,7 +277,7 @@ static void size_pools(struct ha_size_search *s, int32_t x)
     if (short_of == NULL && s->reserve != HA_RESERVE_FIT) {
         short_of = needed[-1].short_of;
     }
-    *needed = ha_trial_describe(s, least, short_of);
+    *needed = describe_least(s, least, short_of);
     if (s->reserve == ha_capacity_top(s->out)) {
         s->out->order = ha_trial_describe(s, order, short_of);
     }
@@ -274,7 +309,7 @@ static void find_least(struct ha_size_search *s)
         struct ha_size_trial *t = shrink_pools(s, ha_trial_at(s, x), false, &ignored);
 
         s->out->least =
-            ha_trial_describe(s, shrink_pools(s, t, true, &ignored), needed->short_of);
+            describe_least(s, shrink_pools(s, t, true, &ignored), needed->short_of);
     }
 }
 

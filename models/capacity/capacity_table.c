@@ -9,7 +9,6 @@
  */
 #include "models/capacity/capacity_table.h"
 
-#include "models/design/node_edit.h"
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
 #include "sim/check.h"
@@ -119,12 +118,10 @@ static void fill_pool(const char **cell, struct sim_arena *arena,
     const uint32_t n = row->months != NULL ? row->months->n_points : 1;
     const enum ha_sched_resource r = ha_pool_scarcest(&c->use[i]);
     const double frac = ha_pool_requested_frac(&c->use[i], r);
-    const struct ha_node_usage size = ha_node_capacity(p->node);
     const struct ha_capacity *full = ha_pool_outgrows(c, n, i, p->n_nodes);
 
     cell[TYPE] = *p->type != '\0' ? TEXT("%s", ha_short(p->type, 24).s)
-                                  : TEXT("%gx%.0fGi", (double)size.amount[0] / 1000,
-                                         (double)size.amount[1] / (1 << 30));
+                                  : ha_node_type_words(arena, p->node);
     cell[REQUESTED] = frac > 0 && p->n_nodes > 0
                           ? TEXT("%.0f%% %s", 100 * frac, ha_resource_words[r])
                           : "-";
@@ -182,8 +179,10 @@ static const char *by_pool_cell(struct sim_arena *arena, const struct ha_alterna
         return NULL;
     }
     for (uint32_t i = 0; i < all->n && i < MOST_LISTED; i++) {
-        list = TEXT("%s%s%s %u", list, i > 0 ? ", " : "",
-                    ha_pool_name(arena, &all->pool[i]), a->size.pool[i].n_nodes);
+        if (a->size.pool[i].n_nodes > 0) {
+            list = TEXT("%s%s%s %u", list, *list != '\0' ? ", " : "",
+                        ha_pool_name(arena, &all->pool[i]), a->size.pool[i].n_nodes);
+        }
         n_left -= a->size.pool[i].n_nodes;
     }
     return n_left > 0 ? TEXT("%s, others %u", list, n_left) : list;

@@ -35,6 +35,7 @@ struct ha_alternative {
      * variant's. */
     struct ha_nodes_needed size;
     bool is_current;
+    double number; /* The rows are ordered by it first: 3 for "3 zones". */
 };
 
 struct ha_nodes_row {

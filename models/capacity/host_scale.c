@@ -165,6 +165,18 @@ struct ha_settings ha_host_scale_settings(struct sim_arena *arena,
     return settings;
 }
 
+struct ha_settings ha_settings_join(struct sim_arena *arena, struct ha_settings first,
+                                    struct ha_settings second)
+{
+    const uint32_t n = first.n + second.n;
+    const struct ha_settings all = {n, sim_arena_calloc(arena, n + 1, sizeof(char *))};
+
+    for (uint32_t i = 0; i < n; i++) {
+        all.item[i] = i < first.n ? first.item[i] : second.item[i - first.n];
+    }
+    return all;
+}
+
 /* ---- without reading the input again ---- */
 
 static void *copy_of(struct sim_arena *arena, const void *items, size_t n, size_t most,

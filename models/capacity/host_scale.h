@@ -51,6 +51,10 @@ struct ha_settings ha_host_scale_settings(struct sim_arena *arena,
                                           const struct ha_host_scale *scale,
                                           const int32_t *steps, const char *type);
 
+/* Returns the settings of `first`, and then those of `second`. */
+struct ha_settings ha_settings_join(struct sim_arena *arena, struct ha_settings first,
+                                    struct ha_settings second);
+
 /* Applies the result of ha_host_scale_settings without reading the input again. It
  * fills *design with a copy of `today` on the resized cluster, and `today` must outlive
  * that copy. This works only if the input is a cluster dump without a design or whatIf

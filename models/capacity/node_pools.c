@@ -16,6 +16,7 @@
 #include "models/design/fingerprint.h"
 #include "models/design/node_edit.h"
 #include "models/scheduler/moved_pods.h"
+#include "models/text/printable.h"
 
 #define CONDITION_TAINT "node.kubernetes.io/" /* as for a cordon: it makes no pool */
 
@@ -94,6 +95,17 @@ static int by_preference(const void *left, const void *right)
     return strcmp(a->node->name, b->node->name);
 }
 
+static bool has_max_nodes(const struct ha_design *design, const struct ha_pool *p)
+{
+    return p->node->is_worker &&
+           *ha_yaml_text_at(design->host_values, "whatIf.maxNodes") != '\0';
+}
+
+static uint32_t number_in(const struct ha_pool *p, const char *label)
+{
+    return (uint32_t)strtoul(ha_node_label(p->node->object, label), NULL, 10);
+}
+
 /* A pool that is at its maximum today shows its autoscaler only in the settings. */
 static bool states_maximum(const struct ha_design *design, const struct ha_pool *p)
 {
@@ -105,9 +117,7 @@ static bool states_maximum(const struct ha_design *design, const struct ha_pool 
             (void)ha_yaml_int(ha_yaml_get(list->item[i], "maxCount"), &most);
         }
     }
-    return most > 0 ||
-           (p->node->is_worker &&
-            *ha_yaml_text_at(design->host_values, "whatIf.maxNodes") != '\0');
+    return most > 0 || has_max_nodes(design, p);
 }
 
 /* Gives pool i its name and its leader, which both depend on the other pools. */
@@ -166,11 +176,25 @@ const struct ha_pools *ha_pools_of(struct sim_arena *arena,
     qsort(all->pool, all->n, sizeof(*all->pool), by_preference);
     for (struct ha_pool *p = all->pool; p < all->pool + all->n; p++) {
         relate(all, (uint32_t)(p - all->pool));
-        p->n_least = (uint32_t)strtoul(
-            ha_node_label(p->node->object, HA_MIN_SIZE_LABEL), NULL, 10);
+        p->n_least = number_in(p, HA_MIN_SIZE_LABEL);
         p->has_autoscaler = p->n_most > p->n_nodes || states_maximum(design, p);
+        p->n_limit = has_max_nodes(design, p) ? 0 : number_in(p, HA_MAX_SIZE_LABEL);
+        if (p->n_limit == 0 && p->has_autoscaler) {
+            p->n_limit = p->n_most;
+        }
     }
     return all;
+}
+
+const char *ha_node_type_words(struct sim_arena *arena, const struct ha_host_node *node)
+{
+    const char *type = ha_node_type(node->object);
+    const struct ha_node_usage size = ha_node_capacity(node);
+
+    return *type != '\0'
+               ? sim_arena_strdup(arena, ha_short(type, 24).s)
+               : sim_arena_printf(arena, "%gx%.0fGi", (double)size.amount[0] / 1000,
+                                  (double)size.amount[1] / (1 << 30));
 }
 
 /* ---- how full they are ---- */
@@ -250,6 +274,10 @@ struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
         leader[n] = i < pools->n ? pools->pool[i].leader : i;
         sample[leader[n]] = n;
         use[i].n_nodes += n < f->n_nodes;
+        use[i].n_in_zone[host->node[n].zone] += n < f->n_nodes;
+        if (use[i].type == NULL) {
+            use[i].type = ha_node_type_words(arena, &host->node[n]);
+        }
         use[i].is_stranded |= f->has_stranded[n];
         for (int k = 0; k < HA_N_RESERVES; k++) {
             use[i].is_autoscaled[k] |=

@@ -34,7 +34,10 @@ struct ha_pool {
     uint32_t n_most;
     bool has_autoscaler;
     uint32_t n_least; /* The minimum that the input declares for the pool, or 0. */
-    bool is_spot;     /* True if all of its nodes are spot nodes. */
+    /* The size above which its declared maximum must be raised, with or without an
+     * autoscaler; or 0. */
+    uint32_t n_limit;
+    bool is_spot; /* True if all of its nodes are spot nodes. */
     /* Some clusters have an identical pool in each zone. Such pools are sized together,
      * and this is the index of the first one, their "leader". Any other pool has its
      * own index here. */
@@ -55,6 +58,10 @@ const struct ha_pools *ha_pools_of(struct sim_arena *arena,
  * that a whatIf setting has added. */
 uint32_t ha_pools_find(const struct ha_pools *pools, const struct ha_host_node *node);
 
+/* Returns a node's instance type or, if it has none, its size, such as "8x32Gi". */
+const char *ha_node_type_words(struct sim_arena *arena,
+                               const struct ha_host_node *node);
+
 /* One resource of a pool, in millicores, bytes, pods, volumes or GPUs. */
 struct ha_pool_amounts {
     double allocatable;
@@ -74,7 +81,8 @@ struct ha_pool_amounts {
 /* Holds the usage of a pool once the pods are placed. If pools share a leader (see
  * struct ha_pool), each holds the totals of the whole group. */
 struct ha_pool_use {
-    uint32_t n_nodes;
+    uint32_t n_nodes, n_in_zone[HA_MOST_ZONES]; /* These count only its own nodes. */
+    const char *type; /* of its first node, as ha_node_type_words has it; or NULL */
     struct ha_pool_amounts of[HA_SCHED_N_RESOURCES];
     bool is_shared; /* True if some of the pool's pods may also run in another pool. */
     /* True if a zone outage leaves the pool's pods no node that they may use. */

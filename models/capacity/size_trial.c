@@ -13,6 +13,7 @@
 #include "models/capacity/capacity_internal.h"
 #include "models/capacity/capacity_words.h"
 #include "models/design/node_edit.h"
+#include "models/design/object_keys.h"
 
 static double estimate_needed(const struct ha_fleet *f, const struct ha_reserves *r,
                               enum ha_reserve which)
@@ -77,9 +78,7 @@ bool ha_trial_run(struct ha_size_search *s, struct ha_size_trial *t,
                   struct sim_err *err)
 {
     struct ha_capacity_request q = *s->request;
-    struct ha_target *target = ha_scaled_load(
-        &q, ha_host_scale_settings(s->arena, &s->scale, t->steps, s->type), s->arena,
-        err);
+    struct ha_target *target = ha_scaled_load(&q, t->settings, s->arena, err);
     struct ha_fleet fleet;
 
     for (int i = 0; i < HA_N_RESERVES; i++) {
@@ -103,6 +102,7 @@ struct ha_size_trial *ha_trial_add(struct ha_size_search *s)
     struct ha_size_trial *t = sim_arena_calloc(s->arena, 1, sizeof(*t));
 
     memcpy(t->steps, s->steps, sizeof(t->steps));
+    t->settings = ha_host_scale_settings(s->arena, &s->scale, t->steps, s->type);
     t->next = s->trials;
     s->trials = t;
     return t;
@@ -134,10 +134,8 @@ bool ha_trial_is_tolerant(struct ha_size_search *s, struct ha_size_trial *t,
     for (int i = HA_RESERVE_NODE; i <= (int)reserve; i++) {
         if (!t->is_drilled[i]) {
             t->is_drilled[i] = true;
-            t->is_tolerant[i] = ha_capacity_tolerates(
-                s->request,
-                ha_host_scale_settings(s->arena, &s->scale, t->steps, s->type),
-                (enum ha_reserve)i, s->arena);
+            t->is_tolerant[i] = ha_capacity_tolerates(s->request, t->settings,
+                                                      (enum ha_reserve)i, s->arena);
         }
         if (!t->is_tolerant[i]) {
             return false;
@@ -157,33 +155,57 @@ bool ha_trial_is_safe(const struct ha_size_search *s, const struct ha_size_trial
     return is;
 }
 
-bool ha_trial_passes(void *context, int32_t x)
+static bool passes(const struct ha_size_search *s, const struct ha_size_trial *t)
 {
-    struct ha_size_search *s = context;
-    const struct ha_size_trial *t = ha_trial_at(s, x);
-
     return (s->ignores_stranded ? t->has_pool_room : t->has_room)[s->reserve] &&
            (t->stays_up[s->reserve] || !s->needs_up) &&
            (s->shrunk == NULL || ha_trial_is_safe(s, t));
 }
 
+bool ha_trial_passes(void *context, int32_t x)
+{
+    return passes(context, ha_trial_at(context, x));
+}
+
+/* Steps do not describe such a trial, so it stays out of the search's list. */
+struct ha_size_trial *ha_trial_without(struct ha_size_search *s,
+                                       struct ha_size_trial *t, uint32_t pool,
+                                       uint32_t zone)
+{
+    struct ha_size_trial *less = sim_arena_calloc(s->arena, 1, sizeof(*less));
+    const char *setting = sim_arena_printf(
+        s->arena, "host.whatIf.addNodes.%s@%s=-1",
+        ha_escaped_key(s->arena, s->scale.pools->pool[pool].name),
+        ha_escaped_key(s->arena, s->scale.design->host.zone[zone].name));
+
+    memcpy(less->steps, t->steps, sizeof(less->steps));
+    less->settings =
+        ha_settings_join(s->arena, t->settings, (struct ha_settings){1, &setting});
+    s->shrunk = t;
+    const bool is_better = ha_trial_run(s, less, &(struct sim_err){0}) &&
+                           less->n_nodes < t->n_nodes && passes(s, less);
+
+    s->shrunk = NULL;
+    return is_better ? less : t;
+}
+
 struct ha_nodes_needed ha_trial_describe(struct ha_size_search *s,
                                          struct ha_size_trial *t, const char *short_of)
 {
-    struct ha_nodes_needed out = {
-        .n = t->n_nodes,
-        .n_workers = t->n_workers,
-        .is_enough = s->needs_up,
-        .is_tolerant = s->needs_up && ha_trial_is_tolerant(s, t, s->reserve),
-        .lacks_zones = t->lacks_zones,
-        .is_arm = t->is_arm,
-        .eviction = t->eviction,
-        .is_price_estimate = t->is_price_estimate,
-        .usd_month = t->usd_month,
-        .short_of = short_of,
-        .waiting = t->waiting,
-        .pool = t->pool,
-        .settings = ha_host_scale_settings(s->arena, &s->scale, t->steps, s->type)};
+    struct ha_nodes_needed out = {.n = t->n_nodes,
+                                  .n_workers = t->n_workers,
+                                  .is_enough = s->needs_up,
+                                  .is_tolerant = s->needs_up &&
+                                                 ha_trial_is_tolerant(s, t, s->reserve),
+                                  .lacks_zones = t->lacks_zones,
+                                  .is_arm = t->is_arm,
+                                  .eviction = t->eviction,
+                                  .is_price_estimate = t->is_price_estimate,
+                                  .usd_month = t->usd_month,
+                                  .short_of = short_of,
+                                  .waiting = t->waiting,
+                                  .pool = t->pool,
+                                  .settings = t->settings};
 
     memcpy(out.steps, t->steps, sizeof(out.steps));
     return out;

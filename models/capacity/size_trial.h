@@ -9,6 +9,7 @@
 struct ha_size_trial {
     struct ha_size_trial *next;
     int32_t steps[HA_MOST_POOLS];
+    struct ha_settings settings; /* that give the cluster this size */
     bool is_price_estimate, is_arm, is_for_drain, lacks_zones;
     struct ha_eviction eviction;
     bool has_room[HA_N_RESERVES], has_pool_room[HA_N_RESERVES], stays_up[HA_N_RESERVES];
@@ -68,6 +69,12 @@ bool ha_trial_is_safe(const struct ha_size_search *s, const struct ha_size_trial
 
 /* Does the host with x steps pass what the search tests? `context` is the search. */
 bool ha_trial_passes(void *context, int32_t x);
+
+/* Returns a trial with one node fewer than `t`, which is that of a pool in a zone, if
+ * that trial passes and is safe. Otherwise it returns `t`. */
+struct ha_size_trial *ha_trial_without(struct ha_size_search *s,
+                                       struct ha_size_trial *t, uint32_t pool,
+                                       uint32_t zone);
 
 /* Returns a trial that passes as the size for s->reserve. */
 struct ha_nodes_needed ha_trial_describe(struct ha_size_search *s,

@@ -63,6 +63,7 @@ struct ha_zone {
     const char *name;
     struct ha_origin place;
     uint32_t n_counted; /* nodes that a simulation leaves out; see ha_node_group */
+    bool is_added;      /* by whatIf.zones */
 };
 
 struct ha_host_node {

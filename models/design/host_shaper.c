@@ -131,6 +131,21 @@ static void read_rows(struct ha_shaper *s)
     s->n_sets = pools.n + 1;
 }
 
+static void find_pool_zones(struct ha_shaper *s)
+{
+    uint64_t *zones = sim_arena_calloc(s->arena, s->n_rows, sizeof(*zones));
+    struct ha_intern names;
+
+    ha_intern_init(&names, s->arena);
+    for (const struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
+        zones[ha_intern_text(&names, ha_node_pool(&row->node))] |= UINT64_C(1)
+                                                                   << row->node.zone;
+    }
+    for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
+        row->pool_zones = zones[ha_intern_text(&names, ha_node_pool(&row->node))];
+    }
+}
+
 void ha_shaper_changed(struct ha_shaper *s, const struct ha_node_row *row)
 {
     s->load[row->set].has_moved = s->is_changed = true;
@@ -399,6 +414,7 @@ void ha_shaper_open(struct ha_shaper *s, struct ha_host_reader *r,
     s->removed = sim_arena_alloc(arena, sizeof(*s->removed));
     ha_intern_init(s->removed, arena);
     read_rows(s);
+    find_pool_zones(s);
 }
 
 void ha_shaper_close(struct ha_shaper *s)

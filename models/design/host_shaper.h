@@ -10,6 +10,7 @@ struct ha_node_row {
     struct ha_host_node node;
     uint32_t order, rank;      /* its place among all rows, and in its group */
     uint32_t set;              /* the nodes that share a load; 0: the workers */
+    uint64_t pool_zones;       /* a bit for each zone that its pool has today */
     struct ha_node_usage used; /* what other pods request of it */
     int64_t fill;   /* of that, the resource that its zone has least to spare of */
     bool is_absent; /* removed, or only a pattern for new nodes */

@@ -9,7 +9,8 @@
  * order:
  *
  *   zones      drops the last zones, or copies the first one that has workers, with
- *              each pool that spans the workers' zones
+ *              each pool that spans the workers' zones; the copy of a pool that is
+ *              tied to some zones is a new pool
  *   nodes      in each zone, removes the emptiest workers, or adds empty ones like the
  *              commonest
  *   maxNodes   in each zone, lets an autoscaler add nodes like the commonest
@@ -17,7 +18,7 @@
  *   maxPods    sets the pod limit of all nodes, also of those that are no workers
  *   minNodes   in each zone that has fewer, copies the commonest node of one pool
  *   addNodes   in each zone, copies the commonest node of one pool, or removes its
- *              emptiest nodes
+ *              emptiest nodes; POOL@ZONE does so in one zone
  *   spot       makes that share of the workers spot nodes, spread over the zones
  *
  * Nodes that remain keep their names. Two designs share the failures of nodes with
@@ -67,6 +68,17 @@ static void drop_zones(struct ha_shaper *s, uint32_t n_zones)
     }
 }
 
+/* A node group that is tied to its zones cannot grow into another one. So its copy
+ * there is a new pool, for which no limits are declared yet. */
+static void found_pool(struct ha_shaper *s, struct ha_node_row *copy)
+{
+    copy->node.pool = sim_arena_printf(s->arena, "%s-%s", ha_node_pool(&copy->node),
+                                       s->host->zone[copy->node.zone].name);
+    copy->pool_zones = UINT64_C(1) << copy->node.zone;
+    ha_node_set_label(s->arena, &copy->node, HA_MIN_SIZE_LABEL, NULL);
+    ha_node_set_label(s->arena, &copy->node, HA_MAX_SIZE_LABEL, NULL);
+}
+
 /* Appends a zone, with a copy of the nodes and groups of the zone `like` that the
  * design can use, or whose set has all the workers' zones. `zones_of` has a bit for
  * each zone of each set. Only the first `n_given` rows are the user's. */
@@ -83,8 +95,8 @@ static void add_zone(struct ha_shaper *s, uint32_t like, uint32_t n_given,
          i++) {
         name = sim_arena_printf(s->arena, "zone-%u", i);
     }
-    host->zone[host->n_zones++] =
-        (struct ha_zone){name, ha_yaml_get(s->what_if, "zones")->place, 0};
+    host->zone[host->n_zones++] = (struct ha_zone){
+        name, ha_yaml_get(s->what_if, "zones")->place, .is_added = true};
     for (struct ha_node_row *row = s->row; row < s->row + n_given && s->r->in.code == 0;
          row++) {
         const uint32_t group = row->node.group;
@@ -103,7 +115,11 @@ static void add_zone(struct ha_shaper *s, uint32_t like, uint32_t n_given,
             number = 0;
         }
         ha_node_set_zone(s->arena, &row->node, host, like); /* it may lack the label */
-        (void)ha_shaper_copy(s, *row, group != 0 ? s->n_groups - 1 : 0, zone, &number);
+        if (ha_shaper_copy(s, *row, group != 0 ? s->n_groups - 1 : 0, zone, &number) &&
+            (zones_of[0] & ~row->pool_zones) != 0 &&
+            *ha_node_pool(&row->node) != '\0') {
+            found_pool(s, &s->row[s->n_rows - 1]);
+        }
     }
 }
 
@@ -270,32 +286,42 @@ static void set_max_nodes(struct ha_shaper *s, uint32_t zone, uint32_t max)
 }
 
 /* Applies one entry of addNodes or minNodes, whose key names a pool or one of its
- * nodes. Some clusters have a node group for each zone. So in a zone that lacks the
- * pool, other nodes of its set and type stand in for it. A set keeps its last node in
- * each zone. */
+ * nodes, and may end with @ZONE. Some clusters have a node group for each zone. So in a
+ * zone that lacks the pool, a pool of its set and type stands in for it, if the two
+ * share no zone. A set keeps its last node in each zone. */
 static void add_nodes(struct ha_shaper *s, const struct ha_yaml *pools,
                       const struct ha_entry *entry, bool is_minimum)
 {
     const int64_t n =
         ha_read_int(&s->r->in, pools, entry->key, 0,
                     is_minimum ? 0 : -(int64_t)HA_MOST_NODES, HA_MOST_NODES);
+    const int length = (int)strcspn(entry->key, "@");
+    const char *name = sim_arena_printf(s->arena, "%.*s", length, entry->key);
+    const char *only = entry->key[length] == '@' ? entry->key + length + 1 : NULL;
     const struct ha_node_row *named = NULL;
 
+    if (only != NULL && ha_host_find_zone(s->host, only) < 0) {
+        (void)ha_read_fail(&s->r->in, entry->value, "the host has no zone \"%.60s\"",
+                           only);
+    }
     for (struct ha_node_row *row = s->row; row < s->row + s->n_rows; row++) {
         if ((named == NULL || named->set == 0) &&
             !ha_is_true_at(row->node.object, "spec.unschedulable") &&
-            (strcmp(row->node.name, entry->key) == 0 ||
-             strcmp(ha_node_pool(&row->node), entry->key) == 0)) {
+            (strcmp(row->node.name, name) == 0 ||
+             strcmp(ha_node_pool(&row->node), name) == 0)) {
             named = row;
         }
     }
     if (named == NULL &&
         ha_read_fail(&s->r->in, entry->value,
-                     "there is no pool or node called \"%.60s\"", entry->key)) {
+                     "there is no pool or node called \"%.60s\"", name)) {
         sim_err_hint(s->r->in.err, "host.whatIf.nodes sets the number of workers");
     }
     for (uint32_t zone = 0;
          named != NULL && zone < s->host->n_zones && s->r->in.code == 0; zone++) {
+        if (only != NULL && strcmp(only, s->host->zone[zone].name) != 0) {
+            continue;
+        }
         const struct zone_workers all = find_workers(s, zone, named->set, NULL);
         struct zone_workers z =
             find_workers(s, zone, named->set, ha_node_pool(&named->node));
@@ -303,6 +329,7 @@ static void add_nodes(struct ha_shaper *s, const struct ha_yaml *pools,
         for (const struct ha_node_row *row = s->row;
              z.commonest == NULL && row < s->row + s->n_rows; row++) {
             if (row->set == named->set && row->node.zone == zone &&
+                (row->pool_zones & named->pool_zones) == 0 &&
                 strcmp(ha_node_type(row->node.object),
                        ha_node_type(named->node.object)) == 0) {
                 z = find_workers(s, zone, row->set, ha_node_pool(&row->node));

@@ -109,6 +109,8 @@ int ha_host_read_spot(const struct ha_provider *provider, const char *text,
 /* This label has the fewest nodes that the node's pool may have, in all zones
  * together. */
 #define HA_MIN_SIZE_LABEL "nines/min-size"
+/* This one has the most, whether or not an autoscaler grows the pool. */
+#define HA_MAX_SIZE_LABEL "nines/max-size"
 
 /* With the value "eks", this label says that a node runs EKS's default DaemonSets. */
 #define HA_DAEMONSETS_LABEL "nines/daemonsets"

@@ -12,6 +12,7 @@
 #include "models/design/host.h"
 #include "models/drills/outside_losses.h"
 #include "models/drills/today.h"
+#include "models/lint/finding_words.h"
 
 _Static_assert((int)HA_LOSS_OF_NODE == HA_SURVIVES_NODE &&
                    (int)HA_LOSS_OF_ZONE == HA_SURVIVES_ZONE,
@@ -32,25 +33,6 @@ struct inquiry {
     uint32_t n;
     struct suspect suspect[HA_MOST_FINDINGS]; /* by rank, then by that of the rule */
 };
-
-const char *ha_weakness_words(struct sim_arena *arena, const struct ha_design *design,
-                              const struct ha_lint_finding *f)
-{
-    const struct ha_workload *w = design->workload[f->workload];
-    const char *words = f->rule->weakness;
-
-    if (f->rule == &ha_lint_rules[HA_LINT_even_members] && w->replicas == 2) {
-        return ha_step_name(arena, "@ has two members, and needs both", w->title);
-    }
-    if (f->rule == &ha_lint_rules[HA_LINT_single_replica] &&
-        ha_host_has_one_node(&design->host)) {
-        return "the cluster has one node";
-    }
-    if (f->rule == &ha_lint_rules[HA_LINT_single_replica] && w->node != NULL) {
-        return ha_step_name(arena, "@ has one node", w->title);
-    }
-    return words != NULL ? ha_step_name(arena, words, w->title) : f->rule->title;
-}
 
 static bool is_suspect(const struct inquiry *q, const struct ha_lint_finding *f)
 {

@@ -8,6 +8,7 @@
 #include "models/drills/outside_losses.h"
 #include "models/fleet/fleet_load.h"
 #include "models/advice/steps/path.h"
+#include "models/lint/finding_words.h"
 #include "models/lint/migration.h"
 #include "models/lint/misplaced_volumes.h"
 
@@ -34,16 +35,6 @@ static struct ha_step *add(struct ha_offers *o, const char *id, const char *rule
     *(o->last != NULL ? &o->last->next : &o->first) = step;
     o->last = step;
     return step;
-}
-
-const char *ha_step_name(struct sim_arena *arena, const char *pattern,
-                         const char *title)
-{
-    const int n = (int)strcspn(pattern, "@");
-
-    return pattern[n] == '\0' ? pattern
-                              : sim_arena_printf(arena, "%.*s%s%s", n, pattern, title,
-                                                 pattern + n + 1);
 }
 
 static struct ha_step *add_for(struct ha_offers *o, const struct ha_workload *w,

@@ -163,10 +163,6 @@ void ha_offers_list(struct ha_offers *offers, unsigned kinds);
 const char *ha_step_id(struct sim_arena *arena, const struct ha_lint *lint,
                        const struct ha_lint_finding *f);
 
-/* Returns a copy of `pattern` in which a workload's title replaces the @. */
-const char *ha_step_name(struct sim_arena *arena, const char *pattern,
-                         const char *title);
-
 /* Appends a step to a list. Earlier copies of the list do not change. */
 void ha_steps_add(struct ha_steps_list *list, struct sim_arena *arena,
                   struct ha_step *step);

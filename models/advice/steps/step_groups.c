@@ -11,6 +11,7 @@
 
 #include "models/advice/steps/path_internal.h"
 #include "models/design/reading_words.h"
+#include "models/lint/finding_words.h"
 
 #define LEAST_GROUP 3 /* fewer fixes are judged one by one, except single pods */
 

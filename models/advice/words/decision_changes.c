@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "models/advice/words/decision_words.h"
+#include "models/lint/finding_words.h"
 #include "models/lint/misplaced_volumes.h"
 #include "sim/check.h"
 

@@ -20,6 +20,7 @@
 #include "models/readers/unread_cluster.h"
 #include "sim/check.h"
 #include "models/design/node_duties.h"
+#include "models/lint/finding_words.h"
 
 #define LINE_COLUMNS 100 /* of the first screen */
 

@@ -31,17 +31,6 @@ const char *ha_subject_words(struct sim_arena *arena, const struct ha_finding *f
     return sim_arena_printf(arena, "%s", ha_short(ha_focus(f)->name, 40).s);
 }
 
-const char *ha_line_words(struct sim_arena *arena, struct ha_origin place)
-{
-    if (place.line <= 0) {
-        return "";
-    }
-    const char *slash = strrchr(place.file, '/');
-
-    return sim_arena_printf(arena, " (%s:%d)", slash != NULL ? slash + 1 : place.file,
-                            place.line);
-}
-
 const char *ha_met_words(enum ha_verdict verdict)
 {
     return verdict == HA_SLO_MISSED ? "not met" : ha_verdict_word(verdict);

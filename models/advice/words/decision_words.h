@@ -19,10 +19,6 @@
 /* Returns the judged service as sentences name it, such as "the API" or "web". */
 const char *ha_subject_words(struct sim_arena *arena, const struct ha_finding *f);
 
-/* Formats a place in a file as a suffix, such as " (shop.yaml:110)". Returns "" if the
- * place has no line number. */
-const char *ha_line_words(struct sim_arena *arena, struct ha_origin place);
-
 /* Returns a verdict as "met", "not met" or "undecided". */
 const char *ha_met_words(enum ha_verdict verdict);
 

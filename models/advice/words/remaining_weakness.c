@@ -9,6 +9,7 @@
  * only as the cause of an outage that remains, and that line 2 does not explain.
  */
 #include "models/advice/words/decision_words.h"
+#include "models/lint/finding_words.h"
 
 #define N_GRADES 4
 

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The short forms of a finding. Most of their words are in rules.def. */
+#include "models/lint/finding_words.h"
+
+#include <string.h>
+
+#include "models/design/host.h"
+
+const char *ha_step_name(struct sim_arena *arena, const char *pattern,
+                         const char *title)
+{
+    const int n = (int)strcspn(pattern, "@");
+
+    return pattern[n] == '\0' ? pattern
+                              : sim_arena_printf(arena, "%.*s%s%s", n, pattern, title,
+                                                 pattern + n + 1);
+}
+
+const char *ha_weakness_words(struct sim_arena *arena, const struct ha_design *design,
+                              const struct ha_lint_finding *f)
+{
+    const struct ha_workload *w = design->workload[f->workload];
+    const char *words = f->rule->weakness;
+
+    if (f->rule == &ha_lint_rules[HA_LINT_even_members] && w->replicas == 2) {
+        return ha_step_name(arena, "@ has two members, and needs both", w->title);
+    }
+    if (f->rule == &ha_lint_rules[HA_LINT_single_replica] &&
+        ha_host_has_one_node(&design->host)) {
+        return "the cluster has one node";
+    }
+    if (f->rule == &ha_lint_rules[HA_LINT_single_replica] && w->node != NULL) {
+        return ha_step_name(arena, "@ has one node", w->title);
+    }
+    return words != NULL ? ha_step_name(arena, words, w->title) : f->rule->title;
+}
+
+const char *ha_line_words(struct sim_arena *arena, struct ha_origin place)
+{
+    if (place.line <= 0) {
+        return "";
+    }
+    const char *slash = strrchr(place.file, '/');
+
+    return sim_arena_printf(arena, " (%s:%d)", slash != NULL ? slash + 1 : place.file,
+                            place.line);
+}
