@@ -84,7 +84,8 @@ static bool are_revisions(const struct cli_asked_designs *a,
 static bool wants_comment(const struct cli_asked_designs *a,
                           const struct ha_comparison *c)
 {
-    return are_revisions(a, c) && cli_outputs_need(&a->outputs, CLI_FROM_PAGE);
+    return are_revisions(a, c) && a->designs.regions == NULL &&
+           cli_outputs_need(&a->outputs, CLI_FROM_PAGE);
 }
 
 static unsigned shown_losses(const struct cli_asked_designs *a,
@@ -152,14 +153,12 @@ static int answer_equal(struct cli_asked_designs *a, const struct ha_comparison 
 static int simulate(struct cli_asked_designs *a, struct ha_comparison *c,
                     struct ha_advice *advice, struct ha_review *review)
 {
-    struct cli_report_answer report = {
-        .compared = {.comparison = c,
-                     .effort = &a->effort,
-                     .n_causes =
-                         a->n_causes == CLI_USUAL_CAUSES ? 8 : (uint32_t)a->n_causes,
-                     .decision = &advice->decision},
-        .argc = a->argc,
-        .argv = a->argv};
+    struct cli_report_answer report = {.compared = {.comparison = c,
+                                                    .effort = &a->effort,
+                                                    .n_causes = (uint32_t)a->n_causes,
+                                                    .decision = &advice->decision},
+                                       .argc = a->argc,
+                                       .argv = a->argv};
     struct ha_revision revision;
     struct ha_change_verdict change[HA_MOST_DESIGNS];
     enum ha_verdict of_changes = HA_SLO_MET;
@@ -181,10 +180,10 @@ static int simulate(struct cli_asked_designs *a, struct ha_comparison *c,
         report.compared.review = review;
         report.compared.change = change;
     }
-    if (a->n_causes == CLI_USUAL_CAUSES) {
-        report.compared.weakness = cli_screen_weakness(&a->outputs, &advice->decision);
-    }
-    if (report.compared.weakness != NULL && report.compared.change != NULL &&
+    /* The first screen of a gate names the change that causes the difference. */
+    if (advice->decision.weakness != NULL && report.compared.change != NULL &&
+        (cli_outputs_need(&a->outputs, CLI_FROM_DOCUMENT) ||
+         cli_outputs_need(&a->outputs, CLI_FROM_DETAILS)) &&
         report.compared.revision == NULL && are_revisions(a, c)) {
         revision = ha_revision_study(&advice->decision, c);
         report.compared.revision = &revision;

@@ -196,15 +196,13 @@ static int report(struct asked *a, struct ha_plan *plan)
         (plan->n_found > 0 ||
          (!plan->is_partial && plan->design[plan->best].state == HA_PLAN_OPEN));
     struct ha_overlay overlay = {.yaml = ""};
-    const struct cli_plan_answer answer = {
-        .plan = plan,
-        .weakness = cli_screen_weakness(&a->outputs, &plan->advice.decision),
-        .overlay = &overlay,
-        .effort = &a->effort,
-        .slo_text = a->effort.slo_text,
-        .patch = writes_patch ? a->patch : NULL,
-        .input = &a->input,
-        .is_stopped = cli_is_stopped()};
+    const struct cli_plan_answer answer = {.plan = plan,
+                                           .overlay = &overlay,
+                                           .effort = &a->effort,
+                                           .slo_text = a->effort.slo_text,
+                                           .patch = writes_patch ? a->patch : NULL,
+                                           .input = &a->input,
+                                           .is_stopped = cli_is_stopped()};
     struct sim_err err;
 
     if (ha_variant_overlay(&plan->design[plan->best].variant, &plan->arena, &overlay,

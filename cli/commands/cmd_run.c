@@ -59,7 +59,7 @@ static int parse(int argc, char **argv, struct asked *a)
         {0, "sensitivity", CLI_OPT_FLAG, &a->effort.is_sensitivity, NULL, NULL,
          "also print what is worth finding out, and which components matter"},
         {0, "causes", CLI_OPT_UINT, &a->n_causes, "N", NULL,
-         "number of causes to print (default 3, with -v 8); the rest is summed"},
+         "number of causes to print (default 8 with -v); the rest is summed"},
         {0, "keep-years", CLI_OPT_TEXT, &a->keep_years, "FILE", NULL,
          "write the downtime of every simulated year or period as CSV"},
         CLI_ROW_REPRODUCIBLE(&a->effort),
@@ -86,17 +86,11 @@ static int run(struct asked *a, struct ha_comparison *c, struct ha_advice *advic
         return cli_fail(&err);
     }
 
-    const bool asks_for_more = a->n_causes != CLI_USUAL_CAUSES ||
-                               a->effort.is_sensitivity || a->effort.is_first_year;
-    const struct cli_run_answer answer = {
-        .finding = c->finding[0],
-        .decision = &advice->decision,
-        .effort = &a->effort,
-        .n_causes = (uint32_t)a->n_causes,
-        .is_stopped = cli_is_stopped(),
-        .input = &a->input,
-        .weakness =
-            asks_for_more ? NULL : cli_screen_weakness(&a->outputs, &advice->decision)};
+    const struct cli_run_answer answer = {.finding = c->finding[0],
+                                          .decision = &advice->decision,
+                                          .effort = &a->effort,
+                                          .n_causes = (uint32_t)a->n_causes,
+                                          .is_stopped = cli_is_stopped()};
 
     cli_outputs_warn(&a->outputs, ha_fleet_warning(&c->target[0].design));
     if (cli_outputs_write(&a->outputs, &answer, &err) != 0 ||

@@ -26,14 +26,6 @@ int cli_check_results(const struct cli_outputs *outputs, const struct cli_files 
     return cli_outputs_check(outputs, files, err);
 }
 
-const struct ha_weakness *cli_screen_weakness(const struct cli_outputs *outputs,
-                                              const struct ha_decision *decision)
-{
-    return !outputs->talk->is_verbose && cli_outputs_need(outputs, CLI_FROM_DOCUMENT)
-               ? decision->weakness
-               : NULL;
-}
-
 int cli_add_side_runs(const struct cli_effort *effort,
                       const struct cli_outputs *outputs, struct ha_comparison *c,
                       struct ha_side_runs *runs, struct sim_err *err)

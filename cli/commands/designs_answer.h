@@ -14,11 +14,6 @@
 int cli_check_results(const struct cli_outputs *outputs, const struct cli_files *files,
                       const struct cli_effort *effort, struct sim_err *err);
 
-/* Returns the weakness for a first screen. It is NULL if the answer has none: it
- * is not a design's downtime, it was interrupted, or no terminal text is asked for. */
-const struct ha_weakness *cli_screen_weakness(const struct cli_outputs *outputs,
-                                              const struct ha_decision *decision);
-
 /* Simulates loaded designs, advises, and plays these losses. With `has_report` it first
  * checks that gnuplot can run. Errors: SIM_ERR_TOOL, and as cli_effort_advise. */
 int cli_compare_designs(const struct cli_effort *effort, const struct cli_talk *talk,

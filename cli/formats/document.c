@@ -31,11 +31,16 @@ static void end_span(struct cli_document *doc)
     doc->span = NULL;
 }
 
+bool cli_block_is_empty(const struct cli_block *block)
+{
+    return block->n_rows <= (block->kind == CLI_TABLE ? 1U : 0U);
+}
+
 void cli_document_end(struct cli_document *doc)
 {
     end_span(doc);
     for (struct cli_block **at = &doc->first; *at != NULL;) {
-        if ((*at)->n_rows <= ((*at)->kind == CLI_TABLE ? 1U : 0U)) {
+        if (cli_block_is_empty(*at)) {
             *at = (*at)->next;
         } else {
             at = &(*at)->next;

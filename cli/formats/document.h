@@ -112,6 +112,8 @@ void cli_document_init(struct cli_document *doc);
 /* Completes the document; call it before a format reads it. Blocks without rows, and
  * tables that have only a head, are removed. */
 void cli_document_end(struct cli_document *doc);
+/* Returns true if cli_document_end is going to remove the block. */
+bool cli_block_is_empty(const struct cli_block *block);
 /* Frees the document and all its texts. */
 void cli_document_release(struct cli_document *doc);
 

@@ -60,13 +60,12 @@ void cli_say_warnings(struct cli_screen *s, const struct ha_design *design)
     }
 }
 
-void cli_advice_screen_end(struct cli_advice_screen *s)
+struct ha_table_layout cli_advice_screen_end(struct cli_advice_screen *s)
 {
     const struct ha_decision *d = s->decision;
-    const struct ha_facts facts =
-        ha_facts_of(ARENA, d,
-                    (struct ha_facts_wishes){.occasion = s->occasion,
-                                             .layout = cli_screen_designs(s)});
+    const struct ha_table_layout layout = cli_screen_designs(s);
+    const struct ha_facts facts = ha_facts_of(
+        ARENA, d, (struct ha_facts_wishes){.occasion = s->occasion, .layout = layout});
 
     for (const struct ha_fact *f = facts.fact; f < facts.fact + facts.n; f++) {
         cli_note(&s->screen, f->label, f->text);
@@ -74,4 +73,5 @@ void cli_advice_screen_end(struct cli_advice_screen *s)
     s->screen.has_patch =
         s->occasion != HA_FOR_GATE && d->recommends && d->patch.has_changes;
     cli_screen_end(&s->screen);
+    return layout;
 }

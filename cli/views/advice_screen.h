@@ -20,16 +20,12 @@ struct cli_advice_screen {
 /* Writes the head. A view may say its own sentences before and after it. */
 void cli_say_head(struct cli_advice_screen *s);
 
-/* Writes the table, the facts and the last line. */
-void cli_advice_screen_end(struct cli_advice_screen *s);
+/* Writes the table, the facts and the last line. Returns the columns of the table. */
+struct ha_table_layout cli_advice_screen_end(struct cli_advice_screen *s);
 
 /* Adds the table of the decision's rows (designs_screen.c). Returns the columns that
  * it has. */
 struct ha_table_layout cli_screen_designs(struct cli_advice_screen *s);
-
-/* Adds the table with all its columns to a long answer (designs_screen.c). */
-void cli_add_summary(struct cli_document *doc, const struct ha_decision *decision,
-                     const struct cli_effort *effort);
 
 /* Notes the warnings of a design. */
 void cli_say_warnings(struct cli_screen *s, const struct ha_design *design);

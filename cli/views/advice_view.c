@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
-/* Arranges the sentences and rows of a summary. The sentences themselves are those of
- * models/advice/words/decision_summary.h. */
+/* The parts of an advice that several views share, and its JSON. */
 #include "cli/views/advice_view.h"
 
 #include "cli/views/aside_json.h"
@@ -9,7 +8,6 @@
 #include "cli/views/steps_view.h"
 #include "models/text/shown_values.h"
 #include "cli/views/guess_view.h"
-#include "models/advice/words/decision_facts.h"
 #include "models/advice/words/decision_words.h"
 
 #define NAME_WIDTH 44
@@ -27,87 +25,10 @@ void cli_add_sentence(struct cli_document *doc, const char *sentence)
     }
 }
 
-/* Adds up to two sentences as one paragraph, with a blank line before it or not. */
-static void add_pair(struct cli_document *doc, const char *first, const char *second,
-                     bool is_attached)
-{
-    if (first != NULL || second != NULL) {
-        cli_add_sentence(doc, ha_join(&doc->arena, first, second));
-        doc->last->is_attached = is_attached;
-    }
-}
-
-void cli_add_headline(struct cli_document *doc, const struct ha_decision *d,
-                      bool is_attached)
-{
-    const struct ha_summary *s = d->summary;
-    const bool has_screen = d->weakness != NULL;
-
-    cli_paragraph(doc, "%s",
-                  has_screen
-                      ? cli_text(doc, "Recommendation: %s%s.", s->action, s->place)
-                      : s->one_line)
-        ->role = CLI_STRONG;
-    doc->last->is_attached = is_attached;
-    doc->last->is_folded = true;
-    cli_add_sentence(doc, has_screen ? s->reason.text : NULL);
-}
-
-void cli_add_decision(struct cli_document *doc, const struct ha_decision *d)
-{
-    cli_add_headline(doc, d, false);
-    doc->last->is_answer = doc->is_page;
-    cli_add_sentence(doc, d->premises.other_store);
-    cli_add_sentence(doc, d->summary->unread.text);
-    cli_add_sentence(doc, d->summary->guess.text);
-    add_pair(doc, d->summary->verdict, ha_slo_caveat(d, d->summary->recommended), true);
-    cli_add_survive_verdict(doc, d);
-    cli_add_caveats(doc, d);
-}
-
-void cli_add_caveats(struct cli_document *doc, const struct ha_decision *d)
-{
-    const struct ha_facts facts = ha_facts_of(
-        &doc->arena, d, (struct ha_facts_wishes){.layout = ha_whole_table(d->summary)});
-
-    for (uint32_t i = 0; i < facts.n; i++) {
-        const char *label = ha_fact_label(&facts, i);
-
-        if (*label != '\0') {
-            cli_add_sentence(doc, cli_text(doc, "%s:", label));
-        }
-        cli_add(doc, " %s", facts.fact[i].text);
-    }
-}
-
-/* ---- below the table ---- */
-
 bool cli_row_may_warn(const struct ha_decision *d, const struct ha_advice_row *row)
 {
     return !row->is_aside && !row->is_unasked &&
            (!row->is_replaced || row->written == d->start);
-}
-
-void cli_add_failed_requests(struct cli_document *doc, const struct ha_decision *d)
-{
-    const char *text = NULL;
-
-    for (const struct ha_advice_row *row = d->row; row < d->row + d->n; row++) {
-        const struct sim_estimate failed = ha_focus(&row->finding)->failed_share;
-
-        if (row->finding.target->design.counts_failed_requests && failed.is_known &&
-            row == &d->row[row->written]) {
-            text = cli_text(doc, "%s %s (%s)",
-                            text != NULL
-                                ? cli_text(doc, "%s,", text)
-                                : "Failed requests a year, with partial failures:",
-                            ha_duration(ha_downtime_s(row->finding.result, failed)).s,
-                            ha_short(row->name, NAME_WIDTH).s);
-        }
-    }
-    if (text != NULL) {
-        cli_add_sentence(doc, cli_text(doc, "%s.", text));
-    }
 }
 
 const char *cli_deciding_flag(struct cli_document *doc, const struct ha_advice_row *row,
@@ -122,26 +43,6 @@ const char *cli_deciding_flag(struct cli_document *doc, const struct ha_advice_r
         doc, "%s",
         ha_slo_advice(&effort->slo, row->finding.result, ha_focus(&row->finding), years)
             .s);
-}
-
-void cli_add_slo_rule(struct cli_document *doc, const struct ha_decision *d,
-                      const struct cli_effort *effort)
-{
-    const struct ha_advice_row *open = NULL;
-
-    for (uint32_t i = 0; d->slo.is_asked && i < d->n; i++) {
-        const struct ha_advice_row *row = &d->row[i];
-
-        if (row->verdict == HA_SLO_OPEN && row->met_share.is_known &&
-            !row->is_decided_by_guess && (open == NULL || i == d->chosen)) {
-            open = row;
-        }
-    }
-    add_pair(doc, d->summary->rule,
-             open != NULL ? cli_text(doc, "Simulate longer: %s",
-                                     cli_deciding_flag(doc, open, effort))
-                          : NULL,
-             true);
 }
 
 /* The exit code of a comparison is that of its best design. */
@@ -230,27 +131,6 @@ void cli_add_survive_verdict(struct cli_document *doc, const struct ha_decision 
                                              : "The recommended design tolerates it.");
     }
     doc->last->is_folded = true;
-}
-
-void cli_add_changes(struct cli_document *doc, const struct ha_decision *d)
-{
-    if (doc->is_quiet) {
-        return;
-    }
-    cli_add_sentence(doc, d->summary->fix_first);
-    if (d->path.wishes.is_untried && d->summary->fix_first != NULL) {
-        cli_begin_commands(doc, "Next:")->is_attached = true;
-        cli_add_design_command(doc, "nines lint", d->patch.files);
-        cli_cell(doc, "simulate the fixes, which this run has not done");
-        return;
-    }
-    cli_add_apply_command(doc, d, cli_is_brief(doc));
-}
-
-void cli_add_outlook(struct cli_document *doc, const struct ha_summary *s, bool has_gap)
-{
-    add_pair(doc, has_gap ? s->gap : NULL,
-             ha_join(&doc->arena, s->range, s->sensitivity.text), false);
 }
 
 /* ---- for programs ---- */

@@ -5,7 +5,6 @@
 
 #include "cli/views/view_parts.h"
 #include "models/advice/decision.h"
-#include "models/advice/decision.h"
 
 /* Is this a terminal without -v, where an answer must fit one screen? */
 bool cli_is_brief(const struct cli_document *doc);
@@ -13,42 +12,17 @@ bool cli_is_brief(const struct cli_document *doc);
 /* Adds a sentence below the last block, folded in a terminal. NULL adds nothing. */
 void cli_add_sentence(struct cli_document *doc, const char *sentence);
 
-/* Adds the recommendation: in a terminal, lines 1 and 2 of the first screen. */
-void cli_add_headline(struct cli_document *doc, const struct ha_decision *decision,
-                      bool is_attached);
-
-/* Adds what to do, what the other designs would give, and the verdict on the SLO. */
-void cli_add_decision(struct cli_document *doc, const struct ha_decision *decision);
-
-/* Adds the steps, reasons and warnings (decision_facts.h). */
-void cli_add_caveats(struct cli_document *doc, const struct ha_decision *decision);
-
 /* Returns true if a weak estimate of this row deserves a warning. A size on too few
  * nodes is in no table, unless the user has it. */
 bool cli_row_may_warn(const struct ha_decision *d, const struct ha_advice_row *row);
-
-/* Adds an application's second measure, for the designs as configured. */
-void cli_add_failed_requests(struct cli_document *doc,
-                             const struct ha_decision *decision);
 
 /* Returns the flag that goes on with an undecided verdict: "--precision 1%". */
 const char *cli_deciding_flag(struct cli_document *doc, const struct ha_advice_row *row,
                               const struct cli_effort *effort);
 
-/* Adds the rule of the SLO, and how to go on when a verdict is undecided. */
-void cli_add_slo_rule(struct cli_document *doc, const struct ha_decision *decision,
-                      const struct cli_effort *effort);
-
 /* Adds the verdict of --survive, if it was given. */
 void cli_add_survive_verdict(struct cli_document *doc,
                              const struct ha_decision *decision);
-
-/* Adds the mistake behind the first step, and how to apply the steps. */
-void cli_add_changes(struct cli_document *doc, const struct ha_decision *decision);
-
-/* Adds what no design changes, and how sure the advice is. */
-void cli_add_outlook(struct cli_document *doc, const struct ha_summary *s,
-                     bool has_gap);
 
 /* Returns the value of the JSON key `advice`. */
 json_t *cli_advice_tree(const struct ha_decision *decision);

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "cli/views/compare_view.h"
-#include "models/advice/words/decision_summary.h"
+#include "cli/views/details.h"
 #include "cli/views/review_view.h"
 
 #define MOST_CHANGES  3 /* before the fold */
@@ -52,7 +52,8 @@ static void add_headline(struct cli_document *doc, const struct cli_compare_answ
 {
     const struct ha_comparison *c = a->comparison;
     const struct ha_difference *d = &c->difference[0];
-    const struct cli_difference_words words = cli_describe_difference(doc, c, d);
+    const struct cli_difference_words words =
+        cli_describe_difference(doc, &c->finding[d->b], &d->found);
     const double more_usd =
         a->revision->after->usd_month - a->revision->before->usd_month;
     const char *verdict = sim_verdict_text(d->found.verdict);

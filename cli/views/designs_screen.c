@@ -10,7 +10,6 @@
 #define HEAD_LINES   3
 #define LEAST_HEAD   9  /* A heading of this width needs no second line. */
 #define WRAPPED_NAME 26 /* A longer name wraps before a column gives way. */
-#define WIDEST_NAME  46 /* With -v, only a longer name wraps. */
 
 static const enum cli_role role_of[] = {
     [HA_TONE_PLAIN] = CLI_PLAIN, [HA_TONE_FINE] = CLI_GOOD, [HA_TONE_FAULT] = CLI_BAD};
@@ -48,9 +47,7 @@ static bool is_marked(const struct cli_advice_screen *s, const struct ha_table_r
 static const char *name_of(const struct cli_advice_screen *s,
                            const struct ha_table_row *r)
 {
-    const char *indent = s->screen.doc->is_page ? "" : "  ";
-
-    return cli_text(s->screen.doc, "%s%s%s", is_marked(s, r) ? "> " : indent, r->name,
+    return cli_text(s->screen.doc, "%s%s%s", is_marked(s, r) ? "> " : "  ", r->name,
                     r->is_current ? " (current)" : "");
 }
 
@@ -116,7 +113,7 @@ static void put_table(struct cli_advice_screen *s, struct ha_table_layout layout
     }
 }
 
-static void put_page(const struct cli_advice_screen *s)
+static void put_page(const struct cli_advice_screen *s, struct ha_table_layout layout)
 {
     const struct ha_summary *summary = s->decision->summary;
     struct cli_document *doc = s->screen.doc;
@@ -124,17 +121,19 @@ static void put_page(const struct cli_advice_screen *s)
     cli_block(doc, CLI_TABLE);
     cli_item(doc, "Design");
     for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
-        if (summary->column[k].rank > HA_RANK_ABSENT) {
-            cli_cell(doc, "%s", summary->column[k].heading.text[HA_FORM_LONG]);
+        if (layout.form[k] != HA_FORM_NONE) {
+            cli_cell(doc, "%s", summary->column[k].heading.text[layout.form[k]]);
         }
     }
     for (const struct ha_table_row *r = summary->row; r < summary->row + summary->n;
          r++) {
-        cli_item(doc, "%s", name_of(s, r))->role =
+        const char *name = name_of(s, r);
+
+        cli_item(doc, "%s", name + strspn(name, " "))->role =
             is_marked(s, r) ? CLI_STRONG : CLI_PLAIN;
         for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
-            if (summary->column[k].rank > HA_RANK_ABSENT) {
-                cli_cell(doc, "%s", r->cell[k].text[HA_FORM_LONG])->role =
+            if (layout.form[k] != HA_FORM_NONE) {
+                cli_cell(doc, "%s", r->cell[k].text[layout.form[k]])->role =
                     role_of[r->cell[k].tone];
             }
         }
@@ -149,33 +148,9 @@ struct ha_table_layout cli_screen_designs(struct cli_advice_screen *s)
         return (struct ha_table_layout){0}; /* A model without pods has no table. */
     }
     if (s->screen.doc->is_page) {
-        put_page(s);
+        put_page(s, layout);
     } else {
         put_table(s, layout);
     }
     return layout;
-}
-
-void cli_add_summary(struct cli_document *doc, const struct ha_decision *d,
-                     const struct cli_effort *effort)
-{
-    struct cli_advice_screen s = {{.doc = doc, .name_width = WIDEST_NAME},
-                                  d,
-                                  effort,
-                                  false,
-                                  effort->fail_on == CLI_FAIL_ON_WORSE ? HA_FOR_GATE
-                                                                       : HA_FOR_CHOICE};
-
-    if (d->weakness == NULL && d->n_compared == 1) {
-        return; /* A single model without pods has no table. */
-    }
-    if (doc->is_page) {
-        put_page(&s);
-    } else {
-        put_table(&s, ha_whole_table(d->summary));
-        cli_screen_table(&s.screen);
-    }
-    if (d->summary->column[HA_COLUMN_OTHER_READING].rank > HA_RANK_ABSENT) {
-        cli_below(doc, "The other columns hold only if the assumption is right.");
-    }
 }

@@ -1,16 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The answer of `nines plan`: the advice, a few designs for comparison, and the change
- * that the advised one needs. If none meets the SLO, it says which limit prevents it.
- * With -v it lists all simulated designs.
+ * The answer of `nines plan`: its first screen, which names the limit that keeps every
+ * design from meeting the SLO, if there is one. Its details begin with a section on the
+ * search, and on the changes of the cheapest design.
  */
 #include "cli/views/plan_view.h"
 
 #include <math.h>
 #include <string.h>
 
-#include "cli/views/advice_screen.h"
-#include "cli/views/steps_view.h"
+#include "cli/views/details.h"
 #include "models/lint/migration.h"
 
 static const char *change_of(const struct ha_plan_design *design)
@@ -46,6 +45,22 @@ static const char *cost_words(struct cli_document *doc, const struct ha_plan_des
                                             : "");
 }
 
+/* Returns true if the advice has taken this design as a candidate. */
+static bool is_candidate(const struct ha_plan *plan,
+                         const struct ha_plan_design *design)
+{
+    const struct ha_decision *d = &plan->advice.decision;
+
+    for (const struct ha_candidate *c = d->design; c < d->design + d->n_compared; c++) {
+        if (c->fixed == &design->variant ||
+            c->written.answer.result.service == design->variant.answer.result.service) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The table of the first screen has the candidates, with more exact figures. */
 static void add_designs(struct cli_document *doc, const struct ha_plan *plan)
 {
     const uint32_t n_skipped = count(plan, HA_PLAN_NOT_SIMULATED);
@@ -62,19 +77,21 @@ static void add_designs(struct cli_document *doc, const struct ha_plan *plan)
     if (n_refused > 0) {
         cli_add(doc, "; %u more cannot run", n_refused);
     }
-    cli_table(doc, "RANK", "COST/MO",
+    cli_table(doc, "OTHER DESIGN", "COST/MO",
               plan->request.measures_requests ? "FAILED/YR" : "DOWNTIME/YR",
-              "SLO MET IN", "VERDICT", "CHANGE");
+              "SLO MET IN", "VERDICT")
+        ->may_split = true;
     for (uint32_t i = 0; i < n; i++) {
         const struct ha_plan_design *d = &plan->design[order[i]];
         const struct ha_finding f = ha_plan_finding(plan, order[i]);
 
-        cli_row(doc, i < plan->n_found ? cli_whole(doc, i + 1) : "-",
-                cost_words(doc, d, ""),
-                cli_duration_words(
-                    doc, ha_downtime_s(f.result, ha_focus(&f)->unavailability)),
-                ha_of_100_sure(ha_focus(&f)->slo_met_share).s, cli_plan_state(d->state),
-                change_of(d));
+        if (!is_candidate(plan, d)) {
+            cli_row(doc, change_of(d), cost_words(doc, d, ""),
+                    cli_duration_words(
+                        doc, ha_downtime_s(f.result, ha_focus(&f)->unavailability)),
+                    ha_of_100_sure(ha_focus(&f)->slo_met_share).s,
+                    cli_plan_state(d->state));
+        }
     }
 }
 
@@ -111,33 +128,14 @@ static void add_limits(struct cli_document *doc, const struct ha_plan *plan)
     }
 }
 
-static void add_none(struct cli_document *doc, const struct ha_plan *plan)
-{
-    const char *meets = plan->is_open ? "is known to meet" : "meets";
-
-    if (plan->above_budget < plan->n) {
-        const struct ha_plan_design *dear = &plan->design[plan->above_budget];
-
-        cli_paragraph(
-            doc, "No design within %s a month %s the SLO. The cost limit is too low:",
-            ha_money(plan->budget_usd_month).s, meets);
-        cli_line(doc, "%s would meet the SLO: %s.", cost_words(doc, dear, " a month"),
-                 change_of(dear));
-        return;
-    }
-    add_limits(doc, plan);
-}
-
 /* ---- when one does ---- */
 
 static void add_certainty(struct cli_document *doc, const struct ha_plan *plan)
 {
     const uint32_t n_open = count(plan, HA_PLAN_OPEN);
 
-    cli_paragraph(doc, "Each design with a rank meets the SLO, and has less downtime "
-                       "than the cheaper ones.");
-    cli_line(doc, "Downtimes that differ by less than %.1f%% are not told apart.",
-             100 * plan->told_apart);
+    cli_paragraph(doc, "Downtimes that differ by less than %.1f%% are not told apart.",
+                  100 * plan->told_apart);
     cli_line(doc, "The verdicts on other designs hold together with %.0f%% confidence.",
              100 * plan->runner.study.confidence);
     if (n_open > 0) {
@@ -260,7 +258,7 @@ static void propose_run(struct cli_document *doc, const struct cli_plan_answer *
     request.n_files += a->overlay->yaml[0] != '\0';
     request.n_sets = a->overlay->n_rest;
     request.set = a->overlay->rest;
-    cli_begin_commands(doc, "Next:")->indent = 2;
+    cli_begin_commands(doc, "Next:");
     cli_add_design_command(doc, "nines run", request);
     cli_add(doc, " --slo %s", a->slo_text);
     if (a->plan->runner.study.years <= 0) {
@@ -295,56 +293,52 @@ static void say_limits(struct cli_screen *s, const struct ha_plan *plan)
     }
 }
 
-static void add_screen(struct cli_document *doc, const struct cli_plan_answer *a)
+static void add_search(struct cli_document *doc, const struct cli_plan_answer *a)
 {
-    struct cli_advice_screen s = {{.doc = doc},
-                                  &a->plan->advice.decision,
-                                  a->effort,
-                                  a->is_stopped,
-                                  HA_FOR_CHOICE};
-
-    cli_say_head(&s);
-    if (a->plan->n_found == 0) {
-        say_limits(&s.screen, a->plan);
+    cli_heading(doc, "The search");
+    doc->indent = 2;
+    add_designs(doc, a->plan);
+    if (a->plan->n_found > 0) {
+        add_certainty(doc, a->plan);
+    } else if (a->plan->above_budget >= a->plan->n) {
+        add_limits(doc, a->plan);
     }
-    cli_advice_screen_end(&s);
+    if (a->patch == NULL) {
+        add_change(doc, a);
+    }
+    if (!doc->is_quiet) {
+        propose_run(doc, a);
+    }
 }
 
 /* The file of --patch needs the sentences on its design, which the screen lacks. */
 static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_plan_answer *a = answer;
-    const struct ha_plan *plan = a->plan;
-    const struct ha_decision *decision = &plan->advice.decision;
+    struct cli_advice_screen s = {{.doc = doc},
+                                  &a->plan->advice.decision,
+                                  a->effort,
+                                  a->is_stopped,
+                                  HA_FOR_CHOICE};
+    struct cli_details details = {.n_causes = CLI_USUAL_CAUSES};
 
     add_partial(doc, a);
-    if (decision->n == 0) {
+    if (s.decision->n == 0) {
         return;
     }
-    if (a->weakness != NULL && cli_is_brief(doc)) {
-        add_screen(doc, a);
-        if (a->patch != NULL) {
-            add_change(doc, a);
-        }
-        return;
+    cli_say_head(&s);
+    if (a->plan->n_found == 0) {
+        say_limits(&s.screen, a->plan);
     }
-    cli_add_decision(doc, decision);
-    cli_add_summary(doc, decision, a->effort);
-    add_designs(doc, plan);
-    cli_add_slo_rule(doc, decision, a->effort);
-    if (plan->n_found == 0) {
-        add_none(doc, plan);
-    } else {
-        add_certainty(doc, plan);
+    const bool has_details = cli_details_follow(&s, &details);
+
+    if (a->patch != NULL) {
+        add_change(doc, a);
     }
-    cli_add_path(doc, decision);
-    cli_add_changes(doc, decision);
-    add_change(doc, a);
-    if (!doc->is_quiet) {
-        propose_run(doc, a);
+    if (has_details) {
+        add_search(doc, a);
+        cli_add_details(doc, &details);
     }
-    cli_add_outlook(doc, decision->summary, plan->n_limits == 0); /* those say more */
-    cli_add_notes(doc, &plan->design[plan->best].variant.target->design);
 }
 
 const struct cli_view cli_plan_view = {

@@ -15,7 +15,6 @@ struct cli_plan_answer {
     const char *patch;             /* the file that has it; or NULL */
     const struct cli_input *input; /* for the commands that are proposed */
     bool is_stopped;
-    const struct ha_weakness *weakness; /* for a first screen; NULL: it has none */
 };
 
 extern const struct cli_view cli_plan_view;

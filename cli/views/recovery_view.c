@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "cli/views/screen.h"
 #include "cli/views/result_tree.h"
 #include "models/advice/region_worth.h"
 #include "models/advice/verdict.h"
@@ -24,36 +25,30 @@ static bool has_regions(const struct ha_target *target)
     return target->regions != NULL && target->regions->n > 1;
 }
 
-static const char *failovers_words(struct cli_document *doc, struct sim_estimate e)
+void cli_add_recovery_rows(struct cli_document *doc, const struct ha_finding *finding,
+                           uint32_t n)
 {
-    if (!e.is_known) {
-        return "not known";
-    }
-    return e.value > 0 ? cli_text(doc, "%s%s", ha_frequency(e).s,
-                                  e.value >= 0.2 ? " a year" : "")
-                       : "none seen";
-}
+    const char *how[CLI_SCREEN_ROWS + 2] = {"Recovery"};
+    const char *time[CLI_SCREEN_ROWS + 2] = {"  mean time"};
+    const char *lost[CLI_SCREEN_ROWS + 2] = {"  mean of writes lost"};
+    bool is_known = false;
+    bool has_replica = false;
 
-void cli_add_recovery_rows(struct cli_document *doc, const struct ha_finding *finding)
-{
-    const struct ha_recovery *r = &finding->target->recovery;
-    const struct sim_estimate n = ha_failovers_per_year(finding);
+    for (uint32_t i = 0; i < n; i++) {
+        const struct ha_recovery *r = &finding[i].target->recovery;
 
-    if (r->how == NULL) {
-        return;
+        how[i + 1] = r->how != NULL ? r->how : "-";
+        time[i + 1] = r->how != NULL ? time_words(doc, r->rto_s) : "-";
+        lost[i + 1] = r->how != NULL ? time_words(doc, r->rpo_s) : "-";
+        is_known |= r->how != NULL;
+        has_replica |= has_regions(finding[i].target);
     }
-    if (has_regions(finding->target)) {
-        cli_row(doc, "Failovers", failovers_words(doc, n));
+    if (is_known) {
+        cli_row_of(doc, how);
+        cli_row_of(doc, time);
     }
-    if (n.is_known && n.low < n.high && n.value > 0) {
-        cli_cell(doc, "%.0f%% confidence: %s", 100 * finding->result->confidence,
-                 ha_frequency_interval(n).s);
-    }
-    cli_row(doc, "Recovery time (RTO)", time_words(doc, r->rto_s));
-    cli_cell(doc, "%s; 1 in 20 over %s", r->how, time_words(doc, r->rto_p95_s));
-    cli_row(doc, "Writes lost (RPO)", time_words(doc, r->rpo_s));
-    if (r->rpo_most_s > r->rpo_s) {
-        cli_cell(doc, "on average; up to %s", time_words(doc, r->rpo_most_s));
+    if (has_replica) { /* In one region, an outcome says what a restore loses. */
+        cli_row_of(doc, lost);
     }
 }
 
@@ -78,32 +73,6 @@ void cli_add_region_loss(struct cli_document *doc, const struct ha_target *targe
     }
 }
 
-const char *cli_limit_words(struct cli_document *doc, const char *name, double limit_s)
-{
-    return cli_text(doc, "%s %s", name,
-                    limit_s > 0 ? ha_length_of_time(limit_s).s : "0");
-}
-
-static void add_limit_cell(struct cli_document *doc, bool is_known, double value_s,
-                           bool has_limit, bool is_met)
-{
-    cli_cell(doc, "%s%s", is_known ? time_words(doc, value_s) : "not known",
-             has_limit ? ", " : "");
-    if (has_limit) {
-        cli_add(doc, "%s", is_met ? "met" : "not met")->role =
-            is_met ? CLI_GOOD : CLI_BAD;
-    }
-}
-
-void cli_add_recovery_cells(struct cli_document *doc, const struct ha_recovery *r,
-                            const struct ha_objectives *limit)
-{
-    add_limit_cell(doc, r->how != NULL, r->rto_p95_s, limit->has_rto,
-                   ha_recovery_meets_rto(r, limit));
-    add_limit_cell(doc, r->how != NULL, r->rpo_most_s, limit->has_rpo,
-                   ha_recovery_meets_rpo(r, limit));
-}
-
 bool cli_shows_recovery(const struct ha_decision *decision)
 {
     const struct ha_objectives *limit = &decision->wishes.path.objectives;
@@ -118,7 +87,7 @@ bool cli_shows_recovery(const struct ha_decision *decision)
 static void add_verdict(struct cli_document *doc, const char *name, double limit_s,
                         bool is_met)
 {
-    cli_below(doc, "%s %s:", cli_limit_words(doc, name, limit_s),
+    cli_below(doc, "%s %s %s:", name, limit_s > 0 ? ha_length_of_time(limit_s).s : "0",
               is_met ? "met" : "not met")
         ->role = is_met ? CLI_GOOD : CLI_BAD;
 }
@@ -173,16 +142,13 @@ static const char *share_words(struct cli_document *doc, double share)
                             : cli_text(doc, "%.0f%% of the", 5 * floor(20 * share));
 }
 
-static void add_worth(struct cli_document *doc, const struct ha_finding *one,
-                      const struct ha_finding *f)
+static void add_worth(struct cli_document *doc, const char *name,
+                      const struct ha_finding *one, const struct ha_finding *f)
 {
     const struct ha_region_worth w = ha_region_worth_of(one, f);
     const char *what = w.is_fail_prob ? "failovers fail" : "outages hit all regions";
 
-    cli_item(doc, "%s", ha_short(f->target->name, NAME_WIDTH).s)->role = CLI_STRONG;
-    if (w.usd_month > 0) {
-        cli_add(doc, ", for %s a month more", ha_money(w.usd_month).s);
-    }
+    cli_item(doc, "%s", name)->role = CLI_STRONG;
     if (w.guess == NULL) {
         cli_add(doc, ": no break-even, since no failover failed and no outage hit all");
     } else if (w.break_even <= 0) {
@@ -195,7 +161,8 @@ static void add_worth(struct cli_document *doc, const struct ha_finding *one,
     }
 }
 
-static void add_worths(struct cli_document *doc, const struct ha_comparison *c)
+void cli_add_break_even(struct cli_document *doc, const struct ha_comparison *c,
+                        const struct ha_decision *decision)
 {
     const struct ha_finding *one = find_one(c);
     bool is_first = true;
@@ -204,53 +171,18 @@ static void add_worths(struct cli_document *doc, const struct ha_comparison *c)
         if (has_regions(c->finding[i].target) && is_first) {
             cli_paragraph(
                 doc,
-                "Failover figures are estimates. A region pays off if it removes %.0f "
-                "%% of the downtime of one region:",
+                "Failover figures are estimates. A region pays off if it removes %.0f"
+                "%% of the downtime of one region. For the designs without fixes:",
                 100 * HA_WORTH_FRAC);
+            doc->last->is_folded = true;
             cli_block(doc, CLI_LIST)->is_attached = true;
             doc->last->indent += 2;
             is_first = false;
         }
         if (has_regions(c->finding[i].target)) {
-            add_worth(doc, one, &c->finding[i]);
+            add_worth(doc, ha_written_row(decision, i)->title, one, &c->finding[i]);
         }
     }
-}
-
-static void add_row(struct cli_document *doc, const struct ha_finding *f,
-                    const struct ha_decision *decision, const struct ha_advice_row *row)
-{
-    const struct ha_target *target = f->target;
-    const struct ha_recovery *r = &target->recovery;
-
-    cli_item(doc, "%s", ha_short(target->name, NAME_WIDTH).s);
-    cli_cell(doc, "%s",
-             ha_duration(ha_downtime_s(f->result, ha_focus(f)->unavailability)).s);
-    cli_cell(doc, "%s", r->how != NULL ? time_words(doc, r->rto_s) : "-");
-    cli_add_recovery_cells(doc, r, &decision->wishes.path.objectives);
-    cli_cell(doc, "%s",
-             has_regions(target) ? failovers_words(doc, ha_failovers_per_year(f))
-                                 : "-");
-    cli_cell(doc, "%s", decision->has_prices ? ha_money(row->usd_month).s : "-");
-}
-
-void cli_add_recovery_table(struct cli_document *doc, const struct ha_comparison *c,
-                            const struct ha_decision *decision)
-{
-    if (!cli_shows_recovery(decision)) {
-        return;
-    }
-    struct cli_block *table = cli_table(doc, "Design", "Downtime/yr", "RTO", "RTO 95%",
-                                        "RPO", "Failovers", "Cost/mo");
-
-    table->may_split = true;
-    for (int i = 1; i < 7; i++) {
-        table->column[i].is_right = true;
-    }
-    for (uint32_t i = 0; i < c->n; i++) {
-        add_row(doc, &c->finding[i], decision, ha_written_row(decision, i));
-    }
-    add_worths(doc, c);
 }
 
 /* ---- for programs ---- */

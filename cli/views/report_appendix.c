@@ -1,14 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The appendix of a report: the command that repeats it, and closed sections with the
- * full tables, the failure rates, the designs and the limits of the model. */
+ * failure rates, the designs and the limits of the model. */
 #include <inttypes.h>
 #include <string.h>
 
 #include "cli/views/reading_view.h"
 #include "cli/views/report_view.h"
-#include "cli/views/skipped_fields_view.h"
 #include "models/design/fingerprint.h"
-#include "models/inputs/input_range.h"
 #include "models/text/shown_values.h"
 #include "models/text/version.h"
 #include "models/text/yaml_write.h"
@@ -34,23 +32,6 @@ void cli_report_repeat(struct cli_document *doc, const struct cli_report_answer 
     for (int i = 0; i < a->argc; i++) {
         fputc(' ', doc->more);
         cli_put_argument(doc->more, a->argv[i]);
-    }
-}
-
-static void add_results(struct cli_document *doc, const struct cli_report_answer *a)
-{
-    const struct ha_decision *decision = a->compared.decision;
-
-    cli_appendix(doc, "All results of the designs without fixes");
-    cli_compare_tables(doc, &a->compared);
-    cli_paragraph(doc, "Methods:");
-    doc->last->is_quiet = true;
-    for (const struct ha_advice_row *r = decision->row; r < decision->row + decision->n;
-         r++) {
-        cli_line(doc, "%s: %s.", r->name, cli_method_words(doc, &r->finding));
-        if (ha_focus(&r->finding)->is_flagged) {
-            cli_add(doc, " Unreliable: %s.", ha_focus(&r->finding)->why);
-        }
     }
 }
 
@@ -99,31 +80,16 @@ static void add_rates(struct cli_document *doc, const struct ha_design *design)
     }
 }
 
-/* This section is open, so that paper has it too. */
-static void add_assumptions(struct cli_document *doc,
-                            const struct ha_decision *decision)
+/* This table is open, so that paper has it too. */
+void cli_report_inputs(struct cli_document *doc, const struct ha_design *design,
+                       const struct ha_input_range *range)
 {
-    const struct ha_finding *chosen = &decision->row[decision->chosen].finding;
-    const struct ha_notes notes = decision->row[decision->today].finding.target->notes;
-    struct ha_input_range range;
-
-    ha_input_range(chosen, &range);
-    if (notes.n == 0 && range.n == 0) {
-        return;
-    }
-    cli_heading(doc, "Assumptions in detail");
-    cli_block(doc, CLI_LIST);
-    for (uint32_t i = 0; i < notes.n; i++) {
-        if (notes.note[i].text != NULL) {
-            cli_item(doc, "%s", notes.note[i].text);
-        }
-    }
-    if (range.n > 0) {
+    if (range->n > 0) {
         cli_paragraph(doc, "These inputs have the largest effect on the downtime:");
         begin_rates(doc);
     }
-    for (uint32_t i = 0; i < range.n && i < MOST_INPUTS; i++) {
-        add_rate(doc, &chosen->target->design, range.input[i].param);
+    for (uint32_t i = 0; i < range->n && i < MOST_INPUTS; i++) {
+        add_rate(doc, design, range->input[i].param);
     }
 }
 
@@ -189,7 +155,6 @@ static void add_name(struct cli_document *doc, const struct ha_target *target)
 {
     cli_add_name(doc, target->name, target->about);
     cli_add(doc, " (hash %016" PRIx64 ")", target->fingerprint)->role = CLI_QUIET;
-    cli_add_warnings(doc, &target->design);
 }
 
 static void add_designs(struct cli_document *doc, const struct ha_comparison *c,
@@ -238,11 +203,6 @@ static void add_limits(struct cli_document *doc, const struct ha_design *design)
         cli_item(doc, "Retries of clients, routing by zone, and outages of DNS between "
                       "services.");
     }
-    cli_add_skipped_fields(doc, design);
-    for (uint32_t i = 0; i < design->n_idle; i++) {
-        cli_item(doc, "%s has no effect here: %s.", design->idle[i].path,
-                 design->idle[i].why);
-    }
     for (uint32_t i = 0; i < n; i++) {
         if (row[i].gap != NULL) {
             cli_item(doc, "%s: %s", row[i].title, row[i].gap);
@@ -255,11 +215,8 @@ void cli_report_appendix(struct cli_document *doc, const struct cli_report_answe
     const struct ha_decision *decision = a->compared.decision;
     const struct ha_target *today = decision->row[decision->today].finding.target;
 
-    add_assumptions(doc, decision);
     cli_heading(doc, "Appendix");
     cli_report_repeat(doc, a);
-    cli_report_more_fixes(doc, a);
-    add_results(doc, a);
     if (today->has_design) {
         add_designs(doc, a->compared.comparison, today);
         add_rates(doc, &today->design);

@@ -1,16 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The report: its title, the list of its sections, and those sections that are a few
- * sentences and a chart. The order is that of a design review: the decision, then its
- * reasons, then how sure it is. Every choice comes from the decision.
+ * The report: its title, and the order of its parts. The first page is the first
+ * screen. The details of -v follow, with their pictures (details.c), and then what only
+ * a report has: the pictures of failures, the what-ifs and the appendix.
  */
 #include "cli/views/report_view.h"
 
 #include <string.h>
 #include <time.h>
 
-#include "cli/views/advice_view.h"
-#include "models/inputs/input_range.h"
+#include "cli/views/details.h"
 #include "cli/views/recovery_view.h"
 
 #define MOST_NAMES 3 /* in the title */
@@ -37,7 +36,8 @@ void cli_report_add_picture(struct cli_document *doc,
 const char *cli_report_row_name(struct cli_document *doc,
                                 const struct ha_advice_row *row)
 {
-    return cli_text(doc, "%s%s", row->title, row->is_fixed ? " with the fixes" : "");
+    return cli_text(doc, "%s%s", row->title,
+                    row->is_fixed && !row->is_proposed ? " + fixes" : "");
 }
 
 static const struct ha_advice_row *chosen_of(const struct cli_report_answer *a)
@@ -96,18 +96,6 @@ void cli_report_title(struct cli_document *doc, const struct cli_report_answer *
     }
 }
 
-/* ---- what reduces the downtime ---- */
-
-static void add_gains(struct cli_document *doc, const struct cli_report_answer *a)
-{
-    const struct plot_picture *chart = cli_report_chart(a, "steps");
-
-    if (chart != NULL) {
-        cli_heading(doc, "Gains and costs");
-        cli_report_add_picture(doc, chart);
-    }
-}
-
 /* ---- which failures are tolerated ---- */
 
 /* The titles of the charts are the verdicts. */
@@ -131,79 +119,32 @@ static void add_survival(struct cli_document *doc, const struct cli_report_answe
     cli_add_region_loss(doc, chosen_of(a)->finding.target);
 }
 
-/* ---- the SLO ---- */
-
-static void add_slo(struct cli_document *doc, const struct cli_report_answer *a)
-{
-    const struct ha_decision *decision = a->compared.decision;
-    const struct ha_advice_row *row = chosen_of(a);
-    const struct ha_window_words periods =
-        ha_slo_words(&decision->slo, row->finding.result->year_s);
-    const double bad_s =
-        ha_window_quantile(ha_focus(&row->finding), decision->slo.sure);
-
-    if (!decision->slo.is_asked || !row->met_share.is_known) {
-        return;
-    }
-    cli_heading(doc, "The SLO");
-    cli_paragraph(doc, "%s", cli_report_row_name(doc, row))->role = CLI_STRONG;
-    cli_add(doc, " keeps the error budget (%s for %s%%) in %s of %s.",
-            ha_about(ha_slo_budget(&decision->slo, row->finding.result->year_s), 3).s,
-            decision->slo.text, ha_of_100_sure(row->met_share).s, periods.plural);
-    if (bad_s > 0) {
-        cli_add(doc, " The worst %.4g%% of %s have %s of downtime or more.",
-                100 * (1 - decision->slo.sure), periods.plural, ha_about(bad_s, 2).s);
-    }
-    cli_add_slo_rule(doc, decision, a->compared.effort);
-}
-
-/* ---- how sure ---- */
-
-static void add_certainty(struct cli_document *doc, const struct cli_report_answer *a)
-{
-    const struct ha_advice_row *row = chosen_of(a);
-    struct ha_input_range range;
-
-    ha_input_range(&row->finding, &range);
-    if (range.left_out != NULL) {
-        cli_paragraph(doc, "%s", range.left_out);
-    }
-    if (!range.downtime_s.is_known || row->is_unreliable) {
-        return;
-    }
-    cli_heading(doc, "Uncertainty");
-    cli_paragraph(doc, "With the assumed failure rates, ");
-    cli_add(doc, "%s", cli_report_row_name(doc, row))->role = CLI_STRONG;
-    cli_add(doc,
-            " is down for %s per year (%.0f%% confidence interval). But the rates are "
-            "estimates: ",
-            ha_duration_interval(row->downtime_s).s,
-            100 * row->finding.result->confidence);
-    cli_add(doc, "the real downtime may be %s.", ha_input_range_words(&range).s);
-    cli_report_add_picture(doc, cli_report_chart(a, "inputs"));
-}
-
 /* ---- the whole ---- */
 
-/* The sections after the first page. Each adds its heading, or nothing when it has
- * nothing to say. Together they fit on five pages of A4
- * (tests/cli/report_layout.bats). */
-static void (*const sections[])(struct cli_document *,
-                                const struct cli_report_answer *) = {
-    cli_report_capacity, add_gains,           cli_report_fixes,
-    add_survival,        cli_report_what_ifs, add_slo,
-    cli_report_outage,   add_certainty,       cli_report_appendix};
-
+/* Each part adds its headings, or nothing when it has nothing to say. Together they fit
+ * on six pages of A4 (tests/cli/report_layout.bats). */
 static void document(struct cli_document *doc, const void *answer)
 {
-    cli_report_title(doc, answer);
-    cli_report_decision(doc, answer);
-    for (size_t i = 0; i < sizeof(sections) / sizeof(*sections); i++) {
-        sections[i](doc, answer);
-    }
+    const struct cli_report_answer *a = answer;
+    const struct cli_details details = {.decision = a->compared.decision,
+                                        .effort = a->compared.effort,
+                                        .n_causes = a->compared.n_causes,
+                                        .is_stopped = a->compared.is_stopped,
+                                        .comparison = a->compared.comparison,
+                                        .report = a};
+
+    cli_report_title(doc, a);
+    cli_report_decision(doc, a);
+    cli_report_capacity(doc, a);
+    cli_add_details(doc, &details);
+    add_survival(doc, a);
+    cli_report_what_ifs(doc, a);
+    cli_report_outage(doc, a);
+    cli_report_appendix(doc, a);
+
     struct cli_block *second_page = doc->first;
 
-    while (second_page->kind != CLI_HEADING) {
+    while (second_page->kind != CLI_HEADING || cli_block_is_empty(second_page)) {
         second_page = second_page->next;
     }
     second_page->starts_page = true;

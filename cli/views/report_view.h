@@ -10,6 +10,7 @@
 #include "models/advice/what_ifs.h"
 #include "models/drills/avoidable_outage.h"
 #include "models/capacity/capacity_decision.h"
+#include "models/inputs/input_range.h"
 #include "plots/draw_charts.h"
 
 #define CLI_MOST_CHARTS 16
@@ -61,7 +62,7 @@ extern const struct cli_view cli_cluster_report_view; /* report_cluster.c */
 const struct plot_picture *cli_report_chart(const struct cli_report_answer *answer,
                                             const char *name);
 
-/* Returns the name of a row for people: "3 replicas with the fixes". */
+/* Returns the name of a row for people: "3 replicas + fixes". */
 const char *cli_report_row_name(struct cli_document *doc,
                                 const struct ha_advice_row *row);
 
@@ -95,19 +96,6 @@ void cli_report_nodes(struct cli_document *doc, const struct cli_report_answer *
 void cli_report_capacity(struct cli_document *doc,
                          const struct cli_report_answer *answer);
 
-/* Returns the price of a step for another service, if it is shown to gain; else
- * NULL. */
-const struct ha_lint_price *
-cli_report_other_price(const struct cli_report_answer *answer,
-                       const struct ha_step *step);
-
-/* Adds the steps, each with its minutes, price and diff: as many as fit on a page. */
-void cli_report_fixes(struct cli_document *doc, const struct cli_report_answer *answer);
-
-/* Adds a closed section with the mistakes that cli_report_fixes has no room for. */
-void cli_report_more_fixes(struct cli_document *doc,
-                           const struct cli_report_answer *answer);
-
 /* Adds the switches for a design and a loss. */
 void cli_report_what_ifs(struct cli_document *doc,
                          const struct cli_report_answer *answer);
@@ -115,6 +103,10 @@ void cli_report_what_ifs(struct cli_document *doc,
 /* Adds one outage, before and after the advice is followed. */
 void cli_report_outage(struct cli_document *doc,
                        const struct cli_report_answer *answer);
+
+/* Adds the inputs that have the largest effect on the downtime, with their sources. */
+void cli_report_inputs(struct cli_document *doc, const struct ha_design *design,
+                       const struct ha_input_range *range);
 
 /* Adds the command that repeats the report, and closed sections for look-up. */
 void cli_report_appendix(struct cli_document *doc,

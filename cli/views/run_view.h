@@ -11,20 +11,10 @@ struct cli_run_answer {
     const struct cli_effort *effort;
     uint32_t n_causes; /* rows shown, or CLI_USUAL_CAUSES; the rest is summed */
     bool is_stopped;   /* by Ctrl-C or a signal */
-    const struct cli_input *input;      /* for the commands that are proposed */
-    const struct ha_weakness *weakness; /* for a first screen; NULL: it has none */
 };
 
 extern const struct cli_view cli_run_view;
 /* The rows of --keep-years: one for each year or SLO period of the judged service. */
 extern const struct cli_view cli_years_view;
-
-/* Adds the tables of --sensitivity. */
-void cli_run_sensitivity(struct cli_document *doc, const struct ha_finding *finding);
-/* Adds what -v and -o wide show: every service with every measure, the method, and
- * settings without effect. */
-void cli_run_details(struct cli_document *doc, const struct ha_finding *finding);
-/* Adds the commands to run next, which follow from the result. */
-void cli_run_next(struct cli_document *doc, const struct cli_run_answer *answer);
 
 #endif

@@ -20,6 +20,12 @@ void cli_say(struct cli_screen *s, const char *text)
 void cli_lead(struct cli_screen *s, enum cli_role role, const char *lead,
               const char *text)
 {
+    if (s->has_headline && role == CLI_STRONG) {
+        cli_below(s->doc, "%s%s", lead, text)->role = role;
+        s->doc->last->is_answer = true;
+        s->has_headline = false;
+        return;
+    }
     cli_below(s->doc, "%s", lead)->role = role;
     cli_add(s->doc, "%s", text);
     s->doc->last->is_folded = true;
@@ -80,10 +86,10 @@ static int fold_of(const char *name, int room)
     return at > CLI_SCREEN_GAP ? at : (int)strlen(name);
 }
 
-void cli_screen_table(struct cli_screen *s)
+static void put_table(struct cli_screen *s)
 {
     struct cli_block *table = cli_block(s->doc, CLI_TABLE);
-    const int room = s->name_width > 0 ? s->name_width : name_room(s);
+    const int room = name_room(s);
 
     table->is_attached = false;
     table->may_split = true;
@@ -109,10 +115,14 @@ void cli_screen_table(struct cli_screen *s)
 
 static void put_notes(struct cli_screen *s)
 {
-    struct cli_block *table = cli_table(s->doc, "topic", "note");
+    if (s->doc->is_page) {
+        cli_block(s->doc, CLI_VALUES);
+    } else {
+        struct cli_block *table = cli_table(s->doc, "topic", "note");
 
-    table->is_head_hidden = table->has_long_texts = true;
-    table->column[0].least = LABEL_WIDTH;
+        table->is_head_hidden = table->has_long_texts = true;
+        table->column[0].least = LABEL_WIDTH;
+    }
     for (enum ha_screen_label label = 0; label < HA_N_LABELS; label++) {
         for (uint32_t i = 0; i < s->notes[label].n; i++) {
             cli_item(s->doc, "%s", i == 0 ? ha_label_text(label) : "")->role =
@@ -125,11 +135,11 @@ static void put_notes(struct cli_screen *s)
 void cli_screen_end(struct cli_screen *s)
 {
     if (s->n_rows > 1) {
-        cli_screen_table(s);
+        put_table(s);
     }
     cli_say(s, s->footnote);
     put_notes(s);
-    if (!s->doc->is_page && !s->doc->is_quiet) {
+    if (!s->doc->is_page && !s->doc->is_quiet && !s->is_continued) {
         cli_say(s, s->has_patch ? "-v gives the details, and --fix the patch."
                                 : "-v gives the details.");
     }

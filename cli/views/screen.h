@@ -23,9 +23,10 @@
 struct cli_screen {
     /* The view sets these. */
     struct cli_document *doc;
-    int name_width;       /* of the first column; 0 gives it what the others leave */
     const char *footnote; /* It stands directly below the table; or NULL. */
-    bool has_patch;       /* True if the last line also points to --fix. */
+    bool has_headline; /* True if the next lead stands out as the answer of a page. */
+    bool is_continued; /* True if the details follow even without -v. */
+    bool has_patch;    /* True if the last line also points to --fix. */
 
     uint32_t n_rows, n_columns;
     const char *cell[CLI_SCREEN_ROWS][CLI_SCREEN_COLUMNS];
@@ -48,9 +49,6 @@ void cli_note(struct cli_screen *s, enum ha_screen_label label, const char *text
  * table would be too wide. */
 void cli_screen_row(struct cli_screen *s, const char *first, enum cli_role role);
 void cli_screen_cell(struct cli_screen *s, const char *text, enum cli_role role);
-
-/* Writes only the table, for a document that is no first screen. */
-void cli_screen_table(struct cli_screen *s);
 
 /* Writes the table, the notes and the last line. Pages and -q have no last line. */
 void cli_screen_end(struct cli_screen *s);

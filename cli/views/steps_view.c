@@ -296,36 +296,6 @@ void cli_add_path(struct cli_document *doc, const struct ha_decision *d)
     }
 }
 
-void cli_add_step_details(struct cli_document *doc, const struct ha_decision *d)
-{
-    bool has_list = false;
-
-    for (const struct ha_step *step = d->path.first; step != NULL; step = step->next) {
-        if (step->finding == NULL) {
-            continue;
-        }
-        if (!has_list) {
-            cli_heading(doc, "Findings");
-            cli_block(doc, CLI_LIST)->indent += 2;
-            has_list = true;
-        }
-        const struct ha_lint_finding *f = ha_step_finding(step);
-
-        cli_item(doc, "%s %s", cli_place_words(&doc->arena, f), f->rule->id);
-        cli_line(doc, "%s", f->why);
-        for (uint32_t i = 1; i < step->n_parts; i++) {
-            cli_line(doc, "%s", step->part[i]->finding->why);
-        }
-        if (step->state == HA_STEP_ADVISED && step->saved_s.is_known) {
-            cli_line(doc, "the fix saves %s a year (%s)", ha_duration(step->saved_s).s,
-                     ha_duration_interval(step->saved_s).s);
-        }
-        if (step->service != NULL) {
-            cli_line(doc, "the fix is for \"%s\"", ha_service_words(step->service));
-        }
-    }
-}
-
 /* ---- the command ---- */
 
 static void put_steps(struct cli_document *doc, struct ha_words words)
@@ -385,8 +355,7 @@ void cli_begin_apply(struct cli_document *doc, struct ha_design_request files,
     }
 }
 
-void cli_add_apply_command(struct cli_document *doc, const struct ha_decision *d,
-                           bool has_flag)
+void cli_add_apply_command(struct cli_document *doc, const struct ha_decision *d)
 {
     const struct ha_advice_patch *patch = &d->patch;
 
@@ -401,13 +370,6 @@ void cli_add_apply_command(struct cli_document *doc, const struct ha_decision *d
         (void)cli_add_obstacle(doc, patch->lint, patch->files);
         return;
     }
-    if (has_flag) {
-        cli_add_sentence(doc, patch->has_diff
-                                  ? "Run again with --fix to print the patch, or with "
-                                    "--fix --write to edit the files."
-                                  : "Run again with --fix to print the patch.");
-        return;
-    }
     struct ha_lint left = {.n = 0};
     struct ha_advice_patch safe = ha_advice_unasked(d, &left);
 
@@ -415,6 +377,7 @@ void cli_add_apply_command(struct cli_document *doc, const struct ha_decision *d
         safe.files.service =
             safe.files.service != NULL ? safe.files.service : d->service;
         cli_begin_apply(doc, safe.files, d->wishes.config);
+        doc->last->is_attached = false;
         put_steps(doc, safe.words);
         cli_add_git_apply(doc, safe.lint, safe.files.n_files, safe.files.file);
     }

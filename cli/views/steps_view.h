@@ -11,9 +11,9 @@
 void cli_add_path(struct cli_document *doc, const struct ha_decision *decision);
 
 /* Adds the settings to change by hand, and the command that applies the other advised
- * steps. `has_flag`: it is the user's own command, with --fix. */
-void cli_add_apply_command(struct cli_document *doc, const struct ha_decision *decision,
-                           bool has_flag);
+ * steps. */
+void cli_add_apply_command(struct cli_document *doc,
+                           const struct ha_decision *decision);
 
 /* Begins the command "Apply: nines lint --fix FILES". `config` may be NULL. */
 void cli_begin_apply(struct cli_document *doc, struct ha_design_request files,
@@ -25,9 +25,6 @@ bool cli_add_obstacle(struct cli_document *doc, const struct ha_lint *lint,
 
 /* Lists the settings that no patch can hold. */
 void cli_add_by_hand(struct cli_document *doc, struct ha_words settings);
-
-/* Adds the place and the mistake behind each step. */
-void cli_add_step_details(struct cli_document *doc, const struct ha_decision *decision);
 
 /* Returns the value of the JSON key `steps`. */
 json_t *cli_steps_tree(const struct ha_decision *decision);

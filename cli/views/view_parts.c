@@ -103,11 +103,6 @@ void cli_add_target(struct cli_document *doc, const struct ha_target *target)
     cli_add_warnings(doc, &target->design);
 }
 
-const char *cli_causes_title(struct cli_document *doc, const struct ha_finding *finding)
-{
-    return cli_text(doc, "%s by cause", ha_loss_title(&finding->target->design));
-}
-
 void cli_add_design_command(struct cli_document *doc, const char *words,
                             struct ha_design_request design)
 {
@@ -164,19 +159,6 @@ const char *cli_method_words(struct cli_document *doc, const struct ha_finding *
     return cli_text(doc, "%s year%s simulated (method %s)",
                     ha_count(r->simulated_years).s, r->simulated_years == 1 ? "" : "s",
                     r->method);
-}
-
-const char *cli_cost_words(const struct ha_target *target)
-{
-    if (target->cost.regions > 0) {
-        return "with what the other regions need";
-    }
-    if (target->design.host.is_dedicated) {
-        return target->cost.sites > 0 ? "machines, their disks and sites"
-                                      : "machines and their disks";
-    }
-    return target->cost.outside > 0 ? "pod requests and volumes, external systems"
-                                    : "pod requests and volumes";
 }
 
 const char *cli_duration_words(struct cli_document *doc, struct sim_estimate seconds)

@@ -30,10 +30,6 @@ void cli_add_warnings(struct cli_document *doc, const struct ha_design *design);
 /* Adds the note and the warnings of a design that has no target. */
 void cli_add_notes(struct cli_document *doc, const struct ha_design *design);
 
-/* "Downtime by cause", or what else the design measures. */
-const char *cli_causes_title(struct cli_document *doc,
-                             const struct ha_finding *finding);
-
 /* Adds a command with the files and overrides of a design, so that it can be pasted. */
 void cli_add_design_command(struct cli_document *doc, const char *words,
                             struct ha_design_request design);
@@ -46,8 +42,6 @@ void cli_add_git_apply(struct cli_document *doc, const struct ha_lint *lint,
  */
 const char *cli_method_words(struct cli_document *doc,
                              const struct ha_finding *finding);
-/* Returns what the cost of a design pays for: "machines and their disks". */
-const char *cli_cost_words(const struct ha_target *target);
 /* Returns a duration with its short interval: "31.0 min (29.2-32.9)". */
 const char *cli_duration_words(struct cli_document *doc, struct sim_estimate seconds);
 

@@ -2,9 +2,8 @@
 /* The write times of models/workloads/write_time.h, for people and for programs. */
 #include "cli/views/write_time_view.h"
 
-#include <string.h>
-
 #include "cli/formats/tree.h"
+#include "cli/views/screen.h"
 #include "models/workloads/write_time.h"
 
 #define LEADER_MATTERS 1.5 /* the slowest leader against the fastest */
@@ -13,18 +12,6 @@ static struct ha_write_time time_of(const struct ha_target *target)
 {
     return target->has_design ? ha_write_time_of(&target->design, NULL)
                               : (struct ha_write_time){.is_known = false};
-}
-
-/* Fills time[c->n]. False if none is known. */
-static bool times_of(const struct ha_comparison *c, struct ha_write_time *time)
-{
-    bool is_known = false;
-
-    for (uint32_t i = 0; i < c->n; i++) {
-        time[i] = time_of(c->finding[i].target);
-        is_known = is_known || time[i].is_known;
-    }
-    return is_known;
 }
 
 static const char *words(struct cli_document *doc, double time_s)
@@ -45,60 +32,33 @@ static const char *by_leader(struct cli_document *doc, const struct ha_write_tim
                     words(doc, t->slowest_s));
 }
 
-void cli_add_write_rows(struct cli_document *doc, const struct ha_comparison *c)
+void cli_add_write_times(struct cli_document *doc, const struct ha_finding *finding,
+                         uint32_t n)
 {
-    const char *median[HA_MOST_DESIGNS + 2] = {"A write takes"};
-    const char *tail[HA_MOST_DESIGNS + 2] = {"  1 in 100 over"};
-    const char *range[HA_MOST_DESIGNS + 2] = {"  by the leader's zone"};
-    struct ha_write_time time[HA_MOST_DESIGNS];
+    const char *tail[CLI_SCREEN_ROWS + 2] = {"Slowest 1% of writes"};
+    const char *range[CLI_SCREEN_ROWS + 2] = {"A write, by the leader's zone"};
+    bool is_known = false;
     bool has_range = false;
 
-    if (!times_of(c, time)) {
+    for (uint32_t i = 0; i < n; i++) {
+        const struct ha_write_time t = time_of(finding[i].target);
+
+        tail[i + 1] = t.is_known ? words(doc, t.p99_s) : "-";
+        range[i + 1] = leader_matters(&t) ? by_leader(doc, &t) : "-";
+        is_known |= t.is_known;
+        has_range |= leader_matters(&t);
+    }
+    if (!is_known) {
         return;
     }
-    for (uint32_t i = 0; i < c->n; i++) {
-        const struct ha_write_time *t = &time[i];
-
-        median[i + 1] = t->is_known ? words(doc, t->typical_s) : "-";
-        tail[i + 1] = t->is_known ? words(doc, t->p99_s) : "-";
-        range[i + 1] = leader_matters(t) ? by_leader(doc, t) : "-";
-        has_range = has_range || leader_matters(t);
-    }
-    cli_row_of(doc, median);
     cli_row_of(doc, tail);
     if (has_range) {
         cli_row_of(doc, range);
     }
-}
-
-static void add_throughput(struct cli_document *doc, uint32_t n,
-                           const struct ha_write_time *time)
-{
-    uint32_t least = UINT32_MAX;
-    uint32_t most = 0;
-
-    for (const struct ha_write_time *t = time; t < time + n; t++) {
-        least = t->is_known && t->n_members < least ? t->n_members : least;
-        most = t->is_known && t->n_members > most ? t->n_members : most;
-    }
-    cli_add(doc, "Throughput is not simulated");
-    if (most > least && most > 2) {
-        cli_add(doc,
-                ": with %u members it is lower, as the leader sends each write to %u "
-                "followers instead of %u",
-                most, most - 1, least - 1);
-    }
-    cli_add(doc, ".");
-}
-
-void cli_add_write_note(struct cli_document *doc, const struct ha_comparison *c)
-{
-    struct ha_write_time time[HA_MOST_DESIGNS];
-
-    if (times_of(c, time)) {
-        cli_paragraph(doc, "Write times are those of an idle store. ");
-        add_throughput(doc, c->n, time);
-    }
+    cli_below(doc,
+              "Write times are those of an idle store. Throughput is not simulated; "
+              "it falls with more members.");
+    doc->last->is_folded = true;
 }
 
 json_t *cli_write_time_json(const struct ha_target *target)

@@ -8,12 +8,10 @@
 #include "cli/formats/document.h"
 #include "models/variants/comparison.h"
 
-/* Adds rows to a table with a column for each design; none if no design has a store
- * whose members are known. */
-void cli_add_write_rows(struct cli_document *doc, const struct ha_comparison *c);
-
-/* Adds the sentence on what the rows leave out. */
-void cli_add_write_note(struct cli_document *doc, const struct ha_comparison *c);
+/* Ends a table that has a column for each of n designs. It adds their slow writes, and
+ * a sentence on what the times leave out, unless no design has a known store. */
+void cli_add_write_times(struct cli_document *doc, const struct ha_finding *finding,
+                         uint32_t n);
 
 /* Returns the times in seconds; JSON null if they are not known. */
 json_t *cli_write_time_json(const struct ha_target *target);

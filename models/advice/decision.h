@@ -59,11 +59,8 @@ struct ha_slo_gap {
     /* True if `holds` and `perhaps` describe the design without the recommended
      * steps. */
     bool is_as_written;
-    /* The yearly downtime from the causes that are common to all designs. */
-    double shared_s;
     /* The name of the largest cause of downtime, or NULL if there is no downtime. */
     const char *cause;
-    double cause_s;
     /* The remaining fields are filled only if the SLO is missed, and the largest cause
      * is common to all designs. `met_if_rare` is the share of periods within the SLO
      * when that cause's rate is at the low end of its range. If that share is still too

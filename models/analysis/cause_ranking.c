@@ -100,13 +100,6 @@ struct sim_estimate ha_changeable_s(const struct sim_result *result,
     return sum;
 }
 
-bool ha_cause_is_of_zones(const char *name)
-{
-    const struct ha_fm_row *mode = find_mode(name);
-
-    return mode != NULL && mode->kind == HA_KIND_ZONE;
-}
-
 static struct ha_cause_row *find_row(struct ha_cause_rows *rows, const char *name)
 {
     for (uint32_t i = 0; i < rows->n; i++) {

@@ -42,9 +42,6 @@ const char *ha_cause_advice(const char *name);
 struct sim_estimate ha_changeable_s(const struct sim_result *result,
                                     const struct sim_service_result *service);
 
-/* True for failures of zones. */
-bool ha_cause_is_of_zones(const char *name);
-
 /* Seconds a year that a cause costs a design; 0 when the design does not have it. */
 double ha_cause_s(const struct ha_finding *finding, const char *name);
 

@@ -342,18 +342,3 @@ struct ha_name ha_input_words(enum ha_param param)
              ha_param_title(param));
     return words;
 }
-
-struct ha_range_words ha_input_range_words(const struct ha_input_range *range)
-{
-    struct ha_range_words words;
-
-    snprintf(
-        words.s, sizeof(words.s),
-        "between %s and %s a year (%.0f%% range), %s%s%sbecause nobody knows "
-        "exactly %s",
-        ha_about(range->downtime_s.low, 2).s, ha_about(range->downtime_s.high, 2).s,
-        100 * HA_INPUT_CONFIDENCE, range->beside != NULL ? "because of " : "above all ",
-        range->beside != NULL ? range->beside : "",
-        range->beside != NULL ? ", and " : "", ha_input_words(range->input[0].param).s);
-    return words;
-}

@@ -38,11 +38,4 @@ void ha_input_range(const struct ha_finding *finding, struct ha_input_range *out
 /* "how often a change, bug, overload or mistake takes the control plane down" */
 struct ha_name ha_input_words(enum ha_param param);
 
-/* "between 30 min and 3 h a year (90 % sure), above all because nobody knows exactly
- * how often ...". For a known range. */
-struct ha_range_words {
-    char s[512];
-};
-struct ha_range_words ha_input_range_words(const struct ha_input_range *range);
-
 #endif

@@ -140,12 +140,6 @@ int ha_find_gap(struct ha_decision *d, struct sim_err *err)
         return 0;
     }
     d->gap.cause = s->cause[0].name;
-    d->gap.cause_s = ha_cause_s(&row->finding, d->gap.cause);
-    for (uint32_t i = 0; i < s->n_causes; i++) {
-        if (ha_cause_is_shared(s->cause[i].name)) {
-            d->gap.shared_s += ha_cause_s(&row->finding, s->cause[i].name);
-        }
-    }
     if (d->is_direct || d->is_search || ha_runner_is_over(runner) ||
         row->verdict != HA_SLO_MISSED || !row->finding.target->has_design ||
         !ha_cause_is_shared(d->gap.cause) || s->cause[0].cause >= HA_N_FMS) {

@@ -281,17 +281,6 @@ void ha_summary_add_columns(const struct ha_decision *d, struct ha_summary *s)
 
 /* ---- fitting ---- */
 
-struct ha_table_layout ha_whole_table(const struct ha_summary *s)
-{
-    struct ha_table_layout layout;
-
-    for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
-        layout.form[k] =
-            s->column[k].rank > HA_RANK_ABSENT ? HA_FORM_LONG : HA_FORM_NONE;
-    }
-    return layout;
-}
-
 /* The columns are taken by rank in their short forms, until one does not fit. The space
  * that is left goes to the long forms, first to those that explain a risk or a
  * verdict. */

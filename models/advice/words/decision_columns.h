@@ -31,7 +31,7 @@ enum ha_column_kind {
 /* In a table that is too wide, the column with the lowest rank gives way first. */
 enum ha_column_rank {
     HA_RANK_ABSENT,
-    HA_RANK_DETAIL,  /* Only -v and Markdown have it. */
+    HA_RANK_DETAIL,  /* Only the details have it. */
     HA_RANK_SAME,    /* A failure that has the same effect in all rows. */
     HA_RANK_OUTCOME, /* An outcome in which the rows differ. */
     HA_RANK_FAILURE, /* A failure whose outages differ only in length or risk. */
@@ -69,9 +69,6 @@ struct ha_table_space {
 
 /* Fills the summary's columns, and the cells of its rows. */
 void ha_summary_add_columns(const struct ha_decision *d, struct ha_summary *s);
-
-/* Returns the layout that has every column in its long form. */
-struct ha_table_layout ha_whole_table(const struct ha_summary *s);
 
 /* Returns the columns of the highest ranks that fit. Those of HA_RANK_ALWAYS stay even
  * if they do not. */

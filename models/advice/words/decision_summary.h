@@ -89,8 +89,6 @@ struct ha_summary {
     const char *benefit;
     /* Says how many members each size may lose, and what limits the downtime. */
     const char *why;
-    /* Compares write latencies, if the rows differ in their numbers of members. */
-    const char *latency;
     const char *cost_basis; /* Says what the costs cover. */
     /* Names the worst finding that the recommended design still has, and each one
      * that loses data. */
@@ -102,20 +100,8 @@ struct ha_summary {
     /* Warns that the figures leave out a dependency of the service, or that no request
      * reaches the service as it is configured. */
     struct ha_hinted unread;
-    /* Gives the verdict on the SLO, and the highest SLO that the design meets. */
-    const char *verdict;
-    const char *holds; /* Gives only the highest SLO that the design meets. */
     /* Names a condition of the choice, such as a licence or an assumption. */
     struct ha_hinted caveat;
-    /* Explains how the SLO is judged. Print it wherever `verdict` is printed. */
-    const char *rule;
-    /* Names the finding that the first step fixes, and its place in the files. */
-    const char *fix_first;
-    /* Gives the downtime that is common to all designs, the largest cause, and what
-     * would help against that cause. */
-    const char *gap;
-    /* Says how far the downtime may be off, because the failure rates are estimates. */
-    const char *range;
     /* Names an input, such as a failure rate, that would make another design win if it
      * were at an end of its uncertainty range. */
     struct ha_hinted sensitivity;

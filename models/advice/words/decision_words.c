@@ -127,8 +127,8 @@ const char *ha_slo_caveat(const struct ha_decision *d, const struct ha_table_row
             r->row->judgement.slo) {
         return NULL;
     }
-    return is_met ? "It may be missed at the high end of the uncertainty range."
-                  : "It may be met at the low end of the uncertainty range.";
+    return is_met ? "The SLO may be missed at the high end of the uncertainty range."
+                  : "The SLO may be met at the low end of the uncertainty range.";
 }
 
 /* "52.6 min/yr", "21.6 min in 30 d". */
@@ -291,6 +291,5 @@ void ha_summary_add_notes(const struct ha_decision *d, struct ha_summary *s)
     ha_summary_add_headline(d, s);
     ha_summary_add_drawbacks(d, s);
     s->benefit = ha_benefit_words(d, s);
-    s->latency = ha_latency_words(d, s);
     s->cost_basis = cost_basis(d, s);
 }

@@ -126,7 +126,7 @@ const char *ha_design_words(const struct ha_decision *d,
 
 /* ---- the parts of a summary ---- */
 
-/* Fills the summary's caveats, and the detailed sentences that -v prints. */
+/* Fills the summary's caveats. */
 void ha_summary_add_details(const struct ha_decision *d, struct ha_summary *s);
 
 /* Returns a phrase that says why the winner was chosen, and names each requirement that
@@ -172,10 +172,6 @@ void ha_summary_add_headline(const struct ha_decision *d, struct ha_summary *s);
 
 /* Fills the summary's `drawback` and `tie`. */
 void ha_summary_add_drawbacks(const struct ha_decision *d, struct ha_summary *s);
-
-/* Returns the sentence that compares write latencies, or NULL if the rows do not differ
- * in their numbers of members. */
-const char *ha_latency_words(const struct ha_decision *d, const struct ha_summary *s);
 
 /* Returns a sentence that says why a row with figures as good was passed over, or
  * NULL. */

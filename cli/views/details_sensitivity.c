@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * What `nines run` adds when asked. With --sensitivity:
+ * The section that `nines run --sensitivity` adds. It shows:
  *
  *   - which rates and durations are worth finding out: the downtime at both ends of the
  *     range of each
@@ -13,8 +13,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "cli/views/run_view.h"
-#include "cli/views/skipped_fields_view.h"
+#include "cli/views/details.h"
 #include "models/inputs/input_range.h"
 
 #define MOST_ROWS   8
@@ -103,10 +102,20 @@ static void add_inputs(struct cli_document *doc, const struct ha_finding *findin
     }
 }
 
-void cli_run_sensitivity(struct cli_document *doc, const struct ha_finding *finding)
+void cli_details_sensitivity(struct cli_document *doc,
+                             const struct cli_details *details)
 {
+    const struct ha_summary *summary = details->decision->summary;
+    const struct ha_finding *finding = &summary->asked->row->finding;
     const struct sim_service_result *s = ha_focus(finding);
 
+    if (!details->effort->is_sensitivity) {
+        return;
+    }
+    if (summary->n > 1) {
+        cli_paragraph(doc, "These figures are for %s, without fixes.",
+                      summary->asked->name);
+    }
     if (ha_regions_of(finding->target->model) != NULL) {
         cli_paragraph(doc,
                       "--sensitivity has no effect with regions: use nines sweep.");
@@ -125,63 +134,5 @@ void cli_run_sensitivity(struct cli_document *doc, const struct ha_finding *find
     for (uint32_t i = 0; i < s->n_elasticities; i++) {
         add_effect(doc, s->elasticity[i].name,
                    ha_scaled(s->elasticity[i].unavailability, 0.01), true);
-    }
-}
-
-/* ---- -v and -o wide ---- */
-
-static void add_estimate(struct cli_document *doc, struct sim_estimate e,
-                         struct ha_text (*value)(struct sim_estimate),
-                         struct ha_text (*interval)(struct sim_estimate))
-{
-    cli_cell(doc, "%s", e.is_known ? value(e).s : "-");
-    if (e.is_known && e.low != e.high) {
-        cli_add(doc, " (%s)", interval(e).s);
-    }
-}
-
-static void add_service(struct cli_document *doc, const struct sim_result *r,
-                        const struct sim_service_result *s)
-{
-    double years;
-
-    if (ha_none_seen(r, s, &years)) {
-        cli_row(doc, s->name,
-                cli_text(doc, "over %s", ha_availability(s->unavailability.high).s),
-                "none seen");
-        return;
-    }
-    cli_row(doc, s->name, ha_availability(s->unavailability.value).s);
-    add_estimate(doc, ha_downtime_s(r, s->unavailability), ha_duration,
-                 ha_duration_interval);
-    add_estimate(doc, s->outages_per_year, ha_frequency, ha_frequency_interval);
-    add_estimate(doc, s->mean_outage_s, ha_duration, ha_duration_interval);
-    add_estimate(doc, s->slo_met_share, ha_of_100, ha_of_100_interval);
-    add_estimate(doc, ha_downtime_s(r, s->failed_share), ha_duration,
-                 ha_duration_interval);
-    add_estimate(doc, s->mttff_s, ha_duration, ha_duration_interval);
-}
-
-void cli_run_details(struct cli_document *doc, const struct ha_finding *finding)
-{
-    const struct sim_result *r = finding->result;
-    const struct ha_design *design = &finding->target->design;
-
-    cli_table(doc, "SERVICE", "AVAILABILITY",
-              design->measures_requests ? "FAILED/YR" : "DOWNTIME/YR", "OUTAGES/YR",
-              "MEAN OUTAGE", "SLO MET, %", "FAILED REQUESTS/YR", "TIME TO FIRST OUTAGE")
-        ->may_split = true;
-    for (uint32_t i = 0; i < r->n_services; i++) {
-        add_service(doc, r, &r->service[i]);
-    }
-    cli_paragraph(doc, "Method %s%s%s.", r->method, *r->reason != '\0' ? ": " : "",
-                  r->reason);
-    cli_line(doc, "%s replications, %s events", ha_count((double)r->n_replications).s,
-             ha_count((double)r->n_events).s);
-    cli_block(doc, CLI_LIST);
-    cli_add_skipped_fields(doc, design);
-    for (uint32_t i = 0; i < design->n_idle; i++) {
-        cli_item(doc, "No effect here: %s: %s.", design->idle[i].path,
-                 design->idle[i].why);
     }
 }

@@ -1,0 +1,367 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The one list of sections that -v, Markdown and the report print after the first
+ * screen, and those sections that consist of a few sentences.
+ *
+ * The details are about the rows of the screen's table, and use their names. They give
+ * no verdict and no list of steps, because the screen has both. A figure that the
+ * summary has formatted is taken from there, so that it cannot be rounded differently.
+ */
+#include "cli/views/details.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "cli/views/advice_view.h"
+#include "cli/views/changes_view.h"
+#include "cli/views/report_view.h"
+#include "cli/views/skipped_fields_view.h"
+#include "models/advice/words/decision_words.h"
+#include "models/inputs/input_range.h"
+#include "sim/check.h"
+
+#define TEXT(...) cli_text(doc, __VA_ARGS__)
+
+/* ---- rows ---- */
+
+/* A row may borrow the result of a design with nearly the same downtime. Its causes and
+ * its other services are then those of that design, and are not printed as its own. */
+static bool is_simulated(const struct ha_advice_row *row)
+{
+    const struct ha_variant *own = row->waypoint->twin->answered;
+
+    return row->run->target == row->finding.target ||
+           (own != NULL &&
+            own->answer.result.service == row->run->answer.result.service);
+}
+
+static const char *name_of(struct cli_document *doc, const struct ha_table_row *r)
+{
+    return TEXT("%s%s", r->name, r->is_current ? " (current)" : "");
+}
+
+struct cli_design_rows cli_design_rows(struct cli_document *doc,
+                                       const struct cli_details *details,
+                                       enum cli_which_rows which)
+{
+    const struct ha_summary *s = details->decision->summary;
+    const bool is_gate = details->effort->fail_on == CLI_FAIL_ON_WORSE;
+    struct cli_design_rows rows = {.n = 0};
+
+    SIM_CHECK(s->n <= CLI_SCREEN_ROWS);
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        if (r->is_by_hand || (is_gate && r->row->is_fixed)) {
+            continue;
+        }
+        if (which == CLI_ALL_ROWS ||
+            is_simulated(r->row) == (which == CLI_SIMULATED_ROWS)) {
+            rows.row[rows.n] = r;
+            rows.name[rows.n] = name_of(doc, r);
+            rows.finding[rows.n++] = r->row->finding;
+        }
+    }
+    return rows;
+}
+
+/* ---- the SLO ---- */
+
+static void add_rule(struct cli_document *doc, const struct ha_decision *d)
+{
+    const double year_s = d->row->finding.result->year_s;
+    const double sure = 100 * d->slo.sure;
+    const double band = 100 * ha_slo_band(&d->slo);
+    const char *borderline = "";
+
+    for (const struct ha_advice_row *row = d->row; row < d->row + d->n; row++) {
+        if (row->is_borderline) {
+            borderline =
+                TEXT("; %.4g to %.4g%% is borderline", sure - band, sure + band);
+        }
+    }
+    cli_add_sentence(doc, TEXT("%s is met when %.4g%% of %s%s stay within %s%s.",
+                               d->slo.is_asked ? "The SLO" : "An SLO", sure,
+                               ha_slo_words(&d->slo, year_s).plural,
+                               d->slo.ignores_mean ? "" : ", and their average,",
+                               d->slo.is_asked
+                                   ? TEXT("the error budget of %s",
+                                          ha_about(ha_slo_budget(&d->slo, year_s), 3).s)
+                                   : "its error budget",
+                               borderline));
+}
+
+static void add_highest(struct cli_document *doc, const struct ha_decision *d)
+{
+    const struct ha_slo_gap *gap = &d->gap;
+    const struct ha_table_row *r = d->summary->recommended;
+
+    cli_add_sentence(doc, TEXT("The highest common SLO that %s meets is %s%%%s.",
+                               gap->is_as_written && r->row->is_fixed
+                                   ? TEXT("%s without the fixes", r->row->title)
+                                   : r->name,
+                               gap->holds,
+                               gap->perhaps != NULL
+                                   ? TEXT("; %s%% is too close to call", gap->perhaps)
+                                   : ""));
+}
+
+/* Returns words such as "once in 3 years", "once a year" or "2 times a year". */
+static const char *rate_words(struct cli_document *doc, double per_year)
+{
+    if (per_year < 0.7) {
+        return TEXT("once in %.0f years", fmax(1 / per_year, 2));
+    }
+    return per_year < 1.05 ? "once a year" : TEXT("%.3g times a year", per_year);
+}
+
+/* Says what the recommended design would achieve if its largest cause were rarer. */
+static void add_gap(struct cli_document *doc, const struct ha_decision *d)
+{
+    const struct ha_slo_gap *gap = &d->gap;
+    const char *periods = ha_slo_words(&d->slo, d->row->finding.result->year_s).plural;
+
+    if (gap->met_if_rare.is_known) {
+        cli_add_sentence(
+            doc, TEXT("If %s came %s instead of %s, %.0f%% of %s would meet the SLO.",
+                      ha_cause_plural(gap->cause), rate_words(doc, gap->low_per_year),
+                      rate_words(doc, gap->rate_per_year), 100 * gap->met_if_rare.value,
+                      periods));
+    }
+    if (gap->met_if_never.is_known) {
+        cli_add_sentence(doc, TEXT("Without %s, %.0f%% of %s would meet the SLO.",
+                                   ha_cause_plural(gap->cause),
+                                   100 * gap->met_if_never.value, periods));
+    }
+}
+
+/* While a question is open, the table has another reading than the decision's gap. */
+static void add_slo(struct cli_document *doc, const struct cli_details *details)
+{
+    const struct ha_decision *d = details->decision;
+    /* With an SLO, the head of the screen names the highest one that is met. */
+    const bool has_highest = !d->slo.is_asked && d->recommends && d->gap.holds != NULL;
+
+    if (d->slo.is_asked || has_highest) {
+        add_rule(doc, d);
+    }
+    if (has_highest) {
+        add_highest(doc, d);
+    }
+    if (d->premises.question == NULL) {
+        add_gap(doc, d);
+    }
+}
+
+/* ---- uncertainty and assumptions ---- */
+
+static void add_uncertainty(struct cli_document *doc, const struct cli_details *details)
+{
+    const struct ha_summary *s = details->decision->summary;
+    struct ha_input_range range;
+
+    ha_input_range(&s->recommended->row->finding, &range);
+    if (range.downtime_s.is_known && range.n > 0) {
+        cli_add_sentence(doc, TEXT("The failure rates are estimates. The uncertainty "
+                                   "range depends most on %s.",
+                                   ha_input_words(range.input[0].param).s));
+    }
+    cli_add_sentence(doc, range.left_out);
+    cli_add_sentence(doc, ha_slo_caveat(details->decision, s->recommended));
+    if (details->decision->n_compared == 1) {
+        cli_block(doc, CLI_VALUES)->is_attached = true;
+        cli_add_change_rows(doc, &s->asked->row->finding.target->design);
+    }
+    if (details->report != NULL) {
+        cli_report_inputs(doc, &s->recommended->row->finding.target->design, &range);
+    }
+}
+
+static void add_backup(struct cli_document *doc, const struct ha_target *target)
+{
+    const struct ha_backup *backup = &target->backup;
+
+    if (!target->has_design || !target->design.has_control_plane) {
+        return;
+    }
+    if (!backup->is_made) {
+        cli_below(doc, "There is no backup, because %s is off.", backup->by);
+    } else if (backup->is_assumed) {
+        cli_below(doc, "A backup every %s is assumed.",
+                  ha_length_of_time(backup->most_lost_s).s);
+    }
+}
+
+/* The screen has the warnings of two rows, each in its brief form if it has one. */
+static void add_warnings(struct cli_document *doc, const struct ha_summary *s,
+                         const struct cli_design_rows *rows)
+{
+    const struct ha_design *on_screen[] = {
+        &s->asked->row->finding.target->design,
+        &s->recommended->row->finding.target->design};
+    struct ha_words said = {.n = 0};
+
+    for (size_t k = 0; k < sizeof(on_screen) / sizeof(*on_screen); k++) {
+        for (uint32_t i = 0; i < on_screen[k]->n_warnings; i++) {
+            ha_words_add(&said, &doc->arena, ha_brief_warning(on_screen[k], i));
+        }
+    }
+    for (uint32_t k = 0; k < rows->n; k++) {
+        const struct ha_design *design = &rows->finding[k].target->design;
+
+        for (uint32_t i = 0; i < design->n_warnings; i++) {
+            if (!ha_words_have(said, design->warning[i])) {
+                ha_words_add(&said, &doc->arena, design->warning[i]);
+                cli_below(doc, "warning:")->role = CLI_BAD;
+                cli_add(doc, " %s", design->warning[i])->names_program = true;
+            }
+        }
+    }
+}
+
+static void add_assumptions(struct cli_document *doc, const struct cli_details *details)
+{
+    const struct ha_summary *s = details->decision->summary;
+    const struct ha_target *asked = s->asked->row->finding.target;
+    const struct cli_design_rows rows = cli_design_rows(doc, details, CLI_ALL_ROWS);
+
+    for (uint32_t i = 0; i < rows.n; i++) {
+        const char *about = rows.finding[i].target->about;
+        const bool has_twin =
+            i > 0 && rows.row[i]->row->written == rows.row[i - 1]->row->written;
+
+        if (strcmp(about, has_twin ? rows.finding[i - 1].target->about : "") != 0) {
+            cli_add_name(doc, rows.name[i], about);
+            doc->last->is_attached = true;
+        }
+    }
+    cli_add_note_list(doc, asked->notes);
+    add_backup(doc, asked);
+    cli_add_sentence(doc, s->cost_basis);
+    add_warnings(doc, s, &rows);
+}
+
+static void add_idle_settings(struct cli_document *doc,
+                              const struct cli_details *details)
+{
+    const struct ha_design *design =
+        &details->decision->summary->asked->row->finding.target->design;
+
+    cli_block(doc, CLI_LIST);
+    cli_add_skipped_fields(doc, design);
+    for (uint32_t i = 0; i < design->n_idle; i++) {
+        cli_item(doc, "No effect here: %s: %s.", design->idle[i].path,
+                 design->idle[i].why);
+    }
+}
+
+/* ---- the method ---- */
+
+static void add_simulation(struct cli_document *doc, const char *name,
+                           const struct ha_finding *f)
+{
+    const struct sim_result *r = f->result;
+
+    cli_item(doc, "%s: %s", name, cli_method_words(doc, f));
+    if (*r->reason != '\0') {
+        cli_line(doc, "%s", r->reason)->role = CLI_QUIET;
+    }
+    for (const struct sim_service_result *s = r->service;
+         s < r->service + r->n_services; s++) {
+        if (s->is_flagged) {
+            cli_line(doc, "Unreliable estimate")->role = CLI_BAD;
+            cli_add(doc, " (%s): %s", s->name, s->why);
+        }
+    }
+}
+
+/* Nothing here depends on how long the run took, so equal seeds give equal text. */
+static void add_method(struct cli_document *doc, const struct cli_details *details)
+{
+    const struct cli_design_rows rows =
+        cli_design_rows(doc, details, CLI_SIMULATED_ROWS);
+    const struct ha_finding *asked = &details->decision->summary->asked->row->finding;
+
+    cli_below(doc, "Downtime means: %s. Seed %llu.",
+              ha_service_words(ha_focus(asked)->name),
+              (unsigned long long)details->effort->seed);
+    cli_block(doc, CLI_LIST)->is_attached = true;
+    doc->last->is_folded = true;
+    for (uint32_t i = 0; i < rows.n; i++) {
+        add_simulation(doc, rows.name[i], &rows.finding[i]);
+    }
+    if (details->decision->n_compared == 1 && !asked->result->is_repeatable &&
+        asked->result->years_to_repeat > 0) {
+        cli_below(doc, "Stopped by %s. To repeat this result: --years %.17g",
+                  details->is_stopped ? "an interruption" : "the time limit",
+                  asked->result->years_to_repeat);
+    }
+}
+
+/* ---- the list ---- */
+
+struct section {
+    const char *heading;
+    void (*add)(struct cli_document *, const struct cli_details *);
+    const char *chart; /* The report's picture for this section, or NULL. */
+    bool is_closed;    /* True if the report shows it only when the reader asks. */
+};
+
+static const struct section sections[] = {
+    {"Figures", cli_details_figures, .is_closed = true},
+    {"Differences", cli_details_differences, .is_closed = true},
+    {"Causes", cli_details_causes, .chart = "causes"},
+    {"Outages", cli_details_outages, .is_closed = true},
+    {"Findings", cli_details_findings, .chart = "steps"},
+    {"The SLO", add_slo, .chart = "years"},
+    {"Uncertainty", add_uncertainty, .chart = "inputs"},
+    {"Sensitivity", cli_details_sensitivity, .chart = NULL},
+    {"Assumptions in detail", add_assumptions, .chart = NULL},
+    {"Settings that are not simulated", add_idle_settings, .is_closed = true},
+    {"Method", add_method, .is_closed = true}};
+
+static void add_section(struct cli_document *doc, const struct cli_details *details,
+                        const struct section *section)
+{
+    doc->indent = 0;
+    cli_heading(doc, "%s", section->heading);
+
+    struct cli_block *heading = doc->last;
+    const struct cli_block *first = NULL;
+
+    if (details->report != NULL && section->is_closed) {
+        heading->kind = CLI_APPENDIX;
+    } else if (details->report != NULL && section->chart != NULL) {
+        cli_report_add_picture(doc, cli_report_chart(details->report, section->chart));
+    }
+    doc->indent = 2;
+    section->add(doc, details);
+    for (first = heading->next; first != NULL && cli_block_is_empty(first);) {
+        first = first->next;
+    }
+    if (first == NULL) {
+        heading->n_rows = 0; /* cli_document_end removes it. */
+    }
+}
+
+/* A model without pods has next to nothing on its first screen. Some flags ask for a
+ * section by themselves. */
+bool cli_details_follow(struct cli_advice_screen *screen, struct cli_details *details)
+{
+    const struct cli_effort *effort = screen->effort;
+
+    screen->screen.is_continued = screen->decision->weakness == NULL ||
+                                  details->n_causes != CLI_USUAL_CAUSES ||
+                                  effort->is_sensitivity || effort->is_first_year;
+    details->decision = screen->decision;
+    details->effort = effort;
+    details->is_stopped = screen->is_stopped;
+    details->shown = cli_advice_screen_end(screen);
+    return screen->screen.is_continued || !cli_is_brief(screen->screen.doc);
+}
+
+void cli_add_details(struct cli_document *doc, const struct cli_details *details)
+{
+    for (size_t i = 0; i < sizeof(sections) / sizeof(*sections); i++) {
+        add_section(doc, details, &sections[i]);
+    }
+    doc->indent = 0;
+}

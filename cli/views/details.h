@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The long answer of `run`, `compare`, `plan` and the report is their first screen,
+ * followed by these details. details.c lists the sections.
+ */
+#ifndef CLI_DETAILS_H
+#define CLI_DETAILS_H
+
+#include "cli/views/advice_screen.h"
+#include "cli/views/view_parts.h"
+
+struct cli_report_answer;
+
+struct cli_details {
+    const struct ha_decision *decision;
+    const struct cli_effort *effort;
+    uint32_t n_causes; /* How many to print, or CLI_USUAL_CAUSES; the rest is summed. */
+    bool is_stopped;   /* True after Ctrl-C or a signal. */
+    struct ha_table_layout shown; /* The columns that the first screen has printed. */
+    const struct ha_comparison *comparison; /* The designs as configured, or NULL. */
+    const struct cli_report_answer *report; /* The source of the pictures, or NULL. */
+};
+
+/* Ends a first screen, and fills the details that belong to it; the caller has set
+ * their `n_causes`. Returns true if the details are to follow. */
+bool cli_details_follow(struct cli_advice_screen *screen, struct cli_details *details);
+
+/* Adds each section that has something to say. */
+void cli_add_details(struct cli_document *doc, const struct cli_details *details);
+
+/* ---- for the sections ---- */
+
+/* Some rows of the table of designs, in its order and under its names. */
+struct cli_design_rows {
+    uint32_t n;
+    const struct ha_table_row *row[CLI_SCREEN_ROWS];
+    const char *name[CLI_SCREEN_ROWS];
+    struct ha_finding finding[CLI_SCREEN_ROWS];
+};
+
+enum cli_which_rows {
+    CLI_ALL_ROWS,
+    CLI_SIMULATED_ROWS, /* Each of these has a simulation of its own. */
+    CLI_DERIVED_ROWS    /* The downtime of these comes from that of a similar row. */
+};
+
+struct cli_design_rows cli_design_rows(struct cli_document *doc,
+                                       const struct cli_details *details,
+                                       enum cli_which_rows which);
+
+/* The sections in details_figures.c. */
+void cli_details_figures(struct cli_document *doc, const struct cli_details *details);
+void cli_details_differences(struct cli_document *doc,
+                             const struct cli_details *details);
+void cli_details_causes(struct cli_document *doc, const struct cli_details *details);
+void cli_details_outages(struct cli_document *doc, const struct cli_details *details);
+
+/* The section in details_findings.c. */
+void cli_details_findings(struct cli_document *doc, const struct cli_details *details);
+
+/* The section in details_sensitivity.c, which --sensitivity asks for. */
+void cli_details_sensitivity(struct cli_document *doc,
+                             const struct cli_details *details);
+
+/* ---- also for the comment on a pull request ---- */
+
+/* Adds a table with the largest causes of downtime. It reads only the rows' names and
+ * findings. */
+void cli_add_causes(struct cli_document *doc, const struct cli_design_rows *rows,
+                    uint32_t n_causes);
+
+/* A difference in downtime, such as "+5.0 min/yr" and "(+3.8 to +6.2)". */
+struct cli_difference_words {
+    const char *value, *interval;
+};
+
+/* Describes how much more downtime `finding` has than another design. Reliability
+ * systems differ by factors, so they get a ratio, such as "0.91 times". */
+struct cli_difference_words cli_describe_difference(struct cli_document *doc,
+                                                    const struct ha_finding *finding,
+                                                    const struct sim_comparison *found);
+
+#endif

@@ -1,0 +1,624 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The tables of the details, most of which have a column for each design. A "measure"
+ * is a function that gives one cell, and a table is a list of measures. A measure that
+ * no design has gets no row.
+ */
+#include <math.h>
+#include <string.h>
+
+#include "cli/views/advice_view.h"
+#include "cli/views/details.h"
+#include "cli/views/recovery_view.h"
+#include "cli/views/result_tree.h"
+#include "cli/views/write_time_view.h"
+#include "models/advice/words/decision_words.h"
+#include "models/design/reading_words.h"
+
+#define USUAL_CAUSES 8
+#define LEAST_CHANCE 0.001 /* A smaller probability is printed as "one in N". */
+
+#define TEXT(...)     cli_text(doc, __VA_ARGS__)
+#define KEEP(x, text) cli_text((x)->doc, "%s", (text).s)
+
+/* One service of one design. */
+struct subject {
+    struct cli_document *doc;
+    const struct ha_table_row *r;
+    const struct sim_result *result;
+    const struct sim_service_result *s;
+    struct sim_estimate down_s;
+    bool is_none_seen;
+};
+
+/* Returns the text of a cell, or NULL if the design does not have the measure. */
+typedef const char *measure_fn(const struct subject *x);
+
+static void begin_table(struct cli_document *doc, const struct cli_design_rows *rows,
+                        const char *corner)
+{
+    cli_table(doc, corner)->may_split = true;
+    for (uint32_t i = 0; i < rows->n; i++) {
+        cli_cell(doc, "%s", rows->name[i]);
+    }
+}
+
+/* Returns the service of that name, or the judged service if `name` is NULL. */
+static const struct sim_service_result *find_service(const struct ha_finding *f,
+                                                     const char *name)
+{
+    for (uint32_t i = 0; name != NULL && i < f->result->n_services; i++) {
+        if (strcmp(f->result->service[i].name, name) == 0) {
+            return &f->result->service[i];
+        }
+    }
+    return name == NULL ? ha_focus(f) : NULL;
+}
+
+static void add_service_row(struct cli_document *doc,
+                            const struct cli_design_rows *rows, const char *service,
+                            const char *label, measure_fn *measure)
+{
+    const char *text[CLI_SCREEN_ROWS + 2] = {label};
+    bool is_known = false;
+    double years;
+
+    for (uint32_t i = 0; i < rows->n; i++) {
+        const struct sim_result *r = rows->finding[i].result;
+        const struct sim_service_result *s = find_service(&rows->finding[i], service);
+        const char *words = NULL;
+
+        if (s != NULL) {
+            words = measure(&(struct subject){doc, rows->row[i], r, s,
+                                              ha_downtime_s(r, s->unavailability),
+                                              ha_none_seen(r, s, &years)});
+        }
+        is_known |= words != NULL;
+        text[i + 1] = words != NULL ? words : "-";
+    }
+    if (is_known) {
+        cli_row_of(doc, text);
+    }
+}
+
+static void add_row(struct cli_document *doc, const struct cli_design_rows *rows,
+                    const char *label, measure_fn *measure)
+{
+    add_service_row(doc, rows, NULL, label, measure);
+}
+
+static const char *confidence_label(struct cli_document *doc,
+                                    const struct cli_design_rows *rows)
+{
+    return TEXT("  %.4g%% confidence", 100 * rows->finding->result->confidence);
+}
+
+/* ---- figures that every row has ---- */
+
+static const char *row_downtime(const struct subject *x)
+{
+    return x->r->downtime;
+}
+
+static const char *row_interval(const struct subject *x)
+{
+    const struct sim_estimate e = x->r->row->downtime_s;
+
+    return e.is_known && e.low < e.high
+               ? x->r->cell[HA_COLUMN_INTERVAL].text[HA_FORM_LONG]
+               : NULL;
+}
+
+static const char *nines(const struct subject *x)
+{
+    const struct sim_estimate e = x->r->row->downtime_s;
+
+    if (!e.is_known || x->r->row->is_unreliable) {
+        return NULL;
+    }
+    return cli_text(
+        x->doc, "%s%s", x->r->is_bound ? "over " : "",
+        ha_nines((x->r->is_bound ? e.high : e.value) / x->result->year_s).s);
+}
+
+static const char *slo_share(const struct subject *x)
+{
+    return x->r->row->met_share.is_known ? x->r->within : NULL;
+}
+
+static const char *slo_interval(const struct subject *x)
+{
+    const struct sim_estimate met = x->r->row->met_share;
+
+    return met.is_known && met.low < met.high
+               ? cli_text(x->doc, "%s%%", ha_of_100_interval(met).s)
+               : NULL;
+}
+
+/* A control plane on its own machines has no cluster besides them. */
+static const char *cluster_cost(const struct subject *x)
+{
+    const struct ha_target *target = x->r->row->finding.target;
+
+    return x->r->cost != NULL && x->r->cluster_cost == NULL &&
+                   !target->design.host.is_dedicated
+               ? KEEP(x, ha_money(target->cost.host))
+               : NULL;
+}
+
+/* Adds a column of the summary as a row, unless the first screen has it. The short form
+ * of an RTO or RPO may be only its verdict. */
+static void add_column(struct cli_document *doc, const struct cli_details *details,
+                       const struct cli_design_rows *rows, enum ha_column_kind k,
+                       const char *label)
+{
+    const enum ha_cell_form form = details->shown.form[k];
+
+    if (form == HA_FORM_NONE || ((k == HA_COLUMN_RTO || k == HA_COLUMN_RPO) &&
+                                 rows->row[0]->cell[k].text[form] !=
+                                     rows->row[0]->cell[k].text[HA_FORM_LONG])) {
+        cli_row(doc, label);
+        for (uint32_t i = 0; i < rows->n; i++) {
+            cli_cell(doc, "%s", rows->row[i]->cell[k].text[HA_FORM_LONG]);
+        }
+    }
+}
+
+static void add_columns(struct cli_document *doc, const struct cli_details *details,
+                        const struct cli_design_rows *rows, enum ha_column_kind first,
+                        enum ha_column_kind last)
+{
+    for (enum ha_column_kind k = first; k <= last; k++) {
+        const struct ha_table_column *column = &details->decision->summary->column[k];
+
+        if (column->rank > HA_RANK_ABSENT) {
+            add_column(doc, details, rows, k, column->heading.text[HA_FORM_LONG]);
+        }
+    }
+}
+
+/* An outcome in which the rows do not differ has no column in the summary. */
+static void add_outcomes(struct cli_document *doc, const struct cli_details *details,
+                         const struct cli_design_rows *rows)
+{
+    const struct ha_finding *f = rows->finding;
+
+    for (enum ha_outcome_kind k = 0; k < HA_N_OUTCOMES; k++) {
+        const enum ha_column_kind column = HA_COLUMN_OUTCOME + (unsigned)k;
+        bool is_known = false;
+
+        for (uint32_t i = 0; i < rows->n; i++) {
+            is_known |= rows->row[i]->row->outcomes.of[k].is_known;
+        }
+        if (is_known) {
+            add_column(
+                doc, details, rows, column,
+                ha_outcome_name(k, &f->target->design, ha_focus(f)->name).heading.s);
+        }
+    }
+}
+
+static void add_partial_failures(struct cli_document *doc, const struct ha_table_row *r)
+{
+    const char *words = ha_partial_failures_words(&doc->arena, &r->row->outcomes,
+                                                  &r->row->finding.target->design);
+
+    if (words != NULL) {
+        cli_add_sentence(doc, TEXT("If a node fails in %s, %s.", r->name, words));
+    }
+}
+
+/* A system that ends with its first loss has no yearly figures. */
+void cli_details_figures(struct cli_document *doc, const struct cli_details *details)
+{
+    const struct ha_decision *d = details->decision;
+    const struct ha_table_column *column = d->summary->column;
+    const struct cli_design_rows rows = cli_design_rows(doc, details, CLI_ALL_ROWS);
+    const char *confidence = confidence_label(doc, &rows);
+
+    if (rows.finding->target->model->is_absorbing) {
+        return;
+    }
+    begin_table(doc, &rows, "");
+    add_columns(doc, details, &rows, HA_COLUMN_AVAILABILITY, HA_COLUMN_AVAILABILITY);
+    add_row(doc, &rows, "Nines", nines);
+    add_row(doc, &rows, column[HA_COLUMN_DOWNTIME].heading.text[HA_FORM_LONG],
+            row_downtime);
+    add_row(doc, &rows, confidence, row_interval);
+    add_columns(doc, details, &rows, HA_COLUMN_OTHER_READING, HA_COLUMN_OTHER_READING);
+    add_row(doc, &rows, column[HA_COLUMN_SLO].heading.text[HA_FORM_LONG], slo_share);
+    add_row(doc, &rows, confidence, slo_interval);
+    add_columns(doc, details, &rows, HA_COLUMN_RTO, HA_COLUMN_REGION);
+    add_columns(doc, details, &rows, HA_COLUMN_COST, HA_COLUMN_CLUSTER_COST);
+    add_row(doc, &rows, "Cluster cost/mo", cluster_cost);
+    if (d->n_compared == 1 || cli_shows_recovery(d)) {
+        cli_add_recovery_rows(doc, rows.finding, rows.n);
+    }
+    add_outcomes(doc, details, &rows);
+    cli_add_write_times(doc, rows.finding, rows.n);
+    add_partial_failures(doc, d->summary->recommended);
+    if (column[HA_COLUMN_OTHER_READING].rank > HA_RANK_ABSENT) {
+        cli_below(doc, "The other figures hold only if the assumption is right.");
+    }
+}
+
+/* ---- differences ---- */
+
+static const char *signed_text(struct cli_document *doc, double value, double step)
+{
+    const struct ha_text text = ha_rounded(value, step);
+
+    return cli_text(doc, "%s%s", value > 0 && strcmp(text.s, "0") != 0 ? "+" : "",
+                    text.s);
+}
+
+/* Minutes wherever they are readable, so that rows have the same unit. */
+static struct ha_scale difference_scale(double size_s)
+{
+    return size_s == 0 || (size_s >= 6 && size_s < 100 * 3600)
+               ? ha_scale_column(60)
+               : ha_scale_column(size_s);
+}
+
+/* The rounding step: fine enough that an interval that excludes `neutral` still does so
+ * after rounding. */
+static double clear_step(struct sim_estimate e, double neutral)
+{
+    double step = ha_step(e.value, ha_half_width(e));
+
+    while (step > 1e-6 * fabs(e.value) &&
+           ((e.low > neutral && round(e.low / step) * step <= neutral) ||
+            (e.high < neutral && round(e.high / step) * step >= neutral))) {
+        step /= 10;
+    }
+    return step;
+}
+
+struct cli_difference_words cli_describe_difference(struct cli_document *doc,
+                                                    const struct ha_finding *finding,
+                                                    const struct sim_comparison *found)
+{
+    struct sim_estimate e = found->ratio;
+
+    if (!found->is_paired && !finding->target->has_design && e.is_known &&
+        e.value > 0) {
+        /* "1,190 times less" is easier to read than "0.00084 times". */
+        const bool is_less = e.value < 0.1 && e.low > 0;
+
+        e = is_less ? (struct sim_estimate){1 / e.value, 1 / e.high, 1 / e.low, true}
+                    : e;
+        const double step = clear_step(e, 1);
+
+        return (struct cli_difference_words){
+            TEXT("%s times%s", ha_rounded(e.value, step).s, is_less ? " less" : ""),
+            TEXT("(%s to %s)", ha_rounded(e.low, step).s, ha_rounded(e.high, step).s)};
+    }
+    e = ha_downtime_s(finding->result, found->difference);
+    const struct ha_scale scale =
+        difference_scale(fmax(fabs(e.value), ha_half_width(e)));
+
+    e = ha_scaled(e, 1 / scale.unit_s);
+    const double step = clear_step(e, 0);
+
+    return (struct cli_difference_words){
+        TEXT("%s %s", signed_text(doc, e.value, step), scale.per_year),
+        TEXT("(%s to %s)", signed_text(doc, e.low, step),
+             signed_text(doc, e.high, step))};
+}
+
+/* Returns a row's downtime minus that of `base`, which is the current or the
+ * recommended row. The decision has measured each row against both. */
+static struct sim_comparison difference_of(const struct ha_summary *s,
+                                           const struct ha_table_row *base,
+                                           const struct ha_table_row *r)
+{
+    const double per_year = 1 / r->row->finding.result->year_s;
+    struct sim_comparison found = r->row->against;
+
+    if (base == s->current) {
+        found.difference =
+            ha_scaled(ha_estimate_less(sim_estimate_exact(0), r->saved_s), per_year);
+    } else if (r == s->current) {
+        found.difference = ha_scaled(base->saved_s, per_year);
+    }
+    found.ratio.is_known &= base == s->recommended;
+    return found;
+}
+
+/* A row is "better" or "worse" only if its interval excludes equality. */
+void cli_details_differences(struct cli_document *doc,
+                             const struct cli_details *details)
+{
+    const struct ha_decision *d = details->decision;
+    const bool is_gate = details->effort->fail_on == CLI_FAIL_ON_WORSE;
+    const struct ha_table_row *base =
+        d->recommends && !is_gate ? d->summary->recommended : d->summary->current;
+    const struct cli_design_rows rows = cli_design_rows(doc, details, CLI_ALL_ROWS);
+
+    cli_table(doc, TEXT("Compared with %s", base->name),
+              ha_loss_title(&rows.finding->target->design),
+              confidence_label(doc, &rows) + 2, "Verdict");
+    for (uint32_t i = 0; i < rows.n; i++) {
+        const struct sim_comparison found =
+            difference_of(d->summary, base, rows.row[i]);
+
+        if (rows.row[i] != base && found.difference.is_known) {
+            const struct cli_difference_words words =
+                cli_describe_difference(doc, &rows.finding[i], &found);
+
+            cli_row(doc, rows.name[i], words.value, words.interval,
+                    sim_verdict_text(ha_verdict_of(found.difference)));
+        }
+    }
+    if (details->comparison != NULL) {
+        cli_add_break_even(doc, details->comparison, d);
+    }
+}
+
+/* ---- causes ---- */
+
+/* Each column is rounded by itself, so 1,600 min may stand beside 0.021 min. */
+static void add_cause(struct cli_document *doc, const struct cli_design_rows *rows,
+                      const struct ha_cause_row *cause, uint32_t n,
+                      struct ha_scale scale)
+{
+    for (const struct ha_finding *f = rows->finding; f < rows->finding + rows->n; f++) {
+        const struct sim_service_result *s = ha_focus(f);
+        struct ha_text text = {""};
+        double sum_s = 0;
+
+        for (uint32_t k = 0; k < n; k++) {
+            sum_s += ha_cause_s(f, cause[k].name);
+        }
+        if (s->n_causes > 0) {
+            const struct sim_estimate largest =
+                ha_downtime_s(f->result, s->cause[0].unavailability);
+
+            text = ha_in_column(sum_s, ha_column_for(largest, scale));
+        }
+        cli_cell(doc, "%s", text.s);
+    }
+}
+
+void cli_add_causes(struct cli_document *doc, const struct cli_design_rows *rows,
+                    uint32_t n_causes)
+{
+    const uint32_t n = n_causes == CLI_USUAL_CAUSES ? USUAL_CAUSES : n_causes;
+    struct ha_cause_rows causes;
+    double most_s = 0;
+
+    for (const struct ha_finding *f = rows->finding; f < rows->finding + rows->n; f++) {
+        most_s = fmax(most_s, ha_focus(f)->unavailability.value * f->result->year_s);
+    }
+    const struct ha_scale scale = ha_scale_column(most_s);
+
+    begin_table(doc, rows,
+                TEXT("%s by cause, %s", ha_loss_title(&rows->finding->target->design),
+                     scale.per_year));
+    ha_causes_rank(rows->finding, rows->n, &causes);
+    for (uint32_t k = 0; k < causes.n && k < n; k++) {
+        cli_item(doc, "  %s", ha_short(ha_cause_words(causes.row[k].name), 60).s);
+        add_cause(doc, rows, &causes.row[k], 1, scale);
+    }
+    if (causes.n > n) {
+        cli_item(doc, "  other causes");
+        add_cause(doc, rows, &causes.row[n], causes.n - n, scale);
+    }
+}
+
+void cli_details_causes(struct cli_document *doc, const struct cli_details *details)
+{
+    const struct cli_design_rows rows =
+        cli_design_rows(doc, details, CLI_SIMULATED_ROWS);
+    const struct cli_design_rows derived =
+        cli_design_rows(doc, details, CLI_DERIVED_ROWS);
+    const char *names = "";
+
+    cli_add_causes(doc, &rows, details->n_causes);
+    cli_add_cause_advice(doc, rows.finding, rows.n);
+    for (uint32_t i = 0; i < derived.n; i++) {
+        names = TEXT("%s%s%s", names, cli_joint(i, derived.n), derived.name[i]);
+    }
+    if (derived.n > 0) {
+        cli_add_sentence(doc,
+                         TEXT("There is no column for %s, whose downtime comes from "
+                              "the difference to a similar row.",
+                              names));
+    }
+}
+
+/* ---- outages, of the judged service and of the others ---- */
+
+static const char *downtime(const struct subject *x)
+{
+    if (x->is_none_seen || !x->down_s.is_known) {
+        return x->is_none_seen ? "none seen" : NULL;
+    }
+    /* "0 s" or "2 h" says nothing when the interval reaches from seconds to weeks. */
+    return x->down_s.value > 0 && sim_estimate_relative_half_width(x->down_s) > 1
+               ? "not known"
+               : cli_duration_words(x->doc, x->down_s);
+}
+
+static const char *outages(const struct subject *x)
+{
+    if (x->is_none_seen || !x->s->outages_per_year.is_known) {
+        return x->is_none_seen ? "none seen" : NULL;
+    }
+    return KEEP(x, ha_frequency(x->s->outages_per_year));
+}
+
+/* The simulation is tuned for downtime. Numbers of outages are much less precise. */
+static const char *outages_interval(const struct subject *x)
+{
+    const struct sim_estimate rate = x->s->outages_per_year;
+    double years;
+
+    if (ha_none_seen(x->result, x->s, &years)) {
+        return cli_text(x->doc, "fewer than one in %s years",
+                        ha_rounded(years, ha_step(years, years / 10)).s);
+    }
+    return rate.is_known && rate.low < rate.high ? KEEP(x, ha_frequency_interval(rate))
+                                                 : NULL;
+}
+
+static const char *about(const struct subject *x, double time_s)
+{
+    return time_s > 0 ? KEEP(x, ha_about(time_s, 2)) : NULL;
+}
+
+static const char *mean_outage(const struct subject *x)
+{
+    return x->s->mean_outage_s.is_known ? about(x, x->s->mean_outage_s.value) : NULL;
+}
+
+static const char *median_outage(const struct subject *x)
+{
+    return about(x, ha_duration_quantile(x->s, 0.5));
+}
+
+static const char *long_outage(const struct subject *x)
+{
+    return about(x, ha_duration_quantile(x->s, 0.99));
+}
+
+static const char *worst_year(const struct subject *x)
+{
+    const double worst_s = ha_window_quantile(x->s, 0.95);
+
+    return worst_s == 0 ? "no downtime" : about(x, worst_s);
+}
+
+/* Some requests also fail while others succeed. For an application this is the second
+ * measure. For other designs it is printed when it adds 2% or more. */
+static const char *failed_requests(const struct subject *x)
+{
+    const struct ha_design *design = &x->r->row->finding.target->design;
+    const struct sim_estimate failed = x->s->failed_share;
+
+    return failed.is_known && !design->measures_requests &&
+                   (design->counts_failed_requests ||
+                    failed.value > 1.02 * x->s->unavailability.value)
+               ? about(x, ha_downtime_s(x->result, failed).value)
+               : NULL;
+}
+
+static const char *first_outage(const struct subject *x)
+{
+    return x->s->mttff_s.is_known ? cli_duration_words(x->doc, x->s->mttff_s)
+                                  : "unknown";
+}
+
+static const char *first_year(const struct subject *x)
+{
+    const struct sim_estimate e = x->s->first_year_unavailability;
+
+    return e.is_known ? cli_duration_words(x->doc, ha_downtime_s(x->result, e)) : NULL;
+}
+
+/* Returns "2.3%", or "one in 35,000" for a small probability. */
+static const char *chance_words(struct cli_document *doc, double p)
+{
+    return p > 0 && p < LEAST_CHANCE
+               ? TEXT("one in %s", ha_rounded(1 / p, ha_step(1 / p, 0.05 / p)).s)
+               : TEXT("%s%%", ha_of_100((struct sim_estimate){p, p, p, true}).s);
+}
+
+static const char *chance(const struct subject *x, struct sim_estimate p)
+{
+    if (!p.is_known || p.low == p.high) {
+        return p.is_known ? chance_words(x->doc, p.value) : NULL;
+    }
+    return cli_text(x->doc, "%s (%s to %s)", chance_words(x->doc, p.value),
+                    chance_words(x->doc, p.low), chance_words(x->doc, p.high));
+}
+
+static const char *within_1_year(const struct subject *x)
+{
+    return chance(x, x->s->prob_outage_first_year);
+}
+
+static const char *within_5_years(const struct subject *x)
+{
+    return chance(x, x->s->prob_outage_5y);
+}
+
+static const char *within_10_years(const struct subject *x)
+{
+    return chance(x, x->s->prob_outage_10y);
+}
+
+/* These are the figures of a new system, in which no part has aged. */
+static void add_first_outage(struct cli_document *doc,
+                             const struct cli_design_rows *rows, bool is_final)
+{
+    add_row(doc, rows, is_final ? "Mean time to loss" : "Time to first outage",
+            first_outage);
+    if (!is_final) {
+        add_row(doc, rows, "Downtime in year 1", first_year);
+    }
+    add_row(doc, rows, is_final ? "Lost within 1 year" : "Outage within 1 year",
+            within_1_year);
+    add_row(doc, rows, "  within 5 years", within_5_years);
+    add_row(doc, rows, "  within 10 years", within_10_years);
+}
+
+static void add_service(struct cli_document *doc, const struct cli_design_rows *rows,
+                        const char *name)
+{
+    const bool is_failover = strcmp(name, HA_FAILOVER_SERVICE) == 0;
+    const char *label = is_failover ? "failovers" : ha_service_words(name);
+
+    if (is_failover || ha_service_find(name) != NULL) { /* A user's name stays. */
+        label = ha_capital(&doc->arena, label);
+    }
+    if (is_failover || ha_service_is_event(name)) {
+        add_service_row(doc, rows, name, label, outages);
+        add_service_row(doc, rows, name, confidence_label(doc, rows), outages_interval);
+    } else {
+        add_service_row(doc, rows, name, TEXT("%s/yr", label), downtime);
+    }
+}
+
+static void add_other_services(struct cli_document *doc,
+                               const struct cli_design_rows *rows)
+{
+    struct ha_words said = {.n = 0};
+
+    for (const struct ha_finding *f = rows->finding; f < rows->finding + rows->n; f++) {
+        for (uint32_t i = 0; i < f->result->n_services; i++) {
+            const char *name = f->result->service[i].name;
+
+            if (i != f->focus && !ha_words_have(said, name)) {
+                ha_words_add(&said, &doc->arena, name);
+                add_service(doc, rows, name);
+            }
+        }
+    }
+}
+
+void cli_details_outages(struct cli_document *doc, const struct cli_details *details)
+{
+    const struct cli_design_rows rows =
+        cli_design_rows(doc, details, CLI_SIMULATED_ROWS);
+
+    begin_table(doc, &rows, "");
+    if (rows.finding->target->model->is_absorbing) {
+        add_first_outage(doc, &rows, true);
+        return;
+    }
+    add_row(doc, &rows, "Outages per year", outages);
+    add_row(doc, &rows, confidence_label(doc, &rows), outages_interval);
+    add_row(doc, &rows, "Mean outage", mean_outage);
+    add_row(doc, &rows, "  half under", median_outage);
+    add_row(doc, &rows, "  1 in 100 over", long_outage);
+    if (details->decision->slo.window_s == 0) {
+        add_row(doc, &rows, "Worst year in 20", worst_year);
+    }
+    add_row(doc, &rows, "Failed requests/yr", failed_requests);
+    if (details->effort->is_first_year) {
+        add_first_outage(doc, &rows, false);
+    }
+    add_other_services(doc, &rows);
+    cli_add_service_hint(doc, rows.finding, rows.n, details->effort);
+}

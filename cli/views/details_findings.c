@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The section on the findings. The first screen says what to do. This section says what
+ * is wrong and where, what each fix gains and costs, and why the other fixes are not
+ * recommended. The report adds each fix's diff. The command that applies the
+ * recommended fixes comes last.
+ */
+#include <math.h>
+#include <string.h>
+
+#include "cli/views/advice_view.h"
+#include "cli/views/details.h"
+#include "cli/views/report_view.h"
+#include "cli/views/steps_view.h"
+#include "models/advice/steps/step_migration.h"
+#include "models/advice/words/decision_words.h"
+
+#define TEXT(...) cli_text(doc, __VA_ARGS__)
+
+/* A fix may do little for the judged service, and much for another one. Only the report
+ * simulates that. Returns NULL unless the fix is shown to gain. */
+static const struct ha_lint_price *other_price(const struct cli_details *details,
+                                               const struct ha_step *step)
+{
+    const struct ha_decision *d = details->decision;
+    const struct ha_lint *lint = &d->row[d->today].waypoint->lint;
+    const struct ha_lint_prices *prices =
+        details->report != NULL ? details->report->other_prices : NULL;
+
+    for (uint32_t i = 0; prices != NULL && step->finding != NULL && i < lint->n; i++) {
+        if (lint->finding[i].rule == step->finding->rule &&
+            lint->finding[i].workload == step->finding->workload &&
+            prices->of[i].verdict == SIM_VERDICT_BETTER) {
+            return &prices->of[i];
+        }
+    }
+    return NULL;
+}
+
+/* A gain is printed only if it is more than noise. It is given as its interval, because
+ * the first screen may have rounded its value. */
+static const char *gain_words(struct cli_document *doc,
+                              const struct cli_details *details,
+                              const struct ha_step *step)
+{
+    const struct sim_estimate e = step->saved_s;
+
+    if (step->service != NULL) {
+        const struct ha_lint_price *other = other_price(details, step);
+        const char *service = ha_service_words(step->service);
+
+        return other != NULL ? TEXT("The fix saves %s a year of \"%s\".",
+                                    ha_duration_interval(other->saved_s).s, service)
+                             : TEXT("The fix is for \"%s\".", service);
+    }
+    if (ha_step_is_remedy(step)) {
+        return TEXT("With %s, it could save up to %s a year.", step->way,
+                    ha_step_time(e.value).s);
+    }
+    if (step->requests_s.is_known) {
+        return TEXT("The fix saves %s of failed requests a year.",
+                    ha_step_time(step->requests_s.value).s);
+    }
+    if (e.is_known && e.low > 0 && e.value >= HA_SMALL_FRAC * step->level_s) {
+        return TEXT("The fix saves %s a year.",
+                    e.low < e.high ? ha_duration_interval(e).s : ha_duration(e).s);
+    }
+    return NULL;
+}
+
+static const char *cost_words(struct cli_document *doc, const struct ha_step *step)
+{
+    if (!step->has_price || step->needs != NULL ||
+        fabs(step->usd_month) < HA_LEAST_USD) {
+        return NULL;
+    }
+    return TEXT("It would cost %s/mo %s.", ha_money(fabs(step->usd_month)).s,
+                step->usd_month > 0 ? "more" : "less");
+}
+
+static const char *state_words(struct cli_document *doc, const struct ha_step *step)
+{
+    if (ha_step_is_advised(step) || step->why_not == NULL ||
+        step->state > HA_STEP_REFUSED) {
+        return NULL;
+    }
+    return TEXT(step->state < HA_STEP_HARMFUL
+                    ? "Optional: %s. It is not in the patch, because %s."
+                    : "Not recommended: %s, because %s.",
+                step->name, step->why_not);
+}
+
+static void add_line(struct cli_document *doc, const char *text)
+{
+    if (text != NULL) {
+        cli_line(doc, "%s", text);
+    }
+}
+
+/* The place of the finding names the file, so the two lines that begin a diff are left
+ * out, unless it changes several files. */
+static void add_diff(struct cli_document *doc, const struct ha_decision *d,
+                     const struct ha_step *step)
+{
+    const char *risk = NULL;
+    const char *diff = ha_advice_diff(d, step, &doc->arena, &risk);
+    const char *hunk = diff != NULL ? strstr(diff, "\n@@ ") : NULL;
+
+    if (risk != NULL) {
+        cli_line(doc, "It is written only with --step, because %s.", risk);
+    }
+    if (diff != NULL) {
+        cli_code(doc, "diff",
+                 hunk != NULL && strstr(hunk, "\n--- ") == NULL ? hunk + 1 : diff);
+    }
+}
+
+static void add_step(struct cli_document *doc, const struct cli_details *details,
+                     const struct ha_step *step)
+{
+    const struct ha_decision *d = details->decision;
+    const char *state = state_words(doc, step);
+
+    cli_block(doc, CLI_LIST)->is_folded = true;
+    if (step->finding != NULL) {
+        const struct ha_lint_finding *f = ha_step_finding(step);
+
+        cli_item(doc, "%s %s", cli_place_words(&doc->arena, f), f->rule->id)->role =
+            CLI_STRONG;
+        cli_line(doc, "%s", f->why);
+        for (uint32_t i = 1; i < step->n_parts; i++) {
+            cli_line(doc, "%s", step->part[i]->finding->why);
+        }
+        add_line(doc, state);
+    } else {
+        cli_item(doc, "%s",
+                 state != NULL ? state : ha_capital(&doc->arena, step->name));
+    }
+    add_line(doc, ha_join(&doc->arena, gain_words(doc, details, step),
+                          cost_words(doc, step)));
+    if (step->state ==
+        HA_STEP_PRACTICE) { /* The screen has those of the other steps. */
+        add_line(doc, ha_step_migration(&doc->arena, &d->path, step));
+    }
+    if (details->report != NULL && step->state < HA_STEP_HARMFUL) {
+        add_diff(doc, d, step);
+    }
+}
+
+void cli_details_findings(struct cli_document *doc, const struct cli_details *details)
+{
+    const struct ha_decision *d = details->decision;
+
+    if (d->shown != d->row && d->path.first != NULL) {
+        cli_add_sentence(doc, TEXT("Unlike the table, this section assumes that %s %s.",
+                                   ha_short(d->premises.question->workload->name, 40).s,
+                                   d->premises.question->taken_words));
+    }
+    for (const struct ha_step *step = d->path.first; step != NULL; step = step->next) {
+        if (step->design == NULL &&
+            (step->finding != NULL || step->state <= HA_STEP_REFUSED)) {
+            add_step(doc, details, step);
+        }
+    }
+    /* If a fix shortens the lease, its finding has named that price. */
+    if (d->summary->timeout_price != NULL && !d->keeps) {
+        cli_add_sentence(doc, d->summary->timeout_price);
+        doc->last->is_attached = false;
+    }
+    if (d->summary->until_then != NULL) {
+        cli_paragraph(doc, "Until the cluster has changed: %s", d->summary->until_then);
+        doc->last->is_folded = true;
+    }
+    doc->indent = 0; /* A command is copied with its line. */
+    if (doc->is_quiet) {
+        return;
+    }
+    if (d->path.wishes.is_untried && ha_first_untried(d) != NULL) {
+        cli_begin_commands(doc, "Next:");
+        cli_add_design_command(doc, "nines lint", d->patch.files);
+        cli_cell(doc, "simulate the fixes, which this run has not done");
+    } else {
+        cli_add_apply_command(doc, d);
+    }
+}
