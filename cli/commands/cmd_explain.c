@@ -184,24 +184,38 @@ static bool explain_finding(const char *word)
 
 static const struct {
     const char *names, *meaning; /* names, with "|" between them */
+    bool is_column;
 } words_known[] = {
-#define CLI_WORD(names, meaning) {names, meaning},
+#define CLI_WORD(names, meaning)   {names, meaning, false},
+#define CLI_COLUMN(names, meaning) {names, meaning, true},
 #include "cli/commands/words.def"
+#undef CLI_COLUMN
 #undef CLI_WORD
 };
 enum { N_WORDS = sizeof(words_known) / sizeof(words_known[0]) };
 
-static bool explain_word(const char *word)
+/* A name that begins with "*" matches any word that ends like it. */
+static bool is_named(const char *word, const char *name, size_t length)
+{
+    const size_t n = strlen(word);
+
+    if (*name == '*' && n >= length) {
+        return is_named(word + n - (length - 1), name + 1, length - 1);
+    }
+    return n == length && strncasecmp(name, word, length) == 0;
+}
+
+static bool explain_word(const char *word, bool is_column)
 {
     const size_t n_figures = strspn(word, "0123456789.% ");
 
     for (size_t i = 0; i < N_WORDS; i++) {
         const char *name = words_known[i].names;
 
-        while (name != NULL) {
+        while (name != NULL && words_known[i].is_column == is_column) {
             const size_t length = strcspn(name, "|");
 
-            if (strlen(word) == length && strncasecmp(name, word, length) == 0) {
+            if (is_named(word, name, length)) {
                 printf("%s:\n", word);
                 cli_explain_text(words_known[i].meaning);
                 return true;
@@ -210,23 +224,17 @@ static bool explain_word(const char *word)
         }
     }
     if (n_figures > 0) { /* "99.99% met in" */
-        return explain_word(word + n_figures);
+        return explain_word(word + n_figures, is_column);
     }
-    const char *second = strchr(word, ' ');
-
-    if (second != NULL && strncasecmp(second, " pause", strlen(" pause")) == 0 &&
-        strchr(second + 1, ' ') != NULL) { /* "web pauses for" */
-        return explain_word(second + 1);
-    }
-    const char *figure = strpbrk(word, "0123456789");
+    const size_t n_bare = strcspn(word, "0123456789,"); /* "RTO 15 min", "N+3" */
     char bare[40];
 
-    if (figure == NULL || figure[-1] != ' ') {
+    if (word[n_bare] == '\0' || n_bare == 0 ||
+        (word[n_bare] != ',' && strchr(" +", word[n_bare - 1]) == NULL)) {
         return false;
     }
-    snprintf(bare, sizeof(bare), "%.*s", (int)(figure - 1 - word),
-             word); /* "RTO 15 min" */
-    return explain_word(bare);
+    snprintf(bare, sizeof(bare), "%.*s", (int)n_bare - (word[n_bare - 1] == ' '), word);
+    return explain_word(bare, is_column);
 }
 
 /* ---- all topics ---- */
@@ -235,7 +243,8 @@ static void print_topics(void)
 {
     printf(
         "KEY           keys of vcluster.yaml: controlPlane.coredns, or leaseDuration\n"
-        "WORD          words of the output: slo, uncertainty, \"error budget\"\n"
+        "WORD          words and headings of the output: slo, \"error budget\", \"RUNS "
+        "OUT\"\n"
         "host          keys of a host file; or some: host.nodePools, "
         "host.storageClasses\n"
         "ControlPlane  keys of a kind: ControlPlane; or some: ControlPlane.etcd\n"
@@ -331,9 +340,9 @@ static int explain(const char *word, const char *catalog_name)
     if (ha_catalog_read_builtin(&arena, catalog_name, NULL, &catalog, &err) != 0) {
         code = cli_fail(&err);
     } else if (!explain_service(word) && !cli_explain_cause(word, &catalog) &&
-               !explain_params(word, &catalog) && !explain_word(word) &&
+               !explain_params(word, &catalog) && !explain_word(word, false) &&
                !explain_finding(word) && !cli_explain_values(word) &&
-               !explain_host_key(word)) {
+               !explain_host_key(word) && !explain_word(word, true)) {
         code = refuse(word);
     }
     sim_arena_clear(&arena);
@@ -351,7 +360,7 @@ static bool explain_phrase(const struct cli_list *words)
         snprintf(phrase + n, sizeof(phrase) - n, "%s%s", i > 0 ? " " : "",
                  words->item[i]);
     }
-    return words->n > 1 && explain_word(phrase);
+    return words->n > 1 && (explain_word(phrase, false) || explain_word(phrase, true));
 }
 
 int cmd_explain(int argc, char **argv)

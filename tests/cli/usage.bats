@@ -279,28 +279,17 @@ load helpers
     done <"$BATS_TEST_TMPDIR/words"
 }
 
-@test "explain knows every label of the tables" {
-    {
-        "$NINES" run $stress --years 40 --slo 94 --first-year --sensitivity --fail-on never
-        "$NINES" run configs/designs/guide.yaml --years 40 --method crude -v |
-            sed '/^ *SERVICE  /,$d' # the table of all measures follows
-        "$NINES" compare -v $stress $crew --years 40 --slo 94 --fail-on never
-    } | sed -n 's/^ \{0,4\}\([A-Z][A-Za-z0-9%.]*\( [a-zA-Z0-9%.]\+\)*\)  .*/\1/p' |
-        sed 's/, [a-z/]*$//; s/ \/ year$//' | sort -u >"$BATS_TEST_TMPDIR/labels"
-    [ "$(wc -l <"$BATS_TEST_TMPDIR/labels")" -gt 12 ]
-    while read -r label; do
-        "$NINES" explain "$label" >/dev/null || { echo "unknown: $label"; return 1; }
-    done <"$BATS_TEST_TMPDIR/labels"
+@test "explain knows every heading in the program's lists of columns" {
+    tests/cli/table_headings.py "$NINES"
 }
 
-@test "explain knows every column of fleet and place" {
-    {
-        "$NINES" fleet configs/designs/guide.yaml --tenants 2 || [ $? = 3 ]
-        "$NINES" place configs/designs/guide.yaml --headroom
-    } | grep -E '^ *[A-Z]{3,}.*  [A-Z]{3,}|^  API DOWN AFTER' | sed 's/   *\([0-9].*\)*/\n/g' |
-        sed 's/^ *//; /^[^A-Z]/d; /^$/d' | sort -u >"$BATS_TEST_TMPDIR/columns"
-    [ "$(wc -l <"$BATS_TEST_TMPDIR/columns")" -gt 9 ]
-    while read -r column; do
-        "$NINES" explain "$column" >/dev/null || { echo "unknown: $column"; return 1; }
-    done <"$BATS_TEST_TMPDIR/columns"
+@test "a heading does not hide the key of its name, and an old label is still explained" {
+    nines explain type
+    out_has "a key of vcluster.yaml"
+    nines explain TYPE
+    out_has "instance type"
+    nines explain in a year
+    out_has "twelve months"
+    nines explain "if you wait"
+    out_has "needs more nodes"
 }
