@@ -1,14 +1,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Downtime a year by root cause: one stacked bar per design. The axis is linear, because a
-# logarithmic axis distorts stacked bars. Grey causes stop any design.
+# Downtime a year by root cause. Each bar has its figure, so there is no axis.
 
 load "style.gp"
-eval x_axis
-end(from, length) = from + length - (length > 3 * gap ? gap : 0)
+set xrange [0:most]
+unset xtics
+unset grid
+least = 2.0 * most / (right - left)
 
 do for [form in forms] {
     eval open(form)
-    plot dat index "parts" using 2:1:2:(end($2, $3)):($1 - half):($1 + half):4 \
+    plot dat index "parts" using 2:1:2:($3 > least ? $3 : least):($1 - half):($1 + half):4 \
         with boxxyerror linecolor rgb variable
     eval close
 }

@@ -173,10 +173,10 @@ static bool fill(const void *subject, struct plot_chart *chart)
     plot_foot(chart, foot);
     plot_table_begin(chart);
 
-    const double gap_px = choose_items(
-        chart, page,
-        plot_count_words(chart->headline) + plot_count_words(foot) +
-            plot_count_words(all->heading[0]) + plot_count_words(all->heading[1]));
+    const double gap_px = choose_items(chart, page,
+                                       chart->n_words + plot_count_words(foot) +
+                                           plot_count_words(all->heading[0]) +
+                                           plot_count_words(all->heading[1]));
     const struct plot_change *line = put_rows(chart, page, gap_px);
 
     if (line < all->item + *page->end) {

@@ -2,16 +2,15 @@
 #include "plots/draw_charts.h"
 
 #include <errno.h>
-#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "models/text/file.h"
+#include "plots/design_changes.h"
 #include "sim/check.h"
 
 #define PAGE_DESIGNS 8 /* rows of a chart in a page */
-#define MOST_SLIDES  4
 
 static const struct kind {
     const char *name;
@@ -29,63 +28,41 @@ struct subject {
     const struct kind *kind;
 };
 
-/* How the answers were found. Importance sampling needs few years, and their number
- * would say nothing about the precision. */
-static struct ha_name method_words(const struct plot_designs *d)
-{
-    double least = HUGE_VAL;
-
-    for (uint32_t i = 0; i < d->n; i++) {
-        const struct sim_result *result = d->row[i]->finding.result;
-
-        if (strcmp(result->method, "crude") != 0) {
-            return plot_words("%s", strcmp(result->method, "biased") == 0
-                                        ? "importance sampling"
-                                        : result->method);
-        }
-        least = fmin(least, result->simulated_years);
-    }
-    return plot_words("at least %s years simulated per design", ha_count(least).s);
-}
-
+/* A page of the deck sets its own foot, after its title. */
 static bool fill(const void *data, struct plot_chart *chart)
 {
     const struct subject *s = data;
-    const struct ha_finding *f = &s->designs.advised->finding;
 
     if (s->kind->draws_downtime &&
         (s->designs.advised->is_unreliable || s->designs.before->is_unreliable)) {
         return false;
     }
-    snprintf(chart->method, sizeof(chart->method),
-             "%sDowntime means: %.100s  ·  %.100s, seed %llu",
-             f->result->is_partial ? "Partial result  ·  " : "",
-             f->target->design.measures_requests ? "failed requests"
-                                                 : plot_down_words(f).s,
-             method_words(&s->designs).s, (unsigned long long)f->result->seed);
+    if (s->kind->is_backup) {
+        plot_designs_foot(&s->designs, chart);
+    }
     return s->kind->fill(&s->designs, chart);
 }
 
 int plot_charts_draw(const struct ha_decision *decision, const struct plot_lead *lead,
                      struct plot_deck *deck, struct sim_err *err)
 {
-    const uint32_t most_pages = deck->n_pages + MOST_SLIDES;
+    if (decision->n == 0) {
+        return 0;
+    }
+    struct subject subject = {.designs =
+                                  plot_designs_choose(decision, PLOT_MOST_DESIGNS)};
     int rc = 0;
 
-    for (size_t i = 0; rc == 0 && i < N_KINDS && decision->n > 0; i++) {
-        struct subject subject = {
-            plot_designs_choose(decision, PLOT_MOST_DESIGNS, kinds[i].is_backup),
-            &kinds[i]};
+    subject.designs.lead = lead;
+    for (size_t i = 0; rc == 0 && i < N_KINDS; i++) {
         struct plot_chart chart = {.name = kinds[i].name, .shape = PLOT_SLIDE};
 
-        subject.designs.lead = lead;
-        if (kinds[i].is_backup || deck->n_pages == most_pages) {
-            rc = plot_chart_draw(&chart, fill, &subject, deck->dir, err);
-        } else {
-            rc = plot_slide_draw(&chart, fill, &subject, deck, err);
-        }
+        subject.kind = &kinds[i];
+        rc = kinds[i].is_backup
+                 ? plot_chart_draw(&chart, fill, &subject, deck->dir, err)
+                 : plot_slide_draw(&chart, fill, &subject, deck, err);
     }
-    return rc;
+    return rc == 0 ? plot_design_changes_draw(decision, lead != NULL, deck, err) : rc;
 }
 
 /* ---- in a page ---- */
@@ -174,7 +151,7 @@ int plot_chart_svg(const struct ha_decision *decision, const char *name,
     if (decision->n == 0) {
         return 0;
     }
-    const struct subject subject = {plot_designs_choose(decision, PAGE_DESIGNS, true),
+    const struct subject subject = {plot_designs_choose(decision, PAGE_DESIGNS),
                                     &kinds[k]};
 
     return plot_subject_svg(name, fill, &subject, arena, out, err);

@@ -1,19 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A failover over time. The boxes are in pixels, on the hidden axis x2; the axis x shows the
-# same range as times. Each box is drawn at least one pixel wide, so that none vanishes.
+# A failover over time. A thin gap separates the parts of a bar. The first part is at least
+# four pixels wide, so that a pause of under a second stays visible.
 
 load "style.gp"
 eval x_axis
-set x2range [left:right]
-set yrange [bottom:top]
-unset ytics
-unset x2tics
-set border 1 linecolor rgb c_quiet
-set xtics out scale 0.6
+px = most / (right - left)
+start(from) = from > 0 ? (from > 4 * px ? from : 4 * px) + 1.5 * px : 0
+end(from, time) = from + time > start(from) + (from > 0 ? 0 : 4 * px) ? from + time : \
+    start(from) + (from > 0 ? 0 : 4 * px)
 
 do for [form in forms] {
     eval open(form)
-    plot dat index "boxes" using 1:2:1:($1 + ($3 < 1 ? 1 : $3)):2:($2 + $4):5 axes x2y1 \
+    plot dat index "parts" using 2:1:(start($2)):(end($2, $3)):($1 - half):($1 + half):4 \
         with boxxyerror linecolor rgb variable
     eval close
 }

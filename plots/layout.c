@@ -258,6 +258,7 @@ void plot_title(struct plot_chart *chart, const char *title, const char *subtitl
     chart->margin = WIDE_MARGIN_PX;
     chart->text_px = LARGE_TEXT_PX;
     chart->small_px = LARGE_SMALL_PX;
+    chart->n_words = plot_count_words(title) + plot_count_words(subtitle);
     chart->top += 10;
     put_slide_title(chart, title);
     if (subtitle != NULL) {
@@ -322,7 +323,7 @@ void plot_key(struct plot_chart *chart, unsigned color, const char *text)
 
     if (!(chart->key_x > 0) ||
         chart->key_x + square_px + line.width_px > chart->width - chart->margin) {
-        chart->key_x = chart->margin + chart->key_indent_px;
+        chart->key_x = chart->margin;
         chart->top += row_px;
     }
     const double y = chart->top - row_px / 2;

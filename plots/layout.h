@@ -69,10 +69,10 @@ struct plot_chart {
     double margin;         /* to the left and the right of all texts */
     int text_px, small_px; /* the font sizes of names and figures, and of notes */
     double left, right, top, bottom; /* edges of the area that gnuplot draws in */
-    double most_name_px;  /* for rows.h: longer names are folded; 0: its default */
-    double least_row_px;  /* for rows.h: a page gives each row at least this */
-    double key_indent_px; /* of each line of the key */
-    FILE *gp, *dat;       /* variables of the script; blocks of data */
+    double most_name_px; /* for rows.h: longer names are folded; 0: its default */
+    double least_row_px; /* for rows.h: a page gives each row at least this */
+    uint32_t n_words;    /* of the title and the subtitle of a slide */
+    FILE *gp, *dat;      /* variables of the script; blocks of data */
     /* Private. */
     FILE *labels;
     uint32_t n_labels, n_blocks;

@@ -4,33 +4,16 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/advice/words/decision_facts.h"
 #include "models/advice/words/decision_words.h"
+#include "models/advice/words/slide_words.h"
 #include "sim/check.h"
 
-#define MOST_NAME 52 /* columns of a name in a headline */
-
-/* A compared size that lacks nodes has only the row of the proposal that adds them. */
-bool plot_is_passed_over(const struct ha_summary *s, const struct ha_table_row *r)
-{
-    if (!r->row->is_proposed || r->is_recommended) {
-        return false;
-    }
-    const uint32_t size = ha_design_varied(&r->row->finding.target->design)->replicas;
-
-    for (const struct ha_table_row *other = s->row; other < s->row + s->n; other++) {
-        const struct ha_target *target = other->row->finding.target;
-
-        if ((other < r || other->is_recommended) && target->has_design &&
-            ha_design_varied(&target->design)->replicas == size) {
-            return true;
-        }
-    }
-    return false;
-}
+#define MOST_NAME  52 /* columns of a name in a headline */
+#define MOST_WORDS 50 /* of a slide, outside its table or picture */
 
 /* The recommended row and what the user has are always shown. */
-struct plot_designs plot_designs_choose(const struct ha_decision *d, uint32_t most,
-                                        bool has_proposals)
+struct plot_designs plot_designs_choose(const struct ha_decision *d, uint32_t most)
 {
     const struct ha_summary *decision = d->summary;
     struct plot_designs own = {.decision = d,
@@ -42,10 +25,6 @@ struct plot_designs plot_designs_choose(const struct ha_decision *d, uint32_t mo
         const struct ha_advice_row *row = decision->row[i].row;
         const bool is_needed = row == own.advised || row == own.before;
 
-        if (!is_needed && !has_proposals &&
-            plot_is_passed_over(decision, &decision->row[i])) {
-            continue;
-        }
         own.n_all++;
         own.n_unreliable += row->is_unreliable;
         if (is_needed || (room > 0 && !row->is_unreliable)) {
@@ -65,6 +44,29 @@ void plot_designs_subline(const struct plot_designs *d, struct plot_chart *chart
              d->n_all,
              d->n_unreliable > 0 ? "; unreliable estimates are left out" : "");
     plot_subline(chart, d->n < d->n_all ? line : text);
+}
+
+const char *plot_advised_words(const struct plot_designs *d)
+{
+    return d->decision->recommends &&
+                   (d->decision->summary->n > 1 || d->advised->is_fixed)
+               ? "of the recommended design"
+               : "of the current design";
+}
+
+/* The range of the real downtime gives way if the slide already has many words. */
+void plot_designs_foot(const struct plot_designs *d, struct plot_chart *chart)
+{
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+    const char *basis = ha_basis_words(&arena, d->decision);
+    const char *whole = ha_join(
+        &arena, basis, ha_range_words(&arena, d->decision->summary, d->advised));
+
+    plot_foot(chart,
+              chart->n_words + plot_count_words(whole) <= MOST_WORDS ? whole : basis);
+    sim_arena_clear(&arena);
 }
 
 bool plot_is_recommended(const struct plot_designs *d, const struct ha_advice_row *row)
@@ -93,6 +95,20 @@ const char *plot_doubt(const struct plot_designs *d, const struct ha_advice_row 
     const struct ha_risk *risk = loss == HA_LOSE_ZONES ? &r->row->zone : &r->row->drain;
 
     return risk->is_lucky || risk->is_of_today ? risk->text : NULL;
+}
+
+/* "Until then" marks the design to run until a step by hand is done. */
+const char *plot_tag_words(const struct plot_designs *d, const struct ha_table_row *r)
+{
+    const struct ha_summary *s = d->decision->summary;
+
+    if (r == s->marked && s->n > 1) {
+        return r->is_current ? "current, recommended" : "recommended";
+    }
+    if (r->is_recommended && s->n > 1) {
+        return r->is_current ? "current, until then" : "until then";
+    }
+    return r->is_current ? "current" : NULL;
 }
 
 struct plot_row plot_design_row(const struct plot_designs *d,

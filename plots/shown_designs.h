@@ -7,13 +7,10 @@
 #include "plots/rows.h"
 
 #define PLOT_MOST_DESIGNS 16 /* rows of a slide */
-/* If a design can change less of its downtime, bars show only that part. */
-#define PLOT_ZOOM_FRAC 0.2
 
 /* Replaces lines 1 and 2 of the advice on the slide of a fleet. */
 struct plot_lead {
     const char *title, *subtitle;
-    bool has_grown_host; /* the designs run on more nodes than the user has */
 };
 
 /* The rows of an advice that a chart has room for, in their order. */
@@ -35,13 +32,15 @@ struct plot_designs {
 
 struct ha_table_row;
 
-/* Is the row a proposal that has not won, and whose size another row shows? */
-bool plot_is_passed_over(const struct ha_summary *s, const struct ha_table_row *r);
-
-/* Chooses at most `most` rows of the decision, in its order. Without has_proposals,
- * those that are passed over are left out, as on the lead slide. */
+/* Chooses at most `most` rows of the decision, in its order. */
 struct plot_designs plot_designs_choose(const struct ha_decision *decision,
-                                        uint32_t most, bool has_proposals);
+                                        uint32_t most);
+
+/* Returns "of the recommended design", or "of the current design" if nothing changes. */
+const char *plot_advised_words(const struct plot_designs *own);
+
+/* Sets the foot of a slide on downtime, which says what the figures rest on. */
+void plot_designs_foot(const struct plot_designs *own, struct plot_chart *chart);
 
 /* Places a subline, and says so if rows of the advice are left out. */
 void plot_designs_subline(const struct plot_designs *own, struct plot_chart *chart,
@@ -59,6 +58,10 @@ bool plot_is_recommended(const struct plot_designs *own,
  * this loss; else NULL. */
 const char *plot_doubt(const struct plot_designs *own, const struct ha_advice_row *row,
                        enum ha_loss_kind loss);
+
+/* Returns what stands below a row's name, such as "recommended"; or NULL. */
+const char *plot_tag_words(const struct plot_designs *own,
+                           const struct ha_table_row *r);
 
 /* Returns the name of a row beside its bar; the advised one is marked. */
 struct plot_row plot_design_row(const struct plot_designs *own,

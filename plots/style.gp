@@ -52,7 +52,8 @@ set lmargin at screen at_x(left)
 set rmargin at screen at_x(right)
 set tmargin at screen at_y(top)
 set bmargin at screen at_y(bottom)
-set tics nomirror scale 0 textcolor rgb c_quiet font sprintf("Arial,%d", tic_size)
+tic_font = sprintf("Arial,%d", tic_size)
+set tics nomirror scale 0 textcolor rgb c_quiet font tic_font
 set errorbars 0
 set style fill solid 1.0 noborder
 set style line 1 linewidth 1 linecolor rgb c_grid

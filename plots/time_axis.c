@@ -3,7 +3,7 @@
 
 #include <math.h>
 
-#define X_TIC_PX      84 /* least distance of two tics */
+#define X_TIC_EMS     6 /* least distance of two tics, in font sizes */
 #define Y_TIC_PX      44
 #define LINEAR_RATIO  50 /* of the ends of the data; above it, bars would vanish */
 #define MOST_NINES    16
@@ -94,7 +94,7 @@ static void put_even_tics(FILE *gp, const struct plot_axis *axis, double most_st
 void plot_axis_put(const struct plot_axis *axis, struct plot_chart *chart, char name)
 {
     const double most_steps =
-        fmax(name == 'x' ? (chart->right - chart->left) / X_TIC_PX
+        fmax(name == 'x' ? (chart->right - chart->left) / (X_TIC_EMS * chart->text_px)
                          : (chart->bottom - chart->top) / Y_TIC_PX,
              1);
 

@@ -345,17 +345,6 @@ static bool has_doubles(const struct ha_host *host)
     return false;
 }
 
-/* The picture is about zones. So it is worth a slide only if the recommendation ends
- * the dependence on one zone, on machines that the user has. */
-static bool supports_decision(const struct panel *before, const struct panel *after)
-{
-    const struct ha_host *host = &before->placement.design->host;
-
-    return (!host->is_default || host->is_dedicated) &&
-           before->row->survival.n_exposed > 0 && after->row->survival.n_exposed == 0 &&
-           !after->is_in_doubt;
-}
-
 /* Two forms of one design that have the same pods and the same weak zones. */
 static bool look_alike(const struct plot_designs *d, const struct ha_advice_row *a,
                        const struct ha_advice_row *b)
@@ -398,10 +387,7 @@ bool plot_chart_topology(const struct plot_designs *d, struct plot_chart *chart)
             host->is_dedicated &&
             host->n_zones > panel[0].placement.design->host.n_zones;
     }
-    chart->has_finding =
-        chart->shape != PLOT_SLIDE || supports_decision(&panel[0], &panel[n - 1]);
-    chart->has_finding &= d->lead == NULL || !d->lead->has_grown_host;
-    chart->has_finding &= !has_doubles(&panel[0].placement.design->host);
+    chart->has_finding = !has_doubles(&panel[0].placement.design->host);
     say_finding(d, panel, n, chart);
     for (uint32_t i = 0; i < roles.n; i++) {
         has_quorum |= roles.role[i]->quorum != NULL;

@@ -8,8 +8,10 @@
 #include "models/advice/words/decision_summary.h"
 #include "plots/shown_designs.h"
 
-static void say_finding(const struct plot_designs *d, struct plot_chart *chart,
-                        const struct ha_window_words *periods)
+#define NAME_PX 340
+
+static struct ha_name title_words(const struct plot_designs *d,
+                                  const struct ha_window_words *periods)
 {
     const struct ha_slo *slo = &d->decision->slo;
     const struct ha_name name = plot_design_words(d, d->advised);
@@ -21,26 +23,24 @@ static void say_finding(const struct plot_designs *d, struct plot_chart *chart,
         do_all_miss &= decision->row[i].row->verdict == HA_SLO_MISSED;
     }
     if (!slo->is_asked) {
-        plot_headline(chart, "With %s, %s of %s reach %s%%", name.s, met,
-                      periods->plural, slo->text);
-    } else if (do_all_miss) {
-        plot_headline(chart,
-                      "No design meets %s%%: with %s, the error budget holds in %s "
-                      "of %s; the target is %.4g%%",
-                      slo->text, name.s, met, periods->plural, 100 * slo->sure);
-    } else if (d->before->verdict == HA_SLO_MISSED &&
-               d->advised->verdict != HA_SLO_MISSED) {
-        plot_headline(chart, "SLO %s%% is %s with %s, but %s %s", slo->text,
-                      plot_verdict_words(d->before), plot_design_words(d, d->before).s,
-                      plot_verdict_words(d->advised),
-                      plot_design_against(d, d->advised, d->before).s);
-    } else {
-        plot_headline(chart,
-                      "SLO %s%% is %s with %s: the error budget holds in %s of %s; "
-                      "the target is %.4g%%",
-                      slo->text, plot_verdict_words(d->advised), name.s, met,
-                      periods->plural, 100 * slo->sure);
+        return plot_words("With %s, %s of %s reach %s%%", name.s, met, periods->plural,
+                          slo->text);
     }
+    if (do_all_miss) {
+        return plot_words(
+            "No design meets %s%%: with %s, the error budget holds in %s of %s",
+            slo->text, name.s, met, periods->plural);
+    }
+    if (d->before->verdict == HA_SLO_MISSED && d->advised->verdict != HA_SLO_MISSED) {
+        return plot_words("SLO %s%% is %s with %s, but %s %s", slo->text,
+                          plot_verdict_words(d->before),
+                          plot_design_words(d, d->before).s,
+                          plot_verdict_words(d->advised),
+                          plot_design_against(d, d->advised, d->before).s);
+    }
+    return plot_words("SLO %s%% is %s with %s: the error budget holds in %s of %s",
+                      slo->text, plot_verdict_words(d->advised), name.s, met,
+                      periods->plural);
 }
 
 static void put_data(const struct plot_designs *d, struct plot_chart *chart)
@@ -58,7 +58,7 @@ static void put_data(const struct plot_designs *d, struct plot_chart *chart)
             fputc('\n', chart->dat);
         } else {
             plot_label(chart, chart->left, plot_row_y(chart, i, d->n),
-                       (struct plot_font){.align = PLOT_LEFT},
+                       (struct plot_font){.size = chart->small_px},
                        plot_words("Share not measured; the downtime is %s a year",
                                   plot_downtime_words(d->row[i]).s)
                            .s);
@@ -80,7 +80,9 @@ bool plot_chart_years(const struct plot_designs *d, struct plot_chart *chart)
     for (uint32_t i = 0; i < d->n; i++) {
         const struct ha_advice_row *r = d->row[i];
 
-        row[i] = plot_design_row(d, r);
+        row[i] = (struct plot_row){.name = ha_short(plot_decided(d, r)->name, 120),
+                                   .is_bold = plot_is_recommended(d, r),
+                                   .tag = plot_tag_words(d, plot_decided(d, r))};
         row[i].text =
             plot_words("%s%s%s", plot_decided(d, r)->within, slo->is_asked ? ": " : "",
                        slo->is_asked ? plot_verdict_words(r) : "");
@@ -89,20 +91,23 @@ bool plot_chart_years(const struct plot_designs *d, struct plot_chart *chart)
         }
         row[i].text_color = plot_verdict_color(r);
     }
-    chart->has_finding = slo->is_asked && (d->advised->verdict != HA_SLO_MET ||
+    chart->has_finding = slo->is_asked && (d->advised->verdict == HA_SLO_MISSED ||
                                            d->before->verdict == HA_SLO_MISSED);
-    say_finding(d, chart, &periods);
-    plot_designs_subline(
-        d, chart,
-        plot_words("Each bar is 100 %s. %s%% is an error budget of %s %s.",
-                   periods.plural, slo->text, budget.s, periods.per)
-            .s);
+    chart->most_name_px = NAME_PX;
+    plot_title(chart, title_words(d, &periods).s,
+               plot_words("Each bar is 100 %s. The error budget is %s %s.%s",
+                          periods.plural, budget.s, periods.per,
+                          d->n < d->n_all ? " Some designs are left out." : "")
+                   .s);
+    plot_designs_foot(d, chart);
     plot_key(chart, CHART_GOOD, plot_words("%s within %s", periods.plural, budget.s).s);
     plot_key(chart, CHART_BAD, plot_words("%s over budget", periods.plural).s);
     plot_rows_lay(chart, row, d->n, PLOT_AXIS_PX);
     if (slo->is_asked) {
-        const struct plot_font font = {
-            .align = slo->sure > 0.5 ? PLOT_RIGHT : PLOT_LEFT, .is_bold = true};
+        const struct plot_font font = {.size = chart->small_px,
+                                       .align =
+                                           slo->sure > 0.5 ? PLOT_RIGHT : PLOT_LEFT,
+                                       .is_bold = true};
         const double x = chart->left + slo->sure * (chart->right - chart->left);
 
         plot_label(chart, slo->sure > 0.5 ? x - 6 : x + 6, chart->bottom + 12, font,

@@ -34,8 +34,7 @@ static const struct cli_usage usage = {
 static int write_all(struct cli_asked_designs *a, struct ha_comparison *c,
                      struct ha_advice *advice, struct cli_report_answer *answer)
 {
-    const struct plot_lead lead = {answer->lead[0].s, answer->lead[1].s,
-                                   answer->on_given_host != NULL};
+    const struct plot_lead lead = {answer->lead[0].s, answer->lead[1].s};
     struct sim_err err;
 
     answer->compared.comparison = c;

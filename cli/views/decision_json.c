@@ -11,6 +11,7 @@
 #include <math.h>
 
 #include "cli/views/outcomes_json.h"
+#include "models/advice/words/slide_figures.h"
 #include "models/advice/words/decision_words.h"
 #include "models/drills/failover_phases.h"
 
@@ -55,6 +56,28 @@ static json_t *phases_tree(const struct ha_failover *f)
     return list;
 }
 
+static json_t *quorum_tree(struct ha_quorum quorum)
+{
+    return quorum.n_quorums != 1
+               ? json_null()
+               : json_pack("{s:o, s:i, s:i}", "program",
+                           cli_json_text(quorum.program->name), "members",
+                           (int)quorum.n_members, "may_lose", (int)quorum.n_may_lose);
+}
+
+static json_t *causes_tree(struct ha_main_causes causes)
+{
+    json_t *list = json_array();
+
+    for (uint32_t i = 0; i < causes.n; i++) {
+        cli_json_push(list, json_pack("{s:o, s:o}", "name",
+                                      cli_json_text_or_null(causes.name[i]),
+                                      "downtime_min_per_year",
+                                      cli_json_number(causes.downtime_s[i] / 60)));
+    }
+    return list;
+}
+
 static json_t *row_tree(const struct ha_decision *d, const struct ha_table_row *r)
 {
     const struct ha_advice_row *row = r->row;
@@ -91,6 +114,9 @@ static json_t *row_tree(const struct ha_decision *d, const struct ha_table_row *
     cli_json_set(tree, "result_of", cli_json_text_or_null(ha_result_of(d, row)));
     cli_json_set(tree, "outcomes", cli_outcomes_json(&row->outcomes));
     cli_json_set(tree, "failover_phases", phases_tree(row->failover));
+    cli_json_set(tree, "quorum", quorum_tree(ha_quorum_of(row)));
+    cli_json_set(tree, "main_causes",
+                 r->is_recommended ? causes_tree(ha_main_causes_of(row)) : json_null());
     return tree;
 }
 
@@ -116,7 +142,8 @@ json_t *cli_decision_tree(const struct ha_decision *d)
             }
         }
     }
-    return json_pack("{s:o, s:o, s:o, s:o}", "headline", cli_json_text(s->headline),
-                     "reason", cli_json_text_or_null(s->reason.text), "rows", rows,
-                     "until_then", cli_json_text_or_null(s->until_then));
+    return json_pack("{s:o, s:o, s:o, s:o, s:i}", "headline",
+                     cli_json_text(s->headline), "reason",
+                     cli_json_text_or_null(s->reason.text), "rows", rows, "until_then",
+                     cli_json_text_or_null(s->until_then), "fixes", (int)s->n_fixes);
 }

@@ -32,11 +32,12 @@ struct plot_lead cli_report_slide_lead(struct sim_arena *arena,
     const struct ha_summary *s = a->compared.decision->summary;
     const struct ha_design *design = &s->recommended->row->finding.target->design;
 
-    return (struct plot_lead){
-        sim_arena_printf(arena, "For each %s: %s", design->nouns.tenant, s->action),
-        .subtitle = sim_arena_printf(
-            arena, "Each row is one %s, simulated on %u nodes.%s", design->nouns.tenant,
-            design->host.n_nodes, advised_words(arena, a))};
+    return (struct plot_lead){sim_arena_printf(arena, "For each %s: %s",
+                                               design->nouns.tenant, s->brief_action),
+                              .subtitle = sim_arena_printf(
+                                  arena, "Each row is one %s, simulated on %u nodes.%s",
+                                  design->nouns.tenant, design->host.n_nodes,
+                                  advised_words(arena, a))};
 }
 
 void cli_report_nodes(struct cli_document *doc, const struct cli_report_answer *a)

@@ -322,7 +322,14 @@ static void choose_shown(const struct study *s)
     }
     if (typical.fatal_zones != 0 || s->out->n_exposed == 0) {
         s->out->shown = typical;
-    } else {
+    }
+    /* In a single zone, only a node failure can tell the placements apart. */
+    if (s->drill.plan->kube.n_zones == 1 && s->request->losses == HA_LOSE_ALL &&
+        s->request->only == NULL &&
+        s->out->loss[0].service[s->request->service].n_down > 0) {
+        s->out->shown.seed = s->out->loss[0].longest_seed;
+    }
+    if (s->out->shown.seed != 0) {
         sim_script_free(start.script);
         start = ha_trial_begin(&s->drill, s->request, s->out->shown.seed);
     }

@@ -115,7 +115,8 @@ struct ha_shown_loss {
 /* Holds the example placement that views and charts show, which is normally the
  * placement of `nines place`. If that tolerates every zone outage but others do not,
  * the first failing placement is shown instead, with the pods where its initial drain
- * has left them. */
+ * has left them. If a host of one zone may not tolerate a node failure, the placement
+ * with the longest such outage is shown. */
 struct ha_placement {
     uint64_t seed; /* The placement's seed, or 0 for the placement of `nines place`. */
     uint32_t n_pods;

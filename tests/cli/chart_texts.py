@@ -29,6 +29,9 @@ def faults(page):
             yield f"{a[4]} overlaps {b[4]}"
 
 
-found = [f"{path}: {fault}" for path in sys.argv[1:] for page in pages(path)
-         for fault in faults(page)]
-sys.exit("\n".join(found) or None)
+def faults_of(paths):
+    return [f"{path}: {fault}" for path in paths for page in pages(path) for fault in faults(page)]
+
+
+if __name__ == "__main__":
+    sys.exit("\n".join(faults_of(sys.argv[1:])) or None)

@@ -311,6 +311,8 @@ void ha_summary_add_changes(const struct ha_decision *d, struct ha_summary *s)
             all.change[n_major++] = own;
         }
         s->n_unnamed += own.is_in_headline ? 0 : 1 + own.n_joined;
+        s->n_fixes +=
+            own.step != NULL && own.step->design != NULL ? 0 : 1 + own.n_joined;
     }
     const struct change *end = all.change + all.n;
 

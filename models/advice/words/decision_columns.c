@@ -23,7 +23,7 @@
 static struct ha_table_cell two_forms(const char *brief, const char *whole,
                                       enum ha_tone tone)
 {
-    return (struct ha_table_cell){{NULL, brief, whole}, tone};
+    return (struct ha_table_cell){.text = {NULL, brief, whole}, .tone = tone};
 }
 
 static struct ha_table_cell toned(const char *text, enum ha_tone tone)
@@ -72,9 +72,14 @@ static struct ha_table_cell risk_cell(const struct ha_decision *d,
                                       const struct ha_risk *risk)
 {
     if (ha_risk_is_partial(risk)) {
-        return two_forms(TEXT("%s (%.0f%%)", ha_stops_state(&risk->stops).s,
-                              ha_stops_percent(&risk->stops)),
-                         risk->text, HA_TONE_FAULT);
+        const char *state = TEXT("%s", ha_stops_state(&risk->stops).s);
+        const double percent = ha_stops_percent(&risk->stops);
+
+        return (struct ha_table_cell){
+            {NULL, TEXT("%s (%.0f%%)", state, percent), risk->text},
+            HA_TONE_FAULT,
+            state,
+            TEXT("%.0f%% risk", percent)};
     }
     if (risk->stops.n == 0) {
         return plain(NULL);
@@ -123,6 +128,8 @@ static void fill_row(const struct ha_decision *d, struct ha_table_row *r)
     cell[HA_COLUMN_COST] = plain(r->cost);
     if (r->cost != NULL && row->licensed != NULL) {
         cell[HA_COLUMN_COST].text[HA_FORM_LONG] = TEXT("%s + licence", r->cost);
+        cell[HA_COLUMN_COST].first = r->cost;
+        cell[HA_COLUMN_COST].note = "+ licence";
     }
     cell[HA_COLUMN_CLUSTER_COST] = plain(r->cluster_cost);
 }

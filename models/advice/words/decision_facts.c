@@ -132,11 +132,10 @@ static struct ha_text range_end(double time_s)
 }
 
 /* The sentence names its row if the current design lies outside the range. */
-static const char *range_words(struct list *f, const struct ha_summary *s)
+const char *ha_range_words(struct sim_arena *arena, const struct ha_summary *s,
+                           const struct ha_advice_row *row)
 {
     const struct ha_advice_row *now = s->current->row;
-    const struct ha_advice_row *row =
-        f->wishes.occasion == HA_FOR_GATE ? now : s->recommended->row;
     struct ha_input_range range;
 
     ha_input_range(&row->finding, &range);
@@ -145,13 +144,14 @@ static const char *range_words(struct list *f, const struct ha_summary *s)
                    ? "Failure rates, failover times and failover odds are estimates."
                    : NULL;
     }
-    return TEXT("%s may be %s to %s a year%s%s.",
-                row != now && now->downtime_s.value > range.downtime_s.high
-                    ? "With the changes, real downtime"
-                    : "Real downtime",
-                range_end(range.downtime_s.low).s, range_end(range.downtime_s.high).s,
-                range.beside != NULL ? ", including " : "",
-                range.beside != NULL ? range.beside : "");
+    return sim_arena_printf(arena, "%s may be %s to %s a year%s%s.",
+                            row != now && now->downtime_s.value > range.downtime_s.high
+                                ? "With the changes, real downtime"
+                                : "Real downtime",
+                            range_end(range.downtime_s.low).s,
+                            range_end(range.downtime_s.high).s,
+                            range.beside != NULL ? ", including " : "",
+                            range.beside != NULL ? range.beside : "");
 }
 
 /* A screen says what the costs cover only where they could mislead a comparison. */
@@ -163,7 +163,9 @@ static void add_assumptions(struct list *f, const struct ha_decision *d)
         (d->n_compared > 1 && s->recommended->row->finding.target->cost.has_free_pods);
     const char *text = ha_join(
         f->arena, ha_notes_brief(f->arena, s->asked->row->finding.target->notes),
-        range_words(f, s));
+        ha_range_words(
+            f->arena, s,
+            (f->wishes.occasion == HA_FOR_GATE ? s->current : s->recommended)->row));
     const char *whole = ha_join(f->arena, text, s->cost_basis);
 
     add(f, HA_LABEL_ASSUMPTIONS, (struct ha_hinted){may_mislead ? whole : text, whole});

@@ -22,6 +22,7 @@
 
 struct requirement {
     const char *name; /* such as "SLO 99.9%" */
+    const char *noun; /* The same within a sentence, such as "the SLO of 99.9%". */
     enum ha_verdict verdict;
     enum ha_verdict best; /* among the designs that the user has asked for */
     const char *evidence; /* a sentence, or NULL */
@@ -45,8 +46,12 @@ static struct requirement slo_of(struct sim_arena *arena, const struct ha_decisi
                         r != s->recommended ? "With the recommended changes, " : "",
                         d->gap.holds);
     }
-    return (struct requirement){TEXT("SLO %s%%", d->slo.text), r->row->judgement.slo,
-                                s->best.slo, evidence, left_out != NULL};
+    return (struct requirement){TEXT("SLO %s%%", d->slo.text),
+                                TEXT("the SLO of %s%%", d->slo.text),
+                                r->row->judgement.slo,
+                                s->best.slo,
+                                evidence,
+                                left_out != NULL};
 }
 
 static struct requirement recovery_of(struct sim_arena *arena,
@@ -69,10 +74,15 @@ static struct requirement recovery_of(struct sim_arena *arena,
         evidence =
             TEXT("A recovery loses up to %s of writes.", ha_about(r->rpo_most_s, 2).s);
     }
-    return (struct requirement){
-        TEXT("%s %s", is_rto ? "RTO" : "RPO",
-             ha_length_of_time(is_rto ? limit->rto_s : limit->rpo_s).s),
-        verdict, verdict, evidence, false};
+    const char *name = is_rto ? "RTO" : "RPO";
+    const struct ha_text time = ha_length_of_time(is_rto ? limit->rto_s : limit->rpo_s);
+
+    return (struct requirement){TEXT("%s %s", name, time.s),
+                                TEXT("the %s of %s", name, time.s),
+                                verdict,
+                                verdict,
+                                evidence,
+                                false};
 }
 
 /* Every row has the same requirements, in the same order. */
@@ -90,7 +100,12 @@ static struct requirements requirements_of(struct sim_arena *arena,
     if (d->demand.survive.loss > HA_SURVIVES_NONE) {
         all.of[all.n++] = (struct requirement){
             TEXT("Requirement to tolerate %s", ha_tolerance_words(d->demand.survive)),
-            r->row->judgement.loss, d->summary->best.loss, NULL, false};
+            TEXT("the requirement to tolerate %s",
+                 ha_tolerance_words(d->demand.survive)),
+            r->row->judgement.loss,
+            d->summary->best.loss,
+            NULL,
+            false};
     }
     if (limit->has_rto) {
         all.of[all.n++] = recovery_of(arena, limit, recovery, true);
@@ -130,15 +145,45 @@ static const char *choice_words(struct sim_arena *arena, const struct ha_decisio
                     : "");
 }
 
-const char *ha_verdict_words(struct sim_arena *arena, const struct ha_decision *d)
+/* Joins the requirements that have this verdict. Returns NULL if none has it. */
+static const char *nouns_with(struct sim_arena *arena, const struct requirements *all,
+                              enum ha_verdict verdict)
 {
-    const struct requirements all = judge_choice(arena, d);
     const char *text = NULL;
 
-    for (const struct requirement *q = all.of; q < all.of + all.n; q++) {
-        text = ha_join(arena, text, choice_words(arena, d, q));
+    for (const struct requirement *q = all->of; q < all->of + all->n; q++) {
+        if (q->verdict == verdict) {
+            text = text != NULL ? TEXT("%s and %s", text, q->noun) : q->noun;
+        }
     }
     return text;
+}
+
+const char *ha_verdict_words(struct sim_arena *arena, const struct ha_decision *d)
+{
+    const struct ha_summary *s = d->summary;
+    const struct requirements all = requirements_of(arena, d, s->recommended);
+    const char *met = nouns_with(arena, &all, HA_SLO_MET);
+    const char *missed = nouns_with(arena, &all, HA_SLO_MISSED);
+    const char *open = nouns_with(arena, &all, HA_SLO_OPEN);
+    const char *design =
+        s->n > 1 && d->recommends ? "The recommended design" : "The design";
+    const char *text = NULL;
+    bool do_all_miss = s->n > 1 && all.n == 1;
+
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        do_all_miss &= r->row->judgement.all == HA_SLO_MISSED;
+    }
+    design = d->by_hand != NULL ? "Until then, the design" : design;
+    if (met != NULL) {
+        text = TEXT("%s meets %s%s.", design, met,
+                    missed != NULL ? TEXT(", but not %s", missed) : "");
+    } else if (missed != NULL) {
+        text = do_all_miss ? TEXT("No design meets %s.", missed)
+                           : TEXT("%s misses %s.", design, missed);
+    }
+    return ha_join(arena, text,
+                   open != NULL ? TEXT("The verdict on %s is undecided.", open) : NULL);
 }
 
 /* ---- the list ---- */

@@ -15,6 +15,7 @@
 #include <string.h>
 
 #include "models/advice/words/decision_words.h"
+#include "models/advice/words/slide_words.h"
 #include "models/analysis/cause_ranking.h"
 #include "models/design/reading_words.h"
 #include "models/readers/unread_cluster.h"
@@ -285,8 +286,13 @@ static void recommend(const struct ha_decision *d, struct ha_summary *s)
     if (s->n_unnamed > 0 && !counts && !s->needs_no_change) {
         text = TEXT("%s (with %s)", text, count_words(d, s, "minor "));
     }
-    s->action = TEXT("%s%s%s", text, ha_tie_words(d),
-                     d->choice.sensitivity.changes ? " (low confidence)" : "");
+    const char *ending = TEXT("%s%s", ha_tie_words(d),
+                              d->choice.sensitivity.changes ? " (low confidence)" : "");
+
+    s->action = TEXT("%s%s", text, ending);
+    if (last != NULL) {
+        s->brief_action = TEXT("%s%s", ha_brief_action(d, s, remedy, design), ending);
+    }
     s->headline = ha_capital(d->arena, s->action);
     s->until_then = d->interim != NULL ? interim_words(d) : NULL;
     /* The place follows the headline, so that must end with the step. */
@@ -421,12 +427,14 @@ void ha_summary_add_headline(const struct ha_decision *d, struct ha_summary *s)
         ask_question(d, s);
     } else if (d->premises.assumption != NULL) {
         s->action = "none, because the rows differ in an assumption";
-        s->headline = "No recommendation: the rows differ in an assumption";
+        s->brief_action = s->headline =
+            "No recommendation: the rows differ in an assumption";
     } else {
 
         recommend(d, s);
     }
     SIM_CHECK(s->action != NULL && s->headline != NULL);
+    s->brief_action = s->brief_action != NULL ? s->brief_action : s->action;
     s->one_line = summary_words(d, s);
     if (d->weakness != NULL && !s->asked->row->is_unreachable &&
         d->premises.question == NULL) {

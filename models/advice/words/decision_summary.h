@@ -68,6 +68,8 @@ struct ha_summary {
      * and add the missing labelSelector to etcd". */
     const char *headline;
     const char *action; /* The headline in the form that follows "Recommendation:". */
+    /* The same for a slide's title, which counts the fixes without naming them. */
+    const char *brief_action;
     /* The file and line that the headline's step changes, such as " (guide.yaml:60)",
      * or "". */
     const char *place;
@@ -112,6 +114,7 @@ struct ha_summary {
     /* These numbered lines name every change in the recommended row. `n_unnamed` counts
      * the changes that the headline does not name. */
     uint32_t n_steps, n_unnamed;
+    uint32_t n_fixes; /* All changes, except the switch to another design. */
     struct ha_hinted *step;
     /* The same changes one by one, since several may share a line above. */
     uint32_t n_changes;

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "models/advice/words/slide_figures.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/analysis/cause_ranking.h"
+#include "models/design/reading_words.h"
+#include "models/design/service_needs.h"
+
+#define LEAST_FRAC 0.005 /* of the downtime; a smaller cause joins the others */
+
+struct ha_quorum ha_quorum_of(const struct ha_advice_row *row)
+{
+    const struct ha_target *target = row->finding.target;
+    const struct ha_design *design = &target->design;
+    struct ha_quorum quorum = {.n_quorums = 0};
+
+    if (!target->has_design || row->finding.focus >= design->n_services) {
+        return quorum;
+    }
+    for (const struct ha_program *p = design->program;
+         p < design->program + design->n_programs; p++) {
+        if (ha_program_is_quorum(p) &&
+            ha_service_needs(design, row->finding.focus, p->workload)) {
+            const uint32_t n = p->workload->replicas;
+
+            quorum = (struct ha_quorum){quorum.n_quorums + 1, p, n,
+                                        (uint32_t)fdim(n, ha_program_needs(p))};
+        }
+    }
+    return quorum.n_quorums == 1 ? quorum
+                                 : (struct ha_quorum){.n_quorums = quorum.n_quorums};
+}
+
+/* The drills place the pods by their rules. So they have nothing to show of a risk that
+ * comes from where the pods run today, or of a further region. */
+struct ha_member_places ha_places_of(const struct ha_advice_row *row, bool is_by_node)
+{
+    const struct ha_quorum quorum = ha_quorum_of(row);
+    const struct ha_target *target = row->finding.target;
+    const struct ha_placement *shown = &row->survival.shown;
+    const struct ha_member_places none = {.n = 0};
+    struct ha_member_places places = {.n =
+                                          is_by_node ? 0 : target->design.host.n_zones};
+    const char *node[HA_MOST_PLACES];
+    uint32_t n_placed = 0;
+
+    if (quorum.n_quorums != 1 ||
+        (is_by_node ? quorum.n_members : places.n) > HA_MOST_PLACES ||
+        row->zone.is_of_today || row->drain.is_of_today || target->regions != NULL) {
+        return none;
+    }
+    for (const struct ha_placed_pod *pod = shown->pod; pod < shown->pod + shown->n_pods;
+         pod++) {
+        if (pod->workload != quorum.program->workload->index || pod->node == NULL ||
+            ++n_placed > quorum.n_members) {
+            continue;
+        }
+        uint32_t i = is_by_node ? 0 : pod->zone;
+
+        while (is_by_node && i < places.n && strcmp(node[i], pod->node) != 0) {
+            i++;
+        }
+        places.n += i == places.n;
+        node[i] = pod->node;
+        places.n_members[i]++;
+        places.is_fatal[i] = is_by_node ? places.n_members[i] > quorum.n_may_lose
+                                        : (shown->fatal_zones >> i & 1) != 0;
+    }
+    return n_placed == quorum.n_members ? places : none;
+}
+
+/* The engine calls the downtime "other" that it cannot attribute. */
+struct ha_main_causes ha_main_causes_of(const struct ha_advice_row *row)
+{
+    struct ha_main_causes main_causes = {.n = 0};
+    struct ha_cause_rows all;
+    double rest_s = 0;
+
+    ha_causes_rank(&row->finding, 1, &all);
+    for (const struct ha_cause_row *c = all.row; c < all.row + all.n; c++) {
+        if (main_causes.n + 1 < HA_MOST_MAIN_CAUSES && strcmp(c->name, "other") != 0 &&
+            c->most_s > LEAST_FRAC * row->downtime_s.value) {
+            main_causes.name[main_causes.n] = c->name;
+            main_causes.downtime_s[main_causes.n++] = c->most_s;
+        } else {
+            rest_s += c->most_s;
+        }
+    }
+    if (rest_s > 0) {
+        main_causes.downtime_s[main_causes.n++] = rest_s;
+    }
+    return main_causes;
+}

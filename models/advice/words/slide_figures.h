@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The figures that the slides show of a row, beyond those of the table. The JSON has
+ * them too, so that no chart needs arithmetic of its own. */
+#ifndef HA_SLIDE_FIGURES_H
+#define HA_SLIDE_FIGURES_H
+
+#include "models/advice/decision.h"
+
+#define HA_MOST_PLACES      9 /* zones or nodes in a picture of members */
+#define HA_MOST_MAIN_CAUSES 6
+
+/* Describes the quorums that the judged service needs. */
+struct ha_quorum {
+    uint32_t n_quorums;
+    /* The other fields are filled only if there is exactly one. */
+    const struct ha_program *program;
+    uint32_t n_members, n_may_lose;
+};
+
+struct ha_quorum ha_quorum_of(const struct ha_advice_row *row);
+
+/* Says how many members of a quorum each zone or node holds. */
+struct ha_member_places {
+    uint32_t n; /* It is 0 if the drills have no placement to show. */
+    uint32_t n_members[HA_MOST_PLACES];
+    bool is_fatal[HA_MOST_PLACES]; /* The service is down if this place fails. */
+};
+
+/* Returns the places in the placement that the row's drills show, which is an unlucky
+ * one if the row has a risk. By zone, they are all zones of the host. By node, they are
+ * the nodes that hold a member. */
+struct ha_member_places ha_places_of(const struct ha_advice_row *row, bool is_by_node);
+
+/* Holds the largest causes of a row's downtime, sorted. If there are more causes, the
+ * last entry is their sum, and has no name. */
+struct ha_main_causes {
+    uint32_t n;
+    const char *name[HA_MOST_MAIN_CAUSES]; /* as the result has it; or NULL */
+    double downtime_s[HA_MOST_MAIN_CAUSES];
+};
+
+struct ha_main_causes ha_main_causes_of(const struct ha_advice_row *row);
+
+#endif

@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * The first slide's title is the decision. Its table has the rows "+ fixes", and the
+ * last slide names these fixes, so the title only counts them.
+ */
+#include "models/advice/words/slide_words.h"
+
+#include <string.h>
+
+#include "models/advice/words/decision_facts.h"
+#include "models/advice/words/decision_words.h"
+#include "models/design/reading_words.h"
+#include "sim/check.h"
+
+#define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
+
+/* Returns what the table shows the fixes to bring, such as " to tolerate a zone outage";
+ * or "". */
+static const char *purpose_words(struct sim_arena *arena, const struct ha_summary *s)
+{
+    const struct ha_table_row *now = s->current;
+    const struct ha_table_row *then = s->marked != NULL ? s->marked : s->recommended;
+
+    if (then->row->tolerates > now->row->tolerates) {
+        return TEXT(" to tolerate %s", ha_failure_words(then->row->tolerates));
+    }
+    if (then->saved_s.is_known && then->saved_s.low > 0 &&
+        strcmp(then->downtime, now->downtime) != 0) {
+        return TEXT(" to cut the %s from %s to %s a year",
+                    ha_loss_words(&now->row->finding.target->design), now->downtime,
+                    then->downtime);
+    }
+    return "";
+}
+
+/* If no designs are compared, a first step that changes the design is the decision. */
+const char *ha_brief_action(const struct ha_decision *d, const struct ha_summary *s,
+                            const char *remedy, const char *design)
+{
+    struct sim_arena *arena = d->arena;
+    const char *lead = design;
+    uint32_t n = s->n_fixes;
+
+    SIM_CHECK(d->named.n > 0);
+    if (lead == NULL && n > 0 &&
+        (d->named.step[0]->finding == NULL || d->named.step[0] == d->by_hand ||
+         ha_is_resized(d, s->recommended->row))) {
+        lead = d->named.step[0]->name;
+        n--;
+    }
+    const char *fixes = TEXT("make %u fix%s", n, n == 1 ? "" : "es");
+
+    if (remedy != NULL) {
+        lead = lead != NULL ? TEXT("%s, %s", remedy, lead) : remedy;
+    }
+    if (lead == NULL) {
+        return TEXT("%s%s", fixes, purpose_words(arena, s));
+    }
+    return n > 0 ? TEXT("%s, and %s", lead, fixes) : lead;
+}
+
+const char *ha_subtitle_words(struct sim_arena *arena, const struct ha_decision *d)
+{
+    const char *verdict = ha_verdict_words(arena, d);
+
+    return verdict != NULL ? verdict : d->summary->reason.plain;
+}
+
+/* The nodes are named only if all rows have as many of them. */
+const char *ha_basis_words(struct sim_arena *arena, const struct ha_decision *d)
+{
+    const struct ha_summary *s = d->summary;
+    const struct ha_finding *f = &s->recommended->row->finding;
+    const struct ha_host *host = &f->target->design.host;
+    bool has_one_host = f->target->has_design && f->target->regions == NULL;
+
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        const struct ha_host *own = &r->row->finding.target->design.host;
+
+        has_one_host &= own->n_nodes == host->n_nodes && own->n_zones == host->n_zones;
+    }
+    const char *nodes = TEXT(" on %u %snode%s in %u zone%s", host->n_nodes,
+                             host->is_default && !host->is_dedicated ? "assumed " : "",
+                             host->n_nodes == 1 ? "" : "s", host->n_zones,
+                             host->n_zones == 1 ? "" : "s");
+
+    return TEXT("%s%s of %s%s%s.", f->result->is_partial ? "Partial result. " : "",
+                ha_loss_title(&f->target->design), s->subject,
+                f->target->has_design ? ", simulated" : "", has_one_host ? nodes : "");
+}

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The few words that only the slides have. All others are those of the first screen
+ * (decision_facts.h). */
+#ifndef HA_SLIDE_WORDS_H
+#define HA_SLIDE_WORDS_H
+
+#include "models/advice/words/decision_summary.h"
+
+/* Returns the recommendation with its fixes counted, such as "keep 3 replicas, and make
+ * 3 fixes". The headline must name a step. `remedy` and `design` are what it says
+ * before that step, and each may be NULL. */
+const char *ha_brief_action(const struct ha_decision *d, const struct ha_summary *s,
+                            const char *remedy, const char *design);
+
+/* Returns the sentence below the first slide's title, or NULL. */
+const char *ha_subtitle_words(struct sim_arena *arena, const struct ha_decision *d);
+
+/* Returns a sentence that says whose downtime a slide shows, and on which nodes. */
+const char *ha_basis_words(struct sim_arena *arena, const struct ha_decision *d);
+
+#endif

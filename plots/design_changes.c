@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* Fills the slide `changes` with the first screen's steps and caveats, in their plain
+ * forms. The doubts of the screen's head are warnings here. */
+#include "plots/design_changes.h"
+
+#include "models/advice/words/decision_facts.h"
+#include "models/advice/words/decision_words.h"
+#include "plots/changes_slide.h"
+
+static void add_facts(struct plot_changes *changes, const struct ha_facts *facts,
+                      enum ha_screen_label label)
+{
+    for (const struct ha_fact *f = facts->fact; f < facts->fact + facts->n; f++) {
+        if (f->label == label) {
+            plot_changes_add(
+                changes, (struct plot_change){ha_label_text(label), f->plain, NULL});
+        }
+    }
+}
+
+static const char *title_words(struct sim_arena *arena, uint32_t n_steps)
+{
+    static const char *const count[] = {"Two", "Three", "Four", "Five", "Six", "Seven"};
+
+    if (n_steps < 2) {
+        return n_steps == 0 ? "The recommendation comes with caveats"
+                            : "One step leads to the recommended design";
+    }
+    return sim_arena_printf(
+        arena, "%s steps lead to the recommended design",
+        n_steps - 2 < sizeof(count) / sizeof(*count) ? count[n_steps - 2] : "These");
+}
+
+int plot_design_changes_draw(const struct ha_decision *d, bool has_nodes,
+                             struct plot_deck *deck, struct sim_err *err)
+{
+    const struct ha_summary *s = d->summary;
+    const char *warning = ha_label_text(HA_LABEL_WARNING);
+    struct plot_changes changes = {.heading = {"Change", "What it brings"}};
+    struct sim_arena arena;
+
+    sim_arena_init(&arena);
+    const struct ha_head head = ha_head_of(&arena, d, HA_FOR_CHOICE);
+    const struct ha_facts facts =
+        ha_facts_of(&arena, d, (struct ha_facts_wishes){.has_nodes = has_nodes});
+
+    for (const struct ha_change_words *c = s->change; c < s->change + s->n_changes;
+         c++) {
+        plot_changes_add(
+            &changes,
+            (struct plot_change){NULL, c->what, *c->brings != '\0' ? c->brings : NULL});
+    }
+    /* The screen has no step for a change of design that is the only change. */
+    if (s->n_changes == 0 && d->recommends &&
+        s->recommended->row->written != s->current->row->written) {
+        plot_changes_add(&changes, (struct plot_change){.text = s->headline});
+    }
+    changes.title = title_words(&arena, changes.n);
+    add_facts(&changes, &facts, HA_LABEL_MIGRATION);
+    for (uint32_t i = 0; i < head.n; i++) {
+        plot_changes_add(&changes,
+                         (struct plot_change){warning, head.claim[i].doubt, NULL});
+    }
+    add_facts(&changes, &facts, HA_LABEL_WARNING);
+    plot_changes_add(&changes, (struct plot_change){warning, s->timeout_price, NULL});
+    /* An option alone is nothing to change or to warn of. */
+    if (changes.n > 0) {
+        add_facts(&changes, &facts, HA_LABEL_OPTION);
+    }
+    for (const struct ha_fact *f = facts.fact; f < facts.fact + facts.n; f++) {
+        if (f->label == HA_LABEL_ASSUMPTIONS && f->plain != NULL) {
+            changes.foot =
+                sim_arena_printf(&arena, "%s: %s", ha_label_text(f->label), f->plain);
+        }
+    }
+    const int rc = plot_changes_draw(&changes, deck, err);
+
+    sim_arena_clear(&arena);
+    return rc;
+}

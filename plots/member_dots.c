@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+#include "plots/member_dots.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/advice/words/slide_figures.h"
+
+#define DOT_PX    11
+#define PITCH_PX  14 /* from one dot to the next */
+#define HEIGHT_PX 24
+#define GAP_PX    4   /* between two boxes */
+#define LEAST_PX  120 /* of the column, for its heading */
+
+/* All boxes of a row are as wide as the fullest one needs. */
+static double box_px(const struct ha_member_places *places)
+{
+    double most = 1;
+
+    for (uint32_t i = 0; i < places->n; i++) {
+        most = fmax(most, places->n_members[i]);
+    }
+    return most * PITCH_PX + 8;
+}
+
+struct plot_members plot_members_of(const struct ha_summary *s)
+{
+    struct plot_members members = {.is_by_node = true};
+    const char *name = NULL;
+
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        members.is_by_node &= r->row->finding.target->design.host.n_zones == 1;
+    }
+    for (const struct ha_table_row *r = s->row; r < s->row + s->n; r++) {
+        const struct ha_quorum quorum = ha_quorum_of(r->row);
+        const struct ha_member_places places = ha_places_of(r->row, members.is_by_node);
+
+        if (quorum.n_quorums > 1) {
+            return (struct plot_members){.width_px = 0};
+        }
+        if (places.n > 0) {
+            members.width_px = fmax(fmax(members.width_px, LEAST_PX),
+                                    places.n * (box_px(&places) + GAP_PX) - GAP_PX);
+            name = name == NULL || strcmp(name, quorum.program->name) == 0
+                       ? quorum.program->name
+                       : "Quorum";
+            members.heading = plot_words("%s members by %s", ha_short(name, 20).s,
+                                         members.is_by_node ? "node" : "zone");
+        }
+    }
+    return members;
+}
+
+/* The outline of a box is a slightly larger box behind it. */
+static void put_place(struct plot_chart *chart, struct plot_box box, uint32_t n_members,
+                      bool is_fatal, const char *name)
+{
+    plot_round_box_put(chart, box, is_fatal ? CHART_BAD : CHART_GREY,
+                       is_fatal ? "fatal-place" : "place", name);
+    plot_round_box_put(
+        chart, (struct plot_box){box.x + 1, box.y + 1, box.width - 2, box.height - 2},
+        is_fatal ? CHART_PALE_BAD : CHART_PAPER, "inside", name);
+    for (uint32_t k = 0; k < n_members; k++) {
+        const double x = box.x + box.width / 2 + (k - (n_members - 1) / 2.0) * PITCH_PX;
+
+        plot_round_box_put(chart,
+                           (struct plot_box){x - DOT_PX / 2.0,
+                                             box.y + (box.height - DOT_PX) / 2, DOT_PX,
+                                             DOT_PX},
+                           is_fatal ? CHART_BAD : CHART_GOOD, "member", name);
+    }
+}
+
+/* Zones share the column's width, so that they stand below each other. */
+void plot_members_put(struct plot_chart *chart, const struct plot_members *members,
+                      const struct ha_table_row *r, double x, double y)
+{
+    const struct plot_font font = {chart->small_px, CHART_QUIET, PLOT_CENTER, false};
+    const struct ha_quorum quorum = ha_quorum_of(r->row);
+    const struct ha_member_places places = ha_places_of(r->row, members->is_by_node);
+    const double pitch_px = members->is_by_node
+                                ? box_px(&places) + GAP_PX
+                                : (members->width_px + GAP_PX) / fmax(places.n, 1);
+
+    for (uint32_t i = 0; i < places.n; i++) {
+        put_place(chart,
+                  (struct plot_box){x + (i - places.n / 2.0) * pitch_px + GAP_PX / 2.0,
+                                    y - HEIGHT_PX, pitch_px - GAP_PX, HEIGHT_PX},
+                  places.n_members[i], places.is_fatal[i], r->name);
+    }
+    plot_label(chart, x, places.n > 0 ? y + HEIGHT_PX / 2.0 + 1 : y, font,
+               quorum.n_quorums == 1 ? plot_words("may lose %u", quorum.n_may_lose).s
+                                     : "none");
+}

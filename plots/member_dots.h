@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/* The picture of a quorum in a row of `summary`: a box for each zone, and a dot for each
+ * member. If every row has one zone, the boxes are nodes. A box is orange if its failure
+ * takes the service down. */
+#ifndef PLOT_MEMBER_DOTS_H
+#define PLOT_MEMBER_DOTS_H
+
+#include "models/advice/words/decision_summary.h"
+#include "plots/layout.h"
+
+/* Describes the column of these pictures. */
+struct plot_members {
+    double width_px; /* It is 0 if the table has no such column. */
+    bool is_by_node;
+    struct ha_name heading; /* such as "etcd members by zone" */
+};
+
+/* A table has the column if a row has a placement to show, and no row's service needs
+ * more than one quorum. */
+struct plot_members plot_members_of(const struct ha_summary *s);
+
+/* Draws the picture of a row around a point, with the members that it may lose. */
+void plot_members_put(struct plot_chart *chart, const struct plot_members *members,
+                      const struct ha_table_row *r, double x, double y);
+
+#endif
