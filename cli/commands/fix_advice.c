@@ -75,6 +75,18 @@ static void tell_rest(const struct ha_decision *d, const char *flag)
     fputc('\n', stderr);
 }
 
+/* Names the recommended steps that change no file, such as a failover to set up. */
+static void tell_left_out(const struct ha_decision *d)
+{
+    for (const struct ha_step *step = d->path.first; step != NULL; step = step->next) {
+        if (step->rank > 0 && step->way != NULL) {
+            fprintf(stderr, "The patch leaves out a step: %s, with %s.\n",
+                    ha_printable(d->arena, step->name),
+                    ha_printable(d->arena, step->way));
+        }
+    }
+}
+
 int cli_fix_advice(const struct cli_fix_flags *flags, const struct cli_outputs *outputs,
                    const struct ha_decision *decision, struct sim_err *err)
 {
@@ -119,6 +131,7 @@ int cli_fix_advice(const struct cli_fix_flags *flags, const struct cli_outputs *
         /* The changes have been listed, which is all that --fix can do for it. */
         rc = is_of_installer(patch) && !flags->wants_write ? 0 : rc;
     }
+    tell_left_out(decision);
     if (patch->lint != NULL && (rc == 0 || decision->interim != NULL)) {
         tell_rest(&written, flags->wants_write ? "--write" : "--fix");
     }

@@ -272,13 +272,14 @@ static struct ha_misplaced judge(struct search s)
     if (!may_contradict(&s)) {
         return (struct ha_misplaced){.n = 0};
     }
+    const bool can_harm = !can_spare_pod(&s);
+
     return (struct ha_misplaced){
-        .words = sim_arena_printf(s.arena,
-                                  "If %s runs already, first check that its volumes "
-                                  "are %s (kubectl describe pv), or a pod stays "
-                                  "Pending.",
-                                  s.w->title, wanted),
-        .can_harm = !can_spare_pod(&s)};
+        .words = sim_arena_printf(
+            s.arena, "If %s runs already, first check that its volumes are %s%s.",
+            s.w->title, wanted,
+            can_harm ? " (kubectl describe pv), or a pod stays Pending" : ""),
+        .can_harm = can_harm};
 }
 
 /* ---- the rules of a fix ---- */

@@ -222,16 +222,6 @@ static struct ha_hinted gain_words(const struct ha_decision *d,
                               TEXT("Tolerates %s", failure)};
 }
 
-/* A failover that the user must set up is named with the way to do that. */
-static const char *name_words(const struct ha_decision *d, const struct change *c)
-{
-    const char *name = ha_step_name(d->arena, c->pattern, c->workloads);
-
-    return c->step != NULL && c->step->way != NULL
-               ? TEXT("%s (use %s)", name, c->step->way)
-               : name;
-}
-
 /* A file is named once, and its further places are only lines. */
 static const char *place_words(const struct ha_decision *d, const struct change *c,
                                const char **file)
@@ -245,9 +235,7 @@ static const char *place_words(const struct ha_decision *d, const struct change 
         place = c->step->from->lint.design->workload[c->step->workload]->place;
     }
     if (place.line <= 0 || strcmp(place.file, HA_CHART_DEFAULTS) == 0) {
-        return c->finding != NULL && c->finding->kind == HA_FIX_SETTINGS
-                   ? " (a new key)"
-                   : "";
+        return "";
     }
     if (strcmp(place.file, *file) == 0) {
         return TEXT(" (line %d)", place.line);
@@ -265,7 +253,7 @@ static struct ha_hinted sentence(const struct ha_decision *d, struct ha_summary 
     struct ha_hinted line = {"", ""};
 
     for (const struct change *c = first; c < end; c++) {
-        const char *name = name_words(d, c);
+        const char *name = ha_step_name(d->arena, c->pattern, c->workloads);
         const struct ha_hinted brings = gain_words(d, s, c);
         const char *gain = end - first == 1 || c->step != NULL ? brings.text : "";
         const char *mark = c + 1 < end ? "; " : ".";

@@ -62,14 +62,26 @@ static void add_migrations(struct list *f, const struct ha_decision *d)
 
 /* ---- warnings ---- */
 
-/* The risks of applying the steps. The patch explains each beside its change. */
+static bool has_label(const struct ha_facts *facts, enum ha_screen_label label)
+{
+    for (uint32_t i = 0; i < facts->n; i++) {
+        if (facts->fact[i].label == label) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The risks of applying the steps. The patch explains each beside its change. A
+ * migration says what to do about a risk, but a loss of data gets a warning even then. */
 static void add_risks(struct list *f, const struct ha_advice_patch *patch)
 {
+    const bool migrates = has_label(&f->facts, HA_LABEL_MIGRATION);
     const char *risk = NULL;
 
     if (patch->lint != NULL && patch->lint->loses_data) {
         risk = "One step loses data";
-    } else if (patch->lint != NULL && patch->lint->has_risk) {
+    } else if (patch->lint != NULL && patch->lint->has_risk && !migrates) {
         risk = "One step is risky";
     } else if (patch->trade != NULL) {
         risk = "One change may add downtime";
@@ -95,7 +107,9 @@ static void add_input_warnings(struct list *f, const struct ha_summary *s,
         const bool is_plain =
             r == s->recommended && design.warning_tag[i].brief[0] != '\0';
 
-        add(f, HA_LABEL_WARNING, (struct ha_hinted){text, is_plain ? text : NULL});
+        if (!design.warning_tag[i].is_unread_cluster) { /* the head has that */
+            add(f, HA_LABEL_WARNING, (struct ha_hinted){text, is_plain ? text : NULL});
+        }
     }
 }
 

@@ -223,6 +223,33 @@ static void add_recommendation(struct ha_head *head, struct sim_arena *arena,
     }
 }
 
+/* Adds each guess on which the figures rest, and each part of the input that they leave
+ * out. */
+static void add_doubts(struct ha_head *head, struct sim_arena *arena,
+                       const struct ha_decision *d)
+{
+    const struct ha_summary *s = d->summary;
+    const struct ha_design *design = &s->asked->row->finding.target->design;
+    const struct sim_err *unseen = ha_row_unseen(s->asked->row, false);
+    const char *other_host = NULL;
+
+    add_doubt(head, s->guess);
+    if (unseen != NULL) {
+        add_doubt(head, (struct ha_hinted){TEXT("Not read: %s.", unseen->message),
+                                           "A part of the input could not be read."});
+    }
+    if (!s->asked->row->is_unreachable) {
+        add_doubt(head, s->unread);
+    }
+    for (uint32_t i = 0; i < design->n_warnings; i++) {
+        if (design->warning_tag[i].is_unread_cluster) {
+            other_host = TEXT("%s.", ha_brief_warning(design, i));
+        }
+    }
+    add_doubt(head, ha_unhinted(other_host));
+    add_doubt(head, ha_unhinted(d->premises.other_store));
+}
+
 static void add_choice(struct ha_head *head, struct sim_arena *arena,
                        const struct ha_decision *d)
 {
@@ -239,6 +266,7 @@ static void add_choice(struct ha_head *head, struct sim_arena *arena,
                         has_evidence ? q->evidence : NULL);
         }
     }
+    add_doubts(head, arena, d);
 }
 
 /* The requirements that gave the exit code come first. */
@@ -261,6 +289,7 @@ static void add_design(struct ha_head *head, struct sim_arena *arena,
         add_recommendation(head, arena, d);
     }
     add(head, (struct ha_claim){.lead = "", .text = d->summary->reason.text});
+    add_doubts(head, arena, d);
     if (all.n > 0) {
         add_recommendation(head, arena, d);
     }
@@ -270,7 +299,6 @@ struct ha_head ha_head_of(struct sim_arena *arena, const struct ha_decision *d,
                           enum ha_occasion occasion)
 {
     const struct ha_summary *s = d->summary;
-    const struct sim_err *unseen = ha_row_unseen(s->asked->row, false);
     struct ha_head head = {
         .claim = sim_arena_calloc(arena, MOST_CLAIMS, sizeof(*head.claim))};
 
@@ -278,23 +306,16 @@ struct ha_head ha_head_of(struct sim_arena *arena, const struct ha_decision *d,
     if (s->asked->row->is_unreachable) {
         add_doubt(&head, s->unread);
     }
+    if (occasion == HA_FOR_GATE) {
+        add_doubts(&head, arena, d);
+        return head;
+    }
     if (occasion == HA_FOR_CHOICE) {
         add_choice(&head, arena, d);
-    } else if (occasion == HA_FOR_DESIGN) {
+    } else {
         add_design(&head, arena, d);
     }
-    add_doubt(&head, s->guess);
-    if (unseen != NULL) {
-        add_doubt(&head, (struct ha_hinted){TEXT("Not read: %s.", unseen->message),
-                                            "A part of the input could not be read."});
-    }
-    if (!s->asked->row->is_unreachable) {
-        add_doubt(&head, s->unread);
-    }
-    add_doubt(&head, ha_unhinted(d->premises.other_store));
-    if (occasion != HA_FOR_GATE) {
-        add_doubt(&head, s->sensitivity);
-        add_doubt(&head, ha_unhinted(s->tie));
-    }
+    add_doubt(&head, s->sensitivity);
+    add_doubt(&head, ha_unhinted(s->tie));
     return head;
 }

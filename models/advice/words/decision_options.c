@@ -38,10 +38,11 @@ static const char *step_gain_words(struct sim_arena *arena, const struct ha_step
                             ha_change_time(most_s, step->level_s).s);
 }
 
+/* A failover that the user must set up has no price, but a way to get it. */
 static const char *step_price_words(struct sim_arena *arena, const struct ha_step *step)
 {
     if (step->way != NULL) {
-        return ", by hand";
+        return sim_arena_printf(arena, ", with %s", step->way);
     }
     if (step->needs != NULL || (!step->has_price && !step->is_setting)) {
         return ", cost unknown";
