@@ -220,9 +220,10 @@ static void put_foot(struct drawing *d, struct ha_notes assumed)
     const char *text =
         brief != NULL ? sim_arena_printf(&d->arena, "Assumptions: %s", brief) : "";
 
-    for (uint32_t i = all->notes.n; i-- > 0;) {
-        text = sim_arena_printf(&d->arena, "%s: %s %s", all->notes.note[i].label,
-                                all->notes.note[i].text, text);
+    for (uint32_t i = all->n_lines; i-- > 0;) {
+        if (all->line[i].label != HA_LABEL_ASSUMPTIONS) {
+            text = sim_arena_printf(&d->arena, "%s %s", all->line[i].plain, text);
+        }
     }
     if (all->starred != NULL) {
         text = sim_arena_printf(

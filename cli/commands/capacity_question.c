@@ -61,7 +61,7 @@ static int load_design(struct cli_capacity *q, struct ha_fleet_variant *v, uint3
     const char *const *set;
 
     if (ha_shared_store_give(&shared, variant)) {
-        q->answer.other_store = shared.note;
+        q->answer.question.other_store = shared.note;
     }
     const int rc = ha_target_load(&variant->request, &v->target[k], err);
 
@@ -212,14 +212,15 @@ int cli_capacity_load(struct cli_capacity *q, struct sim_err *err)
 {
     const bool has_types = q->flags->sizes.n > 0;
 
-    q->answer.question = (struct ha_capacity_question){
-        has_types ? HA_ASK_CHEAPEST : HA_ASK_COUNTS,
-        has_types,
-        q->flags->is_range,
-        &q->flags->sizes,
-        0,
-        sim_arena_calloc(q->arena, HA_MOST_DESIGNS + 1,
-                         sizeof(struct ha_fleet_variant))};
+    q->answer.question =
+        (struct ha_capacity_question){has_types ? HA_ASK_CHEAPEST : HA_ASK_COUNTS,
+                                      has_types,
+                                      q->flags->is_range,
+                                      &q->flags->sizes,
+                                      0,
+                                      sim_arena_calloc(q->arena, HA_MOST_DESIGNS + 1,
+                                                       sizeof(struct ha_fleet_variant)),
+                                      NULL};
     if (q->vary.n > 0 || q->replicas != NULL) {
         return has_types
                    ? refuse_vary(

@@ -44,7 +44,7 @@ int cli_draw_nodes(const struct cli_fleet_answer *answer, struct plot_deck *deck
         ha_kept_free_words(&fleet.arena, placed.reserves.standing.margin_frac);
     placed.caveat = ha_control_loss_words(&fleet.arena, &placed.reserves.standing);
 
-    const struct plot_capacity subject = {d, cli_fleet_all_notes(&fleet.arena, answer)};
+    const struct plot_capacity subject = {d, ha_capacity_notes(&fleet.arena, d, false)};
 
     cli_signals_hold();
     rc = plot_slide_draw(&capacity, plot_capacity_fill, &subject, deck, err);

@@ -4,6 +4,8 @@
 #include <ctype.h>
 #include <math.h>
 
+#include "models/capacity/assumed_sizes.h"
+
 const char *const cli_resource_name[HA_SCHED_N_RESOURCES] = {
     [HA_SCHED_OF_CPU] = "cpu",
     [HA_SCHED_OF_MEMORY] = "memory",
@@ -72,62 +74,8 @@ static const char *pending_words(struct cli_document *doc, const struct ha_fleet
                     n, workload, ha_shortage_words(short_of), margin);
 }
 
-const char *cli_down_words(struct cli_document *doc, const struct ha_fleet *f)
-{
-    const char *name = NULL;
-    uint32_t n_down = 0;
-
-    for (uint32_t n = 0; n < f->n_nodes; n++) {
-        if (ha_fleet_is_down(f, n) && n_down++ == 0) {
-            name =
-                ha_printable(&doc->arena, f->kind[0].tenant.design->host.node[n].name);
-        }
-    }
-    if (n_down > 1) {
-        return cli_text(doc,
-                        "%u nodes, such as %s, are not Ready: the counts include them, "
-                        "but their pods need other nodes.",
-                        n_down, name);
-    }
-    return n_down == 0 ? NULL
-                       : cli_text(doc,
-                                  "Node %s is not Ready: the counts include it, but "
-                                  "its pods need other nodes.",
-                                  name);
-}
-
-const char *cli_unplaced_words(struct cli_document *doc, const struct ha_fleet *f)
-{
-    if (f->n_pending == 0) {
-        return NULL;
-    }
-    return cli_text(
-        doc, "Without any failure, %s.",
-        pending_words(doc, f, &f->first_pending, f->n_pending, f->pending_short_of));
-}
-
-const char *cli_stuck_words(struct cli_document *doc, const struct ha_fleet *f,
-                            const struct ha_reserves *r)
-{
-    const struct ha_fleet_loss *l = &r->node;
-
-    for (uint32_t z = 0; z < r->n_zones && r->node.n_others_stay == 0; z++) {
-        if (r->zone[z].is_evicted && r->zone[z].n_others_stay > l->n_others_stay) {
-            l = &r->zone[z];
-        }
-    }
-    if (l->n_others_stay == 0 || !l->is_evicted || !r->fits) {
-        return NULL;
-    }
-    return cli_text(
-        doc, "%u pod%s cannot move if %s %s fails: %s%s %s.", l->n_others_stay,
-        cli_plural(l->n_others_stay), l->is_zone ? "zone" : "node",
-        ha_short(l->name, 60).s, l->n_others_stay > 1 ? "for example, " : "",
-        ha_workload_words(&doc->arena, f, &l->stuck), ha_stuck_words(l->stuck.source));
-}
-
-const char *cli_loss_words(struct cli_document *doc, const struct ha_fleet *f,
-                           const struct ha_fleet_loss *l)
+static const char *loss_words(struct cli_document *doc, const struct ha_fleet *f,
+                              const struct ha_fleet_loss *l)
 {
     const struct ha_nouns *nouns = &f->kind[0].tenant.design->nouns;
     const uint32_t n = l->n_down > 0 ? l->n_down : l->n_stopped;
@@ -165,7 +113,7 @@ const char *cli_loss_words(struct cli_document *doc, const struct ha_fleet *f,
             : "");
 }
 
-const char *cli_node_only_words(const struct ha_reserves *r)
+static const char *node_only_words(const struct ha_reserves *r)
 {
     bool has_zone_room = r->worst != NULL && r->fits && !r->has_room[HA_RESERVE_NODE];
 
@@ -178,8 +126,8 @@ const char *cli_node_only_words(const struct ha_reserves *r)
                : NULL;
 }
 
-const char *cli_autoscaler_words(struct cli_document *doc,
-                                 const struct ha_fleet_loss *l)
+static const char *autoscaler_words(struct cli_document *doc,
+                                    const struct ha_fleet_loss *l)
 {
     if (l->halts_autoscaler && l->n_no_room > 0) {
         return "The Cluster Autoscaler halts while over 45% of the nodes are out.";
@@ -195,111 +143,55 @@ const char *cli_autoscaler_words(struct cli_document *doc,
                           l->n_added, cli_plural(l->n_added), ha_about(l->last_s, 2).s);
 }
 
+static void add_line(struct cli_document *doc, const char *text)
+{
+    if (text != NULL) {
+        cli_line(doc, "%s", text);
+    }
+}
+
 void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *f,
                         const struct ha_reserves *r)
 {
     const struct ha_fleet_loss *l = cli_worst_loss(r);
     const enum ha_sched_resource scarcest = ha_fleet_scarcest(l);
 
-    if (cli_down_words(doc, f) != NULL) {
-        cli_line(doc, "%s", cli_down_words(doc, f));
-    }
     if (f->n_pending > 0) {
-        cli_line(doc, "%s", cli_unplaced_words(doc, f));
+        cli_line(doc, "Without any failure, %s.",
+                 pending_words(doc, f, &f->first_pending, f->n_pending,
+                               f->pending_short_of));
     }
     if (!r->fits) {
         return;
     }
-    cli_line(doc, "%s", cli_loss_words(doc, f, l));
+    cli_line(doc, "%s", loss_words(doc, f, l));
     if (l->n_no_room > 0 && l->needed_frac[scarcest] > 1.005) {
         cli_line(doc, "The other nodes would need %.0f%% of their %s.",
                  100 * l->needed_frac[scarcest], ha_resource_words[scarcest]);
     }
-    if (cli_autoscaler_words(doc, l) != NULL) {
-        cli_line(doc, "%s", cli_autoscaler_words(doc, l));
-    }
-    if (r->standing.control_loss != HA_RESERVE_FIT) {
-        cli_line(doc, "%s", ha_control_loss_words(&doc->arena, &r->standing));
-    }
-    if (cli_node_only_words(r) != NULL) {
-        cli_line(doc, "%s", cli_node_only_words(r));
-    }
-    if (cli_stuck_words(doc, f, r) != NULL) {
-        cli_line(doc, "%s", cli_stuck_words(doc, f, r));
-    }
-    if (r->standing.aim != HA_RESERVE_ZONE) {
-        cli_line(doc, "All nodes are in one zone, so only node failures are judged.");
-    }
+    add_line(doc, autoscaler_words(doc, l));
+    add_line(doc, node_only_words(r));
 }
 
 void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *f,
                           const struct ha_reserves *r)
 {
-    const char *size = ha_guessed_size_words(&doc->arena, f->kind[0].tenant.design);
+    const char *size =
+        ha_assumed_size(&doc->arena, f->kind[0].tenant.design, HA_SIZE_MACHINE).words;
 
     cli_add_capacity_words(doc, ha_standing_words(&doc->arena, &r->standing));
     if (size != NULL) {
         cli_line(doc, "That assumes %s.", size);
     }
+    add_line(doc, ha_down_words(&doc->arena, f));
     cli_add_worst_loss(doc, f, r);
-}
-
-/* ---- nodes ---- */
-
-static void add_table(struct cli_document *doc, const struct ha_capacity_table *t)
-{
-    cli_table(doc, cli_capitals(doc, t->heading));
-    for (uint32_t k = 0; k < t->n_columns; k++) {
-        cli_cell(doc, "%s", cli_capitals(doc, t->column[k].heading));
-    }
-    for (uint32_t i = 0; i < t->n_rows; i++) {
-        cli_row(doc, t->row[i].name);
-        for (uint32_t k = 0; k < t->n_columns; k++) {
-            cli_cell(doc, "%s", t->column[k].cell[i]);
-        }
-    }
-}
-
-const char *cli_step_words(const struct ha_capacity *c)
-{
-    return c->today.n_zones > 1 ? "Counts rise by one node in each zone, so that the "
-                                  "zones stay equal."
-                                : NULL;
-}
-
-void cli_add_nodes(struct cli_document *doc, const struct ha_capacity_decision *d)
-{
-    struct ha_capacity_table loads = {0};
-
-    if (d->table.n_rows == 0) {
+    if (!r->fits) {
         return;
     }
-    for (uint32_t i = 0; d->n == 1 && d->growth != NULL && i < d->growth->n_points;
-         i++) {
-        ha_nodes_table_add_load(&loads, &doc->arena, &d->growth->point[i], d->growth);
-    }
-    if (loads.n_rows == 0 || d->table.row->pool != NULL) {
-        add_table(doc, &d->table);
-    }
-    if (loads.n_rows > 0) {
-        ha_nodes_table_fill(&loads, &doc->arena);
-        add_table(doc, &loads);
-    }
-    if (cli_step_words(d->focus->c) != NULL) {
-        cli_below(doc, "%s", cli_step_words(d->focus->c));
-    }
-    if (d->starred != NULL) {
-        cli_below(doc, "%s", ha_nodes_footnote(d->starred->c));
-    }
-    for (uint32_t i = 0; i < d->notes.n; i++) {
-        cli_below(doc, "%s: %s", d->notes.note[i].label, d->notes.note[i].text);
-    }
-    if (d->order != NULL && !doc->is_quiet) {
-        cli_paragraph(doc, "For %u nodes, add:", d->order->n);
-        for (uint32_t i = 0; i < d->order->settings.n; i++) {
-            cli_add(doc, " --set ");
-            cli_put_word(doc->more, d->order->settings.item[i]);
-        }
+    add_line(doc, ha_control_loss_words(&doc->arena, &r->standing));
+    add_line(doc, ha_stuck_words(&doc->arena, f, r));
+    if (r->standing.aim != HA_RESERVE_ZONE) {
+        cli_line(doc, "All nodes are in one zone, so only node failures are judged.");
     }
 }
 

@@ -20,33 +20,8 @@ void cli_add_contradiction(struct cli_document *doc, const struct ha_fleet *flee
 /* Continues the last paragraph with a verdict. */
 void cli_add_capacity_words(struct cli_document *doc, struct ha_capacity_words words);
 
-/* "If zone a fails, all APIs stay up, but 12 pods stay Pending (not enough CPU)." */
-const char *cli_loss_words(struct cli_document *doc, const struct ha_fleet *fleet,
-                           const struct ha_fleet_loss *loss);
-
-/* The sentence on nodes that are not Ready; or NULL. */
-const char *cli_down_words(struct cli_document *doc, const struct ha_fleet *fleet);
-
-/* The sentence on pods of the usage that find no node without any failure; or NULL. */
-const char *cli_unplaced_words(struct cli_document *doc, const struct ha_fleet *fleet);
-
-/* The sentence on pods of a dump that no new worker would take; or NULL. */
-const char *cli_stuck_words(struct cli_document *doc, const struct ha_fleet *fleet,
-                            const struct ha_reserves *reserves);
-
-/* The sentence on the steps in which counts of nodes rise; NULL in a single zone. */
-const char *cli_step_words(const struct ha_capacity *capacity);
-
 /* The loss after which most stay down, then most pods find no room, then most stop. */
 const struct ha_fleet_loss *cli_worst_loss(const struct ha_reserves *reserves);
-
-/* Why the cluster is not zone-tolerant although no zone outage lacks room; else
- * NULL. */
-const char *cli_node_only_words(const struct ha_reserves *reserves);
-
-/* What the autoscaler does after that loss; NULL if there is nothing to say. */
-const char *cli_autoscaler_words(struct cli_document *doc,
-                                 const struct ha_fleet_loss *loss);
 
 /* Adds lines to the last paragraph: what the worst loss does. */
 void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *fleet,
@@ -57,10 +32,6 @@ void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *fleet
                           const struct ha_reserves *reserves);
 
 #define cli_tenants_cell(doc, capacity) ha_load_cell(&(doc)->arena, capacity)
-
-/* Adds the table of a decision with its footnotes and notes, and the settings that give
- * the ordered nodes. Unlike the first screen, it lists every load of a growth. */
-void cli_add_nodes(struct cli_document *doc, const struct ha_capacity_decision *d);
 
 /* Returns the key `decision` of the JSON. */
 json_t *cli_nodes_decision_json(const struct ha_capacity_decision *d);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * The answer of `nines fleet` under -v and on pages. The verdict of the first screen
- * and the nodes that it takes come first. Then, for one size: what fits, what one
- * virtual cluster gets, and what losses do. For several sizes: a row for each.
+ * The answer of `nines fleet`. Under -v and on pages, sections of detail follow its first
+ * screen: all loads of a growth, the settings of the order, what happens on each
+ * variant's own nodes, and the assumptions in full. None of them gives a verdict.
  */
 #include "cli/views/fleet_view.h"
 
@@ -28,84 +28,9 @@ static const char *downtime_words(struct cli_document *doc,
     return cli_text(doc, "%s (%s)", ha_duration(down).s, ha_duration_interval(down).s);
 }
 
-/* ---- the answer ---- */
-
 static const struct ha_nouns *nouns_of(const struct ha_fleet_case *c)
 {
     return &c->fleet.kind[0].tenant.design->nouns;
-}
-
-const char *cli_drills_words(struct cli_document *doc, const struct ha_fleet_case *c)
-{
-    const struct ha_standing *s = &c->reserves.standing;
-    const struct ha_capacity_cause *cause = &c->part->cause;
-
-    if (!c->capacity.today.has_stops || s->has_stops) {
-        return NULL;
-    }
-    if (cause->stops_syncing) {
-        return cli_text(doc, "Even so, %s can stop syncing.",
-                        ha_reserve_failure(&doc->arena, s, cause->failure));
-    }
-    return cli_text(doc, "%s %s can take %s %s down.",
-                    cause->is_undecided ? "It is undecided whether" : "Even so,",
-                    ha_reserve_failure(&doc->arena, s, cause->failure),
-                    c->n_placed == 1 ? "the" : "one", s->nouns.tenant);
-}
-
-const char *cli_replicas_words(struct cli_document *doc, const struct ha_fleet_case *c,
-                               const struct ha_capacity_cause *cause)
-{
-    return cli_text(
-        doc,
-        "Cause: %s needs %u of its %u pods; in %s, that takes at least %u replicas.",
-        ha_short(cause->too_small->title, 60).s, cause->n_needed,
-        cause->too_small->replicas,
-        ha_reserve_failure(&doc->arena, &c->capacity.today, cause->failure),
-        cause->n_replicas);
-}
-
-/* Names the cause for each design whose virtual clusters go down. */
-static void add_mistakes(struct cli_document *doc, const struct ha_fleet_case *c)
-{
-    if (c->n_seeds_down > 0) {
-        cli_line(
-            doc,
-            "Do not rely on that: in %u of %u other placements, one %s stays down.",
-            c->n_seeds_down, c->n_other_seeds, nouns_of(c)->tenant)
-            ->role = CLI_BAD;
-    }
-    if (c->n_seeds_down == 0 && cli_drills_words(doc, c) != NULL) {
-        cli_line(doc, "%s", cli_drills_words(doc, c));
-    }
-    for (const struct ha_fleet_part *p = c->part; p < c->part + c->n_parts; p++) {
-        const struct ha_lint_finding *f = p->cause.finding;
-
-        if (f != NULL) {
-            cli_line(doc, "The cause is the design: %s: %s [%s]",
-                     cli_place_words(&doc->arena, f), f->why, f->rule->id);
-        } else if (p->cause.too_small != NULL) {
-            cli_line(doc, "%s", cli_replicas_words(doc, c, &p->cause));
-        } else if (p->cause.why != NULL) {
-            cli_line(doc, "Cause: %s.", p->cause.why);
-        }
-    }
-}
-
-/* Names the command of lint for a design with a mistake. */
-static void add_next(struct cli_document *doc, const struct ha_fleet_case *c)
-{
-    const struct ha_nodes_needed *needed = ha_capacity_order(&c->capacity);
-
-    if (doc->is_quiet || c->reserves.standing.lack == HA_LACKS_NOTHING) {
-        return;
-    }
-    cli_begin_commands(doc, "Next:");
-    for (uint32_t k = 0; k < c->n_parts && !needed->is_enough; k++) {
-        if (c->part[k].cause.finding != NULL) {
-            cli_add_design_command(doc, "nines lint", c->part[k].target->request);
-        }
-    }
 }
 
 /* ---- several sizes ---- */
@@ -124,7 +49,7 @@ static void add_sizes(struct cli_document *doc, const struct ha_fleet_variant *v
                 cli_whole(doc, c->fleet.n_pending + l->n_no_room),
                 l->n_moved > 0 ? ha_length_of_time(l->last_s).s : "-");
     }
-    cli_paragraph(doc, "On today's nodes. The last three columns are for the worst "
+    cli_paragraph(doc, "The last three columns are for the worst "
                        "node failure or zone outage.");
 }
 
@@ -153,31 +78,13 @@ static void add_part(struct cli_document *doc, const struct ha_fleet_case *c,
     }
 }
 
-const char *cli_requested_words(struct cli_document *doc, const struct ha_fleet_case *c)
-{
-    const bool is_whole = c->reserves.fits || c->reserves.standing.margin_frac > 0;
-    const struct ha_sched_share *gpus = &c->share[HA_SCHED_OF_DEVICES];
-
-    return cli_text(
-        doc, "%s%s of the CPU and %s of the memory of %s %s node%s%s.",
-        gpus->used > 0 ? cli_text(doc, "%s of the GPUs, ", share_words(doc, gpus)) : "",
-        share_words(doc, &c->share[HA_SCHED_OF_CPU]),
-        share_words(doc, &c->share[HA_SCHED_OF_MEMORY]), c->reserves.standing.whose,
-        cli_down_words(doc, &c->fleet) != NULL
-            ? "Ready"
-            : cli_whole(doc, c->capacity.today.n_nodes),
-        cli_plural(c->capacity.today.n_nodes),
-        is_whole
-            ? ""
-            : cli_text(doc, ", without the %ss that do not fit",
-                       c->n_parts > 0 ? c->part->target->design.nouns.tenant : "pod"));
-}
-
 static void add_requested(struct cli_document *doc, const struct ha_fleet_case *c)
 {
     (c->n_parts > 0 ? cli_below : cli_paragraph)(
-        doc, "Requested on %u node%s in %u zone%s:", c->capacity.today.n_nodes,
-        cli_plural(c->capacity.today.n_nodes), c->n_zones, cli_plural(c->n_zones));
+        doc, "Requested%s:",
+        c->reserves.fits || c->reserves.standing.margin_frac > 0
+            ? ""
+            : " by the pods that fit");
     for (int r = 0; r < HA_SCHED_N_RESOURCES; r++) {
         if (c->share[r].all > 0) {
             cli_add(doc, "%s %s of %s", r == 0 ? "" : ",",
@@ -301,49 +208,50 @@ static void add_moments(struct cli_document *doc, const struct ha_fleet_case *c)
     }
 }
 
-static void add_fleet(struct cli_document *doc, const struct ha_fleet_case *c)
+/* ---- the sections ---- */
+
+static void add_settings(struct cli_document *doc, const char *what,
+                         const struct ha_nodes_needed *size)
 {
+    if (size == NULL) {
+        return;
+    }
+    cli_below(doc, "To simulate the %s, add:", what);
+    for (uint32_t i = 0; i < size->settings.n; i++) {
+        cli_add(doc, " --set ");
+        cli_put_word(doc->more, size->settings.item[i]);
+    }
+}
+
+/* Adds what happens on a variant's own nodes, before any order. */
+static void add_variant(struct cli_document *doc, const struct ha_fleet_variant *v)
+{
+    const struct ha_fleet_case *c = ha_fleet_largest(v);
+
+    cli_heading(doc, "%s%s %s in %s",
+                v->title != NULL ? cli_text(doc, "With %s, on", v->title) : "On",
+                v->is_current ? cli_text(doc, " %s", c->capacity.today.whose) : "",
+                ha_counted(&doc->arena, c->capacity.today.n_nodes, "node"),
+                ha_counted(&doc->arena, c->n_zones, "zone"));
+    if (v->n > 1 && c->n_parts > 0) {
+        add_sizes(doc, v);
+        return;
+    }
+    c = v->c; /* The load of a plain cluster may grow; this is today's. */
     for (uint32_t k = 0; k < c->n_parts; k++) {
         add_part(doc, c, &c->part[k]);
     }
     add_requested(doc, c);
-}
-
-/* Adds what happens on a variant's own nodes. Without a what-if, that continues the
- * headline, and the table follows it. */
-static void add_variant(struct cli_document *doc, const struct ha_capacity_decision *d,
-                        const struct ha_fleet_variant *v)
-{
-    const struct ha_fleet_case *c = ha_fleet_largest(v);
-
-    if (d->n > 1) {
-        cli_heading(doc, "%s", v->title != NULL ? v->title : "Today's nodes");
-        cli_paragraph(doc, "%s", "");
-    } else if (v->n > 1) {
-        cli_line(doc, "%s", "");
-    }
-    if (d->n > 1 || v->n > 1) {
-        cli_add_capacity_words(doc, ha_standing_words(&doc->arena, &c->capacity.today));
-    }
     cli_add_worst_loss(doc, &c->fleet, &c->reserves);
-    add_mistakes(doc, c);
-    doc->indent = 2;
-    if (d->n == 1) {
-        cli_add_nodes(doc, d);
+    for (const struct ha_fleet_part *p = c->part; p < c->part + c->n_parts; p++) {
+        const struct ha_lint_finding *f = p->cause.finding;
+
+        if (f != NULL) {
+            cli_line(doc, "%s: %s [%s]", cli_place_words(&doc->arena, f), f->why,
+                     f->rule->id);
+        }
     }
-    if (v->n > 1 && c->n_parts > 0) {
-        add_sizes(doc, v);
-    }
-    doc->indent = 0;
-    add_next(doc, c);
-    if (v->n == 1) {
-        add_fleet(doc, c);
-    }
-    cli_add_note_list(doc, cli_fleet_notes(&doc->arena, c));
-    for (uint32_t k = 0; k < v->request.n_targets; k++) {
-        cli_add_warnings(doc, &v->target[k].design);
-    }
-    if (v->n == 1 && (c->n_placed > 0 || c->n_parts == 0)) {
+    if (c->n_placed > 0 || c->n_parts == 0) {
         doc->indent = 2;
         if (c->n_parts > 0) {
             add_one(doc, c);
@@ -354,56 +262,41 @@ static void add_variant(struct cli_document *doc, const struct ha_capacity_decis
     }
 }
 
-struct ha_notes cli_fleet_all_notes(struct sim_arena *arena,
-                                    const struct cli_fleet_answer *a)
+void cli_add_nodes_details(struct cli_document *doc,
+                           const struct ha_capacity_decision *d)
 {
-    struct ha_notes notes = {0, NULL};
+    const struct ha_fleet_variant *end = d->question.variant + d->question.n_variants;
 
-    if (a->other_store != NULL) {
-        ha_notes_add(&notes, arena,
-                     ha_assumed(HA_DECISIVE, "several replicas use etcd, not SQLite"),
-                     "%s", a->other_store);
+    cli_add_loads(doc, d);
+    if (d->order != NULL || d->saving != NULL) {
+        cli_heading(doc, "Settings");
+        add_settings(doc, "order", d->order);
+        add_settings(doc, "saving", d->saving);
     }
-    for (uint32_t i = 0; i < a->decision->n; i++) {
-        ha_notes_add_all(
-            &notes, arena,
-            cli_fleet_notes(arena, ha_fleet_largest(a->decision->row[i].variant)));
+    for (const struct ha_fleet_variant *v = d->question.variant; v < end && v->n > 0;
+         v++) {
+        add_variant(doc, v);
     }
-    if (a->space != NULL) { /* some notes are made only when the files are parsed */
-        ha_notes_add_all(&notes, arena,
-                         a->question.variant->request.running->design.notes);
+    cli_heading(doc, "Assumptions in detail");
+    cli_add_note_list(doc, d->notes);
+    for (const struct ha_fleet_variant *v = d->question.variant; v < end; v++) {
+        for (uint32_t k = 0; k < v->request.n_targets; k++) {
+            cli_add_warnings(doc, &v->target[k].design);
+        }
     }
-    return notes;
 }
 
 static void document(struct cli_document *doc, const void *answer)
 {
     const struct cli_fleet_answer *a = answer;
-    const struct ha_capacity_decision *d = a->decision;
 
-    if (d == NULL) {
+    if (a->decision == NULL) {
         return;
     }
-    if (!doc->has_detail && !doc->is_page) {
-        cli_fleet_screen(doc, d, cli_fleet_all_notes(&doc->arena, a));
-        return;
-    }
-    cli_add_contradiction(doc, &ha_fleet_largest(d->focus->variant)->fleet);
-    cli_paragraph(doc, "%s", "");
-    doc->last->is_answer = true;
-    cli_add_capacity_words(doc, d->headline);
-    if (d->outlook != NULL) {
-        cli_line(doc, "%s", d->outlook);
-    }
-    if (a->other_store != NULL) {
-        cli_line(doc, "%s", a->other_store);
-    }
-    if (d->n > 1) {
-        cli_add_nodes(doc, d);
-    }
-    for (uint32_t i = 0; i < a->question.n_variants && a->question.variant[i].n > 0;
-         i++) {
-        add_variant(doc, d, &a->question.variant[i]);
+    cli_add_nodes_head(doc, a->decision);
+    cli_add_nodes(doc, a->decision);
+    if (doc->has_detail || doc->is_page) {
+        cli_add_nodes_details(doc, a->decision);
     }
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /* The nodes that the host needs: the answer on the first page of a report, and its
  * section. */
-#include "cli/views/capacity_view.h"
+#include "cli/views/fleet_view.h"
 #include "cli/views/report_view.h"
 #include "models/advice/words/decision_summary.h"
 
@@ -46,14 +46,7 @@ void cli_report_nodes(struct cli_document *doc, const struct cli_report_answer *
     const struct ha_fleet_case *c = ha_fleet_largest(d->focus->variant);
     const struct ha_design *design = &d->focus->variant->target->design;
 
-    cli_add_contradiction(doc, &c->fleet);
-    cli_paragraph(doc, "%s: %s", d->headline.lead, d->headline.reason)->role =
-        d->headline.is_good ? CLI_STRONG : CLI_BAD;
-    doc->last->is_answer = true;
-    cli_add(doc, " %s",
-            d->outlook != NULL
-                ? d->outlook
-                : cli_text(doc, "The count has %s.", ha_margin_words(&design->host).s));
+    cli_add_nodes_head(doc, d);
     if (a->on_given_host != NULL) {
         cli_add(doc, " The downtime and failures below are for %u nodes%s.",
                 a->compared.comparison->target->design.host.n_nodes,
@@ -74,28 +67,11 @@ void cli_report_capacity(struct cli_document *doc, const struct cli_report_answe
     if (d == NULL) {
         return;
     }
-    const struct ha_fleet_variant *v = d->focus->variant;
-    const struct ha_fleet_case *c = ha_fleet_largest(v);
-    const char *ends =
-        v->growth != NULL ? ha_growth_ends_words(&doc->arena, v->growth) : NULL;
-    struct ha_reserves reserves = c->reserves;
-
-    reserves.standing = c->capacity.today; /* it knows the drills */
     cli_heading(doc, "Capacity");
-    cli_paragraph(doc, "%s",
-                  v->title != NULL ? cli_text(doc, "With %s. ", v->title) : "");
-    if (v->growth != NULL && v->growth->today.n_tenants != c->capacity.n_tenants) {
-        cli_add(doc, "Today. ");
-        cli_add_capacity_words(doc,
-                               ha_standing_words(&doc->arena, &v->growth->today.today));
-        cli_paragraph(doc, "%s. ",
-                      v->growth->wish.monthly_frac > 0 ? "In a year, on the same nodes"
-                                                       : "As asked");
-    }
-    cli_add_zone_verdict(doc, &c->fleet, &reserves);
-    cli_line(doc, "%s", ends != NULL ? ends : "");
     if (!cli_report_leads_with_nodes(a)) {
+        cli_add_nodes_head(doc, d);
         cli_report_add_picture(doc, cli_report_chart(a, "capacity"));
     }
     cli_add_nodes(doc, d);
+    cli_add_loads(doc, d);
 }

@@ -20,6 +20,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/capacity/assumed_sizes.h"
 #include "models/design/node_edit.h"
 #include "models/text/printable.h"
 #include "sim/check.h"
@@ -258,26 +259,36 @@ static void choose(struct ha_capacity_decision *d)
             (d->chosen == NULL || !ha_alternative_is_cheaper(d->chosen, row))) {
             d->chosen = row;
         }
-        d->starred = ha_nodes_footnote(row->c) != NULL ? row : d->starred;
+        d->starred = ha_has_star(row->c) ? row : d->starred;
+        d->lacking = row->lacking != NULL ? row : d->lacking;
     }
+    d->lacking = d->focus->lacking != NULL ? d->focus : d->lacking;
     if (d->question.ask == HA_ASK_CHEAPEST) {
         choose_cheapest(d);
     }
     if (d->n == 1 || (d->chosen != NULL && d->chosen->size.n == 0)) {
         d->chosen = NULL;
     }
+    if (d->chosen != NULL && ha_has_star(d->chosen->c)) {
+        d->starred = d->chosen;
+    }
 }
 
 /* ---- the order ---- */
 
-/* A saving must rest on a known load, and keep all that the answer says of today. */
-static bool may_save(const struct ha_alternative *row)
+/* A saving must rest on a known load and on known sizes, and keep all that the answer says of today. */
+static bool may_save(struct sim_arena *arena, const struct ha_alternative *row)
 {
     const struct ha_capacity *c = row->c;
     const bool is_short = ha_capacity_is_short(c);
     const bool is_tolerant =
         is_short ? ha_capacity_order(c)->is_tolerant : !c->today.has_stops;
 
+    for (enum ha_size_kind kind = 0; kind < HA_N_SIZE_KINDS; kind++) {
+        if (ha_rests_on_size(arena, row, kind)) {
+            return false;
+        }
+    }
     return row->size.n > 0 &&
            row->size.n < (is_short ? ha_capacity_order(c)->n : c->today.n_nodes) &&
            (is_short || (row->lacking == NULL && row->size.is_enough)) &&
@@ -299,7 +310,7 @@ static void find_order(struct ha_capacity_decision *d, struct sim_arena *arena)
             arena, row, d->n > 1 ? *ha_capacity_least(now) : *ha_capacity_order(now));
         d->order = order;
     }
-    if ((d->n == 1 || d->order == NULL) && row->point == NULL && may_save(row)) {
+    if ((d->n == 1 || d->order == NULL) && row->point == NULL && may_save(arena, row)) {
         d->saving = &row->size;
     }
 }
@@ -313,7 +324,7 @@ static void fill_table(struct ha_capacity_decision *d, struct sim_arena *arena)
     struct ha_capacity_table *t = &d->table;
 
     if (d->n > 1) {
-        *t = (struct ha_capacity_table){"alternative", .ask = d->question.ask};
+        *t = (struct ha_capacity_table){.ask = d->question.ask};
         for (const struct ha_alternative *a = d->row; a < d->row + d->n; a++) {
             t->row[t->n_rows++] = (struct ha_nodes_row){
                 a->is_current ? TEXT("%s (current)", a->name) : a->name, a->c,
@@ -355,5 +366,6 @@ ha_capacity_decide(struct sim_arena *arena, struct ha_capacity_question question
         fill_table(d, arena);
     }
     ha_capacity_word(d, arena);
+    ha_capacity_list_lines(d, arena);
     return d;
 }

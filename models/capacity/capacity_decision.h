@@ -10,6 +10,7 @@
 
 #include "models/capacity/capacity_table.h"
 #include "models/capacity/fleet_study.h"
+#include "models/text/labels.h"
 
 /* The designs with one combination of --vary, or as they are. */
 struct ha_fleet_variant {
@@ -35,6 +36,17 @@ struct ha_capacity_question {
     const struct ha_node_sizes *sizes;
     uint32_t n_variants;
     struct ha_fleet_variant *variant;
+    const char *other_store; /* the note of struct ha_shared_store; or NULL */
+};
+
+/* The label of a line that stands above the table, after the headline. */
+#define HA_IN_HEAD HA_N_LABELS
+
+/* One or more sentences of the answer. */
+struct ha_capacity_line {
+    enum ha_screen_label label;
+    const char *text;
+    const char *plain; /* The same without any flag, for slides. */
 };
 
 struct ha_capacity_decision {
@@ -52,6 +64,9 @@ struct ha_capacity_decision {
         *deciding; /* the load of that row that its verdict is about */
     /* A row whose count has a "*", because a failure may cause an outage; or NULL. */
     const struct ha_alternative *starred;
+    /* The row that is named as the reason for exit code 3, and the row whose verdict
+     * the headline gives. Either may be NULL. */
+    const struct ha_alternative *lacking, *told;
     enum ha_reserve aim; /* All rows are sized for this reserve. */
     bool passes; /* False if a variant lacks headroom on its own nodes: exit code 3. */
     /* If assumed nodes stand in for a cluster that the input describes, this names its
@@ -61,9 +76,13 @@ struct ha_capacity_decision {
      * cluster without a what-if could shrink. Either may be NULL. */
     const struct ha_nodes_needed *order, *saving;
     struct ha_capacity_words headline;
-    const char *outlook; /* What a growing load needs in the end; or NULL. */
+    const char *title; /* The decision without a full stop, for a slide. */
     struct ha_capacity_table table;
-    struct ha_pool_notes notes;
+    /* All other sentences of the first screen. Their labels are HA_IN_HEAD, Order, Saving,
+     * Warning and Assumptions. */
+    uint32_t n_lines;
+    struct ha_capacity_line *line;
+    struct ha_notes notes; /* All that the answer assumes or leaves out, in full. */
 };
 
 /* Decides a question whose variants are studied; the first must have a case. The result
@@ -84,7 +103,18 @@ const char *ha_capacity_objection(const struct ha_capacity_decision *d,
 bool ha_alternative_is_cheaper(const struct ha_alternative *a,
                                const struct ha_alternative *b);
 
-/* Fills the headline, the outlook and the notes (what_if_words.c). */
+/* ---- the last stages of ha_capacity_decide ---- */
+
+/* Fills the headline, the title and `told` (what_if_words.c). */
 void ha_capacity_word(struct ha_capacity_decision *d, struct sim_arena *arena);
+
+/* Fills the lines and the notes (capacity_lines.c). */
+void ha_capacity_list_lines(struct ha_capacity_decision *d, struct sim_arena *arena);
+
+/* Returns what the answer assumes or leaves out. Unless `names_flags` is set, the briefs
+ * that are made here name no flag (capacity_notes.c). */
+struct ha_notes ha_capacity_notes(struct sim_arena *arena,
+                                  const struct ha_capacity_decision *d,
+                                  bool names_flags);
 
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The columns of the table of nodes. To add one, give it an entry in `enum column` and
- * a heading in ha_nodes_table_fill, and set its text in fill_pool, fill_load or
+ * a heading in ha_nodes_headings, and set its text in fill_pool, fill_load or
  * fill_alternative.
  *
  * With several pools, a row for a load shows the order and not the smallest totals: in
@@ -40,9 +40,46 @@ enum column {
     COST,
     GROWN,
     BOTTLENECK,
-    N_COLUMNS
+    SPOT,
+    EVICTED,
+    N_COLUMNS,
+    /* These name a column in some tables, or the rows. */
+    MIN_SIZE = N_COLUMNS,
+    SPARES,
+    POOL,
+    MONTH,
+    ALTERNATIVE
 };
 _Static_assert(N_COLUMNS <= HA_MOST_NODES_COLUMNS, "too many columns");
+
+const char *const ha_nodes_headings[] = {[LOAD] = "load",
+                                         [TYPE] = "type",
+                                         [GIVEN] = "nodes",
+                                         [GIVEN_COST] = "cost/mo",
+                                         [REQUESTED] = "requested",
+                                         [HEADROOM] = "headroom for",
+                                         [TODAY] = "today",
+                                         [MINIMUM] = "minimum nodes",
+                                         [NODE] = "N+1",
+                                         [ZONE] = "zone-tolerant",
+                                         [KEPT] = "with min sizes",
+                                         [NOW] = "nodes now",
+                                         [ORDER] = "nodes",
+                                         [RUNS_OUT] = "runs out",
+                                         [LATER] = "in a year",
+                                         [MAXIMUM] = "autoscaler max",
+                                         [BY_POOL] = "by pool",
+                                         [COST] = "cost/mo",
+                                         [GROWN] = "pools that grow",
+                                         [BOTTLENECK] = "bottleneck",
+                                         [SPOT] = "spot nodes",
+                                         [EVICTED] = "pending if evicted",
+                                         [MIN_SIZE] = "min size",
+                                         [SPARES] = "N+spares",
+                                         [POOL] = "pool",
+                                         [MONTH] = "month",
+                                         [ALTERNATIVE] = "alternative",
+                                         NULL};
 
 const char *const ha_resource_words[] = {"CPU", "memory", "pod slots", "volume slots",
                                          "GPUs"};
@@ -57,15 +94,14 @@ const char *ha_count_cell(struct sim_arena *arena, const struct ha_nodes_needed 
     return size->n > 0 ? TEXT("%u%s", size->n, size->is_tolerant ? "" : "*") : "never";
 }
 
-const char *ha_nodes_footnote(const struct ha_capacity *c)
+bool ha_has_star(const struct ha_capacity *c)
 {
+    bool has = false;
+
     for (int i = 0; i < HA_N_RESERVES; i++) {
-        if (c->needed[i].n > 0 && !c->needed[i].is_tolerant) {
-            return "* These nodes have headroom for the failure, "
-                   "but it may still cause an outage.";
-        }
+        has |= c->needed[i].n > 0 && !c->needed[i].is_tolerant;
     }
-    return NULL;
+    return has;
 }
 
 /* Says which failure a cluster has headroom for. */
@@ -95,6 +131,19 @@ static const char *date_cell(struct sim_arena *arena, const struct ha_capacity *
     return full == first ? "now" : TEXT("month %u", (uint32_t)(full - first));
 }
 
+/* Returns the first of n rising loads for which a pool needs more than `limit` nodes,
+ * or NULL. */
+static const struct ha_capacity *
+find_outgrown(const struct ha_capacity *load, uint32_t n, uint32_t pool, uint32_t limit)
+{
+    for (const struct ha_capacity *c = load; c < load + n; c++) {
+        if (c->pools->pool[pool].n_nodes + ha_capacity_added(c, pool) > limit) {
+            return c;
+        }
+    }
+    return NULL;
+}
+
 static const char *pool_count(struct sim_arena *arena, const struct ha_capacity *c,
                               enum ha_reserve r, uint32_t i)
 {
@@ -118,7 +167,7 @@ static void fill_pool(const char **cell, struct sim_arena *arena,
     const uint32_t n = row->months != NULL ? row->months->n_points : 1;
     const enum ha_sched_resource r = ha_pool_scarcest(&c->use[i]);
     const double frac = ha_pool_requested_frac(&c->use[i], r);
-    const struct ha_capacity *full = ha_pool_outgrows(c, n, i, p->n_nodes);
+    const struct ha_capacity *full = find_outgrown(c, n, i, p->n_nodes);
 
     cell[TYPE] = *p->type != '\0' ? TEXT("%s", ha_short(p->type, 24).s)
                                   : ha_node_type_words(arena, p->node);
@@ -139,7 +188,7 @@ static void fill_pool(const char **cell, struct sim_arena *arena,
     if (p->has_autoscaler) {
         cell[MAXIMUM] =
             TEXT("%u%s", p->n_most,
-                 ha_pool_outgrows(c, n, i, p->n_most) != NULL ? ", too low" : "");
+                 find_outgrown(c, n, i, p->n_most) != NULL ? ", too low" : "");
     }
 }
 
@@ -152,6 +201,23 @@ static void fill_counts(const char **cell, struct sim_arena *arena,
     cell[BOTTLENECK] = ha_shortage_words(ha_capacity_advised(c)->short_of);
 }
 
+/* Returns "search from 3 to 6"; or NULL if no pool grows. */
+static const char *grown_cell(struct sim_arena *arena, const struct ha_capacity *c)
+{
+    const char *list = NULL;
+
+    for (uint32_t i = 0; i < c->pools->n; i++) {
+        const struct ha_pool *p = &c->pools->pool[i];
+
+        if (ha_capacity_added(c, i) > 0) {
+            list = TEXT("%s%s from %u to %u", list != NULL ? TEXT("%s, ", list) : "",
+                        ha_pool_name(arena, p), p->n_nodes,
+                        p->n_nodes + ha_capacity_added(c, i));
+        }
+    }
+    return list;
+}
+
 static void fill_load(const char **cell, struct sim_arena *arena,
                       const struct ha_nodes_row *row)
 {
@@ -162,7 +228,7 @@ static void fill_load(const char **cell, struct sim_arena *arena,
     cell[COST] = cost_cell(arena, size->usd_month, false);
     if (c->pools->n > 1) {
         cell[ORDER] = ha_count_cell(arena, size);
-        cell[GROWN] = ha_resized_words(arena, c->pools, c, size, 1);
+        cell[GROWN] = grown_cell(arena, c);
     } else {
         fill_counts(cell, arena, c, HA_RESERVE_FIT);
     }
@@ -193,6 +259,7 @@ static void fill_alternative(const char **cell, struct sim_arena *arena,
 {
     const struct ha_alternative *a = row->alternative;
     const struct ha_capacity *now = row->months != NULL ? a->point : a->c;
+    const struct ha_eviction evicted = a->size.eviction;
     const char *count = ha_count_cell(arena, &a->size);
     const char *cost = cost_cell(arena, a->size.usd_month, a->size.is_price_estimate);
 
@@ -200,6 +267,12 @@ static void fill_alternative(const char **cell, struct sim_arena *arena,
                 row->months != NULL ? HA_N_RESERVES : HA_RESERVE_NODE);
     if (row->months != NULL && ask != HA_ASK_CHEAPEST) {
         cell[RUNS_OUT] = date_cell(arena, now, a->lacking);
+    }
+    if (ask != HA_ASK_CHEAPEST && evicted.n_nodes > 0) {
+        cell[SPOT] = TEXT("%u", evicted.n_nodes);
+        cell[EVICTED] = evicted.n_pending == UINT32_MAX
+                            ? "all pods"
+                            : ha_counted(arena, evicted.n_pending, "pod");
     }
     if (ask == HA_ASK_ENOUGH) {
         cell[GIVEN] = count;
@@ -219,42 +292,30 @@ static void fill_alternative(const char **cell, struct sim_arena *arena,
 
 static const char *load_heading(struct sim_arena *arena, const struct ha_standing *s)
 {
-    return s->n_wanted > 0 ? TEXT("%ss", s->nouns.tenant) : "load";
+    return s->n_wanted > 0 ? TEXT("%ss", s->nouns.tenant) : ha_nodes_headings[LOAD];
 }
 
 void ha_nodes_table_fill(struct ha_capacity_table *t, struct sim_arena *arena)
 {
     SIM_CHECK(t->n_rows > 0 && t->n_columns == 0);
     const struct ha_standing *s = &t->row->c->today;
-    const bool has_pools = t->row->pool != NULL;
-    struct ha_nodes_column all[N_COLUMNS] = {
-        [LOAD] = {.heading = load_heading(arena, s)},
-        [TYPE] = {.heading = "type"},
-        [GIVEN] = {.heading = "nodes"},
-        [GIVEN_COST] = {.heading = "cost/mo"},
-        [HEADROOM] = {"headroom for", .is_on_slide = true},
-        [KEPT] = {has_pools ? "min size" : "with min sizes", .is_on_slide = has_pools},
-        [NOW] = {.heading = "nodes now"},
-        [BY_POOL] = {"by pool", .is_on_slide = true},
-        [REQUESTED] = {.heading = "requested"},
-        [TODAY] = {"today", .is_on_slide = true},
-        [MINIMUM] = {.heading = "minimum nodes"},
-        [NODE] = {ha_reserve_name(arena, s, HA_RESERVE_NODE), .is_on_slide = has_pools},
-        [ZONE] = {ha_reserve_name(arena, s, HA_RESERVE_ZONE), .is_on_slide = has_pools},
-        [ORDER] = {.heading = "nodes"},
-        [RUNS_OUT] = {"runs out", .is_on_slide = true},
-        [LATER] = {.heading = "in a year"},
-        [MAXIMUM] = {"autoscaler max", .is_on_slide = true},
-        [COST] = {.heading = "cost/mo"},
-        [GROWN] = {.heading = "pools that grow"},
-        [BOTTLENECK] = {.heading = "bottleneck"}};
+    struct ha_nodes_column all[N_COLUMNS] = {0};
     bool has_text[N_COLUMNS] = {false};
 
+    for (int k = 0; k < N_COLUMNS; k++) {
+        all[k].heading =
+            ha_nodes_headings[k == KEPT && t->row->pool != NULL ? MIN_SIZE : k];
+    }
+    all[LOAD].heading = load_heading(arena, s);
+    all[NODE].heading = ha_reserve_name(arena, s, HA_RESERVE_NODE);
+    if (t->row->alternative != NULL) {
+        t->heading = ha_nodes_headings[ALTERNATIVE];
+    }
     for (uint32_t i = 0; i < t->n_rows; i++) {
         const char *cell[N_COLUMNS] = {NULL};
 
         if (t->row[i].c->today.n_spare != s->n_spare) {
-            all[NODE].heading = "N+spares";
+            all[NODE].heading = ha_nodes_headings[SPARES];
         }
         if (t->row[i].alternative != NULL) {
             fill_alternative(cell, arena, &t->row[i], t->ask);
@@ -263,7 +324,7 @@ void ha_nodes_table_fill(struct ha_capacity_table *t, struct sim_arena *arena)
         }
         for (int k = 0; k < N_COLUMNS; k++) {
             has_text[k] |= cell[k] != NULL;
-            all[k].cell[i] = cell[k] != NULL ? cell[k] : "";
+            all[k].cell[i] = cell[k] != NULL ? cell[k] : k >= SPOT ? "-" : "";
         }
     }
     for (int k = 0; k < N_COLUMNS; k++) {
@@ -286,7 +347,7 @@ struct ha_capacity_table ha_pool_rows(struct sim_arena *arena,
 {
     const struct ha_growth *g = if_monthly(growth);
     const struct ha_capacity *first = g != NULL ? ha_growth_first_short(g) : c;
-    struct ha_capacity_table t = {"pool", .n_rows = c->pools->n};
+    struct ha_capacity_table t = {ha_nodes_headings[POOL], .n_rows = c->pools->n};
 
     c = g != NULL ? g->point : c;
     for (uint32_t i = 0; i < t.n_rows; i++) {
@@ -308,7 +369,7 @@ void ha_nodes_table_add_load(struct ha_capacity_table *t, struct sim_arena *aren
     if (g != NULL) {
         name = c == g->point ? "now" : TEXT("%u", (uint32_t)(c - g->point));
     }
-    t->heading = g != NULL ? "month" : load_heading(arena, &c->today);
+    t->heading = g != NULL ? ha_nodes_headings[MONTH] : load_heading(arena, &c->today);
     if (!c->is_partial) {
         t->row[t->n_rows++] = (struct ha_nodes_row){name, c, .months = g};
     }

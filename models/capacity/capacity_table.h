@@ -12,7 +12,7 @@
 #include "models/capacity/pool_words.h"
 
 #define HA_MOST_NODES_ROWS    31
-#define HA_MOST_NODES_COLUMNS 20
+#define HA_MOST_NODES_COLUMNS 22
 
 /* What a what-if asks. */
 enum ha_capacity_ask {
@@ -93,8 +93,12 @@ const char *ha_load_cell(struct sim_arena *arena, const struct ha_capacity *capa
  * an outage even with these nodes, and "never" if no number of nodes is enough. */
 const char *ha_count_cell(struct sim_arena *arena, const struct ha_nodes_needed *size);
 
-/* Returns the footnote of a count with "*"; NULL if the capacity has no such count. */
-const char *ha_nodes_footnote(const struct ha_capacity *capacity);
+/* Does any count of the capacity have a "*"? */
+bool ha_has_star(const struct ha_capacity *capacity);
+
+/* Every heading that a table of nodes can have, except the plural of a tenant's noun and
+ * N+2 or higher. The list ends with NULL. */
+extern const char *const ha_nodes_headings[];
 
 /* The printed names of resources: "CPU", "memory", "pod slots" and so on. */
 extern const char *const ha_resource_words[HA_SCHED_N_RESOURCES];

@@ -15,11 +15,11 @@
  */
 #include "models/capacity/capacity_words.h"
 
+#include <ctype.h>
 #include <math.h>
 #include <string.h>
 
 #include "models/capacity/pool_words.h"
-#include "models/design/fields.h"
 #include "models/readers/apps/app_owners.h"
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
@@ -32,6 +32,11 @@
 const char *ha_counted(struct sim_arena *arena, uint32_t n, const char *noun)
 {
     return TEXT("%u %s%s", n, noun, n == 1 ? "" : "s");
+}
+
+const char *ha_sentence_of(struct sim_arena *arena, const char *clause)
+{
+    return TEXT("%c%s.", toupper((unsigned char)*clause), clause + 1);
 }
 
 const char *ha_tenants_words(struct sim_arena *arena, const struct ha_standing *s,
@@ -148,7 +153,7 @@ const char *ha_workload_words(struct sim_arena *arena, const struct ha_fleet *f,
     return ha_fleet_tenant_of(f, pod)->rendered.pod[pod->pod].workload->name;
 }
 
-const char *ha_stuck_words(const struct ha_other_pod *pod)
+const char *ha_immobile_words(const struct ha_other_pod *pod)
 {
     if (pod == NULL || pod->needs_control_plane) {
         return "runs only on control plane nodes";
@@ -166,6 +171,47 @@ const char *ha_stuck_words(const struct ha_other_pod *pod)
     }
     return pod->peers.zone_skew > 0 ? "has a strict zone spread constraint"
                                     : "may use no other node";
+}
+
+const char *ha_stuck_words(struct sim_arena *arena, const struct ha_fleet *f,
+                           const struct ha_reserves *r)
+{
+    const struct ha_fleet_loss *l = &r->node;
+
+    for (uint32_t z = 0; z < r->n_zones && r->node.n_others_stay == 0; z++) {
+        if (r->zone[z].is_evicted && r->zone[z].n_others_stay > l->n_others_stay) {
+            l = &r->zone[z];
+        }
+    }
+    if (l->n_others_stay == 0 || !l->is_evicted || !r->fits) {
+        return NULL;
+    }
+    return TEXT(
+        "%s cannot move if %s %s fails: %s%s %s.",
+        ha_counted(arena, l->n_others_stay, "pod"), l->is_zone ? "zone" : "node",
+        ha_short(l->name, 60).s, l->n_others_stay > 1 ? "for example, " : "",
+        ha_workload_words(arena, f, &l->stuck), ha_immobile_words(l->stuck.source));
+}
+
+const char *ha_down_words(struct sim_arena *arena, const struct ha_fleet *f)
+{
+    const char *name = NULL;
+    uint32_t n_down = 0;
+
+    for (uint32_t n = 0; n < f->n_nodes; n++) {
+        if (ha_fleet_is_down(f, n) && n_down++ == 0) {
+            name = ha_printable(arena, f->kind[0].tenant.design->host.node[n].name);
+        }
+    }
+    if (n_down > 1) {
+        return TEXT("%u nodes, such as %s, are not Ready: the counts include them, "
+                    "but their pods need other nodes.",
+                    n_down, name);
+    }
+    return n_down == 0 ? NULL
+                       : TEXT("Node %s is not Ready: the counts include it, but "
+                              "its pods need other nodes.",
+                              name);
 }
 
 /* ---- one fleet ---- */
@@ -218,8 +264,11 @@ static const char *shortage_reason(struct sim_arena *arena, const struct ha_stan
         return s->n_nodes <= s->n_spare
                    ? TEXT("%s leaves no node.",
                           ha_reserve_failure(arena, s, s->lacking))
-                   : TEXT("with %s, %s run out of %s in %s.", load, nodes, short_of,
-                          lacking_words(arena, s));
+                   : TEXT("%s%s run out of %s in %s.",
+                          s->n_wanted == 0 && s->load_frac == 1
+                              ? ""
+                              : TEXT("with %s, ", load),
+                          nodes, short_of, lacking_words(arena, s));
     }
     if (s->n_placed > 0 && s->n_placed < s->n_wanted) {
         return TEXT("only %u of %s fit%s on %s (not enough %s).", s->n_placed, load,
@@ -296,7 +345,7 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
                  c->large_node, c->large_type);
     } else if (s->lack == HA_LACKS_ROOM && ha_stranded_words(arena, c) != NULL) {
         words.lead = "Not zone-tolerant";
-        words.reason = ha_stranded_words(arena, c);
+        words.reason = TEXT("%s.", ha_stranded_words(arena, c));
     } else if (s->lack == HA_LACKS_ROOM && !c->is_partial && c->misfit != NULL) {
         words.lead = "More workers will not help";
         words.reason =
@@ -306,50 +355,6 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
                      : TEXT("not enough %s", ha_shortage_words(needed->short_of)));
     }
     return words;
-}
-
-/* ---- assumed nodes ---- */
-
-/* Does a pool or a node of the host's settings leave a resource to the default? */
-static bool omits(const struct ha_yaml *item, const struct ha_yaml *usual,
-                  const char *resource)
-{
-    const struct ha_yaml *amount = ha_yaml_get(ha_yaml_get(item, "capacity"), resource);
-
-    return amount != NULL && amount->place.file != NULL &&
-           strcmp(amount->place.file, usual->place.file) == 0 &&
-           ha_yaml_get(ha_yaml_get(item, "allocatable"), resource) == NULL;
-}
-
-const char *ha_guessed_size_words(struct sim_arena *arena, const struct ha_design *d)
-{
-    const struct ha_yaml *usual = ha_host_default(arena, "nodePools[].capacity");
-    const struct ha_yaml *pools = ha_yaml_get(d->host_values, "nodePools");
-    const struct ha_yaml *nodes = ha_yaml_get(d->host_values, "nodes");
-    const uint32_t n_pools = ha_yaml_count(pools);
-    const uint32_t n = n_pools + ha_yaml_count(nodes);
-    /* A Node that nines has made has no line in any file. */
-    const struct ha_yaml *size =
-        n == 0 && ha_yaml_get(d->host.node->object, "metadata")->place.line == 0 ? usual
-                                                                                 : NULL;
-    const char *where = "per node";
-
-    for (uint32_t i = 0; i < n; i++) {
-        const struct ha_yaml *item =
-            i < n_pools ? pools->item[i] : nodes->item[i - n_pools];
-
-        if (d->host.is_default || omits(item, usual, "cpu") ||
-            omits(item, usual, "memory")) {
-            size = ha_yaml_get(item, "capacity");
-        } else {
-            where = "on some nodes";
-        }
-    }
-    if (size == NULL || *ha_yaml_text_at(d->host_values, "whatIf.nodeType") != '\0') {
-        return NULL;
-    }
-    return TEXT("%s CPUs and %s %s", ha_yaml_text_at(size, "cpu"),
-                ha_yaml_text_at(size, "memory"), where);
 }
 
 /* ---- growth ---- */
@@ -411,60 +416,4 @@ struct ha_capacity_words ha_growth_words(struct sim_arena *arena,
             true, has_months ? "Enough nodes for a year" : "Enough nodes", reason};
     }
     return (struct ha_capacity_words){false, TEXT("Add nodes%s", when), reason};
-}
-
-const char *ha_growth_outlook(struct sim_arena *arena, const struct ha_growth *g)
-{
-    const struct ha_capacity *last = &g->point[g->asked];
-    const struct ha_nodes_needed *needed = ha_capacity_order(last);
-    const double more_usd = needed->usd_month - last->today_usd_month;
-    const char *nodes = "other nodes";
-    const char *caveat =
-        needed->n > 0 && !needed->is_tolerant ? " for headroom alone" : "";
-
-    if (needed->n > 0 && last->pools->n > 1) { /* a total would count spare nodes */
-        const uint32_t n = needed->n - last->today.n_nodes;
-
-        nodes = n > 0 ? ha_counted(arena, n, "more node") : "no more nodes";
-    } else if (needed->n > 0) {
-        nodes =
-            more_usd > 0 ? TEXT("%u nodes", needed->n) : ha_nodes_words(arena, needed);
-    }
-    if (more_usd > 0) {
-        nodes = TEXT("%s (+%s/mo)", nodes, ha_money(more_usd).s);
-    }
-    if (g->wish.monthly_frac == 0) {
-        return TEXT("For %s you need %s%s.",
-                    ha_tenants_words(arena, &last->today, last->n_tenants), nodes,
-                    caveat);
-    }
-    return last->today.n_wanted == 0
-               ? TEXT("At %g%% growth a month the load reaches %u%% in a year, and "
-                      "needs %s%s.",
-                      100 * g->wish.monthly_frac, last->n_tenants, nodes, caveat)
-               : TEXT(
-                     "At %g%% growth a month you will run %s in a year, and need %s%s.",
-                     100 * g->wish.monthly_frac,
-                     ha_tenants_words(arena, &last->today, last->n_tenants), nodes,
-                     caveat);
-}
-
-const char *ha_growth_ends_words(struct sim_arena *arena, const struct ha_growth *g)
-{
-    const struct ha_standing *s = &g->point[0].today;
-    const enum ha_reserve limit = first_limit(g, ha_capacity_top(g->point));
-    const uint32_t most = g->most_tenants[HA_RESERVE_FIT];
-    const char *loss = "";
-
-    if (most == 0 || most == HA_MOST_TENANTS) {
-        return NULL;
-    }
-    if (limit != HA_RESERVE_FIT && g->most_tenants[limit] > 0) {
-        loss = TEXT("Above %s, %s leaves pods Pending. ",
-                    ha_tenants_words(arena, s, g->most_tenants[limit]),
-                    limit_words(arena, g, ha_capacity_top(g->point)));
-    }
-    return TEXT("%sAbove %s, new %s do not fit%s.", loss,
-                ha_tenants_words(arena, s, most), s->n_wanted > 0 ? "ones" : "pods",
-                ha_kept_free_words(arena, s->margin_frac));
 }

@@ -35,15 +35,6 @@ struct ha_capacity_words ha_capacity_words(struct sim_arena *arena,
 struct ha_capacity_words ha_growth_words(struct sim_arena *arena,
                                          const struct ha_growth *growth);
 
-/* Returns a forecast, such as "At 8% growth a month you will run 76 virtual clusters
- * in a year, and need 36 nodes." */
-const char *ha_growth_outlook(struct sim_arena *arena, const struct ha_growth *growth);
-
-/* Says above which loads a failure leaves pods Pending on today's nodes, and new pods
- * do not fit. Returns NULL if no load fits at all, or if even HA_MOST_TENANTS do. */
-const char *ha_growth_ends_words(struct sim_arena *arena,
-                                 const struct ha_growth *growth);
-
 /* Names the first workload or pod that finds no node, such as "shop/web". Returns "a
  * pod" if no name is known. */
 const char *ha_pending_workload(struct sim_arena *arena, const struct ha_fleet *fleet,
@@ -52,10 +43,8 @@ const char *ha_pending_workload(struct sim_arena *arena, const struct ha_fleet *
 /* A number with its noun: "1 node", "3 nodes". */
 const char *ha_counted(struct sim_arena *arena, uint32_t n, const char *noun);
 
-/* The node size that nines assumes: "4 CPUs and 16Gi per node". NULL if the input gives
- * the size of every node. */
-const char *ha_guessed_size_words(struct sim_arena *arena,
-                                  const struct ha_design *design);
+/* Gives a clause a capital letter and a full stop. It must not begin with a name. */
+const char *ha_sentence_of(struct sim_arena *arena, const char *clause);
 
 /* Describes a load of n, such as "30 virtual clusters". For a cluster without tenants,
  * n is a percentage, as in "130% of today's load". */
@@ -90,7 +79,14 @@ const char *ha_workload_words(struct sim_arena *arena, const struct ha_fleet *fl
 /* Says why this pod could not move to a new worker. The result continues a sentence
  * that begins with the workload's name, for example "has a zonal volume". Pass NULL if
  * the pod is not from a dump; the reason is then that it needs a control plane node. */
-const char *ha_stuck_words(const struct ha_other_pod *pod);
+const char *ha_immobile_words(const struct ha_other_pod *pod);
+
+/* Returns the sentence on pods of a dump that no new worker would take, or NULL. */
+const char *ha_stuck_words(struct sim_arena *arena, const struct ha_fleet *fleet,
+                           const struct ha_reserves *reserves);
+
+/* Returns the sentence on nodes that are not Ready, or NULL. */
+const char *ha_down_words(struct sim_arena *arena, const struct ha_fleet *fleet);
 
 /* Returns the printed form of `short_of` in struct ha_nodes_needed, such as "CPU" or
  * "pod slots". Returns "" if `short_of` is NULL. */

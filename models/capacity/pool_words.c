@@ -3,16 +3,18 @@
  * Puts the counts of each pool into words.
  *
  * A total can hide a pool that is full beside one that is idle. So whatever asks the
- * reader to act names its pool: the order, a maximum to raise, and a saving.
+ * reader to act names its pool: an order or a saving. It also says in which
+ * zones the nodes belong, so that it can be followed as printed.
  */
 #include "models/capacity/pool_words.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "models/design/node_edit.h"
+#include "models/drills/stops.h"
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
-#include "sim/check.h"
 
 #define MOST_ORDERED 3 /* pools that the first line names; the table has all */
 
@@ -47,14 +49,24 @@ const char *ha_pool_group_name(struct sim_arena *arena, const struct ha_pools *a
     return name;
 }
 
-/* "today", or "with 30 virtual clusters" and then `comma`. */
-static const char *load_words(struct sim_arena *arena, const struct ha_capacity *c,
-                              const char *comma)
+const char *ha_pool_words(struct sim_arena *arena, const struct ha_pools *all,
+                          uint32_t i)
+{
+    const char *name = ha_pool_name(arena, &all->pool[i]);
+
+    if (all->n > 1) {
+        return name;
+    }
+    return TEXT(*ha_node_pool(all->pool->node) != '\0' ? "the pool %s" : "the %s",
+                name);
+}
+
+/* "today", or "with 30 virtual clusters,". */
+static const char *load_words(struct sim_arena *arena, const struct ha_capacity *c)
 {
     return c->n_tenants == (c->today.n_wanted > 0 ? 1 : 100)
                ? "today"
-               : TEXT("with %s%s", ha_tenants_words(arena, &c->today, c->n_tenants),
-                      comma);
+               : TEXT("with %s,", ha_tenants_words(arena, &c->today, c->n_tenants));
 }
 
 /* ---- the order ---- */
@@ -94,7 +106,6 @@ static const char *lack_words(struct sim_arena *arena, const struct ha_capacity 
 struct ha_capacity_words ha_order_words(struct sim_arena *arena,
                                         const struct ha_capacity *c, const char *when)
 {
-    const double usd = c->order.usd_month - c->today_usd_month;
     const char *list = NULL;
     uint32_t n_left = c->order.n - c->today.n_nodes;
     uint32_t n_pools = 0;
@@ -132,31 +143,109 @@ struct ha_capacity_words ha_order_words(struct sim_arena *arena,
         c->pools->pool[worst].n_nodes > 0 ? worst : c->pools->pool[worst].leader;
 
     return (struct ha_capacity_words){
-        false,
-        TEXT("Add %s%s%s", list, usd > 0 ? TEXT(" (+%s/mo)", ha_money(usd).s) : "",
-             when),
-        TEXT("%s %s %s.", load_words(arena, c, ","),
+        false, TEXT("Add %s%s", list, when),
+        TEXT("%s %s %s.", load_words(arena, c),
              n_pools > 1 || full != worst ? NAME(c, full) : "it",
              lack_words(arena, c, worst))};
 }
 
-const char *ha_resized_words(struct sim_arena *arena, const struct ha_pools *today,
-                             const struct ha_capacity *c,
-                             const struct ha_nodes_needed *size, int sign)
+/* ---- from one cluster to another ---- */
+
+static uint64_t zones_of(const struct ha_pool_use *use)
 {
+    uint64_t zones = 0;
+
+    for (uint32_t z = 0; z < HA_MOST_ZONES; z++) {
+        zones |= use->n_in_zone[z] > 0 ? HA_BIT_OF(z) : 0;
+    }
+    return zones;
+}
+
+/* Says where a pool's nodes are to be: " (2 per zone)", or " in a new zone". */
+static const char *where_words(struct sim_arena *arena, const struct ha_host *host,
+                               const struct ha_pool_use *before,
+                               const struct ha_pool_use *after)
+{
+    const uint32_t n_zones = (uint32_t)__builtin_popcountll(zones_of(after));
+    const bool stays = zones_of(after) == zones_of(before);
+    bool is_even = stays || n_zones == host->n_zones;
     const char *list = NULL;
 
-    for (const struct ha_pool *p = today->pool;
-         p < today->pool + today->n && size->n > 0; p++) {
-        const uint32_t i = ha_pools_find(c->pools, p->node);
-        const uint32_t to = i < c->pools->n ? size->pool[i].n_nodes : 0;
+    for (uint32_t z = 0; z < host->n_zones; z++) {
+        const uint32_t n = after->n_in_zone[z];
+        const char *own = host->zone[z].name;
+        const char *name = host->zone[z].is_added
+                               ? "a new zone"
+                               : TEXT("%s%s", ha_zone_noun(own), ha_short(own, 40).s);
 
-        if ((to > p->n_nodes && sign >= 0) || (to < p->n_nodes && sign <= 0)) {
-            append(arena, &list, ", ",
-                   TEXT("%s from %u to %u", ha_pool_name(arena, p), p->n_nodes, to));
+        if (n > 0 && n_zones == 1) {
+            return is_even ? "" : TEXT(" in %s", name);
+        }
+        if (n > 0) {
+            append(arena, &list, ", ", TEXT("%u in %s", n, name));
+            is_even &= n * n_zones == after->n_nodes;
         }
     }
+    if (list == NULL) {
+        return "";
+    }
+    return is_even ? TEXT(" (%u per zone)", after->n_nodes / n_zones)
+                   : TEXT(" (%s)", list);
+}
+
+const char *ha_change_words(struct sim_arena *arena, const struct ha_host *host,
+                            const struct ha_pools *old_pools,
+                            const struct ha_pool_use *before,
+                            const struct ha_pools *pools,
+                            const struct ha_pool_use *after)
+{
+    const char *list = NULL;
+    const char *shrunk = NULL;
+
+    for (uint32_t i = 0; i < pools->n; i++) {
+        const uint32_t k = ha_pools_find(old_pools, pools->pool[i].node);
+        const struct ha_pool_use *to = &after[i];
+        const struct ha_pool_use *from =
+            k < old_pools->n ? &before[k] : &(struct ha_pool_use){0};
+        const bool is_retyped =
+            from->type != NULL && to->type != NULL && strcmp(from->type, to->type) != 0;
+        const char *name = ha_pool_words(arena, pools, i);
+        const char *nodes = TEXT("%s%s%s", ha_counted(arena, to->n_nodes, "node"),
+                                 is_retyped ? TEXT(" of %s", to->type) : "",
+                                 where_words(arena, host, from, to));
+
+        if (k == old_pools->n && to->n_nodes > 0) {
+            append(arena, &list, "; ", TEXT("create the pool %s with %s", name, nodes));
+        } else if (to->n_nodes != from->n_nodes) {
+            append(arena, to->n_nodes > from->n_nodes ? &list : &shrunk, "; ",
+                   TEXT("%s %s from %u to %s",
+                        to->n_nodes > from->n_nodes ? "grow" : "shrink", name,
+                        from->n_nodes, nodes));
+        } else if (is_retyped || zones_of(to) != zones_of(from)) {
+            append(arena, &list, "; ", TEXT("change %s to %s", name, nodes));
+        }
+    }
+    if (shrunk != NULL) { /* The pods of removed nodes need the new ones first. */
+        append(arena, &list, "; then ", shrunk);
+    }
     return list;
+}
+
+const char *ha_price_change_words(struct sim_arena *arena,
+                                  const struct ha_capacity *today,
+                                  const struct ha_nodes_needed *order,
+                                  const struct ha_nodes_needed *size)
+{
+    const double usd =
+        size->usd_month - (order != NULL ? order->usd_month : today->today_usd_month);
+
+    if (fabs(usd) < 0.5) {
+        return "";
+    }
+    return TEXT(": %s/mo %s than %s", ha_money(fabs(usd)).s, usd > 0 ? "more" : "less",
+                order != NULL ? "with the order alone"
+                              : TEXT("%s %s", today->today.whose,
+                                     ha_counted(arena, today->today.n_nodes, "node")));
 }
 
 const char *ha_stranded_words(struct sim_arena *arena, const struct ha_capacity *c)
@@ -170,109 +259,5 @@ const char *ha_stranded_words(struct sim_arena *arena, const struct ha_capacity 
         }
     }
     return list == NULL ? NULL
-                        : TEXT("the pods in %s have no node in a second zone.", list);
-}
-
-/* ---- notes ---- */
-
-const struct ha_capacity *ha_pool_outgrows(const struct ha_capacity *load, uint32_t n,
-                                           uint32_t pool, uint32_t limit)
-{
-    for (const struct ha_capacity *c = load; c < load + n; c++) {
-        if (c->pools->pool[pool].n_nodes + ha_capacity_added(c, pool) > limit) {
-            return c;
-        }
-    }
-    return NULL;
-}
-
-/* Sets the maximum of each pool that must grow against what it needs. */
-static const char *maximum_words(struct sim_arena *arena,
-                                 const struct ha_capacity *load, uint32_t n,
-                                 bool has_months)
-{
-    const char *list = NULL;
-
-    for (uint32_t i = 0; i < load->pools->n; i++) {
-        const struct ha_pool *p = &load->pools->pool[i];
-        const struct ha_capacity *c = ha_pool_outgrows(load, n, i, p->n_most);
-        const char *maximum =
-            TEXT("The maximum of %s%s", ha_counted(arena, p->n_most, "node"),
-                 load->pools->n > 1 ? TEXT(" for %s", NAME(load, i)) : "");
-
-        if (p->has_autoscaler && c != NULL) {
-            append(arena, &list, " ",
-                   TEXT("%s is too low: %u are needed %s.", maximum,
-                        p->n_nodes + ha_capacity_added(c, i),
-                        has_months && c > load
-                            ? TEXT("in month %u", (uint32_t)(c - load))
-                            : load_words(arena, c, "")));
-        } else if (p->has_autoscaler && ha_capacity_added(load, i) > 0) {
-            append(arena, &list, " ", TEXT("%s is enough.", maximum));
-        }
-    }
-    return list;
-}
-
-static bool is_autoscaled(const struct ha_capacity *c, uint32_t pool, enum ha_reserve r)
-{
-    return c->needed[r].n > 0 && c->needed[r].pool[pool].is_autoscaled[r];
-}
-
-void ha_pool_note(struct ha_pool_notes *notes, const char *label, const char *text)
-{
-    SIM_CHECK(notes->n < sizeof(notes->note) / sizeof(*notes->note));
-    notes->note[notes->n].label = label;
-    notes->note[notes->n].text = text;
-    notes->n += text != NULL;
-}
-
-static void add_note(struct ha_pool_notes *notes, struct sim_arena *arena,
-                     const char *label, const char *before, const char *text,
-                     const char *after)
-{
-    ha_pool_note(notes, label,
-                 text != NULL ? TEXT("%s%s%s", before, text, after) : NULL);
-}
-
-struct ha_pool_notes ha_pool_notes(struct sim_arena *arena, const struct ha_capacity *c,
-                                   const struct ha_growth *g)
-{
-    const struct ha_capacity *load = g != NULL ? g->point : c;
-    const uint32_t n = g != NULL ? g->n_points : 1;
-    const char *autoscaled = NULL;
-    const char *chosen = NULL;
-    bool is_node_only = true;
-    struct ha_pool_notes out = {0};
-
-    for (uint32_t i = 0; i < c->pools->n; i++) {
-        bool relies = false;
-
-        for (const struct ha_capacity *at = load; at < load + n; at++) {
-            relies |= is_autoscaled(at, i, HA_RESERVE_NODE) ||
-                      is_autoscaled(at, i, HA_RESERVE_ZONE);
-            is_node_only &= !is_autoscaled(at, i, ha_capacity_top(at));
-        }
-        if (relies) {
-            append(arena, &autoscaled, " and",
-                   c->pools->n > 1 ? TEXT(" to %s", NAME(c, i)) : "");
-        }
-        if (ha_capacity_added(c, i) > 0 && ha_capacity_order(c)->pool[i].is_shared) {
-            append(arena, &chosen, " and ", NAME(c, i));
-        }
-    }
-    add_note(&out, arena, "Autoscaler", "",
-             maximum_words(arena, load, n, g != NULL && g->wish.monthly_frac > 0), "");
-    add_note(&out, arena, "Autoscaler",
-             is_node_only ? TEXT("%s relies on it to add nodes",
-                                 ha_reserve_name(arena, &c->today, HA_RESERVE_NODE))
-                          : "The counts rely on it to add nodes",
-             autoscaled, " after a failure.");
-    add_note(&out, arena, "Pools", "Some pods can run in several pools; nines grew ",
-             chosen, ".");
-    if (ha_capacity_is_short(load)) { /* otherwise this is the first line */
-        add_note(&out, arena, "Zones", "Even with more nodes, ",
-                 ha_stranded_words(arena, c), "");
-    }
-    return out;
+                        : TEXT("the pods in %s have no node in a second zone", list);
 }

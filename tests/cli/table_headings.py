@@ -59,12 +59,10 @@ def design_columns():
 
 def node_columns():
     text = source("capacity_table.c")
-    table = between(text, "all[N_COLUMNS] = {", "};")
-    for kind in re.findall(r"\b[A-Z_]+(?=,)", between(text, "enum column {", "}")):
+    table = between(text, "ha_nodes_headings[] = {", "};")
+    for kind in re.findall(r"\b[A-Z_]+(?=,)", between(text, "enum column {", "N_COLUMNS")):
         assert f"[{kind}]" in table, f"found no heading for {kind}"
-    others = re.findall(r"[.>]heading = [^;{}]*;|ha_capacity_table t = [^;]*;|"
-                        r"\*load_heading\(.*?\n}", text, re.DOTALL)
-    return strings(table + "".join(others)) + ["N+%u", "zone-tolerant", "alternative"]
+    return strings(table) + ["N+%u", "%ss"]
 
 
 def details():

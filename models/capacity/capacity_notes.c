@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Lists what an answer of `nines fleet` assumes, and what it leaves out.
+ * Lists what an answer on capacity assumes, and what it leaves out.
  *
  * A note is made only if its subject occurs in the input, so that the few which reach
  * the first screen matter. It is decisive if the user could get another number of nodes
@@ -9,9 +9,11 @@
  */
 #include <string.h>
 
-#include "cli/views/fleet_view.h"
+#include "models/capacity/capacity_decision.h"
 #include "models/design/node_edit.h"
 #include "models/design/listed_pods.h"
+#include "models/text/estimate_text.h"
+#include "models/text/printable.h"
 
 static const struct ha_design *design_of(const struct ha_fleet_case *c)
 {
@@ -42,39 +44,27 @@ static bool lacks_storage(const struct ha_host *host)
     return does;
 }
 
-/* Host files seldom state these limits, so a default may decide the number of nodes. */
 static void note_limits(struct ha_notes *notes, struct sim_arena *arena,
                         const struct ha_fleet_case *c)
 {
-    static const char *const limit[][2] = {
-        {"ephemeral storage", "ephemeral-storage"},
-        {"pods per node", "pods (try --vary maxPods=58,110)"},
-        {"volumes per node", "volumes"}};
-
-    const bool has_max_pods =
-        !ha_yaml_is_null(ha_yaml_at(design_of(c)->host_values, "whatIf.maxPods"));
-
-    for (size_t i = 0; i < sizeof(limit) / sizeof(limit[0]); i++) {
-        bool is_bottleneck = is_bound_by(&c->capacity, limit[i][0]);
-
-        for (uint32_t k = 0; k < HA_MOST_NODE_SIZES; k++) {
-            is_bottleneck = is_bottleneck || is_bound_by(&c->resized[k], limit[i][0]);
-        }
-        if (is_bottleneck && i == 0 && lacks_storage(&design_of(c)->host)) {
-            ha_notes_add(notes, arena,
-                         ha_assumed(HA_DECISIVE,
-                                    "a Node that lists no ephemeral-storage has none"),
-                         "a Node that lists no ephemeral-storage has none, as for "
-                         "kube-scheduler: add it to status.allocatable");
-        } else if (is_bottleneck &&
-                   !(has_max_pods && strcmp(limit[i][0], "pods per node") == 0)) {
-            ha_notes_add(notes, arena,
-                         ha_assumed(HA_MAJOR, "no higher limit of %s", limit[i][0]),
-                         "the limit of %s decides a number of nodes: in a node "
-                         "pool, it is a default unless the host file has "
-                         "capacity.%s",
-                         limit[i][0], limit[i][1]);
-        }
+    if (is_bound_by(&c->capacity, "ephemeral storage") &&
+        lacks_storage(&design_of(c)->host)) {
+        ha_notes_add(
+            notes, arena,
+            ha_assumed(HA_DECISIVE, "a Node that lists no ephemeral-storage has none"),
+            "a Node that lists no ephemeral-storage has none, as for "
+            "kube-scheduler: add it to status.allocatable");
+    }
+    if (is_bound_by(&c->capacity, "pods per node")) {
+        ha_notes_add(notes, arena, HA_REMARK,
+                     "the limit of pods per node sets a count; --vary maxPods=58,110 "
+                     "compares others");
+    }
+    if (is_bound_by(&c->capacity, "volumes per node")) {
+        ha_notes_add(
+            notes, arena, ha_assumed(HA_MAJOR, "no higher limit of volumes per node"),
+            "the limit of volumes per node sets a count: it is the cloud's usual one, "
+            "unless the host file has capacity.volumes");
     }
 }
 
@@ -122,7 +112,7 @@ static void note_cordons(struct ha_notes *notes, struct sim_arena *arena,
 
 /* Notes what the counts assume about upgrades, spot nodes and the autoscaler. */
 static void note_host(struct ha_notes *notes, struct sim_arena *arena,
-                      const struct ha_fleet_case *c)
+                      const struct ha_fleet_case *c, bool names_flags)
 {
     const struct ha_host *host = &design_of(c)->host;
     const uint32_t n_out = host->drain_batch + 1;
@@ -130,9 +120,11 @@ static void note_host(struct ha_notes *notes, struct sim_arena *arena,
     if (host->drain_batch > 1 && !host->drain_surges &&
         c->reserves.standing.n_spare < n_out - 1) {
         ha_notes_add(notes, arena,
-                     ha_left_out(HA_DECISIVE,
-                                 "%u drains at once (--set host.spareNodes=%u)",
-                                 host->drain_batch, n_out),
+                     ha_left_out(HA_DECISIVE, "%u drains at once%s", host->drain_batch,
+                                 names_flags
+                                     ? sim_arena_printf(
+                                           arena, " (--set host.spareNodes=%u)", n_out)
+                                     : ""),
                      "upgrades drain %u nodes at once, without surge: add --set "
                      "host.spareNodes=%u to count these and a failure",
                      host->drain_batch, n_out);
@@ -143,6 +135,14 @@ static void note_host(struct ha_notes *notes, struct sim_arena *arena,
             ha_assumed(HA_DECISIVE, "the verdict takes spot nodes to fail one by one"),
             "the verdict takes spot nodes to fail one by one; nines compare "
             "--vary spot=0%%,50%% shows their downtime");
+    }
+    if (c->reserves.standing.aim != HA_RESERVE_ZONE) {
+        ha_notes_put(
+            notes, arena,
+            (struct ha_note){
+                .tag = ha_assumed(
+                    HA_DECISIVE,
+                    "all nodes are in one zone, so only node failures are judged")});
     }
     note_workers(notes, arena, c);
     if (c->fleet.scale_up_s >= 0 && !c->reserves.fits) {
@@ -180,7 +180,7 @@ static void note_drains(struct ha_notes *notes, struct sim_arena *arena,
 
 /* Notes what runs inside each virtual cluster, or that it is not counted. */
 static void note_workload(struct ha_notes *notes, struct sim_arena *arena,
-                          const struct ha_design *design)
+                          const struct ha_design *design, bool names_flags)
 {
     const struct ha_node_usage asked = ha_host_tenant_workload(design);
 
@@ -201,7 +201,8 @@ static void note_workload(struct ha_notes *notes, struct sim_arena *arena,
                     asked.amount[1] > 0 ? ha_bytes(asked.amount[1]).s : "no memory")});
     } else if (design->has_control_plane && asked.amount[2] == 0) {
         ha_notes_add(notes, arena,
-                     ha_left_out(HA_DECISIVE, "the tenants' workloads (--workload)"),
+                     ha_left_out(HA_DECISIVE, "the tenants' workloads%s",
+                                 names_flags ? " (--workload)" : ""),
                      "only control planes are counted: add --workload cpu=2,memory=4Gi "
                      "for what runs in each");
     }
@@ -245,18 +246,18 @@ static void note_usage(struct ha_notes *notes, struct sim_arena *arena,
     if (dump->n_unread > 0) {
         ha_notes_add(
             notes, arena,
-            ha_left_out(HA_DECISIVE, "the pod affinity of %u pod%s", dump->n_unread,
-                        cli_plural(dump->n_unread)),
+            ha_left_out(HA_DECISIVE, "the pod affinity of %s",
+                        ha_counted(arena, dump->n_unread, "pod")),
             "the dump's pods keep anti-affinity and spread only among their own kind, "
             "by node or zone; %u of them may need more nodes for other rules",
             dump->n_unread);
     }
     if (f->n_new > 0) {
+        const char *pods = ha_counted(arena, f->n_new, "Pending pod");
+
         ha_notes_add(notes, arena,
-                     ha_assumed(HA_DECISIVE, "the load includes %u Pending pod%s",
-                                f->n_new, cli_plural(f->n_new)),
-                     "the load includes %u Pending pod%s of the dump", f->n_new,
-                     cli_plural(f->n_new));
+                     ha_assumed(HA_DECISIVE, "the load includes %s", pods),
+                     "the load includes %s of the dump", pods);
     }
     if (f->unplaceable != NULL) {
         const char *name = ha_workload_words(arena, f, f->unplaceable);
@@ -278,49 +279,95 @@ static void note_usage(struct ha_notes *notes, struct sim_arena *arena,
     }
 }
 
-struct ha_notes cli_fleet_notes(struct sim_arena *arena, const struct ha_fleet_case *c)
+static struct ha_notes notes_of_case(struct sim_arena *arena,
+                                     const struct ha_fleet_case *c, bool names_flags)
 {
     const struct ha_fleet *f = &c->fleet;
     struct ha_notes notes = {0, NULL};
     const bool has_usage = f->n_pending + f->n_others > 0;
-    const char *size = ha_guessed_size_words(arena, design_of(c));
 
-    if (size != NULL) { /* every count depends on it, so it comes first */
-        ha_notes_add(
-            &notes, arena, ha_assumed(HA_DECISIVE, "%s", size),
-            "the counts assume %s; set the size with --set host.whatIf.nodeType=8x32Gi",
-            size);
-    }
     note_cordons(&notes, arena, &design_of(c)->host);
     if (has_usage) {
         note_usage(&notes, arena, c);
     }
     note_drains(&notes, arena, c);
     if (c->n_parts == 0) {
-        note_host(&notes, arena, c);
+        note_host(&notes, arena, c, names_flags);
         ha_notes_add_all(&notes, arena, design_of(c)->notes);
         return notes;
     }
     if (f->n_in_usage > 0) {
-        ha_notes_add(&notes, arena,
-                     ha_assumed(HA_MINOR, "%u tenant%s already running", f->n_in_usage,
-                                cli_plural(f->n_in_usage)),
+        ha_notes_add(&notes, arena, HA_ASSUMED,
                      "%u of the %ss run today: %s is taken out of the usage for each",
                      f->n_in_usage, design_of(c)->nouns.tenant,
                      f->n_recognised == f->n_in_usage ? "what the dump shows"
                                                       : "what this design requests");
     } else if (has_usage) {
         ha_notes_add(&notes, arena,
-                     ha_assumed(HA_DECISIVE, "all tenants are new (else --running N)"),
+                     ha_assumed(HA_DECISIVE, "all tenants are new%s",
+                                names_flags ? " (else --running N)" : ""),
                      "the %ss come on top of the usage: add --running N if N of them "
                      "are part of it",
                      design_of(c)->nouns.tenant);
     }
-    note_workload(&notes, arena, design_of(c));
-
-    note_host(&notes, arena, c);
+    note_workload(&notes, arena, design_of(c), names_flags);
+    note_host(&notes, arena, c, names_flags);
     for (uint32_t k = 0; k < c->n_parts; k++) {
         ha_notes_add_all(&notes, arena, c->part[k].target->notes);
+    }
+    return notes;
+}
+
+/* Does any count of a row rely on nodes that the autoscaler adds after a failure? */
+static bool is_autoscaled(const struct ha_alternative *row)
+{
+    const struct ha_capacity *first = row->point != NULL ? row->point : row->c;
+    const uint32_t n = row->point != NULL ? row->variant->growth->n_points : 1;
+    bool is = false;
+
+    for (const struct ha_capacity *c = first; c < first + n; c++) {
+        for (int r = HA_RESERVE_NODE; r < HA_N_RESERVES; r++) {
+            for (uint32_t i = 0; c->needed[r].n > 0 && i < c->pools->n; i++) {
+                is |= c->needed[r].pool[i].is_autoscaled[r];
+            }
+        }
+    }
+    return is;
+}
+
+struct ha_notes ha_capacity_notes(struct sim_arena *arena,
+                                  const struct ha_capacity_decision *d,
+                                  bool names_flags)
+{
+    const struct ha_target *running = d->question.variant->request.running;
+    struct ha_notes notes = {0, NULL};
+
+    if (d->question.other_store != NULL) {
+        ha_notes_add(&notes, arena,
+                     ha_assumed(HA_DECISIVE, "several replicas use etcd, not SQLite"),
+                     "%s", d->question.other_store);
+    }
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        if (is_autoscaled(row)) {
+            ha_notes_put(
+                &notes, arena,
+                (struct ha_note){
+                    .tag = ha_assumed(HA_DECISIVE,
+                                      "the autoscaler adds nodes after a failure")});
+        }
+        if (d->n > 1 && row->size.is_price_estimate && !row->is_current) {
+            ha_notes_add(
+                &notes, arena,
+                ha_assumed(HA_DECISIVE, "an estimated price follows the cores"),
+                "a type without a known price is priced by its cores; give its price "
+                "as in 16x64Gi=0.77/h");
+        }
+        ha_notes_add_all(
+            &notes, arena,
+            notes_of_case(arena, ha_fleet_largest(row->variant), names_flags));
+    }
+    if (running != NULL) { /* some notes are made only when the files are parsed */
+        ha_notes_add_all(&notes, arena, running->design.notes);
     }
     return notes;
 }

@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A host file need not say how large its nodes are, and many installers' files cannot.
+ * Defaults then stand in. That is harmless until the pods run out of such a resource: a
+ * cluster that holds twelve tenants on assumed disks may hold seven on the real ones.
+ * So the answer names that size in its head, and offers no saving.
+ *
+ * Node objects state all their sizes, so nothing is assumed about them.
+ */
+#include "models/capacity/assumed_sizes.h"
+
+#include <string.h>
+
+#include "models/capacity/capacity_decision.h"
+#include "models/design/fields.h"
+#include "models/design/node_edit.h"
+#include "models/text/shown_values.h"
+
+#define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
+
+static const struct {
+    const char *short_of; /* what a cluster lacks if this size is too small */
+    const char *key, *noun;
+} kinds[HA_N_SIZE_KINDS] = {
+    [HA_SIZE_MACHINE] = {"cpu|memory", "cpu", NULL},
+    [HA_SIZE_DISK] = {"ephemeral storage", "ephemeral-storage", "of ephemeral storage"},
+    [HA_SIZE_PODS] = {"pods per node", "pods", "pods"}};
+
+/* Does a pool or a node of the host's settings leave a resource to the default? */
+static bool omits(const struct ha_yaml *item, const struct ha_yaml *usual,
+                  const char *resource)
+{
+    const struct ha_yaml *amount = ha_yaml_get(ha_yaml_get(item, "capacity"), resource);
+
+    return (amount == NULL || (amount->place.file != NULL &&
+                               strcmp(amount->place.file, usual->place.file) == 0)) &&
+           ha_yaml_get(ha_yaml_get(item, "allocatable"), resource) == NULL;
+}
+
+/* Returns the first node or spare that a pool or node of the settings describes. */
+static const struct ha_host_node *node_of(const struct ha_host *host,
+                                          const struct ha_yaml *item)
+{
+    const char *name = ha_yaml_text_at(item, "name");
+
+    for (uint32_t n = 0; n < host->n_nodes + host->n_spares; n++) {
+        const struct ha_host_node *node = ha_host_node_at(host, n);
+
+        if (strcmp(node->pool, name) == 0 || strcmp(node->name, name) == 0) {
+            return node;
+        }
+    }
+    return NULL;
+}
+
+/* Returns the size that is assumed for a pool or node of the settings, or NULL. An
+ * instance type settles all sizes but the disk. */
+static const char *amount_of(struct sim_arena *arena, const struct ha_design *d,
+                             const struct ha_yaml *item, enum ha_size_kind kind)
+{
+    const struct ha_yaml *usual = ha_host_default(arena, "nodePools[].capacity");
+    const struct ha_yaml *own = ha_yaml_get(item, "capacity");
+    const struct ha_yaml *given = own != NULL ? own : usual;
+    const struct ha_yaml *what_if = ha_yaml_get(d->host_values, "whatIf");
+    const struct ha_host_node *node = node_of(&d->host, item);
+    const bool is_omitted = omits(item, usual, kinds[kind].key);
+
+    if (node == NULL || ha_node_is_dedicated(node) ||
+        (kind != HA_SIZE_DISK && *ha_yaml_text_at(what_if, "nodeType") != '\0')) {
+        return NULL;
+    }
+    if (kind == HA_SIZE_MACHINE) {
+        return is_omitted || omits(item, usual, "memory") || d->host.is_default
+                   ? TEXT("%s CPUs and %s", ha_yaml_text_at(given, "cpu"),
+                          ha_yaml_text_at(given, "memory"))
+                   : NULL;
+    }
+    if (!is_omitted ||
+        (kind == HA_SIZE_PODS && (*ha_node_type(node->object) != '\0' ||
+                                  *ha_yaml_text_at(what_if, "maxPods") != '\0'))) {
+        return NULL;
+    }
+    return TEXT(
+        "%s %s",
+        ha_yaml_text_at(ha_yaml_at(node->object, "status.capacity"), kinds[kind].key),
+        kinds[kind].noun);
+}
+
+struct ha_assumed_size ha_assumed_size(struct sim_arena *arena,
+                                       const struct ha_design *d,
+                                       enum ha_size_kind kind)
+{
+    const struct ha_yaml *pools = ha_yaml_get(d->host_values, "nodePools");
+    const struct ha_yaml *nodes = ha_yaml_get(d->host_values, "nodes");
+    struct ha_assumed_size size = {NULL, NULL};
+    const char *where = "per node";
+
+    /* A Node that nines has made has no line in any file. */
+    if (ha_yaml_count(pools) + ha_yaml_count(nodes) == 0 &&
+        ha_yaml_get(d->host.node->object, "metadata")->place.line == 0) {
+        pools = ha_host_default(arena, "nodePools");
+    }
+    const uint32_t n_pools = ha_yaml_count(pools);
+
+    for (uint32_t i = n_pools + ha_yaml_count(nodes); i-- > 0;) {
+        const bool is_pool = i < n_pools;
+        const char *amount = amount_of(
+            arena, d, is_pool ? pools->item[i] : nodes->item[i - n_pools], kind);
+
+        if (amount == NULL) {
+            where = "on some nodes";
+            continue;
+        }
+        size.words = amount;
+        size.setting =
+            kind == HA_SIZE_MACHINE
+                ? "host.whatIf.nodeType=8x32Gi"
+                : TEXT("host.%s[%u].capacity.%s=%s", is_pool ? "nodePools" : "nodes",
+                       is_pool ? i : i - n_pools, kinds[kind].key,
+                       kind == HA_SIZE_DISK ? "50Gi" : "250");
+    }
+    size.words = size.words != NULL ? TEXT("%s %s", size.words, where) : NULL;
+    return size;
+}
+
+static bool names(const char *short_of, enum ha_size_kind kind)
+{
+    return short_of != NULL && ha_is_among(short_of, kinds[kind].short_of);
+}
+
+bool ha_rests_on_size(struct sim_arena *arena, const struct ha_alternative *row,
+                      enum ha_size_kind kind)
+{
+    const struct ha_capacity *c = row->c;
+    const struct ha_fleet_case *f = row->fleet;
+    bool does = false;
+
+    for (int r = 0; r < HA_N_RESERVES; r++) {
+        does |= names(c->needed[r].short_of, kind);
+        for (uint32_t i = 0; i < c->pools->n; i++) {
+            does |= names(c->limit[r][i].short_of, kind);
+        }
+    }
+    /* Nothing runs out on the smallest possible cluster. There, the resource counts
+     * that more tenants would run out of first. */
+    for (uint32_t k = 0; k < f->n_parts && ha_capacity_advised(c)->short_of == NULL;
+         k++) {
+        does |= names(f->part[k].room.short_of, kind);
+    }
+    /* A row of --node-sizes has a type, although its design may have none. */
+    return does && (c == &f->capacity || kind == HA_SIZE_DISK) &&
+           ha_assumed_size(arena, &row->variant->target->design, kind).words != NULL;
+}

@@ -1,0 +1,371 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Lists the sentences that stand around the table of a decision on capacity.
+ *
+ * The head has what the headline rests on: the reason for the exit code, a doubt, and an
+ * assumed size. Below the table follow the order, the saving, what more nodes do not
+ * mend, and the assumptions. No sentence computes anything; each reads the decision.
+ */
+#include "models/capacity/assumed_sizes.h"
+#include "models/capacity/capacity_decision.h"
+#include "models/drills/outside_losses.h"
+#include "models/lint/finding_words.h"
+#include "models/text/estimate_text.h"
+#include "models/text/printable.h"
+#include "sim/check.h"
+
+#define MOST_LINES 24 /* without the warnings of the input */
+
+#define TEXT(...) sim_arena_printf(arena, __VA_ARGS__)
+
+/* Adds a line unless `plain` is NULL. `text` is NULL if it is the same. */
+static void add_both(struct ha_capacity_decision *d, enum ha_screen_label label,
+                     const char *plain, const char *text)
+{
+    SIM_CHECK(d->n_lines < MOST_LINES + d->focus->variant->target->design.n_warnings);
+    if (plain != NULL) {
+        d->line[d->n_lines++] =
+            (struct ha_capacity_line){label, text != NULL ? text : plain, plain};
+    }
+}
+
+static void add(struct ha_capacity_decision *d, enum ha_screen_label label,
+                const char *text)
+{
+    add_both(d, label, text, NULL);
+}
+
+/* Makes a sentence of a clause about one row, and names the row unless the headline
+ * does. Returns NULL if the clause is NULL. */
+static const char *about(struct sim_arena *arena, const struct ha_capacity_decision *d,
+                         const struct ha_alternative *row, const char *clause)
+{
+    if (clause == NULL) {
+        return NULL;
+    }
+    return d->n > 1 && row != d->chosen ? TEXT("With %s, %s.", row->name, clause)
+                                        : ha_sentence_of(arena, clause);
+}
+
+/* ---- outages that headroom does not prevent ---- */
+
+/* Says why tenants go down although their pods have room; or returns NULL. */
+static const char *cause_words(struct sim_arena *arena, const struct ha_fleet_case *c)
+{
+    for (const struct ha_fleet_part *p = c->part; p < c->part + c->n_parts; p++) {
+        const struct ha_capacity_cause *cause = &p->cause;
+        const char *outside = ha_outside_fault_words(
+            arena, p->target, 0,
+            cause->failure == HA_RESERVE_ZONE ? HA_LOSE_ZONES : HA_LOSE_NODE);
+
+        if (cause->finding != NULL) {
+            return TEXT("%s%s",
+                        ha_weakness_words(arena, &p->target->design, cause->finding),
+                        ha_line_words(arena, cause->finding->place));
+        }
+        if (cause->too_small != NULL) {
+            return TEXT(
+                "%s needs %u of its %u pods; in %s, that takes at least %u replicas",
+                ha_short(cause->too_small->title, 60).s, cause->n_needed,
+                cause->too_small->replicas,
+                ha_reserve_failure(arena, &c->capacity.today, cause->failure),
+                cause->n_replicas);
+        }
+        if (outside != NULL || cause->why != NULL) {
+            return outside != NULL ? outside : cause->why;
+        }
+    }
+    return NULL;
+}
+
+/* If a finding explains why a verdict is undecided, that is a weakness and no doubt. */
+static bool is_doubt(const struct ha_capacity_cause *cause)
+{
+    return cause->is_undecided && cause->finding == NULL;
+}
+
+static const char *effect_words(struct sim_arena *arena, const struct ha_fleet_case *c)
+{
+    const struct ha_standing *s = &c->capacity.today;
+    const struct ha_capacity_cause *cause = &c->part->cause;
+    const char *failure = ha_reserve_failure(arena, s, cause->failure);
+
+    if (c->n_seeds_down > 0) {
+        return TEXT("a zone outage takes one %s down in %u of %u other placements",
+                    s->nouns.tenant, c->n_seeds_down, c->n_other_seeds);
+    }
+    if (cause->stops_syncing) {
+        return TEXT("%s can stop syncing", failure);
+    }
+    return is_doubt(cause) ? TEXT("it is undecided whether %s takes one %s down",
+                                  failure, s->nouns.tenant)
+                           : "a failure may cause an outage";
+}
+
+/* Explains the counts with a "*", or else an outage on today's nodes. If that outage is
+ * the verdict or a doubt, it belongs to the head. */
+static void add_outage(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    const struct ha_alternative *row = d->starred != NULL ? d->starred : d->focus;
+    const struct ha_fleet_case *c = row->fleet;
+    const struct ha_standing *s = &c->capacity.today;
+    const char *cause = cause_words(arena, c);
+
+    if (d->n == 1 && d->deciding->today.lack == HA_LACKS_SPREAD && cause != NULL) {
+        add(d, HA_IN_HEAD, TEXT("Cause: %s.", cause));
+        cause = NULL;
+    }
+    if (cause == NULL && (d->n > 1 || ha_capacity_is_short(d->deciding))) {
+        cause = ha_stranded_words(arena, row->c);
+    }
+    const enum ha_screen_label label =
+        is_doubt(&c->part->cause) ? HA_IN_HEAD : HA_LABEL_WARNING;
+    const char *effect = TEXT("%s%s%s", effect_words(arena, c),
+                              cause != NULL ? ": " : "", cause != NULL ? cause : "");
+
+    if (d->starred != NULL) {
+        add_both(d, label,
+                 about(arena, d, row, TEXT("even with enough nodes, %s", effect)),
+                 about(arena, d, row, TEXT("even with enough nodes (*), %s", effect)));
+    } else if (c->n_parts > 0 && s->lack == HA_LACKS_NOTHING &&
+               (s->has_stops || c->n_seeds_down > 0)) {
+        add(d, label,
+            TEXT("On %s %s, %s.", s->whose, ha_counted(arena, s->n_nodes, "node"),
+                 effect));
+    }
+}
+
+/* ---- the head ---- */
+
+/* Says when and why the nodes that a row starts with are not enough. */
+static const char *lacking_words(struct sim_arena *arena,
+                                 const struct ha_alternative *row)
+{
+    const struct ha_capacity_words words =
+        ha_standing_words(arena, &row->lacking->today);
+    const char *when = row->is_current && row->point == NULL ? " today" : "";
+
+    if (row->point != NULL && row->lacking > row->point &&
+        row->variant->growth->wish.monthly_frac > 0) {
+        when = TEXT(" from month %u", (uint32_t)(row->lacking - row->point));
+    }
+    return TEXT("%s%s%s: %s", words.lead, when,
+                row->variant->is_current
+                    ? ""
+                    : TEXT(" with %s, unless you add nodes", row->variant->title),
+                words.reason);
+}
+
+static void add_assumed_size(struct ha_capacity_decision *d, struct sim_arena *arena,
+                             enum ha_size_kind kind)
+{
+    for (const struct ha_alternative *row = d->row; row < d->row + d->n; row++) {
+        const struct ha_assumed_size size =
+            ha_assumed_size(arena, &row->variant->target->design, kind);
+
+        /* Even if the machine's size sets no count, it sets the price. */
+        if (size.words != NULL &&
+            (kind == HA_SIZE_MACHINE || ha_rests_on_size(arena, row, kind))) {
+            add_both(d, HA_IN_HEAD, TEXT("The counts assume %s.", size.words),
+                     TEXT("The counts assume %s; give yours as in --set %s.",
+                          size.words, ha_shell_word(size.setting).s));
+            return;
+        }
+    }
+}
+
+static void add_head(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    const struct ha_design *design = &d->focus->variant->target->design;
+
+    if (d->table.n_rows == 0) {
+        add(d, HA_IN_HEAD, "The search for the number of nodes was stopped.");
+    }
+    if (d->lacking != NULL && d->lacking != d->told) {
+        add(d, HA_IN_HEAD, lacking_words(arena, d->lacking));
+    }
+    if (d->focus->fleet->n_parts == 0 && !design->host.has_usage) {
+        add_both(
+            d, HA_IN_HEAD, "The nodes are taken as empty.",
+            "The nodes are taken as empty: add -f pods.json, or --set host.usage=60%.");
+    }
+    for (enum ha_size_kind kind = 0; kind < HA_N_SIZE_KINDS; kind++) {
+        add_assumed_size(d, arena, kind);
+    }
+}
+
+/* ---- the order and the saving ---- */
+
+static void add_order(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    const struct ha_capacity *today = d->focus->c;
+    const struct ha_capacity *c = d->chosen != NULL ? d->chosen->c : today;
+    const struct ha_nodes_needed *order = d->order;
+    const char *when = d->n > 1 && d->growth != NULL ? "for now, " : "";
+
+    /* A growing load may need its first order only later. */
+    if (d->n == 1 && order == NULL && ha_capacity_is_short(d->deciding)) {
+        order = ha_capacity_order(d->deciding);
+        when = TEXT("for %s, ",
+                    ha_tenants_words(arena, &c->today, d->deciding->n_tenants));
+    }
+    const struct ha_alternative *row = d->chosen != NULL ? d->chosen : d->focus;
+    const char *changes =
+        order == NULL || order->n == 0
+            ? NULL
+            : ha_change_words(arena, &row->variant->target->design.host, today->pools,
+                              today->use, c->pools, order->pool);
+
+    if (changes != NULL) {
+        add(d, HA_LABEL_ORDER,
+            ha_sentence_of(arena,
+                           TEXT("%s%s%s", when, changes,
+                                ha_price_change_words(arena, today, NULL, order))));
+    }
+}
+
+static void add_saving(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    const struct ha_capacity *c = d->focus->c;
+    const char *changes =
+        d->saving == NULL
+            ? NULL
+            : ha_change_words(arena, &d->focus->variant->target->design.host, c->pools,
+                              d->order != NULL ? d->order->pool : c->use, c->pools,
+                              d->saving->pool);
+
+    if (changes != NULL) {
+        add(d, HA_LABEL_SAVING,
+            TEXT("You could %s%s.", changes,
+                 ha_price_change_words(arena, c, d->order, d->saving)));
+    }
+}
+
+/* ---- warnings ---- */
+
+/* Returns the cluster that a row has under one of its loads. */
+static const struct ha_nodes_needed *size_at(const struct ha_capacity_decision *d,
+                                             const struct ha_alternative *row,
+                                             const struct ha_capacity *c)
+{
+    if (d->question.ask == HA_ASK_ENOUGH) {
+        return &row->size;
+    }
+    return d->n > 1 ? ha_capacity_least(c) : ha_capacity_order(c);
+}
+
+/* Says from which load on a pool of the row exceeds its maximum; or returns NULL. */
+static const char *maximum_words(struct sim_arena *arena,
+                                 const struct ha_capacity_decision *d,
+                                 const struct ha_alternative *row, uint32_t i)
+{
+    const struct ha_growth *g = row->variant->growth;
+    const bool has_points = row->point != NULL && row->point == g->point;
+    const struct ha_capacity *first = has_points ? g->point : row->c;
+    const struct ha_pool *p = &first->pools->pool[i];
+
+    for (uint32_t m = 0; p->n_limit > 0 && m < (has_points ? g->n_points : 1); m++) {
+        const struct ha_nodes_needed *size = size_at(d, row, &first[m]);
+        uint32_t n = size->n > 0 ? size->pool[i].n_nodes : 0;
+
+        if (d->n == 1 && n <= p->n_nodes) {
+            continue;
+        }
+        /* The autoscaler of an added zone has drawn on a maximum of its own. */
+        if (n > 0 && n < p->n_most &&
+            size->pool[i].is_autoscaled[ha_capacity_top(first)]) {
+            n = p->n_most;
+        }
+        if (n > p->n_limit) {
+            return TEXT("the maximum of %s for %s is too low: %u are needed%s",
+                        ha_counted(arena, p->n_limit, "node"),
+                        ha_pool_words(arena, first->pools, i), n,
+                        m > 0 && g->wish.monthly_frac > 0 ? TEXT(" in month %u", m)
+                        : row->point != NULL
+                            ? TEXT(" with %s", ha_tenants_words(arena, &first->today,
+                                                                first[m].n_tenants))
+                            : "");
+        }
+    }
+    return NULL;
+}
+
+/* Names the maxima that the chosen row exceeds. If none is chosen, they are those of the
+ * last row that exceeds any. */
+static void add_maxima(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    const char *all = NULL;
+
+    for (uint32_t k = d->n; k-- > 0 && all == NULL;) {
+        const struct ha_alternative *row = &d->row[k];
+
+        for (uint32_t i = 0;
+             i < row->c->pools->n && (d->chosen == NULL || row == d->chosen); i++) {
+            const char *one = about(arena, d, row, maximum_words(arena, d, row, i));
+
+            if (one != NULL) {
+                all = all != NULL ? TEXT("%s %s", all, one) : one;
+            }
+        }
+    }
+    add(d, HA_LABEL_WARNING, all);
+}
+
+/* The table of a what-if that chooses no cheapest row has a column for this. */
+static void add_eviction(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    const struct ha_eviction e =
+        d->order != NULL ? d->order->eviction : d->focus->variant->c->capacity.eviction;
+
+    if (e.n_pending > 0 && (d->n == 1 || d->question.ask == HA_ASK_CHEAPEST)) {
+        add(d, HA_LABEL_WARNING,
+            TEXT("%s eviction of %s leaves %s.",
+                 d->order != NULL ? "After the order, an" : "An",
+                 e.n_nodes > 1 ? TEXT("all %u spot nodes", e.n_nodes) : "the spot node",
+                 e.n_pending == UINT32_MAX
+                     ? "no node"
+                     : TEXT("%s Pending", ha_counted(arena, e.n_pending, "pod"))));
+    }
+}
+
+static void add_warnings(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    const struct ha_alternative *focus = d->focus;
+    const struct ha_fleet_case *today =
+        d->growth != NULL ? focus->variant->c : focus->fleet;
+    const struct ha_design *design = &focus->variant->target->design;
+
+    add_maxima(d, arena);
+    add_outage(d, arena);
+    if (d->chosen != NULL && d->chosen->size.is_arm && !focus->size.is_arm) {
+        add(d, HA_LABEL_WARNING, "All images must then be built for ARM.");
+    }
+    if (d->chosen != NULL && d->chosen->c->today.n_zones < 3 &&
+        focus->c->today.n_zones >= 3) {
+        add(d, HA_LABEL_WARNING,
+            "A quorum, such as etcd's, needs three zones to tolerate a zone outage.");
+    }
+    add_eviction(d, arena);
+    add(d, HA_LABEL_WARNING, ha_stuck_words(arena, &today->fleet, &today->reserves));
+    add(d, HA_LABEL_WARNING, ha_down_words(arena, &today->fleet));
+    add(d, HA_LABEL_WARNING, ha_control_loss_words(arena, &today->reserves.standing));
+    for (uint32_t i = 0; i < design->n_warnings; i++) {
+        add(d, design->warning_tag[i].is_unread_cluster ? HA_IN_HEAD : HA_LABEL_WARNING,
+            TEXT("%s.", ha_brief_warning(design, i)));
+    }
+}
+
+void ha_capacity_list_lines(struct ha_capacity_decision *d, struct sim_arena *arena)
+{
+    d->line = sim_arena_calloc(
+        arena, MOST_LINES + d->focus->variant->target->design.n_warnings,
+        sizeof(*d->line));
+    d->notes = ha_capacity_notes(arena, d, true);
+    add_head(d, arena);
+    add_order(d, arena);
+    add_saving(d, arena);
+    add_warnings(d, arena);
+    add_both(d, HA_LABEL_ASSUMPTIONS,
+             ha_notes_brief(arena, ha_capacity_notes(arena, d, false)),
+             ha_notes_brief(arena, d->notes));
+}
