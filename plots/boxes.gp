@@ -10,10 +10,13 @@ unset tics
 
 # Each round box keeps its eight columns in an array, of which the sixth and seventh are unused.
 stats [*:*] [*:*] dat index "boxes" using 8 nooutput
-array box[8 * STATS_records]
+array box[8 * STATS_records + 8]
 n_round = 0
 keep(i) = (n_round = i + 1, box[8 * i + 8] = column(8), sum [k = 1:5] (box[8 * i + k] = column(k)))
 stats [*:*] [*:*] dat index "boxes" using ($8 > 0 ? keep(n_round) : 0) nooutput
+
+# gnuplot cannot iterate over nothing, so an empty box follows the last one.
+do for [k = 1:8] { box[8 * n_round + k] = 0 }
 
 # The outline of a round box has five points on each of its four corners.
 set samples 20
@@ -26,7 +29,7 @@ do for [form in forms] {
     eval open(form)
     plot dat index "boxes" using ($8 > 0 ? NaN : $1):2:1:($1 + $3):2:($2 + $4):5 \
             with boxxyerror linecolor rgb variable, \
-        for [k = 0:8 * n_round - 1:8] "+" using (round_x(k, $0)):(round_y(k, $0)) \
+        for [k = 0:8 * n_round:8] "+" using (round_x(k, $0)):(round_y(k, $0)) \
             with filledcurves closed fillcolor rgb int(box[k + 5])
     eval close
 }

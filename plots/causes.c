@@ -67,6 +67,7 @@ bool plot_chart_causes(const struct plot_designs *d, struct plot_chart *chart)
         plot_row_part(chart, i, 0, causes.downtime_s[i], CHART_GOOD,
                       causes.name[i] != NULL ? causes.name[i] : "all others");
     }
+    chart->top += 8;
     plot_rows_lay(chart, row, causes.n, 12);
     fprintf(chart->gp, "most = %.9g\n", most_s);
     return true;

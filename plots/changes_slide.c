@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
  * The text of this slide never shrinks. A page takes the items that fit its height and
- * its number of words, and leaves the others to the next page. The spare height is then
- * shared among its items. Only the first page has the foot.
+ * its number of words, and leaves the others to the next page. If the panel does not fit
+ * below the table, all of it moves. The spare height is then shared among the items, and
+ * a page with much of it gets larger text. Only the first page has the foot.
  */
 #include "plots/changes_slide.h"
 
@@ -12,13 +13,14 @@
 #include "plots/slide_table.h"
 #include "sim/check.h"
 
-#define MOST_WORDS   140 /* of a page */
-#define NUMBER_PX    44  /* the width of the column of numbers */
-#define LABEL_PX     130
-#define HEADING_PX   44
-#define PANEL_PX     36 /* above the panel, and inside its edges */
-#define LEAST_GAP_PX 10 /* between two items */
-#define MOST_GAP_PX  40
+#define MOST_WORDS    140 /* of a page */
+#define NUMBER_PX     44  /* the width of the column of numbers */
+#define LABEL_PX      130
+#define HEADING_PX    44
+#define PANEL_PX      36 /* above the panel, and inside its edges */
+#define LEAST_GAP_PX  10 /* between two items */
+#define ROOMY_TEXT_PX 20
+#define MOST_GAP_PX   40
 
 static const char *const page_names[] = {
     "changes",   "changes_2", "changes_3", "changes_4", "changes_5",
@@ -58,9 +60,10 @@ static double second_x(const struct plot_chart *chart, const struct plot_changes
 
 /* Places the texts of an item around the height y, and returns their height. A chart
  * without labels only measures. */
-static double put_texts(struct plot_chart *chart, const struct plot_changes *all,
+static double put_texts(struct plot_chart *chart, const struct page *page,
                         const struct plot_change *c, double y)
 {
+    const struct plot_changes *all = page->all;
     const struct plot_font font = {.size = chart->text_px};
     const double x = chart->margin + (c->label != NULL ? LABEL_PX : NUMBER_PX);
     const double middle = second_x(chart, all);
@@ -72,21 +75,25 @@ static double put_texts(struct plot_chart *chart, const struct plot_changes *all
     const struct plot_font bold = {
         font.size, c->label != NULL ? CHART_BAD_INK : CHART_GOOD, PLOT_LEFT, true};
 
-    plot_label(chart, chart->margin + PLOT_PAD_PX,
-               y - (text.n - 1.0) * plot_line_px(font) / 2, bold,
-               c->label != NULL ? c->label : plot_words("%td", c - all->item + 1).s);
+    if (c->label == NULL || c == all->item + page->first || c[-1].label == NULL ||
+        strcmp(c->label, c[-1].label) != 0) {
+        plot_label(chart, chart->margin + PLOT_PAD_PX,
+                   y - (text.n - 1.0) * plot_line_px(font) / 2, bold,
+                   c->label != NULL ? c->label
+                                    : plot_words("%td", c - all->item + 1).s);
+    }
     plot_label_lines(chart, x, y, font, &text);
     plot_label_lines(chart, middle, y, font, &second);
     return fmax(text.n, second.n) * plot_line_px(font);
 }
 
-static double texts_px(const struct plot_chart *chart, const struct plot_changes *all,
+static double texts_px(const struct plot_chart *chart, const struct page *page,
                        const struct plot_change *c)
 {
     struct plot_chart trial = *chart;
 
     trial.labels = NULL;
-    return put_texts(&trial, all, c, 0);
+    return put_texts(&trial, page, c, 0);
 }
 
 /* Chooses the items of a page, which has at least one. Returns the gap between them. */
@@ -96,22 +103,24 @@ static double choose_items(const struct plot_chart *chart, const struct page *pa
     const struct plot_changes *all = page->all;
     double spare_px =
         plot_room_px(chart, all->item[page->first].label == NULL ? HEADING_PX : 0);
-    uint32_t n = 0;
+    double gap_px = 0;
 
-    for (const struct plot_change *c = all->item + page->first; c < all->item + all->n;
-         c++, n++) {
-        const bool opens_panel = c->label != NULL && (n == 0 || c[-1].label == NULL);
-        const double own_px = texts_px(chart, all, c) + (opens_panel ? PANEL_PX : 0);
+    for (uint32_t i = page->first, n = 1; i < all->n; i++, n++) {
+        const struct plot_change *c = &all->item[i];
+        const bool opens_panel = c->label != NULL && (n == 1 || c[-1].label == NULL);
 
+        spare_px -= texts_px(chart, page, c) + (opens_panel ? PANEL_PX : 0);
         n_words += 1 + plot_count_words(c->text) + plot_count_words(c->second);
-        if (n > 0 &&
-            (n_words > MOST_WORDS || spare_px - own_px < (n + 1) * LEAST_GAP_PX)) {
+        if (n > 1 && (n_words > MOST_WORDS || spare_px < n * LEAST_GAP_PX)) {
             break;
         }
-        spare_px -= own_px;
+        if (c->label == NULL || all->item[page->first].label != NULL ||
+            i + 1 == all->n) {
+            *page->end = i + 1;
+            gap_px = spare_px / n;
+        }
     }
-    *page->end = page->first + n;
-    return fmin(fmax(spare_px / n, 0), MOST_GAP_PX);
+    return fmin(fmax(gap_px, 0), MOST_GAP_PX);
 }
 
 /* Places the rows from c on, and returns the first item that is no row. */
@@ -134,9 +143,9 @@ static const struct plot_change *put_rows(struct plot_chart *chart,
                            has_second ? all->heading[1] : "");
     }
     for (const struct plot_change *row = first; row < c; row++) {
-        const double height_px = texts_px(chart, all, row) + gap_px;
+        const double height_px = texts_px(chart, page, row) + gap_px;
 
-        put_texts(chart, all, row, plot_table_row(chart, height_px, false, ""));
+        put_texts(chart, page, row, plot_table_row(chart, height_px, false, ""));
     }
     return c;
 }
@@ -148,9 +157,9 @@ static void put_panel(struct plot_chart *chart, const struct page *page,
 
     chart->top = top + PANEL_PX / 4.0;
     for (; c < page->all->item + *page->end; c++) {
-        const double height_px = texts_px(chart, page->all, c) + gap_px;
+        const double height_px = texts_px(chart, page, c) + gap_px;
 
-        put_texts(chart, page->all, c, chart->top + height_px / 2);
+        put_texts(chart, page, c, chart->top + height_px / 2);
         chart->top += height_px;
     }
     chart->top += PANEL_PX / 4.0;
@@ -167,20 +176,32 @@ static bool fill(const void *subject, struct plot_chart *chart)
     const struct plot_changes *all = page->all;
     const char *foot = page->first == 0 ? all->foot : NULL;
 
+    const bool is_panel =
+        all->item[page->first].label != NULL && all->panel_title != NULL;
+    const bool is_continued =
+        page->first > 0 && (!is_panel || all->item[page->first - 1].label != NULL);
+
     plot_title(chart,
-               plot_words("%s%s", all->title, page->first > 0 ? " (continued)" : "").s,
+               plot_words("%s%s", is_panel ? all->panel_title : all->title,
+                          is_continued ? " (continued)" : "")
+                   .s,
                NULL);
     plot_foot(chart, foot);
     plot_table_begin(chart);
 
-    const double gap_px = choose_items(chart, page,
-                                       chart->n_words + plot_count_words(foot) +
-                                           plot_count_words(all->heading[0]) +
-                                           plot_count_words(all->heading[1]));
+    const uint32_t n_words = chart->n_words + plot_count_words(foot) +
+                             plot_count_words(all->heading[0]) +
+                             plot_count_words(all->heading[1]);
+    double gap_px = choose_items(chart, page, n_words);
+
+    if (gap_px == MOST_GAP_PX) {
+        chart->text_px = ROOMY_TEXT_PX;
+        gap_px = choose_items(chart, page, n_words);
+    }
     const struct plot_change *line = put_rows(chart, page, gap_px);
 
     if (line < all->item + *page->end) {
-        put_panel(chart, page, line, fmin(gap_px, MOST_GAP_PX / 2.0));
+        put_panel(chart, page, line, fmin(gap_px, 0.7 * MOST_GAP_PX));
     }
     plot_table_end(chart);
     chart->has_finding = true;

@@ -17,6 +17,8 @@ struct plot_change {
 
 struct plot_changes {
     const char *title;
+    const char
+        *panel_title; /* The title of a page without rows, or NULL for the same. */
     const char *heading[2]; /* The second is shown only if a row has a second cell. */
     const char *foot;       /* may be NULL */
     uint32_t n;

@@ -23,8 +23,7 @@ static const char *title_words(struct sim_arena *arena, uint32_t n_steps)
     static const char *const count[] = {"Two", "Three", "Four", "Five", "Six", "Seven"};
 
     if (n_steps < 2) {
-        return n_steps == 0 ? "The recommendation comes with caveats"
-                            : "One step leads to the recommended design";
+        return "One step leads to the recommended design";
     }
     return sim_arena_printf(
         arena, "%s steps lead to the recommended design",
@@ -36,7 +35,9 @@ int plot_design_changes_draw(const struct ha_decision *d, bool has_nodes,
 {
     const struct ha_summary *s = d->summary;
     const char *warning = ha_label_text(HA_LABEL_WARNING);
-    struct plot_changes changes = {.heading = {"Change", "What it brings"}};
+    struct plot_changes changes = {.panel_title =
+                                       "The recommendation comes with caveats",
+                                   .heading = {"Change", "What it brings"}};
     struct sim_arena arena;
 
     sim_arena_init(&arena);

@@ -4,6 +4,9 @@
 
 load "style.gp"
 eval x_axis
+unset grid
+set border 1 linecolor rgb c_grey
+set xtics out scale 0.6
 px = most / (right - left)
 start(from) = from > 0 ? (from > 4 * px ? from : 4 * px) + 1.5 * px : 0
 end(from, time) = from + time > start(from) + (from > 0 ? 0 : 4 * px) ? from + time : \

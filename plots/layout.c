@@ -168,6 +168,28 @@ struct plot_lines plot_wrap(const char *text, struct plot_font font, double widt
     return lines;
 }
 
+/* The width shrinks as far as it can without a further line, or a broken word. */
+struct plot_lines plot_wrap_evenly(const char *text, struct plot_font font,
+                                   double width_px, uint32_t most)
+{
+    struct plot_lines lines = plot_wrap(text, font, width_px, most);
+
+    while (lines.n > 1) {
+        const struct plot_lines narrower =
+            plot_wrap(text, font, lines.width_px - 1, PLOT_MOST_LINES);
+        uint32_t n_words = 0;
+
+        for (uint32_t i = 0; i < narrower.n; i++) {
+            n_words += plot_count_words(narrower.line[i].s);
+        }
+        if (narrower.n > lines.n || n_words > plot_count_words(text)) {
+            break;
+        }
+        lines = narrower;
+    }
+    return lines;
+}
+
 struct plot_font plot_fit(const char *text, struct plot_font font, double width_px,
                           uint32_t most)
 {
@@ -234,12 +256,13 @@ static void put_slide_title(struct plot_chart *chart, const char *title)
     while (font.size > HEAD_PX && plot_wrap(title, font, width_px, 3).n > 2) {
         font.size--;
     }
-    struct plot_lines lines = plot_wrap(title, font, width_px, 2);
+    struct plot_lines lines = plot_wrap_evenly(title, font, width_px, 2);
 
-    for (size_t i = strlen(lines.line[0].s); lines.n == 2 && i > 0; i--) {
+    for (size_t i = count_fitting(title, font, width_px, sizeof(struct ha_name) - 1);
+         lines.n == 2 && i > 0; i--) {
         if (title[i] == ' ' && strchr(",:;", title[i - 1]) != NULL &&
             plot_text_px(title + i + 1, font) <= width_px) {
-            lines.line[0].s[i] = '\0';
+            lines.line[0] = plot_words("%.*s", (int)i, title);
             lines.line[1] = plot_words("%s", title + i + 1);
             break;
         }
@@ -264,10 +287,11 @@ void plot_title(struct plot_chart *chart, const char *title, const char *subtitl
     if (subtitle != NULL) {
         const struct plot_font font = {.size = LARGE_TEXT_PX, .color = CHART_QUIET};
         const struct plot_lines lines =
-            plot_wrap(subtitle, font, chart->width - 2 * chart->margin, 3);
+            plot_wrap_evenly(subtitle, font, chart->width - 2 * chart->margin, 3);
 
         put_lines(chart, font, &lines);
     }
+    chart->top += 6;
 }
 
 static const struct plot_font foot_font = {.size = FOOT_PX, .color = CHART_QUIET};

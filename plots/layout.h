@@ -38,9 +38,9 @@
 #define CHART_RULE       0xD0D7DEU /* thin lines */
 #define CHART_PANEL      0xEFF2F5U
 #define CHART_PAPER      0xFFFFFEU
-#define CHART_PALE_GOOD  0xDCECF7U
+#define CHART_PALE_GOOD  0xE3F0F9U
 #define CHART_PALE_PAUSE 0xFBF0CEU
-#define CHART_PALE_BAD   0xFAD9C0U
+#define CHART_PALE_BAD   0xFBE3D2U
 #define CHART_FILLS      10 /* see plot_fill_color */
 
 enum plot_shape {
@@ -112,6 +112,10 @@ uint32_t plot_count_words(const char *text);
  * the middle of the last line: names often begin alike. */
 struct plot_lines plot_wrap(const char *text, struct plot_font font, double width_px,
                             uint32_t most);
+
+/* As plot_wrap, with lines of about equal length. */
+struct plot_lines plot_wrap_evenly(const char *text, struct plot_font font,
+                                   double width_px, uint32_t most);
 
 /* Returns the font, made smaller if plot_wrap would otherwise cut the text. */
 struct plot_font plot_fit(const char *text, struct plot_font font, double width_px,

@@ -8,7 +8,7 @@
 #define MOST_NAME_PX 330
 #define MOST_TEXT_PX 330
 #define GAP_PX       12 /* from a name or text to the bars */
-#define SLIDE_ROW_PX 76 /* at most */
+#define SLIDE_ROW_PX 72 /* at most */
 #define PAGE_ROW_PX  27
 #define PHONE_BAR_PX 16
 #define MOST_BAR_PX  44

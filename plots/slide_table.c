@@ -43,27 +43,11 @@ void plot_table_begin(struct plot_chart *chart)
     plot_block(chart, "boxes", "x y width height colour kind name radius");
 }
 
-/* The lines become even when the width shrinks as far as it can without a further
- * line. No word is broken for that. */
 struct plot_lines plot_heading_lines(const struct plot_chart *chart, double width_px,
                                      const char *text)
 {
-    const struct plot_font font = {.size = chart->small_px};
-    struct plot_lines lines = plot_wrap(text, font, width_px, MOST_HEADING_LINES);
-
-    for (;;) {
-        const struct plot_lines narrower =
-            plot_wrap(text, font, lines.width_px - 1, PLOT_MOST_LINES);
-        uint32_t n_words = 0;
-
-        for (uint32_t i = 0; i < narrower.n; i++) {
-            n_words += plot_count_words(narrower.line[i].s);
-        }
-        if (lines.n < 2 || narrower.n > lines.n || n_words > plot_count_words(text)) {
-            return lines;
-        }
-        lines = narrower;
-    }
+    return plot_wrap_evenly(text, (struct plot_font){.size = chart->small_px}, width_px,
+                            MOST_HEADING_LINES);
 }
 
 void plot_table_heading(struct plot_chart *chart, double x, enum plot_align align,

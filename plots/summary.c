@@ -22,9 +22,9 @@
 #define MOST_BAR_PX   170
 #define MOST_NAME_PX  330
 #define WRAPPED_PX    170 /* A longer name may wrap before a column gives way. */
-#define HEADING_PX    100 /* A longer heading wraps, unless its cells are as wide. */
+#define HEADING_PX    100 /* A longer heading wraps. */
 #define MEMBERS_PX    54  /* the height of their picture */
-#define MOST_SPACE_PX 36  /* in a row, above and below its texts together */
+#define MOST_SPACE_PX 44  /* in a row, above and below its texts together */
 #define PAGE_SPACE_PX 14
 #define PHONE_LINE_PX 21
 
@@ -48,7 +48,7 @@ struct table {
     double column_px[HA_N_COLUMNS]; /* It is 0 for a column that is not shown. */
     double head_px, rows_px;        /* the least heights */
     double longest_s;               /* of the bars */
-    bool has_failures; /* No failure in which the rows differ is left out. */
+    bool has_columns;               /* No column that is_needed is left out. */
 };
 
 /* ---- cells ---- */
@@ -109,6 +109,16 @@ static const char *heading_of(const struct table *t, enum ha_column_kind k)
     return t->s->column[k].heading.text[HA_FORM_SHORT];
 }
 
+/* A heading takes two lines rather than widen its column. */
+static double heading_px(const struct table *t, enum ha_column_kind k)
+{
+    const struct plot_font font = {.size = t->chart->small_px};
+
+    return plot_wrap(heading_of(t, k), font, 0.8 * HEADING_PX, 3).n < 3
+               ? 0.8 * HEADING_PX
+               : HEADING_PX;
+}
+
 static double drawn_s(const struct ha_table_row *r)
 {
     const struct sim_estimate e = r->row->downtime_s;
@@ -154,8 +164,17 @@ static double measure_column(const struct table *t, enum ha_column_kind k)
                                               : plot_cell_px(t->chart, &cell));
     }
     return PLOT_PAD_PX +
-           fmax(px,
-                plot_heading_lines(t->chart, HEADING_PX, heading_of(t, k)).width_px);
+           fmax(px, plot_heading_lines(t->chart, heading_px(t, k), heading_of(t, k))
+                        .width_px);
+}
+
+/* An outcome may give way, because the failover has a slide of its own. A failure that is
+ * the same in all rows is worth smaller text, but not the picture. */
+static bool is_needed(const struct table *t, enum ha_column_kind k)
+{
+    const enum ha_column_rank rank = t->s->column[k].rank;
+
+    return rank >= HA_RANK_FAILURE || (rank == HA_RANK_SAME && t->style.is_large);
 }
 
 /* The bars get the width that the columns leave. If there is none, the names wrap. */
@@ -178,18 +197,17 @@ static void share_width(struct table *t)
     }
     const struct ha_table_layout layout = ha_fit_table(t->s, &space);
 
-    t->has_failures = true;
+    t->has_columns = true;
     for (enum ha_column_kind k = 0; k < HA_N_COLUMNS; k++) {
         t->column_px[k] = space.width[k][layout.form[k]];
-        t->has_failures &=
-            layout.form[k] != HA_FORM_NONE || t->s->column[k].rank < HA_RANK_FAILURE;
+        t->has_columns &= layout.form[k] != HA_FORM_NONE || !is_needed(t, k);
         n_columns += t->column_px[k] > 0;
         spare_px -= t->column_px[k];
     }
     const double more_px = fmin(fmax(spare_px / 2, 0), MOST_BAR_PX - LEAST_BAR_PX);
     const double each_px = fdim(spare_px, more_px) / n_columns;
 
-    t->has_failures &= spare_px >= space.usual - space.most;
+    t->has_columns &= spare_px >= space.usual - space.most;
     t->name_px += fmin(spare_px, 0);
     t->members_px += each_px;
     t->bar_px = LEAST_BAR_PX + more_px;
@@ -247,8 +265,8 @@ static struct table choose_style(const struct plot_designs *designs,
         const struct table t = measure(designs, chart, styles[i]);
 
         if (i + 1 == N_STYLES || chart->shape == PLOT_PHONE ||
-            (t.has_failures && (chart->shape == PLOT_PAGE ||
-                                t.rows_px <= plot_room_px(chart, t.head_px)))) {
+            (t.has_columns && (chart->shape == PLOT_PAGE ||
+                               t.rows_px <= plot_room_px(chart, t.head_px)))) {
             return t;
         }
     }
@@ -286,7 +304,7 @@ static void put_cells(const struct table *t, const struct ha_table_row *r, doubl
         }
         if (r == NULL) {
             plot_table_heading(chart, at, has_bars ? PLOT_LEFT : PLOT_CENTER,
-                               HEADING_PX, heading_of(t, k));
+                               heading_px(t, k), heading_of(t, k));
         } else if (has_bars) {
             put_downtime(t, r, at, y);
         } else {

@@ -32,7 +32,7 @@ static const struct {
     {"#007a59", "#2bbd93"}, {"#a8517f", "#e08fbd"}, {"#8a6000", "#e6b450"},
     {"#7a5195", "#b794d6"}, {"#2f4b7c", "#8fb0e8"}, {"#b34a00", "#ffab6b"},
     {"#c3cad2", "#4b535d"}, {"#eff2f5", "#1c222b"}, {"#fffffe", "#0d1117"},
-    {"#dcecf7", "#12344d"}, {"#fbf0ce", "#463a12"}, {"#fad9c0", "#5a2a0c"},
+    {"#e3f0f9", "#12344d"}, {"#fbf0ce", "#463a12"}, {"#fbe3d2", "#5a2a0c"},
 };
 
 #define FONTS "Arial, Helvetica, sans-serif"

@@ -87,7 +87,12 @@ static void put_even_tics(FILE *gp, const struct plot_axis *axis, double most_st
 
     fputs("\"0\" 0", gp);
     for (int k = 1; k * step_s <= axis->most_s; k++) {
-        fprintf(gp, ", \"%s\" %.9g", ha_length_of_time(k * step_s).s, k * step_s);
+        const bool has_seconds = step_s >= 1 && step_s < 60;
+
+        fprintf(gp, ", \"%s\" %.9g",
+                has_seconds ? plot_words("%.0f s", k * step_s).s
+                            : ha_length_of_time(k * step_s).s,
+                k * step_s);
     }
 }
 

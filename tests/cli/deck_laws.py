@@ -40,7 +40,7 @@ def read_page(name, page, fonts):
     texts = [Text("".join(line.itertext()).strip(), *fonts[line.get("font")],
                   int(line.get("left")), int(line.get("top")) + int(line.get("height")) / 2)
              for line in page.iter("text")]
-    title = [text for text in texts if text.size >= 20]
+    title = [text for text in texts if text.size == texts[0].size and text.middle < 100]
     subtitle = [text for text in texts if (text.size, text.colour) == (18, QUIET)
                 and text.left == title[0].left]
     lowest = max(text.middle for text in texts if text.size >= 16)

@@ -79,12 +79,13 @@ const char *ha_basis_words(struct sim_arena *arena, const struct ha_decision *d)
 
         has_one_host &= own->n_nodes == host->n_nodes && own->n_zones == host->n_zones;
     }
-    const char *nodes = TEXT(" on %u %snode%s in %u zone%s", host->n_nodes,
+    const char *nodes = TEXT(", on %u %snode%s in %u zone%s", host->n_nodes,
                              host->is_default && !host->is_dedicated ? "assumed " : "",
                              host->n_nodes == 1 ? "" : "s", host->n_zones,
                              host->n_zones == 1 ? "" : "s");
 
-    return TEXT("%s%s of %s%s%s.", f->result->is_partial ? "Partial result. " : "",
-                ha_loss_title(&f->target->design), s->subject,
-                f->target->has_design ? ", simulated" : "", has_one_host ? nodes : "");
+    return TEXT("%s%s %s of %s%s.", f->result->is_partial ? "Partial result. " : "",
+                f->target->has_design ? "Simulated" : "Expected",
+                ha_loss_words(&f->target->design), s->subject,
+                has_one_host ? nodes : "");
 }
