@@ -103,6 +103,7 @@ soak-advice: build/nines ## follow the advice for 100 random designs and 30 flee
 	@tests/cli/honest_slides.py build/nines 1 40
 	@tests/cli/fair_rows.py build/nines 1 20
 	@tests/cli/one_table.py build/nines 1 24
+	@tests/cli/long_answer.py build/nines 7 76
 	@tests/cli/equal_terms.py build/nines 1 20
 	@tests/oracle/advised_designs.py build/nines 1 300 --years 2 --method crude
 	@tests/oracle/advised_designs.py build/nines 301 326

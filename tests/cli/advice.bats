@@ -25,34 +25,34 @@ ask() {
     ask compare -v $guide -f $host --replicas 3,5,7 --slo 99.99
     expect_code 3
     [[ $out == "Recommendation: keep 3 replicas, add the missing labelSelector to etcd, and make 2 more fixes."* ]]
-    out_has "No design meets 99.99%. This one meets 99.9%"
+    out_has "SLO 99.99%: not met."
     out_has "The SLO is met when 95% of years, and their average, stay within the error budget of 52.6 min"
     grep -E '^  3 replicas \(current\) .*not met' <<<"$out"
     grep -E '^  3 replicas \(current\) .* down [^(]*\([1-9][0-9]?% risk\) ' <<<"$out"
     grep -E '^> 3 replicas \+ fixes .*not met' <<<"$out"
     grep -E '^> 3 replicas \+ fixes .* stays up ' <<<"$out"
-    grep -E '^  7 replicas - 5 replicas +-[0-9.]+ min/yr +\(-.*\) +better' <<<"$out"
+    is '.differences[1].verdict == "better"'
     valid "$schemas/nines-compare-v1.schema.json" "$BATS_TEST_TMPDIR/json"
     is '.advice | .design == "3 replicas" and (.fixes | index("no-selector"))'
     is '[.designs[].design.name] == [.fixed[].design] and (.designs | length) == 3'
     is '.advice.gap | .cause == "change-induced outage" and .slo_met_share_with_set.low > 0.85'
-    price=$(grep -oE '^1  add the missing labelSelector to etcd +[0-9.]+ min' <<<"$out" | grep -oE '[0-9.]+ min')
+    price=$(grep -A2 ' no-selector$' <<<"$out" | grep -oE 'saves [0-9.]+ to [0-9.]+ min')
 
     ask run -v $guide -f $host
     [[ $out == "Recommendation: add the missing labelSelector to etcd, and make 2 more fixes."* ]]
-    grep -E "^1  add the missing labelSelector to etcd +$price" <<<"$out"
+    out_has "The fix $price a year."
     valid "$schemas/nines-result-v1.schema.json" "$BATS_TEST_TMPDIR/json"
     is '.fixed[0].downtime_min_per_year == .advice.downtime_min_per_year'
 
     ask plan -v $guide -f $host --slo 99.95 --vary replicas=2,3,5
     expect_code 0
     [[ $out == "Recommendation: keep 3 replicas, add the missing labelSelector to etcd, and make 2 more fixes."* ]]
-    grep -E "^1  add the missing labelSelector to etcd +$price" <<<"$out"
+    out_has "The fix $price a year."
     valid "$schemas/nines-plan-v1.schema.json" "$BATS_TEST_TMPDIR/json"
     is '.advice | .design == "3 replicas" and (.fixes | index("no-selector"))'
 
     nines lint $guide -f $host -j 1 --rules no-selector,blocked-drains
-    out_has "costs $price a year"
+    out_has "a year (${price#saves })"
 }
 
 @test "the cheapest design that meets the SLO is taken, and its settings are named" {
@@ -73,8 +73,7 @@ ask() {
     ask run -v $guide -f $host --set catalog.zone.major.rate=2/y \
         --set catalog.zone.escalate_prob=0 --slo 99.9 --precision 20%
     expect_code 3
-    [[ $out == "SLO not met: "* ]]
-    out_has "The recommended design meets 99.9%."
+    [[ $out == "SLO 99.9%: not met. "* ]]
     is '.slo.verdict == "missed" and .advice.verdict == "met"'
 }
 
@@ -98,7 +97,7 @@ ask() {
 @test "a verdict within the band is borderline, and the flag that goes on is named" {
     ask run -v $corrected --slo 99.95 --sure 96.1%
     expect_code 4
-    [[ $out == "SLO borderline: "* ]]
+    [[ $out == "SLO 99.95%: undecided. "* ]]
     [[ ${out//$'\n'/ } == *"95.32 to 96.88% is borderline"* ]]
     out_has "--precision 2.5%"
     is '.slo.verdict == "open" and .advice.verdict == "borderline"'

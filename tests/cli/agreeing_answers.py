@@ -67,7 +67,8 @@ def check_report(advice):
         page = html.unescape(file.read())
     chart = page.find(f"<desc>{advice['summary']['headline']}</desc>")
     assert chart >= 0, "the slide has another headline"
-    check_verdict("the report", re.search(r">SLO [\d.]+%</strong>(.*)", page)[1], advice)
+    said = re.search(r">SLO [\d.]+%: (.*)", page)  # The head leaves a plain "met" to the table.
+    check_verdict("the report", said[1] if said else "met", advice)
     slide = re.findall(r"<text>([^<]*)</text>", page[chart:page.index("</svg>", chart)])
     rows = advice["summary"]["rows"]
     at = [row["recommended"] for row in rows].index(True)

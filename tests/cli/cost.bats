@@ -51,13 +51,11 @@ EOF
 62.5 8 350" ]
 }
 
-@test "what a design costs more is said; whole hosts where hosts differ" {
-    nines compare -v -f "$one" -f "$host" --years 2 --set-for "big:$requests.cpu=2"
-    out_has "Cost per month"
-    out_has 'big would cost $25 a month more than one'
-    nines compare -v -f "$one" -f "$host" --years 2 \
-        --set-for "dear:host.nodePools[0].price=200/month"
-    out_has 'dear would cost $300 a month more than one (whole clusters)'
+@test "each design has its cost, and that of its whole cluster where the hosts differ" {
+    answers 0 '[.advice.summary.rows[].cost_usd_per_month] | last - first == 25' \
+        compare -f "$one" -f "$host" --years 2 --set-for "big:$requests.cpu=2"
+    answers 0 '[.advice.summary.rows[].cluster_usd_per_month] | last - first == 300' \
+        compare -f "$one" -f "$host" --years 2 --set-for "dear:host.nodePools[0].price=200/month"
 }
 
 @test "systems have no price" {
@@ -89,7 +87,6 @@ EOF
     out_has 'the site \"colo\" has no effect'
     nines run -f "$rooms" --years 2 -v
     out_has '$1,651'
-    out_has "machines, their disks and sites"
     echo 'sites: [{zone: c, price: 1/h}]' >>"$host"
     [ "$(costs --set-for "big:$requests.cpu=2")" = "25 8 1080.5
 50 8 1080.5" ]

@@ -182,7 +182,7 @@ END
     out_has "3 zones and 9 empty nodes"
     nines run -v -f configs/designs/single-replica.yaml -f configs/hosts/three-zones.yaml --years 1
     out_has "the host's nodes are taken as empty: add --set host.usage=60%"
-    [ "$(grep -c empty <<<"$out")" = 1 ]
+    [ "$(sed -n '/^Figures$/,$p' <<<"$out" | grep -c empty)" = 1 ]
     nines run -v -f configs/designs/single-replica.yaml -f configs/hosts/three-zones.yaml \
         --set host.usage=0% --years 1
     [[ $out != *empty* ]]

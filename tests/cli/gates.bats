@@ -64,7 +64,7 @@ designs=configs/designs
 }
 
 @test "no printed command ends in a comment, which zsh would take as arguments" {
-    nines run -v $designs/kubeadm-3-nodes-3-zones.yaml "${quick[@]}"
-    out_has "# compare numbers of nodes"
+    nines run -v $designs/guide.yaml --years 1 --method crude -j 1
+    out_has "# simulate the fixes"
     refute grep 'nines .* #' <<<"$out"
 }

@@ -55,8 +55,8 @@ begins_with() {
     is '.advice.summary.rows | first.downtime_min_per_year.estimate > 50 and last.downtime_min_per_year.estimate < 5'
     valid "$schemas/nines-compare-v1.schema.json" "$BATS_TEST_TMPDIR/out"
     nines compare -v "$app" "${crashes[@]}" --vary zones=2,3
-    grep -E '^  DESIGN .* READING' <<<"$out"
-    out_has "other columns hold only if the assumption is right"
+    grep -E '^  Other reading  +[0-9]' <<<"$out"
+    out_has "other figures hold only if the assumption is right"
 }
 
 @test "plan finds no design that meets the SLO under one reading only" {

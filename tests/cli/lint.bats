@@ -240,7 +240,7 @@ PY
         --years 1 --method crude
     grep -q "^ *Findings" <<<"$out"
     nines report $guide --years 1 --method crude -O "$BATS_TEST_TMPDIR/page.html"
-    [ "$(grep -c "class=.quiet.>$guide:" "$BATS_TEST_TMPDIR/page.html")" = 7 ]
+    [ "$(grep -c "<li><strong>$guide:" "$BATS_TEST_TMPDIR/page.html")" = 7 ]
     nines run -v configs/designs/guide-corrected.yaml -f "$budget" --years 1 --method crude
     [ "$(grep -c "^ *Findings" "$BATS_TEST_TMPDIR/out")" = 0 ]
 }
@@ -250,7 +250,7 @@ PY
     nines run -v $guide --progress none
     sed -n '/^ *Findings/,$p' "$BATS_TEST_TMPDIR/out" >"$BATS_TEST_TMPDIR/list"
     sed -n 2p "$BATS_TEST_TMPDIR/list" | grep -E "$guide:[0-9:]+ no-selector" # a warning
-    sed -n 4p "$BATS_TEST_TMPDIR/list" | grep -E 'the fix saves [0-9.]+ min a year \('
+    sed -n 4p "$BATS_TEST_TMPDIR/list" | grep -E 'The fix saves [0-9.]+ to [0-9.]+ min a year'
 }
 
 @test "scheduling rules of a wrong kind do not end the process" {

@@ -88,8 +88,8 @@ answer() {
     [ "$(answer '.design.write_time_s | .fastest_leader < 0.01 and
         .slowest_leader > 0.04 and .slowest_leader < 0.07' $three "${far[@]}")" = true ]
     nines compare $three "${far[@]}" --replicas 3,5 -j 1 --years 1 -v
-    out_has "A write takes"
-    grep -q "Throughput is not simulated.* 4 followers instead of 2" <<<"$(tr "\n" " " <"$BATS_TEST_TMPDIR/out")"
+    grep -E "^  A write, by the leader's zone .* ms to [0-9.]+ ms" <<<"$out"
+    out_has "Throughput is not simulated"
     nines show $three --set 'roundTrips[0].zones={a},roundTrips[0].time=1ms'
     expect_code 2
     nines show $three --set 'roundTrips[0].zones={a,z},roundTrips[0].time=1ms'

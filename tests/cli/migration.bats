@@ -85,7 +85,7 @@ says() {
     mark_long
     vcluster 'etcd: {deploy: {enabled: true}}' 1 >a.yaml
     nines compare -v a.yaml --replicas 1,3 --years 300 -j 1 --export json=json
-    out_has 'Step 1: A running etcd keeps its members'
+    grep -E '^Migration +A running etcd keeps its members' <<<"$out"
     valid "$schemas/nines-compare-v1.schema.json" json
     jq -e '.advice.steps | .[0].needs_migration and (.[1:] | length > 0 and all(.needs_migration | not))' json
 }

@@ -67,7 +67,7 @@ setup() {
     nines run "$tmp/app.yaml" --survive node --slo 90 "${short[@]}" -v --export json="$tmp/json"
     expect_code 3
     out_has 'Requirement to tolerate a node failure: not met'
-    out_has 'SLO not met:'
+    out_has 'SLO 90%: not met.'
     jq -e '.advice.survive | .verdict == "missed" and (.met | not)' "$tmp/json"
 }
 

@@ -17,6 +17,22 @@ room() {
     tests/cli/one_table.py "$NINES" 6 8
 }
 
+@test "-v is the first screen and then details, and a figure of a row has one value" {
+    tests/cli/long_answer.py "$NINES" 0 6
+}
+
+@test "the details are about the table's rows, and a row that borrows a result has no causes" {
+    mark_statistics
+    nines run configs/designs/guide.yaml --precision 20% -j 1 -v --export "json=$t/a.json"
+    jq -e '[.advice.summary.rows[].result_of] == [null, "guide"]' "$t/a.json"
+    grep -E '^  Downtime by cause, min/yr +guide [(]current[)]$' <<<"$out"
+    says 'There is no column for guide + fixes'
+    grep -E '^  Syncing pauses for +[0-9]+ s +[0-9]+ s$' <<<"$out"
+    grep -E '^  guide [(]current[)] +[+][0-9.]+ min/yr .* worse$' <<<"$out"
+    [ "$(grep -ci 'add the missing labelSelector' <<<"$out")" = 2 ] # the headline and Steps
+    grep -E '^Apply: nines lint --fix .* --step no-selector' <<<"$out"
+}
+
 @test "the guide: three changes with their places, and what each size can lose" {
     nines compare configs/designs/guide.yaml --replicas 3,4,7 --slo 99.95 "${brief[@]}"
     says 'labelSelector to etcd, and make 2 more fixes'

@@ -54,7 +54,7 @@ def ask(program, command, *words):
 
 
 def screen_columns(text):
-    """Maps each heading of a terminal's table to its cells. -v may split the table."""
+    """Maps each heading of a terminal's table to its cells."""
     columns = {}
     for part in text.split("\n\n"):
         lines = part.splitlines()
@@ -91,17 +91,14 @@ def check_changes(advice, screen, slide):
                 f"{setting} is not named in: {headline}. {steps}"
 
 
-def check_figures(screen, long, pictures, required):
+def check_figures(screen, pictures, required):
     page = page_columns(read("answer.md"))
     marked = [name.startswith(">") for name in page.pop("DESIGN")].index(True)
-    assert screen_columns(long) == page, f"-v differs from Markdown: {long}"
-    shown = {name.replace(" PER YEAR", "/YR"): cells
-             for name, cells in screen_columns(screen).items()}
-    for name, cells in shown.items():
-        assert shortened(cells) == shortened(page[name]), f"{name} differs from Markdown"
+    assert screen_columns(screen) == page, f"the screen differs from Markdown: {screen}"
+    page = {name.replace(" PER YEAR", "/YR"): cells for name, cells in page.items()}
     costs = [name for name in page if "COST" in name]
     for name in ["AVAILABILITY", "DOWNTIME/YR", *costs, *map(str.upper, required)]:
-        assert name in shown, f"the screen lacks {name}"
+        assert name in page, f"the screen lacks {name}"
         for picture in shortened(pictures):
             assert shortened(page[name])[marked] in picture, f"{name} differs in: {picture}"
             assert all(re.search(f"{heading}(?! in a)", picture) for heading in required), picture
@@ -127,13 +124,13 @@ def check(program, seed):
     screen = ask(program, "compare", "--replicas", "3,5", "--years", "2", "--method", "biased",
                  *(["--survive", failure] if failure else []), "--charts", "charts",
                  "--report", "answer.html", "--export", "json=answer.json",
-                 "--export", "markdown=answer.md", "--export", "wide=answer.txt")
+                 "--export", "markdown=answer.md")
     print(screen, flush=True)
     slide = " ".join(label["text"] for label in block("summary", "labels"))
     chart = next(svg for svg in read("answer.html").split("<svg") if 'id="summary_' in svg)
     report = " ".join(html.unescape(re.sub("<[^>]*>", " ", chart.split("</svg>")[0])).split())
     check_changes(json.loads(read("answer.json"))["advice"], screen, slide)
-    check_figures(screen, read("answer.txt"), [slide, report],
+    check_figures(screen, [slide, report],
                   [HEADINGS[failure]] if failure else [])
     check_renaming(program, host)
 

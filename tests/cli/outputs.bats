@@ -54,7 +54,7 @@ PY
 @test "Markdown for a pull request begins with the verdict" {
     nines run $stress --slo 99.9 -o markdown
     expect_code 3
-    sed '/^|/,$d' "$BATS_TEST_TMPDIR/out" | grep -q "^[*][*]SLO not met:[*][*] .* of years meet 99.9%"
+    [[ $out == "**SLO 99.9%: not met.** "* ]]
 }
 
 @test "JUnit: SLO met, missed, undecided, and --fail-on never" {
@@ -114,11 +114,12 @@ PY
 
 @test "the causes add up to the downtime" {
     nines run -f $systems/composite.yaml --method biased \
-        --precision 20%
+        --precision 20% --export json="$BATS_TEST_TMPDIR/json"
     expect_code 0
-    awk '/Downtime by cause/ { on = 1; next } on && /%/ { for (i = 2; i <= NF; i++)
-         if ($i ~ /^[0-9.]+%$/) sum += $i } on && NF == 0 { on = 0 }
-         END { exit !(sum >= 98 && sum <= 102) }' "$BATS_TEST_TMPDIR/out"
+    out_has "Downtime by cause, min/yr"
+    total=$(jq '.services[0].downtime_min_per_year.estimate' "$BATS_TEST_TMPDIR/json")
+    awk -v total="$total" '/Downtime by cause/ { on = 1; next } NF == 0 { on = 0 } on { sum += $NF }
+        END { exit !(sum >= 0.9 * total && sum <= 1.1 * total) }' "$BATS_TEST_TMPDIR/out"
 }
 
 @test "causes of different systems are told apart by name" {

@@ -50,7 +50,8 @@ quick=(--vary "replicas=1,3" --sure 50% --years 20 --method crude --progress non
     nines plan $design --slo 50 "${quick[@]}" -o csv
     [ "$(sed -n 2p "$BATS_TEST_TMPDIR/out" | cut -d, -f1,2)" = 1,meets ]
     nines plan $design --slo 50 "${quick[@]}" -o markdown
-    out_has '| 1 | $'
+    grep -E '^[|] [*][*].> .* [|] [$][0-9]+ [|]$' <<<"$out"
+    out_has 'The search'
     nines plan $design --slo 50 "${quick[@]}" -o yaml
     out_has 'schema: nines.plan/v1'
 }
@@ -67,7 +68,7 @@ quick=(--vary "replicas=1,3" --sure 50% --years 20 --method crude --progress non
 @test "a budget below the cheapest design that meets the SLO is named as the limit" {
     nines plan -v $design --slo 50 --budget 1/month "${quick[@]}"
     expect_code 3
-    out_has 'No design within $1.00 a month meets the SLO. The cost limit is too low'
+    out_has 'The cost limit is too low: $'
 }
 
 @test "causes that no design can change are named as the limit" {

@@ -63,7 +63,7 @@ no_leftovers() {
     expect_code 0
     [ "$out" = "$BATS_TEST_TMPDIR/a.html" ]
     (($(page "$BATS_TEST_TMPDIR/a.html") > 0))
-    says a.html '^SLO 94% Not met'
+    says a.html '^SLO 94%: not met'
     says a.html 'The SLO is met when 95% of years'
     grep -q "nines report $stress $crew --slo 94 --years 100" "$BATS_TEST_TMPDIR/a.html"
     grep -q "<td>worse</td>" "$BATS_TEST_TMPDIR/a.html"
@@ -76,8 +76,8 @@ no_leftovers() {
     nines compare $stress $crew --slo 94 --years 100 --fail-on never \
         --report "$BATS_TEST_TMPDIR/c.html"
     expect_code 0
-    says c.html '^Use stress( |$)'
-    says c.html '^SLO 94% Not met'
+    says c.html '^Use stress[: ]'
+    says c.html '^SLO 94%: not met'
     (($(page "$BATS_TEST_TMPDIR/c.html") > 0))
     grep -q "nines compare $stress $crew --slo 94 --years 100" "$BATS_TEST_TMPDIR/c.html"
     no_leftovers
@@ -104,9 +104,9 @@ no_leftovers() {
         --set host.tenants=4 --replicas 1,3 --years 200 --method crude --slo 99 -o json \
         --survive none --report "$BATS_TEST_TMPDIR/e.html"
     expect_code 0
-    says e.html "^Use $(jq -r .advice.design <<<"$out")"
+    says e.html "^Recommendation: use $(jq -r .advice.design <<<"$out")"
     says e.html 'Withheld, because .* --step controlPlane.*replicas=1'
-    says e.html '^Cluster .* They carry 4 virtual clusters'
+    says e.html '4 virtual clusters'
     is_plain e.html
     # The slide comes first, with the cost of the recommended design.
     [ "$(grep -om1 '<g id="[a-z]*_plot_1"' "$BATS_TEST_TMPDIR/e.html")" = '<g id="summary_plot_1"' ]
@@ -120,7 +120,7 @@ no_leftovers() {
     nines report "${full[@]}" -O "$BATS_TEST_TMPDIR/f.html"
     expect_code 0
     says f.html '^You need [0-9]+ nodes'
-    says f.html '^Cluster 9 nodes'
+    says f.html '3 zones, 9 nodes'
 }
 
 @test "too few nodes lead the page, with the figures of fleet" {
@@ -132,7 +132,7 @@ no_leftovers() {
         --charts "$BATS_TEST_TMPDIR/charts"
     expect_code 0
     [ -s "$BATS_TEST_TMPDIR/charts/capacity.png" ]
-    says n.html "^Cluster After adding nodes: $nodes nodes"
+    says n.html "The downtime and failures below are for $nodes nodes"
     says n.html "^For $nodes nodes, add: --set "
     grep -A1 '^Availability review' "$BATS_TEST_TMPDIR/text" |
         grep "For 7 virtual clusters you need $nodes nodes"
@@ -173,7 +173,7 @@ no_leftovers() {
         (.start.cost_usd_per_month - $host | fabs) < 0.1 and (.cost_usd_per_month - 2 * $host | fabs) < 0.1 and
         .reason == "the cheapest of those compared that meets the SLO, the RTO and the RPO"' <<<"$out"
     first_page r.html | file first
-    grep -E '^Requirement RTO 15 min and RPO 1 min .*: met only with' "$BATS_TEST_TMPDIR/first"
+    grep -E '^RTO 15 min: met only with' "$BATS_TEST_TMPDIR/first"
     # Only the RTO of one region is marked as a fault.
     [ "$(grep -c ' fault "R[TP]O ' "$BATS_TEST_TMPDIR/summary.dat")" = 1 ]
     is_plain r.html
@@ -197,13 +197,13 @@ no_leftovers() {
     says e.html '^[1-9][0-9]? [A-Z][a-z]+ 20[0-9]+, A &amp; B$'
 }
 
-@test "each fix has its minutes, its price and its diff" {
+@test "each fix has its minutes and its diff" {
     mark_long
     sed '/labelSelector: *# .2./,+2d' configs/designs/guide-corrected.yaml | file loose.yaml
     nines report "$BATS_TEST_TMPDIR/loose.yaml" --precision 20% -O "$BATS_TEST_TMPDIR/f.html"
     expect_code 0
-    says f.html '^[A-Z].*[sS]elector.* a zone outage can take the API down'
-    says f.html '^[A-Z].*[sS]elector.*: this spread constraint .* Saves [0-9.]+ min/yr .*[.] Free[.] .*loose.yaml:'
+    says f.html 'a zone outage can take the API down: .*[sS]elector'
+    says f.html 'loose.yaml:[0-9:]+ no-selector this spread constraint .* The fix saves [0-9.]+ to [0-9.]+ min'
     says f.html '^[+] +app: vcluster-etcd'
     says f.html '^nines lint --fix -f .*git'
 }
@@ -281,7 +281,7 @@ replays() {
     expect_code 0
     says o.html '^One outage, before and after: zone outage$'
     says o.html '^Before, guide: API unreachable for [0-9]+ (h|d) .*etcd has [01] of 3 members and needs 2'
-    says o.html '^After, guide with the fixes: (no downtime|API unreachable for [0-9.]+ m?s)'
+    says o.html '^After, guide [+] fixes: (no downtime|API unreachable for [0-9.]+ m?s)'
     replays o.html
     # The what-ifs of the same page: one zone holds two members, and none does after the fix.
     says o.html '^Zone [abc] fails: the service is down for [0-9]+ [hd].* guide-etcd has (1 of 3 pods|no pod) left'

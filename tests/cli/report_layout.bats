@@ -23,15 +23,15 @@ quick=(--precision 10% -j 1 --reproducible)
 
     # Page one alone: what to do, what it gives, what it costs, and on what that rests.
     first=$(awk -v RS='\f' 'NR == 1' "$t/three.txt" | tr -s ' \n' ' ')
-    grep -F 'Keep 3 replicas, add the missing labelSelector to etcd' <<<"$first"
+    grep -F 'Recommendation: keep 3 replicas, add the missing labelSelector to etcd' <<<"$first"
     grep -E '3 replicas [+] fixes 99[.][0-9]+% [0-9]+ min .*[$][0-9]+ recommended' <<<"$first"
-    grep -F 'SLO 99.99% Not met. The error budget (52.6 min/yr)' <<<"$first"
+    grep -F 'SLO 99.99%: not met. The error budget (52.6 min/yr)' <<<"$first"
     grep -F '(guide.yaml:' <<<"$first"
-    grep -E 'Other gain [0-9.]+ min/yr less of .*: shorten' <<<"$first"
-    grep -F 'Other pods request 40% of them' <<<"$first"
     [ "$(grep -o 'Assumptions' <<<"$first" | wc -l)" = 1 ]
     # The fix that gains has its minutes and its diff.
-    grep -E '^ *Saves [0-9.]+ min/yr' "$t/three.txt"
+    grep -E 'The fix saves [0-9.]+ to [0-9.]+ min a year[.]' "$t/three.txt"
+    grep -E 'The fix saves .* a year of "controllers paused"' "$t/three.txt"
+    [ "$(grep -c 'Add the missing labelSelector to etcd (' "$t/three.txt")" = 1 ]
     grep -E '^ *[+] +app: vcluster-etcd' "$t/three.txt"
     # Paper has the weightiest inputs with their sources, and nothing that needs a screen.
     grep -F 'These inputs have the largest effect' "$t/three.txt"

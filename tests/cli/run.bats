@@ -92,15 +92,15 @@ query() {
 @test "exit codes of an objective: met, missed, not known, switched off" {
     nines run -f $stress --slo 90
     expect_code 0
-    out_has "SLO met:"
+    out_has "SLO 90%: met."
     nines run -f $stress --slo 99.9
     expect_code 3
-    out_has "SLO not met:"
+    out_has "SLO 99.9%: not met."
     nines run -f $stress --slo 99.9 --fail-on never
     expect_code 0
     nines run -f $stress --slo 93.8 --years 20
     expect_code 4
-    out_has "SLO undecided:"
+    out_has "SLO 93.8%: undecided."
     nines compare $stress $crew --slo 93
     expect_code 0
     nines compare $stress $crew --slo 99.9
@@ -110,7 +110,7 @@ query() {
 @test "an undecided SLO: the flag that is proposed decides it" {
     nines run -f $stress --slo 93.9 --years 20
     expect_code 4
-    more=$(sed -n 's/.*Simulate longer: //p' "$BATS_TEST_TMPDIR/out")
+    more=$(sed -n 's/.*simulate longer with \(.*\)[.]$/\1/p' "$BATS_TEST_TMPDIR/out")
     nines run -f $stress --slo 93.9 $more
     expect_code 3
 }
@@ -165,7 +165,7 @@ EOF
     "$NINES" run -f $stress --export json="$to/a.json" --export csv="$to/a.csv" \
         --export markdown="$to/a.md" --keep-years "$to/years.csv" >"$to/table"
     valid $schemas/nines-result-v1.schema.json "$BATS_TEST_TMPDIR/a.json"
-    grep -q "Downtime per year" "$BATS_TEST_TMPDIR/table"
+    grep -q "Downtime/yr" "$BATS_TEST_TMPDIR/table"
     grep -q "^| --- |" "$BATS_TEST_TMPDIR/a.md"
     [ "$(wc -l <"$BATS_TEST_TMPDIR/years.csv")" -gt 100 ]
     refute compgen -G "$BATS_TEST_TMPDIR/*.part"
@@ -176,7 +176,7 @@ EOF
     nines run -f $stress --years 20 --export csv="$BATS_TEST_TMPDIR/stdout"
     expect_code 0
     [ -L "$BATS_TEST_TMPDIR/stdout" ]
-    out_has "Downtime per year"
+    out_has "Downtime/yr"
     out_has "design,service,cause,measure"
 }
 
@@ -191,8 +191,7 @@ EOF
 @test "requests that fail while others succeed are said" {
     nines run -v configs/designs/embedded-etcd.yaml --years 5
     expect_code 0
-    grep -Eq "Failed requests +[0-9.]+ min/yr +partial failures included" \
-        "$BATS_TEST_TMPDIR/out"
+    grep -E "^  Failed requests/yr +[0-9.]+ min" <<<"$out"
     nines run -v -f $stress
     expect_code 0
     refute out_has "Failed requests"
@@ -201,7 +200,9 @@ EOF
 @test "nothing seen is said with the rule of three" {
     nines run -f $rare --years 20000 --method crude
     expect_code 0
-    out_has "none seen in 20,000 years; 95% confidence: fewer than one in"
+    out_has "20,000 years simulated"
+    grep -A1 -E '^  Outages per year +none seen$' <<<"$out" |
+        grep -E '95% confidence +fewer than one in [0-9,]+ years'
 }
 
 @test "a difference is said in words" {
@@ -259,7 +260,7 @@ EOF
     design=configs/designs/guide.yaml
     nines run -v $design --precision 20%
     expect_code 0
-    out_has 'The real downtime'
+    [[ $(tr -s ' \n' ' ' <<<"$out") == *'Real downtime may be '* ]]
     [[ $(tr -s ' \n' ' ' <<<"$out") == *'how often a change, bug, overload or mistake takes the'* ]]
     nines run $design --precision 20% --sensitivity -o json
     expect_code 0

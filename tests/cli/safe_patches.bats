@@ -513,7 +513,7 @@ policies: {resourceQuota: {enabled: true$1}}" >a.yaml
     { web 1 && service; } >a.yaml
     nines report a.yaml --precision 30% -j 1 -O r.html
     expect_code 0
-    grep -q 'Written only with --step, because two pods of web' r.html
+    grep -q 'written only with --step, because two pods of web' r.html
     refute grep '+ *replicas: 2' r.html
 }
 

@@ -44,7 +44,7 @@ ask() {
 @test "a report says that the mean misses the SLO" {
     mark_long
     nines report "${design[@]}" "${slo[@]}" -j 1 --precision 20% -O "$BATS_TEST_TMPDIR/report.html"
-    grep -qE 'Not met\. Expected downtime is .*, [0-9]{3,}% of the error budget' "$BATS_TEST_TMPDIR/report.html"
+    grep -qE 'not met\.</strong> Expected downtime is .*, [0-9]{3,}% of the error budget' "$BATS_TEST_TMPDIR/report.html"
 }
 
 @test "audit judges the mean, and a store keeps the two rules apart" {

@@ -29,13 +29,11 @@ nodes=(--set 'host.nodePools[0].allocatable.memory=14283282842')
     diff "$BATS_TEST_TMPDIR/first" "$BATS_TEST_TMPDIR/out"
 }
 
-@test "the command that run prints finds the longest outage of that run" {
+@test "trace --worst finds the longest outage of a run with the same seed and years" {
     mark_long
-    nines run -v -f configs/designs/guide-complete.yaml --method crude --years 400 \
+    nines run -f configs/designs/guide-complete.yaml --method crude --years 400 \
         --keep-years "$BATS_TEST_TMPDIR/years.csv"
-    again=$(grep -B 1 '# see the longest outage of this run' "$BATS_TEST_TMPDIR/out" |
-        sed -n 's/^ *nines //p')
-    nines $again -o json
+    nines trace -f configs/designs/guide-complete.yaml --seed 1 --worst --years 400 -o json
     jq '[.outages[] | select(.service == "api-read").duration_s] | max' "$BATS_TEST_TMPDIR/out" >"$BATS_TEST_TMPDIR/longest"
     # it makes up most of the worst year
     awk -F, -v s="$(cat "$BATS_TEST_TMPDIR/longest")" '{worst = $3} END {exit !(s <= worst && s > worst / 2)}' \

@@ -94,7 +94,7 @@ TABLE
     nines run -v app.yaml "${flags[@]}"
     out_has "Failed requests by cause"
     nines compare app.yaml --replicas 3,4 "${flags[@]}" -v
-    out_has "Failed requests per year"
+    out_has "Failed requests/yr"
     out_has "REQUESTS/YR"
 }
 

@@ -47,21 +47,11 @@ load helpers
     golden unknown-flag.txt "$BATS_TEST_TMPDIR/err"
 }
 
-@test "proposed commands can be pasted: program as called, --slo kept" {
+@test "proposed commands can be pasted: program as called" {
     mark_long
-    design=configs/designs/embedded-etcd.yaml
-    "$NINES" run -v -f $design --years 20 --slo 99.9 --fail-on never >"$BATS_TEST_TMPDIR/out"
-    out_has "Next: $NINES compare -f $design --slo 99.9 --replicas 1,3,5"
-    out_has "  $NINES place -f $design"
-    one=configs/designs/single-replica.yaml # SQLite cannot have three replicas
-    nines run -v $one --set controlPlane.coredns.enabled=false --years 2
-    command=$(sed -n 's/^  Next: nines \(.*\)/\1/p' <<<"$out")
-    # shellcheck disable=SC2086 # it is pasted, so split
-    nines $command --years 1 -v
-    expect_code 0
-    out_has "ha: 3 control-plane replicas, embedded etcd"
-    nines run -v -f $design --replicas 5 --years 2
-    out_has "$design --replicas 5 "
+    design=configs/designs/guide.yaml
+    "$NINES" run -v -f $design --replicas 5 --years 2 >"$BATS_TEST_TMPDIR/out"
+    out_has "Next: $NINES lint -f $design"
     out_has "5 control-plane replicas"
     "$NINES" run --sede 3 2>"$BATS_TEST_TMPDIR/err" || [ $? = 2 ]
     err_has "$NINES help run"
@@ -84,12 +74,11 @@ load helpers
     path=controlPlane.coredns.deployment.replicas
     nines run -v configs/designs/guide.yaml --set $path=3 --replicas 1 --set $path=1 --years 2
     grep -o "nines [a-z]* -f .*" <<<"$out" | sed 's/ *#.*//' >"$BATS_TEST_TMPDIR/commands"
-    [ "$(wc -l <"$BATS_TEST_TMPDIR/commands")" = 4 ] # lint, compare, place, trace
+    [ "$(wc -l <"$BATS_TEST_TMPDIR/commands")" = 1 ]
     while read -r _ command; do
         [ "$(grep -o -- "--set [^ ]*" <<<"$command")" = "--set $path=1" ]
-        case $command in lint*) command+=" --no-price" ;; compare*) command+=" --years 2" ;; esac
         # shellcheck disable=SC2086 # it is pasted, so split
-        nines $command
+        nines $command --no-price
         [ "$code" = 0 ] || [ "$code" = 3 ]
         [ -z "$err" ]
     done <"$BATS_TEST_TMPDIR/commands"

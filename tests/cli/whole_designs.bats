@@ -219,11 +219,10 @@ END
     done
 }
 
-@test "the latency of members is compared in equal zones, and zones come with their fixes" {
+@test "each row has its write latency, and zones come with their fixes" {
     printf 'kind: ControlPlane\nloadBalancer: {kind: vip, failover: none}\n' >plane.yaml
     nines compare plane.yaml --replicas 3,5,7 --survive zone,drain "${short[@]}" -v --export json=json
-    grep '^Write latency: A median write .* with 5' out
-    refute grep '^A median write .* with 3' out
+    grep -E '^  Slowest 1% of writes +[0-9.]+ ms' out
     jq -e '[.advice.steps[] | select(.advised) | .title] == ["take 5 nodes in 3 zones and give the API a virtual IP"]' json
 }
 

@@ -112,12 +112,16 @@ Test(screen, a_name_that_is_too_wide_is_folded_and_keeps_its_end)
 Test(screen, a_long_name_takes_as_many_lines_as_it_needs)
 {
     struct cli_document doc;
-    struct cli_screen s = {.doc = &doc, .name_width = 18};
+    struct cli_screen s = {.doc = &doc};
+    const char *wide = "a cell so wide that it leaves only 18 of the screen's "
+                       "100 columns for the name..";
 
     cli_document_init(&doc);
     cli_screen_row(&s, "DESIGN", CLI_PLAIN);
+    cli_screen_cell(&s, wide, CLI_PLAIN);
     cli_screen_row(&s, "> 5 replicas on 6 nodes in 3 zones with embedded etcd",
                    CLI_PLAIN);
+    cli_screen_cell(&s, "", CLI_PLAIN);
 
     char *text = printed(&s);
 
