@@ -98,7 +98,7 @@ ask() {
     ask run -v $corrected --slo 99.95 --sure 96.1%
     expect_code 4
     [[ $out == "SLO 99.95%: undecided. "* ]]
-    [[ ${out//$'\n'/ } == *"95.32 to 96.88% is borderline"* ]]
+    [[ $(tr -s ' \n' ' ' <<<"$out") == *"95.32 to 96.88% is borderline"* ]]
     out_has "--precision 2.5%"
     is '.slo.verdict == "open" and .advice.verdict == "borderline"'
 }

@@ -87,10 +87,10 @@ three_of_five=0.0012924 # 10 q^3 (1 - q)^2 + 5 q^4 (1 - q) + q^5
 
 @test "the answer says what the chain approximates" {
     nines run $zk "${crashes[@]}" --method exact -v
-    out_has "up to 4 phases"
-    out_has "status updates take none"
+    tr -s ' \n' ' ' <<<"$out" | grep -F "up to 4 phases"
+    tr -s ' \n' ' ' <<<"$out" | grep -F "status updates take none"
     nines run $zk "${crashes[@]}" --method exact -v --replicas 5
-    out_has "all delays keep only their mean time"
+    tr -s ' \n' ' ' <<<"$out" | grep -F "all delays keep only their mean time"
 }
 
 @test "a design with too many states is refused, and the hint works" {

@@ -26,7 +26,7 @@ begins_with() {
 @test "run gives both answers, and meets an SLO only under both" {
     nines run -v "$app" "${crashes[@]}" --slo 99.999
     expect_code 4
-    begins_with "SLO undecided"
+    begins_with "SLO 99.999%: undecided"
     begins_with "If ledger needs a majority:"
     begins_with "$setting"
     nines run "$app" "${crashes[@]}" --slo 99.999 -o json --fail-on never
@@ -95,13 +95,13 @@ begins_with() {
     grep -qF "If ledger needs a majority:" "$BATS_TEST_TMPDIR/r.html"
 }
 
-@test "a custom resource that the service needs is named before the verdict" {
+@test "a custom resource that the service needs is named in the head" {
     {
         pods Deployment web 2 'containers: [{name: a, image: app, env: [{name: DB_HOST, value: store-rw}]}]'
         echo '--- {apiVersion: db.example.org/v1, kind: Store, metadata: {name: store}, spec: {instances: 3}}'
     } >"$app"
     nines run -v "$app" "${crashes[@]}" --slo 99
-    [[ $out == "The downtime is underestimated: web seems to need the Store store"* ]]
+    begins_with "The downtime is underestimated: web seems to need the Store store"
 }
 
 @test "compare names the service and the workload that it varies" {

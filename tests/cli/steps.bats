@@ -163,9 +163,10 @@ END
     ask run -v tight.yaml --years 2
     is '.advice | .fixes == ["low-memory-limit"] and (.set | length == 1 and (.[0] | test("limits.memory=")))'
     is '[.advice.steps[] | [.state, .advised]] | unique == [["not-tried", false]]'
-    [[ $out == *"Fix first: "*"(low-memory-limit)"* ]]
+    head -1 <<<"$out" | grep -i 'memory'
+    out_has "Next: nines lint -f tight.yaml"
     ask run -v tight.yaml --years 20 --set controlPlane.statefulSet.resources.limits.memory=4Gi
-    [[ $out == *"Fix first: "*"(single-replica)"* ]]
+    head -1 <<<"$out" | grep '3 replicas'
 }
 
 # chain N REPLICAS: an application of N services that need each other.
