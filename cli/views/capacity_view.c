@@ -34,7 +34,8 @@ void cli_add_capacity_words(struct cli_document *doc, struct ha_capacity_words w
     cli_add(doc, " %s", words.reason);
 }
 
-const struct ha_fleet_loss *cli_worst_loss(const struct ha_reserves *r)
+/* The loss after which most stay down, then most pods find no room, then most stop. */
+static const struct ha_fleet_loss *worst_loss(const struct ha_reserves *r)
 {
     const struct ha_standing *s = &r->standing;
     const bool is_node = s->lack != HA_LACKS_NOTHING && s->lacking == HA_RESERVE_NODE;
@@ -113,19 +114,6 @@ static const char *loss_words(struct cli_document *doc, const struct ha_fleet *f
             : "");
 }
 
-static const char *node_only_words(const struct ha_reserves *r)
-{
-    bool has_zone_room = r->worst != NULL && r->fits && !r->has_room[HA_RESERVE_NODE];
-
-    for (uint32_t z = 0; z < r->n_zones; z++) {
-        has_zone_room &= r->zone[z].n_no_room == 0;
-    }
-    return has_zone_room
-               ? "A zone outage needs less room, as pods tied to the zone wait; "
-                 "but zone-tolerant includes N+1."
-               : NULL;
-}
-
 static const char *autoscaler_words(struct cli_document *doc,
                                     const struct ha_fleet_loss *l)
 {
@@ -153,8 +141,7 @@ static void add_line(struct cli_document *doc, const char *text)
 void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *f,
                         const struct ha_reserves *r)
 {
-    const struct ha_fleet_loss *l = cli_worst_loss(r);
-    const enum ha_sched_resource scarcest = ha_fleet_scarcest(l);
+    const struct ha_fleet_loss *l = worst_loss(r);
 
     if (f->n_pending > 0) {
         cli_line(doc, "Without any failure, %s.",
@@ -165,12 +152,7 @@ void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *f,
         return;
     }
     cli_line(doc, "%s", loss_words(doc, f, l));
-    if (l->n_no_room > 0 && l->needed_frac[scarcest] > 1.005) {
-        cli_line(doc, "The other nodes would need %.0f%% of their %s.",
-                 100 * l->needed_frac[scarcest], ha_resource_words[scarcest]);
-    }
     add_line(doc, autoscaler_words(doc, l));
-    add_line(doc, node_only_words(r));
 }
 
 void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *f,

@@ -20,9 +20,6 @@ void cli_add_contradiction(struct cli_document *doc, const struct ha_fleet *flee
 /* Continues the last paragraph with a verdict. */
 void cli_add_capacity_words(struct cli_document *doc, struct ha_capacity_words words);
 
-/* The loss after which most stay down, then most pods find no room, then most stop. */
-const struct ha_fleet_loss *cli_worst_loss(const struct ha_reserves *reserves);
-
 /* Adds lines to the last paragraph: what the worst loss does. */
 void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *fleet,
                         const struct ha_reserves *reserves);
@@ -30,8 +27,6 @@ void cli_add_worst_loss(struct cli_document *doc, const struct ha_fleet *fleet,
 /* Continues the last paragraph: the verdict on the host, and its worst loss. */
 void cli_add_zone_verdict(struct cli_document *doc, const struct ha_fleet *fleet,
                           const struct ha_reserves *reserves);
-
-#define cli_tenants_cell(doc, capacity) ha_load_cell(&(doc)->arena, capacity)
 
 /* Returns the key `decision` of the JSON. */
 json_t *cli_nodes_decision_json(const struct ha_capacity_decision *d);

@@ -8,14 +8,6 @@
 
 const double cli_fleet_moment_s[] = {1, 10, 60, 600, 1800, 0};
 
-static const char *share_words(struct cli_document *doc,
-                               const struct ha_sched_share *share)
-{
-    return share->all > 0 ? cli_text(doc, "%.0f%%",
-                                     100.0 * (double)share->used / (double)share->all)
-                          : "-";
-}
-
 static const char *downtime_words(struct cli_document *doc,
                                   const struct ha_fleet_part *part)
 {
@@ -33,27 +25,7 @@ static const struct ha_nouns *nouns_of(const struct ha_fleet_case *c)
     return &c->fleet.kind[0].tenant.design->nouns;
 }
 
-/* ---- several sizes ---- */
-
-static void add_sizes(struct cli_document *doc, const struct ha_fleet_variant *v)
-{
-    cli_table(doc, CLI_HEADING(doc, "%ss", nouns_of(v->c)->tenant), "PLACED", "CPU",
-              "MEMORY", "DOWNTIME/YR OF ONE (95% CI)", "DOWN", "PENDING PODS",
-              "LAST POD PLACED");
-    for (const struct ha_fleet_case *c = v->c; c < v->c + v->n; c++) {
-        const struct ha_fleet_loss *l = cli_worst_loss(&c->reserves);
-
-        cli_row(doc, cli_tenants_cell(doc, &c->capacity), cli_whole(doc, c->n_placed),
-                share_words(doc, &c->share[0]), share_words(doc, &c->share[1]),
-                downtime_words(doc, &c->part[0]), cli_whole(doc, l->n_down),
-                cli_whole(doc, c->fleet.n_pending + l->n_no_room),
-                l->n_moved > 0 ? ha_length_of_time(l->last_s).s : "-");
-    }
-    cli_paragraph(doc, "The last three columns are for the worst "
-                       "node failure or zone outage.");
-}
-
-/* ---- one size ---- */
+/* ---- one load ---- */
 
 static void add_part(struct cli_document *doc, const struct ha_fleet_case *c,
                      const struct ha_fleet_part *part)
@@ -61,8 +33,9 @@ static void add_part(struct cli_document *doc, const struct ha_fleet_case *c,
     const struct ha_room *room = &part->room;
 
     (part == c->part ? cli_paragraph : cli_below)(
-        doc, "%u %s%s like %s: ", part->n_wanted, part->target->design.nouns.tenant,
-        cli_plural(part->n_wanted), part->target->name);
+        doc, "%s like %s: ",
+        ha_counted(&doc->arena, part->n_wanted, part->target->design.nouns.tenant),
+        part->target->name);
     if (part->short_of != NULL) {
         cli_add(doc, "only %u fit%s. Then the host is short of %s.", part->n_placed,
                 part->n_placed == 1 ? "s" : "", part->short_of);
@@ -87,8 +60,9 @@ static void add_requested(struct cli_document *doc, const struct ha_fleet_case *
             : " by the pods that fit");
     for (int r = 0; r < HA_SCHED_N_RESOURCES; r++) {
         if (c->share[r].all > 0) {
-            cli_add(doc, "%s %s of %s", r == 0 ? "" : ",",
-                    share_words(doc, &c->share[r]), ha_resource_words[r]);
+            cli_add(doc, "%s %.0f%% of %s", r == 0 ? "" : ",",
+                    100.0 * (double)c->share[r].used / (double)c->share[r].all,
+                    ha_resource_words[r]);
         }
     }
     cli_add(doc, ".");
@@ -223,21 +197,16 @@ static void add_settings(struct cli_document *doc, const char *what,
     }
 }
 
-/* Adds what happens on a variant's own nodes, before any order. */
-static void add_variant(struct cli_document *doc, const struct ha_fleet_variant *v)
+/* Adds what happens to one load on a variant's own nodes, before any order. */
+static void add_case(struct cli_document *doc, const struct ha_fleet_variant *v,
+                     const struct ha_fleet_case *c)
 {
-    const struct ha_fleet_case *c = ha_fleet_largest(v);
+    const struct ha_standing *s = &c->capacity.today;
+    const char *load = ha_tenants_words(&doc->arena, s, c->capacity.n_tenants);
 
-    cli_heading(doc, "%s%s %s in %s",
-                v->title != NULL ? cli_text(doc, "With %s, on", v->title) : "On",
-                v->is_current ? cli_text(doc, " %s", c->capacity.today.whose) : "",
-                ha_counted(&doc->arena, c->capacity.today.n_nodes, "node"),
-                ha_counted(&doc->arena, c->n_zones, "zone"));
-    if (v->n > 1 && c->n_parts > 0) {
-        add_sizes(doc, v);
-        return;
-    }
-    c = v->c; /* The load of a plain cluster may grow; this is today's. */
+    cli_heading(doc, "With %s%s, on %s", load,
+                v->title != NULL ? cli_text(doc, " and %s", v->title) : "",
+                ha_counted(&doc->arena, s->n_nodes, "node"));
     for (uint32_t k = 0; k < c->n_parts; k++) {
         add_part(doc, c, &c->part[k]);
     }
@@ -273,9 +242,10 @@ void cli_add_nodes_details(struct cli_document *doc,
         add_settings(doc, "order", d->order);
         add_settings(doc, "saving", d->saving);
     }
-    for (const struct ha_fleet_variant *v = d->question.variant; v < end && v->n > 0;
-         v++) {
-        add_variant(doc, v);
+    for (const struct ha_fleet_variant *v = d->question.variant; v < end; v++) {
+        for (const struct ha_fleet_case *c = v->c; c < v->c + v->n; c++) {
+            add_case(doc, v, c);
+        }
     }
     cli_heading(doc, "Assumptions in detail");
     cli_add_note_list(doc, d->notes);

@@ -20,11 +20,11 @@
 
 static const struct {
     const char *short_of; /* what a cluster lacks if this size is too small */
-    const char *key, *noun;
-} kinds[HA_N_SIZE_KINDS] = {
-    [HA_SIZE_MACHINE] = {"cpu|memory", "cpu", NULL},
-    [HA_SIZE_DISK] = {"ephemeral storage", "ephemeral-storage", "of ephemeral storage"},
-    [HA_SIZE_PODS] = {"pods per node", "pods", "pods"}};
+    const char *key, *noun, *example;
+} kinds[HA_N_SIZE_KINDS] = {[HA_SIZE_MACHINE] = {"cpu|memory", "cpu", NULL, "8"},
+                            [HA_SIZE_DISK] = {"ephemeral storage", "ephemeral-storage",
+                                              "of ephemeral storage", "50Gi"},
+                            [HA_SIZE_PODS] = {"pods per node", "pods", "pods", "250"}};
 
 /* Does a pool or a node of the host's settings leave a resource to the default? */
 static bool omits(const struct ha_yaml *item, const struct ha_yaml *usual,
@@ -86,6 +86,21 @@ static const char *amount_of(struct sim_arena *arena, const struct ha_design *d,
         kinds[kind].noun);
 }
 
+/* A what-if on the type is the shortest way to size all workers. But it keeps their load,
+ * which a share of the assumed size has given. */
+static const char *setting_of(struct sim_arena *arena, const struct ha_host *host,
+                              const char *item, enum ha_size_kind kind)
+{
+    const char *first =
+        TEXT("host.%s.capacity.%s=%s", item, kinds[kind].key, kinds[kind].example);
+
+    if (kind != HA_SIZE_MACHINE) {
+        return first;
+    }
+    return host->has_usage ? TEXT("%s,host.%s.capacity.memory=32Gi", first, item)
+                           : "host.whatIf.nodeType=8x32Gi";
+}
+
 struct ha_assumed_size ha_assumed_size(struct sim_arena *arena,
                                        const struct ha_design *d,
                                        enum ha_size_kind kind)
@@ -112,12 +127,9 @@ struct ha_assumed_size ha_assumed_size(struct sim_arena *arena,
             continue;
         }
         size.words = amount;
-        size.setting =
-            kind == HA_SIZE_MACHINE
-                ? "host.whatIf.nodeType=8x32Gi"
-                : TEXT("host.%s[%u].capacity.%s=%s", is_pool ? "nodePools" : "nodes",
-                       is_pool ? i : i - n_pools, kinds[kind].key,
-                       kind == HA_SIZE_DISK ? "50Gi" : "250");
+        size.setting = setting_of(
+            arena, &d->host,
+            is_pool ? TEXT("nodePools[%u]", i) : TEXT("nodes[%u]", i - n_pools), kind);
     }
     size.words = size.words != NULL ? TEXT("%s %s", size.words, where) : NULL;
     return size;

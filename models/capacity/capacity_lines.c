@@ -198,8 +198,8 @@ static void add_head(struct ha_capacity_decision *d, struct sim_arena *arena)
 
 static void add_order(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
+    const struct ha_alternative *row = d->chosen != NULL ? d->chosen : d->focus;
     const struct ha_capacity *today = d->focus->c;
-    const struct ha_capacity *c = d->chosen != NULL ? d->chosen->c : today;
     const struct ha_nodes_needed *order = d->order;
     const char *when = d->n > 1 && d->growth != NULL ? "for now, " : "";
 
@@ -207,20 +207,19 @@ static void add_order(struct ha_capacity_decision *d, struct sim_arena *arena)
     if (d->n == 1 && order == NULL && ha_capacity_is_short(d->deciding)) {
         order = ha_capacity_order(d->deciding);
         when = TEXT("for %s, ",
-                    ha_tenants_words(arena, &c->today, d->deciding->n_tenants));
+                    ha_tenants_words(arena, &today->today, d->deciding->n_tenants));
     }
-    const struct ha_alternative *row = d->chosen != NULL ? d->chosen : d->focus;
+    if (order == NULL || order->n == 0) {
+        return;
+    }
     const char *changes =
-        order == NULL || order->n == 0
-            ? NULL
-            : ha_change_words(arena, &row->variant->target->design.host, today->pools,
-                              today->use, c->pools, order->pool);
+        ha_change_words(arena, &row->variant->target->design.host, today->pools,
+                        today->use, row->c->pools, order->pool);
+    const char *price = ha_price_change_words(arena, today, NULL, order);
 
     if (changes != NULL) {
         add(d, HA_LABEL_ORDER,
-            ha_sentence_of(arena,
-                           TEXT("%s%s%s", when, changes,
-                                ha_price_change_words(arena, today, NULL, order))));
+            ha_sentence_of(arena, TEXT("%s%s%s", when, changes, price)));
     }
 }
 

@@ -38,7 +38,6 @@ enum column {
     MAXIMUM,
     BY_POOL,
     COST,
-    GROWN,
     BOTTLENECK,
     SPOT,
     EVICTED,
@@ -70,7 +69,6 @@ const char *const ha_nodes_headings[] = {[LOAD] = "load",
                                          [MAXIMUM] = "autoscaler max",
                                          [BY_POOL] = "by pool",
                                          [COST] = "cost/mo",
-                                         [GROWN] = "pools that grow",
                                          [BOTTLENECK] = "bottleneck",
                                          [SPOT] = "spot nodes",
                                          [EVICTED] = "pending if evicted",
@@ -201,21 +199,24 @@ static void fill_counts(const char **cell, struct sim_arena *arena,
     cell[BOTTLENECK] = ha_shortage_words(ha_capacity_advised(c)->short_of);
 }
 
-/* Returns "search from 3 to 6"; or NULL if no pool grows. */
-static const char *grown_cell(struct sim_arena *arena, const struct ha_capacity *c)
+/* Returns "apps 9, search 9"; or NULL if that would only repeat the total. */
+static const char *by_pool_cell(struct sim_arena *arena, const struct ha_pools *all,
+                                const struct ha_nodes_needed *size)
 {
-    const char *list = NULL;
+    uint32_t n_left = size->n;
+    const char *list = "";
 
-    for (uint32_t i = 0; i < c->pools->n; i++) {
-        const struct ha_pool *p = &c->pools->pool[i];
-
-        if (ha_capacity_added(c, i) > 0) {
-            list = TEXT("%s%s from %u to %u", list != NULL ? TEXT("%s, ", list) : "",
-                        ha_pool_name(arena, p), p->n_nodes,
-                        p->n_nodes + ha_capacity_added(c, i));
-        }
+    if (n_left == 0 || all->n == 0 || size->pool->n_nodes == n_left) {
+        return NULL;
     }
-    return list;
+    for (uint32_t i = 0; i < all->n && i < MOST_LISTED; i++) {
+        if (size->pool[i].n_nodes > 0) {
+            list = TEXT("%s%s%s %u", list, *list != '\0' ? ", " : "",
+                        ha_pool_name(arena, &all->pool[i]), size->pool[i].n_nodes);
+        }
+        n_left -= size->pool[i].n_nodes;
+    }
+    return n_left > 0 ? TEXT("%s, others %u", list, n_left) : list;
 }
 
 static void fill_load(const char **cell, struct sim_arena *arena,
@@ -228,30 +229,10 @@ static void fill_load(const char **cell, struct sim_arena *arena,
     cell[COST] = cost_cell(arena, size->usd_month, false);
     if (c->pools->n > 1) {
         cell[ORDER] = ha_count_cell(arena, size);
-        cell[GROWN] = grown_cell(arena, c);
+        cell[BY_POOL] = by_pool_cell(arena, c->pools, size);
     } else {
         fill_counts(cell, arena, c, HA_RESERVE_FIT);
     }
-}
-
-/* Returns "apps 9, search 9"; or NULL if that would only repeat the total. */
-static const char *by_pool_cell(struct sim_arena *arena, const struct ha_alternative *a)
-{
-    const struct ha_pools *all = a->c->pools;
-    uint32_t n_left = a->size.n;
-    const char *list = "";
-
-    if (n_left == 0 || all->n == 0 || a->size.pool->n_nodes == n_left) {
-        return NULL;
-    }
-    for (uint32_t i = 0; i < all->n && i < MOST_LISTED; i++) {
-        if (a->size.pool[i].n_nodes > 0) {
-            list = TEXT("%s%s%s %u", list, *list != '\0' ? ", " : "",
-                        ha_pool_name(arena, &all->pool[i]), a->size.pool[i].n_nodes);
-        }
-        n_left -= a->size.pool[i].n_nodes;
-    }
-    return n_left > 0 ? TEXT("%s, others %u", list, n_left) : list;
 }
 
 static void fill_alternative(const char **cell, struct sim_arena *arena,
@@ -286,7 +267,7 @@ static void fill_alternative(const char **cell, struct sim_arena *arena,
     } else if (a->size.n > ha_capacity_advised(a->c)->n) {
         cell[KEPT] = count;
     }
-    cell[BY_POOL] = by_pool_cell(arena, a);
+    cell[BY_POOL] = by_pool_cell(arena, a->c->pools, &a->size);
     cell[COST] = cost;
 }
 

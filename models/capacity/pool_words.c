@@ -16,8 +16,6 @@
 #include "models/text/estimate_text.h"
 #include "models/text/printable.h"
 
-#define MOST_ORDERED 3 /* pools that the first line names; the table has all */
-
 #define TEXT(...)  sim_arena_printf(arena, __VA_ARGS__)
 #define NAME(c, i) ha_pool_name(arena, &(c)->pools->pool[i])
 
@@ -106,16 +104,12 @@ static const char *lack_words(struct sim_arena *arena, const struct ha_capacity 
 struct ha_capacity_words ha_order_words(struct sim_arena *arena,
                                         const struct ha_capacity *c, const char *when)
 {
-    const char *list = NULL;
-    uint32_t n_left = c->order.n - c->today.n_nodes;
     uint32_t n_pools = 0;
     uint32_t worst = 0;  /* the pool that runs out in the smallest event */
     uint32_t setter = 0; /* the pool whose count is set by the largest event */
 
     for (uint32_t i = 0; i < c->pools->n; i++) {
-        const uint32_t n = ha_capacity_added(c, i);
-
-        if (n == 0) {
+        if (ha_capacity_added(c, i) == 0) {
             continue;
         }
         if (n_pools == 0 ||
@@ -125,14 +119,6 @@ struct ha_capacity_words ha_order_words(struct sim_arena *arena,
         if (n_pools++ == 0 || first_lack(c, i) < first_lack(c, worst)) {
             worst = i;
         }
-        n_left -= n;
-        append(arena, &list, n_left > 0 ? ", " : " and ",
-               list == NULL
-                   ? TEXT("%s to the pool %s", ha_counted(arena, n, "node"), NAME(c, i))
-                   : TEXT("%u to %s", n, NAME(c, i)));
-    }
-    if (n_pools > MOST_ORDERED || list == NULL) {
-        list = TEXT("%u nodes to %u pools", c->order.n - c->today.n_nodes, n_pools);
     }
     if (ha_capacity_setting(c, setter) > first_lack(c, worst)) {
         when = TEXT("%s to cover %s", when,
@@ -143,7 +129,11 @@ struct ha_capacity_words ha_order_words(struct sim_arena *arena,
         c->pools->pool[worst].n_nodes > 0 ? worst : c->pools->pool[worst].leader;
 
     return (struct ha_capacity_words){
-        false, TEXT("Add %s%s", list, when),
+        false,
+        TEXT("Add %s to %s%s", ha_counted(arena, c->order.n - c->today.n_nodes, "node"),
+             n_pools == 1 ? TEXT("the pool %s", NAME(c, worst))
+                          : TEXT("%u pools", n_pools),
+             when),
         TEXT("%s %s %s.", load_words(arena, c),
              n_pools > 1 || full != worst ? NAME(c, full) : "it",
              lack_words(arena, c, worst))};
