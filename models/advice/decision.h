@@ -71,9 +71,6 @@ struct ha_slo_gap {
     const char *setting;
     double rate_per_year, low_per_year;
     struct sim_estimate met_if_rare, met_if_never;
-    /* True if, at the low rate, both the share of periods and the mean downtime meet
-     * the SLO. */
-    bool is_met_if_rare;
 };
 
 /* Holds the caveats and alternatives that are shown beside the recommendation. Each

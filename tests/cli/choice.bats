@@ -33,11 +33,10 @@ holds() {
     jq -e "$1" "$BATS_TEST_TMPDIR/out" >/dev/null || { echo "not $1: $out $err"; return 1; }
 }
 
-@test "five members stay, and three are offered as a saving" {
+@test "five members stay, since three tolerate less" {
     nines compare "$(members 5)" --replicas 3,5 --years 20 --export "json=$BATS_TEST_TMPDIR/5.json"
     expect_code 0
     out_has 'Recommendation: keep 5 replicas'
-    tr -s ' \n' ' ' <<<"$out" | grep -E 'Choosing 3 replicas.* not tolerate a node failure during a drain'
     # The screen begins with the current design. The JSON keeps the order of the command line.
     grep -m1 -E '^[> ] [35] replicas' <<<"$out" | grep '5 replicas (current)'
     jq -e '.advice.summary.rows | .[0].design == "3 replicas" and (.[0].if_a_node_fails_in_a_drain | .down_share == 1
@@ -117,12 +116,12 @@ holds() {
 
 @test "eight designs have eight rows, and a warning names its rows" {
     mark_long
-    nines compare "$(members 3)" --set host.usage=40% --replicas 1,3,5,7 --vary zones=3,2 --years 2 \
+    nines compare "$(members 3)" --set host.usage=40% --replicas 1,3,5,7 --vary zones=3,2 --years 2 -v \
         --export "json=$BATS_TEST_TMPDIR/8.json"
     expect_code 0
     jq -e '[.advice.summary.rows[] | select(.proposed | not).design] | unique | length == 8' "$BATS_TEST_TMPDIR/8.json"
     [ "$(grep -oE '^[> ] [1357] replicas?, [23] zones' <<<"$out" | cut -c 3- | sort -u | wc -l)" = 8 ]
-    grep -A1 -E '^(Warning)? +1 replica, 2 zones.*: ' <<<"$out" | tr -d '\n' | grep ': no *headroom'
+    tr -s ' \n' ' ' <<<"$out" | grep -E '1 replica, 2 zones[^:]*: [^.]*(headroom|zone)'
     out_has 'A DRAIN'
     jq -e 'any(.advice.summary.rows[]; .title == "7 replicas, 2 zones on 8 nodes")' "$BATS_TEST_TMPDIR/8.json"
 }

@@ -42,14 +42,14 @@ embedded=configs/designs/embedded-etcd.yaml
     refute out_has '3 replicas + fixes'
 }
 
-@test "rows that share a simulation name its row, and the SLO line says when its verdict is fragile" {
+@test "rows that share a simulation name its row, and -v says when a verdict is fragile" {
     mark_long
-    nines compare configs/designs/guide.yaml --replicas 3,5 --slo 99.95 --export json="$BATS_TEST_TMPDIR/all.json"
-    tr -s ' \n' ' ' <<<"$out" | grep 'SLO 99.95% Met.* It may be missed at the high end'
+    nines compare configs/designs/guide.yaml --replicas 3,5 --slo 99.95 --export json="$BATS_TEST_TMPDIR/all.json" -v
+    tr -s ' \n' ' ' <<<"$out" | grep 'The SLO may be missed at the high end'
     jq -e '.advice.summary.rows | map(.result_of) == [null, null, .[1].name] and .[1].slo_met_share == .[2].slo_met_share' \
         "$BATS_TEST_TMPDIR/all.json"
-    nines run $embedded --slo 90
-    refute out_has 'It may be missed'
+    nines run $embedded --slo 90 -v
+    refute out_has 'may be missed'
 }
 
 @test "a design with thousands of restarts makes a comparison neither partial nor undecided" {
@@ -57,7 +57,7 @@ embedded=configs/designs/embedded-etcd.yaml
     nines compare $embedded --replicas 3,5 --slo 99.95 \
         --set controlPlane.statefulSet.resources.requests.memory=128Mi --set controlPlane.statefulSet.resources.limits.memory=512Mi
     expect_code 3
-    out_has 'Met only with the recommended changes'
+    out_has 'SLO 99.95%: met only with the recommended changes'
     refute out_has Partial
 }
 
@@ -78,19 +78,17 @@ embedded=configs/designs/embedded-etcd.yaml
     done
 }
 
-@test "a disk that lint warns of is no option, and a shorter lease is announced with its price" {
+@test "a disk that lint warns of is no option" {
     mark_long
     nines compare $embedded --vary dataClass=gp3,sc1 --years 2 --method crude
     out_has 'sc1 data volumes'
     refute grep '^Option .*sc1' <<<"$out"
-    nines run configs/designs/guide.yaml
-    out_has 'The fixes shorten the lease, so a slow API'
 }
 
-@test "a full screen keeps the licence and the range, and shows all steps or none" {
+@test "a full screen has the licence, the range and its steps" {
     mark_long
     nines compare configs/reviews/vcluster.yaml -f configs/reviews/gke.yaml --replicas 3,5 --slo 99.95
-    grep '^Uncertainty .*90% range' <<<"$out"
+    tr -s ' \n' ' ' <<<"$out" | grep 'Assumptions .* Real downtime may be'
     grep '^Warning .*licence' <<<"$out"
     [ "$(grep -cE ' [12]\. [A-Z]' <<<"$out")" != 1 ]
 }

@@ -44,7 +44,7 @@ designs=configs/designs
 @test "noise is not offered as a gain, and a third room is not called free" {
     mark_long
     nines compare $designs/guide-corrected.yaml --replicas 3,5 -j 1
-    grep -E '^Option +5 replicas .* also stay up if a node fails in a drain' <<<"$out"
+    grep -E '^  5 replicas .* stays up +stays up ' <<<"$out"
     refute out_has 'would save'
     printf 'kind: ControlPlane\ncatalog: on-prem\nnodes: 3\nzones: [a, b]\n' | file rooms.yaml
     nines compare -v "$BATS_TEST_TMPDIR/rooms.yaml" --vary zones=2,3 -j 1 --precision 5%

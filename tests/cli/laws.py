@@ -296,8 +296,9 @@ def agree_on(case, path, loss):
     case.call("report", path, *flags, "-O", page, flags=effort)
     with open(page) as stream:
         text = re.sub("<[^>]*>", "", stream.read())
-    said = re.search(f"Tolerate a {loss} [a-z]+: (met|not met|undecided)", text)
-    found["report"] = said and said[1].replace("not met", "missed")
+    # A requirement that is simply met gets no sentence.
+    said = re.search(f"Requirement to tolerate a {loss} [a-z]+: (not met|undecided)", text)
+    found["report"] = said[1].replace("not met", "missed") if said else "met"
     if "met only with the recommended" in text:  # line 2 then has the current design
         is_sure = re.search("Single point of failure|can take .* down", text)
         found["report"] = "missed" if is_sure else "undecided"

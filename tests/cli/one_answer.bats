@@ -96,7 +96,7 @@ setup() {
     is '[.advice.summary.rows[].drain_outage_risk] | unique | length == 1 and .[0] > 0'
 }
 
-@test "a saving says what it gives up, and what it assumes" {
+@test "a saving shows what it gives up, and says what it assumes" {
     local design=(configs/designs/guide-corrected.yaml -f "$tmp/eks.yaml" -j 1 --precision 30%)
 
     mark_long
@@ -104,7 +104,7 @@ setup() {
            availabilityZones: [eu-west-1a, eu-west-1b, eu-west-1c],
            managedNodeGroups: [{name: a, instanceType: m6i.2xlarge, desiredCapacity: 9}]}' | file eks.yaml
     nines compare "${design[@]}" --vary zones=3,2
-    tr -s ' \n' ' ' <<<"$out" | grep 'Choosing 2 zones .* and not tolerate a zone outage'
+    grep -E '^  2 zones.* down [0-9] h' <<<"$out"
     nines compare "${design[@]}" --vary nodeType=m6i.2xlarge,m6i.xlarge -v
     out_has 'Recommendation: use m6i.xlarge nodes'
     out_has 'only if nothing else runs on it'

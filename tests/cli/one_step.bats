@@ -46,7 +46,7 @@ holds() {
         nines compare "$tmp/members.yaml" -f "$tmp/host.yaml" "$sizes" "${short[@]}" \
             --export "json=$tmp/answer.json"
         expect_code 0
-        grep -E '^Left out +7 replicas: the pods need 7 nodes, and the cluster has 6' <<<"$out"
+        grep -E '^Warning +7 replicas: the pods need 7 nodes, and the cluster has 6' <<<"$out"
         jq -e '(.designs | length) == 2 and [.do_not_fit[].nodes_needed] == [7]' "$tmp/answer.json"
     done
     valid "$schemas/nines-compare-v1.schema.json" "$tmp/answer.json"

@@ -9,15 +9,14 @@ short=(--years 2 --method crude -j 1)
 
 @test "the Failover line has what fails over, and nothing else" {
     nines run $guide "${short[@]}"
-    grep -E "^Failover +If a leader's node fails, the API pauses for 1\.. s and syncing for 7. s\. " <<<"$out"
-    tr -s ' \n' ' ' <<<"$out" |
-        grep -E "Up to 33% of API requests fail for [45]. s, and up to 50% of DNS queries fail for [45]. s\."
-    nines run configs/designs/kubeadm-3-nodes-3-zones.yaml "${short[@]}"
-    out_has "and the controllers for 1"
+    grep -E "^Failover +If a leader's node fails, the API pauses for 1\.. s; some requests fail for up to [45]. s\.$" <<<"$out"
+    nines run configs/designs/kubeadm-3-nodes-3-zones.yaml "${short[@]}" --export json="$BATS_TEST_TMPDIR/all.json"
+    grep -E "^Failover +If a leader's node fails, the API pauses for [0-9.]+ s\.$" <<<"$out"
+    jq -e '.advice.summary.rows[0].outcomes.control_loop_pause.median_s | . >= 10 and . < 20' "$BATS_TEST_TMPDIR/all.json"
     nines run configs/applications/zookeeper.yaml "${short[@]}"
     out_has "zk pauses for 10 s."
     nines run configs/applications/web.yaml "${short[@]}"
-    grep -E "^Failover +If the worst node fails, up to 33% of requests fail for [45]. s\.$" <<<"$out"
+    grep -E "^Failover +If the worst node fails, some requests fail for up to [45]. s\.$" <<<"$out"
     nines run configs/designs/single-replica.yaml --set controlPlane.coredns.deployment.replicas=2 "${short[@]}"
     expect_code 0
     refute grep ^Failover <<<"$out"
@@ -28,7 +27,7 @@ short=(--years 2 --method crude -j 1)
     jq -e 'INDEX(.measures[]; .name) | .["api-read"].value_s == 0 and
         (.["some requests fail"] | .value_s > 40 and .value_s < 57 and (.largest_share * 300 | round) == 100)' <<<"$out"
     nines trace $guide --lose node --repeat 2
-    out_has "up to 33% of API requests fail for"
+    out_has "at most 33% of API requests fail for up to"
 }
 
 @test "etcd's election gets a column only where the API's pause hides it" {
@@ -47,8 +46,8 @@ short=(--years 2 --method crude -j 1)
         --export "csv=$saved.csv" --export "markdown=$saved.md"
     out_has "Recommendation: use 15 s lease."
     grep -E "^> 15 s lease .* 2. s +.78$" <<<"$out"
-    grep -E "^Failover .* the API pauses for 1\.. s\. " <<<"$out"
-    out_has "a slow API or disk costs a leader its role sooner"
+    grep -E "^Failover .* the API pauses for 1\.. s; " <<<"$out"
+    grep -F "a slow API or disk costs a leader its role sooner" "$saved.md"
     valid $schemas/nines-compare-v1.schema.json "$saved.json"
     jq -e '[.advice.summary.rows[].outcomes.control_loop_pause] | .[0].median_s > 2 * .[1].p95_s' "$saved.json"
     grep -E '^lease: 15,,,control_loop_pause_median,s,2.\.' "$saved.csv"
@@ -62,7 +61,7 @@ short=(--years 2 --method crude -j 1)
 @test "neither more members nor another row's finding makes a column of pauses" {
     for values in --replicas=3,7 --vary=dataClass=st1,gp3; do
         nines compare $guide "$values" "${short[@]}"
-        out_has "and syncing for 7"
+        out_has "the API pauses for 1."
         refute grep PAUSES <<<"$out"
     done
 }

@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # SPDX-License-Identifier: GPL-3.0-or-later
-# First screens: the answer and the reason for the exit code first, in 16 lines of 100 columns beside the table.
+# First screens: the answer and the reason for the exit code in the head,
+# one table, and a few notes under nine labels.
 # shellcheck disable=SC2154 # helpers sets the variables
 
 load helpers
@@ -8,12 +9,24 @@ load application_helpers
 
 guide=configs/designs/guide.yaml
 
+# head_text: the sentences above the last screen's table, on one line.
+head_text() { awk -v RS= 'NR == 1' <<<"$out" | tr '\n' ' '; }
+
+# notes: the lines below its table, without the constant last one.
+notes() { awk -v RS= 'NR > 2' <<<"$out" | sed '$d'; }
+
+# note LABEL: the text under that label, on one line.
+note() { notes | awk -v label="$1" '/^[A-Z]/ { is_own = $1 == label } is_own' | tr -s ' \n' ' '; }
+
 # fits: standard output and standard error together are one screen.
 fits() {
     local all
     all=$(cat "$BATS_TEST_TMPDIR"/{out,err})
     echo "$all"
-    [ "$(lines_beside_table <<<"$all")" -le 16 ]
+    [ "$(notes | wc -l)" -le 16 ]
+    [ "$(notes | grep -cvE '^(Steps|Migration|Why|Failover|Option|Order|Saving|Warning|Assumptions)? +[^ ]')" = 0 ]
+    [[ $(tail -1 <<<"$out") == '-v gives the details'* ]]
+    refute grep -E 'and [0-9]+ more\.' <<<"$all"
     [ "$(LC_ALL=C.UTF-8 wc -L <<<"$all")" -le 100 ]
     [ "$(grep -oE '[0-9]+([., ][0-9]+)*' <(grep -v '^[> ] [^ ]' <<<"$all") | wc -l)" -le 45 ] # outside the table
 }
@@ -48,10 +61,9 @@ is_explained() {
     expect_code 3
     fits
     line 1 '^Requirement to tolerate a zone outage: not met'
-    line 2 '^A zone outage can take the API down: etcd.*\(guide.yaml:60\)'
-    line 3 '^SLO 99.9%: met'
-    line 4 'uncertainty range' # the verdict goes on with its caveat
-    line 5 '^Recommendation: add the missing labelSelector to etcd'
+    line 2 '^SLO 99.9%: met'
+    line 3 '^A zone outage can take the API down: etcd.*\(guide.yaml:60\)'
+    line 4 '^Recommendation: add the missing labelSelector to etcd'
     grep -E '^  guide \(current\) .* down [0-9] h \([0-9]+% risk\) ' <<<"$out"
     grep -E '^> guide \+ fixes .* stays up ' <<<"$out"
     grep -E '^Steps +1\. Add the missing labelSelector to etcd \(guide.yaml:60\), to tolerate a zone outage' <<<"$out"
@@ -70,7 +82,7 @@ is_explained() {
     line 3 '^Single point of failure: db has one replica.* \(app.yaml:[0-9]+\)'
     grep -E '^> give db a failover' <<<"$out"
     [ "$(grep -c '^>' <<<"$out")" = 1 ]
-    grep -E '^Steps +1\. Give db a failover \(app.yaml:[0-9]+\).*: saves up to .*by hand' <<<"$out"
+    note Steps | grep -E '1\. Give db a failover \(app.yaml:[0-9]+\).*: saves up to .*, with Redis Sentinel'
     is_explained
 }
 
@@ -80,8 +92,8 @@ is_explained() {
     fits
     line 1 '^Recommendation: keep 3 replicas, add the missing labelSelector to etcd, and make 2 more fixes'
     refute grep -Ei 'within|  SLO [0-9]' <<<"$out" # nobody asked for an SLO
-    grep -E '^Option +5 replicas .* if a node fails in a drain \(--survive drain\)' <<<"$out"
-    grep -E '^Next +--fix prints the patch' <<<"$out"
+    refute grep ^Option <<<"$out" # the table shows what five replicas tolerate
+    out_has '-v gives the details, and --fix the patch.'
     refute out_has 'A median write' # it is under -v
     is_explained
     diff <(sed -nE 's/^([> ]) (.*[^ ])  +(99[.0-9]+)% +([0-9]+) min +([^ ].*[^ ])  +([^ ].*[^ ])  +[0-9]+ s  +[$]([0-9]+)$/\1|\2|\3|\4|\5|\6|\7/p' <<<"$out") \
@@ -95,12 +107,12 @@ is_explained() {
         and .[1].drain_outage_risk > 0 and .[2].drain_outage_risk == 0' "$BATS_TEST_TMPDIR/all.json"
 }
 
-@test "compare: an SLO that no design meets is the first note, and a worse change is line 1" {
+@test "compare: an SLO that no design meets stands in the head, and a worse change is line 1" {
     mark_long
     nines compare configs/designs/embedded-etcd.yaml --replicas 3,5 --slo 99.999
     expect_code 3
     fits
-    grep -E '^SLO 99.999% +Not met. The error budget \(5.2[0-9] min/yr\)' <<<"$out"
+    line 3 '^SLO 99.999%: not met. The error budget \(5.2[0-9] min/yr\)'
     [ "$(grep -cE '^[> ] [35] replicas.* [0-9]+%, not met ' <<<"$out")" -ge 2 ]
     is_explained
     nines compare configs/designs/{guide-corrected,guide}.yaml --fail-on worse
@@ -119,7 +131,7 @@ is_explained() {
     fits
     grep -E '^  DESIGN .*(DOWNTIME/YR|PER YEAR) +(RTO )?15 MIN +RPO 1 MIN' <<<"$out"
     grep -E '^> two active regions.* under [0-9]' <<<"$out" # no outage was seen
-    out_has 'Costs include all nodes of each region'
+    note Assumptions | grep 'Costs include all nodes of each region'
     is_explained
 }
 
@@ -133,12 +145,82 @@ is_explained() {
     is_explained
 }
 
+@test "the demo's notes are the steps, the migration, why, the failover and the assumptions" {
+    nines compare $guide --replicas 3,5,7 --slo 99.95
+    expect_code 0
+    fits
+    [[ $(head_text) != *SLO* ]] # it is met, which the table says
+    diff - <(notes | sed -E 's/[0-9.]+ (s|min|h)\b/TIME/g') <<'END'
+Steps        1. Add the missing labelSelector to etcd (guide.yaml:60), to tolerate a zone outage.
+             2. Let the control plane's PDB allow drains (line 43), so that node upgrades finish.
+             3. Shorten the control plane's lease (line 12): syncing pauses for TIME, not TIME.
+Migration    If etcd runs already, first check that its volumes are spread over the zones.
+Why          With 3, 5 and 7 members, the quorum can lose 1, 2 and 3. More than 3 hardly cut the
+             downtime: TIME/yr comes from causes that stop them all, mostly failed changes.
+Failover     If a leader's node fails, the API pauses for TIME; some requests fail for up to TIME.
+Assumptions  9 empty nodes in 3 zones; AWS failure rates. Real downtime may be TIME to TIME a year.
+END
+}
+
+@test "Why counts no cause as common that a row avoids, and needs a comparison of sizes" {
+    local one_zone=configs/designs/kubeadm-3-nodes-1-zone.yaml common_min
+
+    nines compare $one_zone --replicas 3,5 --precision 10% --export json="$BATS_TEST_TMPDIR/all.json"
+    grep '^  3 nodes in 3 zones' <<<"$out" # this row has no zone outage
+    common_min=$(note Why | sed -nE 's/.*: ([0-9]) h( ([0-9]+) min)?.yr comes from.*/\1 * 60 + 0\3/p')
+    jq -e "all(.advice.summary.rows[]; .downtime_min_per_year.estimate > $common_min)" "$BATS_TEST_TMPDIR/all.json"
+    refute out_has Spare
+    nines compare $one_zone --vary zones=1,3 --precision 10%
+    expect_code 0
+    refute grep ^Why <<<"$out"
+}
+
+@test "the head says why the exit code is 3 although the recommended row meets the requirement" {
+    nines compare $guide --replicas 3,5 --survive zone --years 2 --method crude
+    expect_code 3
+    fits
+    [[ $(head_text) == *'Requirement to tolerate a zone outage: met only with the recommended changes.'* ]]
+}
+
+@test "a doubt stands in the head, also without a requirement" {
+    { pods Deployment web 3 'containers: [{name: c, image: web}]'
+      pods StatefulSet db 1 'containers: [{name: c, image: "postgres:17"}]'; } | file app.yaml
+    nines run "$BATS_TEST_TMPDIR/app.yaml" --service web --years 20 --method crude
+    fits
+    [[ $(head_text) == *'web does not need db'* ]]
+    echo 'experimental: {docker: {nodes: [{name: a}]}}' | file docker.yaml
+    nines run "$BATS_TEST_TMPDIR/docker.yaml" --years 2 --method crude
+    [[ $(head_text) == *'Docker driver'* && $(notes) != *Docker* ]]
+}
+
+@test "a step that loses data has a warning, also with -q and on a full screen" {
+    nines compare configs/designs/single-replica.yaml --replicas 1,3 --survive node --years 2 --method crude -q
+    note Migration | grep 'may lose its data'
+    note Warning | grep 'One step loses data'
+}
+
+@test "data that the recommended row can lose are named beside a worse finding" {
+    { pods StatefulSet kv 3 'containers: [{name: c, image: etcd}]'
+      pods StatefulSet zk 3 'containers: [{name: c, image: zookeeper}]'
+      pods Deployment web 3 'containers: [{name: c, image: web, env: [{name: A_HOST, value: kv}, {name: B_HOST, value: zk}]}]'
+    } | file app.yaml
+    nines run "$BATS_TEST_TMPDIR/app.yaml" --years 2 --method crude
+    note Warning | grep -E 'Unresolved.* kv .*Unresolved.* zk '
+}
+
+@test "--fix names a step that no patch can make" {
+    { pods Deployment web 3 'containers: [{name: c, image: web, env: [{name: DB_HOST, value: db}]}]'
+      pods Deployment db 1 'containers: [{name: c, image: redis}]'; } | file app.yaml
+    nines run "$BATS_TEST_TMPDIR/app.yaml" --precision 30% --fix
+    err_has 'The patch leaves out a step: give db a failover, with Redis Sentinel'
+}
+
 @test "explain knows the terms in the sentences of a first screen" {
     local term
     for term in recommendation current fixes 'minor fixes' 'single point of failure' 'not met' \
         undecided 'common to all designs' 'failed changes' 'zone outage' 'region outage' \
         'node failure during a drain' 'low confidence' 'at risk' 'failure tolerated' \
-        'years within error budget' 'cluster cost/mo' ResourceQuota 'Left out' Required Recovery; do
+        'years within error budget' 'cluster cost/mo' ResourceQuota Required Recovery; do
         nines explain "$term"
         expect_code 0
     done
@@ -151,7 +233,7 @@ is_explained() {
     expect_code 0
     fits
     line 1 '^Recommendation: keep 3 replicas'
-    grep -E '^SLO 99.9% +Met' <<<"$out"
+    grep -E '^> 3 replicas.*%, met ' <<<"$out"
     is_explained
 }
 

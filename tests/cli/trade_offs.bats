@@ -25,7 +25,7 @@ load application_helpers
     expect_code 0
     out_has "Recommendation: keep today's nodes"
     out_has '  on-demand nodes + fixes  '
-    tr -s ' \n' ' ' <<<"$out" | grep -F 'Choosing 50% spot nodes (-$'
+    grep -E '^  50% spot nodes.* [$][0-9]' <<<"$out"
     refute out_has 'hardly cut'
 }
 
@@ -53,7 +53,7 @@ load application_helpers
     pods Deployment api 6 'containers: [{name: a, image: api}]' >"$BATS_TEST_TMPDIR/api.yaml"
     nines compare "$BATS_TEST_TMPDIR/api.yaml" --replicas 6,9 --set workloads.api.needs=5
     expect_code 0
-    grep -E '^Why +With 9 replicas \+ fixes, api tolerates a zone outage' <<<"$out"
+    grep -E '^Why +With 6 and 9 replicas, api can lose 1 and 4' <<<"$out"
     [ "$(grep -c '^[> ] 9 replicas' <<<"$out")" = 1 ]
-    grep '^> 9 replicas + fixes  ' <<<"$out"
+    grep '^> 9 replicas + fixes  .* stays up ' <<<"$out"
 }

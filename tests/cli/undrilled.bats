@@ -22,7 +22,7 @@ load small_designs
     expect_code 3
     says "Single point of failure: it depends on a load balancer on one machine."
     says "Recommendation: run 5 nodes with a redundant load balancer."
-    says "The recommended design meets it."
+    grep -E '^> .* stays up +stays up ' <<<"$out"
     ends 0 "$t/lb.yaml" --survive zone,drain --set loadBalancer.kind=vip
     ends 0 "$t/lb.yaml" --survive zone,drain --set loadBalancer.kind=cloud
     nines compare "$t/lb.yaml" --replicas 3,5 --survive node "${quick[@]}" -o json

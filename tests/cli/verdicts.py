@@ -175,7 +175,7 @@ def shown_verdict(command, screen):
         "audit": ("1 missed", "undecided|no pass"),
         "sweep": ("1 misses it", "1 undecided"),
         "trace": (r"^Failure of a \w+: (at risk|[^.]*median)", r"^Failure of a \w+: not assured"),
-    }.get(command, (r": not met\.|% Not met\.", r": undecided\.|% Undecided\."))
+    }.get(command, (r": not met\.", r": undecided\."))
     if "met only with the recommended" in screen:  # line 2 then has the current design
         return "undecided" if " may take " in screen else "missed"
     if re.search(missed, screen):

@@ -70,10 +70,9 @@ static void find_highest(struct ha_decision *d, const struct ha_advice_row *row)
     }
 }
 
-/* The share of periods within the SLO for the chosen row with one more setting, and
- * whether the SLO is then met. */
+/* The share of periods within the SLO for the chosen row with one more setting. */
 static int try_setting(struct ha_decision *d, struct ha_runner *runner,
-                       const char *setting, struct sim_estimate *share, bool *is_met,
+                       const char *setting, struct sim_estimate *share,
                        struct sim_err *err)
 {
     const struct ha_target *chosen = d->row[d->chosen].finding.target;
@@ -89,7 +88,6 @@ static int try_setting(struct ha_decision *d, struct ha_runner *runner,
         const struct ha_finding f = ha_variant_finding(&variant);
 
         *share = ha_focus(&f)->slo_met_share;
-        *is_met = ha_slo_judge_service(&d->slo, ha_focus(&f)) == HA_SLO_MET;
     }
     ha_variant_release(&variant);
     return rc == -(int)SIM_ERR_MEMORY ? rc : 0;
@@ -111,15 +109,14 @@ static int try_rarer(struct ha_decision *d, struct ha_runner runner, enum ha_par
         gap->low_per_year = gap->rate_per_year * value->lo / value->mid;
         gap->setting = sim_arena_printf(d->arena, "catalog.%s=%.3g/y",
                                         ha_param_key(rate), gap->low_per_year);
-        rc = try_setting(d, &runner, gap->setting, &gap->met_if_rare,
-                         &gap->is_met_if_rare, err);
+        rc = try_setting(d, &runner, gap->setting, &gap->met_if_rare, err);
     }
     if (rc == 0 && !(gap->met_if_rare.value >= d->slo.sure) &&
         !ha_runner_is_over(&runner)) {
         rc = try_setting(
             d, &runner,
             sim_arena_printf(d->arena, "catalog.%s=off", ha_param_key(rate)),
-            &gap->met_if_never, &(bool){false}, err);
+            &gap->met_if_never, err);
     }
     return rc;
 }

@@ -368,7 +368,7 @@ static struct ha_yaml *pool_of(struct ha_design *design, const struct wishes *w,
     if (labels != NULL && labels->n > 0 && ha_yaml_get(given, "labels") == NULL) {
         ha_tree_set_tree(w->arena, pool, "labels", labels);
         ha_design_note_as(design,
-                          ha_assumed(HA_MINOR, "the node labels that pods select"),
+                          ha_assumed(HA_MAJOR, "the node labels that pods select"),
                           "the nodes are assumed to have the labels that the pods "
                           "require, such as %.60s",
                           labels->entry[0].key);
