@@ -2,7 +2,7 @@
 # Part of the Makefile: tests of what the program answers, and of its speed.
 
 .PHONY: test test-slow test-all test-unit test-oracle test-rows test-library test-cli long-tests slow-list \
-        soak soak-laws soak-patches soak-changes soak-advice validation references reference settings bench
+        soak soak-laws soak-patches soak-changes soak-advice test-admission validation references reference settings bench
 
 # ---- tests ------------------------------------------------------------------
 # One Criterion program per folder; each test runs in a process of its own.
@@ -74,7 +74,7 @@ $(B)/soak: $(patsubst %.c,$(B)/%.o,$(wildcard tests/soak/*.c)) \
 	@$(CC) $(LDFLAGS_ALL) -o $@ $^ $(LDLIBS) -lcriterion
 
 # What takes too long to be run for each change must at least be built.
-long-tests: $(B)/soak $(B)/bench
+long-tests: $(B)/soak $(B)/bench $(B)/print-objects
 
 soak: $(B)/soak soak-laws ## long statistical tests: coverage over 1,000 seeds (3 CPU hours)
 	@tests/docs/reference_results.py build/nines
@@ -87,12 +87,21 @@ soak-laws: build/nines ## the laws of the gates, on 200 generated inputs and all
 	  tests/cli/laws.py build/nines $$law 1 200 && tests/cli/laws.py build/nines $$law $(LAW_SAMPLES) || exit 1; done
 	@tests/cli/added_things.py build/nines 1 200
 	@tests/cli/described_nodes.py build/nines 1 300
+	@tests/cli/placement_laws.py build/nines idle 1 1000
 	@tests/oracle/majorities.py build/nines
 
 soak-patches: build/nines ## --write of each command harms none of 200 generated applications and no sample
 	@tests/cli/harmless_patches.py build/nines 1 200
 	@tests/cli/withheld_fixes.py build/nines 1 100
+	@tests/cli/placement_laws.py build/nines patched 1 300
 	@tests/cli/harmless_patches.py build/nines $(LAW_SAMPLES) $(wildcard configs/designs/*.yaml tests/data/operators/*.yaml)
+
+$(B)/print-objects: $(B)/tests/admission/print_objects.o $(LIB_OBJ) $(BUILT_IN)
+	@echo "LD $@"
+	@$(CC) $(LDFLAGS_ALL) -o $@ $^ $(LDLIBS)
+
+test-admission: build/nines $(B)/print-objects ## a real kube-apiserver judges the patch of every rule
+	@tests/admission/admitted_patches.py build/nines $(B)/print-objects
 
 soak-changes: build/nines ## the check on pull requests passes ten harmless changes with 40 seeds each
 	@tests/cli/harmless_changes.py build/nines 40

@@ -1,0 +1,157 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A real kube-apiserver judges the patch of every rule of lint.
+
+    admitted_patches.py NINES PRINT_OBJECTS [RULE...]
+
+In a namespace of its own, the server must accept each sample, the update to the patched
+sample, and a pod of each template before and after it. An update may be refused only for an
+immutable field of a StatefulSet, and only if the patch has a migration; that StatefulSet is
+then created anew. For vCluster values, the objects are those that nines renders.
+
+The rules are those that NINES lists, so a rule without a sample fails the check.
+"""
+import collections
+import copy
+import json
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+import yaml
+
+from api_server import api_server
+from rule_samples import PATCHED, TEMPTING, WITHOUT_OBJECTS
+
+NINES, PRINT_OBJECTS, *CHOSEN = sys.argv[1:]
+WORKLOADS = ("Deployment", "StatefulSet")
+POLICIES = ("PriorityClass", "ResourceQuota", "LimitRange", "PodDisruptionBudget")
+IMMUTABLE = "updates to statefulset spec for fields other than"
+
+
+def output(*command):
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stderr
+    return done.stdout
+
+
+def complete(workload, objects):
+    """nines renders pods, but no templates and no images. The first pod gives the template."""
+    name = workload["metadata"]["name"]
+    pod = next(thing for thing in objects if thing["kind"] == "Pod" and
+               thing["metadata"]["name"] in (f"{name}-0", f"{name}-rs-0"))
+    spec = pod["spec"]
+    for container in spec["containers"] + spec.get("initContainers", []):
+        container["image"] = "example.com/image:1"
+    del spec["priority"]
+    spec.pop("volumes", None)
+    workload["spec"]["template"] = {"metadata": {"labels": pod["metadata"]["labels"]}, "spec": spec}
+    for claim in objects:
+        if claim["metadata"]["name"] == f"data-{name}-0":
+            workload["spec"]["volumeClaimTemplates"] = [
+                {"metadata": {"name": "data"}, "spec": claim["spec"]}]
+
+
+def objects_of(path):
+    documents = list(yaml.safe_load_all(path.read_text()))
+    if "controlPlane" not in documents[0]:
+        objects = [doc for doc in documents if doc["kind"] not in ("Host", "Node")]
+    else:
+        rendered = list(yaml.safe_load_all(output(PRINT_OBJECTS, path)))
+        objects = [thing for thing in rendered if thing["kind"] in POLICIES + WORKLOADS]
+        for thing in objects:
+            if thing["kind"] in WORKLOADS:
+                complete(thing, rendered)
+    for thing in objects:
+        thing["metadata"].pop("namespace", None)
+    return objects
+
+
+def pod_of(workload):
+    template = copy.deepcopy(workload["spec"]["template"])
+    template["metadata"]["name"] = workload["metadata"]["name"]
+    template["metadata"]["labels"]["pod-template-hash"] = "1"
+    for claim in workload["spec"].get("volumeClaimTemplates", []):
+        name = claim["metadata"]["name"]
+        template["spec"].setdefault("volumes", []).append(
+            {"name": name, "persistentVolumeClaim": {"claimName": name}})
+    return {"apiVersion": "v1", "kind": "Pod", **template}
+
+
+def admit(kubectl, space, objects, when, has_migration=False):
+    done = kubectl("apply", "-n", space, "-f", "-", objects=objects)
+    if has_migration and IMMUTABLE in done.stderr:
+        kubectl("delete", "statefulsets", "--all", "-n", space)
+        done = kubectl("apply", "-n", space, "-f", "-", objects=objects)
+    assert done.returncode == 0, f"{when}: {done.stderr}"
+    done = kubectl("create", "--dry-run=server", "-n", space, "-f", "-",
+                   objects=[pod_of(thing) for thing in objects if thing["kind"] in WORKLOADS])
+    assert done.returncode == 0, f"a pod {when}: {done.stderr}"
+
+
+def findings_of(rule, path):
+    findings = json.loads(output(NINES, "lint", path, "--rules", rule, "--no-price",
+                                 "--fail-on", "never", "-o", "json"))["findings"]
+    assert findings, "the sample lacks the finding"
+    return findings
+
+
+def settings_of(findings):
+    return [setting for finding in findings for setting in finding["set"]
+            if not setting.startswith("host.")]
+
+
+def write_fix(rule, path, findings):
+    """A fix that is left to the user, such as the removal of a pin, is named by its settings."""
+    before = path.read_text()
+    for steps in [rule], settings_of(findings):
+        if steps and path.read_text() == before:
+            subprocess.run([NINES, "lint", path, "--no-price", "--write",
+                            *(f"--step={step}" for step in steps)], capture_output=True, check=False)
+    return path.read_text() != before
+
+
+def judge(kubectl, space, rule, path, must_change):
+    findings = findings_of(rule, path)
+    assert kubectl("create", "namespace", space).returncode == 0
+    admit(kubectl, space, objects_of(path), "before the patch")
+    if not write_fix(rule, path, findings):
+        assert not must_change, "the fix is not written"
+        return "left out"
+    admit(kubectl, space, objects_of(path), "after the patch",
+          any(finding["needs_migration"] for finding in findings))
+    return "admitted"
+
+
+def judge_without_objects(rule, path):
+    settings = settings_of(findings_of(rule, path))
+    assert not settings or "ControlPlane" in path.read_text(), f"its fix sets {settings}"
+    return "without objects"
+
+
+def main(folder):
+    rules = [line.split()[0] for line in output(NINES, "explain", "findings").splitlines()
+             if line.split()[1:2] in (["error"], ["warning"], ["note"])]
+    assert set(rules) == {*PATCHED, *WITHOUT_OBJECTS}, \
+        f"rules and samples differ in {set(rules) ^ {*PATCHED, *WITHOUT_OBJECTS}}"
+    cases = [(rule, table, text) for rule in CHOSEN or rules
+             for table in (PATCHED, TEMPTING, WITHOUT_OBJECTS) for text in table.get(rule, [])]
+    counts = collections.Counter()
+    with api_server(folder) as kubectl:
+        version = json.loads(kubectl("version", "-o", "json").stdout)["serverVersion"]["gitVersion"]
+        for i, (rule, table, text) in enumerate(cases):
+            path = folder / "sample.yaml"
+            path.write_text(text)
+            try:
+                counts[judge_without_objects(rule, path) if table is WITHOUT_OBJECTS else
+                       judge(kubectl, f"case-{i}", rule, path, table is PATCHED)] += 1
+            except AssertionError as error:
+                counts["WRONG"] += 1
+                print(f"{rule}: {str(error).strip()}\n    {' '.join(text.split())}", flush=True)
+    print(f"kube-apiserver {version}, {len(CHOSEN or rules)} rules: {dict(counts)}")
+    return "WRONG" in counts
+
+
+with tempfile.TemporaryDirectory() as name:
+    sys.exit(main(Path(name)))
