@@ -50,7 +50,10 @@ struct form {
 
 static struct form form_of(const struct cli_fix_flags *flags, const char *state)
 {
-    return (struct form){state, flags->wants_write ? "--write" : "--fix",
+    return (struct form){state,
+                         flags->wants_write       ? "--write"
+                         : flags->wants_kustomize ? "--kustomize"
+                                                  : "--fix",
                          flags->is_of_advice};
 }
 
@@ -172,7 +175,9 @@ static uint32_t list_left_of(const struct ha_lint *lint, struct form form,
             continue;
         }
         tell_change(lint, f, form, why);
-        tell_withheld(lint, f, form, is_sliced, *request);
+        if (has_result) { /* else no command can edit the files either */
+            tell_withheld(lint, f, form, is_sliced, *request);
+        }
     }
     if (has_result && lint->n_dropped > 0) {
         fprintf(stderr, "%u more are not %s: apply these, and run the command again\n",

@@ -153,9 +153,9 @@ bool ha_labels_match(struct sim_arena *arena, const struct ha_yaml *tree,
     struct ha_selector selector;
     struct ha_labels labels;
 
-    return ha_selector_read(arena, tree, &selector, NULL) == 0 &&
+    return ha_selector_read(arena, tree, &selector, NULL) != 0 ||
            ha_labels_read(arena, ha_yaml_at(w->pod_template, "metadata.labels"),
-                          &labels, NULL) == 0 &&
+                          &labels, NULL) != 0 ||
            ha_selector_matches(&selector, &labels);
 }
 

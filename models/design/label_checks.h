@@ -19,7 +19,7 @@ bool ha_spread_would_repeat(const struct ha_yaml *list, const struct ha_yaml *it
 const char *ha_labels_wrong_key(const struct ha_design *design,
                                 const struct ha_yaml *rule);
 
-/* Does a written label selector match the labels in the template of a workload? */
+/* Does a written label selector match the labels in the template of a workload? A malformed one counts as matching, because the scheduler refuses it later. */
 bool ha_labels_match(struct sim_arena *arena, const struct ha_yaml *tree,
                      const struct ha_workload *w);
 

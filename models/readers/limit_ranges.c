@@ -32,6 +32,10 @@ static const char *broken_bound(const struct ha_yaml *item, const struct ha_yaml
     if (limit > most || request > most) {
         return "max";
     }
+    if (request > limit &&
+        limit == ha_amount_in(ha_yaml_get(item, "default"), resource, -1)) {
+        return "default";
+    }
     if (request > 0 && request < ha_amount_in(ha_yaml_get(item, "min"), resource, 0)) {
         return "min";
     }

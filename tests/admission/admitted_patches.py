@@ -99,7 +99,7 @@ def findings_of(rule, path):
 
 def settings_of(findings):
     return [setting for finding in findings for setting in finding["set"]
-            if not setting.startswith("host.")]
+            if not setting.startswith(("host.", "workloads."))]
 
 
 def write_fix(rule, path, findings):

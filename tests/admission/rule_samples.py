@@ -83,6 +83,8 @@ def memory(limit, request="100Mi"):
 
 
 ETCD = "quay.io/coreos/etcd:v3.5.21"
+API_SERVER = web(image="registry.k8s.io/kube-apiserver:v1.34.0",
+                 main=f"command: [kube-apiserver, '--etcd-servers=http://db:2379'], {memory('500Mi')}")
 FULL = host("usage: 80%, nodePools: [{count: 3}]")
 SPOT = host("nodePools: [{name: cheap, count: 2, spot: true}, {name: sure, count: 1}]")
 TWO_NODES = host("zones: [a], nodePools: [{count: 2}]")
@@ -106,10 +108,10 @@ PIN = f"""affinity: {{nodeAffinity: {{{REQUIRED}: {{nodeSelectorTerms: [
 # The fix of each of these samples must change an object.
 PATCHED = {
     "low-memory-limit": [values(f"statefulSet: {{{memory('600Mi')}}}"),
-                         store(ETCD, memory("128Mi"))],
-    "single-replica": [values(), web(1), web(1) + SCALER],
-    "single-member": [deployed(1), store(ETCD, n=1)],
-    "even-members": [deployed(4), store(ETCD, n=4)],
+                         API_SERVER],
+    "single-replica": [values(), web(1) + service(), web(1) + service() + SCALER],
+    "single-member": [deployed(1)],
+    "even-members": [deployed(4)],
     "temporary-data": [deployed(3, claim("enabled: false"))],
     "node-local-data": [deployed(3, claim("storageClass: disk")) + CLASSES],
     "slow-disk": [embedded(claim("storageClass: hdd")) + CLASSES],
@@ -124,10 +126,8 @@ PATCHED = {
                     web(pod=spreads(*(spread(key, "ScheduleAnyway") for key in (NODE, ZONE))))],
     "shared-node": [deployed(3), deployed(3) + host(), web() + BARE_NODES, web(4) + BARE_NODES],
     "pinned-zone": [web(pod=f"nodeSelector: {{{ZONE}: a}}") + host()],
-    "zone-blind-copies": [store("cockroach", "args: [start, --join=web-0.web]", 5)],
     "spot-members": [embedded() + SPOT, store(ETCD) + SPOT],
-    "long-round-trip": [embedded() + host("overrides: {net.rtt.inter_zone: 130ms}"),
-                        store(ETCD) + host("overrides: {net.rtt.inter_zone: 130ms}")],
+    "long-round-trip": [embedded() + host("overrides: {net.rtt.inter_zone: 130ms}")],
     "stuck-rollout": [web(3, apart(ZONE)), ONE_CLAIM + web(
         1, "volumes: [{name: data, persistentVolumeClaim: {claimName: web}}]")],
     "recreated-replicas": [web(spec="strategy: {type: Recreate}")],
@@ -139,10 +139,9 @@ PATCHED = {
     "ordered-quorum": [store(ETCD, "readinessProbe: {httpGet: {path: /health, port: 2379}}")],
     "webhook-blocks-itself": [web() + service() + WEBHOOK],
     "empty-service": [web() + service("selector: {name: web}")],
-    "no-failsafe": [store("patroni")],
     "no-requests": [web() + FULL,
                     values("statefulSet: {resources: {requests: {cpu: null}}}") + FULL],
-    "no-priority": [web() + FULL, embedded() + FULL],
+    "no-priority": [store(ETCD) + FULL, embedded() + FULL],
     "blocked-drains": [web() + budget("minAvailable: 2"), web() + budget("maxUnavailable: 0"),
                        deployed(3, more=chart_budget("minAvailable: 100%"))],
     "no-budget": [web(), store(ETCD), deployed(3)],
@@ -156,7 +155,6 @@ PATCHED = {
     "few-nodes": [web(pod=f"nodeSelector: {{{NODE}: w1}}") + BARE_NODES, web(pod=PIN) + BARE_NODES],
     "late-readiness-probe": [web(1, spec="strategy: {type: Recreate}", main="""readinessProbe: {
         initialDelaySeconds: 120, tcpSocket: {port: 80}}""")],
-    "single-copy": [store("grafana/loki:3.5", "args: [-target=ingester, replication_factor=1]")],
 }
 
 # The usual fix of these samples would be rejected. Whatever nines writes for them is judged.
@@ -165,9 +163,9 @@ TEMPTING = {
     "low-memory-limit": [
         values(f"statefulSet: {{{memory('600Mi')}}}",
                "limitRange: {enabled: true, max: {memory: 700Mi}}"),
-        *(store(ETCD, memory("128Mi")) + limit_range(item) for item in (
-            "type: Container, max: {memory: 200Mi}", "type: Pod, max: {memory: 200Mi}",
-            "type: Container, maxLimitRequestRatio: {memory: 2}"))],
+        *(API_SERVER + limit_range(item) for item in (
+            "type: Container, max: {memory: 700Mi}", "type: Pod, max: {memory: 700Mi}",
+            "type: Container, maxLimitRequestRatio: {memory: 6}"))],
     "no-requests": [web() + FULL + limit_range(item) for item in (
         "type: Container, min: {cpu: 200m}", "type: Container, max: {memory: 100Mi}",
         "type: Container, default: {memory: 100Mi}")],
@@ -175,7 +173,7 @@ TEMPTING = {
                   for keys in ((NODE, ZONE), ("example.com/rack", ZONE))],
 }
 
-# These rules have no fix, or one that changes only nodes and machines.
+# These rules have no fix, or one that changes only nodes, machines or the settings inside a store.
 WITHOUT_OBJECTS = {
     "unplaced": [embedded() + host("nodePools: [{count: 1, capacity: {cpu: 100m}}]")],
     "uncounted-members": [store(ETCD, "args: ['--initial-cluster=web-0=http://web-0.web:2380']")],
@@ -185,4 +183,7 @@ WITHOUT_OBJECTS = {
     "no-room": [store(ETCD, pod=spreads(spread(ZONE))) + host("nodePools: [{count: 1}]")],
     "only-spot": [web() + host("nodePools: [{count: 1, spot: true}]")],
     "fixed-address": ["{kind: ControlPlane, nodes: 3, loadBalancer: {failover: none}}"],
+    "zone-blind-copies": [store("cockroach", "args: [start, --join=web-0.web]", 5)],
+    "no-failsafe": [store("patroni")],
+    "single-copy": [store("grafana/loki:3.5", "args: [-target=ingester, replication_factor=1]")],
 }

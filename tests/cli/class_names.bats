@@ -20,8 +20,14 @@ with_class() {
     expect_code 0
 }
 
+@test "the word lvm alone does not make a class local" {
+    with_class linstor-csi-lvm-thin-r3 lint --no-price -o json
+    out_has '"findings"'
+    refute out_has node-local-data
+}
+
 @test "lint warns of a class by its name, but no patch rests on that" {
-    for pair in slow-hdd:slow-disk {local-path,openebs-lvmpv,lvms-vg1}:node-local-data; do
+    for pair in slow-hdd:slow-disk {local-path,openebs-lvm,openebs-lvmpv,lvms-vg1}:node-local-data; do
         with_class "${pair%:*}" lint --no-price -o json
         out_has "\"${pair#*:}\""
         with_class "${pair%:*}" lint --no-price --fix --step "${pair#*:}"

@@ -43,11 +43,11 @@ END
     [ "$(grep -c readinessProbe "$t/app.yaml")" = 2 ]
 }
 
-@test "on assumed nodes both spreads are preferences, until one --step hardens them" {
+@test "on assumed nodes both spreads wait for one --step" {
     app web | file app.yaml
     nines lint "$t/app.yaml" --no-price --write --strict
     expect_code 3
-    [ "$(grep -c ScheduleAnyway "$t/app.yaml")" = 2 ]
+    refute grep topologySpreadConstraints "$t/app.yaml"
     file small.yaml <<<"{apiVersion: nines/v1, kind: Host, zones: [a], nodePools: [
         {count: 3, capacity: {cpu: 8, memory: 32Gi}}, {name: small, count: 1, capacity: {cpu: 1, memory: 4Gi}}]}"
     nines lint "$t/app.yaml" -f "$t/small.yaml" --no-price --rules unplaced

@@ -98,7 +98,8 @@ says() {
     says single-member 'list of members'
     sed -i 's/kind: StatefulSet/kind: Deployment/; /volumeClaimTemplates/,+2d' a.yaml
     nines lint a.yaml --fix --step Deployment/kv.spec.strategy.type=Recreate
-    out_has '# Needs migration: With server-side apply'
+    out_has 'With server-side apply'
+    grep -q '^+ *# With Recreate, each rollout stops the service' <<<"$out"
 }
 
 @test "a hard rule says what to check, if volumes may contradict it" {

@@ -94,5 +94,5 @@ hangs() {
     err_has "--replicas 5 is not in the diff"
     err_has "git -C .. apply -p1"
     git -C .. apply -p1 --unidiff-zero <"$BATS_TEST_TMPDIR/out"
-    grep -q ScheduleAnyway ../web.yaml
+    grep -q PodDisruptionBudget ../web.yaml
 }

@@ -73,7 +73,7 @@ holds() {
 @test "a new selector is the workload's whole selector, with its types" {
     web 3 'matchLabels: {v: "2", canary: "no"}, matchExpressions: [{key: tier, operator: In, values: ["1", b]}]' \
         'v: "2", canary: "no", tier: b' >a.yaml
-    write a.yaml
+    write a.yaml --step shared-zone,no-budget
     holds a.yaml '.[0].spec.selector as $s | length == 2 and .[1].spec.selector == $s and
         all(.[0].spec.template.spec.topologySpreadConstraints[]; .labelSelector == $s)'
     keeps a.yaml 0
@@ -84,7 +84,7 @@ holds() {
     for host in '' 'nodePools: [{count: 3}]'; do
         web 3 >a.yaml
         write a.yaml -f - <<<"{kind: Host, $host}"
-        holds a.yaml "$hard"' == []'
+        refute grep topologySpreadConstraints a.yaml
         err_has DoNotSchedule
     done
     web 3 >a.yaml
@@ -227,8 +227,8 @@ END
         err_has licence
         nines lint three.json --no-price $flag
         expect_code 2
-        [ "$(grep -c 'whenUnsatisfiable=ScheduleAnyway' <<<"$err")" = 2 ] # nodes and zones
-        err_has 'write DoNotSchedule in place of'
+        [ "$(grep -c 'whenUnsatisfiable=DoNotSchedule' <<<"$err")" = 2 ] # nodes and zones
+        refute err_has 'nines lint' # it would fail too
     done
 }
 
@@ -237,8 +237,8 @@ END
     for command in run audit 'lint --kustomize'; do
         # shellcheck disable=SC2086 # a command and its flag
         nines $command a.yaml --fix --years 1
-        out_has ScheduleAnyway
-        err_has 'only as a preference'
+        out_has PodDisruptionBudget || err_has PodDisruptionBudget
+        refute out_has topologySpreadConstraints
         err_has '--step shared-zone:web'
     done
 }

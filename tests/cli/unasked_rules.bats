@@ -19,25 +19,24 @@ write() { nines lint "$@" --no-price --write --fail-on never && expect_code 0; }
     tests/cli/described_nodes.py "$NINES" 1 16
 }
 
-@test "on assumed nodes, --write gives a preference, and its command the hard rule" {
+@test "on assumed nodes, --write adds no spread, and its command the hard rule" {
     for command in 'run --precision 30% -j 1' 'lint --no-price'; do
         file a.yaml <<<"controlPlane: {backingStore: {etcd: {embedded: {enabled: true}}},
             statefulSet: {highAvailability: {replicas: 3}}}"
         # shellcheck disable=SC2086 # a command and its flags
         nines $command "$t/a.yaml" --write
-        err_has "written only as a preference"
         err_has "can leave pods Pending"
-        refute grep Risk "$t/a.yaml"
-        cp "$t/a.yaml" "$t/soft.yaml"
+        refute grep topologySpreadConstraints "$t/a.yaml"
+        cp "$t/a.yaml" "$t/plain.yaml"
         follow
         grep -F 'Risk: a hard spread' "$t/a.yaml"
-        ends 4 "$t/soft.yaml" --survive zone
+        ends 4 "$t/plain.yaml" --survive zone
         ends 0 "$t/a.yaml" --survive zone
     done
-    write "$t/soft.yaml"
+    write "$t/plain.yaml"
     out_has "No fix changes a file"
     follow
-    ends 0 "$t/soft.yaml" --survive zone
+    ends 0 "$t/plain.yaml" --survive zone
 }
 
 @test "a rule for more pods than nodes adds no node" {

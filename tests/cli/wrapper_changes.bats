@@ -198,4 +198,6 @@ EOF
     refute grep -q coredns <<<"$out"
     nines show <(echo 'experimental: {docker: {nodes: [{name: w}]}}')
     err_has "warning: experimental.docker is for the Docker driver"
+    nines run <(echo 'experimental: {docker: {nodes: [{name: w}]}}') --years 0.1 --method crude -j 1
+    sed '/^$/q' <<<"$out" | tr '\n' ' ' | grep -qF 'runs everything on one machine'
 }
