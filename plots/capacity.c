@@ -1,25 +1,23 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Draws a decision on capacity: its headline, one picture, and its assumptions at the
- * foot.
+ * Draws a decision on capacity: its title, and one picture.
  *
  * A growing load gets a line for each alternative, or else for each pool, because a
  * total would hide the pool that is full. Today's nodes are dashed levels, and the area
  * in which they are too few is shaded. Node types are compared by their cost.
  *
- * For a single load, the slide is the screen's table instead, with a bar for each
- * count. Only a page, which has that table too, shows the loads around it.
+ * For a single load, the picture is a table of the nodes by zone (node_sets.c). Only a
+ * page, which has the screen's table too, shows the loads around it instead.
  */
 #include "plots/capacity.h"
 
 #include <math.h>
+#include <string.h>
 
-#include "plots/rows.h"
+#include "plots/node_sets.h"
 
-#define AXIS_PX     50
+#define AXIS_PX     56
 #define PAGE_PX     210 /* height of the area, except on a slide */
-#define NOTE_WIDTH  154 /* of the assumptions, as on the screen */
-#define FOOT_PX     14  /* from one line of the foot to the next */
 #define MOST_LINES  (HA_MOST_NODE_SIZES + 1)
 #define MOST_POOLS  5 /* that get a line and a level */
 #define MOST_LABELS (2 * MOST_POOLS + 1)
@@ -34,11 +32,10 @@ struct label {
 struct drawing {
     const struct ha_capacity_decision *decision;
     struct plot_chart *chart;
-    const struct ha_growth *g; /* NULL: the chart has bars */
+    const struct ha_growth *g; /* NULL: the chart is a table */
     struct sim_arena arena;
     bool has_months, has_costs; /* on the axes, in place of tenants and nodes */
     bool has_pools, has_steps;
-    double foot_px;
     double x_min, x_max, y_max, y_step;
     double level; /* the height of today's nodes */
     uint32_t n_lines, n_labels;
@@ -211,77 +208,70 @@ static void put_lines(struct drawing *d)
 
 /* ---- texts ---- */
 
-/* The foot has the footnote, the notes of the decision, and the assumptions. */
-static void put_foot(struct drawing *d, struct ha_notes assumed)
+/* Returns the type of all nodes in the decision's rows, or NULL if they differ. */
+static const char *common_type(const struct ha_capacity_decision *d)
 {
-    const struct ha_capacity_decision *all = d->decision;
-    const struct plot_font font = {.size = 11, .color = CHART_QUIET};
-    const char *brief = ha_notes_brief(&d->arena, assumed);
-    const char *text =
-        brief != NULL ? sim_arena_printf(&d->arena, "Assumptions: %s", brief) : "";
+    const struct ha_pools *all = d->focus->c->pools;
+    bool is_common = !d->question.varies_type && *all->pool->type != '\0';
 
-    for (uint32_t i = all->n_lines; i-- > 0;) {
-        if (all->line[i].label != HA_LABEL_ASSUMPTIONS) {
-            text = sim_arena_printf(&d->arena, "%s %s", all->line[i].plain, text);
-        }
+    for (uint32_t i = 1; i < all->n && is_common; i++) {
+        is_common = strcmp(all->pool[i].type, all->pool->type) == 0;
     }
-    if (all->starred != NULL) {
-        text = sim_arena_printf(
-            &d->arena, "* Headroom only: the failure may still cause an outage. %s",
-            text);
-    }
-    const struct plot_lines lines =
-        plot_wrap(text, font, CHART_WIDTH - 2 * CHART_MARGIN_PX, 5);
-
-    d->foot_px = FOOT_PX * lines.n;
-    plot_label_lines(d->chart, CHART_MARGIN_PX,
-                     CHART_HEIGHT - 1.6 * FOOT_PX - d->foot_px / 2, font, &lines);
+    return is_common && strcmp(all->pool->type, "mixed") != 0 ? all->pool->type : NULL;
 }
 
-static void put_words(struct drawing *d, struct ha_notes assumed)
+/* A page has the verdict above the chart already. */
+static void put_words(struct drawing *d)
 {
-    const struct ha_capacity_words words = d->decision->headline;
+    const struct ha_capacity_decision *all = d->decision;
+    const char *type = common_type(all);
 
-    if (d->chart->shape != PLOT_SLIDE) { /* the page has the verdict above it */
-        plot_headline(d->chart, "%s",
-                      d->has_costs ? "Cost of the nodes needed" : "Nodes needed");
-    } else if (d->decision->n > 1 && d->decision->question.ask == HA_ASK_COUNTS) {
-        plot_headline(d->chart, "%s", words.lead); /* the reason only lists the rows */
-    } else {
-        plot_headline(d->chart, "%s: %s", words.lead, words.reason);
+    if (d->chart->shape != PLOT_SLIDE) {
+        plot_title(d->chart, d->has_costs ? "Cost of the nodes needed" : "Nodes needed",
+                   NULL);
+        return;
     }
-    if (d->chart->shape == PLOT_SLIDE) {
-        put_foot(d, assumed);
-    }
-    snprintf(d->chart->method, sizeof(d->chart->method),
-             "Pods are placed by kube-scheduler's rules; %.28s%s",
-             ha_margin_words(&d->decision->focus->variant->target->design.host).s,
-             d->decision->aim == HA_RESERVE_ZONE ? ". Counts keep the zones equal"
-                                                 : "");
-    d->chart->has_finding = true;
+    plot_title(d->chart, all->title, all->purpose);
+    plot_foot(
+        d->chart,
+        plot_words(
+            "%sThe counts %s%s%shave %s.",
+            all->starred != NULL ? "* The failure may still cause downtime. " : "",
+            type != NULL ? "are for " : "", type != NULL ? ha_short(type, 24).s : "",
+            type != NULL ? " nodes, and " : "",
+            ha_margin_words(&all->focus->variant->target->design.host).s)
+            .s);
+}
+
+static struct plot_font label_font(const struct drawing *d, unsigned color,
+                                   bool is_bold)
+{
+    return (struct plot_font){(int)fmax(d->chart->small_px, CHART_TEXT_PX), color,
+                              PLOT_LEFT, is_bold};
 }
 
 static void put_labels(struct drawing *d)
 {
     struct plot_chart *chart = d->chart;
     const double height_px = chart->bottom - chart->top;
+    const double line_px = plot_line_px(label_font(d, 0, false));
     const bool has_two_lines =
-        !d->has_pools && d->n_labels * 2.2 * CHART_LINE_PX < height_px;
+        !d->has_pools && (d->n_labels + 0.5) * 2.2 * line_px < height_px;
     double y[MOST_LABELS];
 
     for (uint32_t i = 0; i < d->n_labels; i++) {
         y[i] = d->label[i].y / d->y_max * height_px;
     }
-    plot_spread(y, d->n_labels, CHART_LINE_PX * (has_two_lines ? 2.2 : 1),
-                CHART_LINE_PX, height_px);
+    plot_spread(y, d->n_labels, line_px * (has_two_lines ? 2.2 : 1), line_px,
+                height_px);
     for (uint32_t i = 0; i < d->n_labels; i++) {
         const struct label *l = &d->label[i];
 
         plot_label(chart, chart->right + 10, chart->bottom - y[i],
-                   (struct plot_font){.color = l->color, .is_bold = true}, l->name.s);
+                   label_font(d, l->color, true), l->name.s);
         if (has_two_lines && l->cost.s[0] != '\0') {
-            plot_label(chart, chart->right + 10, chart->bottom - y[i] + CHART_LINE_PX,
-                       (struct plot_font){.color = l->color}, l->cost.s);
+            plot_label(chart, chart->right + 10, chart->bottom - y[i] + line_px,
+                       label_font(d, l->color, false), l->cost.s);
         }
     }
 }
@@ -293,9 +283,10 @@ static void put_axes(struct drawing *d)
     const struct ha_name unit = today->n_wanted > 0
                                     ? plot_words("%ss", today->nouns.tenant)
                                     : plot_words("%% of today's load");
-    struct plot_font quiet = {.size = 13, .color = CHART_QUIET};
+    struct plot_font quiet = {.size = (int)fmax(chart->small_px, 13),
+                              .color = CHART_QUIET};
 
-    plot_label(chart, CHART_MARGIN_PX, chart->top - 20, quiet,
+    plot_label(chart, chart->margin, chart->top - 24, quiet,
                d->has_costs ? "Cost/mo" : "Nodes needed");
     quiet.align = PLOT_RIGHT;
     for (int i = 0; i * d->y_step <= d->y_max; i++) {
@@ -306,14 +297,14 @@ static void put_axes(struct drawing *d)
                    d->has_costs && i > 0 ? ha_money(y).s : plot_words("%.0f", y).s);
     }
     quiet.align = d->has_months ? PLOT_LEFT : PLOT_RIGHT;
-    plot_label(chart, chart->right + (d->has_months ? 22 : 0), chart->bottom + 34,
+    plot_label(chart, chart->right + (d->has_months ? 22 : 0), chart->bottom + 38,
                quiet, unit.s);
     quiet.align = PLOT_CENTER;
     for (uint32_t m = 0; d->has_months && m < d->g->n_points;
          m += chart->shape == PLOT_PHONE ? 6 : 3) {
         plot_label(chart, x_px(d, m), chart->bottom + 16, quiet,
                    m == 0 ? "now" : plot_words("month %u", m).s);
-        plot_label(chart, x_px(d, m), chart->bottom + 34, quiet,
+        plot_label(chart, x_px(d, m), chart->bottom + 38, quiet,
                    plot_words("%u", d->g->point[m].n_tenants).s);
     }
 }
@@ -324,8 +315,7 @@ static void put_marks(struct drawing *d)
     const struct ha_growth *g = d->g;
     const struct ha_capacity *first = ha_growth_first_short(g);
     const double now = d->has_months ? 0 : g->today.n_tenants;
-    const struct plot_font font = {
-        .color = CHART_BAD_INK, .align = PLOT_CENTER, .is_bold = true};
+    const struct plot_font font = label_font(d, CHART_BAD_INK, true);
     double from = d->x_max;
 
     if (d->decision->n == 1 && first != NULL && ha_capacity_is_short(first)) {
@@ -335,9 +325,7 @@ static void put_marks(struct drawing *d)
                                                          ? "too few nodes"
                                                          : "today's nodes are too few");
 
-        plot_label(d->chart,
-                   fmin((x_px(d, from) + d->chart->right) / 2,
-                        d->chart->right - plot_text_px(text.s, font) / 2),
+        plot_label(d->chart, d->chart->right - plot_text_px(text.s, font) - 8,
                    d->chart->bottom - 14, font, text.s);
     }
     fprintf(d->chart->gp, "short_x = %g\nc_short = \"#%06X\"\n", from, CHART_PALE_BAD);
@@ -351,21 +339,20 @@ static void lay_out(struct drawing *d)
 {
     struct plot_chart *chart = d->chart;
     const double step = plot_round_step(fmax(d->y_max / 6, 1));
-    double labels_px = d->has_months ? 110 : 0;
+    double labels_px = d->has_months ? 8.5 * label_font(d, 0, false).size : 0;
 
     for (uint32_t i = 0; i < d->n_labels; i++) {
-        labels_px = fmax(labels_px, plot_text_px(d->label[i].name.s,
-                                                 (struct plot_font){.is_bold = true}));
+        labels_px =
+            fmax(labels_px, plot_text_px(d->label[i].name.s, label_font(d, 0, true)));
     }
     d->y_step = step;
     d->y_max = step * ceil(d->y_max * 1.05 / step);
-    chart->left = CHART_MARGIN_PX + (d->has_costs ? 34 : 20) + 8 * log10(d->y_max);
-    chart->right = chart->width - CHART_MARGIN_PX - 10 - labels_px;
-    chart->top += 30;
+    chart->left = chart->margin + (d->has_costs ? 36 : 20) + 9 * log10(d->y_max);
+    chart->right = chart->width - chart->margin - 10 - labels_px;
+    chart->top += 44;
     plot_area(chart,
-              chart->shape == PLOT_SLIDE ? plot_room_px(chart, AXIS_PX + d->foot_px)
-                                         : PAGE_PX,
-              AXIS_PX + d->foot_px);
+              chart->shape == PLOT_SLIDE ? plot_room_px(chart, AXIS_PX) : PAGE_PX,
+              AXIS_PX);
     fprintf(chart->gp,
             "lines = %u\nhas_months = %d\nhas_steps = %d\nis_compared = %d\ny_column = "
             "%d\ny_max = %g\ny_step = %g\nx_min = %g\nx_max = %g\nx_step = %g\n",
@@ -373,118 +360,6 @@ static void lay_out(struct drawing *d)
             d->has_costs ? 3 : 2, d->y_max, step, d->x_min, d->x_max,
             plot_round_step(
                 fmax((d->x_max - d->x_min) / (chart->shape == PLOT_PHONE ? 4 : 8), 1)));
-}
-
-/* ---- a single load ---- */
-
-/* Writes bar i, and returns its texts. */
-static struct plot_row put_bar(struct drawing *d, uint32_t i, const char *name,
-                               const struct ha_nodes_needed *needed, unsigned color)
-{
-    const double length = d->has_costs ? needed->usd_month : needed->n;
-
-    plot_row_part(d->chart, i, 0, length, color, name);
-    d->y_max = fmax(d->y_max, length);
-    return (struct plot_row){
-        .name = ha_short(name, 40),
-        .text = plot_words("%s%s%s",
-                           needed->n > 0 ? ha_nodes_words(&d->arena, needed) : "never",
-                           needed->n > 0 && !needed->is_tolerant ? "*" : "",
-                           d->has_costs && needed->is_price_estimate ? " (est.)" : "")};
-}
-
-/* Appends the cells of row i of the table to a bar's text. */
-static void add_cells(struct plot_row *row, const struct ha_capacity_table *t,
-                      uint32_t i)
-{
-    for (const struct ha_nodes_column *k = t->column; k < t->column + t->n_columns;
-         k++) {
-        if (k->is_on_slide && *k->cell[i] != '\0' && *k->cell[i] != '-') {
-            row->text =
-                plot_words("%s%s%s:\u00A0%s", row->text.s,
-                           *row->text.s != '\0' ? "; " : "", k->heading, k->cell[i]);
-        }
-    }
-}
-
-static void end_bars(struct drawing *d, const struct plot_row *row, uint32_t n)
-{
-    d->chart->template = "fleet_pods";
-    d->chart->least_row_px = 2 * CHART_LINE_PX + 6;
-    plot_rows_lay(d->chart, row, n, PLOT_AXIS_PX + d->foot_px);
-    fprintf(d->chart->gp, "x_max = %g\nx_step = %.0f\n", d->y_max,
-            d->has_costs ? 0 : plot_round_step(fmax(d->y_max / 6, 1)));
-}
-
-/* Today's nodes; then each alternative, or else each reserve. */
-static void put_bars(struct drawing *d)
-{
-    const struct ha_capacity_decision *all = d->decision;
-    const struct ha_capacity *c = all->focus->c;
-    const struct ha_capacity_request *request = &all->focus->variant->request;
-    const struct ha_host *host =
-        &(request->running != NULL && all->n > 1 ? request->running : request->target)
-             ->design.host;
-    const struct ha_nodes_needed today = {.n = c->today.n_nodes + host->n_nodes -
-                                               request->target->design.host.n_nodes,
-                                          .is_tolerant = true,
-                                          .usd_month = ha_nodes_usd_month(host)};
-    const bool is_given = all->question.ask == HA_ASK_ENOUGH;
-    struct plot_row row[HA_MOST_NODES_ROWS + 1];
-    uint32_t n = 0;
-
-    plot_block(d->chart, "parts",
-               d->has_costs ? "row from usd_per_month colour name"
-                            : "row from nodes colour name");
-    if (d->has_costs) {
-        plot_key(d->chart, 0, "Cost per month");
-    }
-    if (!is_given) {
-        row[n++] = put_bar(d, 0, host->is_default ? "assumed nodes" : "today's nodes",
-                           &today, CHART_GREY);
-    }
-    for (uint32_t i = 0; all->n > 1 && i < all->n; i++, n++) {
-        const struct ha_alternative *a = &all->row[i];
-        const unsigned color = is_given && a->lacking != NULL ? CHART_BAD : CHART_GOOD;
-
-        row[n] = put_bar(d, n, all->table.row[i].name, &a->size,
-                         a == all->chosen ? CHART_GOOD_INK : color);
-        row[n].is_bold = a == all->chosen;
-        add_cells(&row[n], &all->table, i);
-    }
-    for (enum ha_reserve i = 0; all->n == 1 && i <= ha_capacity_top(c); i++, n++) {
-        row[n] = put_bar(d, n, ha_reserve_name(&d->arena, &c->today, i), &c->needed[i],
-                         CHART_GOOD);
-    }
-    end_bars(d, row, n);
-}
-
-/* A bar for each row of the table of pools. Only what the decision saves is spare. */
-static void put_pools(struct drawing *d)
-{
-    const struct ha_capacity_decision *all = d->decision;
-    const struct ha_capacity_table *t = &all->table;
-    struct plot_row row[HA_MOST_POOLS];
-
-    plot_key(d->chart, CHART_GOOD, "nodes to keep");
-    plot_key(d->chart, CHART_BAD, "to add");
-    plot_key(d->chart, CHART_GREY, "spare");
-    plot_block(d->chart, "parts", "row from nodes colour name");
-    for (uint32_t i = 0; i < t->n_rows; i++) {
-        const char *name = t->row[i].name;
-        const double today = t->row[i].pool->n_nodes;
-        const double kept = all->saving != NULL ? all->saving->pool[i].n_nodes : today;
-        const double ordered = today + ha_capacity_added(all->deciding, i);
-
-        row[i] = (struct plot_row){plot_words("%s (%s)", name, t->column->cell[i]),
-                                   .is_bold = t->row[i].is_chosen};
-        add_cells(&row[i], t, i);
-        plot_row_part(d->chart, i, 0, fmin(today, kept), CHART_GOOD, name);
-        plot_row_part(d->chart, i, today, ordered, CHART_BAD, name);
-        plot_row_part(d->chart, i, kept, today, CHART_GREY, name);
-        d->y_max = fmax(d->y_max, ordered);
-    }
-    end_bars(d, row, t->n_rows);
 }
 
 static void put_growth(struct drawing *d)
@@ -504,10 +379,9 @@ static void put_growth(struct drawing *d)
     put_axes(d);
 }
 
-bool plot_capacity_fill(const void *subject, struct plot_chart *chart)
+bool plot_capacity_fill(const void *decision, struct plot_chart *chart)
 {
-    const struct plot_capacity *given = subject;
-    const struct ha_capacity_decision *all = given->decision;
+    const struct ha_capacity_decision *all = decision;
     const struct ha_growth *around = all->focus->variant->growth;
     struct drawing d = {all, chart,
                         .has_pools = all->n == 1 && all->row->c->pools->n > 1};
@@ -516,10 +390,7 @@ bool plot_capacity_fill(const void *subject, struct plot_chart *chart)
     for (uint32_t i = 0; i < all->n; i++) {
         has_count |= all->row[i].size.n > 0;
     }
-    if (!has_count) {
-        return false;
-    }
-    if (all->growth != NULL && all->n <= MOST_LINES &&
+    if (has_count && all->growth != NULL && all->n <= MOST_LINES &&
         all->question.ask != HA_ASK_ENOUGH) {
         d.g = all->growth;
     } else if (chart->shape != PLOT_SLIDE && all->n == 1 && !d.has_pools &&
@@ -527,15 +398,16 @@ bool plot_capacity_fill(const void *subject, struct plot_chart *chart)
                around->point[around->n_points - 1].needed[around->aim].n > 0) {
         d.g = around;
     }
-    d.has_costs = all->n > 1 && all->focus->c->today_usd_month > 0 &&
-                  (d.g == NULL || all->question.varies_type);
+    d.has_costs = d.g != NULL && all->n > 1 && all->question.varies_type &&
+                  all->focus->c->today_usd_month > 0;
     sim_arena_init(&d.arena);
-    put_words(&d, given->notes);
+    put_words(&d);
     if (d.g != NULL) {
         put_growth(&d);
     } else {
-        (d.has_pools ? put_pools : put_bars)(&d);
+        plot_node_sets(all, chart);
     }
+    chart->has_finding = true;
     sim_arena_clear(&d.arena);
     return true;
 }

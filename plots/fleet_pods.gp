@@ -1,10 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Stacked bars: what becomes of the pods of a lost zone or node, the nodes that one load
-# needs, or a pool's headroom. With an x_step of 0, there is no axis.
+# Stacked bars: what becomes of the pods of a lost zone or node.
 
 load "style.gp"
 set xrange [0:x_max]
-if (x_step > 0) { set xtics x_step } else { unset xtics; unset border }
+set xtics x_step
 
 do for [form in forms] {
     eval open(form)

@@ -1,237 +1,162 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 /*
- * Why does the cluster need these nodes? Each pool has a bar for what it offers with
- * all its nodes, after a node failure and after a zone outage. The requests fill the
- * bar, or stand out beyond it. The pool that decides comes first, and the title reads
- * its bar.
- *
- * The bars are sums, but the verdict comes from placing each pod. Where the two differ,
- * the sentence below the title says why.
+ * Why does the cluster need these nodes? The deciding pool has a bar for what it offers,
+ * and one for what the deciding failure leaves: first today, and then as planned. A line
+ * through all bars marks what its pods request.
  */
 #include "plots/headroom_chart.h"
 
+#include <ctype.h>
 #include <math.h>
-#include <string.h>
 
 #include "models/capacity/capacity_decision.h"
-#include "plots/rows.h"
+#include "plots/slide_table.h"
 
-#define MOST_POOLS 5
+#define BARS_X   330 /* where the bars begin */
+#define BAR_PX   46
+#define PITCH_PX 62 /* from one bar to the next */
+#define GROUP_PX 28 /* more, between today and the plan */
+#define ABOVE_PX 48 /* for the label of the requests */
 
-/* The resource that a pool runs out of; or else the one that it has least to spare
- * of. */
-static enum ha_sched_resource resource_of(const struct ha_capacity *c, uint32_t i)
+static const struct {
+    const char *name;
+    double size;
+} units[HA_SCHED_N_RESOURCES] = {{"CPUs", 1000},
+                                 {"GiB of memory", 1 << 30},
+                                 {"pod slots", 1},
+                                 {"volume slots", 1},
+                                 {"GPUs", 1}};
+
+/* An amount is whole, unless it is small, or rounding would hide a difference. */
+static struct ha_name amount_words(const struct ha_pool_headroom *h, double amount)
 {
-    const char *lack = c->limit[ha_capacity_setting(c, i)][i].short_of;
+    const double size = units[h->resource].size;
+    const bool is_close = fabs(h->state[0].left - h->requested) < size ||
+                          fabs(h->state[h->n_states - 1].left - h->requested) < size;
+    const double parts = is_close || amount < 10 * size ? 10 : 1;
 
-    for (enum ha_sched_resource r = 0; r < HA_SCHED_N_RESOURCES; r++) {
-        if (lack != NULL && strcmp(lack, ha_short_of_resource[r]) == 0) {
-            return r;
-        }
-    }
-    return ha_pool_scarcest(&c->use[i]);
+    return plot_words("%.10g", round(parts * amount / size) / parts);
 }
 
-static struct ha_name amount_words(double amount, enum ha_sched_resource r)
-{
-    static const char *const unit[] = {"CPUs", "GiB", "pod slots", "volume slots",
-                                       "GPUs"};
-    static const double size[] = {1000, 1 << 30, 1, 1, 1};
-
-    return plot_words("%g %s", round(10 * amount / size[r]) / 10, unit[r]);
-}
-
-/* Returns the pool that matters most, of those with requests that are not yet `shown`:
- * one that must grow, and then the fullest. Returns -1 if there is none. */
-static int32_t next_pool(const struct ha_capacity *c, uint64_t shown)
-{
-    int32_t next = -1;
-    double most = 0;
-
-    for (uint32_t i = 0; i < c->pools->n; i++) {
-        const struct ha_pool_amounts *a = &c->use[i].of[resource_of(c, i)];
-        const double rank =
-            (ha_capacity_order(c)->steps[i] > 0) +
-            a->requested / (1 + a->requested + a->left[ha_capacity_top(c)]);
-
-        if (rank > most && a->requested > 0 && c->pools->pool[i].leader == i &&
-            (shown & HA_BIT_OF(i)) == 0) {
-            most = rank;
-            next = (int32_t)i;
-        }
-    }
-    return next;
-}
-
-/* Does the pool need more nodes for this reserve? */
-static bool lacks(const struct ha_capacity *c, uint32_t i, enum ha_reserve k)
-{
-    return c->needed[k].steps[i] > 0;
-}
-
-/* Does a drain lack room within its zone, although the whole pool has enough? */
-static bool lacks_in_zone(const struct ha_capacity *c, uint32_t i)
-{
-    const struct ha_pool_amounts *a = &c->use[i].of[resource_of(c, i)];
-
-    return c->today.is_for_drain && lacks(c, i, HA_RESERVE_NODE) &&
-           a->requested <= a->left[HA_RESERVE_NODE] && a->zone_requested > a->zone_left;
-}
-
-/* The title reads the first bar that is too short and that takes the whole order. */
-static void put_title(const struct ha_capacity *c, uint32_t i, struct sim_arena *arena,
+static void put_words(const struct ha_capacity_decision *d, struct sim_arena *arena,
                       struct plot_chart *chart)
 {
-    const enum ha_sched_resource r = resource_of(c, i);
-    const struct ha_pool_amounts *a = &c->use[i].of[r];
-    const struct ha_name pods = plot_words(
-        "With %s, pods%s%s", ha_tenants_words(arena, &c->today, c->n_tenants),
-        c->pools->n > 1 ? " in " : "",
-        c->pools->n > 1 ? ha_pool_group_name(arena, c->pools, i) : "");
-    enum ha_reserve k = ha_capacity_top(c);
+    const struct ha_pool_headroom *h = &d->figures->headroom;
+    const struct ha_capacity *c = d->deciding;
+    const char *whose = d->figures->is_assumed ? "the assumed" : "today's";
+    char *title = sim_arena_printf(
+        arena, "%s%s %s%s has %s %s%s, and its pods request %s",
+        h->failure != NULL ? plot_words("after %s, ", h->failure).s : "", whose,
+        h->pool != NULL ? "pool " : "cluster",
+        h->pool != NULL ? ha_short(h->pool, 40).s : "",
+        amount_words(h, h->state[0].left).s, units[h->resource].name,
+        h->failure != NULL ? " left" : "", amount_words(h, h->requested).s);
+    const bool has_variant =
+        d->question.ask == HA_ASK_COUNTS && d->focus->variant->title != NULL;
+    const struct ha_name load = plot_words(
+        "The requests are for %s%s%s.",
+        ha_tenants_words(arena, &c->today, c->n_tenants), has_variant ? ", with " : "",
+        has_variant ? d->focus->variant->title : "");
 
-    while (k > HA_RESERVE_FIT && lacks(c, i, k) && a->requested > a->left[k - 1] &&
-           c->needed[k - 1].steps[i] == c->needed[k].steps[i]) {
-        k--;
-    }
-    if (lacks_in_zone(c, i) &&
-        (a->requested <= a->left[k] ||
-         c->needed[HA_RESERVE_NODE].steps[i] == c->needed[k].steps[i])) {
-        plot_headline(chart, "%s request %s in one zone, and a drain there leaves %s",
-                      pods.s, amount_words(a->zone_requested, r).s,
-                      amount_words(a->zone_left, r).s);
-        plot_subline(chart, "The other zones do not help: the pods' volumes or rules "
-                            "keep them in their zone.");
-        return;
-    }
-    plot_headline(
-        chart, "%s request %s, and %s %s%s", pods.s, amount_words(a->requested, r).s,
-        k == HA_RESERVE_FIT
-            ? "the nodes have"
-            : plot_words("%s leaves", ha_reserve_failure(arena, &c->today, k)).s,
-        amount_words(a->left[k], r).s,
-        lacks(c, i, k) && a->requested <= a->left[k] ? ", but not where they can use it"
-                                                     : "");
-    if (c->today.lacking <= k && lacks(c, i, c->today.lacking) &&
-        a->requested <= a->left[c->today.lacking]) {
-        plot_subline(chart, "Not all that is free can be used: each pod needs its room "
-                            "on a single node that its rules allow.");
-    }
+    *title = (char)toupper((unsigned char)*title);
+    plot_title(chart, title,
+               has_variant || c->n_tenants != (c->today.n_wanted > 0 ? 1 : 100) ? load.s
+                                                                                : NULL);
+    plot_foot(chart,
+              plot_words("The bars show what pods can use%s, without the share of "
+                         "DaemonSets.",
+                         ha_kept_free_words(arena, c->today.margin_frac))
+                  .s);
 }
 
-/* Explains each shortage for which no node is ordered, and the colours. */
-static void put_words(const struct ha_capacity *c, struct sim_arena *arena,
-                      struct plot_chart *chart)
+static double x_of(const struct plot_chart *chart, const struct ha_pool_headroom *h,
+                   double amount)
 {
-    for (uint32_t k = 0; k < c->pools->n; k++) {
-        enum ha_reserve r = ha_capacity_top(c);
+    const double most = fmax(
+        1.1 * h->requested, fmax(h->state[0].usable, h->state[h->n_states - 1].usable));
 
-        if (lacks(c, k, r) && !c->needed[r].pool[k].is_autoscaled[r]) {
-            r = HA_RESERVE_NODE; /* the order explains only the other bar */
-        }
-        const struct ha_pool_use *use = &c->needed[r].pool[k];
-        const struct ha_pool_amounts *a = &c->use[k].of[resource_of(c, k)];
-
-        if (a->requested > a->left[r] && (!lacks(c, k, r) || use->is_autoscaled[r]) &&
-            c->pools->pool[k].leader == k) {
-            plot_subline(
-                chart,
-                plot_words(
-                    "What %s lacks after %s %s.",
-                    c->pools->n > 1 ? ha_pool_group_name(arena, c->pools, k)
-                                    : "the cluster",
-                    ha_reserve_failure(arena, &c->today, r),
-                    r == HA_RESERVE_ZONE && use->is_stranded
-                        ? "can come only from nodes in a second zone"
-                    : use->is_autoscaled[r] ? "is added by the autoscaler"
-                    : use->is_shared
-                        ? "is free in other pools, or its pods wait for their nodes"
-                        : "is for pods that wait for their nodes, as those of a "
-                          "StatefulSet do")
-                    .s);
-        }
-    }
-    plot_subline(chart, ha_control_loss_words(arena, &c->today));
-    plot_key(chart, CHART_GOOD, "requested");
-    plot_key(chart, CHART_GREY, "free");
-    plot_key(chart, CHART_BAD, "requested, but not available");
-    snprintf(chart->method, sizeof(chart->method),
-             "Today's nodes, without what DaemonSets request%s%s",
-             ha_kept_free_words(arena, c->today.margin_frac),
-             c->pools->n > 1 ? ". The fullest pools, each on its own scale" : "");
+    return BARS_X + amount / most * (chart->width - chart->margin - BARS_X);
 }
 
-struct bars {
-    struct plot_chart *chart;
-    uint32_t n;
-    struct plot_row row[MOST_POOLS * (HA_N_RESERVES + 1)];
-    enum ha_sched_resource resource; /* of the pool that is being drawn */
-    double whole;                    /* its amount that fills the width */
-};
-
-static void put_bar(struct bars *b, const char *name, double requested, double left,
-                    bool names_requests)
+/* The amount stands in its bar if it fits, and keeps clear of the line. */
+static void put_bar(struct plot_chart *chart, const struct ha_pool_headroom *h,
+                    const char *name, double amount, unsigned color)
 {
-    const struct ha_name amount = amount_words(left, b->resource);
+    const struct ha_name text =
+        plot_words("%s %s", amount_words(h, amount).s,
+                   h->resource == HA_SCHED_OF_MEMORY ? "GiB" : units[h->resource].name);
+    struct plot_font font = {chart->text_px, CHART_INK, PLOT_RIGHT,
+                             color == CHART_GREY};
+    const double y = chart->top + BAR_PX / 2.0;
+    const double text_px = plot_text_px(text.s, font) + 2 * PLOT_PAD_PX;
+    const double end = x_of(chart, h, amount);
+    const double line = x_of(chart, h, h->requested);
+    double x = BARS_X + text_px <= end ? BARS_X : end;
 
-    b->row[b->n] = (struct plot_row){
-        plot_words("%s", name),
-        names_requests ? plot_words("%s for requests of %s", amount.s,
-                                    amount_words(requested, b->resource).s)
-                       : plot_words("%s left", amount.s),
-        .text_color = left < requested ? CHART_BAD_INK : 0};
-    requested /= b->whole;
-    left /= b->whole;
-    plot_row_part(b->chart, b->n, 0, fmin(requested, left), CHART_GOOD, "requested");
-    plot_row_part(b->chart, b->n, requested, left, CHART_GREY, "free");
-    plot_row_part(b->chart, b->n++, left, requested, CHART_BAD, "missing");
+    x = line >= x && line < x + text_px ? line : x;
+    plot_box_put(chart, (struct plot_box){BARS_X, chart->top, end - BARS_X, BAR_PX},
+                 color, "bar", name);
+    plot_label(chart, BARS_X - PLOT_PAD_PX, y, font, name);
+    font = (struct plot_font){
+        chart->text_px,
+        .color = color != CHART_GREY && x + text_px <= end ? CHART_PAPER : 0};
+    plot_label(chart, x + PLOT_PAD_PX, y, font, text.s);
+    chart->top += PITCH_PX;
+}
+
+static void put_state(struct plot_chart *chart, const struct ha_pool_headroom *h,
+                      struct sim_arena *arena, uint32_t i, const char *tag)
+{
+    const struct ha_pool_state *s = &h->state[i];
+
+    plot_label(
+        chart, chart->margin, chart->top + BAR_PX / 2.0,
+        (struct plot_font){chart->small_px, .color = i > 0 ? CHART_GOOD : CHART_QUIET},
+        tag);
+    put_bar(chart, h,
+            plot_words("%s in %s", ha_counted(arena, s->n_nodes, "node"),
+                       ha_counted(arena, s->n_zones, "zone"))
+                .s,
+            s->usable, CHART_GREY);
+    if (h->failure != NULL) {
+        put_bar(chart, h, plot_words("after %s", h->failure).s, s->left,
+                s->left < h->requested ? CHART_BAD : CHART_GOOD);
+    }
 }
 
 bool plot_headroom_fill(const void *decision, struct plot_chart *chart)
 {
     const struct ha_capacity_decision *d = decision;
-    const struct ha_capacity *c = d->deciding;
-    struct bars b = {.chart = chart};
+    const struct ha_pool_headroom *h = &d->figures->headroom;
+    const double height_px =
+        h->n_states * ((h->failure != NULL ? 2.0 : 1) * PITCH_PX + GROUP_PX) - GROUP_PX;
     struct sim_arena arena;
-    uint64_t shown = 0;
 
-    if (next_pool(c, 0) < 0 || ha_capacity_order(c)->n == 0) {
+    if (h->n_states == 0) {
         return false;
     }
     sim_arena_init(&arena);
-    put_title(c, (uint32_t)next_pool(c, 0), &arena, chart);
-    if (d->question.n_variants > 1 || d->question.varies_type) {
-        plot_subline(chart,
-                     plot_words("This is the cluster of %s with %s, before any order.",
-                                ha_counted(&arena, c->today.n_nodes, "node"),
-                                d->focus->name)
-                         .s);
-    }
-    put_words(c, &arena, chart);
-    plot_block(chart, "parts", "row from share colour name");
-    for (int turn = 0; turn < MOST_POOLS && next_pool(c, shown) >= 0; turn++) {
-        const uint32_t i = (uint32_t)next_pool(c, shown);
-        const struct ha_pool_amounts *a = &c->use[i].of[resource_of(c, i)];
+    put_words(d, &arena, chart);
+    plot_table_begin(chart);
+    chart->top += ABOVE_PX + fmax(plot_room_px(chart, ABOVE_PX) - height_px, 0) / 2;
 
-        b.resource = resource_of(c, i);
-        b.whole = fmax(a->requested, a->left[HA_RESERVE_FIT]);
-        put_bar(&b,
-                c->pools->n > 1 ? ha_pool_group_name(&arena, c->pools, i) : "all nodes",
-                a->requested, a->left[HA_RESERVE_FIT], true);
-        b.row[b.n - 1].is_bold = true;
-        for (enum ha_reserve k = HA_RESERVE_NODE; k <= ha_capacity_top(c); k++) {
-            put_bar(&b,
-                    plot_words("after %s", ha_reserve_failure(&arena, &c->today, k)).s,
-                    a->requested, a->left[k], false);
-        }
-        if (lacks_in_zone(c, i)) {
-            put_bar(&b, "one zone, in a drain", a->zone_requested, a->zone_left, true);
-        }
-        shown |= HA_BIT_OF(i);
+    const struct plot_box line = {x_of(chart, h, h->requested) - 1,
+                                  chart->top - PLOT_PAD_PX, 2, height_px + 8};
+    const struct plot_font font = {chart->text_px, CHART_INK, PLOT_CENTER, true};
+    const struct ha_name text = plot_words(
+        "pods request %s %s", amount_words(h, h->requested).s, units[h->resource].name);
+
+    put_state(chart, h, &arena, 0, d->figures->is_assumed ? "Assumed" : "Today");
+    if (h->n_states > 1) {
+        chart->top += GROUP_PX;
+        put_state(chart, h, &arena, 1, "Planned");
     }
-    plot_rows_lay(chart, b.row, b.n, 0);
-    fputs("x_max = 1\nx_step = 0\n", chart->gp);
-    chart->template = "fleet_pods";
+    plot_box_put(chart, line, CHART_INK, "requested", "");
+    plot_label(
+        chart,
+        fmin(line.x, chart->width - chart->margin - plot_text_px(text.s, font) / 2),
+        line.y - 16, font, text.s);
+    plot_table_end(chart);
     chart->has_finding = true;
     sim_arena_clear(&arena);
     return true;

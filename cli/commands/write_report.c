@@ -60,8 +60,7 @@ static int decide_nodes(struct cli_capacity *q, struct cli_report_answer *report
 
     chart->name = "capacity";
     cli_signals_hold();
-    rc = plot_subject_svg(chart->name, plot_capacity_fill,
-                          &(struct plot_capacity){.decision = report->nodes}, q->arena,
+    rc = plot_subject_svg(chart->name, plot_capacity_fill, report->nodes, q->arena,
                           &chart->picture, err);
     cli_signals_release();
     return rc == 0 && report->deck.dir != NULL

@@ -13,8 +13,38 @@
 #include "models/advice/words/decision_summary.h"
 #include "models/capacity/capacity_words.h"
 #include "plots/capacity.h"
+#include "plots/changes_slide.h"
 #include "plots/fleet_chart.h"
 #include "plots/headroom_chart.h"
+
+/* The order and the saving are its rows. The head's sentences become warnings. */
+static int draw_changes(const struct ha_capacity_decision *d, struct sim_arena *arena,
+                        struct plot_deck *deck, struct sim_err *err)
+{
+    const struct ha_capacity_line *end = d->line + d->n_lines;
+    struct plot_changes changes = {.heading = {"Change"}};
+
+    for (const struct ha_capacity_line *l = d->line; l < end; l++) {
+        if (l->label == HA_LABEL_ORDER || l->label == HA_LABEL_SAVING) {
+            plot_changes_add(&changes, (struct plot_change){.text = l->plain});
+        }
+    }
+    changes.title = changes.n == 0  ? "The counts come with caveats"
+                    : changes.n > 1 ? "Order the new nodes first; a saving can follow"
+                    : d->saving != NULL ? "One change leads to the smaller cluster"
+                                        : "One order leads to the recommended cluster";
+    for (const struct ha_capacity_line *l = d->line; l < end; l++) {
+        if (l->label == HA_IN_HEAD || l->label == HA_LABEL_WARNING) {
+            plot_changes_add(
+                &changes,
+                (struct plot_change){ha_label_text(HA_LABEL_WARNING), l->plain, NULL});
+        } else if (l->label == HA_LABEL_ASSUMPTIONS) {
+            changes.foot =
+                sim_arena_printf(arena, "%s: %s", ha_label_text(l->label), l->plain);
+        }
+    }
+    return plot_changes_draw(&changes, deck, err);
+}
 
 /* A growth keeps no placements. The same seed gives the one that was judged. */
 int cli_draw_nodes(const struct cli_fleet_answer *answer, struct plot_deck *deck,
@@ -44,24 +74,14 @@ int cli_draw_nodes(const struct cli_fleet_answer *answer, struct plot_deck *deck
         ha_kept_free_words(&fleet.arena, placed.reserves.standing.margin_frac);
     placed.caveat = ha_control_loss_words(&fleet.arena, &placed.reserves.standing);
 
-    const struct plot_capacity subject = {d, ha_capacity_notes(&fleet.arena, d, false)};
-
     cli_signals_hold();
-    rc = plot_slide_draw(&capacity, plot_capacity_fill, &subject, deck, err);
+    rc = plot_slide_draw(&capacity, plot_capacity_fill, d, deck, err);
     rc = rc == 0 ? plot_slide_draw(&headroom, plot_headroom_fill, d, deck, err) : rc;
-    /* The pods are backup, unless there is no count to explain. */
-    if (rc == 0 && headroom.has_finding) {
-        rc = plot_chart_draw(&pods, plot_fleet_fill, &placed, deck->dir, err);
-    } else if (rc == 0) {
-        rc = plot_slide_draw(&pods, plot_fleet_fill, &placed, deck, err);
-    }
+    rc = rc == 0 ? draw_changes(d, &fleet.arena, deck, err) : rc;
+    rc =
+        rc == 0 ? plot_chart_draw(&pods, plot_fleet_fill, &placed, deck->dir, err) : rc;
     cli_signals_release();
     ha_fleet_release(&fleet);
-    if (rc == 0 && !capacity.has_finding) {
-        fputs("nines: note: there is no capacity chart, because no number of these "
-              "workers is enough\n",
-              stderr);
-    }
     return rc;
 }
 

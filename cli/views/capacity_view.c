@@ -297,6 +297,47 @@ static json_t *size_json(const struct ha_alternative *row,
     return out;
 }
 
+static json_t *sets_json(const struct ha_capacity_figures *f)
+{
+    static const char *const roles[] = {"today", "too_few", "other", "recommended"};
+    json_t *out = json_array();
+
+    for (const struct ha_node_set *s = f->set; s < f->set + f->n_sets; s++) {
+        json_t *zones = json_array();
+
+        for (uint32_t z = 0; z < HA_MOST_ZONES; z++) {
+            if (s->n_in_zone[z] > 0) {
+                cli_json_push(zones, json_integer(s->n_in_zone[z]));
+            }
+        }
+        cli_json_push(out, json_pack("{s:o, s:s, s:i, s:o, s:f}", "name",
+                                     cli_json_text(s->name), "role", roles[s->role],
+                                     "nodes", (int)s->n_nodes, "nodes_by_zone", zones,
+                                     "usd_per_month", s->usd_month));
+    }
+    return out;
+}
+
+static json_t *headroom_json(const struct ha_pool_headroom *h)
+{
+    const double unit = h->resource == HA_SCHED_OF_CPU ? 1000 : 1;
+
+    if (h->n_states == 0) {
+        return json_null();
+    }
+    json_t *out = json_pack("{s:o, s:s, s:s, s:f}", "pool", cli_json_text(h->pool),
+                            "resource", cli_resource_name[h->resource], "reserve",
+                            reserve_key[h->reserve], "requested", h->requested / unit);
+
+    for (const struct ha_pool_state *s = h->state; s < h->state + h->n_states; s++) {
+        cli_json_set(out, s == h->state ? "today" : "planned",
+                     json_pack("{s:i, s:i, s:f, s:f}", "nodes", (int)s->n_nodes,
+                               "zones", (int)s->n_zones, "available", s->usable / unit,
+                               "after_failure", s->left / unit));
+    }
+    return out;
+}
+
 json_t *cli_nodes_decision_json(const struct ha_capacity_decision *d)
 {
     json_t *rows = json_array();
@@ -307,11 +348,18 @@ json_t *cli_nodes_decision_json(const struct ha_capacity_decision *d)
                                       row->is_current, "chosen", row == d->chosen,
                                       "cluster", size_json(row, &row->size)));
     }
-    return json_pack("{s:o, s:o, s:o, s:o, s:o}", "headline",
+    json_t *saving = size_json(d->focus, d->saving);
+
+    if (d->saving != NULL) {
+        cli_json_set(saving, "saved_usd_per_month",
+                     json_real(d->focus->c->today_usd_month - d->saving->usd_month));
+    }
+    return json_pack("{s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "headline",
                      cli_json_text(d->headline.lead), "reason",
                      cli_json_text(d->headline.reason), "alternatives", rows, "order",
                      size_json(d->chosen != NULL ? d->chosen : d->focus, d->order),
-                     "saving", size_json(d->focus, d->saving));
+                     "saving", saving, "node_sets", sets_json(d->figures), "headroom",
+                     headroom_json(&d->figures->headroom));
 }
 
 static json_t *point_json(const struct ha_capacity *c)

@@ -365,6 +365,7 @@ ha_capacity_decide(struct sim_arena *arena, struct ha_capacity_question question
     if (!d->focus->c->is_partial) {
         fill_table(d, arena);
     }
+    d->figures = ha_capacity_figures_of(arena, d);
     ha_capacity_word(d, arena);
     ha_capacity_list_lines(d, arena);
     return d;

@@ -8,7 +8,7 @@
 #ifndef HA_CAPACITY_DECISION_H
 #define HA_CAPACITY_DECISION_H
 
-#include "models/capacity/capacity_table.h"
+#include "models/capacity/capacity_figures.h"
 #include "models/capacity/fleet_study.h"
 #include "models/text/labels.h"
 
@@ -76,8 +76,10 @@ struct ha_capacity_decision {
      * cluster without a what-if could shrink. Either may be NULL. */
     const struct ha_nodes_needed *order, *saving;
     struct ha_capacity_words headline;
-    const char *title; /* The decision without a full stop, for a slide. */
+    const char *title;   /* The decision without a full stop, for a slide. */
+    const char *purpose; /* What the counts are for, if the title leaves that out. */
     struct ha_capacity_table table;
+    const struct ha_capacity_figures *figures;
     /* All other sentences of the first screen. Their labels are HA_IN_HEAD, Order, Saving,
      * Warning and Assumptions. */
     uint32_t n_lines;

@@ -49,8 +49,10 @@ static const char *about(struct sim_arena *arena, const struct ha_capacity_decis
 
 /* ---- outages that headroom does not prevent ---- */
 
-/* Says why tenants go down although their pods have room; or returns NULL. */
-static const char *cause_words(struct sim_arena *arena, const struct ha_fleet_case *c)
+/* Says why tenants go down although their pods have room; or returns NULL. If a finding
+ * is the cause, *place gets its file and line, which slides leave out. */
+static const char *cause_words(struct sim_arena *arena, const struct ha_fleet_case *c,
+                               const char **place)
 {
     for (const struct ha_fleet_part *p = c->part; p < c->part + c->n_parts; p++) {
         const struct ha_capacity_cause *cause = &p->cause;
@@ -59,9 +61,8 @@ static const char *cause_words(struct sim_arena *arena, const struct ha_fleet_ca
             cause->failure == HA_RESERVE_ZONE ? HA_LOSE_ZONES : HA_LOSE_NODE);
 
         if (cause->finding != NULL) {
-            return TEXT("%s%s",
-                        ha_weakness_words(arena, &p->target->design, cause->finding),
-                        ha_line_words(arena, cause->finding->place));
+            *place = ha_line_words(arena, cause->finding->place);
+            return ha_weakness_words(arena, &p->target->design, cause->finding);
         }
         if (cause->too_small != NULL) {
             return TEXT(
@@ -109,11 +110,14 @@ static void add_outage(struct ha_capacity_decision *d, struct sim_arena *arena)
     const struct ha_alternative *row = d->starred != NULL ? d->starred : d->focus;
     const struct ha_fleet_case *c = row->fleet;
     const struct ha_standing *s = &c->capacity.today;
-    const char *cause = cause_words(arena, c);
+    const char *place = "";
+    const char *cause = cause_words(arena, c, &place);
 
     if (d->n == 1 && d->deciding->today.lack == HA_LACKS_SPREAD && cause != NULL) {
-        add(d, HA_IN_HEAD, TEXT("Cause: %s.", cause));
+        add_both(d, HA_IN_HEAD, TEXT("Cause: %s.", cause),
+                 TEXT("Cause: %s%s.", cause, place));
         cause = NULL;
+        place = "";
     }
     if (cause == NULL && (d->n > 1 || ha_capacity_is_short(d->deciding))) {
         cause = ha_stranded_words(arena, row->c);
@@ -126,12 +130,14 @@ static void add_outage(struct ha_capacity_decision *d, struct sim_arena *arena)
     if (d->starred != NULL) {
         add_both(d, label,
                  about(arena, d, row, TEXT("even with enough nodes, %s", effect)),
-                 about(arena, d, row, TEXT("even with enough nodes (*), %s", effect)));
+                 about(arena, d, row,
+                       TEXT("even with enough nodes (*), %s%s", effect, place)));
     } else if (c->n_parts > 0 && s->lack == HA_LACKS_NOTHING &&
                (s->has_stops || c->n_seeds_down > 0)) {
-        add(d, label,
-            TEXT("On %s %s, %s.", s->whose, ha_counted(arena, s->n_nodes, "node"),
-                 effect));
+        const char *text = TEXT("On %s %s, %s", s->whose,
+                                ha_counted(arena, s->n_nodes, "node"), effect);
+
+        add_both(d, label, TEXT("%s.", text), TEXT("%s%s.", text, place));
     }
 }
 

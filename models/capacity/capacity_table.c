@@ -311,6 +311,7 @@ void ha_nodes_table_fill(struct ha_capacity_table *t, struct sim_arena *arena)
     for (int k = 0; k < N_COLUMNS; k++) {
         if (has_text[k]) {
             t->column[t->n_columns++] = all[k];
+            t->outcome = k == HEADROOM || k == EVICTED ? all[k] : t->outcome;
         }
     }
 }

@@ -53,8 +53,6 @@ struct ha_nodes_column {
     const char *heading; /* The heading is in lower case, except for "N+1". */
     /* The text for each row, or "" if it has none. */
     const char *cell[HA_MOST_NODES_ROWS];
-    /* True if the slide also shows this column, beside each row's bar. */
-    bool is_on_slide;
 };
 
 struct ha_capacity_table {
@@ -63,6 +61,9 @@ struct ha_capacity_table {
     uint32_t n_rows, n_columns;
     struct ha_nodes_row row[HA_MOST_NODES_ROWS];
     struct ha_nodes_column column[HA_MOST_NODES_COLUMNS];
+    /* The heading and cells of what the alternatives achieve, beside their counts and
+     * costs. The heading is NULL if they have no such column. */
+    struct ha_nodes_column outcome;
 };
 
 /* Fills the columns, once the table has its rows. The texts live in the arena. */

@@ -274,7 +274,10 @@ struct ha_pool_use *ha_pools_measure(struct sim_arena *arena,
         leader[n] = i < pools->n ? pools->pool[i].leader : i;
         sample[leader[n]] = n;
         use[i].n_nodes += n < f->n_nodes;
-        use[i].n_in_zone[host->node[n].zone] += n < f->n_nodes;
+        if (n < f->n_nodes && !ha_node_is_dedicated(&host->node[n])) {
+            use[i].n_in_zone[host->node[n].zone]++;
+            use[i].usd_month += host->node[n].price_usd_month;
+        }
         if (use[i].type == NULL) {
             use[i].type = ha_node_type_words(arena, &host->node[n]);
         }

@@ -82,6 +82,7 @@ struct ha_pool_amounts {
  * struct ha_pool), each holds the totals of the whole group. */
 struct ha_pool_use {
     uint32_t n_nodes, n_in_zone[HA_MOST_ZONES]; /* These count only its own nodes. */
+    double usd_month;
     const char *type; /* of its first node, as ha_node_type_words has it; or NULL */
     struct ha_pool_amounts of[HA_SCHED_N_RESOURCES];
     bool is_shared; /* True if some of the pool's pods may also run in another pool. */

@@ -182,21 +182,37 @@ static struct ha_capacity_words enough_words(struct sim_arena *arena,
     return words;
 }
 
-/* The reason of a headline that chooses no row only lists the rows, which the slide's
- * picture does too. */
-static const char *title_of(struct sim_arena *arena,
-                            const struct ha_capacity_decision *d)
+/* Does the chosen row replace the current one for its price? */
+static bool is_cheaper_move(const struct ha_capacity_decision *d)
+{
+    return d->question.ask == HA_ASK_CHEAPEST && d->chosen != NULL &&
+           d->unread == NULL && d->focus->size.n > 0 &&
+           d->chosen->size.usd_month < d->focus->size.usd_month;
+}
+
+/* A title leaves out what the slide's picture shows anyway. The reason of a headline
+ * that chooses no row only lists the rows. */
+static void set_title(struct ha_capacity_decision *d, struct sim_arena *arena)
 {
     const struct ha_capacity_words *words = &d->headline;
+    const struct ha_alternative *row = d->chosen != NULL ? d->chosen : d->focus;
+    const char *purpose = TEXT("These counts are enough %s.",
+                               purpose_words(arena, d, row->c, tolerates(row)));
 
     if (d->n == 1 && d->saving != NULL && d->order == NULL && d->unread == NULL) {
-        return TEXT("%s would be enough%s", ha_counted(arena, d->saving->n, "node"),
-                    ha_price_change_words(arena, d->focus->c, NULL, d->saving));
+        d->title = TEXT("%s would be enough%s", ha_counted(arena, d->saving->n, "node"),
+                        ha_price_change_words(arena, d->focus->c, NULL, d->saving));
+        d->purpose = purpose;
+    } else if (is_cheaper_move(d)) {
+        d->title = TEXT("%s: %s %s, instead of %s", words->lead, need_words(arena, d),
+                        ha_nodes_words(arena, &row->size), row_words(arena, d->focus));
+        d->purpose = purpose;
+    } else if (d->n > 1 && d->question.ask == HA_ASK_COUNTS && d->told == NULL) {
+        d->title = words->lead;
+    } else {
+        d->title = TEXT("%s: %.*s", words->lead, (int)strlen(words->reason) - 1,
+                        words->reason);
     }
-    if (d->n > 1 && d->question.ask == HA_ASK_COUNTS) {
-        return words->lead;
-    }
-    return TEXT("%s: %.*s", words->lead, (int)strlen(words->reason) - 1, words->reason);
 }
 
 void ha_capacity_word(struct ha_capacity_decision *d, struct sim_arena *arena)
@@ -213,5 +229,5 @@ void ha_capacity_word(struct ha_capacity_decision *d, struct sim_arena *arena)
         d->headline =
             d->chosen != NULL ? cheapest_words(arena, d) : counts_words(arena, d);
     }
-    d->title = title_of(arena, d);
+    set_title(d, arena);
 }

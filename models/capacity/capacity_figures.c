@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * Picks the figures that show a decision on capacity.
+ *
+ * The *sets* are the nodes that the decision weighs: today's, and then those of each
+ * alternative. Without a what-if, each pool has today's nodes and the planned ones.
+ *
+ * The *headroom* sets one pool's requests against what a failure leaves of it. These are
+ * sums, while the verdict comes from placing each pod, and the two can disagree: pods
+ * pack badly, wait for their volumes, move to other pools, or get nodes from an
+ * autoscaler. Sums cannot tell which it is, so they are given only where they agree.
+ */
+#include "models/capacity/capacity_figures.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/capacity/capacity_decision.h"
+#include "sim/check.h"
+
+/* Pods that pack badly waste some room. If an order leaves this multiple of the requests
+ * even with one node fewer in each zone, then something else has set its size. */
+#define MOST_SPARE 1.25
+
+#define WHOLE UINT32_MAX /* in place of a pool: all nodes */
+
+/* ---- sets of nodes ---- */
+
+/* Adds up the pools that are sized with a leader. The last entry of `use` has the nodes
+ * that are in no pool. */
+static struct ha_node_set set_of(const struct ha_pools *all,
+                                 const struct ha_pool_use *use, uint32_t leader)
+{
+    struct ha_node_set set = {0};
+
+    for (uint32_t i = 0; use != NULL && i <= all->n; i++) {
+        if (leader == WHOLE || (i < all->n && all->pool[i].leader == leader)) {
+            for (uint32_t z = 0; z < HA_MOST_ZONES; z++) {
+                set.n_in_zone[z] += use[i].n_in_zone[z];
+                set.n_nodes += use[i].n_in_zone[z];
+            }
+            set.usd_month += use[i].usd_month;
+        }
+    }
+    return set;
+}
+
+static struct ha_node_set *add_set(struct ha_capacity_figures *f,
+                                   struct ha_node_set set, const char *name,
+                                   enum ha_set_role role)
+{
+    SIM_CHECK(f->n_sets < HA_MOST_NODE_SETS);
+    set.name = name;
+    set.role = role;
+    f->set[f->n_sets] = set;
+    return &f->set[f->n_sets++];
+}
+
+/* Does an alternative need exactly the nodes that run today? */
+static bool is_today(const struct ha_alternative *a)
+{
+    return a->is_current && a->size.n == a->c->today.n_nodes &&
+           a->size.usd_month == a->c->today_usd_month;
+}
+
+/* Today's nodes have a row of their own, unless an alternative's row shows them. */
+static void add_alternatives(struct ha_capacity_figures *f,
+                             const struct ha_capacity_decision *d)
+{
+    const struct ha_alternative *own = d->focus;
+    const bool is_short = own->lacking != NULL && ha_capacity_is_short(own->lacking);
+
+    if (own->variant->is_current && !is_today(own)) {
+        add_set(f, set_of(own->c->pools, own->c->use, WHOLE),
+                own->is_current ? own->name : "All nodes",
+                is_short ? HA_SET_TOO_FEW : HA_SET_TODAY);
+    }
+    for (const struct ha_alternative *a = d->row; a < d->row + d->n; a++) {
+        const enum ha_set_role role = is_today(a) ? HA_SET_TODAY : HA_SET_OTHER;
+        struct ha_node_set *set =
+            add_set(f, set_of(a->c->pools, a->size.pool, WHOLE), a->name,
+                    a == d->chosen ? HA_SET_RECOMMENDED : role);
+
+        set->size = &a->size;
+        set->alternative = a;
+    }
+}
+
+/* A pool that the order leaves alone may still have a saving. */
+static void add_pool(struct ha_capacity_figures *f,
+                     const struct ha_capacity_decision *d, uint32_t leader,
+                     const char *name)
+{
+    const struct ha_capacity *c = d->focus->c;
+    const struct ha_node_set today = set_of(c->pools, c->use, leader);
+    const bool grows = d->order != NULL &&
+                       set_of(c->pools, d->order->pool, leader).n_nodes > today.n_nodes;
+    const struct ha_nodes_needed *size = grows ? d->order : d->saving;
+
+    add_set(f, today, name, grows ? HA_SET_TOO_FEW : HA_SET_TODAY);
+    if (size != NULL && set_of(c->pools, size->pool, leader).n_nodes != today.n_nodes) {
+        add_set(f, set_of(c->pools, size->pool, leader), name,
+                grows || d->order == NULL ? HA_SET_RECOMMENDED : HA_SET_OTHER)
+            ->size = size;
+    }
+}
+
+static uint32_t count_leaders(const struct ha_pools *all)
+{
+    uint32_t n = 0;
+
+    for (uint32_t i = 0; i < all->n; i++) {
+        n += all->pool[i].leader == i;
+    }
+    return n;
+}
+
+/* ---- headroom ---- */
+
+/* Returns the resource that sets a pool's count, or else its fullest one. A shortage
+ * that has no sum, such as one of placement rules, gives HA_SCHED_N_RESOURCES. */
+static enum ha_sched_resource resource_of(const struct ha_capacity *c, uint32_t i)
+{
+    const char *lack = c->limit[ha_capacity_setting(c, i)][i].short_of;
+    enum ha_sched_resource r = 0;
+
+    if (lack == NULL) {
+        return ha_pool_scarcest(&c->use[i]);
+    }
+    while (r < HA_SCHED_N_RESOURCES && strcmp(lack, ha_short_of_resource[r]) != 0) {
+        r++;
+    }
+    return r;
+}
+
+/* Returns the fullest of the pools that the plan changes, or else of all pools. */
+static uint32_t deciding_pool(const struct ha_capacity *c,
+                              const struct ha_nodes_needed *plan)
+{
+    uint32_t found = 0;
+    double most = 0;
+
+    for (uint32_t i = 0; i < c->pools->n; i++) {
+        const struct ha_pool_amounts *a = &c->use[i].of[ha_pool_scarcest(&c->use[i])];
+        const double rank =
+            (plan != NULL && plan->steps[i] != 0) +
+            a->requested / (1 + a->requested + a->left[ha_capacity_top(c)]);
+
+        if (rank > most && a->requested > 0 && c->pools->pool[i].leader == i) {
+            most = rank;
+            found = i;
+        }
+    }
+    return found;
+}
+
+static void add_state(struct ha_pool_headroom *h, const struct ha_pools *all,
+                      const struct ha_pool_use *use, uint32_t i)
+{
+    const struct ha_node_set set = set_of(all, use, all->pool[i].leader);
+    const double *left = use[i].of[h->resource].left;
+    struct ha_pool_state *state = &h->state[h->n_states++];
+
+    *state =
+        (struct ha_pool_state){set.n_nodes, 0, left[HA_RESERVE_FIT], left[h->reserve]};
+    for (uint32_t z = 0; z < HA_MOST_ZONES; z++) {
+        state->n_zones += set.n_in_zone[z] > 0;
+    }
+}
+
+/* Today's sums must fall short if and only if the verdict does, for the resource that
+ * the verdict names. The planned sums must not, and must explain an order's size. */
+static bool shows_verdict(const struct ha_pool_headroom *h, const struct ha_capacity *c)
+{
+    const struct ha_pool_state *last = &h->state[h->n_states - 1];
+    const double step = last->usable * last->n_zones / fmax(last->n_nodes, 1);
+
+    if (h->requested == 0 || last->left < h->requested) {
+        return false;
+    }
+    if (c->today.lack == HA_LACKS_NOTHING) {
+        return h->state->left >= h->requested;
+    }
+    return c->today.lack == HA_LACKS_ROOM && h->state->left < h->requested &&
+           last->left - step < MOST_SPARE * h->requested &&
+           (h->pool != NULL ||
+            strcmp(c->today.short_of, ha_short_of_resource[h->resource]) == 0);
+}
+
+static struct ha_pool_headroom find_headroom(struct sim_arena *arena,
+                                             const struct ha_capacity_decision *d)
+{
+    const struct ha_capacity *c = d->deciding;
+    const bool is_short = ha_capacity_is_short(c);
+    const struct ha_nodes_needed *own = is_short ? ha_capacity_order(c) : d->saving;
+    const uint32_t i = deciding_pool(c, own);
+    struct ha_pool_headroom h = {
+        count_leaders(c->pools) > 1 ? ha_pool_group_name(arena, c->pools, i) : NULL,
+        resource_of(c, i),
+        .reserve = is_short ? ha_capacity_setting(c, i) : ha_capacity_top(c)};
+
+    if (h.resource == HA_SCHED_N_RESOURCES) {
+        return h;
+    }
+    h.requested = c->use[i].of[h.resource].requested;
+    h.failure =
+        h.reserve != HA_RESERVE_FIT ? ha_limit_failure(arena, c, h.reserve, i) : NULL;
+    add_state(&h, c->pools, c->use, i);
+    if (d->chosen != NULL && d->order != NULL && d->growth == NULL) {
+        const struct ha_pools *all = d->chosen->c->pools;
+        const uint32_t k = ha_pools_find(all, c->pools->pool[i].node);
+
+        if (k < all->n) {
+            add_state(&h, all, d->order->pool, k);
+        }
+    } else if (own != NULL && own->steps[i] != 0 &&
+               (d->chosen == NULL || d->chosen == d->focus)) {
+        add_state(&h, c->pools, own->pool, i);
+    }
+    h.n_states = shows_verdict(&h, c) ? h.n_states : 0;
+    return h;
+}
+
+const struct ha_capacity_figures *
+ha_capacity_figures_of(struct sim_arena *arena, const struct ha_capacity_decision *d)
+{
+    struct ha_capacity_figures *f = sim_arena_calloc(arena, 1, sizeof(*f));
+    const struct ha_pools *all = d->focus->c->pools;
+
+    if (d->focus->c->is_partial) {
+        return f;
+    }
+    f->is_assumed = d->focus->variant->target->design.host.is_default;
+    if (d->n > 1) {
+        add_alternatives(f, d);
+    } else if (count_leaders(all) < 2) {
+        add_pool(f, d, WHOLE, "All nodes");
+    }
+    for (uint32_t i = 0; d->n == 1 && count_leaders(all) > 1 && i < all->n; i++) {
+        if (all->pool[i].leader == i) {
+            add_pool(f, d, i, ha_pool_group_name(arena, all, i));
+        }
+    }
+    /* Where the user has named the clusters, there is no plan to set beside today. */
+    if (all->n > 0 && d->unread == NULL && d->question.ask != HA_ASK_ENOUGH &&
+        (d->n == 1 || d->focus->variant->is_current)) {
+        f->headroom = find_headroom(arena, d);
+    }
+    return f;
+}

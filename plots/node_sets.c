@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+/*
+ * A table with a row for each set of nodes: its name, a block for each of its zones, its
+ * count and its cost. All blocks have one scale, and only the recommended ones are blue.
+ */
+#include "plots/node_sets.h"
+
+#include <ctype.h>
+#include <math.h>
+
+#include "plots/slide_table.h"
+
+#define MOST_ROW_PX 110
+#define BLOCK_PX    44 /* the height of a block, at most */
+#define GAP_PX      6  /* between the blocks of two zones */
+
+/* The columns to the right of the blocks. Only some what-ifs have the first. */
+enum column { OUTCOME, NODES, COST, N_COLUMNS };
+
+struct table {
+    struct plot_chart *chart;
+    const struct ha_capacity_decision *d;
+    double row_px, blocks_x, node_px;
+    double x[N_COLUMNS]; /* the right edges */
+};
+
+static struct plot_font font_of(const struct table *t, const struct ha_node_set *s,
+                                enum plot_align align)
+{
+    return (struct plot_font){t->chart->text_px, CHART_INK, align,
+                              s->role == HA_SET_RECOMMENDED};
+}
+
+/* In a low row, the note follows the name. */
+static struct plot_cell name_cell(const struct table *t, const struct ha_node_set *s)
+{
+    static const char *const notes[][4] = {
+        {"today", "today: too few", NULL, "recommended"},
+        {"assumed", "assumed: too few", NULL, "recommended"}};
+    static const unsigned colors[] = {CHART_QUIET, CHART_BAD_INK, CHART_QUIET,
+                                      CHART_GOOD};
+    struct plot_cell cell = {font_of(t, s, PLOT_LEFT),
+                             .note = notes[t->d->figures->is_assumed][s->role],
+                             .note_color = colors[s->role]};
+    const uint32_t n_lines = (uint32_t)(t->row_px / plot_line_px(cell.font));
+    struct ha_name name = plot_words("%s", s->name);
+
+    if (s->role == HA_SET_OTHER && s->alternative == NULL) {
+        cell.note = "possible saving";
+    }
+    if (n_lines < 2 && cell.note != NULL) {
+        name = plot_words("%s (%s)", s->name, cell.note);
+        cell.note = NULL;
+    }
+    cell.lines = plot_wrap(name.s, cell.font, 0.36 * t->chart->width,
+                           n_lines - (cell.note != NULL));
+    return cell;
+}
+
+/* A page has the whole table of nodes beside this one. */
+static bool has_outcome(const struct table *t)
+{
+    return t->chart->shape == PLOT_SLIDE && t->d->table.outcome.heading != NULL;
+}
+
+static struct ha_name cell_text(const struct table *t, const struct ha_node_set *s,
+                                enum column k)
+{
+    if (k == OUTCOME) {
+        return plot_words("%s",
+                          has_outcome(t) && s->alternative != NULL
+                              ? t->d->table.outcome.cell[s->alternative - t->d->row]
+                              : "");
+    }
+    if (s->size != NULL && s->size->n == 0) {
+        return plot_words("%s", k == NODES ? "never" : "");
+    }
+    if (k == NODES) {
+        return plot_words("%u%s", s->n_nodes,
+                          s->size != NULL && !s->size->is_tolerant ? "*" : "");
+    }
+    return plot_words("%s%s", ha_money(s->usd_month).s,
+                      s->alternative != NULL && s->size->is_price_estimate ? " (est.)"
+                                                                           : "");
+}
+
+/* Places the headings from right to left, and gives the blocks the width that is left. */
+static void lay_out(struct table *t)
+{
+    const struct ha_capacity_figures *f = t->d->figures;
+    struct plot_chart *chart = t->chart;
+    const char *heading[] = {has_outcome(t) ? t->d->table.outcome.heading : "", "Nodes",
+                             chart->shape == PLOT_PHONE ? "Cost/mo" : "Cost a month"};
+    const struct plot_font bold = {chart->text_px, .is_bold = true};
+    double x = chart->width - chart->margin - PLOT_PAD_PX;
+
+    for (enum column k = N_COLUMNS; k-- > 0;) {
+        const struct ha_name text =
+            plot_words("%c%s", toupper((unsigned char)*heading[k]),
+                       heading[k] + (*heading[k] != '\0'));
+        double width_px = plot_heading_lines(chart, 170, text.s).width_px;
+
+        for (const struct ha_node_set *s = f->set; s < f->set + f->n_sets; s++) {
+            width_px = fmax(width_px, plot_text_px(cell_text(t, s, k).s, bold));
+        }
+        plot_table_heading(chart, x, PLOT_RIGHT, 170, text.s);
+        t->x[k] = x;
+        x -= width_px > 0 ? width_px + chart->margin * 0.7 : 0;
+    }
+    for (const struct ha_node_set *s = f->set; s < f->set + f->n_sets; s++) {
+        const struct plot_cell name = name_cell(t, s);
+
+        t->blocks_x = fmax(t->blocks_x, plot_cell_px(chart, &name) + 2 * chart->margin);
+    }
+    for (const struct ha_node_set *s = f->set; s < f->set + f->n_sets; s++) {
+        t->node_px = fmin(t->node_px, (x - t->blocks_x) / fmax(s->n_nodes, 1));
+    }
+    plot_table_heading(chart, t->blocks_x, PLOT_LEFT, x - t->blocks_x, "Nodes by zone");
+}
+
+static void put_row(const struct table *t, const struct ha_node_set *s)
+{
+    struct plot_chart *chart = t->chart;
+    const bool is_blue = s->role == HA_SET_RECOMMENDED;
+    const struct plot_font font = {chart->text_px, is_blue ? CHART_PAPER : CHART_INK,
+                                   PLOT_CENTER, false};
+    const struct plot_cell name = name_cell(t, s);
+    const double y = plot_table_row(chart, t->row_px, is_blue, s->name);
+    const double height_px = fmin(BLOCK_PX, 0.7 * t->row_px);
+    double x = t->blocks_x;
+
+    plot_cell_put(chart, chart->margin + PLOT_PAD_PX, y, &name);
+    for (uint32_t z = 0; z < HA_MOST_ZONES; z++) {
+        const struct ha_name count = plot_words("%u", s->n_in_zone[z]);
+        const double share_px = s->n_in_zone[z] * t->node_px;
+        const double width_px = fmax(share_px - GAP_PX, share_px / 2);
+
+        if (share_px > 0) {
+            plot_box_put(chart,
+                         (struct plot_box){x, y - height_px / 2, width_px, height_px},
+                         is_blue ? CHART_GOOD : CHART_GREY, "zone", count.s);
+        }
+        if (plot_text_px(count.s, font) < width_px) {
+            plot_label(chart, x + width_px / 2, y, font, count.s);
+        }
+        x += share_px;
+    }
+    for (enum column k = 0; k < N_COLUMNS; k++) {
+        plot_label(chart, t->x[k], y, font_of(t, s, PLOT_RIGHT), cell_text(t, s, k).s);
+    }
+}
+
+void plot_node_sets(const struct ha_capacity_decision *d, struct plot_chart *chart)
+{
+    const struct ha_capacity_figures *f = d->figures;
+    const bool is_slide = chart->shape == PLOT_SLIDE;
+    const double line_px = plot_line_px((struct plot_font){.size = chart->text_px});
+    struct table t = {chart, d, .node_px = INFINITY};
+
+    plot_table_begin(chart);
+    chart->top += 2.4 * line_px;
+    t.row_px = is_slide ? fmin(plot_room_px(chart, 0) / f->n_sets, MOST_ROW_PX)
+                        : 3.2 * line_px;
+    t.row_px = fmax(t.row_px, line_px + 4);
+    lay_out(&t);
+    for (uint32_t i = 0; i < f->n_sets; i++) {
+        put_row(&t, &f->set[i]);
+    }
+    plot_table_end(chart);
+}

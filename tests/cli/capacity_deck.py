@@ -1,0 +1,107 @@
+#!/usr/bin/env -S python3 -B
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks that the decks of random clusters can be shown as they are. It reads the PDF itself.
+
+    capacity_deck.py PROGRAM FIRST_SEED LAST_SEED
+
+The clusters have one to three pools in one to three zones, and the seeds go through the kinds
+of question. Beside the laws of deck_laws.py, these hold:
+
+- Each row of `capacity` has the blocks, the count and the cost of its own JSON, at one scale.
+- The bars and the line of `headroom` have the JSON's proportions. Today's bar is too short
+  only if the cluster is, and the planned bar never is.
+- `changes` is there if the screen has an order, a saving or a warning.
+"""
+import math
+import random
+import re
+import sys
+
+from deck_laws import check_deck, check_figures, draw, words
+from followed_advice import main
+from honest_slides import block
+from pool_what_ifs import PLAIN_TYPES, random_pools, write_files
+
+QUESTIONS = [None, "zones", "types", "replicas", "spot", "growth", "nodes"]
+
+
+def without_names(text):
+    """A name such as "3 zones" or "N+1" is no figure."""
+    return re.sub(r"N\+\d|\d+%? (zones?|replicas|spot nodes|nodes per zone)|\d+x\d+Gi", "", text)
+
+
+def check_sets(page, decision):
+    boxes = block("capacity", "boxes")
+    rules = [float(box["y"]) for box in boxes if box["kind"] == "rule"] + [540]
+    assert len(rules) - 1 == len(decision["node_sets"]), decision["node_sets"]
+    scales = []
+    for own, top, end in zip(decision["node_sets"], rules, rules[1:]):
+        zones = [box for box in boxes if box["kind"] == "zone" and top < float(box["y"]) < end]
+        assert [int(box["name"]) for box in zones] == own["nodes_by_zone"], own
+        assert sum(own["nodes_by_zone"]) == own["nodes"], own
+        scales += [(float(b["x"]) - float(a["x"])) / int(a["name"]) for a, b in zip(zones, zones[1:])]
+        texts = [text.text for text in page.body if top < text.middle < end]
+        assert ("recommended" in " ".join(texts)) == (own["role"] == "recommended"), texts
+        if own["nodes"]:
+            assert re.search(rf"(^| ){own['nodes']}\*? \${own['usd_per_month']:,.0f}\b",
+                             " ".join(texts)), f"{texts} for {own}"
+    assert max(scales, default=0) - min(scales, default=0) < 0.3, scales
+    if len(decision["alternatives"]) > 1:
+        clusters = [row["cluster"] or {"nodes": 0, "usd_per_month": 0}
+                    for row in decision["alternatives"]]
+        for own, cluster in zip(decision["node_sets"][-len(clusters):], clusters):
+            assert own["nodes"] == cluster["nodes"], own
+            assert math.isclose(own["usd_per_month"], cluster["usd_per_month"]), own
+
+
+def check_headroom(page, headroom, passes):
+    states = [headroom[key] for key in ("today", "planned") if key in headroom]
+    keys = ["available"] + ["after_failure"] * (headroom["reserve"] != "fit")
+    amounts = [state[key] for state in states for key in keys]
+    *bars, line = block("headroom", "boxes")
+    px = (float(line["x"]) + 1 - float(bars[0]["x"])) / headroom["requested"]
+    assert len(bars) == len(amounts), headroom
+    for bar, amount in zip(bars, amounts):
+        assert math.isclose(float(bar["width"]), px * amount, rel_tol=0.01, abs_tol=0.2), bar
+    assert (states[0]["after_failure"] >= headroom["requested"]) == passes, headroom
+    assert states[-1]["after_failure"] >= headroom["requested"], headroom
+    unit = 2**30 if headroom["resource"] == "memory" else 1
+    check_figures(words(page.title, page.body),
+                  [amount / unit for amount in [*amounts, headroom["requested"]]],
+                  [[state["nodes"], state["zones"]] for state in states])
+
+
+def check_capacity_deck(names, answer, screen):
+    decision = answer["decision"]
+    assert names[0] == "capacity" and names == [
+        name for name in ("capacity", "headroom", "changes", "changes_2") if name in names], names
+    assert ("headroom" in names) == (decision["headroom"] is not None), names
+    assert "changes" in names or not re.search("^(Order|Saving|Warning) ", screen, re.MULTILINE)
+    for page in check_deck(names):
+        if page.name == "capacity":
+            check_figures(without_names(words(page.title)), answer)
+        if page.name == "capacity" and "Nodes by zone" in words(page.body):
+            check_sets(page, decision)
+        if page.name == "headroom":
+            is_short = any(own["role"] == "too_few" for own in decision["node_sets"])
+            check_headroom(page, decision["headroom"],
+                           not is_short and ("months" not in answer.get("growth", {})
+                                             or answer["sizes"][-1]["passes"]))
+
+
+def check(program, seed):
+    rng = random.Random(seed)
+    question = QUESTIONS[seed % len(QUESTIONS)]
+    form = "dump" if question in ("growth", "spot") else rng.choice(["dump", "host", "eksctl"])
+    zones = 1 + seed % 3
+    pools = list(random_pools(rng, zones, form, question))
+    flags = {None: [], "zones": ["--vary=zones=2,3,4"], "growth": ["--growth=6%/month"],
+             "types": ["--node-sizes=" + ",".join(rng.sample(PLAIN_TYPES, 3))],
+             "replicas": [f"--replicas={pools[-1].name}={pools[-1].pods},30"],
+             "spot": ["--vary=spot=0%,50%,100%", "--catalog=aws"], "nodes": ["--vary=nodes=1,3,9"]}
+    check_capacity_deck(*draw(program, "fleet", *write_files(rng, pools, zones, form, question),
+                              *flags[question], "--years", "0.1", "--method", "crude"))
+
+
+if __name__ == "__main__":
+    sys.exit(main(check))
