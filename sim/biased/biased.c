@@ -18,13 +18,23 @@
  *
  * Rounds. Pilot rounds tune the bias (sim/biased/plan.c); their scores are not used.
  * The final run has new random numbers and SIM_BIAS_BATCHES independent batches. At a
- * checkpoint the run stops when the interval of the focus service is narrow enough and
+ * checkpoint the run may stop if the interval of the focus service is narrow enough and
  * the service is not flagged. Otherwise the present spread tells how many more visits
  * are needed (some batches may get one more than others), and the plan is tuned with
  * all that was seen. This does not bias the estimate: the expected sums of a visit do
  * not depend on the plan, and all visits count alike. Threads share the batches, but
  * no batch uses random numbers of another, and batches are merged in order. So the
  * result does not depend on the number of threads.
+ *
+ * Confirmation. A few large scores make up much of the spread. A run that has met too
+ * few of them is low and narrow at once, so it would be the first to stop. So the
+ * interval must be narrow enough at two checkpoints in a row, unless it is so narrow
+ * that no luck explains it (sim_bias_may_be_lucky).
+ *
+ * Few batches. Where all histories start alike, eight batches are often enough
+ * (sim_bias_plan_batches). But their spread is a poor estimate: one time in eight, it
+ * is a third too small. A run that looked again and again would stop at just such a
+ * checkpoint. So few batches get one look, and after it all batches play.
  *
  * Limits. Failures without a hazard (deterministic lifetimes) keep their distribution.
  * Systems that are rarely healthy need plain simulation (sim/study/auto.c decides).
@@ -42,6 +52,7 @@
 #include "sim/biased/common_causes.h"
 #include "sim/biased/estimates.h"
 #include "sim/biased/forecast.h"
+#include "sim/check.h"
 #include "sim/core/drivers.h"
 #include "sim/core/threads.h"
 #include "sim/measure/interval.h"
@@ -81,7 +92,8 @@ struct study_run {
     struct sim_bias_forecast forecast;
     unsigned jobs;
     struct sim_bias_batch batch[SIM_BIAS_BATCHES];
-    uint32_t n_batches;
+    uint32_t n_batches; /* those that play */
+    uint32_t n_ready;   /* with those that join after the first checkpoint */
     uint64_t n_pilot_events;
     double n_visits;    /* target of the present round: the mean over the batches */
     double most_events; /* no round begins after that many */
@@ -165,7 +177,7 @@ static void init_batches(struct study_run *run, struct sim_arena *arena, uint32_
 {
     const size_t bytes = sim_bias_tally_bytes(run->plan.model);
 
-    run->n_batches = n;
+    run->n_batches = run->n_ready = n;
     run->n_visits = 0;
     for (uint32_t i = 0; i < n; i++) {
         run->batch[i] = (struct sim_bias_batch){
@@ -418,7 +430,26 @@ static double growth_needed(const struct study_run *run, double half_width)
     const double root = 0.5 * (spread + sqrt(spread * spread + 4.0 * rest));
     const double most = allowed_events(run) / (double)count_events(run);
 
-    return fmax(MARGIN * fmin(root * root, most), LEAST_GROWTH);
+    return MARGIN * fmin(root * root, most);
+}
+
+/* The factor of the visits up to the next checkpoint. Batches that have waited all join
+ * at once: see "Few batches" at the top. */
+static double next_growth(const struct study_run *run, double needed)
+{
+    if (run->n_batches < run->n_ready) {
+        return (double)run->n_ready / run->n_batches;
+    }
+    return fmin(fmax(needed, LEAST_GROWTH), MOST_GROWTH);
+}
+
+/* Prepares the next round, which ends with `growth` times the visits so far. */
+static void grow(struct study_run *run, double growth)
+{
+    run->n_visits *= growth * run->n_batches / run->n_ready;
+    run->n_batches = run->plan.n_batches = run->n_ready;
+    SIM_CHECK(run->n_visits >= SIM_BIAS_VISITS);
+    tune(run, run->n_visits);
 }
 
 /* Simulates until the result is precise. Between two checkpoints the plan is tuned with
@@ -427,6 +458,7 @@ static double growth_needed(const struct study_run *run, double half_width)
 static void play_to_precision(struct study_run *run, double share)
 {
     double half_width = HUGE_VAL;
+    bool was_good = false; /* at the checkpoint before */
 
     run->n_visits = SIM_BIAS_VISITS;
     run->most_events = (double)run->study->max_events / (run->is_new ? 4.0 : 1.0);
@@ -447,22 +479,26 @@ static void play_to_precision(struct study_run *run, double share)
             run->most_events =
                 fmin(run->most_events, fmax(THRIFT * usual * n_events, LEAST_THRIFT));
         }
+        const bool is_done =
+            is_good && (was_good || !sim_bias_may_be_lucky(&run->plan));
         const double growth = is_good ? 1.0 : growth_needed(run, half_width);
+        const double next = is_done ? 1.0 : next_growth(run, growth);
         const struct sim_bias_outlook outlook = {
             .half_width = half_width,
-            .all = is_good || half_width < FORESEEABLE ? growth : 0.0,
-            .next = fmin(growth, MOST_GROWTH),
+            .all = is_good || half_width < FORESEEABLE ? fmax(growth, next) : 0.0,
+            .next = next,
         };
         report(run, outlook);
-        if (is_good || is_over(run, share)) {
+        if (is_done || is_over(run, share)) {
             return;
         }
         if (n_events > allowed_events(run)) {
-            run->is_spent |= !run->is_new && !(half_width <= run->study->precision);
+            run->is_spent |=
+                !is_good && !run->is_new && !(half_width <= run->study->precision);
             return;
         }
-        run->n_visits *= outlook.next;
-        tune(run, run->n_visits);
+        was_good = is_good;
+        grow(run, next);
     }
 }
 
@@ -517,11 +553,12 @@ static int play_all(struct study_run *run, struct sim_arena *arena,
         return 0; /* sim_stop_refuse makes the error */
     }
     if (!is_stuck(run)) {
-        sim_bias_plan_batches(&run->plan, study, &run->learned);
         init_batches(run, arena, run->plan.n_batches,
                      study->is_rough ? ROUGH_STREAM : 0);
         init_learned(run, arena, 0);
         init_sense(run, arena);
+        sim_bias_plan_batches(&run->plan, study, &run->learned);
+        run->n_batches = run->plan.n_batches;
         sim_bias_common_open(&run->plan, study, run->to_fill != NULL);
         if (study->learns_only) {
             run->is_cut = run->is_early = true;

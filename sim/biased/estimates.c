@@ -410,6 +410,12 @@ double sim_bias_spread(const struct sim_bias_plan *plan, const struct sim_study 
     return sim_estimate_relative_half_width(sim_batches_score(&view));
 }
 
+bool sim_bias_may_be_lucky(const struct sim_bias_plan *plan)
+{
+    return !plan->is_rough && !plan->only_verdict &&
+           !(plan->spread < FAR_BELOW * plan->precision);
+}
+
 /* Is the interval mostly the allowance for long outages that were not seen? It then
  * contains the truth, but near its upper end. Runs that stopped here would make the
  * mean over all seeds too low. */

@@ -45,6 +45,9 @@ bool sim_bias_is_precise(const struct sim_bias_plan *plan,
                          const struct sim_study *study,
                          const struct sim_bias_batch *batch, uint32_t n,
                          double *half_width);
+/* True if plan->spread is so near the precision that chance may have brought it there,
+ * and the study's interval is meant to be shown. */
+bool sim_bias_may_be_lucky(const struct sim_bias_plan *plan);
 
 /* Returns the events that the study is granted, or infinity. An unreliable estimate is
  * of no use to the caller, so it gets more. */
