@@ -15,7 +15,7 @@
 #include "sim/memory.h"
 #include "tests/soak/series.h"
 
-#define MOST_SEEDS  64
+#define MOST_SEEDS  100
 #define MOST_STEPS  12
 #define OF_ITSELF   0.1  /* the target: a gain is within this part of itself, */
 #define OF_TOTAL    0.01 /* or this part of the downtime */

@@ -31,10 +31,14 @@
 #define HISTORIES 12000
 #define MOST_Z    3.3
 #define MOST_BIAS 0.005
+#define PRECISION 0.05
 #define MAX_SETS  8
 #define D         "configs/designs/"
 #define H         "configs/hosts/"
 #define COUNT(x)  (sizeof(x) / sizeof *(x))
+#define HEAD                                                                           \
+    "| design | plain | mean | stopping | covering | half-width | CPU | dearest | "    \
+    "passes |\n|---|---|---|---|---|---|---|---|---|\n"
 
 /* Twenty times as often as in life. */
 #define ZONES   "catalog.zone.major.rate=0.5/y"
@@ -146,7 +150,8 @@ static struct soak_reference recorded(const char *label)
     return plain;
 }
 
-static bool report(const struct row *row, uint64_t seeds)
+/* Runs the series on the design of the row, and prints a line of the table. */
+static bool report(const struct row *row, struct soak_series *series, uint64_t seeds)
 {
     const struct soak_reference plain = recorded(row->label);
     struct ha_target target;
@@ -156,12 +161,12 @@ static bool report(const struct row *row, uint64_t seeds)
         printf("| %s | %s |\n", row->label, err.message);
         return false;
     }
-    struct soak_series series = {.model = target.model, .precision = 0.05};
-    soak_play(&series, seeds);
-    const double mean = soak_measure(&series, seeds, 0.0).mean;
-    const struct soak_coverage c = soak_measure(&series, seeds, mean);
+    series->model = target.model;
+    soak_play(series, seeds);
+    const double mean = soak_measure(series, seeds, 0.0).mean;
+    const struct soak_coverage c = soak_measure(series, seeds, mean);
     const double se = hypot(c.se, plain.se);
-    const struct soak_bias stop = soak_stopping_bias(&series, seeds);
+    const struct soak_bias stop = soak_stopping_bias(series, seeds);
     const bool is_near = fabs(stop.value) < fmax(MOST_BIAS, MOST_Z * stop.se) &&
                          fabs(mean - plain.value) <= MOST_Z * se;
     const struct soak_verdict verdict = soak_judge(c.n_covered, seeds, !is_near);
@@ -178,6 +183,7 @@ static bool report(const struct row *row, uint64_t seeds)
 
 bool soak_designs(uint64_t seeds)
 {
+    struct soak_series series = {.precision = PRECISION};
     bool all_hold = true;
 
     printf(
@@ -197,12 +203,34 @@ bool soak_designs(uint64_t seeds)
         (unsigned long long)seeds, HISTORIES, SOAK_REFERENCE_YEARS, MOST_Z,
         100.0 * MOST_BIAS, MOST_Z);
     soak_print_rule(seeds);
-    printf("- CPU: seconds of one run, and of the dearest.\n\n"
-           "| design | plain | mean | stopping | covering | half-width | CPU | "
-           "dearest | passes |\n"
-           "|---|---|---|---|---|---|---|---|---|\n");
+    printf("- CPU: seconds of one run, and of the dearest.\n\n" HEAD);
     for (size_t i = 0; i < COUNT(rows); i++) {
-        all_hold = report(&rows[i], seeds) && all_hold;
+        all_hold = report(&rows[i], &series, seeds) && all_hold;
     }
     return all_hold;
+}
+
+/* Runs that stop early pull the mean of all seeds towards themselves. The mean that is
+ * weighted by years has no such bias, so it is the harder test of the intervals. */
+bool soak_design(const char *label, uint64_t seeds, uint64_t first_seed)
+{
+    struct soak_series series = {.precision = PRECISION, .n_skipped = first_seed - 1};
+    const struct row *row = rows;
+
+    while (strcmp(row->label, label) != 0) {
+        if (++row == rows + COUNT(rows)) {
+            fprintf(stderr, "the part \"designs\" has no row \"%s\"\n", label);
+            return false;
+        }
+    }
+    printf(HEAD);
+
+    const bool holds = report(row, &series, seeds);
+    const double weighted = soak_measure(&series, seeds, 0.0).mean /
+                            (1.0 + soak_stopping_bias(&series, seeds).value);
+
+    printf("\nSeeds %llu to %llu. %llu intervals contain the mean weighted by years.\n",
+           (unsigned long long)first_seed, (unsigned long long)(first_seed + seeds - 1),
+           (unsigned long long)soak_measure(&series, seeds, weighted).n_covered);
+    return holds;
 }

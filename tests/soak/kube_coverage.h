@@ -14,4 +14,7 @@ bool soak_designs(uint64_t seeds);
  * seeds than SOAK_MAX_RUNS give fewer histories. */
 bool soak_references(uint64_t seeds);
 
+/* Prints the one row of soak_designs() that has this label, for other seeds. */
+bool soak_design(const char *label, uint64_t seeds, uint64_t first_seed);
+
 #endif

@@ -3,6 +3,7 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -29,7 +30,7 @@ static void play_one(void *context, unsigned worker, uint64_t item, unsigned pla
 
     (void)worker;
     (void)place;
-    study.seed = 1 + item;
+    study.seed = series->n_skipped + 1 + item;
     study.max_time_s = series->max_time_s;
     study.precision = series->precision;
     study.method = series->method;
@@ -56,7 +57,9 @@ static bool never(void *context)
 void soak_on_all_cores(void (*play)(void *, unsigned, uint64_t, unsigned),
                        void *context, uint64_t n)
 {
-    const long cores = sysconf(_SC_NPROCESSORS_ONLN);
+    const char *asked = getenv("JOBS");
+    const long cores =
+        asked != NULL ? strtol(asked, NULL, 10) : sysconf(_SC_NPROCESSORS_ONLN);
     const unsigned jobs = cores > 1 ? (unsigned)cores : 1;
     const struct sim_work work = {context, play, NULL, never, sim_threads_places(jobs)};
 

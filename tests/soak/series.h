@@ -26,16 +26,18 @@ struct soak_series {
     const struct sim_model *model;
     enum sim_method method;
     double precision;
-    double max_time_s; /* 0: to the precision */
-    bool is_thrifty;   /* as in struct sim_study */
+    double max_time_s;  /* 0: to the precision */
+    bool is_thrifty;    /* as in struct sim_study */
+    uint64_t n_skipped; /* seeds before the first one */
     struct soak_outcome outcome[SOAK_MAX_RUNS];
 };
 
-/* Calls `play` for items 0 to n - 1, as in sim/core/threads.h. */
+/* Calls `play` for items 0 to n - 1, as in sim/core/threads.h. The environment variable
+ * JOBS limits the threads. */
 void soak_on_all_cores(void (*play)(void *, unsigned, uint64_t, unsigned),
                        void *context, uint64_t n);
 
-/* Runs seeds 1 to n of the series. */
+/* Runs n seeds of the series, in order. */
 void soak_play(struct soak_series *series, uint64_t n);
 
 /* Does the interval contain the true value? */

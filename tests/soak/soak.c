@@ -6,6 +6,7 @@
  * code 0 when every row passes.
  *
  *     soak PART [seeds]
+ *     soak designs SEEDS FIRST_SEED LABEL     one row, on fresh seeds
  *
  * exact: `seeds` runs of each problem to a half-width of 5 %. The number of 95 %
  * intervals that contain the exact answer is Binomial(seeds, 0.95); accepted down to 3
@@ -247,13 +248,19 @@ int main(int argc, char **argv)
     const bool is_valid = argc > 1 && seeds >= 2 && seeds <= SOAK_MAX_RUNS;
 
     setvbuf(stdout, NULL, _IOLBF, 0); /* each row as it is found, in files too */
-    for (size_t i = 0; is_valid && i < COUNT(parts); i++) {
+    if (is_valid && argc == 5 && strcmp(argv[1], "designs") == 0) {
+        return !soak_design(argv[4], seeds, strtoull(argv[3], NULL, 10));
+    }
+    for (size_t i = 0; is_valid && argc <= 3 && i < COUNT(parts); i++) {
         if (strcmp(argv[1], parts[i].name) == 0) {
             return !(parts[i].fixed != NULL ? parts[i].fixed()
                                             : parts[i].by_seeds(seeds));
         }
     }
-    fprintf(stderr, "usage: soak PART [2 to %d seeds]\nparts:", SOAK_MAX_RUNS);
+    fprintf(stderr,
+            "usage: soak PART [2 to %d seeds]\n"
+            "       soak designs SEEDS FIRST_SEED LABEL\nparts:",
+            SOAK_MAX_RUNS);
     for (size_t i = 0; i < COUNT(parts); i++) {
         fprintf(stderr, " %s", parts[i].name);
     }

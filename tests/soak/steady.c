@@ -19,7 +19,7 @@
 #include "sim/check.h"
 #include "tests/soak/series.h"
 
-#define MOST_SEEDS    40
+#define MOST_SEEDS    100
 #define MOST_ERROR    0.10
 #define MOST_COST     4.0  /* events with the pilots, over those of the median seed */
 #define MOST_UNSURE   0.01 /* share of the runs that are partial or flagged */
