@@ -10,6 +10,7 @@
 #include "cli/console/error.h"
 #include "cli/console/progress.h"
 #include "cli/console/signals.h"
+#include "models/design/service_needs.h"
 #include "models/fleet/fleet_load.h"
 
 #define SEARCHED_YEARS 100
@@ -243,6 +244,10 @@ static int load_and_trace(struct cli_trace_flags *a)
     }
     if (ha_regions_of(target.model) != NULL) {
         target.model = ha_regions_uncounted(&target.arena, target.model);
+    }
+    if (ha_service_check_asked(&target.design, a->service, &err) != 0) {
+        ha_target_release(&target);
+        return cli_fail(&err);
     }
     a->service = cli_service_in(&target.design, a->service);
     cli_outputs_warn(&a->outputs, ha_fleet_warning(&target.design));

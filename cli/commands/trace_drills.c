@@ -308,8 +308,7 @@ static int play_regions(struct cli_trace_flags *a, const struct ha_target *targe
     const struct cli_drill_subject subject = {
         .target = target, .request = cli_input_request(&a->input), .flags = &a->drill};
     struct ha_measure measure[HA_MOST_MEASURES];
-    struct ha_measuring measuring = {.n = target->own_model.n_services,
-                                     .measure = measure};
+    struct ha_measuring measuring = {.measure = measure};
     const struct ha_drill_run how = {.seed = a->seed == CLI_NO_SEED ? 0 : a->seed,
                                      .measuring = &measuring};
     struct ha_drill_plan plan;
@@ -327,7 +326,7 @@ static int play_regions(struct cli_trace_flags *a, const struct ha_target *targe
         cli_drill_region_plan(&a->drill, target->regions, &plan, &err) != 0) {
         return cli_fail(&err);
     }
-    (void)ha_measures_default(target, measure);
+    measuring.n = ha_measures_of_services(&target->design, &target->own_model, measure);
     ha_region_drill_play(target, &plan, &how, &played);
     const int rc = cli_outputs_add(&a->outputs, &cli_trace_view, &answer, &err);
 

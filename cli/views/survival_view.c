@@ -40,7 +40,7 @@ static void add_unharmed(struct cli_document *doc, const struct ha_survival *s,
     uint32_t n = 0;
 
     for (uint32_t i = 0; i < s->n_services; i++) {
-        if (!has_column(s, regions, i)) {
+        if (s->is_simulated[i] && !has_column(s, regions, i)) {
             if (n++ == 0) {
                 cli_below(doc, "Always up:");
             }
@@ -221,6 +221,9 @@ static json_t *services_json(const struct ha_survival *s,
     for (uint32_t i = 0; i < s->n_services; i++) {
         const struct ha_stops *stops = &loss->service[i];
 
+        if (!s->is_simulated[i]) {
+            continue;
+        }
         cli_json_push(services,
                       json_pack("{s:o, s:i, s:o, s:o, s:o, s:o, s:i, s:o}", "name",
                                 cli_json_text(s->service[i]), "stops",
@@ -268,6 +271,9 @@ static json_t *regions_json(const struct cli_survival_answer *a)
         json_t *services = json_array();
 
         for (uint32_t i = 0; i < a->survival->n_services; i++) {
+            if (!a->survival->is_simulated[i]) {
+                continue;
+            }
             cli_json_push(services,
                           json_pack("{s:o, s:o}", "name",
                                     cli_json_text(a->survival->service[i]),
@@ -313,6 +319,9 @@ static json_t *rows(const void *answer)
         for (uint32_t i = 0; i < s->n_services; i++) {
             const struct ha_stops *stops = &l->service[i];
 
+            if (!s->is_simulated[i]) {
+                continue;
+            }
             cli_json_push(list,
                           json_pack("[s, o, o, i, i, o, o, o, o]", kind_key(l->kind),
                                     cli_json_text_or_null(l->name),

@@ -14,6 +14,7 @@
 #include <string.h>
 
 #include "models/analysis/alike_starts.h"
+#include "models/design/service_needs.h"
 #include "models/regions/regions.h"
 #include "models/text/shipped.h"
 #include "models/vcluster/vcluster_model.h"
@@ -137,8 +138,8 @@ static int solve_regions(const struct ha_regions *regions,
     return rc;
 }
 
-int ha_study_run(const struct sim_model *model, const struct sim_study *study,
-                 bool needs_periods, struct sim_result *result, struct sim_err *err)
+static int answer(const struct sim_model *model, const struct sim_study *study,
+                  bool needs_periods, struct sim_result *result, struct sim_err *err)
 {
     const struct ha_regions *regions = ha_regions_of(model);
 
@@ -169,6 +170,37 @@ int ha_study_run(const struct sim_model *model, const struct sim_study *study,
     }
     if (rc == -(int)SIM_ERR_STATES) {
         advise(model, &own, err);
+    }
+    return rc;
+}
+
+/* Returns the design of the model, or of its first region; NULL if it has none. */
+static const struct ha_design *design_of(const struct sim_model *model)
+{
+    const struct ha_regions *regions = ha_regions_of(model);
+    const struct ha_world_plan *plan =
+        model->fire == ha_world_fire ? model->plan : NULL;
+
+    if (regions != NULL) {
+        return regions->region[0].design;
+    }
+    return plan != NULL ? plan->design : NULL;
+}
+
+/* A service that is not simulated never goes down. Its figures would be perfect, so
+ * they are marked as unknown. */
+int ha_study_run(const struct sim_model *model, const struct sim_study *study,
+                 bool needs_periods, struct sim_result *result, struct sim_err *err)
+{
+    const struct ha_design *design = design_of(model);
+    const int rc = answer(model, study, needs_periods, result, err);
+
+    for (uint32_t i = 0; rc == 0 && design != NULL && i < result->n_services; i++) {
+        struct sim_service_result *service = &result->service[i];
+
+        if (!ha_service_is_simulated(design, i)) {
+            *service = (struct sim_service_result){.name = service->name};
+        }
     }
     return rc;
 }

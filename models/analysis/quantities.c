@@ -154,6 +154,9 @@ bool ha_none_seen(const struct sim_result *result,
 {
     const double most = service->outages_per_year.high;
 
+    if (!service->unavailability.is_known && !service->outages_per_year.is_known) {
+        return false; /* nobody has looked */
+    }
     if (service->unavailability.value > 0 || service->n_outages > 0 ||
         strcmp(result->method, "exact") == 0) {
         return false;

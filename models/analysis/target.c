@@ -11,6 +11,7 @@
 
 #include "models/analysis/target_regions.h"
 #include "models/design/host.h"
+#include "models/design/service_needs.h"
 #include "models/problems/exact_problem.h"
 #include "models/readers/regions_input.h"
 #include "models/readers/chart/no_effect.h"
@@ -322,7 +323,8 @@ static int read_design(const struct ha_design_request *request,
         return rc;
     }
     target->has_design = true;
-    rc = ha_fleet_load_host(&target->design, err);
+    rc = ha_service_check_asked(&target->design, request->service, err);
+    rc = rc == 0 ? ha_fleet_load_host(&target->design, err) : rc;
     if (rc != 0) {
         ha_design_release(&target->design);
         return rc;

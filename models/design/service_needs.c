@@ -50,6 +50,27 @@ bool ha_service_needs(const struct ha_design *design, uint32_t service,
     return reaches(design, service, workload, &seen);
 }
 
+bool ha_service_is_simulated(const struct ha_design *design, uint32_t service)
+{
+    const struct ha_vcluster *vc = &design->vcluster;
+
+    return !design->has_control_plane || service != HA_SERVICE_DNS ||
+           vc->coredns_is_embedded || vc->coredns->replicas > 0;
+}
+
+int ha_service_check_asked(const struct ha_design *design, const char *asked,
+                           struct sim_err *err)
+{
+    if (asked == NULL || ha_service_is_simulated(design, HA_SERVICE_DNS) ||
+        strcmp(asked, design->service[HA_SERVICE_DNS].name) != 0) {
+        return 0;
+    }
+    sim_err_set(err, SIM_ERR_USAGE,
+                "--service dns: no CoreDNS pod runs on the simulated nodes");
+    sim_err_hint(err, "leave out --service to judge the API");
+    return -(int)SIM_ERR_USAGE;
+}
+
 const struct ha_workload *ha_service_on_nfs(const struct ha_design *design,
                                             uint32_t service)
 {

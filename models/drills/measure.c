@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "models/analysis/quantities.h"
+#include "models/design/service_needs.h"
 #include "models/workloads/leader.h"
 #include "models/workloads/quorum.h"
 
@@ -113,22 +114,33 @@ const struct ha_condition ha_conditions[] = {
      kcm_leads},
     {NULL, NULL, false, false, NULL}};
 
+uint32_t ha_measures_of_services(const struct ha_design *design,
+                                 const struct sim_model *model,
+                                 struct ha_measure *measure)
+{
+    uint32_t n = 0;
+
+    for (uint32_t s = 0; s < model->n_services && n < HA_MOST_MEASURES; s++) {
+        if (ha_service_is_simulated(design, s)) {
+            measure[n++] = (struct ha_measure){
+                .name = model->service[s], .kind = HA_MEASURE_SERVICE, .service = s};
+        }
+    }
+    return n;
+}
+
 uint32_t ha_measures_default(const struct ha_target *target, struct ha_measure *measure)
 {
     static const struct ha_measure requests[] = {
         {"failed requests", .kind = HA_MEASURE_FAILED},
         {"some requests fail", .kind = HA_MEASURE_FAILING},
         {"some DNS queries fail", HA_MEASURE_FAILING, .service = HA_SERVICE_DNS}};
-    const uint32_t n_requests = target->design.has_control_plane ? 3 : 2;
-    const struct sim_model *model = target->model;
-    uint32_t n =
-        model->n_services < HA_MOST_MEASURES ? model->n_services : HA_MOST_MEASURES;
+    const struct ha_design *design = &target->design;
+    const bool has_dns =
+        design->has_control_plane && ha_service_is_simulated(design, HA_SERVICE_DNS);
+    uint32_t n = ha_measures_of_services(design, target->model, measure);
 
-    for (uint32_t s = 0; s < n; s++) {
-        measure[s] = (struct ha_measure){
-            .name = model->service[s], .kind = HA_MEASURE_SERVICE, .service = s};
-    }
-    for (uint32_t i = 0; i < n_requests && n < HA_MOST_MEASURES; i++) {
+    for (uint32_t i = 0; i < (has_dns ? 3 : 2) && n < HA_MOST_MEASURES; i++) {
         measure[n++] = requests[i];
     }
     return n;

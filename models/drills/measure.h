@@ -41,8 +41,13 @@ struct ha_measure {
     double at_least_s, at_most_s; /* both infinite: it is expected never to happen */
 };
 
-/* The downtime of each service, and the failed requests of the judged one and of DNS,
- * for drills that measure nothing else. Returns their number. */
+/* Lists the downtime of each simulated service of the model. Returns their number. */
+uint32_t ha_measures_of_services(const struct ha_design *design,
+                                 const struct sim_model *model,
+                                 struct ha_measure *measure);
+
+/* Lists these, and the failed requests of the judged service and of DNS, for drills
+ * that measure nothing else. Returns their number. */
 uint32_t ha_measures_default(const struct ha_target *target,
                              struct ha_measure *measure);
 

@@ -14,6 +14,10 @@
  * the requests that still go to the dead node fail. That needs no leader to be lost, so
  * its time and its share are each the largest median of any suspect.
  *
+ * If the host's API stops with one of its servers, nobody removes the endpoints of that
+ * server's pods. The requests to them fail until it is repaired, however few they are.
+ * So such a server is a further suspect for the partial failure.
+ *
  * A system outside the cluster has no pods to drill. If the loss of one of its machines
  * stops the service for longer, the pause is that of the system.
  *
@@ -55,10 +59,13 @@ struct crash {
     double failing_s[HA_N_OUTCOMES], largest_share[HA_N_OUTCOMES];
 };
 
-/* A node that may be the worst one. */
+/* Why a node may be the worst one for a program. The leaders come first, so that one of
+ * them is named where the pauses are equal. */
+enum suspicion { LEADER, MOST_PODS, HOST_SERVER, N_SUSPICIONS };
+
 struct suspect {
     uint32_t program;
-    bool is_leader;
+    enum suspicion why;
     struct crash crash[N];
 };
 
@@ -68,6 +75,7 @@ struct study {
     struct ha_drill drill;
     struct ha_survival_request request;
     struct ha_measure measure[N_MEASURES];
+    unsigned frail_duties; /* those of the host's servers that fail with one node */
     uint32_t n_suspects;
     struct suspect *suspect;
 };
@@ -78,8 +86,7 @@ static uint32_t service_of(const struct study *s, enum ha_outcome_kind kind)
     if (!s->target->design.has_control_plane) {
         return kind == HA_OUTCOME_SERVICE_PAUSE ? s->judged : HA_NO_PAUSE;
     }
-    if (kind == HA_OUTCOME_DNS_PAUSE &&
-        ha_world_program(s->drill.plan, HA_PROGRAM_DNS) == NULL) {
+    if (!ha_service_is_simulated(&s->target->design, ha_outcome_rows[kind].service)) {
         return HA_NO_PAUSE;
     }
     return ha_outcome_rows[kind].service;
@@ -97,23 +104,24 @@ bool ha_outcome_open_drill(struct ha_drill *drill, const struct ha_target *targe
     return ha_drill_open(drill, target, &ignored) == 0;
 }
 
-/* The leaders come first, so that one of them is named where the pauses are equal. */
 static void list_suspects(struct study *s)
 {
     const struct ha_world_plan *plan = s->drill.plan;
     const uint32_t n = plan->n_programs;
 
-    s->suspect = sim_arena_calloc(&s->drill.arena, 2 * (size_t)n, sizeof(*s->suspect));
-    for (uint32_t i = 0; i < 2 * n; i++) {
-        const bool is_leader = i < n;
-        const uint32_t index = is_leader ? i : i - n;
-        const struct ha_program_plan *p = &plan->program[index];
+    s->frail_duties = ha_duties_lost(&plan->design->host, 1, 0) & HA_DUTY_SERVER;
+    s->suspect = sim_arena_calloc(&s->drill.arena, N_SUSPICIONS * (size_t)n,
+                                  sizeof(*s->suspect));
+    for (uint32_t i = 0; i < N_SUSPICIONS * n; i++) {
+        const enum suspicion why = i / n;
+        const struct ha_program_plan *p = &plan->program[i % n];
 
-        if ((is_leader ? p->behaviour->leader != NULL : p == p->main) &&
+        if ((why == LEADER ? p->behaviour->leader != NULL : p == p->main) &&
+            (why != HOST_SERVER || s->frail_duties != 0) &&
             (plan->design->has_control_plane ||
              ha_service_needs(plan->design, s->judged, p->program->workload))) {
-            s->suspect[s->n_suspects].program = index;
-            s->suspect[s->n_suspects++].is_leader = is_leader;
+            s->suspect[s->n_suspects].program = i % n;
+            s->suspect[s->n_suspects++].why = why;
         }
     }
 }
@@ -129,6 +137,17 @@ uint32_t ha_suspect_node(const struct ha_kube *k, uint32_t index, bool is_leader
         return ha_drill_resolve(&world, &leader, HA_KIND_NODE);
     }
     return ha_worst_node(k, program->workload->index, HA_NO_WORST_NODE);
+}
+
+static uint32_t node_of(const struct study *s, const struct ha_kube *k,
+                        const struct suspect *suspect)
+{
+    const struct ha_program *program = s->drill.plan->program[suspect->program].program;
+
+    if (suspect->why == HOST_SERVER) {
+        return ha_worst_server(k, program->workload->index, s->frail_duties);
+    }
+    return ha_suspect_node(k, suspect->program, suspect->why == LEADER);
 }
 
 /* Plays one trial, and writes its measures to *m. */
@@ -190,7 +209,7 @@ static void play_placement(struct study *s, uint32_t i)
 
     for (struct suspect *own = s->suspect; own < s->suspect + s->n_suspects; own++) {
         const struct suspect *first = s->suspect;
-        const uint32_t node = ha_suspect_node(&k, own->program, own->is_leader);
+        const uint32_t node = node_of(s, &k, own);
 
         own->crash[i].node = node;
         while (first->crash[i].node != node) {
@@ -237,7 +256,7 @@ static struct ha_figure figure_of(const struct study *s, const struct suspect *s
         .is_failover = kind == HA_OUTCOME_ELECTION
                            ? !median->loses_quorum
                            : (median->lacking >> service_of(s, kind) & 1) == 0,
-        .is_leader = suspect->is_leader,
+        .is_leader = suspect->why == LEADER,
         .program = suspect->program,
         .node = median->node,
         .seed = s->request.seed + rank[N / 2]};
@@ -310,7 +329,7 @@ static struct ha_figure measure_pause(const struct study *s, enum ha_outcome_kin
     }
     struct ha_figure worst = outside_pause(s, service_of(s, kind));
 
-    for (uint32_t i = 0; i < s->n_suspects; i++) {
+    for (uint32_t i = 0; i < s->n_suspects && s->suspect[i].why != HOST_SERVER; i++) {
         const struct ha_figure own = figure_of(s, &s->suspect[i], kind);
 
         if (own.is_known && (!worst.is_known || own.typical_s > worst.typical_s ||
@@ -337,7 +356,7 @@ static struct ha_figure measure_election(const struct study *s,
     }
     for (const struct suspect *own = s->suspect; own < s->suspect + s->n_suspects;
          own++) {
-        if (design->has_control_plane && own->is_leader &&
+        if (design->has_control_plane && own->why == LEADER &&
             strcmp(design->program[own->program].name, HA_PROGRAM_STORE) == 0) {
             election = figure_of(s, own, kind);
         }

@@ -12,6 +12,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "models/design/service_needs.h"
 #include "models/drills/loss_trial.h"
 #include "models/drills/outside_losses.h"
 #include "models/drills/repeats.h"
@@ -415,6 +416,7 @@ static void play_all(struct study *s)
     s->counted = sim_arena_calloc(&s->drill.arena, out->n_losses, sizeof(*s->counted));
     for (uint32_t i = 0; i < model->n_services; i++) {
         out->service[i] = sim_arena_strdup(&out->arena, model->service[i]);
+        out->is_simulated[i] = ha_service_is_simulated(&s->drill.given->design, i);
         for (uint32_t k = 0; k < out->n_losses; k++) {
             s->counted[k][i] = count_outside(s, k, i);
         }

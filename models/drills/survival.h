@@ -138,6 +138,7 @@ struct ha_survival {
     bool can_replay;
     uint32_t n_services;
     const char *service[HA_MOST_SERVICES]; /* The names of the services. */
+    bool is_simulated[HA_MOST_SERVICES];   /* If not, its results mean nothing. */
     uint32_t n_losses;
     /* The result of each loss, in the order of enum ha_loss_kind. */
     struct ha_survived_loss *loss;

@@ -17,6 +17,10 @@
  * HA_NO_WORST_NODE if the workload has no pod on any other node. */
 uint32_t ha_worst_node(const struct ha_kube *k, uint32_t workload, uint32_t drained);
 
+/* Of the nodes that have one of these duties (bits of enum ha_duty), returns the one
+ * with most pods of the workload. Returns HA_NO_WORST_NODE if they have none. */
+uint32_t ha_worst_server(const struct ha_kube *k, uint32_t workload, unsigned duties);
+
 /* Returns a bit for each service that loses its quorum or its last replica if both
  * nodes are gone. Either node may be HA_NO_WORST_NODE. */
 uint32_t ha_lacking_services(const struct ha_kube *k, uint32_t node, uint32_t other);

@@ -28,8 +28,9 @@
  * Sources: kubernetes/kubeadm (manifests of the static pods: requests, livenessProbe
  * 10 s x 8); Cluster API documentation, MachineHealthCheck (300 s).
  *
- * CoreDNS runs on these nodes too, with 2 replicas as in kubeadm; k3s and vCluster have
- * one. Leaves out: worker nodes.
+ * CoreDNS runs on the nodes of the API servers, with 2 replicas as in kubeadm; k3s and
+ * vCluster have one. A controller of k0s has no kubelet unless it is a worker too, and
+ * then no CoreDNS is simulated. Leaves out: worker nodes.
  */
 #include "models/readers/control_plane.h"
 
@@ -183,6 +184,13 @@ static void add_machines(struct ha_layers *l, struct ha_yaml *nodes,
     }
 }
 
+/* A machine that runs only etcd is no node of the cluster. Its taint keeps CoreDNS off,
+ * and the static pods tolerate it. */
+static void keep_for_etcd(struct sim_arena *arena, struct ha_yaml *node)
+{
+    ha_tree_set_tree(arena, node, "taints", parse(arena, "[{key: witness}]"));
+}
+
 static void add_own_machines(struct ha_layers *l, struct ha_yaml *nodes,
                              struct ha_yaml *zones, const struct ha_yaml *tree)
 {
@@ -209,6 +217,9 @@ static void add_own_machines(struct ha_layers *l, struct ha_yaml *nodes,
                                                .n = count_of(tree, "etcd.members"),
                                                .infix = "-etcd"});
     }
+    for (uint32_t i = wish.n; i < nodes->n; i++) {
+        keep_for_etcd(l->arena, nodes->item[i]);
+    }
     /* A machine with both roles is simulated as two, and paid for once. */
     for (uint32_t i = l->n_unshared;
          l->shares_machines && i < wish.n && wish.n + i < nodes->n; i++) {
@@ -226,7 +237,7 @@ static void add_witness(struct sim_arena *arena, struct ha_yaml *nodes,
     struct ha_yaml *node =
         add_machine(arena, nodes, tree, zone, sim_arena_printf(arena, "%s1", zone));
 
-    ha_tree_set_tree(arena, node, "taints", parse(arena, "[{key: witness}]"));
+    keep_for_etcd(arena, node);
     ha_yaml_append(arena, zones,
                    ha_yaml_merge(arena, NULL, ha_yaml_get(tree, "witness")));
 }
@@ -539,6 +550,14 @@ static const struct ha_store *store_of(const struct ha_yaml *tree)
                                                   : HA_STORE_SQLITE];
 }
 
+static uint32_t count_dns_pods(const struct ha_layers *l, const struct ha_yaml *tree)
+{
+    if (word_is(tree, "distribution", "k0s") && !l->controllers_run_pods) {
+        return 0;
+    }
+    return is_one_process(tree) ? 1 : 2;
+}
+
 static void read_extra_costs(struct ha_vcluster *vc, const struct ha_yaml *tree)
 {
     vc->n_extra_machines = (uint32_t)word_is(tree, "loadBalancer.kind", "machine") +
@@ -565,7 +584,7 @@ void ha_control_plane_read(struct ha_design *design, const char *name,
         "{cpu: 250m, memory: 1Gi}", 0, n);
     vc->cp->place = nodes != NULL ? nodes->place : layers->control_plane->place;
     *vc->coredns = (struct ha_workload){.name = "coredns",
-                                        .replicas = is_one ? 1 : 2,
+                                        .replicas = count_dns_pods(layers, tree),
                                         .pod_template = parse(&design->arena, dns_pod),
                                         .grace_s = 30};
     if (vc->store->has_pods) {

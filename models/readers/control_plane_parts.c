@@ -17,9 +17,11 @@
 
 #include <string.h>
 
+#include "models/design/service_needs.h"
 #include "models/readers/apps/app_hosts.h"
 #include "models/readers/chart/values.h"
 #include "models/design/syncer.h"
+#include "sim/check.h"
 
 #define CP_KEYS   "controlPlane.statefulSet"
 #define ETCD_KEYS "controlPlane.backingStore.etcd.deploy.statefulSet"
@@ -335,9 +337,8 @@ static void needs_of_control_loop(const struct ha_vcluster *vc, struct ha_servic
 
 static void needs_of_dns(const struct ha_vcluster *vc, struct ha_service *s)
 {
-    if (vc->coredns_is_embedded || vc->coredns->replicas > 0) {
-        add_need(s, HA_NEED_PROGRAM, HA_PROGRAM_DNS);
-    }
+    SIM_CHECK(vc->coredns_is_embedded || vc->coredns->replicas > 0);
+    add_need(s, HA_NEED_PROGRAM, HA_PROGRAM_DNS);
 }
 
 static void needs_of_data(const struct ha_vcluster *vc, struct ha_service *s)
@@ -371,6 +372,9 @@ static int add_service(struct ha_design *design, const struct service_row *row,
 
     s.need = sim_arena_calloc(&design->arena, MOST_OWN_NEEDS + design->n_extras,
                               sizeof(*s.need));
+    if (is_dns && !ha_service_is_simulated(design, HA_SERVICE_DNS)) {
+        return ha_design_add_service(design, &s, err); /* it only holds its place */
+    }
     if (row == &service_rows[HA_SERVICE_API_READ] && vc->has_separate_processes) {
         add_need(&s, HA_NEED_READS, NULL);
     } else if (row->needs_api || (is_dns && vc->coredns_is_embedded)) {

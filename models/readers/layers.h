@@ -72,7 +72,8 @@ struct ha_layers {
      * the two groups has `n_unshared` machines to itself. */
     bool shares_machines;
     uint32_t n_unshared;
-    bool has_old_layout; /* a file has values from before 0.20 */
+    bool controllers_run_pods; /* each controller of a k0sctl.yaml has a kubelet */
+    bool has_old_layout;       /* a file has values from before 0.20 */
 };
 
 /* Adds a note for the design: a sentence without full stop. */

@@ -173,6 +173,10 @@ static int read_cluster(struct ha_layers *layers, const struct ha_installed *clu
             add_host(&d, &all, hosts->item[i], i);
         }
     }
+    layers->controllers_run_pods = true;
+    for (uint32_t i = 0; i < all.n; i++) {
+        layers->controllers_run_pods &= !all.machine[i].lacks_kubelet;
+    }
     read_fields(&d, &all);
     ha_draft_set_version(
         &d, ha_yaml_text(ha_yaml_at(cluster->doc, "spec.k0s.version"), ""));
