@@ -7,6 +7,7 @@
 #include "cli/views/trace_view.h"
 #include "models/design/app_reading.h"
 #include "models/design/guess_words.h"
+#include "models/design/service_needs.h"
 #include "models/infra/cause_words.h"
 
 #include <inttypes.h>
@@ -212,7 +213,8 @@ static void add_others(struct cli_document *doc, const struct ha_trace *t,
         const bool is_equal = ha_trace_count(t, s) == ha_trace_count(t, service) &&
                               total_s(t, s) == total_s(t, service);
 
-        if (s == service || (is_equal && ha_trace_count(t, s) > 0)) {
+        if (s == service || (is_equal && ha_trace_count(t, s) > 0) ||
+            !ha_service_is_simulated(&t->target->design, s)) {
             continue;
         }
         if (n_shown++ == 0) {
@@ -255,9 +257,11 @@ static void add_measured(struct cli_document *doc, const struct ha_measure *meas
     if (measure->kind == HA_MEASURE_FAILING && largest_share == 0) {
         return; /* all requests failed or none did, which the downtime shows */
     }
-    cli_row(doc, ha_measure_words(measure), value_words(measure, value_s, &text));
+    cli_row(doc, ha_measure_words(measure));
+    cli_cell(doc, "%s%s", measure->kind == HA_MEASURE_FAILING ? "up to " : "",
+             value_words(measure, value_s, &text));
     if (measure->kind == HA_MEASURE_FAILING) {
-        cli_add(doc, " (up to %.0f%% while the service is up)",
+        cli_add(doc, " (at most %.0f%% while the service is up)",
                 fmax(100 * largest_share, 1));
     } else if (measure->kind == HA_MEASURE_FAILED && value_s > 0 && isfinite(value_s)) {
         cli_add(doc, " (as time of a full outage)");

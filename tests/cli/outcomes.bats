@@ -28,6 +28,94 @@ short=(--years 2 --method crude -j 1)
         (.["some requests fail"] | .value_s > 40 and .value_s < 57 and (.largest_share * 300 | round) == 100)' <<<"$out"
     nines trace $guide --lose node --repeat 2
     out_has "at most 33% of API requests fail for up to"
+    nines trace $guide --do "node-crash=etcd follower"
+    grep -E "^  some requests fail +up to 49.0 s \(at most 33% " <<<"$out"
+    nines trace $guide --do "node-crash=etcd follower" --repeat 3
+    out_has "some requests fail for up to "
+}
+
+@test "3, 5 and 7 members lose the requests that real clusters lost" {
+    tests/oracle/member_losses.py "$NINES"
+}
+
+# web REPLICAS NODE...: a web server with a spread, on these nodes. Those called s... are servers.
+web() {
+    local replicas=$1 node label nodes=
+    shift
+    for node; do
+        label=
+        [[ $node != s* ]] || label='node-role.kubernetes.io/control-plane: "true"'
+        nodes+="{name: $node, zone: a, labels: {$label}},"
+    done
+    file web.yaml <<END
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: $replicas,
+  selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {
+    topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname,
+      whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}],
+    containers: [{name: web, image: example/web:1, readinessProbe: {tcpSocket: {port: 80}}}]}}}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+---
+{apiVersion: nines/v1, kind: Host, catalog: on-prem, zones: [a], nodes: [$nodes]}
+END
+}
+
+@test "requests fail until a server is back, if the host's API stops with it" {
+    local partial='first(.. | objects | select(has("service_pause")).service_pause.partial_failure.median_s)'
+    local input=$BATS_TEST_TMPDIR/web.yaml row traced
+    # With five pods, the server is not always the node that has most of them.
+    for row in "2 s1 w1" "2 w1 w2 s1" "5 w1 w2 s1" "2 s1 s2"; do
+        # shellcheck disable=SC2086 # a row is several arguments
+        web $row
+        nines trace "$input" --lose node=s1 --repeat 100 -o json
+        traced=$(jq '.measures[] | select(.name == "some requests fail").median_s' <<<"$out")
+        nines run "$input" "${short[@]}" -o json
+        jq -e "$partial | . > 300 and (. / $traced - 1 | fabs) < 0.05" <<<"$out"
+    done
+    web 3 s1 s2 s3
+    nines run "$input" "${short[@]}" -o json
+    jq -e "$partial < 60" <<<"$out"
+}
+
+# k0s ROLE: one machine with this role, and a worker.
+k0s() {
+    file k0s.yaml <<<"{apiVersion: k0sctl.k0sproject.io/v1beta1, kind: Cluster,
+        spec: {hosts: [{role: $1, hostname: m1}, {role: worker, hostname: m2}]}}"
+}
+
+@test "DNS has no figures, and no verdict, unless its pods are simulated" {
+    local t=$BATS_TEST_TMPDIR design
+    local figures='[(.services[] | select(.name == "dns").downtime_min_per_year),
+        first(.. | objects | select(has("service_pause")).dns_pause)]'
+    k0s controller
+    file plane.yaml <<<'{apiVersion: nines/v1, kind: ControlPlane, distribution: k0s}'
+    file values.yaml <<<'controlPlane: {coredns: {enabled: false}}'
+    for design in "$t"/{k0s,plane,values}.yaml; do
+        nines run "$design" "${short[@]}" -o json
+        jq -e "$figures == [null, null]" <<<"$out"
+        valid configs/schema/nines-result-v1.schema.json "$t/out"
+        nines run "$design" "${short[@]}" -v
+        refute grep -E 'DNS (down|pauses|queries)' <<<"$out"
+        for drill in "--years 1" "--lose zone=a" "--lose node --repeat 2" "--lose node --repeat 2 -o csv"; do
+            # shellcheck disable=SC2086 # a drill is several arguments
+            nines trace "$design" $drill
+            out_has api-read || out_has "API unreachable"
+            refute grep -E '\bdns\b|DNS (down|queries)' <<<"$out"
+        done
+        for command in run trace; do
+            nines "$command" "$design" --service dns
+            expect_code 2
+            err_has "no CoreDNS pod runs on the simulated nodes"
+        done
+    done
+    k0s controller+worker
+    nines run "$t/k0s.yaml" "${short[@]}" -o json
+    jq -e "$figures | all(. != null)" <<<"$out"
+}
+
+@test "CoreDNS keeps off the machines of an external etcd" {
+    nines place configs/designs/kubeadm-3-nodes-1-zone.yaml --set etcd.placement=external,nodes=1
+    [ "$(grep -cE '^coredns-[01] +a1 ' <<<"$out")" = 2 ]
 }
 
 @test "etcd's election gets a column only where the API's pause hides it" {
