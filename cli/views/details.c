@@ -17,6 +17,7 @@
 #include "cli/views/report_view.h"
 #include "cli/views/skipped_fields_view.h"
 #include "models/advice/words/decision_words.h"
+#include "models/design/host.h"
 #include "models/inputs/input_range.h"
 #include "sim/check.h"
 
@@ -175,6 +176,19 @@ static void add_uncertainty(struct cli_document *doc, const struct cli_details *
     }
 }
 
+static void add_load(struct cli_document *doc, const struct ha_design *design)
+{
+    const struct ha_host *host = &design->host;
+
+    if (host->n_tenants > 1) {
+        cli_below(doc, "The nodes carry %u %ss like this one.", host->n_tenants,
+                  design->nouns.tenant);
+    } else if (host->has_usage && !host->is_dedicated) {
+        cli_below(doc, "Other pods request %.0f%% of the nodes.",
+                  100 * ha_host_usage(host));
+    }
+}
+
 static void add_backup(struct cli_document *doc, const struct ha_target *target)
 {
     const struct ha_backup *backup = &target->backup;
@@ -234,6 +248,7 @@ static void add_assumptions(struct cli_document *doc, const struct cli_details *
         }
     }
     cli_add_note_list(doc, asked->notes);
+    add_load(doc, &asked->design);
     add_backup(doc, asked);
     cli_add_sentence(doc, s->cost_basis);
     add_warnings(doc, s, &rows);

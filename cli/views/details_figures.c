@@ -16,6 +16,7 @@
 #include "models/design/reading_words.h"
 
 #define USUAL_CAUSES 8
+#define LEAST_CAUSE  0.001 /* A smaller share of the downtime is mostly noise. */
 #define LEAST_CHANCE 0.001 /* A smaller probability is printed as "one in N". */
 
 #define TEXT(...)     cli_text(doc, __VA_ARGS__)
@@ -357,26 +358,25 @@ void cli_details_differences(struct cli_document *doc,
 
 /* ---- causes ---- */
 
-/* Each column is rounded by itself, so 1,600 min may stand beside 0.021 min. */
+/* Adds the cells for the sum of n causes. They have two digits, as in the charts. */
 static void add_cause(struct cli_document *doc, const struct cli_design_rows *rows,
-                      const struct ha_cause_row *cause, uint32_t n,
-                      struct ha_scale scale)
+                      const struct ha_cause_row *cause, uint32_t n)
 {
     for (const struct ha_finding *f = rows->finding; f < rows->finding + rows->n; f++) {
-        const struct sim_service_result *s = ha_focus(f);
-        struct ha_text text = {""};
+        const double least_s =
+            LEAST_CAUSE * ha_focus(f)->unavailability.value * f->result->year_s;
         double sum_s = 0;
 
         for (uint32_t k = 0; k < n; k++) {
             sum_s += ha_cause_s(f, cause[k].name);
         }
-        if (s->n_causes > 0) {
-            const struct sim_estimate largest =
-                ha_downtime_s(f->result, s->cause[0].unavailability);
-
-            text = ha_in_column(sum_s, ha_column_for(largest, scale));
+        if (!(sum_s > 0)) {
+            cli_cell(doc, "-");
+        } else if (sum_s < least_s) {
+            cli_cell(doc, "under %s", ha_about(least_s, 1).s);
+        } else {
+            cli_cell(doc, "%s", ha_about(sum_s, 2).s);
         }
-        cli_cell(doc, "%s", text.s);
     }
 }
 
@@ -385,24 +385,18 @@ void cli_add_causes(struct cli_document *doc, const struct cli_design_rows *rows
 {
     const uint32_t n = n_causes == CLI_USUAL_CAUSES ? USUAL_CAUSES : n_causes;
     struct ha_cause_rows causes;
-    double most_s = 0;
 
-    for (const struct ha_finding *f = rows->finding; f < rows->finding + rows->n; f++) {
-        most_s = fmax(most_s, ha_focus(f)->unavailability.value * f->result->year_s);
-    }
-    const struct ha_scale scale = ha_scale_column(most_s);
-
-    begin_table(doc, rows,
-                TEXT("%s by cause, %s", ha_loss_title(&rows->finding->target->design),
-                     scale.per_year));
+    begin_table(
+        doc, rows,
+        TEXT("%s by cause, per year", ha_loss_title(&rows->finding->target->design)));
     ha_causes_rank(rows->finding, rows->n, &causes);
     for (uint32_t k = 0; k < causes.n && k < n; k++) {
         cli_item(doc, "  %s", ha_short(ha_cause_words(causes.row[k].name), 60).s);
-        add_cause(doc, rows, &causes.row[k], 1, scale);
+        add_cause(doc, rows, &causes.row[k], 1);
     }
     if (causes.n > n) {
         cli_item(doc, "  other causes");
-        add_cause(doc, rows, &causes.row[n], causes.n - n, scale);
+        add_cause(doc, rows, &causes.row[n], causes.n - n);
     }
 }
 

@@ -25,7 +25,7 @@ room() {
     mark_statistics
     nines run configs/designs/guide.yaml --precision 20% -j 1 -v --export "json=$t/a.json"
     jq -e '[.advice.summary.rows[].result_of] == [null, "guide"]' "$t/a.json"
-    grep -E '^  Downtime by cause, min/yr +guide [(]current[)]$' <<<"$out"
+    grep -E '^  Downtime by cause, per year +guide [(]current[)]$' <<<"$out"
     says 'There is no column for guide + fixes'
     grep -E '^  Syncing pauses for +[0-9]+ s +[0-9]+ s$' <<<"$out"
     grep -E '^  guide [(]current[)] +[+][0-9.]+ min/yr .* worse$' <<<"$out"

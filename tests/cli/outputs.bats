@@ -116,10 +116,10 @@ PY
     nines run -f $systems/composite.yaml --method biased \
         --precision 20% --export json="$BATS_TEST_TMPDIR/json"
     expect_code 0
-    out_has "Downtime by cause, min/yr"
     total=$(jq '.services[0].downtime_min_per_year.estimate' "$BATS_TEST_TMPDIR/json")
-    awk -v total="$total" '/Downtime by cause/ { on = 1; next } NF == 0 { on = 0 } on { sum += $NF }
-        END { exit !(sum >= 0.9 * total && sum <= 1.1 * total) }' "$BATS_TEST_TMPDIR/out"
+    awk -v total="$total" '/Downtime by cause/ { on = 1; next } NF == 0 { on = 0 }
+        on { sum += $(NF - 1) / ($NF == "min" ? 1 : $NF == "s" ? 60 : 60000) }
+        END { exit !(sum >= 0.95 * total && sum <= 1.05 * total) }' "$BATS_TEST_TMPDIR/out"
 }
 
 @test "causes of different systems are told apart by name" {

@@ -106,7 +106,7 @@ no_leftovers() {
     expect_code 0
     says e.html "^Recommendation: use $(jq -r .advice.design <<<"$out")"
     says e.html 'Withheld, because .* --step controlPlane.*replicas=1'
-    says e.html '4 virtual clusters'
+    says e.html '^The nodes carry 4 virtual clusters'
     is_plain e.html
     # The slide comes first, with the cost of the recommended design.
     [ "$(grep -om1 '<g id="[a-z]*_plot_1"' "$BATS_TEST_TMPDIR/e.html")" = '<g id="summary_plot_1"' ]

@@ -28,6 +28,7 @@ quick=(--precision 10% -j 1 --reproducible)
     grep -F 'SLO 99.99%: not met. The error budget (52.6 min/yr)' <<<"$first"
     grep -F '(guide.yaml:' <<<"$first"
     [ "$(grep -o 'Assumptions' <<<"$first" | wc -l)" = 1 ]
+    grep -F 'Other pods request 40% of the nodes' "$t/three.txt"
     # The fix that gains has its minutes and its diff.
     grep -E 'The fix saves [0-9.]+ to [0-9.]+ min a year[.]' "$t/three.txt"
     grep -E 'The fix saves .* a year of "controllers paused"' "$t/three.txt"

@@ -25,7 +25,7 @@ FORMATS = {"%s": [], "%u": [], "%s \\\\ %s": [],  # The user's own names.
            "%s down after": [f"{service} down after" for service in SERVICES],
            "%s/yr": [f"{loss}/yr" for loss in LOSSES],
            "%s per year": [f"{loss} per year" for loss in LOSSES],
-           "%s by cause, %s": [f"{loss} by cause, min/yr" for loss in LOSSES],
+           "%s by cause, per year": [f"{loss} by cause, per year" for loss in LOSSES],
            "%.4g%% confidence interval": ["95% confidence interval"],
            "%s at %s%%": ["Years at 99.99%", "30 d periods at 99.9%"],
            "%s within error budget": ["Years within error budget", "Periods within error budget"],
@@ -69,7 +69,7 @@ def details():
     rows = re.findall(r"\badd_row\(doc, &?rows,[^;]*;", source("details_figures.c"))
     rows += re.findall(r"\[CLI_SCREEN_ROWS \+ 2\] = [^;]*;",
                        source("write_time_view.c") + source("recovery_view.c"))
-    return [label.strip() for label in strings("".join(rows))] + ["%s by cause, %s"]
+    return [label.strip() for label in strings("".join(rows))] + ["%s by cause, per year"]
 
 
 def sweep_columns():
