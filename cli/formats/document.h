@@ -61,9 +61,8 @@ struct cli_row {
 };
 
 struct cli_column {
-    int least;        /* width in a terminal, if there is room */
-    bool is_right;    /* aligned to the right */
-    bool is_optional; /* the last column, left out when a terminal is too narrow */
+    int least;     /* width in a terminal, if there is room */
+    bool is_right; /* aligned to the right */
 };
 
 struct cli_block {

@@ -182,12 +182,11 @@ static void put_columns(struct pen *p, const struct cli_block *b, const int *wid
 static void put_table(struct pen *p, const struct cli_block *b, bool may_split)
 {
     int *width = cli_allocated(calloc(b->n_columns, sizeof(*width)));
-    uint32_t n = b->n_columns;
+    const uint32_t n = b->n_columns;
     uint32_t first = 1;
 
-    if (measure(b, true, width) > p->width && may_split &&
-        measure(b, false, width) > p->width && cli_column_of(b, n - 1).is_optional) {
-        n--;
+    if (measure(b, true, width) > p->width && may_split) {
+        measure(b, false, width);
     }
     do {
         int used = b->indent + width[0];

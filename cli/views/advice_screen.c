@@ -52,14 +52,6 @@ void cli_say_head(struct cli_advice_screen *s)
     say_health(s);
 }
 
-void cli_say_warnings(struct cli_screen *s, const struct ha_design *design)
-{
-    for (uint32_t i = 0; i < design->n_warnings; i++) {
-        cli_note(s, HA_LABEL_WARNING,
-                 cli_text(s->doc, "%s.", ha_brief_warning(design, i)));
-    }
-}
-
 struct ha_table_layout cli_advice_screen_end(struct cli_advice_screen *s)
 {
     const struct ha_decision *d = s->decision;

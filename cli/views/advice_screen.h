@@ -27,7 +27,4 @@ struct ha_table_layout cli_advice_screen_end(struct cli_advice_screen *s);
  * it has. */
 struct ha_table_layout cli_screen_designs(struct cli_advice_screen *s);
 
-/* Notes the warnings of a design. */
-void cli_say_warnings(struct cli_screen *s, const struct ha_design *design);
-
 #endif

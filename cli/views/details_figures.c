@@ -105,7 +105,7 @@ static const char *row_interval(const struct subject *x)
 {
     const struct sim_estimate e = x->r->row->downtime_s;
 
-    return e.is_known && e.low < e.high
+    return e.is_known && e.low < e.high && !x->r->row->is_unreliable
                ? x->r->cell[HA_COLUMN_INTERVAL].text[HA_FORM_LONG]
                : NULL;
 }
@@ -124,14 +124,15 @@ static const char *nines(const struct subject *x)
 
 static const char *slo_share(const struct subject *x)
 {
-    return x->r->row->met_share.is_known ? x->r->within : NULL;
+    return x->r->row->met_share.is_known && !x->r->row->is_unreliable ? x->r->within
+                                                                      : NULL;
 }
 
 static const char *slo_interval(const struct subject *x)
 {
     const struct sim_estimate met = x->r->row->met_share;
 
-    return met.is_known && met.low < met.high
+    return slo_share(x) != NULL && met.low < met.high
                ? cli_text(x->doc, "%s%%", ha_of_100_interval(met).s)
                : NULL;
 }
@@ -343,7 +344,8 @@ void cli_details_differences(struct cli_document *doc,
         const struct sim_comparison found =
             difference_of(d->summary, base, rows.row[i]);
 
-        if (rows.row[i] != base && found.difference.is_known) {
+        if (rows.row[i] != base && found.difference.is_known &&
+            !rows.row[i]->row->is_unreliable && !base->row->is_unreliable) {
             const struct cli_difference_words words =
                 cli_describe_difference(doc, &rows.finding[i], &found);
 

@@ -256,29 +256,6 @@ bool ha_rounds_apart(double a_s, double b_s)
            strcmp(ha_about(a_s, 2).s, ha_about(b_s, 2).s) != 0;
 }
 
-struct ha_column ha_column_for(struct sim_estimate largest_s, struct ha_scale scale)
-{
-    const struct sim_estimate e = ha_scaled(largest_s, 1 / scale.unit_s);
-
-    return (struct ha_column){scale, ha_step(e.value, ha_half_width(e))};
-}
-
-struct ha_text ha_in_column(double seconds, struct ha_column column)
-{
-    const double value = seconds / column.scale.unit_s;
-    struct ha_text text;
-
-    if (value > 0 && value < column.step / 2) {
-        snprintf(text.s, sizeof(text.s), "<%.40s",
-                 ha_rounded(column.step, column.step).s);
-    } else if (value > 0) {
-        text = ha_rounded(value, column.step);
-    } else {
-        snprintf(text.s, sizeof(text.s), "-");
-    }
-    return text;
-}
-
 struct ha_text ha_number(struct sim_estimate e)
 {
     return ha_rounded(e.value, level_step(e.value, ha_half_width(e)));

@@ -27,19 +27,6 @@ struct ha_scale ha_scale_for(double seconds);
 /* The scale for a column of durations: never two units. */
 struct ha_scale ha_scale_column(double seconds);
 
-/* A column of durations with one unit and one last decimal place. */
-struct ha_column {
-    struct ha_scale scale;
-    double step; /* in the unit */
-};
-
-/* The column for durations up to this estimate (seconds), in the given scale. */
-struct ha_column ha_column_for(struct sim_estimate largest_s, struct ha_scale scale);
-
-/* A duration in a column: "11.2"; "<0.1" if it is above 0 but rounds to
- * 0; "-" for 0. */
-struct ha_text ha_in_column(double seconds, struct ha_column column);
-
 /* The last decimal place worth showing of value +- half_width, as a power of ten: by
  * the rule of the Particle Data Group (two digits of the uncertainty if it starts with
  * 100..354, else one), but at most three significant digits of the value. An exact

@@ -41,9 +41,9 @@ says() {
     grep -Eq -- "$2" "$BATS_TEST_TMPDIR/text" || { echo "not in $1: $2"; return 1; }
 }
 
-# first_page FILE: prints the text before the first heading, with that of its chart.
+# first_page FILE: prints the text before the first section, with that of its chart.
 first_page() {
-    sed '/<h2/,$d; /<style/,/<\/style>/d' "$BATS_TEST_TMPDIR/$1" |
+    sed '/<h2\|<details/,$d; /<style/,/<\/style>/d' "$BATS_TEST_TMPDIR/$1" |
         sed -E 's/<(br|\/t[dh]|\/d[td])>/ /g; s/<[^>]*>//g'
 }
 

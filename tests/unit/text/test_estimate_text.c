@@ -83,16 +83,6 @@ Test(ha_number, wide_intervals_keep_the_size_of_their_ends)
     cr_assert_str_eq(ha_duration_interval(est(31, 0.5, 1833)).s, "0.50 to 1,800 s");
 }
 
-Test(ha_number, columns_have_one_last_digit_and_show_small_values)
-{
-    const struct ha_column column =
-        ha_column_for(est(768, 700, 836), ha_scale_column(1860));
-
-    cr_assert_str_eq(ha_in_column(768, column).s, "12.8");
-    cr_assert_str_eq(ha_in_column(2, column).s, "<0.1");
-    cr_assert_str_eq(ha_in_column(0, column).s, "-");
-}
-
 Test(ha_number, an_interval_that_says_nothing_is_not_known)
 {
     cr_assert_str_eq(ha_duration_interval(est(2, 5.8e-16, 3.2e7)).s, "not known");
