@@ -14,7 +14,7 @@ short=(--years 2 --method crude -j 1)
     grep -E "^Failover +If a leader's node fails, the API pauses for [0-9.]+ s\.$" <<<"$out"
     jq -e '.advice.summary.rows[0].outcomes.control_loop_pause.median_s | . >= 10 and . < 20' "$BATS_TEST_TMPDIR/all.json"
     nines run configs/applications/zookeeper.yaml "${short[@]}"
-    out_has "zk pauses for 10 s."
+    out_has "zk pauses for 10 s;"
     nines run configs/applications/web.yaml "${short[@]}"
     grep -E "^Failover +If the worst node fails, some requests fail for up to [45]. s\.$" <<<"$out"
     nines run configs/designs/single-replica.yaml --set controlPlane.coredns.deployment.replicas=2 "${short[@]}"

@@ -208,6 +208,14 @@ END
     note Warning | grep -E 'Unresolved.* kv .*Unresolved.* zk '
 }
 
+@test "the range of the real downtime does not contradict a row that is only a bound" {
+    nines run $zk --years 2 --method crude
+    grep -E '^> zookeeper .* under [0-9] d' <<<"$out"
+    refute out_has 'Real downtime'
+    nines run $zk --precision 30%
+    note Assumptions | grep 'Real downtime may be'
+}
+
 @test "--fix names a step that no patch can make" {
     { pods Deployment web 3 'containers: [{name: c, image: web, env: [{name: DB_HOST, value: db}]}]'
       pods Deployment db 1 'containers: [{name: c, image: redis}]'; } | file app.yaml

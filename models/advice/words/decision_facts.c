@@ -145,7 +145,8 @@ static struct ha_text range_end(double time_s)
     return ha_about(time_s >= WHOLE_HOURS_S ? 3600 * round(time_s / 3600) : time_s, 2);
 }
 
-/* The sentence names its row if the current design lies outside the range. */
+/* The sentence names its row if the current design lies outside the range. A run
+ * so short that its own interval ends above the range gets none. */
 const char *ha_range_words(struct sim_arena *arena, const struct ha_summary *s,
                            const struct ha_advice_row *row)
 {
@@ -153,7 +154,8 @@ const char *ha_range_words(struct sim_arena *arena, const struct ha_summary *s,
     struct ha_input_range range;
 
     ha_input_range(&row->finding, &range);
-    if (!range.downtime_s.is_known || row->is_unreliable) {
+    if (!range.downtime_s.is_known || row->is_unreliable ||
+        row->downtime_s.high > range.downtime_s.high) {
         return row->finding.target->regions != NULL
                    ? "Failure rates, failover times and failover odds are estimates."
                    : NULL;
